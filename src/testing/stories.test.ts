@@ -1,5 +1,7 @@
 /** Checks every cue of every chapter: its moment exists, its text is true there, and it has a text in all languages. */
 import { describe, expect, test } from 'vitest';
+import { requestNews } from '../engine/trace/changes';
+import { createTrace, transitionsBetween } from '../engine/trace/history';
 import { CHAPTER_CONTENTS, fillCaption, LANGUAGES, type Language, loadCaptions, taskAt } from '../i18n';
 import { createTexts } from '../i18n/all';
 import { findScenario } from '../lessons/scenarios';
@@ -156,6 +158,21 @@ for (const chapter of chapters) {
         });
       }
     }
+
+    test('where the closing task is to write, no write that was lost comes back by itself', async () => {
+      if (!/\bwrite\b/i.test((await loadCaptions('en', textsOf(chapter))).tryIt)) return;
+      const taken = takenAt(stops, stops[stops.length - 1]);
+      const { run } = runOf(chapter, taken.act);
+      const trace = createTrace({ ...run, actions: run.actions.filter(({ at }) => at <= taken.time) } as typeof run);
+      const again = transitionsBetween(trace, taken.time, taken.time + 2 * run.config.clients.timeout)
+        .flatMap((step) => requestNews(step) ?? [])
+        .flatMap(({ status, operation }) => (status === 'again' && operation.type === 'put' ? operation : []))
+        .map(({ key, value }) => `${key}=${value}`);
+      const shown = cues.filter(({ stop }) => stop.act === taken.act && stop.time <= taken.time);
+      const isLost = (text: string) =>
+        shown.some(({ at }) => at.keepers(text).length > 0) && instantOf(chapter, taken).keepers(text).length === 0;
+      expect(again.filter(isLost)).toEqual([]);
+    });
 
     test('no promise is broken, unless a rule is off', async () => {
       for (const { scenario } of chapter.acts) {

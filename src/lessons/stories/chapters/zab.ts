@@ -100,10 +100,12 @@ export const chapter: Chapter = {
     },
     {
       scenario: playing('zab', {
-        config: { ...EVEN, clients: CLIENTS },
+        config: { ...EVEN, clients: { ...CLIENTS, count: 2 } },
         steps: [
           { when: rule('activate'), after: 80, act: { type: 'isolate', server: 5 } },
-          { when: rule('ping'), after: 5, act: write('5', 1, 5) },
+          { when: rule('ping'), after: 5, act: write('5', 2, 5) },
+          // Otherwise it asks again, and x=5 comes back in the hands of the reader.
+          { when: rule('propose', 5), after: 1, act: { type: 'crashClient', client: 2 } },
           { when: rule('activate'), after: 80, act: write('7', 1, 3) },
           { when: rule('deliver', 3), after: 40, act: { type: 'rejoin', server: 5 } },
         ],
