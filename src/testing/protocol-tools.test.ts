@@ -22,6 +22,17 @@ import { transitionsOf } from './runs';
 
 beforeAll(loadProtocols);
 
+test('playback stops for a leader of Zab when it takes requests, not when it is elected', () => {
+  const { run } = protocolScenario('zab', 'first-leader');
+  const steps = transitionsOf(run, SECOND);
+  const rules: StopRule[] = [{ type: 'leader' }, { type: 'role', server: 0, role: 'leader' }];
+  for (const rule of rules) {
+    const stop = firstStop(steps, [rule]);
+    expect(steps.find(({ seq }) => seq === stop?.seq)?.rules).toContain('activate');
+    expect(stop?.facts.term).toBe(1);
+  }
+});
+
 describe.each(OTHER_PROTOCOLS)('%s', (id) => {
   const scenario = () => protocolScenario(id, null);
 

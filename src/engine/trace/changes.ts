@@ -1,6 +1,6 @@
 /** What a transition changed in a server. */
 import { type Entry, entriesBetween, entryAt, type Index, type Log, type ServerId } from '../raft';
-import type { AnyTransition, AnyTypes, ClientRequest, TransitionEvent } from '../sim';
+import type { AnyTransition, AnyTypes, ClientRequest, Summary, TransitionEvent } from '../sim';
 
 type ReturnEvent = Extract<TransitionEvent<AnyTypes>, { readonly type: 'return' }>;
 
@@ -21,9 +21,11 @@ type Change = Pick<AnyTransition, 'before' | 'after'>;
 
 const leads = (server: Change['after']): boolean => server?.role === 'leader' || server?.isAppointed === true;
 
-/** Whether a server became leader. */
+const serves = (server: Summary): boolean => leads(server) && server.isElect !== true;
+
+/** Whether a server became leader: from now on it takes requests. */
 export function isLeaderChange({ before, after }: Change): boolean {
-  return before !== null && after !== null && !leads(before) && leads(after);
+  return before !== null && after !== null && !serves(before) && serves(after);
 }
 
 /** Whether a server gave up its office. A crash is something else. */

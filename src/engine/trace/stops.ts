@@ -7,6 +7,7 @@ import {
   isBetweenServers,
   type Microseconds,
   type Sequence,
+  type Summary,
 } from '../sim';
 import { commitChange, isDecision, isLeaderChange, truncation } from './changes';
 import { STOP_NUMBERS } from './stop-numbers';
@@ -143,7 +144,8 @@ type RuleOf<Type extends StopRule['type']> = Extract<StopRule, { readonly type: 
 
 function changesRole(rule: RuleOf<'role'>, { server, before, after }: AnyTransition): boolean {
   if (!isMeant(rule.server, server) || before === null || after === null) return false;
-  return before.role !== after.role && after.role === rule.role;
+  const roleOf = ({ role, isElect }: Summary): Role => (isElect ? 'candidate' : role);
+  return roleOf(before) !== rule.role && roleOf(after) === rule.role;
 }
 
 function numberFacts(rule: RuleOf<'number'>, transition: AnyTransition): StopFacts | null {

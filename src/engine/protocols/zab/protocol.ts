@@ -515,7 +515,8 @@ class ZabProtocol extends ProtocolBase<Zab> implements Protocol<Zab> {
   summary({ status, server }: Node): ZabSummary {
     const { state, phase, vote, acceptedEpoch, currentEpoch, history, delivered } = server;
     const leader = state === 'looking' ? null : vote.leader;
-    return { status, state, phase, leader, acceptedEpoch, currentEpoch, history, delivered };
+    const isElect = state === 'leading' && phase !== 'broadcast';
+    return { status, isElect, state, phase, leader, acceptedEpoch, currentEpoch, history, delivered };
   }
 
   // Shorthands.

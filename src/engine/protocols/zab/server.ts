@@ -241,6 +241,7 @@ export interface ZabServer {
 
 export interface ZabSummary {
   readonly status: HostStatus;
+  readonly isElect: boolean;
   readonly state: State;
   readonly phase: ZabPhase;
   readonly leader: ServerId | null;
