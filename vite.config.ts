@@ -2,6 +2,7 @@ import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
 import {
   besideThePage,
+  compileAhead,
   embeds,
   fewerFiles,
   LIGHT,
@@ -17,7 +18,7 @@ export default defineConfig(({ command, mode }) => ({
   base: './',
   define: SITE,
   resolve: { alias: command === 'build' ? LIGHT : [] },
-  plugins: [react(), fewerFiles(), embeds(), ownCode(), manifest(), besideThePage()],
+  plugins: [react(), fewerFiles(), compileAhead(), embeds(), ownCode(), manifest(), besideThePage()],
   build: {
     target: TARGET,
     // The code editor is one large part, and loads on its page alone.

@@ -16,7 +16,7 @@ import {
 } from './loads.ts';
 import { filesOf, type Manifest, manifestOf } from './manifest.ts';
 import { embedPage } from './policy.ts';
-import { LIGHT, SITE, TARGET, treeshake } from './target.ts';
+import { COMPILE_AHEAD, LIGHT, SITE, TARGET, treeshake } from './target.ts';
 
 const ENTRY = 'src/embed/main.tsx';
 
@@ -110,9 +110,9 @@ const modulesWith = (codeSplitting?: Rolldown.CodeSplittingOptions): InlineConfi
   },
 });
 
-/** A module as a classic script. The parentheses make browsers compile it at once. */
+/** A module as a classic script. The parentheses make all browsers compile its outer function at once. */
 const scriptOf = (needs: readonly string[], code: string): string =>
-  `embedModule(${JSON.stringify(needs)},(function(require,exports){"use strict";${code}\n}))`;
+  `${COMPILE_AHEAD}\nembedModule(${JSON.stringify(needs)},(function(require,exports){"use strict";${code}\n}))`;
 
 const scriptsOf = ({ needs }: Manifest, file: string) => needs[file].filter((one) => one.endsWith('.js'));
 
