@@ -32,7 +32,8 @@ function show(drawn: DocumentFragment): void {
   for (const page of drawn.querySelectorAll('[data-page]')) {
     page.className = `${page.className} ${classOf(layout).replaceAll('page', page.getAttribute('data-page') ?? '')}`;
   }
-  showDrawn(root, drawn, { language, theme }, showFonts);
+  const since = performance.now();
+  showDrawn(root, drawn, { language, theme }, () => showFonts(since));
 }
 
 /** On later visits, the service worker has all files. In a sandbox without an origin, asking for it throws. */

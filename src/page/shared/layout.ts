@@ -39,25 +39,28 @@ export function useLayout(): PageLayout {
   return useContext(LayoutContext);
 }
 
-/** For a fixed footer: `--foot` has its height, so that it covers neither what is focused nor the end of the page. */
+/**
+ * For a fixed footer: `--foot` has its height, so that it covers neither what is focused nor the end of the page. Only the
+ * root and the footer's parent have it.
+ */
 export function useClearFoot() {
   const ref = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
     const foot = ref.current;
     if (foot === null) return;
-    const { style } = document.documentElement;
+    const styles = [document.documentElement, foot.parentElement ?? foot].map(({ style }) => style);
     const look = () => {
       const fixed = [foot, ...foot.querySelectorAll('fieldset')].find(
         (part) => getComputedStyle(part).position === 'fixed',
       );
       const room = fixed === undefined ? 0 : Math.ceil(fixed.getBoundingClientRect().height) + 6;
-      style.setProperty('--foot', `${room}px`);
+      for (const style of styles) style.setProperty('--foot', `${room}px`);
     };
     const observer = new ResizeObserver(look);
     observer.observe(foot);
     return () => {
       observer.disconnect();
-      style.removeProperty('--foot');
+      for (const style of styles) style.removeProperty('--foot');
     };
   }, []);
   return ref;
