@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { kitOf } from '../engine/protocols/loaded';
 import { type AnyRun, type AnyTransition, groupRun, isBetweenServers, type Microseconds } from '../engine/sim';
+import { isElected } from '../engine/trace/changes';
 import { createTrace, extend, simulateRun } from '../engine/trace/history';
 import { markOf } from '../engine/trace/marks';
 import { lengthAt, lookaheadOf, weightOf } from '../engine/trace/pace';
@@ -44,9 +45,8 @@ function whatHappens(run: AnyRun, until: Microseconds) {
       if (since !== null) stood = null;
       since = null;
     }
-    const mark = markOf(kit, transition);
-    if (mark === 'election') stood ??= at;
-    if (mark !== 'leader') return;
+    if (markOf(kit, transition) === 'election') stood ??= at;
+    if (!isElected(transition)) return;
     // A server alone needs nobody's vote.
     if (stood !== null && at > stood) elections.push({ from: stood, to: at });
     stood = null;

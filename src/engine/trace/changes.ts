@@ -28,6 +28,9 @@ export function isLeaderChange({ before, after }: Change): boolean {
   return before !== null && after !== null && !serves(before) && serves(after);
 }
 
+/** Whether a server won an election. In Zab it serves only later. */
+export const isElected = ({ before, after }: Change): boolean => before !== null && !leads(before) && leads(after);
+
 /** Whether a server gave up its office. A crash is something else. */
 export function isStepDown({ before, after }: Change): boolean {
   return leads(before) && after !== null && !leads(after) && after.status !== 'crashed';

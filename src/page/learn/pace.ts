@@ -11,7 +11,7 @@ import {
   type Microseconds,
   type Packet,
 } from '../../engine/sim';
-import { isCandidacy, isLeaderChange } from '../../engine/trace/changes';
+import { isCandidacy, isElected } from '../../engine/trace/changes';
 import { simulateRun } from '../../engine/trace/history';
 import type { Kit } from '../../engine/trace/kit';
 
@@ -74,7 +74,7 @@ function partsOf(whole: AnyRun, group: number, from: Microseconds, to: Microseco
     const activity = isElection(kit, cluster) ? 'election' : isBusy ? 'messages' : 'quiet';
     const last = parts[parts.length - 1];
     hasBegun ||= at > from && isCandidacy(transition);
-    last.isWon ||= hasBegun && last.activity === 'election' && isLeaderChange(transition);
+    last.isWon ||= hasBegun && last.activity === 'election' && isElected(transition);
     if (at <= from) parts[0] = { activity, from, to, isWon: false };
     else if (activity !== last.activity) {
       last.to = at;
