@@ -22,7 +22,15 @@ import { safetyAt, violationNear } from './safety';
 import * as session from './session';
 import { setBookmarks } from './set-bookmarks';
 import { saveSettings } from './settings';
-import type { AppState, NoticeContent, Panel, Selection, Settings, ViewState } from './state';
+import {
+  type AppState,
+  DEFAULT_RATE,
+  type NoticeContent,
+  type Panel,
+  type Selection,
+  type Settings,
+  type ViewState,
+} from './state';
 import type { Tools } from './tools';
 
 /** Who opens one of these panels means the instant on stage. */
@@ -59,7 +67,8 @@ const COMMANDS = {
   setRate: playback.setRate,
   /** Automatic speed: slow near decisive moments, fast otherwise. Choosing a rate turns it off. */
   setAuto: (core: Core, auto: boolean) => {
-    patch(core, 'playback', { auto });
+    // The timeline and the stage choose what they show by the rate, so an earlier one must not stay.
+    patch(core, 'playback', auto ? { auto, rate: DEFAULT_RATE } : { auto });
     if (auto) withTools(core, () => {});
   },
   /** The next slower or faster speed. */

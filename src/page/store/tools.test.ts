@@ -148,6 +148,15 @@ describe('a loop', () => {
   });
 });
 
+test('automatic speed shows a run the same way, whichever speed was chosen before', async () => {
+  const { store } = await paused();
+  for (const rate of [1, 1 / 200]) {
+    store.setRate(rate);
+    store.setAuto(true);
+    expect(store.getState().playback.rate).toBe(1 / 20);
+  }
+});
+
 test('automatic speed slows down near the election and ends when a rate is chosen', async () => {
   const { store, page } = await paused();
   store.setAuto(true);
