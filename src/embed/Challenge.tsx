@@ -86,7 +86,7 @@ function Asking({ embed, challenge, quiz, words }: AskingProps) {
   const [prediction, setPrediction] = usePrediction(quiz);
   const wording = useMemo(() => wordingOf(situation, words, contents, texts), [situation, words, contents, texts]);
   const title = contents.titles[id as keyof typeof contents.titles];
-  const question = wording.fill(words.ask[situation.ask ?? 'ask']);
+  const { question } = wording;
   const report = useReport(embed, fullPage(''), {
     challenge,
     quiz,

@@ -157,7 +157,7 @@ function useChallenge(
     else byLecturer.onAnswer(situation.parts.map((part) => pickOf(prediction, part)));
   };
   useFollowedLecturer(player, byLecturer);
-  const asked = wording.fill(words.ask[situation.ask ?? 'ask']);
+  const asked = wording.question;
   const brief = isBrief(asked, situation, texts.language) ? ' is-brief' : '';
   const shared = { situation, words, wording, prediction };
   const server = situation.parts.find(({ choices, form }) => form === 'one' && choices[0].type === 'server');

@@ -4,6 +4,8 @@ import type { AnswerChoice, ChosenIndexes, QuestionPart, Situation } from '../..
 
 /** The texts needed to describe a situation. */
 export interface Wording {
+  /** Begins with the protocol unless that is Raft: the answer depends on it. */
+  readonly question: string;
   /** A text of the challenge with its values filled in. */
   fill(template: string): string;
   choice(choice: AnswerChoice): string;
@@ -41,7 +43,10 @@ export function wordingOf(
         return contents.choices.log(one.terms.map((term) => (term === 0 ? contents.choices.hole : term)).join(' '));
     }
   };
+  const asked = fill(words.ask[puzzle.ask ?? 'ask']);
+  const protocol = puzzle.run.protocol as keyof ChallengeContents['topics'] | undefined;
   return {
+    question: protocol === undefined ? asked : common.labelled(contents.topics[protocol], asked),
     fill,
     choice,
     answer: ({ choices }, answer) => {

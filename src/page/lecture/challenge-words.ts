@@ -13,13 +13,13 @@ export function cueWordsOf(
   contents: ChallengeContents,
   texts: Texts,
 ): { readonly question: CueWords; readonly answer: CueWords; readonly parts: Poll['parts'] } {
-  const { parts, ask = 'ask', outcome } = situation;
+  const { parts, outcome } = situation;
   const wording = wordingOf(situation, words, contents, texts);
   const { asked, labelled } = texts.common;
   const labelOf = (part: QuestionPart) => wording.fill(words.parts[part.id]);
   const answers = parts.map((part) => labelled(labelOf(part), wording.answer(part, part.answer)));
   const why = wording.fill(words.why[outcome]);
-  const question = wording.fill(words.ask[ask]);
+  const { question } = wording;
   return {
     question: {
       caption: question,

@@ -75,7 +75,7 @@ function Exercise({ texts, question, sheet, number }: ExerciseProps) {
   return (
     <li className="exercise">
       <h3>
-        <b>{number}</b> {wording.fill(words.ask[situation.ask ?? 'ask'])}
+        <b>{number}</b> {wording.question}
       </h3>
       <Pictures
         situation={situation}

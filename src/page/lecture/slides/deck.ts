@@ -1,7 +1,7 @@
 /** A lecture as slides for reveal.js: a page that opens from its folder, without a server. */
 
 import { encodeRun } from '../../../engine/protocols/link';
-import { embedAddress } from '../../../engine/share/embed';
+import { embedAddress } from '../../../engine/share/embed-address';
 import { escapeHtml } from '../../../engine/share/text';
 import { groupRun } from '../../../engine/sim';
 import type { Language } from '../../../i18n';
