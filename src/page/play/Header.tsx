@@ -7,6 +7,7 @@ import { BackLink } from '../shared/BackLink';
 import { contextOf, useRecorded } from '../shared/context';
 import { useLayout } from '../shared/layout';
 import { lazyComponent } from '../shared/lazy';
+import { protocolItems } from '../shared/menus/protocol-items';
 import { PageHeader } from '../shared/PageHeader';
 import { useRuleNames } from '../shared/rules-off';
 import { entry, SERVERS, suits, useAppStore, useFrame, useStore } from '../store';
@@ -27,7 +28,7 @@ const HeaderMenu = lazyComponent<object>(
 /** The header of the sandbox, with a row for what belongs to this run. */
 export function Header({ back, hasFew, isTaken }: HeaderProps) {
   const { form, lecture } = useLayout();
-  const title = back === null ? <RunName /> : <BackLink back={back} />;
+  const title = back === null ? <ProtocolButton /> : <BackLink back={back} />;
   const menu = (
     <>
       <RulesOff />
@@ -104,6 +105,29 @@ function RunName() {
     );
   }
   return name === null ? null : <span className="head__run">{name}</span>;
+}
+
+/** On phones, in place of the row of protocols. A recording and a reader's code are none of them. */
+function ProtocolButton() {
+  const { app, common, own } = useTexts();
+  const { id } = useStore(({ session }) => session.trace.kit);
+  const names: Readonly<Record<string, string | undefined>> = app.header.protocols;
+  const recorded = useRecorded();
+  const hasCode = useStore(({ session }) => session.run.config.code !== undefined);
+  if (recorded || hasCode) return <RunName />;
+  const name = names[id] ?? own?.name ?? '';
+  return (
+    <MenuButton
+      bare
+      className="head__protocol"
+      label={common.labelled(app.header.protocol, name)}
+      items={() => protocolItems(app.header.protocols, id)}
+    >
+      <b>{name}</b>
+      <Icon name="chevron" size={12} />
+      <RunName />
+    </MenuButton>
+  );
 }
 
 const ON_SERVERS = ['addServer', 'members', 'restartAll', 'alignTimers', 'spreadTimers'] as const;

@@ -1,10 +1,10 @@
 import { aboutLanguage, nextLanguage, useTexts } from '../../../i18n';
 import { Icon, MenuButton, type MenuItem } from '../../../ui';
-import { protocolAddress } from '../../route';
 import { type EntryId, entry, labelOf, suits, useAppStore } from '../../store';
 import { contextOf } from '../context';
 import { useLayout } from '../layout';
 import { availablePages } from '../PageHeader';
+import { protocolItems } from './protocol-items';
 
 const ENTRIES: readonly (EntryId | null)[] = [
   'newCluster',
@@ -101,13 +101,7 @@ export function HeaderMenu() {
         type: 'group',
         id: 'protocol',
         label: texts.app.header.protocol,
-        items: Object.entries(texts.app.header.protocols).map(([id, label]) => ({
-          type: 'item',
-          id: `protocol-${id}`,
-          label,
-          checked: id === kit.id,
-          onSelect: go(protocolAddress(id)),
-        })),
+        items: protocolItems(texts.app.header.protocols, kit.id),
       },
       ...groups,
       { type: 'rule' },
