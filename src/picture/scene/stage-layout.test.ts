@@ -10,6 +10,15 @@ const servers = fc.integer({ min: 3, max: 9 });
 const size = fc.record({ width: fc.integer({ min: 320, max: 1400 }), height: fc.integer({ min: 260, max: 1000 }) });
 
 describe('stage layout', () => {
+  test('in an embed of the usual size, servers without letters become smaller instead of losing their words', () => {
+    const options = { r: 30, beside: true, roles: ['shares its history'], details: [''] };
+    const embed = { width: 410, height: 256 };
+    expect(layoutStage(5, embed, options)).toMatchObject({ r: 30, lines: 0 });
+    const { r, lines } = layoutStage(5, embed, { ...options, needsWords: true });
+    expect(lines).toBe(1);
+    expect(r).toBeGreaterThan(22);
+  });
+
   test('servers and their isolation walls are inside the box, in ring order from the top', () => {
     fc.assert(
       fc.property(servers, size, (count, box) => {

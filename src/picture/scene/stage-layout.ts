@@ -65,6 +65,8 @@ interface LayoutOptions {
   readonly least?: number;
   /** Tries labels of two lines next to the servers first, however narrow the stage is. */
   readonly beside?: boolean;
+  /** Badges have no letters, so only words tell what a server does. */
+  readonly needsWords?: boolean;
   /** No words next to the servers. */
   readonly wordless?: boolean;
   /** At most two lines, below the servers if possible. For lectures, where servers are large. */
@@ -104,9 +106,10 @@ interface Attempt {
 }
 
 /** Sizes and numbers of lines to try, best first. Lines are dropped before the marks become unreadable. */
-function trialsFor(full: number, oneLine: number): Attempt[] {
+function trialsFor(full: number, { beside, needsWords }: LayoutOptions): Attempt[] {
+  const ofLines = [needsWords ? 8.5 : 5, beside ? 2.6 : 1.1, 0.6, 0];
   const trials = SHRINK.flatMap((scale) => [3, 2, 1, 0].map((lines) => ({ r: full * scale, lines })));
-  const cost = ({ r, lines }: Attempt) => (1 - r / full) * 4 + Math.max(0, 30 - r) * 0.35 + [5, oneLine, 0.6, 0][lines];
+  const cost = ({ r, lines }: Attempt) => (1 - r / full) * 4 + Math.max(0, 30 - r) * 0.35 + ofLines[lines];
   return trials.filter(({ r }) => r >= RADIUS_MIN).sort((a, b) => cost(a) - cost(b));
 }
 
@@ -128,7 +131,7 @@ export function layoutStage(servers: number, size: Size, options: LayoutOptions 
   const { details = DETAILS, notes = [] } = options;
   const isOneLine = narrow || [...details, ...notes].every((text) => text === '');
   const most = options.wordless ? 0 : isOneLine ? 1 : options.beside || options.below ? 2 : 3;
-  for (const { r, lines } of trialsFor(full, options.beside ? 2.6 : 1.1)) {
+  for (const { r, lines } of trialsFor(full, options)) {
     if (lines > most) continue;
     for (const mode of modes) {
       const layout = tryLayout(servers, size, r, lines, mode, options);

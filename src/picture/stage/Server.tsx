@@ -190,10 +190,13 @@ function Disk({ r }: { r: number }) {
 }
 
 /** The position of a label's text, relative to the server's centre. Moved inwards if the stage would clip it. */
-function labelX({ places, size }: Layout, id: number, text: string | null, fontSize: number): number {
+function labelX({ places, size, r }: Layout, id: number, text: string | null, fontSize: number): number {
   const place = places[id - 1];
-  const { x, anchor } = place.label;
+  const { anchor, box } = place.label;
   const width = textWidth(text ?? '', fontSize) * 1.05;
+  // Above or below a server at the side, the text keeps outwards: messages pass on the inside.
+  const side = anchor === 'middle' ? Math.trunc(Math.cos(place.angle) / 0.8) : 0;
+  const x = place.label.x + side * Math.round(Math.min(r, Math.max(0, box.width - width) / 2));
   const before = anchor === 'start' ? 0 : anchor === 'end' ? width : width / 2;
   const least = before + 2 - place.x;
   const most = size.width - 2 - (width - before) - place.x;

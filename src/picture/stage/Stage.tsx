@@ -111,7 +111,8 @@ export function Stage(props: StageProps) {
   const layout = useMemo(() => {
     const labels = brief || size.width < NARROW ? usualLabels(texts, count) : longestLabels(texts, count);
     const notes = noteRoom === '' ? [] : noteRoom.split('\n');
-    return layoutStage(count, size, { r: radius, below, wordless, least, beside: brief, ...labels, notes });
+    const needsWords = texts.letters.leader === '';
+    return layoutStage(count, size, { r: radius, below, wordless, needsWords, least, beside: brief, ...labels, notes });
   }, [count, size, radius, below, wordless, least, texts, brief, noteRoom]);
   const areLabelsShown = layout.lines > 0;
   const { onLabels } = props;

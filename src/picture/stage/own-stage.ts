@@ -11,7 +11,7 @@ export function ownStage(
   tells: OwnWords['tells'] = () => '',
 ) {
   const says: Texts['stage']['says'] = ({ state, numbers }) => words.states[state]?.(numbers) ?? '';
-  const states = Object.values(words.states).map((say) => say([999, 5, 3]));
+  const statesWith = (number: number) => Object.values(words.states).map((say) => say([number, 5, 3]));
   const { app, common, stage } = texts;
   return {
     ...texts,
@@ -25,8 +25,8 @@ export function ownStage(
       canCommit: words.majorities[protocol] ?? words.sides.canCommit,
       letters: { follower: '', precandidate: '', candidate: '', leader: '' },
       says,
-      states,
-      usualStates: states,
+      states: statesWith(999),
+      usualStates: statesWith(99),
       pausedRole: () => words.status.paused,
       describe: (id: number, state: string, _: number, rest: readonly string[]) =>
         common.parts([common.server(id), state, ...rest]),
