@@ -352,7 +352,8 @@ export const protocols = {
       `Somebody has crashed and forgotten what it had said. ${s} no longer counts that, and waits.`,
     doViewChange: ({ s, n }) => `A majority has called for view ${n}. ${s} sends its log to the next primary.`,
     joinViewChange: ({ s, n }) => `${s} hears the call for view ${n} and joins it.`,
-    startViewChange: ({ s, n }) => `${s} has waited long enough. It calls for view ${n}, which has another primary.`,
+    startViewChange: ({ s, n }) =>
+      `${s} has waited long enough. It calls for view ${n}, in which the next in line leads.`,
     askRecovery: ({ s }) => `${s} is back and remembers nothing. It asks everybody.`,
     repeatRecovery: ({ s }) => `Too few have told ${s} where things stand. It asks again.`,
     rejoinEmpty: ({ s }) => `${s} is back and remembers nothing, but acts as if it did.`,
