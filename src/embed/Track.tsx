@@ -1,5 +1,5 @@
-import { type KeyboardEvent, type PointerEvent, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
-import type { Mark } from '../engine/trace/trace';
+import { type KeyboardEvent, type PointerEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import type { Mark, Trace } from '../engine/trace/trace';
 import { EMBED, useTexts } from '../i18n';
 import { useAppStore, useFrame, useStore } from '../page/store';
 import { type Axis, timeAt, xAt } from '../picture/scene/axis';
@@ -7,7 +7,7 @@ import { keepMoves } from '../picture/stage/keep-moves';
 import { Badge } from '../picture/stage/marks';
 import { useSize } from '../ui';
 import { useEmbedModel, useEmbedState, useStop } from './context';
-import { endOf, marksUntil, roomFor } from './look-ahead';
+import { endOf, findMarksAhead, roomFor } from './look-ahead';
 import type { Content } from './open';
 
 const SIDE = 12;
@@ -74,8 +74,13 @@ function useAxis(width: number) {
   // A run without an end grows in steps of an eighth, so that the scale does not change all the time.
   const horizon = useFrame(useMemo(() => () => grown(trace.horizon), [trace]));
   const end = endOf(run, until, horizon);
+  const [ahead, setAhead] = useState<{ readonly trace: Trace; readonly marks: readonly Mark[] } | null>(null);
+  useEffect(() => findMarksAhead(trace, end, (marks) => setAhead({ trace, marks })), [trace, end]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the trace grows in place, up to its horizon.
-  const marks = useMemo(() => marksUntil(trace, end), [trace, end, horizon]);
+  const marks = useMemo(
+    () => [...(ahead?.trace === trace && ahead.marks.length > trace.marks.length ? ahead.marks : trace.marks)],
+    [trace, ahead, horizon],
+  );
   const axis = useMemo(
     (): Axis => ({ from: 0, to: end, left: SIDE, right: Math.max(SIDE + 1, width - SIDE) }),
     [end, width],

@@ -20,11 +20,31 @@ export function endOf(run: AnyRun, until: Microseconds | null, horizon: Microsec
 
 /** Key moments up to the end of the slider, including those that are not simulated yet. */
 export function marksUntil(trace: Trace, end: Microseconds): readonly Mark[] {
-  if (trace.horizon >= end || end - trace.horizon > AHEAD_MOST) return trace.marks.filter(({ at }) => at <= end);
+  if (!isAhead(trace, end)) return trace.marks.filter(({ at }) => at <= end);
   const ahead = fork(trace, trace.run);
   extend(ahead, end);
   return ahead.marks;
 }
+
+/** How much is simulated in one task. */
+const STRETCH: Microseconds = 200 * MILLISECOND;
+
+/** The same in short tasks, for what is not simulated yet. Returns a function that stops it. */
+export function findMarksAhead(trace: Trace, end: Microseconds, onFound: (marks: readonly Mark[]) => void): () => void {
+  if (!isAhead(trace, end)) return () => undefined;
+  const ahead = fork(trace, trace.run);
+  let time = trace.horizon;
+  const goOn = () => {
+    time = Math.min(end, time + STRETCH);
+    extend(ahead, time);
+    if (time < end) timer = setTimeout(goOn);
+    else onFound(ahead.marks);
+  };
+  let timer = setTimeout(goOn);
+  return () => clearTimeout(timer);
+}
+
+const isAhead = ({ horizon }: Trace, end: Microseconds) => horizon < end && end - horizon <= AHEAD_MOST;
 
 /** The types that get a mark, most important first. */
 const SHOWN: readonly MarkType[] = ['leader', 'crash', 'election', 'cut', 'restart', 'heal', 'members', 'snapshot'];
