@@ -1,7 +1,8 @@
 /** Challenges embedded in other pages, and the messages and errors that those pages receive. */
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
-import { type EmbedOptions, embedAddress } from '../src/engine/share/embed';
+import type { EmbedOptions } from '../src/engine/share/embed';
+import { embedAddress } from '../src/engine/share/embed-address';
 import { findChallenge, type Situation, situationOf } from '../src/lessons/challenges';
 import { accessibilityFaults } from './axe.ts';
 import { servedSites } from './hosts/sites';

@@ -3,7 +3,7 @@ import { type Browser, expect, type Frame, type FrameLocator, type Page, test } 
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { transformWithOxc } from 'vite';
-import { embedAddress } from '../src/engine/share/embed';
+import { embedAddress } from '../src/engine/share/embed-address';
 import { snippetOf } from '../src/engine/share/snippet';
 import { servedSites } from './hosts/sites';
 

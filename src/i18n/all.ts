@@ -1,8 +1,8 @@
 /** Every text of every language at once, for tests, the build and the gallery. The page loads one language in parts. */
 
-import type { Notes, Spoken, Why } from './first-parts';
+import type { More, Notes, Spoken, Why } from './first-parts';
 import { folderOf, type Language } from './language';
-import type { ClientTexts, Inspector, More, Scenes } from './parts';
+import type { ClientTexts, Inspector, Scenes } from './parts';
 import type { Texts } from './react';
 
 const FILES = import.meta.glob<Record<string, unknown>>(

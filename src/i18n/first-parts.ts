@@ -1,5 +1,6 @@
 /** The parts of the texts that something names before its first picture. The others are in `parts.ts`. */
 import type { embed } from './en/embed';
+import type { more } from './en/more';
 import type { notes } from './en/notes';
 import type { ownProtocol } from './en/own-protocol';
 import type { protocolStage } from './en/protocol-stage';
@@ -49,3 +50,7 @@ export const NOTES = partOf(import.meta.glob<typeof notes>('./*/notes.ts', { imp
 /** Functions of a server that readers write. */
 export type WrittenTexts = typeof written;
 export const WRITTEN = partOf(import.meta.glob<typeof written>('./*/written.ts', { import: 'written' }));
+
+/** Dialogs and sheets. */
+export type More = typeof more;
+export const MORE = partOf(import.meta.glob<typeof more>('./*/more.ts', { import: 'more' }));

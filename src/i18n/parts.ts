@@ -9,7 +9,6 @@ import type { lab } from './en/lab';
 import type { lecture } from './en/lecture';
 import type { lectures } from './en/lectures';
 import type { levels } from './en/levels';
-import type { more } from './en/more';
 import type { newer } from './en/newer';
 import type { previews } from './en/previews';
 import type { reader } from './en/reader';
@@ -98,10 +97,6 @@ export function useSceneName(id: string | null): string | null {
 
 export type Inspector = typeof inspector;
 export const INSPECTOR = partOf(import.meta.glob<typeof inspector>('./*/inspector.ts', { import: 'inspector' }));
-
-/** Dialogs and sheets. */
-export type More = typeof more;
-export const MORE = partOf(import.meta.glob<typeof more>('./*/more.ts', { import: 'more' }));
 
 /** Questions to a class. */
 export type HallWords = typeof hall;

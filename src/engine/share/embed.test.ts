@@ -1,15 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import {
-  EMBED_ALLOW,
-  EMBED_DEFAULTS,
-  EMBED_NAMES,
-  EMBED_VIEWS,
-  type EmbedOptions,
-  embedAddress,
-  readEmbed,
-  writeEmbed,
-} from './embed';
+import { EMBED_ALLOW, EMBED_DEFAULTS, EMBED_NAMES, EMBED_VIEWS, type EmbedOptions, readEmbed } from './embed';
+import { embedAddress, writeEmbed } from './embed-address';
 import { SNIPPETS, snippetOf } from './snippet';
 
 const read = (text: string) => readEmbed(new URLSearchParams(text), ['en', 'zh-CN']);

@@ -3,7 +3,6 @@
  * names. Unknown names and invalid values fall back to the defaults and are reported as faults; nothing throws.
  */
 import { PREPARED_PROTOCOLS, type ProtocolId } from '../protocols/list';
-import { USUAL_PROTOCOL } from '../protocols/usual';
 import type { Microseconds } from '../sim';
 import { formatTime, readTime } from './instant';
 import { LIMITS } from './limits';
@@ -58,9 +57,6 @@ export interface EmbedOptions {
   readonly origin: string | null;
 }
 
-/** Of a new cluster, if nothing else is said. */
-const SERVERS = 5;
-
 export type EmbedName = keyof EmbedOptions;
 
 export const EMBED_DEFAULTS: EmbedOptions = {
@@ -91,7 +87,7 @@ export const EMBED_DEFAULTS: EmbedOptions = {
 };
 
 /** How an option is written as text. `read` returns undefined for invalid text. */
-interface EmbedParameter<Value> {
+export interface EmbedParameter<Value> {
   read(text: string): Value | undefined;
   write(value: Value): string;
 }
@@ -142,7 +138,7 @@ function someOf<Value extends string>(all: readonly Value[], words: Readonly<Rec
   };
 }
 
-const PARAMETERS: { readonly [Name in EmbedName]: EmbedParameter<EmbedOptions[Name]> } = {
+export const PARAMETERS: { readonly [Name in EmbedName]: EmbedParameter<EmbedOptions[Name]> } = {
   protocol: choice(...PREPARED_PROTOCOLS),
   scenario: matching(ID),
   story: matching(ID),
@@ -216,30 +212,6 @@ export function readEmbed(
     else options[name] = value;
   }
   return { options: options as unknown as EmbedOptions, faults };
-}
-
-/** The options as texts, in order, without those that say what is usual. */
-export function writeEmbed(options: Partial<EmbedOptions>): readonly (readonly [EmbedName, string])[] {
-  const isUsual = (options.protocol ?? USUAL_PROTOCOL) === USUAL_PROTOCOL;
-  // Other protocols begin with a scenario, unless a number of servers is given.
-  const usual = { ...EMBED_DEFAULTS, protocol: USUAL_PROTOCOL, servers: isUsual ? SERVERS : null };
-  return EMBED_NAMES.flatMap((name) => {
-    const value = options[name];
-    if (value === undefined || value === null) return [];
-    const { write } = PARAMETERS[name] as EmbedParameter<unknown>;
-    const text = write(value);
-    return usual[name] !== null && write(usual[name]) === text ? [] : [[name, text]];
-  });
-}
-
-/** The relative address of an embed. Long values come after the `#`, so they are not sent to the server. */
-export function embedAddress(options: Partial<EmbedOptions>, file = 'embed.html'): string {
-  const fields = writeEmbed(options);
-  const join = (some: typeof fields) =>
-    some.map(([name, text]) => `${name}=${encodeURIComponent(text).replaceAll('%2C', ',').replaceAll('%3A', ':')}`);
-  const query = join(fields.filter(([name]) => name !== 'run'));
-  const hash = join(fields.filter(([name]) => name === 'run'));
-  return [file, query.length > 0 ? `?${query.join('&')}` : '', hash.length > 0 ? `#${hash[0]}` : ''].join('');
 }
 
 function readInstant(text: string): EmbedInstant | undefined {

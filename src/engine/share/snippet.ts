@@ -2,7 +2,8 @@
  * Code for embedding a figure in other pages. It always includes the size, so that the page does not shift while
  * loading.
  */
-import { type EmbedOptions, embedAddress, writeEmbed } from './embed';
+import type { EmbedOptions } from './embed';
+import { embedAddress, writeEmbed } from './embed-address';
 import { usualSize } from './embed-size';
 import { checksum, escapeHtml } from './text';
 

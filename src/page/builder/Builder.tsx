@@ -8,7 +8,8 @@ import {
   useRef,
   useState,
 } from 'react';
-import { type EmbedOptions, embedAddress } from '../../engine/share/embed';
+import type { EmbedOptions } from '../../engine/share/embed';
+import { embedAddress } from '../../engine/share/embed-address';
 import { SLIDE_FRAMES, SNIPPETS, snippetOf } from '../../engine/share/snippet';
 import { BUILDER, PROTOCOLS, useLater, useTexts } from '../../i18n';
 import { Button, Check, Segments, useSize } from '../../ui';

@@ -2,7 +2,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { decodeRun, encodeRun } from '../../engine/protocols/link';
 import { PREPARED_PROTOCOLS } from '../../engine/protocols/list';
 import { loadProtocol, loadProtocols } from '../../engine/protocols/loaded';
-import { embedAddress } from '../../engine/share/embed';
+import { embedAddress } from '../../engine/share/embed-address';
 import { formatTime } from '../../engine/share/instant';
 import { createRun, SECOND } from '../../engine/sim';
 import { clusterAt, createTrace, extend } from '../../engine/trace/history';

@@ -24,7 +24,8 @@ import { crossPath, RING, selectionPath, wakePath } from '../scene/paths';
 import { Ballot } from './Ballot';
 import { useStageEvents } from './events';
 import { ballotsOf } from './labels';
-import { lookOf, MessageGlyph, TermChip } from './marks';
+import { MessageGlyph } from './MessageGlyph';
+import { lookOf, TermChip } from './marks';
 import type { FrameSource, StageTarget } from './types';
 
 /** What a sentence names. Nothing at all means that everything is equally important. */

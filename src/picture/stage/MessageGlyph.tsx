@@ -1,0 +1,73 @@
+/** A message that stands still, as in legends. */
+import type { MessageMark } from '../../engine/raft';
+import { termClass } from '../draw/looks';
+import { type Glyph, type GlyphPart, glyphOf } from '../scene/glyphs';
+import './stage.css';
+
+interface MessageGlyphProps {
+  kind: MessageMark;
+  /** The terms of its entries. */
+  terms?: readonly number[];
+  x?: number;
+  y?: number;
+  /** 1 is the size in the legend, where a tag with one entry is 43 by 28 pixels. */
+  scale?: number;
+  /** Where it points, clockwise from 3 o'clock. */
+  degrees?: number;
+  state?: 'flying' | 'doomed' | 'lost';
+  /** Without numbers. */
+  plain?: boolean;
+}
+
+/** A message centred at (x, y). */
+export function MessageGlyph(props: MessageGlyphProps) {
+  const { kind, terms = [], x = 0, y = 0, scale = 1, degrees = 0, state = 'flying', plain } = props;
+  const glyph = glyphOf({ mark: kind, terms }, scale, false, plain);
+  return (
+    <g className={`message hue-${glyph.hue} is-${state}`} transform={`translate(${x} ${y}) rotate(${degrees})`}>
+      <GlyphParts glyph={glyph} degrees={degrees} />
+    </g>
+  );
+}
+
+function GlyphParts({ glyph, degrees }: { glyph: Glyph; degrees: number }) {
+  return glyph.parts.map((part) => <GlyphElement key={`${part.part} ${part.x}`} part={part} degrees={degrees} />);
+}
+
+function GlyphElement({ part, degrees }: { part: GlyphPart; degrees: number }) {
+  const { x, y } = part;
+  switch (part.shape) {
+    case 'path':
+      return (
+        <path
+          className={`glyph-${part.part}`}
+          d={part.d}
+          transform={`translate(${x} ${y}) rotate(${part.upright ? -degrees : 0})`}
+        />
+      );
+    case 'circle':
+      return <circle className={`glyph-${part.part}`} cx={x} cy={y} r={part.radius} />;
+    case 'cell':
+      return (
+        <rect
+          className={`glyph-cell ${termClass(part.term)}`}
+          x={x - part.size / 2}
+          y={y - part.size / 2}
+          width={part.size}
+          height={part.size}
+          rx={2.5}
+        />
+      );
+    case 'text':
+      return (
+        <text
+          className={`glyph-number ${part.term === null ? 'is-count' : termClass(part.term)}`}
+          x={x}
+          y={y + part.size * 0.345}
+          fontSize={part.size}
+        >
+          {part.text}
+        </text>
+      );
+  }
+}
