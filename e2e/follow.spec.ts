@@ -1,7 +1,8 @@
 /** Embeds that follow each other: in a real speaker view, an audience page, a preview and a sandbox. */
 import { readFile } from 'node:fs/promises';
 import { expect, type Frame, type Page, test } from '@playwright/test';
-import { type EmbedOptions, embedAddress } from '../src/engine/share/embed';
+import type { EmbedOptions } from '../src/engine/share/embed';
+import { embedAddress } from '../src/engine/share/embed-address';
 import { snippetOf } from '../src/engine/share/snippet';
 import { servedSites } from './hosts/sites';
 
@@ -284,6 +285,41 @@ test('in lecture view it is large and dark, reacts to a remote, advances the dec
   await expect(here).toHaveCount(0);
   await expect(again.locator('html')).not.toHaveAttribute('data-theme', 'projector');
   expect(await stateOf(again)).toMatchObject({ ...seen(last), cue: last.cue });
+  expect(thrown).toEqual([]);
+});
+
+test('what the host loads into one copy opens in the other, whatever its protocol', async ({ page }) => {
+  const thrown: string[] = [];
+  page.on('pageerror', ({ message }) => thrown.push(message));
+  const copy = (options: Partial<EmbedOptions>) => {
+    const address = embedAddress({ protocol: 'paxos', scenario: 'duel', sync: 'loads', ...options });
+    return `<iframe width="600" height="300" src="${sites.build.url}${address.replaceAll('&', '&amp;')}"></iframe>`;
+  };
+  const { origin } = new URL(sites.hosts.url);
+  pages['loads.html'] = `<!doctype html><title>Loads</title>${copy({ origin })}${copy({ role: 'audience' })}`;
+  await page.goto(`${sites.hosts.url}loads.html`);
+  await expect.poll(() => embedsOf(page).length).toBe(2);
+  const [lead, audience] = embedsOf(page);
+  await expectSame(lead, audience);
+  const loads = [
+    [
+      { protocol: 'raft', scenario: 'split-vote', t: 200 },
+      { scenario: 'split-vote', story: null, t: 200 },
+    ],
+    [
+      { story: 'zab', t: 'cue:vote' },
+      { story: 'zab', cue: 'vote', untouched: true },
+    ],
+    [
+      { protocol: 'raft', scenario: 'replication', t: 300 },
+      { scenario: 'replication', story: null, t: 300 },
+    ],
+  ];
+  for (const [what, state] of loads) {
+    await ask(lead, { type: 'load', ...what }, 10_000);
+    for (const frame of [lead, audience]) await expect.poll(() => stateOf(frame)).toMatchObject(state);
+    await expectSame(lead, audience);
+  }
   expect(thrown).toEqual([]);
 });
 

@@ -17,7 +17,7 @@ interface Audience {
  * relies on it.
  */
 export function audienceOf(sync: Sync, now: () => number): Audience {
-  const all = [...Object.keys(FOLLOW_READERS), 'place'];
+  const all = [...Object.keys(FOLLOW_READERS), 'content', 'place'];
   let strayed = false;
   let heardAt = now();
   const known = () => sync.value('time') as TimeShown | undefined;

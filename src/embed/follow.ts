@@ -18,6 +18,7 @@ import {
 import { audienceOf } from './audience';
 import { placeInDeck } from './deck';
 import { endWhenOver } from './ending';
+import { CONTENT_READER, watchContent } from './follow-content';
 import type { Inbox } from './host';
 import { filterMessages, refuse } from './message-filter';
 import type { Embed, SyncedCopies } from './model';
@@ -51,7 +52,7 @@ export function join(embed: Embed, inbox: Inbox): () => void {
     id: newToken(),
     role: role ?? 'presenter',
     wire,
-    readers: { ...FOLLOW_READERS, place: PLACE_READER, hall: LECTURE_READER },
+    readers: { ...FOLLOW_READERS, content: CONTENT_READER, place: PLACE_READER, hall: LECTURE_READER },
     digest: () => digestOf(store),
     now: () => store.now(),
   });
@@ -84,6 +85,11 @@ function keepWith(embed: Embed, all: Sync, isEcho: boolean, inbox: Inbox): () =>
     () => runsOf(embed),
   );
   const place = watchPlace(embed, sync);
+  const stopContent = watchContent(embed, sync, (content) => {
+    place.quietly(() => following.quietly(() => embed.show(content)));
+    const position = sync.value('place') as SyncedPosition | undefined;
+    if (position !== undefined) place.follow(position);
+  });
   const copies = createCopies(all, following);
   // An audience continues what the lecturer started, but the lecturer decides where it ends.
   const isLed = () =>
@@ -118,7 +124,7 @@ function keepWith(embed: Embed, all: Sync, isEcho: boolean, inbox: Inbox): () =>
   });
   return () => {
     for (const timer of timers) clearTimeout(timer);
-    for (const end of [stop, following.end, place.end, messageFilter.end]) end();
+    for (const end of [stop, stopContent, following.end, place.end, messageFilter.end]) end();
   };
 }
 
@@ -217,16 +223,20 @@ function watchPlace(embed: Embed, sync: Sync) {
     watch();
     tell();
   });
+  const quietly = (work: () => void) => {
+    isFollowing = true;
+    work();
+    isFollowing = false;
+  };
   watch();
   return {
     shown,
+    quietly,
     follow: ({ story, index, goal }: SyncedPosition) => {
       const { player, content } = embed.state();
       const last = (content.story?.stops.length ?? 0) - 1;
       if (player === null || content.story?.chapter.id !== story || index > last || (goal ?? 0) > last) return;
-      isFollowing = true;
-      player.follow({ index, goal });
-      isFollowing = false;
+      quietly(() => player.follow({ index, goal }));
     },
     end: () => {
       stop();

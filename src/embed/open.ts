@@ -64,6 +64,8 @@ export interface OpenedChallenge extends Opened {
 }
 
 export interface Content {
+  /** The options that named it. */
+  readonly what: What;
   /** Of a new cluster. */
   readonly protocol: ProtocolId;
   /** Null for a new cluster. */
@@ -94,6 +96,7 @@ async function find(what: What): Promise<Content> {
   const cue = what.t.type === 'cue' ? what.t.id : null;
   // What cannot be opened gives way to a new cluster.
   const plain: Content = {
+    what,
     protocol: what.protocol ?? USUAL_PROTOCOL,
     run: null,
     time,

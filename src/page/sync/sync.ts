@@ -2,6 +2,7 @@
 import { isRecord } from '../../engine/base';
 import { findKit, loadProtocol } from '../../engine/protocols/loaded';
 import { protocolInLink } from '../../engine/protocols/named';
+import { USUAL_PROTOCOL } from '../../engine/protocols/usual';
 import { readMessage, type SyncRole } from './message';
 import { type RegisterReader, Replica } from './replica';
 import type { Wire } from './wire';
@@ -53,9 +54,10 @@ const PEER_TIMEOUT = 70_000;
 function missingProtocol(data: unknown): string | null {
   const message = readMessage(data);
   const shown = message?.type === 'sync:set' ? message.registers.run?.value : null;
-  const protocol = isRecord(shown) && typeof shown.run === 'string' ? protocolInLink(shown.run) : null;
+  if (!isRecord(shown) || typeof shown.run !== 'string') return null;
+  const protocol = protocolInLink(shown.run) ?? USUAL_PROTOCOL;
   // What readers wrote is loaded only where it may run.
-  return protocol === null || protocol === 'own' || findKit(protocol) !== null ? null : protocol;
+  return protocol === 'own' || findKit(protocol) !== null ? null : protocol;
 }
 
 export function createSync({ id, role, wire, readers, digest, now }: SyncOptions): Sync {
