@@ -74,6 +74,8 @@ export function act(core: Core, action: AnyAction, continued = false): Result<vo
   if (branch !== undefined) notify(core, { type: 'branchKept', branch: branch.id, name: branch.name });
   else if (!continued) patch(core, 'view', { notice: null });
   jumped(core);
+  // The next frame only shows the action: to go on in it, too, would delay that answer by half.
+  if (playback.playing && core.publisher.isWatched()) core.still ||= 1;
   // Who changes the fate of one message may want to change that of the next.
   const waits = !playback.playing && ['drop', 'deliver', 'duplicate'].includes(action.type);
   const hasTask = core.state.getState().view.task !== null;
