@@ -8,7 +8,7 @@ import type { Begin, Trace } from '../../engine/trace/trace';
 import { callServers } from '../../i18n/server-names';
 import { type Clock, createClock } from './clock';
 import type { Environment, Links } from './environment';
-import type { Playhead } from './playhead';
+import { type Playhead, placePlayhead } from './playhead';
 import { createPublisher, type Publisher } from './publisher';
 import { loadSettings } from './settings';
 import {
@@ -229,11 +229,16 @@ export function isAddressDue(core: Core): boolean {
   return core.environment.now() - core.addressedAt >= ADDRESS_INTERVAL;
 }
 
-/** Replaces the run on stage, by another one or by a new version of the same. */
+/**
+ * Replaces the run on stage, by another one or by a new version of the same.
+ *
+ * @param goal where to go from `time`, before anybody hears of the run: synced windows send it with its instant
+ */
 export function replaceSession(
   core: Core,
   next: Omit<PageSession, 'revision' | 'undoable' | 'watched'>,
   time: Microseconds,
+  goal: Microseconds | null = null,
 ): void {
   const { playhead, state } = core;
   callServers(next.trace.source.origin?.nodes ?? []);
@@ -242,6 +247,7 @@ export function replaceSession(
   playhead.time = time;
   playhead.carry = 0;
   playhead.goal = null;
+  if (goal !== null) placePlayhead(playhead, goal);
   // What a scenario does itself cannot be undone.
   const isOwn = next.scenario === null && !isRecorded(next.trace);
   const undoable = core.past.length > 0 || (isOwn && next.run.actions.length > 0);

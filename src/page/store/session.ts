@@ -179,8 +179,8 @@ export function openRun(
     core,
     { run, group: 1, trace: createTrace(groupRun(run, 1)), branches: [], current: null, scenario },
     0,
+    time,
   );
-  placePlayhead(core.playhead, time);
   patch(core, 'playback', { loop: null, moment: null });
   patch(core, 'view', { selection: null, notice: null, client: 1, comparedTo: null });
   jumped(core);
@@ -226,8 +226,7 @@ export function amend(core: Core, run: AnyRun): void {
   const { time, goal } = core.playhead;
   const trace = fork(core.playhead.trace, groupRun(run, session.group));
   extend(trace, time);
-  replaceSession(core, { ...session, run, trace }, time);
-  if (goal !== null) placePlayhead(core.playhead, goal);
+  replaceSession(core, { ...session, run, trace }, time, goal);
   jumped(core);
 }
 
@@ -287,6 +286,9 @@ export function switchBranch(core: Core, id: number): void {
   core.opened = {};
   const left = branchOf(core, session.current);
   const branches = [...session.branches.filter((other) => other !== branch), left];
+  // If both branches were shown side by side, they still are, in the same places and at the same instant.
+  const { comparedTo, comparedFirst } = core.state.getState().view;
+  const isCompared = comparedTo === id;
   replaceSession(
     core,
     {
@@ -297,12 +299,9 @@ export function switchBranch(core: Core, id: number): void {
       current: nameOf(branch),
     },
     0,
+    isCompared ? left.leftAt : branch.leftAt,
   );
-  // If both branches were shown side by side, they still are, in the same places and at the same instant.
-  const { comparedTo, comparedFirst } = core.state.getState().view;
-  const isCompared = comparedTo === id;
   if (isCompared) patch(core, 'view', { comparedTo: left.id, comparedFirst: !comparedFirst });
-  placePlayhead(core.playhead, isCompared ? left.leftAt : branch.leftAt);
   notify(core, { type: 'branchOpened', branch });
   jumped(core);
 }

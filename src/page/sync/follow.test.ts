@@ -79,6 +79,14 @@ describe('two windows', () => {
     expect(a.sync.peers().get('b')?.digest).toBe(a.digest());
   });
 
+  test('stay at the same instant when another run opens at the one that was shown', () => {
+    const { wire, a, b, seeSame } = two();
+    a.store.openRun(createRun(9), a.store.time());
+    wire.flow();
+    expect(b.store.time()).toBe(100_000);
+    seeSame();
+  });
+
   test('stay in sync when one is hidden, gets no animation frames, and has to seek far', () => {
     const { wire, a, b, seeSame } = two();
     b.page.setHidden(true);
