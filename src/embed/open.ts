@@ -153,7 +153,8 @@ export function createEmbedStore(visibility: Visibility, options: EmbedOptions, 
 /** Shows the content, paused at its instant. */
 export function show(store: AppStore, { servers, seed, speed, loop }: EmbedOptions, content: Content): void {
   if (content.run === null) {
-    store.newCluster(servers ?? SERVERS.usual, seed, { protocol: content.protocol });
+    const { what, protocol } = content;
+    store.newCluster(what.servers ?? servers ?? SERVERS.usual, what.seed ?? seed, { protocol });
     store.pause();
     store.dismissNotice();
     if (content.time > 0) store.seek(content.time);

@@ -25,5 +25,6 @@ export async function loadScenario(name: string): Promise<NamedScenario | null> 
   const { isProtocol, protocolScenario } = await import('./protocols');
   if (!isProtocol(protocol)) return null;
   const { id, run, start, moment } = protocolScenario(protocol, scenario || null);
+  if (scenario !== '' && scenario !== id) return null;
   return { id: scenarioName(protocol, id), run, start, until: moment };
 }
