@@ -162,9 +162,11 @@ test('every server is seen on the stage and in the logs, held sideways, too, whe
     await expect(page.locator(beside)).toBeInViewport({ ratio: 0.9 });
   }
   await open(page, '#protocol=paxos');
+  await page.getByRole('button', { name: /^Crash S/ }).tap();
   await page.getByRole('button', { name: 'Protocol: Paxos' }).tap();
   await page.getByRole('menu').getByText('Zab').tap();
   await expect(page.getByRole('button', { name: 'Protocol: Zab' })).toBeVisible();
+  await expectAbove(page.locator('.notice'), page.locator('#root .stage-svg .server').first(), 'the way back');
   await open(page, '#story=split-votes');
   await page.getByRole('button', { name: /^Next/ }).tap();
   await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', '2');

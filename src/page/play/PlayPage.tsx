@@ -92,6 +92,9 @@ function Panes({ back, canBeCalm, taken }: PanesProps) {
   const layout = useLayout();
   const [menu, setMenu] = useState<TargetMenuState | null>(null);
   const [cutting, setCutting] = useState(false);
+  const kit = useStore(({ session }) => session.trace.kit);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another protocol begins with its own task, not with a line to draw.
+  useEffect(() => setCutting(false), [kit]);
   const recorded = useRecorded();
   const hasPanel = useStore((state) => state.view.panel !== null);
   const hasSheet = useStore(({ view: { panel } }) => panel !== null && !isDialog(panel));
