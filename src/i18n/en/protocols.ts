@@ -511,7 +511,7 @@ export const protocols = {
     },
     'first-leader': {
       title: 'Finding the first leader',
-      see: 'All know equally little, so the highest number wins: S5.',
+      see: 'S5 has won this election: all knew equally little, and it has the highest number.',
       tryIt: 'Crash S5. Who is next?',
     },
     'one-write': {

@@ -437,7 +437,7 @@ export const protocols: typeof english = {
     },
     'first-leader': {
       title: '选出第一个领导者',
-      see: '大家知道的一样少，于是编号最大的 S5 当选。',
+      see: '刚才这一轮是 S5 赢了：大家知道的一样少，而它的编号最大。',
       tryIt: '让 S5 宕机，下一个会是谁？',
     },
     'one-write': {

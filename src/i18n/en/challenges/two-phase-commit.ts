@@ -15,7 +15,7 @@ export const words = {
       no: 'One no is enough. Those who had promised drop {value} again.',
       down: 'No answer isn’t a yes. {first} waits for a while, then calls it off. A single missing server stops every write.',
       after:
-        'All have said yes, so it’s a commit. {who} had its promise on disk before it answered. Once it’s back it will ask, and store {value}.',
+        'All say yes, so it’s a commit. {who} had its promise on disk before it answered. Once it’s back it will ask, and store {value}.',
     },
     rule: 'The coordinator commits once everybody has said yes. After a no, or too long a silence, it calls the write off.',
     change: { ask: 'Crash {first} right now' },

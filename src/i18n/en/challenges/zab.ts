@@ -2,13 +2,15 @@ import type { ProtocolChallenges } from '../../challenges';
 
 export const words = {
   'who-leads': {
-    ask: { ask: '{old} led, and has crashed. Back again, but without {value}: {away}. Who will lead next?' },
+    ask: {
+      ask: '{old} led, and has crashed. {away} had been down and missed {value}, but can vote again. Who will lead next?',
+    },
     parts: { leader: 'Leads next' },
     why: {
-      history: 'The latest history wins. Among those who have {value}, {best} has the greatest number.',
-      number: 'Several servers have {value}. Between them the greatest number decides, and that’s {best}.',
+      history: 'The latest history wins. Among those who have {value}, {best} has the greatest server number.',
+      number: 'Several servers have {value}. Between them the greatest server number decides, and that’s {best}.',
     },
-    rule: 'The server with the latest history is elected. Among equals, the greatest number decides.',
+    rule: 'The server with the latest history is elected. Among equals, the greatest server number decides.',
     change: { ask: 'The same, but only their numbers count' },
   },
   'last-words': {
@@ -22,7 +24,7 @@ export const words = {
       heard:
         '{best} has the latest history, so it’s elected, and everybody copies {value} from it. A write may survive even if nobody had confirmed it.',
       unheard: 'Nobody alive has ever seen {value}. They go on without it, and {old} has to cut it when it returns.',
-      gone: 'Nobody alive has {value}, so the greatest number decides who leads. The write is lost, but its client was never told that it’s done.',
+      gone: 'Nobody alive has {value}, so the greatest server number decides who leads. The write is lost, but its client was never told that it’s done.',
     },
     rule: 'A new leader starts with the latest history among a majority of the servers, and everybody copies it.',
     change: { ask: 'The same, but only their numbers count' },
