@@ -42,6 +42,20 @@ describe.each(OTHER_PROTOCOLS)('%s', (id) => {
     expect(silent.map(({ kind }) => kind).filter((kind) => kind !== 'heartbeatTimeout')).toEqual([]);
   });
 
+  test('playback stops at the first decision of each scenario, and that is a key moment', () => {
+    const firsts = plansOf(id).flatMap((plan) => {
+      const { run, moment } = protocolScenario(id, plan.id);
+      const steps = transitionsOf(run, moment + SECOND);
+      const first = steps.find(({ events }) => events.some(({ type }) => type === 'decide'));
+      // Whoever refuses has decided for itself, before anybody counts.
+      if (first === undefined || (kitOf(run).refusal !== undefined && first.server !== 1)) return [];
+      const isStop = firstStop(steps, [{ type: 'commit' }])?.seq === first.seq;
+      return { id: plan.id, isFound: isStop && markOf(kitOf(run), first) !== null };
+    });
+    expect(firsts.length).toBeGreaterThan(0);
+    expect(firsts.filter(({ isFound }) => !isFound)).toEqual([]);
+  });
+
   test('a message is found by its number and time', () => {
     const { run, moment } = scenario();
     const trace = createTrace(run);

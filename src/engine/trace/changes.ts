@@ -98,7 +98,7 @@ export function requestNews({ kind, events }: RequestStep): RequestNews | null {
 }
 
 /** Whether the server that counts the others found something decided. Raft's commits are too many to be moments. */
-export function isDecision({ events, after }: Pick<AnyTransition, 'events' | 'after'>): boolean {
-  const counts = after?.role === 'candidate' || after?.role === 'leader';
+export function isDecision({ events, before, after }: Change & Pick<AnyTransition, 'events'>): boolean {
+  const counts = after?.role === 'candidate' || after?.role === 'leader' || before?.isProposing === true;
   return counts && events.some(({ type }) => type === 'decide');
 }

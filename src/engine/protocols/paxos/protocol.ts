@@ -435,7 +435,7 @@ class PaxosProtocol extends ProtocolBase<Paxos> implements Protocol<Paxos> {
 
   summary({ status, server }: Node): PaxosSummary {
     const { phase, ballot, promised, accepted, chosen } = server;
-    return { status, phase, ballot, promised, accepted, chosen };
+    return { status, isProposing: phase === 'proposing', phase, ballot, promised, accepted, chosen };
   }
 
   // Shorthands.

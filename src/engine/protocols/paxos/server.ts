@@ -185,6 +185,7 @@ export interface PaxosServer {
 
 export interface PaxosSummary {
   readonly status: HostStatus;
+  readonly isProposing: boolean;
   readonly phase: ProposerPhase;
   readonly ballot: Ballot;
   readonly promised: Ballot;
