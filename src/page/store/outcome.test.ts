@@ -172,3 +172,20 @@ test('Zab: where no side of a cut has a majority, the leader gives up, however o
   extend(trace, outcome);
   expect(transitionAt(trace, outcome)).toMatchObject({ server: 4, before: { role: 'leader' } });
 });
+
+test.each([1, 2, 3, 4, 5, 6])(
+  'Paxos, seed %i: a write without a majority shows a server that asks in vain',
+  async (seed) => {
+    await loadProtocol('paxos');
+    const write = { type: 'clientRequest', client: 1, operation: { type: 'put', key: 'x', value: '8' }, to: null };
+    const actions = [...[3, 4, 5].map((server) => ({ type: 'crash', server })), write].map((action, i) => ({
+      at: i + 1,
+      action,
+    }));
+    const run = emptyRun('paxos', seed, 5, { options: { off: [], mode: 'one' } });
+    const trace = createTrace({ ...run, actions } as AnyRun);
+    const outcome = outcomeAfter(trace, 4);
+    extend(trace, outcome);
+    expect(transitionAt(trace, outcome)).toMatchObject({ kind: 'electionTimeout', before: { role: 'candidate' } });
+  },
+);

@@ -16,8 +16,8 @@ export const lastChance = (trace: Trace, time: Microseconds): Microseconds =>
   time + TRIES * clusterAt(trace, time).timing.electionMax;
 
 /**
- * When the action at an instant has shown what it does: a client has the answer that it was waiting for, or asks again
- * in vain. If none waits, a majority follows a new leader. If neither comes soon, a leader gives up, somebody else asks
+ * When the action at an instant has shown what it does: a client has the answer that it was waiting for, or it or
+ * its server asks again in vain. If none waits, a majority follows a new leader. If neither comes soon, a leader gives up, somebody else asks
  * in vain, or knows what it asked for. Infinity if nothing follows.
  */
 export function outcomeAfter(trace: Trace, time: Microseconds): Microseconds {
@@ -28,8 +28,10 @@ export function outcomeAfter(trace: Trace, time: Microseconds): Microseconds {
   const open = asked
     ? [asked]
     : clients.flatMap(({ id, pending }) => pending.map(({ serial }) => ({ client: id, serial })));
-  const { electionMin } = cluster.timing;
-  const until = lastChance(trace, time);
+  const { electionMin, electionMax } = cluster.timing;
+  let until = lastChance(trace, time);
+  /** The servers that the client has tried, as long as all of them are down. */
+  let tried: Set<ServerId | undefined> | null = new Set();
   let again = NEVER;
   let waits = NEVER;
   let led = NEVER;
@@ -38,6 +40,8 @@ export function outcomeAfter(trace: Trace, time: Microseconds): Microseconds {
   let known = NEVER;
   let fallen: number | null = null;
   let elected: ServerId | null = null;
+  /** Who began to ask the others because of a request. */
+  const askers = new Set<ServerId | null>();
   const isOutcome = (step: AnyTransition): boolean => {
     const { at, kind, flight, rules, server, before, after } = step;
     if (at > until) return true;
@@ -53,15 +57,25 @@ export function outcomeAfter(trace: Trace, time: Microseconds): Microseconds {
     if (isOpen) again = Math.min(again, at);
     // Somebody leads, but not for this client.
     if (isOpen && led < NEVER) waits = Math.min(waits, at);
-    if (asked) return false;
+    // Whoever was asking already asks again sooner. Without a rule there is nothing to say about it.
+    const isAgain = asks(before) && kind.endsWith('Timeout') && rules.length > 0 && at > time + electionMin;
+    if (asked) {
+      if (flight?.packet.type === 'ClientRequest') {
+        if (after?.status === 'up') tried = null;
+        else tried?.add(flight.packet.to);
+      }
+      // The protocol has not had its chance yet.
+      if (isOpen && tried?.has(news.to) === false) until = at + TRIES * electionMax;
+      if (flight?.packet.type === 'ClientRequest' && !asks(before) && asks(after)) askers.add(server);
+      else if (isAgain && askers.has(server)) inVain = Math.min(inVain, at);
+      return false;
+    }
     if (isLeaderChange(step)) elected = server;
     // Whoever gives way to another leader still has to take over its log.
     if (isStepDown(step) && !asks(after)) fallen = server;
     const hasCaughtUp = server !== null && server === fallen && commitChange(step) !== null;
     if (hasCaughtUp || (elected !== null && isFollowed(servers, elected))) led = Math.min(led, at);
     if (led < NEVER && open.length === 0) return true;
-    // Whoever was asking already asks again sooner. Without a rule there is nothing to say about it.
-    const isAgain = asks(before) && kind.endsWith('Timeout') && rules.length > 0 && at > time + electionMin;
     if (asks(before) && !asks(after)) known = Math.min(known, at);
     else if (isStepDown(step)) down = Math.min(down, at);
     else if (isAgain) inVain = Math.min(inVain, at);

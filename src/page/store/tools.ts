@@ -195,7 +195,7 @@ function goBack(core: Core): void {
 function playToAnswer(core: Core, waits: boolean): void {
   const { trace, time } = core.playhead;
   const outcome = outcomeAfter(trace, time);
-  const at = Math.min(outcome, lastChance(trace, time));
+  const at = outcome < Number.POSITIVE_INFINITY ? outcome : lastChance(trace, time);
   const before = core.state.getState().playback.moment;
   const isAsked = before !== null && isAsking(before, time);
   patch(core, 'playback', { moment: { from: time, at, until: at, followed: true, isAsked } });
