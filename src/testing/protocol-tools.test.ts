@@ -42,6 +42,14 @@ describe.each(OTHER_PROTOCOLS)('%s', (id) => {
     expect(silent.map(({ kind }) => kind).filter((kind) => kind !== 'heartbeatTimeout')).toEqual([]);
   });
 
+  test('what clients ask for by themselves is told with its value', () => {
+    const asked = transitionsOf(chaosProtocolRun(id, 5, 5, SECOND), SECOND).filter(({ kind }) => kind === 'client');
+    expect(asked.length).toBeGreaterThan(0);
+    for (const step of asked) {
+      expect(stepSentence(texts, id, step)).toMatch(step.events.length === 0 ? /still waits/ : /client.* \w=\d/i);
+    }
+  });
+
   test('playback stops at the first decision of each scenario, and that is a key moment', () => {
     const firsts = plansOf(id).flatMap((plan) => {
       const { run, moment } = protocolScenario(id, plan.id);

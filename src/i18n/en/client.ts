@@ -40,7 +40,7 @@ const outcome = ({ outcome: type, target, index, value, age, attempts }: Operati
     case 'read':
       return `${value === null || value === '' ? 'is empty' : `is ${value}`}, read at ${formatNumber(index)} after ${formatLength(age)}`;
     case 'fail':
-      if (index === 0) return value === null ? 'refused' : `refused: it is ${value}`;
+      if (index === 0) return value === null ? 'refused' : `refused: the value ${value} came first`;
       return `nothing changed: ${value === null || value === '' ? 'it is empty' : `it is ${value}`}, found at ${formatNumber(index)}`;
     case 'unknown':
       return `gave up after ${formatLength(age)}, outcome unknown`;

@@ -235,6 +235,7 @@ export const protocols = {
   } as Readonly<Record<string, (facts: StepFacts) => string>>,
   /** An event that changes nothing, such as a sign of life. */
   routine: 'Nothing new.',
+  busy: 'The client still waits for an answer, and asks for nothing new.',
   written: ({ s }: StepFacts) => `${s} has finished writing to its disk.`,
   lost: ({ from, to }: StepFacts) => `What ${from} sent to ${to} is lost.`,
   answered: 'The client hears the answer.',

@@ -13,7 +13,7 @@ const outcome = ({ outcome: type, target, index, value, age, attempts }: Operati
     case 'read':
       return `${value === null || value === '' ? '没有值' : `值为 ${value}`}，${formatLength(age)}后在索引 ${formatNumber(index)} 处读到`;
     case 'fail':
-      if (index === 0) return value === null ? '被拒绝' : `被拒绝：当前值为 ${value}`;
+      if (index === 0) return value === null ? '被拒绝' : `被拒绝：已经先选定了值 ${value}`;
       return `没有改变：${value === null || value === '' ? '没有值' : `当前值为 ${value}`}（索引 ${formatNumber(index)}）`;
     case 'unknown':
       return `${formatLength(age)}后放弃，结果未知`;

@@ -187,6 +187,7 @@ export const protocols: typeof english = {
       to === '' ? `客户端想写入 ${value}。` : `客户端请 ${to} 写入 ${value}。`,
   },
   routine: '没有新的变化。',
+  busy: '客户端还在等回复，先不发新的请求。',
   written: ({ s }) => `${s} 已经写入磁盘。`,
   lost: ({ from, to }) => `${from} 发给 ${to} 的消息丢了。`,
   answered: '客户端收到了答复。',

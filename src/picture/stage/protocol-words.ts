@@ -52,6 +52,7 @@ export function stepSentence(texts: ProtocolTexts, protocol: string, step: Step)
   if (told !== null) return told;
   const { kind, flight } = step;
   if (kind === 'diskWrite') return texts.written(factsOf(step));
+  if (kind === 'client') return step.events.length === 0 ? texts.busy : texts.actionsDone.clientRequest(factsOf(step));
   if (flight === null) return texts.routine;
   if (kind === 'lose') return texts.lost(factsOf(step));
   if (flight.packet.type === 'ClientResponse') return texts.answered;
