@@ -82,7 +82,7 @@ test('a scenario with and without its rule, side by side in step', async ({ page
   await both.getByRole('button', { name: 'Go there' }).click();
   await expect(both).toContainText('S1 differs now.');
   await page.keyboard.press('ArrowLeft');
-  await expect(both).toContainText('All servers are the same now.');
+  await expect(both).toContainText('Each server is the same in both now.');
   await both.getByRole('button', { name: /^S3, / }).first().press('Enter');
   const here = both.getByRole('region', { name: 'Branch A' });
   await here.getByRole('button', { name: 'Details' }).click();

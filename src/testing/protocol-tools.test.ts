@@ -1,9 +1,11 @@
 /** The tools of the sandbox on runs of the protocols beside Raft. */
 import { beforeAll, describe, expect, test } from 'vitest';
-import { emptyRun } from '../engine/protocols/config';
+import { emptyRun, withoutRules } from '../engine/protocols/config';
 import { OTHER_PROTOCOLS } from '../engine/protocols/list';
 import { kitOf, loadProtocols } from '../engine/protocols/loaded';
 import { type AnyRun, type ClientResponse, SECOND } from '../engine/sim';
+import { differencesOf } from '../engine/trace/compare';
+import { frameAt } from '../engine/trace/frame-at';
 import { causes, clusterAt, createTrace, extend, transitionsBetween } from '../engine/trace/history';
 import { markOf } from '../engine/trace/marks';
 import { flightLook } from '../engine/trace/message-kinds';
@@ -31,6 +33,13 @@ test('playback stops for a leader of Zab when it takes requests, not when it is 
     expect(steps.find(({ seq }) => seq === stop?.seq)?.rules).toContain('activate');
     expect(stop?.facts.term).toBe(1);
   }
+});
+
+test('side by side, a server differs where it has decided an entry in one run only', () => {
+  const { run, moment } = protocolScenario('viewstamped-replication', 'alone-in-view');
+  const [broken, right] = [run, withoutRules(run, [])].map((one) => frameAt(createTrace(one), moment));
+  expect(differencesOf(broken, right)).toContainEqual(expect.objectContaining({ server: 1, facets: ['log'] }));
+  expect(differencesOf(broken, frameAt(createTrace(run), moment))).toEqual([]);
 });
 
 describe.each(OTHER_PROTOCOLS)('%s', (id) => {

@@ -102,7 +102,7 @@ export function differencesOf(a: Frame, b: Frame): readonly ServerDifference[] {
       found.push({ server: i + 1, facets: [], entries: [1, Number.POSITIVE_INFINITY] });
       continue;
     }
-    const from = firstDifference(one.log, other.log);
+    const from = firstDifference(one.log, other.log, (x, y) => isSame(one.stored?.get(x), other.stored?.get(y)));
     const facets = facetsOf(one, other, from > 0);
     if (facets.length > 0) found.push({ server: one.id, facets, entries: entriesOf(one, other, from) });
   }
@@ -118,7 +118,7 @@ function entriesOf(a: ServerView, b: ServerView, from: Index): readonly [Index, 
 function facetsOf(a: ServerView, b: ServerView, logDiffers: boolean): Facet[] {
   const differs: Record<Facet, boolean> = {
     status: a.status !== b.status,
-    role: a.role !== b.role,
+    role: a.role !== b.role || (a.stored !== null && !isSame(a.says, b.says)),
     term: a.term !== b.term,
     vote: a.votedFor !== b.votedFor,
     // Only Raft has one.
@@ -128,14 +128,18 @@ function facetsOf(a: ServerView, b: ServerView, logDiffers: boolean): Facet[] {
   return (Object.keys(differs) as Facet[]).filter((facet) => differs[facet]);
 }
 
-/** The first index at which two logs differ; 0 if they are equal. */
-export function firstDifference(a: Log, b: Log): Index {
+/**
+ * The first index at which two logs differ; 0 if they are equal.
+ *
+ * @param isSameCell compares what other protocols than Raft keep beside an entry, such as whether it is decided
+ */
+export function firstDifference(a: Log, b: Log, isSameCell = (_: Entry, __: Entry) => true): Index {
   const common = Math.min(a.index, b.index);
   let found = a.index === b.index ? 0 : common + 1;
   let [one, other] = [entryAt(a, common), entryAt(b, common)];
   // Shared entries are one object, so only the entries after them are compared.
   while (one !== null && other !== null && one !== other && one.index > 0) {
-    if (!isSameEntry(one, other)) found = one.index;
+    if (!isSameEntry(one, other) || !isSameCell(one, other)) found = one.index;
     one = one.previous;
     other = other.previous;
   }

@@ -141,7 +141,7 @@ export const timeTools = {
     alike: (said: string): string => `In both, but with different effects: ${said}`,
     differ: (servers: readonly number[]): string =>
       servers.length === 0
-        ? 'All servers are the same now.'
+        ? 'Each server is the same in both now.'
         : `${common.servers(servers)} ${servers.length === 1 ? 'differs' : 'differ'} now.`,
     /** @param facet null for servers that exist in only one of the two. */
     facet: (facet: string | null, servers: readonly number[]): string =>

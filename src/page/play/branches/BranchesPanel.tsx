@@ -203,7 +203,7 @@ function OtherRun({ onClose }: { readonly onClose: () => void }) {
   const { id: protocol, switches: rules } = useStore((state) => state.session.trace.kit);
   const scenarios = scenariosOf(protocol).map(({ id }) => ({ value: id, label: names[id] }));
   const [kind, setKind] = useState<'rule' | 'scenario'>('rule');
-  const [rule, setRule] = useState(rules[0]);
+  const [rule, setRule] = useState(rules.find((one) => run.config.options.off.includes(one)) ?? rules[0]);
   const [scenario, setScenario] = useState(scenarios[0]?.value);
   // A protocol of the reader's own has neither.
   if (rules.length === 0) return null;
