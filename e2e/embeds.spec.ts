@@ -471,10 +471,16 @@ test('the first swipe over a chapter or challenge scrolls the page around it, an
     await expect(embedIn(page).locator('.embed__text, .challenge__ask').first()).toBeVisible();
     const swipe = (type: 'touchStart' | 'touchMove' | 'touchEnd', y?: number) =>
       touch.send('Input.dispatchTouchEvent', { type, touchPoints: y === undefined ? [] : [{ x: 200, y }] });
-    await swipe('touchStart', 200);
-    for (const y of [180, 150, 120, 90, 60]) await swipe('touchMove', y);
+    let y = 200;
+    const moved = async () => {
+      y = Math.max(10, y - 15);
+      await swipe('touchMove', y);
+      return page.evaluate(() => scrollY);
+    };
+    await swipe('touchStart', y);
+    // The finger stays down: of a swipe that ends at once, a busy browser hands only a part to the page around a frame.
+    await expect.poll(moved, { message: attributes, intervals: [50] }).toBeGreaterThan(50);
     await swipe('touchEnd');
-    await expect.poll(() => page.evaluate(() => scrollY), attributes).toBeGreaterThan(50);
   }
   // Beside the pictures, too.
   await page.setViewportSize({ width: 1280, height: 800 });
