@@ -85,7 +85,7 @@ export const builder = {
   length: (count: number) => `${count} characters`,
   addressTitle: 'Address',
   caption: 'Caption',
-  captionOf: (protocol: string) => `${protocol}: a cluster, running.`,
+  captionOf: (protocol: string) => `A ${protocol} cluster, running.`,
   captionChallenge: 'What will these servers do next?',
   picture: 'With a picture for print, feeds and readers without scripts',
   pictureHint: (kilobytes: number) => `adds ${kilobytes} kB`,
