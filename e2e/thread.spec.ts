@@ -42,6 +42,8 @@ const isDrawnByWorker = (page: Page) =>
 
 /** SVG and canvas smooth edges differently, up to this share of the pixels. */
 const SAME = 0.0005;
+/** The thread redraws the timeline once the play head has moved by a pixel: two columns of it may differ, too. */
+const HEAD = 2 / 1280;
 
 /** Screenshots of the cluster and the timeline. */
 async function pictures(page: Page): Promise<string[]> {
@@ -144,7 +146,7 @@ test('when paused, the picture equals the thread’s last one, in another future
     }
     const { moving, still } = await pausedWithMessages(page);
     expect(await difference(page, moving[0], still[0])).toBeLessThan(SAME);
-    expect(await difference(page, moving[1], still[1])).toBeLessThan(SAME);
+    expect(await difference(page, moving[1], still[1])).toBeLessThan(SAME + HEAD);
     // Makes sure that the comparison can fail: a few events later the messages have moved.
     for (let i = 0; i < 20; i++) await page.keyboard.press('ArrowRight');
     const isOther = async () => {
