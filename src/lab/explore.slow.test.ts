@@ -4,6 +4,7 @@ import type { RuleSwitch } from '../engine/raft';
 import { decodeRun, encodeRun } from '../engine/share/link';
 import { third } from '../testing/third';
 import { type BrokenRun, complete, type Explored, explore, judge, lengthOf, shrinkAll } from '.';
+import { PLAIN_ROUNDS } from './explore';
 
 /**
  * Rules whose absence breaks a property, with twice the length of the shortest known schedule, in which an exchange of
@@ -36,9 +37,9 @@ const KNOWN: readonly (readonly [off: RuleSwitch, most: number, seed: number])[]
   ['noDedup', 12, 8],
 ];
 
-/** The findings of the first round that has any. */
+/** The findings of the first round in Raft's corners that has any. */
 function search(seed: number, off: readonly RuleSwitch[], rounds = 30): readonly BrokenRun[] {
-  for (let round = 0; round < rounds; round++) {
+  for (let round = PLAIN_ROUNDS; round < rounds; round++) {
     const { findings } = complete(explore, { seed, off, round, moves: 20_000 });
     if (findings.length > 0) return findings;
   }

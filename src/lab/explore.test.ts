@@ -3,6 +3,7 @@ import type { OtherProtocolId } from '../engine/protocols/definition';
 import { loadProtocols } from '../engine/protocols/loaded';
 import { BREAKING } from '../lessons/protocols';
 import { carryOutPlan } from '../lessons/protocols/plan';
+import { PLAIN_ROUNDS } from './explore';
 import { createPool, localPort } from './worker';
 
 /** Runs it as the page does: in slices, while the protocol loads. */
@@ -36,6 +37,11 @@ test.each([
     expect(found?.run.actions.length).toBeLessThanOrEqual(most);
   },
 );
+
+test('the rounds that all protocols share find a fault of Raft, too', async () => {
+  const found = await hunt('raft', ['noElectionRestriction'], PLAIN_ROUNDS);
+  expect(found?.run.config.options.off).toEqual(['noElectionRestriction']);
+});
 
 test('with all its rules a protocol keeps its promises', async () => {
   expect(await hunt('two-phase-commit', [], 2, 2000)).toBeNull();

@@ -42,7 +42,7 @@ const ENCORE = 0.3;
 const BREATH = 16;
 
 /** Raft's first rounds are like those of other protocols. Then its corners are searched. */
-const PLAIN_ROUNDS = 2;
+export const PLAIN_ROUNDS = 2;
 
 export function* explore(task: Exploration): Generator<Explored, Explored, void> {
   const { protocol = USUAL_PROTOCOL, round, moves } = task;
