@@ -21,13 +21,16 @@ export interface Frame {
   /** Replies on their way to clients. They are not drawn. */
   readonly replies: readonly ClientResponse[];
   readonly timing: Readonly<Timing>;
-  /** The rules that are off, and the options that only Raft has. */
+  /** The rules that are off, and the options that only some protocols have. */
   readonly options: AnyOptions;
   /** The initial voters, in ascending order. */
   readonly firstVoters: readonly ServerId[];
 }
 
-export type AnyOptions = Partial<Omit<Options, 'off'>> & { readonly off: readonly string[] };
+export type AnyOptions = Partial<Omit<Options, 'off'>> & {
+  readonly off: readonly string[];
+  readonly mode?: string | null;
+};
 
 /** A server: what the world knows of it, and what its protocol shows. */
 export interface ServerView extends OwnView {

@@ -100,6 +100,11 @@ export const panels = {
   clients: {
     intro: 'How often each client sends a request on its own.',
     custom: 'Every',
+    /** Ways of running a protocol in which more requests lead nowhere. */
+    inVain: {
+      one: 'This cluster chooses one value, once, and refuses every write after that.',
+    } as Readonly<Record<string, string>>,
+    usual: 'Start a cluster that takes many values',
   },
 
   settings: {

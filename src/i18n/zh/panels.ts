@@ -99,6 +99,8 @@ export const panels: typeof en = {
   clients: {
     intro: '每个客户端自动发送请求的间隔。',
     custom: '每隔',
+    inVain: { one: '这个集群只选定一个值，之后的写入都会被拒绝。' },
+    usual: '新建能连续写入的集群',
   },
 
   settings: {

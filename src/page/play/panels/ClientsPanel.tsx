@@ -1,8 +1,11 @@
 import { useState } from 'react';
+import type { Frame } from '../../../engine/trace/frame';
 import { MORE, useTexts } from '../../../i18n';
 import { Button, NumberField } from '../../../ui';
-import { useAppStore } from '../../store';
+import { useAppStore, useFrame } from '../../store';
 import { MILLISECONDS, readNumber, writeNumber } from './numbers';
+
+const modeOf = ({ options }: Frame): string => options.mode ?? '';
 
 /** How often clients send operations by themselves; 0: never. */
 export function ClientsPanel() {
@@ -10,6 +13,7 @@ export function ClientsPanel() {
   const texts = useTexts(MORE).app;
   const [text, setText] = useState(() => writeNumber(store.frame().clients[0]?.interval ?? 0, MILLISECONDS));
   const interval = readNumber(text, MILLISECONDS, texts.faults);
+  const inVain = texts.clients.inVain[useFrame(modeOf)];
   return (
     <form
       className="panel-stack"
@@ -19,6 +23,14 @@ export function ClientsPanel() {
       }}
     >
       <p>{texts.clients.intro}</p>
+      {inVain === undefined ? null : (
+        <>
+          <p className="warning">{inVain}</p>
+          <div className="wrap">
+            <Button onClick={() => store.newCluster(store.frame().servers.length)}>{texts.clients.usual}</Button>
+          </div>
+        </>
+      )}
       <NumberField label={texts.clients.custom} unit="ms" text={text} fault={interval.fault} onChange={setText} />
       <div className="wrap">
         <Button type="submit" variant="primary" disabled={interval.fault !== null}>

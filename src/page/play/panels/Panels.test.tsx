@@ -54,6 +54,21 @@ test('a panel closes if the next protocol has no use for it', async () => {
   await vi.waitFor(() => expect(store.getState().view.panel).toBeNull());
 });
 
+test('where one value is chosen once, the load of clients leads to a cluster that takes many', async () => {
+  await loadProtocol('paxos');
+  const run = emptyRun('paxos', 7, 3);
+  const options = { off: [], mode: 'one' };
+  store.openRun({ ...run, config: { ...run.config, options } }, 0);
+  store.showPanel('clients');
+  await vi.waitFor(() => expect(host.textContent).toContain('refuses every write after that'), 20_000);
+  [...host.querySelectorAll('button')].find(({ textContent }) => textContent.includes('many values'))?.click();
+  await vi.waitFor(() => expect(host.textContent).not.toContain('refuses'));
+  expect(store.getState().session.run).toMatchObject({
+    protocol: 'paxos',
+    config: { servers: 3, options: { mode: null } },
+  });
+});
+
 test('bookmarks are offered to a lecture as long as there are any', async () => {
   store.openRun({ ...createRun(7), bookmarks: [{ at: 0, name: 'Start', caption: '', notes: '' }] }, 0);
   store.showPanel('addToLecture');
