@@ -40,7 +40,9 @@ function advance(core: Core, elapsed: number, usual: number): void {
   const { playhead, tools, state } = core;
   tools?.enterLoop(core);
   const before = playhead.time;
-  const { moment, auto } = state.getState().playback;
+  const { auto, loop, moment: expected } = state.getState().playback;
+  // A loop is there to go round.
+  const moment = loop?.to == null ? expected : null;
   const isNear = moment !== null && before >= moment.at - LEAD && before < moment.at;
   const most = isNear && auto ? elapsed * INTO_MOMENT * MILLISECOND : Number.POSITIVE_INFINITY;
   const length = core.tempo?.(elapsed) ?? Math.min(most, tools?.lengthOf(core, elapsed, usual) ?? usual);

@@ -3,7 +3,7 @@ import { RAFT } from '../../engine/protocols/raft';
 import { createRun, defaultConfig, MILLISECOND, type Run } from '../../engine/sim';
 import { digestAt, transitionAt } from '../../engine/trace/history';
 import { phaseOf } from '../../engine/trace/stepping';
-import { fakePage } from './fake-page';
+import { fakePage, loadToolsOf } from './fake-page';
 import type { AppStore } from './store';
 
 const MS = MILLISECOND;
@@ -131,6 +131,21 @@ describe('a loop', () => {
     }
     expect(Math.min(...times.slice(1))).toBeGreaterThanOrEqual(300 * MS);
     expect(Math.max(...times)).toBe(340 * MS);
+    expect(times.filter((time, i) => time < times[i - 1]).length).toBeGreaterThan(4);
+  });
+
+  test('goes round the instant at which a scenario stops', async () => {
+    const { store, page } = fakePage({ hash: '#scenario=known', reduced: true });
+    store.setSettings({ motion: 'full' });
+    await loadToolsOf(store);
+    const at = store.getState().playback.moment?.at ?? Number.NaN;
+    store.setLoop(at - 20 * MS, at + 20 * MS);
+    store.setRate(1);
+    store.play();
+    const times = Array.from({ length: 30 }, () => {
+      page.pass(16);
+      return store.time();
+    });
     expect(times.filter((time, i) => time < times[i - 1]).length).toBeGreaterThan(4);
   });
 
