@@ -71,3 +71,10 @@ test('the clients’ history can be explored by keyboard', async ({ page }) => {
   await page.keyboard.press('Enter');
   await expect.poll(() => readout(page)).toBeLessThan(before);
 });
+
+test('the clients’ history says since when it is empty', async ({ page }) => {
+  await page.goto('./#protocol=paxos&scenario=one-value&t=9000');
+  await expect.poll(() => readout(page)).toBe(9000);
+  await page.keyboard.press('Shift+S');
+  await expect(page.getByText(/^No client requests since \d/)).toBeVisible();
+});

@@ -168,7 +168,9 @@ export const safety = {
     hint: 'Each bar is an operation from request to reply; the tick is where it can have taken effect.',
     lane: (id: number): string => `C${id}`,
     laneName: (id: number): string => capital(client(id)),
-    empty: 'No client requests yet.',
+    /** @param from where the time shown begins */
+    empty: (from: number): string =>
+      from === 0 ? 'No client requests yet.' : `No client requests since ${formatInstant(from)}.`,
     operation: (f: DrawnFacts): string => {
       const who = `${capital(client(f.client))}, ${f.operation}`;
       const when =

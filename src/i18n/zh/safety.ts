@@ -98,7 +98,7 @@ export const safety: typeof en = {
     hint: '每条横线是一个操作，从请求到回复；竖线是它可以生效的时刻。',
     lane: (id) => `C${id}`,
     laneName: client,
-    empty: '这里还没有客户端发出请求。',
+    empty: (from) => (from === 0 ? '这里还没有客户端发出请求。' : `${formatInstant(from)}之后没有客户端的请求。`),
     operation: (f: DrawnFacts) => {
       const when =
         f.to === null ? `从 ${formatInstant(f.from)}开始` : `${formatInstant(f.from)}至 ${formatInstant(f.to)}`;

@@ -40,7 +40,7 @@ export function ClientHistory({ violations }: { readonly violations: readonly Vi
       <h3>{words.title}</h3>
       <p className="property__fine">{words.hint}</p>
       <div ref={box}>
-        {clients.length === 0 ? <p>{words.empty}</p> : null}
+        {clients.length === 0 ? <p>{words.empty(window.from)}</p> : null}
         {clients.length === 0 || width === 0 ? null : (
           <History
             intervals={intervals}
