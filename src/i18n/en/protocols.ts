@@ -98,8 +98,8 @@ export const protocols = {
     ),
     majority: promise(
       'Majority',
-      'What a server takes for chosen, a majority has accepted.',
-      'a server takes a value for chosen that no majority has',
+      'What a server takes for chosen is on the disks of a majority.',
+      'a chosen value is not on most disks',
     ),
     totalOrder: promise(
       'Total order',
@@ -154,7 +154,7 @@ export const protocols = {
     keepPromise: {
       name: 'Refuse lower numbers',
       says: 'Whoever has promised a number accepts nothing below it.',
-      breaks: 'two values are chosen.',
+      breaks: 'two values each win a majority.',
     },
     adoptValue: {
       name: 'Propose what others have accepted',
@@ -603,7 +603,7 @@ export const protocols = {
     },
     'broken-promise': {
       title: 'Promises don’t count',
-      see: 'S2 had promised S3 to ignore S1, and accepts x=5 from it all the same. Then it accepts x=7 as well.',
+      see: 'S2 broke its promise: x=5 won a majority, then x=7. S2 hears that x=5 is chosen, but only S1 has it on disk.',
       tryIt: 'Under Rules, put the rule back. Which value is chosen now?',
     },
     'own-value': {

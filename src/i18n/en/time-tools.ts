@@ -28,7 +28,7 @@ export const timeTools = {
   stops: {
     title: 'Stop when',
     /** @param number what the protocol calls it: "term" */
-    above: (number: string): string => `${/^[aeiou]/.test(number) ? 'an' : 'a'} ${number} begins above`,
+    above: (number: string): string => `a new ${number} is above`,
     own: 'Your own condition',
     subject: 'Who',
     what: 'What',

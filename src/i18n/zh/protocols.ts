@@ -68,7 +68,7 @@ export const protocols: typeof english = {
     unanimity: promise('全票原则', '全票赞成之前，谁也不提交。', '还没等到全票赞成，就有节点提交了'),
     kept: promise('守诺原则', '节点不会忘记自己的承诺。', '有节点忘了自己的承诺'),
     validity: promise('有效性', '选定的值一定有人提过。', '选定了一个没人提过的值'),
-    majority: promise('多数派原则', '节点认为已选定的值，多数派都已接受。', '多数派还没有这个值，就有节点当它已经选定'),
+    majority: promise('多数派原则', '节点认为已选定的值，一定在多数派的磁盘上。', '选定的值不在多数派的磁盘上'),
     totalOrder: promise('全序', '所有节点以相同的顺序执行相同的操作。', '在同一个位置，两个节点执行了不同的操作'),
     confirmed: promise(
       '持久性',
@@ -108,7 +108,7 @@ export const protocols: typeof english = {
     keepPromise: {
       name: '拒绝编号更小的提案',
       says: '节点承诺过一个编号，就不再接受更小的。',
-      breaks: '选定了两个不同的值。',
+      breaks: '两个不同的值先后都得到多数派。',
     },
     adoptValue: {
       name: '别人已接受的值要接着提',
@@ -529,7 +529,7 @@ export const protocols: typeof english = {
     },
     'broken-promise': {
       title: '承诺不算数',
-      see: 'S2 答应过 S3 不理 S1，却还是接受了 x=5，后来又接受了 x=7。',
+      see: 'S2 没守承诺，x=5 和 x=7 先后都得到了多数派。S2 听说选定的是 x=5，可它只剩 S1 的磁盘上还有。',
       tryIt: '恢复去掉的规则。现在选定哪个值？',
     },
     'own-value': {
