@@ -184,7 +184,7 @@ const LogCell = memo(function LogCell(props: LogCellProps) {
   const command = members === null ? short : texts.members(members.voters, members.next);
   const ghost = opacity !== undefined;
   const isTooLong = (text: string) =>
-    textWidth(layout.style === 'inline' ? `${term} ${text}` : text, 13) > layout.cellWidth - 5;
+    textWidth(layout.style === 'inline' ? `${numberIn({ note })} ${text}` : text, 13) > layout.cellWidth - 5;
   // Words say enough by themselves, and all of them should look alike.
   const shown = short.replace(isTooLong(short) ? /^\w+[←=]/ : /^\w+←(?=\p{L}{2})/u, '');
   // Clips only texts that are too long, because browsers keep a clip region for each such cell.
@@ -193,7 +193,7 @@ const LogCell = memo(function LogCell(props: LogCellProps) {
   const committed = look === 'sure';
   const state = `${committed ? '' : 'is-open'} ${durable ? '' : 'is-volatile'} ${ghost ? 'is-ghost' : ''} ${look === 'void' ? 'is-void' : ''}`;
   const classes = `${termClass(Number.parseInt(note, 10))} ${kind} ${state} ${unlike ? 'is-unlike' : ''} ${isLong ? 'is-long' : ''}`;
-  const above = layout.style === 'number' ? texts.narrowCell(note, short) : numberIn({ note });
+  const above = layout.style === 'number' ? texts.narrowCell(note, shown) : numberIn({ note });
   const label = ghost ? texts.empty : texts.cell({ index, term, command, note, committed, durable });
   return (
     <td aria-label={label} title={label} className={`log-cell ${classes}`} style={{ opacity }}>

@@ -2,7 +2,9 @@
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { afterEach, expect, test, vi } from 'vitest';
+import { emptyRun } from '../../engine/protocols/config';
 import { decodeRun } from '../../engine/protocols/link';
+import { record } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/history';
@@ -186,4 +188,15 @@ test('the scrubber is a slider with the time as its value, and keys move it', ()
   press('Home');
   press('PageUp');
   expect(onSeek.mock.calls).toEqual([[887_000], [0], [1_225_000]]);
+});
+
+test('a cell with room for one word drops the key of a long value, not its end', () => {
+  const operation = { type: 'put', key: 'x', value: 'plums' } as const;
+  const run = record(emptyRun('zab', 1, 5), 400_000, { type: 'clientRequest', client: 1, operation, to: null });
+  const box = show(
+    <TextsProvider value={ownTexts(createTexts('en'), protocols, 'zab')}>
+      {logTable({ frame: frameAt(createTrace(run), 1_500_000), width: 240, height: 160, compact: true })}
+    </TextsProvider>,
+  );
+  expect(box.querySelector('.style-number .log-cell')?.textContent).toBe('plums');
 });
