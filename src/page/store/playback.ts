@@ -52,8 +52,10 @@ function advance(core: Core, elapsed: number, usual: number): void {
   // Seeking does not stop at a violation: whoever seeks has named an instant.
   const isWatched = state.getState().playback.stops.some(({ type }) => type === 'violation');
   const found = isWatched ? violationBetween(playhead.trace, before, playhead.time) : null;
-  if (found !== null && core.passes) notify(core, { type: 'broken', violation: found });
-  const violation = core.passes ? null : found;
+  // A scenario has something to say of its violation, and stops for that.
+  const passes = core.passes || (found !== null && moment?.followed === false && found.at < moment.at);
+  if (found !== null && passes) notify(core, { type: 'broken', violation: found });
+  const violation = passes ? null : found;
   const stop = tools?.stopBetween(core, before, violation?.at ?? playhead.time) ?? null;
   // A violation takes precedence over other stops.
   if (stop !== null && stop.at !== violation?.at) stopAt(core, stop.at, { type: 'stopped', stop });

@@ -29,6 +29,16 @@ function playOn({ page, store }: ReturnType<typeof fakePage>): void {
 }
 
 describe('when a property breaks', () => {
+  test('before the instant that the run is about, playback says so and stops there', async () => {
+    const opened = await watchedPage();
+    const { store } = opened;
+    store.arrive(broken.at + 16_000, 0);
+    store.pause();
+    playOn(opened);
+    expect(store.time()).toBe(broken.at + 16_000);
+    expect(store.getState().view.notice).toMatchObject({ type: 'broken', violation: { at: broken.at } });
+  });
+
   test('playback stops at exactly that transition and shows a notice', async () => {
     const opened = await watchedPage();
     playOn(opened);
