@@ -80,7 +80,7 @@ export const app = {
     cutAbout: 'draw a line',
     cutNow: 'drag across the servers',
     heal: 'Heal the network',
-    healAbout: 'all hear each other',
+    healAbout: 'let all hear each other',
     lose: 'Lose a message',
     loseAbout: 'the last one in flight',
     loseNext: 'the next one will be lost',

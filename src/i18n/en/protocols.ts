@@ -98,8 +98,8 @@ export const protocols = {
     ),
     majority: promise(
       'Majority',
-      'What a server takes for chosen is on the disks of a majority.',
-      'a chosen value is not on most disks',
+      'At the instant a server learns that a value is chosen, a majority has it on disk.',
+      'a chosen value was not on most disks',
     ),
     totalOrder: promise(
       'Total order',
@@ -613,7 +613,7 @@ export const protocols = {
     },
     'greatest-number': {
       title: 'The greatest number leads',
-      see: 'S2 had missed x=5, but became leader, because its number is greater. Now S1 has to forget a write that was done.',
+      see: 'S2 had missed x=5, but became leader, because its number is greater. So S1 had to forget a write that was done.',
       tryIt: 'Under Rules, put the rule back. Who leads now?',
     },
     'nothing-cut': {

@@ -68,7 +68,7 @@ export const protocols: typeof english = {
     unanimity: promise('全票原则', '全票赞成之前，谁也不提交。', '还没等到全票赞成，就有节点提交了'),
     kept: promise('守诺原则', '节点不会忘记自己的承诺。', '有节点忘了自己的承诺'),
     validity: promise('有效性', '选定的值一定有人提过。', '选定了一个没人提过的值'),
-    majority: promise('多数派原则', '节点认为已选定的值，一定在多数派的磁盘上。', '选定的值不在多数派的磁盘上'),
+    majority: promise('多数派原则', '节点得知某个值已选定的那一刻，这个值一定在多数派的磁盘上。', '选定的值不在多数派的磁盘上'),
     totalOrder: promise('全序', '所有节点以相同的顺序执行相同的操作。', '在同一个位置，两个节点执行了不同的操作'),
     confirmed: promise(
       '持久性',
