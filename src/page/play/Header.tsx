@@ -42,7 +42,7 @@ export function Header({ back, hasFew, isTaken }: HeaderProps) {
     <>
       {back === null ? null : <BackLink back={back} />}
       <RulesOff />
-      {lecture ? <RunName /> : null}
+      {!lecture ? null : back === null ? <ProtocolButton /> : <RunName />}
       {lecture && back !== null ? null : <ServersButton />}
       {lecture ? null : <CopyLink />}
       {hasFew ? <AllTools /> : null}
@@ -107,7 +107,7 @@ function RunName() {
   return name === null ? null : <span className="head__run">{name}</span>;
 }
 
-/** On phones, in place of the row of protocols. A recording and a reader's code are none of them. */
+/** On phones and projectors, in place of the row of protocols. A recording and a reader's code are none of them. */
 function ProtocolButton() {
   const { app, common, own } = useTexts();
   const { id } = useStore(({ session }) => session.trace.kit);
