@@ -45,7 +45,11 @@ test('on a first visit the servers remember a word after their leader crashes, a
   // Who tells another word first can go on, too.
   await page.getByRole('button', { name: 'Tell them' }).click();
   await expect(says).toContainText('Now it cannot be lost.');
-  for (const _ of [1, 2]) await live.getByRole('button', { name: /^Crash S/ }).click();
+  for (const _ of [1, 2]) {
+    const name = await live.getByRole('button', { name: /^Crash S/ }).innerText();
+    await live.getByRole('button', { name, exact: true }).click();
+    await expect(live.getByRole('button', { name, exact: true })).toHaveCount(0);
+  }
   // The second crash may come while the two are still electing.
   await expect(says).toHaveText(/two of five cannot decide anything.* Restart one\.$/i);
   await server(page, 4).focus();

@@ -178,6 +178,11 @@ function Cluster({ stays, onServer }: ClusterProps) {
       )}
     </>
   );
+  // A second click may come before the button has its next name, and must not undo the first.
+  const follow = ({ type, server }: Next) => {
+    const isDown = store.frame().servers[server - 1].status === 'crashed';
+    if (isDown === (type === 'restart')) onServer(server);
+  };
   const select = (target: StageTarget | null) => {
     if (target?.type === 'server') onServer(target.id);
   };
@@ -203,7 +208,7 @@ function Cluster({ stays, onServer }: ClusterProps) {
       <div className="hero__next">
         <div className="hero__go">
           {next === null ? null : (
-            <Button variant={next.isSecond ? 'outline' : 'primary'} onClick={() => onServer(next.server)}>
+            <Button variant={next.isSecond ? 'outline' : 'primary'} onClick={() => follow(next)}>
               {hero[next.type](next.server)}
             </Button>
           )}
