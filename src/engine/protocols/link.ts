@@ -71,5 +71,13 @@ export const decodeRun = (text: string): Result<AnyRun> =>
   protocolInLink(text) === null ? decodeRaftRun(text) : decodeOther(text);
 
 /** Checks as much of a link as can be said before the protocol that it names is loaded. Never throws. */
-export const checkRunLink = (text: string): Result<unknown> =>
+export const checkRunLink = (text: string): Result<Pick<RunFields, 'bookmarks'>> =>
   protocolInLink(text) === null ? decodeRaftRun(text) : readOther(text);
+
+/** A link as it may be published: its bookmarks keep their names and captions. The same text if it has no notes. */
+export function linkWithoutNotes(text: string): string {
+  const read = checkRunLink(text);
+  const marks: unknown = read.ok ? read.value.bookmarks : undefined;
+  if (!read.ok || !Array.isArray(marks) || !marks.some((mark) => mark?.notes)) return text;
+  return encodeRun({ ...(read.value as AnyRun), bookmarks: marks.map((mark) => ({ ...mark, notes: '' })) });
+}

@@ -20,6 +20,8 @@ export const builder = {
   link: 'Link',
   linkHint: 'Press “Copy link” in Play, and paste it here.',
   linkFault: 'This is not a link to a run.',
+  notes: 'Keep the notes of my bookmarks',
+  notesHint: 'For the presenter window of your slides. Whoever has the page can read them.',
   servers: 'Servers',
   seed: 'Seed',
   seedHint: 'random for each reader',

@@ -21,6 +21,8 @@ export const builder: typeof english = {
   link: '链接',
   linkHint: '在沙盒中点“复制链接”，粘贴到这里。',
   linkFault: '这不是集群的链接。',
+  notes: '保留书签里的备注',
+  notesHint: '放幻灯片时可在演讲者窗口里看到。拿到网页的人也都能读到。',
   servers: '节点数',
   seed: '种子',
   seedHint: '每位读者随机',

@@ -126,6 +126,7 @@ export const panels: typeof en = {
 
   share: {
     intro: '别人打开这个链接，看到的就是此刻的集群。',
+    withNotes: '链接里也有书签的备注；嵌入代码和二维码里没有。',
     address: '地址',
     preview: '带预览的地址',
     previewIntro: '在聊天和文章里，这个地址会显示场景简介；打开后从头开始。',

@@ -25,7 +25,7 @@ import { SPEECH } from '../../picture/stage/speech';
 import { Button, Check, FieldGroup, NumberField, SelectField, TextField } from '../../ui';
 import { SYLLABUS } from '../shared/syllabus';
 import { SERVERS } from '../store';
-import { type ContentKind, type EmbedDraft, isRandom, pasted, SIZE_LIMITS, sizeOf } from './draft';
+import { type ContentKind, type EmbedDraft, hasNotes, isRandom, pasted, SIZE_LIMITS, sizeOf } from './draft';
 
 interface ChoicesProps {
   readonly draft: EmbedDraft;
@@ -80,6 +80,11 @@ function What({ draft, faults, onChange, onTake }: ChoicesProps) {
             {faultOf('link', texts.linkFault) ?? texts.linkHint}
           </span>
         </TextField>
+      ) : null}
+      {hasNotes(draft) ? (
+        <Check label={texts.notes} checked={draft.notes} onChange={(notes) => onChange({ notes })}>
+          {texts.notesHint}
+        </Check>
       ) : null}
       {draft.content === 'fresh' ? (
         <SelectField

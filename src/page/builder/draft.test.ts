@@ -1,10 +1,11 @@
 import { beforeAll, expect, test } from 'vitest';
+import { emptyRun } from '../../engine/protocols/config';
 import { decodeRun, encodeRun } from '../../engine/protocols/link';
 import { PREPARED_PROTOCOLS } from '../../engine/protocols/list';
 import { loadProtocol, loadProtocols } from '../../engine/protocols/loaded';
 import { embedAddress } from '../../engine/share/embed-address';
 import { formatTime } from '../../engine/share/instant';
-import { createRun, SECOND } from '../../engine/sim';
+import { createRun, SECOND, withBookmarks } from '../../engine/sim';
 import { clusterAt, createTrace, extend } from '../../engine/trace/history';
 import { openScenario } from '../../lessons/listed';
 import { loadNamedScenarios } from '../shared/address-book';
@@ -12,6 +13,7 @@ import { newRun } from '../store';
 import {
   FIRST_DRAFT,
   grown,
+  hasNotes,
   heightOf,
   linkTo,
   optionsOf,
@@ -167,4 +169,13 @@ test('a pasted link shows what it names, also if that is no run', () => {
   // Another one has been pasted since.
   const later = { ...FIRST_DRAFT, content: 'link', link: '#run=abc' } as const;
   expect(withPasted(later, '#story=zab')).toBe(later);
+});
+
+test.each([createRun(1), emptyRun('zab', 1, 5)])('the notes of bookmarks are published only on request', (run) => {
+  const linkWith = (notes: string) => encodeRun(withBookmarks(run, [{ at: 0, name: 'Start', caption: 'Look', notes }]));
+  const draft = withLink(FIRST_DRAFT, `#run=${linkWith('Ask the back row')}`);
+  expect(hasNotes(draft)).toBe(true);
+  expect(optionsOf(draft).options.run).toBe(linkWith(''));
+  expect(optionsOf({ ...draft, notes: true }).options.run).toBe(linkWith('Ask the back row'));
+  expect(hasNotes(withLink(FIRST_DRAFT, `#run=${linkWith('')}`))).toBe(false);
 });

@@ -1,5 +1,5 @@
 /** The options chosen so far, and the embed they produce. */
-import { encodeRun } from '../../engine/protocols/link';
+import { encodeRun, linkWithoutNotes } from '../../engine/protocols/link';
 import { PROTOCOL_IDS, type ProtocolId } from '../../engine/protocols/list';
 import { kitOf } from '../../engine/protocols/loaded';
 import { protocolInLink } from '../../engine/protocols/named';
@@ -34,6 +34,8 @@ export interface EmbedDraft {
   readonly code: string;
   /** As pasted. */
   readonly link: string;
+  /** Whether the notes of its bookmarks are published, too. */
+  readonly notes: boolean;
   /** As typed: numbers may be incomplete. */
   readonly servers: string;
   readonly seed: string;
@@ -69,6 +71,7 @@ export const FIRST_DRAFT: EmbedDraft = {
   variant: '1',
   code: '',
   link: '',
+  notes: false,
   servers: '5',
   seed: '',
   instant: '500',
@@ -190,8 +193,9 @@ export function optionsOf(draft: EmbedDraft, needed = CLUSTER): EmbedResult {
       return { options: { ...common, challenge: draft.challenge, code, seed }, faults };
     }
     case 'link': {
-      const run = runOfLink(draft.link);
-      if (run === null && draft.link.trim() !== '') faults.push('link');
+      const whole = runOfLink(draft.link);
+      if (whole === null && draft.link.trim() !== '') faults.push('link');
+      const run = whole === null || draft.notes ? whole : linkWithoutNotes(whole);
       return { options: { ...common, run, t }, faults };
     }
   }
@@ -217,6 +221,11 @@ function runOfLink(link: string): string | null {
   const fields = fieldsOfLink(link);
   const run = fields === null ? null : new URLSearchParams(fields).get('run');
   return run !== null && readEmbed([['run', run]]).faults.length === 0 ? run : null;
+}
+
+export function hasNotes({ content, link }: EmbedDraft): boolean {
+  const run = content === 'link' ? runOfLink(link) : null;
+  return run !== null && linkWithoutNotes(run) !== run;
 }
 
 /** What the embed shows. The chapters on other protocols are named after them. */

@@ -46,6 +46,7 @@ export function SharePanel() {
   return (
     <div className="panel-stack">
       <p>{texts.share.intro}</p>
+      {shared.bookmarks?.some(({ notes }) => notes !== '') ? <p>{texts.share.withNotes}</p> : null}
       <textarea
         className="input address"
         aria-label={texts.share.address}

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { encodeRun } from '../../../engine/protocols/link';
+import { createRun, withBookmarks } from '../../../engine/sim';
 import { COPY_KINDS, copyOf } from './copies';
 
 const parts = {
@@ -37,4 +39,11 @@ test('Markdown is escaped', () => {
 
 test('the text says what happened and describes the cluster', () => {
   expect(copyOf('text', parts).split('\n')).toEqual([parts.title, parts.sentence, 'S1 leads term 4.', parts.address]);
+});
+
+test('a frame keeps the captions of bookmarks, but not the notes', () => {
+  const linkWith = (notes: string) =>
+    encodeRun(withBookmarks(createRun(1), [{ at: 0, name: '', caption: 'Look', notes }]));
+  const address = `https://host/#run=${linkWith('Ask the back row')}`;
+  expect(copyOf('iframe', { ...parts, address })).toContain(`#run=${linkWith('')}"`);
 });

@@ -1,4 +1,5 @@
 /** An instant as text to paste elsewhere. */
+import { linkWithoutNotes } from '../../../engine/protocols/link';
 import { escapeHtml } from '../../../engine/share/text';
 
 export const COPY_KINDS = ['link', 'text', 'iframe', 'markdown'] as const;
@@ -39,7 +40,7 @@ function embedAddress(address: string): string {
   const all = new URLSearchParams(fields);
   const embed = `${page.replace(/[^/]*$/, '')}embed.html`;
   const [run, t] = [all.get('run'), all.get('t') ?? '0'];
-  if (run !== null) return `${embed}?t=${t}#run=${run}`;
+  if (run !== null) return `${embed}?t=${t}#run=${linkWithoutNotes(run)}`;
   // Some scenarios need only their name.
   return `${embed}?protocol=${all.get('protocol')}&scenario=${all.get('scenario')}&t=${t}`;
 }
