@@ -31,10 +31,6 @@ export function Hero({ isLost }: { readonly isLost: boolean }) {
     store.act(action);
     store.play();
   };
-  const crashOrRestart = (id: number) => {
-    const isDown = store.frame().servers[id - 1]?.status === 'crashed';
-    act({ type: isDown ? 'restart' : 'crash', server: id });
-  };
   return (
     <section className="hero">
       <div className="hero__text">
@@ -44,7 +40,7 @@ export function Hero({ isLost }: { readonly isLost: boolean }) {
         <Ways />
       </div>
       <InTurn>
-        <Cluster stays={stays} onServer={crashOrRestart} />
+        <Cluster stays={stays} onAct={act} />
       </InTurn>
     </section>
   );
@@ -145,11 +141,10 @@ function nextOf(saying: Saying, { servers }: Frame): Next | null {
 
 interface ClusterProps {
   readonly stays: RefObject<boolean>;
-  /** Crashes a server, or restarts it. */
-  readonly onServer: (id: number) => void;
+  readonly onAct: (action: Pick<Next, 'type' | 'server'>) => void;
 }
 
-function Cluster({ stays, onServer }: ClusterProps) {
+function Cluster({ stays, onAct }: ClusterProps) {
   const store = useAppStore();
   const { told, words } = useGuide(stays);
   const texts = useTexts();
@@ -178,13 +173,8 @@ function Cluster({ stays, onServer }: ClusterProps) {
       )}
     </>
   );
-  // A second click may come before the button has its next name, and must not undo the first.
-  const follow = ({ type, server }: Next) => {
-    const isDown = store.frame().servers[server - 1].status === 'crashed';
-    if (isDown === (type === 'restart')) onServer(server);
-  };
   const select = (target: StageTarget | null) => {
-    if (target?.type === 'server') onServer(target.id);
+    if (target?.type === 'server') onAct({ type: down.includes(target.id) ? 'restart' : 'crash', server: target.id });
   };
   return (
     <section id="stage" className="hero__live" aria-label={hero.stage} tabIndex={-1}>
@@ -208,7 +198,10 @@ function Cluster({ stays, onServer }: ClusterProps) {
       <div className="hero__next">
         <div className="hero__go">
           {next === null ? null : (
-            <Button variant={next.isSecond ? 'outline' : 'primary'} onClick={() => follow(next)}>
+            <Button
+              variant={next.isSecond ? 'outline' : 'primary'}
+              onClick={() => onAct({ type: next.type, server: next.server })}
+            >
               {hero[next.type](next.server)}
             </Button>
           )}
