@@ -238,3 +238,9 @@ test('lost entries fade', () => {
   expect(ghostOpacity(100_000)).toBe(0.5);
   expect(ghostOpacity(900_000)).toBe(0);
 });
+
+test('a small table has wider cells for long numbers, unless that leaves too few columns', () => {
+  expect(logLayout(610, 160, 5, true).cellWidth).toBeLessThan(52);
+  expect(logLayout(610, 160, 5, true, 0, true).cellWidth).toBeGreaterThanOrEqual(52);
+  expect(logLayout(358, 160, 5, true, 0, true)).toEqual(logLayout(358, 160, 5, true));
+});

@@ -47,16 +47,25 @@ const HEAD = 22;
  * @param height the height of rows and column numbers; 9 servers need 180
  * @param compact for phones and small heights: shows only terms if there is no room for commands
  * @param wanted as many columns as this rather than commands
+ * @param longNumbers entries have numbers such as 1.1, for which cells are wider if there is room
  */
-export function logLayout(width: number, height: number, servers: number, compact: boolean, wanted = 0): LogLayout {
+export function logLayout(
+  width: number,
+  height: number,
+  servers: number,
+  compact: boolean,
+  wanted = 0,
+  longNumbers = false,
+): LogLayout {
   const rowPitch = clamp(Math.floor((height - HEAD - 4) / servers), 20, compact ? 33 : 53);
   const foot = rowPitch >= 40 ? FOOT : FOOT_SMALL;
   const cellHeight = Math.max(14, Math.min(compact ? 27 : 36, rowPitch - foot + (compact ? 3 : 0)));
   const left = rowPitch >= 40 ? 58 : 52;
   const roomFor = ({ gap }: typeof CELL_SMALL, least: number) => Math.floor((width - left - 1 + gap) / (least + gap));
-  const hasCommands = !compact || roomFor(CELL_SMALL, CELL_SMALL.width) >= Math.max(COLUMNS_LEAST, wanted);
+  const fits = (cell: typeof CELL_SMALL) => roomFor(cell, cell.width) >= Math.max(COLUMNS_LEAST, wanted);
+  const hasCommands = !compact || fits(CELL_SMALL);
   const style: CellStyle = !hasCommands ? 'number' : cellHeight >= 30 ? 'stacked' : 'inline';
-  const cell = compact && hasCommands ? CELL_SMALL : CELL[style];
+  const cell = compact && hasCommands && !(longNumbers && fits(CELL.inline)) ? CELL_SMALL : CELL[style];
   const space = width - left - 1 + cell.gap;
   const most = roomFor(cell, cell.width);
   const room = Math.max(3, hasCommands ? most : Math.max(roomFor(cell, cell.most), Math.min(most, wanted)));

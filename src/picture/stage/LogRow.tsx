@@ -184,7 +184,8 @@ const LogCell = memo(function LogCell(props: LogCellProps) {
   const command = members === null ? short : texts.members(members.voters, members.next);
   const ghost = opacity !== undefined;
   const isTooLong = (text: string) =>
-    textWidth(layout.style === 'inline' ? `${numberIn({ note })} ${text}` : text, 13) > layout.cellWidth - 5;
+    (layout.style === 'inline' ? textWidth(`${numberIn({ note })} ${text}`, 12) : textWidth(text, 13)) >
+    layout.cellWidth - 5;
   // Words say enough by themselves, and all of them should look alike.
   const shown = short.replace(isTooLong(short) ? /^\w+[←=]/ : /^\w+←(?=\p{L}{2})/u, '');
   // Clips only texts that are too long, because browsers keep a clip region for each such cell.

@@ -75,7 +75,11 @@ export function LogTable({
   const entries = Math.max(lastIndex(frame), together?.last ?? 0);
   const floor = floorOf(frame.servers);
   const [wanted] = useState(whole ? entries + 2 - floor : undefined);
-  const layout = useMemo(() => logLayout(width, room, count, compact, wanted), [width, room, count, compact, wanted]);
+  const longNumbers = frame.servers[0].stored !== null;
+  const layout = useMemo(
+    () => logLayout(width, room, count, compact, wanted, longNumbers),
+    [width, room, count, compact, wanted, longNumbers],
+  );
   const pledges = frame.servers.map(({ pledge }) => (pledge === null ? '' : stage.says(pledge)));
   // What a server has promised stands behind its last entry, and can be wider than a column.
   const widest = Math.max(...pledges.map((pledge) => textWidth(pledge, layout.rowPitch < 40 ? 13 : 15)));
