@@ -159,7 +159,7 @@ function Panes({ back, canBeCalm, taken }: PanesProps) {
           <div className="why-cell">
             <BookmarkCaption />
             {hasRow ? null : <MomentCaption back={back} />}
-            {narrow ? <Why brief /> : <WhyHere asks={!layout.lecture} />}
+            {narrow ? <Why brief leads /> : <WhyHere asks={!layout.lecture} />}
             {narrow ? null : form === 'medium' && isSelected ? (
               <Strip />
             ) : layout.lecture ? null : (
@@ -192,7 +192,7 @@ function Panes({ back, canBeCalm, taken }: PanesProps) {
 
 /** What just happened, below what the scenario invites to. */
 function WhyHere({ asks }: { readonly asks: boolean }) {
-  return <Why brief asks={asks} invites={useInvitation()} />;
+  return <Why brief leads asks={asks} invites={useInvitation()} />;
 }
 
 /** Two branches side by side. */

@@ -15,6 +15,8 @@ export interface WhyPaneProps {
   readonly asks?: boolean;
   /** With `brief`: what there is to do. It stands in for the question. */
   readonly invites?: string | null;
+  /** With `brief`: without the question, the way to the steps follows the sentence while playback rests. */
+  readonly leads?: boolean;
 }
 
 /** At an instant of a recording at which something went wrong, nothing else needs explaining. */
@@ -48,7 +50,7 @@ function useMessageTold(): Pick<Told, 'question' | 'why'> | null {
 }
 
 /** Explains the latest event in one sentence, with the steps that led to it. */
-export function WhyPane({ brief = false, asks = false, invites = null }: WhyPaneProps) {
+export function WhyPane({ brief = false, asks = false, invites = null, leads = false }: WhyPaneProps) {
   const store = useAppStore();
   const texts = useTexts();
   const words = useTexts(WHY).pane;
@@ -61,6 +63,14 @@ export function WhyPane({ brief = false, asks = false, invites = null }: WhyPane
     explanation ?? { question: words.quietQuestion, why: texts.app.quiet };
   const section = explanation?.section == null ? null : texts.citation(explanation.section);
   const hasHead = asks || invites !== null;
+  const isAsking = asks && invites === null;
+  const trails = useStore(({ playback }) => leads && !isAsking && !playback.playing);
+  const more =
+    explanation === null ? null : (
+      <button type="button" className="why__more" aria-haspopup="dialog" onClick={() => store.showPanel('why')}>
+        {words.causes}
+      </button>
+    );
   const wrongAt = useWrongInstant();
   if (brief && wrongAt !== null) return <WentWrong at={wrongAt} />;
   if (brief) {
@@ -69,15 +79,11 @@ export function WhyPane({ brief = false, asks = false, invites = null }: WhyPane
         {hasHead ? (
           <div className="why__head">
             <h2>{invites ?? question}</h2>
-            {explanation === null || invites !== null ? null : (
-              <button type="button" className="why__more" aria-haspopup="dialog" onClick={() => store.showPanel('why')}>
-                {words.causes}
-              </button>
-            )}
+            {isAsking ? more : null}
           </div>
         ) : null}
         <p ref={fitText} className="why__sentence">
-          {message === null || (asks && invites === null) ? null : <b>{words.before(question)}</b>}
+          {message === null || isAsking ? null : <b>{words.before(question)}</b>}
           {sentence}
           {hasHead && section !== null ? (
             <>
@@ -86,6 +92,7 @@ export function WhyPane({ brief = false, asks = false, invites = null }: WhyPane
               <small>{section}</small>
             </>
           ) : null}
+          {trails && more !== null ? <> {more}</> : null}
         </p>
         {hasHead || section === null ? null : <p className="why__section">{section}</p>}
       </section>
