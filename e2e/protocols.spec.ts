@@ -1,6 +1,6 @@
 import { OTHER_PROTOCOLS } from '../src/engine/protocols/list';
 import { accessibilityFaults } from './axe';
-import { expect, test, withoutMotion } from './journey';
+import { expect, prefer, test, withoutMotion } from './journey';
 
 test('two-phase commit waits for its coordinator, and a link keeps what was done', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
@@ -159,4 +159,12 @@ test('a protocol speaks in its own words from the first picture on', async ({ pa
   await expect(page.getByRole('heading', { name: /Paxos/ }).first()).toBeVisible();
   await page.evaluate("location.hash = '#question=lying-disk'");
   await expect(page.getByRole('button', { name: /^S\d, (leader|follower)/ }).first()).toBeVisible();
+});
+
+test('on a projector, the protocol is chosen in the header', async ({ page }) => {
+  await prefer(page, { theme: 'projector' });
+  await page.goto('./#protocol=paxos');
+  await page.getByRole('button', { name: 'Protocol: Paxos' }).click();
+  await page.getByRole('menu').getByText('Zab').click();
+  await expect(page.getByRole('button', { name: 'Protocol: Zab' })).toBeVisible();
 });

@@ -40,9 +40,9 @@ export function Header({ back, hasFew, isTaken }: HeaderProps) {
   if (isTaken) return <PageHeader page="play" content="stage" tools={<RulesOff />} />;
   const own = (
     <>
-      {back === null ? null : <BackLink back={back} />}
+      {lecture || back !== null ? title : null}
       <RulesOff />
-      {!lecture ? null : back === null ? <ProtocolButton /> : <RunName />}
+      {lecture && back !== null ? <RunName /> : null}
       {lecture && back !== null ? null : <ServersButton />}
       {lecture ? null : <CopyLink />}
       {hasFew ? <AllTools /> : null}

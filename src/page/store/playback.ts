@@ -52,7 +52,7 @@ function advance(core: Core, elapsed: number, usual: number): void {
   // Seeking does not stop at a violation: whoever seeks has named an instant.
   const isWatched = state.getState().playback.stops.some(({ type }) => type === 'violation');
   const found = isWatched ? violationBetween(playhead.trace, before, playhead.time) : null;
-  // A scenario has something to say of its violation, and stops for that.
+  // Nor does playing into an instant: what there is to say of it is said there.
   const passes = core.passes || (found !== null && moment?.followed === false && found.at < moment.at);
   if (found !== null && passes) notify(core, { type: 'broken', violation: found });
   const violation = passes ? null : found;
