@@ -189,6 +189,7 @@ function proves(step: ProofStep, { server, before, after, events }: Transition):
     case 'answeredBefore':
       return events.some((event) => event.type === 'return' && event.value === step.value);
     case 'decided':
+    case 'chosen':
       // Raft's servers apply entries.
       return false;
   }

@@ -43,6 +43,8 @@ export type ProofRole =
   | 'appliedOther'
   /** The server decided on `value`, in a protocol beside Raft. */
   | 'decided'
+  /** With this server, a majority had accepted `value` under one number. */
+  | 'chosen'
   /** The client started the operation whose answer is impossible. */
   | 'asked'
   /** The client got the impossible answer `value`. */

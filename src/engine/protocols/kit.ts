@@ -122,8 +122,8 @@ function watch<P extends OtherTypes>(
         const found = check(transition, cluster);
         if (found === null) return true;
         const { at, seq, server } = transition;
-        const { text, decision = '' } = typeof found === 'string' ? { text: found } : found;
-        const earlier = (decided.get(decision) ?? []).slice(0, 1).filter((step) => !proof.includes(step));
+        const { text, decision = '', step } = typeof found === 'string' ? { text: found } : found;
+        const earlier = step ? [step] : (decided.get(decision) ?? []).slice(0, 1).filter((one) => !proof.includes(one));
         const servers = server === null ? [] : [server];
         broken.push({ property, at, seq, servers, text, proof: [...earlier, ...proof] });
         return false;

@@ -121,6 +121,13 @@ export const protocols = {
   } as Readonly<Record<string, PropertyWords>>,
   /** Promises of the same name that say something else in one protocol. */
   promisesOf: {
+    paxos: {
+      agreement: promise(
+        'Agreement',
+        'Once a majority has accepted a proposal, no server learns another value.',
+        'a second value was chosen',
+      ),
+    },
     zab: {
       agreement: promise(
         'Agreement',

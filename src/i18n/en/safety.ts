@@ -151,6 +151,7 @@ export const safety = {
     applied: (f: ProofFacts): string => `${server(f.server)} applied ${entry(f)}`,
     appliedOther: (f: ProofFacts): string =>
       `${server(f.server)} applied another command at index ${f.index}, of term ${f.entryTerm}`,
+    chosen: (f: ProofFacts): string => `With ${server(f.server)}, a majority had accepted ${told(f.value)}`,
     decided: (f: ProofFacts): string => `${server(f.server)} decided: ${OUTCOMES[f.value ?? ''] ?? told(f.value)}`,
     asked: (f: ProofFacts): string => `${capital(client(f.client))} asked for ${f.operation}`,
     answered: (f: ProofFacts): string => `${capital(client(f.client))}: ${answer(f)}`,

@@ -84,6 +84,9 @@ export const protocols: typeof english = {
     sameAnswer: promise('恰好一次', '一个请求不会执行两次。', '同一个请求执行了两次'),
   },
   promisesOf: {
+    paxos: {
+      agreement: promise('一致性', '一个提案被多数派接受后，任何节点都不会得知别的值。', '又选定了第二个值'),
+    },
     zab: {
       agreement: promise('一致性', '同一个事务在每个节点上内容都一样。', '同一个事务在两个节点上内容不同'),
     },

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { withoutRules } from '../../engine/protocols/config';
 import type { OtherProtocolId } from '../../engine/protocols/definition';
 import { findKit } from '../../engine/protocols/loaded';
 import { MILLISECOND } from '../../engine/sim';
@@ -69,4 +70,11 @@ test('in an election of Zab, those votes stand out that change a mind, or reach 
   const last = seen.findLast((messages) => messages.some(({ candidate, minor }) => candidate === 5 && !minor));
   for (const { to, minor } of last ?? []) expect(minor).toBe(to !== 5);
   expect(first).toBeDefined();
+});
+
+test('a second value breaks the agreement of Paxos, though nobody had learned the first', async () => {
+  const { run } = protocolScenario('paxos', 'late-proposer');
+  const [broken] = await brokenIn(withoutRules(run, ['adoptValue']), 1000 * MILLISECOND);
+  expect(broken).toMatchObject({ property: 'agreement', text: 'Slot 1: x=5 for a majority, x=7 for S5.' });
+  expect(broken.proof.map(({ role, value }) => `${role} ${value}`)).toEqual(['chosen x=5', 'decided x=7']);
 });

@@ -1,14 +1,49 @@
 /** What Paxos promises, checked over a run. */
+import { type ProofStep, proofStep } from '../../invariants/property';
 import type { ServerId } from '../../raft';
-import type { Cluster } from '../../sim';
+import type { Cluster, Transition } from '../../sim';
 import { agreement, decisionsOf, type ProtocolCheck } from '../definition';
 import { chosenFrom, type Paxos, textOf } from './server';
 
-export const createChecks = (): readonly ProtocolCheck<Paxos>[] => [
-  agreement((slot) => `Slot ${slot}`),
-  validity(),
-  majority(),
-];
+export const createChecks = (): readonly ProtocolCheck<Paxos>[] => [oneValue(), validity(), majority()];
+
+/** A value is chosen as soon as a majority has accepted it under one number, even if nobody learns of it. */
+function oneValue(): ProtocolCheck<Paxos> {
+  const learned = agreement<Paxos>((slot) => `Slot ${slot}`);
+  const chosen = new Map<number, ProofStep>();
+  /** For each slot that is open, who has accepted each proposal. */
+  const open = new Map<number, Map<string, ReadonlySet<ServerId>>>();
+  const count = (transition: Transition<Paxos>, { hosts }: Cluster<Paxos>, server: ServerId) => {
+    for (const { slot, ballot, value } of hosts[server - 1].durable.accepted) {
+      if (chosen.has(slot)) continue;
+      const proposals = open.get(slot) ?? new Map<string, ReadonlySet<ServerId>>();
+      const proposal = `${ballot} ${textOf(value)}`;
+      const acceptors = new Set(proposals.get(proposal)).add(server);
+      open.set(slot, proposals.set(proposal, acceptors));
+      if (acceptors.size * 2 <= hosts.length) continue;
+      chosen.set(slot, proofStep('chosen', transition, { server, value: textOf(value) }));
+      open.delete(slot);
+    }
+  };
+  return {
+    id: learned.id,
+    check(transition, cluster) {
+      const { server, events } = transition;
+      if (server !== null && events.some(({ type }) => type === 'persist')) count(transition, cluster, server);
+      const disagreement = learned.check(transition, cluster);
+      if (disagreement !== null) return disagreement;
+      for (const { id, value } of decisionsOf(transition)) {
+        const step = chosen.get(Number(id));
+        if (step === undefined || step.value === value) continue;
+        return {
+          text: `Slot ${id}: ${step.value || 'nothing'} for a majority, ${value || 'nothing'} for S${server}.`,
+          step,
+        };
+      }
+      return null;
+    },
+  };
+}
 
 /** Only what a client asked for is chosen. */
 function validity(): ProtocolCheck<Paxos> {
