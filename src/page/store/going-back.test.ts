@@ -136,3 +136,17 @@ test('who does the same again has one branch of it', async () => {
     expect(store.getState().session.branches).toHaveLength(1);
   }
 });
+
+test('who comes back to the address of a run finds its branches', () => {
+  const { page, store } = fakePage({ reduced: true });
+  store.openRun(run, 900 * MS);
+  store.seek(100 * MS);
+  store.act(crash(2));
+  const { branches } = store.getState().session;
+  const address = writeAddress(runOf(store), store.time(), links);
+  expect(branches).toHaveLength(1);
+  page.goTo('#seed=8');
+  expect(store.getState().session.branches).toEqual([]);
+  page.goTo(address);
+  expect(store.getState().session.branches).toEqual(branches);
+});

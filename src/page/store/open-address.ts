@@ -1,7 +1,7 @@
 import { failure } from '../../engine/base';
 import { partsOfScenario } from '../../engine/protocols/scenario-name';
 import { USUAL_PROTOCOL } from '../../engine/protocols/usual';
-import type { Microseconds } from '../../engine/sim';
+import type { AnyRun, Microseconds } from '../../engine/sim';
 import { namesDiagram, protocolToStart, readAddress } from './address';
 import { type Core, jumped, notify, patch, syncAddress } from './core';
 import type { Environment, FoundScenario } from './environment';
@@ -55,7 +55,17 @@ function openAddress(core: Core): void {
       break;
     }
   }
+  regainBranches(core);
   if (address.fault !== null) notify(core, { type: 'badLink', ...address.fault });
+}
+
+/** Who goes back in the browser to a run finds its branches, which the address does not name. */
+function regainBranches(core: Core): void {
+  const { links, past, state } = core;
+  const isOpen = (run: AnyRun) =>
+    links !== null && links.encodeRun(run) === links.encodeRun(state.getState().session.run);
+  const left = past.findLast(({ branches, run }) => branches.length > 0 && isOpen(run));
+  if (left !== undefined) patch(core, 'session', { branches: left.branches, current: left.current });
 }
 
 /** @param time null: the moment that the scenario is about */

@@ -235,9 +235,11 @@ export function amend(core: Core, run: AnyRun): void {
  * script, and is not undone.
  */
 export function replaceRun(core: Core, run: AnyRun, time: Microseconds, scenario: string | null = null): void {
-  const { run: left, scenario: scenarioId } = core.state.getState().session;
+  const { run: left, scenario: scenarioId, branches } = core.state.getState().session;
   const isOwn =
-    core.past.length > 0 || left.bookmarks !== undefined || (scenarioId === null && left.actions.length > 0);
+    core.past.length + branches.length > 0 ||
+    left.bookmarks !== undefined ||
+    (scenarioId === null && left.actions.length > 0);
   openRun(core, run, time, scenario, isOwn ? pastWithNow(core) : []);
   // Who opens a run where it breaks a promise reads which one.
   const violation = violationBetween(core.playhead.trace, time - 1, time);
