@@ -68,10 +68,13 @@ function StartLinks() {
   const { few } = useTexts().app;
   const names: Readonly<Record<string, string>> = useTexts(SCENES);
   const protocol = useStore(({ session }) => session.trace.kit.id);
-  const isFresh = useStore(({ session }) => session.scenario === null);
-  const plans = useLater(isFresh && STARTS[protocol] === undefined ? PLANS : null).here?.[protocol] ?? [];
-  const starts = STARTS[protocol] ?? plans.slice(0, 3).map(({ id }) => `${protocol}/${id}`);
-  if (!isFresh || starts.length === 0) return null;
+  const scenario = useStore(({ session }) => session.scenario);
+  const plans = useLater(STARTS[protocol] === undefined ? PLANS : null).here?.[protocol] ?? [];
+  const all = plans.map(({ id }) => `${protocol}/${id}`);
+  // Who chooses one of these protocols arrives in its first scenario.
+  const hasArrived = scenario === null || scenario === all[0];
+  const starts = STARTS[protocol] ?? all.filter((id) => id !== scenario).slice(0, 3);
+  if (!hasArrived || starts.length === 0) return null;
   return (
     <nav className="calm__starts" aria-label={few.starts}>
       <h2>{few.starts}</h2>
