@@ -101,7 +101,7 @@ function rest(): Promise<void> {
 /** Starts a download. */
 export function downloadFile(store: AppStore, blob: Blob, ending: string): void {
   const { run, scenario } = store.getState().session;
-  const name = `raftarium-${scenario?.replace('/', '-') ?? `seed-${run.seed}`}.${ending}`;
+  const name = `raftarium-${scenario?.replace('/', '-') ?? [run.protocol ?? [], 'seed', run.seed].flat().join('-')}.${ending}`;
   download(blob, name);
   store.notify({ type: 'saved', name });
 }

@@ -43,9 +43,9 @@ export const words = {
   'which-number': {
     ask: {
       leader:
-        'The last write was number {last}. Now {leader} crashes, which led. Later a client writes {value}. Which number will it get?',
+        'The last write was number {last}. Now the leader, {leader}, crashes. Later a client writes {value}. Which number will it get?',
       follower:
-        'The last write was number {last}. Now {who} crashes, a follower. Later a client writes {value}. Which number will it get?',
+        'The last write was number {last}. Now a follower, {who}, crashes. Later a client writes {value}. Which number will it get?',
       twice:
         'The last write was number {last}. Now {leader} crashes, and after it the next leader, {next}. Then a client writes {value}. Which number will it get?',
     },
