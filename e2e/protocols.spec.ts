@@ -1,6 +1,6 @@
 import { OTHER_PROTOCOLS } from '../src/engine/protocols/list';
 import { accessibilityFaults } from './axe';
-import { expect, prefer, test, withoutMotion } from './journey';
+import { command, expect, prefer, test, withoutMotion } from './journey';
 
 test('two-phase commit waits for its coordinator, and a link keeps what was done', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
@@ -167,4 +167,19 @@ test('on a projector, the protocol is chosen in the header', async ({ page }) =>
   await page.getByRole('button', { name: 'Protocol: Paxos' }).click();
   await page.getByRole('menu').getByText('Zab').click();
   await expect(page.getByRole('button', { name: 'Protocol: Zab' })).toBeVisible();
+});
+
+test('a changed scenario is not shared under its name, and what is shared says which branch it has', async ({
+  page,
+}) => {
+  await prefer(page, { theme: 'light', allTools: true });
+  await withoutMotion(page);
+  await page.goto('./#protocol=two-phase-commit&scenario=coordinator-gone&t=20');
+  await expect(page.getByText('The coordinator dies at the worst moment', { exact: true })).toBeVisible();
+  await page.getByRole('button', { name: 'Crash S1' }).click();
+  await expect(page.getByText('Changed: The coordinator dies')).toBeVisible();
+  await command(page, 'Share and save');
+  const panel = page.getByRole('dialog');
+  await expect(panel.getByText('only the branch that is open').first()).toBeVisible();
+  await expect(panel.getByText(/^\[Seed \d+, at/)).toBeAttached();
 });

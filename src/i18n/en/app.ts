@@ -15,6 +15,7 @@ export const app = {
   header: {
     /** @param scenario its name; null for a new cluster */
     run: (scenario: string | null, seed: number) => scenario ?? `Seed ${seed}`,
+    changed: (scenario: string) => `Changed: ${scenario}`,
     servers: (count: number) => (count === 1 ? '1 server' : `${count} servers`),
     chooseServers: (count: number) => `${count} servers. Start a new cluster`,
     rulesOff: (count: number) => (count === 1 ? '1 rule is off' : `${count} rules are off`),

@@ -15,6 +15,7 @@ export const app: typeof en = {
 
   header: {
     run: (scenario, seed) => scenario ?? `种子 ${seed}`,
+    changed: (scenario) => `已改动：${scenario}`,
     servers: (count) => `${count} 个节点`,
     chooseServers: (count) => `${count} 个节点，新建集群`,
     rulesOff: (count) => `${count} 条规则已关闭`,

@@ -126,6 +126,7 @@ export const panels: typeof en = {
 
   share: {
     intro: '别人打开这个链接，看到的就是此刻的集群。',
+    oneBranch: '链接和文件只含当前分支。想留下别的分支和它的书签，请切换过去再存一份。',
     withNotes: '链接里也有书签的备注；嵌入代码和二维码里没有。',
     address: '地址',
     preview: '带预览的地址',

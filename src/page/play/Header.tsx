@@ -12,6 +12,7 @@ import { PageHeader } from '../shared/PageHeader';
 import { useRuleNames } from '../shared/rules-off';
 import { entry, SERVERS, suits, useAppStore, useFrame, useStore } from '../store';
 import { AllTools } from './AllTools';
+import { useIsChanged } from './changed';
 import { SandboxBar } from './SandboxBar';
 
 /** The menu of everything without a button of its own, loaded after the first picture. */
@@ -95,7 +96,8 @@ function RunName() {
   const recorded = useRecorded();
   const name = useSceneName(useStore((state) => state.session.scenario));
   const code = useStore(({ session }) => session.run.config.code);
-  const { own } = useTexts();
+  const isChanged = useIsChanged();
+  const { own, app } = useTexts();
   if (recorded) return <RecordingBadge />;
   if (code !== undefined) {
     return (
@@ -104,7 +106,7 @@ function RunName() {
       </a>
     );
   }
-  return name === null ? null : <span className="head__run">{name}</span>;
+  return name === null ? null : <span className="head__run">{isChanged ? app.header.changed(name) : name}</span>;
 }
 
 /** On phones and projectors, in place of the row of protocols. A recording and a reader's code are none of them. */

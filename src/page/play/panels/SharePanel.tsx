@@ -28,7 +28,7 @@ export function SharePanel() {
   const run = (id: EntryId) => entry(id).run(contextOf(store));
   const [copiedText, setCopiedText] = useState<string | null>(null);
   const [link, setLink] = useState(() => store.address());
-  const { run: shared } = useStore((state) => state.session);
+  const { run: shared, branches } = useStore((state) => state.session);
   const time = useStore((state) => state.playback.time);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the run and the instant may change while the panel is open.
   useEffect(() => {
@@ -43,10 +43,12 @@ export function SharePanel() {
     );
   };
   if (useRecorded()) return <NoLink />;
+  const oneBranch = branches.length === 0 ? null : <p>{texts.share.oneBranch}</p>;
   return (
     <div className="panel-stack">
       <p>{texts.share.intro}</p>
       {shared.bookmarks?.some(({ notes }) => notes !== '') ? <p>{texts.share.withNotes}</p> : null}
+      {oneBranch}
       <textarea
         className="input address"
         aria-label={texts.share.address}
@@ -80,6 +82,7 @@ export function SharePanel() {
       <InstantQr tooLong={texts.share.qrTooLong} />
       <h3>{texts.share.files}</h3>
       <p>{texts.share.filesIntro}</p>
+      {oneBranch}
       <div className="wrap">
         <Button icon={<Icon name="save" />} onClick={() => run('saveRun')}>
           {actions.saveRun.label}

@@ -9,6 +9,7 @@ import { Button, Icon, SelectField } from '../../../ui';
 import { downloadFile } from '../../shared/saving';
 import { useTeller } from '../../shared/tell/teller';
 import { type AppStore, useAppStore, useStore } from '../../store';
+import { useIsChanged } from '../changed';
 import { COPY_KINDS, type CopyKind, type CopyParts, copyOf } from './copies';
 import { type Film, makeFilm } from './film';
 import { FRAME, FRAMES_MAX, filmTimes } from './film-times';
@@ -38,7 +39,8 @@ function useTitle(): (time: number) => string {
   const { at } = useTexts(TIME_TOOLS).share;
   const name = useSceneName(useStore((state) => state.session.scenario));
   const seed = useStore((state) => state.session.run.seed);
-  return (time) => at(header.run(name, seed), formatInstant(time));
+  const isChanged = useIsChanged();
+  return (time) => at(header.run(isChanged ? null : name, seed), formatInstant(time));
 }
 
 /** The latest notable event in a sentence; empty if there is none. */
