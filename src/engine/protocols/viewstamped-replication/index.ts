@@ -26,6 +26,7 @@ export const VIEWSTAMPED_REPLICATION: ProtocolDefinition<ViewstampedReplication>
     'rejoinEmpty',
     'ignoreForgotten',
     'getState',
+    'takeState',
   ],
   createChecks,
   looks: ['plain', 'asks', 'doubts', 'leads'],
