@@ -226,7 +226,8 @@ export const protocols = {
     repair: () => 'The cable works again.',
     hold: ({ from, to }: StepFacts) => `Whatever ${from} sends to ${to} has to wait.`,
     release: ({ from, to }: StepFacts) => `${to} gets what ${from} has sent.`,
-    drop: () => 'This message will never arrive.',
+    drop: ({ from, to }: StepFacts) =>
+      from === '' || to === '' ? 'A message will never arrive.' : `A message from ${from} to ${to} will never arrive.`,
     duplicate: () => 'This message will arrive twice.',
     deliver: () => 'This message arrives at once.',
     setNetwork: () => 'The network changes its speed or its losses.',
@@ -245,6 +246,8 @@ export const protocols = {
   busy: 'The client still waits for an answer, and asks for nothing new.',
   written: ({ s }: StepFacts) => `${s} has finished writing to its disk.`,
   lost: ({ from, to }: StepFacts) => `What ${from} sent to ${to} is lost.`,
+  lostRequest: ({ to }: StepFacts) => `What a client sent to ${to} is lost.`,
+  lostAnswer: ({ from }: StepFacts) => `What ${from} sent to a client is lost.`,
   answered: 'The client hears the answer.',
   /** What marks on the timeline stand for. */
   moments: {
@@ -434,7 +437,7 @@ export const protocols = {
     },
     'two-in-charge': {
       title: 'Two in charge',
-      see: 'S1 is back and still thinks it is in charge. Whoever speaks last is believed.',
+      see: 'S1 came back and still gave orders. Whoever spoke last is believed: now S1 follows S3, and S3 follows S1.',
       tryIt: 'Write a value and see how long it lives. Then ask why Raft has terms.',
     },
     'all-say-yes': {
@@ -469,7 +472,7 @@ export const protocols = {
     },
     'slowest-disk': {
       title: 'One slow disk holds up everyone',
-      see: 'Three have said yes and wait, with their data locked, for the disk of S5.',
+      see: 'Three have said yes and wait, with their data locked. S5 can’t say it until its disk has the promise.',
       tryIt: 'Give S5 its normal disk back, and write again.',
     },
     'giving-up': {
@@ -610,7 +613,7 @@ export const protocols = {
     },
     'broken-promise': {
       title: 'Promises don’t count',
-      see: 'S2 broke its promise: x=5 won a majority, then x=7. S2 hears that x=5 is chosen, but only S1 has it on disk.',
+      see: 'S2 broke its promise and accepted x=5, then x=7: each had a majority. Now it hears that x=5 is chosen, which only S1 had kept.',
       tryIt: 'Under Rules, put the rule back. Which value is chosen now?',
     },
     'own-value': {

@@ -179,7 +179,8 @@ export const protocols: typeof english = {
     repair: () => '线路修好了。',
     hold: ({ from, to }: StepFacts) => `${from} 发给 ${to} 的消息都被拦在半路。`,
     release: ({ from, to }: StepFacts) => `放行，${to} 收到了 ${from} 发来的消息。`,
-    drop: () => '这条消息永远送不到了。',
+    drop: ({ from, to }) =>
+      from === '' || to === '' ? '有条消息永远送不到了。' : `${from} 发给 ${to} 的一条消息永远送不到了。`,
     duplicate: () => '这条消息会送到两次。',
     deliver: () => '这条消息马上送到。',
     setNetwork: () => '网络的快慢和丢包情况变了。',
@@ -197,6 +198,8 @@ export const protocols: typeof english = {
   busy: '客户端还在等回复，先不发新的请求。',
   written: ({ s }) => `${s} 已经写入磁盘。`,
   lost: ({ from, to }) => `${from} 发给 ${to} 的消息丢了。`,
+  lostRequest: ({ to }) => `客户端发给 ${to} 的请求丢了。`,
+  lostAnswer: ({ from }) => `${from} 给客户端的答复丢了。`,
   answered: '客户端收到了答复。',
   moments: { election: (s) => `${s} 征求其他节点的意见`, leader: (s) => `${s} 成为领导者` },
   unheard: ({ to }) => `${to} 宕机了，没人理会客户端。它过一会儿再来问。`,
@@ -360,7 +363,7 @@ export const protocols: typeof english = {
     },
     'two-in-charge': {
       title: '两个主节点',
-      see: 'S1 回来了，还当自己是主节点。谁最后说话，大家就信谁。',
+      see: 'S1 回来后照旧发号施令。谁最后开口就听谁的：现在 S1 跟着 S3，S3 又跟着 S1。',
       tryIt: '写一个值，看它能留多久。再想想 Raft 为什么要有任期。',
     },
     'all-say-yes': {
@@ -395,7 +398,7 @@ export const protocols: typeof english = {
     },
     'slowest-disk': {
       title: '一块慢盘拖住所有节点',
-      see: '三个节点已经投了赞成票，锁着数据，都在等 S5 的磁盘。',
+      see: '三个节点已经投了赞成票，锁着数据在等。S5 要等承诺写进磁盘才能投票。',
       tryIt: '让 S5 的磁盘复原，再写一次。',
     },
     'giving-up': {
@@ -536,7 +539,7 @@ export const protocols: typeof english = {
     },
     'broken-promise': {
       title: '承诺不算数',
-      see: 'S2 没守承诺，x=5 和 x=7 先后都得到了多数派。S2 听说选定的是 x=5，可它只剩 S1 的磁盘上还有。',
+      see: 'S2 没守承诺，先接受 x=5，又改成 x=7，两个值都得到过多数派。现在它听说选定的是 x=5，而此前只有 S1 还留着它。',
       tryIt: '恢复去掉的规则。现在选定哪个值？',
     },
     'own-value': {

@@ -9,7 +9,7 @@ import { protocols as zh } from '../../i18n/zh/protocols';
 import { chaosProtocolRun } from '../../lab/protocol-runs';
 import { transitionsOf } from '../../testing/runs';
 import { ownTexts } from './own-texts';
-import { isEvent, messageSentence, sentenceOf } from './protocol-words';
+import { isEvent, messageSentence, reasonSentence, sentenceOf } from './protocol-words';
 
 /** What a sentence looks like when a fact is missing. */
 const GAPS = /undefined|null| {2}| [.,:?，。]|S0|[一-龥] ?[：] ?[。]/;
@@ -120,4 +120,12 @@ test('under a cut, only two-phase commit says that a majority is not enough', ()
   expect(sides('en', 'paxos')).toEqual(['can decide', 'cannot decide']);
   expect(sides('en', 'two-phase-commit')).toEqual(['cannot commit without the others', 'cannot decide']);
   expect(sides('zh-CN', 'zab')).toEqual(['可以作出决定', '无法作出决定']);
+});
+
+test('where a message is lost, a client is not taken for a server', () => {
+  const lost = transitionsOf(chaosProtocolRun('zab', 5, 5, 20 * SECOND), 20 * SECOND).filter(
+    (step) => step.kind === 'lose' && step.flight !== null && !isBetweenServers(step.flight.packet),
+  );
+  expect(lost.length).toBeGreaterThan(0);
+  for (const step of lost) expect(reasonSentence(en, 'zab', step)).toContain('a client');
 });

@@ -54,16 +54,22 @@ export function stepSentence(texts: ProtocolTexts, protocol: string, step: Step)
   if (kind === 'diskWrite') return texts.written(factsOf(step));
   if (kind === 'client') return step.events.length === 0 ? texts.busy : texts.actionsDone.clientRequest(factsOf(step));
   if (flight === null) return texts.routine;
-  if (kind === 'lose') return texts.lost(factsOf(step));
+  if (kind === 'lose') return lossSentence(texts, step);
   if (flight.packet.type === 'ClientResponse') return texts.answered;
   return isBetweenServers(flight.packet)
     ? messageSentence(texts, protocol, flight.packet)
     : texts.rules.ownRequest(factsOf(step));
 }
 
+function lossSentence(texts: ProtocolTexts, step: Step): string {
+  const type = step.flight?.packet.type;
+  const say = type === 'ClientRequest' ? texts.lostRequest : type === 'ClientResponse' ? texts.lostAnswer : texts.lost;
+  return say(factsOf(step));
+}
+
 /** Why a server sent a message in this step, or why the message was lost; null if it does so all the time. */
 export function reasonSentence(texts: ProtocolTexts, protocol: string, step: Step): string | null {
-  if (step.kind === 'lose') return texts.lost(factsOf(step));
+  if (step.kind === 'lose') return lossSentence(texts, step);
   return step.flight?.packet.type === 'ClientRequest'
     ? texts.rules.ownRequest(factsOf(step))
     : sentenceOf(texts, protocol, step);
@@ -95,7 +101,8 @@ function factsOf(step: Pick<Step, 'kind' | 'server' | 'flight' | 'action' | 'eve
     (news?.operation as Operation | undefined) ??
     carried;
   const value = textOf(operation);
-  const link = action !== null && 'from' in action ? action : null;
+  const dropped = action?.type === 'drop' ? events.find((event) => event.type === 'lose')?.flight.packet : undefined;
+  const link = action !== null && 'from' in action ? action : dropped && isBetweenServers(dropped) ? dropped : null;
   const asked = action?.type === 'clientRequest' ? action.to : news?.to;
   // Paxos can choose an empty value; two-phase commit decides “commit”, not a value.
   const stated = decided?.type === 'decide' && /^$|=/.test(decided.value) ? decided.value : value;
