@@ -613,7 +613,7 @@ export const protocols = {
     },
     'broken-promise': {
       title: 'Promises don’t count',
-      see: 'S2 broke its promise and accepted x=5, then x=7: each had a majority. Now it hears that x=5 is chosen, which only S1 had kept.',
+      see: 'S2 broke its promise, so x=5 and then x=7 had a majority. Now S2 learns x=5, which only S1 had kept.',
       tryIt: 'Under Rules, put the rule back. Which value is chosen now?',
     },
     'own-value': {
