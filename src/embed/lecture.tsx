@@ -5,15 +5,14 @@
 import { createRoot } from 'react-dom/client';
 import { isRecord } from '../engine/base';
 import { withBookmarks } from '../engine/sim';
-import { EMBED, loadTexts, negotiateLanguage, TextsProvider } from '../i18n';
+import { EMBED, type Language, loadTexts, negotiateLanguage, TextsProvider } from '../i18n';
 import {
   EmbeddedLecture,
   LECTURE_READERS,
   type LecturePlace,
   type LectureRequest,
   type LectureSession,
-  loadMomentNames,
-  momentsOf,
+  loadMoments,
   openEmbedded,
 } from '../page/lecture/embedded';
 import { OwnTexts } from '../page/shared/OwnTexts';
@@ -53,8 +52,7 @@ export async function openLecture(embed: Embed, { again = false, along }: Openin
       return;
     }
     const source = along ?? (hasJoined ? embed.copies?.lecture() : null) ?? kept?.address ?? null;
-    const names = await loadMomentNames(store.getState().session.run, language);
-    const request = requestOf(embed, names, source, hasJoined ? null : (kept?.address ?? null));
+    const request = await requestOf(embed, language, source, hasJoined ? null : (kept?.address ?? null));
     const open = await openEmbedded(store, texts, request, environment);
     const session = along !== undefined || (again && hasJoined) ? silently(embed, open) : open();
     show(embed, session, (view) => (
@@ -172,23 +170,22 @@ function returnToEmbed(embed: Embed, session: LectureSession): void {
   embed.show({ ...content, run: content.run ?? withBookmarks(run, []), time });
 }
 
-function requestOf(
+async function requestOf(
   embed: Embed,
-  names: Parameters<typeof momentsOf>[2],
+  language: Language,
   source: string | null,
   address: string | null,
-): LectureRequest {
+): Promise<LectureRequest> {
   const { content, player } = embed.state();
   const { run, trace } = embed.store.getState().session;
   const { story } = content;
   const isStory = story !== null && player !== null && embed.isUntouched();
   const end = endOf(run, embed.isUntouched() ? content.until : null, trace.horizon);
-  const marks = marksUntil(trace, end).filter(({ at }) => at > content.time);
   return {
     chapter: isStory ? story.chapter.id : null,
     cue: story !== null && player !== null ? story.stops[player.state().index].cue.id : null,
     title: document.title,
-    moments: momentsOf(marks, content.time, names),
+    moments: await loadMoments(run, marksUntil(trace, end), [content.time, end], language),
     source,
     address,
   };

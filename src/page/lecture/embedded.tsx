@@ -12,9 +12,8 @@ import { Slide } from './Slide';
 import { type LectureEnvironment, LectureSession } from './session';
 import './lecture.css';
 
-export { loadMomentNames } from './happened';
+export { loadMoments } from './happened';
 export type { LecturePlace } from './lecture-player';
-export { momentsOf } from './plan';
 export { LECTURE_READERS } from './show';
 export type { LectureEnvironment, LectureSession };
 

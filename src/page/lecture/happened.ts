@@ -1,12 +1,16 @@
 /** Says what has just happened, for instants that nobody has put into words. */
-import { kitOf } from '../../engine/protocols/loaded';
+import { brokenIn } from '../../engine/protocols/broken';
+import { kitOf, protocolOf } from '../../engine/protocols/loaded';
 import { LIMITS } from '../../engine/share/limits';
 import type { AnyRun, Microseconds } from '../../engine/sim';
 import { createTrace, extend } from '../../engine/trace/history';
 import { isToldInRounds } from '../../engine/trace/rounds';
 import type { Mark } from '../../engine/trace/trace';
-import { EMBED, type Language, LECTURE } from '../../i18n';
+import { EMBED, formatInstant, inOwnWords, type Language, LECTURE, loadTexts, NOTES } from '../../i18n';
+import { speechOf } from '../../picture/stage/speech';
+import { brokenSentence } from '../shared/proof-text';
 import { loadTeller } from '../shared/tell/teller';
+import { momentsOf, type NamedInstant } from './plan';
 
 /** For an instant of a run: a sentence such as why an entry is committed; empty if nothing notable has happened. */
 type SayWhatHappened = (time: Microseconds) => string;
@@ -27,9 +31,40 @@ export async function loadHappened(run: AnyRun, language: Language): Promise<Say
 }
 
 /** Names the key moments of a run: by what happens where a run is told in rounds, else by their kind, such as "election". */
-export async function loadMomentNames(run: AnyRun, language: Language): Promise<(mark: Mark) => string | undefined> {
+async function loadMomentNames(run: AnyRun, language: Language): Promise<(mark: Mark) => string | undefined> {
   const { marks } = await EMBED.load(language);
   if (!isToldInRounds(kitOf(run))) return ({ type }) => marks[type];
   const happened = await loadHappened(run, language);
   return ({ at }) => happened(at).slice(0, LIMITS.bookmarkName);
+}
+
+/** The cues of a run without bookmarks: its start, its key moments, and where it breaks a promise. */
+export async function loadMoments(
+  run: AnyRun,
+  marks: readonly Mark[],
+  [from, to]: readonly [Microseconds, Microseconds],
+  language: Language,
+): Promise<readonly NamedInstant[]> {
+  const [nameOf, broken] = await Promise.all([loadMomentNames(run, language), loadBroken(run, to, language)]);
+  const named = marks.map((mark) => ({ at: mark.at, name: nameOf(mark) ?? formatInstant(mark.at) }));
+  return momentsOf(
+    [...broken, ...named].sort((a, b) => a.at - b.at),
+    from,
+  );
+}
+
+async function loadBroken(run: AnyRun, to: Microseconds, language: Language): Promise<readonly NamedInstant[]> {
+  const violations = await brokenIn(run, to);
+  if (violations.length === 0) return [];
+  const protocol = protocolOf(run);
+  const [texts, notes, speak] = await Promise.all([
+    loadTexts(language),
+    NOTES.load(language),
+    speechOf(protocol)?.load(language),
+  ]);
+  const words = inOwnWords(speak?.(texts, protocol) ?? texts, NOTES, notes);
+  return violations.map((violation) => {
+    const caption = brokenSentence(violation, words);
+    return { at: violation.at, name: caption.slice(0, LIMITS.bookmarkName), caption };
+  });
 }

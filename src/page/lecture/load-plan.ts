@@ -6,8 +6,8 @@ import { BOOKMARKS, LECTURE, type Texts } from '../../i18n';
 import { loadOwnWords } from '../shared/OwnTexts';
 import type { Links } from '../store';
 import type { LectureAddress } from './address';
-import { loadHappened, loadMomentNames } from './happened';
-import { endOfCues, momentsOf, type Plan, planOfMoments, planOfRun } from './plan';
+import { loadHappened, loadMoments } from './happened';
+import { endOfCues, type Plan, planOfMoments, planOfRun } from './plan';
 
 interface LoadedPlan {
   readonly plan: Plan;
@@ -58,6 +58,6 @@ async function findPlan(
   const end = until ?? endOfCues(run.value, time);
   const trace = createTrace(run.value);
   extend(trace, end);
-  const moments = momentsOf(trace.marks, 0, await loadMomentNames(run.value, texts.language));
+  const moments = await loadMoments(run.value, trace.marks, [0, end], texts.language);
   return { plan: planOfMoments(run.value, words.own, moments), until: end };
 }

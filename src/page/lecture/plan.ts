@@ -1,6 +1,5 @@
 /** The plan of a lecture: an ordered list of cues, each an instant of a run with its texts. */
 import { type AnyRun, type Microseconds, SECOND } from '../../engine/sim';
-import type { Mark } from '../../engine/trace/trace';
 import { type Captions, formatInstant } from '../../i18n';
 import type { Chapter, CueFigure, RunBeside, StoryMark } from '../../lessons/stories';
 import type { VerdictsProps } from '../learn/together/Verdicts';
@@ -98,6 +97,8 @@ export function plannedUntil(cues: readonly LectureCue[], index: number): number
 export interface NamedInstant {
   readonly at: Microseconds;
   readonly name: string;
+  /** In place of the explanation of what has just happened. */
+  readonly caption?: string;
 }
 
 const NO_POINT = () => null;
@@ -132,23 +133,16 @@ export function planOfRun(run: AnyRun, title: string, nameOf: (name: string, pla
 
 /** The plan of a run without bookmarks: its key moments are the cues. */
 export function planOfMoments(run: AnyRun, title: string, moments: readonly NamedInstant[]): Plan {
-  return { title, cues: moments.map((moment, i) => cueOf(run, moment, i)) };
+  return { title, cues: moments.map((moment, i) => cueOf(run, moment, i, moment.caption)) };
 }
 
 /** The limit of the messages between windows. */
 const MOMENTS_MOST = 1000;
 
-/** The start, and the key moments after it. */
-export function momentsOf(
-  marks: readonly Mark[],
-  from: Microseconds,
-  nameOf: (mark: Mark) => string | undefined,
-): readonly NamedInstant[] {
+/** The start, and the first that is named at each later instant. */
+export function momentsOf(named: readonly NamedInstant[], from: Microseconds): readonly NamedInstant[] {
   const moments = [{ at: from, name: formatInstant(from) }];
-  for (const mark of marks) {
-    const { at } = mark;
-    if (at > moments[moments.length - 1].at) moments.push({ at, name: nameOf(mark) ?? formatInstant(at) });
-  }
+  for (const moment of named) if (moment.at > moments[moments.length - 1].at) moments.push(moment);
   return moments.slice(0, MOMENTS_MOST);
 }
 

@@ -4,12 +4,14 @@ import { decodeRun, encodeRun } from '../../engine/share/link';
 import { validateAction } from '../../engine/share/validate';
 import { createRun, type Run, SECOND, withBookmarks } from '../../engine/sim';
 import { createTrace, extend } from '../../engine/trace/history';
+import { EMBED } from '../../i18n';
 import { createTexts } from '../../i18n/all';
 import { fakePage } from '../store/fake-page';
 import { digestOf } from '../sync';
 import { readLecture } from './address';
 import { loadChapterPlan } from './chapter-plan';
-import { cueAt, cueFrom, endOfCues, momentsOf, newNotes, type Plan, planOfMoments, planOfRun } from './plan';
+import { loadMoments } from './happened';
+import { cueAt, cueFrom, endOfCues, newNotes, type Plan, planOfMoments, planOfRun } from './plan';
 import { LectureSession } from './session';
 import { elapsed, LECTURE_READERS, PLAIN, pathOf, pointIn, readShow } from './show';
 
@@ -140,20 +142,16 @@ describe('bookmarks', () => {
     expect(own.cues.map(({ name }) => name)).toEqual(['Later', 'Bookmark 2', 'Last']);
   });
 
-  test('may be missing: the key moments become cues, a little beyond what was seen', () => {
+  test('may be missing: the key moments become cues, a little beyond what was seen', async () => {
     const run = createRun(1);
     const end = endOfCues(run, 2 * SECOND);
     const trace = createTrace(run);
     extend(trace, end);
-    const plan = planOfMoments(
-      run,
-      'Mine',
-      momentsOf(trace.marks, 0, ({ type }) => (type === 'leader' ? 'A leader' : undefined)),
-    );
+    const plan = planOfMoments(run, 'Mine', await loadMoments(run, trace.marks, [0, end], 'en'));
     const times = plan.cues.map(({ time }) => time);
     expect(end).toBeGreaterThan(2 * SECOND);
     expect(times).toEqual([0, ...new Set(trace.marks.map(({ at }) => at))]);
-    expect(plan.cues.map(({ name }) => name)).toContain('A leader');
+    expect(plan.cues.map(({ name }) => name)).toContain((await EMBED.load('en')).marks.leader);
     expect(plan.cues.every(({ content }) => content.why)).toBe(true);
   });
 });
