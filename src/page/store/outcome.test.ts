@@ -5,6 +5,7 @@ import { loadProtocol } from '../../engine/protocols/loaded';
 import { type AnyAction, type AnyRun, type AnyTransition, type Cluster, MILLISECOND, SECOND } from '../../engine/sim';
 import { requestNews } from '../../engine/trace/changes';
 import { clusterAt, createTrace, extend, transitionAt } from '../../engine/trace/history';
+import { protocolScenario } from '../../lessons/protocols';
 import { outcomeAfter } from './outcome';
 
 test.each(OTHER_PROTOCOLS)(
@@ -189,3 +190,16 @@ test.each([1, 2, 3, 4, 5, 6])(
     expect(transitionAt(trace, outcome)).toMatchObject({ kind: 'electionTimeout', before: { role: 'candidate' } });
   },
 );
+
+test('a request to a server that is down is followed until a patient client has asked another', async () => {
+  await loadProtocol('paxos');
+  const { run, moment } = protocolScenario('paxos', 'one-leader');
+  const write = { type: 'clientRequest', client: 1, operation: { type: 'put', key: 'x', value: '9' }, to: null };
+  const acts = [{ type: 'crash', server: 4 }, write].map((action, i) => ({
+    at: moment + (i + 1) * MILLISECOND,
+    action,
+  }));
+  const trace = createTrace({ ...run, actions: [...run.actions, ...acts] } as AnyRun);
+  const outcome = outcomeAfter(trace, acts[1].at);
+  expect(transitionAt(trace, outcome)?.events).toContainEqual(expect.objectContaining({ type: 'return', client: 1 }));
+});

@@ -65,6 +65,8 @@ export function outcomeAfter(trace: Trace, time: Microseconds): Microseconds {
         else tried?.add(flight.packet.to);
       }
       // The protocol has not had its chance yet.
+      if (tried !== null && kind === 'lose' && flight?.packet.type === 'ClientRequest')
+        until = Math.max(until, at + trace.run.config.clients.timeout);
       if (isOpen && tried?.has(news.to) === false) until = at + TRIES * electionMax;
       if (flight?.packet.type === 'ClientRequest' && !asks(before) && asks(after)) askers.add(server);
       else if (isAgain && askers.has(server)) inVain = Math.min(inVain, at);
