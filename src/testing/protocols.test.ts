@@ -122,7 +122,7 @@ describe('two-phase commit', () => {
         { when: 'then', after: 5, act: { type: 'release', from: 1, to: 4 } },
       ],
     });
-    expect(instantIn(run, 1, later(run)).who('participant')).toContain(4);
+    expect(instantIn(run, 1, later(run)).who('aborted')).toContain(4);
     expect(votesOf(run, 4)).toEqual([]);
   });
 
@@ -134,7 +134,7 @@ describe('two-phase commit', () => {
         { when: decides(2), act: crash(1) },
       ],
     });
-    expect(instantIn(run, 1, later(run)).who('participant')).toEqual([2, 3, 4, 5]);
+    expect(instantIn(run, 1, later(run)).who('committed')).toEqual([2, 3, 4, 5]);
     expect(valuesAt(run, later(run))).toEqual([{ x: '5' }, { x: '5' }, { x: '5' }, { x: '5' }]);
   });
 
@@ -146,7 +146,7 @@ describe('two-phase commit', () => {
         { when: rule('voteYes'), act: crash(1) },
       ],
     });
-    expect(instantIn(run, 1, later(run)).who('participant')).toEqual([2, 3, 4, 5]);
+    expect(instantIn(run, 1, later(run)).who('aborted')).toEqual([2, 3, 4, 5]);
     expect(valuesAt(run, later(run))).toEqual([{}, {}, {}, {}]);
   });
 });

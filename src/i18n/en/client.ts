@@ -90,7 +90,7 @@ export const client = {
   send: 'Send',
   badOperation: (onlyWrites: boolean): string =>
     onlyWrites
-      ? 'Write x ← 8 to set. This protocol can do no more.'
+      ? 'Write x ← 8 to set. Here, this protocol takes only writes.'
       : 'Write x ← 8 to set, x += 8 to append, x++ to add one, x:1→2 to compare and set, x? to read.',
   more: 'More operations and ways to read',
   load: 'Load',

@@ -583,7 +583,7 @@ export const protocols = {
     'power-cut': {
       title: 'When the lights go out',
       see: 'All five are back, and each asks the others. Nobody knows anything any more: this is the price of having no disks.',
-      tryIt: 'Go back and leave three of them running.',
+      tryIt: 'Drag the time back to just before the crashes, and crash only two.',
     },
     'short-memory': {
       title: 'What if the next primary kept its own log?',

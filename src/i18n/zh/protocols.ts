@@ -509,7 +509,7 @@ export const protocols: typeof english = {
     'power-cut': {
       title: '全体停电',
       see: '五个节点都回来了，互相打听，可是谁都不记得任何事。不用磁盘，代价就在这里。',
-      tryIt: '退回去，让其中三个不要宕机。',
+      tryIt: '把时间拖回停电之前，这次只让两个节点宕机。',
     },
     'short-memory': {
       title: '要是新主节点只认自己的日志呢？',

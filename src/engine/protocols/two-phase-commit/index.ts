@@ -77,9 +77,10 @@ function coordinator({ asked }: TwoPhaseServer, participants: number): ServerLoo
   return { look: 'leads', state, numbers: [telling.acks.length, participants] };
 }
 
-function participant({ promised, refuses }: TwoPhaseServer): ServerLook {
+function participant({ promised, refuses, log }: TwoPhaseServer): ServerLook {
   if (promised.length > 0) return { look: 'doubts', state: 'inDoubt', numbers: [] };
-  return { look: 'plain', state: refuses ? 'refuses' : 'participant', numbers: [] };
+  const last = log?.type === 'commit' ? 'committed' : log?.type === 'abort' ? 'aborted' : 'participant';
+  return { look: 'plain', state: refuses ? 'refuses' : last, numbers: [] };
 }
 
 /** Each transaction with what was written last. */
