@@ -473,7 +473,7 @@ export const protocols = {
     'slowest-disk': {
       title: 'One slow disk holds up everyone',
       see: 'Three have said yes and wait, with their data locked. S5 can’t say it until its disk has the promise.',
-      tryIt: 'Give S5 its normal disk back, and write again.',
+      tryIt: 'Click S5. Under Clock and disk, set its disk to 1 ms, and write again.',
     },
     'giving-up': {
       title: 'What if they stopped waiting?',
@@ -553,7 +553,7 @@ export const protocols = {
     'slow-follower': {
       title: 'One slow disk bothers nobody',
       see: 'S1 is still writing. The others did not wait: three of five are enough.',
-      tryIt: 'Slow down two more disks.',
+      tryIt: 'Click two more servers and slow them down under Clock and disk. Then write.',
     },
     'highest-id': {
       title: 'What if the highest number always won?',
@@ -620,6 +620,11 @@ export const protocols = {
       title: 'Everybody proposes what they like',
       see: 'x=5 was chosen already. S3 was told that S2 had accepted it, and proposed x=7 regardless.',
       tryIt: 'Under Rules, put the rule back. What does S3 propose now?',
+    },
+    'early-answer': {
+      title: 'Confirmed, but not on disk',
+      see: 'S2 confirmed x=5 and crashed before it was on disk. S3 said “done”. Now S2 leads without it, and x=7 takes its place.',
+      tryIt: 'Under Rules, put the rule back. Does the client still hear that x=5 is stored?',
     },
     'greatest-number': {
       title: 'The greatest number leads',

@@ -399,7 +399,7 @@ export const protocols: typeof english = {
     'slowest-disk': {
       title: '一块慢盘拖住所有节点',
       see: '三个节点已经投了赞成票，锁着数据在等。S5 要等承诺写进磁盘才能投票。',
-      tryIt: '让 S5 的磁盘复原，再写一次。',
+      tryIt: '点 S5，在“时钟与磁盘”里把磁盘调回 1 毫秒，再写一次。',
     },
     'giving-up': {
       title: '要是不肯再等呢？',
@@ -479,7 +479,7 @@ export const protocols: typeof english = {
     'slow-follower': {
       title: '一块慢盘碍不着别人',
       see: 'S1 还在写盘，其他节点没有等它：五个里有三个就够了。',
-      tryIt: '再让两个节点的磁盘变慢。',
+      tryIt: '再点两个节点，在“时钟与磁盘”里调慢磁盘，然后写入。',
     },
     'highest-id': {
       title: '要是永远让编号最大的当选呢？',
@@ -546,6 +546,11 @@ export const protocols: typeof english = {
       title: '想提议什么就提议什么',
       see: 'x=5 早就选定了。S2 告诉过 S3 自己接受了它，S3 却照样提议 x=7。',
       tryIt: '恢复去掉的规则。现在 S3 提议什么？',
+    },
+    'early-answer': {
+      title: '确认了，却没落盘',
+      see: 'S2 确认了 x=5，没等落盘就宕机，S3 却已答复“完成”。现在 S2 当选，它没有 x=5，x=7 占了那个位置。',
+      tryIt: '恢复去掉的规则。客户端还会听到 x=5 已写入吗？',
     },
     'greatest-number': {
       title: '只比编号',

@@ -83,6 +83,20 @@ export const BREAKING: Readonly<Partial<Record<OtherProtocolId, readonly Scenari
   ],
   zab: [
     {
+      id: 'early-answer',
+      rule: 'persistFirst',
+      config: { ...THREE, ...without('persistFirst'), clients: ONE },
+      steps: [
+        { when: rule('activate'), after: 80, act: cut(3, 1) },
+        { when: 'then', after: 5, act: write('5', 1, 3) },
+        { when: rule('storeProposal', 2), after: 0.3, act: crash(2) },
+        { when: rule('deliver', 3), after: 5, act: crash(3) },
+        { when: 'then', after: 5, act: restart(2) },
+        { when: rule('activate'), after: 60, act: write('7', 2, 2) },
+      ],
+      moment: rule('deliver', 2),
+    },
+    {
       id: 'greatest-number',
       rule: 'latestHistory',
       config: { ...THREE, ...without('latestHistory'), clients: ONE },

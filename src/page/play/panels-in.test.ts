@@ -13,7 +13,7 @@ test.each([
   const { actions } = createTexts(language);
   const tasks = Object.values(scenes).map(({ tryIt }) => tryIt);
   const told = tasks.filter((task) => panelsIn(task, actions).includes('rules'));
-  expect(told).toHaveLength(21);
+  expect(told).toHaveLength(22);
   expect(tasks.filter((task) => !told.includes(task)).join()).not.toMatch(/rule|put .* back|Leave out|规则|去掉/);
 });
 
