@@ -1,6 +1,9 @@
+import { readFileSync } from 'node:fs';
+import { emptyRun } from '../src/engine/protocols/config';
+import { encodeRun } from '../src/engine/protocols/link';
 import { OTHER_PROTOCOLS } from '../src/engine/protocols/list';
 import { accessibilityFaults } from './axe';
-import { command, expect, prefer, test, withoutMotion } from './journey';
+import { command, expect, open, prefer, test, withoutMotion } from './journey';
 
 test('two-phase commit waits for its coordinator, and a link keeps what was done', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
@@ -181,5 +184,27 @@ test('a changed scenario is not shared under its name, and what is shared says w
   await command(page, 'Share and save');
   const panel = page.getByRole('dialog');
   await expect(panel.getByText('only the branch that is open').first()).toBeVisible();
-  await expect(panel.getByText(/^\[Seed \d+, at/)).toBeAttached();
+  await expect(panel.getByRole('textbox', { name: 'Markdown' })).toHaveValue(/^\[Two-phase commit · Seed 1, at/);
+});
+
+test('a picture says which rule is off, and which promise is broken', async ({ page }) => {
+  await open(page, '#protocol=two-phase-commit&scenario=giving-up&t=600');
+  await command(page, 'Share and save');
+  const saved = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'SVG', exact: true }).click();
+  const picture = readFileSync(await (await saved).path(), 'utf8');
+  expect(picture).toContain('Switched off here: “Keep your promise while you wait”');
+  expect(picture).toContain('Agreement is broken');
+});
+
+test('in the lecture of an embed, a bookmark without words says what happened', async ({ page }) => {
+  await withoutMotion(page);
+  const bookmarks = [
+    { at: 20_000, name: '', caption: '', notes: '' },
+    { at: 30_000, name: '', caption: 'Look', notes: '' },
+  ];
+  const actions = [{ at: 10_000, action: { type: 'crash', server: 2 } }] as const;
+  await page.goto(`./embed.html?t=20#run=${encodeRun({ ...emptyRun('two-phase-commit', 1, 5), actions, bookmarks })}`);
+  await page.getByRole('button', { name: 'Lecture' }).press('Enter');
+  await expect(page.locator('.slide__caption')).toContainText('S2 crashes');
 });

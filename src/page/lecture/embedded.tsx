@@ -53,7 +53,7 @@ export async function openEmbedded(
   const marked = given?.ok ? given.value : markedRun();
   const isSilent = (marked.bookmarks ?? []).every(({ caption, notes }) => caption === '' && notes === '');
   const plan = planOfRun(marked, request.title, marks.name);
-  const cues = plan.cues.map((cue) => ({ ...cue, content: { ...cue.content, why: isSilent } }));
+  const cues = plan.cues.map((cue) => ({ ...cue, content: { ...cue.content, why: isSilent || cue.content.why } }));
   return begin({ ...plan, cues }, { type: 'own', run: links.encodeRun(marked) });
 
   function markedRun(): AnyRun {

@@ -100,6 +100,7 @@ export function SharePanel() {
 
 /** Copies, pictures and films; loaded with the panel. */
 const Copies = lazyComponent<CopiesProps>(async () => (await import('../share/Copies')).Copies, undefined, [
+  NOTES,
   SCENES,
   SPOKEN,
   TIME_TOOLS,

@@ -1,11 +1,13 @@
 import './share.css';
 import { type RefObject, useEffect, useMemo, useRef, useState } from 'react';
+import { brokenIn } from '../../../engine/protocols/broken';
 import { describe } from '../../../engine/trace/describe';
 import { frameAt } from '../../../engine/trace/frame-at';
 import { createProbe } from '../../../engine/trace/seeking';
 import type { Trace } from '../../../engine/trace/trace';
-import { formatInstant, formatPercent, SPOKEN, TIME_TOOLS, useSceneName, useTexts } from '../../../i18n';
+import { formatInstant, formatPercent, MORE, NOTES, SPOKEN, TIME_TOOLS, useSceneName, useTexts } from '../../../i18n';
 import { Button, Icon, SelectField } from '../../../ui';
+import { brokenSentence } from '../../shared/proof-text';
 import { downloadFile } from '../../shared/saving';
 import { useTeller } from '../../shared/tell/teller';
 import { type AppStore, useAppStore, useStore } from '../../store';
@@ -119,14 +121,27 @@ function Pictures({ studio, address }: PicturesProps) {
   const title = useTitle();
   const sentence = useSentence();
   const shown = address.replace(/#.*$/, '');
-  const captionAt = (trace: Trace, time: number): Caption => ({
-    title: title(time),
-    sentence: sentence(trace, time),
-    foot: shown,
-  });
-  const draw = () => {
-    const { trace } = store.getState().session;
-    return studio.current?.draw(store.frame(), captionAt(trace, store.time())) ?? Promise.resolve('');
+  const { rulesOff, switches } = useTexts(MORE);
+  const notes = useTexts(NOTES);
+  const prepare: FilmingProps['prepare'] = async (trace, until) => {
+    const violations = await brokenIn(trace.run, until);
+    return (time) => {
+      const frame = frameAt(trace, time);
+      const off = frame.options.off.map((id) => switches[id]?.name ?? id);
+      const broken = violations.findLast(({ at }) => at <= time);
+      const caption: Caption = {
+        title: title(time),
+        sentence: sentence(trace, time),
+        off: off.length === 0 ? '' : rulesOff(off),
+        broken: broken === undefined ? '' : brokenSentence(broken, notes),
+        foot: shown,
+      };
+      return studio.current?.draw(frame, caption) ?? Promise.resolve('');
+    };
+  };
+  const draw = async () => {
+    const time = store.time();
+    return (await prepare(store.getState().session.trace, time))(time);
   };
   const saveSvg = async () => saveFile(store, new Blob([await draw()], { type: 'image/svg+xml' }), 'svg');
   const savePng = async () => saveFile(store, await pngOf(await draw(), STUDIO.width, STUDIO.height, 2), 'png');
@@ -143,9 +158,7 @@ function Pictures({ studio, address }: PicturesProps) {
         </Button>
       </div>
       <Filming
-        onFrame={(trace, time) =>
-          studio.current?.draw(frameAt(trace, time), captionAt(trace, time)) ?? Promise.resolve('')
-        }
+        prepare={prepare}
         trace={() => createProbe(store.getState().session.trace)}
         onFilm={(blob, ending) => saveFile(store, blob, ending)}
       />
@@ -162,12 +175,13 @@ function saveFile(store: AppStore, blob: Blob | null, ending: string): void {
 interface FilmingProps {
   /** A copy of the trace, because the original may grow. */
   readonly trace: () => Trace;
-  readonly onFrame: (trace: Trace, time: number) => Promise<string>;
+  /** Returns what draws the instants of a run up to this one. */
+  readonly prepare: (trace: Trace, until: number) => Promise<(time: number) => Promise<string>>;
   readonly onFilm: (blob: Blob, ending: Film['ending']) => void;
 }
 
 /** Renders a short film, with progress and a way to cancel. */
-function Filming({ trace: copy, onFrame, onFilm }: FilmingProps) {
+function Filming({ trace: copy, prepare, onFilm }: FilmingProps) {
   const store = useAppStore();
   const texts = useTexts(TIME_TOOLS).share;
   const [part, setPart] = useState<number | null>(null);
@@ -184,10 +198,11 @@ function Filming({ trace: copy, onFrame, onFilm }: FilmingProps) {
     setPart(0);
     const trace = copy();
     const times = filmTimes(trace, store.time(), store.getState().playback);
+    const drawing = prepare(trace, Math.max(...times));
     const film = await makeFilm({
       ...STUDIO,
       count: times.length,
-      frame: (n) => onFrame(trace, times[n]),
+      frame: async (n) => (await drawing)(times[n]),
       progress: (done) => {
         if (wanted.current) setPart(done);
         return wanted.current;

@@ -18,6 +18,9 @@ export interface Caption {
   readonly title: string;
   /** The latest notable event; empty if there is none. */
   readonly sentence: string;
+  /** Which rules are off, and which promise is broken by now. Without them, it would pass for the real protocol. */
+  readonly off: string;
+  readonly broken: string;
   /** The source, written below the picture. */
   readonly foot: string;
 }
@@ -65,6 +68,12 @@ function Words({ caption }: { readonly caption: Caption }) {
       </text>
       <text className="studio__sentence" x={24} y={54}>
         {caption.sentence}
+      </text>
+      <text className="studio__fault" x={24} y={height - 30}>
+        {caption.broken}
+      </text>
+      <text className="studio__fault" x={width - 24} y={height - 12} textAnchor="end">
+        {caption.off}
       </text>
       <text className="studio__foot" x={24} y={height - 12}>
         {caption.foot}
