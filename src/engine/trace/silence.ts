@@ -42,6 +42,15 @@ export function silencesBefore(trace: Trace, timeout: AnyTransition): readonly A
   return [...new Map(found.map((step) => [step.seq, step])).values()].sort((a, b) => a.seq - b.seq);
 }
 
+/** The restart after a crash, or the healing after a cut, if it came before a later transition. */
+export function endOfSilence(trace: Trace, { action, seq }: AnyTransition, before: number): AnyTransition | null {
+  const ends = ({ type, server }: Mark) =>
+    action?.type === 'crash' ? type === 'restart' && server === action.server : type === 'heal' && isCut;
+  const isCut = trace.marks.some((mark) => mark.seq === seq && mark.type === 'cut');
+  const end = trace.marks.find((mark) => mark.seq > seq && mark.seq < before && ends(mark));
+  return end === undefined ? null : transitionOf(trace, end.seq);
+}
+
 /** @param asked the servers about which this is known already */
 function silencesFor(past: Past, server: ServerId, asked: Set<ServerId>): readonly AnyTransition[] {
   asked.add(server);

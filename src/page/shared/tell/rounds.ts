@@ -4,7 +4,7 @@ import { isNamed } from '../../../engine/trace/facts-shape';
 import { causes, clusterAt, transitionAt, transitionOf } from '../../../engine/trace/history';
 import { latestAt, roundAt } from '../../../engine/trace/rounds';
 import { findBefore, originOf } from '../../../engine/trace/seeking';
-import { silencesBefore } from '../../../engine/trace/silence';
+import { endOfSilence, silencesBefore } from '../../../engine/trace/silence';
 import type { Trace } from '../../../engine/trace/trace';
 import type { ProtocolTexts } from '../../../i18n';
 import {
@@ -69,7 +69,7 @@ const STEPS_MAX = 10;
 /** Far enough to reach the crash or the request with which most things began. Many links have nothing to tell. */
 const LINKS_MAX = 200;
 
-/** The chain of causes, and what silenced others where it goes back to a timer. What happened again and again is told once. */
+/** The chain of causes, and where it goes back to a timer, what silenced others and what ended that. What happened again and again is told once. */
 function stepsTo(texts: ProtocolTexts, trace: Trace, { seq }: AnyTransition): readonly ToldStep[] {
   const steps = new Map<string, ToldStep>();
   const add = ({ seq, at }: AnyTransition, text: string) => {
@@ -79,7 +79,10 @@ function stepsTo(texts: ProtocolTexts, trace: Trace, { seq }: AnyTransition): re
     const text = sentenceOf(texts, trace.kit.id, step);
     if (text === null || steps.has(text)) continue;
     add(step, text);
-    for (const silence of silencesBefore(trace, step)) add(silence, stepSentence(texts, trace.kit.id, silence));
+    const silences = silencesBefore(trace, step).flatMap((silence) =>
+      [silence, endOfSilence(trace, silence, seq) ?? []].flat(),
+    );
+    for (const silence of silences) add(silence, stepSentence(texts, trace.kit.id, silence));
     if (steps.size >= STEPS_MAX) break;
   }
   return [...steps.values()].sort((a, b) => a.seq - b.seq).slice(-STEPS_MAX);

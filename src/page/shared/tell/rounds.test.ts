@@ -1,0 +1,15 @@
+import { expect, test } from 'vitest';
+import { MILLISECOND, record } from '../../../engine/sim';
+import { createTrace, transitionsBetween } from '../../../engine/trace/history';
+import { protocols } from '../../../i18n/en/protocols';
+import { protocolScenario } from '../../../lessons/protocols';
+import { tellInRounds } from './rounds';
+
+test('among the causes, a crash is followed by its restart', () => {
+  const { run, moment } = protocolScenario('two-phase-commit', 'coordinator-gone');
+  const trace = createTrace(record(run, moment + 1, { type: 'restart', server: 1 }));
+  const later = transitionsBetween(trace, moment, moment + 100 * MILLISECOND);
+  const answer = later.find(({ rules }) => rules.includes('answerInquiry'));
+  const steps = answer && tellInRounds(protocols).explain(trace, answer).steps;
+  expect(steps?.map(({ text }) => text).join(' ')).toMatch(/S1 crashes.* S1 is back and reads its log.* By now S1/);
+});
