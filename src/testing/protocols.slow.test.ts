@@ -44,6 +44,7 @@ describe.each([
   ['paxos', 'keepPromise', 'agreement', 38],
   ['paxos', 'adoptValue', 'agreement', 132],
   ['zab', 'latestHistory', 'totalOrder', 15],
+  ['zab', 'latestHistory', 'confirmed', 15],
   ['zab', 'cutExtra', 'totalOrder', 60],
   ['zab', 'needMajority', 'totalOrder', 60],
   ['copying', 'nothing', 'confirmed', 1],

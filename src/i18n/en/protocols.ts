@@ -134,6 +134,11 @@ export const protocols = {
         'A transaction says the same at every server.',
         'one transaction says different things at two servers',
       ),
+      confirmed: promise(
+        'Durability',
+        'A new leader has every write that was carried out before it.',
+        'a write was carried out, and the new leader does not have it',
+      ),
     },
   } as Readonly<Record<string, Readonly<Record<string, PropertyWords>>>>,
   rulesAbout: 'Every rule is there for a reason. Leave one out, and the run begins anew without it.',
@@ -302,7 +307,7 @@ export const protocols = {
     repeatDecision: ({ s }) => `${s} lacks a confirmation, and repeats the decision.`,
     callOff: ({ s, from }) =>
       `${s} remembers no yes of its own, and without one nobody may go ahead. It calls the write off and tells ${from}.`,
-    answerInquiry: ({ s, from }) => `${s} reads in its log how the write ended, and tells ${from}.`,
+    answerInquiry: ({ s, from }) => `By now ${s} knows how the write ends, and tells ${from}.`,
     forget: ({ s }) => `Everybody has confirmed an earlier decision. ${s} can forget about that write.`,
     recover: ({ s }) => `${s} is back and reads its log. Whatever has no decision there, it calls off.`,
     stillInDoubt: ({ s }) => `${s} is back. Its promise is still on its disk, so it asks how the write ended.`,
@@ -623,7 +628,7 @@ export const protocols = {
     },
     'early-answer': {
       title: 'Confirmed, but not on disk',
-      see: 'S2 confirmed x=5 and crashed before it was on disk. S3 said “done”. Now S2 leads without it, and x=7 takes its place.',
+      see: 'S2 confirmed x=5 and crashed before it was on disk. S3 said “done”. Now S2 leads without it.',
       tryIt: 'Under Rules, put the rule back. Does the client still hear that x=5 is stored?',
     },
     'greatest-number': {

@@ -89,6 +89,7 @@ export const protocols: typeof english = {
     },
     zab: {
       agreement: promise('一致性', '同一个事务在每个节点上内容都一样。', '同一个事务在两个节点上内容不同'),
+      confirmed: promise('持久性', '先前执行过的写入，新领导者一条不少。', '有一次写入已经执行，新领导者却没有它'),
     },
   },
   rulesAbout: '每条规则都有它的道理。去掉一条，集群就从头开始运行，看看会出什么事。',
@@ -237,7 +238,7 @@ export const protocols: typeof english = {
     askAgain: ({ s }) => `${s} 已经承诺，不能自作主张，只好去问其他节点事务的结果，在有谁知道之前一直等着。`,
     repeatDecision: ({ s }) => `${s} 还没收齐确认，再通知一遍。`,
     callOff: ({ s, from }) => `${s} 不记得投过赞成票，而少了它这一票，谁都不该提交。它取消事务，并告诉 ${from}。`,
-    answerInquiry: ({ s, from }) => `${s} 从日志里查到事务的结果，告诉 ${from}。`,
+    answerInquiry: ({ s, from }) => `${s} 此时已经知道事务的结果，把它告诉 ${from}。`,
     forget: ({ s }) => `所有节点都确认了先前那个事务的结果，${s} 不必再记着它。`,
     recover: ({ s }) => `${s} 回来后先读日志：里面查不到决定的事务，一律取消。`,
     stillInDoubt: ({ s }) => `${s} 回来了。承诺还在磁盘上，它得去问事务的结果。`,
@@ -549,7 +550,7 @@ export const protocols: typeof english = {
     },
     'early-answer': {
       title: '确认了，却没落盘',
-      see: 'S2 确认了 x=5，没等落盘就宕机，S3 却已答复“完成”。现在 S2 当选，它没有 x=5，x=7 占了那个位置。',
+      see: 'S2 确认了 x=5，没等落盘就宕机，S3 却已答复“完成”。现在 S2 当选，而它没有 x=5。',
       tryIt: '恢复去掉的规则。客户端还会听到 x=5 已写入吗？',
     },
     'greatest-number': {

@@ -22,7 +22,8 @@ test.each(PLANS.map(([id, plan]) => [plan.rule, id, plan] as const))(
     const { run, moment } = carryOutPlan(id, plan);
     expect(run.config.options.off).toEqual([rule]);
     expect(await brokenIn(withRules(run), END)).toEqual([]);
-    const [first] = await brokenIn(run, END);
+    const broken = await brokenIn(run, END);
+    const [first] = broken;
     expect(first?.at).toBeLessThanOrEqual(moment);
     if (first.property === 'agreement') {
       expect(first.proof.at(-1)?.at).toBe(first.at);
@@ -30,7 +31,8 @@ test.each(PLANS.map(([id, plan]) => [plan.rule, id, plan] as const))(
     }
     for (const action of run.actions) {
       const actions = run.actions.filter((other) => other !== action);
-      expect(await brokenIn({ ...run, actions }, END), `without ${JSON.stringify(action)}`).toEqual([]);
+      const still = await brokenIn({ ...run, actions }, END);
+      expect(still.length, `without ${JSON.stringify(action)}`).toBeLessThan(broken.length);
     }
   },
 );

@@ -92,9 +92,8 @@ export const BREAKING: Readonly<Partial<Record<OtherProtocolId, readonly Scenari
         { when: rule('storeProposal', 2), after: 0.3, act: crash(2) },
         { when: rule('deliver', 3), after: 5, act: crash(3) },
         { when: 'then', after: 5, act: restart(2) },
-        { when: rule('activate'), after: 60, act: write('7', 2, 2) },
       ],
-      moment: rule('deliver', 2),
+      moment: rule('activate', 2),
     },
     {
       id: 'greatest-number',

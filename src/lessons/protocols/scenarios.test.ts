@@ -78,3 +78,9 @@ test('a second value breaks the agreement of Paxos, though nobody had learned th
   expect(broken).toMatchObject({ property: 'agreement', text: 'Slot 1: x=5 for a majority, x=7 for S5.' });
   expect(broken.proof.map(({ role, value }) => `${role} ${value}`)).toEqual(['chosen x=5', 'decided x=7']);
 });
+
+test('a write that Zab loses breaks a promise, though nobody writes again', async () => {
+  const { run } = protocolScenario('zab', 'latest-history');
+  const broken = await brokenIn(withoutRules(run, ['latestHistory']), 2000 * MILLISECOND);
+  expect(broken.map(({ text }) => text)).toEqual(['S4 begins epoch 2 without 1.1, which was delivered.']);
+});

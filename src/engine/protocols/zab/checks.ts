@@ -7,6 +7,7 @@ export const createChecks = (): readonly ProtocolCheck<Zab>[] => [
   agreement((zxid) => `Transaction ${zxid}`),
   totalOrder(),
   primaryOrder(),
+  confirmed(),
 ];
 
 /** What a server delivered in this transition, in order. */
@@ -49,6 +50,32 @@ function primaryOrder(): ProtocolCheck<Zab> {
         const isFirst = counterOf(zxid) === 1 && epochOf(zxid) > epochOf(previous?.zxid ?? 0);
         if (isNext || isFirst) continue;
         return `S${server} delivered ${textOfZxid(zxid)} after ${textOfZxid(previous?.zxid ?? 0)}.`;
+      }
+      return null;
+    },
+  };
+}
+
+/** A leader begins with all that was delivered in earlier epochs: the paper's primary integrity. */
+function confirmed(): ProtocolCheck<Zab> {
+  /** The last delivered transaction of each epoch. */
+  const last = new Map<number, Transaction>();
+  return {
+    id: 'confirmed',
+    check({ server, before, after, rules }, { hosts }) {
+      if (server === null || before === null || after === null) return null;
+      if (rules.includes('activate')) {
+        const { epoch, history } = hosts[server - 1].server;
+        const held = new Set(deliveredNow(null, history).map(({ zxid }) => zxid));
+        // An epoch may begin late, when the others are in the next one already.
+        const lost = [...last.values()].find(({ zxid }) => epochOf(zxid) < epoch && !held.has(zxid));
+        if (lost !== undefined) {
+          const decision = textOfZxid(lost.zxid);
+          return { text: `S${server} begins epoch ${epoch} without ${decision}, which was delivered.`, decision };
+        }
+      }
+      for (const one of deliveredNow(before.delivered, after.delivered)) {
+        if (one.zxid > (last.get(epochOf(one.zxid))?.zxid ?? 0)) last.set(epochOf(one.zxid), one);
       }
       return null;
     },
