@@ -58,7 +58,7 @@ export function spansWithin(spans: readonly RoleSpan[], { from, to }: TimeWindow
 
 /**
  * A badge and a term chip at each change, and at the left edge for the state before. Of labels that would overlap, the
- * most important stays: leaders first, then faults, candidates, and terms.
+ * most important stays: leaders of a term first, then faults, other leaders, candidates, and terms.
  *
  * @param hasTermZero whether servers begin in a term of that number, or have none yet
  */
@@ -104,10 +104,11 @@ function withLatestTerm(label: LaneLabel, spans: readonly RoleSpan[], i: number,
 }
 
 function rank({ badge, term }: LaneLabel): number {
-  if (badge === 'leader') return 0;
+  if (badge === 'leader' && term !== null) return 0;
   if (badge === 'crashed' || badge === 'paused') return 1;
-  if (badge !== null) return 2;
-  return term === null ? 4 : 3;
+  if (badge === 'leader') return 2;
+  if (badge !== null) return 3;
+  return term === null ? 5 : 4;
 }
 
 function place(taken: Uint8Array, label: LaneLabel): LaneLabel | null {

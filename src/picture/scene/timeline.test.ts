@@ -382,6 +382,16 @@ test('the label of a leader says its latest number, if the next one has no room'
   ]);
 });
 
+test('a coordinator that crashes as soon as it has decided is labelled as crashed', () => {
+  const leader = { server: 1, status: 'up', role: 'leader', term: 0 } as const;
+  const spans = [
+    { ...leader, from: ms(500), to: ms(501) },
+    { ...leader, status: 'crashed', from: ms(501), to: ms(900) },
+  ] as const;
+  const axis = { from: 0, to: ms(1000), left: 0, right: 1000 };
+  expect(laneLabels(spans, axis, false).map(({ badge }) => badge)).toEqual(['crashed']);
+});
+
 test('golden: two leaders', () => {
   const trace = traceOf(twoLeaders, 1300);
   const at = (time: number) => (time === Number.POSITIVE_INFINITY ? '…' : (time / 1000).toFixed(1));
