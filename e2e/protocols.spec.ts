@@ -208,3 +208,10 @@ test('in the lecture of an embed, a bookmark without words says what happened', 
   await page.getByRole('button', { name: 'Lecture' }).press('Enter');
   await expect(page.locator('.slide__caption')).toContainText('S2 crashes');
 });
+
+test('an embed says which promise is broken, from then on', async ({ page }) => {
+  await page.goto('./embed.html?protocol=viewstamped-replication&scenario=forgotten-word&t=265.6');
+  await expect(page.getByText('Durability is broken')).toBeVisible();
+  await page.getByRole('slider').press('Home');
+  await expect(page.getByText('Durability is broken')).toBeHidden();
+});

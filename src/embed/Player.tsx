@@ -3,9 +3,10 @@ import { EMBED, NOTES, useTexts, WHY, WRITTEN } from '../i18n';
 import { ScreenReaderText, useDocumentSettings, Why } from '../page/for-embeds';
 import { lazyComponent } from '../page/shared/lazy';
 import { RulesOff } from '../page/shared/rules-off';
-import { useStore } from '../page/store';
+import { useStore, violationsOf } from '../page/store';
 import { InTurn } from '../ui';
 import { Bar } from './Bar';
+import type { BrokenProps } from './Broken';
 import type { ChallengeProps } from './Challenge';
 import { Cluster, LiveCluster } from './Cluster';
 import { useEmbedModel, useEmbedState } from './context';
@@ -18,6 +19,7 @@ import { Views } from './Views';
 
 const LectureButton = lazyComponent(async () => (await import('./LectureButton')).LectureButton);
 const StoryCaption = lazyComponent<StoryCaptionProps>(async () => (await import('./StoryCaption')).StoryCaption);
+const Broken = lazyComponent<BrokenProps>(async () => (await import('./Broken')).Broken, undefined, [NOTES]);
 const Challenge = lazyComponent<ChallengeProps>(
   async () => (await import('./Challenge')).Challenge,
   ({ still, children }) => children ?? still,
@@ -138,6 +140,9 @@ function Caption({ brief }: { readonly brief: boolean }) {
   const { content, missing } = useEmbedState((state) => state);
   const playing = useStore(({ playback }) => playback.playing);
   const story = useStory();
+  const broken = useStore(({ session, playback }) =>
+    violationsOf(session.trace).findLast(({ at }) => at <= playback.time),
+  );
   return (
     // Not a live region: during playback it changes all the time. Important events are announced separately.
     <section
@@ -148,6 +153,7 @@ function Caption({ brief }: { readonly brief: boolean }) {
       {content.fault === null ? null : <p className="embed__fault">{texts.faults[content.fault]}</p>}
       {missing ? <p className="embed__fault">{texts.missing}</p> : null}
       <RulesOff className="embed__fault" />
+      {story === null && broken !== undefined ? <Broken violation={broken} /> : null}
       {story === null ? <Why brief={brief} /> : <StoryCaption story={story} />}
     </section>
   );
