@@ -558,7 +558,7 @@ export const protocols = {
     'slow-follower': {
       title: 'One slow disk bothers nobody',
       see: 'S1 is still writing. The others did not wait: three of five are enough.',
-      tryIt: 'Click two more servers and slow them down under Clock and disk. Then write.',
+      tryIt: 'Slow down two more disks: click a server, then Clock and disk.',
     },
     'highest-id': {
       title: 'What if the highest number always won?',

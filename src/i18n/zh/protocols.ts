@@ -480,7 +480,7 @@ export const protocols: typeof english = {
     'slow-follower': {
       title: '一块慢盘碍不着别人',
       see: 'S1 还在写盘，其他节点没有等它：五个里有三个就够了。',
-      tryIt: '再点两个节点，在“时钟与磁盘”里调慢磁盘，然后写入。',
+      tryIt: '再调慢两块磁盘：先点节点，再点“时钟与磁盘”。',
     },
     'highest-id': {
       title: '要是永远让编号最大的当选呢？',
