@@ -11,6 +11,9 @@ const PLANS = (Object.keys(BREAKING) as OtherProtocolId[]).flatMap((id) =>
 
 const END = 4 * SECOND;
 
+/** These have lost a write before their last one, which breaks the order, too. */
+const WRITE_AGAIN = ['greatest-number', 'minority-commits'];
+
 const withRules = (run: AnyRun): AnyRun => ({
   ...run,
   config: { ...run.config, options: { ...run.config.options, off: [] } },
@@ -22,8 +25,7 @@ test.each(PLANS.map(([id, plan]) => [plan.rule, id, plan] as const))(
     const { run, moment } = carryOutPlan(id, plan);
     expect(run.config.options.off).toEqual([rule]);
     expect(await brokenIn(withRules(run), END)).toEqual([]);
-    const broken = await brokenIn(run, END);
-    const [first] = broken;
+    const [first] = await brokenIn(run, END);
     expect(first?.at).toBeLessThanOrEqual(moment);
     if (first.property === 'agreement') {
       expect(first.proof.at(-1)?.at).toBe(first.at);
@@ -32,7 +34,11 @@ test.each(PLANS.map(([id, plan]) => [plan.rule, id, plan] as const))(
     for (const action of run.actions) {
       const actions = run.actions.filter((other) => other !== action);
       const still = await brokenIn({ ...run, actions }, END);
-      expect(still.length, `without ${JSON.stringify(action)}`).toBeLessThan(broken.length);
+      const left = WRITE_AGAIN.includes(plan.id) && action === run.actions.at(-1) ? ['confirmed'] : [];
+      expect(
+        still.map(({ property }) => property),
+        `without ${JSON.stringify(action)}`,
+      ).toEqual(left);
     }
   },
 );
