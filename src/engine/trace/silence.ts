@@ -44,9 +44,9 @@ export function silencesBefore(trace: Trace, timeout: AnyTransition): readonly A
 
 /** The restart after a crash, or the healing after a cut, if it came before a later transition. */
 export function endOfSilence(trace: Trace, { action, seq }: AnyTransition, before: number): AnyTransition | null {
+  const isCut = trace.marks.some((mark) => mark.seq === seq && mark.type === 'cut');
   const ends = ({ type, server }: Mark) =>
     action?.type === 'crash' ? type === 'restart' && server === action.server : type === 'heal' && isCut;
-  const isCut = trace.marks.some((mark) => mark.seq === seq && mark.type === 'cut');
   const end = trace.marks.find((mark) => mark.seq > seq && mark.seq < before && ends(mark));
   return end === undefined ? null : transitionOf(trace, end.seq);
 }

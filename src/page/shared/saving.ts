@@ -101,7 +101,8 @@ function rest(): Promise<void> {
 /** Starts a download. */
 export function downloadFile(store: AppStore, blob: Blob, ending: string): void {
   const { run, scenario } = store.getState().session;
-  const name = `raftarium-${scenario?.replace('/', '-') ?? [run.protocol ?? [], 'seed', run.seed].flat().join('-')}.${ending}`;
+  const protocol = run.protocol === undefined ? '' : `${run.protocol}-`;
+  const name = `raftarium-${scenario?.replace('/', '-') ?? `${protocol}seed-${run.seed}`}.${ending}`;
   download(blob, name);
   store.notify({ type: 'saved', name });
 }

@@ -79,10 +79,11 @@ function stepsTo(texts: ProtocolTexts, trace: Trace, { seq }: AnyTransition): re
     const text = sentenceOf(texts, trace.kit.id, step);
     if (text === null || steps.has(text)) continue;
     add(step, text);
-    const silences = silencesBefore(trace, step).flatMap((silence) =>
-      [silence, endOfSilence(trace, silence, seq) ?? []].flat(),
-    );
-    for (const silence of silences) add(silence, stepSentence(texts, trace.kit.id, silence));
+    for (const silence of silencesBefore(trace, step)) {
+      const end = endOfSilence(trace, silence, seq);
+      add(silence, stepSentence(texts, trace.kit.id, silence));
+      if (end !== null) add(end, stepSentence(texts, trace.kit.id, end));
+    }
     if (steps.size >= STEPS_MAX) break;
   }
   return [...steps.values()].sort((a, b) => a.seq - b.seq).slice(-STEPS_MAX);
