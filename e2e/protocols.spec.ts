@@ -215,3 +215,11 @@ test('an embed says which promise is broken, from then on', async ({ page }) => 
   await page.getByRole('slider').press('Home');
   await expect(page.getByText('Durability is broken')).toBeHidden();
 });
+
+test('the button of a task follows the selection while playback rests', async ({ page }) => {
+  await withoutMotion(page);
+  await open(page, '#protocol=two-phase-commit&scenario=slowest-disk');
+  await page.getByRole('button', { name: /^S5,/ }).click();
+  await page.locator('.moment').getByRole('button', { name: 'Clock and disk' }).click();
+  await expect(page.getByRole('dialog', { name: 'Clock and disk of S5' })).toBeVisible();
+});
