@@ -1,7 +1,7 @@
 /** Builds the files that other pages load: `embed.html` with its modules, and the scripts beside it. */
 import { readFileSync } from 'node:fs';
-import { build, type InlineConfig, type Plugin, type Rolldown } from 'vite';
-import type { EarlyFiles } from '../embed/modules.ts';
+import { build, type InlineConfig, type Plugin, type Rolldown, runnerImport } from 'vite';
+import type { EarlyFiles, RunsIn } from '../embed/modules.ts';
 import type { DrawnEmbeds } from '../page/shared/drawn.ts';
 import { splitting } from './code-splitting.ts';
 import {
@@ -16,6 +16,7 @@ import {
 } from './loads.ts';
 import { filesOf, type Manifest, manifestOf } from './manifest.ts';
 import { embedPage } from './policy.ts';
+import { scenarioFiles } from './scenario-files.ts';
 import { COMPILE_AHEAD, LIGHT, SITE, TARGET, treeshake } from './target.ts';
 
 const ENTRY = 'src/embed/main.tsx';
@@ -64,9 +65,10 @@ export async function bundle(
   return script.type === 'chunk' ? script.code : '';
 }
 
-export async function buildScript(name: string, early: EarlyFiles = {}): Promise<string> {
+export async function buildScript(name: string, early: EarlyFiles = {}, runs: RunsIn = []): Promise<string> {
   const code = await bundle(SCRIPTS[name], FOR_OLD.includes(name) ? 'es2015' : TARGET);
-  return name === START ? `const FILES = ${JSON.stringify(early)};\n${NOT_DRAWN}\n${code}` : code;
+  const files = `const FILES = ${JSON.stringify(early)}, RUNS = ${JSON.stringify(runs)};`;
+  return name === START ? `${files}\n${NOT_DRAWN}\n${code}` : code;
 }
 
 /** Less than for the page: a post can have several embeds, and brings a page of its own. In bytes. */
@@ -74,19 +76,19 @@ const REQUEST = 2_000;
 
 const PART = 'embed/[name]-[hash]';
 
-/** Embeds of other protocols do without Raft. Their threads are those of the page, and have it. */
-const usualKitLater: Plugin = {
-  name: 'raftarium:usual-kit-later',
+/** Embeds load Raft and a scenario only to show them. Their threads are those of the page, and have Raft. */
+const later: Plugin = {
+  name: 'raftarium:later',
   enforce: 'pre',
   resolveId(source, importer) {
-    return source === './usual-kit' ? this.resolve('./usual-kit-later', importer) : null;
+    return ['./usual-kit', './scenarios/by-id'].includes(source) ? this.resolve(`${source}-later`, importer) : null;
   },
 };
 
 /** Of the modules of the embed, which `src/embed/modules.ts` loads. */
 const modulesWith = (codeSplitting?: Rolldown.CodeSplittingOptions): InlineConfig => ({
   ...COMMON,
-  plugins: [usualKitLater],
+  plugins: [later],
   // Threads have the same files as those of the page, whose address is known.
   worker: { format: 'es' },
   experimental: { renderBuiltUrl: (file) => ({ runtime: JSON.stringify(`./${file}`) }) },
@@ -123,6 +125,10 @@ const stylesOf = (manifest: Manifest, file: string): ReadonlySet<string> =>
     ...manifest.needs[file].filter((one) => one.endsWith('.css')),
   ]);
 
+/** Only in a build, because every test run reads this file. */
+const loadScenarios = () =>
+  runnerImport<typeof import('../lessons/scenarios')>('./src/lessons/scenarios/index.ts', { configFile: false });
+
 /** Embeds load no fonts. */
 const withoutFonts = (styles: string) => styles.replaceAll(/@font-face\s*\{[^}]*url\([^}]*\}/g, '');
 
@@ -152,6 +158,8 @@ export function embeds(): Plugin {
       const entry = manifest.sources[ENTRY];
       const [styles] = manifest.needs[entry].filter((file) => file.endsWith('.css'));
       emit('embed.html', embedPage(readFileSync('embed.html', 'utf8'), entry, styles));
+      const runs = scenarioFiles((await loadScenarios()).module.SCENARIOS);
+      for (const { fileName, code } of runs) emit(fileName, scriptOf([], code));
       emit('.vite/embed.json', JSON.stringify(manifest));
       for (const file of files) {
         const { fileName } = file;
@@ -165,7 +173,7 @@ export function embeds(): Plugin {
         }
       }
       // Slides to take away bring them all. Threads need a server.
-      const own = files.flatMap(({ fileName }) => (fileName.startsWith('embed/') ? fileName : []));
+      const own = [...files, ...runs].flatMap(({ fileName }) => (fileName.startsWith('embed/') ? fileName : []));
       emit('embed-files.json', JSON.stringify(own));
       const named = filesOf(manifest, ENTRY);
       const early = Object.fromEntries(
@@ -178,7 +186,8 @@ export function embeds(): Plugin {
           return [folder, Object.fromEntries(files)];
         }),
       );
-      for (const name of Object.keys(SCRIPTS)) emit(name, await buildScript(name, early));
+      const runsIn = runs.map(({ first, fileName }) => [first, fileName] as const);
+      for (const name of Object.keys(SCRIPTS)) emit(name, await buildScript(name, early, runsIn));
     },
   };
 }

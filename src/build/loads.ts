@@ -90,7 +90,7 @@ export const OTHER_PAGES: Readonly<Record<string, Loaded>> = {
 export const FIRST_OF_EMBEDS: Loaded = ['src/i18n/*/first.ts', 'src/i18n/*/embed.ts'];
 
 /** What embeds of Raft need, too. */
-export const USUAL_IN_EMBEDS: Loaded = ['src/engine/protocols/raft/index.ts', 'src/lessons/scenarios/live.ts'];
+export const USUAL_IN_EMBEDS: Loaded = ['src/engine/protocols/raft/index.ts'];
 
 /** What embeds of another protocol need, beside the protocol itself. */
 const OTHER_IN_EMBEDS: Loaded = [
@@ -140,7 +140,6 @@ export const BY_PARAMETER: Loads = {
 
 export const EMBEDS: Loads = {
   'an embed': [...FIRST_OF_EMBEDS, ...USUAL_IN_EMBEDS],
-  'another scenario': [...FIRST_OF_EMBEDS, ...USUAL_IN_EMBEDS, 'src/lessons/scenarios/index.ts'],
   'another protocol': [...FIRST_OF_EMBEDS, ...OTHER_IN_EMBEDS, 'src/engine/protocols/zab/*'],
 };
 

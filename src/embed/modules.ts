@@ -17,6 +17,9 @@ interface Module {
  */
 export type EarlyFiles = Readonly<Record<string, Readonly<Record<string, readonly string[]>>>>;
 
+/** The files with the scenarios of Raft, in the order of their ids. */
+export type RunsIn = readonly (readonly [first: string, file: string])[];
+
 const modules = new Map<string, Module>();
 const added = new Map<string, Promise<unknown>>();
 /** Those that are here with all that they need. */

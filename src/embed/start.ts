@@ -3,11 +3,13 @@ import { USUAL_PROTOCOL } from '../engine/protocols/usual';
 import '../page/old-browser';
 import { folderOf, negotiateLanguage } from '../i18n/language';
 import { type DrawnEmbeds, showDrawn } from '../page/shared/drawn';
-import { type EarlyFiles, load, run } from './modules';
+import { type EarlyFiles, load, type RunsIn, run } from './modules';
 import { embedPolicy, metaOf } from './policy';
 
 /** Inserted by the build, by the folder of a language. */
 declare const FILES: EarlyFiles;
+
+declare const RUNS: RunsIn;
 
 /** Inserted, too: how new clusters look. */
 declare const DRAWN: DrawnEmbeds | null;
@@ -62,6 +64,13 @@ function loadFor(isWanted: (name: string) => boolean): void {
   }
 }
 
+/** Some scenarios of Raft. If there is one with this id, it is among them. */
+function embedRuns(id: string): Promise<object> {
+  const [, file] = RUNS.findLast(([first]) => first <= id) ?? RUNS[0];
+  return load(file).then(() => run(file));
+}
+Object.assign(window, { embedRuns });
+
 /** The module that starts the embed. The development server loads it by itself. */
 const entry = document.querySelector('link[as=script]')?.getAttribute('href');
 if (typeof entry === 'string') {
@@ -71,4 +80,6 @@ if (typeof entry === 'string') {
   const others = [...options.keys()].filter((name) => name !== 'protocol');
   const wanted = ['first', isUsual ? 'usual' : 'protocol', ...others];
   loadFor((name) => wanted.includes(name));
+  const scenario = options.get('scenario');
+  if (isUsual && scenario !== null) embedRuns(scenario).catch(() => undefined);
 }

@@ -3,15 +3,14 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { START } from '../build/embeds.ts';
-import { EMBEDS, inLanguage, LANGUAGES, OTHER_PAGES, PAGES } from '../build/loads.ts';
+import { EMBEDS, inLanguage, LANGUAGES, OTHER_PAGES, PAGES, USUAL_IN_EMBEDS } from '../build/loads.ts';
 import { filesOf, type Manifest, withNeeds } from '../build/manifest.ts';
 
-/** In bytes, gzip; fonts as they are. `page`: all others. Embeds are counted with their HTML. */
+/** In bytes, gzip; fonts as they are. `page`: all others. Embeds are counted with their HTML and, for Raft, the heaviest file of scenarios. */
 const LIMITS: Readonly<Record<string, number>> = {
   home: 130_000,
   page: 200_000,
   'an embed': 100_000,
-  'another scenario': 115_000,
   'another protocol': 100_000,
   element: 3_000,
   fonts: 120_000,
@@ -69,6 +68,7 @@ export async function main(): Promise<number> {
     return size;
   };
   const fonts = readdirSync(join(folder, 'assets')).filter((name) => name.endsWith('.woff2'));
+  const runs = readdirSync(join(folder, 'embed')).flatMap((name) => (name.startsWith('runs-') ? `embed/${name}` : []));
   const weigh = (manifest: Manifest, entry: string, loaded: readonly string[]) => {
     const files = (some: readonly string[]) => [...firstLoad(manifest, entry, some, sizeOf)];
     return {
@@ -84,7 +84,14 @@ export async function main(): Promise<number> {
     })),
     ...Object.entries(EMBEDS).map(([name, loaded]) => {
       const { size, count } = weigh(embed, 'src/embed/main.tsx', loaded);
-      return { name, size: size + sizeOf('embed.html') + sizeOf(START), count: count + 2, limit: LIMITS[name] };
+      const run = loaded.includes(USUAL_IN_EMBEDS[0]) ? [Math.max(...runs.map(sizeOf))] : [];
+      const beside = [sizeOf('embed.html'), sizeOf(START), ...run];
+      return {
+        name,
+        size: beside.reduce((sum, one) => sum + one, size),
+        count: count + beside.length,
+        limit: LIMITS[name],
+      };
     }),
     { name: 'embed.js', size: sizeOf('embed.js'), count: 1, limit: LIMITS.element },
     {
