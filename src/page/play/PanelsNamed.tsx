@@ -1,7 +1,6 @@
 import { useTexts } from '../../i18n';
 import { Button } from '../../ui';
 import { useEntry } from '../shared/context';
-import { useStore } from '../store';
 import { type PanelEntry, panelsIn } from './panels-in';
 
 /** Buttons for the panels that a task names, so that one click opens them on phones, too. */
@@ -11,8 +10,7 @@ export function PanelsNamed({ task }: { readonly task: string }) {
 }
 
 function PanelButton({ id }: { readonly id: PanelEntry }) {
-  const selection = useStore(({ view }) => view.selection);
-  const { label, enabled, run } = useEntry(id, selection);
+  const { label, enabled, run } = useEntry(id);
   return (
     <Button aria-haspopup="dialog" disabled={!enabled} onClick={run}>
       {label}

@@ -41,11 +41,12 @@ const AllowedContext = createContext<(id: EntryId) => boolean>(() => true);
 
 export const AllowedProvider = AllowedContext.Provider;
 
-/** The current label and state of an action; updates with the cluster. */
+/** The current label and state of an action; updates with the cluster, and without a target with the selection. */
 export function useEntry(id: EntryId, target?: Selection | null) {
   const store = useAppStore();
   const texts = useTexts();
-  const context = useMemo(() => contextOf(store, target), [store, target]);
+  const about = useStore(({ view }) => (target === undefined ? view.selection : target));
+  const context = useMemo(() => contextOf(store, about), [store, about]);
   const isEnabled = useCallback(() => entry(id).enabled(context), [id, context]);
   const stateOf = useCallback(() => entry(id).state?.(context) ?? 0, [id, context]);
   const isAllowed = useContext(AllowedContext)(id);
