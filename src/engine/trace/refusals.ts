@@ -30,6 +30,7 @@ export const REFUSAL_REASONS = [
   'changePending',
   'ownTermFirst',
   'notVoter',
+  'noSay',
   'targetDown',
   'leadsAlready',
   'nothingToCompact',

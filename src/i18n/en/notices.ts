@@ -54,6 +54,7 @@ export const refusals = {
   ownTermFirst: sentence(
     (facts) => `${name(facts)} must commit an entry of its own term before the members can change.`,
   ),
+  noSay: sentence((facts) => `${name(facts)} only asks and counts. Let a participant say no.`),
   notVoter: sentence((facts) => `${target(facts)} is not a voter, so it cannot take over.`),
   targetDown: sentence((facts) => `${target(facts)} is not running, so it cannot take over.`),
   leadsAlready: sentence((facts) => `${target(facts)} is already the leader.`),

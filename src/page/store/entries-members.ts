@@ -43,9 +43,11 @@ function compact(context: ActionContext): Action | null {
   return server === null ? null : { type: 'compact', server };
 }
 
-/** Whether a participant of two-phase commit says no. */
-const refuses = (context: ActionContext): 0 | 1 =>
-  context.store.frame().servers[(targetServer(context) ?? 0) - 1]?.says.state === 'refuses' ? 1 : 0;
+/** Whether a participant of two-phase commit says no. Its picture does not tell while it waits for a decision. */
+const refuses = (context: ActionContext): 0 | 1 => {
+  const server = targetServer(context);
+  return server !== null && context.store.refusal({ type: 'refuse', server, refuses: true }) === 'noChange' ? 1 : 0;
+};
 
 /** Actions on the selected server as a member of the cluster. */
 export const memberEntries = [

@@ -129,11 +129,14 @@ test('values out of range are refused; everything accepted can be shared', () =>
   );
 });
 
-test('a participant of two-phase commit can say no, unless it is down', async () => {
+test('a participant of two-phase commit can say no once, unless it is down; the coordinator cannot', async () => {
   await loadProtocol('two-phase-commit');
   const run = emptyRun('two-phase-commit', 1, 5);
   const no = { type: 'refuse', server: 4, refuses: true } as const;
   expect(refusal(kitOf(run), simulateRun(run, 10), no, links)).toBeNull();
   const down = { ...run, actions: [{ at: 1, action: { type: 'crash', server: 4 } }] } as AnyRun;
   expect(refusal(kitOf(run), simulateRun(down, 10), no, links)).toBe('crashed');
+  expect(refusal(kitOf(run), simulateRun(run, 10), { ...no, server: 1 }, links)).toBe('noSay');
+  const said = { ...run, actions: [{ at: 1, action: no }] } as AnyRun;
+  expect(refusal(kitOf(run), simulateRun(said, 10), no, links)).toBe('noChange');
 });

@@ -21,7 +21,12 @@ export const TWO_PHASE_COMMIT: ProtocolDefinition<TwoPhaseCommit> = {
   serverOf,
   copyServer: (server) => ({ ...server }),
   actions: ['refuse'],
-  refuse: ({ hosts }, { server }) => (hosts[server - 1].status === 'up' ? null : 'crashed'),
+  refuse: ({ hosts }, { server: id, refuses }) => {
+    const { server, status } = hosts[id - 1];
+    if (id === COORDINATOR) return 'noSay';
+    if (server.refuses === refuses) return 'noChange';
+    return status === 'up' ? null : status;
+  },
   refusal: 'abort' satisfies CommitOrAbort,
   switches: SWITCHES,
   needsLeader: false,
