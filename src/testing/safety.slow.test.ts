@@ -190,6 +190,7 @@ function proves(step: ProofStep, { server, before, after, events }: Transition):
       return events.some((event) => event.type === 'return' && event.value === step.value);
     case 'decided':
     case 'chosen':
+    case 'ledWithout':
       // Raft's servers apply entries.
       return false;
   }

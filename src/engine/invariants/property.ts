@@ -45,6 +45,8 @@ export type ProofRole =
   | 'decided'
   /** With this server, a majority had accepted `value` under one number. */
   | 'chosen'
+  /** The server began to lead without what was decided. */
+  | 'ledWithout'
   /** The client started the operation whose answer is impossible. */
   | 'asked'
   /** The client got the impossible answer `value`. */

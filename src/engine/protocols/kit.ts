@@ -122,10 +122,11 @@ function watch<P extends OtherTypes>(
         const found = check(transition, cluster);
         if (found === null) return true;
         const { at, seq, server } = transition;
-        const { text, decision = '', step } = typeof found === 'string' ? { text: found } : found;
+        const { text, decision = '', step, role } = typeof found === 'string' ? { text: found } : found;
         const earlier = step ? [step] : (decided.get(decision) ?? []).slice(0, 1).filter((one) => !proof.includes(one));
         const servers = server === null ? [] : [server];
-        broken.push({ property, at, seq, servers, text, proof: [...earlier, ...proof] });
+        const now = role === undefined ? proof : [proofStep(role, transition, { server })];
+        broken.push({ property, at, seq, servers, text, proof: [...earlier, ...now] });
         return false;
       });
     },

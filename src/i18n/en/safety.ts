@@ -153,6 +153,7 @@ export const safety = {
       `${server(f.server)} applied another command at index ${f.index}, of term ${f.entryTerm}`,
     chosen: (f: ProofFacts): string => `With ${server(f.server)}, a majority had accepted ${told(f.value)}`,
     decided: (f: ProofFacts): string => `${server(f.server)} decided: ${OUTCOMES[f.value ?? ''] ?? told(f.value)}`,
+    ledWithout: (f: ProofFacts): string => `${server(f.server)} began to lead without that write`,
     asked: (f: ProofFacts): string => `${capital(client(f.client))} asked for ${f.operation}`,
     answered: (f: ProofFacts): string => `${capital(client(f.client))}: ${answer(f)}`,
     answeredBefore: (f: ProofFacts): string => `${capital(client(f.client))}: ${answer(f)}`,

@@ -82,6 +82,7 @@ export const safety: typeof en = {
     appendedOther: (f) => `${server(f.server)} 的日志中也有了${entry(f)}，但到此为止的日志并不相同`,
     applied: (f) => `${server(f.server)} 应用了${entry(f)}`,
     appliedOther: (f) => `${server(f.server)} 在索引 ${f.index} 处应用了任期 ${f.entryTerm} 的另一条命令`,
+    ledWithout: (f) => `${server(f.server)} 开始领导，却没有这次写入`,
     chosen: (f) => `加上 ${server(f.server)}，多数派已接受 ${told(f.value)}`,
     decided: (f) => `${server(f.server)} 的决定：${OUTCOMES[f.value ?? ''] ?? told(f.value)}`,
     asked: (f) => `${client(f.client)} 请求 ${written(f.operation)}`,

@@ -31,6 +31,9 @@ test.each(PLANS.map(([id, plan]) => [plan.rule, id, plan] as const))(
       expect(first.proof.at(-1)?.at).toBe(first.at);
       expect(new Set(first.proof.map(({ value }) => value)).size).toBeGreaterThan(1);
     }
+    if (first.property === 'confirmed' && id !== 'copying') {
+      expect(first.proof.map(({ role }) => role)).toEqual(['decided', 'ledWithout']);
+    }
     for (const action of run.actions) {
       const actions = run.actions.filter((other) => other !== action);
       const still = await brokenIn({ ...run, actions }, END);

@@ -47,7 +47,8 @@ function confirmed(servers: number): Check {
           if (earlier > view) continue;
           const command = log[op - 1]?.command;
           if (command?.client === client && command.serial === serial) continue;
-          return `S${server} begins view ${view} without operation ${op}, which client ${client} was told is done.`;
+          const text = `S${server} begins view ${view} without operation ${op}, which client ${client} was told is done.`;
+          return { text, decision: String(op), role: 'ledWithout' };
         }
       }
       for (const { op, client, serial } of answersIn(step)) {

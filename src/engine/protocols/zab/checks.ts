@@ -71,7 +71,8 @@ function confirmed(): ProtocolCheck<Zab> {
         const lost = [...last.values()].find(({ zxid }) => epochOf(zxid) < epoch && !held.has(zxid));
         if (lost !== undefined) {
           const decision = textOfZxid(lost.zxid);
-          return { text: `S${server} begins epoch ${epoch} without ${decision}, which was delivered.`, decision };
+          const text = `S${server} begins epoch ${epoch} without ${decision}, which was delivered.`;
+          return { text, decision, role: 'ledWithout' };
         }
       }
       for (const one of deliveredNow(before.delivered, after.delivered)) {
