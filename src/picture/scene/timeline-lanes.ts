@@ -301,6 +301,13 @@ export function spanOfRate(rate: number): number {
   return Math.round(clamp(SPAN_OF_SPEED * rate, 260_000, 60_000_000));
 }
 
+/** A short run gets no more room than it can soon fill. It grows in steps, so that the picture seldom changes. */
+export function spanOfRun(horizon: number): number {
+  let span = spanOfRate(1 / 20);
+  while (horizon > span * LEAPT) span *= 3;
+  return span;
+}
+
 /** The speed for which so much is visible. */
 export const rateOfSpan = (span: number): number => span / SPAN_OF_SPEED;
 

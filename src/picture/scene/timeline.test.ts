@@ -19,6 +19,7 @@ import {
   railsOf,
   scaleEnd,
   spanOfRate,
+  spanOfRun,
   spansWithin,
   type TimeMark,
   timelineLayout,
@@ -335,6 +336,10 @@ describe('the window', () => {
     expect(zoomWindow({ from: 0, to: 1_000_000 }, 3, 500_000).from).toBe(0);
     expect(panWindow({ from: 100, to: 1100 }, -500, 5000)).toEqual({ from: 0, to: 1000 });
     expect(panWindow({ from: 100, to: 1100 }, 9000, 5000)).toEqual({ from: 4700, to: 5700 });
+  });
+
+  test('grows with a short run before the play head would turn the page', () => {
+    expect([0, 900, 1000, 3000].map((time) => spanOfRun(ms(time)))).toEqual([1300, 1300, 3900, 11_700].map(ms));
   });
 
   test('fits the speed', () => {

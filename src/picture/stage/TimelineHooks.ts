@@ -1,8 +1,9 @@
-import { type RefObject, useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { type RefObject, useCallback, useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
+import type { Trace } from '../../engine/trace/trace';
 import { type Palette, readPalette } from '../draw/palette';
 import type { TimeWindow } from '../scene/axis';
-import { firstWindow, spanOfRate, zoomWindow } from '../scene/timeline-lanes';
-import type { FrameSource } from './types';
+import { firstWindow, spanOfRate, spanOfRun, zoomWindow } from '../scene/timeline-lanes';
+import { type FrameSource, settledOf } from './types';
 
 /** The width of an element in CSS pixels; 0 at first. */
 export function useWidth(element: RefObject<HTMLElement | null>): number {
@@ -40,15 +41,18 @@ export function usePalette(element: RefObject<HTMLElement | null>): Palette | nu
 
 interface WindowProps {
   readonly source: FrameSource;
+  readonly trace: Trace;
   readonly rate: number;
   readonly window?: TimeWindow;
   readonly onWindow?: (window: TimeWindow) => void;
 }
 
-/** The visible window. Its duration follows the speed until the reader chooses one: `setWindow(window, true)`. */
+/** The visible window. Its duration follows speed and run until the reader chooses one: `setWindow(window, true)`. */
 export function useTimeWindow(props: WindowProps): [TimeWindow, (window: TimeWindow, chosen?: boolean) => void] {
-  const { source, rate, onWindow } = props;
-  const [own, setOwn] = useState(() => firstWindow(source.current().time, spanOfRate(rate)));
+  const { source, trace, rate, onWindow } = props;
+  const subscribe = useCallback((listener: () => void) => settledOf(source).subscribe(listener), [source]);
+  const span = useSyncExternalStore(subscribe, () => Math.min(spanOfRate(rate), spanOfRun(trace.horizon)));
+  const [own, setOwn] = useState(() => firstWindow(source.current().time, span));
   const chosen = useRef(false);
   const window = props.window ?? own;
   const setWindow = useCallback(
@@ -63,10 +67,9 @@ export function useTimeWindow(props: WindowProps): [TimeWindow, (window: TimeWin
   latest.current = window;
   useEffect(() => {
     const { from, to } = latest.current;
-    const span = spanOfRate(rate);
     if (!chosen.current && to - from !== span) {
       setWindow(zoomWindow(latest.current, span / (to - from), source.current().time));
     }
-  }, [rate, source, setWindow]);
+  }, [span, source, setWindow]);
   return [window, setWindow];
 }
