@@ -3,7 +3,7 @@ import { MORE, useTexts } from '../../i18n';
 import { Stage, type StageProps } from '../../picture/stage/Stage';
 import { Button, Icon } from '../../ui';
 import { namedIn } from '../shared/caption-names';
-import { useRecorded } from '../shared/context';
+import { useEntry, useRecorded } from '../shared/context';
 import { useLayout } from '../shared/layout';
 import { lazyComponent } from '../shared/lazy';
 import type { TargetMenuState } from '../shared/menus/TargetMenu';
@@ -117,6 +117,10 @@ export function StageTools({ cutting, onCutting }: Pick<StagePaneProps, 'cutting
   const crash = useCrash();
   const { heal, cut } = useCut({ cutting, onCutting });
   const recorded = useRecorded();
+  const write = useEntry('write');
+  // A lecture has no pane for the client, and some clusters rest until somebody writes.
+  const { lecture } = useLayout();
+  const writes = useStore(({ session }) => lecture && session.trace.kit.clientsWrite !== true);
   return (
     <fieldset className="stage-tools" aria-label={texts.few.label}>
       <Button
@@ -131,12 +135,19 @@ export function StageTools({ cutting, onCutting }: Pick<StagePaneProps, 'cutting
         <CutHint />
       ) : (
         <>
-          <Button disabled={!heal.enabled} onClick={heal.run}>
-            {texts.stage.heal}
-          </Button>
+          {writes && !heal.enabled ? null : (
+            <Button disabled={!heal.enabled} onClick={heal.run}>
+              {texts.stage.heal}
+            </Button>
+          )}
           <Button icon={<Icon name="power" />} disabled={recorded} data-crash="" onClick={crash.run}>
             {crash.name}
           </Button>
+          {writes ? (
+            <Button icon={<Icon name="pen" />} disabled={!write.enabled} onClick={write.run}>
+              {texts.stage.write}
+            </Button>
+          ) : null}
           <PointedLegend />
         </>
       )}
