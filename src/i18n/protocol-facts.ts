@@ -1,3 +1,5 @@
+import type { MessageMark } from '../engine/raft';
+
 /** What sentences about a step of a protocol can name. Empty if the step has none. */
 export interface StepFacts {
   /** The server that acts. */
@@ -27,4 +29,11 @@ export interface MessageFacts {
   readonly yes: boolean;
   /** Whom the sender votes for. */
   readonly leader: string;
+}
+
+/** What the legend says of a type of message. */
+export interface MessageExample {
+  readonly type: string;
+  readonly mark: MessageMark;
+  readonly says: string;
 }

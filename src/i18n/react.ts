@@ -1,9 +1,11 @@
 /** The texts for React. */
 import { createContext, createElement, type ReactNode, use, useContext, useMemo, useSyncExternalStore } from 'react';
 import type { AnyTypes } from '../engine/sim';
+import type { Kit } from '../engine/trace/kit';
 import type { texts as english } from './en/texts';
 import type { Language } from './language';
 import type { Later } from './later';
+import type { MessageExample } from './protocol-facts';
 import { onServerNames, serverNames } from './server-names';
 
 const TextsContext = createContext<Texts | null>(null);
@@ -65,6 +67,7 @@ export interface OwnWords {
   readonly name: string;
   /** What a message says. */
   readonly tells: (message: AnyTypes['message']) => string;
+  readonly examples?: (kit: Kit) => readonly MessageExample[];
   /** What it says in place of Raft, by the parts of the texts; null while only the words of the first picture are here. */
   readonly instead: ReadonlyMap<unknown, object> | null;
   /** The texts for all else. */

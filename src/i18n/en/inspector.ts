@@ -174,7 +174,7 @@ const app = {
     storeEmpty: 'empty',
     /** What servers of other protocols remember, by its name in their traces. The title and the table say the rest. */
     fields: {
-      open: 'transactions not finished',
+      open: 'open transactions, by number',
       inDoubt: 'promised, not decided yet',
       values: 'values in effect',
       ballot: 'last number of its own',

@@ -308,7 +308,7 @@ export const protocols = {
     callOff: ({ s, from }) =>
       `${s} remembers no yes of its own, and without one nobody may go ahead. It calls the write off and tells ${from}.`,
     answerInquiry: ({ s, from }) => `By now ${s} knows how the write ends, and tells ${from}.`,
-    forget: ({ s }) => `Everybody has confirmed an earlier decision. ${s} can forget about that write.`,
+    forget: ({ s }) => `Everybody has confirmed how a write ended. ${s} can forget about that one.`,
     recover: ({ s }) => `${s} is back and reads its log. Whatever has no decision there, it calls off.`,
     stillInDoubt: ({ s }) => `${s} is back. Its promise is still on its disk, so it asks how the write ended.`,
     breakPromise: ({ s }) => `${s} is tired of waiting and calls the write off alone. It had promised not to.`,
@@ -326,7 +326,7 @@ export const protocols = {
     proposeOwn: ({ s, value }) => `A majority has promised. ${s} proposes ${value}.`,
     accept: ({ s, value }) => `${s} accepts ${value || 'an empty value'}.`,
     choose: ({ s, value }) =>
-      `${s} has heard “accepted” from a majority, and takes ${value || 'an empty value'} for chosen.`,
+      `${s} has heard “accepted” from a majority, and concludes that ${value || 'an empty value'} is chosen.`,
     learn: ({ s, value }) => `${s} hears that ${value || 'an empty value'} is chosen.`,
     askForMissing: ({ s }) => `${s} notices a gap and asks for what it missed.`,
     tellMissing: ({ s, from }) => `${s} tells ${from} what it missed.`,
@@ -397,7 +397,8 @@ export const protocols = {
       Promise: ({ from, to, n, value }) =>
         `${from} promises ${to} to ignore all numbers below ${n}.${value === '' ? '' : ` It already has ${value}.`}`,
       Refuse: ({ from, to }) => `${from} refuses ${to}. It has already promised a higher number.`,
-      Accept: ({ from, to, value }) => `${from} asks ${to} to accept ${value || 'an empty value'}.`,
+      Accept: ({ from, to, value, n }) =>
+        `${from} asks ${to} to accept ${value || 'an empty value'} under number ${n}.`,
       Accepted: ({ from, to }) => `${from} tells ${to}: accepted.`,
       Learn: ({ from, to, value }) => `${from} tells ${to}: ${value || 'an empty value'} is chosen.`,
       Heartbeat: ({ from, to }) => `${from} tells ${to}: I still lead.`,
@@ -411,8 +412,8 @@ export const protocols = {
       NewLeader: ({ from, to }) => `${from} sends ${to} its history to copy.`,
       Proposal: ({ from, to, value }) => `${from} asks ${to} to write down ${value}.`,
       Ack: ({ from, to }) => `${from} tells ${to}: everything is on my disk.`,
-      Commit: ({ from, to, n }) =>
-        `${from} tells ${to}: ${n === '' ? 'the write is committed. Carry it out' : `our histories agree, and I lead epoch ${n}`}.`,
+      Commit: ({ from, to, n, value }) =>
+        `${from} tells ${to}: ${n === '' || value !== '' ? 'the write is committed. Carry it out' : `our histories agree, and I lead epoch ${n}`}.`,
       Ping: ({ from, to }) => `${from} tells ${to}: I still lead.`,
       Request: ({ from, to, value }) => `${from} passes a client’s request on to ${to}: ${value}.`,
     },

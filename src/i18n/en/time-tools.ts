@@ -117,7 +117,7 @@ export const timeTools = {
     kinds: { link: 'Link', text: 'Text', iframe: 'HTML frame', markdown: 'Markdown' },
     copy: 'Copy',
     copied: 'Copied',
-    at: (run: string, time: string): string => `${run}, at ${time}`,
+    at: (run: string, time: string): string => (run.endsWith('?') ? `${run} At ${time}` : `${run}, at ${time}`),
     picture: 'Picture and video',
     pictureHint: 'This instant with its logs, in the theme of the page, as one self-contained file.',
     filmHint: (seconds: number): string =>

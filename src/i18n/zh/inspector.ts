@@ -165,7 +165,7 @@ const app: (typeof en)['app'] = {
     store: '状态机',
     storeEmpty: '空',
     fields: {
-      open: '未结束的事务',
+      open: '未结束事务的编号',
       inDoubt: '已承诺，未决定',
       values: '已生效的值',
       ballot: '自己最近用的编号',

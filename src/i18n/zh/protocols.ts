@@ -239,7 +239,7 @@ export const protocols: typeof english = {
     repeatDecision: ({ s }) => `${s} 还没收齐确认，再通知一遍。`,
     callOff: ({ s, from }) => `${s} 不记得投过赞成票，而少了它这一票，谁都不该提交。它取消事务，并告诉 ${from}。`,
     answerInquiry: ({ s, from }) => `${s} 此时已经知道事务的结果，把它告诉 ${from}。`,
-    forget: ({ s }) => `所有节点都确认了先前那个事务的结果，${s} 不必再记着它。`,
+    forget: ({ s }) => `所有节点都确认了一个事务的结果，${s} 不必再记着它。`,
     recover: ({ s }) => `${s} 回来后先读日志：里面查不到决定的事务，一律取消。`,
     stillInDoubt: ({ s }) => `${s} 回来了。承诺还在磁盘上，它得去问事务的结果。`,
     breakPromise: ({ s }) => `${s} 等得不耐烦，自己取消了事务。这违背了它的承诺。`,
@@ -319,7 +319,7 @@ export const protocols: typeof english = {
       Promise: ({ from, to, n, value }) =>
         `${from} 向 ${to} 承诺：不再理会小于 ${n} 的编号。${value === '' ? '' : `它已经有 ${value}。`}`,
       Refuse: ({ from, to }) => `${from} 拒绝 ${to}：它已经向更大的编号承诺过了。`,
-      Accept: ({ from, to, value }) => `${from} 请 ${to} 接受${value === '' ? '空值' : ` ${value}`}。`,
+      Accept: ({ from, to, value, n }) => `${from} 用编号 ${n} 请 ${to} 接受${value === '' ? '空值' : ` ${value}`}。`,
       Accepted: ({ from, to }) => `${from} 回复 ${to}：已接受。`,
       Learn: ({ from, to, value }) => `${from} 告诉 ${to}：选定的是${value === '' ? '空值' : ` ${value}`}。`,
       Heartbeat: ({ from, to }) => `${from} 告诉 ${to}：领导者还是我。`,
@@ -333,8 +333,8 @@ export const protocols: typeof english = {
       NewLeader: ({ from, to }) => `${from} 把自己的历史发给 ${to}，让它对齐。`,
       Proposal: ({ from, to, value }) => `${from} 请 ${to} 记下 ${value}。`,
       Ack: ({ from, to }) => `${from} 回复 ${to}：全部已经落盘。`,
-      Commit: ({ from, to, n }) =>
-        `${from} 通知 ${to}：${n === '' ? '这次写入已经提交，执行吧' : `你我的历史一致了，纪元 ${n} 由我领导`}。`,
+      Commit: ({ from, to, n, value }) =>
+        `${from} 通知 ${to}：${n === '' || value !== '' ? '这次写入已经提交，执行吧' : `你我的历史一致了，纪元 ${n} 由我领导`}。`,
       Ping: ({ from, to }) => `${from} 告诉 ${to}：领导者还是我。`,
       Request: ({ from, to, value }) => `${from} 把客户端的请求转交给 ${to}：${value}。`,
     },

@@ -114,7 +114,7 @@ export const timeTools: typeof en = {
     kinds: { link: '链接', text: '文字', iframe: 'HTML 内嵌框架', markdown: 'Markdown' },
     copy: '复制',
     copied: '已复制',
-    at: (run, time) => `${run}，${time}`,
+    at: (run, time) => `${run}${run.endsWith('？') ? '' : '，'}${time}`,
     picture: '图片与视频',
     pictureHint: '此刻的集群与日志，使用页面的主题。文件不依赖任何其他内容。',
     filmHint: (seconds) =>

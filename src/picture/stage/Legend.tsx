@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import type { VoteState } from '../../engine/trace/frame';
 import type { More } from '../../i18n';
+import type { MessageExample } from '../../i18n/protocol-facts';
 import { termClass } from '../draw/looks';
 import { type Curve, pointAt } from '../scene/geometry';
 import { tagPath } from '../scene/glyphs';
@@ -20,7 +21,7 @@ import './legend.css';
 type LegendTexts = StageTexts & Pick<More, 'legend'>;
 
 /** Every mark of the picture with its meaning, grouped by subject. What has no words, the pictures don't have. */
-export function Legend({ texts }: { texts: LegendTexts }) {
+export function Legend({ texts, examples = [] }: { texts: LegendTexts; examples?: readonly MessageExample[] }) {
   const { legend } = texts;
   return (
     <div className="legend">
@@ -31,7 +32,10 @@ export function Legend({ texts }: { texts: LegendTexts }) {
         <VoteItems texts={texts} />
       </Group>
       <Group title={legend.messages}>
-        <MessageItems texts={texts} />
+        {examples.length === 0 ? <MessageItems texts={texts} /> : examples.map(exampleItem)}
+        <FlightItem text={legend.flying} state="flying" />
+        <FlightItem text={legend.doomed} state="doomed" />
+        <FlightItem text={legend.lost} state="lost" />
       </Group>
       <Group title={legend.log}>
         <LogItems texts={texts} />
@@ -205,12 +209,15 @@ function MessageItems({ texts: { message, legend } }: { texts: LegendTexts }) {
           <MessageGlyph kind={kind} />
         </Item>
       ))}
-      <FlightItem text={legend.flying} state="flying" />
-      <FlightItem text={legend.doomed} state="doomed" />
-      <FlightItem text={legend.lost} state="lost" />
     </>
   );
 }
+
+const exampleItem = ({ type, mark, says }: MessageExample) => (
+  <Item key={type + mark} text={`${type} · ${says}`} height={36}>
+    <MessageGlyph kind={mark} terms={mark === 'append' ? [0] : undefined} />
+  </Item>
+);
 
 const WAY: Curve = { a: { x: -58, y: 8 }, control: { x: 0, y: -12 }, b: { x: 58, y: 8 } };
 

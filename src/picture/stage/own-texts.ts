@@ -13,7 +13,7 @@ import {
   TIME_TOOLS,
 } from '../../i18n';
 import { ownStage } from './own-stage';
-import { messageSentence } from './protocol-words';
+import { examplesOf, messageSentence } from './protocol-words';
 
 /** What a protocol says in place of Raft, in the places of the texts that panels load. */
 function insteadOf(words: ProtocolTexts, protocol: string, describe: object): ReadonlyMap<unknown, object> {
@@ -69,7 +69,7 @@ export function ownTexts(texts: Texts, words: ProtocolTexts, protocol: string): 
   };
   return {
     ...first,
-    own: { ...first.own, instead: insteadOf(words, protocol, describe) },
+    own: { ...first.own, examples: (kit) => examplesOf(words, kit), instead: insteadOf(words, protocol, describe) },
     app: {
       ...first.app,
       header: {

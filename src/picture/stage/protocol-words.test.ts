@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { defaultProtocolConfig } from '../../engine/protocols/definition';
 import { OTHER_PROTOCOLS } from '../../engine/protocols/list';
+import { kitOf } from '../../engine/protocols/loaded';
 import { type AnyRun, isBetweenServers, MILLISECOND, SECOND } from '../../engine/sim';
 import type { Language } from '../../i18n';
 import { createTexts } from '../../i18n/all';
@@ -9,7 +10,7 @@ import { protocols as zh } from '../../i18n/zh/protocols';
 import { chaosProtocolRun } from '../../lab/protocol-runs';
 import { transitionsOf } from '../../testing/runs';
 import { ownTexts } from './own-texts';
-import { isEvent, messageSentence, reasonSentence, sentenceOf } from './protocol-words';
+import { examplesOf, isEvent, messageSentence, reasonSentence, sentenceOf } from './protocol-words';
 
 /** What a sentence looks like when a fact is missing. */
 const GAPS = /undefined|null| {2}| [.,:?，。]|S0|[一-龥] ?[：] ?[。]/;
@@ -32,6 +33,19 @@ test.each(OTHER_PROTOCOLS)('%s: every message and every event can be told', (id)
     }
     expect(Object.keys(texts.messages[id]).filter((type) => !told.has(type))).toEqual([]);
     expect([...faulty]).toEqual([]);
+  }
+});
+
+test.each(OTHER_PROTOCOLS)('%s: the legend has each message with each mark that it takes', (id) => {
+  const run = chaosProtocolRun(id, 5, 5, 20 * SECOND);
+  const kit = kitOf(run);
+  const seen = transitionsOf(run, 20 * SECOND).flatMap(({ flight }) =>
+    flight !== null && isBetweenServers(flight.packet) ? `${flight.packet.type} ${kit.lookOf(flight.packet).mark}` : [],
+  );
+  for (const texts of [en, zh]) {
+    const examples = examplesOf(texts, kit);
+    expect(examples.map(({ type, mark }) => `${type} ${mark}`).sort()).toEqual([...new Set(seen)].sort());
+    expect(examples.filter(({ says }) => GAPS.test(says))).toEqual([]);
   }
 });
 

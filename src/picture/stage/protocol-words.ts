@@ -4,8 +4,9 @@ import type { Fields } from '../../engine/protocols/own/script';
 import { sayFields } from '../../engine/protocols/own/words';
 import { type AnyAction, type AnyTransition, type AnyTypes, isBetweenServers, type Transition } from '../../engine/sim';
 import { requestNews } from '../../engine/trace/changes';
+import type { Kit } from '../../engine/trace/kit';
 import type { ProtocolTexts } from '../../i18n';
-import type { MessageFacts, StepFacts } from '../../i18n/protocol-facts';
+import type { MessageExample, MessageFacts, StepFacts } from '../../i18n/protocol-facts';
 
 /** Any protocol's transition; some callers know theirs more exactly. */
 type Step = AnyTransition | Transition<OtherTypes>;
@@ -143,6 +144,18 @@ export function messageSentence(texts: ProtocolTexts, protocol: string, message:
   };
   if (packet.content !== undefined) return texts.sends(facts);
   return texts.messages[protocol as OtherProtocolId][message.type]?.(facts) ?? message.type;
+}
+
+/** A message of each type and mark, for the legend; none where readers make the types up. */
+export function examplesOf(texts: ProtocolTexts, { id, messages, lookOf }: Kit): readonly MessageExample[] {
+  if (!Object.hasOwn(texts.messages, id)) return [];
+  const fields = { id: 0, from: 1, to: 2, leader: 1, ballot: 3, write: { key: 'x', value: '5' } };
+  return messages.flatMap((type) =>
+    [true, false]
+      .map((yes) => ({ ...fields, type, yes }) as AnyTypes['message'])
+      .map((message) => ({ type, mark: lookOf(message).mark, says: messageSentence(texts, id, message) }))
+      .filter(({ mark }, i, [first]) => i === 0 || mark !== first.mark),
+  );
 }
 
 interface Operation {

@@ -106,8 +106,9 @@ interface ContentProps extends PanelsProps {
 }
 
 function Content({ panel, onClose, onDrawCut }: ContentProps): ReactNode {
-  const { stage } = useTexts();
+  const { stage, own } = useTexts();
   const { legend } = useTexts(MORE);
+  const kit = useStore(({ session }) => session.trace.kit);
   switch (panel) {
     case 'inspector':
       return (
@@ -123,7 +124,7 @@ function Content({ panel, onClose, onDrawCut }: ContentProps): ReactNode {
     case 'legend':
       return (
         <>
-          <Legend texts={{ ...stage, legend }} />
+          <Legend texts={{ ...stage, legend }} examples={own?.examples?.(kit)} />
           <TimelineLegend />
         </>
       );
