@@ -179,9 +179,12 @@ export function embeds(): Plugin {
       const early = Object.fromEntries(
         LANGUAGES.map((folder) => {
           const loads = { first: FIRST_OF_EMBEDS, usual: USUAL_IN_EMBEDS, soon: SOON_IN_EMBEDS, ...BY_PARAMETER };
+          const always = new Set([...named, ...filesFor(manifest, ENTRY, FIRST_OF_EMBEDS, folder)]);
           const files = Object.entries(loads).map(([parameter, loaded]) => [
             parameter,
-            filesFor(manifest, ENTRY, loaded, folder).filter((file) => !named.has(file)),
+            filesFor(manifest, ENTRY, loaded, folder).filter(
+              (file) => !(parameter === 'first' ? named : always).has(file),
+            ),
           ]);
           return [folder, Object.fromEntries(files)];
         }),

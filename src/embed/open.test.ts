@@ -1,4 +1,4 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { scenarioName } from '../engine/protocols/scenario-name';
 import { EMBED_DEFAULTS, type EmbedOptions } from '../engine/share/embed';
 import { FEW } from '../lessons/few';
@@ -18,8 +18,8 @@ async function shown(options: Partial<EmbedOptions>) {
   const state = { content, player: null, options: whole };
   watchEnd({ store, state: () => state, isUntouched: () => true, tell: sent.push.bind(sent) } as unknown as Embed);
   show(store, whole, content);
-  // The loop is set asynchronously.
-  await vi.waitFor(() => expect(store.getState().playback.loop).toEqual(whole.loop), 20_000);
+  // At once: a short scenario may be over before anything else has loaded.
+  expect(store.getState().playback.loop).toEqual(whole.loop);
   return { page, store, sent, content };
 }
 

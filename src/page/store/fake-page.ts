@@ -77,7 +77,7 @@ export function fakePage({ hash = '', reduced = false, storage = null as Environ
 }
 
 /** Waits for the tools, which pages load soon after they open. */
-export async function loadToolsOf({ setLoop }: AppStore): Promise<void> {
-  setLoop(null);
+export async function loadToolsOf({ restoreStops }: AppStore): Promise<void> {
+  restoreStops();
   await loadTools();
 }

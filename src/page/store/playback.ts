@@ -4,6 +4,7 @@ import { MILLISECOND, type Microseconds } from '../../engine/sim';
 import { isRecorded, transitionAfter, transitionBefore } from '../../engine/trace/history';
 import { markAfter, markBefore } from '../../engine/trace/seeking';
 import { type Core, isAddressDue, jumped, notify, patch, syncAddress, syncState } from './core';
+import { enterLoop } from './loop';
 import { advancePlayhead, approachGoal, placePlayhead } from './playhead';
 import { violationBetween } from './safety';
 import { type Direction, type MomentTime, type NoticeContent, RATES } from './state';
@@ -38,14 +39,15 @@ export function onFrame(core: Core, elapsed: number): void {
 /** Advances playback by one frame, and stops early where a stop rule applies. */
 function advance(core: Core, elapsed: number, usual: number): void {
   const { playhead, tools, state } = core;
-  tools?.enterLoop(core);
+  enterLoop(core);
   const before = playhead.time;
   const { auto, loop, moment: expected } = state.getState().playback;
   // A loop is there to go round.
   const moment = loop?.to == null ? expected : null;
   const isNear = moment !== null && before >= moment.at - LEAD && before < moment.at;
   const most = isNear && auto ? elapsed * INTO_MOMENT * MILLISECOND : Number.POSITIVE_INFINITY;
-  const length = core.tempo?.(elapsed) ?? Math.min(most, tools?.lengthOf(core, elapsed, usual) ?? usual);
+  const left = Math.max(0, (loop?.to ?? Number.POSITIVE_INFINITY) - before - playhead.carry);
+  const length = core.tempo?.(elapsed) ?? Math.min(most, left, tools?.lengthOf(core, elapsed, usual) ?? usual);
   advancePlayhead(playhead, length, isMotionReduced(core));
   const hasArrived = moment !== null && before < moment.at && playhead.time >= moment.at;
   if (hasArrived) placePlayhead(playhead, moment.at);

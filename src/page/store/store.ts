@@ -16,6 +16,7 @@ import {
 import type { Environment } from './environment';
 import { newRun, SERVERS } from './fresh';
 import { groupStates, showGroup } from './groups';
+import { setLoop } from './loop';
 import * as playback from './playback';
 import type { FrameListener, Publisher } from './publisher';
 import { safetyAt, violationNear } from './safety';
@@ -65,6 +66,7 @@ const COMMANDS = {
   stepEvent: playback.stepEvent,
   stepMark: playback.stepMark,
   setRate: playback.setRate,
+  setLoop,
   /** Automatic speed: slow near decisive moments, fast otherwise. Choosing a rate turns it off. */
   setAuto: (core: Core, auto: boolean) => {
     // The timeline and the stage choose what they show by the rate, so an earlier one must not stay.
@@ -140,7 +142,7 @@ const COMMANDS = {
 
 /** Those of `tools.ts`, which load on first use. */
 const LATER = [
-  ...(['setLoop', 'markLoop', 'stepBy', 'goBack', 'setStops', 'restoreStops'] as const),
+  ...(['markLoop', 'stepBy', 'goBack', 'setStops', 'restoreStops'] as const),
   ...(['branchHere', 'restoreBranches', 'renameBranch', 'deleteBranch', 'compareWith', 'compareWithRun'] as const),
 ];
 

@@ -1,6 +1,5 @@
 /**
- * The part of the store that the first picture does not need: stepping, stop rules, automatic speed, loops and
- * branches.
+ * The part of the store that the first picture does not need: stepping, stop rules, automatic speed and branches.
  */
 import { type AnyTransition, isBetweenServers, type Microseconds } from '../../engine/sim';
 import { transitionsBetween } from '../../engine/trace/history';
@@ -10,52 +9,26 @@ import { decodeStops, firstStop, type Stop, type StopRule } from '../../engine/t
 import type { Trace } from '../../engine/trace/trace';
 import { branchHere, compareWith, compareWithRun, deleteBranch, renameBranch, restoreBranches } from './branches';
 import { type Core, notify, patch } from './core';
+import { loopOf } from './loop';
 import { lastChance, outcomeAfter } from './outcome';
 import { isAsking, isMotionReduced, pause, play, seek } from './playback';
-import { placePlayhead, TIME_MAX } from './playhead';
 import { undoTo } from './session';
-import type { Direction, Loop } from './state';
+import type { Direction } from './state';
 
 // Speed and loops
 
 const lookaheads = new WeakMap<Trace, Lookahead>();
 
-/** How far a frame advances, in virtual microseconds; at most to the end of the loop. */
+/** How far a frame advances, in virtual microseconds. */
 function lengthOf({ playhead, state }: Core, elapsed: number, usual: number): number {
-  const { auto, loop } = state.getState().playback;
-  const { trace, time, carry } = playhead;
-  const length = auto ? lengthAt(trace, time, elapsed, lookaheadFor(trace)) : usual;
-  return loop?.to == null ? length : Math.min(length, Math.max(0, loop.to - time - carry));
+  const { trace, time } = playhead;
+  return state.getState().playback.auto ? lengthAt(trace, time, elapsed, lookaheadFor(trace)) : usual;
 }
 
 function lookaheadFor(trace: Trace): Lookahead {
   const known = lookaheads.get(trace) ?? lookaheadOf(trace);
   lookaheads.set(trace, known);
   return known;
-}
-
-/** Returns to the start of the loop when the play head is at its end or outside. */
-function enterLoop({ playhead, state }: Core): void {
-  const { loop } = state.getState().playback;
-  if (loop?.to == null) return;
-  const now = playhead.time + playhead.carry;
-  if (now < loop.from || now >= loop.to) placePlayhead(playhead, loop.from);
-}
-
-/** The shortest loop, in virtual microseconds. */
-const LOOP_LEAST: Microseconds = 1000;
-
-/** The loop within its limits; null if invalid. */
-function loopOf(from: Microseconds, to: Microseconds | null): Loop | null {
-  if (!Number.isSafeInteger(from) || from < 0 || from > TIME_MAX) return null;
-  if (to === null) return { from, to };
-  return Number.isSafeInteger(to) && to <= TIME_MAX && to - from >= LOOP_LEAST ? { from, to } : null;
-}
-
-/** Repeats a part of at least a millisecond during playback; null ends it. Ignores invalid values. */
-function setLoop(core: Core, from: Microseconds | null, to: Microseconds | null = null): void {
-  const loop = from === null ? null : loopOf(from, to);
-  if (from === null || loop !== null) patch(core, 'playback', { loop });
 }
 
 /** Starts the loop at the play head. */
@@ -206,9 +179,7 @@ function playToAnswer(core: Core, waits: boolean): void {
 
 export const tools = {
   lengthOf,
-  enterLoop,
   stopBetween,
-  setLoop,
   /** Starts or ends the loop at the play head. */
   markLoop: (core: Core, end: 'from' | 'to') => (end === 'from' ? beginLoop(core) : endLoop(core)),
   /** Moves to the next or previous event of the selected server, or step of a message exchange, and pauses. */
