@@ -1,10 +1,13 @@
 /** Below the header of the sandbox: the protocols, one's own logs, and what belongs to this run. */
 import './sandbox-bar.css';
-import type { ReactNode } from 'react';
+import type { MouseEvent, ReactNode } from 'react';
 import { useTexts } from '../../i18n';
 import { protocolAddress } from '../route';
 import { useEntry } from '../shared/context';
 import { useStore } from '../store';
+
+/** The link would replace the reader's run with a new one. */
+const stay = (event: MouseEvent) => event.preventDefault();
 
 export function SandboxBar({ children }: { readonly children: ReactNode }) {
   const texts = useTexts().app;
@@ -14,7 +17,12 @@ export function SandboxBar({ children }: { readonly children: ReactNode }) {
     <section className="sandbox-bar" aria-label={texts.regions.run}>
       <nav aria-label={texts.header.protocol}>
         {Object.entries(texts.header.protocols).map(([id, name]) => (
-          <a key={id} href={protocolAddress(id)} aria-current={id === shown ? 'true' : undefined}>
+          <a
+            key={id}
+            href={protocolAddress(id)}
+            aria-current={id === shown ? 'true' : undefined}
+            onClick={id === shown ? stay : undefined}
+          >
             {name}
           </a>
         ))}

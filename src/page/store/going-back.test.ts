@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { emptyRun } from '../../engine/protocols/config';
 import { PREPARED_PROTOCOLS } from '../../engine/protocols/list';
 import { loadProtocol } from '../../engine/protocols/loaded';
@@ -16,7 +16,7 @@ const runOf = (store: AppStore) => store.getState().session.run;
 
 async function paused(time: number): Promise<AppStore> {
   const { store } = fakePage({ reduced: true });
-  store.setLoop(null);
+  store.restoreStops();
   // What goes back loads on first use.
   await loadTools();
   await Promise.resolve();
@@ -149,4 +149,15 @@ test('who comes back to the address of a run finds its branches', () => {
   expect(store.getState().session.branches).toEqual([]);
   page.goTo(address);
   expect(store.getState().session.branches).toEqual(branches);
+});
+
+test('branches stay when a run begins anew without a rule', async () => {
+  await loadProtocol('paxos');
+  const { store } = fakePage({ hash: '#servers=3&seed=1&t=1' });
+  store.openRun(emptyRun('paxos', 1, 3), 1000);
+  store.branchHere();
+  await vi.waitFor(() => expect(store.getState().session.branches).toHaveLength(1), 20_000);
+  const { branches } = store.getState().session;
+  store.leaveOut(['randomWait']);
+  expect(store.getState().session).toMatchObject({ branches, run: { config: { options: { off: ['randomWait'] } } } });
 });

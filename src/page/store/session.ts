@@ -260,7 +260,7 @@ export function newCluster(core: Core, servers: number, seed: number | null = nu
 
 /**
  * Leaves out exactly these rules: from the play head on or, if the protocol cannot change while it runs, in the same run
- * from its start.
+ * from its start. Other branches keep their rules.
  */
 export function leaveOut(core: Core, off: readonly string[]): void {
   const { session } = core.state.getState();
@@ -270,6 +270,7 @@ export function leaveOut(core: Core, off: readonly string[]): void {
     return;
   }
   replaceRun(core, withoutRules(session.run, off), 0);
+  patch(core, 'session', { branches: session.branches, current: session.current });
   playUnlessStill(core);
 }
 

@@ -11,7 +11,7 @@ export const protocolItems = (names: Readonly<Record<string, string>>, shown: st
         label,
         checked: id === shown,
         onSelect: () => {
-          window.location.hash = protocolAddress(id);
+          if (id !== shown) window.location.hash = protocolAddress(id);
         },
       }) satisfies MenuItem,
   );
