@@ -210,7 +210,7 @@ test('in the lecture of an embed, a bookmark without words says what happened', 
 });
 
 test('an embed says which promise is broken, from then on', async ({ page }) => {
-  await page.goto('./embed.html?protocol=viewstamped-replication&scenario=forgotten-word&t=265.6');
+  await page.goto('./embed.html?protocol=viewstamped-replication&scenario=forgotten-word&t=236.2');
   await expect(page.getByText('Durability is broken')).toBeVisible();
   await page.getByRole('slider').press('Home');
   await expect(page.getByText('Durability is broken')).toBeHidden();

@@ -8,6 +8,7 @@ import { kitOf } from '../engine/protocols/loaded';
 import { type AnyRun, MILLISECOND, SECOND } from '../engine/sim';
 import { chaosProtocolRun } from '../lab/protocol-runs';
 import { protocolScenario } from '../lessons/protocols';
+import { transitionsOf } from './runs';
 
 const ID = 'viewstamped-replication';
 const LENGTH = 1.5 * SECOND;
@@ -193,4 +194,18 @@ test.each([
 test('what a replica said and forgot may not count', () => {
   const { run, moment } = protocolScenario(ID, 'forgotten-word');
   expect(judgeRun(run, moment).broken).toEqual(['forgets what was done']);
+});
+
+test('in that run one server fails at a time, and with the rule the next view has the write', () => {
+  const { run } = protocolScenario(ID, 'forgotten-word');
+  const story = (shown: AnyRun) =>
+    transitionsOf(shown, SECOND).flatMap(({ action, rules, server }) =>
+      [action?.type ?? '', ...rules]
+        .filter((one) => ['crash', 'recovered', 'bestLog', 'startView'].includes(one))
+        .map((one) => `${one} S${server}`),
+    );
+  const failures = ['crash S2', 'recovered S2', 'crash S3', 'recovered S3'];
+  expect(story(run)).toEqual([...failures, 'startView S2']);
+  const whole = { ...run, config: { ...run.config, options: { ...run.config.options, off: [] } } } as AnyRun;
+  expect(story(whole)).toEqual([...failures, 'bestLog S2', 'startView S2']);
 });

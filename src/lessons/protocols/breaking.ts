@@ -168,7 +168,8 @@ export const BREAKING: Readonly<Partial<Record<OtherProtocolId, readonly Scenari
     {
       id: 'forgotten-word',
       rule: 'ignoreForgotten',
-      seed: 6273,
+      // With this one, S2 has recovered before S3 crashes: never more than the one failure that the paper allows.
+      seed: 18_519,
       config: {
         servers: 3,
         // Some messages are ten times slower than others, and nobody loses patience by itself.
