@@ -19,6 +19,13 @@ describe('stage layout', () => {
     expect(r).toBeGreaterThan(22);
   });
 
+  test('in a low embed on a phone, long words leave room for the messages between servers', () => {
+    const options = { roles: ['proposes with 99'], details: [''], needsWords: true, beside: true, r: 30 };
+    const { places, r, lines } = layoutStage(5, { width: 390, height: 214 }, options);
+    expect(lines).toBe(1);
+    expect(places[2].x - places[3].x).toBeGreaterThan(5 * r);
+  });
+
   test('servers and their isolation walls are inside the box, in ring order from the top', () => {
     fc.assert(
       fc.property(servers, size, (count, box) => {

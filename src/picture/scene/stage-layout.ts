@@ -322,7 +322,7 @@ function isAmid({ x, y, width, height }: Box, spots: readonly Spot[]): boolean {
 }
 
 /** Possible positions of a label, best first. Outside of the ring, messages do not cross it. */
-function labelChoices(spot: Spot, { r, font, lines, label, mode }: Labelling): LabelPlace[] {
+function labelChoices(spot: Spot, { size, r, font, lines, label, mode }: Labelling): LabelPlace[] {
   const right = Math.cos(spot.angle) > -0.15;
   // Raised next to the topmost server and lowered next to the lowest, so that their messages don't cross the label.
   const side = Math.abs(Math.sin(spot.angle)) > 0.9 ? Math.sign(spot.angle) : 0;
@@ -337,8 +337,11 @@ function labelChoices(spot: Spot, { r, font, lines, label, mode }: Labelling): L
   const head = labelPlace(spot, 0, above, 'middle', label, font);
   const outer = Math.sin(spot.angle) < 0 ? head : foot;
   if (mode === 'below' && Math.sin(spot.angle) < -0.9) return [beside(right), beside(!right), foot];
+  // Away from the neighbour below, as far as the edge of the stage and the server above it allow.
+  const out = Math.min(label.width / 4, (right ? size.width - spot.x : spot.x) - label.width / 2 - 1);
+  const aside = labelPlace(spot, right ? out : -out, foot.y, 'middle', label, font);
   // The messages of the topmost server pass below it.
-  if (mode === 'below') return [outer, foot, beside(right), beside(!right)];
+  if (mode === 'below') return [outer, foot, beside(right), beside(!right), aside];
   if (mode === 'around' && Math.abs(Math.cos(spot.angle)) < 0.62) return [outer, beside(right)];
   return lines === 0 ? [beside(right)] : [beside(right), outer];
 }
