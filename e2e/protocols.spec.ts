@@ -223,3 +223,16 @@ test('the button of a task follows the selection while playback rests', async ({
   await page.locator('.moment').getByRole('button', { name: 'Clock and disk' }).click();
   await expect(page.getByRole('dialog', { name: 'Clock and disk of S5' })).toBeVisible();
 });
+
+test('the stage says that a promise is broken, also in the branch beside it', async ({ page }) => {
+  await withoutMotion(page);
+  await open(page, '#protocol=zab&scenario=nothing-cut&t=5000');
+  await expect(page.locator('.broken-mark')).toHaveText('Total order broken at 1,022 ms');
+  await open(page, '#protocol=paxos&scenario=late-proposer&t=400');
+  await expect(page.locator('.broken-mark')).toHaveCount(0);
+  await page.keyboard.press('Shift+Y');
+  await page.locator('select').last().selectOption('adoptValue');
+  await page.getByRole('button', { name: 'Show side by side' }).click();
+  await expect(page.locator('.broken-mark')).toHaveText('Agreement broken at 202 ms');
+  await expect(page.getByRole('region', { name: /^Without/ }).locator('.broken-mark')).toBeVisible();
+});

@@ -1,5 +1,5 @@
 import { type RefObject, useEffect, useMemo, useRef } from 'react';
-import { MORE, useTexts } from '../../i18n';
+import { MORE, NOTES, useTexts } from '../../i18n';
 import { Stage, type StageProps } from '../../picture/stage/Stage';
 import { Button, Icon } from '../../ui';
 import { namedIn } from '../shared/caption-names';
@@ -8,10 +8,11 @@ import { useLayout } from '../shared/layout';
 import { lazyComponent } from '../shared/lazy';
 import type { TargetMenuState } from '../shared/menus/TargetMenu';
 import { useStage } from '../shared/sources';
-import { useAppStore, useStore } from '../store';
+import { brokenBy, useAppStore, useFrame, useStore } from '../store';
 import { useCrash, useCut } from './FewActions';
 import { GroupChooser } from './GroupChooser';
 import { useMomentHere } from './MomentCaption';
+import type { BrokenMarkProps } from './safety/BrokenMark';
 import type { Taken } from './taken';
 
 /** Loaded after the stage. */
@@ -20,6 +21,20 @@ const PointedLegend = lazyComponent<object>(
   () => null,
   [MORE],
 );
+
+const BrokenMark = lazyComponent<BrokenMarkProps>(
+  async () => (await import('./safety/BrokenMark')).BrokenMark,
+  () => null,
+  [NOTES],
+);
+
+function Broken() {
+  const store = useAppStore();
+  const violation = useFrame(({ time }) => brokenBy(store.getState().session.trace, time));
+  // The monitor may come after the first picture.
+  useStore(({ session }) => session.watched);
+  return violation === null ? null : <BrokenMark violation={violation} />;
+}
 
 export interface StagePaneProps {
   /** Cut mode: the next drag across the stage partitions the network. */
@@ -63,6 +78,7 @@ export function StagePane({ cutting, onCutting, onMenu, hasTools = true, taken =
       {lecture && hasTools ? <StageTools cutting={cutting} onCutting={onCutting} /> : null}
       <GroupChooser groups={states} />
       <div className="stage-pane__picture">
+        <Broken />
         {taken?.logs?.(openMenu) ?? (
           <Stage
             {...stage}

@@ -14,7 +14,7 @@ export { StoreProvider, useAppStore, useFrame, useSafety, useSettled, useStore, 
 export { receiverFor } from './receiver';
 export { canDo } from './refusal';
 export { type EntryId, entriesOf, entry, labelOf, REGISTRY, suits } from './registry';
-export { type Safety, violationsOf } from './safety';
+export { brokenBy, type Safety, violationsOf } from './safety';
 export { seekFar } from './seek-far';
 export { mistakesOf } from './session';
 export * from './state';

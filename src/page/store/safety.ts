@@ -29,10 +29,13 @@ export function violationBetween(trace: Trace, after: Microseconds, upTo: Micros
   return violationsOf(trace).find(({ at }) => at > after && at <= upTo) ?? null;
 }
 
+/** The latest violation up to an instant; null if there is none. */
+export const brokenBy = (trace: Trace, time: Microseconds): Violation<string> | null =>
+  violationsOf(trace).findLast(({ at }) => at <= time) ?? null;
+
 /** The violation to explain at an instant: the latest one so far, else the first known to follow. */
 export function violationNear(trace: Trace, time: Microseconds): Violation<string> | null {
-  const all = violationsOf(trace);
-  return all.findLast(({ at }) => at <= time) ?? all[0] ?? null;
+  return brokenBy(trace, time) ?? violationsOf(trace)[0] ?? null;
 }
 
 /** The first violation of each property in the simulated part of a run. */

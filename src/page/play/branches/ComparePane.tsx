@@ -14,8 +14,9 @@ import { useReducedMotion } from '../../shared/document';
 import { useSettledFrame } from '../../shared/followed';
 import { useLayout } from '../../shared/layout';
 import { useTeller } from '../../shared/tell/teller';
-import { useAppStore, useStore } from '../../store';
+import { brokenBy, useAppStore, useStore } from '../../store';
 import { Strip } from '../inspector/InspectorPane';
+import { BrokenMark } from '../safety/BrokenMark';
 import { type ComparedBranch, useComparedBranch, useDivergence, useInOrder } from './compared-branch';
 import { useBranchName } from './names';
 
@@ -30,6 +31,7 @@ function Both({ compared }: { readonly compared: ComparedBranch }) {
   const texts = useTexts(TIME_TOOLS).beside;
   const nameOf = useBranchName();
   const current = useStore((state) => state.session.current);
+  const trace = useStore((state) => state.session.trace);
   // Drawn on the main thread, like the branch beside it.
   const here = useAppStore().frames;
   const a = useSettledFrame(here);
@@ -43,10 +45,10 @@ function Both({ compared }: { readonly compared: ComparedBranch }) {
   };
   const both = { differences, together };
   const [first, second] = useInOrder()(
-    <Half {...both} source={here} frame={a} name={nameOf(current)}>
+    <Half {...both} trace={trace} source={here} frame={a} name={nameOf(current)}>
       <OnStage />
     </Half>,
-    <Half {...both} source={compared.source} frame={b} name={nameOf(compared.branch)}>
+    <Half {...both} trace={compared.trace} source={compared.source} frame={b} name={nameOf(compared.branch)}>
       <Button onClick={goOver}>{texts.swap}</Button>
     </Half>,
   );
@@ -74,6 +76,7 @@ function columnsOf(a: Frame, b: Frame, differences: readonly ServerDifference[])
 }
 
 interface HalfProps {
+  readonly trace: Trace;
   readonly source: FrameSource;
   readonly frame: Frame;
   readonly differences: readonly ServerDifference[];
@@ -82,13 +85,14 @@ interface HalfProps {
   readonly children: ReactNode;
 }
 
-function Half({ source, frame, differences, name, together, children }: HalfProps) {
+function Half({ trace, source, frame, differences, name, together, children }: HalfProps) {
   const store = useAppStore();
   const { stage } = useTexts();
   const selection = useStore((state) => state.view.selection);
   const playing = useStore((state) => state.playback.playing);
   const rate = useStore((state) => state.playback.rate);
   const reducedMotion = useReducedMotion();
+  const violation = brokenBy(trace, frame.time);
   const marks = differences.map(({ server }) => `differs-${server}`).join(' ');
   return (
     <section className={`beside-half ${marks}`} aria-label={name}>
@@ -97,6 +101,7 @@ function Half({ source, frame, differences, name, together, children }: HalfProp
         {children}
       </div>
       <div className="beside-half__stage">
+        {violation === null ? null : <BrokenMark violation={violation} />}
         <Stage
           source={source}
           texts={stage}
@@ -112,7 +117,7 @@ function Half({ source, frame, differences, name, together, children }: HalfProp
   );
 }
 
-function Logs({ frame, differences, name, together }: Omit<HalfProps, 'source' | 'children'>) {
+function Logs({ frame, differences, name, together }: Omit<HalfProps, 'trace' | 'source' | 'children'>) {
   const store = useAppStore();
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);

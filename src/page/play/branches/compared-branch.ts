@@ -1,7 +1,7 @@
 /** The branch compared with the current run: its trace, its frames, and where the two diverge. */
 import { useMemo, useSyncExternalStore } from 'react';
 import { type AnyRun, groupRun, type Microseconds, SECOND } from '../../../engine/sim';
-import { fork } from '../../../engine/trace/history';
+import { addCompanion, fork } from '../../../engine/trace/history';
 import type { Trace } from '../../../engine/trace/trace';
 import type { FrameSource } from '../../../picture/stage/types';
 import { followed } from '../../shared/followed';
@@ -35,6 +35,7 @@ function comparedBranchOf(store: AppStore, branch: Branch, group: number, told: 
   const known = made.get(store);
   if (known?.branch.run === branch.run && known.group === group && known.told === told) return { ...known, branch };
   const trace = fork(store.getState().session.trace, groupRun(branch.run, group));
+  if (trace.companion === null && trace.createCompanion !== null) addCompanion(trace, trace.createCompanion);
   const next = { branch, trace, source: followed(store, trace), group, told };
   made.set(store, next);
   return next;
