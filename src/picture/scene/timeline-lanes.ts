@@ -58,7 +58,8 @@ export function spansWithin(spans: readonly RoleSpan[], { from, to }: TimeWindow
 
 /**
  * A badge and a term chip at each change, and at the left edge for the state before. Of labels that would overlap, the
- * most important stays: leaders of a term first, then faults, other leaders, candidates, and terms.
+ * most important stays: leaders of a term first, then faults, other leaders, candidates, and terms. A term that lasts is
+ * shown a little later instead, or the lane would go on with an outdated one.
  *
  * @param hasTermZero whether servers begin in a term of that number, or have none yet
  */
@@ -73,7 +74,24 @@ export function laneLabels(spans: readonly RoleSpan[], axis: Axis, hasTermZero =
     const label = place(taken, wanted[i]);
     if (label !== null) placed.push(label);
   }
+  const changes = wanted.filter(({ term }) => term !== null).filter(({ term }, i, all) => term !== all[i - 1]?.term);
+  const shown = new Set(placed.map(({ term }) => term));
+  for (const [i, label] of changes.entries()) {
+    const end = Math.min(changes[i + 1]?.x ?? axis.right, label.x + LATE);
+    const late = shown.has(label.term) ? null : placeLate(taken, { ...label, badge: null }, end);
+    if (late !== null) placed.push(late);
+  }
   return placed.sort((a, b) => a.x - b.x);
+}
+
+/** How far a term chip may stand from its instant, in pixels. */
+const LATE = 72;
+
+/** Places a label at the first free place from its own on, if it ends there before `end`. */
+function placeLate(taken: Uint8Array, label: LaneLabel, end: number): LaneLabel | null {
+  const width = labelWidth(label);
+  for (let { x } = label; x + width <= end; x++) if (claim(taken, x, width)) return { ...label, x };
+  return null;
 }
 
 /** The width of badge and chip together. */
@@ -327,6 +345,11 @@ export function followTime(shown: TimeWindow, before: number, time: number): Tim
   if (time >= shown.from && time <= shown.to && !(passed && played)) return shown;
   const from = Math.max(0, Math.round(time - span * (played ? NEAR : LEAPT)));
   return { from, to: from + span };
+}
+
+/** The window with another duration. It shows the run from its start if it can; else the play head stays in place. */
+export function withSpan(shown: TimeWindow, span: number, time: number): TimeWindow {
+  return time <= span * FAR ? firstWindow(time, span) : zoomWindow(shown, span / (shown.to - shown.from), time);
 }
 
 /** Changes the duration of the window by `factor`. `about` stays in place, unless the start of the run prevents it. */

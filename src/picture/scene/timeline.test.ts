@@ -23,6 +23,7 @@ import {
   spansWithin,
   type TimeMark,
   timelineLayout,
+  withSpan,
   zoomWindow,
 } from './timeline-lanes';
 import {
@@ -342,6 +343,11 @@ describe('the window', () => {
     expect([0, 900, 1000, 3000].map((time) => spanOfRun(ms(time)))).toEqual([1300, 1300, 3900, 11_700].map(ms));
   });
 
+  test('shows the run from its start again when its duration allows', () => {
+    expect(withSpan({ from: ms(1200), to: ms(27_200) }, ms(3900), ms(1280))).toEqual({ from: 0, to: ms(3900) });
+    expect(withSpan({ from: ms(4000), to: ms(6000) }, ms(1000), ms(5000))).toEqual({ from: ms(4500), to: ms(5500) });
+  });
+
   test('fits the speed', () => {
     expect(spanOfRate(1 / 20)).toBe(ms(1300));
     expect(firstWindow(ms(200), ms(1300))).toEqual({ from: 0, to: ms(1300) });
@@ -385,6 +391,17 @@ test('the label of a leader says its latest number, if the next one has no room'
     ['leader', 2],
     [null, 3],
   ]);
+});
+
+test('of terms in quick succession, the one that lasts is shown, too', () => {
+  const follower = { server: 1, status: 'up', role: 'follower' } as const;
+  const spans = [
+    { ...follower, from: ms(100), to: ms(102), term: 21 },
+    { ...follower, from: ms(102), to: ms(104), term: 23 },
+    { ...follower, from: ms(104), to: ms(900), term: 25 },
+  ] as const;
+  const axis = { from: 0, to: ms(1000), left: 0, right: 1000 };
+  expect(laneLabels(spans, axis, false).map(({ term }) => term)).toEqual([21, 25]);
 });
 
 test('a coordinator that crashes as soon as it has decided is labelled as crashed', () => {

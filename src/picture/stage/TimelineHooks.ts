@@ -2,7 +2,7 @@ import { type RefObject, useCallback, useEffect, useLayoutEffect, useRef, useSta
 import type { Trace } from '../../engine/trace/trace';
 import { type Palette, readPalette } from '../draw/palette';
 import type { TimeWindow } from '../scene/axis';
-import { firstWindow, spanOfRate, spanOfRun, zoomWindow } from '../scene/timeline-lanes';
+import { firstWindow, spanOfRate, spanOfRun, withSpan } from '../scene/timeline-lanes';
 import { type FrameSource, settledOf } from './types';
 
 /** The width of an element in CSS pixels; 0 at first. */
@@ -67,9 +67,7 @@ export function useTimeWindow(props: WindowProps): [TimeWindow, (window: TimeWin
   latest.current = window;
   useEffect(() => {
     const { from, to } = latest.current;
-    if (!chosen.current && to - from !== span) {
-      setWindow(zoomWindow(latest.current, span / (to - from), source.current().time));
-    }
+    if (!chosen.current && to - from !== span) setWindow(withSpan(latest.current, span, source.current().time));
   }, [span, source, setWindow]);
   return [window, setWindow];
 }
