@@ -124,6 +124,7 @@ export const timeTools = {
       `A video shows the loop, or else what comes next, at the current speed: at most ${seconds} seconds. Browsers that cannot record give its frames as SVG.`,
     film: 'Video',
     filming: 'Making the video',
+    keepOpen: 'Keep this panel open. Closing it cancels the video.',
     cancel: 'Cancel',
   },
 

@@ -121,6 +121,7 @@ export const timeTools: typeof en = {
       `视频按页面的速度展示循环片段，没有循环时展示接下来的一段，最长 ${seconds} 秒。无法录制的浏览器会得到一组 SVG。`,
     film: '视频',
     filming: '正在制作视频',
+    keepOpen: '做完之前请别关掉这个面板，关掉就取消了。',
     cancel: '取消',
   },
 

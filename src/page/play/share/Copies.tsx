@@ -237,6 +237,7 @@ function Filming({ trace: copy, prepare, onFilm }: FilmingProps) {
       >
         {texts.cancel}
       </Button>
+      <p>{texts.keepOpen}</p>
     </div>
   );
 }
