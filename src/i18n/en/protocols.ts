@@ -42,6 +42,10 @@ export const protocols = {
   },
   /** To whom clients turn at first, where not every server takes requests. */
   receivers: { 'two-phase-commit': 'To the coordinator' } as Readonly<Record<string, string>>,
+  /** Their clients only write. */
+  writing: { open: 'Write…', title: 'Write', more: 'More choices for a write' },
+  /** Instead of Raft's key moments, in the legend. */
+  momentKinds: { election: 'asks the others', leader: 'leads', commit: 'something is decided' },
   /** Instead of the words for Raft in the legend; empty: these protocols have no such mark. */
   legend: {
     follower: 'At rest, or following: the ring is its timer',

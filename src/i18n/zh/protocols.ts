@@ -29,6 +29,8 @@ export const protocols: typeof english = {
     risky: '重发间隔太长：其他节点会等不下去。',
   },
   receivers: { 'two-phase-commit': '发给协调者' },
+  writing: { open: '写入…', title: '写入', more: '写入的更多选项' },
+  momentKinds: { election: '询问其他节点', leader: '开始领导', commit: '有了决定' },
   legend: {
     follower: '待命或跟随，外圈是它的定时器',
     precandidate: '',

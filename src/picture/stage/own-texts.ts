@@ -21,13 +21,13 @@ function insteadOf(words: ProtocolTexts, protocol: string, describe: object): Re
   const of = <Said>(say: (scene: (typeof scenes)[number][1]) => Said) =>
     Object.fromEntries(scenes.map(([id, scene]) => [id, say(scene)]));
   return new Map<unknown, object>([
-    [CLIENT, { toAnybody: words.receivers[protocol] }],
+    [CLIENT, { toAnybody: words.receivers[protocol], more: words.writing.more }],
     [MOMENTS, of(({ see, tryIt }) => ({ sees: see, tries: tryIt }))],
     [
       MORE,
       {
         legend: words.legend,
-        app: { timing: words.timing },
+        app: { timing: words.timing, panels: { write: words.writing.title } },
         rules: { intro: words.noRules[protocol] ?? words.rulesAbout },
         scenarios: { notes: of(({ see }) => see) },
         switches: words.switches,
@@ -70,6 +70,7 @@ export function ownTexts(texts: Texts, words: ProtocolTexts, protocol: string): 
   return {
     ...first,
     own: { ...first.own, examples: (kit) => examplesOf(words, kit), instead: insteadOf(words, protocol, describe) },
+    actions: { ...texts.actions, compose: { label: words.writing.open } },
     app: {
       ...first.app,
       header: {
@@ -89,6 +90,7 @@ export function ownTexts(texts: Texts, words: ProtocolTexts, protocol: string): 
       },
       timeline: {
         ...tables.timeline,
+        legend: { ...tables.timeline.legend, ...words.momentKinds },
         now: (time, _, leader) => tables.timeline.now(time, 0, leader),
         mark: (facts) => tables.timeline.mark({ ...facts, said: words.moments[facts.kind] }),
       },

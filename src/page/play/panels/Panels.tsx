@@ -107,8 +107,9 @@ interface ContentProps extends PanelsProps {
 
 function Content({ panel, onClose, onDrawCut }: ContentProps): ReactNode {
   const { stage, own } = useTexts();
-  const { legend } = useTexts(MORE);
+  const all = useTexts(MORE).legend;
   const kit = useStore(({ session }) => session.trace.kit);
+  const legend = kit.roles.includes('precandidate') ? all : { ...all, lanePrecandidate: '' };
   switch (panel) {
     case 'inspector':
       return (
