@@ -79,6 +79,12 @@ test('a second value breaks the agreement of Paxos, though nobody had learned th
   expect(broken.proof.map(({ role, value }) => `${role} ${value}`)).toEqual(['chosen x=5', 'decided x=7']);
 });
 
+test('so does a second value with a majority, though all learn the first', async () => {
+  const { run, moment } = protocolScenario('paxos', 'broken-promise');
+  const broken = (await brokenIn(run, moment)).find(({ property }) => property === 'agreement');
+  expect(broken?.proof.map(({ role, value }) => `${role} ${value}`)).toEqual(['chosen x=7', 'decided x=5']);
+});
+
 test('a write that Zab loses breaks a promise, though nobody writes again', async () => {
   const { run } = protocolScenario('zab', 'latest-history');
   const broken = await brokenIn(withoutRules(run, ['latestHistory']), 2000 * MILLISECOND);

@@ -10,19 +10,21 @@ export const createChecks = (): readonly ProtocolCheck<Paxos>[] => [oneValue(), 
 /** A value is chosen as soon as a majority has accepted it under one number, even if nobody learns of it. */
 function oneValue(): ProtocolCheck<Paxos> {
   const learned = agreement<Paxos>((slot) => `Slot ${slot}`);
-  const chosen = new Map<number, ProofStep>();
-  /** For each slot that is open, who has accepted each proposal. */
-  const open = new Map<number, Map<string, ReadonlySet<ServerId>>>();
+  /** For each slot, the proposals that had a majority. */
+  const chosen = new Map<number, readonly ProofStep[]>();
+  /** Who has accepted each proposal. */
+  const accepted = new Map<string, Set<ServerId>>();
   const count = (transition: Transition<Paxos>, { hosts }: Cluster<Paxos>, server: ServerId) => {
     for (const { slot, ballot, value } of hosts[server - 1].durable.accepted) {
-      if (chosen.has(slot)) continue;
-      const proposals = open.get(slot) ?? new Map<string, ReadonlySet<ServerId>>();
-      const proposal = `${ballot} ${textOf(value)}`;
-      const acceptors = new Set(proposals.get(proposal)).add(server);
-      open.set(slot, proposals.set(proposal, acceptors));
+      const text = textOf(value);
+      const before = chosen.get(slot) ?? [];
+      if (before.some((step) => step.value === text)) continue;
+      const proposal = `${slot} ${ballot} ${text}`;
+      const acceptors = (accepted.get(proposal) ?? new Set<ServerId>()).add(server);
+      accepted.set(proposal, acceptors);
       if (acceptors.size * 2 <= hosts.length) continue;
-      chosen.set(slot, proofStep('chosen', transition, { server, value: textOf(value) }));
-      open.delete(slot);
+      chosen.set(slot, [...before, proofStep('chosen', transition, { server, value: text })]);
+      accepted.delete(proposal);
     }
   };
   return {
@@ -33,8 +35,8 @@ function oneValue(): ProtocolCheck<Paxos> {
       const disagreement = learned.check(transition, cluster);
       if (disagreement !== null) return disagreement;
       for (const { id, value } of decisionsOf(transition)) {
-        const step = chosen.get(Number(id));
-        if (step === undefined || step.value === value) continue;
+        const step = chosen.get(Number(id))?.find((other) => other.value !== value);
+        if (step === undefined) continue;
         return {
           text: `Slot ${id}: ${step.value || 'nothing'} for a majority, ${value || 'nothing'} for S${server}.`,
           step,
