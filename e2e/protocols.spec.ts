@@ -231,7 +231,7 @@ test('the stage says that a promise is broken, also in the branch beside it', as
   await open(page, '#protocol=paxos&scenario=late-proposer&t=400');
   await expect(page.locator('.broken-mark')).toHaveCount(0);
   await page.keyboard.press('Shift+Y');
-  await page.locator('select').last().selectOption('adoptValue');
+  await page.getByLabel('Rule', { exact: true }).selectOption('adoptValue');
   await page.getByRole('button', { name: 'Show side by side' }).click();
   await expect(page.locator('.broken-mark')).toHaveText('Agreement broken at 202 ms');
   await expect(page.getByRole('region', { name: /^Without/ }).locator('.broken-mark')).toBeVisible();
