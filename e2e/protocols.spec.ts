@@ -236,3 +236,11 @@ test('the stage says that a promise is broken, also in the branch beside it', as
   await expect(page.locator('.broken-mark')).toHaveText('Agreement broken at 202 ms');
   await expect(page.getByRole('region', { name: /^Without/ }).locator('.broken-mark')).toBeVisible();
 });
+
+test('the lecture of a run says which rule is off, and what has broken since', async ({ page }) => {
+  await withoutMotion(page);
+  await open(page, '#protocol=paxos&scenario=broken-promise&t=2000');
+  await expect(page.locator('.broken-mark')).toBeVisible();
+  await page.keyboard.press('s');
+  await expect(page.locator('.slide__faults')).toContainText(/Refuse lower numbers.*Agreement broken at 124 ms/);
+});

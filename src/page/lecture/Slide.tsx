@@ -5,9 +5,11 @@ import { Button, Icon, IconButton, useSize } from '../../ui';
 import { plainFor, withoutMarks } from '../learn/marks';
 import { Figures, LogPicture, Together, Verdicts } from '../learn/pictures';
 import { Remembered } from '../learn/Remembered';
+import { Broken } from '../play/safety/Broken';
 import { Why } from '../play/why/Why';
 import { namedIn } from '../shared/caption-names';
 import { lazyComponent } from '../shared/lazy';
+import { RulesOff } from '../shared/rules-off';
 import { useStage } from '../shared/sources';
 import { Cues } from './Cues';
 import { AskClass, Hall } from './Hall';
@@ -172,6 +174,12 @@ function SlideStage({ narrow }: { readonly narrow: boolean }) {
       className={`slide__stage${words === undefined ? '' : ' has-words'}${withoutMarks(unknown)}`}
       aria-label={texts.app.regions.stage}
     >
+      {content.faults ? (
+        <div className="slide__faults">
+          <RulesOff className="slide__off" />
+          <Broken />
+        </div>
+      ) : null}
       <div ref={box} className="slide__zoom" style={{ transform }}>
         {content.stage === undefined || cue === null ? (
           <Stage

@@ -71,6 +71,8 @@ export interface SlideContent {
   /** The logs are the stage; see `Chapter`. */
   readonly stage?: Chapter['stage'];
   readonly captions: Captions | null;
+  /** Names rules that are off and promises that are broken. Chapters and challenges choose when to tell that. */
+  readonly faults?: boolean;
   /** There is no caption; an automatic explanation replaces it. */
   readonly why?: boolean;
   /** Marks that are not drawn yet, because no caption has introduced them; none by default. */
@@ -103,7 +105,7 @@ export interface NamedInstant {
 
 const NO_POINT = () => null;
 
-const PLAIN: SlideContent = { logs: true, captions: null };
+const PLAIN: SlideContent = { logs: true, captions: null, faults: true };
 const EXPLAINED: SlideContent = { ...PLAIN, why: true };
 
 /** An instant of a run. Without a caption, the slide explains what has just happened. */

@@ -1,5 +1,5 @@
 import { type RefObject, useEffect, useMemo, useRef } from 'react';
-import { MORE, NOTES, useTexts } from '../../i18n';
+import { MORE, useTexts } from '../../i18n';
 import { Stage, type StageProps } from '../../picture/stage/Stage';
 import { Button, Icon } from '../../ui';
 import { namedIn } from '../shared/caption-names';
@@ -8,11 +8,11 @@ import { useLayout } from '../shared/layout';
 import { lazyComponent } from '../shared/lazy';
 import type { TargetMenuState } from '../shared/menus/TargetMenu';
 import { useStage } from '../shared/sources';
-import { brokenBy, useAppStore, useFrame, useStore } from '../store';
+import { useAppStore, useStore } from '../store';
 import { useCrash, useCut } from './FewActions';
 import { GroupChooser } from './GroupChooser';
 import { useMomentHere } from './MomentCaption';
-import type { BrokenMarkProps } from './safety/BrokenMark';
+import { Broken } from './safety/Broken';
 import type { Taken } from './taken';
 
 /** Loaded after the stage. */
@@ -21,20 +21,6 @@ const PointedLegend = lazyComponent<object>(
   () => null,
   [MORE],
 );
-
-const BrokenMark = lazyComponent<BrokenMarkProps>(
-  async () => (await import('./safety/BrokenMark')).BrokenMark,
-  () => null,
-  [NOTES],
-);
-
-function Broken() {
-  const store = useAppStore();
-  const violation = useFrame(({ time }) => brokenBy(store.getState().session.trace, time));
-  // The monitor may come after the first picture.
-  useStore(({ session }) => session.watched);
-  return violation === null ? null : <BrokenMark violation={violation} />;
-}
 
 export interface StagePaneProps {
   /** Cut mode: the next drag across the stage partitions the network. */

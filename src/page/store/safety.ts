@@ -29,9 +29,12 @@ export function violationBetween(trace: Trace, after: Microseconds, upTo: Micros
   return violationsOf(trace).find(({ at }) => at > after && at <= upTo) ?? null;
 }
 
-/** The latest violation up to an instant; null if there is none. */
-export const brokenBy = (trace: Trace, time: Microseconds): Violation<string> | null =>
-  violationsOf(trace).findLast(({ at }) => at <= time) ?? null;
+/** The latest violation up to an instant; of several at once the first, as where playback stops. */
+export function brokenBy(trace: Trace, time: Microseconds): Violation<string> | null {
+  const all = violationsOf(trace);
+  const latest = all.findLast(({ at }) => at <= time);
+  return all.find(({ at }) => at === latest?.at) ?? null;
+}
 
 /** The violation to explain at an instant: the latest one so far, else the first known to follow. */
 export function violationNear(trace: Trace, time: Microseconds): Violation<string> | null {
