@@ -55,6 +55,16 @@ type Described = Readonly<Record<string, { readonly title: string; readonly abou
 const SHORT_NAMES: Readonly<Record<string, readonly string[]>> = {
   'two-phase-commit': ['2PC', '3PC', 'three-phase commit', '三阶段提交'],
   zab: ['ZAB', 'ZooKeeper', 'epoch', 'zxid'],
+  'viewstamped-replication': [
+    'VR',
+    'VSR',
+    'view change',
+    'view-number',
+    'op-number',
+    'commit-number',
+    '视图切换',
+    '视图变更',
+  ],
   'leader-election': ['election', '选举', '选主'],
   'staying-calm': ['频繁选主'],
   'slow-disks': ['重新选主'],

@@ -18,6 +18,8 @@ const QUERIES: readonly (readonly [query: string, first: string])[] = [
   ['脑裂', 'question:two-leaders'],
   ['no-op', 'term:no-op'],
   ['etcd slow disk', 'question:etcd-slow-disk'],
+  ['view change', 'chapter:viewstamped-replication'],
+  ['op-number', 'chapter:viewstamped-replication'],
   // Spelled otherwise.
   ['commit index', 'term:commit-index'],
   ['comitindex', 'term:commit-index'],
