@@ -38,6 +38,7 @@ export const legend = {
   log: 'Logs: rectangles, the number is the term',
   committed: 'Committed',
   uncommitted: 'Not yet committed',
+  calledOff: 'Called off for good',
   commitLine: 'The heavy line is the commit index',
   snapshot: 'A snapshot: replaces the entries up to its index',
   members: 'A configuration: who votes, and who came or went',

@@ -135,7 +135,7 @@ export const protocols = {
     zab: {
       agreement: promise(
         'Agreement',
-        'A transaction says the same at every server.',
+        'Every server has the same write under the same number.',
         'one transaction says different things at two servers',
       ),
       confirmed: promise(

@@ -56,6 +56,7 @@ const legend: typeof en = {
   log: '日志：方格，数字是任期',
   committed: '已提交',
   uncommitted: '尚未提交',
+  calledOff: '已取消，不会再变',
   commitLine: '粗线是提交索引',
   snapshot: '快照：取代直到其索引的条目',
   members: '配置条目：由谁投票，谁加入或离开',

@@ -255,6 +255,9 @@ function LogItems({ texts: { legend } }: { texts: LegendTexts }) {
       <Item text={legend.uncommitted} height={36}>
         <Cell x={0} committed={false} />
       </Item>
+      <Item text={legend.calledOff} height={36}>
+        <path className="legend-void" d="M-19 -13H19V13H-19ZM-19 -13L19 13" />
+      </Item>
       <Item text={legend.commitLine} height={36}>
         <Cell x={-23} committed />
         <Cell x={23} committed={false} />

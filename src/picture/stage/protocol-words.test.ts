@@ -45,7 +45,7 @@ test.each(OTHER_PROTOCOLS)('%s: the legend has each message with each mark that 
   for (const texts of [en, zh]) {
     const examples = examplesOf(texts, kit);
     expect(examples.map(({ type, mark }) => `${type} ${mark}`).sort()).toEqual([...new Set(seen)].sort());
-    expect(examples.filter(({ says }) => GAPS.test(says))).toEqual([]);
+    expect(examples.filter(({ says }) => GAPS.test(says) || /S\d/.test(says))).toEqual([]);
   }
 });
 

@@ -132,15 +132,20 @@ const textOf = (operation: Operation | undefined): string =>
   operation === undefined ? '' : `${operation.key}=${operation.value}`;
 
 /** What a message says, in words of its protocol. */
-export function messageSentence(texts: ProtocolTexts, protocol: string, message: AnyTypes['message']): string {
+export function messageSentence(
+  texts: ProtocolTexts,
+  protocol: string,
+  message: AnyTypes['message'],
+  name = nameOf,
+): string {
   const packet = message as unknown as Carrier;
   const facts: MessageFacts = {
-    from: nameOf(message.from),
-    to: nameOf(message.to),
+    from: name(message.from),
+    to: name(message.to),
     value: packet.content === undefined ? textOf(operationIn(packet) ?? toldIn(packet)) : sayFields(packet.content),
     n: String(packet.ballot ?? packet.epoch ?? packet.view ?? ''),
     yes: packet.yes ?? false,
-    leader: nameOf(packet.leader),
+    leader: name(packet.leader),
   };
   if (packet.content !== undefined) return texts.sends(facts);
   return texts.messages[protocol as OtherProtocolId][message.type]?.(facts) ?? message.type;
@@ -149,11 +154,13 @@ export function messageSentence(texts: ProtocolTexts, protocol: string, message:
 /** A message of each type and mark, for the legend; none where readers make the types up. */
 export function examplesOf(texts: ProtocolTexts, { id, messages, lookOf }: Kit): readonly MessageExample[] {
   if (!Object.hasOwn(texts.messages, id)) return [];
-  const fields = { id: 0, from: 1, to: 2, leader: 1, ballot: 3, write: { key: 'x', value: '5' } };
+  // No server of the stage is meant: there, S1 has a role and sends only some of these.
+  const letter = (server = 0) => 'ABC'[server];
+  const fields = { id: 0, from: 0, to: 1, leader: 2, ballot: 3, write: { key: 'x', value: '5' } };
   return messages.flatMap((type) =>
     [true, false]
       .map((yes) => ({ ...fields, type, yes }) as AnyTypes['message'])
-      .map((message) => ({ type, mark: lookOf(message).mark, says: messageSentence(texts, id, message) }))
+      .map((message) => ({ type, mark: lookOf(message).mark, says: messageSentence(texts, id, message, letter) }))
       .filter(({ mark }, i, [first]) => i === 0 || mark !== first.mark),
   );
 }

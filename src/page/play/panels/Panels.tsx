@@ -109,7 +109,11 @@ function Content({ panel, onClose, onDrawCut }: ContentProps): ReactNode {
   const { stage, own } = useTexts();
   const all = useTexts(MORE).legend;
   const kit = useStore(({ session }) => session.trace.kit);
-  const legend = kit.roles.includes('precandidate') ? all : { ...all, lanePrecandidate: '' };
+  const legend = {
+    ...all,
+    ...(!kit.roles.includes('precandidate') && { lanePrecandidate: '' }),
+    ...(kit.refusal === undefined && { calledOff: '' }),
+  };
   switch (panel) {
     case 'inspector':
       return (
