@@ -242,5 +242,5 @@ test('the lecture of a run says which rule is off, and what has broken since', a
   await open(page, '#protocol=paxos&scenario=broken-promise&t=2000');
   await expect(page.locator('.broken-mark')).toBeVisible();
   await page.keyboard.press('s');
-  await expect(page.locator('.slide__faults')).toContainText(/Refuse lower numbers.*Agreement broken at 124 ms/);
+  await expect(page.locator('.slide__faults')).toContainText(/Refuse lower numbers.*Agreement broken at 124\sms/);
 });

@@ -94,7 +94,7 @@ export function createCore(environment: Environment, run: AnyRun, onFrame: (elap
         scenario: null,
         revision: 0,
         undoable: false,
-        watched: false,
+        watched: 0,
       },
       playback: {
         time: 0,
@@ -155,7 +155,7 @@ export function watchOver(core: Core): void {
     (loaded) => {
       core.monitors.set(kit, loaded);
       watchOver(core);
-      patch(core, 'session', { watched: true });
+      patch(core, 'session', { watched: core.monitors.size });
     },
     () => {},
   );

@@ -32,8 +32,8 @@ export interface PageSession {
   /** Increases whenever run and trace are replaced. */
   readonly revision: number;
   readonly undoable: boolean;
-  /** Whether the safety monitor is loaded. */
-  readonly watched: boolean;
+  /** How many safety monitors are loaded: each protocol has its own. */
+  readonly watched: number;
 }
 
 export interface BranchName {
