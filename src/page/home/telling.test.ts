@@ -137,3 +137,13 @@ test('whatever the reader does, in whatever order, the last sentence is true', (
     }
   }
 });
+
+test('a confirmation that was under way does not hide that too few are left', () => {
+  const word = [200, tell('plums', 4)] as const;
+  const kept = tellerOf(runWith(word), ARRIVAL)
+    .until(ARRIVAL + 400_000)
+    .find(({ saying }) => saying.type === 'kept');
+  const before = Math.floor(((kept?.at ?? 0) - ARRIVAL) / 1000) - 4;
+  const told = runWith(word, [before, crash(1)], [before + 1, crash(2)], [before + 2, crash(3)]);
+  expect(sentences(told, 2000).at(-1)).toMatch(/^Two of five cannot decide anything/);
+});

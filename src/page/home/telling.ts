@@ -91,6 +91,8 @@ export function tellerOf(run: Run, from: Microseconds): SceneTeller {
     if (last !== undefined && isWrittenDown(last.saying, transition)) last.seenAt ??= transition.at;
     const saying = sayingOf(transition, after, memory);
     if (saying === null || transition.at <= from) return;
+    // That too few are left stays the news, whatever was under way or is tried again.
+    if (transition.action === null && !hasMajority(after)) return;
     // Of two events at almost the same instant, the later one is the outcome.
     if (told.length > 0 && transition.at - told[told.length - 1].at < APART) told.pop();
     told.push({ at: transition.at, saying: { ...saying, ...strengthOf(after) }, ...LASTS[saying.type] });
@@ -162,7 +164,7 @@ function sayingOf(transition: Transition, cluster: Cluster, memory: Memory): Pla
     const knows = putsIn(after.log).some(({ text }) => text === memory.word);
     return { type: 'elected', server: id, votes: server.votesGranted.length, word: memory.word, knows };
   }
-  if (isCandidacy(transition)) return asked(id, after.currentTerm, cluster, memory);
+  if (isCandidacy(transition)) return asked(id, after.currentTerm, memory);
   const known = memory.kept[memory.kept.length - 1].log;
   if (after.role === 'leader' && after.commitIndex > known.index) {
     const log = entryAt(after.log, after.commitIndex) ?? after.log;
@@ -172,15 +174,13 @@ function sayingOf(transition: Transition, cluster: Cluster, memory: Memory): Pla
   }
   const packet = transition.flight?.packet;
   const isVote = packet?.type === 'RequestVoteResponse' && packet.voteGranted && after.role === 'candidate';
-  if (!isVote || packet.term !== after.currentTerm || !hasMajority(cluster)) return null;
+  if (!isVote || packet.term !== after.currentTerm) return null;
   return { type: 'vote', voter: packet.from, server: id, votes: server.votesGranted.length };
 }
 
-function asked(id: ServerId, term: number, cluster: Cluster, memory: Memory): Plain | null {
+function asked(id: ServerId, term: number, memory: Memory): Plain {
   const before = memory.asked;
   memory.asked = term;
-  // Too few are left: they ask again and again, which has been said.
-  if (!hasMajority(cluster)) return null;
   return before === term ? { type: 'asksToo', server: id } : { type: 'asks', server: id, again: before !== null };
 }
 
