@@ -110,7 +110,7 @@ test('while a chapter moves on, each of its sentences is said once', async ({ pa
 test('each round of Paxos is announced in the words that one reads', async ({ page }) => {
   await listen(page);
   await goTo(page, '#protocol=paxos');
-  const said = await heardUntil(page, / takes x=5 for chosen\.$/);
+  const said = await heardUntil(page, / concludes that x=5 is chosen\.$/);
   expect(said).toContain('A majority has promised. S1 proposes x=5.');
   for (const sentence of said) expect(sentence).toMatch(SENTENCES);
   // What happened is no election.
