@@ -3,7 +3,7 @@ import { EMBED, NOTES, useTexts, WHY, WRITTEN } from '../i18n';
 import { ScreenReaderText, useDocumentSettings, Why } from '../page/for-embeds';
 import { lazyComponent } from '../page/shared/lazy';
 import { RulesOff } from '../page/shared/rules-off';
-import { useStore, violationsOf } from '../page/store';
+import { useBroken, useStore } from '../page/store';
 import { InTurn } from '../ui';
 import { Bar } from './Bar';
 import type { BrokenProps } from './Broken';
@@ -140,9 +140,7 @@ function Caption({ brief }: { readonly brief: boolean }) {
   const { content, missing } = useEmbedState((state) => state);
   const playing = useStore(({ playback }) => playback.playing);
   const story = useStory();
-  const broken = useStore(({ session, playback }) =>
-    violationsOf(session.trace).findLast(({ at }) => at <= playback.time),
-  );
+  const broken = useBroken();
   return (
     // Not a live region: during playback it changes all the time. Important events are announced separately.
     <section
@@ -153,7 +151,7 @@ function Caption({ brief }: { readonly brief: boolean }) {
       {content.fault === null ? null : <p className="embed__fault">{texts.faults[content.fault]}</p>}
       {missing ? <p className="embed__fault">{texts.missing}</p> : null}
       <RulesOff className="embed__fault" />
-      {story === null && broken !== undefined ? <Broken violation={broken} /> : null}
+      {story === null && broken !== null ? <Broken violation={broken} /> : null}
       {story === null ? <Why brief={brief} /> : <StoryCaption story={story} />}
     </section>
   );

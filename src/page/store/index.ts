@@ -10,7 +10,16 @@ export { entryForKey } from './keys';
 export { lastOutcome } from './last-outcome';
 export { createAppStore } from './open-address';
 export { isAsking } from './playback';
-export { StoreProvider, useAppStore, useFrame, useSafety, useSettled, useStore, useViolation } from './react';
+export {
+  StoreProvider,
+  useAppStore,
+  useBroken,
+  useFrame,
+  useSafety,
+  useSettled,
+  useStore,
+  useViolation,
+} from './react';
 export { receiverFor } from './receiver';
 export { canDo } from './refusal';
 export { type EntryId, entriesOf, entry, labelOf, REGISTRY, suits } from './registry';

@@ -3,7 +3,7 @@ import { createContext, useContext, useMemo, useRef, useSyncExternalStore } from
 import type { Violation } from '../../engine/invariants/property';
 import type { Frame } from '../../engine/trace/frame';
 import { useStateOf } from '../../ui/useStateOf';
-import type { Safety } from './safety';
+import { brokenBy, type Safety } from './safety';
 import type { AppState } from './state';
 import type { AppStore } from './store';
 
@@ -72,6 +72,10 @@ export function useSafety(): Safety | null {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the result also depends on the current run and monitor.
   return useMemo(() => store.safety(time), [store, trace, watched, time]);
 }
+
+/** The latest violation up to the play head, or null. */
+export const useBroken = (): Violation<string> | null =>
+  useStore(({ session, playback }) => brokenBy(session.trace, playback.time));
 
 /** The violation to explain at the play head, or null; the same object until it changes. */
 export function useViolation(): Violation<string> | null {

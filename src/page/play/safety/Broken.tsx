@@ -1,6 +1,6 @@
 import { NOTES } from '../../../i18n';
 import { lazyComponent } from '../../shared/lazy';
-import { brokenBy, useAppStore, useFrame, useStore } from '../../store';
+import { useBroken } from '../../store';
 import type { BrokenMarkProps } from './BrokenMark';
 
 const BrokenMark = lazyComponent<BrokenMarkProps>(
@@ -11,9 +11,6 @@ const BrokenMark = lazyComponent<BrokenMarkProps>(
 
 /** Marks the promise that the run on stage has broken, if any. */
 export function Broken() {
-  const store = useAppStore();
-  const violation = useFrame(({ time }) => brokenBy(store.getState().session.trace, time));
-  // The monitor may come after the first picture.
-  useStore(({ session }) => session.watched);
+  const violation = useBroken();
   return violation === null ? null : <BrokenMark violation={violation} />;
 }
