@@ -193,6 +193,19 @@ test('paxos: the table of what is stored names the same promise as the picture, 
 });
 
 describe('zab', () => {
+  test.each([3, 4, 7, 12, 14])(
+    'a bare majority elects at the first try, though some settle before others: seed %i',
+    (seed) => {
+      const actions = [4, 5].map((server) => ({ at: SECOND / 2, action: crash(server) }));
+      const steps = transitionsOf({ ...calmProtocolRun('zab', seed, 5), actions }, 2 * SECOND);
+      const rules = steps.filter(({ at }) => at > SECOND / 2).flatMap((step) => step.rules);
+      expect(rules.filter((rule) => ['elected', 'activate', 'quorumLost'].includes(rule))).toEqual([
+        'elected',
+        'activate',
+      ]);
+    },
+  );
+
   test('a follower that missed some proposals catches up while others come', () => {
     const calm = calmProtocolRun('zab', 3, 5);
     const network = { latency: { min: 2000, max: 30_000 }, shape: 'tail', loss: 20_000, duplication: 0 } as const;

@@ -135,7 +135,7 @@ class ZabProtocol extends ProtocolBase<Zab> implements Protocol<Zab> {
       if (state === 'looking') this.notify(host, from);
       return;
     }
-    const ballot: ReceivedVote = { from, state, leader, epoch, zxid };
+    const ballot: ReceivedVote = { from, state, round, leader, epoch, zxid };
     if (state !== 'looking') {
       this.count(server, ballot);
       this.joinOthers(host, leader);
@@ -182,7 +182,7 @@ class ZabProtocol extends ProtocolBase<Zab> implements Protocol<Zab> {
   /** An interval has passed without a better vote. */
   private settle(host: Node): void {
     const { server, id } = host;
-    const agreeing = server.votes.filter(({ state, leader }) => state === 'looking' && leader === server.vote.leader);
+    const agreeing = server.votes.filter((ballot) => agrees(ballot, server));
     if (!this.isMajority(agreeing.length + 1)) {
       this.world.rule('tooFewAgree');
       this.notifyAll(host);
@@ -524,6 +524,12 @@ class ZabProtocol extends ProtocolBase<Zab> implements Protocol<Zab> {
   private replace(server: ZabServer, follower: Follower): void {
     server.followers = server.followers.map((each) => (each.id === follower.id ? follower : each));
   }
+}
+
+/** Whoever has settled on the same vote in the same election still counts. Otherwise the last of a majority is left out. */
+function agrees({ state, round, leader, epoch, zxid }: ReceivedVote, { vote, round: own }: ZabServer): boolean {
+  if (leader !== vote.leader) return false;
+  return state === 'looking' || (round === own && epoch === vote.epoch && zxid === vote.zxid);
 }
 
 const ackedBy = ({ followers }: ZabServer, server: ServerId): Zxid =>

@@ -207,6 +207,7 @@ export interface Follower {
 export interface ReceivedVote extends Vote {
   readonly from: ServerId;
   readonly state: State;
+  readonly round: number;
 }
 
 export interface ZabServer {
