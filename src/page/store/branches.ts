@@ -23,8 +23,8 @@ export function branchHere(core: Core): void {
 /** Restores the branches of the last visit, unless there are new ones. */
 export function restoreBranches(core: Core, { branches, current }: SavedBranches): void {
   if (core.state.getState().session.branches.length > 0) return;
-  core.branches = Math.max(core.branches, current?.id ?? 0, ...branches.map(({ id }) => id));
-  patch(core, 'session', { branches, current: current ?? nameBranch(core) });
+  patch(core, 'session', { branches, current });
+  if (current === null) patch(core, 'session', { current: nameBranch(core) });
 }
 
 /** Adds another run as a branch and shows it beside the current one. */

@@ -173,6 +173,7 @@ export function openRun(
 ): void {
   core.past = past;
   core.opened = {};
+  core.branches = 0;
   core.others.clear();
   pause(core);
   replaceSession(
@@ -349,7 +350,9 @@ const nameOf = ({ id, name, title }: BranchName): BranchName => ({ id, name, tit
 
 /** The name for a new branch. */
 export function nameBranch(core: Core): BranchName {
-  const id = ++core.branches;
+  const { branches, current } = core.state.getState().session;
+  const id = 1 + Math.max(core.branches, current?.id ?? 0, ...branches.map((branch) => branch.id));
+  core.branches = id;
   return { id, name: letters(id), title: null };
 }
 

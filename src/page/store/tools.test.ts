@@ -235,3 +235,18 @@ describe('branches', () => {
     expect(store.getState().view.comparedTo).toBeNull();
   });
 });
+
+test('the branches of each run are named from A, and go on from their last name after undo', async () => {
+  const { store } = await paused(300 * MS);
+  const names = () => store.getState().session.branches.map(({ name }) => name);
+  store.branchHere();
+  store.branchHere();
+  expect(names()).toEqual(['A', 'C']);
+  store.replaceRun({ ...run, seed: 8 }, 0);
+  store.branchHere();
+  expect(names()).toEqual(['A']);
+  store.undo();
+  store.undo();
+  store.branchHere();
+  expect(names()).toEqual(['A', 'C', 'D']);
+});
