@@ -73,8 +73,8 @@ export const search = {
   cancel: 'Cancel',
   again: 'Search again',
   show: 'Show this run',
-  hunting: (moves: number, situations: number) =>
-    `${count(moves, 'step', 'steps')} tried, ${count(situations, 'situation', 'situations')} seen`,
+  hunting: (moves: number, most: number, situations: number) =>
+    `${formatNumber(moves)} of at most ${formatNumber(most)} steps tried, ${count(situations, 'situation', 'situations')} seen`,
   rate: (perSecond: number) => `${formatNumber(perSecond)} steps a second`,
   paused: 'Paused',
   shrinking: (actions: number) => `Found one. Shortening it: ${count(actions, 'action', 'actions')} so far`,

@@ -17,7 +17,8 @@ const search: typeof enSearch = {
   cancel: '取消',
   again: '重新搜索',
   show: '打开这个过程',
-  hunting: (moves, situations) => `已试 ${formatNumber(moves)} 步，见过 ${formatNumber(situations)} 种局面`,
+  hunting: (moves, most, situations) =>
+    `已试 ${formatNumber(moves)} 步（最多 ${formatNumber(most)} 步），见过 ${formatNumber(situations)} 种局面`,
   rate: (perSecond) => `每秒 ${formatNumber(perSecond)} 步`,
   paused: '已暂停',
   shrinking: (actions) => `找到一例，正在精简：目前 ${formatNumber(actions)} 个操作`,

@@ -6,7 +6,7 @@ import type { BrokenRun } from '../../../lab';
 import { Button, Icon, TextField } from '../../../ui';
 import { brokenSentence } from '../../shared/proof-text';
 import { type AppStore, useAppStore, useStore } from '../../store';
-import { type HuntState, hunter, isBusy } from './hunter';
+import { ALL_MOVES, type HuntState, hunter, isBusy } from './hunter';
 
 const SEED_MAX = 2 ** 32 - 1;
 const IDLE: HuntState = { phase: 'idle' };
@@ -103,8 +103,13 @@ function HuntStatus({ state }: { readonly state: HuntState }) {
     case 'paused':
       return (
         <div className="break__status">
-          <progress aria-label={words.hunt} className={state.phase === 'paused' ? 'is-paused' : ''} />
-          <p>{words.hunting(state.moves, state.situations)}</p>
+          <progress
+            aria-label={words.hunt}
+            max={ALL_MOVES}
+            value={state.moves}
+            className={state.phase === 'paused' ? 'is-paused' : ''}
+          />
+          <p>{words.hunting(state.moves, ALL_MOVES, state.situations)}</p>
           <p className="quiet">{state.phase === 'paused' ? words.paused : words.rate(state.rate)}</p>
         </div>
       );

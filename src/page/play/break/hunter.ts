@@ -20,6 +20,7 @@ export type HuntState =
 /** One search takes some minutes on one core when it finds nothing. */
 const ROUNDS = 120;
 const MOVES = 20_000;
+export const ALL_MOVES = ROUNDS * MOVES;
 
 type Searched = Omit<Exploration, 'round' | 'moves'>;
 
