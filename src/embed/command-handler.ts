@@ -154,7 +154,7 @@ async function embedCode(embed: Embed): Promise<string> {
   const fields = new URLSearchParams(hash.slice(1));
   const { theme, language: lang } = store.getState().settings;
   const { options, content } = state();
-  const own = { ...options, theme, lang, scenario: null, story: null, challenge: null, seed: null };
+  const own = { ...options, theme, lang, protocol: null, scenario: null, story: null, challenge: null, seed: null };
   const { challenge } = content;
   if (challenge !== null)
     return iframeCode({ ...own, t: undefined, challenge: challenge.id, seed: challenge.variant }, fullPage(hash));

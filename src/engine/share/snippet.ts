@@ -80,17 +80,21 @@ export function snippetOf(kind: SnippetKind, parts: SnippetParts): string {
 
 const address = ({ options, base }: SnippetParts): string => `${base}${embedAddress(options)}`;
 
-const leastHeight = ({ options, height }: SnippetParts): string => usualSize(options.challenge).least(height);
+type FrameParts = Pick<SnippetParts, 'options' | 'width' | 'height' | 'title'>;
 
-const box = (parts: SnippetParts): string => {
+const leastHeight = ({ options, height }: FrameParts): string => usualSize(options.challenge).least(height);
+
+const box = (parts: FrameParts): string => {
   const { width, height } = parts;
   return `width:${width}px;max-width:100%;aspect-ratio:${width}/${height};height:auto;min-height:${leastHeight(parts)};border:0`;
 };
 
-function iframe(parts: SnippetParts): string {
+const iframe = (parts: SnippetParts): string => frameCode(address(parts), parts);
+
+export function frameCode(source: string, parts: FrameParts): string {
   const { width, height, title } = parts;
   return (
-    `<iframe src="${escapeHtml(address(parts))}" title="${escapeHtml(title)}" width="${width}" height="${height}" ` +
+    `<iframe src="${escapeHtml(source)}" title="${escapeHtml(title)}" width="${width}" height="${height}" ` +
     `style="${box(parts)}" loading="lazy" allow="fullscreen; clipboard-write; screen-wake-lock"></iframe>`
   );
 }

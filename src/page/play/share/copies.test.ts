@@ -22,6 +22,7 @@ test('the frame uses the embed page, and its title is escaped', () => {
   const text = copyOf('iframe', parts);
   expect(text).toContain('src="https://host/raft/embed.html?t=600.5#run=AQHQ-_Bj"');
   expect(text).toContain('title="Figure 8 &quot;unsafe&quot; &lt;b&gt;, at 600 ms"');
+  expect(text).toContain('min-height:');
 });
 
 test('a scenario that is known by its name keeps it', () => {

@@ -1,6 +1,6 @@
 /** An instant as text to paste elsewhere. */
 import { linkWithoutNotes } from '../../../engine/protocols/link';
-import { escapeHtml } from '../../../engine/share/text';
+import { frameCode } from '../../../engine/share/snippet';
 
 export const COPY_KINDS = ['link', 'text', 'iframe', 'markdown'] as const;
 export type CopyKind = (typeof COPY_KINDS)[number];
@@ -22,11 +22,7 @@ export function copyOf(kind: CopyKind, { address, title, sentence, described }: 
     case 'text':
       return [title, sentence, ...described, address].filter((line) => line !== '').join('\n');
     case 'iframe':
-      return (
-        `<iframe src="${escapeHtml(embedAddress(address))}" title="${escapeHtml(title)}" width="800" height="500" ` +
-        'style="width:800px;max-width:100%;aspect-ratio:800/500;height:auto;border:0" loading="lazy" ' +
-        'allow="fullscreen; clipboard-write; screen-wake-lock"></iframe>'
-      );
+      return frameCode(embedAddress(address), { options: {}, title, width: 800, height: 500 });
     case 'markdown':
       return [`[${bracketed(title)}](${address})`, sentence === '' ? '' : `> ${bracketed(sentence)}`]
         .filter((line) => line !== '')
