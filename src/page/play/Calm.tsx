@@ -73,7 +73,7 @@ function StartLinks() {
   const all = plans.map(({ id }) => `${protocol}/${id}`);
   // Who chooses one of these protocols arrives in its first scenario.
   const hasArrived = scenario === null || scenario === all[0];
-  const starts = STARTS[protocol] ?? all.filter((id) => id !== scenario).slice(0, 3);
+  const starts = STARTS[protocol] ?? all.filter((id) => id !== scenario).slice(0, 2);
   if (!hasArrived || starts.length === 0) return null;
   return (
     <nav className="calm__starts" aria-label={few.starts}>
