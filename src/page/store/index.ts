@@ -23,7 +23,7 @@ export {
 export { receiverFor } from './receiver';
 export { canDo } from './refusal';
 export { type EntryId, entriesOf, entry, labelOf, REGISTRY, suits } from './registry';
-export { brokenBy, type Safety, violationsOf } from './safety';
+export { brokenBy, latestOf, type Safety, violationsOf } from './safety';
 export { seekFar } from './seek-far';
 export { mistakesOf } from './session';
 export * from './state';

@@ -29,9 +29,10 @@ export function violationBetween(trace: Trace, after: Microseconds, upTo: Micros
   return violationsOf(trace).find(({ at }) => at > after && at <= upTo) ?? null;
 }
 
+export const brokenBy = (trace: Trace, time: Microseconds) => latestOf(violationsOf(trace), time);
+
 /** The latest violation up to an instant; of several at once the first, as where playback stops. */
-export function brokenBy(trace: Trace, time: Microseconds): Violation<string> | null {
-  const all = violationsOf(trace);
+export function latestOf(all: readonly Violation<string>[], time: Microseconds): Violation<string> | null {
   const latest = all.findLast(({ at }) => at <= time);
   return all.find(({ at }) => at === latest?.at) ?? null;
 }

@@ -10,7 +10,7 @@ import { Button, Icon, SelectField } from '../../../ui';
 import { brokenSentence } from '../../shared/proof-text';
 import { downloadFile } from '../../shared/saving';
 import { useTeller } from '../../shared/tell/teller';
-import { type AppStore, useAppStore, useStore } from '../../store';
+import { type AppStore, latestOf, useAppStore, useStore } from '../../store';
 import { useIsChanged } from '../changed';
 import { COPY_KINDS, type CopyKind, type CopyParts, copyOf } from './copies';
 import { type Film, makeFilm } from './film';
@@ -128,12 +128,12 @@ function Pictures({ studio, address }: PicturesProps) {
     return (time) => {
       const frame = frameAt(trace, time);
       const off = frame.options.off.map((id) => switches[id]?.name ?? id);
-      const broken = violations.findLast(({ at }) => at <= time);
+      const broken = latestOf(violations, time);
       const caption: Caption = {
         title: title(time),
         sentence: sentence(trace, time),
         off: off.length === 0 ? '' : rulesOff(off),
-        broken: broken === undefined ? '' : brokenSentence(broken, notes),
+        broken: broken === null ? '' : brokenSentence(broken, notes),
         foot: shown,
       };
       return studio.current?.draw(frame, caption) ?? Promise.resolve('');
