@@ -81,6 +81,7 @@ export class KeyHistory {
     this.stretch = this.stretch.with(i, { operation, invoked: this.stretch[i].invoked, returned });
     this.live--;
     if (isProof && !this.follows(operation) && !this.findPath(operation)) return false;
+    if (!isProof && ended.failed !== undefined && !this.doesWithout(ended.failed)) return false;
     if (this.live === 0) this.cut(ended.returned?.at ?? 0, finished);
     else if (this.stretch.length > STRETCH_MAX) this.forget(finished);
     return true;
@@ -102,6 +103,14 @@ export class KeyHistory {
     if (!fits || path.doubted.has(effectName(operation))) return false;
     this.path = { ...path, value: left, placed: [...path.placed, nameOf(name)] };
     return true;
+  }
+
+  /** Whether there is still an order, now that a write is known to have had no effect. If not, who saw it is wrong. */
+  private doesWithout(refused: Operation): boolean {
+    if (!this.path?.doubted.has(effectName(refused))) return true;
+    const answered = settledOf(this.stretch).map(({ operation }) => operation);
+    const saw = answered.findLast(({ answer }) => refused.type === 'put' && answer === refused.value);
+    return this.findPath(saw ?? answered[answered.length - 1]);
   }
 
   /** Searches an order for the whole stretch, including the new answer of `newest`. */
@@ -433,7 +442,8 @@ export interface ClientOperation {
   /** The client's serial number for it. */
   readonly serial: number;
   /**
-   * The operation it must be consistent with. A failed one returned the current value, so it proves the same as a read.
+   * The operation it must be consistent with. A failed one returned the current value, so it proves the same as a read;
+   * a refused put, as much as a read without an answer.
    */
   readonly operation: Operation;
   /** The requested operation, if it failed. */

@@ -49,6 +49,28 @@ it('treats a failed operation as a read of its answer, and keeps the request', (
   expect(operations[1]).toMatchObject({ operation: { type: 'get', key: 'x' }, failed: cas, answer: '7' });
 });
 
+describe('a refused put', () => {
+  const refusing = (...lines: Parameters<typeof history>): HistoryEvent[] =>
+    history([1, 2, put('7')], [3, 6, put('9')], ...lines).map((event) =>
+      event.at === 6 && event.type === 'return' ? { ...event, status: 'fail' } : event,
+    );
+
+  it('has no effect and says nothing about the key', () => {
+    const { operations, contradiction } = checkHistory(refusing([7, 8, get(), '7']));
+    expect(contradiction).toBeNull();
+    expect(operations[1]).toMatchObject({ failed: put('9'), point: null });
+  });
+
+  it('may not be seen, before or after its refusal', () => {
+    expect(verdict(refusing([4, 5, get(), '9']))?.[0]).toBe(3);
+    expect(verdict(refusing([7, 8, get(), '9']))?.[0]).toBe(3);
+  });
+
+  it('leaves room for another write of the same value', () => {
+    expect(verdict(refusing([3.5, null, put('9')], [4, 5, get(), '9']))).toBeNull();
+  });
+});
+
 describe('linearizable histories', () => {
   it.each<[string, HistoryEvent[]]>([
     [

@@ -93,8 +93,10 @@ class Checker implements HistoryChecker {
     if (begun === undefined) return null;
     this.pending.delete(nameOf(event));
     const { value, at, seq } = event;
-    const status = event.status === 'unknown' ? 'unknown' : 'ok';
-    if (status === 'ok') this.answered++;
+    // A put does not depend on what it finds, so its refusal says nothing about the key.
+    const isRefused = event.status === 'fail' && begun.operation.type === 'put';
+    const status = event.status === 'unknown' || isRefused ? 'unknown' : 'ok';
+    if (event.status !== 'unknown') this.answered++;
     const { key } = begun.operation;
     const history = this.history(key);
     const asked = event.status === 'fail' ? failedTo(begun.operation) : { operation: begun.operation };

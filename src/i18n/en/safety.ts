@@ -38,7 +38,7 @@ export interface DrawnFacts {
   readonly operation: string;
   readonly isRead: boolean;
   readonly value: string | null;
-  readonly status: 'pending' | 'ok' | 'unknown';
+  readonly status: 'pending' | 'ok' | 'fail' | 'unknown';
   readonly isFault: boolean;
   readonly from: number;
   readonly to: number | null;
@@ -167,7 +167,7 @@ export const safety = {
   },
   history: {
     title: 'What clients saw',
-    hint: 'Each bar is an operation from request to reply; the tick is where it can have taken effect.',
+    hint: 'Each bar is an operation from request to reply; the tick is where it can have taken effect. A hatched one was refused.',
     lane: (id: number): string => `C${id}`,
     laneName: (id: number): string => capital(client(id)),
     /** @param from where the time shown begins */
@@ -179,6 +179,7 @@ export const safety = {
         f.to === null ? `since ${formatInstant(f.from)}` : `${formatInstant(f.from)} to ${formatInstant(f.to)}`;
       const effect = f.point === null ? '' : `, took effect at ${formatInstant(f.point)}`;
       if (f.isFault) return `${who}, ${when}, answered with ${told(f.value)}, which no order explains`;
+      if (f.status === 'fail') return `${who}, ${when}, refused${f.isRead ? `, found ${told(f.value)}` : ''}`;
       if (f.status === 'ok') return `${who}, ${when}${f.isRead ? `, answered with ${told(f.value)}` : ''}${effect}`;
       return `${who}, ${when}, ${f.status === 'pending' ? 'no reply yet' : f.isRead ? 'no answer' : 'outcome unknown'}${effect}`;
     },

@@ -11,7 +11,7 @@ export interface ClientInterval {
   readonly from: number;
   /** When the client received the response or gave up; null if pending. */
   readonly to: number | null;
-  readonly status: 'pending' | 'ok' | 'unknown';
+  readonly status: 'pending' | 'ok' | 'fail' | 'unknown';
   /** When it took effect in the order that was found; null if never or unknown. */
   readonly point: number | null;
   /** No valid order contains it. */
@@ -20,7 +20,7 @@ export interface ClientInterval {
 
 export interface HistoryBar<Interval extends ClientInterval> {
   readonly interval: Interval;
-  readonly look: 'ok' | 'unknown' | 'pending' | 'fault';
+  readonly look: ClientInterval['status'] | 'fault';
   readonly x: number;
   readonly width: number;
   /** The vertical centre of the bar. */
@@ -99,7 +99,7 @@ function barOf<Interval extends ClientInterval>(
   now: number,
 ): Omit<HistoryBar<Interval>, 'y'> | null {
   const { from, to, status, point, isFault, label } = interval;
-  const isOpen = status !== 'ok';
+  const isOpen = status === 'pending' || status === 'unknown';
   // A write of unknown outcome lasts until it took effect, if it did.
   const end = Math.max(to ?? now, point ?? 0);
   const start = xAt(axis, Math.max(from, axis.from));

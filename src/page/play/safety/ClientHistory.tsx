@@ -72,13 +72,14 @@ function namedIntervals(
   print: (operation: string) => string,
 ): NamedInterval[] {
   const culprit = violation?.proof.find(({ role }) => role === 'asked')?.seq ?? -1;
-  return operations.map(({ client, serial, operation, failed, invoked, returned, status, answer, point }) => {
-    const isRead = returnsValue(operation);
+  return operations.map(({ client, serial, operation, failed, invoked, returned, answer, ...placed }) => {
+    const { status, point } = failed === undefined ? placed : ({ status: 'fail', point: null } as const);
+    const isRead = returnsValue(operation) && failed?.type !== 'put';
     const isFault = invoked.seq === culprit;
     const facts = { client, isRead, value: answer, status, isFault, from: invoked.at, to: returned?.at ?? null, point };
     // A failed compare-and-swap returns the current value.
     const written = failed === undefined ? print(printOperation(operation)) : `${printOperation(failed)} ✗`;
-    const label = isRead && status === 'ok' ? `${written} ${answer ?? '∅'}` : written;
+    const label = isRead && placed.status === 'ok' ? `${written} ${answer ?? '∅'}` : written;
     const name = texts.safety.history.operation({ ...facts, operation: written });
     return { ...facts, key: `${client}-${serial}`, label, name };
   });
@@ -126,8 +127,8 @@ function operationsIn({ at, seq, events }: Transition, known: ReadonlyMap<string
     }
     const begun = event.type === 'return' ? known.get(nameOf(event)) : undefined;
     if (event.type !== 'return' || begun === undefined || begun.returned !== null) return [];
-    return [
-      { ...begun, returned: { at, seq }, status: event.status === 'unknown' ? 'unknown' : 'ok', answer: event.value },
-    ];
+    const status = event.status === 'unknown' ? 'unknown' : 'ok';
+    const failed = event.status === 'fail' ? { failed: begun.operation } : {};
+    return [{ ...begun, ...failed, returned: { at, seq }, status, answer: event.value }];
   });
 }
