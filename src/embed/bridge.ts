@@ -154,7 +154,8 @@ function announceHeight(root: HTMLElement, post: (message: unknown) => void): ()
   const mutations = new MutationObserver(follow);
   mutations.observe(root, { childList: true, subtree: true });
   follow();
-  look();
+  // Observers are silent in a frame that is out of sight. To measure here would lengthen the task that builds the page.
+  setTimeout(look);
   return () => {
     observer.disconnect();
     mutations.disconnect();

@@ -2,7 +2,7 @@
 import { type ReactNode, useLayoutEffect, useState } from 'react';
 
 /** Whether a drawing hides the page. */
-const isCovered = () => globalThis.document?.getElementById('drawn') != null;
+export const isCovered = () => globalThis.document?.getElementById('drawn') != null;
 
 /** Turns true in a task of its own once it is wanted; at once if nothing covers the page. */
 export function useTurn(isWanted: boolean): boolean {

@@ -121,6 +121,8 @@ const LEAST_BESIDE = 360;
 
 /** Lays out up to 9 servers in a box of any shape. */
 export function layoutStage(servers: number, size: Size, options: LayoutOptions = {}): Layout {
+  // Each stage begins unmeasured, and no attempt could succeed.
+  if (size.width === 0) return bareLayout(servers, size, RADIUS_MIN, options);
   const full = options.r ?? radiusFor(size);
   const narrow = size.width < (options.beside ? LEAST_BESIDE : NARROW);
   // Beside the servers, long texts would leave them too little of a small picture's width.
@@ -255,10 +257,8 @@ function ringAngles(servers: number, rx: number, ry: number): number[] {
   const steps = 360;
   const lengths = [0];
   for (let i = 0; i < steps; i++) {
-    const at = (k: number) => ({ x: rx * Math.cos((k / steps) * TAU), y: ry * Math.sin((k / steps) * TAU) });
-    const a = at(i);
-    const b = at(i + 1);
-    lengths.push(lengths[i] + Math.hypot(b.x - a.x, b.y - a.y));
+    const middle = ((i + 0.5) / steps) * TAU;
+    lengths.push(lengths[i] + Math.hypot(rx * Math.sin(middle), ry * Math.cos(middle)));
   }
   const whole = lengths[steps];
   return Array.from({ length: servers }, (_, i) => {
