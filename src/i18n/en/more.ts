@@ -38,6 +38,9 @@ export const legend = {
   log: 'Logs: rectangles, the number is the term',
   committed: 'Committed',
   uncommitted: 'Not yet committed',
+  /** What the cells of the legend hold, and what that means. */
+  cell: '4',
+  numbered: 'The leader of term 4 created it',
   calledOff: 'Called off for good',
   commitLine: 'The heavy line is the commit index',
   snapshot: 'A snapshot: replaces the entries up to its index',

@@ -23,6 +23,12 @@ export const protocols = {
     'viewstamped-replication': 'view',
     own: 'term',
   } as Readonly<Record<string, string>>,
+  /** The number in a cell of the table: an example, and what it means. */
+  cellNumbers: {
+    paxos: { cell: '11', numbered: 'Accepted in proposal number 11' },
+    zab: { cell: '1.2', numbered: 'Its zxid: epoch 1, second write' },
+    'viewstamped-replication': { cell: '0.2', numbered: 'Its viewstamp: view 0, second request' },
+  } as Readonly<Record<string, { readonly cell: string; readonly numbered: string }>>,
   decided: 'something is decided',
   becomes: 'is',
   roles: {
@@ -72,7 +78,7 @@ export const protocols = {
     nextIndex: '',
     lanes: 'Timeline: whoever leads is thick',
     laneFollower: 'At rest, or following',
-    lanePrecandidate: 'Bound by a promise',
+    lanePrecandidate: 'Can do nothing until others answer',
     laneCandidate: 'Asks the others',
     laneLeader: 'Leads',
     laneCrashed: 'Down',
@@ -135,7 +141,7 @@ export const protocols = {
     zab: {
       agreement: promise(
         'Agreement',
-        'Every server has the same write under the same number.',
+        'Every server has the same write under the same zxid.',
         'one transaction says different things at two servers',
       ),
       confirmed: promise(

@@ -146,7 +146,7 @@ export const timeTools = {
         : `${common.servers(servers)} ${servers.length === 1 ? 'differs' : 'differ'} now.`,
     /** @param facet null for servers that exist in only one of the two. */
     facet: (facet: string | null, servers: readonly number[]): string =>
-      `${facet ?? 'Only in one'}: ${common.servers(servers)}`,
+      `${facet === null ? 'Only in one' : `Different in ${facet}`}: ${common.servers(servers)}`,
     facets: FACETS,
   },
 };

@@ -57,6 +57,8 @@ const legend: typeof en = {
   log: '日志：方格，数字是任期',
   committed: '已提交',
   uncommitted: '尚未提交',
+  cell: '4',
+  numbered: '由任期 4 的领导者创建',
   calledOff: '已取消，不会再变',
   commitLine: '粗线是提交索引',
   snapshot: '快照：取代直到其索引的条目',

@@ -12,6 +12,11 @@ const promise = (name: string, statement: string, broken: string) => ({
 export const protocols: typeof english = {
   ...protocolStage,
   numberNames: { paxos: '编号', zab: '纪元', 'viewstamped-replication': '视图', own: '任期' },
+  cellNumbers: {
+    paxos: { cell: '11', numbered: '随 11 号提案被接受' },
+    zab: { cell: '1.2', numbered: 'zxid：纪元 1 的第二次写入' },
+    'viewstamped-replication': { cell: '0.2', numbered: 'viewstamp：视图 0，第二个请求' },
+  },
   decided: '有了决定',
   becomes: '进入',
   roles: {
@@ -56,7 +61,7 @@ export const protocols: typeof english = {
     nextIndex: '',
     lanes: '时间线：领导者的线最粗',
     laneFollower: '待命或跟随',
-    lanePrecandidate: '受承诺约束',
+    lanePrecandidate: '别的节点不回答，它就无法继续',
     laneCandidate: '正在征求意见',
     laneLeader: '领导者',
     laneCrashed: '已宕机',

@@ -138,7 +138,7 @@ export const timeTools: typeof en = {
     alike: (said) => `两边都发生了，但结果不同：${said}`,
     differ: (servers) =>
       servers.length === 0 ? '现在每个节点在两边都一样。' : `现在不同的节点：${common.servers(servers)}。`,
-    facet: (facet, servers) => `${facet ?? '只在一边'}：${common.servers(servers)}`,
+    facet: (facet, servers) => `${facet === null ? '只在一边' : `${facet}不同`}：${common.servers(servers)}`,
     facets: FACETS,
   },
 };

@@ -250,17 +250,20 @@ function LogItems({ texts: { legend } }: { texts: LegendTexts }) {
   return (
     <>
       <Item text={legend.committed} height={36}>
-        <Cell x={0} committed />
+        <Cell text={legend.cell} x={0} committed />
       </Item>
       <Item text={legend.uncommitted} height={36}>
-        <Cell x={0} committed={false} />
+        <Cell text={legend.cell} x={0} committed={false} />
+      </Item>
+      <Item text={legend.numbered} height={36}>
+        <Cell text={legend.cell} x={0} committed={false} />
       </Item>
       <Item text={legend.calledOff} height={36}>
         <path className="legend-void" d="M-19 -13H19V13H-19ZM-19 -13L19 13" />
       </Item>
       <Item text={legend.commitLine} height={36}>
-        <Cell x={-23} committed />
-        <Cell x={23} committed={false} />
+        <Cell text={legend.cell} x={-23} committed />
+        <Cell text={legend.cell} x={23} committed={false} />
         <path className="legend-commit" d="M0 -18V18" />
       </Item>
       <Item text={legend.members} height={36}>
@@ -289,13 +292,13 @@ function LogItems({ texts: { legend } }: { texts: LegendTexts }) {
 /** Diagonal strokes within a cell of 38 by 26 pixels. */
 const HATCH = 'M-18 -5L-10 -13M-18 5L0 -13M-16 13L10 -13M-6 13L18 -11M4 13L18 -1M14 13L18 9';
 
-function Cell({ x, committed }: { x: number; committed: boolean }) {
+function Cell({ text, x, committed }: { text: string; x: number; committed: boolean }) {
   return (
     <g className={`legend-cell ${termClass(4)}${committed ? '' : ' is-open'}`} transform={`translate(${x} 0)`}>
       <rect x={-19} y={-13} width={38} height={26} rx={3} />
       {!committed && <path className="legend-hatch" d={HATCH} />}
       <text y={4.6} fontSize={13}>
-        4
+        {text}
       </text>
     </g>
   );

@@ -26,7 +26,7 @@ function insteadOf(words: ProtocolTexts, protocol: string, describe: object): Re
     [
       MORE,
       {
-        legend: words.legend,
+        legend: { ...words.legend, ...(words.cellNumbers[protocol] ?? { cell: 'x=5', numbered: '' }) },
         app: { timing: words.timing, panels: { write: words.writing.title } },
         rules: { intro: words.noRules[protocol] ?? words.rulesAbout },
         scenarios: { notes: of(({ see }) => see) },
