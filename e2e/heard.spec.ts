@@ -111,7 +111,7 @@ test('each round of Paxos is announced in the words that one reads', async ({ pa
   await listen(page);
   await goTo(page, '#protocol=paxos');
   const said = await heardUntil(page, / concludes that x=5 is chosen\.$/);
-  expect(said).toContain('A majority has promised. S1 proposes x=5.');
+  expect(said).toContain('S1 holds the promises of a majority, and proposes x=5.');
   for (const sentence of said) expect(sentence).toMatch(SENTENCES);
   // What happened is no election.
   expect(said.join(' ')).not.toMatch(/election|leader/);

@@ -138,6 +138,22 @@ describe('two-phase commit', () => {
     expect(valuesAt(run, later(run))).toEqual([{ x: '5' }, { x: '5' }, { x: '5' }, { x: '5' }]);
   });
 
+  test('who missed the second write says that it has committed the first', () => {
+    const run = play('two-phase-commit', {
+      steps: [
+        { when: 30, act: write('5') },
+        { when: 300, act: cut(1, 4) },
+        { when: 310, act: write('6') },
+      ],
+    });
+    const says = (time: number) => {
+      const cluster = simulateRun(run, time);
+      return kitOf(run).viewOf(cluster.hosts[3], cluster, time).says;
+    };
+    expect(says(290 * MILLISECOND)).toMatchObject({ state: 'committed', numbers: [] });
+    expect(says(350 * MILLISECOND)).toMatchObject({ state: 'committed', numbers: [1] });
+  });
+
   test('whoever has not voted frees the others', () => {
     const run = play('two-phase-commit', {
       steps: [

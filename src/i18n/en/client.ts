@@ -94,5 +94,5 @@ export const client = {
       : 'Write x ← 8 to set, x += 8 to append, x++ to add one, x:1→2 to compare and set, x? to read.',
   more: 'More operations and ways to read',
   load: 'Load',
-  loads: (interval: number) => (interval === 0 ? 'Only by hand' : `One request about every ${formatLength(interval)}`),
+  loads: (interval: number) => (interval === 0 ? 'Only by hand' : `Up to one request every ${formatLength(interval)}`),
 };

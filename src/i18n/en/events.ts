@@ -192,7 +192,7 @@ export const events = {
     (f) =>
       f.interval === 0
         ? 'Clients now send no requests by themselves.'
-        : `Each client now sends a request about every ${formatLength(f.interval)}.`,
+        : `Each client now sends a request about every ${formatLength(f.interval)}, unless it still waits for a reply.`,
     () => 'The client load was changed',
   ),
   setTiming: words(

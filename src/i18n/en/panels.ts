@@ -98,7 +98,7 @@ export const panels = {
   },
 
   clients: {
-    intro: 'How often each client sends a request on its own.',
+    intro: 'How often each client sends a request on its own. While it waits for a reply, it skips its turn.',
     custom: 'Every',
     /** Ways of running a protocol in which more requests lead nowhere. */
     inVain: {

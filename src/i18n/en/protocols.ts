@@ -118,7 +118,7 @@ export const protocols = {
     ),
     confirmed: promise(
       'Durability',
-      'What a client was told is stored is never lost.',
+      'Whoever takes the lead has everything that a client was told is stored.',
       'a client was told that its value is stored, and it is gone',
     ),
     primaryOrder: promise(
@@ -278,7 +278,7 @@ export const protocols = {
       told === ''
         ? `The client hears “no”: ${value} will not be stored.`
         : value.endsWith(`=${told}`)
-          ? `The client hears “no”: ${value} had been chosen before it asked, and nothing is chosen twice.`
+          ? `The client hears “no”: ${value} was chosen for another request, and nothing is chosen twice.`
           : `The client hears that ${value} comes too late: the one write chosen here has the value ${told}.`,
     unknown: ({ value }: StepFacts) =>
       `The client has waited long enough and gives up. It can’t know whether ${value} will still be stored.`,
@@ -333,7 +333,7 @@ export const protocols = {
     prepare: ({ s, n }) => `${s} picks the number ${n} and asks: will you ignore all lower ones?`,
     promise: ({ s, n }) => `${s} promises to ignore everything below ${n}.`,
     refuse: ({ s, n }) => `${s} refuses ${n}. It has already promised a higher number.`,
-    proposeOwn: ({ s, value }) => `A majority has promised. ${s} proposes ${value}.`,
+    proposeOwn: ({ s, value }) => `${s} holds the promises of a majority, and proposes ${value}.`,
     accept: ({ s, value }) => `${s} accepts ${value || 'an empty value'}.`,
     choose: ({ s, value }) =>
       `${s} has heard “accepted” from a majority, and concludes that ${value || 'an empty value'} is chosen.`,

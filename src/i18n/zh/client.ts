@@ -65,5 +65,5 @@ export const client: typeof en = {
       : 'x ← 8 赋值，x += 8 追加，x++ 加一，x:1→2 比较并设置，x? 读取。',
   more: '更多操作与读取方式',
   load: '负载',
-  loads: (interval) => (interval === 0 ? '不自动请求' : `约每 ${formatLength(interval)}请求一次`),
+  loads: (interval) => (interval === 0 ? '不自动请求' : `每 ${formatLength(interval)}至多请求一次`),
 };

@@ -180,7 +180,7 @@ export const events: typeof en = {
     (f) =>
       f.interval === 0
         ? '客户端现在不再自动发送请求。'
-        : `每个客户端现在约每 ${formatLength(f.interval)}自动发送一次请求。`,
+        : `每个客户端现在约每 ${formatLength(f.interval)}自动发送一次请求，还在等回复时除外。`,
     () => '客户端负载改变',
   ),
   setTiming: words(

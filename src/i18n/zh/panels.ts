@@ -97,7 +97,7 @@ export const panels: typeof en = {
   },
 
   clients: {
-    intro: '每个客户端自动发送请求的间隔。',
+    intro: '每个客户端自动发送请求的间隔。上一个请求还没有回复时，它就跳过这一次。',
     custom: '每隔',
     inVain: { one: '这个集群只选定一个值，之后的写入都会被拒绝。' },
     usual: '新建能连续写入的集群',

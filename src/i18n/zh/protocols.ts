@@ -83,7 +83,7 @@ export const protocols: typeof english = {
     totalOrder: promise('全序', '所有节点以相同的顺序执行相同的操作。', '在同一个位置，两个节点执行了不同的操作'),
     confirmed: promise(
       '持久性',
-      '客户端得到“已存好”的回复后，数据就不会再丢。',
+      '凡是对客户端说过“已存好”的数据，接任的节点一条不少。',
       '客户端得到过“已存好”的回复，数据却丢了',
     ),
     primaryOrder: promise('主节点顺序', '领导者写下的内容，节点一条也不会跳过。', '有节点跳过了领导者写下的内容'),
@@ -217,7 +217,7 @@ export const protocols: typeof english = {
       told === ''
         ? `客户端被告知“不行”：${value} 不会保存。`
         : value.endsWith(`=${told}`)
-          ? `客户端被告知“不行”：${value} 在它提出之前就已选定，不会再选第二次。`
+          ? `客户端被告知“不行”：${value} 已经随另一个请求选定，不会再选第二次。`
           : `客户端被告知 ${value} 来晚了：这里只选定一次写入，值是 ${told}。`,
     unknown: ({ value }) => `客户端等得太久，放弃了。它无法知道 ${value} 以后会不会被保存。`,
     waits: ({ value, to }) =>
@@ -259,7 +259,7 @@ export const protocols: typeof english = {
     prepare: ({ s, n }) => `${s} 选了编号 ${n}，问大家：能不能不再理会更小的编号？`,
     promise: ({ s, n }) => `${s} 承诺：编号小于 ${n} 的，一概不理。`,
     refuse: ({ s, n }) => `${s} 拒绝编号 ${n}：它已经向更大的编号承诺过了。`,
-    proposeOwn: ({ s, value }) => `多数派已经承诺，${s} 提议 ${value}。`,
+    proposeOwn: ({ s, value }) => `${s} 手里有多数派的承诺，于是提议 ${value}。`,
     accept: ({ s, value }) => `${s} 接受${value === '' ? '空值' : ` ${value}`}。`,
     choose: ({ s, value }) => `${s} 听到多数派说“已接受”，于是认定${value === '' ? '空值' : ` ${value} `}已经选定。`,
     learn: ({ s, value }) => `${s} 听说选定的是${value === '' ? '空值' : ` ${value}`}。`,

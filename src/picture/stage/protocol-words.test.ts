@@ -110,7 +110,7 @@ test('in Paxos, whoever asks for the chosen value again does not come too late',
       .map((step) => sentenceOf(en, 'paxos', step));
   };
   expect(answers('8')).toContain(
-    'The client hears “no”: x=8 had been chosen before it asked, and nothing is chosen twice.',
+    'The client hears “no”: x=8 was chosen for another request, and nothing is chosen twice.',
   );
   expect(answers('5')).toContain(
     'The client hears that x=5 comes too late: the one write chosen here has the value 8.',

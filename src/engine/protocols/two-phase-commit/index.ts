@@ -49,7 +49,9 @@ export const TWO_PHASE_COMMIT: ProtocolDefinition<TwoPhaseCommit> = {
   createChecks,
   looks: ['plain', 'asks', 'doubts'],
   factsOf: ({ id, server }, { hosts }) =>
-    id === COORDINATOR ? coordinator(server, hosts.length - 1) : participant(server),
+    id === COORDINATOR
+      ? coordinator(server, hosts.length - 1)
+      : participant(server, hosts[COORDINATOR - 1].server.last),
   logOf: ({ server }) => logOf(server.log),
   marks: {
     Prepare: 'vote',
@@ -82,10 +84,15 @@ function coordinator({ asked }: TwoPhaseServer, participants: number): ServerLoo
   return { look: 'leads', state, numbers: [telling.acks.length, participants] };
 }
 
-function participant({ promised, refuses, log }: TwoPhaseServer): ServerLook {
+/** @param begun how many transactions there are. Of several, the last that it heard of need not be the last of the others. */
+function participant({ promised, refuses, log }: TwoPhaseServer, begun: number): ServerLook {
   if (promised.length > 0) return { look: 'doubts', state: 'inDoubt', numbers: [] };
   const last = log?.type === 'commit' ? 'committed' : log?.type === 'abort' ? 'aborted' : 'participant';
-  return { look: 'plain', state: refuses ? 'refuses' : last, numbers: [] };
+  return {
+    look: 'plain',
+    state: refuses ? 'refuses' : last,
+    numbers: log !== null && begun > 1 ? [log.transaction] : [],
+  };
 }
 
 /** Each transaction with what was written last. */
