@@ -83,7 +83,7 @@ export function LogTable({
   const pledges = frame.servers.map(({ pledge }) => (pledge === null ? '' : stage.says(pledge)));
   // What a server has promised stands behind its last entry, and can be wider than a column.
   const widest = Math.max(...pledges.map((pledge) => textWidth(pledge, layout.rowPitch < 40 ? 13 : 15)));
-  const last = entries + Math.floor((widest + 6) / layout.pitch);
+  const last = entries + Math.floor((widest + 15) / layout.pitch);
   const scroll = useLogScroll(table, layout, last, floor);
   const columns = useColumns(frame, layout, last, floor, scroll.start ?? together?.from ?? null);
   const seen = viewpoint(frame.servers, selected);
