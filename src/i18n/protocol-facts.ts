@@ -11,7 +11,7 @@ export interface StepFacts {
   readonly value: string;
   /** The value that the message carries, if the server also learned of another. */
   readonly carried: string;
-  /** The number of a proposal or an epoch. */
+  /** The number of a proposal, an epoch, a view or a transaction. */
   readonly n: string;
   /** What a reader's protocol says itself, or what it has changed. */
   readonly told: string;
