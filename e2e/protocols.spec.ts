@@ -244,3 +244,15 @@ test('the lecture of a run says which rule is off, and what has broken since', a
   await page.keyboard.press('s');
   await expect(page.locator('.slide__faults')).toContainText(/Refuse lower numbers.*Agreement broken at 124\sms/);
 });
+
+test('on a projector, a server that is down can be restarted, and arrows step after a click on a speed', async ({
+  page,
+}) => {
+  await prefer(page, { theme: 'projector' });
+  await page.goto('./#protocol=zab&scenario=leader-dies&t=900');
+  await expect(page.getByRole('button', { name: 'Restart S5' })).toBeVisible();
+  await page.getByText('1/20', { exact: true }).click();
+  await page.keyboard.press('ArrowLeft');
+  await expect(page).toHaveURL(/&t=8\d\d/);
+  await expect(page.getByRole('radio', { name: '1/20' })).toBeChecked();
+});

@@ -9,7 +9,7 @@ import { lazyComponent } from '../shared/lazy';
 import type { TargetMenuState } from '../shared/menus/TargetMenu';
 import { useStage } from '../shared/sources';
 import { useAppStore, useStore } from '../store';
-import { useCrash, useCut } from './FewActions';
+import { Restart, useCrash, useCut } from './FewActions';
 import { GroupChooser } from './GroupChooser';
 import { useMomentHere } from './MomentCaption';
 import { Broken } from './safety/Broken';
@@ -145,6 +145,7 @@ export function StageTools({ cutting, onCutting }: Pick<StagePaneProps, 'cutting
           <Button icon={<Icon name="power" />} disabled={recorded} data-crash="" onClick={crash.run}>
             {crash.name}
           </Button>
+          {lecture && !recorded ? <Restart /> : null}
           {writes ? (
             <Button icon={<Icon name="pen" />} disabled={!write.enabled} onClick={write.run}>
               {texts.stage.write}

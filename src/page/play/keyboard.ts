@@ -10,6 +10,10 @@ const IN_DIALOGS = ['close', 'help', 'palette'];
 /** Elements that Space would press again after a click, although users expect it to play or pause. */
 const PRESSED = 'button, summary, [role="button"], input[type="radio"]';
 
+/** Whether a key that is meant for playback would act on this element, which has the focus only from a click. */
+const wouldTake = (pointed: Element, key: string): boolean =>
+  key === ' ' ? pointed.matches(PRESSED) : /^Arrow(Left|Right)$/.test(key) && pointed.matches('input[type="radio"]');
+
 /** Handles all shortcuts of the registry, wherever the focus is. */
 export function useKeyboard(): void {
   const store = useAppStore();
@@ -23,10 +27,10 @@ export function useKeyboard(): void {
       // A `click` from the keyboard has a detail of 0.
       if (detail > 0) pointed = document.activeElement;
     };
-    /** After a mouse click on a server or button, Space plays or pauses as usual instead of pressing it again. */
-    const onSpace = (event: KeyboardEvent) => {
+    /** After a mouse click on a server or button, Space plays or pauses as usual, and arrows step. */
+    const onPointedKey = (event: KeyboardEvent) => {
       const { key, repeat, ctrlKey, metaKey, altKey, shiftKey } = event;
-      if (key !== ' ' || pointed === null || pointed !== document.activeElement || !pointed.matches(PRESSED)) return;
+      if (pointed === null || pointed !== document.activeElement || !wouldTake(pointed, key)) return;
       if (document.querySelector('dialog[open], [role="menu"]') !== null) return;
       const press = { key, repeat, ctrlKey, metaKey, altKey, shiftKey };
       const found = entryForKey(press, store.getState().settings.shortcuts);
@@ -61,7 +65,7 @@ export function useKeyboard(): void {
     const { signal } = ending;
     document.addEventListener('focusin', onFocus, { signal });
     document.addEventListener('click', onClick, { signal });
-    document.addEventListener('keydown', onSpace, { capture: true, signal });
+    document.addEventListener('keydown', onPointedKey, { capture: true, signal });
     document.addEventListener('keydown', onStop, { capture: true, signal });
     document.addEventListener('keydown', onKeyDown, { signal });
     return () => ending.abort();
