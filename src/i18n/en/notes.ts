@@ -81,7 +81,7 @@ export const stops = {
       case 'violation':
         return 'a safety property breaks';
       case 'termAbove':
-        return `${a(names.number)} above ${rule.term} begins`;
+        return `the ${names.number} first rises above ${rule.term}`;
       case 'role':
         return `${anyServer(rule.server)} ${names.becomes} ${names.roles[rule.role]}`;
       case 'number':

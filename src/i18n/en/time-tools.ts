@@ -28,7 +28,8 @@ export const timeTools = {
   stops: {
     title: 'Stop when',
     /** @param number what the protocol calls it: "term" */
-    above: (number: string): string => `a new ${number} is above`,
+    above: (number: string): string => `the ${number} first rises above`,
+    passed: 'That has happened already. Go back, or choose a higher one.',
     own: 'Your own condition',
     subject: 'Who',
     what: 'What',

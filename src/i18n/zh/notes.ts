@@ -52,7 +52,7 @@ const stops: typeof enStops = {
       case 'violation':
         return '安全性被破坏';
       case 'termAbove':
-        return `开始高于 ${rule.term} 的${names.number}`;
+        return `${names.number}首次高于 ${rule.term}`;
       case 'role':
         return join(anyServer(rule.server), names.becomes, names.roles[rule.role]);
       case 'number':

@@ -27,7 +27,8 @@ export const timeTools: typeof en = {
 
   stops: {
     title: '何时停下',
-    above: (number) => `开始的${number}高于`,
+    above: (number) => `${number}首次高于`,
+    passed: '现在已经超过它了。请退回去，或者填一个更大的数。',
     own: '自定义条件',
     subject: '对象',
     what: '情况',

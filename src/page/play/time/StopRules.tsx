@@ -1,8 +1,9 @@
 import { useState } from 'react';
+import type { Frame } from '../../../engine/trace/frame';
 import { STOP_VALUE_MAX, STOPS_MAX, type StopRule } from '../../../engine/trace/stops';
 import { MORE, NOTES, TIME_TOOLS, useTexts } from '../../../i18n';
 import { Button, Check, Icon, IconButton, NumberField } from '../../../ui';
-import { useAppStore, useStore } from '../../store';
+import { useAppStore, useFrame, useStore } from '../../store';
 import { readNumber } from '../panels/numbers';
 import { RuleMaker } from './RuleMaker';
 
@@ -36,7 +37,7 @@ export function StopRules() {
           onChange={(on) => toggle(type, on)}
         />
       ))}
-      {numbers.includes('term') ? <TermRule stops={stops} /> : null}
+      {numbers.includes('term') ? <TermRule key={id} stops={stops} /> : null}
       {own.length === 0 ? null : (
         <ul className="own-stops">
           {own.map((rule) => (
@@ -52,7 +53,7 @@ export function StopRules() {
           ))}
         </ul>
       )}
-      {isFull ? <p className="hint">{texts.full}</p> : <OwnRule key={id} stops={stops} />}
+      {isFull ? <p className="hint">{texts.full}</p> : <OwnRule key={`own ${id}`} stops={stops} />}
     </section>
   );
 }
@@ -63,7 +64,9 @@ interface RulesProps {
 
 const RANGE = { min: 0, max: STOP_VALUE_MAX, factor: 1 };
 
-/** Stops when a term above the given number begins. */
+const highestOf = ({ servers }: Frame): number => Math.max(...servers.map(({ term }) => term));
+
+/** Stops when the first term above the given number begins. */
 function TermRule({ stops }: RulesProps) {
   const store = useAppStore();
   const texts = useTexts(TIME_TOOLS).stops;
@@ -73,29 +76,33 @@ function TermRule({ stops }: RulesProps) {
   const rule = stops.find(({ type }) => type === 'termAbove') as
     | Extract<StopRule, { readonly type: 'termAbove' }>
     | undefined;
-  const [text, setText] = useState(() => String(rule?.term ?? 3));
+  const highest = useFrame(highestOf);
+  const [text, setText] = useState(() => String(rule?.term ?? Math.max(3, highest)));
   const term = readNumber(text, RANGE, faults);
   const others = stops.filter(({ type }) => type !== 'termAbove');
   const set = (value: number) => store.setStops([...others, { type: 'termAbove', term: value }]);
   return (
-    <div className="term-stop">
-      <Check
-        label={texts.above(number)}
-        checked={rule !== undefined}
-        disabled={term.fault !== null}
-        onChange={(on) => (on && term.fault === null ? set(term.value) : store.setStops(others))}
-      />
-      <NumberField
-        label={common.capital(number)}
-        text={text}
-        fault={term.fault}
-        onChange={(next) => {
-          setText(next);
-          const read = readNumber(next, RANGE, faults);
-          if (rule !== undefined && read.fault === null) set(read.value);
-        }}
-      />
-    </div>
+    <>
+      <div className="term-stop">
+        <Check
+          label={texts.above(number)}
+          checked={rule !== undefined}
+          disabled={term.fault !== null}
+          onChange={(on) => (on && term.fault === null ? set(term.value) : store.setStops(others))}
+        />
+        <NumberField
+          label={common.capital(number)}
+          text={text}
+          fault={term.fault}
+          onChange={(next) => {
+            setText(next);
+            const read = readNumber(next, RANGE, faults);
+            if (rule !== undefined && read.fault === null) set(read.value);
+          }}
+        />
+      </div>
+      {rule !== undefined && highest > rule.term ? <p className="hint">{texts.passed}</p> : null}
+    </>
   );
 }
 
