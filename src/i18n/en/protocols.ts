@@ -277,9 +277,7 @@ export const protocols = {
     fail: ({ value, told }: StepFacts) =>
       told === ''
         ? `The client hears “no”: ${value} will not be stored.`
-        : value.endsWith(`=${told}`)
-          ? `The client hears “no”: ${value} was chosen for another request, and nothing is chosen twice.`
-          : `The client hears that ${value} comes too late: the one write chosen here has the value ${told}.`,
+        : `The client hears that ${value} comes too late: only one request is chosen here, and that was another, with the value ${told}.`,
     unknown: ({ value }: StepFacts) =>
       `The client has waited long enough and gives up. It can’t know whether ${value} will still be stored.`,
     /** Somebody named the server, or the one that sent the client on. */

@@ -167,7 +167,7 @@ export const safety = {
   },
   history: {
     title: 'What clients saw',
-    hint: 'Each bar is an operation from request to reply; the tick is where it can have taken effect. A hatched one was refused.',
+    hint: 'Each bar is an operation from request to reply; the ticks give an order that explains all replies, not when servers acted. A hatched one was refused.',
     lane: (id: number): string => `C${id}`,
     laneName: (id: number): string => capital(client(id)),
     /** @param from where the time shown begins */
@@ -177,7 +177,7 @@ export const safety = {
       const who = `${capital(client(f.client))}, ${f.operation}`;
       const when =
         f.to === null ? `since ${formatInstant(f.from)}` : `${formatInstant(f.from)} to ${formatInstant(f.to)}`;
-      const effect = f.point === null ? '' : `, took effect at ${formatInstant(f.point)}`;
+      const effect = f.point === null ? '' : `, fits the order at ${formatInstant(f.point)}`;
       if (f.isFault) return `${who}, ${when}, answered with ${told(f.value)}, which no order explains`;
       if (f.status === 'fail') return `${who}, ${when}, refused${f.isRead ? `, found ${told(f.value)}` : ''}`;
       if (f.status === 'ok') return `${who}, ${when}${f.isRead ? `, answered with ${told(f.value)}` : ''}${effect}`;

@@ -166,7 +166,7 @@ const app: (typeof en)['app'] = {
     storeEmpty: '空',
     fields: {
       open: '未结束事务的编号',
-      inDoubt: '已承诺，未决定',
+      inDoubt: '已承诺、未决定的事务编号',
       values: '已生效的值',
       ballot: '自己最近用的编号',
       promised: '不理会更小的编号',

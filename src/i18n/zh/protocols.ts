@@ -216,9 +216,7 @@ export const protocols: typeof english = {
     fail: ({ value, told }) =>
       told === ''
         ? `客户端被告知“不行”：${value} 不会保存。`
-        : value.endsWith(`=${told}`)
-          ? `客户端被告知“不行”：${value} 已经随另一个请求选定，不会再选第二次。`
-          : `客户端被告知 ${value} 来晚了：这里只选定一次写入，值是 ${told}。`,
+        : `客户端被告知 ${value} 来晚了：这里只选定一个请求，选中的是另一个，值是 ${told}。`,
     unknown: ({ value }) => `客户端等得太久，放弃了。它无法知道 ${value} 以后会不会被保存。`,
     waits: ({ value, to }) =>
       `客户端一直没有等到答复。这个请求当初指定了节点，所以客户端不会自己另找别的节点：${value} 只能等 ${to}。`,

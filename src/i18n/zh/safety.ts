@@ -97,7 +97,7 @@ export const safety: typeof en = {
   },
   history: {
     title: '客户端看到的历史',
-    hint: '每条横线是一个操作，从请求到回复；竖线是它可以生效的时刻。带斜纹的被拒绝了。',
+    hint: '每条横线是一个操作，从请求到回复；竖线给出一种能解释所有回复的顺序，并不是节点真正执行的时刻。带斜纹的被拒绝了。',
     lane: (id) => `C${id}`,
     laneName: client,
     empty: (from) => (from === 0 ? '这里还没有客户端发出请求。' : `${formatInstant(from)}之后没有客户端的请求。`),
@@ -105,7 +105,7 @@ export const safety: typeof en = {
       const when =
         f.to === null ? `从 ${formatInstant(f.from)}开始` : `${formatInstant(f.from)}至 ${formatInstant(f.to)}`;
       const who = `${client(f.client)}，${f.operation}，${when}`;
-      const effect = f.point === null ? '' : `，在 ${formatInstant(f.point)}生效`;
+      const effect = f.point === null ? '' : `，在顺序中排在 ${formatInstant(f.point)}`;
       if (f.isFault) return `${who}，回复是 ${told(f.value)}，任何顺序都无法解释`;
       if (f.status === 'fail') return `${who}，被拒绝${f.isRead ? `，当时的值是 ${told(f.value)}` : ''}`;
       if (f.status === 'ok') return `${who}${f.isRead ? `，回复是 ${told(f.value)}` : ''}${effect}`;

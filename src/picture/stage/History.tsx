@@ -20,7 +20,7 @@ interface HistoryProps {
 }
 
 /**
- * What clients saw: a bar for each operation, with a tick where it took effect. The bars are one tab stop, and arrow
+ * What clients saw: a bar for each operation, with a tick for its place in the order. The bars are one tab stop, and arrow
  * keys move between them.
  */
 export function History({ intervals, clients, axis, now, onSeek }: HistoryProps) {
@@ -87,7 +87,7 @@ function Bar({ bar, isReachable, onSeek, onFocus }: BarProps) {
       tabIndex={isReachable ? 0 : -1}
       aria-label={interval.name}
       title={interval.name}
-      onClick={() => onSeek(interval.point ?? interval.to ?? interval.from)}
+      onClick={() => onSeek(interval.to ?? interval.from)}
       onFocus={() => onFocus(interval.key)}
     >
       {text === null ? null : (

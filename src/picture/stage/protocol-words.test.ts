@@ -110,10 +110,10 @@ test('in Paxos, whoever asks for the chosen value again does not come too late',
       .map((step) => sentenceOf(en, 'paxos', step));
   };
   expect(answers('8')).toContain(
-    'The client hears “no”: x=8 was chosen for another request, and nothing is chosen twice.',
+    'The client hears that x=8 comes too late: only one request is chosen here, and that was another, with the value 8.',
   );
   expect(answers('5')).toContain(
-    'The client hears that x=5 comes too late: the one write chosen here has the value 8.',
+    'The client hears that x=5 comes too late: only one request is chosen here, and that was another, with the value 8.',
   );
 });
 

@@ -107,7 +107,9 @@ function factsOf(step: Pick<Step, 'kind' | 'server' | 'flight' | 'action' | 'eve
   const asked = action?.type === 'clientRequest' ? action.to : news?.to;
   // Paxos can choose an empty value; two-phase commit decides “commit”, not a value.
   const stated = decided?.type === 'decide' && /^$|=/.test(decided.value) ? decided.value : value;
-  const numbers = packets.flatMap((packet) => packet?.ballot ?? packet?.epoch ?? packet?.view ?? packet?.transaction ?? []);
+  const numbers = packets.flatMap(
+    (packet) => packet?.ballot ?? packet?.epoch ?? packet?.view ?? packet?.transaction ?? [],
+  );
   return {
     s: nameOf(server ?? undefined),
     from: nameOf(flight?.packet.from ?? link?.from),
