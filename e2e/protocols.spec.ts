@@ -251,7 +251,7 @@ test('on a projector, a server that is down can be restarted, and arrows step af
   await prefer(page, { theme: 'projector' });
   await page.goto('./#protocol=zab&scenario=leader-dies&t=900');
   await expect(page.getByRole('button', { name: 'Restart S5' })).toBeVisible();
-  await page.getByText('1/20', { exact: true }).click();
+  await page.getByRole('radio', { name: '1/20' }).click();
   await page.keyboard.press('ArrowLeft');
   await expect(page).toHaveURL(/&t=8\d\d/);
   await expect(page.getByRole('radio', { name: '1/20' })).toBeChecked();

@@ -175,7 +175,7 @@ const app = {
     /** What servers of other protocols remember, by its name in their traces. The title and the table say the rest. */
     fields: {
       open: 'open transactions, by number',
-      inDoubt: 'undecided writes that it has promised, by number',
+      inDoubt: 'promised writes, by number',
       values: 'values in effect',
       ballot: 'last number of its own',
       promised: 'ignores numbers below',
