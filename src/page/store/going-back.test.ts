@@ -161,3 +161,25 @@ test('branches stay when a run begins anew without a rule', async () => {
   store.leaveOut(['randomWait']);
   expect(store.getState().session).toMatchObject({ branches, run: { config: { options: { off: ['randomWait'] } } } });
 });
+
+const bookmark = (at: number, notes = '') => ({ at: at * MS, name: 'Here', caption: '', notes });
+
+test('going back undoes the action at once, and keeps the bookmarks that were set since', async () => {
+  const store = await paused(100 * MS);
+  store.act(crash(1));
+  store.seek(200 * MS);
+  store.act(crash(3));
+  store.seek(400 * MS);
+  const written = [bookmark(50, 'before both'), bookmark(400, 'after both')];
+  store.setBookmarks([bookmark(400)]);
+  store.setBookmarks(written);
+  store.goBack();
+  const { branches } = store.getState().session;
+  expect([runOf(store).actions.length, runOf(store).bookmarks]).toEqual([1, [written[0]]]);
+  expect(branches.map((branch) => branch.run.bookmarks)).toEqual([written]);
+  expect(store.getState().view.notice).toMatchObject({ type: 'undone', kept: branches[0].name });
+  store.goBack();
+  expect(runOf(store)).toMatchObject({ actions: [], bookmarks: [written[0]] });
+  store.goBack();
+  expect([runOf(store).bookmarks, store.time()]).toEqual([[written[0]], 0]);
+});

@@ -9,10 +9,10 @@ import { decodeStops, firstStop, type Stop, type StopRule } from '../../engine/t
 import type { Trace } from '../../engine/trace/trace';
 import { branchHere, compareWith, compareWithRun, deleteBranch, renameBranch, restoreBranches } from './branches';
 import { type Core, notify, patch } from './core';
+import { goBack } from './going-back';
 import { loopOf } from './loop';
 import { lastChance, outcomeAfter } from './outcome';
 import { isAsking, isMotionReduced, pause, play, seek } from './playback';
-import { undoTo } from './session';
 import type { Direction } from './state';
 
 // Speed and loops
@@ -150,14 +150,6 @@ function go(core: Core, direction: Direction, found: AnyTransition | null): void
   if (found !== null) seek(core, found.at);
   else if (direction < 0) seek(core, 0);
   else notify(core, { type: 'noStep' });
-}
-
-/** Undoes the last action in the run on stage, else goes to its start. */
-function goBack(core: Core): void {
-  const last = core.past.at(-1);
-  if (undoTo(core, last?.opened === core.opened ? last : undefined)) return;
-  pause(core);
-  seek(core, 0);
 }
 
 /**
