@@ -24,6 +24,10 @@ interface Filming {
 /** Film pixels per pixel of a frame. */
 const SCALE = 4 / 3;
 const BITS_A_SECOND = 5_000_000;
+/** Shorter films repeat: an encoder that is stopped at once has written nothing. */
+const FRAMES_LEAST = 38;
+/** A file of fewer bytes is only a header. */
+const BYTES_LEAST = 1000;
 const TYPES = ['video/webm;codecs=vp9', 'video/webm;codecs=vp8', 'video/webm'];
 
 /** Null if cancelled. */
@@ -66,13 +70,16 @@ async function record(frames: readonly Picture[], type: string, filming: Filming
   });
   recorder.start();
   let wanted = true;
-  for (let n = 0; n < frames.length && wanted; n++) {
-    await Promise.all([draw(frames[n], canvas), pause(FRAME)]);
-    wanted = filming.progress(0.5 + (n / frames.length) * 0.5);
+  const count = frames.length * Math.ceil(FRAMES_LEAST / frames.length);
+  for (let n = 0; n < count && wanted; n++) {
+    await Promise.all([draw(frames[n % frames.length], canvas), pause(FRAME)]);
+    wanted = filming.progress(0.5 + (n / count) * 0.5);
   }
   recorder.stop();
   await stopped;
-  return wanted ? new Blob(parts, { type: 'video/webm' }) : null;
+  const film = new Blob(parts, { type: 'video/webm' });
+  if (wanted && film.size < BYTES_LEAST) throw new Error('The browser has recorded nothing.');
+  return wanted ? film : null;
 }
 
 async function draw(picture: Picture, canvas: HTMLCanvasElement): Promise<void> {
