@@ -97,8 +97,11 @@ const ASCENT = 0.92;
 /** With a smaller radius, the letters in badges would be too small. */
 const RADIUS_MIN = 17;
 
-/** Where labels go: next to all servers; above the top and below the bottom ones; or below, except high on the ring. */
-type Mode = 'beside' | 'around' | 'below';
+/**
+ * Where labels go: next to all servers; above the top and below the bottom ones; below, except high on the ring; or, where
+ * that is too high, the same with those of the lowest servers next to them.
+ */
+type Mode = 'beside' | 'around' | 'below' | 'low';
 
 interface Attempt {
   readonly r: number;
@@ -129,7 +132,7 @@ export function layoutStage(servers: number, size: Size, options: LayoutOptions 
   const isWordy =
     options.beside === true && labelSize(fontsFor(full, options.least), 1, options).width > size.width / 5;
   const isBelow = narrow || options.below || isWordy;
-  const modes: readonly Mode[] = isBelow ? ['below', 'around', 'beside'] : ['beside', 'around'];
+  const modes: readonly Mode[] = isBelow ? ['below', 'low', 'around', 'beside'] : ['beside', 'around'];
   const { details = DETAILS, notes = [] } = options;
   const isOneLine = narrow || [...details, ...notes].every((text) => text === '');
   const most = options.wordless ? 0 : isOneLine ? 1 : options.beside || options.below ? 2 : 3;
@@ -175,15 +178,15 @@ function tryLayout(
   const margin = options.margin ?? 6;
   const wall = r * WALL_RING + margin;
   const tall = lines === 0 ? wall : Math.max(wall, reachOf(r) + label.height + margin);
-  const beyond = mode === 'below' ? label.width / 2 : r * BESIDE + label.width;
+  const beyond = mode === 'below' ? label.width / 2 : mode === 'low' ? label.width * 0.9 : r * BESIDE + label.width;
   const side = lines === 0 ? wall : Math.max(wall, beyond + margin);
   const top = mode === 'around' ? tall : wall;
-  const foot = mode === 'beside' ? wall : tall;
+  const foot = mode === 'beside' || mode === 'low' ? wall : tall;
   const ry = (size.height - top - foot) / 2;
   const center = { x: size.width / 2, y: top + ry };
   const spots = ringPlaces(servers, size, center, size.width / 2 - side, ry, r);
   if (spots === null) return null;
-  const places = placeLabels(spots, { size, r, font, lines, label, mode });
+  const places = placeLabels(spots, { size, r, font, lines, label, mode: mode === 'low' ? 'below' : mode });
   return places === null ? null : { size, r, center, places, lines, font };
 }
 
