@@ -497,7 +497,7 @@ export const protocols = {
     'one-value': {
       title: 'One proposer, one value',
       see: 'Ask first, then propose. With three of five, the value is chosen.',
-      tryIt: 'Go back to the start, crash two servers, and send a value. Then try it with three.',
+      tryIt: 'Rewind to the start, crash two servers, and send a value. Then try it with three.',
     },
     'nobody-knows': {
       title: 'Chosen, and nobody knows',

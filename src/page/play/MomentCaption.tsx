@@ -1,5 +1,6 @@
 import { useEffect } from 'react';
 import { useSceneMoment, useTexts } from '../../i18n';
+import { fitText } from '../../ui';
 import type { Back } from '../route';
 import { useChosenMessage } from '../shared/chosen-message';
 import { isAsking, useAppStore, useStore } from '../store';
@@ -93,7 +94,7 @@ export function MomentCaption({ back }: MomentCaptionProps) {
   const saysAll = words?.sees != null && !isAsked;
   const isTried = here?.isTried ? ' is-tried' : '';
   return (
-    <div className={`moment${state}${saysAll ? ' says-all' : ''}${isTried}`} aria-live="polite">
+    <div ref={fitText} className={`moment${state}${saysAll ? ' says-all' : ''}${isTried}`} aria-live="polite">
       <p className="moment__tries">{words?.tries}</p>
       {words?.sees == null ? null : <p className="moment__sees">{words.sees}</p>}
       {words === null ? null : <PanelsNamed task={words.tries} />}
