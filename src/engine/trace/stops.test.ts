@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { arbitraryRun } from '../../testing/arbitrary-run';
+import { kitOf } from '../protocols/loaded';
 import {
   type Action,
   createRun,
@@ -15,6 +16,7 @@ import { clusterAt, createTrace, transitionsBetween } from './history';
 import { STOP_NUMBERS } from './stop-numbers';
 import {
   COMPARISONS,
+  canHappen,
   decodeStops,
   firstStop,
   STOP_FATES,
@@ -168,4 +170,17 @@ describe('saved rules', () => {
     ).toEqual([]);
     expect(decodeStops(new Array(50).fill({ type: 'leader' })).length).toBe(STOPS_MAX);
   });
+});
+
+test('a rule rests in a protocol that does not have what it is about', () => {
+  const rules: StopRule[] = [
+    { type: 'commit' },
+    { type: 'leader' },
+    { type: 'termAbove', term: 3 },
+    { type: 'message', server: 0, fate: 'sent', message: 'AppendEntries' },
+  ];
+  const possible = (protocol: string) => rules.map((rule) => canHappen(rule, kitOf({ protocol })));
+  expect(possible('raft')).toEqual([true, true, true, true]);
+  expect(possible('paxos')).toEqual([true, true, true, false]);
+  expect(possible('two-phase-commit')).toEqual([true, false, false, false]);
 });

@@ -10,6 +10,7 @@ import {
   type Summary,
 } from '../sim';
 import { commitChange, isDecision, isLeaderChange, truncation } from './changes';
+import type { Kit } from './kit';
 import { STOP_NUMBERS } from './stop-numbers';
 
 export const STOP_ROLES = ['follower', 'precandidate', 'candidate', 'leader'] as const satisfies readonly Role[];
@@ -83,6 +84,26 @@ const NOTHING: StopFacts = {
   from: 0,
   to: 0,
 };
+
+/** Whether a protocol has what a rule is about. Rules outlast a change of protocol; the others rest until it is back. */
+export function canHappen(rule: StopRule, { roles, numbers, messages }: Kit): boolean {
+  switch (rule.type) {
+    case 'leader':
+      return roles.includes('leader');
+    case 'role':
+      return roles.includes(rule.role);
+    case 'truncation':
+      return numbers.includes('logLength');
+    case 'termAbove':
+      return numbers.includes('term');
+    case 'number':
+      return numbers.includes(rule.what);
+    case 'message':
+      return rule.message === 'any' || messages.includes(rule.message);
+    default:
+      return true;
+  }
+}
 
 /** The first transition that matches a rule, or null. */
 export function firstStop(transitions: readonly AnyTransition[], rules: readonly StopRule[]): Stop | null {

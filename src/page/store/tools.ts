@@ -5,7 +5,7 @@ import { type AnyTransition, isBetweenServers, type Microseconds } from '../../e
 import { transitionsBetween } from '../../engine/trace/history';
 import { type Lookahead, lengthAt, lookaheadOf } from '../../engine/trace/pace';
 import { type Exchange, exchangeOf, nearestExchange, stepRound, stepServer } from '../../engine/trace/stepping';
-import { decodeStops, firstStop, type Stop, type StopRule } from '../../engine/trace/stops';
+import { canHappen, decodeStops, firstStop, type Stop, type StopRule } from '../../engine/trace/stops';
 import type { Trace } from '../../engine/trace/trace';
 import { branchHere, compareWith, compareWithRun, deleteBranch, renameBranch, restoreBranches } from './branches';
 import { type Core, notify, patch } from './core';
@@ -55,7 +55,7 @@ const VERSION = 1;
 
 /** The first stop after one instant, up to another, or null. */
 function stopBetween(core: Core, after: Microseconds, upTo: Microseconds): Stop | null {
-  const { stops } = core.state.getState().playback;
+  const stops = core.state.getState().playback.stops.filter((rule) => canHappen(rule, core.playhead.trace.kit));
   if (!stops.some(({ type }) => type !== 'violation')) return null;
   return firstStop(transitionsBetween(core.playhead.trace, after, upTo), stops);
 }

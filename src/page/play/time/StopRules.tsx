@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { Frame } from '../../../engine/trace/frame';
-import { STOP_VALUE_MAX, STOPS_MAX, type StopRule } from '../../../engine/trace/stops';
+import { canHappen, STOP_VALUE_MAX, STOPS_MAX, type StopRule } from '../../../engine/trace/stops';
 import { MORE, NOTES, TIME_TOOLS, useTexts } from '../../../i18n';
 import { Button, Check, Icon, IconButton, NumberField } from '../../../ui';
 import { useAppStore, useFrame, useStore } from '../../store';
@@ -18,10 +18,9 @@ export function StopRules() {
   const words = useTexts(NOTES).stops;
   const stops = useStore((state) => state.playback.stops);
   const { names } = words;
-  const { id, numbers, roles } = useStore(({ session }) => session.trace.kit);
-  const isPossible = (type: string): boolean =>
-    type === 'leader' ? roles.includes('leader') : type !== 'truncation' || numbers.includes('logLength');
-  const own = stops.filter((rule) => !isPlain(rule) && rule.type !== 'termAbove');
+  const kit = useStore(({ session }) => session.trace.kit);
+  const { id, numbers } = kit;
+  const own = stops.filter((rule) => !isPlain(rule) && rule.type !== 'termAbove' && canHappen(rule, kit));
   const without = (rule: StopRule) => store.setStops(stops.filter((other) => other !== rule));
   const toggle = (type: (typeof PLAIN)[number], on: boolean) =>
     store.setStops(on ? [...stops, { type }] : stops.filter((rule) => rule.type !== type));
@@ -29,7 +28,7 @@ export function StopRules() {
   return (
     <section className="time-tools stack">
       <h3>{texts.title}</h3>
-      {PLAIN.filter(isPossible).map((type) => (
+      {PLAIN.filter((type) => canHappen({ type }, kit)).map((type) => (
         <Check
           key={type}
           label={words.rule({ type }, names)}

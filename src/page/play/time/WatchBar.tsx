@@ -1,3 +1,4 @@
+import { canHappen } from '../../../engine/trace/stops';
 import { NOTES, TIME_TOOLS, useTexts } from '../../../i18n';
 import { Icon, IconButton } from '../../../ui';
 import { useAppStore, useStore } from '../../store';
@@ -11,7 +12,9 @@ export function WatchBar() {
   const { names } = words;
   const stops = useStore((state) => state.playback.stops);
   const loop = useStore((state) => state.playback.loop);
-  const rules = stops.filter(({ type }) => type !== 'violation');
+  const kit = useStore((state) => state.session.trace.kit);
+  const rules = stops.filter((rule) => rule.type !== 'violation' && canHappen(rule, kit));
+  if (rules.length === 0 && loop === null) return null;
   return (
     <fieldset className="watch" aria-label={texts.label}>
       {rules.length === 0 ? null : (
