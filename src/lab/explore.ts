@@ -45,11 +45,9 @@ const BREATH = 16;
 export const PLAIN_ROUNDS = 2;
 
 export function* explore(task: Exploration): Generator<Explored, Explored, void> {
-  const { protocol = USUAL_PROTOCOL, round, moves } = task;
+  const { protocol = USUAL_PROTOCOL, round } = task;
   const watched = yield* through(watch(protocol), { moves: 0, places: 0, findings: [] });
-  if (protocol !== USUAL_PROTOCOL || round < PLAIN_ROUNDS) {
-    return yield* wander(terrainOf(watched, task), { ...task, moves: Math.ceil(moves / COST) });
-  }
+  if (isPlain(task)) return yield* wander(terrainOf(watched, task), { ...task, moves: movesIn(task) });
   const corner = round - PLAIN_ROUNDS;
   const off = task.off as readonly RuleSwitch[];
   return yield* wander(cornersOf({ ...task, off, round: corner }), { ...task, round: corner });
@@ -57,6 +55,12 @@ export function* explore(task: Exploration): Generator<Explored, Explored, void>
 
 /** How many moves in a corner of Raft take as long as one elsewhere. */
 const COST = 5;
+
+const isPlain = ({ protocol = USUAL_PROTOCOL, round }: Exploration): boolean =>
+  protocol !== USUAL_PROTOCOL || round < PLAIN_ROUNDS;
+
+/** How many moves a round makes if it finds nothing. */
+export const movesIn = (task: Exploration): number => (isPlain(task) ? Math.ceil(task.moves / COST) : task.moves);
 
 export function* wander<P extends SearchPlace>(
   terrain: Terrain<P>,

@@ -6,7 +6,7 @@ import type { BrokenRun } from '../../../lab';
 import { Button, Icon, TextField } from '../../../ui';
 import { brokenSentence } from '../../shared/proof-text';
 import { type AppStore, useAppStore, useStore } from '../../store';
-import { ALL_MOVES, type HuntState, hunter, isBusy } from './hunter';
+import { allMovesOf, type HuntState, hunter, isBusy } from './hunter';
 
 const SEED_MAX = 2 ** 32 - 1;
 const IDLE: HuntState = { phase: 'idle' };
@@ -46,7 +46,7 @@ export function PromiseSearch({ off, onClose }: PromiseSearchProps) {
         if (!busy) hunt();
       }}
     >
-      <HuntStatus state={state} />
+      <HuntStatus state={state} most={searched === null ? 0 : allMovesOf(searched)} />
       <p className="field__fault" aria-live="polite">
         {isFaulty ? words.seedFault : asked && isWhole ? words.nothingChosen : ''}
       </p>
@@ -93,7 +93,7 @@ function showBreaking(store: AppStore, { run, violation }: BrokenRun): void {
 }
 
 /** The progress and result of the search. Running numbers are hidden from screen readers. */
-function HuntStatus({ state }: { readonly state: HuntState }) {
+function HuntStatus({ state, most }: { readonly state: HuntState; readonly most: number }) {
   const words = useTexts(MORE).rules.search;
   const texts = useTexts(NOTES);
   switch (state.phase) {
@@ -105,11 +105,11 @@ function HuntStatus({ state }: { readonly state: HuntState }) {
         <div className="break__status">
           <progress
             aria-label={words.hunt}
-            max={ALL_MOVES}
+            max={most}
             value={state.moves}
             className={state.phase === 'paused' ? 'is-paused' : ''}
           />
-          <p>{words.hunting(state.moves, ALL_MOVES, state.situations)}</p>
+          <p>{words.hunting(state.moves, most, state.situations)}</p>
           <p className="quiet">{state.phase === 'paused' ? words.paused : words.rate(state.rate)}</p>
         </div>
       );

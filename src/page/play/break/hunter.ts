@@ -1,6 +1,6 @@
 /** Searches for runs that break a promise, one search at a time, on workers. Reports its state as data. */
 import { createStore } from 'zustand/vanilla';
-import { type BrokenRun, type Exploration, lengthOf } from '../../../lab';
+import { type BrokenRun, type Exploration, lengthOf, movesIn } from '../../../lab';
 import { browserPool, Cancelled, type Pool, type RunningJob } from '../../../lab/worker';
 
 export type HuntState =
@@ -20,9 +20,14 @@ export type HuntState =
 /** One search takes some minutes on one core when it finds nothing. */
 const ROUNDS = 120;
 const MOVES = 20_000;
-export const ALL_MOVES = ROUNDS * MOVES;
 
 type Searched = Omit<Exploration, 'round' | 'moves'>;
+
+const roundsOf = (what: Searched): Exploration[] =>
+  Array.from({ length: ROUNDS }, (_, round) => ({ ...what, round, moves: MOVES }));
+
+/** How many moves a search makes if it finds nothing. */
+export const allMovesOf = (what: Searched): number => roundsOf(what).reduce((sum, round) => sum + movesIn(round), 0);
 
 /** Real milliseconds between progress reports. */
 const PACE = 150;
@@ -54,8 +59,7 @@ export function createHunter(makePool: () => Pool, now: () => number = () => per
   const hunt = async (what: Searched): Promise<HuntState> => {
     pool ??= makePool();
     const count = tally;
-    const inputs = Array.from({ length: ROUNDS }, (_, round): Exploration => ({ ...what, round, moves: MOVES }));
-    const search = pool.start('explore', inputs, {
+    const search = pool.start('explore', roundsOf(what), {
       enough: ({ findings }) => findings.length > 0,
       watch: ({ moves, places }, round) => {
         if (count.note(round, moves, places)) report({ phase: 'hunting', ...count.sum() });
