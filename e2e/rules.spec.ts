@@ -92,7 +92,9 @@ test('a search that finds nothing can be paused, resumed and cancelled', async (
   await rules.getByRole('button', { name: 'Find what breaks' }).click();
 
   const tried = async () =>
-    Number(/^([\d,]+) step/.exec((await rules.getByText(/ tried, /).textContent()) ?? '')?.[1].replaceAll(',', ''));
+    Number(
+      /^([\d,]+) of at most/.exec((await rules.getByText(/ tried, /).textContent()) ?? '')?.[1].replaceAll(',', ''),
+    );
   await expect.poll(tried).toBeGreaterThan(500);
   await rules.getByRole('button', { name: 'Pause' }).click();
   await expect(rules.getByText('Paused')).toBeVisible();

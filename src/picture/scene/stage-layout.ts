@@ -131,8 +131,8 @@ export function layoutStage(servers: number, size: Size, options: LayoutOptions 
   // Beside the servers, long texts would leave them too little of a small picture's width.
   const isWordy =
     options.beside === true && labelSize(fontsFor(full, options.least), 1, options).width > size.width / 5;
-  const isBelow = narrow || options.below || isWordy;
-  const modes: readonly Mode[] = isBelow ? ['below', 'low', 'around', 'beside'] : ['beside', 'around'];
+  const usual: readonly Mode[] = isWordy ? ['below', 'low', 'around', 'beside'] : ['beside', 'around'];
+  const modes: readonly Mode[] = narrow || options.below ? ['below', 'around', 'beside'] : usual;
   const { details = DETAILS, notes = [] } = options;
   const isOneLine = narrow || [...details, ...notes].every((text) => text === '');
   const most = options.wordless ? 0 : isOneLine ? 1 : options.beside || options.below ? 2 : 3;
