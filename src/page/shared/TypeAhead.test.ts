@@ -60,3 +60,14 @@ test('whoever types a number and Enter has sent the form, however late it comes'
   expect(sent).toHaveBeenCalledOnce();
   document.body.innerHTML = '';
 });
+
+test('Tab keeps its place among the keys, and moves on to the next field', async () => {
+  const release = holdKeys();
+  for (const key of ['Home', 'Tab', 'End']) document.body.dispatchEvent(new KeyboardEvent('keydown', { key }));
+  document.body.innerHTML = '<input id="name" /><button tabindex="-1"></button><input id="caption" />';
+  document.querySelector('input')?.focus();
+  const fields: unknown[] = [];
+  recordKeys(() => fields.push(document.activeElement?.id));
+  await release();
+  expect(fields).toEqual(['name', 'name', 'caption']);
+});

@@ -31,7 +31,8 @@ export function holdKeys(): () => Promise<void> {
 
 function hold(event: KeyboardEvent): void {
   if (event === replayed || event.ctrlKey || event.metaKey || event.altKey || event.repeat) return;
-  if (!RECORDED.test(event.key)) return;
+  // Tab must not overtake what was typed for the field before.
+  if (!RECORDED.test(event.key) && !(event.key === 'Tab' && held.length > 0)) return;
   event.preventDefault();
   event.stopImmediatePropagation();
   held.push(event);
@@ -59,5 +60,16 @@ function pressAgain(event: KeyboardEvent): void {
   if (!target.dispatchEvent(event)) return;
   // `execCommand` is the only way to type so that fields notice it and can undo it.
   if (isText) document.execCommand('insertText', false, event.key);
+  else if (event.key === 'Tab') focusBeside(target, event.shiftKey ? -1 : 1);
   else if (event.key === 'Enter' && target.matches('input')) (target as HTMLInputElement).form?.requestSubmit();
+}
+
+/** Browsers move the focus only for real keys. */
+function focusBeside(from: Element, step: number): void {
+  const all = [...document.querySelectorAll<HTMLElement>('a[href], button, input, select, textarea, [tabindex]')];
+  const stops = all.filter((one) => one === from || one.tabIndex >= 0);
+  // What is disabled or hidden does not take it.
+  for (let i = stops.indexOf(from as HTMLElement) + step; stops[i] && document.activeElement === from; i += step) {
+    stops[i].focus();
+  }
 }
