@@ -37,7 +37,7 @@ export interface EmbedCommands {
   getLink(): Promise<unknown>;
   getEmbedCode(): Promise<unknown>;
   /** Acts on the cluster, such as `{ type: 'crash', server: 2 }`. */
-  act(action: PlainAction): Promise<unknown>;
+  act(action: PlainAction | { readonly action: PlainAction }): Promise<unknown>;
   /** Opens a branch. Without a number, resolves with the list of all branches. */
   branch(branch?: number): Promise<unknown>;
   setTheme(theme: EmbedOptions['theme']): Promise<unknown>;
@@ -71,8 +71,9 @@ const FIELDS: Readonly<Record<string, string>> = {
 };
 
 export function fieldsOf(type: string, argument: unknown): object {
-  const isFields = typeof argument === 'object' && argument !== null && !Array.isArray(argument) && type !== 'act';
-  if (isFields) return argument;
+  const isObject = typeof argument === 'object' && argument !== null && !Array.isArray(argument);
+  // An action is an object, too, but has a type.
+  if (isObject && !(type === 'act' && 'type' in argument)) return argument;
   return FIELDS[type] === undefined ? {} : { [FIELDS[type]]: argument };
 }
 
