@@ -101,6 +101,11 @@ test('a search that finds nothing can be paused, resumed and cancelled', async (
   const held = await tried();
   await rules.getByRole('button', { name: 'Resume' }).click();
   await expect.poll(tried).toBeGreaterThan(held);
+  // It goes on while the panel is closed.
+  await page.keyboard.press('Escape');
+  await expect(rules).toBeHidden();
+  await command(page, 'Break Raft');
+  await expect.poll(tried).toBeGreaterThan(held);
   await rules.getByRole('button', { name: 'Cancel' }).click();
   await expect(rules.getByText(/ tried, /)).toHaveCount(0);
   await expect(rules.getByRole('button', { name: 'Find what breaks' })).toBeEnabled();

@@ -30,7 +30,13 @@ export function PromiseSearch({ off, onClose }: PromiseSearchProps) {
   const state = isThis ? latest : IDLE;
   const [seed, setSeed] = useState(String(isThis ? searched.seed : 1));
   const [asked, setAsked] = useState(false);
-  useEffect(() => () => hunter.close(), []);
+  // A search goes on while the reader looks at something else.
+  useEffect(
+    () => () => {
+      if (!isBusy(hunter.state())) hunter.close();
+    },
+    [],
+  );
   const isFaulty = !(/^\d{1,10}$/.test(seed.trim()) && Number(seed) <= SEED_MAX);
   const isWhole = off.length === 0 && switches.length > 0;
   const busy = isBusy(state);
