@@ -344,6 +344,7 @@ export const protocols = {
     // Zab.
     quorumLost: ({ s }) => `For too long, fewer than a majority have followed ${s}. It gives up leading.`,
     leaderSilent: ({ s }) => `${s} has heard nothing from its leader. It looks for a new one.`,
+    laterEpoch: ({ s, from }) => `${from} has agreed to a later epoch and can’t follow ${s}. So ${s} gives up leading.`,
     othersKnowMore: ({ s, from }) => `${from} knows more than ${s}. So ${s} may not lead.`,
     look: ({ s }) => `${s} looks for a leader. Whoever does so votes for itself first.`,
     betterVote: ({ s }) => `${s} hears of a candidate that it prefers, and changes its vote.`,

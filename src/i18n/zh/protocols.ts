@@ -268,6 +268,7 @@ export const protocols: typeof english = {
     restart: ({ s }) => `${s} 回来了，磁盘上有的它都记得。`,
     quorumLost: ({ s }) => `跟随 ${s} 的节点迟迟不到多数，它不再当领导者。`,
     leaderSilent: ({ s }) => `${s} 很久没有领导者的消息，开始重新选举。`,
+    laterEpoch: ({ s, from }) => `${from} 已经同意了更新的纪元，无法跟随 ${s}，于是 ${s} 让位，重新选举。`,
     othersKnowMore: ({ s, from }) => `${from} 的历史比 ${s} 的新，${s} 不能当领导者。`,
     look: ({ s }) => `${s} 在找领导者。谁在找，谁就先投自己一票。`,
     betterVote: ({ s }) => `${s} 听说有更优先的人选，改投它。`,

@@ -39,6 +39,7 @@ export const ZAB: ProtocolDefinition<Zab> = {
     'quorumLost',
     'leaderSilent',
     'othersKnowMore',
+    'laterEpoch',
     'keepExtra',
     'cutExtra',
     'join',

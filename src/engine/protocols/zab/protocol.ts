@@ -228,6 +228,12 @@ class ZabProtocol extends ProtocolBase<Zab> implements Protocol<Zab> {
     const { server } = host;
     const known = server.followers.find(({ id }) => id === from);
     if (known !== undefined && known.session > session) return;
+    // That server may never follow this epoch, and would be left out for as long as it lasts.
+    if (server.epoch > 0 && acceptedEpoch > server.epoch) {
+      this.world.rule('laterEpoch');
+      this.look(host);
+      return;
+    }
     if (known?.session !== session) {
       const follower = { id: from, session, acceptedEpoch, last: null, counts: false, acked: null };
       const others = server.followers.filter((other) => other !== known);

@@ -172,6 +172,7 @@ type ZabRuleId =
   | 'ping'
   | 'leaderSilent'
   | 'quorumLost'
+  | 'laterEpoch'
   | 'othersKnowMore';
 
 /** The rules that can be switched off. */
