@@ -209,6 +209,28 @@ test('paxos: the table of what is stored names the same promise as the picture, 
 });
 
 describe('zab', () => {
+  test('who has agreed to a later epoch than the leader’s is not left out', () => {
+    // S2 opens epochs 2 and 3, of which nobody hears. Then S1 and S3 begin their own epoch 2.
+    const unheard = [
+      { when: rule('newEpoch', 2), after: 3, act: { type: 'isolate', server: 2 } },
+      { when: rule('quorumLost', 2), after: 1, act: { type: 'rejoin', server: 2 } },
+    ] as const;
+    const run = play('zab', {
+      config: { servers: 3 },
+      steps: [
+        { when: rule('activate'), after: 80, act: crash(3) },
+        ...unheard,
+        unheard[0],
+        { when: 'then', after: 1, act: restart(3) },
+        { when: rule('activate'), after: 80, act: { type: 'rejoin', server: 2 } },
+      ],
+    });
+    const end = later(run) + SECOND;
+    expect(transitionsOf(run, end).flatMap(({ rules }) => rules)).toContain('laterEpoch');
+    const states = simulateRun(run, end).hosts.map((host) => kitOf(run).stateOf?.(host));
+    expect(states).toMatchObject(Array(3).fill({ phase: 'broadcast' }));
+  });
+
   test.each([3, 4, 7, 12, 14])(
     'a bare majority elects at the first try, though some settle before others: seed %i',
     (seed) => {
