@@ -19,14 +19,13 @@ export function StopRules() {
   const stops = useStore((state) => state.playback.stops);
   const { names } = words;
   const kit = useStore(({ session }) => session.trace.kit);
-  const { id, numbers } = kit;
   const own = stops.filter((rule) => !isPlain(rule) && rule.type !== 'termAbove' && canHappen(rule, kit));
   const without = (rule: StopRule) => store.setStops(stops.filter((other) => other !== rule));
   const toggle = (type: (typeof PLAIN)[number], on: boolean) =>
     store.setStops(on ? [...stops, { type }] : stops.filter((rule) => rule.type !== type));
   const isFull = stops.length >= STOPS_MAX;
   return (
-    <section className="time-tools stack">
+    <section key={kit.id} className="time-tools stack">
       <h3>{texts.title}</h3>
       {PLAIN.filter((type) => canHappen({ type }, kit)).map((type) => (
         <Check
@@ -36,7 +35,7 @@ export function StopRules() {
           onChange={(on) => toggle(type, on)}
         />
       ))}
-      {numbers.includes('term') ? <TermRule key={id} stops={stops} /> : null}
+      {canHappen({ type: 'termAbove', term: 0 }, kit) ? <TermRule stops={stops} /> : null}
       {own.length === 0 ? null : (
         <ul className="own-stops">
           {own.map((rule) => (
@@ -52,7 +51,7 @@ export function StopRules() {
           ))}
         </ul>
       )}
-      {isFull ? <p className="hint">{texts.full}</p> : <OwnRule key={`own ${id}`} stops={stops} />}
+      {isFull ? <p className="hint">{texts.full}</p> : <OwnRule stops={stops} />}
     </section>
   );
 }
