@@ -64,21 +64,29 @@ export function useCrash() {
   return { name: isDown ? few.restart(id) : few.crash(id), about: useFrame(state), run };
 }
 
-/** The first server that is down, if the first button is about another one. */
-function downIn(frame: Frame): number {
-  const id = frame.servers.find(({ status }) => status === 'crashed')?.id ?? 0;
-  return id === firstOf(frame) ? 0 : id;
+/** The servers that are down, a digit each. */
+const downIn = ({ servers }: Frame): string =>
+  servers.flatMap(({ id, status }) => (status === 'crashed' ? id : [])).join('');
+
+/** Restarts the servers that are down, besides the one that the first button is about; what else could stand here if none is. */
+export function Restart({ children = null }: { readonly children?: ReactNode }) {
+  const first = useFrame(firstOf);
+  const offered = useSelected('server') || first;
+  const ids = [...useFrame(downIn)].map(Number).filter((id) => id !== offered);
+  if (ids.length === 0) return children;
+  return (
+    <div className="few__restart">
+      {ids.map((id) => (
+        <RestartOne key={id} id={id} />
+      ))}
+    </div>
+  );
 }
 
-/** Restarts the first server that is down; what else could stand here if none is. */
-export function Restart({ children = null }: { readonly children?: ReactNode }) {
+function RestartOne({ id }: { readonly id: number }) {
   const { few } = useTexts().app;
-  const id = useFrame(downIn);
-  const isSelected = useSelected('server') === id;
-  const run = useCrashOf(id);
-  if (id === 0 || isSelected) return children;
   return (
-    <Button className="few__restart" icon={<Icon name="power" />} onClick={run}>
+    <Button icon={<Icon name="power" />} onClick={useCrashOf(id)}>
       {few.restart(id)}
     </Button>
   );

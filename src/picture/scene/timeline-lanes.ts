@@ -319,9 +319,13 @@ export function spanOfRate(rate: number): number {
   return Math.round(clamp(SPAN_OF_SPEED * rate, 260_000, 60_000_000));
 }
 
+/** Enough for a first election, or a few rounds of messages. */
+const SPAN_FIRST = 450_000;
+
 /** A short run gets no more room than it can soon fill. It grows in steps, so that the picture seldom changes. */
 export function spanOfRun(horizon: number): number {
   let span = spanOfRate(1 / 20);
+  if (horizon <= SPAN_FIRST * LEAPT) return SPAN_FIRST;
   while (horizon > span * LEAPT) span *= 3;
   return span;
 }

@@ -340,7 +340,9 @@ describe('the window', () => {
   });
 
   test('grows with a short run before the play head would turn the page', () => {
-    expect([0, 900, 1000, 3000].map((time) => spanOfRun(ms(time)))).toEqual([1300, 1300, 3900, 11_700].map(ms));
+    expect([0, 400, 900, 1000, 3000].map((time) => spanOfRun(ms(time)))).toEqual(
+      [450, 1300, 1300, 3900, 11_700].map(ms),
+    );
   });
 
   test('shows the run from its start again when its duration allows', () => {

@@ -2,7 +2,6 @@ import './stage.css';
 import {
   type PointerEvent,
   type ReactNode,
-  type RefObject,
   type SyntheticEvent,
   useEffect,
   useLayoutEffect,
@@ -12,6 +11,7 @@ import {
 } from 'react';
 import type { ServerId } from '../../engine/raft/configuration';
 import { useTurn } from '../../ui/in-turn';
+import { useSize } from '../../ui/useSize';
 import { ASIDE } from '../scene/faint';
 import type { Size } from '../scene/geometry';
 import { wallsOf } from '../scene/partition';
@@ -102,7 +102,8 @@ export function Stage(props: StageProps) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const painter = useRef<StagePainter>(null);
   painter.current ??= new StagePainter();
-  const size = useSize(box, props.size);
+  const measured = useSize(box);
+  const size = props.size ?? measured ?? UNKNOWN;
   const { servers, network, electorates } = useStructure(source);
   const count = servers.length;
   const least = 12 * useTextScale(1.5);
@@ -253,22 +254,3 @@ export function Stage(props: StageProps) {
 }
 
 const UNKNOWN: Size = { width: 0, height: 0 };
-
-/** The size of an element in whole pixels, kept up to date; `fixed` overrides it. */
-function useSize(element: RefObject<HTMLElement | null>, fixed?: Size): Size {
-  const [size, setSize] = useState<Size>(UNKNOWN);
-  useLayoutEffect(() => {
-    const node = element.current;
-    if (fixed !== undefined || node === null) return;
-    const measure = () => {
-      const next = { width: Math.floor(node.clientWidth), height: Math.floor(node.clientHeight) };
-      setSize((last) => (last.width === next.width && last.height === next.height ? last : next));
-    };
-    measure();
-    if (typeof ResizeObserver === 'undefined') return;
-    const observer = new ResizeObserver(measure);
-    observer.observe(node);
-    return () => observer.disconnect();
-  }, [element, fixed]);
-  return fixed ?? size;
-}

@@ -14,6 +14,7 @@ import type { Frame } from '../../engine/trace/frame';
 import type { Trace } from '../../engine/trace/trace';
 import { useTexts } from '../../i18n';
 import { useTurn } from '../../ui/in-turn';
+import { useSize } from '../../ui/useSize';
 import type { View } from '../draw/timeline-painter';
 import { type Axis, type TimeWindow, timeAt } from '../scene/axis';
 import type { PlacedMark } from '../scene/timeline-lanes';
@@ -29,7 +30,7 @@ import { useRemoteState } from './drawing-worker';
 import { textOfSent } from './message-text';
 import { listenToPointers, pinchOf, scaleOf, zoomOf } from './pointers';
 import { TimelineDriver } from './TimelineDriver';
-import { usePalette, useTimeWindow, useWidth } from './TimelineHooks';
+import { usePalette, useTimeWindow } from './TimelineHooks';
 import {
   ServerNames,
   TimelineMarks,
@@ -71,7 +72,7 @@ export function Timeline(props: TimelineProps) {
   const texts = tables.timeline;
   const root = useRef<HTMLDivElement>(null);
   const [driver] = useState(() => new TimelineDriver());
-  const width = useWidth(root);
+  const width = useSize(root)?.width ?? 0;
   const palette = usePalette(root);
   const [window, setWindow] = useTimeWindow(props);
   const servers = laneCount(trace.run);

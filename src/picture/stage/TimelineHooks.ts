@@ -5,20 +5,6 @@ import type { TimeWindow } from '../scene/axis';
 import { firstWindow, spanOfRate, spanOfRun, withSpan } from '../scene/timeline-lanes';
 import { type FrameSource, settledOf } from './types';
 
-/** The width of an element in CSS pixels; 0 at first. */
-export function useWidth(element: RefObject<HTMLElement | null>): number {
-  const [width, setWidth] = useState(0);
-  useLayoutEffect(() => {
-    const { current } = element;
-    if (current === null) return;
-    setWidth(current.clientWidth);
-    const observer = new ResizeObserver(() => setWidth(current.clientWidth));
-    observer.observe(current);
-    return () => observer.disconnect();
-  }, [element]);
-  return width;
-}
-
 /** The theme's colours at an element, read again when the theme changes. */
 export function usePalette(element: RefObject<HTMLElement | null>): Palette | null {
   const [palette, setPalette] = useState<Palette | null>(null);

@@ -1,5 +1,5 @@
 import './break.css';
-import { useEffect, useState, useSyncExternalStore } from 'react';
+import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { MILLISECOND } from '../../../engine/sim';
 import { MORE, NOTES, useTexts } from '../../../i18n';
 import type { BrokenRun } from '../../../lab';
@@ -30,23 +30,23 @@ export function PromiseSearch({ off, onClose }: PromiseSearchProps) {
   const state = isThis ? latest : IDLE;
   const [seed, setSeed] = useState(String(isThis ? searched.seed : 1));
   const [asked, setAsked] = useState(false);
-  // A search goes on while the reader looks at something else.
-  useEffect(
-    () => () => {
-      if (!isBusy(hunter.state())) hunter.close();
-    },
-    [],
-  );
   const isFaulty = !(/^\d{1,10}$/.test(seed.trim()) && Number(seed) <= SEED_MAX);
   const isWhole = off.length === 0 && switches.length > 0;
   const busy = isBusy(state);
+  const isOver = !busy && state.phase !== 'idle';
+  const form = useRef<HTMLFormElement>(null);
+  // A result is too long to stay above the rules.
+  useEffect(() => {
+    if (isOver) form.current?.scrollIntoView({ block: 'end' });
+  }, [isOver]);
   const hunt = () => {
     setAsked(true);
     if (!isFaulty && !isWhole) hunter.start({ protocol, off, seed: Number(seed) });
   };
   return (
     <form
-      className="break"
+      ref={form}
+      className={isOver ? 'break' : 'break break--stays'}
       onSubmit={(event) => {
         event.preventDefault();
         if (!busy) hunt();
@@ -125,8 +125,8 @@ function HuntStatus({ state, most }: { readonly state: HuntState; readonly most:
       const { run, violation } = state.finding;
       return (
         <div className="break__status" role="status">
-          <p className="break__found">{brokenSentence(violation, texts)}</p>
           <p>{words.found(run.actions.length)}</p>
+          <p className="break__found">{brokenSentence(violation, texts)}</p>
         </div>
       );
     }

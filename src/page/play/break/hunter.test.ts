@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { findViolations } from '../../../engine/invariants/monitor';
 import { createPool, localPort, type Port } from '../../../lab/worker';
 import { createHunter, type Hunter, type HuntState } from './hunter';
@@ -25,7 +25,9 @@ function until(hunter: Hunter, isIt: (state: HuntState) => boolean): Promise<Hun
 }
 
 test('a search reports progress, shrinks its result and finishes with it', async () => {
-  const hunter = createHunter(makePool, impatientClock());
+  const pool = makePool();
+  const close = vi.spyOn(pool, 'close');
+  const hunter = createHunter(() => pool, impatientClock());
   const phases = new Set<string>();
   hunter.subscribe(() => phases.add(hunter.state().phase));
   hunter.start({ protocol: 'raft', off: ['noElectionRestriction'], seed: 1 });
@@ -35,9 +37,7 @@ test('a search reports progress, shrinks its result and finishes with it', async
   const { run, violation } = end.finding;
   expect(findViolations(run, violation.at)).toEqual([violation]);
   expect(run.actions.length).toBeLessThan(10);
-  // Whoever closes the panel finds it there again.
-  hunter.close();
-  expect(hunter.state()).toBe(end);
+  expect(close).toHaveBeenCalledOnce();
   expect(hunter.searched()).toMatchObject({ protocol: 'raft', off: ['noElectionRestriction'] });
 });
 
@@ -53,7 +53,7 @@ test('pausing freezes the numbers, resuming continues them', async () => {
   hunter.resume();
   const moves = moving.phase === 'hunting' ? moving.moves : 0;
   await until(hunter, (state) => state.phase === 'hunting' && state.moves > moves);
-  hunter.close();
+  hunter.cancel();
 });
 
 test('a cancelled search reports nothing more', async () => {
@@ -64,7 +64,6 @@ test('a cancelled search reports nothing more', async () => {
   expect(hunter.state()).toEqual({ phase: 'idle' });
   await new Promise((resolve) => setTimeout(resolve, 100));
   expect(hunter.state()).toEqual({ phase: 'idle' });
-  hunter.close();
 });
 
 test('a search fails with the reason when workers are unavailable', async () => {

@@ -1,4 +1,4 @@
-/** Searches for runs that break a promise, one search at a time, on workers. Reports its state as data. */
+/** Searches for runs that break a promise, one search at a time, on workers that end with it. Reports its state as data. */
 import { createStore } from 'zustand/vanilla';
 import { type BrokenRun, type Exploration, lengthOf, movesIn } from '../../../lab';
 import { browserPool, Cancelled, type Pool, type RunningJob } from '../../../lab/worker';
@@ -42,22 +42,18 @@ export interface Hunter {
   cancel(): void;
   /** What the latest search was about; null: there was none. */
   searched(): Searched | null;
-  /** Stops the workers. What they have found stays; an unfinished search can be started again. */
-  close(): void;
 }
 
 /** @param now real time in milliseconds */
 export function createHunter(makePool: () => Pool, now: () => number = () => performance.now()): Hunter {
   const store = createStore<HuntState>(() => ({ phase: 'idle' }));
-  let pool: Pool | null = null;
   let job: RunningJob<unknown> | null = null;
   let searched: Searched | null = null;
   let tally = new Tally(now);
 
   const report = (next: HuntState): void => store.setState(next, true);
 
-  const hunt = async (what: Searched): Promise<HuntState> => {
-    pool ??= makePool();
+  const hunt = async (what: Searched, pool: Pool): Promise<HuntState> => {
     const count = tally;
     const search = pool.start('explore', roundsOf(what), {
       enough: ({ findings }) => findings.length > 0,
@@ -88,10 +84,13 @@ export function createHunter(makePool: () => Pool, now: () => number = () => per
       searched = what;
       tally = new Tally(now);
       report({ phase: 'hunting', ...tally.sum() });
-      hunt(what).then(report, (error: unknown) => {
-        if (error instanceof Cancelled) return;
-        report({ phase: 'failed', reason: error instanceof Error ? error.message : String(error) });
-      });
+      const pool = makePool();
+      hunt(what, pool)
+        .finally(pool.close)
+        .then(report, (error: unknown) => {
+          if (error instanceof Cancelled) return;
+          report({ phase: 'failed', reason: error instanceof Error ? error.message : String(error) });
+        });
     },
     pause() {
       if (store.getState().phase !== 'hunting') return;
@@ -108,12 +107,6 @@ export function createHunter(makePool: () => Pool, now: () => number = () => per
     cancel() {
       job?.cancel();
       report({ phase: 'idle' });
-    },
-    close() {
-      job?.cancel();
-      pool?.close();
-      pool = null;
-      if (isBusy(store.getState())) report({ phase: 'idle' });
     },
     searched: () => searched,
   };

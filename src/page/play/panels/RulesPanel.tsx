@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useSyncExternalStore } from 'react';
+import { useCallback, useEffect, useState, useSyncExternalStore } from 'react';
 import { LIVENESS_RULES, type LivenessRule, type Options } from '../../../engine/raft';
 import type { Frame } from '../../../engine/trace/frame';
 import { MORE, useTexts } from '../../../i18n';
@@ -8,6 +8,7 @@ import { scenarioAddress } from '../../route';
 import { lazyComponent } from '../../shared/lazy';
 import { useAppStore, useFrame, useStore } from '../../store';
 import type { PromiseSearchProps } from '../break/PromiseSearch';
+import { useMomentHere } from '../MomentCaption';
 import { measurer } from './measurer';
 
 /** Plays many clusters, in threads. */
@@ -16,7 +17,9 @@ const PromiseSearch = lazyComponent<PromiseSearchProps>(
   () => null,
 );
 
-/** All rules of the protocol that can be switched off, with what breaks without them. */
+const bringIntoView = (rule: HTMLElement | null) => rule?.scrollIntoView({ block: 'center' });
+
+/** All rules of the protocol that can be switched off, with what breaks without them. Opens at the one that a task names, or that is off. */
 export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
   const store = useAppStore();
   const { rules: words, switches } = useTexts(MORE);
@@ -30,6 +33,9 @@ export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
     onClose();
   };
   useEffect(() => () => measurer.close(), []);
+  const moment = useMomentHere();
+  const task = useStore(({ view }) => view.task) ?? moment?.tries ?? '';
+  const [first] = useState(() => all.find((id) => task.includes(switches[id].name)) ?? off[0]);
   // What a reader wrote has a search beside its code.
   const search =
     code === undefined ? (
@@ -65,7 +71,7 @@ export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
           {topic in words.topics ? <legend className="field-group__label">{words.topics[topic]}</legend> : null}
           {topic in words.about ? <p>{words.about[topic]}</p> : null}
           {rules.map((id) => (
-            <div key={id}>
+            <div key={id} ref={id === first ? bringIntoView : undefined}>
               <Rule
                 id={id}
                 on={!off.includes(id)}

@@ -118,7 +118,9 @@ function LoopFields() {
       className="time-tools stack"
       onSubmit={(event) => {
         event.preventDefault();
-        if (start.fault === null && end.fault === null) store.setLoop(start.value, end.value);
+        if (start.fault !== null || end.fault !== null) return;
+        store.setLoop(start.value, end.value);
+        if (store.time() < start.value || store.time() > end.value) store.seek(start.value);
       }}
     >
       <h3>{texts.title}</h3>

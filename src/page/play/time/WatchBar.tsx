@@ -21,7 +21,7 @@ export function WatchBar() {
         <Chip
           text={texts.stops(rules.map((rule) => words.rule(rule, names)))}
           clear={texts.clearStops}
-          onClear={() => store.setStops(stops.filter(({ type }) => type === 'violation'))}
+          onClear={() => store.setStops(stops.filter((rule) => !rules.includes(rule)))}
         />
       )}
       {loop === null ? null : (
