@@ -2,7 +2,7 @@
  * The address of a lecture names the plan, the cue, and the exact instant, so that a reload restores everything:
  * `#lecture=<chapter>&cue=<id>&t=<ms>`, `#lecture=own&run=<run>&cue=<number>&t=<ms>` for the bookmarks of a run, or
  * `#lecture=named&steps=<lecture>&cue=<number>&t=<ms>` for a lecture with a name. `now` is the
- * improvised run on stage, `until` the end of the automatic cues for a run without bookmarks, `with` the channel that
+ * improvised run on stage, `until` the end of the automatic cues for a run without bookmarks, `of` its scenario, `with` the channel that
  * syncs the windows, and `role` the view of this window.
  */
 import { formatTime, readTime } from '../../engine/share/instant';
@@ -12,8 +12,8 @@ import type { Microseconds } from '../../engine/sim';
 export interface LectureAddress {
   readonly source:
     | { readonly type: 'chapter'; readonly id: string }
-    /** A run with bookmarks, encoded as in a link. */
-    | { readonly type: 'own'; readonly run: string }
+    /** A run, encoded as in a link, and the scenario that it began as. */
+    | { readonly type: 'own'; readonly run: string; readonly of?: string }
     /** As `encodeLecture` writes it. */
     | { readonly type: 'named'; readonly steps: string };
   /** A cue of the chapter, or the number of a bookmark or step from 1; null: the first. */
@@ -28,6 +28,7 @@ export interface LectureAddress {
 }
 
 const NAME = /^[a-z0-9-]{1,60}$/;
+const SCENARIO = /^[a-z0-9/-]{1,120}$/;
 const RUN = /^[\w-]+$/;
 
 /** Returns null if the address names no lecture. Other invalid fields are ignored. */
@@ -39,8 +40,7 @@ export function readLecture(hash: string): LectureAddress | null {
     return text !== null && shape.test(text) ? text : null;
   };
   const id = of('lecture', NAME);
-  const run = of('run', RUN);
-  const source = sourceOf(id, run, of('steps', RUN));
+  const source = sourceOf(id, of('run', RUN), of('steps', RUN), of('of', SCENARIO));
   if (source === null) return null;
   return {
     source,
@@ -53,14 +53,19 @@ export function readLecture(hash: string): LectureAddress | null {
   };
 }
 
-function sourceOf(id: string | null, run: string | null, steps: string | null): LectureAddress['source'] | null {
-  if (id === 'own') return run === null ? null : { type: 'own', run };
+function sourceOf(
+  id: string | null,
+  run: string | null,
+  steps: string | null,
+  of: string | null,
+): LectureAddress['source'] | null {
+  if (id === 'own') return run === null ? null : { type: 'own', run, ...(of !== null && { of }) };
   if (id === 'named') return steps === null ? null : { type: 'named', steps };
   return id === null ? null : { type: 'chapter', id };
 }
 
 const firstFieldOf = (source: LectureAddress['source']): string => {
-  if (source.type === 'own') return `lecture=own&run=${source.run}`;
+  if (source.type === 'own') return `lecture=own&run=${source.run}${source.of === undefined ? '' : `&of=${source.of}`}`;
   return source.type === 'named' ? `lecture=named&steps=${source.steps}` : `lecture=${source.id}`;
 };
 

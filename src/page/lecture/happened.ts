@@ -6,7 +6,7 @@ import type { AnyRun, Microseconds } from '../../engine/sim';
 import { createTrace, extend } from '../../engine/trace/history';
 import { isToldInRounds } from '../../engine/trace/rounds';
 import type { Mark } from '../../engine/trace/trace';
-import { EMBED, formatInstant, inOwnWords, type Language, LECTURE, loadTexts, NOTES } from '../../i18n';
+import { EMBED, formatInstant, inOwnWords, type Language, type Later, LECTURE, loadTexts, NOTES } from '../../i18n';
 import { speechOf } from '../../picture/stage/speech';
 import { brokenSentence } from '../shared/proof-text';
 import { loadTeller } from '../shared/tell/teller';
@@ -44,11 +44,12 @@ export async function loadMoments(
   marks: readonly Mark[],
   [from, to]: readonly [Microseconds, Microseconds],
   language: Language,
+  more: readonly NamedInstant[] = [],
 ): Promise<readonly NamedInstant[]> {
   const [nameOf, broken] = await Promise.all([loadMomentNames(run, language), loadBroken(run, to, language)]);
   const named = marks.map((mark) => ({ at: mark.at, name: nameOf(mark) ?? formatInstant(mark.at) }));
   return momentsOf(
-    [...broken, ...named].sort((a, b) => a.at - b.at),
+    [...broken, ...more, ...named].sort((a, b) => a.at - b.at),
     from,
   );
 }
@@ -56,15 +57,23 @@ export async function loadMoments(
 async function loadBroken(run: AnyRun, to: Microseconds, language: Language): Promise<readonly NamedInstant[]> {
   const violations = await brokenIn(run, to);
   if (violations.length === 0) return [];
+  const words = await loadInOwnWords(NOTES, run, language);
+  return violations.map((violation) => captioned(violation.at, brokenSentence(violation, words)));
+}
+
+export const captioned = (at: Microseconds, caption: string): NamedInstant => ({
+  at,
+  name: caption.slice(0, LIMITS.bookmarkName),
+  caption,
+});
+
+/** A part of the texts, as the protocol of a run says it. */
+export async function loadInOwnWords<Words>(part: Later<Words>, run: AnyRun, language: Language): Promise<Words> {
   const protocol = protocolOf(run);
-  const [texts, notes, speak] = await Promise.all([
+  const [texts, words, speak] = await Promise.all([
     loadTexts(language),
-    NOTES.load(language),
+    part.load(language),
     speechOf(protocol)?.load(language),
   ]);
-  const words = inOwnWords(speak?.(texts, protocol) ?? texts, NOTES, notes);
-  return violations.map((violation) => {
-    const caption = brokenSentence(violation, words);
-    return { at: violation.at, name: caption.slice(0, LIMITS.bookmarkName), caption };
-  });
+  return inOwnWords(speak?.(texts, protocol) ?? texts, part, words);
 }

@@ -16,3 +16,23 @@ test.each([
   expect(cues.map(({ caption }) => caption)).toContainEqual(expect.stringContaining(says));
   expect(cues.map(({ time }) => time)).toEqual(cues.map(({ time }) => time).sort((a, b) => a - b));
 });
+
+async function captionsOf(id: string, of: string) {
+  const run = openScenario(id)?.run;
+  const source = { type: 'own', run: run ? encodeRun(run) : '', of } as const;
+  const found = await loadPlan({ source, cue: null, time: null, until: null }, createTexts('en'), { decodeRun });
+  return found?.plan.cues.map(({ caption }) => caption).filter((caption) => caption !== '');
+}
+
+test('the lecture of a scenario stops at what it is about, and at what comes of that', async () => {
+  expect(await captionsOf('zab/cut-history', 'zab/cut-history')).toEqual([
+    expect.stringContaining('S5 is back.'),
+    'S5 drops what its leader does not have.',
+    expect.stringContaining('sends x=5 to S5 again'),
+  ]);
+  expect(await captionsOf('split-vote', 'split-vote')).toEqual([expect.stringContaining('two votes each')]);
+});
+
+test('the words of a scenario are not said about another run', async () => {
+  for (const of of ['zab/leader-dies', 'zab/none', 'none']) expect(await captionsOf('zab/cut-history', of)).toEqual([]);
+});

@@ -58,6 +58,10 @@ async function findPlan(
   const end = until ?? endOfCues(run.value, time);
   const trace = createTrace(run.value);
   extend(trace, end);
-  const moments = await loadMoments(run.value, trace.marks, [0, end], texts.language);
-  return { plan: planOfMoments(run.value, words.own, moments), until: end };
+  const scenario =
+    source.of === undefined
+      ? null
+      : await (await import('./scenario-moments')).loadScenarioMoments(source.of, trace, end, texts.language);
+  const moments = await loadMoments(run.value, trace.marks, [0, end], texts.language, scenario?.moments);
+  return { plan: planOfMoments(run.value, scenario?.title ?? words.own, moments), until: end };
 }

@@ -12,6 +12,9 @@ test('a released address presents the scenario or run that it names', async () =
   if (source?.type !== 'own') throw new Error('it has no run');
   expect(decodeRun(source.run)).toEqual({ ok: true, value: run });
   expect(scenario?.time).toBe(start);
-  expect(await read(`#protocol=paxos&run=${source.run}&t=500&lecture`)).toMatchObject({ source, time: 500_000 });
+  expect(await read(`#protocol=paxos&run=${source.run}&t=500&lecture`)).toMatchObject({
+    source: { type: 'own', run: source.run },
+    time: 500_000,
+  });
   expect(await read('#lecture=paxos')).toMatchObject({ source: { type: 'chapter', id: 'paxos' } });
 });

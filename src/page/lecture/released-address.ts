@@ -14,7 +14,7 @@ export async function withOwnRun(address: string): Promise<string> {
   const run = fields.get('run');
   if (run !== null) return addressOf(run, asked ?? 0);
   const found = openScenario(`${protocol}/${fields.get('scenario') ?? ''}`);
-  return found === null ? address : addressOf(encodeRun(found.run), asked ?? found.start ?? 0);
+  return found === null ? address : `${addressOf(encodeRun(found.run), asked ?? found.start ?? 0)}&of=${found.id}`;
 }
 
 const addressOf = (run: string, time: number): string => `#lecture=own&run=${run}&t=${formatTime(time)}`;

@@ -6,12 +6,13 @@ import type { AppStore } from '../store';
  */
 export function openAs(page: 'lecture' | 'handout', store: AppStore): void {
   store.pause();
-  const { bookmarks = [] } = store.getState().session.run;
+  const { run, scenario } = store.getState().session;
+  const { bookmarks = [] } = run;
   const isToldHere = bookmarks.length > 0 && bookmarks.every(({ at }) => at <= store.time());
   store.link().then(
     (link) => {
       const whole = isToldHere ? link.replace(/&t=[^&]*/, '') : link;
-      window.location.hash = `${page}=own&${whole.slice(1)}`;
+      window.location.hash = `${page}=own&${whole.slice(1)}${scenario === null ? '' : `&of=${scenario}`}`;
     },
     () => undefined,
   );
