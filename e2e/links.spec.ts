@@ -169,7 +169,7 @@ test('actions in a run return after another run was opened over it', async ({ pa
   await page.keyboard.press('c');
   await goTo(page, '#scenario=figure-8&t=900');
   await expect(page.getByText(/^Figure 8: can/)).toBeVisible();
-  await expect(page.getByText('Undo returns to what was open before.')).toBeVisible();
+  await expect(page.getByText('Undo returns to the one before.')).toBeVisible();
   await page.keyboard.press('Control+z');
   await expect(server(page, 2)).toHaveAccessibleName(/^S2, crashed/);
   await expect(page.getByText(/^Figure 8: can/)).toBeHidden();

@@ -132,7 +132,7 @@ export const notices = {
     return part === null ? `${what} was not opened: it cannot be read.` : `${PARTS[part]}, so nothing was opened.`;
   },
   opened: (facts: { readonly name: string | null }): string =>
-    `${facts.name ?? 'The run'} is open. Undo returns to what was open before.`,
+    `${facts.name ?? 'Another run'} is open. Undo returns to the one before.`,
   saved: (facts: { readonly name: string }): string => `Saved as ${facts.name}.`,
   oneFile: (facts: { readonly name: string }): string =>
     `Only ${facts.name} was opened. Merge the recordings of several servers into one file, sorted by time.`,

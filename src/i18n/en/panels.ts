@@ -104,7 +104,7 @@ export const panels = {
     inVain: {
       one: 'This cluster chooses one value, once, and refuses every write after that.',
     } as Readonly<Record<string, string>>,
-    usual: 'Start a cluster that takes many values',
+    usual: 'New cluster for many values',
   },
 
   settings: {

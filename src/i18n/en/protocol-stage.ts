@@ -79,5 +79,5 @@ export const protocolStage = {
     ownLeads: () => 'leads',
     ownRests: () => '',
   } as Readonly<Record<string, (numbers: readonly (number | string)[]) => string>>,
-  start: 'Nobody has asked for anything yet.',
+  start: 'The servers have just started.',
 };

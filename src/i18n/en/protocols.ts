@@ -25,7 +25,7 @@ export const protocols = {
   } as Readonly<Record<string, string>>,
   /** The number in a cell of the table: an example, and what it means. */
   cellNumbers: {
-    paxos: { cell: '11', numbered: 'Accepted in proposal number 11' },
+    paxos: { cell: '11', numbered: 'Accepted in proposal 11. The last digit names who proposed' },
     zab: { cell: '1.2', numbered: 'Its zxid: epoch 1, second write' },
     'viewstamped-replication': { cell: '0.2', numbered: 'Its viewstamp: view 0, second request' },
   } as Readonly<Record<string, { readonly cell: string; readonly numbered: string }>>,
@@ -282,7 +282,7 @@ export const protocols = {
       `The client has waited long enough and gives up. It can’t know whether ${value} will still be stored.`,
     /** Somebody named the server, or the one that sent the client on. */
     waits: ({ value, to }: StepFacts) =>
-      `The client has no answer yet. It was told whom to ask, so it looks for nobody else by itself: ${value} has to wait for ${to}.`,
+      `The client has no answer yet, and sends ${value} to ${to} again. It was told whom to ask, so it tries nobody else.`,
     again: ({ value, to }: StepFacts) => `The client has no answer yet, and sends ${value} to ${to}.`,
   },
   /** A message of a protocol that the reader wrote. */

@@ -74,5 +74,5 @@ export const protocolStage: typeof english = {
     ownLeads: () => '领导者',
     ownRests: () => '',
   },
-  start: '还没有人提出请求。',
+  start: '各节点刚刚启动。',
 };

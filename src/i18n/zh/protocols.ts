@@ -13,7 +13,7 @@ export const protocols: typeof english = {
   ...protocolStage,
   numberNames: { paxos: '编号', zab: '纪元', 'viewstamped-replication': '视图', own: '任期' },
   cellNumbers: {
-    paxos: { cell: '11', numbered: '随 11 号提案被接受' },
+    paxos: { cell: '11', numbered: '随 11 号提案被接受，末位数字是提案者的编号' },
     zab: { cell: '1.2', numbered: 'zxid：纪元 1 的第二次写入' },
     'viewstamped-replication': { cell: '0.2', numbered: 'viewstamp：视图 0，第二个请求' },
   },
@@ -219,7 +219,7 @@ export const protocols: typeof english = {
         : `客户端被告知 ${value} 来晚了：这里只选定一个请求，选中的是另一个，值是 ${told}。`,
     unknown: ({ value }) => `客户端等得太久，放弃了。它无法知道 ${value} 以后会不会被保存。`,
     waits: ({ value, to }) =>
-      `客户端一直没有等到答复。这个请求当初指定了节点，所以客户端不会自己另找别的节点：${value} 只能等 ${to}。`,
+      `客户端一直没有等到答复，再把 ${value} 发给 ${to}。这个请求当初指定了节点，所以它不会另找别的节点。`,
     again: ({ value, to }) => `客户端一直没有等到答复，再把 ${value} 发给 ${to}。`,
   },
   sends: ({ from, to, value }) => `${from} 发给 ${to}：${value}。`,

@@ -1,12 +1,13 @@
 /** The sandbox at first sight: one sentence, one picture, four actions and a field to write. */
 import './calm.css';
 import { useEffect, useState } from 'react';
-import { later, SCENES, useLater, useTexts } from '../../i18n';
+import type { Frame } from '../../engine/trace/frame';
+import { later, MORE, SCENES, useLater, useTexts } from '../../i18n';
 import { fitText } from '../../ui';
-import { type Back, scenarioAddress } from '../route';
+import { type Back, protocolAddress, scenarioAddress } from '../route';
 import { BackLink } from '../shared/BackLink';
 import { lazyComponent } from '../shared/lazy';
-import { useStore } from '../store';
+import { useFrame, useStore } from '../store';
 import { AllTools } from './AllTools';
 import { BookmarkCaption } from './bookmarks/Bookmarks';
 import { LazyOperations } from './client/LazyOperations';
@@ -64,6 +65,8 @@ const Starts = lazyComponent(
   [SCENES],
 );
 
+const modeOf = ({ options }: Frame): string => options.mode ?? '';
+
 function StartLinks() {
   const { few } = useTexts().app;
   const names: Readonly<Record<string, string>> = useTexts(SCENES);
@@ -73,7 +76,11 @@ function StartLinks() {
   const all = plans.map(({ id }) => `${protocol}/${id}`);
   // Who chooses one of these protocols arrives in its first scenario.
   const hasArrived = scenario === null || scenario === all[0];
-  const starts = STARTS[protocol] ?? all.filter((id) => id !== scenario).slice(0, 2);
+  // Whoever arrives in a cluster that takes only one value needs the way to another.
+  const mode = useFrame(modeOf);
+  const words = useLater(mode === '' ? null : MORE).here?.app.clients;
+  const usual = words?.inVain[mode] === undefined ? null : words.usual;
+  const starts = STARTS[protocol] ?? all.filter((id) => id !== scenario).slice(0, usual === null ? 2 : 1);
   if (!hasArrived || starts.length === 0) return null;
   return (
     <nav className="calm__starts" aria-label={few.starts}>
@@ -83,6 +90,7 @@ function StartLinks() {
           {names[id]}
         </a>
       ))}
+      {usual === null ? null : <a href={`${protocolAddress(protocol)}&servers=5`}>{usual}</a>}
     </nav>
   );
 }

@@ -98,10 +98,10 @@ function Half({ trace, source, frame, differences, name, together, children }: H
     <section className={`beside-half ${marks}`} aria-label={name}>
       <div className="beside-half__head">
         <h2>{name}</h2>
+        {violation === null ? null : <BrokenMark violation={violation} />}
         {children}
       </div>
       <div className="beside-half__stage">
-        {violation === null ? null : <BrokenMark violation={violation} />}
         <Stage
           source={source}
           texts={stage}
