@@ -67,7 +67,7 @@ test('a saved run opens again unchanged; undo restores the previous one', async 
   await page.keyboard.press('Escape');
   await command(page, 'Share and save');
   const { name, text } = await downloaded(page, () => page.getByRole('button', { name: 'Save run' }).click());
-  expect(name).toBe('raftarium-seed-3.run.json');
+  expect(name).toMatch(/^raftarium-seed-3\.[\d.]+ms\.run\.json$/);
   const saved = runFromJson(text);
   expect(saved.ok && encodeRun(saved.value)).toBe(runText(page));
   await expect(page.getByRole('status').filter({ hasText: `Saved as ${name}.` })).toBeVisible();

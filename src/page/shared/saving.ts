@@ -1,5 +1,6 @@
 /** Downloads: the run, and the trace simulated so far. */
 import { exportRun, writeRun } from '../../engine/protocols/file';
+import { formatTime } from '../../engine/share/instant';
 import type { AppStore } from '../store';
 import { download } from './download';
 
@@ -18,7 +19,12 @@ let isSaving = false;
 
 export function saveRun(store: AppStore): void {
   const { run } = store.getState().session;
-  downloadFile(store, new Blob([writeRun(run)], { type: 'application/json' }), 'run.json');
+  // The format has no place for the instant, so the name holds it.
+  downloadFile(
+    store,
+    new Blob([writeRun(run)], { type: 'application/json' }),
+    `${formatTime(store.time())}ms.run.json`,
+  );
 }
 
 /** Exports one trace at a time. The page stays usable, and `setSaving(null)` cancels. */

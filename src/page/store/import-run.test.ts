@@ -37,6 +37,17 @@ test.each(PREPARED_PROTOCOLS)('%s: a saved run opens where an action leaves the 
   expect(other.time()).toBe(90 * MS);
 });
 
+test.each([
+  ['raftarium-seed-7.1600ms.run.json', 1_600_000],
+  ['raftarium-figure-8.12.5ms.run (1).json', 12_500],
+  ['raftarium-zab-seed-7.960.007ms(2).run.json', 960_007],
+  ['loss-at-20ms.json', 0],
+])('%s opens at the instant in its name, if the page wrote one', async (name, time) => {
+  const { store } = fakePage();
+  await store.importRun(writeRun(emptyRun('raft', 7, 5)), name);
+  expect(store.goal() ?? store.time()).toBe(time);
+});
+
 test('a late action is reached over several frames', async () => {
   const { store, page } = fakePage();
   const at = 60_000 * MS;

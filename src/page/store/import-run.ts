@@ -3,6 +3,7 @@
 import { decodeRun } from '../../engine/protocols/link';
 import { loadProtocolNamed } from '../../engine/protocols/load-named';
 import { type LinkError, linkError } from '../../engine/share/errors';
+import { readTime } from '../../engine/share/instant';
 import { fieldsOfLink, runFromText } from '../../engine/share/outside';
 import type { AnyRun, Microseconds } from '../../engine/sim';
 import { readAddress } from './address';
@@ -41,11 +42,18 @@ export async function importRun(core: Core, text: string | null, name: string | 
     notify(core, { type: 'notOpened', name, ...found });
     return false;
   }
-  openRun(core, found.run, found.time ?? 0, found.scenario, pastWithNow(core));
-  if (found.time === null) seekLastOutcome(core, found.run);
+  const time = found.time ?? timeInName(name);
+  openRun(core, found.run, time ?? 0, found.scenario, pastWithNow(core));
+  if (time === null) seekLastOutcome(core, found.run);
   if (found.moment != null) arrive(core, found.moment);
   notify(core, { type: 'opened', name });
   return true;
+}
+
+/** The instant at which the page saved a file; null if it has been renamed. */
+function timeInName(name: string | null): Microseconds | null {
+  const text = /\.(\d+(?:\.\d+)?)ms\b/.exec(name ?? '')?.[1];
+  return text === undefined ? null : readTime(text);
 }
 
 function find(core: Core, text: string): ImportedRun | ImportError {
