@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useRef } from 'react';
+import { USUAL_PROTOCOL } from '../../engine/protocols/usual';
 import { LECTURE, useTexts } from '../../i18n';
 import { useAppStore, useStore } from '../store';
 import { useAllows, useCurrentCue, useLectureState, useSession } from './hooks';
@@ -10,6 +11,10 @@ export function Cues({ quiet }: { readonly quiet: boolean }) {
   const { improvised } = useLectureState();
   const { reached } = useCurrentCue();
   const words = useTexts(LECTURE);
+  const protocol = useStore(({ session }) => session.trace.kit.id);
+  const names: Readonly<Record<string, string>> = useTexts().app.header.protocols;
+  const name = names[protocol];
+  const isNamed = protocol === USUAL_PROTOCOL || name === undefined || plan.title.includes(name);
   return (
     <footer className="slide__foot">
       <Line />
@@ -17,6 +22,7 @@ export function Cues({ quiet }: { readonly quiet: boolean }) {
         {quiet ? null : <Keys />}
         <p className="slide__step">
           {improvised ? <em>{words.improvised}</em> : null}
+          {isNamed ? null : <span>{name}</span>}
           <span>{plan.title}</span>
           <strong>{words.step(stepsIn(plan.cues.slice(0, reached)), stepsIn(plan.cues))}</strong>
         </p>

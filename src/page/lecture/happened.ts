@@ -11,6 +11,7 @@ import { speechOf } from '../../picture/stage/speech';
 import { brokenSentence } from '../shared/proof-text';
 import { loadTeller } from '../shared/tell/teller';
 import { momentsOf, type NamedInstant } from './plan';
+import type { ScenarioMoments } from './scenario-moments';
 
 /** For an instant of a run: a sentence such as why an entry is committed; empty if nothing notable has happened. */
 type SayWhatHappened = (time: Microseconds) => string;
@@ -44,12 +45,12 @@ export async function loadMoments(
   marks: readonly Mark[],
   [from, to]: readonly [Microseconds, Microseconds],
   language: Language,
-  more: readonly NamedInstant[] = [],
+  { about = [], firsts = [] }: Partial<ScenarioMoments> = {},
 ): Promise<readonly NamedInstant[]> {
   const [nameOf, broken] = await Promise.all([loadMomentNames(run, language), loadBroken(run, to, language)]);
   const named = marks.map((mark) => ({ at: mark.at, name: nameOf(mark) ?? formatInstant(mark.at) }));
   return momentsOf(
-    [...broken, ...more, ...named].sort((a, b) => a.at - b.at),
+    [...about, ...broken, ...firsts, ...named].sort((a, b) => a.at - b.at),
     from,
   );
 }

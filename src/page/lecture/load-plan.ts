@@ -62,6 +62,6 @@ async function findPlan(
     source.of === undefined
       ? null
       : await (await import('./scenario-moments')).loadScenarioMoments(source.of, trace, end, texts.language);
-  const moments = await loadMoments(run.value, trace.marks, [0, end], texts.language, scenario?.moments);
+  const moments = await loadMoments(run.value, trace.marks, [0, end], texts.language, scenario ?? {});
   return { plan: planOfMoments(run.value, scenario?.title ?? words.own, moments), until: end };
 }

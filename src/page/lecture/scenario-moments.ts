@@ -11,14 +11,17 @@ import { loadTeller } from '../shared/tell/teller';
 import { captioned, loadInOwnWords } from './happened';
 import type { NamedInstant } from './plan';
 
-interface ScenarioMoments {
+export interface ScenarioMoments {
   readonly title: string;
-  readonly moments: readonly NamedInstant[];
+  /** The instant that it is about, if there are words for it. */
+  readonly about: readonly NamedInstant[];
+  /** Where something happens for the first time. */
+  readonly firsts: readonly NamedInstant[];
 }
 
 type ById<Words> = Readonly<Record<string, Words | undefined>>;
 
-/** The instant that it is about, and what comes of it. Null if the run has gone another way by then. */
+/** Null if the run has gone another way before the scenario makes its point. */
 export async function loadScenarioMoments(
   id: string,
   trace: Trace,
@@ -34,13 +37,11 @@ export async function loadScenarioMoments(
   const teller = await loadTeller(trace, language);
   const sees = words[id]?.sees;
   // Steps that are told one by one have few key moments.
-  const later = isToldInRounds(trace.kit) ? firstOfTheirKind(trace, to).filter((step) => step.at > at) : [];
+  const firsts = isToldInRounds(trace.kit) ? firstOfTheirKind(trace, to) : [];
   return {
     title: names[id] ?? id,
-    moments: [
-      ...(sees === undefined ? [] : [captioned(at, sees)]),
-      ...later.map((step) => captioned(step.at, teller.explain(trace, step).why)),
-    ],
+    about: sees === undefined ? [] : [captioned(at, sees)],
+    firsts: firsts.map((step) => captioned(step.at, teller.explain(trace, step).why)),
   };
 }
 
