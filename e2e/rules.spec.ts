@@ -61,7 +61,7 @@ test('with a rule off, a search finds a violation, and the cluster plays into it
   await rules.getByRole('checkbox', { name: 'One vote per term' }).click();
   await rules.getByRole('button', { name: 'Find what breaks' }).click();
   await expect(rules.getByText(/^Election Safety is broken: S\d and S\d were both elected/)).toBeVisible();
-  await expect(rules.getByText(/^Found another run, with \d+ actions?\./)).toBeVisible();
+  await expect(rules.getByText(/^The search made a run with \d+ actions?\./)).toBeVisible();
   await rules.getByRole('button', { name: 'Show this run' }).click();
   await expect(rules).toBeHidden();
 

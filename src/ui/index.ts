@@ -6,6 +6,7 @@ import './widgets.css';
 import './zoomed-boxes';
 
 export { BareButton, Button, IconButton } from './Button';
+export { bringIntoView } from './bring-into-view';
 export { Check } from './Check';
 export { Dialog } from './Dialog';
 export { FieldGroup, NumberField, SelectField, TextField } from './Field';

@@ -82,7 +82,7 @@ export const search = {
   paused: 'Paused',
   shrinking: (actions: number) => `Found one. Shortening it: ${count(actions, 'action', 'actions')} so far`,
   found: (actions: number) =>
-    `Found another run, ${actions === 0 ? 'without any failure' : `with ${count(actions, 'action', 'actions')}`}. This breaks in it:`,
+    `The search made a run ${actions === 0 ? 'without any failure' : `with ${count(actions, 'action', 'actions')}`}. This breaks in it:`,
   none: (moves: number) => `Nothing broke in ${count(moves, 'step', 'steps')}. Another seed may find something.`,
   failed: (reason: string) => `The search stopped: ${reason}.`,
 };

@@ -458,12 +458,12 @@ export const protocols = {
     'all-say-yes': {
       title: 'Everybody says yes',
       see: 'Two rounds: first everyone promises, then everyone does it.',
-      tryIt: 'Click S4 and let it say no. Then write again.',
+      tryIt: 'Select S4 and let it say no. Then write again.',
     },
     'one-says-no': {
       title: 'One says no',
       see: 'Three servers had promised. One no, and all of them drop it.',
-      tryIt: 'Click S4 and let it say yes again. Then write once more.',
+      tryIt: 'Select S4 and let it say yes again. Then write once more.',
     },
     'coordinator-gone': {
       title: 'The coordinator dies at the worst moment',
@@ -488,7 +488,7 @@ export const protocols = {
     'slowest-disk': {
       title: 'One slow disk holds up everyone',
       see: 'Three have said yes and wait, with their data locked. S5 can’t say it until its disk has the promise.',
-      tryIt: 'Click S5. Under Clock and disk, set its disk to 1 ms, and write again.',
+      tryIt: 'Select S5. Under Clock and disk, set its disk to 1 ms, and write again.',
     },
     'giving-up': {
       title: 'What if they stopped waiting?',
@@ -568,7 +568,7 @@ export const protocols = {
     'slow-follower': {
       title: 'One slow disk bothers nobody',
       see: 'S1 is still writing. The others did not wait: three of five are enough.',
-      tryIt: 'Slow down two more disks: click a server, then Clock and disk.',
+      tryIt: 'Slow down two more disks: select a server, then Clock and disk.',
     },
     'highest-id': {
       title: 'What if the highest number always won?',

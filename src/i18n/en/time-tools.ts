@@ -29,6 +29,7 @@ export const timeTools = {
     title: 'Stop when',
     /** @param number what the protocol calls it: "term" */
     above: (number: string): string => `the ${number} first rises above`,
+    playsOn: 'Until you act in it, this run plays on to its point. A notice names what breaks on the way.',
     passed: 'That has happened already. Go back, or choose a higher one.',
     own: 'Your own condition',
     subject: 'Who',
@@ -140,7 +141,7 @@ export const timeTools = {
     go: 'Go there',
     nothing: 'nothing at that moment',
     /** The same sentence is about both. */
-    alike: (said: string): string => `In both, but with different effects: ${said}`,
+    alike: (said: string): string => `In both: ${said}. What that sends or stores, or when, is not the same.`,
     differ: (servers: readonly number[]): string =>
       servers.length === 0
         ? 'Each server is the same in both now.'

@@ -23,7 +23,7 @@ const search: typeof enSearch = {
   paused: '已暂停',
   shrinking: (actions) => `找到一例，正在精简：目前 ${formatNumber(actions)} 个操作`,
   found: (actions) =>
-    `找到了另一个过程，${actions === 0 ? '没有任何故障' : `只需 ${formatNumber(actions)} 个操作`}，其中出的错是：`,
+    `搜索找到了一个过程，${actions === 0 ? '没有任何故障' : `只需 ${formatNumber(actions)} 个操作`}，其中出的错是：`,
   none: (moves) => `${formatNumber(moves)} 步之内没有性质被破坏。换一个种子也许能找到。`,
   failed: (reason) => `搜索中止：${reason}。`,
 };

@@ -28,6 +28,7 @@ export const timeTools: typeof en = {
   stops: {
     title: '何时停下',
     above: (number) => `${number}首次高于`,
+    playsOn: '你动手之前，这个过程会一直播到它要讲的那一刻。途中有性质被破坏，只弹出提示。',
     passed: '现在已经超过它了。请退回去，或者填一个更大的数。',
     own: '自定义条件',
     subject: '对象',
@@ -136,7 +137,7 @@ export const timeTools: typeof en = {
     first: (at) => `第一处差异在 ${formatInstant(at)}`,
     go: '前往',
     nothing: '那时什么也没有发生',
-    alike: (said) => `两边都发生了，但结果不同：${said}`,
+    alike: (said) => `两边都是：${said}。但它发出或存下的内容、时间不完全一样。`,
     differ: (servers) =>
       servers.length === 0 ? '现在每个节点在两边都一样。' : `现在不同的节点：${common.servers(servers)}。`,
     facet: (facet, servers) => `${facet === null ? '只在一边' : `${facet}不同`}：${common.servers(servers)}`,

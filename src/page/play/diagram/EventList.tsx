@@ -32,13 +32,15 @@ export function EventList({ driver, state }: EventListProps) {
   const [top, setTop] = useState(0);
   const rows = useMemo(() => rowsOf(driver, state), [driver, state]);
   const current = rows.indexOf(driver.row);
+  const time = useStore(({ playback }) => (playback.playing ? -1 : playback.time));
+  const followed = current >= 0 ? current : rows.findLastIndex((row) => driver.chronicle.events.at[row] <= time);
   useEffect(() => {
     const { current: list } = box;
-    if (list === null || current < 0) return;
-    const y = current * ROW;
+    if (list === null || followed < 0) return;
+    const y = followed * ROW;
     if (y < list.scrollTop) list.scrollTop = y;
     else if (y + ROW > list.scrollTop + list.clientHeight) list.scrollTop = y + ROW - list.clientHeight;
-  }, [current]);
+  }, [followed]);
   const first = Math.max(0, Math.floor(top / ROW) - SPARE);
   const count = Math.ceil((size?.height ?? 200) / ROW) + 2 * SPARE;
   const choose = (i: number) => {

@@ -3,7 +3,7 @@ import { LIVENESS_RULES, type LivenessRule, type Options } from '../../../engine
 import type { Frame } from '../../../engine/trace/frame';
 import { MORE, useTexts } from '../../../i18n';
 import { breakingWithout } from '../../../lessons/listed';
-import { Button, Check } from '../../../ui';
+import { Button, bringIntoView, Check } from '../../../ui';
 import { scenarioAddress } from '../../route';
 import { lazyComponent } from '../../shared/lazy';
 import { useAppStore, useFrame, useStore } from '../../store';
@@ -16,8 +16,6 @@ const PromiseSearch = lazyComponent<PromiseSearchProps>(
   async () => (await import('../break/PromiseSearch')).PromiseSearch,
   () => null,
 );
-
-const bringIntoView = (rule: HTMLElement | null) => rule?.scrollIntoView({ block: 'center' });
 
 /** All rules of the protocol that can be switched off, with what breaks without them. Opens at the one that a task names, or that is off. */
 export function RulesPanel({ onClose }: { readonly onClose: () => void }) {

@@ -1,6 +1,6 @@
 import { NOTES } from '../../../i18n';
 import { lazyComponent } from '../../shared/lazy';
-import { useBroken } from '../../store';
+import { useBroken, useStore, violationsOf } from '../../store';
 import type { BrokenMarkProps } from './BrokenMark';
 
 const BrokenMark = lazyComponent<BrokenMarkProps>(
@@ -12,5 +12,6 @@ const BrokenMark = lazyComponent<BrokenMarkProps>(
 /** Marks the promise that the run on stage has broken, if any. */
 export function Broken() {
   const violation = useBroken();
-  return violation === null ? null : <BrokenMark violation={violation} />;
+  const first = useStore(({ session }) => violationsOf(session.trace)[0]);
+  return violation === null ? null : <BrokenMark violation={violation} first={first} />;
 }

@@ -8,7 +8,7 @@ import {
   type StopRule,
 } from '../../../engine/trace/stops';
 import { MORE, NOTES, TIME_TOOLS, useTexts } from '../../../i18n';
-import { Button, FieldGroup, NumberField, SelectField } from '../../../ui';
+import { Button, bringIntoView, FieldGroup, NumberField, SelectField } from '../../../ui';
 import { useAppStore, useStore } from '../../store';
 import { readNumber } from '../panels/numbers';
 
@@ -85,6 +85,7 @@ export function RuleMaker({ onAdd, onCancel }: RuleMakerProps) {
   };
   return (
     <form
+      ref={bringIntoView}
       className="stack"
       onSubmit={(event) => {
         event.preventDefault();

@@ -23,6 +23,9 @@ export function StopRules() {
   const without = (rule: StopRule) => store.setStops(stops.filter((other) => other !== rule));
   const toggle = (type: (typeof PLAIN)[number], on: boolean) =>
     store.setStops(on ? [...stops, { type }] : stops.filter((rule) => rule.type !== type));
+  const playsOn = useStore(
+    ({ playback, session }) => playback.moment?.followed === false && session.run.config.options.off.length > 0,
+  );
   const isFull = stops.length >= STOPS_MAX;
   return (
     <section key={kit.id} className="time-tools stack">
@@ -35,6 +38,7 @@ export function StopRules() {
           onChange={(on) => toggle(type, on)}
         />
       ))}
+      {playsOn ? <p className="hint">{texts.playsOn}</p> : null}
       {canHappen({ type: 'termAbove', term: 0 }, kit) ? <TermRule stops={stops} /> : null}
       {own.length === 0 ? null : (
         <ul className="own-stops">
