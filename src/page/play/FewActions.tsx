@@ -117,7 +117,8 @@ export function useLose() {
   const [isLosing, setLosing] = useState(false);
   const chosen = useSelected('message');
   useEffect(() => {
-    let isOpen = isLosing;
+    if (!isLosing) return;
+    let isOpen = true;
     // In each frame, because a message may be under way for only two of them.
     const lose = () => {
       const message = chosen || lastMessage(store.frame());
@@ -126,7 +127,7 @@ export function useLose() {
       setLosing(false);
       store.act({ type: 'drop', message });
     };
-    if (isLosing) lose();
+    lose();
     return store.subscribeFrame(() => queueMicrotask(lose));
   }, [isLosing, chosen, store]);
   return {
