@@ -164,3 +164,11 @@ test('a name, its number and the badge have room in a server of any size, also f
     }
   }
 });
+
+test('a low picture with long words keeps its ring wide', () => {
+  const options = { r: 30, beside: true, needsWords: true, roles: ['promised 999'], details: [''] };
+  const { places, lines } = layoutStage(5, { width: 390, height: 225 }, options);
+  const across = places.map(({ x }) => x);
+  expect(lines).toBe(1);
+  expect(Math.max(...across) - Math.min(...across)).toBeGreaterThan(195);
+});

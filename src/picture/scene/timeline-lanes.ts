@@ -353,7 +353,10 @@ export function followTime(shown: TimeWindow, before: number, time: number): Tim
 
 /** The window with another duration. It shows the run from its start if it can; else the play head stays in place. */
 export function withSpan(shown: TimeWindow, span: number, time: number): TimeWindow {
-  return time <= span * FAR ? firstWindow(time, span) : zoomWindow(shown, span / (shown.to - shown.from), time);
+  const isShown = time >= shown.from && time <= shown.to;
+  return time <= span * FAR || !isShown
+    ? firstWindow(time, span)
+    : zoomWindow(shown, span / (shown.to - shown.from), time);
 }
 
 /** Changes the duration of the window by `factor`. `about` stays in place, unless the start of the run prevents it. */

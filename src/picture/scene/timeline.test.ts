@@ -345,6 +345,10 @@ describe('the window', () => {
     );
   });
 
+  test('keeps the play head in view when a jump makes the run longer', () => {
+    expect(withSpan({ from: 0, to: ms(450) }, ms(1300), ms(5000))).toEqual({ from: ms(4090), to: ms(5390) });
+  });
+
   test('shows the run from its start again when its duration allows', () => {
     expect(withSpan({ from: ms(1200), to: ms(27_200) }, ms(3900), ms(1280))).toEqual({ from: 0, to: ms(3900) });
     expect(withSpan({ from: ms(4000), to: ms(6000) }, ms(1000), ms(5000))).toEqual({ from: ms(4500), to: ms(5500) });
