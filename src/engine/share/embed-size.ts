@@ -11,7 +11,11 @@ interface EmbedSize {
   least(height: number): string;
 }
 
-const CLUSTER: EmbedSize = { width: 640, height: 302, least: () => 'calc(494px - 30vw)' };
+const CLUSTER: EmbedSize = {
+  width: 640,
+  height: 302,
+  least: (height) => `max(${Math.min(height, 302)}px,494px - 30vw)`,
+};
 /** The question and its answers need room, too, and more of it in a narrower column. */
 const CHALLENGE: EmbedSize = { width: 640, height: 560, least: (height) => `max(${height}px,970px - 60vw)` };
 
