@@ -95,7 +95,7 @@ function Half({ trace, source, frame, differences, name, together, children }: H
   const violation = brokenBy(trace, frame.time);
   const marks = differences.map(({ server }) => `differs-${server}`).join(' ');
   return (
-    <section className={`beside-half ${marks}`} aria-label={name}>
+    <section className={`beside-half ${marks}${source === store.frames ? ' is-on-stage' : ''}`} aria-label={name}>
       <div className="beside-half__head">
         <h2>{name}</h2>
         {violation === null ? null : <BrokenMark violation={violation} />}
