@@ -17,6 +17,8 @@ export interface StepFacts {
   readonly told: string;
   /** Whether the server will say yes, if somebody has just told it what to say. */
   readonly yes: boolean;
+  /** All that apply in the step. */
+  readonly rules: readonly string[];
 }
 
 /** What a sentence about a message can name. */

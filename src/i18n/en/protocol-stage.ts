@@ -52,6 +52,7 @@ export const protocolStage = {
     backup: (n) => `copies S${n[0]}`,
     coordinator: () => 'coordinator',
     counting: (n) => `${n[0]} of ${n[1]} said yes`,
+    writingCommit: () => 'writes “commit”',
     tellingCommit: () => 'says “commit”',
     tellingAbort: () => 'calls it off',
     inDoubt: () => 'promised, waits',

@@ -322,7 +322,10 @@ export const protocols = {
     breakPromise: ({ s }) => `${s} is tired of waiting and calls the write off alone. It had promised not to.`,
     silenceIsYes: ({ s }) => `${s} takes silence for a yes.`,
     // Paxos.
-    ignoreValue: ({ s }) => `${s} ignores what others have accepted, and proposes its own value.`,
+    ignoreValue: ({ s, rules }) =>
+      rules.includes('proposeOwn')
+        ? `${s} ignores what others have accepted, and proposes its own value.`
+        : `${s} ignores what others have accepted. It has no value of its own, so it proposes nothing.`,
     adoptValue: ({ s, value }) =>
       `Somebody has accepted ${value} already. ${s} must propose that, whatever it wanted itself.`,
     lead: ({ s }) => `A majority has promised. While ${s} leads, each value takes one round instead of two.`,
@@ -503,7 +506,7 @@ export const protocols = {
     'nobody-knows': {
       title: 'Chosen, and nobody knows',
       see: 'A majority has accepted x=5, so it is chosen. But the one who counts is down.',
-      tryIt: 'Play on. Somebody will ask, and find out.',
+      tryIt: 'Play on. Who finds out what is chosen, and how?',
     },
     'late-proposer': {
       title: 'Too late for another value',

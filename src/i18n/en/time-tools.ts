@@ -141,7 +141,7 @@ export const timeTools = {
     go: 'Go there',
     nothing: 'nothing at that moment',
     /** The same sentence is about both. */
-    alike: (said: string): string => `In both: ${said}. What that sends or stores, or when, is not the same.`,
+    alike: (said: string): string => `The same step in both, but its messages or results differ: ${said}`,
     differ: (servers: readonly number[]): string =>
       servers.length === 0
         ? 'Each server is the same in both now.'

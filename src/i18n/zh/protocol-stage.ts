@@ -47,6 +47,7 @@ export const protocolStage: typeof english = {
     backup: (n) => `S${n[0]} 的副本`,
     coordinator: () => '协调者',
     counting: (n) => `${n[0]}/${n[1]} 票赞成`,
+    writingCommit: () => '正在写盘',
     tellingCommit: () => '通知提交',
     tellingAbort: () => '通知取消',
     inDoubt: () => '已准备，等结果',

@@ -249,7 +249,10 @@ export const protocols: typeof english = {
     stillInDoubt: ({ s }) => `${s} 回来了。承诺还在磁盘上，它得去问事务的结果。`,
     breakPromise: ({ s }) => `${s} 等得不耐烦，自己取消了事务。这违背了它的承诺。`,
     silenceIsYes: ({ s }) => `${s} 把没回话当成了同意。`,
-    ignoreValue: ({ s }) => `${s} 不管别人接受过什么，只提自己的值。`,
+    ignoreValue: ({ s, rules }) =>
+      rules.includes('proposeOwn')
+        ? `${s} 不管别人接受过什么，只提自己的值。`
+        : `${s} 不管别人接受过什么；它自己又没有值，所以什么也不提。`,
     adoptValue: ({ s, value }) => `已经有节点接受了 ${value}。${s} 不管自己想要什么，都得接着提它。`,
     lead: ({ s }) => `多数派都承诺了。只要还是 ${s} 领导，每个值走一轮就够，不用两轮。`,
     tooFewAnswered: ({ s }) => `${s} 收到的回复太少，换个更大的编号再试。`,
@@ -421,7 +424,7 @@ export const protocols: typeof english = {
     'nobody-knows': {
       title: '已经选定，却没人知道',
       see: '多数派接受了 x=5，它就已经选定。可是负责计数的节点宕机了。',
-      tryIt: '继续播放：总会有节点去问，然后得知结果。',
+      tryIt: '继续播放：谁会得知选定的是什么？怎么得知的？',
     },
     'late-proposer': {
       title: '来晚了，换不了值',

@@ -137,7 +137,7 @@ export const timeTools: typeof en = {
     first: (at) => `第一处差异在 ${formatInstant(at)}`,
     go: '前往',
     nothing: '那时什么也没有发生',
-    alike: (said) => `两边都是：${said}。但它发出或存下的内容、时间不完全一样。`,
+    alike: (said) => `两边是同一步，但发出的消息或结果不同：${said}`,
     differ: (servers) =>
       servers.length === 0 ? '现在每个节点在两边都一样。' : `现在不同的节点：${common.servers(servers)}。`,
     facet: (facet, servers) => `${facet === null ? '只在一边' : `${facet}不同`}：${common.servers(servers)}`,

@@ -3,11 +3,14 @@ import { defaultProtocolConfig } from '../../engine/protocols/definition';
 import { OTHER_PROTOCOLS } from '../../engine/protocols/list';
 import { kitOf } from '../../engine/protocols/loaded';
 import { type AnyRun, isBetweenServers, MILLISECOND, SECOND } from '../../engine/sim';
+import { frameAt } from '../../engine/trace/frame-at';
+import { createTrace } from '../../engine/trace/history';
 import type { Language } from '../../i18n';
 import { createTexts } from '../../i18n/all';
 import { protocols as en } from '../../i18n/en/protocols';
 import { protocols as zh } from '../../i18n/zh/protocols';
 import { chaosProtocolRun } from '../../lab/protocol-runs';
+import { protocolScenario } from '../../lessons/protocols';
 import { transitionsOf } from '../../testing/runs';
 import { ownTexts } from './own-texts';
 import { examplesOf, isEvent, messageSentence, reasonSentence, sentenceOf } from './protocol-words';
@@ -142,4 +145,24 @@ test('where a message is lost, a client is not taken for a server', () => {
   );
   expect(lost.length).toBeGreaterThan(0);
   for (const step of lost) expect(reasonSentence(en, 'zab', step)).toContain('a client');
+});
+
+test('in Paxos, whoever ignores what was accepted is not said to propose a value that it does not have', () => {
+  const { run } = protocolScenario('paxos', 'nobody-knows');
+  const config = { ...run.config, options: { ...run.config.options, off: ['adoptValue'] } };
+  const step = transitionsOf({ ...run, config }, SECOND).find(({ rules }) => rules.includes('ignoreValue'));
+  expect(step && sentenceOf(en, 'paxos', step)).toBe(
+    'S4 ignores what others have accepted. It has no value of its own, so it proposes nothing.',
+  );
+});
+
+test('in two-phase commit, a decision is not shown as made before it is on disk', () => {
+  const { run } = protocolScenario('two-phase-commit', 'all-say-yes');
+  const at = transitionsOf(run, SECOND).find(({ rules }) => rules.includes('commitWhenAll'))?.at ?? 0;
+  const shown = (time: number) => {
+    const [{ says, commitIndex }] = frameAt(createTrace(run), time).servers;
+    return [says?.state, commitIndex];
+  };
+  expect(shown(at)).toEqual(['writingCommit', 0]);
+  expect(shown(at + 5 * MILLISECOND)).toEqual(['tellingCommit', 1]);
 });

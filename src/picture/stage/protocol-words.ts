@@ -81,6 +81,7 @@ export const actionSentence = (texts: ProtocolTexts, action: AnyAction): string 
   texts.actionsDone[action.type]?.(
     factsOf({
       kind: 'action',
+      rules: [],
       server: 'server' in action ? action.server : null,
       flight: null,
       action,
@@ -89,7 +90,7 @@ export const actionSentence = (texts: ProtocolTexts, action: AnyAction): string 
     }),
   ) ?? '';
 
-function factsOf(step: Pick<Step, 'kind' | 'server' | 'flight' | 'action' | 'events' | 'after'>): StepFacts {
+function factsOf(step: Pick<Step, 'kind' | 'server' | 'flight' | 'action' | 'events' | 'after' | 'rules'>): StepFacts {
   const { server, flight, action, events } = step;
   const sent = events.flatMap((event) => (event.type === 'send' ? [event.flight.packet] : []));
   const decided = events.find((event) => event.type === 'decide');
@@ -119,6 +120,7 @@ function factsOf(step: Pick<Step, 'kind' | 'server' | 'flight' | 'action' | 'eve
     n: String(numbers[0] ?? ''),
     told: events.find((event) => event.type === 'own')?.text ?? news?.value ?? '',
     yes: action !== null && 'refuses' in action && action.refuses === false,
+    rules: step.rules,
   };
 }
 

@@ -1,3 +1,4 @@
+import type { Host } from '../../sim';
 import type { ProtocolDefinition, ServerLook } from '../definition';
 import { createKit } from '../kit';
 import { logsOf } from '../log';
@@ -48,11 +49,11 @@ export const TWO_PHASE_COMMIT: ProtocolDefinition<TwoPhaseCommit> = {
   ],
   createChecks,
   looks: ['plain', 'asks', 'doubts'],
-  factsOf: ({ id, server }, { hosts }) =>
-    id === COORDINATOR
-      ? coordinator(server, hosts.length - 1)
-      : participant(server, hosts[COORDINATOR - 1].server.last),
-  logOf: ({ server }) => logOf(server.log),
+  factsOf: (host, { hosts }) =>
+    host.id === COORDINATOR
+      ? coordinator(host, hosts.length - 1)
+      : participant(host.server, hosts[COORDINATOR - 1].server.last),
+  logOf: (host) => logOf(host.server.log, (record) => record === host.server.log && isWritingCommit(host)),
   marks: {
     Prepare: 'vote',
     Vote: ({ yes }) => (yes ? 'granted' : 'denied'),
@@ -75,11 +76,17 @@ export const TWO_PHASE_COMMIT: ProtocolDefinition<TwoPhaseCommit> = {
   }),
 };
 
-function coordinator({ asked }: TwoPhaseServer, participants: number): ServerLook {
+/** The decision does not count yet: a crash now would undo it. */
+const isWritingCommit = ({ id, server: { log }, durable, writeDoneAt }: Host<TwoPhaseCommit>): boolean =>
+  id === COORDINATOR && log?.type === 'commit' && log !== durable.log && Number.isFinite(writeDoneAt);
+
+function coordinator(host: Host<TwoPhaseCommit>, participants: number): ServerLook {
+  const { asked } = host.server;
   const voting = asked.find(({ decision }) => decision === null);
   if (voting !== undefined) return { look: 'asks', state: 'counting', numbers: [voting.yes.length, participants] };
   const telling = asked.at(-1);
   if (telling === undefined) return { look: 'leads', state: 'coordinator', numbers: [] };
+  if (isWritingCommit(host)) return { look: 'leads', state: 'writingCommit', numbers: [] };
   const state = telling.decision === 'commit' ? 'tellingCommit' : 'tellingAbort';
   return { look: 'leads', state, numbers: [telling.acks.length, participants] };
 }

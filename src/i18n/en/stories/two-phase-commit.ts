@@ -18,7 +18,7 @@ export const captions = {
       say: '{first} can. It writes its promise to disk, locks x and says yes. From now on it has to wait for the decision.',
     },
     decided: {
-      say: 'All {all} have said yes, so S1 writes down: commit. That settles it, even if nobody else knows yet.',
+      say: 'All {all} have said yes, so S1 writes down: commit. Once that is on disk, it is settled, even if nobody else knows yet.',
     },
     done: { say: 'Everybody has stored x=5 and released the lock. It took two rounds, and they all did the same.' },
     no: {

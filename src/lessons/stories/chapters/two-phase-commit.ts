@@ -48,7 +48,7 @@ export const chapter: Chapter = {
           when: rule('commitWhenAll'),
           section: GRAY,
           facts: (at) => ({ all: COUNT(at.who('inDoubt').length) }),
-          holds: (at) => at.who('inDoubt').length === 4 && at.who('tellingCommit').join() === '1',
+          holds: (at) => at.who('inDoubt').length === 4 && at.who('writingCommit').join() === '1',
         },
         {
           id: 'done',
