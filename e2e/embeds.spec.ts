@@ -538,7 +538,7 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
   expect(await poster).toBeGreaterThan(200);
   await expect(page.getByText(/^\d+ characters$/)).toBeVisible();
   for (const [kind, text] of [
-    ['Markdown', /\[A Raft cluster, running\.\]\(.*#scenario=two-leaders/],
+    ['Markdown', /\[Raft: Two leaders[^\]]*\]\(.*#scenario=two-leaders/],
     ['reveal.js', /data-src=/],
     ['Quarto', /\{=html\}/],
     ['Slidev', /autoplay=1/],

@@ -16,7 +16,7 @@ import { Button, Check, Segments, useSize } from '../../ui';
 import { protocolAddress, scenarioAddress } from '../route';
 import { whenReadable } from '../shared/address-book';
 import { Heading } from '../shared/Heading';
-import { Choices } from './Choices';
+import { Choices, SCENARIOS } from './Choices';
 import {
   type EmbedDraft,
   FIRST_DRAFT,
@@ -139,7 +139,12 @@ function Code({ draft, options, width, height, preview, shown, onChange }: CodeP
   const base = window.location.href.replace(/[^/]*([?#].*)?$/, '');
   const address = `${base}${embedAddress(options)}`;
   const isChallenge = draft.content === 'challenge';
-  const usual = isChallenge ? texts.captionChallenge : texts.captionOf(names[protocolShown(options)]);
+  const protocol = names[protocolShown(options)];
+  const scenario = useLater(draft.content === 'scenario' ? SCENARIOS : null).here?.find(
+    ({ value }) => value === draft.scenario,
+  );
+  const about = scenario === undefined ? texts.captionOf(protocol) : common.labelled(protocol, scenario.label);
+  const usual = isChallenge ? texts.captionChallenge : about;
   const caption = draft.caption.trim() || usual;
   const picture = usePreviewPicture(preview, shown, draft.kind === 'element' && draft.picture);
   const [slide, setSlide] = useState(nameOfSlide);

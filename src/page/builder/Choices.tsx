@@ -135,7 +135,7 @@ function TakeFromPreview({ onTake }: Pick<ChoicesProps, 'onTake'>) {
 }
 
 /** All scenarios by protocol, those that belong to a chapter included. */
-const SCENARIOS = later(async (language: Language) => {
+export const SCENARIOS = later(async (language: Language) => {
   const [{ idsOf }, speak, texts, titles, { names }] = await Promise.all([
     import('../../lessons/listed'),
     SPEECH.load(language),

@@ -7,6 +7,7 @@ import { createProbe } from '../../../engine/trace/seeking';
 import type { Trace } from '../../../engine/trace/trace';
 import { formatInstant, formatPercent, MORE, NOTES, SPOKEN, TIME_TOOLS, useSceneName, useTexts } from '../../../i18n';
 import { Button, Icon, SelectField } from '../../../ui';
+import { scenarioAddress } from '../../route';
 import { brokenSentence } from '../../shared/proof-text';
 import { downloadFile } from '../../shared/saving';
 import { useTeller } from '../../shared/tell/teller';
@@ -42,7 +43,7 @@ function useTitle(): (time: number) => string {
   const name = useSceneName(useStore((state) => state.session.scenario));
   const seed = useStore((state) => state.session.run.seed);
   const isChanged = useIsChanged();
-  return (time) => at(header.run(isChanged ? null : name, seed), formatInstant(time));
+  return (time) => at(isChanged && name !== null ? header.changed(name) : header.run(name, seed), formatInstant(time));
 }
 
 /** The latest notable event in a sentence; empty if there is none. */
@@ -120,7 +121,10 @@ function Pictures({ studio, address }: PicturesProps) {
   const texts = useTexts(TIME_TOOLS).share;
   const title = useTitle();
   const sentence = useSentence();
-  const shown = address.replace(/#.*$/, '');
+  const scenario = useStore(({ session }) => session.scenario);
+  // A link to the run itself is too long to be typed from a picture.
+  const place = useIsChanged() || scenario === null ? '' : scenarioAddress(scenario);
+  const shown = address.replace(/#.*$/, place);
   const { rulesOff, switches } = useTexts(MORE);
   const notes = useTexts(NOTES);
   const prepare: FilmingProps['prepare'] = async (trace, until) => {
