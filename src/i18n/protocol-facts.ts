@@ -17,6 +17,8 @@ export interface StepFacts {
   readonly told: string;
   /** Whether the server will say yes, if somebody has just told it what to say. */
   readonly yes: boolean;
+  /** What the coordinator had decided about the transaction before this step: commit, abort, or nothing. */
+  readonly decision: string;
   /** All that apply in the step. */
   readonly rules: readonly string[];
 }

@@ -99,7 +99,7 @@ export const stops = {
     switch (rule.type) {
       case 'leader':
         return say(
-          `${server(facts.server)} ${facts.term === 0 ? 'leads' : `is leader of ${names.number} ${facts.term}`}`,
+          `${server(facts.server)} ${facts.term === 0 ? 'leads' : `leads, with ${names.number} ${facts.term}`}`,
         );
       case 'commit':
         return say(facts.index === 0 ? names.commit : `${server(facts.server)} committed up to entry ${facts.index}`);

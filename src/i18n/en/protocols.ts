@@ -316,7 +316,8 @@ export const protocols = {
     callOff: ({ s, from }) =>
       `${s} remembers no yes of its own, and without one nobody may go ahead. It calls the write off and tells ${from}.`,
     answerInquiry: ({ s, from }) => `By now ${s} knows how the write ends, and tells ${from}.`,
-    forget: ({ s, n }) => `Everybody has confirmed how write #${n} ended. ${s} can forget about it.`,
+    forget: ({ s, n, decision }) =>
+      `Everybody has confirmed that write #${n} is ${decision === 'commit' ? 'committed' : 'called off'}. ${s} can forget about it.`,
     recover: ({ s }) => `${s} is back and reads its log. If no decision had reached the disk, the write is off.`,
     stillInDoubt: ({ s }) => `${s} is back. Its promise is still on its disk, so it asks how the write ended.`,
     breakPromise: ({ s }) => `${s} is tired of waiting and calls the write off alone. It had promised not to.`,

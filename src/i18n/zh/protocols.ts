@@ -244,7 +244,8 @@ export const protocols: typeof english = {
     repeatDecision: ({ s }) => `${s} 还没收齐确认，再通知一遍。`,
     callOff: ({ s, from }) => `${s} 不记得投过赞成票，而少了它这一票，谁都不该提交。它取消事务，并告诉 ${from}。`,
     answerInquiry: ({ s, from }) => `${s} 此时已经知道事务的结果，把它告诉 ${from}。`,
-    forget: ({ s, n }) => `所有节点都确认了事务 #${n} 的结果，${s} 不必再记着它。`,
+    forget: ({ s, n, decision }) =>
+      `所有节点都确认了事务 #${n} ${decision === 'commit' ? '已提交' : '已取消'}，${s} 不必再记着它。`,
     recover: ({ s }) => `${s} 回来后先读日志：决定没来得及落盘的事务，一律取消。`,
     stillInDoubt: ({ s }) => `${s} 回来了。承诺还在磁盘上，它得去问事务的结果。`,
     breakPromise: ({ s }) => `${s} 等得不耐烦，自己取消了事务。这违背了它的承诺。`,

@@ -9,6 +9,7 @@ import { loadProtocol } from '../../engine/protocols/loaded';
 import type { AnyRun } from '../../engine/sim';
 import { CLIENT, SPOKEN, TextsProvider } from '../../i18n';
 import { createTexts } from '../../i18n/all';
+import { protocolScenario } from '../../lessons/protocols';
 import { enableAct } from '../../testing/react-act';
 import { fakePage, loadToolsOf } from '../store/fake-page';
 import { StoreProvider } from '../store/react';
@@ -94,6 +95,20 @@ test.each(OTHER_PROTOCOLS)('the answer at which a run of %s opens is told in its
     await act(() => new Promise((done) => setTimeout(done, 100)));
     expect(host.textContent).toMatch(/client/i);
   });
+  await act(() => root.unmount());
+  store.dispose();
+});
+
+test('a write that is called off is announced as refused', async () => {
+  await Promise.all([loadProtocol('two-phase-commit'), CLIENT.load('en'), SPOKEN.load('en')]);
+  const { store, page } = fakePage();
+  store.openRun(protocolScenario('two-phase-commit', 'one-says-no').run, 0);
+  const host = document.createElement('div');
+  const root = createRoot(host);
+  await showIn(root, store);
+  await act(() => store.play());
+  for (let i = 0; i < 2000 && store.time() < 300_000; i++) await act(async () => page.pass(100));
+  expect(host.textContent).toContain('x←5: refused.');
   await act(() => root.unmount());
   store.dispose();
 });

@@ -4,6 +4,7 @@ import { CLIENT, SPOKEN, useTexts } from '../../i18n';
 import { viewpoint } from '../../picture/scene/geometry';
 import { loadTeller } from '../shared/tell/teller';
 import { useAppStore } from '../store';
+import { asTold } from './client/latest-operations';
 import { ownOperations } from './client/own-operations';
 
 /** Steps within this many milliseconds, as with a held key, are announced as one. */
@@ -109,7 +110,7 @@ function useAnswerWords(): ReactNode {
     let known = new Map<string, string>();
     return store.subscribeTransition((frame) => {
       const { session, playback } = store.getState();
-      const rows = ownOperations(session.trace, frame, OPERATIONS);
+      const rows = ownOperations(session.trace, frame, OPERATIONS).map((row) => asTold(row, session.trace.kit));
       const news = rows.filter((row) => DECIDED.includes(row.outcome) && known.get(row.key) !== row.outcome);
       known = new Map(rows.map(({ key, outcome: now }) => [key, now]));
       const { playing, moment } = playback;

@@ -86,11 +86,14 @@ export const actionSentence = (texts: ProtocolTexts, action: AnyAction): string 
       flight: null,
       action,
       events: [],
+      before: null,
       after: null,
     }),
   ) ?? '';
 
-function factsOf(step: Pick<Step, 'kind' | 'server' | 'flight' | 'action' | 'events' | 'after' | 'rules'>): StepFacts {
+function factsOf(
+  step: Pick<Step, 'kind' | 'server' | 'flight' | 'action' | 'events' | 'before' | 'after' | 'rules'>,
+): StepFacts {
   const { server, flight, action, events } = step;
   const sent = events.flatMap((event) => (event.type === 'send' ? [event.flight.packet] : []));
   const decided = events.find((event) => event.type === 'decide');
@@ -121,6 +124,8 @@ function factsOf(step: Pick<Step, 'kind' | 'server' | 'flight' | 'action' | 'eve
     told: events.find((event) => event.type === 'own')?.text ?? news?.value ?? '',
     yes: action !== null && 'refuses' in action && action.refuses === false,
     rules: step.rules,
+    decision:
+      (step.before as Carrier | null)?.asked?.find(({ transaction }) => transaction === numbers[0])?.decision ?? '',
   };
 }
 
@@ -193,6 +198,7 @@ interface Carrier {
   readonly view?: number;
   readonly transaction?: number;
   readonly acceptedEpoch?: number;
+  readonly asked?: readonly { readonly transaction: number; readonly decision: string | null }[];
   readonly yes?: boolean;
   readonly leader?: number;
 }

@@ -4,7 +4,7 @@ import { CLIENT, useTexts } from '../../../i18n';
 import { Icon } from '../../../ui';
 import { isSameList } from '../../shared/same';
 import { useFrame, useStore } from '../../store';
-import type { OperationRow } from './latest-operations';
+import { asTold, type OperationRow } from './latest-operations';
 import { shownOperations } from './own-operations';
 import './operations.css';
 
@@ -38,8 +38,8 @@ export function OperationList({ rows, count }: OperationListProps) {
 function Operation({ row }: { readonly row: OperationRow }) {
   const texts = useTexts(CLIENT);
   const isDone = row.outcome === 'ok' || row.outcome === 'read';
-  const { hasIndexes } = useStore(({ session }) => session.trace.kit);
-  const words = texts.outcome(hasIndexes ? row : { ...row, index: 0 });
+  const kit = useStore(({ session }) => session.trace.kit);
+  const words = texts.outcome(asTold(row, kit));
   return (
     <li className={isDone ? 'operation operation--done' : 'operation'}>
       <strong title={texts.written(row.command)}>{texts.written(row.command)}</strong>

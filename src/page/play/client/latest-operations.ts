@@ -2,6 +2,7 @@
 import { type Entry, isQuorum, membersOf, reachedByQuorum, type ServerId } from '../../../engine/raft';
 import { isCut } from '../../../engine/sim';
 import type { Frame, ServerView } from '../../../engine/trace/frame';
+import type { Kit } from '../../../engine/trace/kit';
 import { printOperation } from '../../shared/operation-text';
 
 export interface OperationRow {
@@ -32,6 +33,10 @@ export interface OperationRow {
   readonly age: number;
   readonly attempts: number;
 }
+
+/** A row as it is put into words: where clients learn no index, none is named. */
+export const asTold = (row: OperationRow, { hasIndexes }: Kit): OperationRow =>
+  hasIndexes ? row : { ...row, index: 0 };
 
 /** How many log entries are searched for a running operation. */
 const LOOK_BACK = 64;
