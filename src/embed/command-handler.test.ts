@@ -1,5 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
+import { PREPARED_PROTOCOLS } from '../engine/protocols/list';
 import { EMBED_DEFAULTS, type EmbedOptions } from '../engine/share/embed';
 import { runCommand } from './command-handler';
 import { createEmbed } from './model';
@@ -33,5 +34,19 @@ test('the host loads a new cluster with its own size and seed, and hears of a sc
     await expect(load({ protocol, scenario: 'nope' })).rejects.toThrow('There is no such scenario.');
     expect(embed.store.getState().session.run).toBe(run);
   }
+  embed.store.dispose();
+});
+
+test.each(PREPARED_PROTOCOLS)('%s: getState tells which server is down', async (protocol) => {
+  const options = { ...EMBED_DEFAULTS, protocol, servers: 3 };
+  const embed = createEmbed(visibility, options, await fetchContent(options));
+  await runCommand(embed, { type: 'act', action: { type: 'crash', server: 2 } }, host);
+  expect(await runCommand(embed, { type: 'getState' }, host)).toMatchObject({
+    servers: [
+      { id: 1, status: 'up' },
+      { id: 2, status: 'crashed' },
+      { id: 3, status: 'up' },
+    ],
+  });
   embed.store.dispose();
 });

@@ -42,7 +42,7 @@ interface Line {
   /** The number of a client's request. */
   readonly op: number;
   readonly status: string;
-  readonly state?: { readonly status?: string; readonly view?: number };
+  readonly state?: { readonly phase?: string; readonly view?: number };
 }
 
 /** An operation, from the moment in which the first replica has carried it out. */
@@ -115,9 +115,9 @@ function judge(lines: readonly string[]) {
     const replica = replicas.get(node);
     if (replica !== undefined && (kind === 'crash' || kind === 'restart')) replica.done = 0;
     if (replica !== undefined && state !== undefined) {
-      if (replica.status === 'recovering' && state.status === 'normal') counts.recoveries++;
+      if (replica.status === 'recovering' && state.phase === 'normal') counts.recoveries++;
       counts.views = Math.max(counts.views, state.view ?? 0);
-      replica.status = state.status ?? replica.status;
+      replica.status = state.phase ?? replica.status;
       replica.view = state.view ?? replica.view;
     }
     const heard = kind === 'recv' ? messages.get(Number(id)) : undefined;

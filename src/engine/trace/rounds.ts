@@ -48,7 +48,14 @@ const MOST = 40;
 
 /** The latest key moment, or the latest event that began or ended a round; null if nothing has happened yet. */
 export const latestAt = (trace: Trace, time: Microseconds): AnyTransition | null =>
-  findBefore(trace, time + 1, (step) => roundOf(trace, step) !== null || markOf(trace.kit, step) !== null);
+  findBefore(trace, time + 1, (step) => roundOf(trace, step) !== null || isMarkAt(trace, step, time));
+
+/** That a server joins an election is no news once it has left it again. */
+function isMarkAt({ kit, spans }: Trace, step: AnyTransition, time: Microseconds): boolean {
+  const mark = markOf(kit, step);
+  if (mark !== 'election' || step.server === null) return mark !== null;
+  return spans[step.server - 1].findLast(({ from }) => from <= time)?.role === 'candidate';
+}
 
 /** What began the round at an instant; null if nothing has happened yet. */
 export function roundAt(trace: Trace, time: Microseconds): AnyTransition | null {

@@ -47,7 +47,7 @@ export const VIEWSTAMPED_REPLICATION: ProtocolDefinition<ViewstampedReplication>
   },
   awaits: awaitedBy,
   stateOf: ({ server }) => ({
-    status: server.status,
+    phase: server.status,
     view: server.view,
     lastNormal: server.lastNormal,
     op: opOf(server.log),

@@ -13,3 +13,11 @@ test('among the causes, a crash is followed by its restart', () => {
   const steps = answer && tellInRounds(protocols).explain(trace, answer).steps;
   expect(steps?.map(({ text }) => text).join(' ')).toMatch(/S1 crashes.* S1 is back and reads its log.* By now S1/);
 });
+
+test('a server that joins an election late is told of only until it follows the winner', () => {
+  const trace = createTrace(protocolScenario('viewstamped-replication', 'forgotten-word').run);
+  transitionsBetween(trace, 0, 600 * MILLISECOND);
+  const rulesAt = (ms: number) => tellInRounds(protocols).headline(trace, ms * MILLISECOND)?.rules;
+  expect(rulesAt(240)).toContain('doViewChange');
+  expect(rulesAt(600)).toContain('startView');
+});
