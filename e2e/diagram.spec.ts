@@ -13,9 +13,12 @@ test('the space-time diagram: a link, causes and effects, the list, a click, and
   await page.keyboard.press('0');
 
   const list = diagram.getByRole('listbox', { name: 'Events in view' });
-  await expect(list.getByRole('option').first()).toHaveAccessibleName(/^20\sms/);
+  await expect(list.getByRole('option').first()).toHaveAttribute('aria-setsize', '208');
+  // The list is where the play head is.
+  await expect(list.getByRole('option').first()).toHaveAccessibleName(/^1,6\d\d\sms/);
   await list.focus();
   await page.keyboard.press('Home');
+  await expect(list.getByRole('option').first()).toHaveAccessibleName(/^20\sms/);
   await expect(active(page)).toHaveAttribute('aria-posinset', '1');
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
