@@ -7,6 +7,7 @@ import { kitOf } from '../engine/protocols/loaded';
 import { type AnyAction, type AnyRun, type AnyTransition, isBetweenServers, MILLISECOND, SECOND } from '../engine/sim';
 import { extend, simulateRun, traceOf } from '../engine/trace/history';
 import { calmProtocolRun, chaosProtocolRun } from '../lab/protocol-runs';
+import { protocolScenario } from '../lessons/protocols';
 import { carryOutPlan, crash, cut, decides, restart, rule, type ScenarioPlan, write } from '../lessons/protocols/plan';
 import { refuse } from '../lessons/protocols/two-phase-commit';
 import { instantIn } from '../lessons/stories/find';
@@ -209,6 +210,12 @@ test('paxos: the table of what is stored names the same promise as the picture, 
 });
 
 describe('zab', () => {
+  test('a proposal in the place of one that was carried out is not drawn as decided', () => {
+    const { run } = protocolScenario('zab', 'greatest-number');
+    const follower = (ms: number) => instantIn(run, 1, ms * MILLISECOND).view(1);
+    expect([follower(895).log.index, follower(895).commitIndex, follower(925).commitIndex]).toEqual([1, 0, 1]);
+  });
+
   test('who has agreed to a later epoch than the leader’s is not left out', () => {
     // S2 opens epochs 2 and 3, of which nobody hears. Then S1 and S3 begin their own epoch 2.
     const unheard = [

@@ -83,7 +83,8 @@ export const search = {
   shrinking: (actions: number) => `Found one. Shortening it: ${count(actions, 'action', 'actions')} so far`,
   found: (actions: number) =>
     `The search made a run ${actions === 0 ? 'without any failure' : `with ${count(actions, 'action', 'actions')}`}. This breaks in it:`,
-  none: (moves: number) => `Nothing broke in ${count(moves, 'step', 'steps')}. Another seed may find something.`,
+  none: (moves: number) =>
+    `Nothing broke in ${count(moves, 'step', 'steps')}. That proves nothing: some faults need a rare order of events. Try another seed.`,
   failed: (reason: string) => `The search stopped: ${reason}.`,
 };
 

@@ -50,7 +50,7 @@ export const ZAB: ProtocolDefinition<Zab> = {
   // Until a majority has its history, a leader takes no requests, and its epoch has not begun.
   numberOf: ({ server: { state, phase, acceptedEpoch } }) =>
     state === 'leading' && phase !== 'broadcast' ? 0 : acceptedEpoch,
-  logOf: ({ server: { history, delivered } }) => logOf(history, ({ index }) => index > (delivered?.index ?? 0)),
+  logOf: ({ server: { history, delivered } }) => logOf(history, ({ zxid }) => zxid > lastOf(delivered)),
   pledgeOf: ({ server: { acceptedEpoch } }) =>
     acceptedEpoch === 0 ? null : { state: 'agreed', numbers: [acceptedEpoch] },
   marks: {

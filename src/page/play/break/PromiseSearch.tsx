@@ -1,5 +1,5 @@
 import './break.css';
-import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
+import { type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { MILLISECOND } from '../../../engine/sim';
 import { MORE, NOTES, useTexts } from '../../../i18n';
 import type { BrokenRun } from '../../../lab';
@@ -16,11 +16,13 @@ const LEAD = 15 * MILLISECOND;
 export interface PromiseSearchProps {
   /** The rules that are left out. */
   readonly off: readonly string[];
+  /** Links to prepared runs that break without them, for when the search finds none. */
+  readonly known: ReactNode;
   readonly onClose: () => void;
 }
 
 /** Searches for a run that breaks a promise without these rules, and opens it on the stage. */
-export function PromiseSearch({ off, onClose }: PromiseSearchProps) {
+export function PromiseSearch({ off, known, onClose }: PromiseSearchProps) {
   const store = useAppStore();
   const words = useTexts(MORE).rules.search;
   const { id: protocol, switches } = useStore(({ session }) => session.trace.kit);
@@ -53,6 +55,7 @@ export function PromiseSearch({ off, onClose }: PromiseSearchProps) {
       }}
     >
       <HuntStatus state={state} most={searched === null ? 0 : allMovesOf(searched)} />
+      {state.phase === 'none' ? known : null}
       <p className="field__fault" aria-live="polite">
         {isFaulty ? words.seedFault : asked && isWhole ? words.nothingChosen : ''}
       </p>

@@ -34,12 +34,20 @@ export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
   const moment = useMomentHere();
   const task = useStore(({ view }) => view.task) ?? moment?.tries ?? '';
   const [first] = useState(() => all.find((id) => task.includes(switches[id].name)) ?? off[0]);
+  const known = off.map((id) => {
+    const scenario = breakingWithout(protocol, id);
+    return scenario === undefined ? null : (
+      <a key={id} href={scenarioAddress(scenario)} onClick={onClose}>
+        {words.shortestOf(switches[id].name)}
+      </a>
+    );
+  });
   // What a reader wrote has a search beside its code.
   const search =
     code === undefined ? (
       <>
         <p>{words.search.intro}</p>
-        <PromiseSearch key={off.join()} off={off} onClose={onClose} />
+        <PromiseSearch key={off.join()} off={off} known={known} onClose={onClose} />
       </>
     ) : null;
   if (all.length === 0) {
