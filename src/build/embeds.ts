@@ -72,7 +72,7 @@ export async function buildScript(name: string, early: EarlyFiles = {}, runs: Ru
 }
 
 /** Less than for the page: a post can have several embeds, and brings a page of its own. In bytes. */
-const REQUEST = 2_000;
+const REQUEST = 500;
 
 const PART = 'embed/[name]-[hash]';
 

@@ -23,6 +23,8 @@ const { theme, scale, allTools, language: choice } = loadSettings({ storage: bro
 const language = negotiateLanguage(choice, preferredLanguages());
 const layout = layoutFor(window.innerWidth, window.innerHeight);
 
+const FONTS = ['1em var(--font-ui)', '600 1em var(--font-ui)', '1em var(--font-voice)'];
+
 const root = document.getElementById('root') as HTMLElement;
 
 keepDrops();
@@ -66,10 +68,23 @@ async function showWhenHere(answer: Response): Promise<void> {
   document.head.append(...own);
   await Promise.all(styled);
   show(drawn.content);
+  // Styles now, the layout in the next frame: together they are a long task.
+  getComputedStyle(root).getPropertyValue('opacity');
+}
+
+/** The first text in each font is slow to lay out. That can be done while the drawing is on its way. */
+function warmUp(font: string): void {
+  const probe = document.createElement('p');
+  probe.style.cssText = `position: absolute; font: ${font}`;
+  probe.textContent = 'Raft S1';
+  root.after(probe);
+  probe.getBoundingClientRect();
+  probe.remove();
 }
 
 if (isUsual && route?.page === 'home' && route.run === null) {
   const drawn = document.querySelector<HTMLTemplateElement>(`template[lang="${language}"][data-form="${form}"]`);
   if (drawn !== null) show(drawn.content);
 }
+if (isDrawn) for (const font of FONTS) setTimeout(() => warmUp(font));
 drawing?.then(showWhenHere).catch(() => undefined);

@@ -24,7 +24,8 @@ const search: typeof enSearch = {
   shrinking: (actions) => `找到一例，正在精简：目前 ${formatNumber(actions)} 个操作`,
   found: (actions) =>
     `搜索找到了一个过程，${actions === 0 ? '没有任何故障' : `只需 ${formatNumber(actions)} 个操作`}，其中出的错是：`,
-  none: (moves) => `${formatNumber(moves)} 步之内没有性质被破坏。这不等于安全：有些错误要事件按罕见的顺序发生才会出现。可以换一个种子再试。`,
+  none: (moves) =>
+    `${formatNumber(moves)} 步之内没有性质被破坏。这不等于安全：有些错误要事件按罕见的顺序发生才会出现。可以换一个种子再试。`,
   failed: (reason) => `搜索中止：${reason}。`,
 };
 

@@ -11,7 +11,8 @@ export function askFor(files: readonly string[], sheets: 'preload' | 'stylesheet
     if (isSheet) link.as = 'style';
     link.crossOrigin = '';
     link.href = file;
-    document.head.append(link);
+    // A request takes a slow phone several milliseconds, so each has its own task.
+    setTimeout(() => document.head.append(link));
     return link;
   });
 }

@@ -17,6 +17,7 @@ export function browserEnvironment(
   });
   return {
     ...browserFrames(),
+    afterFrame: (callback) => setTimeout(callback),
     storage,
     location: window.location,
     history: window.history,

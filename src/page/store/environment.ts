@@ -27,6 +27,8 @@ export interface Environment {
   /** Requests one animation frame. The callback receives real time in milliseconds, on the scale of `now`. */
   requestFrame(callback: (now: number) => void): number;
   cancelFrame(id: number): void;
+  /** Runs something in a task of its own, once the frame is painted. */
+  afterFrame(callback: () => void): void;
   /** Real time in milliseconds. */
   now(): number;
   /** Null where storage is blocked. Methods may throw. */

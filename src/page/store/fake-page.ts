@@ -48,6 +48,7 @@ export function fakePage({ hash = '', reduced = false, storage = null as Environ
       return page.asked;
     },
     cancelFrame: (id) => frames.delete(id),
+    afterFrame: (callback) => callback(),
     now: () => page.now,
     storage,
     location: {

@@ -29,11 +29,17 @@ export function onFrame(core: Core, elapsed: number): void {
   } else if (playing && elapsed > 0) {
     advance(core, elapsed, elapsed * rate * MILLISECOND);
   }
-  const now = environment.now();
-  const isTick = core.publisher.publish(now, playing && !core.hasJumped);
+  const isSteady = playing && !core.hasJumped;
   core.hasJumped = false;
-  if (isTick) syncState(core);
-  else if (playing && isAddressDue(core)) syncAddress(core);
+  const tick = () => {
+    core.publisher.tick(environment.now(), isSteady);
+    syncState(core);
+  };
+  // On a slow phone, a tick and its painting are too long for one task.
+  if (!core.publisher.move(environment.now(), isSteady)) {
+    if (playing && isAddressDue(core)) syncAddress(core);
+  } else if (isSteady) environment.afterFrame(tick);
+  else tick();
 }
 
 /** Advances playback by one frame, and stops early where a stop rule applies. */

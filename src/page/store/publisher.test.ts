@@ -18,7 +18,9 @@ function playing(run = calm) {
     now += 17 + late;
     playhead.time += MILLISECOND;
     extend(trace, playhead.time);
-    return publisher.publish(now, true);
+    const isTick = publisher.move(now, true);
+    if (isTick) publisher.tick(now, true);
+    return isTick;
   };
   return { publisher, frame, now: () => now, time: () => playhead.time };
 }

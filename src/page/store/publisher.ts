@@ -46,13 +46,15 @@ export interface Publisher {
   /** The ticks before which something happened: at once, but not too often during playback. */
   subscribeTransition(listener: FrameListener): () => void;
   /**
-   * Notifies the listeners of what changed. Builds a frame only if somebody needs it.
+   * Notifies those who draw what moves. Builds a frame only if somebody needs it.
    *
    * @param now real time in milliseconds
-   * @param playing false notifies everybody at once, as after a jump
-   * @returns whether this is a tick, with which the React state should sync
+   * @param playing false waits for nothing, as after a jump
+   * @returns whether a tick is due
    */
-  publish(now: number, playing: boolean): boolean;
+  move(now: number, playing: boolean): boolean;
+  /** Notifies those who show what is read. The React state should sync with it. */
+  tick(now: number, playing: boolean): void;
 }
 
 /** What a group of listeners received last. */
@@ -90,7 +92,14 @@ export function createPublisher(playhead: Playhead): Publisher {
   const start = present(Number.NEGATIVE_INFINITY);
   const published = { time: start, frame: start, tick: start, settled: start };
   let interval = READING_INTERVAL;
-  let hasTicked = false;
+  let unpainted = 0;
+
+  const isDue = ({ trace, at, time }: Published, now: Published, playing: boolean) => {
+    if (!playing || trace !== now.trace || now.at - at >= interval) return true;
+    return now.at - at >= READING_INTERVAL && hasNewRole(trace, time, now.time);
+  };
+  const isNews = (now: Published, playing: boolean) =>
+    isDue(published.settled, now, playing) && happened(published.settled, now, playing);
 
   const notifyFrame = (now: Published, playing: boolean) => {
     if (onFrame.size === 0 || !isOther(published.frame, now)) return;
@@ -114,31 +123,29 @@ export function createPublisher(playhead: Playhead): Publisher {
     subscribeTime: (listener) => add(onTime, listener),
     subscribeTick: (listener) => add(onTick, listener),
     subscribeTransition: (listener) => add(onTransition, listener),
-    publish: (at, playing) => {
+    move: (at, playing) => {
       const now = present(at);
-      if (hasTicked) interval = clamp(REST.share * (at - published.tick.at - FRAME), READING_INTERVAL, REST.most);
-      hasTicked = false;
-      const isDue = ({ trace, at: last, time }: Published) => {
-        if (!playing || trace !== now.trace || at - last >= interval) return true;
-        return at - last >= READING_INTERVAL && hasNewRole(trace, time, now.time);
-      };
+      // A tick has been painted when the second frame after it begins.
+      if (--unpainted === 0)
+        interval = clamp(REST.share * (at - published.tick.at - 2 * FRAME), READING_INTERVAL, REST.most);
       if (isOther(published.time, now)) {
         published.time = now;
         for (const listener of onTime) listener(now.time);
       }
       notifyFrame(now, playing);
-      const isNews = isDue(published.settled) && happened(published.settled, now, playing);
-      if (!isNews && !isDue(published.tick)) return false;
+      return isNews(now, playing) || isDue(published.tick, now, playing);
+    },
+    tick: (at, playing) => {
+      const now = present(at);
       const isLater = isOther(published.tick, now);
       published.tick = now;
-      hasTicked = playing;
+      unpainted = playing ? 2 : 0;
       settle();
-      if (isNews) {
+      if (isNews(now, playing)) {
         published.settled = now;
         for (const listener of onTransition) listener(settled.frame);
       }
       if (isLater) for (const listener of onTick) listener(now.time);
-      return true;
     },
   };
 }

@@ -576,3 +576,16 @@ test('a disposed store requests nothing more', () => {
   store.dispose();
   expect(page.pending()).toBe(0);
 });
+
+test('what is read follows the frame while the run plays, and a jump at once', () => {
+  const { store, page, environment } = fakePage();
+  const waiting: (() => void)[] = [];
+  environment.afterFrame = (callback) => waiting.push(callback);
+  for (let i = 0; i < 30; i++) page.pass(16);
+  expect(store.settledFrame().time).toBeLessThan(store.time());
+  for (const callback of waiting.splice(0)) callback();
+  expect(store.settledFrame().time).toBe(store.time());
+  store.seek(900 * MS);
+  page.pass(16);
+  expect([store.settledFrame().time, waiting]).toEqual([store.time(), []]);
+});

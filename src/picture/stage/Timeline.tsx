@@ -104,7 +104,8 @@ export function Timeline(props: TimelineProps) {
     return settledOf(source).subscribe(settle);
   }, [view, source, driver, isRemote, isPainted]);
 
-  useEffect(() => {
+  // Before the next frame, or that would move the old window once more.
+  useLayoutEffect(() => {
     let before = source.current().time;
     return subscribeTime(source, (time) => {
       const inside = time >= window.from && time <= window.to;

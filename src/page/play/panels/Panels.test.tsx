@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { createRoot } from 'react-dom/client';
-import { afterAll, afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterAll, afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { emptyRun } from '../../../engine/protocols/config';
 import { loadProtocol } from '../../../engine/protocols/loaded';
 import { createRun } from '../../../engine/sim';
@@ -8,6 +8,7 @@ import { LECTURES, MORE, NOTES, TextsProvider } from '../../../i18n';
 import { createTexts } from '../../../i18n/all';
 import { fakePage } from '../../store/fake-page';
 import { StoreProvider } from '../../store/react';
+import { hunter } from '../break/hunter';
 import { Panels } from './Panels';
 
 const { store } = fakePage({ reduced: true });
@@ -79,4 +80,19 @@ test('bookmarks are offered to a lecture as long as there are any', async () => 
   store.newCluster(3);
   await vi.waitFor(() => expect(choices()).toHaveLength(0));
   expect(host.textContent).toContain('This moment');
+});
+
+test('a search that finds nothing leads to the prepared run', async () => {
+  const off = ['voteTwice'];
+  store.leaveOut(off);
+  const spies = [
+    vi.spyOn(hunter, 'searched').mockReturnValue({ protocol: 'raft', off, seed: 1 }),
+    vi.spyOn(hunter, 'state').mockReturnValue({ phase: 'none', moves: 10 }),
+  ];
+  onTestFinished(() => {
+    for (const spy of spies) spy.mockRestore();
+  });
+  store.showPanel('rules');
+  const link = () => host.querySelector('.break a')?.getAttribute('href');
+  await vi.waitFor(() => expect(link()).toBe('#scenario=break-voteTwice'), 20_000);
 });
