@@ -37,7 +37,9 @@ export async function loadScenarioMoments(
   const teller = await loadTeller(trace, language);
   const sees = words[id]?.sees;
   // Steps that are told one by one have few key moments.
-  const firsts = isToldInRounds(trace.kit) ? firstOfTheirKind(trace, to) : [];
+  const isTold = ({ at, server, seq }: AnyTransition) =>
+    server === null || teller.headline(trace, at, server)?.seq === seq;
+  const firsts = isToldInRounds(trace.kit) ? firstOfTheirKind(transitionsBetween(trace, 0, to).filter(isTold)) : [];
   return {
     title: names[id] ?? id,
     about: sees === undefined ? [] : [captioned(at, sees)],
@@ -50,9 +52,9 @@ const linkUpTo = (run: AnyRun, time: Microseconds): string =>
   encodeRun({ ...run, actions: run.actions.filter(({ at }) => at <= time) });
 
 /** The first step in which each rule applies, and in which a client asks again. */
-function firstOfTheirKind(trace: Trace, to: Microseconds): readonly AnyTransition[] {
+function firstOfTheirKind(steps: readonly AnyTransition[]): readonly AnyTransition[] {
   const seen = new Set<string>();
-  return transitionsBetween(trace, 0, to).filter((step) => {
+  return steps.filter((step) => {
     const { size } = seen;
     for (const rule of step.rules) seen.add(rule);
     if (requestNews(step)?.status === 'again') seen.add('again');

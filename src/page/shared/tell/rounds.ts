@@ -53,7 +53,7 @@ function createTeller(texts: ProtocolTexts): Teller {
         question: texts.why,
         why:
           sentenceOf(texts, trace.kit.id, transition, isNamed(clusterAt(trace, transition.at), transition)) ??
-          texts.start,
+          stepSentence(texts, trace.kit.id, transition),
         section: null,
         // Most readers see only the sentence, and a run that plays has no time to spare.
         get steps() {
