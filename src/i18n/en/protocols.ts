@@ -306,8 +306,7 @@ export const protocols = {
     keyLocked: ({ s, value }) =>
       `${s} says no to ${value}. It has promised an earlier write to the same key, and still waits.`,
     voteNo: ({ s, value }) => `${s} takes no writes for now. It says no to ${value}, and that is final.`,
-    commitWhenAll: ({ s }) =>
-      `Everybody has said yes. ${s} first puts “commit” on its disk, and only then tells the others.`,
+    commitWhenAll: ({ s }) => `Everybody has said yes. So ${s} writes “commit” to its disk.`,
     abortOnNo: ({ s }) => `One no is enough. ${s} calls the write off.`,
     abortOnSilence: ({ s }) => `A vote is missing, and ${s} has waited long enough. It calls the write off.`,
     obey: ({ s, n }) => `${s} hears the decision on write #${n} and follows it.`,
