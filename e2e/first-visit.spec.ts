@@ -45,6 +45,8 @@ test('on a first visit the servers remember a word after their leader crashes, a
   // Who tells another word first can go on, too.
   await page.getByRole('button', { name: 'Tell them' }).click();
   await expect(says).toContainText('Now it cannot be lost.');
+  // A sentence comes before its event. Presses in between would all happen before the word is confirmed.
+  await expect(live.locator('.word.is-kept', { hasText: 'figs' }).first()).toBeVisible();
   for (const _ of [1, 2]) {
     const name = await live.getByRole('button', { name: /^Crash S/ }).innerText();
     await live.getByRole('button', { name, exact: true }).click();
