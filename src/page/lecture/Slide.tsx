@@ -177,7 +177,7 @@ function SlideStage({ narrow }: { readonly narrow: boolean }) {
       {content.faults ? (
         <div className="slide__faults">
           <RulesOff className="slide__off" />
-          <Broken />
+          <Broken brief />
         </div>
       ) : null}
       <div ref={box} className="slide__zoom" style={{ transform }}>

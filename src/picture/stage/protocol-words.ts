@@ -48,8 +48,8 @@ export function sentenceOf(texts: ProtocolTexts, protocol: string, step: Step, i
 }
 
 /** The same for each step, however small. */
-export function stepSentence(texts: ProtocolTexts, protocol: string, step: Step): string {
-  const told = sentenceOf(texts, protocol, step);
+export function stepSentence(texts: ProtocolTexts, protocol: string, step: Step, isNamed = false): string {
+  const told = sentenceOf(texts, protocol, step, isNamed);
   if (told !== null) return told;
   const { kind, flight } = step;
   if (kind === 'diskWrite') return texts.written(factsOf(step));

@@ -9,9 +9,9 @@ const BrokenMark = lazyComponent<BrokenMarkProps>(
   [NOTES],
 );
 
-/** Marks the promise that the run on stage has broken, if any. */
-export function Broken() {
+/** Marks the promise that the run on stage has broken, if any. `brief`: only the first, from which others may follow. */
+export function Broken({ brief = false }: { readonly brief?: boolean }) {
   const violation = useBroken();
   const first = useStore(({ session }) => violationsOf(session.trace)[0]);
-  return violation === null ? null : <BrokenMark violation={violation} first={first} />;
+  return violation === null ? null : <BrokenMark violation={brief ? first : violation} first={first} />;
 }

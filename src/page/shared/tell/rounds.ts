@@ -51,9 +51,7 @@ function createTeller(texts: ProtocolTexts): Teller {
       let steps: readonly ToldStep[] | undefined;
       return {
         question: texts.why,
-        why:
-          sentenceOf(texts, trace.kit.id, transition, isNamed(clusterAt(trace, transition.at), transition)) ??
-          stepSentence(texts, trace.kit.id, transition),
+        why: stepSentence(texts, trace.kit.id, transition, isNamed(clusterAt(trace, transition.at), transition)),
         section: null,
         // Most readers see only the sentence, and a run that plays has no time to spare.
         get steps() {
