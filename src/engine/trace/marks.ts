@@ -1,5 +1,5 @@
 /** What a trace remembers of its whole past: the roles of the servers, and key moments for navigation. */
-import type { AnyAction, AnyTransition, Cluster, ProtocolTypes } from '../sim';
+import type { AnyAction, AnyTransition, Cluster, Microseconds, ProtocolTypes } from '../sim';
 import { hasNewSnapshot, isCandidacy, isDecision, isLeaderChange } from './changes';
 import type { Kit } from './kit';
 import type { Mark, MarkType, RoleSpan, Trace } from './trace';
@@ -13,6 +13,10 @@ export function startSpans<P extends ProtocolTypes>(kit: Kit<P>, start: Cluster<
     return [{ server: host.id, status: 'up', role, term, from: 0, to: Number.POSITIVE_INFINITY }];
   });
 }
+
+/** The one of a server's spans that holds an instant, unless it has been dropped. */
+export const spanAt = (spans: readonly RoleSpan[], time: Microseconds): RoleSpan | undefined =>
+  spans.findLast(({ from }) => from <= time);
 
 export function noteSpan(trace: Trace, transition: AnyTransition): void {
   const { after, at, server, action } = transition;

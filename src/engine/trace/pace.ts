@@ -8,7 +8,7 @@ import { type AnyCluster, type AnyTransition, isBetweenServers, MILLISECOND, typ
 import { commitChange, truncation } from './changes';
 import { transitionsBetween } from './history';
 import type { Kit } from './kit';
-import { markOf } from './marks';
+import { markOf, spanAt } from './marks';
 import { isSameRound, isToldInRounds, roundOf } from './rounds';
 import type { MarkType, Trace } from './trace';
 
@@ -99,7 +99,7 @@ function tempoOf({ keyframes: [{ timing }] }: Trace, isLed: boolean): number {
 /** Whether a running server believes at an instant that it leads. */
 function isLedAt({ spans }: Trace, time: Microseconds): boolean {
   return spans.some((all) => {
-    const span = all.findLast(({ from }) => from <= time);
+    const span = spanAt(all, time);
     return span?.role === 'leader' && span.status === 'up';
   });
 }

@@ -3,7 +3,7 @@ import type { AnyTransition, Microseconds } from '../sim';
 import { type RequestNews, requestNews } from './changes';
 import { transitionAt } from './history';
 import type { Kit } from './kit';
-import { markOf } from './marks';
+import { markOf, spanAt } from './marks';
 import { findBefore } from './seeking';
 import type { Trace } from './trace';
 
@@ -54,7 +54,7 @@ export const latestAt = (trace: Trace, time: Microseconds): AnyTransition | null
 function isMarkAt({ kit, spans }: Trace, step: AnyTransition, time: Microseconds): boolean {
   const mark = markOf(kit, step);
   if (mark !== 'election' || step.server === null) return mark !== null;
-  return spans[step.server - 1].findLast(({ from }) => from <= time)?.role === 'candidate';
+  return spanAt(spans[step.server - 1], time)?.role === 'candidate';
 }
 
 /** What began the round at an instant; null if nothing has happened yet. */

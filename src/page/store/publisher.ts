@@ -7,6 +7,7 @@ import type { Microseconds } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame';
 import { frameAt } from '../../engine/trace/frame-at';
 import { clusterAt } from '../../engine/trace/history';
+import { spanAt } from '../../engine/trace/marks';
 import type { Trace } from '../../engine/trace/trace';
 import type { Playhead } from './playhead';
 
@@ -161,7 +162,7 @@ function happened(published: Published, now: Published, playing: boolean): boole
 
 /** Whether a server has changed its role, its term or its status between two instants. */
 function hasNewRole({ spans }: Trace, after: Microseconds, upTo: Microseconds): boolean {
-  return spans.some((each) => (each.findLast(({ from }) => from <= upTo)?.from ?? 0) > after);
+  return spans.some((each) => (spanAt(each, upTo)?.from ?? 0) > after);
 }
 
 /** No message is in flight or has just arrived. */
