@@ -477,7 +477,7 @@ export const protocols = {
     'one-knows': {
       title: 'Only one has heard the decision',
       see: 'S1 is down, but S2 has heard that it is a yes. S4 asks around, and S2 tells it.',
-      tryIt: 'Step back a little, and crash S2 before it can tell anybody.',
+      tryIt: 'Go back a step, and crash S2 before it can tell anybody.',
     },
     'promise-survives': {
       title: 'A promise survives a crash',
@@ -527,7 +527,7 @@ export const protocols = {
     'one-leader': {
       title: 'A leader saves a round',
       see: 'S4 asked once, for all values to come. Now each takes a single round, as in Raft.',
-      tryIt: 'Crash S4 and write again.',
+      tryIt: 'Crash S4. Write again once another leads.',
     },
     'next-leader': {
       title: 'The next leader finishes the work',
@@ -592,7 +592,7 @@ export const protocols = {
     'blank-memory': {
       title: 'A server forgets everything',
       see: 'S3 came back with nothing. Three servers have told it where things stand, and S1 has sent the log.',
-      tryIt: 'Crash S3 again, and S1 before it can answer.',
+      tryIt: 'Crash S3 and restart it. Then crash S1 before it can answer.',
     },
     'primary-returns': {
       title: 'The old primary comes back',
@@ -613,7 +613,7 @@ export const protocols = {
     'forgotten-promise': {
       title: 'A promise that is not on disk',
       see: 'S2 said yes before it had written that down. After its crash it knows nothing of x=5, but the others have it.',
-      tryIt: 'Under Rules, put the rule back. How much longer does S2 take to answer?',
+      tryIt: 'Under Rules, put the rule back. Does S2 still say yes before it crashes?',
     },
     'nobody-waits': {
       title: 'Nobody waits',
@@ -628,7 +628,7 @@ export const protocols = {
     'lost-value': {
       title: 'Accepted, but not on disk',
       see: 'S2 said “accepted” and crashed before it was on disk. S1 counts it, though only S1 itself has x=5.',
-      tryIt: 'Under Rules, put the rule back, and crash S2 just as early.',
+      tryIt: 'Under Rules, put the rule back. Does S2 still answer before it crashes?',
     },
     'broken-promise': {
       title: 'Promises don’t count',
@@ -658,7 +658,7 @@ export const protocols = {
     'alone-in-view': {
       title: 'The primary does not wait',
       see: 'S1 was cut off, and said “done” to x=5 all alone. S2 leads now, and has never heard of it.',
-      tryIt: 'Under Rules, put the rule back. What does the client hear now?',
+      tryIt: 'Under Rules, put the rule back. Does S1 still say “done”?',
     },
     'missed-write': {
       title: 'The next primary trusts itself',
@@ -673,12 +673,12 @@ export const protocols = {
     'forgotten-word': {
       title: 'A word that its speaker forgot',
       see: 'S3 sent its log for view 1, crashed, and came back to view 0, where x=5 was stored. Its old message still counts, so S2 begins view 1 without x=5.',
-      tryIt: 'Under Rules, put the rule back. The paper lacks it. The gap was found years later.',
+      tryIt: 'Under Rules, put the rule back. The protocol’s paper lacks it; the gap was found years later.',
     },
     'minority-commits': {
       title: 'One server is enough',
       see: 'S3 was cut off, and said “done” to x=5 all alone. The others have x=7 in the same place.',
-      tryIt: 'Under Rules, put the rule back. What does the client of S3 hear now?',
+      tryIt: 'Under Rules, put the rule back. Does S3 still say “done”?',
     },
   } as Readonly<Record<string, { readonly title: string; readonly see: string; readonly tryIt: string }>>,
 };

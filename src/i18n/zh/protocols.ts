@@ -395,7 +395,7 @@ export const protocols: typeof english = {
     'one-knows': {
       title: '只有一个节点听到了决定',
       see: 'S1 宕机了，不过 S2 已经听到“提交”。S4 四处打听，S2 就告诉了它。',
-      tryIt: '退回去一点，趁 S2 还没告诉别人，让它也宕机。',
+      tryIt: '退回一步，趁 S2 还没告诉别人，让它也宕机。',
     },
     'promise-survives': {
       title: '宕机也忘不掉的承诺',
@@ -445,7 +445,7 @@ export const protocols: typeof english = {
     'one-leader': {
       title: '有了领导者，少走一轮',
       see: 'S4 一次就为以后所有的值征得了承诺。现在每个值只要一轮，跟 Raft 一样。',
-      tryIt: '让 S4 宕机，再写一次。',
+      tryIt: '让 S4 宕机。等别的节点接手，再写一次。',
     },
     'next-leader': {
       title: '下一任领导者先收尾',
@@ -510,7 +510,7 @@ export const protocols: typeof english = {
     'blank-memory': {
       title: '一个节点什么都忘了',
       see: 'S3 回来时脑子里一片空白。三个节点告诉它现在的情况，S1 还把日志发给了它。',
-      tryIt: '让 S3 再宕机一次，并且赶在 S1 回话之前让 S1 也宕机。',
+      tryIt: '让 S3 宕机后重启，再赶在 S1 回话之前让 S1 宕机。',
     },
     'primary-returns': {
       title: '前任主节点回来了',
@@ -531,7 +531,7 @@ export const protocols: typeof english = {
     'forgotten-promise': {
       title: '没写进磁盘的承诺',
       see: 'S2 还没写好 prepare 日志就投了赞成票。宕机以后，它不记得 x=5，别的节点却都有。',
-      tryIt: '恢复去掉的规则。S2 的回复要晚多久？',
+      tryIt: '恢复去掉的规则。S2 还来得及在宕机前投赞成票吗？',
     },
     'nobody-waits': {
       title: '谁都不肯等',
@@ -546,7 +546,7 @@ export const protocols: typeof english = {
     'lost-value': {
       title: '接受了，却没写进磁盘',
       see: 'S2 说“接受了”，还没写进磁盘就宕机。S1 照样算它一份，其实只有 S1 自己有 x=5。',
-      tryIt: '恢复去掉的规则，再让 S2 同样早地宕机。',
+      tryIt: '恢复去掉的规则。S2 还来得及在宕机前回复吗？',
     },
     'broken-promise': {
       title: '承诺不算数',
@@ -576,7 +576,7 @@ export const protocols: typeof english = {
     'alone-in-view': {
       title: '主节点不等别人',
       see: 'S1 断了网，独自对 x=5 说“写好了”。现在 S2 是主节点，从没听说过它。',
-      tryIt: '恢复去掉的规则。现在客户端听到什么？',
+      tryIt: '恢复去掉的规则。S1 还会回复“写好了”吗？',
     },
     'missed-write': {
       title: '新主节点只信自己',
@@ -591,12 +591,12 @@ export const protocols: typeof english = {
     'forgotten-word': {
       title: '说过又忘掉的话',
       see: 'S3 为视图 1 交出了日志，随后宕机，又回到视图 0，x=5 就存在那里。可是它先前的话还算数，S2 开始视图 1 时便没有 x=5。',
-      tryIt: '恢复去掉的规则。论文里没有它，几年后才有人发现这个漏洞。',
+      tryIt: '恢复去掉的规则。协议的论文里没有它，几年后才有人发现这个漏洞。',
     },
     'minority-commits': {
       title: '一个节点就够了',
       see: 'S3 断了网，独自对 x=5 说“写好了”。别的节点在同一个位置写的是 x=7。',
-      tryIt: '恢复去掉的规则。现在 S3 的客户端听到什么？',
+      tryIt: '恢复去掉的规则。S3 还会回复“写好了”吗？',
     },
   },
 };
