@@ -137,7 +137,7 @@ export function useLose() {
   };
 }
 
-/** Undoes the last action in the run on stage, or else goes back to its start. */
+/** Undoes the last action in the run on stage, or else goes to the key moment before. */
 export function useGoBack() {
   const store = useAppStore();
   return { enabled: useEntry('toStart').enabled, run: () => store.goBack() };

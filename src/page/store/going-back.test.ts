@@ -3,6 +3,9 @@ import { emptyRun } from '../../engine/protocols/config';
 import { PREPARED_PROTOCOLS } from '../../engine/protocols/list';
 import { loadProtocol } from '../../engine/protocols/loaded';
 import { type Action, type AnyRun, createRun } from '../../engine/sim';
+import { markBefore } from '../../engine/trace/seeking';
+import { protocolScenario } from '../../lessons/protocols';
+import { instantIn } from '../../lessons/stories/find';
 import { loadTools } from './browser';
 import { fakePage } from './fake-page';
 import { links } from './links';
@@ -43,13 +46,24 @@ test.each(PREPARED_PROTOCOLS)('%s: one goes back in the run on stage, whatever s
     store.goBack();
     expect([runOf(store), store.time()]).toEqual([opened, 90 * MS]);
     store.goBack();
-    expect([runOf(store), store.time()]).toEqual([opened, 0]);
+    const mark = markBefore(store.getState().session.trace, 90 * MS);
+    expect([runOf(store), store.time()]).toEqual([opened, mark?.at ?? 0]);
     // Undo still returns to the earlier run, and there one can go back, too.
     store.undo();
     expect(runOf(store)).toBe(left);
     store.goBack();
     expect(runOf(store)).toBe(run);
   }
+});
+
+test('in a scenario one goes back a step, to where the one who knows has told nobody', async () => {
+  await loadProtocol('two-phase-commit');
+  const { run: known, moment } = protocolScenario('two-phase-commit', 'one-knows');
+  const store = await paused(0);
+  store.openRun(known, moment, 'known');
+  store.goBack();
+  store.act(crash(2));
+  expect(instantIn(runOf(store), 1, 2000 * MS).who('inDoubt')).toEqual([3, 4, 5]);
 });
 
 test('going back takes out the last action that came with a run, not the run', async () => {

@@ -2,10 +2,10 @@
 import { LIMITS } from '../../engine/share/limits';
 import { type Bookmark, withBookmarks } from '../../engine/sim';
 import { type Core, notify, type Past, patch, syncAddress } from './core';
-import { pause, seek } from './playback';
+import { stepMark } from './playback';
 import { undoTo, withBranch } from './session';
 
-/** Undoes the last action in the run on stage, else goes to its start. */
+/** Undoes the last action in the run on stage, else goes to the key moment before. */
 export function goBack(core: Core): void {
   const { past, opened } = core;
   const { actions } = core.state.getState().session.run;
@@ -14,8 +14,7 @@ export function goBack(core: Core): void {
   if (past[before]?.opened === opened) returnTo(core, past[before]);
   else if (!undoTo(core, undefined)) {
     core.past = past;
-    pause(core);
-    seek(core, 0);
+    stepMark(core, -1);
   }
 }
 
