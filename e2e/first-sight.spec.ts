@@ -90,3 +90,14 @@ test('one panel is open, and all tools are one button away and stay', async ({ p
   await expect(client).toBeVisible();
   await expect(page.getByRole('button', { name: 'All tools' })).toHaveAttribute('aria-pressed', 'true');
 });
+
+test('a scenario’s question stays while the run plays again with the rule', async ({ page }) => {
+  await open(page, '#protocol=paxos&scenario=own-value');
+  const question = page.locator('.moment__tries');
+  await page.getByRole('button', { name: 'Rules…' }).click();
+  await page.getByRole('checkbox', { name: 'Propose what others have accepted' }).check();
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('region', { name: 'Why' })).toContainText('S1 picks the number');
+  await expect(question).toHaveText(/What does S3 propose now\?$/);
+  await expect(question).toBeVisible();
+});

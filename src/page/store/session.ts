@@ -30,7 +30,7 @@ import { isMotionReduced, pause, play } from './playback';
 import { placePlayhead, TIME_MAX } from './playhead';
 import { canDo, refusal } from './refusal';
 import { violationBetween } from './safety';
-import type { Branch, BranchName, PageSession, SavedBranches } from './state';
+import type { Branch, BranchName, MomentTime, PageSession, SavedBranches } from './state';
 
 /** When the user acts in the past, a future shorter than this is dropped: one second of watching at 1/20. */
 const BLINK: Microseconds = 50_000;
@@ -39,6 +39,9 @@ const BLINK: Microseconds = 50_000;
 const FRAME: Microseconds = 16_667;
 /** Too short to notice even at the slowest speed. */
 const NEAR: Microseconds = 500;
+
+/** A task that has been begun, and stands at every instant. */
+const THROUGHOUT: MomentTime = { from: 0, at: 0, until: Number.POSITIVE_INFINITY, followed: true, isAsked: true };
 
 const UNDO_MAX = 100;
 const BRANCHES_MAX = 50;
@@ -262,15 +265,18 @@ export function newCluster(core: Core, servers: number, seed: number | null = nu
 /**
  * Leaves out exactly these rules: from the play head on or, if the protocol cannot change while it runs, in the same run
  * from its start. Other branches keep their rules.
+ *
+ * @param isInvited the scenario asks for it, so its question stays while the run plays again
  */
-export function leaveOut(core: Core, off: readonly string[]): void {
+export function leaveOut(core: Core, off: readonly string[], isInvited = false): void {
   const { session } = core.state.getState();
   if (canDo(session.trace.kit, 'setOptions')) {
     const { options } = clusterAt(session.trace, core.playhead.time);
     act(core, { type: 'setOptions', options: { ...options, off } } as AnyAction, false);
     return;
   }
-  replaceRun(core, withoutRules(session.run, off), 0);
+  replaceRun(core, withoutRules(session.run, off), 0, isInvited ? session.scenario : null);
+  if (isInvited) patch(core, 'playback', { moment: THROUGHOUT });
   patch(core, 'session', { branches: session.branches, current: session.current });
   playUnlessStill(core);
 }

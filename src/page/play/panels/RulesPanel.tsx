@@ -9,6 +9,7 @@ import { lazyComponent } from '../../shared/lazy';
 import { useAppStore, useFrame, useStore } from '../../store';
 import type { PromiseSearchProps } from '../break/PromiseSearch';
 import { useMomentHere } from '../MomentCaption';
+import { panelsIn } from '../panels-in';
 import { measurer } from './measurer';
 
 /** Plays many clusters, in threads. */
@@ -21,7 +22,7 @@ const PromiseSearch = lazyComponent<PromiseSearchProps>(
 export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
   const store = useAppStore();
   const { rules: words, switches } = useTexts(MORE);
-  const { list } = useTexts().common;
+  const { common, actions } = useTexts();
   const { id: protocol, switches: all, topics = { all } } = useStore(({ session }) => session.trace.kit);
   const code = useStore(({ session }) => session.run.config.code);
   const off = useFrame(useCallback((frame: Frame) => frame.options.off, []));
@@ -34,6 +35,8 @@ export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
   const moment = useMomentHere();
   const task = useStore(({ view }) => view.task) ?? moment?.tries ?? '';
   const [first] = useState(() => all.find((id) => task.includes(switches[id].name)) ?? off[0]);
+  const isInvited = panelsIn(moment?.tries ?? '', actions).includes('rules');
+  const leaveOut = (rules: readonly string[]) => store.leaveOut(rules, isInvited);
   const known = off.map((id) => {
     const scenario = breakingWithout(protocol, id);
     return scenario === undefined ? null : (
@@ -62,10 +65,10 @@ export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
     <div className="panel-stack">
       <p>{words.intro}</p>
       <p className={off.length > 0 ? 'warning' : undefined} role="status">
-        {words.count(off.length, all.length)} {list(off.map((id) => switches[id].name))}
+        {words.count(off.length, all.length)} {common.list(off.map((id) => switches[id].name))}
       </p>
       <div className="wrap">
-        <Button disabled={off.length === 0} onClick={() => store.leaveOut([])}>
+        <Button disabled={off.length === 0} onClick={() => leaveOut([])}>
           {words.allOn}
         </Button>
         <Button disabled={off.length === 0} onClick={fresh}>
@@ -81,7 +84,7 @@ export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
               <Rule
                 id={id}
                 on={!off.includes(id)}
-                onChange={(on) => store.leaveOut(all.filter((one) => (one === id ? !on : off.includes(one))))}
+                onChange={(on) => leaveOut(all.filter((one) => (one === id ? !on : off.includes(one))))}
               />
               <RuleFoot id={id} scenario={breakingWithout(protocol, id)} onClose={onClose} />
             </div>
