@@ -108,7 +108,7 @@ export const stops = {
       case 'violation':
         return say('a safety property broke');
       case 'termAbove':
-        return say(`${server(facts.server)} began ${names.number} ${facts.term}`);
+        return say(`${server(facts.server)} reached ${names.number} ${facts.term}`);
       case 'role':
         return say(
           `${server(facts.server)} is ${names.roles[rule.role]}${facts.term === 0 ? '' : ` in ${names.number} ${facts.term}`}`,

@@ -80,5 +80,5 @@ export const protocolStage = {
     ownLeads: () => 'leads',
     ownRests: () => '',
   } as Readonly<Record<string, (numbers: readonly (number | string)[]) => string>>,
-  start: 'The servers have just started.',
+  start: 'The servers are running. Nothing has happened yet.',
 };

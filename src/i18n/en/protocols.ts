@@ -119,7 +119,7 @@ export const protocols = {
     confirmed: promise(
       'Durability',
       'Whoever takes the lead has everything that a client was told is stored.',
-      'a client was told that its value is stored, and it is gone',
+      'a client was told that its value is stored, but the new leader lacks it',
     ),
     primaryOrder: promise(
       'Primary order',
@@ -333,7 +333,8 @@ export const protocols = {
     tooFewAnswered: ({ s }) => `${s} has too few answers. It tries again with a higher number.`,
     tryAgain: ({ s }) => `Somebody came with a higher number. ${s} has to start over.`,
     prepare: ({ s, n }) => `${s} picks the number ${n} and asks: will you ignore all lower ones?`,
-    promise: ({ s, n }) => `${s} promises to ignore everything below ${n}.`,
+    promise: ({ s, n, value }) =>
+      `${s} promises to ignore everything below ${n}.${value === '' ? '' : ` It already has ${value}.`}`,
     refuse: ({ s, n }) => `${s} refuses ${n}. It has already promised a higher number.`,
     proposeOwn: ({ s, value }) => `${s} holds the promises of a majority, and proposes ${value}.`,
     accept: ({ s, value }) => `${s} accepts ${value || 'an empty value'}.`,

@@ -82,7 +82,7 @@ const stops: typeof enStops = {
       case 'violation':
         return say('安全性被破坏');
       case 'termAbove':
-        return say(who, `开始${names.number} ${facts.term}`);
+        return say(who, `进入${names.number} ${facts.term}`);
       case 'role':
         return say(
           who,

@@ -75,5 +75,5 @@ export const protocolStage: typeof english = {
     ownLeads: () => '领导者',
     ownRests: () => '',
   },
-  start: '各节点刚刚启动。',
+  start: '各节点正在运行，还没有发生什么事。',
 };

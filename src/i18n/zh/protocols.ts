@@ -84,7 +84,7 @@ export const protocols: typeof english = {
     confirmed: promise(
       '持久性',
       '凡是对客户端说过“已存好”的数据，接任的节点一条不少。',
-      '客户端得到过“已存好”的回复，数据却丢了',
+      '客户端得到过“已存好”的回复，接任的节点却没有这条数据',
     ),
     primaryOrder: promise('主节点顺序', '领导者写下的内容，节点一条也不会跳过。', '有节点跳过了领导者写下的内容'),
     onePrimary: promise('主节点唯一', '每个视图只开始一次。', '同一个视图开始了两次'),
@@ -259,7 +259,7 @@ export const protocols: typeof english = {
     tooFewAnswered: ({ s }) => `${s} 收到的回复太少，换个更大的编号再试。`,
     tryAgain: ({ s }) => `有人拿出了更大的编号，${s} 得重新来过。`,
     prepare: ({ s, n }) => `${s} 选了编号 ${n}，问大家：能不能不再理会更小的编号？`,
-    promise: ({ s, n }) => `${s} 承诺：编号小于 ${n} 的，一概不理。`,
+    promise: ({ s, n, value }) => `${s} 承诺：编号小于 ${n} 的，一概不理。${value === '' ? '' : `它已经有 ${value}。`}`,
     refuse: ({ s, n }) => `${s} 拒绝编号 ${n}：它已经向更大的编号承诺过了。`,
     proposeOwn: ({ s, value }) => `${s} 手里有多数派的承诺，于是提议 ${value}。`,
     accept: ({ s, value }) => `${s} 接受${value === '' ? '空值' : ` ${value}`}。`,
