@@ -84,7 +84,8 @@ export const timeTools = {
   },
 
   branches: {
-    intro: 'When you undo an action or act in the past, what happened after it is kept as a branch.',
+    intro:
+      'When you undo an action or act in the past, what happened after it is kept as a branch, unless it was only a moment.',
     none: 'One future so far. Act in the past, or press Branch here, and there are two.',
     tree: 'All branches, by where they split',
     /** @param at infinite while nothing differs */

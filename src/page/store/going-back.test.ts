@@ -60,9 +60,11 @@ test('in a scenario one goes back a step, to where the one who knows has told no
   await loadProtocol('two-phase-commit');
   const { run: known, moment } = protocolScenario('two-phase-commit', 'one-knows');
   const store = await paused(0);
-  store.openRun(known, moment, 'known');
+  store.openRun(known, 0, 'known');
+  store.arrive(moment);
   store.goBack();
   store.act(crash(2));
+  expect(store.getState().session.branches).toMatchObject([{ run: known }]);
   expect(instantIn(runOf(store), 1, 2000 * MS).who('inDoubt')).toEqual([3, 4, 5]);
 });
 

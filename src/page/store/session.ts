@@ -65,7 +65,9 @@ export function act(core: Core, action: AnyAction, continued = false): Result<vo
   const { horizon } = playhead.trace;
   const time = timeToAct(core, session.run);
   const run = record(session.run, time, actionOf(action, session.group));
-  const isWorthKeeping = isFutureWorthSaving(session.run, horizon, time);
+  // The point of a scenario is worth keeping, however near it is.
+  const hasPoint = moment?.followed === false && time < moment.at && moment.at <= horizon;
+  const isWorthKeeping = hasPoint || isFutureWorthSaving(session.run, horizon, time);
   const kept = isWorthKeeping ? withBranch(core) : session;
   const trace = fork(playhead.trace, groupRun(run, session.group));
   extend(trace, time);
