@@ -210,6 +210,19 @@ test('a duel goes back to the request with which it began, and tells once what h
   ]);
 });
 
+test.each([
+  ['two-phase-commit', 'one-knows', ['Everybody has said yes', 'S2 hears the decision', 'S1 crashes', 'S2 knows']],
+  ['two-phase-commit', 'forgotten-promise', ['S2 says yes', 'S2 crashes', 'S2 starts again', 'Everybody has said yes']],
+  ['zab', 'latest-history', ['S4 crashes', 'S3 carries out x=5', 'S5 crashes', 'voted for S3']],
+  ['viewstamped-replication', 'power-cut', ['S1 crashes', 'S5 crashes', 'S1 is back']],
+] as const)('after a crash, the causes tell who knew what: %s, %s', async (protocol, scenario, parts) => {
+  const { run, moment } = protocolScenario(protocol, scenario);
+  const trace = createTrace(run);
+  const teller = await loadTeller(trace, 'en');
+  const { steps } = teller.explain(trace, teller.headline(trace, moment) ?? expect.fail());
+  expect(steps.map(({ text }) => text).join(' ')).toMatch(new RegExp(parts.join('.*')));
+});
+
 test('a new leader goes back to the crash of the old one', async () => {
   const { run, moment } = protocolScenario('zab', 'leader-dies');
   const trace = createTrace(run);

@@ -613,7 +613,7 @@ export const protocols = {
     // What each rule is for.
     'forgotten-promise': {
       title: 'A promise that is not on disk',
-      see: 'S2 said yes before it had written that down. After its crash it knows nothing of x=5, but the others have it.',
+      see: 'S2 said yes before it had written that down, and crashed. Now it commits, but has forgotten x=5. The others have it.',
       tryIt: 'Under Rules, put the rule back. Does S2 still say yes before it crashes?',
     },
     'nobody-waits': {

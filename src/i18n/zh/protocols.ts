@@ -530,7 +530,7 @@ export const protocols: typeof english = {
     // 每条规则有什么用。
     'forgotten-promise': {
       title: '没写进磁盘的承诺',
-      see: 'S2 还没写好 prepare 日志就投了赞成票。宕机以后，它不记得 x=5，别的节点却都有。',
+      see: 'S2 还没写好 prepare 日志就投了赞成票。宕机以后它照样提交，却不记得 x=5；别的节点都有。',
       tryIt: '恢复去掉的规则。S2 还来得及在宕机前投赞成票吗？',
     },
     'nobody-waits': {

@@ -4,7 +4,7 @@ import { isNamed } from '../../../engine/trace/facts-shape';
 import { causes, clusterAt, transitionAt, transitionOf } from '../../../engine/trace/history';
 import { latestAt, roundAt } from '../../../engine/trace/rounds';
 import { findBefore, originOf } from '../../../engine/trace/seeking';
-import { endOfSilence, silencesBefore } from '../../../engine/trace/silence';
+import { aroundCrashes, endOfSilence, silencesBefore } from '../../../engine/trace/silence';
 import type { Trace } from '../../../engine/trace/trace';
 import type { ProtocolTexts } from '../../../i18n';
 import {
@@ -64,25 +64,34 @@ function createTeller(texts: ProtocolTexts): Teller {
 }
 
 const STEPS_MAX = 10;
+/** Further steps that set off nothing, but explain what servers knew. */
+const BACKGROUND_MAX = 5;
 /** Far enough to reach the crash or the request with which most things began. Many links have nothing to tell. */
 const LINKS_MAX = 200;
 
-/** The chain of causes, and where it goes back to a timer, what silenced others and what ended that. What happened again and again is told once. */
+/**
+ * The chain of causes; where it goes back to a timer, what silenced others and what ended that; and what crashes have to
+ * do with it. What happened again and again is told once.
+ */
 function stepsTo(texts: ProtocolTexts, trace: Trace, { seq }: AnyTransition): readonly ToldStep[] {
   const steps = new Map<string, ToldStep>();
-  const add = ({ seq, at }: AnyTransition, text: string) => {
-    if (!steps.has(text)) steps.set(text, { seq, at, text });
+  const add = (step: AnyTransition | null) => {
+    if (step === null) return;
+    const text = stepSentence(texts, trace.kit.id, step);
+    if (!steps.has(text)) steps.set(text, { seq: step.seq, at: step.at, text });
   };
+  const chain: AnyTransition[] = [];
   for (const step of causes(trace, seq, LINKS_MAX)) {
     const text = sentenceOf(texts, trace.kit.id, step);
     if (text === null || steps.has(text)) continue;
-    add(step, text);
+    chain.push(step);
+    add(step);
     for (const silence of silencesBefore(trace, step)) {
-      const end = endOfSilence(trace, silence, seq);
-      add(silence, stepSentence(texts, trace.kit.id, silence));
-      if (end !== null) add(end, stepSentence(texts, trace.kit.id, end));
+      add(silence);
+      add(endOfSilence(trace, silence, seq));
     }
     if (steps.size >= STEPS_MAX) break;
   }
-  return [...steps.values()].sort((a, b) => a.seq - b.seq).slice(-STEPS_MAX);
+  for (const step of aroundCrashes(trace, chain, (step) => isEvent(texts, step))) add(step);
+  return [...steps.values()].slice(0, STEPS_MAX + BACKGROUND_MAX).sort((a, b) => a.seq - b.seq);
 }
