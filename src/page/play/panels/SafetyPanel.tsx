@@ -23,7 +23,7 @@ export function SafetyPanel() {
       ) : (
         <>
           <ul className="sections">
-            {kit.promisesOf(run).map((id) => (
+            {brokenFirst(kit.promisesOf(run), safety).map((id) => (
               <Property key={id} id={id} safety={safety} />
             ))}
           </ul>
@@ -32,6 +32,12 @@ export function SafetyPanel() {
       )}
     </div>
   );
+}
+
+/** So that their proofs are in sight. Those ahead count, or a click on a proof would move it. */
+function brokenFirst(ids: readonly string[], { violations, ahead }: Safety): readonly string[] {
+  const broken: readonly string[] = [...violations, ...ahead].map(({ property }) => property);
+  return [...ids.filter((id) => broken.includes(id)), ...ids.filter((id) => !broken.includes(id))];
 }
 
 interface PropertyProps {
