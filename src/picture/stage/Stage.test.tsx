@@ -253,6 +253,30 @@ describe('Stage', () => {
     expect(granted).toEqual([2, 2]);
   });
 
+  test('a still picture is the same whatever speed is chosen', () => {
+    const actions = [
+      {
+        at: 400_000,
+        action: {
+          type: 'partition',
+          groups: [
+            [1, 2],
+            [3, 4, 5],
+          ],
+        },
+      },
+      { at: 560_000, action: { type: 'heal' } },
+    ] as const;
+    const frame = frameAt(createTrace({ ...createRun(3, defaultConfig(5)), actions }), 660_000);
+    expect(frame.echoes.some(({ type }) => type === 'lost')).toBe(true);
+    const [usual, quick] = [1 / 20, 1].map((rate) => {
+      const count = show(movable(frame), { paused: true, rate }).querySelectorAll('path').length;
+      unmount();
+      return count;
+    });
+    expect(quick).toBe(usual);
+  });
+
   test('pre-votes are dashed', () => {
     const page = show(movable(scene('prevote', 1008)), { paused: true });
     expect(nameOf(page, 5)).toBe('S5, pre-candidate, term 1, 1 of 5 votes');

@@ -31,6 +31,8 @@ import { useTextScale } from './text-scale';
 import { type FrameSource, type StageTarget, type StageTexts, settledOf } from './types';
 import { CutPreview, Grips, Walls } from './Walls';
 
+const USUAL_RATE = 1 / 20;
+
 export interface StageProps {
   source: FrameSource;
   texts: StageTexts;
@@ -87,7 +89,7 @@ const STRONG = '(forced-colors: active), (prefers-contrast: more)';
  * servers has a layer of its own, so that no message covers it.
  */
 export function Stage(props: StageProps) {
-  const { source, texts, selection = null, mode = 'select', onCut, rate = 1 / 20 } = props;
+  const { source, texts, selection = null, mode = 'select', onCut, rate = USUAL_RATE } = props;
   const { paused = false, reducedMotion = false, showSides = true, brief = false, plain = false } = props;
   const { radius, below, wordless } = props;
   const [isWatched, setWatched] = useState(false);
@@ -127,7 +129,8 @@ export function Stage(props: StageProps) {
 
   useLayoutEffect(() => {
     if (svg.current === null || !isPainted) return;
-    const motion = { paused, rate, reducedMotion };
+    // What lingers so that one can see it at high speed would be stale in a still picture.
+    const motion = { paused, rate: paused ? Math.min(rate, USUAL_RATE) : rate, reducedMotion };
     painter.current?.adopt(svg.current, words.current, canvas.current, {
       links,
       texts,
