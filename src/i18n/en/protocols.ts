@@ -119,7 +119,7 @@ export const protocols = {
     confirmed: promise(
       'Durability',
       'Whoever takes the lead has everything that a client was told is stored.',
-      'a client was told that its value is stored, but the new leader lacks it',
+      'the new leader lacks a confirmed write',
     ),
     primaryOrder: promise(
       'Primary order',
@@ -478,7 +478,7 @@ export const protocols = {
     'one-knows': {
       title: 'Only one has heard the decision',
       see: 'S1 is down, but S2 has heard that it is a yes. S4 asks around, and S2 tells it.',
-      tryIt: 'Go back a step, and crash S2 before it can tell anybody.',
+      tryIt: 'Go back to before S4 asks, and crash S2. Who can tell them now?',
     },
     'promise-survives': {
       title: 'A promise survives a crash',
@@ -673,8 +673,8 @@ export const protocols = {
     },
     'forgotten-word': {
       title: 'A word that its speaker forgot',
-      see: 'S3 sent its log for view 1, crashed, and came back to view 0, where x=5 was stored. Its old message still counts, so S2 begins view 1 without x=5.',
-      tryIt: 'Under Rules, put the rule back. The protocol’s paper lacks it; the gap was found years later.',
+      see: 'S3 sent its log for view 1, crashed, and then stored x=5 in view 0. Its old message counts, so S2 begins without x=5.',
+      tryIt: 'Under Rules, put the rule back. The original paper lacks it.',
     },
     'minority-commits': {
       title: 'One server is enough',

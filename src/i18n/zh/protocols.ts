@@ -395,7 +395,7 @@ export const protocols: typeof english = {
     'one-knows': {
       title: '只有一个节点听到了决定',
       see: 'S1 宕机了，不过 S2 已经听到“提交”。S4 四处打听，S2 就告诉了它。',
-      tryIt: '退回一步，趁 S2 还没告诉别人，让它也宕机。',
+      tryIt: '回到 S4 发问之前，让 S2 也宕机。现在还有谁知道结果？',
     },
     'promise-survives': {
       title: '宕机也忘不掉的承诺',
@@ -590,7 +590,7 @@ export const protocols: typeof english = {
     },
     'forgotten-word': {
       title: '说过又忘掉的话',
-      see: 'S3 为视图 1 交出了日志，随后宕机，又回到视图 0，x=5 就存在那里。可是它先前的话还算数，S2 开始视图 1 时便没有 x=5。',
+      see: 'S3 为视图 1 交出了日志，随后宕机，又回到视图 0，x=5 正是在这个视图里存下的。可是它先前的话还算数，S2 开始视图 1 时便没有 x=5。',
       tryIt: '恢复去掉的规则。协议的论文里没有它，几年后才有人发现这个漏洞。',
     },
     'minority-commits': {
