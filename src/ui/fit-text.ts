@@ -1,19 +1,30 @@
 import { isCovered } from './in-turn';
 
+/** A `ref` may be called twice, and two observers of one box would answer each other without end. */
+const fitted = new WeakSet<HTMLElement>();
+
 /**
  * A `ref` for a box of limited height: it is `is-long` while its text is too long for it at full size. Style sheets then choose
  * smaller type, and what is still too long scrolls.
  */
 export function fitText(box: HTMLElement | null): void {
-  if (box === null) return;
+  if (box === null || fitted.has(box)) return;
+  fitted.add(box);
   const look = () => {
-    box.classList.remove('is-long');
+    box.classList.toggle('is-long', false);
     // A reference in another font makes a line a little higher.
     box.classList.toggle('is-long', box.scrollHeight > box.clientHeight + 4);
+    changes.takeRecords();
   };
   // A new text is fitted before it is painted. Under a drawing that can wait, and keeps the page's tasks short.
-  const onText = () => (isCovered() ? setTimeout(look) : look());
-  // Both live as long as the box.
-  new MutationObserver(onText).observe(box, { subtree: true, childList: true, characterData: true });
+  const changes = new MutationObserver(() => (isCovered() ? setTimeout(look) : look()));
+  // A class may show words that were there already. Both observers live as long as the box.
+  changes.observe(box, {
+    subtree: true,
+    childList: true,
+    characterData: true,
+    attributes: true,
+    attributeFilter: ['class'],
+  });
   new ResizeObserver(look).observe(box);
 }
