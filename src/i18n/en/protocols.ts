@@ -492,7 +492,7 @@ export const protocols = {
     },
     'slowest-disk': {
       title: 'One slow disk holds up everyone',
-      see: 'Three have said yes and wait, with their data locked. S5 can’t say it until its disk has the promise.',
+      see: 'Three have said yes and wait, with their data locked. S5 has promised too, but may say so only once that is on its disk.',
       tryIt: 'Select S5. Under Clock and disk, set its disk to 1 ms, and write again.',
     },
     'giving-up': {
