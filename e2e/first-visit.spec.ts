@@ -260,3 +260,27 @@ test('with reduced motion the first page’s cluster starts and stops on request
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
 });
+
+for (const [what, address, sign] of [
+  ['a scenario', '#scenario=figure-8', 'Figure 8'],
+  ['another protocol', '#protocol=zab&scenario=leader-dies', 'The leader dies'],
+]) {
+  test(`the link to ${what} is not lost when the network fails`, async ({ page, faults }) => {
+    const scenarios = /assets\/scenarios-.*\.js/;
+    const again = page.getByRole('button', { name: 'Try again' });
+    for (const before of ['about:blank', './#seed=3']) {
+      await page.goto('about:blank');
+      await page.route(scenarios, (route) => route.abort());
+      await page.goto(before);
+      if (before !== 'about:blank') await expect.poll(() => page.url()).toContain('#run=');
+      await page.goto(`./${address}`);
+      await expect(page.getByText('This part could not be loaded. Are you online?')).toBeVisible();
+      await expect(page.locator('#drawn')).toHaveCount(0);
+      await page.unroute(scenarios);
+      await again.click();
+      await expect(page.locator('#root .head__run')).toContainText(sign);
+    }
+    // The browser reports what was held back, and nothing else.
+    expect(new Set(faults.splice(0))).toEqual(new Set(['console: Failed to load resource: net::ERR_FAILED']));
+  });
+}

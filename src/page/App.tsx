@@ -37,7 +37,7 @@ import { ThemeOverride, useDocumentSettings } from './shared/document';
 import { ErrorBoundary } from './shared/ErrorBoundary';
 import { OpenedProvider } from './shared/Heading';
 import { useZoom } from './shared/layout';
-import { lazyComponent } from './shared/lazy';
+import { Loading, lazyComponent } from './shared/lazy';
 import { OwnTexts } from './shared/OwnTexts';
 import { useTextsOfReader } from './shared/reader-texts';
 import { SandboxProvider } from './shared/sandbox';
@@ -105,7 +105,15 @@ interface AppProps {
   readonly stores: PageStores;
   /** The texts of the initial language. */
   readonly texts: Texts;
+  /** Whether what it takes to read the address has been loaded. */
+  readonly isReadable: boolean;
 }
+
+const canRead = (hash: string): Promise<boolean> =>
+  whenReadable(hash, () => undefined).then(
+    () => true,
+    () => false,
+  );
 
 /** Loads what the first render needs: the page named by the address and the texts of the chosen language. */
 export async function openApp(): Promise<AppProps> {
@@ -116,10 +124,10 @@ export async function openApp(): Promise<AppProps> {
     hasMoved = true;
   };
   window.addEventListener('hashchange', onMove);
-  await whenReadable(hash, () => undefined);
+  let isReadable = await canRead(hash);
   await warmUp();
   const stores = createPageStores();
-  const route = routeOf(hash) ?? HOME;
+  const route = (isReadable ? routeOf(hash) : null) ?? HOME;
   const store = stores.storeOf(route);
   const language = negotiateLanguage(store.getState().settings.language, preferredLanguages());
   if (hash.startsWith('#play&file=')) {
@@ -132,10 +140,10 @@ export async function openApp(): Promise<AppProps> {
   // The reader may have gone on while the page was loading.
   while (hasMoved) {
     hasMoved = false;
-    await whenReadable(window.location.hash, () => undefined);
+    isReadable = await canRead(window.location.hash);
   }
   window.removeEventListener('hashchange', onMove);
-  return { stores, texts };
+  return { stores, texts, isReadable };
 }
 
 /** The first simulation of all is slow. In a task of its own it holds nobody up, and those that follow are quick. */
@@ -155,8 +163,10 @@ const HOME: Route = { page: 'home', run: null };
 const SANDBOX: Route = { page: 'play', back: null };
 
 /** Renders the page named by the address with its store. */
-export function App({ stores, texts }: AppProps) {
-  const route = useRoute(texts.language);
+export function App({ stores, texts, isReadable }: AppProps) {
+  const found = useRoute(texts.language, isReadable);
+  // The store of the first page leaves the address as it is.
+  const route = found ?? HOME;
   const store = useMemo(() => stores.storeOf(route), [stores, route]);
   const [first] = useState(route);
   const sandbox = useCallback(() => stores.storeOf(SANDBOX), [stores]);
@@ -177,7 +187,7 @@ export function App({ stores, texts }: AppProps) {
     <StoreProvider value={store}>
       <OpenedProvider value={route !== first}>
         <SandboxProvider value={sandbox}>
-          <Page initial={texts} route={route} />
+          <Page initial={texts} route={route} isMissing={found === null} />
         </SandboxProvider>
       </OpenedProvider>
     </StoreProvider>
@@ -187,8 +197,9 @@ export function App({ stores, texts }: AppProps) {
 /** How long a page stays while the next one loads, in ms. */
 const STAYS = 250;
 
-function useRoute(language: Language): Route {
-  const [route, setRoute] = useState(() => routeOf(window.location.hash) ?? HOME);
+/** Null if the address cannot be read, because something did not load. */
+function useRoute(language: Language, isReadable: boolean): Route | null {
+  const [route, setRoute] = useState(() => (isReadable ? (routeOf(window.location.hash) ?? HOME) : null));
   useEffect(() => {
     let wanted: Route | null = null;
     const onHashChange = () => {
@@ -197,12 +208,12 @@ function useRoute(language: Language): Route {
       if (next === null) return;
       wanted = next;
       // The user may have gone to another page by the time the address can be read.
-      const enter = () => {
-        if (wanted === next) setRoute(next);
+      const enter = (found: Route | null) => {
+        if (wanted === next) setRoute(found);
       };
       const late = new Promise((done) => setTimeout(done, STAYS));
       const ready = Promise.race([loadPage(next, hash, language), late]);
-      whenReadable(hash, () => void ready.then(enter)).catch(() => undefined);
+      void Promise.all([canRead(hash), ready]).then(([isRead]) => enter(isRead ? next : null));
     };
     window.addEventListener('hashchange', onHashChange);
     return () => window.removeEventListener('hashchange', onHashChange);
@@ -210,7 +221,16 @@ function useRoute(language: Language): Route {
   return route;
 }
 
-function Page({ initial, route }: { readonly initial: Texts; readonly route: Route }) {
+interface PageProps {
+  readonly initial: Texts;
+  readonly route: Route;
+  readonly isMissing: boolean;
+}
+
+/** Browsers do not ask twice for a module that has failed. */
+const reload = () => window.location.reload();
+
+function Page({ initial, route, isMissing }: PageProps) {
   const texts = useTextsOfReader(initial);
   return (
     <TextsProvider value={texts}>
@@ -219,9 +239,7 @@ function Page({ initial, route }: { readonly initial: Texts; readonly route: Rou
           <DocumentSettings route={route} />
           <Version />
           <OwnTexts>
-            <InTurn>
-              <PageOf route={route} />
-            </InTurn>
+            <InTurn>{isMissing ? <Loading failed retry={reload} /> : <PageOf route={route} />}</InTurn>
           </OwnTexts>
           <Dropping isSandbox={route.page === 'play'} />
         </ErrorBoundary>

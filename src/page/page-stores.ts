@@ -113,19 +113,18 @@ function withAddress(base: Environment, id: StoreId): Environment {
     onHashChange: (listener) => {
       const onChange = ({ newURL }: HashChangeEvent) => {
         const { hash } = new URL(newURL);
+        opening = null;
         // Returning to a run that is already open must not reopen it.
         if (routeHere(hash) === null || hash === '#play' || hash === written) return;
         // The address may have changed again before this event.
         if (window.location.hash === written) window.history.replaceState(window.history.state, '', hash);
         opening = hash;
-        const done = () => {
-          if (opening === hash) opening = null;
-        };
+        // If it cannot be read, it stays, so that the reader can try again.
         whenReadable(hash, () => {
-          done();
+          if (opening === hash) opening = null;
           // The user may have left in the meantime.
           if (window.location.hash === hash) listener();
-        }).catch(done);
+        }).catch(() => undefined);
       };
       window.addEventListener('hashchange', onChange);
       return () => window.removeEventListener('hashchange', onChange);

@@ -14,19 +14,16 @@ export function loadedLinks(): Links | null {
   return links;
 }
 
-/**
- * Calls `work` once everything needed to read the address is loaded. Missing scenarios are treated as unknown; if the
- * link codec cannot be loaded, rejects, because the run would be lost.
- */
+/** Calls `work` once everything needed to read the address is loaded. Rejects if that fails, or the link would be lost. */
 export async function whenReadable(hash: string, work: () => void): Promise<void> {
   await Promise.all([loadNamedScenarios(hash), loadNamedProtocol(hash)]);
   if (/[#&]run=/.test(hash)) links ??= await loadLinks();
   work();
 }
 
-/** Loads the scenarios if a text names one. If that fails, they are treated as unknown. */
+/** Loads the scenarios if a text names one. */
 export async function loadNamedScenarios(text: string): Promise<void> {
-  if (/[#&](scenario|protocol)=/.test(text)) await loadScenarios().catch(() => undefined);
+  if (/[#&](scenario|protocol)=/.test(text)) find = (await import('../../lessons/listed')).openScenario;
 }
 
 /** In addresses of other protocols than Raft. All links to their runs begin alike. */
@@ -37,8 +34,4 @@ async function loadNamedProtocol(text: string): Promise<void> {
   if (!OTHERS.test(text)) return;
   const { loadProtocolNamed } = await import('../../engine/protocols/load-named');
   await loadProtocolNamed(text);
-}
-
-async function loadScenarios(): Promise<void> {
-  find = (await import('../../lessons/listed')).openScenario;
 }

@@ -90,9 +90,7 @@ async function openFile(store: AppStore, file: File, head: string): Promise<bool
   if (recorded !== null) return recorded;
   // A character has at most three bytes in UTF-8. Larger files are not read.
   if (file.size > 3 * LIMITS.json) return store.importRun('x'.repeat(LIMITS.json + 1), file.name);
-  const text = await textOf(file).catch(() => null);
-  await loadNamedScenarios(text ?? '');
-  return store.importRun(text, file.name);
+  return store.importRun(await textOf(file).then(readable, () => null), file.name);
 }
 
 /** The same for pasted text, a file without a name. */
@@ -105,9 +103,15 @@ export async function openText(store: AppStore, given: string): Promise<boolean>
   if (isReport !== null) return isReport;
   const recorded = await openRecorded(store, head, new Blob([text]), null);
   if (recorded !== null) return recorded;
-  await loadNamedScenarios(text);
-  return store.importRun(text, null);
+  return store.importRun(await readable(text), null);
 }
+
+/** The text, once the scenarios that it may name are loaded; null if they cannot be. */
+const readable = (text: string): Promise<string | null> =>
+  loadNamedScenarios(text).then(
+    () => text,
+    () => null,
+  );
 
 /** Whether it was opened; null if it is not a recording. The reader for recordings loads on first use. */
 async function openRecorded(store: AppStore, head: string, file: Blob, name: string | null): Promise<boolean | null> {
