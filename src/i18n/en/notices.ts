@@ -117,9 +117,7 @@ export const notices = {
   nothingToUndo: (): string => 'There is nothing to undo.',
   noLeader: (): string => 'Nobody leads yet, so the client will ask again until somebody does.',
   noMoment: (facts: { readonly direction: -1 | 1 }): string =>
-    facts.direction < 0
-      ? 'There is no earlier key moment.'
-      : 'No election, crash or cut in the next ten virtual seconds.',
+    facts.direction < 0 ? 'There is no earlier key moment.' : 'There is no key moment in the next ten virtual seconds.',
   noEvent: (): string => 'Nothing more will happen unless you act.',
   badLink: (facts: LinkFaultFacts): string => {
     const why = facts.error === null ? '' : `: ${RUN_FAULTS[facts.error.code](facts.error.detail)}`;

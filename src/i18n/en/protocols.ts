@@ -318,7 +318,10 @@ export const protocols = {
     answerInquiry: ({ s, from }) => `By now ${s} knows how the write ends, and tells ${from}.`,
     forget: ({ s, n, decision }) =>
       `Everybody has confirmed that write #${n} is ${decision === 'commit' ? 'committed' : 'called off'}. ${s} can forget about it.`,
-    recover: ({ s }) => `${s} is back and reads its log. If no decision had reached the disk, the write is off.`,
+    recover: ({ s, n, decision }) =>
+      decision === 'commit'
+        ? `${s} is back and reads its log. “Commit” for write #${n} had reached the disk, so that stands.`
+        : `${s} is back and reads its log. No “commit” for write #${n} had reached the disk, so that write is off.`,
     stillInDoubt: ({ s }) => `${s} is back. Its promise is still on its disk, so it asks how the write ended.`,
     breakPromise: ({ s }) => `${s} is tired of waiting and calls the write off alone. It had promised not to.`,
     silenceIsYes: ({ s }) => `${s} takes silence for a yes.`,

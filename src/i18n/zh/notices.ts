@@ -87,8 +87,7 @@ export const notices: typeof enNotices = {
     `已撤销，回到了 ${formatInstant(at)}。${kept === null ? '' : `此后发生的一切已存为分支 ${kept}。`}`,
   nothingToUndo: () => '没有可以撤销的操作。',
   noLeader: () => '现在还没有领导者，客户端会反复请求，直到选出为止。',
-  noMoment: (facts) =>
-    facts.direction < 0 ? '此前没有更早的关键时刻。' : '接下来的十个虚拟秒内没有选举、宕机或网络切断。',
+  noMoment: (facts) => (facts.direction < 0 ? '此前没有更早的关键时刻。' : '接下来的十个虚拟秒内没有关键时刻。'),
   noEvent: () => '除非你进行操作，否则不会再发生任何事。',
   badLink: ({ part, error }) => {
     const what = PARTS[part] + (error === null ? '' : `：${RUN_FAULTS[error.code](error.detail)}`);

@@ -246,7 +246,10 @@ export const protocols: typeof english = {
     answerInquiry: ({ s, from }) => `${s} 此时已经知道事务的结果，把它告诉 ${from}。`,
     forget: ({ s, n, decision }) =>
       `所有节点都确认了事务 #${n} ${decision === 'commit' ? '已提交' : '已取消'}，${s} 不必再记着它。`,
-    recover: ({ s }) => `${s} 回来后先读日志：决定没来得及落盘的事务，一律取消。`,
+    recover: ({ s, n, decision }) =>
+      decision === 'commit'
+        ? `${s} 回来后先读日志：事务 #${n} 的“提交”已经落盘，照此办理。`
+        : `${s} 回来后先读日志：磁盘上没有事务 #${n} 的“提交”，这个事务只能取消。`,
     stillInDoubt: ({ s }) => `${s} 回来了。承诺还在磁盘上，它得去问事务的结果。`,
     breakPromise: ({ s }) => `${s} 等得不耐烦，自己取消了事务。这违背了它的承诺。`,
     silenceIsYes: ({ s }) => `${s} 把没回话当成了同意。`,

@@ -114,6 +114,8 @@ function factsOf(
   const numbers = packets.flatMap(
     (packet) => packet?.ballot ?? packet?.epoch ?? packet?.view ?? packet?.transaction ?? [],
   );
+  // A server that starts again knows only what it has read from its disk.
+  const known = (action?.type === 'restart' ? step.after : step.before) as Carrier | null;
   return {
     s: nameOf(server ?? undefined),
     from: nameOf(flight?.packet.from ?? link?.from),
@@ -124,15 +126,14 @@ function factsOf(
     told: events.find((event) => event.type === 'own')?.text ?? news?.value ?? '',
     yes: action !== null && 'refuses' in action && action.refuses === false,
     rules: step.rules,
-    decision:
-      (step.before as Carrier | null)?.asked?.find(({ transaction }) => transaction === numbers[0])?.decision ?? '',
+    decision: known?.asked?.find(({ transaction }) => transaction === numbers[0])?.decision ?? '',
   };
 }
 
-/** The proposal of a proposer in Paxos, or the epoch of a leader in Zab. */
+/** The proposal of a proposer in Paxos, the epoch of a leader in Zab, or a coordinator's latest transaction. */
 function ownProposal({ after }: Pick<Step, 'after'>): Carrier {
-  const { ballot, accepted, acceptedEpoch } = (after ?? {}) as Carrier;
-  return { ballot, epoch: acceptedEpoch, value: accepted?.at(-1)?.value };
+  const { ballot, accepted, acceptedEpoch, asked } = (after ?? {}) as Carrier;
+  return { ballot, epoch: acceptedEpoch, transaction: asked?.at(-1)?.transaction, value: accepted?.at(-1)?.value };
 }
 
 const nameOf = (server: number | undefined): string => (server === undefined ? '' : `S${server}`);

@@ -21,3 +21,14 @@ test('a server that joins an election late is told of only until it follows the 
   expect(rulesAt(240)).toContain('doViewChange');
   expect(rulesAt(600)).toContain('startView');
 });
+
+test.each([
+  [87, 'No “commit” for write #1 had reached the disk, so that write is off.'],
+  [89, '“Commit” for write #1 had reached the disk, so that stands.'],
+])('a coordinator that crashed at %i ms says what it finds on its disk', (ms, finds) => {
+  const { run } = protocolScenario('two-phase-commit', 'all-say-yes');
+  const crashed = record(run, ms * MILLISECOND, { type: 'crash', server: 1 });
+  const trace = createTrace(record(crashed, 200 * MILLISECOND, { type: 'restart', server: 1 }));
+  const [restart] = transitionsBetween(trace, 200 * MILLISECOND - 1, 200 * MILLISECOND);
+  expect(tellInRounds(protocols).explain(trace, restart).why).toBe(`S1 is back and reads its log. ${finds}`);
+});
