@@ -1,8 +1,10 @@
 import { beforeAll, describe, expect, test } from 'vitest';
+import { loadProtocol } from '../../engine/protocols/loaded';
 import { RAFT } from '../../engine/protocols/raft';
 import { createRun, defaultConfig, MILLISECOND, type Run } from '../../engine/sim';
 import { digestAt, transitionAt } from '../../engine/trace/history';
 import { phaseOf } from '../../engine/trace/stepping';
+import { protocolScenario } from '../../lessons/protocols';
 import { fakePage, loadToolsOf } from './fake-page';
 import type { AppStore } from './store';
 
@@ -97,6 +99,19 @@ describe('stop rules', () => {
     expect(notice(store)).toMatchObject({ type: 'stopped', stop: { facts: { server: leader.server } } });
     playOut(fake, 20);
     expect(store.time()).toBeGreaterThan(leader.at);
+  });
+
+  test('a number rises above another only once, though each server gets there in its turn', async () => {
+    await loadProtocol('viewstamped-replication');
+    const fake = await paused();
+    const { store } = fake;
+    store.openRun(protocolScenario('viewstamped-replication', 'next-view').run, 110 * MS);
+    store.setStops([{ type: 'termAbove', term: 0 }]);
+    store.setRate(1);
+    playOut(fake);
+    expect(notice(store)).toMatchObject({ type: 'stopped', stop: { facts: { server: 3, term: 1 } } });
+    playOut(fake, 30);
+    expect(store.getState().playback.playing).toBe(true);
   });
 
   test('are saved for the next visit, and invalid ones are dropped', async () => {
