@@ -43,10 +43,11 @@ export const protocolStage = {
     tooManyCrashed: 'cannot decide: too many crashed',
     cannotCommit: 'cannot decide',
   },
-  /** In protocols where a majority is not enough. */
-  majorities: {
-    'two-phase-commit': 'cannot commit without the others',
-  } as Readonly<Record<string, string>>,
+  /** In protocols where majorities do not count: the name of each side, and what holds for all sides. */
+  side: (here: number, all: number): string => `${here} of ${all} servers`,
+  everySide: {
+    'two-phase-commit': 'too few for a new write',
+  } as Readonly<Record<string, string | undefined>>,
   states: {
     primary: () => 'in charge',
     backup: (n) => `copies S${n[0]}`,

@@ -39,8 +39,9 @@ export const protocolStage: typeof english = {
     tooManyCrashed: '宕机过多，无法作出决定',
     cannotCommit: '无法作出决定',
   },
-  majorities: {
-    'two-phase-commit': '缺了另一侧，无法提交',
+  side: (here, all) => `${here}/${all} 个节点`,
+  everySide: {
+    'two-phase-commit': '节点不全，新事务无法提交',
   },
   states: {
     primary: () => '主节点',

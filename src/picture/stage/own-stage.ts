@@ -22,7 +22,7 @@ export function ownStage(
       ...WITHOUT_DETAILS,
       ...words.status,
       ...words.sides,
-      canCommit: words.majorities[protocol] ?? words.sides.canCommit,
+      ...withoutMajorities(words, protocol),
       letters: { follower: '', precandidate: '', candidate: '', leader: '' },
       says,
       states: statesWith(999),
@@ -34,5 +34,20 @@ export function ownStage(
       describeMessage: ({ message }) => tells(message),
       chip: (number: number) => (number === 0 ? '' : (words.numbers[protocol]?.(number) ?? '')),
     } satisfies Texts['stage'],
+  };
+}
+
+/** The words under the sides of a cut, if the size of a side decides nothing. */
+function withoutMajorities({ side, everySide }: ProtocolStageTexts, protocol: string) {
+  const note = everySide[protocol];
+  if (note === undefined) return null;
+  const name: Texts['stage']['majoritySide'] = ([{ granted, all }]) => side(granted, all);
+  return {
+    majoritySide: name,
+    minoritySide: name,
+    noMajority: name,
+    canCommit: note,
+    tooManyCrashed: note,
+    cannotCommit: note,
   };
 }

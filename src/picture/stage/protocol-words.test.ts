@@ -129,14 +129,18 @@ test('in Zab, a follower that has copied the history hears who leads, not that t
   expect(said).toContainEqual(expect.stringMatching(/: the write is committed\. Carry it out\.$/));
 });
 
-test('under a cut, only two-phase commit says that a majority is not enough', () => {
+test('under a cut, only two-phase commit does not speak of majorities', () => {
   const sides = (language: Language, id: string) => {
     const { stage } = ownTexts(createTexts(language), language === 'en' ? en : zh, id);
-    return [stage.canCommit, stage.cannotCommit];
+    return [stage.majoritySide([{ granted: 3, all: 5 }]), stage.canCommit, stage.cannotCommit];
   };
-  expect(sides('en', 'paxos')).toEqual(['can decide', 'cannot decide']);
-  expect(sides('en', 'two-phase-commit')).toEqual(['cannot commit without the others', 'cannot decide']);
-  expect(sides('zh-CN', 'zab')).toEqual(['可以作出决定', '无法作出决定']);
+  expect(sides('en', 'paxos')).toEqual(['Majority side, 3 of 5', 'can decide', 'cannot decide']);
+  expect(sides('en', 'two-phase-commit')).toEqual([
+    '3 of 5 servers',
+    'too few for a new write',
+    'too few for a new write',
+  ]);
+  expect(sides('zh-CN', 'zab')).toEqual(['多数派一侧，3/5', '可以作出决定', '无法作出决定']);
 });
 
 test('where a message is lost, a client is not taken for a server', () => {
