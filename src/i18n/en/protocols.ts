@@ -566,7 +566,7 @@ export const protocols = {
     'cut-history': {
       title: 'The old leader has to forget',
       see: 'S5 is back. It wrote x=5 alone, while it was cut off, and no majority ever had it.',
-      tryIt: 'Look at the table: which epoch does each entry come from? Then play on.',
+      tryIt: 'An entry’s number begins with its epoch. Which is older? Play on.',
     },
     'smaller-half': {
       title: 'The leader on the smaller side',

@@ -483,7 +483,7 @@ export const protocols: typeof english = {
     'cut-history': {
       title: '前任领导者必须忘掉的事',
       see: 'S5 回来了。x=5 是它断网时独自写下的，多数派从没有过。',
-      tryIt: '看看表里：每条记录出自哪个纪元？再接着播放。',
+      tryIt: '记录编号的前一半就是它的纪元。哪一条更旧？再接着播放。',
     },
     'smaller-half': {
       title: '领导者落在人少的一边',
