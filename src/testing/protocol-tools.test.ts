@@ -29,7 +29,7 @@ test('playback stops for a leader of Zab when it takes requests, not when it is 
   const steps = transitionsOf(run, SECOND);
   const rules: StopRule[] = [{ type: 'leader' }, { type: 'role', server: 0, role: 'leader' }];
   for (const rule of rules) {
-    const stop = firstStop(steps, [rule]);
+    const stop = firstStop(createTrace(run), [rule], 0, SECOND);
     expect(steps.find(({ seq }) => seq === stop?.seq)?.rules).toContain('activate');
     expect(stop?.facts.term).toBe(1);
   }
@@ -66,7 +66,7 @@ describe.each(OTHER_PROTOCOLS)('%s', (id) => {
       const first = steps.find(({ events }) => events.some(({ type }) => type === 'decide'));
       // Whoever refuses has decided for itself, before anybody counts.
       if (first === undefined || (kitOf(run).refusal !== undefined && first.server !== 1)) return [];
-      const isStop = firstStop(steps, [{ type: 'commit' }])?.seq === first.seq;
+      const isStop = firstStop(createTrace(run), [{ type: 'commit' }], 0, moment + SECOND)?.seq === first.seq;
       return { id: plan.id, isFound: isStop && markOf(kitOf(run), first) !== null };
     });
     expect(firsts.length).toBeGreaterThan(0);
@@ -187,7 +187,7 @@ test('playback stops when something is decided, and at messages by their own nam
   const { run, moment } = protocolScenario('two-phase-commit', null);
   const names = { ...notes.stops.names, commit: texts.decided };
   const said = (rule: StopRule) => {
-    const stop = firstStop(transitionsOf(run, moment), [rule]);
+    const stop = firstStop(createTrace(run), [rule], 0, moment);
     return stop === null ? null : notes.stops.stopped(rule, stop.facts, stop.at, names).replace(/^.*?: /, '');
   };
   expect(said({ type: 'commit' })).toBe('something is decided.');

@@ -132,16 +132,16 @@ describe('a breakpoint', () => {
 
   test('is the earliest one, whatever the order of the rules', () => {
     const rules: StopRule[] = [{ type: 'commit' }, { type: 'leader' }];
-    const found = firstStop(all, rules);
+    const found = firstStop(trace, rules, 0, 2500 * MS);
     expect(found?.rule.type).toBe('leader');
-    expect(firstStop(all, rules.toReversed())?.at).toBe(found?.at);
+    expect(firstStop(trace, rules.toReversed(), 0, 2500 * MS)?.at).toBe(found?.at);
   });
 });
 
 test('of any rule in any run can be described, and no rule throws', () => {
   fc.assert(
     fc.property(arbitraryRun(), arbitraryRule, (run, rule) => {
-      firstStop(transitionsBetween(createTrace(run), 0, 400 * MS), [rule]);
+      firstStop(createTrace(run), [rule], 0, 400 * MS);
     }),
     { numRuns: 30 },
   );

@@ -10,8 +10,11 @@ import {
   type Summary,
 } from '../sim';
 import { commitChange, isDecision, isLeaderChange, truncation } from './changes';
+import { transitionsBetween } from './history';
 import type { Kit } from './kit';
+import { spanAt } from './marks';
 import { STOP_NUMBERS } from './stop-numbers';
+import type { Trace } from './trace';
 
 export const STOP_ROLES = ['follower', 'precandidate', 'candidate', 'leader'] as const satisfies readonly Role[];
 export const STOP_FATES = ['sent', 'received', 'dropped'] as const;
@@ -105,10 +108,24 @@ export function canHappen(rule: StopRule, { roles, numbers, messages }: Kit): bo
   }
 }
 
-/** The first transition that matches a rule, or null. */
-export function firstStop(transitions: readonly AnyTransition[], rules: readonly StopRule[]): Stop | null {
-  for (const transition of transitions) {
-    for (const rule of rules) {
+/** Whether a rule is about a first time that has come. Each server reaches a term in its turn, but only the first one is news. */
+export function hasPassed(rule: StopRule, trace: Trace, time: Microseconds): boolean {
+  return rule.type === 'termAbove' && trace.spans.some((spans) => (spanAt(spans, time)?.term ?? 0) > rule.term);
+}
+
+/** The first stop after one instant, up to another, or null. */
+export function firstStop(
+  trace: Trace,
+  rules: readonly StopRule[],
+  after: Microseconds,
+  upTo: Microseconds,
+): Stop | null {
+  const open = rules.filter(
+    (rule) => rule.type !== 'violation' && canHappen(rule, trace.kit) && !hasPassed(rule, trace, after),
+  );
+  if (open.length === 0) return null;
+  for (const transition of transitionsBetween(trace, after, upTo)) {
+    for (const rule of open) {
       const facts = stopFacts(rule, transition);
       if (facts !== null) return { at: transition.at, seq: transition.seq, rule, facts };
     }

@@ -2,11 +2,9 @@
  * The part of the store that the first picture does not need: stepping, stop rules, automatic speed and branches.
  */
 import { type AnyTransition, isBetweenServers, type Microseconds } from '../../engine/sim';
-import { transitionsBetween } from '../../engine/trace/history';
-import { spanAt } from '../../engine/trace/marks';
 import { type Lookahead, lengthAt, lookaheadOf } from '../../engine/trace/pace';
 import { type Exchange, exchangeOf, nearestExchange, stepRound, stepServer } from '../../engine/trace/stepping';
-import { canHappen, decodeStops, firstStop, type Stop, type StopRule } from '../../engine/trace/stops';
+import { decodeStops, firstStop, type Stop, type StopRule } from '../../engine/trace/stops';
 import type { Trace } from '../../engine/trace/trace';
 import { branchHere, compareWith, compareWithRun, deleteBranch, renameBranch, restoreBranches } from './branches';
 import { type Core, notify, patch } from './core';
@@ -56,13 +54,7 @@ const VERSION = 1;
 
 /** The first stop after one instant, up to another, or null. */
 function stopBetween(core: Core, after: Microseconds, upTo: Microseconds): Stop | null {
-  const { trace } = core.playhead;
-  // Each server gets there in its turn, but only the first one is news.
-  const hasHappened = (rule: StopRule) =>
-    rule.type === 'termAbove' && trace.spans.some((spans) => (spanAt(spans, after)?.term ?? 0) > rule.term);
-  const stops = core.state.getState().playback.stops.filter((rule) => canHappen(rule, trace.kit) && !hasHappened(rule));
-  if (!stops.some(({ type }) => type !== 'violation')) return null;
-  return firstStop(transitionsBetween(trace, after, upTo), stops);
+  return firstStop(core.playhead.trace, core.state.getState().playback.stops, after, upTo);
 }
 
 /** The rules that stop playback; saved for the next visit. */

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { Frame } from '../../../engine/trace/frame';
-import { canHappen, STOP_VALUE_MAX, STOPS_MAX, type StopRule } from '../../../engine/trace/stops';
+import { canHappen, hasPassed, STOP_VALUE_MAX, STOPS_MAX, type StopRule } from '../../../engine/trace/stops';
 import { MORE, NOTES, TIME_TOOLS, useTexts } from '../../../i18n';
 import { Button, Check, Icon, IconButton, NumberField } from '../../../ui';
 import { useAppStore, useFrame, useStore } from '../../store';
@@ -79,6 +79,9 @@ function TermRule({ stops }: RulesProps) {
     | Extract<StopRule, { readonly type: 'termAbove' }>
     | undefined;
   const highest = useFrame(highestOf);
+  const isPassed = useStore(
+    ({ session, playback }) => rule !== undefined && hasPassed(rule, session.trace, playback.time),
+  );
   const [text, setText] = useState(() => String(rule?.term ?? Math.max(3, highest)));
   const term = readNumber(text, RANGE, faults);
   const others = stops.filter(({ type }) => type !== 'termAbove');
@@ -103,7 +106,7 @@ function TermRule({ stops }: RulesProps) {
           }}
         />
       </div>
-      {rule !== undefined && highest > rule.term ? <p className="hint">{texts.passed}</p> : null}
+      {isPassed ? <p className="hint">{texts.passed}</p> : null}
     </>
   );
 }

@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { learn, toldOf } from '../../../engine/protocols/own/told';
 import { packCode } from '../../../engine/share/packed';
 import type { AnyRun } from '../../../engine/sim';
-import { createTrace, transitionsBetween } from '../../../engine/trace/history';
+import { createTrace } from '../../../engine/trace/history';
 import { firstStop } from '../../../engine/trace/stops';
 import { notes } from '../../../i18n/en/notes';
 import { ownProtocol as en } from '../../../i18n/en/own-protocol';
@@ -38,7 +38,7 @@ test('a told run stops at its rules, in words that fit, and its film ends where 
   const told = complete(tellOwn, { run: run as AnyRun, source, since: -1, until: 2_000_000 });
   learn(checkedTold(run as AnyRun, told), -1);
   const trace = createTrace(run as AnyRun);
-  const stop = firstStop(transitionsBetween(trace, 0, 2_000_000), [{ type: 'leader' }]);
+  const stop = firstStop(trace, [{ type: 'leader' }], 0, 2_000_000);
   if (stop === null) throw new Error('nobody took over');
   expect(notes.stops.stopped(stop.rule, stop.facts, stop.at, notes.stops.names)).toMatch(/: S[2-5] leads\.$/);
   const times = filmTimes(trace, 1_800_000, { loop: null, auto: false, rate: 1 });
