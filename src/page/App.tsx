@@ -31,7 +31,7 @@ import {
 import { SPEECH } from '../picture/stage/speech';
 import { createPageStores, type PageStores } from './page-stores';
 import { type Route, routeOf } from './route';
-import { OTHERS, whenReadable } from './shared/address-book';
+import { makeReadable, OTHERS } from './shared/address-book';
 import type { DropZoneProps } from './shared/DropZone';
 import { ThemeOverride, useDocumentSettings } from './shared/document';
 import { ErrorBoundary } from './shared/ErrorBoundary';
@@ -109,12 +109,6 @@ interface AppProps {
   readonly isReadable: boolean;
 }
 
-const canRead = (hash: string): Promise<boolean> =>
-  whenReadable(hash, () => undefined).then(
-    () => true,
-    () => false,
-  );
-
 /** Loads what the first render needs: the page named by the address and the texts of the chosen language. */
 export async function openApp(): Promise<AppProps> {
   // The store soon replaces it with the address of its run.
@@ -124,7 +118,7 @@ export async function openApp(): Promise<AppProps> {
     hasMoved = true;
   };
   window.addEventListener('hashchange', onMove);
-  let isReadable = await canRead(hash);
+  let isReadable = await makeReadable(hash);
   await warmUp();
   const stores = createPageStores();
   const route = (isReadable ? routeOf(hash) : null) ?? HOME;
@@ -140,7 +134,7 @@ export async function openApp(): Promise<AppProps> {
   // The reader may have gone on while the page was loading.
   while (hasMoved) {
     hasMoved = false;
-    isReadable = await canRead(window.location.hash);
+    isReadable = await makeReadable(window.location.hash);
   }
   window.removeEventListener('hashchange', onMove);
   return { stores, texts, isReadable };
@@ -213,7 +207,7 @@ function useRoute(language: Language, isReadable: boolean): Route | null {
       };
       const late = new Promise((done) => setTimeout(done, STAYS));
       const ready = Promise.race([loadPage(next, hash, language), late]);
-      void Promise.all([canRead(hash), ready]).then(([isRead]) => enter(isRead ? next : null));
+      void Promise.all([makeReadable(hash), ready]).then(([isRead]) => enter(isRead ? next : null));
     };
     window.addEventListener('hashchange', onHashChange);
     return () => window.removeEventListener('hashchange', onHashChange);

@@ -1,7 +1,7 @@
 /** One store for each page. They live as long as the tab, so that nothing is lost when the user switches pages. */
 import type { Kit } from '../engine/trace/kit';
 import { type Route, routeOf, withBack, withoutBack } from './route';
-import { loadedLinks, loadedScenario, whenReadable } from './shared/address-book';
+import { loadedLinks, loadedScenario, makeReadable } from './shared/address-book';
 import { type AppStore, browserEnvironment, createAppStore, type Environment, type Settings } from './store';
 
 /** Each run that a reader takes over has its own store, named by its way back: undoing never leads to another task. */
@@ -119,12 +119,13 @@ function withAddress(base: Environment, id: StoreId): Environment {
         // The address may have changed again before this event.
         if (window.location.hash === written) window.history.replaceState(window.history.state, '', hash);
         opening = hash;
-        // If it cannot be read, it stays, so that the reader can try again.
-        whenReadable(hash, () => {
+        void makeReadable(hash).then((isReadable) => {
+          // It stays, so that the reader can try again.
+          if (!isReadable) return;
           if (opening === hash) opening = null;
           // The user may have left in the meantime.
           if (window.location.hash === hash) listener();
-        }).catch(() => undefined);
+        });
       };
       window.addEventListener('hashchange', onChange);
       return () => window.removeEventListener('hashchange', onChange);

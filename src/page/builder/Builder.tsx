@@ -14,7 +14,7 @@ import { SLIDE_FRAMES, SNIPPETS, snippetOf } from '../../engine/share/snippet';
 import { BUILDER, PROTOCOLS, useLater, useTexts } from '../../i18n';
 import { Button, Check, Segments, useSize } from '../../ui';
 import { protocolAddress, scenarioAddress } from '../route';
-import { whenReadable } from '../shared/address-book';
+import { makeReadable } from '../shared/address-book';
 import { Heading } from '../shared/Heading';
 import { Choices, SCENARIOS } from './Choices';
 import {
@@ -43,19 +43,18 @@ export function Builder({ link }: { readonly link: string | null }) {
     setOpened(link);
     setDraft((before) => withLink(before, link));
   }
-  const change = (fields: Partial<EmbedDraft>) => {
+  const change = async (fields: Partial<EmbedDraft>) => {
     const apply = () => setDraft((before) => withFields(before, fields));
     const { scenario, protocol, link: pasted } = fields;
     // A cluster that nobody has touched has a link to its scenario, not to a run.
     if (pasted !== undefined) {
       apply();
-      whenReadable(pasted, () => setDraft((before) => withPasted(before, pasted))).catch(() => undefined);
+      if (await makeReadable(pasted)) setDraft((before) => withPasted(before, pasted));
       return;
     }
     // A protocol says where its scenarios begin, and whether its clients write.
     const named = scenario !== undefined ? scenarioAddress(scenario) : protocol && protocolAddress(protocol);
-    if (named === undefined) apply();
-    else whenReadable(named, apply).catch(() => undefined);
+    if (named === undefined || (await makeReadable(named))) apply();
   };
   const story = draft.content === 'story' ? `${draft.story} ${draft.instant}`.trim() : null;
   const { here: needed } = useLater(story === null ? null : viewsOfStory, story ?? '');
@@ -87,8 +86,8 @@ export function Builder({ link }: { readonly link: string | null }) {
         onChange={change}
         onTake={async () => {
           const taken = await preview.current?.link();
-          if (taken !== undefined)
-            await whenReadable(taken, () => setDraft((before) => withLink({ ...before, views }, taken)));
+          if (taken !== undefined && (await makeReadable(taken)))
+            setDraft((before) => withLink({ ...before, views }, taken));
         }}
       />
       <div className="builder__made">

@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 import { formatTime } from '../../engine/share/instant';
 import { type AnyRun, type Microseconds, withBookmarks } from '../../engine/sim';
-import { loadedLinks, whenReadable } from '../shared/address-book';
+import { loadedLinks, makeReadable } from '../shared/address-book';
 import { type AppStore, loadLinks, useAppStore } from '../store';
 import type { Steering } from '../sync/class-messages';
 import { steer, useDesk } from '../sync/desk';
@@ -25,7 +25,7 @@ async function writeLook({ run, time }: Look): Promise<string> {
 
 /** Null if it cannot be read. */
 export async function readLook(address: string): Promise<Look | null> {
-  await whenReadable(address, () => undefined);
+  if (!(await makeReadable(address))) return null;
   const fields = new URLSearchParams(address.slice(1));
   const run = loadedLinks()?.decodeRun(fields.get('run') ?? '');
   return run?.ok ? { run: run.value, time: Math.round(Number(fields.get('t')) * 1000) } : null;

@@ -14,11 +14,15 @@ export function loadedLinks(): Links | null {
   return links;
 }
 
-/** Calls `work` once everything needed to read the address is loaded. Rejects if that fails, or the link would be lost. */
-export async function whenReadable(hash: string, work: () => void): Promise<void> {
-  await Promise.all([loadNamedScenarios(hash), loadNamedProtocol(hash)]);
-  if (/[#&]run=/.test(hash)) links ??= await loadLinks();
-  work();
+/** Loads what it takes to read an address. False if that fails: to read it then would lose the link. */
+export async function makeReadable(hash: string): Promise<boolean> {
+  try {
+    await Promise.all([loadNamedScenarios(hash), loadNamedProtocol(hash)]);
+    if (/[#&]run=/.test(hash)) links ??= await loadLinks();
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 /** Loads the scenarios if a text names one. */

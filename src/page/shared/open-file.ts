@@ -3,7 +3,7 @@ import { encodingOf, HEAD, isRecording, withoutFences } from '../../engine/recor
 import { LIMITS } from '../../engine/share/limits';
 import { loadReport } from '../later/report';
 import type { AppStore } from '../store';
-import { loadNamedScenarios } from './address-book';
+import { makeReadable } from './address-book';
 import type { Dropped } from './early-drop';
 
 /** The dropped files, and those in dropped folders under their paths. */
@@ -106,12 +106,8 @@ export async function openText(store: AppStore, given: string): Promise<boolean>
   return store.importRun(await readable(text), null);
 }
 
-/** The text, once the scenarios that it may name are loaded; null if they cannot be. */
-const readable = (text: string): Promise<string | null> =>
-  loadNamedScenarios(text).then(
-    () => text,
-    () => null,
-  );
+/** The text, once what it names is loaded; null if that fails. */
+const readable = async (text: string): Promise<string | null> => ((await makeReadable(text)) ? text : null);
 
 /** Whether it was opened; null if it is not a recording. The reader for recordings loads on first use. */
 async function openRecorded(store: AppStore, head: string, file: Blob, name: string | null): Promise<boolean | null> {
