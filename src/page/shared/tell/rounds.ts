@@ -1,10 +1,11 @@
 /** Tells a run round by round: each event in a sentence, with the events that led to it. */
 import type { AnyTransition } from '../../../engine/sim';
+import { aroundCrashes } from '../../../engine/trace/crashes';
 import { isNamed } from '../../../engine/trace/facts-shape';
 import { causes, clusterAt, transitionAt, transitionOf } from '../../../engine/trace/history';
 import { latestAt, roundAt } from '../../../engine/trace/rounds';
 import { findBefore, originOf } from '../../../engine/trace/seeking';
-import { aroundCrashes, endOfSilence, silencesBefore } from '../../../engine/trace/silence';
+import { endOfSilence, silencesBefore } from '../../../engine/trace/silence';
 import type { Trace } from '../../../engine/trace/trace';
 import type { ProtocolTexts } from '../../../i18n';
 import {
@@ -75,9 +76,9 @@ const LINKS_MAX = 200;
  */
 function stepsTo(texts: ProtocolTexts, trace: Trace, { seq }: AnyTransition): readonly ToldStep[] {
   const steps = new Map<string, ToldStep>();
-  const add = (step: AnyTransition | null) => {
+  const add = (step: AnyTransition | null, told?: string) => {
     if (step === null) return;
-    const text = stepSentence(texts, trace.kit.id, step);
+    const text = told ?? stepSentence(texts, trace.kit.id, step);
     if (!steps.has(text)) steps.set(text, { seq: step.seq, at: step.at, text });
   };
   const chain: AnyTransition[] = [];
@@ -85,7 +86,7 @@ function stepsTo(texts: ProtocolTexts, trace: Trace, { seq }: AnyTransition): re
     const text = sentenceOf(texts, trace.kit.id, step);
     if (text === null || steps.has(text)) continue;
     chain.push(step);
-    add(step);
+    add(step, text);
     for (const silence of silencesBefore(trace, step)) {
       add(silence);
       add(endOfSilence(trace, silence, seq));
