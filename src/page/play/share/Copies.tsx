@@ -15,7 +15,7 @@ import { type AppStore, latestOf, useAppStore, useStore } from '../../store';
 import { useIsChanged } from '../changed';
 import { COPY_KINDS, type CopyKind, type CopyParts, copyOf } from './copies';
 import { type Film, makeFilm } from './film';
-import { FRAME, FRAMES_MAX, filmTimes } from './film-times';
+import { FRAME, FRAMES_MAX, filmTimes, filmTimesUpTo } from './film-times';
 import { type Caption, STUDIO, Studio, type StudioHandle } from './Studio';
 import { pngOf } from './svg-file';
 
@@ -188,6 +188,7 @@ interface FilmingProps {
 function Filming({ trace: copy, prepare, onFilm }: FilmingProps) {
   const store = useAppStore();
   const texts = useTexts(TIME_TOOLS).share;
+  const hasLoop = useStore(({ playback }) => playback.loop?.to != null);
   const [part, setPart] = useState<number | null>(null);
   const wanted = useRef(false);
   useEffect(
@@ -196,12 +197,12 @@ function Filming({ trace: copy, prepare, onFilm }: FilmingProps) {
     },
     [],
   );
-  const make = async () => {
+  const make = async (timesOf: typeof filmTimes) => {
     store.pause();
     wanted.current = true;
     setPart(0);
     const trace = copy();
-    const times = filmTimes(trace, store.time(), store.getState().playback);
+    const times = timesOf(trace, store.time(), store.getState().playback);
     const drawing = prepare(trace, Math.max(...times));
     const film = await makeFilm({
       ...STUDIO,
@@ -222,8 +223,11 @@ function Filming({ trace: copy, prepare, onFilm }: FilmingProps) {
       <>
         <p>{texts.filmHint((FRAMES_MAX * FRAME) / 1000)}</p>
         <div className="wrap">
-          <Button icon={<Icon name="save" />} onClick={make}>
-            {texts.film}
+          <Button icon={<Icon name="save" />} onClick={() => make(filmTimes)}>
+            {hasLoop ? texts.films.loop : texts.films.next}
+          </Button>
+          <Button icon={<Icon name="save" />} onClick={() => make(filmTimesUpTo)}>
+            {texts.films.past}
           </Button>
         </div>
       </>

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { createRun, MILLISECOND } from '../../../engine/sim';
 import { createTrace } from '../../../engine/trace/history';
 import { paceAt } from '../../../engine/trace/pace';
-import { FRAMES_MAX, filmTimes } from './film-times';
+import { FRAMES_MAX, filmTimes, filmTimesUpTo } from './film-times';
 
 const MS = MILLISECOND;
 const still = { loop: null, auto: false, rate: 1 / 20 };
@@ -28,4 +28,14 @@ test('a film slows down at decisive moments if the page does', () => {
   const slowest = times[lengths.indexOf(Math.min(...lengths))];
   expect(paceAt(trace, slowest)).toBeLessThan(1 / 20);
   expect(Math.max(...lengths)).toBeGreaterThan(3 * Math.min(...lengths));
+});
+
+test('a film up to here ends here, and reaches back to the start or as far as it can', () => {
+  const trace = createTrace(createRun(3));
+  expect(filmTimesUpTo(trace, 10 * MS, still)).toEqual([0, 4 * MS, 8 * MS, 10 * MS]);
+  expect(filmTimesUpTo(trace, 0, still)).toEqual([0]);
+  const late = filmTimesUpTo(trace, 20_000 * MS, { ...still, auto: true });
+  expect(late.length).toBe(FRAMES_MAX);
+  expect(late.at(-1)).toBe(20_000 * MS);
+  expect(late).toEqual([...new Set(late)].sort((a, b) => a - b));
 });
