@@ -481,7 +481,7 @@ export const protocols = {
     'one-knows': {
       title: 'Only one has heard the decision',
       see: 'S1 is down, but S2 has heard that it is a yes. S4 asks around, and S2 tells it.',
-      tryIt: 'Go back to before S4 asks, and crash S2. Who can tell them now?',
+      tryIt: 'Lose this answer, and crash S2. Who can tell them now?',
     },
     'promise-survives': {
       title: 'A promise survives a crash',
@@ -506,7 +506,7 @@ export const protocols = {
     'one-value': {
       title: 'One proposer, one value',
       see: 'Ask first, then propose. With three of five, the value is chosen.',
-      tryIt: 'Rewind to the start, crash two servers, and send a value. Then try it with three.',
+      tryIt: 'Crash S4 and S5, and send another value. Are three enough?',
     },
     'nobody-knows': {
       title: 'Chosen, and nobody knows',
@@ -606,7 +606,7 @@ export const protocols = {
     'power-cut': {
       title: 'When the lights go out',
       see: 'All five are back, and each asks the others. Nobody knows anything any more: this is the price of having no disks.',
-      tryIt: 'Drag the time back to just before the crashes, and crash only two.',
+      tryIt: 'Write again. Does anybody answer?',
     },
     'short-memory': {
       title: 'What if the next primary kept its own log?',

@@ -398,7 +398,7 @@ export const protocols: typeof english = {
     'one-knows': {
       title: '只有一个节点听到了决定',
       see: 'S1 宕机了，不过 S2 已经听到“提交”。S4 四处打听，S2 就告诉了它。',
-      tryIt: '回到 S4 发问之前，让 S2 也宕机。现在还有谁知道结果？',
+      tryIt: '丢掉这条答复，再让 S2 宕机。还有谁知道结果？',
     },
     'promise-survives': {
       title: '宕机也忘不掉的承诺',
@@ -423,7 +423,7 @@ export const protocols: typeof english = {
     'one-value': {
       title: '一个提议者，一个值',
       see: '先征求承诺，再提案。五个节点里有三个接受，这个值就选定了。',
-      tryIt: '回到起点，让两个节点宕机，再写一个值。然后试试三个。',
+      tryIt: '让 S4 和 S5 宕机，再写一个值。三个节点够吗？',
     },
     'nobody-knows': {
       title: '已经选定，却没人知道',
@@ -523,7 +523,7 @@ export const protocols: typeof english = {
     'power-cut': {
       title: '全体停电',
       see: '五个节点都回来了，互相打听，可是谁都不记得任何事。不用磁盘，代价就在这里。',
-      tryIt: '把时间拖回停电之前，这次只让两个节点宕机。',
+      tryIt: '再写一次。还有人回答吗？',
     },
     'short-memory': {
       title: '要是新主节点只认自己的日志呢？',
