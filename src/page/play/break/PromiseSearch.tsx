@@ -16,7 +16,7 @@ const LEAD = 15 * MILLISECOND;
 export interface PromiseSearchProps {
   /** The rules that are left out. */
   readonly off: readonly string[];
-  /** Links to prepared runs that break without them, for when the search finds none. */
+  /** Links to prepared runs that break without them, while the search has found none. */
   readonly known: ReactNode;
   readonly onClose: () => void;
 }
@@ -55,7 +55,7 @@ export function PromiseSearch({ off, known, onClose }: PromiseSearchProps) {
       }}
     >
       <HuntStatus state={state} most={searched === null ? 0 : allMovesOf(searched)} />
-      {state.phase === 'none' ? known : null}
+      {state.phase === 'idle' || state.phase === 'found' ? null : known}
       <p className="field__fault" aria-live="polite">
         {isFaulty ? words.seedFault : asked && isWhole ? words.nothingChosen : ''}
       </p>
