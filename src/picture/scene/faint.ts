@@ -8,7 +8,7 @@ export type Lit = readonly ServerId[] | null;
 export const FAINT = 0.3;
 
 /** The opacity of servers that step back: only what is down looks down. */
-export const ASIDE = 0.6;
+export const ASIDE = 0.75;
 
 interface Sent {
   readonly key: number;
