@@ -65,6 +65,8 @@ export type Texts = typeof english & {
 
 export interface OwnWords {
   readonly name: string;
+  /** The head of the column for what servers have promised; empty: there is none. */
+  readonly pledge: string;
   /** What a message says. */
   readonly tells: (message: AnyTypes['message']) => string;
   readonly examples?: (kit: Kit) => readonly MessageExample[];

@@ -203,7 +203,7 @@ test('paxos: the table of what is stored names the same promise as the picture, 
       const { says, pledge } = kitOf(run).viewOf(host, cluster, at);
       if (says?.state !== 'promised') continue;
       promises++;
-      expect(pledge?.numbers[0]).toBe(says.numbers[0]);
+      expect(pledge).toBe(says.numbers[0]);
     }
   });
   expect(promises).toBeGreaterThan(0);

@@ -83,8 +83,8 @@ export interface OwnView {
   readonly values: ReadonlyMap<string, string>;
   /** What it does. */
   readonly says: StateWords;
-  /** What its disk holds beside entries, such as a promise to another server; null: nothing. */
-  readonly pledge: StateWords | null;
+  /** The number that it has promised to respect, 0 before the first; null if its protocol has none. */
+  readonly pledge: number | null;
   /** What the entries of its log are, where that is not a matter of term and commitIndex; null for Raft. */
   readonly stored: { get(entry: Entry): Stored | undefined } | null;
 }
@@ -165,3 +165,6 @@ export type Echo = { readonly age: Microseconds; readonly seq: number } & (
   /** commitIndex advanced from `from` to `to`. */
   | { readonly type: 'commit'; readonly server: ServerId; readonly from: Index; readonly to: Index }
 );
+
+/** Virtual time per real time, unless the reader chooses a speed. */
+export const DEFAULT_RATE = 1 / 20;

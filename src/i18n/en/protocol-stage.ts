@@ -19,6 +19,8 @@ export const protocolStage = {
     'viewstamped-replication': (n) => `view ${n}`,
     own: (n) => `term ${n}`,
   } as Readonly<Record<string, (n: number) => string>>,
+  /** Above what servers have promised, in the table. */
+  pledges: { paxos: 'promised', zab: 'its epoch' } as Readonly<Record<string, string>>,
   messageMarks: {
     vote: 'A question',
     granted: 'Yes',
@@ -66,7 +68,6 @@ export const protocolStage = {
     leading: (n) => `leads with ${n[0]}`,
     acceptor: () => 'ready',
     promised: (n) => `promised ${n[0]}`,
-    agreed: (n) => `epoch ${n[0]}`,
     looking: (n) => `votes for S${n[0]}`,
     leads: (n) => `leads epoch ${n[0]}`,
     gathering: () => 'gathers followers',

@@ -16,6 +16,7 @@ export const protocolStage: typeof english = {
     'viewstamped-replication': (n) => `视图 ${n}`,
     own: (n) => `任期 ${n}`,
   },
+  pledges: { paxos: '已承诺', zab: '所在纪元' },
   messageMarks: {
     vote: '提问',
     granted: '同意',
@@ -61,7 +62,6 @@ export const protocolStage: typeof english = {
     leading: (n) => `领导者，编号 ${n[0]}`,
     acceptor: () => '待命',
     promised: (n) => `已承诺 ${n[0]} 号`,
-    agreed: (n) => `纪元 ${n[0]}`,
     looking: (n) => `投给 S${n[0]}`,
     leads: (n) => `领导者，纪元 ${n[0]}`,
     gathering: () => '召集跟随者',

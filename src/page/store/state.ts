@@ -243,7 +243,6 @@ export const DEFAULT_SETTINGS: Settings = {
 
 /** Playback speeds: virtual time per real time, slowest first. */
 export const RATES = [1 / 200, 1 / 100, 1 / 50, 1 / 20, 1 / 10, 1 / 5, 1 / 2, 1, 2, 5, 10] as const;
-export const DEFAULT_RATE = 1 / 20;
 
 export const DEFAULT_STOPS: readonly StopRule[] = [{ type: 'violation' }];
 

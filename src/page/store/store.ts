@@ -1,5 +1,6 @@
 import type { AnyRun, Microseconds } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame';
+import { DEFAULT_RATE } from '../../engine/trace/frame';
 import { clusterAt, isRecorded } from '../../engine/trace/history';
 import {
   addressAt,
@@ -23,15 +24,7 @@ import { safetyAt, violationNear } from './safety';
 import * as session from './session';
 import { setBookmarks } from './set-bookmarks';
 import { saveSettings } from './settings';
-import {
-  type AppState,
-  DEFAULT_RATE,
-  type NoticeContent,
-  type Panel,
-  type Selection,
-  type Settings,
-  type ViewState,
-} from './state';
+import type { AppState, NoticeContent, Panel, Selection, Settings, ViewState } from './state';
 import type { Tools } from './tools';
 
 /** Who opens one of these panels means the instant on stage. */

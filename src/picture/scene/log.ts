@@ -14,6 +14,8 @@ type CellStyle = 'stacked' | 'inline' | 'number';
 
 export interface LogLayout {
   readonly style: CellStyle;
+  /** The width of a column between the names and the entries. */
+  readonly aside: number;
   /** The left edge of the first column, and the distance between columns. */
   readonly left: number;
   readonly pitch: number;
@@ -70,7 +72,7 @@ export function logLayout(
   const most = roomFor(cell, cell.width);
   const room = Math.max(3, hasCommands ? most : Math.max(roomFor(cell, cell.most), Math.min(most, wanted)));
   const cellWidth = Math.floor(clamp(space / room - cell.gap, cell.width, cell.most) * 2) / 2;
-  return { style, left, pitch: cellWidth + cell.gap, cellWidth, cellHeight, top: HEAD, rowPitch, room };
+  return { style, aside: 0, left, pitch: cellWidth + cell.gap, cellWidth, cellHeight, top: HEAD, rowPitch, room };
 }
 
 interface LogExtent {

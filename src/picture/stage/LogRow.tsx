@@ -39,8 +39,8 @@ interface LogRowProps {
   log: LogEnd;
   /** What its entries are, in protocols where that is no matter of term and commitIndex. */
   stored: ServerView['stored'];
-  /** What else its disk holds, such as a promise; empty: nothing. */
-  pledge: string;
+  /** The number that it has promised, 0 before the first; null if its protocol has none. */
+  pledge: number | null;
   /** The last index in its snapshot; 0 if there is none. */
   base: number;
   firstVoters: readonly ServerId[];
@@ -65,7 +65,6 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
   const covered = coveredColumns(columns, base);
   const snapshot = covered === 0 ? null : entryAtIndex(log, base);
   const skipped = snapshot === null ? 0 : covered;
-  const free = columns.findIndex((column) => column.type === 'entry' && column.index > log.index);
   const classes = `log-row ${status === 'crashed' ? 'is-crashed' : ''} ${apart === null ? '' : 'is-apart'} ${selected ? 'is-selected' : ''}`;
   return (
     <tr
@@ -73,6 +72,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
       style={{ top: rowY(layout, id - 1), height: layout.cellHeight, paddingLeft: columnX(layout, 0) }}
     >
       <ServerName {...props} />
+      {props.pledge === null ? null : <td className="log-pledge">{props.pledge || '–'}</td>}
       {snapshot === null ? null : (
         <LogSnapshot
           last={snapshot}
@@ -102,11 +102,6 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
           />
         );
       })}
-      {props.pledge === '' || free < 0 ? null : (
-        <td className="log-pledge" style={{ left: columnX(layout, free) }}>
-          {props.pledge}
-        </td>
-      )}
     </tr>
   );
 });
@@ -124,7 +119,7 @@ function ServerName({ layout, id, role, status, apart, log, commitIndex, match, 
   const label = match === null || next === null ? name : texts.common.parts([name, progress(match, next)]);
   const r = layout.rowPitch < 26 ? 8 : layout.rowPitch < 40 ? 9 : 10;
   return (
-    <th scope="row" aria-label={label} style={{ left: 0, height: '100%', width: layout.left - 4 }}>
+    <th scope="row" aria-label={label} style={{ left: 0, height: '100%', width: layout.left - layout.aside - 4 }}>
       {/* Some screen readers look for a text. One that changes with the log would be laid out each time. */}
       <span className="unseen">{texts.common.server(id)}</span>
       <ServerButton {...{ id, role, status, apart, r, onSelect }} />

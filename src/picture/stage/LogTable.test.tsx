@@ -15,7 +15,6 @@ import { protocols } from '../../i18n/en/protocols';
 import { enableAct } from '../../testing/react-act';
 import { runOf, runOfScenario } from '../../testing/world';
 import { termClass } from '../draw/looks';
-import { textWidth } from '../scene/geometry';
 import { LogTable, type LogTableProps } from './LogTable';
 import { ownTexts } from './own-texts';
 import { Timeline } from './Timeline';
@@ -65,7 +64,7 @@ test('another protocol speaks neither of roles and terms nor of a commit index',
   expect(stage.describe(2, does, 25, [stage.isolated])).toBe('S2, promised 25, isolated');
 });
 
-test('what a server has promised has room behind its last entry, which has the colour of its number', () => {
+test('what a server has promised has a column of its own, and an entry has the colour of its number', () => {
   const link =
     'BAJbMSw1LHt9LFtbMTk2MDAwLHsidHlwZSI6InNldENsaWVudHMiLCJpbnRlcnZhbCI6MTAwMDAwfV0sWzE5NzAwMDAseyJ0eXBlIjoiY3Jhc2giLCJzZXJ2ZXIiOjR9XV1dmsU';
   const run = decodeRun(link);
@@ -75,15 +74,11 @@ test('what a server has promised has room behind its last entry, which has the c
   const box = show(<TextsProvider value={words}>{table}</TextsProvider>);
   const rows = [...box.querySelectorAll<HTMLElement>('tbody tr')];
   const pledges = rows.map((row) => row.querySelector<HTMLElement>('.log-pledge'));
-  expect(pledges.map((pledge) => pledge?.textContent)).toEqual([23, 23, 23, 14, 23].map((n) => `promised ${n}`));
-  const start = Number.parseFloat(rows[0].style.paddingLeft) - 58;
-  for (const pledge of pledges) {
-    const left = Number.parseFloat(pledge?.style.left ?? '') - start;
-    expect(left + textWidth(pledge?.textContent ?? '', 15)).toBeLessThan(388);
-  }
+  expect(pledges.map((pledge) => pledge?.textContent)).toEqual(['23', '23', '23', '14', '23']);
+  expect([...box.querySelectorAll('thead th')][1].textContent).toBe('promised');
+  for (const row of rows) expect(row.children[1].className).toBe('log-pledge');
   // Its log ends before the columns that are shown.
   expect(rows[3].querySelector('.log-gap')?.textContent).toBe('…15');
-  expect(Number.parseFloat(pledges[3]?.style.left ?? '') - start).toBeGreaterThan(58);
   expect(rows[2].querySelector('.is-open')?.classList).toContain(termClass(23));
   expect(rows[2].querySelector('.log-cell:not(.is-open)')?.classList).toContain(termClass(0));
 });

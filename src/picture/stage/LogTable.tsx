@@ -63,7 +63,7 @@ export function LogTable({
   whole = false,
   ...size
 }: LogTableProps) {
-  const { common, tables, stage } = useTexts();
+  const { common, tables, own } = useTexts();
   const texts = tables.log;
   const table = useRef<HTMLDivElement>(null);
   const count = frame.servers.length;
@@ -72,18 +72,17 @@ export function LogTable({
   const width = size.width / zoom;
   const height = size.height / zoom;
   const room = height - (compact ? 0 : HEAD);
-  const entries = Math.max(lastIndex(frame), together?.last ?? 0);
+  const last = Math.max(lastIndex(frame), together?.last ?? 0);
   const floor = floorOf(frame.servers);
-  const [wanted] = useState(whole ? entries + 2 - floor : undefined);
+  const [wanted] = useState(whole ? last + 2 - floor : undefined);
   const longNumbers = frame.servers[0].stored !== null;
-  const layout = useMemo(
-    () => logLayout(width, room, count, compact, wanted, longNumbers),
-    [width, room, count, compact, wanted, longNumbers],
-  );
-  const pledges = frame.servers.map(({ pledge }) => (pledge === null ? '' : stage.says(pledge)));
-  // What a server has promised stands behind its last entry, and can be wider than a column.
-  const widest = Math.max(...pledges.map((pledge) => textWidth(pledge, layout.rowPitch < 40 ? 13 : 15)));
-  const last = entries + Math.floor((widest + 15) / layout.pitch);
+  // What a server has promised belongs to no entry, so it has a column of its own, beside the name.
+  const pledged = own?.pledge ?? '';
+  const layout = useMemo(() => {
+    const aside = pledged === '' ? 0 : Math.ceil(textWidth(pledged, 12)) + 12;
+    const rest = logLayout(width - aside, room, count, compact, wanted, longNumbers);
+    return { ...rest, left: rest.left + aside, aside };
+  }, [width, room, count, compact, wanted, longNumbers, pledged]);
   const scroll = useLogScroll(table, layout, last, floor);
   const columns = useColumns(frame, layout, last, floor, scroll.start ?? together?.from ?? null);
   const seen = viewpoint(frame.servers, selected);
@@ -116,10 +115,12 @@ export function LogTable({
               '--cell': `${layout.cellWidth}px`,
               '--gap': `${layout.pitch - layout.cellWidth}px`,
               '--row': `${layout.rowPitch}px`,
+              '--name': `${layout.left - layout.aside}px`,
+              '--aside': `${layout.aside}px`,
             } as CSSProperties
           }
         >
-          <ColumnNumbers layout={layout} columns={columns} />
+          <ColumnNumbers layout={layout} columns={columns} pledged={pledged} />
           <tbody>
             {frame.servers.map((server) => (
               <LogRow
@@ -132,7 +133,7 @@ export function LogTable({
                 apart={apartOf(standingOf(server, reigning))}
                 log={server.log}
                 stored={server.stored}
-                pledge={pledges[server.id - 1]}
+                pledge={pledged === '' ? null : server.pledge}
                 base={server.base}
                 firstVoters={frame.firstVoters}
                 commitIndex={server.commitIndex}
@@ -175,11 +176,12 @@ function useColumns(
 }
 
 interface ColumnNumbersProps {
+  pledged: string;
   layout: LogLayout;
   columns: readonly LogColumn[];
 }
 
-const ColumnNumbers = memo(function ColumnNumbers({ layout, columns }: ColumnNumbersProps) {
+const ColumnNumbers = memo(function ColumnNumbers({ layout, columns, pledged }: ColumnNumbersProps) {
   const texts = useTexts().tables.log;
   return (
     <thead className="log-columns">
@@ -187,6 +189,11 @@ const ColumnNumbers = memo(function ColumnNumbers({ layout, columns }: ColumnNum
         <th scope="col" className="logs-hidden">
           {texts.serverColumn}
         </th>
+        {pledged === '' ? null : (
+          <th scope="col" className="log-pledge">
+            {pledged}
+          </th>
+        )}
         {columns.map((column, i) => (
           <th
             key={columnX(layout, i)}

@@ -10,6 +10,7 @@ import {
   useState,
 } from 'react';
 import type { ServerId } from '../../engine/raft/configuration';
+import { DEFAULT_RATE } from '../../engine/trace/frame';
 import { useTurn } from '../../ui/in-turn';
 import { useSize } from '../../ui/useSize';
 import { ASIDE } from '../scene/faint';
@@ -30,8 +31,6 @@ import { useStructure } from './structure';
 import { useTextScale } from './text-scale';
 import { type FrameSource, type StageTarget, type StageTexts, settledOf } from './types';
 import { CutPreview, Grips, Walls } from './Walls';
-
-const USUAL_RATE = 1 / 20;
 
 export interface StageProps {
   source: FrameSource;
@@ -89,7 +88,7 @@ const STRONG = '(forced-colors: active), (prefers-contrast: more)';
  * servers has a layer of its own, so that no message covers it.
  */
 export function Stage(props: StageProps) {
-  const { source, texts, selection = null, mode = 'select', onCut, rate = USUAL_RATE } = props;
+  const { source, texts, selection = null, mode = 'select', onCut, rate = DEFAULT_RATE } = props;
   const { paused = false, reducedMotion = false, showSides = true, brief = false, plain = false } = props;
   const { radius, below, wordless } = props;
   const [isWatched, setWatched] = useState(false);
@@ -130,7 +129,7 @@ export function Stage(props: StageProps) {
   useLayoutEffect(() => {
     if (svg.current === null || !isPainted) return;
     // What lingers so that one can see it at high speed would be stale in a still picture.
-    const motion = { paused, rate: paused ? Math.min(rate, USUAL_RATE) : rate, reducedMotion };
+    const motion = { paused, rate: paused ? Math.min(rate, DEFAULT_RATE) : rate, reducedMotion };
     painter.current?.adopt(svg.current, words.current, canvas.current, {
       links,
       texts,

@@ -15,7 +15,13 @@ export function ownStage(
   const { app, common, stage } = texts;
   return {
     ...texts,
-    own: { others: texts, name: words.names[protocol as ProtocolId], tells, instead: null },
+    own: {
+      others: texts,
+      name: words.names[protocol as ProtocolId],
+      pledge: words.pledges[protocol] ?? '',
+      tells,
+      instead: null,
+    },
     app: { ...app, quiet: words.start },
     stage: {
       ...stage,

@@ -45,7 +45,7 @@ export const PAXOS: ProtocolDefinition<Paxos> = {
   factsOf: ({ server }, { hosts }) => factsOf(server, hosts.length),
   numberOf: ({ server }) => Math.max(server.ballot, server.promised),
   logOf: ({ server }) => logOf(server),
-  pledgeOf: ({ server: { promised } }) => (promised === 0 ? null : { state: 'promised', numbers: [promised] }),
+  pledgeOf: ({ server }) => server.promised,
   marks: {
     Prepare: 'vote',
     Promise: 'granted',

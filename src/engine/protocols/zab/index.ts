@@ -51,8 +51,7 @@ export const ZAB: ProtocolDefinition<Zab> = {
   numberOf: ({ server: { state, phase, acceptedEpoch } }) =>
     state === 'leading' && phase !== 'broadcast' ? 0 : acceptedEpoch,
   logOf: ({ server: { history, delivered } }) => logOf(history, ({ zxid }) => zxid > lastOf(delivered)),
-  pledgeOf: ({ server: { acceptedEpoch } }) =>
-    acceptedEpoch === 0 ? null : { state: 'agreed', numbers: [acceptedEpoch] },
+  pledgeOf: ({ server }) => server.acceptedEpoch,
   marks: {
     Notification: 'vote',
     FollowerInfo: 'prevote',
