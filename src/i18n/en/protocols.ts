@@ -596,7 +596,7 @@ export const protocols = {
     'blank-memory': {
       title: 'A server forgets everything',
       see: 'S3 came back with nothing. Three servers have told it where things stand, and S1 has sent the log.',
-      tryIt: 'Crash S3 and restart it. Then crash S1 before it can answer.',
+      tryIt: 'Crash S1 and restart it. Does it still know that it led?',
     },
     'primary-returns': {
       title: 'The old primary comes back',

@@ -513,7 +513,7 @@ export const protocols: typeof english = {
     'blank-memory': {
       title: '一个节点什么都忘了',
       see: 'S3 回来时脑子里一片空白。三个节点告诉它现在的情况，S1 还把日志发给了它。',
-      tryIt: '让 S3 宕机后重启，再赶在 S1 回话之前让 S1 宕机。',
+      tryIt: '让 S1 宕机后重启。它还记得自己当过主节点吗？',
     },
     'primary-returns': {
       title: '前任主节点回来了',

@@ -38,12 +38,15 @@ export function Copies({ address }: CopiesProps) {
 
 /** For example "Figure 8, seed 8, at 600 ms". */
 function useTitle(): (time: number) => string {
-  const { header } = useTexts().app;
+  const { app, own } = useTexts();
+  const { header } = app;
   const { at } = useTexts(TIME_TOOLS).share;
   const name = useSceneName(useStore((state) => state.session.scenario));
   const seed = useStore((state) => state.session.run.seed);
   const isChanged = useIsChanged();
-  return (time) => at(isChanged && name !== null ? header.changed(name) : header.run(name, seed), formatInstant(time));
+  const run =
+    isChanged && name !== null ? [own?.name, header.changed(name)].filter(Boolean).join(' · ') : header.run(name, seed);
+  return (time) => at(run, formatInstant(time));
 }
 
 /** The latest notable event in a sentence; empty if there is none. */
