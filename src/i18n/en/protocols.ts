@@ -259,6 +259,7 @@ export const protocols = {
   /** An event that changes nothing, such as a sign of life. */
   routine: 'Nothing new.',
   busy: 'The client still waits for an answer, and asks for nothing new.',
+  crashWhileWriting: (id: number) => `S${id} crashes before its disk is done. What it was writing is lost.`,
   written: ({ s }: StepFacts) => `${s} has finished writing to its disk.`,
   lost: ({ from, to }: StepFacts) => `What ${from} sent to ${to} is lost.`,
   lostRequest: ({ to }: StepFacts) => `What a client sent to ${to} is lost.`,

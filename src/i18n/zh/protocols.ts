@@ -204,6 +204,7 @@ export const protocols: typeof english = {
   },
   routine: '没有新的变化。',
   busy: '客户端还在等回复，先不发新的请求。',
+  crashWhileWriting: (id) => `磁盘还没写完，S${id} 就宕机了，正在写的内容没能留下。`,
   written: ({ s }) => `${s} 已经写入磁盘。`,
   lost: ({ from, to }) => `${from} 发给 ${to} 的消息丢了。`,
   lostRequest: ({ to }) => `客户端发给 ${to} 的请求丢了。`,

@@ -32,3 +32,27 @@ test.each([
   const [restart] = transitionsBetween(trace, 200 * MILLISECOND - 1, 200 * MILLISECOND);
   expect(tellInRounds(protocols).explain(trace, restart).why).toBe(`S1 is back and reads its log. ${finds}`);
 });
+
+test.each([
+  [87, 'S1 crashes before its disk is done. What it was writing is lost.'],
+  [89, 'S1 crashes, and forgets what was only in its memory.'],
+])('a crash at %i ms says whether it cuts a write short', (ms, says) => {
+  const { run } = protocolScenario('two-phase-commit', 'all-say-yes');
+  const trace = createTrace(record(run, ms * MILLISECOND, { type: 'crash', server: 1 }));
+  const [crash] = transitionsBetween(trace, ms * MILLISECOND - 1, ms * MILLISECOND);
+  expect(tellInRounds(protocols).explain(trace, crash).why).toBe(says);
+});
+
+test('a proposal under load goes back to its client, and to the promises that its leader holds', () => {
+  const { run, moment } = protocolScenario('paxos', 'one-leader');
+  const trace = createTrace(record(run, moment + 1, { type: 'setClients', interval: 100 * MILLISECOND }));
+  const later = transitionsBetween(trace, moment + 500 * MILLISECOND, moment + 1500 * MILLISECOND);
+  const proposal = later.find(
+    ({ rules, flight }) => rules.includes('proposeOwn') && flight?.packet.type === 'ClientRequest',
+  );
+  const steps = proposal && tellInRounds(protocols).explain(trace, proposal).steps;
+  const [office, request, last] = steps?.map(({ text }) => text) ?? [];
+  const value = /proposes (.*)\.$/.exec(last)?.[1];
+  expect(office).toContain('A majority has promised. While S4 leads');
+  expect(request).toBe(`A client wants to store ${value}.`);
+});

@@ -52,7 +52,9 @@ function createTeller(texts: ProtocolTexts): Teller {
       let steps: readonly ToldStep[] | undefined;
       return {
         question: texts.why,
-        why: stepSentence(texts, trace.kit.id, transition, isNamed(clusterAt(trace, transition.at), transition)),
+        why:
+          cutShort(texts, trace, transition) ??
+          stepSentence(texts, trace.kit.id, transition, isNamed(clusterAt(trace, transition.at), transition)),
         section: null,
         // Most readers see only the sentence, and a run that plays has no time to spare.
         get steps() {
@@ -64,6 +66,22 @@ function createTeller(texts: ProtocolTexts): Teller {
   };
 }
 
+/** The sentence for a crash in the middle of a write, which readers would take for done; null for all else. */
+function cutShort(texts: ProtocolTexts, trace: Trace, { action, at }: AnyTransition): string | null {
+  if (action?.type !== 'crash' || at === 0) return null;
+  const { writeDoneAt } = clusterAt(trace, at - 1).hosts[action.server - 1];
+  return writeDoneAt > at && Number.isFinite(writeDoneAt) ? texts.crashWhileWriting(action.server) : null;
+}
+
+/** How the leader that took a request came to lead; null if it did so from the start. */
+function officeOf(trace: Trace, chain: readonly AnyTransition[]): AnyTransition | null {
+  const taken = chain.find(({ flight, after }) => flight?.packet.type === 'ClientRequest' && after?.role === 'leader');
+  const mark =
+    taken &&
+    trace.marks.findLast(({ type, server, seq }) => type === 'leader' && server === taken.server && seq < taken.seq);
+  return mark ? transitionOf(trace, mark.seq) : null;
+}
+
 const STEPS_MAX = 10;
 /** Further steps that set off nothing, but explain what servers knew. */
 const BACKGROUND_MAX = 5;
@@ -71,18 +89,23 @@ const BACKGROUND_MAX = 5;
 const LINKS_MAX = 200;
 
 /**
- * The chain of causes; where it goes back to a timer, what silenced others and what ended that; and what crashes have to
+ * The chain of causes; where it goes back to a timer, what silenced others and what ended that; how a leader came to lead; and what crashes have to
  * do with it. What happened again and again is told once.
  */
 function stepsTo(texts: ProtocolTexts, trace: Trace, { seq }: AnyTransition): readonly ToldStep[] {
   const steps = new Map<string, ToldStep>();
   const add = (step: AnyTransition | null, told?: string) => {
     if (step === null) return;
-    const text = told ?? stepSentence(texts, trace.kit.id, step);
+    const text = cutShort(texts, trace, step) ?? told ?? stepSentence(texts, trace.kit.id, step);
     if (!steps.has(text)) steps.set(text, { seq: step.seq, at: step.at, text });
   };
   const chain: AnyTransition[] = [];
   for (const step of causes(trace, seq, LINKS_MAX)) {
+    // A client that asks by itself is routine, but all that follows goes back to it.
+    if (step.kind === 'client' && step.events.some(({ type }) => type === 'invoke')) {
+      add(step);
+      break;
+    }
     const text = sentenceOf(texts, trace.kit.id, step);
     if (text === null || steps.has(text)) continue;
     chain.push(step);
@@ -93,6 +116,7 @@ function stepsTo(texts: ProtocolTexts, trace: Trace, { seq }: AnyTransition): re
     }
     if (steps.size >= STEPS_MAX) break;
   }
+  add(officeOf(trace, chain));
   for (const step of aroundCrashes(trace, chain, (step) => isEvent(texts, step))) add(step);
   return [...steps.values()].slice(0, STEPS_MAX + BACKGROUND_MAX).sort((a, b) => a.seq - b.seq);
 }
