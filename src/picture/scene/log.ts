@@ -2,7 +2,7 @@
 import { clamp } from '../../engine/base';
 import type { Entry, Index, Log, ServerId } from '../../engine/raft';
 import { ECHO_TIME, type Frame, type ServerView, type Stored } from '../../engine/trace/frame';
-import { viewpoint } from './geometry';
+import { textWidth, viewpoint } from './geometry';
 
 /** `gap` stands for the entries from `from` to `to`, which have no columns. */
 export type LogColumn =
@@ -50,6 +50,7 @@ const HEAD = 22;
  * @param compact for phones and small heights: shows only terms if there is no room for commands
  * @param wanted as many columns as this rather than commands
  * @param longNumbers entries have numbers such as 1.1, for which cells are wider if there is room
+ * @param pledged the head of a column for what servers have promised, which belongs to no entry
  */
 export function logLayout(
   width: number,
@@ -58,11 +59,13 @@ export function logLayout(
   compact: boolean,
   wanted = 0,
   longNumbers = false,
+  pledged = '',
 ): LogLayout {
   const rowPitch = clamp(Math.floor((height - HEAD - 4) / servers), 20, compact ? 33 : 53);
   const foot = rowPitch >= 40 ? FOOT : FOOT_SMALL;
   const cellHeight = Math.max(14, Math.min(compact ? 27 : 36, rowPitch - foot + (compact ? 3 : 0)));
-  const left = rowPitch >= 40 ? 58 : 52;
+  const aside = pledged === '' ? 0 : Math.ceil(textWidth(pledged, 12)) + 12;
+  const left = (rowPitch >= 40 ? 58 : 52) + aside;
   const roomFor = ({ gap }: typeof CELL_SMALL, least: number) => Math.floor((width - left - 1 + gap) / (least + gap));
   const fits = (cell: typeof CELL_SMALL) => roomFor(cell, cell.width) >= Math.max(COLUMNS_LEAST, wanted);
   const hasCommands = !compact || fits(CELL_SMALL);
@@ -72,7 +75,7 @@ export function logLayout(
   const most = roomFor(cell, cell.width);
   const room = Math.max(3, hasCommands ? most : Math.max(roomFor(cell, cell.most), Math.min(most, wanted)));
   const cellWidth = Math.floor(clamp(space / room - cell.gap, cell.width, cell.most) * 2) / 2;
-  return { style, aside: 0, left, pitch: cellWidth + cell.gap, cellWidth, cellHeight, top: HEAD, rowPitch, room };
+  return { style, aside, left, pitch: cellWidth + cell.gap, cellWidth, cellHeight, top: HEAD, rowPitch, room };
 }
 
 interface LogExtent {

@@ -3,7 +3,7 @@ import { type CSSProperties, memo, useMemo, useRef, useState } from 'react';
 import type { ServerId } from '../../engine/raft/configuration';
 import type { Frame, ServerView } from '../../engine/trace/frame';
 import { useTexts } from '../../i18n';
-import { textWidth, viewpoint } from '../scene/geometry';
+import { viewpoint } from '../scene/geometry';
 import {
   agreement,
   columnX,
@@ -76,13 +76,11 @@ export function LogTable({
   const floor = floorOf(frame.servers);
   const [wanted] = useState(whole ? last + 2 - floor : undefined);
   const longNumbers = frame.servers[0].stored !== null;
-  // What a server has promised belongs to no entry, so it has a column of its own, beside the name.
   const pledged = own?.pledge ?? '';
-  const layout = useMemo(() => {
-    const aside = pledged === '' ? 0 : Math.ceil(textWidth(pledged, 12)) + 12;
-    const rest = logLayout(width - aside, room, count, compact, wanted, longNumbers);
-    return { ...rest, left: rest.left + aside, aside };
-  }, [width, room, count, compact, wanted, longNumbers, pledged]);
+  const layout = useMemo(
+    () => logLayout(width, room, count, compact, wanted, longNumbers, pledged),
+    [width, room, count, compact, wanted, longNumbers, pledged],
+  );
   const scroll = useLogScroll(table, layout, last, floor);
   const columns = useColumns(frame, layout, last, floor, scroll.start ?? together?.from ?? null);
   const seen = viewpoint(frame.servers, selected);

@@ -1,6 +1,7 @@
 import './share.css';
 import { type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import { brokenIn } from '../../../engine/protocols/broken';
+import { formatTime } from '../../../engine/share/instant';
 import { describe } from '../../../engine/trace/describe';
 import { frameAt } from '../../../engine/trace/frame-at';
 import { createProbe } from '../../../engine/trace/seeking';
@@ -141,7 +142,7 @@ function Pictures({ studio, address }: PicturesProps) {
         sentence: sentence(trace, time),
         off: off.length === 0 ? '' : rulesOff(off),
         broken: broken === null ? '' : brokenSentence(broken, notes),
-        foot: shown,
+        foot: place === '' ? shown : `${shown}&t=${formatTime(time)}`,
       };
       return studio.current?.draw(frame, caption) ?? Promise.resolve('');
     };

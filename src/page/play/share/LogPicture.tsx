@@ -29,12 +29,18 @@ interface LogPictureProps {
 /** The logs as a standalone drawing. Committed entries are solid, others dashed, and struck out if called off. */
 export function LogPicture({ frame, width, height }: LogPictureProps) {
   const { servers } = frame;
-  const layout = logLayout(width, height, servers.length, false);
+  const pledged = useTexts().own?.pledge ?? '';
+  const layout = logLayout(width, height, servers.length, false, 0, false, pledged);
   const last = lastIndex(frame);
   const keep = Math.min(indexToShow(servers, layout.room), maxStart(last, layout.room));
   const columns = logColumns({ last, room: layout.room, start: null, keep, focus: null });
   return (
     <svg className="log-picture" width={width} height={height} aria-hidden="true">
+      {pledged === '' ? null : (
+        <text className="log-picture__index" x={pledgeX(layout)} y={14}>
+          {pledged}
+        </text>
+      )}
       {columns.map((column, i) => (
         <text
           key={column.type === 'gap' ? `gap ${column.from}` : column.index}
@@ -51,6 +57,8 @@ export function LogPicture({ frame, width, height }: LogPictureProps) {
     </svg>
   );
 }
+
+const pledgeX = ({ left, aside }: LogLayout): number => left - aside / 2 - 6;
 
 interface RowProps {
   readonly server: ServerView;
@@ -74,6 +82,11 @@ function Row({ server, layout, columns, frame }: RowProps) {
       <text className="log-picture__name" x={28} y={cellHeight / 2 + 5}>
         {texts.common.server(server.id)}
       </text>
+      {layout.aside === 0 ? null : (
+        <text className="log-picture__index" x={pledgeX(layout)} y={cellHeight / 2 + 5}>
+          {server.pledge || '–'}
+        </text>
+      )}
       {columnEntries(server.log, columns).map((entry, i) => {
         const column = columns[i];
         const x = columnX(layout, i);
