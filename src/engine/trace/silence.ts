@@ -38,7 +38,10 @@ export function silencesBefore(trace: Trace, timeout: AnyTransition): readonly A
     recent: transitionsBetween(trace, at - LOOKBACK, at).filter((step) => step.seq < seq),
     cluster: clusterAt(trace, at - 1),
   };
-  const found = silencesFor(past, server, new Set());
+  const found = [
+    ...silencesFor(past, server, new Set()),
+    ...(kind === 'heartbeatTimeout' ? unheard(past, server) : []),
+  ];
   return [...new Map(found.map((step) => [step.seq, step])).values()].sort((a, b) => a.seq - b.seq);
 }
 
@@ -62,6 +65,15 @@ function silencesFor(past: Past, server: ServerId, asked: Set<ServerId>): readon
   if (losses.length > 0) return losses;
   // Whoever is there may wait for others itself.
   return others.flatMap((other) => (asked.has(other) ? [] : silencesFor(past, other, asked)));
+}
+
+/** The cuts that keep the questions of a server from those it waits for, though it may hear them well. */
+function unheard(past: Past, server: ServerId): readonly AnyTransition[] {
+  const others = awaitedBy(past, server).filter((other) => other !== server);
+  const standing = past.marks.slice(past.marks.findLastIndex(({ type }) => type === 'heal') + 1);
+  return standing
+    .flatMap(({ type, seq }) => (type === 'cut' && transitionOf(past.trace, seq)) || [])
+    .filter(({ action }) => action !== null && others.some((other) => cuts(action, server, other)));
 }
 
 /** Without word from its kit, a server waits for whoever set its timer by a message. */

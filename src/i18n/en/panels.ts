@@ -98,7 +98,8 @@ export const panels = {
   },
 
   clients: {
-    intro: 'How often each client sends a request on its own. While it waits for a reply, it skips its turn.',
+    intro:
+      'How often each client sends a request on its own. While it waits for a reply, it skips its turn. 0 means never.',
     custom: 'Every',
     /** Ways of running a protocol in which more requests lead nowhere. */
     inVain: {
@@ -142,7 +143,7 @@ export const panels = {
     files: 'As a file',
     embed: 'Embed it in a page',
     filesIntro:
-      'The run file has all it takes to repeat it: seed, configuration, actions. The trace has every transition so far.',
+      'The run file has all it takes to repeat it: seed, configuration, actions. Its name says at which instant it opens. The trace has every transition so far.',
   },
 
   open: {

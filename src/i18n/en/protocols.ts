@@ -53,9 +53,13 @@ export const protocols = {
   /** Instead of Raft's key moments, in the legend. */
   momentKinds: { election: 'asks the others', leader: 'leads', commit: 'something is decided' },
   /** Instead of the words for Raft in the legend; empty: these protocols have no such mark. */
+  /** What the dotted look of a server means, in the protocols that have it. */
+  doubts: {
+    'two-phase-commit': 'Has promised, and waits for the decision',
+    'viewstamped-replication': 'Has forgotten all, and asks the others',
+  } as Readonly<Record<string, string | undefined>>,
   legend: {
     follower: 'At rest, or following: the ring is its timer',
-    precandidate: '',
     candidate: 'Asks the others and waits for their answers',
     leader: 'Leads',
     handover: '',
@@ -389,6 +393,8 @@ export const protocols = {
     startViewChange: ({ s, n }) =>
       `${s} has waited long enough. It calls for view ${n}, in which the next in line leads.`,
     askRecovery: ({ s }) => `${s} is back and remembers nothing. It asks everybody.`,
+    awaitPrimary: ({ s }) =>
+      `Enough have answered ${s}, but it also needs the log of whoever leads the latest view. It asks again.`,
     repeatRecovery: ({ s }) => `Too few have told ${s} where things stand. It asks again.`,
     rejoinEmpty: ({ s }) => `${s} is back and remembers nothing, but acts as if it did.`,
     answerRecovery: ({ s, from }) => `${s} tells ${from} where things stand.`,
@@ -501,7 +507,7 @@ export const protocols = {
     },
     'giving-up': {
       title: 'What if they stopped waiting?',
-      see: 'S2 did it. S4 grew tired and called it off. Now they disagree for ever.',
+      see: 'S2 committed. S4 grew tired and called it off. Now they disagree for ever.',
       tryIt: 'Under Rules, put the rule back, and watch them ask S2 instead.',
     },
     'one-value': {

@@ -66,7 +66,7 @@ export const timeTools = {
     fromHere: 'From here',
     toHere: 'To here',
     set: 'Loop',
-    off: 'Play on',
+    off: 'No loop',
     order: 'The end must be at least a millisecond after the start.',
   },
 

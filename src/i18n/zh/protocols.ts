@@ -36,9 +36,9 @@ export const protocols: typeof english = {
   receivers: { 'two-phase-commit': '发给协调者' },
   writing: { open: '写入…', title: '写入', more: '写入的更多选项' },
   momentKinds: { election: '询问其他节点', leader: '开始领导', commit: '有了决定' },
+  doubts: { 'two-phase-commit': '已经承诺，在等决定', 'viewstamped-replication': '全忘了，正在问别的节点' },
   legend: {
     follower: '待命或跟随，外圈是它的定时器',
-    precandidate: '',
     candidate: '正在征求意见，等其他节点回复',
     leader: '领导者',
     handover: '',
@@ -308,6 +308,7 @@ export const protocols: typeof english = {
     joinViewChange: ({ s, n }) => `${s} 听说要换到视图 ${n}，也跟着换。`,
     startViewChange: ({ s, n }) => `${s} 等得够久了，提出换到视图 ${n}，由下一个节点做主。`,
     askRecovery: ({ s }) => `${s} 回来了，什么都不记得，只好挨个去问。`,
+    awaitPrimary: ({ s }) => `回答 ${s} 的节点够多了，但还缺最新视图的主节点的日志，它再问一遍。`,
     repeatRecovery: ({ s }) => `告诉 ${s} 情况的节点太少，它再问一遍。`,
     rejoinEmpty: ({ s }) => `${s} 回来了，什么都不记得，却装作没事一样。`,
     answerRecovery: ({ s, from }) => `${s} 把现在的情况告诉 ${from}。`,

@@ -20,13 +20,19 @@ function insteadOf(words: ProtocolTexts, protocol: string, describe: object): Re
   const scenes = Object.entries(words.scenes).map(([id, scene]) => [`${protocol}/${id}`, scene] as const);
   const of = <Said>(say: (scene: (typeof scenes)[number][1]) => Said) =>
     Object.fromEntries(scenes.map(([id, scene]) => [id, say(scene)]));
+  const doubts = words.doubts[protocol] ?? '';
   return new Map<unknown, object>([
     [CLIENT, { toAnybody: words.receivers[protocol], more: words.writing.more }],
     [MOMENTS, of(({ see, tryIt }) => ({ sees: see, tries: tryIt }))],
     [
       MORE,
       {
-        legend: { ...words.legend, ...(words.cellNumbers[protocol] ?? { cell: 'x=5', numbered: '' }) },
+        legend: {
+          ...words.legend,
+          precandidate: doubts,
+          lanePrecandidate: doubts,
+          ...(words.cellNumbers[protocol] ?? { cell: 'x=5', numbered: '' }),
+        },
         app: { timing: words.timing, panels: { write: words.writing.title } },
         rules: { intro: words.noRules[protocol] ?? words.rulesAbout },
         scenarios: { notes: of(({ see }) => see) },

@@ -392,6 +392,8 @@ class ViewstampedReplicationProtocol
     this.world.setTimer('heartbeat');
     if (server.status === 'recovering') {
       this.world.rule('repeatRecovery');
+      const counted = this.isOff('ignoreForgotten') ? server.responses : withoutForgotten(server.responses);
+      if (this.isMajority(counted.length)) this.world.rule('awaitPrimary');
       this.sendRecovery(host);
     } else if (server.status === 'viewChange') {
       this.sendStartViewChange(host);

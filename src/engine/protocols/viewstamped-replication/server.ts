@@ -143,6 +143,7 @@ type ViewRuleId =
   | 'enterView'
   | 'askRecovery'
   | 'repeatRecovery'
+  | 'awaitPrimary'
   | 'answerRecovery'
   | 'recovered'
   | 'rejoinEmpty'

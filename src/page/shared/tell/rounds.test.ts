@@ -56,3 +56,14 @@ test('a proposal under load goes back to its client, and to the promises that it
   expect(office).toContain('A majority has promised. While S4 leads');
   expect(request).toBe(`A client wants to store ${value}.`);
 });
+
+test('a recovery that lacks only the primary says so, and names the cut that keeps its question away', () => {
+  const { run } = protocolScenario('viewstamped-replication', 'next-view');
+  const trace = createTrace(record(run, 900 * MILLISECOND, { type: 'restart', server: 1 }));
+  const again = transitionsBetween(trace, 900 * MILLISECOND, 1200 * MILLISECOND).findLast(({ rules }) =>
+    rules.includes('repeatRecovery'),
+  );
+  const told = again && tellInRounds(protocols).explain(trace, again);
+  expect(told?.why).toMatch(/^Enough have answered S1, but it also needs the log/);
+  expect(told?.steps.map(({ text }) => text)).toContain('The cable from S1 to S2 breaks.');
+});
