@@ -193,9 +193,9 @@ export class World<P extends ProtocolTypes> implements WorldContext<P> {
   /** The place in the inbox of the first message that did not come too early; -1 if there is none. */
   private nextWaiting(host: Host<P>): number {
     const { inbox } = host;
-    const { protocol } = this;
-    if (protocol.isEarly === undefined) return inbox.length === 0 ? -1 : 0;
-    return inbox.findIndex(({ packet }) => !protocol.isEarly?.(host, packet));
+    // A loop: a closure would cost an allocation in every transition.
+    for (let i = 0; i < inbox.length; i++) if (!this.protocol.isEarly?.(host, inbox[i].packet)) return i;
+    return -1;
   }
 
   /**
