@@ -85,7 +85,10 @@ export function act(core: Core, action: AnyAction, continued = false): Result<vo
   const waits = !playback.playing && ['drop', 'deliver', 'duplicate'].includes(action.type);
   const hasTask = core.state.getState().view.task !== null;
   const isShown = core.showsOutcomes && !playback.playing && !waits && (!hasTask || action.type === 'clientRequest');
-  if (isInvited || isShown) withTools(core, (tools) => tools.playToAnswer(core, waits));
+  // A steady load has no one outcome: to stop would look as if it had died.
+  const isSteady = action.type === 'setClients' && action.interval > 0;
+  if (isSteady && (isInvited || isShown)) playUnlessStill(core);
+  else if (isInvited || isShown) withTools(core, (tools) => tools.playToAnswer(core, waits));
   else if (!waits && hasTask) playUnlessStill(core);
   return success(undefined);
 }

@@ -500,6 +500,11 @@ test('with few tools, an action on a paused run plays it up to what follows', as
   expect(store.getState().playback.playing).toBe(true);
   for (let i = 0; i < 2000 && store.getState().playback.playing; i++) page.pass(50);
   expect(store.getState().playback.playing).toBe(false);
+
+  store.act({ type: 'setClients', interval: 100 * MS });
+  const since = store.time();
+  for (let i = 0; i < 2000 && store.time() < since + 2000 * MS; i++) page.pass(50);
+  expect(store.getState().playback.playing).toBe(true);
 });
 
 test('an invalid link opens a new cluster and reports what is wrong', async () => {
