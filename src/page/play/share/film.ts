@@ -71,8 +71,11 @@ async function record(frames: readonly Picture[], type: string, filming: Filming
   recorder.start();
   let wanted = true;
   const count = frames.length * Math.ceil(FRAMES_LEAST / frames.length);
+  const began = performance.now();
   for (let n = 0; n < count && wanted; n++) {
-    await Promise.all([draw(frames[n % frames.length], canvas), pause(FRAME)]);
+    // Timers come late, and that must not add up.
+    const due = began + (n + 1) * FRAME - performance.now();
+    await Promise.all([draw(frames[n % frames.length], canvas), pause(due)]);
     wanted = filming.progress(0.5 + (n / count) * 0.5);
   }
   recorder.stop();
