@@ -184,7 +184,9 @@ test('a changed scenario is not shared under its name, and what is shared says w
   await command(page, 'Share and save');
   const panel = page.getByRole('dialog');
   await expect(panel.getByText('only the branch that is open').first()).toBeVisible();
-  await expect(panel.getByRole('textbox', { name: 'Markdown' })).toHaveValue(/^\[Changed: The coordinator dies/);
+  await expect(panel.getByRole('textbox', { name: 'Markdown' })).toHaveValue(
+    /^\[Two-phase commit · Changed: The coordinator dies/,
+  );
 });
 
 test('a picture says which rule is off, and which promise is broken', async ({ page }) => {
