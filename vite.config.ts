@@ -7,6 +7,7 @@ import {
   fewerFiles,
   LIGHT,
   manifest,
+  namesIn,
   ownCode,
   SITE,
   TARGET,
@@ -25,7 +26,7 @@ export default defineConfig(({ command, mode }) => ({
     chunkSizeWarningLimit: 600,
     // The first script in the page asks for what it needs. Lists for everything else would be a tenth of the code.
     modulePreload: false,
-    rolldownOptions: { treeshake },
+    rolldownOptions: { treeshake, output: namesIn('assets') },
   },
   worker: { format: 'es' },
   test: {

@@ -17,7 +17,7 @@ import {
 import { filesOf, type Manifest, manifestOf } from './manifest.ts';
 import { embedPage } from './policy.ts';
 import { scenarioFiles } from './scenario-files.ts';
-import { COMPILE_AHEAD, LIGHT, SITE, TARGET, treeshake } from './target.ts';
+import { COMPILE_AHEAD, LIGHT, namesIn, SITE, TARGET, treeshake } from './target.ts';
 
 const ENTRY = 'src/embed/main.tsx';
 
@@ -74,8 +74,6 @@ export async function buildScript(name: string, early: EarlyFiles = {}, runs: Ru
 /** Less than for the page: a post can have several embeds, and brings a page of its own. In bytes. */
 const REQUEST = 500;
 
-const PART = 'embed/[name]-[hash]';
-
 /** Embeds load Raft and a scenario only to show them. Their threads are those of the page, and have Raft. */
 const later: Plugin = {
   name: 'raftarium:later',
@@ -103,9 +101,7 @@ const modulesWith = (codeSplitting?: Rolldown.CodeSplittingOptions): InlineConfi
       preserveEntrySignatures: false,
       treeshake,
       output: {
-        entryFileNames: `${PART}.js`,
-        chunkFileNames: `${PART}.js`,
-        assetFileNames: `${PART}[extname]`,
+        ...namesIn('embed'),
         codeSplitting,
       },
     },

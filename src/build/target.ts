@@ -24,6 +24,17 @@ export const compileAhead = (): Plugin => ({
   },
 });
 
+/** The names of built files. Hashes do not compress, and files name each other thousands of times, so they are short. */
+export function namesIn(folder: string) {
+  const name = `${folder}/[name]-[hash:7]`;
+  return {
+    entryFileNames: `${name}.js`,
+    chunkFileNames: `${name}.js`,
+    assetFileNames: `${name}[extname]`,
+    hashCharacters: 'hex',
+  } as const;
+}
+
 /** These are called when a file loads, and not everything that imports the file uses what they make. */
 export const treeshake = {
   manualPureFunctions: [
