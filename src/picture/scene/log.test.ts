@@ -168,6 +168,11 @@ describe('layout', () => {
     expect(logLayout(388, 230, 9, false).style).toBe('inline');
     expect(logLayout(358, 190, 5, true)).toMatchObject({ style: 'inline', room: 6 });
     expect(logLayout(300, 190, 5, true).style).toBe('number');
+    for (const pledged of ['promised', 'its epoch', '已承诺', '所在纪元']) {
+      const { style, cellWidth } = logLayout(358, 190, 5, true, 0, true, pledged);
+      expect(style, pledged).toBe('inline');
+      expect(cellWidth, pledged).toBeGreaterThanOrEqual(logLayout(358, 190, 5, true, 0, true).cellWidth);
+    }
     // A question about a log needs all of it.
     expect(logLayout(358, 190, 5, true, 6)).toMatchObject({ style: 'inline', room: 6 });
     expect(logLayout(358, 190, 5, true, 9)).toMatchObject({ style: 'number', room: 9 });

@@ -67,7 +67,9 @@ export function logLayout(
   const aside = pledged === '' ? 0 : Math.ceil(textWidth(pledged, 12)) + 12;
   const left = (rowPitch >= 40 ? 58 : 52) + aside;
   const roomFor = ({ gap }: typeof CELL_SMALL, least: number) => Math.floor((width - left - 1 + gap) / (least + gap));
-  const fits = (cell: typeof CELL_SMALL) => roomFor(cell, cell.width) >= Math.max(COLUMNS_LEAST, wanted);
+  // The promises count among the columns, or phones would have to drop the numbers of entries for them.
+  const fewest = Math.max(COLUMNS_LEAST - Math.ceil(aside / CELL.inline.width), wanted);
+  const fits = (cell: typeof CELL_SMALL) => roomFor(cell, cell.width) >= fewest;
   const hasCommands = !compact || fits(CELL_SMALL);
   const style: CellStyle = !hasCommands ? 'number' : cellHeight >= 30 ? 'stacked' : 'inline';
   const cell = compact && hasCommands && !(longNumbers && fits(CELL.inline)) ? CELL_SMALL : CELL[style];
