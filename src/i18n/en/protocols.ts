@@ -513,7 +513,7 @@ export const protocols = {
     'one-value': {
       title: 'One proposer, one value',
       see: 'Ask first, then propose. With three of five, the value is chosen.',
-      tryIt: 'Crash S4 and S5, and send another value. Are three enough?',
+      tryIt: 'Send another value. Can it still be chosen?',
     },
     'nobody-knows': {
       title: 'Chosen, and nobody knows',

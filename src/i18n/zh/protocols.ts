@@ -425,7 +425,7 @@ export const protocols: typeof english = {
     'one-value': {
       title: '一个提议者，一个值',
       see: '先征求承诺，再提案。五个节点里有三个接受，这个值就选定了。',
-      tryIt: '让 S4 和 S5 宕机，再写一个值。三个节点够吗？',
+      tryIt: '再写一个值。它还选得上吗？',
     },
     'nobody-knows': {
       title: '已经选定，却没人知道',
