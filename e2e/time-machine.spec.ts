@@ -144,7 +144,7 @@ test('an instant is exported as text, as a standalone picture, and as frames whe
 
   const [film] = await Promise.all([
     page.waitForEvent('download'),
-    panel.getByRole('button', { name: /^Video (from here|of the loop)$/ }).click(),
+    panel.getByRole('button', { name: 'Video of the loop', exact: true }).click(),
   ]);
   expect(film.suggestedFilename()).toMatch(/\.svg\.zip$/);
   const frames = Object.entries(unzipSync(readFileSync(await film.path())));
