@@ -1,9 +1,7 @@
 /** What the modules of the store share, and how they publish a change. */
-
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { AnyRun, Microseconds } from '../../engine/sim';
-import type { Frame } from '../../engine/trace/frame';
-import { DEFAULT_RATE } from '../../engine/trace/frame';
+import { DEFAULT_RATE, type Frame } from '../../engine/trace/frame';
 import { addCompanion, createTrace, isRecorded } from '../../engine/trace/history';
 import type { Kit } from '../../engine/trace/kit';
 import type { Begin, Trace } from '../../engine/trace/trace';

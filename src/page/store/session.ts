@@ -87,9 +87,9 @@ export function act(core: Core, action: AnyAction, continued = false): Result<vo
   const isShown = core.showsOutcomes && !playback.playing && !waits && (!hasTask || action.type === 'clientRequest');
   // A steady load has no one outcome: to stop would look as if it had died.
   const isSteady = action.type === 'setClients' && action.interval > 0;
-  if (isSteady && (isInvited || isShown)) playUnlessStill(core);
-  else if (isInvited || isShown) withTools(core, (tools) => tools.playToAnswer(core, waits));
-  else if (!waits && hasTask) playUnlessStill(core);
+  const isAnswered = isInvited || isShown;
+  if (isAnswered && !isSteady) withTools(core, (tools) => tools.playToAnswer(core, waits));
+  else if (isAnswered || (!waits && hasTask)) playUnlessStill(core);
   return success(undefined);
 }
 

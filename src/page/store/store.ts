@@ -1,6 +1,5 @@
 import type { AnyRun, Microseconds } from '../../engine/sim';
-import type { Frame } from '../../engine/trace/frame';
-import { DEFAULT_RATE } from '../../engine/trace/frame';
+import { DEFAULT_RATE, type Frame } from '../../engine/trace/frame';
 import { clusterAt, isRecorded } from '../../engine/trace/history';
 import {
   addressAt,

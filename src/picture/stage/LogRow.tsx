@@ -72,7 +72,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
       style={{ top: rowY(layout, id - 1), height: layout.cellHeight, paddingLeft: columnX(layout, 0) }}
     >
       <ServerName {...props} />
-      {props.pledge === null ? null : <td className="log-pledge">{props.pledge || '–'}</td>}
+      {layout.aside === 0 ? null : <td className="log-pledge">{props.pledge || '–'}</td>}
       {snapshot === null ? null : (
         <LogSnapshot
           last={snapshot}

@@ -131,7 +131,7 @@ export function LogTable({
                 apart={apartOf(standingOf(server, reigning))}
                 log={server.log}
                 stored={server.stored}
-                pledge={pledged === '' ? null : server.pledge}
+                pledge={server.pledge}
                 base={server.base}
                 firstVoters={frame.firstVoters}
                 commitIndex={server.commitIndex}

@@ -371,9 +371,13 @@ class ViewstampedReplicationProtocol
     this.execute(host, primary.commit);
   }
 
+  private counted<T extends DoViewChange | RecoveryResponse>(messages: readonly T[]): readonly T[] {
+    return this.isOff('ignoreForgotten') ? messages : withoutForgotten(messages);
+  }
+
+  /** Also reports it if some do not count. */
   private withoutForgotten<T extends DoViewChange | RecoveryResponse>(messages: readonly T[]): readonly T[] {
-    if (this.isOff('ignoreForgotten')) return messages;
-    const counted = withoutForgotten(messages);
+    const counted = this.counted(messages);
     if (counted.length < messages.length) this.world.rule('ignoreForgotten');
     return counted;
   }
@@ -392,8 +396,7 @@ class ViewstampedReplicationProtocol
     this.world.setTimer('heartbeat');
     if (server.status === 'recovering') {
       this.world.rule('repeatRecovery');
-      const counted = this.isOff('ignoreForgotten') ? server.responses : withoutForgotten(server.responses);
-      if (this.isMajority(counted.length)) this.world.rule('awaitPrimary');
+      if (this.isMajority(this.counted(server.responses).length)) this.world.rule('awaitPrimary');
       this.sendRecovery(host);
     } else if (server.status === 'viewChange') {
       this.sendStartViewChange(host);

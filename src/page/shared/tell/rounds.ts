@@ -89,8 +89,8 @@ const BACKGROUND_MAX = 5;
 const LINKS_MAX = 200;
 
 /**
- * The chain of causes; where it goes back to a timer, what silenced others and what ended that; how a leader came to lead; and what crashes have to
- * do with it. What happened again and again is told once.
+ * The chain of causes; where it goes back to a timer, what silenced others and what ended that; how a leader came to
+ * lead; and what crashes have to do with it. What happened again and again is told once.
  */
 function stepsTo(texts: ProtocolTexts, trace: Trace, { seq }: AnyTransition): readonly ToldStep[] {
   const steps = new Map<string, ToldStep>();
