@@ -70,11 +70,12 @@ export function useDocumentSettings(language: Language, title: string | null, zo
   useSpacedText();
   useLayoutEffect(() => {
     const { documentElement: root } = document;
-    root.lang = language;
+    // Setting these computes all styles anew, even if they say the same as before.
+    if (root.lang !== language) root.lang = language;
     if (title !== null) document.title = title;
     root.dataset.theme = theme;
     root.dataset.motion = reduced ? 'reduce' : 'full';
-    root.style.setProperty('--scale', String(zoom));
+    root.style.setProperty('--scale', zoom === 1 ? null : String(zoom));
   }, [language, title, theme, zoom, reduced]);
 }
 
