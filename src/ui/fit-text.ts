@@ -1,4 +1,4 @@
-import { isCovered } from './in-turn';
+import { isCovered } from './turns';
 
 /** A `ref` may be called twice, and two observers of one box would answer each other without end. */
 const fitted = new WeakSet<HTMLElement>();

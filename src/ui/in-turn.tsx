@@ -1,20 +1,14 @@
 /** Builds a page in short tasks while a drawing covers it, so that the browser can answer in between. */
 import { type ReactNode, useLayoutEffect, useState } from 'react';
-
-/** Whether a drawing hides the page. */
-export const isCovered = () => globalThis.document?.getElementById('drawn') != null;
+import { isCovered, nextTask } from './turns';
 
 /** Turns true in a task of its own once it is wanted; at once if nothing covers the page. */
 export function useTurn(isWanted: boolean): boolean {
   const [isHere, setHere] = useState(() => !isCovered());
   useLayoutEffect(() => {
     if (isHere || !isWanted) return;
-    if (!isCovered()) {
-      setHere(true);
-      return;
-    }
-    const timer = setTimeout(() => setHere(true));
-    return () => clearTimeout(timer);
+    if (isCovered()) void nextTask().then(() => setHere(true));
+    else setHere(true);
   }, [isHere, isWanted]);
   return isHere && isWanted;
 }

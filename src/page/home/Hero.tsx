@@ -179,18 +179,20 @@ function Cluster({ stays, onAct }: ClusterProps) {
   return (
     <section id="stage" className="hero__live" aria-label={hero.stage} tabIndex={-1}>
       <div className="hero__stage">
-        <Stage
-          source={source}
-          texts={texts.stage}
-          selection={null}
-          onSelect={select}
-          rate={SLOW}
-          paused={!playing}
-          reducedMotion={reducedMotion}
-          overlay={overlay}
-          brief
-          plain
-        />
+        <InTurn>
+          <Stage
+            source={source}
+            texts={texts.stage}
+            selection={null}
+            onSelect={select}
+            rate={SLOW}
+            paused={!playing}
+            reducedMotion={reducedMotion}
+            overlay={overlay}
+            brief
+            plain
+          />
+        </InTurn>
       </div>
       <p className="hero__say" aria-live="polite">
         {sentence}

@@ -21,17 +21,19 @@ export function HomePage({ sent }: { readonly sent: string | null }) {
   const store = useAppStore();
   usePageKeys({ lecture: () => openAs('lecture', store) });
   return (
-    <PageFrame look="home" page="home" content="stage">
-      <main>
-        <InTurn>
-          <Hero isLost={isLost} />
-        </InTurn>
-        <InTurn>
-          <Cards />
-        </InTurn>
-      </main>
-      <ScreenReaderText announces={false} />
-    </PageFrame>
+    <InTurn>
+      <PageFrame look="home" page="home" content="stage">
+        <main>
+          <InTurn>
+            <Hero isLost={isLost} />
+          </InTurn>
+          <InTurn>
+            <Cards />
+          </InTurn>
+        </main>
+        <ScreenReaderText announces={false} />
+      </PageFrame>
+    </InTurn>
   );
 }
 

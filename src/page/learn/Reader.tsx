@@ -91,27 +91,31 @@ export function Reader({ className, chapter, cue, captions, contents }: ReaderPr
     />
   );
   const narration = (
-    <Narration
-      chapter={chapter}
-      contents={contents}
-      stopTexts={stopTexts}
-      lost={lost}
-      runs={<Runs stops={stops} act={stop.act} parts={captions.parts} onGo={player.goTo} />}
-    >
-      {narrow ? null : (
-        <>
-          <Controls index={saidAt.index} count={stops.length} keys={keys} label={next} />
-          {offer}
-          {width >= 1600 && height >= 840 ? <LaterLectureOffer address={lecture} /> : null}
-        </>
-      )}
-    </Narration>
+    <InTurn>
+      <Narration
+        chapter={chapter}
+        contents={contents}
+        stopTexts={stopTexts}
+        lost={lost}
+        runs={<Runs stops={stops} act={stop.act} parts={captions.parts} onGo={player.goTo} />}
+      >
+        {narrow ? null : (
+          <>
+            <Controls index={saidAt.index} count={stops.length} keys={keys} label={next} />
+            {offer}
+            {width >= 1600 && height >= 840 ? <LaterLectureOffer address={lecture} /> : null}
+          </>
+        )}
+      </Narration>
+    </InTurn>
   );
   return (
     <div
       className={`${className} learn--story${chapter.logs ? ' learn--logs' : ''}${isCrowded(chapter) ? ' learn--crowded' : ''}${isTogether ? ' learn--several' : ''}${withoutMarks(unknown)}`}
     >
-      <PageHeader page="story" content="narration" title={<ChapterMenu id={chapter.id} contents={contents} />} />
+      <InTurn>
+        <PageHeader page="story" content="narration" title={<ChapterMenu id={chapter.id} contents={contents} />} />
+      </InTurn>
       <main className="story" ref={swipes}>
         {narrow ? null : narration}
         <div className="story__pictures">

@@ -42,33 +42,35 @@ export function QuestionPage({ found: { chapter, stop }, ...answered }: Question
     takeOver({ run, time: stop.time }, { question: answered.question.id }).catch(() => undefined);
   };
   return (
-    <Answered
-      {...answered}
-      isPlaying={isPlaying}
-      onPlay={play}
-      onAgain={() => player.goTo(0)}
-      onTakeOver={onTakeOver}
-      picture={
-        <>
-          <GroupChooser groups={states} />
+    <InTurn>
+      <Answered
+        {...answered}
+        isPlaying={isPlaying}
+        onPlay={play}
+        onAgain={() => player.goTo(0)}
+        onTakeOver={onTakeOver}
+        picture={
+          <>
+            <GroupChooser groups={states} />
+            <InTurn>
+              <Stage {...stage} />
+            </InTurn>
+          </>
+        }
+      >
+        <ScreenReaderText announces />
+        {chapter.logs ? (
           <InTurn>
-            <Stage {...stage} />
+            <Logs />
           </InTurn>
-        </>
-      }
-    >
-      <ScreenReaderText announces />
-      {chapter.logs ? (
-        <InTurn>
-          <Logs />
-        </InTurn>
-      ) : null}
-      {chapter.client ? (
-        <section className="question__client" aria-label={texts.app.regions.client}>
-          <LazyOperations count={2} />
-        </section>
-      ) : null}
-    </Answered>
+        ) : null}
+        {chapter.client ? (
+          <section className="question__client" aria-label={texts.app.regions.client}>
+            <LazyOperations count={2} />
+          </section>
+        ) : null}
+      </Answered>
+    </InTurn>
   );
 }
 

@@ -2,6 +2,7 @@
 import { type ComponentType, type ReactNode, Suspense } from 'react';
 import { type Language, type Later, later, loadTexts, useLater, useTexts } from '../../i18n';
 import { Button } from '../../ui';
+import { lateTurn } from '../../ui/turns';
 
 /** Reserves the space of a component that is loading, and shows the error if that fails. */
 export type Placeholder<Props> = ComponentType<Props & { readonly children: ReactNode }>;
@@ -24,6 +25,7 @@ export function lazyComponent<Props extends object>(
 ): LazyComponent<Props> {
   const component = later(async (language) => {
     const [found] = await Promise.all([load(), loadTexts(language), ...parts.map((part) => part.load(language))]);
+    await lateTurn();
     return found;
   });
   const Lazy = (props: Props) => {

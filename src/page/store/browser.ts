@@ -1,3 +1,4 @@
+import { lateTurn } from '../../ui/turns';
 import { browserFrames } from './clock';
 import type { Environment, Links } from './environment';
 import type { Tools } from './tools';
@@ -53,5 +54,7 @@ export async function loadTools(): Promise<Tools> {
 
 /** Loads the link codec. Rejects when the download fails. */
 export async function loadLinks(): Promise<Links> {
-  return (await import('./links')).links;
+  const { links } = await import('./links');
+  await lateTurn();
+  return links;
 }

@@ -123,7 +123,8 @@ export function Stage(props: StageProps) {
   const links = useMemo(() => stageLinks(layout, walls), [layout, walls]);
   const hasRoom = size.width > 0 && size.height > 0;
   const isRendered = useTurn(hasRoom);
-  const isPainted = useTurn(isRendered);
+  const isLabelled = useTurn(isRendered);
+  const isPainted = useTurn(isLabelled);
   const thread = useDrawingWorker({ source, host, painter: painter.current, active: isPainted });
 
   useLayoutEffect(() => {
@@ -229,7 +230,7 @@ export function Stage(props: StageProps) {
           style={{ width: size.width, height: size.height }}
         />
       )}
-      {isRendered && (
+      {isLabelled && (
         <svg
           ref={words}
           className="stage-words"
