@@ -62,13 +62,17 @@ export async function writeFirstFrame(folder: string, { pages: all, embeds }: Dr
   const kinds = new Set(others.flatMap(({ address }) => /^#(\w+)/.exec(address)?.[1] ?? []));
   const code = await bundle('src/page/first-frame.ts');
   const script = `const FILES = ${JSON.stringify(files)}, DRAWN = ${JSON.stringify([...kinds])};\n${code}`;
+  // As text, because a reader needs only one of them.
   const drawn = first
-    .map(({ language, form, html }) => `<template lang="${language}" data-form="${form}">${html}</template>`)
+    .map(
+      ({ language, form, html }) => `<script type="text/html" lang="${language}" data-form="${form}">${html}</script>`,
+    )
     .join('\n    ');
+  const styles = sheets.map((path) => stylesOf(folder, path)).join('\n    ');
   const page = readFileSync(file, 'utf8')
     .replace(/\s*<link rel="stylesheet"[^>]*>/g, '')
-    .replace('</head>', (end) => `  ${sheets.map((path) => stylesOf(folder, path)).join('\n    ')}\n  ${end}`)
-    .replace('<div id="root"></div>', (root) => `${root}\n    ${drawn}\n    <script>${script}</script>`);
+    .replace('</head>', (end) => `  <script>${script}</script>\n    ${styles}\n  ${end}`)
+    .replace('<div id="root"></div>', (root) => `${root}\n    ${drawn}`);
   writeFileSync(file, withPolicy(page, pagePolicy([script])));
 }
 

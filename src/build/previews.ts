@@ -97,7 +97,8 @@ export function firstPages(english: string, site: string | null): Made[] {
   });
 }
 
-const drawnIn = (language: Language) => new RegExp(`<template lang="${language}"[^]*?</template>\\s*`, 'g');
+const drawnIn = (language: Language) =>
+  new RegExp(`<script type="text/html" lang="${language}"[^]*?</script>\\s*`, 'g');
 
 /** Names all pages for search engines, each with the same page in the other languages. */
 function sitemapOf(root: string, pages: readonly Made[]): Made {

@@ -12,7 +12,7 @@ export interface DrawnEmbeds {
 const isReady = (root: HTMLElement) => root.textContent !== '' && root.querySelector('[aria-busy=true]') === null;
 
 /** What the page will set on its root element, too. */
-interface Look {
+export interface Look {
   readonly language: string;
   /** As chosen; whatever is neither light nor dark stands for that of the system. */
   readonly theme: string | null;
