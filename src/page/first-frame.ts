@@ -8,7 +8,7 @@ import { showFonts } from '../ui/show-fonts';
 import { nextTask } from '../ui/turns';
 import { routeOf } from './route';
 import { askFor } from './shared/ask-for';
-import { type Look, showDrawn } from './shared/drawn';
+import { type RootLook, showDrawn } from './shared/drawn';
 import { keepDrops } from './shared/early-drop';
 import { classOf, layoutFor } from './shared/window-layout';
 import { browserStorage } from './store/environment';
@@ -67,7 +67,7 @@ function fragmentOf(html: string): DocumentFragment {
   return template.content;
 }
 
-function show(drawn: DocumentFragment, look: Look): void {
+function show(drawn: DocumentFragment, look: RootLook): void {
   const root = document.getElementById('root') as HTMLElement;
   const layout = layoutFor(window.innerWidth, window.innerHeight);
   // The drawing is for one size of each form.
@@ -80,7 +80,7 @@ function show(drawn: DocumentFragment, look: Look): void {
   getComputedStyle(root).getPropertyValue('opacity');
 }
 
-async function showWhenHere(answer: Response, sheets: readonly HTMLLinkElement[], look: Look): Promise<void> {
+async function showWhenHere(answer: Response, sheets: readonly HTMLLinkElement[], look: RootLook): Promise<void> {
   const [html] = await Promise.all([answer.text(), parsed]);
   if (!answer.ok || formAt(window.innerWidth) !== 'narrow') return;
   const drawn = fragmentOf(html);

@@ -12,7 +12,7 @@ export interface DrawnEmbeds {
 const isReady = (root: HTMLElement) => root.textContent !== '' && root.querySelector('[aria-busy=true]') === null;
 
 /** What the page will set on its root element, too. */
-export interface Look {
+export interface RootLook {
   readonly language: string;
   /** As chosen; whatever is neither light nor dark stands for that of the system. */
   readonly theme: string | null;
@@ -76,7 +76,7 @@ function isAt(element: Element, { clientX, clientY }: MouseEvent): boolean {
  *
  * @param atEnd called when the page has taken over
  */
-export function showDrawn(root: HTMLElement, drawn: Node, { language, theme }: Look, atEnd?: () => void): void {
+export function showDrawn(root: HTMLElement, drawn: Node, { language, theme }: RootLook, atEnd?: () => void): void {
   if (isReady(root)) return;
   const isDark = matchMedia('(prefers-color-scheme: dark)').matches;
   document.documentElement.lang = language;
