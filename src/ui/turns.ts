@@ -9,12 +9,20 @@ export function isCovered(): boolean {
   return isNow;
 }
 
+/** Held, so that no browser collects a channel while its message is on the way. */
+const open = new Set<MessageChannel>();
+
 /** Not a timer: those wait a second in hidden tabs and in frames out of sight. */
 export const nextTask = (): Promise<void> =>
   new Promise((done) => {
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = () => done(port1.close());
-    port2.postMessage(null);
+    const channel = new MessageChannel();
+    open.add(channel);
+    channel.port1.onmessage = () => {
+      open.delete(channel);
+      channel.port1.close();
+      done();
+    };
+    channel.port2.postMessage(null);
   });
 
 /** For what arrives after the drawing has gone. Each part is rendered in a task of its own, and laid out in the next. */
