@@ -49,7 +49,7 @@ function sourceOf(store: AppStore): FrameSource {
   });
   store.subscribeTime((time) => {
     const { trace } = store.getState().session;
-    drawing.follow(trace.run, { time, known: trace.horizon });
+    drawing.follow(trace.run, { time, known: trace.horizon, isSlow: store.isSlow() });
   });
   const source = { ...store.frames, worker: { drawing, subscribeTime: store.subscribeTime } };
   sources.set(store, source);

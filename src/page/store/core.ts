@@ -23,8 +23,8 @@ import {
 import type { Tools } from './tools';
 import { writeAddress } from './write-address';
 
-/** How often the address is updated while playing, in real milliseconds. */
-const ADDRESS_INTERVAL = 1000;
+/** How often the address is updated while playing, in real milliseconds. Each time, the browser repaints its own bars. */
+const ADDRESS_INTERVAL = { usual: 1000, slow: 5000 };
 
 export interface Core {
   readonly environment: Environment;
@@ -224,8 +224,8 @@ export function syncAddress(core: Core): void {
   }
 }
 
-export function isAddressDue(core: Core): boolean {
-  return core.environment.now() - core.addressedAt >= ADDRESS_INTERVAL;
+export function isAddressDue({ environment, addressedAt, publisher }: Core): boolean {
+  return environment.now() - addressedAt >= ADDRESS_INTERVAL[publisher.isSlow() ? 'slow' : 'usual'];
 }
 
 /**

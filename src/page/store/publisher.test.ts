@@ -57,6 +57,28 @@ test('on a slow device, what is read changes less often', () => {
   expect(Math.max(...gaps)).toBeLessThan(1020);
 });
 
+test('a device is slow after two late ticks in a row, until one is in time or playback ends', () => {
+  const { publisher, frame, now } = playing();
+  const isSlowAfter = (late: number) => {
+    while (!frame());
+    frame(late);
+    frame();
+    return publisher.isSlow();
+  };
+  expect([43, 0, 43, 43, 43, 0, 43, 43].map(isSlowAfter)).toEqual([
+    false,
+    false,
+    false,
+    true,
+    true,
+    false,
+    false,
+    true,
+  ]);
+  publisher.move(now(), false);
+  expect(publisher.isSlow()).toBe(false);
+});
+
 test('on a slow device, a crash is shown almost as soon as on others', () => {
   const crash = SECOND + 700 * MILLISECOND;
   const { publisher, frame, now, time } = playing(record(calm, crash, { type: 'crash', server: 2 }));

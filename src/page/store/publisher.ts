@@ -40,6 +40,8 @@ export interface Publisher {
   subscribeFrame(listener: FrameListener): () => void;
   /** Whether anybody looks at the run yet. */
   isWatched(): boolean;
+  /** Whether the device hardly keeps up with playback. What is not the stage should then change less often. */
+  isSlow(): boolean;
   /** Like `subscribeFrame` with the time only, which is cheaper. */
   subscribeTime(listener: TimeListener): () => void;
   /** When something happened, and a few times a second in between: for running numbers. */
@@ -94,6 +96,8 @@ export function createPublisher(playhead: Playhead): Publisher {
   const published = { time: start, frame: start, tick: start, settled: start };
   let interval = READING_INTERVAL;
   let unpainted = 0;
+  /** How many ticks in a row were very late. One alone may be any hiccup. */
+  let late = 0;
 
   const isDue = ({ trace, at, time }: Published, now: Published, playing: boolean) => {
     if (!playing || trace !== now.trace || now.at - at >= interval) return true;
@@ -120,6 +124,7 @@ export function createPublisher(playhead: Playhead): Publisher {
       return settled.frame;
     },
     isWatched: () => onFrame.size + onTime.size > 0,
+    isSlow: () => late > 1,
     subscribeFrame: (listener) => add(onFrame, listener),
     subscribeTime: (listener) => add(onTime, listener),
     subscribeTick: (listener) => add(onTick, listener),
@@ -127,8 +132,11 @@ export function createPublisher(playhead: Playhead): Publisher {
     move: (at, playing) => {
       const now = present(at);
       // A tick has been painted when the second frame after it begins.
-      if (--unpainted === 0)
+      if (--unpainted === 0) {
         interval = clamp(REST.share * (at - published.tick.at - 2 * FRAME), READING_INTERVAL, REST.most);
+        late = interval === REST.most ? late + 1 : 0;
+      }
+      if (!playing) late = 0;
       if (isOther(published.time, now)) {
         published.time = now;
         for (const listener of onTime) listener(now.time);

@@ -366,6 +366,19 @@ test('while playing the address is written at most once a second', () => {
   expect(page.written.length).toBeLessThanOrEqual(3);
 });
 
+test('a slow device writes the address every five seconds, and at once when it pauses', () => {
+  const { store, page } = fakePage();
+  store.openRun(run, 0);
+  store.play();
+  for (let i = 0; i < 100; i++) page.pass(40);
+  page.written.length = 0;
+  for (let i = 0; i < 250; i++) page.pass(40);
+  expect(page.written).toHaveLength(2);
+  page.pass(40);
+  store.pause();
+  expect(page.written).toHaveLength(3);
+});
+
 test('a changed hash is opened, the one written by the store is not', () => {
   const { store, page } = paused(100 * MS);
   const { revision } = store.getState().session;

@@ -16,6 +16,7 @@ import type { Palette } from './palette';
 import { TimelinePicture } from './pictures';
 import { RemoteDrawing } from './remote';
 import { type OpenThread, Thread, type ThreadHandle } from './thread';
+import type { TimelinePlan } from './timeline-painter';
 
 beforeEach(() => {
   vi.stubGlobal('Path2D', FakePath);
@@ -73,9 +74,10 @@ function planFor(run: Run): MotionPlan {
 function startThread() {
   const posted: FromThread[] = [];
   const due: (() => void)[] = [];
+  const delayed: (() => void)[] = [];
   const drawing = new Drawing({
     post: (message) => posted.push(message),
-    later: (callback) => due.push(callback),
+    later: (callback, delay) => (delay === 0 ? due : delayed).push(callback),
     loadFonts: async () => {},
   });
   const send = (...messages: ToThread[]) => {
@@ -96,14 +98,18 @@ function startThread() {
       turn();
     }
   };
-  return { posted, send, turn, settle };
+  const wait = () => {
+    for (const callback of delayed.splice(0)) callback();
+  };
+  return { posted, send, turn, settle, wait };
 }
 
-const at = (milliseconds: number, reply = false): ToThread => ({
+const at = (milliseconds: number, reply = false, isSlow = false): ToThread => ({
   type: 'at',
   time: milliseconds * MILLISECOND,
   known: milliseconds * MILLISECOND,
   reply,
+  isSlow,
 });
 
 function attachStage(send: (...messages: ToThread[]) => void, plan: MotionPlan): FakeCanvas {
@@ -185,14 +191,47 @@ test('draws nothing on the stage while nothing moves', () => {
   expect(canvas.taken()).toEqual([]);
 });
 
-test('draws the timeline only when the play head has moved by a pixel', () => {
+function timelinePlan(): TimelinePlan {
   const term = { fill: '#fff', line: '#000', ink: '#000' };
   const palette = { heartbeatAlpha: 0.5, font: 'Sans', terms: [term], noTerm: term } as unknown as Palette;
   const layout = timelineLayout(1000, 250, 5, false);
+  return { axis: { from: 0, to: 912_000, left: layout.left, right: layout.right }, layout, palette, ratio: 1 };
+}
+
+test('on a slow device the stage follows each instant, and the timeline comes after it to the last one', () => {
+  const { posted, send, settle, turn, wait } = startThread();
+  const stage = attachStage(send, planFor(busyRun()));
+  const timeline = new FakeCanvas();
+  send({ type: 'attach', id: 2, picture: 'timeline', canvas: timeline as unknown as OffscreenCanvas });
+  send({ type: 'timeline', id: 2, plan: timelinePlan() }, { type: 'run', run: busyRun() });
+  // New styles would draw everything.
+  for (const milliseconds of [413, 412, 408, 404, 400]) {
+    send(at(milliseconds));
+    settle();
+  }
+  const drawn = () => [stage, timeline].map((canvas) => canvas.taken().length > 0);
+  expect(drawn()).toEqual([true, true]);
+  for (const milliseconds of [404, 408, 412]) {
+    send(at(milliseconds, false, true));
+    settle();
+    expect(drawn()).toEqual([true, false]);
+  }
+  wait();
+  expect(drawn()).toEqual([false, true]);
+  send(at(412));
+  settle();
+  expect(drawn()).toEqual([true, false]);
+  // An answer says that all pictures are drawn.
+  send(at(413, true, true));
+  turn();
+  expect(drawn()).toEqual([true, true]);
+  expect(posted).toEqual([{ type: 'drew' }]);
+});
+
+test('draws the timeline only when the play head has moved by a pixel', () => {
   const canvas = new FakeCanvas();
   const picture = new TimelinePicture(canvas as unknown as OffscreenCanvas);
-  const axis = { from: 0, to: 912_000, left: layout.left, right: layout.right };
-  picture.show({ axis, layout, palette, ratio: 1 });
+  picture.show(timelinePlan());
   const trace = createTrace(busyRun());
   const draw = (time: number) => {
     extend(trace, time);

@@ -3,17 +3,23 @@ import type { AnyRun } from '../../engine/sim';
 import { createTrace, extend, fork } from '../../engine/trace/history';
 import type { Trace } from '../../engine/trace/trace';
 import { SentLooks } from './looks';
-import type { DrawnInstant, FontSource, FromThread, ToThread } from './messages';
+import type { DrawnInstant, FontSource, FromThread, PictureKind, ToThread } from './messages';
 import { MotionPicture, type Picture, TimelinePicture } from './pictures';
 
 /** The environment of the worker, replaced in tests. */
 interface WorkerSide {
   post(message: FromThread): void;
-  /** Calls back after all messages received so far. */
-  later(callback: () => void): void;
+  /** Calls back after all messages received so far, and after so many milliseconds. */
+  later(callback: () => void, delay: number): void;
   /** Resolves when the fonts are loaded or have failed. */
   loadFonts(fonts: readonly FontSource[]): Promise<unknown>;
 }
+
+/**
+ * How long a slow device waits with the timeline, in milliseconds. With it, the browser has to compose most of the
+ * window anew; without it, only the stage.
+ */
+const TIMELINE_DELAY = 80;
 
 export class Drawing {
   private readonly thread: WorkerSide;
@@ -22,7 +28,7 @@ export class Drawing {
   private trace: Trace | null = null;
   private at: DrawnInstant | null = null;
   private isReplyWanted = false;
-  private isDue = false;
+  private readonly due = new Set<PictureKind | 'all'>();
 
   constructor(thread: WorkerSide) {
     this.thread = thread;
@@ -55,7 +61,10 @@ export class Drawing {
         this.at = message;
         this.isReplyWanted ||= message.reply;
     }
-    this.drawLater();
+    if (message.type === 'at' && message.isSlow && !message.reply) {
+      this.drawLater('stage', 0);
+      this.drawLater('timeline', TIMELINE_DELAY);
+    } else this.drawLater('all', 0);
   }
 
   private pictureOf({ picture, canvas }: Extract<ToThread, { type: 'attach' }>): Picture {
@@ -67,24 +76,25 @@ export class Drawing {
   }
 
   /** Skips instants that arrive faster than they can be drawn, so that the picture never lags behind. */
-  private drawLater(): void {
-    if (this.isDue) return;
-    this.isDue = true;
+  private drawLater(which: PictureKind | 'all', delay: number): void {
+    if (this.due.has(which)) return;
+    this.due.add(which);
     this.thread.later(() => {
-      this.isDue = false;
-      this.draw();
-    });
+      this.due.delete(which);
+      this.draw(which);
+    }, delay);
   }
 
-  private draw(): void {
+  private draw(which: PictureKind | 'all'): void {
     const { trace, at, thread } = this;
     if (trace === null || at === null) return;
     extend(trace, at.known);
-    for (const picture of this.pictures.values()) picture.draw(trace, at);
+    for (const picture of this.pictures.values())
+      if (which === 'all' || which === picture.kind) picture.draw(trace, at);
     const names = this.looks.missing();
     if (names.length > 0) {
       thread.post({ type: 'wanted', names });
-    } else if (this.isReplyWanted) {
+    } else if (this.isReplyWanted && which === 'all') {
       this.isReplyWanted = false;
       thread.post({ type: 'drew' });
     }

@@ -18,6 +18,8 @@ export interface DrawnInstant {
   readonly time: number;
   /** How far the page has simulated the run. */
   readonly known: number;
+  /** The device hardly keeps up with playback. */
+  readonly isSlow?: boolean;
 }
 
 export type ToThread =

@@ -5,7 +5,7 @@ import type { Trace } from '../../engine/trace/trace';
 import { xAt } from '../scene/axis';
 import { type StageLinks, stageLinks } from '../scene/stage-scene';
 import type { Looks } from './looks';
-import type { DrawnInstant } from './messages';
+import type { DrawnInstant, PictureKind } from './messages';
 import { drawMotion, type MotionPlan } from './motion';
 import { MotionCanvas } from './motion-canvas';
 import { OverviewPainter, OverviewScale } from './overview-painter';
@@ -15,11 +15,13 @@ import type { TimelinePlan } from './timeline-painter';
 import { TimelinePainter } from './timeline-painter';
 
 export interface Picture {
+  readonly kind: PictureKind;
   draw(trace: Trace, at: DrawnInstant): void;
 }
 
 /** The moving marks of the stage. */
 export class MotionPicture implements Picture {
+  readonly kind = 'stage';
   private readonly canvas: OffscreenCanvas;
   private readonly motion: MotionCanvas | null;
   private plan: MotionPlan | null = null;
@@ -48,6 +50,7 @@ export class MotionPicture implements Picture {
 
 /** The timeline with its play head and covers. */
 export class TimelinePicture implements Picture {
+  readonly kind = 'timeline';
   private readonly surface: Surface;
   private readonly painter = new TimelinePainter(new TimelineLines());
   private readonly scale = new OverviewScale();

@@ -48,11 +48,11 @@ export class Thread {
   }
 
   /** Sends the instant of a frame, and the run if it has changed. */
-  follow(run: AnyRun, { time, known }: DrawnInstant): void {
+  follow(run: AnyRun, instant: DrawnInstant): void {
     this.frames++;
     if (run !== this.run) this.handle.postMessage({ type: 'run', run });
     this.run = run;
-    this.handle.postMessage({ type: 'at', time, known, reply: this.isAnswerDue() });
+    this.handle.postMessage({ type: 'at', ...instant, reply: this.isAnswerDue() });
     if (this.frames - this.answered > SILENCE_MAX) this.end();
   }
 

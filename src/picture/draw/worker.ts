@@ -4,16 +4,10 @@ import { loadFonts } from './fonts';
 import type { ToThread } from './messages';
 
 const scope = self as unknown as DedicatedWorkerGlobalScope;
-const turn = new MessageChannel();
-let next = () => {};
-turn.port1.onmessage = () => next();
 
 const drawing = new Drawing({
   post: (message) => scope.postMessage(message),
-  later: (callback) => {
-    next = callback;
-    turn.port2.postMessage(null);
-  },
+  later: (callback, delay) => setTimeout(callback, delay),
   loadFonts: (fonts) => loadFonts(scope, fonts),
 });
 
