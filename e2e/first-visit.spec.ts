@@ -83,26 +83,30 @@ async function holdScripts(page: Page): Promise<() => void> {
   return release;
 }
 
-for (const [what, address, sentence] of [
-  ['a chapter', '#story=leader-election', '.narration__caption'],
-  ['a question', '#question=two-leaders', '.question__answer'],
-  ['a scenario', '#scenario=figure-8', '.head__run'],
-  ['an embed', 'embed.html?scenario=split-vote', '.why__sentence'],
-]) {
-  test(`on a phone ${what} is there before its scripts`, async ({ page }) => {
-    await page.setViewportSize({ width: 390, height: 844 });
-    await prefer(page, { allTools: false });
-    const release = await holdScripts(page);
-    await page.goto(`./${address}`, { waitUntil: 'commit' });
-    const drawn = page.locator('#drawn');
-    await expect(drawn.locator('.server-body')).toHaveCount(5);
-    const said = await drawn.locator(sentence).textContent();
-    release();
-    await expect(server(page, 1)).toBeVisible();
-    await expect(drawn).toHaveCount(0);
-    await expect(page.locator(sentence)).toHaveText(said ?? '');
-  });
-}
+test.describe('on a phone', () => {
+  // Its window is as wide as a desktop's until the page says otherwise.
+  test.use({ viewport: { width: 390, height: 844 }, isMobile: true });
+
+  for (const [what, address, sentence] of [
+    ['a chapter', '#story=leader-election', '.narration__caption'],
+    ['a question', '#question=two-leaders', '.question__answer'],
+    ['a scenario', '#scenario=figure-8', '.head__run'],
+    ['an embed', 'embed.html?scenario=split-vote', '.why__sentence'],
+  ]) {
+    test(`${what} is there before its scripts`, async ({ page }) => {
+      await prefer(page, { allTools: false });
+      const release = await holdScripts(page);
+      await page.goto(`./${address}`, { waitUntil: 'commit' });
+      const drawn = page.locator('#drawn');
+      await expect(drawn.locator('.server-body')).toHaveCount(5);
+      const said = await drawn.locator(sentence).textContent();
+      release();
+      await expect(server(page, 1)).toBeVisible();
+      await expect(drawn).toHaveCount(0);
+      await expect(page.locator(sentence)).toHaveText(said ?? '');
+    });
+  }
+});
 
 test('the first page is there before its scripts, and nothing moves when they take over', async ({ page }) => {
   const places = () =>
