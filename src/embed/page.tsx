@@ -7,6 +7,7 @@ import { OwnTexts } from '../page/shared/OwnTexts';
 import { useTextsOfReader } from '../page/shared/reader-texts';
 import { StoreProvider } from '../page/store';
 import type { Speech } from '../picture/stage/speech';
+import { nextTask } from '../ui/turns';
 import { openBridge } from './bridge';
 import { EmbedProvider } from './context';
 import { watchEnd } from './ending';
@@ -39,9 +40,9 @@ export async function startEmbed(root: HTMLElement): Promise<void> {
     window.parent.postMessage({ raftarium: 1, type: 'error', error: sentenceOf(error) }, options.origin ?? '*');
     throw error;
   });
-  await rest();
+  await nextTask();
   const embed = createEmbed(watchVisibility(root), options, content);
-  await rest();
+  await nextTask();
   if (unfetched.length > 0) embed.set({ missing: true });
   const page = createRoot(root);
   page.render(<Page embed={embed} texts={texts} speak={speak} />);
@@ -60,7 +61,7 @@ export async function startEmbed(root: HTMLElement): Promise<void> {
   watchFaults(embed);
   keepPageScrolling();
   // The controls come first.
-  rest()
+  nextTask()
     .then(() => import('./keys'))
     .then(({ watchKeys }) => watchKeys(embed, bridge))
     .catch(embed.fail);
@@ -68,9 +69,6 @@ export async function startEmbed(root: HTMLElement): Promise<void> {
   watchEnd(embed);
   if (options.autoplay) import('./autoplay').then(({ beginAutoplay }) => beginAutoplay(embed)).catch(embed.fail);
 }
-
-/** Lets the browser answer in between. */
-const rest = () => new Promise((done) => setTimeout(done));
 
 /** Whether the page was reloaded during a lecture. */
 function wasInLecture(): boolean {

@@ -4,6 +4,7 @@ import { MILLISECOND } from '../engine/sim';
 import { simulateRun } from '../engine/trace/history';
 import { InTurn } from '../ui';
 import { showFonts, showLoadedFonts } from '../ui/show-fonts';
+import { nextTask } from '../ui/turns';
 import { SERVERS } from './store';
 import '../ui/panels.css';
 import './page.css';
@@ -143,7 +144,7 @@ export async function openApp(): Promise<AppProps> {
 /** The first simulation of all is slow. In a task of its own it holds nobody up, and those that follow are quick. */
 function warmUp(): Promise<void> {
   simulateRun(emptyRun(USUAL_PROTOCOL, 1, SERVERS.usual), 250 * MILLISECOND);
-  return new Promise((done) => setTimeout(done));
+  return nextTask();
 }
 
 /** Loads a page, and the words of the protocol that its address names: its servers would speak of terms at first. */

@@ -13,14 +13,19 @@ async function isAtOnce(turn: Promise<void>): Promise<boolean> {
   return found;
 }
 
+/** The module looks for the drawing when it loads, and other files share it. */
+async function loadAnew() {
+  vi.resetModules();
+  const turns = await import('./turns');
+  vi.resetModules();
+  return turns;
+}
+
 test('a part waits for a task of its own only once a drawing has gone', async () => {
-  // The module remembers the drawing, and other files share it.
-  vi.resetModules();
-  const { lateTurn, nextTask } = await import('./turns');
-  vi.resetModules();
-  expect(await isAtOnce(lateTurn())).toBe(true);
+  expect(await isAtOnce((await loadAnew()).lateTurn())).toBe(true);
   const drawn = Object.assign(document.createElement('div'), { id: 'drawn' });
   document.body.append(drawn);
+  const { lateTurn, nextTask } = await loadAnew();
   expect(await isAtOnce(lateTurn())).toBe(true);
   drawn.remove();
   expect(await isAtOnce(lateTurn())).toBe(false);

@@ -1,13 +1,9 @@
 /** A page that starts under a drawing works in short tasks, so that the browser can answer in between. */
 
-let wasCovered = false;
-
 /** Whether a drawing hides the page. */
-export function isCovered(): boolean {
-  const isNow = globalThis.document?.getElementById('drawn') != null;
-  wasCovered ||= isNow;
-  return isNow;
-}
+export const isCovered = (): boolean => globalThis.document?.getElementById('drawn') != null;
+
+const beganCovered = /* @__PURE__ */ isCovered();
 
 /** Held, so that no browser collects a channel while its message is on the way. */
 const open = new Set<MessageChannel>();
@@ -27,7 +23,7 @@ export const nextTask = (): Promise<void> =>
 
 /** For what arrives after the drawing has gone. Each part is rendered in a task of its own, and laid out in the next. */
 export async function lateTurn(): Promise<void> {
-  if (isCovered() || !wasCovered) return;
+  if (isCovered() || !beganCovered) return;
   await nextTask();
   void nextTask().then(() => document.body.offsetHeight);
 }

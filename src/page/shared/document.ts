@@ -70,12 +70,12 @@ export function useDocumentSettings(language: Language, title: string | null, zo
   useSpacedText();
   useLayoutEffect(() => {
     const { documentElement: root } = document;
-    // Setting these computes all styles anew, even if they say the same as before.
+    // Setting the language or a scale of 1 computes all styles anew, though nothing changes.
     if (root.lang !== language) root.lang = language;
+    root.style.setProperty('--scale', zoom === 1 ? null : String(zoom));
     if (title !== null) document.title = title;
     root.dataset.theme = theme;
     root.dataset.motion = reduced ? 'reduce' : 'full';
-    root.style.setProperty('--scale', zoom === 1 ? null : String(zoom));
   }, [language, title, theme, zoom, reduced]);
 }
 

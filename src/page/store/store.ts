@@ -152,7 +152,7 @@ interface Frames {
 export interface AppStore
   extends Bound<typeof COMMANDS>,
     Bound<Pick<Tools, (typeof LATER)[number]>>,
-    Omit<Publisher, 'publish' | 'isWatched'> {
+    Omit<Publisher, 'isWatched'> {
   getState(): AppState;
   /** Called after each change of the state, not on each frame. */
   subscribe(listener: (state: AppState, before: AppState) => void): () => void;
