@@ -2,9 +2,9 @@ import { emptyRun } from '../engine/protocols/config';
 import { USUAL_PROTOCOL } from '../engine/protocols/usual';
 import { MILLISECOND } from '../engine/sim';
 import { simulateRun } from '../engine/trace/history';
-import { InTurn } from '../ui';
+import { AfterDrawing, InTurn } from '../ui';
 import { showFonts, showLoadedFonts } from '../ui/show-fonts';
-import { nextTask } from '../ui/turns';
+import { afterDrawing, isCovered, nextTask } from '../ui/turns';
 import { SERVERS } from './store';
 import '../ui/panels.css';
 import './page.css';
@@ -172,11 +172,13 @@ export function App({ stores, texts, isReadable }: AppProps) {
   }, [route, first]);
   useEffect(() => {
     // While a drawing covers the page, it is not ready for them.
-    if (document.getElementById('drawn') === null) showFonts();
-    import('./shared/printing').then(
-      ({ listenToPrinting }) => listenToPrinting(),
-      () => undefined,
-    );
+    if (!isCovered()) showFonts();
+    afterDrawing()
+      .then(() => import('./shared/printing'))
+      .then(
+        ({ listenToPrinting }) => listenToPrinting(),
+        () => undefined,
+      );
   }, []);
   return (
     <StoreProvider value={store}>
@@ -232,11 +234,15 @@ function Page({ initial, route, isMissing }: PageProps) {
       <ThemeOverride value={themeFor(route)}>
         <ErrorBoundary>
           <DocumentSettings route={route} />
-          <Version />
+          <AfterDrawing>
+            <Version />
+          </AfterDrawing>
           <OwnTexts>
             <InTurn>{isMissing ? <Loading failed retry={reload} /> : <PageOf route={route} />}</InTurn>
           </OwnTexts>
-          <Dropping isSandbox={route.page === 'play'} />
+          <AfterDrawing>
+            <Dropping isSandbox={route.page === 'play'} />
+          </AfterDrawing>
         </ErrorBoundary>
       </ThemeOverride>
     </TextsProvider>

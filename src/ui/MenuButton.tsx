@@ -3,6 +3,7 @@ import { Icon } from './icons';
 import { loadMenu, Menu } from './Menu';
 import type { MenuItem } from './MenuList';
 import type { Rect } from './place-menu';
+import { afterDrawing } from './turns';
 
 interface MenuButtonProps {
   /** The name of the button and of its menu. */
@@ -26,7 +27,13 @@ export function MenuButton({
   const ref = useRef<HTMLButtonElement>(null);
   const [anchor, setAnchor] = useState<Rect | null>(null);
   // Preloads the menu.
-  useEffect(() => void loadMenu().catch(() => undefined), []);
+  useEffect(
+    () =>
+      void afterDrawing()
+        .then(loadMenu)
+        .catch(() => undefined),
+    [],
+  );
   const open = () => setAnchor(ref.current?.getBoundingClientRect() ?? null);
   return (
     <>

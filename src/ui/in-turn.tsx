@@ -1,6 +1,6 @@
 /** Builds a page in short tasks while a drawing covers it, so that the browser can answer in between. */
 import { type ReactNode, useLayoutEffect, useState } from 'react';
-import { isCovered, nextTask } from './turns';
+import { afterDrawing, isCovered, nextTask } from './turns';
 
 /** Turns true in a task of its own once it is wanted; at once if nothing covers the page. */
 export function useTurn(isWanted: boolean): boolean {
@@ -16,4 +16,11 @@ export function useTurn(isWanted: boolean): boolean {
 /** Renders its children in their own turn. */
 export function InTurn({ children }: { readonly children: ReactNode }) {
   return useTurn(true) ? children : <span hidden aria-busy="true" />;
+}
+
+/** Renders its children once no drawing covers the page. */
+export function AfterDrawing({ children }: { readonly children: ReactNode }) {
+  const [isDue, setDue] = useState(() => !isCovered());
+  useLayoutEffect(() => void afterDrawing().then(() => setDue(true)), []);
+  return isDue ? children : null;
 }

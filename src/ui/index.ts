@@ -12,7 +12,7 @@ export { Dialog } from './Dialog';
 export { FieldGroup, NumberField, SelectField, TextField } from './Field';
 export { fitText } from './fit-text';
 export { Icon, type IconName } from './icons';
-export { InTurn, useTurn } from './in-turn';
+export { AfterDrawing, InTurn, useTurn } from './in-turn';
 export { loadMenu, Menu } from './Menu';
 export { MenuButton } from './MenuButton';
 export type { MenuItem } from './MenuList';

@@ -31,3 +31,18 @@ test('a part waits for a task of its own only once a drawing has gone', async ()
   expect(await isAtOnce(lateTurn())).toBe(false);
   await nextTask();
 });
+
+test('what is not in the first picture waits until the drawing has gone', async () => {
+  const { afterDrawing, nextTask } = await loadAnew();
+  expect(await isAtOnce(afterDrawing())).toBe(true);
+  const drawn = Object.assign(document.createElement('div'), { id: 'drawn' });
+  document.body.append(drawn);
+  const load = vi.fn();
+  const loaded = afterDrawing().then(load);
+  document.body.appendChild(document.createElement('p')).remove();
+  for (let i = 0; i < 5; i++) await nextTask();
+  expect(load).not.toHaveBeenCalled();
+  drawn.remove();
+  await loaded;
+  expect(load).toHaveBeenCalledOnce();
+});

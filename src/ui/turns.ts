@@ -21,6 +21,20 @@ export const nextTask = (): Promise<void> =>
     channel.port2.postMessage(null);
   });
 
+/** For what is not in the first picture: it would hold up the page that takes over from the drawing. */
+export async function afterDrawing(): Promise<void> {
+  if (!isCovered()) return;
+  await new Promise<void>((done) => {
+    const observer = new MutationObserver(() => {
+      if (isCovered()) return;
+      observer.disconnect();
+      done();
+    });
+    observer.observe(document.body, { childList: true });
+  });
+  await nextTask();
+}
+
 /** For what arrives after the drawing has gone. Each part is rendered in a task of its own, and laid out in the next. */
 export async function lateTurn(): Promise<void> {
   if (isCovered() || !beganCovered) return;

@@ -1,6 +1,7 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { aboutLanguage, nextLanguage, useTexts } from '../../i18n';
 import { Icon, loadMenu, MenuButton, type MenuItem } from '../../ui';
+import { afterDrawing } from '../../ui/turns';
 import type { PageId } from '../route';
 import { useAppStore } from '../store';
 import { Heading } from './Heading';
@@ -75,10 +76,12 @@ function OtherLanguage() {
   const { language } = useTexts();
   const [isWanted, setWanted] = useState(false);
   useEffect(() => {
-    loadMenu().then(
-      () => setWanted(true),
-      () => undefined,
-    );
+    afterDrawing()
+      .then(loadMenu)
+      .then(
+        () => setWanted(true),
+        () => undefined,
+      );
   }, []);
   return isWanted ? (
     <span className="unseen" style={{ fontWeight: 'var(--w-medium)' }} aria-hidden="true">

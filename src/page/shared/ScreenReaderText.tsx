@@ -1,4 +1,5 @@
 import { SPOKEN, useTexts } from '../../i18n';
+import { AfterDrawing } from '../../ui';
 import { lazyComponent, type Placeholder } from './lazy';
 import type { ScreenReaderProps } from './ScreenReaderPane';
 
@@ -11,9 +12,15 @@ const Box: Placeholder<ScreenReaderProps> = ({ children }) => {
   );
 };
 
+const Pane = lazyComponent<ScreenReaderProps>(async () => (await import('./ScreenReaderPane')).ScreenReaderPane, Box, [
+  SPOKEN,
+]);
+
 /** A description of the cluster for screen readers. */
-export const ScreenReaderText = lazyComponent<ScreenReaderProps>(
-  async () => (await import('./ScreenReaderPane')).ScreenReaderPane,
-  Box,
-  [SPOKEN],
-);
+export function ScreenReaderText(props: ScreenReaderProps) {
+  return (
+    <AfterDrawing>
+      <Pane {...props} />
+    </AfterDrawing>
+  );
+}
