@@ -3,7 +3,7 @@ import '../shared/panes.css';
 import './narrow.css';
 import './task-bar.css';
 import './client/operations.css';
-import { useCallback, useEffect, useMemo, useState } from 'react';
+import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
 import type { Frame } from '../../engine/trace/frame';
 import { CLIENT, DIAGRAM, NOTES, REPORT, TIME_TOOLS, useTexts, WHY } from '../../i18n';
 import { TakenOver } from '../later/taken-over';
@@ -96,39 +96,29 @@ function Panes({ back, canBeCalm, taken }: PanesProps) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: another protocol begins with its own task, not with a line to draw.
   useEffect(() => setCutting(false), [kit]);
   const recorded = useRecorded();
-  const hasPanel = useStore((state) => state.view.panel !== null);
-  const hasSheet = useStore(({ view: { panel } }) => panel !== null && !isDialog(panel));
   const isDiagram = useStore((state) => state.view.diagram);
   const isComparing = useStore(hasComparison);
-  const isWatching = useStore(isWatched);
-  const isSelected = useStore((state) => state.view.selection !== null);
-  const isOff = useFrame(useCallback((frame: Frame) => frame.options.off.length > 0, []));
   const { all } = useTools();
   const foot = useClearFoot();
   const { form } = layout;
   const narrow = form === 'narrow';
-  const hasTools = narrow && !isSelected && !isDiagram && !isComparing && !recorded;
+  const hasTools = narrow && !isDiagram && !isComparing && !recorded;
   const task = back !== null && 'task' in back ? back.task : null;
   const isCalm = canBeCalm && !narrow && !all;
   const isAsked = hasTask(back);
   // A task is always there, so it has a row of its own.
   const hasRow = isAsked && !narrow;
-  // Classes instead of `:has`, which the browser would re-evaluate on each change.
-  const parts = Object.entries({
+  const parts = {
     'page--taken': taken !== null,
     'page--task': task !== null,
     'page--diagram': isDiagram,
     'page--beside': isComparing,
     'page--back': back !== null,
-    'page--off': isOff,
-    'page--watch': isWatching,
-    'page--strip': isSelected || hasTools,
-    'page--panel': hasPanel,
-    'page--sheet': hasSheet,
-    'page--inspected': isSelected,
+    'page--strip': hasTools,
     'page--asked': isAsked,
     'page--told': isAsked && !isDiagram && !isComparing,
-  }).flatMap(([name, isThere]) => (isThere ? [name] : []));
+  };
+  const tools = layout.lecture ? null : <StageTools cutting={cutting} onCutting={setCutting} />;
   const stage: StagePaneProps = {
     cutting,
     // Nobody can draw a line through logs.
@@ -137,7 +127,7 @@ function Panes({ back, canBeCalm, taken }: PanesProps) {
     taken,
   };
   return (
-    <div className={[classOf(layout), ...parts, taken?.className].join(' ')}>
+    <PageBox parts={parts} className={taken?.className}>
       <Header back={isCalm ? null : back} hasFew={canBeCalm} isTaken={taken !== null} />
       {task === null ? null : <TaskBar id={task} />}
       {isDiagram ? (
@@ -160,10 +150,12 @@ function Panes({ back, canBeCalm, taken }: PanesProps) {
             <BookmarkCaption />
             {hasRow ? null : <MomentCaption back={back} />}
             {narrow ? <Why brief leads /> : <WhyHere asks={!layout.lecture} />}
-            {narrow ? null : form === 'medium' && isSelected ? (
-              <Strip />
-            ) : layout.lecture ? null : (
-              <StageTools cutting={cutting} onCutting={setCutting} />
+            {narrow ? null : form === 'medium' ? (
+              <Selected otherwise={tools}>
+                <Strip />
+              </Selected>
+            ) : (
+              tools
             )}
           </div>
           {taken?.logs ? null : (
@@ -172,12 +164,16 @@ function Panes({ back, canBeCalm, taken }: PanesProps) {
             </InTurn>
           )}
           {layout.lecture ? null : recorded ? <Recording /> : <Client />}
-          {form === 'wide' && isSelected ? <InspectorPane /> : null}
+          {form === 'wide' ? (
+            <Selected>
+              <InspectorPane />
+            </Selected>
+          ) : null}
         </main>
       )}
       <footer ref={foot} className="page__foot">
         <InTurn>
-          {hasTools ? <ThumbTools cutting={cutting} onCutting={stage.onCutting} /> : null}
+          {hasTools ? <Selected otherwise={<ThumbTools cutting={cutting} onCutting={stage.onCutting} />} /> : null}
           {narrow && !isDiagram ? <Strip /> : null}
         </InTurn>
         <InTurn>
@@ -186,8 +182,39 @@ function Panes({ back, canBeCalm, taken }: PanesProps) {
       </footer>
       <Overlays menu={menu} onMenu={setMenu} onCutting={setCutting} />
       <LogReport />
-    </div>
+    </PageBox>
   );
+}
+
+const useIsSelected = () => useStore((state) => state.view.selection !== null);
+
+interface PageBoxProps {
+  /** What the page has, by the name of its class. */
+  readonly parts: Readonly<Record<string, boolean>>;
+  readonly className: string | undefined;
+  readonly children: ReactNode;
+}
+
+/** Follows what a tap changes by itself, so that the panes within need not be rendered again. */
+function PageBox({ parts, className, children }: PageBoxProps) {
+  const layout = useLayout();
+  const isSelected = useIsSelected();
+  // Classes instead of `:has`, which the browser would re-evaluate on each change.
+  const names = Object.entries({
+    ...parts,
+    'page--off': useFrame(useCallback((frame: Frame) => frame.options.off.length > 0, [])),
+    'page--watch': useStore(isWatched),
+    'page--strip': isSelected || parts['page--strip'],
+    'page--panel': useStore((state) => state.view.panel !== null),
+    'page--sheet': useStore(({ view: { panel } }) => panel !== null && !isDialog(panel)),
+    'page--inspected': isSelected,
+  }).flatMap(([name, isThere]) => (isThere ? [name] : []));
+  return <div className={[classOf(layout), ...names, className].join(' ')}>{children}</div>;
+}
+
+/** Its children while something is selected. */
+function Selected({ children, otherwise }: { readonly children?: ReactNode; readonly otherwise?: ReactNode }) {
+  return useIsSelected() ? children : otherwise;
 }
 
 /** What just happened, below what the scenario invites to. */
