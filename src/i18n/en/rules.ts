@@ -43,7 +43,7 @@ const stores = ({ members, broken }: Facts): string => {
 /** What makes it safe to take entries from the leader. */
 const before = ({ from, broken }: Facts): string => {
   if (broken === 'noConsistencyCheck') return '. The logs do not match before that, but this run does not check';
-  return from === 1 ? ', its leader' : `: the logs match up to entry ${from - 1}`;
+  return from === 1 ? ', its leader' : `: the logs already matched up to entry ${from - 1}`;
 };
 
 const ORDINALS = ['', 'first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth'];

@@ -37,7 +37,7 @@ const ODDS: Readonly<Record<string, string | undefined>> = {
 /** What makes it safe to take entries from the leader. */
 const before = ({ from, broken }: Facts): string => {
   if (broken === 'noConsistencyCheck') return '；之前的日志并不一致，但这里不检查';
-  return from === 1 ? '' : `：两份日志到条目 ${from - 1} 为止一致`;
+  return from === 1 ? '' : `：此前两份日志到条目 ${from - 1} 为止已经一致`;
 };
 
 export const rules: typeof en = {
