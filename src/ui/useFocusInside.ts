@@ -3,6 +3,9 @@ import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
 /** Where the focus was before a box that closes now: one that opens at the same moment gives it back there. */
 let closing: Element | null = null;
 
+/** Where the focus was before each box. */
+const cameFrom = new WeakMap<Element, Element | null>();
+
 /**
  * Moves the focus into a box while it is mounted. Afterwards restores it, unless the reader has moved it elsewhere.
  *
@@ -15,7 +18,10 @@ export function useFocusInside(ref: RefObject<HTMLElement | null>, startOf: (box
   useLayoutEffect(() => {
     const box = ref.current;
     before.current = document.activeElement === document.body ? closing : document.activeElement;
-    if (box !== null) startOf(box)?.focus({ preventScroll: true });
+    if (box !== null) {
+      cameFrom.set(box, before.current);
+      startOf(box)?.focus({ preventScroll: true });
+    }
     return () => {
       closing = before.current;
       // Preact skips the effect below, and its end, if the box closes within a frame.
@@ -40,5 +46,11 @@ export function useFocusInside(ref: RefObject<HTMLElement | null>, startOf: (box
 function giveBack(box: HTMLElement | null, before: Element | null): void {
   const isLost = box?.contains(document.activeElement) || document.activeElement === document.body;
   // SVG elements, such as servers and messages, can have the focus too.
-  if (isLost && before?.isConnected) (before as HTMLElement).focus({ preventScroll: true });
+  if (isLost) (standInFor(before) as HTMLElement | null)?.focus({ preventScroll: true });
+}
+
+/** The element itself; if it went with its box, such as an item of a menu, what had the focus before that box. */
+function standInFor(element: Element | null): Element | null {
+  if (element === null || element.isConnected) return element;
+  return standInFor(cameFrom.get(element) ?? element.parentElement);
 }
