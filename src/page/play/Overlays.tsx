@@ -16,7 +16,8 @@ interface OverlaysProps {
 }
 
 export function Overlays({ menu, onMenu, onCutting }: OverlaysProps) {
-  const hasPanel = useStore((state) => state.view.panel !== null);
+  // The header has the search.
+  const hasPanel = useStore(({ view: { panel } }) => panel !== null && panel !== 'palette');
   return (
     <>
       {menu === null ? null : <TargetMenu state={menu} onClose={() => onMenu(null)} />}

@@ -1,4 +1,5 @@
 import { useLayoutEffect } from 'react';
+import { browserFrames } from '../store';
 
 /** Other keys are left to the browser. */
 const RECORDED = /^(?:.|Enter|Escape|Backspace|Arrow\w+|Page\w+|Home|End)$/u;
@@ -41,9 +42,9 @@ function hold(event: KeyboardEvent): void {
 async function replay(): Promise<void> {
   if (isReplaying) return;
   isReplaying = true;
-  while (loading === 0 && held.length > 0) {
-    // After the component has taken the focus. It renders one key before the next.
-    await new Promise((done) => setTimeout(done));
+  // Also with no key held: one may come before the effects.
+  while (loading === 0) {
+    await afterEffects();
     const next = loading === 0 ? held.shift() : undefined;
     if (next === undefined) break;
     const { key, code, shiftKey } = next;
@@ -52,6 +53,14 @@ async function replay(): Promise<void> {
   }
   isReplaying = false;
   if (loading === 0) document.removeEventListener('keydown', hold, { capture: true });
+}
+
+/** A component takes the focus and listens to keys in its effects. They run in a timer after the frame that shows it. */
+async function afterEffects(): Promise<void> {
+  const timer = () => new Promise((done) => setTimeout(done));
+  await timer();
+  await new Promise(browserFrames().requestFrame);
+  await timer();
 }
 
 function pressAgain(event: KeyboardEvent): void {

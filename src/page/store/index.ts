@@ -1,5 +1,6 @@
 export { ANNOUNCE_INTERVAL, useAnnouncement } from './announcer';
 export { browserEnvironment, loadLinks } from './browser';
+export { browserFrames } from './clock';
 export { isLed } from './core';
 export { LECTURE_ENTRIES, type LectureEntryId, lectureEntryForKey, ON_CLUSTER } from './entries-lecture';
 export { type ActionContext, type ActionWords, type DiagramControl, GROUPS, type LectureControls } from './entry';
