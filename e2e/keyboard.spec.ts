@@ -124,6 +124,17 @@ test('menus, command list and dialogs open by key, close with Esc and restore th
   await expect(menu).toBeFocused();
 });
 
+test('a second click on its button closes a menu, also a long one', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 600 });
+  await open(page, linkTo(quietRun(), 400));
+  const button = page.getByRole('button', { name: 'Menu' });
+  for (const isOpen of [true, false, true]) {
+    await button.click();
+    await expect(button).toHaveAttribute('aria-expanded', String(isOpen));
+    await expect(page.getByRole('menu')).toHaveCount(isOpen ? 1 : 0);
+  }
+});
+
 test('a menu has the focus as soon as it opens', async ({ page }) => {
   await open(page, linkTo(quietRun(), 400));
   const first = page.evaluate(
@@ -248,3 +259,26 @@ function lookAtFocus(): FocusStop | null {
     cover: over === null ? 'out of sight' : isOfIt ? null : over.outerHTML.slice(0, 200),
   };
 }
+
+test('keys typed while the search loads are for the search, also where frames come late', async ({ page }) => {
+  await page.addInitScript(() => {
+    const request = requestAnimationFrame;
+    window.requestAnimationFrame = (callback) => request((now) => setTimeout(() => callback(now), 30));
+  });
+  await page.goto('./');
+  await expect(server(page, 1)).toBeVisible();
+  let bring = () => {};
+  const typed = new Promise<void>((done) => {
+    bring = done;
+  });
+  await page.route(/\/SearchDialog-[^/]*js$/, async (route) => {
+    await typed;
+    await route.continue();
+  });
+  await page.getByRole('button', { name: 'Search' }).click();
+  // “s” would start the lecture.
+  await page.keyboard.type('split vote');
+  bring();
+  await expect(page.getByRole('combobox', { name: 'Search' })).toHaveValue('split vote');
+  expect(new URL(page.url()).hash).toBe('');
+});

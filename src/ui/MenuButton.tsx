@@ -1,9 +1,8 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { Icon } from './icons';
-import { loadMenu, Menu } from './Menu';
+import { Menu, preloadMenu } from './Menu';
 import type { MenuItem } from './MenuList';
 import type { Rect } from './place-menu';
-import { afterDrawing } from './turns';
 
 interface MenuButtonProps {
   /** The name of the button and of its menu. */
@@ -26,14 +25,7 @@ export function MenuButton({
 }: MenuButtonProps) {
   const ref = useRef<HTMLButtonElement>(null);
   const [anchor, setAnchor] = useState<Rect | null>(null);
-  // Preloads the menu.
-  useEffect(
-    () =>
-      void afterDrawing()
-        .then(loadMenu)
-        .catch(() => undefined),
-    [],
-  );
+  useEffect(() => void preloadMenu(), []);
   const open = () => setAnchor(ref.current?.getBoundingClientRect() ?? null);
   return (
     <>
@@ -44,15 +36,7 @@ export function MenuButton({
         aria-label={label}
         aria-haspopup="menu"
         aria-expanded={anchor !== null}
-        onPointerDown={(event) => {
-          // Pressing the button closes an open menu. The click that follows must not open it again.
-          if (anchor !== null) event.currentTarget.dataset.closing = 'true';
-        }}
-        onClick={(event) => {
-          const { dataset } = event.currentTarget;
-          if (dataset.closing === undefined) open();
-          delete dataset.closing;
-        }}
+        onClick={() => (anchor === null ? open() : setAnchor(null))}
         onKeyDown={(event) => {
           if (event.key !== 'ArrowDown' && event.key !== 'ArrowUp') return;
           event.preventDefault();

@@ -1,7 +1,7 @@
 import './panels.css';
 import { type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { Icon } from './icons';
-import { placeMenu, type Rect } from './place-menu';
+import { placeMenu, type Rect, roomFor } from './place-menu';
 import { useFocusInside } from './useFocusInside';
 
 export type MenuItem =
@@ -51,10 +51,11 @@ export function MenuList({ label, titled = false, items, anchor, onClose }: Menu
   useLayoutEffect(() => {
     const menu = ref.current;
     if (menu === null) return;
-    const box = menu.getBoundingClientRect();
-    const { left, top } = placeMenu(anchor, box, { width: window.innerWidth, height: window.innerHeight });
+    const screen = { width: window.innerWidth, height: window.innerHeight };
     // In a zoomed page, its pixels are larger than window pixels.
-    const zoom = box.width / menu.offsetWidth || 1;
+    const zoom = menu.getBoundingClientRect().width / menu.offsetWidth || 1;
+    menu.style.maxHeight = `${Math.floor(roomFor(anchor, screen) / zoom)}px`;
+    const { left, top } = placeMenu(anchor, menu.getBoundingClientRect(), screen);
     menu.style.left = `${left / zoom}px`;
     menu.style.top = `${top / zoom}px`;
   }, [anchor, shown]);
@@ -178,7 +179,10 @@ function useClosedFromOutside(ref: { readonly current: HTMLElement | null }, onC
   close.current = onClose;
   useEffect(() => {
     const onPointer = (event: PointerEvent) => {
-      if (!ref.current?.contains(event.target as Node)) close.current();
+      const target = event.target as Element;
+      // The button of an open menu closes it by itself, with its click.
+      const isButton = target.closest('[aria-haspopup=menu][aria-expanded=true]') !== null;
+      if (!isButton && !ref.current?.contains(target)) close.current();
     };
     const onResize = () => close.current();
     document.addEventListener('pointerdown', onPointer, true);

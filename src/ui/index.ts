@@ -13,7 +13,7 @@ export { FieldGroup, NumberField, SelectField, TextField } from './Field';
 export { fitText } from './fit-text';
 export { Icon, type IconName } from './icons';
 export { AfterDrawing, InTurn, useTurn } from './in-turn';
-export { loadMenu, Menu } from './Menu';
+export { Menu, preloadMenu } from './Menu';
 export { MenuButton } from './MenuButton';
 export type { MenuItem } from './MenuList';
 export { MoreSideways } from './MoreSideways';

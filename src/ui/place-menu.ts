@@ -27,4 +27,10 @@ export function placeMenu(
   };
 }
 
+/** How high a menu may be. With most of the screen below its button, it rather scrolls than covers it. */
+export function roomFor(anchor: Rect, screen: MenuSize): number {
+  const below = screen.height - MARGIN - (anchor.top + anchor.height + GAP);
+  return below >= screen.height * 0.75 ? below : screen.height - 2 * MARGIN;
+}
+
 const within = (value: number, max: number): number => Math.max(MARGIN, Math.min(value, max));

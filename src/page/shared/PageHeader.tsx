@@ -1,7 +1,6 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { aboutLanguage, nextLanguage, useTexts } from '../../i18n';
-import { Icon, loadMenu, MenuButton, type MenuItem } from '../../ui';
-import { afterDrawing } from '../../ui/turns';
+import { Icon, MenuButton, type MenuItem, preloadMenu } from '../../ui';
 import type { PageId } from '../route';
 import { useAppStore } from '../store';
 import { Heading } from './Heading';
@@ -75,14 +74,7 @@ export function PageHeader({
 function OtherLanguage() {
   const { language } = useTexts();
   const [isWanted, setWanted] = useState(false);
-  useEffect(() => {
-    afterDrawing()
-      .then(loadMenu)
-      .then(
-        () => setWanted(true),
-        () => undefined,
-      );
-  }, []);
+  useEffect(() => void preloadMenu().then(() => setWanted(true)), []);
   return isWanted ? (
     <span className="unseen" style={{ fontWeight: 'var(--w-medium)' }} aria-hidden="true">
       {aboutLanguage(nextLanguage(language)).name}
