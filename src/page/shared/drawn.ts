@@ -56,8 +56,10 @@ function keepPress(drawn: Element): () => void {
     if (kept === null) return;
     const [clientX, clientY] = [kept.pageX - window.scrollX, kept.pageY - window.scrollY];
     const pressed = document.elementFromPoint(clientX, clientY)?.closest<HTMLElement | SVGElement>(ANSWERS);
-    pressed?.focus({ preventScroll: true });
-    pressed?.dispatchEvent(new MouseEvent('click', { bubbles: true, cancelable: true, clientX, clientY }));
+    // Others would get the ring and the tooltip of the keyboard.
+    if (typed !== null) pressed?.focus({ preventScroll: true });
+    // Without a count of clicks it would pass for a key.
+    pressed?.dispatchEvent(new MouseEvent('click', { bubbles: true, cancelable: true, detail: 1, clientX, clientY }));
     if (typed === null || typed.length === 0) return;
     const word = typed.filter((key) => key !== 'Enter').join('');
     // The field hears of it like of any typing.
