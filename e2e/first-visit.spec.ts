@@ -192,6 +192,30 @@ test('what is pressed in the drawing shows it at once, and counts as soon as the
   await expect(page.getByRole('region', { name: 'A live cluster' })).toContainText('kiwi');
 });
 
+test('a press in the drawing does not pass for a key', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await prefer(page, { allTools: false });
+  const release = await holdScripts(page);
+  await page.goto('./#play', { waitUntil: 'commit' });
+  const cut = await page.locator('#drawn button', { hasText: 'Cut the network' }).boundingBox();
+  await page.mouse.click((cut?.x ?? 0) + 20, (cut?.y ?? 0) + 10);
+  release();
+  // A key would open a panel instead.
+  await expect(page.getByText('Drag a line across the servers').first()).toBeVisible();
+  await expect(page.locator(':focus-visible')).toHaveCount(0);
+});
+
+test('a page that is slow to come says so', async ({ page }) => {
+  await page.goto('./');
+  await expect(server(page, 1)).toBeVisible();
+  const release = await holdScripts(page);
+  await page.getByRole('link', { name: 'Start at the beginning' }).click();
+  await expect(page.getByText('Loading…')).toHaveCSS('opacity', '1');
+  await expect(page.getByText('Loading…')).toBeInViewport();
+  release();
+  await expect(page.locator('.narration__caption')).toBeVisible();
+});
+
 test('in the sandbox a leader is elected within seconds, with an explanation', async ({ page }) => {
   await watchShifts(page);
   await page.goto('./#play');

@@ -258,7 +258,13 @@ function themeFor(route: Route): 'projector' | 'light' | null {
 
 /** Shown while a page loads, with the error if that fails. */
 function PageLoading({ children }: { readonly children: ReactNode }) {
-  return <main>{children ?? <TypeAhead />}</main>;
+  if (children !== null) return <main>{children}</main>;
+  return (
+    <>
+      <Loading failed={false} retry={reload} />
+      <TypeAhead />
+    </>
+  );
 }
 
 function PageOf({ route }: { readonly route: Route }) {

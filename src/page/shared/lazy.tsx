@@ -47,7 +47,7 @@ export function Loading({ failed, retry }: Omit<ReturnType<typeof useLater>, 'he
   const { loading } = useTexts().app.missing;
   return (
     <main className="loading" aria-busy={!failed}>
-      {failed ? <Missing onRetry={retry} /> : <span className="unseen">{loading}</span>}
+      {failed ? <Missing onRetry={retry} /> : <p className="loading__word quiet">{loading}</p>}
     </main>
   );
 }

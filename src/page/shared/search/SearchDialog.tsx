@@ -136,7 +136,7 @@ export function SearchDialog({ page, onClose }: SearchDialogProps) {
             {failed
               ? app.missing.text
               : library === undefined
-                ? ''
+                ? app.missing.loading
                 : found.length === 0
                   ? texts.none
                   : texts.results(found.length)}
