@@ -57,9 +57,10 @@ async function replay(): Promise<void> {
 
 /** A component takes the focus and listens to keys in its effects. They run in a timer after the frame that shows it. */
 async function afterEffects(): Promise<void> {
-  const timer = () => new Promise((done) => setTimeout(done));
+  const timer = (delay = 0) => new Promise((done) => setTimeout(done, delay));
   await timer();
-  await new Promise(browserFrames().requestFrame);
+  // A covered window gets no frames; there the effects do not wait that long.
+  await Promise.race([new Promise(browserFrames().requestFrame), timer(100)]);
   await timer();
 }
 
