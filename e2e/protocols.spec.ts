@@ -3,6 +3,7 @@ import { emptyRun } from '../src/engine/protocols/config';
 import { encodeRun } from '../src/engine/protocols/link';
 import { OTHER_PROTOCOLS } from '../src/engine/protocols/list';
 import { accessibilityFaults } from './axe';
+import { fileWith } from './built-files';
 import { command, expect, open, prefer, test, withoutMotion } from './journey';
 
 test('two-phase commit waits for its coordinator, and a link keeps what was done', async ({ page, context }) => {
@@ -137,11 +138,13 @@ test('a protocol speaks in its own words from the first picture on', async ({ pa
     };
     look();
   });
-  // Its words come late.
-  await page.route(/assets\/protocols.*\.js/, async (route) => {
-    await new Promise((done) => setTimeout(done, 500));
-    await route.continue();
-  });
+  // Its words and its code come late.
+  for (const source of ['src/i18n/en/protocols.ts', 'src/engine/protocols/definition.ts']) {
+    await page.route(`**/${fileWith(source, 'page')}`, async (route) => {
+      await new Promise((done) => setTimeout(done, 500));
+      await route.continue();
+    });
+  }
   for (const address of ['#question=paxos', '#lecture=paxos', '#handout=paxos', '#protocol=paxos']) {
     await page.goto('about:blank');
     await page.goto(`./${address}`);
