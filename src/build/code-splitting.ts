@@ -69,7 +69,8 @@ export async function splitting(
   const names: string[] = [];
   for (const { scripts } of joinFiles(groups, manifest.needs, request)) {
     const together = chunks.filter(({ fileName }) => scripts.includes(fileName));
-    const name = nameFor(together[0]);
+    const largest = together.reduce((most, one) => (one.code.length > most.code.length ? one : most));
+    const name = nameFor(largest);
     const alike = names.filter((other) => other === name).length;
     names.push(name);
     for (const id of together.flatMap(({ moduleIds }) => moduleIds)) nameOf.set(id, alike > 0 ? name + alike : name);
