@@ -282,3 +282,14 @@ test('keys typed while the search loads are for the search, also where frames co
   await expect(page.getByRole('combobox', { name: 'Search' })).toHaveValue('split vote');
   expect(new URL(page.url()).hash).toBe('');
 });
+
+test('a key pressed while a chapter gives way to its lecture is for the lecture', async ({ page }) => {
+  await page.goto('./#story=leader-election');
+  await expect(page.locator('.narration__caption')).toBeVisible();
+  await page.evaluate(() => {
+    const press = () => document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true }));
+    addEventListener('hashchange', press, { once: true });
+    location.hash = '#lecture=leader-election&cue=timers';
+  });
+  await expect(page).toHaveURL(/#lecture=leader-election&cue=timeout/);
+});

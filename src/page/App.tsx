@@ -43,7 +43,7 @@ import { OwnTexts } from './shared/OwnTexts';
 import { useTextsOfReader } from './shared/reader-texts';
 import { SandboxProvider } from './shared/sandbox';
 import { useScrollPosition } from './shared/scroll-position';
-import { TypeAhead } from './shared/TypeAhead';
+import { holdKeys, TypeAhead } from './shared/TypeAhead';
 import { StoreProvider } from './store';
 
 const lazyPage = <Props extends object>(load: () => Promise<ComponentType<Props>>, parts?: readonly Later<unknown>[]) =>
@@ -75,7 +75,7 @@ const ClassPage = lazyPage(async () => (await import('./class/ClassPage')).Class
 const WritePage = lazyPage(async () => (await import('./write/WritePage')).WritePage);
 const LecturePage = lazyPage(async () => (await import('./lecture/LecturePage')).LecturePage);
 
-const PAGES: Readonly<Record<Route['page'], Pick<typeof HomePage, 'load'>>> = {
+const PAGES: Readonly<Record<Route['page'], Pick<typeof HomePage, 'load' | 'here'>>> = {
   home: HomePage,
   learn: LearnPage,
   story: LearnPage,
@@ -210,6 +210,8 @@ function useRoute(language: Language, isReadable: boolean): Route | null {
       };
       const late = new Promise((done) => setTimeout(done, STAYS));
       const ready = Promise.race([loadPage(next, hash, language), late]);
+      // Keys are for the page that comes, not for the one that stays in sight.
+      if (PAGES[next.page].here(language) === undefined) void ready.then(holdKeys());
       void Promise.all([makeReadable(hash), ready]).then(([isRead]) => enter(isRead ? next : null));
     };
     window.addEventListener('hashchange', onHashChange);

@@ -11,6 +11,8 @@ interface LazyComponent<Props> {
   (props: Props): ReactNode;
   /** Loads it before it is shown. */
   load(language: Language): Promise<unknown>;
+  /** Undefined until it is loaded. */
+  here(language: Language): unknown;
 }
 
 /**
@@ -39,7 +41,7 @@ export function lazyComponent<Props extends object>(
       </Suspense>
     );
   };
-  return Object.assign(Lazy, { load: component.load });
+  return Object.assign(Lazy, { load: component.load, here: component.here });
 }
 
 /** Stands in for a page while its content loads. */
