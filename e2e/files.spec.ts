@@ -5,6 +5,7 @@ import { encodeRun } from '../src/engine/share/link';
 import { createRun, defaultConfig, MILLISECOND, type Run, SECOND } from '../src/engine/sim';
 import { exportTrace } from '../src/engine/trace/export';
 import { checkTrace } from '../src/testing/trace-checker.ts';
+import { holdFiles } from './built-files.ts';
 import {
   command,
   drawn,
@@ -180,14 +181,7 @@ test('a broken file is reported in one sentence, and the open run is kept', asyn
 });
 
 test('what is dropped on any page opens in the sandbox, even if the page is still loading', async ({ page }) => {
-  let arrive = () => {};
-  const dropped = new Promise<void>((done) => {
-    arrive = done;
-  });
-  await page.route(/\/assets\/.*\.js$/, async (route) => {
-    await dropped;
-    await route.continue();
-  });
+  const arrive = await holdFiles(page, /\/assets\/.*\.js$/);
   await page.goto('./#story=leader-election', { waitUntil: 'commit' });
   await page.locator('#root').waitFor({ state: 'attached' });
   const wasLeft = await page.evaluate(

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { holdFiles } from './built-files.ts';
 import { drawn, expect, idOf, prefer, readout, server, serversThat, test, withoutMotion } from './journey.ts';
 
 interface LayoutShift {
@@ -71,17 +72,7 @@ test('on a first visit the servers remember a word after their leader crashes, a
 });
 
 /** Keeps the page's scripts away until the returned function is called. */
-async function holdScripts(page: Page): Promise<() => void> {
-  let release = () => {};
-  const released = new Promise<void>((done) => {
-    release = done;
-  });
-  await page.route(/(assets|embed)\/.*\.js/, async (route) => {
-    await released;
-    await route.continue();
-  });
-  return release;
-}
+const holdScripts = (page: Page) => holdFiles(page, /(assets|embed)\/.*\.js/);
 
 test.describe('on a phone', () => {
   // Its window is as wide as a desktop's until the page says otherwise.

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { runnerImport } from 'vite';
+import { holdFiles } from './built-files.ts';
 import { drawn, expect, idOf, linkTo, open, quietRun, server, serversThat, stateOf, test } from './journey.ts';
 
 // The bundler has to load them: it finds the languages that the settings offer.
@@ -73,14 +74,7 @@ test('menus, command list and dialogs open by key, close with Esc and restore th
   await expect(server(page, 2)).toBeFocused();
 
   // Keys typed while the list loads belong to the list: “s” would start the lecture.
-  let bring = () => {};
-  const typed = new Promise<void>((done) => {
-    bring = done;
-  });
-  await page.route(/\/SearchDialog-[^/]*js$/, async (route) => {
-    await typed;
-    await route.continue();
-  });
+  const bring = await holdFiles(page, /\/SearchDialog-[^/]*js$/);
   await page.keyboard.press('Control+k');
   await page.keyboard.type('settings');
   bring();
@@ -267,14 +261,7 @@ test('keys typed while the search loads are for the search, also where frames co
   });
   await page.goto('./');
   await expect(server(page, 1)).toBeVisible();
-  let bring = () => {};
-  const typed = new Promise<void>((done) => {
-    bring = done;
-  });
-  await page.route(/\/SearchDialog-[^/]*js$/, async (route) => {
-    await typed;
-    await route.continue();
-  });
+  const bring = await holdFiles(page, /\/SearchDialog-[^/]*js$/);
   await page.getByRole('button', { name: 'Search' }).click();
   // “s” would start the lecture.
   await page.keyboard.type('split vote');

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { encodeRun } from '../src/engine/share/link';
+import { holdFiles } from './built-files.ts';
 import {
   drawn,
   expect,
@@ -117,14 +118,7 @@ test('an address is followed while another run plays, however long it takes to r
 
 for (const from of ['#learn', linkTo(quietRun(), 400)]) {
   test(`going back before an address has been read stays there and loses nothing, from ${from}`, async ({ page }) => {
-    let answer = () => {};
-    const answered = new Promise<void>((resolve) => {
-      answer = resolve;
-    });
-    await page.route(/listed-/, async (route) => {
-      await answered;
-      await route.continue();
-    });
+    const answer = await holdFiles(page, /listed-/);
     await page.goto(`./${from}`);
     await expect(page.getByRole('navigation', { name: 'Sections' })).toBeVisible();
     const asked = page.waitForRequest(/listed-/);
@@ -146,15 +140,8 @@ for (const from of ['#learn', linkTo(quietRun(), 400)]) {
 }
 
 test('an address that changes while the page still loads is the one that opens', async ({ page }) => {
-  let answer = () => {};
-  const answered = new Promise<void>((resolve) => {
-    answer = resolve;
-  });
   const needed = /\/assets\/(?!index-)[^/]*js$/;
-  await page.route(needed, async (route) => {
-    await answered;
-    await route.continue();
-  });
+  const answer = await holdFiles(page, needed);
   const asked = page.waitForRequest(needed);
   await page.goto('./#learn', { waitUntil: 'commit' });
   await asked;
