@@ -118,6 +118,7 @@ test('the first page is there before its scripts, and nothing moves when they ta
     const before = await places();
     release();
     await expect(server(page, 1)).toBeVisible();
+    await expect(page.locator('#drawn')).toHaveCount(0);
     const after = await places();
     expect(after).toHaveLength(before.length);
     expect(Math.max(...after.map((place, i) => Math.abs(place - before[i])))).toBeLessThan(1);
