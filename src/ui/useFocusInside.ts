@@ -19,7 +19,8 @@ export function useFocusInside(ref: RefObject<HTMLElement | null>, startOf: (box
     const box = ref.current;
     before.current = document.activeElement === document.body ? closing : document.activeElement;
     if (box !== null) {
-      cameFrom.set(box, before.current);
+      // A field of the box may have taken the focus already.
+      if (!box.contains(before.current)) cameFrom.set(box, before.current);
       startOf(box)?.focus({ preventScroll: true });
     }
     return () => {
