@@ -264,7 +264,9 @@ test('keys typed while the search loads are for the search, also where frames co
   const bring = await holdFiles(page, /\/SearchDialog-[^/]*js$/);
   await page.getByRole('button', { name: 'Search' }).click();
   // “s” would start the lecture.
-  await page.keyboard.type('split vote');
+  await page.keyboard.type('split vott');
+  await page.keyboard.press('Backspace');
+  await page.keyboard.type('e');
   bring();
   await expect(page.getByRole('combobox', { name: 'Search' })).toHaveValue('split vote');
   expect(new URL(page.url()).hash).toBe('');

@@ -71,3 +71,26 @@ test('Tab keeps its place among the keys, and moves on to the next field', async
   await release();
   expect(fields).toEqual(['name', 'name', 'caption']);
 });
+
+test.each([
+  ['<button></button>', 'Enter', 1],
+  ['<button></button>', ' ', 1],
+  ['<a href="#next"></a>', 'Enter', 1],
+  ['<a href="#next"></a>', ' ', 0],
+  ['<summary tabindex="0"></summary>', ' ', 1],
+  ['<input type="checkbox" />', ' ', 1],
+  ['<input type="checkbox" />', 'Enter', 0],
+  ['<button></button>', 'x', 0],
+  ['<fieldset tabindex="-1"></fieldset>', 'Enter', 0],
+])('on %s, the held key "%s" clicks %i times, like a real one', async (html, key, times) => {
+  const release = holdKeys();
+  document.body.innerHTML = html;
+  const control = document.body.firstElementChild as HTMLElement;
+  const clicked = vi.fn((event: Event) => event.preventDefault());
+  control.addEventListener('click', clicked);
+  control.focus();
+  control.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+  await release();
+  expect(clicked).toHaveBeenCalledTimes(times);
+  document.body.innerHTML = '';
+});

@@ -64,17 +64,31 @@ async function afterEffects(): Promise<void> {
   await timer();
 }
 
+/** What a key clicks. */
+const CLICKED: Readonly<Record<string, string>> = {
+  Enter: 'button, summary, a[href]',
+  ' ': 'button, summary, [type=checkbox], [type=radio]',
+};
+
+/** Browsers act only on real keys, so this does what they would have done. */
 function pressAgain(event: KeyboardEvent): void {
-  const target = document.activeElement ?? document.body;
-  const isText = event.key.length === 1 && target.matches('input, textarea');
+  const { key } = event;
+  const target = (document.activeElement ?? document.body) as HTMLElement;
+  const isField = target.matches('input, textarea');
   if (!target.dispatchEvent(event)) return;
-  // `execCommand` is the only way to type so that fields notice it and can undo it.
-  if (isText) document.execCommand('insertText', false, event.key);
-  else if (event.key === 'Tab') focusBeside(target, event.shiftKey ? -1 : 1);
-  else if (event.key === 'Enter' && target.matches('input')) (target as HTMLInputElement).form?.requestSubmit();
+  if (key in CLICKED && target.matches(CLICKED[key])) target.click();
+  else if (key === 'Tab') focusBeside(target, event.shiftKey ? -1 : 1);
+  else if (key === 'Enter' && target.matches('input')) (target as HTMLInputElement).form?.requestSubmit();
+  else if (isField) edit(key);
 }
 
-/** Browsers move the focus only for real keys. */
+/** `execCommand` is the only way to type so that fields notice it and can undo it. */
+function edit(key: string): void {
+  if (key === 'Backspace') document.execCommand('delete');
+  else if (key === 'Enter') document.execCommand('insertLineBreak');
+  else if (key.length === 1) document.execCommand('insertText', false, key);
+}
+
 function focusBeside(from: Element, step: number): void {
   const all = [...document.querySelectorAll<HTMLElement>('a[href], button, input, select, textarea, [tabindex]')];
   const stops = all.filter((one) => one === from || one.tabIndex >= 0);
