@@ -224,3 +224,22 @@ for (const [scenario, time] of [
     }
   });
 }
+
+for (const [name, settings, width, height] of [
+  ['for an audience', { theme: 'projector' }, 1280, 720],
+  ['with large text', { scale: 1.5 }, 1280, 720],
+  ['with large text in a narrow window', { scale: 1.5 }, 600, 800],
+] as const) {
+  test(`${name}, the help and the search stay within the window`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    await prefer(page, { ...settings, motion: 'reduce' });
+    await open(page);
+    for (const key of ['?', 'Control+k']) {
+      await page.keyboard.press(key);
+      await expect(page.locator('dialog[open]').locator('kbd, [role=option]').first()).toBeVisible();
+      await expect(page.locator('dialog[open]')).toBeInViewport({ ratio: 1 });
+      await page.keyboard.press('Escape');
+      await expect(page.locator('dialog[open]')).toHaveCount(0);
+    }
+  });
+}
