@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { assemble, type BuiltPart } from './single-file.ts';
 
-const page = `<html><head><meta charset="utf-8" /><link rel="icon" type="image/svg+xml" href="./icon.svg" />
+const page = `<html><head><meta charset="utf-8" /><link rel="icon" href="data:,icon" />
 <link rel="alternate" hreflang="en" href="./index.html" />
 <link rel="manifest" href="./manifest.webmanifest" />
 <script defer src="./old-browser.js"></script>
@@ -16,7 +16,7 @@ const parts: BuiltPart[] = [
 ];
 
 test('contains everything, and no script ends its element early', () => {
-  const text = assemble(parts, 'const first = 1;', 'data:,icon');
+  const text = assemble(parts, 'const first = 1;');
   expect(text).not.toMatch(/\.\/|manifest/);
   expect(text).toContain('href="data:,icon"');
   expect(text).toContain('<style>p { color: red }</style>');
@@ -29,9 +29,9 @@ test('contains everything, and no script ends its element early', () => {
 });
 
 test('refuses files that would be left out', () => {
-  expect(() => assemble([...parts, { name: 'assets/font.woff2', text: '' }], '', '')).toThrow(/more files/);
-  expect(() => assemble([...parts, { name: 'assets/later.js', text: '' }], '', '')).toThrow(/one \.js is expected/);
+  expect(() => assemble([...parts, { name: 'assets/font.woff2', text: '' }], '')).toThrow(/more files/);
+  expect(() => assemble([...parts, { name: 'assets/later.js', text: '' }], '')).toThrow(/one \.js is expected/);
   const [, ...rest] = parts;
   const asking = { name: 'index.html', text: page.replace('<body>', '<body><img src="./far.png">') };
-  expect(() => assemble([asking, ...rest], '', '')).toThrow(/far\.png/);
+  expect(() => assemble([asking, ...rest], '')).toThrow(/far\.png/);
 });

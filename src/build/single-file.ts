@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import react from '@vitejs/plugin-react';
 import { build, type Plugin, type Rollup } from 'vite';
 import { buildScript } from './embeds.ts';
@@ -70,12 +69,12 @@ const asBytes = (source: string | Uint8Array) =>
   typeof source === 'string' ? new TextEncoder().encode(source) : source;
 
 /**
- * The page with its scripts, styles and icon inline, and a policy that blocks everything else. Throws if a file would
+ * The page with its scripts and styles inline, and a policy that blocks everything else. Throws if a file would
  * be left out.
  *
  * @param first runs before the page, and shows a message in old browsers
  */
-export function assemble(parts: readonly BuiltPart[], first: string, icon = iconAddress()): string {
+export function assemble(parts: readonly BuiltPart[], first: string): string {
   const only = (ending: string) => {
     const found = parts.filter(({ name }) => name.endsWith(ending));
     if (found.length !== 1) throw new Error(`one ${ending} is expected, there are ${found.map(({ name }) => name)}`);
@@ -91,7 +90,6 @@ export function assemble(parts: readonly BuiltPart[], first: string, icon = icon
     )
     // Other pages are not in the file.
     .replace(/\s*<p><a href="\.\/[^>]*>[^<]*<\/a><\/p>/g, '')
-    .replace(/(<link rel="icon"[^>]*href=")[^"]*/, (_, before: string) => `${before}${icon}`)
     .replace(
       '</head>',
       () => `${style}\n<script>${scripts[0]}</script>\n<script type="module">${scripts[1]}</script>\n</head>`,
@@ -103,7 +101,3 @@ export function assemble(parts: readonly BuiltPart[], first: string, icon = icon
 
 /** Escapes text that would end the script element. */
 const scriptText = (code: string) => code.replaceAll(/<\/(script)/gi, '<\\/$1').replaceAll('<!--', '\\x3C!--');
-
-function iconAddress(): string {
-  return `data:image/png;base64,${readFileSync('public/icon-64.png', 'base64')}`;
-}
