@@ -3,8 +3,9 @@ import { common } from './common';
 
 const { server, number } = common;
 
-/** In quotation marks, and never broken between two lines. */
-const said = (word: string): string => [...`“${word}”`].join('\u2060');
+/** Never broken between two lines. */
+const whole = (words: string): string => [...words].join('\u2060');
+const said = (word: string): string => whole(`“${word}”`);
 const enough = (all: number): number => Math.floor(all / 2) + 1;
 
 interface Strength {
@@ -18,7 +19,7 @@ const rest = ({ up, all }: Strength): string =>
   up === enough(all) ? `还剩${number(up)}个，刚好够多数。` : `还剩${number(up)}个，有${number(enough(all))}个就够。`;
 
 export const firstPage: typeof en = {
-  title: '看五个节点达成一致',
+  title: `${whole('看五个节点')}${whole('达成一致')}`,
   about: 'Raft 让多个节点保存同样的数据，坏掉几个也不丢。告诉它们一个词，再让领头的那个宕机，看看谁还记得。',
   words: ['茶', '面包', '牛奶'],
   suggestions: ['李子', '鸡蛋', '盐', '大米'],
