@@ -163,7 +163,7 @@ export const panels = {
       'Click a server, then crash it, pause it or cut it off. Watch how the others cope.',
       'Click a message to see its fields, drop it or deliver it now.',
       'Drag the timeline to go back. Act in the past, and the old future is kept as a branch.',
-      'The address always leads to this run at this instant: copy it to share what you see.',
+      'The address leads to this run: pause and copy it to share what you see.',
     ],
     keys: 'Keys',
     keysOff: 'Single-key shortcuts are off in the settings. Esc and keys with Ctrl still work.',
