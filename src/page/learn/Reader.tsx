@@ -16,7 +16,7 @@ import {
   takenAt,
 } from '../../lessons/stories';
 import { Stage } from '../../picture/stage/Stage';
-import { InTurn } from '../../ui';
+import { AfterDrawing, InTurn } from '../../ui';
 import { TakenOver } from '../later/taken-over';
 import { LazyOperations } from '../play/client/LazyOperations';
 import { GroupChooser } from '../play/GroupChooser';
@@ -161,7 +161,9 @@ export function Reader({ className, chapter, cue, captions, contents }: ReaderPr
         {narrow ? <Controls index={saidAt.index} count={stops.length} keys={keys} label={next} narrow /> : null}
       </footer>
       <ScreenReaderText announces={false} />
-      <ChapterKeys lecture={lecture} />
+      <AfterDrawing>
+        <ChapterKeys lecture={lecture} />
+      </AfterDrawing>
     </div>
   );
 }

@@ -1,6 +1,7 @@
 /** What lies over a cluster that the reader can change: menu, notices, panels, and what is spoken. */
 import '../shared/notices.css';
 import { CLIENT, INSPECTOR, LECTURE, MORE, NOTES, SCENES, TIME_TOOLS } from '../../i18n';
+import { AfterDrawing } from '../../ui';
 import { StepAnnouncer } from '../later/step-announcer';
 import { lazyComponent, type Placeholder } from '../shared/lazy';
 import type { TargetMenuProps, TargetMenuState } from '../shared/menus/TargetMenu';
@@ -19,13 +20,13 @@ export function Overlays({ menu, onMenu, onCutting }: OverlaysProps) {
   // The header has the search.
   const hasPanel = useStore(({ view: { panel } }) => panel !== null && panel !== 'palette');
   return (
-    <>
+    <AfterDrawing>
       {menu === null ? null : <TargetMenu state={menu} onClose={() => onMenu(null)} />}
       <Notices />
       {hasPanel ? <Panels onDrawCut={() => onCutting(true)} /> : null}
       <ScreenReaderText announces />
       <StepAnnouncer />
-    </>
+    </AfterDrawing>
   );
 }
 
