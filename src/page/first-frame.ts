@@ -80,10 +80,12 @@ function show(drawn: DocumentFragment, look: RootLook): void {
   getComputedStyle(root).getPropertyValue('opacity');
 }
 
-async function showWhenHere(answer: Response, sheets: readonly HTMLLinkElement[], look: RootLook): Promise<void> {
+async function showWhenHere(answer: Response, asked: readonly HTMLLinkElement[], look: RootLook): Promise<void> {
   const [html] = await Promise.all([answer.text(), parsed]);
   if (!answer.ok || formAt(window.innerWidth) !== 'narrow') return;
   const drawn = fragmentOf(html);
+  // New links: one that changes its kind and then its place may ask for its file again.
+  const sheets = asked.map((link) => link.cloneNode() as HTMLLinkElement);
   // What only this drawing needs.
   const own = [...drawn.querySelectorAll('link')];
   const styled = [...sheets, ...own.filter(({ rel }) => rel === 'stylesheet')].map((link) => {
