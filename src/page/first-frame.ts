@@ -43,7 +43,7 @@ async function start(): Promise<void> {
   if (isUsual && route?.page === 'home' && route.run === null) {
     // Its drawing is at the end of the HTML, which other files would hold up.
     await parsed.then(nextTask);
-    askFor(files, 'preload');
+    askFor(files);
     const drawn = document.querySelector(`script[lang="${language}"][data-form="${formAt(window.innerWidth)}"]`);
     if (drawn !== null) show(fragmentOf(drawn.innerHTML), { language, theme });
     return;
@@ -55,7 +55,7 @@ async function start(): Promise<void> {
   const isNarrow = formAt(Math.min(window.innerWidth, screen.width)) === 'narrow';
   const isDrawn = DRAWN.includes(kind) && isUsual && isNarrow && !isKnown && window.origin !== 'null';
   const drawing = isDrawn ? fetch(`first/${address.slice(1).replace('=', '-')}.${language}.html`) : null;
-  const sheets = askFor(files, 'preload').filter(({ rel }) => rel === 'preload');
+  const sheets = askFor(files).filter(({ rel }) => rel === 'preload');
   drawing?.then((answer) => showWhenHere(answer, sheets, { language, theme })).catch(() => undefined);
   await parsed;
   if (isDrawn) for (const font of FONTS) setTimeout(() => warmUp(font));

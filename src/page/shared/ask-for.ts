@@ -1,13 +1,9 @@
-/**
- * Asks for files before the scripts that name them are here. Without this, they would name one another in turns.
- *
- * @param sheets `preload` for style sheets that a script will use for certain; browsers complain of others
- */
-export function askFor(files: readonly string[], sheets: 'preload' | 'stylesheet'): readonly HTMLLinkElement[] {
+/** Asks for files before the scripts that name them are here. Without this, they would name one another in turns. */
+export function askFor(files: readonly string[]): readonly HTMLLinkElement[] {
   return files.map((file) => {
     const link = document.createElement('link');
     const isSheet = file.endsWith('.css');
-    link.rel = isSheet ? sheets : 'modulepreload';
+    link.rel = isSheet ? 'preload' : 'modulepreload';
     if (isSheet) link.as = 'style';
     link.crossOrigin = '';
     link.href = file;
