@@ -4,6 +4,9 @@ import { browserFrames } from '../store';
 /** Other keys are left to the browser. */
 const RECORDED = /^(?:.|Enter|Escape|Backspace|Arrow\w+|Page\w+|Home|End)$/u;
 
+export const isSearchKey = ({ key, ctrlKey, metaKey, altKey, shiftKey }: KeyboardEvent): boolean =>
+  key.toLowerCase() === 'k' && (ctrlKey || metaKey) && !altKey && !shiftKey;
+
 /** Shown while a component loads: records key presses and replays them once it is there. */
 export function TypeAhead() {
   // At once: what was loading may show something else that loads, and no key may slip through in between.
@@ -31,7 +34,9 @@ export function holdKeys(): () => Promise<void> {
 }
 
 function hold(event: KeyboardEvent): void {
-  if (event === replayed || event.ctrlKey || event.metaKey || event.altKey || event.repeat) return;
+  if (event === replayed || event.repeat) return;
+  // Without the key that opens the search, the words typed for it would be commands.
+  if ((event.ctrlKey || event.metaKey || event.altKey) && !isSearchKey(event)) return;
   // Tab must not overtake what was typed for the field before.
   if (!RECORDED.test(event.key) && !(event.key === 'Tab' && held.length > 0)) return;
   event.preventDefault();
@@ -47,8 +52,8 @@ async function replay(): Promise<void> {
     await afterEffects();
     const next = loading === 0 ? held.shift() : undefined;
     if (next === undefined) break;
-    const { key, code, shiftKey } = next;
-    replayed = new KeyboardEvent('keydown', { key, code, shiftKey, bubbles: true, cancelable: true });
+    const { key, code, shiftKey, ctrlKey, metaKey } = next;
+    replayed = new KeyboardEvent('keydown', { key, code, shiftKey, ctrlKey, metaKey, bubbles: true, cancelable: true });
     pressAgain(replayed);
   }
   isReplaying = false;
@@ -75,7 +80,7 @@ function pressAgain(event: KeyboardEvent): void {
   const { key } = event;
   const target = (document.activeElement ?? document.body) as HTMLElement;
   const isField = target.matches('input, textarea');
-  if (!target.dispatchEvent(event)) return;
+  if (!target.dispatchEvent(event) || isSearchKey(event)) return;
   if (key in CLICKED && target.matches(CLICKED[key])) target.click();
   else if (key === 'Tab') focusBeside(target, event.shiftKey ? -1 : 1);
   else if (key === 'Enter' && target.matches('input')) (target as HTMLInputElement).form?.requestSubmit();

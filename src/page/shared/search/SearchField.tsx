@@ -7,7 +7,7 @@ import type { PageId } from '../../route';
 import { useAppStore, useStore } from '../../store';
 import { useLayout } from '../layout';
 import { lazyComponent } from '../lazy';
-import { TypeAhead } from '../TypeAhead';
+import { isSearchKey, TypeAhead } from '../TypeAhead';
 import type { SearchDialogProps } from './SearchDialog';
 
 /** Opens the search, by click or Ctrl+K on every page. */
@@ -19,8 +19,7 @@ export function SearchField({ page }: { readonly page: PageId }) {
   const isOpen = useStore((state) => state.view.panel === 'palette');
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
-      if (event.key.toLowerCase() !== 'k' || !(event.ctrlKey || event.metaKey) || event.altKey || event.shiftKey)
-        return;
+      if (!isSearchKey(event)) return;
       // Browsers have a search of their own under this key.
       event.preventDefault();
       store.showPanel('palette');
