@@ -17,14 +17,17 @@ export const preloadMenu = (): Promise<unknown> =>
     .then(loadMenu)
     .catch(() => undefined);
 
-/** An open menu while mounted. */
+export const isMenuLoaded = (): boolean => here !== null;
+
+/** An open menu while mounted. It closes if it cannot be loaded. */
 export function Menu(props: MenuProps) {
   const [List, setList] = useState(() => here);
+  const [close] = useState(() => props.onClose);
   useEffect(() => {
     loadMenu().then(
       (list) => setList(() => list),
-      () => undefined,
+      () => close(),
     );
-  }, []);
+  }, [close]);
   return List && <List {...props} />;
 }

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { Icon } from './icons';
-import { Menu, preloadMenu } from './Menu';
+import { isMenuLoaded, Menu, preloadMenu } from './Menu';
 import type { MenuItem } from './MenuList';
 import type { Rect } from './place-menu';
 
@@ -36,7 +36,8 @@ export function MenuButton({
         aria-label={label}
         aria-haspopup="menu"
         aria-expanded={anchor !== null}
-        onClick={() => (anchor === null ? open() : setAnchor(null))}
+        // Whoever sees no menu yet presses again, and still wants it.
+        onClick={() => (anchor === null || !isMenuLoaded() ? open() : setAnchor(null))}
         onKeyDown={(event) => {
           if (event.key !== 'ArrowDown' && event.key !== 'ArrowUp') return;
           event.preventDefault();
