@@ -1,7 +1,7 @@
 import './panels.css';
 import { type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { Icon } from './icons';
-import { placeMenu, type Rect, roomFor } from './place-menu';
+import { moveBeside, type Rect, roomFor, zoomOf } from './place-menu';
 import { useFocusInside } from './useFocusInside';
 
 export type MenuItem =
@@ -52,12 +52,8 @@ export function MenuList({ label, titled = false, items, anchor, onClose }: Menu
     const menu = ref.current;
     if (menu === null) return;
     const screen = { width: window.innerWidth, height: window.innerHeight };
-    // In a zoomed page, its pixels are larger than window pixels.
-    const zoom = menu.getBoundingClientRect().width / menu.offsetWidth || 1;
-    menu.style.maxHeight = `${Math.floor(roomFor(anchor, screen) / zoom)}px`;
-    const { left, top } = placeMenu(anchor, menu.getBoundingClientRect(), screen);
-    menu.style.left = `${left / zoom}px`;
-    menu.style.top = `${top / zoom}px`;
+    menu.style.maxHeight = `${Math.floor(roomFor(anchor, screen) / zoomOf(menu))}px`;
+    moveBeside(anchor, menu);
   }, [anchor, shown]);
   useFocusInside(ref, startOf);
   // In a low window, the chosen item may be out of view.

@@ -27,6 +27,18 @@ export function placeMenu(
   };
 }
 
+/** How many pixels of the window one pixel of an element is, in a zoomed page. */
+export const zoomOf = (box: HTMLElement): number => box.getBoundingClientRect().width / box.offsetWidth || 1;
+
+/** Moves a fixed box to where a menu would be. */
+export function moveBeside(anchor: Rect, box: HTMLElement): void {
+  const screen = { width: window.innerWidth, height: window.innerHeight };
+  const { left, top } = placeMenu(anchor, box.getBoundingClientRect(), screen);
+  const zoom = zoomOf(box);
+  box.style.left = `${left / zoom}px`;
+  box.style.top = `${top / zoom}px`;
+}
+
 /** How high a menu may be. With most of the screen below its button, it rather scrolls than covers it. */
 export function roomFor(anchor: Rect, screen: MenuSize): number {
   const below = screen.height - MARGIN - (anchor.top + anchor.height + GAP);

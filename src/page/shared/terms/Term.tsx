@@ -4,7 +4,7 @@ import { createPortal } from 'react-dom';
 import { useLater, useTexts } from '../../../i18n';
 import { TERM_WORDS, type TermId } from '../../../i18n/questions';
 import { TERMS } from '../../../lessons/questions/terms';
-import { placeMenu } from '../../../ui/place-menu';
+import { moveBeside } from '../../../ui/place-menu';
 import { storyAddress } from '../../route';
 import { type MarkedTerm, markTerms } from './mark';
 
@@ -112,10 +112,7 @@ function Card({ id, anchor, isPressed, onStay, onLeave, onClose }: CardProps) {
     const element = card.current;
     if (element === null) return;
     element.showPopover();
-    const screen = { width: window.innerWidth, height: window.innerHeight };
-    const { left, top } = placeMenu(anchor.getBoundingClientRect(), element.getBoundingClientRect(), screen);
-    element.style.left = `${left}px`;
-    element.style.top = `${top}px`;
+    moveBeside(anchor.getBoundingClientRect(), element);
   }, [anchor]);
   useEffect(() => {
     if (isPressed) card.current?.querySelector('a')?.focus();
