@@ -243,3 +243,37 @@ for (const [name, settings, width, height] of [
     }
   });
 }
+
+for (const [scale, width, height] of [
+  [1.25, 1280, 720],
+  [1.5, 1280, 720],
+  [2, 1920, 1080],
+]) {
+  test(`with text at ${scale * 100} % in ${width} pixels, a chapter shows picture, sentence and a term`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await prefer(page, { scale, motion: 'reduce' });
+    await page.goto('./#story=leader-election');
+    await page.getByRole('button', { name: 'Next', exact: true }).click();
+    await page.locator('.narration__caption .term').first().click();
+    const card = page.locator('.term-card');
+    await expect(card).toBeInViewport({ ratio: 1 });
+    expect((await card.boundingBox())?.width).toBeCloseTo(300 * scale, 0);
+    // Below the line at its top.
+    const foot = ((await page.locator('.story__foot').boundingBox())?.y ?? 0) + scale;
+    for (const part of ['.stage', '.narration__caption']) {
+      const box = await page.locator(part).boundingBox();
+      expect(box === null ? height : box.y + box.height).toBeLessThanOrEqual(foot);
+    }
+  });
+}
+
+test('on a phone, large text grows only as far as the menu stays in reach', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await prefer(page, { scale: 2 });
+  await open(page);
+  await expect(page.getByRole('button', { name: 'Menu', exact: true })).toBeInViewport({ ratio: 1 });
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+  await expect(page.locator('.page')).toHaveCSS('zoom', '1.3');
+});

@@ -8,18 +8,21 @@ export { classOf } from './window-layout';
 
 /** The projector theme scales the page as if the window had this width: 14 px become 25 at 1920. */
 const PROJECTOR_WIDTH = 1090;
+/** The `min-width` of pages. Scaled beyond it, their menu would lie outside the window. */
+const LEAST_WIDTH = 300;
 
 function onResize(listener: () => void): () => void {
   window.addEventListener('resize', listener);
   return () => window.removeEventListener('resize', listener);
 }
 
-/** The scale of the page: the user's setting, times that of the projector theme. */
+/** The scale of the page: the user's setting, times that of the projector theme, as far as the window has room. */
 export function useZoom(): number {
   const scale = useStore((state) => state.settings.scale);
   const theme = useTheme();
   const width = useSyncExternalStore(onResize, () => window.innerWidth);
-  return theme === 'projector' ? scale * Math.max(1, width / PROJECTOR_WIDTH) : scale;
+  const wanted = theme === 'projector' ? scale * Math.max(1, width / PROJECTOR_WIDTH) : scale;
+  return Math.min(wanted, Math.max(1, width / LEAST_WIDTH));
 }
 
 /** The layout for the current window and font size. */

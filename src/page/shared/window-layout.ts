@@ -22,7 +22,7 @@ const FLAT = 480;
 const MEDIUM_HEIGHT = 640;
 /** Lower windows, such as those zoomed to 400 %, have room for a single row of buttons at the bottom. */
 const LOW = 400;
-/** Low windows with at least this width have two columns. */
+/** Flat windows with at least this width have two columns, like those that are only too low for the medium layout. */
 const FLAT_WIDTH = 640;
 
 /** The layout for a window of this size, in pixels of the scaled page. */
@@ -41,7 +41,7 @@ function formOf(width: number, height: number, isProjected: boolean): Form {
 export function classOf({ form, width, height, lecture }: PageLayout, page = 'page'): string {
   const short = height < SHORT ? `${page}--short` : '';
   const tall = height >= TALL ? `${page}--tall` : '';
-  const flat = width >= FLAT_WIDTH && height < FLAT ? `${page}--flat` : '';
+  const flat = form === 'narrow' && width >= (height < FLAT ? FLAT_WIDTH : MEDIUM) ? `${page}--flat` : '';
   const low = width < FLAT_WIDTH && height < LOW ? `${page}--low` : '';
   const tight = width < TIGHT ? `${page}--tight` : '';
   return [page, `${page}--${form}`, short, tall, flat, low, tight, lecture ? `${page}--lecture` : '']
