@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { EMBED, useTexts } from '../i18n';
+import { scaleOf } from '../ui/zoomed-boxes';
 import { useEmbedModel, useEmbedState, useKeyNames } from './context';
 import { openLecture } from './open-lecture';
 
@@ -8,7 +9,7 @@ function moveAside(button: HTMLElement, embed: Element): void {
   button.style.translate = '';
   const stage = embed.querySelector('.embed__stage')?.getBoundingClientRect();
   if (stage === undefined) return;
-  const { left, right, top, bottom, width } = button.getBoundingClientRect();
+  const { left, right, top, bottom } = button.getBoundingClientRect();
   const marks = [...embed.querySelectorAll('.server > .hit, .server text, .server .badge-shape')].map((mark) =>
     mark.getBoundingClientRect(),
   );
@@ -22,7 +23,7 @@ function moveAside(button: HTMLElement, embed: Element): void {
     [across, down],
   ] as const;
   const [x, y] = corners.find(isFree) ?? corners[0];
-  const zoom = width / button.offsetWidth;
+  const zoom = scaleOf(button);
   if (x !== 0 || y !== 0) button.style.translate = `${x / zoom}px ${y / zoom}px`;
 }
 

@@ -1,7 +1,8 @@
+import { scaleOf } from './zoomed-boxes';
 import './panels.css';
 import { type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { Icon } from './icons';
-import { moveBeside, type Rect, roomFor, zoomOf } from './place-menu';
+import { moveBeside, type Rect, roomFor } from './place-menu';
 import { useFocusInside } from './useFocusInside';
 
 export type MenuItem =
@@ -52,7 +53,7 @@ export function MenuList({ label, titled = false, items, anchor, onClose }: Menu
     const menu = ref.current;
     if (menu === null) return;
     const screen = { width: window.innerWidth, height: window.innerHeight };
-    menu.style.maxHeight = `${Math.floor(roomFor(anchor, screen) / zoomOf(menu))}px`;
+    menu.style.maxHeight = `${Math.floor(roomFor(anchor, screen) / scaleOf(menu))}px`;
     moveBeside(anchor, menu);
   }, [anchor, shown]);
   useFocusInside(ref, startOf);

@@ -1,3 +1,5 @@
+import { scaleOf } from './zoomed-boxes';
+
 export interface MenuSize {
   readonly width: number;
   readonly height: number;
@@ -27,14 +29,11 @@ export function placeMenu(
   };
 }
 
-/** How many pixels of the window one pixel of an element is, in a zoomed page. */
-export const zoomOf = (box: HTMLElement): number => box.getBoundingClientRect().width / box.offsetWidth || 1;
-
 /** Moves a fixed box to where a menu would be. */
 export function moveBeside(anchor: Rect, box: HTMLElement): void {
   const screen = { width: window.innerWidth, height: window.innerHeight };
   const { left, top } = placeMenu(anchor, box.getBoundingClientRect(), screen);
-  const zoom = zoomOf(box);
+  const zoom = scaleOf(box);
   box.style.left = `${left / zoom}px`;
   box.style.top = `${top / zoom}px`;
 }

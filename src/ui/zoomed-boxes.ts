@@ -15,4 +15,9 @@ export function correctBoxes(prototype: Pick<Element, 'getBoundingClientRect'>):
   };
 }
 
+/** How much an element is scaled on the page, for example by `zoom`. */
+export function scaleOf(element: HTMLElement): number {
+  return element.getBoundingClientRect().width / element.offsetWidth || 1;
+}
+
 if (typeof Element !== 'undefined') correctBoxes(Element.prototype);

@@ -1,3 +1,4 @@
+import { scaleOf } from '../../ui/zoomed-boxes';
 import type { Point } from '../scene/geometry';
 import './Timeline.css';
 import {
@@ -28,7 +29,7 @@ import {
 } from '../scene/timeline-lanes';
 import { useRemoteState } from './drawing-worker';
 import { textOfSent } from './message-text';
-import { listenToPointers, pinchOf, scaleOf, zoomOf } from './pointers';
+import { listenToPointers, pinchOf, zoomOf } from './pointers';
 import { TimelineDriver } from './TimelineDriver';
 import { usePalette, useTimeWindow } from './TimelineHooks';
 import {

@@ -1,4 +1,5 @@
 /** Pointer and wheel events on an element, in its own pixels. */
+import { scaleOf } from '../../ui/zoomed-boxes';
 import type { Point } from '../scene/geometry';
 import { keepMoves } from './keep-moves';
 
@@ -28,11 +29,6 @@ export const zoomOf = (pixels: number): number => 2 ** (pixels / WHEEL_OCTAVE);
 /** The zoom factor when the distance of two fingers changes. */
 export const pinchOf = (before: number, after: number): number =>
   Math.max(12, Math.abs(before)) / Math.max(12, Math.abs(after));
-
-/** How much an element is scaled on the page, for example by `zoom`. */
-export function scaleOf(element: HTMLElement): number {
-  return element.getBoundingClientRect().width / element.offsetWidth || 1;
-}
 
 /**
  * Starts listening. Returns a function that stops it.

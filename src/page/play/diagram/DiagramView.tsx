@@ -1,10 +1,11 @@
+import { scaleOf } from '../../../ui/zoomed-boxes';
 import './diagram.css';
 import { type RefObject, useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { DIAGRAM, useTexts } from '../../../i18n';
 import type { SpacetimeOptions } from '../../../picture/draw/spacetime-drawing';
 import type { Point } from '../../../picture/scene/geometry';
 import type { PlacedMark } from '../../../picture/scene/timeline-lanes';
-import { listenToPointers, pinchOf, scaleOf, zoomOf } from '../../../picture/stage/pointers';
+import { listenToPointers, pinchOf, zoomOf } from '../../../picture/stage/pointers';
 import { usePalette } from '../../../picture/stage/TimelineHooks';
 import { TimelineMarks, TimelineSlider, type Tip, TipText } from '../../../picture/stage/TimelineParts';
 import { Button, Icon, IconButton, useSize } from '../../../ui';
