@@ -10,6 +10,7 @@ import {
   namesIn,
   ownCode,
   SITE,
+  scenarioData,
   TARGET,
   treeshake,
 } from './src/build/index.ts';
@@ -19,7 +20,7 @@ export default defineConfig(({ command, mode }) => ({
   base: './',
   define: SITE,
   resolve: { alias: command === 'build' ? LIGHT : [] },
-  plugins: [react(), fewerFiles(), compileAhead(), embeds(), ownCode(), manifest(), besideThePage()],
+  plugins: [react(), scenarioData(), fewerFiles(), compileAhead(), embeds(), ownCode(), manifest(), besideThePage()],
   build: {
     target: TARGET,
     // The code editor is one large part, and loads on its page alone.

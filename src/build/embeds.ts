@@ -1,6 +1,6 @@
 /** Builds the files that other pages load: `embed.html` with its modules, and the scripts beside it. */
 import { readFileSync } from 'node:fs';
-import { build, type InlineConfig, type Plugin, type Rolldown, runnerImport } from 'vite';
+import { build, type InlineConfig, type Plugin, type Rolldown } from 'vite';
 import type { EarlyFiles, RunsIn } from '../embed/modules.ts';
 import type { DrawnEmbeds } from '../page/shared/drawn.ts';
 import { splitting } from './code-splitting.ts';
@@ -16,7 +16,7 @@ import {
 } from './loads.ts';
 import { filesOf, type Manifest, manifestOf } from './manifest.ts';
 import { embedPage } from './policy.ts';
-import { scenarioFiles } from './scenario-files.ts';
+import { loadScenarios, scenarioFiles } from './scenario-files.ts';
 import { COMPILE_AHEAD, LIGHT, namesIn, SITE, TARGET, treeshake } from './target.ts';
 
 const ENTRY = 'src/embed/main.tsx';
@@ -121,10 +121,6 @@ const stylesOf = (manifest: Manifest, file: string): ReadonlySet<string> =>
     ...manifest.needs[file].filter((one) => one.endsWith('.css')),
   ]);
 
-/** Only in a build, because every test run reads this file. */
-const loadScenarios = () =>
-  runnerImport<typeof import('../lessons/scenarios')>('./src/lessons/scenarios/index.ts', { configFile: false });
-
 /** Embeds load no fonts. */
 const withoutFonts = (styles: string) => styles.replaceAll(/@font-face\s*\{[^}]*url\([^}]*\}/g, '');
 
@@ -154,7 +150,7 @@ export function embeds(): Plugin {
       const entry = manifest.sources[ENTRY];
       const [styles] = manifest.needs[entry].filter((file) => file.endsWith('.css'));
       emit('embed.html', embedPage(readFileSync('embed.html', 'utf8'), entry, styles));
-      const runs = scenarioFiles((await loadScenarios()).module.SCENARIOS);
+      const runs = scenarioFiles(await loadScenarios());
       for (const { fileName, code } of runs) emit(fileName, scriptOf([], code));
       emit('.vite/embed.json', JSON.stringify(manifest));
       for (const file of files) {

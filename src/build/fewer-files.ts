@@ -1,6 +1,7 @@
 import type { Plugin } from 'vite';
 import { splitting } from './code-splitting.ts';
 import { LATER, OTHER_PAGES, PAGES } from './loads.ts';
+import { scenarioData } from './scenario-files.ts';
 
 /** About what arrives on a phone while it asks for another file, in bytes. */
 const REQUEST = 5_500;
@@ -11,7 +12,12 @@ export const fewerFiles = (): Plugin => ({
   apply: 'build',
   async config({ base, define, resolve, build }) {
     const loads = { ...PAGES, ...OTHER_PAGES, ...LATER };
-    const codeSplitting = await splitting({ base, define, resolve, build }, 'src/main.tsx', loads, REQUEST);
+    const codeSplitting = await splitting(
+      { base, define, resolve, build, plugins: [scenarioData()] },
+      'src/main.tsx',
+      loads,
+      REQUEST,
+    );
     return { build: { rolldownOptions: { output: { codeSplitting } } } };
   },
 });

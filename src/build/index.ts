@@ -10,6 +10,7 @@ export { embeds } from './embeds.ts';
 export { fewerFiles } from './fewer-files.ts';
 export { manifest } from './manifest.ts';
 export { ownCode } from './own-code.ts';
+export { scenarioData } from './scenario-files.ts';
 export { compileAhead, LIGHT, namesIn, SITE, TARGET, treeshake } from './target.ts';
 
 export function besideThePage(): Plugin {

@@ -1,6 +1,7 @@
 import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { SCENARIOS } from '../lessons/scenarios';
+import { SCENARIO_DATA } from '../lessons/scenarios/data';
 import { scenarioFiles } from './scenario-files';
 
 test('each scenario is in the file that its id leads to, as the page has it', () => {
@@ -9,6 +10,11 @@ test('each scenario is in the file that its id leads to, as the page has it', ()
     const code = files.findLast(({ first }) => first <= id)?.code ?? '';
     expect([...runInNewContext(code, { exports: {} })]).toContainEqual({ id, run, until });
   }
+});
+
+test('the data of the page loses nothing when it is written out', () => {
+  expect(JSON.parse(JSON.stringify(SCENARIO_DATA))).toEqual(SCENARIO_DATA);
+  expect(SCENARIO_DATA.find(({ id }) => id === 'figure-8')?.moment).toBeGreaterThan(0);
 });
 
 test('a file with another run has another name', () => {

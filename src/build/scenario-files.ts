@@ -1,6 +1,30 @@
-/** The scenarios of Raft as data, for embeds. */
+/** The scenarios of Raft as data: all in one file for the page, a few in each for embeds. */
 import { createHash } from 'node:crypto';
-import type { Scenario } from '../lessons/scenarios/scenario';
+import { type Plugin, runnerImport } from 'vite';
+import type { Demonstration } from '../lessons/scenarios/by-id';
+
+const SOURCE = '/src/lessons/scenarios/data.ts';
+
+type Source = typeof import('../lessons/scenarios/data');
+
+let loaded: Promise<Source['SCENARIO_DATA']> | undefined;
+
+/** Only in a build, because every test run reads this file. */
+export function loadScenarios(): Promise<Source['SCENARIO_DATA']> {
+  loaded ??= runnerImport<Source>(`.${SOURCE}`, { configFile: false }).then(({ module }) => module.SCENARIO_DATA);
+  return loaded;
+}
+
+/** Puts the data in the place of the code that makes it. */
+export const scenarioData = (): Plugin => ({
+  name: 'raftarium:scenario-data',
+  apply: 'build',
+  async load(id) {
+    if (!id.endsWith(SOURCE)) return null;
+    const json = JSON.stringify(await loadScenarios());
+    return `export const SCENARIO_DATA = JSON.parse(${JSON.stringify(json)});`;
+  },
+});
 
 /** Eight weigh as much as two alone, and the offline copy has fewer files to fetch. */
 const IN_A_FILE = 8;
@@ -13,7 +37,7 @@ export interface ScenarioFile {
   readonly code: string;
 }
 
-export function scenarioFiles(scenarios: readonly Scenario[]): readonly ScenarioFile[] {
+export function scenarioFiles(scenarios: readonly Demonstration[]): readonly ScenarioFile[] {
   const sorted = scenarios.toSorted((a, b) => (a.id < b.id ? -1 : 1));
   return Array.from({ length: Math.ceil(sorted.length / IN_A_FILE) }, (_, nth) => {
     const some = sorted.slice(nth * IN_A_FILE, (nth + 1) * IN_A_FILE);

@@ -3,8 +3,8 @@ import type { OtherProtocolId } from '../engine/protocols/list';
 import { partsOfScenario, scenarioName } from '../engine/protocols/scenario-name';
 import type { AnyRun, Microseconds } from '../engine/sim';
 import { PLANS, plansOf, protocolScenario } from './protocols';
-import { SCENARIOS, type ScenarioTopic } from './scenarios';
-import { timeOfMoment } from './scenarios/moments';
+import { SCENARIO_DATA } from './scenarios/data';
+import type { ScenarioTopic } from './scenarios/scenario';
 
 interface NamedScenario {
   /** As links name it; those of the protocols beside Raft begin with their protocol, such as `paxos/duel`. */
@@ -28,10 +28,9 @@ interface OpenedScenario {
 }
 
 const ALL: readonly NamedScenario[] = [
-  ...SCENARIOS.map((scenario): NamedScenario => {
-    const { id, topic, breaking, run, until } = scenario;
-    const open = () => ({ run, moment: timeOfMoment(scenario), until });
-    return breaking === undefined ? { id, topic, open } : { id, topic: 'shortest', rule: breaking.rule, open };
+  ...SCENARIO_DATA.map((data): NamedScenario => {
+    const { id, topic, rule, run, until } = data;
+    return { id, topic, rule, open: () => ({ run, moment: data.moment, until }) };
   }),
   ...(Object.keys(PLANS) as OtherProtocolId[]).flatMap((protocol) =>
     plansOf(protocol).map(({ id, rule }): NamedScenario => {

@@ -1,5 +1,5 @@
 import { BUILDER, CHAPTER_CONTENTS, PROTOCOLS, SCENES } from '../../i18n';
-import { loadNamedScenarios } from '../shared/address-book';
+import { loadAllScenarios } from '../shared/address-book';
 import { lazyComponent } from '../shared/lazy';
 import { PageFrame } from '../shared/PageFrame';
 import './builder.css';
@@ -16,7 +16,7 @@ export function BuilderPage({ link }: { readonly link: string | null }) {
 const Later = lazyComponent<{ readonly link: string | null }>(
   async () => {
     // The first draft has one.
-    const [{ Builder }] = await Promise.all([import('./Builder'), loadNamedScenarios('#scenario=')]);
+    const [{ Builder }] = await Promise.all([import('./Builder'), loadAllScenarios()]);
     return Builder;
   },
   ({ children }) => <main className="builder__main">{children}</main>,

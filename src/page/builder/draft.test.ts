@@ -8,7 +8,7 @@ import { formatTime } from '../../engine/share/instant';
 import { createRun, SECOND, withBookmarks } from '../../engine/sim';
 import { clusterAt, createTrace, extend } from '../../engine/trace/history';
 import { openScenario } from '../../lessons/listed';
-import { loadNamedScenarios } from '../shared/address-book';
+import { loadAllScenarios } from '../shared/address-book';
 import { newRun } from '../store';
 import {
   FIRST_DRAFT,
@@ -25,7 +25,7 @@ import {
   withPasted,
 } from './draft';
 
-beforeAll(() => loadNamedScenarios('#scenario='));
+beforeAll(() => loadAllScenarios());
 
 const embedOf = (link: string | null) => {
   const { options, faults } = optionsOf(withLink(FIRST_DRAFT, link));

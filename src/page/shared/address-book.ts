@@ -1,7 +1,8 @@
 /** Loads what is needed to read an address: scenarios and the link codec. */
 import { type FoundScenario, type Links, loadLinks } from '../store';
 
-let find: (id: string) => FoundScenario | null = () => null;
+let usual: readonly FoundScenario[] = [];
+let find = (id: string): FoundScenario | null => usual.find((one) => one.id === id) ?? null;
 let links: Links | null = null;
 
 /** A loaded scenario, or null. */
@@ -25,9 +26,16 @@ export async function makeReadable(hash: string): Promise<boolean> {
   }
 }
 
-/** Loads the scenarios if a text names one. */
-export async function loadNamedScenarios(text: string): Promise<void> {
-  if (/[#&](scenario|protocol)=/.test(text)) find = (await import('../../lessons/listed')).openScenario;
+/** Loads the scenarios of all protocols. */
+export async function loadAllScenarios(): Promise<void> {
+  find = (await import('../../lessons/listed')).openScenario;
+}
+
+/** Loads the scenarios if a text names one: only those of Raft, if they are enough. */
+async function loadNamedScenarios(text: string): Promise<void> {
+  if (!/[#&](scenario|protocol)=/.test(text)) return;
+  if (OTHERS.test(text)) await loadAllScenarios();
+  else usual = (await import('../../lessons/scenarios/data')).SCENARIO_DATA;
 }
 
 /** In addresses of other protocols than Raft. All links to their runs begin alike. */
