@@ -1,11 +1,12 @@
 import { type ReactNode, useState } from 'react';
 import type { QuestionContents } from '../../i18n/questions';
-import { Button, Icon } from '../../ui';
+import { AfterDrawing, Button, Icon } from '../../ui';
 import { storyAddress } from '../route';
 import { Heading } from '../shared/Heading';
 import { WithTerms } from '../shared/terms/Term';
 import { UpLink } from '../shared/UpLink';
 import type { AnsweredQuestion } from './content';
+import { ReadOn } from './ReadOn';
 
 interface AnsweredProps extends AnsweredQuestion {
   readonly contents: QuestionContents;
@@ -20,7 +21,7 @@ interface AnsweredProps extends AnsweredQuestion {
 }
 
 /** The answer, the run that shows it, what to try, and where to read on. */
-export function Answered({ contents, question, words, next, ...run }: AnsweredProps) {
+export function Answered({ contents, question, words, ...run }: AnsweredProps) {
   const sources = question.sources ?? [];
   const [isAtMoment, setAtMoment] = useState(true);
   const play = () => {
@@ -65,41 +66,37 @@ export function Answered({ contents, question, words, next, ...run }: AnsweredPr
           </Button>
           {'chapter' in question.at ? <a href={storyAddress(question.at)}>{contents.chapter}</a> : null}
         </div>
-        {run.children}
+        <AfterDrawing>{run.children}</AfterDrawing>
       </section>
-      <div className="question__more">
-        <section className="question__try">
-          <h2>{contents.tryIt}</h2>
-          <p>{words.tryIt}</p>
-          <Button icon={<Icon name="hand" size={18} />} onClick={run.onTakeOver}>
-            {contents.takeOver}
-          </Button>
-        </section>
-        <section>
-          <h2>{contents.next}</h2>
-          <ul>
-            {next.map(({ address, title }) => (
-              <li key={address}>
-                <a href={address}>{title}</a>
-              </li>
-            ))}
-          </ul>
-        </section>
-        {sources.length === 0 ? null : (
-          <section>
-            <h2>{contents.sources}</h2>
-            <ul>
-              {sources.map(({ title, url }) => (
-                <li key={url}>
-                  <a href={url} rel="noreferrer" target="_blank">
-                    {title}
-                  </a>
-                </li>
-              ))}
-            </ul>
+      <AfterDrawing>
+        <div className="question__more">
+          <section className="question__try">
+            <h2>{contents.tryIt}</h2>
+            <p>{words.tryIt}</p>
+            <Button icon={<Icon name="hand" size={18} />} onClick={run.onTakeOver}>
+              {contents.takeOver}
+            </Button>
           </section>
-        )}
-      </div>
+          <section>
+            <h2>{contents.next}</h2>
+            <ReadOn question={question} />
+          </section>
+          {sources.length === 0 ? null : (
+            <section>
+              <h2>{contents.sources}</h2>
+              <ul>
+                {sources.map(({ title, url }) => (
+                  <li key={url}>
+                    <a href={url} rel="noreferrer" target="_blank">
+                      {title}
+                    </a>
+                  </li>
+                ))}
+              </ul>
+            </section>
+          )}
+        </div>
+      </AfterDrawing>
     </main>
   );
 }

@@ -59,11 +59,7 @@ export function QuestionPage({ found: { chapter, stop }, ...answered }: Question
         }
       >
         <ScreenReaderText announces />
-        {chapter.logs ? (
-          <InTurn>
-            <Logs />
-          </InTurn>
-        ) : null}
+        {chapter.logs ? <Logs /> : null}
         {chapter.client ? (
           <section className="question__client" aria-label={texts.app.regions.client}>
             <LazyOperations count={2} />

@@ -13,7 +13,6 @@ import { type OpenedMoment, openMoment } from '../../lessons/questions/moment';
 import type { Question } from '../../lessons/questions/question';
 import { factsAt, findChapter, instantOf, runOf, textsOf } from '../../lessons/stories';
 import { loadOwnWords } from '../shared/OwnTexts';
-import { type TitledPlace, titledPlaces } from '../shared/titles';
 
 /** What the page of a question says. */
 export interface AnsweredQuestion {
@@ -21,7 +20,6 @@ export interface AnsweredQuestion {
   readonly words: QuestionWords;
   /** What there is to see in the picture. */
   readonly caption: string;
-  readonly next: readonly TitledPlace[];
 }
 
 export interface Book {
@@ -42,16 +40,15 @@ export async function loadContent(language: Language, id: string): Promise<Book>
     ),
   ]);
   if (question === null) return { contents, words, current: null };
-  const [shown, next, { common }] = await Promise.all([
+  const [shown, { common }] = await Promise.all([
     openMoment(question.at),
-    titledPlaces(language, question.next),
     loadTexts(language),
     TERM_WORDS.load(language).catch(() => undefined),
   ]);
   await loadOwnWords(language, protocolOf(runOf(shown.chapter, shown.stop.act).run));
   const facts = factsAt(shown.stop.cue, instantOf(shown.chapter, shown.stop));
   const caption = fillCaption(await captionOf(question, language), facts, common);
-  return { contents, words, current: { answered: { question, words: words[question.id], caption, next }, shown } };
+  return { contents, words, current: { answered: { question, words: words[question.id], caption }, shown } };
 }
 
 /** The caption of the cue, or what the scenario shows. */

@@ -55,7 +55,7 @@ export function Loading({ failed, retry }: Omit<ReturnType<typeof useLater>, 'he
 }
 
 /** The error message with a retry button. */
-function Missing({ onRetry }: { readonly onRetry: () => void }) {
+export function Missing({ onRetry }: { readonly onRetry: () => void }) {
   const texts = useTexts().app.missing;
   return (
     <div className="missing flow quiet" role="status">
