@@ -3,10 +3,10 @@ import '../shared/notices.css';
 import { CLIENT, INSPECTOR, LECTURE, MORE, NOTES, SCENES, TIME_TOOLS } from '../../i18n';
 import { AfterDrawing } from '../../ui';
 import { StepAnnouncer } from '../later/step-announcer';
-import { lazyComponent, type Placeholder } from '../shared/lazy';
+import { Awaited } from '../shared/Awaited';
+import { lazyComponent } from '../shared/lazy';
 import type { TargetMenuProps, TargetMenuState } from '../shared/menus/TargetMenu';
 import { ScreenReaderText } from '../shared/ScreenReaderText';
-import { TypeAhead } from '../shared/TypeAhead';
 import { useStore } from '../store';
 import type { PanelsProps } from './panels/Panels';
 
@@ -33,7 +33,7 @@ export function Overlays({ menu, onMenu, onCutting }: OverlaysProps) {
 /** The context menu of a server or a message. */
 const TargetMenu = lazyComponent<TargetMenuProps>(
   async () => (await import('../shared/menus/TargetMenu')).TargetMenu,
-  ({ children }) => children,
+  Awaited,
 );
 
 /** The latest notice, and the progress of an export or import. */
@@ -43,18 +43,8 @@ const Notices = lazyComponent<object>(
   [NOTES],
 );
 
-/** Shows nothing while a panel loads; an error appears where notices are. */
-const PanelsBox: Placeholder<PanelsProps> = ({ children }) =>
-  children === null ? (
-    <TypeAhead />
-  ) : (
-    <div className="notices">
-      <div className="notice">{children}</div>
-    </div>
-  );
-
 /** Dialogs and sheets, loaded when first opened. */
-const Panels = lazyComponent<PanelsProps>(async () => (await import('./panels/Panels')).Panels, PanelsBox, [
+const Panels = lazyComponent<PanelsProps>(async () => (await import('./panels/Panels')).Panels, Awaited, [
   CLIENT,
   INSPECTOR,
   LECTURE,

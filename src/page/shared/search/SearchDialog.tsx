@@ -1,7 +1,7 @@
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import { LANGUAGES, later, useLater, useTexts } from '../../../i18n';
 import { SEARCH } from '../../../i18n/search';
-import { Dialog, Icon } from '../../../ui';
+import { Dialog, Icon, IconButton } from '../../../ui';
 import type { PageId } from '../../route';
 import { type ActionContext, type EntryId, entry, labelOf, useAppStore } from '../../store';
 import { contextOf } from '../context';
@@ -91,24 +91,27 @@ export function SearchDialog({ page, onClose }: SearchDialogProps) {
   return (
     <Dialog title={texts.title} closeLabel={app.close} onClose={onClose} shape="top" quiet>
       <div className="search">
-        <input
-          className="input"
-          role="combobox"
-          aria-expanded="true"
-          aria-controls={id}
-          aria-activedescendant={found.length === 0 ? undefined : `${id}-${at}`}
-          aria-label={texts.field}
-          placeholder={texts.placeholder}
-          enterKeyHint="go"
-          autoComplete="off"
-          spellCheck={false}
-          value={query}
-          onChange={(event) => {
-            setQuery(event.target.value);
-            setAt(0);
-          }}
-          onKeyDown={onKeyDown}
-        />
+        <div className="search__head">
+          <input
+            className="input"
+            role="combobox"
+            aria-expanded="true"
+            aria-controls={id}
+            aria-activedescendant={found.length === 0 ? undefined : `${id}-${at}`}
+            aria-label={texts.field}
+            placeholder={texts.placeholder}
+            enterKeyHint="go"
+            autoComplete="off"
+            spellCheck={false}
+            value={query}
+            onChange={(event) => {
+              setQuery(event.target.value);
+              setAt(0);
+            }}
+            onKeyDown={onKeyDown}
+          />
+          <IconButton label={app.close} tip="end" icon={<Icon name="close" />} onClick={onClose} />
+        </div>
         <div ref={list} id={id} className="search__list" role="listbox" aria-label={texts.title}>
           {found.map((document, i) => (
             // biome-ignore lint/a11y/useFocusableInteractive: in a combobox the focus stays in the field.

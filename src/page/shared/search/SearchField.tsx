@@ -5,9 +5,10 @@ import { SEARCH } from '../../../i18n/search';
 import { Icon } from '../../../ui';
 import type { PageId } from '../../route';
 import { useAppStore, useStore } from '../../store';
+import { Awaited } from '../Awaited';
 import { useLayout } from '../layout';
 import { lazyComponent } from '../lazy';
-import { isSearchKey, TypeAhead } from '../TypeAhead';
+import { isSearchKey } from '../TypeAhead';
 import type { SearchDialogProps } from './SearchDialog';
 
 /** Opens the search, by click or Ctrl+K on every page. */
@@ -51,6 +52,6 @@ export function SearchField({ page }: { readonly page: PageId }) {
 
 const SearchDialog = lazyComponent<SearchDialogProps>(
   async () => (await import('./SearchDialog')).SearchDialog,
-  ({ children }) => children ?? <TypeAhead />,
+  Awaited,
   [SEARCH],
 );
