@@ -1,4 +1,5 @@
 /** What a step of a lecture shows, on paper. */
+import '../challenges/challenges.css';
 import { lazy, useMemo } from 'react';
 import { protocolOf } from '../../engine/protocols/loaded';
 import { type AnyRun, groupRun } from '../../engine/sim';

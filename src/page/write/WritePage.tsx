@@ -1,4 +1,6 @@
 import '../learn/learn.css';
+import '../challenges/challenges.css';
+import '../challenges/list.css';
 import './write.css';
 import { loadProtocol } from '../../engine/protocols/loaded';
 import { CHALLENGE_CONTENTS, INSPECTOR, NOTES, OWN_PROTOCOL, PROTOCOLS, useTexts, WHY, WRITTEN } from '../../i18n';
