@@ -1,6 +1,19 @@
 import type { Page } from '@playwright/test';
-import { holdFiles } from './built-files.ts';
-import { drawn, expect, idOf, prefer, readout, server, serversThat, test, withoutMotion } from './journey.ts';
+import { fileWith, holdFiles } from './built-files.ts';
+import {
+  drawn,
+  expect,
+  idOf,
+  linkTo,
+  open,
+  prefer,
+  quietRun,
+  readout,
+  server,
+  serversThat,
+  test,
+  withoutMotion,
+} from './journey.ts';
 
 interface LayoutShift {
   readonly value: number;
@@ -95,6 +108,28 @@ test.describe('on a phone', () => {
       await expect(server(page, 1)).toBeVisible();
       await expect(drawn).toHaveCount(0);
       await expect(page.locator(sentence)).toHaveText(said ?? '');
+    });
+  }
+
+  for (const [address, requests] of [
+    ['', 15],
+    ['#story=leader-election', 15],
+    ['#question=two-leaders', 15],
+    ['#play', 15],
+    ['embed.html?scenario=split-vote', 15],
+    // Its sentence needs all that explains a run.
+    ['#scenario=figure-8', 20],
+  ] as const) {
+    test(`./${address} can be used after ${requests} requests`, async ({ page }) => {
+      await prefer(page, { allTools: false });
+      let asked = 0;
+      const release = await holdScripts(page);
+      await page.route('**/*', (route) => (++asked <= requests ? route.fallback() : undefined));
+      await page.goto(`./${address}`, { waitUntil: 'commit' });
+      await expect(page.locator('#drawn')).toBeVisible();
+      release();
+      await expect(server(page, 1)).toBeVisible();
+      await expect(page.locator('#drawn')).toHaveCount(0);
     });
   }
 });
@@ -206,6 +241,26 @@ test('a page that is slow to come says so', async ({ page }) => {
   await expect(page.getByText('Loading…')).toBeInViewport();
   release();
   await expect(page.locator('.narration__caption')).toBeVisible();
+});
+
+test('a search or a panel that is slow to come says so, and keeps the keys', async ({ page }) => {
+  for (const [source, key] of [
+    ['src/page/shared/search/SearchDialog.tsx', 'Control+k'],
+    ['src/page/play/panels/Panels.tsx', '?'],
+  ]) {
+    const release = await holdFiles(page, new RegExp(fileWith(source, 'page')));
+    await open(page, linkTo(quietRun(), 400));
+    await server(page, 2).press('Enter');
+    await page.keyboard.press(key);
+    await expect(page.locator('.awaited')).toHaveCSS('opacity', '1');
+    await expect(page.getByText('Loading…')).toBeInViewport();
+    await page.keyboard.press('c');
+    release();
+    await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+    await expect(page.getByText('Loading…')).toHaveCount(0);
+    await expect(serversThat(page, 'crashed')).toHaveCount(0);
+  }
 });
 
 test('in the sandbox a leader is elected within seconds, with an explanation', async ({ page }) => {

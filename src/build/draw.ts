@@ -5,9 +5,9 @@ import type { ServerView } from '../engine/trace/frame';
 import { frameAt } from '../engine/trace/frame-at';
 import { createTrace } from '../engine/trace/history';
 import { folderOf, LANGUAGES } from '../i18n/language';
-import { QUESTIONS } from '../lessons/questions';
+import { findQuestion, QUESTIONS, TOPICS } from '../lessons/questions';
 import { SCENARIOS } from '../lessons/scenarios';
-import { CHAPTERS } from '../lessons/stories/catalogue';
+import { CHAPTERS, findChapter, textsOf } from '../lessons/stories/catalogue';
 import { isCrowded } from '../page/learn/book';
 import { routeOf } from '../page/route';
 import type { DrawnEmbeds } from '../page/shared/drawn';
@@ -48,6 +48,21 @@ const ADDRESSES = {
   wide: ['#home'],
 };
 
+function sourcesOf(address: string, folder: string): readonly string[] {
+  const ofChapter = (entry: ReturnType<typeof findChapter>) =>
+    entry === null
+      ? []
+      : [`src/lessons/stories/chapters/${entry.id}.ts`, `src/i18n/${folder}/stories/${textsOf(entry)}.ts`];
+  const route = routeOf(address);
+  if (route?.page === 'story') return ofChapter(findChapter(route.chapter));
+  const question = route?.page === 'questions' ? findQuestion(route.question ?? '') : null;
+  if (question === null) return [];
+  const topic = TOPICS.find(({ questions }) => questions.includes(question));
+  const { at } = question;
+  const shown = 'chapter' in at ? ofChapter(findChapter(at.chapter, at.cue)) : [];
+  return [`src/i18n/${folder}/questions/${topic?.id}.ts`, ...shown];
+}
+
 /** How a page looks at first. */
 export interface Drawn {
   readonly address: string;
@@ -56,6 +71,8 @@ export interface Drawn {
   readonly folder: string;
   readonly form: keyof typeof WINDOWS;
   readonly html: string;
+  /** The sources that only this address needs. The page would name them one after the other. */
+  readonly own: readonly string[];
 }
 
 export interface DrawnPages {
@@ -101,7 +118,8 @@ export async function main([folder]: readonly string[]): Promise<number> {
     const { drawPage } = await import('./draw-page');
     for (const address of ADDRESSES[form]) {
       const stage = await stageAt(address, form);
-      drawn.push({ address, language, folder, form, html: await drawPage(address, language, stage) });
+      const html = await drawPage(address, language, stage);
+      drawn.push({ address, language, folder, form, html, own: sourcesOf(address, folder) });
     }
     if (form === 'narrow') embeds = await drawEmbeds(language);
     await teardown(globalThis);

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import type { DrawnPages } from './draw.ts';
 import { bundle, START, withDrawings } from './embeds.ts';
-import { filesFor, inLanguage, LANGUAGES, PAGES, SOON, sourcesNamed } from './loads.ts';
+import { BY_FIELD, filesFor, LANGUAGES, PAGES, SOON } from './loads.ts';
 import type { Manifest } from './manifest.ts';
 import { page as pagePolicy, withPolicy } from './policy.ts';
 
@@ -38,11 +38,10 @@ export async function writeFirstFrame(folder: string, { pages: all, embeds }: Dr
   // These are in the HTML of every page.
   const sheets = filesFor(manifest, ENTRY, PAGES.home, 'en').filter((path) => path.endsWith('.css'));
   const partsIn = partFinder(folder, manifest);
-  for (const { address, language, folder: words, html } of others) {
-    const own = [
-      ...partsIn(html, [...sheets, ...filesFor(manifest, ENTRY, pageOf(address), words)]),
-      ...ownFiles(manifest, address, words),
-    ];
+  for (const { address, language, folder: words, html, own: sources } of others) {
+    const common = filesFor(manifest, ENTRY, pageOf(address), words);
+    const scripts = filesFor(manifest, ENTRY, sources, words).filter((path) => path.endsWith('.js'));
+    const own = [...partsIn(html, [...sheets, ...common]), ...scripts.filter((path) => !common.includes(path))];
     const links = own.map((path) => {
       const rel = path.endsWith('.css') ? 'stylesheet' : 'modulepreload';
       return `<link rel="${rel}" crossorigin href="./${path}" />`;
@@ -53,7 +52,7 @@ export async function writeFirstFrame(folder: string, { pages: all, embeds }: Dr
   const file = join(folder, 'index.html');
   const filesIn = (folder: string) =>
     Object.fromEntries(
-      Object.entries(PAGES).map(([page, loaded]) => [
+      Object.entries({ ...PAGES, ...BY_FIELD }).map(([page, loaded]) => [
         page,
         filesFor(manifest, ENTRY, [...loaded, ...(SOON[page] ?? [])], folder).filter((path) => !sheets.includes(path)),
       ]),
@@ -79,6 +78,7 @@ export async function writeFirstFrame(folder: string, { pages: all, embeds }: Dr
 /** What the page at a drawn address loads. */
 function pageOf(address: string): readonly string[] {
   if (address.startsWith('#story=')) return PAGES.story;
+  if (address.startsWith('#scenario=')) return [...PAGES.play, ...BY_FIELD.scenario];
   return address.startsWith('#question=') ? PAGES.questions : PAGES.play;
 }
 
@@ -105,15 +105,6 @@ function partFinder(folder: string, { needs }: Manifest) {
     const scripts = Object.keys(needs).filter((path) => needs[path].some((sheet) => found.includes(sheet)));
     return [...found, ...scripts];
   };
-}
-
-/** The scripts of one chapter or question, which the page would name only after all others. */
-function ownFiles(manifest: Manifest, address: string, folder: string): readonly string[] {
-  const id = /=([\w-]+)$/.exec(address)?.[1];
-  const loaded = pageOf(address);
-  const sources = sourcesNamed(manifest, inLanguage(loaded, folder), `${id}.ts`);
-  const common = new Set(filesFor(manifest, ENTRY, loaded, folder));
-  return filesFor(manifest, ENTRY, sources, folder).filter((path) => path.endsWith('.js') && !common.has(path));
 }
 
 /** The link stays, so that the page does not load the styles again. */

@@ -13,6 +13,8 @@ type Loaded = readonly string[];
 export type Loads = Readonly<Record<string, Loaded>>;
 
 const TEXTS = 'src/i18n/*/texts.ts';
+const WHY: Loaded = ['src/page/play/why/WhyPane.tsx', 'src/i18n/*/why.ts'];
+const NAMED = 'src/engine/protocols/load-named.ts';
 const CHAPTER: Loaded = ['src/lessons/stories/chapters/*', 'src/i18n/*/stories/*'];
 const OTHER_PROTOCOL: Loaded = [
   'src/lessons/protocols/index.ts',
@@ -55,35 +57,46 @@ export const PAGES = {
   lecture: [TEXTS, 'src/page/lecture/LecturePage.tsx', 'src/i18n/*/lecture.ts', 'src/lessons/stories/chapters/*'],
 } satisfies Readonly<Record<string, Loaded>>;
 
-/** What follows after the first picture: on every page, and in the sandbox. */
+/** What follows after the first picture. Each is loaded together, and should bring no page along. */
 export const LATER: Readonly<Record<string, Loaded>> = {
   soon: [
     'src/page/shared/version/NewVersion.tsx',
     'src/page/shared/DropZone.tsx',
     'src/page/shared/printing.ts',
     'src/page/shared/ScreenReaderPane.tsx',
+    'src/i18n/*/spoken.ts',
+    'src/ui/MenuList.tsx',
   ],
   panes: [
     'src/page/play/LogPane.tsx',
     'src/page/play/SelectionStrip.tsx',
     'src/page/shared/menus/HeaderMenu.tsx',
     'src/page/play/StepAnnouncer.tsx',
-    'src/page/play/branches/saved-branches.ts',
     'src/page/play/client/ClientPane.tsx',
-    'src/page/play/why/WhyPane.tsx',
     'src/page/shared/NoticeBar.tsx',
+    ...WHY,
   ],
+  links: ['src/page/store/links.ts', 'src/page/play/branches/saved-branches.ts'],
+  tools: ['src/page/store/tools.ts'],
+  checks: ['src/engine/invariants/index.ts'],
+  thread: ['src/picture/draw/thread.ts'],
+  notes: ['src/i18n/*/notes.ts'],
 };
 
 /** What a page can do without, and should not ask for last. */
-export const SOON: Readonly<Record<string, Loaded>> = {
-  play: ['src/page/play/why/WhyPane.tsx', 'src/i18n/*/why.ts'],
-};
+export const SOON: Readonly<Record<string, Loaded>> = { play: WHY };
+
+/** What the sandbox needs, too, if its address has these fields. */
+export const BY_FIELD = {
+  scenario: ['src/lessons/scenarios/data.ts', 'src/i18n/*/scenes.ts'],
+  run: ['src/page/store/links.ts'],
+  protocol: ['src/lessons/listed.ts', NAMED, 'src/picture/stage/own-texts.ts', 'src/i18n/*/protocols.ts'],
+} satisfies Loads;
 
 /** The heaviest addresses bring another protocol than Raft along. */
 export const OTHER_PAGES: Readonly<Record<string, Loaded>> = {
   'story, other protocol': [...PAGES.story, ...OTHER_PROTOCOL],
-  'play, other protocol': [...PAGES.play, ...OTHER_PROTOCOL],
+  'play, other protocol': [...PAGES.play, ...OTHER_PROTOCOL, ...BY_FIELD.protocol],
 };
 
 /** What embeds need before they can be used. */
@@ -98,8 +111,6 @@ const OTHER_IN_EMBEDS: Loaded = [
   'src/i18n/*/protocol-stage.ts',
   'src/lessons/protocols/index.ts',
 ];
-
-const WHY: Loaded = ['src/page/play/why/WhyPane.tsx', 'src/i18n/*/why.ts'];
 
 /** What every embed asks for after its first picture. */
 export const SOON_IN_EMBEDS: Loaded = [
@@ -118,8 +129,6 @@ export const SOON_IN_EMBEDS: Loaded = [
   'src/engine/invariants/index.ts',
   'src/ui/MenuList.tsx',
 ];
-
-const NAMED = 'src/engine/protocols/load-named.ts';
 
 /** What these parameters of an embed ask for at once. */
 export const BY_PARAMETER: Loads = {
@@ -147,7 +156,7 @@ export const inLanguage = (loaded: Loaded, folder: string): Loaded =>
   loaded.map((one) => one.replace('i18n/*', `i18n/${folder}`));
 
 /** Of the sources that stand for several, those with this name. */
-export const sourcesNamed = ({ sources }: Manifest, loaded: Loaded, name: string): Loaded =>
+const sourcesNamed = ({ sources }: Manifest, loaded: Loaded, name: string): Loaded =>
   loaded
     .filter((one) => one.includes('*'))
     .map((one) => one.replace('*', name))

@@ -8,6 +8,8 @@ import { afterDrawing, isCovered, nextTask } from '../ui/turns';
 import { SERVERS } from './store';
 import '../ui/panels.css';
 import './page.css';
+// Too small for a request of its own.
+import './shared/terms/terms.css';
 import './shared/low.css';
 import { type ComponentType, type ReactNode, useCallback, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import {

@@ -7,6 +7,7 @@ import { negotiateLanguage, preferredLanguages } from '../i18n/language';
 import { showFonts } from '../ui/show-fonts';
 import { nextTask } from '../ui/turns';
 import { routeOf } from './route';
+import { OTHERS } from './shared/address-book';
 import { askFor } from './shared/ask-for';
 import { type RootLook, showDrawn } from './shared/drawn';
 import { keepDrops } from './shared/early-drop';
@@ -14,7 +15,7 @@ import { classOf, layoutFor } from './shared/window-layout';
 import { browserStorage } from './store/environment';
 import { loadSettings } from './store/settings';
 
-/** Inserted by the build: the files of each page, by language. */
+/** Inserted by the build: the files of each page, and of fields in the sandbox's address, by language. */
 declare const FILES: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>>;
 
 /** Inserted, too: what addresses that are drawn begin with. */
@@ -37,7 +38,7 @@ async function start(): Promise<void> {
   const isKnown = window.origin !== 'null' && navigator.serviceWorker?.controller != null;
   if (isKnown) document.documentElement.dataset.fonts = '';
   const route = routeOf(window.location.hash);
-  const files = FILES[language][route?.page ?? 'home'] ?? [];
+  const files = filesOf(route?.page ?? 'home', FILES[language]);
   const isUsual = theme !== 'projector' && scale === 1 && !(allTools && route?.page === 'play');
 
   if (isUsual && route?.page === 'home' && route.run === null) {
@@ -59,6 +60,13 @@ async function start(): Promise<void> {
   drawing?.then((answer) => showWhenHere(answer, sheets, { language, theme })).catch(() => undefined);
   await parsed;
   if (isDrawn) for (const font of FONTS) setTimeout(() => warmUp(font));
+}
+
+function filesOf(page: string, all: (typeof FILES)[string]): readonly string[] {
+  const { hash } = window.location;
+  const fields = [...new URLSearchParams(hash.slice(1)).keys(), OTHERS.test(hash) ? 'protocol' : ''];
+  const wanted = page === 'play' ? [page, ...fields] : [page];
+  return [...new Set(Object.keys(all).flatMap((name) => (wanted.includes(name) ? all[name] : [])))];
 }
 
 function fragmentOf(html: string): DocumentFragment {

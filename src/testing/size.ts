@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { START } from '../build/embeds.ts';
-import { EMBEDS, inLanguage, LANGUAGES, OTHER_PAGES, PAGES, USUAL_IN_EMBEDS } from '../build/loads.ts';
+import { BY_FIELD, EMBEDS, inLanguage, LANGUAGES, OTHER_PAGES, PAGES, USUAL_IN_EMBEDS } from '../build/loads.ts';
 import { filesOf, type Manifest, withNeeds } from '../build/manifest.ts';
 
 /** In bytes, gzip; fonts as they are. `page`: all others. Embeds are counted with their HTML and, for Raft, the heaviest file of scenarios. */
@@ -76,8 +76,11 @@ export async function main(): Promise<number> {
       count: files(loaded.filter((one) => !one.endsWith('/*'))).length,
     };
   };
+  const linked = Object.entries(BY_FIELD).map(
+    ([field, loaded]) => [`play, ${field}`, [...PAGES.play, ...loaded]] as const,
+  );
   const loads = [
-    ...Object.entries({ ...PAGES, ...OTHER_PAGES }).map(([name, loaded]) => ({
+    ...Object.entries({ ...PAGES, ...OTHER_PAGES, ...Object.fromEntries(linked) }).map(([name, loaded]) => ({
       name,
       ...weigh(page, 'src/main.tsx', loaded),
       limit: LIMITS[name] ?? LIMITS.page,

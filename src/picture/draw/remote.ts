@@ -3,6 +3,7 @@
  * by itself.
  */
 import type { AnyRun } from '../../engine/sim';
+import { afterDrawing } from '../../ui/turns';
 import type { DrawnInstant, PictureKind } from './messages';
 import type { RemotePicture } from './remote-picture';
 import type { OpenThread, Thread } from './thread';
@@ -12,7 +13,10 @@ export type RemoteState = 'idle' | 'starting' | 'ready' | 'failed';
 /** The play head must move in this many frames before the worker starts. */
 const FIRST = 3;
 
-const loadThread = async (): Promise<OpenThread> => (await import('./thread')).openThread;
+async function loadThread(): Promise<OpenThread> {
+  await afterDrawing();
+  return (await import('./thread')).openThread;
+}
 
 export class RemoteDrawing {
   private readonly load: () => Promise<OpenThread>;
