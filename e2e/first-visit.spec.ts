@@ -263,6 +263,17 @@ test('a search or a panel that is slow to come says so, and keeps the keys', asy
   }
 });
 
+test('who hears that the search did not come can close that', async ({ page, faults }) => {
+  await page.route(new RegExp(fileWith('src/page/shared/search/SearchDialog.tsx', 'page')), (route) => route.abort());
+  await open(page, '#question=two-leaders');
+  await page.getByRole('button', { name: 'Search' }).click();
+  const said = page.getByText('This part could not be loaded.');
+  await expect(said).toBeInViewport();
+  await page.getByRole('button', { name: 'Close' }).click();
+  await expect(said).toHaveCount(0);
+  expect(new Set(faults.splice(0))).toEqual(new Set(['console: Failed to load resource: net::ERR_FAILED']));
+});
+
 test('in the sandbox a leader is elected within seconds, with an explanation', async ({ page }) => {
   await watchShifts(page);
   await page.goto('./#play');

@@ -2,7 +2,7 @@
 export const search = {
   title: 'Search',
   field: 'Search questions, chapters and commands',
-  placeholder: 'A question, a word of Raft, a command…',
+  placeholder: 'A question, a word, a command…',
   results: (count: number) => (count === 1 ? '1 result' : `${count} results`),
   none: 'Nothing found. Try a single word, such as “leader”.',
   all: 'All questions',

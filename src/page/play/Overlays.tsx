@@ -7,7 +7,7 @@ import { Awaited } from '../shared/Awaited';
 import { lazyComponent } from '../shared/lazy';
 import type { TargetMenuProps, TargetMenuState } from '../shared/menus/TargetMenu';
 import { ScreenReaderText } from '../shared/ScreenReaderText';
-import { useStore } from '../store';
+import { useAppStore, useStore } from '../store';
 import type { PanelsProps } from './panels/Panels';
 
 interface OverlaysProps {
@@ -17,13 +17,14 @@ interface OverlaysProps {
 }
 
 export function Overlays({ menu, onMenu, onCutting }: OverlaysProps) {
+  const store = useAppStore();
   // The header has the search.
   const hasPanel = useStore(({ view: { panel } }) => panel !== null && panel !== 'palette');
   return (
     <AfterDrawing>
       {menu === null ? null : <TargetMenu state={menu} onClose={() => onMenu(null)} />}
       <Notices />
-      {hasPanel ? <Panels onDrawCut={() => onCutting(true)} /> : null}
+      {hasPanel ? <Panels onDrawCut={() => onCutting(true)} onClose={() => store.showPanel(null)} /> : null}
       <ScreenReaderText announces />
       <StepAnnouncer />
     </AfterDrawing>

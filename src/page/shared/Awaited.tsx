@@ -1,18 +1,26 @@
 import type { ReactNode } from 'react';
 import { useTexts } from '../../i18n';
+import { Icon, IconButton } from '../../ui';
 import { TypeAhead } from './TypeAhead';
 
+interface AwaitedProps {
+  /** Why it did not come; null while it loads. */
+  readonly children: ReactNode;
+  readonly onClose: () => void;
+}
+
 /** Stands in for what the reader has opened over the page: says that it loads, and keeps the keys for it. */
-export function Awaited({ children }: { readonly children: ReactNode }) {
-  const { loading } = useTexts().app.missing;
-  return (
-    <div className="awaited">
-      {children ?? (
-        <p role="status">
-          {loading}
-          <TypeAhead />
-        </p>
-      )}
+export function Awaited({ children, onClose }: AwaitedProps) {
+  const { missing, close } = useTexts().app;
+  return children === null ? (
+    <p className="awaited" role="status">
+      {missing.loading}
+      <TypeAhead />
+    </p>
+  ) : (
+    <div className="awaited row">
+      {children}
+      <IconButton label={close} tip="end" icon={<Icon name="close" />} onClick={onClose} />
     </div>
   );
 }

@@ -22,7 +22,7 @@ beforeEach(async () => {
   root.render(
     <TextsProvider value={createTexts('en')}>
       <StoreProvider value={store}>
-        <Panels onDrawCut={() => undefined} />
+        <Panels onDrawCut={() => undefined} onClose={() => store.showPanel(null)} />
       </StoreProvider>
     </TextsProvider>,
   );

@@ -37,10 +37,11 @@ import { TimingPanel } from './TimingPanel';
 export interface PanelsProps {
   /** Turns on cut mode on the stage. */
   readonly onDrawCut: () => void;
+  readonly onClose: () => void;
 }
 
 /** The open panel. Sheets leave the cluster usable; help and palette are modal. */
-export function Panels({ onDrawCut }: PanelsProps) {
+export function Panels({ onDrawCut, onClose }: PanelsProps) {
   const store = useAppStore();
   const { app } = useTexts();
   const { panels } = useTexts(MORE).app;
@@ -55,18 +56,17 @@ export function Panels({ onDrawCut }: PanelsProps) {
   const command = REGISTRY.find((one) => one.panel === panel);
   const acts = command !== undefined && command.acts.length > 0;
   const isIdle = acts && (isRecorded || !suits(command, kit));
-  const close = () => store.showPanel(null);
   useEffect(() => {
     if (isIdle) store.showPanel(null);
   }, [isIdle, store]);
   // The header has the search.
   if (panel === null || panel === 'palette' || isIdle) return null;
-  if (form === 'wide' && panel === 'inspector' && hasPane) return <FocusPane id={panel} onShown={close} />;
+  if (form === 'wide' && panel === 'inspector' && hasPane) return <FocusPane id={panel} onShown={onClose} />;
   const title = panel === 'machine' ? panels.machine(server) : panel === 'why' ? app.regions.why : panels[panel];
-  const frame = { title, closeLabel: app.close, onClose: close };
+  const frame = { title, closeLabel: app.close, onClose };
   // What was chosen for one cluster may not be there in the next.
   const body = (
-    <Content key={acts ? `${panel} ${cluster}` : panel} panel={panel} onClose={close} onDrawCut={onDrawCut} />
+    <Content key={acts ? `${panel} ${cluster}` : panel} panel={panel} onClose={onClose} onDrawCut={onDrawCut} />
   );
   if (isDialog(panel)) {
     return (
@@ -102,7 +102,6 @@ function FocusPane({ id, onShown }: { readonly id: string; readonly onShown: () 
 
 interface ContentProps extends PanelsProps {
   readonly panel: Exclude<Panel, 'palette'>;
-  readonly onClose: () => void;
 }
 
 function Content({ panel, onClose, onDrawCut }: ContentProps): ReactNode {
