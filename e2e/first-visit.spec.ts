@@ -95,6 +95,7 @@ test.describe('on a phone', () => {
     ['a chapter', '#story=leader-election', '.narration__caption'],
     ['a question', '#question=two-leaders', '.question__answer'],
     ['a scenario', '#scenario=figure-8', '.head__run'],
+    ['another protocol', '#scenario=paxos/duel', '.head__run'],
     ['an embed', 'embed.html?scenario=split-vote', '.why__sentence'],
   ]) {
     test(`${what} is there before its scripts`, async ({ page }) => {

@@ -1,10 +1,14 @@
 /** Draws pages as HTML, before anything moves. In a process of its own, because it has the globals of a browser. */
+import { existsSync } from 'node:fs';
 import { builtinEnvironments } from 'vitest/runtime';
+import { protocolNamed } from '../engine/protocols/named';
 import type { Run } from '../engine/sim';
 import type { ServerView } from '../engine/trace/frame';
 import { frameAt } from '../engine/trace/frame-at';
 import { createTrace } from '../engine/trace/history';
 import { folderOf, LANGUAGES } from '../i18n/language';
+import { scenariosOf } from '../lessons/listed';
+import { PLANS } from '../lessons/protocols';
 import { findQuestion, QUESTIONS, TOPICS } from '../lessons/questions';
 import { SCENARIOS } from '../lessons/scenarios';
 import { CHAPTERS, findChapter, textsOf } from '../lessons/stories/catalogue';
@@ -44,6 +48,10 @@ const ADDRESSES = {
     ...CHAPTERS.map(({ id }) => `#story=${id}`),
     ...QUESTIONS.map(({ id }) => `#question=${id}`),
     ...SCENARIOS.map(({ id }) => `#scenario=${id}`),
+    ...Object.keys(PLANS).flatMap((protocol) => [
+      `#protocol=${protocol}`,
+      ...scenariosOf(protocol).map(({ id }) => `#scenario=${id}`),
+    ]),
   ],
   wide: ['#home'],
 };
@@ -54,6 +62,8 @@ function sourcesOf(address: string, folder: string): readonly string[] {
       ? []
       : [`src/lessons/stories/chapters/${entry.id}.ts`, `src/i18n/${folder}/stories/${textsOf(entry)}.ts`];
   const route = routeOf(address);
+  const protocol = protocolNamed(address);
+  if (protocol !== null) return [`src/engine/protocols/${protocol}/index.ts`].filter((source) => existsSync(source));
   if (route?.page === 'story') return ofChapter(findChapter(route.chapter));
   const question = route?.page === 'questions' ? findQuestion(route.question ?? '') : null;
   if (question === null) return [];

@@ -46,7 +46,7 @@ export async function writeFirstFrame(folder: string, { pages: all, embeds }: Dr
       const rel = path.endsWith('.css') ? 'stylesheet' : 'modulepreload';
       return `<link rel="${rel}" crossorigin href="./${path}" />`;
     });
-    const path = `first/${address.slice(1).replace('=', '-')}.${language}.html`;
+    const path = `first/${address.slice(1).replace(/[=/]/g, '-')}.${language}.html`;
     writeFileSync(join(folder, path), links.join('') + html);
   }
   const file = join(folder, 'index.html');

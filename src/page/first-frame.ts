@@ -51,11 +51,11 @@ async function start(): Promise<void> {
   }
 
   // The drawing of another page is a file. It is asked for first.
-  const [address, kind] = /^#(\w+)(?:=[\w-]+)?$/.exec(window.location.hash) ?? ['', ''];
+  const [address, kind] = /^#(\w+)(?:=[\w/-]+)?$/.exec(window.location.hash) ?? ['', ''];
   // This early, a phone may not have fitted its window to its screen yet.
   const isNarrow = formAt(Math.min(window.innerWidth, screen.width)) === 'narrow';
   const isDrawn = DRAWN.includes(kind) && isUsual && isNarrow && !isKnown && window.origin !== 'null';
-  const drawing = isDrawn ? fetch(`first/${address.slice(1).replace('=', '-')}.${language}.html`) : null;
+  const drawing = isDrawn ? fetch(`first/${address.slice(1).replace(/[=/]/g, '-')}.${language}.html`) : null;
   const sheets = askFor(files).filter(({ rel }) => rel === 'preload');
   drawing?.then((answer) => showWhenHere(answer, sheets, { language, theme })).catch(() => undefined);
   await parsed;
