@@ -61,6 +61,20 @@ test('whoever types a number and Enter has sent the form, however late it comes'
   document.body.innerHTML = '';
 });
 
+test('a word comes into its field at once, and the key after it waits for what the word does', async () => {
+  const release = holdKeys();
+  type('raft');
+  document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowDown' }));
+  document.body.innerHTML = '<input />';
+  document.querySelector('input')?.focus();
+  Object.assign(document, { execCommand: () => true });
+  onTestFinished(() => void Reflect.deleteProperty(document, 'execCommand'));
+  const typed = recordKeys((key) => key === 'r' && setTimeout(() => typed.push(' ')));
+  await release();
+  expect(typed.join('')).toBe('raft ArrowDown');
+  document.body.innerHTML = '';
+});
+
 test('Tab keeps its place among the keys, and moves on to the next field', async () => {
   const release = holdKeys();
   for (const key of ['Home', 'Tab', 'End']) document.body.dispatchEvent(new KeyboardEvent('keydown', { key }));

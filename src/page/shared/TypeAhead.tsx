@@ -52,13 +52,20 @@ async function replay(): Promise<void> {
     await afterEffects();
     const next = loading === 0 ? held.shift() : undefined;
     if (next === undefined) break;
-    const { key, code, shiftKey, ctrlKey, metaKey } = next;
-    replayed = new KeyboardEvent('keydown', { key, code, shiftKey, ctrlKey, metaKey, bubbles: true, cancelable: true });
-    pressAgain(replayed);
+    const isWord = isTyped(next);
+    pressAgain(next);
+    // A frame for each letter takes a slow device seconds.
+    while (isWord && isTyped(held[0])) pressAgain(held.shift() as KeyboardEvent);
   }
   isReplaying = false;
   if (loading === 0) document.removeEventListener('keydown', hold, { capture: true });
 }
+
+const TEXT_FIELD = 'textarea, input:not([type=checkbox]):not([type=radio]):not([type=range])';
+
+/** Whether a key only adds a letter to the field that has the focus. */
+const isTyped = (event?: KeyboardEvent): boolean =>
+  event?.key.length === 1 && !isSearchKey(event) && document.activeElement?.matches(TEXT_FIELD) === true;
 
 /** A component takes the focus and listens to keys in its effects. They run in a timer after the frame that shows it. */
 async function afterEffects(): Promise<void> {
@@ -76,8 +83,17 @@ const CLICKED: Readonly<Record<string, string>> = {
 };
 
 /** Browsers act only on real keys, so this does what they would have done. */
-function pressAgain(event: KeyboardEvent): void {
-  const { key } = event;
+function pressAgain({ key, code, shiftKey, ctrlKey, metaKey }: KeyboardEvent): void {
+  const event = new KeyboardEvent('keydown', {
+    key,
+    code,
+    shiftKey,
+    ctrlKey,
+    metaKey,
+    bubbles: true,
+    cancelable: true,
+  });
+  replayed = event;
   const target = (document.activeElement ?? document.body) as HTMLElement;
   const isField = target.matches('input, textarea');
   if (!target.dispatchEvent(event) || isSearchKey(event)) return;
