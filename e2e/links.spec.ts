@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { encodeRun } from '../src/engine/share/link';
-import { holdFiles } from './built-files.ts';
+import { fileWith, holdFiles } from './built-files.ts';
 import {
   drawn,
   expect,
@@ -104,8 +104,10 @@ test('an invalid time opens the run at its start', async ({ page }) => {
   expect(await readout(page)).toBe(0);
 });
 
+const scenarios = () => new RegExp(fileWith('src/lessons/scenarios/data.ts', 'page'));
+
 test('an address is followed while another run plays, however long it takes to read', async ({ page }) => {
-  await page.route(/listed-|run-figure8/, async (route) => {
+  await page.route(scenarios(), async (route) => {
     await new Promise((resolve) => setTimeout(resolve, 900));
     await route.continue();
   });
@@ -118,16 +120,16 @@ test('an address is followed while another run plays, however long it takes to r
 
 for (const from of ['#learn', linkTo(quietRun(), 400)]) {
   test(`going back before an address has been read stays there and loses nothing, from ${from}`, async ({ page }) => {
-    const answer = await holdFiles(page, /listed-/);
+    const answer = await holdFiles(page, scenarios());
     await page.goto(`./${from}`);
     await expect(page.getByRole('navigation', { name: 'Sections' })).toBeVisible();
-    const asked = page.waitForRequest(/listed-/);
+    const asked = page.waitForRequest(scenarios());
     await goTo(page, '#scenario=figure-8&t=900');
     await asked;
     await goTo(page, '#lab');
     const title = page.getByRole('heading', { level: 1 });
     await expect(title).toHaveText('Experiments with real numbers');
-    const arrived = page.waitForResponse(/listed-/);
+    const arrived = page.waitForResponse(scenarios());
     answer();
     await (await arrived).finished();
     for (let i = 0; i < 10; i++) await drawn(page);

@@ -81,6 +81,7 @@ export const LATER: Readonly<Record<string, Loaded>> = {
   checks: ['src/engine/invariants/index.ts'],
   thread: ['src/picture/draw/thread.ts'],
   notes: ['src/i18n/*/notes.ts'],
+  more: ['src/i18n/*/more.ts'],
 };
 
 /** What a page can do without, and should not ask for last. */
