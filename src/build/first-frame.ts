@@ -3,6 +3,7 @@ import { execFile } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
+import { fileOfDrawing } from '../page/shared/drawn.ts';
 import type { DrawnPages } from './draw.ts';
 import { bundle, START, withDrawings } from './embeds.ts';
 import { BY_FIELD, filesFor, LANGUAGES, PAGES, SOON } from './loads.ts';
@@ -46,8 +47,7 @@ export async function writeFirstFrame(folder: string, { pages: all, embeds }: Dr
       const rel = path.endsWith('.css') ? 'stylesheet' : 'modulepreload';
       return `<link rel="${rel}" crossorigin href="./${path}" />`;
     });
-    const path = `first/${address.slice(1).replace(/[=/]/g, '-')}.${language}.html`;
-    writeFileSync(join(folder, path), links.join('') + html);
+    writeFileSync(join(folder, fileOfDrawing(address, language)), links.join('') + html);
   }
   const file = join(folder, 'index.html');
   const filesIn = (folder: string) =>
@@ -78,7 +78,6 @@ export async function writeFirstFrame(folder: string, { pages: all, embeds }: Dr
 /** What the page at a drawn address loads. */
 function pageOf(address: string): readonly string[] {
   if (address.startsWith('#story=')) return PAGES.story;
-  if (address.startsWith('#scenario=')) return [...PAGES.play, ...BY_FIELD.scenario];
   return address.startsWith('#question=') ? PAGES.questions : PAGES.play;
 }
 

@@ -9,7 +9,7 @@ import { nextTask } from '../ui/turns';
 import { routeOf } from './route';
 import { OTHERS } from './shared/address-book';
 import { askFor } from './shared/ask-for';
-import { type RootLook, showDrawn } from './shared/drawn';
+import { fileOfDrawing, type RootLook, showDrawn } from './shared/drawn';
 import { keepDrops } from './shared/early-drop';
 import { classOf, layoutFor } from './shared/window-layout';
 import { browserStorage } from './store/environment';
@@ -55,7 +55,7 @@ async function start(): Promise<void> {
   // This early, a phone may not have fitted its window to its screen yet.
   const isNarrow = formAt(Math.min(window.innerWidth, screen.width)) === 'narrow';
   const isDrawn = DRAWN.includes(kind) && isUsual && isNarrow && !isKnown && window.origin !== 'null';
-  const drawing = isDrawn ? fetch(`first/${address.slice(1).replace(/[=/]/g, '-')}.${language}.html`) : null;
+  const drawing = isDrawn ? fetch(fileOfDrawing(address, language)) : null;
   const sheets = askFor(files).filter(({ rel }) => rel === 'preload');
   drawing?.then((answer) => showWhenHere(answer, sheets, { language, theme })).catch(() => undefined);
   await parsed;

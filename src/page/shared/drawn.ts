@@ -8,6 +8,10 @@ export interface DrawnEmbeds {
   readonly scenarios: Readonly<Record<string, number>>;
 }
 
+/** Where the build puts the drawing of an address. */
+export const fileOfDrawing = (address: string, language: string): string =>
+  `first/${address.slice(1).replace(/[=/]/g, '-')}.${language}.html`;
+
 /** Whether the page is there, with all that it waits for. */
 const isReady = (root: HTMLElement) => root.textContent !== '' && root.querySelector('[aria-busy=true]') === null;
 
