@@ -1,6 +1,7 @@
 /** Carries out the commands of a host. Rejects with a message when a command fails. */
 
 import type { NonRaftProtocolId } from '../../engine/protocols/protocol-registry';
+import { validateActionForRun } from '../../engine/protocols/validate-action';
 import type { EmbedOptions } from '../../engine/share/embed-options';
 import { embedSnippet } from '../../engine/share/embed-snippet';
 import { formatLinkTime } from '../../engine/share/link-time';
@@ -14,7 +15,6 @@ import {
   type EmbedCommand,
   type EmbedCommandType,
   parseHostMessage,
-  validateHostAction,
 } from '../protocol/command-parser';
 import type { HostPage } from '../protocol/host-inbox';
 import type { EmbedContent } from './embed-content';
@@ -208,7 +208,7 @@ function load(embed: EmbedModel, content: EmbedContent): void {
 
 function act({ store }: EmbedModel, action: unknown): void {
   const { run } = store.getState().session;
-  const checked = validateHostAction(action, run, store.frame().servers.length);
+  const checked = validateActionForRun(action, run, store.frame().servers.length);
   if (!checked.ok) throw new Error(checked.error);
   const done = store.act(checked.value);
   if (!done.ok) throw new Error(`This is not possible now: ${done.error}.`);

@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { validateActionForRun } from '../../engine/protocols/validate-action';
 import { createRaftRun, defaultRunConfig } from '../../engine/sim';
-import { commandChangesRun, type EmbedCommand, parseHostMessage, validateHostAction } from './command-parser';
+import { commandChangesRun, type EmbedCommand, parseHostMessage } from './command-parser';
 import { heightMessages } from './host-inbox';
 
 const heard = (fields: object) => parseHostMessage({ raftarium: 1, id: 7, ...fields });
@@ -129,15 +130,15 @@ test('3,000 malformed messages do nothing and never throw', () => {
 
 test('checks the fields of an action against the run', () => {
   const run = createRaftRun(1, defaultRunConfig(5));
-  expect(validateHostAction({ type: 'crash', server: 2 }, run, 5)).toEqual({
+  expect(validateActionForRun({ type: 'crash', server: 2 }, run, 5)).toEqual({
     ok: true,
     value: { type: 'crash', server: 2 },
   });
-  expect(validateHostAction({ type: 'crash', server: 6 }, run, 5)).toMatchObject({ ok: false });
+  expect(validateActionForRun({ type: 'crash', server: 6 }, run, 5)).toMatchObject({ ok: false });
   // A server that was added during the run.
-  expect(validateHostAction({ type: 'crash', server: 6 }, run, 6)).toMatchObject({ ok: true });
-  expect(validateHostAction({ type: 'explode' }, run, 5)).toMatchObject({ ok: false });
-  fc.assert(fc.property(fc.anything(), (action) => validateHostAction(action, run, 5).ok !== undefined));
+  expect(validateActionForRun({ type: 'crash', server: 6 }, run, 6)).toMatchObject({ ok: true });
+  expect(validateActionForRun({ type: 'explode' }, run, 5)).toMatchObject({ ok: false });
+  fc.assert(fc.property(fc.anything(), (action) => validateActionForRun(action, run, 5).ok !== undefined));
 });
 
 test('other origins may not change the run', () => {

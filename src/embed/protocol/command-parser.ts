@@ -3,7 +3,6 @@
  * embed.
  */
 
-import { validateProtocolRun } from '../../engine/protocols/validate-run';
 import {
   type EmbedInstant,
   type EmbedOptionName,
@@ -11,8 +10,7 @@ import {
   parseEmbedOptions,
 } from '../../engine/share/embed-options';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
-import { validateRun } from '../../engine/share/validate-run';
-import { type AnyAction, type AnyRun, MILLISECOND } from '../../engine/sim';
+import { MILLISECOND } from '../../engine/sim';
 import { failure, type Result, success } from '../../engine/utils';
 import { LANGUAGES } from '../../i18n';
 
@@ -189,15 +187,4 @@ function readInstant(t: unknown): EmbedInstant | null {
   if (typeof t !== 'string') return null;
   const { options, faults } = parseEmbedOptions([['t', t]]);
   return faults.length > 0 ? null : options.t;
-}
-
-/** Checks an action for a run with this many servers. The error names the field. */
-export function validateHostAction(action: unknown, run: AnyRun, servers: number): Result<AnyAction> {
-  if (run.protocol !== undefined) {
-    const checked = validateProtocolRun({ ...run, actions: [{ at: 1, action }] } as never);
-    return checked.ok ? success(action as AnyAction) : checked;
-  }
-  const config = { ...run.config, servers, voters: 0, initial: null };
-  const checked = validateRun({ ...run, config, actions: [{ at: 1, action }] });
-  return checked.ok ? success(checked.value.actions[0].action) : checked;
 }

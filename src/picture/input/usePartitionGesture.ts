@@ -1,6 +1,6 @@
 /** Handles drawing a line across the stage, and dragging the ends of an existing wall. */
 import { type PointerEvent, type RefObject, useState } from 'react';
-import type { ServerId } from '../../engine/raft/configuration';
+import type { ServerId } from '../../engine/cluster-model';
 import { distance, type Point } from '../scene/geometry';
 import { splitServersByLine, type WallGeometry } from '../scene/partition-walls';
 import type { StageLayout } from '../scene/stage-layout';

@@ -1,6 +1,6 @@
 /** The evidence for a decision, drawn over the cells of any log view: comparisons, rejections and deletions. */
 import '../stage/decision.css';
-import type { LogIndex, ServerId } from '../../engine/raft';
+import type { LogIndex, ServerId } from '../../engine/cluster-model';
 import type { DecisionView } from '../../engine/trace/decision-evidence';
 import type { Frame } from '../../engine/trace/frame';
 import { useTexts } from '../../i18n';

@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import type { ServerId } from '../../engine/raft/configuration';
+import type { ServerId } from '../../engine/cluster-model';
 import type { ServerView, StoredStateView } from '../../engine/trace/frame';
 import { useTexts } from '../../i18n';
 import { termClass } from '../canvas/canvas-styles';

@@ -1,7 +1,8 @@
 import './LogStage.css';
 import { createContext, memo, useContext, useSyncExternalStore } from 'react';
+import type { Entry, LogIndex, ServerId } from '../../engine/cluster-model';
 import type { Violation } from '../../engine/invariants/safety-property';
-import type { AppendEntries, Entry, LogIndex, ServerId } from '../../engine/raft';
+import type { AppendEntries } from '../../engine/raft';
 import type { BallotRow } from '../../engine/trace/decision-evidence';
 import type { Frame, MessageView, ServerView } from '../../engine/trace/frame';
 import { useTexts } from '../../i18n';

@@ -1,6 +1,6 @@
 import './LogTable.css';
 import { type CSSProperties, memo, type ReactNode, useMemo, useRef, useState } from 'react';
-import type { ServerId } from '../../engine/raft/configuration';
+import type { ServerId } from '../../engine/cluster-model';
 import type { DecisionView } from '../../engine/trace/decision-evidence';
 import type { Frame, ServerView } from '../../engine/trace/frame';
 import { useTexts } from '../../i18n';

@@ -1,5 +1,5 @@
 /** Dims the servers and messages that the caption is not about. */
-import type { ServerId } from '../../engine/raft/configuration';
+import type { ServerId } from '../../engine/cluster-model';
 
 /** The servers that the caption is about. The others are dimmed. */
 export type HighlightedServers = readonly ServerId[] | null;

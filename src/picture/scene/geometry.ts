@@ -1,4 +1,4 @@
-import type { ServerId } from '../../engine/raft';
+import type { ServerId } from '../../engine/cluster-model';
 import type { ServerView } from '../../engine/trace/frame';
 
 /** Points, curves and circles. Lengths are in pixels, angles in radians, and y grows downwards. */

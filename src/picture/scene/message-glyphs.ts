@@ -1,5 +1,5 @@
 /** The outlines of messages and badges. The origin is the centre, and messages point to the right. */
-import type { MessageSymbol } from '../../engine/raft';
+import type { MessageSymbol } from '../../engine/cluster-model';
 import { MESSAGE_INFO } from '../../engine/raft/message';
 import type { MessageAppearance } from '../../engine/trace/message-appearance';
 import type { MessageLineKind } from '../../engine/trace/message-kinds';

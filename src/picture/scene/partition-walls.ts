@@ -1,5 +1,5 @@
 /** The walls of a partitioned network on the stage, and the groups that a drawn line separates. */
-import type { Configuration, ServerId } from '../../engine/raft';
+import type { Configuration, ServerId } from '../../engine/cluster-model';
 import type { Frame } from '../../engine/trace/frame';
 import {
   type Box,

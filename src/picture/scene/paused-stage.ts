@@ -1,5 +1,5 @@
 /** What the ring shows while paused: a verdict, the time left on timers, and messages that cover neither. */
-import type { ServerId } from '../../engine/raft';
+import type { ServerId } from '../../engine/cluster-model';
 import { type BallotRow, type DecisionView, grantedVotersIn } from '../../engine/trace/decision-evidence';
 import type { Frame } from '../../engine/trace/frame';
 import type { VerdictTexts } from '../../i18n/en/core/verdicts';

@@ -1,6 +1,7 @@
 /** Which of a frame's decisions a picture shows, and the cells of the logs that it rests on. */
+
+import type { LogIndex, ServerId, Term } from '../../engine/cluster-model';
 import type { Violation } from '../../engine/invariants/safety-property';
-import type { LogIndex, ServerId, Term } from '../../engine/raft';
 import type { Microseconds } from '../../engine/sim';
 import { type DecisionView, grantedVotersIn } from '../../engine/trace/decision-evidence';
 import { AFTERGLOW_TIME, type Frame } from '../../engine/trace/frame';

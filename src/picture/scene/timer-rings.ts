@@ -1,4 +1,4 @@
-import type { ServerId } from '../../engine/raft';
+import type { ServerId } from '../../engine/cluster-model';
 import type { ServerView } from '../../engine/trace/frame';
 
 /** The stroke of the timer of a server of radius `r`, in pixels. */

@@ -1,5 +1,4 @@
-import type { ServerId } from '../../engine/raft/configuration';
-import type { Role } from '../../engine/raft/server';
+import type { Role, ServerId } from '../../engine/cluster-model';
 import { badgeBox, badgePath } from '../scene/message-glyphs';
 import { TIMER_RING_RATIO } from '../scene/svg-paths';
 import { ROLE_BADGE_SHAPES, serverStyleOf } from './badges';

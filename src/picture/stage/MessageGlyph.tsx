@@ -1,5 +1,5 @@
 /** A message that stands still, as in legends. */
-import type { MessageSymbol } from '../../engine/raft';
+import type { MessageSymbol } from '../../engine/cluster-model';
 import { termClass } from '../canvas/canvas-styles';
 import { type Glyph, type GlyphPart, glyphOf } from '../scene/message-glyphs';
 import './stage.css';

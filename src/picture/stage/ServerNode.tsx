@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import type { ServerId } from '../../engine/raft';
+import type { ServerId } from '../../engine/cluster-model';
 import type { QuorumCount } from '../../engine/trace/decision-evidence';
 import { serverBallot } from '../scene/ballot-layout';
 import { DIMMED_SERVER_OPACITY } from '../scene/dimming';

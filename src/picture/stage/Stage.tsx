@@ -9,8 +9,8 @@ import {
   useRef,
   useState,
 } from 'react';
+import type { ServerId } from '../../engine/cluster-model';
 import type { Violation } from '../../engine/invariants/safety-property';
-import type { ServerId } from '../../engine/raft/configuration';
 import { DEFAULT_PLAYBACK_RATE } from '../../engine/trace/frame';
 import { useSize } from '../../ui/useSize';
 import { preventTouchScroll } from '../input/prevent-touch-scroll';

@@ -1,5 +1,5 @@
 /** The lines between the servers of the ring that tell who has voted for whom, and who was asked. */
-import type { ServerId } from '../../engine/raft';
+import type { ServerId } from '../../engine/cluster-model';
 import { distance, interpolatePoint } from '../scene/geometry';
 import type { PausedStage } from '../scene/paused-stage';
 import type { StageLayout } from '../scene/stage-layout';

@@ -1,4 +1,4 @@
-import type { ServerId } from '../../engine/raft';
+import type { ServerId } from '../../engine/cluster-model';
 import type { BallotRow, QuorumCount, VoteState } from '../../engine/trace/decision-evidence';
 import { serverName } from '../../i18n/server-names';
 import type { BallotShape } from '../scene/ballot-layout';

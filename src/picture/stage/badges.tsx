@@ -1,5 +1,5 @@
 /** Small marks shared by the stage, the log table, the timeline and the legend, as SVG. */
-import type { Role } from '../../engine/raft/server';
+import type { Role } from '../../engine/cluster-model';
 import { useTexts } from '../../i18n';
 import { termClass } from '../canvas/canvas-styles';
 import { estimateTextWidth } from '../scene/geometry';

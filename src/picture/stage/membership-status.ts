@@ -1,5 +1,5 @@
 /** Where a server stands in the configuration, and which votes it has. */
-import type { ServerId } from '../../engine/raft/configuration';
+import type { ServerId } from '../../engine/cluster-model';
 import { type BallotRow, ballotRows } from '../../engine/trace/decision-evidence';
 import type { Frame, ServerView } from '../../engine/trace/frame';
 import { partitionGroups } from '../scene/partition-walls';

@@ -1,8 +1,6 @@
 /** The part of a frame that React renders, because it rarely changes. Equal parts keep their identity. */
 import { useRef, useSyncExternalStore } from 'react';
-import type { ServerId } from '../../engine/raft/configuration';
-import type { Term } from '../../engine/raft/log';
-import type { Role } from '../../engine/raft/server';
+import type { Role, ServerId, Term } from '../../engine/cluster-model';
 import type { BallotRow } from '../../engine/trace/decision-evidence';
 import type { Frame, ServerStateLabel, ServerView } from '../../engine/trace/frame';
 import {

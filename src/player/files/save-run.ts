@@ -1,5 +1,7 @@
 /** Downloads: the run, and the trace simulated so far. */
+
 import { exportAnyTrace, serializeAnyRun } from '../../engine/protocols/run-file';
+import { qualifiedScenarioName } from '../../engine/protocols/scenario-name';
 import { formatLinkTime } from '../../engine/share/link-time';
 import type { AppStore } from '../store';
 import { downloadBlob } from './download';
@@ -107,8 +109,8 @@ function rest(): Promise<void> {
 /** Starts a download. */
 export function downloadFile(store: AppStore, blob: Blob, ending: string): void {
   const { run, scenario } = store.getState().session;
-  const protocol = run.protocol === undefined ? '' : `${run.protocol}-`;
-  const name = `raftarium-${scenario?.replace('/', '-') ?? `${protocol}seed-${run.seed}`}.${ending}`;
+  const subject = scenario ?? qualifiedScenarioName(run.protocol, `seed-${run.seed}`);
+  const name = `raftarium-${subject.replace('/', '-')}.${ending}`;
   downloadBlob(blob, name);
   store.notify({ type: 'saved', name });
 }

@@ -15,17 +15,14 @@ const BRANCH = new RegExp(
 
 /** The number of branches that a file may have. */
 const EXCEPTIONS = {
-  // Links, file names, scenario names and slide footers leave out the default protocol.
+  // Links, scenario names and slide footers leave out the default protocol. Most are made before a kit is loaded.
   'lessons/load-scenario.ts': 1,
-  'player/files/save-run.ts': 1,
   'player/lecture/SlideFooter.tsx': 1,
   'player/route.ts': 1,
   'player/store/address/parse-address.ts': 1,
   'player/store/address/serialize-address.ts': 2,
   'player/store/store-core.ts': 1,
   'site/embed-builder/embed-draft.ts': 1,
-  // Raft's runs have their own format and validator.
-  'embed/protocol/command-parser.ts': 1,
   // This test double provides Raft's monitor without a dynamic import.
   'player/store/fake-environment.ts': 1,
 };

@@ -1,5 +1,5 @@
 /** Short labels for log entries. */
-import type { Command, Configuration, ServerId } from '../../../engine/raft';
+import type { Command, Configuration, ServerId } from '../../../engine/cluster-model';
 
 /**
  * The label of a configuration entry: the voters, with the change if there is one (123+4 or 123−4), or both halves of a

@@ -1,5 +1,5 @@
 /** The cells of any picture of the logs, for the marks that are drawn over them. */
-import type { Entry, LogIndex, ServerId } from '../../../engine/raft';
+import type { Entry, LogIndex, ServerId } from '../../../engine/cluster-model';
 import type { Frame } from '../../../engine/trace/frame';
 import type { Box } from '../geometry';
 import { columnX, deletedEntryOpacity, type LogColumn, type LogLayout, rowY } from './log-table-layout';

@@ -1,5 +1,5 @@
 /** Which log cells a step highlights: those that its caption names, and the evidence for its decision. */
-import type { Entry, LogIndex, ServerId } from '../../../engine/raft';
+import type { Entry, LogIndex, ServerId } from '../../../engine/cluster-model';
 import type { DecisionView } from '../../../engine/trace/decision-evidence';
 import type { Frame } from '../../../engine/trace/frame';
 import { evidenceCells, type LogCellPosition } from '../shown-decision';

@@ -1,6 +1,6 @@
 /** The logs as the stage: servers head their rows, and entries are large enough to follow from the back of a hall. */
 
-import type { LogIndex, ServerId } from '../../../engine/raft';
+import type { LogIndex, ServerId } from '../../../engine/cluster-model';
 import type { BallotRow } from '../../../engine/trace/decision-evidence';
 import type { Frame, MessageView } from '../../../engine/trace/frame';
 import { clamp } from '../../../engine/utils';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { appendToLog, EMPTY_LOG, entryAt, type Log } from '../../../engine/raft';
+import { appendToLog, EMPTY_LOG, entryAt, type Log } from '../../../engine/cluster-model';
 import { createRaftRun, defaultRunConfig } from '../../../engine/sim';
 import { frameAt } from '../../../engine/trace/frame-at';
 import { createTrace } from '../../../engine/trace/history';

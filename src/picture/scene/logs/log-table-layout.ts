@@ -1,6 +1,6 @@
 /** The layout of the log table, and the choice of columns for long logs. Lengths are CSS pixels. */
 
-import type { Entry, Log, LogIndex, ServerId } from '../../../engine/raft';
+import type { Entry, Log, LogIndex, ServerId } from '../../../engine/cluster-model';
 import { AFTERGLOW_TIME, type Frame, type ServerView, type StoredStateView } from '../../../engine/trace/frame';
 import { clamp } from '../../../engine/utils';
 import { estimateTextWidth, viewpointLeader } from '../geometry';

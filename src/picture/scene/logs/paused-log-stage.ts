@@ -1,5 +1,5 @@
 /** What the log stage shows while paused: a verdict, notes, and messages placed so that they cover neither. */
-import type { Command, ServerId } from '../../../engine/raft';
+import type { Command, ServerId } from '../../../engine/cluster-model';
 import type { BallotRow, DecisionView } from '../../../engine/trace/decision-evidence';
 import type { Frame, ServerView } from '../../../engine/trace/frame';
 import type { VerdictTexts } from '../../../i18n/en/core/verdicts';

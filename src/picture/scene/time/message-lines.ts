@@ -1,6 +1,6 @@
 /** Converts transitions to the slanted lines of messages. Times are microseconds of virtual time. */
 
-import type { ServerId } from '../../../engine/raft';
+import type { ServerId } from '../../../engine/cluster-model';
 import { transitionsBetween } from '../../../engine/trace/history';
 import { flightAppearance, type MessageLineKind } from '../../../engine/trace/message-kinds';
 import type { KeyMomentType, Trace } from '../../../engine/trace/trace';

@@ -1,6 +1,6 @@
 /** The positions of a proof's parts on the timeline. Times are microseconds, lengths pixels. */
 
-import type { ServerId } from '../../../engine/raft';
+import type { ServerId } from '../../../engine/cluster-model';
 import { polylinePath } from '../polyline';
 import { type TimeAxis, timeToX } from './time-axis';
 import type { TimelineLayout } from './timeline-lanes';

@@ -2,7 +2,7 @@
  * Marks for links that are cut or held one way. They are next to the lanes of both ends, because most links have no
  * space of their own between two lanes.
  */
-import type { ServerId } from '../../../engine/raft';
+import type { ServerId } from '../../../engine/cluster-model';
 import type { Trace } from '../../../engine/trace/trace';
 import { serverName } from '../../../i18n/server-names';
 import type { TimeWindow } from './time-axis';

@@ -1,6 +1,6 @@
 /** Lanes with their labels, and the rails of partitions between them. Times are microseconds, lengths pixels. */
 
-import type { ServerId } from '../../../engine/raft';
+import type { ServerId } from '../../../engine/cluster-model';
 import { commitChange } from '../../../engine/trace/explain/server-changes';
 import type { KeyMomentType, RoleSpan, Trace } from '../../../engine/trace/trace';
 import { clamp } from '../../../engine/utils';

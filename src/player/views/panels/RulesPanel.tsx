@@ -1,11 +1,11 @@
-import { useCallback, useEffect, useState, useSyncExternalStore } from 'react';
-import { LIVENESS_RULES, type LivenessRule, type Options } from '../../../engine/raft';
+import { useCallback, useState } from 'react';
+import type { Options } from '../../../engine/raft';
 import type { Frame } from '../../../engine/trace/frame';
 import { DIALOG_TEXTS, useTexts } from '../../../i18n';
 import { counterexampleWithoutRule } from '../../../lessons/scenario-registry';
 import { Button, bringIntoView, Checkbox } from '../../../ui';
 import { lazyComponent } from '../../loading/lazy-component';
-import { ruleCostStore } from '../../raft/rule-cost-store';
+import { RuleCost } from '../../raft/RuleCost';
 import { scenarioAddress } from '../../route';
 import { useAppStore, useFrame, useStore } from '../../store';
 import { panelsMentionedIn } from '../mentioned-panels';
@@ -34,7 +34,6 @@ export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
     store.newCluster(servers.length, null, { options: options as Options });
     onClose();
   };
-  useEffect(() => () => ruleCostStore.close(), []);
   const moment = useCurrentMomentTexts();
   const task = useStore(({ view }) => view.task) ?? moment?.tries ?? '';
   const [first] = useState(() => all.find((id) => task.includes(switches[id].name)) ?? off[0]);
@@ -137,38 +136,7 @@ function RuleFoot({ id, scenario, onClose }: RuleFootProps) {
           {words.shortest}
         </a>
       )}
-      {isLivenessRule(id) ? <Cost rule={id} name={name} /> : null}
+      <RuleCost rule={id} name={name} />
     </div>
-  );
-}
-
-const isLivenessRule = (rule: string): rule is LivenessRule => (LIVENESS_RULES as readonly string[]).includes(rule);
-
-function Cost({ rule, name }: { readonly rule: LivenessRule; readonly name: string }) {
-  const { rules: words } = useTexts(DIALOG_TEXTS);
-  const state = useSyncExternalStore(ruleCostStore.subscribe, () => ruleCostStore.state(rule));
-  const isIdle = state.phase === 'idle' || state.phase === 'failed';
-  return (
-    <>
-      {isIdle ? (
-        <Button variant="plain" aria-label={words.measureOf(name)} onClick={() => ruleCostStore.start(rule)}>
-          {words.measure}
-        </Button>
-      ) : null}
-      {state.phase === 'measuring' ? <p>{words.measuring(state.done, state.of)}</p> : null}
-      <div role="status">
-        {state.phase === 'failed' ? <p className="field__fault">{words.measureFailed(state.reason)}</p> : null}
-        {state.phase === 'done' ? (
-          <>
-            {state.comparison.figures.map(({ measure, withRule, without }) => (
-              <p key={measure} className="rule-figure">
-                {words.measured(measure, withRule, without)}
-              </p>
-            ))}
-            <p>{words.runs(state.comparison.runs)}</p>
-          </>
-        ) : null}
-      </div>
-    </>
   );
 }
