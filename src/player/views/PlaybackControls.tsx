@@ -139,30 +139,42 @@ export function MobilePlaybackControls() {
   );
 }
 
-/** The current virtual time. Updated outside React, on ticks: a new text in every frame doubles the cost of playback. */
+/** Between ticks, the shortest gap between two texts of the clock, in real milliseconds. */
+const CLOCK_INTERVAL = 100;
+
+/**
+ * The current virtual time, updated outside React. Ticks alone are too rare: on a busy device they come once a second.
+ * A new text in every frame costs a quarter of the frames.
+ */
 function TimeReadout() {
   const store = useAppStore();
   const texts = useTexts().app.transport;
   const ref = useRef<HTMLSpanElement>(null);
   useEffect(() => {
     let length = 0;
+    let shownAt = 0;
     const show = (time: number) => {
       const { current } = ref;
       if (current === null) return;
       const text = formatInstant(time);
       if (text === current.textContent) return;
       current.textContent = text;
+      shownAt = store.now();
       // A fixed size spares the browser the layout of the neighbours.
       if (text.length !== length) current.style.setProperty('--length', String(text.length));
       length = text.length;
     };
     show(store.time());
     const stopTicks = store.subscribeTick(show);
+    const stopTime = store.subscribeTime((time) => {
+      if (store.now() - shownAt >= CLOCK_INTERVAL) show(time);
+    });
     const stopState = store.subscribe((state, before) => {
       if (state.playback.playing !== before.playback.playing) show(store.time());
     });
     return () => {
       stopTicks();
+      stopTime();
       stopState();
     };
   }, [store]);
