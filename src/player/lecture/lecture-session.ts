@@ -26,7 +26,7 @@ import {
   type PicturePoint,
   parseLectureOverlays,
 } from './overlay-state';
-import { cueAt, type LecturePlan } from './plan/lecture-plan';
+import { cueAt, indexOfCue, type LecturePlan } from './plan/lecture-plan';
 
 /** The state shared by all windows besides the position. */
 interface LectureOverlays {
@@ -376,7 +376,7 @@ function firstPlace(
   { cue, time, now }: LectureAddress,
   { decodeRun }: LinkCodec,
 ): InitialLecturePosition {
-  const named = cues.findIndex(({ id }) => id === cue);
+  const named = cue === null ? -1 : indexOfCue(cues, cue);
   const found = named < 0 && cue === END ? cues.length - 1 : named;
   const isFromRun = cue === null && time !== null;
   const index = isFromRun ? cueAt(cues, time) : Math.max(0, found);

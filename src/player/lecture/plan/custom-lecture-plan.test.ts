@@ -19,7 +19,7 @@ import { FUNCTION_EXERCISES } from '../../../user-code/rules/exercises';
 import { createSavedLectureStore } from '../saved-lectures';
 import { lectureStepOfRun, stepsOfBookmarks, stepsOfChapter, stepsOfText } from './create-steps';
 import { loadCustomLecturePlan } from './custom-lecture-plan';
-import { countLectureSteps, plannedMinutesUntil, withoutSolutions } from './lecture-plan';
+import { countLectureSteps, indexOfCue, plannedMinutesUntil, withoutSolutions } from './lecture-plan';
 import { loadLecturePlan } from './load-plan';
 
 const planIn = (language: Language, lecture: Lecture) =>
@@ -165,6 +165,33 @@ test('a level asks the class for each decision, and says what Raft does', async 
       expect(cues.map(({ time }) => time)).toEqual(cues.map(({ time }) => time).toSorted((a, b) => a - b));
       for (const { caption, lines = [] } of cues) expect(`${caption}${lines.join()}`).not.toMatch(/undefined|null/);
     }
+  }
+});
+
+/** When each question is due that a released link can name, in microseconds. */
+const RELEASED_QUESTIONS = {
+  'first-vote': [111_002],
+  'second-candidate': [113_002, 118_003],
+  'stale-log': [181_003, 231_003],
+  'missing-entries': [153_003, 173_003, 242_003],
+  'conflicting-entries': [240_002, 242_002],
+  'own-election': [130_001, 152_001, 290_001, 312_002, 312_003],
+  commit: [92_002, 97_000, 144_000],
+  // Its first question had two reasons for its answer, and gave way to the second.
+  'figure-8': [393_002, 393_002],
+  restart: [151_003],
+  members: [103_001, 103_003],
+};
+
+test.each(Object.entries(RELEASED_QUESTIONS))('released links to the questions of %s open them', async (id, times) => {
+  const step = { type: 'challenge', challenge: `server-${id}`, variant: 1 } as const;
+  const { cues } = await planIn('en', { name: '', steps: [step, step] });
+  for (const [i, at] of times.entries()) {
+    const name = i === 0 ? '2' : `2-${i + 1}`;
+    const index = indexOfCue(cues, name);
+    expect(index).toBeGreaterThanOrEqual(cues.length / 2);
+    expect(cues[index]).toMatchObject({ asks: true, time: at - 1 });
+    expect(indexOfCue(cues, `${name}-answer`)).toBe(index + 1);
   }
 });
 

@@ -161,6 +161,16 @@ export function endOfCues(run: AnyRun, begun: Microseconds | null): Microseconds
   return Math.max(run.actions.at(-1)?.at ?? 0, begun ?? 0) + AFTER;
 }
 
+/**
+ * Where the cue of an address is; -1 if nowhere. `3-2` is the second question of step 3. Where a step's questions have
+ * become one, old links to any of them lead to that one.
+ */
+export function indexOfCue(cues: readonly LectureCue[], cue: string): number {
+  const indexOf = (name: string) => cues.findIndex(({ id }) => id === name);
+  const index = indexOf(cue);
+  return index >= 0 ? index : indexOf(cue.replace(/^(\d+)-\d+/, '$1'));
+}
+
 /** The latest cue at or before an instant, else the first one. */
 export function cueAt(cues: readonly LectureCue[], time: Microseconds): number {
   const reached = cues.filter((cue) => cue.run === cues[0].run && cue.time <= time);
