@@ -29,7 +29,7 @@ export const siteCsp = (scripts: readonly string[]): string[] => [`script-src 's
 
 /**
  * The single-file page runs only the scripts that were built into it. The frame for readers' code inherits this policy,
- * and needs `eval`.
+ * and needs `eval`. A blob script instead would gain nothing: the page would then run any text that is made a blob.
  */
 export const singleFileCsp = (scripts: readonly string[]): string[] => [
   "default-src 'none'",
