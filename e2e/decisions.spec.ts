@@ -64,6 +64,7 @@ function overlapsIn(page: Page): Promise<string[]> {
       '.decision__card': 0,
       '.mark-note__text': 0.1,
       '.ballot-box': 0.05,
+      '.client-mark rect': 0,
       '[data-message]:not(.is-lost) :is(.glyph-solid, .glyph-hollow, .glyph-dashed)': 0.2,
     };
     const fixed = {
@@ -71,7 +72,7 @@ function overlapsIn(page: Page): Promise<string[]> {
       '.chip rect': 0,
       '.stage-words :is(.label-role, .label-line)': 0.15,
       '.side-name, .side-note': 0.1,
-      '.log-stage__cell > rect:first-child, .log-evidence__lost rect, .log-client rect': 0.03,
+      '.log-stage__cell > rect:first-child, .log-evidence__lost rect': 0.03,
     };
     const marksOf = (kinds: Record<string, number>) =>
       Object.entries(kinds).flatMap(([kind, empty]) =>

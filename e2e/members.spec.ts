@@ -57,13 +57,13 @@ test('members change jointly, with majorities of the old and the new configurati
     await page.keyboard.press('ArrowRight');
     await waitForPaint(page);
   }
-  await expect(page.locator('[data-server="1"] .ballot-notch')).toHaveCount(2);
+  await expect(page.locator('[data-ballot="1"] .ballot-notch')).toHaveCount(2);
   await expect(serverLocator(page, 1)).toHaveAccessibleName(/in Cold/);
   await expect(serverLocator(page, 4)).toHaveAccessibleName(/in Cnew/);
   expect((await logOf(page, 1)).at(-1)).toContain('joint with S3, S4 and S5');
   await letSecondsPass(page, 1);
   await expect(serverLocator(page, 1)).toHaveAccessibleName(/^S1, spare/);
-  await expect(page.locator('[data-server="1"] .ballot-notch')).toHaveCount(0);
+  await expect(page.locator('[data-ballot="1"] .ballot-notch')).toHaveCount(0);
 });
 
 test('a follower that was away for long receives the snapshot', async ({ page }) => {

@@ -15,7 +15,7 @@ import { batchedMessagePath, type MessageSprite, messageSprites, type StageLinks
 import type { WallGeometry } from '../scene/partition-walls';
 import type { StageLayout } from '../scene/stage-layout';
 import { diskFillPath, TIMER_RING_RATIO, timerPath } from '../scene/svg-paths';
-import { firstToTimeOut, timerClass } from '../scene/timer-rings';
+import { diskPlace, firstToTimeOut, timerClass } from '../scene/timer-rings';
 import type { MotionCanvas } from './motion-canvas';
 
 /** Above this number, moving messages are outlines that are painted together. */
@@ -111,8 +111,8 @@ function drawDisk(
 ): void {
   if (disk === null || view.writing === null || rate > MAX_RATE_FOR_DISK_WRITES) return;
   const { x, y } = layout.places[view.id - 1];
-  const { r } = layout;
-  canvas.disk(x + r * 0.93, y + r * 0.78, disk, diskFillPath(disk, view.writing));
+  const place = diskPlace(layout.r);
+  canvas.disk(x + place.x, y + place.y, disk, diskFillPath(disk, view.writing));
 }
 
 /** Merges wakes and outlines of the same style into one path, as in the SVG, so that overlaps are not darker. */

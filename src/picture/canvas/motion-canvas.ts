@@ -58,7 +58,7 @@ export class MotionCanvas {
     const { context } = this;
     context.save();
     context.translate(x, y);
-    this.draw(this.circle(w * 1.7), this.looks.of('', 'badge-halo'));
+    this.draw(this.circle(w * 1.4), this.looks.of('', 'badge-halo'));
     this.draw(this.known(diskPath(w)), this.looks.of('', 'disk-body'));
     this.draw(new Path2D(fill), this.looks.of('', 'disk-fill'));
     this.draw(this.known(diskTopPath(w)), this.looks.of('', 'disk-body'));

@@ -10,7 +10,7 @@ import { type Box, estimateTextWidth } from '../scene/geometry';
 import { logCommandLabel } from '../scene/logs/entry-labels';
 import { type LogGrid, lostCells } from '../scene/logs/log-grid';
 import { decisionParties } from '../scene/logs/log-highlights';
-import { entryAtIndex } from '../scene/logs/log-table-layout';
+import { entryAtIndex, storedAt } from '../scene/logs/log-table-layout';
 import { evidenceCells, refusedCells, type ViolationLocation } from '../scene/shown-decision';
 import { crossPath, pathNumber, pathPoint } from '../scene/svg-paths';
 import { TermChip } from '../stage/badges';
@@ -61,8 +61,10 @@ function Losses({ frame, grid, isResting, isShown }: Omit<LogEvidenceProps, 'dec
   const { stage, tables } = useTexts();
   return lostCells(frame, grid, isResting).map(({ server, entry, box, opacity }) => {
     if (!isShown(server)) return null;
-    const [term, command] = [stage.chip(entry.term), logCommandLabel(entry.command, tables.log.noop)];
-    const texts = [`${term}, ${command}`, term, String(entry.term)];
+    const { note } = storedAt(frame.servers[server - 1], entry);
+    const term = note === String(entry.term) ? stage.chip(entry.term) : note;
+    const command = logCommandLabel(entry.command, tables.log.noop);
+    const texts = [`${term}, ${command}`, `${note} ${command}`, term, note];
     return <LostEntry key={`${server} ${entry.index}`} term={entry.term} texts={texts} box={box} opacity={opacity} />;
   });
 }
@@ -76,13 +78,13 @@ interface LostEntryProps {
 }
 
 export function LostEntry({ term, texts, box, opacity }: LostEntryProps) {
-  const font = Math.max(12, Math.min(15, box.height * 0.6));
+  const font = Math.max(12, Math.min(14, box.height * 0.55));
   const { x, y } = centerOf(box);
   return (
     <g className={`log-evidence__lost ${termClass(term)}`} opacity={opacity}>
       <rect {...box} rx={3} />
       <text x={pathNumber(x)} y={pathNumber(y + font * 0.35)} fontSize={font}>
-        {fitting(texts, box.width - 2, font)}
+        {fitting(texts, box.width - 8, font)}
       </text>
       <path
         d={`M${pathNumber(box.x - 1)} ${pathNumber(box.y + box.height - 2)}l${pathNumber(box.width + 2)} ${pathNumber(4 - box.height)}`}
@@ -132,7 +134,7 @@ function Comparison({ frame, grid, decision }: { frame: Frame; grid: LogGrid; de
   if (outline === null || origin === null) return frames;
   const present = entryAtIndex(frame.servers[server - 1].log, theirs.index);
   const isBelow = outline.y > origin.y;
-  const x = outline.x + Math.min(12, outline.width * 0.14);
+  const x = outline.x + Math.min(8, outline.width * 0.1);
   const [from, to] = isBelow
     ? [origin.y + origin.height + 2, outline.y - 3]
     : [origin.y - 2, outline.y + outline.height + 3];

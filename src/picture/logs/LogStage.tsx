@@ -3,18 +3,18 @@ import { createContext, memo, useContext, useSyncExternalStore } from 'react';
 import type { Entry, LogIndex, ServerId } from '../../engine/cluster-model';
 import type { Violation } from '../../engine/invariants/safety-property';
 import type { AppendEntries } from '../../engine/raft';
-import type { BallotRow } from '../../engine/trace/decision-evidence';
 import type { Frame, MessageView, ServerView } from '../../engine/trace/frame';
 import { useTexts } from '../../i18n';
 import { termClass } from '../canvas/canvas-styles';
 import { useStageEvents } from '../input/useStageEvents';
+import { clientTraffic } from '../scene/client-traffic';
 import { centerOf, nearestPointInBox } from '../scene/free-space';
 import { angleOnCurve, estimateTextWidth, type Size, viewpointLeader } from '../scene/geometry';
 import { logCommandLabel, membersLabel } from '../scene/logs/entry-labels';
 import { type CaptionMentions, type LogHighlights, logHighlightsOf } from '../scene/logs/log-highlights';
 import {
-  ballotBox,
   cellX,
+  clientBelowLogs,
   glyphScaleOf,
   type LogFlight,
   type LogStageLayout,
@@ -25,6 +25,7 @@ import {
   partitionedRows,
   railX,
   railY,
+  rowBallot,
   rowMiddle,
   rowTop,
 } from '../scene/logs/log-stage-layout';
@@ -42,14 +43,14 @@ import {
   trailPath,
 } from '../scene/svg-paths';
 import { RoleBadge, serverStyleOf, TermChip } from '../stage/badges';
+import { ClientMark } from '../stage/ClientMark';
 import { DecisionCard, decisionCardText, StageNotes } from '../stage/DecisionCard';
 import { MessageGlyph } from '../stage/MessageGlyph';
 import { ballotsOf } from '../stage/membership-status';
 import { WallRail } from '../stage/NetworkWalls';
+import { ServerBallot } from '../stage/ServerBallot';
 import type { FrameSource, StageTarget } from '../stage/stage-types';
 import { useTextScale } from '../stage/useTextScale';
-import { VoteTally } from '../stage/VoteTally';
-import { LogClient } from './LogClient';
 import { LogEvidence } from './LogEvidence';
 
 interface LogStageProps {
@@ -108,8 +109,23 @@ export function LogStage(props: LogStageProps) {
   const leader = showsNext ? viewpointLeader(frame.servers, null) : null;
   // The decision card already shows the ballot strip of its server.
   const counter = decision?.evidence?.type === 'count' ? decision.server : 0;
-  const ballots = frame.servers.map((server) => (server.id === counter ? null : ballotsOf(server, frame)));
-  const told = { texts: texts.stage.verdicts, named, selection, decision, breach, ballots, leader, reducedMotion };
+  const ballots = frame.servers.map((server) => {
+    const rows = server.id === counter ? null : ballotsOf(server, frame);
+    return rows && rowBallot(layout, server.id, rows);
+  });
+  const traffic = words === undefined && named.client ? clientTraffic(frame, texts.stage.verdicts) : null;
+  const client = traffic && clientBelowLogs(layout, traffic);
+  const told = {
+    texts: texts.stage.verdicts,
+    client,
+    named,
+    selection,
+    decision,
+    breach,
+    ballots,
+    leader,
+    reducedMotion,
+  };
   const rest = paused ? layoutPausedLogStage(frame, layout, told) : null;
   const flying = rest?.flights ?? logStageFlights(layout, frame, reducedMotion);
   const flights = (Part: typeof Copies | typeof Glyph) => (
@@ -149,7 +165,7 @@ export function LogStage(props: LogStageProps) {
             <WallRail d={`M${railX(layout, frame, after)} ${railY(layout, after)}H${size.width}`} />
           </g>
         ))}
-        {words === undefined && named.client && <LogClient layout={layout} frame={frame} />}
+        {client && <ClientMark client={client} />}
         {flights(Copies)}
         {frame.servers.map((server) => (
           <g
@@ -160,7 +176,6 @@ export function LogStage(props: LogStageProps) {
             <Head
               layout={layout}
               server={server}
-              ballots={ballots[server.id - 1]}
               isLit={
                 lighting === null ||
                 lighting.servers.includes(server.id) ||
@@ -185,6 +200,9 @@ export function LogStage(props: LogStageProps) {
             ) : null}
           </g>
         ))}
+        {frame.servers.map((server, i) => (
+          <ServerBallot key={server.id} server={server} ballot={ballots[i]} />
+        ))}
         <LogEvidence
           frame={frame}
           grid={logStageGrid(layout)}
@@ -200,7 +218,7 @@ export function LogStage(props: LogStageProps) {
           <g role="img" aria-label={decisionCardText(rest.card, texts.stage.verdicts.withReason)}>
             <DecisionCard
               card={rest.card}
-              subject={{ ...nearestPointInBox(rest.subject, centerOf(rest.card.box)), r: 2 }}
+              subject={{ ...nearestPointInBox(rest.subject, centerOf(rest.card.box)), r: 0 }}
             />
           </g>
         )}
@@ -245,7 +263,7 @@ function Hatching() {
 /** The numbers of the columns. Where there is room they say "entry", so that nobody takes them for terms. */
 function Columns({ layout, lighting }: { readonly layout: LogStageLayout; readonly lighting: LogHighlights | null }) {
   const { entries } = useTexts().stage.verdicts;
-  const hasRoom = estimateTextWidth(entries(layout.to, layout.to), 14) < layout.pitch - 2;
+  const font = [14, 12].find((size) => estimateTextWidth(entries(layout.to, layout.to), size) < layout.pitch - 2);
   const lit = lighting && [...lighting.lit, ...lighting.plain];
   return Array.from({ length: layout.to - layout.from + 1 }, (_, i) => layout.from + i).map((index) => (
     <text
@@ -253,8 +271,9 @@ function Columns({ layout, lighting }: { readonly layout: LogStageLayout; readon
       className={`log-stage__index${lit === null || lit.some((cell) => cell.index === index) ? '' : ' is-dim'}`}
       x={cellX(layout, index) + layout.cell.width / 2}
       y={layout.top - 9}
+      fontSize={font ?? 14}
     >
-      {hasRoom ? entries(index, index) : index}
+      {font === undefined ? index : entries(index, index)}
     </text>
   ));
 }
@@ -262,20 +281,16 @@ function Columns({ layout, lighting }: { readonly layout: LogStageLayout; readon
 interface HeadProps {
   readonly layout: LogStageLayout;
   readonly server: ServerView;
-  readonly ballots: readonly BallotRow[] | null;
   readonly isLit: boolean;
   readonly showsDisk: boolean;
 }
 
-/** The server at the head of its row, with its term and the votes that it collects. */
-function Head({ layout, server, ballots, isLit, showsDisk }: HeadProps) {
+/** The server at the head of its row, with its term. */
+function Head({ layout, server, isLit, showsDisk }: HeadProps) {
   const texts = useTexts();
   const { heads, chips, r } = layout;
   const { id, role, status, term, log, commitIndex, writing } = server;
   const y = rowMiddle(layout, id);
-  const ballot = ballots && ballotBox(layout, id, ballots);
-  const kind =
-    role === 'precandidate' ? 'prevotes' : role === 'leader' && (ballots?.length ?? 0) > 1 ? 'copies' : 'votes';
   const small = Math.max(6, r * 0.34);
   const dots = `0.1 ${(2 * Math.PI * r) / Math.round((2 * Math.PI * r) / 6) - 0.1}`;
   const dashes = { crashed: dots, candidate: '6 3.6', precandidate: '6 3.6' }[
@@ -298,15 +313,6 @@ function Head({ layout, server, ballots, isLit, showsDisk }: HeadProps) {
           <path className="disk-fill" d={diskFillPath(small, writing ?? 1)} />
           <path className="disk-body" d={diskTopPath(small)} />
         </g>
-      )}
-      {ballots && ballot && (
-        <VoteTally
-          rows={ballots}
-          kind={kind}
-          shape={ballot.shape}
-          x={centerOf(ballot.box).x - heads}
-          y={centerOf(ballot.box).y - y}
-        />
       )}
       {/* biome-ignore lint/a11y/useSemanticElements: there is no button element in SVG. */}
       <circle

@@ -1,7 +1,9 @@
 /** The measures of a ballot strip: a pip for each voter, and a notch at the majority. */
 import type { BallotRow } from '../../engine/trace/decision-evidence';
-import type { Box, Size } from './geometry';
-import { WALL_RING_RATIO } from './svg-paths';
+import { type Box, isInside, overlaps, type Point, type Size, touchesDisc } from './geometry';
+import type { StageLayout } from './stage-layout';
+import { badgePlace, WALL_RING_RATIO } from './svg-paths';
+import { timerReach } from './timer-rings';
 
 export interface BallotShape extends Size {
   /** The radius of a pip, and the distance between two. */
@@ -37,14 +39,56 @@ export function ballotShape(rows: readonly BallotRow[], pip: number, least = 12)
   };
 }
 
-/** The strip of a server of radius `r`, and its box relative to that server: at the lower rim, below the term. */
-export function serverBallot(rows: readonly BallotRow[], r: number, least = 12): { shape: BallotShape; box: Box } {
+export interface PlacedBallot {
+  readonly rows: readonly BallotRow[];
+  readonly shape: BallotShape;
+  readonly box: Box;
+}
+
+/** The strip of a server of radius `r` at `center`: below its timer. */
+export function serverBallot(rows: readonly BallotRow[], center: Point, r: number, least = 12): PlacedBallot {
   const wanted =
     r >= 40 && rows.length === 1
       ? Math.max(MIN_PIP_RADIUS_FOR_NAME, r * 0.21)
       : MIN_PIP_RADIUS_FOR_DIGIT * Math.min(least / 12, 1.5);
   const fitting = Math.min(wanted, (r * 1.4) / longest(rows), (r * 0.5) / rows.length);
   const shape = ballotShape(rows, Math.max(3.6, fitting), least);
-  const { width, height, line } = shape;
-  return { shape, box: { x: -width / 2, y: r * WALL_RING_RATIO - line, width, height } };
+  const { width, height } = shape;
+  return { rows, shape, box: { x: center.x - width / 2, y: center.y + timerReach(r) + GAP, width, height } };
+}
+
+/** Between a timer and a strip, in pixels. */
+const GAP = 2;
+
+/**
+ * The strip of each server, clear of timers, badges, labels and the other strips. Only on a stage that has no such
+ * place does it lie on the rim of its server.
+ *
+ * @param ballots what each server counts, or null; index 0 is S1
+ */
+export function placeBallots(
+  { places, r, size, lines, font }: StageLayout,
+  ballots: readonly (readonly BallotRow[] | null)[],
+): (PlacedBallot | null)[] {
+  const badge = badgePlace(r, true);
+  const taken = lines === 0 ? [] : places.map(({ label }) => label.box);
+  const isFree = (box: Box) =>
+    isInside(box, size) &&
+    !taken.some((other) => overlaps(other, box)) &&
+    !places.some(
+      ({ x, y }) =>
+        touchesDisc(box, { x, y }, timerReach(r)) || touchesDisc(box, { x: x + badge.x, y: y + badge.y }, badge.r),
+    );
+  return ballots.map((rows, i) => {
+    const place = places[i];
+    if (rows === null || place === undefined) return null;
+    const ballot = serverBallot(rows, place, r, font.least);
+    const { x, y, width, height } = ballot.box;
+    const choices = [0, 0.15, -0.15, 0.3, -0.3, 0.45, -0.45].flatMap((aside) =>
+      [y, 2 * place.y - y - height].map((top) => ({ x: x + aside * width, y: top, width, height })),
+    );
+    const box = choices.find(isFree) ?? { ...ballot.box, y: place.y + r * WALL_RING_RATIO - ballot.shape.line };
+    taken.push(box);
+    return { ...ballot, box };
+  });
 }

@@ -25,7 +25,17 @@ test('a note without a free place within reach is left out', () => {
 test('a message stays where it is, unless another is there: then it slides along its way', () => {
   const space = new FreeSpace(SIZE);
   const [first, second] = [0, 1].map(() => space.takeOnWay(WAY, 0.5, 1, { width: 30, height: 20 }));
-  expect(first).toEqual({ head: 0.5, at: pointOnCurve(WAY, 0.5) });
+  expect(first).toEqual({ curve: WAY, head: 0.5, end: 1, at: pointOnCurve(WAY, 0.5) });
   expect(second.at.y).toBeCloseTo(150);
   expect(distance(first.at, second.at)).toBeGreaterThanOrEqual(30);
+});
+
+test('where a way is full, it bends, so that each message stands on its own line', () => {
+  const space = new FreeSpace(SIZE);
+  const places = Array.from({ length: 20 }, () => space.takeOnWay(WAY, 0.3, 0.6, { width: 30, height: 20 }));
+  expect(places.filter(({ at }) => Math.abs(at.y - 150) > 10).length).toBeGreaterThan(10);
+  for (const { curve, head, end, at } of places) {
+    expect(distance(pointOnCurve(curve, head), at)).toBeCloseTo(0);
+    expect(distance(pointOnCurve(curve, end), pointOnCurve(WAY, 0.6))).toBeCloseTo(0);
+  }
 });

@@ -10,6 +10,7 @@ import {
   polarPoint,
   roundToTenth,
   type Size,
+  subCurve,
 } from './geometry';
 
 /** The distance between the places that are tried, in pixels. */
@@ -78,6 +79,14 @@ export class FreeSpace {
     this.taken.push(...boxes);
   }
 
+  /** A copy in which these boxes are taken, too. */
+  without(...boxes: readonly Box[]): FreeSpace {
+    const copy = new FreeSpace(this.size);
+    copy.take(...this.taken, ...boxes);
+    copy.avoid(...this.avoided);
+    return copy;
+  }
+
   /** Notes keep off these boxes if they can do so nearby. */
   avoid(...boxes: readonly Box[]): void {
     this.avoided.push(...boxes);
@@ -124,35 +133,54 @@ export class FreeSpace {
   }
 
   /**
-   * Takes the free place on a message's way that is nearest to where it is; beside the way if that is full.
+   * Takes the free place on a message's way that is nearest to where it is. If the way is full, it bends to a free
+   * place, so that no message stands beside its own line.
    *
    * @param head how far it has come, 0 to 1
    * @param end how far it can come
    * @param mark its length along the way, and its height
    */
-  takeOnWay(curve: Curve, head: number, end: number, mark: Size): { head: number; at: Point } {
+  takeOnWay(curve: Curve, head: number, end: number, mark: Size): MessagePlace {
     const way = Array.from({ length: 41 }, (_, i) => (end * i) / 40).sort(
       (a, b) => Math.abs(a - head) - Math.abs(b - head),
     );
+    // Near its ends, a way would have to bend very far.
+    const middle = way.filter((t) => t >= 0.2 * end && t <= 0.8 * end);
     for (const aside of ASIDE) {
-      for (const t of [head, ...way]) {
-        const angle = angleOnCurve(curve, t);
-        const at = polarPoint(pointOnCurve(curve, t), aside, angle + Math.PI / 2);
-        const { width, height } = turned(mark, angle);
+      for (const t of aside === 0 ? [head, ...way] : middle) {
+        const at = polarPoint(pointOnCurve(curve, t), aside, angleOnCurve(curve, t) + Math.PI / 2);
+        const place = aside === 0 ? { curve, head: t, end, at } : bentTo(at, subCurve(curve, 0, end), t / end);
+        const { width, height } = turned(mark, angleOnCurve(place.curve, place.head));
         const box = boxAround(at, width, height);
         if (coveredArea(box, this.taken, 0) > 0 || (aside !== 0 && !isInside(box, this.size))) continue;
         this.take(box);
-        return { head: t, at };
+        return place;
       }
     }
-    const { box } = this.near(turned(mark, angleOnCurve(curve, head)), pointOnCurve(curve, head));
+    const { box } = this.near(turned(mark, angleOnCurve(curve, end / 2)), pointOnCurve(curve, end / 2));
     this.take(box);
-    return { head, at: centerOf(box) };
+    return bentTo(centerOf(box), subCurve(curve, 0, end), 0.5);
   }
 }
 
-/** How far beside its way a message may stand, in pixels. */
+/** A message at `at`, which is `head` of the way along a curve that it follows up to `end`. */
+export interface MessagePlace {
+  readonly curve: Curve;
+  readonly head: number;
+  readonly end: number;
+  readonly at: Point;
+}
+
+/** How far a way may bend, in pixels. */
 const ASIDE = [0, 8, -8, 16, -16, 26, -26];
+
+/** The curve between the same ends that passes through `at`. */
+function bentTo(at: Point, curve: Curve, head: number): MessagePlace {
+  const { x, y } = pointOnCurve(curve, head);
+  const pull = 2 * head * (1 - head);
+  const control = { x: curve.control.x + (at.x - x) / pull, y: curve.control.y + (at.y - y) / pull };
+  return { curve: { ...curve, control }, head, end: 1, at };
+}
 
 /** The room that a turned mark needs. Its corners are pointed or round, so a little less than its box. */
 function turned({ width, height }: Size, angle: number): Size {

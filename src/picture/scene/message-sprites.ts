@@ -1,6 +1,6 @@
 /** The messages of a frame as they appear on the stage: position, glyph, wake, and the path ahead. */
 import type { EventAfterglow, Frame, MessageView } from '../../engine/trace/frame';
-import type { FreeSpace } from './free-space';
+import type { FreeSpace, MessagePlace } from './free-space';
 import { angleOnCurve, type Curve, distance, type Point, pointOnCurve, roundToTenth } from './geometry';
 import { type Glyph, glyphOf, glyphScale, isResponseMessage, MIN_RADIUS_FOR_NUMBERS } from './message-glyphs';
 import {
@@ -189,21 +189,24 @@ function markOf(
   crowd: number,
   queue: Map<number, number>,
 ): MessageSprite {
-  const curve = links.curve(view.from, view.to);
+  const link = links.curve(view.from, view.to);
   const glyph = glyphFor(view, links, options);
-  const end = view.doom === 'cut' ? view.end * stretch(view, links) : 1;
+  const stop = view.doom === 'cut' ? view.end * stretch(view, links) : 1;
   const state = view.doom === 'cut' ? 'doomed' : view.phase === 'held' ? 'held' : 'flying';
-  const cross = view.doom === 'cut' ? roundPoint(pointOnCurve(curve, end)) : null;
-  const reached = options.reducedMotion ? end / 2 : drawnProgress(view, links, queue);
-  const { head, at } = options.space?.takeOnWay(curve, reached, end, { width: glyph.length, height: glyph.height }) ?? {
+  const cross = view.doom === 'cut' ? roundPoint(pointOnCurve(link, stop)) : null;
+  const reached = options.reducedMotion ? stop / 2 : drawnProgress(view, links, queue);
+  const really = pointOnCurve(link, reached);
+  const place = options.space?.takeOnWay(link, reached, stop, { width: glyph.length, height: glyph.height }) ?? {
+    curve: link,
     head: reached,
-    at: pointOnCurve(curve, reached),
+    end: stop,
+    at: really,
   };
-  if (options.reducedMotion) return { ...stillMark(view, curve, glyph, state, end, cross), ...roundPoint(at) };
+  if (options.reducedMotion) return stillMark(view, place, glyph, state, cross);
+  const { curve, head, end, at } = place;
   const quiet = isQuiet(view, options);
-  const really = options.space && pointOnCurve(curve, reached);
   return {
-    displacedFrom: really && distance(really, at) > 0 ? roundPoint(really) : undefined,
+    displacedFrom: at !== really && distance(really, at) > 0 ? roundPoint(really) : undefined,
     key: view.key,
     message: view,
     state: quiet ? 'wake' : state,
@@ -219,20 +222,18 @@ function markOf(
 /** For reduced motion: half way to the receiver or the wall, with ticks that show the direction. */
 function stillMark(
   view: MessageView,
-  curve: Curve,
+  { curve, head, end, at }: MessagePlace,
   glyph: Glyph,
   state: MessageState,
-  end: number,
   cross: MessageSprite['cross'],
 ): MessageSprite {
-  const head = end / 2;
   const ticks = [0.14, 0.27, 0.73, 0.86].map((t) => t * end);
   return {
     key: view.key,
     message: view,
     state,
     glyph,
-    ...roundPoint(pointOnCurve(curve, head)),
+    ...roundPoint(at),
     degrees: degreesAt(curve, head),
     wake: '',
     ahead: `${aheadPath(curve, 0, end)}${ticksPath(curve, ticks, 7)}`,

@@ -1,29 +1,32 @@
 /** What the ring shows while paused: a verdict, the time left on timers, and messages that cover neither. */
 import type { ServerId } from '../../engine/cluster-model';
-import { type BallotRow, type DecisionView, grantedVotersIn } from '../../engine/trace/decision-evidence';
+import { type DecisionView, grantedVotersIn } from '../../engine/trace/decision-evidence';
 import type { Frame } from '../../engine/trace/frame';
 import type { VerdictTexts } from '../../i18n/en/core/verdicts';
-import { serverBallot } from './ballot-layout';
+import type { PlacedBallot } from './ballot-layout';
+import { clientSize, clientTraffic, type PlacedClient } from './client-traffic';
 import { type DecisionCardLayout, decisionSummaryOf, placeDecisionCard, violationSummaryOf } from './decision-card';
-import { boxAround, discBoxes, FreeSpace } from './free-space';
-import { type Box, polarPoint } from './geometry';
+import { boxAround, discBoxes, FreeSpace, nearestPointInBox } from './free-space';
+import { type Box, distance, interpolatePoint, polarPoint } from './geometry';
+import type { CaptionMentions } from './logs/log-highlights';
 import { type MessageSprite, type MessageSpriteOptions, messageSprites, type StageLinks } from './message-sprites';
 import { type StageTarget, shownDecision, type ViolationLocation } from './shown-decision';
+import type { StageLayout } from './stage-layout';
 import { placeNote, requestNoteText, type StageNote } from './stage-notes';
 import { badgePlace, TIMER_RING_RATIO, WALL_RING_RATIO } from './svg-paths';
-import { firstToTimeOut, timerStrokeWidth } from './timer-rings';
+import { diskPlace, firstToTimeOut, timerReach } from './timer-rings';
 
 export interface PausedStageOptions extends MessageSpriteOptions {
   readonly texts: VerdictTexts;
   readonly selection: StageTarget | null;
-  /** The servers that the sentence names; null if there is no sentence. */
-  readonly named: readonly ServerId[] | null;
+  /** What the sentence names; null if there is no sentence. */
+  readonly named: CaptionMentions | null;
   readonly breach: ViolationLocation | null;
   /** False for beginners who have not met Raft's terms yet. */
   readonly showsVerdicts: boolean;
   readonly showsTimers: boolean;
   /** The ballot strip of each server; index 0 is S1. */
-  readonly ballots: readonly (readonly BallotRow[] | null)[];
+  readonly ballots: readonly (PlacedBallot | null)[];
   /** The labels and whatever else is written on the stage. */
   readonly written: readonly Box[];
 }
@@ -35,6 +38,7 @@ export interface PausedStage {
   readonly card: DecisionCardLayout | null;
   /** The server that the card points at; 0 if there is none. */
   readonly subject: ServerId;
+  readonly client: PlacedClient | null;
   readonly notes: readonly StageNote[];
   readonly marks: readonly MessageSprite[];
 }
@@ -44,16 +48,20 @@ const SPREAD_MOST = 40;
 
 export function layoutPausedStage(frame: Frame, links: StageLinks, options: PausedStageOptions): PausedStage {
   const { layout } = links;
-  const { texts, selection, ballots, showsVerdicts, showsTimers } = options;
+  const { texts, selection, ballots, named, showsVerdicts, showsTimers } = options;
   const breach = showsVerdicts ? options.breach : null;
   const space = new FreeSpace(layout.size);
-  space.take(...serverBoxes(frame, links, ballots), ...options.written);
+  space.take(
+    ...serverBoxes(frame, links, named),
+    ...ballots.flatMap((ballot) => ballot?.box ?? []),
+    ...options.written,
+  );
   for (const { from, to } of links.walls.rails) space.avoidLine(from, to, 14);
   for (const { cross, state, glyph, x, y } of messageSprites(frame, links, options)) {
     if (state !== 'wake') space.avoid(boxAround({ x, y }, glyph.length * 1.5));
     if (cross !== null) space.take(boxAround(cross, state === 'lost' ? glyph.length : 16));
   }
-  const decision = showsVerdicts && breach === null ? shownDecision(frame, selection, options.named) : null;
+  const decision = showsVerdicts && breach === null ? shownDecision(frame, selection, named?.servers) : null;
   const verdict = breach ? violationSummaryOf(breach, texts) : decision && decisionSummaryOf(decision, texts);
   const subject = breach?.election?.voters[0] ?? breach?.servers[0] ?? decision?.server ?? 0;
   const anchor = layout.places[subject - 1];
@@ -67,12 +75,16 @@ export function layoutPausedStage(frame: Frame, links: StageLinks, options: Paus
   // Votes, and the copies that end a joint configuration, are in the server's own strip.
   const isOnServer =
     decision?.question.type === 'win' ||
-    String(verdict?.count?.rows.map(grantedVotersIn)) === String(ballots[subject - 1]?.map(grantedVotersIn));
+    String(verdict?.count?.rows.map(grantedVotersIn)) === String(ballots[subject - 1]?.rows.map(grantedVotersIn));
   const count = ballots[subject - 1] && isOnServer ? null : (verdict?.count ?? null);
   const card =
     verdict && anchor
       ? placeDecisionCard({ ...verdict, count }, space, anchor, layout.font.role, layout.font.least)
       : null;
+  // A redirect is about the client; otherwise it is drawn unless a sentence is about something else.
+  const redirector = decision?.question.type === 'redirect' ? subject : undefined;
+  const showsClient = showsVerdicts && (redirector !== undefined || (named?.client ?? true));
+  const client = showsClient ? placeClient(frame, layout, space, texts, redirector) : null;
   const marks = messageSprites(frame, links, frame.messages.length > SPREAD_MOST ? options : { ...options, space });
   const notes = showsVerdicts && showsTimers ? timerNotes(frame, links, space, texts) : [];
   const selected = selection?.type === 'message' ? marks.find(({ key }) => key === selection.key) : undefined;
@@ -81,26 +93,50 @@ export function layoutPausedStage(frame: Frame, links: StageLinks, options: Paus
     const note = { text, look: 'message', font: layout.font.line, pointsAt: selected } as const;
     notes.push(...placeNote(space, note, selected, 160));
   }
-  return { frame, decision, breach, card, subject, notes, marks };
+  return { frame, decision, breach, card, subject, client, notes, marks };
 }
 
-function serverBoxes({ servers }: Frame, { layout }: StageLinks, ballots: PausedStageOptions['ballots']): Box[] {
+function serverBoxes({ servers }: Frame, { layout }: StageLinks, named: CaptionMentions | null): Box[] {
   const { r, places } = layout;
   return places.flatMap((place, i) => {
     const server = servers[i];
-    const boxes = discBoxes(
-      place,
-      server?.isolated ? r * WALL_RING_RATIO : r * TIMER_RING_RATIO + timerStrokeWidth(r) / 2,
-    );
+    const boxes = discBoxes(place, server?.isolated ? r * WALL_RING_RATIO : timerReach(r));
     if (server !== undefined && (server.role !== 'follower' || server.status !== 'up')) {
       const badge = badgePlace(r, server.role !== 'leader' && server.status !== 'crashed');
       boxes.push(boxAround({ x: place.x + badge.x, y: place.y + badge.y }, 2 * badge.r));
     }
-    const rows = ballots[i];
-    if (rows === null || rows === undefined) return boxes;
-    const { box } = serverBallot(rows, r, layout.font.least);
-    return [...boxes, { ...box, x: place.x + box.x, y: place.y + box.y }];
+    if (server !== undefined && (server.writing !== null || (named?.disk && named.servers.includes(server.id)))) {
+      const disk = diskPlace(r);
+      boxes.push(boxAround({ x: place.x + disk.x, y: place.y + disk.y }, 2 * disk.size));
+    }
+    return boxes;
   });
+}
+
+/** The room for the arrow between a client and a timer, in pixels. */
+const CLIENT_ARROW = 16;
+
+/** Near the server that it asks or hears from, outside of the ring if possible. Null if there is no room. */
+function placeClient(
+  frame: Frame,
+  { places, r, font }: StageLayout,
+  space: FreeSpace,
+  texts: VerdictTexts,
+  only?: ServerId,
+): PlacedClient | null {
+  const traffic = clientTraffic(frame, texts, only);
+  const server = places[(traffic?.server ?? 0) - 1];
+  if (traffic === null || server === undefined) return null;
+  const reach = timerReach(r) + CLIENT_ARROW;
+  const { box, isFree } = space
+    .without(...discBoxes(server, reach))
+    .near(clientSize(traffic, font.line), polarPoint(server, r / 3, server.angle), reach + 2 * r);
+  if (!isFree) return null;
+  const a = nearestPointInBox(box, server);
+  const b = interpolatePoint(server, a, (timerReach(r) + 2) / distance(server, a));
+  space.take(box);
+  space.avoidLine(a, b, 12);
+  return { ...traffic, font: font.line, box, way: { a, control: interpolatePoint(a, b), b } };
 }
 
 /** The milliseconds that are left, where the timers end. */

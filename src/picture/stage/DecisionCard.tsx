@@ -2,7 +2,7 @@
 import './decision.css';
 import { DECISION_ICON_WIDTH, type DecisionCardLayout, type DecisionSummary } from '../scene/decision-card';
 import { centerOf, nearestPointInBox } from '../scene/free-space';
-import { distance, interpolatePoint, type Point } from '../scene/geometry';
+import { type Box, distance, interpolatePoint, type Point } from '../scene/geometry';
 import type { StageNote } from '../scene/stage-notes';
 import { checkPath, crossPath, pathNumber, pathPoint } from '../scene/svg-paths';
 import { VoteTally } from './VoteTally';
@@ -24,9 +24,6 @@ export function DecisionCard({ card, subject }: VerdictMarkProps) {
   const sign = look === 'open' ? 0 : font * DECISION_ICON_WIDTH;
   return (
     <g className={`decision is-${look}`}>
-      {subject && (
-        <Pointer from={nearestPointInBox(box, subject)} to={subject} gap={subject.r} longest={POINTER_MOST} />
-      )}
       <g transform={`translate(${pathPoint(box)})`}>
         <rect className="decision__card" width={box.width} height={box.height} rx={font * 0.55} />
         {parts.map(({ part, text, x, y }) => {
@@ -60,36 +57,35 @@ export function DecisionCard({ card, subject }: VerdictMarkProps) {
           );
         })}
       </g>
+      {subject && <Pointer box={box} to={subject} gap={subject.r} />}
     </g>
   );
 }
 
-/** The card names its server, so a long line would only cross other marks. */
-const POINTER_MOST = 60;
-
 interface PointerProps {
-  readonly from: Point;
+  readonly box: Box;
   readonly to: Point;
   /** It ends this far before its goal. */
   readonly gap: number;
-  readonly longest?: number;
 }
 
-function Pointer({ from, to, gap, longest = Number.POSITIVE_INFINITY }: PointerProps) {
+/** A line from a box to what it is about. Its dot shows even where the two nearly touch. */
+function Pointer({ box, to, gap }: PointerProps) {
+  const from = nearestPointInBox(box, to);
   const length = distance(from, to);
-  if (length <= gap || length > gap + longest) return null;
+  const tip = length <= gap ? from : interpolatePoint(from, to, 1 - gap / length);
   return (
-    <path
-      className="decision__pointer"
-      d={`M${pathPoint(from)}L${pathPoint(interpolatePoint(from, to, 1 - gap / length))}`}
-    />
+    <g className="decision__pointer">
+      <path d={`M${pathPoint(from)}L${pathPoint(tip)}`} />
+      <circle cx={pathNumber(tip.x)} cy={pathNumber(tip.y)} r={2.6} />
+    </g>
   );
 }
 
 export function StageNotes({ notes }: { readonly notes: readonly StageNote[] }) {
   return notes.map(({ text, look, font, box, pointsAt }) => (
     <g key={pathPoint(box)} className={`mark-note is-${look}`}>
-      {pointsAt && <Pointer from={nearestPointInBox(box, pointsAt)} to={pointsAt} gap={12} />}
+      {pointsAt && <Pointer box={box} to={pointsAt} gap={12} />}
       {look === 'message' && <rect {...box} rx={3} />}
       <text
         className="mark-note__text"

@@ -1,29 +1,25 @@
 import { memo } from 'react';
-import type { ServerId } from '../../engine/cluster-model';
-import type { QuorumCount } from '../../engine/trace/decision-evidence';
-import { serverBallot } from '../scene/ballot-layout';
 import { DIMMED_SERVER_OPACITY } from '../scene/dimming';
-import { centerOf } from '../scene/free-space';
 import { type Box, estimateTextWidth } from '../scene/geometry';
 import type { StageFontSizes, StageLayout } from '../scene/stage-layout';
 import {
   badgePlace,
   diskPath,
   diskTopPath,
+  pathPoint,
   SELECTION_ARC_RATIO,
   selectionPath,
   TIMER_RING_RATIO,
   timerPath,
   WALL_RING_RATIO,
 } from '../scene/svg-paths';
-import { timerStrokeWidth } from '../scene/timer-rings';
+import { diskPlace, timerStrokeWidth } from '../scene/timer-rings';
 import { describeServer, serverLabelLines, serverStateText } from '../texts/server-labels';
 import { hasRoleBadge, RoleBadge, serverStyleOf, TermChip } from './badges';
 import { GroupBadges, type StageGroups } from './GroupBadges';
 import { InboxBadge, IsolationRing, ServerBody } from './ServerParts';
 import type { StageTexts } from './stage-types';
 import type { ServerModel } from './useStageStructure';
-import { VoteTally } from './VoteTally';
 
 interface ServerProps {
   server: ServerModel;
@@ -36,8 +32,6 @@ interface ServerProps {
   timers?: boolean;
   plain?: boolean;
   faint?: boolean;
-  /** Voters that another leader has counted, too. */
-  doubled?: readonly ServerId[];
 }
 
 /**
@@ -54,7 +48,6 @@ export const ServerNode = memo(function Server({
   timers,
   plain,
   faint,
-  doubled,
 }: ServerProps) {
   const place = layout.places[server.id - 1];
   const look = serverStyleOf(server.role, server.status, apartOf(server));
@@ -67,15 +60,7 @@ export const ServerNode = memo(function Server({
     >
       {/* biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing in it can have the focus. */}
       <g aria-hidden="true">
-        <ServerMarks
-          server={server}
-          r={layout.r}
-          font={layout.font}
-          texts={texts}
-          timers={timers}
-          plain={plain}
-          doubled={doubled}
-        />
+        <ServerMarks server={server} r={layout.r} font={layout.font} texts={texts} timers={timers} plain={plain} />
         {groups === null ? null : <GroupBadges id={server.id} groups={groups} r={layout.r} />}
       </g>
       {/* A hidden copy of the label, for scripts that look for a server's text inside its group. */}
@@ -113,19 +98,17 @@ interface ServerMarksProps {
   timer?: number;
   timers?: boolean;
   plain?: boolean;
-  doubled?: readonly ServerId[];
 }
 
-/** Everything about a server except its label, around the origin. */
+/** Everything about a server except its label and its votes, around the origin. */
 export function ServerMarks(props: ServerMarksProps) {
-  const { server, r: full, font: fonts, texts, timer, timers = true, plain, doubled } = props;
+  const { server, r: full, font: fonts, texts, timer, timers = true, plain } = props;
   const apart = apartOf(server);
   const look = serverStyleOf(server.role, server.status, apart);
   const r = apart === null ? full : full * APART_SIZE;
   const font = apart === null ? fonts : { ...fonts, name: Math.max(13, fonts.name * APART_SIZE) };
   const hasBadge = look !== 'follower' && hasRoleBadge(look, texts.letters);
   const hasTimer = timers && apart === null && server.role !== 'leader' && server.status !== 'crashed';
-  const ballot = server.ballots && serverBallot(server.ballots, r, font.least);
   return (
     <>
       {server.isolated && <IsolationRing r={r} />}
@@ -142,15 +125,6 @@ export function ServerMarks(props: ServerMarksProps) {
         />
       )}
       {timer === undefined && !plain && <Disk r={r} />}
-      {server.ballots && ballot && (
-        <VoteTally
-          rows={server.ballots}
-          kind={ballotKind(server)}
-          shape={ballot.shape}
-          y={centerOf(ballot.box).y}
-          doubled={doubled}
-        />
-      )}
       {server.waiting > 0 && <InboxBadge count={server.waiting} r={r} />}
     </>
   );
@@ -161,11 +135,6 @@ export function SelectionArcs({ server, r }: { server: ServerModel; r: number })
   const size =
     (apartOf(server) === null ? 1 : APART_SIZE) * (server.isolated ? WALL_RING_RATIO + 0.12 : SELECTION_ARC_RATIO);
   return <path className="arcs" d={selectionPath(r * size)} />;
-}
-
-function ballotKind({ role, half }: ServerModel): QuorumCount['of'] {
-  if (role === 'leader' && half !== null) return 'copies';
-  return role === 'precandidate' ? 'prevotes' : 'votes';
 }
 
 /** The election timer. A leader has a thin closed ring instead, a crashed server none. */
@@ -225,12 +194,10 @@ function ServerName({
 
 /** A disk that fills up during a write. */
 function Disk({ r }: { r: number }) {
-  const w = Math.max(5.5, r * 0.17);
-  // In small pictures it would cover the number of the term.
-  const x = Math.max(r * 0.93, Math.min(r * 1.2, 26));
+  const { x, y, size: w } = diskPlace(r);
   return (
-    <g data-live="disk" data-size={w} transform={`translate(${x} ${r * 0.78})`} visibility="hidden">
-      <circle className="badge-halo" r={w * 1.7} />
+    <g data-live="disk" data-size={w} transform={`translate(${pathPoint({ x, y })})`} visibility="hidden">
+      <circle className="badge-halo" r={w * 1.4} />
       <path className="disk-body" d={diskPath(w)} />
       <path className="disk-fill" data-live="disk-fill" />
       <path className="disk-body" d={diskTopPath(w)} />

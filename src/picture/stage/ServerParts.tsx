@@ -1,7 +1,8 @@
 /** The marks of servers that all protocols share. */
-import { estimateTextWidth } from '../scene/geometry';
+import { estimateTextWidth, polarPoint } from '../scene/geometry';
 import { badgePath } from '../scene/message-glyphs';
-import { WALL_RING_RATIO } from '../scene/svg-paths';
+import { pathPoint, WALL_RING_RATIO } from '../scene/svg-paths';
+import { timerReach } from '../scene/timer-rings';
 
 export function ServerBody({ look, r }: { look: string; r: number }) {
   const whole = 2 * Math.PI * r;
@@ -30,11 +31,11 @@ export function IsolationRing({ r }: { r: number }) {
   );
 }
 
-/** The number of messages that wait at a paused server, on an envelope at 4 o'clock. */
+/** The number of messages that wait at a paused server, outside of its timer. */
 export function InboxBadge({ count, r }: { count: number; r: number }) {
   const width = estimateTextWidth(String(count), 12) + 12;
   return (
-    <g className="inbox" transform={`translate(${r * 1.02} ${-r * 0.62})`}>
+    <g className="inbox" transform={`translate(${pathPoint(polarPoint({ x: 0, y: 0 }, timerReach(r) + 11, -0.8))})`}>
       <path className="badge-halo" d={badgePath('circle', width / 2 + 3)} />
       <rect x={-width / 2} y={-9} width={width} height={18} rx={9} />
       <text fontSize={12} y={4.2}>

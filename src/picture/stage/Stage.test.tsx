@@ -5,7 +5,7 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { createRaftRun, defaultRunConfig } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame';
 import { frameAt } from '../../engine/trace/frame-at';
-import { createTrace, extendTrace } from '../../engine/trace/history';
+import { createTrace, extendTrace, transitionsBetween } from '../../engine/trace/history';
 import { TextsProvider } from '../../i18n';
 import { createTexts } from '../../i18n/all-texts-eager';
 import { faultFreeProtocolRun } from '../../lab/protocol-runs';
@@ -100,15 +100,16 @@ describe('Stage', () => {
       servers: [...page.querySelectorAll('[data-server]:not([opacity])')].map((one) => one.getAttribute('data-server')),
       faint: glyphsIn(page).filter((glyph) => glyph.classList.contains('is-faint')).length,
     });
+    const naming = (...servers: number[]) => ({ named: { servers, entries: [], commands: [] } });
     const frame = frames()(24);
-    expect(lit(show(movable(frame), { lit: [] }))).toEqual({ servers: ['1', '2', '3', '4', '5'], faint: 0 });
+    expect(lit(show(movable(frame), naming()))).toEqual({ servers: ['1', '2', '3', '4', '5'], faint: 0 });
     unmount();
     // The four requests are its own.
-    expect(lit(show(movable(frame), { lit: [3] }))).toEqual({ servers: ['3'], faint: 0 });
+    expect(lit(show(movable(frame), naming(3)))).toEqual({ servers: ['3'], faint: 0 });
     unmount();
-    expect(lit(show(movable(frame), { lit: [3, 5] }))).toEqual({ servers: ['3', '5'], faint: 3 });
+    expect(lit(show(movable(frame), naming(3, 5)))).toEqual({ servers: ['3', '5'], faint: 3 });
     unmount();
-    expect(lit(show(movable(frame), { lit: [1] }))).toEqual({ servers: ['1'], faint: 3 });
+    expect(lit(show(movable(frame), naming(1)))).toEqual({ servers: ['1'], faint: 3 });
   });
 
   test('messages move without React rendering again', () => {
@@ -220,8 +221,8 @@ describe('Stage', () => {
 
   test('in a joint configuration, the leader has a ballot for each half', () => {
     const page = show(movable(scene('joint-consensus', 248)));
-    expect(page.querySelectorAll('[data-server="1"] .ballot-notch').length).toBe(2);
-    expect(page.querySelectorAll('[data-server="1"] .pip').length).toBe(6);
+    expect(page.querySelectorAll('[data-ballot="1"] .ballot-notch').length).toBe(2);
+    expect(page.querySelectorAll('[data-ballot="1"] .pip').length).toBe(6);
     expect(nameOf(page, 1)).toBe('S1, leader, term 1, 1/3 + 0/3 stored, in Cold');
     expect(nameOf(page, 3)).toContain('in both');
     expect(nameOf(page, 5)).toContain('in Cnew');
@@ -280,7 +281,7 @@ describe('Stage', () => {
   test('pre-votes are dashed', () => {
     const page = show(movable(scene('prevote', 1008)), { paused: true });
     expect(nameOf(page, 5)).toBe('S5, pre-candidate, term 1, 1 of 5 votes');
-    expect(page.querySelector('[data-server="5"] .ballot-box.is-provisional')).not.toBeNull();
+    expect(page.querySelector('[data-ballot="5"] .ballot-box.is-provisional')).not.toBeNull();
     expect(glyphsIn(page).filter((glyph) => glyph.querySelector('.glyph-dashed') !== null).length).toBeGreaterThan(3);
   });
 
@@ -367,6 +368,21 @@ describe('Stage', () => {
     expect(verdictWith({ paused: true })).toEqual([1, 'S1 cannot commit entry 2: 3 of 5, but term 2 ≠ 4']);
     expect(verdictWith({ paused: false })).toEqual([0, undefined]);
     expect(verdictWith({ paused: true, showSides: false })).toEqual([0, undefined]);
+    expect(verdictWith({ paused: true, showVerdicts: false })).toEqual([0, undefined]);
+  });
+
+  test('the client is drawn with its request and its redirect, unless the sentence is about something else', () => {
+    const trace = createTrace(runOfScenario('replication'));
+    const at = transitionsBetween(trace, 0, 300_000).find(({ rules }) => rules.includes('redirectClient'))?.at ?? 0;
+    const clientAt = (time: number, props: Partial<StageProps> = {}) => {
+      const page = show(movable(frameAt(trace, time)), { paused: true, ...props });
+      const text = page.querySelector('.client-mark')?.textContent;
+      unmount();
+      return text;
+    };
+    expect([clientAt(at - 1), clientAt(at)]).toEqual(['Client: x←1', 'Client: ask S1']);
+    expect(clientAt(at - 1, { named: { servers: [1], entries: [], commands: [], client: false } })).toBeUndefined();
+    expect(clientAt(at, { paused: false })).toBeUndefined();
   });
 
   test('the names of the sides keep clear of what covers a corner', () => {
@@ -411,6 +427,6 @@ describe('Stage', () => {
 test('what is drawn around a server leaves its votes readable', () => {
   const page = show(movable(frames()(30)), { underlay: () => <circle className="around" /> });
   const [around, votes] = [page.querySelector('.around'), page.querySelector('.ballot')];
-  expect(votes).not.toBeNull();
+  expect(votes?.closest('[data-server]')).toBeNull();
   expect(around?.compareDocumentPosition(votes as Element)).toBe(Node.DOCUMENT_POSITION_FOLLOWING);
 });

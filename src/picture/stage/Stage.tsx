@@ -16,18 +16,22 @@ import { useSize } from '../../ui/useSize';
 import { preventTouchScroll } from '../input/prevent-touch-scroll';
 import { usePartitionGesture } from '../input/usePartitionGesture';
 import { useStageEvents } from '../input/useStageEvents';
+import { placeBallots } from '../scene/ballot-layout';
 import { DIMMED_SERVER_OPACITY } from '../scene/dimming';
 import type { Size } from '../scene/geometry';
+import type { CaptionMentions } from '../scene/logs/log-highlights';
 import { stageLinks } from '../scene/message-sprites';
 import { partitionWallsOf } from '../scene/partition-walls';
 import { layoutStage, NARROW_STAGE_WIDTH, type StageLayout } from '../scene/stage-layout';
 import { TIMER_RING_RATIO } from '../scene/svg-paths';
 import { longestLabels, typicalLongestLabels } from '../texts/server-labels';
+import { ClientMark } from './ClientMark';
 import { DecisionCard, decisionCardText, StageNotes } from './DecisionCard';
 import { useDrawingWorker } from './drawing-worker-hooks';
 import type { StageGroups } from './GroupBadges';
 import { CutPreview, NetworkWalls, WallHandles } from './NetworkWalls';
 import { PartitionSideLabels, sideLabels } from './PartitionSideLabels';
+import { ServerBallot } from './ServerBallot';
 import { ServerLabel, ServerNode } from './ServerNode';
 import { DecisionLines, VoteLines } from './StageLines';
 import { useStageAtRest } from './stage-at-rest';
@@ -60,11 +64,10 @@ export interface StageProps {
   reducedMotion?: boolean;
   /** The violation that the run has reached by now. */
   broken?: Violation<string> | null;
-  /**
-   * Names the side of a straight wall that has the majority and, while paused, shows verdicts and the time left on
-   * timers. False where the reader has to work those out.
-   */
+  /** Names the side of a straight wall that has the majority. False where the reader has to work that out. */
   showSides?: boolean;
+  /** While paused, shows the last decision, the client and the time left on timers. Follows `showSides` by default. */
+  showVerdicts?: boolean;
   /** How high something else covers the lower right corner, in pixels. */
   corner?: number;
   /** Hides the labels, so that clusters of different protocols look alike side by side. */
@@ -81,10 +84,8 @@ export interface StageProps {
   timers?: boolean;
   /** No disks, and no numbers on messages, for readers who know nothing of them yet. */
   plain?: boolean;
-  /** The servers that the caption is about. The rest is dimmed until the reader hovers or focuses the stage. */
-  lit?: readonly ServerId[];
-  /** The servers whose disks are shown while paused, even when they are not writing. */
-  disks?: readonly ServerId[];
+  /** What the caption is about. Other servers are dimmed until the reader hovers or focuses the stage. */
+  named?: CaptionMentions;
   /** Drawn behind the servers, in stage coordinates. */
   underlay?: (layout: StageLayout) => ReactNode;
   /** Drawn above all that moves, in stage coordinates. */
@@ -101,10 +102,10 @@ const STRONG = '(forced-colors: active), (prefers-contrast: more)';
 export function Stage(props: StageProps) {
   const { source, texts, selection = null, mode = 'select', onCut, rate = DEFAULT_PLAYBACK_RATE } = props;
   const { paused = false, reducedMotion = false, showSides = true, brief = false, plain = false } = props;
-  const { radius, below, wordless } = props;
+  const { radius, below, wordless, named, showVerdicts = showSides } = props;
   const [isWatched, setWatched] = useState(false);
-  const isLooked = isWatched || props.lit === undefined || props.lit.length === 0;
-  const lit = isLooked || globalThis.matchMedia?.(STRONG).matches ? null : (props.lit ?? null);
+  const isLooked = isWatched || named === undefined || named.servers.length === 0;
+  const lit = isLooked || globalThis.matchMedia?.(STRONG).matches ? null : named.servers;
   const watch = ({ currentTarget }: SyntheticEvent) => setWatched(currentTarget.matches(':hover, :focus-within'));
   const isAway = (id: ServerId) => lit?.includes(id) === false;
   const box = useRef<HTMLDivElement>(null);
@@ -138,7 +139,15 @@ export function Stage(props: StageProps) {
     () => (showSides ? sideLabels({ walls, layout, network, servers, electorates, texts, corner }) : []),
     [showSides, walls, layout, network, servers, electorates, texts, corner],
   );
-  const explains = showSides && !plain;
+  const ballots = useMemo(
+    () =>
+      placeBallots(
+        layout,
+        servers.map((server) => server.ballots),
+      ),
+    [layout, servers],
+  );
+  const explains = showVerdicts && !plain;
   // Effects that linger to be visible at high speed would be stale in a still picture.
   const motion = { paused, rate: paused ? Math.min(rate, DEFAULT_PLAYBACK_RATE) : rate, reducedMotion };
   const rest = useStageAtRest(source, links, {
@@ -147,12 +156,13 @@ export function Stage(props: StageProps) {
     reducedMotion,
     texts,
     selection,
-    named: props.lit ?? null,
+    named: named ?? null,
     broken: props.broken ?? null,
     showsVerdicts: explains,
     showsTimers: props.timers !== false && props.notes === undefined,
-    hasNames: explains && props.overlay !== undefined,
+    hasNames: !plain && props.overlay !== undefined,
     servers,
+    ballots,
     notes: props.notes,
     sides,
   });
@@ -169,7 +179,7 @@ export function Stage(props: StageProps) {
       lit,
       plain,
       rest,
-      disks: paused ? props.disks : undefined,
+      disks: paused && named?.disk ? named.servers : undefined,
       // At higher speeds it would flicker.
       marksFirstTimer: explains && motion.rate <= DEFAULT_PLAYBACK_RATE,
       ...motion,
@@ -236,7 +246,6 @@ export function Stage(props: StageProps) {
               timers={props.timers}
               plain={plain}
               faint={isAway(server.id)}
-              doubled={rest?.breach?.election?.voters}
             />
           ))}
           <g data-live="crowd" />
@@ -276,7 +285,17 @@ export function Stage(props: StageProps) {
               faint={isAway(server.id)}
             />
           ))}
+          {servers.map((server, i) => (
+            <ServerBallot
+              key={server.id}
+              server={server}
+              ballot={ballots[i]}
+              faint={isAway(server.id)}
+              doubled={rest?.breach?.election?.voters}
+            />
+          ))}
           {props.overlay?.(layout, (id) => (isAway(id) ? DIMMED_SERVER_OPACITY : 1))}
+          {rest?.client && <ClientMark client={rest.client} />}
           {rest && <StageNotes notes={rest.notes} />}
           {rest?.card && (
             <DecisionCard card={rest.card} subject={subject && { ...subject, r: layout.r * TIMER_RING_RATIO }} />

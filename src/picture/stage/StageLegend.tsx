@@ -4,6 +4,7 @@ import type { DialogTexts } from '../../i18n';
 import type { MessageExample } from '../../i18n/protocol-facts';
 import { termClass } from '../canvas/canvas-styles';
 import { LostEntry } from '../logs/LogEvidence';
+import { serverBallot } from '../scene/ballot-layout';
 import { placeDecisionCard } from '../scene/decision-card';
 import { FreeSpace } from '../scene/free-space';
 import { type Curve, pointOnCurve } from '../scene/geometry';
@@ -15,6 +16,7 @@ import { DecisionCard } from './DecisionCard';
 import { GroupBadge, groupLetter } from './GroupBadges';
 import { MessageGlyph } from './MessageGlyph';
 import { HeldLinkGate, LinkCut, WallHandle, WallRail } from './NetworkWalls';
+import { ServerBallot } from './ServerBallot';
 import { SelectionArcs, ServerMarks } from './ServerNode';
 import type { StageTexts } from './stage-types';
 import type { ServerModel } from './useStageStructure';
@@ -151,7 +153,7 @@ function ServerItems({ texts }: { texts: LegendTexts }) {
     <>
       {items.map(({ text, server, timer, selected }, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: some have no text, and their order never changes.
-        <Item key={i} text={text} height={server.ballots === JOINT ? 134 : 100}>
+        <Item key={i} text={text} height={server.ballots === JOINT ? 164 : server.ballots ? 126 : 100}>
           <ServerPicture server={{ ...SERVER, ...server }} timer={timer} selected={selected} texts={texts} />
         </Item>
       ))}
@@ -180,6 +182,7 @@ function ServerPicture({ server, timer, selected, texts }: ServerPictureProps) {
   return (
     <g className={`look-${look} server${selected ? ' is-selected' : ''}`}>
       <ServerMarks server={server} r={RADIUS} font={stageFontSizes(RADIUS)} texts={texts} timer={timer} />
+      <ServerBallot server={server} ballot={server.ballots && serverBallot(server.ballots, { x: 0, y: 0 }, RADIUS)} />
       <SelectionArcs server={server} r={RADIUS} />
     </g>
   );

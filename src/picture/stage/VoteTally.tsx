@@ -29,11 +29,7 @@ export function VoteTally({ rows, kind, shape, x = 0, y, doubled = [] }: BallotP
   // The notch reaches beyond a single row.
   const reach = line / 2 + (rows.length > 1 ? 0 : 2);
   return (
-    <g
-      className={`ballot ${LOOKS[kind]}`}
-      transform={`translate(${pathNumber(x)} ${pathNumber(y)})`}
-      data-cover={`${pathNumber(x)} ${pathNumber(y)} ${pathNumber(width)} ${pathNumber(height - line + 2 * reach)}`}
-    >
+    <g className={`ballot ${LOOKS[kind]}`} transform={`translate(${pathNumber(x)} ${pathNumber(y)})`}>
       <rect
         className={`ballot-box ${LOOKS[kind]}`}
         x={-width / 2}

@@ -10,7 +10,7 @@ import { serverLabelBoxes } from './ServerNode';
 import type { FrameSource, StageTexts } from './stage-types';
 import type { ServerModel } from './useStageStructure';
 
-interface StageFacts extends Omit<PausedStageOptions, 'texts' | 'breach' | 'ballots' | 'written'> {
+interface StageFacts extends Omit<PausedStageOptions, 'texts' | 'breach' | 'written'> {
   readonly isResting: boolean;
   readonly texts: StageTexts;
   readonly broken: Violation<string> | null;
@@ -35,7 +35,6 @@ export function useStageAtRest(source: FrameSource, links: StageLinks, facts: St
     paused: true,
     texts: texts.verdicts,
     breach: violationLocationOf(broken, frame),
-    ballots: servers.map(({ ballots }) => ballots),
     written: [
       ...servers.flatMap((server) => serverLabelBoxes(server, layout, texts, notes?.[server.id - 1] ?? null)),
       ...sides.map(({ box }) => box),

@@ -22,6 +22,7 @@ import {
   useCaptionCue,
   useCurrentCue,
   useHighlightedSentence,
+  useIsAsking,
   useLectureSession,
   useLectureState,
   useSlideContent,
@@ -182,9 +183,10 @@ function SlideStage({ narrow }: { readonly narrow: boolean }) {
   const content = useSlideContent();
   const { cue } = useCurrentCue();
   const said = useHighlightedSentence();
-  const lit = useMemo(() => mentionsInCaption(said).servers, [said]);
+  const named = useMemo(() => mentionsInCaption(said), [said]);
   const words = content.captions?.words;
   const unknown = improvised ? [] : (content.unknown ?? []);
+  const isAsking = useIsAsking();
   const transform = useFocusTransform(box, show.focus);
   return (
     <section
@@ -203,10 +205,10 @@ function SlideStage({ narrow }: { readonly narrow: boolean }) {
             {...stage}
             radius={narrow ? undefined : RADIUS}
             notes={side === 0 && !improvised ? cue?.beside : undefined}
-            showSides={cue?.asks !== true || side !== 0 || improvised}
+            showSides={!isAsking}
             below
             {...visibleStageParts(unknown)}
-            lit={lit}
+            named={named}
             overlay={words === undefined ? undefined : (...stage) => <StoredValueLabels stage={stage} words={words} />}
           />
         ) : (

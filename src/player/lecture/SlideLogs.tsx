@@ -2,8 +2,11 @@ import { useRef } from 'react';
 import type { Frame } from '../../engine/trace/frame';
 import { LogTable } from '../../picture/logs/LogTable';
 import { useSize } from '../../ui';
+import { useShownDecision } from '../hooks/useShownDecision';
 import { useAppStore, useFrame, useStore } from '../store';
+import { mentionsInCaption } from '../texts/caption-mentions';
 import { minReadableLogHeight } from '../views/log-height';
+import { useHighlightedSentence, useIsAsking } from './lecture-hooks';
 
 const wholeFrame = (frame: Frame): Frame => frame;
 
@@ -14,6 +17,8 @@ export function SlideLogs() {
   const size = useSize(box);
   const frame = useFrame(wholeFrame);
   const selected = useStore(({ view }) => (view.selection?.type === 'server' ? view.selection.id : null));
+  const isAsking = useIsAsking();
+  const decision = useShownDecision(frame, mentionsInCaption(useHighlightedSentence()).servers);
   return (
     <div ref={box} className="slide__logs">
       {/* Cut off, they would tell something else. */}
@@ -24,6 +29,7 @@ export function SlideLogs() {
           onSelect={(id) => store.select({ type: 'server', id })}
           width={size.width}
           height={size.height}
+          decision={isAsking ? undefined : decision}
         />
       )}
     </div>

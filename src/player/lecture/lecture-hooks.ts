@@ -114,3 +114,10 @@ export function useDocumentTitle(title: string): void {
     document.title = title;
   }, [title]);
 }
+
+/** Whether the slide asks a question, whose answer its pictures must not give away. */
+export function useIsAsking(): boolean {
+  const { side, improvised } = useLectureState();
+  const { cue } = useCurrentCue();
+  return cue?.asks === true && side === 0 && !improvised;
+}

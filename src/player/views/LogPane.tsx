@@ -13,12 +13,14 @@ const wholeFrame = (frame: Frame): Frame => frame;
 export interface LogPaneProps {
   /** A question is about the logs. */
   readonly whole?: boolean;
+  /** False while the reader has decisions to make, which those of others would give away. */
+  readonly showVerdicts?: boolean;
   /** The servers that the sentence of a step names. */
   readonly named?: readonly ServerId[];
 }
 
 /** The logs of all servers; redrawn on events. */
-export function LogPane({ whole, named }: LogPaneProps) {
+export function LogPane({ whole, showVerdicts = !whole, named }: LogPaneProps) {
   const store = useAppStore();
   const { form } = usePageLayout();
   const box = useRef<HTMLDivElement>(null);
@@ -45,7 +47,7 @@ export function LogPane({ whole, named }: LogPaneProps) {
             height={height}
             compact={compact}
             whole={whole}
-            decision={whole ? undefined : decision}
+            decision={showVerdicts ? decision : undefined}
           />
         )}
       </div>

@@ -37,7 +37,7 @@ export function StagePane({ cutting, onCutting, onMenu, hasTools = true, taken =
   const { lecture } = usePageLayout();
   const { states, stage } = useStageProps();
   const moment = useCurrentMomentTexts();
-  const lit = useMemo(() => (moment?.sees == null ? undefined : mentionsInCaption(moment.sees).servers), [moment]);
+  const named = useMemo(() => (moment?.sees == null ? undefined : mentionsInCaption(moment.sees)), [moment]);
   const pane = useRef<HTMLElement>(null);
   useCutFromOutside(pane, cutting);
   useEffect(() => {
@@ -65,7 +65,7 @@ export function StagePane({ cutting, onCutting, onMenu, hasTools = true, taken =
         {taken?.logs?.(openMenu) ?? (
           <Stage
             {...stage}
-            lit={lit}
+            named={named}
             onMenu={openMenu}
             mode={cutting ? 'cut' : 'select'}
             onCut={(groups) => {

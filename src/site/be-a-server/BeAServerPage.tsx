@@ -89,6 +89,7 @@ function LevelPage({ className, level, isLost, player }: LevelProps & { readonly
   const narrow = usePageLayout().form === 'narrow';
   useTitle(`${title} · ${words.title}`);
   const number = LEVELS.indexOf(level);
+  const isOver = turn.phase === 'over';
   const question = (
     <LevelDecisions
       level={level}
@@ -118,8 +119,8 @@ function LevelPage({ className, level, isLost, player }: LevelProps & { readonly
       question={narrow ? null : question}
       pictures={
         <>
-          <YourStage />
-          <LazyLogPane />
+          <YourStage showVerdicts={isOver} />
+          <LazyLogPane showVerdicts={isOver} />
           {narrow ? question : null}
         </>
       }
@@ -130,12 +131,12 @@ function LevelPage({ className, level, isLost, player }: LevelProps & { readonly
   );
 }
 
-function YourStage() {
+function YourStage({ showVerdicts }: { readonly showVerdicts: boolean }) {
   const { app } = useTexts();
   const { stage } = useStageProps();
   return (
     <section className="story__stage challenge__stage" aria-label={app.regions.stage}>
-      <Stage {...stage} {...useUserServerMarker()} />
+      <Stage {...stage} {...useUserServerMarker()} showVerdicts={showVerdicts} />
     </section>
   );
 }

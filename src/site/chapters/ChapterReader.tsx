@@ -336,11 +336,11 @@ interface StoryStageProps {
 function StoryStage({ caption, words, unknown }: StoryStageProps) {
   const texts = useTexts();
   const { states, stage } = useStageProps();
-  const { servers: lit, disk } = useMemo(() => mentionsInCaption(caption), [caption]);
+  const named = useMemo(() => mentionsInCaption(caption), [caption]);
   return (
     <section className={`story__stage${states.length === 0 ? '' : ' has-groups'}`} aria-label={texts.app.regions.stage}>
       <RaftGroupChooser groups={states} />
-      <Stage {...stage} {...chapterStageProps(unknown, words)} lit={lit} disks={disk ? lit : undefined} />
+      <Stage {...stage} {...chapterStageProps(unknown, words)} named={named} />
     </section>
   );
 }

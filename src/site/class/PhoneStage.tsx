@@ -71,9 +71,9 @@ export function PhoneStageWithMarker({ server }: { readonly server: number }) {
   return (
     <>
       <div className="class__stage">
-        <Stage {...stage} {...useUserServerMarker(server)} />
+        <Stage {...stage} {...useUserServerMarker(server)} showVerdicts={false} />
       </div>
-      <LazyLogPane />
+      <LazyLogPane showVerdicts={false} />
     </>
   );
 }

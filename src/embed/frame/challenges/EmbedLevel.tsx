@@ -28,7 +28,7 @@ export function EmbedLevel({ embed, level, player }: LevelProps) {
   const next = LEVELS[LEVELS.indexOf(level) + 1];
   const stage = (
     <section className="embed__stage" aria-label={app.regions.stage}>
-      <EmbedCluster {...mark} />
+      <EmbedCluster {...mark} showVerdicts={turn.phase === 'over'} />
     </section>
   );
   return (

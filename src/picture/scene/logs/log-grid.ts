@@ -32,6 +32,9 @@ export interface LostCell {
 /** The least room for the term of a deleted entry, in pixels. */
 const LOST_HEIGHT = 14;
 const LOST_WIDTH = 24;
+const TEXT_HEIGHT = 10;
+/** It drops to the right, past the line of a comparison. */
+const LOST_SHIFT = 14;
 
 /** An older loss does not belong to the step that is shown. In microseconds. */
 const LOST_AT_REST = 40_000;
@@ -46,10 +49,12 @@ export function lostCells({ servers, echoes }: Frame, { cell, lane }: LogGrid, i
     return echo.entries.flatMap((entry) => {
       const place = cell(server, entry.index);
       if (place === null) return [];
-      const y = place.y + place.height + Math.min(4, lane - height);
-      // Between close rows it reaches into the cell above, and has to leave its text free.
-      const width = lane < LOST_HEIGHT ? Math.min(place.width - 2, LOST_WIDTH) : place.width - 2;
-      return { server, entry, opacity, box: { x: place.x + place.width - width, y, width, height } };
+      // Between close rows it reaches into both, and leaves their texts free; between closer ones it is only a tag.
+      const y = place.y + place.height + Math.min(4, (lane - height) / 2);
+      const isTag = place.height + lane < LOST_HEIGHT + TEXT_HEIGHT;
+      const width = isTag ? Math.min(place.width - 2, LOST_WIDTH) : place.width;
+      const x = place.x + place.width - width + (isTag ? 0 : Math.min(LOST_SHIFT, place.width * 0.2));
+      return { server, entry, opacity, box: { x, y, width, height } };
     });
   });
 }

@@ -15,6 +15,8 @@ export interface CaptionMentions {
   /** The caption mentions a disk, or a client. */
   readonly disk?: boolean;
   readonly client?: boolean;
+  /** It speaks of every log. */
+  readonly allLogs?: boolean;
 }
 
 export interface LogHighlights {
@@ -56,9 +58,9 @@ export function logHighlightsOf(
     ...(decision?.evidence?.type === 'lastEntries' ? [] : cellsOf(servers, indexes)),
     ...cellsOf(everybody, indexes.filter(isAboutAllCopies)),
     ...(decision === null ? [] : cellsOf(isCompared ? decisionParties(decision) : everybody, affected)),
-    // A server that is named without any of its entries.
-    ...others.flatMap((id) =>
-      cellsOf([id], indexes).length > 0 ? [] : cellsOf([id], range(1, frame.servers[id - 1].log.index)),
+    // Logs that are meant as a whole.
+    ...(named.allLogs ? everybody : others.filter((id) => cellsOf([id], indexes).length === 0)).flatMap((id) =>
+      cellsOf([id], range(1, frame.servers[id - 1].log.index)),
     ),
   ];
   const involved = [decision?.server ?? 0, ...[...lit, ...plain].map(({ server }) => server)];

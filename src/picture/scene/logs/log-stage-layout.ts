@@ -4,7 +4,8 @@ import type { LogIndex, ServerId } from '../../../engine/cluster-model';
 import type { BallotRow } from '../../../engine/trace/decision-evidence';
 import type { Frame, MessageView } from '../../../engine/trace/frame';
 import { clamp } from '../../../engine/utils';
-import { type BallotShape, ballotShape, MIN_PIP_RADIUS_FOR_DIGIT } from '../ballot-layout';
+import { ballotShape, MIN_PIP_RADIUS_FOR_DIGIT, type PlacedBallot } from '../ballot-layout';
+import { type ClientTraffic, clientSize, type PlacedClient } from '../client-traffic';
 import { boxAround, type FreeSpace } from '../free-space';
 import { type Box, type Curve, type Point, pointOnCurve, type Size } from '../geometry';
 import { arePartitioned } from '../time/timeline-lanes';
@@ -30,13 +31,15 @@ export interface LogStageLayout {
   readonly font: number;
 }
 
-const CELL = { width: 120, height: 56, least: 22, comfortable: 84 };
+const CELL = { width: 120, height: 56, twoLines: 38, withTerm: 47, least: 22, comfortable: 84 };
 /** Above the cells: the numbers of the columns. */
 const HEAD = 26;
 /** Below the rows: the client, and a verdict that finds no room among them. */
 const FOOT = 34;
 /** The most room between two rows, where verdicts and deleted entries stand. */
 const LANE = 46;
+/** A lane that holds a verdict of one line. */
+const LANE_FOR_VERDICT = 34;
 /** Half of a message beside the servers, which stays inside of the picture. */
 const GLYPH = 10;
 /** The widest gutter for messages, if the columns leave that much. */
@@ -51,13 +54,20 @@ const NARROW = 560;
  */
 export function layoutLogStage(size: Size, servers: number, from: LogIndex, to: LogIndex, least = 12): LogStageLayout {
   const rowPitch = clamp(Math.floor((size.height - HEAD - FOOT) / servers), 24, CELL.height + LANE);
-  const height = Math.round(rowPitch - clamp(rowPitch * 0.55 - 12, 5, LANE));
+  const lane = Math.max(rowPitch * 0.55 - 12, Math.min(LANE_FOR_VERDICT, rowPitch - CELL.twoLines));
+  const height = Math.round(rowPitch - clamp(lane, 5, LANE));
   const r = clamp(rowPitch * 0.31, 11, 27);
   const isNarrow = size.width < NARROW;
   const count = to - from + 1;
   const heading = 2 * r + (isNarrow ? 8 : 76);
   const spare = size.width - heading - count * (isNarrow ? CELL.comfortable * 0.7 : CELL.comfortable);
-  const gutter = clamp(spare, isNarrow ? r + GLYPH + 4 : 2.2 * r + GLYPH, Math.min(GUTTER, size.width / 4));
+  // Each follower's messages get their own arc, as long as the cells still say "term".
+  const needed = Math.min(servers * 17, size.width - heading - count * CELL.withTerm);
+  const gutter = clamp(
+    Math.max(spare, isNarrow ? 0 : needed),
+    isNarrow ? r + GLYPH + 4 : 2.2 * r + GLYPH,
+    Math.min(GUTTER, size.width / 4),
+  );
   const heads = gutter + r;
   const left = gutter + heading;
   const gap = clamp((size.width - left) / count / 12, 3, 10);
@@ -104,11 +114,7 @@ export function nextIndexMarkerBox(layout: LogStageLayout, id: ServerId, next: L
 }
 
 /** The votes of a candidate: below its term, or on phones at the start of the lane below its row. */
-export function ballotBox(
-  layout: LogStageLayout,
-  id: ServerId,
-  rows: readonly BallotRow[],
-): { shape: BallotShape; box: Box } {
+export function rowBallot(layout: LogStageLayout, id: ServerId, rows: readonly BallotRow[]): PlacedBallot {
   const { chips, heads, r, cell, rowPitch } = layout;
   const shape = ballotShape(
     rows,
@@ -116,12 +122,18 @@ export function ballotBox(
   );
   const { width, height } = shape;
   const top = rowTop(layout, id) + cell.height + 1;
-  return { shape, box: { x: heads + r * (chips === null ? 0.7 : 0.9), y: top, width, height } };
+  return { rows, shape, box: { x: heads + r * (chips === null ? 0.7 : 0.9), y: top, width, height } };
 }
 
 /** The client and what it asks or hears, below the gutter. */
-export function clientBox({ size, top, rowPitch, servers, font }: LogStageLayout): Box {
-  return { x: 2, y: Math.min(size.height - 27, top + servers * rowPitch + 2), width: font * 9.5, height: 25 };
+export function clientBelowLogs(layout: LogStageLayout, traffic: ClientTraffic): PlacedClient {
+  const { size, top, rowPitch, servers, heads, r } = layout;
+  const font = layout.font - 1;
+  const { width, height } = clientSize(traffic, font);
+  const box = { x: 2, y: Math.min(size.height - height - 2, top + servers * rowPitch + 2), width, height };
+  const y = rowMiddle(layout, traffic.server) - r * 0.6;
+  const way = { a: { x: 10, y: box.y }, control: { x: 2, y: y - r * 0.5 }, b: { x: heads - r - 1, y } };
+  return { ...traffic, font, box, way };
 }
 
 /** The rows after which the network is cut. */

@@ -1,8 +1,10 @@
 /** What the log stage shows while paused: a verdict, notes, and messages placed so that they cover neither. */
-import type { Command, ServerId } from '../../../engine/cluster-model';
-import type { BallotRow, DecisionView } from '../../../engine/trace/decision-evidence';
+import type { ServerId } from '../../../engine/cluster-model';
+import type { DecisionView } from '../../../engine/trace/decision-evidence';
 import type { Frame, ServerView } from '../../../engine/trace/frame';
 import type { VerdictTexts } from '../../../i18n/en/core/verdicts';
+import type { PlacedBallot } from '../ballot-layout';
+import type { PlacedClient } from '../client-traffic';
 import { type DecisionCardLayout, decisionSummaryOf, placeDecisionCard, violationSummaryOf } from '../decision-card';
 import { boxAround, centerOf, discBoxes, FreeSpace } from '../free-space';
 import type { Box, Point } from '../geometry';
@@ -11,8 +13,6 @@ import { placeNote, requestNoteText, type StageNote } from '../stage-notes';
 import { lostCells } from './log-grid';
 import type { CaptionMentions } from './log-highlights';
 import {
-  ballotBox,
-  clientBox,
   type LogFlight,
   type LogStageLayout,
   logStageFlights,
@@ -31,7 +31,8 @@ export interface PausedLogStageOptions {
   readonly decision: DecisionView | null;
   readonly breach: ViolationLocation | null;
   /** The ballot strip of each server; index 0 is S1. */
-  readonly ballots: readonly (readonly BallotRow[] | null)[];
+  readonly ballots: readonly (PlacedBallot | null)[];
+  readonly client: PlacedClient | null;
   /** The leader whose nextIndex is drawn, or null. */
   readonly leader: ServerView | null;
   readonly reducedMotion: boolean;
@@ -86,19 +87,19 @@ function subjectOf(layout: LogStageLayout, { decision, breach }: PausedLogStageO
 function fixedBoxes(
   frame: Frame,
   layout: LogStageLayout,
-  { decision, ballots, leader, named }: PausedLogStageOptions,
+  { decision, ballots, leader, client }: PausedLogStageOptions,
 ): Box[] {
   const grid = logStageGrid(layout);
   const { from, to, r, chips, left, size, top } = layout;
   const columns = Array.from({ length: to - from + 1 }, (_, i) => from + i);
   const ofServers = frame.servers.flatMap(({ id, log }) => {
     const head = headOf(layout, id);
-    const rows = ballots[id - 1];
+    const ballot = ballots[id - 1];
     const next = leader === null || leader.id === id ? 0 : (leader.nextIndex?.[id] ?? 0);
     return [
       ...discBoxes(head, r),
       ...(chips === null ? [] : [boxAround({ x: chips, y: head.y }, 60, 20)]),
-      ...(rows ? [ballotBox(layout, id, rows).box] : []),
+      ...(ballot ? [ballot.box] : []),
       ...(next > 0 ? [nextIndexMarkerBox(layout, id, next)] : []),
       ...columns.flatMap((index) => (entryAtIndex(log, index) && grid.cell(id, index)) ?? []),
     ];
@@ -109,7 +110,7 @@ function fixedBoxes(
     ...refusedCells(frame).flatMap(({ server, index }) => grid.cell(server, index) ?? []),
     ...lostCells(frame, grid, true).map(({ box }) => box),
     ...(decision === null ? [] : comparisonBoxes(layout, decision)),
-    ...(named.client && clientTraffic(frame) !== null ? [clientBox(layout)] : []),
+    ...(client === null ? [] : [client.box]),
   ];
 }
 
@@ -118,7 +119,7 @@ function comparisonBoxes(layout: LogStageLayout, { server, asker, evidence }: De
   if (asker === null || (evidence?.type !== 'slot' && evidence?.type !== 'lastEntries')) return [];
   const [own, theirs] = [server, asker].map((id) => logStageGrid(layout).cell(id, evidence.theirs.index));
   if (own === null || theirs === null) return [];
-  return [own, { x: own.x, y: Math.min(own.y, theirs.y), width: 22, height: Math.abs(own.y - theirs.y) + own.height }];
+  return [own, { x: own.x, y: Math.min(own.y, theirs.y), width: 18, height: Math.abs(own.y - theirs.y) + own.height }];
 }
 
 /** How far a server could commit, if it knew what others know. */
@@ -157,24 +158,4 @@ function serverNotes(
     ...notes,
     ...placeNote(space, plain(texts.next(labelled)), centerOf(nextIndexMarkerBox(layout, labelled, next)), 16),
   ];
-}
-
-/** What goes on between a client and a server. */
-export interface ClientTraffic {
-  readonly server: ServerId;
-  /** The request, until a reply is on its way. */
-  readonly command: Command | null;
-  readonly reply: Frame['replies'][number]['answer'] | null;
-}
-
-/** The latest reply on its way to a client, else the latest request that waits for one; null if there is neither. */
-export function clientTraffic({ replies, clients }: Frame): ClientTraffic | null {
-  const reply = replies.at(-1);
-  if (reply !== undefined) return { server: reply.from, command: null, reply: reply.answer };
-  const [latest] = clients
-    .flatMap(({ id, pending }) => pending.map((one) => ({ ...one, client: id })))
-    .sort((a, b) => b.invokedAt - a.invokedAt);
-  if (latest === undefined) return null;
-  const { target, client, serial, operation } = latest;
-  return { server: target, command: { type: 'client', client, serial, oldest: serial, operation }, reply: null };
 }

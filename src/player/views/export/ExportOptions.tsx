@@ -153,7 +153,7 @@ function Pictures({ studio, address }: PicturesProps) {
         broken: broken === null ? '' : violationSentence(broken, notes),
         foot: place === '' ? shown : `${shown}&t=${formatLinkTime(time)}`,
       };
-      return studio.current?.draw(frame, caption) ?? Promise.resolve('');
+      return studio.current?.draw(frame, broken, caption) ?? Promise.resolve('');
     };
   };
   const draw = async () => {

@@ -1,3 +1,4 @@
+import type { Violation } from '../../../engine/invariants/safety-property';
 import type { Frame, ServerView } from '../../../engine/trace/frame';
 import { useTexts } from '../../../i18n';
 import { termClass } from '../../../picture/canvas/canvas-styles';
@@ -20,23 +21,27 @@ import {
   storedAt,
   votersBefore,
 } from '../../../picture/scene/logs/log-table-layout';
-import { shownDecision } from '../../../picture/scene/shown-decision';
+import { shownDecision, violationLocationOf } from '../../../picture/scene/shown-decision';
 import { RoleBadge } from '../../../picture/stage/badges';
 
 interface LogPictureProps {
   readonly frame: Frame;
+  /** The violation that the run has reached by now. */
+  readonly broken?: Violation<string> | null;
   readonly width: number;
   readonly height: number;
 }
 
 /** The logs as a standalone drawing. Committed entries are solid, others dashed, and struck out if aborted. */
-export function LogExportSvg({ frame, width, height }: LogPictureProps) {
+export function LogExportSvg({ frame, broken = null, width, height }: LogPictureProps) {
   const { servers } = frame;
   const pledged = useTexts().own?.pledge ?? '';
   const layout = logLayout(width, height, servers.length, false, 0, false, pledged);
   const last = longestLogIndex(frame);
   const keep = Math.min(indexToShow(servers, layout.room), maxFirstIndex(last, layout.room));
   const columns = logColumns({ last, room: layout.room, start: null, keep, focus: null });
+  const breach = violationLocationOf(broken, frame);
+  const decision = breach === null ? shownDecision(frame, null) : null;
   return (
     <svg className="log-picture" width={width} height={height} aria-hidden="true">
       {pledged === '' ? null : (
@@ -57,7 +62,7 @@ export function LogExportSvg({ frame, width, height }: LogPictureProps) {
       {servers.map((server) => (
         <Row key={server.id} server={server} layout={layout} columns={columns} frame={frame} />
       ))}
-      <LogEvidence frame={frame} grid={tableGrid(layout, columns)} decision={shownDecision(frame, null)} isResting />
+      <LogEvidence frame={frame} grid={tableGrid(layout, columns)} decision={decision} breach={breach} isResting />
     </svg>
   );
 }

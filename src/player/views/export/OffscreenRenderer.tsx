@@ -1,4 +1,5 @@
 import { type Ref, useImperativeHandle, useLayoutEffect, useRef, useState } from 'react';
+import type { Violation } from '../../../engine/invariants/safety-property';
 import type { Frame } from '../../../engine/trace/frame';
 import { useTexts } from '../../../i18n';
 import { cloneWithInlineStyles } from '../../../picture/stage/inline-styles';
@@ -27,11 +28,12 @@ export interface ExportCaption {
 
 export interface OffscreenRendererHandle {
   /** Renders a frame as an SVG file in the current theme, one at a time. */
-  draw(frame: Frame, caption: ExportCaption): Promise<string>;
+  draw(frame: Frame, broken: Violation<string> | null, caption: ExportCaption): Promise<string>;
 }
 
 interface Shot {
   readonly frame: Frame;
+  readonly broken: Violation<string> | null;
   readonly caption: ExportCaption;
   readonly done: (file: string) => void;
 }
@@ -42,19 +44,27 @@ export function OffscreenRenderer({ ref }: { readonly ref: Ref<OffscreenRenderer
   const box = useRef<HTMLDivElement>(null);
   const [shot, setShot] = useState<Shot | null>(null);
   useImperativeHandle(ref, () => ({
-    draw: (frame, caption) => new Promise((done) => setShot({ frame, caption, done })),
+    draw: (frame, broken, caption) => new Promise((done) => setShot({ frame, broken, caption, done })),
   }));
   useLayoutEffect(() => {
     if (shot === null || box.current === null) return;
     shot.done(fileOf(box.current));
   }, [shot]);
   if (shot === null) return null;
-  const { frame, caption } = shot;
+  const { frame, broken, caption } = shot;
   return (
     <div ref={box} className="studio" aria-hidden="true" inert>
       <Words caption={caption} />
-      <Stage key={frame.time} source={staticFrameSource(frame)} texts={stage} size={STAGE} paused reducedMotion />
-      <LogExportSvg frame={frame} {...LOGS} />
+      <Stage
+        key={frame.time}
+        source={staticFrameSource(frame)}
+        texts={stage}
+        size={STAGE}
+        broken={broken}
+        paused
+        reducedMotion
+      />
+      <LogExportSvg frame={frame} broken={broken} {...LOGS} />
     </div>
   );
 }

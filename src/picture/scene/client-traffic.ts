@@ -1,0 +1,48 @@
+/** What a client asks or hears, for the ring and the logs. */
+import type { ServerId } from '../../engine/cluster-model';
+import type { Frame } from '../../engine/trace/frame';
+import type { VerdictTexts } from '../../i18n/en/core/verdicts';
+import { type Box, type Curve, estimateTextWidth, type Size } from './geometry';
+import { logCommandLabel } from './logs/entry-labels';
+
+export interface ClientTraffic {
+  readonly server: ServerId;
+  /** "Client: x←1", or "Client: ask S1". */
+  readonly text: string;
+  readonly isReply: boolean;
+}
+
+export interface PlacedClient extends ClientTraffic {
+  readonly font: number;
+  readonly box: Box;
+  /** From the client to the server. */
+  readonly way: Curve;
+}
+
+/**
+ * The latest reply on its way to a client, else the latest request that waits for one; null if there is neither.
+ *
+ * @param only looks at this server alone
+ */
+export function clientTraffic({ replies, clients }: Frame, texts: VerdictTexts, only?: ServerId): ClientTraffic | null {
+  const isMeant = (server: ServerId) => only === undefined || server === only;
+  const reply = replies.findLast(({ from }) => isMeant(from));
+  if (reply !== undefined) {
+    const { answer, from } = reply;
+    const heard = answer.type === 'redirect' ? texts.clientRedirect(answer.leader) : texts.clientDone;
+    return { server: from, text: texts.withReason(texts.client, heard), isReply: true };
+  }
+  const [latest] = clients
+    .flatMap(({ id, pending }) => pending.map((one) => ({ ...one, client: id })))
+    .filter(({ target }) => isMeant(target))
+    .sort((a, b) => b.invokedAt - a.invokedAt);
+  if (latest === undefined) return null;
+  const { target, client, serial, operation } = latest;
+  const asked = logCommandLabel({ type: 'client', client, serial, oldest: serial, operation }, texts.noop);
+  return { server: target, text: texts.withReason(texts.client, asked), isReply: false };
+}
+
+export const clientSize = ({ text }: ClientTraffic, font: number): Size => ({
+  width: estimateTextWidth(text, font) + 14,
+  height: font + 10,
+});

@@ -1,0 +1,29 @@
+import { memo } from 'react';
+import type { ServerId } from '../../engine/cluster-model';
+import type { QuorumCount } from '../../engine/trace/decision-evidence';
+import type { PlacedBallot } from '../scene/ballot-layout';
+import { DIMMED_SERVER_OPACITY } from '../scene/dimming';
+import { centerOf } from '../scene/free-space';
+import type { ServerModel } from './useStageStructure';
+import { VoteTally } from './VoteTally';
+
+interface ServerBallotProps {
+  readonly server: Pick<ServerModel, 'id' | 'role'>;
+  readonly ballot: PlacedBallot | null;
+  readonly faint?: boolean;
+  /** Voters that another leader has counted, too. */
+  readonly doubled?: readonly ServerId[];
+}
+
+/** What a server counts. It stands outside of `[data-server]`, where scripts would take the voters for its numbers. */
+export const ServerBallot = memo(function Ballot({ server: { id, role }, ballot, faint, doubled }: ServerBallotProps) {
+  if (ballot === null) return null;
+  const { rows, shape, box } = ballot;
+  const isJoint = role === 'leader' && rows.length > 1;
+  const kind: QuorumCount['of'] = isJoint ? 'copies' : role === 'precandidate' ? 'prevotes' : 'votes';
+  return (
+    <g data-ballot={id} opacity={faint ? DIMMED_SERVER_OPACITY : undefined}>
+      <VoteTally rows={rows} kind={kind} shape={shape} {...centerOf(box)} doubled={doubled} />
+    </g>
+  );
+});
