@@ -2,7 +2,15 @@
 
 import type { MessageSymbol, Role } from '../cluster-model';
 import { type ProofStep, proofStep, type Violation } from '../invariants/safety-property';
-import { copyCluster, createCluster, createRunningHost, digestCluster, type Host, type SimulatedCluster } from '../sim';
+import {
+  copyCluster,
+  createCluster,
+  createRunningHost,
+  digestCluster,
+  type Host,
+  type SimulatedCluster,
+  type Transition,
+} from '../sim';
 import type { AnySafetyMonitor, ProtocolKit } from '../trace/protocol-kit';
 import type { TraceObserver } from '../trace/trace-observer';
 import { displayLogView } from './display-log';
@@ -43,6 +51,9 @@ export function createProtocolKit<P extends NonRaftTypes>(definition: ProtocolDe
     role: ROLES[definition.factsOf(host, cluster).look],
     currentTerm: numberOf?.(host) ?? 0,
   });
+  // Only on a message: what a crash wipes out is no decision.
+  const deletedIn = ({ before, after, flight }: Transition<P>) =>
+    flight && before && after ? definition.deletedIn?.(before, after) : undefined;
   return {
     id,
     promisesOf: ({ config }) => definition.createChecks(config.servers).map((check) => check.id),
@@ -99,7 +110,15 @@ export function createProtocolKit<P extends NonRaftTypes>(definition: ProtocolDe
       const candidate = definition.candidateIn?.(message);
       return { mark, positive: ANSWERS[mark] ?? null, terms: mark === 'append' ? ONE : NONE, candidate };
     },
-    decisionOf: definition.decisionOf,
+    deletedIn,
+    decisionOf: (transition, view) => {
+      const deleted = deletedIn(transition) ?? [];
+      const decision = definition.decisionOf?.(transition, view) ?? null;
+      // A new leader that takes another's log has counted; the loss is drawn beside that.
+      if (deleted.length === 0 || decision?.evidence?.type === 'count') return decision;
+      const question = { type: 'overwrite', from: deleted[0].index, to: deleted[deleted.length - 1].index } as const;
+      return { question, answer: 'yes', evidence: { type: 'leaderLacks' } };
+    },
     isMinor: definition.isMinor,
     awaits: definition.awaits,
   };

@@ -1,5 +1,6 @@
 /** Converts a server's stored state to a log for display. Cached, because instants of a run share most of it. */
 import { appendToLog, EMPTY_LOG, type Entry, type Log } from '../cluster-model';
+import { logTruncation } from '../trace/explain/server-changes';
 import type { ProtocolServerView, StoredStateView } from '../trace/frame';
 
 /** A field of the table that shows what the servers have stored. */
@@ -64,6 +65,18 @@ export function createDisplayLogs<Element extends Linked<Element>>(
     );
   };
 }
+
+/** The entries of a list that has lost its end, as `logOf` shows them. */
+export function droppedEntries<Element extends Linked<Element>>(
+  logOf: (last: Element | null) => Log,
+  before: Element | null,
+  after: Element | null,
+): readonly Entry[] {
+  if (before === null || before === after || before === after?.previous) return NO_ENTRIES;
+  return logTruncation({ before: { log: logOf(before) }, after: { log: logOf(after) } })?.lost ?? NO_ENTRIES;
+}
+
+const NO_ENTRIES: readonly Entry[] = [];
 
 /** What a view shows of a log. */
 export function displayLogView(log: Log): Pick<ProtocolServerView, 'log' | 'durable' | 'commitIndex' | 'stored'> {

@@ -1,6 +1,6 @@
 /** The definition of a non-Raft protocol, and how its runs are simulated. */
 
-import type { Log, MessageSymbol, ServerId } from '../cluster-model';
+import type { Entry, Log, MessageSymbol, ServerId } from '../cluster-model';
 import type { ProofStep } from '../invariants/safety-property';
 import type {
   CreateProtocol,
@@ -59,6 +59,8 @@ export interface ProtocolDefinition<P extends NonRaftTypes> {
   factsOf(host: Host<P>, cluster: SimulatedCluster<P>): ServerAppearance;
   /** What a server decided, and what it compared or counted. */
   readonly decisionOf?: ProtocolKit<P>['decisionOf'];
+  /** The entries that a server gave up for those of its leader, between two of its states. */
+  deletedIn?(before: P['summary'], after: P['summary']): readonly Entry[];
   /** Its number: the latest ballot, view or epoch that it knows. */
   numberOf?(host: Host<P>): number;
   /** What a server has stored. */

@@ -72,4 +72,46 @@ describe('other protocols', () => {
     const { run, moment } = protocolScenario(protocol, scenarioPlansOf(protocol)[0].id);
     expect(decisionsIn(run, moment / 1000 + 300).map(inWords)).toContainEqual(expect.stringMatching(said));
   });
+
+  const runsOf = (protocol: 'zab' | 'viewstamped-replication') =>
+    scenarioPlansOf(protocol).map(({ id }) => protocolScenario(protocol, id));
+
+  test('Viewstamped Replication shows each step of a view change and of a recovery', () => {
+    const all = runsOf('viewstamped-replication').flatMap(({ run, moment }) => decisionsIn(run, moment / 1000 + 900));
+    expect(all.map(inWords)).toEqual(
+      expect.arrayContaining([
+        'S3 calls for view 1: my timer ran out',
+        'S2 calls for view 1: S3’s view 1 > my 0',
+        'S3 hands in its log for view 1: 2 of 3 call for it',
+        'S2 cannot start view 1 yet: 1 of 3, needs 2',
+        'S2 starts view 1: 2 of 3 logs',
+        'S3 enters view 1: S2’s view 1 = my 1',
+        'S2 may not take part yet: 1 of 3, needs 2',
+        'S2 has recovered: 2 of 3 answers',
+      ]),
+    );
+  });
+
+  test('Zab counts the votes of an election', () => {
+    const all = runsOf('zab').flatMap(({ run, moment }) => decisionsIn(run, moment / 1000 + 300));
+    const elections = all.filter(({ question }) => question.type === 'lead').map(inWords);
+    expect(elections).not.toEqual([]);
+    for (const said of elections) expect(said).toMatch(/^S\d is elected: ([23] of 3|[345] of 5) votes$/);
+  });
+
+  test.each(['zab', 'viewstamped-replication'] as const)('%s shows the entries that a server gives up', (protocol) => {
+    const losses = runsOf(protocol).flatMap(({ run, moment }) =>
+      decisionsIn(run, moment / 1000 + 900)
+        .filter(({ question }) => question.type === 'overwrite')
+        .map((decision) => ({ decision, trace: createTrace(run) })),
+    );
+    expect(losses).not.toEqual([]);
+    for (const { decision, trace } of losses) {
+      const { server, at } = decision;
+      expect(inWords(decision)).toMatch(/^S\d deletes its entr.*: not in S\d’s log$/);
+      const echo = frameAt(trace, at).echoes.findLast((one) => one.type === 'truncate' && one.server === server);
+      const { command } = frameAt(trace, at - 1).servers[server - 1].log;
+      expect(echo?.type === 'truncate' && echo.entries.at(-1)?.command).toEqual(command);
+    }
+  });
 });

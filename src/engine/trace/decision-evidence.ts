@@ -31,13 +31,15 @@ export type DecisionQuestion =
   | { readonly type: 'overwrite'; readonly from: LogIndex; readonly to: LogIndex }
   /** Whether an entry is committed, or the value of a slot chosen. */
   | { readonly type: 'commit' | 'choose'; readonly index: LogIndex }
+  /** Whether to ask for a view, to send its log to that view's primary, to start the view, or to enter it. */
+  | { readonly type: 'callView' | 'sendLog' | 'startView' | 'enterView'; readonly view: number }
   | { readonly type: 'stepBack'; readonly follower: ServerId }
   | { readonly type: 'redirect'; readonly leader: ServerId | null }
-  | { readonly type: 'stepDown' | 'promise' | 'accept' | 'propose' | 'prepare' | 'transaction' };
+  | { readonly type: 'stepDown' | 'promise' | 'accept' | 'propose' | 'prepare' | 'transaction' | 'lead' | 'recover' };
 
 export interface QuorumCount {
   readonly type: 'count';
-  readonly of: 'votes' | 'prevotes' | 'copies' | 'promises';
+  readonly of: 'votes' | 'prevotes' | 'copies' | 'promises' | 'calls' | 'logs' | 'answers';
   /** A row for each deciding configuration. */
   readonly rows: readonly BallotRow[];
   /** Set if there are enough copies, but the entry is of another term than the leader. */
@@ -63,7 +65,7 @@ export type DecisionEvidence =
   /** What the asker said: it has committed up to an index, or has no match there. */
   | { readonly type: 'committed' | 'mismatch'; readonly index: LogIndex }
   | { readonly type: 'leads'; readonly term: Term }
-  | { readonly type: 'timeout' | 'hearsLeader' | 'notLeader' | 'noQuorum' | 'locked' };
+  | { readonly type: 'timeout' | 'hearsLeader' | 'notLeader' | 'noQuorum' | 'locked' | 'leaderLacks' };
 
 export interface ProtocolDecision {
   readonly question: DecisionQuestion;

@@ -219,6 +219,8 @@ function addEchoes(
   }
   if (before.role !== after.role) echoes.push({ type: 'role', age, seq, server, from: before.role, to: after.role });
   if (before.log !== after.log) addLogEchoes(echoes, transition, server, age);
+  const deleted = kit.deletedIn?.(transition);
+  if (deleted?.length) echoes.push({ type: 'truncate', age, seq, server, entries: deleted });
   const committed = commitChange(transition);
   if (committed !== null) echoes.push({ type: 'commit', age, seq, server, from: committed.from, to: committed.to });
 }

@@ -1,6 +1,6 @@
 /** All that the layers above the engine may ask of a protocol. */
 
-import type { Role, ServerId } from '../cluster-model';
+import type { Entry, Role, ServerId } from '../cluster-model';
 import type { HistoryChecker } from '../invariants/linearizability';
 import type { CheckedCounts, Violation } from '../invariants/safety-property';
 import type {
@@ -37,6 +37,8 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
    * @param view that server now, which may be a little later
    */
   decisionOf?(transition: Transition<P>, view: ProtocolServerView): ProtocolDecision | null;
+  /** The entries that a server deleted, for protocols whose transitions carry no `log`. */
+  deletedIn?(transition: Transition<P>): readonly Entry[] | undefined;
   /** Whether clients write by themselves in a new cluster. Otherwise it rests until somebody writes. */
   readonly clientsWrite?: boolean;
   /** Whether a new cluster starts in a way that is easy to follow. Default: always. */

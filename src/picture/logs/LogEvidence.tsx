@@ -84,7 +84,7 @@ export function LostEntry({ term, texts, box, opacity }: LostEntryProps) {
     <g className={`log-evidence__lost ${termClass(term)}`} opacity={opacity}>
       <rect {...box} rx={3} />
       <text x={pathNumber(x)} y={pathNumber(y + font * 0.35)} fontSize={font}>
-        {fitting(texts, box.width - 8, font)}
+        {fitting(texts, box.width - 4, font)}
       </text>
       <path
         d={`M${pathNumber(box.x - 1)} ${pathNumber(box.y + box.height - 2)}l${pathNumber(box.width + 2)} ${pathNumber(4 - box.height)}`}

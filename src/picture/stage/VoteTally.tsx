@@ -19,6 +19,9 @@ interface BallotProps {
 const LOOKS: Record<QuorumCount['of'], string> = {
   votes: '',
   promises: '',
+  calls: '',
+  logs: '',
+  answers: 'is-provisional',
   prevotes: 'is-provisional',
   copies: 'is-copies',
 };

@@ -22,7 +22,7 @@ const PointedLegend = lazyComponent<object>(
   [DIALOG_TEXTS],
 );
 
-export interface StagePaneProps extends CutMode {
+export interface StagePaneProps extends CutMode, Pick<StageProps, 'showVerdicts'> {
   readonly onMenu: (menu: StageContextMenuState) => void;
   /** Lectures have the tools above the stage. */
   readonly hasTools?: boolean;
@@ -31,7 +31,7 @@ export interface StagePaneProps extends CutMode {
 }
 
 /** The ring of servers, with the network tools above it. */
-export function StagePane({ cutting, onCutting, onMenu, hasTools = true, taken = null }: StagePaneProps) {
+export function StagePane({ cutting, onCutting, onMenu, hasTools = true, taken = null, showVerdicts }: StagePaneProps) {
   const store = useAppStore();
   const texts = useTexts();
   const { lecture } = usePageLayout();
@@ -66,6 +66,7 @@ export function StagePane({ cutting, onCutting, onMenu, hasTools = true, taken =
           <Stage
             {...stage}
             named={named}
+            showVerdicts={showVerdicts}
             onMenu={openMenu}
             mode={cutting ? 'cut' : 'select'}
             onCut={(groups) => {

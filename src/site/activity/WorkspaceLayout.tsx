@@ -26,6 +26,8 @@ export function WorkspaceLayout({ className, page = 'write', title, children }: 
   // A panel would stay open over the next editor.
   useEffect(() => () => store.showPanel(null), [store]);
   const narrow = usePageLayout().form === 'narrow';
+  // A class makes the decisions itself.
+  const showVerdicts = page !== 'class';
   return (
     <ActivityFrame
       className={`${className} learn--logs write`}
@@ -39,10 +41,16 @@ export function WorkspaceLayout({ className, page = 'write', title, children }: 
       }
       pictures={
         <>
-          <StagePane cutting={cutting} onCutting={setCutting} onMenu={setMenu} hasTools={false} />
+          <StagePane
+            cutting={cutting}
+            onCutting={setCutting}
+            onMenu={setMenu}
+            hasTools={false}
+            showVerdicts={showVerdicts}
+          />
           <LazyExplanationPane brief />
           <MobileToolbar cutting={cutting} onCutting={setCutting} />
-          <LazyLogPane />
+          <LazyLogPane showVerdicts={showVerdicts} />
         </>
       }
       line={<TimePane low={!narrow} hasDiagram={false} />}

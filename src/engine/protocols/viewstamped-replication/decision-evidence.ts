@@ -1,8 +1,9 @@
-/** Reads from a transition which views a replica compared, or which copies a primary counted. */
+/** Reads from a transition which views a replica compared, or whose copies, logs or answers it counted. */
+import type { ServerId } from '../../cluster-model';
 import type { Transition } from '../../sim';
-import { compareNumbers, type ProtocolDecision, quorumCountOf } from '../../trace/decision-evidence';
+import { compareNumbers, type ProtocolDecision, type QuorumCount, quorumCountOf } from '../../trace/decision-evidence';
 import type { ProtocolServerView } from '../../trace/frame';
-import { opNumberOf, type ViewstampedTypes } from './server';
+import { opNumberOf, type ViewstampedTypes, withoutPreCrashMessages } from './server';
 
 export function viewstampedDecisionOf(
   transition: Transition<ViewstampedTypes>,
@@ -18,6 +19,8 @@ export function viewstampedDecisionOf(
       evidence: compareNumbers('view', packet.view, before.view),
     };
   }
+  const change = viewChangeDecisionOf(transition, view);
+  if (change !== null) return change;
   const isReply = packet?.type === 'PrepareOk' && after.prepared !== before.prepared;
   const index = isReply ? packet.op : rules.includes('advanceOp') ? opNumberOf(after.entries) : 0;
   if (index === 0) return null;
@@ -27,4 +30,48 @@ export function viewstampedDecisionOf(
     answer: after.commit >= index ? 'yes' : 'open',
     evidence: quorumCountOf('copies', view.configuration, holders),
   };
+}
+
+/** The steps of a view change, and of a recovery. */
+function viewChangeDecisionOf(
+  { server, before, after, rules, flight }: Transition<ViewstampedTypes>,
+  { configuration }: ProtocolServerView,
+): ProtocolDecision | null {
+  if (server === null || before === null || after === null) return null;
+  const { view } = after;
+  const packet = flight?.packet;
+  if (rules.includes('startViewChange')) {
+    return { question: { type: 'callView', view }, answer: 'open', evidence: { type: 'timeout' } };
+  }
+  if (packet === undefined || !('view' in packet)) return null;
+  const count = (of: QuorumCount['of'], ids: readonly ServerId[]) => quorumCountOf(of, configuration, ids);
+  // A server empties its lists when they are complete, so a count is what it had before, and this message.
+  const { doViewChanges, responses } = before.counted;
+  const senders = (messages: Parameters<typeof withoutPreCrashMessages>[0]) =>
+    (rules.includes('ignoreForgotten') ? withoutPreCrashMessages(messages) : messages).map(({ from }) => from);
+  if (packet.type === 'RecoveryResponse' && after.counted.responses !== responses) {
+    const evidence = count('answers', senders([...responses, packet]));
+    return { question: { type: 'recover' }, answer: rules.includes('recovered') ? 'yes' : 'open', evidence };
+  }
+  if (rules.includes('startView')) {
+    const logs = [...(view === before.view ? doViewChanges : []), ...(packet.type === 'DoViewChange' ? [packet] : [])];
+    return {
+      question: { type: 'startView', view },
+      answer: 'yes',
+      evidence: count('logs', [server, ...senders(logs)]),
+    };
+  }
+  if (rules.includes('doViewChange')) {
+    const evidence = count('calls', [server, ...after.counted.startViewChanges]);
+    return { question: { type: 'sendLog', view }, answer: 'yes', evidence };
+  }
+  if (rules.includes('joinViewChange')) {
+    return { question: { type: 'callView', view }, answer: 'yes', evidence: compareNumbers('view', view, before.view) };
+  }
+  if (after.phase === 'viewChange' && after.counted.doViewChanges !== doViewChanges) {
+    const evidence = count('logs', senders(after.counted.doViewChanges));
+    return { question: { type: 'startView', view }, answer: 'open', evidence };
+  }
+  if (!rules.includes('enterView')) return null;
+  return { question: { type: 'enterView', view }, answer: 'yes', evidence: compareNumbers('view', view, before.view) };
 }

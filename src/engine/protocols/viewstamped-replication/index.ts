@@ -1,7 +1,7 @@
 import type { ServerId } from '../../cluster-model';
 import type { Host, SimulatedCluster } from '../../sim';
 import { createProtocolKit } from '../create-kit';
-import { createDisplayLogs } from '../display-log';
+import { createDisplayLogs, droppedEntries } from '../display-log';
 import type { ProtocolDefinition, ServerAppearance } from '../protocol-definition';
 import { viewstampedDecisionOf } from './decision-evidence';
 import { createViewstampedReplication } from './protocol';
@@ -42,6 +42,7 @@ export const VIEWSTAMPED_REPLICATION: ProtocolDefinition<ViewstampedTypes> = {
   factsOf: (host, { hosts }) => factsOf(host, hosts.length),
   numberOf: ({ server }) => server.view,
   logOf: ({ server: { log, commit } }) => logOf(log, ({ op }) => op > commit),
+  deletedIn: (before, after) => droppedEntries(logOf, before.entries, after.entries),
   marks: {
     Prepare: 'append',
     PrepareOk: 'success',

@@ -413,7 +413,8 @@ class ViewstampedReplicationProtocol extends ProtocolBase<ViewstampedTypes> impl
   summary({ status, server }: Node): ReplicaSummary {
     const { status: phase, view, log: entries, commit, prepared, startViewChanges, doViewChanges, responses } = server;
     const heard = startViewChanges.length + doViewChanges.length + responses.length;
-    return { status, phase, view, entries, commit, prepared, heard };
+    const counted = { startViewChanges, doViewChanges, responses };
+    return { status, phase, view, entries, commit, prepared, heard, counted };
   }
 
   // Shorthands.

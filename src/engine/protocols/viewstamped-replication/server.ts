@@ -189,6 +189,7 @@ export interface ReplicaSummary extends Pick<ViewstampedReplica, 'view' | 'commi
   readonly entries: ViewstampedEntry | null;
   /** How many have asked for a new view, sent it their log, or answered its recovery. */
   readonly heard: number;
+  readonly counted: Pick<ViewstampedReplica, 'startViewChanges' | 'doViewChanges' | 'responses'>;
 }
 
 export const createReplica = (clock: number): ViewstampedReplica => ({

@@ -2,7 +2,7 @@
 import type { Transition } from '../../sim';
 import { compareNumbers, type ProtocolDecision, quorumCountOf } from '../../trace/decision-evidence';
 import type { ProtocolServerView } from '../../trace/frame';
-import { formatZxid, lastZxidOf, transactionsUpTo, type ZabTypes, type ZabVote } from './server';
+import { formatZxid, isSameVote, lastZxidOf, transactionsUpTo, type ZabTypes, type ZabVote } from './server';
 
 export function zabDecisionOf(transition: Transition<ZabTypes>, view: ProtocolServerView): ProtocolDecision | null {
   const { server, before, after, rules, flight } = transition;
@@ -10,6 +10,11 @@ export function zabDecisionOf(transition: Transition<ZabTypes>, view: ProtocolSe
   if (server === null || before === null || after === null) return null;
   if (rules.includes('quorumLost')) {
     return { question: { type: 'stepDown' }, answer: 'no', evidence: { type: 'noQuorum' } };
+  }
+  if (rules.includes('elected')) {
+    const voters = before.counted.votes.flatMap((vote) => (isSameVote(vote, before.counted) ? vote.from : []));
+    const evidence = quorumCountOf('votes', view.configuration, [server, ...voters]);
+    return { question: { type: 'lead' }, answer: 'yes', evidence };
   }
   if (packet?.type === 'Notification' && rules.includes('betterVote')) {
     const question = { type: 'vote', candidate: packet.leader, isPreVote: false } as const;

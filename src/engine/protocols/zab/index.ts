@@ -1,7 +1,7 @@
 import type { ServerId } from '../../cluster-model';
 import type { Host, SimulatedCluster } from '../../sim';
 import { createProtocolKit } from '../create-kit';
-import { createDisplayLogs } from '../display-log';
+import { createDisplayLogs, droppedEntries } from '../display-log';
 import type { ProtocolDefinition, ServerAppearance } from '../protocol-definition';
 import { zabDecisionOf } from './decision-evidence';
 import { createZab } from './protocol';
@@ -53,6 +53,7 @@ export const ZAB: ProtocolDefinition<ZabTypes> = {
   numberOf: ({ server: { state, phase, acceptedEpoch } }) =>
     state === 'leading' && phase !== 'broadcast' ? 0 : acceptedEpoch,
   logOf: ({ server: { history, delivered } }) => logOf(history, ({ zxid }) => zxid > lastZxidOf(delivered)),
+  deletedIn: (before, after) => droppedEntries(logOf, before.history, after.history),
   pledgeOf: ({ server }) => server.acceptedEpoch,
   marks: {
     Notification: 'vote',

@@ -10,6 +10,7 @@ import {
   type FollowerInfo,
   formatZxid,
   isBetterVote,
+  isSameVote,
   lastZxidOf,
   type NewEpoch,
   type NewLeader,
@@ -182,7 +183,7 @@ class ZabProtocol extends ProtocolBase<ZabTypes> implements Protocol<ZabTypes> {
   /** An interval has passed without a better vote. */
   private settle(host: Node): void {
     const { server, id } = host;
-    const agreeing = server.votes.filter((ballot) => agrees(ballot, server));
+    const agreeing = server.votes.filter((ballot) => isSameVote(ballot, server));
     if (!this.isMajority(agreeing.length + 1)) {
       this.world.rule('tooFewAgree');
       this.notifyAll(host);
@@ -530,7 +531,7 @@ class ZabProtocol extends ProtocolBase<ZabTypes> implements Protocol<ZabTypes> {
     const { state, phase, vote, acceptedEpoch, currentEpoch, history, delivered, followers } = server;
     const leader = state === 'looking' ? null : vote.leader;
     const isElect = state === 'leading' && phase !== 'broadcast';
-    const counted = { vote, followers };
+    const counted = { vote, round: server.round, votes: server.votes, followers };
     return { status, isElect, state, phase, leader, acceptedEpoch, currentEpoch, history, delivered, counted };
   }
 
@@ -539,12 +540,6 @@ class ZabProtocol extends ProtocolBase<ZabTypes> implements Protocol<ZabTypes> {
   private replace(server: ZabServer, follower: ZabFollowerProgress): void {
     server.followers = server.followers.map((each) => (each.id === follower.id ? follower : each));
   }
-}
-
-/** Whoever has settled on the same vote in the same election still counts. Otherwise the last of a majority is left out. */
-function agrees({ state, round, leader, epoch, zxid }: ReceivedVote, { vote, round: own }: ZabServer): boolean {
-  if (leader !== vote.leader) return false;
-  return state === 'looking' || (round === own && epoch === vote.epoch && zxid === vote.zxid);
 }
 
 const ackedBy = ({ followers }: ZabServer, server: ServerId): Zxid =>

@@ -252,8 +252,8 @@ export interface ZabSummary {
   readonly currentEpoch: number;
   readonly history: ZabTransaction | null;
   readonly delivered: ZabTransaction | null;
-  /** The best vote that it has heard, and the answers of its followers. */
-  readonly counted: Pick<ZabServer, 'vote' | 'followers'>;
+  /** The best vote that it has heard, those of the others, and the answers of its followers. */
+  readonly counted: Pick<ZabServer, 'vote' | 'round' | 'votes' | 'followers'>;
 }
 
 export const EMPTY_ZAB_DISK: ZabDisk = {
@@ -307,4 +307,13 @@ export function transactionsAfter(history: ZabTransaction | null, zxid: Zxid): Z
   const found: ZabTransaction[] = [];
   for (let one = history; one !== null && one.zxid > zxid; one = one.previous) found.push(one);
   return found.reverse();
+}
+
+/** Whoever has settled on the same vote in the same election still counts. Otherwise the last of a majority is left out. */
+export function isSameVote(
+  { state, round, leader, epoch, zxid }: ReceivedVote,
+  { vote, round: own }: Pick<ZabServer, 'vote' | 'round'>,
+): boolean {
+  if (leader !== vote.leader) return false;
+  return state === 'looking' || (round === own && epoch === vote.epoch && zxid === vote.zxid);
 }

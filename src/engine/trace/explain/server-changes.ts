@@ -44,7 +44,10 @@ export function commitChange({ before, after }: Change): { from: LogIndex; to: L
 }
 
 /** The entries removed from the log, and the last index kept. */
-export function logTruncation({ before, after }: Change): { kept: LogIndex; lost: readonly Entry[] } | null {
+export function logTruncation({
+  before,
+  after,
+}: Record<keyof Change, Pick<AnyServerSummary, 'log'> | null>): { kept: LogIndex; lost: readonly Entry[] } | null {
   if (before?.log === undefined || after?.log === undefined || before.log === after.log) return null;
   const kept = commonIndex(before.log, after.log);
   return kept === before.log.index ? null : { kept, lost: entriesBetween(before.log, kept + 1, before.log.index) };

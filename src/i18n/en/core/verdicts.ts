@@ -27,6 +27,18 @@ function decided({ question, answer, asker }: DecisionView): string {
       return `cannot commit entry ${question.index}${answer === 'open' ? ' yet' : ''}`;
     case 'choose':
       return isYes ? `has chosen slot ${question.index}` : `cannot choose slot ${question.index}`;
+    case 'callView':
+      return `calls for view ${question.view}`;
+    case 'sendLog':
+      return `hands in its log for view ${question.view}`;
+    case 'startView':
+      return isYes ? `starts view ${question.view}` : `cannot start view ${question.view} yet`;
+    case 'enterView':
+      return `enters view ${question.view}`;
+    case 'lead':
+      return 'is elected';
+    case 'recover':
+      return isYes ? 'has recovered' : 'may not take part yet';
     case 'stepBack':
       return `steps back for ${server(question.follower)}`;
     case 'redirect':
@@ -55,7 +67,15 @@ function lastEntries(other: string, theirs: IndexAndTerm, own: IndexAndTerm): st
 }
 
 const UNITS = { term: 'term', ballot: 'no.', epoch: 'epoch', view: 'view', zxid: 'last', id: 'id' };
-const COUNTED = { votes: 'votes', prevotes: 'pre-votes', copies: 'copies', promises: 'promises' };
+const COUNTED = {
+  votes: 'votes',
+  prevotes: 'pre-votes',
+  copies: 'copies',
+  promises: 'promises',
+  calls: 'call for it',
+  logs: 'logs',
+  answers: 'answers',
+};
 
 function reason(evidence: DecisionEvidence, asker: number | null): string {
   const other = server(asker ?? 0);
@@ -88,6 +108,8 @@ function reason(evidence: DecisionEvidence, asker: number | null): string {
       return `${other} has no match at entry ${evidence.index}`;
     case 'leads':
       return `${other} leads term ${evidence.term}`;
+    case 'leaderLacks':
+      return `not in ${other}’s log`;
     case 'timeout':
       return 'my timer ran out';
     case 'hearsLeader':

@@ -21,7 +21,9 @@ export const captions = {
       ask: 'Ask for a show of hands: S4, which has the higher number, or S3, which has stored more?',
     },
     vote: { say: 'Whoever misses the leader first votes for itself, and tells the others how much it has stored.' },
-    better: { say: '{changes} has the higher number, but {best} has stored more. So {changes} votes for {best}.' },
+    better: {
+      say: '{changes} has the highest number, but has stored less. It votes for {best}: of those that have x=5, {best} has the highest number.',
+    },
     elected: {
       say: 'Most want {leader}. But it may not take any writes yet: the old leader could still be out there.',
     },

@@ -26,6 +26,18 @@ function decided({ question, answer, asker }: DecisionView): string {
       return `${{ yes: '已提交', open: '还不能提交', no: '不能提交' }[answer]}条目 ${question.index}`;
     case 'choose':
       return `${isYes ? '已选定' : '还不能选定'}位置 ${question.index}`;
+    case 'callView':
+      return `要求换到视图 ${question.view}`;
+    case 'sendLog':
+      return `为视图 ${question.view} 交出日志`;
+    case 'startView':
+      return `${isYes ? '开启' : '还不能开启'}视图 ${question.view}`;
+    case 'enterView':
+      return `进入视图 ${question.view}`;
+    case 'lead':
+      return '当选';
+    case 'recover':
+      return isYes ? '已恢复' : '还不能参与';
     case 'stepBack':
       return `为 ${server(question.follower)} 回退`;
     case 'redirect':
@@ -54,7 +66,15 @@ function lastEntries(other: string, theirs: IndexAndTerm, own: IndexAndTerm): st
 }
 
 const UNITS = { term: '任期', ballot: '编号', epoch: '纪元', view: '视图', zxid: '末尾', id: '序号' };
-const COUNTED = { votes: '票', prevotes: '张预投票', copies: '份副本', promises: '个承诺' };
+const COUNTED = {
+  votes: '票',
+  prevotes: '张预投票',
+  copies: '份副本',
+  promises: '个承诺',
+  calls: '个节点要换',
+  logs: '份日志',
+  answers: '个答复',
+};
 
 function reason(evidence: DecisionEvidence, asker: number | null): string {
   const other = server(asker ?? 0);
@@ -87,6 +107,8 @@ function reason(evidence: DecisionEvidence, asker: number | null): string {
       return `${other} 的条目 ${evidence.index} 对不上`;
     case 'leads':
       return `${other} 是任期 ${evidence.term} 的领导者`;
+    case 'leaderLacks':
+      return `${other} 的日志里没有`;
     case 'timeout':
       return '我的定时器到期了';
     case 'hearsLeader':

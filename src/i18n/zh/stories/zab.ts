@@ -19,7 +19,7 @@ export const captions: typeof en = {
       ask: '请听众举手：选编号更大的 S4，还是数据更多的 S3？',
     },
     vote: { say: '谁等不到领导者，谁就先投给自己，同时说明自己的历史有多新。' },
-    better: { say: '{changes} 的编号更大，但 {best} 的数据比它新。所以 {changes} 改投 {best}。' },
+    better: { say: '{changes} 的编号最大，数据却落后。它改投 {best}：存有 x=5 的节点里，{best} 的编号最大。' },
     elected: { say: '多数节点选了 {leader}。但它还不能接受写入：说不定旧领导者还在别处工作。' },
     epoch: { say: '所以 {leader} 先开启纪元 {epoch}。凡是加入的节点，再也不听以前纪元的领导者。' },
     history: { say: '然后大家跟它对齐历史。{missed} 补上了漏掉的 x=5。' },

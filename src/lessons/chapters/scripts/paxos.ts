@@ -58,6 +58,7 @@ export const chapter: Chapter = {
           section: PAPER,
           facts: (at) => ({ number: numberFact(Number(at.says(2).numbers[0])) }),
           holds: (at) => at.who('promised').length === 4 && at.flights('Promise').length === 4,
+          point: (at) => ({ type: 'message', key: at.flights('Promise')[0].key }),
         },
         {
           id: 'propose',

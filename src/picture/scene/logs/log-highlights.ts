@@ -51,7 +51,7 @@ export function logHighlightsOf(
   const affected = decision === null ? [] : affectedBy(decision);
   // "That makes three of five", "a majority stores it", "the others have entry 3".
   const isAboutAllCopies = (index: LogIndex) =>
-    affected.includes(index) ||
+    (affected.includes(index) && decision?.question.type !== 'overwrite') ||
     decision?.question.type === 'win' ||
     (!isCompared && cellsOf(running, [index]).length === 0);
   const plain = [
