@@ -1,5 +1,5 @@
 import react from '@vitejs/plugin-react';
-import { defineConfig } from 'vite';
+import { defineConfig, type Rolldown } from 'vite';
 import { BROWSER_TARGETS, PUBLIC_SITE_URL, treeshakeOptions } from './src/build/build-options.ts';
 import { embedPlugin } from './src/build/embed-plugin.ts';
 import { linkPagesPlugin } from './src/build/link-pages-plugin.ts';
@@ -7,6 +7,19 @@ import { prerenderPlugin } from './src/build/prerender-plugin.ts';
 import { serviceWorkerPlugin } from './src/build/service-worker-plugin.ts';
 import { singleFilePlugin } from './src/build/single-file-plugin.ts';
 import { userCodeFramePlugin } from './src/build/user-code-frame-plugin.ts';
+
+// What nearly every page needs, in a few large chunks. A group also takes the imports of its modules, unless an
+// earlier group has them.
+const CHUNK_GROUPS: Rolldown.CodeSplittingGroup[] = [
+  { name: 'entry', tags: ['$initial'] },
+  // These two arrive before React, and let a page fetch its content meanwhile.
+  { name: 'i18n', test: /src.i18n.(text-bundles|chapter-texts|server-names|format-numbers|supported-browsers)\.ts/ },
+  { name: 'engine', test: /src.engine.(sim.|trace.(history|frame-at|find-transitions))/ },
+  { name: 'react', test: /node_modules.react(-dom)?[\\/]/ },
+  { name: 'app', test: /src.site.(render-app|shell.PageFrame)\.tsx/ },
+  { name: 'stage', test: /src.picture.stage.Stage\.tsx/ },
+  { name: (id) => /src.i18n.(\w+).core.texts\.ts/.exec(id)?.[1] ?? null },
+];
 
 // Modes: `pages` adds what the published site needs; `package` leaves out what the npm package does not ship.
 export default defineConfig(({ mode }) => ({
@@ -31,7 +44,7 @@ export default defineConfig(({ mode }) => ({
     chunkSizeWarningLimit: 600,
     rolldownOptions: {
       treeshake: treeshakeOptions,
-      output: { codeSplitting: { groups: [{ name: 'core', tags: ['$initial'] }] } },
+      output: { codeSplitting: { groups: CHUNK_GROUPS } },
     },
   },
   worker: { format: 'es' },

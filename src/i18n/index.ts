@@ -36,6 +36,7 @@ export {
   preferredLanguages,
 } from './language';
 export { createLazyCache, type LazyCache } from './lazy-cache';
+export { useScenarioMomentTexts, useScenarioName } from './scenario-text-hooks';
 export { serverName } from './server-names';
 export * from './startup-text-bundles';
 export { loadTexts, STARTUP_TEXTS } from './text-bundle-loader';

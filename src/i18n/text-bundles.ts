@@ -20,7 +20,6 @@ import type { lectureEditor } from './en/teaching/lecture-editor';
 import type { teach } from './en/teaching/teach';
 import type { worksheet } from './en/teaching/worksheet';
 import { lazyTextBundle } from './text-bundle-loader';
-import { useLazyLocalized } from './useLazyLocalized';
 
 export const BOOKMARK_TEXTS = lazyTextBundle(
   import.meta.glob<typeof bookmarks>('./*/player/bookmarks.ts', { import: 'bookmarks' }),
@@ -110,21 +109,6 @@ export const SCENARIO_TEXTS = lazyTextBundle(
 export const SCENARIO_MOMENT_TEXTS = lazyTextBundle(
   import.meta.glob<typeof moments>('./*/core/scenarios.ts', { import: 'moments' }),
 );
-
-/** Null while the texts load, or if the scenario has none. */
-export function useScenarioMomentTexts(id: string | null): { readonly sees: string; readonly tries: string } | null {
-  const all: Readonly<Record<string, { sees: string; tries: string }>> =
-    useLazyLocalized(id === null ? null : SCENARIO_MOMENT_TEXTS).here ?? {};
-  return id === null ? null : (all[id] ?? null);
-}
-
-/** The name of a scenario, or its id if it has none; null while the names load. */
-export function useScenarioName(id: string | null): string | null {
-  const names: Readonly<Record<string, string>> | undefined = useLazyLocalized(
-    id === null ? null : SCENARIO_TEXTS,
-  ).here;
-  return id === null || names === undefined ? null : (names[id] ?? id);
-}
 
 export type InspectorTexts = typeof inspector;
 export const INSPECTOR_TEXTS = lazyTextBundle(

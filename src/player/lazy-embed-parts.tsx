@@ -1,15 +1,6 @@
-/** The panes and hooks that embeds use, loaded on first use. */
+/** The panes and players that embeds use, loaded on first use. */
 import { DIALOG_TEXTS, INSPECTOR_TEXTS, NOTICE_TEXTS } from '../i18n';
 import { lazyComponent } from './loading/lazy-component';
-
-export { useDocumentSettings, useReducedMotion, useTheme } from './layout/document-hooks';
-export { ScreenReaderText } from './screen-reader/ScreenReaderText';
-export { AllowedCommandsProvider, commandContextOf } from './store/commands/command-hooks';
-export { LazyRecentOperations } from './views/client/LazyRecentOperations';
-export { InspectorPane } from './views/inspector/InspectorPane';
-export { minMobileLogHeight, mobileLogHeight } from './views/log-height';
-export type { StageContextMenuState } from './views/StageContextMenu';
-export { LazyExplanationPane } from './views/why/LazyExplanationPane';
 
 /** The safety properties, with the proof of a violation. */
 export const SafetyPane = lazyComponent<object>(
@@ -18,17 +9,13 @@ export const SafetyPane = lazyComponent<object>(
   [NOTICE_TEXTS, INSPECTOR_TEXTS, DIALOG_TEXTS],
 );
 
-export type { ChapterPlayer } from './chapter/chapter-player';
 export type ChapterPlayerFactory = Awaited<ReturnType<typeof loadChapterPlayer>>;
 
 /** Steps through the cues of a chapter. */
 export const loadChapterPlayer = async () => (await import('./chapter/chapter-player')).createChapterPlayer;
 
-export type { ChallengePlayer } from './challenge/challenge-player';
 export type ChallengePlayerFactory = Awaited<ReturnType<typeof loadChallengePlayer>>;
 
-export type { QuestionPlayer } from './challenge/challenge-player';
-export type { LevelPlayer } from './level/level-player';
 export type LevelPlayerFactory = Awaited<ReturnType<typeof loadLevelPlayer>>;
 
 /** Runs a level of "Be a server". */

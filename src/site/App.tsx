@@ -1,7 +1,3 @@
-import '../ui';
-import '../ui/panels.css';
-import './page.css';
-import '../player/layout/short-viewport.css';
 import { type ComponentType, type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
 import {
   CHALLENGE_LIST_TEXTS,
@@ -22,19 +18,19 @@ import {
   useTexts,
   WORKSHEET_TEXTS,
 } from '../i18n';
-import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../picture/texts/protocol-wording';
 import { SandboxProvider } from '../player/hooks/useSandbox';
 import { ThemeOverride, useDocumentSettings } from '../player/layout/document-hooks';
 import { useZoom } from '../player/layout/layout-hooks';
 import { HasNavigatedProvider } from '../player/layout/PageHeading';
 import { bufferKeyPresses, KeyPressBuffer } from '../player/loading/KeyPressBuffer';
 import { lazyComponent, PageLoadingFallback } from '../player/loading/lazy-component';
-import { NON_RAFT_ADDRESS_PATTERN, preloadForAddress } from '../player/loading/preload-for-address';
+import { preloadForAddress } from '../player/loading/preload-for-address';
 import { parseRoute, type Route } from '../player/route';
 import { StoreProvider } from '../player/store';
 import { rememberLastRun } from '../player/store/address/last-run';
 import { CurrentProtocolTextsProvider } from '../player/texts/ProtocolTextsProvider';
 import { usePreferredTexts } from '../player/texts/usePreferredTexts';
+import { loadPageContent, PAGE_IMPORTS } from './page-imports';
 import { createPageStores, type PageStores } from './page-stores';
 import type { DropZoneProps } from './shell/DropZone';
 import { ErrorBoundary } from './shell/ErrorBoundary';
@@ -46,59 +42,56 @@ const lazyPage = <Props extends object>(
   parts?: readonly LazyCache<unknown>[],
 ) => lazyComponent(load, PageLoading, parts);
 
-const HomePage = lazyPage(async () => (await import('./home/HomePage')).HomePage);
-const LearnPage = lazyPage(async () => (await import('./chapters/ChaptersPage')).ChaptersPage);
-const PlayPage = lazyPage(async () => (await import('./sandbox/SandboxPage')).SandboxPage);
-const QuestionsPage = lazyPage(async () => (await import('./questions/QuestionsPage')).QuestionsPage);
-const ChallengesPage = lazyPage(async () => (await import('./challenges/ChallengesPage')).ChallengesPage);
-const ServerPage = lazyPage(
-  async () => (await import('./be-a-server/BeAServerPage')).BeAServerPage,
+const HomePage = lazyPage(async () => (await PAGE_IMPORTS.home()).HomePage);
+const ChaptersPage = lazyPage(async () => (await PAGE_IMPORTS.learn()).ChaptersPage);
+const SandboxPage = lazyPage(async () => (await PAGE_IMPORTS.play()).SandboxPage);
+const QuestionsPage = lazyPage(async () => (await PAGE_IMPORTS.questions()).QuestionsPage);
+const ChallengesPage = lazyPage(async () => (await PAGE_IMPORTS.challenges()).ChallengesPage);
+const BeAServerPage = lazyPage(
+  async () => (await PAGE_IMPORTS.server()).BeAServerPage,
   [CHALLENGE_LIST_TEXTS, LEVEL_TEXTS],
 );
-const LevelsPage = lazyPage(async () => (await import('./be-a-server/LevelsPage')).LevelsPage, [LEVEL_TEXTS]);
-const BuilderPage = lazyPage(async () => (await import('./embed-builder/EmbedBuilderPage')).EmbedBuilderPage);
-const LabPage = lazyPage(async () => (await import('./lab/LabPage')).LabPage, [LAB_TEXTS]);
+const LevelsPage = lazyPage(async () => (await PAGE_IMPORTS.levels()).LevelsPage, [LEVEL_TEXTS]);
+const EmbedBuilderPage = lazyPage(async () => (await PAGE_IMPORTS.embed()).EmbedBuilderPage);
+const LabPage = lazyPage(async () => (await PAGE_IMPORTS.lab()).LabPage, [LAB_TEXTS]);
 const TeachPage = lazyPage(
-  async () => (await import('./teach/TeachPage')).TeachPage,
+  async () => (await PAGE_IMPORTS.teach()).TeachPage,
   [TEACH_TEXTS, LECTURE_EDITOR_TEXTS, CHAPTER_LIST_TEXTS, CHALLENGE_LIST_TEXTS],
 );
-const HandoutPage = lazyPage(async () => (await import('./teach/HandoutPage')).HandoutPage);
-const QuizPage = lazyPage(
-  async () => (await import('./teach/QuizPage')).QuizPage,
-  [WORKSHEET_TEXTS, CHALLENGE_LIST_TEXTS],
-);
-const SheetPage = lazyPage(
-  async () => (await import('./teach/WorksheetPage')).WorksheetPage,
+const HandoutPage = lazyPage(async () => (await PAGE_IMPORTS.handout()).HandoutPage);
+const QuizPage = lazyPage(async () => (await PAGE_IMPORTS.quiz()).QuizPage, [WORKSHEET_TEXTS, CHALLENGE_LIST_TEXTS]);
+const WorksheetPage = lazyPage(
+  async () => (await PAGE_IMPORTS.sheet()).WorksheetPage,
   [WORKSHEET_TEXTS, CHALLENGE_LIST_TEXTS, CLIENT_TEXTS, LECTURE_TEXTS],
 );
-const ClassPage = lazyPage(async () => (await import('./class/ClassPage')).ClassPage);
-const WritePage = lazyPage(async () => (await import('./write/WriteCodePage')).WriteCodePage);
-const LecturePage = lazyPage(async () => (await import('./lecture/LecturePage')).LecturePage);
+const ClassPage = lazyPage(async () => (await PAGE_IMPORTS.class()).ClassPage);
+const WriteCodePage = lazyPage(async () => (await PAGE_IMPORTS.write()).WriteCodePage);
+const LecturePage = lazyPage(async () => (await PAGE_IMPORTS.lecture()).LecturePage);
 
 const PAGES: Readonly<Record<Route['page'], Pick<typeof HomePage, 'load' | 'here'>>> = {
   home: HomePage,
-  learn: LearnPage,
-  story: LearnPage,
+  learn: ChaptersPage,
+  story: ChaptersPage,
   questions: QuestionsPage,
-  embed: BuilderPage,
+  embed: EmbedBuilderPage,
   lab: LabPage,
   challenges: ChallengesPage,
   challenge: ChallengesPage,
   levels: LevelsPage,
-  server: ServerPage,
+  server: BeAServerPage,
   lecture: LecturePage,
   teach: TeachPage,
   course: TeachPage,
   handout: HandoutPage,
-  sheet: SheetPage,
+  sheet: WorksheetPage,
   quiz: QuizPage,
   class: ClassPage,
-  write: WritePage,
-  play: PlayPage,
+  write: WriteCodePage,
+  play: SandboxPage,
 };
 
 /** Accepts dropped files anywhere. */
-const Dropping = lazyComponent<DropZoneProps>(
+const DropZone = lazyComponent<DropZoneProps>(
   async () => (await import('./shell/DropZone')).DropZone,
   () => null,
 );
@@ -127,7 +120,7 @@ export async function preloadApp(): Promise<AppProps> {
   const language = negotiateLanguage(store.getState().settings.language, preferredLanguages());
   if (hash.startsWith('#play&file=')) {
     import('./shell/cli-files').then(
-      ({ openFilesFromCli: openOffered }) => openOffered(store, hash),
+      ({ openFilesFromCli }) => openFilesFromCli(store, hash),
       () => undefined,
     );
   }
@@ -141,11 +134,9 @@ export async function preloadApp(): Promise<AppProps> {
   return { stores, texts, isReadable };
 }
 
-/** Loads a page and the texts of the protocol in its address, so that Raft's wording does not show first. */
-async function loadPage({ page }: Route, hash: string, language: Language): Promise<void> {
-  const words = NON_RAFT_ADDRESS_PATTERN.test(hash) ? LAZY_PROTOCOL_TEXT_ADAPTER.load(language) : null;
-  // The page itself retries and reports a failure.
-  await Promise.allSettled([PAGES[page].load(language), words]);
+/** Never rejects: the page itself retries and reports a failure. */
+async function loadPage(route: Route, hash: string, language: Language): Promise<void> {
+  await Promise.allSettled([PAGES[route.page].load(language), loadPageContent(route, hash, language)]);
 }
 
 const HOME: Route = { page: 'home', run: null };
@@ -180,8 +171,8 @@ export function App({ stores, texts, isReadable }: AppProps) {
   );
 }
 
-/** How long the old page stays visible while the next one loads, in ms. */
-const STAYS = 250;
+/** How long the old page stays visible while the next one loads. */
+const OLD_PAGE_STAYS_MS = 250;
 
 /** Null if the address cannot be parsed because a chunk failed to load. */
 function useRoute(language: Language, isReadable: boolean): Route | null {
@@ -198,7 +189,7 @@ function useRoute(language: Language, isReadable: boolean): Route | null {
       const enter = (found: Route | null) => {
         if (wanted === next) setRoute(found);
       };
-      const late = new Promise((done) => setTimeout(done, STAYS));
+      const late = new Promise((done) => setTimeout(done, OLD_PAGE_STAYS_MS));
       const ready = Promise.race([loadPage(next, hash, language), late]);
       // Key presses are meant for the page that is loading, not for the one that is still visible.
       if (PAGES[next.page].here(language) === undefined) void ready.then(bufferKeyPresses());
@@ -226,11 +217,11 @@ function Page({ initial, route, isMissing }: PageProps) {
       <ThemeOverride value={themeFor(route)}>
         <ErrorBoundary>
           <DocumentSettings route={route} />
-          <Version />
+          <LazyNewVersionPrompt />
           <CurrentProtocolTextsProvider>
             {isMissing ? <PageLoadingFallback failed retry={reload} /> : <PageOf route={route} />}
           </CurrentProtocolTextsProvider>
-          <Dropping isSandbox={route.page === 'play'} />
+          <DropZone isSandbox={route.page === 'play'} />
         </ErrorBoundary>
       </ThemeOverride>
     </TextsProvider>
@@ -260,13 +251,13 @@ function PageOf({ route }: { readonly route: Route }) {
     case 'home':
       return <HomePage key={route.run} sent={route.run} />;
     case 'learn':
-      return <LearnPage place={null} />;
+      return <ChaptersPage place={null} />;
     case 'story':
-      return <LearnPage place={route} />;
+      return <ChaptersPage place={route} />;
     case 'questions':
       return <QuestionsPage id={route.question} />;
     case 'embed':
-      return <BuilderPage link={route.link} />;
+      return <EmbedBuilderPage link={route.link} />;
     case 'lab':
       return <LabPage address={route.address} />;
     case 'challenges':
@@ -276,7 +267,7 @@ function PageOf({ route }: { readonly route: Route }) {
     case 'levels':
       return <LevelsPage />;
     case 'server':
-      return <ServerPage id={route.level} />;
+      return <BeAServerPage id={route.level} />;
     case 'lecture':
       return <LecturePage address={route.address} />;
     case 'teach':
@@ -286,15 +277,15 @@ function PageOf({ route }: { readonly route: Route }) {
     case 'handout':
       return <HandoutPage lecture={route.lecture} notes={route.notes} slides={route.slides} />;
     case 'sheet':
-      return <SheetPage items={route.items} show={route.show} />;
+      return <WorksheetPage items={route.items} show={route.show} />;
     case 'quiz':
       return <QuizPage key={route.items} items={route.items} />;
     case 'class':
       return <ClassPage code={route.code} desk={route.desk} groups={route.groups} />;
     case 'write':
-      return <WritePage id={route.id} code={route.code} />;
+      return <WriteCodePage id={route.id} code={route.code} />;
     case 'play':
-      return <PlayPage back={route.back} />;
+      return <SandboxPage back={route.back} />;
   }
 }
 
@@ -327,12 +318,12 @@ function DocumentSettings({ route }: { readonly route: Route }) {
 }
 
 /** Registers the service worker for offline use. Optional: nothing waits for it. */
-function Version() {
+function LazyNewVersionPrompt() {
   const [Found, setFound] = useState<ComponentType | null>(null);
   useEffect(() => {
     if (!import.meta.env.PROD || import.meta.env.MODE === 'single') return;
     import('./shell/NewVersionPrompt').then(
-      ({ NewVersionPrompt: NewVersion }) => setFound(() => NewVersion),
+      ({ NewVersionPrompt }) => setFound(() => NewVersionPrompt),
       () => undefined,
     );
   }, []);

@@ -1,4 +1,3 @@
-import './panels.css';
 import { type ReactNode, useId } from 'react';
 
 interface CheckProps {

@@ -1,4 +1,3 @@
-import './panels.css';
 import { type ComponentProps, type ReactNode, useId } from 'react';
 
 interface TextFieldProps extends Omit<ComponentProps<'input'>, 'onChange'> {

@@ -1,9 +1,8 @@
-import { elementScale } from './zoomed-boxes';
-import './panels.css';
 import { type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { Icon } from './icons';
 import { maxMenuHeight, positionBesideAnchor, type Rect } from './place-menu';
 import { useFocusInside } from './useFocusInside';
+import { elementScale } from './zoomed-boxes';
 
 export type MenuItem =
   | { readonly type: 'rule' }

@@ -1,4 +1,3 @@
-import './panels.css';
 import { type RefObject, useEffect, useState } from 'react';
 import { Icon } from './icons';
 

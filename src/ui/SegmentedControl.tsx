@@ -1,4 +1,3 @@
-import './panels.css';
 import { useId } from 'react';
 
 interface Choice<Value> {

@@ -1,4 +1,3 @@
-import './panels.css';
 import { type ReactNode, useEffect, useId, useRef } from 'react';
 import { IconButton } from './Button';
 import { Icon } from './icons';

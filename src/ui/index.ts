@@ -1,10 +1,3 @@
-import './fonts.css';
-import './tokens.css';
-import './base.css';
-import './blocks.css';
-import './widgets.css';
-import './zoomed-boxes';
-
 export { BareButton, Button, IconButton } from './Button';
 export { bringIntoView } from './bring-into-view';
 export { Checkbox } from './Checkbox';

@@ -2,7 +2,8 @@
 
 import { createStore } from 'zustand/vanilla';
 import { EMBED_DEFAULTS, type EmbedOptions } from '../../engine/share/embed-options';
-import type { ChapterPlayer, QuestionPlayer } from '../../player/lazy-embed-parts';
+import type { QuestionPlayer } from '../../player/challenge/challenge-player';
+import type { ChapterPlayer } from '../../player/chapter/chapter-player';
 import type { AppStore } from '../../player/store';
 import type { EmbedContent } from './embed-content';
 import type { EmbedModel, EmbedState } from './embed-state';

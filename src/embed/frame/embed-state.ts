@@ -1,7 +1,8 @@
 /** The state of an embed beside its run, and what can be done with it. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { EmbedOptions } from '../../engine/share/embed-options';
-import type { ChapterPlayer, QuestionPlayer } from '../../player/lazy-embed-parts';
+import type { QuestionPlayer } from '../../player/challenge/challenge-player';
+import type { ChapterPlayer } from '../../player/chapter/chapter-player';
 import type { AppStore } from '../../player/store';
 import type { EmbedContent } from './embed-content';
 import type { EmbedVisibility } from './visibility';

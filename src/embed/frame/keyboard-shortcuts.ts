@@ -1,6 +1,7 @@
 /** Keyboard shortcuts of the embed. They work while the focus is inside the frame. */
-import { commandContextOf } from '../../player/lazy-embed-parts';
+
 import { type CommandId, commandById, commandForKey } from '../../player/store';
+import { commandContextOf } from '../../player/store/commands/command-hooks';
 import { navigateDeck } from '../slides/navigate-deck';
 import type { EmbedModel } from './embed-state';
 import type { HostBridge } from './host-bridge';

@@ -1,5 +1,6 @@
 /** Starts the embed: reads the options, loads the content, renders it, then accepts messages and plays. */
 import './embed.css';
+import '../../ui/globals';
 import { createRoot } from 'react-dom/client';
 import { EMBED_DEFAULTS, type EmbedOptionError, parseEmbedOptions } from '../../engine/share/embed-options';
 import { EMBED_TEXTS, LANGUAGES, negotiateLanguage, STARTUP_TEXTS, type Texts, TextsProvider } from '../../i18n';

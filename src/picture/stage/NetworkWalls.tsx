@@ -6,7 +6,6 @@ import {
   type PartitionRail as RailShape,
   type WallGeometry as WallsShape,
 } from '../scene/partition-walls';
-import { polylinePath } from '../scene/polyline';
 import type { StageLayout } from '../scene/stage-layout';
 import { curvePath, pathPoint } from '../scene/svg-paths';
 
@@ -50,7 +49,8 @@ export function WallRail({ d }: { d: string }) {
   );
 }
 
-const wayPath = (way: readonly Point[]): string => polylinePath(way.map(({ x, y }) => [x, y]));
+/** The first segment has no length, so that round line caps show a single point as a dot. */
+const wayPath = (way: readonly Point[]): string => `M${[way[0], ...way].map(pathPoint).join('L')}`;
 
 /** A closed wall around servers that are not neighbours: the outline of a thick path through them. */
 function ClosedWall({ way, radius }: { way: readonly Point[]; radius: number }) {

@@ -1,6 +1,6 @@
 /** The wording of non-Raft protocols, loaded lazily with the adapter that applies it over Raft's default texts. */
 import { NON_RAFT_PROTOCOL_TABLE as LIST } from '../../engine/protocols/protocol-registry';
-import { createLazyCache, loadTexts, PROTOCOL_TEXTS, type Texts } from '../../i18n';
+import { createLazyCache, type Language, loadTexts, PROTOCOL_TEXTS, type Texts } from '../../i18n';
 
 /** Applies a protocol's wording to the texts of the page. */
 export type ProtocolTextAdapter = (texts: Texts, protocol: string) => Texts;
@@ -14,3 +14,10 @@ export const LAZY_PROTOCOL_TEXT_ADAPTER = createLazyCache(async (language): Prom
 /** Null if the protocol uses the default texts. */
 export const protocolTextAdapterOf = (protocol: string) =>
   Object.hasOwn(LIST, protocol) ? LAZY_PROTOCOL_TEXT_ADAPTER : null;
+
+/** Pages preload these texts before showing a protocol, or its servers would briefly show Raft's wording. */
+export async function loadProtocolWording(language: Language, protocol: string): Promise<void> {
+  await protocolTextAdapterOf(protocol)
+    ?.load(language)
+    .catch(() => undefined);
+}

@@ -3,7 +3,7 @@ import { type ChapterCaptions, createLazyCache, type Language, loadCaptions } fr
 import { GLOSSARY_TEXTS } from '../../i18n/question-texts';
 import type { Chapter } from '../../lessons/chapters';
 import { chapterTextsId, findChapterVersion } from '../../lessons/chapters/catalogue';
-import { loadProtocolWording } from '../texts/ProtocolTextsProvider';
+import { loadProtocolWording } from '../../picture/texts/protocol-wording';
 
 export interface LoadedChapter {
   readonly chapter: Chapter;

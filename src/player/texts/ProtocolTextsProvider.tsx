@@ -1,5 +1,5 @@
 import { type ReactNode, useCallback, useMemo, useSyncExternalStore } from 'react';
-import { type Language, TextsProvider, useLazyLocalized, useTexts } from '../../i18n';
+import { TextsProvider, useLazyLocalized, useTexts } from '../../i18n';
 import { type ProtocolTextAdapter, protocolTextAdapterOf } from '../../picture/texts/protocol-wording';
 import { useAppStore } from '../store';
 import { LazyUserProtocolRunner } from '../user-protocol/LazyUserProtocolRunner';
@@ -22,13 +22,6 @@ export function CurrentProtocolTextsProvider({ children, first }: OwnTextsProps)
       {protocol === 'own' ? <LazyUserProtocolRunner /> : null}
     </ProtocolTextsProvider>
   );
-}
-
-/** Pages preload these texts before showing a protocol, or its servers would briefly show Raft's wording. */
-export async function loadProtocolWording(language: Language, protocol: string): Promise<void> {
-  await protocolTextAdapterOf(protocol)
-    ?.load(language)
-    .catch(() => undefined);
 }
 
 /** Provides texts in the wording of the given protocol. */

@@ -9,6 +9,7 @@ import {
   scoreOf,
   VARIANTS_MAX,
 } from '../../lessons/challenges';
+import { loadProtocolWording } from '../../picture/texts/protocol-wording';
 import { CHALLENGE_IDS } from '../../player/challenge/challenge-order';
 import { loadChallenge } from '../../player/challenge/load-challenge';
 import { progressStore } from '../../player/challenge/progress-store';
@@ -17,7 +18,6 @@ import { LayoutProvider, layoutClassNames, useWindowLayout } from '../../player/
 import { SectionLinks } from '../../player/layout/SectionLinks';
 import { PageLoadingFallback } from '../../player/loading/lazy-component';
 import type { ChallengeLink } from '../../player/route';
-import { loadProtocolWording } from '../../player/texts/ProtocolTextsProvider';
 import type { ChallengePageProps, InlineChallengeProps } from '../activity/ChallengePage';
 import { PageFrame } from '../shell/PageFrame';
 import type { ChallengeListProps } from './ChallengeList';

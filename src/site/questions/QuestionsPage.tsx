@@ -2,17 +2,16 @@ import { useLazyLocalized } from '../../i18n';
 import '../../player/chapter/chapter.css';
 import './questions.css';
 import { useEffect } from 'react';
-import { findFaqQuestion } from '../../lessons/questions';
 import { PageLoadingFallback } from '../../player/loading/lazy-component';
 import { PageFrame } from '../shell/PageFrame';
-import { type LoadedFaq, loadFaqContent } from './load-questions';
+import { FAQ_PAGE_CACHE, faqPageKey, type LoadedFaq } from './load-questions';
 import { QuestionList } from './QuestionList';
 import { QuestionPage } from './QuestionPage';
 
 /** A question with its answer and the run that shows it, or the list of all. */
 export function QuestionsPage({ id }: { readonly id: string | null }) {
-  const known = findFaqQuestion(id ?? '')?.id ?? '';
-  const { here: book, failed, retry } = useLazyLocalized(loadFaqContent, known);
+  const known = faqPageKey(id);
+  const { here: book, failed, retry } = useLazyLocalized(FAQ_PAGE_CACHE, known);
   useTitle(book);
   return (
     <PageFrame className="questions" page="questions">

@@ -1,6 +1,13 @@
 /** Loads a question with its answer and the run that shows it, or the list of all. */
 import { protocolIdOf } from '../../engine/protocols/kit-registry';
-import { fillCaption, type Language, loadCaptions, loadTexts, SCENARIO_MOMENT_TEXTS } from '../../i18n';
+import {
+  createLazyCache,
+  fillCaption,
+  type Language,
+  loadCaptions,
+  loadTexts,
+  SCENARIO_MOMENT_TEXTS,
+} from '../../i18n';
 import {
   FAQ_LIST_TEXTS,
   type FaqListTexts,
@@ -12,7 +19,7 @@ import { captionFactsAt, chapterTextsId, findChapter, runOfAct, stateAtCue } fro
 import { FAQ_TOPICS, findFaqQuestion } from '../../lessons/questions';
 import { type OpenedMoment, openQuestionMoment } from '../../lessons/questions/open-moment';
 import type { FaqQuestion } from '../../lessons/questions/question-types';
-import { loadProtocolWording } from '../../player/texts/ProtocolTextsProvider';
+import { loadProtocolWording } from '../../picture/texts/protocol-wording';
 
 /** What the page of a question says. */
 export interface AnsweredQuestion {
@@ -28,27 +35,39 @@ export interface LoadedFaq {
   readonly current: { readonly answered: AnsweredQuestion; readonly shown: OpenedMoment } | null;
 }
 
+/** By the id of the question; empty for the list. */
+export const FAQ_PAGE_CACHE = createLazyCache((language, id = '') => loadFaqContent(language, id));
+
+/** The key of a question in `FAQ_PAGE_CACHE`; empty for one that does not exist. */
+export const faqPageKey = (id: string | null): string => findFaqQuestion(id ?? '')?.id ?? '';
+
 /** Rejects if anything cannot be fetched. */
-export async function loadFaqContent(language: Language, id: string): Promise<LoadedFaq> {
+async function loadFaqContent(language: Language, id: string): Promise<LoadedFaq> {
   const question = findFaqQuestion(id);
   const topics = FAQ_TOPICS.filter(({ questions }) => question === null || questions.includes(question));
-  const [contents, words] = await Promise.all([
+  const [contents, words, moment] = await Promise.all([
     FAQ_LIST_TEXTS.load(language),
     loadFaqTexts(
       language,
       topics.map((topic) => topic.id),
     ),
+    question && loadMoment(question, language),
   ]);
-  if (question === null) return { contents, words, current: null };
-  const [shown, { common }] = await Promise.all([
+  if (question === null || moment === null) return { contents, words, current: null };
+  const { caption, shown } = moment;
+  return { contents, words, current: { answered: { question, words: words[question.id], caption }, shown } };
+}
+
+async function loadMoment(question: FaqQuestion, language: Language) {
+  const [shown, template, { common }] = await Promise.all([
     openQuestionMoment(question.at),
+    captionOf(question, language),
     loadTexts(language),
     GLOSSARY_TEXTS.load(language).catch(() => undefined),
   ]);
   await loadProtocolWording(language, protocolIdOf(runOfAct(shown.chapter, shown.stop.act).run));
   const facts = captionFactsAt(shown.stop.cue, stateAtCue(shown.chapter, shown.stop));
-  const caption = fillCaption(await captionOf(question, language), facts, common);
-  return { contents, words, current: { answered: { question, words: words[question.id], caption }, shown } };
+  return { shown, caption: fillCaption(template, facts, common) };
 }
 
 /** The caption of the cue, or what the scenario shows. */

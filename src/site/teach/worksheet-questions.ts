@@ -3,9 +3,9 @@ import { protocolIdOf } from '../../engine/protocols/kit-registry';
 import type { ChallengeTexts, Language } from '../../i18n';
 import { type Challenge, type ChallengeSituation, challengeSituationOf, findChallenge } from '../../lessons/challenges';
 import { neighbourVariant, type WorksheetItem } from '../../lessons/challenges/worksheet';
+import { loadProtocolWording } from '../../picture/texts/protocol-wording';
 import { loadChallenge } from '../../player/challenge/load-challenge';
 import { runAddress } from '../../player/challenge/run-address';
-import { loadProtocolWording } from '../../player/texts/ProtocolTextsProvider';
 
 /** Neighbouring students get different versions. */
 export type WorksheetVersion = 'a' | 'b';

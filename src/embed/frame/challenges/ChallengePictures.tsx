@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
-import { LazyRecentOperations } from '../../../player/lazy-embed-parts';
 import { useStore } from '../../../player/store';
+import { LazyRecentOperations } from '../../../player/views/client/LazyRecentOperations';
 import { EmbedLogs } from '../views/EmbedLogs';
 import { StackOrTabs } from '../views/StackOrTabs';
 import { minViewHeight } from '../views/view-layout';

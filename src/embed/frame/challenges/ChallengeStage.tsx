@@ -7,7 +7,7 @@ import {
   useChallengeStageProps,
   useRaftGroups,
 } from '../../../player/challenge/embed-chunk';
-import { useTheme } from '../../../player/lazy-embed-parts';
+import { useTheme } from '../../../player/layout/document-hooks';
 import { useAppStore, useStore } from '../../../player/store';
 import { useSize } from '../../../ui';
 import { EmbedCluster } from '../views/EmbedCluster';

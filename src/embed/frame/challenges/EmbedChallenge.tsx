@@ -9,6 +9,7 @@ import {
   useTexts,
 } from '../../../i18n';
 import { VARIANTS_MAX } from '../../../lessons/challenges';
+import type { ChallengePlayer, QuestionPlayer } from '../../../player/challenge/challenge-player';
 import {
   type ChallengePhase,
   ChallengeQuestion,
@@ -27,12 +28,8 @@ import {
   toggleChoice,
   withBackTarget,
 } from '../../../player/challenge/embed-chunk';
-import {
-  type ChallengePlayer,
-  type LevelPlayer,
-  type QuestionPlayer,
-  ScreenReaderText,
-} from '../../../player/lazy-embed-parts';
+import type { LevelPlayer } from '../../../player/level/level-player';
+import { ScreenReaderText } from '../../../player/screen-reader/ScreenReaderText';
 import { Button, Icon } from '../../../ui';
 import type { OpenedChallenge, OpenedLevel } from '../embed-content';
 import type { EmbedModel } from '../embed-state';

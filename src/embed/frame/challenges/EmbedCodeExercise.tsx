@@ -4,7 +4,7 @@ import { USER_FUNCTION_TEXTS, useTexts } from '../../../i18n';
 import { CodeExercise } from '../../../player/code-editor/CodeExercise';
 import { userFunctionAddress } from '../../../player/code-editor/code-address';
 import { PlainTextEditor } from '../../../player/code-editor/PlainTextEditor';
-import { ScreenReaderText } from '../../../player/lazy-embed-parts';
+import { ScreenReaderText } from '../../../player/screen-reader/ScreenReaderText';
 import { Button } from '../../../ui';
 import { exerciseChallengeId, FUNCTION_EXERCISES } from '../../../user-code/rules/exercises';
 import type { OpenedExercise } from '../embed-content';

@@ -1,9 +1,10 @@
 import { type ComponentProps, useEffect, useState } from 'react';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
 import { Stage } from '../../../picture/stage/Stage';
-import { type StageContextMenuState, useReducedMotion, useTheme } from '../../../player/lazy-embed-parts';
+import { useReducedMotion, useTheme } from '../../../player/layout/document-hooks';
 import { lazyComponent } from '../../../player/loading/lazy-component';
 import { useAppStore, useLatestViolation, useStore } from '../../../player/store';
+import type { StageContextMenuState } from '../../../player/views/StageContextMenu';
 import { useEmbedModel, useEmbedState } from '../embed-context';
 import { EmbedErrorBoundary } from './EmbedErrorBoundary';
 import type { ServerMenuProps } from './ServerMenu';

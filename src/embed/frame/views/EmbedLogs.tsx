@@ -2,8 +2,8 @@ import { useRef } from 'react';
 import type { Frame } from '../../../engine/trace/frame';
 import { LogTable, type LogTableProps } from '../../../picture/logs/LogTable';
 import { useShownDecision } from '../../../player/hooks/useShownDecision';
-import { minMobileLogHeight, mobileLogHeight } from '../../../player/lazy-embed-parts';
 import { useAppStore, useFrame, useStore } from '../../../player/store';
+import { minMobileLogHeight, mobileLogHeight } from '../../../player/views/log-height';
 import { useSize } from '../../../ui';
 
 const same = (frame: Frame): Frame => frame;

@@ -3,7 +3,6 @@ import { EMBED_DEFAULTS, type EmbedOptions } from '../../../engine/share/embed-o
 import type { Frame } from '../../../engine/trace/frame';
 import { EMBED_TEXTS, formatPlaybackRate, SCENARIO_TEXTS, useLazyLocalized, useTexts } from '../../../i18n';
 import { FEATURED_SCENARIOS } from '../../../lessons/featured-scenarios';
-import { commandContextOf } from '../../../player/lazy-embed-parts';
 import {
   type CommandId,
   commandById,
@@ -15,6 +14,7 @@ import {
   useFrame,
   useStore,
 } from '../../../player/store';
+import { commandContextOf } from '../../../player/store/commands/command-hooks';
 import { leaderOrCandidate } from '../../../player/views/inspector/default-server';
 import { MenuButton, type MenuItem } from '../../../ui';
 import { useEmbedModel, useEmbedState } from '../embed-context';

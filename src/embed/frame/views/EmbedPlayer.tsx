@@ -1,9 +1,11 @@
 import { type CSSProperties, type ReactNode, Suspense } from 'react';
 import { EMBED_TEXTS, EXPLANATION_TEXTS, NOTICE_TEXTS, USER_FUNCTION_TEXTS, useTexts } from '../../../i18n';
-import { LazyExplanationPane, ScreenReaderText, useDocumentSettings } from '../../../player/lazy-embed-parts';
+import { useDocumentSettings } from '../../../player/layout/document-hooks';
 import { lazyComponent } from '../../../player/loading/lazy-component';
+import { ScreenReaderText } from '../../../player/screen-reader/ScreenReaderText';
 import { useLatestViolation, useStore } from '../../../player/store';
 import { DisabledRulesNote } from '../../../player/views/DisabledRulesNote';
+import { LazyExplanationPane } from '../../../player/views/why/LazyExplanationPane';
 import type { EmbedChallengeProps } from '../challenges/EmbedChallenge';
 import type { EmbedCodeExerciseProps } from '../challenges/EmbedCodeExercise';
 import type { OpenedChapter } from '../embed-content';

@@ -1,8 +1,8 @@
 import type { EmbedView } from '../../../engine/share/embed-options';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
-import { minMobileLogHeight, mobileLogHeight } from '../../../player/lazy-embed-parts';
 import { type LazyPlaceholder, lazyComponent } from '../../../player/loading/lazy-component';
 import { useStore } from '../../../player/store';
+import { minMobileLogHeight, mobileLogHeight } from '../../../player/views/log-height';
 import { InteractiveEmbedCluster } from './EmbedCluster';
 import { type EmbedPane, EmbedViewPane } from './EmbedViewPane';
 import type { OptionalEmbedViewProps } from './OptionalEmbedView';

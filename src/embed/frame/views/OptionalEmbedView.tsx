@@ -2,14 +2,12 @@ import { type ReactNode, useCallback } from 'react';
 import type { EmbedView } from '../../../engine/share/embed-options';
 import { rateForWindowSpan } from '../../../picture/scene/time/timeline-lanes';
 import { Timeline } from '../../../picture/timeline/Timeline';
-import {
-  AllowedCommandsProvider,
-  InspectorPane,
-  LazyExplanationPane,
-  LazyRecentOperations,
-  SafetyPane,
-} from '../../../player/lazy-embed-parts';
+import { SafetyPane } from '../../../player/lazy-embed-parts';
 import { type CommandId, useAppStore, useStore } from '../../../player/store';
+import { AllowedCommandsProvider } from '../../../player/store/commands/command-hooks';
+import { LazyRecentOperations } from '../../../player/views/client/LazyRecentOperations';
+import { InspectorPane } from '../../../player/views/inspector/InspectorPane';
+import { LazyExplanationPane } from '../../../player/views/why/LazyExplanationPane';
 import { useEmbedState } from '../embed-context';
 import { isCommandPermitted } from '../permissions';
 

@@ -1,7 +1,7 @@
 /** Decides whether the views fit below one another, or have to go side by side or take turns. */
 import { useState, useSyncExternalStore } from 'react';
 import type { EmbedView } from '../../../engine/share/embed-options';
-import { minMobileLogHeight, mobileLogHeight } from '../../../player/lazy-embed-parts';
+import { minMobileLogHeight, mobileLogHeight } from '../../../player/views/log-height';
 
 /** The least useful height of each view, in pixels. */
 const LEAST: Readonly<Record<Exclude<EmbedView, 'log'>, number>> = {

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { PROTOCOL_TEXTS } from '../../i18n';
-import { loadProtocolWording } from './ProtocolTextsProvider';
+import { loadProtocolWording } from './protocol-wording';
 
 test('the words of another protocol are there before it is shown, and only then', async () => {
   const load = vi.spyOn(PROTOCOL_TEXTS, 'load');

@@ -1,0 +1,34 @@
+/** Loads a chapter with its texts and its reader, or the list of all. */
+import type { ComponentType } from 'react';
+import { CHAPTER_LIST_TEXTS, type ChapterListTexts, createLazyCache } from '../../i18n';
+import { chapterTextsId, findChapter } from '../../lessons/chapters/catalogue';
+import { CHAPTER_CACHE, type LoadedChapter } from '../../player/chapter/chapter-cache';
+import type { ChapterLink } from '../../player/route';
+import type { ChapterListProps } from './ChapterList';
+import type { ChapterReaderProps } from './ChapterReader';
+
+interface PageContent {
+  readonly contents: ChapterListTexts;
+  /** Null if a chapter is open. */
+  readonly List: ComponentType<ChapterListProps> | null;
+  /** The open chapter; null on the list of chapters. */
+  readonly current: (LoadedChapter & { readonly Reader: ComponentType<ChapterReaderProps> }) | null;
+}
+
+export const CHAPTERS_PAGE_CACHE = createLazyCache(async (language, id = ''): Promise<PageContent> => {
+  const [contents, book] = await Promise.all([
+    CHAPTER_LIST_TEXTS.load(language),
+    CHAPTER_CACHE.load(language, id),
+    id === '' ? import('./ChapterList') : import('./ChapterReader'),
+  ]);
+  if (book === null) return { contents, List: (await import('./ChapterList')).ChapterList, current: null };
+  const { ChapterReader: Reader, preloadFirstPicture: loadFirstPicture } = await import('./ChapterReader');
+  await loadFirstPicture(book.chapter, language);
+  return { contents, List: null, current: { ...book, Reader } };
+});
+
+/** The key of a link in `CHAPTERS_PAGE_CACHE`; empty for the list, and for a chapter that does not exist. */
+export function chaptersPageKey(link: ChapterLink | null): string {
+  const entry = link === null ? null : findChapter(link.chapter, link.cue);
+  return entry === null ? '' : chapterTextsId(entry);
+}

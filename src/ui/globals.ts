@@ -1,0 +1,8 @@
+/** Global styles and polyfills. Each entry imports this before any component, whose styles override these. */
+import './fonts.css';
+import './tokens.css';
+import './base.css';
+import './blocks.css';
+import './widgets.css';
+import './panels.css';
+import './zoomed-boxes';
