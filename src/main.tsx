@@ -4,7 +4,8 @@ import './player/layout/short-viewport.css';
 import { prefetchAddress } from './site/page-imports';
 
 const root = document.getElementById('root');
-if (root !== null) void mount(root);
+const wantsGallery = import.meta.env.DEV && new URLSearchParams(window.location.search).has('gallery');
+if (root !== null) void (wantsGallery ? mountGallery(root) : mount(root));
 
 /** React is imported dynamically, so that this file is small and all other downloads start together. */
 async function mount(element: HTMLElement): Promise<void> {
@@ -13,7 +14,16 @@ async function mount(element: HTMLElement): Promise<void> {
   await renderApp(element);
 }
 
-/** The styles are within the page, beside links that are off. Hosts may forbid that: then the links are needed. */
+/** `?gallery` on the development server shows every state of the marks. */
+async function mountGallery(element: HTMLElement): Promise<void> {
+  const [{ createRoot }, { StageGallery }] = await Promise.all([
+    import('react-dom/client'),
+    import('./testing/gallery'),
+  ]);
+  createRoot(element).render(<StageGallery language="en" size={{ width: 632, height: 545 }} />);
+}
+
+/** A host's Content Security Policy may block the inlined styles. Then the disabled links beside them are enabled. */
 async function loadBlockedStyles(): Promise<void> {
   const links = [...document.querySelectorAll<HTMLLinkElement>('style + link[disabled]')];
   const missing = links.filter((link) => (link.previousElementSibling as HTMLStyleElement).sheet === null);

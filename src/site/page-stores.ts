@@ -23,19 +23,18 @@ export interface PageStores {
 export function createPageStores(): PageStores {
   const stores = new Map<StoreId, AppStore>();
   let settings: UserSettings | null = null;
-  /** Whether the home page's cluster was playing when the user left. */
-  let lives = false;
-  let show: () => void;
-  /** Trace observers and the link serializer load after the first paint. */
-  const shown = new Promise<void>((resolve) => {
-    show = resolve;
+  let wasHomePlaying = false;
+  let markMounted: () => void;
+  /** Trace observers and the link serializer load after the first render, which does not need them. */
+  const mounted = new Promise<void>((resolve) => {
+    markMounted = resolve;
   });
   return {
     storeOf: (route) => {
       const id = storeIdOf(route);
       const known = stores.get(id);
       if (known !== undefined) return known;
-      const store = createAppStore(environmentOf(id, shown));
+      const store = createAppStore(environmentOf(id, mounted));
       if (settings !== null) store.setSettings(settings);
       store.subscribe((state) => {
         settings = state.settings;
@@ -46,14 +45,14 @@ export function createPageStores(): PageStores {
       return store;
     },
     settle: (route) => {
-      show();
+      markMounted();
       const id = storeIdOf(route);
       const home = stores.get('home');
-      if (id !== 'home') lives ||= home?.getState().playback.playing ?? false;
+      if (id !== 'home') wasHomePlaying ||= home?.getState().playback.playing ?? false;
       for (const [other, store] of stores) if (other !== id) store.pause();
       const store = stores.get(id);
-      if (id === 'home' && lives) home?.play();
-      if (id === 'home') lives = false;
+      if (id === 'home' && wasHomePlaying) home?.play();
+      if (id === 'home') wasHomePlaying = false;
       if (store === undefined) return;
       if (settings !== null && settings !== store.getState().settings) store.setSettings(settings);
       const address = store.address();
@@ -70,22 +69,22 @@ function storeIdOf(route: Route): StoreId {
   return route.page === 'home' ? 'home' : 'story';
 }
 
-function environmentOf(id: StoreId, shown: Promise<void>): StoreEnvironment {
+function environmentOf(id: StoreId, mounted: Promise<void>): StoreEnvironment {
   const browser = browserEnvironment(loadedScenario, loadedLinkCodec());
-  const base = { ...browser, loadMonitor: (kit: ProtocolKit) => shown.then(() => browser.loadMonitor(kit)) };
+  const base = { ...browser, loadMonitor: (kit: ProtocolKit) => mounted.then(() => browser.loadMonitor(kit)) };
   if (id.startsWith('play')) return withAddress(base, id);
-  return withoutAddress({ ...base, loadLinks: () => shown.then(browser.loadLinks) });
+  return withoutAddress({ ...base, loadLinks: () => mounted.then(browser.loadLinks) });
 }
 
 /** The address of an untouched, paused cluster. */
-const STILL = '#seed=0&t=0.001';
+const PAUSED_CLUSTER_HASH = '#seed=0&t=0.001';
 
 /** A store that ignores the address: for pages that open a run of their own. */
 function withoutAddress(base: StoreEnvironment): StoreEnvironment {
   return {
     ...base,
     // A placeholder until the page opens its run.
-    location: { hash: STILL },
+    location: { hash: PAUSED_CLUSTER_HASH },
     history: { replaceState: () => undefined },
     onHashChange: () => () => undefined,
   };
