@@ -194,7 +194,7 @@ test('the end of a leadership is explained by the trouble before it', () => {
     causes: [{ kind: 'slowDisk', worst: 1900 }],
   });
   expect(findings).toContainEqual(
-    expect.objectContaining({ type: 'ended', term: 2, cause: 'slowDisk', lasted: { ms: 58_996, bound: 'exact' } }),
+    expect.objectContaining({ type: 'ended', term: 2, cause: 'slowDisk', lasted: { ms: 58_996, bound: 'atMost' } }),
   );
 });
 

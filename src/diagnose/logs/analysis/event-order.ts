@@ -66,7 +66,7 @@ export function orderLoggedEvents(evidence: LogFactCollector, servers: ServerIde
   const shifts = shiftsOf(evidence.sections);
   const directions = directionsOf(evidence.sections);
   const known = evidence.facts
-    .map((fact, i) => ({ fact, place: i * (directions.get(fact.section) ?? 1) }))
+    .map((fact) => ({ fact, place: fact.record * (directions.get(fact.section) ?? 1) }))
     .sort((a, b) => a.fact.section.index - b.fact.section.index || a.place - b.place)
     .flatMap(({ fact }) => happeningOf(fact, servers, shifts.get(fact.section) ?? 0));
   const complete = withTerms(withoutCopies(known));
@@ -160,11 +160,14 @@ const DEEDS: Partial<Record<LogFactKind, LogFactKind>> = {
   toldToStand: 'transferBegan',
   leads: 'leads',
   lostLeader: 'lostLeader',
+  answeredLate: 'answeredLate',
   removed: 'removed',
+  added: 'added',
+  learner: 'learner',
 };
 
 /** Without another server, these are about the writer. */
-const REFLEXIVE: ReadonlySet<LogFactKind> = new Set(['leads', 'lostLeader', 'removed']);
+const REFLEXIVE: ReadonlySet<LogFactKind> = new Set(['leads', 'lostLeader', 'removed', 'learner']);
 
 /** Lines that also tell what the writer answered. */
 const REPLIES: Partial<Record<LogFactKind, LogFactKind>> = { wasAsked: 'agreed', turnedDown: 'declined' };
@@ -255,7 +258,7 @@ function withTerms(happenings: readonly LoggedEvent[]): LoggedEvent[] {
       return { ...one, term: next.term };
     }
     if (term === null) return one;
-    if (kind === 'stood' && isOwn) stood.set(key, term);
+    if (kind === (isOwn ? 'stood' : 'voted')) stood.set(key, term);
     if (isOwn && (kind === 'heard' || kind === 'led')) followed.set(key, { leader: other ?? server, term });
     const isCandidate = kind === 'stood' || kind === 'asked';
     if (formerTerm !== null) before.set(key, formerTerm);

@@ -30,6 +30,10 @@ export interface FailedElections extends LogPosition {
   readonly refusals: readonly VoteRefusedBy[];
   /** Servers to which it could not send its request. */
   readonly unreachable: readonly string[];
+  /** Servers whose answers came after it had begun the next election. */
+  readonly late: readonly string[];
+  /** Learners, which it did not ask. */
+  readonly learners: readonly string[];
   /** Servers that it asked, and of which no answer is logged. */
   readonly silent: readonly string[];
   /** Itself and all that it asked; null if the lines do not list them. Learners and former members are not asked. */
@@ -49,9 +53,11 @@ interface Search {
   readonly asked: Map<string, LoggedEvent>;
   /** What became of the latest request to each server. */
   readonly outcomes: Map<string, LoggedEvent>;
+  /** The latest request to each server that was refused or could not be sent. */
+  readonly setbacks: Map<string, LoggedEvent>;
   /** Servers that could not be reached in this round. */
   readonly failed: Set<string>;
-  /** Servers whose own requests reached it. */
+  /** Servers of which any other message reached it. */
   readonly rivals: Set<string>;
   outnumbered: LoggedEvent | null;
 }
@@ -59,19 +65,21 @@ interface Search {
 /** Programs that log each request and each answer. */
 const LOG_ANSWERS: ReadonlySet<LoggingProgram> = new Set(['etcd', 'cockroach', 'fabric', 'tikv', 'kafka']);
 const ASKS: ReadonlySet<LogFactKind> = new Set(['timedOut', 'probed', 'stood']);
-const ANSWERS: ReadonlySet<LogFactKind> = new Set(['voted', 'refused', 'agreed', 'declined']);
+const ANSWERS: ReadonlySet<LogFactKind> = new Set(['voted', 'refused', 'agreed', 'declined', 'answeredLate']);
 const ENDS_PROCESS: ReadonlySet<LogFactKind> = new Set(['stopped', 'began', 'lostData']);
 
 /** An answer takes less than this, in milliseconds. */
 const ANSWER = 1000;
 const NEXT_ROUND = 3000;
 /** A server that has sent no request for this long may have stopped asking. */
-const STILL_ASKING = 20_000;
+export const STILL_ASKING_MS = 20_000;
 
 export function findFailedElections(run: readonly LoggedEvent[], context: LeadershipContext): FailedElections[] {
   const searches: Search[] = [];
   const open = new Map<string, Search>();
   const known = new Set<string>();
+  /** Repeated lines that began before a search did, by the server that they are about. */
+  const early = new Map<string, LoggedEvent[]>();
   let news: LoggedEvent | null = null;
   const abandon = (server: string) => {
     const search = open.get(server);
@@ -101,6 +109,8 @@ export function findFailedElections(run: readonly LoggedEvent[], context: Leader
         search = begin(one);
         open.set(server, search);
         searches.push(search);
+        for (const line of early.get(server) ?? []) if ((line.until ?? 0) > (one.at ?? 0)) note(search, line);
+        early.delete(server);
       }
       ask(search, one);
     } else if (isOwn && ENDS_PROCESS.has(kind)) abandon(server);
@@ -108,15 +118,22 @@ export function findFailedElections(run: readonly LoggedEvent[], context: Leader
       // It had a leader, unless it is logging the loss with which its search began.
       if ((one.at ?? 0) - (open.get(other)?.first.at ?? 0) > NEXT_ROUND) abandon(other);
     }
-    const search = open.get(ANSWERS.has(kind) ? (other ?? UNKNOWN_WRITER) : server);
+    const seeker = ANSWERS.has(kind) ? (other ?? UNKNOWN_WRITER) : server;
+    const search = open.get(seeker);
     if (search !== undefined) note(search, one);
-    if (isOwn && other !== null && ANSWERS.has(kind)) open.get(server)?.rivals.add(other);
+    else if (one.times > 1)
+      early.set(seeker, [...(early.get(seeker) ?? []).filter(({ until }) => (until ?? 0) >= (one.at ?? 0)), one]);
+    if (other !== null && isOwn && (ANSWERS.has(kind) || kind === 'follows')) open.get(server)?.rivals.add(other);
+    if (other !== null && !isOwn && (ASKS.has(kind) || kind === 'leads')) open.get(other)?.rivals.add(server);
   }
-  const removals = groupedBy(
-    run.filter(({ kind }) => kind === 'removed'),
+  const changes = groupedBy(
+    run.filter(({ kind }) => kind === 'removed' || kind === 'added'),
     ({ server }) => server,
   );
-  return searches.map((search) => summaryOf(search, removals.get(search.first.server) ?? [], context));
+  const learners = [
+    ...new Map(run.flatMap((one) => (one.kind === 'learner' ? [[one.server, one] as const] : []))).values(),
+  ];
+  return searches.map((search) => summaryOf(search, changes.get(search.first.server) ?? [], learners, context));
 }
 
 const lastOf = ({ file, lastLine, until }: LoggedEvent): LogPosition => ({ file, line: lastLine, at: until });
@@ -125,6 +142,7 @@ function begin(first: LoggedEvent): Search {
   const empty = {
     asked: new Map(),
     outcomes: new Map(),
+    setbacks: new Map(),
     failed: new Set<string>(),
     rivals: new Set<string>(),
     outnumbered: null,
@@ -153,7 +171,8 @@ function close(search: Search, leader: LoggedEvent): void {
   // The others' logs do not show whether it was still there.
   search.isEndExact =
     pause >= 0 &&
-    pause <= STILL_ASKING &&
+    // A victory follows its request at once.
+    pause <= (leader.kind === 'led' ? NEXT_ROUND : STILL_ASKING_MS) &&
     leader.isOwn &&
     leader.server === search.first.server &&
     search.own?.last.file === leader.file;
@@ -170,14 +189,19 @@ function note(search: Search, one: LoggedEvent): void {
   else if (kind === 'unreachable' && other !== null) {
     search.failed.add(other);
     search.outcomes.set(other, one);
+    search.setbacks.set(other, one);
   }
-  // hashicorp/raft counts a request that failed as a refusal.
-  else if (kind === 'outnumbered' && (search.failed.size === 0 || reason !== null)) search.outnumbered = one;
+  // hashicorp/raft counts a request that failed as a refusal, so the whole round must be there.
+  else if (kind === 'outnumbered' && (reason !== null || (search.failed.size === 0 && search.first.kind !== kind)))
+    search.outnumbered = one;
   else if (ANSWERS.has(kind) && server !== other && (isOwn || !search.failed.has(server))) {
     const before = search.outcomes.get(server);
     // Both sides log a refusal, but only the voter knows why.
-    const isExplained = before?.reason != null && reason === null && isRefusal(one);
+    const isExplained =
+      before !== undefined &&
+      (kind === 'answeredLate' ? isRefusal(before) : before.reason !== null && reason === null && isRefusal(one));
     if (!isExplained && (before?.until ?? 0) <= (one.until ?? 0) + ANSWER) search.outcomes.set(server, one);
+    if (isRefusal(one) && search.outcomes.get(server) === one) search.setbacks.set(server, one);
   }
 }
 
@@ -185,11 +209,18 @@ const isRefusal = ({ kind }: LoggedEvent): boolean => kind === 'refused' || kind
 
 function summaryOf(
   search: Search,
-  removals: readonly LoggedEvent[],
+  changes: readonly LoggedEvent[],
+  allLearners: readonly LoggedEvent[],
   { nameOf, logsEnd }: LeadershipContext,
 ): FailedElections {
-  const { first, last, own, asked, outcomes, outnumbered } = search;
+  const { first, last, own, asked, outnumbered } = search;
   const lasted = first.at === null || last.at === null || last.at - first.at < ANSWER ? null : last.at - first.at;
+  // A long search that ends well is explained by what went wrong until shortly before.
+  const middle = (first.at ?? 0) + Math.max((lasted ?? 0) / 2, NEXT_ROUND);
+  const outcomes = new Map([
+    ...search.outcomes,
+    ...[...search.setbacks].filter(([, { until }]) => (until ?? 0) > middle),
+  ]);
   const namesOf = (servers: readonly string[]) =>
     servers
       .filter((one) => one !== UNKNOWN_WRITER)
@@ -209,16 +240,22 @@ function summaryOf(
   const silent = listsVoters
     ? [...asked].filter(([server]) => !outcomes.has(server) && !search.rivals.has(server))
     : [];
-  const removal = removals.findLast(
-    ({ at }) => (at ?? 0) >= (first.at ?? 0) - REQUEST_RETRY_WINDOW_MS && (at ?? 0) <= (last.at ?? 0),
-  );
+  const late = [...outcomes].filter(([, { kind }]) => kind === 'answeredLate');
+  const learners = listsVoters
+    ? allLearners.filter(
+        ({ server, at }) => server !== first.server && !asked.has(server) && (at ?? 0) <= (last.at ?? 0),
+      )
+    : [];
+  const change = changes.findLast(({ at }) => (at ?? 0) <= (last.at ?? 0));
+  const removal =
+    change?.kind === 'removed' && (change.at ?? 0) >= (first.at ?? 0) - REQUEST_RETRY_WINDOW_MS ? change : undefined;
   const end = logsEnd([search.own?.first ?? first])?.at ?? null;
   return {
     ...logPositionOf(first),
     server: nameOf(first.server),
     lasted,
     isEndExact: search.isEndExact,
-    isOpen: search.isOpen && (end ?? 0) - (own?.last.at ?? 0) <= STILL_ASKING,
+    isOpen: search.isOpen && (end ?? 0) - (own?.last.at ?? 0) <= STILL_ASKING_MS,
     isWon: search.isWon,
     isRemoved: removal !== undefined,
     refusals:
@@ -226,6 +263,8 @@ function summaryOf(
         ? refusals
         : [{ servers: [], isMajority: true, reason: outnumbered.reason }],
     unreachable: namesOf(unreachable.map(([server]) => server)),
+    late: namesOf(late.map(([server]) => server)),
+    learners: namesOf(learners.map(({ server }) => server)),
     silent: namesOf(silent.map(([server]) => server)),
     voters: listsVoters ? asked.size + 1 : null,
     proof: toLineProof(
@@ -234,7 +273,8 @@ function summaryOf(
       removal,
       outnumbered,
       ...refused,
-      ...[...unreachable, ...silent].map(([, one]) => one),
+      ...[...unreachable, ...late, ...silent].map(([, one]) => one),
+      ...learners,
     ),
   };
 }

@@ -5,6 +5,7 @@
 import type { LogFactKind } from '../parse/log-facts';
 import type { LogPosition } from '../report/line-references';
 import { CLOCK_SKEW_TOLERANCE_MS, type LoggedEvent } from './event-order';
+import { isNamedAfterFile } from './server-identities';
 import type { AnalyzedTerm, LoggedLeader } from './term-leaders';
 
 export type LeadershipEndReason =
@@ -27,6 +28,8 @@ export type LeadershipEndReason =
   | 'outvoted'
   /** A server that did not lead showed the leader a newer term. */
   | 'newerTerm'
+  /** The next leader may be the same server under another name. */
+  | 'unsure'
   | 'unknown';
 
 type Moment = LogPosition & { readonly isCoarse: boolean };
@@ -89,7 +92,7 @@ const NOT_LEADING: ReadonlySet<LogFactKind> = new Set([
 
 export function findLeadershipEnding(circumstances: LeadershipEndContext): LeadershipEnding {
   const { reign, successor, own, meanwhile } = circumstances;
-  const { last, lastSign } = ownEndOf(reign, own);
+  const { last, lastSign } = ownEndOf(circumstances);
   const doubts = doubtsOf(reign, meanwhile, lastSign);
   const rival = rivalOf(circumstances, last);
   const attempts = new Map(
@@ -133,12 +136,14 @@ export function findLeadershipEnding(circumstances: LeadershipEndContext): Leade
     const moment = isLate ? replaced : last;
     return {
       ...ending(stated, successor && (transfer?.other ?? null), moment, last, transfer, transfer && rival),
-      isExact: !isLate,
+      // A leader that was frozen notices the loss of its majority only when it runs again.
+      isExact: !isLate && stated !== 'lostQuorum' && own.some(({ kind, isOwn }) => isOwn && kind === last.kind),
     };
   }
   if (last?.kind === 'began' && !isLate) {
     // Its log is silent from before the first doubt until the new start.
-    const doubt = doubts.find((one) => !isAfter(one, last, 0));
+    const before = meanwhile.filter(({ place }) => place < last.place);
+    const [doubt] = doubtsOf(reign, before, lastSign);
     return ending('restarted', null, earliest(doubt, last), last);
   }
   const abandoned = majorityOf(doubts, circumstances.members);
@@ -149,6 +154,8 @@ export function findLeadershipEnding(circumstances: LeadershipEndContext): Leade
     return ending((last.term ?? 0) > reign.term ? 'newerTerm' : 'unknown', null, moment, last);
   }
   if (successor !== null) {
+    if (last === null && mayBeOneLeadership(reign, successor))
+      return ending('unsure', successor.server, null, successor);
     const end = successor.server === reign.server ? 'unknown' : 'outvoted';
     const restart = last?.kind === 'began' ? last : null;
     const moment = earliest(abandoned, last, replaced);
@@ -157,6 +164,12 @@ export function findLeadershipEnding(circumstances: LeadershipEndContext): Leade
   const challenge = doubts.find(({ kind }) => kind === 'stood' || kind === 'probed');
   return challenge === undefined ? ending('open', null, null) : ending('challenged', challenge.server, challenge);
 }
+
+/** A log that does not name its writer may be that of a server that other logs name. */
+const mayBeOneLeadership = (earlier: LeaderAndTerm, later: LeaderAndTerm): boolean =>
+  earlier.server !== later.server &&
+  !(Number.isInteger(earlier.term) && Number.isInteger(later.term)) &&
+  (isNamedAfterFile(earlier.server) || (isNamedAfterFile(later.server) && earlier.log !== later.log));
 
 const isOfTerm = ({ term }: LoggedEvent, reign: LeaderAndTerm): boolean =>
   term === null || term === reign.term || !Number.isInteger(reign.term);
@@ -170,19 +183,25 @@ function earliest(...moments: readonly (Moment | null | undefined)[]): Moment | 
 }
 
 /** The first line by which the server no longer leads, and the last one before it. */
-function ownEndOf(
-  reign: LeaderAndTerm,
-  own: readonly LoggedEvent[],
-): { last: LoggedEvent | null; lastSign: Moment | null } {
+function ownEndOf({ reign, successor, own }: LeadershipEndContext): {
+  last: LoggedEvent | null;
+  lastSign: Moment | null;
+} {
   let lastSign: Moment | null = null;
   for (const [i, one] of own.entries()) {
     const { kind, isOwn, term, file, until, lastLine, isCoarse } = one;
-    if (kind === 'removed') return { last: one, lastSign };
+    // A successor may remove a leader that has long been down.
+    if (kind === 'removed' && (isOwn || one.place < (successor?.place ?? Number.POSITIVE_INFINITY)))
+      return { last: one, lastSign };
     if (!isOwn || (term !== null && term < Math.floor(reign.term) && kind !== 'began')) continue;
     // It may have started just before it was elected, by another clock.
     if (kind === 'began' && !reign.isOwn && reign.at !== null && !isAfter(one, reign, CLOCK_SKEW_TOLERANCE_MS))
       continue;
-    if (kind in STATED || kind === 'began') return { last: one, lastSign };
+    if (kind in STATED || kind === 'began') {
+      // A line without a time may be followed by one that has it.
+      const next = own[i + 1];
+      return { last: one.at === null && next?.kind === kind ? next : one, lastSign };
+    }
     // Its own election, logged late or in an unknown term.
     if ((kind === 'stood' || kind === 'asked') && term === Math.floor(reign.term)) continue;
     if (NOT_LEADING.has(kind) || (kind !== 'lostLeader' && Number.isInteger(reign.term) && (term ?? 0) > reign.term)) {
@@ -210,6 +229,9 @@ function doubtsOf(reign: LeaderAndTerm, meanwhile: readonly LoggedEvent[], lastS
       signAt = Math.max(signAt, until ?? signAt);
       doubts = [];
     } else if ((at ?? signAt) < signAt) continue;
+    // A server that gives up its candidacy within the term may have heard the leader again.
+    else if (kind === 'follows' && one.isOwn && (term ?? led) <= Math.ceil(led))
+      doubts = doubts.filter((doubt) => doubt.server !== server);
     else if (kind === 'lostLeader' && server === leader && other !== null) doubts.push({ ...one, server: other });
     else if (
       server !== leader &&

@@ -9,7 +9,7 @@ import {
   type LeadershipEndReason,
 } from './leadership-endings';
 import { type LikelyCause, likelyCausesBefore, type TroublesByServer } from './server-troubles';
-import type { AnalyzedTerm, LoggedLeader } from './term-leaders';
+import { type AnalyzedTerm, LEADER_ONLY_FACTS, type LoggedLeader } from './term-leaders';
 
 /** Where a line is missing, the others give only a bound. */
 export interface BoundedTime {
@@ -160,7 +160,17 @@ function ownLinesOf(
   // The line that shows that it led may follow the one that says why it stopped.
   const since = (lines[0].at ?? 0) - (reign.isOwn ? CLOCK_SKEW_TOLERANCE_MS : LOOK_BACK);
   const earlier = between(own, previous?.place ?? -1, reign.place + 1).filter(({ at }) => at !== null && at >= since);
-  return [...earlier.slice(earlier.findLastIndex(({ kind }) => kind === 'began') + 1), ...lines];
+  const ofProcess = earlier.slice(earlier.findLastIndex(({ kind }) => kind === 'began') + 1);
+  // What it did as a follower or candidate may have come before its election.
+  const first = ofProcess.findIndex(
+    ({ kind, term }) =>
+      LEADER_ONLY_FACTS.has(kind) ||
+      kind === 'stopped' ||
+      kind === 'removed' ||
+      (kind === 'follows' && reign.isOwn && ofProcess.length === earlier.length) ||
+      (Number.isInteger(reign.term) && (term ?? 0) > reign.term),
+  );
+  return first < 0 ? lines : [...ofProcess.slice(first), ...lines];
 }
 
 /** The winner's candidacy, or its own word that it won. */

@@ -1,6 +1,7 @@
 /** Identifies servers. Each has an id, an address and names, and many lines do not say who wrote them. */
 
 import { groupedBy } from '../../../engine/utils';
+import { isAddress } from '../parse/line-fields';
 import { logFileStem } from '../parse/line-wrappers';
 import { addToSetMap, type LogFactCollector, type LoggingProgram, type LogSection } from '../parse/log-facts';
 
@@ -149,7 +150,10 @@ export class ServerIdentities {
 
   private notOthers(sections: readonly LogSection[], members: ReadonlySet<string>): string[] {
     const others = new Set(sections.flatMap((one) => [...one.others].map((id) => this.root(id))));
-    return members.size < 2 ? [] : [...members].filter((id) => !others.has(id));
+    const forms = [...members].map((id) => this.idsOf(id).map(isAddress));
+    const mayHaveAliases = forms.some((one) => !one.includes(true)) && forms.some((one) => !one.includes(false));
+    // Two servers are rarely the whole cluster.
+    return members.size < 3 || mayHaveAliases ? [] : [...members].filter((id) => !others.has(id));
   }
 
   private claimed(sections: readonly LogSection[], program: LoggingProgram, group: string | null): Set<string> {
@@ -165,7 +169,9 @@ export class ServerIdentities {
   /** The member whose name is that of the host or file, or a part of it: logs/default_mq-0_7d2f/rabbitmq/0.log. */
   private byName(members: ReadonlySet<string>, name: string): string | null {
     const plain = logFileStem(name);
-    const same = [...members].filter((id) => this.idsOf(id).some((one) => one === plain || one.endsWith(`@${plain}`)));
+    const same = [...members].filter((id) =>
+      [this.name(id), ...this.idsOf(id)].some((one) => one === plain || one.endsWith(`@${plain}`)),
+    );
     if (same.length > 0) return onlyOne(same);
     const within = [...members].map((id) => ({
       id,
@@ -190,6 +196,9 @@ function partOf(text: string, id: string): number {
   const isPart = at >= 0 && !/[a-z\d]$/i.test(text.slice(0, at)) && !/^[a-z\d]/i.test(text.slice(at + host.length));
   return isPart ? host.length : 0;
 }
+
+/** Whether an id stands for the unknown writer of a file or container. */
+export const isNamedAfterFile = (id: string): boolean => id.startsWith('?');
 
 /** Identifies one source in one file. */
 export const logStreamKey = ({ file, from }: LogSection): string => `${file} ${from ?? ''}`;

@@ -3,9 +3,10 @@
  * cluster starts again at term 1. Terms and leaders of different groups are unrelated.
  */
 import { groupedBy } from '../../../engine/utils';
+import { isAddress } from '../parse/line-fields';
 import type { LogFactCollector, LoggingProgram } from '../parse/log-facts';
 import { type LoggedEvent, UNKNOWN_WRITER } from './event-order';
-import type { ServerIdentities } from './server-identities';
+import { isNamedAfterFile, type ServerIdentities } from './server-identities';
 
 export interface LogGroup {
   readonly program: LoggingProgram;
@@ -42,7 +43,9 @@ export function splitIntoRaftGroups(
     const [{ program, group: name }] = all;
     if (!all.some(({ kind }) => SAYS_RAFT.has(kind))) return [];
     const voters = [...new Set([...(members.get(key) ?? [])].map((id) => servers.root(id)))];
-    const parts = name === null ? clustersOf(all, voters, links) : [{ all, ids: idsIn(all, voters) }];
+    // A server that is known only by its id may be one that others know by its address.
+    const isComparable = (id: string) => program !== 'hashicorp' || servers.idsOf(id).some(isAddress);
+    const parts = name === null ? clustersOf(all, voters, links, isComparable) : [{ all, ids: idsIn(all, voters) }];
     return parts.map(({ all: own, ids }) => ({
       program,
       isCounted: own.some(({ kind }) => kind === 'stood' || kind === 'led') && !own.some(tellsTerm),
@@ -56,7 +59,8 @@ export function splitIntoRaftGroups(
       runs: runsOf(
         counted([...own, ...processes.filter((one) => one.program === program && ids.has(one.server))].sort(byPlace)),
       ),
-      servers: [...ids],
+      servers:
+        program === 'hashicorp' || [...ids].some(isNamedAfterFile) ? withoutAliases(own, ids, servers) : [...ids],
     }));
   });
 }
@@ -88,11 +92,12 @@ const tellsTerm = ({ kind, term }: LoggedEvent): boolean => TERMED.has(kind) && 
 
 /** Numbers the elections in order of time if the lines tell no terms. */
 function counted(all: readonly LoggedEvent[]): readonly LoggedEvent[] {
-  if (all.some(tellsTerm)) return all;
+  if (all.some(tellsTerm) || !all.some(({ kind }) => kind === 'stood' || kind === 'led')) return all;
   const stood = new Map<string, number>();
   let term = 0;
   return all.map((one) => {
     if (one.kind === 'stood') stood.set(one.server, ++term);
+    if (one.kind === 'voted' || one.kind === 'refused') return { ...one, term: null };
     if (one.kind !== 'stood' && one.kind !== 'led') return one;
     const own = stood.get(one.server) ?? ++term;
     if (one.kind === 'led') stood.delete(one.server);
@@ -123,11 +128,32 @@ function idsIn(all: readonly LoggedEvent[], members: readonly string[]): Set<str
   return ids.size > 0 ? ids : new Set(all.flatMap(({ server, isOwn }) => (isOwn ? [server] : [])));
 }
 
+/**
+ * Leaves out a server that may be another one under a second name. Lines name a server by its id or by its address, and
+ * a log that does not name its writer is known only by its file.
+ */
+function withoutAliases(all: readonly LoggedEvent[], ids: ReadonlySet<string>, servers: ServerIdentities): string[] {
+  const logs = groupedBy(
+    all.filter(({ isOwn }) => isOwn),
+    ({ server }) => server,
+  );
+  const callsOther = (writer: string, id: string) =>
+    logs.get(writer)?.some(({ section }) => servers.idsOf(id).some((one) => section?.others.has(one))) ?? false;
+  const isAliasOf = (id: string, other: string): boolean => {
+    if (logs.has(id)) return isNamedAfterFile(id) && !logs.has(other) && !callsOther(id, other);
+    const [addresses, others] = [id, other].map((one) => servers.idsOf(one).map(isAddress));
+    if (isNamedAfterFile(other) || addresses.some((one) => others.includes(one))) return false;
+    return logs.has(other) ? !callsOther(other, id) : !addresses[0];
+  };
+  return [...ids].filter((id) => ![...ids].some((other) => isAliasOf(id, other)));
+}
+
 /** Clusters whose servers never mention each other. A single server that never leads is no cluster. */
 function clustersOf(
   all: readonly LoggedEvent[],
   members: readonly string[],
   together: readonly (readonly [string, string])[],
+  isComparable: (id: string) => boolean,
 ): { all: LoggedEvent[]; ids: Set<string> }[] {
   const links = new Map<string, string>();
   const root = (id: string): string => {
@@ -144,13 +170,12 @@ function clustersOf(
   );
   const led = [...parts].filter(([, part]) => part.some(({ kind }) => VOTES.has(kind) || kind === 'heard'));
   // A server that names no other may belong to any cluster, unless it has a different leader in the same term.
-  const named = led.filter(([key]) => [...members].filter((id) => root(id) === key).length > 1);
+  const named = led.filter(([key]) => [...members].filter((id) => root(id) === key && isComparable(id)).length > 1);
   const terms = led.flatMap(([, part]) => [
-    ...new Set(part.flatMap(({ kind, term }) => (kind === 'led' ? [term] : []))),
+    ...new Set(part.flatMap(({ kind, term }) => (kind === 'led' && term !== null ? [term] : []))),
   ]);
-  const isClear = !terms.includes(null) && new Set(terms).size === terms.length;
-  if (led.length < 2 || (named.length < 2 && (isClear || terms.every((term) => term === null))))
-    return [{ all: [...all], ids: idsIn(all, members) }];
+  const isClear = new Set(terms).size === terms.length;
+  if (led.length < 2 || (named.length < 2 && isClear)) return [{ all: [...all], ids: idsIn(all, members) }];
   return led.map(([key, part]) => ({
     all: part,
     ids: new Set([...idsIn(part, []), ...members.filter((id) => root(id) === key)]),
@@ -200,7 +225,8 @@ function runsOf(all: readonly LoggedEvent[]): LoggedEvent[][] {
     if (kind === 'heard' ? term < back.former : term <= back.former && ELECTS.has(kind)) back.isNew = true;
     else if (term >= back.former && !back.isNew) returns.delete(server);
     const anew = new Map([...returns].filter(([, { isNew }]) => isNew));
-    if (anew.size * 2 <= writers.size) continue;
+    // A single server that lost its state stands in old terms, too, but nobody leads them.
+    if (anew.size * 2 <= writers.size || (writers.size === 1 && kind !== 'led' && kind !== 'heard')) continue;
     const begun = Math.min(...[...anew.values()].map(({ at }) => at));
     const isAfter = (index: number) => index >= (returns.get(writerOf(all[index]))?.at ?? begun);
     runs.push(rest.filter((index) => !isAfter(index)).map((index) => all[index]));

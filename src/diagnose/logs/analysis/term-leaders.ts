@@ -104,13 +104,29 @@ export const LEADER_ONLY_FACTS: ReadonlySet<string> = new Set([
   'transferBegan',
 ]);
 
+const DEPOSED_MS = 60_000;
+/** Less than any other distance between two terms. */
+const JUST_BEFORE = 2 ** -20;
+/** So many events around one are logged at about the same time. */
+const NEARBY = 8;
+
+function isSteppingDown(run: readonly LoggedEvent[], i: number): boolean {
+  const { server, at, isOwn } = run[i];
+  const stepsDown = (one: LoggedEvent) =>
+    one.server === server &&
+    (one.kind === 'follows' || one.kind === 'lostQuorum') &&
+    Math.abs((one.at ?? 0) - (at ?? 0)) <= CLOCK_SKEW_TOLERANCE_MS;
+  return isOwn && run.slice(Math.max(0, i - NEARBY), i + NEARBY).some(stepsDown);
+}
+
 /** What tells of elections. Leaders whose term no line tells get one between the terms that are known by then. */
 function withLeaders(run: readonly LoggedEvent[]): LoggedEvent[] {
   let [reached, unknown] = [0, 0];
   let latest: string | null = null;
   let candidacy: LoggedEvent | null = null;
+  let victory: LoggedEvent | null = null;
   const known = new Set<string>();
-  return run.flatMap((one) => {
+  return run.flatMap((one, i) => {
     const { kind, term, server, other } = one;
     const isOld = LEADER_ONLY_FACTS.has(kind);
     const leader = isOld || kind === 'led' ? server : kind === 'heard' ? other : null;
@@ -120,6 +136,7 @@ function withLeaders(run: readonly LoggedEvent[]): LoggedEvent[] {
       if (!isOld) latest = leader;
     }
     if (kind === 'stood' && term !== null && term >= reached) candidacy = one;
+    if (kind === 'led') victory = { ...one, term: term ?? reached + 1 - 0.5 ** (unknown + 1) };
     if (term !== null && ELECTIONS.has(kind)) {
       if (term > reached) [reached, unknown] = [Math.floor(term), 0];
       return [one];
@@ -132,6 +149,9 @@ function withLeaders(run: readonly LoggedEvent[]): LoggedEvent[] {
       candidacy.server !== server &&
       candidacy.server !== other &&
       (one.at ?? 0) - (candidacy.at ?? 0) <= CLOCK_SKEW_TOLERANCE_MS;
+    // A leader that was frozen or cut off steps down only some time after it was replaced.
+    if (isOld && victory?.term && (one.at ?? 0) - (victory.at ?? 0) <= DEPOSED_MS && isSteppingDown(run, i))
+      return [{ ...one, kind: 'leads' as const, term: victory.term - JUST_BEFORE }];
     return [{ ...one, kind: isOld ? 'leads' : kind, term: reached + (isFormer ? 0 : 1) - 0.5 ** ++unknown }];
   });
 }

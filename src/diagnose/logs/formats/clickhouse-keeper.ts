@@ -22,6 +22,7 @@ export const clickHouseKeeperLogFormat: LogFormat = {
     [['outnumbered', 'hasLeader'], '[PRE-VOTE] rejected by quorum'],
     ['granted', '[VOTE RESP] peer $other (O), resp term $term'],
     ['denied', '[VOTE RESP] peer $other (X), resp term $term'],
+    ['answeredLate', 'VOTE RESP] from peer $other, … but different resp term'],
     ['voted', ': decision: O (grant), voted_for $other, term $term'],
     ['wasAsked', 'pre-vote decision: O (grant)'],
     [['turnedDown', 'hasLeader'], 'pre-vote decision: X (deny)'],
@@ -36,7 +37,8 @@ export const clickHouseKeeperLogFormat: LogFormat = {
       'got graceful re-elect request (designated successor $other)',
       'next leader candidate: id $other',
     ],
-    ['resigned', ', resign now'],
+    ['resigned', ', resign now', 'log appending failed, resign immediately'],
+    ['added', 'server $other is added to cluster'],
     [
       'removed',
       'this server ($me) has been removed from the cluster',
@@ -46,8 +48,11 @@ export const clickHouseKeeperLogFormat: LogFormat = {
     ['began', '=== INIT RAFT SERVER ==='],
     ['stopped', 'shutting down raft core'],
   ]),
-  context(text, { notes }) {
+  context(text, evidence) {
+    const { notes } = evidence;
     if (!/RaftInstance|NuRaft|leader: \d+, term: \d+/.test(text)) return null;
+    const voter = /RESP\] peer (\d+)/.exec(text)?.[1];
+    if (voter !== undefined) evidence.isOther(voter);
     // A decision does not name the candidate: the request before it does.
     const [, peer, theirTerm, ownTerm] =
       /VOTE REQ\].*from peer (\d+), log term: req (\d+) \/ mine (\d+)/.exec(text) ?? [];

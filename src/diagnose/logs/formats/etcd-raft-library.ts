@@ -43,6 +43,7 @@ export const ETCD_RAFT_LINE_PATTERNS = compileLinePatterns('[0-9a-f]{1,16}', [
   ],
   ['agreed', '$me received MsgPreVoteResp from $other at term $term'],
   ['declined', '$me received MsgPreVoteResp rejection from $other at term $term'],
+  ['answeredLate', '$me [term: $id] ignored a {MsgVoteResp|MsgPreVoteResp} message with lower term from $other '],
   ['askedBefore', `${LOG}] sent MsgPreVote request to $other at term $term`],
   ['wasAsked', '$me [logterm:… cast MsgPreVote for $other '],
   ['turnedDown', `${LOG}, vote: $id] rejected MsgPreVote from $other ${THEIR_LOG}`],
@@ -52,7 +53,11 @@ export const ETCD_RAFT_LINE_PATTERNS = compileLinePatterns('[0-9a-f]{1,16}', [
     'began',
     'newRaft $me [peers: [$members], term: $term, commit: $commit, applied: $id, lastindex: $index, lastterm: $logterm]',
   ],
-  ['names', '$me switched to configuration voters=($voters)'],
+  [
+    'names',
+    '$me switched to configuration voters=($voters) learners=($decimalLearners)',
+    '$me switched to configuration voters=($voters)',
+  ],
   ['lostQuorum', '$me stepped down to follower since quorum is not active'],
   [
     'transferBegan',

@@ -3,7 +3,7 @@
  * id.
  */
 
-import { parseLogField } from '../parse/line-fields';
+import { isAddress, parseLogField } from '../parse/line-fields';
 import type { LogFactCollector } from '../parse/log-facts';
 import { compileLinePatterns, type LogFormat } from './log-format';
 
@@ -20,9 +20,6 @@ const PAIRS = [
   ['address', 'from'],
   ['address', 'id'],
 ] as const;
-
-/** An address has a port. */
-const isAddress = (text: string | null): text is string => /^[\w.[\]:-]*:\d+$/.test(text ?? '');
 
 function readServers(text: string, evidence: LogFactCollector): void {
   const pairs = [...text.matchAll(PEER)].map(([, id, address]) => [address, id] as const);
@@ -58,7 +55,8 @@ function joinOwnId(text: string, term: string | null, evidence: LogFactCollector
 }
 
 /** Only a leader logs these. Their sentences tell what else happened. */
-const AS_LEADER = /emoved ourself|emoved peer|has newer term, stopping|ew leader elected, stepping down/;
+const AS_LEADER =
+  /emoved ourself|emoved peer|dded peer.*starting replication|has newer term, stopping|ew leader elected, stepping down/;
 
 const REJECTS = '{r|R}ejecting {vote|pre-vote} request';
 /** The sentence since version 1.1, and before. */
@@ -85,8 +83,6 @@ export const hashicorpLogFormat: LogFormat = {
     // Only a leader does this, or stops doing it.
     [
       'leads',
-      'added peer, starting replication…peer=$peer',
-      'Added peer $peer, starting replication',
       'pipelining replication to peer $peer',
       '{u|U}pdating configuration',
       'rejected, sending older logs',
@@ -103,10 +99,11 @@ export const hashicorpLogFormat: LogFormat = {
       'peer $other has newer term, stopping',
       'has newer term, stopping',
       'ew leader elected, stepping down',
-      'lost leadership because received a requestVote with a newer term',
+      'lost leadership because received a {requestVote with a|requestvote with} newer term',
     ],
+    ['added', 'added peer, starting replication…peer=$other', 'Added peer $other, starting replication'],
     ['removed', 'removed peer, stopping replication…peer=$other', 'Removed peer $other, stopping', 'emoved ourself, '],
-    // The first vote is the candidate's own.
+    // The first vote is mostly the candidate's own.
     ['names', 'vote granted…tally=1', 'Vote granted from $id in term $term. Tally: 1'],
     ['agreed', 'pre-vote granted…from=$other'],
     ['declined', 'pre-vote denied…from=$other'],
@@ -137,12 +134,13 @@ export const hashicorpLogFormat: LogFormat = {
     [['turnedDown', 'notMember'], ...rejects('node is not in configuration')],
     [['turnedDown', 'notVoter'], ...rejects('node is not a voter')],
     ['timedOut', 'eartbeat timeout…reached, starting election', 'Election timeout reached, restarting election'],
-    ['transferBegan', 'starting leadership transfer…id=$other'],
+    ['transferBegan', 'starting leadership transfer…id=$other', 'transferred leadership…to_peer_addr=$other'],
     ['names', 'EventMemberJoin: '],
     [
       'stopped',
       '{g|G}racefully shutting down',
       'shutdown triggered',
+      '{r|R}equesting shutdown',
       // SIGHUP only reloads the configuration.
       'aught signal…{interrupt|terminated}',
       'Caught…signal={interrupt|terminated}',
@@ -155,7 +153,10 @@ export const hashicorpLogFormat: LogFormat = {
     readServers(text, evidence);
     // In JSON logs the field is empty.
     const me = /Node at (\S+) \[/.exec(text)?.[1] ?? null;
-    const term = parseLogField(text, 'term') ?? /in term (\d+)/.exec(text)?.[1] ?? null;
+    // The term of a pre-vote's outcome is that of the last answer.
+    const term = text.includes('pre-vote campaign')
+      ? null
+      : (parseLogField(text, 'term') ?? /in term (\d+)/.exec(text)?.[1] ?? null);
     joinOwnId(text, term, evidence);
     if (AS_LEADER.test(text)) evidence.tell('leads', {});
     return { me, term };

@@ -4,7 +4,7 @@ import { compileLinePatterns, type LogFormat } from './log-format';
 
 const TO = 'Completed transition to ';
 const REQUEST = 'Vote request …{candidateId|replicaId}=$other';
-const REJECTING = 'Rejecting …request from {candidate|replica} {(ReplicaKey(id=|}$other';
+const REJECTING = 'Rejecting …request …from {candidate|replica|prospective} {(ReplicaKey(id=|}$other';
 
 const VOTES = /(\d+)=(?:VoterState\(.*?state=)?(GRANTED|REJECTED|UNRECORDED)/g;
 
@@ -30,6 +30,12 @@ function leaderIn(state: string): { readonly other: string | null; readonly term
   return { other: own === undefined ? other : null, term: Number(epoch) };
 }
 
+const keyOf = (leader: ReturnType<typeof leaderIn>): string => `${leader?.term} ${leader?.other}`;
+
+/** The leader that a server had before its pre-vote, as `keyOf` writes it. */
+const knownLeaderOf = (state: string): string | undefined =>
+  /^Prospective.*?epoch=(\d+), leaderId=OptionalInt\[(\d+)/.exec(state)?.slice(1).join(' ');
+
 export const kafkaLogFormat: LogFormat = {
   program: 'kafka',
   sentences: compileLinePatterns(String.raw`\d+`, [
@@ -45,9 +51,15 @@ export const kafkaLogFormat: LogFormat = {
     ['names', 'Insufficient remaining votes'],
     ['turnedDown', `${REQUEST}… is rejected`],
     ['wasAsked', `${REQUEST}…preVote=true… is granted`],
-    [['turnedDown', 'hasLeader'], `${REJECTING}…{already leader|already have a leader}`],
+    [['turnedDown', 'hasLeader'], `${REJECTING}…{already leader|already have a leader|hasFetchedFromLeader=true}`],
     [['turnedDown', 'votedOther'], `${REJECTING}…{already candidate|voted for another}`],
-    [['turnedDown', 'logBehind'], `${REJECTING}…is not up to date`],
+    [['turnedDown', 'logBehind'], `${REJECTING}…{is not up to date|is up-to-date=false}`],
+    [
+      'turnedDown',
+      `${REJECTING}…is up-to-date=`,
+      'A replica $other sent a voter key … rejecting the vote',
+      'vote request from replica $other with illegal epoch',
+    ],
     ['lostQuorum', 'Did not receive fetch request from the majority of the voters'],
     ['removed', 'Leader is not in the committed voter set'],
     ['began', 'Registered kafka:type'],
@@ -62,10 +74,15 @@ export const kafkaLogFormat: LogFormat = {
     readVotes(text.includes(TO) ? old : text.includes('sufficient') ? text : '', me, evidence);
     const isStart = old.startsWith('null');
     // A server that led when it went down starts as resigned.
-    const state = isStart && change.includes(`${TO}Resigned`) ? change.slice(change.indexOf(TO) + TO.length) : old;
-    const leader = leaderIn(state);
-    if (leader !== null) evidence.tell('lostLeader', { server: me, ...leader, formerTerm: leader.term });
+    const state = change.slice(change.indexOf(TO) + TO.length);
+    const leader = leaderIn(isStart && state.startsWith('Resigned') ? state : old);
+    const remembered = `remembered ${me}`;
+    if (leader !== null && evidence.notes.get(remembered) !== keyOf(leader))
+      evidence.tell('lostLeader', { server: me, ...leader, formerTerm: leader.term });
     if (isStart) evidence.tell('began', { server: me, term: Number(/epoch=(\d+)/.exec(change)?.[1] ?? 0) });
-    return { text: change, me };
+    // After a pre-vote that failed, a server returns to the leader that it remembers, which may be dead.
+    const isRemembered = state.startsWith('Follower') && knownLeaderOf(old) === keyOf(leaderIn(state));
+    if (isRemembered) evidence.notes.set(remembered, keyOf(leaderIn(state)));
+    return { text: isRemembered ? change.replace('Follower', 'Unattached').replace(/voted.*/, '') : change, me };
   },
 };

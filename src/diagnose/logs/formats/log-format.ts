@@ -6,6 +6,7 @@
  * - `$others`: several such ids, each with a fact of its own; `$leader`: the leader that the writer believes in
  * - `$lost`: the leader that it had until now
  * - `$members`: the ids of all servers; `$voters`: likewise, in decimals
+ * - `$learners`: the ids of members without a vote; `$decimalLearners`: likewise, in decimals
  * - `$term`; `$former`: the writer's term before; `$vote`: whom it has voted for
  * - `$index`, `$logterm`: the last entry of the writer's log; `$commit`: its commit index
  * - `$theirIndex`, `$theirTerm`: the last entry of a candidate's log
@@ -79,6 +80,8 @@ export function compileLinePatterns(id: string, table: readonly Row[]): Sentence
     $theirTerm: String.raw`(?<theirTerm>\d+)`,
     $members: String.raw`(?<members>[^\])}]*)`,
     $voters: String.raw`(?<voters>[^)]*(?:\)&&\([^)]*)?)`,
+    $learners: '(?<learners>[^}]*)',
+    $decimalLearners: '(?<decimalLearners>[^)]*)',
     $term: String.raw`(?<term>\d+)`,
     $index: String.raw`(?<index>\d+)`,
     $commit: String.raw`(?<commit>\d+)`,
@@ -138,8 +141,7 @@ function tell({ says, reason }: Sentence, slots: Slots, context: Context, eviden
   const { group = null, id = (one: string) => one } = context;
   const { me = context.me, term = context.term, other: named = context.other, peer, leader, index, logterm } = slots;
   const others = (slots.others?.match(/\w+/g) ?? [named]).map((one) => (one === '0' || one === me ? undefined : one));
-  const members =
-    slots.members?.match(/[\w@.:-]+/g) ?? slots.voters?.match(/\d+/g)?.map((one) => BigInt(one).toString(16)) ?? [];
+  const members = slots.members?.match(/[\w@.:-]+/g) ?? hexadecimalsOf(slots.voters);
   if (me) evidence.isMe(id(me), group);
   if (peer) evidence.isOther(id(peer));
   // A server that starts replays old removals, of members that left long ago.
@@ -147,6 +149,8 @@ function tell({ says, reason }: Sentence, slots: Slots, context: Context, eviden
   for (const one of present) if (one) evidence.isMember(id(one), group);
   const server = me ? id(me) : null;
   if (leader) evidence.tell('leads', { server, other: id(leader), group });
+  for (const one of slots.learners?.match(/\d+/g) ?? hexadecimalsOf(slots.decimalLearners))
+    evidence.tell('learner', { server, other: id(one), group });
   if (slots.lost)
     evidence.tell('lostLeader', {
       server,
@@ -171,6 +175,9 @@ function tell({ says, reason }: Sentence, slots: Slots, context: Context, eviden
     else if (fields.other !== null) evidence.isOther(fields.other);
   }
 }
+
+const hexadecimalsOf = (decimals = ''): string[] =>
+  decimals.match(/\d+/g)?.map((one) => BigInt(one).toString(16)) ?? [];
 
 /** Some libraries give no reason for a refusal, but both logs and the vote. */
 function reasonIn({ index, logterm, theirIndex, theirTerm, vote, other }: Slots): VoteRefusalReason | null {

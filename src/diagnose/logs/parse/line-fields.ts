@@ -34,3 +34,6 @@ const UNITS: Readonly<Record<string, number>> = {
   us: 0.001,
   ns: 0.000001,
 };
+
+/** An address has a port. */
+export const isAddress = (text: string | null): text is string => /^[\w.[\]:-]*:\d+$/.test(text ?? '');

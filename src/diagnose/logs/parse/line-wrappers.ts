@@ -159,7 +159,10 @@ export class LineUnwrapper {
     for (const [name, field] of [...fields])
       if (name.endsWith('.name')) fields.set(name.split('.').at(-2) ?? '', field);
     const key = MESSAGES.find((name) => isText(fields.get(name)));
-    const time = TIMES.find((name) => fields.has(name) && parseTimestamp(String(fields.get(name))) !== null);
+    // Where the fields of the logger begin with @, `time` is a duration.
+    const time = (key === '@message' ? ['@timestamp', ...TIMES] : TIMES).find(
+      (name) => fields.has(name) && parseTimestamp(String(fields.get(name))) !== null,
+    );
     const stamp = better(time === undefined ? null : parseTimestamp(String(fields.get(time))), before);
     const from = writer ?? writerIn(fields);
     if (key === undefined) {

@@ -36,6 +36,8 @@ export type LogFactKind =
   | 'denied'
   | 'agreed'
   | 'declined'
+  /** The writer received an answer of this server to a request of an earlier election. */
+  | 'answeredLate'
   /** The server says that it was elected. */
   | 'led'
   /** The writer names the leader of a term. */
@@ -57,6 +59,10 @@ export type LogFactKind =
   | 'toldToStand'
   /** This server, or else the writer, was removed from the cluster. */
   | 'removed'
+  /** This server is a member, perhaps again. */
+  | 'added'
+  /** This server, or else the writer, is a member without a vote. */
+  | 'learner'
   /** The writer ended, because it lacks entries that it had stored. */
   | 'lostData';
 
@@ -85,6 +91,8 @@ export interface LogFact {
   readonly program: LoggingProgram;
   readonly section: LogSection;
   readonly line: number;
+  /** Counts the records that were read. A line may hold several, and a record may state several facts. */
+  readonly record: number;
   readonly at: number | null;
   readonly group: string | null;
   /** Null means the writer of the line. */
@@ -194,14 +202,16 @@ const REPEATS: ReadonlySet<LogFactKind> = new Set([
   'askedBefore',
   'agreed',
   'declined',
+  'answeredLate',
+  'learner',
   'turnedDown',
   'outnumbered',
   'unreachable',
   'leads',
 ]);
 
-/** The server that these name may be the writer. */
-const MAY_NAME_WRITER: ReadonlySet<LogFactKind> = new Set(['leads', 'removed']);
+/** The server that these name may be the writer. A candidate may log its own vote. */
+const MAY_NAME_WRITER: ReadonlySet<LogFactKind> = new Set(['leads', 'removed', 'learner', 'granted', 'agreed']);
 
 /** Servers repeat a request within this time, in milliseconds. After a longer pause it is a new one. */
 export const REQUEST_RETRY_WINDOW_MS = 60_000;
@@ -236,6 +246,7 @@ export class LogFactCollector {
   private section: LogSection | null = null;
   private latest = Number.NEGATIVE_INFINITY;
   private line = 0;
+  private record = 0;
   /** The first server that the line names. */
   private named: string | null = null;
   private at: number | null = null;
@@ -286,6 +297,7 @@ export class LogFactCollector {
     }
     this.section = section;
     this.line = line;
+    this.record++;
     this.named = null;
     this.at = at;
     this.isCoarse = stamp?.isCoarse ?? false;
@@ -333,7 +345,7 @@ export class LogFactCollector {
     { line, at }: Pick<LogFact, 'line' | 'at'>,
     fields: FactFields,
   ): LogFact {
-    const { program, isCoarse } = this;
+    const { program, isCoarse, record } = this;
     const { group = null, server = null, other = null, term = null } = fields;
     const { last = null, formerTerm = null, reason = null } = fields;
     return {
@@ -341,6 +353,7 @@ export class LogFactCollector {
       program,
       section,
       line,
+      record,
       at,
       isCoarse,
       group,

@@ -3,7 +3,7 @@
 import { type CheckedRecordedRuns, checkRecordedRuns } from '../analysis/check-recorded-runs';
 import { separateDuplicateServerIds } from '../analysis/duplicate-server-ids';
 import { type LoggedEvent, type LoggedEventOrder, orderLoggedEvents, UNKNOWN_WRITER } from '../analysis/event-order';
-import { ServerIdentities } from '../analysis/server-identities';
+import { isNamedAfterFile, ServerIdentities } from '../analysis/server-identities';
 import { summarizeTroubles, troublesByServer } from '../analysis/server-troubles';
 import { type LogGroup, splitIntoRaftGroups } from '../analysis/split-raft-groups';
 import type { LogFactCollector } from '../parse/log-facts';
@@ -28,6 +28,8 @@ export interface LogReport {
   readonly isInOrder: boolean;
   /** Servers without a log. */
   readonly silent: readonly string[];
+  /** Servers that are called after their files, because no line tells their ids. */
+  readonly unnamed: readonly string[];
   /** Whether lines of several servers are mixed, and some do not tell which one wrote them. */
   readonly isMixed: boolean;
 }
@@ -58,10 +60,13 @@ export function buildLogReport({ evidence, files }: LogReader): LogReport {
     .sort((a, b) => b.leaderships.length - a.leaderships.length);
   const times = groups.flatMap(({ first, last }) => (first === null || last === null ? [] : [first, last]));
   const writers = [
-    ...order.happenings.flatMap(({ isOwn, server }) => (isOwn ? [server] : [])),
+    ...order.happenings.flatMap(({ isOwn, server, section, program, group }) =>
+      isOwn ? server : ((section && servers.writer(section, program, group)) ?? []),
+    ),
     ...evidence.sections.flatMap((section) => [...section.writers.values()].flatMap((ids) => [...ids])),
   ];
   const written = new Set(writers.map((server) => servers.name(server)));
+  const unnamed = [...new Set(writers.filter(isNamedAfterFile).map((server) => servers.name(server)))];
   const zones = new Set(evidence.sections.filter(({ first }) => first !== null).map(({ zone }) => zone));
   const isMixed = order.happenings.some(({ server }) => server === UNKNOWN_WRITER);
   const lacks = evidence.sections.some((one) => one.lacks === 'nothing')
@@ -80,8 +85,9 @@ export function buildLogReport({ evidence, files }: LogReader): LogReport {
     lacks,
     isInOrder: evidence.isInOrder,
     silent: [...new Set(groups.flatMap(({ program, servers: all }) => (program === 'trace' ? [] : all)))].filter(
-      (name) => !written.has(name) && !isMixed,
+      (name) => !written.has(name) && !isMixed && unnamed.length === 0,
     ),
+    unnamed,
     isMixed,
   };
 }

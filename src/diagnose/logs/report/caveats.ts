@@ -8,7 +8,7 @@ export type ReportCaveat =
   | { readonly type: 'runs'; readonly count: number; readonly isRecording: boolean }
   | { readonly type: 'mixed'; readonly term: number }
   | { readonly type: 'groups'; readonly names: readonly string[] }
-  | { readonly type: 'silent'; readonly servers: readonly string[] }
+  | { readonly type: 'silent' | 'unnamed'; readonly servers: readonly string[] }
   | {
       readonly type:
         | 'mixedLines'
@@ -40,7 +40,7 @@ function holdsEntries(run: DecodeResult): boolean {
 }
 
 export function reportCaveats(report: LogReport): ReportCaveat[] {
-  const { groups, files, silent, isMixed, lacks, first } = report;
+  const { groups, files, silent, unnamed, isMixed, lacks, first } = report;
   const remarks: ReportCaveat[] = [];
   for (const { runs, program, unclear } of groups) {
     if (unclear.length > 0) remarks.push({ type: 'mixed', term: unclear[0] });
@@ -48,6 +48,7 @@ export function reportCaveats(report: LogReport): ReportCaveat[] {
   }
   if (groups.length > 1) remarks.push({ type: 'groups', names: groups.map(({ name, program }) => name ?? program) });
   if (silent.length > 0) remarks.push({ type: 'silent', servers: silent });
+  if (unnamed.length > 0) remarks.push({ type: 'unnamed', servers: unnamed });
   if (isMixed) remarks.push({ type: 'mixedLines' });
   const isRecorded = files.some(({ recorded }) => recorded !== null);
   if (!isRecorded) {

@@ -90,6 +90,34 @@ describe('a server without a leader', () => {
     expect(sentence).toContain('2 of 3 voting members: b and c.');
   });
 
+  test('names the learner that it did not ask', () => {
+    const configured: Line = [0, 'a switched to configuration voters=(10 11 12) learners=(13)'];
+    expect(sentences([configured, ...every(0, 8, asks)])[0]).toMatch(/ d joined as a learner, without a vote\.$/);
+  });
+
+  test.each([
+    ['too late', 'a [term: 4] ignored a MsgVoteResp message with lower term from b [term: 3]', /b answered only after/],
+    [
+      'with a newer term',
+      'a [term: 4] received a MsgPreVoteResp message with higher term from b [term: 9]',
+      /^a found/,
+    ],
+  ])('does not call a server silent that answers %s', (_, answer, told) => {
+    const [sentence] = sentences([...every(0, 8, asks), [8, answer]]);
+    expect(sentence).toMatch(told);
+    expect(sentence).toContain('1 of 3 voting members: c.');
+  });
+
+  test('goes on searching where Kafka returns to the leader that it remembers', () => {
+    const following = 'FollowerState(fetchTimeoutMs=2000, epoch=4, leader=2, voters=[1, 2, 3])';
+    const asking = 'ProspectiveState(epoch=4, leaderId=OptionalInt[2], votedKey=Optional.empty)';
+    const round = () =>
+      [`${asking} from ${following}`, `${following} from ${asking}`].map(
+        (change) => `[RaftManager id=1] Completed transition to ${change}`,
+      );
+    expect(sentences(every(0, 8, round))).toContain('1 found no leader for at least 8 s.');
+  });
+
   test('was not refused where hashicorp/raft counts failed requests as refusals', () => {
     const round = () => [
       enters('a:1', 'Candidate', 7),
@@ -243,6 +271,49 @@ describe('a leadership', () => {
   ])('%s', (_, files, sentence) => {
     expect(sentences(...files)[0]).toBe(sentence);
   });
+});
+
+test('a long time between two leaders is no outage if terms lie between them and nobody asks', () => {
+  const resigns: Line = [9, 'a stepped down to follower since quorum is not active'];
+  const outages = (term: number) =>
+    sentences([...elected(0, 'a', 2), resigns, ...elected(3609, 'a', term)]).filter((one) => /no leader/.test(one));
+  expect(outages(3)).toEqual(['The logs show no leader for at least 60 minutes before term 3.']);
+  expect(outages(7)).toEqual([]);
+});
+
+describe('a removal', () => {
+  const leads: Line[] = [
+    [20, enters('a:1', 'Candidate', 3)],
+    [20, enters('a:1', 'Leader')],
+    [21, 'raft: failed to appendEntries to: peer="{Voter b b:1}"'],
+    [21, 'raft: removed peer, stopping replication: peer=b last-index=9'],
+  ];
+
+  test('is told, and so is the return', () => {
+    expect(sentences(leads)).toContain('b was removed from the cluster.');
+    expect(sentences([...leads, [90, 'raft: added peer, starting replication: peer=b']])).toContain(
+      'b was removed from the cluster, and later added again.',
+    );
+  });
+
+  test('by the successor does not end a leadership', () => {
+    const before: Line[] = [
+      [0, enters('b:1', 'Candidate', 2)],
+      [0, enters('b:1', 'Leader')],
+    ];
+    expect(sentences(before, leads)[0]).toMatch(/^b led term 2 for at most 20 s; then a:1 started an election/);
+  });
+
+  test('that etcd replays when it starts is not told', () => {
+    expect(
+      sentences([...starts(0, 'a', 2), [0, 'removed member abcdef from cluster 1'], ...elected(1, 'a', 3)]),
+    ).toHaveLength(1);
+  });
+});
+
+test('a server that lost its state and asks for votes is no new cluster', () => {
+  const lines: Line[] = [...elected(0, 'a', 7), ...starts(60, 'a', 0), [62, 'a became candidate at term 1']];
+  expect(read(logOf(lines)).groups[0].runs).toBe(1);
 });
 
 test('a vote that comes late proves no wrong clock', () => {

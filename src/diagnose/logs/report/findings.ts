@@ -1,7 +1,8 @@
 /** The most important findings in logs, as facts. The page turns them into sentences. */
 import { groupedBy } from '../../../engine/utils';
-import type { FailedElections } from '../analysis/failed-elections';
+import { type FailedElections, STILL_ASKING_MS } from '../analysis/failed-elections';
 import type { BoundedTime, Leadership } from '../analysis/leaderships';
+import type { MemberRemoval } from '../analysis/member-removals';
 import type { LikelyCause, TroubleSummary } from '../analysis/server-troubles';
 import type { TroubleKind } from '../parse/log-facts';
 import type { ShownWarning } from '../parse/warning-collector';
@@ -16,6 +17,7 @@ export type ReportFinding = LogPosition & {
     | ({ readonly type: 'mistake' } & ReportedMistake)
     | ({ readonly type: 'broken' } & ReportedViolation)
     | ({ readonly type: 'lostData' } & DataLoss)
+    | ({ readonly type: 'removed' } & MemberRemoval)
     | ({ readonly type: 'warning' } & ShownWarning)
     /** A server lost its leadership repeatedly. `withTrouble` times after this trouble. */
     | {
@@ -28,12 +30,13 @@ export type ReportFinding = LogPosition & {
         /** The shortest duration of all cases, in milliseconds. */
         readonly least: number;
       }
-    /** The time between two leaders. Unless it is proved, a term in between may have had a leader. */
+    /** The time between two leaders. */
     | {
         readonly type: 'leaderless';
         readonly lasted: BoundedTime;
         readonly term: number | null;
-        readonly isProved: boolean;
+        /** Whether a term in between may have had a leader of which no line tells. */
+        readonly mayHaveHadLeader: boolean;
       }
     | ({ readonly type: 'searched' } & FailedElections)
     | ({ readonly type: 'ended'; readonly cause: TroubleKind | null; readonly worst: number } & Pick<
@@ -94,6 +97,7 @@ export function reportFindings(groups: readonly GroupReport[], sums: readonly Tr
     ...clear(searched),
     ...clear(failed),
     ...clear(transfers).slice(0, ENDINGS_MOST),
+    ...clear(removed).slice(0, ENDINGS_MOST),
     ...clear(ended).slice(0, ENDINGS_MOST),
     ...sums.map(({ kind, ...sum }): ReportFinding => ({ type: 'slow', group: null, trouble: kind, ...sum })),
   ];
@@ -141,18 +145,20 @@ function mostFrequent(causes: readonly LikelyCause[]): readonly LikelyCause[] {
 }
 
 /** The longest time between two leaders, if people notice it. */
-function leaderless({ leaderships }: GroupReport): Extract<Ungrouped, { type: 'leaderless' }>[] {
+function leaderless({ leaderships, searches }: GroupReport): Extract<Ungrouped, { type: 'leaderless' }>[] {
   let longest: Extract<Ungrouped, { type: 'leaderless' }> | null = null;
   for (const [i, { until, isEndExact, run, term, file, line, proof }] of leaderships.entries()) {
     const next = leaderships[i + 1];
     if (next?.run !== run || until === null || next.at === null || !next.isElectionKnown) continue;
     const ms = next.at - until;
     if (ms < NOTICEABLE_OUTAGE_MS || ms <= (longest?.lasted.ms ?? 0)) continue;
+    const mayHaveHadLeader = term === null || next.term !== term + 1;
+    if (mayHaveHadLeader && !isSpentSearching(searches, until, next.at)) continue;
     longest = {
       type: 'leaderless',
       lasted: { ms, bound: isEndExact ? 'exact' : 'atLeast' },
       term: next.term,
-      isProved: term !== null && next.term === term + 1,
+      mayHaveHadLeader,
       file,
       line,
       at: until,
@@ -162,16 +168,24 @@ function leaderless({ leaderships }: GroupReport): Extract<Ungrouped, { type: 'l
   return longest === null ? [] : [longest];
 }
 
+/** Whether somebody looked for a leader all the time, but for the pauses between two elections. */
+function isSpentSearching(searches: readonly FailedElections[], from: number, to: number): boolean {
+  let reached = from;
+  for (const { at, lasted } of searches)
+    if (at !== null && at <= reached + STILL_ASKING_MS) reached = Math.max(reached, at + (lasted ?? 0));
+  return to <= reached + STILL_ASKING_MS;
+}
+
 /** Refusals that an ordinary election has, too. Several without a reason may be anything. */
 const isOrdinary = ({ servers, reason }: FailedElections['refusals'][number]): boolean =>
   reason === null ? servers.length < 2 : reason !== 'logBehind' && reason !== 'notMember' && reason !== 'notVoter';
 
 /** For each server, its longest search that went wrong, and one that is still going on. */
-function searched(group: GroupReport): Ungrouped[] {
+function searched(group: GroupReport): Extract<Ungrouped, { type: 'searched' }>[] {
   const [gap] = leaderless(group);
   const lastLed = group.leaderships.at(-1);
-  const standsOut = ({ at, lasted, isOpen, isWon, refusals, unreachable, silent }: FailedElections): boolean => {
-    const hasOutcome = refusals.length + unreachable.length + silent.length > 0;
+  const standsOut = ({ at, lasted, isOpen, isWon, refusals, unreachable, late, silent }: FailedElections): boolean => {
+    const hasOutcome = refusals.length + unreachable.length + late.length + silent.length > 0;
     const isInGap = gap?.at != null && at !== null && at >= gap.at && at <= gap.at + gap.lasted.ms;
     if (lastLed === undefined) return hasOutcome || isOpen || lasted !== null;
     if ((lasted ?? 0) >= NOTICEABLE_OUTAGE_MS) return hasOutcome || !isInGap;
@@ -209,6 +223,15 @@ function transfers({ leaderships }: GroupReport): Ungrouped[] {
   return leaderships.flatMap(({ server, transfers: all }) =>
     all.map((one) => ({ type: 'transfer', server, ...one, proof: toLineProof(one) })),
   );
+}
+
+/** Removals that no other finding tells. */
+function removed(group: GroupReport): Ungrouped[] {
+  const told = new Set([
+    ...group.leaderships.flatMap(({ server, end }) => (end === 'removed' ? server : [])),
+    ...searched(group).flatMap((one) => (one.isRemoved ? one.server : [])),
+  ]);
+  return group.removals.filter(({ server }) => !told.has(server)).map((one) => ({ type: 'removed', ...one }));
 }
 
 function ended({ leaderships }: GroupReport): Ungrouped[] {

@@ -6,6 +6,7 @@ import type { ImplementationMistake } from '../../causes';
 import type { LoggedEvent } from '../analysis/event-order';
 import { type FailedElections, findFailedElections } from '../analysis/failed-elections';
 import { findLeaderships, type Leadership, type LeadershipContext } from '../analysis/leaderships';
+import { findMemberRemovals, type MemberRemoval } from '../analysis/member-removals';
 import type { ServerIdentities } from '../analysis/server-identities';
 import type { LogGroup } from '../analysis/split-raft-groups';
 import { type AnalyzedTerm, analyzeTerms, LEADER_ONLY_FACTS, termsWithTwoLeaders } from '../analysis/term-leaders';
@@ -61,6 +62,7 @@ export interface GroupReport {
   readonly leaderships: readonly Leadership[];
   /** Servers that looked for a leader. */
   readonly searches: readonly FailedElections[];
+  readonly removals: readonly MemberRemoval[];
   readonly losses: readonly DataLoss[];
   /** In how many terms somebody is known to have stood for election. */
   readonly elections: number;
@@ -139,6 +141,7 @@ export function buildGroupReport(
       .flatMap((all, run) => findLeaderships(all, terms[run], contexts[run]))
       .map((one) => (isCounted || !Number.isInteger(one.term) ? { ...one, term: null } : one)),
     searches: runs.flatMap((all, run) => findFailedElections(all, contexts[run])),
+    removals: findMemberRemovals(known, nameOf),
     losses: lossesOf(known, nameOf),
     elections: terms.flat().filter(isElection).length,
     failed: terms.flatMap((all, run) => failedOf(all, contexts[run])),

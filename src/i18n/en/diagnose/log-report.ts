@@ -109,6 +109,8 @@ function ended({ end, next, server }: Extract<ReportFinding, { type: 'ended' }>)
       return 'then a new run began';
     case 'open':
       return 'the logs tell of no later leader';
+    case 'unsure':
+      return `other lines show ${next} leading, which may be the same server`;
     case 'unknown':
       return 'the files do not say why it ended';
   }
@@ -131,7 +133,9 @@ function outcomes({
   isRemoved,
   refusals,
   unreachable,
+  late,
   silent,
+  learners,
   voters,
 }: Extract<ReportFinding, { type: 'searched' }>): string[] {
   const among = voters === null ? '' : `${silent.length} of ${voters} voting members: `;
@@ -144,8 +148,12 @@ function outcomes({
       return `${who} ${reason === 'lease' ? 'ignored' : 'refused'} its requests for votes${why}.`;
     }),
     ...(unreachable.length > 0 ? [`${list(unreachable)} could not be reached.`] : []),
+    ...(late.length > 0 ? [`${list(late)} answered only after the next election had begun.`] : []),
     ...(silent.length > 0 ? [`No answer is logged from ${among}${list(silent)}.`] : []),
     ...(isAlone ? ['They may have been down, cut off, or following a leader; without them it had no majority.'] : []),
+    ...(learners.length > 0
+      ? [`${list(learners)} joined as ${learners.length > 1 ? 'learners' : 'a learner'}, without a vote.`]
+      : []),
   ];
 }
 
@@ -171,7 +179,7 @@ function finding(f: ReportFinding): string {
     }
     case 'leaderless': {
       const lasted = `for ${bounded(f.lasted)}${f.term === null ? '' : ` before term ${f.term}`}`;
-      return f.isProved ? `There was no leader ${lasted}.` : `The logs show no leader ${lasted}.`;
+      return `The logs show no leader ${lasted}.${f.mayHaveHadLeader ? ' One may be missing from them.' : ''}`;
     }
     case 'searched': {
       const lasted = `${f.lasted === null ? '' : ` for ${bounded({ ms: f.lasted, bound: f.isEndExact ? 'exact' : 'atLeast' })}`}${f.isOpen ? ', until its log ends' : ''}`;
@@ -187,11 +195,13 @@ function finding(f: ReportFinding): string {
       if (f.end === 'open' && f.lasted !== null)
         return `${led}; the logs go on for ${span(f.lasted.ms)} and tell of no later leader.`;
       const cause = f.cause === null ? '' : ` Just before, ${before(f.cause, f.server, f.worst)}.`;
-      const restart = f.isRestartedLater ? ` The log of ${f.server} breaks off, and goes on with a restart.` : '';
+      const restart = f.isRestartedLater ? ` The log of ${f.server} shows a later restart.` : '';
       return `${led}${f.lasted === null ? '' : ` for ${bounded(f.lasted)}`}; ${ended(f)}.${cause}${restart}`;
     }
     case 'transfer':
       return `${f.server} began to transfer its leadership to ${f.target}; no line shows that this succeeded.`;
+    case 'removed':
+      return `${f.server} was removed from the cluster${f.isAddedAgain ? ', and later added again' : ''}.`;
     case 'lostData':
       return `${f.server} has lost data that it had stored, and crashed on that ${times(f.times)}. A restart does not help: remove it from the cluster, empty its data directory and add it as a new member.`;
     case 'warning':
@@ -266,6 +276,8 @@ function open(f: ReportCaveat): string {
       return `There are ${f.names.length} Raft groups, each with its own terms and leaders: ${f.names.join(', ')}.`;
     case 'silent':
       return `There is no log from ${list(f.servers)}, so anything seen only there is missing.`;
+    case 'unnamed':
+      return `No line tells which server wrote ${list(f.servers)}, so the name of the log stands for it. Other lines may call it by its id or address.`;
     case 'mixedLines':
       return 'Lines of several servers are mixed here, and not all tell which server wrote them. Open the log of each server as its own file to learn more.';
     case 'noYear':

@@ -73,6 +73,8 @@ function ended({ end, next, server }: Ended): string {
       return '日志里没有之后的领导者';
     case 'anew':
       return '之后开始了新的运行';
+    case 'unsure':
+      return `另有几行表明 ${next} 是领导者，两者可能是同一个节点`;
     case 'unknown':
       return '文件没有说明它为何不再领导';
   }
@@ -94,7 +96,9 @@ function outcomes({
   isRemoved,
   refusals,
   unreachable,
+  late,
   silent,
+  learners,
   voters,
 }: Extract<ReportFinding, { type: 'searched' }>): string[] {
   const isAlone = voters !== null && (silent.length + unreachable.length) * 2 >= voters;
@@ -105,8 +109,10 @@ function outcomes({
       return `${who}${reason === 'lease' ? '忽略' : '拒绝'}了它的投票请求${reason === null ? '' : `，因为${REASONS[reason]}`}。`;
     }),
     ...(unreachable.length > 0 ? [`它联系不上 ${list(unreachable)}。`] : []),
+    ...(late.length > 0 ? [`${list(late)} 的回复到达时，下一轮选举已经开始。`] : []),
     ...(silent.length > 0 ? [`${voters} 个投票成员中，日志里没有 ${list(silent)} 的回复。`] : []),
     ...(isAlone ? ['它们可能已经停止、网络不通，或者仍在跟随领导者；缺了它们就凑不够多数。'] : []),
+    ...(learners.length > 0 ? [`${list(learners)} 以学习者身份加入，没有投票权。`] : []),
   ];
 }
 
@@ -132,7 +138,7 @@ function finding(f: ReportFinding): string {
     }
     case 'leaderless': {
       const before = f.term === null ? '' : `任期 ${f.term} 的领导者产生之前，`;
-      return `${before}${f.isProved ? '' : '从日志来看，'}有${bounded(f.lasted)}没有领导者。`;
+      return `${before}从日志来看有${bounded(f.lasted)}没有领导者。${f.mayHaveHadLeader ? '其间也可能有过领导者，只是日志没有记下。' : ''}`;
     }
     case 'searched': {
       const lasted =
@@ -149,11 +155,13 @@ function finding(f: ReportFinding): string {
       if (f.end === 'open' && f.lasted !== null)
         return `${who}担任领导者，此后 ${span(f.lasted.ms)}的日志里没有新的领导者。`;
       const cause = f.cause === null ? '' : `在此之前，${TROUBLE[f.cause](span(f.worst))}。`;
-      const restart = f.isRestartedLater ? `${f.server} 的日志中断，再出现时进程已经重启。` : '';
+      const restart = f.isRestartedLater ? `${f.server} 的日志显示它后来重启过。` : '';
       return `${who}${f.lasted === null ? '担任领导者' : `领导了${bounded(f.lasted)}`}，${ended(f)}。${cause}${restart}`;
     }
     case 'transfer':
       return `${f.server} 开始向 ${f.target} 移交领导权，但没有一行表明移交成功。`;
+    case 'removed':
+      return `${f.server} 被移出集群${f.isAddedAgain ? '，后来又重新加入' : ''}。`;
     case 'lostData':
       return `${f.server} 丢失了已经保存的数据，因此崩溃了 ${f.times} 次。重启没有用：请把它移出集群，清空数据目录，再作为新成员加入。`;
     case 'warning':
@@ -228,6 +236,8 @@ function open(f: ReportCaveat): string {
       return `共有 ${f.names.length} 个 Raft 组，任期和领导者各自独立：${list(f.names)}。`;
     case 'silent':
       return `没有 ${list(f.servers)} 的日志，只有它们知道的事情无从得知。`;
+    case 'unnamed':
+      return `看不出 ${list(f.servers)} 是哪个节点写的，所以这里用日志的名字称呼它。别的行可能用它的 ID 或地址。`;
     case 'mixedLines':
       return '几个节点的日志混在一起，有些行没有说明出自哪个节点。把每个节点的日志各存为一个文件再打开，可以知道得更多。';
     case 'noYear':

@@ -16,6 +16,7 @@ export function exampleScenarioFor(finding: ReportFinding): string | null {
       return finding.refusals.length > 0 ? 'isolated-returns' : 'quorum-lost';
     case 'transfer':
       return 'transfer';
+    case 'removed':
     case 'lostData':
     case 'warning':
       return null;
@@ -54,6 +55,7 @@ export const LEADERSHIP_END_EXAMPLES: Readonly<
   resigned: null,
   open: null,
   anew: null,
+  unsure: null,
   unknown: null,
 };
 

@@ -1,0 +1,31 @@
+/** Servers that were removed from the cluster. */
+import { type LineProof, type LogPosition, logPositionOf, toLineProof } from '../report/line-references';
+import type { LoggedEvent } from './event-order';
+
+export interface MemberRemoval extends LogPosition {
+  readonly server: string;
+  readonly isAddedAgain: boolean;
+  readonly proof: LineProof;
+}
+
+/** A server that starts logs old removals again, within this time in milliseconds. */
+const REPLAY = 5000;
+
+/** The latest removal of each server. */
+export function findMemberRemovals(all: readonly LoggedEvent[], nameOf: (server: string) => string): MemberRemoval[] {
+  const removals = new Map<string, MemberRemoval>();
+  const starts = new Map<string, number>();
+  for (const one of all) {
+    const { kind, server, log, at } = one;
+    const known = removals.get(server);
+    if (kind === 'began' && at !== null) starts.set(log, at);
+    else if (kind === 'added' && known?.isAddedAgain === false)
+      removals.set(server, { ...known, isAddedAgain: true, proof: toLineProof(known, one) });
+    else if (kind === 'removed' && known?.isAddedAgain !== false) {
+      const isReplayed = at !== null && at - (starts.get(log) ?? Number.NEGATIVE_INFINITY) <= REPLAY;
+      const removal = { ...logPositionOf(one), server: nameOf(server), isAddedAgain: false, proof: toLineProof(one) };
+      if (!isReplayed) removals.set(server, removal);
+    }
+  }
+  return [...removals.values()];
+}
