@@ -70,6 +70,13 @@ test('where one value is chosen once, the load of clients leads to a cluster tha
   });
 });
 
+test('rules are named in words, without the names that they have in the code', async () => {
+  store.showPanel('rules');
+  await vi.waitFor(() => expect(host.querySelector('input[type="checkbox"]')).not.toBeNull(), 20_000);
+  const { switches } = store.getState().session.trace.kit;
+  expect(switches.filter((id) => host.textContent.includes(id))).toEqual([]);
+});
+
 test('bookmarks are offered to a lecture as long as there are any', async () => {
   store.openRun({ ...createRaftRun(7), bookmarks: [{ at: 0, name: 'Start', caption: '', notes: '' }] }, 0);
   store.showPanel('addToLecture');

@@ -109,7 +109,7 @@ function Rule({ id, on, onChange }: RuleProps) {
   const { name, says, breaks } = switches[id];
   return (
     <Checkbox label={name} checked={on} onChange={onChange}>
-      {says} <span className={on ? undefined : 'rule-broken'}>{words.breaks(breaks)}</span> <code>{id}</code>
+      {says} <span className={on ? undefined : 'rule-broken'}>{words.breaks(breaks)}</span>
     </Checkbox>
   );
 }
