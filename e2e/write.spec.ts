@@ -23,6 +23,7 @@ test('the first try elects two leaders, and the run opens where it went wrong', 
   await find(page);
   await expect(outcome(page)).toContainText('were both elected in term', { timeout: 60_000 });
   await expect(outcome(page)).toContainText('A server that has voted in this term refuses every other candidate.');
+  await expect(outcome(page).getByText('Raft returns')).toBeInViewport();
   await expect(serversInState(page, 'leader')).toHaveCount(2, { timeout: 30_000 });
 });
 
@@ -93,10 +94,13 @@ test('a frame that cannot be loaded is named as the cause', async ({ page, fault
 });
 
 test('code from a link is shown, and waits for a click', async ({ page }) => {
+  await page.goto('./#question=witness');
+  await expect(serversInState(page, 'crashed')).toHaveCount(1);
   await page.goto(`./${userFunctionAddress('grantVote', 'const grantVote = () => false; // 投票')}`);
   await expect(page.getByRole('textbox', { name: 'Your function' })).toContainText('投票');
   await expect(page.getByText('It runs only when you press a button.')).toBeVisible();
   await expect(outcome(page)).toBeEmpty();
+  await expect(serversInState(page, 'follower')).toHaveCount(5);
   await page.getByRole('button', { name: 'Play it' }).click();
   await expect(outcome(page)).toContainText('The servers decide by your function.', { timeout: 30_000 });
 });

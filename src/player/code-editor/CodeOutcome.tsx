@@ -1,5 +1,5 @@
 /** What came of the reader's function, in a sentence or two. */
-import { type ReactNode, useEffect } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import { NOTICE_TEXTS, type UserFunctionTexts, useTexts } from '../../i18n';
 import { Button } from '../../ui';
 import {
@@ -38,9 +38,15 @@ export function CodeOutcome({ id, result, texts, next, hasProof, onWatch }: Outc
   useEffect(() => {
     if (isTwice) store.dismissNotice();
   }, [isTwice, store]);
+  const box = useRef<HTMLDivElement>(null);
+  // Below a long function, a verdict would be out of sight.
+  useEffect(() => {
+    if (result === null || result.type === 'playing' || result.type === 'searching') return;
+    box.current?.scrollIntoView({ block: 'nearest' });
+  }, [result]);
   const call = result !== null && 'call' in result ? (result.call ?? null) : null;
   return (
-    <div className={`write__outcome is-${result?.type ?? 'empty'}`} role="status">
+    <div ref={box} className={`write__outcome is-${result?.type ?? 'empty'}`} role="status">
       {result === null ? null : <p>{sentenceOf(result)}</p>}
       {result !== null && 'because' in result ? (
         <p>{texts.because(result.because, raftReasonSentence(id, result.because, result.call, texts))}</p>

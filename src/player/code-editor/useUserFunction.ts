@@ -1,6 +1,11 @@
 /** Runs and fuzzes a user function, and holds the outcome. */
 import { useEffect, useState } from 'react';
-import type { FunctionFuzzResult, PrintedLine, UserFunctionSource } from '../../user-code/rules';
+import {
+  type FunctionFuzzResult,
+  type PrintedLine,
+  type UserFunctionSource,
+  userFunctionDemoRun,
+} from '../../user-code/rules';
 import { useAppStore } from '../store';
 import type { CodeResult } from './CodeOutcome';
 import { createUserCodeWorker } from './user-code-worker';
@@ -36,6 +41,8 @@ export function useUserFunction(written: UserFunctionSource, isTrusted: boolean,
     void cluster.play(written).then((started) => started && setResult({ type: 'playing', ...started }));
   // biome-ignore lint/correctness/useExhaustiveDependencies: once, when the page opens.
   useEffect(() => {
+    // The stage may still have the run of the page before.
+    store.openRun(userFunctionDemoRun(written.id), 0);
     store.setAuto(true);
     if (isTrusted) play();
   }, []);
