@@ -262,6 +262,17 @@ test.describe('on a screen of 1280 × 720', () => {
     await expect(page.locator('.slide__caption')).toContainText(first.caption);
   });
 
+  test('on a projector, a long suggestion keeps clear of the timeline', async ({ page }) => {
+    await presetSettings(page, { theme: 'projector', language: 'zh-CN' });
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await openPage(page, '#story=consistency-check');
+    await page.keyboard.press('End');
+    await expect(page.locator('.try__ways a')).toBeVisible();
+    const bottom = await page.locator('.try__ways').evaluate((ways) => ways.getBoundingClientRect().bottom);
+    const top = await page.locator('.story-line').evaluate((line) => line.getBoundingClientRect().top);
+    expect(top - bottom).toBeGreaterThanOrEqual(4);
+  });
+
   test('a link to a missing chapter or step explains the problem', async ({ page }) => {
     await page.goto('./#story=nobody');
     await expect(page.getByRole('status')).toHaveText(/names a chapter that does not exist/);
