@@ -533,7 +533,8 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
   await expect(preview.getByRole('button', { name: /^S1, crashed/ })).toBeVisible();
   await expect(page.getByText('640 × 302 px')).toBeVisible();
   await expect(code).toContainText('<iframe src="');
-  await expect(page.getByText(/which only this computer can open/)).toBeVisible();
+  // The warning is read before the code is copied.
+  await expect(page.locator('.builder__code')).toContainText(/^[^<]*only this computer can open[^<]*Copy/);
   await expect(page.getByText(/An iframe cannot see the colours/)).toBeVisible();
   // Another run begins at its own moment, and its code links to it before the preview shows it.
   await page.getByLabel('Scenario').selectOption('two-leaders');

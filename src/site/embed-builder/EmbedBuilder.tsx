@@ -177,6 +177,7 @@ function Code({ draft, options, width, height, preview, shown, onChange }: CodeP
   };
   return (
     <section className="builder__code" aria-label={texts.code}>
+      {toPublicUrl(base) === null ? <p className="builder__warning">{texts.localAddress(base)}</p> : null}
       <div className="flow quiet">
         <Copy text={code} renew={renew} />
         <span>{texts.length(code.length)}</span>
@@ -192,7 +193,6 @@ function Code({ draft, options, width, height, preview, shown, onChange }: CodeP
       {draft.options.theme === 'auto' && !THEME_AWARE_SNIPPETS.includes(draft.kind) ? (
         <p className="builder__hint">{texts.frameTheme}</p>
       ) : null}
-      {toPublicUrl(base) === null ? <p className="builder__warning">{texts.localAddress(base)}</p> : null}
       <label className="builder__caption row">
         <span>{texts.caption}</span>
         <input
