@@ -32,10 +32,12 @@ export function LevelsPage() {
         </div>
         <section className="challenges__topic" aria-label={words.all}>
           <ol className="ruled">
-            {LEVEL_IDS.map((id) => (
+            {LEVEL_IDS.map((id, i) => (
               <li key={id}>
                 <a className="challenges__row" href={levelAddress(id)}>
-                  <span>{words.titles[id]}</span>
+                  <span>
+                    <span className="quiet">{i + 1}</span> {words.titles[id]}
+                  </span>
                   {done.has(id) ? (
                     <span className="challenges__score">
                       <Icon name="check" size={13} />

@@ -65,7 +65,7 @@ function Teach() {
   const address = pageAddress();
   return (
     <main className="teach">
-      <header className="teach__head">
+      <header className="intro teach__wide">
         <PageHeading>{texts.title}</PageHeading>
         <p>{texts.about}</p>
       </header>
