@@ -21,6 +21,8 @@ export interface Level {
   readonly until: Microseconds;
   /** What the reader decides. Raft decides everything else. */
   readonly decides: readonly LevelDecision[];
+  /** When a question was due that released links still name. It came before the level's only question, which replaces it. */
+  readonly formerQuestionAt?: Microseconds;
 }
 
 /** The reader is this server in every level. */

@@ -192,6 +192,7 @@ export const LEVELS: readonly Level[] = [
     // From here on a majority has entry 2, so only its term speaks against it.
     from: FIGURE_8_TIMES.c - ms(65),
     until: figure8Scenario.until,
+    formerQuestionAt: 372_003,
     decides: ['commitEntries'],
   },
   {

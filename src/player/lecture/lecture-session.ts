@@ -26,7 +26,7 @@ import {
   type PicturePoint,
   parseLectureOverlays,
 } from './overlay-state';
-import { cueAt, indexOfCue, type LecturePlan } from './plan/lecture-plan';
+import { cueAt, currentCueAddress, type LecturePlan } from './plan/lecture-plan';
 
 /** The state shared by all windows besides the position. */
 interface LectureOverlays {
@@ -373,10 +373,11 @@ export class LectureSession {
 /** Where the lecture begins: at the cue in the address, at the play head if it comes from the run itself, or at the start. */
 function firstPlace(
   { cues }: LecturePlan,
-  { cue, time, now }: LectureAddress,
+  { now, ...address }: LectureAddress,
   { decodeRun }: LinkCodec,
 ): InitialLecturePosition {
-  const named = cue === null ? -1 : indexOfCue(cues, cue);
+  const { cue, time } = currentCueAddress(cues, address);
+  const named = cues.findIndex(({ id }) => id === cue);
   const found = named < 0 && cue === END ? cues.length - 1 : named;
   const isFromRun = cue === null && time !== null;
   const index = isFromRun ? cueAt(cues, time) : Math.max(0, found);

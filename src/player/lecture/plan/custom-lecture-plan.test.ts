@@ -19,7 +19,7 @@ import { FUNCTION_EXERCISES } from '../../../user-code/rules/exercises';
 import { createSavedLectureStore } from '../saved-lectures';
 import { lectureStepOfRun, stepsOfBookmarks, stepsOfChapter, stepsOfText } from './create-steps';
 import { loadCustomLecturePlan } from './custom-lecture-plan';
-import { countLectureSteps, indexOfCue, plannedMinutesUntil, withoutSolutions } from './lecture-plan';
+import { countLectureSteps, currentCueAddress, plannedMinutesUntil, withoutSolutions } from './lecture-plan';
 import { loadLecturePlan } from './load-plan';
 
 const planIn = (language: Language, lecture: Lecture) =>
@@ -177,8 +177,7 @@ const RELEASED_QUESTIONS = {
   'conflicting-entries': [240_002, 242_002],
   'own-election': [130_001, 152_001, 290_001, 312_002, 312_003],
   commit: [92_002, 97_000, 144_000],
-  // Its first question had two reasons for its answer, and gave way to the second.
-  'figure-8': [393_002, 393_002],
+  'figure-8': [372_003, 393_002],
   restart: [151_003],
   members: [103_001, 103_003],
 };
@@ -186,12 +185,17 @@ const RELEASED_QUESTIONS = {
 test.each(Object.entries(RELEASED_QUESTIONS))('released links to the questions of %s open them', async (id, times) => {
   const step = { type: 'challenge', challenge: `server-${id}`, variant: 1 } as const;
   const { cues } = await planIn('en', { name: '', steps: [step, step] });
+  const opened = (cue: string, at: number) => {
+    const now = currentCueAddress(cues, { cue, time: at - 1 });
+    const found = cues.find((one) => one.id === now.cue);
+    return { asks: found?.asks === true, isAtCue: found !== undefined && (now.time ?? found.time) === found.time };
+  };
   for (const [i, at] of times.entries()) {
     const name = i === 0 ? '2' : `2-${i + 1}`;
-    const index = indexOfCue(cues, name);
-    expect(index).toBeGreaterThanOrEqual(cues.length / 2);
-    expect(cues[index]).toMatchObject({ asks: true, time: at - 1 });
-    expect(indexOfCue(cues, `${name}-answer`)).toBe(index + 1);
+    expect(opened(name, at)).toEqual({ asks: true, isAtCue: true });
+    // An answer lasts until the next question.
+    const until = times[i + 1] ?? cues[cues.length - 1].time + 1;
+    expect(opened(`${name}-answer`, until)).toEqual({ asks: false, isAtCue: true });
   }
 });
 

@@ -1,9 +1,11 @@
 /** The plan of a lecture: an ordered list of cues, each an instant of a run with its texts. */
+
 import { type AnyRun, type Microseconds, SECOND } from '../../../engine/sim';
 import { type ChapterCaptions, formatInstant } from '../../../i18n';
 import type { Chapter, CueFigure, IntroducedSymbol, SideBySideRun } from '../../../lessons/chapters';
 import type { ComparisonResultsProps } from '../../chapter/side-by-side/ComparisonResults';
 import type { Selection } from '../../store';
+import type { LectureAddress } from '../lecture-address';
 import type { Poll } from '../poll';
 
 export interface LectureCue {
@@ -37,11 +39,15 @@ export interface LectureCue {
   readonly asks?: true;
   /** It belongs to the step of the cue before, as an answer to its question. */
   readonly continues?: true;
+  /** The cues of released links that now mean this one. */
+  readonly replaces?: readonly CueAddress[];
   /** The planned time. */
   readonly minutes?: number;
   /** Several protocols at once, in place of the one run. */
   readonly together?: Together;
 }
+
+type CueAddress = Pick<LectureAddress, 'cue' | 'time'>;
 
 interface Together {
   readonly runs: readonly SideBySideRun[];
@@ -161,14 +167,14 @@ export function endOfCues(run: AnyRun, begun: Microseconds | null): Microseconds
   return Math.max(run.actions.at(-1)?.at ?? 0, begun ?? 0) + AFTER;
 }
 
-/**
- * Where the cue of an address is; -1 if nowhere. `3-2` is the second question of step 3. Where a step's questions have
- * become one, old links to any of them lead to that one.
- */
-export function indexOfCue(cues: readonly LectureCue[], cue: string): number {
-  const indexOf = (name: string) => cues.findIndex(({ id }) => id === name);
-  const index = indexOf(cue);
-  return index >= 0 ? index : indexOf(cue.replace(/^(\d+)-\d+/, '$1'));
+/** What an address names today: itself, or the cue that has replaced a released one. Time null: at that cue. */
+export function currentCueAddress(cues: readonly LectureCue[], address: CueAddress): CueAddress {
+  const { cue, time } = address;
+  for (const { id, replaces = [] } of cues) {
+    const former = replaces.find((one) => one.cue === cue);
+    if (former !== undefined) return { cue: id, time: time === former.time ? null : time };
+  }
+  return address;
 }
 
 /** The latest cue at or before an instant, else the first one. */

@@ -43,5 +43,27 @@ export async function cuesOfLevel(level: Level, id: string, texts: Texts): Promi
       },
     ];
   });
-  return [...cues.slice(0, -1), { ...cues[cues.length - 1], caption: words.learnt[level.id] }];
+  const told = [...cues.slice(0, -1), { ...cues[cues.length - 1], caption: words.learnt[level.id] }];
+  return level.formerQuestionAt === undefined ? told : replacingTwoQuestions(told, level.formerQuestionAt);
+}
+
+/** The cues of a level's only question, which also stand for those of the two that it had. */
+function replacingTwoQuestions([question, answer]: readonly LectureCue[], firstAt: number): readonly LectureCue[] {
+  const { id, time } = question;
+  return [
+    {
+      ...question,
+      replaces: [
+        { cue: id, time: firstAt - 1 },
+        { cue: `${id}-2`, time },
+      ],
+    },
+    {
+      ...answer,
+      replaces: [
+        { cue: answer.id, time },
+        { cue: `${id}-2-answer`, time: answer.time },
+      ],
+    },
+  ];
 }
