@@ -1,7 +1,7 @@
 /** At every step of every chapter, the picture counts what the sentence counts, and no mark covers another. */
 import type { Page } from '@playwright/test';
 import { CHAPTERS } from '../src/lessons/chapters';
-import { expect, goTo, test } from './helpers.ts';
+import { expect, goTo, presetSettings, test, waitForPaint } from './helpers.ts';
 
 test.describe.configure({ mode: 'parallel' });
 
@@ -12,36 +12,51 @@ interface Strip {
   readonly majority: number;
 }
 
-const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
-const NUMBER = `(${NUMBERS.slice(1).join('|')})`;
+type Claim = readonly [pattern: string, isShown: (strip: Strip, a: number, b: number) => boolean];
 
-/** What a sentence can say about a count, and whether a strip bears it out. */
-const CLAIMS: readonly [string, (strip: Strip, a: number, b: number) => boolean][] = [
-  [
-    `${NUMBER} of (?:the )?${NUMBER}(?! servers are running)`,
-    ({ granted, majority, all }, a, b) => all === b && [granted, majority].includes(a),
-  ],
-  [
-    `(?:S\\d has|have|with|gets|knows of|counts) ${NUMBER} (?:votes?|copies|promises)`,
-    ({ granted }, a) => granted === a,
-  ],
-  [`makes it ${NUMBER}`, ({ granted }, a) => granted === a],
-  [`needs? ${NUMBER}`, ({ majority }, a) => majority === a],
-];
+const isShare = ({ granted, majority, all }: Strip, part: number, whole: number) =>
+  all === whole && [granted, majority].includes(part);
+const isGranted = ({ granted }: Strip, count: number) => granted === count;
+const isMajority = ({ majority }: Strip, count: number) => majority === count;
+
+/** The numbers from 1 in words, and what a sentence can say about a count. `#` stands for a number. */
+const LANGUAGES = {
+  en: {
+    numbers: 'one two three four five six seven eight nine'.split(' '),
+    claims: [
+      [String.raw`\b# of (?:the )?#\b(?! servers are running)`, isShare],
+      [String.raw`\b(?:S\d has|have|with|gets|knows of|counts) # (?:votes?|copies|promises)\b`, isGranted],
+      [String.raw`\bmakes it #\b`, isGranted],
+      [String.raw`\bneeds? #\b`, isMajority],
+    ],
+  },
+  'zh-CN': {
+    numbers: [...'一两三四五六七八九'],
+    claims: [
+      ['#(?:票|个节点)中(?:的|只?有了?)#[票个](?!在运行)', (strip, whole, part) => isShare(strip, part, whole)],
+      ['(?:已有|现在有|已知有|得到|各得)#[票份](?!中)', isGranted],
+      ['(?:需要|要有)#[票个](?!中)', isMajority],
+    ],
+  },
+} satisfies Record<string, { numbers: string[]; claims: Claim[] }>;
+
+type Language = keyof typeof LANGUAGES;
 
 /** The parts of a sentence that none of the strips in the picture bears out. */
-function miscounted(sentence: string, strips: readonly Strip[]): string[] {
+function miscounted(sentence: string, language: Language, strips: readonly Strip[]): string[] {
   if (strips.length === 0) return [];
-  return CLAIMS.flatMap(([pattern, isShown]) =>
-    [...sentence.matchAll(new RegExp(`\\b${pattern}\\b`, 'gi'))].flatMap(([said, ...words]) => {
-      const [a, b] = words.map((word) => NUMBERS.indexOf(word.toLowerCase()));
+  const { numbers, claims } = LANGUAGES[language];
+  return claims.flatMap(([pattern, isShown]: Claim) => {
+    const claim = new RegExp(pattern.replaceAll('#', `(${numbers.join('|')})`), 'gi');
+    return [...sentence.matchAll(claim)].flatMap(([said, ...words]) => {
+      const [a, b] = words.map((word) => numbers.indexOf(word.toLowerCase()) + 1);
       return strips.some((strip) => isShown(strip, a, b)) ? [] : [`says "${said}", shows ${JSON.stringify(strips)}`];
-    }),
-  );
+    });
+  });
 }
 
 function stripsIn(page: Page): Promise<Strip[]> {
-  return page.locator('.story__stage .ballot > g').evaluateAll((rows) =>
+  return page.locator('main .ballot > g').evaluateAll((rows) =>
     rows
       .filter((row) => row.getBoundingClientRect().width > 0)
       .map((row) => {
@@ -56,7 +71,7 @@ function stripsIn(page: Page): Promise<Strip[]> {
   );
 }
 
-/** The verdicts, notes, strips and messages that cover something. */
+/** The verdicts, notes, strips and messages that cover something, and the texts of a figure that collide. */
 function overlapsIn(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     /** Each kind of mark, and the share of its box at each side that is empty: texts have leading, others are round. */
@@ -65,6 +80,7 @@ function overlapsIn(page: Page): Promise<string[]> {
       '.mark-note__text': 0.1,
       '.ballot-box': 0.05,
       '.client-mark rect': 0,
+      '.beside :is(svg text, th, td)': 0.15,
       '[data-message]:not(.is-lost) :is(.glyph-solid, .glyph-hollow, .glyph-dashed)': 0.2,
     };
     const fixed = {
@@ -76,7 +92,7 @@ function overlapsIn(page: Page): Promise<string[]> {
     };
     const marksOf = (kinds: Record<string, number>) =>
       Object.entries(kinds).flatMap(([kind, empty]) =>
-        [...document.querySelectorAll(`.story__stage :is(${kind})`)].flatMap((element) => {
+        [...document.querySelectorAll(`main :is(${kind})`)].flatMap((element) => {
           const { x, y, width, height } = element.getBoundingClientRect();
           const [dx, dy] = [Math.min(width, height) * empty, height * empty];
           const box = { left: x + dx, right: x + width - dx, top: y + dy, bottom: y + height - dy };
@@ -85,59 +101,78 @@ function overlapsIn(page: Page): Promise<string[]> {
       );
     const moving = marksOf(placed);
     const all = [...moving, ...marksOf(fixed)];
-    // A strip belongs on its card, or on the rim of its server.
-    const belong = (a: Element, b: Element) =>
-      a.closest('.decision')?.contains(b) || (b.matches('.server-body') && a.closest('[data-server]')?.contains(b));
-    return moving.flatMap((a, i) =>
+    const covered = moving.flatMap((a, i) =>
       all
         .slice(i + 1)
         .filter((b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom)
-        .filter((b) => !belong(a.element, b.element))
+        .filter((b) => !a.element.closest('.decision')?.contains(b.element))
         .map((b) => `${a.name} on ${b.name}`),
     );
+    const onTimers = marksOf({ '.timer-track': 0 }).flatMap(({ left, right, top, bottom }) => {
+      const [x, y, r] = [(left + right) / 2, (top + bottom) / 2, (right - left) / 2];
+      return marksOf({ '.decision__card': 0.1, '.ballot-box': 0.15, '.client-mark rect': 0 })
+        .filter((a) => Math.hypot(Math.max(a.left - x, 0, x - a.right), Math.max(a.top - y, 0, y - a.bottom)) < r)
+        .map(({ name }) => `${name} on a timer`);
+    });
+    return [...covered, ...onTimers];
   });
 }
 
-async function showStep(page: Page, chapter: string, cue: string, step: number): Promise<void> {
+/** @param picture a selector that matches once the step is drawn */
+async function showStep(page: Page, chapter: string, cue: string, step: number, picture: string): Promise<void> {
   await goTo(page, `#story=${chapter}&cue=${cue}`);
   await expect(page.locator('.controls__step')).toHaveText(new RegExp(`^\\D*${step}\\D`));
-  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+  await expect(page.locator(`main ${picture}`).first()).toBeAttached();
+  await waitForPaint(page);
 }
 
-for (const viewport of [
+const VIEWPORTS = [
   { width: 1366, height: 768 },
   { width: 390, height: 844 },
-]) {
-  test.describe(`${viewport.width} × ${viewport.height}`, () => {
-    test.use({ viewport });
+];
 
-    // Several small clusters side by side have no verdicts.
-    for (const { id, load } of CHAPTERS.filter(({ together }) => !together)) {
-      test(id, async ({ page }) => {
-        const cues = (await load()).chapter.acts.flatMap((act) => act.cues);
-        const faults: string[] = [];
-        for (const [i, cue] of cues.entries()) {
-          if (cue.figure !== undefined) continue;
-          await showStep(page, id, cue.id, i + 1);
-          await expect(page.locator('.story__stage [data-server="1"]')).toBeAttached();
-          const sentence = await page.locator('.narration__caption').innerText();
-          const found = [...miscounted(sentence, await stripsIn(page)), ...(await overlapsIn(page))];
-          faults.push(...new Set(found.map((fault) => `${id}/${cue.id}: ${fault}`)));
-        }
-        expect(faults).toEqual([]);
-      });
-    }
-  });
+for (const language of Object.keys(LANGUAGES) as Language[]) {
+  for (const viewport of VIEWPORTS) {
+    test.describe(`${language} ${viewport.width} × ${viewport.height}`, () => {
+      test.use({ viewport });
+
+      for (const { id, load } of CHAPTERS) {
+        test(id, async ({ page }) => {
+          await presetSettings(page, { language });
+          const cues = (await load()).chapter.acts.flatMap((act) => act.cues);
+          const faults: string[] = [];
+          for (const [i, cue] of cues.entries()) {
+            await showStep(page, id, cue.id, i + 1, cue.figure === undefined ? '[data-server="1"]' : '.beside');
+            const sentence = await page.locator('.narration__caption').innerText();
+            const found = [...miscounted(sentence, language, await stripsIn(page)), ...(await overlapsIn(page))];
+            faults.push(...new Set(found.map((fault) => `${id}/${cue.id}: ${fault}`)));
+          }
+          await expect(page.locator('html')).toHaveAttribute('lang', language);
+          expect(faults).toEqual([]);
+        });
+      }
+    });
+  }
 }
 
-test('the checks notice a wrong count and a covered mark', async ({ page }) => {
-  await showStep(page, 'log-replication', 'commit', 10);
-  await expect(page.locator('.decision__card')).toBeVisible();
+test('the checks notice a wrong count, a covered mark and a covered timer', async ({ page }) => {
+  await showStep(page, 'log-replication', 'commit', 10, '.decision__card');
   const strips = await stripsIn(page);
   expect(strips).toEqual([{ granted: 3, all: 5, majority: 3 }]);
-  expect(miscounted('That makes it five. S1 knows of two copies, two of five, and needs four.', strips)).toHaveLength(
-    4,
-  );
+  const wrong = 'That makes it five. S1 knows of two copies, two of five, and needs four.';
+  expect(miscounted(wrong, 'en', strips)).toHaveLength(4);
+  expect(miscounted('已有两份，是五个节点中的两个，需要四个。', 'zh-CN', strips)).toHaveLength(3);
   await page.locator('.decision__card').evaluate((card) => card.setAttribute('x', '-80'));
   expect(await overlapsIn(page)).not.toEqual([]);
+
+  await showStep(page, 'leader-election', 'counted', 6, '[data-ballot="4"]');
+  await page.locator('[data-ballot="4"]').evaluate((strip) => strip.setAttribute('transform', 'translate(0 -15)'));
+  expect(await overlapsIn(page)).toContainEqual(expect.stringMatching(/^ballot-box.* on a timer$/));
+});
+
+test('a level shows no verdict while its question is open', async ({ page }) => {
+  await goTo(page, '#server=second-candidate');
+  await page.getByRole('button', { name: 'Skip' }).click();
+  await expect(page.locator('.server--asked [data-message]').first()).toBeVisible();
+  await expect(page.locator('.decision, .log-evidence__theirs')).toHaveCount(0);
 });

@@ -151,7 +151,8 @@ export function Stage(props: StageProps) {
   // Effects that linger to be visible at high speed would be stale in a still picture.
   const motion = { paused, rate: paused ? Math.min(rate, DEFAULT_PLAYBACK_RATE) : rate, reducedMotion };
   const rest = useStageAtRest(source, links, {
-    isResting: paused && (showSides || plain) && size.width > 0,
+    // A question may be about where the messages are.
+    isResting: paused && (showSides || plain || wordless === true) && size.width > 0,
     rate: motion.rate,
     reducedMotion,
     texts,
