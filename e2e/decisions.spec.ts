@@ -35,7 +35,7 @@ const LANGUAGES = {
     claims: [
       ['#(?:票|个节点)中(?:的|只?有了?)#[票个](?!在运行)', (strip, whole, part) => isShare(strip, part, whole)],
       ['(?:已有|现在有|已知有|得到|各得)#[票份](?!中)', isGranted],
-      ['(?:需要|要有)#[票个](?!中)', isMajority],
+      ['(?:需要|要有)#[票个](?!中|节点)', isMajority],
     ],
   },
 } satisfies Record<string, { numbers: string[]; claims: Claim[] }>;
@@ -80,7 +80,7 @@ function overlapsIn(page: Page): Promise<string[]> {
       '.mark-note__text': 0.1,
       '.ballot-box': 0.05,
       '.client-mark rect': 0,
-      '.beside :is(svg text, th, td)': 0.15,
+      '.drawing text, .beside :is(th, td)': 0.15,
       '[data-message]:not(.is-lost) :is(.glyph-solid, .glyph-hollow, .glyph-dashed)': 0.2,
     };
     const fixed = {
@@ -142,7 +142,13 @@ for (const language of Object.keys(LANGUAGES) as Language[]) {
           const cues = (await load()).chapter.acts.flatMap((act) => act.cues);
           const faults: string[] = [];
           for (const [i, cue] of cues.entries()) {
-            await showStep(page, id, cue.id, i + 1, cue.figure === undefined ? '[data-server="1"]' : '.beside');
+            await showStep(
+              page,
+              id,
+              cue.id,
+              i + 1,
+              cue.figure === undefined ? '[data-server="1"]' : ':is(.beside, .drawing)',
+            );
             const sentence = await page.locator('.narration__caption').innerText();
             const found = [...miscounted(sentence, language, await stripsIn(page)), ...(await overlapsIn(page))];
             faults.push(...new Set(found.map((fault) => `${id}/${cue.id}: ${fault}`)));
@@ -172,7 +178,20 @@ test('the checks notice a wrong count, a covered mark and a covered timer', asyn
 
 test('a level shows no verdict while its question is open', async ({ page }) => {
   await goTo(page, '#server=second-candidate');
-  await page.getByRole('button', { name: 'Skip' }).click();
   await expect(page.locator('.server--asked [data-message]').first()).toBeVisible();
   await expect(page.locator('.decision, .log-evidence__theirs')).toHaveCount(0);
+});
+
+test('a paused picture keeps its messages and timers when the drawing worker fails', async ({ page }) => {
+  const started = page.waitForEvent('worker');
+  for (const [i, cue] of ['timers', 'timeout', 'requests', 'vote', 'disk', 'counted'].entries()) {
+    await showStep(page, 'leader-election', cue, i + 1, '[data-server="1"]');
+  }
+  const worker = await started;
+  const canvas = page.locator('.stage-elsewhere canvas');
+  await expect(canvas).toBeAttached();
+  await worker.evaluate(() => setTimeout(() => reportError(new Error('on purpose'))));
+  await expect(canvas).not.toBeAttached();
+  await expect(page.locator('[data-message]:visible')).toHaveCount(3);
+  await expect(page.locator('[data-live="timer"][d^="M"]')).toHaveCount(5);
 });

@@ -403,18 +403,20 @@ function Cell({ layout, entry, x, y, look, firstVoters }: CellProps) {
   const { width, height } = layout.cell;
   const { term } = entry;
   const long = useTexts().stage.chip(term);
-  const font = Math.max(12, Math.min(20, height * 0.34));
-  const small = Math.max(12, font * 0.82);
-  const fitting = [font, 15, 13, 12].find((one) => one <= font && estimateTextWidth(label, one) <= width - 4);
+  const font = Math.max(12, Math.min(21, height * 0.38));
+  const sizeFor = (text: string, most: number) =>
+    [most, 17, 15, 13, 12].find((one) => one <= most && estimateTextWidth(text, one) <= width - 4);
+  const termFont = Math.max(12, font * 0.85);
+  const small = sizeFor(long, termFont);
   const isTall = height >= 31;
-  const size = isTall ? fitting : undefined;
+  const size = isTall ? sizeFor(label, font) : undefined;
   const first = size === undefined ? height / 2 + font * 0.35 : height / 2 - font * 0.22;
   return (
     <g className={`log-stage__cell ${termClass(term)} ${look}`} transform={`translate(${x} ${y})`}>
       <rect width={width} height={height} rx={3} />
       {look.includes('is-open') ? <rect className="log-stage__open" width={width} height={height} rx={3} /> : null}
-      <text className="log-stage__term" x={width / 2} y={first} fontSize={small}>
-        {estimateTextWidth(long, small) <= width - 4 ? long : term}
+      <text className="log-stage__term" x={width / 2} y={first} fontSize={small ?? termFont}>
+        {small === undefined ? term : long}
       </text>
       {size === undefined ? null : (
         <text x={width / 2} y={height / 2 + size * 0.98} fontSize={size}>

@@ -20,6 +20,9 @@ export interface BallotShape extends Size {
 export const MIN_PIP_RADIUS_FOR_NAME = 9.5;
 export const MIN_PIP_RADIUS_FOR_DIGIT = 6.5;
 
+/** The least radius of a pip without a label. */
+export const MIN_PIP_RADIUS = 3.6;
+
 const longest = (rows: readonly BallotRow[]): number => Math.max(1, ...rows.map(({ votes }) => votes.length));
 
 /** @param least the smallest font size, in pixels */
@@ -52,7 +55,7 @@ export function serverBallot(rows: readonly BallotRow[], center: Point, r: numbe
       ? Math.max(MIN_PIP_RADIUS_FOR_NAME, r * 0.21)
       : MIN_PIP_RADIUS_FOR_DIGIT * Math.min(least / 12, 1.5);
   const fitting = Math.min(wanted, (r * 1.4) / longest(rows), (r * 0.5) / rows.length);
-  const shape = ballotShape(rows, Math.max(3.6, fitting), least);
+  const shape = ballotShape(rows, Math.max(MIN_PIP_RADIUS, fitting), least);
   const { width, height } = shape;
   return { rows, shape, box: { x: center.x - width / 2, y: center.y + timerReach(r) + GAP, width, height } };
 }
@@ -82,13 +85,25 @@ export function placeBallots(
   return ballots.map((rows, i) => {
     const place = places[i];
     if (rows === null || place === undefined) return null;
-    const ballot = serverBallot(rows, place, r, font.least);
-    const { x, y, width, height } = ballot.box;
-    const choices = [0, 0.15, -0.15, 0.3, -0.3, 0.45, -0.45].flatMap((aside) =>
-      [y, 2 * place.y - y - height].map((top) => ({ x: x + aside * width, y: top, width, height })),
+    const full = serverBallot(rows, place, r, font.least);
+    const small = ballotShape(rows, MIN_PIP_RADIUS, font.least);
+    const choices = [full.shape, small].flatMap((shape) =>
+      placesAround(place, timerReach(r) + GAP, shape).map((box) => ({ rows, shape, box })),
     );
-    const box = choices.find(isFree) ?? { ...ballot.box, y: place.y + r * WALL_RING_RATIO - ballot.shape.line };
-    taken.push(box);
-    return { ...ballot, box };
+    const onRim = { ...full, box: { ...full.box, y: place.y + r * WALL_RING_RATIO - full.shape.line } };
+    const ballot = choices.find(({ box }) => isFree(box)) ?? onRim;
+    taken.push(ballot.box);
+    return ballot;
   });
+}
+
+/** Below or above a disc, in the middle if possible; else at its sides. */
+function placesAround({ x, y }: Point, reach: number, { width, height }: Size): Box[] {
+  const stacked = [0, 0.15, -0.15, 0.3, -0.3, 0.45, -0.45].flatMap((aside) =>
+    [y + reach, y - reach - height].map((top) => ({ x: x + (aside - 0.5) * width, y: top })),
+  );
+  const beside = [y - height / 2, y].flatMap((top) =>
+    [x - reach - width, x + reach].map((left) => ({ x: left, y: top })),
+  );
+  return [...stacked, ...beside].map((corner) => ({ ...corner, width, height }));
 }

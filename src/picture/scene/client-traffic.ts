@@ -1,5 +1,6 @@
 /** What a client asks or hears, for the ring and the logs. */
 import type { ServerId } from '../../engine/cluster-model';
+import type { Microseconds } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame';
 import type { VerdictTexts } from '../../i18n/en/core/verdicts';
 import { type Box, type Curve, estimateTextWidth, type Size } from './geometry';
@@ -19,13 +20,20 @@ export interface PlacedClient extends ClientTraffic {
   readonly way: Curve;
 }
 
-/**
- * The latest reply on its way to a client, else the latest request that waits for one; null if there is neither.
- *
- * @param only looks at this server alone
- */
-export function clientTraffic({ replies, clients }: Frame, texts: VerdictTexts, only?: ServerId): ClientTraffic | null {
-  const isMeant = (server: ServerId) => only === undefined || server === only;
+interface ClientTrafficFilter {
+  /** Looks at this server alone. */
+  readonly server?: ServerId;
+  /** Leaves out requests that were made before. */
+  readonly since?: Microseconds;
+}
+
+/** The latest reply on its way to a client, else the latest request that waits for one; null if there is neither. */
+export function clientTraffic(
+  { replies, clients }: Frame,
+  texts: VerdictTexts,
+  { server, since = 0 }: ClientTrafficFilter = {},
+): ClientTraffic | null {
+  const isMeant = (id: ServerId) => server === undefined || id === server;
   const reply = replies.findLast(({ from }) => isMeant(from));
   if (reply !== undefined) {
     const { answer, from } = reply;
@@ -34,7 +42,7 @@ export function clientTraffic({ replies, clients }: Frame, texts: VerdictTexts, 
   }
   const [latest] = clients
     .flatMap(({ id, pending }) => pending.map((one) => ({ ...one, client: id })))
-    .filter(({ target }) => isMeant(target))
+    .filter(({ target, invokedAt }) => isMeant(target) && invokedAt >= since)
     .sort((a, b) => b.invokedAt - a.invokedAt);
   if (latest === undefined) return null;
   const { target, client, serial, operation } = latest;

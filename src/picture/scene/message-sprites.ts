@@ -79,17 +79,25 @@ const WAKE_TIME_QUIET = 20_000;
 export interface StageLinks {
   readonly layout: StageLayout;
   readonly walls: WallGeometry;
+  /** Messages are as large as between servers of this radius: smaller than the servers' own on a tight ring. */
+  readonly messageRadius: number;
   curve(from: number, to: number): Curve;
   /** Where a wall stops messages on this link, 0 to 1; null if none does. */
   wall(from: number, to: number): number | null;
 }
 
+/** Neighbours that are this many radii apart have room for messages of full size. */
+const ROOMY_RING = 4.2;
+
 export function stageLinks(layout: StageLayout, walls: WallGeometry): StageLinks {
   const curves: Curve[] = [];
   const stops: (number | null)[] = [];
+  const { places, r } = layout;
+  const apart = places.length < 2 ? Number.POSITIVE_INFINITY : distance(places[0], places[1]);
   return {
     layout,
     walls,
+    messageRadius: Math.min(r, apart / ROOMY_RING),
     curve: (from, to) => (curves[linkIndex(from, to)] ??= linkCurve(layout, from, to)),
     wall(from, to) {
       const index = linkIndex(from, to);
@@ -153,7 +161,8 @@ function addEcho(
 }
 
 function glyphFor(view: MessageView, links: StageLinks, { plain }: MessageSpriteOptions): Glyph {
-  const { places, r } = links.layout;
+  const { places } = links.layout;
+  const r = links.messageRadius;
   const backwards = places[view.to - 1].x < places[view.from - 1].x;
   return glyphOf(view, glyphScale(r), backwards, plain || r < MIN_RADIUS_FOR_NUMBERS);
 }

@@ -4,7 +4,7 @@ import { type DecisionView, grantedVotersIn } from '../../engine/trace/decision-
 import type { Frame } from '../../engine/trace/frame';
 import type { VerdictTexts } from '../../i18n/en/core/verdicts';
 import type { PlacedBallot } from './ballot-layout';
-import { clientSize, clientTraffic, type PlacedClient } from './client-traffic';
+import { type ClientTraffic, clientSize, clientTraffic, type PlacedClient } from './client-traffic';
 import { type DecisionCardLayout, decisionSummaryOf, placeDecisionCard, violationSummaryOf } from './decision-card';
 import { boxAround, discBoxes, FreeSpace, nearestPointInBox } from './free-space';
 import { type Box, distance, interpolatePoint, polarPoint } from './geometry';
@@ -13,7 +13,7 @@ import { type MessageSprite, type MessageSpriteOptions, messageSprites, type Sta
 import { type StageTarget, shownDecision, type ViolationLocation } from './shown-decision';
 import type { StageLayout } from './stage-layout';
 import { placeNote, requestNoteText, type StageNote } from './stage-notes';
-import { badgePlace, TIMER_RING_RATIO, WALL_RING_RATIO } from './svg-paths';
+import { badgePlace, WALL_RING_RATIO } from './svg-paths';
 import { diskPlace, firstToTimeOut, timerReach } from './timer-rings';
 
 export interface PausedStageOptions extends MessageSpriteOptions {
@@ -61,6 +61,9 @@ export function layoutPausedStage(frame: Frame, links: StageLinks, options: Paus
     if (state !== 'wake') space.avoid(boxAround({ x, y }, glyph.length * 1.5));
     if (cross !== null) space.take(boxAround(cross, state === 'lost' ? glyph.length : 16));
   }
+  for (const [i, place] of layout.places.entries()) {
+    if (breach?.servers.includes(i + 1)) space.take(...discBoxes(place, layout.r * WALL_RING_RATIO));
+  }
   const decision = showsVerdicts && breach === null ? shownDecision(frame, selection, named?.servers) : null;
   const verdict = breach ? violationSummaryOf(breach, texts) : decision && decisionSummaryOf(decision, texts);
   const subject = breach?.election?.voters[0] ?? breach?.servers[0] ?? decision?.server ?? 0;
@@ -68,7 +71,8 @@ export function layoutPausedStage(frame: Frame, links: StageLinks, options: Paus
   const joined = frame.servers.flatMap(({ id, votedFor }) =>
     votedFor !== null && ballots[votedFor - 1] ? [[id, votedFor]] : [],
   );
-  for (const ends of [...joined, [subject, decision?.asker ?? 0]]) {
+  const doubled = breach?.election?.voters.flatMap((voter) => breach.servers.map((id) => [voter, id])) ?? [];
+  for (const ends of [...joined, ...doubled, [subject, decision?.asker ?? 0]]) {
     const [from, to] = ends.map((id) => layout.places[id - 1]);
     if (from && to) space.avoidLine(from, to, 20);
   }
@@ -81,10 +85,8 @@ export function layoutPausedStage(frame: Frame, links: StageLinks, options: Paus
     verdict && anchor
       ? placeDecisionCard({ ...verdict, count }, space, anchor, layout.font.role, layout.font.least)
       : null;
-  // A redirect is about the client; otherwise it is drawn unless a sentence is about something else.
-  const redirector = decision?.question.type === 'redirect' ? subject : undefined;
-  const showsClient = showsVerdicts && (redirector !== undefined || (named?.client ?? true));
-  const client = showsClient ? placeClient(frame, layout, space, texts, redirector) : null;
+  const traffic = showsVerdicts ? shownClientTraffic(frame, decision, options) : null;
+  const client = traffic && placeClient(traffic, layout, space);
   const marks = messageSprites(frame, links, frame.messages.length > SPREAD_MOST ? options : { ...options, space });
   const notes = showsVerdicts && showsTimers ? timerNotes(frame, links, space, texts) : [];
   const selected = selection?.type === 'message' ? marks.find(({ key }) => key === selection.key) : undefined;
@@ -116,17 +118,19 @@ function serverBoxes({ servers }: Frame, { layout }: StageLinks, named: CaptionM
 /** The room for the arrow between a client and a timer, in pixels. */
 const CLIENT_ARROW = 16;
 
+/** An older request is shown only if a sentence speaks of the client. In microseconds. */
+const NEW_REQUEST = 15_000;
+
+function shownClientTraffic(frame: Frame, decision: DecisionView | null, { named, texts }: PausedStageOptions) {
+  if (decision?.question.type === 'redirect') return clientTraffic(frame, texts, { server: decision.server });
+  if (named === null) return clientTraffic(frame, texts, { since: frame.time - NEW_REQUEST });
+  return named.client ? clientTraffic(frame, texts) : null;
+}
+
 /** Near the server that it asks or hears from, outside of the ring if possible. Null if there is no room. */
-function placeClient(
-  frame: Frame,
-  { places, r, font }: StageLayout,
-  space: FreeSpace,
-  texts: VerdictTexts,
-  only?: ServerId,
-): PlacedClient | null {
-  const traffic = clientTraffic(frame, texts, only);
-  const server = places[(traffic?.server ?? 0) - 1];
-  if (traffic === null || server === undefined) return null;
+function placeClient(traffic: ClientTraffic, { places, r, font }: StageLayout, space: FreeSpace): PlacedClient | null {
+  const server = places[traffic.server - 1];
+  if (server === undefined) return null;
   const reach = timerReach(r) + CLIENT_ARROW;
   const { box, isFree } = space
     .without(...discBoxes(server, reach))
@@ -148,6 +152,7 @@ function timerNotes({ servers }: Frame, { layout }: StageLinks, space: FreeSpace
     if (timer?.kind !== 'election' || place === undefined || membership !== 'voter') return [];
     const text = texts.timeLeft(Math.round(timer.remaining / 1000));
     const note = { text, look: id === first ? 'strong' : 'plain', font: Math.max(font.least, font.line - 1) } as const;
-    return placeNote(space, note, polarPoint(place, r * TIMER_RING_RATIO, -Math.PI / 2), r * 1.3);
+    // Anywhere on the rim rather than further away, where it could be taken for a neighbour's.
+    return placeNote(space, note, polarPoint(place, r * 0.4, -Math.PI / 2), timerReach(r) + 8);
   });
 }

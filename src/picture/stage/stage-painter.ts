@@ -102,10 +102,8 @@ export class StagePainter {
 
   /** Sets a canvas that the drawing worker draws on; null removes it. */
   connect(remote: WorkerCanvas | null): void {
-    if (this.remote !== null) this.change(this.canvas === null ? 'svg' : 'canvas');
     this.remote = remote;
-    if (remote === null) return;
-    remote.tellLooks = (names) => this.looks?.tell(names) ?? null;
+    if (remote !== null) remote.tellLooks = (names) => this.looks?.tell(names) ?? null;
     if (this.settings !== null) this.plan = planOf(this.servers, this.settings);
     this.chooseMeans();
   }

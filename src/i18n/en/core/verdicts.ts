@@ -140,7 +140,8 @@ export const verdicts = {
   votedForBoth: (ids: readonly number[]): string => `${ids.map(server).join(', ')} voted for both`,
   broken: (property: string): string => BROKEN[property] ?? 'A promise is broken here',
   brokenEntry: (ids: readonly number[], index: number): string => `entry ${index} on ${ids.map(server).join(' and ')}`,
-  timeLeft: (milliseconds: number): string => `${milliseconds} ms`,
+  timeLeft: (milliseconds: number): string =>
+    milliseconds < 2000 ? `${milliseconds} ms` : `${(milliseconds / 1000).toFixed(1)} s`,
   /** Beside a message: what it carries, and after which entry. */
   carries: (commands: string, after: IndexAndTerm): string =>
     after.index === 0 ? commands : `${commands}, after ${after.index} of term ${after.term}`,

@@ -137,7 +137,7 @@ export const verdicts: VerdictTexts = {
   votedForBoth: (ids) => `${ids.map(server).join('、')} 给两边都投了票`,
   broken: (property) => BROKEN[property] ?? '保证在这里被打破',
   brokenEntry: (ids, index) => `${ids.map(server).join(' 和 ')} 的条目 ${index}`,
-  timeLeft: (milliseconds) => `${milliseconds} ms`,
+  timeLeft: (milliseconds) => (milliseconds < 2000 ? `${milliseconds} ms` : `${(milliseconds / 1000).toFixed(1)} s`),
   carries: (commands, after) =>
     after.index === 0 ? commands : `${commands}，接在任期 ${after.term} 的条目 ${after.index} 后`,
   entries,

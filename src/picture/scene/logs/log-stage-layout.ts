@@ -4,7 +4,7 @@ import type { LogIndex, ServerId } from '../../../engine/cluster-model';
 import type { BallotRow } from '../../../engine/trace/decision-evidence';
 import type { Frame, MessageView } from '../../../engine/trace/frame';
 import { clamp } from '../../../engine/utils';
-import { ballotShape, MIN_PIP_RADIUS_FOR_DIGIT, type PlacedBallot } from '../ballot-layout';
+import { ballotShape, MIN_PIP_RADIUS, MIN_PIP_RADIUS_FOR_DIGIT, type PlacedBallot } from '../ballot-layout';
 import { type ClientTraffic, clientSize, type PlacedClient } from '../client-traffic';
 import { boxAround, type FreeSpace } from '../free-space';
 import { type Box, type Curve, type Point, pointOnCurve, type Size } from '../geometry';
@@ -118,7 +118,7 @@ export function rowBallot(layout: LogStageLayout, id: ServerId, rows: readonly B
   const { chips, heads, r, cell, rowPitch } = layout;
   const shape = ballotShape(
     rows,
-    clamp((rowPitch - cell.height) / rows.length / 2 - 2.5, 3.6, MIN_PIP_RADIUS_FOR_DIGIT),
+    clamp((rowPitch - cell.height) / rows.length / 2 - 2.5, MIN_PIP_RADIUS, MIN_PIP_RADIUS_FOR_DIGIT),
   );
   const { width, height } = shape;
   const top = rowTop(layout, id) + cell.height + 1;
