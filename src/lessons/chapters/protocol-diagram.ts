@@ -43,6 +43,8 @@ export interface DiagramMessage {
   readonly text?: string;
   /** The side of the message for its text; left if omitted. */
   readonly side?: 'right';
+  /** The text stands near the receiver instead of the sender. */
+  readonly isTextAtEnd?: true;
   /** The message never arrives, because of a cut or a crash. */
   readonly lost?: true;
 }

@@ -8,7 +8,7 @@ import { useTexts } from '../../i18n';
 import { termClass } from '../canvas/canvas-styles';
 import { useStageEvents } from '../input/useStageEvents';
 import { clientTraffic } from '../scene/client-traffic';
-import { centerOf, nearestPointInBox } from '../scene/free-space';
+import { centerOf } from '../scene/free-space';
 import { angleOnCurve, estimateTextWidth, type Size, viewpointLeader } from '../scene/geometry';
 import { logCommandLabel, membersLabel } from '../scene/logs/entry-labels';
 import { type CaptionMentions, type LogHighlights, logHighlightsOf } from '../scene/logs/log-highlights';
@@ -213,13 +213,10 @@ export function LogStage(props: LogStageProps) {
         />
         {flights(Glyph)}
         {rest && explains && <StageNotes notes={rest.notes} />}
-        {rest?.card && rest.subject && (
+        {rest?.card && rest.pointsAt && (
           // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a group of shapes is not interactive.
           <g role="img" aria-label={decisionCardText(rest.card, texts.stage.verdicts.withReason)}>
-            <DecisionCard
-              card={rest.card}
-              subject={{ ...nearestPointInBox(rest.subject, centerOf(rest.card.box)), r: 0 }}
-            />
+            <DecisionCard card={rest.card} subject={{ ...rest.pointsAt, r: 0 }} />
           </g>
         )}
       </svg>

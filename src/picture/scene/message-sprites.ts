@@ -87,7 +87,7 @@ export interface StageLinks {
 }
 
 /** Neighbours that are this many radii apart have room for messages of full size. */
-const ROOMY_RING = 4.2;
+const ROOMY_RING = 4.4;
 
 export function stageLinks(layout: StageLayout, walls: WallGeometry): StageLinks {
   const curves: Curve[] = [];

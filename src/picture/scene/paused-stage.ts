@@ -62,7 +62,7 @@ export function layoutPausedStage(frame: Frame, links: StageLinks, options: Paus
     if (cross !== null) space.take(boxAround(cross, state === 'lost' ? glyph.length : 16));
   }
   for (const [i, place] of layout.places.entries()) {
-    if (breach?.servers.includes(i + 1)) space.take(...discBoxes(place, layout.r * WALL_RING_RATIO));
+    if (breach?.servers.includes(i + 1)) space.avoid(...discBoxes(place, layout.r * WALL_RING_RATIO));
   }
   const decision = showsVerdicts && breach === null ? shownDecision(frame, selection, named?.servers) : null;
   const verdict = breach ? violationSummaryOf(breach, texts) : decision && decisionSummaryOf(decision, texts);

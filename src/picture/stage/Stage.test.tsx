@@ -380,8 +380,10 @@ describe('Stage', () => {
       unmount();
       return text;
     };
-    expect([clientAt(at - 1), clientAt(at)]).toEqual(['Client: x←1', 'Client: ask S1']);
-    expect(clientAt(at - 1, { named: { servers: [1], entries: [], commands: [], client: false } })).toBeUndefined();
+    const asked = frameAt(trace, at).clients[0].pending[0].invokedAt;
+    expect([clientAt(asked), clientAt(at)]).toEqual(['Client: x←1', 'Client: ask S1']);
+    const naming = (client: boolean) => ({ named: { servers: [1], entries: [], commands: [], client } });
+    expect([clientAt(at - 1, naming(true)), clientAt(asked, naming(false))]).toEqual(['Client: x←1', undefined]);
     expect(clientAt(at, { paused: false })).toBeUndefined();
   });
 

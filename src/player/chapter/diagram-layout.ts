@@ -76,7 +76,7 @@ export function diagramMessagePath(
   const tip = at(end);
   const isRight = line.side === 'right';
   const reach = layout.pitch / Math.max(layout.pitch, Math.abs(y2 - y1));
-  const middle = at(line.lost === true ? reach / 4 : reach / 2);
+  const middle = at(line.lost === true ? reach / 4 : line.isTextAtEnd ? 1 - reach / 2 : reach / 2);
   return {
     d: `M${from.x} ${from.y}L${tip.x} ${tip.y}`,
     tip: { ...tip, angle: roundToTenth((angle * 180) / Math.PI) },

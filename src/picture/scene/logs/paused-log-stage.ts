@@ -6,7 +6,7 @@ import type { VerdictTexts } from '../../../i18n/en/core/verdicts';
 import type { PlacedBallot } from '../ballot-layout';
 import type { PlacedClient } from '../client-traffic';
 import { type DecisionCardLayout, decisionSummaryOf, placeDecisionCard, violationSummaryOf } from '../decision-card';
-import { boxAround, centerOf, discBoxes, FreeSpace } from '../free-space';
+import { boxAround, centerOf, discBoxes, FreeSpace, nearestPointInBox } from '../free-space';
 import type { Box, Point } from '../geometry';
 import { evidenceCells, refusedCells, type StageTarget, type ViolationLocation } from '../shown-decision';
 import { placeNote, requestNoteText, type StageNote } from '../stage-notes';
@@ -40,8 +40,8 @@ export interface PausedLogStageOptions {
 
 export interface PausedLogStage {
   readonly card: DecisionCardLayout | null;
-  /** The cell or server that the card points at. */
-  readonly subject: Box | null;
+  /** Where the card points: at a cell or a server. */
+  readonly pointsAt: Point | null;
   readonly notes: readonly StageNote[];
   readonly flights: readonly LogFlight[];
 }
@@ -71,7 +71,14 @@ export function layoutPausedLogStage(
     const note = { text, look: 'message', font: layout.font - 1, pointsAt: selected.at } as const;
     notes.push(...placeNote(space, note, selected.at, layout.size.height));
   }
-  return { card, subject, notes, flights };
+  return { card, pointsAt: card && subject && pointerEnd(layout, card.box, subject), notes, flights };
+}
+
+/** The nearest point of the subject. From another row, its right side: the line then runs between two columns. */
+function pointerEnd({ cell }: LogStageLayout, card: Box, subject: Box): Point {
+  const nearest = nearestPointInBox(subject, centerOf(card));
+  const isFar = Math.abs(nearestPointInBox(card, nearest).y - nearest.y) > cell.height;
+  return isFar ? { x: subject.x + subject.width + 2, y: centerOf(subject).y } : nearest;
 }
 
 const headOf = (layout: LogStageLayout, id: ServerId): Point => ({ x: layout.heads, y: rowMiddle(layout, id) });
