@@ -68,13 +68,15 @@ const GAP = 2;
  * place does it lie on the rim of its server.
  *
  * @param ballots what each server counts, or null; index 0 is S1
+ * @param written other texts on the stage
  */
 export function placeBallots(
   { places, r, size, lines, font }: StageLayout,
   ballots: readonly (readonly BallotRow[] | null)[],
+  written: readonly Box[],
 ): (PlacedBallot | null)[] {
   const badge = badgePlace(r, true);
-  const taken = lines === 0 ? [] : places.map(({ label }) => label.box);
+  const taken = [...written, ...(lines === 0 ? [] : places.map(({ label }) => label.box))];
   const isFree = (box: Box) =>
     isInside(box, size) &&
     !taken.some((other) => overlaps(other, box)) &&

@@ -14,8 +14,10 @@ export interface DecisionSummary {
   readonly count: QuorumCount | null;
 }
 
-/** A reason of two clauses can stand on two lines. */
-type Part = 'title' | 'strip' | 'reason' | 'firstClause' | 'secondClause';
+/** A title, and a reason of two clauses, can stand on two lines. */
+type Part = 'title' | 'titleStart' | 'titleEnd' | 'strip' | 'reason' | 'firstClause' | 'secondClause';
+
+export const isTitlePart = (part: Part): boolean => part.startsWith('title');
 
 export interface DecisionCardLayout extends DecisionSummary {
   readonly box: Box;
@@ -60,6 +62,7 @@ const SHAPES: readonly { readonly lines: Lines; readonly cost: number }[] = [
   // Only where anything larger would cover other marks.
   { lines: [['title'], ['reason']], cost: 600 },
   { lines: [['title']], cost: 1200 },
+  { lines: [['titleStart'], ['titleEnd']], cost: 1300 },
 ];
 
 /** The same for the smallest font. */
@@ -98,11 +101,14 @@ function layoutCard({ title, reason, count, look }: DecisionSummary, lines: Line
     );
   const sign = look === 'open' ? 0 : font * DECISION_ICON_WIDTH;
   const [, firstClause = reason, secondClause = ''] = /^(.+?(?:[,:] |[，：]))(.+)$/.exec(reason) ?? [];
-  const texts: Record<Part, string> = { title, strip: '', reason, firstClause, secondClause };
+  const half = Math.max(0, title.lastIndexOf(' ', title.length * 0.6)) || Math.ceil(title.length / 2);
+  const [titleStart, titleEnd] = [title.slice(0, half), title.slice(half).trim()];
+  const texts: Record<Part, string> = { title, titleStart, titleEnd, strip: '', reason, firstClause, secondClause };
   const sizeOf = (part: Part): Size | null => {
     if (part === 'strip') return strip && { width: strip.width, height: strip.height + 4 };
-    const width =
-      part === 'title' ? sign + estimateTextWidth(title, font) * 1.02 : estimateTextWidth(texts[part], font);
+    const width = isTitlePart(part)
+      ? sign + estimateTextWidth(texts[part], font) * 1.02
+      : estimateTextWidth(texts[part], font);
     return texts[part] === '' ? null : { width, height: font * 1.25 };
   };
   const pad = { x: font * 0.55, y: font * 0.24 };

@@ -1,6 +1,11 @@
 /** The verdict of a decision, and the short notes beside other marks. The ring and the logs draw them alike. */
 import './decision.css';
-import { DECISION_ICON_WIDTH, type DecisionCardLayout, type DecisionSummary } from '../scene/decision-card';
+import {
+  DECISION_ICON_WIDTH,
+  type DecisionCardLayout,
+  type DecisionSummary,
+  isTitlePart,
+} from '../scene/decision-card';
 import { centerOf, nearestPointInBox } from '../scene/free-space';
 import { type Box, distance, interpolatePoint, type Point } from '../scene/geometry';
 import type { StageNote } from '../scene/stage-notes';
@@ -35,10 +40,10 @@ export function DecisionCard({ card, subject }: VerdictMarkProps) {
               )
             );
           }
-          const isTitle = part === 'title';
+          const isTitle = isTitlePart(part);
           return (
             <g key={part} transform={`translate(${pathNumber(x)} ${pathNumber(y)})`}>
-              {isTitle && sign > 0 && (
+              {part === parts[0].part && sign > 0 && (
                 <path
                   className="decision__sign"
                   transform={`translate(${pathNumber(font * 0.38)} 0)`}

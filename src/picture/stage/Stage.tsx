@@ -139,14 +139,11 @@ export function Stage(props: StageProps) {
     () => (showSides ? sideLabels({ walls, layout, network, servers, electorates, texts, corner }) : []),
     [showSides, walls, layout, network, servers, electorates, texts, corner],
   );
-  const ballots = useMemo(
-    () =>
-      placeBallots(
-        layout,
-        servers.map((server) => server.ballots),
-      ),
-    [layout, servers],
-  );
+  const ballots = useMemo(() => {
+    const counts = servers.map((server) => server.ballots);
+    const written = sides.map((side) => side.box);
+    return placeBallots(layout, counts, written);
+  }, [layout, servers, sides]);
   const explains = showVerdicts && !plain;
   // Effects that linger to be visible at high speed would be stale in a still picture.
   const motion = { paused, rate: paused ? Math.min(rate, DEFAULT_PLAYBACK_RATE) : rate, reducedMotion };
