@@ -18,13 +18,13 @@ const PAGE = [
 /** Preview pages have one script and an icon. */
 export const PREVIEW_PAGE_CSP = ["default-src 'none'", "script-src 'self'", "img-src 'self'", "base-uri 'none'"];
 
-/** Pages to read have a style sheet and a picture. */
+/** The static question pages have a style sheet and a picture. */
 export const STATIC_PAGE_CSP = ["default-src 'none'", "style-src 'self'", "img-src 'self'", "base-uri 'none'"];
 
 const hashesOf = (scripts: readonly string[]): string =>
   scripts.map((code) => `'sha256-${createHash('sha256').update(code).digest('base64')}'`).join(' ');
 
-/** The page runs its own files, and these scripts within it. */
+/** Allows the site's own files, and these inline scripts by their hashes. */
 export const siteCsp = (scripts: readonly string[]): string[] => [`script-src 'self' ${hashesOf(scripts)}`, ...PAGE];
 
 /**
@@ -42,7 +42,7 @@ export const singleFileCsp = (scripts: readonly string[]): string[] => [
   "form-action 'none'",
 ];
 
-/** Readers' own code may run, and reach nothing. */
+/** User code may be evaluated, but cannot make requests. */
 export const USER_CODE_CSP = [
   "default-src 'none'",
   "script-src 'unsafe-inline' 'unsafe-eval' blob:",

@@ -35,7 +35,7 @@ export async function buildScript(name: string): Promise<string> {
 /** The chunks are CommonJS, which `src/embed/frame/loader/module-loader.ts` runs. */
 const CHUNKS: InlineConfig = {
   resolve: { alias: PREACT_ALIAS },
-  // Workers are the site's files, whose address is known.
+  // Workers load from the site's origin, so they can be ES modules.
   worker: { format: 'es' },
   experimental: { renderBuiltUrl: (file) => ({ runtime: JSON.stringify(`./${file}`) }) },
   define: { ...PUBLIC_SITE_URL, 'import.meta.url': 'document.baseURI', 'process.env.NODE_ENV': '"production"' },
@@ -116,7 +116,7 @@ export function embedPlugin(): Plugin {
           emit(fileName, asClassicScript(dependencies, file.code));
         }
       }
-      // Slides to take away bring all of these. Workers need a server.
+      // Downloaded slides include these files. Workers are left out: they do not run from `file://`.
       const names = files.map(({ fileName }) => fileName).filter((name) => name.startsWith('embed/'));
       emit('embed-files.json', JSON.stringify(names));
       for (const name of Object.keys(SCRIPTS)) emit(name, await buildScript(name));

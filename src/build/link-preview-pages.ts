@@ -28,7 +28,7 @@ import {
 } from './html-meta-tags';
 import { questionPages } from './question-pages';
 
-/** What a page of a kind is about. */
+/** A scenario or chapter that gets a preview page. */
 interface Subject {
   /** `s` for scenarios, `c` for chapters. */
   readonly kind: 's' | 'c';
@@ -37,7 +37,7 @@ interface Subject {
   readonly hash: string;
   readonly title: string;
   readonly about: string;
-  /** Chapters that show several clusters are not. */
+  /** False for chapters that show several clusters. */
   readonly isEmbeddable: boolean;
 }
 
@@ -49,7 +49,7 @@ const FRAME = { width: 720, height: 480 };
  */
 export function linkPreviewPages(site: string | null, pictures: ReadonlySet<string>): BuildOutputFile[] {
   const root = rootOf(site);
-  const previews = READ.flatMap(({ language, words, contents, scenes }) =>
+  const previews = TEXTS_BY_LANGUAGE.flatMap(({ language, words, contents, scenes }) =>
     subjectsIn(words, contents, scenes).flatMap((subject) => [
       { path: pathOf(subject, language), text: pageOf(subject, language, words, root, pictures) },
       ...(root === null || !subject.isEmbeddable
@@ -73,8 +73,8 @@ export function localizedHomePages(english: string, site: string | null): BuildO
   const alternates = LANGUAGES.map(
     (one) => `<link rel="alternate" hreflang="${one}" href="./index${languageSuffix(one)}.html" />\n    `,
   ).join('');
-  const [usual] = READ;
-  return READ.map(({ language, words }) => {
+  const [usual] = TEXTS_BY_LANGUAGE;
+  return TEXTS_BY_LANGUAGE.map(({ language, words }) => {
     const questions = `<p><a href="./q/index${languageSuffix(language)}.html">${escapeHtml(words.home.questions)}</a></p>`;
     const { title, about } = words.home;
     const card = socialCardTags(
@@ -88,12 +88,12 @@ export function localizedHomePages(english: string, site: string | null): BuildO
       ['lang="en"', `lang="${language}"`],
       ['<title>', `${alternates}${card.join('\n    ')}\n    <title>`],
       ['</noscript>', `  ${questions}\n    </noscript>`],
-      // Counts before the languages of the browser.
+      // The page's own language takes precedence over the browser's.
       ...(language === usual.language
         ? []
         : [['<title>', `<meta name="language" content="${language}" />\n    <title>`] as [string, string]]),
     ];
-    // Drawings in other languages are not shown there.
+    // Drops the English prerendered HTML from pages in other languages.
     const own = language === usual.language ? english : english.replace(drawnIn(usual.language), '');
     const text = changes.reduce((page, [from, to]) => {
       if (!page.includes(from)) throw new Error(`index.html does not say “${from}”`);
@@ -125,8 +125,8 @@ function sitemapOf(root: string, pages: readonly BuildOutputFile[]): BuildOutput
   return { path: 'sitemap.xml', text };
 }
 
-/** Loaded with the module, because the build cannot import anything later. */
-const READ = await Promise.all(
+/** Top-level await: Vite closes its module runner after the import, so later dynamic imports fail. */
+const TEXTS_BY_LANGUAGE = await Promise.all(
   LANGUAGES.map(async (language) => ({
     language,
     words: await LINK_PREVIEW_TEXTS.load(language),

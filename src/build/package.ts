@@ -31,7 +31,7 @@ export async function main(): Promise<number> {
       rolldownOptions: { external: REACT },
     },
   });
-  // The commands run the same engine that `import` gives.
+  // One build for the library and the CLI, so that they share the engine's chunks.
   await build({
     ...COMMON,
     ssr: { noExternal: true, external: ['@redis/client'], resolve: { conditions: ['module', 'browser'] } },
@@ -43,10 +43,10 @@ export async function main(): Promise<number> {
       minify: true,
       rolldownOptions: {
         input: { ...MODULES, 'cli/raftarium': 'src/cli/bin.ts' },
-        // Commands say what chapters are called, and open none.
+        // The CLI needs the titles of chapters, but not their scripts.
         external: [REACT, /^\.\/scripts\//],
         preserveEntrySignatures: 'strict',
-        // Commands print texts, of which other parts import React.
+        // Drops React from the CLI: the text modules that it imports also create contexts and caches.
         treeshake: {
           ...treeshakeOptions,
           manualPureFunctions: [...treeshakeOptions.manualPureFunctions, 'createLazyCache', 'createContext'],

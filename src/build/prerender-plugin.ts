@@ -50,7 +50,7 @@ async function writePages(dir: string, pages: PrerenderedPages['pages']): Promis
   const kinds = new Set(others.flatMap(({ address }) => /^#(\w+)/.exec(address)?.[1] ?? []));
   const code = await bundleScript('src/site/shell/show-prerendered.ts');
   const script = `const PRERENDERED = ${JSON.stringify([...kinds])};\n${code}`;
-  // As text, because a reader needs only one of them.
+  // Script elements, so that the browser parses only the variant that it shows.
   const templates = home.map(
     ({ language, form, html }) => `<script type="text/html" lang="${language}" data-form="${form}">${html}</script>`,
   );

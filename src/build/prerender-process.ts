@@ -65,24 +65,24 @@ export interface PrerenderedPages {
   readonly embeds: PrerenderedEmbeds;
 }
 
-/** Most scenarios have as many servers. */
-const SERVERS = [3, 4, 5];
+/** The cluster sizes of most scenarios. */
+const PRERENDERED_SIZES = [3, 4, 5];
 const STAGE_OF_EMBED = { width: 390, height: 256 };
 
 async function renderEmbeds(language: string): Promise<PrerenderedEmbeds> {
   const { renderEmbed } = await import('./render-to-html');
   const html: Record<number, string> = {};
-  for (const servers of SERVERS) {
+  for (const servers of PRERENDERED_SIZES) {
     html[servers] = await renderEmbed(`servers=${servers}&lang=${language}`, STAGE_OF_EMBED);
   }
-  const fresh = SCENARIOS.filter(({ run }) => SERVERS.includes(run.config.servers) && looksNew(run));
+  const fresh = SCENARIOS.filter(({ run }) => PRERENDERED_SIZES.includes(run.config.servers) && looksNew(run));
   return {
     html: { [language]: html },
     scenarios: Object.fromEntries(fresh.map(({ id, run }) => [id, run.config.servers])),
   };
 }
 
-/** Whether the embed says and shows nothing that it does not of a new cluster. */
+/** Whether the run's first frame looks like a new cluster, so that the prerendered one can stand in. */
 function looksNew(run: Run): boolean {
   const { servers, network, options } = frameAt(createTrace(run), 0);
   const isNew = ({ status, term, log, membership }: ServerView) =>

@@ -1,4 +1,4 @@
-/** Pages to read, for search engines and their users: each question with its answer, in every language. */
+/** Static HTML pages for search engines: each question with its answer, in every language. */
 
 import { cspMetaTag } from '../embed/frame/loader/content-security-policy';
 import { escapeHtml } from '../engine/share/text-encoding';
@@ -18,8 +18,8 @@ import {
 
 const QUESTIONS = FAQ_TOPICS.flatMap(({ questions }) => questions);
 
-/** Loaded with the module, because the build cannot import anything later. */
-const READ = await Promise.all(
+/** Top-level await: Vite closes its module runner after the import, so later dynamic imports fail. */
+const TEXTS_BY_LANGUAGE = await Promise.all(
   LANGUAGES.map(async (language) => ({
     language,
     contents: await FAQ_LIST_TEXTS.load(language),
@@ -34,13 +34,13 @@ const READ = await Promise.all(
   })),
 );
 
-type Texts = (typeof READ)[number];
+type Texts = (typeof TEXTS_BY_LANGUAGE)[number];
 
 const pathOf = (id: string, language: Language) => `q/${id}${languageSuffix(language)}.html`;
 
 /** @param root the address of the site with a slash at its end, or null */
 export function questionPages(root: string | null, pictures: ReadonlySet<string>): BuildOutputFile[] {
-  return READ.flatMap((texts) => [
+  return TEXTS_BY_LANGUAGE.flatMap((texts) => [
     { path: pathOf('index', texts.language), text: listOf(texts, root) },
     ...QUESTIONS.map((question) => ({
       path: pathOf(question.id, texts.language),

@@ -6,13 +6,13 @@ import type { Size } from '../picture/scene/geometry';
 import { layoutClassNames, pageLayoutFor } from '../player/layout/window-layout';
 import { App, preloadApp } from '../site';
 
-/** In milliseconds: a page that has not changed for as long is ready. */
-const QUIET = 10;
+/** A page that has not changed for this long is ready. */
+const SETTLE_MS = 10;
 
 // Within `act`, React shows what has loaded at once. Otherwise it keeps each fallback for 300 ms.
 Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
 
-/** Nothing has a size here, so the stage gets one. */
+/** happy-dom has no layout, so every element reports the size of the stage. */
 function setSizes({ width, height }: Size): void {
   const sizes = { clientWidth: width, clientHeight: height };
   for (const [name, value] of Object.entries(sizes)) {
@@ -22,7 +22,7 @@ function setSizes({ width, height }: Size): void {
 
 const frames = new Set<number>();
 
-/** No time passes, so nothing moves, but runs are followed to the instant at which they open. */
+/** Animation frames with a timestamp of 0: nothing moves, but pending seeks complete. */
 function runFrames(): void {
   globalThis.requestAnimationFrame = (draw) => {
     const id = Number(setTimeout(draw, 0, 0));
@@ -38,7 +38,7 @@ function endFrames(): void {
   frames.clear();
 }
 
-/** Only the build changes the address: here, a page would follow what its own cluster writes there. */
+/** Sets the address and blocks later changes, or the page would react to its own `replaceState`. */
 function setAddress(address: string): void {
   History.prototype.replaceState.call(window.history, null, '', address);
   window.history.replaceState = () => undefined;
@@ -53,7 +53,7 @@ function emptyRoot(): HTMLElement {
 /** The simplified HTML of what is in an element, as soon as it no longer changes. */
 async function settled(root: HTMLElement): Promise<HTMLElement> {
   for (let before = ''; ; ) {
-    await act(() => new Promise((done) => setTimeout(done, QUIET)));
+    await act(() => new Promise((done) => setTimeout(done, SETTLE_MS)));
     const now = root.innerHTML;
     if (now === before && root.textContent !== '' && root.querySelector('[aria-busy=true]') === null) break;
     before = now;
@@ -101,7 +101,7 @@ export async function renderEmbed(options: string, stage: Size): Promise<string>
 }
 
 /** What cannot be seen, needs a script, or is below the first screen. */
-const LEFT_OUT = [
+const REMOVED_SELECTORS = [
   '.unseen, .skip, .newer, .probe, canvas, .stage-elsewhere, .hit, .arcs, g:empty, [display=none], [visibility=hidden]',
   '.log-pane, .client, .question__client, .question__more, .embed__logs > *, .embed__track *',
   // Narrow frames have no room for these.
@@ -132,7 +132,7 @@ const NEEDLESS = [
 ];
 
 function simplify(drawn: HTMLElement): void {
-  for (const element of drawn.querySelectorAll(LEFT_OUT)) element.remove();
+  for (const element of drawn.querySelectorAll(REMOVED_SELECTORS)) element.remove();
   // Shapes refer to these by their id.
   for (const element of drawn.querySelectorAll(':not(clipPath)')) {
     for (const name of NEEDLESS) element.removeAttribute(name);
@@ -144,7 +144,7 @@ function simplify(drawn: HTMLElement): void {
   }
   for (const page of drawn.querySelectorAll('[class*="--tight"]')) {
     const name = /(\w+)--tight/.exec(page.className)?.[1] ?? '';
-    // What else a page is, such as a chapter with logs, holds in each window.
+    // Removes the layout classes, which `show-prerendered.ts` sets for the real window. Other classes stay.
     const { innerWidth, innerHeight } = window;
     page.classList.remove(...layoutClassNames(pageLayoutFor(innerWidth, innerHeight), name).split(' '));
     page.setAttribute('data-page', name);

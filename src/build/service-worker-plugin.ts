@@ -5,13 +5,13 @@ import type { Plugin } from 'vite';
 import { bundleScript } from './bundle-script.ts';
 
 /** Not cached: files for other sites, downloads, and installation. */
-const LEFT_OUT =
+const NOT_CACHED =
   /^\.vite\/|^sw\.js$|^raftarium\.html$|^(?:old-browser|redirect)\.js$|^(?:[cqs]|first|oembed|preview)\/|^(?:pages\.css|sitemap\.xml)$|\.png$|\.map$/;
 
 /** A file of the page and its digest. */
 type Kept = readonly [path: string, digest: string];
 
-/** The beginning of a SHA-256. For one file half of it is enough, and there are hundreds. */
+/** A SHA-256 cut to 64 bits, which keeps the list of several hundred files short. */
 const digestOf = (bytes: Uint8Array | string) => createHash('sha256').update(bytes).digest('hex').slice(0, 16);
 
 /** All files that the page may need offline, sorted, with forward slashes. */
@@ -19,7 +19,7 @@ function filesToKeep(folder: string): Kept[] {
   return readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((item) => item.isFile())
     .map((item) => relative(folder, join(item.parentPath, item.name)).replaceAll('\\', '/'))
-    .filter((path) => !LEFT_OUT.test(path))
+    .filter((path) => !NOT_CACHED.test(path))
     .sort()
     .map((path) => [path, digestOf(readFileSync(join(folder, path))).slice(0, 8)]);
 }

@@ -49,7 +49,7 @@ async function install(): Promise<void> {
   try {
     await wait(PATIENCE.first);
     const rest = FILES.values();
-    await Promise.all(Array.from({ length: LANES }, () => keepEach(cache, rest)));
+    await Promise.all(Array.from({ length: CONCURRENT_FETCHES }, () => keepEach(cache, rest)));
     await remember({ older, pages: [] });
   } catch (error) {
     // A complete older cache stays, for example after a rollback. After a network error the partial cache stays too.
@@ -60,8 +60,7 @@ async function install(): Promise<void> {
 
 class NotOfBuild extends Error {}
 
-/** How many files are fetched at once. */
-const LANES = 6;
+const CONCURRENT_FETCHES = 6;
 
 const wait = (milliseconds: number) => new Promise((done) => setTimeout(done, milliseconds));
 

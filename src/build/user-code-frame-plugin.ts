@@ -12,7 +12,7 @@ import { USER_CODE_CSP, withCspMeta } from './content-security-policy.ts';
 
 const NAME = 'own-code.html';
 
-/** Passes messages on between the page around the frame and the thread. */
+/** Relays messages between the parent page and the worker. */
 export const FRAME_RELAY_SCRIPT = `
 if (self.origin !== 'null') throw new Error('This page runs only in a sandboxed frame.');
 const text = document.getElementById('thread').textContent;

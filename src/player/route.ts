@@ -50,12 +50,11 @@ export type Route =
   | { readonly page: 'teach'; readonly lecture: string | null }
   /** A course outline for students: what to read, answer and try. */
   | { readonly page: 'course'; readonly course: string }
-  /** What a lecture shows, to print; `lecture`: its address. */
-  /** `slides`: a page a step. */
+  /** A lecture to print. `lecture`: its address. `slides`: one page for each step. */
   | { readonly page: 'handout'; readonly lecture: string; readonly notes: boolean; readonly slides: boolean }
   /** A worksheet to print. `items`: its exercises; null: a default selection. `show`: the parts to print. */
   | { readonly page: 'sheet'; readonly items: string | null; readonly show: string | null }
-  /** The same online, one after the other. */
+  /** A worksheet's exercises as an online quiz. */
   | { readonly page: 'quiz'; readonly items: string }
   /** A class. `desk`: the lecturer key, empty if saved in the browser; null on phones. `groups`: a class cluster. */
   | { readonly page: 'class'; readonly code: string; readonly desk: string | null; readonly groups: boolean }

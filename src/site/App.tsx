@@ -145,7 +145,7 @@ const SANDBOX: Route = { page: 'play', back: null };
 /** Renders the page named by the address with its store. */
 export function App({ stores, texts, isReadable }: AppProps) {
   const found = useRoute(texts.language, isReadable);
-  // The store of the first page leaves the address as it is.
+  // Falls back to the first page, whose store does not overwrite the address.
   const route = found ?? HOME;
   const store = useMemo(() => stores.storeOf(route), [stores, route]);
   const [first] = useState(route);

@@ -10,7 +10,7 @@ export function fitText(box: HTMLElement | null): void {
   fitted.add(box);
   const look = () => {
     box.classList.toggle('is-long', false);
-    // A reference in another font makes a line a little higher.
+    // A citation in another font makes its line slightly taller.
     box.classList.toggle('is-long', box.scrollHeight > box.clientHeight + 4);
     changes.takeRecords();
   };

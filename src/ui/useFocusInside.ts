@@ -32,7 +32,7 @@ export function useFocusInside(ref: RefObject<HTMLElement | null>, startOf: (box
   useEffect(() => {
     isSettled.current = true;
     const box = ref.current;
-    // A dialog that closed at the same moment has given the focus back meanwhile.
+    // A dialog that closed at the same moment may have restored the focus elsewhere.
     if (box !== null && !box.contains(document.activeElement)) {
       before.current = document.activeElement;
       startOf(box)?.focus({ preventScroll: true });

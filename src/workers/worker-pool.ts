@@ -157,15 +157,15 @@ export function createWorkerPool(size: number, spawn: () => WorkerPort, attempts
   };
 }
 
-/** Leaves one core for the page, which keeps drawing. More workers than this bring nothing. */
-const MOST = 8;
+/** Leaves one core for the page, which keeps drawing. More workers than this gain nothing. */
+const MAX_WORKERS = 8;
 
 /** A pool of web workers. If the browser has none, the work runs on the page's own thread. */
 export function createBrowserWorkerPool(): WorkerPool {
   const cores = navigator.hardwareConcurrency || 1;
   const hasWorkers = typeof Worker !== 'undefined';
   return createWorkerPool(
-    hasWorkers ? Math.min(MOST, Math.max(1, cores - 1)) : 1,
+    hasWorkers ? Math.min(MAX_WORKERS, Math.max(1, cores - 1)) : 1,
     hasWorkers ? webPort : sameThreadPort,
   );
 }

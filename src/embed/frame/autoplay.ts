@@ -1,8 +1,8 @@
 /** Autoplay: only while the embed is visible, reduced motion is off, and no other embed is autoplaying. */
 import type { EmbedModel } from './embed-state';
 
-/** Without controls, automatic motion must stop within five seconds (WCAG 2.2.2). In milliseconds. */
-const UNASKED_MOST = 5000;
+/** Without controls, automatic motion must stop within five seconds (WCAG 2.2.2). */
+const MAX_AUTOPLAY_MS = 5000;
 
 export function beginAutoplay(embed: EmbedModel): void {
   const { store, visibility } = embed;
@@ -36,7 +36,7 @@ export function beginAutoplay(embed: EmbedModel): void {
     unasked = true;
     since = performance.now();
     doing(() => embed.play());
-    if (options.controls === 'none') timer = setTimeout(rest, UNASKED_MOST - played);
+    if (options.controls === 'none') timer = setTimeout(rest, MAX_AUTOPLAY_MS - played);
   };
   const halt = () => {
     clearTimeout(timer);

@@ -14,7 +14,7 @@ export type EmbedLoadError = 'run' | 'code' | 'scenario' | 'story' | 'cue' | 'ch
 export interface OpenedChapter {
   readonly chapter: Chapter;
   readonly stops: readonly CuePosition[];
-  /** Where to begin. */
+  /** The index of the first cue to show. */
   readonly stop: number;
   readonly createPlayer: ChapterPlayerFactory;
   /** Values for the placeholders of a cue's caption. */

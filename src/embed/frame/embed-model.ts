@@ -131,7 +131,7 @@ function ask(store: AppStore, { challenge }: EmbedContent): QuestionPlayer | nul
   if (challenge === null || 'exercise' in challenge) return null;
   if ('level' in challenge) {
     const player = challenge.createPlayer(store, challenge.level);
-    // Nothing moves before the reader has done something.
+    // A level plays up to its first decision; a challenge stays paused.
     player.run();
     return player;
   }

@@ -49,7 +49,7 @@ export interface EmbedModel {
   copies: SyncedEmbeds | null;
   /** The lecture view is open and handles the keys. */
   inLecture: boolean;
-  /** Closes the lecture view because the others have. */
+  /** Closes the lecture view, because the synced embeds have left it. */
   leaveLecture?: () => void;
   /** The run is still the one that the options name. */
   isUntouched(): boolean;

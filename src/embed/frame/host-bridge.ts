@@ -7,7 +7,7 @@ import { fullPageUrlForEmbed } from './full-page-url';
 import { CAPTION_HEIGHT, NARROW_EMBED_WIDTH, PREFERRED_STAGE_HEIGHT } from './views/view-layout';
 
 /** Events that the host receives without asking for them. */
-const USUAL = ['ready', 'play', 'pause', 'seeked', 'cue', 'ended', 'resize', 'error', 'key', 'challenge:*'];
+const DEFAULT_EVENTS = ['ready', 'play', 'pause', 'seeked', 'cue', 'ended', 'resize', 'error', 'key', 'challenge:*'];
 
 /** The shortest time between `time` events, in real milliseconds. */
 const TIME_INTERVAL = 250;
@@ -21,7 +21,7 @@ interface Listener {
 export interface HostBridge {
   /** Sends an event to the host, and to others that have subscribed. */
   tell(event: string, fields?: object): void;
-  /** Sends a message to the host as it is, for other tools. */
+  /** Sends a raw message to the host, such as a command for reveal.js. */
   post(message: unknown): void;
   end(): void;
 }
@@ -36,7 +36,7 @@ export function openHostBridge({ embed, root, destroy }: BridgeParts, inbox: Hos
   const listeners: Listener[] = [];
   const { origin } = embed.state().options;
   const outside = window.parent === window ? null : window.parent;
-  if (outside !== null) listeners.push({ to: outside, origin: origin ?? '*', events: new Set(USUAL) });
+  if (outside !== null) listeners.push({ to: outside, origin: origin ?? '*', events: new Set(DEFAULT_EVENTS) });
 
   const tell = (event: string, fields: object = {}) => {
     for (const { to, origin: where, events } of listeners) {

@@ -26,7 +26,7 @@ export function clearStoredLecture(): void {
 }
 
 /** How long the note that there is no lecturer window stays, in milliseconds. */
-const SAID = 8000;
+const NOTE_DURATION_MS = 8000;
 
 function say(text: string): void {
   const word = document.createElement('p');
@@ -34,7 +34,7 @@ function say(text: string): void {
   word.setAttribute('role', 'status');
   document.body.append(word);
   word.textContent = text;
-  setTimeout(() => word.remove(), SAID);
+  setTimeout(() => word.remove(), NOTE_DURATION_MS);
 }
 
 /**

@@ -24,7 +24,7 @@ import { isCommandPermitted } from './permissions';
 import { keyMomentsUntil, seekBarEnd } from './views/seek-bar-range';
 
 /** How long to wait for the state of synced embeds, in real milliseconds. */
-const JOINING = 500;
+const JOIN_TIMEOUT_MS = 500;
 
 interface Opening {
   /** The page was reloaded during the lecture. */
@@ -44,7 +44,7 @@ export async function mountLectureView(embed: EmbedModel, { again = false, along
     const kept = again ? readStoredLecture() : null;
     const environment = embedLectureEnvironment(embed, kept?.state, words.noWindow);
     // Synced embeds know the current position better than the stored state.
-    if (again && embed.copies !== null) await new Promise((done) => setTimeout(done, JOINING));
+    if (again && embed.copies !== null) await new Promise((done) => setTimeout(done, JOIN_TIMEOUT_MS));
     const hasJoined = embed.copies?.hasJoined() === true;
     if (again && hasJoined && embed.copies?.lecture() === null) {
       clearStoredLecture();
@@ -92,7 +92,7 @@ function show(embed: EmbedModel, session: LectureSession, within: (view: React.R
   const stops = [
     tellsStory(embed, session) ? keepInStep(embed, session) : () => undefined,
     syncOverlays(embed, session, !tellsStory(embed, session)),
-    // Other content has other cues, or is a challenge.
+    // Leaves the lecture when other content is loaded: its cues would no longer match.
     embed.subscribe(({ content, player, options }, before) => {
       if (options.theme !== before.options.theme) theme = options.theme;
       if (content !== before.content || player !== before.player) leave();
@@ -161,7 +161,7 @@ function keepInStep(embed: EmbedModel, session: LectureSession): () => void {
   };
 }
 
-/** Moves the embed to the instant of the lecture. Moments named only for the lecture lose their names. */
+/** Moves the embed to the lecture's instant, without the bookmarks that the lecture generated. */
 function returnToEmbed(embed: EmbedModel, session: LectureSession): void {
   const { player, content } = embed.state();
   if (player !== null || embed.isUntouched() || session.state().improvised) return;

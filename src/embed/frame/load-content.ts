@@ -23,7 +23,7 @@ export async function fetchEmbedContent(what: EmbedContentOptions): Promise<Embe
   return content;
 }
 
-/** Chapters and challenges choose their parts themselves. */
+/** Applies `from` and `to`. Chapters and challenges ignore them. */
 function trimmed(content: EmbedContent): EmbedContent {
   const { what, time, story, challenge, fault } = content;
   if (story !== null || challenge !== null || fault !== null || (what.from ?? what.to) === null) return content;

@@ -136,12 +136,12 @@ function InLanguage({ initial, speak }: { readonly initial: Texts; readonly spea
 }
 
 /** The parameters that pym.js adds to the address of every frame. */
-const OF_PYM = ['childId', 'initialWidth', 'parentTitle', 'parentUrl'];
+const PYM_PARAMETERS = ['childId', 'initialWidth', 'parentTitle', 'parentUrl'];
 
 /** The parameters in the query, then those in the hash. */
 function fieldsOf({ search, hash }: Location): [string, string][] {
   const fields = [...new URLSearchParams(search), ...new URLSearchParams(hash.slice(1))];
-  return fields.filter(([name]) => !OF_PYM.includes(name));
+  return fields.filter(([name]) => !PYM_PARAMETERS.includes(name));
 }
 
 /** Logs what is wrong with the options. */

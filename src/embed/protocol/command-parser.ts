@@ -39,9 +39,9 @@ type PageKey = (typeof PAGE_KEYS)[number];
 export type EmbedCommandType = EmbedCommand['type'];
 
 /** Commands that change or replace the run. Other origins may not send them. */
-const CHANGING: readonly EmbedCommandType[] = ['act', 'load', 'reset', 'branch'];
+const MUTATING_COMMANDS: readonly EmbedCommandType[] = ['act', 'load', 'reset', 'branch'];
 
-export const commandChangesRun = ({ type }: EmbedCommand): boolean => CHANGING.includes(type);
+export const commandChangesRun = ({ type }: EmbedCommand): boolean => MUTATING_COMMANDS.includes(type);
 
 interface Heard {
   /** Repeated in the reply; undefined if no reply is wanted. */

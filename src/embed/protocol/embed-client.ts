@@ -86,8 +86,8 @@ interface Waiting {
   readonly reject: (error: Error) => void;
 }
 
-/** A frame that has loaded, and is not ready after this time, holds no embed. In milliseconds. */
-const PATIENCE = 5000;
+/** A frame that has loaded but is not ready after this time holds no embed. */
+const READY_TIMEOUT_MS = 5000;
 
 /** The embed in a frame. Commands wait until it is ready. */
 export class EmbedClient {
@@ -108,7 +108,7 @@ export class EmbedClient {
     };
     // An embed whose `origin` option names another origin sends nothing to this one.
     const isAddressed = (searchParams.get('origin') ?? window.origin) === window.origin;
-    if (isAddressed) frame.addEventListener('load', () => setTimeout(check, PATIENCE), { once: true });
+    if (isAddressed) frame.addEventListener('load', () => setTimeout(check, READY_TIMEOUT_MS), { once: true });
   }
 
   command(type: string, fields: object = {}): Promise<unknown> {

@@ -193,7 +193,7 @@ export const Raftarium: ForwardRefExoticComponent<RaftariumProps & RefAttributes
         maxWidth: '100%',
         aspectRatio: `${width} / ${height}`,
         height: 'auto',
-        // The height in the author's styles counts instead.
+        // No minimum if the author sets a height.
         minHeight: usual.least(style?.height === undefined ? height : 0),
         border: 0,
         ...style,

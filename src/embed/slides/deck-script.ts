@@ -8,7 +8,7 @@ const PAGES = ['PageDown', 'PageUp'];
 const CODES: Readonly<Record<string, number>> = { PageDown: 34, PageUp: 33 };
 
 /** How long to wait for an embed before the deck handles the key, in milliseconds. */
-const PATIENCE = { unheard: 400, heard: 3000 };
+const REPLY_TIMEOUT_MS = { unheard: 400, heard: 3000 };
 /** Embeds that have sent a message. */
 const heard = new WeakSet<object>();
 
@@ -64,7 +64,7 @@ function press(key: string): boolean {
   if (embed === null) return false;
   const id = `key.${++count}`;
   embed.postMessage({ raftarium: 1, id, type: 'press', key }, '*');
-  const timer = setTimeout(() => turn(key), heard.has(embed) ? PATIENCE.heard : PATIENCE.unheard);
+  const timer = setTimeout(() => turn(key), heard.has(embed) ? REPLY_TIMEOUT_MS.heard : REPLY_TIMEOUT_MS.unheard);
   waiting.set(id, { timer, key });
   return true;
 }

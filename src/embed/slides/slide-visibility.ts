@@ -8,7 +8,7 @@ const START = 'slide:start';
 const STOP = 'slide:stop';
 
 /** How long an answer may take, in milliseconds. Every embed on the slide receives the answer to any of them. */
-const ANSWER = 5000;
+const REPLY_WINDOW_MS = 5000;
 
 /**
  * reveal.js reports a shown slide once, which a frame that is still loading misses. So the embed asks the deck to
@@ -24,7 +24,7 @@ export function listenToSlideVisibility(inbox: HostInbox): (embed: EmbedModel, b
   inbox.guard(({ data, timeStamp }) => {
     if (data !== START && data !== STOP) return false;
     isHeard = true;
-    const isRepeated = data === START && (timeStamp - startedAt < ANSWER || isOver());
+    const isRepeated = data === START && (timeStamp - startedAt < REPLY_WINDOW_MS || isOver());
     startedAt = data === START ? timeStamp : Number.NEGATIVE_INFINITY;
     return isRepeated;
   });

@@ -47,13 +47,13 @@ export function ChallengeQuestion(props: QuestionProps) {
           onChange={onChange}
         />
       ))}
-      {phase === 'predict' && props.vote?.isOpen !== false ? <Commit {...props} /> : <Locked {...props} />}
+      {phase === 'predict' && props.vote?.isOpen !== false ? <SubmitAnswer {...props} /> : <LockedAnswer {...props} />}
     </form>
   );
 }
 
 /** The confidence, and the button that locks the answer. */
-function Commit({ situation, words, wording, prediction, onChange, vote }: QuestionProps) {
+function SubmitAnswer({ situation, words, wording, prediction, onChange, vote }: QuestionProps) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const { common } = useTexts();
   const open = unansweredParts(prediction, situation.parts);
@@ -90,7 +90,7 @@ function Commit({ situation, words, wording, prediction, onChange, vote }: Quest
 }
 
 /** The locked answer, and the button that continues the run. */
-function Locked({ situation, wording, prediction, phase, onUnlock, vote }: QuestionProps) {
+function LockedAnswer({ situation, wording, prediction, phase, onUnlock, vote }: QuestionProps) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const button = useRef<HTMLButtonElement>(null);
   // The focused button disappears, so the next one takes the focus. The run stays in sight.

@@ -40,14 +40,14 @@ export function ChallengeResult(props: ChallengeResultProps) {
   usePanelMotion(box);
   // The focused button is gone, so the focus moves to the result.
   useEffect(() => box.current?.focus({ preventScroll: true }), []);
-  // In class, the run goes on without those who are late.
-  const isLate = unansweredParts(prediction, parts).length > 0;
+  // In a class poll, the lecturer may reveal the result before this reader has answered.
+  const isUnanswered = unansweredParts(prediction, parts).length > 0;
   const isRight = correctParts(prediction, parts) === parts.length;
   return (
     <section ref={box} className="verdict" aria-labelledby={id} tabIndex={-1}>
       <h2 id={id} className="verdict__head">
-        {isLate ? null : <Icon name={isRight ? 'check' : 'close'} size={20} />}
-        {isLate ? contents.late : headline(prediction, situation, contents)}
+        {isUnanswered ? null : <Icon name={isRight ? 'check' : 'close'} size={20} />}
+        {isUnanswered ? contents.late : headline(prediction, situation, contents)}
       </h2>
       {parts.map((part) => (part.form === 'each' ? <JudgedResult key={part.id} part={part} {...props} /> : null))}
       {parts.every(({ form }) => form === 'each') ? null : <Results {...props} />}
@@ -96,7 +96,7 @@ function headline(prediction: Prediction, { parts }: ChallengeSituation, content
   return confidence === 'certain' ? `${said} ${contents.overconfident}` : said;
 }
 
-/** Try a change, watch again, another variant, or the next challenge. */
+/** Links to the follow-up task, a replay, another variant and the next challenge. */
 function NextSteps({ id, variant, situation, words, wording, onWatch }: ChallengeResultProps) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const { change, play } = situation;
@@ -172,7 +172,7 @@ interface JudgedResultProps {
 /** Each choice, whether it is possible, and whether the user was right. Possible ones can be played. */
 function JudgedResult({ part, wording, prediction, onWatch }: JudgedResultProps) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
-  const isLate = unansweredParts(prediction, [part]).length > 0;
+  const isUnanswered = unansweredParts(prediction, [part]).length > 0;
   return (
     <ul className="verdict__judged">
       {part.choices.map((choice, place) => {
@@ -192,7 +192,7 @@ function JudgedResult({ part, wording, prediction, onWatch }: JudgedResultProps)
               />
             )}
             <span className="verdict__truth">{isTrue ? contents.choices.yes : contents.choices.no}</span>
-            {isLate ? null : (
+            {isUnanswered ? null : (
               <span role="img" aria-label={isSeen ? contents.right : contents.wrong}>
                 <Icon name={isSeen ? 'check' : 'close'} />
               </span>

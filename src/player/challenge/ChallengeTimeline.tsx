@@ -51,7 +51,7 @@ export function ChallengeTimeline({ player, situation, phase, compact }: Challen
             <path className="run-line__moment" d={`M${momentX(axis, situation, stretch)} ${bar - 6}v12`} />
             <PlayheadHandle axis={axis} top={compact ? bar : 0} y={bar} r={7} />
           </svg>
-          <Look player={player} axis={axis} until={until} phase={phase} y={bar} label={contents.look} />
+          <RewindSlider player={player} axis={axis} until={until} phase={phase} y={bar} label={contents.look} />
         </>
       )}
     </div>
@@ -95,7 +95,7 @@ interface LookProps {
 }
 
 /** A slider over the revealed part. */
-function Look({ player, axis, until, phase, y, label }: LookProps) {
+function RewindSlider({ player, axis, until, phase, y, label }: LookProps) {
   const [value, setValue] = useState(until);
   const [seen, setSeen] = useState({ until, phase });
   // When more is revealed, the slider returns to its end.

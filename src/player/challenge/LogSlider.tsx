@@ -13,9 +13,9 @@ export interface LogSliderProps {
 }
 
 /** The width of a cell and its gap in pixels; must match challenges.css. */
-const PITCH = 38;
+const CELL_PITCH = 38;
 /** Half the width of the drag handle. */
-const GRIP = 22;
+const HANDLE_HALF_WIDTH = 22;
 
 /** A log whose end or commit index the user drags to its predicted position. */
 export function LogSlider({ part, label, wording, prediction, onChange }: LogSliderProps) {
@@ -38,7 +38,7 @@ export function LogSlider({ part, label, wording, prediction, onChange }: LogSli
           </span>
         ))}
       </span>
-      <span className="log-slider__handle" style={{ left: value * PITCH - 3 }} aria-hidden="true" />
+      <span className="log-slider__handle" style={{ left: value * CELL_PITCH - 3 }} aria-hidden="true" />
       <input
         type="range"
         aria-label={label}
@@ -47,7 +47,7 @@ export function LogSlider({ part, label, wording, prediction, onChange }: LogSli
         max={high}
         step={1}
         value={value}
-        style={{ left: low * PITCH - GRIP, width: (high - low) * PITCH + 2 * GRIP }}
+        style={{ left: low * CELL_PITCH - HANDLE_HALF_WIDTH, width: (high - low) * CELL_PITCH + 2 * HANDLE_HALF_WIDTH }}
         onChange={(event) => take(Number(event.target.value))}
         // The current position may be the answer.
         onPointerUp={(event) => take(Number(event.currentTarget.value))}

@@ -32,9 +32,9 @@ export function QuestionPartField(props: PartFieldProps) {
       {part.log !== undefined ? (
         <LogSlider {...props} />
       ) : part.form === 'each' ? (
-        <Judged {...props} />
+        <YesNoChoices {...props} />
       ) : (
-        <Chosen {...props} />
+        <ChoiceRow {...props} />
       )}
     </fieldset>
   );
@@ -47,7 +47,7 @@ function hintOf({ form, choices, log }: QuestionPart, contents: ChallengeListTex
 }
 
 /** Choices in a row. */
-function Chosen({ part, wording, prediction, locked, onChange }: PartFieldProps) {
+function ChoiceRow({ part, wording, prediction, locked, onChange }: PartFieldProps) {
   const name = useId();
   const picks = pickedChoices(prediction, part);
   return (
@@ -77,7 +77,7 @@ function Chosen({ part, wording, prediction, locked, onChange }: PartFieldProps)
 }
 
 /** Choices in a column, each with Yes and No. */
-function Judged({ part, wording, prediction, onChange }: PartFieldProps) {
+function YesNoChoices({ part, wording, prediction, onChange }: PartFieldProps) {
   const name = useId();
   const { choices } = useTexts(CHALLENGE_LIST_TEXTS);
   return (

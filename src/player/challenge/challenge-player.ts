@@ -9,7 +9,7 @@ type Stretch = ChallengeSituation['play'];
 /** The interface of a player that asks the reader about a run. */
 export interface QuestionPlayer {
   phase(): ChallengePhase;
-  /** The run on stage: the frozen one, or an example played afterwards. */
+  /** The part of the run on stage: the challenge's own, or an example played afterwards. */
   stretch(): Stretch;
   /** Plays on to the decisive moment, or jumps there if already playing. */
   run(): void;
@@ -21,7 +21,7 @@ export interface QuestionPlayer {
 }
 
 export interface ChallengePlayer extends QuestionPlayer {
-  /** The decisive moment is reached; the result follows after a while. */
+  /** Whether playback has reached the decisive moment and pauses there before the result shows. */
   isDecided(): boolean;
   subscribe(listener: () => void): () => void;
   lock(): void;
@@ -31,19 +31,19 @@ export interface ChallengePlayer extends QuestionPlayer {
   watch(stretch?: Stretch): void;
 }
 
-/** A part takes this many real milliseconds per virtual millisecond, within limits. */
-const PACE = 40;
+/** The default slowdown; `playbackRateForRange` keeps the resulting duration within limits. */
+const REAL_MS_PER_VIRTUAL_MS = 40;
 const SHORTEST = 1500;
 const LONGEST = 7000;
 
 /** The speed, virtual per real time, for a range of virtual microseconds. */
 export function playbackRateForRange(length: number): number {
   const virtual = length / 1000;
-  return virtual / Math.min(LONGEST, Math.max(SHORTEST, virtual * PACE));
+  return virtual / Math.min(LONGEST, Math.max(SHORTEST, virtual * REAL_MS_PER_VIRTUAL_MS));
 }
 
 /** Longer parts are mostly waiting, which the automatic speed does not shorten enough. */
-const AUTO_MOST = 2_000_000;
+const MAX_AUTO_SPEED_RANGE = 2_000_000;
 
 /** @param hold how long the decisive moment stands before the result, in real milliseconds */
 export function createChallengePlayer(store: AppStore, situation: ChallengeSituation, hold = 0): ChallengePlayer {
@@ -51,7 +51,7 @@ export function createChallengePlayer(store: AppStore, situation: ChallengeSitua
   const listeners = new Set<() => void>();
   let phase: ChallengePhase = 'predict';
   let stretch: Stretch = { run, from: moment, until: moment };
-  /** Ends the decisive moment; null outside of it. */
+  /** The timeout that ends the pause at the decisive moment; null when not paused there. */
   let timer: ReturnType<typeof setTimeout> | null = null;
 
   const set = (next: ChallengePhase) => {
@@ -79,7 +79,7 @@ export function createChallengePlayer(store: AppStore, situation: ChallengeSitua
   const start = (next: Stretch) => {
     show(next, next.from);
     store.setRate(playbackRateForRange(next.until - next.from));
-    if (hold > 0 && next.until - next.from <= AUTO_MOST) store.setAuto(true);
+    if (hold > 0 && next.until - next.from <= MAX_AUTO_SPEED_RANGE) store.setAuto(true);
     set('running');
     player.playTo(next.until);
   };

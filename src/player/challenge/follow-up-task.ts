@@ -4,7 +4,7 @@ import type { SandboxTask } from '../views/sandbox-task';
 import { challengeWordingOf, followUpText } from './challenge-wording';
 import { loadChallenge } from './load-challenge';
 
-/** What is different in the run that a challenge leads to. */
+/** The sandbox task offered after a challenge: it says what was changed in the run, or what to change. */
 export async function followUpTask(texts: Texts, id: string, variant: number): Promise<SandboxTask | null> {
   const entry = findChallenge(id);
   if (entry === null) return null;
@@ -17,7 +17,7 @@ export async function followUpTask(texts: Texts, id: string, variant: number): P
   return { text, playsFrom: isLeftToReader(situation) ? null : situation.change.time };
 }
 
-/** Nothing has been changed yet: the reader is to do it. */
+/** Whether the follow-up run is still unchanged, so that the reader has to make the change. */
 function isLeftToReader({ run, change }: ChallengeSituation): boolean {
   const isAsBefore = JSON.stringify(change.run.config) === JSON.stringify(run.config);
   return isAsBefore && change.run.actions.every(({ at }) => at < change.time);

@@ -14,7 +14,7 @@ export interface ChallengeStageProps {
   readonly situation: ChallengeSituation;
   readonly phase: ChallengePhase;
   readonly prediction: Prediction;
-  /** What is true of the server that was asked for, once it is decided: "First candidate". */
+  /** The label of the correct server after the reveal, such as "First candidate". */
   readonly truth?: string | null;
   /** Called when a server on the stage is chosen. */
   readonly onPick: (part: QuestionPart, place: number) => void;
@@ -55,7 +55,7 @@ export function useChallengeStageProps(
     ),
     [picked, right, truth, contents],
   );
-  // What a side can do is for the reader to find out.
+  // The labels of a partition's sides say which can commit, which would give the answer away.
   const showSides = phase === 'running' || phase === 'revealed';
   const underlay = useCallback(
     (layout: StageLayout) => (
@@ -75,10 +75,10 @@ interface PickRingProps {
   readonly isTrue?: boolean;
 }
 
-/** Of a ring around a server, in radii. */
-const AROUND = 1.46;
+/** The radius of a choice ring, in server radii. */
+const CHOICE_RING_RATIO = 1.46;
 
-/** Around the user's choice, dashed because it is provisional; or around the answer. Votes are in front of it. */
+/** A ring around a server: dashed for the user's choice, solid for the correct answer. */
 export function ChoiceRing({ layout, id, isTrue = false }: PickRingProps) {
   const place = layout.places[id - 1];
   if (place === undefined) return null;
@@ -87,7 +87,7 @@ export function ChoiceRing({ layout, id, isTrue = false }: PickRingProps) {
       className={isTrue ? 'pick-ring is-true' : 'pick-ring'}
       cx={place.x}
       cy={place.y}
-      r={layout.r * AROUND}
+      r={layout.r * CHOICE_RING_RATIO}
       strokeDasharray={isTrue ? undefined : '7 5'}
     />
   );
@@ -95,7 +95,7 @@ export function ChoiceRing({ layout, id, isTrue = false }: PickRingProps) {
 
 interface PickProps extends Omit<PickRingProps, 'isTrue'> {
   readonly label: string;
-  /** It belongs to what is said of the server, where no message covers it. */
+  /** Joins the server's own label, which messages do not cover. */
   readonly isName?: boolean;
 }
 
@@ -103,11 +103,11 @@ interface PickProps extends Omit<PickRingProps, 'isTrue'> {
 export function ChoiceRingLabel({ layout, id, label, isName = false }: PickProps) {
   const place = layout.places[id - 1];
   if (place === undefined || place.label.anchor === 'middle') return null;
-  const r = layout.r * AROUND;
+  const r = layout.r * CHOICE_RING_RATIO;
   const middle = layout.places.reduce((sum, { y }) => sum + y, 0) / layout.places.length;
   const { label: own } = place;
   const isLow = place.y > middle;
-  // Above a low server are the votes of the next one.
+  // In the lower half, the space above a server holds its neighbour's votes.
   const below = place.y + r + layout.font.line + 6;
   const y = below > layout.size.height - 4 ? place.y - r - 9 : below;
   const at =
@@ -121,7 +121,7 @@ export function ChoiceRingLabel({ layout, id, label, isName = false }: PickProps
   );
 }
 
-// The notes next to the servers, as text
+// Notes next to the servers
 
 /** A text for each server, or null; undefined: the usual votes and commit indexes. */
 function useNotesOf(notes: ServerNotes | undefined): readonly (string | null)[] | undefined {

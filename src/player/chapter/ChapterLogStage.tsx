@@ -10,13 +10,13 @@ import { useStageProps } from '../store/playback/frame-source-hooks';
 import { mentionsInCaption } from '../texts/caption-mentions';
 
 interface LogPictureProps extends Pick<StageProps, 'onMenu'> {
-  /** The run, and the last instant that is told. */
+  /** The run, and the time of its last cue. */
   readonly run: AnyRun;
   readonly until: Microseconds;
   /** The caption beside the picture: what it names is highlighted. */
   readonly caption: string;
   readonly showsNext: boolean;
-  /** How to write the words of a chapter whose entries are just words. */
+  /** Display text for entry values, in chapters whose entries are plain words. */
   readonly words?: Readonly<Record<string, string>>;
 }
 

@@ -41,7 +41,7 @@ export function ChapterSandbox({ back, children }: ChapterSandboxProps) {
 }
 
 /** The height of the tabs that lie over the stage while none of them is open. */
-const TABS = 30;
+const CLOSED_TABS_HEIGHT = 30;
 
 function TakenChapter({ back, chapter, captions, children }: ChapterSandboxProps & LoadedChapter) {
   const { task, run, until, unknown } = useTask(chapter, captions, back);
@@ -58,7 +58,7 @@ function TakenChapter({ back, chapter, captions, children }: ChapterSandboxProps
     className: `${classes.filter(Boolean).join(' ')}${hiddenSymbolClasses(unknown)}`,
     stage: {
       ...chapterStageProps(unknown, words ? captions.words : undefined),
-      corner: opens === null ? TABS : undefined,
+      corner: opens === null ? CLOSED_TABS_HEIGHT : undefined,
     },
     logs:
       stage === undefined
@@ -71,7 +71,7 @@ function TakenChapter({ back, chapter, captions, children }: ChapterSandboxProps
   });
 }
 
-/** What there is to do, once it can be done. */
+/** The task to show in the sandbox, once the cluster is in a state that allows it. */
 function useTask(chapter: Chapter, captions: ChapterCaptions, { cue }: ChapterLink) {
   const store = useAppStore();
   const { common, app, pages } = useTexts();
@@ -96,7 +96,7 @@ function useTask(chapter: Chapter, captions: ChapterCaptions, { cue }: ChapterLi
       isForLeader: isForAny,
       run: runOfAct(chapter, taken.act).run,
       until: stops.findLast(({ act }) => act === taken.act)?.time ?? taken.time,
-      // Whoever crashes a leader sees an election.
+      // Messages and votes are always drawn: the reader may crash the leader and start an election.
       unknown: unintroducedSymbolsAt(chapter, stops, stop.index).filter(
         (mark) => mark !== 'message' && mark !== 'vote',
       ),
@@ -112,7 +112,9 @@ function useTask(chapter: Chapter, captions: ChapterCaptions, { cue }: ChapterLi
   const canBegin = useFrame(
     useCallback(
       (frame: Frame) =>
-        hasRunningLeader(frame) || !canElect(frame) || frame.time > from + TIMEOUTS * frame.timing.electionMax,
+        hasRunningLeader(frame) ||
+        !canElect(frame) ||
+        frame.time > from + MAX_ELECTION_TIMEOUTS * frame.timing.electionMax,
       [from],
     ),
   );
@@ -133,7 +135,7 @@ function useTask(chapter: Chapter, captions: ChapterCaptions, { cue }: ChapterLi
 }
 
 /** Servers that have no leader after so many timeouts may never have one. */
-const TIMEOUTS = 2;
+const MAX_ELECTION_TIMEOUTS = 2;
 
 /** Whether enough voters run and hear each other. */
 function canElect({ servers, network: { groups, isolated } }: Frame): boolean {

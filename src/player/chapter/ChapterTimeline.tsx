@@ -31,7 +31,7 @@ interface StoryLineProps {
 const SIDE = 64;
 const SIDE_COMPACT = 20;
 /** Names of protocols are longer than those of servers. */
-const SIDE_TOGETHER = 160;
+const COMPARISON_LABEL_WIDTH = 160;
 const LANE = 13;
 const LANE_TOGETHER = 18;
 const TOP = 12;
@@ -45,9 +45,9 @@ export function ChapterTimeline({ chapter, stops, index, parts, compact, onGo }:
   const runs = runsOfAct(chapter.acts[act]);
   const isTogether = runs.length > 1;
   const side = compact ? SIDE_COMPACT : SIDE;
-  const left = isTogether && !compact ? SIDE_TOGETHER : side;
+  const left = isTogether && !compact ? COMPARISON_LABEL_WIDTH : side;
   const width = size?.width ?? 0;
-  // With several runs, clients may wait already when the first step comes.
+  // A comparison starts before its first cue, because clients may be waiting by then.
   const since = isTogether ? chapter.acts[act].scenario.from : undefined;
   const axis = useMemo(
     () => chapterTimeAxis(actStops, left, Math.max(left + 1, width - side), since),

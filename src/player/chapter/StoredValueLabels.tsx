@@ -9,7 +9,7 @@ import { useFrame } from '../store';
 import { visibleStageParts } from './introduced-symbols';
 
 /** The radius of servers that show a word. */
-const WORDY = 52;
+const LABELLED_SERVER_RADIUS = 52;
 
 /**
  * The stage props of a chapter, also after it is taken over.
@@ -22,7 +22,7 @@ export function chapterStageProps(unknown: readonly IntroducedSymbol[], words: R
   return {
     ...visibleStageParts(unknown),
     showSides: false,
-    radius: WORDY,
+    radius: LABELLED_SERVER_RADIUS,
     overlay: (...stage: RememberedProps['stage']) => <StoredValueLabels stage={stage} words={words} />,
   };
 }

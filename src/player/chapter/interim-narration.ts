@@ -1,4 +1,4 @@
-/** What happens on the way from one step to the next, as sentences that stand long enough to be read. */
+/** Sentences for the events between two cues. Each stays long enough to be read. */
 
 import type { ServerId } from '../../engine/cluster-model';
 import { protocolKitOf } from '../../engine/protocols/kit-registry';
@@ -30,7 +30,7 @@ export function interimText(event: InterimEvent, words: ChapterReaderTexts['betw
   }
 }
 
-/** What there is to say about a frame; null: nothing new. */
+/** The event to narrate in a frame, or null. */
 export function interimEventAt(frame: Frame): InterimEvent | null {
   const { servers, messages, network } = frame;
   const up = servers.filter(({ status }) => status === 'up');
@@ -71,7 +71,7 @@ interface BetweenSentence {
 }
 
 /** In real milliseconds: the sampling interval, and the minimum durations of an event and of its sentence. */
-const LOOK = 50;
+const SAMPLE_MS = 50;
 const EVENT_LEAST = 400;
 const SENTENCE_LEAST = 1200;
 
@@ -98,21 +98,21 @@ export function interimSentences(
   for (const [i, { at, event }] of looks.entries()) {
     const lasts = names.findIndex((name, later) => later > i && name !== names[i]);
     const end = lasts < 0 ? looks.length : lasts;
-    const isReadable = (looks.length - i) * LOOK >= SENTENCE_LEAST && (end - i) * LOOK >= EVENT_LEAST;
+    const isReadable = (looks.length - i) * SAMPLE_MS >= SENTENCE_LEAST && (end - i) * SAMPLE_MS >= EVENT_LEAST;
     if (event === null || i < free || !isReadable) continue;
     if (JSON.stringify(sentences.at(-1)?.event) !== names[i]) sentences.push({ at, event });
-    free = Math.max(end, i + SENTENCE_LEAST / LOOK);
+    free = Math.max(end, i + SENTENCE_LEAST / SAMPLE_MS);
   }
   return sentences;
 }
 
-/** Instants that are equally far apart on screen. */
+/** Virtual times at equal intervals of real playback time. */
 function instantsOf(stretches: readonly TempoSegment[], from: Microseconds, until: Microseconds): Microseconds[] {
   const instants: Microseconds[] = [];
   let start = from;
   let real = 0;
   for (const { to, lasts } of stretches) {
-    for (; real < lasts; real += LOOK) {
+    for (; real < lasts; real += SAMPLE_MS) {
       const at = Math.round(start + ((to - start) * real) / lasts);
       if (at >= until) return instants;
       instants.push(at);

@@ -16,7 +16,7 @@ import { isCandidacy, isElected } from '../../engine/trace/explain/server-change
 import { simulateRun } from '../../engine/trace/history';
 import type { ProtocolKit } from '../../engine/trace/protocol-kit';
 
-/** What happens during a stretch of a run. */
+/** The kind of activity in a part of a run, which decides its playback speed. */
 type Activity = 'election' | 'messages' | 'quiet';
 
 export interface TempoSegment {
@@ -25,20 +25,19 @@ export interface TempoSegment {
   readonly lasts: number;
 }
 
-/** Real milliseconds per virtual one. */
-const PACE: Readonly<Record<Activity, number>> = { election: 90, messages: 45, quiet: 30 };
-/** Nobody waits longer than this for something to happen, in real milliseconds. The sentences take time as well. */
-const QUIET_MOST = 850;
+const REAL_MS_PER_VIRTUAL_MS: Readonly<Record<Activity, number>> = { election: 90, messages: 45, quiet: 30 };
+/** The longest playback of a part in which nothing happens, in real milliseconds. */
+const MAX_QUIET_MS = 850;
 /** The minimum duration of a step, and the maximum for its parts outside elections. */
 const STEP_MIN = 850;
 const STEP_MAX = 4000;
 /** An election, from the first request to the new leader, in real milliseconds. */
 const ELECTION_MIN = 3400;
 const ELECTION_MAX = 3800;
-/** All elections without a winner, in a step with several. */
-const VAIN_MAX = 3000;
+/** The total playback time for a step's failed elections, in real milliseconds. */
+const MAX_FAILED_ELECTIONS_MS = 3000;
 /** How long a new sentence stands before anything moves, in real milliseconds. */
-const LEAD = 300;
+const CAPTION_LEAD_MS = 300;
 
 interface Part {
   readonly activity: Activity;
@@ -94,9 +93,9 @@ export function tempoSegmentsOf(
   to: Microseconds,
 ): readonly TempoSegment[] {
   const parts = partsOf(run, group, from, to).map(({ activity, isWon, ...part }) => {
-    const usual = ((part.to - part.from) / MILLISECOND) * PACE[activity];
+    const usual = ((part.to - part.from) / MILLISECOND) * REAL_MS_PER_VIRTUAL_MS[activity];
     const least = isWon ? ELECTION_MIN : 0;
-    const most = activity === 'quiet' ? QUIET_MOST : activity === 'election' ? ELECTION_MAX : STEP_MAX;
+    const most = activity === 'quiet' ? MAX_QUIET_MS : activity === 'election' ? ELECTION_MAX : STEP_MAX;
     const kind = isWon ? 'won' : activity === 'election' ? 'vain' : 'rest';
     return { kind, to: part.to, lasts: Math.min(most, Math.max(least, usual)) } as const;
   });
@@ -104,7 +103,7 @@ export function tempoSegmentsOf(
   const vain = parts.filter(({ kind }) => kind === 'vain');
   const factors = {
     won: 1,
-    vain: vain.length > 1 ? Math.min(1, VAIN_MAX / sum(vain)) : 1,
+    vain: vain.length > 1 ? Math.min(1, MAX_FAILED_ELECTIONS_MS / sum(vain)) : 1,
     rest: Math.min(1, STEP_MAX / sum(parts.filter(({ kind }) => kind === 'rest'))),
   };
   const paced = parts.map(({ kind, to: end, lasts }) => ({ to: end, lasts: lasts * factors[kind] }));
@@ -120,7 +119,7 @@ export interface StepTempo {
 }
 
 /** An event sooner than this is captioned at once, in real milliseconds. */
-const SOON = 1500;
+const IMMEDIATE_CAPTION_MS = 1500;
 
 /**
  * Plays one step. The sentence about a motion stands first, then the motion follows; one about a state comes with it.
@@ -147,8 +146,8 @@ export function createStepTempo(
     wait += lasts * ((Math.min(to, since) - at) / Math.max(1, to - at));
   }
   const isState = since === stretches.at(-1)?.to;
-  let isDue = !isState && wait < SOON;
-  let stands = isState ? 0 : LEAD;
+  let isDue = !isState && wait < IMMEDIATE_CAPTION_MS;
+  let stands = isState ? 0 : CAPTION_LEAD_MS;
   return {
     isDue: () => isDue,
     advance: (elapsed) => {
@@ -160,7 +159,7 @@ export function createStepTempo(
       const length = elapsed * speedAt(now);
       if (isDue || isState || now + length < since - 1) return length;
       isDue = true;
-      stands = LEAD;
+      stands = CAPTION_LEAD_MS;
       return Math.max(0, since - 1 - now);
     },
   };

@@ -81,7 +81,7 @@ export function CodeExercise({ exercise, source, onChange, onJudged, Editor, isT
           watch(found);
         }}
       />
-      <Given exercise={exercise} texts={texts} />
+      <ExerciseReference exercise={exercise} texts={texts} />
       {parts.foot}
     </>
   );
@@ -90,8 +90,14 @@ export function CodeExercise({ exercise, source, onChange, onJudged, Editor, isT
 /** On phones it is below the code. */
 const showStage = () => document.getElementById('stage')?.scrollIntoView({ block: 'nearest' });
 
-/** What the function gets, and what the paper says. */
-function Given({ exercise, texts }: { readonly exercise: FunctionExercise; readonly texts: UserFunctionTexts }) {
+/** The function's parameters, and the rule from the paper. */
+function ExerciseReference({
+  exercise,
+  texts,
+}: {
+  readonly exercise: FunctionExercise;
+  readonly texts: UserFunctionTexts;
+}) {
   const fields = texts.fields as Readonly<Record<string, string>>;
   return (
     <>

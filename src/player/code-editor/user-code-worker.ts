@@ -4,9 +4,9 @@ import type { CodeError } from '../../user-code/rules';
 import { createWorkerPool, type FromWorker, type WorkerPool, type WorkerPort } from '../../workers';
 
 /** The worker is terminated after this long without a heartbeat, in ms. Guards stop most calls after one second. */
-const PATIENCE = 1500;
+const HEARTBEAT_TIMEOUT_MS = 1500;
 /** The frame may load slowly, or never if a site's CSP blocks it. */
-const PATIENCE_AT_FIRST = 20_000;
+const STARTUP_TIMEOUT_MS = 20_000;
 
 const STUCK = 'stuck';
 const UNLOADED = 'unloaded';
@@ -35,7 +35,7 @@ function framedPort(): WorkerPort {
   let watch = 0;
   let onMessage = (_: MessageEvent) => {};
   let fail = (_: string) => {};
-  const expect = (patience = isAlive ? PATIENCE : PATIENCE_AT_FIRST) => {
+  const expect = (patience = isAlive ? HEARTBEAT_TIMEOUT_MS : STARTUP_TIMEOUT_MS) => {
     clearTimeout(watch);
     const end = () => fail(isAlive ? STUCK : isReady ? 'no answer' : UNLOADED);
     // If the main thread was busy, the heartbeat may be queued behind this timer.
@@ -78,7 +78,7 @@ function framedPort(): WorkerPort {
       };
       window.addEventListener('message', onMessage);
       // An error page fires `load` too, but never posts a message.
-      frame.onload = () => isReady || expect(PATIENCE);
+      frame.onload = () => isReady || expect(HEARTBEAT_TIMEOUT_MS);
       document.body.append(frame);
       expect();
     },

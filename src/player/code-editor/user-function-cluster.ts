@@ -12,8 +12,8 @@ import type { AppStore } from '../store';
 import { workerFaultOf } from './user-code-worker';
 import { isCallReport, isCodeFailureResult, isPrintedLine, validateWorkerRun } from './validate-worker-output';
 
-/** How far ahead the function has decided. */
-const AHEAD = 10 * SECOND;
+/** How far beyond the play head the worker simulates with the function. */
+const LOOKAHEAD = 10 * SECOND;
 const NEAR = 4 * SECOND;
 
 /** Why the function is no longer called. `lost`: the worker ended without an answer. */
@@ -30,18 +30,18 @@ interface Listeners {
   onPrinted(lines: readonly PrintedLine[]): void;
 }
 
-/** `call` shows slips, such as a field that does not exist. */
-type Started = { readonly call: CallReport | null } | null;
+/** `call` reports mistakes in the code, such as reading a field that does not exist. */
+type StartResult = { readonly call: CallReport | null } | null;
 
 export interface UserFunctionCluster {
   /** Plays a fresh cluster, or a run, with this function from now on. Resolves to null if it could not. */
-  play(written: UserFunctionSource, run?: Run, from?: Microseconds): Promise<Started>;
+  play(written: UserFunctionSource, run?: Run, from?: Microseconds): Promise<StartResult>;
   /** Puts a cluster on stage that has not begun. Nothing of an earlier function is left. */
   reset(written: UserFunctionSource): void;
   dispose(): void;
 }
 
-/** What others did to the cluster, without the answers of servers. */
+/** The run without the decisions that the function made in it. */
 const withoutAnswers = (run: Run): Run => ({
   ...run,
   actions: run.actions.filter(({ action }) => action.type !== 'decide'),
@@ -57,9 +57,9 @@ export function createUserFunctionCluster(
   let told: { readonly run: unknown; readonly until: Microseconds } = { run: null, until: 0 };
   let turn = 0;
 
-  const tell = async (run: Run, from: Microseconds, show: (run: Run) => void): Promise<Started> => {
+  const tell = async (run: Run, from: Microseconds, show: (run: Run) => void): Promise<StartResult> => {
     const mine = ++turn;
-    const until = from + AHEAD;
+    const until = from + LOOKAHEAD;
     const input = { ...(written as UserFunctionSource), run: withoutAnswers(run), until };
     try {
       const [found] = await thread.start('tellWritten', [input]).result;
@@ -105,7 +105,7 @@ export function createUserFunctionCluster(
       onPrinted([]);
       store.showPanel(null);
       store.openRun(userFunctionDemoRun(next.id), 0);
-      // The function is asked once the reader plays this cluster, or does something to it.
+      // Marks the start as recorded, so that the function first runs when the reader plays or acts.
       told = { run: store.getState().session.run, until: NEAR + 1 };
       written = next;
     },

@@ -8,7 +8,7 @@ export function RoundAnnouncer() {
   const playing = useStore((state) => state.playback.playing);
   const why = useExplanation(null)?.why;
   const [said, setSaid] = useState({ text: '', at: Number.NEGATIVE_INFINITY });
-  // What happened up to a pause is said, even if its turn comes later.
+  // The last event before a pause is announced, even if the rate limit delays it until after the pause.
   const [latest, setLatest] = useState<{ readonly why?: string; readonly playing: boolean }>({ playing: false });
   if ((playing || latest.playing) && (why !== latest.why || playing !== latest.playing)) setLatest({ why, playing });
   const text = latest.why;

@@ -12,7 +12,7 @@ export interface Narrator {
   step(trace: Trace, transition: AnyTransition): string;
   /** What a message says, without its full stop, and why it was sent or lost; empty if it is sent all the time. */
   message(trace: Trace, message: SelectedMessage): Pick<NarratedEvent, 'question' | 'why'>;
-  /** `passing`: it is one of many like it, as in `news`. */
+  /** `passing`: the event is one of many similar ones during playback, as in `news`. */
   explain(trace: Trace, transition: AnyTransition, passing?: boolean): NarratedEvent;
 }
 

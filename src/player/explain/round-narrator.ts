@@ -36,7 +36,7 @@ function createTeller(texts: ProtocolTexts): Narrator {
       const here = transitionAt(trace, time);
       if (here?.kind.endsWith('Timeout') && isNotableStep(texts, here)) return here;
       const latest = latestRoundEventAt(trace, time);
-      // A decision counts when it is on disk, but there is more to say about how it came.
+      // The round's event is the end of a disk write; the step that caused the write explains more.
       return latest && (causalChain(trace, latest.seq).find((step) => isNotableStep(texts, step)) ?? latest);
     },
     news: roundAt,
@@ -45,7 +45,7 @@ function createTeller(texts: ProtocolTexts): Narrator {
       const says = messageSentence(texts, trace.kit.id, message);
       const reason = lostIn === null ? messageOrigin(trace, message, sentAt) : transitionByNumber(trace, lostIn);
       const why = reason === null ? null : reasonSentence(texts, trace.kit.id, reason);
-      // What is sent again and again needs no reason.
+      // Routine messages, such as heartbeats, get no reason.
       return { question: says.replace(/[.。]$/, ''), why: why ?? '' };
     },
     explain: (trace, transition) => {
@@ -53,7 +53,7 @@ function createTeller(texts: ProtocolTexts): Narrator {
       return {
         question: texts.why,
         why:
-          cutShort(texts, trace, transition) ??
+          interruptedWriteSentence(texts, trace, transition) ??
           stepSentence(
             texts,
             trace.kit.id,
@@ -71,15 +71,15 @@ function createTeller(texts: ProtocolTexts): Narrator {
   };
 }
 
-/** The sentence for a crash in the middle of a write, which readers would take for done; null for all else. */
-function cutShort(texts: ProtocolTexts, trace: Trace, { action, at }: AnyTransition): string | null {
+/** The sentence for a crash during a disk write, which readers might take for complete; otherwise null. */
+function interruptedWriteSentence(texts: ProtocolTexts, trace: Trace, { action, at }: AnyTransition): string | null {
   if (action?.type !== 'crash' || at === 0) return null;
   const { writeDoneAt } = clusterAt(trace, at - 1).hosts[action.server - 1];
   return writeDoneAt > at && Number.isFinite(writeDoneAt) ? texts.crashWhileWriting(action.server) : null;
 }
 
-/** How the leader that took a request came to lead; null if it did so from the start. */
-function officeOf(trace: Trace, chain: readonly AnyTransition[]): AnyTransition | null {
+/** The transition in which the leader that took the request was elected; null if it led from the start. */
+function electionOfLeader(trace: Trace, chain: readonly AnyTransition[]): AnyTransition | null {
   const taken = chain.find(({ flight, after }) => flight?.packet.type === 'ClientRequest' && after?.role === 'leader');
   const mark =
     taken &&
@@ -88,9 +88,9 @@ function officeOf(trace: Trace, chain: readonly AnyTransition[]): AnyTransition 
 }
 
 const STEPS_MAX = 10;
-/** Further steps that set off nothing, but explain what servers knew. */
+/** How many steps may be added that are not causes but explain what servers knew. */
 const BACKGROUND_MAX = 5;
-/** Far enough to reach the crash or the request with which most things began. Many links have nothing to tell. */
+/** The depth of the causal search: enough to reach the crash or request at its root. Most steps are skipped. */
 const LINKS_MAX = 200;
 
 /**
@@ -101,12 +101,12 @@ function stepsTo(texts: ProtocolTexts, trace: Trace, { seq }: AnyTransition): re
   const steps = new Map<string, NarratedStep>();
   const add = (step: AnyTransition | null, told?: string) => {
     if (step === null) return;
-    const text = cutShort(texts, trace, step) ?? told ?? stepSentence(texts, trace.kit.id, step);
+    const text = interruptedWriteSentence(texts, trace, step) ?? told ?? stepSentence(texts, trace.kit.id, step);
     if (!steps.has(text)) steps.set(text, { seq: step.seq, at: step.at, text });
   };
   const chain: AnyTransition[] = [];
   for (const step of causalChain(trace, seq, LINKS_MAX)) {
-    // A client that asks by itself is routine, but all that follows goes back to it.
+    // Automatic client requests are normally skipped, but this one is the root cause.
     if (step.kind === 'client' && step.events.some(({ type }) => type === 'invoke')) {
       add(step);
       break;
@@ -121,7 +121,7 @@ function stepsTo(texts: ProtocolTexts, trace: Trace, { seq }: AnyTransition): re
     }
     if (steps.size >= STEPS_MAX) break;
   }
-  add(officeOf(trace, chain));
+  add(electionOfLeader(trace, chain));
   for (const step of transitionsAroundCrashes(trace, chain, (step) => isNotableStep(texts, step))) add(step);
   return [...steps.values()].slice(0, STEPS_MAX + BACKGROUND_MAX).sort((a, b) => a.seq - b.seq);
 }

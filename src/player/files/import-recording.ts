@@ -15,16 +15,16 @@ import { type AppStore, lastActionOutcomeTime } from '../store';
 /** The largest file, in bytes. */
 export const MAX_RECORDING_BYTES = 64 * 1024 * 1024;
 /** The bytes read at once; processing them takes a few milliseconds. */
-const PIECE = 1 << 17;
+const CHUNK_BYTES = 1 << 17;
 /** The longest slice, in real milliseconds. */
-const BUDGET = 10;
+const SLICE_MS = 10;
 /** Longer imports show their progress with a cancel button; and how often it updates, in real milliseconds. */
-const PATIENCE = 400;
+const PROGRESS_DELAY_MS = 400;
 const NEWS = 150;
 /** The share of reading in the total progress; the rest is building the trace. */
-const READING = 0.7;
+const READING_SHARE = 0.7;
 /** Steps between two checks of the clock. */
-const STEPS = 200;
+const STEPS_PER_CLOCK_CHECK = 200;
 
 interface LoadedRecording {
   readonly trace: Trace;
@@ -68,10 +68,10 @@ async function read(store: AppStore, file: Blob, name: string | null): Promise<L
   const { steps, nodes, unproven } = decoded.recording;
   const trace = traceOfRecording(decoded.recording, 'trace', name, (start) => createSafetyMonitor(start, unproven));
   const search = searchMistakes(decoded.recording, areRecordedNamesUsable(nodes) ? nodes : []);
-  for (let next = STEPS; next < steps.length; next += STEPS) {
+  for (let next = STEPS_PER_CLOCK_CHECK; next < steps.length; next += STEPS_PER_CLOCK_CHECK) {
     extendTrace(trace, steps[next].at);
     search.advance(steps[next].at);
-    if (!(await progress.rest(READING + (1 - READING) * (next / steps.length)))) return null;
+    if (!(await progress.rest(READING_SHARE + (1 - READING_SHARE) * (next / steps.length)))) return null;
   }
   extendTrace(trace, trace.source.end);
   return { trace, mistakes: search.end() };
@@ -80,11 +80,11 @@ async function read(store: AppStore, file: Blob, name: string | null): Promise<L
 /** Whether the file was read to the end; false if the user cancelled. Errors are reported later. */
 async function decodeFile(decoder: RecordingDecoder, file: Blob, progress: ImportProgress): Promise<boolean> {
   let text: TextDecoder | null = null;
-  for (let at = 0; at < file.size; at += PIECE) {
-    const bytes = new Uint8Array(await file.slice(at, at + PIECE).arrayBuffer());
+  for (let at = 0; at < file.size; at += CHUNK_BYTES) {
+    const bytes = new Uint8Array(await file.slice(at, at + CHUNK_BYTES).arrayBuffer());
     text ??= new TextDecoder(detectEncoding(bytes) ?? 'utf-8');
     if (decoder.feed(text.decode(bytes, { stream: true })) !== null) return true;
-    if (!(await progress.rest(READING * (at / file.size)))) return false;
+    if (!(await progress.rest(READING_SHARE * (at / file.size)))) return false;
   }
   decoder.feed(text?.decode() ?? '');
   return true;
@@ -107,12 +107,12 @@ export class ImportProgress {
 
   async rest(share: number): Promise<boolean> {
     const { store, name } = this;
-    if (store.now() - this.pieceStarted < BUDGET) return true;
+    if (store.now() - this.pieceStarted < SLICE_MS) return true;
     await yieldToPage();
     if (this.reportedAt > 0 && store.getState().view.reading === null) return false;
     const now = store.now();
     this.pieceStarted = now;
-    if (now - this.started < PATIENCE || now - this.reportedAt < NEWS) return true;
+    if (now - this.started < PROGRESS_DELAY_MS || now - this.reportedAt < NEWS) return true;
     this.reportedAt = now;
     store.setReading({ name, share });
     return true;

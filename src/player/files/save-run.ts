@@ -9,13 +9,13 @@ import { downloadBlob } from './download';
 /** The virtual time to write before checking the clock, in microseconds. */
 const SLICE = 20_000;
 /** The longest slice, in real milliseconds. */
-const BUDGET = 16;
+const MAX_SLICE_MS = 16;
 /** Longer exports show their progress with a cancel button, in real milliseconds. */
-const PATIENCE = 1000;
+const PROGRESS_DELAY_MS = 1000;
 /** How often the progress updates, in real milliseconds. */
-const NEWS = 200;
+const PROGRESS_INTERVAL_MS = 200;
 /** The characters to collect in a string before they become a Blob. */
-const PART = 1 << 18;
+const BLOB_CHARS = 1 << 18;
 
 let isSaving = false;
 
@@ -58,12 +58,12 @@ async function writeTrace(store: AppStore): Promise<Blob | null> {
     do {
       time = Math.min(until, time + SLICE);
       write(time);
-    } while (time < until && store.now() - pieceStarted < BUDGET);
+    } while (time < until && store.now() - pieceStarted < MAX_SLICE_MS);
     if (time >= until) return lines.end();
     await rest();
     if (reportedAt > 0 && store.getState().view.saving === null) return null;
     const now = store.now();
-    if (now - started < PATIENCE || now - reportedAt < NEWS) continue;
+    if (now - started < PROGRESS_DELAY_MS || now - reportedAt < PROGRESS_INTERVAL_MS) continue;
     reportedAt = now;
     store.setSaving(time / until);
   }
@@ -78,7 +78,7 @@ class LineBuffer {
   add(line: string): void {
     this.lines.push(line);
     this.size += line.length;
-    if (this.size > PART) this.flush();
+    if (this.size > BLOB_CHARS) this.flush();
   }
 
   end(): Blob {

@@ -70,7 +70,7 @@ export function useDocumentSettings(language: Language, title: string | null, zo
   useSpacedText();
   useLayoutEffect(() => {
     const { documentElement: root } = document;
-    // Setting the language or a scale of 1 computes all styles anew, though nothing changes.
+    // Writing `lang` or `--scale` recalculates all styles, even if the value is the same.
     if (root.lang !== language) root.lang = language;
     root.style.setProperty('--scale', zoom === 1 ? null : String(zoom));
     if (title !== null) document.title = title;

@@ -5,7 +5,7 @@ interface Section {
   readonly id: 'learn' | 'play' | 'practise' | 'questions' | 'lab' | 'teach';
   /** The header leads to the first. Each is at `#` and its id. */
   readonly pages: readonly ListedPage[];
-  /** The pages that open from those. */
+  /** Subpages, for which the header highlights this section too. */
   readonly below?: readonly PageId[];
 }
 

@@ -28,7 +28,7 @@ export function AddChapterStepToLecture({ chapter, onClose }: AddToLectureProps 
   const one = async () => (await whole()).filter((step, i) => (cue === null ? i === 0 : step.cue === cue));
   return (
     <Framed onClose={onClose}>
-      <Choosing
+      <AddToLectureForm
         offers={[
           { label: texts.thisStep, steps: one },
           { label: texts.wholeChapter, steps: whole },
@@ -55,7 +55,7 @@ export function AddChallengeToLecture({ challenge, variant, onClose }: AddChalle
   const steps = async () => [{ type: 'challenge', challenge, variant } as const];
   return (
     <Framed onClose={onClose}>
-      <Choosing offers={[{ label: texts.thisChallenge, steps }]} onClose={onClose} />
+      <AddToLectureForm offers={[{ label: texts.thisChallenge, steps }]} onClose={onClose} />
     </Framed>
   );
 }
@@ -71,7 +71,7 @@ export function AddRunToLecture({ onClose }: AddToLectureProps) {
   const here = async () => [lectureStepOfRun(run(), store.time(), store.getState().session.group)];
   const all = { label: texts.allBookmarks(marks), steps: async () => stepsOfBookmarks(run()) };
   return (
-    <Choosing
+    <AddToLectureForm
       offers={[{ label: texts.thisMoment(time), steps: here }, ...(marks === 0 ? [] : [all])]}
       onClose={onClose}
     />
@@ -94,8 +94,8 @@ interface ChoosingProps extends AddToLectureProps {
   readonly offers: readonly StepsOffered[];
 }
 
-/** What to add, and to which lecture: first the one that was last added to. */
-function Choosing({ offers, onClose }: ChoosingProps) {
+/** A form to choose what to add, and to which lecture. It preselects the lecture added to last. */
+function AddToLectureForm({ offers, onClose }: ChoosingProps) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const { app } = useTexts();
   const shelf = savedLectureStore();
@@ -107,7 +107,7 @@ function Choosing({ offers, onClose }: ChoosingProps) {
   const [said, say] = useState('');
   const [added, setAdded] = useState<{ readonly id: string; readonly label: string } | null>(null);
   const { label, steps: loadSteps } = offers[what];
-  /** Until the reader chooses something else, or another instant. */
+  /** The confirmation stays until the selection changes. */
   const isAdded = added !== null && added.id === where && added.label === label;
   const add = async () => {
     const steps = await loadSteps();

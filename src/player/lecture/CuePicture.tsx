@@ -43,15 +43,15 @@ interface CuePictureProps {
 }
 
 const WIDTH = 330;
-/** For each pixel of width. With the logs below it, the cluster gets less: on a slide the picture is still as wide as its place. */
-const HEIGHT = { alone: 236 / WIDTH, withLogs: 206 / WIDTH };
+/** The cluster's height relative to its width. With logs below, it is lower, so that the picture fits a slide. */
+const HEIGHT_RATIO = { alone: 236 / WIDTH, withLogs: 206 / WIDTH };
 /** Logs are drawn larger and then reduced, or their entries would show no commands. */
 const ZOOM = 0.8;
 /** The cluster is drawn at least this wide and then reduced, or its messages would cover the servers. */
-const ROOM = 500;
+const MIN_CLUSTER_WIDTH = 500;
 /** Pictures of this size have no room for words beside more servers. */
 export const MAX_LABELLED_SERVERS = 5;
-/** Between logs and the frame around them; messages need some of it. */
+/** The space left of the logs, which also holds the messages. */
 const MARGIN = 10;
 const LOG_STAGE = { head: 56, row: 41 };
 
@@ -86,8 +86,8 @@ function Picture({ cue, still: { frame, columns }, width = WIDTH }: CuePicturePr
     );
   }
   const count = frame.servers.length;
-  const height = width * (logs ? HEIGHT.withLogs : HEIGHT.alone);
-  const zoom = Math.min(1, width / ROOM);
+  const height = width * (logs ? HEIGHT_RATIO.withLogs : HEIGHT_RATIO.alone);
+  const zoom = Math.min(1, width / MIN_CLUSTER_WIDTH);
   const classes = `handout__picture${words === undefined ? '' : ' has-words'}${hiddenSymbolClasses(unknown)}`;
   if (content.stage !== undefined) {
     const size = { width: width / ZOOM - MARGIN, height: LOG_STAGE.head + LOG_STAGE.row * count };

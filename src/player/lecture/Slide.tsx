@@ -54,22 +54,22 @@ export function Slide({ quiet = false }: { readonly quiet?: boolean }) {
       {zoom === 0 ? null : isNarrow ? (
         <section className="slide slide--narrow" aria-label={words.picture}>
           <Contents quiet={quiet} narrow />
-          <Steps />
+          <StepButtons />
         </section>
       ) : (
         <>
           <section className="slide" style={{ width: WIDTH, height: HEIGHT, zoom }} aria-label={words.picture}>
             <Contents quiet={quiet} />
           </section>
-          {quiet ? null : <Thumbs />}
+          {quiet ? null : <EdgeStepButtons />}
         </>
       )}
     </div>
   );
 }
 
-/** On phones, which have no keyboard. */
-function Steps() {
+/** Previous and next buttons for phones, which have no keyboard. */
+function StepButtons() {
   const { controls } = useLectureSession();
   const { actions } = useTexts(LECTURE_TEXTS);
   return (
@@ -85,7 +85,7 @@ function Steps() {
 }
 
 /** On phones held sideways and on tablets: a button at each edge, beside the slide. */
-function Thumbs() {
+function EdgeStepButtons() {
   const { controls } = useLectureSession();
   const { actions } = useTexts(LECTURE_TEXTS);
   return (

@@ -1,4 +1,4 @@
-/** Whether somebody is there: hides an idle pointer, and keeps the screen on. */
+/** Hooks for an idle lecturer: hide the pointer, and keep the screen on. */
 import { useEffect, useState } from 'react';
 
 /** The pointer hides after this many milliseconds without movement. */

@@ -13,7 +13,7 @@ export interface LecturePosition {
 
 export interface LecturePlayer {
   place(): LecturePosition;
-  /** Whether the caption of the cue that is being played to is due. */
+  /** Whether playback is close enough to the next cue to show its caption. */
   isTold(): boolean;
   /** Called on each change. `own`: the change was made in this window. */
   subscribe(listener: (own: boolean) => void): () => void;
@@ -106,7 +106,7 @@ export function createLecturePlayer(store: AppStore, options: PlayerOptions): Le
     const current = isOnStage(cues[index].run) ? cueAtFromPrevious(cues, index, time) : index;
     if (current !== index || goal !== null) set({ index: current, goal: null });
   };
-  /** The play head is before the first cue of the run. */
+  /** Whether the play head is before the current cue, in the same run. */
   const isAhead = () => isOnStage(cues[place.index].run) && store.time() < cues[place.index].time;
   const stop = store.subscribeTime(() => {
     if (leads()) look();

@@ -183,7 +183,7 @@ export class LectureSession {
     this.environment.replaceState({ lecture: { show, timer } }, this.addressNow());
   }
 
-  /** `own`: in this window. */
+  /** Called after the position changes. `own`: the change was made in this window. */
   private moved(own: boolean): void {
     this.put(this.position());
     if (own) this.sync?.set({ place: this.player.place() });
@@ -216,7 +216,7 @@ export class LectureSession {
       now: () => store.now(),
     });
     this.sync = sync;
-    // The other window opens in the middle of a lecture.
+    // Shares overlays and timer with a window that joins a lecture in progress.
     const { show, timer, ink } = this.current;
     if (timer.since !== null) sync.offer({ show, timer, ink });
     sync.subscribe((changed) => this.heard(sync, changed, digestOf(store)));
@@ -386,7 +386,7 @@ function firstPlace(
   return { index, goal: null, time: isReached ? time : null, now: improvised?.ok ? improvised.value : null };
 }
 
-/** In place of a cue: the last one. */
+/** A cue id in the address that stands for the last cue. */
 const END = 'end';
 
 const readChapter = (value: unknown) =>

@@ -17,21 +17,21 @@ import {
 } from './decision-texts';
 import type { LevelPlayer, LevelPlayerState } from './level-player';
 
-/** Whether the focus is on nothing that one can use. In a frame, it may be on the page around it. */
-const isFree = (): boolean => document.hasFocus() && document.activeElement?.closest('button, a, input') == null;
+/** Whether this document has the focus, but no control does. In an iframe, the host page may have it. */
+const isFocusUnused = (): boolean => document.hasFocus() && document.activeElement?.closest('button, a, input') == null;
 
 interface DecisionsProps {
   readonly level: Level;
   readonly turn: LevelPlayerState;
   readonly player: LevelPlayer;
-  /** Above the question, and below everything. */
+  /** Rendered above the question; `foot` is rendered at the end. */
   readonly head: ReactNode;
   readonly foot?: ReactNode;
-  /** What comes after the level. */
+  /** Rendered once the level is over. */
   readonly after: ReactNode;
 }
 
-/** The question that is up to the reader, what has been decided, and what came of it. */
+/** The open question, the previous decision, and the result of the level. */
 export function LevelDecisions({ level, turn, player, head, foot = null, after }: DecisionsProps) {
   const words = useTexts(LEVEL_TEXTS);
   const texts = useTexts();
@@ -43,7 +43,7 @@ export function LevelDecisions({ level, turn, player, head, foot = null, after }
   // The button that had the focus is gone.
   // biome-ignore lint/correctness/useExhaustiveDependencies: each turn may remove it.
   useEffect(() => {
-    if (document.activeElement === document.body && isFree()) column.current?.focus({ preventScroll: true });
+    if (document.activeElement === document.body && isFocusUnused()) column.current?.focus({ preventScroll: true });
   }, [turn]);
   return (
     <section
@@ -118,7 +118,7 @@ export function DecisionPrompt({ due, given, onDecide }: AskProps) {
   const box = useRef<HTMLFieldSetElement>(null);
   // The button of the last answer is gone, so the next question takes the focus.
   useEffect(() => {
-    if (isFree()) box.current?.focus({ preventScroll: true });
+    if (isFocusUnused()) box.current?.focus({ preventScroll: true });
   }, []);
   return (
     <>
@@ -170,11 +170,11 @@ export function DecisionPrompt({ due, given, onDecide }: AskProps) {
 
 interface LastDecisionProps extends MadeDecision {
   readonly said?: string;
-  /** The mistake has been named above. */
+  /** Leaves out the mistake, because the result above already names it. */
   readonly isTold?: boolean;
 }
 
-/** What was decided last, by default by the reader; then the mistake, or the rule that asks for it. */
+/** The last decision, followed by its mistake, or by the rule that makes it right. */
 export function LastDecision({ said, isTold = false, ...made }: LastDecisionProps) {
   const { due, isRight } = made;
   const words = useTexts(LEVEL_TEXTS);
@@ -200,7 +200,7 @@ interface ResultProps {
   readonly last: MadeDecision | undefined;
 }
 
-/** What the level shows, or what came of a mistake. */
+/** The lesson of the level, or the consequence of a mistake. */
 function Result({ level, harm, last }: ResultProps) {
   const words = useTexts(LEVEL_TEXTS);
   if (harm !== null && last !== undefined) return consequenceText(harm, last, words);

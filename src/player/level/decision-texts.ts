@@ -146,7 +146,7 @@ export function decisionReasonText(made: MadeDecision, words: LevelTexts, { rule
   return mistake === undefined ? rules[ruleBehindDecision(made.due)].neutral : words.mistake(mistake);
 }
 
-/** What came of a mistake, and which it was. */
+/** The consequence of a wrong decision, and the mistake behind it. */
 export function consequenceText(harm: MistakeConsequence, made: MadeDecision, words: LevelTexts): string {
   const because = mistakeIn(made, words) ?? '';
   switch (harm.type) {

@@ -23,7 +23,7 @@ export interface LevelPlayerState {
   readonly made: readonly MadeDecision[];
   /** The decision that comes next, or null. */
   readonly due: PendingLevelDecision | null;
-  /** What comes of the last decision, if it was wrong. */
+  /** The consequence of the last decision, if it was wrong. */
   readonly harm: MistakeConsequence | null;
   /** The part of the run on stage. */
   readonly stretch: RunSegment;
@@ -40,8 +40,8 @@ export interface LevelPlayer extends QuestionPlayer {
 /** The matching phases of a challenge. */
 const PHASES = { watching: 'running', asked: 'predict', over: 'revealed' } as const;
 
-/** So that the harm is drawn when the run stops. */
-const SEEN = 3000;
+/** Playback goes this many virtual microseconds past a consequence, so that it is visible. */
+const CONSEQUENCE_MARGIN = 3000;
 
 export function createLevelPlayer(store: AppStore, level: Level): LevelPlayer {
   const listeners = new Set<() => void>();
@@ -58,7 +58,7 @@ export function createLevelPlayer(store: AppStore, level: Level): LevelPlayer {
     const isWrong = made.at(-1)?.isRight === false;
     const due = isWrong ? null : nextDueDecision(level, answers);
     const harm = isWrong ? consequenceOfMistake(level, answers) : null;
-    const until = harm === null ? (due === null ? level.until : due.at - 1) : harm.at + SEEN;
+    const until = harm === null ? (due === null ? level.until : due.at - 1) : harm.at + CONSEQUENCE_MARGIN;
     return {
       phase: 'watching',
       answers,

@@ -47,7 +47,7 @@ function hold(event: KeyboardEvent): void {
 async function replay(): Promise<void> {
   if (isReplaying) return;
   isReplaying = true;
-  // Also with no key held: one may come before the effects.
+  // Waits at least once, even with an empty buffer: a key may arrive before the effects have run.
   while (loading === 0) {
     await afterEffects();
     const next = loading === 0 ? held.shift() : undefined;
@@ -76,8 +76,8 @@ async function afterEffects(): Promise<void> {
   await timer();
 }
 
-/** What a key clicks. */
-const CLICKED: Readonly<Record<string, string>> = {
+/** The elements that each key activates. */
+const ACTIVATED_BY_KEY: Readonly<Record<string, string>> = {
   Enter: 'button, summary, a[href]',
   ' ': 'button, summary, [type=checkbox], [type=radio]',
 };
@@ -97,7 +97,7 @@ function pressAgain({ key, code, shiftKey, ctrlKey, metaKey }: KeyboardEvent): v
   const target = (document.activeElement ?? document.body) as HTMLElement;
   const isField = target.matches('input, textarea');
   if (!target.dispatchEvent(event) || isSearchShortcut(event)) return;
-  if (key in CLICKED && target.matches(CLICKED[key])) target.click();
+  if (key in ACTIVATED_BY_KEY && target.matches(ACTIVATED_BY_KEY[key])) target.click();
   else if (key === 'Tab') focusBeside(target, event.shiftKey ? -1 : 1);
   else if (key === 'Enter' && target.matches('input')) (target as HTMLInputElement).form?.requestSubmit();
   else if (isField) edit(key);

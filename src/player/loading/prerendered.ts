@@ -100,7 +100,7 @@ export function showPrerendered(root: HTMLElement, drawn: Node, { language, them
     cover.remove();
     root.style.opacity = '';
     observer.disconnect();
-    // What has just been rendered may still be taking up its work.
+    // After the effects of the first render, which attach the listeners.
     setTimeout(pressAgain);
   });
   observer.observe(root, { childList: true, subtree: true, attributes: true, attributeFilter: ['aria-busy'] });

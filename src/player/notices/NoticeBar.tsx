@@ -31,7 +31,7 @@ function useLatestId(notice: Notice | null): Notice['id'] | undefined {
 }
 
 /** Minor notices disappear this many milliseconds after playback continues. Undo is also in the menu. */
-const PASSING = 10_000;
+const MINOR_NOTICE_MS = 10_000;
 
 function NoticeCard({ notice }: { readonly notice: Notice }) {
   const store = useAppStore();
@@ -43,7 +43,7 @@ function NoticeCard({ notice }: { readonly notice: Notice }) {
     if (!passes) return;
     const timer = setTimeout(() => {
       if (card.current?.matches(':hover, :focus-within') !== true) store.dismissNotice();
-    }, PASSING);
+    }, MINOR_NOTICE_MS);
     return () => clearTimeout(timer);
   }, [passes, store]);
   const { undo } = useTexts().actions;

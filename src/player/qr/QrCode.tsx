@@ -8,13 +8,13 @@ interface QrCodeProps {
 }
 
 /** Phones cannot read larger codes from a projector. */
-const MOST = 1500;
+const MAX_QR_LENGTH = 1500;
 /** The quiet zone that scanners need, in modules. */
 const BORDER = 4;
 
 /** A QR code; black on white in every theme, because scanners need that. */
 export function QrCode({ text, tooLong }: QrCodeProps) {
-  const code = useMemo(() => (text.length > MOST ? null : qrPath(text)), [text]);
+  const code = useMemo(() => (text.length > MAX_QR_LENGTH ? null : qrPath(text)), [text]);
   if (code === null) return <p>{tooLong}</p>;
   return (
     <svg

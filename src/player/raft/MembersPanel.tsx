@@ -48,7 +48,7 @@ export function MembersPanel() {
       </div>
       <p>{words[`${method}Hint`]}</p>
       <Majorities state={state} voters={voters} />
-      <Asking state={state} voters={voters} joint={method === 'joint'} />
+      <SubmitChange state={state} voters={voters} joint={method === 'joint'} />
       <div className="wrap">
         <Button onClick={add}>{words.addVoter}</Button>
         <Button onClick={() => store.act({ type: 'addServer' })}>{words.addSpare}</Button>
@@ -117,7 +117,7 @@ interface AskingProps {
 }
 
 /** Sends the change to the leader, or explains why it would be refused. */
-function Asking({ state, voters, joint }: AskingProps) {
+function SubmitChange({ state, voters, joint }: AskingProps) {
   const store = useAppStore();
   const { refusals } = useTexts(NOTICE_TEXTS);
   const words = useTexts(DIALOG_TEXTS).members;

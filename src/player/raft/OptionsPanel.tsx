@@ -11,9 +11,9 @@ const EVERY = { min: 0, max: RUN_LIMITS.snapshotEvery, factor: 1 };
 const PRIORITY = { min: 0, max: RUN_LIMITS.priority, factor: 1 };
 
 const SWITCHES = ['preVote', 'checkQuorum', 'stickyLeader', 'noop', 'conflictHint', 'pipeline'] as const;
-/** These are absent from a run while they are off. */
-const NEWER = ['heartbeatsWait', 'followerReads'] as const;
-type Switch = (typeof SWITCHES)[number] | (typeof NEWER)[number];
+/** A run has these options only while they are on. */
+const OPTIONAL_SWITCHES = ['heartbeatsWait', 'followerReads'] as const;
+type Switch = (typeof SWITCHES)[number] | (typeof OPTIONAL_SWITCHES)[number];
 
 /** The protocol options, which can be changed at the play head. */
 export function OptionsPanel() {
@@ -42,14 +42,14 @@ export function OptionsPanel() {
       ...numbers,
       priorities: compactPriorities(priorities),
     };
-    for (const name of NEWER)
+    for (const name of OPTIONAL_SWITCHES)
       if (!flags[name]) delete (next as { -readonly [Name in keyof Options]: Options[Name] })[name];
     store.act({ type: 'setOptions', options: next });
   };
   return (
     <form className="panel-stack" onSubmit={apply}>
       <p>{words.intro}</p>
-      {[...SWITCHES, ...NEWER].map((name) => (
+      {[...SWITCHES, ...OPTIONAL_SWITCHES].map((name) => (
         <Checkbox
           key={name}
           label={words[name]}
@@ -105,7 +105,10 @@ function Priority({ id, text, reading, onChange }: PriorityProps) {
 }
 
 const flagsOf = (options: Options) =>
-  Object.fromEntries([...SWITCHES, ...NEWER].map((name) => [name, options[name] === true])) as Record<Switch, boolean>;
+  Object.fromEntries([...SWITCHES, ...OPTIONAL_SWITCHES].map((name) => [name, options[name] === true])) as Record<
+    Switch,
+    boolean
+  >;
 
 const priorityOf = ({ priorities }: Options, id: number): number =>
   priorities.length === 0 ? 1 : (priorities[id - 1] ?? 0);

@@ -38,7 +38,7 @@ interface Speaker {
 
 const LOUDNESS = 0.07;
 /** The interval between two tones, in seconds. */
-const APART = 0.09;
+const TONE_GAP_S = 0.09;
 
 /** Null if the browser has no Web Audio. */
 function openSpeaker(): Speaker | null {
@@ -51,7 +51,7 @@ function openSpeaker(): Speaker | null {
   return {
     play(tones) {
       if (context.state !== 'running') return;
-      for (const [i, tone] of tones.entries()) sound(context, tone, context.currentTime + i * APART);
+      for (const [i, tone] of tones.entries()) sound(context, tone, context.currentTime + i * TONE_GAP_S);
     },
     close() {
       for (const name of events) window.removeEventListener(name, wake);

@@ -22,7 +22,7 @@ const DOWN = 165;
 const UP = 247;
 
 /** More simultaneous tones could not be told apart. */
-const MOST = 4;
+const MAX_TONES = 4;
 
 /** The state when sound starts at this frame, so that the past stays silent. */
 export function initialToneState({ echoes, servers }: Frame): Played {
@@ -50,5 +50,5 @@ export function newTonesAt(
       tones.push({ frequency: COMMIT, length: 0.08 });
     }
   }
-  return { tones: tones.slice(0, MOST), played: { seq, commit } };
+  return { tones: tones.slice(0, MAX_TONES), played: { seq, commit } };
 }

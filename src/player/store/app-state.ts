@@ -68,13 +68,13 @@ export interface PlaybackLoop {
  */
 export interface ScenarioMomentState {
   readonly from: Microseconds;
-  /** Infinity: the question stays open. */
+  /** When playback stops for the moment; Infinity: the task applies at every instant. */
   readonly at: Microseconds;
-  /** How long the invitation stands. */
+  /** Until when the suggestion of what to try is shown. */
   readonly until: Microseconds;
-  /** The reader has followed it. */
+  /** The reader has acted on the suggestion. */
   readonly followed: boolean;
-  /** Whether the reader had come to the task that belongs to it. */
+  /** Whether the reader had reached the moment's task. */
   readonly isAsked: boolean;
 }
 
@@ -108,11 +108,11 @@ export interface ViewState {
   readonly report: OpenedReport | null;
   /** The space-time diagram replaces the stage. */
   readonly diagram: boolean;
-  /** What the page tells the reader to do, or null. What they do then plays on by itself. */
+  /** The current task for the reader, or null. While it is set, playback continues after each action. */
   readonly task: string | null;
   /** The branch shown side by side with the current one, or null. */
   readonly comparedTo: number | null;
-  /** The compared branch comes first: the user went over to the other one, and both stay in their places. */
+  /** Swaps the two panes, so that each branch stays in place after the user switches between them. */
   readonly comparedFirst: boolean;
 }
 

@@ -61,7 +61,7 @@ const COMMANDS = {
   setLoop,
   /** Automatic speed: slow near decisive moments, fast otherwise. Choosing a rate turns it off. */
   setAuto: (core: StoreCore, auto: boolean) => {
-    // The timeline and the stage choose what they show by the rate, so an earlier one must not stay.
+    // Timeline and stage choose their level of detail by the rate, so automatic speed resets it.
     patchState(core, 'playback', auto ? { auto, rate: DEFAULT_PLAYBACK_RATE } : { auto });
     if (auto) withStoreTools(core, () => {});
   },
@@ -133,7 +133,7 @@ const COMMANDS = {
 };
 
 /** The commands of `lazy-store-tools.ts`, which load on first use. */
-const LATER = [
+const LAZY_COMMANDS = [
   ...(['markLoop', 'stepBy', 'goBack', 'setStops', 'restoreStops'] as const),
   ...(['branchHere', 'restoreBranches', 'renameBranch', 'deleteBranch', 'compareWith', 'compareWithRun'] as const),
 ];
@@ -151,12 +151,12 @@ interface Frames {
 
 export interface AppStore
   extends Bound<typeof COMMANDS>,
-    Bound<Pick<StoreTools, (typeof LATER)[number]>>,
+    Bound<Pick<StoreTools, (typeof LAZY_COMMANDS)[number]>>,
     Omit<FramePublisher, 'isWatched'> {
   getState(): AppState;
   /** Called after each change of the state, not on each frame. */
   subscribe(listener: (state: AppState, before: AppState) => void): () => void;
-  /** The frames for pictures: those of `subscribeFrame` for what moves, of `subscribeTransition` for what is read. */
+  /** Frame sources for pictures: every frame for motion, and `settled` for text and discrete state. */
   readonly frames: Frames & { readonly settled: Frames };
   /** Stops the clock and removes all listeners. */
   dispose(): void;
@@ -187,7 +187,7 @@ export function createStoreWith(
     name,
     (...args: never[]) => (command as Command)(core, ...args),
   ]);
-  const later = LATER.map((name) => [
+  const later = LAZY_COMMANDS.map((name) => [
     name,
     (...args: never[]) => withStoreTools(core, (tools) => ((tools as StoreTools)[name] as Command)(core, ...args)),
   ]);

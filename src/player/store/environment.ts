@@ -7,7 +7,7 @@ import type { LinkCodec } from './link-codec-type';
 
 /** A prepared run. */
 export interface FoundScenario {
-  /** Its whole name, if an address may say less. */
+  /** Its full id, if the address may use a shorter one. */
   readonly id?: string;
   readonly run: AnyRun;
   /** The instant that it is about; null if it has none. */

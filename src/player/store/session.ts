@@ -42,7 +42,7 @@ import {
 } from './store-core';
 
 /** When the user acts in the past, a future shorter than this is dropped: one second of watching at 1/20. */
-const BLINK: Microseconds = 50_000;
+const MIN_KEPT_FUTURE: Microseconds = 50_000;
 
 /** One frame at full speed. */
 const FRAME: Microseconds = 16_667;
@@ -80,7 +80,7 @@ export function performAction(core: StoreCore, action: AnyAction, continued = fa
   const { horizon } = playhead.trace;
   const time = timeToAct(core, session.run);
   const run = recordAction(session.run, time, toGroupAction(action, session.group));
-  // The point of a scenario is worth keeping, however near it is.
+  // A future that contains the scenario's moment is kept, however short it is.
   const hasPoint = moment?.followed === false && time < moment.at && moment.at <= horizon;
   const isWorthKeeping = hasPoint || isFutureWorthSaving(session.run, horizon, time);
   const kept = isWorthKeeping ? withBranch(core) : session;
@@ -119,7 +119,7 @@ export function undo(core: StoreCore): void {
   if (!undoTo(core, core.past.at(-1))) showNotice(core, { type: 'nothingToUndo' });
 }
 
-/** Returns to the last session of the past, or else takes out the last action that came with the run. False if there is neither. */
+/** Restores an undo record, or else removes the last action of an opened link. False if there is neither. */
 export function undoTo(core: StoreCore, last: UndoRecord | undefined): boolean {
   const recorded = lastRecorded(core);
   if (last !== undefined) restore(core, last);
@@ -132,7 +132,7 @@ function restore(core: StoreCore, last: UndoRecord): void {
   const saved = savedBefore(core, last);
   core.past.pop();
   core.opened = last.opened;
-  // What followed the action by itself ends with it.
+  // Playback that the action started stops when it is undone.
   if (core.state.getState().playback.moment?.followed) pause(core);
   replaceSession(core, { ...last, ...saved }, last.time);
   patchState(core, 'playback', { moment: last.moment });
@@ -140,7 +140,7 @@ function restore(core: StoreCore, last: UndoRecord): void {
   afterSeek(core);
 }
 
-/** The branches after an action is undone. What came of it is one of them, if the reader saw any of it. */
+/** The branches after an undo. The undone future becomes a branch if the reader saw any of it. */
 function savedBefore(core: StoreCore, last: UndoRecord): SavedBranches & { readonly kept: string | null } {
   const { session } = core.state.getState();
   const { branches, current } = last;
@@ -159,13 +159,13 @@ function savedBefore(core: StoreCore, last: UndoRecord): SavedBranches & { reado
   };
 }
 
-/** Whether a branch goes like a run up to its last action. */
+/** Whether a branch has the same actions as the run. */
 function isSaved(branches: readonly Branch[], run: AnyRun): boolean {
   const last = run.actions.at(-1)?.at ?? 0;
   return branches.some((branch) => earliestDivergence(branch.run, run) > last);
 }
 
-/** The last action that came with the run; null if it cannot be undone, as those of a scenario and later ones. */
+/** The last action of an opened run; null if it is in the future, or belongs to a scenario or recording. */
 function lastRecorded({ state, playhead }: StoreCore): AnyRun['actions'][number] | null {
   const { run, scenario } = state.getState().session;
   const last = run.actions.at(-1);
@@ -361,10 +361,10 @@ function timeToAct({ playhead, state }: StoreCore, { actions, bookmarks = [], co
 }
 
 function isFutureWorthSaving({ actions, bookmarks = [] }: AnyRun, horizon: Microseconds, time: Microseconds): boolean {
-  return horizon - time > BLINK || [...actions, ...bookmarks].some(({ at }) => at >= time);
+  return horizon - time > MIN_KEPT_FUTURE || [...actions, ...bookmarks].some(({ at }) => at >= time);
 }
 
-/** The session with the current run as its newest branch. What continues from here keeps its name, or gets one. */
+/** Saves the current run as the newest branch, and names the continuing run if it has no name. */
 export function withBranch(core: StoreCore): PageSession {
   const { session } = core.state.getState();
   const branches = [...session.branches, branchOf(core, null)].slice(-BRANCHES_MAX);

@@ -222,7 +222,7 @@ export function syncStateWithPlayhead(core: StoreCore): void {
 export function addressAt({ state, environment }: StoreCore, time: Microseconds, links: LinkCodec): string {
   const { session, view, playback } = state.getState();
   const { run, scenario } = session;
-  // Whoever changes a scenario has a run of their own; chapters play one without its moment.
+  // A modified scenario loses its name in the address. Chapters play scenarios without their moment.
   const isNamed = scenario !== null && (run.protocol !== undefined || playback.moment !== null);
   const isWhole = isNamed && environment.findScenario(scenario)?.run === run;
   return serializeAddress(run, time, links, { diagram: view.diagram, scenario: isWhole ? scenario : null });
@@ -267,7 +267,7 @@ export function replaceSession(
   playhead.carry = 0;
   playhead.goal = null;
   if (goal !== null) placePlayhead(playhead, goal);
-  // What a scenario does itself cannot be undone.
+  // A scenario's own actions cannot be undone.
   const isOwn = next.scenario === null && !isRecorded(next.trace);
   const undoable = core.past.length > 0 || (isOwn && next.run.actions.length > 0);
   patchState(core, 'session', { ...next, revision: state.getState().session.revision + 1, undoable });

@@ -7,10 +7,10 @@ export interface AskedQuestion {
   readonly id: string;
   /** How many choices each part has. */
   readonly parts: readonly number[];
-  /** From 1; the class may vote again after a talk. */
+  /** From 1; the class may vote again after a discussion. */
   readonly round: number;
   readonly isOpen: boolean;
-  /** The run that decides may be seen. */
+  /** Phones may show the outcome of the run. */
   readonly isShown: boolean;
   /** The server whose group is asked; by default all are. */
   readonly server?: number;

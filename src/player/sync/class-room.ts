@@ -80,7 +80,7 @@ export class ClassRoomModel {
     return true;
   }
 
-  /** A phone that has come back by another connection stays. */
+  /** Disconnects a phone, unless it has already reconnected. */
   private leave(phone: string, connection: string): boolean {
     return this.open.get(phone)?.connection === connection && this.open.delete(phone);
   }
@@ -120,7 +120,7 @@ export class ClassRoomModel {
   }
 
   count(): PollCounts {
-    // Nobody goes back to what the group of a server decided.
+    // Questions to one server's group are reported only while they are open.
     const kept = [...this.polls.values()].filter(
       ({ question }) => question.server === undefined || question.id === this.steering.question?.id,
     );

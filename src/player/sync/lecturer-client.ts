@@ -44,7 +44,7 @@ function connect(key: string | null): void {
     (outage) => {
       // A new class may have been opened in another tab.
       if (outage === 'gone') connect(savedLecturerKey());
-      // The key of last week's class is no reason for a warning.
+      // A key left from an earlier class causes no warning.
       if (state !== null && state.outage !== outage) set({ ...state, outage });
     },
   );

@@ -65,7 +65,7 @@ const INTERVAL = 80;
 /** The tolerated difference between two playing windows, in real milliseconds. */
 const TOLERANCE = 40;
 /** Take over the lead when the playing window has been silent for this long, in real milliseconds. */
-const SILENCE = 300;
+const TAKEOVER_TIMEOUT_MS = 300;
 export interface StoreSync {
   /** Whether this window leads playback; otherwise it follows. */
   leads(): boolean;
@@ -97,7 +97,7 @@ export function syncStore(
   let isApplying = false;
   let receivedAt = Number.NEGATIVE_INFINITY;
   let sentAt = Number.NEGATIVE_INFINITY;
-  const leads = () => store.now() - receivedAt >= SILENCE;
+  const leads = () => store.now() - receivedAt >= TAKEOVER_TIMEOUT_MS;
 
   const textOf = (run: AnyRun) => {
     const text = texts.get(run) ?? encodeAnyRun(run);

@@ -12,7 +12,7 @@ export interface WindowChannel {
 }
 
 /** How often to look again for the frames of an opener, in milliseconds. */
-const EVERY = 1000;
+const DISCOVERY_INTERVAL_MS = 1000;
 const WINDOWS_MOST = 200;
 
 /** Null when no other window is reachable, as in a frame with an opaque origin. */
@@ -77,7 +77,7 @@ function openDirect(name: string, hear: (data: unknown) => void): Pick<WindowCha
     for (const other of beyondOpeners()) if (!others.has(other)) say(other, null, '*');
   };
   greet();
-  const timer = setInterval(greet, EVERY);
+  const timer = setInterval(greet, DISCOVERY_INTERVAL_MS);
   return {
     post: (message) => {
       if (message.type === 'sync:here' || message.type === 'sync:have') said.set(message.type, message);

@@ -47,7 +47,7 @@ interface SyncOptions {
 }
 
 /** How often a window announces itself and its versions, in real milliseconds; hidden windows may be slower. */
-const EVERY = 1000;
+const ANNOUNCE_INTERVAL_MS = 1000;
 /** A window is gone after this long without a message: browsers may run timers of hidden windows only once a minute. */
 const PEER_TIMEOUT = 70_000;
 
@@ -57,7 +57,7 @@ function missingProtocol(data: unknown): string | null {
   const shown = message?.type === 'sync:set' ? message.registers.run?.value : null;
   if (!isRecord(shown) || typeof shown.run !== 'string') return null;
   const protocol = protocolInLink(shown.run) ?? DEFAULT_PROTOCOL;
-  // What readers wrote is loaded only where it may run.
+  // User protocols are not loaded here: they need the reader's consent.
   return protocol === 'own' || findProtocolKit(protocol) !== null ? null : protocol;
 }
 
@@ -96,7 +96,7 @@ export function createWindowSync({ id, role, wire, readers, digest, now }: SyncO
     here();
     wire.post(replica.have());
     for (const [name, { at }] of peers) if (now() - at > PEER_TIMEOUT && peers.delete(name)) notify([]);
-  }, EVERY);
+  }, ANNOUNCE_INTERVAL_MS);
   here();
   wire.post(replica.have());
   return {

@@ -25,7 +25,7 @@ export function mentionsInCaption(caption: string): CaptionMentions {
     servers: [...new Set(parts.flatMap((part) => (part.type === 'server' ? part.id : [])))],
     entries: [...new Set(entries.filter((text) => !/←|\+=/.test(text)).flatMap(indexesIn))],
     commands: [...new Set(entries.filter((text) => /←|\+=/.test(text)))],
-    // A sentence about Raft as such speaks of no disk in the picture, which may show a protocol without any.
+    // Sentences about Raft in general are ignored: the picture may show a protocol without disks.
     disk: /\bdisks?\b|磁盘|写盘|落盘/.test(caption.replace(/Raft[^.。]*/g, '')),
     allLogs: /\bevery log\b|\ball (?:\w+ )?logs\b|(?:所有|每份)日志|份日志都/i.test(caption),
     client: /\bclients?\b|客户端/i.test(caption),

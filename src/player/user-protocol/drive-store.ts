@@ -11,7 +11,7 @@ import type { UserProtocolFault } from './draft-and-consent';
 import { validateProtocolRecording } from './validate-worker-output';
 
 /** How far ahead of the play head to record, and when to record more: a video needs the next eight seconds. */
-const AHEAD = 12 * SECOND;
+const LOOKAHEAD = 12 * SECOND;
 const NEAR = 8 * SECOND;
 
 /** Returns a function that ends it. */
@@ -64,7 +64,7 @@ export function driveStoreWithUserProtocol(
         if (fault !== null) onFault(fault);
       }
     };
-    tell(next, (store.goal() ?? store.time()) + AHEAD).then(
+    tell(next, (store.goal() ?? store.time()) + LOOKAHEAD).then(
       go,
       (error: Error) => error.name !== 'Cancelled' && go(workerFaultOf(error)),
     );

@@ -11,7 +11,7 @@ import { minMobileLogHeight, minReadableLogHeight, mobileLogHeight } from './log
 const wholeFrame = (frame: Frame): Frame => frame;
 
 export interface LogPaneProps {
-  /** A question is about the logs. */
+  /** Shows all entries, because a question is about the logs. */
   readonly whole?: boolean;
   /** False while the reader has decisions to make, which those of others would give away. */
   readonly showVerdicts?: boolean;

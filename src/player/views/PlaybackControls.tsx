@@ -72,7 +72,7 @@ export function SpeedControl() {
   const texts = useTexts().app.transport;
   const rate = useStore((state) => state.playback.rate);
   const auto = useStore((state) => state.playback.auto);
-  // Where the speed is automatic, nobody has chosen this one.
+  // At automatic speed, the stored rate is not a choice of the user's.
   const isShown = auto || SHOWN.includes(rate);
   const rates = isShown ? SHOWN : [...SHOWN, rate].sort((a, b) => a - b);
   const choices = rates.map((value) => ({ value, label: formatPlaybackRate(value) }));

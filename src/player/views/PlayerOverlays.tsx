@@ -25,7 +25,7 @@ interface OverlaysProps {
 
 export function PlayerOverlays({ menu, onMenu, onCutting }: OverlaysProps) {
   const store = useAppStore();
-  // The header has the search.
+  // The header renders the command palette.
   const hasPanel = useStore(({ view: { panel } }) => panel !== null && panel !== 'palette');
   return (
     <>

@@ -20,7 +20,7 @@ interface MomentWords {
 export function useCurrentMomentTexts(): MomentWords | null {
   const words = useScenarioMomentTexts(useStore((state) => state.session.scenario));
   const shown = useStore(({ playback: { moment, time }, session: { run } }) => {
-    // On the way there, each event has its own sentence. With the answer, there is nothing left to do.
+    // The caption shows only at the moment itself, until the task is done.
     if (moment === null || !isMomentTaskPending(moment, time)) return 'nothing';
     // A bookmark has its own caption.
     if (run.bookmarks?.some(({ at, caption }) => caption !== '' && (at === moment.at || at === time))) return 'nothing';
@@ -85,7 +85,7 @@ export function ScenarioMomentCaption({ back }: MomentCaptionProps) {
   const here = useCurrentMomentTexts();
   useTask(back);
   const task = useStore((state) => state.view.task);
-  // The explanation of a message replaces what to see, but not what to try.
+  // A selected message's explanation replaces the caption, but the suggestion stays.
   const isAsked = useSelectedMessage() !== null;
   if (scenario === null && !hasTask(back)) return null;
   const isHere = here !== null || task !== null;

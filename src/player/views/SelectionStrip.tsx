@@ -17,7 +17,7 @@ function ServerStrip({ target }: { readonly target: Extract<Selection, { type: '
   const { buttons } = useTexts(INSPECTOR_TEXTS).app.server;
   return (
     <fieldset className="strip" aria-label={texts.common.server(target.id)}>
-      <Leave label={buttons.leave} name={texts.common.server(target.id)} />
+      <ClearSelectionButton label={buttons.leave} name={texts.common.server(target.id)} />
       {useServerButtons().map(({ id, icon, word }) => (
         <StripButton key={id} id={id} icon={icon} target={target} words={word.map((name) => buttons[name])} />
       ))}
@@ -32,7 +32,7 @@ function MessageStrip({ target }: { readonly target: Extract<Selection, { type: 
   const { drop, duplicate, deliver } = message.buttons;
   return (
     <fieldset className="strip" aria-label={texts.groups.message}>
-      <Leave label={server.buttons.leave} />
+      <ClearSelectionButton label={server.buttons.leave} />
       <StripButton id="drop" icon="drop" target={target} words={[drop]} />
       <StripButton id="duplicate" icon="copy" target={target} words={[duplicate]} />
       <StripButton id="deliver" icon="deliver" target={target} words={[deliver]} />
@@ -42,7 +42,7 @@ function MessageStrip({ target }: { readonly target: Extract<Selection, { type: 
 }
 
 /** Clears the selection. */
-function Leave({ label, name }: { readonly label: string; readonly name?: string }) {
+function ClearSelectionButton({ label, name }: { readonly label: string; readonly name?: string }) {
   const store = useAppStore();
   const { common } = useTexts();
   const leave = () => {

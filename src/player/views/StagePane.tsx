@@ -82,7 +82,7 @@ export function StagePane({ cutting, onCutting, onMenu, hasTools = true, taken =
 }
 
 /** How far outside the picture a cut may start, in pixels. */
-const AROUND = 60;
+const CUT_MARGIN_PX = 60;
 const CONTROLS = 'a, button, input, select, textarea, label, [role="slider"], .stage-svg';
 
 /** A cut may start outside the picture, which then takes over the drag. Meanwhile, nothing else can be dragged. */
@@ -93,7 +93,13 @@ function useCutFromOutside(pane: RefObject<HTMLElement | null>, cutting: boolean
       const box = pane.current?.getBoundingClientRect();
       if (box === undefined || (event.target as Element).closest(CONTROLS) !== null) return;
       const { clientX: x, clientY: y } = event;
-      if (x < box.left - AROUND || x > box.right + AROUND || y < box.top - AROUND || y > box.bottom + AROUND) return;
+      if (
+        x < box.left - CUT_MARGIN_PX ||
+        x > box.right + CUT_MARGIN_PX ||
+        y < box.top - CUT_MARGIN_PX ||
+        y > box.bottom + CUT_MARGIN_PX
+      )
+        return;
       event.stopPropagation();
       pane.current?.querySelector('.stage-svg')?.dispatchEvent(new PointerEvent('pointerdown', event));
     };

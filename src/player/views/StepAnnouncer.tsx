@@ -8,7 +8,7 @@ import { rowForDisplay } from './client/latest-operations';
 import { userOperations } from './client/user-operations';
 
 /** Steps within this many milliseconds, as with a held key, are announced as one. */
-const PAUSE = 200;
+const DEBOUNCE_MS = 200;
 /** How many recent operations are searched for those that the user requested. */
 const OPERATIONS = 8;
 /** Changes only on jumps, not with the passing of time. */
@@ -85,7 +85,7 @@ function useStepWords(): ReactNode {
       if (playback.playing && state.playback.playing) return;
       if (playback === state.playback && session.run === state.session.run) return;
       clearTimeout(timer);
-      timer = window.setTimeout(speak, PAUSE);
+      timer = window.setTimeout(speak, DEBOUNCE_MS);
     });
     return () => {
       clearTimeout(timer);

@@ -59,11 +59,11 @@ export interface ChallengePageProps {
 }
 
 /** How long the answer stands on the stage before the explanation, in real milliseconds. */
-const HOLD = 1000;
+const RESULT_DELAY_MS = 1000;
 
-/** Opens a challenge after the one before has left the page, because both show the same store. */
-function inTurn<Props extends object>(Content: ComponentType<Props>) {
-  return function InTurn(props: Props) {
+/** Delays mounting by one commit, so that the previous challenge, which shares the store, unmounts first. */
+function mountAfterPrevious<Props extends object>(Content: ComponentType<Props>) {
+  return function MountedLate(props: Props) {
     const [isFree, setFree] = useState(false);
     useLayoutEffect(() => setFree(true), []);
     return isFree ? <Content {...props} /> : null;
@@ -71,37 +71,39 @@ function inTurn<Props extends object>(Content: ComponentType<Props>) {
 }
 
 /** A challenge on a page of its own. */
-export const ChallengePage = inTurn(({ className, challenge, words, variant, lost }: ChallengePageProps) => {
-  const texts = useTexts();
-  const contents = useTexts(CHALLENGE_LIST_TEXTS);
-  const { id } = challenge;
-  const title = contents.titles[id as keyof typeof contents.titles];
-  useTitle(texts.pages.titles.story(title));
-  useChallengeAddress(id, variant);
-  const head = (asked: string, phase: ChallengePhase) => (
-    <>
-      <ChallengeNumbering id={id} variant={variant} lost={lost}>
-        <FrozenTimeBadge phase={phase} />
-      </ChallengeNumbering>
-      <PageHeading className="unseen">{title}</PageHeading>
-      <p className="challenge__ask">{asked}</p>
-    </>
-  );
-  const foot = <AddQuestionToLecture challenge={id} variant={variant} />;
-  const { phase, question, pictures, line } = useChallenge(challenge, words, variant, { head, foot });
-  return (
-    <ActivityFrame
-      className={`${className} challenge challenge--${phase}${challenge.logs ? ' learn--logs' : ''}`}
-      page="challenge"
-      title={title}
-      question={question}
-      pictures={pictures}
-      line={line}
-    >
-      <ScreenReaderText announces={phase === 'running'} />
-    </ActivityFrame>
-  );
-});
+export const ChallengePage = mountAfterPrevious(
+  ({ className, challenge, words, variant, lost }: ChallengePageProps) => {
+    const texts = useTexts();
+    const contents = useTexts(CHALLENGE_LIST_TEXTS);
+    const { id } = challenge;
+    const title = contents.titles[id as keyof typeof contents.titles];
+    useTitle(texts.pages.titles.story(title));
+    useChallengeAddress(id, variant);
+    const head = (asked: string, phase: ChallengePhase) => (
+      <>
+        <ChallengeNumbering id={id} variant={variant} lost={lost}>
+          <FrozenTimeBadge phase={phase} />
+        </ChallengeNumbering>
+        <PageHeading className="unseen">{title}</PageHeading>
+        <p className="challenge__ask">{asked}</p>
+      </>
+    );
+    const foot = <AddQuestionToLecture challenge={id} variant={variant} />;
+    const { phase, question, pictures, line } = useChallenge(challenge, words, variant, { head, foot });
+    return (
+      <ActivityFrame
+        className={`${className} challenge challenge--${phase}${challenge.logs ? ' learn--logs' : ''}`}
+        page="challenge"
+        title={title}
+        question={question}
+        pictures={pictures}
+        line={line}
+      >
+        <ScreenReaderText announces={phase === 'running'} />
+      </ActivityFrame>
+    );
+  },
+);
 
 export interface InlineChallengeProps extends Pick<ChallengePageProps, 'challenge' | 'words' | 'variant'> {
   /** After the result; by default the links of the challenge's own page. */
@@ -123,24 +125,26 @@ interface AskedByLecturer {
 }
 
 /** A challenge within another page. */
-export const InlineChallenge = inTurn(({ challenge, words, variant, nextSteps, asked }: InlineChallengeProps) => {
-  const contents = useTexts(CHALLENGE_LIST_TEXTS);
-  const narrow = usePageLayout().form === 'narrow';
-  usePresentShortcut({ challenge: challenge.id, variant });
-  const head = (asked: string) => (
-    <>
-      <h2 className="unseen">{contents.titles[challenge.id as keyof typeof contents.titles]}</h2>
-      <p className="challenge__ask">{asked}</p>
-    </>
-  );
-  const { phase, question, pictures } = useChallenge(challenge, words, variant, { head, nextSteps, asked });
-  return (
-    <div className={`story challenge challenge--${phase} challenges__live${narrow ? ' learn--narrow' : ''}`}>
-      {question}
-      <div className="story__pictures">{pictures}</div>
-    </div>
-  );
-});
+export const InlineChallenge = mountAfterPrevious(
+  ({ challenge, words, variant, nextSteps, asked }: InlineChallengeProps) => {
+    const contents = useTexts(CHALLENGE_LIST_TEXTS);
+    const narrow = usePageLayout().form === 'narrow';
+    usePresentShortcut({ challenge: challenge.id, variant });
+    const head = (asked: string) => (
+      <>
+        <h2 className="unseen">{contents.titles[challenge.id as keyof typeof contents.titles]}</h2>
+        <p className="challenge__ask">{asked}</p>
+      </>
+    );
+    const { phase, question, pictures } = useChallenge(challenge, words, variant, { head, nextSteps, asked });
+    return (
+      <div className={`story challenge challenge--${phase} challenges__live${narrow ? ' learn--narrow' : ''}`}>
+        {question}
+        <div className="story__pictures">{pictures}</div>
+      </div>
+    );
+  },
+);
 
 interface ChallengeSurroundings extends Pick<InlineChallengeProps, 'nextSteps' | 'asked'> {
   readonly head: (asked: string, phase: ChallengePhase) => ReactNode;
@@ -163,7 +167,7 @@ function useChallenge(
   const [prediction, setPrediction] = useState(() =>
     given === null ? EMPTY_PREDICTION : predictionOf(situation.parts, given),
   );
-  // Another tab of the phone may answer, too.
+  // Follows an answer that was given in another tab of the phone.
   // biome-ignore lint/correctness/useExhaustiveDependencies: only when the answer is another.
   useEffect(() => {
     if (given === null) return;
@@ -199,7 +203,7 @@ function useChallenge(
     >
       {head(asked, phase)}
       {phase === 'revealed' ? (
-        <LaterVerdict {...shared} id={id} variant={variant} onWatch={player.watch} nextSteps={nextSteps} />
+        <LazyChallengeResult {...shared} id={id} variant={variant} onWatch={player.watch} nextSteps={nextSteps} />
       ) : (
         <ChallengeQuestion
           {...shared}
@@ -228,7 +232,7 @@ function useChallenge(
       {challenge.client ? <Clients /> : null}
     </>
   );
-  const line = <LaterRunLine player={player} situation={situation} phase={phase} compact={narrow} />;
+  const line = <LazyChallengeTimeline player={player} situation={situation} phase={phase} compact={narrow} />;
   return { phase, question: narrow ? null : question, pictures, line };
 }
 
@@ -266,7 +270,7 @@ function Clients() {
 
 function usePlayer(situation: ChallengeSituation) {
   const store = useAppStore();
-  const [player] = useState(() => createChallengePlayer(store, situation, HOLD));
+  const [player] = useState(() => createChallengePlayer(store, situation, RESULT_DELAY_MS));
   const phase = useSyncExternalStore(player.subscribe, player.phase);
   const isDecided = useSyncExternalStore(player.subscribe, player.isDecided);
   useEffect(() => () => player.dispose(), [player]);
@@ -278,7 +282,7 @@ const RunLineBox: LazyPlaceholder<ChallengeTimelineProps> = ({ children }) => (
 );
 
 /** The timeline of the run, loaded after the stage. */
-const LaterRunLine = lazyComponent<ChallengeTimelineProps>(
+const LazyChallengeTimeline = lazyComponent<ChallengeTimelineProps>(
   async () => (await import('../../player/challenge/ChallengeTimeline')).ChallengeTimeline,
   RunLineBox,
 );
@@ -290,7 +294,7 @@ const VerdictBox: LazyPlaceholder<ChallengeResultProps> = ({ children }) => (
 const loadVerdict = async () => (await import('../../player/challenge/ChallengeResult')).ChallengeResult;
 
 /** The result, needed once the prediction is locked. */
-const LaterVerdict = lazyComponent<ChallengeResultProps>(loadVerdict, VerdictBox);
+const LazyChallengeResult = lazyComponent<ChallengeResultProps>(loadVerdict, VerdictBox);
 
 /** Loads the result in advance. */
 function expectVerdict(): void {

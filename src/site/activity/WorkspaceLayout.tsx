@@ -26,7 +26,7 @@ export function WorkspaceLayout({ className, page = 'write', title, children }: 
   // A panel would stay open over the next editor.
   useEffect(() => () => store.showPanel(null), [store]);
   const narrow = usePageLayout().form === 'narrow';
-  // A class makes the decisions itself.
+  // A class makes the servers' decisions itself, so the picture must not show them.
   const showVerdicts = page !== 'class';
   return (
     <ActivityFrame

@@ -26,7 +26,7 @@ import { BackToListLink } from '../shell/BackToListLink';
 import type { LevelEndActionsProps } from './LevelEndActions';
 
 /** Lazy: the link serializer is only needed once there is a run to save. */
-const After = lazyComponent<LevelEndActionsProps>(
+const LazyLevelEndActions = lazyComponent<LevelEndActionsProps>(
   async () => (await import('./LevelEndActions')).LevelEndActions,
   ({ children }) => children,
 );
@@ -107,7 +107,7 @@ function LevelPage({ className, level, isLost, player }: LevelProps & { readonly
           {isLost ? <p role="status">{words.lost}</p> : null}
         </>
       }
-      after={<After level={level} turn={turn} next={LEVELS[number + 1]?.id ?? null} />}
+      after={<LazyLevelEndActions level={level} turn={turn} next={LEVELS[number + 1]?.id ?? null} />}
       foot={<AddQuestionToLecture challenge={levelChallengeId(level.id)} variant={1} />}
     />
   );

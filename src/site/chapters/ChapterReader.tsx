@@ -96,7 +96,7 @@ export function ChapterReader({ className, chapter, cue, captions, contents }: C
   const challenge = state.index + 1 < stops.length ? null : challengeOf(chapter);
   const next = captions.cues[saidAt.cue.id].next ?? null;
   const lecture = `#lecture=${chapter.id}&cue=${stop.cue.id}`;
-  // There is nothing to take over before the reader has met a leader.
+  // No suggestion to take over until the chapter has introduced roles.
   const offer = unknown.includes('role') ? null : (
     <TryItSuggestion
       tryIt={stopTexts.tryIt}
@@ -116,7 +116,7 @@ export function ChapterReader({ className, chapter, cue, captions, contents }: C
         <>
           <ChapterControls index={saidAt.index} count={stops.length} keys={keys} label={next} />
           {offer}
-          {width >= 1600 && height >= 840 ? <LaterLectureOffer address={lecture} /> : null}
+          {width >= 1600 && height >= 840 ? <LazyOpenAsLectureLink address={lecture} /> : null}
         </>
       )}
     </Narration>
@@ -346,7 +346,7 @@ function StoryStage({ caption, words, unknown }: StoryStageProps) {
 }
 
 /** The link to the lecture, loaded after the chapter. */
-const LaterLectureOffer = lazyComponent<OpenAsLectureLinkProps>(
+const LazyOpenAsLectureLink = lazyComponent<OpenAsLectureLinkProps>(
   async () => (await import('./OpenAsLectureLink')).OpenAsLectureLink,
   () => null,
   [LECTURE_TEXTS],

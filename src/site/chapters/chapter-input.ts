@@ -13,9 +13,10 @@ const NEXT = [' ', 'Enter', 'ArrowRight', 'ArrowDown', 'PageDown'];
 const BACK = ['ArrowLeft', 'ArrowUp', 'PageUp', 'Backspace'];
 
 /** Elements that handle Space and Enter themselves. */
-const PRESSED = 'a[href], button, summary, input, select, textarea, [role="menuitem"], [role="menuitemradio"]';
+const HANDLES_ACTIVATION_KEYS =
+  'a[href], button, summary, input, select, textarea, [role="menuitem"], [role="menuitemradio"]';
 /** Elements that handle the arrow keys themselves. */
-const MOVED = 'input, select, textarea, [role="menu"], [role="group"][tabindex="0"]';
+const HANDLES_ARROW_KEYS = 'input, select, textarea, [role="menu"], [role="group"][tabindex="0"]';
 
 /** The actions of a chapter. */
 export interface ChapterActions extends StoryKeys {
@@ -49,7 +50,7 @@ export function chapterActionForKey(press: Press): keyof StoryKeys | null {
   if (press.defaultPrevented || altKey || ctrlKey || metaKey || press.isComposing || press.repeat) return null;
   const isIn = (selector: string) => target instanceof Element && target.closest(selector) !== null;
   const isPress = key === ' ' || key === 'Enter';
-  if (isPress ? isIn(PRESSED) : isIn(MOVED)) return null;
+  if (isPress ? isIn(HANDLES_ACTIVATION_KEYS) : isIn(HANDLES_ARROW_KEYS)) return null;
   if (NEXT.includes(key)) return 'next';
   if (BACK.includes(key)) return 'back';
   if (key === 'Home') return 'first';
@@ -60,7 +61,7 @@ export function chapterActionForKey(press: Press): keyof StoryKeys | null {
 const SWIPE = 56;
 const SIDEWAYS = 1.6;
 /** Elements that use horizontal swipes themselves. */
-const SWIPED = '.is-scrollable, [role="slider"]';
+const HANDLES_SWIPES = '.is-scrollable, [role="slider"]';
 
 /**
  * Goes forward on a swipe to the left, and back on one to the right.
@@ -76,7 +77,7 @@ export function listenToSwipes(element: HTMLElement, { next, back }: Pick<StoryK
     return Math.abs(dx) < SIDEWAYS * Math.abs(dy) ? 0 : dx;
   };
   const onStart = ({ touches, target }: TouchEvent) => {
-    const isTaken = target instanceof Element && target.closest(SWIPED) !== null;
+    const isTaken = target instanceof Element && target.closest(HANDLES_SWIPES) !== null;
     start = touches.length === 1 && !isTaken ? touches[0] : null;
   };
   const onMove = (event: TouchEvent) => {

@@ -95,7 +95,7 @@ function Turn({ council, store }: TurnProps) {
   const levels = useTexts(LEVEL_TEXTS);
   const desk = useLecturerState();
   const { isStarted, due, last } = useSyncExternalStore(council.subscribe, council.state);
-  // After a step back, the same decision is a new question.
+  // The time makes the id unique, so that a decision that is asked again gets a new poll.
   const id = useMemo(
     () => (due === null ? null : `s${due.by}-${due.decision.toLowerCase()}-${due.at}-${Date.now()}.1`),
     [due],

@@ -106,7 +106,7 @@ function PhoneContent({ code }: { readonly code: string }) {
           onAnswer={answer}
         />
       ) : steering?.look != null ? (
-        <Look code={code} address={steering.look} words={words} />
+        <ProjectorMirror code={code} address={steering.look} words={words} />
       ) : connection === 'connected' ? (
         <p className="class__wait">{words.waiting}</p>
       ) : null}
@@ -146,7 +146,7 @@ interface LookProps {
 }
 
 /** The run on the projector. */
-function Look({ code, address, words }: LookProps) {
+function ProjectorMirror({ code, address, words }: LookProps) {
   const shown = useProjectorView(address);
   const links = loadedLinkCodec();
   if (shown === null || links === null) return null;

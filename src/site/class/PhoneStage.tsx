@@ -14,7 +14,7 @@ interface Shown extends ProjectorView {
 }
 
 /** A phone that lags further behind seeks instead of playing. */
-const BEHIND_MOST = 5 * SECOND;
+const MAX_LAG = 5 * SECOND;
 
 /** Mirrors the run on the projector. Returns the latest instant that has loaded, or null. */
 export function useProjectorView(address: string | null): Shown | null {
@@ -34,7 +34,7 @@ export function useProjectorView(address: string | null): Shown | null {
       const { time } = found;
       const run = isSame ? before.run : found.run;
       const behind = time - store.time();
-      if (isSame && behind > 0 && behind <= BEHIND_MOST) {
+      if (isSame && behind > 0 && behind <= MAX_LAG) {
         store.passViolations(true);
         store.setRate(behind / MILLISECOND / PHONE_UPDATE_INTERVAL);
         player.playTo(time);

@@ -55,13 +55,13 @@ export function EmbedBuilder({ link }: { readonly link: string | null }) {
   const change = async (fields: Partial<EmbedDraft>) => {
     const apply = () => setDraft((before) => updateDraft(before, fields));
     const { scenario, protocol, link: pasted } = fields;
-    // A cluster that nobody has touched has a link to its scenario, not to a run.
+    // A pasted link may name a scenario instead of a run, which has to be loaded first.
     if (pasted !== undefined) {
       apply();
       if (await preloadForAddress(pasted)) setDraft((before) => draftFromPastedLink(before, pasted));
       return;
     }
-    // A protocol says where its scenarios begin, and whether its clients write.
+    // Loads the scenario or protocol first: the draft needs its start time and default clients.
     const named = scenario !== undefined ? scenarioAddress(scenario) : protocol && protocolAddress(protocol);
     if (named === undefined || (await preloadForAddress(named))) apply();
   };
@@ -216,7 +216,7 @@ function Code({ draft, options, width, height, preview, shown, onChange }: CodeP
   );
 }
 
-/** The picture of the preview; null until it is that of the run that is chosen. */
+/** The preview as an SVG; null while it still shows an earlier run. */
 function usePreviewPicture(preview: CodeProps['preview'], shown: Shown | null, wanted: boolean): string | null {
   const [still, setStill] = useState<{ readonly of: Shown; readonly picture: string } | null>(null);
   useEffect(() => {
@@ -281,8 +281,8 @@ interface PreviewProps {
   readonly onReady: (shown: Shown) => void;
 }
 
-/** How long to wait for the author to stop typing, in milliseconds. */
-const PAUSE = 250;
+/** How long to wait for the author to stop typing. */
+const DEBOUNCE_MS = 250;
 
 /** The embed in a frame of its real size, scaled down only if the window is too small. */
 function Preview({ ref, address: wantedAddress, width, height, ownHeight, onRoom, onReady }: PreviewProps) {
@@ -341,7 +341,7 @@ function Preview({ ref, address: wantedAddress, width, height, ownHeight, onRoom
 function useSettled(value: string): string {
   const [settled, setSettled] = useState(value);
   useEffect(() => {
-    const timer = setTimeout(() => setSettled(value), PAUSE);
+    const timer = setTimeout(() => setSettled(value), DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [value]);
   return settled;

@@ -10,14 +10,14 @@ export function EmbedBuilderPage({ link }: { readonly link: string | null }) {
   return (
     <PageFrame look="builder" page="embed">
       <SectionLinks page="embed" />
-      <Later link={link} />
+      <LazyEmbedBuilder link={link} />
     </PageFrame>
   );
 }
 
-const Later = lazyComponent<{ readonly link: string | null }>(
+const LazyEmbedBuilder = lazyComponent<{ readonly link: string | null }>(
   async () => {
-    // The first draft has one.
+    // The initial draft names a scenario.
     const [{ EmbedBuilder: Builder }] = await Promise.all([import('./EmbedBuilder'), loadAllScenarios()]);
     return Builder;
   },

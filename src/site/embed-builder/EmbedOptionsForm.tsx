@@ -291,7 +291,7 @@ function Look({ draft, views, height, fitting, onChange }: ChoicesProps) {
         {number('height', height)}
       </div>
       {fitting === null ? null : <Button onClick={() => onChange({ height: '' })}>{texts.fit(fitting)}</Button>}
-      <Several
+      <CheckboxGroup
         label={texts.views}
         all={EMBED_VIEWS}
         chosen={views}
@@ -359,7 +359,7 @@ function BehaviourOptions({ draft, faults, onChange }: ChoicesProps) {
         choices={choicesOf(texts.loads)}
         onChange={(load) => set({ load })}
       />
-      <Several
+      <CheckboxGroup
         label={texts.allow}
         all={EMBED_PERMISSIONS}
         chosen={options.allow}
@@ -410,7 +410,7 @@ interface SeveralProps<Value extends string> {
 }
 
 /** Any number of a few options. */
-function Several<Value extends string>({ label, all, chosen, names, least, onChange }: SeveralProps<Value>) {
+function CheckboxGroup<Value extends string>({ label, all, chosen, names, least, onChange }: SeveralProps<Value>) {
   return (
     <fieldset className="builder__several" aria-label={label}>
       <legend className="field__label">{label}</legend>

@@ -213,7 +213,7 @@ export function draftToEmbedOptions(draft: EmbedDraft, needed = CLUSTER): EmbedR
   }
 }
 
-/** Whether a new cluster is another one for each reader: only if its name is enough to make its clients write. */
+/** Whether each reader gets a random cluster. That needs a protocol whose clients write by default. */
 export const isRandomCluster = ({ protocol, seed }: EmbedDraft): boolean =>
   seed.trim() === '' && protocolKitOf({ protocol }).clientsWrite === true;
 
@@ -244,7 +244,7 @@ export function hasNotes({ content, link }: EmbedDraft): boolean {
   return run !== null && linkWithoutNotes(run) !== run;
 }
 
-/** What the embed shows. The chapters on other protocols are named after them. */
+/** The protocol that the embed shows. Chapters on other protocols have the protocol's id. */
 export function protocolShown({ protocol, run, story }: Partial<EmbedOptions>): ProtocolId {
   const named = protocol ?? (run ? protocolInLink(run) : story);
   return PROTOCOL_IDS.find((id) => id === named) ?? DEFAULT_PROTOCOL;
@@ -287,7 +287,7 @@ export function applyPastedLink(link: string): Partial<EmbedDraft> {
   return t === null ? { link } : { link, instant: t };
 }
 
-/** The draft for what a pasted link names, unless that is a run or nothing; the draft has these already. */
+/** The draft for a pasted link to a scenario, chapter or challenge. Other links leave it unchanged. */
 export function draftFromPastedLink(draft: EmbedDraft, link: string): EmbedDraft {
   const named = draftFromPageLink(draft, link);
   return named.content === 'link' || draft.link !== link ? draft : named;

@@ -36,8 +36,8 @@ export function Hero({ isLost }: { readonly isLost: boolean }) {
       <div className="hero__text">
         <PageHeading className="hero__title">{texts.title}</PageHeading>
         <p className="hero__about">{isLost ? texts.noLink : texts.about}</p>
-        <SceneTeller onTell={(word, key) => act(storeWordAction(word, key))} />
-        <Ways />
+        <WordField onTell={(word, key) => act(storeWordAction(word, key))} />
+        <SectionButtons />
       </div>
       <Cluster stays={stays} onAct={act} />
     </section>
@@ -45,7 +45,7 @@ export function Hero({ isLost }: { readonly isLost: boolean }) {
 }
 
 /** The field for a word. */
-function SceneTeller({ onTell }: { readonly onTell: (word: string, key: number) => void }) {
+function WordField({ onTell }: { readonly onTell: (word: string, key: number) => void }) {
   const store = useAppStore();
   const texts = useTexts().pages.hero;
   const isStill = useReducedMotion();
@@ -89,7 +89,7 @@ function SceneTeller({ onTell }: { readonly onTell: (word: string, key: number) 
 }
 
 /** Links to other pages. */
-function Ways() {
+function SectionButtons() {
   const store = useAppStore();
   const { hero: texts, levels, write } = useTexts().pages;
   const openSandbox = () => {
@@ -212,7 +212,7 @@ function Cluster({ stays, onAct }: ClusterProps) {
           )}
         </div>
         <div className="hero__more">
-          <Send />
+          <ShareButton />
           <IconButton
             tip="above"
             variant={playing ? 'plain' : 'primary'}
@@ -240,7 +240,7 @@ function Cluster({ stays, onAct }: ClusterProps) {
 const isSameList = (a: readonly number[], b: readonly number[]): boolean => a.join() === b.join();
 
 /** Copies a link to this page with everything that the reader did, once there is something. */
-function Send() {
+function ShareButton() {
   const store = useAppStore();
   const { pages, app } = useTexts();
   const run = useStore((state) => state.session.run);

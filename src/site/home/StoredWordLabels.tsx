@@ -6,7 +6,7 @@ import type { StoredWord } from './home-narration';
 /** More words are counted only. */
 const SHOWN = 4;
 
-/** On smaller stages, one of so many would cover a neighbour. */
+/** Smaller stages show one word less, which would cover a neighbour. */
 const SMALL = { width: 340, height: 240 };
 
 /** The minimum width of a word, in pixels. */
@@ -32,7 +32,7 @@ export function StoredWordLabels({ layout, words, down }: WordsProps) {
     const gap = r * WALL_RING_RATIO - 4;
     const roomOn = (right: boolean) => (right ? size.width - place.x : place.x) - gap - 2;
     const isOnRight = Math.cos(place.angle) > -0.15;
-    // In a window zoomed to 400 %, words fit only between the servers.
+    // Flips to the inner side if the outer one has no room, as at 400 % zoom.
     const isRight = roomOn(isOnRight) < LEAST ? !isOnRight : isOnRight;
     const room = roomOn(isRight);
     const hidden = all.length > shown ? all.length - shown + 1 : 0;

@@ -8,7 +8,7 @@ import { createHomeRun, HOME_START_TIME, wordOfAction } from './home-run';
 import { createNarrationTempo, sceneIndexAt } from './narration-tempo';
 
 /** The playback speed (virtual per real time) while nothing is narrated. */
-const CALM = 1 / 30;
+const IDLE_RATE = 1 / 30;
 
 /** An election begins within this time after a crash, in virtual microseconds. */
 const AHEAD = 700_000;
@@ -88,7 +88,7 @@ export function useHomeGuide(stays: RefObject<boolean>): HomeGuide {
         const act = run.actions.find(({ at }) => at > now)?.at ?? 0;
         return teller.until(Math.max(now + AHEAD, act));
       },
-      usual: CALM,
+      usual: IDLE_RATE,
       isStill: store.isMotionReduced,
       onEnd: () => {
         if (store.isMotionReduced() && !stays.current) queueMicrotask(store.pause);

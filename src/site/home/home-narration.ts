@@ -94,15 +94,15 @@ export function createHomeNarrator(run: Run, from: Microseconds): SceneTeller {
     // While there is no majority, that remains the narration, whatever is in flight or retried.
     if (transition.action === null && !hasMajority(after)) return;
     // Of two events at almost the same instant, the later one is the outcome.
-    if (told.length > 0 && transition.at - told[told.length - 1].at < APART) told.pop();
-    told.push({ at: transition.at, saying: { ...saying, ...strengthOf(after) }, ...LASTS[saying.type] });
+    if (told.length > 0 && transition.at - told[told.length - 1].at < SIMULTANEITY_WINDOW) told.pop();
+    told.push({ at: transition.at, saying: { ...saying, ...strengthOf(after) }, ...SCENE_DURATION_MS[saying.type] });
   };
   // A reader who acts before the first frame acts at `from` itself.
   advanceCluster(cluster, run, from - 1, note);
   const leader = cluster.hosts.find(isLeading);
   if (leader !== undefined) {
     const saying: HomeNarrationEvent = { type: 'leads', server: leader.id, ...strengthOf(cluster) };
-    told.push({ at: from - 1, saying, ...LASTS.leads });
+    told.push({ at: from - 1, saying, ...SCENE_DURATION_MS.leads });
   }
   return {
     until: (time) => {
@@ -114,10 +114,10 @@ export function createHomeNarrator(run: Run, from: Microseconds): SceneTeller {
 }
 
 /** In microseconds: closer events count as simultaneous. */
-const APART = 50;
+const SIMULTANEITY_WINDOW = 50;
 
 /** How long each event and what follows it are shown, in real milliseconds. */
-const LASTS: Record<HomeNarrationEvent['type'], Pick<PacedScene, 'least' | 'most'>> = {
+const SCENE_DURATION_MS: Record<HomeNarrationEvent['type'], Pick<PacedScene, 'least' | 'most'>> = {
   leads: { least: 1500, most: 2500 },
   told: { least: 1600, most: 1800 },
   kept: { least: 1500, most: 3000 },

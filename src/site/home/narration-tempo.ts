@@ -12,10 +12,10 @@ export interface PacedScene {
 }
 
 /** How long a sentence stands before its event moves, in real milliseconds. */
-const LEAD = 300;
+const CAPTION_LEAD_MS = 300;
 
-/** A longer wait for something that somebody did is cut, in virtual microseconds. */
-const LONG: Microseconds = 1_000_000;
+/** Longer waits for the next scene are skipped, in virtual microseconds. */
+const MAX_WAIT: Microseconds = 1_000_000;
 const APPROACH: Microseconds = 60_000;
 
 /** The index of the scene to narrate at an instant; a scene begins just before its event. -1: none yet. */
@@ -61,17 +61,17 @@ export function createNarrationTempo({
     }
     shown += elapsed;
     if (at < seenAt && now < seenAt) {
-      const step = isStill() ? seenAt : Math.ceil(((seenAt - at) * elapsed) / LEAD);
+      const step = isStill() ? seenAt : Math.ceil(((seenAt - at) * elapsed) / CAPTION_LEAD_MS);
       return Math.min(seenAt - now, step);
     }
     const next = all[place + 1]?.at;
     if (next === undefined) onEnd?.();
     if (isStill() && next !== undefined) return shown < Math.max(least, 2000) ? 0 : next - now;
-    if (shown < LEAD) return 0;
+    if (shown < CAPTION_LEAD_MS) return 0;
     if (now < at) return at - now;
     if (next === undefined) return elapsed * usual * 1000;
     const left = next - 1 - now;
-    if (left > LONG && shown > least) return left - APPROACH;
+    if (left > MAX_WAIT && shown > least) return left - APPROACH;
     if (next !== goal) {
       goal = next;
       const real = Math.min(most, Math.max(least, left / 1000 / usual)) - shown;

@@ -117,7 +117,7 @@ const linesOf = (results: readonly SeriesResult[], texts: LabTexts, experiment: 
 
 type Line = ReturnType<typeof linesOf>[number];
 
-/** The paper's conclusion about how little randomness is enough. Null with few trials or another setup. */
+/** The note that repeats the paper's result for 150–155 ms. Null with few trials or another setup. */
 function noteOf(lines: readonly Line[], experiment: Experiment, say: (value: number) => readonly string[]) {
   const line = lines.findIndex(({ id }) => id === '150-155');
   if (!matchesPaperSetup(experiment) || line < 0 || lines[line].sorted.length < 20) return null;

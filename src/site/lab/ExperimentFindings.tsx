@@ -79,8 +79,7 @@ function Differences({
   );
 }
 
-/** The number of trials needed for a meaningful 99th percentile. */
-const ENOUGH = 500;
+const MIN_TRIALS_FOR_P99 = 500;
 
 interface Reasons {
   clocks: boolean;
@@ -111,7 +110,7 @@ export function paperDifferenceReasons(
     else if (paper.range === '150-151') reasons.rough ||= median || p99 || max;
     else {
       if (median) reasons.few.push(nameOf(result));
-      if (summary.count < ENOUGH) {
+      if (summary.count < MIN_TRIALS_FOR_P99) {
         reasons.sparse = true;
         continue;
       }

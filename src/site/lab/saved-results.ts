@@ -7,7 +7,7 @@ type ResultStorage = Pick<Storage, 'getItem' | 'setItem'>;
 const KEY = 'raftarium.lab';
 const VERSION = 1;
 /** The maximum number of saved experiments, and of characters in total. */
-const MOST = 4;
+const MAX_SAVED = 4;
 const CHARACTERS = 2_000_000;
 
 /** The results of one experiment, identified by its address; for each series the trials up to the first gap. */
@@ -25,7 +25,7 @@ export function saveResults(
 ): void {
   const address = labAddress(experiment);
   const lines = results.map((outcomes) => outcomesUntilGap(outcomes).flatMap(({ value, at }) => [packed(value), at]));
-  const all = [{ address, lines }, ...readAll(store).filter((kept) => kept.address !== address)].slice(0, MOST);
+  const all = [{ address, lines }, ...readAll(store).filter((kept) => kept.address !== address)].slice(0, MAX_SAVED);
   for (let count = all.length; count >= 1; count--) {
     const text = JSON.stringify({ version: VERSION, kept: all.slice(0, count) });
     if (text.length > CHARACTERS) continue;

@@ -21,7 +21,7 @@ export function PresenterView() {
         <Slide quiet />
         <Tools />
         <Question />
-        <Others />
+        <AudienceSyncStatus />
         <AllCues />
       </div>
       <div className="presenter__right">
@@ -156,7 +156,7 @@ function Tools() {
 }
 
 /** Whether the audience sees the same as the presenter. */
-function Others() {
+function AudienceSyncStatus() {
   const { controls } = useLectureSession();
   const { others } = useLectureState();
   const words = useTexts(LECTURE_TEXTS).presenter;

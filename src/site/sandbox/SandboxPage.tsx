@@ -78,7 +78,7 @@ function Workbench({ back }: { readonly back: BackTarget | null }) {
   const canBeCalm = !layout.lecture && !isDiagram && !isComparing && !recorded;
   const hasFew = canBeCalm && (layout.form === 'narrow' || !all);
   const store = useAppStore();
-  // With all tools, one may want to do more at the same instant.
+  // With all tools, the run stays paused after an action, so that several can share an instant.
   useEffect(() => {
     store.showOutcomes(hasFew);
     return () => store.showOutcomes(false);
@@ -121,7 +121,7 @@ function Panes({ back, canBeCalm, taken }: PanesProps) {
   const task = back !== null && 'task' in back ? back.task : null;
   const isCalm = canBeCalm && !narrow && !all;
   const isAsked = hasTask(back);
-  // A task is always there, so it has a row of its own.
+  // The task is permanent, so it gets its own row.
   const hasRow = isAsked && !narrow;
   const parts = {
     'page--taken': taken !== null,
@@ -162,7 +162,7 @@ function Panes({ back, canBeCalm, taken }: PanesProps) {
           <div className="why-cell">
             <LazyBookmarkCaption />
             {hasRow ? null : <ScenarioMomentCaption back={back} />}
-            {narrow ? <LazyExplanationPane brief leads /> : <WhyHere asks={!layout.lecture} />}
+            {narrow ? <LazyExplanationPane brief leads /> : <Explanation asks={!layout.lecture} />}
             {narrow ? null : form === 'medium' ? (
               <Selected otherwise={tools}>
                 <LazySelectionStrip />
@@ -223,7 +223,7 @@ function Selected({ children, otherwise }: { readonly children?: ReactNode; read
 }
 
 /** The explanation of the last event, below the scenario's suggestion. */
-function WhyHere({ asks }: { readonly asks: boolean }) {
+function Explanation({ asks }: { readonly asks: boolean }) {
   return <LazyExplanationPane brief leads asks={asks} invites={useScenarioSuggestion()} />;
 }
 

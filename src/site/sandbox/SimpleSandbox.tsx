@@ -58,7 +58,7 @@ const PLANS = createLazyCache(async (): Promise<Readonly<Record<string, readonly
   return (await import('../../lessons/protocols')).SCENARIO_PLANS;
 });
 
-/** Scenarios to begin with, for a cluster that has none. Nothing moves when their names arrive together. */
+/** Links to starter scenarios. They render together with their names, to avoid a layout shift. */
 const Starts = lazyComponent(
   async () => StartLinks,
   () => null,

@@ -5,8 +5,8 @@ import { browserStorage } from '../../player/store/environment';
 
 const KEY = 'raftarium.places';
 
-/** How long a page may take to reach its former height, in milliseconds. */
-const PATIENCE = 3000;
+/** How long a page may take to reach its former height. */
+const RESTORE_TIMEOUT_MS = 3000;
 const SETTLED = 400;
 
 /** Saves the scroll position of each entry in the tab's history. */
@@ -99,7 +99,7 @@ function scrollWhenLong(place: number): () => void {
       reached = now;
     }
     reached = Math.min(reached, now);
-    if (now - reached > SETTLED || now - start > PATIENCE) end();
+    if (now - reached > SETTLED || now - start > RESTORE_TIMEOUT_MS) end();
     else setTimeout(go, 30);
   };
   for (const type of ['wheel', 'touchstart', 'pointerdown', 'keydown']) {

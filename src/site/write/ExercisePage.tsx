@@ -61,7 +61,9 @@ export function ExercisePage({ className, exercise, code }: ExercisePageProps) {
               {code !== null ? <p role="status">{sent === null ? texts.badCode : texts.fromLink}</p> : null}
             </>
           }
-          tools={<More exercise={exercise} source={source} texts={texts} onReset={() => change(exercise.start)} />}
+          tools={
+            <ExerciseMenu exercise={exercise} source={source} texts={texts} onReset={() => change(exercise.start)} />
+          }
           next={
             next === undefined ? null : (
               <a className="button button--primary" href={userFunctionAddress(next.id)}>
@@ -85,7 +87,7 @@ interface MoreProps {
 }
 
 /** Copy link, download and reset. */
-function More({ exercise: { id }, source, texts, onReset }: MoreProps) {
+function ExerciseMenu({ exercise: { id }, source, texts, onReset }: MoreProps) {
   const [isShared, setShared] = useState(false);
   const share = () => {
     const address = new URL(userFunctionAddress(id, source), window.location.href).href;

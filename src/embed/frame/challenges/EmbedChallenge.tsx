@@ -44,7 +44,7 @@ const Level = lazy(async () => ({ default: (await import('./EmbedLevel')).EmbedL
 export interface EmbedChallengeProps {
   readonly embed: EmbedModel;
   readonly challenge: OpenedChallenge | OpenedLevel;
-  /** Made by the challenge. */
+  /** The player that the challenge created. */
   readonly quiz: QuestionPlayer;
   /** Shown until the texts are loaded. */
   readonly still: ReactNode;
@@ -74,7 +74,7 @@ export function EmbedChallenge(props: EmbedChallengeProps) {
     return <Level embed={embed} level={challenge.level} player={props.quiz as LevelPlayer} />;
   }
   return words === null ? null : (
-    <Asking embed={embed} challenge={challenge} quiz={props.quiz as ChallengePlayer} words={words} />
+    <ChallengeLayout embed={embed} challenge={challenge} quiz={props.quiz as ChallengePlayer} words={words} />
   );
 }
 
@@ -86,7 +86,7 @@ interface AskingProps {
 }
 
 /** The pictures, the question or its result, and the part of the run seen so far. */
-function Asking({ embed, challenge, quiz, words }: AskingProps) {
+function ChallengeLayout({ embed, challenge, quiz, words }: AskingProps) {
   const { id, variant, situation } = challenge;
   const texts = useTexts();
   const contents = useTexts(CHALLENGE_LIST_TEXTS);

@@ -9,7 +9,8 @@ import { loadEmbedChunk, runEmbedModule } from './module-loader';
 declare const PRERENDERED: PrerenderedEmbeds | null;
 
 /** The parameters that allow a prerendered placeholder. Any other may change the first picture. */
-const SAME = 'scenario servers seed lang theme allow autoplay hotkeys load motion origin speed'.split(' ');
+const PRERENDER_SAFE_PARAMETERS =
+  'scenario servers seed lang theme allow autoplay hotkeys load motion origin speed'.split(' ');
 
 /** Wider frames have the caption beside the cluster; lower ones fold the views. */
 const FRAME = { width: 520, height: 480 };
@@ -17,7 +18,8 @@ const FRAME = { width: 520, height: 480 };
 /** The prerendered markup for these options; undefined if there is none. */
 function prerenderedFor(options: URLSearchParams, language: string): string | undefined {
   const isUsual = window.innerWidth < FRAME.width && window.innerHeight >= FRAME.height;
-  if (PRERENDERED === null || !isUsual || [...options.keys()].some((name) => !SAME.includes(name))) return undefined;
+  if (PRERENDERED === null || !isUsual || [...options.keys()].some((name) => !PRERENDER_SAFE_PARAMETERS.includes(name)))
+    return undefined;
   const scenario = options.get('scenario');
   const servers = scenario === null ? Number(options.get('servers') ?? 5) : PRERENDERED.scenarios[scenario];
   return options.get('theme') === 'projector' ? undefined : PRERENDERED.html[language][servers];

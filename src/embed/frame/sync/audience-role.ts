@@ -47,7 +47,7 @@ export function createAudienceSync(sync: WindowSync, now: () => number): Audienc
   };
 }
 
-/** Still playing, at another speed. `isOn` checks the speed. */
+/** Whether an update changes only the speed or time of a playing run. `isOn` checks that it is plausible. */
 function isPace(values: Readonly<Record<string, unknown>>, known: SyncedPlayhead | undefined): boolean {
   const { time, ...others } = values;
   return Object.keys(others).length === 0 && known?.playing === true && (time as SyncedPlayhead).playing;

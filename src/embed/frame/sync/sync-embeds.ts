@@ -25,10 +25,10 @@ import { createAudienceSync } from './audience-role';
 import { freezeAsPreview } from './still-preview';
 import { CONTENT_REGISTER_READER, syncEmbedContent } from './sync-content';
 
-/** An embed that has heard of no other for this long publishes its own state, in real milliseconds. */
-const ALONE = 350;
+/** An embed that hears of no other for this long publishes its own state. */
+const PUBLISH_DELAY_MS = 350;
 /** After this long alone it counts as the first, and later embeds follow it. */
-const SETTLED = 2000;
+const FIRST_PEER_DELAY_MS = 2000;
 
 /**
  * Joins the synced copies, or stands still, as the options say. Call it before handling messages of the host. Returns a
@@ -97,7 +97,7 @@ function keepWith(embed: EmbedModel, all: WindowSync, isEcho: boolean, inbox: Ho
     if (position !== undefined) place.follow(position);
   });
   const copies = createCopies(all, following);
-  // An audience continues what the lecturer started, but the lecturer decides where it ends.
+  // An audience embed keeps playing by itself, but only the lecturer's embed decides where to pause.
   const isLed = () =>
     audience?.hasStrayed() === false && [...all.peers().values()].some(({ role }) => role !== 'audience');
   embed.copies = {
@@ -113,10 +113,10 @@ function keepWith(embed: EmbedModel, all: WindowSync, isEcho: boolean, inbox: Ho
     setTimeout(() => {
       sync.offer(shown());
       messageFilter.open(!joined);
-    }, ALONE),
+    }, PUBLISH_DELAY_MS),
     setTimeout(() => {
       if (sync.peers().size === 0) sync.set(shown());
-    }, SETTLED),
+    }, FIRST_PEER_DELAY_MS),
   ];
   const stop = sync.subscribe((changed) => {
     // The embed's own content may still be loading. The shared state has to be applied after it.

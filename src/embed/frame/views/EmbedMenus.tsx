@@ -76,7 +76,7 @@ const fewOf = (protocol: string): readonly string[] =>
   Object.hasOwn(FEATURED_SCENARIOS, protocol) ? FEATURED_SCENARIOS[protocol as keyof typeof FEATURED_SCENARIOS] : [];
 
 /** Whether the author has chosen neither what to show nor what readers may do. */
-const isOpen = ({ scenario, story, run, allow }: EmbedOptions) =>
+const isUnrestricted = ({ scenario, story, run, allow }: EmbedOptions) =>
   scenario === null && story === null && run === null && allow.length === EMBED_DEFAULTS.allow.length;
 
 /** What the commands depend on, so that an open menu stays up to date. */
@@ -140,7 +140,7 @@ function Actions() {
       sceneOf('newCluster', words.newCluster, { protocol, servers: SERVER_COUNT_RANGE.usual }),
     ];
     const actions = [...(isCommandPermitted('crash', allow) ? [crashFirst()] : []), ...offered.map(itemOf)];
-    return isOpen(options) ? [...actions, { type: 'rule' }, ...scenes] : actions;
+    return isUnrestricted(options) ? [...actions, { type: 'rule' }, ...scenes] : actions;
   };
   return (
     <MenuButton className="button button--plain" label={words.act} items={items}>

@@ -48,7 +48,7 @@ export function EmbedPlayer() {
   const challenge = useEmbedState((state) => state.content.challenge);
   const quiz = useEmbedState((state) => state.quiz);
   const { controls } = useEmbedState((state) => state.options);
-  if (challenge === null) return <Played scale={scale} />;
+  if (challenge === null) return <RunView scale={scale} />;
   return (
     <ChallengeView controls={controls}>
       {(still) =>
@@ -65,7 +65,7 @@ export function EmbedPlayer() {
 }
 
 /** The cluster with its caption, the other views, and the controls. */
-function Played({ scale }: { readonly scale: number }) {
+function RunView({ scale }: { readonly scale: number }) {
   const { views, controls } = useEmbedState((state) => state.options);
   const servers = useStore((state) => state.session.run.config.servers);
   const fold = useViewArrangement(views, servers, scale, controls !== 'none');

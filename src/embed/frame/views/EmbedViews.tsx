@@ -10,7 +10,7 @@ import type { StackOrTabsProps } from './StackOrTabs';
 import { minViewHeight } from './view-layout';
 
 /** A placeholder for a view that is loading. The logs are empty at first. */
-const Room: LazyPlaceholder<{ readonly height: number }> = ({ height, children }) => (
+const ViewPlaceholder: LazyPlaceholder<{ readonly height: number }> = ({ height, children }) => (
   <div className="embed__logs" style={{ height }}>
     {children}
   </div>
@@ -18,7 +18,7 @@ const Room: LazyPlaceholder<{ readonly height: number }> = ({ height, children }
 
 const Logs = lazyComponent<{ readonly height: number; readonly whole?: boolean }>(
   async () => (await import('./EmbedLogs')).EmbedLogs,
-  Room,
+  ViewPlaceholder,
 );
 const Fold = lazyComponent<StackOrTabsProps>(
   async () => (await import('./StackOrTabs')).StackOrTabs,
@@ -26,7 +26,7 @@ const Fold = lazyComponent<StackOrTabsProps>(
 );
 const OtherView = lazyComponent<OptionalEmbedViewProps>(
   async () => (await import('./OptionalEmbedView')).OptionalEmbedView,
-  Room,
+  ViewPlaceholder,
 );
 
 interface ViewsProps {

@@ -44,7 +44,7 @@ function Spacetime() {
     <Timeline
       trace={trace}
       source={store.frames}
-      // A short demonstration fills the diagram.
+      // Limits the rate, which sets the visible time span, so that a short run fills the diagram.
       rate={Math.min(rate, rateForWindowSpan(end))}
       onSeek={(time) => store.seek(time)}
       height={DIAGRAM}

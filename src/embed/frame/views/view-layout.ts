@@ -23,9 +23,9 @@ export const CAPTION_HEIGHT = 84;
 /** Narrower frames stack everything. */
 export const NARROW_EMBED_WIDTH = 520;
 /** What the cluster, four lines of text and the controls need at least, in pixels. */
-const ABOVE = 265;
+const MIN_MAIN_HEIGHT = 265;
 /** The least height of a view below them, and of the choice between several. */
-const BELOW = 135;
+const MIN_VIEW_HEIGHT = 135;
 const CHOICE = 33;
 
 /** The height of all views below one another, with the cluster at its least and at its preferred height. */
@@ -42,11 +42,11 @@ export function stackedViewsHeight(views: readonly EmbedView[], servers: number,
 
 /** The least height of the views that share a narrow frame with the cluster, in pixels. */
 const belowOf = (views: readonly EmbedView[], servers: number): number =>
-  (views.includes('log') ? minMobileLogHeight(servers) + 5 : BELOW) + (views.length > 2 ? CHOICE : 0);
+  (views.includes('log') ? minMobileLogHeight(servers) + 5 : MIN_VIEW_HEIGHT) + (views.length > 2 ? CHOICE : 0);
 
 /** Whether the frame is too low for the cluster and another view. */
 export const isTooLowToStack = (views: readonly EmbedView[], servers: number, width: number, height: number): boolean =>
-  width < NARROW_EMBED_WIDTH && height < ABOVE + belowOf(views, servers) && views.includes('cluster');
+  width < NARROW_EMBED_WIDTH && height < MIN_MAIN_HEIGHT + belowOf(views, servers) && views.includes('cluster');
 
 const onResize = (listener: () => void) => {
   window.addEventListener('resize', listener);
@@ -60,7 +60,7 @@ interface Folded {
   readonly narrow: boolean;
   /** The least height of the views below the cluster, in pixels. */
   readonly below: number;
-  /** They do not fit below it either: the cluster and the views take turns. */
+  /** They do not fit below it either, so tabs switch between the cluster and the views. */
   readonly turned: boolean;
 }
 

@@ -16,13 +16,13 @@ import { ProtocolTextsProvider } from '../../texts/ProtocolTextsProvider';
 
 export interface ProtocolComparisonProps {
   readonly runs: readonly SideBySideRun[];
-  /** What there is to say about each, by its protocol. */
+  /** A caption for each protocol, by its id. */
   readonly each: Readonly<Record<string, string>>;
   /** The instant to show; by default the play head's. */
   readonly at?: Microseconds;
-  /** In one row. */
+  /** Puts all runs in one row. */
   readonly abreast?: boolean;
-  /** Opens one of them; undefined: they are only looked at. */
+  /** Opens a run in the sandbox. Without it, the names are plain text. */
   readonly onOpen?: (run: SideBySideRun) => void;
 }
 
@@ -36,9 +36,9 @@ export function ProtocolComparison({ runs, each, at, abreast = false, onOpen }: 
         const name = words.names[protocol as keyof typeof words.names];
         return (
           <ProtocolTextsProvider key={protocol} protocol={protocol}>
-            <One run={run} at={at} words={words} name={name} said={each[protocol] ?? ''}>
+            <ComparedRun run={run} at={at} words={words} name={name} said={each[protocol] ?? ''}>
               <ComparedRunName run={run} onOpen={onOpen} />
-            </One>
+            </ComparedRun>
           </ProtocolTextsProvider>
         );
       })}
@@ -48,7 +48,7 @@ export function ProtocolComparison({ runs, each, at, abreast = false, onOpen }: 
 
 type RunNameProps = Pick<ProtocolComparisonProps, 'onOpen'> & { readonly run: SideBySideRun };
 
-/** The protocol of a run; it opens the run, if it can be opened. */
+/** The name of a run's protocol; a button if `onOpen` is given. */
 export function ComparedRunName({ run, onOpen }: RunNameProps) {
   const { names, openRun } = useTexts(PROTOCOL_TEXTS);
   const name = names[protocolIdOf(run.run) as keyof typeof names];
@@ -65,11 +65,11 @@ interface OneProps extends Pick<ProtocolComparisonProps, 'at'> {
   readonly words: ProtocolTexts;
   readonly name: string;
   readonly said: string;
-  /** Its heading. */
+  /** The heading of the run. */
   readonly children: ReactNode;
 }
 
-function One({ run: { run, shift }, at, words, name, said, children }: OneProps) {
+function ComparedRun({ run: { run, shift }, at, words, name, said, children }: OneProps) {
   const store = useAppStore();
   const texts = useTexts();
   const playing = useStore((state) => state.playback.playing);

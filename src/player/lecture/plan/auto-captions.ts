@@ -34,7 +34,7 @@ export async function loadAutoCaptioner(run: AnyRun, language: Language): Promis
     if (found === null) return '';
     const { question, why } = teller.explain(trace, found);
     if (isNarratedInRounds(trace.kit)) return why;
-    // The answers are written to follow their questions.
+    // An answer makes sense only after its question, so both are used.
     return words.happened(question, why);
   };
 }
@@ -93,8 +93,8 @@ export async function loadWithProtocolWording<Words>(
 
 export interface LectureScenarioMoments {
   readonly title: string;
-  /** The instant that it is about, if there are words for it. */
+  /** The moment that the scenario is about, if it has a caption. */
   readonly about: readonly NamedInstant[];
-  /** Where something happens for the first time. */
+  /** The first occurrence of each kind of event. */
   readonly firsts: readonly NamedInstant[];
 }

@@ -33,17 +33,17 @@ export interface LectureCue {
   readonly lines?: readonly string[];
   /** What the class can vote on. */
   readonly poll?: Poll;
-  /** Beside each server, while the cluster stands still at this cue. */
+  /** A note for each server, shown while paused at this cue. */
   readonly beside?: readonly (string | null)[];
   /** The cue asks what will happen, so the picture must not give it away. */
   readonly asks?: true;
-  /** It belongs to the step of the cue before, as an answer to its question. */
+  /** The cue shares a lecture step with the previous one, as an answer does with its question. */
   readonly continues?: true;
   /** The cues of released links that now mean this one. */
   readonly replaces?: readonly CueAddress[];
   /** The planned time. */
   readonly minutes?: number;
-  /** Several protocols at once, in place of the one run. */
+  /** Runs of several protocols, shown side by side instead of `run`. */
   readonly together?: Together;
 }
 
@@ -51,9 +51,9 @@ type CueAddress = Pick<LectureAddress, 'cue' | 'time'>;
 
 interface Together {
   readonly runs: readonly SideBySideRun[];
-  /** What to say about each, by its protocol. */
+  /** A caption for each protocol, by its id. */
   readonly each: Readonly<Record<string, string>>;
-  /** Shows what became of all requests instead. */
+  /** If set, a table of the requests' outcomes replaces the runs. */
   readonly verdicts: ComparisonResultsProps | null;
 }
 
@@ -68,7 +68,7 @@ export const withoutSolutions = (cues: readonly LectureCue[]): readonly LectureC
 /** Whether its picture is too wide to have words beside it. */
 export const isWideCue = ({ figure, together }: LectureCue): boolean => figure !== null || together !== undefined;
 
-/** The notes of a step without what the step before says, too: on paper, those of a section stand once. */
+/** A cue's notes without the lines of the previous cue, so that a handout prints them once. */
 export function withoutRepeatedNotes({ notes, source }: LectureCue, before: LectureCue | undefined): string {
   const known = before?.notes.split('\n') ?? [];
   const lines = notes.split('\n').filter((line) => line === source || !known.includes(line));

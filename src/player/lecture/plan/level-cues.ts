@@ -35,7 +35,7 @@ export async function cuesOfLevel(level: Level, id: string, texts: Texts): Promi
         ...base,
         id: `${name}-answer`,
         time: (all[i + 1]?.at ?? until + 1) - 1,
-        // The decisions of others could give the next answer away.
+        // Shows only the reader's server's decision: another's could give the next answer away.
         point: () => ({ type: 'server', id: USER_SERVER_ID }),
         caption: rule,
         lines: [answer],

@@ -1,4 +1,4 @@
-/** What a lecture on a prepared scenario must not pass over. */
+/** The moments that a lecture on a scenario always stops at. */
 
 import { encodeAnyRun } from '../../../engine/protocols/run-link';
 import type { AnyRun, AnyTransition, Microseconds } from '../../../engine/sim';
@@ -29,7 +29,7 @@ export async function loadScenarioMoments(
   const words: ById<{ readonly sees: string }> = await loadWithProtocolWording(SCENARIO_MOMENT_TEXTS, run, language);
   const teller = await loadNarrator(trace, language);
   const sees = words[id]?.sees;
-  // Steps that are told one by one have few key moments.
+  // Protocols narrated in rounds have few key moments, so their first events of each kind are added.
   const isTold = ({ at, server, seq }: AnyTransition) =>
     server === null || teller.headline(trace, at, server)?.seq === seq;
   const firsts = isNarratedInRounds(trace.kit) ? firstOfTheirKind(transitionsBetween(trace, 0, to).filter(isTold)) : [];
@@ -40,7 +40,7 @@ export async function loadScenarioMoments(
   };
 }
 
-/** The same for the same run, in whatever order its fields are. */
+/** A canonical key for the run up to a time, independent of the order of its fields. */
 const linkUpTo = (run: AnyRun, time: Microseconds): string =>
   encodeAnyRun({ ...run, actions: run.actions.filter(({ at }) => at <= time) });
 

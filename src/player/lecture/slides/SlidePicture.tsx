@@ -9,7 +9,7 @@ import { isLongCaption } from './reveal-deck';
 /** Pixels of a picture for each pixel of the layout, which is 640 × 360. */
 export const SLIDE_PIXEL_RATIO = 3;
 
-/** Of the cluster, before it is fitted into its place: no letter on a slide is smaller than 24 pixels. */
+/** The width at which a picture is drawn before scaling, so that no text on a slide is below 24 pixels. */
 const WIDTH = { cluster: 500, logs: 370 };
 
 interface SlidePictureProps {
@@ -27,9 +27,9 @@ export function SlidePicture({ ref, cue, still, onDrawn }: SlidePictureProps) {
   return (
     <div ref={ref} className={`slide-picture${isWideCue(cue) ? ' slide-picture--figure' : ''}`}>
       <Suspense fallback={null}>
-        <Fitted>
+        <ScaledToFit>
           <CuePicture cue={cue} still={still} width={content.stage === undefined ? WIDTH.cluster : WIDTH.logs} />
-        </Fitted>
+        </ScaledToFit>
         <div className="slide-picture__words">
           <p className={isLongCaption(said) ? 'is-long' : undefined}>{said}</p>
           {lines.length === 0 ? null : (
@@ -47,8 +47,8 @@ export function SlidePicture({ ref, cue, still, onDrawn }: SlidePictureProps) {
   );
 }
 
-/** Pictures have the size that they have on paper. */
-function Fitted({ children }: { readonly children: ReactNode }) {
+/** Scales a picture, which is drawn at its handout size, to its box. */
+function ScaledToFit({ children }: { readonly children: ReactNode }) {
   const box = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const inner = box.current?.firstElementChild;
@@ -64,11 +64,11 @@ function Fitted({ children }: { readonly children: ReactNode }) {
   );
 }
 
-/** Tells when everything before it is drawn. */
+/** Calls `onDrawn` once its siblings have rendered. */
 export function RenderedSignal({ onDrawn }: { readonly onDrawn: () => void }) {
   useLayoutEffect(() => {
     let isHere = true;
-    // Preact runs this even if something beside it still loads, and only then takes it away until that is there.
+    // Preact runs effects even while a sibling is suspended, and then unmounts. The microtask waits for that.
     queueMicrotask(() => {
       if (isHere) onDrawn();
     });

@@ -37,7 +37,7 @@ function slideOf(cue: LectureCue, place: number, language: Language, isLive: boo
   const { caption, name, lines = [], notes, source, beside } = cue;
   const said = caption || name;
   const isWhole = isWideCue(cue);
-  // Only the picture has what a question says beside the servers.
+  // Notes beside the servers exist only in the still picture, so such slides get no live embed.
   const canRun = !isWhole && beside === undefined;
   const live = isLive && canRun ? ` data-live="${escapeHtml(liveAddress(cue, language))}"` : '';
   return [
@@ -55,7 +55,7 @@ function slideOf(cue: LectureCue, place: number, language: Language, isLive: boo
     .join('\n');
 }
 
-/** At twice its size, no letter is smaller than 24 pixels. */
+/** The embed address for a slide. It is scaled by two, so that no text is below 24 pixels. */
 function liveAddress({ run, group, time, content }: LectureCue, language: Language): string {
   const address = embedAddress({
     run: encodeAnyRun(runOfGroup(run, group)),

@@ -6,17 +6,17 @@ import type { LectureCue } from '../plan/lecture-plan';
 
 export interface VideoShot {
   readonly cue: LectureCue;
-  /** For how many frames it stands. */
+  /** The number of video frames for which it is shown. */
   readonly frames: number;
 }
 
-/** How long one reads, in real milliseconds; a CJK character takes as long as half a word. */
-const READ = { least: 2500, letter: 55, character: 180 } as const;
+/** Reading time in real milliseconds: a base, plus a time for each letter and each CJK character. */
+const READING_MS = { least: 2500, letter: 55, character: 180 } as const;
 
 function readingTime({ caption, name, lines = [] }: LectureCue): number {
   const text = [caption || name, ...lines].join(' ');
   const characters = [...text].filter((letter) => letter > '\u2e7f').length;
-  return READ.least + characters * READ.character + (text.length - characters) * READ.letter;
+  return READING_MS.least + characters * READING_MS.character + (text.length - characters) * READING_MS.letter;
 }
 
 export function videoShotsOf(cues: readonly LectureCue[]): readonly VideoShot[] {
@@ -37,7 +37,7 @@ function wayTo(next: LectureCue, cue: LectureCue): readonly VideoShot[] {
   const shots: VideoShot[] = [];
   while (time < next.time) {
     const said = tempo.isDue() ? next : cue;
-    // What stands beside the servers is true of the step alone.
+    // The notes beside the servers apply only at the cue, not on the way to the next.
     shots.push({ cue: { ...said, time, beside: undefined }, frames: 1 });
     time = Math.min(next.time, time + tempo.advance(VIDEO_FRAME_MS));
   }

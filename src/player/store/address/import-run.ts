@@ -65,11 +65,11 @@ function find(core: StoreCore, text: string): ImportedRun | ImportError {
   return { run: found.value.run, time: found.value.time, scenario: null };
 }
 
-/** A run in which nobody did anything is still to be watched from its start, but the timeline shows that something follows. */
+/** Seeks to the outcome of the last action. A run without actions is simulated ahead, and opens at its start. */
 function seekLastOutcome(core: StoreCore, { actions }: AnyRun): void {
   const last = actions.at(-1)?.at ?? 0;
   seek(core, last);
-  // It is so late that its past is still being simulated.
+  // A distant seek continues over the next frames.
   if (core.playhead.goal !== null) return;
   seek(core, lastActionOutcomeTime(core.playhead.trace));
   if (actions.length === 0) seek(core, 0);

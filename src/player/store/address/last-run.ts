@@ -10,7 +10,7 @@ export function rememberLastRun(url: string): void {
   const hash = /#.*/.exec(url)?.[0] ?? '';
   const page = parseRoute(hash)?.page;
   if (page === undefined || !WITH_CLUSTER.includes(page)) return;
-  // A recording has no link.
+  // An address without a run, such as that of a recording, is not remembered.
   last = /[#&](run|scenario|seed|protocol|story|challenge|server|write)=/.test(hash) ? hash : null;
 }
 

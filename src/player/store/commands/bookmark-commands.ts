@@ -24,7 +24,7 @@ function next({ store }: CommandContext, all: readonly Bookmark[]): void {
   const times = all.map(({ at }) => at).sort((a, b) => a - b);
   const { moment } = store.getState().playback;
   const time = store.time();
-  // On the way to a bookmark, it counts as reached.
+  // While playback approaches a bookmark, it already counts as the current one.
   const here = moment !== null && time >= moment.from && time < moment.at ? moment.at : time;
   store.arrive(times.find((at) => at > here) ?? times[0] ?? here);
 }

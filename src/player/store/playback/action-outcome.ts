@@ -14,11 +14,11 @@ import type { Trace } from '../../../engine/trace/trace';
 const NEVER = Number.POSITIVE_INFINITY;
 
 /** How many timeouts to wait for an outcome before giving up. */
-const TRIES = 4;
+const MAX_TIMEOUTS = 4;
 
 /** The deadline for the outcome of an action at an instant. */
 export const outcomeDeadline = (trace: Trace, time: Microseconds): Microseconds =>
-  time + TRIES * clusterAt(trace, time).timing.electionMax;
+  time + MAX_TIMEOUTS * clusterAt(trace, time).timing.electionMax;
 
 /**
  * When the action at an instant has shown what it does: a client has the answer that it was waiting for, or it or
@@ -29,7 +29,7 @@ export function actionOutcomeTime(trace: Trace, time: Microseconds): Microsecond
   const asked = transitionAt(trace, time)?.events.find((event) => event.type === 'invoke');
   const cluster = clusterAt(trace, time);
   const { clients } = cluster;
-  const servers: Standing[] = cluster.hosts.map((host) => trace.kit.viewOf(host, cluster, time));
+  const servers: FollowerState[] = cluster.hosts.map((host) => trace.kit.viewOf(host, cluster, time));
   const open = asked
     ? [asked]
     : clients.flatMap(({ id, pending }) => pending.map(({ serial }) => ({ client: id, serial })));
@@ -45,7 +45,7 @@ export function actionOutcomeTime(trace: Trace, time: Microseconds): Microsecond
   let known = NEVER;
   let fallen: number | null = null;
   let elected: ServerId | null = null;
-  /** Who began to ask the others because of a request. */
+  /** The servers that the request made contact the others. */
   const askers = new Set<ServerId | null>();
   const isOutcome = (step: AnyTransition): boolean => {
     const { at, kind, flight, rules, server, before, after } = step;
@@ -60,25 +60,25 @@ export function actionOutcomeTime(trace: Trace, time: Microseconds): Microsecond
     const isOpen = news !== null && open.some(({ client, serial }) => client === step.client && serial === news.serial);
     if (isOpen && news.status !== 'again') return true;
     if (isOpen) again = Math.min(again, at);
-    // Somebody leads, but not for this client.
+    // A leader exists, but this client's request is still open.
     if (isOpen && led < NEVER) waits = Math.min(waits, at);
-    // Whoever was asking already asks again sooner. Without a rule there is nothing to say about it.
+    // A timeout of a server that was already waiting for replies is a retry. Only retries with a rule have a sentence.
     const isAgain = asks(before) && kind.endsWith('Timeout') && rules.length > 0 && at > time + electionMin;
     if (asked) {
       if (flight?.packet.type === 'ClientRequest') {
         if (after?.status === 'up') tried = null;
         else tried?.add(flight.packet.to);
       }
-      // The protocol has not had its chance yet.
+      // The request was lost before any running server got it, so wait for the client's retry.
       if (tried !== null && kind === 'lose' && flight?.packet.type === 'ClientRequest')
         until = Math.max(until, at + trace.run.config.clients.timeout);
-      if (isOpen && tried?.has(news.to) === false) until = at + TRIES * electionMax;
+      if (isOpen && tried?.has(news.to) === false) until = at + MAX_TIMEOUTS * electionMax;
       if (flight?.packet.type === 'ClientRequest' && !asks(before) && asks(after)) askers.add(server);
       else if (isAgain && askers.has(server)) inVain = Math.min(inVain, at);
       return false;
     }
     if (isLeaderChange(step)) elected = server;
-    // Whoever gives way to another leader still has to take over its log.
+    // A leader that steps down has not caught up until its commit index changes.
     if (isStepDown(step) && !asks(after)) fallen = server;
     const hasCaughtUp = server !== null && server === fallen && commitChange(step) !== null;
     if (hasCaughtUp || (elected !== null && isFollowed(servers, elected))) led = Math.min(led, at);
@@ -93,14 +93,14 @@ export function actionOutcomeTime(trace: Trace, time: Microseconds): Microsecond
   return [waits, led, down, inVain, known, again].find((at) => at < NEVER) ?? NEVER;
 }
 
-/** What it takes to see whom a server follows. */
-type Standing = Pick<ProtocolServerView, 'role' | 'term' | 'majority'>;
+/** The fields that tell which leader a server follows. */
+type FollowerState = Pick<ProtocolServerView, 'role' | 'term' | 'majority'>;
 
-/** Whether a majority has stopped asking, and counts as its leader does, whose number tells that it serves. */
-function isFollowed(servers: readonly Standing[], leader: ServerId): boolean {
+/** Whether a majority is in the leader's term and no longer campaigns. Term 0 means that it does not serve yet. */
+function isFollowed(servers: readonly FollowerState[], leader: ServerId): boolean {
   const { term, majority } = servers[leader - 1];
   return term > 0 && servers.filter((server) => server.term === term && !asks(server)).length >= majority;
 }
 
-const asks = (server: Pick<Standing, 'role'> | null): boolean =>
+const asks = (server: Pick<FollowerState, 'role'> | null): boolean =>
   server?.role === 'candidate' || server?.role === 'precandidate';

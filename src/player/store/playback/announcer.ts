@@ -14,7 +14,7 @@ import { useAppStore } from '../store-hooks';
 export const ANNOUNCE_INTERVAL = 1500;
 
 /** A longer step in virtual time between two checks is a jump, after which nothing "just happened". */
-const JUMP: Microseconds = 5_000_000;
+const MIN_JUMP: Microseconds = 5_000_000;
 
 interface Announcer {
   /** An announcement is waiting for the interval to pass. */
@@ -45,7 +45,7 @@ export function createAnnouncer(): Announcer {
   return {
     isWaiting: () => !isAnnouncementEmpty(pending),
     look(time, run, playing, transitions, now) {
-      const isOn = seen?.run.config === run.config && time >= seen.time && time - seen.time <= JUMP;
+      const isOn = seen?.run.config === run.config && time >= seen.time && time - seen.time <= MIN_JUMP;
       if (seen === null || !isOn) pending = EMPTY_ANNOUNCEMENT;
       else if (!playing && !seen.playing) {
         // Only what is pending.

@@ -44,9 +44,9 @@ export interface FramePublisher {
   isSlow(): boolean;
   /** Like `subscribeFrame` with the time only, which is cheaper. */
   subscribeTime(listener: TimeListener): () => void;
-  /** When something happened, and a few times a second in between: for running numbers. */
+  /** Called after events, and a few times a second in between, for counters such as the clock. */
   subscribeTick(listener: TimeListener): () => void;
-  /** The ticks before which something happened: at once, but not too often during playback. */
+  /** Called only on ticks that follow an event. Throttled during playback. */
   subscribeTransition(listener: FrameListener): () => void;
   /**
    * Notifies those who draw what moves. Builds a frame only if somebody needs it.
@@ -96,7 +96,7 @@ export function createFramePublisher(playhead: Playhead): FramePublisher {
   const published = { time: start, frame: start, tick: start, settled: start };
   let interval = READING_INTERVAL;
   let unpainted = 0;
-  /** How many ticks in a row were very late. One alone may be any hiccup. */
+  /** The number of consecutive very late ticks. A single one does not mean a slow device. */
   let late = 0;
 
   const isDue = ({ trace, at, time }: Published, now: Published, playing: boolean) => {

@@ -22,7 +22,7 @@ import { advancePlayhead, placePlayhead, simulateTowardsSeekTarget } from './pla
 const INTO_MOMENT = 1 / 80;
 const LEAD: Microseconds = 15 * MILLISECOND;
 /** The caption comes first; the motion follows after this many real milliseconds. */
-const READING = 300;
+const CAPTION_LEAD_MS = 300;
 
 /** One animation frame: advances time, then draws, then syncs state and address, which may lag behind. */
 export function onAnimationFrame(core: StoreCore, elapsed: number): void {
@@ -30,7 +30,7 @@ export function onAnimationFrame(core: StoreCore, elapsed: number): void {
   const { playing, rate } = state.getState().playback;
   if (playhead.goal !== null) {
     simulateTowardsSeekTarget(playhead, environment.now);
-    // What is not known yet comes with a new version of the run.
+    // The seek waits here while user code has not been simulated that far; the worker's reply resumes it.
     if (playhead.goal === null) afterSeek(core);
     else if (playhead.trace.horizon < playhead.trace.source.known) core.clock.request();
   } else if (playing && core.still > 0) {
@@ -129,7 +129,7 @@ export function seek(core: StoreCore, time: Microseconds): void {
 /** Says which instant the run is about: playback slows down before it, and stops there. */
 export function expectScenarioMoment(core: StoreCore, at: Microseconds, start?: Microseconds): Microseconds {
   const from = start ?? Math.max(0, at - LEAD);
-  // What the run does next would answer for the reader.
+  // The scenario's next action would do the reader's task, so the task ends there.
   const next = core.playhead.trace.run.actions.find((action) => action.at > at);
   const until = next?.at ?? Number.POSITIVE_INFINITY;
   patchState(core, 'playback', { moment: { from, at, until, followed: false, isAsked: true } });
@@ -155,7 +155,7 @@ export function playUntil(core: StoreCore, at: Microseconds, start?: Microsecond
     return;
   }
   seek(core, from);
-  core.still = READING;
+  core.still = CAPTION_LEAD_MS;
   play(core);
 }
 

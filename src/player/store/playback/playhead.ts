@@ -12,7 +12,7 @@ export const MAX_PLAYHEAD_TIME: Microseconds = RUN_LIMITS.time;
 /** Virtual time to simulate before checking the real time again. */
 const SLICE: Microseconds = 250_000;
 /** The budget per frame for simulating towards a distant goal, in real milliseconds. */
-const BUDGET = 12;
+const FRAME_BUDGET_MS = 12;
 
 export interface Playhead {
   trace: Trace;
@@ -56,7 +56,7 @@ export function placePlayhead(playhead: Playhead, time: Microseconds): void {
 export function simulateTowardsSeekTarget(playhead: Playhead, now: () => number): void {
   const { goal, trace } = playhead;
   if (goal === null) return;
-  const until = now() + BUDGET;
+  const until = now() + FRAME_BUDGET_MS;
   do extendTrace(trace, Math.min(goal, trace.horizon + SLICE));
   while (trace.horizon < Math.min(goal, trace.source.known) && now() < until);
   playhead.time = Math.min(goal, trace.horizon);

@@ -42,7 +42,7 @@ export function BookmarksPanel() {
       if (!isMoved.current) field.current?.focus();
       isMoved.current = false;
     };
-    // What has been typed while this panel loaded is for the field. Otherwise the sheet takes the focus first.
+    // Focus at once if the sheet has it, so that buffered keys reach the field; otherwise after the sheet takes it.
     if (document.activeElement?.closest('.sheet')) return take();
     const timer = setTimeout(take);
     return () => clearTimeout(timer);

@@ -106,7 +106,7 @@ function BranchItem({ branch, parts, onClose }: BranchItemProps) {
 /** The title is limited in length. */
 const TITLE_MAX = 60;
 
-/** Rename is followed by typing. */
+/** Focuses the field when renaming starts. */
 const takeFocus = (field: HTMLElement | null) => field?.focus();
 
 function Renaming({ branch, onDone }: { readonly branch: Branch; readonly onDone: () => void }) {

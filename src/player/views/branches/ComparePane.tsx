@@ -46,7 +46,7 @@ function Both({ compared }: { readonly compared: ComparedBranch }) {
   const both = { differences, together };
   const [first, second] = useBranchOrder()(
     <Half {...both} trace={trace} source={here} frame={a} name={nameOf(current)}>
-      <OnStage />
+      <ActiveBranchControls />
     </Half>,
     <Half {...both} trace={compared.trace} source={compared.source} frame={b} name={nameOf(compared.branch)}>
       <Button onClick={goOver}>{texts.swap}</Button>
@@ -62,7 +62,7 @@ function Both({ compared }: { readonly compared: ComparedBranch }) {
 }
 
 /** Marks the active branch and shows the commands for the selection. Phones have those in the bottom toolbar. */
-function OnStage() {
+function ActiveBranchControls() {
   const { onStage } = useTexts(TIME_TOOL_TEXTS).beside;
   const { form } = usePageLayout();
   const isSelected = useStore((state) => state.view.selection !== null);

@@ -48,14 +48,14 @@ export function useBranchOrder(): <T>(here: T, there: T) => readonly [T, T] {
 }
 
 /** The compared range grows in steps of this length, so that new events need no new search. */
-const STRETCH: Microseconds = 2 * SECOND;
+const COMPARE_STEP: Microseconds = 2 * SECOND;
 
 /** Where the branches diverge, or how far they are known to be equal. */
 export function useDivergence(trace: Trace, { trace: other, branch }: ComparedBranch): DivergenceSearchProgress {
   const known = useStore(({ playback, session }) => Math.max(playback.time, session.trace.horizon));
   const acted = Math.max(lastAction(trace.run), lastAction(other.run));
-  const wanted = Math.max(known, branch.seen, acted) + STRETCH / 2;
-  const until = Math.ceil(wanted / STRETCH) * STRETCH;
+  const wanted = Math.max(known, branch.seen, acted) + COMPARE_STEP / 2;
+  const until = Math.ceil(wanted / COMPARE_STEP) * COMPARE_STEP;
   const search = useMemo(() => searchForDivergence(trace, other), [trace, other]);
   useMemo(() => search.want(until), [search, until]);
   return useSyncExternalStore(search.subscribe, search.snapshot);

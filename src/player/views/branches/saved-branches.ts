@@ -9,8 +9,8 @@ import { browserStorage } from '../../store/environment';
 
 const KEY = 'raftarium.branches';
 const VERSION = 1;
-/** The limit of the store. */
-const MOST = 50;
+/** The same limit as in the store. */
+const MAX_BRANCHES = 50;
 /** The longest name and title, in characters. */
 const NAME = /^[A-Z]{1,4}$/;
 const TITLE = 60;
@@ -69,7 +69,7 @@ export function parseBranches(text: string | null, run: string): SavedBranches |
     return null;
   }
   if (!isRecord(saved) || saved.version !== VERSION || saved.run !== run || !Array.isArray(saved.branches)) return null;
-  const branches = saved.branches.slice(0, MOST).flatMap((branch) => readBranch(branch) ?? []);
+  const branches = saved.branches.slice(0, MAX_BRANCHES).flatMap((branch) => readBranch(branch) ?? []);
   return { branches, current: readName(saved.current) };
 }
 

@@ -63,7 +63,7 @@ function LoadChooser() {
   );
 }
 
-/** In this order, so that the first ones look chosen at random. */
+/** Shuffled, so that example values look random. */
 const DIGITS = [...'8359271460'];
 
 /** What an empty field sends: a value, or a word where others have sent words, that this run has not seen yet. */

@@ -11,7 +11,7 @@ export function shownOperations(trace: Trace, frame: Frame, count: number): Oper
   const own = userOperations(trace, frame, count);
   const keys = own.map(({ key }) => key);
   const others = latestOperations(frame, count).filter(({ key }) => !keys.includes(key));
-  // One row shows that the clients go on.
+  // One row is reserved for automatic operations, to show that clients keep sending.
   const kept = own.slice(-Math.max(1, count - Math.min(1, others.length)));
   return [...kept, ...others.slice(others.length - Math.max(0, count - kept.length))];
 }
@@ -78,7 +78,7 @@ function withFate(
   });
   const committed = holders.find(({ isCommitted }) => isCommitted);
   if (committed !== undefined) return { ...row, outcome: 'unheard', index: committed.index };
-  // A snapshot may have it.
+  // The entry may still be in a log or a snapshot, so its fate is open.
   if (holders.length > 0 || servers.some(({ base }) => base > 0)) return row;
   const isOwn = (log: Entry | undefined) =>
     log?.command.type === 'client' && log.command.client === client && log.command.serial === serial;

@@ -16,7 +16,7 @@ interface EventListProps {
 /** The row height in pixels; must match the style sheet. */
 const ROW = 28;
 /** Extra rows rendered above and below the visible part. */
-const SPARE = 4;
+const OVERSCAN_ROWS = 4;
 const PAGE = 10;
 
 /**
@@ -41,8 +41,8 @@ export function EventList({ driver, state }: EventListProps) {
     if (y < list.scrollTop) list.scrollTop = y;
     else if (y + ROW > list.scrollTop + list.clientHeight) list.scrollTop = y + ROW - list.clientHeight;
   }, [followed]);
-  const first = Math.max(0, Math.floor(top / ROW) - SPARE);
-  const count = Math.ceil((size?.height ?? 200) / ROW) + 2 * SPARE;
+  const first = Math.max(0, Math.floor(top / ROW) - OVERSCAN_ROWS);
+  const count = Math.ceil((size?.height ?? 200) / ROW) + 2 * OVERSCAN_ROWS;
   const choose = (i: number) => {
     const row = rows[Math.max(0, Math.min(rows.length - 1, i))];
     if (row !== undefined) driver.choose(row);

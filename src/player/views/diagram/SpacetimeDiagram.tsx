@@ -131,7 +131,7 @@ function Picture({ driver, state }: PictureProps) {
 // Pointer, wheel and pinch: dragging pans, the strip below seeks, a click seeks and selects.
 
 /** A pointer that moves less than this many pixels clicks. */
-const STILL = 4;
+const CLICK_TOLERANCE_PX = 4;
 
 type OnHover = (point: Point | null, message: number) => void;
 
@@ -172,7 +172,7 @@ function listen(element: HTMLElement, driver: DiagramDriver, onHover: OnHover): 
       if (finger === undefined) return;
       const before = finger.at;
       finger.at = at;
-      finger.moved ||= Math.hypot(at.x - finger.start.x, at.y - finger.start.y) >= STILL;
+      finger.moved ||= Math.hypot(at.x - finger.start.x, at.y - finger.start.y) >= CLICK_TOLERANCE_PX;
       const other = [...fingers].find(([one]) => one !== id)?.[1];
       if (other !== undefined) {
         other.moved = true;

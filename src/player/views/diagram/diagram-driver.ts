@@ -37,12 +37,12 @@ import {
 } from './selection';
 
 /** How long the view must rest before the components around it update, in real milliseconds. */
-const REST = 90;
+const SETTLE_MS = 90;
 const PLAYING_REST = 300;
 /** The shortest gap between two repaints during playback, in real milliseconds. */
-const REPAINT = 36;
-/** The play head moves to the second position within the plot before the view scrolls, and returns to the first. */
-const FAR = 0.9;
+const REPAINT_INTERVAL_MS = 36;
+/** When the play head passes this fraction of the plot, the view scrolls so that it is at `NEAR`. */
+const SCROLL_AT = 0.9;
 const NEAR = 0.35;
 
 export class DiagramDriver {
@@ -221,7 +221,7 @@ export class DiagramDriver {
     this.coneCount = -1;
     this.paint();
     this.settle();
-    // A panel lies over the details of the event.
+    // An open panel would cover the event's details.
     if (chosen !== null) this.store.showPanel(null);
   }
 
@@ -308,7 +308,7 @@ export class DiagramDriver {
     const wasInside = scene === null || (this.time >= scene.axis.from && this.time <= scene.axis.to);
     this.time = time;
     if (isJump || !this.store.getState().playback.playing) this.reveal();
-    else if (wasInside && scene !== null && this.part() > FAR) this.moveTo(NEAR);
+    else if (wasInside && scene !== null && this.part() > SCROLL_AT) this.moveTo(NEAR);
     if (this.isLate()) this.catchUp();
     this.placeHead();
   }
@@ -317,7 +317,9 @@ export class DiagramDriver {
   private isLate(): boolean {
     if (this.scene === null) return false;
     const { axis, known } = this.scene;
-    return timeToX(axis, this.time) - timeToX(axis, known) >= 4 && performance.now() - this.paintedAt >= REPAINT;
+    return (
+      timeToX(axis, this.time) - timeToX(axis, known) >= 4 && performance.now() - this.paintedAt >= REPAINT_INTERVAL_MS
+    );
   }
 
   /** The position of the play head in the plot: 0 to 1 while visible. */
@@ -411,7 +413,7 @@ export class DiagramDriver {
         this.rest = undefined;
         this.settle();
       },
-      playing ? PLAYING_REST : REST,
+      playing ? PLAYING_REST : SETTLE_MS,
     );
   }
 

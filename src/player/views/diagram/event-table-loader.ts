@@ -7,7 +7,7 @@ import type { TimeWindow } from '../../../picture/scene/time/time-axis';
 /** The longest slice, in real milliseconds. */
 const SLICE = 7;
 /** Messages may arrive this long after they were sent, in virtual microseconds. */
-const BEFORE = 1_000_000;
+const MAX_MESSAGE_DELAY = 1_000_000;
 
 export class EventTableLoader {
   private trace: Trace;
@@ -66,7 +66,7 @@ export class EventTableLoader {
     const isBefore = shown.from >= since || since === 0;
     if (isBefore && (end <= until || !isFull)) return true;
     if (estimateTransitionCount(this.trace, shown) > this.most / 2) return false;
-    this.current = new EventTable(this.trace, Math.max(0, shown.from - BEFORE), this.most);
+    this.current = new EventTable(this.trace, Math.max(0, shown.from - MAX_MESSAGE_DELAY), this.most);
     this.read();
     return true;
   }

@@ -17,9 +17,9 @@ export interface DiagramHit {
 export const NO_HIT: DiagramHit = { message: -1, row: -1 };
 
 /** How close to an event on a lane a click counts, in pixels. */
-const REACH = 9;
+const HIT_RADIUS_PX = 9;
 /** Events without effect must be this many pixels closer. */
-const QUIET = 3;
+const NO_EFFECT_PENALTY_PX = 3;
 
 /** Events take precedence, because every message ends at one. */
 export function hitTestDiagram(chronicle: EventTable, scene: SpacetimeScene, point: Point): DiagramHit {
@@ -32,7 +32,7 @@ export function hitTestDiagram(chronicle: EventTable, scene: SpacetimeScene, poi
 }
 
 function eventAt({ events }: EventTable, { axis, layout, lanes }: SpacetimeScene, { x, y }: Point): number {
-  const lane = layout.lanes.findIndex((middle) => Math.abs(middle - y) <= REACH) + 1;
+  const lane = layout.lanes.findIndex((middle) => Math.abs(middle - y) <= HIT_RADIUS_PX) + 1;
   if (lane === 0) return -1;
   // A badge stands for the event that caused it, whatever else happened nearby.
   const label = lanes[lane - 1].labels.find((one) => one.badge !== null && x >= one.x && x <= one.x + BADGE_WIDTH);
@@ -40,12 +40,12 @@ function eventAt({ events }: EventTable, { axis, layout, lanes }: SpacetimeScene
     for (let row = lowerBound(events.at, events.count, label.at); events.at[row] === label.at; row++)
       if (events.place[row] === lane) return row;
   }
-  const end = lowerBound(events.at, events.count, xToTime(axis, x + REACH));
+  const end = lowerBound(events.at, events.count, xToTime(axis, x + HIT_RADIUS_PX));
   let best = -1;
-  let least = REACH;
-  for (let row = lowerBound(events.at, events.count, xToTime(axis, x - REACH)); row < end; row++) {
+  let least = HIT_RADIUS_PX;
+  for (let row = lowerBound(events.at, events.count, xToTime(axis, x - HIT_RADIUS_PX)); row < end; row++) {
     if (laneOfNode(layout, events.place[row]) !== lane) continue;
-    const away = Math.abs(timeToX(axis, events.at[row]) - x) + (events.notable[row] === 1 ? 0 : QUIET);
+    const away = Math.abs(timeToX(axis, events.at[row]) - x) + (events.notable[row] === 1 ? 0 : NO_EFFECT_PENALTY_PX);
     if (away < least) [best, least] = [row, away];
   }
   return best;

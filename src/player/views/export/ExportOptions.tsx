@@ -175,7 +175,7 @@ function Pictures({ studio, address }: PicturesProps) {
           PNG
         </Button>
       </div>
-      <Filming
+      <VideoExport
         prepare={prepare}
         trace={() => createLookaheadTrace(store.getState().session.trace)}
         onFilm={(blob, ending) => saveFile(store, blob, ending)}
@@ -199,7 +199,7 @@ interface FilmingProps {
 }
 
 /** Renders a short video, with progress and a way to cancel. */
-function Filming({ trace: copy, prepare, onFilm }: FilmingProps) {
+function VideoExport({ trace: copy, prepare, onFilm }: FilmingProps) {
   const store = useAppStore();
   const texts = useTexts(TIME_TOOL_TEXTS).share;
   const hasLoop = useStore(({ playback }) => playback.loop?.to != null);

@@ -50,7 +50,7 @@ function Fields({ id, stateOf }: FieldsProps) {
         .filter(([name]) => isOwn || name in words.fields)
         .map(([name, value]) => (
           <InspectorField key={name} name={isOwn ? name : words.fields[name]}>
-            {isOwn ? formatPlainValue(value as PlainValue) : sayField(value, words, parts)}
+            {isOwn ? formatPlainValue(value as PlainValue) : formatField(value, words, parts)}
           </InspectorField>
         ))}
     </dl>
@@ -58,7 +58,7 @@ function Fields({ id, stateOf }: FieldsProps) {
 }
 
 /** Of a list of lists, the first elements name the others. */
-function sayField(
+function formatField(
   value: unknown,
   { none, storeEmpty }: { readonly none: string; readonly storeEmpty: string },
   parts: (items: readonly string[]) => string,

@@ -92,10 +92,10 @@ interface RowsProps {
 }
 
 /** How many findings are shown at first; the others on request. */
-const SOME = 50;
+const INITIAL_FINDINGS = 50;
 
 function Rows({ findings, times, ...rest }: RowsProps) {
-  const [most, setMost] = useState(SOME);
+  const [most, setMost] = useState(INITIAL_FINDINGS);
   return (
     <>
       <ol className="report__rows stack">
@@ -105,7 +105,9 @@ function Rows({ findings, times, ...rest }: RowsProps) {
         ))}
       </ol>
       {findings.length > most ? (
-        <Button onClick={() => setMost(most + 10 * SOME)}>{rest.words.page.more(findings.length - most)}</Button>
+        <Button onClick={() => setMost(most + 10 * INITIAL_FINDINGS)}>
+          {rest.words.page.more(findings.length - most)}
+        </Button>
       ) : null}
     </>
   );

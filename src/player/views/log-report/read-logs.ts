@@ -19,7 +19,7 @@ import { ImportProgress } from '../../files/import-recording';
 import type { AppStore } from '../../store';
 
 /** The bytes read at once; processing them takes a few milliseconds. */
-const PIECE = 1 << 17;
+const CHUNK_BYTES = 1 << 17;
 
 const decoderOf = (encoding: string) => new TextDecoder(encoding);
 
@@ -32,8 +32,8 @@ export async function readLogFiles(store: AppStore, files: readonly File[]): Pro
   try {
     for (const file of files) {
       const unpacker = createUnpacker(file.name, reader, decoderOf);
-      for (let at = 0; at < file.size; at += PIECE) {
-        unpacker.push(new Uint8Array(await file.slice(at, at + PIECE).arrayBuffer()), false);
+      for (let at = 0; at < file.size; at += CHUNK_BYTES) {
+        unpacker.push(new Uint8Array(await file.slice(at, at + CHUNK_BYTES).arrayBuffer()), false);
         if (!(await pace.rest((done + at) / size))) return null;
       }
       unpacker.push(new Uint8Array(0), true);
@@ -50,8 +50,8 @@ export async function readQuotedLines(files: readonly File[], proof: LineProof):
   const found = new QuotedLineReader(proof);
   for (const file of files) {
     const unpacker = createUnpacker(file.name, found, decoderOf);
-    for (let at = 0; at < file.size && !found.isDone; at += PIECE) {
-      unpacker.push(new Uint8Array(await file.slice(at, at + PIECE).arrayBuffer()), false);
+    for (let at = 0; at < file.size && !found.isDone; at += CHUNK_BYTES) {
+      unpacker.push(new Uint8Array(await file.slice(at, at + CHUNK_BYTES).arrayBuffer()), false);
     }
     if (found.isDone) break;
     unpacker.push(new Uint8Array(0), true);

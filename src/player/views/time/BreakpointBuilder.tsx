@@ -93,7 +93,7 @@ export function BreakpointBuilder({ onAdd, onCancel }: RuleMakerProps) {
       }}
     >
       <FieldGroup label={texts.stops.own}>
-        <Subject draft={draft} onChange={change} />
+        <SubjectSelect draft={draft} onChange={change} />
         <SelectField
           label={texts.stops.what}
           value={draft.what}
@@ -103,7 +103,7 @@ export function BreakpointBuilder({ onAdd, onCancel }: RuleMakerProps) {
           }))}
           onChange={(what) => change({ what })}
         />
-        <Rest draft={draft} onChange={change} />
+        <ConditionFields draft={draft} onChange={change} />
         {isNumber ? <NumberField label={texts.stops.value} text={text} fault={value.fault} onChange={setText} /> : null}
       </FieldGroup>
       <p className="rule-maker__words" aria-live="polite">
@@ -125,7 +125,7 @@ interface PartProps {
 }
 
 /** Chooses one of the servers or clients, or any. */
-function Subject({ draft, onChange }: PartProps) {
+function SubjectSelect({ draft, onChange }: PartProps) {
   const store = useAppStore();
   const texts = useTexts(TIME_TOOL_TEXTS).stops;
   const words = useTexts(NOTICE_TEXTS).stops;
@@ -144,7 +144,7 @@ function Subject({ draft, onChange }: PartProps) {
 }
 
 /** The new state, the message, or the comparison. */
-function Rest({ draft, onChange }: PartProps) {
+function ConditionFields({ draft, onChange }: PartProps) {
   const texts = useTexts(TIME_TOOL_TEXTS).stops;
   const words = useTexts(NOTICE_TEXTS).stops;
   const { messages, roles } = useStore(({ session }) => session.trace.kit);

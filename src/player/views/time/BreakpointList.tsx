@@ -61,7 +61,7 @@ export function BreakpointList() {
           ))}
         </ul>
       )}
-      {isFull ? <p className="hint">{texts.full}</p> : <OwnRule stops={stops} />}
+      {isFull ? <p className="hint">{texts.full}</p> : <CustomBreakpoint stops={stops} />}
     </section>
   );
 }
@@ -118,7 +118,7 @@ function TermRule({ stops }: RulesProps) {
 }
 
 /** A custom condition. */
-function OwnRule({ stops }: RulesProps) {
+function CustomBreakpoint({ stops }: RulesProps) {
   const store = useAppStore();
   const texts = useTexts(TIME_TOOL_TEXTS).stops;
   const [open, setOpen] = useState(false);

@@ -11,7 +11,7 @@ import { isSearchRunning, totalSearchMoves, type ViolationSearchState, violation
 const SEED_MAX = 2 ** 32 - 1;
 const IDLE: ViolationSearchState = { phase: 'idle' };
 /** How long before its first action a found run begins to play. */
-const LEAD = 15 * MILLISECOND;
+const LEAD_IN = 15 * MILLISECOND;
 
 export interface ViolationSearchProps {
   /** The disabled rules. */
@@ -95,7 +95,7 @@ export function ViolationSearch({ off, known, onClose }: ViolationSearchProps) {
 
 /** Plays from shortly before the first action to the violation, and stops there. */
 function showBreaking(store: AppStore, { run, violation }: ViolatingRun): void {
-  const start = Math.max(0, (run.actions[0]?.at ?? 0) - LEAD);
+  const start = Math.max(0, (run.actions[0]?.at ?? 0) - LEAD_IN);
   // A reader who jumps there sees the violation at once.
   store.replaceRun(run, store.isMotionReduced() ? violation.at : start);
   store.arrive(violation.at, start);

@@ -30,8 +30,7 @@ const roundsOf = (what: Searched): GuidedSearchInput[] =>
 export const totalSearchMoves = (what: Searched): number =>
   roundsOf(what).reduce((sum, round) => sum + movesPerRound(round), 0);
 
-/** Real milliseconds between progress reports. */
-const PACE = 150;
+const PROGRESS_INTERVAL_MS = 150;
 
 export interface ViolationSearchStore {
   state(): ViolationSearchState;
@@ -143,7 +142,7 @@ class Tally {
   }
 
   isTime(): boolean {
-    if (!this.isRunning || this.now() - this.reportedAt < PACE) return false;
+    if (!this.isRunning || this.now() - this.reportedAt < PROGRESS_INTERVAL_MS) return false;
     this.reportedAt = this.now();
     return true;
   }

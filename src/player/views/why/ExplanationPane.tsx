@@ -20,8 +20,8 @@ export interface ExplanationPaneProps {
   readonly leads?: boolean;
 }
 
-/** At an instant of a recording at which something went wrong, nothing else needs explaining. */
-const WentWrong = lazyComponent<{ readonly at: number }>(
+/** A recording's finding replaces the explanation at its instant. */
+const LazyRecordingFinding = lazyComponent<{ readonly at: number }>(
   async () => (await import('../recording/RecordingFindingPane')).RecordingFindingPane,
   ({ children }) => <section className="why why--brief why--wrong">{children}</section>,
   [NOTICE_TEXTS],
@@ -73,7 +73,7 @@ export function ExplanationPane({ brief = false, asks = false, invites = null, l
       </button>
     );
   const wrongAt = useWrongInstant();
-  if (brief && wrongAt !== null) return <WentWrong at={wrongAt} />;
+  if (brief && wrongAt !== null) return <LazyRecordingFinding at={wrongAt} />;
   if (brief) {
     return (
       <section className="why why--brief" aria-label={texts.app.regions.why}>
@@ -103,13 +103,13 @@ export function ExplanationPane({ brief = false, asks = false, invites = null, l
     <section className="why">
       <h2>{question}</h2>
       <p className="why__sentence">{sentence}</p>
-      {explanation === null ? null : <Origin explanation={explanation} />}
+      {explanation === null ? null : <CauseChain explanation={explanation} />}
     </section>
   );
 }
 
 /** The reference to the paper, and the chain of causes with links to their instants. */
-function Origin({ explanation }: { readonly explanation: NarratedEvent }) {
+function CauseChain({ explanation }: { readonly explanation: NarratedEvent }) {
   const store = useAppStore();
   const texts = useTexts();
   const words = useTexts(EXPLANATION_TEXTS).pane;

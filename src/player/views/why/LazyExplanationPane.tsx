@@ -9,7 +9,7 @@ import type { ExplanationPaneProps } from './ExplanationPane';
 const Box: LazyPlaceholder<ExplanationPaneProps> = ({ brief = false, asks = false, children }) => {
   const texts = useTexts();
   const trace = useStore(({ session }) => session.trace);
-  // What is said before anything happens needs no explanation.
+  // Before the first event, the text is fixed and the explanations need not be loaded.
   const isQuiet = useFrame(
     useCallback(({ time }: Frame) => !asks && transitionAt(trace, time) === null, [asks, trace]),
   );

@@ -28,7 +28,7 @@ export function useGlossaryTerms(pieces: readonly string[]): readonly ReactNode[
   );
 }
 
-/** Browsers break lines around buttons even where the text has no space. Empty texts would change when they are read. */
+/** Keeps punctuation on the term's line: browsers break around buttons even without a space. */
 function BoundTerm({ term, text, before, after }: GlossaryMatch) {
   return (
     <span className="term-bound">

@@ -12,7 +12,7 @@ interface Indexed extends SearchDocument {
 }
 
 /** The weight of a match, by kind of document. */
-const WORTH: Readonly<Record<SearchDocumentKind, number>> = {
+const BOOST_BY_KIND: Readonly<Record<SearchDocumentKind, number>> = {
   term: 0.8,
   question: 1.15,
   chapter: 1.05,
@@ -24,8 +24,7 @@ const WORTH: Readonly<Record<SearchDocumentKind, number>> = {
   command: 0.85,
 };
 
-/** Stop words. */
-const COMMON = new Set(
+const STOP_WORDS = new Set(
   'a an the is are was be do does did i my me we you it its in on of to and or for with what why how when which who can should must that this there if not no from at by as'.split(
     ' ',
   ),
@@ -44,7 +43,7 @@ function wordsOf(text: string): string[] {
     .replace(/\b[a-z]+(?:[A-Z][a-z]+)+\b/g, (name) => `${name} ${name.replace(/[A-Z]/g, ' $&')}`)
     .toLowerCase()
     .split(/[^\p{L}\p{N}]+/u)
-    .filter((word) => word !== '' && !COMMON.has(word));
+    .filter((word) => word !== '' && !STOP_WORDS.has(word));
   const chinese = (plain.match(HAN) ?? []).flatMap((run) =>
     run.length === 1 ? [run] : Array.from({ length: run.length - 1 }, (_, i) => run.slice(i, i + 2)),
   );
@@ -61,7 +60,7 @@ const spelling = (name: string) =>
     .replace(/[^\p{L}\p{N}]/gu, '');
 
 /** The allowed edit distance. */
-const slipsIn = (name: string) => (name.length < 5 ? 0 : name.length < 8 ? 1 : 2);
+const maxTyposIn = (name: string) => (name.length < 5 ? 0 : name.length < 8 ? 1 : 2);
 
 /** Whether two names differ in at most this many letters. */
 function isNear(one: string, other: string, slips: number): boolean {
@@ -118,15 +117,20 @@ export function createSearchIndex(
         fuzzy: (word) => (isLatin(word) && word.length > 3 ? 0.25 : false),
         weights: { fuzzy: 0.35, prefix: 0.5 },
       });
-      for (const { id, score } of found) worth.set(id, score * WORTH[entries.get(id)?.document.kind ?? 'command']);
+      for (const { id, score } of found)
+        worth.set(id, score * BOOST_BY_KIND[entries.get(id)?.document.kind ?? 'command']);
       // A real word is not treated as a typo: “leave” must not match “lease”.
       const isWord = index.search(query, { combineWith: 'AND' }).length > 0;
-      const slips = isLatin(wanted) && !isWord ? slipsIn(wanted) : 0;
+      const slips = isLatin(wanted) && !isWord ? maxTyposIn(wanted) : 0;
       for (const { key, names } of named) {
         const step = names.includes(wanted) ? 2 : names.some((name) => isNear(name, wanted, slips)) ? 1 : 0;
         // Exact names rank first, with glossary terms before all others.
         const { kind } = entries.get(key)?.document ?? { kind: 'command' };
-        if (step > 0) worth.set(key, step * NAMED * (kind === 'term' ? 2 : 1) + (worth.get(key) ?? 0) * WORTH[kind]);
+        if (step > 0)
+          worth.set(
+            key,
+            step * EXACT_MATCH_SCORE * (kind === 'term' ? 2 : 1) + (worth.get(key) ?? 0) * BOOST_BY_KIND[kind],
+          );
       }
       return [...worth].sort(([, one], [, other]) => other - one).flatMap(([key]) => entries.get(key)?.document ?? []);
     },
@@ -134,4 +138,4 @@ export function createSearchIndex(
 }
 
 /** Higher than the score of any word match. */
-const NAMED = 10_000;
+const EXACT_MATCH_SCORE = 10_000;
