@@ -2,7 +2,7 @@
 
 import type { Microseconds } from '../../engine/sim';
 import type { RecordingCaveatType } from '../../engine/trace/trace';
-import { type Recording, traceOfRecording } from '../recordings';
+import { isLabRecording, type Recording, traceOfRecording } from '../recordings';
 import { DurabilityWatcher } from './durability-watcher';
 import { ElectionTimeoutWatcher } from './election-timeout-watcher';
 import { EmptyLogWatcher } from './empty-log-watcher';
@@ -47,7 +47,7 @@ export function searchMistakes(recording: Recording, names = recording.nodes): S
         new ApplyOrderWatcher(notes, appliedIn),
         new ElectionTimeoutWatcher(notes),
         new StallWatcher(notes, patience),
-        new EmptyLogWatcher(notes, patience, recording.nodes[0] === 'S0'),
+        new EmptyLogWatcher(notes, patience, isLabRecording(recording)),
       ]
     : [];
   const { source } = traceOfRecording(recording, 'trace', null);

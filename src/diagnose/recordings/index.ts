@@ -4,5 +4,5 @@ export { DETECTION_HEAD_LENGTH, detectEncoding, isRecording, stripCodeFences } f
 export { createMultiRunReader, type MultiRunReader, type RecordedRuns } from './multi-run-reader';
 export { type ExpectedFieldValue, formatParseError, type RecordingParseError } from './parse-error';
 export type { ServerPatch } from './recorded-step';
-export type { Recording } from './recording';
+export { isLabRecording, type Recording } from './recording';
 export { traceOfRecording } from './recording-to-trace';

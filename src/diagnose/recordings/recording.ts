@@ -36,3 +36,6 @@ export interface RecordingFeatures {
   readonly preVote: boolean;
   readonly stickyLeader: boolean;
 }
+
+/** Whether the tracer of MIT's course made it, which counts servers from 0. */
+export const isLabRecording = ({ nodes }: Recording): boolean => nodes[0] === 'S0';

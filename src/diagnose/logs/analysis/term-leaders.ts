@@ -123,6 +123,8 @@ function isSteppingDown(run: readonly LoggedEvent[], i: number): boolean {
 function withLeaders(run: readonly LoggedEvent[]): LoggedEvent[] {
   let [reached, unknown] = [0, 0];
   let latest: string | null = null;
+  /** A leader that lines have named since the latest election. */
+  let former: string | null = null;
   let candidacy: LoggedEvent | null = null;
   let victory: LoggedEvent | null = null;
   const known = new Set<string>();
@@ -133,8 +135,11 @@ function withLeaders(run: readonly LoggedEvent[]): LoggedEvent[] {
     const isNews = leader !== null && (isOld ? !known.has(leader) : leader !== latest);
     if (leader !== null) {
       known.add(leader);
-      if (!isOld) latest = leader;
+      if (isOld) former = leader;
+      else [latest, former] = [leader, null];
     }
+    // A pre-vote that fails deposes nobody.
+    if (kind === 'outnumbered') latest = former ?? latest;
     if (kind === 'stood' && term !== null && term >= reached) candidacy = one;
     if (kind === 'led') victory = { ...one, term: term ?? reached + 1 - 0.5 ** (unknown + 1) };
     if (term !== null && ELECTIONS.has(kind)) {

@@ -9,7 +9,7 @@ export const clickHouseKeeperLogFormat: LogFormat = {
     ['heard', 'my id: $me, leader: $other, term: $term'],
     ['probed', '[PRE-VOTE INIT]…my id $me, … term $term'],
     ['probed', 'Election timeout, initiate leader election'],
-    ['unreachable', 'failed to send {prevote|vote} request: peer $other ('],
+    ['unreachable', 'failed to send {prevote|vote} request: peer $other (', 'peer ($other) response error'],
     ['heard', 'Receive a append_entries_request message from $other with … Term=$term'],
     ['stood', '[VOTE INIT]…my id $me, … term $term'],
     ['led', '=== LEADER (term $term)', 'Server is elected as leader for term $term'],
@@ -48,9 +48,11 @@ export const clickHouseKeeperLogFormat: LogFormat = {
     ['began', '=== INIT RAFT SERVER ==='],
     ['stopped', 'shutting down raft core'],
   ]),
+  signs: ['new configuration: log idx'],
   context(text, evidence) {
     const { notes } = evidence;
     if (!/RaftInstance|NuRaft|leader: \d+, term: \d+/.test(text)) return null;
+    if (text.startsWith('my id: ')) evidence.continueRecord();
     const voter = /RESP\] peer (\d+)/.exec(text)?.[1];
     if (voter !== undefined) evidence.isOther(voter);
     // A decision does not name the candidate: the request before it does.

@@ -56,7 +56,7 @@ function joinOwnId(text: string, term: string | null, evidence: LogFactCollector
 
 /** Only a leader logs these. Their sentences tell what else happened. */
 const AS_LEADER =
-  /emoved ourself|emoved peer|dded peer.*starting replication|has newer term, stopping|ew leader elected, stepping down/;
+  /emoved ourself|emoved peer|RemoveServer|dded peer.*starting replication|has newer term, stopping|ew leader elected, stepping down/;
 
 const REJECTS = '{r|R}ejecting {vote|pre-vote} request';
 /** The sentence since version 1.1, and before. */
@@ -80,6 +80,11 @@ export const hashicorpLogFormat: LogFormat = {
     ['follows', 'entering {f|F}ollower state'],
     ['began', '{i|I}nitial configuration'],
     ['names', 'voting for self', '{a|A}sking for {vote|pre-vote}…from=$other'],
+    [
+      'removed',
+      'updating configuration…command=RemoveServer…server-id=$other',
+      'Updating configuration with RemoveServer ($other,',
+    ],
     // Only a leader does this, or stops doing it.
     [
       'leads',

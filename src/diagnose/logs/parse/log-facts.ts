@@ -303,6 +303,11 @@ export class LogFactCollector {
     this.isCoarse = stamp?.isCoarse ?? false;
   }
 
+  /** Gives a line without a time that of the record which it continues. */
+  continueRecord(): void {
+    this.at ??= this.section?.last ?? null;
+  }
+
   /** Notes on the earlier lines of this writer. */
   get notes(): Map<string, string> {
     return this.section?.notes ?? new Map();

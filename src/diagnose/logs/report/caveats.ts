@@ -1,5 +1,5 @@
 /** Notes on what the files of a report leave open. */
-import type { DecodeResult, ServerPatch } from '../../recordings';
+import { type DecodeResult, isLabRecording, type ServerPatch } from '../../recordings';
 import type { LogFile } from '../parse/log-reader';
 import type { LogReport } from './build-report';
 import { detectFileKind, type UnsupportedFileKind } from './unsupported-files';
@@ -17,10 +17,10 @@ export type ReportCaveat =
         | 'noTimes'
         | 'noTerms'
         | 'electionsOnly'
-        | 'noEntries'
         | 'noLeader'
         | 'lacksLines';
     }
+  | { readonly type: 'noEntries'; readonly isLab: boolean }
   | { readonly type: 'passedOver'; readonly lines: number }
   /** Files without lines about Raft, next to files that have some. */
   | { readonly type: 'noRaft'; readonly files: readonly string[] }
@@ -61,7 +61,8 @@ export function reportCaveats(report: LogReport): ReportCaveat[] {
   const recordings = groups.filter(({ program }) => program === 'trace');
   const isLed = recordings.some(({ leaderships }) => leaderships.length > 0);
   if (recordings.length > 0 && !isLed) remarks.push({ type: 'noLeader' });
-  if (isLed && !recorded.some(holdsEntries)) remarks.push({ type: 'noEntries' });
+  if (isLed && !recorded.some(holdsEntries))
+    remarks.push({ type: 'noEntries', isLab: recorded.some((run) => run.ok && isLabRecording(run.recording)) });
   if (recorded.some((run) => run.ok && !run.recording.isWhole)) remarks.push({ type: 'lacksLines' });
   const skipped = files.reduce((sum, { recorded }) => sum + (recorded?.skipped ?? 0), 0);
   if (skipped > 0) remarks.push({ type: 'passedOver', lines: skipped });

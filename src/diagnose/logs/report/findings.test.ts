@@ -316,6 +316,23 @@ test('a server that lost its state and asks for votes is no new cluster', () => 
   expect(read(logOf(lines)).groups[0].runs).toBe(1);
 });
 
+test('a leader that outlives a pre-vote is told once', () => {
+  const lines: Line[] = [
+    [0, 'raft: heartbeat timeout reached, starting election: last-leader-addr=b:1'],
+    [0, enters('a:1', 'Candidate', 6)],
+    [0, 'raft: pre-vote campaign failed, waiting for election timeout: term=5 tally=1 refused=2'],
+    [1, `${enters('a:1', 'Follower')} leader-address=b:1`],
+  ];
+  expect(read(logOf(lines)).groups[0].leaderships.map(({ server, term }) => [server, term])).toEqual([['b:1', 5]]);
+});
+
+test('NuRaft names its leader on a line that continues a record', () => {
+  const log = logOf([
+    [5, 'RaftInstance: new configuration: log idx 9, prev log idx 1\npeer 2\nmy id: 1, leader: 2, term: 6'],
+  ]);
+  expect(read(log).groups[0].leaderships.map(({ at }) => at)).toEqual([Date.UTC(2027, 2, 9) + 5000]);
+});
+
 test('a vote that comes late proves no wrong clock', () => {
   const late: Line = [9, 'b [logterm: 1, index: 3, vote: 0] cast MsgVote for a [logterm: 1, index: 3] at term 2'];
   expect(read(logOf(elected(0, 'a', 2)), logOf([late])).findings).toEqual([]);

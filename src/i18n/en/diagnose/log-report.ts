@@ -291,7 +291,7 @@ function open(f: ReportCaveat): string {
     case 'electionsOnly':
       return 'Such logs record elections but not entries, so only Election Safety can be checked.';
     case 'noEntries':
-      return 'No log ever has an entry, so only elections were judged.';
+      return `No log ever has an entry, so only elections were judged.${f.isLab ? ' If the test called Start, the command was not appended.' : ''}`;
     case 'noLeader':
       return 'No server ever led.';
     case 'lacksLines':

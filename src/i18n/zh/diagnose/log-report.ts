@@ -251,7 +251,7 @@ function open(f: ReportCaveat): string {
     case 'electionsOnly':
       return '这类日志只记录选举，不记录条目，所以只能判断选举安全性。';
     case 'noEntries':
-      return '日志里从来没有条目，所以只判断了选举。';
+      return `日志里从来没有条目，所以只判断了选举。${f.isLab ? '如果测试调用过 Start，那么命令没有被追加。' : ''}`;
     case 'noLeader':
       return '始终没有节点当选领导者。';
     case 'lacksLines':
