@@ -120,14 +120,14 @@ function isTrue(finding: ReportFinding, past: Past): boolean {
     case 'leaderless':
       return !isLed(from, from + finding.lasted.ms);
     case 'searched': {
-      const { server, lasted, silent, unreachable, refusals, voters, isRemoved } = finding;
+      const { server, lasted, silent, returned, unreachable, refusals, voters, isRemoved } = finding;
       const until = from + (lasted ?? 0);
       const isAway = (one: string) => past.wasAway(past.member(one), from - TOLERANCE, until + TOLERANCE);
       return (
         (until - from < 2 * TOLERANCE ||
           past.did('remove', past.member(server)) ||
           !past.wasAway(past.member(server), from + TOLERANCE, until - TOLERANCE)) &&
-        [...silent, ...unreachable].every((one) => past.member(one) !== LEARNER && isAway(one)) &&
+        [...silent, ...returned, ...unreachable].every((one) => past.member(one) !== LEARNER && isAway(one)) &&
         refusals.every(({ servers }) => servers.every((one) => past.member(one) in past.truth.ids)) &&
         (voters === null || voters === 3 - past.truth.operations.filter(({ type }) => type === 'remove').length) &&
         (!isRemoved || past.did('remove', past.member(server)))

@@ -32,6 +32,8 @@ export interface FailedElections extends LogPosition {
   readonly unreachable: readonly string[];
   /** Servers whose answers came after it had begun the next election. */
   readonly late: readonly string[];
+  /** Servers whose first answer came at the end of a long search. */
+  readonly returned: readonly string[];
   /** Learners, which it did not ask. */
   readonly learners: readonly string[];
   /** Servers that it asked, and of which no answer is logged. */
@@ -53,6 +55,7 @@ interface Search {
   readonly asked: Map<string, LoggedEvent>;
   /** What became of the latest request to each server. */
   readonly outcomes: Map<string, LoggedEvent>;
+  readonly firstAnswers: Map<string, LoggedEvent>;
   /** The latest request to each server that was refused or could not be sent. */
   readonly setbacks: Map<string, LoggedEvent>;
   /** Servers that could not be reached in this round. */
@@ -142,6 +145,7 @@ function begin(first: LoggedEvent): Search {
   const empty = {
     asked: new Map(),
     outcomes: new Map(),
+    firstAnswers: new Map(),
     setbacks: new Map(),
     failed: new Set<string>(),
     rivals: new Set<string>(),
@@ -196,6 +200,7 @@ function note(search: Search, one: LoggedEvent): void {
     search.outnumbered = one;
   else if (ANSWERS.has(kind) && server !== other && (isOwn || !search.failed.has(server))) {
     const before = search.outcomes.get(server);
+    if (before === undefined) search.firstAnswers.set(server, one);
     // Both sides log a refusal, but only the voter knows why.
     const isExplained =
       before !== undefined &&
@@ -240,6 +245,14 @@ function summaryOf(
   const silent = listsVoters
     ? [...asked].filter(([server]) => !outcomes.has(server) && !search.rivals.has(server))
     : [];
+  const returned = listsVoters
+    ? [...search.firstAnswers].filter(
+        ([server, { at }]) =>
+          asked.has(server) &&
+          !isRefusal(outcomes.get(server) ?? first) &&
+          (at ?? 0) > Math.max(middle, (last.at ?? 0) - NEXT_ROUND),
+      )
+    : [];
   const late = [...outcomes].filter(([, { kind }]) => kind === 'answeredLate');
   const learners = listsVoters
     ? allLearners.filter(
@@ -264,6 +277,7 @@ function summaryOf(
         : [{ servers: [], isMajority: true, reason: outnumbered.reason }],
     unreachable: namesOf(unreachable.map(([server]) => server)),
     late: namesOf(late.map(([server]) => server)),
+    returned: namesOf(returned.map(([server]) => server)),
     learners: namesOf(learners.map(({ server }) => server)),
     silent: namesOf(silent.map(([server]) => server)),
     voters: listsVoters ? asked.size + 1 : null,
@@ -273,7 +287,7 @@ function summaryOf(
       removal,
       outnumbered,
       ...refused,
-      ...[...unreachable, ...late, ...silent].map(([, one]) => one),
+      ...[...unreachable, ...late, ...returned, ...silent].map(([, one]) => one),
       ...learners,
     ),
   };

@@ -28,7 +28,7 @@ export type LeadershipEndReason =
   | 'outvoted'
   /** A server that did not lead showed the leader a newer term. */
   | 'newerTerm'
-  /** The next leader may be the same server under another name. */
+  /** The next leader may be the same server under another name, or may have led before. */
   | 'unsure'
   | 'unknown';
 
@@ -154,7 +154,7 @@ export function findLeadershipEnding(circumstances: LeadershipEndContext): Leade
     return ending((last.term ?? 0) > reign.term ? 'newerTerm' : 'unknown', null, moment, last);
   }
   if (successor !== null) {
-    if (last === null && mayBeOneLeadership(reign, successor))
+    if (last === null && isSuccessionUnsure(reign, successor))
       return ending('unsure', successor.server, null, successor);
     const end = successor.server === reign.server ? 'unknown' : 'outvoted';
     const restart = last?.kind === 'began' ? last : null;
@@ -165,11 +165,14 @@ export function findLeadershipEnding(circumstances: LeadershipEndContext): Leade
   return challenge === undefined ? ending('open', null, null) : ending('challenged', challenge.server, challenge);
 }
 
-/** A log that does not name its writer may be that of a server that other logs name. */
-const mayBeOneLeadership = (earlier: LeaderAndTerm, later: LeaderAndTerm): boolean =>
-  earlier.server !== later.server &&
-  !(Number.isInteger(earlier.term) && Number.isInteger(later.term)) &&
-  (isNamedAfterFile(earlier.server) || (isNamedAfterFile(later.server) && earlier.log !== later.log));
+function isSuccessionUnsure(earlier: LeaderAndTerm, later: LeaderAndTerm): boolean {
+  if (earlier.server === later.server || (Number.isInteger(earlier.term) && Number.isInteger(later.term))) return false;
+  // A log that does not name its writer may be that of a server that other logs name.
+  if (isNamedAfterFile(earlier.server)) return true;
+  // A deposed leader may write as one for longer than its successor has led.
+  const mayBeDeposed = later.isOwn && later.at === null && !Number.isInteger(later.term);
+  return earlier.log !== later.log && (isNamedAfterFile(later.server) || mayBeDeposed);
+}
 
 const isOfTerm = ({ term }: LoggedEvent, reign: LeaderAndTerm): boolean =>
   term === null || term === reign.term || !Number.isInteger(reign.term);

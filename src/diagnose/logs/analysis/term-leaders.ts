@@ -130,6 +130,15 @@ function withLeaders(run: readonly LoggedEvent[]): LoggedEvent[] {
   const known = new Set<string>();
   return run.flatMap((one, i) => {
     const { kind, term, server, other } = one;
+    // hashicorp/raft logs no term with a lost leader. The winner's own word counts more than an inferred term.
+    if (
+      kind === 'lostLeader' &&
+      one.program === 'hashicorp' &&
+      victory?.server === server &&
+      Number.isInteger(victory.term) &&
+      (term ?? 0) > (victory.term ?? 0)
+    )
+      return [];
     const isOld = LEADER_ONLY_FACTS.has(kind);
     const leader = isOld || kind === 'led' ? server : kind === 'heard' ? other : null;
     const isNews = leader !== null && (isOld ? !known.has(leader) : leader !== latest);
@@ -152,7 +161,7 @@ function withLeaders(run: readonly LoggedEvent[]): LoggedEvent[] {
       isOld &&
       candidacy?.term === reached &&
       candidacy.server !== server &&
-      candidacy.server !== other &&
+      (one.isOwn || candidacy.server !== other) &&
       (one.at ?? 0) - (candidacy.at ?? 0) <= CLOCK_SKEW_TOLERANCE_MS;
     // A leader that was frozen or cut off steps down only some time after it was replaced.
     if (isOld && victory?.term && (one.at ?? 0) - (victory.at ?? 0) <= DEPOSED_MS && isSteppingDown(run, i))

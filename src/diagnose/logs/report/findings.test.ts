@@ -90,6 +90,13 @@ describe('a server without a leader', () => {
     expect(sentence).toContain('2 of 3 voting members: b and c.');
   });
 
+  test('names a server that answers only at the end', () => {
+    const answer: Line = [8, 'a received MsgPreVoteResp from b at term 4'];
+    expect(sentences([...every(0, 8, asks), answer])[0]).toMatch(
+      /members: c\. Answers of b are logged only at the end\.$/,
+    );
+  });
+
   test('names the learner that it did not ask', () => {
     const configured: Line = [0, 'a switched to configuration voters=(10 11 12) learners=(13)'];
     expect(sentences([configured, ...every(0, 8, asks)])[0]).toMatch(/ d joined as a learner, without a vote\.$/);
@@ -279,6 +286,9 @@ test('a long time between two leaders is no outage if terms lie between them and
     sentences([...elected(0, 'a', 2), resigns, ...elected(3609, 'a', term)]).filter((one) => /no leader/.test(one));
   expect(outages(3)).toEqual(['The logs show no leader for at least 60 minutes before term 3.']);
   expect(outages(7)).toEqual([]);
+  expect(sentences([...elected(0, 'a', 2), resigns], elected(69, 'b', 3))).toContain(
+    'The logs show no leader for at least 60 s before term 3, if their clocks agree.',
+  );
 });
 
 describe('a removal', () => {
@@ -324,6 +334,21 @@ test('a leader that outlives a pre-vote is told once', () => {
     [1, `${enters('a:1', 'Follower')} leader-address=b:1`],
   ];
   expect(read(logOf(lines)).groups[0].leaderships.map(({ server, term }) => [server, term])).toEqual([['b:1', 5]]);
+});
+
+test('a leader is not told again with the term of a follower that loses it', () => {
+  const follower: Line[] = [
+    [9, 'raft: heartbeat timeout reached, starting election: last-leader-addr=b:1'],
+    [9, enters('a:1', 'Candidate', 9)],
+  ];
+  const { groups } = read(
+    logOf([
+      [0, enters('b:1', 'Candidate', 5)],
+      [0, enters('b:1', 'Leader')],
+    ]),
+    logOf(follower),
+  );
+  expect(groups[0].leaderships.map(({ term }) => term)).toEqual([5]);
 });
 
 test('NuRaft names its leader on a line that continues a record', () => {

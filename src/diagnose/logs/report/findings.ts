@@ -37,6 +37,8 @@ export type ReportFinding = LogPosition & {
         readonly term: number | null;
         /** Whether a term in between may have had a leader of which no line tells. */
         readonly mayHaveHadLeader: boolean;
+        /** Whether its times come from several files. Not every wrong clock shows. */
+        readonly comparesClocks: boolean;
       }
     | ({ readonly type: 'searched' } & FailedElections)
     | ({ readonly type: 'ended'; readonly cause: TroubleKind | null; readonly worst: number } & Pick<
@@ -159,6 +161,7 @@ function leaderless({ leaderships, searches }: GroupReport): Extract<Ungrouped, 
       lasted: { ms, bound: isEndExact ? 'exact' : 'atLeast' },
       term: next.term,
       mayHaveHadLeader,
+      comparesClocks: proof.some((one) => one.file !== next.file),
       file,
       line,
       at: until,

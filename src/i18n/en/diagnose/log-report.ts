@@ -110,7 +110,7 @@ function ended({ end, next, server }: Extract<ReportFinding, { type: 'ended' }>)
     case 'open':
       return 'the logs tell of no later leader';
     case 'unsure':
-      return `other lines show ${next} leading, which may be the same server`;
+      return `other lines show ${next} leading, but none shows a change of leader`;
     case 'unknown':
       return 'the files do not say why it ended';
   }
@@ -134,6 +134,7 @@ function outcomes({
   refusals,
   unreachable,
   late,
+  returned,
   silent,
   learners,
   voters,
@@ -151,6 +152,7 @@ function outcomes({
     ...(late.length > 0 ? [`${list(late)} answered only after the next election had begun.`] : []),
     ...(silent.length > 0 ? [`No answer is logged from ${among}${list(silent)}.`] : []),
     ...(isAlone ? ['They may have been down, cut off, or following a leader; without them it had no majority.'] : []),
+    ...(returned.length > 0 ? [`Answers of ${list(returned)} are logged only at the end.`] : []),
     ...(learners.length > 0
       ? [`${list(learners)} joined as ${learners.length > 1 ? 'learners' : 'a learner'}, without a vote.`]
       : []),
@@ -179,7 +181,7 @@ function finding(f: ReportFinding): string {
     }
     case 'leaderless': {
       const lasted = `for ${bounded(f.lasted)}${f.term === null ? '' : ` before term ${f.term}`}`;
-      return `The logs show no leader ${lasted}.${f.mayHaveHadLeader ? ' One may be missing from them.' : ''}`;
+      return `The logs show no leader ${lasted}${f.comparesClocks ? ', if their clocks agree' : ''}.${f.mayHaveHadLeader ? ' One may be missing from them.' : ''}`;
     }
     case 'searched': {
       const lasted = `${f.lasted === null ? '' : ` for ${bounded({ ms: f.lasted, bound: f.isEndExact ? 'exact' : 'atLeast' })}`}${f.isOpen ? ', until its log ends' : ''}`;

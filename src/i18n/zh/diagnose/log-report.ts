@@ -74,7 +74,7 @@ function ended({ end, next, server }: Ended): string {
     case 'anew':
       return '之后开始了新的运行';
     case 'unsure':
-      return `另有几行表明 ${next} 是领导者，两者可能是同一个节点`;
+      return `另有几行表明 ${next} 是领导者，但没有一行表明领导者换过`;
     case 'unknown':
       return '文件没有说明它为何不再领导';
   }
@@ -97,6 +97,7 @@ function outcomes({
   refusals,
   unreachable,
   late,
+  returned,
   silent,
   learners,
   voters,
@@ -112,6 +113,7 @@ function outcomes({
     ...(late.length > 0 ? [`${list(late)} 的回复到达时，下一轮选举已经开始。`] : []),
     ...(silent.length > 0 ? [`${voters} 个投票成员中，日志里没有 ${list(silent)} 的回复。`] : []),
     ...(isAlone ? ['它们可能已经停止、网络不通，或者仍在跟随领导者；缺了它们就凑不够多数。'] : []),
+    ...(returned.length > 0 ? [`直到最后，日志里才有 ${list(returned)} 的回复。`] : []),
     ...(learners.length > 0 ? [`${list(learners)} 以学习者身份加入，没有投票权。`] : []),
   ];
 }
@@ -138,7 +140,7 @@ function finding(f: ReportFinding): string {
     }
     case 'leaderless': {
       const before = f.term === null ? '' : `任期 ${f.term} 的领导者产生之前，`;
-      return `${before}从日志来看有${bounded(f.lasted)}没有领导者。${f.mayHaveHadLeader ? '其间也可能有过领导者，只是日志没有记下。' : ''}`;
+      return `${before}从日志来看有${bounded(f.lasted)}没有领导者${f.comparesClocks ? '（假定各节点的时钟一致）' : ''}。${f.mayHaveHadLeader ? '其间也可能有过领导者，只是日志没有记下。' : ''}`;
     }
     case 'searched': {
       const lasted =
