@@ -22,12 +22,12 @@ import {
   valueConstraintOf,
 } from './register-semantics';
 
-/** An order of the stretch so far. */
+/** A valid order of the current stretch's operations. */
 interface Path {
   readonly start: number;
   readonly value: KnownValue;
   readonly placed: readonly string[];
-  /** The effects of its doubtful writes. */
+  /** The effects of the unanswered writes that the order uses. */
   readonly doubted: ReadonlySet<string>;
 }
 
@@ -61,7 +61,7 @@ export class KeyHistory {
   private past: readonly StretchRecord[] = [];
   private live = 0;
   private path: Path | null = null;
-  /** Operations in progress when a stretch was forgotten. Their answers prove nothing. */
+  /** Operations that were in progress when a stretch was dropped. Their answers are not checked. */
   private excused: ReadonlySet<string> = new Set();
   /** The end of the previous stretch. */
   private since: Microseconds = 0;
@@ -141,7 +141,7 @@ export class KeyHistory {
     return findLinearizations(answeredOf(settledOf(this.stretch), doubts), doubts, startsFor(this.starts, doubts), all);
   }
 
-  /** Writes without an answer. Those of earlier stretches come first, in the order in which the starts count them. */
+  /** Unanswered writes, here called doubts. Those of earlier stretches come first, in the order that the starts index. */
   private doubts(): Doubtful[] {
     return doubtsOf(this.carried, this.stretch);
   }
@@ -268,7 +268,7 @@ export class KeyHistory {
 function contradicted({ starts, carried, stretch }: StretchRecord, newest: ClientOperation): ClientOperation[] {
   const settled = settledOf(stretch);
   const writes = settled.filter(({ operation }) => isWrite(operation.operation));
-  // Leaving out a write adds a doubt, so the list needs one of its kind.
+  // A write that is left out counts as unanswered, so the list needs an entry for its effect.
   const none = doubtsOf(carried, stretch);
   const doubts = writes.reduce((all, { operation }) => withDoubt(all, operation.operation, []), none);
   const culprit = settled.findIndex(({ operation }) => operation === newest);

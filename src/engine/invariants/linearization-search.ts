@@ -25,11 +25,11 @@ export interface UnansweredOperations {
 
 export interface LinearizationStart {
   readonly value: KnownValue;
-  /** How many of each doubt have already taken effect. */
+  /** For each group of unanswered operations, how many have taken effect. */
   readonly used: readonly number[];
 }
 
-/** A step of an order: the `i`-th answered operation, or another one of the `i`-th doubt. */
+/** A step of an order: the `i`-th answered operation, or one more of the `i`-th group of unanswered ones. */
 type OrderStep = { readonly type: 'answered' | 'doubt'; readonly i: number };
 
 export interface LinearizationEnd extends LinearizationStart {
@@ -53,7 +53,7 @@ interface SearchNode extends LinearizationStart {
   readonly before: SearchNode | null;
 }
 
-/** Maximum number of orders to try, and of ways to explain a value by doubts. */
+/** Maximum number of orders to try, and of ways to explain a value by unanswered operations. */
 const NODES_MAX = 4000;
 const CHAINS_MAX = 8000;
 

@@ -51,7 +51,7 @@ export function createProtocolKit<P extends NonRaftTypes>(definition: ProtocolDe
     role: ROLES[definition.factsOf(host, cluster).look],
     currentTerm: numberOf?.(host) ?? 0,
   });
-  // Only on a message: what a crash wipes out is no decision.
+  // Only deletions caused by a message count; a crash that loses entries is not a decision.
   const deletedIn = ({ before, after, flight }: Transition<P>) =>
     flight && before && after ? definition.deletedIn?.(before, after) : undefined;
   return {
@@ -114,7 +114,7 @@ export function createProtocolKit<P extends NonRaftTypes>(definition: ProtocolDe
     decisionOf: (transition, view) => {
       const deleted = deletedIn(transition) ?? [];
       const decision = definition.decisionOf?.(transition, view) ?? null;
-      // A new leader that takes another's log has counted; the loss is drawn beside that.
+      // If a new leader both counts replies and replaces its log, the count is the decision shown.
       if (deleted.length === 0 || decision?.evidence?.type === 'count') return decision;
       const question = { type: 'overwrite', from: deleted[0].index, to: deleted[deleted.length - 1].index } as const;
       return { question, answer: 'yes', evidence: { type: 'leaderLacks' } };

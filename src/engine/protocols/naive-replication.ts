@@ -25,7 +25,7 @@ interface CopyingDisk {
 interface Copying extends NonRaftTypes {
   readonly server: { clock: number; last: CopiedWrite | null; primary: ServerId };
   readonly durable: CopyingDisk;
-  /** The last write, repeated as a sign of life. */
+  /** The last write, which doubles as a heartbeat. */
   readonly message: { readonly type: 'Copy'; id: number; from: ServerId; to: ServerId; last: CopiedWrite | null };
   readonly action: never;
   readonly rule: 'answerAtOnce' | 'takeCopy' | 'takeOver' | 'persistFirst';

@@ -61,13 +61,13 @@ export function takeSnapshot(server: RaftServer, out: EffectSink): void {
   );
   if (last === null) return;
   if (last.index > server.lastApplied) {
-    // A snapshot is the state after its last entry, so an override that goes beyond Raft's index must apply up to it.
+    // An override may choose an index beyond lastApplied. A snapshot is the state at its last entry, so apply up to it.
     server.commitIndex = last.index;
     applyCommitted(server, out);
   }
   if (last.index <= baseIndex(server)) return;
   const configuration = configurationAt(server, last.index);
-  // A snapshot stores the configuration (§7), so a new server waits until an entry has told it one.
+  // A snapshot includes the configuration (§7), so a new server takes none before it has received one.
   if (membersOf(configuration.configuration).length === 0) return;
   out.rule('takeSnapshot');
   const snapshot: Snapshot = { last, configuration, image: null };

@@ -12,7 +12,7 @@ export function adoptTerm(server: RaftServer, term: Term, out: EffectSink): void
   server.votedFor = null;
   server.leader = null;
   out.persist();
-  // A follower asked the old leader for the index of its reads. The clients ask again.
+  // Drops follower reads that wait for the old leader's ReadIndex. Their clients retry.
   if (server.reads.length > 0) server.reads = [];
   if (server.role === 'follower') return;
   if (server.role !== 'precandidate') out.rule('leaderStepsDown');

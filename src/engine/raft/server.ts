@@ -168,7 +168,7 @@ export function restartFromDisk(
     snapshot,
     role: 'follower',
     leader: null,
-    // It may have acknowledged a leader just before the crash. Without that promise, the leader has no lease.
+    // It may have acknowledged a leader just before the crash, and that leader's lease relies on it not voting yet.
     leaderHeardAt: currentTerm > 0 ? clock : Number.NEGATIVE_INFINITY,
     commitIndex: start,
     lastApplied: start,

@@ -8,7 +8,7 @@ import { sendMore } from './sending';
 import { mayStartElection, type RaftServer } from './server';
 
 /** After a failed transfer a leader starts none by itself for this many minimum election timeouts. */
-const PATIENCE = 10;
+const RETRY_AFTER_TIMEOUTS = 10;
 
 /**
  * Starts a transfer: brings the target up to date first and accepts no commands meanwhile. During a membership change that
@@ -39,7 +39,7 @@ export function abortLateTransfer(server: RaftServer, out: EffectSink): void {
   if (transfer === null || server.clock - transfer.since < server.electionMin) return;
   out.rule('abandonTransfer');
   server.transfer = null;
-  server.patienceUntil = server.clock + PATIENCE * server.electionMin;
+  server.patienceUntil = server.clock + RETRY_AFTER_TIMEOUTS * server.electionMin;
 }
 
 /** Hands over to an up-to-date server with a higher priority. */

@@ -5,8 +5,8 @@ import { fromBase64Url, toBase64Url } from './text-encoding';
 
 export const compressText = (text: string): number[] => [...deflateSync(strToU8(text), { level: 9 })];
 
-/** Small enough that none of them can grow beyond memory. */
-const PIECE = 1024;
+/** Input is inflated in small chunks, so that a zip bomb is stopped before it fills the memory. */
+const CHUNK_BYTES = 1024;
 
 /** The text, or null if it is damaged or has more than `most` bytes. */
 export function decompressText(packed: readonly number[], most: number): string | null {
@@ -19,8 +19,8 @@ export function decompressText(packed: readonly number[], most: number): string 
       if (size > most) throw new Error('too long');
       parts.push(part);
     });
-    for (let at = 0; at < bytes.length; at += PIECE) {
-      inflate.push(bytes.subarray(at, at + PIECE), at + PIECE >= bytes.length);
+    for (let at = 0; at < bytes.length; at += CHUNK_BYTES) {
+      inflate.push(bytes.subarray(at, at + CHUNK_BYTES), at + CHUNK_BYTES >= bytes.length);
     }
   } catch {
     return null;

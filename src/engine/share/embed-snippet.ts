@@ -158,7 +158,7 @@ const inDeck = (parts: SnippetParts, kind: SnippetKind): SnippetParts => ({
 function slide(parts: SnippetParts, kind: 'reveal' | 'quarto'): string {
   const source = escapeHtml(address(inDeck(parts, kind)));
   return [
-    `<iframe data-src="${source}" data-preload${kind === 'quarto' ? APART : ''} title="${escapeHtml(parts.title)}"`,
+    `<iframe data-src="${source}" data-preload${kind === 'quarto' ? PANDOC_EXTERNAL : ''} title="${escapeHtml(parts.title)}"`,
     `    width="100%" height="${SLIDE_IFRAME_SIZES[kind]?.height}" style="border:0" allow="fullscreen; screen-wake-lock"></iframe>`,
   ].join('\n');
 }
@@ -167,16 +167,16 @@ function slide(parts: SnippetParts, kind: 'reveal' | 'quarto'): string {
 const keys = ({ base }: SnippetParts, more = ''): string =>
   `<!-- once in the deck: PageDown and PageUp walk through the embed, too -->\n<script src="${base}embed-deck.js"${more}></script>`;
 
-/** Tells pandoc to leave the address as it is in a deck of one file, where the page itself would not work. */
-const APART = ' data-external="1"';
+/** Tells pandoc not to inline the script into a self-contained deck, where it could not find `embed.html`. */
+const PANDOC_EXTERNAL = ' data-external="1"';
 
 /** Raw HTML, which Quarto does not read as Markdown. */
 function quarto(parts: SnippetParts): string {
   const title = parts.title.replaceAll(/\s+/g, ' ').replaceAll(/[\\`*_{}[\]<>$~^@#|]/g, '\\$&');
-  return [`## ${title}`, '', '```{=html}', slide(parts, 'quarto'), keys(parts, APART), '```'].join('\n');
+  return [`## ${title}`, '', '```{=html}', slide(parts, 'quarto'), keys(parts, PANDOC_EXTERNAL), '```'].join('\n');
 }
 
-/** Slidev tells its frames nothing: the embed plays when it is seen. */
+/** Slidev sends no messages to iframes, so the embed plays when it becomes visible. */
 function slidev(parts: SnippetParts): string {
   const { options, ...rest } = inDeck(parts, 'slidev');
   const source = escapeHtml(address({ ...rest, options: { ...options, autoplay: options.challenge == null } }));
@@ -199,7 +199,7 @@ function react({ options, base, width, height, title }: SnippetParts): string {
   });
   const props = [...parameters, ...Object.entries({ base, title, width, height })].map(([name, value]) => {
     const json = JSON.stringify(value);
-    // An attribute of JSX knows no escapes, but entities.
+    // JSX attribute strings have no backslash escapes, and decode HTML entities.
     return `    ${name}=${/^"[^\\&]*"$/.test(json) ? json : `{${json}}`}`;
   });
   return [
@@ -218,7 +218,7 @@ function mdx(parts: SnippetParts): string {
   return [
     '<iframe',
     `  src={${JSON.stringify(address(parts))}}`,
-    // In braces, since an attribute of JSX knows no escapes.
+    // In braces, because JSX attribute strings have no backslash escapes.
     `  title={${JSON.stringify(title)}}`,
     `  width={${width}}`,
     `  height={${height}}`,

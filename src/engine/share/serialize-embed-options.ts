@@ -9,14 +9,13 @@ import {
   type EmbedParameter,
 } from './embed-options';
 
-/** Of a new cluster, if nothing else is said. */
-const SERVERS = 5;
+const DEFAULT_SERVERS = 5;
 
 /** The options as strings, in order, without those that have their default value. */
 export function serializeEmbedOptions(options: Partial<EmbedOptions>): readonly (readonly [EmbedOptionName, string])[] {
   const isUsual = (options.protocol ?? DEFAULT_PROTOCOL) === DEFAULT_PROTOCOL;
   // Other protocols begin with a scenario, unless a number of servers is given.
-  const usual = { ...EMBED_DEFAULTS, protocol: DEFAULT_PROTOCOL, servers: isUsual ? SERVERS : null };
+  const usual = { ...EMBED_DEFAULTS, protocol: DEFAULT_PROTOCOL, servers: isUsual ? DEFAULT_SERVERS : null };
   return EMBED_OPTION_NAMES.flatMap((name) => {
     const value = options[name];
     if (value === undefined || value === null) return [];

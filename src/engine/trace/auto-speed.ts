@@ -35,8 +35,8 @@ const VOTING = 1 / 75;
 const ELECTION = 3200;
 /** The same for a request that somebody sends, until it is committed. */
 const REQUEST = 2000;
-/** The longest way from a candidacy to its majority, or to its last vote. */
-const ROUND: Microseconds = 50 * MILLISECOND;
+/** The longest time from a candidacy to its majority, or to its last vote. */
+const MAX_ELECTION_ROUND: Microseconds = 50 * MILLISECOND;
 
 /** When slowing down starts and ends before a moment, and when speeding up starts and ends after it. */
 const APPROACH: Microseconds = 17 * MILLISECOND;
@@ -91,7 +91,7 @@ export function slowdownWeight(kit: ProtocolKit, transition: AnyTransition): num
   return refuses ? REFUSAL : 0;
 }
 
-/** How much more time passes between events than in a run with the usual heartbeats, or timeouts if nobody leads. */
+/** The run's heartbeat interval relative to the default; without a leader, its election timeout if that is longer. */
 function tempoOf({ keyframes: [{ timing }] }: Trace, isLed: boolean): number {
   const heartbeats = timing.heartbeat / USUAL;
   return clamp(isLed ? heartbeats : Math.max(heartbeats, timing.electionMin / (2 * USUAL)), 1 / 100, 100);
@@ -116,8 +116,8 @@ function reachOf(trace: Trace): { readonly before: Microseconds; readonly after:
   const grain = grainOf(trace);
   const told = isNarratedInRounds(trace.kit) ? LONG : 0;
   return {
-    before: Math.max(told, Math.ceil((LEFT + ROUND) * grain)),
-    after: Math.max(told, Math.ceil((APPROACH + ROUND) * grain)),
+    before: Math.max(told, Math.ceil((LEFT + MAX_ELECTION_ROUND) * grain)),
+    after: Math.max(told, Math.ceil((APPROACH + MAX_ELECTION_ROUND) * grain)),
   };
 }
 
@@ -156,15 +156,17 @@ function readingPace(moments: readonly Decisive[], time: Microseconds, trace: Tr
   return MOST;
 }
 
-/** The end of what there is to watch, and the speed until then. */
+/** When the election or request that starts at this moment ends, and the speed until then. */
 function watchOf({ at, mark, weight }: Decisive, moments: readonly Decisive[], grain: number) {
   if (mark === 'request') {
-    const done = moments.find((other) => other.mark === 'commit' && other.at > at && other.at <= at + ROUND * grain);
+    const done = moments.find(
+      (other) => other.mark === 'commit' && other.at > at && other.at <= at + MAX_ELECTION_ROUND * grain,
+    );
     const slowest = done === undefined ? VOTING * grain : (done.at - at) / MILLISECOND / REQUEST;
     return { until: done?.at ?? at, slowest: clamp(slowest, leastOf(grain), FAST * grain) };
   }
   if (mark !== 'election') return { until: at, slowest: FAST * (SLOW / FAST) ** weight * grain };
-  const later = moments.filter((other) => other.at > at && other.at <= at + ROUND * grain);
+  const later = moments.filter((other) => other.at > at && other.at <= at + MAX_ELECTION_ROUND * grain);
   const won = later.find((other) => other.mark === 'leader');
   if (won !== undefined) {
     const slowest = clamp((won.at - at) / MILLISECOND / ELECTION, leastOf(grain), VOTING * grain);

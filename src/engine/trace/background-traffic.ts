@@ -16,15 +16,15 @@ import {
 import { transitionsBetween } from './history';
 import type { RaftTrace } from './trace';
 
-/** Topics that are held for less time than this are part of something larger. */
-const WORTHY: Microseconds = 60_000;
+/** Topics with a shorter hold time are details of a larger event. */
+const MIN_NOTABLE_HOLD: Microseconds = 60_000;
 
-/** How long another event stays the caption before the stream returns, in virtual time. */
-const NEWS: Microseconds = 800_000;
+/** How long a notable event stays the caption before background commits are narrated again. */
+const NOTABLE_EVENT_HOLD: Microseconds = 800_000;
 
-/** The latest event worth telling at an instant of a run that plays; for the stream, its latest commit. */
+/** The latest notable event during playback, or else the latest background commit. */
 export function latestNotableEventAt(trace: RaftTrace, time: Microseconds): Transition | null {
-  const recent = transitionsBetween(trace, time - NEWS, time);
+  const recent = transitionsBetween(trace, time - NOTABLE_EVENT_HOLD, time);
   const commit = recent.findLast((transition) => isBackgroundCommit(trace, transition));
   if (commit === undefined) {
     const found = headlineAt(trace, time);
@@ -52,5 +52,5 @@ export function isBackgroundCommit(trace: RaftTrace, transition: Transition): bo
 
 function isNews(trace: RaftTrace, transition: Transition): boolean {
   if (isRoutine(transition)) return concernsManualRequest(trace, transition);
-  return transition.action !== null || (HEADLINE_HOLD_TIME[topicOf(transition)] ?? 0) >= WORTHY;
+  return transition.action !== null || (HEADLINE_HOLD_TIME[topicOf(transition)] ?? 0) >= MIN_NOTABLE_HOLD;
 }

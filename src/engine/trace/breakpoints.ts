@@ -26,7 +26,7 @@ type Comparison = (typeof BREAKPOINT_COMPARISONS)[number];
 export type Breakpoint =
   /** A server became leader. */
   | { readonly type: 'leader' }
-  /** A leader committed entries, or whoever counts the others found something decided. */
+  /** A leader committed entries, or a proposer or coordinator reached a decision. */
   | { readonly type: 'commit' }
   /** A log lost entries. */
   | { readonly type: 'truncation' }
@@ -170,7 +170,7 @@ function ofServer({ server, after }: AnyTransition): BreakpointFacts {
   return { ...NOTHING, server: server ?? 0, term: after?.currentTerm ?? 0, role: after?.role ?? null };
 }
 
-/** Learning of a newer term is not starting it. */
+/** Whether the server started a term above this one itself, instead of adopting it from a message. */
 function beginsTermAbove({ before, after, flight }: AnyTransition, term: Term): boolean {
   if (before === null || after === null || before.currentTerm > term || after.currentTerm <= term) return false;
   const heard = flight === null ? 0 : termOf(flight);

@@ -121,7 +121,7 @@ function facetsOf(a: ServerView, b: ServerView, logDiffers: boolean): DifferingF
     role: a.role !== b.role || (a.stored !== null && !isSame(a.says, b.says)),
     term: a.term !== b.term,
     vote: a.votedFor !== b.votedFor,
-    // Only Raft has one.
+    // Only Raft has a commitIndex; other protocols set `stored`.
     commit: a.stored === null && a.commitIndex !== b.commitIndex,
     log: logDiffers,
   };

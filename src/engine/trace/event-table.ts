@@ -290,7 +290,7 @@ export class EventTable {
     return lost.reason === 'crashed' ? (this.last.get(messages.to[message]) ?? -1) : -1;
   }
 
-  /** A user's action on a message follows its sending. */
+  /** The message that a drop, duplicate or deliver action affected; -1 if none. */
   private touchedBy(action: NonNullable<AnyTransition['action']>, events: AnyTransition['events']): number {
     if (action.type !== 'drop' && action.type !== 'duplicate' && action.type !== 'deliver') return -1;
     const m = this.flying.get(action.message);

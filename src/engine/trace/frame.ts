@@ -94,7 +94,7 @@ export interface ProtocolServerView {
   readonly matchIndex: readonly LogIndex[] | null;
   /** The contents of the state machine. */
   readonly values: ReadonlyMap<string, string>;
-  /** What it does. */
+  /** The label of its state, such as "preparing". */
   readonly says: ServerStateLabel;
   /** The number that it has promised to respect, 0 before the first; null if its protocol has none. */
   readonly pledge: number | null;
@@ -109,7 +109,7 @@ export interface ServerStateLabel {
 }
 
 export interface StoredStateView {
-  /** When it came or what became of it, such as its term; may be empty. A number gives the entry its colour. */
+  /** A short label on the entry, such as its ballot or outcome; may be empty. A number also sets its colour. */
   readonly note: string;
   /** It may still change, is decided, or was given up. */
   readonly look: 'open' | 'sure' | 'void';

@@ -66,7 +66,7 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   readonly idle?: readonly string[];
   /** Why an action is refused now; null if it is not. Called only for servers that exist. */
   refuse?(cluster: SimulatedCluster<P>, action: P['action']): RefusalReason | null;
-  /** The decision not to do what was asked for, if it can decide that. */
+  /** The decision that means "aborted", in protocols that can abort. */
   readonly refusal?: string;
   /** What clients can ask for. */
   readonly operations: readonly string[];

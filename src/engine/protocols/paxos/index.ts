@@ -80,7 +80,7 @@ function factsOf({ phase, ballot, promised, promises, running }: PaxosServer, se
   return { look: 'plain', state: 'promised', numbers: [promised, proposerOf(promised)] };
 }
 
-/** A proposer waits for answers, all others for whoever has the highest number. */
+/** A proposer waits for replies; an idle server waits for the proposer of the ballot that it promised. */
 function awaitedBy({ server }: Host<PaxosTypes>, { hosts }: SimulatedCluster<PaxosTypes>): readonly ServerId[] {
   const { phase, promised, promises, refusals, running } = server;
   if (phase === 'idle') return promised === 0 ? [] : [proposerOf(promised)];

@@ -209,7 +209,7 @@ class PaxosProtocol extends ProtocolBase<PaxosTypes> implements Protocol<PaxosTy
   private propose(host: Node, slot: number, value: SlotValue): void {
     const { server, id } = host;
     const { ballot } = server;
-    // It may have promised a higher number to somebody else by now.
+    // Its own acceptor may have promised a higher ballot since phase 1.
     const accepts = ballot >= server.promised;
     if (accepts) this.store(host, { ballot, slot, value });
     server.running = [...server.running, { slot, value, acceptedBy: accepts ? [id] : [] }];
@@ -244,7 +244,7 @@ class PaxosProtocol extends ProtocolBase<PaxosTypes> implements Protocol<PaxosTy
       return;
     }
     server.refusals = [...server.refusals.filter((other) => other !== from), from];
-    // The rest may still be a majority.
+    // Keeps waiting while those that have not refused can still form a majority.
     if (this.isMajority(this.world.cluster.hosts.length - server.refusals.length)) return;
     this.tryAgain(host, promised);
   }

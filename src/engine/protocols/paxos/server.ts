@@ -200,7 +200,7 @@ export interface PaxosSummary {
   readonly promised: BallotNumber;
   readonly accepted: readonly AcceptedProposal[];
   readonly chosen: ChosenValue | null;
-  /** The answers that it has counted. */
+  /** The replies received so far, for the picture's count. */
   readonly counted: Pick<PaxosServer, 'promises' | 'running'>;
 }
 

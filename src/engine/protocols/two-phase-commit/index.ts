@@ -93,7 +93,7 @@ function coordinator(host: Host<TwoPhaseCommitTypes>, participants: number): Ser
   return { look: 'leads', state, numbers: [telling.acks.length, participants] };
 }
 
-/** @param begun how many transactions there are. Of several, the last that it heard of need not be the last of the others. */
+/** @param begun the number of transactions so far; this participant may not have heard of the latest */
 function participant({ promised, refuses, log }: TwoPhaseServer, begun: number): ServerAppearance {
   if (promised.length > 0) return { look: 'doubts', state: 'inDoubt', numbers: [] };
   const last = log?.type === 'commit' ? 'committed' : log?.type === 'abort' ? 'aborted' : 'participant';

@@ -21,7 +21,7 @@ export const consoleOutputIn = (told: RecordedProtocolCalls | null) =>
     .filter(([, { said }]) => said !== '')
     .map(([place, { said }]) => ({ at: Math.floor(place / LINK_STRIDE), server: place % LINK_STRIDE, text: said }));
 
-/** The latest first. Branches and undone actions are near the front for long enough. */
+/** Most recent first. The cache is large enough for branches and undone actions. */
 let known: readonly RecordedProtocolCalls[] = [];
 const MOST = 12;
 

@@ -71,7 +71,7 @@ class OwnProtocol extends ProtocolBase<UserProtocolTypes> implements Protocol<Us
       this.follow(host, deed);
       return;
     }
-    // The run begins with this on the disks, and what they send at once leaves in a moment.
+    // At the start of a run, the initial state is on disk at once, without a write.
     host.durable = deed.memory.disk;
     host.server = { clock: host.server.clock, ...deed.memory };
     if (deed.wait !== null) this.world.setTimer('election', deed.wait);

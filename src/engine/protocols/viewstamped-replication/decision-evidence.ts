@@ -45,7 +45,7 @@ function viewChangeDecisionOf(
   }
   if (packet === undefined || !('view' in packet)) return null;
   const count = (of: QuorumCount['of'], ids: readonly ServerId[]) => quorumCountOf(of, configuration, ids);
-  // A server empties its lists when they are complete, so a count is what it had before, and this message.
+  // A server clears its reply lists at a quorum, so the count is the previous list plus this message.
   const { doViewChanges, responses } = before.counted;
   const senders = (messages: Parameters<typeof withoutPreCrashMessages>[0]) =>
     (rules.includes('ignoreForgotten') ? withoutPreCrashMessages(messages) : messages).map(({ from }) => from);

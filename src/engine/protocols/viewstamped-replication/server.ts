@@ -173,9 +173,9 @@ export interface ViewstampedReplica {
   values: Readonly<Record<string, string>>;
   clientTable: readonly ClientTableRow[];
   recoveries: Recoveries;
-  /** How far each backup has the log of this primary. */
+  /** On a primary: the last op-number that each backup has acknowledged. */
   prepared: Readonly<Record<ServerId, number>>;
-  // What it collects until enough have sent theirs.
+  // Messages collected until they form a quorum.
   startViewChanges: readonly ServerId[];
   doViewChanges: readonly DoViewChange[];
   responses: readonly RecoveryResponse[];

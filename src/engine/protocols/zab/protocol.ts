@@ -229,7 +229,7 @@ class ZabProtocol extends ProtocolBase<ZabTypes> implements Protocol<ZabTypes> {
     const { server } = host;
     const known = server.followers.find(({ id }) => id === from);
     if (known !== undefined && known.session > session) return;
-    // That server may never follow this epoch, and would be left out for as long as it lasts.
+    // That follower has accepted a later epoch and can never join this one, so the leader starts a new election.
     if (server.epoch > 0 && acceptedEpoch > server.epoch) {
       this.world.rule('laterEpoch');
       this.look(host);

@@ -91,7 +91,7 @@ export interface NewEpoch extends InSession {
 export interface AckEpoch extends InSession {
   readonly type: 'AckEpoch';
   readonly epoch: number;
-  /** It has accepted this epoch from this leader, so its answer counts. */
+  /** The follower accepted this epoch from this leader, so the acknowledgement counts towards the quorum. */
   readonly counts: boolean;
   readonly currentEpoch: number;
   readonly zxid: Zxid;
@@ -252,7 +252,7 @@ export interface ZabSummary {
   readonly currentEpoch: number;
   readonly history: ZabTransaction | null;
   readonly delivered: ZabTransaction | null;
-  /** The best vote that it has heard, those of the others, and the answers of its followers. */
+  /** The votes and acknowledgements received so far, for the picture's count. */
   readonly counted: Pick<ZabServer, 'vote' | 'round' | 'votes' | 'followers'>;
 }
 
@@ -309,7 +309,7 @@ export function transactionsAfter(history: ZabTransaction | null, zxid: Zxid): Z
   return found.reverse();
 }
 
-/** Whoever has settled on the same vote in the same election still counts. Otherwise the last of a majority is left out. */
+/** Servers that already follow this vote in this round count too, or the last one to decide would find no majority. */
 export function isSameVote(
   { state, round, leader, epoch, zxid }: ReceivedVote,
   { vote, round: own }: Pick<ZabServer, 'vote' | 'round'>,

@@ -64,7 +64,7 @@ function storyOf(
       return startingTransition(trace, transition, ['catchUp']) ?? chain.map(causeOf);
     case 'beginJoint':
     case 'changeMember':
-      // Without new servers, none has caught up.
+      // A change that added no servers had no catch-up phase to show.
       if (!transition.rules.includes('caughtUp')) return chain.map(causeOf);
       return startingTransition(trace, transition, ['catchUp']) ?? chain.map(causeOf);
     case 'serveRead':
@@ -78,7 +78,7 @@ function storyOf(
   }
 }
 
-/** Facts from the past that the server lost in this very transition. */
+/** Facts that this transition removed from the server's state, read from before it. */
 export function factsFromPast(
   trace: RaftTrace,
   transition: Transition,
@@ -192,7 +192,7 @@ function withHandover(trace: RaftTrace, start: Transition, chain: readonly Trans
 /** Maximum number of failed elections to look back through. */
 const ELECTIONS = 4;
 
-/** Why the timer expired. That the user made all of them expire also explains who stood with the server. */
+/** Why the timer expired. An action that expired all timers is included, because it explains the rival candidates. */
 function beforeTimeout(trace: RaftTrace, timeout: Transition, depth = ELECTIONS): readonly TransitionCause[] {
   const told = silenceBefore(trace, timeout, depth);
   const cause = transitionByNumber(trace, timeout.cause);
@@ -215,7 +215,7 @@ function silenceBefore(trace: RaftTrace, timeout: Transition, depth: number): re
   const reset = forced === null ? cause : lastReset(trace, timeout);
   if (server === null) return [];
   const hasVoted = reset?.rules.includes('resetTimerByVote') === true;
-  // A first election has to begin somehow. Once somebody leads, only the user can be the reason.
+  // The user's action is the cause only if there was a leader before; the first election needs no cause.
   if (forced !== null && (reset === null || hasVoted) && hadLeader(trace, timeout)) return [causeOf(forced)];
   if (reset === null) return [];
   if (reset.kind === 'electionTimeout') {
@@ -271,7 +271,7 @@ function isLostTo({ kind, flight }: Transition, leader: ServerId, server: Server
 
 const lossOf = ({ events }: Transition) => events.find((event) => event.type === 'lose')?.reason;
 
-/** How the leader stopped before it was last heard, unless it went on. */
+/** The leader's last crash, pause or step-down before this timer reset; undefined if it has resumed since. */
 function stopBefore(trace: RaftTrace, reset: Transition, leader: ServerId): Transition | undefined {
   const goesOn = ({ server, action, before, after }: Transition): boolean =>
     server === leader && (action?.type === 'resume' || (before?.role !== 'leader' && after?.role === 'leader'));

@@ -17,7 +17,7 @@ export function transitionsAroundCrashes(
 ): readonly AnyTransition[] {
   const [last] = chain;
   if (last === undefined) return [];
-  // A request that is answered at once has nothing to do with what came before it.
+  // Earlier faults matter only if the chain includes a timeout or restart.
   const hasWaited = chain.some(({ kind, action }) => kind.endsWith('Timeout') || action?.type === 'restart');
   const since = hasWaited ? last.at - TIMEOUT_LOOKBACK : chain[chain.length - 1].at;
   const recent = transitionsBetween(trace, since, last.at).filter(({ seq }) => seq < last.seq);

@@ -186,7 +186,7 @@ export function votersOf({ voters, next }: Configuration): PartialFacts {
   return { voters, nextVoters: next ?? [], servers: voters.length };
 }
 
-/** Whether a client asks the same server again, because somebody told it whom to ask. */
+/** Whether the user chose this request's server, so that the client retries there. */
 export function isServerChosenByUser({ clients }: Pick<AnyCluster, 'clients'>, step: AnyTransition): boolean {
   const serial = clientRequestUpdate(step)?.serial;
   return clients.some(

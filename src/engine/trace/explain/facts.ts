@@ -139,7 +139,7 @@ function actionFacts({ action, before, events }: Transition, cluster: SimulatedC
     case 'alignTimers':
     case 'spreadTimers': {
       const waiting = hostsWithElectionTimer(cluster);
-      // With fewer timers, nothing happened.
+      // With fewer than two timers, the action has no effect.
       if (waiting.length < 2) return {};
       return {
         server: waiting[0].id,

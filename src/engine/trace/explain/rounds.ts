@@ -19,13 +19,13 @@ export function isManualRequest(
     if (action.type !== 'clientRequest' || action.client !== request.client) return false;
     if (JSON.stringify(action.operation) !== JSON.stringify(request.operation)) return false;
     if (at > trace.horizon) return true;
-    // The client may ask for the same by itself.
+    // An automatic request may have the same operation, so the serial is compared too.
     const sent = transitionAt(trace, at)?.events.find((event) => event.type === 'invoke');
     return sent?.serial === request.serial;
   });
 }
 
-/** What begins or ends a round, was done from outside, or became of that; null: part of a round. */
+/** The round that a transition starts or ends, or its action or that action's result; null within a round. */
 export function roundOf(trace: Trace, { rules, action, ...step }: AnyTransition): string | null {
   const round = action?.type ?? rules.find((rule) => trace.kit.rounds.includes(rule));
   if (round !== undefined) return round;
@@ -46,8 +46,8 @@ export function isSameRound(trace: Trace, before: AnyTransition, next: AnyTransi
   return before.server !== next.server && before.after?.currentTerm === next.after?.currentTerm;
 }
 
-/** Some rounds never end, as when all ask one who is down. */
-const MOST = 40;
+/** Limits the search: a round never ends if everybody keeps asking a crashed server. */
+const MAX_ROUND_EVENTS = 40;
 
 /** The latest key moment, or the latest event that began or ended a round; null if nothing has happened yet. */
 export const latestRoundEventAt = (trace: Trace, time: Microseconds): AnyTransition | null =>
@@ -66,8 +66,8 @@ export function roundAt(trace: Trace, time: Microseconds): AnyTransition | null 
   findTransitionBefore(trace, time + 1, (event) => {
     if (roundOf(trace, event) === null) return false;
     if (events.length > 0 && !isSameRound(trace, event, events[events.length - 1])) return true;
-    return events.push(event) === MOST;
+    return events.push(event) === MAX_ROUND_EVENTS;
   });
-  if (events.length === MOST) events.sort((a, b) => (b.server ?? 0) - (a.server ?? 0));
+  if (events.length === MAX_ROUND_EVENTS) events.sort((a, b) => (b.server ?? 0) - (a.server ?? 0));
   return events.at(-1) ?? null;
 }

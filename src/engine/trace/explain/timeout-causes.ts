@@ -54,7 +54,7 @@ export function faultRecovery(trace: Trace, { action, seq }: AnyTransition, befo
   return end === undefined ? null : transitionByNumber(trace, end.seq);
 }
 
-/** @param asked the servers about which this is known already */
+/** @param asked the servers already visited, so that the recursion ends */
 function silencesFor(past: Past, server: ServerId, asked: Set<ServerId>): readonly AnyTransition[] {
   asked.add(server);
   const others = awaitedBy(past, server).filter((other) => other !== server);
@@ -67,7 +67,7 @@ function silencesFor(past: Past, server: ServerId, asked: Set<ServerId>): readon
   return others.flatMap((other) => (asked.has(other) ? [] : silencesFor(past, other, asked)));
 }
 
-/** The cuts that keep the questions of a server from those it waits for, though it may hear them well. */
+/** One-way cuts that block this server's requests to the servers that it waits for. */
 function unheard(past: Past, server: ServerId): readonly AnyTransition[] {
   const others = awaitedBy(past, server).filter((other) => other !== server);
   const standing = past.marks.slice(past.marks.findLastIndex(({ type }) => type === 'heal') + 1);
@@ -95,7 +95,7 @@ function lastContact({ marks, recent }: Past, from: ServerId, to: ServerId): Mic
   return marks.findLast(isBack)?.at ?? 0;
 }
 
-/** How a server was silenced for another since: it crashed, was cut off, or gave up its office. */
+/** The crash, cut or step-down that has silenced `from` for `to` since their last contact. */
 function stopOf(past: Past, from: ServerId, to: ServerId): AnyTransition | undefined {
   const since = lastContact(past, from, to);
   for (const { at, type, server, seq } of past.marks.toReversed()) {

@@ -104,7 +104,7 @@ export function headlineTransition(
     const hold = HEADLINE_HOLD_TIME[topic];
     if (hold === undefined) continue;
     const own: Transition | null = transition.server === best?.server ? best : null;
-    // The gap that the headline speaks of is filled.
+    // The headline is a failed consistency check, and this append repairs it.
     const isFilled = own !== null && topic === 'appendEntries' && topicOf(own) === 'failConsistencyCheck';
     const isTurn = transition.action !== null ? hold >= BY_HAND : isFilled || (own !== null && hold >= DECISIVE);
     if (transition.at + hold < until && !isTurn && (trace === null || !concernsManualRequest(trace, transition)))

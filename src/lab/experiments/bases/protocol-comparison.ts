@@ -1,4 +1,4 @@
-/** The same for two-phase commit, Paxos, Zab and Raft: a value is stored, then the one in charge crashes. */
+/** Runs of two-phase commit, Paxos, Zab and Raft in which a value is stored, then the leader or coordinator crashes. */
 import { COMPARED_PROTOCOLS, leaderCrashRun } from '../../../lessons/protocols/comparison-runs';
 import { type ProtocolTrialSetup, toSeconds, trialConfig } from '../trial';
 
