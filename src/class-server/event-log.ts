@@ -5,13 +5,13 @@
 import { randomBytes, randomInt } from 'node:crypto';
 import type { ClassRoomEvent } from '../player/sync/class-room';
 
-/** Gives an event to the room, and returns whether it counts. */
+/** Applies an event to the room. Returns whether the room accepted it. */
 export type ClassEventListener = (event: ClassRoomEvent) => boolean;
 
 export interface ClassSecrets {
-  /** In the address of the phones. */
+  /** The secret in the students' URL. */
   readonly code: string;
-  /** In the address of the lecturer. */
+  /** The secret in the lecturer's URL. */
   readonly key: string;
 }
 
@@ -20,28 +20,28 @@ export interface ClassLog extends ClassSecrets {
    * Replays the log from its start, then follows it. `onAvailable` is called when the log fails and when it recovers.
    */
   follow(onEvent: ClassEventListener, onAvailable: (isAvailable: boolean) => void): void;
-  /** Resolves once the room has the event, to whether it counts. Rejects while the log is not available. */
+  /** Resolves to whether the room accepted the event, once it is applied. Rejects while the log is unavailable. */
   append(event: ClassRoomEvent): Promise<boolean>;
-  /** Whether all answers outlast this process. */
+  /** Whether all answers survive a restart of this process. */
   isDurable(): boolean;
   close(): void;
 }
 
-/** A class that nobody has used for this time is over, in seconds. */
+/** A class expires after this long without use, in seconds. */
 export const CLASS_LIFETIME = 12 * 60 * 60;
 
-/** Students type it from the projector: no letters that look alike, and no words. */
-const LETTERS = 'bcdfghjkmnpqrstvwxz';
+/** Students type the code from the projector: no look-alike letters, and no vowels, so that it spells no word. */
+const CODE_ALPHABET = 'bcdfghjkmnpqrstvwxz';
 
 /** Code lengths that resist guessing. Online students click a link, so their code can be longer. */
 const CODE_LENGTH = { hall: 7, online: 12 };
 
 export const newClassSecrets = (where: keyof typeof CODE_LENGTH): ClassSecrets => ({
-  code: Array.from({ length: CODE_LENGTH[where] }, () => LETTERS[randomInt(LETTERS.length)]).join(''),
+  code: Array.from({ length: CODE_LENGTH[where] }, () => CODE_ALPHABET[randomInt(CODE_ALPHABET.length)]).join(''),
   key: randomBytes(10).toString('base64url'),
 });
 
-/** A class that ends with this process. */
+/** A class log in memory, lost when the process ends. */
 export function createMemoryClassLog(secrets: ClassSecrets): ClassLog {
   let listener: ClassEventListener = () => false;
   return {

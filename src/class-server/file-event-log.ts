@@ -83,7 +83,7 @@ export function createFileClassLog(
     write(JSON.stringify(event));
     return listener(event);
   };
-  // The empty line ends one that was cut off.
+  // When resuming, an empty line terminates a last line that a crash may have cut off.
   write(events === null ? JSON.stringify({ format: FORMAT, code, key, port }) : '');
   return {
     code,

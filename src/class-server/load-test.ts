@@ -3,7 +3,7 @@ import { type LecturerMessage, type PhoneInstruction, pollRoundKey } from '../pl
 import { readServerSentEvents } from '../player/sync/server-sent-events';
 
 /** Students take this long to answer, in milliseconds. */
-const THINKING = 5000;
+const THINKING_TIME_MS = 5000;
 
 /** Calls `onMessage` with each event of a stream, until the server ends it. */
 async function follow<Message>(address: string, onMessage: (message: Message) => void): Promise<void> {
@@ -24,7 +24,7 @@ export function simulatePhones(server: string, code: string, key: string, phones
   const tap = async (phone: string, steering: PhoneInstruction) => {
     const { question } = steering;
     if (question === null || !question.isOpen) return;
-    await new Promise((resolve) => setTimeout(resolve, Math.random() * THINKING));
+    await new Promise((resolve) => setTimeout(resolve, Math.random() * THINKING_TIME_MS));
     listIn(sent, nameOf(steering)).push(performance.now());
     const ballot = question.parts.map((choices) => [Math.floor(Math.random() * choices)]);
     await fetch(`${server}/class/${code}/vote`, { method: 'POST', body: JSON.stringify({ phone, ballot }) });

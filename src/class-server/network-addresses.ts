@@ -19,10 +19,10 @@ export function lanAddresses(networks = networkInterfaces()): string[] {
 export const isPrivateAddress = (address: string): boolean =>
   /^(?:10|127|192\.168|169\.254|172\.(?:1[6-9]|2\d|3[01]))\.|^localhost$/.test(address);
 
-/** In milliseconds. Systems have no common event for a change of network. */
-const POLL_INTERVAL = 2000;
+/** Polled, because operating systems have no portable event for a change of network. */
+const POLL_INTERVAL_MS = 2000;
 
-/** Calls `onChange` when the best address becomes another, as in a new Wi-Fi. Returns how to end that. */
+/** Calls `onChange` when the preferred address changes, as in a new Wi-Fi. Returns a function that stops watching. */
 export function watchLanAddresses(onChange: (addresses: readonly string[]) => void, read = lanAddresses): () => void {
   let [best] = read();
   const timer = setInterval(() => {
@@ -30,6 +30,6 @@ export function watchLanAddresses(onChange: (addresses: readonly string[]) => vo
     if (addresses.length === 0 || addresses[0] === best) return;
     [best] = addresses;
     onChange(addresses);
-  }, POLL_INTERVAL);
+  }, POLL_INTERVAL_MS);
   return () => clearInterval(timer);
 }

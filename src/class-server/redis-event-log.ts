@@ -1,6 +1,6 @@
 /**
- * The log of a class as a stream in Redis. Each process remembers what it has read, and puts back what Redis has lost.
- * So an event may be in the stream twice; it counts where it stands first.
+ * The log of a class as a Redis stream. Each process keeps the events that it has read and restores them if Redis loses
+ * its data. An event may therefore be in the stream twice; only its first occurrence counts.
  */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -15,14 +15,14 @@ import {
 const CLASS_KEY = 'raftarium:class';
 const expiration = { type: 'EX', value: CLASS_LIFETIME } as const;
 
-/** In milliseconds: the timeout of a blocking read, and the delay before reconnecting. */
-const BLOCK = 5000;
-const RETRY_AFTER = 1000;
+/** The timeout of a blocking read, and the delay before reconnecting. */
+const BLOCKING_READ_MS = 5000;
+const RECONNECT_DELAY_MS = 1000;
 
 async function connect(url: string) {
-  // Imported lazily: few need it, and it is as large as all commands together.
+  // Imported lazily: most classes need no Redis, and its client is as large as the rest of the CLI.
   const { createClient } = await import('@redis/client');
-  const socket = { connectTimeout: 5000, socketTimeout: 3 * BLOCK, reconnectStrategy: false } as const;
+  const socket = { connectTimeout: 5000, socketTimeout: 3 * BLOCKING_READ_MS, reconnectStrategy: false } as const;
   // Commands reject with the same errors.
   return createClient({ url, socket })
     .on('error', () => undefined)
@@ -36,7 +36,7 @@ function disconnect(client: Client): void {
 }
 
 interface RedisOptions {
-  /** Begins a class even if there is one. */
+  /** Starts a new class even if the database has one. */
   readonly isNew: boolean;
   readonly warn: (text: string) => void;
 }
@@ -84,7 +84,7 @@ class RedisLog implements ClassLog {
     this.secrets = JSON.stringify({ code, key });
   }
 
-  /** Connects, puts back what Redis has lost, and reads what this process has missed. */
+  /** Connects, restores the events that Redis has lost, and reads those that this process has missed. */
   async connect(): Promise<void> {
     const writer = await connect(this.url);
     try {
@@ -141,7 +141,7 @@ class RedisLog implements ClassLog {
         } else {
           const { reader, writer } = this.clients;
           await this.renew(writer);
-          const news = await reader.xRead({ key: this.stream, id: this.lastRead }, { BLOCK });
+          const news = await reader.xRead({ key: this.stream, id: this.lastRead }, { BLOCK: BLOCKING_READ_MS });
           this.receive(news?.[0].messages ?? []);
         }
       } catch (error) {
@@ -150,7 +150,7 @@ class RedisLog implements ClassLog {
           this.disconnect();
           onAvailable(false);
         }
-        await sleep(RETRY_AFTER, null, { ref: false });
+        await sleep(RECONNECT_DELAY_MS, null, { ref: false });
       }
     }
     this.disconnect();

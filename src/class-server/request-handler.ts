@@ -6,12 +6,12 @@ import { type ClassRoomEvent, ClassRoomModel } from '../player/sync/class-room';
 import { SSE_KEEPALIVE_MS } from '../player/sync/server-sent-events';
 import type { ClassLog } from './event-log';
 
-/** In bytes. */
-const VOTE_MOST = 1000;
-const STEERING_MOST = 30_000;
+/** Size limits of request bodies: a phone's vote, and the lecturer's command. */
+const MAX_VOTE_BYTES = 1000;
+const MAX_CONTROL_BYTES = 30_000;
 
-/** The least time between two votes of a phone, and between two counts for the lecturer, in milliseconds. */
-const PAUSE = 150;
+/** The minimum time between two votes of a phone, and between two updates of the lecturer's counts. */
+const THROTTLE_MS = 150;
 
 interface ClassRoom {
   readonly handler: RequestHandler;
@@ -50,7 +50,7 @@ export function createClassRequestHandler({ code, key, follow, append }: ClassLo
       isCounting = false;
       const text = messageOf(counted());
       for (const desk of desks) desk.write(text);
-    }, PAUSE);
+    }, THROTTLE_MS);
   };
 
   const onEvent = (event: ClassRoomEvent) => {
@@ -65,7 +65,7 @@ export function createClassRequestHandler({ code, key, follow, append }: ClassLo
   };
   follow(onEvent, (isAvailable) => {
     isRedisDown = !isAvailable;
-    // A phone whose stream ends says that the server is away, and comes back by itself.
+    // Closing the streams makes the phones show that they are offline. They reconnect by themselves.
     if (isRedisDown) {
       for (const phone of phones) phone.end();
       phones.clear();
@@ -90,20 +90,20 @@ export function createClassRequestHandler({ code, key, follow, append }: ClassLo
   };
 
   const vote = async (request: IncomingMessage, response: ServerResponse) => {
-    const value = await bodyOf(request, VOTE_MOST);
+    const value = await bodyOf(request, MAX_VOTE_BYTES);
     const { phone, ballot, round } = (value ?? {}) as Record<string, unknown>;
     if (!isPhoneName(phone)) return refuse(response, 400);
     // An answer that is sent again must not count for a later question.
     if (round !== undefined && round !== pollRoundKey(room.steering.question)) return refuse(response, 409);
     const now = Date.now();
-    if (now - (votedAt.get(phone) ?? 0) < PAUSE) return refuse(response, 429);
+    if (now - (votedAt.get(phone) ?? 0) < THROTTLE_MS) return refuse(response, 429);
     if (!(await tell({ type: 'vote', phone, ballot }))) return refuse(response, 409);
     votedAt.set(phone, now);
     response.writeHead(204).end();
   };
 
   const steer = async (request: IncomingMessage, response: ServerResponse) => {
-    const steering = await bodyOf(request, STEERING_MOST);
+    const steering = await bodyOf(request, MAX_CONTROL_BYTES);
     if (!(await tell({ type: 'steer', steering }))) return refuse(response, 400);
     response.writeHead(204).end();
   };
@@ -151,7 +151,7 @@ export function createClassRequestHandler({ code, key, follow, append }: ClassLo
 const messageOf = (value: unknown): string => `data: ${JSON.stringify(value)}\n\n`;
 
 function open(response: ServerResponse, all: Set<ServerResponse>, first: unknown, onEnd = () => {}): void {
-  // nginx would keep events back until there are many.
+  // Keeps nginx from buffering the event stream.
   response.writeHead(200, { 'Content-Type': 'text/event-stream', 'X-Accel-Buffering': 'no' });
   response.write(`retry: 1000\n${messageOf(first)}`);
   all.add(response);
@@ -159,7 +159,7 @@ function open(response: ServerResponse, all: Set<ServerResponse>, first: unknown
     all.delete(response);
     onEnd();
   };
-  // A phone may have left while Redis was asked.
+  // The phone may have disconnected while we waited for Redis.
   if (response.destroyed) end();
   else response.on('close', end);
 }
@@ -171,7 +171,7 @@ function refuse(response: ServerResponse, status: number): void {
 /**
  * Rejects cross-site requests by their Origin header.
  *
- * @param address what phones open: a proxy in front of this server may give it another host
+ * @param address the URL that phones open; behind a reverse proxy its host differs from the Host header
  */
 function isOwnPage({ headers: { origin, host } }: IncomingMessage, address: string): boolean {
   const own = [`http://${host}`, `https://${host}`, ...(URL.canParse(address) ? [new URL(address).origin] : [])];
@@ -194,5 +194,5 @@ async function bodyOf(request: IncomingMessage, most: number): Promise<unknown> 
   }
 }
 
-/** Answers a request and returns true, or leaves it to the page. */
+/** Handles a request and returns true, or returns false so that the static files are served. */
 export type RequestHandler = (path: string, request: IncomingMessage, response: ServerResponse) => boolean;

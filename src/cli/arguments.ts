@@ -93,7 +93,7 @@ export function readTextFile(path: string): Result<string> {
 export interface NamedPath {
   /** `-` is standard input. */
   readonly path: string;
-  /** Its last part, or all of it if several files share that: a folder for each server, with a file of the same name. */
+  /** The base name, or the whole path if several files share a base name, as with one folder per server. */
   readonly name: string;
 }
 

@@ -28,8 +28,8 @@ import { profileCpu } from './cpu-profile';
 import { hasSources } from './package-info';
 
 /**
- * What hand-written programs for a single purpose reach on a similar core. They change everything in place, cannot be
- * stopped, copied or inspected, and support one setup only.
+ * Reference speeds of single-purpose, hand-optimized simulators on a similar core. They are upper bounds: such programs
+ * mutate in place, cannot be paused, copied or inspected, and support one setup only.
  */
 const LIMITS = {
   steadyLoad: { perSecond: 10_100_000, meaning: 'transitions of five servers under steady client load' },
@@ -113,7 +113,7 @@ function rate(run: Run, virtualSeconds: number) {
 }
 
 /** How often the elections are repeated. The best result counts, as with the other rates. */
-const PARTS = 5;
+const ELECTION_REPEATS = 5;
 
 /** The setup of Figure 16: four of five servers, whose timers start together, until one is leader. */
 function electionRate(trials: number) {
@@ -129,7 +129,7 @@ function electionRate(trials: number) {
   start.hosts[4].status = 'crashed';
   let best = Number.POSITIVE_INFINITY;
   let transitions = 0;
-  for (let part = 0; part < PARTS; part++) {
+  for (let part = 0; part < ELECTION_REPEATS; part++) {
     const started = performance.now();
     transitions = 0;
     for (let seed = 0; seed < trials; seed++) {

@@ -124,7 +124,7 @@ function readLecture([path, ...others]: readonly string[]): Result<string | unde
   return failure(`${path} is not a lecture; on the page Teach, "Save as a file" writes one`);
 }
 
-/** Where the class is kept. */
+/** Where the class log is stored: in a file or in Redis. */
 interface Storage {
   /** The port of the class that would be resumed. */
   readonly port?: number;

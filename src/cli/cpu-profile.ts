@@ -30,10 +30,9 @@ const PARTS: readonly { readonly part: string; readonly file: RegExp; readonly n
   { part: 'carryingOut', file: /^sim\// },
 ];
 
-const TOP = 12;
+const TOP_FUNCTION_COUNT = 12;
 
-/** Microseconds between two samples. */
-const INTERVAL = 200;
+const SAMPLING_INTERVAL_US = 200;
 
 /** Runs the work under the profiler, which slows it down: measure its speed without. */
 export async function profileCpu(work: () => void): Promise<Shares> {
@@ -41,7 +40,7 @@ export async function profileCpu(work: () => void): Promise<Shares> {
   session.connect();
   try {
     await post(session, 'Profiler.enable');
-    await post(session, 'Profiler.setSamplingInterval', { interval: INTERVAL });
+    await post(session, 'Profiler.setSamplingInterval', { interval: SAMPLING_INTERVAL_US });
     await post(session, 'Profiler.start');
     work();
     const { profile: found } = await post<Profiler.StopReturnType>(session, 'Profiler.stop');
@@ -78,7 +77,7 @@ export function sumSelfTimes(
     if (found.file !== '') add(functions, `${found.file} ${found.name}`, time);
   });
   const share = ([name, time]: [string, number]) => [name, Number((time / Math.max(1, all)).toFixed(3))];
-  const top = [...functions].sort((a, b) => b[1] - a[1]).slice(0, TOP);
+  const top = [...functions].sort((a, b) => b[1] - a[1]).slice(0, TOP_FUNCTION_COUNT);
   return {
     samples: samples.length,
     parts: Object.fromEntries([...parts].map(share)),

@@ -21,8 +21,7 @@ import { logReport as words } from '../i18n/en/diagnose/log-report';
 import { handledHelp, listFilesRecursively, type NamedPath, printUsageError, readCommandLine } from './arguments';
 import { BufferedStdout } from './buffered-stdout';
 
-/** How much of a file to read at once, in bytes. */
-const PIECE = 1 << 20;
+const CHUNK_BYTES = 1 << 20;
 const STANDARD_INPUT = 0;
 
 const HELP = `
@@ -67,10 +66,10 @@ interface ExplainOptions {
   readonly showsLines: boolean;
 }
 
-/** The lines that a sentence rests on. They have a text only with --lines. */
+/** The log lines that prove a finding. Their text is included only with --lines. */
 type LinesOf = (sentence: Pick<ReportFinding, 'proof'>) => { file: string; line: number; text: string | undefined }[];
 
-/** Logs may hold colours and other commands to a terminal. */
+/** Removes terminal escape sequences and control characters, which logs may contain. */
 const printable = (text: string): string => text.replace(/\p{Cc}\[[\d;]*[A-Za-z]|(?!\t)\p{Cc}/gu, '');
 
 function choose(argv: readonly string[]): Result<ExplainOptions> {
@@ -108,7 +107,7 @@ function* piecesOf(path: string, piped: Map<string, Uint8Array[]> | null): Gener
   try {
     const kept: Uint8Array[] | null = piped !== null && (path === '-' || !fstatSync(file).isFile()) ? [] : null;
     if (kept !== null) piped?.set(path, kept);
-    const buffer = new Uint8Array(PIECE);
+    const buffer = new Uint8Array(CHUNK_BYTES);
     for (let size = readSync(file, buffer); size > 0; size = readSync(file, buffer)) {
       const bytes = buffer.slice(0, size);
       kept?.push(bytes);
@@ -138,7 +137,7 @@ function jsonOf(report: LogReport, problem: string | null, linesOf: LinesOf) {
     ...(one.group === null ? {} : { group: one.group }),
     lines: linesOf(one),
   });
-  // Who was elected before the logs begin is among the findings.
+  // Leaders elected before the logs begin are left out here: the findings list them.
   const leaders = groups
     .flatMap(({ name, leaderships, first }) =>
       leaderships
@@ -174,10 +173,10 @@ function serversOf({ groups }: LogReport): readonly string[] {
 }
 
 /** Maximum number of leaderships listed for a group; the latest ones. */
-const LEADERS_MOST = 100;
-const FINDINGS_MOST = 30;
+const MAX_LEADERS = 100;
+const MAX_FINDINGS = 30;
 
-const WARNINGS_MOST = 10;
+const MAX_WARNINGS = 10;
 
 function textOf(report: LogReport, linesOf: LinesOf): string[] {
   const { groups, findings, files } = report;
@@ -199,9 +198,9 @@ function textOf(report: LogReport, linesOf: LinesOf): string[] {
         ];
   const led = groups.flatMap(({ name, servers, leaderships }) => [
     `${name === null ? 'Servers' : `${name}, servers`}: ${servers.join(', ')}`,
-    ...(leaderships.length > LEADERS_MOST ? [`  ${leaderships.length - LEADERS_MOST} leaderships before these`] : []),
+    ...(leaderships.length > MAX_LEADERS ? [`  ${leaderships.length - MAX_LEADERS} leaderships before these`] : []),
     ...leaderships
-      .slice(-LEADERS_MOST)
+      .slice(-MAX_LEADERS)
       .flatMap((one) =>
         sentence(leadershipAsFinding(one), one.at === null ? '' : `${formatLogTimestamp(report, one.at)}  `),
       ),
@@ -210,9 +209,9 @@ function textOf(report: LogReport, linesOf: LinesOf): string[] {
   const open = reportCaveats(report);
   const { notable, warnings } = groupFindingsByHeading(findings);
   return [
-    ...section(words.page.findings, notable, FINDINGS_MOST),
+    ...section(words.page.findings, notable, MAX_FINDINGS),
     ...led,
-    ...section(words.page.warnings, warnings, WARNINGS_MOST),
+    ...section(words.page.warnings, warnings, MAX_WARNINGS),
     ...(open.length > 0 ? [words.page.open] : []),
     ...open.map((one) => `  ${words.open(one)}`),
   ];

@@ -18,13 +18,13 @@ import { printUsageError, readTextFile } from './arguments';
 import { definesUserProtocol, fuzzProtocolFile } from './fuzz-user-protocol';
 import { pageAddress } from './package-info';
 
-/** Ends with 1 if a function breaks something or cannot be used, with 2 if there is none. */
+/** Exits with 1 if a function causes a violation or is invalid, with 2 if the file defines none. */
 export async function fuzzFunctionsFile(path: string, seed: number, runs: number): Promise<number> {
   const text = readTextFile(path);
   if (!text.ok) return printUsageError('hunt', text.error);
   const source = text.value;
   if (definesUserProtocol(source)) return fuzzProtocolFile(source, seed, runs);
-  const found = IDS.filter((id) => isIn(source, id));
+  const found = IDS.filter((id) => mayDefine(source, id));
   if (found.length === 0) return printUsageError('hunt', `${path} has none of the functions ${IDS.join(', ')}`);
   let isWrong = false;
   for (const id of found) {
@@ -67,8 +67,8 @@ function callLines({ server, given, returned, returnedByRaft, printed }: CallRep
   ];
 }
 
-/** Whether the text has this function, or a fault that hides which it has. */
-function isIn(source: string, id: UserFunctionId): boolean {
+/** Whether the source defines this function, or has an error that prevents finding out. */
+function mayDefine(source: string, id: UserFunctionId): boolean {
   try {
     createUserFunctionCaller({ id, source });
     return true;

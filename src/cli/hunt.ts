@@ -45,12 +45,12 @@ interface Hunt {
   readonly jobs: number;
 }
 
-/** Number of runs per part: enough to keep threads busy, few enough for them to finish together. */
-const SHARE = 50;
+/** Enough to keep the threads busy, few enough for them to finish together. */
+const RUNS_PER_BATCH = 50;
 
 /** Default number of guided rounds with rules off, and of moves in each. */
-const ROUNDS = 60;
-const MOVES = 20_000;
+const DEFAULT_GUIDED_ROUNDS = 60;
+const MOVES_PER_ROUND = 20_000;
 
 const PROTOCOLS: readonly string[] = BUILT_IN_PROTOCOLS;
 
@@ -118,7 +118,7 @@ async function searchWithGuidance(pool: WorkerPool, { protocol, off, trials, rou
   const { seed } = trials;
   const shares = Array.from(
     { length: rounds },
-    (_, round): GuidedSearchInput => ({ protocol, seed, off, round, moves: MOVES }),
+    (_, round): GuidedSearchInput => ({ protocol, seed, off, round, moves: MOVES_PER_ROUND }),
   );
   let moves = 0;
   const job = pool.start('explore', shares, {
@@ -155,10 +155,10 @@ async function searchAtRandom(pool: WorkerPool, trials: FuzzInput, clock: Progre
 }
 
 function sharesOf(trials: FuzzInput): FuzzInput[] {
-  return Array.from({ length: Math.ceil(trials.runs / SHARE) }, (_, i) => ({
+  return Array.from({ length: Math.ceil(trials.runs / RUNS_PER_BATCH) }, (_, i) => ({
     ...trials,
-    seed: (trials.seed + i * SHARE) >>> 0,
-    runs: Math.min(SHARE, trials.runs - i * SHARE),
+    seed: (trials.seed + i * RUNS_PER_BATCH) >>> 0,
+    runs: Math.min(RUNS_PER_BATCH, trials.runs - i * RUNS_PER_BATCH),
   }));
 }
 
@@ -212,7 +212,7 @@ function readHunt(flags: CliFlags): Result<Hunt> {
     'rounds',
     0,
     1_000_000,
-    off.value.length > 0 || !hasRandomSearch(protocol) ? ROUNDS : 0,
+    off.value.length > 0 || !hasRandomSearch(protocol) ? DEFAULT_GUIDED_ROUNDS : 0,
   );
   if (!rounds.ok) return rounds;
   const seed = readIntegerFlag(flags, 'seed', 0, 0xffffffff, 1);

@@ -29,12 +29,12 @@ export async function main(argv: string[]): Promise<number> {
   return 0;
 }
 
-/** Every line that is added ends with this, so that it can be found again. */
-const SIGN = '// raftarium';
+/** Every inserted line ends with this, so that undoing can find it. */
+const MARKER = '// raftarium';
 const TRACER = 'raftarium.go';
 
 interface Insertion {
-  /** The function in which the line is added; null: anywhere, and as often as `at` is found. */
+  /** The Go function to insert the line into; null: after or before every match of `at` in the file. */
   readonly within: string | null;
   readonly at: RegExp;
   readonly where: 'before' | 'after';
@@ -87,8 +87,8 @@ const RPC: readonly Insertion[] = [
   },
 ];
 
-/** Since 2026 each server is a process of its own, and its messages go through the tester's. */
-const RPC_APART: readonly Insertion[] = [
+/** Since 2026 each server of the lab is a separate process, and its RPCs pass through the tester's process. */
+const RPC_BETWEEN_PROCESSES: readonly Insertion[] = [
   {
     within: 'func (e *ClientEnd) Call(',
     at: /^\s*if e\.callf != nil \{$/,
@@ -98,8 +98,8 @@ const RPC_APART: readonly Insertion[] = [
   ...RPC.filter(({ within }) => !/ Call\(| DeleteServer\(/.test(within ?? '')),
 ];
 
-/** Only the `labrpc.go` of 2026 has what this needs. */
-const CALL = `
+/** Appended to the tracer only for the lab of 2026: it does not compile with an earlier `labrpc.go`. */
+const CROSS_PROCESS_TRACER = `
 // A message to the process of another server.
 func (t *tracer) call(e *ClientEnd, method string, args, reply interface{}) bool {
 	answer, ok := e.callf(e.endname.(string), method, append(Marshall(args), t.sent(e.endname, method, args)...))
@@ -111,8 +111,8 @@ func (t *tracer) call(e *ClientEnd, method string, args, reply interface{}) bool
 }
 `;
 
-/** Where the tester starts and ends these processes. */
-const PROCESSES: readonly Insertion[] = [
+/** Hooks where the tester starts and kills the servers' processes. */
+const PROCESS_HOOKS: readonly Insertion[] = [
   {
     within: 'func (sg *ServerGrp) StartServer(',
     at: /^\s*dc, err := runDaemon\(/,
@@ -128,7 +128,7 @@ const PROCESSES: readonly Insertion[] = [
 ];
 
 /** The tester checks what a server has applied here, and ends the process if it is wrong. */
-const APPLIED: Insertion = {
+const APPLY_HOOK: Insertion = {
   within: null,
   at: /^(?!func).*\b[cC]heckLogs\((\w+(?:\.\w+)*), m\)$/,
   where: 'before',
@@ -136,7 +136,7 @@ const APPLIED: Insertion = {
 };
 
 /** Until 2020 the tester checks it in place. */
-const APPLIED_EARLIER: Insertion = {
+const LEGACY_APPLY_HOOK: Insertion = {
   within: null,
   at: /^\s*for m := range applyCh \{$/,
   where: 'after',
@@ -147,7 +147,7 @@ const APPLIED_EARLIER: Insertion = {
 const TESTERS = ['raft/config.go', 'raft1/server.go', 'raft/server.go'];
 const GROUPS = ['tester1/group.go', 'tester/group.go'];
 
-/** Changes a checkout or nothing. Returns what was changed, a line each. */
+/** Changes all files of a checkout or none. Returns one line of output for each change. */
 export function instrument(path: string, isUndo: boolean): Result<string[]> {
   const folder = [path, join(path, 'src'), join(path, '..'), join(path, '../..')].find((one) =>
     existsSync(join(one, 'labrpc/labrpc.go')),
@@ -163,11 +163,11 @@ export function instrument(path: string, isUndo: boolean): Result<string[]> {
     return { file: join(folder, name), text, insertions: insertionsIn(text) };
   };
   const texts = [
-    read('labrpc/labrpc.go', () => (processes === undefined ? RPC : RPC_APART)),
+    read('labrpc/labrpc.go', () => (processes === undefined ? RPC : RPC_BETWEEN_PROCESSES)),
     read(tester, (text) => [testerLine(text)]),
-    ...(processes === undefined ? [] : [read(processes, () => PROCESSES)]),
+    ...(processes === undefined ? [] : [read(processes, () => PROCESS_HOOKS)]),
   ];
-  const isIn = texts.some(({ text }) => text.includes(SIGN));
+  const isIn = texts.some(({ text }) => text.includes(MARKER));
   if (isUndo) {
     if (!isIn && !existsSync(added)) return failure(`there is no tracer in ${path}`);
     for (const { file, text } of texts) writeFileSync(file, without(text));
@@ -182,7 +182,7 @@ export function instrument(path: string, isUndo: boolean): Result<string[]> {
     changes.push({ file, ...changed.value });
   }
   for (const { file, text } of changes) writeFileSync(file, text);
-  writeFileSync(added, processes === undefined ? tracer : tracer + CALL);
+  writeFileSync(added, processes === undefined ? tracer : tracer + CROSS_PROCESS_TRACER);
   return success([
     `${shown(added)}: new`,
     ...changes.flatMap(({ file, lines }) => [`${shown(file)}:`, ...lines.map((line) => `  + ${line}`)]),
@@ -192,12 +192,12 @@ export function instrument(path: string, isUndo: boolean): Result<string[]> {
 const readIfAny = (file: string): string => (existsSync(file) ? readFileSync(file, 'utf8') : '');
 
 const testerLine = (text: string): Insertion =>
-  !/checkLogs\(/i.test(text) && text.includes('m.CommandValid == false') ? APPLIED_EARLIER : APPLIED;
+  !/checkLogs\(/i.test(text) && text.includes('m.CommandValid == false') ? LEGACY_APPLY_HOOK : APPLY_HOOK;
 
 function without(text: string): string {
   return text
     .split('\n')
-    .filter((line) => !line.trimEnd().endsWith(SIGN))
+    .filter((line) => !line.trimEnd().endsWith(MARKER))
     .join('\n');
 }
 
@@ -216,7 +216,7 @@ function insert(text: string, insertions: readonly Insertion[]): Result<{ text: 
       const [before] = /^\s*/.exec(lines[place]) ?? [''];
       const code = line.replace('$1', at.exec(lines[place].trimEnd())?.[1] ?? '');
       const ending = lines[place].endsWith('\r') ? '\r' : '';
-      lines.splice(where === 'before' ? place : place + 1, 0, `${before}${code} ${SIGN}${ending}`);
+      lines.splice(where === 'before' ? place : place + 1, 0, `${before}${code} ${MARKER}${ending}`);
       added.push(code);
     }
   }

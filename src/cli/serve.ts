@@ -36,12 +36,12 @@ interface ServeOptions {
   readonly opensBrowser: boolean;
 }
 
-/** What a command adds to the page. */
+/** What a subcommand adds to the static server. */
 export interface ServeExtensions {
   /** What the page shows first, from `#` on. */
   readonly hash: string;
   readonly handler?: RequestHandler;
-  /** What to print in place of the address. */
+  /** Printed instead of the URL. */
   readonly announcement?: string;
   /** A warning about what would be lost on exit, or null. It is printed once; the next Ctrl+C exits. */
   readonly atStake?: () => string | null;

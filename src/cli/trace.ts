@@ -35,7 +35,7 @@ const FLAGS = {
 const PROTOCOLS: readonly string[] = BUILT_IN_PROTOCOLS;
 
 /** Default length of the printed run, in virtual milliseconds. */
-const LENGTH = 60_000;
+const DEFAULT_LENGTH_MS = 60_000;
 
 const HELP = `
 Prints a run as raft-trace/1, or as protocol-trace/1 for other protocols, one JSON object a line.
@@ -68,8 +68,9 @@ export async function main(argv: string[]): Promise<number> {
   return 0;
 }
 
-/** Code from a link runs only where it can do no harm. */
-const OWN = 'the servers of this run follow code that somebody wrote, and only the page runs that: open the link there';
+/** User code from a link is untrusted, so it runs only in the browser's sandbox. */
+const USER_CODE_ERROR =
+  'the servers of this run follow code that somebody wrote, and only the page runs that: open the link there';
 
 interface ChosenRun {
   readonly run: AnyRun;
@@ -90,11 +91,11 @@ export function runFromArguments(argv: readonly string[]): Result<ChosenRun> {
   // A link may name a scenario instead of a run.
   const link = new URLSearchParams(parseLinkFields(String(flags.run ?? '')) ?? '');
   const protocol = String(link.get('protocol') ?? flags.protocol ?? 'raft');
-  if (protocol === 'own') return failure(OWN);
+  if (protocol === 'own') return failure(USER_CODE_ERROR);
   if (!PROTOCOLS.includes(protocol)) {
     return failure(`no protocol "${protocol}"; ${didYouMean(protocol, PROTOCOLS)}`);
   }
-  const length = readIntegerFlag(flags, 'for', 1, 864_000_000, LENGTH);
+  const length = readIntegerFlag(flags, 'for', 1, 864_000_000, DEFAULT_LENGTH_MS);
   if (!length.ok) return length;
   const until = length.value * MILLISECOND;
   const scenario = link.has('run') ? null : (link.get('scenario') ?? flags.scenario);
@@ -137,7 +138,7 @@ const SNAPSHOT_EVERY = 100;
  */
 function withSnapshots(run: AnyRun): AnyRun {
   if (!('snapshotEvery' in run.config.options)) return run;
-  let at = LENGTH * MILLISECOND + 1;
+  let at = DEFAULT_LENGTH_MS * MILLISECOND + 1;
   const later = run.actions.findIndex((action) => action.at >= at);
   if (later < 0) return run;
   const rest = run.actions.slice(later);
@@ -155,16 +156,16 @@ function chooseScenario(protocol: string, id: string, shown: Microseconds): Resu
   return success({ run: found.run, until: shown || found.until });
 }
 
-/** A link sets the length, unless it names the start. */
+/** The time in a link sets the length of the trace, unless it is 0. */
 function chooseGiven(given: string, protocol: CliFlags[string]): Result<ChosenRun> {
   const found = readRunFromLinkOrFile(given, '--run');
   if (!found.ok) return found;
   const { run, time } = found.value;
-  if (run.protocol === 'own') return failure(OWN);
+  if (run.protocol === 'own') return failure(USER_CODE_ERROR);
   if (protocol !== undefined && protocol !== protocolIdOf(run)) {
     return failure(`--run: this is no link to a run of ${protocol}`);
   }
-  return success({ run, until: time || LENGTH * MILLISECOND });
+  return success({ run, until: time || DEFAULT_LENGTH_MS * MILLISECOND });
 }
 
 /**

@@ -6,12 +6,12 @@ import type { MistakeWatcher, MistakeWatcherContext } from './mistake';
 
 interface Vote {
   readonly candidate: ServerId;
-  /** How often the voter had restarted. */
+  /** The voter's restart count when it voted. */
   readonly life: number;
 }
 
-/** A server when its process ended, the log on its disk, and the messages on their way to it. */
-interface End {
+/** A snapshot at a crash: the server's state, the log on its disk, and the messages in transit to it. */
+interface CrashSnapshot {
   readonly state: ServerSummary;
   readonly saved: Log | null;
   readonly messages: readonly Message[];
@@ -23,7 +23,7 @@ export class DurabilityWatcher implements MistakeWatcher {
   /** By voter and term. */
   private readonly votes = new Map<string, Vote>();
   private readonly lives = new Map<ServerId, number>();
-  private readonly ends = new Map<ServerId, End>();
+  private readonly ends = new Map<ServerId, CrashSnapshot>();
   /** The newest term in which a server sent a message. */
   private readonly terms = new Map<ServerId, Term>();
   /** The last entry that each server has confirmed to a leader, and that it has sent as a leader. */
@@ -88,7 +88,7 @@ export class DurabilityWatcher implements MistakeWatcher {
     });
   }
 
-  /** Whether the recording would have the message that made a server delete entries. */
+  /** Whether the recording would contain the message that made a server delete entries, had there been one. */
   private tellsReasons(server: ServerId, { role, currentTerm }: ServerSummary, cluster: SimulatedCluster): boolean {
     const { notes } = this;
     const isHeard = notes.coverage.receives(server, 'AppendEntries');
@@ -132,7 +132,7 @@ export class DurabilityWatcher implements MistakeWatcher {
 
   private restart(
     server: ServerId,
-    { state, saved, messages }: End,
+    { state, saved, messages }: CrashSnapshot,
     { after, at }: Transition,
     cluster: SimulatedCluster,
   ): void {
@@ -161,7 +161,7 @@ export class DurabilityWatcher implements MistakeWatcher {
   }
 }
 
-/** The first lost entry, if an entry that others count on is lost and no message on its way is a reason for it. */
+/** The first entry lost, if the loss includes `last` (which others rely on) and no message in transit explains it. */
 function lostFrom(before: Log, after: Log, last: Entry, messages: readonly Message[]): LogIndex | null {
   const from = firstLost(before, after);
   if (from === null || last.index < from || entryAt(before, last.index)?.term !== last.term) return null;

@@ -4,12 +4,12 @@ import type { Microseconds, SimulatedCluster, Transition } from '../../engine/si
 import type { MistakeWatcher, MistakeWatcherContext } from './mistake';
 
 /** A handler answers within this time. */
-const PROMPT: Microseconds = 100_000;
+const MAX_HANDLER_TIME: Microseconds = 100_000;
 
-/** So many elections against a healthy leader are no coincidence. */
-const UNPROVOKED = 4;
+/** Fewer elections against a healthy leader may be a coincidence. */
+const MIN_UNPROVOKED_ELECTIONS = 4;
 
-/** How long a server waited for its leader before it stood. */
+/** How long a server waited for its leader before it started an election. */
 interface Wait {
   readonly server: ServerId;
   readonly waited: Microseconds;
@@ -81,12 +81,12 @@ export class ElectionTimeoutWatcher implements MistakeWatcher {
     );
   }
 
-  /** A server that has heard from the leader of its term twice, and stands in the next one without an answer. */
+  /** Detects a server that ignored two or more messages of its leader, then started the next term's election. */
   private stand(server: ServerId, next: Term, at: Microseconds): void {
     const { leader, term, since, times } = this.ignored.get(server) ?? { leader: 0, term: 0, since: at, times: 0 };
     this.ignored.delete(server);
     if (!this.notes.coverage.sends(server, 'AppendEntriesResponse')) return;
-    if (times < 2 || term !== next - 1 || at - since < PROMPT || leader === server) return;
+    if (times < 2 || term !== next - 1 || at - since < MAX_HANDLER_TIME || leader === server) return;
     const { name } = this.notes;
     this.notes.tell(since, { type: 'ignoredLeader', server: name(server), leader: name(leader), term });
   }
@@ -97,7 +97,8 @@ export class ElectionTimeoutWatcher implements MistakeWatcher {
     const barely = this.waits.filter(({ waited }) => waited < interval);
     const unprovoked = this.waits.filter(({ isUnprovoked }) => isUnprovoked);
     const isRule =
-      (unprovoked.length >= UNPROVOKED && unprovoked.length * 2 > this.waits.length) || barely.length >= UNPROVOKED;
+      (unprovoked.length >= MIN_UNPROVOKED_ELECTIONS && unprovoked.length * 2 > this.waits.length) ||
+      barely.length >= MIN_UNPROVOKED_ELECTIONS;
     if (short.length < 2 && !isRule) return;
     const { server, waited, at } = short[0] ?? barely[0] ?? unprovoked[0];
     const name = this.notes.name(server);

@@ -4,7 +4,7 @@ import type { Microseconds, Transition } from '../../engine/sim';
 import type { MistakeWatcher, MistakeWatcherContext } from './mistake';
 
 /** The tests of MIT's course wait ten seconds for a command. Its election tests never keep one leader this long. */
-const TEST_WAITS: Microseconds = 7_000_000;
+const MIN_EMPTY_LEADERSHIP: Microseconds = 7_000_000;
 
 export class EmptyLogWatcher implements MistakeWatcher {
   private readonly notes: MistakeWatcherContext;
@@ -30,7 +30,7 @@ export class EmptyLogWatcher implements MistakeWatcher {
     if (server === null || after?.role !== 'leader') return;
     if (this.leader?.term !== after.currentTerm)
       this.leader = { server, term: after.currentTerm, since: at, askedAt: null };
-    // A recording names no message with a client's request.
+    // A delivery without a message is a client's request: recordings have no message for those.
     if (kind === 'deliver' && flight === null) this.leader.askedAt ??= at;
   }
 
@@ -39,7 +39,7 @@ export class EmptyLogWatcher implements MistakeWatcher {
     if (leader === null || this.hasEntries || !notes.coverage.sends(leader.server, 'AppendEntries')) return;
     const { server, term, since, askedAt } = leader;
     const isAsked = askedAt !== null && at - askedAt >= this.patience && notes.coverage.has(server, 'log');
-    if (!isAsked && !(this.isLab && at - since >= TEST_WAITS)) return;
+    if (!isAsked && !(this.isLab && at - since >= MIN_EMPTY_LEADERSHIP)) return;
     notes.tell(since, { type: 'neverAppends', server: notes.name(server), term, isAsked, lasted: (at - since) / 1000 });
   }
 }

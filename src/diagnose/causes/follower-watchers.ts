@@ -3,10 +3,10 @@ import { entryAt, type LogIndex, type ServerId } from '../../engine/cluster-mode
 import type { Microseconds, ServerSummary, SimulatedCluster, Transition } from '../../engine/sim';
 import type { FoundMistake, MistakeWatcher, MistakeWatcherContext } from './mistake';
 
-/** A follower commits what a leader has told it to, and only entries that its leader has, too. */
+/** A follower may commit only up to leaderCommit, and only entries that its leader has too. */
 export class FollowerCommitWatcher implements MistakeWatcher {
   private readonly notes: MistakeWatcherContext;
-  /** The highest commitIndex that a message told each server; null if messages from before the recording arrive. */
+  /** The highest leaderCommit that each server received; null if messages from before the recording arrive. */
   private readonly told: Map<ServerId, LogIndex> | null;
 
   /** The highest entry that a message has offered to each server. */
@@ -46,7 +46,7 @@ export class FollowerCommitWatcher implements MistakeWatcher {
     const isKnown = own?.index === index && others?.index === index && own.term > 0 && others.term > 0;
     if (leader === undefined || !isKnown || own.term === others.term) {
       const told = Math.max(this.told?.get(server) ?? 0, after.snapshot?.last.index ?? 0);
-      // It may have led, before a line told it, or before the recording.
+      // A leader commits by itself, and this one may have led before the recording or before its role was recorded.
       const hasLed = [before, after].some(
         (state) => state.currentTerm === 0 || this.notes.mayHaveLed(server, state.currentTerm),
       );
@@ -67,7 +67,7 @@ export class FollowerCommitWatcher implements MistakeWatcher {
     });
   }
 
-  /** Entries come from a leader. Those of terms that the recording does not cover may have been there before. */
+  /** Detects entries that no leader sent. Those of terms without a recorded election may predate the recording. */
   private grown(server: ServerId, before: ServerSummary, after: ServerSummary, at: Microseconds): void {
     const { index, term: entryTerm } = after.log;
     const isOffered = index <= (this.offered.get(server) ?? 0);
@@ -91,7 +91,7 @@ export class ApplyOrderWatcher implements MistakeWatcher {
   private readonly last = new Map<ServerId, LogIndex>();
   /** The next entry that a stopped process would have applied, and still may. */
   private readonly late = new Map<ServerId, LogIndex>();
-  /** The first skipped entry of each server; null once it went on, because then a line may be missing. */
+  /** The first entry that each server skipped; null once it applied more, because then a line may just be missing. */
   private readonly skipped = new Map<ServerId, FoundMistake | null>();
   /** The last indexes of a server's snapshots, and of those sent to it. */
   private readonly bases = new Map<ServerId, Set<LogIndex>>();
@@ -119,7 +119,7 @@ export class ApplyOrderWatcher implements MistakeWatcher {
     }
     if (base > 0) bases.add(base);
     for (const index of indexes) {
-      // It begins again after a restart, which not every recording tells.
+      // Applying starts over after a restart, and not every recording includes restarts.
       if (index === base + 1 && !this.notes.coverage.tellsRestarts) this.last.delete(server);
       const previous = this.last.get(server);
       if (previous === undefined && index > 1 && this.late.get(server) === index) {

@@ -18,7 +18,7 @@ interface Waiting {
 }
 
 /** Number of rejections of the same request that counts as a mistake. */
-const AGAIN = 5;
+const MIN_REPEATED_REJECTIONS = 5;
 
 export class IgnoredAckWatcher {
   private readonly notes: MistakeWatcherContext;
@@ -48,7 +48,7 @@ export class IgnoredAckWatcher {
     if (server === null || after === null) return;
     for (const packet of this.notes.sent) {
       if (packet.type !== 'AppendEntries') continue;
-      // It goes back, even if that message is lost.
+      // The leader did lower nextIndex, even if this message gets lost.
       const { to, term, prevLogIndex } = packet;
       const key = `${server} ${to} ${term}`;
       if (prevLogIndex < (this.refusals.get(key)?.index ?? 0)) this.refusals.delete(key);
@@ -123,8 +123,8 @@ export class IgnoredAckWatcher {
     const { id, from: leader, to: follower, term, prevLogIndex: index } = request;
     const key = `${leader} ${follower} ${term}`;
     const known = this.refusals.get(key);
-    // A request from before the first refusal may be answered much later.
-    // What the follower has confirmed, it should have: then the leader is right.
+    // A late rejection of a request sent before the first rejection is not counted: the leader could not know yet.
+    // If the follower rejects an entry that it has acknowledged, the leader is right to insist.
     const isConfirmed = index <= (this.matches.get(`${leader} ${term}`)?.get(follower) ?? 0);
     if (index === 0 || isConfirmed || (known !== undefined && (this.notes.sentAt.get(id) ?? 0) <= known.since)) return;
     if (known !== undefined && index >= known.index) {
@@ -135,11 +135,11 @@ export class IgnoredAckWatcher {
     this.refusals.set(key, { leader, follower, index, since: at, times: 1 });
   }
 
-  /** A follower stops rejecting, or rejects another request. */
+  /** Ends a streak of rejections of the same request, and reports it if it was long enough. */
   private agree(key: string, at: Microseconds): void {
     const known = this.refusals.get(key);
     this.refusals.delete(key);
-    if (known === undefined || known.times < AGAIN) return;
+    if (known === undefined || known.times < MIN_REPEATED_REJECTIONS) return;
     const { leader, follower, index, times, since } = known;
     const { name } = this.notes;
     const lasted = (at - since) / 1000;

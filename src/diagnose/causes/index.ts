@@ -14,9 +14,9 @@ import { StallWatcher } from './stall-watcher';
 
 export type { FoundMistake, ImplementationMistake } from './mistake';
 
-/** Progress has stopped after this time, or after a number of election timeouts. */
-const LONG: Microseconds = 3_000_000;
-const TIMEOUTS = 8;
+/** A lack of progress counts as a stall after this time or this many election timeouts, whichever is longer. */
+const MIN_STALL_TIME: Microseconds = 3_000_000;
+const MIN_STALL_TIMEOUTS = 8;
 
 /** Searches a recording in slices, for callers that must not block. */
 interface Search {
@@ -34,7 +34,7 @@ export function findMistakes(recording: Recording): FoundMistake[] {
 export function searchMistakes(recording: Recording, names = recording.nodes): Search {
   const { steps, electionTimeout, remarks, isWhole, coverage } = recording;
   const notes = new MistakeWatcherContext((server) => names[server - 1] ?? `S${server}`, coverage);
-  const patience = Math.max(LONG, TIMEOUTS * (electionTimeout?.max ?? 0));
+  const patience = Math.max(MIN_STALL_TIME, MIN_STALL_TIMEOUTS * (electionTimeout?.max ?? 0));
   const appliedIn = (seq: number) =>
     steps[seq - 1].items.flatMap((item) => (item.type === 'apply' ? [item.entry.index] : []));
   const has = (remark: RecordingCaveatType) => remarks.some(({ type }) => type === remark);

@@ -13,8 +13,8 @@ import type { AppendEntriesResponse } from '../../engine/raft';
 import type { Microseconds, ServerSummary, SimulatedCluster, Transition } from '../../engine/sim';
 import type { MistakeWatcher, MistakeWatcherContext } from './mistake';
 
-/** By this time a leader must have reacted to a newer term. */
-const NOTICED: Microseconds = 1_000_000;
+/** A leader must react to a newer term within this time. */
+const MAX_STEP_DOWN_DELAY: Microseconds = 1_000_000;
 
 export class LeaderWatcher implements MistakeWatcher {
   private readonly notes: MistakeWatcherContext;
@@ -22,7 +22,7 @@ export class LeaderWatcher implements MistakeWatcher {
   private readonly voters = new Map<string, Set<ServerId>>();
   /** Votes of older terms that a candidate received late. */
   private readonly late = new Map<string, Term>();
-  /** Who refused its vote, likewise. */
+  /** The servers that refused their vote, by candidate and term. */
   private readonly refusals = new Map<string, Set<ServerId>>();
   private hasVotes = false;
   /** The newest term that each server led. */
@@ -70,7 +70,7 @@ export class LeaderWatcher implements MistakeWatcher {
       return;
     }
     if (before.role !== 'leader') this.elected(server, after.currentTerm, transition, cluster);
-    // A line may record late what the server had committed as a follower.
+    // A new leader's line may show a commit that it made as a follower. It counts only if no other server is as far.
     const isNews =
       before.role === 'leader' ||
       cluster.hosts.every(({ id, server: other }) => id === server || other.commitIndex < after.commitIndex);
@@ -93,7 +93,7 @@ export class LeaderWatcher implements MistakeWatcher {
     const unknown = configuration.voters.filter(
       (voter) => !coverage.sends(voter, 'RequestVoteResponse') && !coverage.has(voter, 'votedFor'),
     );
-    // A server whose log is not told may know of a membership that others tell.
+    // Any server's configuration counts: this server's log, and so its configuration, may be unrecorded.
     const isElected = hosts.some((host) => isQuorum(host.server.configuration, [...votes, ...unknown]));
     if (!this.hasVotes || !this.notes.hasStood(server, term) || isElected) return;
     const refusals = [...setOf(this.refusals, key)].filter((voter) => !votes.includes(voter));
@@ -110,7 +110,7 @@ export class LeaderWatcher implements MistakeWatcher {
     });
   }
 
-  /** Only who was elected may send AppendEntries, and must stop when it hears of a newer term (§5.1). */
+  /** Only an elected server may send AppendEntries, and it must stop when it learns of a newer term (§5.1). */
   private lead(server: ServerId, term: Term, at: Microseconds, { hosts }: SimulatedCluster): void {
     const { notes, led } = this;
     const known = led.get(server);
@@ -124,7 +124,7 @@ export class LeaderWatcher implements MistakeWatcher {
     }
     led.set(server, Math.max(term, known ?? 0));
     const heard = this.heard.get(server);
-    if (heard?.term === term && at - heard.at > NOTICED) {
+    if (heard?.term === term && at - heard.at > MAX_STEP_DOWN_DELAY) {
       const { newer } = heard;
       notes.tell(heard.at, { type: 'ignoredTerm', server: notes.name(server), term, newer, leader: null });
     }
@@ -133,7 +133,7 @@ export class LeaderWatcher implements MistakeWatcher {
   /** A leader has no election timer (§5.2). */
   private stand(server: ServerId, term: Term, { role, currentTerm }: ServerSummary, at: Microseconds): void {
     const hasLed = this.left.get(server) === term || (role === 'leader' && currentTerm === term - 1);
-    // Without its other roles, it may have stepped down in between.
+    // If the recording lacks role changes, the leader may have stepped down in between.
     if (hasLed && this.notes.coverage.has(server, 'role'))
       this.notes.tell(at, { type: 'stoodAgainstItself', server: this.notes.name(server), term: term - 1 });
   }
@@ -159,7 +159,7 @@ export class LeaderWatcher implements MistakeWatcher {
     const { notes } = this;
     const [name, term] = [notes.name(server), currentTerm];
     const confirmed = this.confirmed.get(`${server} ${term}`);
-    // Before the recording, followers may have confirmed more.
+    // If it was elected before the recording began, it may have acknowledgements that are not recorded.
     const isKnown = notes.hasStood(server, term);
     const isTold = (id: ServerId) =>
       id === server ||

@@ -4,86 +4,89 @@ import type { Message, MessageType } from '../../engine/raft';
 import { isBetweenServers, type Microseconds, type SimulatedCluster, type Transition } from '../../engine/sim';
 import type { RecordingCoverage } from '../recordings';
 
-type Told<Type extends string, Facts> = { readonly type: Type; readonly server: string } & Readonly<Facts>;
-type Stopped<Type extends string, Facts> = { readonly type: Type; readonly lasted: number } & Readonly<Facts>;
+type MistakeOf<Type extends string, Facts> = { readonly type: Type; readonly server: string } & Readonly<Facts>;
+type StallOf<Type extends string, Facts> = { readonly type: Type; readonly lasted: number } & Readonly<Facts>;
 
 export type ImplementationMistake =
-  | Told<'votedTwice', { first: string; second: string; term: Term; isRestarted: boolean }>
+  | MistakeOf<'votedTwice', { first: string; second: string; term: Term; isRestarted: boolean }>
   /** It voted for a candidate whose log is behind its own (§5.4.1). The facts are the last entries of both logs. */
-  | Told<
+  | MistakeOf<
       'votedBehind',
       { candidate: string; term: Term; index: LogIndex; entryTerm: Term; ownIndex: LogIndex; ownTerm: Term }
     >
   /** `other` is the candidate or leader, whose term was already over for the server. */
-  | Told<'votedLate' | 'acceptedLate', { other: string; term: Term; ownTerm: Term }>
+  | MistakeOf<'votedLate' | 'acceptedLate', { other: string; term: Term; ownTerm: Term }>
   /** It refused a vote, because it had not forgotten that of an older term. */
-  | Told<'keptVote', { term: Term; candidate: string; votedFor: string }>
+  | MistakeOf<'keptVote', { term: Term; candidate: string; votedFor: string }>
   /** It took back its vote within a term, on a message of this type. */
-  | Told<'clearedVote', { term: Term; candidate: string; message: MessageType | null }>
+  | MistakeOf<'clearedVote', { term: Term; candidate: string; message: MessageType | null }>
   /** `oldTerm`: votes of this term would explain it; `refusals`: so many refusals would. Null and 0: it remains open. */
-  | Told<'tooFewVotes', { term: Term; votes: number; voters: number; oldTerm: Term | null; refusals: number }>
+  | MistakeOf<'tooFewVotes', { term: Term; votes: number; voters: number; oldTerm: Term | null; refusals: number }>
   /** It adopted a newer term but remained leader, or did not adopt it at all. `leader` leads the newer term, if known. */
-  | Told<'keptLeading' | 'ignoredTerm', { term: Term; newer: Term; leader: string | null }>
+  | MistakeOf<'keptLeading' | 'ignoredTerm', { term: Term; newer: Term; leader: string | null }>
   /** The election timer of a leader ran out. */
-  | Told<'stoodAgainstItself', { term: Term }>
+  | MistakeOf<'stoodAgainstItself', { term: Term }>
   /**
    * Its election timeout is shorter than the time between two heartbeats. Both in milliseconds; the latter is null if no
    * leader lasts that long.
    */
-  | Told<'impatient', { waited: number; interval: number | null }>
-  | Told<'committedOldTerm', { index: LogIndex; entryTerm: Term; term: Term }>
+  | MistakeOf<'impatient', { waited: number; interval: number | null }>
+  | MistakeOf<'committedOldTerm', { index: LogIndex; entryTerm: Term; term: Term }>
   /** `copies` servers had the entry. `follower`, if known, had confirmed only up to `confirmed`. */
-  | Told<
+  | MistakeOf<
       'committedTooEarly',
       { index: LogIndex; term: Term; copies: number; voters: number; follower: string | null; confirmed: LogIndex }
     >
   /** A follower committed its own entry, although its leader has a different one. */
-  | Told<'committedOther', { leader: string; index: LogIndex; entryTerm: Term; leaderTerm: Term }>
+  | MistakeOf<'committedOther', { leader: string; index: LogIndex; entryTerm: Term; leaderTerm: Term }>
   /** A follower committed more than any leader had told it to. */
-  | Told<'committedUntold', { index: LogIndex; told: LogIndex }>
-  | Told<'cutAcknowledged', { leader: string; from: LogIndex; to: LogIndex }>
+  | MistakeOf<'committedUntold', { index: LogIndex; told: LogIndex }>
+  | MistakeOf<'cutAcknowledged', { leader: string; from: LogIndex; to: LogIndex }>
   /** It lost entries that others count on, though no message gave a reason. */
-  | Told<'cutOwn', { from: LogIndex; to: LogIndex }>
+  | MistakeOf<'cutOwn', { from: LogIndex; to: LogIndex }>
   /** It lacks the leader's entry before the new ones, has a different entry in place of a new one, or none. */
-  | Told<'acceptedGap', { leader: string; index: LogIndex; entryTerm: Term; isHeartbeat: boolean }>
-  | Told<'keptOther' | 'neverStored', { leader: string; index: LogIndex; entryTerm: Term }>
+  | MistakeOf<'acceptedGap', { leader: string; index: LogIndex; entryTerm: Term; isHeartbeat: boolean }>
+  | MistakeOf<'keptOther' | 'neverStored', { leader: string; index: LogIndex; entryTerm: Term }>
   /** A message names another term for an entry than the sender's own log has. */
-  | Told<'namedOther', { message: 'AppendEntries' | 'RequestVote'; index: LogIndex; entryTerm: Term; ownTerm: Term }>
+  | MistakeOf<
+      'namedOther',
+      { message: 'AppendEntries' | 'RequestVote'; index: LogIndex; entryTerm: Term; ownTerm: Term }
+    >
   /** A candidate went on while the leader of its term sent it messages. */
-  | Told<'ignoredLeader', { leader: string; term: Term }>
+  | MistakeOf<'ignoredLeader', { leader: string; term: Term }>
   /** It stored an entry that no leader had sent, without being one. */
-  | Told<'appendedAlone', { index: LogIndex; entryTerm: Term }>
+  | MistakeOf<'appendedAlone', { index: LogIndex; entryTerm: Term }>
   /** It stored an entry of the leader with another term. */
-  | Told<'changedTerm', { leader: string; index: LogIndex; entryTerm: Term; ownTerm: Term }>
+  | MistakeOf<'changedTerm', { leader: string; index: LogIndex; entryTerm: Term; ownTerm: Term }>
   /** Its answer confirms entries beyond the last one that the request checked. */
-  | Told<'confirmedMore', { leader: string; index: LogIndex; checked: LogIndex }>
-  | Told<'appliedOutOfOrder', { before: LogIndex; index: LogIndex }>
+  | MistakeOf<'confirmedMore', { leader: string; index: LogIndex; checked: LogIndex }>
+  | MistakeOf<'appliedOutOfOrder', { before: LogIndex; index: LogIndex }>
   /** A snapshot replaced entries that the server had not applied. */
-  | Told<'snapshotAhead', { index: LogIndex; applied: LogIndex }>
+  | MistakeOf<'snapshotAhead', { index: LogIndex; applied: LogIndex }>
   /** State that the server must keep was missing, after a restart or without one. */
-  | Told<'forgotTerm', { term: Term; now: Term; isRestarted: boolean }>
-  | Told<'forgotVote', { term: Term; candidate: string }>
-  | Told<'forgotEntries', { from: LogIndex; to: LogIndex }>
+  | MistakeOf<'forgotTerm', { term: Term; now: Term; isRestarted: boolean }>
+  | MistakeOf<'forgotVote', { term: Term; candidate: string }>
+  | MistakeOf<'forgotEntries', { from: LogIndex; to: LogIndex }>
   | Stall;
 
 /** No rule is broken, but progress stopped. `lasted` is in milliseconds. */
 type Stall =
   /** Servers that cannot win prevent others from starting elections. */
-  | Stopped<'timerReset', { candidates: readonly string[]; server: string }>
-  | Stopped<'splitVotes', { terms: number; candidates: readonly string[] }>
+  | StallOf<'timerReset', { candidates: readonly string[]; server: string }>
+  | StallOf<'splitVotes', { terms: number; candidates: readonly string[] }>
   /** Votes were refused that no rule forbids. */
-  | Stopped<'refusedVotes', { servers: readonly string[]; candidates: readonly string[] }>
+  | StallOf<'refusedVotes', { servers: readonly string[]; candidates: readonly string[] }>
   /** No log ever gets an entry. Unless `isAsked`, the recording does not tell whether clients sent commands. */
-  | Stopped<'neverAppends', { server: string; term: Term; isAsked: boolean }>
-  | Stopped<'nobodyStands', object>
-  | Stopped<'unawareOfVictory', { server: string; term: Term }>
-  | Stopped<'silent', { servers: readonly string[] }>
-  | Stopped<'neverCommits' | 'neverApplies', { server: string; index: LogIndex }>
-  | Stopped<'neverGoesBack', { server: string; follower: string; index: LogIndex; times: number }>;
+  | StallOf<'neverAppends', { server: string; term: Term; isAsked: boolean }>
+  | StallOf<'nobodyStands', object>
+  | StallOf<'unawareOfVictory', { server: string; term: Term }>
+  | StallOf<'silent', { servers: readonly string[] }>
+  | StallOf<'neverCommits' | 'neverApplies', { server: string; index: LogIndex }>
+  | StallOf<'neverGoesBack', { server: string; follower: string; index: LogIndex; times: number }>;
 
 export type FoundMistake = ImplementationMistake & { readonly at: Microseconds };
 
-/** Receives the transitions of a recording in order. */
+/** Detects one family of mistakes. Receives the transitions of a recording in order. */
 export interface MistakeWatcher {
   see(transition: Transition, cluster: SimulatedCluster): void;
   /** Called at the end of the recording. */
@@ -91,12 +94,12 @@ export interface MistakeWatcher {
 }
 
 /** The message types that may make a server start an election. */
-const BIDS: ReadonlySet<string> = new Set(['PreVoteResponse', 'TimeoutNow']);
+const ELECTION_TRIGGERS: ReadonlySet<string> = new Set(['PreVoteResponse', 'TimeoutNow']);
 
 /** A server's state before and after a message arrived. */
 type Receipt = Pick<Transition, 'before' | 'after'>;
 
-/** What all watchers need to know of the past, and their findings. */
+/** History shared by all watchers, and the mistakes that they have found. */
 export class MistakeWatcherContext {
   readonly found: FoundMistake[] = [];
   /** Messages that were sent or received, by id. */
@@ -110,7 +113,7 @@ export class MistakeWatcherContext {
   /** The servers that asked for votes in each term. */
   readonly stood = new Map<Term, Set<ServerId>>();
   readonly name: (server: ServerId) => string;
-  /** What the recording writes down at all. */
+  /** Which kinds of events the recording includes. */
   readonly coverage: RecordingCoverage;
   private readonly leaders = new Map<Term, ServerId>();
   private readonly known = new Set<string>();
@@ -143,7 +146,7 @@ export class MistakeWatcherContext {
     const packet = kind === 'deliver' ? flight?.packet : undefined;
     // A server that enters a term with a vote for itself is a candidate, even if it sends no request.
     const isOwn = after?.votedFor === server && after?.currentTerm === (before?.currentTerm ?? 0) + 1;
-    if (server !== null && isOwn && (packet === undefined || BIDS.has(packet.type)))
+    if (server !== null && isOwn && (packet === undefined || ELECTION_TRIGGERS.has(packet.type)))
       this.stands(server, after.currentTerm);
     if (packet === undefined || !isBetweenServers(packet)) return;
     this.messages.set(packet.id, packet);
@@ -165,7 +168,7 @@ export class MistakeWatcherContext {
     return this.hasStood(server, term) || this.leaders.get(term) === server;
   }
 
-  /** Whether a server was no candidate of a term: if it had been, the recording would say so. */
+  /** Whether a server was certainly no candidate in a term: the recording would show it. */
   hasNotStood(server: ServerId, term: Term): boolean {
     const isTold = this.coverage.sends(server, 'RequestVote') || this.coverage.has(server, 'votedFor');
     return isTold && !this.hasStood(server, term);

@@ -69,7 +69,7 @@ export class RpcResponseWatcher implements MistakeWatcher {
       ? [request.lastLogIndex, request.lastLogTerm]
       : [request.prevLogIndex, request.prevLogTerm];
     const own = entryAt(log, index);
-    // The end of the log, or a known command, shows that the message counts entries as the log does.
+    // Rules out an index base of 0: the log's end, or a known command, must be at the index that the message gives.
     const [next] = isVote ? [] : request.entries;
     const isCounted = isVote ? log.index === index : next && isKnown(next.command) && entryAt(log, index + 1) === next;
     if (!isCounted || own?.index !== index || own.term === 0 || own.term === entryTerm) return;
@@ -101,7 +101,7 @@ export class RpcResponseWatcher implements MistakeWatcher {
     if (term > request.term) {
       notes.tell(at, { type: 'votedLate', server, other: candidate, term: request.term, ownTerm: term });
     }
-    // Entries of the new term came after the vote.
+    // A log with entries of the new term was recorded after the vote, so it proves nothing.
     const isRefused = [before, after].every(
       (state) =>
         state &&
@@ -115,7 +115,7 @@ export class RpcResponseWatcher implements MistakeWatcher {
     notes.tell(at, { type: 'votedBehind', server, candidate, term: request.term, index, entryTerm, ownIndex, ownTerm });
   }
 
-  /** Whether the candidate's log does end so: indexes may start at 0, or fields may be misread. */
+  /** Whether the request matches the candidate's recorded log. If not, indexes may start at 0 or be misread. */
   private isMeant({ lastLogIndex, lastLogTerm }: RequestVote, { server: { log } }: Host): boolean {
     return log.index === lastLogIndex && log.term === lastLogTerm;
   }
@@ -143,23 +143,23 @@ export class RpcResponseWatcher implements MistakeWatcher {
     const previous = { index, term: entryTerm };
     const known = index === 0 || entryTerm === 0 ? null : entryAt(hosts[to - 1].server.log, index);
     if ((index > 0 && known?.term !== entryTerm) || !notes.coverage.hasLog(from)) return;
-    const missing = [previous, ...entries].find((one) => lacks(after.log, one));
+    const missing = [previous, ...entries].find((one) => lacksEntry(after.log, one));
     if (missing === undefined) return;
     const mistake =
-      index > 0 && lacks(before.log, previous)
+      index > 0 && lacksEntry(before.log, previous)
         ? ({ type: 'acceptedGap', server, leader, index, entryTerm, isHeartbeat: entries.length === 0 } as const)
-        : misplaced([before.log, after.log], missing, { server, leader });
-    if (differ(before, after)) notes.tell(at, mistake);
+        : classifyMisplacedEntry([before.log, after.log], missing, { server, leader });
+    if (statesDiffer(before, after)) notes.tell(at, mistake);
     else if (!this.doubts.has(from)) this.doubts.set(from, { at, mistake });
   }
 
   private isStored({ entries }: AppendEntries, log: Log): boolean {
-    return entries.every((entry) => !lacks(log, entry));
+    return entries.every((entry) => !lacksEntry(log, entry));
   }
 }
 
-/** What is in the place of an entry that a server confirmed. */
-function misplaced(
+/** Classifies the mistake by what the log has instead of the entry that the server acknowledged. */
+function classifyMisplacedEntry(
   [before, after]: readonly Log[],
   { index, term: entryTerm, command }: Pick<Entry, 'index' | 'term'> & Partial<Entry>,
   names: { readonly server: string; readonly leader: string },
@@ -175,16 +175,17 @@ function misplaced(
 const isKnown = (command: Command): boolean => command.type !== 'opaque' || command.text !== '';
 
 /** Whether a log is known to lack an entry. */
-function lacks(log: Log, { index, term }: Pick<Entry, 'index' | 'term'>): boolean {
+function lacksEntry(log: Log, { index, term }: Pick<Entry, 'index' | 'term'>): boolean {
   if (index > log.index) return true;
   const own = entryAt(log, index);
   return own !== null && own.index === index && index > 0 && own.term > 0 && own.term !== term;
 }
 
-const hasNews = ({ before, after }: Transition): boolean => before !== null && after !== null && differ(before, after);
+const hasNews = ({ before, after }: Transition): boolean =>
+  before !== null && after !== null && statesDiffer(before, after);
 
-/** Whether a line told something about the server. */
-function differ(one: ServerSummary, other: ServerSummary): boolean {
+/** Whether any recorded field of the server differs between two states. */
+function statesDiffer(one: ServerSummary, other: ServerSummary): boolean {
   const fields = ['currentTerm', 'votedFor', 'log', 'snapshot', 'commitIndex', 'role'] as const;
   return fields.some((field) => one[field] !== other[field]);
 }

@@ -12,13 +12,13 @@ interface Candidacy {
 }
 
 /** A time without a leader, although a majority could elect one. */
-interface Gap {
+interface LeaderlessPeriod {
   readonly since: Microseconds;
   readonly candidacies: Candidacy[];
   readonly refusals: Refusal[];
-  /** When each server refused logs that were behind, since it last stood or voted. */
+  /** The times at which each server refused a candidate with a stale log, since it last stood or voted. */
   readonly streaks: Map<ServerId, Microseconds[]>;
-  /** Servers that did so for longer than any election timer runs. */
+  /** Servers that kept refusing such candidates for longer than any election timeout, without standing themselves. */
   readonly heldBack: Set<ServerId>;
   /** Whether vote requests or answers were lost or late. Then nobody is to blame for failed elections. */
   isDisturbed: boolean;
@@ -34,17 +34,17 @@ interface Refusal extends Candidacy {
 }
 
 /** This many failed elections of one server count as a stall. */
-const IN_VAIN = 4;
-/** Votes and their requests take less than this. */
-const SWIFT: Microseconds = 100_000;
+const MIN_FAILED_ELECTIONS = 4;
+/** A vote or vote request that takes longer counts as a network problem. */
+const MAX_VOTE_LATENCY: Microseconds = 100_000;
 /** A server may refuse votes for some time after it has heard from a leader (§6). */
-const LOYAL: Microseconds = 1_000_000;
+const MAX_STICKY_LEADER_TIME: Microseconds = 1_000_000;
 
 export class StallWatcher implements MistakeWatcher {
   private readonly notes: MistakeWatcherContext;
   private readonly patience: Microseconds;
   private readonly confirmations: IgnoredAckWatcher;
-  private gap: Gap | null = null;
+  private gap: LeaderlessPeriod | null = null;
   /** When a candidate received the votes of a majority. */
   private readonly victories = new Map<ServerId, { readonly term: Term; readonly at: Microseconds }>();
   private readonly votes = new Map<string, Set<ServerId>>();
@@ -52,7 +52,7 @@ export class StallWatcher implements MistakeWatcher {
   private readonly waiting = new Map<ServerId, Microseconds>();
   private readonly alive = new Set<ServerId>();
 
-  /** @param patience how long progress may take */
+  /** @param patience how long a lack of progress may last before it is a stall */
   constructor(notes: MistakeWatcherContext, patience: Microseconds) {
     this.notes = notes;
     this.patience = patience;
@@ -63,7 +63,7 @@ export class StallWatcher implements MistakeWatcher {
     const { server, action, at, after, before } = transition;
     this.silence(transition, cluster);
     if (action !== null) {
-      // Disconnected or stopped servers have a reason; only the time afterwards counts.
+      // A crash or a partition excuses a lack of progress, so measuring starts again after each outside action.
       this.close(at, cluster);
       this.gap = null;
       this.victories.clear();
@@ -74,7 +74,7 @@ export class StallWatcher implements MistakeWatcher {
     this.confirmations.see(transition, cluster);
     this.victory(transition, cluster);
     const hasLeader = cluster.hosts.some(
-      ({ id, status, server: one }) => status === 'up' && one.role === 'leader' && isHeard(id, cluster),
+      ({ id, status, server: one }) => status === 'up' && one.role === 'leader' && reachesMajority(id, cluster),
     );
     if (hasLeader) {
       this.close(at, cluster);
@@ -99,9 +99,9 @@ export class StallWatcher implements MistakeWatcher {
     this.tellSilent(silent, at);
   }
 
-  private elections(gap: Gap, { events, flight, kind, at }: Transition, cluster: SimulatedCluster): void {
+  private elections(gap: LeaderlessPeriod, { events, flight, kind, at }: Transition, cluster: SimulatedCluster): void {
     const { candidacies, streaks } = gap;
-    const isSlow = kind === 'deliver' && flight !== null && at - flight.sentAt > SWIFT;
+    const isSlow = kind === 'deliver' && flight !== null && at - flight.sentAt > MAX_VOTE_LATENCY;
     if (isSlow && isVote(flight.packet.type)) gap.isDisturbed = true;
     for (const event of events) {
       if (event.type === 'lose') {
@@ -124,7 +124,7 @@ export class StallWatcher implements MistakeWatcher {
   }
 
   private refused(
-    { refusals, streaks, heldBack }: Gap,
+    { refusals, streaks, heldBack }: LeaderlessPeriod,
     { from, to, re, term }: RequestVoteResponse,
     at: Microseconds,
     { hosts }: SimulatedCluster,
@@ -139,7 +139,7 @@ export class StallWatcher implements MistakeWatcher {
     if (!isBehind) return;
     const streak = [...(streaks.get(from) ?? []), at];
     streaks.set(from, streak);
-    if (streak.length >= IN_VAIN && at - streak[0] >= this.patience / 2) heldBack.add(from);
+    if (streak.length >= MIN_FAILED_ELECTIONS && at - streak[0] >= this.patience / 2) heldBack.add(from);
   }
 
   /** Explains why there was no leader, if it took too long. */
@@ -150,7 +150,9 @@ export class StallWatcher implements MistakeWatcher {
     const lasted = (at - since) / 1000;
     const namesOf = (servers: readonly ServerId[]) => [...new Set(servers)].sort((a, b) => a - b).map(notes.name);
     const stood = candidacies.map(({ server }) => server);
-    const up = cluster.hosts.filter(({ id, status }) => status === 'up' && isHeard(id, cluster)).map(({ id }) => id);
+    const up = cluster.hosts
+      .filter(({ id, status }) => status === 'up' && reachesMajority(id, cluster))
+      .map(({ id }) => id);
     if (stood.length === 0) {
       const isKnown = up.length > 0 && up.every((id) => notes.coverage.has(id, 'role'));
       if (isKnown && this.alive.size > 0) notes.tell(since, { type: 'nobodyStands', lasted });
@@ -158,9 +160,11 @@ export class StallWatcher implements MistakeWatcher {
     }
     const groundless = refusals.filter(
       ({ votedFor, term, isBehind, at: refusedAt }) =>
-        !isBehind && (votedFor === null || notes.hasNotStood(votedFor, term)) && refusedAt - since > LOYAL,
+        !isBehind &&
+        (votedFor === null || notes.hasNotStood(votedFor, term)) &&
+        refusedAt - since > MAX_STICKY_LEADER_TIME,
     );
-    if (groundless.length >= IN_VAIN) {
+    if (groundless.length >= MIN_FAILED_ELECTIONS) {
       const candidates = namesOf(groundless.map(({ server }) => server));
       const servers = namesOf(groundless.map(({ voter }) => voter));
       notes.tell(groundless[0].at, { type: 'refusedVotes', lasted, servers, candidates });
@@ -174,7 +178,7 @@ export class StallWatcher implements MistakeWatcher {
     }
     const terms = [...new Set(candidacies.map(({ term }) => term))];
     const split = terms.filter((term) => candidacies.filter((one) => one.term === term).length > 1);
-    if (!isDisturbed && split.length >= IN_VAIN && split.length * 2 > terms.length) {
+    if (!isDisturbed && split.length >= MIN_FAILED_ELECTIONS && split.length * 2 > terms.length) {
       notes.tell(since, { type: 'splitVotes', lasted, terms: split.length, candidates: namesOf(stood) });
     }
   }
@@ -237,7 +241,7 @@ export class StallWatcher implements MistakeWatcher {
 }
 
 /** Whether a server could lead: it can exchange messages with a running majority. */
-function isHeard(id: ServerId, { hosts, network }: SimulatedCluster): boolean {
+function reachesMajority(id: ServerId, { hosts, network }: SimulatedCluster): boolean {
   const near = hosts.filter(
     ({ id: other, status }) =>
       status === 'up' && (other === id || (!isLinkCut(network, id, other) && !isLinkCut(network, other, id))),

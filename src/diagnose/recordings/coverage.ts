@@ -14,7 +14,7 @@ type Kind = MessageType | 'entries' | 'leaderCommit' | 'confirmation';
  * the same server or, for messages, from any server if this one records messages.
  */
 export class RecordingCoverage {
-  /** Whether any process is said to stop or start. */
+  /** Whether the recording includes crashes or restarts. */
   readonly tellsRestarts: boolean;
   private readonly fields = new Set<string>();
   private readonly kinds = new Set<string>();
@@ -24,10 +24,10 @@ export class RecordingCoverage {
   private readonly leaders = new Set<ServerId>();
   /** Servers whose messages speak of entries in their logs. */
   private readonly owners = new Set<ServerId>();
-  /** Whether clients write down every write that a log contains. */
+  /** Whether every write in a log also has a recorded client request. */
   private readonly hasClients: boolean;
 
-  /** @param commands all that any line names */
+  /** @param commands all commands that occur in the recording */
   constructor(steps: readonly RecordedStep[], initial: readonly (ServerPatch | null)[], commands: readonly Command[]) {
     const asked = new Set(
       steps.flatMap(({ items }) => items.flatMap((item) => (item.type === 'invoke' ? namesOf(item) : []))),
@@ -55,7 +55,7 @@ export class RecordingCoverage {
   private state(server: ServerId, patch: ServerPatch): void {
     if (patch.role === 'leader') this.leaders.add(server);
     for (const field of Object.keys(patch)) {
-      // Some write down only who wins, and never that it steps down.
+      // Some recorders log only election wins, so a "leader" role does not show that role changes are recorded.
       if (field !== 'role' || patch.role !== 'leader') this.fields.add(`${server} ${field}`);
     }
   }
@@ -72,7 +72,7 @@ export class RecordingCoverage {
     return this.fields.has(`${server} ${field}`);
   }
 
-  /** Whether a server's log is known: told, or empty by all that it says. */
+  /** Whether a server's log is known: it is recorded, or the server's messages all imply that it is empty. */
   hasLog(server: ServerId): boolean {
     return this.has(server, 'log') || (this.senders.has(server) && !this.owners.has(server));
   }
@@ -90,7 +90,7 @@ export class RecordingCoverage {
     return this.senders.has(server) && this.kinds.has(kind);
   }
 
-  /** Whether others write down what they send to a server. */
+  /** Whether the recording includes messages sent to this server. */
   addresses(server: ServerId): boolean {
     return this.addressees.has(server);
   }
@@ -100,7 +100,7 @@ export class RecordingCoverage {
   }
 }
 
-/** The names of an operation: its number, if it has one, and what it does. */
+/** Keys that match an operation to a log entry: its client and serial, if it has one, and its content. */
 function namesOf({ client, serial, operation }: Pick<Asked, 'client' | 'serial' | 'operation'>): string[] {
   const deed = JSON.stringify(operation);
   return serial > 0 ? [`${client} ${serial}`, deed] : [deed];
@@ -119,7 +119,7 @@ function kindsOf(message: Message): Kind[] {
     if (message.entries.length > 0) return [type, 'entries'];
     return message.leaderCommit > 0 ? [type, 'leaderCommit'] : [type];
   }
-  // Without its request or an index, nobody knows what a success confirms.
+  // A success without a request id or a matchIndex does not show which entries it acknowledges.
   const isClear = type === 'AppendEntriesResponse' && message.success && (message.re !== 0 || message.matchIndex > 0);
   return isClear ? [type, 'confirmation'] : [type];
 }

@@ -16,8 +16,8 @@ export type DecodeResult =
   | { readonly ok: true; readonly recording: Recording }
   | { readonly ok: false; readonly problem: RecordingParseError };
 
-/** Longer lines are rejected, in characters. */
-const LINE_MOST = 16_000_000;
+/** Longer lines are rejected. */
+const MAX_LINE_CHARS = 16_000_000;
 
 export interface RecordingDecoder {
   /** Reads the next piece. Returns the first error, or null. After an error, the rest is ignored. */
@@ -67,9 +67,9 @@ class TraceDecoder extends DecoderParts implements RecordingDecoder {
       from = end + 1;
     }
     this.rest += text.slice(from);
-    if (this.rest.length > LINE_MOST) {
+    if (this.rest.length > MAX_LINE_CHARS) {
       reader.line++;
-      reader.refuse(null, { type: 'shorter', most: LINE_MOST }, this.rest.slice(0, 100));
+      reader.refuse(null, { type: 'shorter', most: MAX_LINE_CHARS }, this.rest.slice(0, 100));
     }
     return reader.problem;
   }
@@ -121,7 +121,7 @@ class TraceDecoder extends DecoderParts implements RecordingDecoder {
       remarks: [...remarks.all(), ...this.more],
       isWhole,
       coverage,
-      // Only what servers applied is sure to have happened so, even if lines are missing.
+      // With lines missing, only State Machine Safety can be checked: it depends only on what was applied.
       unproven: isWhole ? coverage.unproven : SAFETY_PROPERTY_IDS.filter((id) => id !== 'stateMachineSafety'),
     };
   }

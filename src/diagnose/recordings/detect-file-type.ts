@@ -12,18 +12,17 @@ export const isRecording = (head: string): boolean => TRACE.test(head);
 export const stripCodeFences = (text: string): string =>
   text.includes('```') ? text.replace(/```(?:[a-z]+(?=\s*\n))?/g, '') : text;
 
-/** How many bytes tell the encoding. */
-const SAMPLE = 1024;
+const ENCODING_SAMPLE_BYTES = 1024;
 
 /** Text has fewer control characters than this share. */
-const CONTROLS_MOST = 0.02;
+const MAX_CONTROL_CHAR_SHARE = 0.02;
 
 /**
  * The name of the encoding; null if the file is not text. Western text in UTF-16 has a zero in every other byte. Other
  * text may have zeros, too: a power cut leaves runs of them in a log.
  */
 export function detectEncoding(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' | null {
-  const head = bytes.subarray(0, SAMPLE);
+  const head = bytes.subarray(0, ENCODING_SAMPLE_BYTES);
   if (head[0] === 0xff && head[1] === 0xfe) return 'utf-16le';
   if (head[0] === 0xfe && head[1] === 0xff) return 'utf-16be';
   const zeros = [0, 0];
@@ -36,5 +35,5 @@ export function detectEncoding(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-1
   if (zeros[0] > most && zeros[1] === 0) return 'utf-16be';
   const rest = head.filter((byte) => byte !== 0);
   const controls = rest.filter((byte) => byte < 0x20 && !'\t\n\r\u001b'.includes(String.fromCharCode(byte)));
-  return controls.length < rest.length * CONTROLS_MOST ? 'utf-8' : null;
+  return controls.length < rest.length * MAX_CONTROL_CHAR_SHARE ? 'utf-8' : null;
 }

@@ -50,14 +50,14 @@ export function applyServerPatch(
   if (snapshot !== undefined) server.snapshot = snapshot;
   if (log !== undefined) server.log = log;
   if (snapshot !== undefined) refreshConfiguration(server);
-  else if (log !== undefined) follow(server, before);
+  else if (log !== undefined) updateConfiguration(server, before);
   if (restores) host.store = storeOf(server.snapshot);
   if (server.role === 'leader') host.electionAt = NEVER;
   else if (electionAt !== undefined) Object.assign(host, { electionAt, electionSetAt: at, electionCause: seq });
 }
 
 /** A log that only grew can change the configuration only by its new entries. */
-function follow(server: RaftServer, before: Log): void {
+function updateConfiguration(server: RaftServer, before: Log): void {
   if (entryAt(server.log, before.index) !== before) {
     refreshConfiguration(server);
     return;

@@ -5,7 +5,7 @@ import { abbreviateValue, type ExpectedFieldValue, type RecordingParseError } fr
 export type JsonObject = Readonly<Record<string, unknown>>;
 
 /** Larger terms, indexes and counts are errors. */
-const MOST = 1_000_000_000_000;
+const MAX_INTEGER = 1_000_000_000_000;
 
 export class JsonFieldReader {
   /** The first error. Values read after it are meaningless. */
@@ -18,7 +18,7 @@ export class JsonFieldReader {
     this.problem ??= { line: this.line, field, expected, found: abbreviateValue(found) };
   }
 
-  integer(value: unknown, field: string, low = 0, high = MOST): number {
+  integer(value: unknown, field: string, low = 0, high = MAX_INTEGER): number {
     if (typeof value === 'number' && Number.isSafeInteger(value) && value >= low && value <= high) return value;
     this.refuse(field, { type: 'integer', low, high }, value);
     return low;

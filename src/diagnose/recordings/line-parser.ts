@@ -11,10 +11,10 @@ import type { RecordedStepItem, ServerPatch } from './recorded-step';
 import type { UnfinishedStep } from './step-builder';
 
 /** The longest recording that can be played, in days and in microseconds. */
-const DAYS = 11;
-const TIME_MOST: Microseconds = DAYS * 86_400_000_000;
-/** If the first event is this much later than the header, the file uses wall-clock time. One day, in milliseconds. */
-const CLOCK = 86_400_000;
+const MAX_DAYS = 11;
+const MAX_TIME: Microseconds = MAX_DAYS * 86_400_000_000;
+/** If the first event is this much (a day) later than the header, the file uses wall-clock time. */
+const WALL_CLOCK_THRESHOLD_MS = 86_400_000;
 
 const ROLE_OF: Readonly<Record<string, Role>> = {
   becomeFollower: 'follower',
@@ -30,7 +30,7 @@ const STATUSES = { ok: 'ok', fail: 'fail', info: 'unknown' } as const;
 export class RecordingLineParser {
   /** Parts of the format that the recording uses. */
   readonly seen = { disk: false, applied: false, deadline: false };
-  /** Whether a server asked others for something before any line told its state. */
+  /** Whether a server sent a request before any line recorded its state. */
   startsLate = false;
   /** The time of the header, in the file's milliseconds. */
   zero = 0;
@@ -60,10 +60,10 @@ export class RecordingLineParser {
   private time(value: unknown): Microseconds {
     const { reader, remarks } = this.parts;
     const t = reader.number(value, 't');
-    if (this.isFirst && (t - this.zero > CLOCK || t < this.zero)) this.zero = t;
+    if (this.isFirst && (t - this.zero > WALL_CLOCK_THRESHOLD_MS || t < this.zero)) this.zero = t;
     this.isFirst = false;
     const time = this.from(t);
-    if (time > TIME_MOST) reader.refuse('t', { type: 'days', days: DAYS }, value);
+    if (time > MAX_TIME) reader.refuse('t', { type: 'days', days: MAX_DAYS }, value);
     if (time < this.latest) remarks.note('timeGoesBack', reader.line);
     this.latest = Math.max(this.latest, time);
     return Math.max(0, time);
@@ -344,7 +344,7 @@ export class RecordingLineParser {
     const operation = this.asked.get(name);
     if (operation === undefined) return;
     const value = line.value === undefined ? answerOf(operation) : commands.value(line.value, 'value');
-    // Without the resulting value, a response proves only that it was sent.
+    // If the resulting value is neither recorded nor implied, the response cannot be checked.
     const isComplete =
       line.value !== undefined || operation.type === 'put' || (operation.type === 'cas' && status === 'ok');
     step().items.push({ type: 'return', client, serial, operation, status: isComplete ? status : 'unknown', value });

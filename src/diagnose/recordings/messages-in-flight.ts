@@ -19,7 +19,7 @@ interface Copy {
 }
 
 /** The travel time of messages whose arrival is not recorded. */
-const LATENCY: Microseconds = 10_000;
+const DEFAULT_LATENCY: Microseconds = 10_000;
 
 const NEVER = Number.POSITIVE_INFINITY;
 
@@ -27,7 +27,7 @@ export class RecordedMessagesInFlight {
   private readonly copies = new Map<number, Copy[]>();
   private readonly all: Copy[] = [];
   private readonly latencies: Microseconds[] = [];
-  /** How many copies have a key so far. */
+  /** Counter for the keys of message copies. */
   private keys = 0;
   private firstSent: number | null = null;
   /** Received messages that were never sent. */
@@ -107,7 +107,7 @@ export class RecordedMessagesInFlight {
     });
   }
 
-  /** A received message without a recorded sending. It exists for that instant only. */
+  /** A flight of zero duration, for a message whose receipt is recorded but whose sending is not. */
   sudden(message: Message, at: Microseconds): Flight {
     return { ...this.add(message, at, 0, false).flight, arrivesAt: at, due: at };
   }
@@ -119,7 +119,7 @@ export class RecordedMessagesInFlight {
    * @returns how many were lost
    */
   settle(steps: readonly UnfinishedStep[], end: Microseconds): number {
-    const latency = middle(this.latencies) ?? LATENCY;
+    const latency = median(this.latencies) ?? DEFAULT_LATENCY;
     let lost = 0;
     let next = 0;
     for (const { flight, state } of this.all) {
@@ -149,7 +149,7 @@ export class RecordedMessagesInFlight {
   }
 }
 
-function middle(values: readonly number[]): number | null {
+function median(values: readonly number[]): number | null {
   if (values.length === 0) return null;
   return values.toSorted((a, b) => a - b)[values.length >> 1];
 }

@@ -34,7 +34,7 @@ export type ExpectedFieldValue =
   | { readonly type: 'shorter'; readonly most: number }
   | { readonly type: 'something' };
 
-const A_FEW = 12;
+const MAX_LISTED_VALUES = 12;
 
 /** A short form of a value, for error messages. */
 export function abbreviateValue(value: unknown): string {
@@ -53,9 +53,9 @@ function expectedText(expected: ExpectedFieldValue): string {
     case 'integer':
       return `a whole number from ${expected.low} to ${expected.high}`;
     case 'oneOf':
-      return `one of ${expected.values.slice(0, A_FEW).join(', ')}`;
+      return `one of ${expected.values.slice(0, MAX_LISTED_VALUES).join(', ')}`;
     case 'node':
-      return `one of the nodes ${expected.values.slice(0, A_FEW).join(', ')}`;
+      return `one of the nodes ${expected.values.slice(0, MAX_LISTED_VALUES).join(', ')}`;
     case 'header':
       return 'the header {"v":"raft-trace/1","kind":"header",…}';
     case 'version':

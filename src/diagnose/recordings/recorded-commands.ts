@@ -6,9 +6,9 @@ import type { JsonFieldReader, JsonObject } from './json-field-reader';
 import type { NodeIdRegistry } from './node-ids';
 
 /** How much is shown of a command that the key-value store does not know, in characters. */
-const TEXT_MOST = 40;
+const MAX_COMMAND_CHARS = 40;
 /** The number of unanswered requests a client may have. Older ones are never repeated. */
-const PATIENCE = 100;
+const MAX_PENDING_REQUESTS = 100;
 
 const OPERATIONS = ['put', 'append', 'get', 'inc', 'cas'] as const;
 
@@ -55,14 +55,14 @@ export class RecordedCommands {
     const written = typeof value === 'string' ? writtenPut(value) : null;
     if (written !== null) return { type: 'client', client: 0, serial: 0, oldest: 0, operation: written };
     const text = typeof value === 'string' ? value : JSON.stringify(value);
-    return { type: 'opaque', text: text.slice(0, TEXT_MOST) };
+    return { type: 'opaque', text: text.slice(0, MAX_COMMAND_CHARS) };
   }
 
   private clientCommand(value: JsonObject, field: string): Command {
     const { reader, names } = this.parts;
     const client = value.client === undefined ? 0 : names.client(value.client, `${field}.client`);
     const serial = value.op === undefined ? 0 : reader.integer(value.op, `${field}.op`);
-    const oldest = Math.max(0, serial - PATIENCE);
+    const oldest = Math.max(0, serial - MAX_PENDING_REQUESTS);
     return { type: 'client', client, serial, oldest, operation: this.operation(value, `${field}.`) };
   }
 

@@ -49,7 +49,7 @@ export class RecordedLogs {
     return first === undefined ? [] : [first, ...(this.others.get(log) ?? [])];
   }
 
-  /** Another log up to `from` - 1, then entries with these terms and commands. */
+  /** Applies a log delta: keeps the log up to `from` - 1, then appends entries with the given terms and commands. */
   delta(log: Log, base: LogIndex, value: unknown, field: string): Log {
     const { reader } = this.parts;
     const delta = reader.object(value, field);

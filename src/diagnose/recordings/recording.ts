@@ -23,10 +23,10 @@ export interface Recording {
   readonly steps: readonly RecordedStep[];
   readonly lines: number;
   readonly remarks: readonly RecordingCaveat[];
-  /** Whether no line seems to be missing. Only then does it mean something that a line is not there. */
+  /** Whether no line seems to be missing. Only then does the absence of a line prove anything. */
   readonly isWhole: boolean;
   readonly coverage: RecordingCoverage;
-  /** The properties that it contains too little to check. */
+  /** The properties that the recording has too little data to check. */
   readonly unproven: readonly PropertyId[];
 }
 

@@ -1,6 +1,6 @@
 /**
- * Replays a recording on the same kind of cluster as a run, so seeking, pictures and checks need no special case. Nobody
- * wrote down which rules fired, so what changed is explained instead.
+ * Replays a recording on the same kind of cluster as a run, so seeking, pictures and checks need no special case. A
+ * recording does not say which rules fired, so steps are explained by their state changes instead.
  */
 import type { ServerId } from '../../engine/cluster-model';
 import type { Message } from '../../engine/raft';
@@ -39,7 +39,7 @@ export function replayRecording(
   const { steps, features, coverage } = recording;
   while (cluster.transitions < steps.length && steps[cluster.transitions].at <= until) {
     const step = steps[cluster.transitions];
-    const transition = new Moment(cluster, step, features, coverage).carryOut();
+    const transition = new StepApplier(cluster, step, features, coverage).carryOut();
     if (observe !== null && observe(transition, cluster) === false) return;
   }
 }
@@ -50,7 +50,7 @@ export function nextRecordedStepTime({ steps }: Recording, { transitions }: Simu
 }
 
 /** Applies one step to the cluster. */
-class Moment {
+class StepApplier {
   private readonly cluster: SimulatedCluster;
   private readonly step: RecordedStep;
   private readonly features: RecordingFeatures;
@@ -73,7 +73,7 @@ class Moment {
     const { at, kind, cause, server, client, flight, action } = step;
     if (flight !== null && kind === 'deliver') this.remove(flight);
     for (const item of step.items) this.item(item, host);
-    if (host !== null && flight !== null && isBetweenServers(flight.packet)) hear(host, flight.packet);
+    if (host !== null && flight !== null && isBetweenServers(flight.packet)) learnFromMessage(host, flight.packet);
     if (host !== null && this.features.autoPersist && host.status === 'up') persistHost(host, null);
     const after = host === null ? null : summaryOf(host);
     return { seq, at, kind, cause, server, client, flight, action, rules: [], events, before, after, recorded: true };
@@ -165,7 +165,7 @@ class Moment {
 }
 
 /** Updates what a server learns from a message and no line records: the leader, refused votes, granted pre-votes. */
-function hear({ server }: Host, message: Message): void {
+function learnFromMessage({ server }: Host, message: Message): void {
   const isOfTerm = message.term === server.currentTerm;
   switch (message.type) {
     case 'AppendEntries':

@@ -2,7 +2,7 @@
 
 export type ExampleProtocolId = 'copying' | 'register' | 'election';
 
-/** What the examples say. */
+/** The localized comments and property names of the examples. */
 type Notes = Readonly<Record<ExampleProtocolId, Readonly<Record<string, string>>>>;
 
 /** The text of an example. The page opens with `copying`. */

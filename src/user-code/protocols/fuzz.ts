@@ -23,7 +23,7 @@ export interface ProtocolFuzzInput extends UserProtocolCode {
   readonly runs: number;
 }
 
-/** What came of the protocol. */
+/** The outcome of fuzzing a protocol. */
 export type ProtocolFuzzResult =
   /** `server`: the one whose step caused the violation. */
   | {
@@ -42,17 +42,17 @@ export type ProtocolFuzzResult =
   | CodeFailureResult;
 
 /** Virtual length of each run. */
-const LENGTH = 5 * SECOND;
+const RUN_LENGTH = 5 * SECOND;
 
 /** Fuzzing continues after the first finding, because a later one may be shorter. Only the shortest is shrunk. */
-const FINDINGS = 12;
+const MAX_FINDINGS = 12;
 
 /** The number of actions before the violation. */
 const lengthUntil = ({ run, violation }: ViolatingRun): number =>
   run.actions.filter(({ at }) => at <= violation.at).length;
 
 /** How long clients wait for a first answer without any failure. */
-const PATIENCE = 4 * SECOND;
+const FIRST_RESPONSE_TIMEOUT = 4 * SECOND;
 
 /** Reports the number of clusters tried. */
 export const fuzzUserProtocol = (hunt: ProtocolFuzzInput): Generator<number, ProtocolFuzzResult, void> =>
@@ -69,16 +69,16 @@ function* search({ source, code, seed, runs }: ProtocolFuzzInput): Generator<num
     // The violation of any protocol has the same form.
     return found.violation === null ? null : { run: run as Run, violation: found.violation };
   };
-  const calm = judge(fresh(seed, 3), PATIENCE);
+  const calm = judge(fresh(seed, 3), FIRST_RESPONSE_TIMEOUT);
   if (hasClients && answers === 0 && calm === null) return { type: 'silent', run: fresh(seed, 3) };
   const interval = hasClients ? 200 * MILLISECOND : 0;
   const findings = calm === null ? [] : [calm];
-  for (let i = 0; i < runs && findings.length < FINDINGS; i++) {
+  for (let i = 0; i < runs && findings.length < MAX_FINDINGS; i++) {
     const servers = i % 3 === 0 ? 5 : 3;
-    const { config, actions } = chaosRun(seed + i, servers, LENGTH, undefined, true);
+    const { config, actions } = chaosRun(seed + i, servers, RUN_LENGTH, undefined, true);
     const run = fresh(seed + i, servers);
     const clients = { ...run.config.clients, count: 2, interval };
-    const broken = judge({ ...run, config: { ...run.config, network: config.network, clients }, actions }, LENGTH);
+    const broken = judge({ ...run, config: { ...run.config, network: config.network, clients }, actions }, RUN_LENGTH);
     if (broken !== null) findings.push(broken);
     yield i + 1;
   }

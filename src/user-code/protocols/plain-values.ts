@@ -1,8 +1,8 @@
 /** Validates and freezes the state that user code leaves in a server, so that it can be stored, sent and shown. */
 import type { PlainFields, PlainValue } from '../../engine/protocols/user-defined/script';
 
-/** Characters of names and texts, and elements, that one server may remember. */
-const MOST = 50_000;
+/** Limit on one server's state: the characters of its keys and strings, plus its elements. */
+const MAX_STATE_SIZE = 50_000;
 
 /** A copy that can be changed. */
 export function mutableCopy<T extends PlainValue>(value: T): T {
@@ -90,6 +90,6 @@ class Freezer {
 
   private grow(by: number, name: string): void {
     this.size += by;
-    if (this.size > MOST) throw new RangeError(`${name} has grown too large.`);
+    if (this.size > MAX_STATE_SIZE) throw new RangeError(`${name} has grown too large.`);
   }
 }

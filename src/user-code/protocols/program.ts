@@ -1,4 +1,4 @@
-/** A protocol that a reader wrote: its functions, and what they can call. */
+/** A user protocol: its compiled functions, and the API that they can call. */
 
 import { formatPlainValue } from '../../engine/protocols/user-defined/format-values';
 import type {
@@ -21,8 +21,7 @@ import { freezePlainValue, mutableCopy } from './plain-values';
 
 const NAMES = ['disk', 'memory', 'start', 'request', 'receive', 'timeout', 'promises', 'show'] as const;
 
-/** Messages that one call may send. */
-const SENT_MOST = 200;
+const MAX_MESSAGES_PER_CALL = 200;
 
 interface Effects {
   readonly sent: { readonly to: number; readonly content: PlainFields }[];
@@ -31,11 +30,11 @@ interface Effects {
   readonly said: string[];
 }
 
-type Written = (...values: unknown[]) => unknown;
+type UserCallback = (...values: unknown[]) => unknown;
 
 /** The text of a protocol, ready to run. Throws a `CodeFailure` if it cannot be used. */
 export class UserProtocolProgram {
-  readonly promises: readonly (readonly [name: string, judge: Written])[];
+  readonly promises: readonly (readonly [name: string, judge: UserCallback])[];
   private readonly loaded: LoadedUserCode;
   private readonly disk: PlainFields;
   private readonly memory: PlainFields;
@@ -54,7 +53,7 @@ export class UserProtocolProgram {
     this.disk = this.run(REST, () => freezePlainValue(found.disk ?? {}, undefined, 'disk')) as PlainFields;
     this.memory = this.run(REST, () => freezePlainValue(found.memory ?? {}, undefined, 'memory')) as PlainFields;
     const promises = Object.entries((found.promises ?? {}) as Readonly<Record<string, unknown>>);
-    this.promises = promises.filter((one): one is [string, Written] => typeof one[1] === 'function');
+    this.promises = promises.filter((one): one is [string, UserCallback] => typeof one[1] === 'function');
   }
 
   /**
@@ -65,7 +64,7 @@ export class UserProtocolProgram {
   script(seed: number, servers: number, isShown: boolean): UserProtocolScript {
     this.isShown = isShown;
     this.servers = Array.from({ length: servers }, (_, i) => i + 1);
-    return new Cast(this, seed, servers);
+    return new ProtocolRunner(this, seed, servers);
   }
 
   /** Calls the user's function for an input. */
@@ -77,7 +76,7 @@ export class UserProtocolProgram {
     me.others = this.servers.filter((id) => id !== host.id);
     this.effects = noEffects();
     this.known = before.me;
-    const written = this.loaded.found[occasion.type] as Written | undefined;
+    const written = this.loaded.found[occasion.type] as UserCallback | undefined;
     return this.run(call, () => {
       written?.(me, ...argumentsOf(occasion));
       const { servers: _, others: __, ...rest } = me;
@@ -99,7 +98,7 @@ export class UserProtocolProgram {
 
   /** A server's appearance, guessed from common field names unless the user's `show` overrides it. */
   private look(me: PlainFields, isDown = false): UserServerAppearance {
-    if (!this.isShown) return UNSEEN;
+    if (!this.isShown) return BLANK_APPEARANCE;
     const { show } = this.loaded.found;
     const own = typeof show === 'function' ? ((show(mutableCopy(me)) ?? {}) as Readonly<Record<string, unknown>>) : {};
     const log = freezePlainValue(own.log ?? me.log ?? [], undefined, 'log');
@@ -115,7 +114,7 @@ export class UserProtocolProgram {
   }
 
   /** Checks a property. It holds if its function returns true or nothing, and is violated on false or a string. */
-  judge(judge: Written, facts: object, call: CallContext): string | null {
+  judge(judge: UserCallback, facts: object, call: CallContext): string | null {
     const answer = this.run(call, () => judge(facts));
     if (typeof answer === 'string') return answer.slice(0, 200);
     return answer === undefined || answer ? null : '';
@@ -135,7 +134,7 @@ export class UserProtocolProgram {
       }
       for (const id of Array.isArray(to) ? to : [to]) {
         if (!this.servers.includes(id as number)) throw new RangeError(`send: there is no server ${id}.`);
-        if (this.effects.sent.length >= SENT_MOST) throw new RangeError('send: too many messages at once.');
+        if (this.effects.sent.length >= MAX_MESSAGES_PER_CALL) throw new RangeError('send: too many messages at once.');
         this.effects.sent.push({ to: id as number, content: content as PlainFields });
       }
     };
@@ -166,7 +165,7 @@ export class UserProtocolProgram {
 }
 
 /** Placeholder for fuzzing, which draws nothing. */
-const UNSEEN: UserServerAppearance = { leads: false, says: '', term: 0, log: [] };
+const BLANK_APPEARANCE: UserServerAppearance = { leads: false, says: '', term: 0, log: [] };
 
 const REST: CallContext = { seed: 0, now: 0 };
 
@@ -178,7 +177,7 @@ function argumentsOf(occasion: UserProtocolInput): readonly unknown[] {
 }
 
 /** Runs the servers of one run and checks the protocol's properties. */
-class Cast implements UserProtocolScript {
+class ProtocolRunner implements UserProtocolScript {
   private readonly program: UserProtocolProgram;
   private readonly seed: number;
   private readonly hosts: (Host<UserProtocolTypes> | undefined)[];
@@ -186,7 +185,7 @@ class Cast implements UserProtocolScript {
   private answered: readonly PlainFields[] = [];
   private readonly answers = new Map<string, PlainFields>();
   private was: PlainFields = {};
-  /** A server started, or its state changed. */
+  /** Whether a server started or changed state since the properties were last checked. */
   private isNews = true;
   private readonly disks: UserServerDisk[] = [];
   private readonly broken = new Set<string>();
@@ -213,7 +212,7 @@ class Cast implements UserProtocolScript {
   ): readonly UserProtocolViolation[] {
     const isStored = this.disks[host.id] !== host.durable;
     this.disks[host.id] = host.durable;
-    // Most steps are routine, such as a sign of life.
+    // Skip the checks if nothing changed, as after most heartbeats.
     if (!this.isNews && !isStored && told.length === 0) return [];
     for (const { to, serial } of told) {
       const write = this.answers.get(`C${to}-${serial}`);

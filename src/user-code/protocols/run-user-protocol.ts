@@ -39,7 +39,7 @@ export interface UserProtocolCode {
 
 let last: { readonly source: string; readonly program: UserProtocolProgram } | null = null;
 
-/** A search plays thousands of runs with the same text. */
+/** Cached, because fuzzing simulates thousands of runs with the same source. */
 export function cachedProgramOf(source: string): UserProtocolProgram {
   if (last?.source !== source) last = { source, program: new UserProtocolProgram(source) };
   return last.program;
@@ -95,8 +95,8 @@ export interface ProtocolRecording {
   readonly error: CodeError | null;
 }
 
-/** More would only slow the page down. */
-const DEEDS_MOST = 60_000;
+/** Recording stops here, because more would slow the page down. */
+const MAX_RECORDED_CALLS = 60_000;
 
 /** A worker task that records a run up to a time. */
 export function* recordUserProtocol({
@@ -110,7 +110,7 @@ export function* recordUserProtocol({
   let at = -1;
   const observe = (transition: { readonly at: Microseconds }) => {
     at = transition.at;
-    return deeds.length < DEEDS_MOST;
+    return deeds.length < MAX_RECORDED_CALLS;
   };
   const first = callOrderKey(0, since + 1);
   const hear: Hear = {
@@ -124,7 +124,7 @@ export function* recordUserProtocol({
     if (!(thrown instanceof CodeFailure)) throw thrown;
     error = thrown.fault;
   }
-  const isWhole = error === null && deeds.length < DEEDS_MOST;
+  const isWhole = error === null && deeds.length < MAX_RECORDED_CALLS;
   const promises = at < 0 && error !== null ? [] : cachedProgramOf(source).promises.map(([name]) => name);
   return { until: isWhole ? until : at, deeds, broken, promises, error };
 }

@@ -7,7 +7,7 @@ export interface CallReport {
   readonly returned: string | null;
   readonly returnedByRaft: string;
   readonly printed: readonly string[];
-  /** Of this call, then of other calls. */
+  /** Nonexistent fields that the function read: first in this call, then in other calls. */
   readonly unknownFields: readonly UnknownField[];
   /** This call read one of them. */
   readonly readsUnknownField: boolean;

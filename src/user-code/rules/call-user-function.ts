@@ -1,4 +1,4 @@
-/** Asks a reader's function for the decisions of a server. */
+/** Calls a user function for the decisions of a server. */
 import type { DecisionAnswerType, DecisionId, DecisionMessage, RaftServer } from '../../engine/raft';
 import { compileUserFunction } from './compile';
 import { createUserConsole, formatValue } from './console';

@@ -5,13 +5,13 @@ import { parser } from '@lezer/javascript';
 import { seededRandom } from '../../engine/utils';
 import { CodeFailure } from './errors';
 
-/** What one call may take. The page must survive a list that grows in a loop, even on a phone. */
-const MOST = {
+/** Resource limits of one call. The page must survive a list that grows in a loop, even on a phone. */
+const CALL_LIMITS = {
   /** Real milliseconds. */
   time: 1000,
   /** Total number of loop iterations and function calls. */
   turns: 1_000_000,
-  /** Characters and elements of all texts and lists that it makes. */
+  /** Total characters and elements of the strings and arrays that it allocates. */
   room: 3_000_000,
 };
 
@@ -30,8 +30,8 @@ export function syntaxErrorIn(source: string): number | null {
 export const lineAtOffset = (source: string, at: number): number => source.slice(0, at).split('\n').length;
 
 const LOOPS = new Set(['ForStatement', 'WhileStatement', 'DoStatement']);
-/** Objects are among them for Array.from({ length: 1e9 }), which nothing can stop once it runs. */
-const MAKERS = new Set([
+/** Nodes whose result is size-checked. Object literals count, because Array.from({ length: 1e9 }) cannot be stopped. */
+const ALLOCATING_NODES = new Set([
   'CallExpression',
   'NewExpression',
   'BinaryExpression',
@@ -40,8 +40,8 @@ const MAKERS = new Set([
   'ObjectExpression',
 ]);
 
-/** What belongs to a template's function, or ends a whole chain with `?.`, must stay where it is. */
-const isBound = ({ parent, from, to }: SyntaxNode, source: string): boolean =>
+/** Wrapping a tagged template's string, or a part of an optional chain, in a guard would change its meaning. */
+const cannotBeWrapped = ({ parent, from, to }: SyntaxNode, source: string): boolean =>
   parent?.name === 'TaggedTemplateExpression' ||
   (['MemberExpression', 'CallExpression'].includes(parent?.name ?? '') && source.slice(from, to).includes('?.'));
 
@@ -59,13 +59,13 @@ function guardsOf(node: SyntaxNode, source: string): readonly [before: string, a
   if (before === 'Arrow' && name !== 'Block') return [`$made(($turn(${line()}),`, `),${line()})`];
   if (name === '{' && ['ParamList', 'Arrow'].includes(parent?.prevSibling?.name ?? ''))
     return ['', `$turn(${line()});`];
-  const isMade = MAKERS.has(name) ? !isBound(node, source) : node.getChild('UpdateOp') !== null;
+  const isMade = ALLOCATING_NODES.has(name) ? !cannotBeWrapped(node, source) : node.getChild('UpdateOp') !== null;
   const isSpread = before === 'Spread' && parent?.name === 'ArgList';
   return isMade || isSpread ? ['$made(', `,${line()})`] : ['', ''];
 }
 
 /** The source with a guard at every loop, function and allocation. Line numbers do not change. */
-function guarded(source: string): string {
+function insertGuards(source: string): string {
   let text = '';
   let done = 0;
   const insert = (at: number, part: string) => {
@@ -84,7 +84,7 @@ function guarded(source: string): string {
   return text + source.slice(done);
 }
 
-/** Where and when a call happens. It alone decides on dates and random numbers, so a run repeats. */
+/** The context of a call. It alone determines `Date` and `Math.random`, so that runs are reproducible. */
 export interface CallContext {
   readonly seed: number;
   /** The time of the caller's clock, in milliseconds. */
@@ -92,7 +92,7 @@ export interface CallContext {
 }
 
 /** Deterministic replacements for the browser's clock and random numbers. */
-function worldOf(call: () => CallContext) {
+function deterministicGlobals(call: () => CallContext) {
   let last: CallContext | null = null;
   let draws = 0;
   const now = () => call().now;
@@ -100,7 +100,7 @@ function worldOf(call: () => CallContext) {
     const { seed, now: time } = call();
     if (last !== call()) draws = 0;
     last = call();
-    return seededRandom(seed, STREAM + Math.floor(time * 1000), draws++) / 2 ** 32;
+    return seededRandom(seed, RANDOM_STREAM + Math.floor(time * 1000), draws++) / 2 ** 32;
   };
   class VirtualDate extends Date {
     constructor(...parts: []) {
@@ -111,10 +111,10 @@ function worldOf(call: () => CallContext) {
   return { Math: Object.create(Math, { random: { value: random } }), Date: VirtualDate, performance: { now } };
 }
 
-const STREAM = 79;
+const RANDOM_STREAM = 79;
 
-/** Real milliseconds between two signs of life. */
-const BEAT = 200;
+/** Wall-clock time between two liveness reports of the worker. */
+const LIVENESS_INTERVAL_MS = 200;
 // The first call reports at once, although a new worker's clock starts at 0.
 let lastBeat = Number.NEGATIVE_INFINITY;
 let beat = () => {};
@@ -126,17 +126,17 @@ export const reportLivenessDuringCalls = (tell: () => void): void => {
   beat = tell;
 };
 
-/** Asks only what has a length, because `inspectCall` reports every field that is missing. */
+/** Tests with `in` first, because `inspectCall` would report reading a missing `length` as the user's mistake. */
 const lengthOf = (value: unknown): unknown =>
   typeof value === 'string' || (typeof value === 'object' && value !== null && 'length' in value) ? value.length : 0;
 
-/** What a text defines, once it has run. */
+/** The result of evaluating user code. */
 export interface LoadedUserCode {
-  /** By name; undefined for what the text lacks. */
+  /** The requested definitions by name; undefined if the source lacks one. */
   readonly found: Readonly<Record<string, unknown>>;
-  /** Calls something that was found. Throws a `CodeFailure` if the text does. */
+  /** Runs `work`, which calls user code, under the limits. Throws a `CodeFailure` if that code throws. */
   run<T>(call: CallContext, work: () => T): T;
-  /** The random numbers that the text gets. */
+  /** The generator behind the user code's `Math.random`. */
   random(): number;
 }
 
@@ -157,21 +157,21 @@ export function evaluateUserCode(
   let room = 0;
   const $turn = (line: number) => {
     turns++;
-    if (turns > MOST.turns || (turns % 1024 === 0 && performance.now() - begun > MOST.time)) {
+    if (turns > CALL_LIMITS.turns || (turns % 1024 === 0 && performance.now() - begun > CALL_LIMITS.time)) {
       throw new CodeFailure({ type: 'endless', line, detail: '' });
     }
   };
   const $made = <T>(value: T, line: number): T => {
     const size = lengthOf(value);
     if (typeof size === 'number' && size > 0) room += size;
-    if (room > MOST.room) throw new CodeFailure({ type: 'memory', line, detail: '' });
+    if (room > CALL_LIMITS.room) throw new CodeFailure({ type: 'memory', line, detail: '' });
     return value;
   };
   let current: CallContext = { seed: 0, now: 0 };
   const run = <T>(call: CallContext, work: () => T): T => {
     current = call;
     begun = performance.now();
-    if (begun - lastBeat > BEAT) {
+    if (begun - lastBeat > LIVENESS_INTERVAL_MS) {
       lastBeat = begun;
       beat();
     }
@@ -179,17 +179,17 @@ export function evaluateUserCode(
     room = 0;
     return attempt(work);
   };
-  const world = { ...tools, ...worldOf(() => current), $turn, $made };
+  const world = { ...tools, ...deterministicGlobals(() => current), $turn, $made };
   const found = run(current, () => {
     const parts = names.map((name) => `${name}: typeof ${name} === 'undefined' ? undefined : ${name}`);
     // A nested function lets the source shadow the names of the tools.
-    const body = `"use strict";return (() => {${guarded(source)}\n;return {${parts}};})();`;
+    const body = `"use strict";return (() => {${insertGuards(source)}\n;return {${parts}};})();`;
     return new Function(...Object.keys(world), body)(...Object.values(world)) as Record<string, unknown>;
   });
   return { found, run, random: world.Math.random };
 }
 
-/** The function of that name in the text, to call with where it is called. Calls throw a `CodeFailure` if the text does. */
+/** Compiles the named function. Each call takes a `CallContext`, and throws a `CodeFailure` if the code throws. */
 export function compileUserFunction(
   source: string,
   name: string,
@@ -211,7 +211,7 @@ function attempt<T>(work: () => T): T {
   }
 }
 
-/** Browsers count two lines before the text of a function. */
+/** The line in the user's source. `new Function` adds two header lines, which stack traces count. */
 export function errorLineOf(error: unknown): number | null {
   const place = /(?:<anonymous>|Function):(\d+):\d+/.exec(error instanceof Error ? (error.stack ?? '') : '');
   return place === null ? null : Math.max(1, Number(place[1]) - 2);

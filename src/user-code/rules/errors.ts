@@ -3,12 +3,12 @@ import type { CallReport } from './call-report';
 
 export const CODE_ERRORS = ['syntax', 'missing', 'endless', 'thrown', 'answer', 'memory', 'stuck', 'unloaded'] as const;
 
-/** What is wrong with the text, or what went wrong in it. */
+/** A compile-time or run-time error in user code. */
 export interface CodeError {
   /** From 1; null if unknown. */
   readonly line: number | null;
   readonly type: (typeof CODE_ERRORS)[number];
-  /** In the browser's words, or what was returned. */
+  /** The browser's error message, or the invalid return value. */
   readonly detail: string;
 }
 

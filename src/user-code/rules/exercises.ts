@@ -3,7 +3,7 @@ import type { UserFunctionId } from './user-functions';
 
 export interface FunctionExercise {
   readonly id: UserFunctionId;
-  /** Where the paper says how it is done. */
+  /** The section of the paper that describes it. */
   readonly section: string;
   /** What the function is likely to need. */
   readonly given: readonly string[];

@@ -37,7 +37,7 @@ export interface FunctionFuzzInput extends UserFunctionSource {
   readonly corners?: number;
 }
 
-/** A run in which the function answers otherwise than Raft. `because`: the answer that matters most. */
+/** A run in which the function deviates from Raft. `because`: the deviation to blame. */
 type Finding = { readonly run: Run; readonly because: DeviationFromRaft } /** A promise of Raft is broken. */ & (
   | { readonly type: 'broken'; readonly violation: Violation }
   /** No progress, although a majority is available. */
@@ -52,11 +52,11 @@ interface Right {
   readonly decisions: number;
 }
 
-/** What came of the function. */
+/** The outcome of fuzzing a function. */
 export type FunctionFuzzResult = (Finding & { readonly call: CallReport }) | Right | CodeFailureResult;
 
-/** After the first finding a few more, because the next one may be shorter. */
-const FINDINGS = 4;
+/** Fuzzing continues after the first finding, because a later one may be shorter. */
+const MAX_FINDINGS = 4;
 
 /** A larger cluster is shown only if no small one goes wrong. */
 const isSmall = ({ run }: Pick<ViolatingRun, 'run'>): boolean => run.config.servers <= 5;
@@ -71,7 +71,7 @@ function* searchAndInspect(hunt: FunctionFuzzInput): Generator<number, FunctionF
   return found.type === 'right' ? found : { ...found, call: inspectCall(hunt, found.because.call, samples.values()) };
 }
 
-/** @param samples gets a call for each rule */
+/** @param samples is filled with one sample call for each rule */
 function* search(
   hunt: FunctionFuzzInput,
   samples: Map<RuleId, RecordedCall>,
@@ -83,7 +83,7 @@ function* search(
   let findings: ViolatingRun[] = [];
   let differs: { readonly played: UserFunctionSimulation; readonly because: DeviationFromRaft } | null = null;
   let decisions = 0;
-  for (let i = 0; i < runs && findings.filter(isSmall).length < FINDINGS; i++) {
+  for (let i = 0; i < runs && findings.filter(isSmall).length < MAX_FINDINGS; i++) {
     const run = fuzzRunAt(hunt.id, seed, i);
     if (findings.length > 0 && !isSmall({ run })) continue;
     const { broken, played } = judgeWritten(run, FUZZ_RUN_LENGTH, hunt);
@@ -99,13 +99,13 @@ function* search(
   if (findings.some(isSmall)) findings = findings.filter(isSmall);
   if (differs === null) return { type: 'right', clusters: runs, decisions };
   if (findings.length === 0) {
-    const late = stuckIn(tied(calm), hunt) ?? stuckIn(halved(calm), hunt);
+    const late = stuckIn(splitVoteRun(calm), hunt) ?? stuckIn(bareMajorityRun(calm), hunt);
     if (late !== null) return late;
   }
   const judge = (run: Run, until: Microseconds) => judgeWritten(run, until, hunt).broken;
   // Random runs rarely reach corner cases, so the guided search looks for one where the deviation does harm.
   for (let round = 0; round < corners && findings.length === 0; round++) {
-    const corners = { seed: SEED, off: [], like: SUITED[hunt.id], round };
+    const corners = { seed: GUIDED_SEARCH_SEED, off: [], like: SEARCH_RULES[hunt.id], round };
     const steps = searchWithinSpace(raftCornerCaseSpace(corners, { decide: decideByUserFunction(hunt), judge }), {
       ...corners,
       moves: 20_000,
@@ -114,14 +114,14 @@ function* search(
   }
   if (findings.length === 0)
     return { type: 'differs', run: differs.played.run, because: differs.because, clusters: runs };
-  return explained((yield* runSubtask(shrinkCounterexamples(findings, judge), runs)).best, hunt);
+  return explainViolation((yield* runSubtask(shrinkCounterexamples(findings, judge), runs)).best, hunt);
 }
 
-/** The guided search is quick with this one. */
-const SEED = 4;
+/** A seed with which the guided search finds violations quickly. */
+const GUIDED_SEARCH_SEED = 4;
 
-/** The broken rules whose style of search suits a mistake in the function. */
-const SUITED: Readonly<Record<UserFunctionId, readonly RuleSwitch[]>> = {
+/** For each function, the rule switches whose guided search is likely to expose its mistakes. */
+const SEARCH_RULES: Readonly<Record<UserFunctionId, readonly RuleSwitch[]>> = {
   grantVote: ['noElectionRestriction'],
   countVotes: ['quorumHalf'],
   acceptEntries: ['noConsistencyCheck'],
@@ -145,7 +145,7 @@ function judgeWritten(run: Run, until: Microseconds, written: UserFunctionSource
 }
 
 /** The run with its answers as actions, and the one answer without which nothing would have broken. */
-function explained({ run, violation }: ViolatingRun, written: UserFunctionSource): Finding {
+function explainViolation({ run, violation }: ViolatingRun, written: UserFunctionSource): Finding {
   const played = simulateUserFunction(run, violation.at, written);
   const because = played.differences.findLast(({ decision, server }) => {
     const actions = played.run.actions.filter(
@@ -158,10 +158,10 @@ function explained({ run, violation }: ViolatingRun, written: UserFunctionSource
 }
 
 /** All servers stand for election at once. */
-const tied = (calm: Run): Run => recordAction(calm, 20 * MILLISECOND, { type: 'alignTimers' });
+const splitVoteRun = (calm: Run): Run => recordAction(calm, 20 * MILLISECOND, { type: 'alignTimers' });
 
 /** The first leader fails, and a follower with it. Three of five are left. */
-const halved = (calm: Run): Run =>
+const bareMajorityRun = (calm: Run): Run =>
   (
     [
       [20 * MILLISECOND, { type: 'expireTimer', server: 1 }],
@@ -171,7 +171,7 @@ const halved = (calm: Run): Run =>
   ).reduce((run, [at, action]) => recordAction(run, at, action), calm);
 
 /** How long a majority may take to elect a leader and store a value. */
-const PATIENCE = 4 * SECOND;
+const PROGRESS_TIMEOUT = 4 * SECOND;
 
 function stuckIn(run: Run, written: UserFunctionSource): Finding | null {
   const since = run.actions.at(-1)?.at ?? 0;
@@ -183,7 +183,7 @@ function stuckIn(run: Run, written: UserFunctionSource): Finding | null {
     hasAnswer ||= events.some((event) => event.type === 'return' && event.status === 'ok');
     return !hasAnswer;
   };
-  const played = simulateUserFunction(run, since + PATIENCE, written, { observe });
+  const played = simulateUserFunction(run, since + PROGRESS_TIMEOUT, written, { observe });
   const because = played.differences.find(({ at }) => at > since);
   if (hasAnswer || because === undefined) return null;
   return { type: 'stuck', what: hasLeader ? 'commit' : 'leader', run: played.run, because };

@@ -1,4 +1,4 @@
-/** Repeats one call of a reader's function, and watches what it reads and prints. Searches need not pay for that. */
+/** Repeats one call of a user function and records what it reads and prints. Separate, so that fuzzing stays fast. */
 import { closestSpelling } from '../../engine/spelling';
 import type { CallReport, UnknownField } from './call-report';
 import { compileUserFunction, errorLineOf } from './compile';
@@ -13,7 +13,7 @@ export interface RecordedCall extends Pick<CallReport, 'returned' | 'returnedByR
   readonly given: UserFunctionArguments;
 }
 
-const PRINTED_MOST = 20;
+const MAX_PRINTED_LINES = 20;
 
 /** @param others more calls, which may reach other lines */
 export function inspectCall(
@@ -47,8 +47,8 @@ function reportOn(written: UserFunctionSource, { given, returned, returnedByRaft
   };
   const watchedGiven = {
     ...given,
-    me: watched(given.me, 'me', onRead),
-    request: watched(given.request, 'request', onRead),
+    me: withReadTracking(given.me, 'me', onRead),
+    request: withReadTracking(given.request, 'request', onRead),
   };
   const result = watchingNumbers(onRead, () => repeat(written, watchedGiven, (line) => printed.push(line)));
   const listed = FUNCTION_EXERCISES.find(({ id }) => id === written.id)?.given ?? [];
@@ -63,7 +63,7 @@ function reportOn(written: UserFunctionSource, { given, returned, returnedByRaft
       })),
     returned,
     returnedByRaft,
-    printed: printed.slice(0, PRINTED_MOST),
+    printed: printed.slice(0, MAX_PRINTED_LINES),
     unknownFields: [...unknownFields.values()],
     readsUnknownField: unknownFields.size > 0,
     countsSlotZero:
@@ -94,7 +94,7 @@ function withFullSlotZero(given: UserFunctionArguments): UserFunctionArguments {
   return { ...rest, me: { ...me, matchIndex: [me.lastLogIndex, ...me.matchIndex.slice(1)] } };
 }
 
-/** The function may sort what it is given. */
+/** Arguments are copied, because the function may mutate them, for example by sorting. */
 const copyOf = <T>(value: T): T => JSON.parse(JSON.stringify(value));
 
 const fieldsOf = ({ me, request = {} }: UserFunctionArguments): ReadonlyMap<string, unknown> =>
@@ -110,11 +110,13 @@ const isFieldName = (key: string | symbol): key is string =>
   typeof key === 'string' && /^[a-z_]/i.test(key) && !['toJSON', 'undefined', 'NaN', 'null'].includes(key);
 
 /** A copy that reports each field that is read, at any depth. */
-function watched<T>(value: T, path: string, onRead: OnRead): T {
+function withReadTracking<T>(value: T, path: string, onRead: OnRead): T {
   if (typeof value !== 'object' || value === null) return value;
   const copy = Array.isArray(value)
-    ? value.map((part) => watched(part, `${path}[…]`, onRead))
-    : Object.fromEntries(Object.entries(value).map(([name, part]) => [name, watched(part, `${path}.${name}`, onRead)]));
+    ? value.map((part) => withReadTracking(part, `${path}[…]`, onRead))
+    : Object.fromEntries(
+        Object.entries(value).map(([name, part]) => [name, withReadTracking(part, `${path}.${name}`, onRead)]),
+      );
   return new Proxy(copy, {
     get(target, key, receiver) {
       if (isFieldName(key)) onRead(path, key, key in target);

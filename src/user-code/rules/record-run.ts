@@ -18,13 +18,13 @@ export type FunctionRecording =
       /** With the function's answers as actions. */
       readonly run: Run;
       readonly printed: readonly PrintedLine[];
-      /** The first call that Raft answers otherwise, or else the first of all. */
+      /** The first call that deviates from Raft, or else the very first call. */
       readonly call: CallReport | null;
     }
   | CodeFailureResult;
 
 /** Maximum number of printed lines. The latest are kept, because the playhead is near the end of the recording. */
-const PRINTED_MOST = 20_000;
+const MAX_PRINTED_LINES = 20_000;
 
 /** The same run with the function's answers, as a task for a thread. */
 export const recordUserFunction = (telling: FunctionRecordingInput): Generator<never, FunctionRecording, void> =>
@@ -33,7 +33,7 @@ export const recordUserFunction = (telling: FunctionRecordingInput): Generator<n
 function* play({ run, until, ...written }: FunctionRecordingInput): Generator<never, FunctionRecording, void> {
   const printed: PrintedLine[] = [];
   const print = (line: PrintedLine) => {
-    if (printed.push(line) > 2 * PRINTED_MOST) printed.splice(0, PRINTED_MOST);
+    if (printed.push(line) > 2 * MAX_PRINTED_LINES) printed.splice(0, MAX_PRINTED_LINES);
   };
   const played = simulateUserFunction(run, until, written, { print });
   const [first, ...others] = [...played.differences.slice(0, 1).map(({ call }) => call), ...played.samples.values()];

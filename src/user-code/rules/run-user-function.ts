@@ -45,8 +45,8 @@ export interface UserFunctionSimulation {
 
 let last: { readonly key: string; readonly ask: UserFunctionCaller } | null = null;
 
-/** A search plays thousands of runs with the same text. */
-function askOnce(written: UserFunctionSource): UserFunctionCaller {
+/** Cached, because fuzzing simulates thousands of runs with the same source. */
+function cachedCaller(written: UserFunctionSource): UserFunctionCaller {
   const key = `${written.id} ${written.source}`;
   if (last?.key !== key) last = { key, ask: createUserFunctionCaller(written) };
   return last.ask;
@@ -54,7 +54,7 @@ function askOnce(written: UserFunctionSource): UserFunctionCaller {
 
 /** Decides by the function, without remembering anything. */
 export function decideByUserFunction(written: UserFunctionSource): DecisionOverride {
-  const ask = askOnce(written);
+  const ask = cachedCaller(written);
   return (decision, own, server, message) => (ask(decision, server, message) ?? own).answer;
 }
 
@@ -89,9 +89,9 @@ export function simulateUserFunction(
   { observe, print }: Watchers = {},
 ): UserFunctionSimulation {
   const cluster = createRaftCluster(run);
-  const ask = print === undefined ? askOnce(written) : askAloud(written, cluster, print);
+  const ask = print === undefined ? cachedCaller(written) : askAloud(written, cluster, print);
   const differences: DeviationFromRaft[] = [];
-  /** The instants at which something happens, and since when each action could have told the server. */
+  /** The instants that already have an event, and for each deviation the earliest time for its action. */
   const taken: Microseconds[] = [];
   const since: Microseconds[] = [];
   const asked = new Map<string, Microseconds>();
@@ -135,7 +135,7 @@ export function simulateUserFunction(
 const told = <D extends DecisionId>(type: D, answer: DecisionAnswerType<D>) =>
   ({ type, answer }) as unknown as DecisionAnswer;
 
-/** Each difference as an action at the last free instant before it, so that nothing else moves. */
+/** Schedules each deviation as an action at the last free instant before it, so that no other event moves. */
 function actionsFor(
   differences: readonly DeviationFromRaft[],
   since: readonly Microseconds[],
@@ -144,7 +144,7 @@ function actionsFor(
   return differences.flatMap(({ at, server, decision }, i) => {
     let free = at - 1;
     while (taken.has(free)) free--;
-    // Two decisions without an instant between them: so rare that the run may leave the second to Raft.
+    // No free instant between two decisions. This is so rare that the replay may leave the second one to Raft.
     if (free <= since[i]) return [];
     taken.add(free);
     return [{ at: free, action: { type: 'decide', server, decision } }];

@@ -23,7 +23,7 @@ export const FUZZ_RUN_LENGTH = 5 * SECOND;
 /** Every size that a cluster can have. Small ones come often, because their runs are easy to follow. */
 const SIZES = [5, 3, 3, 5, 4, 3, 6, 3, 4, 7, 3, 8, 3, 4, 3, 9, 3];
 
-/** Each brings other calls: entries of old terms without a new one, repeated and overtaken entries, other snapshots. */
+/** Option variants that cause other calls: old entries without a no-op, repeated or reordered ones, other snapshots. */
 const VARIANTS: readonly ((options: Options) => Partial<Options>)[] = [
   () => ({}),
   () => ({ noop: false }),
@@ -32,7 +32,7 @@ const VARIANTS: readonly ((options: Options) => Partial<Options>)[] = [
   ({ snapshotEvery }) => ({ batchMax: 1, snapshotEvery: Math.min(snapshotEvery, 1) }),
 ];
 
-/** The cluster with failures that a search tries at this place. The lengths of both lists have no common factor. */
+/** The fuzzer's run number `place`. The lengths of SIZES and VARIANTS are coprime, so all combinations occur. */
 export function fuzzRunAt(id: UserFunctionId, seed: number, place: number): Run {
   const usual = optionsForUserFunction(id);
   const options = { ...usual, ...VARIANTS[place % VARIANTS.length](usual) };

@@ -30,7 +30,7 @@ export interface UserFunctionSpec<Returned> {
   readonly returns: keyof typeof FORMS;
   /** Each decision that it makes, from what it returned. Undefined leaves a decision to Raft. */
   readonly decides: { readonly [D in DecisionId]?: (returned: Returned) => DecisionAnswerType<D> | undefined };
-  /** The other way round: what it returns to make the decisions like this. */
+  /** The inverse of `decides`: the return value that produces these answers. */
   fromAnswers(answerTo: <D extends DecisionId>(decision: D) => DecisionAnswerType<D>): Returned;
 }
 
@@ -97,7 +97,7 @@ export function returnedByRaft(
 export const isValidReturnValue = (id: UserFunctionId, returned: unknown, server: Readonly<RaftServer>): boolean =>
   FORMS[USER_FUNCTION_SPECS[id].returns](returned, server);
 
-/** A reader's text, and which decision it makes. */
+/** The source of a user function, and which function it is. */
 export interface UserFunctionSource {
   readonly id: UserFunctionId;
   readonly source: string;

@@ -35,7 +35,7 @@ export function checkRecordedRuns(runs: readonly Recording[], file: number): Che
         property,
         term: null,
         servers: [],
-        twice: twiceIn(proof).map((id) => recording.nodes[id - 1]),
+        twice: doubleVotersIn(proof).map((id) => recording.nodes[id - 1]),
         text: text.replace(/\bS(\d)\b/g, (_, id) => recording.nodes[id - 1] ?? `S${id}`),
         ...place(at),
         message: handled.message,
@@ -43,19 +43,19 @@ export function checkRecordedRuns(runs: readonly Recording[], file: number): Che
       });
     }
     for (const { at, ...mistake } of findMistakes(recording)) {
-      // Missing progress is in no message. It lasts from one line to another.
+      // A stall has no message as its proof: it cites the lines at its start and its end.
       const { message, lines } =
         'lasted' in mistake ? { message: null, lines: [place(at + mistake.lasted * 1000)] } : handledAt(at);
       mistakes.push({ mistake, message, ...place(at), proof: toLineProof(place(at), ...lines) });
     }
-    return happeningsOf(trace, recording, place);
+    return loggedEventsOf(trace, recording, place);
   });
   const servers = [...new Set(runs.flatMap(({ nodes }) => nodes))];
   return { group: { program: 'trace', name: null, isCounted: false, runs: happenings, servers }, broken, mistakes };
 }
 
 /** Servers that voted for two candidates, if that broke a property. */
-function twiceIn(proof: Violation['proof']): number[] {
+function doubleVotersIn(proof: Violation['proof']): number[] {
   const voters = proof.flatMap(({ role, server }) => (role === 'voted' && server !== null ? [server] : []));
   return [...new Set(voters.filter((server, i) => voters.indexOf(server) !== i))];
 }
@@ -103,7 +103,7 @@ const KINDS = {
   learner: 'follows',
 } as const;
 
-function happeningsOf(
+function loggedEventsOf(
   trace: Trace,
   { nodes }: Recording,
   place: (at: number) => { readonly file: number; readonly line: number; readonly at: number },

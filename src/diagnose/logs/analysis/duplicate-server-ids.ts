@@ -1,6 +1,6 @@
 /**
- * Clusters may number their servers alike: Dgraph's zero1 and alpha1 are both server 1. Where two containers write as the
- * same server at the same time, those of a kind are a group.
+ * Different clusters may use the same server ids: Dgraph's zero1 and alpha1 are both server 1. If two containers log as
+ * the same server at the same time, containers are split into groups by their name without its number.
  */
 import { groupedBy } from '../../../engine/utils';
 import { logFileStem } from '../parse/line-wrappers';

@@ -36,7 +36,7 @@ export interface LoggedEvent {
   readonly line: number;
   /** The file and the writer. */
   readonly log: string;
-  /** Whether the server itself wrote it. */
+  /** Whether the event comes from the log of the server that it is about. */
   readonly isOwn: boolean;
   /** Who wrote it and when; null for a recording. */
   readonly section: LogSection | null;
@@ -68,12 +68,12 @@ export function orderLoggedEvents(evidence: LogFactCollector, servers: ServerIde
   const known = evidence.facts
     .map((fact) => ({ fact, place: fact.record * (directions.get(fact.section) ?? 1) }))
     .sort((a, b) => a.fact.section.index - b.fact.section.index || a.place - b.place)
-    .flatMap(({ fact }) => happeningOf(fact, servers, shifts.get(fact.section) ?? 0));
+    .flatMap(({ fact }) => loggedEventOf(fact, servers, shifts.get(fact.section) ?? 0));
   const complete = withTerms(withoutCopies(known));
   const { clocks, sections } = clocksAhead(complete);
   const corrected = (one: LoggedEvent) => moved(one, -(one.section === null ? 0 : (sections.get(one.section) ?? 0)));
   return {
-    happenings: sorted(complete.map(corrected)),
+    happenings: sortByTime(complete.map(corrected)),
     clocks: clocks.map((clock) => ({ ...clock, effect: corrected(clock.effect) })),
     timeOf: (section, at) => at + (shifts.get(section) ?? 0) - (sections.get(section) ?? 0),
   };
@@ -97,7 +97,7 @@ function withoutCopies(happenings: readonly LoggedEvent[]): readonly LoggedEvent
 }
 
 /** Sorts by time. Lines of one writer keep their order, even if its threads mixed up the times. */
-function sorted(happenings: readonly LoggedEvent[]): LoggedEvent[] {
+function sortByTime(happenings: readonly LoggedEvent[]): LoggedEvent[] {
   let section: LogSection | null = null;
   let latest = 0;
   return happenings
@@ -148,8 +148,8 @@ function shiftsOf(sections: readonly LogSection[]): Map<LogSection, number> {
 /** Stands for the writer of a line that may be any of several servers. */
 export const UNKNOWN_WRITER = '';
 
-/** Facts that the writer states about the other server, and what that one did. */
-const DEEDS: Partial<Record<LogFactKind, LogFactKind>> = {
+/** Maps a fact that the writer logs about another server to what that server must have done. */
+const IMPLIED_PEER_FACTS: Partial<Record<LogFactKind, LogFactKind>> = {
   granted: 'voted',
   denied: 'refused',
   agreed: 'agreed',
@@ -169,10 +169,10 @@ const DEEDS: Partial<Record<LogFactKind, LogFactKind>> = {
 /** Without another server, these are about the writer. */
 const REFLEXIVE: ReadonlySet<LogFactKind> = new Set(['leads', 'lostLeader', 'removed', 'learner']);
 
-/** Lines that also tell what the writer answered. */
+/** Facts that also imply the writer's reply. */
 const REPLIES: Partial<Record<LogFactKind, LogFactKind>> = { wasAsked: 'agreed', turnedDown: 'declined' };
 
-function happeningOf(fact: LogFact, servers: ServerIdentities, shift: number): LoggedEvent[] {
+function loggedEventOf(fact: LogFact, servers: ServerIdentities, shift: number): LoggedEvent[] {
   const { kind, program, group, term, formerTerm, reason, last, isCoarse, times, section } = fact;
   // Where the newest line is first, a repetition comes before the fact that it repeats.
   const isReversed = (fact.until ?? 0) < (fact.at ?? 0);
@@ -181,7 +181,7 @@ function happeningOf(fact: LogFact, servers: ServerIdentities, shift: number): L
   const writer = servers.writer(section, program, group);
   const named = fact.server === null ? null : servers.root(fact.server);
   const other = fact.other === null ? null : servers.root(fact.other);
-  // Where the lines of several writers are mixed, they still tell whom they follow.
+  // A line of an unknown writer still counts if it names another server, such as its leader.
   const subject = named ?? writer ?? (other === null ? null : UNKNOWN_WRITER);
   if (subject === null) return [];
   const own: LoggedEvent = {
@@ -206,7 +206,7 @@ function happeningOf(fact: LogFact, servers: ServerIdentities, shift: number): L
     log: logStreamKey(section),
     isOwn: subject === (writer ?? named) && subject !== UNKNOWN_WRITER,
   };
-  const [deed, reply] = [DEEDS[kind], REPLIES[kind]];
+  const [deed, reply] = [IMPLIED_PEER_FACTS[kind], REPLIES[kind]];
   if (deed === undefined || (REFLEXIVE.has(kind) && own.other === null)) return [own];
   if (other === null || other === subject) return [];
   const told: LoggedEvent = { ...own, kind: deed, server: other, other: subject, isOwn: false };
@@ -214,8 +214,8 @@ function happeningOf(fact: LogFact, servers: ServerIdentities, shift: number): L
   return subject === UNKNOWN_WRITER && !REFLEXIVE.has(kind) ? [] : [told];
 }
 
-/** A server may log the loss of its leader only after so many elections of its own. */
-const LATE_TERMS = 2;
+/** A server may log the loss of its leader only after it has started this many elections. */
+const MAX_LATE_TERMS = 2;
 
 /**
  * Some programs log the term of a candidate, but not the term of the leader that it becomes. Others log the loss of a
@@ -247,7 +247,7 @@ function withTerms(happenings: readonly LoggedEvent[]): LoggedEvent[] {
       if (term === null) return { ...one, term: next?.kind === 'stood' && next.term ? next.term - 1 : null };
       const [lost, known] = [before.get(key), followed.get(key)];
       before.delete(key);
-      const isKnown = known?.leader === server && known.term <= term && known.term >= (lost ?? term) - LATE_TERMS;
+      const isKnown = known?.leader === server && known.term <= term && known.term >= (lost ?? term) - MAX_LATE_TERMS;
       return { ...one, term: isKnown ? known.term : (lost ?? term - 0.5) };
     }
     if (kind === 'led' && term === null) return { ...one, term: stood.get(key) ?? null };
@@ -283,13 +283,16 @@ function clocksAhead(happenings: readonly LoggedEvent[]): Clocks {
     if (list === undefined) causes.set(key, [one]);
     else if (list.length < 8) list.push(one);
   }
-  const gaps = new Map<string, Gap>();
+  const gaps = new Map<string, CauseEffectGap>();
   for (const effect of happenings) {
     const { kind, isOwn, server, other, at } = effect;
     if (at === null || other === null || (kind !== 'voted' && (kind !== 'heard' || !isOwn))) continue;
     // A candidacy causes a vote, a vote its receipt, and a victory the news of it.
     const [from, to] = isOwn ? [other, server] : [server, other];
-    const cause = nearest(effect, causes.get(keyOf(effect, kind === 'heard' ? 'led' : isOwn ? 'stood' : kind, from)));
+    const cause = nearestCause(
+      effect,
+      causes.get(keyOf(effect, kind === 'heard' ? 'led' : isOwn ? 'stood' : kind, from)),
+    );
     if (cause === undefined) continue;
     const by = at - (cause.at ?? at);
     const key = `${from}\n${to}`;
@@ -299,7 +302,7 @@ function clocksAhead(happenings: readonly LoggedEvent[]): Clocks {
 }
 
 /** The shortest time from a cause on one clock to its effect on another. */
-interface Gap {
+interface CauseEffectGap {
   readonly from: string;
   readonly to: string;
   readonly by: number;
@@ -307,16 +310,16 @@ interface Gap {
   readonly effect: LoggedEvent;
 }
 
-const isWrong = ({ by }: Gap): boolean => by < -CLOCK_SKEW_TOLERANCE_MS;
+const isWrong = ({ by }: CauseEffectGap): boolean => by < -CLOCK_SKEW_TOLERANCE_MS;
 
 /** The nearest cause on another clock. Terms repeat when a cluster is recreated. */
-function nearest({ at, log }: LoggedEvent, causes: readonly LoggedEvent[] = []): LoggedEvent | undefined {
+function nearestCause({ at, log }: LoggedEvent, causes: readonly LoggedEvent[] = []): LoggedEvent | undefined {
   const distance = (cause: LoggedEvent) => Math.abs((at ?? 0) - (cause.at ?? 0));
   return causes.filter((cause) => cause.log !== log).sort((a, b) => distance(a) - distance(b))[0];
 }
 
 /** How far the clock of each server is ahead of most others. */
-function offsetsOf(gaps: readonly Gap[]): ReadonlyMap<string, number> {
+function offsetsOf(gaps: readonly CauseEffectGap[]): ReadonlyMap<string, number> {
   const apart = new Map<string, Map<string, number>>();
   for (const gap of gaps) {
     const { from, to, by } = gap;
@@ -351,7 +354,7 @@ interface Clocks {
   readonly sections: ReadonlyMap<LogSection, number>;
 }
 
-function clocksOf(happenings: readonly LoggedEvent[], gaps: readonly Gap[]): Clocks {
+function clocksOf(happenings: readonly LoggedEvent[], gaps: readonly CauseEffectGap[]): Clocks {
   const wrong = gaps.filter(isWrong).sort((a, b) => Math.abs(b.by) - Math.abs(a.by));
   const clocks = [...offsetsOf(gaps)].flatMap(([server, by]) => {
     const shown = wrong.find(({ from, to }) => from === server || to === server) ?? wrong[0];

@@ -58,22 +58,22 @@ interface Search {
   readonly firstAnswers: Map<string, LoggedEvent>;
   /** The latest request to each server that was refused or could not be sent. */
   readonly setbacks: Map<string, LoggedEvent>;
-  /** Servers that could not be reached in this round. */
+  /** Servers that could not be reached in the current round of requests. */
   readonly failed: Set<string>;
-  /** Servers of which any other message reached it. */
+  /** Servers that sent it some other message, so they do not count as silent. */
   readonly rivals: Set<string>;
   outnumbered: LoggedEvent | null;
 }
 
 /** Programs that log each request and each answer. */
 const LOG_ANSWERS: ReadonlySet<LoggingProgram> = new Set(['etcd', 'cockroach', 'fabric', 'tikv', 'kafka']);
-const ASKS: ReadonlySet<LogFactKind> = new Set(['timedOut', 'probed', 'stood']);
-const ANSWERS: ReadonlySet<LogFactKind> = new Set(['voted', 'refused', 'agreed', 'declined', 'answeredLate']);
+const REQUEST_FACTS: ReadonlySet<LogFactKind> = new Set(['timedOut', 'probed', 'stood']);
+const RESPONSE_FACTS: ReadonlySet<LogFactKind> = new Set(['voted', 'refused', 'agreed', 'declined', 'answeredLate']);
 const ENDS_PROCESS: ReadonlySet<LogFactKind> = new Set(['stopped', 'began', 'lostData']);
 
-/** An answer takes less than this, in milliseconds. */
-const ANSWER = 1000;
-const NEXT_ROUND = 3000;
+/** A reachable server responds within this time. */
+const MAX_RESPONSE_MS = 1000;
+const NEXT_ROUND_MS = 3000;
 /** A server that has sent no request for this long may have stopped asking. */
 export const STILL_ASKING_MS = 20_000;
 
@@ -97,15 +97,15 @@ export function findFailedElections(run: readonly LoggedEvent[], context: Leader
       known.add(election);
       if (isNews) news = one;
       for (const [seeker, search] of open) {
-        if (seeker !== server && !(isNews && (search.last.at ?? 0) <= (one.at ?? 0) + ANSWER)) continue;
+        if (seeker !== server && !(isNews && (search.last.at ?? 0) <= (one.at ?? 0) + MAX_RESPONSE_MS)) continue;
         close(search, one);
         open.delete(seeker);
       }
-    } else if (ASKS.has(kind) || (kind === 'outnumbered' && !open.has(server))) {
+    } else if (REQUEST_FACTS.has(kind) || (kind === 'outnumbered' && !open.has(server))) {
       // The requests of the winner may arrive after its first heartbeat.
       const isStale =
         !isOwn && news !== null && (news.other ?? news.server) === server && (term ?? 0) <= (news.term ?? 0);
-      if (isStale && (one.at ?? 0) - (news?.at ?? 0) <= NEXT_ROUND) continue;
+      if (isStale && (one.at ?? 0) - (news?.at ?? 0) <= NEXT_ROUND_MS) continue;
       let search = open.get(server);
       if (search === undefined || !continues(search, one)) {
         if (search !== undefined) search.isOpen = false;
@@ -118,16 +118,17 @@ export function findFailedElections(run: readonly LoggedEvent[], context: Leader
       ask(search, one);
     } else if (isOwn && ENDS_PROCESS.has(kind)) abandon(server);
     else if (kind === 'lostLeader' && other !== null) {
-      // It had a leader, unless it is logging the loss with which its search began.
-      if ((one.at ?? 0) - (open.get(other)?.first.at ?? 0) > NEXT_ROUND) abandon(other);
+      // Another server lost it as leader, so it had won, unless that loss is from the start of this search.
+      if ((one.at ?? 0) - (open.get(other)?.first.at ?? 0) > NEXT_ROUND_MS) abandon(other);
     }
-    const seeker = ANSWERS.has(kind) ? (other ?? UNKNOWN_WRITER) : server;
+    const seeker = RESPONSE_FACTS.has(kind) ? (other ?? UNKNOWN_WRITER) : server;
     const search = open.get(seeker);
     if (search !== undefined) note(search, one);
     else if (one.times > 1)
       early.set(seeker, [...(early.get(seeker) ?? []).filter(({ until }) => (until ?? 0) >= (one.at ?? 0)), one]);
-    if (other !== null && isOwn && (ANSWERS.has(kind) || kind === 'follows')) open.get(server)?.rivals.add(other);
-    if (other !== null && !isOwn && (ASKS.has(kind) || kind === 'leads')) open.get(other)?.rivals.add(server);
+    if (other !== null && isOwn && (RESPONSE_FACTS.has(kind) || kind === 'follows'))
+      open.get(server)?.rivals.add(other);
+    if (other !== null && !isOwn && (REQUEST_FACTS.has(kind) || kind === 'leads')) open.get(other)?.rivals.add(server);
   }
   const changes = groupedBy(
     run.filter(({ kind }) => kind === 'removed' || kind === 'added'),
@@ -154,12 +155,12 @@ function begin(first: LoggedEvent): Search {
   return { first, last: first, own: null, isEndExact: false, isOpen: false, isWon: false, ...empty };
 }
 
-/** Between two requests a server may have won, or followed a leader, unless its own log or a refusal says otherwise. */
+/** Between two requests a server may have won or followed a leader. Its own log or a refusal must rule that out. */
 function continues({ last, own, isOpen, outcomes }: Search, request: LoggedEvent): boolean {
   const pause = (request.at ?? 0) - (last.at ?? 0);
   const isRefused = [...outcomes.values()].some(isRefusal);
   const isAccountedFor = request.isOwn ? own?.last.file === request.file && (isOpen || isRefused) : isRefused;
-  return pause <= (isAccountedFor ? REQUEST_RETRY_WINDOW_MS : NEXT_ROUND);
+  return pause <= (isAccountedFor ? REQUEST_RETRY_WINDOW_MS : NEXT_ROUND_MS);
 }
 
 function ask(search: Search, one: LoggedEvent): void {
@@ -172,11 +173,11 @@ function ask(search: Search, one: LoggedEvent): void {
 
 function close(search: Search, leader: LoggedEvent): void {
   const pause = (leader.at ?? 0) - (search.last.at ?? 0);
-  // The others' logs do not show whether it was still there.
+  // The end is exact only by the server's own log: those of the others do not show whether it was still running.
   search.isEndExact =
     pause >= 0 &&
-    // A victory follows its request at once.
-    pause <= (leader.kind === 'led' ? NEXT_ROUND : STILL_ASKING_MS) &&
+    // A win is logged right after the last request; another leader may appear later.
+    pause <= (leader.kind === 'led' ? NEXT_ROUND_MS : STILL_ASKING_MS) &&
     leader.isOwn &&
     leader.server === search.first.server &&
     search.own?.last.file === leader.file;
@@ -195,17 +196,17 @@ function note(search: Search, one: LoggedEvent): void {
     search.outcomes.set(other, one);
     search.setbacks.set(other, one);
   }
-  // hashicorp/raft counts a request that failed as a refusal, so the whole round must be there.
+  // hashicorp/raft counts a failed request as a refusal, so this counts only in a complete round without failures.
   else if (kind === 'outnumbered' && (reason !== null || (search.failed.size === 0 && search.first.kind !== kind)))
     search.outnumbered = one;
-  else if (ANSWERS.has(kind) && server !== other && (isOwn || !search.failed.has(server))) {
+  else if (RESPONSE_FACTS.has(kind) && server !== other && (isOwn || !search.failed.has(server))) {
     const before = search.outcomes.get(server);
     if (before === undefined) search.firstAnswers.set(server, one);
     // Both sides log a refusal, but only the voter knows why.
     const isExplained =
       before !== undefined &&
       (kind === 'answeredLate' ? isRefusal(before) : before.reason !== null && reason === null && isRefusal(one));
-    if (!isExplained && (before?.until ?? 0) <= (one.until ?? 0) + ANSWER) search.outcomes.set(server, one);
+    if (!isExplained && (before?.until ?? 0) <= (one.until ?? 0) + MAX_RESPONSE_MS) search.outcomes.set(server, one);
     if (isRefusal(one) && search.outcomes.get(server) === one) search.setbacks.set(server, one);
   }
 }
@@ -219,9 +220,10 @@ function summaryOf(
   { nameOf, logsEnd }: LeadershipContext,
 ): FailedElections {
   const { first, last, own, asked, outnumbered } = search;
-  const lasted = first.at === null || last.at === null || last.at - first.at < ANSWER ? null : last.at - first.at;
-  // A long search that ends well is explained by what went wrong until shortly before.
-  const middle = (first.at ?? 0) + Math.max((lasted ?? 0) / 2, NEXT_ROUND);
+  const lasted =
+    first.at === null || last.at === null || last.at - first.at < MAX_RESPONSE_MS ? null : last.at - first.at;
+  // For a long search that succeeds in the end, report the failures of its second half, not just the last answers.
+  const middle = (first.at ?? 0) + Math.max((lasted ?? 0) / 2, NEXT_ROUND_MS);
   const outcomes = new Map([
     ...search.outcomes,
     ...[...search.setbacks].filter(([, { until }]) => (until ?? 0) > middle),
@@ -241,7 +243,7 @@ function summaryOf(
   );
   const unreachable = [...outcomes].filter(([, { kind }]) => kind === 'unreachable');
   const listsVoters =
-    LOG_ANSWERS.has(first.program) && asked.size > 0 && (own?.last.at ?? 0) - (own?.first.at ?? 0) >= ANSWER;
+    LOG_ANSWERS.has(first.program) && asked.size > 0 && (own?.last.at ?? 0) - (own?.first.at ?? 0) >= MAX_RESPONSE_MS;
   const silent = listsVoters
     ? [...asked].filter(([server]) => !outcomes.has(server) && !search.rivals.has(server))
     : [];
@@ -250,7 +252,7 @@ function summaryOf(
         ([server, { at }]) =>
           asked.has(server) &&
           !isRefusal(outcomes.get(server) ?? first) &&
-          (at ?? 0) > Math.max(middle, (last.at ?? 0) - NEXT_ROUND),
+          (at ?? 0) > Math.max(middle, (last.at ?? 0) - NEXT_ROUND_MS),
       )
     : [];
   const late = [...outcomes].filter(([, { kind }]) => kind === 'answeredLate');

@@ -11,7 +11,7 @@ import type { AnalyzedTerm, LoggedLeader } from './term-leaders';
 export type LeadershipEndReason =
   /** The logs end. */
   | 'open'
-  /** Likewise, but another server stood for election after the last sign of the leader. */
+  /** The logs end, and another server started an election after the last sign of the leader. */
   | 'challenged'
   /** The cluster was recreated. */
   | 'anew'
@@ -54,12 +54,12 @@ export interface LeadershipEndContext {
 
 export interface LeadershipEnding {
   readonly end: LeadershipEndReason;
-  /** The server that the end is about. */
+  /** The other server involved in the end: a successor, a candidate, or one with a newer term. */
   readonly next: string | null;
-  /** By then it was over. */
+  /** The line by which the leadership had certainly ended. */
   readonly moment: Moment | null;
   readonly isExact: boolean;
-  /** The last line that the leader wrote as such. */
+  /** The last line that the server wrote as leader. */
   readonly lastSign: Moment | null;
   /** The restart of a leader that was replaced without logging it. */
   readonly restart: LoggedEvent | null;
@@ -68,18 +68,18 @@ export interface LeadershipEnding {
   readonly lines: readonly (LogPosition | null | undefined)[];
 }
 
-/** A successor that was told to stand does so within this time, in milliseconds. */
-const TRANSFER = 2500;
+/** The target of a leadership transfer starts its election within this time. */
+const MAX_TRANSFER_MS = 2500;
 
-/** The ends that a leader states. */
-const STATED: Partial<Record<LogFactKind, LeadershipEndReason>> = {
+/** The reasons for stepping down that a leader logs itself. */
+const STATED_END_REASONS: Partial<Record<LogFactKind, LeadershipEndReason>> = {
   stopped: 'stopped',
   removed: 'removed',
   lostQuorum: 'lostQuorum',
   resigned: 'resigned',
 };
 
-/** No leader does this. */
+/** Facts that show that their writer is no longer leader. */
 const NOT_LEADING: ReadonlySet<LogFactKind> = new Set([
   'follows',
   'heard',
@@ -120,7 +120,7 @@ export function findLeadershipEnding(circumstances: LeadershipEndContext): Leade
   const replaced = successor === null ? null : (successor.election ?? successor);
   // An isolated leader goes on for a while after the others have elected a new one.
   const isLate = last !== null && successor !== null && isAfter(last, successor, CLOCK_SKEW_TOLERANCE_MS);
-  const stated = last === null || (isLate && last.kind !== 'lostQuorum') ? undefined : STATED[last.kind];
+  const stated = last === null || (isLate && last.kind !== 'lostQuorum') ? undefined : STATED_END_REASONS[last.kind];
   if (transfer !== null && stated !== 'stopped')
     return {
       ...ending(
@@ -141,7 +141,7 @@ export function findLeadershipEnding(circumstances: LeadershipEndContext): Leade
     };
   }
   if (last?.kind === 'began' && !isLate) {
-    // Its log is silent from before the first doubt until the new start.
+    // It died without a line. The end is the first time that a peer gave it up, or else its restart.
     const before = meanwhile.filter(({ place }) => place < last.place);
     const [doubt] = doubtsOf(reign, before, lastSign);
     return ending('restarted', null, earliest(doubt, last), last);
@@ -169,7 +169,7 @@ function isSuccessionUnsure(earlier: LeaderAndTerm, later: LeaderAndTerm): boole
   if (earlier.server === later.server || (Number.isInteger(earlier.term) && Number.isInteger(later.term))) return false;
   // A log that does not name its writer may be that of a server that other logs name.
   if (isNamedAfterFile(earlier.server)) return true;
-  // A deposed leader may write as one for longer than its successor has led.
+  // A deposed leader may keep logging as leader until after its successor's leadership has ended.
   const mayBeDeposed = later.isOwn && later.at === null && !Number.isInteger(later.term);
   return earlier.log !== later.log && (isNamedAfterFile(later.server) || mayBeDeposed);
 }
@@ -197,10 +197,10 @@ function ownEndOf({ reign, successor, own }: LeadershipEndContext): {
     if (kind === 'removed' && (isOwn || one.place < (successor?.place ?? Number.POSITIVE_INFINITY)))
       return { last: one, lastSign };
     if (!isOwn || (term !== null && term < Math.floor(reign.term) && kind !== 'began')) continue;
-    // It may have started just before it was elected, by another clock.
+    // With clock skew, a start just before the election may appear just after it.
     if (kind === 'began' && !reign.isOwn && reign.at !== null && !isAfter(one, reign, CLOCK_SKEW_TOLERANCE_MS))
       continue;
-    if (kind in STATED || kind === 'began') {
+    if (kind in STATED_END_REASONS || kind === 'began') {
       // A line without a time may be followed by one that has it.
       const next = own[i + 1];
       return { last: one.at === null && next?.kind === kind ? next : one, lastSign };
@@ -208,7 +208,7 @@ function ownEndOf({ reign, successor, own }: LeadershipEndContext): {
     // Its own election, logged late or in an unknown term.
     if ((kind === 'stood' || kind === 'asked') && term === Math.floor(reign.term)) continue;
     if (NOT_LEADING.has(kind) || (kind !== 'lostLeader' && Number.isInteger(reign.term) && (term ?? 0) > reign.term)) {
-      // A server that starts becomes a follower before it says so.
+      // A starting server logs "became follower" before its start line, so look for that line next.
       const next = own
         .slice(i + 1, i + 2)
         .find((later) => later.kind === 'began' && !isAfter(later, one, CLOCK_SKEW_TOLERANCE_MS));
@@ -270,7 +270,7 @@ function isTransfer(
   rival: LoggedLeader,
   { reign, successor, terms }: LeadershipEndContext,
 ): boolean {
-  const isPrompt = Math.abs((rival.at ?? 0) - (attempt.until ?? rival.at ?? 0)) <= TRANSFER;
+  const isPrompt = Math.abs((rival.at ?? 0) - (attempt.until ?? rival.at ?? 0)) <= MAX_TRANSFER_MS;
   if (successor === null) return isPrompt && !terms.has(reign.term + 2);
   return (
     isPrompt &&

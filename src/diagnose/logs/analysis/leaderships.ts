@@ -11,7 +11,7 @@ import {
 import { type LikelyCause, likelyCausesBefore, type TroublesByServer } from './server-troubles';
 import { type AnalyzedTerm, LEADER_ONLY_FACTS, type LoggedLeader } from './term-leaders';
 
-/** Where a line is missing, the others give only a bound. */
+/** A duration: exact, or only a bound if a line is missing. */
 export interface BoundedTime {
   readonly ms: number;
   readonly bound: 'exact' | 'atMost' | 'atLeast';
@@ -25,13 +25,13 @@ export interface Leadership extends LogPosition {
   readonly run: number;
   /** Whether the lines show its election. If not, it may have begun long before `at`. */
   readonly isElectionKnown: boolean;
-  /** By when it had ended. If it has not: until when the logs tell of no change. */
+  /** When it had ended at the latest. If it has not ended: until when the logs show no change. */
   readonly until: number | null;
   readonly isEndExact: boolean;
   /** Of an open leadership: for how long the logs go on. */
   readonly lasted: BoundedTime | null;
   readonly end: LeadershipEndReason;
-  /** The server that the end is about: a successor, a candidate, or one with a newer term. */
+  /** The other server involved in the end: a successor, a candidate, or one with a newer term. */
   readonly next: string | null;
   /** Whether its log goes on with a new start, after it was replaced. */
   readonly isRestartedLater: boolean;
@@ -52,14 +52,14 @@ export interface LeadershipContext {
   logsEnd(known: readonly LoggedEvent[]): LogPosition | null;
 }
 
-/** A winner is known within this time after its election, in milliseconds. */
-const ELECTION = 5000;
-/** Where the beginning is unknown, the leader's lines count from so long before the first line that names it. */
-const LOOK_BACK = 15_000;
+/** Other servers learn of a winner within this time after its election. */
+const MAX_ELECTION_NEWS_DELAY_MS = 5000;
+/** If the election is not logged, the leader's lines are included from this long before its first mention. */
+const LOOK_BACK_MS = 15_000;
 const SECOND = 1000;
 
 /** Ends that were requested, so no trouble is sought as their cause. */
-const WANTED: ReadonlySet<LeadershipEndReason> = new Set(['stopped', 'removed', 'handedOver', 'madeWay']);
+const REQUESTED_ENDS: ReadonlySet<LeadershipEndReason> = new Set(['stopped', 'removed', 'handedOver', 'madeWay']);
 
 export function findLeaderships(
   all: readonly LoggedEvent[],
@@ -95,7 +95,7 @@ export function findLeaderships(
     const until = (logsEnd ?? ending.moment)?.at ?? null;
     const server = nameOf(reign.server);
     const causes = (
-      until === null || end === 'open' || WANTED.has(end)
+      until === null || end === 'open' || REQUESTED_ENDS.has(end)
         ? []
         : likelyCausesBefore(troubles.get(server) ?? [], reign.at, until)
     ).filter(({ kind }) => kind !== 'lostPeer' || end !== 'restarted');
@@ -157,11 +157,11 @@ function ownLinesOf(
 ) {
   const lines = between(own, reign.place, again?.place);
   if (reign.at !== null || lines.length === 0) return lines;
-  // The line that shows that it led may follow the one that says why it stopped.
-  const since = (lines[0].at ?? 0) - (reign.isOwn ? CLOCK_SKEW_TOLERANCE_MS : LOOK_BACK);
+  // The reason for stepping down may be logged before the first line that shows that it led.
+  const since = (lines[0].at ?? 0) - (reign.isOwn ? CLOCK_SKEW_TOLERANCE_MS : LOOK_BACK_MS);
   const earlier = between(own, previous?.place ?? -1, reign.place + 1).filter(({ at }) => at !== null && at >= since);
   const ofProcess = earlier.slice(earlier.findLastIndex(({ kind }) => kind === 'began') + 1);
-  // What it did as a follower or candidate may have come before its election.
+  // Skip its earlier lines as follower or candidate, which may predate its election.
   const first = ofProcess.findIndex(
     ({ kind, term }) =>
       LEADER_ONLY_FACTS.has(kind) ||
@@ -178,7 +178,7 @@ function electionOf(leader: LoggedLeader, { stood }: AnalyzedTerm): LoggedLeader
   const { server, at, isOwn } = leader;
   if (at === null) return null;
   const isNear = (one: LoggedLeader) =>
-    one.at !== null && Math.abs(at - one.at) <= (isOwn ? CLOCK_SKEW_TOLERANCE_MS : ELECTION);
+    one.at !== null && Math.abs(at - one.at) <= (isOwn ? CLOCK_SKEW_TOLERANCE_MS : MAX_ELECTION_NEWS_DELAY_MS);
   return (
     stood.find((one) => one.server === server && isNear(one) && (one.isOwn || one.place < leader.place)) ??
     (isOwn ? leader : null)
@@ -194,7 +194,7 @@ function durationOf(
   // Whole seconds are rounded down.
   const atLeast = (sign: LogPosition | null) => boundOf(at + (isCoarse ? SECOND : 0), sign?.at ?? null, 'atLeast');
   if (isExact) return isElectionKnown ? boundOf(at, moment?.at ?? null, 'exact') : atLeast(moment);
-  // Between its last line and a new start lies the time for which it was down.
+  // A restart line gives no useful bound: the server was down for an unknown time before it.
   const isVague = end === 'restarted' && moment !== null && 'kind' in moment && moment.kind === 'began';
   if (!isElectionKnown || moment?.at == null || end === 'challenged' || isVague) {
     // In another file, lines may be missing in between.
@@ -208,17 +208,24 @@ function boundOf(from: number | null, to: number | null, bound: BoundedTime['bou
   return ms >= (bound === 'atLeast' ? SECOND : 1) ? { ms, bound } : null;
 }
 
-const FINDS: ReadonlySet<string> = new Set(['led', 'heard']);
-const LOSES: ReadonlySet<string> = new Set(['lostLeader', 'probed', 'stood', 'stopped', 'began', 'lostData']);
+const LEADER_FOUND_FACTS: ReadonlySet<string> = new Set(['led', 'heard']);
+const LEADER_LOST_FACTS: ReadonlySet<string> = new Set([
+  'lostLeader',
+  'probed',
+  'stood',
+  'stopped',
+  'began',
+  'lostData',
+]);
 
-/** Null if a server may have lost the last leader or missed the next one, or if the logs end at once. */
+/** The end of the logs, if they show this leader still in office then. Null if in doubt, or under a second later. */
 function unchangedUntil(
   { at, place }: LoggedLeader,
   all: readonly LoggedEvent[],
   { logsEnd }: LeadershipContext,
 ): LogPosition | null {
   const later = between(all, place - 1);
-  const latest = later.findLast(({ kind }) => FINDS.has(kind) || LOSES.has(kind));
-  const end = latest !== undefined && LOSES.has(latest.kind) ? null : logsEnd(later);
+  const latest = later.findLast(({ kind }) => LEADER_FOUND_FACTS.has(kind) || LEADER_LOST_FACTS.has(kind));
+  const end = latest !== undefined && LEADER_LOST_FACTS.has(latest.kind) ? null : logsEnd(later);
   return end?.at == null || at === null || end.at - at < SECOND ? null : end;
 }

@@ -8,8 +8,8 @@ export interface MemberRemoval extends LogPosition {
   readonly proof: LineProof;
 }
 
-/** A server that starts logs old removals again, within this time in milliseconds. */
-const REPLAY = 5000;
+/** A starting server logs old removals again, within this time. */
+const STARTUP_REPLAY_MS = 5000;
 
 /** The latest removal of each server. */
 export function findMemberRemovals(all: readonly LoggedEvent[], nameOf: (server: string) => string): MemberRemoval[] {
@@ -22,7 +22,7 @@ export function findMemberRemovals(all: readonly LoggedEvent[], nameOf: (server:
     else if (kind === 'added' && known?.isAddedAgain === false)
       removals.set(server, { ...known, isAddedAgain: true, proof: toLineProof(known, one) });
     else if (kind === 'removed' && known?.isAddedAgain !== false) {
-      const isReplayed = at !== null && at - (starts.get(log) ?? Number.NEGATIVE_INFINITY) <= REPLAY;
+      const isReplayed = at !== null && at - (starts.get(log) ?? Number.NEGATIVE_INFINITY) <= STARTUP_REPLAY_MS;
       const removal = { ...logPositionOf(one), server: nameOf(server), isAddedAgain: false, proof: toLineProof(one) };
       if (!isReplayed) removals.set(server, removal);
     }

@@ -6,7 +6,7 @@ import { logFileStem } from '../parse/line-wrappers';
 import { addToSetMap, type LogFactCollector, type LoggingProgram, type LogSection } from '../parse/log-facts';
 
 /** Ids that are not names people chose: long numbers, hexadecimal numbers, addresses. */
-const UNREADABLE = /^[0-9a-f]{10,16}$|^[0-9a-f]{8}-[0-9a-f-]{27}$|^\[?[\d.:a-f]+\]?:\d+$|^[\w.-]+:\d+$/;
+const MACHINE_ID = /^[0-9a-f]{10,16}$|^[0-9a-f]{8}-[0-9a-f-]{27}$|^\[?[\d.:a-f]+\]?:\d+$|^[\w.-]+:\d+$/;
 
 export class ServerIdentities {
   private readonly evidence: LogFactCollector;
@@ -61,13 +61,19 @@ export class ServerIdentities {
   private nameOf(id: string): string {
     const { names, addresses } = this.evidence;
     const ids = this.idsOf(id);
-    const own = ids.map((one) => only(this.called.get(one)) ?? only(names.get(one))).find((name) => name !== null);
+    const own = ids
+      .map((one) => preferredName(this.called.get(one)) ?? preferredName(names.get(one)))
+      .find((name) => name !== null);
     if (own !== undefined && own !== null) return own;
-    const readable = ids.map(shortOf).find((one) => !UNREADABLE.test(one));
+    const readable = ids.map(idWithoutGroup).find((one) => !MACHINE_ID.test(one));
     if (readable !== undefined) return readable;
     const at = ids.flatMap((one) => [...(addresses.get(one) ?? []), one.replace(/:\d+$/, '')]);
-    const named = at.map((address) => only(names.get(address))).find((name) => name !== null);
-    return named ?? only(this.hosts.get(this.root(id))) ?? ids.map(shortOf).sort((a, b) => a.length - b.length)[0];
+    const named = at.map((address) => preferredName(names.get(address))).find((name) => name !== null);
+    return (
+      named ??
+      preferredName(this.hosts.get(this.root(id))) ??
+      ids.map(idWithoutGroup).sort((a, b) => a.length - b.length)[0]
+    );
   }
 
   /** All ids of a server. */
@@ -131,7 +137,7 @@ export class ServerIdentities {
     for (const [stream, sections] of streams) {
       if (found.has(stream)) continue;
       const taken = new Set(found.values());
-      // A log that names nobody may be that of a server that nobody names.
+      // Infer the writer by elimination only if the log mentions some server of this group.
       const isOfGroup = sections.some(({ mentioned, others }) => mentioned.size + others.size > 0);
       const left = isOfGroup ? onlyOne(this.notOthers(sections, members).filter((id) => !taken.has(id))) : null;
       found.set(stream, left ?? `?${sections[0].from ?? logFileStem(this.files[sections[0].file] ?? '', true)}`);
@@ -152,7 +158,7 @@ export class ServerIdentities {
     const others = new Set(sections.flatMap((one) => [...one.others].map((id) => this.root(id))));
     const forms = [...members].map((id) => this.idsOf(id).map(isAddress));
     const mayHaveAliases = forms.some((one) => !one.includes(true)) && forms.some((one) => !one.includes(false));
-    // Two servers are rarely the whole cluster.
+    // Elimination needs the full membership: two known servers rarely are that, and one server may have two ids.
     return members.size < 3 || mayHaveAliases ? [] : [...members].filter((id) => !others.has(id));
   }
 
@@ -206,10 +212,10 @@ export const logStreamKey = ({ file, from }: LogSection): string => `${file} ${f
 const onlyOne = (ids: readonly string[]): string | null => (ids.length === 1 ? ids[0] : null);
 
 /** The only name of a server, or the common short form: consul-1, consul-1.dc1. */
-function only(names: ReadonlySet<string> | undefined): string | null {
+function preferredName(names: ReadonlySet<string> | undefined): string | null {
   const [shortest, ...others] = [...(names ?? [])].sort((a, b) => a.length - b.length);
   return shortest !== undefined && others.every((name) => name.startsWith(`${shortest}.`)) ? shortest : null;
 }
 
 /** The id as the program writes it, without the group that some ids start with. */
-const shortOf = (id: string): string => id.replace(/^[\w.-]+\/(?=\d+$)/, '').replace(/^\?/, '');
+const idWithoutGroup = (id: string): string => id.replace(/^[\w.-]+\/(?=\d+$)/, '').replace(/^\?/, '');

@@ -20,11 +20,11 @@ export interface TroubleSummary extends LikelyCause {
   readonly proof: LineProof;
 }
 
-/** Trouble up to this long before the end of a leadership may be its cause, and may be logged late. In milliseconds. */
-const BEFORE = 30_000;
-const AFTER = 5000;
+/** Trouble shortly before the end of a leadership may be its cause, and may be logged shortly after it. */
+const CAUSE_WINDOW_BEFORE_MS = 30_000;
+const CAUSE_WINDOW_AFTER_MS = 5000;
 /** Followers wait no longer than this for a leader that they cannot reach. */
-const LOST_BEFORE = 10_000;
+const LOST_PEER_WINDOW_MS = 10_000;
 
 /** Causes come before their effects. */
 const ORDER: readonly TroubleKind[] = ['slowDisk', 'lateHeartbeat', 'slowWork', 'slowApply', 'lostPeer'];
@@ -48,14 +48,14 @@ export function troublesByServer(
 
 /** The worst trouble of each kind just before a leadership ended. */
 export function likelyCausesBefore(all: readonly LikelyCause[], since: number | null, until: number): LikelyCause[] {
-  const from = Math.max(until - BEFORE, since ?? Number.NEGATIVE_INFINITY);
+  const from = Math.max(until - CAUSE_WINDOW_BEFORE_MS, since ?? Number.NEGATIVE_INFINITY);
   const worst = new Map<TroubleKind, LikelyCause>();
   for (let i = countWhile(all, ({ at }) => (at ?? 0) < from); i < all.length; i++) {
     const one = all[i];
     const lead = until - (one.at ?? 0);
-    if (lead < -AFTER) break;
+    if (lead < -CAUSE_WINDOW_AFTER_MS) break;
     // Slow work is logged when it is done, but a lost peer at once.
-    if (one.kind === 'lostPeer' && (lead < 0 || lead > LOST_BEFORE)) continue;
+    if (one.kind === 'lostPeer' && (lead < 0 || lead > LOST_PEER_WINDOW_MS)) continue;
     if (one.worst >= (worst.get(one.kind)?.worst ?? 0)) worst.set(one.kind, one);
   }
   return ORDER.flatMap((kind) => worst.get(kind) ?? []);

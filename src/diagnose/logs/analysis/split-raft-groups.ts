@@ -14,7 +14,7 @@ export interface LogGroup {
   readonly name: string | null;
   /** Runs in order of time. Each counts its own terms. */
   readonly runs: readonly (readonly LoggedEvent[])[];
-  /** Whether the lines tell no terms. They are counted then. */
+  /** Whether the lines have no terms, so that elections are numbered instead. */
   readonly isCounted: boolean;
   /** The ids of all servers that it ever had, as far as known. */
   readonly servers: readonly string[];
@@ -57,7 +57,9 @@ export function splitIntoRaftGroups(
               .join(', ')
           : name,
       runs: runsOf(
-        counted([...own, ...processes.filter((one) => one.program === program && ids.has(one.server))].sort(byPlace)),
+        numberElections(
+          [...own, ...processes.filter((one) => one.program === program && ids.has(one.server))].sort(byPlace),
+        ),
       ),
       servers:
         program === 'hashicorp' || [...ids].some(isNamedAfterFile) ? withoutAliases(own, ids, servers) : [...ids],
@@ -91,7 +93,7 @@ const TERMED: ReadonlySet<string> = new Set(['stood', 'led', 'heard', 'rumoured'
 const tellsTerm = ({ kind, term }: LoggedEvent): boolean => TERMED.has(kind) && term !== null;
 
 /** Numbers the elections in order of time if the lines tell no terms. */
-function counted(all: readonly LoggedEvent[]): readonly LoggedEvent[] {
+function numberElections(all: readonly LoggedEvent[]): readonly LoggedEvent[] {
   if (all.some(tellsTerm) || !all.some(({ kind }) => kind === 'stood' || kind === 'led')) return all;
   const stood = new Map<string, number>();
   let term = 0;
@@ -105,8 +107,8 @@ function counted(all: readonly LoggedEvent[]): readonly LoggedEvent[] {
   });
 }
 
-/** Only members do this. Others may follow, too. */
-const VOTES: ReadonlySet<string> = new Set([
+/** Facts that only voting members log. Following is not among them: non-members may follow a leader too. */
+const MEMBER_ONLY_FACTS: ReadonlySet<string> = new Set([
   'probed',
   'stood',
   'led',
@@ -121,7 +123,7 @@ const VOTES: ReadonlySet<string> = new Set([
 function idsIn(all: readonly LoggedEvent[], members: readonly string[]): Set<string> {
   const ids = new Set(members);
   for (const { server, other, kind } of all) {
-    if (VOTES.has(kind) && server !== UNKNOWN_WRITER) ids.add(server);
+    if (MEMBER_ONLY_FACTS.has(kind) && server !== UNKNOWN_WRITER) ids.add(server);
     if (other !== null && kind === 'heard') ids.add(other);
   }
   // Warnings alone may name nobody but their writer.
@@ -168,7 +170,7 @@ function clustersOf(
   const parts = groupedBy(all, ({ server, other }) =>
     root(server === UNKNOWN_WRITER ? (other ?? UNKNOWN_WRITER) : server),
   );
-  const led = [...parts].filter(([, part]) => part.some(({ kind }) => VOTES.has(kind) || kind === 'heard'));
+  const led = [...parts].filter(([, part]) => part.some(({ kind }) => MEMBER_ONLY_FACTS.has(kind) || kind === 'heard'));
   // A server that names no other may belong to any cluster, unless it has a different leader in the same term.
   const named = led.filter(([key]) => [...members].filter((id) => root(id) === key && isComparable(id)).length > 1);
   const terms = led.flatMap(([, part]) => [
@@ -183,13 +185,13 @@ function clustersOf(
 }
 
 /** After this many returns to older terms, the lines come from several groups that cannot be separated. */
-const MIXED = 4;
+const MIXED_GROUPS_THRESHOLD = 4;
 
 /** The term that a server says it is in. */
 const ownTerm = ({ isOwn, term }: LoggedEvent): number | null => (isOwn ? term : null);
 
 /** A server in an older term than before. */
-interface Return {
+interface TermRegression {
   readonly at: number;
   /** The term before. */
   readonly former: number;
@@ -205,7 +207,7 @@ function runsOf(all: readonly LoggedEvent[]): LoggedEvent[][] {
   // Without times, the order of the lines proves nothing.
   if (!all.some(({ at }) => at !== null)) return [[...all]];
   const terms = new Map<string, number>();
-  const returns = new Map<string, Return>();
+  const returns = new Map<string, TermRegression>();
   const writers = new Set(all.filter((one) => ownTerm(one) !== null).map(({ server }) => server));
   const runs: LoggedEvent[][] = [];
   let rest = [...all.keys()];
@@ -233,7 +235,7 @@ function runsOf(all: readonly LoggedEvent[]): LoggedEvent[][] {
     rest = rest.filter(isAfter);
     returns.clear();
   }
-  if (count > MIXED * writers.size) return [[...all]];
+  if (count > MIXED_GROUPS_THRESHOLD * writers.size) return [[...all]];
   return [...runs, rest.map((index) => all[index])];
 }
 

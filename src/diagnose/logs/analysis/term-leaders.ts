@@ -71,12 +71,12 @@ function withoutRepeats(terms: readonly AnalyzedTerm[]): AnalyzedTerm[] {
 function isOneLeadership(earlier: AnalyzedTerm, later: AnalyzedTerm, isAdjacent: boolean): boolean {
   const [a, b] = [earlier.leaders[0], later.leaders[0]];
   if (a.server !== b?.server || (Number.isInteger(earlier.term) && Number.isInteger(later.term))) return false;
-  // It says that it won. Only the news of that may be logged earlier, by another clock.
+  // A leader logs its own win once. An earlier line can only be a peer's news of the same win, with clock skew.
   if (b.isOwn && b.at !== null) return a.at !== null && !a.isOwn && isAdjacent;
   return isAdjacent || b.at === null;
 }
 
-/** The term of `known` is known, unless neither is. */
+/** Merges two sightings of one leader. `known` is the one with a known term, if either has one. */
 function joinLeaders(known: LoggedLeader, other: LoggedLeader): LoggedLeader {
   if (known.at !== null) return known;
   return other.place < known.place ? other : known;
@@ -106,9 +106,9 @@ export const LEADER_ONLY_FACTS: ReadonlySet<string> = new Set([
 
 const DEPOSED_MS = 60_000;
 /** Less than any other distance between two terms. */
-const JUST_BEFORE = 2 ** -20;
-/** So many events around one are logged at about the same time. */
-const NEARBY = 8;
+const TERM_EPSILON = 2 ** -20;
+/** Events at most this many positions apart count as logged at about the same time. */
+const NEARBY_EVENT_COUNT = 8;
 
 function isSteppingDown(run: readonly LoggedEvent[], i: number): boolean {
   const { server, at, isOwn } = run[i];
@@ -116,10 +116,10 @@ function isSteppingDown(run: readonly LoggedEvent[], i: number): boolean {
     one.server === server &&
     (one.kind === 'follows' || one.kind === 'lostQuorum') &&
     Math.abs((one.at ?? 0) - (at ?? 0)) <= CLOCK_SKEW_TOLERANCE_MS;
-  return isOwn && run.slice(Math.max(0, i - NEARBY), i + NEARBY).some(stepsDown);
+  return isOwn && run.slice(Math.max(0, i - NEARBY_EVENT_COUNT), i + NEARBY_EVENT_COUNT).some(stepsDown);
 }
 
-/** What tells of elections. Leaders whose term no line tells get one between the terms that are known by then. */
+/** The events about elections. A leader without a logged term gets a fractional one between the known terms. */
 function withLeaders(run: readonly LoggedEvent[]): LoggedEvent[] {
   let [reached, unknown] = [0, 0];
   let latest: string | null = null;
@@ -165,7 +165,7 @@ function withLeaders(run: readonly LoggedEvent[]): LoggedEvent[] {
       (one.at ?? 0) - (candidacy.at ?? 0) <= CLOCK_SKEW_TOLERANCE_MS;
     // A leader that was frozen or cut off steps down only some time after it was replaced.
     if (isOld && victory?.term && (one.at ?? 0) - (victory.at ?? 0) <= DEPOSED_MS && isSteppingDown(run, i))
-      return [{ ...one, kind: 'leads' as const, term: victory.term - JUST_BEFORE }];
+      return [{ ...one, kind: 'leads' as const, term: victory.term - TERM_EPSILON }];
     return [{ ...one, kind: isOld ? 'leads' : kind, term: reached + (isFormer ? 0 : 1) - 0.5 ** ++unknown }];
   });
 }
@@ -191,7 +191,7 @@ function leadersOf(all: readonly LoggedEvent[], before: readonly LoggedLeader[])
   return firstOf(rumoured.filter(({ server }) => server === rumoured.at(-1)?.server));
 }
 
-/** Who says so, and for whom others were asked to vote. */
+/** The candidates: by their own lines, and by the votes and refusals that others logged. */
 function candidatesIn(all: readonly LoggedEvent[]): LoggedLeader[] {
   const named = all.flatMap((one) =>
     (one.kind === 'voted' || one.kind === 'refused') && one.other !== null
@@ -216,7 +216,7 @@ const votesIn = (all: readonly LoggedEvent[], kind: 'voted' | 'refused'): Logged
   );
 
 /** A term with two leaders. */
-interface Double {
+interface DoubleLeaderTerm {
   readonly term: AnalyzedTerm;
   /** Servers known to have voted for both. */
   readonly twice: readonly string[];
@@ -225,7 +225,7 @@ interface Double {
 }
 
 /** Ids that are unique across clusters. */
-const UNIQUE = /^[0-9a-f]{14,16}$|^[0-9a-f]{8}-[0-9a-f-]{27}$/;
+const GLOBALLY_UNIQUE_ID = /^[0-9a-f]{14,16}$|^[0-9a-f]{8}-[0-9a-f-]{27}$/;
 
 /**
  * Terms with two leaders. Election Safety is certainly broken if each says that it stood and won, neither is in doubt,
@@ -234,7 +234,7 @@ const UNIQUE = /^[0-9a-f]{14,16}$|^[0-9a-f]{8}-[0-9a-f-]{27}$/;
 export function termsWithTwoLeaders(
   run: readonly LoggedEvent[],
   idsOf: (server: string) => readonly string[],
-): Double[] {
+): DoubleLeaderTerm[] {
   const doubles = analyzeTerms(run).filter(({ leaders, term }) => leaders.length > 1 && Number.isInteger(term));
   if (doubles.length === 0) return [];
   const doubtful = doubtfulServers(run);
@@ -249,7 +249,7 @@ export function termsWithTwoLeaders(
       ({ server, isOwn }) => isOwn && !doubtful.has(server) && stood.some((one) => one.server === server && one.isOwn),
     );
     const isOneLog = new Set(leaders.map(({ log }) => log)).size === 1;
-    const isOne = isOneLog || leaders.every(({ server }) => idsOf(server).some((id) => UNIQUE.test(id)));
+    const isOne = isOneLog || leaders.every(({ server }) => idsOf(server).some((id) => GLOBALLY_UNIQUE_ID.test(id)));
     return { term, twice, isCertain: isSound && (isOne || twice.length > 0) };
   });
 }

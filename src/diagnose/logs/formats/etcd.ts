@@ -10,8 +10,8 @@ function nameSelf(name: string | null | undefined, evidence: LogFactCollector): 
   if (name && name !== 'default') evidence.isCalled(name);
 }
 
-/** etcd warns from 100 ms on, all day long. An election starts after a second. In milliseconds. */
-const SLIGHT = 500;
+/** etcd warns about delays from 100 ms on, which are routine. An election starts only after a second. */
+const MIN_NOTABLE_DELAY_MS = 500;
 
 export const etcdLogFormat: LogFormat = {
   program: 'etcd',
@@ -56,7 +56,7 @@ export const etcdLogFormat: LogFormat = {
   ],
   ignores: (raw) => {
     const took = raw.includes('apply request took too long') ? /took\W+(\d+)(?:\.\d+)?(ms|µs)/.exec(raw) : null;
-    return took !== null && (took[2] === 'µs' || Number(took[1]) < SLIGHT);
+    return took !== null && (took[2] === 'µs' || Number(took[1]) < MIN_NOTABLE_DELAY_MS);
   },
   context(text, evidence) {
     nameSelf(/embed: name = (\S+)|\{Name:([^\s}]+)/.exec(text)?.slice(1).join(''), evidence);

@@ -23,7 +23,7 @@ const PAIRS = [
 
 function readServers(text: string, evidence: LogFactCollector): void {
   const pairs = [...text.matchAll(PEER)].map(([, id, address]) => [address, id] as const);
-  // A list may have only its writer; whoever is named alone is another server.
+  // A single server outside a list is a peer. A list of one may hold just the writer.
   if (pairs.length === 1 && !text.includes('[{')) evidence.isOther(pairs[0][0]);
   const named = PAIRS.map(([address, id]) => [parseLogField(text, address), parseLogField(text, id)] as const);
   for (const [address, id] of [...pairs, ...named]) {
@@ -54,7 +54,7 @@ function joinOwnId(text: string, term: string | null, evidence: LogFactCollector
   evidence.isMember(id);
 }
 
-/** Only a leader logs these. Their sentences tell what else happened. */
+/** Only a leader logs these. The line patterns extract their other facts. */
 const AS_LEADER =
   /emoved ourself|emoved peer|RemoveServer|dded peer.*starting replication|has newer term, stopping|ew leader elected, stepping down/;
 
@@ -85,7 +85,7 @@ export const hashicorpLogFormat: LogFormat = {
       'updating configuration…command=RemoveServer…server-id=$other',
       'Updating configuration with RemoveServer ($other,',
     ],
-    // Only a leader does this, or stops doing it.
+    // Replication and configuration changes, which only a leader logs.
     [
       'leads',
       'pipelining replication to peer $peer',

@@ -17,7 +17,7 @@
 import { parseGoDuration } from '../parse/line-fields';
 import type { LogFactCollector, LogFactKind, LoggingProgram, TroubleKind, VoteRefusalReason } from '../parse/log-facts';
 
-/** What a sentence says: a fact, trouble, or only which servers there are. */
+/** What a line pattern yields: a fact, a trouble, or only the names of servers. */
 export type LinePatternMeaning = LogFactKind | TroubleKind | 'names';
 
 type Row = readonly [
@@ -27,7 +27,7 @@ type Row = readonly [
 
 /** A line about Raft: who wrote it, and in which group. */
 interface Context {
-  /** The line, if not all of it counts. */
+  /** The part of the line to match, if not all of it. */
   readonly text?: string;
   /** For programs that run many groups. */
   readonly group?: string | null;
@@ -41,21 +41,21 @@ interface Context {
 
 export interface LogFormat {
   readonly program: LoggingProgram;
-  readonly sentences: readonly Sentence[];
-  /** Further texts of lines that `context` reads. */
+  readonly sentences: readonly CompiledPattern[];
+  /** More substrings that pass the prefilter, for lines that only `context` reads. */
   readonly signs?: readonly string[];
   /** Lines that are too frequent and unimportant to read. */
   ignores?(raw: string): boolean;
-  /** Brings a line in another notation into that of the sentences. */
+  /** Normalizes a line in another notation to the one that the patterns expect. */
   rewrite?(line: string): string;
   /** Null if the line is not this program's. */
   context?(text: string, evidence: LogFactCollector): Context | null;
 }
 
-interface Sentence {
+interface CompiledPattern {
   readonly says: LinePatternMeaning;
   readonly reason: VoteRefusalReason | null;
-  /** A text that every such line has. */
+  /** A literal substring of every matching line, as a fast prefilter. */
   readonly sign: string;
   readonly pattern: RegExp;
 }
@@ -65,7 +65,7 @@ const escaped = (text: string): string =>
   text.replace(/[.*+?^${}()|[\]\\/]/g, String.raw`\$&`).replace(/=/g, '(?:=|": ?)"?');
 
 /** @param id how the program writes the id of a server, as a regular expression */
-export function compileLinePatterns(id: string, table: readonly Row[]): Sentence[] {
+export function compileLinePatterns(id: string, table: readonly Row[]): CompiledPattern[] {
   const slots: Readonly<Record<string, string>> = {
     $me: String.raw`(?<![\w.-])(?<me>${id})`,
     $other: `(?<other>${id})`,
@@ -124,7 +124,7 @@ export function parseLogLine(
     }
     const found = sentence.pattern.exec(context.text ?? line);
     if (found === null) continue;
-    tell(sentence, found.groups ?? {}, context, evidence);
+    recordFacts(sentence, found.groups ?? {}, context, evidence);
     return sentence.says;
   }
   if (context === null && signs?.some((sign) => line.includes(sign))) {
@@ -137,7 +137,12 @@ export function parseLogLine(
 /** What the names in a pattern stand for. */
 type Slots = Partial<Record<string, string>>;
 
-function tell({ says, reason }: Sentence, slots: Slots, context: Context, evidence: LogFactCollector): void {
+function recordFacts(
+  { says, reason }: CompiledPattern,
+  slots: Slots,
+  context: Context,
+  evidence: LogFactCollector,
+): void {
   const { group = null, id = (one: string) => one } = context;
   const { me = context.me, term = context.term, other: named = context.other, peer, leader, index, logterm } = slots;
   const others = (slots.others?.match(/\w+/g) ?? [named]).map((one) => (one === '0' || one === me ? undefined : one));
@@ -179,7 +184,7 @@ function tell({ says, reason }: Sentence, slots: Slots, context: Context, eviden
 const hexadecimalsOf = (decimals = ''): string[] =>
   decimals.match(/\d+/g)?.map((one) => BigInt(one).toString(16)) ?? [];
 
-/** Some libraries give no reason for a refusal, but both logs and the vote. */
+/** Infers the reason for a refusal from both logs' last entries and the vote, for libraries that log no reason. */
 function reasonIn({ index, logterm, theirIndex, theirTerm, vote, other }: Slots): VoteRefusalReason | null {
   if (theirTerm === undefined) return null;
   const lead = Number(logterm) - Number(theirTerm) || Number(index) - Number(theirIndex);

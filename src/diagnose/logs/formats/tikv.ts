@@ -32,7 +32,7 @@ function inBrackets(text: string): string {
 
 export const tikvLogFormat: LogFormat = {
   program: 'tikv',
-  // Of two patterns, the last is usually that of raft-rs 0.4.
+  // Where a fact has two patterns, the second is usually the wording of raft-rs 0.4.
   sentences: compileLinePatterns(String.raw`\d+`, [
     ['follows', '$me became follower at term $term'],
     ['probed', '$me became pre-candidate at term $term'],

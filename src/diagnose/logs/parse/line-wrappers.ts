@@ -1,6 +1,6 @@
 /**
- * Takes off what collectors, services and people put around the lines of a program: prefixes, JSON objects, tables. A new
- * export is a name in one of these lists, or a pattern.
+ * Strips what log collectors, services and people wrap around a program's lines: prefixes, JSON objects, tables. To
+ * support another export format, add a field name or a pattern to one of the lists below.
  */
 import { isRecord } from '../../../engine/utils';
 import { type LogTimestamp, parseTimestamp } from './timestamps';
@@ -16,8 +16,8 @@ export interface LogLine {
 }
 
 /** The fields and columns that hold the line, its time and its writer, in lower case. Earlier ones count more. */
-const MESSAGES = ['_raw', 'message', '@message', 'msg', 'log', 'line', 'textpayload', 'text', 'content'];
-const TIMES = [
+const MESSAGE_FIELDS = ['_raw', 'message', '@message', 'msg', 'log', 'line', 'textpayload', 'text', 'content'];
+const TIME_FIELDS = [
   'ts',
   'time',
   'timestamp',
@@ -28,7 +28,7 @@ const TIMES = [
   'date_time',
   'date',
 ];
-const WRITERS = [
+const WRITER_FIELDS = [
   '_hostname',
   'pod_name',
   'pod',
@@ -46,7 +46,7 @@ const NAME = '[a-z0-9]+(?:[-.][a-z0-9]+)+';
 const POD = new RegExp(String.raw`^\[(?:pod/([^\]\s/]+)/[^\]\s]*|(${NAME}))\] `);
 
 /** What names the writer before a line; the first group is the name. */
-const NAMES: readonly RegExp[] = [
+const NAME_PREFIXES: readonly RegExp[] = [
   // Quoted in a mail.
   /^(?:> ?)+()/,
   // grep: the file, the number of the line.
@@ -63,17 +63,17 @@ const NAMES: readonly RegExp[] = [
 ];
 
 /** Container runtimes: "… stdout F …". Then journald and syslog: a time, the host, the program. */
-const TIMED: readonly RegExp[] = [
+const TIMESTAMP_PREFIXES: readonly RegExp[] = [
   /^\S+ std(?:out|err) [FP] ()/,
   /^(?:<\d+>\d? ?)?(?:\w{3} )?(?:\w{3} +\d{1,2} (?:\d{4} )?[\d:.]+|\d{4}-\d\d-\d\d[T ][\d:.,]+(?: ?(?:Z|UTC|[A-Z]{3,4}|[+-]\d\d:?\d\d))?|1\d{9}\.\d+) ([\w.-]+) [\w.@/-]+(?:\[\d+\]:|:| \d+ - -) /,
 ];
 
 /** Colour codes, unusual spaces and quotes. rsyslog writes control characters as #033. */
-const ODD = /[\p{Cc}\u00a0\u2007\u202f\u200b\ufeff“”]|#033\[|\^\[\[/u;
+const SPECIAL_CHARACTERS = /[\p{Cc}\u00a0\u2007\u202f\u200b\ufeff“”]|#033\[|\^\[\[/u;
 const COLOURS = /(?:\p{Cc}|#033|\^\[)\[[\d;]*[A-Za-z]/gu;
 
 const plain = (text: string): string =>
-  ODD.test(text)
+  SPECIAL_CHARACTERS.test(text)
     ? text
         .replace(COLOURS, '')
         .replace(/[\u00a0\u2007\u202f]/g, ' ')
@@ -89,7 +89,7 @@ export function logFileStem(file: string, isNumbered = false): string {
   return /[a-z]/i.test(last) ? last : whole;
 }
 
-/** The containers of a file. */
+/** Strips the wrappers (prefixes, JSON, table columns) from the lines of one file. */
 export class LineUnwrapper {
   private columns: Columns | null = null;
   /** stern also puts its prefix before the continuation lines of a message. */
@@ -111,11 +111,11 @@ export class LineUnwrapper {
     let text = line.trimStart();
     let from = writer;
     let file: string | null = null;
-    for (const pattern of NAMES) {
+    for (const pattern of NAME_PREFIXES) {
       const found = pattern.exec(text);
       if (found === null) continue;
       const name = found[1] || found[2];
-      if (pattern === NAMES[1]) file = logFileStem(name);
+      if (pattern === NAME_PREFIXES[1]) file = logFileStem(name);
       else from ??= name || null;
       text = text.slice(found[0].length).trimStart();
       if (name && this.known.size < 1000) this.known.set(found[0], name);
@@ -125,7 +125,7 @@ export class LineUnwrapper {
     const again = this.known.get(prefix);
     if (again !== undefined) [from, text] = [again, text.slice(prefix.length)];
     let message = text;
-    for (const pattern of TIMED) {
+    for (const pattern of TIMESTAMP_PREFIXES) {
       const found = pattern.exec(message);
       if (found === null) continue;
       from ??= found[1] || null;
@@ -134,13 +134,18 @@ export class LineUnwrapper {
     const name = from ?? file;
     const object = objectIn(message);
     if (object !== null) {
-      const lines = this.records(object, better(parseTimestamp(text.slice(0, -message.length)), before), name);
+      const lines = this.records(
+        object,
+        preferredTimestamp(parseTimestamp(text.slice(0, -message.length)), before),
+        name,
+      );
       return lines.length === 1 && lines[0].json === '' ? [{ ...lines[0], json: message }] : lines;
     }
     // The end of a record whose beginning is cut off.
     if (/^[^{]*"\}$/.test(message)) return [];
     const cells = /^"(?:[^"]|"")*"[,;\t]/.test(message) ? cellsIn(message, /[,;\t]/y) : [message];
-    if (cells.length < 2) return [{ text: message, stamp: better(parseTimestamp(text), before), from: name }];
+    if (cells.length < 2)
+      return [{ text: message, stamp: preferredTimestamp(parseTimestamp(text), before), from: name }];
     const longest = cells.reduce((most, cell) => (cell.length > most.length ? cell : most));
     return this.inner(longest, parseTimestamp(cells.filter((cell) => cell !== longest).join(' ')), name);
   }
@@ -158,12 +163,12 @@ export class LineUnwrapper {
     // Columns such as kubernetes.pod.name.
     for (const [name, field] of [...fields])
       if (name.endsWith('.name')) fields.set(name.split('.').at(-2) ?? '', field);
-    const key = MESSAGES.find((name) => isText(fields.get(name)));
+    const key = MESSAGE_FIELDS.find((name) => isText(fields.get(name)));
     // Where the fields of the logger begin with @, `time` is a duration.
-    const time = (key === '@message' ? ['@timestamp', ...TIMES] : TIMES).find(
+    const time = (key === '@message' ? ['@timestamp', ...TIME_FIELDS] : TIME_FIELDS).find(
       (name) => fields.has(name) && parseTimestamp(String(fields.get(name))) !== null,
     );
-    const stamp = better(time === undefined ? null : parseTimestamp(String(fields.get(time))), before);
+    const stamp = preferredTimestamp(time === undefined ? null : parseTimestamp(String(fields.get(time))), before);
     const from = writer ?? writerIn(fields);
     if (key === undefined) {
       const within = [...fields.values()].flatMap((one) => this.records(one, stamp, from));
@@ -171,7 +176,7 @@ export class LineUnwrapper {
     }
     const lines = this.inner(plain(textOf(fields.get(key))), null, from);
     return lines.map((line) => {
-      if (line.stamp !== null) return { ...line, stamp: better(line.stamp, stamp) };
+      if (line.stamp !== null) return { ...line, stamp: preferredTimestamp(line.stamp, stamp) };
       let { text } = line;
       for (const [name, field] of Object.entries(value)) {
         if (name.toLowerCase() !== key && name.toLowerCase() !== time)
@@ -194,7 +199,7 @@ export function logTableColumns(line: string): Columns | null {
   const separator = new RegExp(between[0], 'y');
   const names = cellsIn(line, separator).map((name) => name.trim().toLowerCase());
   const isTable =
-    names.length > 1 && names.some((name) => MESSAGES.includes(name)) && names.every((name) => name.length < 60);
+    names.length > 1 && names.some((name) => MESSAGE_FIELDS.includes(name)) && names.every((name) => name.length < 60);
   return isTable ? { names, between: separator } : null;
 }
 
@@ -230,8 +235,8 @@ const isText = (value: unknown): boolean =>
 const textOf = (value: unknown): string =>
   Array.isArray(value) ? String.fromCharCode(...value.map(Number).slice(0, 10_000)) : String(value);
 
-/** The program's own time, unless the other one is more complete. */
-function better(own: LogTimestamp | null, other: LogTimestamp | null): LogTimestamp | null {
+/** The program's own timestamp, unless the collector's is more complete. */
+function preferredTimestamp(own: LogTimestamp | null, other: LogTimestamp | null): LogTimestamp | null {
   if (own === null || other === null) return own ?? other;
   const worth = ({ lacks, isCoarse }: LogTimestamp) =>
     (lacks === 'nothing' ? 4 : lacks === 'year' ? 2 : 0) + (isCoarse ? 0 : 1);
@@ -239,7 +244,9 @@ function better(own: LogTimestamp | null, other: LogTimestamp | null): LogTimest
 }
 
 function writerIn(fields: ReadonlyMap<string, unknown>): string | null {
-  const named = WRITERS.map((name) => fields.get(name)).find((value) => typeof value === 'string' && value !== '');
+  const named = WRITER_FIELDS.map((name) => fields.get(name)).find(
+    (value) => typeof value === 'string' && value !== '',
+  );
   if (typeof named === 'string') return named;
   for (const label of LABELS) {
     const value = fields.get(label);

@@ -1,7 +1,7 @@
 /**
- * Collects the facts that log lines state, whatever program wrote them. Conclusions are drawn elsewhere. Of what repeats
- * endlessly one fact is kept, and trouble such as slow disks only near another fact: memory grows with the elections, not
- * with the files.
+ * Collects the facts that log lines state, whatever program wrote them. Conclusions are drawn elsewhere. Repeated facts
+ * are merged, and trouble such as a slow disk is kept only near another fact, so memory grows with the number of
+ * elections, not with the size of the files.
  */
 import type { LogTimestamp } from './timestamps';
 
@@ -112,7 +112,7 @@ export interface LogFact {
   times: number;
 }
 
-/** Trouble that lasted a few seconds, as one. */
+/** Occurrences of one kind of trouble within a few seconds, merged. */
 interface Trouble {
   readonly kind: TroubleKind;
   readonly program: LoggingProgram;
@@ -195,7 +195,7 @@ interface FactFields {
 }
 
 /** What a server logs again and again while nothing changes. */
-const REPEATS: ReadonlySet<LogFactKind> = new Set([
+const REPEATING_FACTS: ReadonlySet<LogFactKind> = new Set([
   'probed',
   'timedOut',
   'wasAsked',
@@ -215,14 +215,14 @@ const MAY_NAME_WRITER: ReadonlySet<LogFactKind> = new Set(['leads', 'removed', '
 
 /** Servers repeat a request within this time, in milliseconds. After a longer pause it is a new one. */
 export const REQUEST_RETRY_WINDOW_MS = 60_000;
-const REPEATED_MOST = 500;
-const COUNTED_LINES_MOST = 20;
+const MAX_REPEATED_FACTS = 500;
+const MAX_COUNTED_LINES = 20;
 
-/** The largest difference between the clocks of threads or log collectors, in milliseconds. */
-const JITTER = 5000;
-/** Trouble is kept if it is this close to a Raft event, in milliseconds. */
-const NEAR = 60_000;
-const A_WHILE = 5000;
+/** The largest difference between the clocks of threads or log collectors. */
+const CLOCK_JITTER_MS = 5000;
+/** Trouble is kept only if it is this close to a Raft event. */
+const TROUBLE_WINDOW_MS = 60_000;
+const TROUBLE_MERGE_MS = 5000;
 
 export class LogFactCollector {
   readonly facts: LogFact[] = [];
@@ -259,7 +259,7 @@ export class LogFactCollector {
   begin(file: number, from: string | null, line: number, at: number | null, stamp: LogTimestamp | null): void {
     const key = `${file} ${from ?? ''}`;
     let section = this.open.get(key);
-    // A text that begins within its first line lacks a part of that date.
+    // A file that was cut within its first line lacks part of that date. Start a new section at the first full date.
     const isCut = section !== undefined && section.lacks !== 'nothing' && stamp?.lacks === 'nothing';
     if (section === undefined || isCut || !fits(section, at)) {
       section = {
@@ -285,9 +285,9 @@ export class LogFactCollector {
       this.sections.push(section);
     }
     if (at !== null) {
-      if (at < this.latest - JITTER) this.isInOrder = false;
+      if (at < this.latest - CLOCK_JITTER_MS) this.isInOrder = false;
       this.latest = Math.max(this.latest, at);
-      if (section.direction === 0 && section.first !== null && Math.abs(at - section.first) > JITTER) {
+      if (section.direction === 0 && section.first !== null && Math.abs(at - section.first) > CLOCK_JITTER_MS) {
         section.direction = at > section.first ? 1 : -1;
       }
       // A time in whole seconds only seems older than a precise one.
@@ -331,16 +331,19 @@ export class LogFactCollector {
       this.facts.push(this.factOf('running', section, section.lastTrouble, {}));
     section.lastTrouble = null;
     const fact = this.factOf(kind, section, { line, at }, fields);
-    const repeats = REPEATS.has(kind);
+    const repeats = REPEATING_FACTS.has(kind);
     const known = [...section.repeated.values()];
-    // What was logged before the first pre-vote belongs to an earlier one.
+    // The first pre-vote starts a new round, so later facts must not be merged with earlier ones.
     const isFirst = kind === 'probed' && !known.some((one) => one.kind === kind);
-    if (!repeats || isFirst || known[0]?.kind === 'heard' || known.length > REPEATED_MOST) section.repeated.clear();
+    if (!repeats || isFirst || known[0]?.kind === 'heard' || known.length > MAX_REPEATED_FACTS)
+      section.repeated.clear();
     if (repeats || kind === 'heard') section.repeated.set(key, fact);
     this.facts.push(fact);
     if (at === null) return;
     this.anchors.set(section, at);
-    this.troubles.push(...this.recent.filter((one) => one.section === section && Math.abs(one.to - at) <= NEAR));
+    this.troubles.push(
+      ...this.recent.filter((one) => one.section === section && Math.abs(one.to - at) <= TROUBLE_WINDOW_MS),
+    );
     this.recent = this.recent.filter((one) => one.section !== section);
   }
 
@@ -383,20 +386,21 @@ export class LogFactCollector {
     else count(total, lasted ?? 0, at, line);
     section.lastTrouble = { line, at };
     const anchor = this.anchors.get(section);
-    const isNear = anchor !== undefined && Math.abs(at - anchor) <= NEAR;
+    const isNear = anchor !== undefined && Math.abs(at - anchor) <= TROUBLE_WINDOW_MS;
     const list = isNear ? this.troubles : this.recent;
     const worst = lasted ?? 0;
     for (let i = list.length - 1; i >= Math.max(0, list.length - 8); i--) {
       const one = list[i];
       const isOf = one.kind === kind && one.section === section && one.server === server && one.other === other;
-      if (!isOf || Math.abs(at - one.from) > A_WHILE) continue;
+      if (!isOf || Math.abs(at - one.from) > TROUBLE_MERGE_MS) continue;
       one.times++;
       one.to = at;
       if (worst > one.worst) Object.assign(one, { worst, line });
       return;
     }
     list.push({ kind, program: this.program, section, server, other, from: at, to: at, times: 1, worst, line });
-    if (this.recent.length > 1000) this.recent = this.recent.filter((one) => Math.abs(one.to - at) <= NEAR).slice(-500);
+    if (this.recent.length > 1000)
+      this.recent = this.recent.filter((one) => Math.abs(one.to - at) <= TROUBLE_WINDOW_MS).slice(-500);
   }
 
   drift(other: string | null, apart: number | null): void {
@@ -456,7 +460,7 @@ export class LogFactCollector {
 
 function count(total: Total, worst: number, at: number, line: number): void {
   total.times++;
-  if (total.lines.length < COUNTED_LINES_MOST) total.lines.push(line);
+  if (total.lines.length < MAX_COUNTED_LINES) total.lines.push(line);
   if (worst > total.worst) Object.assign(total, { worst, at, line });
 }
 
@@ -468,5 +472,5 @@ export function addToSetMap(sets: Map<string, Set<string>>, key: string, value: 
 
 /** Whether a line continues the section's direction of time. */
 function fits({ direction, last }: LogSection, at: number | null): boolean {
-  return at === null || last === null || direction === 0 || (at - last) * direction > -JITTER;
+  return at === null || last === null || direction === 0 || (at - last) * direction > -CLOCK_JITTER_MS;
 }

@@ -9,19 +9,19 @@ import { TimestampCompleter } from './timestamps';
 import type { TextSink, UnreadableFile } from './unpack-archives';
 import { SEVERITY_PATTERN, severityOf, WarningCollector } from './warning-collector';
 
-/** Longer lines are cut. Only exports are nearly as long, with many records. */
-const LINE_MOST = 1 << 26;
-/** How much of an unrecognised file is kept to find out what it is, in characters. */
-const SAMPLE = 100_000;
+/** Longer lines are cut. Only exports with many records on one line come close. */
+const MAX_LINE_CHARS = 1 << 26;
+/** How much of an unrecognised file is kept to find out what it is. */
+const SAMPLE_CHARS = 100_000;
 
-/** Among so many lines the columns of a table are named. */
-const HEADS = 5;
-/** Longer lines are read once only, in characters. */
-const SHORT = 100_000;
+/** A table's header row is searched for in this many first lines. */
+const HEADER_SEARCH_LINES = 5;
+/** Longer lines are not parsed a second time just for their timestamp. */
+const MAX_REPARSED_LINE_CHARS = 100_000;
 
 const quoted = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`);
 const RECORDING = '"raft-trace/';
-/** Byte lists of journald may hold anything, so those lines are always read. */
+/** Prefilter: only lines that match are parsed. journald's byte lists may hold anything, so they always match. */
 const SIGNS = [
   ...new Set([
     ...LOG_FORMATS.flatMap(({ sentences, signs = [] }) => [...signs, ...sentences.map(({ sign }) => sign)]),
@@ -34,8 +34,8 @@ const SIGNS = [
   .join('|');
 const HAS_SIGN = new RegExp(SIGNS);
 
-/** Warnings near these are kept. */
-const CHANGES: ReadonlySet<LogFactKind> = new Set([
+/** Warnings logged near these facts are kept. */
+const LEADER_CHANGE_FACTS: ReadonlySet<LogFactKind> = new Set([
   'led',
   'heard',
   'follows',
@@ -45,7 +45,7 @@ const CHANGES: ReadonlySet<LogFactKind> = new Set([
   'began',
   'stopped',
 ]);
-/** Of such a line only a part is understood. An error in it, such as an expired certificate, may be the cause. */
+/** Such lines are only partly parsed, so they also count as warnings: their error (say, of TLS) may be the cause. */
 const PARTLY_READ: ReadonlySet<LinePatternMeaning> = new Set(['leads', 'unreachable', 'names']);
 
 export interface LogFile {
@@ -91,14 +91,14 @@ export class LogReader implements TextSink {
     if (file === undefined) return;
     // Web pages and word processors replace the spaces between words; other encodings make them unreadable.
     const text = /[\u00a0\ufffd]/.test(piece) ? piece.replace(/[\u00a0\ufffd]/g, ' ') : piece;
-    if (file.sample.length < SAMPLE) file.sample += text.slice(0, SAMPLE - file.sample.length);
+    if (file.sample.length < SAMPLE_CHARS) file.sample += text.slice(0, SAMPLE_CHARS - file.sample.length);
     if (this.runs !== null) {
       this.runs.feed(text);
       return;
     }
     const end = text.lastIndexOf('\n') + 1;
     if (end === 0) {
-      if (this.rest.length < LINE_MOST) this.rest += text;
+      if (this.rest.length < MAX_LINE_CHARS) this.rest += text;
       return;
     }
     const whole = this.rest + text.slice(0, end);
@@ -129,7 +129,8 @@ export class LogReader implements TextSink {
     const { signs } = this;
     let line = 0;
     const before = file.lines;
-    if (file.lines < HEADS) for (const one of text.split('\n', HEADS)) this.containers.head(one);
+    if (file.lines < HEADER_SEARCH_LINES)
+      for (const one of text.split('\n', HEADER_SEARCH_LINES)) this.containers.head(one);
     signs.lastIndex = 0;
     for (let found = signs.exec(text); found !== null; found = signs.exec(text)) {
       const begin = text.lastIndexOf('\n', found.index) + 1;
@@ -162,7 +163,7 @@ export class LogReader implements TextSink {
 
   /** Notes the time of a line, unless it has no date: after many hours the day would be a guess. */
   private date(raw: string, file: LogFile, line: number): void {
-    if (raw.length > SHORT) return;
+    if (raw.length > MAX_REPARSED_LINE_CHARS) return;
     for (const { stamp } of splitJoinedRecords(raw).flatMap((record) => this.containers.read(record)))
       if (stamp !== null && stamp.lacks !== 'date') noteTime(file, line, this.calendar.timeOf(stamp));
   }
@@ -197,7 +198,7 @@ export class LogReader implements TextSink {
     for (const format of LOG_FORMATS) says ??= parseLogLine(format, text, evidence);
     const facts = evidence.facts.slice(before);
     if (facts.length > 0) file.raftLines++;
-    if (facts.some(({ kind }) => CHANGES.has(kind))) file.warnings.change(at);
+    if (facts.some(({ kind }) => LEADER_CHANGE_FACTS.has(kind))) file.warnings.change(at);
     return says;
   }
 }

@@ -8,10 +8,10 @@ import { logTableColumns } from './line-wrappers';
 
 /** Objects in a list, or one that goes on in the next line. */
 const DOCUMENT = /^\s*(?:\[\s*\{\s*"|\[\s*\n\s*\{|\{\s*\n)/;
-/** How much of a file tells what it is, in characters. */
-const HEAD = 1000;
-/** A cell with more line breaks was never closed. */
-const BREAKS_MOST = 1000;
+/** How much of a file is inspected to detect its format. */
+const DETECTION_CHARS = 1000;
+/** A quoted cell with more line breaks is taken to be unclosed. */
+const MAX_BREAKS_IN_CELL = 1000;
 
 const SPECIAL = { document: /["\\{}\n]/g, table: /["\n]/g } as const;
 
@@ -34,12 +34,12 @@ export class LogRecordSplitter {
     if (text.includes('\r')) text = text.replace(/\r\n?/g, '\n');
     text = stripCodeFences(text);
     if (this.kind === null) {
-      if (text.length < HEAD && !isLast) {
+      if (text.length < DETECTION_CHARS && !isLast) {
         this.rest = text + this.rest;
         return '';
       }
       const isTable = text
-        .slice(0, HEAD)
+        .slice(0, DETECTION_CHARS)
         .split('\n')
         .some((line) => logTableColumns(line) !== null);
       this.kind = DOCUMENT.test(text) ? 'document' : isTable ? 'table' : 'lines';
@@ -57,7 +57,7 @@ export class LogRecordSplitter {
       if (sign === '\\') special.lastIndex = at + 2;
       else if (sign === '"') this.isQuoted = !this.isQuoted;
       else if (sign === '\n') {
-        const isWithin = this.depth > 0 || (this.isQuoted && this.breaks < BREAKS_MOST);
+        const isWithin = this.depth > 0 || (this.isQuoted && this.breaks < MAX_BREAKS_IN_CELL);
         out += text.slice(from, at) + (isWithin ? ' ' : `\n${this.missing()}`);
         if (isWithin) this.breaks++;
         else this.isQuoted = false;
@@ -73,7 +73,7 @@ export class LogRecordSplitter {
     return out + text.slice(from);
   }
 
-  /** The line breaks that the record had within. */
+  /** The line breaks removed from the record, to append so that later line numbers stay right. */
   private missing(): string {
     const breaks = '\n'.repeat(this.breaks);
     this.breaks = 0;

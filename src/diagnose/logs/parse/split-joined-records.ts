@@ -4,7 +4,7 @@ const TIME = String.raw`\d\d:\d\d:\d\d`;
 const LEVEL = String.raw`\[?(?:TRACE|DEBUG|INFO|WARN|ERR|FATAL|info|warn|error|debug|notice)|[DINWEC] \| |\[ \d+ \]`;
 
 /** How records begin, from the outermost prefix inwards. The first kind that occurs twice separates them. */
-const STARTS: readonly RegExp[] = [
+const RECORD_STARTS: readonly RegExp[] = [
   /[A-Z][a-z]{2} +\d{1,2} \d\d:\d\d:\d\d(?:\.\d+)? [\w.-]+ [\w.@/-]+\[\d+\]: /g,
   new RegExp(
     String.raw`(?<!["=[])(?:raft|\[)?20\d\d[-/.]\d\d[-/.]\d\d[T ]${TIME}\S*(?: [+-][\d:]+\])?\s+(?:${LEVEL})`,
@@ -22,7 +22,7 @@ export function splitJoinedRecords(line: string): string[] {
 function textRecordsIn(text: string): string[] {
   // Exports quote the lines that they hold.
   if (/^[\s,]*(?:\[\s*)?[{"]/.test(text)) return [text];
-  for (const start of STARTS) {
+  for (const start of RECORD_STARTS) {
     const cuts = [...text.matchAll(start)].map(({ index }) => index).slice(1);
     if (cuts.length > 0) return [0, ...cuts].map((from, i) => text.slice(from, cuts[i]).trim());
   }

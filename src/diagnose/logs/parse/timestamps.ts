@@ -15,7 +15,7 @@ export interface LogTimestamp {
 export const DAY_MS = 86_400_000;
 
 /** A leap year, so that 29 February exists. */
-const SOME_YEAR = 2000;
+const PLACEHOLDER_YEAR = 2000;
 
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
@@ -31,14 +31,14 @@ const NAMED = new RegExp(
 const DAY_FIRST = new RegExp(String.raw`(?:^|\s)(\d{1,2}) (${MONTHS.join('|')}) (?:(\d{4}) )?${CLOCK}`);
 const DAYTIME = new RegExp(`(?:^|[^\\d:])${CLOCK}`);
 /** Seconds from 1970, with any number of decimals. */
-const COUNTED = /^(1\d{9})\.?(\d{0,9})(?![\d.:-])/;
+const UNIX_TIME = /^(1\d{9})\.?(\d{0,9})(?![\d.:-])/;
 
 /** Only this much of a line can hold its time, in characters. Later times belong to the message. */
-const HEAD = 400;
+const MAX_TIMESTAMP_OFFSET = 400;
 
 /** The most complete time at the beginning of a line. Collectors put their own time first. */
 export function parseTimestamp(line: string): LogTimestamp | null {
-  const text = line.length > HEAD ? line.slice(0, HEAD) : line;
+  const text = line.length > MAX_TIMESTAMP_OFFSET ? line.slice(0, MAX_TIMESTAMP_OFFSET) : line;
   let best: LogTimestamp | null = null;
   DATED.lastIndex = 0;
   for (let found = DATED.exec(text); found !== null; found = DATED.exec(text)) {
@@ -53,7 +53,7 @@ export function parseTimestamp(line: string): LogTimestamp | null {
 }
 
 function rareStamp(text: string): LogTimestamp | null {
-  const counted = COUNTED.exec(text);
+  const counted = UNIX_TIME.exec(text);
   if (counted !== null) {
     const [, seconds, fraction] = counted;
     const ms = Number(seconds) * 1000 + Number(`0.${fraction}`) * 1000;
@@ -62,14 +62,14 @@ function rareStamp(text: string): LogTimestamp | null {
   const glog = GLOG.exec(text);
   if (glog !== null) {
     const [, year, month, day, hours, minutes, seconds, fraction] = glog;
-    const ms = dateOf(SOME_YEAR + Number(year ?? 0), +month, +day) + clockOf(hours, minutes, seconds, fraction);
+    const ms = dateOf(PLACEHOLDER_YEAR + Number(year ?? 0), +month, +day) + clockOf(hours, minutes, seconds, fraction);
     return { ms, lacks: year === undefined ? 'year' : 'nothing', zone: 0, isCoarse: false };
   }
   const [, first, ...others] = DAY_FIRST.exec(text) ?? [];
   const named = first === undefined ? NAMED.exec(text) : ['', others[0], first, ...others.slice(1)];
   if (named !== null) {
     const [, month, day, year, hours, minutes, seconds, fraction] = named;
-    const date = dateOf(Number(year ?? SOME_YEAR), MONTHS.indexOf(month) + 1, +day);
+    const date = dateOf(Number(year ?? PLACEHOLDER_YEAR), MONTHS.indexOf(month) + 1, +day);
     const ms = date + clockOf(hours, minutes, seconds, fraction);
     return { ms, lacks: year === undefined ? 'year' : 'nothing', zone: 0, isCoarse: fraction === undefined };
   }

@@ -23,7 +23,7 @@ interface Unpacker {
 }
 
 /** How many bytes identify a file type. */
-const HEAD = 1024;
+const DETECTION_BYTES = 1024;
 
 /** @param decoderOf creates a decoder for a named encoding */
 export function createUnpacker(
@@ -57,7 +57,7 @@ class File implements Unpacker {
     whole.set(bytes, this.head.length);
     const all = withoutHole(whole);
     this.head = all;
-    if (all.length < HEAD && !isLast) return;
+    if (all.length < DETECTION_BYTES && !isLast) return;
     this.head = null;
     this.inner = this.reader(all);
     this.inner?.push(all, isLast);
@@ -146,7 +146,7 @@ function archive(sink: TextSink, decoderOf: (encoding: string) => ArchiveDecoder
   return { push: (bytes, isLast) => unzip.push(bytes, isLast) };
 }
 
-const BLOCK = 512;
+const TAR_BLOCK_BYTES = 512;
 
 const isTar = (head: Uint8Array): boolean => textIn(head, 257, 5) === 'ustar';
 
@@ -186,10 +186,10 @@ class Tar implements Unpacker {
         const skipped = Math.min(this.filling, data.length - at);
         this.filling -= skipped;
         at += skipped;
-      } else if (data.length - at < BLOCK) break;
+      } else if (data.length - at < TAR_BLOCK_BYTES) break;
       else {
-        this.begin(data.subarray(at, at + BLOCK));
-        at += BLOCK;
+        this.begin(data.subarray(at, at + TAR_BLOCK_BYTES));
+        at += TAR_BLOCK_BYTES;
       }
     }
     this.rest = data.slice(at);
@@ -201,7 +201,7 @@ class Tar implements Unpacker {
     const folder = textIn(header, 345, 155);
     const name = `${folder === '' ? '' : `${folder}/`}${textIn(header, 0, 100)}`;
     this.left = size;
-    this.filling = (BLOCK - (size % BLOCK)) % BLOCK;
+    this.filling = (TAR_BLOCK_BYTES - (size % TAR_BLOCK_BYTES)) % TAR_BLOCK_BYTES;
     this.inner =
       (type === '0' || type === '') && size > 0 && !HIDDEN.test(name)
         ? new File(name, this.sink, this.decoderOf)

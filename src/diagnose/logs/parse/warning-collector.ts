@@ -52,18 +52,18 @@ export function severityOf(text: string): LogSeverity | null {
   return null;
 }
 
-/** So long before and after a change, in milliseconds. */
-const BEFORE = 15_000;
-const AFTER = 5000;
-/** What lies further from every change in its own file is forgotten while reading. */
-const KEPT_WITHIN = 60_000;
-const BURST = 2000;
-/** So many lines are the end of a log. */
+/** Warnings within this window around a change of leader are shown. */
+const WINDOW_BEFORE_MS = 15_000;
+const WINDOW_AFTER_MS = 5000;
+/** Warnings further than this from every change in their file are dropped while reading, to bound memory. */
+const KEEP_WINDOW_MS = 60_000;
+const BURST_MS = 2000;
+/** This many last lines count as the end of a log. */
 const LAST_LINES = 20;
-const RECENT_MOST = 200;
-const KEPT_MOST = 20_000;
-const TEXT_MOST = 600;
-const SHOWN_MOST = 100;
+const MAX_RECENT = 200;
+const MAX_KEPT = 20_000;
+const MAX_TEXT_CHARS = 600;
+const MAX_SHOWN = 100;
 
 /** The warnings of one file. Memory grows with the changes of leader, not with the file. */
 export class WarningCollector {
@@ -73,28 +73,32 @@ export class WarningCollector {
   private changeAt: number | null = null;
 
   add(severity: LogSeverity, whole: string, line: number, at: number | null): void {
-    const text = whole.length > TEXT_MOST ? `${whole.slice(0, TEXT_MOST).trim()}…` : whole.trim();
-    // Addresses tell servers apart.
-    const key = text.replace(/(\d+\.\d+\.\d+\.\d+)|[\d.]+/g, (_, address) => address ?? '#').slice(0, TEXT_MOST / 2);
+    const text = whole.length > MAX_TEXT_CHARS ? `${whole.slice(0, MAX_TEXT_CHARS).trim()}…` : whole.trim();
+    // The key that merges repeats ignores numbers, except IP addresses, which tell servers apart.
+    const key = text
+      .replace(/(\d+\.\d+\.\d+\.\d+)|[\d.]+/g, (_, address) => address ?? '#')
+      .slice(0, MAX_TEXT_CHARS / 2);
     const burst = this.bursts.get(key);
-    if (burst !== undefined && isWithin(burst.at, at, BURST)) {
+    if (burst !== undefined && isWithin(burst.at, at, BURST_MS)) {
       Object.assign(burst, { lastLine: line, times: burst.times + 1 });
       return;
     }
     // Copies the text: a substring would keep the whole chunk of the file in memory.
     const warning = { severity, text: [...text].join(''), key, line, at, lastLine: line, times: 1 };
-    if (this.bursts.size > RECENT_MOST) this.bursts.clear();
+    if (this.bursts.size > MAX_RECENT) this.bursts.clear();
     this.bursts.set(key, warning);
     // The first lines are the end of a log that has its newest line first.
-    const isKept = line <= LAST_LINES || severity === 'fatal' || isWithin(this.changeAt ?? Number.NaN, at, KEPT_WITHIN);
-    if (isKept && this.kept.length < KEPT_MOST) this.kept.push(warning);
-    else if (this.recent.push(warning) > 2 * RECENT_MOST) this.recent = this.recent.slice(-RECENT_MOST);
+    const isKept =
+      line <= LAST_LINES || severity === 'fatal' || isWithin(this.changeAt ?? Number.NaN, at, KEEP_WINDOW_MS);
+    if (isKept && this.kept.length < MAX_KEPT) this.kept.push(warning);
+    else if (this.recent.push(warning) > 2 * MAX_RECENT) this.recent = this.recent.slice(-MAX_RECENT);
   }
 
   /** Notes that a server changed its role or its leader. */
   change(at: number | null): void {
     this.changeAt = at;
-    if (this.kept.length < KEPT_MOST) this.kept.push(...this.recent.filter((one) => isWithin(one.at, at, KEPT_WITHIN)));
+    if (this.kept.length < MAX_KEPT)
+      this.kept.push(...this.recent.filter((one) => isWithin(one.at, at, KEEP_WINDOW_MS)));
     this.recent = [];
   }
 
@@ -125,8 +129,8 @@ const ORDER: readonly LogSeverity[] = ['fatal', 'error', 'warning'];
 export function warningsNear(files: readonly FileWarnings[], changes: readonly number[]): ShownWarning[] {
   const times = changes.toSorted((a, b) => a - b);
   const distance = (at: number | null): number => {
-    const next = at === null ? Number.NaN : times[countWhile(times, (time) => time < at - AFTER)] - at;
-    return next <= BEFORE ? Math.abs(next) : Number.POSITIVE_INFINITY;
+    const next = at === null ? Number.NaN : times[countWhile(times, (time) => time < at - WINDOW_AFTER_MS)] - at;
+    return next <= WINDOW_BEFORE_MS ? Math.abs(next) : Number.POSITIVE_INFINITY;
   };
   const near = files.flatMap(({ file, warnings, end, timeOf }) =>
     warnings.flatMap((one) => {
@@ -134,12 +138,12 @@ export function warningsNear(files: readonly FileWarnings[], changes: readonly n
       const isLast =
         end === null ||
         (one.at !== null && Math.abs(end.line - one.lastLine) < LAST_LINES) ||
-        (one.at !== null && one.severity === 'error' && end.at - one.at <= BEFORE);
-      return one.severity === 'fatal' || isLast || distance(at) <= BEFORE ? [{ ...one, file, at }] : [];
+        (one.at !== null && one.severity === 'error' && end.at - one.at <= WINDOW_BEFORE_MS);
+      return one.severity === 'fatal' || isLast || distance(at) <= WINDOW_BEFORE_MS ? [{ ...one, file, at }] : [];
     }),
   );
   const rank = ({ severity, at }: Pick<ShownWarning, 'severity' | 'at'>) =>
-    ORDER.indexOf(severity) * (BEFORE + 2) + Math.min(distance(at), BEFORE + 1);
+    ORDER.indexOf(severity) * (WINDOW_BEFORE_MS + 2) + Math.min(distance(at), WINDOW_BEFORE_MS + 1);
   return [...groupedBy(near, ({ key }) => key).values()]
     .map((all): ShownWarning => {
       const [first] = all.sort((a, b) => rank(a) - rank(b) || a.file - b.file || a.line - b.line);
@@ -149,5 +153,5 @@ export function warningsNear(files: readonly FileWarnings[], changes: readonly n
       return { severity, text, times: count, file, line, at, proof: toLineProof(first, ...lines) };
     })
     .sort((a, b) => rank(a) - rank(b))
-    .slice(0, SHOWN_MOST);
+    .slice(0, MAX_SHOWN);
 }

@@ -22,7 +22,7 @@ export interface LogReport {
   readonly last: number | null;
   /** The time zone of all files, in milliseconds ahead of UTC; 0 if they differ. */
   readonly zone: number;
-  /** What the times in all files leave out. */
+  /** The part of the date that the timestamps of all files lack. */
   readonly lacks: LogTimestamp['lacks'];
   /** Whether times increase from line to line in all files. */
   readonly isInOrder: boolean;
@@ -34,8 +34,8 @@ export interface LogReport {
   readonly isMixed: boolean;
 }
 
-/** Shorter times count from the start of a recording and have no date. In milliseconds. */
-const A_YEAR = 31_536_000_000;
+/** Smaller timestamps are relative to the start of a recording, not dates. */
+const YEAR_MS = 31_536_000_000;
 
 export function buildLogReport({ evidence, files }: LogReader): LogReport {
   const names = files.map(({ name }) => name);
@@ -56,7 +56,7 @@ export function buildLogReport({ evidence, files }: LogReader): LogReport {
       buildGroupReport(group, servers, groupVerdicts(group, servers), { troubles, logsEnd }),
     ),
   ]
-    .filter(tellsSomething)
+    .filter(hasReportableEvents)
     .sort((a, b) => b.leaderships.length - a.leaderships.length);
   const times = groups.flatMap(({ first, last }) => (first === null || last === null ? [] : [first, last]));
   const writers = [
@@ -71,7 +71,7 @@ export function buildLogReport({ evidence, files }: LogReader): LogReport {
   const isMixed = order.happenings.some(({ server }) => server === UNKNOWN_WRITER);
   const lacks = evidence.sections.some((one) => one.lacks === 'nothing')
     ? 'nothing'
-    : (evidence.sections[0]?.lacks ?? (times.every((time) => time < A_YEAR) ? 'date' : 'nothing'));
+    : (evidence.sections[0]?.lacks ?? (times.every((time) => time < YEAR_MS) ? 'date' : 'nothing'));
   return {
     files,
     groups,
@@ -92,8 +92,8 @@ export function buildLogReport({ evidence, files }: LogReader): LogReport {
   };
 }
 
-/** Somebody led, stood for election, or looked for a leader, or lost its data. */
-const tellsSomething = ({ program, leaderships, elections, searches, losses }: GroupReport): boolean =>
+/** Whether a group is worth reporting: it is a recording, or it has a leader, an election or lost data. */
+const hasReportableEvents = ({ program, leaderships, elections, searches, losses }: GroupReport): boolean =>
   program === 'trace' || leaderships.length + elections + searches.length + losses.length > 0;
 
 function recordedGroups(files: readonly LogFile[], servers: ServerIdentities): GroupReport[] {
@@ -101,7 +101,7 @@ function recordedGroups(files: readonly LogFile[], servers: ServerIdentities): G
     const runs = (recorded?.runs ?? []).flatMap((run) => (run.ok ? [run.recording] : []));
     return runs.length === 0 ? [] : [{ ...checkRecordedRuns(runs, file), name: files[file].name }];
   });
-  const whole = joined(judged);
+  const whole = joinPerServerRecordings(judged);
   if (whole !== null) {
     const own = groupVerdicts(whole, servers);
     const broken = [...judged.flatMap((one) => one.broken), ...own.broken];
@@ -115,7 +115,7 @@ function recordedGroups(files: readonly LogFile[], servers: ServerIdentities): G
 }
 
 /** Joins recordings in which each server of a cluster wrote its own file. Null if they do not fit. */
-function joined(judged: readonly CheckedRecordedRuns[]): LogGroup | null {
+function joinPerServerRecordings(judged: readonly CheckedRecordedRuns[]): LogGroup | null {
   const groups = judged.map(({ group }) => group);
   const writers = groups.flatMap(({ runs }) => [...new Set(runs.flat().map(({ server }) => server))]);
   const isOne =
@@ -135,7 +135,7 @@ function warningsOf(
 ): ReportFinding[] {
   const changes = groups.flatMap(({ leaderships, searches }) => [
     ...leaderships.flatMap(({ end, until }) => (end === 'open' ? [] : (until ?? []))),
-    // The first election of a cluster is no change.
+    // A quick, successful election, such as a cluster's first, is no reason to show warnings.
     ...searches.flatMap(({ at, isWon, lasted }) => (isWon && (lasted ?? 0) < NOTICEABLE_OUTAGE_MS ? [] : (at ?? []))),
   ]);
   const read = files.flatMap(({ warnings, latest, raftLines }, file) => {

@@ -13,24 +13,24 @@ interface LogExcerpt {
   readonly at: number;
 }
 
-/** How much to show before and after the instant, in milliseconds. */
-const BEFORE = 15_000;
-const AFTER = 10_000;
-/** How long a message is drawn if a log has only one end of it, in milliseconds. */
-const FLIGHT = 2;
+/** How much to show before and after the instant. */
+const EXCERPT_BEFORE_MS = 15_000;
+const EXCERPT_AFTER_MS = 10_000;
+/** The travel time drawn for a message if the logs have only one end of it. */
+const DEFAULT_FLIGHT_MS = 2;
 
 /** The stage has room for this many servers. */
-const SERVERS_MOST = 9;
+const MAX_SERVERS = 9;
 
 /** Longer logs are shown in parts only. */
-const EVENTS_MOST = 5000;
+const MAX_EVENTS = 5000;
 
 type TraceLine = Readonly<Record<string, unknown>>;
 
 /**
- * The events of a group around a line of its logs; or all of its last run if that is wanted and short enough.
+ * The events of a group around a line of its logs, or its whole last run if that is requested.
  *
- * @returns null for all if there is too much
+ * @returns null if the whole run is requested and has too many events
  */
 export function recordingAroundLine(
   group: GroupReport,
@@ -40,16 +40,18 @@ export function recordingAroundLine(
   const runs = group.happenings;
   const run =
     runs.find((all) => all.some((one) => one.file === file && one.line === line)) ?? runs[runs.length - 1] ?? [];
-  const zero = isWhole ? (run[0]?.at ?? 0) : (at ?? 0) - BEFORE;
+  const zero = isWhole ? (run[0]?.at ?? 0) : (at ?? 0) - EXCERPT_BEFORE_MS;
   const instant = at ?? 0;
   const before = run.filter((one) => (one.at ?? 0) < zero);
-  const shown = run.filter((one) => one.at === null || (one.at >= zero && (isWhole || one.at <= instant + AFTER)));
-  if (isWhole && (runs.length > 1 || group.servers.length > SERVERS_MOST || shown.length > EVENTS_MOST)) return null;
+  const shown = run.filter(
+    (one) => one.at === null || (one.at >= zero && (isWhole || one.at <= instant + EXCERPT_AFTER_MS)),
+  );
+  if (isWhole && (runs.length > 1 || group.servers.length > MAX_SERVERS || shown.length > MAX_EVENTS)) return null;
   const call = (server: string) => group.call(server);
   const acting = new Set(shown.map(({ server }) => call(server)));
   const nodes = [...group.servers]
     .sort((a, b) => Number(acting.has(b)) - Number(acting.has(a)))
-    .slice(0, SERVERS_MOST)
+    .slice(0, MAX_SERVERS)
     .sort();
   const leaderships = group.leaderships.filter((one) => runs[one.run] === run);
   const writer = new Writer(call, nodes, zero, leaderships, run);
@@ -70,12 +72,12 @@ export function recordingAroundLine(
 }
 
 /** What a server is known to have on its disk. */
-interface Memory {
+interface DurableState {
   readonly currentTerm: number;
   readonly votedFor: string | null;
 }
 
-const NEW: Memory = { currentTerm: 0, votedFor: null };
+const INITIAL_STATE: DurableState = { currentTerm: 0, votedFor: null };
 
 /** Writes events as lines of a recording. A vote becomes a request and a response. */
 class Writer {
@@ -83,11 +85,11 @@ class Writer {
   latest: number;
   private readonly call: (server: string) => string;
   private readonly nodes: readonly string[];
-  private readonly memories = new Map<string, Memory>();
+  private readonly memories = new Map<string, DurableState>();
   private readonly leaderships: readonly Leadership[];
-  /** By the file and the line that tell of their beginning. */
+  /** Leaderships, keyed by the file and line that show their start. */
   private readonly begun: ReadonlyMap<string, Leadership>;
-  /** What each server says of its own role. */
+  /** The events in which each server logs its own role. */
   private readonly told: ReadonlyMap<string, readonly LoggedEvent[]>;
   /** Whether any server logs that it follows. */
   private readonly tellsFollowers: boolean;
@@ -116,7 +118,7 @@ class Writer {
     this.latest = zero;
   }
 
-  /** Clocks are coarse: what has the same time happened one after the other. */
+  /** Makes times strictly increasing: log clocks are coarse, so consecutive events may share a timestamp. */
   at(t: number): number {
     this.latest = Math.max(t, this.latest + 0.001);
     return this.latest;
@@ -165,7 +167,7 @@ class Writer {
     } else if (isOwn && ROLES[kind] !== undefined) this.role(ROLES[kind], node, term ?? this.termOf(one), t, one.place);
   }
 
-  /** The leader of a term begins to lead here if it does not say so itself. */
+  /** If a leadership is first seen in this line, its server becomes leader here, even if it never logs that itself. */
   private hear({ file, line, place }: LoggedEvent, t: number): void {
     const begun = this.begun.get(`${file} ${line}`);
     if (begun !== undefined) this.role('Leader', begun.server, begun.term, t, place);
@@ -173,15 +175,15 @@ class Writer {
 
   private readonly highest = (): number => Math.max(0, ...[...this.memories.values()].map((one) => one.currentTerm));
 
-  /** Who names a leader without its term follows it in that term. */
+  /** The term for a line that names the current leader but no term: the leader's own. */
   private termOf({ kind, other }: LoggedEvent): number | null {
     const leader = kind === 'heard' && other !== null ? this.call(other) : null;
     return leader !== null && leader === this.leader ? (this.memories.get(leader)?.currentTerm ?? null) : null;
   }
 
-  /** Whoever reaches a newer term has not voted in it yet. */
-  private remember(node: string, term: number, votedFor: string | null = null): Memory {
-    const before = this.memories.get(node) ?? NEW;
+  /** Updates a server's term and vote. A newer term clears the vote. */
+  private remember(node: string, term: number, votedFor: string | null = null): DurableState {
+    const before = this.memories.get(node) ?? INITIAL_STATE;
     if (term < before.currentTerm || (term === before.currentTerm && votedFor === null)) return before;
     const memory = { currentTerm: term, votedFor };
     this.memories.set(node, memory);
@@ -189,8 +191,8 @@ class Writer {
   }
 
   /**
-   * Who led before follows a new leader if its own log does not say when. So do the others, where no server logs that it
-   * follows.
+   * Infers step-downs that are not logged. The former leader follows the new one unless its own log says when. So do
+   * all other servers if the program never logs that it follows.
    */
   private follow(leader: string, term: number, t: number, place: number, former: string | null, isRival: boolean) {
     for (const node of this.nodes) {
@@ -213,14 +215,14 @@ class Writer {
     if (role === 'Leader') {
       const former = this.leader;
       this.leader = node;
-      // Two leaders of one term are what the report is about.
+      // With two leaders in one term, the first must stay leader: that is the violation to show.
       const isRival = former !== null && term !== null && this.memories.get(former)?.currentTerm === term;
       this.follow(node, currentTerm, t, place, former, isRival);
     }
     const key = `${node} ${currentTerm}`;
     if (role === 'Candidate') this.votes.set(key, new Set([node]));
     const votes = [...(this.votes.get(key) ?? [])];
-    // Its own vote alone elects nobody: the others are unknown.
+    // If only the leader's own vote is known, show no votes: one vote would look like a win without a majority.
     const votesGranted = role === 'Leader' && votes.length < 2 ? [] : votes;
     const counted = isFor === null ? {} : { votesGranted };
     this.line(t, node, `become${role}`, { state: { currentTerm, votedFor, ...counted } });
@@ -239,16 +241,16 @@ class Writer {
   private answer({ term, other, isOwn, kind, server }: LoggedEvent, t: number, voter: string): void {
     if (other === null || term === null) return;
     const candidate = this.call(other);
-    const asked = isOwn ? t : t - FLIGHT;
+    const asked = isOwn ? t : t - DEFAULT_FLIGHT_MS;
     const [type, isGranted] = ANSWERS[kind] ?? ['', false];
-    this.ask(type, candidate, server, term, asked - FLIGHT);
+    this.ask(type, candidate, server, term, asked - DEFAULT_FLIGHT_MS);
     const request = this.requests.get(`${type} ${candidate} ${voter} ${term}`);
     // Both servers may have logged the vote.
     if (request === undefined || request.isAnswered || candidate === voter || !this.nodes.includes(candidate)) return;
     request.isAnswered = true;
     const votes = this.votes.get(`${candidate} ${term}`) ?? new Set([candidate]);
     const isVote = type === 'RequestVote';
-    const before = this.memories.get(voter) ?? NEW;
+    const before = this.memories.get(voter) ?? INITIAL_STATE;
     if (isVote) {
       this.votes.set(`${candidate} ${term}`, votes);
       if (isGranted) votes.add(voter);
@@ -269,7 +271,7 @@ class Writer {
     };
     this.line(asked, voter, 'send', { msg });
     const state = isVote && isGranted ? { votesGranted: [...votes] } : {};
-    this.line(asked + FLIGHT, candidate, 'recv', { id: msg.id, state });
+    this.line(asked + DEFAULT_FLIGHT_MS, candidate, 'recv', { id: msg.id, state });
   }
 
   /** A log of which only the last entry is known. Entries before it get term 0. */
@@ -277,7 +279,7 @@ class Writer {
     const known = this.logs.get(node);
     if (known?.index === index && known.term === term) return {};
     const missing = index - (known?.index ?? 0) - 1;
-    if (known === undefined || index <= known.root || missing >= GAP_MOST) {
+    if (known === undefined || index <= known.root || missing >= MAX_FILLED_GAP) {
       const root = Math.max(0, index - 1);
       this.logs.set(node, { index, term, root });
       return { base: { index: root, term: 0 }, log: index === 0 ? [] : [term] };
@@ -309,4 +311,4 @@ const ROLES: Partial<Record<LogFactKind, string>> = {
 };
 
 /** Larger gaps in a log are not filled entry by entry. */
-const GAP_MOST = 1000;
+const MAX_FILLED_GAP = 1000;

@@ -80,7 +80,7 @@ type Ungrouped<T = ReportFinding> = T extends unknown ? Omit<T, 'group'> : never
 /** The shortest time without a leader that people notice, in milliseconds. */
 export const NOTICEABLE_OUTAGE_MS = 5000;
 /** More changes of leader than this are not listed one by one. */
-const ENDINGS_MOST = 200;
+const MAX_LISTED_ENDINGS = 200;
 
 export function reportFindings(groups: readonly GroupReport[], sums: readonly TroubleSummary[]): ReportFinding[] {
   const name = (group: GroupReport) => (groups.length > 1 ? group.name : null);
@@ -94,13 +94,13 @@ export function reportFindings(groups: readonly GroupReport[], sums: readonly Tr
     ...of(({ mistakes }) => mistakes.map((one) => ({ type: 'mistake', ...one }))),
     ...of(({ broken }) => broken.map((one) => ({ type: 'broken', ...one }))),
     ...of(({ losses }) => losses.map((one) => ({ type: 'lostData', ...one }))),
-    ...clear(unsteady),
-    ...clear(leaderless),
-    ...clear(searched),
-    ...clear(failed),
-    ...clear(transfers).slice(0, ENDINGS_MOST),
-    ...clear(removed).slice(0, ENDINGS_MOST),
-    ...clear(ended).slice(0, ENDINGS_MOST),
+    ...clear(repeatedLossFindings),
+    ...clear(leaderlessFindings),
+    ...clear(searchFindings),
+    ...clear(failedElectionFindings),
+    ...clear(transferFindings).slice(0, MAX_LISTED_ENDINGS),
+    ...clear(removalFindings).slice(0, MAX_LISTED_ENDINGS),
+    ...clear(endingFindings).slice(0, MAX_LISTED_ENDINGS),
     ...sums.map(({ kind, ...sum }): ReportFinding => ({ type: 'slow', group: null, trouble: kind, ...sum })),
   ];
 }
@@ -117,10 +117,10 @@ export function groupFindingsByHeading(
 }
 
 /** Excludes changes of leader that somebody asked for. */
-const LOST: ReadonlySet<Leadership['end']> = new Set(['lostQuorum', 'outvoted', 'newerTerm', 'restarted']);
+const UNREQUESTED_ENDS: ReadonlySet<Leadership['end']> = new Set(['lostQuorum', 'outvoted', 'newerTerm', 'restarted']);
 
-function unsteady({ leaderships, first, last }: GroupReport): Ungrouped[] {
-  const lost = leaderships.filter(({ end }) => LOST.has(end));
+function repeatedLossFindings({ leaderships, first, last }: GroupReport): Ungrouped[] {
+  const lost = leaderships.filter(({ end }) => UNREQUESTED_ENDS.has(end));
   return [...groupedBy(lost, ({ server }) => server)]
     .filter(([, all]) => all.length > 2)
     .sort(([, a], [, b]) => b.length - a.length)
@@ -147,7 +147,7 @@ function mostFrequent(causes: readonly LikelyCause[]): readonly LikelyCause[] {
 }
 
 /** The longest time between two leaders, if people notice it. */
-function leaderless({ leaderships, searches }: GroupReport): Extract<Ungrouped, { type: 'leaderless' }>[] {
+function leaderlessFindings({ leaderships, searches }: GroupReport): Extract<Ungrouped, { type: 'leaderless' }>[] {
   let longest: Extract<Ungrouped, { type: 'leaderless' }> | null = null;
   for (const [i, { until, isEndExact, run, term, file, line, proof }] of leaderships.entries()) {
     const next = leaderships[i + 1];
@@ -184,8 +184,8 @@ const isOrdinary = ({ servers, reason }: FailedElections['refusals'][number]): b
   reason === null ? servers.length < 2 : reason !== 'logBehind' && reason !== 'notMember' && reason !== 'notVoter';
 
 /** For each server, its longest search that went wrong, and one that is still going on. */
-function searched(group: GroupReport): Extract<Ungrouped, { type: 'searched' }>[] {
-  const [gap] = leaderless(group);
+function searchFindings(group: GroupReport): Extract<Ungrouped, { type: 'searched' }>[] {
+  const [gap] = leaderlessFindings(group);
   const lastLed = group.leaderships.at(-1);
   const standsOut = ({ at, lasted, isOpen, isWon, refusals, unreachable, late, silent }: FailedElections): boolean => {
     const hasOutcome = refusals.length + unreachable.length + late.length + silent.length > 0;
@@ -201,7 +201,7 @@ function searched(group: GroupReport): Extract<Ungrouped, { type: 'searched' }>[
   });
 }
 
-function failed({ failed: all, isCounted }: GroupReport): Ungrouped[] {
+function failedElectionFindings({ failed: all, isCounted }: GroupReport): Ungrouped[] {
   const rows: (typeof all)[number][][] = [];
   for (const one of all) {
     const before = rows.at(-1)?.at(-1);
@@ -222,22 +222,22 @@ function failed({ failed: all, isCounted }: GroupReport): Ungrouped[] {
   });
 }
 
-function transfers({ leaderships }: GroupReport): Ungrouped[] {
+function transferFindings({ leaderships }: GroupReport): Ungrouped[] {
   return leaderships.flatMap(({ server, transfers: all }) =>
     all.map((one) => ({ type: 'transfer', server, ...one, proof: toLineProof(one) })),
   );
 }
 
-/** Removals that no other finding tells. */
-function removed(group: GroupReport): Ungrouped[] {
+/** Removals that no other finding mentions. */
+function removalFindings(group: GroupReport): Ungrouped[] {
   const told = new Set([
     ...group.leaderships.flatMap(({ server, end }) => (end === 'removed' ? server : [])),
-    ...searched(group).flatMap((one) => (one.isRemoved ? one.server : [])),
+    ...searchFindings(group).flatMap((one) => (one.isRemoved ? one.server : [])),
   ]);
   return group.removals.filter(({ server }) => !told.has(server)).map((one) => ({ type: 'removed', ...one }));
 }
 
-function ended({ leaderships }: GroupReport): Ungrouped[] {
+function endingFindings({ leaderships }: GroupReport): Ungrouped[] {
   return leaderships.filter(({ end }) => end !== 'open').map(leadershipAsFinding);
 }
 

@@ -46,7 +46,7 @@ export interface ReportedMistake extends LogPosition {
   readonly proof: LineProof;
 }
 
-/** A server that ended, so many times, because entries were gone that it had stored. */
+/** A server that crashed because entries that it had stored were gone, and how often. */
 export interface DataLoss extends LogPosition {
   readonly server: string;
   readonly times: number;

@@ -15,19 +15,19 @@ export interface LogPosition extends LineReference {
 export type LineProof = readonly [LineReference, ...LineReference[]];
 
 /** Maximum number of lines that a finding cites. */
-const LINES_MOST = 24;
+const MAX_PROOF_LINES = 24;
 
 /** Each line once, in the order of the files. Put the most important first. */
 export function toLineProof(first: LineReference, ...rest: readonly (LineReference | null | undefined)[]): LineProof {
   const lines = new Map([first, ...rest].flatMap((one) => (one ? [[`${one.file} ${one.line}`, one] as const] : [])));
   const [head, ...tail] = [...lines.values()]
-    .slice(0, LINES_MOST)
+    .slice(0, MAX_PROOF_LINES)
     .map(({ file, line }) => ({ file, line }))
     .sort((a, b) => a.file - b.file || a.line - b.line);
   return [head, ...tail];
 }
 
 /** The first lines of a long list, as many as a proof can hold. */
-export const limitProofLines = <T>(lines: readonly T[]): readonly T[] => lines.slice(0, LINES_MOST);
+export const limitProofLines = <T>(lines: readonly T[]): readonly T[] => lines.slice(0, MAX_PROOF_LINES);
 
 export const logPositionOf = ({ file, line, at }: LogPosition): LogPosition => ({ file, line, at });

@@ -7,8 +7,8 @@ export interface QuotedLine extends LineReference {
   readonly text: string;
 }
 
-/** Longer lines are cut, in characters. */
-const LONG = 2000;
+/** Longer lines are cut. */
+const MAX_QUOTE_CHARS = 2000;
 
 /** Feed it the same files as the reader, in the same order: it numbers them alike. */
 export class QuotedLineReader implements TextSink {
@@ -39,7 +39,7 @@ export class QuotedLineReader implements TextSink {
     if (this.isDone) return;
     const lines = text.split('\n');
     lines[0] = this.rest + lines[0];
-    this.rest = (lines.pop() ?? '').slice(0, LONG);
+    this.rest = (lines.pop() ?? '').slice(0, MAX_QUOTE_CHARS);
     for (const line of lines) this.read(line);
   }
 
@@ -54,7 +54,7 @@ export class QuotedLineReader implements TextSink {
   private read(text: string): void {
     const { file, line } = this;
     if (this.wanted.delete(`${file} ${line}`))
-      this.lines.push({ file, line, text: text.replaceAll('\0', '').slice(0, LONG) });
+      this.lines.push({ file, line, text: text.replaceAll('\0', '').slice(0, MAX_QUOTE_CHARS) });
     this.line++;
   }
 }

@@ -1,4 +1,4 @@
-/** Explains what a file is that tells nothing of elections, and what would help. */
+/** Classifies a file without election events, so that the report can say what to supply instead. */
 import { decodeTrace, type RecordingParseError } from '../../recordings';
 import type { LogFile } from '../parse/log-reader';
 
@@ -14,7 +14,7 @@ interface OtherProgram {
   readonly sign: RegExp;
   /** Its protocol, if that is not Raft; null if it has no name. */
   readonly protocol?: 'Zab' | null;
-  /** What tells there who leads. */
+  /** The command that shows who leads in that program. */
   readonly ask?: string;
   /** The flag that makes it log elections in a way that can be read. */
   readonly flag?: string;
