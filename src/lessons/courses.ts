@@ -55,7 +55,7 @@ export const COURSES = {
   ],
 } as const satisfies Readonly<Record<string, readonly CourseItem[]>>;
 
-/** From `#` on. For a task only the list of all: it begins in a run of its own, which the page encodes. */
+/** The URL fragment of an item. A task links to the list of challenges: its own link needs an encoded run. */
 export function courseItemAddress({ kind, id }: CourseItem): string {
   if (kind === 'task') return '#challenges';
   if (kind === 'quiz') return `#quiz=${id}`;

@@ -5,7 +5,7 @@ import { parseScenarioName, qualifiedScenarioName } from '../engine/protocols/sc
 import type { AnyRun, Microseconds } from '../engine/sim';
 
 export interface NamedScenario {
-  /** Its whole name, if what was asked for says less. */
+  /** The resolved name, which may be more specific than the requested one. */
   readonly id: string;
   readonly run: AnyRun;
   /** Where to begin to watch. */

@@ -60,7 +60,7 @@ export const counterexampleWithoutRule = (protocol: string, rule: string): strin
 
 const opened = new Map<string, (OpenedScenario & Pick<NamedScenario, 'id'>) | null>();
 
-/** The scenario with this name. Where that begins with a protocol, its first one stands in for an unknown one. */
+/** The scenario with this name. An unknown id after a protocol prefix falls back to that protocol's first scenario. */
 export function openScenario(name: string) {
   const known = opened.get(name);
   if (known !== undefined) return known;

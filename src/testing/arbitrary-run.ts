@@ -65,7 +65,7 @@ const options: fc.Arbitrary<Options> = fc.oneof(
     snapshotEvery: fc.integer({ min: 0, max: 1000 }),
     priorities: fc.array(fc.integer({ min: 0, max: 9 }), { maxLength: 9 }),
   }),
-  // These are absent while they are off.
+  // These options are omitted, not false, when they are off.
   fc
     .subarray(['heartbeatsWait', 'followerReads'] as const)
     .map((names) => ({ ...defaultRaftOptions(), ...Object.fromEntries(names.map((name) => [name, true])) })),

@@ -21,8 +21,8 @@ interface KnownCalls {
   readonly globals: ReadonlyMap<string, Versions>;
 }
 
-/** Libraries test for these before they use them. */
-const ASKED_FOR = new Set([
+/** Libraries feature-detect these before they use them. */
+const FEATURE_DETECTED = new Set([
   // React
   'Profiler',
   'navigation',
@@ -91,7 +91,7 @@ export function findUnsupportedCalls(
   for (const { file, nodes } of trees) {
     for (const node of nodes) {
       const name = nameOf(node);
-      if (name === null || ASKED_FOR.has(name.whole) || ASKED_FOR.has(name.last)) continue;
+      if (name === null || FEATURE_DETECTED.has(name.whole) || FEATURE_DETECTED.has(name.last)) continue;
       const since = known.statics.get(name.whole) ?? (own.has(name.last) ? undefined : known[name.kind].get(name.last));
       if (isNewer(since)) found.add(`${name.whole} (${file})`);
     }

@@ -16,7 +16,7 @@ export const challengeContents = new Map(
 );
 
 /** All texts of a situation, with their maximum lengths. */
-function said(
+function textsWithLimits(
   situation: ChallengeSituation,
   own: ChallengeTexts,
   language: Language,
@@ -49,7 +49,7 @@ export function checkChallengeTexts(
   for (const language of LANGUAGES) {
     const words = own(language);
     if (words === undefined) throw new Error(`${id} has no texts`);
-    for (const [name, template, most] of said(situation, words, language)) {
+    for (const [name, template, most] of textsWithLimits(situation, words, language)) {
       expect(template, `${language}: ${id}/${name}`).toBeTruthy();
       const text = fillCaption(template ?? '', situation.facts, createTexts(language).common);
       expect(text, `${language}: ${id}/${name}`).not.toMatch(/[{}]/);

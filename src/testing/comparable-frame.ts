@@ -70,7 +70,7 @@ function logLook(log: Log, base: number): string {
     .join('\n');
 }
 
-/** The format does not say which answers a client has. */
+/** Ignores a client's `oldest` unanswered request, which the format does not record. */
 const withoutOldest = (key: string, value: unknown) => (key === 'oldest' ? undefined : value);
 
 const durableLook = ({ currentTerm, votedFor, log, snapshot }: Readonly<PersistentState>) =>

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 
-/** Of property tests and samples. `npm test` always uses 1; `npm run test:full` picks a new one. */
+/** The seed of property tests and samples. `npm test` always uses 1; `npm run test:full` picks a new one. */
 export const TEST_SEED = Number(process.env.RAFTARIUM_SEED ?? 1);
 
 /** A random part of a list that takes long to test, in its order. The same seed gives the same part. */

@@ -6,7 +6,7 @@ import { TEST_SEED } from './sample';
 
 fc.configureGlobal({ seed: TEST_SEED });
 
-// Files share their modules. One that is still loading when a file ends would fail for the next file, too.
+// Test files share their modules. An import still pending when one file ends would also fail in the next.
 afterAll(() => vi.dynamicImportSettled());
 
 await loadAllProtocols();

@@ -22,10 +22,10 @@ export interface Challenge {
   draw(random: SeededRandom): ChallengeSituation | null;
 }
 
-/** A run that stands still, what is asked about it, and what the texts need. */
+/** A paused run, the questions about it, and the values for its texts. */
 export type ChallengeSituation = PosedSituation & Source;
 
-/** The rule of Figure 2, or of an extension, that decides the outcome; i18n has those of other protocols. */
+/** The Raft rule that decides the outcome. Other protocols give only a section; their rule's text is in i18n. */
 type Source =
   | { readonly rule: RuleId /** Where it is written, if not in its own section. */; readonly section?: string }
   | { readonly rule?: undefined; readonly section: string };
@@ -193,7 +193,7 @@ export function isSameAnswer(a: ChosenIndexes, b: ChosenIndexes): boolean {
 
 // Variants of a challenge.
 
-const TRIES = 2000;
+const MAX_DRAWS = 2000;
 
 const posed = new Map<string, ChallengeSituation>();
 
@@ -212,7 +212,7 @@ export function challengeSituationOf(challenge: Pick<Challenge, 'id' | 'draw'>, 
 
 /** Draws a variant until its situation is fair. */
 export function generateFairVariant(challenge: Pick<Challenge, 'id' | 'draw'>, variant: number): ChallengeSituation {
-  for (let attempt = 0; attempt < TRIES; attempt++) {
+  for (let attempt = 0; attempt < MAX_DRAWS; attempt++) {
     const posed = challenge.draw(new SeededRandom(seededRandom(streamOf(challenge.id), variant, attempt), variant));
     if (posed !== null) return posed;
   }

@@ -38,10 +38,10 @@ export function isPossibleLogPair(leader: readonly Term[], follower: readonly Te
 }
 
 const VOTERS = [3, 4, 5];
-/** Time between two timeouts of one candidate, in milliseconds: too short for any response. */
-const PUMP = 2;
+/** Time between two timeouts of one candidate: too short for any response, so it only raises its term. */
+const RETRY_TIMEOUT_MS = 2;
 /** Time until the votes have arrived. The leader is cut off before it sends anything. */
-const ELECTION = 25;
+const ELECTION_MS = 25;
 
 /**
  * A run of five servers in which S1, with the first log, has just been elected for `term`, and S2 has the second log.
@@ -74,10 +74,10 @@ class Story {
     }
     steps.push([this.time, partition([id, ...VOTERS], [3 - id])]);
     for (let own = this.terms[id]; own < term; own++) {
-      this.time += PUMP;
+      this.time += RETRY_TIMEOUT_MS;
       steps.push([this.time, expireTimer(id)]);
     }
-    this.time += ELECTION;
+    this.time += ELECTION_MS;
     steps.push([this.time, partition([1, 2], VOTERS)], [this.time, isolate(id)]);
     this.time += 10;
     this.leader = id;

@@ -46,15 +46,15 @@ export const situationFrom = (
 
 export const instantOfTrace = ({ run }: Trace, time: Microseconds): CueState => groupStateAt(run, 1, time);
 
-/** So many milliseconds after a rule fires for the first time after `time`. */
+/** The time `later` milliseconds after a rule first fires after `time`; counted from `time` if it never fires. */
 export const timeAfterRule = (trace: Trace, time: Microseconds, id: string, later: number): Microseconds =>
   (nextMatchingTransition(trace, time, whenRuleFires(id))?.at ?? time) + ms(later);
 
-/** The run with something done at a time, and nothing afterwards. */
+/** The run with one more action at a time, and without any later ones. */
 export const forkedWithAction = ({ run }: Trace, time: Microseconds, action: AnyAction): AnyRun =>
   recordAction(run, time + 1, action);
 
-/** The run without what would be done from a time on. */
+/** The run without its actions from a time on. */
 export const withoutActionsFrom = ({ run }: Trace, time: Microseconds): AnyRun => ({
   ...run,
   actions: run.actions.filter((action) => action.at < time),

@@ -22,7 +22,7 @@ export const NO_PROGRESS: ChallengeProgress = { answers: {}, tasks: {} };
 
 export const PROGRESS_VERSION = 1;
 /** Longer texts cannot come from this program. */
-const LENGTH_MAX = 400_000;
+const MAX_PROGRESS_CHARS = 400_000;
 const NAME = /^[a-z0-9-]{1,40}(\.\d{1,2})?$/;
 
 /** Adds an answer. */
@@ -66,7 +66,7 @@ export function serializeProgress(progress: ChallengeProgress): string {
 
 /** Reads the valid parts of saved progress. Never throws. */
 export function parseProgress(text: string | null): ChallengeProgress {
-  if (text === null || text.length > LENGTH_MAX) return NO_PROGRESS;
+  if (text === null || text.length > MAX_PROGRESS_CHARS) return NO_PROGRESS;
   try {
     const kept: unknown = JSON.parse(text);
     if (!isRecord(kept) || kept.version !== PROGRESS_VERSION) return NO_PROGRESS;

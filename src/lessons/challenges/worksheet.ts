@@ -31,13 +31,13 @@ export const serializeWorksheet = (items: readonly WorksheetItem[]): string =>
 /** The same questions online. */
 export const quizAddress = (items: readonly WorksheetItem[]): string => `#quiz=${serializeWorksheet(items)}`;
 
-/** So many variants are compared before a neighbour gets the same answer. */
-const TRIES = 12;
+/** How many variants are searched for a different answer before the neighbour gets the same one. */
+const MAX_VARIANTS_TRIED = 12;
 
-/** The variant for the neighbour: the same question about another run, with another answer if one of the next has it. */
+/** The variant for the next seat: the same question about another run, with a different answer if possible. */
 export function neighbourVariant(challenge: Challenge, variant: number): number {
   const own = challengeSituationOf(challenge, variant);
-  const others = Array.from({ length: TRIES }, (_, i) => ((variant + i) % VARIANTS_MAX) + 1);
+  const others = Array.from({ length: MAX_VARIANTS_TRIED }, (_, i) => ((variant + i) % VARIANTS_MAX) + 1);
   const same = (other: number) => challengeSituationOf(challenge, other).ask === own.ask;
   const unlike = (other: number) => same(other) && answersOf(challengeSituationOf(challenge, other)) !== answersOf(own);
   return others.find(unlike) ?? others.find(same) ?? others[0];

@@ -10,7 +10,7 @@ export interface ChapterListing {
   readonly challenge?: string;
   /** Rejects if loading fails. */
   load(): Promise<{ readonly chapter: Chapter }>;
-  /** The name of its texts, if it is not the id. It tells a chapter from its released version. */
+  /** The id of its texts, if it differs from `id`: a rewritten chapter and its released version share `id`. */
   readonly captions?: string;
   /** It shows several clusters at once, which embeds cannot. */
   readonly together?: true;

@@ -19,20 +19,20 @@ export interface Chapter {
   readonly client: boolean;
   /** Shows the logs in place of the cluster; `next` also shows the leader's nextIndex for each follower. */
   readonly stage?: 'logs' | 'next';
-  /** The name of its texts, if it is not the id. */
+  /** The id of its texts, if it differs from `id`. */
   readonly captions?: string;
   /** Each server shows the word that it remembers. */
   readonly words?: boolean;
   /** The symbols that readers know from earlier chapters; all by default. Others are not drawn before their cue. */
   readonly knows?: readonly IntroducedSymbol[];
-  /** The id of the cue that shows the chapter in the list; by default a moment with much to see is found. */
+  /** The id of the cue used as the chapter's thumbnail; by default a busy moment is chosen. */
   readonly still?: string;
   /** The runs of the chapter in order; most chapters have one. */
   readonly acts: readonly ChapterAct[];
 }
 
 export interface ChapterAct {
-  /** What it shows; without an id, the run is in no list. */
+  /** The run to show. If its id is null, it is not a listed scenario. */
   readonly scenario: ActRun;
   /** Runs of other protocols with the same failure, shown side by side. */
   readonly beside?: readonly SideBySideRun[];
@@ -49,7 +49,7 @@ interface ActRun {
 
 export interface SideBySideRun {
   readonly run: AnyRun;
-  /** How much later everything happens there. */
+  /** The time offset of this run from the act's own. */
   readonly shift: Microseconds;
 }
 
@@ -60,15 +60,15 @@ export interface ChapterCue {
   /** Starts a part of the chapter with this id, which is a segment of the timeline. */
   readonly part?: string;
   /**
-   * Matches the first suitable transition after the previous cue. Where several protocols are shown: one for each that
-   * matters, by its id; the last one counts.
+   * Matches the first suitable transition after the previous cue. If several protocols are shown, give a matcher for
+   * each relevant one by its id; the cue stops at the latest match.
    */
   readonly when: CueMatcher | Readonly<Record<string, CueMatcher>>;
   /** The Raft group to show and to search, from 1; the first one if omitted. */
   readonly group?: number;
   /** How long after that transition to stop; immediately if omitted. */
   readonly pause?: Pause;
-  /** The section of the paper, or another one that says so. */
+  /** The section of the paper, or another source, that supports the caption. */
   readonly section: string;
   /** The id of a question whose page has the details, and the documentation that the caption relies on. */
   readonly question?: string;
@@ -77,8 +77,8 @@ export interface ChapterCue {
   /** Checks everything the caption claims, besides its placeholders. */
   readonly holds: (at: CueState) => boolean;
   /**
-   * The id of the cue whose cluster readers take over for its task; its own if omitted. At the last cue that is the task
-   * of the chapter, which otherwise fits every cluster in it.
+   * The id of the cue whose state the sandbox opens with for this cue's task; this cue if omitted. On the last cue it
+   * applies to the chapter's task, which otherwise must work from every cue.
    */
   readonly tryAt?: string;
   /** The symbols that it introduces. */
@@ -102,7 +102,7 @@ export type CueFigure =
     }
   /** A comparison of several protocols as a table. */
   | { readonly type: 'table' }
-  /** What became of the requests in all acts. */
+  /** The outcomes of the requests in all acts. */
   | { readonly type: 'verdicts' };
 
 /** Whether a transition is the one to find, given the cluster right after it. */

@@ -17,7 +17,7 @@ import {
 import type { ProtocolServerView, ServerStateLabel, StoredStateView } from '../../engine/trace/frame';
 import type { ProtocolKit } from '../../engine/trace/protocol-kit';
 
-/** What else there is to see at the same time. */
+/** Access to the other groups and runs that are shown at the same time. */
 interface Surroundings {
   /** The number of Raft groups in the run. */
   readonly groups: number;
@@ -26,7 +26,7 @@ interface Surroundings {
   of(protocol: string): CueState;
 }
 
-/** Something that a server has stored. */
+/** A value that a server has stored. */
 interface KeptValue extends StoredStateView {
   readonly text: string;
 }
@@ -67,26 +67,26 @@ export class CueState {
     return this.around.of(protocol);
   }
 
-  // What can be asked of any protocol.
+  // Queries for any protocol.
 
   view(id: ServerId): ProtocolServerView {
     const cluster = this.cluster as unknown as AnyCluster;
     return this.kit.viewOf(cluster.hosts[id - 1], cluster, this.time);
   }
 
-  /** What a server does, as a key of the protocol's texts, with the numbers in them. */
+  /** A server's state label, as a key of the protocol's texts with its numbers. */
   says(id: ServerId): ServerStateLabel {
     return this.view(id).says;
   }
 
-  /** The servers that do this; `crashed` and `paused` are those that do nothing. */
+  /** The servers in one of these states. A server that is not running is in state `crashed` or `paused`. */
   who(...states: readonly string[]): ServerId[] {
     return this.cluster.hosts.flatMap(({ id, status }) =>
       states.includes(status === 'up' ? this.says(id).state : status) ? [id] : [],
     );
   }
 
-  /** What a server has stored for clients. */
+  /** The client values that a server has stored. */
   kept(id: ServerId): readonly KeptValue[] {
     const { log, base, commitIndex, stored } = this.view(id);
     return entriesBetween(log, base + 1, log.index).map((entry) => ({
@@ -95,7 +95,7 @@ export class CueState {
     }));
   }
 
-  /** The servers that have stored this. */
+  /** The servers that have stored this value. */
   keepers(text: string, look?: StoredStateView['look']): ServerId[] {
     const isIt = (kept: KeptValue) => kept.text === text && (look === undefined || kept.look === look);
     return this.ids.filter((id) => this.kept(id).some(isIt));
@@ -129,7 +129,7 @@ export class CueState {
     return this.cluster.hosts[id - 1];
   }
 
-  // What only Raft has.
+  // Queries for Raft only.
 
   server(id: ServerId): RaftServer {
     return this.host(id).server;

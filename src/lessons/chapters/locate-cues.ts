@@ -1,6 +1,6 @@
 /**
- * Finds the moments of a chapter's cues in its runs: the first transition after the last cue that the finder accepts, or a
- * moment later, when messages are half way.
+ * Finds the times of a chapter's cues in its runs: the first transition after the previous cue that the matcher
+ * accepts, or a little later, when its messages are half way.
  */
 
 import { protocolIdOf, protocolKitOf } from '../../engine/protocols/kit-registry';
@@ -73,21 +73,21 @@ export function findCuePositions(chapter: Chapter): Result<readonly CuePosition[
 }
 
 /** A diagram comes this long after the previous cue. */
-const DRAWN_AFTER = 5 * MILLISECOND;
+const DIAGRAM_DELAY = 5 * MILLISECOND;
 
 type Found = Pick<CuePosition, 'time' | 'since' | 'seq'>;
 
 function findCue(cue: ChapterCue, until: Microseconds, after: Microseconds, search: Search): Found | null {
-  if (cue.figure?.type === 'diagram') return placeAt(Math.max(0, after + DRAWN_AFTER), 0);
+  if (cue.figure?.type === 'diagram') return placeAt(Math.max(0, after + DIAGRAM_DELAY), 0);
   if (cue.when === atStart) return placeAt(0, 0);
   const found = search(groupOfCue(cue), until, after, cue.when as CueMatcher);
   return found === null ? null : stopAt(found, cue);
 }
 
-/** The first transition of a group after a time that a finder accepts; null if there is none. */
+/** The first transition of a group after a time that a matcher accepts; null if there is none. */
 type Search = (group: number, until: Microseconds, after: Microseconds, when: CueMatcher) => Transition | null;
 
-/** Simulates each group once for all moments that are looked for in their order. */
+/** Caches the simulation of each group, so that searches in ascending order of time continue where the last ended. */
 function searchIn(run: AnyRun): Search {
   const reached = new Map<number, AnyCluster>();
   return (group, until, after, when) => {
@@ -99,14 +99,14 @@ function searchIn(run: AnyRun): Search {
       found = transition;
       return false;
     };
-    // A cue may stop before the moment that it has found, and the next one look from there.
+    // A cue may stop before its transition, so the next search may start before the cached state. Then start over.
     const from = known !== null && known.time > after ? null : known;
     reached.set(group, simulateRun(runOfGroup(run, group), until, goOn, from));
     return found;
   };
 }
 
-/** Finds cues in an act with several runs: the last of what has to happen counts. */
+/** Finds cues in an act with several runs. A cue is at the latest of its matches in these runs. */
 function finderIn(act: ChapterAct): (cue: ChapterCue) => Found | null {
   /** The time up to which each run has been searched, by its protocol. */
   const searched = new Map<string, Microseconds>();
@@ -142,7 +142,7 @@ export function groupOfCue({ group = 1 }: ChapterCue): number {
   return group;
 }
 
-/** The cue whose cluster the reader takes over at the given cue. */
+/** The cue whose state the sandbox opens with when the reader takes over at the given cue. */
 export const takeOverPosition = (stops: readonly CuePosition[], stop: CuePosition): CuePosition =>
   stops.find(({ cue }) => cue.id === stop.cue.tryAt) ?? stop;
 

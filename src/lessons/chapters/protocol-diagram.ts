@@ -1,6 +1,6 @@
 /**
- * Diagrams of other protocols as data: lanes of time with messages between them. They are drawings; only Raft is
- * simulated. Times run from 0 to `until` on the diagram's own scale, and texts are keys of the chapter's figure texts.
+ * Hand-drawn diagrams of other protocols as data: lanes of time with messages between them. They are not simulated.
+ * Times run from 0 to `until` on the diagram's own scale, and texts are keys of the chapter's figure texts.
  */
 export interface ProtocolDiagram {
   readonly id: string;

@@ -120,7 +120,7 @@ function choicesOf<D extends DecisionId>(
 ): readonly DecisionAnswerType<D>[] {
   const upTo = (...indexes: readonly unknown[]) =>
     [...new Set(indexes as number[])].sort((a, b) => a - b) as readonly DecisionAnswerType<D>[];
-  // A heartbeat that fits is no question, and neither is one's own vote.
+  // An accepted heartbeat needs no decision, and neither does counting only one's own vote.
   if (rule === 'acceptHeartbeat' || (decision === 'countVotes' && votesGranted.length < 2)) return [];
   if (decision === 'commitEntries') return upTo(commitIndex, answer, log.index);
   if (decision === 'keepEntries')

@@ -25,7 +25,7 @@ import { type Level, USER_SERVER_ID } from './level-types';
 const ms = (time: number) => Math.round(time * MILLISECOND);
 
 /** A cluster whose election timers run out by themselves, and whose messages take 10 ms. */
-function live(seed: number, ...actions: readonly TimedAction[]): Run {
+function runWithTimers(seed: number, ...actions: readonly TimedAction[]): Run {
   const base = randomTimeoutConfig();
   const exact = { min: ms(10), max: ms(10) };
   const config = { ...base, network: { ...base.network, latency: exact }, disk: { min: ms(1), max: ms(1) } };
@@ -41,8 +41,8 @@ function figureOf(voters: number, ...actions: readonly TimedAction[]): Run {
 
 const figure = (...actions: readonly TimedAction[]): Run => figureOf(0, ...actions);
 
-/** The run in which the reader has the place of another server. */
-function asYou(run: Run, other: ServerId): Run {
+/** The run with the ids of `other` and the reader's server swapped. */
+function withReaderAs(run: Run, other: ServerId): Run {
   const swapped = (id: unknown) => (id === other ? USER_SERVER_ID : id === USER_SERVER_ID ? other : id);
   const actions = JSON.parse(JSON.stringify(run.actions), (name, value) =>
     ['server', 'from', 'to'].includes(name)
@@ -58,14 +58,14 @@ export const LEVELS: readonly Level[] = [
   {
     id: 'first-vote',
     // Two servers are down, so the candidate needs the reader's vote.
-    run: live(1, [20, crash(4)], [21, crash(5)], [100, expireTimer(1)]),
+    run: runWithTimers(1, [20, crash(4)], [21, crash(5)], [100, expireTimer(1)]),
     from: ms(90),
     until: ms(150),
     decides: ['grantVote'],
   },
   {
     id: 'second-candidate',
-    run: live(
+    run: runWithTimers(
       1,
       [1, setLinkLatency(1, 3, 12)],
       [1, setLinkLatency(4, 2, 30)],
@@ -82,7 +82,7 @@ export const LEVELS: readonly Level[] = [
   },
   {
     id: 'stale-log',
-    run: live(
+    run: runWithTimers(
       1,
       [20, expireTimer(2)],
       [60, cutLink(2, 1)],
@@ -153,7 +153,7 @@ export const LEVELS: readonly Level[] = [
   },
   {
     id: 'own-election',
-    run: live(
+    run: runWithTimers(
       1,
       [20, expireTimer(2)],
       [100, crash(2)],
@@ -188,8 +188,8 @@ export const LEVELS: readonly Level[] = [
   },
   {
     id: 'figure-8',
-    run: asYou(figure8Scenario.run, 1),
-    // From here on a majority has entry 2, so only its term speaks against it.
+    run: withReaderAs(figure8Scenario.run, 1),
+    // From here on a majority has entry 2, so only its old term keeps it from being committed.
     from: FIGURE_8_TIMES.c - ms(65),
     until: figure8Scenario.until,
     formerQuestionAt: 372_003,
@@ -197,7 +197,7 @@ export const LEVELS: readonly Level[] = [
   },
   {
     id: 'restart',
-    run: live(
+    run: runWithTimers(
       1,
       [1, setLinkLatency(1, 3, 12)],
       [1, setLinkLatency(1, 4, 80)],

@@ -1,4 +1,4 @@
-/** What comes of a wrong decision, compared with the run in which Raft decides. */
+/** The consequences of a wrong decision, compared with the run in which Raft decides. */
 
 import type { LogIndex, ServerId } from '../../engine/cluster-model';
 import { findViolations } from '../../engine/invariants';
@@ -8,13 +8,13 @@ import { type GivenAnswers, levelRunWithAnswers } from './decisions';
 import { type Level, USER_SERVER_ID } from './level-types';
 
 interface Late {
-  /** When it happens now, and when it would have happened. Null: not within a second. */
+  /** When it happens after the mistake (null: not within a second), and when it would have happened without. */
   readonly late: Microseconds | null;
   readonly usual: Microseconds;
 }
 
 export type MistakeConsequence = {
-  /** When it shows. */
+  /** When the consequence becomes visible. */
   readonly at: Microseconds;
 } & (
   | { readonly type: 'broken'; readonly violation: Violation }
@@ -22,14 +22,14 @@ export type MistakeConsequence = {
   | ({ readonly type: 'leader'; readonly server: ServerId } & Late)
   /** The entry is committed later, by anybody or at least by the reader. */
   | ({ readonly type: 'commit' | 'behind'; readonly index: LogIndex } & Late)
-  /** It went well this time. */
+  /** The mistake had no consequence in this run. */
   | { readonly type: 'none' }
 );
 
 /** Shorter delays are not noticeable. */
-const NOTICED = 15 * MILLISECOND;
-/** Nothing more is to be seen of what does not come. */
-const LONG = 400 * MILLISECOND;
+const MIN_NOTICEABLE_DELAY = 15 * MILLISECOND;
+/** Playback waits at most this long for a delayed event: there is nothing more to see. */
+const MAX_SHOWN_DELAY = 400 * MILLISECOND;
 
 /** @param answers the last one is wrong */
 export function consequenceOfMistake(level: Level, answers: GivenAnswers): MistakeConsequence {
@@ -41,7 +41,9 @@ export function consequenceOfMistake(level: Level, answers: GivenAnswers): Mista
   const right = progressOf(levelRunWithAnswers(level, answers.slice(0, -1)), since, end);
   const now = progressOf(wrong, since, end);
   const lateness = (usual: Microseconds, late: Microseconds | null = null) =>
-    late !== null && late - usual <= NOTICED ? null : { usual, late, at: Math.min(late ?? end, usual + LONG) };
+    late !== null && late - usual <= MIN_NOTICEABLE_DELAY
+      ? null
+      : { usual, late, at: Math.min(late ?? end, usual + MAX_SHOWN_DELAY) };
   if (right.leader !== null) {
     const late = lateness(right.leader.at, now.leader?.at);
     if (late !== null) return { type: 'leader', server: right.leader.server, ...late };

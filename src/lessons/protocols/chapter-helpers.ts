@@ -1,11 +1,11 @@
-/** What chapters on protocols beside Raft are made of: runs that follow a plan, and requests to compare. */
+/** Helpers for chapters on other protocols than Raft: runs that follow a plan, and requests to compare. */
 import type { NonRaftProtocolId } from '../../engine/protocols/protocol-definition';
 import { type AnyProtocolTypes, type Client, MILLISECOND, type Microseconds } from '../../engine/sim';
 import type { ChapterAct } from '../chapters/chapter-types';
 import { initialRunOfPlan, performPlanSteps, type ScenarioPlan } from './scenario-plan';
 
 /** How long after the last action a chapter may go on. */
-const AFTER = 2000 * MILLISECOND;
+const TIME_AFTER_LAST_ACTION = 2000 * MILLISECOND;
 
 /** The run of a plan, for an act. */
 export function actRunOfPlan(
@@ -14,7 +14,7 @@ export function actRunOfPlan(
 ): ChapterAct['scenario'] {
   const done = performPlanSteps(initialRunOfPlan(protocol, plan), plan.steps);
   if (done === null) throw new Error(`${protocol}: a step is not reached`);
-  return { id: null, run: done.trace.run, until: done.time + AFTER };
+  return { id: null, run: done.trace.run, until: done.time + TIME_AFTER_LAST_ACTION };
 }
 
 /** How a client's last request went. */

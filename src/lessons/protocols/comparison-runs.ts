@@ -38,10 +38,10 @@ export type ComparedProtocol = (typeof COMPARED_PROTOCOLS)[number];
 const TROUBLES = ['leader-dies', 'split', 'majority-gone', 'slow-disk'] as const;
 export type ComparedFailure = (typeof TROUBLES)[number];
 
-/** The run of a protocol through a trouble. */
+/** The run of a protocol with one failure. */
 interface TroubledRun {
   readonly run: AnyRun;
-  /** When the trouble or the write under way begins, whichever is first. */
+  /** When the failure or the pending write begins, whichever is first. */
   readonly since: Microseconds;
 }
 
@@ -55,17 +55,17 @@ const MILESTONES: Readonly<
   raft: { inCharge: whenRuleFires('winElection'), decided: whenRuleFires('commitByCounting') },
 };
 
-/** With this seed every protocol needs about as long as with most others. */
-const TYPICAL = 6;
+/** With this seed, every protocol takes about as long as it does with most seeds. */
+const TYPICAL_SEED = 6;
 
 const CLIENTS = { count: 1, interval: 0, timeout: 200_000, patience: 60_000_000 };
 
-/** The servers besides the one in charge, from the lowest on. */
+/** The servers other than the leader, in ascending order. */
 const othersThan = (leader: ServerId): ServerId[] => [1, 2, 3, 4, 5].filter((id) => id !== leader);
 
 interface Course {
   readonly begin: (leader: ServerId) => readonly AnyAction[];
-  /** In milliseconds after the beginning, the end of the trouble; it may have none. */
+  /** When the failure ends, in milliseconds after its start, and the action that ends it. Omitted if it lasts. */
   readonly end?: readonly [number, (leader: ServerId) => readonly AnyAction[]];
 }
 
@@ -91,9 +91,9 @@ const COURSES: Readonly<Record<ComparedFailure, Course>> = {
   },
 };
 
-export function runWithFailure(id: ComparedProtocol, trouble: ComparedFailure, seed = TYPICAL): TroubledRun {
+export function runWithFailure(id: ComparedProtocol, trouble: ComparedFailure, seed = TYPICAL_SEED): TroubledRun {
   const { inCharge, decided } = MILESTONES[id];
-  const first = askedBy(CLIENTS, emptyRun(id, seed, 5));
+  const first = withClients(CLIENTS, emptyRun(id, seed, 5));
   const { begin, end } = COURSES[trouble];
   let leader: ServerId = 1;
   const troubles = (transition: AnyTransition) => {
@@ -102,7 +102,7 @@ export function runWithFailure(id: ComparedProtocol, trouble: ComparedFailure, s
   };
   const steps: ScenarioPlan['steps'] = [
     { when: inCharge ?? 30, after: 60, act: writeXAction('1') },
-    // The one in charge dies before it can count the last answer. Other troubles are there before the write.
+    // The leader crashes just before it would count the last response. Other failures begin before the write.
     ...(trouble === 'leader-dies'
       ? [
           { when: decided, after: 100, act: writeXAction('2') },
@@ -118,22 +118,22 @@ export function runWithFailure(id: ComparedProtocol, trouble: ComparedFailure, s
   return { run, since: run.actions[1].at };
 }
 
-/** Clients keep what they have of their own, such as the share of reads. */
-const askedBy = (clients: typeof CLIENTS, run: AnyRun): AnyRun => ({
+/** Overrides only the given client settings. Others, such as the share of reads, stay. */
+const withClients = (clients: typeof CLIENTS, run: AnyRun): AnyRun => ({
   ...run,
   config: { ...run.config, clients: { ...run.config.clients, ...clients } },
 });
 
 interface CrashConditions extends Pick<RunConfig, 'servers' | 'timing' | 'network' | 'disk'> {
   readonly seed: number;
-  /** How long the one in charge is down. */
+  /** How long the leader is down. */
   readonly downtime: Microseconds;
 }
 
-/** A run in which a value is stored; later the one in charge crashes, and a client asks for the next one. */
+/** A run in which a value is stored; later the leader crashes, and a client writes the next one. */
 export interface LeaderCrashRun {
   readonly trace: Trace;
-  /** When the client asks for the first value, and when the crash comes; null if nobody ever was in charge. */
+  /** When the client writes the first value, and when the leader crashes; null if there never was a leader. */
   readonly moments: { readonly asked: Microseconds; readonly crashed: Microseconds } | null;
 }
 
@@ -141,7 +141,7 @@ export function leaderCrashRun(id: ComparedProtocol, conditions: CrashConditions
   const { seed, servers, timing, network, disk, downtime } = conditions;
   const { inCharge, decided } = MILESTONES[id];
   const clients = { ...CLIENTS, timeout: 50 * MILLISECOND };
-  const first = askedBy(
+  const first = withClients(
     clients,
     emptyRun(id, seed, servers, {
       network,
@@ -149,7 +149,7 @@ export function leaderCrashRun(id: ComparedProtocol, conditions: CrashConditions
       timing: protocolTiming(id, timing),
     }),
   );
-  /** Until then everybody has heard of the decision. */
+  /** Enough time for all servers to learn the decision, in milliseconds. */
   const rest = (4 * network.latency.max + 8 * disk.max) / MILLISECOND + 20;
   let leader: ServerId = 1;
   const done = performPlanSteps(first, [
@@ -165,7 +165,7 @@ export function leaderCrashRun(id: ComparedProtocol, conditions: CrashConditions
       when: decided,
       after: rest,
       act: (step) => {
-        // On slow networks, somebody else may be in charge by now.
+        // On slow networks, another server may lead by now.
         leader = step.server ?? leader;
         return [crashServerAction(leader), writeXAction('2')];
       },

@@ -18,7 +18,7 @@ import {
 const THREE = { ...CONSTANT_LATENCY, servers: 3 };
 
 /** One value is to be chosen, and two clients want different ones. */
-const ONE = { count: 2, interval: 0, timeout: 5_000_000, patience: 30_000_000 };
+const TWO_CLIENTS = { count: 2, interval: 0, timeout: 5_000_000, patience: 30_000_000 };
 
 const without = (id: string, mode: string | null = null) => ({ options: { off: [id], mode } });
 
@@ -60,7 +60,7 @@ export const COUNTEREXAMPLE_PLANS: Readonly<Partial<Record<NonRaftProtocolId, re
     {
       id: 'lost-value',
       rule: 'persistFirst',
-      config: { ...THREE, ...without('persistFirst', 'one'), clients: ONE },
+      config: { ...THREE, ...without('persistFirst', 'one'), clients: TWO_CLIENTS },
       steps: [
         { when: 10, act: cutLinkAction(1, 3) },
         { when: 30, act: writeXAction('5', 1, 1) },
@@ -71,7 +71,7 @@ export const COUNTEREXAMPLE_PLANS: Readonly<Partial<Record<NonRaftProtocolId, re
     {
       id: 'broken-promise',
       rule: 'keepPromise',
-      config: { ...THREE, ...without('keepPromise', 'one'), clients: ONE },
+      config: { ...THREE, ...without('keepPromise', 'one'), clients: TWO_CLIENTS },
       steps: [
         { when: 10, act: cutLinkAction(3, 1) },
         { when: 30, act: writeXAction('5', 1, 1) },
@@ -82,7 +82,7 @@ export const COUNTEREXAMPLE_PLANS: Readonly<Partial<Record<NonRaftProtocolId, re
     {
       id: 'own-value',
       rule: 'adoptValue',
-      config: { ...THREE, ...without('adoptValue', 'one'), clients: ONE },
+      config: { ...THREE, ...without('adoptValue', 'one'), clients: TWO_CLIENTS },
       steps: [
         { when: 30, act: writeXAction('5', 1, 1) },
         { when: 81.5, act: writeXAction('7', 2, 3) },
@@ -95,7 +95,7 @@ export const COUNTEREXAMPLE_PLANS: Readonly<Partial<Record<NonRaftProtocolId, re
     {
       id: 'early-answer',
       rule: 'persistFirst',
-      config: { ...THREE, ...without('persistFirst'), clients: ONE },
+      config: { ...THREE, ...without('persistFirst'), clients: TWO_CLIENTS },
       steps: [
         { when: whenRuleFires('activate'), after: 80, act: cutLinkAction(3, 1) },
         { when: 'then', after: 5, act: writeXAction('5', 1, 3) },
@@ -108,7 +108,7 @@ export const COUNTEREXAMPLE_PLANS: Readonly<Partial<Record<NonRaftProtocolId, re
     {
       id: 'greatest-number',
       rule: 'latestHistory',
-      config: { ...THREE, ...without('latestHistory'), clients: ONE },
+      config: { ...THREE, ...without('latestHistory'), clients: TWO_CLIENTS },
       steps: [
         { when: whenRuleFires('activate'), after: 80, act: cutLinkAction(3, 2) },
         { when: 'then', after: 5, act: writeXAction('5', 1, 3) },
@@ -120,7 +120,7 @@ export const COUNTEREXAMPLE_PLANS: Readonly<Partial<Record<NonRaftProtocolId, re
     {
       id: 'nothing-cut',
       rule: 'cutExtra',
-      config: { ...THREE, ...without('cutExtra'), clients: ONE },
+      config: { ...THREE, ...without('cutExtra'), clients: TWO_CLIENTS },
       steps: [
         { when: whenRuleFires('activate'), after: 80, act: { type: 'isolate', server: 3 } },
         { when: 'then', after: 5, act: writeXAction('5', 1, 3) },
@@ -132,7 +132,7 @@ export const COUNTEREXAMPLE_PLANS: Readonly<Partial<Record<NonRaftProtocolId, re
     {
       id: 'minority-commits',
       rule: 'needMajority',
-      config: { ...THREE, ...without('needMajority'), clients: ONE },
+      config: { ...THREE, ...without('needMajority'), clients: TWO_CLIENTS },
       steps: [
         { when: whenRuleFires('activate'), after: 80, act: { type: 'isolate', server: 3 } },
         { when: 'then', after: 5, act: writeXAction('5', 1, 3) },
@@ -145,7 +145,7 @@ export const COUNTEREXAMPLE_PLANS: Readonly<Partial<Record<NonRaftProtocolId, re
     {
       id: 'alone-in-view',
       rule: 'needMajority',
-      config: { ...THREE, ...without('needMajority'), clients: ONE },
+      config: { ...THREE, ...without('needMajority'), clients: TWO_CLIENTS },
       steps: [
         { when: 20, act: { type: 'isolate', server: 1 } },
         { when: 30, act: writeXAction('5', 1, 1) },
@@ -155,7 +155,7 @@ export const COUNTEREXAMPLE_PLANS: Readonly<Partial<Record<NonRaftProtocolId, re
     {
       id: 'missed-write',
       rule: 'bestLog',
-      config: { ...THREE, ...without('bestLog'), clients: ONE },
+      config: { ...THREE, ...without('bestLog'), clients: TWO_CLIENTS },
       steps: [
         { when: 20, act: cutLinkAction(1, 2) },
         { when: 30, act: writeXAction('5', 1, 1) },
@@ -165,7 +165,7 @@ export const COUNTEREXAMPLE_PLANS: Readonly<Partial<Record<NonRaftProtocolId, re
     {
       id: 'empty-handed',
       rule: 'recoverFirst',
-      config: { ...THREE, ...without('recoverFirst'), clients: ONE },
+      config: { ...THREE, ...without('recoverFirst'), clients: TWO_CLIENTS },
       steps: [
         { when: 20, act: cutLinkAction(1, 3) },
         { when: 30, act: writeXAction('5', 1, 1) },
@@ -178,7 +178,7 @@ export const COUNTEREXAMPLE_PLANS: Readonly<Partial<Record<NonRaftProtocolId, re
     {
       id: 'forgotten-word',
       rule: 'ignoreForgotten',
-      // With this one, S2 has recovered before S3 crashes: never more than the one failure that the paper allows.
+      // With this seed S2 recovers before S3 crashes, so at most one server has failed, as the paper requires.
       seed: 18_519,
       config: {
         servers: 3,
@@ -186,7 +186,7 @@ export const COUNTEREXAMPLE_PLANS: Readonly<Partial<Record<NonRaftProtocolId, re
         network: { latency: { min: 10_000, max: 40_000 }, shape: 'tail', loss: 0, duplication: 0 },
         timing: { patience: { min: 2_000_000, max: 3_000_000 }, repeat: 1_000_000 },
         ...without('ignoreForgotten'),
-        clients: ONE,
+        clients: TWO_CLIENTS,
       },
       steps: [
         { when: 30, act: { type: 'expireTimer', server: 2 } },

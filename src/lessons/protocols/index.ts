@@ -21,13 +21,13 @@ export const SCENARIO_PLANS: Readonly<Record<NonRaftProtocolId, readonly Scenari
 /** Whether there are scenarios of a protocol beside Raft. */
 export const hasScenarioPlans = (id: string): id is NonRaftProtocolId => Object.hasOwn(SCENARIO_PLANS, id);
 
-/** What a protocol can do, and then what each of its rules is for. */
+/** A protocol's demonstrations, followed by a counterexample for each of its rules. */
 export const scenarioPlansOf = (protocol: NonRaftProtocolId): readonly ScenarioPlan[] => [
   ...SCENARIO_PLANS[protocol],
   ...(COUNTEREXAMPLE_PLANS[protocol] ?? []),
 ];
 
-/** To find the times of a plan, its run is simulated up to each of them. */
+/** Cached, because resolving the times of a plan simulates its run up to each step. */
 const carriedOut = new Map<ScenarioPlan, ProtocolScenario>();
 
 /** The scenario with this id, or the protocol's first one. */

@@ -23,8 +23,8 @@ export interface ScenarioPlan {
   readonly seed?: number;
   readonly config?: Partial<ProtocolConfig>;
   /**
-   * A time in milliseconds, what has to happen first, or `then`: the action before it; then the action, `after`
-   * milliseconds later.
+   * Each step waits for `when` (a time in milliseconds, a matching transition, or `then`: the previous action), and
+   * performs its action `after` milliseconds later.
    */
   readonly steps: readonly {
     readonly when: number | 'then' | TransitionMatcher;
@@ -48,7 +48,7 @@ export interface ProtocolScenario {
   readonly start: Microseconds;
 }
 
-/** The scenario's run, with the times at which its plan comes about. */
+/** The scenario's run, with the steps of its plan resolved to times. */
 export function scenarioFromPlan(id: NonRaftProtocolId, plan: ScenarioPlan): ProtocolScenario {
   const carriedOut = executePlan(initialRunOfPlan(id, plan), plan);
   return { id: plan.id, protocol: id, ...carriedOut, start: startOf(carriedOut) };
@@ -60,16 +60,16 @@ export const initialRunOfPlan = (
   { seed = 1, config }: Pick<ScenarioPlan, 'seed' | 'config'>,
 ): AnyRun => emptyRun(protocol, seed, 5, config);
 
-/** How much before the moment is played, if the first action is far away. */
-const LEAD = 80 * MILLISECOND;
+/** How much is played before the moment, if no action is near it. */
+const LEAD_IN = 80 * MILLISECOND;
 /** How long the cluster is shown before the first action. */
-const GLANCE = 5 * MILLISECOND;
+const PAUSE_BEFORE_ACTION = 5 * MILLISECOND;
 
 function startOf({ run, moment }: Pick<ProtocolScenario, 'run' | 'moment'>): Microseconds {
-  // What happens by itself at first, such as an election, is worth watching from its start.
-  if (moment < 4 * LEAD && run.actions.length === 0) return 0;
-  const near = run.actions.find(({ at }) => at >= moment - 4 * LEAD);
-  return Math.max(0, (near?.at ?? moment - LEAD) - GLANCE);
+  // An early moment without actions, such as the first election, is shown from the start of the run.
+  if (moment < 4 * LEAD_IN && run.actions.length === 0) return 0;
+  const near = run.actions.find(({ at }) => at >= moment - 4 * LEAD_IN);
+  return Math.max(0, (near?.at ?? moment - LEAD_IN) - PAUSE_BEFORE_ACTION);
 }
 
 /** The run with the actions of a plan, and the plan's moment. */
@@ -107,23 +107,23 @@ export function performPlanSteps(
 }
 
 /** How long to wait for a matching transition. */
-const PATIENCE = 10_000 * MILLISECOND;
+const MATCH_TIMEOUT = 10_000 * MILLISECOND;
 const STRETCH = 250 * MILLISECOND;
 
-/** The first transition after a time that is wanted, or null. */
+/** The first matching transition after a time, or null. */
 export function nextMatchingTransition(
   trace: Trace,
   time: Microseconds,
   wanted: TransitionMatcher,
 ): AnyTransition | null {
-  for (let at = time; at < time + PATIENCE; at += STRETCH) {
+  for (let at = time; at < time + MATCH_TIMEOUT; at += STRETCH) {
     const found = transitionsBetween(trace, at, at + STRETCH).find(wanted);
     if (found !== undefined) return found;
   }
   return null;
 }
 
-// What plans consist of.
+// Matchers and actions for writing plans.
 
 /** A rule fires, at any server or at this one. */
 export const whenRuleFires =

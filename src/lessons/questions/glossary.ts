@@ -1,6 +1,6 @@
 import { type CueMoment, cueMoment } from './question-types';
 
-/** The words of Raft, each with the cue that shows what it means. i18n says so in a sentence, under the same id. */
+/** The glossary: each term with the cue that illustrates it. Its definition is in i18n, under the same id. */
 export const GLOSSARY_TERMS: Readonly<Record<string, CueMoment>> = {
   'commit-index': cueMoment('log-replication', 'tell'),
   'last-applied': cueMoment('log-replication', 'learn'),

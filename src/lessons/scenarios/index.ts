@@ -72,7 +72,6 @@ export {
 } from './reads';
 export * from './scenario-builders';
 export { installSnapshotScenario, logsGrowScenario, tailStaysScenario } from './snapshots';
-// Each chapter loads only its own runs.
 export {
   checkQuorumScenario,
   failedTransferScenario,

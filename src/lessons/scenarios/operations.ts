@@ -1,4 +1,4 @@
-/** What happens to people who run a cluster. */
+/** Scenarios about operating a cluster. */
 import { createRaftRun, defaultRunConfig, type LinkQuality, MILLISECOND, type Run } from '../../engine/sim';
 import {
   changeMembers,
@@ -100,7 +100,7 @@ export const slowFollowerScenario: Scenario = {
 };
 
 /** Clients that wait longer than the slowest answer takes. */
-const PATIENT = { ...defaultRunConfig().clients, timeout: 3000 * MILLISECOND, patience: 6000 * MILLISECOND };
+const PATIENT_CLIENTS = { ...defaultRunConfig().clients, timeout: 3000 * MILLISECOND, patience: 6000 * MILLISECOND };
 
 /** Timeouts that are longer than the slow disk needs. */
 export const patientDiskScenario: Scenario = {
@@ -110,7 +110,7 @@ export const patientDiskScenario: Scenario = {
     ...createRaftRun(66, {
       ...randomTimeoutConfig(5, { heartbeatsWait: true }),
       timing: { electionMin: 3000 * MILLISECOND, electionMax: 6000 * MILLISECOND, heartbeat: 600 * MILLISECOND },
-      clients: PATIENT,
+      clients: PATIENT_CLIENTS,
     }),
     actions: timedActions(
       [20, expireTimer(1)],
@@ -148,7 +148,7 @@ export const farPatientScenario: Scenario = {
       ...randomTimeoutConfig(),
       network: worldwide,
       timing: { electionMin: 2000 * MILLISECOND, electionMax: 4000 * MILLISECOND, heartbeat: 200 * MILLISECOND },
-      clients: PATIENT,
+      clients: PATIENT_CLIENTS,
     }),
     actions: timedActions([20, expireTimer(1)], [1000, clientPut('x', '1', 1)], [2200, crash(1)]),
   },
@@ -246,7 +246,7 @@ const impatient = (seed: number): Run =>
     clients: { ...randomTimeoutConfig().clients, timeout: 200 * MILLISECOND, patience: 200 * MILLISECOND },
   });
 
-/** Its flight key. */
+/** The flight key of that answer. */
 const FIRST_ANSWER = 18;
 
 export const pressedTwiceScenario: Scenario = {

@@ -19,7 +19,7 @@ import type { CueState } from '../chapters/cue-state';
 import type { Scenario } from './scenario-builders';
 
 interface Moment {
-  /** The first transition that matches, each finder searching after the one before it. Empty: a property breaks. */
+  /** Matchers applied in sequence, each searching after the previous match. Empty: the first violation. */
   readonly when: readonly CueMatcher[];
   readonly holds: (at: CueState) => boolean;
 }
@@ -33,7 +33,7 @@ const moment = (when: CueMatcher | readonly CueMatcher[], holds: Claim): Moment 
 
 const BREAKS: readonly CueMatcher[] = [];
 
-/** Only servers that run and believe so count. */
+/** Claims that exactly these running servers believe that they lead. */
 const led =
   (...leaders: number[]): Claim =>
   (at) =>

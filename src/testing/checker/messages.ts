@@ -87,7 +87,7 @@ function checkAppendResponse(server: TracedServer, message: JsonLine, { report }
   }
 }
 
-/** A leader knows how far commits reach once an entry of its own term is among them. */
+/** A leader may give out a ReadIndex only after it has committed an entry of its own term. */
 function checkReadIndex({ id, state }: TracedServer, message: JsonLine, { report }: CheckContext): void {
   const index = intField(message, 'readIndex');
   if (state.role !== 'leader') report('send', `${id} tells a ReadIndex and does not lead`);

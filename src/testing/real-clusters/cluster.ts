@@ -62,7 +62,7 @@ export class RealCluster {
     rmSync(join(this.folder, name), { recursive: true });
   }
 
-  /** Asks one member to do something about another. */
+  /** Sends an administrative request about the member `name` to the member `through`. */
   async order(through: string, type: Order, name: string): Promise<void> {
     this.note(type, name);
     await this.program.order(this.requestTo(through, 3000), type, this.member(name), this.truth.ids[name] ?? '');

@@ -1,11 +1,11 @@
-/** Compares a report with what really happened. A report may know less than the truth, but nothing else. */
+/** Compares a report with the ground truth. A report may leave things out, but must claim nothing false. */
 import type { GroupReport, LogReport, ReportFinding } from '../../diagnose/logs';
 import type { ClusterOperation, GroundTruth } from './ground-truth';
 
 type Leadership = GroupReport['leaderships'][number];
 
-/** The members are asked ten times a second, and some lines have whole seconds. In milliseconds. */
-const TOLERANCE = 1400;
+/** Members are polled ten times a second, and some log lines have only whole seconds. */
+const TOLERANCE_MS = 1400;
 const LEARNER = 'm4';
 
 /** One sentence for each claim that is false. */
@@ -66,7 +66,7 @@ class Past {
       );
       const next = all[i + 1];
       const earliest = Math.min(one.to, pause?.at ?? one.to);
-      const isPaused = pause !== undefined && pause.at < one.to + TOLERANCE;
+      const isPaused = pause !== undefined && pause.at < one.to + TOLERANCE_MS;
       return { ...one, next, earliest, latest: isPaused ? Math.max(one.to, next?.from ?? pause.at) : one.to };
     });
   }
@@ -78,9 +78,9 @@ function faultsOfLeadership(told: Leadership, past: Past): string[] {
   const candidates = past.leaderships.filter((one) => one.member === member && (term === null || one.term === term));
   if (candidates.length === 0) return ['it did not lead'];
   const faults = candidates.map((real) => {
-    const around = [real.earliest - TOLERANCE, real.latest + TOLERANCE] as const;
+    const around = [real.earliest - TOLERANCE_MS, real.latest + TOLERANCE_MS] as const;
     const isOver =
-      real.next !== undefined || real.to < Math.max(...past.truth.operations.map((one) => one.at)) - TOLERANCE;
+      real.next !== undefined || real.to < Math.max(...past.truth.operations.map((one) => one.at)) - TOLERANCE_MS;
     const others = Object.keys(past.truth.ids).filter((one) => one !== member && one !== LEARNER);
     const isEnd: Record<Leadership['end'], boolean> = {
       open: true,
@@ -105,7 +105,9 @@ function faultsOfLeadership(told: Leadership, past: Past): string[] {
     return [
       ...(isEnd[end] ? [] : [`it did not end as ${end}`]),
       ...(end !== 'open' && (isTooShort || isTooLong) ? [`it did not last ${lasted.bound} ${lasted.ms} ms`] : []),
-      ...(told.isElectionKnown && Math.abs((at ?? 0) - real.from) > 2 * TOLERANCE ? ['it began at another time'] : []),
+      ...(told.isElectionKnown && Math.abs((at ?? 0) - real.from) > 2 * TOLERANCE_MS
+        ? ['it began at another time']
+        : []),
       ...(told.isRestartedLater && !past.did('start', member, real.from) ? ['it was not started again'] : []),
     ];
   });
@@ -115,18 +117,18 @@ function faultsOfLeadership(told: Leadership, past: Past): string[] {
 function isTrue(finding: ReportFinding, past: Past): boolean {
   const from = finding.at ?? 0;
   const isLed = (since: number, until: number) =>
-    past.leaderships.some((one) => Math.min(one.earliest, until) - Math.max(one.from, since) > TOLERANCE);
+    past.leaderships.some((one) => Math.min(one.earliest, until) - Math.max(one.from, since) > TOLERANCE_MS);
   switch (finding.type) {
     case 'leaderless':
       return !isLed(from, from + finding.lasted.ms);
     case 'searched': {
       const { server, lasted, silent, returned, unreachable, refusals, voters, isRemoved } = finding;
       const until = from + (lasted ?? 0);
-      const isAway = (one: string) => past.wasAway(past.member(one), from - TOLERANCE, until + TOLERANCE);
+      const isAway = (one: string) => past.wasAway(past.member(one), from - TOLERANCE_MS, until + TOLERANCE_MS);
       return (
-        (until - from < 2 * TOLERANCE ||
+        (until - from < 2 * TOLERANCE_MS ||
           past.did('remove', past.member(server)) ||
-          !past.wasAway(past.member(server), from + TOLERANCE, until - TOLERANCE)) &&
+          !past.wasAway(past.member(server), from + TOLERANCE_MS, until - TOLERANCE_MS)) &&
         [...silent, ...returned, ...unreachable].every((one) => past.member(one) !== LEARNER && isAway(one)) &&
         refusals.every(({ servers }) => servers.every((one) => past.member(one) in past.truth.ids)) &&
         (voters === null || voters === 3 - past.truth.operations.filter(({ type }) => type === 'remove').length) &&

@@ -65,7 +65,7 @@ const etcd: ClusterProgram = {
   },
 };
 
-/** What Consul and Nomad have in common. Neither may ask its maker for updates. */
+/** Configuration shared by Consul and Nomad. Update checks are off, so that they contact no outside host. */
 const agentConfig = ({ name, host }: Member) => ({ disable_update_check: true, bind_addr: host, data_dir: name });
 const gossipAddresses = (all: readonly Member[]) => all.map(({ host, ports }) => `${host}:${ports.gossip}`);
 const raftStatus = (id: string | undefined, raft: { state: string; term: string } | undefined): MemberStatus | null =>
@@ -118,7 +118,7 @@ const nomad: ClusterProgram = {
       name: member.name,
       advertise: { http: member.host, rpc: member.host, serf: member.host },
       ports: { http: member.ports.client, rpc: member.ports.peer, serf: member.ports.gossip },
-      // It would look for a Consul on this computer.
+      // Otherwise Nomad would look for a Consul agent on this computer.
       consul: {
         address: `${member.host}:${member.ports.client}`,
         auto_advertise: false,

@@ -100,7 +100,7 @@ async function record(cluster: RealCluster, scenario: (typeof SCENARIOS)[string]
     await sleep(SETTLE_MS);
   } finally {
     for (const [name, log] of await cluster.close()) {
-      // Stack traces name the folder in which the program was built. The questions who leads fill most of a log.
+      // Remove build paths from stack traces, and our own polling for the leader, which fills most of a log.
       const kept = log.replace(/(?<=\t|\\t)\/[\w./@+-]*\//g, '').replace(/^.*\/v1\/agent\/self.*\n/gm, '');
       writeFileSync(join(folder, `${name}.log.gz`), gzipSync(kept));
     }

@@ -41,7 +41,7 @@ import {
 import type { SeededRandom } from '../seeded-random';
 
 /** A random log whose terms never decrease. */
-function grown(random: SeededRandom, from: readonly number[], length: number, top: number): number[] {
+function randomLog(random: SeededRandom, from: readonly number[], length: number, top: number): number[] {
   const log = from.slice();
   while (log.length < length) log.push(Math.min(top, Math.max(1, (log.at(-1) ?? 1) + random.pick([0, 0, 1, 1, 2]))));
   return log;
@@ -55,11 +55,11 @@ export const legalLogsChallenge: Challenge = {
   draw: (random) => {
     const right = random.cycle([2, 1, 3]);
     const logs = Array.from({ length: 4 }, (_, i) => {
-      const log = grown(random, [random.int(1, 3)], random.int(4, 6), 7);
+      const log = randomLog(random, [random.int(1, 3)], random.int(4, 6), 7);
       return i < right ? log : invalidate(random, log);
     });
     if (new Set(logs.map((log) => log.join())).size < 4 || logs.filter(isLegalLog).length !== right) return null;
-    return judged(random, 'logs', logs, (log) => {
+    return possibleLogsSituation(random, 'logs', logs, (log) => {
       if (!isLegalLog(log)) return null;
       const made = runProducingLogs(log, [], (log.at(-1) ?? 0) + 1);
       return producesLogs(made, log, []) ? made : null;
@@ -77,7 +77,7 @@ function invalidate(random: SeededRandom, log: readonly number[]): number[] {
 }
 
 /** Asks which of the logs are possible. Each possible one comes with a run that produces it. */
-function judged(
+function possibleLogsSituation(
   random: SeededRandom,
   outcome: string,
   logs: readonly (readonly number[])[],
@@ -114,10 +114,10 @@ export const possibleFollowersChallenge: Challenge = {
   logs: true,
   client: false,
   draw: (random) => {
-    const leader = grown(random, [1], random.int(6, 8), 6);
+    const leader = randomLog(random, [1], random.int(6, 8), 6);
     const term = (leader.at(-1) ?? 0) + random.int(1, 2);
     if (new Set(leader).size < 3 || term > 8) return null;
-    const logs = random.shuffle(Array.from({ length: 24 }, () => varied(random, leader, term)));
+    const logs = random.shuffle(Array.from({ length: 24 }, () => mutatedLog(random, leader, term)));
     const isRight = (log: readonly number[]) => isPossibleLogPair(leader, log, term);
     const right = random.cycle([2, 3, 1]);
     const chosen = [
@@ -127,7 +127,7 @@ export const possibleFollowersChallenge: Challenge = {
     const isOwn = chosen.some((log) => log.join() === leader.join() || log.length < 2 || log.length > 10);
     if (chosen.length < 4 || isOwn || new Set(chosen.map((log) => log.join())).size < 4) return null;
     const alone = runProducingLogs(leader, [], term);
-    return judged(
+    return possibleLogsSituation(
       random,
       'followers',
       chosen,
@@ -142,7 +142,7 @@ export const possibleFollowersChallenge: Challenge = {
 };
 
 /** The leader's log, but shorter, longer, or with other terms. */
-function varied(random: SeededRandom, leader: readonly number[], term: number): number[] {
+function mutatedLog(random: SeededRandom, leader: readonly number[], term: number): number[] {
   const kept = leader.slice(0, random.int(1, leader.length));
   const last = kept.at(-1) ?? 1;
   switch (random.int(0, 4)) {
@@ -153,7 +153,7 @@ function varied(random: SeededRandom, leader: readonly number[], term: number): 
     case 2:
       return [...kept, ...Array.from({ length: random.int(1, 3) }, () => last)];
     case 3:
-      return grown(random, kept.slice(0, -1), kept.length + 1, term - 1);
+      return randomLog(random, kept.slice(0, -1), kept.length + 1, term - 1);
     default:
       return kept.map((own, i) => (i === kept.length - 1 ? own + 1 : own));
   }
@@ -184,7 +184,7 @@ function tooSmall(random: SeededRandom): ChallengeSituation | null {
       [back, repairLink(follower, leader)],
     ),
   };
-  return asked(run, ms(back) - 1, leader, follower, 'small');
+  return repairSituation(run, ms(back) - 1, leader, follower, 'small');
 }
 
 function tooLarge(random: SeededRandom, isDiverged: boolean): ChallengeSituation | null {
@@ -216,11 +216,11 @@ function tooLarge(random: SeededRandom, isDiverged: boolean): ChallengeSituation
       [506, rejoin(late)],
     ),
   };
-  return asked(run, ms(507), leader, late, isDiverged ? 'diverged' : 'large');
+  return repairSituation(run, ms(507), leader, late, isDiverged ? 'diverged' : 'large');
 }
 
 /** Asks what happens until the logs agree: how often the follower rejects, and what it deletes. */
-function asked(
+function repairSituation(
   run: Run,
   moment: Microseconds,
   leader: number,

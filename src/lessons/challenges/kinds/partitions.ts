@@ -66,7 +66,7 @@ export const minorityLeaderChallenge: Challenge = {
         [300, clientPut('x', '7', leader, 1)],
       ),
     };
-    // Whoever leads there would be asked in the end, and the list of requests says so.
+    // Write to that side's leader, if it has one: the client would end up there, and the request list shows it.
     const other = instantOfRun(start, ms(900)).leaders.find((id) => others.includes(id)) ?? others[0];
     const run = withExtraAction(start, ms(900), clientPut('y', '8', other, 2));
     const moment = ms(231);
@@ -187,8 +187,8 @@ function commandsOf(end: ReturnType<typeof instantOfRun>, id: number): string[] 
   return texts;
 }
 
-/** Time allowed to recover from one crash, in milliseconds. */
-const RECOVERY = 1500;
+/** Time allowed to recover from one crash. */
+const RECOVERY_MS = 1500;
 
 /** Servers crash one after another. */
 export const fourOrFiveChallenge: Challenge = {
@@ -203,17 +203,17 @@ export const fourOrFiveChallenge: Challenge = {
     const steps = order
       .slice(0, -1)
       .flatMap((id, i) => [
-        [200 + RECOVERY * i, crash(id)] as const,
-        [200 + RECOVERY * i + 600, clientPut('x', String(i + 1))] as const,
+        [200 + RECOVERY_MS * i, crash(id)] as const,
+        [200 + RECOVERY_MS * i + 600, clientPut('x', String(i + 1))] as const,
       ]);
     const run = {
-      ...createRaftRun(random.runSeed, { ...base, clients: { ...base.clients, patience: ms(RECOVERY - 650) } }),
+      ...createRaftRun(random.runSeed, { ...base, clients: { ...base.clients, patience: ms(RECOVERY_MS - 650) } }),
       actions: timedActions([20, expireTimer(leader)], ...steps),
     };
     const moment = ms(199);
     if (instantOfRun(run, moment).leaders[0] !== leader) return null;
     const survived = order.findIndex((_, i) => !isWritten(run, i));
-    const until = ms(200 + RECOVERY * (survived + 1) - 100);
+    const until = ms(200 + RECOVERY_MS * (survived + 1) - 100);
     const parts = allQuestionsOrNull(howManyQuestion('crashes', 0, 5, survived));
     if (parts === null) return null;
     return {
@@ -238,8 +238,8 @@ export const fourOrFiveChallenge: Challenge = {
 
 /** Whether the write after the given crash was answered before the next crash. */
 function isWritten(run: Run, crashes: number): boolean {
-  const from = ms(200 + RECOVERY * crashes);
-  return answered(run, from, from + ms(RECOVERY) - 1).has(1);
+  const from = ms(200 + RECOVERY_MS * crashes);
+  return answered(run, from, from + ms(RECOVERY_MS) - 1).has(1);
 }
 
 /** How the client reads, and when: right after the cut, or once the other side has a leader and a newer value. */

@@ -39,10 +39,10 @@ const ONE = { options: { off: [], mode: 'one' }, clients: patientClients(2) } as
 
 type Steps = ScenarioPlan['steps'];
 
-/** The number under which a server asks first. */
+/** The proposal number of a server's first Prepare. */
 const firstNumber = (id: number): number => 10 + id;
 
-/** Somebody asks for promises, and others have promised something already. */
+/** A proposer sends Prepare, and some acceptors have already promised another proposal. */
 export const whoPromisesChallenge: Challenge = {
   id: 'who-promises',
   logs: true,
@@ -103,7 +103,7 @@ export const whoPromisesChallenge: Challenge = {
   },
 };
 
-/** A proposer has died, and another one wants something else. */
+/** A proposer has crashed, and another one proposes a different value. */
 export const whichValueChallenge: Challenge = {
   id: 'which-value',
   logs: true,
@@ -159,7 +159,7 @@ export const whichValueChallenge: Challenge = {
   },
 };
 
-/** The leader of many slots dies; its last writes had come to different lengths. */
+/** The Multi-Paxos leader crashes while its last writes have reached different numbers of acceptors. */
 export const whatIsKeptChallenge: Challenge = {
   id: 'what-is-kept',
   logs: true,
@@ -249,7 +249,7 @@ export const closeRaceChallenge: Challenge = {
     const steps: Steps = [
       { when: 30, act: writeXAction(a, 1, early) },
       { when: 30 + later, act: writeXAction(b, 2, late) },
-      // All promises travel together, so it would be luck whether that of the early one still counts.
+      // Cut the link between the proposers: promises arrive together, so whether the early one's counts would be luck.
       { when: whenRuleFires('prepare', late), after: 1, act: cutLinkAction(early, late) },
     ];
     const posed = runFromPlanSteps({
@@ -269,7 +269,7 @@ export const closeRaceChallenge: Challenge = {
     const end = instantOfTrace(trace, until);
     const texts = [`x=${a}`, `x=${b}`];
     const isFirst = end.keepers(texts[0], 'sure').length > 0;
-    // A second attempt would be a matter of luck.
+    // Skip runs that need a second attempt: their outcome depends on luck.
     if (isFirst !== (kind === 'first') || until > moment + ms(100)) return null;
     const part = singleChoiceQuestion('chosen', [...texts.map(valueChoice), wordChoice('none')], (choice) =>
       choice.type === 'text' ? choice.text === texts[isFirst ? 0 : 1] : false,

@@ -42,13 +42,13 @@ const MOHAN = 'Mohan et al. (1986)';
 
 type Steps = ScenarioPlan['steps'];
 
-/** What became of a value: stored by whoever knows, dropped, or nobody can tell. */
+/** The outcome of a write as the coordinator has it: committed (`stored`), aborted (`dropped`) or undecided. */
 function fateOf(instant: CueState, text: string): string {
   if (instant.kept(1).some((cell) => cell.text === text && cell.look === 'sure')) return 'stored';
   return instant.kept(1).some((cell) => cell.text === text && cell.look === 'void') ? 'dropped' : 'open';
 }
 
-/** Everybody has been asked, and something may be wrong with one of them. */
+/** All participants have been asked to prepare, and one of them may fail or refuse. */
 export const allOrNoneChallenge: Challenge = {
   id: 'all-or-none',
   logs: true,
@@ -90,7 +90,7 @@ export const allOrNoneChallenge: Challenge = {
   },
 };
 
-/** The coordinator crashes. Who has said yes must wait, unless somebody who is up knows the end. */
+/** The coordinator crashes. Participants that voted yes block, unless a running one knows the decision. */
 export const whoWaitsChallenge: Challenge = {
   id: 'who-waits',
   logs: true,
@@ -145,7 +145,7 @@ export const whoWaitsChallenge: Challenge = {
   },
 };
 
-/** What a coordinator says after a crash is what its disk says. */
+/** After a restart, the coordinator answers from what is on its disk. */
 export const backAgainChallenge: Challenge = {
   id: 'back-again',
   logs: true,

@@ -31,7 +31,7 @@ const protocol = 'viewstamped-replication';
 
 type Steps = ScenarioPlan['steps'];
 
-/** The primary crashes. Who leads next does not depend on what anybody knows. */
+/** The primary crashes. The next primary follows from the view number, not from the logs. */
 export const nextInLineChallenge: Challenge = {
   id: 'next-in-line',
   logs: true,
@@ -43,7 +43,7 @@ export const nextInLineChallenge: Challenge = {
     const next = old + 1;
     const [value] = random.shuffle(VALUES);
     const dead = kind === 'skipped' ? [old, next] : [old];
-    // Each time S5 loses patience, the next view begins.
+    // Each timeout of S5 starts the next view.
     const earlier = Array.from({ length: views }, (_, i) => ({
       when: i === 0 ? 20 : whenRuleFires('startView'),
       after: 60,
@@ -87,7 +87,7 @@ export const halfSentChallenge: Challenge = {
     const isKept = random.cycle([true, false]);
     const [holder, other] = random.shuffle([3, 4, 5]);
     const [before, value] = random.shuffle(VALUES);
-    // Three are left, and all of them are needed for the next view.
+    // Three servers remain, so the view change needs all of them.
     const dead = [1, isKept ? other : holder];
     const steps: Steps = [
       { when: 20, act: writeXAction(before, 1, 1) },

@@ -40,7 +40,7 @@ const THESIS = 'Medeiros (2012)';
 const VALUES = ['1', '2', '3', '4', '5', '6', '7', '8', '9'];
 
 /** In a fresh cluster the greatest id leads. */
-const OLD = 5;
+const FIRST_LEADER = 5;
 
 type Steps = ScenarioPlan['steps'];
 
@@ -57,7 +57,7 @@ export const whoLeadsChallenge: Challenge = {
     const steps: Steps = [
       { when: whenRuleFires('activate'), after: 80, act: away.map(crashServerAction) },
       { when: whenRuleFires('ping'), after: 20, act: writeXAction(value, 1, helper) },
-      { when: whenRuleFires('deliver', helper), after: 60, act: crashServerAction(OLD) },
+      { when: whenRuleFires('deliver', helper), after: 60, act: crashServerAction(FIRST_LEADER) },
       { when: whenRuleFires('leaderSilent'), after: 1, act: away.map(restartServerAction) },
     ];
     const posed = runFromPlanSteps({
@@ -76,7 +76,7 @@ export const whoLeadsChallenge: Challenge = {
       ...situationFrom(trace, moment, active.at + ms(10)),
       parts: [part],
       facts: {
-        old: serversFact(OLD),
+        old: serversFact(FIRST_LEADER),
         away: serversFact(...away.sort((a, b) => a - b)),
         value: textFact(`x=${value}`),
         best: serversFact(best),
@@ -104,13 +104,13 @@ export const whatIsCutChallenge: Challenge = {
     const alone = values.slice(1, 1 + count);
     const steps: Steps = [
       { when: whenRuleFires('activate'), after: 80, act: writeXAction(values[0], 1, 3) },
-      { when: whenRuleFires('deliver', 1), after: 40, act: { type: 'isolate', server: OLD } },
-      ...alone.map((value, i) => ({ when: 'then' as const, after: 4, act: writeXAction(value, 2 + i, OLD) })),
+      { when: whenRuleFires('deliver', 1), after: 40, act: { type: 'isolate', server: FIRST_LEADER } },
+      ...alone.map((value, i) => ({ when: 'then' as const, after: 4, act: writeXAction(value, 2 + i, FIRST_LEADER) })),
       ...(isBusy ? [{ when: whenRuleFires('activate'), after: 80, act: writeXAction(values[1 + count], 4, 3) }] : []),
       {
         when: isBusy ? whenRuleFires('deliver', 3) : whenRuleFires('activate'),
         after: 60,
-        act: { type: 'rejoin', server: OLD },
+        act: { type: 'rejoin', server: FIRST_LEADER },
       },
     ];
     const posed = runFromPlanSteps({
@@ -122,21 +122,22 @@ export const whatIsCutChallenge: Challenge = {
     if (posed === null) return null;
     const { trace, time } = posed;
     const moment = time - 1;
-    const joined = nextMatchingTransition(trace, moment, whenRuleFires('takeHistory', OLD));
+    const joined = nextMatchingTransition(trace, moment, whenRuleFires('takeHistory', FIRST_LEADER));
     if (joined === null) return null;
     const until = joined.at + ms(30);
     const asked = texts.slice(0, isBusy ? texts.length : -1);
     const [now, end] = [instantOfTrace(trace, moment), instantOfTrace(trace, until)];
     if (quartersOf(now) === quartersOf(end)) return null;
-    const isGone = (text: string) => now.keepers(text).includes(OLD) && !end.keepers(text).includes(OLD);
+    const isGone = (text: string) =>
+      now.keepers(text).includes(FIRST_LEADER) && !end.keepers(text).includes(FIRST_LEADER);
     if (asked.some((text, i) => isGone(text) !== (i > 0 && i <= count))) return null;
     const choices = random.shuffle(asked);
     return {
       ...situationFrom(trace, moment, until),
       parts: [multipleChoiceQuestion('gone', choices.map(valueChoice), (_, i) => isGone(choices[i]))],
       facts: {
-        old: serversFact(OLD),
-        leader: serversFact(...now.who('leads').filter((id) => id !== OLD)),
+        old: serversFact(FIRST_LEADER),
+        leader: serversFact(...now.who('leads').filter((id) => id !== FIRST_LEADER)),
         common: textFact(texts[0]),
       },
       outcome: 'cut',
@@ -146,7 +147,7 @@ export const whatIsCutChallenge: Challenge = {
   },
 };
 
-/** Somebody crashes, then somebody writes: under which number? */
+/** A server crashes, then a client writes: which zxid does the write get? */
 export const whichNumberChallenge: Challenge = {
   id: 'which-number',
   logs: true,
@@ -166,7 +167,7 @@ export const whichNumberChallenge: Challenge = {
       {
         when: whenRuleFires('deliver', asked),
         after: 40,
-        act: crashServerAction(kind === 'follower' ? follower : OLD),
+        act: crashServerAction(kind === 'follower' ? follower : FIRST_LEADER),
       },
       ...(kind === 'twice' ? [{ when: whenRuleFires('activate'), after: 30, act: crashServerAction(4) }] : []),
       {
@@ -202,16 +203,20 @@ export const whichNumberChallenge: Challenge = {
       parts: [part],
       ask: kind,
       facts: {
-        leader: serversFact(OLD),
+        leader: serversFact(FIRST_LEADER),
         next: serversFact(4),
-        who: serversFact(kind === 'follower' ? follower : OLD),
+        who: serversFact(kind === 'follower' ? follower : FIRST_LEADER),
         last: textFact(`1.${count}`),
         value: textFact(text),
       },
       outcome: kind,
       section: PAPER,
       change: {
-        run: forkedWithAction(trace, stored.at + ms(10), restartServerAction(kind === 'follower' ? follower : OLD)),
+        run: forkedWithAction(
+          trace,
+          stored.at + ms(10),
+          restartServerAction(kind === 'follower' ? follower : FIRST_LEADER),
+        ),
         time: moment,
       },
     };
@@ -228,13 +233,13 @@ export const lastWordsChallenge: Challenge = {
     const holder = random.int(1, 3);
     const [before, value] = random.shuffle(VALUES);
     const rest = serversExcept(4, ...(kind === 'unheard' ? [] : [holder]));
-    const dead = kind === 'gone' ? [OLD, holder] : [OLD];
+    const dead = kind === 'gone' ? [FIRST_LEADER, holder] : [FIRST_LEADER];
     const steps: Steps = [
       { when: whenRuleFires('activate'), after: 80, act: writeXAction(before, 1, 2) },
-      { when: whenRuleFires('deliver', 2), after: 40, act: rest.map((id) => cutLinkAction(OLD, id)) },
-      { when: 'then', after: 2, act: writeXAction(value, 2, OLD) },
+      { when: whenRuleFires('deliver', 2), after: 40, act: rest.map((id) => cutLinkAction(FIRST_LEADER, id)) },
+      { when: 'then', after: 2, act: writeXAction(value, 2, FIRST_LEADER) },
       {
-        when: kind === 'unheard' ? whenRuleFires('propose', OLD) : whenRuleFires('storeProposal', holder),
+        when: kind === 'unheard' ? whenRuleFires('propose', FIRST_LEADER) : whenRuleFires('storeProposal', holder),
         after: 5,
         act: dead.map(crashServerAction),
       },
@@ -260,7 +265,12 @@ export const lastWordsChallenge: Challenge = {
       ...situationFrom(trace, moment, until),
       parts,
       ask: kind,
-      facts: { old: serversFact(OLD), holder: serversFact(holder), value: textFact(text), best: serversFact(best) },
+      facts: {
+        old: serversFact(FIRST_LEADER),
+        holder: serversFact(holder),
+        value: textFact(text),
+        best: serversFact(best),
+      },
       outcome: kind,
       section: PAPER,
       change: { run: withRuleDisabled(trace, 'latestHistory'), time: moment },

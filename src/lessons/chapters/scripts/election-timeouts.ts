@@ -5,11 +5,10 @@ import { cue, ms, onAction, onCandidacy, onCommit, onElected, pointAtServer } fr
 import type { CueState } from '../cue-state';
 
 const inMs = (duration: number) => numberFact(Math.round(duration / MILLISECOND));
-/** Of the fastest messages. */
+/** The minimum network latency. */
 const latency = (at: CueState) => at.cluster.network.quality.latency.min;
 const isFar = (at: CueState) => latency(at) > 50 * MILLISECOND;
-/** When the leader crashes. */
-const CRASH = 2200 * MILLISECOND;
+const CRASH_AT = 2200 * MILLISECOND;
 
 export const chapter: Chapter = {
   id: 'election-timeouts',
@@ -64,7 +63,7 @@ export const chapter: Chapter = {
           point: pointAtServer(1),
         }),
         cue('pause', onCandidacy(3), '§5.6', {
-          facts: (at) => ({ dead: serversFact(1), pause: inMs(at.time - CRASH) }),
+          facts: (at) => ({ dead: serversFact(1), pause: inMs(at.time - CRASH_AT) }),
           holds: (at) => at.crashed.join() === '1' && at.leaders.length === 0,
           point: pointAtServer(3),
         }),

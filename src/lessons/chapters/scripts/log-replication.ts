@@ -19,7 +19,7 @@ import type { CueState } from '../cue-state';
 
 /** Servers that the leader knows to store the entry, including itself. */
 const known = (at: CueState, index: number) => at.ids.filter((id) => at.server(1).matchIndex[id] >= index);
-/** Messages in transit that carry entries. */
+/** A server's commitIndex. */
 const commit = (at: CueState, id: number) => at.server(id).commitIndex;
 
 export const chapter: Chapter = {

@@ -19,7 +19,7 @@ const PAPER = 'Lamport (2001)';
 const CLIENTS = { count: 2, interval: 0, timeout: 5_000_000, patience: 30_000_000 };
 const one = (off: readonly string[] = []) => ({ ...CONSTANT_LATENCY, clients: CLIENTS, options: { off, mode: 'one' } });
 
-/** The number with which a server asks or proposes. */
+/** The proposal number that a server uses. */
 const numberOf = (at: CueState, id: number) => numberFact(Number(at.says(id).numbers[0]));
 
 const RIVALS = [

@@ -10,14 +10,14 @@ import { type TransitionMatcher, whenActionDone, whenRuleFires } from '../../pro
 import { type CaptionFacts, type Chapter, type ChapterAct, countFact, numberFact } from '../chapter-types';
 import type { CueState } from '../cue-state';
 
-/** How long after the beginning of the trouble the last cue comes at most. */
-const LENGTH = 3_000_000;
+/** The maximum time from the start of the failure to the last cue. */
+const ACT_LENGTH = 3_000_000;
 
 /** The runs of all compared protocols with the same failure. */
 function together(trouble: ComparedFailure): Pick<ChapterAct, 'scenario' | 'beside'> {
   const [own, ...others] = COMPARED_PROTOCOLS.map((id) => runWithFailure(id, trouble));
   return {
-    scenario: { id: null, run: own.run, from: own.since, until: own.since + LENGTH },
+    scenario: { id: null, run: own.run, from: own.since, until: own.since + ACT_LENGTH },
     beside: others.map(({ run, since }) => ({ run, shift: since - own.since })),
   };
 }
@@ -29,7 +29,7 @@ const all = <Id extends ComparedProtocol>(
   wanted: TransitionMatcher,
 ): Partial<Record<ComparedProtocol, TransitionMatcher>> => Object.fromEntries(ids.map((id) => [id, wanted]));
 
-/** A client has its answer. */
+/** Matches a response to a client. */
 const answered: TransitionMatcher = ({ events }: AnyTransition) => events.some(({ type }) => type === 'return');
 
 /** Matches the election of a new leader. */
@@ -41,10 +41,10 @@ const askedOf = (at: CueState, id: ComparedProtocol): LastRequest | null => {
 };
 const statuses = (at: CueState) => COMPARED_PROTOCOLS.map((id) => askedOf(at, id)?.status).join(' ');
 const waitedIn = (at: CueState, id: ComparedProtocol): number => Math.round((askedOf(at, id)?.waited ?? 0) / 1000);
-/** The longest that a client of the others has waited. */
+/** The longest wait of a client among the majority-based protocols. */
 const longest = (at: CueState) => numberFact(Math.max(...MAJORITIES.map((id) => waitedIn(at, id))));
 
-/** Everybody still has the first write, whatever became of the second. */
+/** Whether all five servers of every protocol still have the first write. */
 const keepsAll = (at: CueState): boolean => COMPARED_PROTOCOLS.every((id) => at.of(id).keepers('x=1').length === 5);
 
 const SOURCE = 'Gray & Lamport (2006)';

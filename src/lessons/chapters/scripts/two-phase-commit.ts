@@ -120,7 +120,7 @@ export const chapter: Chapter = {
         },
         {
           id: 'locked',
-          // They ask time and again; this is long after the crash.
+          // Participants keep asking for the decision. Match a repeat long after the crash.
           when: (({ at, rules }) => at > 500_000 && rules.includes('askAgain')) satisfies TransitionMatcher,
           pause: 5000,
           section: MOHAN,

@@ -113,7 +113,7 @@ export const chapter: Chapter = {
         steps: [
           { when: whenRuleFires('activate'), after: 80, act: { type: 'isolate', server: 5 } },
           { when: whenRuleFires('ping'), after: 5, act: writeXAction('5', 2, 5) },
-          // Otherwise it asks again, and x=5 comes back in the hands of the reader.
+          // Otherwise the client retries, and x=5 reappears once the reader takes over the cluster.
           { when: whenRuleFires('propose', 5), after: 1, act: { type: 'crashClient', client: 2 } },
           { when: whenRuleFires('activate'), after: 80, act: writeXAction('7', 1, 3) },
           { when: whenRuleFires('deliver', 3), after: 40, act: { type: 'rejoin', server: 5 } },

@@ -38,7 +38,7 @@ export function shortestCounterexample({
   after = 100 * MILLISECOND,
   ...world
 }: Shortest): Scenario {
-  // Many pages load all scenarios to show one.
+  // Built lazily, because many pages load all scenarios to show one.
   let made: Pick<Scenario, 'run' | 'until'> | undefined;
   const make = () => {
     const config = timerlessConfig(rule, world);

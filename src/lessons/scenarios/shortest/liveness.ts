@@ -18,7 +18,7 @@ import {
 } from '../scenario-builders';
 
 /** The effect of the rule starts with the last action. */
-function way(
+function livenessCounterexample(
   rule: LivenessRule,
   about: string,
   seed: number,
@@ -39,7 +39,7 @@ function way(
 const without = (rule: LivenessRule, servers: number, options: Partial<Options> = {}): RunConfig =>
   randomTimeoutConfig(servers, { ...options, off: [rule] });
 
-const noPreVote = way(
+const noPreVote = livenessCounterexample(
   'noPreVote',
   'S5 is cut off and raises its term again and again; when it returns, a healthy leader falls.',
   1,
@@ -51,7 +51,7 @@ const noPreVote = way(
   [1750, rejoin(5)],
 );
 
-const preVoteIgnoresLowerTerm = way(
+const preVoteIgnoresLowerTerm = livenessCounterexample(
   'preVoteIgnoresLowerTerm',
   'S3 comes back from term 1, the leader crashes: S1 does not answer S3, and does not count what S3 answers.',
   1,
@@ -68,7 +68,7 @@ const preVoteIgnoresLowerTerm = way(
 
 /** Figure 16: the leader crashed, all timers started together, and two of the other four servers have shorter logs. */
 const figure16 = without('timerOnAnyRpc', 5);
-const timerOnAnyRpc = way(
+const timerOnAnyRpc = livenessCounterexample(
   'timerOnAnyRpc',
   'Two candidates that lack entries cannot win, but each of their requests starts the timers of all others anew.',
   1,
@@ -83,7 +83,7 @@ const timerOnAnyRpc = way(
 );
 
 const deaf = without('noCheckQuorum', 3, { checkQuorum: true, preVote: true, stickyLeader: true });
-const noCheckQuorum = way(
+const noCheckQuorum = livenessCounterexample(
   'noCheckQuorum',
   'The leader can send but hears nobody: its heartbeats keep the others quiet, and nothing is committed.',
   1,
@@ -96,7 +96,7 @@ const noCheckQuorum = way(
   [240, clientPut('x', '2')],
 );
 
-const removeSelfEarly = way(
+const removeSelfEarly = livenessCounterexample(
   'removeSelfEarly',
   'S1 removes itself and leaves at once; the message with the change is lost, and S2 waits for S1’s vote for ever.',
   1,

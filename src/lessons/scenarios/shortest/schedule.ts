@@ -59,7 +59,7 @@ export const readStep = (server: ServerId, mode: ReadMode): ScheduleStep =>
   cause([server], [clientRead('x', mode, server)]);
 /** A leader's heartbeat timer expires. Not a step itself; the AppendEntries that follow are. */
 export const heartbeatStep = (server: ServerId): ScheduleStep => cause([server], [expireTimer(server)], 0);
-/** An extra action that our simulation needs. @param after milliseconds after the previous action; null: in its turn */
+/** An action that the schedule omits but our simulator needs. `after`: as in `ScheduleStep`. */
 export const extraActionStep = (action: Action, after: number | null = null): ScheduleStep => ({
   ...cause([], [action], 0),
   after,
@@ -69,19 +69,19 @@ export function countScheduleSteps(steps: readonly ScheduleStep[]): number {
   return steps.reduce((sum, step) => sum + (step.type === 'cause' ? step.counts : step.to.length), 0);
 }
 
-/** Time for a complete exchange of messages, including disk writes and a client's request, in milliseconds. */
-const BEAT = 120;
+/** Time for a complete exchange of messages, including disk writes and a client's request. */
+const EXCHANGE_MS = 120;
 /** The network changes this long before it is used, so that both are visible. */
-const LEAD = 30;
-/** Time between actions that belong together, in milliseconds. */
-const SOON = 2;
+const NETWORK_LEAD_MS = 30;
+/** Time between actions that belong together. */
+const SAME_STEP_GAP_MS = 2;
 const RESTART = 40;
 
 /** The actions in order of time. @param voters the initial voters; others receive nothing before a membership change */
 export function scheduleToActions(steps: readonly ScheduleStep[], voters: readonly ServerId[]): RecordedAction[] {
   const recorded: RecordedAction[] = [];
   const world = new Reachability(voters);
-  let at = BEAT - LEAD;
+  let at = EXCHANGE_MS - NETWORK_LEAD_MS;
   let last = 0;
   const note = (action: Action, time = at): void => {
     recorded.push({ at: time * MILLISECOND, action });
@@ -96,13 +96,13 @@ export function scheduleToActions(steps: readonly ScheduleStep[], voters: readon
     const change = world.changeFor(first, rpcs);
     if (change !== null) {
       note(change);
-      at += LEAD;
+      at += NETWORK_LEAD_MS;
     }
     for (const [i, action] of first.actions.entries()) {
-      if (i > 0) at += action.type === 'restart' ? RESTART : SOON;
+      if (i > 0) at += action.type === 'restart' ? RESTART : SAME_STEP_GAP_MS;
       note(action);
     }
-    at += first.by.length > 0 ? BEAT - LEAD : LEAD;
+    at += first.by.length > 0 ? EXCHANGE_MS - NETWORK_LEAD_MS : NETWORK_LEAD_MS;
   }
   return recorded;
 }
