@@ -1,7 +1,8 @@
 /** At every step of every chapter, the picture counts what the sentence counts, and no mark covers another. */
+import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { CHAPTERS } from '../src/lessons/chapters';
-import { expect, goTo, presetSettings, test, waitForPaint } from './helpers.ts';
+import { expect, goTo, openPage, presetSettings, runPaletteCommand, test, waitForPaint } from './helpers.ts';
 
 test.describe.configure({ mode: 'parallel' });
 
@@ -195,3 +196,17 @@ test('a paused picture keeps its messages and timers when the drawing worker fai
   await expect(page.locator('[data-message]:visible')).toHaveCount(3);
   await expect(page.locator('[data-live="timer"][d^="M"]')).toHaveCount(5);
 });
+
+for (const [address, verdict] of [
+  ['#scenario=figure-8&t=395', 'S1 cannot commit entry 2'],
+  ['#scenario=figure-8-unsafe&t=600', 'Different commands were applied'],
+]) {
+  test(`an exported picture says “${verdict}”`, async ({ page }) => {
+    await openPage(page, address);
+    await expect(page.locator('.decision__title')).toHaveText(verdict);
+    await runPaletteCommand(page, 'Share and save');
+    const saved = page.waitForEvent('download');
+    await page.getByRole('button', { name: 'SVG', exact: true }).click();
+    expect(readFileSync(await (await saved).path(), 'utf8')).toContain(`>${verdict}<`);
+  });
+}

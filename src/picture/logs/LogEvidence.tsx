@@ -64,7 +64,7 @@ function Losses({ frame, grid, isResting, isShown }: Omit<LogEvidenceProps, 'dec
     const { note } = storedAt(frame.servers[server - 1], entry);
     const term = note === String(entry.term) ? stage.chip(entry.term) : note;
     const command = logCommandLabel(entry.command, tables.log.noop);
-    const texts = [`${term}, ${command}`, `${note} ${command}`, term, note];
+    const texts = [`${term}, ${command}`, term, note];
     return <LostEntry key={`${server} ${entry.index}`} term={entry.term} texts={texts} box={box} opacity={opacity} />;
   });
 }

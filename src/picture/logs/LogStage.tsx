@@ -402,7 +402,7 @@ function Cell({ layout, entry, x, y, look, firstVoters }: CellProps) {
   const long = useTexts().stage.chip(term);
   const font = Math.max(12, Math.min(21, height * 0.38));
   const sizeFor = (text: string, most: number) =>
-    [most, 17, 15, 13, 12].find((one) => one <= most && estimateTextWidth(text, one) <= width - 4);
+    [most, 17, 15, 13, 12].find((one) => one <= most && estimateTextWidth(text, one) <= width - (one > 12 ? 10 : 4));
   const termFont = Math.max(12, font * 0.85);
   const small = sizeFor(long, termFont);
   const isTall = height >= 31;

@@ -23,7 +23,7 @@ export interface PlacedClient extends ClientTraffic {
 interface ClientTrafficFilter {
   /** Looks at this server alone. */
   readonly server?: ServerId;
-  /** Leaves out requests that were made before. */
+  /** Only requests made since then, and no replies. */
   readonly since?: Microseconds;
 }
 
@@ -31,10 +31,10 @@ interface ClientTrafficFilter {
 export function clientTraffic(
   { replies, clients }: Frame,
   texts: VerdictTexts,
-  { server, since = 0 }: ClientTrafficFilter = {},
+  { server, since }: ClientTrafficFilter = {},
 ): ClientTraffic | null {
   const isMeant = (id: ServerId) => server === undefined || id === server;
-  const reply = replies.findLast(({ from }) => isMeant(from));
+  const reply = since === undefined ? replies.findLast(({ from }) => isMeant(from)) : undefined;
   if (reply !== undefined) {
     const { answer, from } = reply;
     const heard = answer.type === 'redirect' ? texts.clientRedirect(answer.leader) : texts.clientDone;
@@ -42,7 +42,7 @@ export function clientTraffic(
   }
   const [latest] = clients
     .flatMap(({ id, pending }) => pending.map((one) => ({ ...one, client: id })))
-    .filter(({ target, invokedAt }) => isMeant(target) && invokedAt >= since)
+    .filter(({ target, invokedAt }) => isMeant(target) && invokedAt >= (since ?? 0))
     .sort((a, b) => b.invokedAt - a.invokedAt);
   if (latest === undefined) return null;
   const { target, client, serial, operation } = latest;

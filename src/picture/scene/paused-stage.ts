@@ -116,9 +116,9 @@ function serverBoxes({ servers }: Frame, { layout }: StageLinks, named: CaptionM
 }
 
 /** The room for the arrow between a client and a timer, in pixels. */
-const CLIENT_ARROW = 16;
+const CLIENT_ARROW = 24;
 
-/** An older request is shown only if a sentence speaks of the client. In microseconds. */
+/** An older request, or a reply, is shown only if a sentence speaks of the client. In microseconds. */
 const NEW_REQUEST = 15_000;
 
 function shownClientTraffic(frame: Frame, decision: DecisionView | null, { named, texts }: PausedStageOptions) {

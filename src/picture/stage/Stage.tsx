@@ -283,6 +283,12 @@ export function Stage(props: StageProps) {
               faint={isAway(server.id)}
             />
           ))}
+          {props.overlay?.(layout, (id) => (isAway(id) ? DIMMED_SERVER_OPACITY : 1))}
+          {rest?.client && <ClientMark client={rest.client} />}
+          {rest && <StageNotes notes={rest.notes} />}
+          {rest?.card && (
+            <DecisionCard card={rest.card} subject={subject && { ...subject, r: layout.r * TIMER_RING_RATIO }} />
+          )}
           {servers.map((server, i) => (
             <ServerBallot
               key={server.id}
@@ -292,12 +298,6 @@ export function Stage(props: StageProps) {
               doubled={rest?.breach?.election?.voters}
             />
           ))}
-          {props.overlay?.(layout, (id) => (isAway(id) ? DIMMED_SERVER_OPACITY : 1))}
-          {rest?.client && <ClientMark client={rest.client} />}
-          {rest && <StageNotes notes={rest.notes} />}
-          {rest?.card && (
-            <DecisionCard card={rest.card} subject={subject && { ...subject, r: layout.r * TIMER_RING_RATIO }} />
-          )}
         </svg>
       )}
       {rest?.card && <p className="unseen">{decisionCardText(rest.card, texts.verdicts.withReason)}</p>}
