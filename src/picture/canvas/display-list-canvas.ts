@@ -4,7 +4,7 @@ import { startCanvasWorker } from './offscreen-canvas';
 import { pageFontSources } from './worker-fonts';
 
 /** The worker replies after drawing. Only its reply to the next display list proves that this one is on screen. */
-const ANSWERS = 2;
+const REPLIES_UNTIL_VISIBLE = 2;
 
 /** The parts of Worker that are used. */
 export interface DisplayListWorkerHandle {
@@ -21,7 +21,7 @@ export class DisplayListCanvas {
   /** The page's own canvas; null once the worker's canvas has replaced it. */
   private near: HTMLCanvasElement | null = null;
   private far: HTMLCanvasElement | null = null;
-  private missing = ANSWERS;
+  private missing = REPLIES_UNTIL_VISIBLE;
   private latest: DisplayList | null = null;
   private id = 0;
   /** Callbacks, by the display list that they wait for. */
@@ -69,7 +69,7 @@ export class DisplayListCanvas {
 
   private handOver(): void {
     this.far = document.createElement('canvas');
-    // Two copies of half-transparent lines would be darker than one.
+    // Hidden until it replaces the page's canvas: two copies of half-transparent lines would look darker.
     this.far.style.visibility = 'hidden';
     const canvas = this.far.transferControlToOffscreen();
     this.host.prepend(this.far);

@@ -10,7 +10,7 @@ import type { InstantToDraw, PictureKind } from './worker-messages';
 export type DrawingWorkerState = 'idle' | 'starting' | 'ready' | 'failed';
 
 /** The play head must move in this many frames before the worker starts. */
-const FIRST = 3;
+const FRAMES_BEFORE_START = 3;
 
 async function loadThread(): Promise<OpenDrawingWorker> {
   return (await import('./drawing-worker-connection')).openDrawingWorker;
@@ -36,7 +36,7 @@ export class DrawingWorkerClient {
     return () => this.listeners.delete(listener);
   };
 
-  /** While resting, the page draws by itself. The worker can only simulate runs, not replay recordings. */
+  /** Suspends the worker, so that the page draws by itself: the worker can simulate runs, but not replay recordings. */
   rest(resting: boolean): void {
     if (resting === this.resting) return;
     this.resting = resting;
@@ -46,7 +46,7 @@ export class DrawingWorkerClient {
   /** Call it for each frame with a new time or run. */
   follow(run: AnyRun, instant: InstantToDraw): void {
     if (this.resting) return;
-    if (this.known === 'idle' && ++this.frames >= FIRST && hasPainted()) this.start();
+    if (this.known === 'idle' && ++this.frames >= FRAMES_BEFORE_START && hasPainted()) this.start();
     this.thread?.follow(run, instant);
   }
 

@@ -7,9 +7,9 @@ import { pageFontSources } from './worker-fonts';
 import type { FromDrawingWorker, InstantToDraw, PictureKind, ToDrawingWorker } from './worker-messages';
 
 /** After this many frames without an answer, the worker counts as failed. */
-const SILENCE_MAX = 600;
-/** How often the worker is asked for an answer, in frames. */
-const QUESTION = 60;
+const MAX_UNANSWERED_FRAMES = 600;
+/** How often the worker is asked for a reply, to detect that it has failed. */
+const PING_INTERVAL_FRAMES = 60;
 
 /** Called when the worker is ready, and when it has ended. */
 type ThreadListener = (state: 'ready' | 'failed') => void;
@@ -53,7 +53,7 @@ export class DrawingWorkerConnection {
     if (run !== this.run) this.handle.postMessage({ type: 'run', run });
     this.run = run;
     this.handle.postMessage({ type: 'at', ...instant, reply: this.isAnswerDue() });
-    if (this.frames - this.answered > SILENCE_MAX) this.end();
+    if (this.frames - this.answered > MAX_UNANSWERED_FRAMES) this.end();
   }
 
   /** Adds a picture to an element of the page. */
@@ -81,7 +81,7 @@ export class DrawingWorkerConnection {
   }
 
   private isAnswerDue(): boolean {
-    if (this.frames % QUESTION === 0) return true;
+    if (this.frames % PING_INTERVAL_FRAMES === 0) return true;
     for (const picture of this.pictures.values()) if (picture.waits) return true;
     return false;
   }

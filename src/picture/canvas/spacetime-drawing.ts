@@ -42,9 +42,9 @@ export interface SpacetimeOptions {
 }
 
 /** The opacity of everything that is not highlighted. */
-const DIM = 0.16;
+const DIMMED_OPACITY = 0.16;
 /** Lines of at least this length can show the glyph of their message, unless there are too many. */
-const GLYPH_LENGTH = 58;
+const MIN_LINE_LENGTH_FOR_GLYPH = 58;
 const GLYPHS_MAX = 160;
 
 export function drawSpacetime(pen: DrawingContext, scene: SpacetimeScene, options: SpacetimeOptions): void {
@@ -59,7 +59,7 @@ export function drawSpacetime(pen: DrawingContext, scene: SpacetimeScene, option
   drawGround(pen, scene, options);
   if (options.lit === null) drawAll(pen, scene, options, null);
   else {
-    pen.globalAlpha = DIM;
+    pen.globalAlpha = DIMMED_OPACITY;
     drawAll(pen, scene, options, false);
     pen.globalAlpha = 1;
     drawAll(pen, scene, options, true);
@@ -279,7 +279,7 @@ function glyphOn(
   color: string,
 ): void {
   const [dx, dy] = [at.x2 - at.x1, at.y2 - at.y1];
-  if (Math.hypot(dx, dy) < GLYPH_LENGTH || Math.abs(dx) < 14) return;
+  if (Math.hypot(dx, dy) < MIN_LINE_LENGTH_FOR_GLYPH || Math.abs(dx) < 14) return;
   // Not in the middle of the line, where lines of other messages cross.
   const t = line.fate === 'arrived' || line.fate === 'waiting' ? (line.response ? 0.36 : 0.42) : 0.6;
   drawGlyph(pen, palette, line, { x: at.x1 + dx * t, y: at.y1 + dy * t, angle: Math.atan2(dy, dx) }, color);
@@ -296,15 +296,15 @@ function drawLabels(
       const x = label.x + labelWidth(label) / 2;
       const isLit =
         stretches?.some(({ from, to }) => x >= timeToX(axis, from) - 12 && x <= timeToX(axis, to) + 12) ?? true;
-      pen.globalAlpha = isLit ? 1 : DIM;
+      pen.globalAlpha = isLit ? 1 : DIMMED_OPACITY;
       drawLabel(pen, palette, { ...layout, hasLetters }, label, y);
     }
   });
   pen.globalAlpha = 1;
 }
 
-/** The distance from the lane, in pixels: beyond the badges if possible, and less than half way to the next lane. */
-const GATE = 17;
+/** The distance from the lane: beyond the badges if possible, and less than half way to the next lane. */
+const GATE_OFFSET_PX = 17;
 
 /**
  * A stripe beside the lane, on the side of the servers with blocked links: dashed where messages are lost, dotted where
@@ -315,7 +315,7 @@ function drawGates(
   { gates, axis, layout, known }: SpacetimeScene,
   { palette }: SpacetimeOptions,
 ): void {
-  const away = Math.min(GATE, layout.pitch * 0.36);
+  const away = Math.min(GATE_OFFSET_PX, layout.pitch * 0.36);
   for (const { lane, side, from, to, isCut, text } of gates) {
     const y = layout.lanes[lane - 1] + (side === 'below' ? away : -away);
     const x1 = Math.max(axis.left, timeToX(axis, from));

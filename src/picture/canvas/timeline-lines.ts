@@ -17,13 +17,12 @@ import type { TimelineView } from './timeline-view';
 /** Messages sent this long before the window may still end in it, in microseconds. */
 const LOOKBACK = 100_000;
 /** From this scale on, responses to heartbeats are shown, in pixels per millisecond. */
-const BEAT_ANSWERS_FROM = 1.9;
+const MIN_SCALE_FOR_HEARTBEAT_RESPONSES = 1.9;
 /** Below this scale, heartbeats would hide everything else. */
-const BEATS_FROM = 0.1;
+const MIN_SCALE_FOR_HEARTBEATS = 0.1;
 /** With more lines per pixel than this, a block of colour replaces them. */
-const CROWD = 0.7;
-/** Estimates need at least this many transitions. */
-const ENOUGH = 500;
+const MAX_LINES_PER_PIXEL = 0.7;
+const MIN_TRANSITIONS_FOR_ESTIMATE = 500;
 
 export class TimelineLines {
   /** The window has too many messages to draw. */
@@ -49,7 +48,7 @@ export class TimelineLines {
     this.readUpTo = Math.max(0, view.axis.from - LOOKBACK);
     const expected = expectedTransitions(view);
     this.isUnread = expected > MAX_MESSAGE_LINES;
-    this.dense = this.isUnread || expected * this.share > CROWD * (view.axis.right - view.axis.left);
+    this.dense = this.isUnread || expected * this.share > MAX_LINES_PER_PIXEL * (view.axis.right - view.axis.left);
   }
 
   /** Reads up to an instant, in microseconds. Calls `done` for each visible message that ends. */
@@ -77,9 +76,9 @@ export class TimelineLines {
       if (commit !== null && commit.at >= axis.from) this.commits.push(commit);
     }
     this.readUpTo = end;
-    if (this.count < ENOUGH) return;
+    if (this.count < MIN_TRANSITIONS_FOR_ESTIMATE) return;
     this.share = this.lines / this.count;
-    this.dense ||= this.lines > CROWD * (timeToX(axis, end) - axis.left);
+    this.dense ||= this.lines > MAX_LINES_PER_PIXEL * (timeToX(axis, end) - axis.left);
   }
 
   /** The visible messages in transit. */
@@ -108,7 +107,7 @@ export class TimelineLines {
     if (line.kind !== 'heartbeat' || line.positive === false) return true;
     const { axis } = view;
     const scale = ((axis.right - axis.left) * 1000) / (axis.to - axis.from);
-    return scale >= (line.response ? BEAT_ANSWERS_FROM : BEATS_FROM);
+    return scale >= (line.response ? MIN_SCALE_FOR_HEARTBEAT_RESPONSES : MIN_SCALE_FOR_HEARTBEATS);
   }
 
   private forget(): void {

@@ -9,7 +9,7 @@ interface WorkerPort {
 }
 
 /** The worker answers after drawing. Only its answer to the next frame proves that the browser has shown this one. */
-const ANSWERS = 2;
+const REPLIES_UNTIL_VISIBLE = 2;
 
 /** A canvas of the page that the drawing worker draws on. */
 export class WorkerCanvas {
@@ -25,7 +25,7 @@ export class WorkerCanvas {
     this.port = port;
   }
 
-  /** Whether somebody waits until the picture is visible. */
+  /** Whether a `whenSeen` callback is pending. */
   get waits(): boolean {
     return this.done !== null;
   }
@@ -45,7 +45,7 @@ export class WorkerCanvas {
   /** Calls back once the canvas shows these frames; null cancels. */
   whenSeen(done: (() => void) | null): void {
     this.done = done;
-    this.missing = ANSWERS;
+    this.missing = REPLIES_UNTIL_VISIBLE;
   }
 
   /** Handles an answer of the worker. */

@@ -93,31 +93,30 @@ export class TimelinePicture implements WorkerPicture {
 
 // The moving parts of the timeline: covers of the future, the play head, and the overview strip.
 
-/** The height of the slider's track, in CSS pixels. */
-const TRACK = 5;
+const TRACK_HEIGHT_PX = 5;
 /** The opacity of the cover over the simulated future. */
-const VEIL = 0.68;
+const FUTURE_COVER_OPACITY = 0.68;
 
 /** Draws covers, track and play head. `known` is how far the run is simulated; both times are in microseconds. */
 function drawProgress(pen: Context2D, plan: TimelinePlan, time: number, known: number): void {
   const { axis, layout, palette, ratio } = plan;
   const place = (at: number) => clamp(timeToX(axis, at), axis.left, axis.right);
   const [now, end] = [place(time), place(Math.max(time, known))];
-  const [top, bottom] = [layout.scrubber - TRACK / 2, layout.scrubber + 3];
+  const [top, bottom] = [layout.scrubber - TRACK_HEIGHT_PX / 2, layout.scrubber + 3];
   pen.save();
   pen.scale(ratio, ratio);
   pen.fillStyle = palette.surface;
-  pen.globalAlpha = VEIL;
+  pen.globalAlpha = FUTURE_COVER_OPACITY;
   if (end > now) pen.fillRect(now, 0, end - now, bottom);
   pen.globalAlpha = 1;
   pen.fillRect(end, 0, axis.right - end, bottom);
   pen.fillStyle = palette.rule;
   for (const y of layout.lanes) pen.fillRect(end, y, axis.right - end, 1);
   pen.fillStyle = palette.track;
-  pen.fillRect(now, top, axis.right - now, TRACK);
+  pen.fillRect(now, top, axis.right - now, TRACK_HEIGHT_PX);
   pen.fillStyle = palette.ink;
   pen.beginPath();
-  pen.roundRect(axis.left, top, now - axis.left, TRACK, [3, 0, 0, 3]);
+  pen.roundRect(axis.left, top, now - axis.left, TRACK_HEIGHT_PX, [3, 0, 0, 3]);
   pen.fill();
   if (time >= axis.from && time <= axis.to) drawHead(pen, plan, now);
   pen.restore();

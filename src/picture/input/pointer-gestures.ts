@@ -20,11 +20,11 @@ interface PointerEvents {
 }
 
 /** How many pixels of the wheel zoom by a factor of two. */
-const WHEEL_OCTAVE = 240;
+const WHEEL_PX_PER_DOUBLING = 240;
 const WHEEL_LINE = 20;
 
 /** The zoom factor for a wheel movement in pixels. */
-export const wheelZoomFactor = (pixels: number): number => 2 ** (pixels / WHEEL_OCTAVE);
+export const wheelZoomFactor = (pixels: number): number => 2 ** (pixels / WHEEL_PX_PER_DOUBLING);
 
 /** The zoom factor when the distance of two fingers changes. */
 export const pinchZoomFactor = (before: number, after: number): number =>

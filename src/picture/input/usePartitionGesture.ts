@@ -18,8 +18,8 @@ interface CuttingOptions {
   onCut?: (groups: ServerId[][]) => void;
 }
 
-/** Shorter lines are accidental, in pixels. */
-const LENGTH_MIN = 24;
+/** Shorter lines are accidental. */
+const MIN_LENGTH_PX = 24;
 
 export function usePartitionGesture({ svg, layout, walls, active, onCut }: CuttingOptions) {
   const [line, setLine] = useState<CutLine | null>(null);
@@ -49,7 +49,7 @@ export function usePartitionGesture({ svg, layout, walls, active, onCut }: Cutti
     onPointerUp: (): boolean => {
       if (line === null) return false;
       setLine(null);
-      if (distance(line.from, line.to) >= LENGTH_MIN) onCut?.(splitServersByLine(layout, line.from, line.to));
+      if (distance(line.from, line.to) >= MIN_LENGTH_PX) onCut?.(splitServersByLine(layout, line.from, line.to));
       return true;
     },
     onPointerCancel: () => setLine(null),

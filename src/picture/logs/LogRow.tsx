@@ -31,7 +31,7 @@ interface LogRowProps {
   log: LogEnd;
   /** The status of each entry, for protocols where term and commitIndex do not determine it. */
   stored: ServerView['stored'];
-  /** The number that it has promised, 0 before the first; null if its protocol has none. */
+  /** The highest proposal number that it has promised, 0 before the first; null if its protocol has no promises. */
   pledge: number | null;
   /** The last index in its snapshot; 0 if there is none. */
   base: number;

@@ -56,7 +56,7 @@ export interface LogTableProps {
   decision?: DecisionView | null;
 }
 
-const HEAD = 26;
+const TITLE_HEIGHT_PX = 26;
 
 /** The servers' logs, one row each. Long logs are shown at their end; keys and dragging scroll. */
 export function LogTable({
@@ -76,10 +76,10 @@ export function LogTable({
   const table = useRef<HTMLDivElement>(null);
   const count = frame.servers.length;
   // Rows need at least 24 pixels to be readable.
-  const zoom = useTextScale(Math.min(size.height / (HEAD + 26 + 24 * count), size.width / 270));
+  const zoom = useTextScale(Math.min(size.height / (TITLE_HEIGHT_PX + 26 + 24 * count), size.width / 270));
   const width = size.width / zoom;
   const height = size.height / zoom;
-  const room = height - (compact ? 0 : HEAD);
+  const room = height - (compact ? 0 : TITLE_HEIGHT_PX);
   const last = Math.max(longestLogIndex(frame), together?.last ?? 0);
   const floor = firstShownIndex(frame.servers);
   const [wanted] = useState(whole ? last + 2 - floor : undefined);
@@ -93,7 +93,7 @@ export function LogTable({
   const scroll = useLogScroll(table, layout, last, floor);
   const columns = useColumns(frame, layout, last, floor, scroll.start ?? together?.from ?? null);
   const seen = viewpointLeader(frame.servers, selected);
-  // Only Raft's leaders remember how far the others are.
+  // Only Raft's leaders have nextIndex and matchIndex.
   const leader = seen?.nextIndex == null ? null : seen;
   const reigning = currentLeader(frame.servers);
   const breaks = frame.servers.map((_, i) => i + 1 < count && arePartitioned(frame.network, i + 1, i + 2));
@@ -178,7 +178,7 @@ function useColumns(
 ): readonly LogColumn[] {
   const follows = last + 2 - floor > layout.room && start === null;
   const focus = follows ? firstDivergingIndex(frame.servers) : null;
-  // While all ends are visible, keeping an index visible would change nothing but the identity of the columns.
+  // Only when the logs overflow: otherwise a changing `keep` would invalidate the memo without changing a column.
   const keep = follows ? Math.min(indexToShow(frame.servers, layout.room), maxFirstIndex(last, layout.room)) : 0;
   const from = focus?.from ?? 0;
   const to = focus?.to ?? 0;
@@ -284,7 +284,7 @@ interface LogOverlayProps {
 
 /** The marks above the cells: the commitIndex line, the leader's triangles, and the rails of a partition. */
 function LogOverlay({ layout, columns, servers, breaks, leader, children }: LogOverlayProps) {
-  // Where each entry shows whether it is decided, there is no such line.
+  // No commitIndex line for protocols that give each entry its own status.
   const edges = servers.map(({ status, commitIndex, stored }) =>
     status === 'crashed' || stored !== null ? null : edgeX(layout, columns, commitIndex),
   );

@@ -14,8 +14,8 @@ export interface LogScroll {
 }
 
 const WHEEL_LINE = 20;
-/** A press that moves less than this is a click, in pixels. */
-const SLIP = 6;
+/** A press that moves less than this is a click. */
+const CLICK_TOLERANCE_PX = 6;
 
 /**
  * Scrolls long logs sideways: with the wheel (sideways or with Shift), by dragging, with keys, and by clicking
@@ -92,7 +92,7 @@ function listen(element: HTMLElement | null, latest: Latest): (() => void) | und
   const onMove = (event: PointerEvent) => {
     if (dragged === null) return;
     if (!element.hasPointerCapture(event.pointerId)) {
-      if (Math.abs(event.clientX - dragged) < SLIP) return;
+      if (Math.abs(event.clientX - dragged) < CLICK_TOLERANCE_PX) return;
       element.setPointerCapture(event.pointerId);
     }
     by(dragged - event.clientX);
@@ -102,7 +102,7 @@ function listen(element: HTMLElement | null, latest: Latest): (() => void) | und
     dragged = null;
   };
   const onUp = ({ clientX }: PointerEvent) => {
-    if (dragged !== null && Math.abs(clientX - pressed) < SLIP && isOnGap(element, clientX)) {
+    if (dragged !== null && Math.abs(clientX - pressed) < CLICK_TOLERANCE_PX && isOnGap(element, clientX)) {
       const { left, width } = element.getBoundingClientRect();
       const { move, page } = latest.current;
       move(clientX < left + width / 2 ? -page : page);

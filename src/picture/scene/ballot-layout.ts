@@ -57,11 +57,11 @@ export function serverBallot(rows: readonly BallotRow[], center: Point, r: numbe
   const fitting = Math.min(wanted, (r * 1.4) / longest(rows), (r * 0.5) / rows.length);
   const shape = ballotShape(rows, Math.max(MIN_PIP_RADIUS, fitting), least);
   const { width, height } = shape;
-  return { rows, shape, box: { x: center.x - width / 2, y: center.y + timerReach(r) + GAP, width, height } };
+  return { rows, shape, box: { x: center.x - width / 2, y: center.y + timerReach(r) + TIMER_GAP_PX, width, height } };
 }
 
-/** Between a timer and a strip, in pixels. */
-const GAP = 2;
+/** Between a timer and a strip. */
+const TIMER_GAP_PX = 2;
 
 /**
  * The strip of each server, clear of timers, badges, labels and the other strips. Only on a stage that has no such
@@ -90,7 +90,7 @@ export function placeBallots(
     const full = serverBallot(rows, place, r, font.least);
     const small = ballotShape(rows, MIN_PIP_RADIUS, font.least);
     const choices = [full.shape, small].flatMap((shape) =>
-      placesAround(place, timerReach(r) + GAP, shape).map((box) => ({ rows, shape, box })),
+      placesAround(place, timerReach(r) + TIMER_GAP_PX, shape).map((box) => ({ rows, shape, box })),
     );
     const onRim = { ...full, box: { ...full.box, y: place.y + r * WALL_RING_RATIO - full.shape.line } };
     const ballot = choices.find(({ box }) => isFree(box)) ?? onRim;

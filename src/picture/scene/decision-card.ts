@@ -65,8 +65,8 @@ const SHAPES: readonly { readonly lines: Lines; readonly cost: number }[] = [
   { lines: [['titleStart'], ['titleEnd']], cost: 1300 },
 ];
 
-/** The same for the smallest font. */
-const SMALLER_FONT = 150;
+/** The layout penalty for using the smallest font, in pixels of distance. */
+const SMALLEST_FONT_PENALTY = 150;
 
 /** The width of the check or cross before the title, in font sizes. */
 export const DECISION_ICON_WIDTH = 1.1;
@@ -83,7 +83,7 @@ export function placeDecisionCard(
     SHAPES.map((shape) => {
       const { width, height, ...card } = layoutCard(verdict, shape.lines, size, least);
       const { box, cost } = space.near({ width, height }, anchor);
-      return { card: { ...verdict, ...card, box }, cost: cost + shape.cost + smaller * SMALLER_FONT };
+      return { card: { ...verdict, ...card, box }, cost: cost + shape.cost + smaller * SMALLEST_FONT_PENALTY };
     }),
   );
   const { card } = tried.reduce((best, one) => (one.cost < best.cost ? one : best));

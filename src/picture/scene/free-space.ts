@@ -13,16 +13,16 @@ import {
   subCurve,
 } from './geometry';
 
-/** The distance between the places that are tried, in pixels. */
-const STEP = 4;
+/** The distance between the places that are tried. */
+const SEARCH_STEP_PX = 4;
 /** What stays free around a note, in pixels. */
 const MARGIN = 3;
-/** Further away, a note is soon taken for that of another mark. */
-const NEAR = 70;
+/** Distance beyond this costs extra, because the note could be mistaken for that of another mark. */
+const FAR_DISTANCE_PX = 70;
 /** The cost of covering one square pixel, in pixels of distance. */
-const COVERING = 8;
+const OVERLAP_COST = 8;
 /** The same cost for areas that may be covered if nothing else is near. */
-const COVERING_LIGHTLY = 0.06;
+const SOFT_OVERLAP_COST = 0.06;
 
 export interface PlacedBox {
   readonly box: Box;
@@ -114,17 +114,17 @@ export class FreeSpace {
       for (const y of ys) {
         const box = { x, y, width, height };
         const gap = distance(nearestPointInBox(box, anchor), anchor);
-        const away = gap + 2 * Math.max(0, gap - NEAR) + 0.15 * distance(centerOf(box), anchor);
+        const away = gap + 2 * Math.max(0, gap - FAR_DISTANCE_PX) + 0.15 * distance(centerOf(box), anchor);
         if (away >= best.cost) continue;
         const covered = coveredArea(box, this.taken, MARGIN);
-        const cost = away + covered * COVERING + coveredArea(box, this.avoided, 0) * COVERING_LIGHTLY;
+        const cost = away + covered * OVERLAP_COST + coveredArea(box, this.avoided, 0) * SOFT_OVERLAP_COST;
         if (cost < best.cost) best = { box, cost, isFree: coveredArea(box, this.taken, MARGIN / 2) === 0 };
       }
     }
     return best;
   }
 
-  /** Takes the place for a note that is left out rather than cover anything; null if there is none within reach. */
+  /** Reserves a place for an optional note, which must cover nothing; null if there is none within reach. */
   takeNear(size: Size, anchor: Point, reach: number): Box | null {
     const { box, isFree } = this.near(size, anchor, reach);
     if (!isFree) return null;
@@ -144,9 +144,9 @@ export class FreeSpace {
     const way = Array.from({ length: 41 }, (_, i) => (end * i) / 40).sort(
       (a, b) => Math.abs(a - head) - Math.abs(b - head),
     );
-    // Near its ends, a way would have to bend very far.
+    // Bend only in the middle of the path: near its ends, a small offset needs an extreme curve.
     const middle = way.filter((t) => t >= 0.2 * end && t <= 0.8 * end);
-    for (const aside of ASIDE) {
+    for (const aside of BEND_OFFSETS_PX) {
       for (const t of aside === 0 ? [head, ...way] : middle) {
         const at = polarPoint(pointOnCurve(curve, t), aside, angleOnCurve(curve, t) + Math.PI / 2);
         const place = aside === 0 ? { curve, head: t, end, at } : bentTo(at, subCurve(curve, 0, end), t / end);
@@ -171,8 +171,8 @@ export interface MessagePlace {
   readonly at: Point;
 }
 
-/** How far a way may bend, in pixels. */
-const ASIDE = [0, 8, -8, 16, -16, 26, -26];
+/** The sideways offsets to try for a message, best first. */
+const BEND_OFFSETS_PX = [0, 8, -8, 16, -16, 26, -26];
 
 /** The curve between the same ends that passes through `at`. */
 function bentTo(at: Point, curve: Curve, head: number): MessagePlace {
@@ -182,7 +182,7 @@ function bentTo(at: Point, curve: Curve, head: number): MessagePlace {
   return { curve: { ...curve, control }, head, end: 1, at };
 }
 
-/** The room that a turned mark needs. Its corners are pointed or round, so a little less than its box. */
+/** The bounding size of a rotated mark, reduced a little because its corners are pointed or round. */
 function turned({ width, height }: Size, angle: number): Size {
   const [cos, sin] = [Math.abs(Math.cos(angle)), Math.abs(Math.sin(angle))];
   const corners = 1 - 0.36 * cos * sin;
@@ -193,7 +193,7 @@ function turned({ width, height }: Size, angle: number): Size {
 function placesAlong(wanted: number, last: number, reach: number): number[] {
   const start = Math.max(1, Math.min(last, wanted));
   const places = [roundToTenth(start)];
-  for (let by = STEP; by <= reach && (start + by <= last || start - by >= 1); by += STEP) {
+  for (let by = SEARCH_STEP_PX; by <= reach && (start + by <= last || start - by >= 1); by += SEARCH_STEP_PX) {
     if (start + by <= last) places.push(roundToTenth(start + by));
     if (start - by >= 1) places.push(roundToTenth(start - by));
   }

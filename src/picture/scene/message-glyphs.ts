@@ -274,13 +274,12 @@ function mirrored(xs: readonly number[], i: number, counts: boolean, k: number, 
   return back + front - xs[i];
 }
 
-/** The shapes of badges, with `radius` pixels around the origin. */
 /** How far a badge reaches from its middle, in radii. */
-const REACH = { circle: 1, diamond: 1.12, hexagon: 1.12, octagon: 0.96, square: 0.88 } as const;
+const BADGE_REACH = { circle: 1, diamond: 1.12, hexagon: 1.12, octagon: 0.96, square: 0.88 } as const;
 
 /** The box of a badge: its middle and its size. Measuring it would make the browser lay out the page. */
-export function badgeBox(shape: keyof typeof REACH, radius: number, x: number, y: number): string {
-  const size = pathNumber(2 * radius * REACH[shape]);
+export function badgeBox(shape: keyof typeof BADGE_REACH, radius: number, x: number, y: number): string {
+  const size = pathNumber(2 * radius * BADGE_REACH[shape]);
   return `${pathNumber(x)} ${pathNumber(y)} ${size} ${size}`;
 }
 

@@ -60,16 +60,16 @@ export interface MessageSpriteOptions {
 /** From this rate on, heartbeats and responses to AppendEntries are only wakes. */
 const QUIET_RATE = 0.48;
 
-/** With more messages than this, the path ahead is hidden; with more than the second number, wakes are hidden too. */
-const AHEAD_MAX = 60;
-const WAKES_MAX = 150;
+/** With more messages than these, the paths ahead and then the wakes are hidden. */
+const MAX_MESSAGES_WITH_PATH = 60;
+const MAX_MESSAGES_WITH_WAKE = 150;
 
 /** Lost messages stay visible for 900 ms of real time, and at least for this long, in virtual microseconds. */
 const LOST_MIN = 45_000;
 const LOST_MAX = 200_000;
 
 /** The most lost messages that are shown at once. */
-const LYING_MAX = 12;
+const MAX_LOST_SHOWN = 12;
 
 /** How long the wake stays after arrival, in virtual microseconds. */
 const WAKE_TIME = 6_000;
@@ -128,7 +128,7 @@ function clearHeaps(marks: MessageSprite[]): void {
     const mark = marks[i];
     if (mark.state !== 'lost') continue;
     const isCovered = lying.some((other) => distance(mark, other) < (mark.glyph.length + other.glyph.length) / 2);
-    if (isCovered || lying.length >= LYING_MAX) marks[i] = { ...mark, state: 'wake' };
+    if (isCovered || lying.length >= MAX_LOST_SHOWN) marks[i] = { ...mark, state: 'wake' };
     else lying.push(mark);
   }
 }
@@ -154,7 +154,12 @@ function addEcho(
   if (echo.type === 'lost' && echo.age <= lostTime(options.rate)) {
     marks.push(lostMark(echo.message, links, options, echo.reason === 'crashed'));
   }
-  if (echo.type === 'delivered' && !options.reducedMotion && options.paused !== true && crowd <= WAKES_MAX) {
+  if (
+    echo.type === 'delivered' &&
+    !options.reducedMotion &&
+    options.paused !== true &&
+    crowd <= MAX_MESSAGES_WITH_WAKE
+  ) {
     const lasting = options.rate >= QUIET_RATE ? WAKE_TIME_QUIET : WAKE_TIME;
     if (echo.age < lasting) marks.push(settlingMark(echo.message, links, options, echo.age / lasting));
   }
@@ -222,8 +227,8 @@ function markOf(
     glyph,
     ...roundPoint(at),
     degrees: degreesAt(curve, head),
-    wake: crowd > WAKES_MAX ? '' : trailPath(curve, 0, head, wakeWidth(view, links)),
-    ahead: crowd > AHEAD_MAX || quiet || head >= end || view.minor ? '' : aheadPath(curve, head, end),
+    wake: crowd > MAX_MESSAGES_WITH_WAKE ? '' : trailPath(curve, 0, head, wakeWidth(view, links)),
+    ahead: crowd > MAX_MESSAGES_WITH_PATH || quiet || head >= end || view.minor ? '' : aheadPath(curve, head, end),
     cross: quiet ? null : cross,
   };
 }

@@ -51,11 +51,11 @@ export interface LinkMark {
 /** The position of the cut on a one-way link, where the simulator loses its messages. */
 export const LINK_CUT_POSITION = 0.38;
 
-/** Half the thickness of a wall, in pixels. Messages burst before it. */
-const RAIL = 6;
+/** Messages burst this far before the centre line of a wall. */
+const WALL_HALF_WIDTH_PX = 6;
 
-/** Half the thickness of a wall with the space around it, in pixels. */
-const HALO = 7.5;
+/** Half the thickness of a wall with the space around it. */
+const WALL_CLEARANCE_PX = 7.5;
 
 /** The position of the gate on a held link, near the receiver. */
 export const LINK_GATE_POSITION = 0.86;
@@ -120,14 +120,14 @@ function bordersOf({ groups }: Network): number[] {
 }
 
 /** Where a wall may pass between two neighbours, as fractions of the distance between them, best first. */
-const PASSES = [0.5, 0.44, 0.56, 0.38, 0.62, 0.33, 0.67];
+const GAP_POSITIONS = [0.5, 0.44, 0.56, 0.38, 0.62, 0.33, 0.67];
 
-/** So close together that no label fits between two of them. */
-const STEPS = Array.from({ length: 49 }, (_, i) => i / 48);
+/** Points at which a wall is tested against labels, so dense that no label fits between two. */
+const SAMPLE_POSITIONS = Array.from({ length: 49 }, (_, i) => i / 48);
 
 /** The points between a server and its next neighbour where a wall may pass, best first. */
 function gapsAfter({ places }: StageLayout, index: number): Point[] {
-  return PASSES.map((pass) => interpolatePoint(places[index], places[(index + 1) % places.length], pass));
+  return GAP_POSITIONS.map((pass) => interpolatePoint(places[index], places[(index + 1) % places.length], pass));
 }
 
 /** A line through both gaps that separates the groups and avoids all servers, and if possible all labels. */
@@ -144,7 +144,9 @@ function straightRail(
     .filter(({ a, b }) => parts(layout, a, b, group))
     .map(({ a, b }) => ({ from: outwards(layout, b, a), to: outwards(layout, a, b) }));
   return (
-    rails.find(({ from, to }) => STEPS.every((t) => clearOfLabels(layout, interpolatePoint(from, to, t), HALO))) ??
+    rails.find(({ from, to }) =>
+      SAMPLE_POSITIONS.every((t) => clearOfLabels(layout, interpolatePoint(from, to, t), WALL_CLEARANCE_PX)),
+    ) ??
     rails[0] ??
     null
   );
@@ -206,7 +208,7 @@ function closedWalls(groups: readonly (readonly ServerId[])[], layout: StageLayo
 export function wallProgress(layout: StageLayout, walls: WallGeometry, from: ServerId, to: ServerId): number | null {
   const curve = linkCurve(layout, from, to);
   const steps = 48;
-  const before = (RAIL + layout.r * 0.2) / Math.max(1, distance(curve.a, curve.b));
+  const before = (WALL_HALF_WIDTH_PX + layout.r * 0.2) / Math.max(1, distance(curve.a, curve.b));
   // Starts at the centre of the server, because a wall may pass between its ring and the start of the link.
   let last: Point = layout.places[from - 1];
   for (let i = 0; i <= steps + 1; i++) {
@@ -283,11 +285,11 @@ export function holdsMajority(configuration: Configuration, group: readonly Serv
   return voterSharesOf(configuration, group).every(({ granted, all }) => granted * 2 > all);
 }
 
-/** How far from the edge to look for a place, and in what steps, in pixels. */
-const EDGE = 10;
-const STEP = 8;
-/** The distance from the handles at the ends of the wall, in pixels. */
-const GRIP = 22;
+/** How far from the edge to look for a place, and in what steps. */
+const EDGE_MARGIN_PX = 10;
+const SEARCH_STEP_PX = 8;
+/** The distance from the handles at the ends of the wall. */
+const HANDLE_CLEARANCE_PX = 22;
 
 /**
  * A free place outside of the ring for each group, as near to it as possible. Empty if any group has none, because half
@@ -324,20 +326,21 @@ function placeBeside(
     x: 0,
     y: 0,
   });
-  // Within the ring, messages would pass over it.
+  // Labels stay outside of the ring, where no message passes over them.
   const inner = Math.min(...layout.places.map((place) => distance(place, layout.center)));
   let best: { box: Box; away: number } | null = null;
-  for (let y = EDGE; y + height <= size.height - EDGE; y += STEP) {
-    for (let x = EDGE; x + width <= size.width - EDGE; x += STEP) {
+  for (let y = EDGE_MARGIN_PX; y + height <= size.height - EDGE_MARGIN_PX; y += SEARCH_STEP_PX) {
+    for (let x = EDGE_MARGIN_PX; x + width <= size.width - EDGE_MARGIN_PX; x += SEARCH_STEP_PX) {
       const box = { x, y, width, height };
       const away = distance(middle, { x: x + width / 2, y: y + height / 2 });
       if (best !== null && away >= best.away) continue;
       if (x + width > size.width / 2 && y + height > size.height - corner) continue;
       const isBeside = cornersOf(box).every(
-        (point) => Math.sign(sideOfLine(from, to, point)) === side && distanceToLine(from, to, point) > STEP,
+        (point) => Math.sign(sideOfLine(from, to, point)) === side && distanceToLine(from, to, point) > SEARCH_STEP_PX,
       );
       const isClear =
-        ![from, to].some((grip) => touchesDisc(box, grip, GRIP)) && !touchesDisc(box, layout.center, inner);
+        ![from, to].some((grip) => touchesDisc(box, grip, HANDLE_CLEARANCE_PX)) &&
+        !touchesDisc(box, layout.center, inner);
       if (isBeside && isClear && isFree(box, layout)) best = { box, away };
     }
   }

@@ -11,7 +11,7 @@ export type StageTarget =
   | { readonly type: 'message'; readonly key: number };
 
 /** The caption describes the latest event, so an older decision would be mistaken for its subject. */
-const FRESH: Readonly<Record<'named' | 'unnamed', Microseconds>> = { named: 15_000, unnamed: 1_000 };
+const MAX_DECISION_AGE: Readonly<Record<'named' | 'unnamed', Microseconds>> = { named: 15_000, unnamed: 1_000 };
 
 /**
  * The decision that a selected reply carries, the last one of the selected server, or the last of all.
@@ -35,7 +35,9 @@ export function shownDecision(
   const last = own.findLast(({ isRoutine }) => !isRoutine) ?? null;
   const isCounting = last?.evidence?.type === 'count' && last.answer !== 'yes';
   if (named === null || isCounting) return last;
-  const fresh = own.filter(({ at }) => time - at <= (subjects.length > 0 ? FRESH.named : FRESH.unnamed));
+  const fresh = own.filter(
+    ({ at }) => time - at <= (subjects.length > 0 ? MAX_DECISION_AGE.named : MAX_DECISION_AGE.unnamed),
+  );
   return fresh.findLast(({ isRoutine }) => !isRoutine) ?? (isSelected ? fresh.at(-1) : null) ?? null;
 }
 

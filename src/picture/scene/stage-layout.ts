@@ -82,7 +82,7 @@ const DETAILS = ['2 of 5 votes'];
 const SHRINK = [1, 0.94, 0.88, 0.82, 0.76, 0.7, 0.64, 0.58, 0.52, 0.46, 0.4];
 
 /** The distance of labels next to a server, in radii: outside of its isolation wall. */
-const BESIDE = 1.74;
+const SIDE_LABEL_DISTANCE = 1.74;
 
 /** The distance from a server's ring to a label above or below it, in radii. */
 const LABEL_GAP = 0.38;
@@ -122,15 +122,15 @@ function trialsFor(full: number, { beside, needsWords }: LayoutOptions): Attempt
 export const NARROW_STAGE_WIDTH = 480;
 
 /** The least width for labels next to the servers. */
-const LEAST_BESIDE = 360;
+const MIN_WIDTH_FOR_SIDE_LABELS = 360;
 
 /** Lays out up to 9 servers in a box of any shape. */
 export function layoutStage(servers: number, size: Size, options: LayoutOptions = {}): StageLayout {
   // A stage has no size before it is measured, so skip the layout attempts.
   if (size.width === 0) return bareLayout(servers, size, RADIUS_MIN, options);
   const full = options.r ?? radiusFor(size);
-  const narrow = size.width < (options.beside ? LEAST_BESIDE : NARROW_STAGE_WIDTH);
-  // Beside the servers, long texts would leave them too little of a small picture's width.
+  const narrow = size.width < (options.beside ? MIN_WIDTH_FOR_SIDE_LABELS : NARROW_STAGE_WIDTH);
+  // Long labels beside the servers would take too much of a small stage's width, so prefer other positions.
   const isWordy =
     options.beside === true && labelSize(stageFontSizes(full, options.least), 1, options).width > size.width / 5;
   const usual: readonly Mode[] = isWordy ? ['below', 'low', 'around', 'beside'] : ['beside', 'around'];
@@ -145,7 +145,7 @@ export function layoutStage(servers: number, size: Size, options: LayoutOptions 
       if (layout !== null) return layout;
     }
   }
-  for (const r of FLAT) {
+  for (const r of FLAT_LAYOUT_RADII) {
     const layout = flatLayout(servers, size, Math.min(full, r), options);
     if (layout !== null) return layout;
   }
@@ -153,7 +153,7 @@ export function layoutStage(servers: number, size: Size, options: LayoutOptions 
 }
 
 /** Radii for boxes that are too low for labels, such as old embeds on phones. */
-const FLAT = [24, 22, 20, 18, 16, 15, 14, 13];
+const FLAT_LAYOUT_RADII = [24, 22, 20, 18, 16, 15, 14, 13];
 
 /** A ring as wide as the box, without labels; null if neighbours would touch. */
 function flatLayout(servers: number, size: Size, r: number, options: LayoutOptions): StageLayout | null {
@@ -182,7 +182,8 @@ function tryLayout(
   const margin = options.margin ?? 6;
   const wall = r * WALL_RING_RATIO + margin;
   const tall = lines === 0 ? wall : Math.max(wall, reachOf(r) + label.height + margin);
-  const beyond = mode === 'below' ? label.width / 2 : mode === 'low' ? label.width * 0.9 : r * BESIDE + label.width;
+  const beyond =
+    mode === 'below' ? label.width / 2 : mode === 'low' ? label.width * 0.9 : r * SIDE_LABEL_DISTANCE + label.width;
   const side = lines === 0 ? wall : Math.max(wall, beyond + margin);
   const top = mode === 'around' ? tall : wall;
   const foot = mode === 'beside' || mode === 'low' ? wall : tall;
@@ -337,7 +338,7 @@ function labelChoices(spot: Spot, { size, r, font, lines, label, mode }: Labelli
   const side = Math.abs(Math.sin(spot.angle)) > 0.9 ? Math.sign(spot.angle) : 0;
   const shift = side * Math.max(0, Math.min(label.height / 2 + r * 0.3, r * WALL_RING_RATIO - label.height / 2));
   const beside = (toRight: boolean): LabelPlace => {
-    const x = toRight ? r * BESIDE : -r * BESIDE;
+    const x = toRight ? r * SIDE_LABEL_DISTANCE : -r * SIDE_LABEL_DISTANCE;
     const y = -label.height / 2 + shift + font.role * ASCENT;
     return labelPlace(spot, x, y, toRight ? 'start' : 'end', label, font);
   };
@@ -346,7 +347,7 @@ function labelChoices(spot: Spot, { size, r, font, lines, label, mode }: Labelli
   const head = labelPlace(spot, 0, above, 'middle', label, font);
   const outer = Math.sin(spot.angle) < 0 ? head : foot;
   if (mode === 'below' && Math.sin(spot.angle) < -0.9) return [beside(right), beside(!right), foot];
-  // Away from the neighbour below, as far as the edge of the stage and the server above it allow.
+  // Shifted outwards, away from the neighbour below, as far as the edge of the stage allows.
   const out = Math.min(label.width / 4, (right ? size.width - spot.x : spot.x) - label.width / 2 - 1);
   const aside = labelPlace(spot, right ? out : -out, foot.y, 'middle', label, font);
   // The messages of the topmost server pass below it.

@@ -12,7 +12,7 @@ import {
 } from './geometry';
 
 /** How far links curve to the sender's right, as a fraction of their length. So a response never covers its request. */
-const BOW = 0.09;
+const LINK_CURVATURE = 0.09;
 
 /**
  * The radii of the timer ring, of the wall around an isolated server, and of the selection, relative to the server's.
@@ -42,7 +42,7 @@ export function messageCurve(from: Point, to: Point, radius: number): Curve {
   const ux = (to.x - from.x) / Math.max(1e-9, length);
   const uy = (to.y - from.y) / Math.max(1e-9, length);
   // The right-hand side in direction (ux, uy), with y growing downwards.
-  const bow = 2 * BOW * length;
+  const bow = 2 * LINK_CURVATURE * length;
   const whole: Curve = {
     a: from,
     control: { x: (from.x + to.x) / 2 - uy * bow, y: (from.y + to.y) / 2 + ux * bow },
@@ -89,7 +89,7 @@ export function aheadPath(curve: Curve, head: number, end: number): string {
   return curvePath(subCurve(curve, end, head));
 }
 
-/** Thousandths of a pixel. The ends of an arc place its middle, which coarser ones would move by many pixels. */
+/** Three decimals: SVG derives an arc's centre from its ends, and coarser rounding would move it by many pixels. */
 const exact = (value: number): number => Number(value.toFixed(3));
 
 /** A clockwise arc around the origin, with angles from 3 o'clock. */

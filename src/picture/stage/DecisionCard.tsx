@@ -70,11 +70,11 @@ export function DecisionCard({ card, subject }: VerdictMarkProps) {
 interface PointerProps {
   readonly box: Box;
   readonly to: Point;
-  /** It ends this far before its goal. */
+  /** The line stops this many pixels before its target. */
   readonly gap: number;
 }
 
-/** A line from a box to what it is about. Its dot shows even where the two nearly touch. */
+/** A connector from a box to its subject. Its dot stays visible even where the two nearly touch. */
 function Pointer({ box, to, gap }: PointerProps) {
   const from = nearestPointInBox(box, to);
   const length = distance(from, to);

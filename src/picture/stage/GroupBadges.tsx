@@ -19,8 +19,8 @@ interface GroupMembers {
 export const groupLetter = (group: number): string => 'αβγδεζηθι'.charAt(group - 1);
 
 /** The angle of the first badge, a little past 12 o'clock. */
-const FIRST = -1.2;
-const STEP = 0.52;
+const FIRST_ANGLE = -1.2;
+const ANGLE_STEP = 0.52;
 
 /** The roles of one server in all groups: the letter is the group, the shape is the role. */
 export function GroupBadges({ id, groups, r }: { id: ServerId; groups: StageGroups; r: number }) {
@@ -28,7 +28,7 @@ export function GroupBadges({ id, groups, r }: { id: ServerId; groups: StageGrou
   return groups.states.map(({ members }, i) => {
     const member = members[id - 1];
     if (member === undefined || member.status === 'crashed') return null;
-    const angle = FIRST + STEP * i;
+    const angle = FIRST_ANGLE + ANGLE_STEP * i;
     return (
       <GroupBadge
         // biome-ignore lint/suspicious/noArrayIndexKey: a group is its place.

@@ -19,7 +19,7 @@ interface SidesFacts {
   /** The configuration that each side knows, which determines its majority. */
   electorates: readonly ShownConfiguration[];
   texts: StageTexts;
-  /** How high something else covers the lower right corner, in pixels. */
+  /** The height of an overlay that covers the lower right corner, in pixels. */
   corner?: number;
 }
 

@@ -15,7 +15,7 @@ interface ServerBallotProps {
   readonly doubled?: readonly ServerId[];
 }
 
-/** What a server counts. It stands outside of `[data-server]`, where scripts would take the voters for its numbers. */
+/** A server's vote count. Outside of `[data-server]`, where scripts would read the voters as the server's numbers. */
 export const ServerBallot = memo(function Ballot({ server: { id, role }, ballot, faint, doubled }: ServerBallotProps) {
   if (ballot === null) return null;
   const { rows, shape, box } = ballot;

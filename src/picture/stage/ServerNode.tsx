@@ -87,7 +87,7 @@ function apartOf({ standing }: ServerModel): 'learner' | 'spare' | null {
 }
 
 /** The relative size of servers that do not vote. */
-const APART_SIZE = 0.78;
+const NON_VOTER_SCALE = 0.78;
 
 interface ServerMarksProps {
   server: ServerModel;
@@ -105,8 +105,8 @@ export function ServerMarks(props: ServerMarksProps) {
   const { server, r: full, font: fonts, texts, timer, timers = true, plain } = props;
   const apart = apartOf(server);
   const look = serverStyleOf(server.role, server.status, apart);
-  const r = apart === null ? full : full * APART_SIZE;
-  const font = apart === null ? fonts : { ...fonts, name: Math.max(13, fonts.name * APART_SIZE) };
+  const r = apart === null ? full : full * NON_VOTER_SCALE;
+  const font = apart === null ? fonts : { ...fonts, name: Math.max(13, fonts.name * NON_VOTER_SCALE) };
   const hasBadge = look !== 'follower' && hasRoleBadge(look, texts.letters);
   const hasTimer = timers && apart === null && server.role !== 'leader' && server.status !== 'crashed';
   return (
@@ -133,7 +133,7 @@ export function ServerMarks(props: ServerMarksProps) {
 /** Shown when the server is selected or focused. It follows the disc, so that a sibling selector can find it. */
 export function SelectionArcs({ server, r }: { server: ServerModel; r: number }) {
   const size =
-    (apartOf(server) === null ? 1 : APART_SIZE) * (server.isolated ? WALL_RING_RATIO + 0.12 : SELECTION_ARC_RATIO);
+    (apartOf(server) === null ? 1 : NON_VOTER_SCALE) * (server.isolated ? WALL_RING_RATIO + 0.12 : SELECTION_ARC_RATIO);
   return <path className="arcs" d={selectionPath(r * size)} />;
 }
 

@@ -124,7 +124,7 @@ const JOINT = [
 ] as const;
 const RADIUS = 30;
 
-/** In protocols without votes, the dotted look is that of a server that knows nothing, not even a view. */
+/** The term of the dotted sample. Protocols without votes use that style for a server that knows no view: term 0. */
 const doubtsTerm = (legend: LegendTexts['legend'], term: number): number => (legend.voteLine === '' ? 0 : term);
 
 function ServerItems({ texts }: { texts: LegendTexts }) {

@@ -6,7 +6,7 @@ import type { StageLayout } from '../scene/stage-layout';
 import { pathPoint, TIMER_RING_RATIO, WALL_RING_RATIO } from '../scene/svg-paths';
 import type { ServerModel } from './useStageStructure';
 
-/** From the timer of one server to that of another. */
+/** The line from the timer ring of one server to that of another. */
 function linePath({ places, r }: StageLayout, from: ServerId, to: ServerId): string {
   const [a, b] = [places[from - 1], places[to - 1]];
   if (a === undefined || b === undefined || a === b) return '';

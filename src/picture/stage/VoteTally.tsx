@@ -66,7 +66,7 @@ type PipState = 'granted' | 'unknown' | 'refused';
 
 const ORDER: readonly PipState[] = ['granted', 'unknown', 'refused'];
 
-/** An answer that is on its way has not been counted. */
+/** A response still in transit has not been counted, so its pip stays empty. */
 const pipState = (vote: VoteState): PipState => (vote === 'granted' || vote === 'refused' ? vote : 'unknown');
 
 function Row({ row: { voters, votes, majority }, shape: { pip, step, label, font }, reach, doubled }: RowProps) {

@@ -28,7 +28,7 @@ export function useDrawingWorker({ source, host, painter, active }: WorkerOption
   const isReady = state === 'ready' && active;
   useLayoutEffect(() => {
     painter.onThread = (now) => {
-      // React would do it later than the painter removes its own marks: the picture would blink.
+      // Set directly: React would set it after the painter has removed its marks, and the picture would blink.
       host.current?.classList.toggle('is-drawing', now);
       setDraws(now);
       if (now) setHasDrawn(true);

@@ -20,7 +20,7 @@ const INITIAL: Readonly<Record<string, string>> = {
 };
 
 /** Attributes that matter only on the page. */
-const PAGE = /^(class|style|tabindex|role|aria-.*|data-.*)$/i;
+const PAGE_ONLY_ATTRIBUTES = /^(class|style|tabindex|role|aria-.*|data-.*)$/i;
 
 /**
  * A copy with its styles as attributes. Leaves out inherited values.
@@ -30,7 +30,7 @@ const PAGE = /^(class|style|tabindex|role|aria-.*|data-.*)$/i;
 export function cloneWithInlineStyles(source: Element, inherited: Readonly<Record<string, string>> = INITIAL): Element {
   const copy = source.cloneNode(false) as Element;
   const style = getComputedStyle(source);
-  for (const { name } of [...copy.attributes]) if (PAGE.test(name)) copy.removeAttribute(name);
+  for (const { name } of [...copy.attributes]) if (PAGE_ONLY_ATTRIBUTES.test(name)) copy.removeAttribute(name);
   const own: Record<string, string> = {};
   for (const name of Object.keys(INITIAL)) {
     own[name] = style.getPropertyValue(name);

@@ -61,8 +61,8 @@ function electorateOf(servers: readonly ServerView[]): ShownConfiguration {
   return servers.reduce((best, one) => (one.configurationIndex > best.configurationIndex ? one : best)).configuration;
 }
 
-/** For this long, in microseconds of virtual time, a new leader keeps the votes that made it one. */
-const WON = 20_000;
+/** How long a new leader still shows the votes that elected it, in virtual time. */
+const WINNING_VOTES_SHOWN_US = 20_000;
 
 /** The votes that a server collects. For a leader in a joint configuration, the copies of the entry that joins them. */
 export function ballotsOf(view: ServerView, { servers, echoes }: Frame): readonly BallotRow[] | null {
@@ -77,9 +77,9 @@ export function ballotsOf(view: ServerView, { servers, echoes }: Frame): readonl
       );
     }
     const isNew = echoes.some(
-      (echo) => echo.type === 'role' && echo.server === id && echo.to === role && echo.age < WON,
+      (echo) => echo.type === 'role' && echo.server === id && echo.to === role && echo.age < WINNING_VOTES_SHOWN_US,
     );
-    // Of two leaders in one term, the votes say how that could happen.
+    // Two leaders of one term keep showing their votes, which explain the violation.
     const hasRival = servers.some((other) => other.id !== id && other.role === role && other.term === term);
     if (!isNew && !hasRival) return null;
   }

@@ -11,7 +11,7 @@ import type { PaintSettings } from './stage-types';
 const SVG = 'http://www.w3.org/2000/svg';
 
 /** The most unused elements to keep for each look. */
-const SPARE_MAX = 60;
+const MAX_POOLED_PER_GLYPH = 60;
 
 interface Slot {
   readonly glyph: Element;
@@ -90,7 +90,7 @@ export class MessageLayer {
     if (slot.cross !== null) this.writer.attribute(slot.cross, 'display', 'none');
     const spare = this.free.get(slot.id) ?? [];
     this.free.set(slot.id, spare);
-    if (spare.length < SPARE_MAX) {
+    if (spare.length < MAX_POOLED_PER_GLYPH) {
       spare.push(slot);
       return;
     }

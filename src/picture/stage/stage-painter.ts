@@ -23,8 +23,8 @@ import { ComputedStyleCache } from './computed-style-cache';
 import { MessageLayer } from './message-layer';
 import type { PaintSettings } from './stage-types';
 
-/** How far from the centre of a moving message a click still hits it, in pixels. */
-const REACH = 22;
+/** How far from the centre of a moving message a click still hits it. */
+const HIT_RADIUS_PX = 22;
 
 /** Who draws the moving marks: SVG, nobody until the worker starts, a canvas of the page, or the worker. */
 type Means = 'svg' | 'nobody' | 'canvas' | 'thread';
@@ -163,7 +163,7 @@ export class StagePainter {
       this.change('svg');
     } else if (means !== 'thread' && !remote.waits) {
       remote.whenSeen(() => this.change('thread'));
-      // The page's canvas continues until then. SVG marks stay still for these two frames.
+      // Until then the page's canvas keeps drawing. Without one, the SVG marks freeze for these two frames.
       if (canvas !== null) this.change('canvas');
       else this.change('nobody');
     }
@@ -198,7 +198,7 @@ export class StagePainter {
     const { settings } = this;
     if (this.means === 'thread' && settings !== null) this.marks = messageSprites(now, settings.links, settings);
     let best: MessageSprite | null = null;
-    let reach = REACH;
+    let reach = HIT_RADIUS_PX;
     for (const mark of this.marks) {
       if (mark.state === 'wake' || mark.state === 'lost') continue;
       const distance = Math.hypot(mark.x - x, mark.y - y);

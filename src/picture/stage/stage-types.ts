@@ -47,7 +47,7 @@ export interface PaintSettings extends MessageSpriteOptions {
   readonly lit: HighlightedServers;
   /** Nothing moves, and the keyboard can reach messages. */
   readonly paused: boolean;
-  /** Where messages stand while nothing moves; null: where they are. */
+  /** The message positions for a paused picture, moved apart for legibility; null: their true positions. */
   readonly rest: Pick<PausedStage, 'frame' | 'marks'> | null;
   /** The servers whose disks are shown although they do not write. */
   readonly disks?: readonly number[];

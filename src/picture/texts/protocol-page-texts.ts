@@ -95,7 +95,7 @@ export function protocolPageTexts(texts: Texts, words: ProtocolTexts, protocol: 
         title: words.disks,
         row: (id) => common.server(id),
         cell: ({ command, note }) => common.parts([command, words.diskNotes[note] ?? note].filter(Boolean)),
-        // The look of a cell says what became of it.
+        // A narrow cell omits the note: its style already shows the entry's status.
         narrowCell: (_, command) => command,
       },
       timeline: {

@@ -17,7 +17,7 @@ import type { MessageExample, MessageFacts, StepFacts } from '../../i18n/protoco
 /** Any protocol's transition; some callers know theirs more exactly. */
 type Step = AnyTransition | Transition<NonRaftTypes>;
 
-/** Whether there is something to say about a step. The others are routine. */
+/** Whether a step deserves a sentence in the narration. The others are routine. */
 export const isNotableStep = ({ rules: words }: ProtocolTexts, step: Step): boolean =>
   step.action !== null ||
   step.rules.some((rule) => Object.hasOwn(words, rule)) ||
@@ -35,7 +35,7 @@ const isUnheard = ({ kind, flight, events }: Step): boolean =>
 function isNews({ kind, flight, before, after }: Step): boolean {
   if (kind !== 'deliver' || flight === null || !isBetweenServers(flight.packet) || before === null) return false;
   const now = after as unknown as Readonly<Record<string, unknown>>;
-  // One more answer is no news: the picture counts it.
+  // A change of `counted` alone is routine: the picture shows the tally.
   return Object.entries(before).some(([name, value]) => name !== 'counted' && now[name] !== value);
 }
 
@@ -58,7 +58,7 @@ export function notableStepSentence(
   return isNews(step) ? messageSentence(texts, protocol, step.flight?.packet as AnyProtocolTypes['message']) : null;
 }
 
-/** The same for each step, however small. */
+/** Like `notableStepSentence`, but also describes routine steps. */
 export function stepSentence(texts: ProtocolTexts, protocol: string, step: Step, isNamed = false): string {
   const told = notableStepSentence(texts, protocol, step, isNamed);
   if (told !== null) return told;
@@ -79,7 +79,7 @@ function lossSentence(texts: ProtocolTexts, step: Step): string {
   return say(factsOf(step));
 }
 
-/** Why a server sent a message in this step, or why the message was lost; null if it does so all the time. */
+/** Why a server sent a message in this step, or why the message was lost; null for routine messages. */
 export function reasonSentence(texts: ProtocolTexts, protocol: string, step: Step): string | null {
   if (step.kind === 'lose') return lossSentence(texts, step);
   return step.flight?.packet.type === 'ClientRequest'
@@ -108,7 +108,7 @@ function factsOf(
   const { server, flight, action, events } = step;
   const sent = events.flatMap((event) => (event.type === 'send' ? [event.flight.packet] : []));
   const decided = events.find((event) => event.type === 'decide');
-  // What waits for the disk has not been sent yet, but the server knows it.
+  // Includes the server's own proposal: while that waits for the disk, it is in no message yet.
   const packets = [flight?.packet, ...sent, ownProposal(step)] as readonly (Carrier | undefined)[];
   const carried = packets.flatMap((packet) => operationIn(packet) ?? [])[0];
   const news = clientRequestUpdate(step);
@@ -222,7 +222,7 @@ interface Carrier {
 const operationIn = (packet: Carrier | undefined): Operation | undefined =>
   packet?.write ?? packet?.command?.operation ?? packet?.value?.operation;
 
-/** What the sender has stored, in messages that tell that. */
+/** The latest stored operation that a message reports about its sender, if any. */
 function toldIn({ last, accepted, chosen }: Carrier): Operation | undefined {
   if (typeof last === 'object') return last?.write;
   return (chosen?.at(-1) ?? accepted?.at(-1))?.value?.operation;

@@ -43,7 +43,7 @@ export function protocolStageTexts(
   };
 }
 
-/** The words under the sides of a cut, if the size of a side decides nothing. */
+/** The labels for the sides of a partition, for protocols in which a majority decides nothing. */
 function withoutMajorities({ side, everySide }: ProtocolStageTexts, protocol: string) {
   const note = everySide[protocol];
   if (note === undefined) return null;

@@ -18,7 +18,7 @@ function secondLine({ votedFor, standing, half, handsOverTo }: ServerModel, text
 
 /** How many servers of each configuration agree. */
 function tally({ ballots, role, half }: ServerModel, texts: StageTexts): string | null {
-  // The votes of a new leader are shown, but its label already says how far it has committed.
+  // A leader's label shows its commitIndex instead of its votes, except in a joint configuration.
   if (ballots === null || (role === 'leader' && half === null)) return null;
   const counts = ballots.map(({ votes }) => ({
     granted: votes.filter((vote) => vote === 'granted').length,

@@ -103,7 +103,7 @@ export function Timeline(props: TimelineProps) {
     return settledSourceOf(source).subscribe(settle);
   }, [view, source, driver, isRemote]);
 
-  // Before the next frame, or that would move the old window once more.
+  // A layout effect, so that it resubscribes before the next frame, which would otherwise move the old window.
   useLayoutEffect(() => {
     let before = source.current().time;
     return subscribeTime(source, (time) => {
@@ -276,8 +276,8 @@ function useTimelinePointer(element: RefObject<HTMLElement | null>, gestures: Ti
   useEffect(() => (element.current === null ? undefined : listen(element.current, latest)), [element]);
 }
 
-/** A finger that has moved less than this may still be the first of two, in pixels. */
-const STILL = 6;
+/** A finger that has moved less than this may still be the first of a pinch. */
+const TOUCH_SLOP_PX = 6;
 
 function listen(element: HTMLElement, latest: RefObject<TimelineGestures>): () => void {
   const fingers = new Map<number, Point>();
@@ -306,7 +306,7 @@ function listen(element: HTMLElement, latest: RefObject<TimelineGestures>): () =
       const other = [...fingers].find(([one]) => one !== id)?.[1].x;
       fingers.set(id, at);
       if (other !== undefined) latest.current.zoom(pinchZoomFactor(before - other, at.x - other), (at.x + other) / 2);
-      else if (gesture === 'seek' || (gesture === 'press' && Math.abs(at.x - start) >= STILL)) seek(at.x);
+      else if (gesture === 'seek' || (gesture === 'press' && Math.abs(at.x - start) >= TOUCH_SLOP_PX)) seek(at.x);
     },
     up(id, isPress) {
       fingers.delete(id);

@@ -26,7 +26,7 @@ interface TimelineElements {
 }
 
 /** During playback the play head moves in steps of this many pixels. */
-const STEP = 3;
+const PLAYHEAD_STEP_PX = 3;
 
 type Refs = { readonly [P in keyof TimelineElements]: (element: TimelineElements[P]) => void };
 
@@ -106,7 +106,7 @@ export class TimelineDriver {
     const known = Math.max(time, trace.horizon);
     const x = bounded(timeToX(axis, time), axis.left, axis.right);
     // At the end of the simulated part, the other cover hides everything and this one need not move.
-    const grain = exact ? 0.25 : STEP;
+    const grain = exact ? 0.25 : PLAYHEAD_STEP_PX;
     this.shift(head, x, grain);
     head?.toggleAttribute('data-away', time < axis.from || time > axis.to);
     if (this.isSeen) return;

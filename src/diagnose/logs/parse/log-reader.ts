@@ -45,7 +45,7 @@ const LEADER_CHANGE_FACTS: ReadonlySet<LogFactKind> = new Set([
   'began',
   'stopped',
 ]);
-/** Such lines are only partly parsed, so they also count as warnings: their error (say, of TLS) may be the cause. */
+/** Such lines are only partly parsed. Those logged as errors are kept too: an expired certificate may be the cause. */
 const PARTLY_READ: ReadonlySet<LinePatternMeaning> = new Set(['leads', 'unreachable', 'names']);
 
 export interface LogFile {

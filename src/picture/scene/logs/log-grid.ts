@@ -33,23 +33,23 @@ export interface LostCell {
 const LOST_HEIGHT = 14;
 const LOST_WIDTH = 24;
 const TEXT_HEIGHT = 10;
-/** It drops to the right, past the line of a comparison. */
+/** A deleted entry is shifted right, in pixels, so that it does not cover the line of a comparison. */
 const LOST_SHIFT = 14;
 
-/** An older loss does not belong to the step that is shown. In microseconds. */
-const LOST_AT_REST = 40_000;
+/** While paused, older deletions are hidden: they do not belong to the step that is shown. */
+const MAX_DELETION_AGE_US = 40_000;
 
 /** The entries that each server deleted last, between its row and the next. They fade only while it plays. */
 export function lostCells({ servers, echoes }: Frame, { cell, lane }: LogGrid, isResting: boolean): LostCell[] {
   const height = Math.max(LOST_HEIGHT, Math.min(26, lane - 8));
   return servers.flatMap(({ id: server }) => {
     const echo = echoes.findLast((one) => one.type === 'truncate' && one.server === server);
-    if (echo?.type !== 'truncate' || (isResting && echo.age > LOST_AT_REST)) return [];
+    if (echo?.type !== 'truncate' || (isResting && echo.age > MAX_DELETION_AGE_US)) return [];
     const opacity = isResting ? 1 : deletedEntryOpacity(echo.age);
     return echo.entries.flatMap((entry) => {
       const place = cell(server, entry.index);
       if (place === null) return [];
-      // Between close rows it reaches into both, and leaves their texts free; between closer ones it is only a tag.
+      // With little room between rows it overlaps both but not their texts; with even less it shrinks to a tag.
       const y = place.y + place.height + Math.min(4, (lane - height) / 2);
       const isTag = place.height + lane < LOST_HEIGHT + TEXT_HEIGHT;
       const width = isTag ? Math.min(place.width - 2, LOST_WIDTH) : place.width;

@@ -6,7 +6,7 @@ import { evidenceCells, type LogCellPosition } from '../shown-decision';
 import { logCommandLabel } from './entry-labels';
 import { entryAtIndex } from './log-table-layout';
 
-/** What a sentence names. Nothing at all means that everything is equally important. */
+/** What a caption mentions. If it mentions nothing, nothing is dimmed. */
 export interface CaptionMentions {
   readonly servers: readonly ServerId[];
   readonly entries: readonly LogIndex[];
@@ -15,7 +15,7 @@ export interface CaptionMentions {
   /** The caption mentions a disk, or a client. */
   readonly disk?: boolean;
   readonly client?: boolean;
-  /** It speaks of every log. */
+  /** The caption mentions every log. */
   readonly allLogs?: boolean;
 }
 
@@ -43,7 +43,7 @@ export function logHighlightsOf(
     );
   const servers = named.servers.filter((id) => everybody.includes(id));
   const evidence = decision === null ? [] : evidenceCells(decision);
-  // The sentence names two servers and two indexes, but of the four cells only the evidence is meant.
+  // For servers in the evidence, highlight only the evidence, not every index that the caption names.
   const others = servers.filter((id) => !evidence.some(({ server }) => server === id));
   const lit = [...evidence, ...cellsOf(servers.length + evidence.length === 0 ? everybody : others, indexes)];
   const isCompared = decision?.evidence?.type === 'slot' || decision?.evidence?.type === 'lastEntries';
@@ -58,7 +58,7 @@ export function logHighlightsOf(
     ...(decision?.evidence?.type === 'lastEntries' ? [] : cellsOf(servers, indexes)),
     ...cellsOf(everybody, indexes.filter(isAboutAllCopies)),
     ...(decision === null ? [] : cellsOf(isCompared ? decisionParties(decision) : everybody, affected)),
-    // Logs that are meant as a whole.
+    // Whole logs: all of them, or those of named servers that have none of the named entries.
     ...(named.allLogs ? everybody : others.filter((id) => cellsOf([id], indexes).length === 0)).flatMap((id) =>
       cellsOf([id], range(1, frame.servers[id - 1].log.index)),
     ),

@@ -33,19 +33,19 @@ export interface LogStageLayout {
 
 const CELL = { width: 120, height: 56, twoLines: 38, withTerm: 47, least: 22, comfortable: 84 };
 /** Above the cells: the numbers of the columns. */
-const HEAD = 26;
+const HEADER_HEIGHT_PX = 26;
 /** Below the rows: the client, and a verdict that finds no room among them. */
-const FOOT = 34;
+const FOOTER_HEIGHT_PX = 34;
 /** The most room between two rows, where verdicts and deleted entries stand. */
-const LANE = 46;
-/** A lane that holds a verdict of one line. */
-const LANE_FOR_VERDICT = 34;
-/** Half of a message beside the servers, which stays inside of the picture. */
-const GLYPH = 10;
+const MAX_ROW_GAP_PX = 46;
+/** The gap between rows that a verdict of one line needs. */
+const VERDICT_ROW_GAP_PX = 34;
+/** Keeps the messages in the gutter inside the picture. */
+const GLYPH_HALF_WIDTH_PX = 10;
 /** The widest gutter for messages, if the columns leave that much. */
-const GUTTER = 190;
-/** With a smaller width, servers stand without their terms. */
-const NARROW = 560;
+const MAX_GUTTER_PX = 190;
+/** Narrower stages show no term chips beside the servers. */
+const NARROW_WIDTH_PX = 560;
 
 /**
  * Lays out the rows of all servers and the columns of a run, which stay where they are while it plays.
@@ -53,20 +53,24 @@ const NARROW = 560;
  * @param least the smallest size of verdicts, in pixels
  */
 export function layoutLogStage(size: Size, servers: number, from: LogIndex, to: LogIndex, least = 12): LogStageLayout {
-  const rowPitch = clamp(Math.floor((size.height - HEAD - FOOT) / servers), 24, CELL.height + LANE);
-  const lane = Math.max(rowPitch * 0.55 - 12, Math.min(LANE_FOR_VERDICT, rowPitch - CELL.twoLines));
-  const height = Math.round(rowPitch - clamp(lane, 5, LANE));
+  const rowPitch = clamp(
+    Math.floor((size.height - HEADER_HEIGHT_PX - FOOTER_HEIGHT_PX) / servers),
+    24,
+    CELL.height + MAX_ROW_GAP_PX,
+  );
+  const lane = Math.max(rowPitch * 0.55 - 12, Math.min(VERDICT_ROW_GAP_PX, rowPitch - CELL.twoLines));
+  const height = Math.round(rowPitch - clamp(lane, 5, MAX_ROW_GAP_PX));
   const r = clamp(rowPitch * 0.31, 11, 27);
-  const isNarrow = size.width < NARROW;
+  const isNarrow = size.width < NARROW_WIDTH_PX;
   const count = to - from + 1;
   const heading = 2 * r + (isNarrow ? 8 : 76);
   const spare = size.width - heading - count * (isNarrow ? CELL.comfortable * 0.7 : CELL.comfortable);
-  // Each follower's messages get their own arc, as long as the cells still say "term".
+  // Room for a separate arc to each follower, unless cells would get too narrow for the word "term".
   const needed = Math.min(servers * 17, size.width - heading - count * CELL.withTerm);
   const gutter = clamp(
     Math.max(spare, isNarrow ? 0 : needed),
-    isNarrow ? r + GLYPH + 4 : 2.2 * r + GLYPH,
-    Math.min(GUTTER, size.width / 4),
+    isNarrow ? r + GLYPH_HALF_WIDTH_PX + 4 : 2.2 * r + GLYPH_HALF_WIDTH_PX,
+    Math.min(MAX_GUTTER_PX, size.width / 4),
   );
   const heads = gutter + r;
   const left = gutter + heading;
@@ -82,7 +86,7 @@ export function layoutLogStage(size: Size, servers: number, from: LogIndex, to: 
     left,
     pitch: width + gap,
     cell: { width, height },
-    top: HEAD,
+    top: HEADER_HEIGHT_PX,
     rowPitch,
     servers,
     font: Math.max(least, isNarrow ? 13 : clamp(Math.round(height * 0.3), 14, 17)),
@@ -165,7 +169,7 @@ function wayOf(layout: LogStageLayout, view: MessageView, rails: readonly Server
   return { head: (head / Math.max(0.01, end)) * stop, end: stop };
 }
 
-/** The curve of a message: the further it goes, the wider, so that each follower has its own. Answers run inside. */
+/** The arc of a message. Longer ones bulge more, so that each follower has its own; responses run inside requests. */
 function curveOf(
   { heads, r, rowPitch, servers }: LogStageLayout,
   view: MessageView,
@@ -174,7 +178,7 @@ function curveOf(
   const rows = Math.abs(y[0] - y[1]) / rowPitch;
   const x = heads - r - 3;
   const share = (rows + (view.positive === null ? 0.5 : 0)) / (servers - 0.5);
-  const depth = GLYPH + (x - 2 * GLYPH) * share;
+  const depth = GLYPH_HALF_WIDTH_PX + (x - 2 * GLYPH_HALF_WIDTH_PX) * share;
   return { a: { x, y: y[0] }, control: { x: x - 2 * depth, y: (y[0] + y[1]) / 2 }, b: { x, y: y[1] } };
 }
 

@@ -38,13 +38,13 @@ const CELL: Record<CellStyle, { width: number; most: number; gap: number }> = {
 
 /** The same for a term and a command on phones, and the columns that must fit to show commands there. */
 const CELL_SMALL = { width: 42, most: 58, gap: 4 };
-const COLUMNS_LEAST = 6;
+const MIN_COLUMNS = 6;
 
 /** The space below the cells of each row, for the triangles. */
-const FOOT = 14;
-const FOOT_SMALL = 9;
+const ROW_FOOTER_PX = 14;
+const SMALL_ROW_FOOTER_PX = 9;
 /** The space above the first row, for the column numbers. */
-const HEAD = 22;
+const HEADER_HEIGHT_PX = 22;
 
 /**
  * @param height the height of rows and column numbers; 9 servers need 180
@@ -62,14 +62,14 @@ export function logLayout(
   longNumbers = false,
   pledged = '',
 ): LogLayout {
-  const rowPitch = clamp(Math.floor((height - HEAD - 4) / servers), 20, compact ? 33 : 53);
-  const foot = rowPitch >= 40 ? FOOT : FOOT_SMALL;
+  const rowPitch = clamp(Math.floor((height - HEADER_HEIGHT_PX - 4) / servers), 20, compact ? 33 : 53);
+  const foot = rowPitch >= 40 ? ROW_FOOTER_PX : SMALL_ROW_FOOTER_PX;
   const cellHeight = Math.max(14, Math.min(compact ? 27 : 36, rowPitch - foot + (compact ? 3 : 0)));
   const aside = pledged === '' ? 0 : Math.ceil(estimateTextWidth(pledged, 12)) + 12;
   const left = (rowPitch >= 40 ? 58 : 52) + aside;
   const roomFor = ({ gap }: typeof CELL_SMALL, least: number) => Math.floor((width - left - 1 + gap) / (least + gap));
-  // The promises count among the columns, or phones would have to drop the numbers of entries for them.
-  const fewest = Math.max(COLUMNS_LEAST - Math.ceil(aside / CELL.inline.width), wanted);
+  // The column of promises counts towards the minimum, or phones would have to drop the entries' numbers for it.
+  const fewest = Math.max(MIN_COLUMNS - Math.ceil(aside / CELL.inline.width), wanted);
   const fits = (cell: typeof CELL_SMALL) => roomFor(cell, cell.width) >= fewest;
   const hasCommands = !compact || fits(CELL_SMALL);
   const style: CellStyle = !hasCommands ? 'number' : cellHeight >= 30 ? 'stacked' : 'inline';
@@ -78,7 +78,17 @@ export function logLayout(
   const most = roomFor(cell, cell.width);
   const room = Math.max(3, hasCommands ? most : Math.max(roomFor(cell, cell.most), Math.min(most, wanted)));
   const cellWidth = Math.floor(clamp(space / room - cell.gap, cell.width, cell.most) * 2) / 2;
-  return { style, aside, left, pitch: cellWidth + cell.gap, cellWidth, cellHeight, top: HEAD, rowPitch, room };
+  return {
+    style,
+    aside,
+    left,
+    pitch: cellWidth + cell.gap,
+    cellWidth,
+    cellHeight,
+    top: HEADER_HEIGHT_PX,
+    rowPitch,
+    room,
+  };
 }
 
 /** Logs that fit into this many columns get wider cells in a wide table. */
@@ -124,7 +134,7 @@ export function logColumns({ last, room, start, keep, focus, floor = 1 }: LogExt
   return split(focus, last + 1, room, floor);
 }
 
-/** The index to keep visible: the leader's commitIndex, as far as the end of its log stays visible too. */
+/** The index to keep visible: the leader's commitIndex, or a later one if the end of its log would be cut off. */
 export function indexToShow(servers: readonly ServerView[], room: number): LogIndex {
   const leader = viewpointLeader(servers, null);
   if (leader === null) return 0;
@@ -202,14 +212,14 @@ export function firstShownIndex(servers: readonly ServerView[]): LogIndex {
 }
 
 /** How many entries back to look for the previous configuration. */
-const LOOKBACK = 4000;
+const MAX_LOOKBACK_ENTRIES = 4000;
 
 /**
  * The voters before a configuration entry: from the previous one, or the initial voters. Null if it is too far back.
  */
 export function votersBefore(entry: Entry, firstVoters: readonly ServerId[]): readonly ServerId[] | null {
   let one = entry.previous;
-  for (let i = 0; i < LOOKBACK; i++) {
+  for (let i = 0; i < MAX_LOOKBACK_ENTRIES; i++) {
     if (one === null || one.index === 0) return firstVoters;
     if (one.command.type === 'configuration') return one.command.configuration.voters;
     one = one.previous;

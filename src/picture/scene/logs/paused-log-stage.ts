@@ -58,7 +58,7 @@ export function layoutPausedLogStage(
     const y = railY(layout, after);
     space.avoidLine({ x: 0, y }, { x: layout.size.width, y }, 10);
   }
-  // Messages need the gutter.
+  // Keep notes out of the gutter, where the messages travel.
   space.avoid({ x: 0, y: 0, width: layout.heads, height: rowMiddle(layout, frame.servers.length) });
   const verdict = breach ? violationSummaryOf(breach, texts) : decision && decisionSummaryOf(decision, texts);
   const subject = subjectOf(layout, options);
@@ -74,7 +74,7 @@ export function layoutPausedLogStage(
   return { card, pointsAt: card && subject && pointerEnd(layout, card.box, subject), notes, flights };
 }
 
-/** The nearest point of the subject. From another row, its right side: the line then runs between two columns. */
+/** Where the card's connector ends. From another row it aims at the right side, so that it runs between columns. */
 function pointerEnd({ cell }: LogStageLayout, card: Box, subject: Box): Point {
   const nearest = nearestPointInBox(subject, centerOf(card));
   const isFar = Math.abs(nearestPointInBox(card, nearest).y - nearest.y) > cell.height;
@@ -129,7 +129,7 @@ function comparisonBoxes(layout: LogStageLayout, { server, asker, evidence }: De
   return [own, { x: own.x, y: Math.min(own.y, theirs.y), width: 18, height: Math.abs(own.y - theirs.y) + own.height }];
 }
 
-/** How far a server could commit, if it knew what others know. */
+/** The commitIndex that a server would have if it knew the commitIndexes of all others. */
 export function committableIndex({ servers }: Frame, { log }: ServerView): number {
   return Math.max(...servers.map((other) => Math.min(other.commitIndex, lastMatchingIndex(other.log, log))));
 }
@@ -149,7 +149,7 @@ function serverNotes(
     if (end === null || status !== 'up' || !told.includes(id)) return [];
     const beside = { x: end.x + end.width, y: centerOf(end).y };
     if (named.disk) return placeNote(space, plain(writing === null ? texts.onDisk : texts.writing), beside, 30);
-    // A restart forgets commitIndex, so safe entries are dashed again.
+    // A restart resets commitIndex, so entries that are committed are drawn as uncommitted again.
     const isUnaware =
       options.decision === null &&
       options.breach === null &&

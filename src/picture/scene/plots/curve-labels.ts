@@ -20,23 +20,23 @@ interface NamedCurve {
   readonly points: readonly PlotPoint[];
 }
 
-const SIZE = 14;
+const FONT_SIZE_PX = 14;
 /** How far the text is from its curve, best first. */
-const REACHES = [26, 14];
-const FINE = 7;
+const LABEL_DISTANCES_PX = [26, 14];
+const SAMPLE_SPACING_PX = 7;
 /** Where on the curve labels may go, best first. */
 const PLACES = [0.62, 0.8, 0.42, 0.25, 0.9, 0.52, 0.72, 0.33, 0.12];
-/** What it costs if the line from a label to its curve passes another curve. */
-const PAST = 4;
+/** The cost of a label's connector crossing another curve. */
+const CROSSING_COST = 4;
 /** How far a label may reach over the axis. */
-const SLACK = 6;
+const AXIS_OVERHANG_PX = 6;
 /** How often each label looks for a better place beside the others. */
-const ROUNDS = 3;
+const REFINEMENT_ROUNDS = 3;
 
 interface Candidate {
   readonly label: CurveLabel;
   readonly box: Box;
-  /** Without the other labels. */
+  /** The cost of the place, ignoring the other labels. */
   readonly cost: number;
 }
 
@@ -51,7 +51,7 @@ export function placeCurveLabels(
     .map((curve, i) => candidatesOf(curve, paths, i, frame, taken))
     .filter(({ length }) => length > 0);
   const chosen: Candidate[] = [];
-  for (let round = 0; round < ROUNDS; round++) {
+  for (let round = 0; round < REFINEMENT_ROUNDS; round++) {
     for (const [i, candidates] of choices.entries()) {
       const others = chosen.filter((_, k) => k !== i);
       const costs = candidates.map((one) => one.cost + others.filter((other) => isMixedUp(one, other)).length * 50);
@@ -70,17 +70,17 @@ function candidatesOf(
   taken: readonly Box[],
 ): Candidate[] {
   if (points.length === 0) return [];
-  const width = estimateTextWidth(name, SIZE) * 1.06;
+  const width = estimateTextWidth(name, FONT_SIZE_PX) * 1.06;
   const others = paths.filter((_, i) => i !== index);
   return PLACES.flatMap((place, rank) => {
     const to = at(points, place);
-    return REACHES.flatMap((reach, near) =>
+    return LABEL_DISTANCES_PX.flatMap((reach, near) =>
       [1, -1].flatMap((side) =>
         [14, -16, 0].map((drop): Candidate => {
           const x = side > 0 ? to[0] + reach : to[0] - reach - width;
-          const box = { x, y: to[1] + drop - SIZE / 2, width, height: SIZE + 4 };
+          const box = { x, y: to[1] + drop - FONT_SIZE_PX / 2, width, height: FONT_SIZE_PX + 4 };
           const from: PlotPoint = [side > 0 ? x - 4 : x + width + 4, to[1] + drop + 2];
-          const past = others.filter((path) => isCrossed(path, from, to)).length * PAST;
+          const past = others.filter((path) => isCrossed(path, from, to)).length * CROSSING_COST;
           const cost = costOf(box, taken, paths, frame) + past + rank * 0.3 + near * 0.5 + (drop === 0 ? 0.2 : 0);
           return { label: { id, x, y: to[1] + drop + 7, to, from }, box, cost };
         }),
@@ -95,7 +95,7 @@ const isMixedUp = (a: Candidate, b: Candidate): boolean =>
 
 function costOf(box: Box, taken: readonly Box[], paths: readonly (readonly PlotPoint[])[], frame: PlotBox): number {
   const outside =
-    box.x < frame.left - SLACK ||
+    box.x < frame.left - AXIS_OVERHANG_PX ||
     box.x + box.width > frame.right ||
     box.y < frame.top ||
     box.y + box.height > frame.bottom;
@@ -137,10 +137,10 @@ function sample(points: readonly PlotPoint[]): PlotPoint[] {
   let last: PlotPoint = [Number.NEGATIVE_INFINITY, 0];
   for (const [i, to] of points.entries()) {
     const from = i === 0 ? to : points[i - 1];
-    const steps = Math.max(1, Math.ceil((Math.abs(to[0] - from[0]) + Math.abs(to[1] - from[1])) / FINE));
+    const steps = Math.max(1, Math.ceil((Math.abs(to[0] - from[0]) + Math.abs(to[1] - from[1])) / SAMPLE_SPACING_PX));
     for (let k = 1; k <= steps; k++) {
       const dot: PlotPoint = [from[0] + ((to[0] - from[0]) * k) / steps, from[1] + ((to[1] - from[1]) * k) / steps];
-      if (Math.abs(dot[0] - last[0]) + Math.abs(dot[1] - last[1]) < FINE) continue;
+      if (Math.abs(dot[0] - last[0]) + Math.abs(dot[1] - last[1]) < SAMPLE_SPACING_PX) continue;
       dots.push(dot);
       last = dot;
     }
@@ -154,16 +154,16 @@ export interface PlotSpot {
   readonly y: number;
 }
 
-const LINE = 19;
+const LINE_HEIGHT_PX = 19;
 
 /** Where the description of a spot stands: the baseline of its first line, its side, and what it covers. */
 export function placePlotTooltip({ x, y }: PlotSpot, lines: readonly string[], frame: PlotBox) {
   const isRight = x < frame.right * 0.64;
-  const height = lines.length * LINE;
+  const height = lines.length * LINE_HEIGHT_PX;
   const top = y < frame.bottom - height - 20 ? y + 26 : y - height - 2;
   const start = isRight ? x + 16 : x - 16;
-  const width = Math.max(...lines.map((line) => estimateTextWidth(line, SIZE)));
-  const covers: Box = { x: isRight ? start : start - width, y: top - SIZE, width, height };
+  const width = Math.max(...lines.map((line) => estimateTextWidth(line, FONT_SIZE_PX)));
+  const covers: Box = { x: isRight ? start : start - width, y: top - FONT_SIZE_PX, width, height };
   return { x: start, y: top, isRight, covers };
 }
 

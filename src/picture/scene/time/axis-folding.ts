@@ -13,9 +13,9 @@ export interface TimeViewport {
 /** The width of a fold, in pixels. */
 export const FOLD_WIDTH = 40;
 /** Shorter quiet parts are not folded. */
-const QUIET = 200_000;
+const MIN_FOLD_US = 200_000;
 /** Time left visible before and after each event. */
-const MARGIN = 25_000;
+const EVENT_MARGIN_US = 25_000;
 const SPAN_MIN = 1_000;
 const SPAN_MAX = 11 * 24 * 3600 * 1_000_000;
 
@@ -28,8 +28,8 @@ export function quietStretches({ events, since, until }: EventTable, toEnd = tru
   const found: TimeWindow[] = [];
   let last = since;
   const end = (time: number) => {
-    const [from, to] = [last + MARGIN, time - MARGIN];
-    if (to - from >= QUIET) found.push({ from, to });
+    const [from, to] = [last + EVENT_MARGIN_US, time - EVENT_MARGIN_US];
+    if (to - from >= MIN_FOLD_US) found.push({ from, to });
     last = time;
   };
   for (let row = 0; row < count; row++) if (notable[row] === 1) end(at[row]);
@@ -37,7 +37,7 @@ export function quietStretches({ events, since, until }: EventTable, toEnd = tru
   return found;
 }
 
-/** The folds worth making at this scale: shorter parts than their own mark stay visible. */
+/** The folds worth making at this scale: a period shorter than the mark of a fold is not folded. */
 export function foldsAt(quiet: readonly TimeWindow[], perPixel: number): readonly TimeWindow[] {
   return quiet.filter(({ from, to }) => to - from > 1.5 * FOLD_WIDTH * perPixel);
 }

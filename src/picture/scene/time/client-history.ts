@@ -54,9 +54,9 @@ interface HistoryScene<Interval extends ClientInterval> {
 export const HISTORY_ROW = 26;
 const LANE_PAD = 6;
 /** The least width of a bar, so that it can be clicked. */
-const LEAST = 10;
-/** The length of an open end. */
-const OPEN = 22;
+const MIN_BAR_WIDTH_PX = 10;
+/** The length of the open end of a bar whose outcome is unknown. */
+const OPEN_END_PX = 22;
 /** The gap between two bars in a row. */
 const GAP = 1;
 
@@ -104,10 +104,10 @@ function barOf<Interval extends ClientInterval>(
   // A write of unknown outcome lasts until it took effect, if it did.
   const end = Math.max(to ?? now, point ?? 0);
   const start = timeToX(axis, Math.max(from, axis.from));
-  const right = Math.min(axis.right, timeToX(axis, end) + (isOpen ? OPEN : 0));
-  if (from > Math.min(now, axis.to) || timeToX(axis, end) + (isOpen ? OPEN : 0) < axis.left) return null;
-  const width = Math.max(LEAST, right - start);
-  const x = Math.min(start, axis.right - LEAST);
+  const right = Math.min(axis.right, timeToX(axis, end) + (isOpen ? OPEN_END_PX : 0));
+  if (from > Math.min(now, axis.to) || timeToX(axis, end) + (isOpen ? OPEN_END_PX : 0) < axis.left) return null;
+  const width = Math.max(MIN_BAR_WIDTH_PX, right - start);
+  const x = Math.min(start, axis.right - MIN_BAR_WIDTH_PX);
   const tick = point !== null && point >= axis.from && point <= axis.to ? timeToX(axis, point) : null;
   const look = isFault ? 'fault' : status;
   const text = placeLabel(label, x, x + width, tick);
@@ -116,7 +116,7 @@ function barOf<Interval extends ClientInterval>(
 
 /** The end of a bar without its open end. */
 function solidEnd({ x, width, isOpen }: HistoryBar<ClientInterval>): number {
-  return x + Math.max(LEAST, width - (isOpen ? OPEN : 0));
+  return x + Math.max(MIN_BAR_WIDTH_PX, width - (isOpen ? OPEN_END_PX : 0));
 }
 
 /** Shortens the open end to make room for the next bar. */

@@ -122,7 +122,7 @@ export interface LineSegment {
 }
 
 /** The distance between the end of a line and the centre of the lane, so that the lane stays clear. */
-const CLEAR = 4.5;
+const LANE_CLEARANCE_PX = 4.5;
 
 /** What determines the position of a line. `from` and `to` are lanes, from 1. */
 export type MessageLineEnds = Pick<MessageLine, 'from' | 'to' | 'start' | 'end' | 'reach' | 'rail'>;
@@ -130,8 +130,8 @@ export type MessageLineEnds = Pick<MessageLine, 'from' | 'to' | 'start' | 'end' 
 /** `lanes`: the vertical centre of each lane in pixels, S1 first. */
 export function lineSegment(line: MessageLineEnds, axis: TimeAxis, lanes: readonly number[]): LineSegment {
   const down = line.to > line.from ? 1 : -1;
-  const y1 = lanes[line.from - 1] + down * CLEAR;
-  const y2 = lanes[line.to - 1] - down * CLEAR;
+  const y1 = lanes[line.from - 1] + down * LANE_CLEARANCE_PX;
+  const y2 = lanes[line.to - 1] - down * LANE_CLEARANCE_PX;
   const x1 = timeToX(axis, line.start);
   const x2 = timeToX(axis, line.end);
   const end = line.rail === 0 ? y1 + (y2 - y1) * line.reach : (lanes[line.rail - 1] + lanes[line.rail]) / 2;

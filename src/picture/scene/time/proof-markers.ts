@@ -31,9 +31,9 @@ interface ProofScene<Part extends ProofPart> {
   readonly path: string;
 }
 
-/** Closer marks are merged, in pixels, because their numbers would overlap. Longer numbers need more room. */
-const NEAR = 18;
-const NUMBER = 14;
+/** Closer marks are merged, because their numbers would overlap. Each further number needs more room. */
+const MERGE_DISTANCE_PX = 18;
+const NUMBER_WIDTH_PX = 14;
 
 /** The marks in the window: on the lanes of servers, or below them for clients. */
 export function proofScene<Part extends ProofPart>(
@@ -47,7 +47,9 @@ export function proofScene<Part extends ProofPart>(
     const x = timeToX(axis, part.at);
     const y = (part.server === null ? layout.marks : layout.lanes[part.server - 1]) ?? 0;
     const isLast = i === parts.length - 1;
-    const near = marks.findIndex((mark) => mark.y === y && Math.abs(mark.x - x) < NEAR + NUMBER * mark.others.length);
+    const near = marks.findIndex(
+      (mark) => mark.y === y && Math.abs(mark.x - x) < MERGE_DISTANCE_PX + NUMBER_WIDTH_PX * mark.others.length,
+    );
     if (near < 0) {
       marks.push({ part, tag: String(i + 1), x, y, others: [], isLast });
       return;

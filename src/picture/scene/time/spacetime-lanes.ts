@@ -13,7 +13,7 @@ export interface LaneSegment {
 }
 
 /** Decides which of several periods within a pixel is shown. */
-const STRENGTH: Record<LaneAuthority, number> = {
+const PRIORITY: Record<LaneAuthority, number> = {
   leader: 5,
   crashed: 4,
   candidate: 3,
@@ -22,10 +22,10 @@ const STRENGTH: Record<LaneAuthority, number> = {
   follower: 0,
 };
 
-/** Shorter parts are merged with their neighbours, in pixels. */
-const SHORT = 0.75;
+/** Shorter parts are merged with their neighbours. */
+const MIN_SEGMENT_PX = 0.75;
 /** With more changes than this on a lane, only promising labels are tried. */
-const MANY = 300;
+const MAX_LABEL_CANDIDATES = 300;
 const LABEL_GAP = 14;
 
 /** The parts of a lane up to an instant. `spans` are those of one server that overlap the window. */
@@ -38,25 +38,25 @@ export function laneSegments(spans: readonly RoleSpan[], axis: TimeAxis, upTo: n
     const authority = authorityOf(span);
     const last = runs.at(-1);
     if (last?.authority === authority) last.x2 = x2;
-    else if (last !== undefined && last.x2 - last.x1 < SHORT) {
+    else if (last !== undefined && last.x2 - last.x1 < MIN_SEGMENT_PX) {
       last.x2 = x2;
-      if (x2 - last.x1 >= SHORT || STRENGTH[authority] > STRENGTH[last.authority]) last.authority = authority;
+      if (x2 - last.x1 >= MIN_SEGMENT_PX || PRIORITY[authority] > PRIORITY[last.authority]) last.authority = authority;
     } else runs.push({ authority, x1, x2 });
   }
   return runs;
 }
 
-/** A shorter time as a follower gets no label, in pixels. */
-const BRIEF = 18;
+/** A shorter period as follower gets no label. */
+const MIN_FOLLOWER_LABEL_PX = 18;
 
 /** The periods whose labels are worth trying. */
 export function spansWorthLabelling(all: readonly RoleSpan[], axis: TimeAxis): readonly RoleSpan[] {
   const lasts = (span: RoleSpan, i: number) =>
     i === all.length - 1 ||
     authorityOf(span) !== 'follower' ||
-    timeToX(axis, span.to) - timeToX(axis, Math.max(span.from, axis.from)) >= BRIEF;
+    timeToX(axis, span.to) - timeToX(axis, Math.max(span.from, axis.from)) >= MIN_FOLLOWER_LABEL_PX;
   const spans = all.filter(lasts);
-  if (spans.length <= MANY) return spans;
+  if (spans.length <= MAX_LABEL_CANDIDATES) return spans;
   const chosen: RoleSpan[] = [];
   let free = Number.NEGATIVE_INFINITY;
   for (const span of spans) {
@@ -65,7 +65,7 @@ export function spansWorthLabelling(all: readonly RoleSpan[], axis: TimeAxis): r
     if (x >= free) {
       chosen.push(span);
       free = x + LABEL_GAP;
-    } else if (previous !== undefined && STRENGTH[authorityOf(span)] > STRENGTH[authorityOf(previous)]) {
+    } else if (previous !== undefined && PRIORITY[authorityOf(span)] > PRIORITY[authorityOf(previous)]) {
       chosen[chosen.length - 1] = span;
     }
   }
@@ -88,7 +88,7 @@ export interface SpacetimeLayout extends Pick<TimelineLayout, Shared> {
 const PITCH_MAX = 132;
 const PITCH_MIN = 22;
 /** The distance between the lanes of clients, relative to `pitch`. */
-const CLIENT = 0.7;
+const CLIENT_PITCH_RATIO = 0.7;
 
 export function spacetimeLayout(
   width: number,
@@ -101,11 +101,11 @@ export function spacetimeLayout(
   const marks = scrubber - 25;
   const top = 20;
   // Clients have no roles, so their lanes are closer together.
-  const steps = Math.max(1, servers - 1 + CLIENT * clients.length);
+  const steps = Math.max(1, servers - 1 + CLIENT_PITCH_RATIO * clients.length);
   const pitch = clamp((marks - 24 - top) / steps, PITCH_MIN, PITCH_MAX);
   const first = top + Math.max(0, (marks - 24 - top - pitch * steps) / 2);
   const laneOf = (i: number) => {
-    const step = i < servers ? i : servers - 1 + CLIENT * (i - servers + 1);
+    const step = i < servers ? i : servers - 1 + CLIENT_PITCH_RATIO * (i - servers + 1);
     return Math.round((first + step * pitch) * 2) / 2;
   };
   const narrow = width < 560;

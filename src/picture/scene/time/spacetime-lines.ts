@@ -41,14 +41,14 @@ export interface ShownLines {
 
 export const DENSITY_WIDTH = 4;
 /** About as many lines as can be distinguished, and drawn within a frame. */
-const BUDGET = 1000;
+const MAX_LINES = 1000;
 /** In a crowded window, lines between the same lanes that start within this many pixels become one. */
-const GRAIN = 12;
+const MERGE_DISTANCE_PX = 12;
 
 /** Ranks from the most to the least important messages. */
 const RANKS = 5;
 /** The scale from which on messages of each rank are shown, in pixels per millisecond. */
-const ROOM: readonly number[] = [0, 0, 0.06, 0.22, 1];
+const MIN_SCALE_BY_RANK: readonly number[] = [0, 0, 0.06, 0.22, 1];
 
 const isLost = (fate: number): boolean => fate > WAITING;
 
@@ -122,14 +122,15 @@ function folded(folds: readonly TimeWindow[]): (messages: EventTable['messages']
 function admit(counts: ArrayLike<number>, perMillisecond: number): { whole: number; sampled: number } {
   let whole = 0;
   let sum = 0;
-  while (whole < RANKS && perMillisecond >= ROOM[whole] && sum + counts[whole] <= BUDGET) sum += counts[whole++];
+  while (whole < RANKS && perMillisecond >= MIN_SCALE_BY_RANK[whole] && sum + counts[whole] <= MAX_LINES)
+    sum += counts[whole++];
   // The most important messages are always shown, at least as a sample.
   const sampled = Math.max(1, whole);
   return { whole, sampled };
 }
 
 function isFirst(taken: Set<number>, axis: TimeAxis, { from, to, start }: SpacetimeLine): boolean {
-  const column = Math.floor((timeToX(axis, start) - axis.left) / GRAIN);
+  const column = Math.floor((timeToX(axis, start) - axis.left) / MERGE_DISTANCE_PX);
   const place = ((column + 4096) * 32 + from) * 32 + to;
   if (taken.has(place)) return false;
   taken.add(place);

@@ -14,8 +14,8 @@ export interface LaneDot {
   readonly sign: EventSymbol;
 }
 
-/** With more moments than this, most are first removed column by column. */
-const MANY = 400;
+/** With more key moments than this, they are first thinned out to one per column of MIN_MARKER_GAP pixels. */
+const THINNING_THRESHOLD = 400;
 /** With more events than this in a window, none are drawn. */
 const DOTS_MAX = 500;
 
@@ -23,7 +23,7 @@ const DOTS_MAX = 500;
 export function spacetimeMarks(trace: Trace, chronicle: EventTable, axis: TimeAxis): PlacedMarker[] {
   const to = Math.min(axis.to, chronicle.until);
   const moments = [...markersWithin(trace, { from: axis.from, to }), ...commitsWithin(chronicle, axis)];
-  if (moments.length <= MANY) return placeMarkers(moments, axis);
+  if (moments.length <= THINNING_THRESHOLD) return placeMarkers(moments, axis);
   const columns = new Map<number, TimelineMarker[]>();
   for (const mark of moments) {
     const column = Math.floor((timeToX(axis, mark.at) - axis.left) / MIN_MARKER_GAP);

@@ -54,8 +54,8 @@ export interface SpacetimeSceneOptions {
   readonly everything?: boolean;
 }
 
-/** Shorter periods of blocked links are drawn together, in pixels. */
-const GATE_LEAST = 6;
+/** Shorter periods of blocked links are drawn together. */
+const MIN_GATE_WIDTH_PX = 6;
 
 export function spacetimeScene(wish: SpacetimeSceneOptions): SpacetimeScene {
   const { trace, chronicle, view, layout, quiet } = wish;
@@ -72,7 +72,7 @@ export function spacetimeScene(wish: SpacetimeSceneOptions): SpacetimeScene {
     lanes: layout.lanes.map((y, i) => laneOf(trace, i, y, axis, layout, known)),
     rails: partitionRailsOf(trace.run, Math.min(known, axis.to)).filter(({ to }) => to > axis.from),
     barred: blockedLinkPeriods(trace.run, seen),
-    gates: laneGates(trace.run, layout.servers, seen, GATE_LEAST * perPixel),
+    gates: laneGates(trace.run, layout.servers, seen, MIN_GATE_WIDTH_PX * perPixel),
     folds: near.map(({ from, to }) => ({ x: timeToX(axis, from), width: FOLD_WIDTH, from, to })),
     dots: laneDots(chronicle, axis, layout),
     marks: spacetimeMarks(trace, chronicle, axis),

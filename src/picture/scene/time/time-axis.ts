@@ -1,4 +1,3 @@
-/** The time axis shared by lanes, markers and slider. All times are microseconds of virtual time. */
 /** The part of a run that is shown: 0 <= from < to. */
 export interface TimeWindow {
   readonly from: number;

@@ -78,15 +78,15 @@ export function laneLabels(spans: readonly RoleSpan[], axis: TimeAxis, hasTermZe
   const changes = wanted.filter(({ term }) => term !== null).filter(({ term }, i, all) => term !== all[i - 1]?.term);
   const shown = new Set(placed.map(({ term }) => term));
   for (const [i, label] of changes.entries()) {
-    const end = Math.min(changes[i + 1]?.x ?? axis.right, label.x + LATE);
+    const end = Math.min(changes[i + 1]?.x ?? axis.right, label.x + MAX_CHIP_SHIFT_PX);
     const late = shown.has(label.term) ? null : placeLate(taken, { ...label, badge: null }, end);
     if (late !== null) placed.push(late);
   }
   return placed.sort((a, b) => a.x - b.x);
 }
 
-/** How far a term chip may stand from its instant, in pixels. */
-const LATE = 72;
+/** How far a term chip may be moved from its instant. */
+const MAX_CHIP_SHIFT_PX = 72;
 
 /** Places a label at the first free place from its own on, if it ends there before `end`. */
 function placeLate(taken: Uint8Array, label: LaneLabel, end: number): LaneLabel | null {
@@ -303,39 +303,38 @@ export function timelineLayout(width: number, height: number, servers: number, c
 const SPAN_MIN = 10_000;
 const SPAN_MAX = 7 * 24 * 3600 * 1_000_000;
 /** The visible duration at real-time speed. At 1/20 it is 1300 ms. */
-const SPAN_OF_SPEED = 26_000_000;
-/** When the play head reaches this position, the window moves on. */
-const FAR = 0.85;
-/** The position of the play head after that. */
-const NEAR = 0.3;
-/** Its position after a jump: most of the known run is before it. */
-const LEAPT = 0.7;
+const SPAN_AT_REAL_TIME = 26_000_000;
+/** When the play head reaches this fraction of the window, the window moves on. */
+const SCROLL_THRESHOLD = 0.85;
+const POSITION_AFTER_SCROLL = 0.3;
+/** Far to the right, because most of the known run is before the play head. */
+const POSITION_AFTER_JUMP = 0.7;
 /** A longer step than this fraction of the window is a jump, not playback. */
-const STEP = 0.1;
+const MAX_PLAYBACK_STEP = 0.1;
 
 /**
  * The visible duration for a speed, so that the play head moves at a readable pace. `rate` is virtual per real time.
  */
 export function windowSpanForRate(rate: number): number {
-  return Math.round(clamp(SPAN_OF_SPEED * rate, 260_000, 60_000_000));
+  return Math.round(clamp(SPAN_AT_REAL_TIME * rate, 260_000, 60_000_000));
 }
 
 /** Enough for a first election, or a few rounds of messages. */
-const SPAN_FIRST = 450_000;
+const INITIAL_SPAN = 450_000;
 
-/** A short run gets no more room than it can soon fill. It grows in steps, so that the picture seldom changes. */
+/** The visible duration for a run of this length. It grows in steps, so that the picture is seldom rescaled. */
 export function windowSpanForRun(horizon: number): number {
   let span = windowSpanForRate(1 / 20);
-  if (horizon <= SPAN_FIRST * LEAPT) return SPAN_FIRST;
-  while (horizon > span * LEAPT) span *= 3;
+  if (horizon <= INITIAL_SPAN * POSITION_AFTER_JUMP) return INITIAL_SPAN;
+  while (horizon > span * POSITION_AFTER_JUMP) span *= 3;
   return span;
 }
 
-/** The speed for which so much is visible. */
-export const rateForWindowSpan = (span: number): number => span / SPAN_OF_SPEED;
+/** The playback rate at which the window has this duration; the inverse of `windowSpanForRate`. */
+export const rateForWindowSpan = (span: number): number => span / SPAN_AT_REAL_TIME;
 
 export function firstWindow(time: number, span: number): TimeWindow {
-  const from = time <= span * FAR ? 0 : Math.round(time - span * LEAPT);
+  const from = time <= span * SCROLL_THRESHOLD ? 0 : Math.round(time - span * POSITION_AFTER_JUMP);
   return { from, to: from + span };
 }
 
@@ -345,17 +344,17 @@ export function firstWindow(time: number, span: number): TimeWindow {
  */
 export function windowFollowingPlayhead(shown: TimeWindow, before: number, time: number): TimeWindow {
   const span = shown.to - shown.from;
-  const played = time > before && time - before < span * STEP;
-  const passed = time > shown.from + span * FAR;
+  const played = time > before && time - before < span * MAX_PLAYBACK_STEP;
+  const passed = time > shown.from + span * SCROLL_THRESHOLD;
   if (time >= shown.from && time <= shown.to && !(passed && played)) return shown;
-  const from = Math.max(0, Math.round(time - span * (played ? NEAR : LEAPT)));
+  const from = Math.max(0, Math.round(time - span * (played ? POSITION_AFTER_SCROLL : POSITION_AFTER_JUMP)));
   return { from, to: from + span };
 }
 
 /** The window with another duration. It shows the run from its start if it can; else the play head stays in place. */
 export function withWindowSpan(shown: TimeWindow, span: number, time: number): TimeWindow {
   const isShown = time >= shown.from && time <= shown.to;
-  return time <= span * FAR || !isShown
+  return time <= span * SCROLL_THRESHOLD || !isShown
     ? firstWindow(time, span)
     : zoomWindow(shown, span / (shown.to - shown.from), time);
 }
@@ -371,7 +370,7 @@ export function zoomWindow(shown: TimeWindow, factor: number, about: number): Ti
 /** Moves the window, within the run and a little beyond. */
 export function panWindow(shown: TimeWindow, by: number, horizon: number): TimeWindow {
   const span = shown.to - shown.from;
-  const from = Math.round(clamp(shown.from + by, 0, Math.max(0, horizon - span * NEAR)));
+  const from = Math.round(clamp(shown.from + by, 0, Math.max(0, horizon - span * POSITION_AFTER_SCROLL)));
   return { from, to: from + span };
 }
 
