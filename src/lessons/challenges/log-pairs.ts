@@ -48,7 +48,7 @@ const ELECTION_MS = 25;
  * S3 to S5 have empty logs, so they vote for anyone. Each leader is cut off from them before it can send entries.
  */
 export function runProducingLogs(leader: readonly Term[], follower: readonly Term[], term: Term): RunSegment<Run> {
-  const story = new Story();
+  const story = new RunBuilder();
   for (const one of [...new Set([...leader, ...follower])].sort((a, b) => a - b)) {
     const counts = [leader, follower].map((log) => log.filter((other) => other === one).length);
     const both = Math.min(...counts);
@@ -59,7 +59,7 @@ export function runProducingLogs(leader: readonly Term[], follower: readonly Ter
   return story.end();
 }
 
-class Story {
+class RunBuilder {
   private readonly steps: TimedAction[] = [];
   private time = 20;
   private leader = 0;

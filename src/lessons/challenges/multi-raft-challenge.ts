@@ -28,7 +28,7 @@ export const manyGroupsChallenge: Challenge = {
   draw: (random) => {
     const kind = random.cycle(['one', 'majority', 'follower', 'one', 'majority'] as const);
     const leaders = GROUPS.map(() => random.int(1, 5));
-    const down = fails(random, kind, leaders);
+    const down = chooseCrashedServers(random, kind, leaders);
     if (down === null) return null;
     const run = runOf(random, leaders, down);
     const moment = ms(CRASH_AT) - 1;
@@ -73,7 +73,7 @@ export const manyGroupsChallenge: Challenge = {
 };
 
 /** The servers that crash, in ascending order; null if these leaders do not allow this case. */
-function fails(
+function chooseCrashedServers(
   random: SeededRandom,
   kind: 'one' | 'majority' | 'follower',
   leaders: readonly ServerId[],

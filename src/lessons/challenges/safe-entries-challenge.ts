@@ -20,7 +20,7 @@ interface SafetyStart {
 }
 
 /** A run in which servers lead, are cut off and crash. At its end all are running and none leads. */
-function mixed(random: SeededRandom): SafetyStart {
+function randomLeaderlessRun(random: SeededRandom): SafetyStart {
   const empty = serversExcept(5).map(() => ({ currentTerm: 0, votedFor: null, log: [] }));
   const steps: Parameters<typeof timedActions> = [];
   let time = 10;
@@ -64,7 +64,7 @@ export const safeToApplyChallenge: Challenge = {
   logs: true,
   client: false,
   draw: (random) => {
-    const start = mixed(random);
+    const start = randomLeaderlessRun(random);
     const now = instantOfRun(start.run, start.moment);
     const owner = serversExcept(5).reduce((best, id) => (now.log(id).length > now.log(best).length ? id : best));
     const log = now.log(owner);
@@ -73,13 +73,17 @@ export const safeToApplyChallenge: Challenge = {
     const logs = serversExcept(5).map((id) => now.log(id));
     // Comparing logs is cheaper than trying all elections, but the trials decide.
     const electable = logs.filter((own) => logs.filter((other) => isUpToDate(own, other)).length >= 3);
-    if (Math.min(...electable.map((own) => agreement(own, log))) !== wanted || wanted === log.length) return null;
+    if (Math.min(...electable.map((own) => commonPrefixLength(own, log))) !== wanted || wanted === log.length)
+      return null;
     const tries = elections(start);
     const isSafe = (index: number) => tries.every((tried) => tried.log[index] === log[index]);
     const choices = log.map((term, i): AnswerChoice => ({ type: 'entry', index: i + 1, term }));
     const part = multipleChoiceQuestion('safe', choices, (_, i) => isSafe(i));
     const count = part.answer.length;
-    const worst = tries.reduce((a, b) => (agreement(b.log, log) < agreement(a.log, log) ? b : a), tries[0]);
+    const worst = tries.reduce(
+      (a, b) => (commonPrefixLength(b.log, log) < commonPrefixLength(a.log, log) ? b : a),
+      tries[0],
+    );
     if (tries.length < 4 || count !== wanted || count === log.length || worst === undefined) return null;
     const healed = withExtraAction(
       withExtraAction(worst.run, worst.won + ms(60), heal()),
@@ -123,7 +127,7 @@ function isUpToDate(candidate: readonly number[], voter: readonly number[]): boo
 }
 
 /** Length of the common prefix of two logs. */
-function agreement(a: readonly number[], b: readonly number[]): number {
+function commonPrefixLength(a: readonly number[], b: readonly number[]): number {
   const differ = a.findIndex((term, i) => term !== b[i]);
   return differ < 0 ? a.length : differ;
 }

@@ -40,7 +40,7 @@ export interface GoalTaskState {
   readonly blockedBy: 'rules' | 'crash' | null;
 }
 
-const busy = (seed: number, interval: number, clients = 1): Run => {
+const runWithClientLoad = (seed: number, interval: number, clients = 1): Run => {
   const config = randomTimeoutConfig(5);
   return createRaftRun(seed, {
     ...config,
@@ -48,7 +48,7 @@ const busy = (seed: number, interval: number, clients = 1): Run => {
   });
 };
 
-const LIVE = { run: busy(3, 350), time: 300 * MILLISECOND };
+const LIVE = { run: runWithClientLoad(3, 350), time: 300 * MILLISECOND };
 
 /** Figure 8 (a): S1 leads term 2 and has replicated its entry on S2 only. Timers expire only on request. */
 const FIGURE = {
@@ -63,7 +63,12 @@ export const SANDBOX_TASKS: readonly GoalTask[] = [
   { id: 'unavailable', start: LIVE, steps: 2, judge: unavailabilityGoal },
   { id: 'snapshot', start: LIVE, steps: 3, judge: snapshotGoal },
   { id: 'three-terms', start: LIVE, steps: 3, judge: termsWithoutLeaderGoal },
-  { id: 'stale-read', start: { run: busy(3, 0, 2), time: 300 * MILLISECOND }, steps: 3, judge: staleReadGoal },
+  {
+    id: 'stale-read',
+    start: { run: runWithClientLoad(3, 0, 2), time: 300 * MILLISECOND },
+    steps: 3,
+    judge: staleReadGoal,
+  },
   { id: 'overwritten', start: FIGURE, steps: 2, judge: overwrittenEntryGoal },
 ];
 

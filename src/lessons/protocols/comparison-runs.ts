@@ -63,13 +63,13 @@ const CLIENTS = { count: 1, interval: 0, timeout: 200_000, patience: 60_000_000 
 /** The servers other than the leader, in ascending order. */
 const othersThan = (leader: ServerId): ServerId[] => [1, 2, 3, 4, 5].filter((id) => id !== leader);
 
-interface Course {
+interface FailureActions {
   readonly begin: (leader: ServerId) => readonly AnyAction[];
   /** When the failure ends, in milliseconds after its start, and the action that ends it. Omitted if it lasts. */
   readonly end?: readonly [number, (leader: ServerId) => readonly AnyAction[]];
 }
 
-const COURSES: Readonly<Record<ComparedFailure, Course>> = {
+const FAILURE_ACTIONS: Readonly<Record<ComparedFailure, FailureActions>> = {
   'leader-dies': {
     begin: (leader) => [crashServerAction(leader)],
     end: [800, (leader) => [restartServerAction(leader)]],
@@ -94,7 +94,7 @@ const COURSES: Readonly<Record<ComparedFailure, Course>> = {
 export function runWithFailure(id: ComparedProtocol, trouble: ComparedFailure, seed = TYPICAL_SEED): TroubledRun {
   const { inCharge, decided } = MILESTONES[id];
   const first = withClients(CLIENTS, emptyRun(id, seed, 5));
-  const { begin, end } = COURSES[trouble];
+  const { begin, end } = FAILURE_ACTIONS[trouble];
   let leader: ServerId = 1;
   const troubles = (transition: AnyTransition) => {
     leader = transition.server ?? leader;

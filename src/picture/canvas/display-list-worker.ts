@@ -16,18 +16,18 @@ const scope = self as unknown as DedicatedWorkerGlobalScope;
 const turn = new MessageChannel();
 let canvas: OffscreenCanvas | null = null;
 let latest: Extract<ToDisplayListWorker, { type: 'sketch' }> | null = null;
-const tell = (message: FromDisplayListWorker) => scope.postMessage(message);
+const postToPage = (message: FromDisplayListWorker) => scope.postMessage(message);
 
 turn.port1.onmessage = () => {
   const asked = latest;
   latest = null;
   if (asked === null || canvas === null) return;
   drawDisplayList(canvas, asked.sketch);
-  tell(asked.id);
+  postToPage(asked.id);
 };
 
 scope.onmessage = ({ data }: MessageEvent<ToDisplayListWorker>) => {
-  if (data.type === 'fonts') void loadWorkerFonts(scope, data.fonts).then(() => tell('ready'));
+  if (data.type === 'fonts') void loadWorkerFonts(scope, data.fonts).then(() => postToPage('ready'));
   else if (data.type === 'canvas') canvas = data.canvas;
   else {
     if (latest === null) turn.port2.postMessage(null);

@@ -8,12 +8,12 @@ export function createOffscreenCanvas(): AnyCanvas | null {
   return typeof document === 'undefined' ? null : document.createElement('canvas');
 }
 
-const pens = new WeakMap<AnyCanvas, Context2D | null>();
+const contexts = new WeakMap<AnyCanvas, Context2D | null>();
 
 /** Calls `getContext` only once per canvas: in a worker, Firefox refuses a second call on a canvas of the page. */
 export function context2dOf(sheet: AnyCanvas): Context2D | null {
-  if (!pens.has(sheet)) pens.set(sheet, sheet.getContext('2d') as Context2D | null);
-  return pens.get(sheet) ?? null;
+  if (!contexts.has(sheet)) contexts.set(sheet, sheet.getContext('2d') as Context2D | null);
+  return contexts.get(sheet) ?? null;
 }
 
 /** Sets the size of a canvas in device pixels, which also clears it. */

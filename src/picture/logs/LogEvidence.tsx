@@ -31,8 +31,8 @@ export function LogEvidence({ frame, grid, decision, breach = null, isResting, n
   const isShown = (id: ServerId) => !isResting || named.length === 0 || subjects.includes(id);
   return (
     <g className="log-evidence">
-      <Losses frame={frame} grid={grid} isResting={isResting} isShown={isShown} />
-      {isResting && <Refusals frame={frame} grid={grid} decision={decision} isShown={isShown} />}
+      <DeletedEntries frame={frame} grid={grid} isResting={isResting} isShown={isShown} />
+      {isResting && <RejectionMarks frame={frame} grid={grid} decision={decision} isShown={isShown} />}
       {decision && <Comparison frame={frame} grid={grid} decision={decision} />}
       {breach?.servers.map((id) => (
         <Outline key={id} className="breach" box={grid.cell(id, breach.index)} />
@@ -53,11 +53,11 @@ function Outline({ className, box }: { className: string; box: Box | null }) {
 }
 
 /** The first of the texts that fits a width. */
-const fitting = (texts: readonly string[], width: number, font: number): string =>
+const firstFitting = (texts: readonly string[], width: number, font: number): string =>
   texts.find((text) => estimateTextWidth(text, font) <= width) ?? '';
 
 /** Deleted entries, dropped below their places and struck through. */
-function Losses({ frame, grid, isResting, isShown }: Omit<LogEvidenceProps, 'decision'> & Filter) {
+function DeletedEntries({ frame, grid, isResting, isShown }: Omit<LogEvidenceProps, 'decision'> & Filter) {
   const { stage, tables } = useTexts();
   return lostCells(frame, grid, isResting).map(({ server, entry, box, opacity }) => {
     if (!isShown(server)) return null;
@@ -84,7 +84,7 @@ export function LostEntry({ term, texts, box, opacity }: LostEntryProps) {
     <g className={`log-evidence__lost ${termClass(term)}`} opacity={opacity}>
       <rect {...box} rx={3} />
       <text x={pathNumber(x)} y={pathNumber(y + font * 0.35)} fontSize={font}>
-        {fitting(texts, box.width - 4, font)}
+        {firstFitting(texts, box.width - 4, font)}
       </text>
       <path
         d={`M${pathNumber(box.x - 1)} ${pathNumber(box.y + box.height - 2)}l${pathNumber(box.width + 2)} ${pathNumber(4 - box.height)}`}
@@ -97,7 +97,7 @@ const hasEntry = ({ servers }: Frame, id: ServerId, index: LogIndex) =>
   entryAtIndex(servers[id - 1].log, index) !== null;
 
 /** A small cross for each index at which a follower rejected AppendEntries; on the corner, if it has an entry. */
-function Refusals({ frame, grid, decision, isShown }: Omit<LogEvidenceProps, 'isResting'> & Filter) {
+function RejectionMarks({ frame, grid, decision, isShown }: Omit<LogEvidenceProps, 'isResting'> & Filter) {
   const compared = decision?.evidence?.type === 'slot' ? decision.evidence.theirs.index : 0;
   return refusedCells(frame).map(({ server, index }) => {
     const box = grid.cell(server, index);
@@ -151,7 +151,7 @@ function Comparison({ frame, grid, decision }: { frame: Frame; grid: LogGrid; de
         />
         {present === null && (
           <text className="log-evidence__asked" x={pathNumber(center.x)} y={pathNumber(center.y + 4.5)} fontSize={13}>
-            {fitting([`${stage.chip(theirs.term)}?`, `${theirs.term}?`], outline.width, 13)}
+            {firstFitting([`${stage.chip(theirs.term)}?`, `${theirs.term}?`], outline.width, 13)}
           </text>
         )}
         {present !== null && present.term !== theirs.term && (

@@ -86,9 +86,9 @@ function useLabel(entry: Entry, firstVoters: readonly ServerId[]): string {
 }
 
 /** With more columns, entries could not be read; the first ones are left out. */
-const COLUMNS_MOST = 14;
+const MAX_COLUMNS = 14;
 
-/** All messages are elements. */
+/** The log stage has no canvas painter: all its messages are SVG elements. */
 const NO_CANVAS = { current: null };
 
 /** The servers' logs as the stage, with the messages between them. A picture of the current frame only. */
@@ -101,7 +101,7 @@ export function LogStage(props: LogStageProps) {
   const least = 12 * useTextScale(size.width / 660);
   // A reader who takes over may append more entries than the original run has.
   const end = Math.max(to, longestLogIndex(frame) + 1);
-  const layout = layoutLogStage(size, frame.servers.length, Math.max(1, end - COLUMNS_MOST + 1), end, least);
+  const layout = layoutLogStage(size, frame.servers.length, Math.max(1, end - MAX_COLUMNS + 1), end, least);
   const explains = paused && words === undefined;
   const breach = explains ? violationLocationOf(broken, frame) : null;
   const decision = explains && breach === null ? shownDecision(frame, selection, named.servers) : null;
@@ -128,7 +128,7 @@ export function LogStage(props: LogStageProps) {
   };
   const rest = paused ? layoutPausedLogStage(frame, layout, told) : null;
   const flying = rest?.flights ?? logStageFlights(layout, frame, reducedMotion);
-  const flights = (Part: typeof Copies | typeof Glyph) => (
+  const flights = (Part: typeof IncomingEntries | typeof Glyph) => (
     <g className="log-stage__flights">
       {flying.map((flight) => (
         <g
@@ -159,21 +159,21 @@ export function LogStage(props: LogStageProps) {
         {...events}
       >
         <Hatching />
-        <Columns layout={layout} lighting={lighting} />
+        <ColumnNumbers layout={layout} lighting={lighting} />
         {partitionedRows(frame).map((after) => (
           <g key={after} className="short-rail log-stage__rail">
             <WallRail d={`M${railX(layout, frame, after)} ${railY(layout, after)}H${size.width}`} />
           </g>
         ))}
         {client && <ClientMark client={client} />}
-        {flights(Copies)}
+        {flights(IncomingEntries)}
         {frame.servers.map((server) => (
           <g
             key={server.id}
             data-server={server.id}
             className={`server look-${serverStyleOf(server.role, server.status)}${isSelected(selection, 'server', server.id) ? ' is-selected' : ''}`}
           >
-            <Head
+            <RowHeader
               layout={layout}
               server={server}
               isLit={
@@ -188,7 +188,7 @@ export function LogStage(props: LogStageProps) {
               id={server.id}
               log={server.log}
               base={server.base}
-              // A server that is down knows nothing, so its row shows what the others know.
+              // A crashed server has lost its commitIndex, so its row shows what the others know to be committed.
               commitIndex={server.status === 'crashed' ? committableIndex(frame, server) : server.commitIndex}
               isDown={server.status === 'crashed'}
               lit={lighting && indexesIn(lighting.lit, server.id)}
@@ -196,7 +196,7 @@ export function LogStage(props: LogStageProps) {
               firstVoters={frame.firstVoters}
             />
             {leader !== null && leader.id !== server.id ? (
-              <Next layout={layout} id={server.id} next={leader.nextIndex?.[server.id] ?? 0} />
+              <NextIndexMarker layout={layout} id={server.id} next={leader.nextIndex?.[server.id] ?? 0} />
             ) : null}
           </g>
         ))}
@@ -227,11 +227,11 @@ export function LogStage(props: LogStageProps) {
 const isSelected = (selection: StageTarget | null, type: StageTarget['type'], id: number) =>
   selection?.type === type && (selection.type === 'server' ? selection.id : selection.key) === id;
 
-/** The indexes of a row among some cells, as a text that only changes with them. */
+/** The indexes of one server's cells, joined into a string so that memoised rows can compare them. */
 const indexesIn = (cells: LogHighlights['lit'], id: ServerId): string =>
   cells.flatMap(({ server, index }) => (server === id ? index : [])).join(' ');
 
-/** The entries that a message of Raft carries; null for all others. */
+/** The entries that a Raft message carries; null for all other messages. */
 const entriesOf = ({ message }: MessageView): readonly Entry[] | null =>
   message.type === 'AppendEntries' ? (message as AppendEntries).entries : null;
 
@@ -241,7 +241,7 @@ function isFlightLit(view: MessageView, { servers }: CaptionMentions): boolean {
   return ends === 2 || (ends === 1 && servers.length === 1);
 }
 
-/** Dashes and hatching mean provisional. */
+/** The hatch pattern of provisional entries. */
 function Hatching() {
   return (
     <pattern
@@ -258,7 +258,13 @@ function Hatching() {
 }
 
 /** The numbers of the columns. Where there is room they say "entry", so that nobody takes them for terms. */
-function Columns({ layout, lighting }: { readonly layout: LogStageLayout; readonly lighting: LogHighlights | null }) {
+function ColumnNumbers({
+  layout,
+  lighting,
+}: {
+  readonly layout: LogStageLayout;
+  readonly lighting: LogHighlights | null;
+}) {
   const { entries } = useTexts().stage.verdicts;
   const font = [14, 12].find((size) => estimateTextWidth(entries(layout.to, layout.to), size) < layout.pitch - 2);
   const lit = lighting && [...lighting.lit, ...lighting.plain];
@@ -275,7 +281,7 @@ function Columns({ layout, lighting }: { readonly layout: LogStageLayout; readon
   ));
 }
 
-interface HeadProps {
+interface RowHeaderProps {
   readonly layout: LogStageLayout;
   readonly server: ServerView;
   readonly isLit: boolean;
@@ -283,7 +289,7 @@ interface HeadProps {
 }
 
 /** The server at the head of its row, with its term. */
-function Head({ layout, server, isLit, showsDisk }: HeadProps) {
+function RowHeader({ layout, server, isLit, showsDisk }: RowHeaderProps) {
   const texts = useTexts();
   const { heads, chips, r } = layout;
   const { id, role, status, term, log, commitIndex, writing } = server;
@@ -445,7 +451,7 @@ function SnapshotBlock(props: { layout: LogStageLayout; top: number; last: Entry
 }
 
 /** Points at the next entry that the leader sends to a follower. */
-function Next({ layout, id, next }: { layout: LogStageLayout; id: ServerId; next: LogIndex }) {
+function NextIndexMarker({ layout, id, next }: { layout: LogStageLayout; id: ServerId; next: LogIndex }) {
   const { x, y, width, height } = nextIndexMarkerBox(layout, id, next);
   return <path className="log-stage__next" d={`M${x + width / 2} ${y}l${width / 2} ${height}h${-width}z`} />;
 }
@@ -456,8 +462,8 @@ interface FlightProps {
   readonly frame: Frame;
 }
 
-/** The entries that a message carries, in the empty slots where they will land: pointed, like all that is in flight. */
-function Copies({ layout, flight: { view, head, cross }, frame }: FlightProps) {
+/** Previews the entries of a message in transit, in the empty slots where they will be stored. */
+function IncomingEntries({ layout, flight: { view, head, cross }, frame }: FlightProps) {
   if (cross !== null) return null;
   const { width, height } = layout.cell;
   const held = frame.servers[view.to - 1].log.index;

@@ -150,14 +150,14 @@ export class FreeSpace {
       for (const t of aside === 0 ? [head, ...way] : middle) {
         const at = polarPoint(pointOnCurve(curve, t), aside, angleOnCurve(curve, t) + Math.PI / 2);
         const place = aside === 0 ? { curve, head: t, end, at } : bentTo(at, subCurve(curve, 0, end), t / end);
-        const { width, height } = turned(mark, angleOnCurve(place.curve, place.head));
+        const { width, height } = rotatedSize(mark, angleOnCurve(place.curve, place.head));
         const box = boxAround(at, width, height);
         if (coveredArea(box, this.taken, 0) > 0 || (aside !== 0 && !isInside(box, this.size))) continue;
         this.take(box);
         return place;
       }
     }
-    const { box } = this.near(turned(mark, angleOnCurve(curve, end / 2)), pointOnCurve(curve, end / 2));
+    const { box } = this.near(rotatedSize(mark, angleOnCurve(curve, end / 2)), pointOnCurve(curve, end / 2));
     this.take(box);
     return bentTo(centerOf(box), subCurve(curve, 0, end), 0.5);
   }
@@ -183,7 +183,7 @@ function bentTo(at: Point, curve: Curve, head: number): MessagePlace {
 }
 
 /** The bounding size of a rotated mark, reduced a little because its corners are pointed or round. */
-function turned({ width, height }: Size, angle: number): Size {
+function rotatedSize({ width, height }: Size, angle: number): Size {
   const [cos, sin] = [Math.abs(Math.cos(angle)), Math.abs(Math.sin(angle))];
   const corners = 1 - 0.36 * cos * sin;
   return { width: (width * cos + height * sin) * corners, height: (width * sin + height * cos) * corners };

@@ -101,7 +101,7 @@ export function glyphOf(look: Look, scale: number, backwards = false, plain = fa
   let glyph = cache.get(id);
   if (glyph === undefined) {
     if (cache.size > 500) cache.clear();
-    const { parts, ...shape } = minor ? small(scale) : shapeOf(look, scale, backwards);
+    const { parts, ...shape } = minor ? smallGlyph(scale) : shapeOf(look, scale, backwards);
     glyph = {
       id,
       kind,
@@ -119,7 +119,7 @@ type Shape = Pick<Glyph, 'length' | 'height' | 'parts'>;
 function shapeOf({ mark, terms, candidate }: Look, k: number, backwards: boolean): Shape {
   switch (mark) {
     case 'vote':
-      return candidate === undefined ? voteRequest(k) : written(k, `S${candidate}`);
+      return candidate === undefined ? voteRequest(k) : textGlyph(k, `S${candidate}`);
     case 'prevote':
       return provisional(voteRequest(k));
     case 'handover':
@@ -133,7 +133,7 @@ function shapeOf({ mark, terms, candidate }: Look, k: number, backwards: boolean
     case 'predenied':
       return provisional(drop(k, 11.2, 31, false));
     case 'readindex':
-      return written(k, '?');
+      return textGlyph(k, '?');
     case 'readable':
       return drop(k, 11.7, 31, true);
     case 'success':
@@ -143,7 +143,7 @@ function shapeOf({ mark, terms, candidate }: Look, k: number, backwards: boolean
     case 'installed':
       return drop(k, 11.7, 31, true);
     case 'heartbeat':
-      return small(k);
+      return smallGlyph(k);
     case 'snapshot':
       return snapshot(k);
     case 'append':
@@ -204,14 +204,14 @@ function handover(k: number): Shape {
 }
 
 /** A small glyph, for messages without new information. */
-const small = (k: number): Shape => ({
+const smallGlyph = (k: number): Shape => ({
   length: 23.5 * k,
   height: 16 * k,
   parts: [outline('hollow', tagPath(23.5 * k, 16 * k))],
 });
 
 /** A glyph with a text, for messages that request or carry a number. */
-function written(k: number, text: string): Shape {
+function textGlyph(k: number, text: string): Shape {
   const length = 34 * k;
   const height = 25.5 * k;
   const size = Math.max(12, 15 * k);

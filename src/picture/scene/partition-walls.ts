@@ -141,8 +141,8 @@ function straightRail(
   const rails = gapsAfter(layout, first)
     .flatMap((a, i) => ends.map((b, j) => ({ a, b, far: i + j })))
     .sort((one, other) => one.far - other.far)
-    .filter(({ a, b }) => parts(layout, a, b, group))
-    .map(({ a, b }) => ({ from: outwards(layout, b, a), to: outwards(layout, a, b) }));
+    .filter(({ a, b }) => separatesGroup(layout, a, b, group))
+    .map(({ a, b }) => ({ from: extendOutwards(layout, b, a), to: extendOutwards(layout, a, b) }));
   return (
     rails.find(({ from, to }) =>
       SAMPLE_POSITIONS.every((t) => clearOfLabels(layout, interpolatePoint(from, to, t), WALL_CLEARANCE_PX)),
@@ -153,7 +153,7 @@ function straightRail(
 }
 
 /** Whether a line avoids all servers and separates the group from the others. */
-function parts(layout: StageLayout, a: Point, b: Point, group: readonly ServerId[]): boolean {
+function separatesGroup(layout: StageLayout, a: Point, b: Point, group: readonly ServerId[]): boolean {
   const clear = layout.r * TIMER_RING_RATIO + 8;
   let sides = 0;
   for (const [i, place] of layout.places.entries()) {
@@ -164,7 +164,7 @@ function parts(layout: StageLayout, a: Point, b: Point, group: readonly ServerId
 }
 
 /** Extends the wall beyond the ring, from `end` away from `start`, within the box. */
-function outwards(layout: StageLayout, start: Point, end: Point): Point {
+function extendOutwards(layout: StageLayout, start: Point, end: Point): Point {
   const length = Math.max(1, distance(start, end));
   const room = 16;
   const { width, height } = layout.size;
@@ -191,7 +191,7 @@ function clearOfLabels(layout: StageLayout, point: Point, gap = 16): boolean {
 }
 
 function spoke(layout: StageLayout, border: number): PartitionRail {
-  return { from: layout.center, to: outwards(layout, layout.center, gapsAfter(layout, border)[0]) };
+  return { from: layout.center, to: extendOutwards(layout, layout.center, gapsAfter(layout, border)[0]) };
 }
 
 /** For groups that are not neighbours in the ring: all but the largest get a closed wall. */

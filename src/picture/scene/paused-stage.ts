@@ -43,8 +43,8 @@ export interface PausedStage {
   readonly marks: readonly MessageSprite[];
 }
 
-/** For more messages there is no room, wherever they stand. */
-const SPREAD_MOST = 40;
+/** With more messages, none is moved aside: there would be no room anyway. */
+const MAX_SPREAD_MESSAGES = 40;
 
 export function layoutPausedStage(frame: Frame, links: StageLinks, options: PausedStageOptions): PausedStage {
   const { layout } = links;
@@ -76,7 +76,7 @@ export function layoutPausedStage(frame: Frame, links: StageLinks, options: Paus
     const [from, to] = ends.map((id) => layout.places[id - 1]);
     if (from && to) space.avoidLine(from, to, 20);
   }
-  // Votes, and the copies that end a joint configuration, are in the server's own strip.
+  // The card omits the count if the server's own ballot strip already shows it.
   const isOnServer =
     decision?.question.type === 'win' ||
     String(verdict?.count?.rows.map(grantedVotersIn)) === String(ballots[subject - 1]?.rows.map(grantedVotersIn));
@@ -87,7 +87,11 @@ export function layoutPausedStage(frame: Frame, links: StageLinks, options: Paus
       : null;
   const traffic = showsVerdicts ? shownClientTraffic(frame, decision, options) : null;
   const client = traffic && placeClient(traffic, layout, space);
-  const marks = messageSprites(frame, links, frame.messages.length > SPREAD_MOST ? options : { ...options, space });
+  const marks = messageSprites(
+    frame,
+    links,
+    frame.messages.length > MAX_SPREAD_MESSAGES ? options : { ...options, space },
+  );
   const notes = showsVerdicts && showsTimers ? timerNotes(frame, links, space, texts) : [];
   const selected = selection?.type === 'message' ? marks.find(({ key }) => key === selection.key) : undefined;
   if (showsVerdicts && selected !== undefined) {
@@ -118,12 +122,12 @@ function serverBoxes({ servers }: Frame, { layout }: StageLinks, named: CaptionM
 /** The room for the arrow between a client and a timer, in pixels. */
 const CLIENT_ARROW = 24;
 
-/** An older request, or a reply, is shown only if a sentence speaks of the client. In microseconds. */
-const NEW_REQUEST = 15_000;
+/** An older request, or a reply, is shown only if the caption mentions the client. */
+const MAX_REQUEST_AGE_US = 15_000;
 
 function shownClientTraffic(frame: Frame, decision: DecisionView | null, { named, texts }: PausedStageOptions) {
   if (decision?.question.type === 'redirect') return clientTraffic(frame, texts, { server: decision.server });
-  if (named === null) return clientTraffic(frame, texts, { since: frame.time - NEW_REQUEST });
+  if (named === null) return clientTraffic(frame, texts, { since: frame.time - MAX_REQUEST_AGE_US });
   return named.client ? clientTraffic(frame, texts) : null;
 }
 
@@ -152,7 +156,7 @@ function timerNotes({ servers }: Frame, { layout }: StageLinks, space: FreeSpace
     if (timer?.kind !== 'election' || place === undefined || membership !== 'voter') return [];
     const text = texts.timeLeft(Math.round(timer.remaining / 1000));
     const note = { text, look: id === first ? 'strong' : 'plain', font: Math.max(font.least, font.line - 1) } as const;
-    // Anywhere on the rim rather than further away, where it could be taken for a neighbour's.
+    // Keep it close to the timer: further away it could be mistaken for a neighbour's.
     return placeNote(space, note, polarPoint(place, r * 0.4, -Math.PI / 2), timerReach(r) + 8);
   });
 }

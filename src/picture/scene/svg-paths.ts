@@ -48,12 +48,12 @@ export function messageCurve(from: Point, to: Point, radius: number): Curve {
     control: { x: (from.x + to.x) / 2 - uy * bow, y: (from.y + to.y) / 2 + ux * bow },
     b: to,
   };
-  const edge = Math.min(0.45, leaving(whole, radius + gap));
+  const edge = Math.min(0.45, curveExitAt(whole, radius + gap));
   return subCurve(whole, edge, 1 - edge);
 }
 
 /** The `t` at which a curve is `radius` away from its start. By symmetry, it is that far from its end at 1 - t. */
-function leaving(curve: Curve, radius: number): number {
+function curveExitAt(curve: Curve, radius: number): number {
   let low = 0;
   let high = 0.5;
   for (let i = 0; i < 20; i++) {
@@ -90,15 +90,15 @@ export function aheadPath(curve: Curve, head: number, end: number): string {
 }
 
 /** Three decimals: SVG derives an arc's centre from its ends, and coarser rounding would move it by many pixels. */
-const exact = (value: number): number => Number(value.toFixed(3));
+const roundToThousandth = (value: number): number => Number(value.toFixed(3));
 
 /** A clockwise arc around the origin, with angles from 3 o'clock. */
 function arcPath(radius: number, from: number, to: number): string {
   const start = polarPoint({ x: 0, y: 0 }, radius, from);
   const end = polarPoint({ x: 0, y: 0 }, radius, to);
   const large = to - from > Math.PI ? 1 : 0;
-  const [x, y, r] = [start.x, start.y, radius].map(exact);
-  return `M${x} ${y}A${r} ${r} 0 ${large} 1 ${exact(end.x)} ${exact(end.y)}`;
+  const [x, y, r] = [start.x, start.y, radius].map(roundToThousandth);
+  return `M${x} ${y}A${r} ${r} 0 ${large} 1 ${roundToThousandth(end.x)} ${roundToThousandth(end.y)}`;
 }
 
 /**

@@ -68,7 +68,7 @@ export interface StageProps {
   showSides?: boolean;
   /** While paused, shows the last decision, the client and the time left on timers. Follows `showSides` by default. */
   showVerdicts?: boolean;
-  /** How high something else covers the lower right corner, in pixels. */
+  /** The height of an overlay that covers the lower right corner, in pixels. */
   corner?: number;
   /** Hides the labels, so that clusters of different protocols look alike side by side. */
   wordless?: boolean;
@@ -93,7 +93,7 @@ export interface StageProps {
 }
 
 /** Dimming is off for readers who need more contrast. */
-const STRONG = '(forced-colors: active), (prefers-contrast: more)';
+const HIGH_CONTRAST_QUERY = '(forced-colors: active), (prefers-contrast: more)';
 
 /**
  * The ring of servers and the messages between them. A picture of the current frame only. What is written beside the
@@ -105,7 +105,7 @@ export function Stage(props: StageProps) {
   const { radius, below, wordless, named, showVerdicts = showSides } = props;
   const [isWatched, setWatched] = useState(false);
   const isLooked = isWatched || named === undefined || named.servers.length === 0;
-  const lit = isLooked || globalThis.matchMedia?.(STRONG).matches ? null : named.servers;
+  const lit = isLooked || globalThis.matchMedia?.(HIGH_CONTRAST_QUERY).matches ? null : named.servers;
   const watch = ({ currentTarget }: SyntheticEvent) => setWatched(currentTarget.matches(':hover, :focus-within'));
   const isAway = (id: ServerId) => lit?.includes(id) === false;
   const box = useRef<HTMLDivElement>(null);
@@ -148,7 +148,7 @@ export function Stage(props: StageProps) {
   // Effects that linger to be visible at high speed would be stale in a still picture.
   const motion = { paused, rate: paused ? Math.min(rate, DEFAULT_PLAYBACK_RATE) : rate, reducedMotion };
   const rest = useStageAtRest(source, links, {
-    // A question may be about where the messages are.
+    // Challenges may ask where messages are, so there they must not be moved aside.
     isResting: paused && (showSides || plain || wordless === true) && size.width > 0,
     rate: motion.rate,
     reducedMotion,

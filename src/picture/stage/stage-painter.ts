@@ -27,7 +27,7 @@ import type { PaintSettings } from './stage-types';
 const HIT_RADIUS_PX = 22;
 
 /** Who draws the moving marks: SVG, nobody until the worker starts, a canvas of the page, or the worker. */
-type Means = 'svg' | 'nobody' | 'canvas' | 'thread';
+type MotionRenderer = 'svg' | 'nobody' | 'canvas' | 'thread';
 
 interface Canvas {
   readonly element: HTMLCanvasElement;
@@ -58,7 +58,7 @@ export class StagePainter {
   private looks: ComputedStyleCache | null = null;
   private canvas: Canvas | null = null;
   private remote: WorkerCanvas | null = null;
-  private means: Means = 'svg';
+  private means: MotionRenderer = 'svg';
   private settings: PaintSettings | null = null;
   private plan: MotionPlan | null = null;
   /** The marks in the last frame. */
@@ -169,7 +169,7 @@ export class StagePainter {
     }
   }
 
-  private change(means: Means): void {
+  private change(means: MotionRenderer): void {
     const before = this.means;
     if (means === before) return;
     this.means = means;

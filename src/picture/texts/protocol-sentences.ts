@@ -21,18 +21,18 @@ type Step = AnyTransition | Transition<NonRaftTypes>;
 export const isNotableStep = ({ rules: words }: ProtocolTexts, step: Step): boolean =>
   step.action !== null ||
   step.rules.some((rule) => Object.hasOwn(words, rule)) ||
-  isNews(step) ||
-  isUnheard(step) ||
+  changesReceiver(step) ||
+  isRequestToDownServer(step) ||
   clientRequestUpdate(step) !== null;
 
 /** A client asks a server that is down. */
-const isUnheard = ({ kind, flight, events }: Step): boolean =>
+const isRequestToDownServer = ({ kind, flight, events }: Step): boolean =>
   kind === 'lose' &&
   flight?.packet.type === 'ClientRequest' &&
   events.some((event) => event.type === 'lose' && event.reason === 'crashed');
 
 /** A message that changed what its receiver knows, such as one vote of several. */
-function isNews({ kind, flight, before, after }: Step): boolean {
+function changesReceiver({ kind, flight, before, after }: Step): boolean {
   if (kind !== 'deliver' || flight === null || !isBetweenServers(flight.packet) || before === null) return false;
   const now = after as unknown as Readonly<Record<string, unknown>>;
   // A change of `counted` alone is routine: the picture shows the tally.
@@ -52,10 +52,12 @@ export function notableStepSentence(
   const rule = Object.keys(texts.rules).find((id) => step.rules.includes(id));
   if (rule !== undefined) return texts.rules[rule](factsOf(step));
   if (step.action !== null) return texts.actionsDone[step.action.type]?.(factsOf(step)) ?? null;
-  if (isUnheard(step)) return texts.unheard(factsOf(step));
+  if (isRequestToDownServer(step)) return texts.unheard(factsOf(step));
   const news = clientRequestUpdate(step);
   if (news !== null) return texts.requestNews[isNamed ? 'waits' : news.status](factsOf(step));
-  return isNews(step) ? messageSentence(texts, protocol, step.flight?.packet as AnyProtocolTypes['message']) : null;
+  return changesReceiver(step)
+    ? messageSentence(texts, protocol, step.flight?.packet as AnyProtocolTypes['message'])
+    : null;
 }
 
 /** Like `notableStepSentence`, but also describes routine steps. */
@@ -164,7 +166,9 @@ export function messageSentence(
     from: name(message.from),
     to: name(message.to),
     value:
-      packet.content === undefined ? textOf(operationIn(packet) ?? toldIn(packet)) : formatPlainFields(packet.content),
+      packet.content === undefined
+        ? textOf(operationIn(packet) ?? reportedOperationIn(packet))
+        : formatPlainFields(packet.content),
     n: String(packet.ballot ?? packet.epoch ?? packet.view ?? ''),
     yes: packet.yes ?? false,
     leader: name(packet.leader),
@@ -223,7 +227,7 @@ const operationIn = (packet: Carrier | undefined): Operation | undefined =>
   packet?.write ?? packet?.command?.operation ?? packet?.value?.operation;
 
 /** The latest stored operation that a message reports about its sender, if any. */
-function toldIn({ last, accepted, chosen }: Carrier): Operation | undefined {
+function reportedOperationIn({ last, accepted, chosen }: Carrier): Operation | undefined {
   if (typeof last === 'object') return last?.write;
   return (chosen?.at(-1) ?? accepted?.at(-1))?.value?.operation;
 }

@@ -127,10 +127,10 @@ interface LogExtent {
 export function logColumns({ last, room, start, keep, focus, floor = 1 }: LogExtent): LogColumn[] {
   if (last + 2 - floor <= room) return entries(floor, floor + room - 1);
   const first = maxFirstIndex(last, room);
-  if (start !== null && start < first) return scrolled(Math.max(floor, start), last + 1, room, floor);
-  if (keep > 0 && keep < first) return scrolled(Math.max(floor, keep), last + 1, room, floor);
+  if (start !== null && start < first) return scrolledColumns(Math.max(floor, start), last + 1, room, floor);
+  if (keep > 0 && keep < first) return scrolledColumns(Math.max(floor, keep), last + 1, room, floor);
   if (focus === null || focus.to >= first || focus.to < floor || room < 7)
-    return scrolled(first, last + 1, room, floor);
+    return scrolledColumns(first, last + 1, room, floor);
   return split(focus, last + 1, room, floor);
 }
 
@@ -146,7 +146,7 @@ export function maxFirstIndex(last: LogIndex, room: number): LogIndex {
   return Math.max(1, last + 1 - room + 2);
 }
 
-function scrolled(start: LogIndex, end: LogIndex, room: number, floor: LogIndex): LogColumn[] {
+function scrolledColumns(start: LogIndex, end: LogIndex, room: number, floor: LogIndex): LogColumn[] {
   const head = start > floor ? [gap(floor, start - 1)] : [];
   const rest = end - start + 1;
   if (rest <= room - head.length) return [...head, ...entries(start, end)];

@@ -54,11 +54,11 @@ function shownTime(quiet: readonly TimeWindow[], perPixel: number): TimeScale {
   }
   times.push((times.at(-1) ?? 0) + SPAN_MAX);
   shown.push((shown.at(-1) ?? 0) + SPAN_MAX);
-  return Object.assign(evenly(times, shown), { invert: evenly(shown, times) });
+  return Object.assign(interpolatePiecewise(times, shown), { invert: interpolatePiecewise(shown, times) });
 }
 
 /** Piecewise linear interpolation from `from` to `to`. Both ascend. */
-function evenly(from: readonly number[], to: readonly number[]): (value: number) => number {
+function interpolatePiecewise(from: readonly number[], to: readonly number[]): (value: number) => number {
   return (value) => {
     const i = bisect(from, value, 1, from.length - 1);
     const part = (value - from[i - 1]) / (from[i] - from[i - 1]);
