@@ -1,6 +1,6 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Rolldown } from 'vite';
-import { BROWSER_TARGETS, PUBLIC_SITE_URL, treeshakeOptions } from './src/build/build-options.ts';
+import { BROWSER_TARGETS, SITE_URL_DEFINE, treeshakeOptions } from './src/build/build-options.ts';
 import { embedPlugin } from './src/build/embed-plugin.ts';
 import { linkPagesPlugin } from './src/build/link-pages-plugin.ts';
 import { prerenderPlugin } from './src/build/prerender-plugin.ts';
@@ -13,19 +13,22 @@ import { userCodeFramePlugin } from './src/build/user-code-frame-plugin.ts';
 const CHUNK_GROUPS: Rolldown.CodeSplittingGroup[] = [
   { name: 'entry', tags: ['$initial'] },
   // These two arrive before React, and let a page fetch its content meanwhile.
-  { name: 'i18n', test: /src.i18n.(text-bundles|chapter-texts|server-names|format-numbers|supported-browsers)\.ts/ },
-  { name: 'engine', test: /src.engine.(sim.|trace.(history|frame-at|find-transitions))/ },
+  {
+    name: 'i18n',
+    test: /src.i18n.(text-bundles|chapter-text-loaders|server-display-names|format-numbers|oldest-browser-versions)\.ts/,
+  },
+  { name: 'engine', test: /src.engine.(sim.|trace.(trace-operations|frame-at|find-transitions))/ },
   { name: 'react', test: /node_modules.react(-dom)?[\\/]/ },
-  { name: 'app', test: /src.site.(render-app|shell.PageFrame)\.tsx/ },
+  { name: 'app', test: /src.site.(render-app|shell.PageShell)\.tsx/ },
   { name: 'stage', test: /src.picture.stage.Stage\.tsx/ },
-  { name: (id) => /src.i18n.(\w+).core.texts\.ts/.exec(id)?.[1] ?? null },
+  { name: (id) => /src.i18n.(\w+).core.core-texts\.ts/.exec(id)?.[1] ?? null },
 ];
 
 // Modes: `pages` adds what the published site needs; `package` leaves out what the npm package does not ship.
 export default defineConfig(({ mode }) => ({
   // A relative base lets the built page work from any sub-path.
   base: './',
-  define: PUBLIC_SITE_URL,
+  define: SITE_URL_DEFINE,
   plugins: [
     react(),
     embedPlugin(),

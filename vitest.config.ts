@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
-import { PREACT_ALIAS, PUBLIC_SITE_URL } from './src/build/build-options.ts';
+import { PREACT_ALIAS, SITE_URL_DEFINE } from './src/build/build-options.ts';
 
 const SLOW = '**/*.slow.test.ts';
 /** The package's React component runs in its host's React, like the site. */
@@ -15,7 +15,7 @@ export default defineConfig(({ mode }) => {
   }
   if (mode === 'golden') process.env.RAFTARIUM_GOLDEN = 'write';
   return {
-    define: PUBLIC_SITE_URL,
+    define: SITE_URL_DEFINE,
     plugins: [react()],
     test: {
       // Component tests choose happy-dom with a docblock at the top of the file.

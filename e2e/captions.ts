@@ -1,6 +1,6 @@
 /** The texts of the chapters for journeys. Bundled, because the bundler finds the texts of all languages. */
-import { fillCaption, LANGUAGES, loadCaptions } from '../src/i18n';
-import { createTexts } from '../src/i18n/all-texts-eager';
+import { fillCaptionPlaceholders, LANGUAGES, loadChapterCaptions } from '../src/i18n';
+import { loadAllTextsSync } from '../src/i18n/all-texts-eager';
 import { CHAPTERS, chapterTextsId } from '../src/lessons/chapters';
 
 // All at once: the bundler loads nothing after this file.
@@ -8,7 +8,7 @@ const ALL = new Map(
   await Promise.all(
     LANGUAGES.flatMap((language) =>
       CHAPTERS.map(chapterTextsId).map(
-        async (name) => [`${language} ${name}`, await loadCaptions(language, name)] as const,
+        async (name) => [`${language} ${name}`, await loadChapterCaptions(language, name)] as const,
       ),
     ),
   ),
@@ -16,5 +16,8 @@ const ALL = new Map(
 
 export const captionsOf = (language: string, name: string) => ALL.get(`${language} ${name}`)?.cues ?? {};
 
-export const fillCaptionText = (language: string, template: string, facts: Parameters<typeof fillCaption>[1]): string =>
-  fillCaption(template, facts, createTexts(language).common);
+export const fillCaptionText = (
+  language: string,
+  template: string,
+  facts: Parameters<typeof fillCaptionPlaceholders>[1],
+): string => fillCaptionPlaceholders(template, facts, loadAllTextsSync(language).common);

@@ -2,21 +2,21 @@
 import type { Locator, Page } from '@playwright/test';
 import {
   CHALLENGES,
-  type ChallengeSituation,
-  challengeSituationOf,
+  type ChallengeInstance,
+  type ChallengeQuestionPart,
+  challengeInstanceOf,
   findChallenge,
-  type QuestionPart,
 } from '../src/lessons/challenges';
 import { accessibilityViolations } from './axe.ts';
 import { expect, goTo, playAtRealSpeed, presetSettings, serversInState, test, waitForPaint } from './helpers.ts';
 
-async function posed(id: string, variant: number): Promise<ChallengeSituation> {
+async function posed(id: string, variant: number): Promise<ChallengeInstance> {
   const challenge = await findChallenge(id)?.load();
   if (challenge === undefined) throw new Error(`there is no challenge ${id}`);
-  return challengeSituationOf(challenge, variant);
+  return challengeInstanceOf(challenge, variant);
 }
 
-const partOf = ({ parts }: ChallengeSituation, id: string): QuestionPart => {
+const partOf = ({ parts }: ChallengeInstance, id: string): ChallengeQuestionPart => {
   const part = parts.find((one) => one.id === id);
   if (part === undefined) throw new Error(`there is no part ${id}`);
   return part;

@@ -1,8 +1,8 @@
 /** Challenges embedded in other pages, and the messages and errors that those pages receive. */
 import { expect, type Page, test } from '@playwright/test';
 import type { EmbedOptions } from '../src/engine/share/embed-options';
-import { embedAddress } from '../src/engine/share/serialize-embed-options';
-import { type ChallengeSituation, challengeSituationOf, findChallenge } from '../src/lessons/challenges';
+import { embedRelativeUrl } from '../src/engine/share/serialize-embed-options';
+import { type ChallengeInstance, challengeInstanceOf, findChallenge } from '../src/lessons/challenges';
 import { accessibilityViolations } from './axe.ts';
 import { chunkNamed } from './chunks.ts';
 import { servedSites } from './hosts/sites';
@@ -16,7 +16,7 @@ const heardOf = (page: Page, type: string): Promise<Fields[]> => page.evaluate(`
 
 async function open(page: Page, options: Partial<EmbedOptions>, width = 640, height = 302): Promise<void> {
   await page.goto(`${sites.hosts.url}class.html`);
-  const src = `${sites.build.url}${embedAddress({ ...options, origin: new URL(sites.hosts.url).origin })}`;
+  const src = `${sites.build.url}${embedRelativeUrl({ ...options, origin: new URL(sites.hosts.url).origin })}`;
   await page.locator('iframe').evaluate(
     (frame, { src, width, height }) => {
       Object.assign(frame, { width, height, src });
@@ -25,10 +25,10 @@ async function open(page: Page, options: Partial<EmbedOptions>, width = 640, hei
   );
 }
 
-async function posed(id: string, variant: number): Promise<ChallengeSituation> {
+async function posed(id: string, variant: number): Promise<ChallengeInstance> {
   const challenge = await findChallenge(id)?.load();
   if (challenge === undefined) throw new Error(`there is no challenge ${id}`);
-  return challengeSituationOf(challenge, variant);
+  return challengeInstanceOf(challenge, variant);
 }
 
 test('a challenge is predicted, decided and reported to the host, right and wrong, by keyboard, in low and narrow frames', async ({
@@ -181,7 +181,7 @@ test('the host is told about unreadable input, failed requests and exceptions', 
   await expect(embed.getByText('Something could not be loaded.')).toBeVisible();
   await expect.poll(async () => (await errors()).length).toBe(1);
   // Not even the first texts load: the figure for readers without scripts remains.
-  await page.route(chunkNamed('first'), (route) => route.abort());
+  await page.route(chunkNamed('startup-texts'), (route) => route.abort());
   await open(page, {});
   await expect(embed.getByRole('img', { name: /S4 leads term 1/ })).toBeVisible();
   await expect.poll(async () => (await errors()).length).toBe(1);

@@ -1,6 +1,6 @@
 /** How fast an embed loads and responds with the CPU slowed down four times. Part of `npm run bench`. */
 import type { Browser, CDPSession, Page } from '@playwright/test';
-import { embedAddress } from '../src/engine/share/serialize-embed-options';
+import { embedRelativeUrl } from '../src/engine/share/serialize-embed-options';
 
 const THROTTLE = 4;
 const TIMES = 5;
@@ -55,7 +55,7 @@ const readSeen = (page: Page): Promise<Seen> => page.evaluate('seen');
 
 async function visit(browser: Browser, url: string) {
   const { page } = await throttled(browser);
-  await page.goto(`${url}${embedAddress(OPTIONS)}`);
+  await page.goto(`${url}${embedRelativeUrl(OPTIONS)}`);
   await page.waitForFunction(isQuiet);
   const { picture, ready, busyUntil } = await readSeen(page);
   await page.close();
@@ -82,7 +82,7 @@ async function visitPost(browser: Browser, url: string): Promise<number> {
 /** Plays, steps, seeks, selects, acts and opens a menu. Returns the response times in milliseconds, sorted. */
 async function session(browser: Browser, url: string): Promise<readonly number[]> {
   const { page } = await throttled(browser);
-  await page.goto(`${url}${embedAddress(OPTIONS)}`);
+  await page.goto(`${url}${embedRelativeUrl(OPTIONS)}`);
   await page.waitForFunction(isQuiet);
   const rest = () => page.waitForTimeout(350);
   for (const name of ['Next key moment', 'Play', 'Pause', 'Previous key moment', 'Play']) {

@@ -4,7 +4,7 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { transformWithOxc } from 'vite';
 import { embedSnippet } from '../src/engine/share/embed-snippet';
-import { embedAddress } from '../src/engine/share/serialize-embed-options';
+import { embedRelativeUrl } from '../src/engine/share/serialize-embed-options';
 import { servedSites } from './hosts/sites';
 
 /** Pages created by the tests, by path. */
@@ -245,7 +245,7 @@ test('of ten on a page one plays; none runs out of sight or in a hidden tab; san
 test('without controls it stops after five seconds until it is asked to go on; reduced motion plays nothing', async ({
   page,
 }) => {
-  const address = embedAddress({ autoplay: true, controls: 'none', views: ['cluster'], seed: 1 });
+  const address = embedRelativeUrl({ autoplay: true, controls: 'none', views: ['cluster'], seed: 1 });
   await page.clock.install();
   await page.goto(`${sites.build.url}${address}`);
   const more = page.getByRole('button', { name: /Stopped after five seconds/ });
@@ -260,7 +260,7 @@ test('without controls it stops after five seconds until it is asked to go on; r
   await expect(more).toBeHidden();
   // Actions that the author does not allow are not available in any view; the explanation shows all steps.
   await page.goto(
-    `${sites.build.url}${embedAddress({ scenario: 'split-vote', t: { type: 'time', at: 650_000 }, allow: ['timer'], views: ['cluster', 'inspector', 'why'] })}`,
+    `${sites.build.url}${embedRelativeUrl({ scenario: 'split-vote', t: { type: 'time', at: 650_000 }, allow: ['timer'], views: ['cluster', 'inspector', 'why'] })}`,
   );
   await expect(page.getByRole('button', { name: 'Crash', exact: true })).toBeDisabled();
   await expect(
@@ -270,7 +270,7 @@ test('without controls it stops after five seconds until it is asked to go on; r
       .first(),
   ).toBeVisible();
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto(`${sites.build.url}${embedAddress({ autoplay: true, views: ['cluster'], seed: 1 })}`);
+  await page.goto(`${sites.build.url}${embedRelativeUrl({ autoplay: true, views: ['cluster'], seed: 1 })}`);
   await page.clock.runFor(2000);
   await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
 });

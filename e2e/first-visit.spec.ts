@@ -359,7 +359,7 @@ for (const [what, address, sign] of [
   ['another protocol', '#protocol=zab&scenario=leader-dies', 'The leader dies'],
 ]) {
   test(`the link to ${what} is not lost when the network fails`, async ({ page, faults }) => {
-    const scenarios = /assets\/scenario-data-.*\.js/;
+    const scenarios = /assets\/linkable-scenarios-.*\.js/;
     const again = page.getByRole('button', { name: 'Try again' });
     for (const before of ['about:blank', './#seed=3']) {
       await page.goto('about:blank');

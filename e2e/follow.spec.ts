@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { expect, type Frame, type Page, test } from '@playwright/test';
 import type { EmbedOptions } from '../src/engine/share/embed-options';
 import { embedSnippet } from '../src/engine/share/embed-snippet';
-import { embedAddress } from '../src/engine/share/serialize-embed-options';
+import { embedRelativeUrl } from '../src/engine/share/serialize-embed-options';
 import { servedSites } from './hosts/sites';
 
 const pages: Record<string, string> = {};
@@ -292,7 +292,7 @@ test('what the host loads into one copy opens in the other, whatever its protoco
   const thrown: string[] = [];
   page.on('pageerror', ({ message }) => thrown.push(message));
   const copy = (options: Partial<EmbedOptions>) => {
-    const address = embedAddress({ protocol: 'paxos', scenario: 'duel', sync: 'loads', ...options });
+    const address = embedRelativeUrl({ protocol: 'paxos', scenario: 'duel', sync: 'loads', ...options });
     return `<iframe width="600" height="300" src="${sites.build.url}${address.replaceAll('&', '&amp;')}"></iframe>`;
   };
   const { origin } = new URL(sites.hosts.url);
@@ -335,7 +335,7 @@ test('an audience follows without leading, a preview stands still, and a sandbox
     if (!message.includes("'serviceWorker' property")) warnings.push(`thrown: ${message}`);
   });
   const hall = (options: Partial<EmbedOptions>, sandbox = '') => {
-    const address = embedAddress({ views: ['cluster'], sync: 'hall', ...options }).replaceAll('&', '&amp;');
+    const address = embedRelativeUrl({ views: ['cluster'], sync: 'hall', ...options }).replaceAll('&', '&amp;');
     return `<iframe ${sandbox} width="600" height="300" src="${sites.build.url}${address}"></iframe>`;
   };
   pages['hall.html'] = `<!doctype html><title>Hall</title>${[

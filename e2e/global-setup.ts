@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { TEST_SEED } from '../src/testing/sample.ts';
+import { TEST_SEED } from '../src/testing/seeded-sample.ts';
 import { findBrowser, thisMachine } from './find-browser.ts';
 import { serveBuiltSite } from './server.ts';
 

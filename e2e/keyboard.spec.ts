@@ -107,7 +107,7 @@ test('menus, command list and dialogs open by key, close with Esc and restore th
   const { LECTURE_COMMANDS: LECTURE_ENTRIES } = await load<
     typeof import('../src/player/store/commands/lecture-commands')
   >('./src/player/store/commands/lecture-commands.ts');
-  const { commandById: entry, COMMAND_REGISTRY: REGISTRY } = await load<
+  const { uiCommandById: entry, UI_COMMAND_REGISTRY: REGISTRY } = await load<
     typeof import('../src/player/store/commands/registry')
   >('./src/player/store/commands/registry.ts');
   expect(shown).toBe(REGISTRY.filter(({ keys }) => keys.length > 0).length + LECTURE_ENTRIES.length);

@@ -5,7 +5,7 @@ import {
   experimentSeriesOf,
   findExperiment,
   resultsToCsv,
-  runTaskToEnd,
+  runGeneratorToEnd,
   runTrialBatch,
 } from '../src/lab';
 import { accessibilityViolations } from './axe.ts';
@@ -67,7 +67,7 @@ test('a few trials give the same numbers as in Node, in a file with parameters a
     page.getByRole('menuitem', { name: 'CSV' }).click(),
   ]);
   const outcomes = experimentSeriesOf(experiment).map(({ index, trials }) =>
-    runTaskToEnd(runTrialBatch, { experiment, line: index, from: 0, count: trials }),
+    runGeneratorToEnd(runTrialBatch, { experiment, line: index, from: 0, count: trials }),
   );
   expect(readFileSync(await download.path(), 'utf8')).toBe(resultsToCsv(experiment, outcomes));
   for (const name of ['SVG', 'PNG']) {

@@ -278,7 +278,7 @@ test('a lecturer collects steps, and takes them away as slides that live without
 });
 
 test('a slide is drawn once all it shows is there', async ({ page }) => {
-  await page.route(/\/Together-/, async (route) => {
+  await page.route(/\/ProtocolComparison-/, async (route) => {
     await new Promise((done) => setTimeout(done, 500));
     await route.continue();
   });

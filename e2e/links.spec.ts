@@ -104,7 +104,7 @@ test('an invalid time opens the run at its start', async ({ page }) => {
   expect(await displayedTime(page)).toBe(0);
 });
 
-const scenarios = () => chunkNamed('scenario-data');
+const scenarios = () => chunkNamed('linkable-scenarios');
 
 test('an address is followed while another run plays, however long it takes to read', async ({ page }) => {
   await page.route(scenarios(), async (route) => {

@@ -34,7 +34,7 @@ const COMMAND = 'node_modules/raftarium/lib/cli/raftarium.js';
 
 test.beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'raftarium-package-'));
-  run(process.execPath, ['src/cli/run.mjs', 'src/build/package.ts'], '.');
+  run(process.execPath, ['src/cli/run.mjs', 'src/build/build-npm-package.ts'], '.');
   // The build that the other journeys use is packed, so no scripts.
   const packed = npm(['pack', '--ignore-scripts', '--json', '--pack-destination', folder], '.');
   // A list up to npm 11, an object by name since npm 12.

@@ -3,7 +3,7 @@ import { CHALLENGES } from '../src/lessons/challenges/catalogue.ts';
 import { CHAPTERS } from '../src/lessons/chapters/catalogue.ts';
 import { FAQ_QUESTIONS } from '../src/lessons/questions/index.ts';
 import type { Route } from '../src/player/route.ts';
-import { randomSample } from '../src/testing/sample.ts';
+import { randomSample } from '../src/testing/seeded-sample.ts';
 import { expect, goTo, test } from './helpers.ts';
 
 const STAGE = '[data-server="1"]';

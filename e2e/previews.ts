@@ -14,9 +14,9 @@ import {
   type SimulatedCluster,
 } from '../src/engine/sim';
 import { CHAPTER_LIST_TEXTS } from '../src/i18n';
-import { createTexts } from '../src/i18n/all-texts-eager';
-import { loadFaqTexts } from '../src/i18n/question-texts';
-import { CHAPTERS, findCuePositions, stateAtCue } from '../src/lessons/chapters';
+import { loadAllTextsSync } from '../src/i18n/all-texts-eager';
+import { loadFaqTexts } from '../src/i18n/faq-text-loaders';
+import { CHAPTERS, clusterAtCue, findCuePositions } from '../src/lessons/chapters';
 import { FAQ_QUESTIONS, FAQ_TOPICS } from '../src/lessons/questions';
 import { SCENARIOS } from '../src/lessons/scenarios';
 import { findBrowser, thisMachine } from './find-browser.ts';
@@ -84,7 +84,9 @@ function worthOf({ hosts, flights, network }: SimulatedCluster): number {
 const LOOKS = 80;
 
 function scenarios(): Subject[] {
-  const [en, zh] = (['en', 'zh-CN'] as const).map((language): Record<string, string> => createTexts(language).scenes);
+  const [en, zh] = (['en', 'zh-CN'] as const).map(
+    (language): Record<string, string> => loadAllTextsSync(language).scenes,
+  );
   return SCENARIOS.filter(({ breaking }) => breaking === undefined).map(({ id, run, until }) => ({
     name: `s-${id}`,
     hash: `#scenario=${id}&t=${richest(run, until) / 1000}`,
@@ -105,7 +107,7 @@ async function chapters(): Promise<Subject[]> {
       if (chapter.still !== undefined) return at(id, chapter.still);
       const stops = findCuePositions(chapter);
       if (!stops.ok) throw new Error(stops.error);
-      const worths = stops.value.map((stop) => worthOf(stateAtCue(chapter, stop).cluster));
+      const worths = stops.value.map((stop) => worthOf(clusterAtCue(chapter, stop).cluster));
       return at(id, stops.value[worths.indexOf(Math.max(...worths))].cue.id);
     }),
   );

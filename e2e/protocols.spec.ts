@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { emptyRun } from '../src/engine/protocols/default-config';
-import { NON_RAFT_PROTOCOLS } from '../src/engine/protocols/protocol-registry';
+import { NON_RAFT_PROTOCOL_IDS } from '../src/engine/protocols/protocol-registry';
 import { encodeAnyRun } from '../src/engine/protocols/run-link';
 import { accessibilityViolations } from './axe';
 import { chunkNamed } from './chunks.ts';
@@ -49,7 +49,7 @@ test('copies of an embed follow each other from protocol to protocol, and into a
   const [one, other] = [0, 1].map((n) => page.frameLocator(`iframe >> nth=${n}`));
   await expect(one.getByRole('button', { name: /^S2, / })).toBeVisible();
   await expect(other.getByRole('button', { name: /^S2, / })).toBeVisible();
-  for (const protocol of NON_RAFT_PROTOCOLS) {
+  for (const protocol of NON_RAFT_PROTOCOL_IDS) {
     await page.evaluate((name) => frames[0].postMessage({ raftarium: 1, type: 'load', protocol: name }, '*'), protocol);
     // Raft says more about a server.
     await one.getByRole('button', { name: /^S2, (?!down)[^,]+$/ }).click();

@@ -1,6 +1,6 @@
 import { findViolations } from '../src/engine/invariants/safety-monitor';
 import { decodeRun } from '../src/engine/share/run-link';
-import { counterexampleFor } from '../src/lessons/scenarios';
+import { counterexampleScenarioFor } from '../src/lessons/scenarios';
 import { accessibilityViolations } from './axe';
 import {
   displayedTime,
@@ -16,7 +16,7 @@ import {
   timeInAddress,
 } from './helpers';
 
-const { run, until } = counterexampleFor('quorumHalf');
+const { run, until } = counterexampleScenarioFor('quorumHalf');
 const [broken] = findViolations(run, until);
 
 test('the shortest way to break a rule opens from the list, and stops at the violation', async ({ page }) => {

@@ -2,8 +2,8 @@
 import type { Page } from '@playwright/test';
 import { runnerImport } from 'vite';
 import type { Language } from '../src/i18n';
-import { CHAPTERS, captionFactsAt, chapterTextsId, findCuePositions, stateAtCue } from '../src/lessons/chapters';
-import { SYLLABUS } from '../src/player/texts/syllabus';
+import { CHAPTERS, captionValuesAt, chapterTextsId, clusterAtCue, findCuePositions } from '../src/lessons/chapters';
+import { CHAPTER_SYLLABUS } from '../src/player/texts/syllabus';
 import { accessibilityViolations } from './axe.ts';
 import {
   emulateReducedMotion,
@@ -44,7 +44,7 @@ async function saidIn(id: string, language: Language): Promise<readonly Said[]> 
     caption: texts.fillCaptionText(
       language,
       cues[stop.cue.id].say,
-      captionFactsAt(stop.cue, stateAtCue(chapter, stop)),
+      captionValuesAt(stop.cue, clusterAtCue(chapter, stop)),
     ),
   }));
 }
@@ -277,7 +277,7 @@ test.describe('on a screen of 1280 × 720', () => {
     await page.goto('./#story=nobody');
     await expect(page.getByRole('status')).toHaveText(/names a chapter that does not exist/);
     await expect(page.locator('a[href^="#story="]')).not.toHaveCount(0);
-    for (const { id } of SYLLABUS) await expect(page.locator(`a[href^="#story=${id}"]`).first()).toBeAttached();
+    for (const { id } of CHAPTER_SYLLABUS) await expect(page.locator(`a[href^="#story=${id}"]`).first()).toBeAttached();
     await openPage(page, '#story=split-votes&cue=nonsense');
     await expect(page.getByText(/This chapter has no such step/)).toBeVisible();
     await expectStop(page, (await saidIn('split-votes', 'en'))[0], 0);

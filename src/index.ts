@@ -5,28 +5,28 @@
  * All times are virtual, in whole microseconds from the start of a run.
  */
 
-import { decodeTrace, traceOfRecording } from './diagnose/recordings';
-import { formatParseError } from './diagnose/recordings/parse-error';
+import { decodeRecording, traceOfRecording } from './diagnose/recordings';
+import { formatRecordingParseError } from './diagnose/recordings/parse-error';
 import { createSafetyMonitor, type SafetyMonitor } from './engine/invariants/safety-monitor';
 import type { Violation } from './engine/invariants/safety-property';
 import { detectProtocol } from './engine/protocols/detect-protocol';
 import {
-  baseIndex,
   type Entry,
   entriesBetween,
   type LogIndex,
   type Role,
   type ServerId,
+  snapshotLastIndex,
   type Term,
 } from './engine/raft';
-import { formatLinkTime } from './engine/share/link-time';
+import { formatLinkTime } from './engine/share/link-time-format';
 import { runFromText } from './engine/share/parse-run-text';
 import { runFromJson, runToJson } from './engine/share/run-json';
 import { encodeRun as linkText } from './engine/share/run-link';
 import { validateAction } from './engine/share/validate-run';
 import {
   type Action,
-  allFlights,
+  allMessagesInFlight,
   type FinishedOperation,
   type Flight,
   type HostStatus,
@@ -34,14 +34,14 @@ import {
   type SimulatedCluster as LiveCluster,
   type Microseconds,
   type PendingOperation,
-  type PlainAction,
   type Run,
   type RunConfig,
-  recordAction,
-  runOfGroup,
+  runOfRaftGroup,
   SECOND,
   type Transition,
-  toGroupAction,
+  toRaftGroupAction,
+  type UngroupedAction,
+  withRecordedAction,
 } from './engine/sim';
 import { exportTrace } from './engine/trace/export/export-trace';
 import {
@@ -50,17 +50,27 @@ import {
   createTrace,
   extendTrace,
   forkTrace,
-  isRecorded,
+  isImportedRecording,
   traceObserverAt,
   transitionAfter,
   transitionBefore,
   transitionsBetween,
-} from './engine/trace/history';
-import type { RaftTrace } from './engine/trace/trace';
+} from './engine/trace/trace-operations';
+import type { RaftTrace } from './engine/trace/trace-types';
 import type { Result } from './engine/utils';
 
 export type { ProofStep, PropertyId, Violation } from './engine/invariants';
-export type { Command, Entry, Message, Operation, Options, Role, RuleId, RuleSwitch, ServerId } from './engine/raft';
+export type {
+  Command,
+  Entry,
+  Message,
+  Operation,
+  RaftOptions as Options,
+  Role,
+  RuleId,
+  RuleSwitch,
+  ServerId,
+} from './engine/raft';
 export type {
   Action,
   Bookmark,
@@ -69,12 +79,12 @@ export type {
   LinkQuality,
   Microseconds,
   PendingOperation,
-  PlainAction,
   Run,
   RunConfig,
   ServerSummary,
   Transition,
   TransitionEvent,
+  UngroupedAction as PlainAction,
 } from './engine/sim';
 export { MILLISECOND, SECOND } from './engine/sim';
 
@@ -147,7 +157,7 @@ export interface Simulation {
    * Carries out an action one microsecond from now, and goes there. Drops actions recorded for later. Throws if the
    * action is invalid.
    */
-  act(action: PlainAction): Cluster;
+  act(action: UngroupedAction): Cluster;
   /** The transitions between two instants, both included; by default all until now. */
   transitions(from?: Microseconds, to?: Microseconds): readonly Transition[];
   /** The first violation of each safety property until now. Correct Raft has none. */
@@ -169,7 +179,7 @@ export function simulate(run: Run, group = 1): Simulation {
   if (!Number.isInteger(group) || group < 1 || group > whole.config.groups) {
     throw new RangeError(`group must be between 1 and ${whole.config.groups}`);
   }
-  return new Player(createTrace(runOfGroup(whole, group)), whole, group);
+  return new Player(createTrace(runOfRaftGroup(whole, group)), whole, group);
 }
 
 /** Reads a run from a link or from JSON, with the time in the link. Throws a RangeError if the text is invalid. */
@@ -191,7 +201,7 @@ export function linkTo(run: Run, time: Microseconds = 0, page = ''): string {
 
 /** Writes a run up to an instant as raft-trace/1, line by line, without line breaks. */
 export function writeTrace(run: Run, until: Microseconds, write: (line: string) => void): void {
-  exportTrace(runOfGroup(run, 1), until, write);
+  exportTrace(runOfRaftGroup(run, 1), until, write);
 }
 
 /**
@@ -199,8 +209,8 @@ export function writeTrace(run: Run, until: Microseconds, write: (line: string) 
  * changed. Throws a RangeError that names the line and the field if the text is invalid.
  */
 export function readTrace(text: string): Simulation {
-  const decoded = decodeTrace(text);
-  if (!decoded.ok) throw new RangeError(formatParseError(decoded.problem));
+  const decoded = decodeRecording(text);
+  if (!decoded.ok) throw new RangeError(formatRecordingParseError(decoded.problem));
   const trace = traceOfRecording(decoded.recording, 'trace', null);
   const player = new Player(trace, trace.run, 1);
   player.seek(trace.source.end);
@@ -271,12 +281,12 @@ class Player implements Simulation {
     }
   }
 
-  act(action: PlainAction): Cluster {
-    if (isRecorded(this.trace)) throw new Error('A recording can be looked at, but not acted on.');
-    const checked = orThrow(validateAction(action, this.now.servers.length)) as PlainAction;
+  act(action: UngroupedAction): Cluster {
+    if (isImportedRecording(this.trace)) throw new Error('A recording can be looked at, but not acted on.');
+    const checked = orThrow(validateAction(action, this.now.servers.length)) as UngroupedAction;
     const at = this.time + 1;
-    const run = recordAction(this.run, at, toGroupAction(checked, this.group) as Action);
-    this.trace = forkTrace(this.trace, runOfGroup(run, this.group));
+    const run = withRecordedAction(this.run, at, toRaftGroupAction(checked, this.group) as Action);
+    this.trace = forkTrace(this.trace, runOfRaftGroup(run, this.group));
     this.run = run;
     return this.seek(at);
   }
@@ -296,7 +306,7 @@ class Player implements Simulation {
 function stateOf(cluster: LiveCluster, time: Microseconds): Cluster {
   const servers = cluster.hosts.map(({ server, status, store }): ServerState => {
     const { id, role, currentTerm, votedFor, commitIndex, lastApplied, log } = server;
-    const first = baseIndex(server) + 1;
+    const first = snapshotLastIndex(server) + 1;
     return {
       id,
       status,
@@ -318,6 +328,6 @@ function stateOf(cluster: LiveCluster, time: Microseconds): Cluster {
     servers,
     leader: leaders.toSorted((a, b) => b.currentTerm - a.currentTerm)[0] ?? null,
     clients: cluster.clients.map(({ id, pending, recent }) => ({ id, pending: [...pending], finished: [...recent] })),
-    messages: allFlights(cluster),
+    messages: allMessagesInFlight(cluster),
   };
 }

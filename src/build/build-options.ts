@@ -1,9 +1,9 @@
 /** Options that the builds of the site, the embed and the package share. */
 import { readdirSync } from 'node:fs';
-import { OLDEST_SUPPORTED_BROWSERS } from '../i18n/supported-browsers.ts';
+import { OLDEST_SUPPORTED_BROWSERS } from '../i18n/oldest-browser-versions.ts';
 
 /** The public address of the page, if the build knows it. QR codes use it when the page is opened as a file. */
-export const PUBLIC_SITE_URL = { 'import.meta.env.RAFTARIUM_SITE': JSON.stringify(process.env.RAFTARIUM_SITE ?? '') };
+export const SITE_URL_DEFINE = { 'import.meta.env.RAFTARIUM_SITE': JSON.stringify(process.env.RAFTARIUM_SITE ?? '') };
 
 /** The browsers that bundles support. */
 export const BROWSER_TARGETS = Object.entries({

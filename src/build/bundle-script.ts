@@ -1,8 +1,8 @@
 import { build, type InlineConfig, type Plugin, type Rolldown } from 'vite';
-import { BROWSER_TARGETS, PUBLIC_SITE_URL, treeshakeOptions } from './build-options.ts';
+import { BROWSER_TARGETS, SITE_URL_DEFINE, treeshakeOptions } from './build-options.ts';
 
 /** Runs a further Vite build in memory and returns its files. */
-export async function buildInMemory(config: InlineConfig) {
+export async function viteBuildInMemory(config: InlineConfig) {
   const result = await build({
     configFile: false,
     logLevel: 'error',
@@ -25,8 +25,8 @@ export async function bundleScript(
     treeshake: treeshakeOptions,
     output: { format: 'iife', codeSplitting: false },
   } as const;
-  const [script] = await buildInMemory({
-    define: PUBLIC_SITE_URL,
+  const [script] = await viteBuildInMemory({
+    define: SITE_URL_DEFINE,
     plugins,
     build: { target, modulePreload: false, rolldownOptions },
   });

@@ -16,7 +16,7 @@ const PAGE = [
 ];
 
 /** Preview pages have one script and an icon. */
-export const PREVIEW_PAGE_CSP = ["default-src 'none'", "script-src 'self'", "img-src 'self'", "base-uri 'none'"];
+export const LINK_PREVIEW_CSP = ["default-src 'none'", "script-src 'self'", "img-src 'self'", "base-uri 'none'"];
 
 /** The static question pages have a style sheet and a picture. */
 export const STATIC_PAGE_CSP = ["default-src 'none'", "style-src 'self'", "img-src 'self'", "base-uri 'none'"];

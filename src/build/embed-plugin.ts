@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import type { InlineConfig, Plugin, Rolldown } from 'vite';
 import type { PrerenderedEmbeds } from '../player/loading/prerendered.ts';
-import { BROWSER_TARGETS, PREACT_ALIAS, PUBLIC_SITE_URL, treeshakeOptions } from './build-options.ts';
-import { buildInMemory, bundleScript } from './bundle-script.ts';
+import { BROWSER_TARGETS, PREACT_ALIAS, SITE_URL_DEFINE, treeshakeOptions } from './build-options.ts';
+import { bundleScript, viteBuildInMemory } from './bundle-script.ts';
 import { embedPageWithCsp } from './content-security-policy.ts';
 
 /** Runs first in `embed.html`. */
@@ -12,13 +12,13 @@ export const EMBED_BOOTSTRAP_FILE = 'embed-start.js';
 /** Replaced when the embeds have been prerendered. */
 const NOT_PRERENDERED = 'const PRERENDERED = null;';
 
-export function withPrerenderedEmbed(start: string, embeds: PrerenderedEmbeds): string {
+export function inlinePrerenderedEmbeds(start: string, embeds: PrerenderedEmbeds): string {
   return start.replace(NOT_PRERENDERED, () => `const PRERENDERED = ${JSON.stringify(embeds)};`);
 }
 
 /** Scripts with fixed names. Each is a single file without imports. */
 const SCRIPTS: Readonly<Record<string, string>> = {
-  'embed.js': 'src/embed/element/element.ts',
+  'embed.js': 'src/embed/element/element-script-entry.ts',
   'embed-deck.js': 'src/embed/slides/deck-script.ts',
   [EMBED_BOOTSTRAP_FILE]: 'src/embed/frame/loader/bootstrap.ts',
   'old-browser.js': 'src/player/loading/old-browser-warning.ts',
@@ -27,7 +27,7 @@ const SCRIPTS: Readonly<Record<string, string>> = {
 /** These must also run in old browsers, to show a message there. */
 const FOR_OLD_BROWSERS = [EMBED_BOOTSTRAP_FILE, 'old-browser.js'];
 
-export async function buildScript(name: string): Promise<string> {
+export async function buildEmbedScript(name: string): Promise<string> {
   const code = await bundleScript(SCRIPTS[name], FOR_OLD_BROWSERS.includes(name) ? 'es2015' : BROWSER_TARGETS);
   return name === EMBED_BOOTSTRAP_FILE ? `${NOT_PRERENDERED}\n${code}` : code;
 }
@@ -38,7 +38,7 @@ const CHUNKS: InlineConfig = {
   // Workers load from the site's origin, so they can be ES modules.
   worker: { format: 'es' },
   experimental: { renderBuiltUrl: (file) => ({ runtime: JSON.stringify(`./${file}`) }) },
-  define: { ...PUBLIC_SITE_URL, 'import.meta.url': 'document.baseURI', 'process.env.NODE_ENV': '"production"' },
+  define: { ...SITE_URL_DEFINE, 'import.meta.url': 'document.baseURI', 'process.env.NODE_ENV': '"production"' },
   build: {
     // Strict policies forbid styles that a script adds, so the styles are files.
     cssCodeSplit: true,
@@ -91,7 +91,7 @@ export function embedPlugin(): Plugin {
       server.middlewares.use((request, response, next) => {
         const name = /\/([\w-]+\.js)(\?|$)/.exec(request.url ?? '')?.[1] ?? '';
         if (!Object.hasOwn(SCRIPTS, name)) return next();
-        buildScript(name).then((code) => {
+        buildEmbedScript(name).then((code) => {
           response.setHeader('Content-Type', 'text/javascript');
           response.end(code);
         }, next);
@@ -100,7 +100,7 @@ export function embedPlugin(): Plugin {
     async generateBundle() {
       const emit = (fileName: string, source: string | Uint8Array) =>
         this.emitFile({ type: 'asset', fileName, source });
-      const files = await buildInMemory(CHUNKS);
+      const files = await viteBuildInMemory(CHUNKS);
       const chunks = files.filter((file) => file.type === 'chunk');
       const entry = chunks.find(({ isEntry }) => isEntry) as Rolldown.OutputChunk;
       const initial = dependenciesOf(entry, chunks);
@@ -119,7 +119,7 @@ export function embedPlugin(): Plugin {
       // Downloaded slides include these files. Workers are left out: they do not run from `file://`.
       const names = files.map(({ fileName }) => fileName).filter((name) => name.startsWith('embed/'));
       emit('embed-files.json', JSON.stringify(names));
-      for (const name of Object.keys(SCRIPTS)) emit(name, await buildScript(name));
+      for (const name of Object.keys(SCRIPTS)) emit(name, await buildEmbedScript(name));
     },
   };
 }

@@ -1,7 +1,7 @@
 /**
  * Pages for link previews and search engines: the title, description and picture of a scenario or chapter. A script
  * forwards readers to the real page. A `refresh` would do so too, but crawlers follow it and miss the description.
- * Questions have pages to read, in question-pages.
+ * Questions have pages to read, in `static-faq-pages.ts`.
  */
 
 import { cspMetaTag } from '../embed/frame/loader/content-security-policy';
@@ -18,7 +18,7 @@ import {
 } from '../i18n';
 import { CHAPTERS } from '../lessons/chapters';
 import { SCENARIOS } from '../lessons/scenarios';
-import { PREVIEW_PAGE_CSP } from './content-security-policy';
+import { LINK_PREVIEW_CSP } from './content-security-policy';
 import {
   type BuildOutputFile,
   canonicalLink,
@@ -26,7 +26,7 @@ import {
   PREVIEW_IMAGE_SIZE,
   socialCardTags,
 } from './html-meta-tags';
-import { questionPages } from './question-pages';
+import { staticFaqPages } from './static-faq-pages';
 
 /** A scenario or chapter that gets a preview page. */
 interface Subject {
@@ -57,7 +57,7 @@ export function linkPreviewPages(site: string | null, pictures: ReadonlySet<stri
         : [{ path: oembedPath(subject, language), text: oembedOf(subject, words, root, pictures) }]),
     ]),
   );
-  const pages = [...previews, ...questionPages(root, pictures)];
+  const pages = [...previews, ...staticFaqPages(root, pictures)];
   return root === null ? pages : [...pages, sitemapOf(root, pages)];
 }
 
@@ -187,7 +187,7 @@ function pageOf(
         ];
   const lines = [
     '<meta charset="utf-8" />',
-    cspMetaTag(PREVIEW_PAGE_CSP),
+    cspMetaTag(LINK_PREVIEW_CSP),
     '<meta name="viewport" content="width=device-width, initial-scale=1" />',
     '<meta name="color-scheme" content="light dark" />',
     `<title>${heading}</title>`,

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 
 const steps = [
   ['node_modules/vite/bin/vite.js', 'build', '--mode', 'package', '--logLevel', 'warn'],
-  ['src/cli/run.mjs', 'src/build/package.ts'],
+  ['src/cli/run.mjs', 'src/build/build-npm-package.ts'],
 ];
 if (process.env.npm_command !== 'ci') {
   // Standard output belongs to npm, for example for `npm pack --json`.

@@ -8,8 +8,8 @@ import { prerenderedFileOf } from '../player/loading/prerendered.ts';
 import { LANGUAGE_FOLDERS } from './build-options.ts';
 import { bundleScript } from './bundle-script.ts';
 import { siteCsp as pagePolicy, withCspMeta } from './content-security-policy.ts';
-import { EMBED_BOOTSTRAP_FILE, withPrerenderedEmbed } from './embed-plugin.ts';
-import type { PrerenderedPages } from './prerender-process.ts';
+import { EMBED_BOOTSTRAP_FILE, inlinePrerenderedEmbeds } from './embed-plugin.ts';
+import type { PrerenderedPages } from './prerender-child-process.ts';
 
 /** @param deepLinks also every chapter, question and scenario, which takes minutes */
 export const prerenderPlugin = ({ deepLinks }: { readonly deepLinks: boolean }): Plugin => ({
@@ -21,7 +21,7 @@ export const prerenderPlugin = ({ deepLinks }: { readonly deepLinks: boolean }):
       const all = await Promise.all(LANGUAGE_FOLDERS.map((folder) => renderIn(folder, deepLinks)));
       const start = join(dir, EMBED_BOOTSTRAP_FILE);
       const html = Object.assign({}, ...all.map(({ embeds }) => embeds.html));
-      writeFileSync(start, withPrerenderedEmbed(readFileSync(start, 'utf8'), { ...all[0].embeds, html }));
+      writeFileSync(start, inlinePrerenderedEmbeds(readFileSync(start, 'utf8'), { ...all[0].embeds, html }));
       await writePages(
         dir,
         all.flatMap(({ pages }) => pages),
@@ -33,7 +33,12 @@ export const prerenderPlugin = ({ deepLinks }: { readonly deepLinks: boolean }):
 async function renderIn(languageFolder: string, deepLinks: boolean): Promise<PrerenderedPages> {
   // React's `act` exists only in development.
   const options = { maxBuffer: 2 ** 30, env: { ...process.env, NODE_ENV: 'development' } };
-  const command = ['src/cli/run.mjs', 'src/build/prerender-process.ts', languageFolder, deepLinks ? 'deep-links' : ''];
+  const command = [
+    'src/cli/run.mjs',
+    'src/build/prerender-child-process.ts',
+    languageFolder,
+    deepLinks ? 'deep-links' : '',
+  ];
   const { stdout } = await promisify(execFile)(process.execPath, command, options);
   return JSON.parse(stdout);
 }

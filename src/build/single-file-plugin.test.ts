@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { type BundlePart, inlineIntoSingleFile } from './single-file-plugin.ts';
-import { FRAME_RELAY_SCRIPT } from './user-code-frame-plugin.ts';
+import { type BundledFile, inlineIntoSingleFile } from './single-file-plugin.ts';
+import { USER_CODE_FRAME_RELAY_SCRIPT } from './user-code-frame-plugin.ts';
 
 const page = `<html><head><meta charset="utf-8" /><link rel="icon" href="data:,icon" />
 <link rel="alternate" hreflang="en" href="./index.html" />
@@ -10,7 +10,7 @@ const page = `<html><head><meta charset="utf-8" /><link rel="icon" href="data:,i
 <script type="module" crossorigin src="./assets/index-a.js"></script>
 <link rel="stylesheet" crossorigin href="./assets/index-b.css"></head><body>
 <noscript><p><a href="./q/index.html">Questions</a></p></noscript></body></html>`;
-const parts: BundlePart[] = [
+const parts: BundledFile[] = [
   { name: 'index.html', text: page },
   { name: 'assets/index-a.js', text: 'const end = "</script>", begin = "<!--", price = "$&";' },
   { name: 'assets/index-b.css', text: 'p { color: red }' },
@@ -25,7 +25,7 @@ test('contains everything, and no script ends its element early', () => {
   const scripts = [...text.matchAll(/<script[^>]*>(.*?)<\/script>/gs)].map(([, code]) => code);
   expect(scripts).toEqual(['const first = 1;', expect.stringContaining('const end')]);
   // The policy allows only these scripts.
-  const digests = [...scripts, FRAME_RELAY_SCRIPT].map(
+  const digests = [...scripts, USER_CODE_FRAME_RELAY_SCRIPT].map(
     (code) => `'sha256-${createHash('sha256').update(code).digest('base64')}'`,
   );
   expect(text).toContain(`script-src ${digests.join(' ')} 'unsafe-eval';`);

@@ -2,11 +2,11 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import react from '@vitejs/plugin-react';
 import type { Plugin, Rollup } from 'vite';
-import { PUBLIC_SITE_URL } from './build-options.ts';
-import { buildInMemory } from './bundle-script.ts';
+import { SITE_URL_DEFINE } from './build-options.ts';
+import { viteBuildInMemory } from './bundle-script.ts';
 import { singleFileCsp, withCspMeta } from './content-security-policy.ts';
-import { buildScript } from './embed-plugin.ts';
-import { FRAME_RELAY_SCRIPT, sandboxedFrameHtml } from './user-code-frame-plugin.ts';
+import { buildEmbedScript } from './embed-plugin.ts';
+import { sandboxedFrameHtml, USER_CODE_FRAME_RELAY_SCRIPT } from './user-code-frame-plugin.ts';
 
 const THREAD = /new Worker\(new URL\('(\.\/[\w-]+\.ts)', import\.meta\.url\), \{ type: 'module' \}\)/;
 
@@ -46,8 +46,8 @@ export const singleFilePlugin = (): Plugin => ({
  * because it includes all dynamic imports.
  */
 async function buildSingleFile(): Promise<string> {
-  const output = await buildInMemory({
-    define: PUBLIC_SITE_URL,
+  const output = await viteBuildInMemory({
+    define: SITE_URL_DEFINE,
     mode: 'single',
     plugins: [inlineWorkers(), withoutFontPreloads, react()],
     worker: { format: 'iife' },
@@ -62,16 +62,16 @@ async function buildSingleFile(): Promise<string> {
       },
     },
   });
-  const code = await buildScript('old-browser.js');
+  const code = await buildEmbedScript('old-browser.js');
   return inlineIntoSingleFile(output.map(partOf), code, await sandboxedFrameHtml());
 }
 
-export interface BundlePart {
+export interface BundledFile {
   readonly name: string;
   readonly text: string;
 }
 
-const partOf = (item: Rollup.OutputChunk | Rollup.OutputAsset): BundlePart => ({
+const partOf = (item: Rollup.OutputChunk | Rollup.OutputAsset): BundledFile => ({
   name: item.fileName,
   text: item.type === 'chunk' ? item.code : new TextDecoder().decode(asBytes(item.source)),
 });
@@ -86,7 +86,7 @@ const asBytes = (source: string | Uint8Array) =>
  * @param first runs before the page, and shows a message in old browsers
  * @param frame the frame in which readers' code runs
  */
-export function inlineIntoSingleFile(parts: readonly BundlePart[], first: string, frame = ''): string {
+export function inlineIntoSingleFile(parts: readonly BundledFile[], first: string, frame = ''): string {
   const only = (ending: string) => {
     const found = parts.filter(({ name }) => name.endsWith(ending));
     if (found.length !== 1) throw new Error(`one ${ending} is expected, there are ${found.map(({ name }) => name)}`);
@@ -109,7 +109,7 @@ export function inlineIntoSingleFile(parts: readonly BundlePart[], first: string
   const outside = /(?:src|href)="\.[^"]*"/.exec(page)?.[0];
   if (outside !== undefined || parts.length > 3) throw new Error(`the single file asks for ${outside ?? 'more files'}`);
   const whole = page.replace(/<\/body>\s*<\/html>\s*$/, (end) => `<template id="own-code">${frame}</template>${end}`);
-  return withCspMeta(whole, singleFileCsp([...scripts, FRAME_RELAY_SCRIPT]));
+  return withCspMeta(whole, singleFileCsp([...scripts, USER_CODE_FRAME_RELAY_SCRIPT]));
 }
 
 /** Escapes text that would end the script element. */

@@ -13,7 +13,7 @@ import { USER_CODE_CSP, withCspMeta } from './content-security-policy.ts';
 const NAME = 'own-code.html';
 
 /** Relays messages between the parent page and the worker. */
-export const FRAME_RELAY_SCRIPT = `
+export const USER_CODE_FRAME_RELAY_SCRIPT = `
 if (self.origin !== 'null') throw new Error('This page runs only in a sandboxed frame.');
 const text = document.getElementById('thread').textContent;
 const thread = new Worker(URL.createObjectURL(new Blob([text], { type: 'text/javascript' })));
@@ -58,7 +58,7 @@ export async function sandboxedFrameHtml(): Promise<string> {
   // The text is taken as it is: nothing in it may look like the end of its element.
   const thread = code.replaceAll(/<\/(script)/gi, '<\\/$1').replaceAll('<!--', '\\x3C!--');
   const inner = documentOf(
-    `<script type="text/plain" id="thread">${thread}</script><script>${FRAME_RELAY_SCRIPT}</script>`,
+    `<script type="text/plain" id="thread">${thread}</script><script>${USER_CODE_FRAME_RELAY_SCRIPT}</script>`,
   );
   return `<iframe sandbox="allow-scripts" title="" hidden srcdoc="${escapeHtml(inner)}"></iframe>`;
 }

@@ -15,7 +15,7 @@ export interface ClassSecrets {
   readonly key: string;
 }
 
-export interface ClassLog extends ClassSecrets {
+export interface ClassEventLog extends ClassSecrets {
   /**
    * Replays the log from its start, then follows it. `onAvailable` is called when the log fails and when it recovers.
    */
@@ -28,7 +28,7 @@ export interface ClassLog extends ClassSecrets {
 }
 
 /** A class expires after this long without use, in seconds. */
-export const CLASS_LIFETIME = 12 * 60 * 60;
+export const CLASS_IDLE_EXPIRY_SECONDS = 12 * 60 * 60;
 
 /** Students type the code from the projector: no look-alike letters, and no vowels, so that it spells no word. */
 const CODE_ALPHABET = 'bcdfghjkmnpqrstvwxz';
@@ -42,7 +42,7 @@ export const newClassSecrets = (where: keyof typeof CODE_LENGTH): ClassSecrets =
 });
 
 /** A class log in memory, lost when the process ends. */
-export function createMemoryClassLog(secrets: ClassSecrets): ClassLog {
+export function createMemoryClassLog(secrets: ClassSecrets): ClassEventLog {
   let listener: ClassEventListener = () => false;
   return {
     ...secrets,

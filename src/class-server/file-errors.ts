@@ -1,10 +1,10 @@
 /** "cannot read run.json: no such file or directory". Without a path, the error names it. */
 export function fileErrorMessage(error: unknown, path?: string): string {
   const named = error instanceof Error && 'path' in error ? String(error.path) : 'the file';
-  return `cannot read ${path ?? named}: ${firstSentence(error).replace(/^E[A-Z]+: ([^,]*),.*$/, '$1')}`;
+  return `cannot read ${path ?? named}: ${firstSentenceOfError(error).replace(/^E[A-Z]+: ([^,]*),.*$/, '$1')}`;
 }
 
-export function firstSentence(error: unknown): string {
+export function firstSentenceOfError(error: unknown): string {
   const text = error instanceof Error ? error.message : String(error);
   return text.split('\n')[0].replace(/\. .*$/, '');
 }

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { ClassRoomModel } from '../player/sync/class-room';
-import { SAMPLE_POLL_QUESTION as question } from '../testing/class-client';
-import { type ClassLogFile, createFileClassLog, readClassFile, recentClasses } from './file-event-log';
+import { SAMPLE_POLL_QUESTION as question } from '../testing/class-server-test-helpers';
+import { type ClassLogFile, createFileClassLog, readClassLogFile, recentClassLogFiles } from './file-event-log';
 
 function newFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'raftarium-'));
@@ -26,7 +26,7 @@ function open(file: ClassLogFile, warn = vi.fn()) {
 }
 
 function reopen(path: string) {
-  const file = readClassFile(path);
+  const file = readClassLogFile(path);
   if (!file.ok) throw new Error(file.error);
   return open(file.value);
 }
@@ -53,7 +53,7 @@ test('only classes of the last twelve hours are resumed, the latest first', () =
     utimesSync(path, then, then);
   }
   writeFileSync(join(folder, 'notes.txt'), 'no class');
-  expect(recentClasses(folder).map(({ code }) => code)).toEqual(['after-1', 'after-11']);
+  expect(recentClassLogFiles(folder).map(({ code }) => code)).toEqual(['after-1', 'after-11']);
 });
 
 test('a class whose file cannot be written says so once, and goes on', async () => {

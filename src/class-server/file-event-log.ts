@@ -2,9 +2,9 @@
 import { appendFileSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { failure, isRecord, type Result, success } from '../engine/utils';
+import { errorResult, isRecord, okResult, type Result } from '../engine/utils';
 import type { ClassRoomEvent } from '../player/sync/class-room';
-import { CLASS_LIFETIME, type ClassEventListener, type ClassLog, type ClassSecrets } from './event-log';
+import { CLASS_IDLE_EXPIRY_SECONDS, type ClassEventListener, type ClassEventLog, type ClassSecrets } from './event-log';
 import { fileErrorMessage } from './file-errors';
 
 const FORMAT = 'raftarium-class/1';
@@ -19,21 +19,21 @@ export interface ClassLogFile extends ClassSecrets {
 
 const classFolder = (): string => join(homedir(), '.raftarium', 'classes');
 
-export const newClassPath = (code: string): string =>
+export const newClassLogPath = (code: string): string =>
   join(classFolder(), `${new Date().toISOString().slice(0, 10)}-${code}.jsonl`);
 
-export function readClassFile(path: string): Result<ClassLogFile> {
+export function readClassLogFile(path: string): Result<ClassLogFile> {
   let lines: unknown[];
   try {
     lines = readFileSync(path, 'utf8').split('\n').map(parseLine);
   } catch (error) {
-    return failure(fileErrorMessage(error, path));
+    return errorResult(fileErrorMessage(error, path));
   }
   const [header, ...rest] = lines;
   const { format, code, key, port } = isRecord(header) ? header : ({} as Record<string, unknown>);
   if (format !== FORMAT || typeof code !== 'string' || typeof key !== 'string' || typeof port !== 'number')
-    return failure(`${path} is not a class in the format ${FORMAT}`);
-  return success({ path, code, key, port, events: rest.filter(isRecord) as ClassRoomEvent[] });
+    return errorResult(`${path} is not a class in the format ${FORMAT}`);
+  return okResult({ path, code, key, port, events: rest.filter(isRecord) as ClassRoomEvent[] });
 }
 
 /** Null for a line that a crash has cut off. Its event was never confirmed. */
@@ -46,13 +46,13 @@ function parseLine(line: string): unknown {
 }
 
 /** The classes of this user that are not over, the latest first. */
-export function recentClasses(folder = classFolder()): ClassLogFile[] {
+export function recentClassLogFiles(folder = classFolder()): ClassLogFile[] {
   try {
     return readdirSync(folder)
       .map((name) => ({ path: join(folder, name), age: Date.now() - statSync(join(folder, name)).mtimeMs }))
-      .filter(({ age }) => age < CLASS_LIFETIME * 1000)
+      .filter(({ age }) => age < CLASS_IDLE_EXPIRY_SECONDS * 1000)
       .sort((a, b) => a.age - b.age)
-      .map(({ path }) => readClassFile(path))
+      .map(({ path }) => readClassLogFile(path))
       .flatMap((file) => (file.ok ? [file.value] : []));
   } catch {
     return [];
@@ -63,7 +63,7 @@ export function recentClasses(folder = classFolder()): ClassLogFile[] {
 export function createFileClassLog(
   { path, code, key, port, events }: ClassLogFile,
   warn: (text: string) => void,
-): ClassLog {
+): ClassEventLog {
   let listener: ClassEventListener = () => false;
   let isDurable = true;
   const write = (text: string) => {

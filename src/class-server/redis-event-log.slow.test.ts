@@ -2,14 +2,14 @@ import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import type { LecturerMessage, PhoneInstruction } from '../player/sync/class-messages';
+import type { PhoneDisplayState, ServerToLecturerMessage } from '../player/sync/class-messages';
 import {
   listenToEventStream,
-  phoneName,
-  post,
+  postJson,
   SAMPLE_POLL_QUESTION as question,
-  startRoom,
-} from '../testing/class-client';
+  startTestClassRoom,
+  testPhoneName,
+} from '../testing/class-server-test-helpers';
 import { createRedisClassLog } from './redis-event-log';
 
 const hasRedis = spawnSync('redis-server', ['--version']).status === 0;
@@ -44,15 +44,15 @@ const command = (port: string, ...words: string[]): string =>
 async function joinClass(port: string, isNew = false) {
   const warn = vi.fn();
   const log = await createRedisClassLog(`redis://127.0.0.1:${port}`, { isNew, warn });
-  const base = await startRoom(log);
+  const base = await startTestClassRoom(log);
   const [desk, room] = [`${base}/class/${log.key}`, `${base}/class/${log.code}`];
   return {
     code: log.code,
     warn,
-    counted: await listenToEventStream<LecturerMessage>(`${desk}/count`),
-    ask: () => post(`${desk}/steer`, { question, look: null }),
-    enter: (name: string) => listenToEventStream<PhoneInstruction>(`${room}/steering?phone=${phoneName(name)}`),
-    vote: (name: string, place: number) => post(`${room}/vote`, { phone: phoneName(name), ballot: [[place]] }),
+    counted: await listenToEventStream<ServerToLecturerMessage>(`${desk}/count`),
+    ask: () => postJson(`${desk}/steer`, { question, look: null }),
+    enter: (name: string) => listenToEventStream<PhoneDisplayState>(`${room}/steering?phone=${testPhoneName(name)}`),
+    vote: (name: string, place: number) => postJson(`${room}/vote`, { phone: testPhoneName(name), ballot: [[place]] }),
     answers: async () => (await (await fetch(`${desk}/answers.csv`)).text()).trim().split('\r\n').slice(1),
   };
 }

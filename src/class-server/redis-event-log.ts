@@ -5,15 +5,15 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
-  CLASS_LIFETIME,
+  CLASS_IDLE_EXPIRY_SECONDS,
   type ClassEventListener,
-  type ClassLog,
+  type ClassEventLog,
   type ClassSecrets,
   newClassSecrets,
 } from './event-log';
 
 const CLASS_KEY = 'raftarium:class';
-const expiration = { type: 'EX', value: CLASS_LIFETIME } as const;
+const expiration = { type: 'EX', value: CLASS_IDLE_EXPIRY_SECONDS } as const;
 
 /** The timeout of a blocking read, and the delay before reconnecting. */
 const BLOCKING_READ_MS = 5000;
@@ -42,7 +42,7 @@ interface RedisOptions {
 }
 
 /** Joins the class in a Redis database, or begins one. Rejects if there is no Redis. */
-export async function createRedisClassLog(url: string, { isNew, warn }: RedisOptions): Promise<ClassLog> {
+export async function createRedisClassLog(url: string, { isNew, warn }: RedisOptions): Promise<ClassEventLog> {
   const first = await connect(url);
   try {
     await first.set(CLASS_KEY, JSON.stringify(newClassSecrets('online')), {
@@ -57,7 +57,7 @@ export async function createRedisClassLog(url: string, { isNew, warn }: RedisOpt
   }
 }
 
-class RedisLog implements ClassLog {
+class RedisLog implements ClassEventLog {
   readonly code: string;
   readonly key: string;
   private readonly url: string;
@@ -95,7 +95,7 @@ class RedisLog implements ClassLog {
       for (const [by, event] of lost) restore.xAdd(this.stream, '*', { by, event });
       // A class with history replaces one that another process started in the emptied database.
       restore.set(CLASS_KEY, this.secrets, { expiration, ...(lost.length === 0 && { condition: 'NX' }) });
-      await restore.expire(this.stream, CLASS_LIFETIME).exec();
+      await restore.expire(this.stream, CLASS_IDLE_EXPIRY_SECONDS).exec();
       this.lastRead = '0';
       this.receive(entries);
       this.clients = { writer, reader: await connect(this.url) };
@@ -120,8 +120,8 @@ class RedisLog implements ClassLog {
   private async renew(writer: Client): Promise<void> {
     const [secrets] = await Promise.all([
       writer.get(CLASS_KEY),
-      writer.expire(CLASS_KEY, CLASS_LIFETIME),
-      writer.expire(this.stream, CLASS_LIFETIME),
+      writer.expire(CLASS_KEY, CLASS_IDLE_EXPIRY_SECONDS),
+      writer.expire(this.stream, CLASS_IDLE_EXPIRY_SECONDS),
     ]);
     if (secrets === null) throw new Error('its database is empty');
     if (secrets === this.secrets || this.isReplaced) return;
@@ -129,7 +129,7 @@ class RedisLog implements ClassLog {
     this.warn('Redis has another class now. Start this command again to join it.');
   }
 
-  readonly follow: ClassLog['follow'] = async (onEvent, onAvailable) => {
+  readonly follow: ClassEventLog['follow'] = async (onEvent, onAvailable) => {
     this.listener = onEvent;
     for (const event of this.events.values()) onEvent(JSON.parse(event));
     while (!this.isClosed) {
@@ -156,7 +156,7 @@ class RedisLog implements ClassLog {
     this.disconnect();
   };
 
-  readonly append: ClassLog['append'] = async (event) => {
+  readonly append: ClassEventLog['append'] = async (event) => {
     const writer = this.clients?.writer;
     if (writer === undefined) throw new Error('Redis is away.');
     // New events must not precede the restored history.

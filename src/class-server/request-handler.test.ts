@@ -1,30 +1,32 @@
 import { expect, test } from 'vitest';
-import type { PhoneInstruction, PollCounts } from '../player/sync/class-messages';
+import type { PhoneDisplayState, PollCounts } from '../player/sync/class-messages';
 import {
   listenToEventStream,
-  phoneName,
-  post,
+  postJson,
   SAMPLE_POLL_QUESTION as question,
-  startRoom,
-} from '../testing/class-client';
+  startTestClassRoom,
+  testPhoneName,
+} from '../testing/class-server-test-helpers';
 import { createMemoryClassLog } from './event-log';
 
 const newLog = () => createMemoryClassLog({ code: 'room-code', key: 'desk-key' });
 
 test('phones follow what the lecturer asks, and their votes are counted', async () => {
-  const base = await startRoom(newLog());
+  const base = await startTestClassRoom(newLog());
   const counted = await listenToEventStream<PollCounts>(`${base}/class/desk-key/count`);
   expect(await counted()).toMatchObject({ phones: 0, votes: {} });
   const typed = await fetch(`${base}/room-code`, { redirect: 'manual' });
   expect(typed.headers.get('Location')).toBe('./#class=room-code');
-  const names = ['one', 'two', 'three'].map(phoneName);
+  const names = ['one', 'two', 'three'].map(testPhoneName);
   const phones = await Promise.all(
-    names.map((name) => listenToEventStream<PhoneInstruction>(`${base}/class/room-code/steering?phone=${name}`)),
+    names.map((name) => listenToEventStream<PhoneDisplayState>(`${base}/class/room-code/steering?phone=${name}`)),
   );
   for (const phone of phones) expect(await phone()).toEqual({ question: null, look: null });
-  expect(await post(`${base}/class/desk-key/steer`, { question, look: '#seed=1' })).toBe(204);
+  expect(await postJson(`${base}/class/desk-key/steer`, { question, look: '#seed=1' })).toBe(204);
   for (const phone of phones) expect(await phone()).toEqual({ question, look: '#seed=1' });
-  const votes = names.map((phone, i) => post(`${base}/class/room-code/vote`, { phone, ballot: [[i === 0 ? 0 : 2]] }));
+  const votes = names.map((phone, i) =>
+    postJson(`${base}/class/room-code/vote`, { phone, ballot: [[i === 0 ? 0 : 2]] }),
+  );
   expect(await Promise.all(votes)).toEqual([204, 204, 204]);
   const last = await counted(({ votes }) => votes['healing.2']?.[0].answered === 3);
   expect(last).toMatchObject({ phones: 3, votes: { 'healing.2': [{ answered: 3, tally: [[1, 0, 2]] }] } });
@@ -35,18 +37,18 @@ test('phones follow what the lecturer asks, and their votes are counted', async 
 test('what does not count is not passed on to other processes', async () => {
   const log = newLog();
   const passed: string[] = [];
-  const base = await startRoom({
+  const base = await startTestClassRoom({
     ...log,
     append: (event) => {
       passed.push(event.type);
       return log.append(event);
     },
   });
-  const phone = phoneName('one');
-  const vote = (ballot: unknown, round?: string) => post(`${base}/class/room-code/vote`, { phone, ballot, round });
+  const phone = testPhoneName('one');
+  const vote = (ballot: unknown, round?: string) => postJson(`${base}/class/room-code/vote`, { phone, ballot, round });
   expect(await vote([[0]])).toBe(409);
   await listenToEventStream(`${base}/class/room-code/steering?phone=${phone}`);
-  await post(`${base}/class/desk-key/steer`, { question, look: null });
+  await postJson(`${base}/class/desk-key/steer`, { question, look: null });
   expect([await vote([[9]]), await vote([[0]], 'near-tie.1 1'), await vote([[0]], 'healing.2 1')]).toEqual([
     409, 409, 204,
   ]);
@@ -54,14 +56,14 @@ test('what does not count is not passed on to other processes', async () => {
 });
 
 test('who knows only the room cannot steer, and nothing else is answered', async () => {
-  const base = await startRoom(newLog());
-  expect(await post(`${base}/class/room-code/steer`, { question, look: null })).toBe(404);
-  expect((await fetch(`${base}/class/other/steering?phone=${phoneName('one')}`)).status).toBe(404);
+  const base = await startTestClassRoom(newLog());
+  expect(await postJson(`${base}/class/room-code/steer`, { question, look: null })).toBe(404);
+  expect((await fetch(`${base}/class/other/steering?phone=${testPhoneName('one')}`)).status).toBe(404);
   expect((await fetch(`${base}/class/room-code/steering?phone=x`)).status).toBe(503);
-  expect(await post(`${base}/class/desk-key/steer`, { question }, { Origin: 'http://elsewhere.test' })).toBe(404);
-  expect(await post(`${base}/class/desk-key/steer`, { question, look: null }, { Origin: 'https://class.test' })).toBe(
-    204,
-  );
-  expect(await post(`${base}/class/room-code/vote`, 'x'.repeat(5000))).toBe(400);
+  expect(await postJson(`${base}/class/desk-key/steer`, { question }, { Origin: 'http://elsewhere.test' })).toBe(404);
+  expect(
+    await postJson(`${base}/class/desk-key/steer`, { question, look: null }, { Origin: 'https://class.test' }),
+  ).toBe(204);
+  expect(await postJson(`${base}/class/room-code/vote`, 'x'.repeat(5000))).toBe(400);
   expect((await fetch(base)).status).toBe(418);
 });

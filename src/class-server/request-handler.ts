@@ -1,10 +1,15 @@
 /** The HTTP requests of a room: phones subscribe and vote; only the lecturer's key controls it. */
 import { randomUUID } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { isPhoneName, isPhoneServerId, type LecturerMessage, pollRoundKey } from '../player/sync/class-messages';
+import {
+  isPhoneName,
+  isPhoneServerId,
+  pollRoundKey,
+  type ServerToLecturerMessage,
+} from '../player/sync/class-messages';
 import { type ClassRoomEvent, ClassRoomModel } from '../player/sync/class-room';
 import { SSE_KEEPALIVE_MS } from '../player/sync/server-sent-events';
-import type { ClassLog } from './event-log';
+import type { ClassEventLog } from './event-log';
 
 /** Size limits of request bodies: a phone's vote, and the lecturer's command. */
 const MAX_VOTE_BYTES = 1000;
@@ -14,7 +19,7 @@ const MAX_CONTROL_BYTES = 30_000;
 const THROTTLE_MS = 150;
 
 interface ClassRoom {
-  readonly handler: RequestHandler;
+  readonly handler: HttpRequestHandler;
   /** The address that phones open. */
   setAddress(address: string): void;
   /** Whether there are answers that the lecturer has not saved. */
@@ -22,7 +27,7 @@ interface ClassRoom {
 }
 
 /** @param lecture the text of the file that the lecturer's page opens */
-export function createClassRequestHandler({ code, key, follow, append }: ClassLog, lecture?: string): ClassRoom {
+export function createClassRequestHandler({ code, key, follow, append }: ClassEventLog, lecture?: string): ClassRoom {
   const room = new ClassRoomModel();
   const phones = new Set<ServerResponse>();
   const desks = new Set<ServerResponse>();
@@ -36,7 +41,7 @@ export function createClassRequestHandler({ code, key, follow, append }: ClassLo
   }, SSE_KEEPALIVE_MS);
   beat.unref();
 
-  const counted = (): LecturerMessage => ({
+  const counted = (): ServerToLecturerMessage => ({
     ...room.count(),
     steering: room.steering,
     address: forPhones,
@@ -195,4 +200,4 @@ async function bodyOf(request: IncomingMessage, most: number): Promise<unknown> 
 }
 
 /** Handles a request and returns true, or returns false so that the static files are served. */
-export type RequestHandler = (path: string, request: IncomingMessage, response: ServerResponse) => boolean;
+export type HttpRequestHandler = (path: string, request: IncomingMessage, response: ServerResponse) => boolean;

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { readFlags, readIntegerFlag } from './arguments';
+import { parseCliFlags, readIntegerFlag } from './arguments';
 
 const OPTIONS = { for: { type: 'string' }, chaos: { type: 'boolean' } } as const;
 
 /** The error for a command line, or the length it asks for. */
 function said(...argv: string[]): string | number {
-  const flags = readFlags(argv, OPTIONS);
+  const flags = parseCliFlags(argv, OPTIONS);
   const length = flags.ok ? readIntegerFlag(flags.value, 'for', 1, 1000, 60) : flags;
   return length.ok ? length.value : length.error;
 }

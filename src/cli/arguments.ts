@@ -3,10 +3,10 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { fileErrorMessage, firstSentence } from '../class-server/file-errors';
+import { fileErrorMessage, firstSentenceOfError } from '../class-server/file-errors';
 import { detectEncoding, stripCodeFences } from '../diagnose/recordings/detect-file-type';
-import { closestSpelling } from '../engine/spelling';
-import { failure, type Result, success } from '../engine/utils';
+import { closestSpelling } from '../engine/spelling-suggestions';
+import { errorResult, okResult, type Result } from '../engine/utils';
 import { packageVersion } from './package-info';
 
 export type CliFlags = Record<string, string | boolean | string[] | undefined>;
@@ -20,13 +20,13 @@ interface CommandLine {
 }
 
 /** The flags of a command line, or an error. Other arguments are not allowed. */
-export function readFlags(argv: readonly string[], options: Definition): Result<CliFlags> {
-  const read = readCommandLine(argv, options, false);
-  return read.ok ? success(read.value.flags) : read;
+export function parseCliFlags(argv: readonly string[], options: Definition): Result<CliFlags> {
+  const read = parseCommandLine(argv, options, false);
+  return read.ok ? okResult(read.value.flags) : read;
 }
 
 /** The flags and other arguments of a command line, or an error. */
-export function readCommandLine(
+export function parseCommandLine(
   argv: readonly string[],
   options: Definition,
   allowPositionals = true,
@@ -40,12 +40,12 @@ export function readCommandLine(
   }
   try {
     const { values, positionals } = parseArgs({ args, options, strict: true, allowPositionals });
-    return success({ flags: values as CliFlags, positionals });
+    return okResult({ flags: values as CliFlags, positionals });
   } catch (error) {
-    const said = firstSentence(error);
+    const said = firstSentenceOfError(error);
     const unknown = /^Unknown option '--([^']*)'/.exec(said)?.[1];
     const flags = [...Object.keys(options), 'help', 'version'];
-    return failure(unknown === undefined ? said : `${said}; ${didYouMean(unknown, flags, '--')}`);
+    return errorResult(unknown === undefined ? said : `${said}; ${didYouMean(unknown, flags, '--')}`);
   }
 }
 
@@ -57,7 +57,7 @@ export function didYouMean(word: string, words: readonly string[], before = ''):
 }
 
 /** Prints the answer to `--help` or `--version`, which every command accepts. Returns whether one was given. */
-export function handledHelp(argv: readonly string[], help: string): boolean {
+export function printHelpIfAsked(argv: readonly string[], help: string): boolean {
   const asked = argv.find((arg) => /^(--help|-h|--version|-v|--)$/.test(arg)) ?? '--';
   // Flags end at `--`.
   if (asked === '--') return false;
@@ -74,23 +74,23 @@ export function readIntegerFlag(
   otherwise: number,
 ): Result<number> {
   const text = flags[name];
-  if (text === undefined) return success(otherwise);
+  if (text === undefined) return okResult(otherwise);
   const value = typeof text === 'string' && /^\d{1,15}$/.test(text) ? Number(text) : Number.NaN;
-  if (value >= low && value <= high) return success(value);
-  return failure(`--${name} must be a whole number from ${low} to ${high}, not "${String(text)}"`);
+  if (value >= low && value <= high) return okResult(value);
+  return errorResult(`--${name} must be a whole number from ${low} to ${high}, not "${String(text)}"`);
 }
 
 /** The text of a file in UTF-8 or UTF-16, or an error. */
 export function readTextFile(path: string): Result<string> {
   try {
     const bytes = readFileSync(path);
-    return success(stripCodeFences(new TextDecoder(detectEncoding(bytes) ?? 'utf-8').decode(bytes)));
+    return okResult(stripCodeFences(new TextDecoder(detectEncoding(bytes) ?? 'utf-8').decode(bytes)));
   } catch (error) {
-    return failure(fileErrorMessage(error, path));
+    return errorResult(fileErrorMessage(error, path));
   }
 }
 
-export interface NamedPath {
+export interface InputFilePath {
   /** `-` is standard input. */
   readonly path: string;
   /** The base name, or the whole path if several files share a base name, as with one folder per server. */
@@ -98,7 +98,7 @@ export interface NamedPath {
 }
 
 /** The files, and all files in the folders. */
-export function listFilesRecursively(paths: readonly string[]): NamedPath[] {
+export function listFilesRecursively(paths: readonly string[]): InputFilePath[] {
   const all = paths.flatMap((path) => {
     if (path === '-' || !statSync(path, { throwIfNoEntry: false })?.isDirectory()) return [path];
     return readdirSync(path, { recursive: true, withFileTypes: true })

@@ -8,7 +8,7 @@ import { runInNewContext } from 'node:vm';
 import { quantile } from 'd3';
 import {
   advanceCluster,
-  advanceUntil,
+  advanceClusterUntil,
   cloneRaftCluster,
   createRaftCluster,
   createRaftRun,
@@ -19,13 +19,13 @@ import {
   type SimulatedCluster,
 } from '../engine/sim';
 import { frameAt } from '../engine/trace/frame-at';
-import { createTrace, digestAt, extendTrace } from '../engine/trace/history';
-import type { Trace } from '../engine/trace/trace';
+import { clusterHashAt, createTrace, extendTrace } from '../engine/trace/trace-operations';
+import type { Trace } from '../engine/trace/trace-types';
 import { chaosRun, faultFreeRun } from '../lab';
-import { handledHelp, printUsageError, readFlags } from './arguments';
-import { measureFrames } from './bench-frames';
+import { parseCliFlags, printHelpIfAsked, printUsageError } from './arguments';
 import { profileCpu } from './cpu-profile';
-import { hasSources } from './package-info';
+import { benchmarkFrameRate } from './frame-rate-benchmark';
+import { isSourceCheckout } from './package-info';
 
 /**
  * Reference speeds of single-purpose, hand-optimized simulators on a similar core. They are upper bounds: such programs
@@ -52,8 +52,8 @@ Measures how fast the engine is, and prints it as JSON.
 `;
 
 export async function main(argv: string[]): Promise<number> {
-  if (handledHelp(argv, HELP)) return 0;
-  const flags = readFlags(argv, { 'no-browser': { type: 'boolean' } });
+  if (printHelpIfAsked(argv, HELP)) return 0;
+  const flags = parseCliFlags(argv, { 'no-browser': { type: 'boolean' } });
   if (!flags.ok) return printUsageError('bench', flags.error);
   // Elections first: they take microseconds, so earlier work would distort them.
   const elections = electionRate(60_000);
@@ -74,8 +74,8 @@ export async function main(argv: string[]): Promise<number> {
     chaos,
     elections,
     history,
-    timeGoesTo: hasSources() ? await whereTimeGoes() : 'not measured: only the sources tell',
-    frames: flags.value['no-browser'] ? 'not measured' : measureFrames(),
+    timeGoesTo: isSourceCheckout() ? await whereTimeGoes() : 'not measured: only the sources tell',
+    frames: flags.value['no-browser'] ? 'not measured' : benchmarkFrameRate(),
   };
   process.stdout.write(`${JSON.stringify(report, null, 2)}\n`);
   return 0;
@@ -135,7 +135,7 @@ function electionRate(trials: number) {
     for (let seed = 0; seed < trials; seed++) {
       const run = createRaftRun(seed, config);
       const cluster = cloneRaftCluster(start);
-      advanceUntil(cluster, run, 60 * SECOND, hasLeader);
+      advanceClusterUntil(cluster, run, 60 * SECOND, hasLeader);
       transitions += cluster.transitions;
     }
     best = Math.min(best, (performance.now() - started) / 1000);
@@ -193,7 +193,7 @@ function historyCost() {
     bytesPerTransition:
       collect === undefined ? 'not measured: run node with --expose-gc' : round(bytes / transitions, 1),
     megabytesPerVirtualHour: collect === undefined ? null : round((bytes * 6) / 1e6, 1),
-    seekMilliseconds: quantiles(timesOf(500, (i) => digestAt(trace, (i * 7919 * MILLISECOND) % length))),
+    seekMilliseconds: quantiles(timesOf(500, (i) => clusterHashAt(trace, (i * 7919 * MILLISECOND) % length))),
     frameAfterSeekMilliseconds: quantiles(timesOf(500, (i) => frameAt(trace, (i * 104_729 * MILLISECOND) % length))),
   };
 }

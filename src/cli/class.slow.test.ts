@@ -5,7 +5,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { lectureToJson } from '../engine/share/lecture-file';
-import { listenToEventStream, phoneName, post, SAMPLE_POLL_QUESTION as question } from '../testing/class-client';
+import {
+  listenToEventStream,
+  postJson,
+  SAMPLE_POLL_QUESTION as question,
+  testPhoneName,
+} from '../testing/class-server-test-helpers';
 import { main } from './class';
 
 vi.setConfig({ testTimeout: 120_000 });
@@ -34,8 +39,8 @@ async function startClass(home: string, ...args: string[]) {
   const [address, base, code] = /(?<=phones: )(.*)\/(\w+)/.exec(output) ?? [];
   const desk = `${base}/class/${/key=([\w-]+)/.exec(output)?.[1]}`;
   const vote = async (name: string, place: number) => {
-    await listenToEventStream(`${base}/class/${code}/steering?phone=${phoneName(name)}`);
-    return post(`${base}/class/${code}/vote`, { phone: phoneName(name), ballot: [[place]] });
+    await listenToEventStream(`${base}/class/${code}/steering?phone=${testPhoneName(name)}`);
+    return postJson(`${base}/class/${code}/vote`, { phone: testPhoneName(name), ballot: [[place]] });
   };
   const answers = async () => (await (await fetch(`${desk}/answers.csv`)).text()).trim().split('\r\n').slice(1);
   return { address, desk, output, vote, answers, until, kill };
@@ -44,7 +49,7 @@ async function startClass(home: string, ...args: string[]) {
 test('a class that is killed goes on at the same address, with its answers', async () => {
   const home = newHome();
   const first = await startClass(home, '--port', '0');
-  await post(`${first.desk}/steer`, { question, look: null });
+  await postJson(`${first.desk}/steer`, { question, look: null });
   expect(await first.vote('one', 1)).toBe(204);
   await first.kill();
   const second = await startClass(home);
@@ -73,7 +78,7 @@ test.skipIf(process.platform === 'win32')('answers that are not on disk end at t
   const home = newHome();
   writeFileSync(join(home, '.raftarium'), 'in the way');
   const { desk, vote, answers, until, kill } = await startClass(home, '--port', '0');
-  await post(`${desk}/steer`, { question, look: null });
+  await postJson(`${desk}/steer`, { question, look: null });
   await vote('one', 1);
   kill('SIGINT');
   await until('not saved yet');

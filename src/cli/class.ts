@@ -1,31 +1,31 @@
 /** `raftarium class`: serves the page to a room, where phones answer what the lecture asks. */
 import { existsSync } from 'node:fs';
 import { renderUnicodeCompact } from 'uqr';
-import { type ClassLog, createMemoryClassLog, newClassSecrets } from '../class-server/event-log';
+import { type ClassEventLog, createMemoryClassLog, newClassSecrets } from '../class-server/event-log';
 import {
   type ClassLogFile,
   createFileClassLog,
-  newClassPath,
-  readClassFile,
-  recentClasses,
+  newClassLogPath,
+  readClassLogFile,
+  recentClassLogFiles,
 } from '../class-server/file-event-log';
-import { simulatePhones } from '../class-server/load-test';
 import { isPrivateAddress, lanAddresses, watchLanAddresses } from '../class-server/network-addresses';
 import { createRedisClassLog } from '../class-server/redis-event-log';
 import { createClassRequestHandler } from '../class-server/request-handler';
+import { simulatePhones } from '../class-server/simulated-phones';
 import { lectureFromJson } from '../engine/share/lecture-file';
-import { failure, type Result, success } from '../engine/utils';
+import { errorResult, okResult, type Result } from '../engine/utils';
 import { MAX_PHONES } from '../player/sync/class-room';
 import {
   type CliFlags,
-  handledHelp,
+  parseCommandLine,
+  printHelpIfAsked,
   printUsageError,
-  readCommandLine,
   readIntegerFlag,
   readTextFile,
 } from './arguments';
 import { DEFAULT_PORT } from './package-info';
-import { browserHostName, type ServeExtensions, serveSite } from './serve';
+import { browserHostName, type ServeSiteHooks, serveSite } from './serve';
 
 const HELP = `
 Serves the page to all in your network. Their phones answer what your lecture asks. Ctrl+C ends it.
@@ -48,8 +48,8 @@ Started again within twelve hours, it resumes the class: the same address, with 
 const warn = (text: string) => void process.stderr.write(`${text}\n`);
 
 export async function main(argv: string[]): Promise<number> {
-  if (handledHelp(argv, HELP)) return 0;
-  const read = readCommandLine(argv, {
+  if (printHelpIfAsked(argv, HELP)) return 0;
+  const read = parseCommandLine(argv, {
     port: { type: 'string' },
     host: { type: 'string' },
     'no-open': { type: 'boolean' },
@@ -75,7 +75,7 @@ export async function main(argv: string[]): Promise<number> {
   if (!storage.ok) return printUsageError('class', storage.error);
 
   const endings: (() => void)[] = [];
-  const siteAt = (found: number): ServeExtensions => {
+  const siteAt = (found: number): ServeSiteHooks => {
     const { log, note } = storage.value.open(found);
     const { code, key } = log;
     const room = createClassRequestHandler(log, lecture.value);
@@ -112,23 +112,23 @@ export async function main(argv: string[]): Promise<number> {
 
 /** The text of the lecture that the command line names, if any. */
 function readLecture([path, ...others]: readonly string[]): Result<string | undefined> {
-  if (path === undefined) return success(undefined);
-  if (others.length > 0) return failure(`name one lecture, not ${others.length + 1}`);
+  if (path === undefined) return okResult(undefined);
+  if (others.length > 0) return errorResult(`name one lecture, not ${others.length + 1}`);
   const text = readTextFile(path);
   if (!text.ok) return text;
   const lecture = lectureFromJson(text.value);
-  if (lecture.ok) return lecture.value.steps.length > 0 ? text : failure(`${path} has no steps`);
+  if (lecture.ok) return lecture.value.steps.length > 0 ? text : errorResult(`${path} has no steps`);
   const { code, detail } = lecture.fault;
-  if (code === 'newer') return failure(`${path} was made by a newer version of Raftarium`);
-  if (code === 'invalid') return failure(`${path} cannot be read: ${detail}`);
-  return failure(`${path} is not a lecture; on the page Teach, "Save as a file" writes one`);
+  if (code === 'newer') return errorResult(`${path} was made by a newer version of Raftarium`);
+  if (code === 'invalid') return errorResult(`${path} cannot be read: ${detail}`);
+  return errorResult(`${path} is not a lecture; on the page Teach, "Save as a file" writes one`);
 }
 
 /** Where the class log is stored: in a file or in Redis. */
 interface Storage {
   /** The port of the class that would be resumed. */
   readonly port?: number;
-  open(port: number): { readonly log: ClassLog; readonly note?: string };
+  open(port: number): { readonly log: ClassEventLog; readonly note?: string };
 }
 
 async function chooseStorage(
@@ -136,26 +136,26 @@ async function chooseStorage(
   isRehearsal: boolean,
 ): Promise<Result<Storage>> {
   if (room !== undefined && (redis !== undefined || isRehearsal))
-    return failure(`--room cannot be used with ${isRehearsal ? '--rehearse' : '--redis'}`);
+    return errorResult(`--room cannot be used with ${isRehearsal ? '--rehearse' : '--redis'}`);
   if (typeof redis === 'string') {
     try {
       const log = await createRedisClassLog(redis, { isNew: isNew === true, warn });
-      return success({ open: () => ({ log }) });
+      return okResult({ open: () => ({ log }) });
     } catch (error) {
       const isMissing = (error as NodeJS.ErrnoException).code === 'ERR_MODULE_NOT_FOUND';
-      return failure(isMissing ? NO_CLIENT : `There is no Redis at ${redis}: ${(error as Error).message}`);
+      return errorResult(isMissing ? NO_CLIENT : `There is no Redis at ${redis}: ${(error as Error).message}`);
     }
   }
   const secrets = newClassSecrets(address === undefined ? 'hall' : 'online');
-  if (isRehearsal) return success({ open: () => ({ log: createMemoryClassLog(secrets) }) });
+  if (isRehearsal) return okResult({ open: () => ({ log: createMemoryClassLog(secrets) }) });
   if (typeof room === 'string' && existsSync(room)) {
-    if (isNew) return failure(`${room} exists; name another file for a new class`);
-    const file = readClassFile(room);
-    return file.ok ? success({ port: file.value.port, open: () => openFile(file.value) }) : file;
+    if (isNew) return errorResult(`${room} exists; name another file for a new class`);
+    const file = readClassLogFile(room);
+    return file.ok ? okResult({ port: file.value.port, open: () => openFile(file.value) }) : file;
   }
-  const path = typeof room === 'string' ? room : newClassPath(secrets.code);
-  const recent = isNew || room !== undefined ? [] : recentClasses();
-  return success({
+  const path = typeof room === 'string' ? room : newClassLogPath(secrets.code);
+  const recent = isNew || room !== undefined ? [] : recentClassLogFiles();
+  return okResult({
     port: recent[0]?.port,
     // Only one process can bind a port, so no two resume the same class.
     open: (port) => {

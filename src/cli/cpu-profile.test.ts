@@ -2,13 +2,13 @@ import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { advanceCluster, createRaftCluster, SECOND } from '../engine/sim';
 import { faultFreeRun } from '../lab';
-import { profileCpu, sourceAreaOf, sumSelfTimes } from './cpu-profile';
+import { profileAreaOf, profileCpu, sumProfileSelfTimes } from './cpu-profile';
 
 const frame = (functionName: string) => ({ functionName, scriptId: '1', url: '', lineNumber: 0, columnNumber: 0 });
 
 test('time is assigned to the function on top of the stack', () => {
-  const names = ['sim/world.ts findNext', 'raft/step.ts handle', ' (garbage collector)', ' idle'];
-  const found = sumSelfTimes(
+  const names = ['sim/simulated-world.ts findNext', 'raft/step.ts handle', ' (garbage collector)', ' idle'];
+  const found = sumProfileSelfTimes(
     {
       nodes: names.map((name, i) => ({ id: i + 1, callFrame: frame(name) })),
       startTime: 0,
@@ -24,20 +24,20 @@ test('time is assigned to the function on top of the stack', () => {
   );
   expect(found.samples).toBe(5);
   expect(found.parts).toMatchObject({ pickingTheNextTransition: 0.6, raft: 0.3, garbageCollector: 0, recording: 0 });
-  expect(found.functions).toEqual({ 'sim/world.ts findNext': 0.6, 'raft/step.ts handle': 0.3 });
+  expect(found.functions).toEqual({ 'sim/simulated-world.ts findNext': 0.6, 'raft/step.ts handle': 0.3 });
 });
 
 test('garbage collection is a part of its own, and foreign code is separate', () => {
-  expect(sourceAreaOf({ file: '', name: '(garbage collector)' })).toBe('garbageCollector');
-  expect(sourceAreaOf({ file: '', name: '(program)' })).toBe('other');
-  expect(sourceAreaOf({ file: 'cli/bench.ts', name: 'electionRate' })).toBe('other');
-  expect(sourceAreaOf({ file: 'sim/world.ts', name: 'transmit' })).toBe('carryingOut');
+  expect(profileAreaOf({ file: '', name: '(garbage collector)' })).toBe('garbageCollector');
+  expect(profileAreaOf({ file: '', name: '(program)' })).toBe('other');
+  expect(profileAreaOf({ file: 'cli/bench.ts', name: 'electionRate' })).toBe('other');
+  expect(profileAreaOf({ file: 'sim/simulated-world.ts', name: 'transmit' })).toBe('carryingOut');
 });
 
 test('every file of the engine belongs to a part', () => {
   for (const folder of ['raft', 'sim', 'trace']) {
     for (const file of readdirSync(`src/engine/${folder}`)) {
-      expect(sourceAreaOf({ file: `${folder}/${file}`, name: 'anything' }), file).not.toBe('other');
+      expect(profileAreaOf({ file: `${folder}/${file}`, name: 'anything' }), file).not.toBe('other');
     }
   }
 });

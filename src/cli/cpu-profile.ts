@@ -20,12 +20,12 @@ interface Shares {
 const PARTS: readonly { readonly part: string; readonly file: RegExp; readonly name?: RegExp }[] = [
   {
     part: 'pickingTheNextTransition',
-    file: /^sim\/world\.ts$/,
+    file: /^sim\/simulated-world\.ts$/,
     name: /^(findNext|dueAt|advance|nextTime|isInboxFirst)$/,
   },
   { part: 'raft', file: /^raft\// },
-  { part: 'networkDrawsAndHeap', file: /^(sim\/(network|heap|streams)|base)\.ts$/ },
-  { part: 'clientsAndStateMachine', file: /^sim\/(clients|store)\.ts$/ },
+  { part: 'networkDrawsAndHeap', file: /^(sim\/(network|flight-heap|random-streams)|utils)\.ts$/ },
+  { part: 'clientsAndStateMachine', file: /^sim\/(simulated-clients|key-value-store)\.ts$/ },
   { part: 'recording', file: /^trace\// },
   { part: 'carryingOut', file: /^sim\// },
 ];
@@ -44,7 +44,7 @@ export async function profileCpu(work: () => void): Promise<Shares> {
     await post(session, 'Profiler.start');
     work();
     const { profile: found } = await post<Profiler.StopReturnType>(session, 'Profiler.stop');
-    return sumSelfTimes(found, placeOf);
+    return sumProfileSelfTimes(found, placeOf);
   } finally {
     session.disconnect();
   }
@@ -57,7 +57,7 @@ function post<Answer = void>(session: Session, method: string, parameters: objec
 }
 
 /** Adds up the time for which each function was on top of the stack. */
-export function sumSelfTimes(
+export function sumProfileSelfTimes(
   found: Profiler.Profile,
   place: (frame: Profiler.ProfileNode['callFrame']) => SourceFunction,
 ): Shares {
@@ -73,7 +73,7 @@ export function sumSelfTimes(
     // A sample stands for the time until the next one.
     const time = Math.max(0, timeDeltas[i + 1] ?? 0);
     all += time;
-    add(parts, sourceAreaOf(found), time);
+    add(parts, profileAreaOf(found), time);
     if (found.file !== '') add(functions, `${found.file} ${found.name}`, time);
   });
   const share = ([name, time]: [string, number]) => [name, Number((time / Math.max(1, all)).toFixed(3))];
@@ -89,7 +89,7 @@ function add(times: Map<string, number>, name: string, time: number): void {
   times.set(name, (times.get(name) ?? 0) + time);
 }
 
-export function sourceAreaOf({ file, name }: SourceFunction): string {
+export function profileAreaOf({ file, name }: SourceFunction): string {
   if (name === '(garbage collector)') return 'garbageCollector';
   return PARTS.find((part) => part.file.test(file) && (part.name?.test(name) ?? true))?.part ?? 'other';
 }

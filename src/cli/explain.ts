@@ -3,22 +3,28 @@ import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { fileErrorMessage } from '../class-server/file-errors';
 import {
   buildLogReport,
-  createUnpacker,
+  createArchiveUnpacker,
   explainEmptyReport,
   groupFindingsByHeading,
-  LogReader,
+  LogFileReader,
   type LogReport,
   leadershipAsFinding,
-  QuotedLineReader,
+  QuotedLogLineReader,
   type ReportFinding,
   reportCaveats,
-  type TextSink,
+  type UnpackedTextSink,
 } from '../diagnose/logs';
-import { formatParseError } from '../diagnose/recordings';
-import { failure, type Result, success } from '../engine/utils';
+import { formatRecordingParseError } from '../diagnose/recordings';
+import { errorResult, okResult, type Result } from '../engine/utils';
 import { formatLogTimestamp } from '../i18n';
-import { logReport as words } from '../i18n/en/diagnose/log-report';
-import { handledHelp, listFilesRecursively, type NamedPath, printUsageError, readCommandLine } from './arguments';
+import { logReportTexts as words } from '../i18n/en/diagnose/log-report';
+import {
+  type InputFilePath,
+  listFilesRecursively,
+  parseCommandLine,
+  printHelpIfAsked,
+  printUsageError,
+} from './arguments';
 import { BufferedStdout } from './buffered-stdout';
 
 const CHUNK_BYTES = 1 << 20;
@@ -35,19 +41,19 @@ Tells from the logs of a cluster who led when, why that ended, and what stands o
 `;
 
 export async function main(argv: string[]): Promise<number> {
-  if (handledHelp(argv, HELP)) return 0;
+  if (printHelpIfAsked(argv, HELP)) return 0;
   const chosen = choose(argv);
   if (!chosen.ok) return printUsageError('explain', chosen.error);
   const { files, isJson, showsLines } = chosen.value;
   // Files are read twice to quote them, but a pipe can be read only once.
   const piped = showsLines ? new Map<string, Uint8Array[]>() : null;
-  const reader = new LogReader();
+  const reader = new LogFileReader();
   const read = readFiles(files, reader, piped);
   if (!read.ok) return printUsageError('explain', read.error);
   const report = buildLogReport(reader);
   const problem = report.groups.length > 0 ? null : problemOf(report);
   const sentences = [...report.findings, ...report.groups.flatMap(({ leaderships }) => leaderships)];
-  const quote = new QuotedLineReader(showsLines ? sentences.flatMap(({ proof }) => proof) : []);
+  const quote = new QuotedLogLineReader(showsLines ? sentences.flatMap(({ proof }) => proof) : []);
   const quoted = quote.isDone ? read : readFiles(files, quote, piped);
   if (!quoted.ok) return printUsageError('explain', quoted.error);
   const texts = new Map(quote.lines.map(({ file, line, text }) => [`${file} ${line}`, text]));
@@ -61,7 +67,7 @@ export async function main(argv: string[]): Promise<number> {
 }
 
 interface ExplainOptions {
-  readonly files: readonly NamedPath[];
+  readonly files: readonly InputFilePath[];
   readonly isJson: boolean;
   readonly showsLines: boolean;
 }
@@ -73,11 +79,11 @@ type LinesOf = (sentence: Pick<ReportFinding, 'proof'>) => { file: string; line:
 const printable = (text: string): string => text.replace(/\p{Cc}\[[\d;]*[A-Za-z]|(?!\t)\p{Cc}/gu, '');
 
 function choose(argv: readonly string[]): Result<ExplainOptions> {
-  const read = readCommandLine(argv, { json: { type: 'boolean' }, lines: { type: 'boolean' } });
+  const read = parseCommandLine(argv, { json: { type: 'boolean' }, lines: { type: 'boolean' } });
   if (!read.ok) return read;
   const { flags, positionals } = read.value;
-  if (positionals.length === 0) return failure('name the files or folders to explain, or - for standard input');
-  return success({
+  if (positionals.length === 0) return errorResult('name the files or folders to explain, or - for standard input');
+  return okResult({
     files: listFilesRecursively(positionals),
     isJson: flags.json === true,
     showsLines: flags.lines === true,
@@ -85,9 +91,13 @@ function choose(argv: readonly string[]): Result<ExplainOptions> {
 }
 
 /** @param piped keeps what pipes delivered, for a second reading */
-function readFiles(files: readonly NamedPath[], sink: TextSink, piped: Map<string, Uint8Array[]> | null): Result<null> {
+function readFiles(
+  files: readonly InputFilePath[],
+  sink: UnpackedTextSink,
+  piped: Map<string, Uint8Array[]> | null,
+): Result<null> {
   for (const { path, name } of files) {
-    const unpacker = createUnpacker(
+    const unpacker = createArchiveUnpacker(
       path === '-' ? 'standard input' : name,
       sink,
       (encoding) => new TextDecoder(encoding),
@@ -96,10 +106,10 @@ function readFiles(files: readonly NamedPath[], sink: TextSink, piped: Map<strin
       for (const bytes of piped?.get(path) ?? piecesOf(path, piped)) unpacker.push(bytes, false);
       unpacker.push(new Uint8Array(0), true);
     } catch (error) {
-      return failure(fileErrorMessage(error, path));
+      return errorResult(fileErrorMessage(error, path));
     }
   }
-  return success(null);
+  return okResult(null);
 }
 
 function* piecesOf(path: string, piped: Map<string, Uint8Array[]> | null): Generator<Uint8Array> {
@@ -122,7 +132,10 @@ function* piecesOf(path: string, piped: Map<string, Uint8Array[]> | null): Gener
 function problemOf({ files }: LogReport): string {
   const { name, kind } = explainEmptyReport(files);
   if (files.length === 0) return words.refusal('The folder', { type: 'empty' });
-  return words.refusal(name, kind.type === 'recording' ? { ...kind, text: formatParseError(kind.problem) } : kind);
+  return words.refusal(
+    name,
+    kind.type === 'recording' ? { ...kind, text: formatRecordingParseError(kind.problem) } : kind,
+  );
 }
 
 function jsonOf(report: LogReport, problem: string | null, linesOf: LinesOf) {

@@ -1,7 +1,7 @@
 /** `raftarium export DIR`: writes the page and the embed as files for any static host. */
 import { cpSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { handledHelp, printUsageError, readCommandLine } from './arguments';
+import { parseCommandLine, printHelpIfAsked, printUsageError } from './arguments';
 import { PACKAGE_ROOT } from './package-info';
 
 const HELP = `
@@ -13,8 +13,8 @@ Writes the page and the embed into a folder, for any path of any static host.
 `;
 
 export async function main(argv: string[]): Promise<number> {
-  if (handledHelp(argv, HELP)) return 0;
-  const read = readCommandLine(argv, { site: { type: 'string' } });
+  if (printHelpIfAsked(argv, HELP)) return 0;
+  const read = parseCommandLine(argv, { site: { type: 'string' } });
   if (!read.ok) return printUsageError('export', read.error);
   const { flags, positionals } = read.value;
   const site = typeof flags.site === 'string' ? flags.site : null;

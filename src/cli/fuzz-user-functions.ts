@@ -1,22 +1,22 @@
 /** `raftarium hunt FILE.js`: plays the functions of a server in that file in many clusters with failures. */
 import { encodeRun } from '../engine/share/run-link';
 import { MILLISECOND } from '../engine/sim';
-import { userFunction as texts } from '../i18n/en/user-code/user-function';
-import { runTaskToEnd } from '../lab';
+import { userFunctionTexts as texts } from '../i18n/en/user-code/user-function';
+import { runGeneratorToEnd } from '../lab';
 import {
-  type CallReport,
-  CodeFailure,
+  codingHintSentences,
   functionFuzzSentence,
   fuzzUserFunction,
-  hintSentences,
   USER_FUNCTION_IDS as IDS,
   raftReasonSentence,
+  UserCodeException,
+  type UserFunctionCallReport,
   type UserFunctionId,
 } from '../user-code/rules';
 import { createUserFunctionCaller } from '../user-code/rules/call-user-function';
 import { printUsageError, readTextFile } from './arguments';
 import { definesUserProtocol, fuzzProtocolFile } from './fuzz-user-protocol';
-import { pageAddress } from './package-info';
+import { localSiteUrl } from './package-info';
 
 /** Exits with 1 if a function causes a violation or is invalid, with 2 if the file defines none. */
 export async function fuzzFunctionsFile(path: string, seed: number, runs: number): Promise<number> {
@@ -28,7 +28,7 @@ export async function fuzzFunctionsFile(path: string, seed: number, runs: number
   if (found.length === 0) return printUsageError('hunt', `${path} has none of the functions ${IDS.join(', ')}`);
   let isWrong = false;
   for (const id of found) {
-    const outcome = runTaskToEnd(fuzzUserFunction, { id, source, seed, runs });
+    const outcome = runGeneratorToEnd(fuzzUserFunction, { id, source, seed, runs });
     isWrong ||= !['right', 'differs'].includes(outcome.type);
     process.stdout.write(
       `${id}: ${functionFuzzSentence(outcome, id, texts, ({ violation }) => `${violation.text}.`)}\n`,
@@ -36,15 +36,15 @@ export async function fuzzFunctionsFile(path: string, seed: number, runs: number
     if (outcome.type === 'right') continue;
     if (outcome.type === 'failed') {
       if (outcome.call !== undefined)
-        writeIndented([...hintSentences(outcome.call, texts), ...callLines(outcome.call)]);
+        writeIndented([...codingHintSentences(outcome.call, texts), ...callLines(outcome.call)]);
       continue;
     }
     const { because, call, run } = outcome;
     const time = (outcome.type === 'broken' ? outcome.violation.at : because.at) / MILLISECOND;
     writeIndented([
       texts.because(because, raftReasonSentence(id, because, call, texts)),
-      ...hintSentences(call, texts),
-      `${pageAddress()}#run=${encodeRun(run)}&t=${time}`,
+      ...codingHintSentences(call, texts),
+      `${localSiteUrl()}#run=${encodeRun(run)}&t=${time}`,
       ...callLines(call),
     ]);
   }
@@ -53,7 +53,7 @@ export async function fuzzFunctionsFile(path: string, seed: number, runs: number
 
 const writeIndented = (lines: readonly string[]) => process.stdout.write(lines.map((line) => `  ${line}\n`).join(''));
 
-function callLines({ server, given, returned, returnedByRaft, printed }: CallReport): readonly string[] {
+function callLines({ server, given, returned, returnedByRaft, printed }: UserFunctionCallReport): readonly string[] {
   const section = (title: string, lines: readonly string[]) =>
     lines.length === 0 ? [] : [`${title}:`, ...lines.map((line) => `  ${line}`)];
   const fields = (areRead: boolean) =>
@@ -73,6 +73,6 @@ function mayDefine(source: string, id: UserFunctionId): boolean {
     createUserFunctionCaller({ id, source });
     return true;
   } catch (error) {
-    return error instanceof CodeFailure && error.fault.type !== 'missing';
+    return error instanceof UserCodeException && error.fault.type !== 'missing';
   }
 }

@@ -2,12 +2,12 @@
 import { encodeAnyRun } from '../engine/protocols/run-link';
 import { compressUserCode } from '../engine/share/compress-text';
 import { MILLISECOND } from '../engine/sim';
-import { protocols as words } from '../i18n/en/protocols/protocols';
-import { userProtocol as texts } from '../i18n/en/user-code/user-protocol';
-import { runTaskToEnd } from '../lab';
+import { nonRaftProtocolTexts as words } from '../i18n/en/protocols/protocols';
+import { userProtocolTexts as texts } from '../i18n/en/user-code/user-protocol';
+import { runGeneratorToEnd } from '../lab';
 import { actionSentence } from '../picture/texts/protocol-sentences';
 import { counterexampleSentences, fuzzUserProtocol, protocolFuzzSentence } from '../user-code/protocols';
-import { pageAddress } from './package-info';
+import { localSiteUrl } from './package-info';
 
 /** Whether the source is a user protocol rather than a set of user functions. */
 export const definesUserProtocol = (source: string): boolean =>
@@ -15,7 +15,7 @@ export const definesUserProtocol = (source: string): boolean =>
 
 /** Exits with 1 on a violation or invalid code, with 2 if the code defines no property. */
 export async function fuzzProtocolFile(source: string, seed: number, runs: number): Promise<number> {
-  const found = runTaskToEnd(fuzzUserProtocol, { source, code: compressUserCode(source), seed, runs });
+  const found = runGeneratorToEnd(fuzzUserProtocol, { source, code: compressUserCode(source), seed, runs });
   process.stdout.write(`${protocolFuzzSentence(found, texts)}\n`);
   if (found.type === 'right') return found.promises === 0 ? 2 : 0;
   if (found.type === 'failed') return 1;
@@ -24,6 +24,6 @@ export async function fuzzProtocolFile(source: string, seed: number, runs: numbe
     process.stdout.write(`  ${texts.because(found.server, events, found.change)}\n`);
   }
   const time = found.type === 'broken' ? found.at / MILLISECOND : 0;
-  process.stdout.write(`  ${pageAddress()}#run=${encodeAnyRun(found.run)}&t=${time}\n`);
+  process.stdout.write(`  ${localSiteUrl()}#run=${encodeAnyRun(found.run)}&t=${time}\n`);
   return 1;
 }

@@ -7,22 +7,29 @@
 
 import { DEFAULT_PROTOCOL } from '../engine/protocols/default-protocol';
 import { findProtocolKit, loadAllProtocols } from '../engine/protocols/kit-registry';
-import { BUILT_IN_PROTOCOLS } from '../engine/protocols/protocol-registry';
+import { BUILT_IN_PROTOCOL_IDS } from '../engine/protocols/protocol-registry';
 import { encodeAnyRun } from '../engine/protocols/run-link';
 import { defaultRaftOptions, type RuleSwitch } from '../engine/raft';
 import { type AnyRun, MILLISECOND } from '../engine/sim';
-import { failure, type Result, success } from '../engine/utils';
+import { errorResult, okResult, type Result } from '../engine/utils';
 import {
   counterexampleLength,
   type FuzzInput,
   type GuidedSearchInput,
-  hasRandomSearch,
+  supportsRandomFuzzing,
   type ViolatingRun,
 } from '../lab';
 import type { WorkerPool } from '../workers';
-import { type CliFlags, didYouMean, handledHelp, printUsageError, readFlags, readIntegerFlag } from './arguments';
-import { coreCount, createNodeWorkerPool } from './node-worker-pool';
-import { pageAddress } from './package-info';
+import {
+  type CliFlags,
+  didYouMean,
+  parseCliFlags,
+  printHelpIfAsked,
+  printUsageError,
+  readIntegerFlag,
+} from './arguments';
+import { cpuCoreCount, createNodeWorkerPool } from './node-worker-pool';
+import { localSiteUrl } from './package-info';
 
 const FLAGS = {
   runs: { type: 'string' },
@@ -52,7 +59,7 @@ const RUNS_PER_BATCH = 50;
 const DEFAULT_GUIDED_ROUNDS = 60;
 const MOVES_PER_ROUND = 20_000;
 
-const PROTOCOLS: readonly string[] = BUILT_IN_PROTOCOLS;
+const PROTOCOLS: readonly string[] = BUILT_IN_PROTOCOL_IDS;
 
 const HELP = `
 Looks for a run that breaks a safety property, and prints a link to it. Ends with 1 if there is one.
@@ -78,9 +85,9 @@ Looks for a run that breaks a safety property, and prints a link to it. Ends wit
 `;
 
 export async function main(argv: string[]): Promise<number> {
-  if (handledHelp(argv, HELP)) return 0;
+  if (printHelpIfAsked(argv, HELP)) return 0;
   const file = argv.find((text) => /\.[cm]?js$/i.test(text));
-  const flags = readFlags(
+  const flags = parseCliFlags(
     argv.filter((text) => text !== file),
     FLAGS,
   );
@@ -109,7 +116,7 @@ async function search(pool: WorkerPool, hunt: Hunt): Promise<number> {
   const clock = startClock();
   const guided = await searchWithGuidance(pool, hunt, clock);
   if (guided.length > 0) return report(pool, guided, clock);
-  if (!hasRandomSearch(protocol)) return 0;
+  if (!supportsRandomFuzzing(protocol)) return 0;
   const random = await searchAtRandom(pool, trials, clock);
   return random === null ? 0 : report(pool, [random], clock);
 }
@@ -175,7 +182,7 @@ async function report(pool: WorkerPool, findings: readonly ViolatingRun[], clock
     process.stdout.write(`  ${String(at / MILLISECOND).padStart(8)} ms  ${JSON.stringify(action)}\n`);
   }
   process.stdout.write(
-    `${violation.property} at ${time} ms: ${violation.text}\n${pageAddress()}#run=${encodeAnyRun(run as AnyRun)}&t=${time}\n`,
+    `${violation.property} at ${time} ms: ${violation.text}\n${localSiteUrl()}#run=${encodeAnyRun(run as AnyRun)}&t=${time}\n`,
   );
   return 1;
 }
@@ -202,7 +209,8 @@ function startClock(): ProgressLog {
 
 function readHunt(flags: CliFlags): Result<Hunt> {
   const protocol = String(flags.protocol ?? DEFAULT_PROTOCOL);
-  if (!PROTOCOLS.includes(protocol)) return failure(`no protocol "${protocol}"; ${didYouMean(protocol, PROTOCOLS)}`);
+  if (!PROTOCOLS.includes(protocol))
+    return errorResult(`no protocol "${protocol}"; ${didYouMean(protocol, PROTOCOLS)}`);
   const off = readRules(flags, findProtocolKit(protocol)?.switches ?? []);
   if (!off.ok) return off;
   const runs = readIntegerFlag(flags, 'runs', 0, 10_000_000, 100);
@@ -212,7 +220,7 @@ function readHunt(flags: CliFlags): Result<Hunt> {
     'rounds',
     0,
     1_000_000,
-    off.value.length > 0 || !hasRandomSearch(protocol) ? DEFAULT_GUIDED_ROUNDS : 0,
+    off.value.length > 0 || !supportsRandomFuzzing(protocol) ? DEFAULT_GUIDED_ROUNDS : 0,
   );
   if (!rounds.ok) return rounds;
   const seed = readIntegerFlag(flags, 'seed', 0, 0xffffffff, 1);
@@ -221,11 +229,11 @@ function readHunt(flags: CliFlags): Result<Hunt> {
   if (!servers.ok) return servers;
   const length = readIntegerFlag(flags, 'for', 1, 864_000_000, 60_000);
   if (!length.ok) return length;
-  const jobs = readIntegerFlag(flags, 'jobs', 1, 64, coreCount());
+  const jobs = readIntegerFlag(flags, 'jobs', 1, 64, cpuCoreCount());
   if (!jobs.ok) return jobs;
   const options = { ...defaultRaftOptions(), off: off.value as readonly RuleSwitch[] };
   const trials = { runs: runs.value, seed: seed.value, servers: servers.value, options, wide: flags.plain !== true };
-  return success({
+  return okResult({
     protocol,
     off: off.value,
     trials: { ...trials, length: length.value * MILLISECOND },
@@ -240,7 +248,7 @@ function readRules(flags: CliFlags, rules: readonly string[]): Result<string[]> 
   const unknown = named.find((rule) => !rules.includes(rule));
   if (unknown !== undefined) {
     const others = rules.length === 0 ? 'this protocol has none to leave out' : didYouMean(unknown, rules);
-    return failure(`no rule "${unknown}"; ${others}`);
+    return errorResult(`no rule "${unknown}"; ${others}`);
   }
-  return success([...new Set(named)]);
+  return okResult([...new Set(named)]);
 }

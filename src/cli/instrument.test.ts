@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { instrument } from './instrument';
+import { instrumentMitLab } from './instrument';
 
 /** As much of the course's files as the tracer needs. */
 const RPC = `package labrpc
@@ -79,7 +79,7 @@ test.each([
   const text = TESTER.replace('cfg.checkLogs(i,', `cfg.checkLogs(${server},`).replaceAll('\n', end);
   write({ 'src/labrpc/labrpc.go': RPC.replaceAll('\n', end), [tester]: text, 'src/raft/raft.go': 'package raft' });
   const before = allFiles();
-  expect(instrument(folder, false)).toMatchObject({ ok: true });
+  expect(instrumentMitLab(folder, false)).toMatchObject({ ok: true });
   const after = allFiles();
   expect(after['src/raft/raft.go']).toBe(before['src/raft/raft.go']);
   expect(after['src/labrpc/raftarium.go']).toContain('RAFT_TRACE');
@@ -87,8 +87,8 @@ test.each([
   expect(after[tester]).toContain(
     `\tlabrpc.Applied(${server}, m.CommandIndex, m.Command) // raftarium${end}\terr_msg, prevok`,
   );
-  expect(instrument(folder, false)).toMatchObject({ ok: false, error: expect.stringContaining('--undo') });
-  expect(instrument(join(folder, 'src'), true)).toMatchObject({ ok: true });
+  expect(instrumentMitLab(folder, false)).toMatchObject({ ok: false, error: expect.stringContaining('--undo') });
+  expect(instrumentMitLab(join(folder, 'src'), true)).toMatchObject({ ok: true });
   expect(allFiles()).toEqual(before);
 });
 
@@ -110,21 +110,21 @@ func (sg *ServerGrp) ShutdownServer(i int) {
     'src/tester1/group.go': processes,
   });
   const before = allFiles();
-  expect(instrument(folder, false)).toMatchObject({ ok: true });
+  expect(instrumentMitLab(folder, false)).toMatchObject({ ok: true });
   const after = allFiles();
   expect(after['src/labrpc/labrpc.go']).toMatch(/return tracing\.call\(.*\n\tif e\.callf != nil \{/);
   expect(after['src/labrpc/raftarium.go']).toContain('Marshall(args)');
   expect(after['src/raft1/server.go']).toMatch(/labrpc\.Applied\(rs\.me, .*\n.*CheckLogs\(rs\.me, m\)/);
   expect(after['src/tester1/group.go']).toMatch(/labrpc\.Starting\(i, srv\.endNames\).*\n.*runDaemon\(/);
   expect(after['src/tester1/group.go']).toMatch(/shutdownServer\(\)\n\tlabrpc\.Stopped\(i\)/);
-  expect(instrument(folder, true)).toMatchObject({ ok: true });
+  expect(instrumentMitLab(folder, true)).toMatchObject({ ok: true });
   expect(allFiles()).toEqual(before);
 });
 
 test('a tester that checks in place, as until 2020, gets its line there', () => {
   const tester = '\tfor m := range applyCh {\n\t\tif m.CommandValid == false {\n';
   write({ 'src/labrpc/labrpc.go': RPC, 'src/raft/config.go': tester });
-  expect(instrument(folder, false)).toMatchObject({ ok: true });
+  expect(instrumentMitLab(folder, false)).toMatchObject({ ok: true });
   expect(allFiles()['src/raft/config.go']).toMatch(
     /applyCh \{\n.*labrpc\.Applied\(i, m\.CommandIndex, m\.Command\) \}/,
   );
@@ -134,7 +134,7 @@ test('what is not known is refused with a sentence, and stays as it is', () => {
   const refusal = (files: Readonly<Record<string, string>>): string => {
     write(files);
     const before = allFiles();
-    const done = instrument(folder, false);
+    const done = instrumentMitLab(folder, false);
     expect(allFiles()).toEqual(before);
     return done.ok ? '' : done.error;
   };
@@ -145,5 +145,5 @@ test('what is not known is refused with a sentence, and stays as it is', () => {
     /labrpc\.go is not as expected: "func \(rn \*Network\) Enable\(" is another one\. Nothing was changed$/,
   );
   expect(refusal({ 'src/tester1/group.go': 'runDaemon(' })).toContain('Nothing was changed');
-  expect(instrument(folder, true)).toMatchObject({ ok: false });
+  expect(instrumentMitLab(folder, true)).toMatchObject({ ok: false });
 });

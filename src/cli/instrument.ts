@@ -1,8 +1,8 @@
 /** `raftarium instrument PATH`: puts a tracer into a checkout of MIT's Raft lab, and takes it out again. */
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
-import { failure, type Result, success } from '../engine/utils';
-import { handledHelp, printUsageError, readCommandLine } from './arguments';
+import { errorResult, okResult, type Result } from '../engine/utils';
+import { parseCommandLine, printHelpIfAsked, printUsageError } from './arguments';
 import tracer from './instrument/tracer.go?raw';
 
 const HELP = `
@@ -18,12 +18,12 @@ PATH is the checkout, or its folder src. Then:
 `;
 
 export async function main(argv: string[]): Promise<number> {
-  if (handledHelp(argv, HELP)) return 0;
-  const read = readCommandLine(argv, { undo: { type: 'boolean' } });
+  if (printHelpIfAsked(argv, HELP)) return 0;
+  const read = parseCommandLine(argv, { undo: { type: 'boolean' } });
   if (!read.ok) return printUsageError('instrument', read.error);
   const { flags, positionals } = read.value;
   if (positionals.length !== 1) return printUsageError('instrument', 'name the folder of the checkout');
-  const changed = instrument(positionals[0], flags.undo === true);
+  const changed = instrumentMitLab(positionals[0], flags.undo === true);
   if (!changed.ok) return printUsageError('instrument', changed.error);
   process.stdout.write(`${changed.value.join('\n')}\n`);
   return 0;
@@ -148,13 +148,14 @@ const TESTERS = ['raft/config.go', 'raft1/server.go', 'raft/server.go'];
 const GROUPS = ['tester1/group.go', 'tester/group.go'];
 
 /** Changes all files of a checkout or none. Returns one line of output for each change. */
-export function instrument(path: string, isUndo: boolean): Result<string[]> {
+export function instrumentMitLab(path: string, isUndo: boolean): Result<string[]> {
   const folder = [path, join(path, 'src'), join(path, '..'), join(path, '../..')].find((one) =>
     existsSync(join(one, 'labrpc/labrpc.go')),
   );
-  if (folder === undefined) return failure(`${path} holds no labrpc/labrpc.go, so it is no checkout of MIT's Raft lab`);
+  if (folder === undefined)
+    return errorResult(`${path} holds no labrpc/labrpc.go, so it is no checkout of MIT's Raft lab`);
   const tester = TESTERS.find((name) => existsSync(join(folder, name)));
-  if (tester === undefined) return failure(`${path} holds neither ${TESTERS.slice(0, 2).join(' nor ')}`);
+  if (tester === undefined) return errorResult(`${path} holds neither ${TESTERS.slice(0, 2).join(' nor ')}`);
   const processes = GROUPS.find((name) => readIfAny(join(folder, name)).includes('runDaemon('));
   const added = join(folder, 'labrpc', TRACER);
   const shown = (file: string) => relative('.', resolve(file)) || file;
@@ -169,21 +170,21 @@ export function instrument(path: string, isUndo: boolean): Result<string[]> {
   ];
   const isIn = texts.some(({ text }) => text.includes(MARKER));
   if (isUndo) {
-    if (!isIn && !existsSync(added)) return failure(`there is no tracer in ${path}`);
+    if (!isIn && !existsSync(added)) return errorResult(`there is no tracer in ${path}`);
     for (const { file, text } of texts) writeFileSync(file, without(text));
     rmSync(added, { force: true });
-    return success([...texts.map(({ file }) => `${shown(file)}: as before`), `${shown(added)}: removed`]);
+    return okResult([...texts.map(({ file }) => `${shown(file)}: as before`), `${shown(added)}: removed`]);
   }
-  if (isIn || existsSync(added)) return failure(`the tracer is in ${path} already; --undo takes it out`);
+  if (isIn || existsSync(added)) return errorResult(`the tracer is in ${path} already; --undo takes it out`);
   const changes: { readonly file: string; readonly text: string; readonly lines: readonly string[] }[] = [];
   for (const { file, text, insertions } of texts) {
     const changed = insert(text, insertions);
-    if (!changed.ok) return failure(`${shown(file)} is not as expected: ${changed.error}. Nothing was changed`);
+    if (!changed.ok) return errorResult(`${shown(file)} is not as expected: ${changed.error}. Nothing was changed`);
     changes.push({ file, ...changed.value });
   }
   for (const { file, text } of changes) writeFileSync(file, text);
   writeFileSync(added, processes === undefined ? tracer : tracer + CROSS_PROCESS_TRACER);
-  return success([
+  return okResult([
     `${shown(added)}: new`,
     ...changes.flatMap(({ file, lines }) => [`${shown(file)}:`, ...lines.map((line) => `  + ${line}`)]),
   ]);
@@ -206,11 +207,11 @@ function insert(text: string, insertions: readonly Insertion[]): Result<{ text: 
   const added: string[] = [];
   for (const { within, at, where, line } of insertions) {
     const start = within === null ? 0 : lines.findIndex((one) => one.startsWith(within));
-    if (start < 0) return failure(`it has no "${within}"`);
+    if (start < 0) return errorResult(`it has no "${within}"`);
     const end = within === null ? lines.length : lines.findIndex((one, i) => i > start && one.startsWith('}'));
     const places = lines.flatMap((one, i) => (i >= start && i < end && at.test(one.trimEnd()) ? [i] : []));
     if (places.length === 0 || (within !== null && places.length > 1)) {
-      return failure(within === null ? 'it does not call checkLogs' : `"${within}" is another one`);
+      return errorResult(within === null ? 'it does not call checkLogs' : `"${within}" is another one`);
     }
     for (const place of places.reverse()) {
       const [before] = /^\s*/.exec(lines[place]) ?? [''];
@@ -220,5 +221,5 @@ function insert(text: string, insertions: readonly Insertion[]): Result<{ text: 
       added.push(code);
     }
   }
-  return success({ text: lines.join('\n'), lines: added });
+  return okResult({ text: lines.join('\n'), lines: added });
 }

@@ -1,5 +1,5 @@
 /** `npm run --silent lab -- ID`: runs an experiment of the lab and prints the results. */
-import { failure, type Result, success } from '../engine/utils';
+import { errorResult, okResult, type Result } from '../engine/utils';
 import {
   EXPERIMENT_IDS,
   type Experiment,
@@ -9,9 +9,16 @@ import {
   splitIntoTrialBatches,
   type TrialOutcome,
 } from '../lab';
-import { type CliFlags, didYouMean, handledHelp, printUsageError, readCommandLine, readIntegerFlag } from './arguments';
+import {
+  type CliFlags,
+  didYouMean,
+  parseCommandLine,
+  printHelpIfAsked,
+  printUsageError,
+  readIntegerFlag,
+} from './arguments';
 import { BufferedStdout } from './buffered-stdout';
-import { coreCount, createNodeWorkerPool } from './node-worker-pool';
+import { cpuCoreCount, createNodeWorkerPool } from './node-worker-pool';
 
 const FLAGS = {
   trials: { type: 'string' },
@@ -38,8 +45,8 @@ Does an experiment on thousands of simulated clusters, and prints what was measu
 `;
 
 export async function main(argv: string[]): Promise<number> {
-  if (handledHelp(argv, HELP)) return 0;
-  const read = readCommandLine(argv, FLAGS);
+  if (printHelpIfAsked(argv, HELP)) return 0;
+  const read = parseCommandLine(argv, FLAGS);
   if (!read.ok) return printUsageError('lab', read.error);
   const { flags, positionals } = read.value;
   if (positionals.length > 1) return printUsageError('lab', 'name one experiment');
@@ -77,16 +84,17 @@ async function perform({ experiment, jobs, format }: Request): Promise<number> {
 
 function readRequest(id: string, flags: CliFlags): Result<Request> {
   const found = findExperiment(id);
-  if (id === '') return failure(`name one of the experiments: ${EXPERIMENT_IDS.join(', ')}`);
-  if (found === null) return failure(`no experiment "${id}"; ${didYouMean(id, EXPERIMENT_IDS)}`);
+  if (id === '') return errorResult(`name one of the experiments: ${EXPERIMENT_IDS.join(', ')}`);
+  if (found === null) return errorResult(`no experiment "${id}"; ${didYouMean(id, EXPERIMENT_IDS)}`);
   const trials = readIntegerFlag(flags, 'trials', 1, 10_000, found.trials);
   if (!trials.ok) return trials;
   const seed = readIntegerFlag(flags, 'seed', 0, 0xffffffff, found.seed);
   if (!seed.ok) return seed;
-  const jobs = readIntegerFlag(flags, 'jobs', 1, 64, coreCount());
+  const jobs = readIntegerFlag(flags, 'jobs', 1, 64, cpuCoreCount());
   if (!jobs.ok) return jobs;
   const { format = 'json' } = flags;
-  if (format !== 'json' && format !== 'csv') return failure(`--format must be json or csv, not "${String(format)}"`);
+  if (format !== 'json' && format !== 'csv')
+    return errorResult(`--format must be json or csv, not "${String(format)}"`);
   const experiment = { ...found, trials: trials.value, seed: seed.value };
-  return success({ experiment, jobs: jobs.value, format });
+  return okResult({ experiment, jobs: jobs.value, format });
 }

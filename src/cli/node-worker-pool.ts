@@ -2,16 +2,22 @@
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { isMainThread, parentPort, Worker } from 'node:worker_threads';
-import { createWorkerHandler, createWorkerPool, sameThreadPort, type WorkerPool, type WorkerPort } from '../workers';
+import {
+  createMainThreadWorkerPort,
+  createWorkerHandler,
+  createWorkerPool,
+  type WorkerPool,
+  type WorkerPort,
+} from '../workers';
 import { WORKER_TASKS } from '../workers/task-registry';
 
 /** A pool of `jobs` threads; with one job, the work runs on this thread. Close it, or the program does not end. */
 export function createNodeWorkerPool(jobs: number): WorkerPool {
-  return createWorkerPool(jobs, jobs === 1 ? sameThreadPort : threadPort);
+  return createWorkerPool(jobs, jobs === 1 ? createMainThreadWorkerPort : threadPort);
 }
 
 /** Default number of threads. */
-export const coreCount = (): number => availableParallelism();
+export const cpuCoreCount = (): number => availableParallelism();
 
 if (!isMainThread && parentPort !== null) {
   const port = parentPort;

@@ -2,9 +2,15 @@
 import { randomUUID } from 'node:crypto';
 import { accessSync, constants, createReadStream, readFileSync } from 'node:fs';
 import { fileErrorMessage } from '../class-server/file-errors';
-import type { RequestHandler } from '../class-server/request-handler';
-import { parseLinkFields } from '../engine/share/parse-run-text';
-import { handledHelp, listFilesRecursively, printUsageError, readCommandLine, readIntegerFlag } from './arguments';
+import type { HttpRequestHandler } from '../class-server/request-handler';
+import { linkFragmentOf } from '../engine/share/parse-run-text';
+import {
+  listFilesRecursively,
+  parseCommandLine,
+  printHelpIfAsked,
+  printUsageError,
+  readIntegerFlag,
+} from './arguments';
 import { DEFAULT_PORT } from './package-info';
 import { serveSite } from './serve';
 
@@ -22,8 +28,8 @@ The files are read in your browser. Nothing is uploaded.
 `;
 
 export async function main(argv: string[]): Promise<number> {
-  if (handledHelp(argv, HELP)) return 0;
-  const read = readCommandLine(argv, { port: { type: 'string' }, 'no-open': { type: 'boolean' } });
+  if (printHelpIfAsked(argv, HELP)) return 0;
+  const read = parseCommandLine(argv, { port: { type: 'string' }, 'no-open': { type: 'boolean' } });
   if (!read.ok) return printUsageError('open', read.error);
   const { flags, positionals } = read.value;
   const port = readIntegerFlag(flags, 'port', 0, 65_535, DEFAULT_PORT);
@@ -31,7 +37,7 @@ export async function main(argv: string[]): Promise<number> {
   if (positionals.length === 0) return printUsageError('open', 'name the file to open, or - for standard input');
   const options = { port: port.value, host: '127.0.0.1', opensBrowser: flags['no-open'] !== true };
   const [first] = positionals;
-  const fields = /[#=]/.test(first) ? parseLinkFields(first) : null;
+  const fields = /[#=]/.test(first) ? linkFragmentOf(first) : null;
   if (fields !== null && positionals.length === 1 && !isReadable(first)) {
     return serveSite(options, () => ({ hash: `#${fields}` }));
   }
@@ -58,7 +64,7 @@ interface OfferedFile {
 
 /** `FOLDER/` lists the names of the files, `FOLDER/0` is the first of them. */
 const offer =
-  (folder: string, files: readonly OfferedFile[]): RequestHandler =>
+  (folder: string, files: readonly OfferedFile[]): HttpRequestHandler =>
   (path, _, response) => {
     if (!path.startsWith(`/${folder}/`)) return false;
     const name = path.slice(folder.length + 2);

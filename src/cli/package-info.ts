@@ -10,7 +10,7 @@ export const PACKAGE_ROOT = (function find(folder: string): string {
 })(dirname(fileURLToPath(import.meta.url)));
 
 /** Whether the sources are available, and with them Vite, Playwright and the tests. */
-export const hasSources = (): boolean => existsSync(join(PACKAGE_ROOT, 'src'));
+export const isSourceCheckout = (): boolean => existsSync(join(PACKAGE_ROOT, 'src'));
 
 export const packageVersion = (): string =>
   JSON.parse(readFileSync(join(PACKAGE_ROOT, 'package.json'), 'utf8')).version;
@@ -19,4 +19,4 @@ export const packageVersion = (): string =>
 export const DEFAULT_PORT = 7238;
 
 /** The address of the page; `npm start` serves the sources. */
-export const pageAddress = (): string => `http://127.0.0.1:${hasSources() ? 5173 : DEFAULT_PORT}/`;
+export const localSiteUrl = (): string => `http://127.0.0.1:${isSourceCheckout() ? 5173 : DEFAULT_PORT}/`;

@@ -1,5 +1,5 @@
 /** The command `raftarium`. Without a subcommand it serves the page. */
-import { didYouMean, handledHelp, printUsageError } from './arguments';
+import { didYouMean, printHelpIfAsked, printUsageError } from './arguments';
 import { DEFAULT_PORT } from './package-info';
 
 const COMMANDS: Readonly<Record<string, () => Promise<{ main(argv: string[]): Promise<number> }>>> = {
@@ -37,7 +37,7 @@ Raftarium, an interactive picture of the Raft consensus algorithm
 export async function main(argv: string[]): Promise<number> {
   const [name = '', ...rest] = argv;
   if (name === 'help' && rest.length > 0) return main([...rest, '--help']);
-  if (handledHelp([name === 'help' ? '--help' : name], HELP)) return 0;
+  if (printHelpIfAsked([name === 'help' ? '--help' : name], HELP)) return 0;
   if (name === '' || name.startsWith('-')) return (await COMMANDS.serve()).main(argv);
   if (Object.hasOwn(COMMANDS, name)) return (await COMMANDS[name]()).main(rest);
   return printUsageError('raftarium', `there is no command "${name}"; ${didYouMean(name, Object.keys(COMMANDS))}`);

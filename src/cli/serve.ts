@@ -5,8 +5,8 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import open from 'open';
-import type { RequestHandler } from '../class-server/request-handler';
-import { handledHelp, printUsageError, readFlags, readIntegerFlag } from './arguments';
+import type { HttpRequestHandler } from '../class-server/request-handler';
+import { parseCliFlags, printHelpIfAsked, printUsageError, readIntegerFlag } from './arguments';
 import { DEFAULT_PORT, PACKAGE_ROOT } from './package-info';
 import { createStaticFileHandler } from './static-files';
 
@@ -21,8 +21,12 @@ Serves the page and opens it in your browser. Ctrl+C ends it.
 `;
 
 export async function main(argv: string[]): Promise<number> {
-  if (handledHelp(argv, HELP)) return 0;
-  const read = readFlags(argv, { port: { type: 'string' }, host: { type: 'string' }, 'no-open': { type: 'boolean' } });
+  if (printHelpIfAsked(argv, HELP)) return 0;
+  const read = parseCliFlags(argv, {
+    port: { type: 'string' },
+    host: { type: 'string' },
+    'no-open': { type: 'boolean' },
+  });
   if (!read.ok) return printUsageError('raftarium', read.error);
   const port = readIntegerFlag(read.value, 'port', 0, 65_535, DEFAULT_PORT);
   if (!port.ok) return printUsageError('raftarium', port.error);
@@ -37,10 +41,10 @@ interface ServeOptions {
 }
 
 /** What a subcommand adds to the static server. */
-export interface ServeExtensions {
+export interface ServeSiteHooks {
   /** What the page shows first, from `#` on. */
   readonly hash: string;
-  readonly handler?: RequestHandler;
+  readonly handler?: HttpRequestHandler;
   /** Printed instead of the URL. */
   readonly announcement?: string;
   /** A warning about what would be lost on exit, or null. It is printed once; the next Ctrl+C exits. */
@@ -54,7 +58,7 @@ export interface ServeExtensions {
  */
 export async function serveSite(
   { port, host, opensBrowser }: ServeOptions,
-  siteAt: (port: number) => ServeExtensions,
+  siteAt: (port: number) => ServeSiteHooks,
 ): Promise<number> {
   const server = createServer();
   try {
@@ -81,7 +85,7 @@ export async function serveSite(
   return 0;
 }
 
-const interruption = (atStake: ServeExtensions['atStake']): Promise<unknown> =>
+const interruption = (atStake: ServeSiteHooks['atStake']): Promise<unknown> =>
   new Promise((end) => {
     process.once('SIGTERM', end).once('SIGINT', () => {
       const warning = atStake?.() ?? null;

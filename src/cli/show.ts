@@ -1,10 +1,10 @@
 /** `raftarium show LINK`: prints the run in a link as JSON. */
 
 import { loadAllProtocols } from '../engine/protocols/kit-registry';
-import { serializeAnyRun } from '../engine/protocols/run-file';
+import { serializeAnyRun } from '../engine/protocols/serialize-any-run';
 import { decompressUserCode } from '../engine/share/compress-text';
-import { parseLinkFields } from '../engine/share/parse-run-text';
-import { handledHelp, printUsageError, readCommandLine } from './arguments';
+import { linkFragmentOf } from '../engine/share/parse-run-text';
+import { parseCommandLine, printHelpIfAsked, printUsageError } from './arguments';
 import { BufferedStdout } from './buffered-stdout';
 import { readRunFromLinkOrFile } from './trace';
 
@@ -16,13 +16,13 @@ Prints the run in a link as JSON. The page, trace --run and the package read it 
 `;
 
 export async function main(argv: string[]): Promise<number> {
-  if (handledHelp(argv, HELP)) return 0;
+  if (printHelpIfAsked(argv, HELP)) return 0;
   await loadAllProtocols();
-  const read = readCommandLine(argv, {});
+  const read = parseCommandLine(argv, {});
   if (!read.ok) return printUsageError('show', read.error);
   const { positionals } = read.value;
   if (positionals.length !== 1) return printUsageError('show', 'name one link, or one file with a link or a run');
-  const fields = new URLSearchParams(parseLinkFields(positionals[0]) ?? '');
+  const fields = new URLSearchParams(linkFragmentOf(positionals[0]) ?? '');
   const packed = fields.has('run') ? null : fields.get('code');
   if (packed !== null) return showCode(packed);
   const found = readRunFromLinkOrFile(positionals[0], 'the link');

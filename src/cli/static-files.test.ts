@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { startTestServer } from '../testing/class-client';
+import { startTestServer } from '../testing/class-server-test-helpers';
 import { createStaticFileHandler } from './static-files';
 
 const SCRIPT = 'console.log("Raft");\n'.repeat(500);

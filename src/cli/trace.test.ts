@@ -4,25 +4,25 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { detectProtocol } from '../engine/protocols/detect-protocol';
-import { parseAnyRun } from '../engine/protocols/run-file';
 import { encodeAnyRun } from '../engine/protocols/run-link';
+import { parseAnyRun } from '../engine/protocols/serialize-any-run';
 import { runFromJson, runToJson } from '../engine/share/run-json';
 import {
   createRaftRun,
   defaultRunConfig,
-  digestCluster,
+  hashCluster,
   type Run,
-  recordAction,
-  runOfGroup,
+  runOfRaftGroup,
   SECOND,
   simulateRaftRun,
+  withRecordedAction,
 } from '../engine/sim';
 import { exportTrace } from '../engine/trace/export/export-trace';
-import { protocolScenario } from '../lessons/protocols';
+import { nonRaftScenarioById } from '../lessons/protocols';
 import { createUserProtocolRun } from '../user-code/protocols';
 import { runFromArguments } from './trace';
 
-const run: Run = recordAction(createRaftRun(4127, defaultRunConfig(7)), 400_001, { type: 'crash', server: 2 });
+const run: Run = withRecordedAction(createRaftRun(4127, defaultRunConfig(7)), 400_001, { type: 'crash', server: 2 });
 const code = encodeAnyRun(run);
 
 let folder = '';
@@ -94,13 +94,13 @@ describe('--run accepts', () => {
 
 test('--group chooses one of several groups', () => {
   const config = { ...defaultRunConfig(3), groups: 2 };
-  const both = recordAction(createRaftRun(5, config), 9, {
+  const both = withRecordedAction(createRaftRun(5, config), 9, {
     type: 'inGroup',
     group: 2,
     action: { type: 'compact', server: 1 },
   });
   const chosen = (group: string) => runFromArguments(['--run', `#run=${encodeAnyRun(both)}`, '--group', group]);
-  expect(chosen('2')).toEqual({ ok: true, value: { run: runOfGroup(both, 2), until: 60 * SECOND } });
+  expect(chosen('2')).toEqual({ ok: true, value: { run: runOfRaftGroup(both, 2), until: 60 * SECOND } });
   expect(chosen('3')).toEqual({ ok: false, error: '--group must be a whole number from 1 to 2, not "3"' });
   expect(runFromArguments(['--group', '2'])).toEqual({ ok: false, error: '--group: this run has one group' });
 });
@@ -119,7 +119,7 @@ test('in long runs with crashes, restarts do not apply the whole log again', () 
 test('a longer run continues the shorter one', () => {
   const digestOf = (seconds: string) => {
     const chosen = runFromArguments(['--chaos', '--for', seconds]);
-    return chosen.ok ? digestCluster(simulateRaftRun(chosen.value.run as Run, 60 * SECOND)) : '';
+    return chosen.ok ? hashCluster(simulateRaftRun(chosen.value.run as Run, 60 * SECOND)) : '';
   };
   expect(digestOf('90000')).toBe(digestOf('60000'));
 });
@@ -147,7 +147,7 @@ describe('the program', { timeout: 60_000 }, () => {
     const { status, stdout, stderr } = command('show', `<https://example.org/#run=${code}&t=5>`);
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
     expect(runFromJson(stdout)).toEqual({ ok: true, value: run });
-    const { run: duel } = protocolScenario('paxos', 'duel');
+    const { run: duel } = nonRaftScenarioById('paxos', 'duel');
     const shown = command('show', `#protocol=paxos&run=${encodeAnyRun(duel)}`).stdout;
     expect([detectProtocol(shown), parseAnyRun(shown)]).toEqual(['paxos', { ok: true, value: duel }]);
     const own = createUserProtocolRun({ source: 'const start = () => 1;', code: 'x' }, 3, 5);
@@ -167,7 +167,7 @@ describe('--protocol', () => {
   });
 
   test('prints what a link of the page shows', () => {
-    const { run } = protocolScenario('paxos', 'duel');
+    const { run } = nonRaftScenarioById('paxos', 'duel');
     const link = `https://example.org/#protocol=paxos&run=${encodeAnyRun(run)}&t=500`;
     expect(runFromArguments(['--run', link])).toMatchObject({ ok: true, value: { run, until: 500_000 } });
     const named = runFromArguments(['--run', 'https://example.org/#protocol=paxos&scenario=duel']);

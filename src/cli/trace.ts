@@ -1,21 +1,21 @@
 /** `npm run --silent trace`: prints a run as JSON Lines, raft-trace/1 or protocol-trace/1. */
 import { existsSync } from 'node:fs';
 import { loadAllProtocols, protocolIdOf } from '../engine/protocols/kit-registry';
-import { BUILT_IN_PROTOCOLS } from '../engine/protocols/protocol-registry';
-import { exportAnyTrace } from '../engine/protocols/run-file';
+import { BUILT_IN_PROTOCOL_IDS } from '../engine/protocols/protocol-registry';
 import { qualifiedScenarioName } from '../engine/protocols/scenario-name';
-import type { Options } from '../engine/raft';
-import { type ParsedRunText, parseLinkFields, runFromText } from '../engine/share/parse-run-text';
-import { type AnyRun, MILLISECOND, type Microseconds, runOfGroup } from '../engine/sim';
-import { failure, type Result, success } from '../engine/utils';
-import { chaosProtocolRun, faultFreeProtocolRun } from '../lab/protocol-runs';
-import { openScenario, scenarioIdsOf } from '../lessons/scenario-registry';
+import { createAnyTraceExporter } from '../engine/protocols/serialize-any-run';
+import type { RaftOptions } from '../engine/raft';
+import { linkFragmentOf, type ParsedRunText, runFromText } from '../engine/share/parse-run-text';
+import { type AnyRun, MILLISECOND, type Microseconds, runOfRaftGroup } from '../engine/sim';
+import { errorResult, okResult, type Result } from '../engine/utils';
+import { chaosProtocolRun, faultFreeProtocolRun } from '../lab/random-protocol-runs';
+import { resolveScenarioByName, scenarioIdsOf } from '../lessons/scenario-registry';
 import {
   type CliFlags,
   didYouMean,
-  handledHelp,
+  parseCliFlags,
+  printHelpIfAsked,
   printUsageError,
-  readFlags,
   readIntegerFlag,
   readTextFile,
 } from './arguments';
@@ -32,7 +32,7 @@ const FLAGS = {
   protocol: { type: 'string' },
 } as const;
 
-const PROTOCOLS: readonly string[] = BUILT_IN_PROTOCOLS;
+const PROTOCOLS: readonly string[] = BUILT_IN_PROTOCOL_IDS;
 
 /** Default length of the printed run, in virtual milliseconds. */
 const DEFAULT_LENGTH_MS = 60_000;
@@ -52,18 +52,18 @@ Prints a run as raft-trace/1, or as protocol-trace/1 for other protocols, one JS
   --run LINK      a link to a run, or a file with a link or a run
   --for MS        how much of it, in virtual milliseconds
   --group N       which group, if the run has several Raft groups on the same servers
-  --protocol ID   ${BUILT_IN_PROTOCOLS.join(', ')}; the first is usual
+  --protocol ID   ${BUILT_IN_PROTOCOL_IDS.join(', ')}; the first is usual
 `;
 
 export async function main(argv: string[]): Promise<number> {
-  if (handledHelp(argv, HELP)) return 0;
+  if (printHelpIfAsked(argv, HELP)) return 0;
   await loadAllProtocols();
   const output = new BufferedStdout();
   const write = (line: string) => output.line(line);
   const chosen = runFromArguments(argv);
   if (!chosen.ok) return printUsageError('trace', chosen.error);
   const { run, until } = chosen.value;
-  exportAnyTrace(run, write)(until);
+  createAnyTraceExporter(run, write)(until);
   output.flush();
   return 0;
 }
@@ -79,21 +79,21 @@ interface ChosenRun {
 
 /** The run and length that a command line asks for, or an error. */
 export function runFromArguments(argv: readonly string[]): Result<ChosenRun> {
-  const read = readFlags(argv, FLAGS);
+  const read = parseCliFlags(argv, FLAGS);
   if (!read.ok) return read;
   const flags = read.value;
   if (flags.scenario !== undefined && flags.run !== undefined)
-    return failure('--scenario and --run exclude each other');
+    return errorResult('--scenario and --run exclude each other');
   const fixed = flags.scenario !== undefined || flags.run !== undefined;
   for (const name of ['servers', 'seed', 'chaos']) {
-    if (fixed && flags[name] !== undefined) return failure(`--${name} does not go with a run that is given`);
+    if (fixed && flags[name] !== undefined) return errorResult(`--${name} does not go with a run that is given`);
   }
   // A link may name a scenario instead of a run.
-  const link = new URLSearchParams(parseLinkFields(String(flags.run ?? '')) ?? '');
+  const link = new URLSearchParams(linkFragmentOf(String(flags.run ?? '')) ?? '');
   const protocol = String(link.get('protocol') ?? flags.protocol ?? 'raft');
-  if (protocol === 'own') return failure(USER_CODE_ERROR);
+  if (protocol === 'own') return errorResult(USER_CODE_ERROR);
   if (!PROTOCOLS.includes(protocol)) {
-    return failure(`no protocol "${protocol}"; ${didYouMean(protocol, PROTOCOLS)}`);
+    return errorResult(`no protocol "${protocol}"; ${didYouMean(protocol, PROTOCOLS)}`);
   }
   const length = readIntegerFlag(flags, 'for', 1, 864_000_000, DEFAULT_LENGTH_MS);
   if (!length.ok) return length;
@@ -107,15 +107,15 @@ export function runFromArguments(argv: readonly string[]): Result<ChosenRun> {
         : generate(flags, protocol, until);
   if (!chosen.ok) return chosen;
   const found = { ...chosen.value, ...(flags.for === undefined ? {} : { until }) };
-  return flags.group === undefined ? success(found) : chooseGroup(found, flags);
+  return flags.group === undefined ? okResult(found) : chooseGroup(found, flags);
 }
 
 function chooseGroup({ run, until }: ChosenRun, flags: CliFlags): Result<ChosenRun> {
   const { groups } = run.config;
-  if (groups === undefined) return failure('--group is for runs of Raft');
-  if (groups === 1 && flags.group !== '1') return failure('--group: this run has one group');
+  if (groups === undefined) return errorResult('--group is for runs of Raft');
+  if (groups === 1 && flags.group !== '1') return errorResult('--group: this run has one group');
   const group = readIntegerFlag(flags, 'group', 1, groups, 1);
-  return group.ok ? success({ run: runOfGroup(run, group.value), until }) : group;
+  return group.ok ? okResult({ run: runOfRaftGroup(run, group.value), until }) : group;
 }
 
 function generate(flags: CliFlags, protocol: string, until: Microseconds): Result<ChosenRun> {
@@ -126,7 +126,7 @@ function generate(flags: CliFlags, protocol: string, until: Microseconds): Resul
   const run = flags.chaos
     ? withSnapshots(chaosProtocolRun(protocol, seed.value, servers.value, until))
     : faultFreeProtocolRun(protocol, seed.value, servers.value);
-  return success({ run, until });
+  return okResult({ run, until });
 }
 
 /** Number of entries between snapshots in long runs. */
@@ -143,7 +143,7 @@ function withSnapshots(run: AnyRun): AnyRun {
   if (later < 0) return run;
   const rest = run.actions.slice(later);
   for (const action of rest) if (action.at === at) at++;
-  const options = { ...run.config.options, snapshotEvery: SNAPSHOT_EVERY } as Options;
+  const options = { ...run.config.options, snapshotEvery: SNAPSHOT_EVERY } as RaftOptions;
   const actions = [...run.actions, { at, action: { type: 'setOptions', options } } as const];
   return { ...run, actions: actions.sort((a, b) => a.at - b.at) };
 }
@@ -151,9 +151,9 @@ function withSnapshots(run: AnyRun): AnyRun {
 /** @param shown the instant in a link; 0: none */
 function chooseScenario(protocol: string, id: string, shown: Microseconds): Result<ChosenRun> {
   const ids = scenarioIdsOf(protocol);
-  const found = ids.includes(id) ? openScenario(qualifiedScenarioName(protocol, id)) : null;
-  if (found === null) return failure(`no scenario "${id}"; ${didYouMean(id, ids)}`);
-  return success({ run: found.run, until: shown || found.until });
+  const found = ids.includes(id) ? resolveScenarioByName(qualifiedScenarioName(protocol, id)) : null;
+  if (found === null) return errorResult(`no scenario "${id}"; ${didYouMean(id, ids)}`);
+  return okResult({ run: found.run, until: shown || found.until });
 }
 
 /** The time in a link sets the length of the trace, unless it is 0. */
@@ -161,11 +161,11 @@ function chooseGiven(given: string, protocol: CliFlags[string]): Result<ChosenRu
   const found = readRunFromLinkOrFile(given, '--run');
   if (!found.ok) return found;
   const { run, time } = found.value;
-  if (run.protocol === 'own') return failure(USER_CODE_ERROR);
+  if (run.protocol === 'own') return errorResult(USER_CODE_ERROR);
   if (protocol !== undefined && protocol !== protocolIdOf(run)) {
-    return failure(`--run: this is no link to a run of ${protocol}`);
+    return errorResult(`--run: this is no link to a run of ${protocol}`);
   }
-  return success({ run, until: time || DEFAULT_LENGTH_MS * MILLISECOND });
+  return okResult({ run, until: time || DEFAULT_LENGTH_MS * MILLISECOND });
 }
 
 /**
@@ -174,9 +174,9 @@ function chooseGiven(given: string, protocol: CliFlags[string]): Result<ChosenRu
  * @param name what errors call the link
  */
 export function readRunFromLinkOrFile(given: string, name: string): Result<ParsedRunText> {
-  const isLink = parseLinkFields(given) !== null && !existsSync(given);
-  const text = isLink ? success(given) : readTextFile(given);
+  const isLink = linkFragmentOf(given) !== null && !existsSync(given);
+  const text = isLink ? okResult(given) : readTextFile(given);
   if (!text.ok) return text;
   const found = runFromText(text.value);
-  return found.ok ? found : failure(`${isLink ? name : given}: ${found.error}`);
+  return found.ok ? found : errorResult(`${isLink ? name : given}: ${found.error}`);
 }

@@ -8,11 +8,11 @@ export {
   type Configuration,
   configurationOf,
   EMPTY_CONFIGURATION,
+  highestValueOnQuorum,
   isMember,
   isQuorum,
-  majority,
+  majoritySize,
   membersOf,
-  reachedByQuorum,
   type ServerId,
 } from './raft/configuration';
 export type { ClientReply } from './raft/effects';

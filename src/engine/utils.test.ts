@@ -1,16 +1,16 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { anyText } from '../testing/arbitrary-text';
+import { arbitraryText } from '../testing/arbitrary-text';
 import {
   AssertionError,
   assert,
   assertNever,
   clamp,
-  digestText,
-  failure,
+  errorResult,
+  hashText,
+  okResult,
   seededRandom,
   seededRandomBetween,
-  success,
 } from './utils';
 
 const uint32 = fc.integer({ min: 0, max: 2 ** 32 - 1 });
@@ -91,22 +91,22 @@ describe('random draws', () => {
 describe('digests', () => {
   test('are 16 hexadecimal digits, the same for the same text', () => {
     fc.assert(
-      fc.property(anyText(), (text) => {
-        expect(digestText(text)).toMatch(/^[0-9a-f]{16}$/);
-        expect(digestText(`${text}`)).toBe(digestText(text));
+      fc.property(arbitraryText(), (text) => {
+        expect(hashText(text)).toMatch(/^[0-9a-f]{16}$/);
+        expect(hashText(`${text}`)).toBe(hashText(text));
       }),
     );
   });
 
   test('differ for slightly different texts', () => {
     const texts = Array.from({ length: 20_000 }, (_, i) => `cluster ${i}`);
-    expect(new Set(texts.map(digestText)).size).toBe(texts.length);
-    expect(digestText('ab')).not.toBe(digestText('ba'));
-    expect(digestText('')).not.toBe(digestText('\0'));
+    expect(new Set(texts.map(hashText)).size).toBe(texts.length);
+    expect(hashText('ab')).not.toBe(hashText('ba'));
+    expect(hashText('')).not.toBe(hashText('\0'));
   });
 
   test('never change', () => {
-    expect([digestText(''), digestText('raft'), digestText('任期')]).toMatchInlineSnapshot(`
+    expect([hashText(''), hashText('raft'), hashText('任期')]).toMatchInlineSnapshot(`
       [
         "811d9ffc2f0b6151",
         "a1b1e4efc8c0eeb3",
@@ -132,7 +132,7 @@ test('clamp stays within both limits, and returns the lower one for NaN', () => 
 });
 
 test('a result is a value or an error', () => {
-  expect([success(1), failure('no')]).toEqual([
+  expect([okResult(1), errorResult('no')]).toEqual([
     { ok: true, value: 1 },
     { ok: false, error: 'no' },
   ]);

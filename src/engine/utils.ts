@@ -18,9 +18,9 @@ export function assertNever(value: never): never {
 /** The outcome of reading untrusted input: a value, or one clear sentence about the problem. */
 export type Result<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: string };
 
-export const success = <T>(value: T): Result<T> => ({ ok: true, value });
+export const okResult = <T>(value: T): Result<T> => ({ ok: true, value });
 
-export const failure = (error: string): { readonly ok: false; readonly error: string } => ({ ok: false, error });
+export const errorResult = (error: string): { readonly ok: false; readonly error: string } => ({ ok: false, error });
 
 /** The closest number to `value` within [low, high]; `low` if `value` is NaN. */
 export function clamp(value: number, low: number, high: number): number {
@@ -34,7 +34,7 @@ export function copyArray<Element>(list: readonly Element[]): Element[] {
 }
 
 /** The elements by a key, in the order of the first of each. */
-export function groupedBy<Element, Key>(all: Iterable<Element>, keyOf: (element: Element) => Key): Map<Key, Element[]> {
+export function groupBy<Element, Key>(all: Iterable<Element>, keyOf: (element: Element) => Key): Map<Key, Element[]> {
   const groups = new Map<Key, Element[]>();
   for (const one of all) {
     const key = keyOf(one);
@@ -46,7 +46,7 @@ export function groupedBy<Element, Key>(all: Iterable<Element>, keyOf: (element:
 }
 
 /** How many elements at the beginning of an ordered list pass a test. */
-export function countWhile<Element>(all: readonly Element[], passes: (element: Element) => boolean): number {
+export function countLeadingMatches<Element>(all: readonly Element[], passes: (element: Element) => boolean): number {
   let [low, high] = [0, all.length];
   while (low < high) {
     const middle = (low + high) >> 1;
@@ -97,7 +97,7 @@ function mix(input: number): number {
 }
 
 /** A 64-bit fingerprint of a text, as 16 hexadecimal digits; the same in every JavaScript engine. Not for security. */
-export function digestText(text: string): string {
+export function hashText(text: string): string {
   let a = 0x811c9dc5;
   let b = 0x2f0b4e5a;
   for (let i = 0; i < text.length; i++) {

@@ -8,7 +8,7 @@ import type { Texts } from './texts-context';
 const FILES = import.meta.glob<Record<string, unknown>>(
   [
     './*/core/scenarios.ts',
-    './*/core/texts.ts',
+    './*/core/core-texts.ts',
     './*/explanations/explanations.ts',
     './*/player/bookmarks.ts',
     './*/player/client.ts',
@@ -28,14 +28,14 @@ function read<Words>(language: Language, file: string, exportName: string): Word
   return found[exportName] as Words;
 }
 
-export const createDialogTexts = (language: Language) =>
-  read<typeof import('./en/player/dialogs').dialogs>(language, 'player/dialogs', 'dialogs');
-export const createLabTexts = (language: Language) =>
-  read<typeof import('./en/site/lab').lab>(language, 'site/lab', 'lab');
-export const createLectureTexts = (language: Language) =>
-  read<typeof import('./en/teaching/lecture').lecture>(language, 'teaching/lecture', 'lecture');
-export const createBookmarkTexts = (language: Language) =>
-  read<typeof import('./en/player/bookmarks').bookmarks>(language, 'player/bookmarks', 'bookmarks');
+export const dialogTextsSync = (language: Language) =>
+  read<typeof import('./en/player/dialogs').dialogTexts>(language, 'player/dialogs', 'dialogTexts');
+export const labTextsSync = (language: Language) =>
+  read<typeof import('./en/site/lab').labTexts>(language, 'site/lab', 'labTexts');
+export const lectureTextsSync = (language: Language) =>
+  read<typeof import('./en/teaching/lecture').lectureTexts>(language, 'teaching/lecture', 'lectureTexts');
+export const bookmarkTextsSync = (language: Language) =>
+  read<typeof import('./en/player/bookmarks').bookmarkTexts>(language, 'player/bookmarks', 'bookmarkTexts');
 
 export type AllTexts = Texts &
   InspectorTexts &
@@ -47,23 +47,23 @@ export type AllTexts = Texts &
 const made = new Map<Language, AllTexts>();
 
 /** All other texts of a language. Returns the same object each time. */
-export function createTexts(language: Language): AllTexts {
+export function loadAllTextsSync(language: Language): AllTexts {
   const known = made.get(language);
   if (known !== undefined) return known;
-  const page = read<Omit<Texts, 'language'>>(language, 'core/texts', 'texts');
-  const inspector = read<InspectorTexts>(language, 'player/inspector', 'inspector');
-  const { app, legend } = createDialogTexts(language);
+  const page = read<Omit<Texts, 'language'>>(language, 'core/core-texts', 'coreTexts');
+  const inspector = read<InspectorTexts>(language, 'player/inspector', 'inspectorTexts');
+  const { app, legend } = dialogTextsSync(language);
   const texts: AllTexts = {
     ...page,
     language,
     hints: inspector.hints,
     legend,
     app: { ...page.app, ...inspector.app, ...app },
-    ...read<NoticeTexts>(language, 'player/notice-bundle', 'noticeBundle'),
-    ...read<ScreenReaderTexts>(language, 'screen-reader/screen-reader', 'screenReader'),
-    ...read<ExplanationTexts>(language, 'explanations/explanations', 'explanations'),
-    client: read(language, 'player/client', 'client'),
-    scenes: read(language, 'core/scenarios', 'scenarios'),
+    ...read<NoticeTexts>(language, 'player/notice-bundle', 'noticeTextBundle'),
+    ...read<ScreenReaderTexts>(language, 'screen-reader/screen-reader', 'screenReaderTexts'),
+    ...read<ExplanationTexts>(language, 'explanations/explanations', 'explanationTexts'),
+    client: read(language, 'player/client', 'clientTexts'),
+    scenes: read(language, 'core/scenarios', 'scenarioNames'),
   };
   made.set(language, texts);
   return texts;

@@ -1,5 +1,5 @@
 /** Facts about one message of the space-time diagram. Times are in microseconds. */
-export interface DiagramMessageFacts {
+export interface DiagramMessageTextParams {
   /** For answers to clients, whether they are positive; null for requests. */
   readonly positive: boolean | null;
   /** Servers are positive ids, clients negative numbers. */

@@ -9,29 +9,29 @@ import {
   defaultRunConfig,
   MILLISECOND,
   type Run,
-  recordAction,
   simulateRaftRun,
   type Transition,
+  withRecordedAction,
 } from '../engine/sim';
-import { REFUSAL_REASONS } from '../engine/trace/action-refusals';
-import { addToAnnouncement, EMPTY_ANNOUNCEMENT } from '../engine/trace/explain/announcements';
-import { describeFrame } from '../engine/trace/explain/describe-frame';
-import { type Explanation, explainTransition } from '../engine/trace/explain/explain-transition';
-import { transitionFacts } from '../engine/trace/explain/facts';
-import { headlineTransition, topicOf } from '../engine/trace/explain/topics';
+import { ACTION_REFUSAL_REASONS } from '../engine/trace/action-refusal-reasons';
+import { describeFrameForScreenReader } from '../engine/trace/explain/describe-frame';
+import { explainTransition, type TransitionExplanation } from '../engine/trace/explain/explain-transition';
+import { addToAnnouncement, EMPTY_ANNOUNCEMENT } from '../engine/trace/explain/screen-reader-announcements';
+import { transitionFacts } from '../engine/trace/explain/transition-facts';
+import { explanationTopicOf, mostNotableTransition } from '../engine/trace/explain/transition-topics';
 import { frameAt } from '../engine/trace/frame-at';
-import { clusterAt, createTrace, transitionsBetween } from '../engine/trace/history';
-import type { RaftTrace } from '../engine/trace/trace';
+import { clusterAt, createTrace, transitionsBetween } from '../engine/trace/trace-operations';
+import type { RaftTrace } from '../engine/trace/trace-types';
 import { SCENARIOS } from '../lessons/scenarios';
-import { noticeText } from '../player/notices/NoticeBar';
-import { COMMAND_GROUPS, COMMAND_REGISTRY, type NoticeContent, uiCommandLabel } from '../player/store';
-import { EXTENSION_RULE_RUNS } from '../testing/extension-rule-runs';
+import { noticeText } from '../player/notices/NoticeToast';
+import { type NoticeContent, UI_COMMAND_GROUPS, UI_COMMAND_REGISTRY, uiCommandLabel } from '../player/store';
 import { expectGolden } from '../testing/golden';
+import { RAFT_EXTENSION_TEST_RUNS } from '../testing/raft-extension-test-runs';
 import { LANGUAGES, topicTextsOf } from '.';
-import { type AllTexts, createTexts } from './all-texts-eager';
+import { type AllTexts, loadAllTextsSync } from './all-texts-eager';
 
 const MS = MILLISECOND;
-const languages = LANGUAGES.map((language) => [language, createTexts(language)] as const);
+const languages = LANGUAGES.map((language) => [language, loadAllTextsSync(language)] as const);
 
 /** Ideographs and the punctuation between them. */
 const CHINESE = /[\u3400-\u9fff]/;
@@ -59,14 +59,14 @@ function eventfulRun(): Run {
     [2100, { type: 'release', from: 2, to: 3 }],
     [2150, { type: 'repair', from: 1, to: 2 }],
   ];
-  for (const [at, action] of actions) run = recordAction(run, at * MS, action);
+  for (const [at, action] of actions) run = withRecordedAction(run, at * MS, action);
   return run;
 }
 
 const eventful = createTrace(eventfulRun());
 const transitions = transitionsBetween(eventful, 0, 2500 * MS);
 
-function print(texts: AllTexts, { at, topic, facts, section, steps }: Explanation): string[] {
+function print(texts: AllTexts, { at, topic, facts, section, steps }: TransitionExplanation): string[] {
   const words = topicTextsOf(texts, topic);
   return [
     `${(at / 1000).toFixed(3)} ${words.question(facts)}`,
@@ -76,7 +76,7 @@ function print(texts: AllTexts, { at, topic, facts, section, steps }: Explanatio
   ];
 }
 
-const beyond = EXTENSION_RULE_RUNS.map(({ name, run, until }) => ({
+const beyond = RAFT_EXTENSION_TEST_RUNS.map(({ name, run, until }) => ({
   name,
   trace: createTrace(run),
   until: until * MS,
@@ -97,10 +97,10 @@ function firstFiring(id: RuleId): [RaftTrace, Transition] {
 }
 
 /** The headlines of a period, each once. */
-function headlines(trace: RaftTrace, until: number): Explanation[] {
-  const found = new Map<number, Explanation>();
+function headlines(trace: RaftTrace, until: number): TransitionExplanation[] {
+  const found = new Map<number, TransitionExplanation>();
   for (let time = 0; time <= until; time += 10 * MS) {
-    const transition = headlineTransition(transitionsBetween(trace, time - 500 * MS, time));
+    const transition = mostNotableTransition(transitionsBetween(trace, time - 500 * MS, time));
     if (transition !== null) found.set(transition.seq, explainTransition(trace, transition));
   }
   return [...found.values()];
@@ -131,7 +131,7 @@ group.each(languages)('%s', (language, texts) => {
   test('descriptions of an eventful run read like this', () => {
     const lines = [0, 230, 600, 800, 1250, 1400, 1750, 2080].flatMap((at) => [
       `${at} ms`,
-      ...describeFrame(frameAt(eventful, at * MS), texts.describe).map((sentence) => `  ${sentence}`),
+      ...describeFrameForScreenReader(frameAt(eventful, at * MS), texts.describe).map((sentence) => `  ${sentence}`),
     ]);
     expectGolden(`words/descriptions-${language}`, lines.join('\n'));
   });
@@ -167,7 +167,7 @@ group.each(languages)('%s', (language, texts) => {
         .map((part) => Math.round((until / MS) * part))
         .flatMap((at) => [
           `${at} ms`,
-          ...describeFrame(frameAt(trace, at * MS), texts.describe).map((sentence) => `  ${sentence}`),
+          ...describeFrameForScreenReader(frameAt(trace, at * MS), texts.describe).map((sentence) => `  ${sentence}`),
         ]),
       ...announcements(texts, trace, until),
     ]);
@@ -180,7 +180,7 @@ group.each(languages)('%s', (language, texts) => {
     for (const { trace, until } of beyond) {
       for (const transition of transitionsBetween(trace, 0, until)) {
         const cluster = clusterAt(trace, transition.at);
-        for (const topic of [...transition.rules, topicOf(transition)]) {
+        for (const topic of [...transition.rules, explanationTopicOf(transition)]) {
           const words = topicTextsOf(texts, topic);
           const facts = transitionFacts(transition, topic, cluster, trace.run);
           for (const say of [words.question, words.why, words.step]) sentences.add(say(facts));
@@ -192,11 +192,11 @@ group.each(languages)('%s', (language, texts) => {
   });
 
   test('an added server is mentioned', () => {
-    const run = recordAction(createRaftRun(1, defaultRunConfig(3)), 10 * MS, { type: 'addServer' });
+    const run = withRecordedAction(createRaftRun(1, defaultRunConfig(3)), 10 * MS, { type: 'addServer' });
     const { why, step } = texts.events.addServer;
     const told: Transition[] = [];
     const cluster = simulateRaftRun(run, 10 * MS, (transition) => told.push(transition));
-    const facts = transitionFacts(told[0], topicOf(told[0]), cluster, run);
+    const facts = transitionFacts(told[0], explanationTopicOf(told[0]), cluster, run);
     for (const say of [why, step]) expect(say(facts)).toContain('S4');
   });
 
@@ -220,24 +220,24 @@ group.each(languages)('%s', (language, texts) => {
   });
 
   test('every rejection has a sentence', () => {
-    for (const reason of REFUSAL_REASONS) {
+    for (const reason of ACTION_REFUSAL_REASONS) {
       expect(texts.refusals[reason]({ server: 2, from: 1, to: 3, client: 1 })).toSatisfy(isInLanguage);
     }
   });
 
   test('every action has a label and a hint, and every group a name', () => {
-    expect(Object.keys(texts.actions).sort()).toEqual(COMMAND_REGISTRY.map(({ id }) => id).sort());
-    for (const entry of COMMAND_REGISTRY) {
+    expect(Object.keys(texts.actions).sort()).toEqual(UI_COMMAND_REGISTRY.map(({ id }) => id).sort());
+    for (const entry of UI_COMMAND_REGISTRY) {
       expect(uiCommandLabel(entry, texts.actions)).toSatisfy(isInLanguage);
       expect(texts.hints[entry.id]).toSatisfy(isInLanguage);
       expect(texts.actions[entry.id].states !== undefined).toBe(entry.state !== undefined);
       for (const key of entry.keys) expect(texts.keyName(key)).toSatisfy(isClean);
     }
-    for (const name of COMMAND_GROUPS) expect(texts.groups[name]).toSatisfy(isInLanguage);
+    for (const name of UI_COMMAND_GROUPS) expect(texts.groups[name]).toSatisfy(isInLanguage);
   });
 
   test('labels are distinct', () => {
-    const labels = COMMAND_REGISTRY.map((entry) => uiCommandLabel(entry, texts.actions));
+    const labels = UI_COMMAND_REGISTRY.map((entry) => uiCommandLabel(entry, texts.actions));
     expect(new Set(labels).size).toBe(labels.length);
   });
 
@@ -328,10 +328,10 @@ test('every type of action is in the registry', () => {
     compact: true,
     refuse: true,
   };
-  const reached = new Set(COMMAND_REGISTRY.flatMap(({ acts }) => acts));
+  const reached = new Set(UI_COMMAND_REGISTRY.flatMap(({ acts }) => acts));
   expect([...reached].sort()).toEqual(Object.keys(types).sort());
 });
 
 test('a run with many events has many topics', () => {
-  expect(new Set(transitions.map(topicOf)).size).toBeGreaterThan(25);
+  expect(new Set(transitions.map(explanationTopicOf)).size).toBeGreaterThan(25);
 });

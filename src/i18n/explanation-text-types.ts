@@ -1,10 +1,10 @@
 import type { MessageType } from '../engine/raft';
-import type { TransitionFacts } from '../engine/trace/explain/facts-types';
+import type { TransitionFacts } from '../engine/trace/explain/transition-fact-types';
 
 export type MessageName = MessageType | 'ClientRequest' | 'ClientResponse';
 
 /** What sentences about a message of Raft can name. */
-export interface RaftMessageFacts {
+export interface RaftMessageTextParams {
   readonly from: string;
   readonly to: string;
   readonly term: number;
@@ -17,7 +17,7 @@ export interface RaftMessageFacts {
 }
 
 /** The texts about one rule or event. */
-export interface TopicTexts {
+export interface ExplanationTopicTexts {
   /** "Why is S3 leader?" */
   readonly question: (facts: TransitionFacts) => string;
   /** One or two sentences that answer it and name the actor. */

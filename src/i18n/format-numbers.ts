@@ -39,7 +39,7 @@ export function formatPercent(millionths: number): string {
 }
 
 /** Rounds a measurement sensibly: 1234.5 → 1235, 12.34 → 12.3, 1.234 → 1.23. */
-export function roundSensibly(value: number, round = Math.round): number {
+export function roundForDisplay(value: number, round = Math.round): number {
   const size = Math.abs(value);
   const scale = size >= 100 ? 1 : size >= 10 ? 10 : 100;
   return round(value * scale) / scale;
@@ -47,8 +47,8 @@ export function roundSensibly(value: number, round = Math.round): number {
 
 /** A measured duration in milliseconds, or seconds from 1000 on: 287.3 → "287 ms", 1198.6 → "1.2 s". */
 export function formatMeasuredDuration(value: number, unit: string, thousand: string, round = Math.round): string {
-  if (value < 1000) return `${roundSensibly(value, round)}${SPACE}${unit}`;
-  return `${formatNumber(roundSensibly(value / 1000, round))}${SPACE}${thousand}`;
+  if (value < 1000) return `${roundForDisplay(value, round)}${SPACE}${unit}`;
+  return `${formatNumber(roundForDisplay(value / 1000, round))}${SPACE}${thousand}`;
 }
 
 /** The time as written in the files, without year or date if they have none. */
@@ -59,7 +59,7 @@ export function formatLogTimestamp({ lacks, zone }: Pick<LogReport, 'lacks' | 'z
 }
 
 /** A bound stays true only if it is rounded outwards. The margin absorbs floating-point error. */
-export const BOUND_ROUNDING = {
+export const ROUNDING_FUNCTION_BY_BOUND_KIND = {
   exact: Math.round,
   atMost: (value: number) => Math.ceil(value - 1e-9),
   atLeast: (value: number) => Math.floor(value + 1e-9),

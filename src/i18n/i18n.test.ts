@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import {
-  createBookmarkTexts,
-  createDialogTexts,
-  createLabTexts,
-  createLectureTexts,
-  createTexts as createPageTexts,
+  bookmarkTextsSync,
+  loadAllTextsSync as createPageTexts,
+  dialogTextsSync,
+  labTextsSync,
+  lectureTextsSync,
 } from './all-texts-eager';
 import {
   formatDuration,
@@ -15,16 +15,16 @@ import {
   formatPlaybackRate,
 } from './format-numbers';
 import { LANGUAGES, type Language, negotiateLanguage } from './language';
-import { SEARCH_TEXTS } from './search-texts';
+import { SEARCH_TEXTS } from './search-text-loader';
 import * as startupTextBundles from './startup-text-bundles';
 import * as textBundles from './text-bundles';
 
 const createTexts = (language: Language) => ({
   ...createPageTexts(language),
-  more: createDialogTexts(language),
-  lab: createLabTexts(language),
-  bookmarks: createBookmarkTexts(language),
-  lecture: createLectureTexts(language),
+  more: dialogTextsSync(language),
+  lab: labTextsSync(language),
+  bookmarks: bookmarkTextsSync(language),
+  lecture: lectureTextsSync(language),
 });
 
 const NBSP = '\u00a0';

@@ -3,20 +3,20 @@ export {
   type ChallengeListTexts,
   type ChallengeTexts,
   loadChallengeTexts,
-} from './challenge-texts';
+} from './challenge-text-loaders';
 export {
   CHAPTER_LIST_TEXTS,
   type ChapterCaptions,
   type ChapterListTexts,
   type FigureTexts,
-  fillCaption,
-  loadCaptions,
-  suggestionAtCue,
-} from './chapter-texts';
-export type { DiagramMessageFacts } from './diagram-text-types';
-export type { Refusal } from './en/diagnose/log-report';
-export type { StopNames } from './en/player/notice-bundle';
-export type { RaftMessageFacts, TopicTexts } from './explanation-text-types';
+  fillCaptionPlaceholders,
+  loadChapterCaptions,
+  tryItTextAtCue,
+} from './chapter-text-loaders';
+export type { DiagramMessageTextParams } from './diagram-text-types';
+export type { UnreadableFileCause } from './en/diagnose/log-report';
+export type { BreakpointVocabulary } from './en/player/notice-bundle';
+export type { ExplanationTopicTexts, RaftMessageTextParams } from './explanation-text-types';
 export {
   formatDuration,
   formatInstant,
@@ -36,11 +36,11 @@ export {
   preferredLanguages,
 } from './language';
 export { createLazyCache, type LazyCache } from './lazy-cache';
-export { useScenarioMomentTexts, useScenarioName } from './scenario-text-hooks';
-export { serverName } from './server-names';
+export { useScenarioClimaxTexts, useScenarioName } from './scenario-text-hooks';
+export { serverName } from './server-display-names';
 export * from './startup-text-bundles';
 export { loadTexts, STARTUP_TEXTS } from './text-bundle-loader';
 export * from './text-bundles';
-export type { ProtocolWording, Texts } from './texts-context';
-export { TextsProvider, useTexts, withProtocolWording } from './texts-context';
-export { useLazyLocalized } from './useLazyLocalized';
+export type { ProtocolTextOverrides, Texts } from './texts-context';
+export { TextsProvider, useTexts, withProtocolTextOverrides } from './texts-context';
+export { useLocalizedResource } from './useLocalizedResource';

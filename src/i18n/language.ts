@@ -3,7 +3,7 @@
 /** A BCP 47 tag, such as `en` or `zh-CN`. */
 export type Language = string;
 
-/** What `about.ts` in the folder of a language says. */
+/** What `language-metadata.ts` in the folder of a language says. */
 export interface LanguageInfo {
   readonly tag: Language;
   /** Its name in the language itself. */
@@ -16,7 +16,7 @@ export interface LanguageInfo {
   readonly briefQuestion: number;
 }
 
-const FOUND = import.meta.glob<LanguageInfo>('./*/about.ts', { eager: true, import: 'about' });
+const FOUND = import.meta.glob<LanguageInfo>('./*/language-metadata.ts', { eager: true, import: 'languageMetadata' });
 
 const FOLDERS: ReadonlyMap<Language, string> = new Map(
   Object.entries(FOUND).map(([path, { tag }]) => [tag, path.split('/')[1]]),
@@ -30,7 +30,8 @@ export const languageFolder = (language: Language): string => FOLDERS.get(langua
 /** The suffix of preview pages: none for English, the language for others. */
 export const languageSuffix = (language: Language): string => (language === 'en' ? '' : `.${languageFolder(language)}`);
 
-export const languageInfo = (language: Language): LanguageInfo => FOUND[`./${languageFolder(language)}/about.ts`];
+export const languageInfo = (language: Language): LanguageInfo =>
+  FOUND[`./${languageFolder(language)}/language-metadata.ts`];
 
 /** The options of the language menu: automatic first, then each language by its own name. */
 export const languageChoices = (auto: string): readonly { readonly value: Language; readonly label: string }[] => [

@@ -9,12 +9,12 @@ test('a folder of texts is a language, and English fills its gaps', async () => 
   cpSync('src/i18n', join(root, 'i18n'), { recursive: true });
   mkdirSync(join(root, 'i18n/eo/site'), { recursive: true });
   writeFileSync(
-    join(root, 'i18n/eo/about.ts'),
-    "export const about = { tag: 'eo', name: 'Esperanto', switchTo: 'Esperanta', locale: 'eo', briefQuestion: 125 };",
+    join(root, 'i18n/eo/language-metadata.ts'),
+    "export const languageMetadata = { tag: 'eo', name: 'Esperanto', switchTo: 'Esperanta', locale: 'eo', briefQuestion: 125 };",
   );
   writeFileSync(
     join(root, 'i18n/eo/site/new-version.ts'),
-    "export const newVersion = { text: 'Nova versio', reload: '', later: '' };",
+    "export const newVersionTexts = { text: 'Nova versio', reload: '', later: '' };",
   );
 
   const i18n: typeof import('.') = await import(pathToFileURL(join(root, 'i18n/index.ts')).href);

@@ -1,16 +1,16 @@
-import { SCENARIO_MOMENT_TEXTS, SCENARIO_TEXTS } from './text-bundles';
-import { useLazyLocalized } from './useLazyLocalized';
+import { SCENARIO_CLIMAX_TEXTS, SCENARIO_TEXTS } from './text-bundles';
+import { useLocalizedResource } from './useLocalizedResource';
 
 /** Null while the texts load, or if the scenario has none. */
-export function useScenarioMomentTexts(id: string | null): { readonly sees: string; readonly tries: string } | null {
+export function useScenarioClimaxTexts(id: string | null): { readonly sees: string; readonly tries: string } | null {
   const all: Readonly<Record<string, { sees: string; tries: string }>> =
-    useLazyLocalized(id === null ? null : SCENARIO_MOMENT_TEXTS).here ?? {};
+    useLocalizedResource(id === null ? null : SCENARIO_CLIMAX_TEXTS).here ?? {};
   return id === null ? null : (all[id] ?? null);
 }
 
 /** The name of a scenario, or its id if it has none; null while the names load. */
 export function useScenarioName(id: string | null): string | null {
-  const names: Readonly<Record<string, string>> | undefined = useLazyLocalized(
+  const names: Readonly<Record<string, string>> | undefined = useLocalizedResource(
     id === null ? null : SCENARIO_TEXTS,
   ).here;
   return id === null || names === undefined ? null : (names[id] ?? id);

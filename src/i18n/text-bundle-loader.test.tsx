@@ -2,7 +2,7 @@
 import { Component, type ReactNode, Suspense } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, test, vi } from 'vitest';
-import { createTexts } from './all-texts-eager';
+import { loadAllTextsSync } from './all-texts-eager';
 import { lazyTextBundle } from './text-bundle-loader';
 import { TextsProvider, useTexts } from './texts-context';
 
@@ -27,7 +27,7 @@ test('texts that cannot be fetched are asked for once by what shows them, and an
   const silent = vi.spyOn(console, 'error').mockReturnValue();
   const page = createRoot(box);
   page.render(
-    <TextsProvider value={createTexts('en')}>
+    <TextsProvider value={loadAllTextsSync('en')}>
       <Boundary>
         <Suspense>
           <Shown />

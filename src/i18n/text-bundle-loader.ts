@@ -11,7 +11,7 @@ export const languageFilesNamed = <Words>(files: Files<Words>, name: string): Fi
   Object.fromEntries(Object.entries(files).filter(([path]) => path.endsWith(`/${name}.ts`)));
 
 /** Loads the file of a language, or the English one if it is not translated yet. */
-export function fetchLanguageFile<Words>(files: Files<Words>, language: Language): Promise<Words> {
+export function importLanguageFile<Words>(files: Files<Words>, language: Language): Promise<Words> {
   const pathIn = (folder: string) => Object.keys(files).find((path) => path.startsWith(`./${folder}/`));
   return files[pathIn(languageFolder(language)) ?? pathIn('en') ?? '']();
 }
@@ -23,21 +23,23 @@ const shown = new Set<LazyCache<unknown>>();
 export function lazyTextBundle<Words>(files: Files<Words>): LazyCache<Words> {
   const part = createLazyCache((language) => {
     shown.add(part);
-    return fetchLanguageFile(files, language);
+    return importLanguageFile(files, language);
   });
   return part;
 }
 
-const FIRST = import.meta.glob<Pick<Texts, 'common' | 'stage'>>('./*/core/first.ts', { import: 'first' });
-const REST = import.meta.glob<Omit<Texts, 'language'>>('./*/core/texts.ts', { import: 'texts' });
+const FIRST = import.meta.glob<Pick<Texts, 'common' | 'stage'>>('./*/core/startup-texts.ts', {
+  import: 'startupTexts',
+});
+const REST = import.meta.glob<Omit<Texts, 'language'>>('./*/core/core-texts.ts', { import: 'coreTexts' });
 
 /** The texts for the first picture of a cluster. `loadTexts` adds the rest once it has loaded them. */
 export const STARTUP_TEXTS = createLazyCache(
-  async (language) => ({ ...(await fetchLanguageFile(FIRST, language)), language }) as Texts,
+  async (language) => ({ ...(await importLanguageFile(FIRST, language)), language }) as Texts,
 );
 
 const TEXTS = createLazyCache(async (language) => {
-  const [first, rest] = await Promise.all([STARTUP_TEXTS.load(language), fetchLanguageFile(REST, language)]);
+  const [first, rest] = await Promise.all([STARTUP_TEXTS.load(language), importLanguageFile(REST, language)]);
   return Object.assign(first, rest);
 });
 

@@ -1,122 +1,128 @@
 /** The text bundles. Each is a file in the folder of every language, loaded on first use. */
 
-import type { moments, scenarios } from './en/core/scenarios';
-import type { logReport } from './en/diagnose/log-report';
-import type { traceFormat } from './en/diagnose/trace-format';
-import type { embedBuilder } from './en/embed/embed-builder';
-import type { bookmarks } from './en/player/bookmarks';
-import type { client } from './en/player/client';
-import type { diagram } from './en/player/diagram';
-import type { inspector } from './en/player/inspector';
-import type { timeTools } from './en/player/time-tools';
-import type { chapterReader } from './en/site/chapter-reader';
-import type { lab } from './en/site/lab';
-import type { levels } from './en/site/levels';
-import type { linkPreviews } from './en/site/link-previews';
-import type { newVersion } from './en/site/new-version';
-import type { classPoll } from './en/teaching/class-poll';
-import type { lecture } from './en/teaching/lecture';
-import type { lectureEditor } from './en/teaching/lecture-editor';
-import type { teach } from './en/teaching/teach';
-import type { worksheet } from './en/teaching/worksheet';
+import type { scenarioClimaxTexts, scenarioNames } from './en/core/scenarios';
+import type { logReportTexts } from './en/diagnose/log-report';
+import type { traceFormatTexts } from './en/diagnose/trace-format';
+import type { embedBuilderTexts } from './en/embed/embed-builder';
+import type { bookmarkTexts } from './en/player/bookmarks';
+import type { clientTexts } from './en/player/client';
+import type { inspectorTexts } from './en/player/inspector';
+import type { playbackToolTexts } from './en/player/playback-tools';
+import type { spacetimeDiagramTexts } from './en/player/spacetime-diagram';
+import type { chapterReaderTexts } from './en/site/chapter-reader';
+import type { labTexts } from './en/site/lab';
+import type { levelTexts } from './en/site/levels';
+import type { linkPreviewTexts } from './en/site/link-previews';
+import type { newVersionTexts } from './en/site/new-version';
+import type { classPollTexts } from './en/teaching/class-poll';
+import type { lectureTexts } from './en/teaching/lecture';
+import type { lectureEditorTexts } from './en/teaching/lecture-editor';
+import type { teachPageTexts } from './en/teaching/teach';
+import type { worksheetTexts } from './en/teaching/worksheet';
 import { lazyTextBundle } from './text-bundle-loader';
 
 export const BOOKMARK_TEXTS = lazyTextBundle(
-  import.meta.glob<typeof bookmarks>('./*/player/bookmarks.ts', { import: 'bookmarks' }),
+  import.meta.glob<typeof bookmarkTexts>('./*/player/bookmarks.ts', { import: 'bookmarkTexts' }),
 );
 
 export const EMBED_BUILDER_TEXTS = lazyTextBundle(
-  import.meta.glob<typeof embedBuilder>('./*/embed/embed-builder.ts', { import: 'embedBuilder' }),
+  import.meta.glob<typeof embedBuilderTexts>('./*/embed/embed-builder.ts', { import: 'embedBuilderTexts' }),
 );
 
-export type ClientTexts = typeof client;
+export type ClientTexts = typeof clientTexts;
 export const CLIENT_TEXTS = lazyTextBundle(
-  import.meta.glob<typeof client>('./*/player/client.ts', { import: 'client' }),
+  import.meta.glob<typeof clientTexts>('./*/player/client.ts', { import: 'clientTexts' }),
 );
 
-export type DiagramTexts = typeof diagram;
+export type DiagramTexts = typeof spacetimeDiagramTexts;
 export const DIAGRAM_TEXTS = lazyTextBundle(
-  import.meta.glob<typeof diagram>('./*/player/diagram.ts', { import: 'diagram' }),
+  import.meta.glob<typeof spacetimeDiagramTexts>('./*/player/spacetime-diagram.ts', {
+    import: 'spacetimeDiagramTexts',
+  }),
 );
 
-export type LabTexts = typeof lab;
-export const LAB_TEXTS = lazyTextBundle(import.meta.glob<typeof lab>('./*/site/lab.ts', { import: 'lab' }));
+export type LabTexts = typeof labTexts;
+export const LAB_TEXTS = lazyTextBundle(import.meta.glob<typeof labTexts>('./*/site/lab.ts', { import: 'labTexts' }));
 
-export type LectureTexts = typeof lecture;
+export type LectureTexts = typeof lectureTexts;
 export const LECTURE_TEXTS = lazyTextBundle(
-  import.meta.glob<typeof lecture>('./*/teaching/lecture.ts', { import: 'lecture' }),
+  import.meta.glob<typeof lectureTexts>('./*/teaching/lecture.ts', { import: 'lectureTexts' }),
 );
 
 /** The lecture editor. */
-export type LectureEditorTexts = typeof lectureEditor;
+export type LectureEditorTexts = typeof lectureEditorTexts;
 export const LECTURE_EDITOR_TEXTS = lazyTextBundle(
-  import.meta.glob<typeof lectureEditor>('./*/teaching/lecture-editor.ts', { import: 'lectureEditor' }),
+  import.meta.glob<typeof lectureEditorTexts>('./*/teaching/lecture-editor.ts', { import: 'lectureEditorTexts' }),
 );
 
 /** "Be a server". */
-export type LevelTexts = typeof levels;
-export const LEVEL_TEXTS = lazyTextBundle(import.meta.glob<typeof levels>('./*/site/levels.ts', { import: 'levels' }));
+export type LevelTexts = typeof levelTexts;
+export const LEVEL_TEXTS = lazyTextBundle(
+  import.meta.glob<typeof levelTexts>('./*/site/levels.ts', { import: 'levelTexts' }),
+);
 
 /** Offers to reload when a newer build is available. */
 export const NEW_VERSION_TEXTS = lazyTextBundle(
-  import.meta.glob<typeof newVersion>('./*/site/new-version.ts', { import: 'newVersion' }),
+  import.meta.glob<typeof newVersionTexts>('./*/site/new-version.ts', { import: 'newVersionTexts' }),
 );
 
 /** Texts of link previews. */
-export type LinkPreviewTexts = typeof linkPreviews;
+export type LinkPreviewTexts = typeof linkPreviewTexts;
 export const LINK_PREVIEW_TEXTS = lazyTextBundle(
-  import.meta.glob<typeof linkPreviews>('./*/site/link-previews.ts', { import: 'linkPreviews' }),
+  import.meta.glob<typeof linkPreviewTexts>('./*/site/link-previews.ts', { import: 'linkPreviewTexts' }),
 );
 
 /** What the page says between two steps of a chapter. */
-export type ChapterReaderTexts = typeof chapterReader;
+export type ChapterReaderTexts = typeof chapterReaderTexts;
 export const CHAPTER_READER_TEXTS = lazyTextBundle(
-  import.meta.glob<typeof chapterReader>('./*/site/chapter-reader.ts', { import: 'chapterReader' }),
+  import.meta.glob<typeof chapterReaderTexts>('./*/site/chapter-reader.ts', { import: 'chapterReaderTexts' }),
 );
 
 /** The report on the logs of a cluster. */
-export type LogReportTexts = typeof logReport;
+export type LogReportTexts = typeof logReportTexts;
 export const LOG_REPORT_TEXTS = lazyTextBundle(
-  import.meta.glob<typeof logReport>('./*/diagnose/log-report.ts', { import: 'logReport' }),
+  import.meta.glob<typeof logReportTexts>('./*/diagnose/log-report.ts', { import: 'logReportTexts' }),
 );
 
 /** Stepping, breakpoints, speed and loop; branches side by side; copies of an instant. */
-export const TIME_TOOL_TEXTS = lazyTextBundle(
-  import.meta.glob<typeof timeTools>('./*/player/time-tools.ts', { import: 'timeTools' }),
+export const PLAYBACK_TOOL_TEXTS = lazyTextBundle(
+  import.meta.glob<typeof playbackToolTexts>('./*/player/playback-tools.ts', { import: 'playbackToolTexts' }),
 );
 
 /** The page for lecturers, and handouts. */
-export type TeachTexts = typeof teach;
-export const TEACH_TEXTS = lazyTextBundle(import.meta.glob<typeof teach>('./*/teaching/teach.ts', { import: 'teach' }));
+export type TeachPageTexts = typeof teachPageTexts;
+export const TEACH_PAGE_TEXTS = lazyTextBundle(
+  import.meta.glob<typeof teachPageTexts>('./*/teaching/teach.ts', { import: 'teachPageTexts' }),
+);
 
 /** Worksheets. */
-export type WorksheetTexts = typeof worksheet;
+export type WorksheetTexts = typeof worksheetTexts;
 export const WORKSHEET_TEXTS = lazyTextBundle(
-  import.meta.glob<typeof worksheet>('./*/teaching/worksheet.ts', { import: 'worksheet' }),
+  import.meta.glob<typeof worksheetTexts>('./*/teaching/worksheet.ts', { import: 'worksheetTexts' }),
 );
 
 export const TRACE_FORMAT_TEXTS = lazyTextBundle(
-  import.meta.glob<typeof traceFormat>('./*/diagnose/trace-format.ts', { import: 'traceFormat' }),
+  import.meta.glob<typeof traceFormatTexts>('./*/diagnose/trace-format.ts', { import: 'traceFormatTexts' }),
 );
 
 /** Names of scenarios. */
-export type ScenarioTexts = typeof scenarios;
+export type ScenarioTexts = typeof scenarioNames;
 export const SCENARIO_TEXTS = lazyTextBundle(
-  import.meta.glob<typeof scenarios>('./*/core/scenarios.ts', { import: 'scenarios' }),
+  import.meta.glob<typeof scenarioNames>('./*/core/scenarios.ts', { import: 'scenarioNames' }),
 );
 
 /** What to see and to try at the moment that each scenario is about. */
-export const SCENARIO_MOMENT_TEXTS = lazyTextBundle(
-  import.meta.glob<typeof moments>('./*/core/scenarios.ts', { import: 'moments' }),
+export const SCENARIO_CLIMAX_TEXTS = lazyTextBundle(
+  import.meta.glob<typeof scenarioClimaxTexts>('./*/core/scenarios.ts', { import: 'scenarioClimaxTexts' }),
 );
 
-export type InspectorTexts = typeof inspector;
+export type InspectorTexts = typeof inspectorTexts;
 export const INSPECTOR_TEXTS = lazyTextBundle(
-  import.meta.glob<typeof inspector>('./*/player/inspector.ts', { import: 'inspector' }),
+  import.meta.glob<typeof inspectorTexts>('./*/player/inspector.ts', { import: 'inspectorTexts' }),
 );
 
 /** Class polls. */
-export type ClassPollTexts = typeof classPoll;
+export type ClassPollTexts = typeof classPollTexts;
 export const CLASS_POLL_TEXTS = lazyTextBundle(
-  import.meta.glob<typeof classPoll>('./*/teaching/class-poll.ts', { import: 'classPoll' }),
+  import.meta.glob<typeof classPollTexts>('./*/teaching/class-poll.ts', { import: 'classPollTexts' }),
 );

@@ -2,11 +2,11 @@
 import { createContext, createElement, type ReactNode, use, useContext, useMemo, useSyncExternalStore } from 'react';
 import type { AnyProtocolTypes } from '../engine/sim';
 import type { ProtocolKit } from '../engine/trace/protocol-kit';
-import type { texts as english } from './en/core/texts';
+import type { coreTexts as english } from './en/core/core-texts';
 import type { Language } from './language';
 import type { LazyCache } from './lazy-cache';
-import type { MessageExample } from './protocol-facts';
-import { onServerNamesChange, serverNames } from './server-names';
+import type { LegendMessageExample } from './protocol-text-params';
+import { onServerNamesChange, serverNames } from './server-display-names';
 
 const TextsContext = createContext<Texts | null>(null);
 
@@ -29,13 +29,13 @@ export function useTexts<Words>(part: LazyCache<Words>): Words;
 export function useTexts(part?: LazyCache<unknown>) {
   const texts = useContext(TextsContext);
   if (texts === null) throw new Error('There is no TextsProvider above this component.');
-  return part === undefined ? texts : withProtocolWording(texts, part, use(part.wait(texts.language)));
+  return part === undefined ? texts : withProtocolTextOverrides(texts, part, use(part.wait(texts.language)));
 }
 
 const replaced = new WeakMap<object, unknown>();
 
 /** A bundle with the current protocol's overrides applied. Returns the same object each time. */
-export function withProtocolWording<Words>({ own }: Texts, part: unknown, words: Words): Words {
+export function withProtocolTextOverrides<Words>({ own }: Texts, part: unknown, words: Words): Words {
   const instead = own?.instead?.get(part);
   if (instead === undefined) return words;
   const known = replaced.get(instead) ?? replace(words, instead);
@@ -60,16 +60,16 @@ function replace(words: unknown, instead: unknown): unknown {
 export type Texts = typeof english & {
   readonly language: Language;
   /** A non-Raft protocol's own wording; absent for Raft. */
-  readonly own?: ProtocolWording;
+  readonly own?: ProtocolTextOverrides;
 };
 
-export interface ProtocolWording {
+export interface ProtocolTextOverrides {
   readonly name: string;
   /** The head of the column for what servers have promised; empty: there is none. */
   readonly pledge: string;
   /** What a message says. */
   readonly tells: (message: AnyProtocolTypes['message']) => string;
-  readonly examples?: (kit: ProtocolKit) => readonly MessageExample[];
+  readonly examples?: (kit: ProtocolKit) => readonly LegendMessageExample[];
   /** Overrides of Raft's texts, by bundle; null while only the stage texts are loaded. */
   readonly instead: ReadonlyMap<unknown, object> | null;
   /** The texts for all else. */

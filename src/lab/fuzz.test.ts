@@ -6,9 +6,9 @@ import {
   chaosRun,
   counterexampleLength,
   faultFreeRun,
-  fuzzSeed,
+  findViolationForSeed,
   fuzzUntilViolation,
-  runTaskToEnd,
+  runGeneratorToEnd,
   shrinkCounterexamples,
 } from '.';
 
@@ -46,11 +46,11 @@ describe('the hunt', () => {
   const options = { ...defaultRaftOptions(), off: ['voteTwice'] as const };
 
   it('finds nothing in correct Raft', () => {
-    expect(fuzzSeed(1, 5, LENGTH, defaultRaftOptions())).toBeNull();
+    expect(findViolationForSeed(1, 5, LENGTH, defaultRaftOptions())).toBeNull();
   });
 
   it('finds a planted fault, and shrinks the run to few actions that violate the same property', () => {
-    const { runs, finding } = runTaskToEnd(fuzzUntilViolation, {
+    const { runs, finding } = runGeneratorToEnd(fuzzUntilViolation, {
       seed: 0,
       runs: 5,
       servers: 5,
@@ -61,7 +61,7 @@ describe('the hunt', () => {
     expect(runs).toBe(1);
     expect(finding?.violation.property).toBe('electionSafety');
     if (finding === null) return;
-    const { best } = runTaskToEnd(shrinkCounterexamples, [finding]);
+    const { best } = runGeneratorToEnd(shrinkCounterexamples, [finding]);
     expect(counterexampleLength(best)).toBeLessThan(10);
     expect(findViolations(best.run, best.violation.at)).toEqual([best.violation]);
   });

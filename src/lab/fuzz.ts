@@ -1,7 +1,7 @@
 /** Random runs until one of them violates a property. */
 import { findViolations } from '../engine/invariants/safety-monitor';
 import type { Violation } from '../engine/invariants/safety-property';
-import type { Options } from '../engine/raft';
+import type { RaftOptions } from '../engine/raft';
 import type { Microseconds, Run } from '../engine/sim';
 import { allFeaturesChaosRun, chaosRun } from './raft/chaos-runs';
 
@@ -10,11 +10,11 @@ import { allFeaturesChaosRun, chaosRun } from './raft/chaos-runs';
  *
  * @param wide includes membership changes, snapshots, transfers and all kinds of reads
  */
-export function fuzzSeed(
+export function findViolationForSeed(
   seed: number,
   servers: number,
   length: Microseconds,
-  options: Options,
+  options: RaftOptions,
   wide = false,
 ): ViolatingRun | null {
   const run = wide
@@ -30,7 +30,7 @@ export interface FuzzInput {
   readonly servers: number;
   /** Virtual length of each run. */
   readonly length: Microseconds;
-  readonly options: Options;
+  readonly options: RaftOptions;
   /** Includes membership changes, snapshots, transfers and all kinds of reads. */
   readonly wide: boolean;
 }
@@ -45,7 +45,7 @@ interface TrialsOutcome {
 export function* fuzzUntilViolation(trials: FuzzInput): Generator<number, TrialsOutcome, void> {
   const { seed, runs, servers, length, options, wide } = trials;
   for (let i = 0; i < runs; i++) {
-    const finding = fuzzSeed((seed + i) >>> 0, servers, length, options, wide);
+    const finding = findViolationForSeed((seed + i) >>> 0, servers, length, options, wide);
     if (finding !== null) return { runs: i + 1, finding };
     yield i + 1;
   }

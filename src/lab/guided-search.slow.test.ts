@@ -2,17 +2,17 @@ import { describe, expect, it, test } from 'vitest';
 import { findViolations } from '../engine/invariants/safety-monitor';
 import type { RuleSwitch } from '../engine/raft';
 import { decodeRun, encodeRun } from '../engine/share/run-link';
-import { randomSample } from '../testing/sample';
+import { randomSample } from '../testing/seeded-sample';
 import {
   counterexampleLength,
   findFirstViolation,
   type GuidedSearchProgress,
-  guidedSearch,
-  runTaskToEnd,
+  guidedViolationSearch,
+  runGeneratorToEnd,
   shrinkCounterexamples,
   type ViolatingRun,
 } from '.';
-import { GENERIC_SEARCH_ROUNDS } from './raft/extra-searches';
+import { ROUNDS_BEFORE_CORNER_CASE_SEARCH } from './raft/raft-only-searches';
 
 /**
  * Rules whose absence breaks a property, with twice the length of the shortest known schedule, in which an exchange of
@@ -47,8 +47,8 @@ const KNOWN: readonly (readonly [off: RuleSwitch, most: number, seed: number])[]
 
 /** The findings of the first round in Raft's corners that has any. */
 function search(seed: number, off: readonly RuleSwitch[], rounds = 30): readonly ViolatingRun[] {
-  for (let round = GENERIC_SEARCH_ROUNDS; round < rounds; round++) {
-    const { findings } = runTaskToEnd(guidedSearch, { seed, off, round, moves: 20_000 });
+  for (let round = ROUNDS_BEFORE_CORNER_CASE_SEARCH; round < rounds; round++) {
+    const { findings } = runGeneratorToEnd(guidedViolationSearch, { seed, off, round, moves: 20_000 });
     if (findings.length > 0) return findings;
   }
   return [];
@@ -59,7 +59,7 @@ test.each(randomSample(KNOWN))(
   (off, most, seed) => {
     const findings = search(seed, [off]);
     expect(findings.length).toBeGreaterThan(0);
-    const { best } = runTaskToEnd(shrinkCounterexamples, findings);
+    const { best } = runGeneratorToEnd(shrinkCounterexamples, findings);
     expect(counterexampleLength(best)).toBeLessThanOrEqual(most);
     // A link replays the run, and with the rule in force nothing breaks.
     const link = decodeRun(encodeRun(best.run));
@@ -75,38 +75,40 @@ describe('the guided search', () => {
   const task = { seed: 5, off: ['voteTwice'] as const, round: 0, moves: 2000 };
 
   it('is the same for the same seed, and different for others', () => {
-    expect([...guidedSearch(task)]).toEqual([...guidedSearch(task)]);
-    expect(runTaskToEnd(guidedSearch, task)).not.toEqual(runTaskToEnd(guidedSearch, { ...task, seed: 6 }));
+    expect([...guidedViolationSearch(task)]).toEqual([...guidedViolationSearch(task)]);
+    expect(runGeneratorToEnd(guidedViolationSearch, task)).not.toEqual(
+      runGeneratorToEnd(guidedViolationSearch, { ...task, seed: 6 }),
+    );
   });
 
   it.each(Array.from({ length: 6 }, (_, i) => i))('finds nothing in correct Raft, in any style (%i)', (part) => {
     for (let round = part * 9; round < part * 9 + 9; round++) {
-      expect(runTaskToEnd(guidedSearch, { seed: 3, off: [], round, moves: 700 }).findings).toEqual([]);
+      expect(runGeneratorToEnd(guidedViolationSearch, { seed: 3, off: [], round, moves: 700 }).findings).toEqual([]);
     }
   });
 
   it('never expires a timer that a lease depends on', () => {
     // Rounds of the style with leases, with few servers and with more.
     for (const round of [37, 79]) {
-      expect(runTaskToEnd(guidedSearch, { seed: 1, off: [], round, moves: 8000 }).findings).toEqual([]);
+      expect(runGeneratorToEnd(guidedViolationSearch, { seed: 1, off: [], round, moves: 8000 }).findings).toEqual([]);
     }
   });
 
   it('reports its progress', () => {
-    const words: GuidedSearchProgress[] = [...guidedSearch({ ...task, off: [] })];
+    const words: GuidedSearchProgress[] = [...guidedViolationSearch({ ...task, off: [] })];
     expect(words.length).toBeGreaterThan(10);
     expect(words.map(({ moves }) => moves)).toEqual(words.map(({ moves }) => moves).toSorted((a, b) => a - b));
     expect(words.at(-1)?.places).toBeGreaterThan(words[0].places);
   });
 
   it('respects its limit of moves', () => {
-    expect(runTaskToEnd(guidedSearch, { ...task, off: [], moves: 500 }).moves).toBeLessThan(505);
+    expect(runGeneratorToEnd(guidedViolationSearch, { ...task, off: [], moves: 500 }).moves).toBeLessThan(505);
   });
 });
 
 describe('shrinking', () => {
   const findings = search(2, ['noElectionRestriction']);
-  const { best } = runTaskToEnd(shrinkCounterexamples, findings);
+  const { best } = runGeneratorToEnd(shrinkCounterexamples, findings);
 
   it('keeps the violated property and never lengthens the run', () => {
     for (const { best: shortest } of shrinkCounterexamples(findings)) {
@@ -132,7 +134,7 @@ describe('shrinking', () => {
 
   it('restores rules that were switched off unnecessarily', () => {
     const [finding] = search(1, ['voteTwice', 'noDedup']);
-    const shortest = runTaskToEnd(shrinkCounterexamples, [finding]).best;
+    const shortest = runGeneratorToEnd(shrinkCounterexamples, [finding]).best;
     expect(shortest.run.config.options.off).toHaveLength(1);
   });
 });

@@ -3,13 +3,13 @@ import { loadAllProtocols } from '../engine/protocols/kit-registry';
 import type { NonRaftProtocolId } from '../engine/protocols/protocol-definition';
 import { COUNTEREXAMPLE_PLANS } from '../lessons/protocols';
 import { scenarioFromPlan } from '../lessons/protocols/scenario-plan';
-import { createWorkerPool, sameThreadPort } from '../workers';
-import { movesPerRound } from './guided-search';
-import { GENERIC_SEARCH_ROUNDS } from './raft/extra-searches';
+import { createMainThreadWorkerPort, createWorkerPool } from '../workers';
+import { searchMovesPerRound } from './guided-search';
+import { ROUNDS_BEFORE_CORNER_CASE_SEARCH } from './raft/raft-only-searches';
 
 /** Runs it as the page does: in slices, while the protocol loads. */
 async function hunt(protocol: string, off: readonly string[], rounds: number, moves = 20_000, seed = 1) {
-  const pool = createWorkerPool(1, sameThreadPort);
+  const pool = createWorkerPool(1, createMainThreadWorkerPort);
   const inputs = Array.from({ length: rounds }, (_, round) => ({ protocol, off, seed, round, moves }));
   const enough = ({ findings }: { readonly findings: readonly unknown[] }) => findings.length > 0;
   const findings = (await pool.start('explore', inputs, { enough }).result).at(-1)?.findings ?? [];
@@ -41,7 +41,7 @@ test.each([
 );
 
 test('the rounds that all protocols share find a fault of Raft, too', async () => {
-  const found = await hunt('raft', ['noElectionRestriction'], GENERIC_SEARCH_ROUNDS);
+  const found = await hunt('raft', ['noElectionRestriction'], ROUNDS_BEFORE_CORNER_CASE_SEARCH);
   expect(found?.run.config.options.off).toEqual(['noElectionRestriction']);
 });
 
@@ -50,12 +50,12 @@ test('with all its rules a protocol keeps its promises', async () => {
 });
 
 test('a round that finds nothing makes as many moves as it announces', async () => {
-  const pool = createWorkerPool(1, sameThreadPort);
+  const pool = createWorkerPool(1, createMainThreadWorkerPort);
   const round = { protocol: 'two-phase-commit', off: [], seed: 1, round: 0, moves: 250 };
   const [{ moves }] = await pool.start('explore', [round]).result;
   pool.close();
   // The last walk is finished.
-  expect(Math.abs(moves - movesPerRound(round))).toBeLessThan(10);
+  expect(Math.abs(moves - searchMovesPerRound(round))).toBeLessThan(10);
 });
 
 test('what is wrong as it is breaks with all its rules', async () => {

@@ -8,10 +8,10 @@ import { DEFAULT_PROTOCOL } from '../engine/protocols/default-protocol';
 import type { RuleSwitch } from '../engine/raft';
 import { seededRandom } from '../engine/utils';
 import type { ViolatingRun } from './fuzz';
-import { runSubtask } from './generator-task';
 import { loadMonitoredProtocol } from './monitored-protocol';
 import { raftCornerCaseSpace } from './raft/corner-case-space';
-import { GENERIC_SEARCH_ROUNDS, isCornerCaseRound } from './raft/extra-searches';
+import { isCornerCaseRound, ROUNDS_BEFORE_CORNER_CASE_SEARCH } from './raft/raft-only-searches';
+import { runNestedGeneratorTask } from './run-generator-task';
 import { type SearchCheckpoint, SearchFrontier } from './search-frontier';
 import { type SearchSpace, searchSpaceOf } from './search-space';
 
@@ -43,14 +43,16 @@ const ENCORE = 0.3;
 /** Number of moves between progress reports. */
 const BREATH = 16;
 
-export function* guidedSearch(task: GuidedSearchInput): Generator<GuidedSearchProgress, GuidedSearchProgress, void> {
+export function* guidedViolationSearch(
+  task: GuidedSearchInput,
+): Generator<GuidedSearchProgress, GuidedSearchProgress, void> {
   const { protocol = DEFAULT_PROTOCOL, round } = task;
-  const watched = yield* runSubtask(loadMonitoredProtocol(protocol), { moves: 0, places: 0, findings: [] });
+  const watched = yield* runNestedGeneratorTask(loadMonitoredProtocol(protocol), { moves: 0, places: 0, findings: [] });
   if (isPlain(task))
-    return yield* searchWithinSpace(searchSpaceOf(watched, task), { ...task, moves: movesPerRound(task) });
-  const corner = round - GENERIC_SEARCH_ROUNDS;
+    return yield* exploreSearchSpace(searchSpaceOf(watched, task), { ...task, moves: searchMovesPerRound(task) });
+  const corner = round - ROUNDS_BEFORE_CORNER_CASE_SEARCH;
   const off = task.off as readonly RuleSwitch[];
-  return yield* searchWithinSpace(raftCornerCaseSpace({ ...task, off, round: corner }), { ...task, round: corner });
+  return yield* exploreSearchSpace(raftCornerCaseSpace({ ...task, off, round: corner }), { ...task, round: corner });
 }
 
 /** How many corner-case moves take as long as one generic move. */
@@ -60,10 +62,10 @@ const isPlain = ({ protocol = DEFAULT_PROTOCOL, round }: GuidedSearchInput): boo
   !isCornerCaseRound(protocol, round);
 
 /** How many moves a round makes if it finds nothing. */
-export const movesPerRound = (task: GuidedSearchInput): number =>
+export const searchMovesPerRound = (task: GuidedSearchInput): number =>
   isPlain(task) ? Math.ceil(task.moves / COST) : task.moves;
 
-export function* searchWithinSpace<P extends SearchCheckpoint>(
+export function* exploreSearchSpace<P extends SearchCheckpoint>(
   terrain: SearchSpace<P>,
   { seed, round, moves }: Pick<GuidedSearchInput, 'seed' | 'round' | 'moves'>,
 ): Generator<GuidedSearchProgress, GuidedSearchProgress, void> {

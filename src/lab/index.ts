@@ -3,13 +3,18 @@ export {
   counterexampleLength,
   type FuzzInput,
   findFirstViolation,
-  fuzzSeed,
+  findViolationForSeed,
   fuzzUntilViolation,
   type ViolatingRun,
 } from './fuzz';
-export { runTaskToEnd } from './generator-task';
-export { type GuidedSearchInput, type GuidedSearchProgress, guidedSearch, movesPerRound } from './guided-search';
+export {
+  type GuidedSearchInput,
+  type GuidedSearchProgress,
+  guidedViolationSearch,
+  searchMovesPerRound,
+} from './guided-search';
 export { allFeaturesChaosRun, chaosRun, faultFreeRun } from './raft/chaos-runs';
-export { hasRandomSearch } from './raft/extra-searches';
-export { type CostComparison, measureRuleCost } from './raft/rule-cost';
+export { measureRuleCost, type RuleCostComparison } from './raft/measure-rule-cost';
+export { supportsRandomFuzzing } from './raft/raft-only-searches';
+export { runGeneratorToEnd } from './run-generator-task';
 export { shrinkCounterexamples } from './shrink-counterexample';

@@ -12,15 +12,15 @@ import {
   type TransitionObserver,
 } from '../engine/sim';
 import type { AnySafetyMonitor, ProtocolKit } from '../engine/trace/protocol-kit';
-import type { CreateTraceObserver } from '../engine/trace/trace-observer';
+import type { TraceObserverFactory } from '../engine/trace/trace-observer';
 import type { findFirstViolation, ViolatingRun } from './fuzz';
 
 export interface MonitoredProtocol {
   readonly kit: ProtocolKit;
-  readonly begin: CreateTraceObserver;
+  readonly begin: TraceObserverFactory;
 }
 
-export const findViolationWith =
+export const violationFinderFor =
   (watched: MonitoredProtocol): typeof findFirstViolation =>
   (run, until) => {
     const playing = new MonitoredRun(watched, run);

@@ -8,7 +8,7 @@ export interface SearchCheckpoint {
 }
 
 /** Runs that lead into the same situation are equally good, so only the shortest is kept. */
-export interface SearchCell {
+export interface SearchStateKey {
   readonly cell: string;
   /** What the servers have stored, and who leads. */
   readonly region: string;
@@ -38,7 +38,7 @@ export class SearchFrontier<P extends SearchCheckpoint> {
     return this.places.size;
   }
 
-  add({ cell, region }: SearchCell, place: P): void {
+  add({ cell, region }: SearchStateKey, place: P): void {
     const known = this.places.get(cell);
     if (known !== undefined) {
       if (place.depth >= known.depth) return;

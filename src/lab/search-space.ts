@@ -2,10 +2,10 @@
 import { emptyRun } from '../engine/protocols/default-config';
 import { type AnyAction, type AnyRun, directedLinkIndex, MILLISECOND, type Microseconds, SECOND } from '../engine/sim';
 import type { ProtocolKit } from '../engine/trace/protocol-kit';
-import { AbstractStateTracker } from './abstract-states';
 import type { ViolatingRun } from './fuzz';
 import { type MonitoredProtocol, MonitoredRun } from './monitored-protocol';
-import type { SearchCell, SearchCheckpoint } from './search-frontier';
+import type { SearchCheckpoint, SearchStateKey } from './search-frontier';
+import { SearchStateCollector } from './search-state-collector';
 
 /** How the clusters of a protocol are searched. */
 export interface SearchSpace<P extends SearchCheckpoint> {
@@ -13,12 +13,12 @@ export interface SearchSpace<P extends SearchCheckpoint> {
   readonly depth: number;
   /** How many moves are made one after the other, at most. */
   readonly stride: number;
-  readonly start: readonly (readonly [SearchCell, P])[];
+  readonly start: readonly (readonly [SearchStateKey, P])[];
   /** Applies a random action chosen by `pick` and reports the resulting states; null if no action is possible. */
   act(
     place: P,
     pick: (n: number) => number,
-  ): { readonly broken: ViolatingRun | null; readonly reached: readonly (readonly [SearchCell, P])[] } | null;
+  ): { readonly broken: ViolatingRun | null; readonly reached: readonly (readonly [SearchStateKey, P])[] } | null;
 }
 
 interface Moment extends SearchCheckpoint {
@@ -27,7 +27,7 @@ interface Moment extends SearchCheckpoint {
   readonly at: Microseconds;
 }
 
-type Reached = readonly [SearchCell, Moment];
+type Reached = readonly [SearchStateKey, Moment];
 
 /** How long the last action may take effect: about two timeouts. */
 const HORIZON = 700 * MILLISECOND;
@@ -41,7 +41,7 @@ export function searchSpaceOf(
   const mode = [...kit.modes, null][Math.floor(round / STYLES.length) % (kit.modes.length + 1)];
   const base = firstRun(kit, seed, style, { off, ...(kit.modes.length === 0 ? {} : { mode }) });
   const play = ({ actions, at }: Moment, pick: ((n: number) => number) | null) => {
-    const situations = new AbstractStateTracker(kit);
+    const situations = new SearchStateCollector(kit);
     const playing = new MonitoredRun(watched, { ...base, actions }, situations.see);
     if (pick !== null) {
       playing.advance(at - 1);

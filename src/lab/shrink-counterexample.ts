@@ -14,11 +14,11 @@ import {
   SECOND,
 } from '../engine/sim';
 import { counterexampleLength, type findFirstViolation, type ViolatingRun } from './fuzz';
-import { runSubtask } from './generator-task';
-import { findViolationWith, loadMonitoredProtocol } from './monitored-protocol';
+import { loadMonitoredProtocol, violationFinderFor } from './monitored-protocol';
+import { runNestedGeneratorTask } from './run-generator-task';
 
 /** Number of candidates tried, and the shortest run so far. */
-export interface ShrinkProgress {
+export interface CounterexampleShrinkProgress {
   readonly tried: number;
   readonly best: ViolatingRun;
 }
@@ -33,14 +33,14 @@ export function* shrinkCounterexamples(
   findings: readonly ViolatingRun[],
   judgeOwn: typeof findFirstViolation | null = null,
   usual: Usual = usualFor(findings[0].run),
-): Generator<ShrinkProgress, ShrinkProgress, void> {
+): Generator<CounterexampleShrinkProgress, CounterexampleShrinkProgress, void> {
   let tried = 0;
   let best: ViolatingRun | null = null;
   const [first] = findings;
   const judgeRun =
     judgeOwn ??
-    findViolationWith(
-      yield* runSubtask(loadMonitoredProtocol(protocolIdOf(first.run as AnyRun)), { tried, best: first }),
+    violationFinderFor(
+      yield* runNestedGeneratorTask(loadMonitoredProtocol(protocolIdOf(first.run as AnyRun)), { tried, best: first }),
     );
   for (const finding of findings) {
     const shrinker = new Shrinker(finding, judgeRun, usual);

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { findChallenge } from './challenges';
-import { findSandboxTask } from './challenges/sandbox-tasks';
-import { parseWorksheet, serializeWorksheet } from './challenges/worksheet';
+import { findSandboxGoalTask } from './challenges/sandbox-tasks';
+import { parseWorksheet, serializeWorksheet } from './challenges/worksheet-items';
 import { findChapter } from './chapters';
 import { COURSES, type CourseItem } from './courses';
 
 const isThere = ({ kind, id }: CourseItem): boolean => {
   if (kind === 'quiz') return serializeWorksheet(parseWorksheet(id)) === id;
-  return { chapter: findChapter, challenge: findChallenge, task: findSandboxTask }[kind](id) !== null;
+  return { chapter: findChapter, challenge: findChallenge, task: findSandboxGoalTask }[kind](id) !== null;
 };
 
 it('a course names only what exists, has a quiz and a task, and the lecture takes 90 minutes', () => {

@@ -2,9 +2,9 @@
 import type { NonRaftProtocolId } from '../engine/protocols/protocol-registry';
 import { parseScenarioName, qualifiedScenarioName } from '../engine/protocols/scenario-name';
 import type { AnyRun, Microseconds } from '../engine/sim';
-import { protocolScenario, SCENARIO_PLANS, scenarioPlansOf } from './protocols';
+import { nonRaftScenarioById, SCENARIO_PLANS, scenarioPlansOf } from './protocols';
+import { LINKABLE_RAFT_SCENARIOS } from './scenarios/linkable-scenarios';
 import type { ScenarioTopic } from './scenarios/scenario-builders';
-import { SCENARIO_DATA } from './scenarios/scenario-data';
 
 interface NamedScenario {
   /** As links name it; those of the protocols beside Raft begin with their protocol, such as `paxos/duel`. */
@@ -28,14 +28,14 @@ interface OpenedScenario {
 }
 
 const ALL: readonly NamedScenario[] = [
-  ...SCENARIO_DATA.map((data): NamedScenario => {
+  ...LINKABLE_RAFT_SCENARIOS.map((data): NamedScenario => {
     const { id, topic, rule, run, until } = data;
     return { id, topic, rule, open: () => ({ run, moment: data.moment, until }) };
   }),
   ...(Object.keys(SCENARIO_PLANS) as NonRaftProtocolId[]).flatMap((protocol) =>
     scenarioPlansOf(protocol).map(({ id, rule }): NamedScenario => {
       const open = () => {
-        const { run, moment, start } = protocolScenario(protocol, id);
+        const { run, moment, start } = nonRaftScenarioById(protocol, id);
         return { run, moment, start, until: moment };
       };
       return { id: qualifiedScenarioName(protocol, id), topic: rule === undefined ? 'works' : 'shortest', rule, open };
@@ -55,13 +55,13 @@ type ListedScenario = NamedScenario & Required<Pick<NamedScenario, 'topic'>>;
 export const listedScenariosOf = (protocol: string): readonly ListedScenario[] =>
   allOf(protocol).filter((one): one is ListedScenario => one.topic !== undefined);
 
-export const counterexampleWithoutRule = (protocol: string, rule: string): string | undefined =>
+export const counterexampleScenarioIdFor = (protocol: string, rule: string): string | undefined =>
   listedScenariosOf(protocol).find((one) => one.rule === rule)?.id;
 
 const opened = new Map<string, (OpenedScenario & Pick<NamedScenario, 'id'>) | null>();
 
 /** The scenario with this name. An unknown id after a protocol prefix falls back to that protocol's first scenario. */
-export function openScenario(name: string) {
+export function resolveScenarioByName(name: string) {
   const known = opened.get(name);
   if (known !== undefined) return known;
   const { protocol, scenario } = parseScenarioName(name);

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import {
-  backAddress,
   challengeAddress,
   challengeListAddress,
   chapterAddress,
   handoutAddress,
   parseRoute,
-  printedAddress,
+  printVersionAddress,
+  sandboxOriginAddress,
   slidesAddress,
-  withBackTarget,
-  withoutBackTarget,
+  withoutSandboxOrigin,
+  withSandboxOrigin,
 } from './route';
 
 describe('an address', () => {
@@ -41,9 +41,9 @@ describe('an address', () => {
     expect(parseRoute(slidesAddress('#lecture=members'))).toMatchObject({ page: 'handout', slides: true });
     expect(parseRoute('#handout=own&protocol=paxos&run=BQI')).toMatchObject({ page: 'handout' });
     expect(parseRoute('#handout=members&notes=1')).toMatchObject({ page: 'handout', notes: true });
-    expect(printedAddress(lecture)).toBe(handoutAddress(lecture));
-    expect(printedAddress('#story=split-votes&cue=tie')).toBe('#handout=split-votes');
-    expect(printedAddress('#run=AUQ&t=4')).toBeNull();
+    expect(printVersionAddress(lecture)).toBe(handoutAddress(lecture));
+    expect(printVersionAddress('#story=split-votes&cue=tie')).toBe('#handout=split-votes');
+    expect(printVersionAddress('#run=AUQ&t=4')).toBeNull();
   });
 
   it('of the story names chapter and cue', () => {
@@ -58,25 +58,25 @@ describe('an address', () => {
 
   it('of a run opened from the story has a way back, which the store does not see', () => {
     for (const place of [{ chapter: 'split-votes', cue: 'tie' }, { chapter: 'split-votes', cue: null }, null]) {
-      const address = withBackTarget('#run=AUQ&t=4', place);
+      const address = withSandboxOrigin('#run=AUQ&t=4', place);
       expect(parseRoute(address)).toEqual({ page: 'play', back: place });
-      expect(withoutBackTarget(address)).toBe('#run=AUQ&t=4');
+      expect(withoutSandboxOrigin(address)).toBe('#run=AUQ&t=4');
     }
     expect(parseRoute('#run=AUQ&t=4&back=<script>')).toEqual({ page: 'play', back: null });
   });
 
   it('of another protocol opened from a chapter has a way back', () => {
     const back = { chapter: 'two-phase-commit', cue: 'crash' };
-    expect(parseRoute(withBackTarget('#protocol=zab&run=BAN&t=4', back))).toEqual({ page: 'play', back });
+    expect(parseRoute(withSandboxOrigin('#protocol=zab&run=BAN&t=4', back))).toEqual({ page: 'play', back });
     expect(parseRoute('#protocol=zab')).toMatchObject({ back: null });
   });
 
   it('of a run with several groups opened from the story names the group, which the store sees', () => {
     const place = { chapter: 'many-groups', cue: 'crash', group: 2 };
-    const address = withBackTarget('#run=AUQ&t=4', place);
+    const address = withSandboxOrigin('#run=AUQ&t=4', place);
     expect(parseRoute(address)).toEqual({ page: 'play', back: place });
-    expect(withoutBackTarget(address)).toBe('#run=AUQ&t=4&g=2');
-    expect(backAddress(place)).toBe('#story=many-groups&cue=crash');
+    expect(withoutSandboxOrigin(address)).toBe('#run=AUQ&t=4&g=2');
+    expect(sandboxOriginAddress(place)).toBe('#story=many-groups&cue=crash');
   });
 
   it('of the lab names an experiment and its settings', () => {
@@ -100,13 +100,13 @@ describe('an address', () => {
 
   it('of a run opened from a challenge or for a task has a way back', () => {
     for (const back of [{ challenge: 'near-tie', variant: 3 }, { task: 'two-leaders' }, { room: 'kdpwmr' }]) {
-      const address = withBackTarget('#run=AUQ&t=4', back);
+      const address = withSandboxOrigin('#run=AUQ&t=4', back);
       expect(parseRoute(address)).toEqual({ page: 'play', back });
-      expect(withoutBackTarget(address)).toBe('#run=AUQ&t=4');
+      expect(withoutSandboxOrigin(address)).toBe('#run=AUQ&t=4');
     }
-    expect(backAddress({ challenge: 'near-tie', variant: 3 })).toBe('#challenge=near-tie&v=3');
-    expect(backAddress({ task: 'two-leaders' })).toBe('#challenges');
-    expect(backAddress({ chapter: 'split-votes', cue: 'tie' })).toBe('#story=split-votes&cue=tie');
+    expect(sandboxOriginAddress({ challenge: 'near-tie', variant: 3 })).toBe('#challenge=near-tie&v=3');
+    expect(sandboxOriginAddress({ task: 'two-leaders' })).toBe('#challenges');
+    expect(sandboxOriginAddress({ chapter: 'split-votes', cue: 'tie' })).toBe('#story=split-votes&cue=tie');
   });
 
   it('that is an anchor within the page is not a route', () => {

@@ -18,7 +18,7 @@ export interface ChallengeLink {
 }
 
 /** Where the sandbox was opened from, for its way back. */
-export type BackTarget =
+export type SandboxOrigin =
   | ChapterLink
   | ChallengeLink
   | { readonly task: string }
@@ -61,7 +61,7 @@ export type Route =
   /** `id`: the function to write; null for the list. `code`: a text that the link holds, packed. */
   | { readonly page: 'write'; readonly id: string | null; readonly code: string | null }
   /** `back`: the cue, challenge or task from which the sandbox was opened. */
-  | { readonly page: 'play'; readonly back: BackTarget | null };
+  | { readonly page: 'play'; readonly back: SandboxOrigin | null };
 
 export type PageId = Route['page'];
 
@@ -119,7 +119,7 @@ export const handoutAddress = (lecture: string): string => lecture.replace('lect
 export const slidesAddress = (lecture: string): string => `${handoutAddress(lecture)}&slides=1`;
 
 /** What this address means on paper: the handout of a chapter or lecture, or null for the page itself. */
-export function printedAddress(hash: string): string | null {
+export function printVersionAddress(hash: string): string | null {
   const route = parseRoute(hash);
   if (route?.page === 'story') return handoutAddress(`#lecture=${route.chapter}`);
   return route?.page === 'lecture' ? handoutAddress(hash) : null;
@@ -137,7 +137,7 @@ export function challengeAddress({ challenge, variant }: ChallengeLink): string 
 export const levelAddress = (level: string): string => `#server=${level}`;
 
 /** The address of the place from which the sandbox was opened. */
-export function backAddress(back: BackTarget): string {
+export function sandboxOriginAddress(back: SandboxOrigin): string {
   if ('chapter' in back) return chapterAddress(back);
   if ('question' in back) return `#question=${back.question}`;
   if ('level' in back) return levelAddress(back.level);
@@ -146,11 +146,11 @@ export function backAddress(back: BackTarget): string {
 }
 
 /** Adds the way back to the address of a run. */
-export function withBackTarget(address: string, back: BackTarget | null): string {
+export function withSandboxOrigin(address: string, back: SandboxOrigin | null): string {
   return back === null ? address : `${address}&back=${nameOf(back)}`;
 }
 
-function nameOf(back: BackTarget): string {
+function nameOf(back: SandboxOrigin): string {
   if ('task' in back) return `task:${back.task}`;
   if ('level' in back) return `server:${back.level}`;
   if ('question' in back) return `question:${back.question}`;
@@ -161,7 +161,7 @@ function nameOf(back: BackTarget): string {
 }
 
 /** Removes the way back and keeps the group, which the store reads. */
-export function withoutBackTarget(hash: string): string {
+export function withoutSandboxOrigin(hash: string): string {
   return hash.replace(/&back=([^&]*)/, (_, text: string) => {
     const back = backOf(text);
     return back !== null && 'group' in back ? `&g=${back.group}` : '';
@@ -170,7 +170,7 @@ export function withoutBackTarget(hash: string): string {
 
 const PLACE = /^(task:|server:|challenge:|question:|class:)?([a-z0-9-]+)(?:\.([a-z0-9-]+))?(?:~([2-9]))?$/;
 
-function backOf(text: string | null): BackTarget | null {
+function backOf(text: string | null): SandboxOrigin | null {
   const match = PLACE.exec(text ?? '');
   if (match === null) return null;
   const [, kind, id, rest, group] = match;
@@ -206,7 +206,7 @@ const placeOf = (hash: string): string => {
 };
 
 /** Updates the address to what the page shows, unless the reader has just navigated to another page. */
-export function keepAddressInSync(address: string): void {
+export function replaceAddressUnlessNavigated(address: string): void {
   if (!['', placeOf(address)].includes(placeOf(window.location.hash))) return;
   try {
     window.history.replaceState(window.history.state, '', address);

@@ -12,22 +12,22 @@ import {
   loadTexts,
   negotiateLanguage,
   preferredLanguages,
-  TEACH_TEXTS,
+  TEACH_PAGE_TEXTS,
   type Texts,
   TextsProvider,
   useTexts,
   WORKSHEET_TEXTS,
 } from '../i18n';
-import { SandboxProvider } from '../player/hooks/useSandbox';
-import { ThemeOverride, useDocumentSettings } from '../player/layout/document-hooks';
-import { useZoom } from '../player/layout/layout-hooks';
+import { SandboxProvider } from '../player/hooks/useSandboxContext';
+import { ThemeOverrideProvider, useDocumentSettings } from '../player/layout/document-hooks';
+import { usePageZoom } from '../player/layout/layout-hooks';
 import { HasNavigatedProvider } from '../player/layout/PageHeading';
 import { bufferKeyPresses, KeyPressBuffer } from '../player/loading/KeyPressBuffer';
 import { lazyComponent, PageLoadingFallback } from '../player/loading/lazy-component';
 import { preloadForAddress } from '../player/loading/preload-for-address';
 import { parseRoute, type Route } from '../player/route';
 import { StoreProvider } from '../player/store';
-import { rememberLastRun } from '../player/store/address/last-run';
+import { rememberLastRun } from '../player/store/address/last-viewed-run';
 import { CurrentProtocolTextsProvider } from '../player/texts/ProtocolTextsProvider';
 import { usePreferredTexts } from '../player/texts/usePreferredTexts';
 import { loadPageContent, PAGE_IMPORTS } from './page-imports';
@@ -45,7 +45,7 @@ const lazyPage = <Props extends object>(
 const HomePage = lazyPage(async () => (await PAGE_IMPORTS.home()).HomePage);
 const ChaptersPage = lazyPage(async () => (await PAGE_IMPORTS.learn()).ChaptersPage);
 const SandboxPage = lazyPage(async () => (await PAGE_IMPORTS.play()).SandboxPage);
-const QuestionsPage = lazyPage(async () => (await PAGE_IMPORTS.questions()).QuestionsPage);
+const FaqPage = lazyPage(async () => (await PAGE_IMPORTS.questions()).FaqPage);
 const ChallengesPage = lazyPage(async () => (await PAGE_IMPORTS.challenges()).ChallengesPage);
 const BeAServerPage = lazyPage(
   async () => (await PAGE_IMPORTS.server()).BeAServerPage,
@@ -56,10 +56,13 @@ const EmbedBuilderPage = lazyPage(async () => (await PAGE_IMPORTS.embed()).Embed
 const LabPage = lazyPage(async () => (await PAGE_IMPORTS.lab()).LabPage, [LAB_TEXTS]);
 const TeachPage = lazyPage(
   async () => (await PAGE_IMPORTS.teach()).TeachPage,
-  [TEACH_TEXTS, LECTURE_EDITOR_TEXTS, CHAPTER_LIST_TEXTS, CHALLENGE_LIST_TEXTS],
+  [TEACH_PAGE_TEXTS, LECTURE_EDITOR_TEXTS, CHAPTER_LIST_TEXTS, CHALLENGE_LIST_TEXTS],
 );
 const HandoutPage = lazyPage(async () => (await PAGE_IMPORTS.handout()).HandoutPage);
-const QuizPage = lazyPage(async () => (await PAGE_IMPORTS.quiz()).QuizPage, [WORKSHEET_TEXTS, CHALLENGE_LIST_TEXTS]);
+const WorksheetQuizPage = lazyPage(
+  async () => (await PAGE_IMPORTS.quiz()).WorksheetQuizPage,
+  [WORKSHEET_TEXTS, CHALLENGE_LIST_TEXTS],
+);
 const WorksheetPage = lazyPage(
   async () => (await PAGE_IMPORTS.sheet()).WorksheetPage,
   [WORKSHEET_TEXTS, CHALLENGE_LIST_TEXTS, CLIENT_TEXTS, LECTURE_TEXTS],
@@ -72,7 +75,7 @@ const PAGES: Readonly<Record<Route['page'], Pick<typeof HomePage, 'load' | 'here
   home: HomePage,
   learn: ChaptersPage,
   story: ChaptersPage,
-  questions: QuestionsPage,
+  questions: FaqPage,
   embed: EmbedBuilderPage,
   lab: LabPage,
   challenges: ChallengesPage,
@@ -84,7 +87,7 @@ const PAGES: Readonly<Record<Route['page'], Pick<typeof HomePage, 'load' | 'here
   course: TeachPage,
   handout: HandoutPage,
   sheet: WorksheetPage,
-  quiz: QuizPage,
+  quiz: WorksheetQuizPage,
   class: ClassPage,
   write: WriteCodePage,
   play: SandboxPage,
@@ -119,7 +122,7 @@ export async function preloadApp(): Promise<AppProps> {
   const store = stores.storeOf(route);
   const language = negotiateLanguage(store.getState().settings.language, preferredLanguages());
   if (hash.startsWith('#play&file=')) {
-    import('./shell/cli-files').then(
+    import('./shell/open-files-from-cli').then(
       ({ openFilesFromCli }) => openFilesFromCli(store, hash),
       () => undefined,
     );
@@ -153,7 +156,7 @@ export function App({ stores, texts, isReadable }: AppProps) {
   useEffect(() => stores.settle(route), [stores, route]);
   useScrollRestoration(route);
   useEffect(() => {
-    import('../player/layout/printing').then(
+    import('../player/layout/print-listener').then(
       ({ listenToPrinting }) => listenToPrinting(),
       () => undefined,
     );
@@ -214,7 +217,7 @@ function Page({ initial, route, isMissing }: PageProps) {
   const texts = usePreferredTexts(initial);
   return (
     <TextsProvider value={texts}>
-      <ThemeOverride value={themeFor(route)}>
+      <ThemeOverrideProvider value={themeFor(route)}>
         <ErrorBoundary>
           <DocumentSettings route={route} />
           <LazyNewVersionPrompt />
@@ -223,7 +226,7 @@ function Page({ initial, route, isMissing }: PageProps) {
           </CurrentProtocolTextsProvider>
           <DropZone isSandbox={route.page === 'play'} />
         </ErrorBoundary>
-      </ThemeOverride>
+      </ThemeOverrideProvider>
     </TextsProvider>
   );
 }
@@ -255,7 +258,7 @@ function PageOf({ route }: { readonly route: Route }) {
     case 'story':
       return <ChaptersPage place={route} />;
     case 'questions':
-      return <QuestionsPage id={route.question} />;
+      return <FaqPage id={route.question} />;
     case 'embed':
       return <EmbedBuilderPage link={route.link} />;
     case 'lab':
@@ -279,7 +282,7 @@ function PageOf({ route }: { readonly route: Route }) {
     case 'sheet':
       return <WorksheetPage items={route.items} show={route.show} />;
     case 'quiz':
-      return <QuizPage key={route.items} items={route.items} />;
+      return <WorksheetQuizPage key={route.items} items={route.items} />;
     case 'class':
       return <ClassPage code={route.code} desk={route.desk} groups={route.groups} />;
     case 'write':
@@ -313,7 +316,7 @@ function DocumentSettings({ route }: { readonly route: Route }) {
     write: null,
     class: null,
   };
-  useDocumentSettings(language, titles[route.page], useZoom());
+  useDocumentSettings(language, titles[route.page], usePageZoom());
   return null;
 }
 

@@ -1,24 +1,24 @@
 // @vitest-environment happy-dom
 import { beforeEach, expect, test } from 'vitest';
-import { keepAddressInSync } from '../player/route';
+import { replaceAddressUnlessNavigated } from '../player/route';
 
 beforeEach(() => {
   window.history.replaceState(null, '', '#story=leader-election&cue=first');
 });
 
 test('the address follows the steps of a chapter', () => {
-  keepAddressInSync('#story=leader-election&cue=crash');
+  replaceAddressUnlessNavigated('#story=leader-election&cue=crash');
   expect(window.location.hash).toBe('#story=leader-election&cue=crash');
 });
 
 test('an anchor within the page is no other page', () => {
   window.location.hash = '#stage';
-  keepAddressInSync('#story=leader-election&cue=crash');
+  replaceAddressUnlessNavigated('#story=leader-election&cue=crash');
   expect(window.location.hash).toBe('#story=leader-election&cue=crash');
 });
 
 test.each(['#story=split-votes', '#learn', '#play'])('who has gone on to %s gets there', (next) => {
   window.location.hash = next;
-  keepAddressInSync('#story=leader-election&cue=crash');
+  replaceAddressUnlessNavigated('#story=leader-election&cue=crash');
   expect(window.location.hash).toBe(next);
 });

@@ -1,17 +1,17 @@
 /** The code and content of each page. Nothing here imports React, so that a page downloads while React does. */
 import { type Language, loadTexts, negotiateLanguage, preferredLanguages } from '../i18n';
-import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../picture/texts/protocol-wording';
+import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../picture/texts/protocol-text-adapter';
 import { NON_RAFT_ADDRESS_PATTERN, preloadForAddress } from '../player/loading/preload-for-address';
 import { type PageId, parseRoute, type Route } from '../player/route';
-import { browserStorage } from '../player/store/environment';
-import { loadSettings } from '../player/store/settings';
+import { browserStorage } from '../player/store/environment-types';
+import { loadSettings } from '../player/store/settings-storage';
 
 export const PAGE_IMPORTS = {
   home: () => import('./home/HomePage'),
   learn: () => import('./chapters/ChaptersPage'),
   story: () => import('./chapters/ChaptersPage'),
   play: () => import('./sandbox/SandboxPage'),
-  questions: () => import('./questions/QuestionsPage'),
+  questions: () => import('./questions/FaqPage'),
   challenges: () => import('./challenges/ChallengesPage'),
   challenge: () => import('./challenges/ChallengesPage'),
   server: () => import('./be-a-server/BeAServerPage'),
@@ -21,7 +21,7 @@ export const PAGE_IMPORTS = {
   teach: () => import('./teach/TeachPage'),
   course: () => import('./teach/TeachPage'),
   handout: () => import('./teach/HandoutPage'),
-  quiz: () => import('./teach/QuizPage'),
+  quiz: () => import('./teach/WorksheetQuizPage'),
   sheet: () => import('./teach/WorksheetPage'),
   class: () => import('./class/ClassPage'),
   write: () => import('./write/WriteCodePage'),
@@ -35,7 +35,7 @@ export async function loadPageContent(route: Route, hash: string, language: Lang
     return CHAPTERS_PAGE_CACHE.load(language, chaptersPageKey(route));
   }
   if (route.page === 'questions') {
-    const { FAQ_PAGE_CACHE, faqPageKey } = await import('./questions/load-questions');
+    const { FAQ_PAGE_CACHE, faqPageKey } = await import('./questions/load-faq-content');
     return FAQ_PAGE_CACHE.load(language, faqPageKey(route.question));
   }
   // Otherwise Raft's wording would show first.

@@ -1,7 +1,7 @@
 /** One store for each page. They live as long as the tab, so that nothing is lost when the user switches pages. */
 import type { ProtocolKit } from '../engine/trace/protocol-kit';
 import { loadedLinkCodec, loadedScenario, preloadForAddress } from '../player/loading/preload-for-address';
-import { parseRoute, type Route, withBackTarget, withoutBackTarget } from '../player/route';
+import { parseRoute, type Route, withoutSandboxOrigin, withSandboxOrigin } from '../player/route';
 import {
   type AppStore,
   browserEnvironment,
@@ -63,7 +63,7 @@ export function createPageStores(): PageStores {
 }
 
 function storeIdOf(route: Route): StoreId {
-  if (route.page === 'play') return `play${withBackTarget('', route.back)}`;
+  if (route.page === 'play') return `play${withSandboxOrigin('', route.back)}`;
   if (route.page === 'challenges' || route.page === 'challenge' || route.page === 'server') return 'challenge';
   if (route.page === 'lecture') return 'lecture';
   return route.page === 'home' ? 'home' : 'story';
@@ -104,14 +104,14 @@ function withAddress(base: StoreEnvironment, id: StoreId): StoreEnvironment {
     ...base,
     location: {
       get hash() {
-        return withoutBackTarget(window.location.hash);
+        return withoutSandboxOrigin(window.location.hash);
       },
     },
     history: {
       replaceState: (_, unused, url) => {
         const open = routeHere(window.location.hash);
         if (opening !== null || open === null) return;
-        written = withBackTarget(url, open.back);
+        written = withSandboxOrigin(url, open.back);
         window.history.replaceState(window.history.state, unused, written);
       },
     },

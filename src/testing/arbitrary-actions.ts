@@ -8,18 +8,18 @@ import {
   LATENCY_SHAPES,
   type LinkQuality,
   type Microseconds,
-  type PlainAction,
   type RecordedAction,
   type Run,
   type RunConfig,
-  SINGLE_GROUP_ACTIONS,
+  SINGLE_GROUP_ACTION_TYPES,
   type Timing,
+  type UngroupedAction,
 } from '../engine/sim';
 import { decisionAnswerArbitrary, optionsArbitrary, termsArbitrary } from './arbitrary-input';
 import { ms } from './simulator-test-helpers';
 
 /** How long arbitrary runs have actions, in µs. */
-export const ARBITRARY_ACTIVE_TIME: Microseconds = ms(2500);
+export const ARBITRARY_RUN_ACTIVE_DURATION: Microseconds = ms(2500);
 
 // One more than most runs have, so that some actions name a missing server.
 const server = fc.integer({ min: 1, max: 6 });
@@ -60,7 +60,7 @@ const make = <Type extends ActionType>(
 ): fc.Arbitrary<Action> =>
   fc.record({ type: fc.constant(type), ...fields }) as fc.Arbitrary<unknown> as fc.Arbitrary<Action>;
 
-const PLAIN: { readonly [Type in PlainAction['type']]: fc.Arbitrary<Action> } = {
+const PLAIN: { readonly [Type in UngroupedAction['type']]: fc.Arbitrary<Action> } = {
   crash: make('crash', { server }),
   restart: make('restart', { server }),
   pause: make('pause', { server }),
@@ -114,7 +114,7 @@ const ACTIONS: { readonly [Type in ActionType]: fc.Arbitrary<Action> } = {
   ...PLAIN,
   inGroup: make('inGroup', {
     group: fc.integer({ min: 2, max: 3 }),
-    action: fc.oneof(...SINGLE_GROUP_ACTIONS.map((type) => PLAIN[type])),
+    action: fc.oneof(...SINGLE_GROUP_ACTION_TYPES.map((type) => PLAIN[type])),
   }),
 };
 
@@ -123,7 +123,7 @@ export const ACTION_TYPES = Object.keys(ACTIONS) as ActionType[];
 export const actionArbitrary: fc.Arbitrary<Action> = fc.oneof(...Object.values(ACTIONS));
 
 const recordedArbitrary: fc.Arbitrary<RecordedAction[]> = fc
-  .uniqueArray(fc.record({ at: fc.integer({ min: 1, max: ARBITRARY_ACTIVE_TIME }), action: actionArbitrary }), {
+  .uniqueArray(fc.record({ at: fc.integer({ min: 1, max: ARBITRARY_RUN_ACTIVE_DURATION }), action: actionArbitrary }), {
     maxLength: 30,
     size: 'max',
     selector: ({ at }) => at,
@@ -167,4 +167,7 @@ export const runArbitrary: fc.Arbitrary<Run> = fc.record({
 });
 
 /** A time during the active part of a run, or a little later. */
-export const timeArbitrary: fc.Arbitrary<Microseconds> = fc.integer({ min: 0, max: ARBITRARY_ACTIVE_TIME + ms(500) });
+export const timeArbitrary: fc.Arbitrary<Microseconds> = fc.integer({
+  min: 0,
+  max: ARBITRARY_RUN_ACTIVE_DURATION + ms(500),
+});

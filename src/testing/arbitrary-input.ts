@@ -5,7 +5,7 @@ import {
   type DecisionAnswer,
   defaultRaftOptions,
   type Message,
-  type Options,
+  type RaftOptions,
   type RaftServer,
   RULE_SWITCHES,
   type ServerInput,
@@ -18,7 +18,7 @@ export const termsArbitrary = (highest: Term) =>
     .array(fc.integer({ min: 1, max: Math.max(1, highest) }), { maxLength: highest === 0 ? 0 : 6 })
     .map((terms) => terms.sort((a, b) => a - b));
 
-export const optionsArbitrary: fc.Arbitrary<Options> = fc.record({
+export const optionsArbitrary: fc.Arbitrary<RaftOptions> = fc.record({
   noop: fc.boolean(),
   conflictHint: fc.boolean(),
   pipeline: fc.boolean(),
@@ -32,13 +32,13 @@ export const optionsArbitrary: fc.Arbitrary<Options> = fc.record({
 });
 
 /** Options with some rules switched off. */
-export const faultyOptionsArbitrary: fc.Arbitrary<Options> = fc
+export const faultyOptionsArbitrary: fc.Arbitrary<RaftOptions> = fc
   .tuple(optionsArbitrary, fc.subarray([...RULE_SWITCHES]))
   .map(([options, off]) => ({ ...options, off }));
 
 /** S1 in term 4, in any role and with any log. */
 export const serverArbitrary = (
-  options: fc.Arbitrary<Options> = fc.constant(defaultRaftOptions()),
+  options: fc.Arbitrary<RaftOptions> = fc.constant(defaultRaftOptions()),
 ): fc.Arbitrary<RaftServer> =>
   fc
     .record({
@@ -132,7 +132,7 @@ const inputOf = (message: fc.Arbitrary<Message>): fc.Arbitrary<ServerInput> =>
     },
   );
 
-export const plausibleInputs = fc.array(inputOf(soundMessageArbitrary), { maxLength: 40, size: 'max' });
+export const plausibleInputsArbitrary = fc.array(inputOf(soundMessageArbitrary), { maxLength: 40, size: 'max' });
 
 /**
  * Whether a cluster could send this server the message. A success confirms entries that the leader has sent, so it has
@@ -208,7 +208,7 @@ const oddMessageArbitrary: fc.Arbitrary<Message> = fc.oneof(
   }),
 );
 
-export const nonsenseInputs = fc.array(inputOf(fc.oneof(oddMessageArbitrary, soundMessageArbitrary)), {
+export const nonsenseInputsArbitrary = fc.array(inputOf(fc.oneof(oddMessageArbitrary, soundMessageArbitrary)), {
   maxLength: 40,
   size: 'max',
 });

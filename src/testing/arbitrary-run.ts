@@ -1,21 +1,21 @@
 /** Arbitrary valid runs, including actions without effect. */
 import fc from 'fast-check';
 import { type Operation, READ_MODES, type ServerId } from '../engine/cluster-model';
-import { defaultRaftOptions, type Options, RULE_SWITCHES } from '../engine/raft';
+import { defaultRaftOptions, type RaftOptions, RULE_SWITCHES } from '../engine/raft';
 import {
   type Action,
   type Bookmark,
   type DurationRange,
-  type InitialServer,
+  type InitialServerState,
   LATENCY_SHAPES,
   type LinkQuality,
-  type PlainAction,
   type RecordedAction,
   type Run,
   type RunConfig,
-  SINGLE_GROUP_ACTIONS,
+  SINGLE_GROUP_ACTION_TYPES,
   type SingleGroupAction,
   type Timing,
+  type UngroupedAction,
 } from '../engine/sim';
 import { decisionAnswerArbitrary } from './arbitrary-input';
 
@@ -51,7 +51,7 @@ const quality: fc.Arbitrary<LinkQuality> = fc.record({
   duplication: millionths,
 });
 
-const options: fc.Arbitrary<Options> = fc.oneof(
+const options: fc.Arbitrary<RaftOptions> = fc.oneof(
   fc.constant(defaultRaftOptions()),
   fc.record({
     noop: fc.boolean(),
@@ -84,7 +84,7 @@ const operation: fc.Arbitrary<Operation> = fc.oneof(
 );
 
 function initial(servers: number): fc.Arbitrary<RunConfig['initial']> {
-  const one: fc.Arbitrary<InitialServer> = fc
+  const one: fc.Arbitrary<InitialServerState> = fc
     .tuple(
       fc.integer({ min: 0, max: 9 }),
       fc.option(fc.integer({ min: 1, max: servers })),
@@ -129,7 +129,9 @@ function groups(servers: number): fc.Arbitrary<ServerId[][]> {
 }
 
 /** One generator for each action type. The type requires all of them. */
-function plainByType(servers: number): { [T in PlainAction['type']]: fc.Arbitrary<Extract<PlainAction, { type: T }>> } {
+function plainByType(servers: number): {
+  [T in UngroupedAction['type']]: fc.Arbitrary<Extract<UngroupedAction, { type: T }>>;
+} {
   const server = fc.integer({ min: 1, max: servers });
   const message = fc.integer({ min: 0, max: 10_000 });
   const atServer = <T extends Action['type']>(type: T) => fc.record({ type: fc.constant(type), server });
@@ -195,7 +197,7 @@ function plainByType(servers: number): { [T in PlainAction['type']]: fc.Arbitrar
 
 function actionsByType(servers: number): { [T in Action['type']]: fc.Arbitrary<Extract<Action, { type: T }>> } {
   const plain = plainByType(servers);
-  const own = fc.oneof(...SINGLE_GROUP_ACTIONS.map((type): fc.Arbitrary<SingleGroupAction> => plain[type]));
+  const own = fc.oneof(...SINGLE_GROUP_ACTION_TYPES.map((type): fc.Arbitrary<SingleGroupAction> => plain[type]));
   const inGroup = fc.record({
     type: fc.constant('inGroup' as const),
     group: fc.integer({ min: 2, max: 5 }),
@@ -238,7 +240,7 @@ export function arbitraryBookmark(): fc.Arbitrary<Bookmark> {
 }
 
 /** Any run with bookmarks. */
-export function arbitraryMarkedRun(most = 10): fc.Arbitrary<Run> {
+export function arbitraryBookmarkedRun(most = 10): fc.Arbitrary<Run> {
   return fc
     .tuple(arbitraryRun(most), fc.array(arbitraryBookmark(), { minLength: 1, maxLength: 12 }))
     .map(([run, bookmarks]) => ({ ...run, bookmarks }));

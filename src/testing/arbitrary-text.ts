@@ -5,4 +5,4 @@ const unit = fc
   .oneof(fc.integer({ min: 0, max: 0xd7ff }), fc.integer({ min: 0xe000, max: 0x10ffff }))
   .map((code) => String.fromCodePoint(code));
 
-export const anyText = (maxLength?: number): fc.Arbitrary<string> => fc.string({ unit, maxLength });
+export const arbitraryText = (maxLength?: number): fc.Arbitrary<string> => fc.string({ unit, maxLength });

@@ -1,7 +1,7 @@
 /** Checks linearizability by trying every order of the operations. Slow, but too simple to be wrong. */
 
 import type { Operation } from '../engine/cluster-model';
-import type { HistoryEvent } from '../engine/invariants/linearizability';
+import type { ClientHistoryEvent } from '../engine/invariants/client-history-checker';
 
 export interface BruteForceOperation {
   readonly operation: Operation;
@@ -12,7 +12,7 @@ export interface BruteForceOperation {
   readonly answer: string | null | undefined;
 }
 
-export function operationsOfHistory(events: readonly HistoryEvent[]): BruteForceOperation[] {
+export function operationsOfHistory(events: readonly ClientHistoryEvent[]): BruteForceOperation[] {
   const tried: BruteForceOperation[] = [];
   events.forEach((event, i) => {
     if (event.type === 'return') return;

@@ -1,10 +1,11 @@
 /** The client operations of a run up to a time, each with the point at which it took effect. */
-import type { LinearizedOperation } from '../engine/invariants/key-history';
-import { checkLinearizability, type HistoryEvent } from '../engine/invariants/linearizability';
+
+import { type ClientHistoryEvent, checkLinearizability } from '../engine/invariants/client-history-checker';
+import type { LinearizedOperation } from '../engine/invariants/key-linearizability-checker';
 import { type Microseconds, type Run, simulateRaftRun } from '../engine/sim';
 
 export function clientHistory(run: Run, until: Microseconds): readonly LinearizedOperation[] {
-  const events: HistoryEvent[] = [];
+  const events: ClientHistoryEvent[] = [];
   simulateRaftRun(run, until, ({ at, seq, events: all }) => {
     for (const event of all) if (event.type === 'invoke' || event.type === 'return') events.push({ ...event, at, seq });
   });

@@ -2,13 +2,13 @@
 import { entriesBetween, type Log } from '../engine/cluster-model';
 import type { Message, PersistentState } from '../engine/raft';
 import { isLinkCut } from '../engine/sim';
-import type { MessageView, ServerView } from '../engine/trace/frame';
 import { frameAt } from '../engine/trace/frame-at';
-import { clusterAt, transitionsBetween } from '../engine/trace/history';
-import type { Trace } from '../engine/trace/trace';
+import type { MessageView, ServerView } from '../engine/trace/frame-types';
+import { clusterAt, transitionsBetween } from '../engine/trace/trace-operations';
+import type { Trace } from '../engine/trace/trace-types';
 
 /** Messages handled on arrival, by id and time. The format does not cover waiting or lost ones. */
-export function arrivalsIn(trace: Trace, until: number): ReadonlySet<string> {
+export function messageArrivalKeys(trace: Trace, until: number): ReadonlySet<string> {
   const arrivals = new Set<string>();
   for (const { kind, at, flight } of transitionsBetween(trace, 0, until)) {
     if (kind === 'deliver' && flight?.arrivesAt === at) arrivals.add(`${flight.packet.id} ${at}`);

@@ -1,6 +1,6 @@
 /** Checks runs of any protocol. */
 import type { AnyRun, AnyTransition, Microseconds } from '../engine/sim';
-import { createTrace, transitionsBetween } from '../engine/trace/history';
+import { createTrace, transitionsBetween } from '../engine/trace/trace-operations';
 
 export { findProtocolViolations } from '../engine/protocols/find-violations';
 

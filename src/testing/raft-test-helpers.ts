@@ -16,16 +16,16 @@ import {
   type AppendEntriesResponse,
   bootServer,
   defaultRaftOptions,
-  type Effect,
   type Message,
   type MessageType,
-  type Options,
+  type RaftOptions,
   type RaftServer,
   type RequestVote,
   type RequestVoteResponse,
+  type ServerEffect,
   type ServerInput,
-  type StepResult,
-  step,
+  type ServerStepResult,
+  stepServer,
 } from '../engine/raft';
 
 const known = new Map<string, Log>([['', EMPTY_LOG]]);
@@ -57,11 +57,11 @@ export function testCommand(serial: number, value = String(serial)): ClientComma
 
 type PerServer = Readonly<Record<ServerId, LogIndex>>;
 
-export interface ServerFields
+export interface TestServerOptions
   extends Partial<Omit<RaftServer, 'id' | 'log' | 'options' | 'configuration' | 'initial' | PerServerField>> {
   readonly term?: Term;
   readonly log?: readonly Term[];
-  readonly options?: Partial<Options>;
+  readonly options?: Partial<RaftOptions>;
   /** Number of servers, 5 by default. All of them vote unless `voters` is given. */
   readonly of?: number;
   readonly voters?: readonly ServerId[];
@@ -81,7 +81,7 @@ type PerServerField = 'nextIndex' | 'matchIndex' | 'sentIndex' | 'ackedStamp' | 
  * A server as in the paper's figures: one of five, without options. A leader has voted for itself and has its initial
  * indexes unless given otherwise. Committed entries are applied.
  */
-export function testServer(id: ServerId, words: ServerFields = {}): RaftServer {
+export function testServer(id: ServerId, words: TestServerOptions = {}): RaftServer {
   const { term, log = [], options, of = 5, voters, next = null, ...rest } = words;
   const { nextIndex, matchIndex, sentIndex, ackedStamp, heardAt, ...fields } = rest;
   const ids = Array.from({ length: of }, (_, i) => i + 1);
@@ -195,16 +195,16 @@ function response({
 
 // Inputs.
 
-export const stepWithMessage = (to: RaftServer, received: Message): StepResult =>
-  step(to, { type: 'receive', message: received });
-export const stepElectionTimeout = (of: RaftServer): StepResult => step(of, { type: 'electionTimeout' });
-export const stepHeartbeat = (of: RaftServer): StepResult => step(of, { type: 'heartbeatTimeout' });
-export const stepClientRequest = (of: RaftServer, command: ClientCommand = testCommand(1)): StepResult =>
-  step(of, { type: 'clientRequest', command });
+export const stepWithMessage = (to: RaftServer, received: Message): ServerStepResult =>
+  stepServer(to, { type: 'receive', message: received });
+export const stepElectionTimeout = (of: RaftServer): ServerStepResult => stepServer(of, { type: 'electionTimeout' });
+export const stepHeartbeat = (of: RaftServer): ServerStepResult => stepServer(of, { type: 'heartbeatTimeout' });
+export const stepClientRequest = (of: RaftServer, command: ClientCommand = testCommand(1)): ServerStepResult =>
+  stepServer(of, { type: 'clientRequest', command });
 
 /** Handles the inputs in order. Returns the last step. */
-export function stepAll(start: RaftServer, inputs: readonly ServerInput[]): RaftServer {
-  return inputs.reduce((current, input) => step(current, input).server, start);
+export function stepThroughInputs(start: RaftServer, inputs: readonly ServerInput[]): RaftServer {
+  return inputs.reduce((current, input) => stepServer(current, input).server, start);
 }
 
 // Results.
@@ -212,25 +212,25 @@ export function stepAll(start: RaftServer, inputs: readonly ServerInput[]): Raft
 type MessageOf<Type extends MessageType> = Extract<Message, { type: Type }>;
 
 /** The messages of a type that the step sent, in order. */
-export function sentMessages<Type extends MessageType>({ effects }: StepResult, type: Type): MessageOf<Type>[] {
-  return allSent(effects).filter((one): one is MessageOf<Type> => one.type === type);
+export function sentMessages<Type extends MessageType>({ effects }: ServerStepResult, type: Type): MessageOf<Type>[] {
+  return allSentMessages(effects).filter((one): one is MessageOf<Type> => one.type === type);
 }
 
 /** The only message of this type that the step sent. Throws if there is not exactly one. */
-export function onlySent<Type extends MessageType>(taken: StepResult, type: Type): MessageOf<Type> {
-  const messages = allSent(taken.effects);
+export function onlySentMessage<Type extends MessageType>(taken: ServerStepResult, type: Type): MessageOf<Type> {
+  const messages = allSentMessages(taken.effects);
   if (messages.length !== 1 || messages[0].type !== type) {
     throw new Error(`Expected one ${type}, found ${JSON.stringify(messages.map((one) => one.type))}`);
   }
   return messages[0] as MessageOf<Type>;
 }
 
-export function allSent(effects: readonly Effect[]): Message[] {
+export function allSentMessages(effects: readonly ServerEffect[]): Message[] {
   return effects.flatMap((effect) => (effect.type === 'send' ? [effect.message] : []));
 }
 
 /** The effects as text, in order: `persist`, `send RequestVote`, `set election`, `clear heartbeat`, `apply 3`. */
-export function effectsOf({ effects }: StepResult): string[] {
+export function effectLabelsOf({ effects }: ServerStepResult): string[] {
   return effects.map((effect) => {
     switch (effect.type) {
       case 'send':
@@ -249,12 +249,13 @@ export function effectsOf({ effects }: StepResult): string[] {
   });
 }
 
-export const restartsElectionTimer = (taken: StepResult): boolean => effectsOf(taken).includes('set election');
+export const restartsElectionTimer = (taken: ServerStepResult): boolean =>
+  effectLabelsOf(taken).includes('set election');
 
-export function appliedBy({ effects }: StepResult): Entry[] {
+export function appliedEntriesOf({ effects }: ServerStepResult): Entry[] {
   return effects.flatMap((effect) => (effect.type === 'apply' ? [effect.entry] : []));
 }
 
-export function repliesOf({ effects }: StepResult) {
+export function clientRepliesOf({ effects }: ServerStepResult) {
   return effects.flatMap((effect) => (effect.type === 'respond' ? [effect.reply] : []));
 }

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll } from 'vitest';
 
 /** Lets a test file render with React's `act`. The other files of the worker don't use it, and would cause warnings. */
-export function enableAct(): void {
+export function enableReactAct(): void {
   const enable = (isEnabled: boolean) => Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: isEnabled });
   beforeAll(() => void enable(true));
   afterAll(() => void enable(false));

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { afterAll, vi } from 'vitest';
 import { loadAllProtocols } from '../engine/protocols/kit-registry';
-import { TEST_SEED } from './sample';
+import { TEST_SEED } from './seeded-sample';
 
 fc.configureGlobal({ seed: TEST_SEED });
 

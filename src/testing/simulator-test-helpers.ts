@@ -1,11 +1,11 @@
 /** Helpers for simulator tests: quiet runs, and their results. */
-import type { MessageType, Options } from '../engine/raft';
+import type { MessageType, RaftOptions } from '../engine/raft';
 import {
   type Action,
   createRaftRun,
   defaultRunConfig,
   type Flight,
-  isBetweenServers,
+  isServerToServerPacket,
   type Microseconds,
   type Run,
   type RunConfig,
@@ -20,18 +20,18 @@ import { findScenario } from '../lessons/scenarios';
 export const ms = (count: number): Microseconds => count * 1000;
 
 /** Actions with their times in ms. */
-export type ActionsAt = readonly (readonly [at: number, action: Action])[];
+export type TimedTestActions = readonly (readonly [at: number, action: Action])[];
 
-export interface RunFields extends Partial<Omit<RunConfig, 'options' | 'clients' | 'network'>> {
+export interface TestRunOptions extends Partial<Omit<RunConfig, 'options' | 'clients' | 'network'>> {
   readonly seed?: number;
-  readonly options?: Partial<Options>;
+  readonly options?: Partial<RaftOptions>;
   readonly clients?: Partial<RunConfig['clients']>;
   readonly network?: Partial<RunConfig['network']>;
-  readonly actions?: ActionsAt;
+  readonly actions?: TimedTestActions;
 }
 
 /** The default cluster with these changes. */
-export function testRun({ seed = 1, actions = [], servers = 5, ...words }: RunFields = {}): Run {
+export function testRun({ seed = 1, actions = [], servers = 5, ...words }: TestRunOptions = {}): Run {
   const base = defaultRunConfig(servers);
   const config: RunConfig = {
     ...base,
@@ -50,7 +50,7 @@ export function testRun({ seed = 1, actions = [], servers = 5, ...words }: RunFi
  * A quiet cluster: no election timer expires for a long time, every message takes 10 ms, and disk writes take no time.
  * If an action at 1 ms expires S1's timer, it leads from 21 ms on. Heartbeats every 50 ms.
  */
-export function quietTestRun({ actions = [], network = {}, options = {}, ...words }: RunFields = {}): Run {
+export function quietTestRun({ actions = [], network = {}, options = {}, ...words }: TestRunOptions = {}): Run {
   return testRun({
     timing: { electionMin: ms(100_000), electionMax: ms(200_000), heartbeat: ms(50) },
     network: { latency: { min: ms(10), max: ms(10) }, ...network },
@@ -68,7 +68,7 @@ interface PlayedRun {
 }
 
 /** Simulates a run and records every transition. `until` is in ms. */
-export function playRun(run: Run, until: number): PlayedRun {
+export function simulateTestRun(run: Run, until: number): PlayedRun {
   const transitions: Transition[] = [];
   const cluster = simulateRaftRun(run, ms(until), (transition) => transitions.push(transition));
   return { cluster, transitions, events: transitions.flatMap(({ at, events }) => events.map((e) => ({ at, ...e }))) };
@@ -80,7 +80,12 @@ export function flightsOf({ events }: PlayedRun, type: MessageType, from?: numbe
 }
 
 /** The transitions in which a server handled a message of this type. */
-export function deliveries({ transitions }: PlayedRun, type: MessageType, from?: number, to?: number): Transition[] {
+export function deliveryTransitions(
+  { transitions }: PlayedRun,
+  type: MessageType,
+  from?: number,
+  to?: number,
+): Transition[] {
   return transitions.filter(
     ({ kind, flight }) => kind === 'deliver' && flight !== null && isOn(flight, type, from, to),
   );
@@ -91,7 +96,7 @@ export function lostMessages({ events }: PlayedRun, type: MessageType, from?: nu
 }
 
 function isOn({ packet }: Flight, type: MessageType, from = 0, to = 0): boolean {
-  if (!isBetweenServers(packet) || packet.type !== type) return false;
+  if (!isServerToServerPacket(packet) || packet.type !== type) return false;
   return (from === 0 || packet.from === from) && (to === 0 || packet.to === to);
 }
 

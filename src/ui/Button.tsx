@@ -9,7 +9,7 @@ interface ButtonProps extends ComponentProps<'button'> {
  * Keeps the focus when pressing the button disables it. A disabled element would lose the focus, and Tab would start at
  * the top of the page again.
  */
-export function BareButton({ disabled = false, onClick, onFocus, onBlur, ...rest }: ComponentProps<'button'>) {
+export function UnstyledButton({ disabled = false, onClick, onFocus, onBlur, ...rest }: ComponentProps<'button'>) {
   const [hasFocus, setFocus] = useState(false);
   const isKept = disabled && hasFocus;
   return (
@@ -36,10 +36,10 @@ export function BareButton({ disabled = false, onClick, onFocus, onBlur, ...rest
 
 export function Button({ variant = 'outline', icon, className = '', children, ...rest }: ButtonProps) {
   return (
-    <BareButton className={`button button--${variant} ${className}`} {...rest}>
+    <UnstyledButton className={`button button--${variant} ${className}`} {...rest}>
       {icon}
       {children}
-    </BareButton>
+    </UnstyledButton>
   );
 }
 
@@ -67,13 +67,13 @@ const TIPS = {
 export function IconButton(props: IconButtonProps) {
   const { label, hint, icon, variant = 'plain', tip = 'below', className = '', ...rest } = props;
   return (
-    <BareButton
+    <UnstyledButton
       aria-label={label}
       data-tip={hint === undefined ? label : `${label} (${hint})`}
       className={`button button--${variant} button--icon tip ${TIPS[tip]} ${className}`}
       {...rest}
     >
       {icon}
-    </BareButton>
+    </UnstyledButton>
   );
 }

@@ -1,8 +1,8 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { elementScale } from './css-zoom-rect-patch';
 import { Icon } from './icons';
 import { maxMenuHeight, positionBesideAnchor, type Rect } from './place-menu';
 import { useFocusInside } from './useFocusInside';
-import { elementScale } from './zoomed-boxes';
 
 export type MenuItem =
   | { readonly type: 'rule' }

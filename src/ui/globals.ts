@@ -5,4 +5,4 @@ import './base.css';
 import './blocks.css';
 import './widgets.css';
 import './panels.css';
-import './zoomed-boxes';
+import './css-zoom-rect-patch';

@@ -1,11 +1,11 @@
-import { elementScale } from './zoomed-boxes';
+import { elementScale } from './css-zoom-rect-patch';
 
-export interface MenuSize {
+export interface PixelSize {
   readonly width: number;
   readonly height: number;
 }
 
-export interface Rect extends MenuSize {
+export interface Rect extends PixelSize {
   readonly left: number;
   readonly top: number;
 }
@@ -16,8 +16,8 @@ const MARGIN = 8;
 /** The position of a menu: below its anchor, or above if there is no room; always on the screen. */
 export function placeMenu(
   anchor: Rect,
-  menu: MenuSize,
-  screen: MenuSize,
+  menu: PixelSize,
+  screen: PixelSize,
 ): { readonly left: number; readonly top: number } {
   const below = anchor.top + anchor.height + GAP;
   const above = anchor.top - GAP - menu.height;
@@ -39,7 +39,7 @@ export function positionBesideAnchor(anchor: Rect, box: HTMLElement): void {
 }
 
 /** The maximum height of a menu. With most of the screen below its button, it scrolls rather than cover the button. */
-export function maxMenuHeight(anchor: Rect, screen: MenuSize): number {
+export function maxMenuHeight(anchor: Rect, screen: PixelSize): number {
   const below = screen.height - MARGIN - (anchor.top + anchor.height + GAP);
   return below >= screen.height * 0.75 ? below : screen.height - 2 * MARGIN;
 }

@@ -1,10 +1,10 @@
-export { JobCancelledError } from './job';
-export type { FromWorker, ToWorker, WorkerPort } from './message-handler';
+export type { WorkerPort, WorkerRequest, WorkerResponse } from './message-handler';
 export { createWorkerHandler } from './message-handler';
+export { JobCancelledError } from './worker-job';
 export {
   createBrowserWorkerPool,
+  createMainThreadWorkerPort,
   createWorkerPool,
   type RunningJob,
-  sameThreadPort,
   type WorkerPool,
 } from './worker-pool';

@@ -3,7 +3,10 @@ import type { WorkerTaskName } from './task-registry';
 type Steps = Generator<unknown, unknown, void>;
 
 /** The worker's side: returns the handler for its messages. Never throws. */
-export function createWorkerHandler(answer: (message: FromWorker) => void, tasks: object): (message: ToWorker) => void {
+export function createWorkerHandler(
+  answer: (message: WorkerResponse) => void,
+  tasks: object,
+): (message: WorkerRequest) => void {
   let steps: Steps | null = null;
   return (message) => {
     const { share } = message;
@@ -17,7 +20,7 @@ export function createWorkerHandler(answer: (message: FromWorker) => void, tasks
   };
 }
 
-function begin({ task, input }: Extract<ToWorker, { type: 'begin' }>, tasks: object): Steps {
+function begin({ task, input }: Extract<WorkerRequest, { type: 'begin' }>, tasks: object): Steps {
   return (tasks as Record<WorkerTaskName, (input: unknown) => Steps>)[task](input);
 }
 
@@ -32,13 +35,13 @@ function workOn(steps: Steps, milliseconds: number) {
 
 // Messages between the page and a worker. A worker has one part at a time and acts only on request.
 
-export type ToWorker =
+export type WorkerRequest =
   /** Start this part, dropping any earlier one. The worker waits for the first `go`. */
   | { readonly type: 'begin'; readonly share: number; readonly task: WorkerTaskName; readonly input: unknown }
   /** Continue for about this many real milliseconds, then report progress. */
   | { readonly type: 'go'; readonly share: number; readonly milliseconds: number };
 
-export type FromWorker =
+export type WorkerResponse =
   | { readonly type: 'progress'; readonly share: number; readonly progress: unknown }
   | { readonly type: 'done'; readonly share: number; readonly output: unknown }
   /** The task threw: a bug, or an input that it rejects. */
@@ -46,9 +49,9 @@ export type FromWorker =
 
 /** A connection to a worker of any kind. */
 export interface WorkerPort {
-  post(message: ToWorker): void;
+  post(message: WorkerRequest): void;
   /** Called once, before anything is posted. `die` is called at most once, and nothing after it. */
-  listen(hear: (message: FromWorker) => void, die: (reason: string) => void): void;
+  listen(hear: (message: WorkerResponse) => void, die: (reason: string) => void): void;
   /** Terminates the worker at once. */
   end(): void;
 }

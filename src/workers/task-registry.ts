@@ -1,11 +1,17 @@
 /** The tasks that a worker can run, by name. */
-import { fuzzUntilViolation, guidedSearch, measureRuleCost, runTrialBatch, shrinkCounterexamples } from '../lab';
+import {
+  fuzzUntilViolation,
+  guidedViolationSearch,
+  measureRuleCost,
+  runTrialBatch,
+  shrinkCounterexamples,
+} from '../lab';
 import type { fuzzUserProtocol, recordUserProtocol } from '../user-code/protocols';
 import type { fuzzUserFunction, recordUserFunction } from '../user-code/rules';
 
 export const WORKER_TASKS = {
   tryRuns: fuzzUntilViolation,
-  explore: guidedSearch,
+  explore: guidedViolationSearch,
   shrinkAll: shrinkCounterexamples,
   compare: measureRuleCost,
   doTrials: runTrialBatch,
@@ -23,7 +29,8 @@ type WorkerTasks = typeof WORKER_TASKS & UserCodeTasks;
 export type WorkerTaskName = keyof WorkerTasks;
 
 /** Types of a task's input, progress and output. All are plain data. */
-export type TaskInput<N extends WorkerTaskName> = Parameters<WorkerTasks[N]>[0];
-export type TaskProgress<N extends WorkerTaskName> = ReturnType<WorkerTasks[N]> extends Generator<infer P> ? P : never;
-export type TaskOutput<N extends WorkerTaskName> =
+export type WorkerTaskInput<N extends WorkerTaskName> = Parameters<WorkerTasks[N]>[0];
+export type WorkerTaskProgress<N extends WorkerTaskName> =
+  ReturnType<WorkerTasks[N]> extends Generator<infer P> ? P : never;
+export type WorkerTaskOutput<N extends WorkerTaskName> =
   ReturnType<WorkerTasks[N]> extends Generator<unknown, infer O, unknown> ? O : never;

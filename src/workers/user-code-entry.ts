@@ -2,9 +2,9 @@
 
 import { fuzzUserProtocol } from '../user-code/protocols/fuzz';
 import { recordUserProtocol } from '../user-code/protocols/run-user-protocol';
-import { reportLivenessDuringCalls } from '../user-code/rules/compile';
+import { sendWatchdogPingsDuringCalls } from '../user-code/rules/compile';
 import { fuzzUserFunction } from '../user-code/rules/fuzz';
-import { recordUserFunction } from '../user-code/rules/record-run';
+import { recordUserFunction } from '../user-code/rules/record-user-function-run';
 import { createWorkerHandler } from './message-handler';
 
 const handle = createWorkerHandler((message) => self.postMessage(message), {
@@ -13,5 +13,5 @@ const handle = createWorkerHandler((message) => self.postMessage(message), {
   huntOwn: fuzzUserProtocol,
   tellOwn: recordUserProtocol,
 });
-reportLivenessDuringCalls(() => self.postMessage({ type: 'alive' }));
+sendWatchdogPingsDuringCalls(() => self.postMessage({ type: 'alive' }));
 self.onmessage = ({ data }) => handle(data);

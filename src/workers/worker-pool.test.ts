@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { defaultRaftOptions } from '../engine/raft';
 import { SECOND } from '../engine/sim';
-import { type FuzzInput, fuzzUntilViolation, runTaskToEnd } from '../lab';
+import { type FuzzInput, fuzzUntilViolation, runGeneratorToEnd } from '../lab';
 import {
+  createMainThreadWorkerPort,
   createWorkerPool,
-  type FromWorker,
   JobCancelledError,
-  sameThreadPort,
-  type ToWorker,
   type WorkerPort,
+  type WorkerRequest,
+  type WorkerResponse,
 } from '.';
 
 const options = defaultRaftOptions();
@@ -22,16 +22,16 @@ const trials = (seed: number, changes: Partial<FuzzInput> = {}): FuzzInput => ({
   ...changes,
 });
 const INPUTS = [1, 10, 20, 30, 40].map((seed) => trials(seed));
-const OUTPUTS = INPUTS.map((input) => runTaskToEnd(fuzzUntilViolation, input));
+const OUTPUTS = INPUTS.map((input) => runGeneratorToEnd(fuzzUntilViolation, input));
 
 /** A worker on this thread that fails with its n-th message, for each n in the list. Workers are numbered from 0. */
 function mortalPort(diesWith: number): WorkerPort {
-  const port = sameThreadPort();
+  const port = createMainThreadWorkerPort();
   let answers = 0;
   return {
     ...port,
     listen(hear, die) {
-      port.listen((message: FromWorker) => {
+      port.listen((message: WorkerResponse) => {
         if (++answers < diesWith) return hear(message);
         port.end();
         die('the worker died');
@@ -41,7 +41,7 @@ function mortalPort(diesWith: number): WorkerPort {
 }
 
 test.each([1, 2, 4])('%i workers return the outputs in the order of the inputs', async (size) => {
-  const pool = createWorkerPool(size, sameThreadPort);
+  const pool = createWorkerPool(size, createMainThreadWorkerPort);
   const ended: number[] = [];
   const job = pool.start('tryRuns', INPUTS, { done: (_, share) => ended.push(share) });
   expect(await job.result).toEqual(OUTPUTS);
@@ -50,14 +50,14 @@ test.each([1, 2, 4])('%i workers return the outputs in the order of the inputs',
 });
 
 test('a job without parts finishes at once', async () => {
-  expect(await createWorkerPool(2, sameThreadPort).start('tryRuns', []).result).toEqual([]);
+  expect(await createWorkerPool(2, createMainThreadWorkerPort).start('tryRuns', []).result).toEqual([]);
 });
 
 test('the pool creates no more workers than allowed, and reuses them', async () => {
   let made = 0;
   const pool = createWorkerPool(2, () => {
     made++;
-    return sameThreadPort();
+    return createMainThreadWorkerPort();
   });
   await pool.start('tryRuns', INPUTS).result;
   await pool.start('tryRuns', INPUTS).result;
@@ -82,7 +82,7 @@ test('a part that crashes every worker fails with the last reason', async () => 
 });
 
 test('a task that throws rejects, and the pool continues', async () => {
-  const pool = createWorkerPool(1, sameThreadPort);
+  const pool = createWorkerPool(1, createMainThreadWorkerPort);
   const bad = trials(1, { options: null as never });
   await expect(pool.start('tryRuns', [bad, trials(1)]).result).rejects.toThrow(/null/);
   expect(await pool.start('tryRuns', INPUTS).result).toEqual(OUTPUTS);
@@ -97,7 +97,7 @@ test('if no worker can be created, the job rejects with the reason', async () =>
 
 test('cancelling rejects at once and stops all callbacks', async () => {
   let heard = 0;
-  const pool = createWorkerPool(2, sameThreadPort);
+  const pool = createWorkerPool(2, createMainThreadWorkerPort);
   const job = pool.start('tryRuns', INPUTS, { watch: () => heard++, done: () => heard++ });
   job.cancel();
   await expect(job.result).rejects.toThrow(JobCancelledError);
@@ -106,8 +106,8 @@ test('cancelling rejects at once and stops all callbacks', async () => {
 });
 
 test('a paused job gives its worker no work until it is resumed', async () => {
-  const posted: ToWorker[] = [];
-  let say: (message: FromWorker) => void = () => {};
+  const posted: WorkerRequest[] = [];
+  let say: (message: WorkerResponse) => void = () => {};
   const pool = createWorkerPool(1, () => ({
     post: (message) => posted.push(message),
     listen: (hear) => {
@@ -140,7 +140,7 @@ test('once a part is enough, later ones are dropped, whichever finishes first', 
   const inputs = [trials(1), trials(1, { options: off, servers: 5, length: 60 * SECOND }), trials(50, { runs: 4000 })];
   const enough = ({ finding }: { finding: unknown }) => finding !== null;
   for (const size of [1, 3]) {
-    const pool = createWorkerPool(size, sameThreadPort);
+    const pool = createWorkerPool(size, createMainThreadWorkerPort);
     const found = await pool.start('tryRuns', inputs, { enough }).result;
     expect(found.map(({ finding }) => finding !== null)).toEqual([false, true]);
     pool.close();

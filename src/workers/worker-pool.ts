@@ -2,9 +2,10 @@
  * A pool of workers and their jobs. A job is one task with several inputs, called parts. If a worker fails it is
  * replaced and its part starts again, which does not change the output because tasks are pure.
  */
-import { type JobOptions, WorkerJob } from './job';
-import { createWorkerHandler, type FromWorker, type ToWorker, type WorkerPort } from './message-handler';
-import { type TaskInput, type TaskOutput, WORKER_TASKS, type WorkerTaskName } from './task-registry';
+
+import { createWorkerHandler, type WorkerPort, type WorkerRequest, type WorkerResponse } from './message-handler';
+import { WORKER_TASKS, type WorkerTaskInput, type WorkerTaskName, type WorkerTaskOutput } from './task-registry';
+import { WorkerJob, type WorkerJobOptions } from './worker-job';
 
 /** How long a worker computes before it checks for messages, so that pause and cancel take effect quickly. */
 const SLICE_MS = 60;
@@ -28,9 +29,9 @@ export interface WorkerPool {
   readonly size: number;
   start<N extends WorkerTaskName>(
     task: N,
-    inputs: readonly TaskInput<N>[],
-    options?: JobOptions<N>,
-  ): RunningJob<TaskOutput<N>>;
+    inputs: readonly WorkerTaskInput<N>[],
+    options?: WorkerJobOptions<N>,
+  ): RunningJob<WorkerTaskOutput<N>>;
   /** Stops all workers and cancels running jobs. */
   close(): void;
 }
@@ -75,7 +76,7 @@ export function createWorkerPool(size: number, spawn: () => WorkerPort, attempts
     if (!worker.waits) worker.port.post({ type: 'go', share: worker.share, milliseconds: SLICE_MS });
   };
 
-  const hear = (worker: Worker, message: FromWorker): void => {
+  const hear = (worker: Worker, message: WorkerResponse): void => {
     const { job } = worker;
     if (job === null || message.share !== worker.share) return;
     const at = job.placeOf(worker.share);
@@ -137,11 +138,11 @@ export function createWorkerPool(size: number, spawn: () => WorkerPort, attempts
   return {
     size,
     start(task, inputs, options = {}) {
-      const job = new WorkerJob(task, inputs, options as JobOptions<WorkerTaskName>);
+      const job = new WorkerJob(task, inputs, options as WorkerJobOptions<WorkerTaskName>);
       jobs.push(job);
       work();
       return {
-        result: job.result as Promise<readonly TaskOutput<typeof task>[]>,
+        result: job.result as Promise<readonly WorkerTaskOutput<typeof task>[]>,
         pause: () => hold(job, true),
         resume: () => hold(job, false),
         cancel: () => {
@@ -166,7 +167,7 @@ export function createBrowserWorkerPool(): WorkerPool {
   const hasWorkers = typeof Worker !== 'undefined';
   return createWorkerPool(
     hasWorkers ? Math.min(MAX_WORKERS, Math.max(1, cores - 1)) : 1,
-    hasWorkers ? webPort : sameThreadPort,
+    hasWorkers ? webPort : createMainThreadWorkerPort,
   );
 }
 
@@ -174,13 +175,13 @@ function webPort(): WorkerPort {
   // The bundler recognizes this exact expression.
   const worker = new Worker(new URL('./worker-entry.ts', import.meta.url), { type: 'module' });
   return {
-    post: (message: ToWorker) => worker.postMessage(message),
+    post: (message: WorkerRequest) => worker.postMessage(message),
     listen(hear, die) {
       const end = (reason: string) => {
         worker.terminate();
         die(reason);
       };
-      worker.onmessage = ({ data }: MessageEvent<FromWorker>) => hear(data);
+      worker.onmessage = ({ data }: MessageEvent<WorkerResponse>) => hear(data);
       worker.onerror = (event) => end(event.message || 'the worker could not be started');
       worker.onmessageerror = () => end('an answer could not be read');
     },
@@ -189,8 +190,8 @@ function webPort(): WorkerPort {
 }
 
 /** A substitute for a worker that runs on this thread and yields between slices. */
-export function sameThreadPort(): WorkerPort {
-  let hear: (message: FromWorker) => void = () => {};
+export function createMainThreadWorkerPort(): WorkerPort {
+  let hear: (message: WorkerResponse) => void = () => {};
   let isOpen = true;
   const handle = createWorkerHandler((message) => {
     if (isOpen) hear(message);

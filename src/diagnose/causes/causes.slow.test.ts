@@ -5,9 +5,9 @@ import { exportTrace } from '../../engine/trace/export/export-trace';
 import { LOG_REPORT_TEXTS } from '../../i18n';
 import { allFeaturesChaosRun, chaosRun } from '../../lab';
 import { SCENARIOS } from '../../lessons/scenarios';
-import { buildLogReport, LogReader, reportCaveats } from '../logs';
-import { decodeTrace, formatParseError } from '../recordings';
-import { findMistakes } from '.';
+import { buildLogReport, LogFileReader, reportCaveats } from '../logs';
+import { decodeRecording, formatRecordingParseError } from '../recordings';
+import { findImplementationMistakes } from '.';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -85,8 +85,8 @@ class Story {
   }
 }
 
-function read({ lines }: Pick<Story, 'lines'>): LogReader {
-  const reader = new LogReader();
+function read({ lines }: Pick<Story, 'lines'>): LogFileReader {
+  const reader = new LogFileReader();
   reader.open('run.jsonl');
   reader.feed(lines.join('\n'));
   reader.close();
@@ -523,9 +523,9 @@ test('a mistake names the message in which a rule was skipped, and its lines', a
 function mistakesIn(run: Run, until: number) {
   const lines: string[] = [];
   exportTrace(run, until, (line) => lines.push(line));
-  const decoded = decodeTrace(lines.join('\n'));
-  if (!decoded.ok) throw new Error(formatParseError(decoded.problem));
-  return findMistakes(decoded.recording);
+  const decoded = decodeRecording(lines.join('\n'));
+  if (!decoded.ok) throw new Error(formatRecordingParseError(decoded.problem));
+  return findImplementationMistakes(decoded.recording);
 }
 
 const isSound = ({ config, actions }: Run): boolean =>

@@ -1,18 +1,18 @@
 /** Finds the servers' mistakes in a recording: the causes of violated properties and of missing progress. */
 
 import type { Microseconds } from '../../engine/sim';
-import type { RecordingCaveatType } from '../../engine/trace/trace';
-import { isLabRecording, type Recording, traceOfRecording } from '../recordings';
-import { DurabilityWatcher } from './durability-watcher';
-import { ElectionTimeoutWatcher } from './election-timeout-watcher';
-import { EmptyLogWatcher } from './empty-log-watcher';
-import { ApplyOrderWatcher, FollowerCommitWatcher } from './follower-watchers';
-import { LeaderWatcher } from './leader-watcher';
-import { type FoundMistake, type MistakeWatcher, MistakeWatcherContext } from './mistake';
-import { RpcResponseWatcher } from './response-watcher';
-import { StallWatcher } from './stall-watcher';
+import type { RecordingCaveatType } from '../../engine/trace/trace-types';
+import { isMitLabRecording, type Recording, traceOfRecording } from '../recordings';
+import { ApplyOrderMistakeDetector, FollowerCommitMistakeDetector } from './follower-mistake-detectors';
+import { LeaderMistakeDetector } from './leader-mistake-detector';
+import { LeaderNeverAppendsDetector } from './leader-never-appends-detector';
+import { LostStateDetector } from './lost-state-detector';
+import { type FoundMistake, type MistakeDetector, MistakeDetectorContext } from './mistake-types';
+import { ShortTimeoutDetector } from './short-timeout-detector';
+import { StallDetector } from './stall-detector';
+import { WrongResponseDetector } from './wrong-response-detector';
 
-export type { FoundMistake, ImplementationMistake } from './mistake';
+export type { FoundMistake, ImplementationMistake } from './mistake-types';
 
 /** A lack of progress counts as a stall after this time or this many election timeouts, whichever is longer. */
 const MIN_STALL_TIME: Microseconds = 3_000_000;
@@ -26,28 +26,28 @@ interface Search {
   end(): FoundMistake[];
 }
 
-export function findMistakes(recording: Recording): FoundMistake[] {
-  return searchMistakes(recording).end();
+export function findImplementationMistakes(recording: Recording): FoundMistake[] {
+  return createMistakeSearch(recording).end();
 }
 
 /** @param names of the servers for the result, if they differ from those of the recording */
-export function searchMistakes(recording: Recording, names = recording.nodes): Search {
+export function createMistakeSearch(recording: Recording, names = recording.nodes): Search {
   const { steps, electionTimeout, remarks, isWhole, coverage } = recording;
-  const notes = new MistakeWatcherContext((server) => names[server - 1] ?? `S${server}`, coverage);
+  const notes = new MistakeDetectorContext((server) => names[server - 1] ?? `S${server}`, coverage);
   const patience = Math.max(MIN_STALL_TIME, MIN_STALL_TIMEOUTS * (electionTimeout?.max ?? 0));
   const appliedIn = (seq: number) =>
     steps[seq - 1].items.flatMap((item) => (item.type === 'apply' ? [item.entry.index] : []));
   const has = (remark: RecordingCaveatType) => remarks.some(({ type }) => type === remark);
-  const watchers: readonly MistakeWatcher[] = isWhole
+  const watchers: readonly MistakeDetector[] = isWhole
     ? [
-        new DurabilityWatcher(notes, !has('noDisk')),
-        new RpcResponseWatcher(notes),
-        new LeaderWatcher(notes),
-        new FollowerCommitWatcher(notes, !has('receivedUnsent')),
-        new ApplyOrderWatcher(notes, appliedIn),
-        new ElectionTimeoutWatcher(notes),
-        new StallWatcher(notes, patience),
-        new EmptyLogWatcher(notes, patience, isLabRecording(recording)),
+        new LostStateDetector(notes, !has('noDisk')),
+        new WrongResponseDetector(notes),
+        new LeaderMistakeDetector(notes),
+        new FollowerCommitMistakeDetector(notes, !has('receivedUnsent')),
+        new ApplyOrderMistakeDetector(notes, appliedIn),
+        new ShortTimeoutDetector(notes),
+        new StallDetector(notes, patience),
+        new LeaderNeverAppendsDetector(notes, patience, isMitLabRecording(recording)),
       ]
     : [];
   const { source } = traceOfRecording(recording, 'trace', null);

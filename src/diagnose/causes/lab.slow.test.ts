@@ -4,10 +4,10 @@ import { createSafetyMonitor, type SafetyMonitor } from '../../engine/invariants
 import { defaultRaftOptions, type RuleSwitch } from '../../engine/raft';
 import { MILLISECOND, SECOND } from '../../engine/sim';
 import { exportTrace } from '../../engine/trace/export/export-trace';
-import { extendTrace } from '../../engine/trace/history';
+import { extendTrace } from '../../engine/trace/trace-operations';
 import { chaosRun } from '../../lab';
-import { decodeTrace, formatParseError, traceOfRecording } from '../recordings';
-import { findMistakes, type ImplementationMistake } from '.';
+import { decodeRecording, formatRecordingParseError, traceOfRecording } from '../recordings';
+import { findImplementationMistakes, type ImplementationMistake } from '.';
 
 const LENGTH = 10 * SECOND;
 /** Fields that the tracer does not write. */
@@ -39,13 +39,13 @@ function record(seed: number, servers: number, off: readonly RuleSwitch[] = []):
 }
 
 function judge(lines: readonly string[]): string[] {
-  const decoded = decodeTrace(lines.join('\n'));
-  if (!decoded.ok) throw new Error(formatParseError(decoded.problem));
+  const decoded = decodeRecording(lines.join('\n'));
+  if (!decoded.ok) throw new Error(formatRecordingParseError(decoded.problem));
   const { recording } = decoded;
   const trace = traceOfRecording(recording, 'trace', null, (start) => createSafetyMonitor(start, recording.unproven));
   extendTrace(trace, trace.source.end);
   const broken = (trace.companion as SafetyMonitor).violations().map(({ text }) => text);
-  return [...findMistakes(recording).map(({ type }) => type), ...broken];
+  return [...findImplementationMistakes(recording).map(({ type }) => type), ...broken];
 }
 
 test('sound code gets no alarm, also if its recording is cut off or lacks lines', () => {

@@ -4,10 +4,10 @@ import { createSafetyMonitor, type SafetyMonitor } from '../../engine/invariants
 import { defaultRaftOptions, type RuleSwitch } from '../../engine/raft';
 import { type Run, SECOND } from '../../engine/sim';
 import { exportTrace } from '../../engine/trace/export/export-trace';
-import { extendTrace } from '../../engine/trace/history';
+import { extendTrace } from '../../engine/trace/trace-operations';
 import { allFeaturesChaosRun, chaosRun, faultFreeRun } from '../../lab';
-import { decodeTrace, formatParseError, traceOfRecording } from '../recordings';
-import { findMistakes } from '.';
+import { decodeRecording, formatRecordingParseError, traceOfRecording } from '../recordings';
+import { findImplementationMistakes } from '.';
 
 interface Line {
   readonly kind: string;
@@ -28,13 +28,13 @@ function record(run: Run, length: number): Line[] {
 }
 
 function judge(lines: readonly Line[]): string[] {
-  const decoded = decodeTrace(lines.map((line) => JSON.stringify(line)).join('\n'));
-  if (!decoded.ok) throw new Error(formatParseError(decoded.problem));
+  const decoded = decodeRecording(lines.map((line) => JSON.stringify(line)).join('\n'));
+  if (!decoded.ok) throw new Error(formatRecordingParseError(decoded.problem));
   const { recording } = decoded;
   const trace = traceOfRecording(recording, 'trace', null, (start) => createSafetyMonitor(start, recording.unproven));
   extendTrace(trace, trace.source.end);
   const broken = (trace.companion as SafetyMonitor).violations().map(({ property }) => property);
-  return [...findMistakes(recording).map(({ type }) => type), ...broken];
+  return [...findImplementationMistakes(recording).map(({ type }) => type), ...broken];
 }
 
 /** What changed when a message arrived is still told. */

@@ -1,12 +1,12 @@
 import { gzipSync, zipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
-import { clusterAt, extendTrace, transitionsBetween } from '../../engine/trace/history';
+import { clusterAt, extendTrace, transitionsBetween } from '../../engine/trace/trace-operations';
 import { traceOfRecording } from '../recordings';
 import {
   buildLogReport,
-  createUnpacker,
+  createArchiveUnpacker,
   detectFileKind,
-  LogReader,
+  LogFileReader,
   type LogReport,
   leadershipAsFinding,
   recordingAroundLine,
@@ -61,7 +61,7 @@ const NIGHT: readonly Said[] = [
 const of = (said: readonly Said[], server: string): Said[] => said.filter(([, one]) => one === server);
 
 function read(...files: readonly (readonly string[])[]): LogReport {
-  const reader = new LogReader();
+  const reader = new LogFileReader();
   for (const [i, lines] of files.entries()) {
     reader.open(`${i + 1}.log`);
     const text = `${lines.join('\n')}\n`;
@@ -290,8 +290,8 @@ describe('unpacks files', () => {
     ],
     ['UTF-16', wide, ['night.log']],
   ])('%s', (_, packed, names) => {
-    const reader = new LogReader();
-    const unpacker = createUnpacker('night.log', reader, (encoding) => new TextDecoder(encoding));
+    const reader = new LogFileReader();
+    const unpacker = createArchiveUnpacker('night.log', reader, (encoding) => new TextDecoder(encoding));
     for (let at = 0; at < packed.length; at += 500) unpacker.push(packed.subarray(at, at + 500), false);
     unpacker.push(new Uint8Array(0), true);
     expect(reader.files.map(({ name }) => name)).toEqual(names);
@@ -321,8 +321,8 @@ describe('takes off what services put around lines', () => {
     ['line ends of old Macs', NIGHT.map(zap).join('\r')],
     ['a block in a chat', `\`\`\`json\n${NIGHT.map(zap).join('\n')}\n\`\`\``],
   ])('%s', (_, text) => {
-    const reader = new LogReader();
-    const unpacker = createUnpacker('night', reader, (encoding) => new TextDecoder(encoding));
+    const reader = new LogFileReader();
+    const unpacker = createArchiveUnpacker('night', reader, (encoding) => new TextDecoder(encoding));
     const bytes = new TextEncoder().encode(text);
     for (let at = 0; at < bytes.length; at += 997) unpacker.push(bytes.subarray(at, at + 997), false);
     unpacker.push(new Uint8Array(0), true);

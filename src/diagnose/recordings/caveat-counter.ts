@@ -1,5 +1,5 @@
 /** Counts what a recording leaves out or contradicts. */
-import type { RecordingCaveat, RecordingCaveatType } from '../../engine/trace/trace';
+import type { RecordingCaveat, RecordingCaveatType } from '../../engine/trace/trace-types';
 
 export class RecordingCaveatCounter {
   private readonly found = new Map<RecordingCaveatType, { count: number; readonly line: number }>();

@@ -1,22 +1,22 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { createRaftRun, defaultRunConfig, recordAction, SECOND } from '../../engine/sim';
+import { createRaftRun, defaultRunConfig, SECOND, withRecordedAction } from '../../engine/sim';
 import { exportTrace } from '../../engine/trace/export/export-trace';
 import { frameAt } from '../../engine/trace/frame-at';
-import { clusterAt, extendTrace, transitionsBetween } from '../../engine/trace/history';
-import type { RaftTrace } from '../../engine/trace/trace';
-import { createRecordingDecoder, decodeTrace, formatParseError, traceOfRecording } from '.';
+import { clusterAt, extendTrace, transitionsBetween } from '../../engine/trace/trace-operations';
+import type { RaftTrace } from '../../engine/trace/trace-types';
+import { createRecordingDecoder, decodeRecording, formatRecordingParseError, traceOfRecording } from '.';
 
 const HEADER = '{"v":"raft-trace/1","kind":"header","t":0,"nodes":["a","b","c"]}';
 
 const problemOf = (...lines: string[]): string => {
-  const decoded = decodeTrace(lines.join('\n'));
-  return decoded.ok ? 'fine' : formatParseError(decoded.problem);
+  const decoded = decodeRecording(lines.join('\n'));
+  return decoded.ok ? 'fine' : formatRecordingParseError(decoded.problem);
 };
 
 function opened(...lines: string[]): RaftTrace {
-  const decoded = decodeTrace([HEADER, ...lines].join('\n'));
-  if (!decoded.ok) throw new Error(formatParseError(decoded.problem));
+  const decoded = decodeRecording([HEADER, ...lines].join('\n'));
+  if (!decoded.ok) throw new Error(formatRecordingParseError(decoded.problem));
   const trace = traceOfRecording(decoded.recording, 'trace', null);
   extendTrace(trace, trace.source.end);
   return trace;
@@ -90,7 +90,7 @@ test('a text may arrive in pieces of any size', () => {
   const lines: string[] = [];
   exportTrace(createRaftRun(5, defaultRunConfig(3)), SECOND, (line) => lines.push(line));
   const text = lines.join('\n');
-  const whole = decodeTrace(text);
+  const whole = decodeRecording(text);
   const decoder = createRecordingDecoder();
   for (let at = 0; at < text.length; at += 97) decoder.feed(text.slice(at, at + 97));
   const decoded = decoder.end();
@@ -193,8 +193,8 @@ test('shows commands as they are written', () => {
 
 describe('damaged files give a usable recording or an error message', () => {
   const lines: string[] = [];
-  const run = recordAction(
-    recordAction(createRaftRun(11, defaultRunConfig(3)), 300_000, { type: 'crash', server: 1 }),
+  const run = withRecordedAction(
+    withRecordedAction(createRaftRun(11, defaultRunConfig(3)), 300_000, { type: 'crash', server: 1 }),
     500_000,
     {
       type: 'restart',
@@ -206,9 +206,9 @@ describe('damaged files give a usable recording or an error message', () => {
 
   /** Whether the result can be shown. */
   function survives(changed: string): boolean {
-    const decoded = decodeTrace(changed);
+    const decoded = decodeRecording(changed);
     if (!decoded.ok) {
-      expect(formatParseError(decoded.problem)).toMatch(/^(line \d+|the file).*: expected .+, found .+$/s);
+      expect(formatRecordingParseError(decoded.problem)).toMatch(/^(line \d+|the file).*: expected .+, found .+$/s);
       return false;
     }
     const trace = traceOfRecording(decoded.recording, 'trace', null);

@@ -1,18 +1,18 @@
 /** Reads raft-trace/1 in pieces. Never throws: returns a recording, or the first error with its position. */
 
 import { SAFETY_PROPERTY_IDS } from '../../engine/invariants/property-ids';
-import type { RecordingCaveat } from '../../engine/trace/trace';
+import type { RecordingCaveat } from '../../engine/trace/trace-types';
 import { isRecord } from '../../engine/utils';
-import { RecordingCoverage } from './coverage';
-import { DecoderParts } from './decoder-parts';
 import { parseRecordingHeader, type RecordingHeader } from './header-parser';
 import type { JsonObject } from './json-field-reader';
 import { RecordingLineParser } from './line-parser';
 import type { RecordingParseError } from './parse-error';
-import type { ServerPatch } from './recorded-step';
+import { RecordingParserContext } from './parser-context';
+import type { ServerStatePatch } from './recorded-step';
 import type { Recording } from './recording';
+import { RecordingCoverage } from './recording-coverage';
 
-export type DecodeResult =
+export type RecordingDecodeResult =
   | { readonly ok: true; readonly recording: Recording }
   | { readonly ok: false; readonly problem: RecordingParseError };
 
@@ -23,7 +23,7 @@ export interface RecordingDecoder {
   /** Reads the next piece. Returns the first error, or null. After an error, the rest is ignored. */
   feed(text: string): RecordingParseError | null;
   /** Ends the input. */
-  end(): DecodeResult;
+  end(): RecordingDecodeResult;
 }
 
 /**
@@ -35,16 +35,16 @@ export function createRecordingDecoder(more: readonly RecordingCaveat[] = [], be
 }
 
 /** Decodes a complete text. */
-export function decodeTrace(text: string): DecodeResult {
+export function decodeRecording(text: string): RecordingDecodeResult {
   const decoder = createRecordingDecoder();
   decoder.feed(text);
   return decoder.end();
 }
 
-class TraceDecoder extends DecoderParts implements RecordingDecoder {
+class TraceDecoder extends RecordingParserContext implements RecordingDecoder {
   private readonly lines = new RecordingLineParser(this);
   private header: RecordingHeader | null = null;
-  private initial: (ServerPatch | null)[] = [];
+  private initial: (ServerStatePatch | null)[] = [];
   private atFirst = 0;
   /** The start of an incomplete line. */
   private rest = '';
@@ -74,7 +74,7 @@ class TraceDecoder extends DecoderParts implements RecordingDecoder {
     return reader.problem;
   }
 
-  end(): DecodeResult {
+  end(): RecordingDecodeResult {
     const { reader } = this;
     if (reader.problem === null && this.rest !== '') this.line(this.rest);
     if (reader.problem === null && this.header === null) {

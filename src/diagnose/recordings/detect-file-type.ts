@@ -1,12 +1,12 @@
 /** Recognises the encoding of a file, and recordings, by the beginning. */
 
 /** How much of the text is needed, in characters. */
-export const DETECTION_HEAD_LENGTH = 200_000;
+export const FILE_SNIFF_LENGTH = 200_000;
 
 const TRACE = /^\uFEFF?\s*\{[^\n]{0,400}?"(?:v"\s*:\s*"raft-trace|kind"\s*:\s*")/;
 
-/** @param head the first DETECTION_HEAD_LENGTH characters of the text, or all of a shorter one */
-export const isRecording = (head: string): boolean => TRACE.test(head);
+/** @param head the first FILE_SNIFF_LENGTH characters of the text, or all of a shorter one */
+export const looksLikeRecording = (head: string): boolean => TRACE.test(head);
 
 /** Chats put files and logs into blocks between such lines. */
 export const stripCodeFences = (text: string): string =>

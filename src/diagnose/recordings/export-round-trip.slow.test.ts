@@ -1,14 +1,14 @@
 /** An exported run looks the same when it is opened again, at every transition. */
 import { describe, expect, test } from 'vitest';
 import { createSafetyMonitor } from '../../engine/invariants/safety-monitor';
-import { type Run, runOfGroup, SECOND } from '../../engine/sim';
+import { type Run, runOfRaftGroup, SECOND } from '../../engine/sim';
 import { exportTrace } from '../../engine/trace/export/export-trace';
-import { attachTraceObserver, createTrace, extendTrace, transitionsBetween } from '../../engine/trace/history';
-import type { RaftTrace } from '../../engine/trace/trace';
+import { attachTraceObserver, createTrace, extendTrace, transitionsBetween } from '../../engine/trace/trace-operations';
+import type { RaftTrace } from '../../engine/trace/trace-types';
 import { allFeaturesChaosRun, chaosRun } from '../../lab';
-import { counterexampleFor, findScenario } from '../../lessons/scenarios';
-import { arrivalsIn, comparableFrameAt } from '../../testing/comparable-frame';
-import { decodeTrace, formatParseError, traceOfRecording } from '.';
+import { counterexampleScenarioFor, findScenario } from '../../lessons/scenarios';
+import { comparableFrameAt, messageArrivalKeys } from '../../testing/comparable-frame';
+import { decodeRecording, formatRecordingParseError, traceOfRecording } from '.';
 
 function exported(run: Run, until: number): string {
   const lines: string[] = [];
@@ -17,8 +17,8 @@ function exported(run: Run, until: number): string {
 }
 
 function imported(text: string): RaftTrace {
-  const decoded = decodeTrace(text);
-  if (!decoded.ok) throw new Error(formatParseError(decoded.problem));
+  const decoded = decodeRecording(text);
+  if (!decoded.ok) throw new Error(formatRecordingParseError(decoded.problem));
   const trace = traceOfRecording(decoded.recording, 'trace', null);
   extendTrace(trace, trace.source.end);
   return trace;
@@ -29,7 +29,7 @@ function difference(run: Run, until: number) {
   const text = exported(run, until);
   const copy = imported(text);
   const original = createTrace(run);
-  const arrivals = arrivalsIn(original, until);
+  const arrivals = messageArrivalKeys(original, until);
   for (const { at } of transitionsBetween(copy, 0, copy.horizon)) {
     const [one, other] = [comparableFrameAt(original, at, arrivals), comparableFrameAt(copy, at, arrivals)];
     const [a, b] = [withTimersOf(one, other), withTimersOf(other, one)];
@@ -88,7 +88,7 @@ describe('an exported run looks the same when it is opened again', () => {
     const scenario = findScenario(id);
     if (scenario === null) throw new Error(`there is no scenario ${id}`);
     const { run, until } = scenario;
-    expect(difference(runOfGroup(run, 1), Math.min(until, 2 * SECOND))).toBeNull();
+    expect(difference(runOfRaftGroup(run, 1), Math.min(until, 2 * SECOND))).toBeNull();
   });
 
   test('with timers and messages', () => {
@@ -96,7 +96,7 @@ describe('an exported run looks the same when it is opened again', () => {
     const text = exported(run, 2 * SECOND);
     const copy = imported(text);
     const looks = transitionsBetween(copy, 0, copy.horizon).map(({ at }) =>
-      comparableFrameAt(copy, at, arrivalsIn(createTrace(run), SECOND)),
+      comparableFrameAt(copy, at, messageArrivalKeys(createTrace(run), SECOND)),
     );
     expect(looks.filter(({ messages }) => messages.length > 0).length).toBeGreaterThan(50);
     expect(
@@ -109,7 +109,7 @@ describe('an exported run looks the same when it is opened again', () => {
     const text = exported(run, SECOND);
     const vote = text.replace(/"votedFor":"S(\d)"/, (_, n) => `"votedFor":"S${(Number(n) % 3) + 1}"`);
     expect(vote).not.toBe(text);
-    const arrivals = arrivalsIn(createTrace(run), SECOND);
+    const arrivals = messageArrivalKeys(createTrace(run), SECOND);
     const [a, b] = [imported(text), imported(vote)];
     const looks = transitionsBetween(a, 0, SECOND).map(({ at }) => [
       comparableFrameAt(a, at, arrivals),
@@ -134,7 +134,7 @@ describe('a recording is checked like the original run', () => {
   test.each(['voteTwice', 'noElectionRestriction', 'commitOldTerm', 'noTruncate', 'commitNoMin', 'readLocal'] as const)(
     '%s violates the same property, with the same proof',
     (rule) => {
-      const { run, until } = counterexampleFor(rule);
+      const { run, until } = counterexampleScenarioFor(rule);
       const original = createTrace(run);
       extendTrace(original, until);
       const expected = verdicts(original);

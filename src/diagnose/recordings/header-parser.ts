@@ -3,7 +3,7 @@
 import type { Microseconds } from '../../engine/sim';
 import { isRecord } from '../../engine/utils';
 import type { JsonFieldReader, JsonObject } from './json-field-reader';
-import { MAX_RECORDED_SERVERS, type NodeIdRegistry } from './node-ids';
+import { MAX_RECORDED_SERVERS, type NodeIdRegistry } from './node-id-registry';
 import type { RecordingFeatures } from './recording';
 
 export interface RecordingHeader {

@@ -1,9 +1,9 @@
 /** Every error and remark about a recording has a sentence in each language. */
 import { expect, test } from 'vitest';
-import { RECORDING_CAVEAT_TYPES } from '../../engine/trace/trace';
+import { RECORDING_CAVEAT_TYPES } from '../../engine/trace/trace-types';
 import { LANGUAGES } from '../../i18n';
-import { createTexts } from '../../i18n/all-texts-eager';
-import { type ExpectedFieldValue, formatParseError, type RecordingParseError } from '.';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { type ExpectedFieldValue, formatRecordingParseError, type RecordingParseError } from '.';
 
 const EXPECTED: readonly ExpectedFieldValue[] = [
   { type: 'integer', low: 0, high: 9 },
@@ -21,10 +21,10 @@ const EXPECTED: readonly ExpectedFieldValue[] = [
 ];
 
 test.each(LANGUAGES)('in %s', (language) => {
-  const { imports } = createTexts(language);
+  const { imports } = loadAllTextsSync(language);
   const sentences = EXPECTED.flatMap((expected) => {
     const problem: RecordingParseError = { line: 12, field: 'state.log', expected, found: '"x"' };
-    expect(formatParseError(problem)).toMatch(/line 12, field state\.log/);
+    expect(formatRecordingParseError(problem)).toMatch(/line 12, field state\.log/);
     return [imports.problem(problem), imports.problem({ ...problem, line: 0, field: null, found: '' })];
   });
   expect(new Set(sentences).size).toBe(sentences.length);

@@ -1,8 +1,8 @@
-export type { RecordingCoverage } from './coverage';
-export { createRecordingDecoder, type DecodeResult, decodeTrace, type RecordingDecoder } from './decoder';
-export { DETECTION_HEAD_LENGTH, detectEncoding, isRecording, stripCodeFences } from './detect-file-type';
-export { createMultiRunReader, type MultiRunReader, type RecordedRuns } from './multi-run-reader';
-export { type ExpectedFieldValue, formatParseError, type RecordingParseError } from './parse-error';
-export type { ServerPatch } from './recorded-step';
-export { isLabRecording, type Recording } from './recording';
+export { createRecordingDecoder, decodeRecording, type RecordingDecodeResult, type RecordingDecoder } from './decoder';
+export { detectEncoding, FILE_SNIFF_LENGTH, looksLikeRecording, stripCodeFences } from './detect-file-type';
+export { createMultiRunRecordingReader, type MultiRunRecordingReader, type RecordedRuns } from './multi-run-reader';
+export { type ExpectedFieldValue, formatRecordingParseError, type RecordingParseError } from './parse-error';
+export type { ServerStatePatch } from './recorded-step';
+export { isMitLabRecording, type Recording } from './recording';
+export type { RecordingCoverage } from './recording-coverage';
 export { traceOfRecording } from './recording-to-trace';

@@ -2,13 +2,13 @@
 
 import { EMPTY_LOG, type Entry, entryAt, type Operation, type Role, type ServerId } from '../../engine/cluster-model';
 import type { Message } from '../../engine/raft';
-import type { Action, LossReason, Microseconds } from '../../engine/sim';
+import type { Action, MessageLossReason, Microseconds } from '../../engine/sim';
 import { isRecord } from '../../engine/utils';
-import type { DecoderParts } from './decoder-parts';
 import type { JsonObject } from './json-field-reader';
-import { MAX_RECORDED_SERVERS } from './node-ids';
-import type { RecordedStepItem, ServerPatch } from './recorded-step';
-import type { UnfinishedStep } from './step-builder';
+import { MAX_RECORDED_SERVERS } from './node-id-registry';
+import type { RecordingParserContext } from './parser-context';
+import type { RecordedStepItem, ServerStatePatch } from './recorded-step';
+import type { UnfinishedRecordedStep } from './step-builder';
 
 /** The longest recording that can be played, in days and in microseconds. */
 const MAX_DAYS = 11;
@@ -23,7 +23,7 @@ const ROLE_OF: Readonly<Record<string, Role>> = {
   becomeLeader: 'leader',
 };
 
-const LOSSES: readonly LossReason[] = ['cut', 'loss', 'dropped', 'crashed'];
+const LOSSES: readonly MessageLossReason[] = ['cut', 'loss', 'dropped', 'crashed'];
 
 const STATUSES = { ok: 'ok', fail: 'fail', info: 'unknown' } as const;
 
@@ -34,13 +34,13 @@ export class RecordingLineParser {
   startsLate = false;
   /** The time of the header, in the file's milliseconds. */
   zero = 0;
-  private readonly parts: DecoderParts;
+  private readonly parts: RecordingParserContext;
   private isFirst = true;
   private latest: Microseconds = 0;
   /** Pending operations of clients. */
   private readonly asked = new Map<string, Operation>();
 
-  constructor(parts: DecoderParts) {
+  constructor(parts: RecordingParserContext) {
     this.parts = parts;
   }
 
@@ -103,16 +103,16 @@ export class RecordingLineParser {
   private readonly doing = (_: Microseconds, server: ServerId | null, action: Action) =>
     ({ kind: 'action', server, action }) as const;
 
-  private begun(step: UnfinishedStep, item: RecordedStepItem): void {
+  private begun(step: UnfinishedRecordedStep, item: RecordedStepItem): void {
     step.items.push(item);
   }
 
-  private state(step: UnfinishedStep, line: JsonObject, node: ServerId, kind = ''): void {
+  private state(step: UnfinishedRecordedStep, line: JsonObject, node: ServerId, kind = ''): void {
     const patch = this.patchOf(line, node, kind);
     if (Object.keys(patch).length > 0) step.items.push({ type: 'state', patch });
   }
 
-  private patchOf(line: JsonObject, node: ServerId, kind: string): ServerPatch {
+  private patchOf(line: JsonObject, node: ServerId, kind: string): ServerStatePatch {
     const patch = this.parts.states.patch(node, line.state, 'state', this.from);
     if (kind in ROLE_OF) patch.role ??= ROLE_OF[kind];
     if (patch.electionAt !== undefined) this.seen.deadline = true;
@@ -201,11 +201,11 @@ export class RecordingLineParser {
   }
 
   /** What is on the disk from now on; null if everything is. */
-  private durable(line: JsonObject, node: ServerId): ServerPatch | null {
+  private durable(line: JsonObject, node: ServerId): ServerStatePatch | null {
     const { reader, names, states } = this.parts;
     if (line.durable === undefined || line.durable === null) return null;
     const { currentTerm, votedFor, logUpTo } = reader.object(line.durable, 'durable');
-    const patch: ServerPatch = {};
+    const patch: ServerStatePatch = {};
     if (currentTerm !== undefined) patch.currentTerm = reader.integer(currentTerm, 'durable.currentTerm');
     if (votedFor !== undefined) patch.votedFor = votedFor === null ? null : names.server(votedFor, 'durable.votedFor');
     if (logUpTo === undefined) return patch;
@@ -214,7 +214,7 @@ export class RecordingLineParser {
     return { ...patch, log: upTo === 0 ? EMPTY_LOG : (entryAt(log, upTo) ?? log), snapshot };
   }
 
-  private send(step: UnfinishedStep, line: JsonObject, node: ServerId): void {
+  private send(step: UnfinishedRecordedStep, line: JsonObject, node: ServerId): void {
     const { reader, messages, traffic, steps, names } = this.parts;
     const id = typeof line.msg === 'object' ? (line.msg as JsonObject | null)?.id : undefined;
     const isKnown = id !== undefined && id !== null && traffic.isKnown(messages.id(id, 'msg.id'));
@@ -228,7 +228,7 @@ export class RecordingLineParser {
     this.state(step, line, node);
   }
 
-  private apply(step: UnfinishedStep, line: JsonObject, node: ServerId): void {
+  private apply(step: UnfinishedRecordedStep, line: JsonObject, node: ServerId): void {
     const { reader, commands } = this.parts;
     this.seen.applied = true;
     const index = reader.integer(line.index, 'index', 1);
@@ -278,7 +278,7 @@ export class RecordingLineParser {
 
   private network(t: Microseconds, action: Action, item: RecordedStepItem): void {
     const { steps } = this.parts;
-    const isNetwork = ({ items, action: done }: UnfinishedStep) =>
+    const isNetwork = ({ items, action: done }: UnfinishedRecordedStep) =>
       done !== null && items.every(({ type }) => type === 'partition' || type === 'link' || type === 'heal');
     const open = steps.open(t, isNetwork);
     const step = open ?? steps.begin(t, this.doing(t, null, action));
@@ -332,7 +332,7 @@ export class RecordingLineParser {
     const serial = reader.integer(line.op, 'op');
     if (reader.problem !== null) return;
     const name = `${client} ${serial}`;
-    const isOwn = (step: UnfinishedStep) => step.kind === 'client' && step.client === client;
+    const isOwn = (step: UnfinishedRecordedStep) => step.kind === 'client' && step.client === client;
     const step = () => steps.open(t, isOwn) ?? steps.begin(t, { kind: 'client', client });
     if (kind === 'clientInvoke') {
       const operation = commands.operation(line, '');
@@ -360,7 +360,7 @@ function changesRole(kind: string, { state }: JsonObject): boolean {
   return kind in ROLE_OF || (isRecord(state) && state.role !== undefined);
 }
 
-const hasRole = ({ items }: UnfinishedStep): boolean =>
+const hasRole = ({ items }: UnfinishedRecordedStep): boolean =>
   items.some((item) => item.type === 'state' && item.patch.role !== undefined);
 
 /** Results may be anything. Objects are shown as JSON. */

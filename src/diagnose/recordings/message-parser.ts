@@ -11,10 +11,10 @@ import {
 } from '../../engine/cluster-model';
 import { MESSAGE_TYPES, type Message } from '../../engine/raft';
 import { isRecord } from '../../engine/utils';
+import type { RecordedCommandParser } from './command-parser';
+import { UNKNOWN_COMMAND } from './command-parser';
 import type { JsonFieldReader, JsonObject } from './json-field-reader';
-import type { NodeIdRegistry } from './node-ids';
-import type { RecordedCommands } from './recorded-commands';
-import { UNKNOWN_COMMAND } from './recorded-commands';
+import type { NodeIdRegistry } from './node-id-registry';
 import type { RecordedStateParser } from './state-parser';
 
 /** The fields that all messages share. */
@@ -28,7 +28,7 @@ interface Envelope {
 interface Parts {
   readonly reader: JsonFieldReader;
   readonly names: NodeIdRegistry;
-  readonly commands: RecordedCommands;
+  readonly commands: RecordedCommandParser;
   readonly states: RecordedStateParser;
 }
 

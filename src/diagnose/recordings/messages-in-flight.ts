@@ -2,14 +2,14 @@
 import type { Message } from '../../engine/raft';
 import {
   type Flight,
-  LOSS_PROGRESS,
-  type LossReason,
-  lossTime,
+  LOST_MESSAGE_PATH_FRACTION,
+  type MessageLossReason,
   type Microseconds,
+  messageLossTime,
   type TransitionNumber,
 } from '../../engine/sim';
 import type { RecordedStepItem } from './recorded-step';
-import type { UnfinishedStep } from './step-builder';
+import type { UnfinishedRecordedStep } from './step-builder';
 
 type OpenFlight = { -readonly [Name in keyof Flight]: Flight[Name] };
 
@@ -77,13 +77,13 @@ export class RecordedMessagesInFlight {
   }
 
   /** Loses a copy, at the point where lost messages are drawn; null if none is left. */
-  drop(id: number, at: Microseconds, reason: LossReason): Flight | null {
+  drop(id: number, at: Microseconds, reason: MessageLossReason): Flight | null {
     const copy = this.copies.get(id)?.findLast(({ state }) => state === 'open');
     if (copy === undefined) return null;
     const { flight } = copy;
     copy.state = 'lost';
     flight.due = at;
-    flight.arrivesAt = flight.sentAt + Math.ceil((at - flight.sentAt) / LOSS_PROGRESS);
+    flight.arrivesAt = flight.sentAt + Math.ceil((at - flight.sentAt) / LOST_MESSAGE_PATH_FRACTION);
     if (reason === 'cut' || reason === 'loss') flight.doom = reason;
     return flight;
   }
@@ -118,7 +118,7 @@ export class RecordedMessagesInFlight {
    *
    * @returns how many were lost
    */
-  settle(steps: readonly UnfinishedStep[], end: Microseconds): number {
+  settle(steps: readonly UnfinishedRecordedStep[], end: Microseconds): number {
     const latency = median(this.latencies) ?? DEFAULT_LATENCY;
     let lost = 0;
     let next = 0;
@@ -127,7 +127,7 @@ export class RecordedMessagesInFlight {
       flight.arrivesAt = flight.sentAt + Math.max(1, latency);
       flight.due = flight.arrivesAt;
       if (flight.arrivesAt > end) continue;
-      const wanted = lossTime(flight.sentAt, flight.arrivesAt);
+      const wanted = messageLossTime(flight.sentAt, flight.arrivesAt);
       while (steps[next].at < wanted) next++;
       flight.doom = 'loss';
       flight.due = steps[next].at;

@@ -2,29 +2,29 @@
  * Finds the runs in a file. A restarted program appends a run with its own header, and tests print lines in between.
  */
 import { isRecord } from '../../engine/utils';
-import { createRecordingDecoder, type DecodeResult, type RecordingDecoder } from './decoder';
+import { createRecordingDecoder, type RecordingDecodeResult, type RecordingDecoder } from './decoder';
 
 export interface RecordedRuns {
   /** In the order of the file. An error in one does not affect the others. */
-  readonly runs: readonly DecodeResult[];
+  readonly runs: readonly RecordingDecodeResult[];
   /** Lines that are not part of a trace. */
   readonly skipped: number;
 }
 
-export interface MultiRunReader {
+export interface MultiRunRecordingReader {
   feed(text: string): void;
   end(): RecordedRuns;
 }
 
 /** @param before how many lines of the file precede the text */
-export function createMultiRunReader(before = 0): MultiRunReader {
+export function createMultiRunRecordingReader(before = 0): MultiRunRecordingReader {
   return new Reader(before);
 }
 
 const HEADER = /"v"\s*:\s*"raft-trace\//;
 
-class Reader implements MultiRunReader {
-  private readonly runs: DecodeResult[] = [];
+class Reader implements MultiRunRecordingReader {
+  private readonly runs: RecordingDecodeResult[] = [];
   private decoder: RecordingDecoder | null = null;
   private skipped = 0;
   private rest = '';

@@ -43,7 +43,7 @@ export function abbreviateValue(value: unknown): string {
 }
 
 /** The error in one English sentence, for terminals and tests. */
-export function formatParseError({ line, field, expected, found }: RecordingParseError): string {
+export function formatRecordingParseError({ line, field, expected, found }: RecordingParseError): string {
   const where = [line > 0 ? `line ${line}` : 'the file', ...(field === null ? [] : [`field ${field}`])].join(', ');
   return `${where}: expected ${expectedText(expected)}, found ${found === '' ? 'nothing' : found}`;
 }

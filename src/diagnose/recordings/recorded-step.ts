@@ -1,7 +1,14 @@
 /** One step of a recording, as it was read. */
 import type { Entry, Log, LogIndex, Operation, Role, ServerId, Term } from '../../engine/cluster-model';
 import type { Snapshot } from '../../engine/raft';
-import type { Action, Flight, LossReason, Microseconds, TransitionKind, TransitionNumber } from '../../engine/sim';
+import type {
+  Action,
+  Flight,
+  MessageLossReason,
+  Microseconds,
+  TransitionKind,
+  TransitionNumber,
+} from '../../engine/sim';
 
 /** A step becomes one transition. */
 export interface RecordedStep {
@@ -21,16 +28,16 @@ export interface RecordedStep {
 
 /** What a line adds to a step. */
 export type RecordedStepItem =
-  | { readonly type: 'state'; readonly patch: ServerPatch }
+  | { readonly type: 'state'; readonly patch: ServerStatePatch }
   | { readonly type: 'send'; readonly flight: Flight }
   | { readonly type: 'duplicate'; readonly flight: Flight }
-  | { readonly type: 'lose'; readonly flight: Flight; readonly reason: LossReason }
-  | { readonly type: 'persist'; readonly durable: ServerPatch | null }
+  | { readonly type: 'lose'; readonly flight: Flight; readonly reason: MessageLossReason }
+  | { readonly type: 'persist'; readonly durable: ServerStatePatch | null }
   | { readonly type: 'apply'; readonly entry: Entry; readonly value: string | null }
-  | { readonly type: 'snapshot'; readonly patch: ServerPatch; readonly restores: boolean }
+  | { readonly type: 'snapshot'; readonly patch: ServerStatePatch; readonly restores: boolean }
   | { readonly type: 'crash' }
-  | { readonly type: 'restart'; readonly patch: ServerPatch }
-  | { readonly type: 'added'; readonly patch: ServerPatch }
+  | { readonly type: 'restart'; readonly patch: ServerStatePatch }
+  | { readonly type: 'added'; readonly patch: ServerStatePatch }
   | { readonly type: 'invoke'; readonly client: number; readonly serial: number; readonly operation: Operation }
   | {
       readonly type: 'return';
@@ -45,7 +52,7 @@ export type RecordedStepItem =
   | { readonly type: 'heal' };
 
 /** The fields of a server that a line sets. Others stay as they are. */
-export interface ServerPatch {
+export interface ServerStatePatch {
   currentTerm?: Term;
   votedFor?: ServerId | null;
   log?: Log;

@@ -6,16 +6,16 @@ import {
   createRaftCluster,
   createRaftRun,
   defaultRunConfig,
-  type InitialServer,
+  type InitialServerState,
   type RaftTypes,
   type Run,
   type SimulatedCluster,
 } from '../../engine/sim';
-import { createTraceFromSource } from '../../engine/trace/history';
-import type { RecordingOrigin, Trace, TraceSource } from '../../engine/trace/trace';
-import type { CreateTraceObserver } from '../../engine/trace/trace-observer';
-import { applyServerPatch, persistHost } from './host-updates';
-import type { ServerPatch } from './recorded-step';
+import type { TraceObserverFactory } from '../../engine/trace/trace-observer';
+import { createTraceFromSource } from '../../engine/trace/trace-operations';
+import type { RecordingOrigin, Trace, TraceSource } from '../../engine/trace/trace-types';
+import { applyServerStatePatch, persistRecordedHost } from './apply-lines-to-host';
+import type { ServerStatePatch } from './recorded-step';
 import type { Recording } from './recording';
 import { nextRecordedStepTime, replayRecording } from './replay';
 
@@ -28,7 +28,7 @@ export function traceOfRecording(
   recording: Recording,
   format: RecordingOrigin['format'],
   name: string | null,
-  createCompanion: CreateTraceObserver<RaftTypes> | null = null,
+  createCompanion: TraceObserverFactory<RaftTypes> | null = null,
 ): Trace<RaftTypes> {
   const { steps, nodes, lines, remarks } = recording;
   const run = runOf(recording);
@@ -65,7 +65,7 @@ function runOf({ atFirst, voters, initial, features, electionTimeout, steps }: R
   };
 }
 
-function initialServer(patch: ServerPatch | null): InitialServer {
+function initialServer(patch: ServerStatePatch | null): InitialServerState {
   const { currentTerm = 0, votedFor = null, log } = patch ?? {};
   return {
     currentTerm,
@@ -79,8 +79,8 @@ function startOf({ initial }: Recording, run: Run): SimulatedCluster {
   for (const host of cluster.hosts) {
     const patch = initial[host.id - 1] ?? null;
     if (patch === null) continue;
-    applyServerPatch(host, patch, 0, 0);
-    persistHost(host, null);
+    applyServerStatePatch(host, patch, 0, 0);
+    persistRecordedHost(host, null);
   }
   return cluster;
 }

@@ -2,9 +2,9 @@
 
 import type { PropertyId } from '../../engine/invariants/safety-property';
 import type { Microseconds } from '../../engine/sim';
-import type { RecordingCaveat } from '../../engine/trace/trace';
-import type { RecordingCoverage } from './coverage';
-import type { RecordedStep, ServerPatch } from './recorded-step';
+import type { RecordingCaveat } from '../../engine/trace/trace-types';
+import type { RecordedStep, ServerStatePatch } from './recorded-step';
+import type { RecordingCoverage } from './recording-coverage';
 
 export interface Recording {
   /** The names of the servers; index 0 is S1. Servers that were added later are last. */
@@ -13,7 +13,7 @@ export interface Recording {
   readonly atFirst: number;
   readonly voters: number;
   /** The initial state of each server; null if empty. Index 0 is S1. */
-  readonly initial: readonly (ServerPatch | null)[];
+  readonly initial: readonly (ServerStatePatch | null)[];
   readonly features: RecordingFeatures;
   /** Bounds of the election timeout, if known. */
   readonly electionTimeout: { readonly min: Microseconds; readonly max: Microseconds } | null;
@@ -38,4 +38,4 @@ export interface RecordingFeatures {
 }
 
 /** Whether the tracer of MIT's course made it, which counts servers from 0. */
-export const isLabRecording = ({ nodes }: Recording): boolean => nodes[0] === 'S0';
+export const isMitLabRecording = ({ nodes }: Recording): boolean => nodes[0] === 'S0';

@@ -7,27 +7,27 @@ import type { Message } from '../../engine/raft';
 import {
   directedLinkIndex,
   type Flight,
-  type Host,
-  isBetweenServers,
+  isServerToServerPacket,
   type Microseconds,
+  type ServerHost,
   type ServerSummary,
   type SimulatedCluster,
   type Transition,
   type TransitionEvent,
   type TransitionObserver,
 } from '../../engine/sim';
-import type { RecordingCoverage } from './coverage';
 import {
-  addHost,
+  addRecordedHost,
   applyRecordedEntry,
-  applyServerPatch,
-  crashHost,
+  applyServerStatePatch,
+  crashRecordedHost,
   entriesAppliedBetween,
-  persistHost,
-  restartHost,
-} from './host-updates';
-import type { RecordedStep, RecordedStepItem, ServerPatch } from './recorded-step';
+  persistRecordedHost,
+  restartRecordedHost,
+} from './apply-lines-to-host';
+import type { RecordedStep, RecordedStepItem, ServerStatePatch } from './recorded-step';
 import type { Recording, RecordingFeatures } from './recording';
+import type { RecordingCoverage } from './recording-coverage';
 
 /** Applies every step up to and including `until`, like `advanceCluster` of the simulator. */
 export function replayRecording(
@@ -73,17 +73,18 @@ class StepApplier {
     const { at, kind, cause, server, client, flight, action } = step;
     if (flight !== null && kind === 'deliver') this.remove(flight);
     for (const item of step.items) this.item(item, host);
-    if (host !== null && flight !== null && isBetweenServers(flight.packet)) learnFromMessage(host, flight.packet);
-    if (host !== null && this.features.autoPersist && host.status === 'up') persistHost(host, null);
+    if (host !== null && flight !== null && isServerToServerPacket(flight.packet))
+      learnFromMessage(host, flight.packet);
+    if (host !== null && this.features.autoPersist && host.status === 'up') persistRecordedHost(host, null);
     const after = host === null ? null : summaryOf(host);
     return { seq, at, kind, cause, server, client, flight, action, rules: [], events, before, after, recorded: true };
   }
 
-  private host(id: ServerId): Host {
+  private host(id: ServerId): ServerHost {
     return this.cluster.hosts[id - 1];
   }
 
-  private item(item: RecordedStepItem, host: Host | null): void {
+  private item(item: RecordedStepItem, host: ServerHost | null): void {
     if (host !== null) this.hostItem(item, host);
     const { network } = this.cluster;
     switch (item.type) {
@@ -101,7 +102,7 @@ class StepApplier {
         this.events.push(item);
         return;
       case 'added':
-        addHost(this.cluster, item.patch, this.step.at);
+        addRecordedHost(this.cluster, item.patch, this.step.at);
         return;
       case 'partition':
         network.groups = network.groups.map((_, i) => item.groups.findIndex((group) => group.includes(i + 1)) + 1);
@@ -117,42 +118,42 @@ class StepApplier {
     }
   }
 
-  private hostItem(item: RecordedStepItem, host: Host): void {
+  private hostItem(item: RecordedStepItem, host: ServerHost): void {
     const { step, events, cluster } = this;
     switch (item.type) {
       case 'state':
         for (const entry of entriesAppliedBetween(host, item.patch))
           this.apply({ type: 'apply', entry, value: null }, host);
-        applyServerPatch(host, this.withRole(item.patch, host), step.at, cluster.transitions);
+        applyServerStatePatch(host, this.withRole(item.patch, host), step.at, cluster.transitions);
         return;
       case 'persist':
-        persistHost(host, item.durable);
+        persistRecordedHost(host, item.durable);
         events.push({ type: 'persist' });
         return;
       case 'apply':
         this.apply(item, host);
         return;
       case 'snapshot': {
-        applyServerPatch(host, item.patch, step.at, cluster.transitions, item.restores);
+        applyServerStatePatch(host, item.patch, step.at, cluster.transitions, item.restores);
         const { snapshot } = host.server;
         if (snapshot !== null) events.push({ type: item.restores ? 'restore' : 'takeSnapshot', snapshot });
         return;
       }
       case 'crash':
-        crashHost(host);
+        crashRecordedHost(host);
         return;
       case 'restart':
-        restartHost(host, item.patch, step.at, cluster.transitions);
+        restartRecordedHost(host, item.patch, step.at, cluster.transitions);
     }
   }
 
   /** If only election wins are recorded, a server that adopts a newer term without one is a follower. */
-  private withRole(patch: ServerPatch, { id, server }: Host): ServerPatch {
+  private withRole(patch: ServerStatePatch, { id, server }: ServerHost): ServerStatePatch {
     const isNewer = (patch.currentTerm ?? 0) > server.currentTerm && server.role === 'leader';
     return isNewer && !this.coverage.has(id, 'role') ? { role: 'follower', ...patch } : patch;
   }
 
-  private apply({ entry, value }: Extract<RecordedStepItem, { type: 'apply' }>, host: Host): void {
+  private apply({ entry, value }: Extract<RecordedStepItem, { type: 'apply' }>, host: ServerHost): void {
     const answer = applyRecordedEntry(host.store, entry);
     host.server.lastApplied = Math.max(host.server.lastApplied, entry.index);
     this.events.push({ type: 'apply', entry, value: value ?? answer });
@@ -165,7 +166,7 @@ class StepApplier {
 }
 
 /** Updates what a server learns from a message and no line records: the leader, refused votes, granted pre-votes. */
-function learnFromMessage({ server }: Host, message: Message): void {
+function learnFromMessage({ server }: ServerHost, message: Message): void {
   const isOfTerm = message.term === server.currentTerm;
   switch (message.type) {
     case 'AppendEntries':
@@ -184,7 +185,7 @@ function learnFromMessage({ server }: Host, message: Message): void {
   }
 }
 
-function summaryOf({ status, server }: Host): ServerSummary {
+function summaryOf({ status, server }: ServerHost): ServerSummary {
   const { role, currentTerm, votedFor, commitIndex, lastApplied, log, snapshot, configuration } = server;
   return { status, role, currentTerm, votedFor, commitIndex, lastApplied, log, snapshot, configuration };
 }

@@ -12,9 +12,9 @@ import {
 } from '../../engine/cluster-model';
 import type { LoggedConfiguration, Snapshot } from '../../engine/raft';
 import type { JsonFieldReader, JsonObject } from './json-field-reader';
-import type { NodeIdRegistry } from './node-ids';
-import type { RecordedLogs } from './recorded-logs';
-import type { ServerPatch } from './recorded-step';
+import type { NodeIdRegistry } from './node-id-registry';
+import type { RecordedLogPool } from './recorded-log-pool';
+import type { ServerStatePatch } from './recorded-step';
 
 const ROLES = ['follower', 'precandidate', 'candidate', 'leader', 'learner'] as const;
 
@@ -30,7 +30,7 @@ interface KnownState {
 interface Parts {
   readonly reader: JsonFieldReader;
   readonly names: NodeIdRegistry;
-  readonly logs: RecordedLogs;
+  readonly logs: RecordedLogPool;
 }
 
 export class RecordedStateParser {
@@ -62,8 +62,8 @@ export class RecordedStateParser {
    *
    * @param time converts a time of the file to one of the recording
    */
-  patch(id: ServerId, value: unknown, field: string, time: (t: number) => number): ServerPatch {
-    const patch: ServerPatch = {};
+  patch(id: ServerId, value: unknown, field: string, time: (t: number) => number): ServerStatePatch {
+    const patch: ServerStatePatch = {};
     if (value === undefined || value === null) return patch;
     const state = this.parts.reader.object(value, field);
     this.persistent(state, field, patch);
@@ -76,7 +76,7 @@ export class RecordedStateParser {
     return patch;
   }
 
-  private persistent(state: JsonObject, field: string, patch: ServerPatch): void {
+  private persistent(state: JsonObject, field: string, patch: ServerStatePatch): void {
     const { reader, names } = this.parts;
     const { currentTerm, votedFor } = state;
     if (currentTerm !== undefined) patch.currentTerm = reader.integer(currentTerm, `${field}.currentTerm`);
@@ -84,7 +84,7 @@ export class RecordedStateParser {
     patch.votedFor = votedFor === null ? null : names.server(votedFor, `${field}.votedFor`);
   }
 
-  private volatile(state: JsonObject, field: string, patch: ServerPatch): void {
+  private volatile(state: JsonObject, field: string, patch: ServerStatePatch): void {
     const { reader, names } = this.parts;
     const { role, commitIndex, lastApplied, votesGranted, nextIndex, matchIndex } = state;
     if (role !== undefined) patch.role = roleOf(reader.oneOf(role, `${field}.role`, ROLES));
@@ -95,7 +95,7 @@ export class RecordedStateParser {
     if (matchIndex !== undefined) patch.matchIndex = names.indexes(matchIndex, `${field}.matchIndex`);
   }
 
-  private log(server: KnownState, state: JsonObject, field: string, patch: ServerPatch): void {
+  private log(server: KnownState, state: JsonObject, field: string, patch: ServerStatePatch): void {
     const { log, cmds, base, logDelta } = state;
     const before = { log: server.log, snapshot: server.snapshot };
     if (base !== undefined && base !== null) this.base(server, base, `${field}.base`);

@@ -4,7 +4,7 @@ import type { Action, Flight, Microseconds, TransitionKind, TransitionNumber } f
 import type { RecordedStep, RecordedStepItem } from './recorded-step';
 
 /** A step that may still get more lines. */
-export type UnfinishedStep = { -readonly [Name in keyof RecordedStep]: RecordedStep[Name] } & {
+export type UnfinishedRecordedStep = { -readonly [Name in keyof RecordedStep]: RecordedStep[Name] } & {
   items: RecordedStepItem[];
 };
 
@@ -18,7 +18,7 @@ interface Beginning {
 }
 
 export class RecordedStepBuilder {
-  readonly all: UnfinishedStep[] = [];
+  readonly all: UnfinishedRecordedStep[] = [];
   /** The current line. */
   line = 0;
   /** The time of the open step as written in the file. */
@@ -37,8 +37,8 @@ export class RecordedStepBuilder {
     return this.all.length;
   }
 
-  begin(time: Microseconds, { kind, server, client, cause, flight, action }: Beginning): UnfinishedStep {
-    const step: UnfinishedStep = {
+  begin(time: Microseconds, { kind, server, client, cause, flight, action }: Beginning): UnfinishedRecordedStep {
+    const step: UnfinishedRecordedStep = {
       at: this.timeOf(time),
       line: this.line,
       kind,
@@ -56,7 +56,7 @@ export class RecordedStepBuilder {
   }
 
   /** The open step if it has this time and `fits`; null if a new one has to start. */
-  open(time: Microseconds, fits: (step: UnfinishedStep) => boolean): UnfinishedStep | null {
+  open(time: Microseconds, fits: (step: UnfinishedRecordedStep) => boolean): UnfinishedRecordedStep | null {
     const step = this.all.at(-1);
     return step !== undefined && time === this.time && fits(step) ? step : null;
   }

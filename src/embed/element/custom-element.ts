@@ -3,11 +3,11 @@
  * are the parameters of `embed.html`; its methods are the commands of the message API.
  */
 import { defaultEmbedSize } from '../../engine/share/embed-size';
-import { element as english } from '../../i18n/en/embed/element';
-import { element as chinese } from '../../i18n/zh/embed/element';
+import { customElementTexts as english } from '../../i18n/en/embed/element';
+import { customElementTexts as chinese } from '../../i18n/zh/embed/element';
 import { suggestParameterName } from '../frame/misspelt-parameters';
-import { commandMessageFields, EMBED_COMMANDS, EMBED_PARAMETER_NAMES, EmbedClient } from '../protocol/embed-client';
-import { isOnDarkBackground } from './dark-background';
+import { EMBED_COMMANDS, EMBED_PARAMETER_NAMES, EmbedClient, embedCommandPayload } from '../protocol/embed-client';
+import { isOnDarkBackground } from './detect-dark-background';
 
 const STYLE = [
   ':host{display:block;position:relative;box-sizing:border-box;max-width:100%;',
@@ -203,7 +203,7 @@ class RaftariumEmbed extends Element {
 for (const type of EMBED_COMMANDS) {
   Object.defineProperty(RaftariumEmbed.prototype, type, {
     value(this: RaftariumEmbed, argument: unknown) {
-      return this.command(type, commandMessageFields(type, argument));
+      return this.command(type, embedCommandPayload(type, argument));
     },
   });
 }

@@ -1,8 +1,8 @@
 import { useState } from 'react';
-import type { Frame } from '../../engine/trace/frame';
+import type { Frame } from '../../engine/trace/frame-types';
 import { EMBED_TEXTS, useTexts } from '../../i18n';
-import { useAppStore, useFrame, useStore } from '../../player/store';
-import { leaderOrCandidate } from '../../player/views/inspector/default-server';
+import { useAppState, useAppStore, useFrameSelector } from '../../player/store';
+import { leaderOrCandidate } from '../../player/views/inspector/default-inspected-server';
 import { Button } from '../../ui';
 import { useEmbedModel } from './embed-context';
 
@@ -10,11 +10,11 @@ const statesOf = ({ servers }: Frame) => servers.map(({ role, status, term }) =>
 
 /** Invites readers to interact: crashes the selected server, or else the leader, and then restarts it. */
 export function CrashButton() {
-  useFrame(statesOf);
+  useFrameSelector(statesOf);
   const store = useAppStore();
   const model = useEmbedModel();
   const texts = useTexts(EMBED_TEXTS);
-  const selected = useStore(({ view }) => (view.selection?.type === 'server' ? view.selection.id : null));
+  const selected = useAppState(({ view }) => (view.selection?.type === 'server' ? view.selection.id : null));
   const [last, setLast] = useState(0);
   const frame = store.frame();
   const isCrashed = (id: number) => frame.servers[id - 1]?.status === 'crashed';

@@ -1,5 +1,5 @@
 /** Autoplay: only while the embed is visible, reduced motion is off, and no other embed is autoplaying. */
-import type { EmbedModel } from './embed-state';
+import type { EmbedModel } from './embed-state-types';
 
 /** Without controls, automatic motion must stop within five seconds (WCAG 2.2.2). */
 const MAX_AUTOPLAY_MS = 5000;

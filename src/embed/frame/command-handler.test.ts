@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
-import { BUILT_IN_PROTOCOLS } from '../../engine/protocols/protocol-registry';
+import { BUILT_IN_PROTOCOL_IDS } from '../../engine/protocols/protocol-registry';
 import { EMBED_DEFAULTS, type EmbedOptions } from '../../engine/share/embed-options';
 import { runEmbedCommand } from './command-handler';
 import { createEmbedModel } from './embed-model';
@@ -41,7 +41,7 @@ test('the host loads a new cluster with its own size and seed, and hears of a sc
   embed.store.dispose();
 });
 
-test.each(BUILT_IN_PROTOCOLS)('%s: getState tells which server is down', async (protocol) => {
+test.each(BUILT_IN_PROTOCOL_IDS)('%s: getState tells which server is down', async (protocol) => {
   const options = { ...EMBED_DEFAULTS, protocol, servers: 3 };
   const embed = createEmbedModel(visibility, options, await fetchEmbedContent(options));
   await runEmbedCommand(embed, { type: 'act', action: { type: 'crash', server: 2 } }, host);

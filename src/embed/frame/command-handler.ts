@@ -4,10 +4,10 @@ import type { NonRaftProtocolId } from '../../engine/protocols/protocol-registry
 import { validateActionForRun } from '../../engine/protocols/validate-action';
 import type { EmbedOptions } from '../../engine/share/embed-options';
 import { embedSnippet } from '../../engine/share/embed-snippet';
-import { formatLinkTime } from '../../engine/share/link-time';
-import { digestAt, extendTrace } from '../../engine/trace/history';
+import { formatLinkTime } from '../../engine/share/link-time-format';
+import { clusterHashAt, extendTrace } from '../../engine/trace/trace-operations';
 import { negotiateLanguage } from '../../i18n';
-import { describeShownCluster } from '../../player/screen-reader/describe-cluster';
+import { describeClusterForScreenReader } from '../../player/screen-reader/describe-cluster';
 import type { AppStore } from '../../player/store';
 import { emitClusterEvents } from '../protocol/cluster-events';
 import {
@@ -16,9 +16,9 @@ import {
   type EmbedCommandType,
   parseHostMessage,
 } from '../protocol/command-parser';
-import type { HostPage } from '../protocol/host-inbox';
-import type { EmbedContent } from './embed-content';
-import type { EmbedModel } from './embed-state';
+import type { HostPageConnection } from '../protocol/host-message-queue';
+import type { EmbedContent } from './embed-content-types';
+import type { EmbedModel } from './embed-state-types';
 import { fullPageUrl, fullPageUrlForEmbed } from './full-page-url';
 import { fetchEmbedContent } from './load-content';
 
@@ -26,7 +26,7 @@ import { fetchEmbedContent } from './load-content';
 export function handleHostMessage(
   embed: EmbedModel,
   { data, origin }: MessageEvent,
-  host: HostPage,
+  host: HostPageConnection,
   send: (fields: object) => void,
 ): void {
   const heard = parseHostMessage(data);
@@ -70,7 +70,11 @@ const ABOUT_NOW: readonly EmbedCommandType[] = [
 ];
 const GOING: readonly EmbedCommandType[] = ['seek', 'load', 'reset', 'branch'];
 
-export async function runEmbedCommand(embed: EmbedModel, command: EmbedCommand, host: HostPage): Promise<unknown> {
+export async function runEmbedCommand(
+  embed: EmbedModel,
+  command: EmbedCommand,
+  host: HostPageConnection,
+): Promise<unknown> {
   const { store } = embed;
   if (store.goal() !== null && ABOUT_NOW.includes(command.type)) await arrival(store);
   const refused = embed.state().quiz === null ? null : refusalOf(embed, command);
@@ -80,7 +84,7 @@ export async function runEmbedCommand(embed: EmbedModel, command: EmbedCommand, 
   return value;
 }
 
-async function carryOut(embed: EmbedModel, command: EmbedCommand, host: HostPage): Promise<unknown> {
+async function carryOut(embed: EmbedModel, command: EmbedCommand, host: HostPageConnection): Promise<unknown> {
   const { store } = embed;
   switch (command.type) {
     case 'play':
@@ -118,7 +122,7 @@ async function carryOut(embed: EmbedModel, command: EmbedCommand, host: HostPage
       return embed.set({ options: { ...embed.state().options, views: command.views } });
     case 'describe': {
       const language = negotiateLanguage('auto', [document.documentElement.lang]);
-      return describeShownCluster(store, language);
+      return describeClusterForScreenReader(store, language);
     }
     case 'screenshot': {
       const { takeStageScreenshot: screenshot } = await import('./screenshot');
@@ -243,7 +247,7 @@ function stateOf(embed: EmbedModel): unknown {
     theme: settings.theme,
     lang: settings.language,
     untouched: embed.isUntouched(),
-    digest: digestAt(session.trace, time),
+    digest: clusterHashAt(session.trace, time),
     ...serversOf(store),
   };
 }

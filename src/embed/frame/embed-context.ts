@@ -1,13 +1,13 @@
 import { createContext, useContext, useSyncExternalStore } from 'react';
-import type { EmbedModel, EmbedState } from './embed-state';
+import type { EmbedModel, EmbedState } from './embed-state-types';
 
 const EmbedContext = createContext<EmbedModel | null>(null);
 
-export const EmbedProvider = EmbedContext.Provider;
+export const EmbedModelProvider = EmbedContext.Provider;
 
 export function useEmbedModel(): EmbedModel {
   const embed = useContext(EmbedContext);
-  if (embed === null) throw new Error('There is no EmbedProvider above this component.');
+  if (embed === null) throw new Error('There is no EmbedModelProvider above this component.');
   return embed;
 }
 

@@ -2,11 +2,11 @@
 
 import { createStore } from 'zustand/vanilla';
 import { EMBED_DEFAULTS, type EmbedOptions } from '../../engine/share/embed-options';
-import type { QuestionPlayer } from '../../player/challenge/challenge-player';
+import type { ExercisePlayer } from '../../player/challenge/challenge-player';
 import type { ChapterPlayer } from '../../player/chapter/chapter-player';
 import type { AppStore } from '../../player/store';
-import type { EmbedContent } from './embed-content';
-import type { EmbedModel, EmbedState } from './embed-state';
+import type { EmbedContent } from './embed-content-types';
+import type { EmbedModel, EmbedState } from './embed-state-types';
 import { createEmbedStore, fetchEmbedContent, showEmbedContent } from './load-content';
 import type { EmbedVisibility } from './visibility';
 
@@ -127,7 +127,7 @@ export const embedErrorMessage = (error: unknown): string =>
   (error instanceof Error ? error.message : String(error)).slice(0, 300);
 
 /** Shows a challenge, paused. */
-function ask(store: AppStore, { challenge }: EmbedContent): QuestionPlayer | null {
+function ask(store: AppStore, { challenge }: EmbedContent): ExercisePlayer | null {
   if (challenge === null || 'exercise' in challenge) return null;
   if ('level' in challenge) {
     const player = challenge.createPlayer(store, challenge.level);
@@ -139,7 +139,7 @@ function ask(store: AppStore, { challenge }: EmbedContent): QuestionPlayer | nul
 }
 
 /** Plays the run after the prediction, or replays it. Before the prediction it does nothing. */
-function goOn(quiz: QuestionPlayer): void {
+function goOn(quiz: ExercisePlayer): void {
   if (quiz.phase() === 'locked') quiz.run();
   else if (quiz.phase() === 'revealed') quiz.watch();
 }

@@ -1,5 +1,5 @@
 import type { AppStore } from '../../player/store';
-import type { EmbedContent } from './embed-content';
+import type { EmbedContent } from './embed-content-types';
 
 /** The address of the full page, which is in the folder of the embed. */
 export function fullPageUrl(hash: string): string {

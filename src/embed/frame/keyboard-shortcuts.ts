@@ -1,20 +1,20 @@
 /** Keyboard shortcuts of the embed. They work while the focus is inside the frame. */
 
-import { type CommandId, commandById, commandForKey } from '../../player/store';
-import { commandContextOf } from '../../player/store/commands/command-hooks';
-import { navigateDeck } from '../slides/navigate-deck';
-import type { EmbedModel } from './embed-state';
-import type { HostBridge } from './host-bridge';
+import { type UiCommandId, uiCommandById, uiCommandForKey } from '../../player/store';
+import { uiCommandContextOf } from '../../player/store/commands/command-hooks';
+import { navigateSlideDeck } from '../slides/navigate-deck';
+import type { EmbedModel } from './embed-state-types';
+import type { HostPageBridge } from './host-page-bridge';
 import { openLecture } from './open-lecture';
 import { isCommandPermitted } from './permissions';
 
 /** Shown beside the name of a command. */
-export const embedShortcutFor = (id: CommandId): string | undefined => commandById(id).keys[0];
+export const embedShortcutFor = (id: UiCommandId): string | undefined => uiCommandById(id).keys[0];
 
 /** The keys of a presenter's remote. */
 const PAGES: Readonly<Record<string, -1 | 1>> = { PageDown: 1, PageUp: -1 };
 
-export function listenToEmbedShortcuts(embed: EmbedModel, bridge: HostBridge): void {
+export function listenToEmbedShortcuts(embed: EmbedModel, bridge: HostPageBridge): void {
   const { store } = embed;
   document.addEventListener('keydown', (event) => {
     if (embed.inLecture) return;
@@ -25,12 +25,13 @@ export function listenToEmbedShortcuts(embed: EmbedModel, bridge: HostBridge): v
       // Without steps, the host page may scroll.
       if (hasSteps) event.preventDefault();
       // While another slide is shown, the key is for the deck.
-      if (!(hasSteps && embed.visibility.isVisible() && embed.step(page))) navigateDeck(bridge, page, event.code);
+      if (!(hasSteps && embed.visibility.isVisible() && embed.step(page))) navigateSlideDeck(bridge, page, event.code);
       return;
     }
     const { quiz } = embed.state();
     // A challenge has its own form, and moving through the run would reveal the answer.
-    const found = hotkeys === 'off' || quiz !== null ? null : commandForKey(event, store.getState().settings.shortcuts);
+    const found =
+      hotkeys === 'off' || quiz !== null ? null : uiCommandForKey(event, store.getState().settings.shortcuts);
     if (found?.entry.id === 'lecture') {
       event.preventDefault();
       openLecture(embed, false);
@@ -45,7 +46,7 @@ export function listenToEmbedShortcuts(embed: EmbedModel, bridge: HostBridge): v
     else if (found.entry.id === 'markForward') embed.step(1);
     else if (found.entry.id === 'markBack') embed.step(-1);
     else {
-      const context = commandContextOf(store);
+      const context = uiCommandContextOf(store);
       if (found.entry.enabled(context)) found.entry.run(context, found.key);
     }
   });

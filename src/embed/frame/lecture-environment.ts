@@ -1,8 +1,8 @@
 /** What the lecture view needs from the frame and the host page: storage for reloads, windows, and the slide deck. */
 import type { LectureEnvironment } from '../../player/lecture/EmbeddedLecture';
 import { randomWindowId } from '../../player/sync';
-import { type HostDeck, navigateDeck } from '../slides/navigate-deck';
-import type { EmbedModel } from './embed-state';
+import { navigateSlideDeck, type SlideDeckBridge } from '../slides/navigate-deck';
+import type { EmbedModel } from './embed-state-types';
 import { fullPageUrl } from './full-page-url';
 
 const nameOfKept = () => window.location.href;
@@ -74,7 +74,7 @@ export function embedLectureEnvironment(
       if (opened === null) say(noWindow);
     },
     onEnd: (direction) => {
-      navigateDeck(hostDeck(embed), direction, direction > 0 ? 'PageDown' : 'PageUp');
+      navigateSlideDeck(hostDeck(embed), direction, direction > 0 ? 'PageDown' : 'PageUp');
       // From here on the presenter's remote controls the deck.
       if (window.parent !== window) window.parent.focus();
     },
@@ -82,7 +82,7 @@ export function embedLectureEnvironment(
 }
 
 /** The host page as a slide deck. */
-function hostDeck({ tell, state }: EmbedModel): HostDeck {
+function hostDeck({ tell, state }: EmbedModel): SlideDeckBridge {
   const { origin } = state().options;
   return {
     tell,

@@ -8,20 +8,20 @@ import { isRecord } from '../../engine/utils';
 import { EMBED_TEXTS, type Language, loadTexts, negotiateLanguage, TextsProvider } from '../../i18n';
 import {
   EmbeddedLecture,
-  LECTURE_REGISTER_READERS,
+  type EmbeddedLectureRequest,
+  LECTURE_SYNC_PARSERS,
   type LecturePosition,
-  type LectureRequest,
   type LectureSession,
   loadKeyMomentCues,
   prepareEmbeddedLecture,
 } from '../../player/lecture/EmbeddedLecture';
-import { COMMAND_REGISTRY, StoreProvider } from '../../player/store';
-import { createWindowSync, openWindowChannel, type RegisterReader, randomWindowId } from '../../player/sync';
+import { StoreProvider, UI_COMMAND_REGISTRY } from '../../player/store';
+import { createWindowSync, openWindowChannel, randomWindowId, type SyncValueParser } from '../../player/sync';
 import { CurrentProtocolTextsProvider } from '../../player/texts/ProtocolTextsProvider';
-import type { EmbedModel } from './embed-state';
+import type { EmbedModel } from './embed-state-types';
 import { clearStoredLecture, embedLectureEnvironment, readStoredLecture } from './lecture-environment';
 import { isCommandPermitted } from './permissions';
-import { keyMomentsUntil, seekBarEnd } from './views/seek-bar-range';
+import { keyMomentsUntil, seekBarEndTime } from './views/seek-bar-range';
 
 /** How long to wait for the state of synced embeds, in real milliseconds. */
 const JOIN_TIMEOUT_MS = 500;
@@ -117,7 +117,7 @@ function show(embed: EmbedModel, session: LectureSession, within: (view: React.R
   };
   embed.leaveLecture = () => silently(embed, end);
   const allows = (id: string) => {
-    const entry = COMMAND_REGISTRY.find((one) => one.id === id);
+    const entry = UI_COMMAND_REGISTRY.find((one) => one.id === id);
     if (hotkeys === 'off' && !REMOTE.includes(id)) return false;
     return entry === undefined || id === 'fullScreen' || isCommandPermitted(entry.id, allow);
   };
@@ -175,12 +175,12 @@ async function requestOf(
   language: Language,
   source: string | null,
   address: string | null,
-): Promise<LectureRequest> {
+): Promise<EmbeddedLectureRequest> {
   const { content, player } = embed.state();
   const { run, trace } = embed.store.getState().session;
   const { story } = content;
   const isStory = story !== null && player !== null && embed.isUntouched();
-  const end = seekBarEnd(run, embed.isUntouched() ? content.until : null, trace.horizon);
+  const end = seekBarEndTime(run, embed.isUntouched() ? content.until : null, trace.horizon);
   return {
     chapter: isStory ? story.chapter.id : null,
     cue: story !== null && player !== null ? story.stops[player.state().index].cue.id : null,
@@ -207,7 +207,7 @@ function syncOverlays(embed: EmbedModel, session: LectureSession, tellsPlace: bo
   // Positions are shared only between equal lists of cues.
   const plan = session.plan.cues.map(({ time }) => time).join();
   const hasPlace = tellsPlace && plan.length <= PLAN_MOST;
-  const { show, ink, laser, timer } = LECTURE_REGISTER_READERS;
+  const { show, ink, laser, timer } = LECTURE_SYNC_PARSERS;
   const sync = createWindowSync({
     id: randomWindowId(),
     role: role ?? 'presenter',
@@ -255,8 +255,8 @@ function syncOverlays(embed: EmbedModel, session: LectureSession, tellsPlace: bo
 
 /** Accepts positions in the same list of cues. */
 const placeReader =
-  (plan: string): RegisterReader =>
+  (plan: string): SyncValueParser =>
   (value) => {
-    const place = isRecord(value) && value.plan === plan ? LECTURE_REGISTER_READERS.place(value) : undefined;
+    const place = isRecord(value) && value.plan === plan ? LECTURE_SYNC_PARSERS.place(value) : undefined;
     return place === undefined ? undefined : { plan, ...(place as LecturePosition) };
   };

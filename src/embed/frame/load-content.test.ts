@@ -3,7 +3,7 @@ import { qualifiedScenarioName } from '../../engine/protocols/scenario-name';
 import { EMBED_DEFAULTS, type EmbedOptions } from '../../engine/share/embed-options';
 import { FEATURED_SCENARIOS } from '../../lessons/featured-scenarios';
 import { createFakeEnvironment } from '../../player/store/fake-environment';
-import type { EmbedModel } from './embed-state';
+import type { EmbedModel } from './embed-state-types';
 import { fetchEmbedContent, showEmbedContent } from './load-content';
 import { pauseAtEnd } from './pause-at-end';
 

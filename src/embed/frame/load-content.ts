@@ -8,12 +8,12 @@ import { loadScenario } from '../../lessons/load-scenario';
 import {
   type AppStore,
   browserEnvironment,
-  createStoreWith,
+  createAppStoreWithEnvironment,
   importLinkCodec,
   SERVER_COUNT_RANGE,
   type StoreEnvironment,
 } from '../../player/store';
-import type { EmbedContent, EmbedContentOptions } from './embed-content';
+import type { EmbedContent, EmbedContentOptions } from './embed-content-types';
 import type { EmbedVisibility } from './visibility';
 
 /** Loads what the options name. Rejects only if the server cannot be reached, never because of the options. */
@@ -60,8 +60,9 @@ async function find(what: EmbedContentOptions): Promise<EmbedContent> {
     return { ...plain, run: run.value, fault: cue === null ? null : 'cue' };
   }
   if (what.challenge !== null)
-    return (await import('./fetch-lessons')).fetchEmbedChallenge(plain, what.challenge, what);
-  if (what.story !== null) return (await import('./fetch-lessons')).fetchEmbedChapter(plain, what.story, cue);
+    return (await import('./load-chapter-or-challenge')).fetchEmbedChallenge(plain, what.challenge, what);
+  if (what.story !== null)
+    return (await import('./load-chapter-or-challenge')).fetchEmbedChapter(plain, what.story, cue);
   const fault = cue === null ? null : 'cue';
   const name = qualifiedScenarioName(what.protocol, what.scenario);
   // A protocol alone begins with its first scenario.
@@ -88,7 +89,7 @@ export function createEmbedStore(visibility: EmbedVisibility, options: EmbedOpti
     whenVisible: () => whenVisible(visibility),
     loadMonitor: (kit) => whenVisible(visibility).then(() => base.loadMonitor(kit)),
   };
-  const store = createStoreWith(environment, undefined, protocolIdOf(content.run ?? content));
+  const store = createAppStoreWithEnvironment(environment, undefined, protocolIdOf(content.run ?? content));
   const { theme, lang: language, motion, scale, hotkeys } = options;
   store.setSettings({ theme, language, motion, scale, shortcuts: hotkeys === 'focus' });
   showEmbedContent(store, options, content);

@@ -1,4 +1,4 @@
-import { closestSpelling } from '../../engine/spelling';
+import { closestSpelling } from '../../engine/spelling-suggestions';
 import { EMBED_PARAMETER_NAMES } from '../protocol/embed-client';
 
 /** The element has these beside the parameters of `embed.html`. */

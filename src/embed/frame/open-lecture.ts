@@ -1,4 +1,4 @@
-import type { EmbedModel } from './embed-state';
+import type { EmbedModel } from './embed-state-types';
 
 /** Opens the lecture view. Also called when the page is reloaded during a lecture. */
 export function openLecture(embed: EmbedModel, again: boolean): void {

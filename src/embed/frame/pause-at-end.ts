@@ -1,11 +1,11 @@
 /** Pauses at the end of the demonstration, and keeps a trimmed run within its part, unless a loop is set. */
-import type { EmbedModel } from './embed-state';
+import type { EmbedModel } from './embed-state-types';
 
 export function pauseAtEnd(embed: EmbedModel): () => void {
   return embed.store.subscribeTime(() => {
     // Among synced embeds, only the one that drives playback decides when to pause.
     if (embed.copies?.leads() === false) return;
-    endWhenOver(embed);
+    pauseIfPastEnd(embed);
     keepWithinTrim(embed);
   });
 }
@@ -18,7 +18,7 @@ function keepWithinTrim({ store, state, isUntouched, inLecture }: EmbedModel): v
   else if (what.to !== null && until === what.to && store.time() > until && isUntouched()) store.seek(until);
 }
 
-export function endWhenOver({ store, state, isUntouched, tell, inLecture }: EmbedModel): void {
+export function pauseIfPastEnd({ store, state, isUntouched, tell, inLecture }: EmbedModel): void {
   const { playing, loop } = store.getState().playback;
   const { content, player } = state();
   const { until } = content;

@@ -1,7 +1,7 @@
 /** What readers may do, as the author allows. */
 import type { EmbedPermission } from '../../engine/share/embed-options';
 import type { AnyAction } from '../../engine/sim';
-import { type CommandId, commandById } from '../../player/store';
+import { type UiCommandId, uiCommandById } from '../../player/store';
 
 /** The permission that each action needs. */
 const NEEDED: Readonly<Record<Exclude<AnyAction['type'], 'inGroup'>, EmbedPermission>> = {
@@ -42,8 +42,8 @@ const NEEDED: Readonly<Record<Exclude<AnyAction['type'], 'inGroup'>, EmbedPermis
 };
 
 /** Whether an embed with these permissions offers a command. */
-export function isCommandPermitted(id: CommandId, allow: readonly EmbedPermission[]): boolean {
-  const { acts, also } = commandById(id);
+export function isCommandPermitted(id: UiCommandId, allow: readonly EmbedPermission[]): boolean {
+  const { acts, also } = uiCommandById(id);
   if (!also?.includes('embed') || (id === 'undo' && allow.length === 0)) return false;
   return acts.every((type) => type !== 'inGroup' && allow.includes(NEEDED[type]));
 }

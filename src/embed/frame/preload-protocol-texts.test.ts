@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
-import { NON_RAFT_PROTOCOLS } from '../../engine/protocols/protocol-registry';
+import { NON_RAFT_PROTOCOL_IDS } from '../../engine/protocols/protocol-registry';
 import { LANGUAGES, PROTOCOL_TEXTS, STARTUP_TEXTS } from '../../i18n';
-import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../picture/texts/protocol-wording';
+import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../picture/texts/protocol-text-adapter';
 import { preloadProtocolTexts } from './preload-protocol-texts';
 
 test('Raft speaks in the words of the page', async () => {
@@ -12,7 +12,7 @@ test('the first words of another protocol need few texts, and none of them chang
   const load = vi.spyOn(PROTOCOL_TEXTS, 'load');
   for (const language of LANGUAGES) {
     const texts = await STARTUP_TEXTS.load(language);
-    for (const protocol of NON_RAFT_PROTOCOLS) {
+    for (const protocol of NON_RAFT_PROTOCOL_IDS) {
       load.mockClear();
       const speak = await preloadProtocolTexts(language, protocol);
       expect(load).not.toHaveBeenCalled();

@@ -1,7 +1,7 @@
 /** Exports the picture at this instant as a file of its own. */
 
 import { cloneWithInlineStyles } from '../../picture/stage/inline-styles';
-import { drawSvg, svgFile } from '../../player/views/export/svg-file';
+import { drawSvgOnCanvas, standaloneSvgText } from '../../player/views/export/svg-file';
 
 const FONTS = "'Source Sans 3', Arial, 'Liberation Sans', Helvetica, 'Noto Sans CJK SC', 'PingFang SC', sans-serif";
 
@@ -18,11 +18,11 @@ export async function takeStageScreenshot(as: 'svg' | 'png'): Promise<string> {
   for (const part of parts)
     for (const text of [part, ...part.querySelectorAll('*')])
       if (text.hasAttribute('font-family')) text.setAttribute('font-family', FONTS);
-  const svg = svgFile(width, height, getComputedStyle(document.body).backgroundColor, [title, ...parts]);
+  const svg = standaloneSvgText(width, height, getComputedStyle(document.body).backgroundColor, [title, ...parts]);
   if (as === 'svg') return svg;
   const canvas = document.createElement('canvas');
   canvas.width = width * 2;
   canvas.height = height * 2;
-  await drawSvg(svg, canvas);
+  await drawSvgOnCanvas(svg, canvas);
   return canvas.toDataURL('image/png');
 }

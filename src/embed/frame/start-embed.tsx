@@ -4,17 +4,17 @@ import '../../ui/globals';
 import { createRoot } from 'react-dom/client';
 import { EMBED_DEFAULTS, type EmbedOptionError, parseEmbedOptions } from '../../engine/share/embed-options';
 import { EMBED_TEXTS, LANGUAGES, negotiateLanguage, STARTUP_TEXTS, type Texts, TextsProvider } from '../../i18n';
-import type { ProtocolTextAdapter } from '../../picture/texts/protocol-wording';
+import type { ProtocolTextAdapter } from '../../picture/texts/protocol-text-adapter';
 import { StoreProvider } from '../../player/store';
 import { CurrentProtocolTextsProvider } from '../../player/texts/ProtocolTextsProvider';
 import { usePreferredTexts } from '../../player/texts/usePreferredTexts';
-import { openHostInbox } from '../protocol/host-inbox';
+import { openHostMessageQueue } from '../protocol/host-message-queue';
 import { listenToSlideVisibility } from '../slides/slide-visibility';
-import type { EmbedLoadError } from './embed-content';
-import { EmbedProvider } from './embed-context';
+import type { EmbedLoadErrorKind } from './embed-content-types';
+import { EmbedModelProvider } from './embed-context';
 import { createEmbedModel, embedErrorMessage } from './embed-model';
-import type { EmbedModel } from './embed-state';
-import { openHostBridge } from './host-bridge';
+import type { EmbedModel } from './embed-state-types';
+import { openHostPageBridge } from './host-page-bridge';
 import { fetchEmbedContent } from './load-content';
 import { suggestParameterName } from './misspelt-parameters';
 import { openLecture } from './open-lecture';
@@ -25,7 +25,7 @@ import { EmbedPlayer } from './views/EmbedPlayer';
 import { watchVisibility } from './visibility';
 
 export async function startEmbed(root: HTMLElement): Promise<void> {
-  const inbox = openHostInbox();
+  const inbox = openHostMessageQueue();
   const askDeck = listenToSlideVisibility(inbox);
   const { options, faults } = parseEmbedOptions(fieldsOf(window.location), LANGUAGES);
   warn(faults);
@@ -57,7 +57,7 @@ export async function startEmbed(root: HTMLElement): Promise<void> {
     page.unmount();
   };
   const leave = follow?.joinSyncGroup(embed, inbox);
-  const bridge = openHostBridge({ embed, root, destroy }, inbox);
+  const bridge = openHostPageBridge({ embed, root, destroy }, inbox);
   embed.tellWith(bridge.tell);
   askDeck(embed, bridge);
   if (content.fault !== null) embed.fail(FAULTS[content.fault]);
@@ -82,7 +82,7 @@ function wasInLecture(): boolean {
 }
 
 /** Error messages for the host, by what could not be opened. */
-const FAULTS: Readonly<Record<EmbedLoadError, string>> = {
+const FAULTS: Readonly<Record<EmbedLoadErrorKind, string>> = {
   run: 'The run cannot be read: a fresh cluster is shown.',
   code: 'The run brings its own code, which only the page itself runs: a fresh cluster is shown.',
   scenario: 'There is no such scenario: a fresh cluster is shown.',
@@ -115,9 +115,9 @@ interface PageProps {
 function Page({ embed, texts, speak }: PageProps) {
   return (
     <StoreProvider value={embed.store}>
-      <EmbedProvider value={embed}>
+      <EmbedModelProvider value={embed}>
         <InLanguage initial={texts} speak={speak} />
-      </EmbedProvider>
+      </EmbedModelProvider>
     </StoreProvider>
   );
 }

@@ -1,16 +1,16 @@
 /** The names of events in the cluster, as hosts receive them: `raft:<kind>`. */
 import type { RuleId } from '../../engine/raft';
-import { formatLinkTime } from '../../engine/share/link-time';
+import { formatLinkTime } from '../../engine/share/link-time-format';
 import type { AnyAction, AnyTransition } from '../../engine/sim';
 import {
-  commitChange,
-  isLeaderChange,
-  isStepDown,
-  logGrowth,
-  logTruncation,
-} from '../../engine/trace/explain/server-changes';
-import { transitionsBetween } from '../../engine/trace/history';
-import type { EmbedModel } from '../frame/embed-state';
+  appendedIndexRange,
+  becameLeader,
+  commitIndexAdvance,
+  leaderSteppedDown,
+  truncatedEntriesOf,
+} from '../../engine/trace/explain/detect-server-changes';
+import { transitionsBetween } from '../../engine/trace/trace-operations';
+import type { EmbedModel } from '../frame/embed-state-types';
 
 type Kind =
   | 'election'
@@ -63,11 +63,11 @@ export function clusterEventKinds(transition: AnyTransition): readonly Kind[] {
   const done = action === null ? undefined : OF_ACTIONS[action.type];
   if (done !== undefined) kinds.add(done);
   for (const [rule, kind] of OF_RULES) if (rules.includes(rule)) kinds.add(kind);
-  if (isLeaderChange(transition)) kinds.add('leader');
-  if (isStepDown(transition)) kinds.add('stepDown');
-  if (logGrowth(transition) !== null) kinds.add('append');
-  if (logTruncation(transition) !== null) kinds.add('truncate');
-  if (commitChange(transition) !== null) kinds.add('commit');
+  if (becameLeader(transition)) kinds.add('leader');
+  if (leaderSteppedDown(transition)) kinds.add('stepDown');
+  if (appendedIndexRange(transition) !== null) kinds.add('append');
+  if (truncatedEntriesOf(transition) !== null) kinds.add('truncate');
+  if (commitIndexAdvance(transition) !== null) kinds.add('commit');
   if (events.some(({ type }) => type === 'apply')) kinds.add('apply');
   return [...kinds];
 }

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { validateActionForRun } from '../../engine/protocols/validate-action';
 import { createRaftRun, defaultRunConfig } from '../../engine/sim';
 import { commandChangesRun, type EmbedCommand, parseHostMessage } from './command-parser';
-import { heightMessages } from './host-inbox';
+import { iframeResizeMessages } from './host-message-queue';
 
 const heard = (fields: object) => parseHostMessage({ raftarium: 1, id: 7, ...fields });
 const commandOf = (fields: object): EmbedCommand | string => {
@@ -150,7 +150,10 @@ test('other origins may not change the run', () => {
 });
 
 test('reports the height in the formats that hosts understand', () => {
-  const messages = heightMessages(302, { href: 'https://a.example/embed.html?childId=c1', search: '?childId=c1' });
+  const messages = iframeResizeMessages(302, {
+    href: 'https://a.example/embed.html?childId=c1',
+    search: '?childId=c1',
+  });
   const frame = { context: 'iframe.resize', height: 302, src: 'https://a.example/embed.html?childId=c1' };
   expect(messages).toEqual([
     { raftarium: 1, type: 'resize', height: 302 },
@@ -159,5 +162,5 @@ test('reports the height in the formats that hosts understand', () => {
     JSON.stringify(frame),
     'pymxPYMxc1xPYMxheightxPYMx302',
   ]);
-  expect(heightMessages(302, { href: '', search: '' })).toHaveLength(4);
+  expect(iframeResizeMessages(302, { href: '', search: '' })).toHaveLength(4);
 });

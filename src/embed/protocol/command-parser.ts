@@ -11,7 +11,7 @@ import {
 } from '../../engine/share/embed-options';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import { MILLISECOND } from '../../engine/sim';
-import { failure, type Result, success } from '../../engine/utils';
+import { errorResult, okResult, type Result } from '../../engine/utils';
 import { LANGUAGES } from '../../i18n';
 
 export type EmbedCommand =
@@ -60,21 +60,22 @@ const SLIDES: Readonly<Record<string, 'play' | 'pause'>> = { 'slide:start': 'pla
 /** Parses a message. Null if it is not for an embed. */
 export function parseHostMessage(data: unknown): Heard | null {
   if (typeof data === 'string') {
-    return Object.hasOwn(SLIDES, data) ? { id: undefined, command: success({ type: SLIDES[data] }) } : null;
+    return Object.hasOwn(SLIDES, data) ? { id: undefined, command: okResult({ type: SLIDES[data] }) } : null;
   }
   if (!isFields(data)) return null;
   const { method } = data;
   if (data.raftarium === undefined && (method === 'play' || method === 'pause')) {
-    return { id: undefined, command: success({ type: method }) };
+    return { id: undefined, command: okResult({ type: method }) };
   }
   if (data.raftarium === undefined) return null;
   const id = isId(data.id) ? data.id : undefined;
-  if (data.raftarium !== 1) return { id, command: failure('This embed supports only version 1 of the message API.') };
+  if (data.raftarium !== 1)
+    return { id, command: errorResult('This embed supports only version 1 of the message API.') };
   const { type } = data;
   // Converting another value to text could throw.
-  if (typeof type !== 'string') return { id, command: failure('A command needs a type.') };
+  if (typeof type !== 'string') return { id, command: errorResult('A command needs a type.') };
   if (!Object.hasOwn(READERS, type)) {
-    return { id, command: failure(`There is no command "${type.slice(0, 40)}".`) };
+    return { id, command: errorResult(`There is no command "${type.slice(0, 40)}".`) };
   }
   return { id, command: READERS[type as EmbedCommandType](data) };
 }
@@ -85,7 +86,7 @@ const isId = (id: unknown): id is string | number =>
 const plain =
   (type: 'play' | 'pause' | 'reset' | 'getState' | 'getLink' | 'getEmbedCode' | 'describe' | 'destroy') =>
   (): Result<EmbedCommand> =>
-    success({ type });
+    okResult({ type });
 
 const READERS: { readonly [Type in EmbedCommandType]: (fields: Fields) => Result<EmbedCommand> } = {
   play: plain('play'),
@@ -98,16 +99,16 @@ const READERS: { readonly [Type in EmbedCommandType]: (fields: Fields) => Result
   destroy: plain('destroy'),
   seek: ({ t, play }) => {
     const to = readInstant(t);
-    if (to === null) return failure('seek needs t: milliseconds, or "cue:" and an id.');
-    return success({ type: 'seek', to, ...(play === true ? { play } : {}) });
+    if (to === null) return errorResult('seek needs t: milliseconds, or "cue:" and an id.');
+    return okResult({ type: 'seek', to, ...(play === true ? { play } : {}) });
   },
   step: ({ by = 'key', n = 1 }) => {
     const kind = (['event', 'key', 'cue'] as const).find((one) => one === by);
-    if (kind === undefined) return failure('step needs by: "event", "key" or "cue".');
+    if (kind === undefined) return errorResult('step needs by: "event", "key" or "cue".');
     const isCount = Number.isInteger(n) && n !== 0 && Math.abs(n as number) <= STEPS_MOST;
     return isCount
-      ? success({ type: 'step', by: kind, n: n as number })
-      : failure(`step needs n: an integer from -${STEPS_MOST} to ${STEPS_MOST}, not 0.`);
+      ? okResult({ type: 'step', by: kind, n: n as number })
+      : errorResult(`step needs n: an integer from -${STEPS_MOST} to ${STEPS_MOST}, not 0.`);
   },
   setSpeed: ({ speed }) => fromOptions('speed', speed, ({ speed }) => ({ type: 'setSpeed', speed })),
   setTheme: ({ theme }) => fromOptions('theme', theme, ({ theme }) => ({ type: 'setTheme', theme })),
@@ -115,25 +116,25 @@ const READERS: { readonly [Type in EmbedCommandType]: (fields: Fields) => Result
   setViews: ({ views }) => fromOptions('views', namesOf(views), ({ views }) => ({ type: 'setViews', views })),
   load: readLoad,
   act: ({ action }) =>
-    isFields(action) ? success({ type: 'act', action }) : failure('act needs an action with a type.'),
+    isFields(action) ? okResult({ type: 'act', action }) : errorResult('act needs an action with a type.'),
   branch: ({ branch }) =>
     branch === undefined || Number.isInteger(branch)
-      ? success({ type: 'branch', branch: (branch as number | undefined) ?? null })
-      : failure('branch needs the number of a branch, or nothing to list all.'),
+      ? okResult({ type: 'branch', branch: (branch as number | undefined) ?? null })
+      : errorResult('branch needs the number of a branch, or nothing to list all.'),
   screenshot: ({ as = 'svg' }) =>
     as === 'svg' || as === 'png'
-      ? success({ type: 'screenshot', as })
-      : failure('screenshot needs as: "svg" or "png".'),
+      ? okResult({ type: 'screenshot', as })
+      : errorResult('screenshot needs as: "svg" or "png".'),
   press: ({ key }) => {
     const known = PAGE_KEYS.find((one) => one === key);
     return known === undefined
-      ? failure('press needs key: "PageDown" or "PageUp".')
-      : success({ type: 'press', key: known });
+      ? errorResult('press needs key: "PageDown" or "PageUp".')
+      : okResult({ type: 'press', key: known });
   },
   on: ({ events }) =>
     Array.isArray(events) && events.length <= 50 && events.every((name) => typeof name === 'string' && name.length < 60)
-      ? success({ type: 'on', events })
-      : failure('on needs a list of event names.'),
+      ? okResult({ type: 'on', events })
+      : errorResult('on needs a list of event names.'),
 };
 
 const STEPS_MOST = 1000;
@@ -149,9 +150,11 @@ function fromOptions(
   value: unknown,
   make: (options: EmbedOptions) => EmbedCommand,
 ): Result<EmbedCommand> {
-  if (typeof value !== 'string' && typeof value !== 'number') return failure(`This needs ${name}.`);
+  if (typeof value !== 'string' && typeof value !== 'number') return errorResult(`This needs ${name}.`);
   const { options, faults } = parseEmbedOptions([[name, String(value)]], LANGUAGES);
-  return faults.length > 0 ? failure(`${name} cannot be "${String(value).slice(0, 60)}".`) : success(make(options));
+  return faults.length > 0
+    ? errorResult(`${name} cannot be "${String(value).slice(0, 60)}".`)
+    : okResult(make(options));
 }
 
 const LOADED: readonly EmbedOptionName[] = [
@@ -175,8 +178,8 @@ function readLoad(fields: Fields): Result<EmbedCommand> {
     return typeof value === 'string' || typeof value === 'number' ? [[name, String(value)]] : [];
   });
   const { options, faults } = parseEmbedOptions(given);
-  if (faults.length > 0) return failure(`${faults[0].name} cannot be "${faults[0].value.slice(0, 60)}".`);
-  return success({ type: 'load', options });
+  if (faults.length > 0) return errorResult(`${faults[0].name} cannot be "${faults[0].value.slice(0, 60)}".`);
+  return okResult({ type: 'load', options });
 }
 
 function readInstant(t: unknown): EmbedInstant | null {

@@ -1,6 +1,6 @@
 /** The host page's side of the message API: commands for the embed in a frame, and its replies. */
 import type { EmbedOptionName, EmbedOptions } from '../../engine/share/embed-options';
-import type { PlainAction } from '../../engine/sim/run';
+import type { UngroupedAction } from '../../engine/sim/run';
 
 /** Where a site has the files that `npx raftarium export public/raftarium` writes. */
 export const DEFAULT_EMBED_BASE = '/raftarium/';
@@ -39,7 +39,7 @@ export interface EmbedCommands {
   getLink(): Promise<unknown>;
   getEmbedCode(): Promise<unknown>;
   /** Acts on the cluster, such as `{ type: 'crash', server: 2 }`. */
-  act(action: PlainAction | { readonly action: PlainAction }): Promise<unknown>;
+  act(action: UngroupedAction | { readonly action: UngroupedAction }): Promise<unknown>;
   /** Opens a branch. Without a number, resolves with the list of all branches. */
   branch(branch?: number): Promise<unknown>;
   setTheme(theme: EmbedOptions['theme']): Promise<unknown>;
@@ -72,7 +72,7 @@ const FIELDS: Readonly<Record<string, string>> = {
   press: 'key',
 };
 
-export function commandMessageFields(type: string, argument: unknown): object {
+export function embedCommandPayload(type: string, argument: unknown): object {
   const isObject = typeof argument === 'object' && argument !== null && !Array.isArray(argument);
   // An action is an object, too, but has a type.
   if (isObject && !(type === 'act' && 'type' in argument)) return argument;

@@ -13,15 +13,15 @@ import {
 } from 'react';
 import type { EmbedOptions } from '../../engine/share/embed-options';
 import { defaultEmbedSize } from '../../engine/share/embed-size';
-import { element as english } from '../../i18n/en/embed/element';
+import { customElementTexts as english } from '../../i18n/en/embed/element';
 import {
-  commandMessageFields,
   DEFAULT_EMBED_BASE,
   EMBED_COMMANDS,
   EMBED_PARAMETER_NAMES,
   EmbedClient,
   type EmbedClientMessage,
   type EmbedCommands,
+  embedCommandPayload,
 } from '../protocol/embed-client';
 
 /** The parameters of an embed. Times are in milliseconds of virtual time. */
@@ -169,7 +169,7 @@ export const Raftarium: ForwardRefExoticComponent<RaftariumProps & RefAttributes
 
   const handle = useMemo(() => {
     const send = (type: string, argument: unknown) =>
-      remote.current?.command(type, commandMessageFields(type, argument)) ??
+      remote.current?.command(type, embedCommandPayload(type, argument)) ??
       Promise.reject(new Error('The embed is not on the page.'));
     return Object.fromEntries(
       EMBED_COMMANDS.map((type) => [type, (argument: unknown) => send(type, argument)]),

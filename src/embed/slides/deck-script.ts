@@ -2,7 +2,7 @@
  * `embed-deck.js`, for slide decks. It passes the keys of a presenter's remote to the visible embed, without a click
  * inside, and back to the deck at the end of the story. It also gives embeds the theme of the deck.
  */
-import { isOnDarkBackground } from '../element/dark-background';
+import { isOnDarkBackground } from '../element/detect-dark-background';
 
 const PAGES = ['PageDown', 'PageUp'];
 const CODES: Readonly<Record<string, number>> = { PageDown: 34, PageUp: 33 };

@@ -1,9 +1,9 @@
-import type { HostBridge } from '../frame/host-bridge';
+import type { HostPageBridge } from '../frame/host-page-bridge';
 
-export type HostDeck = Pick<HostBridge, 'tell' | 'post'>;
+export type SlideDeckBridge = Pick<HostPageBridge, 'tell' | 'post'>;
 
 /** Goes to the next or previous slide of the surrounding deck. */
-export function navigateDeck(bridge: HostDeck, direction: -1 | 1, code: string): void {
+export function navigateSlideDeck(bridge: SlideDeckBridge, direction: -1 | 1, code: string): void {
   const turn = { method: direction > 0 ? 'next' : 'prev' };
   bridge.post(turn);
   // reveal.js accepts text only.

@@ -1,8 +1,8 @@
 /** Handles messages of slide decks: the embed's slide is shown or hidden. */
 
-import type { EmbedModel } from '../frame/embed-state';
-import type { HostBridge } from '../frame/host-bridge';
-import type { HostInbox } from '../protocol/host-inbox';
+import type { EmbedModel } from '../frame/embed-state-types';
+import type { HostPageBridge } from '../frame/host-page-bridge';
+import type { HostMessageQueue } from '../protocol/host-message-queue';
 
 const START = 'slide:start';
 const STOP = 'slide:stop';
@@ -16,7 +16,7 @@ const REPLY_WINDOW_MS = 5000;
  *
  * Call it before anything else guards messages. Returns a function that starts asking.
  */
-export function listenToSlideVisibility(inbox: HostInbox): (embed: EmbedModel, bridge: HostBridge) => void {
+export function listenToSlideVisibility(inbox: HostMessageQueue): (embed: EmbedModel, bridge: HostPageBridge) => void {
   let isHeard = false;
   let startedAt = Number.NEGATIVE_INFINITY;
   /** Going back to a slide whose chapter has finished shows its end. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { POSITION_REGISTER_READER } from '../frame/sync/sync-embeds';
+import { parseSyncedPosition } from '../frame/sync/sync-embeds';
 import { detectSpeakerWindow } from './speaker-window';
 
 /** A window with frames, each of which holds a frame. */
@@ -27,12 +27,12 @@ test('elsewhere there is no speaker window', () => {
 });
 
 test('an invalid story position is ignored', () => {
-  expect(POSITION_REGISTER_READER({ story: 'reads', index: 3, goal: null })).toEqual({
+  expect(parseSyncedPosition({ story: 'reads', index: 3, goal: null })).toEqual({
     story: 'reads',
     index: 3,
     goal: null,
   });
-  expect(POSITION_REGISTER_READER({ story: 'reads', index: 3, goal: 4, more: 1 })).toEqual({
+  expect(parseSyncedPosition({ story: 'reads', index: 3, goal: 4, more: 1 })).toEqual({
     story: 'reads',
     index: 3,
     goal: 4,
@@ -44,7 +44,7 @@ test('an invalid story position is ignored', () => {
     { story: 'reads', index: -1, goal: null },
     { story: 'reads', index: 1, goal: 'x' },
   ]) {
-    expect(POSITION_REGISTER_READER(junk)).toBe(undefined);
+    expect(parseSyncedPosition(junk)).toBe(undefined);
   }
-  expect(POSITION_REGISTER_READER({ story: 'x'.repeat(101), index: 0, goal: null })).toBe(undefined);
+  expect(parseSyncedPosition({ story: 'x'.repeat(101), index: 0, goal: null })).toBe(undefined);
 });

@@ -2,13 +2,13 @@ import type { ServerId, Term } from '../cluster-model';
 import type { SimulatedCluster, Transition } from '../sim';
 import {
   addRecentItem,
+  createProofStep,
   createViolation,
   findRecentItem,
   NO_RECENT_ITEMS,
   type ProofStep,
-  type PropertyCheck,
-  proofStep,
   type RecentItems,
+  type SafetyPropertyCheck,
   type Violation,
 } from './safety-property';
 
@@ -39,7 +39,7 @@ const VOTES = 100;
  * Election Safety (Figure 3, §5.2): at most one leader can be elected in a term. Whoever takes a newer term and goes on
  * leading is a leader of it, too.
  */
-export class ElectionSafety implements PropertyCheck {
+export class ElectionSafetyCheck implements SafetyPropertyCheck {
   private wins: RecentItems<Win> = NO_RECENT_ITEMS;
   private votes: RecentItems<ProofStep> = NO_RECENT_ITEMS;
   /** The highest term with a leader so far. */
@@ -47,8 +47,8 @@ export class ElectionSafety implements PropertyCheck {
   /** Leaders that adopted a newer term. They may still step down: a recording may report term and role separately. */
   private taken: readonly Win[] = [];
 
-  clone(): ElectionSafety {
-    return Object.assign(new ElectionSafety(), this);
+  clone(): ElectionSafetyCheck {
+    return Object.assign(new ElectionSafetyCheck(), this);
   }
 
   check(transition: Transition, cluster: SimulatedCluster): Violation | null {
@@ -56,7 +56,7 @@ export class ElectionSafety implements PropertyCheck {
     if (server === null || before === null || after === null) return null;
     const { votedFor: other, currentTerm: term } = after;
     if (other !== null && (before.votedFor !== other || before.currentTerm !== term)) {
-      this.votes = addRecentItem(this.votes, proofStep('voted', transition, { server, other, term }), VOTES);
+      this.votes = addRecentItem(this.votes, createProofStep('voted', transition, { server, other, term }), VOTES);
     }
     if (after.role !== 'leader') {
       if (this.taken.length > 0) this.taken = this.taken.filter((one) => one.server !== server);
@@ -64,12 +64,17 @@ export class ElectionSafety implements PropertyCheck {
     }
     if (before.role === 'leader') return this.leadOn(transition, server, before.currentTerm, term);
     const voters = cluster.hosts[server - 1].server.votesGranted.slice();
-    return this.win(transition, { term, server, voters, step: proofStep('elected', transition, { server, term }) });
+    return this.win(transition, {
+      term,
+      server,
+      voters,
+      step: createProofStep('elected', transition, { server, term }),
+    });
   }
 
   private leadOn(transition: Transition, server: ServerId, before: Term, term: Term): Violation | null {
     if (term > before) {
-      const step = proofStep('ledOn', transition, { server, term });
+      const step = createProofStep('ledOn', transition, { server, term });
       this.taken = [...this.taken.filter((one) => one.server !== server), { term, server, voters: [], step }];
     }
     const one = this.taken.find((win) => win.server === server && win.term === term);

@@ -1,10 +1,10 @@
 import { entryAt } from '../cluster-model';
 import type { Transition } from '../sim';
-import { createViolation, type PropertyCheck, proofStep, type Violation } from './safety-property';
+import { createProofStep, createViolation, type SafetyPropertyCheck, type Violation } from './safety-property';
 
 /** Leader Append-Only (Figure 3, §5.3): a leader never overwrites or deletes entries of its log. */
-export class LeaderAppendOnly implements PropertyCheck {
-  clone(): LeaderAppendOnly {
+export class LeaderAppendOnlyCheck implements SafetyPropertyCheck {
+  clone(): LeaderAppendOnlyCheck {
     return this;
   }
 
@@ -19,7 +19,7 @@ export class LeaderAppendOnly implements PropertyCheck {
     const { currentTerm: term } = after;
     const { index, term: entryTerm } = before.log;
     const text = `S${server}, leader of term ${term}, changed or lost an entry of its own log`;
-    const proof = [proofStep('overwrote', transition, { server, term, index, entryTerm })];
+    const proof = [createProofStep('overwrote', transition, { server, term, index, entryTerm })];
     return createViolation('leaderAppendOnly', transition, [server], text, proof);
   }
 }

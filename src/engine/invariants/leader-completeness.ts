@@ -1,11 +1,11 @@
 import { type Entry, entryAt, type Log, type ServerId, type Term } from '../cluster-model';
 import type { Microseconds, SimulatedCluster, Transition, TransitionNumber } from '../sim';
 import {
+  createProofStep,
   createViolation,
   isSameLog,
   type ProofStep,
-  type PropertyCheck,
-  proofStep,
+  type SafetyPropertyCheck,
   type Violation,
 } from './safety-property';
 
@@ -23,13 +23,13 @@ interface Commitment {
 }
 
 /** Leader Completeness (Figure 3, §5.4): an entry committed in a term is in the logs of all leaders of later terms. */
-export class LeaderCompleteness implements PropertyCheck {
+export class LeaderCompletenessCheck implements SafetyPropertyCheck {
   private last: Commitment | null = null;
   /** The latest election of each server; index 0 is S1. */
   private elections: readonly (ProofStep | undefined)[] = [];
 
-  clone(): LeaderCompleteness {
-    return Object.assign(new LeaderCompleteness(), this);
+  clone(): LeaderCompletenessCheck {
+    return Object.assign(new LeaderCompletenessCheck(), this);
   }
 
   check(transition: Transition, cluster: SimulatedCluster): Violation | null {
@@ -40,7 +40,7 @@ export class LeaderCompleteness implements PropertyCheck {
     if (after.role !== 'leader' && !hasLed) return null;
     if (before.role !== 'leader') {
       const elections = this.elections.slice();
-      elections[server - 1] = proofStep('electedWithout', transition, { server, term: after.currentTerm });
+      elections[server - 1] = createProofStep('electedWithout', transition, { server, term: after.currentTerm });
       this.elections = elections;
       const lost = this.lostBy(after.log, after.currentTerm);
       if (lost !== null) {
@@ -90,7 +90,7 @@ export class LeaderCompleteness implements PropertyCheck {
   private proof(lost: Commitment, leader: ServerId): ProofStep[] {
     const { server, term, entry } = lost;
     const facts = { index: entry.index, entryTerm: entry.term };
-    const committed = proofStep('committed', lost, { server, term, ...facts });
+    const committed = createProofStep('committed', lost, { server, term, ...facts });
     const election = this.elections[leader - 1];
     return election === undefined ? [committed] : [committed, { ...election, ...facts }];
   }

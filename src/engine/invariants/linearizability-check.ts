@@ -1,14 +1,20 @@
 import type { Operation } from '../cluster-model';
 import type { Transition } from '../sim';
-import type { NonLinearizableHistory } from './key-history';
-import { createHistoryChecker, type HistoryChecker } from './linearizability';
-import { createViolation, type ProofStep, type PropertyCheck, proofStep, type Violation } from './safety-property';
+import { type ClientHistoryChecker, createClientHistoryChecker } from './client-history-checker';
+import type { NonLinearizableHistory } from './key-linearizability-checker';
+import {
+  createProofStep,
+  createViolation,
+  type ProofStep,
+  type SafetyPropertyCheck,
+  type Violation,
+} from './safety-property';
 
 /** Linearizability (§8): some sequential order of the operations explains all answers that clients got. */
-export class LinearizabilityCheck implements PropertyCheck {
-  private history: HistoryChecker;
+export class LinearizabilityCheck implements SafetyPropertyCheck {
+  private history: ClientHistoryChecker;
 
-  constructor(history: HistoryChecker = createHistoryChecker()) {
+  constructor(history: ClientHistoryChecker = createClientHistoryChecker()) {
     this.history = history;
   }
 
@@ -17,12 +23,12 @@ export class LinearizabilityCheck implements PropertyCheck {
   }
 
   /** The history so far. Read or copy it, but do not change it. */
-  get checker(): HistoryChecker {
+  get checker(): ClientHistoryChecker {
     return this.history;
   }
 
   check(transition: Transition): Violation | null {
-    const contradiction = feedClientEvents(this.history, transition);
+    const contradiction = addClientEventsToHistory(this.history, transition);
     if (contradiction === null) return null;
     const { client, operation } = contradiction.operation;
     const text = `no order of the operations on ${operation.key} explains what client ${client} was told`;
@@ -31,8 +37,8 @@ export class LinearizabilityCheck implements PropertyCheck {
 }
 
 /** Passes the client events of a transition to a history checker. */
-export function feedClientEvents(
-  history: HistoryChecker,
+export function addClientEventsToHistory(
+  history: ClientHistoryChecker,
   { at, seq, events }: Transition,
 ): NonLinearizableHistory | null {
   for (const event of events) {
@@ -54,8 +60,8 @@ function proofSteps({ operation: culprit, against }: NonLinearizableHistory): Pr
     value: answer,
   });
   return [
-    ...against.map((one) => proofStep('answeredBefore', one.returned ?? one.invoked, facts(one))),
-    proofStep('asked', culprit.invoked, facts(culprit)),
-    proofStep('answered', culprit.returned ?? culprit.invoked, facts(culprit)),
+    ...against.map((one) => createProofStep('answeredBefore', one.returned ?? one.invoked, facts(one))),
+    createProofStep('asked', culprit.invoked, facts(culprit)),
+    createProofStep('answered', culprit.returned ?? culprit.invoked, facts(culprit)),
   ];
 }

@@ -4,7 +4,12 @@
  * may take effect late or never.
  */
 import type { Operation } from '../cluster-model';
-import { ANY_VALUE, type KnownValue, type ValueConstraint, valuesBefore } from './register-semantics';
+import {
+  ANY_REGISTER_VALUE,
+  possibleValuesBeforeOperation,
+  type RegisterValueOrAny,
+  type ValueConstraint,
+} from './register-value-constraints';
 
 /** An operation with an answer. */
 export interface AnsweredOperation {
@@ -24,7 +29,7 @@ export interface UnansweredOperations {
 }
 
 export interface LinearizationStart {
-  readonly value: KnownValue;
+  readonly value: RegisterValueOrAny;
   /** For each group of unanswered operations, how many have taken effect. */
   readonly used: readonly number[];
 }
@@ -166,18 +171,18 @@ interface DoubtChain {
  */
 function chainsTo(
   problem: SearchInput,
-  target: KnownValue,
-  value: KnownValue,
+  target: RegisterValueOrAny,
+  value: RegisterValueOrAny,
   used: readonly number[],
   before: number,
 ): readonly DoubtChain[] {
-  if (target === ANY_VALUE || value === ANY_VALUE || target === value) return [{ doubts: [], used }];
+  if (target === ANY_REGISTER_VALUE || value === ANY_REGISTER_VALUE || target === value) return [{ doubts: [], used }];
   if (--problem.chainsLeft < 0) return [];
   const chains: DoubtChain[] = [];
   for (let d = 0; d < problem.doubts.length; d++) {
     const { operation, invoked, endless } = problem.doubts[d];
     if (!endless && !(invoked[used[d]] < before)) continue;
-    for (const earlier of valuesBefore(operation, target)) {
+    for (const earlier of possibleValuesBeforeOperation(operation, target)) {
       if (earlier === target) continue;
       const rest = endless ? used : used.with(d, used[d] + 1);
       for (const chain of chainsTo(problem, earlier, value, rest, before)) {
@@ -208,7 +213,7 @@ function place(node: SearchNode, i: number, answered: readonly AnsweredOperation
 }
 
 function nameOf({ low, ahead, value }: SearchNode): string {
-  const kind = value === ANY_VALUE ? '*' : value === null ? '-' : `=${value}`;
+  const kind = value === ANY_REGISTER_VALUE ? '*' : value === null ? '-' : `=${value}`;
   return `${low} ${ahead.join()} ${kind}`;
 }
 

@@ -1,11 +1,11 @@
 import { type Entry, entryAt, type Log, type ServerId, type Term } from '../cluster-model';
 import type { Microseconds, SimulatedCluster, Transition, TransitionNumber } from '../sim';
 import {
+  createProofStep,
   createViolation,
   isSameLog,
   type ProofStep,
-  type PropertyCheck,
-  proofStep,
+  type SafetyPropertyCheck,
   type Violation,
 } from './safety-property';
 
@@ -34,7 +34,7 @@ interface TermNode {
  * Log Matching (Figure 3, §5.3): if two logs contain an entry with the same index and term, they are identical up to
  * that entry. Terms never decrease along a log, so comparing the last entry of each term is enough.
  */
-export class LogMatching implements PropertyCheck {
+export class LogMatchingCheck implements SafetyPropertyCheck {
   private terms: TermNode | null = null;
 
   constructor(start?: SimulatedCluster) {
@@ -43,8 +43,8 @@ export class LogMatching implements PropertyCheck {
     }
   }
 
-  clone(): LogMatching {
-    return Object.assign(new LogMatching(), this);
+  clone(): LogMatchingCheck {
+    return Object.assign(new LogMatchingCheck(), this);
   }
 
   check(transition: Transition): Violation | null {
@@ -86,7 +86,7 @@ export class LogMatching implements PropertyCheck {
 
 function placed(role: 'appended' | 'appendedOther', place: Sighting, { index, term: entryTerm }: Entry): ProofStep {
   const { server, term } = place;
-  return proofStep(role, place, { server, term, index, entryTerm });
+  return createProofStep(role, place, { server, term, index, entryTerm });
 }
 
 function chainsOf(terms: TermNode | null, term: Term): readonly Chain[] {

@@ -7,14 +7,14 @@ import {
   type SimulatedCluster,
   type Transition,
 } from '../sim';
-import { ElectionSafety } from './election-safety';
-import { LeaderAppendOnly } from './leader-append-only';
-import { LeaderCompleteness } from './leader-completeness';
-import type { HistoryChecker } from './linearizability';
+import type { ClientHistoryChecker } from './client-history-checker';
+import { ElectionSafetyCheck } from './election-safety';
+import { LeaderAppendOnlyCheck } from './leader-append-only';
+import { LeaderCompletenessCheck } from './leader-completeness';
 import { LinearizabilityCheck } from './linearizability-check';
-import { LogMatching } from './log-matching';
-import type { CheckedCounts, PropertyCheck, PropertyId, Violation } from './safety-property';
-import { StateMachineSafety } from './state-machine-safety';
+import { LogMatchingCheck } from './log-matching';
+import type { PropertyId, SafetyCheckCounts, SafetyPropertyCheck, Violation } from './safety-property';
+import { StateMachineSafetyCheck } from './state-machine-safety';
 
 /**
  * Checks all properties over the transitions of a run, from its start. Only the first violation of each is reported.
@@ -25,9 +25,9 @@ export interface SafetyMonitor {
   observe(transition: Transition, cluster: SimulatedCluster): readonly Violation[];
   /** All violations so far, in order of time. */
   violations(): readonly Violation[];
-  counts(): CheckedCounts;
+  counts(): SafetyCheckCounts;
   /** The history of the clients' operations. Read or copy it, but do not change it. */
-  history(): HistoryChecker;
+  history(): ClientHistoryChecker;
   /** An independent copy, at little cost. */
   clone(): SafetyMonitor;
 }
@@ -37,8 +37,13 @@ export interface SafetyMonitor {
  * @param unproven the properties that a recording contains too little to check
  */
 export function createSafetyMonitor(start: SimulatedCluster, unproven: readonly PropertyId[] = []): SafetyMonitor {
-  const ofLogs = [new ElectionSafety(), new LeaderAppendOnly(), new LogMatching(start), new LeaderCompleteness()];
-  return new PropertyMonitor([...ofLogs, new StateMachineSafety()], unproven);
+  const ofLogs = [
+    new ElectionSafetyCheck(),
+    new LeaderAppendOnlyCheck(),
+    new LogMatchingCheck(start),
+    new LeaderCompletenessCheck(),
+  ];
+  return new PropertyMonitor([...ofLogs, new StateMachineSafetyCheck()], unproven);
 }
 
 /** The first violation of each property in a run up to a time, in order; at most `most` of them. */
@@ -56,7 +61,7 @@ const NOTHING: readonly Violation[] = [];
 
 class PropertyMonitor implements SafetyMonitor {
   /** The server properties that have not been violated yet. */
-  private checks: readonly PropertyCheck[];
+  private checks: readonly SafetyPropertyCheck[];
   private clients = new LinearizabilityCheck();
   private found: readonly Violation[] = NOTHING;
   private elections = 0;
@@ -68,7 +73,7 @@ class PropertyMonitor implements SafetyMonitor {
 
   private readonly unproven: readonly PropertyId[];
 
-  constructor(checks: readonly PropertyCheck[], unproven: readonly PropertyId[]) {
+  constructor(checks: readonly SafetyPropertyCheck[], unproven: readonly PropertyId[]) {
     this.checks = checks;
     this.unproven = unproven;
   }
@@ -122,13 +127,13 @@ class PropertyMonitor implements SafetyMonitor {
     return this.found;
   }
 
-  counts(): CheckedCounts {
+  counts(): SafetyCheckCounts {
     const { elections, leaders, leaderEntries, entries, commits, applied } = this;
     const { begun, answered } = this.clients.checker.count();
     return { elections, leaders, leaderEntries, entries, commits, applied, operations: begun, answers: answered };
   }
 
-  history(): HistoryChecker {
+  history(): ClientHistoryChecker {
     return this.clients.checker;
   }
 

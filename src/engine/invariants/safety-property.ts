@@ -2,7 +2,7 @@
 import type { Command, Entry, LogIndex, Operation, ServerId, Term } from '../cluster-model';
 import type { Microseconds, SimulatedCluster, Transition, TransitionNumber } from '../sim';
 import type { SAFETY_PROPERTY_IDS } from './property-ids';
-import type { RegisterValue } from './register-semantics';
+import type { RegisterValue } from './register-value-constraints';
 
 export type PropertyId = (typeof SAFETY_PROPERTY_IDS)[number];
 
@@ -21,7 +21,7 @@ export interface Violation<Property extends string = PropertyId> {
 }
 
 /** The part that a transition plays in a proof. */
-export type ProofRole =
+export type ProofStepRole =
   /** The server voted for `other`. */
   | 'voted'
   /** The server was elected leader. */
@@ -55,7 +55,7 @@ export type ProofRole =
   | 'answeredBefore';
 
 export interface ProofStep {
-  readonly role: ProofRole;
+  readonly role: ProofStepRole;
   readonly at: Microseconds;
   readonly seq: TransitionNumber;
   readonly server: ServerId | null;
@@ -70,7 +70,7 @@ export interface ProofStep {
 }
 
 /** How much has been checked since the start of the run. */
-export interface CheckedCounts {
+export interface SafetyCheckCounts {
   readonly elections: number;
   readonly leaders: number;
   /** Entries that leaders appended to their own logs. */
@@ -84,10 +84,10 @@ export interface CheckedCounts {
 }
 
 /** Checks one property after each transition, and remembers what it needs of the past. */
-export interface PropertyCheck {
+export interface SafetyPropertyCheck {
   check(transition: Transition, cluster: SimulatedCluster): Violation | null;
   /** An independent copy, at little cost. */
-  clone(): PropertyCheck;
+  clone(): SafetyPropertyCheck;
 }
 
 const NOTHING = {
@@ -102,8 +102,8 @@ const NOTHING = {
 } as const;
 
 /** A step of a proof. Omitted fields do not apply. */
-export function proofStep(
-  role: ProofRole,
+export function createProofStep(
+  role: ProofStepRole,
   { at, seq }: Pick<Transition, 'at' | 'seq'>,
   facts: Partial<ProofStep>,
 ): ProofStep {

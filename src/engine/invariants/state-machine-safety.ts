@@ -2,14 +2,14 @@ import { type Entry, entryAt, type LogIndex, type ServerId, type Term } from '..
 import type { Microseconds, Transition, TransitionNumber } from '../sim';
 import {
   addRecentItem,
+  createProofStep,
   createViolation,
   findRecentItem,
   isSameCommand,
   NO_RECENT_ITEMS,
   type ProofStep,
-  type PropertyCheck,
-  proofStep,
   type RecentItems,
+  type SafetyPropertyCheck,
   type Violation,
 } from './safety-property';
 
@@ -26,15 +26,15 @@ interface Applied {
 const MOST = 40;
 
 /** State Machine Safety (Figure 3, §5.4.3): no two servers apply different commands at the same index. */
-export class StateMachineSafety implements PropertyCheck {
+export class StateMachineSafetyCheck implements SafetyPropertyCheck {
   private applied: RecentItems<Applied> = NO_RECENT_ITEMS;
   /** The applied entry with the highest index. */
   private last: Entry | null = null;
   /** From this index to `last`, the log is exactly what was applied. */
   private from: LogIndex = 1;
 
-  clone(): StateMachineSafety {
-    return Object.assign(new StateMachineSafety(), this);
+  clone(): StateMachineSafetyCheck {
+    return Object.assign(new StateMachineSafetyCheck(), this);
   }
 
   check(transition: Transition): Violation | null {
@@ -84,5 +84,5 @@ function appliedIn({ at, seq, after }: Transition, entry: Entry, server: ServerI
 
 function applied(role: 'applied' | 'appliedOther', one: Applied): ProofStep {
   const { entry, server, term } = one;
-  return proofStep(role, one, { server, term, index: entry.index, entryTerm: entry.term });
+  return createProofStep(role, one, { server, term, index: entry.index, entryTerm: entry.term });
 }

@@ -1,26 +1,26 @@
 /** Builds a ProtocolKit from the definition of a non-Raft protocol. */
 
 import type { MessageSymbol, Role } from '../cluster-model';
-import { type ProofStep, proofStep, type Violation } from '../invariants/safety-property';
+import { createProofStep, type ProofStep, type Violation } from '../invariants/safety-property';
 import {
   copyCluster,
   createCluster,
   createRunningHost,
-  digestCluster,
-  type Host,
+  hashCluster,
+  type ServerHost,
   type SimulatedCluster,
   type Transition,
 } from '../sim';
 import type { AnySafetyMonitor, ProtocolKit } from '../trace/protocol-kit';
 import type { TraceObserver } from '../trace/trace-observer';
-import { displayLogView } from './display-log';
 import {
   decideEventsOf,
   type NonRaftTypes,
-  type ProtocolCheck,
   type ProtocolDefinition,
+  type ProtocolSafetyCheck,
   type ServerAppearance,
 } from './protocol-definition';
+import { displayLogView } from './state-as-display-log';
 
 const ROLES: Readonly<Record<ServerAppearance['look'], Role>> = {
   leads: 'leader',
@@ -47,7 +47,7 @@ export function createProtocolKit<P extends NonRaftTypes>(definition: ProtocolDe
     Record<string, MessageSymbol | ((message: P['message']) => MessageSymbol)>
   >;
   const roles = definition.looks.map((look) => ROLES[look]);
-  const roleOf = (host: Host<P>, cluster: SimulatedCluster<P>) => ({
+  const roleOf = (host: ServerHost<P>, cluster: SimulatedCluster<P>) => ({
     role: ROLES[definition.factsOf(host, cluster).look],
     currentTerm: numberOf?.(host) ?? 0,
   });
@@ -86,7 +86,7 @@ export function createProtocolKit<P extends NonRaftTypes>(definition: ProtocolDe
       });
     },
     copy: (cluster) => copyCluster(cluster, definition.copyServer, () => null),
-    digest: (cluster) => digestCluster(cluster, (host) => host),
+    digest: (cluster) => hashCluster(cluster, (host) => host),
     loadMonitor: () => Promise.resolve((start) => watch(definition.createChecks(start.hosts.length))),
     firstVoters: ({ config }) => everybody(config.servers),
     viewOf: (host, cluster) => {
@@ -126,7 +126,7 @@ export function createProtocolKit<P extends NonRaftTypes>(definition: ProtocolDe
 
 /** Checks a protocol's safety properties. Its state cannot be cloned, so a branch is checked from its start. */
 function watch<P extends NonRaftTypes>(
-  checks: readonly ProtocolCheck<P>[],
+  checks: readonly ProtocolSafetyCheck<P>[],
 ): TraceObserver<P> & Pick<AnySafetyMonitor, 'violations'> {
   const broken: Violation<string>[] = [];
   /** By decision id, the first server that decided each value. */
@@ -136,7 +136,7 @@ function watch<P extends NonRaftTypes>(
     observe: (transition, cluster) => {
       const proof = decideEventsOf(transition).flatMap(({ id, value }) => {
         const first = decided.get(id) ?? [];
-        const step = proofStep('decided', transition, { server: transition.server, value });
+        const step = createProofStep('decided', transition, { server: transition.server, value });
         const others = first.filter((one) => one.value !== value);
         if (others.length === first.length) decided.set(id, [...first, step]);
         return [...others, step];
@@ -148,7 +148,7 @@ function watch<P extends NonRaftTypes>(
         const { text, decision = '', step, role } = typeof found === 'string' ? { text: found } : found;
         const earlier = step ? [step] : (decided.get(decision) ?? []).slice(0, 1).filter((one) => !proof.includes(one));
         const servers = server === null ? [] : [server];
-        const now = role === undefined ? proof : [proofStep(role, transition, { server })];
+        const now = role === undefined ? proof : [createProofStep(role, transition, { server })];
         broken.push({ property, at, seq, servers, text, proof: [...earlier, ...now] });
         return false;
       });

@@ -3,7 +3,7 @@ import type { ClientConfig, DurationRange, LinkQuality, Microseconds } from '../
 import { type AnyRun, defaultRunConfig, MILLISECOND, SECOND, type Timing } from '../sim';
 import { DEFAULT_PROTOCOL } from './default-protocol';
 
-export function defaultProtocolConfig(servers: number): ProtocolConfig {
+export function defaultNonRaftRunConfig(servers: number): NonRaftRunConfig {
   return {
     servers,
     network: {
@@ -20,7 +20,7 @@ export function defaultProtocolConfig(servers: number): ProtocolConfig {
 }
 
 /** Converts a timing to the shape that this protocol's run config uses. */
-export const protocolTiming = (protocol: string, timing: Timing): object =>
+export const toProtocolTimingConfig = (protocol: string, timing: Timing): object =>
   protocol === DEFAULT_PROTOCOL
     ? timing
     : { patience: { min: timing.electionMin, max: timing.electionMax }, repeat: timing.heartbeat };
@@ -28,7 +28,7 @@ export const protocolTiming = (protocol: string, timing: Timing): object =>
 /** A run of any protocol without actions. Raft runs omit the `protocol` field. */
 export function emptyRun(protocol: string, seed: number, servers: number, config: object = {}): AnyRun {
   const isUsual = protocol === DEFAULT_PROTOCOL;
-  const usual = isUsual ? defaultRunConfig(servers) : defaultProtocolConfig(servers);
+  const usual = isUsual ? defaultRunConfig(servers) : defaultNonRaftRunConfig(servers);
   return { version: 1, ...(isUsual ? {} : { protocol }), seed, config: { ...usual, ...config }, actions: [] };
 }
 
@@ -38,25 +38,25 @@ export const withRulesDisabled = (run: AnyRun, off: readonly string[]): AnyRun =
   config: { ...run.config, options: { ...run.config.options, off } },
 });
 
-export interface ProtocolConfig {
+export interface NonRaftRunConfig {
   readonly servers: number;
   readonly network: LinkQuality;
   readonly disk: DurationRange;
   readonly clients: Omit<ClientConfig, 'reads'>;
-  readonly timing: ProtocolTiming;
-  readonly options: ProtocolOptions;
+  readonly timing: NonRaftTiming;
+  readonly options: NonRaftOptions;
   /** The compressed source of a user protocol. */
   readonly code?: string;
 }
 
-export interface ProtocolTiming {
+export interface NonRaftTiming {
   /** The range of the random timeout, like Raft's election timeout. */
   readonly patience: DurationRange;
   /** The retransmission interval, like Raft's heartbeat interval. */
   readonly repeat: Microseconds;
 }
 
-export interface ProtocolOptions {
+export interface NonRaftOptions {
   /** The rules that are switched off, by their ids. */
   readonly off: readonly string[];
   /** A way in which the protocol runs, from its own list; null: the usual one. */

@@ -3,12 +3,12 @@ import { fromBase64Url } from '../share/text-encoding';
 import { PROTOCOL_IDS } from './protocol-registry';
 
 /** Links to runs of the protocols beside Raft, without and with bookmarks. */
-export const PROTOCOL_LINK_VERSION = { plain: 4, marked: 5 };
+export const NON_RAFT_LINK_VERSIONS = { plain: 4, marked: 5 };
 
 /** The protocol that a link names; null if it is Raft's, or damaged. */
 export function protocolInLink(text: string): string | null {
   const [version, id] = fromBase64Url(text.slice(0, 4)) ?? [];
-  return Object.values(PROTOCOL_LINK_VERSION).includes(version) ? (PROTOCOL_IDS[id] ?? null) : null;
+  return Object.values(NON_RAFT_LINK_VERSIONS).includes(version) ? (PROTOCOL_IDS[id] ?? null) : null;
 }
 
 /** The protocol beside Raft that an address, a link or a file names; null if there is none. */

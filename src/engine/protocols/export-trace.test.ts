@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { chaosProtocolRun, faultFreeProtocolRun } from '../../lab/protocol-runs';
+import { chaosProtocolRun, faultFreeProtocolRun } from '../../lab/random-protocol-runs';
 import { type AnyRun, SECOND } from '../sim';
-import { clusterAt, createTrace } from '../trace/history';
-import { exportProtocolInSlices } from './export-trace';
+import { clusterAt, createTrace } from '../trace/trace-operations';
+import { createProtocolTraceExporter } from './export-trace';
 import { protocolKitOf } from './kit-registry';
 import type { NonRaftProtocolId } from './protocol-definition';
-import { NON_RAFT_PROTOCOLS } from './protocol-registry';
+import { NON_RAFT_PROTOCOL_IDS } from './protocol-registry';
 
 interface Line {
   readonly t: number;
@@ -21,11 +21,11 @@ interface Line {
 
 function linesOf(run: AnyRun): Line[] {
   const lines: Line[] = [];
-  exportProtocolInSlices(protocolKitOf(run), run, (line) => lines.push(JSON.parse(line)))(5 * SECOND);
+  createProtocolTraceExporter(protocolKitOf(run), run, (line) => lines.push(JSON.parse(line)))(5 * SECOND);
   return lines;
 }
 
-describe.each(NON_RAFT_PROTOCOLS)('the trace of %s', (id: NonRaftProtocolId) => {
+describe.each(NON_RAFT_PROTOCOL_IDS)('the trace of %s', (id: NonRaftProtocolId) => {
   test('names its format and protocol first', () => {
     const [header] = linesOf(faultFreeProtocolRun(id, 7, 3));
     expect(header).toMatchObject({ v: 'protocol-trace/1', kind: 'header', protocol: id, nodes: ['S1', 'S2', 'S3'] });

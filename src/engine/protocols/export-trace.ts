@@ -5,34 +5,34 @@ import {
   type AnyRun,
   type AnyTransition,
   type ClientRequest,
-  type Host,
-  isBetweenServers,
+  isServerToServerPacket,
   type Microseconds,
+  type ServerHost,
   type TransitionEvent,
 } from '../sim';
-import { NetworkLineWriter } from '../trace/export/export-network';
+import { PartitionTraceWriter } from '../trace/export/export-network';
 import { exportedServerId, type JsonFields } from '../trace/export/export-state';
-import { createTrace } from '../trace/history';
 import type { ProtocolKit } from '../trace/protocol-kit';
-import type { ProtocolConfig } from './default-config';
+import { createTrace } from '../trace/trace-operations';
+import type { NonRaftRunConfig } from './default-config';
 import type { WriteRequest } from './protocol-definition';
 import { encodeAnyRun } from './run-link';
 
 /**
  * Writes the header, and returns a function that continues up to a time. Each line is passed without a line break.
  */
-export function exportProtocolInSlices(
+export function createProtocolTraceExporter(
   kit: ProtocolKit,
   run: AnyRun,
   write: (line: string) => void,
 ): (until: Microseconds) => void {
-  const stateOf = (host: Host<AnyProtocolTypes>): JsonFields => kit.stateOf?.(host) ?? {};
+  const stateOf = (host: ServerHost<AnyProtocolTypes>): JsonFields => kit.stateOf?.(host) ?? {};
   const trace = createTrace(run);
   const cluster = kit.start(run);
-  const network = new NetworkLineWriter();
+  const network = new PartitionTraceWriter();
   const states = cluster.hosts.map((host) => textsOf(stateOf(host)));
   const put = (line: JsonFields) => write(JSON.stringify(line));
-  const { options } = run.config as ProtocolConfig;
+  const { options } = run.config as NonRaftRunConfig;
   const link = encodeAnyRun(run);
   put({
     v: 'protocol-trace/1',
@@ -50,7 +50,7 @@ export function exportProtocolInSlices(
   });
 
   /** The fields of the server's state that differ from the last ones written. */
-  const changed = (host: Host<AnyProtocolTypes>): JsonFields => {
+  const changed = (host: ServerHost<AnyProtocolTypes>): JsonFields => {
     const fields = stateOf(host);
     const texts = textsOf(fields);
     const before = states[host.id - 1];
@@ -89,7 +89,7 @@ function firstLine({ kind, flight, action, before, after }: AnyTransition): Json
     case 'deliver': {
       if (flight === null || flight.packet.type === 'ClientResponse') return null;
       const { packet } = flight;
-      return isBetweenServers(packet)
+      return isServerToServerPacket(packet)
         ? { kind: 'recv', id: packet.id }
         : {
             kind: 'clientRequest',
@@ -107,12 +107,15 @@ function firstLine({ kind, flight, action, before, after }: AnyTransition): Json
   }
 }
 
-function eventLine(event: TransitionEvent<AnyProtocolTypes>, host: Host<AnyProtocolTypes> | null): JsonFields | null {
+function eventLine(
+  event: TransitionEvent<AnyProtocolTypes>,
+  host: ServerHost<AnyProtocolTypes> | null,
+): JsonFields | null {
   const node = host === null ? {} : { node: exportedServerId(host.id) };
   switch (event.type) {
     case 'send': {
       const { packet } = event.flight;
-      if (!isBetweenServers(packet)) return null;
+      if (!isServerToServerPacket(packet)) return null;
       const { from, to, ...fields } = packet;
       return {
         node: exportedServerId(from),
@@ -121,7 +124,7 @@ function eventLine(event: TransitionEvent<AnyProtocolTypes>, host: Host<AnyProto
       };
     }
     case 'lose':
-      return isBetweenServers(event.flight.packet)
+      return isServerToServerPacket(event.flight.packet)
         ? { kind: 'drop', id: event.flight.packet.id, reason: event.reason }
         : null;
     case 'duplicate':

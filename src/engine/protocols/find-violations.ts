@@ -1,6 +1,6 @@
 import type { AnyRun, Microseconds } from '../sim';
-import { simulateRun } from '../trace/history';
 import type { AnySafetyMonitor } from '../trace/protocol-kit';
+import { simulateRun } from '../trace/trace-operations';
 import { protocolKitOf } from './kit-registry';
 
 /** The first violation of each safety property in a run, in order of time. */

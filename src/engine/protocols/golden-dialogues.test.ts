@@ -1,8 +1,8 @@
 /** Every scenario of the protocols beside Raft as a dialogue: what happened, and by which rules. */
 import { describe, expect, test } from 'vitest';
-import { protocols as texts } from '../../i18n/en/protocols/protocols';
-import { protocolScenario, SCENARIO_PLANS, scenarioPlansOf } from '../../lessons/protocols';
-import { notableStepSentence } from '../../picture/texts/protocol-sentences';
+import { nonRaftProtocolTexts as texts } from '../../i18n/en/protocols/protocols';
+import { nonRaftScenarioById, SCENARIO_PLANS, scenarioPlansOf } from '../../lessons/protocols';
+import { notableTransitionSentence } from '../../picture/texts/protocol-sentences';
 import { expectGolden } from '../../testing/golden';
 import { findProtocolViolations, transitionsOf } from '../../testing/protocol-run-helpers';
 import { MILLISECOND } from '../sim';
@@ -12,10 +12,10 @@ import type { NonRaftProtocolId } from './protocol-definition';
 const LATER = 60 * MILLISECOND;
 
 async function dialogueOf(id: NonRaftProtocolId, scenario: string): Promise<string> {
-  const { run, moment } = protocolScenario(id, scenario);
+  const { run, moment } = nonRaftScenarioById(id, scenario);
   const violations = await findProtocolViolations(run, moment + LATER);
   const lines = transitionsOf(run, moment + LATER).flatMap((step) => {
-    const sentence = notableStepSentence(texts, id, step);
+    const sentence = notableTransitionSentence(texts, id, step);
     const broken = violations.filter(({ seq }) => seq === step.seq).map(({ text }) => `            !! ${text}`);
     if (sentence === null) return broken;
     const mark = step.at === moment ? '*' : ' ';

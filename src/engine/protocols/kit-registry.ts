@@ -2,7 +2,7 @@
 import type { AnyRun } from '../sim';
 import type { ProtocolKit } from '../trace/protocol-kit';
 import { DEFAULT_PROTOCOL } from './default-protocol';
-import { NON_RAFT_PROTOCOL_TABLE } from './protocol-registry';
+import { NON_RAFT_PROTOCOL_LOADERS } from './protocol-registry';
 import { RAFT_KIT } from './raft';
 
 const KITS = new Map<string, ProtocolKit>([[DEFAULT_PROTOCOL, RAFT_KIT]]);
@@ -28,12 +28,12 @@ export function registerProtocolKit(kit: unknown): void {
 /** Loads a protocol; false if there is none of that name. */
 export async function loadProtocol(id: string): Promise<boolean> {
   if (KITS.has(id)) return true;
-  if (!Object.hasOwn(NON_RAFT_PROTOCOL_TABLE, id)) return false;
-  registerProtocolKit((await NON_RAFT_PROTOCOL_TABLE[id as keyof typeof NON_RAFT_PROTOCOL_TABLE]()).KIT);
+  if (!Object.hasOwn(NON_RAFT_PROTOCOL_LOADERS, id)) return false;
+  registerProtocolKit((await NON_RAFT_PROTOCOL_LOADERS[id as keyof typeof NON_RAFT_PROTOCOL_LOADERS]()).PROTOCOL_KIT);
   return true;
 }
 
 /** Loads all protocols, for programs that do not know yet which one they need. */
 export async function loadAllProtocols(): Promise<void> {
-  await Promise.all(Object.keys(NON_RAFT_PROTOCOL_TABLE).map(loadProtocol));
+  await Promise.all(Object.keys(NON_RAFT_PROTOCOL_LOADERS).map(loadProtocol));
 }

@@ -4,11 +4,11 @@
  * needs to live here; see docs/development.md.
  */
 import type { ServerId } from '../cluster-model';
-import { type CommandOf, type Host, type HostStatus, localClock, type Protocol } from '../sim';
-import { ProtocolBase } from './client-requests';
+import { type ClientCommandOf, type HostStatus, hostClockTime, type Protocol, type ServerHost } from '../sim';
+import { NonRaftProtocolBase } from './client-request-dedup';
 import { createProtocolKit } from './create-kit';
-import { createDisplayLogs } from './display-log';
-import type { NonRaftTypes, ProtocolCheck, ProtocolDefinition, WriteRequest } from './protocol-definition';
+import type { NonRaftTypes, ProtocolDefinition, ProtocolSafetyCheck, WriteRequest } from './protocol-definition';
+import { createDisplayLogConverter } from './state-as-display-log';
 
 interface CopiedWrite {
   readonly number: number;
@@ -32,8 +32,8 @@ interface Copying extends NonRaftTypes {
   readonly summary: CopyingDisk & { readonly status: HostStatus };
 }
 
-class CopyingProtocol extends ProtocolBase<Copying> implements Protocol<Copying> {
-  request(host: Host<Copying>, command: CommandOf<Copying>): void {
+class CopyingProtocol extends NonRaftProtocolBase<Copying> implements Protocol<Copying> {
+  request(host: ServerHost<Copying>, command: ClientCommandOf<Copying>): void {
     const { server, id } = host;
     if (server.primary !== id) {
       this.world.answer(host, command, { type: 'redirect', leader: server.primary });
@@ -46,7 +46,7 @@ class CopyingProtocol extends ProtocolBase<Copying> implements Protocol<Copying>
     this.copy(host);
   }
 
-  receive(host: Host<Copying>, { from, last }: Copying['message']): void {
+  receive(host: ServerHost<Copying>, { from, last }: Copying['message']): void {
     host.server.primary = from;
     this.world.clearTimer('heartbeat');
     this.world.setTimer('election');
@@ -55,46 +55,46 @@ class CopyingProtocol extends ProtocolBase<Copying> implements Protocol<Copying>
     this.store(host, last);
   }
 
-  private store({ server }: Host<Copying>, last: CopiedWrite | null): void {
+  private store({ server }: ServerHost<Copying>, last: CopiedWrite | null): void {
     server.last = last;
     this.world.persist();
     if (last === null) return;
     this.world.emit({ type: 'decide', id: String(last.number), value: `${last.write.key}=${last.write.value}` });
   }
 
-  private copy(host: Host<Copying>): void {
+  private copy(host: ServerHost<Copying>): void {
     const { last } = host.server;
     for (const to of this.others(host)) this.world.send({ type: 'Copy', id: 0, from: host.id, to, last });
   }
 
   /** Nobody has sent a copy for a while. */
-  timeout(host: Host<Copying>): void {
+  timeout(host: ServerHost<Copying>): void {
     host.server.primary = host.id;
     this.world.rule('takeOver');
     this.interval(host);
   }
 
-  interval(host: Host<Copying>): void {
+  interval(host: ServerHost<Copying>): void {
     this.copy(host);
     this.world.setTimer('heartbeat');
   }
 
-  begin(host: Host<Copying>, isRestart: boolean): void {
+  begin(host: ServerHost<Copying>, isRestart: boolean): void {
     const isPrimary = host.server.primary === host.id;
     this.world.setTimer(isPrimary ? 'heartbeat' : 'election');
     if (isPrimary && isRestart) this.copy(host);
   }
 
-  restart(host: Host<Copying>): void {
-    host.server = { ...host.durable, clock: localClock(host, this.world.now) };
+  restart(host: ServerHost<Copying>): void {
+    host.server = { ...host.durable, clock: hostClockTime(host, this.world.now) };
   }
 
-  durable = ({ server: { last, primary } }: Host<Copying>): CopyingDisk => ({ last, primary });
-  summary = (host: Host<Copying>) => ({ status: host.status, ...this.durable(host) });
+  durable = ({ server: { last, primary } }: ServerHost<Copying>): CopyingDisk => ({ last, primary });
+  summary = (host: ServerHost<Copying>) => ({ status: host.status, ...this.durable(host) });
 }
 
 /** Checks that a new primary has every write that was confirmed to a client. */
-function kept(): ProtocolCheck<Copying> {
+function kept(): ProtocolSafetyCheck<Copying> {
   let confirmed: CopiedWrite | null = null;
   return {
     id: 'confirmed',
@@ -106,14 +106,14 @@ function kept(): ProtocolCheck<Copying> {
   };
 }
 
-const logOf = createDisplayLogs(({ number: column, write }: CopiedWrite) => ({
+const logOf = createDisplayLogConverter(({ number: column, write }: CopiedWrite) => ({
   column,
   text: `${write.key}=${write.value}`,
   note: '',
   look: 'sure',
 }));
 
-export const NAIVE_REPLICATION: ProtocolDefinition<Copying> = {
+export const NAIVE_REPLICATION_DEFINITION: ProtocolDefinition<Copying> = {
   id: 'copying',
   create: (world) => new CopyingProtocol(world),
   firstDurable: () => ({ last: null, primary: 1 }),
@@ -133,4 +133,4 @@ export const NAIVE_REPLICATION: ProtocolDefinition<Copying> = {
   stateOf: ({ server: { last, primary } }) => ({ primary: `S${primary}`, last: last?.number ?? 0 }),
 };
 
-export const KIT = createProtocolKit(NAIVE_REPLICATION);
+export const PROTOCOL_KIT = createProtocolKit(NAIVE_REPLICATION_DEFINITION);

@@ -3,32 +3,32 @@
 import type { Entry, Log, MessageSymbol, ServerId } from '../cluster-model';
 import type { ProofStep } from '../invariants/safety-property';
 import type {
-  CreateProtocol,
   DecideEvent,
-  Host,
   ParticipantVoteAction,
+  ProtocolFactory,
+  ProtocolRunOf,
   ProtocolTypes,
-  RunOf,
+  ServerHost,
   SimulatedCluster,
   Transition,
   UserProtocolEvent,
 } from '../sim';
-import type { RefusalReason } from '../trace/action-refusals';
-import type { ServerStateLabel } from '../trace/frame';
+import type { ActionRefusalReason } from '../trace/action-refusal-reasons';
+import type { ServerStateLabel } from '../trace/frame-types';
 import type { ProtocolKit } from '../trace/protocol-kit';
-import type { ProtocolConfig, ProtocolOptions } from './default-config';
-import type { ProtocolId } from './ids';
+import type { NonRaftOptions, NonRaftRunConfig } from './default-config';
+import type { ProtocolId } from './protocol-ids';
 
-export type { NonRaftProtocolId, ProtocolId } from './ids';
+export type { NonRaftProtocolId, ProtocolId } from './protocol-ids';
 
 /** The types of all protocols beside Raft: their runs have one form. */
 export interface NonRaftTypes extends ProtocolTypes {
   readonly operation: WriteRequest;
   readonly action: ParticipantVoteAction;
   readonly machine: null;
-  readonly config: ProtocolConfig;
+  readonly config: NonRaftRunConfig;
   readonly run: ProtocolRun;
-  readonly options: ProtocolOptions;
+  readonly options: NonRaftOptions;
   readonly event: DecideEvent | UserProtocolEvent;
 }
 
@@ -40,33 +40,33 @@ export interface WriteRequest {
 }
 
 /** A run of a protocol beside Raft. Plain JSON, like a `Run`. */
-interface ProtocolRun<P extends NonRaftTypes = NonRaftTypes> extends RunOf<P> {
+interface ProtocolRun<P extends NonRaftTypes = NonRaftTypes> extends ProtocolRunOf<P> {
   readonly version: 1;
   readonly protocol: Exclude<ProtocolId, 'raft'>;
 }
 
 export interface ProtocolDefinition<P extends NonRaftTypes> {
   readonly id: Exclude<ProtocolId, 'raft'>;
-  readonly create: CreateProtocol<P>;
+  readonly create: ProtocolFactory<P>;
   /** What a server's disk holds before the run. */
-  firstDurable(id: ServerId, config: ProtocolConfig): P['durable'];
+  firstDurable(id: ServerId, config: NonRaftRunConfig): P['durable'];
   /** The memory of a server that starts with these contents of its disk. */
   serverOf(id: ServerId, durable: Readonly<P['durable']>, clock: number): P['server'];
   copyServer(server: P['server']): P['server'];
   /** How a server can come to look. */
   readonly looks: readonly ServerAppearance['look'][];
   /** What a picture shows of a server. */
-  factsOf(host: Host<P>, cluster: SimulatedCluster<P>): ServerAppearance;
+  factsOf(host: ServerHost<P>, cluster: SimulatedCluster<P>): ServerAppearance;
   /** What a server decided, and what it compared or counted. */
   readonly decisionOf?: ProtocolKit<P>['decisionOf'];
   /** The entries that a server gave up for those of its leader, between two of its states. */
   deletedIn?(before: P['summary'], after: P['summary']): readonly Entry[];
   /** Its number: the latest ballot, view or epoch that it knows. */
-  numberOf?(host: Host<P>): number;
+  numberOf?(host: ServerHost<P>): number;
   /** What a server has stored. */
-  logOf(host: Host<P>): Log;
+  logOf(host: ServerHost<P>): Log;
   /** The number below which it has promised to ignore others; 0 before its first promise. */
-  pledgeOf?(host: Host<P>): number;
+  pledgeOf?(host: ServerHost<P>): number;
   /** The Raft message symbol that each message type is drawn with. */
   readonly marks: {
     readonly [Type in P['message']['type']]:
@@ -76,14 +76,14 @@ export interface ProtocolDefinition<P extends NonRaftTypes> {
   /** Whom a vote is for, if not its sender. */
   candidateIn?(message: P['message']): ServerId | undefined;
   /** Whether a message changes little for its receiver, so that others stand out. */
-  isMinor?(message: P['message'], receiver: Host<P>, cluster: SimulatedCluster<P>): boolean;
+  isMinor?(message: P['message'], receiver: ServerHost<P>, cluster: SimulatedCluster<P>): boolean;
   /** The servers that it must hear from before its timeout. Default: the sender of the message that set its timer. */
-  awaits?(host: Host<P>, cluster: SimulatedCluster<P>): readonly ServerId[];
+  awaits?(host: ServerHost<P>, cluster: SimulatedCluster<P>): readonly ServerId[];
   /** What a trace shows of a server. Embeds tell it beside `id` and `status`, which every server has. */
-  stateOf(host: Host<P>): Readonly<Record<string, unknown>>;
+  stateOf(host: ServerHost<P>): Readonly<Record<string, unknown>>;
   /** The actions that only this protocol has. */
   readonly actions?: readonly string[];
-  refuse?(cluster: SimulatedCluster<P>, action: P['action']): RefusalReason | null;
+  refuse?(cluster: SimulatedCluster<P>, action: P['action']): ActionRefusalReason | null;
   readonly refusal?: ProtocolKit['refusal'];
   /** False if requests need no leader, or if the leader is fixed. */
   readonly needsLeader?: boolean;
@@ -94,7 +94,7 @@ export interface ProtocolDefinition<P extends NonRaftTypes> {
   /** The rules that begin or end a round. All others are part of one, such as each single answer. */
   readonly rounds: readonly string[];
   /** Creates the checks of the protocol's safety properties. */
-  createChecks(servers: number): readonly ProtocolCheck<P>[];
+  createChecks(servers: number): readonly ProtocolSafetyCheck<P>[];
 }
 
 /** What a picture shows of a server. */
@@ -104,7 +104,7 @@ export interface ServerAppearance extends ServerStateLabel {
 }
 
 /** Checks one safety property over the transitions of a run, from its start. */
-export interface ProtocolCheck<P extends NonRaftTypes> {
+export interface ProtocolSafetyCheck<P extends NonRaftTypes> {
   readonly id: string;
   /** The violation, in English; null if there is none. */
   check(transition: Transition<P>, cluster: SimulatedCluster<P>): string | Contradiction | null;
@@ -124,7 +124,7 @@ export const decideEventsOf = ({ events }: { readonly events: readonly { readonl
   events.filter((event): event is DecideEvent => event.type === 'decide');
 
 /** The agreement property that all protocols share: one decision id never gets two different values. */
-export function agreementCheck<P extends NonRaftTypes>(nameOf: (id: string) => string): ProtocolCheck<P> {
+export function createAgreementCheck<P extends NonRaftTypes>(nameOf: (id: string) => string): ProtocolSafetyCheck<P> {
   const first = new Map<string, { readonly server: ServerId | null; readonly value: string }>();
   return {
     id: 'agreement',
@@ -142,4 +142,4 @@ export function agreementCheck<P extends NonRaftTypes>(nameOf: (id: string) => s
   };
 }
 
-export { defaultProtocolConfig } from './default-config';
+export { defaultNonRaftRunConfig } from './default-config';

@@ -1,24 +1,24 @@
 /** The protocols beside Raft keep their promises through thousands of faults, and break them when a rule is off. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { chaosProtocolRun } from '../../lab/protocol-runs';
+import { chaosProtocolRun } from '../../lab/random-protocol-runs';
 import { findProtocolViolations } from '../../testing/protocol-run-helpers';
 import { SECOND } from '../sim';
-import type { ProtocolOptions } from './default-config';
+import type { NonRaftOptions } from './default-config';
 import { findProtocolKit } from './kit-registry';
 import type { NonRaftProtocolId } from './protocol-definition';
-import { NON_RAFT_PROTOCOLS } from './protocol-registry';
+import { NON_RAFT_PROTOCOL_IDS } from './protocol-registry';
 
 const brokenBy = (
   id: NonRaftProtocolId,
   seed: number,
   servers: number,
-  options: Partial<ProtocolOptions>,
+  options: Partial<NonRaftOptions>,
   length = 4 * SECOND,
 ) => findProtocolViolations(chaosProtocolRun(id, seed, servers, length, options), length);
 
 // Just copying keeps no promise: that is what it is there to show.
-describe.each(NON_RAFT_PROTOCOLS.filter((id) => id !== 'copying'))('%s', (id) => {
+describe.each(NON_RAFT_PROTOCOL_IDS.filter((id) => id !== 'copying'))('%s', (id) => {
   const modes = [null, ...(findProtocolKit(id)?.modes ?? [])];
 
   test('keeps its promises, whatever fails', async () => {

@@ -1,27 +1,27 @@
 /** What the protocols beside Raft do in trouble. */
 import { describe, expect, test } from 'vitest';
-import { chaosProtocolRun, faultFreeProtocolRun } from '../../lab/protocol-runs';
-import { groupStateAt } from '../../lessons/chapters/locate-cues';
-import { protocolScenario } from '../../lessons/protocols';
+import { chaosProtocolRun, faultFreeProtocolRun } from '../../lab/random-protocol-runs';
+import { raftGroupClusterAt } from '../../lessons/chapters/locate-cues';
+import { nonRaftScenarioById } from '../../lessons/protocols';
 import {
   crashServerAction,
   cutLinkAction,
+  matchDecisionLearned,
+  matchRuleFired,
+  putKeyXAction,
   restartServerAction,
   type ScenarioPlan,
   scenarioFromPlan,
-  whenDecided,
-  whenRuleFires,
-  writeXAction,
 } from '../../lessons/protocols/scenario-plan';
 import { voteNoAction } from '../../lessons/protocols/two-phase-commit';
 import { columnEntries } from '../../picture/scene/logs/log-table-layout';
 import { findProtocolViolations, transitionsOf } from '../../testing/protocol-run-helpers';
-import { type AnyAction, type AnyRun, type AnyTransition, isBetweenServers, MILLISECOND, SECOND } from '../sim';
-import { createTraceFromSource, extendTrace, simulateRun } from '../trace/history';
+import { type AnyAction, type AnyRun, type AnyTransition, isServerToServerPacket, MILLISECOND, SECOND } from '../sim';
+import { createTraceFromSource, extendTrace, simulateRun } from '../trace/trace-operations';
 import { createProtocolKit } from './create-kit';
 import { protocolKitOf } from './kit-registry';
-import { NAIVE_REPLICATION } from './naive-replication';
-import { defaultProtocolConfig, type NonRaftProtocolId } from './protocol-definition';
+import { NAIVE_REPLICATION_DEFINITION } from './naive-replication';
+import { defaultNonRaftRunConfig, type NonRaftProtocolId } from './protocol-definition';
 
 const PROTOCOLS = ['two-phase-commit', 'paxos', 'zab'] as const satisfies readonly NonRaftProtocolId[];
 const SERVERS = [1, 2, 3, 4, 5];
@@ -43,7 +43,7 @@ describe.each(PROTOCOLS)('%s', (id) => {
     const end = 4 * SECOND;
     const repair: AnyAction[] = [
       { type: 'heal' },
-      { type: 'setNetwork', quality: defaultProtocolConfig(5).network },
+      { type: 'setNetwork', quality: defaultNonRaftRunConfig(5).network },
       ...SERVERS.flatMap((server): AnyAction[] => [
         { type: 'restart', server },
         { type: 'resume', server },
@@ -71,7 +71,7 @@ describe.each(PROTOCOLS)('%s', (id) => {
     const clients = { ...calm.config.clients, count: 1, interval: 0, timeout: 20 * MILLISECOND };
     const actions = Array.from({ length: 60 }, (_, i) => ({
       at: SECOND + i * 150 * MILLISECOND,
-      action: writeXAction(String(i)),
+      action: putKeyXAction(String(i)),
     }));
     const run = { ...calm, config: { ...calm.config, network, clients }, actions };
     const latest = [0, 0, 0, 0];
@@ -97,7 +97,7 @@ describe('two-phase commit', () => {
   const votesOf = (run: AnyRun, server: number) =>
     transitionsOf(run, SECOND).flatMap(({ events }) =>
       events.flatMap((event) => {
-        if (event.type !== 'send' || !isBetweenServers(event.flight.packet)) return [];
+        if (event.type !== 'send' || !isServerToServerPacket(event.flight.packet)) return [];
         const packet = event.flight.packet as { readonly type: string; readonly from: number; readonly yes?: boolean };
         return packet.type === 'Vote' && packet.from === server ? [packet.yes] : [];
       }),
@@ -107,12 +107,12 @@ describe('two-phase commit', () => {
     const run = play('two-phase-commit', {
       steps: [
         { when: 10, act: voteNoAction(4) },
-        { when: 30, act: writeXAction('5') },
+        { when: 30, act: putKeyXAction('5') },
         {
           when: (step) => sentTo4('Prepare', step) !== undefined,
           act: (step) => ({ type: 'duplicate', message: sentTo4('Prepare', step)?.key ?? 0 }),
         },
-        { when: whenRuleFires('voteNo', 4), after: 0.1, act: voteNoAction(4, false) },
+        { when: matchRuleFired('voteNo', 4), after: 0.1, act: voteNoAction(4, false) },
       ],
     });
     expect(votesOf(run, 4)).toEqual([false]);
@@ -122,38 +122,38 @@ describe('two-phase commit', () => {
     const run = play('two-phase-commit', {
       steps: [
         { when: 10, act: { type: 'hold', from: 1, to: 4 } },
-        { when: 30, act: writeXAction('5') },
+        { when: 30, act: putKeyXAction('5') },
         {
           when: (step) => sentTo4('Abort', step) !== undefined,
           act: (step) => ({ type: 'deliver', message: sentTo4('Abort', step)?.key ?? 0 }),
         },
-        { when: whenDecided(4), after: 40, act: crashServerAction(4) },
+        { when: matchDecisionLearned(4), after: 40, act: crashServerAction(4) },
         { when: 'then', after: 5, act: restartServerAction(4) },
         { when: 'then', after: 5, act: { type: 'release', from: 1, to: 4 } },
       ],
     });
-    expect(groupStateAt(run, 1, later(run)).who('aborted')).toContain(4);
+    expect(raftGroupClusterAt(run, 1, later(run)).who('aborted')).toContain(4);
     expect(votesOf(run, 4)).toEqual([]);
   });
 
   test('whoever knows the end tells the others, though the coordinator is down', () => {
     const run = play('two-phase-commit', {
       steps: [
-        { when: 30, act: writeXAction('5') },
-        { when: whenRuleFires('commitWhenAll'), act: [cutLinkAction(1, 3), cutLinkAction(1, 4), cutLinkAction(1, 5)] },
-        { when: whenDecided(2), act: crashServerAction(1) },
+        { when: 30, act: putKeyXAction('5') },
+        { when: matchRuleFired('commitWhenAll'), act: [cutLinkAction(1, 3), cutLinkAction(1, 4), cutLinkAction(1, 5)] },
+        { when: matchDecisionLearned(2), act: crashServerAction(1) },
       ],
     });
-    expect(groupStateAt(run, 1, later(run)).who('committed')).toEqual([2, 3, 4, 5]);
+    expect(raftGroupClusterAt(run, 1, later(run)).who('committed')).toEqual([2, 3, 4, 5]);
     expect(valuesAt(run, later(run))).toEqual([{ x: '5' }, { x: '5' }, { x: '5' }, { x: '5' }]);
   });
 
   test('who missed the second write says that it has committed the first', () => {
     const run = play('two-phase-commit', {
       steps: [
-        { when: 30, act: writeXAction('5') },
+        { when: 30, act: putKeyXAction('5') },
         { when: 300, act: cutLinkAction(1, 4) },
-        { when: 310, act: writeXAction('6') },
+        { when: 310, act: putKeyXAction('6') },
       ],
     });
     const says = (time: number) => {
@@ -168,11 +168,11 @@ describe('two-phase commit', () => {
     const run = play('two-phase-commit', {
       steps: [
         { when: 10, act: cutLinkAction(1, 4) },
-        { when: 30, act: writeXAction('5') },
-        { when: whenRuleFires('voteYes'), act: crashServerAction(1) },
+        { when: 30, act: putKeyXAction('5') },
+        { when: matchRuleFired('voteYes'), act: crashServerAction(1) },
       ],
     });
-    expect(groupStateAt(run, 1, later(run)).who('aborted')).toEqual([2, 3, 4, 5]);
+    expect(raftGroupClusterAt(run, 1, later(run)).who('aborted')).toEqual([2, 3, 4, 5]);
     expect(valuesAt(run, later(run))).toEqual([{}, {}, {}, {}]);
   });
 });
@@ -220,25 +220,25 @@ test('paxos: the table of what is stored names the same promise as the picture, 
 
 describe('zab', () => {
   test('a proposal in the place of one that was carried out is not drawn as decided', () => {
-    const { run } = protocolScenario('zab', 'greatest-number');
-    const follower = (ms: number) => groupStateAt(run, 1, ms * MILLISECOND).view(1);
+    const { run } = nonRaftScenarioById('zab', 'greatest-number');
+    const follower = (ms: number) => raftGroupClusterAt(run, 1, ms * MILLISECOND).view(1);
     expect([follower(895).log.index, follower(895).commitIndex, follower(925).commitIndex]).toEqual([1, 0, 1]);
   });
 
   test('who has agreed to a later epoch than the leader’s is not left out', () => {
     // S2 opens epochs 2 and 3, of which nobody hears. Then S1 and S3 begin their own epoch 2.
     const unheard = [
-      { when: whenRuleFires('newEpoch', 2), after: 3, act: { type: 'isolate', server: 2 } },
-      { when: whenRuleFires('quorumLost', 2), after: 1, act: { type: 'rejoin', server: 2 } },
+      { when: matchRuleFired('newEpoch', 2), after: 3, act: { type: 'isolate', server: 2 } },
+      { when: matchRuleFired('quorumLost', 2), after: 1, act: { type: 'rejoin', server: 2 } },
     ] as const;
     const run = play('zab', {
       config: { servers: 3 },
       steps: [
-        { when: whenRuleFires('activate'), after: 80, act: crashServerAction(3) },
+        { when: matchRuleFired('activate'), after: 80, act: crashServerAction(3) },
         ...unheard,
         unheard[0],
         { when: 'then', after: 1, act: restartServerAction(3) },
-        { when: whenRuleFires('activate'), after: 80, act: { type: 'rejoin', server: 2 } },
+        { when: matchRuleFired('activate'), after: 80, act: { type: 'rejoin', server: 2 } },
       ],
     });
     const end = later(run) + SECOND;
@@ -264,7 +264,7 @@ describe('zab', () => {
     const calm = faultFreeProtocolRun('zab', 3, 5);
     const network = { latency: { min: 2000, max: 30_000 }, shape: 'tail', loss: 20_000, duplication: 0 } as const;
     const clients = { ...calm.config.clients, count: 4, interval: 20 * MILLISECOND };
-    const at = groupStateAt({ ...calm, config: { ...calm.config, network, clients } }, 1, 8 * SECOND);
+    const at = raftGroupClusterAt({ ...calm, config: { ...calm.config, network, clients } }, 1, 8 * SECOND);
     const counts = at.ids.map((id) => at.view(id).log.index);
     expect(Math.max(...counts)).toBeGreaterThan(200);
     expect(Math.max(...counts) - Math.min(...counts)).toBeLessThan(20);
@@ -273,9 +273,9 @@ describe('zab', () => {
 
 test('a server that speaks for another one is found out', () => {
   const impostor = {
-    ...NAIVE_REPLICATION,
-    create: (world: Parameters<typeof NAIVE_REPLICATION.create>[0]) =>
-      Object.assign(NAIVE_REPLICATION.create(world), {
+    ...NAIVE_REPLICATION_DEFINITION,
+    create: (world: Parameters<typeof NAIVE_REPLICATION_DEFINITION.create>[0]) =>
+      Object.assign(NAIVE_REPLICATION_DEFINITION.create(world), {
         timeout: () => world.send({ type: 'Copy', id: 0, from: 1, to: 3, last: null }),
       }),
   };

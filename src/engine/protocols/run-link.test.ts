@@ -1,29 +1,29 @@
 import { describe, expect, test } from 'vitest';
 import { readRun } from '../..';
-import { chaosProtocolRun } from '../../lab/protocol-runs';
-import { protocolScenario, SCENARIO_PLANS } from '../../lessons/protocols';
+import { chaosProtocolRun } from '../../lab/random-protocol-runs';
+import { nonRaftScenarioById, SCENARIO_PLANS } from '../../lessons/protocols';
 import { decodeRun as decodeRaftRun } from '../share/run-link';
 import { type AnyRun, SECOND, withBookmarks } from '../sim';
-import { defaultProtocolConfig } from './default-config';
+import { defaultNonRaftRunConfig } from './default-config';
 import { loadProtocol } from './kit-registry';
-import { NON_RAFT_PROTOCOLS } from './protocol-registry';
+import { NON_RAFT_PROTOCOL_IDS } from './protocol-registry';
 import { decodeAnyRun, encodeAnyRun } from './run-link';
 
-describe.each(NON_RAFT_PROTOCOLS)('a link to %s', (id) => {
+describe.each(NON_RAFT_PROTOCOL_IDS)('a link to %s', (id) => {
   test('holds the whole run', () => {
-    const runs = SCENARIO_PLANS[id].map((plan) => protocolScenario(id, plan.id).run);
+    const runs = SCENARIO_PLANS[id].map((plan) => nonRaftScenarioById(id, plan.id).run);
     for (const run of [...runs, chaosProtocolRun(id, 3, 7, 5 * SECOND)]) {
       expect(decodeAnyRun(encodeAnyRun(run))).toEqual({ ok: true, value: run });
     }
   });
 
   test('is refused by the engine for Raft, which names the protocol', () => {
-    const link = `https://raft.example/#run=${encodeAnyRun(protocolScenario(id, null).run)}`;
+    const link = `https://raft.example/#run=${encodeAnyRun(nonRaftScenarioById(id, null).run)}`;
     expect(() => readRun(link)).toThrow(`This is a run of ${id}`);
   });
 });
 
-const { run }: { readonly run: AnyRun } = protocolScenario('paxos', null);
+const { run }: { readonly run: AnyRun } = nonRaftScenarioById('paxos', null);
 
 test('a page that does not know the format says that the run is newer', () => {
   expect(decodeRaftRun(encodeAnyRun(run))).toMatchObject({
@@ -45,7 +45,7 @@ test('a link holds bookmarks, as a version of its own', () => {
 
 test('a run of a protocol that a reader wrote holds its code, and is none without it', async () => {
   await loadProtocol('own');
-  const config = defaultProtocolConfig(3);
+  const config = defaultNonRaftRunConfig(3);
   const own: AnyRun = { ...run, protocol: 'own', config: { ...config, code: 'abc' }, actions: [] };
   expect(decodeAnyRun(encodeAnyRun(own))).toEqual({ ok: true, value: own });
   expect(decodeAnyRun(encodeAnyRun({ ...own, config }))).toMatchObject({ ok: false });

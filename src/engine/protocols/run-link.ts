@@ -3,58 +3,58 @@
  * without what is usual, and the checksum that ends all versions. Version 5 has bookmarks, version 4 has none.
  */
 
-import { linkErrorMessage } from '../share/link-errors';
+import { runLinkErrorMessage } from '../share/link-errors';
 import { RUN_LIMITS } from '../share/run-limits';
 import { decodeRun as decodeRaftRun, encodeRun as encodeRaftRun } from '../share/run-link';
 import { crc16, fromBase64Url, fromUtf8, toBase64Url, toUtf8 } from '../share/text-encoding';
 import type { AnyRun, Run } from '../sim';
-import { failure, isRecord, type Result, success } from '../utils';
-import type { ProtocolConfig } from './default-config';
-import { PROTOCOL_LINK_VERSION, protocolInLink } from './detect-protocol';
-import { defaultProtocolConfig, type ProtocolId } from './protocol-definition';
+import { errorResult, isRecord, okResult, type Result } from '../utils';
+import type { NonRaftRunConfig } from './default-config';
+import { NON_RAFT_LINK_VERSIONS, protocolInLink } from './detect-protocol';
+import { defaultNonRaftRunConfig, type ProtocolId } from './protocol-definition';
 import { PROTOCOL_IDS } from './protocol-registry';
-import { validateProtocolRun } from './validate-run';
+import { validateNonRaftRun } from './validate-run';
 
 function encodeOther({ protocol, seed, config, actions, bookmarks }: AnyRun): string {
-  const usual = defaultProtocolConfig(config.servers);
+  const usual = defaultNonRaftRunConfig(config.servers);
   const unusual = Object.fromEntries(
     Object.entries(config).filter(
-      ([name, value]) => JSON.stringify(value) !== JSON.stringify(usual[name as keyof ProtocolConfig]),
+      ([name, value]) => JSON.stringify(value) !== JSON.stringify(usual[name as keyof NonRaftRunConfig]),
     ),
   );
   const fields = [seed, config.servers, unusual, actions.map(({ at, action }) => [at, action])];
   const json = JSON.stringify(bookmarks === undefined ? fields : [...fields, bookmarks]);
-  const version = bookmarks === undefined ? PROTOCOL_LINK_VERSION.plain : PROTOCOL_LINK_VERSION.marked;
+  const version = bookmarks === undefined ? NON_RAFT_LINK_VERSIONS.plain : NON_RAFT_LINK_VERSIONS.marked;
   const bytes = [version, PROTOCOL_IDS.indexOf(protocol as ProtocolId), ...toUtf8(json)];
   const sum = crc16(bytes);
   return toBase64Url([...bytes, sum >> 8, sum & 0xff]);
 }
 
-type RunFields = Parameters<typeof validateProtocolRun>[0];
+type RunFields = Parameters<typeof validateNonRaftRun>[0];
 
 function readOther(text: string): Result<RunFields> {
-  if (text.length > RUN_LIMITS.link) return failure(linkErrorMessage('tooLong'));
+  if (text.length > RUN_LIMITS.link) return errorResult(runLinkErrorMessage('tooLong'));
   const bytes = fromBase64Url(text);
-  if (bytes === null) return failure(linkErrorMessage('damaged'));
+  if (bytes === null) return errorResult(runLinkErrorMessage('damaged'));
   const sum = bytes.splice(-2);
-  if (bytes.length < 3 || crc16(bytes) !== sum[0] * 256 + sum[1]) return failure(linkErrorMessage('damaged'));
+  if (bytes.length < 3 || crc16(bytes) !== sum[0] * 256 + sum[1]) return errorResult(runLinkErrorMessage('damaged'));
   const protocol = PROTOCOL_IDS[bytes[1]];
-  if (!Object.values(PROTOCOL_LINK_VERSION).includes(bytes[0]) || protocol === undefined)
-    return failure(linkErrorMessage('newer'));
+  if (!Object.values(NON_RAFT_LINK_VERSIONS).includes(bytes[0]) || protocol === undefined)
+    return errorResult(runLinkErrorMessage('newer'));
   const json = fromUtf8(bytes.slice(2));
   const fields = parse(json ?? '');
-  if (!Array.isArray(fields) || protocol === 'raft') return failure(linkErrorMessage('damaged'));
+  if (!Array.isArray(fields) || protocol === 'raft') return errorResult(runLinkErrorMessage('damaged'));
   const [seed, servers, unusual, actions, bookmarks] = fields;
-  if (!isRecord(unusual) || !Array.isArray(actions)) return failure(linkErrorMessage('damaged'));
-  const config = { ...defaultProtocolConfig(Number(servers)), ...unusual, servers };
+  if (!isRecord(unusual) || !Array.isArray(actions)) return errorResult(runLinkErrorMessage('damaged'));
+  const config = { ...defaultNonRaftRunConfig(Number(servers)), ...unusual, servers };
   const timed = actions.map((pair) => ({ at: pair?.[0], action: pair?.[1] }));
   const marks = bookmarks === undefined ? {} : { bookmarks };
-  return success({ version: 1, protocol, seed, config, actions: timed, ...marks });
+  return okResult({ version: 1, protocol, seed, config, actions: timed, ...marks });
 }
 
 function decodeOther(text: string): Result<AnyRun> {
   const fields = readOther(text);
-  return fields.ok ? validateProtocolRun(fields.value) : fields;
+  return fields.ok ? validateNonRaftRun(fields.value) : fields;
 }
 
 function parse(json: string): unknown {
@@ -78,7 +78,7 @@ export const checkRunLink = (text: string): Result<Pick<RunFields, 'bookmarks'>>
   protocolInLink(text) === null ? decodeRaftRun(text) : readOther(text);
 
 /** A link as it may be published: its bookmarks keep their names and captions. The same text if it has no notes. */
-export function linkWithoutNotes(text: string): string {
+export function linkWithoutSpeakerNotes(text: string): string {
   const read = checkRunLink(text);
   const marks: unknown = read.ok ? read.value.bookmarks : undefined;
   if (!read.ok || !Array.isArray(marks) || !marks.some((mark) => mark?.notes)) return text;

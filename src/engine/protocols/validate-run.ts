@@ -1,16 +1,16 @@
 /** Validates an untrusted run of a non-Raft protocol. */
 
-import { linkErrorMessage } from '../share/link-errors';
+import { runLinkErrorMessage } from '../share/link-errors';
 import { RUN_LIMITS } from '../share/run-limits';
 import { validateRunWithBookmarks } from '../share/validate-bookmarks';
 import { validateAction } from '../share/validate-run';
-import { type AnyRun, defaultRunConfig, WORLD_ACTIONS } from '../sim';
-import { failure, isRecord, type Result, success } from '../utils';
+import { type AnyRun, defaultRunConfig, WORLD_ACTION_TYPES } from '../sim';
+import { errorResult, isRecord, okResult, type Result } from '../utils';
 import { findProtocolKit } from './kit-registry';
 import type { ProtocolId } from './protocol-registry';
 
 /** The world's part of such a run has the same limits as a run of Raft. */
-export function validateProtocolRun(run: {
+export function validateNonRaftRun(run: {
   readonly version: 1;
   readonly protocol: Exclude<ProtocolId, 'raft'>;
   readonly seed: unknown;
@@ -38,20 +38,21 @@ export function validateProtocolRun(run: {
   });
   if (!alike.ok) return alike;
   const known = findProtocolKit(protocol);
-  if (known === null) return failure(linkErrorMessage('newer'));
+  if (known === null) return errorResult(runLinkErrorMessage('newer'));
   const hasCode = typeof config.code === 'string' && config.code.length <= RUN_LIMITS.code;
-  if (hasCode !== (protocol === 'own')) return failure(linkErrorMessage('damaged'));
+  if (hasCode !== (protocol === 'own')) return errorResult(runLinkErrorMessage('damaged'));
   const { off, mode } = isRecord(options) ? options : { off: null, mode: null };
   const areKnown = Array.isArray(off) && off.every((rule) => known.switches.includes(rule));
-  if (!areKnown || !(mode === null || known.modes.includes(String(mode)))) return failure(linkErrorMessage('newer'));
-  const foreign = alike.value.actions.find(({ action: { type } }) => !WORLD_ACTIONS.includes(type));
-  if (foreign !== undefined) return failure(`${foreign.action.type} is for runs of Raft`);
-  return success(run as unknown as AnyRun);
+  if (!areKnown || !(mode === null || known.modes.includes(String(mode))))
+    return errorResult(runLinkErrorMessage('newer'));
+  const foreign = alike.value.actions.find(({ action: { type } }) => !WORLD_ACTION_TYPES.includes(type));
+  if (foreign !== undefined) return errorResult(`${foreign.action.type} is for runs of Raft`);
+  return okResult(run as unknown as AnyRun);
 }
 
 /** Like `validateAction`, for the actions of all protocols. */
 export const validateAnyAction = (action: unknown, servers: number): Result<unknown> =>
-  isRefusal(action, servers) ? success(action) : validateAction(action, servers);
+  isRefusal(action, servers) ? okResult(action) : validateAction(action, servers);
 
 /** Whether it is a valid `refuse` action, the only action that Raft lacks. */
 function isRefusal(action: unknown, servers: number): boolean {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import {
-  effectsOf,
-  repliesOf,
+  clientRepliesOf,
+  effectLabelsOf,
   sentMessages,
   stepClientRequest,
   stepWithMessage,
@@ -15,20 +15,20 @@ describe('a client request', () => {
     // A server that is not the leader rejects the request and names the last leader it heard from (§8).
     const after = stepClientRequest(testServer(2, { term: 3, leader: 4 }), testCommand(5));
 
-    expect(repliesOf(after)).toEqual([{ type: 'redirect', command: testCommand(5), leader: 4 }]);
+    expect(clientRepliesOf(after)).toEqual([{ type: 'redirect', command: testCommand(5), leader: 4 }]);
     expect(after.rules).toEqual(['redirectClient']);
   });
 
   test('a follower that knows no leader says so', () => {
     // It has no leader to name; the client must try another server (§8).
-    expect(repliesOf(stepClientRequest(testServer(2, { term: 3 })))).toMatchObject([
+    expect(clientRepliesOf(stepClientRequest(testServer(2, { term: 3 })))).toMatchObject([
       { type: 'redirect', leader: null },
     ]);
   });
 
   test('a candidate says that there is no leader', () => {
     // During an election the term has no leader (§5.2, §8).
-    expect(repliesOf(stepClientRequest(testServer(2, { role: 'candidate', term: 3 })))).toMatchObject([
+    expect(clientRepliesOf(stepClientRequest(testServer(2, { role: 'candidate', term: 3 })))).toMatchObject([
       { leader: null },
     ]);
   });
@@ -40,14 +40,14 @@ describe('a client request', () => {
     const after = stepClientRequest(follower);
 
     expect(after.server).toEqual(follower);
-    expect(effectsOf(after)).toEqual(['respond redirect']);
+    expect(effectLabelsOf(after)).toEqual(['respond redirect']);
   });
 
   test('a leader responds later', () => {
     // The leader responds only after the command is committed and applied (§5.3, §8).
     const after = stepClientRequest(testServer(1, { role: 'leader', term: 3 }));
 
-    expect(repliesOf(after)).toEqual([]);
+    expect(clientRepliesOf(after)).toEqual([]);
     expect(after.server.requests).toEqual([1]);
   });
 
@@ -89,7 +89,7 @@ describe('the known leader', () => {
     // AppendEntries comes from the leader, so a follower can send clients there (§8; Figure 2, AppendEntries).
     const { server: after } = stepWithMessage(testServer(2, { term: 3 }), testMessage.heartbeat({ from: 5, term: 3 }));
 
-    expect(repliesOf(stepClientRequest(after))).toMatchObject([{ leader: 5 }]);
+    expect(clientRepliesOf(stepClientRequest(after))).toMatchObject([{ leader: 5 }]);
   });
 
   test('is not learned from AppendEntries of an older term', () => {
@@ -106,7 +106,7 @@ describe('the known leader', () => {
       testMessage.requestVote({ term: 4 }),
     );
 
-    expect(repliesOf(stepClientRequest(after))).toMatchObject([{ leader: null }]);
+    expect(clientRepliesOf(stepClientRequest(after))).toMatchObject([{ leader: null }]);
   });
 });
 

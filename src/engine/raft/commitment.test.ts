@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import {
-  appliedBy,
-  onlySent,
-  repliesOf,
+  appliedEntriesOf,
+  clientRepliesOf,
+  onlySentMessage,
   sentMessages,
-  stepAll,
   stepClientRequest,
   stepHeartbeat,
+  stepThroughInputs,
   stepWithMessage,
   termsOf,
   testCommand,
@@ -21,7 +21,7 @@ const leaderOf = (log: readonly Term[], words = {}) =>
   testServer(1, { role: 'leader', term: log.at(-1) ?? 1, log, ...words });
 const accepted = (from: number, matchIndex: number, term: Term): Message =>
   testMessage.accepted({ from, matchIndex, term });
-const indexesOf = (taken: Parameters<typeof appliedBy>[0]) => appliedBy(taken).map(({ index }) => index);
+const indexesOf = (taken: Parameters<typeof appliedEntriesOf>[0]) => appliedEntriesOf(taken).map(({ index }) => index);
 
 describe('a leader commits', () => {
   test.each([
@@ -78,7 +78,7 @@ describe('a leader commits', () => {
     // Responses may be duplicated (§5.5).
     const once = stepWithMessage(leaderOf([1], { matchIndex: { 2: 1 } }), accepted(3, 1, 1));
 
-    const again = stepAll(once.server, [
+    const again = stepThroughInputs(once.server, [
       { type: 'receive', message: accepted(3, 1, 1) },
       { type: 'receive', message: accepted(4, 1, 1) },
     ]);
@@ -135,8 +135,8 @@ describe('a leader', () => {
     const half = stepWithMessage(asked.server, accepted(2, 2, 1));
     const whole = stepWithMessage(half.server, accepted(3, 2, 1));
 
-    expect([...repliesOf(asked), ...repliesOf(half)]).toEqual([]);
-    expect(repliesOf(whole)).toMatchObject([{ type: 'applied', entry: { index: 2, command: testCommand(7) } }]);
+    expect([...clientRepliesOf(asked), ...clientRepliesOf(half)]).toEqual([]);
+    expect(clientRepliesOf(whole)).toMatchObject([{ type: 'applied', entry: { index: 2, command: testCommand(7) } }]);
     expect(whole.effects.map(({ type }) => type).filter((type) => type !== 'send')).toEqual([
       'apply',
       'apply',
@@ -151,7 +151,7 @@ describe('a leader', () => {
 
     const after = stepWithMessage(stepWithMessage(asked, accepted(2, 2, 1)).server, accepted(3, 2, 1));
 
-    expect(repliesOf(after).map((reply) => reply.type === 'applied' && reply.entry.index)).toEqual([1, 2]);
+    expect(clientRepliesOf(after).map((reply) => reply.type === 'applied' && reply.entry.index)).toEqual([1, 2]);
   });
 
   test('does not respond for entries of earlier leaders', () => {
@@ -159,7 +159,7 @@ describe('a leader', () => {
     const after = stepWithMessage(leaderOf([1, 2], { matchIndex: { 2: 2 } }), accepted(3, 2, 2));
 
     expect(indexesOf(after)).toEqual([1, 2]);
-    expect(repliesOf(after)).toEqual([]);
+    expect(clientRepliesOf(after)).toEqual([]);
   });
 
   test('does not respond after losing leadership, when another leader commits the entry', () => {
@@ -172,7 +172,7 @@ describe('a leader', () => {
     );
 
     expect(indexesOf(after)).toEqual([1, 2]);
-    expect(repliesOf(after)).toEqual([]);
+    expect(clientRepliesOf(after)).toEqual([]);
   });
 
   test('reinitializes its per-server indexes after losing an election', () => {
@@ -211,7 +211,7 @@ describe('a new leader', () => {
 
   test('with the option commits earlier terms as soon as a majority stores its own entry', () => {
     // The no-op belongs to the current term, so its copies count (§5.4.2, §8).
-    const after = stepAll(elect(true).server, [
+    const after = stepThroughInputs(elect(true).server, [
       { type: 'receive', message: accepted(2, 3, 3) },
       { type: 'receive', message: accepted(4, 3, 3) },
     ]);
@@ -297,7 +297,7 @@ describe('a follower', () => {
 describe('Figure 8', () => {
   /** S1 leads term 4 and has replicated its entry of term 2 on a majority. */
   const toMajority = () =>
-    stepAll(testServer(1, { role: 'leader', term: 4, log: [1, 2], matchIndex: { 2: 2 } }), [
+    stepThroughInputs(testServer(1, { role: 'leader', term: 4, log: [1, 2], matchIndex: { 2: 2 } }), [
       { type: 'receive', message: accepted(3, 2, 4) },
     ]);
 
@@ -315,7 +315,7 @@ describe('Figure 8', () => {
     );
 
     expect(leader.commitIndex).toBe(0);
-    expect(votes.map((vote) => onlySent(vote, 'RequestVoteResponse').voteGranted)).toEqual([true, true, true]);
+    expect(votes.map((vote) => onlySentMessage(vote, 'RequestVoteResponse').voteGranted)).toEqual([true, true, true]);
     expect(termsOf(replaced.server.log)).toEqual([1, 3]);
   });
 
@@ -323,7 +323,7 @@ describe('Figure 8', () => {
     // An entry of the leader's own term makes everything before it safe too (§5.4.2, Figure 8).
     const asked = stepClientRequest(toMajority()).server;
 
-    const after = stepAll(asked, [
+    const after = stepThroughInputs(asked, [
       { type: 'receive', message: accepted(2, 3, 4) },
       { type: 'receive', message: accepted(3, 3, 4) },
     ]);
@@ -332,6 +332,6 @@ describe('Figure 8', () => {
     );
 
     expect(after.commitIndex).toBe(3);
-    expect(votes.map((vote) => onlySent(vote, 'RequestVoteResponse').voteGranted)).toEqual([false, false]);
+    expect(votes.map((vote) => onlySentMessage(vote, 'RequestVoteResponse').voteGranted)).toEqual([false, false]);
   });
 });

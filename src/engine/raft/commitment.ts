@@ -1,17 +1,23 @@
 /** Committing and applying entries, and the snapshots that replace them: §5.3, §5.4.2, §7. */
 import { isQuorum, membersOf } from './configuration';
+import { RAFT_DECISION_FUNCTIONS } from './decision-functions';
 import { decideWithOverride } from './decision-override';
-import { RAFT_DECISION_RULES } from './decisions';
 import type { EffectSink } from './effects';
 import { entriesBetween, entryAt } from './log';
-import { configurationCommitted } from './membership';
-import { serveReads } from './reads';
-import { baseIndex, configurationAt, type RaftServer } from './server';
-import type { Snapshot } from './snapshot';
+import { handleConfigurationCommitted } from './membership';
+import { answerLeaderReads } from './reads';
+import { configurationAt, type RaftServer, snapshotLastIndex } from './server';
+import type { Snapshot } from './snapshot-types';
 
 /** Commits what a majority stores, as far as the leader may conclude that by counting copies. */
-export function commitByCounting(server: RaftServer, out: EffectSink): void {
-  const { answer, rule } = decideWithOverride('commitEntries', RAFT_DECISION_RULES.commitEntries, server, null, out);
+export function commitReplicatedOnMajority(server: RaftServer, out: EffectSink): void {
+  const { answer, rule } = decideWithOverride(
+    'commitEntries',
+    RAFT_DECISION_FUNCTIONS.commitEntries,
+    server,
+    null,
+    out,
+  );
   const index = Math.min(answer, server.log.index);
   if (index <= server.commitIndex) {
     if (rule !== 'commitByCounting') out.rule(rule);
@@ -21,14 +27,14 @@ export function commitByCounting(server: RaftServer, out: EffectSink): void {
   if (index > server.commitIndex + 1) out.rule('commitEarlier');
   server.commitIndex = index;
   applyCommitted(server, out);
-  if (server.reads.length > 0) serveReads(server, out);
-  if (server.configurationIndex > 0) configurationCommitted(server, out);
+  if (server.reads.length > 0) answerLeaderReads(server, out);
+  if (server.configurationIndex > 0) handleConfigurationCommitted(server, out);
 }
 
 /** A leader that is a majority by itself commits at its next timeout, when its own copy is on disk. */
-export function commitAlone(server: RaftServer, out: EffectSink): void {
+export function commitAsSoleVoter(server: RaftServer, out: EffectSink): void {
   const { log, commitIndex, configuration, id } = server;
-  if (commitIndex < log.index && isQuorum(configuration, [id])) commitByCounting(server, out);
+  if (commitIndex < log.index && isQuorum(configuration, [id])) commitReplicatedOnMajority(server, out);
 }
 
 /** Applies every committed entry in log order and answers the clients waiting for them. */
@@ -49,15 +55,15 @@ export function applyCommitted(server: RaftServer, out: EffectSink): void {
 
 /** Takes a snapshot once the log is long enough. */
 function snapshotWhenDue(server: RaftServer, out: EffectSink): void {
-  if (server.lastApplied - baseIndex(server) >= server.options.snapshotEvery) takeSnapshot(server, out);
+  if (server.lastApplied - snapshotLastIndex(server) >= server.options.snapshotEvery) takeSnapshot(server, out);
 }
 
 /** Replaces all applied entries by the state they led to. Each server does this independently (§7). */
 export function takeSnapshot(server: RaftServer, out: EffectSink): void {
-  if (server.lastApplied <= baseIndex(server)) return;
+  if (server.lastApplied <= snapshotLastIndex(server)) return;
   const last = entryAt(
     server.log,
-    decideWithOverride('takeSnapshot', RAFT_DECISION_RULES.takeSnapshot, server, null, out).answer,
+    decideWithOverride('takeSnapshot', RAFT_DECISION_FUNCTIONS.takeSnapshot, server, null, out).answer,
   );
   if (last === null) return;
   if (last.index > server.lastApplied) {
@@ -65,7 +71,7 @@ export function takeSnapshot(server: RaftServer, out: EffectSink): void {
     server.commitIndex = last.index;
     applyCommitted(server, out);
   }
-  if (last.index <= baseIndex(server)) return;
+  if (last.index <= snapshotLastIndex(server)) return;
   const configuration = configurationAt(server, last.index);
   // A snapshot includes the configuration (§7), so a new server takes none before it has received one.
   if (membersOf(configuration.configuration).length === 0) return;

@@ -21,7 +21,7 @@ export function configurationOf(voters: readonly ServerId[]): Configuration {
 }
 
 /** Votes or copies needed for a majority. Crashed servers count too (§5.2). */
-export function majority({ voters }: Configuration): number {
+export function majoritySize({ voters }: Configuration): number {
   return Math.floor(voters.length / 2) + 1;
 }
 
@@ -60,7 +60,7 @@ function isMajority(voters: readonly ServerId[], servers: readonly ServerId[], h
  * The greatest value that a majority has reached. Given matchIndex, this is the highest index stored on a majority. A
  * joint configuration returns the smaller value of its two halves; no voters return 0.
  */
-export function reachedByQuorum({ voters, next }: Configuration, values: readonly number[], half = false): number {
+export function highestValueOnQuorum({ voters, next }: Configuration, values: readonly number[], half = false): number {
   const reached = reachedByMajority(voters, values, half);
   return next === null ? reached : Math.min(reached, reachedByMajority(next, values, half));
 }

@@ -2,28 +2,28 @@
 
 import {
   type AnswerWithRule,
-  type DecisionAnswerType,
+  type DecisionAnswerOf,
+  type DecisionFunctions,
   type DecisionId,
   type DecisionMessage,
-  type DecisionRules,
-  RAFT_DECISION_RULES,
-} from './decisions';
+  RAFT_DECISION_FUNCTIONS,
+} from './decision-functions';
 import type { EffectSink } from './effects';
-import { type PersistentState, persistentState, type RaftServer } from './server';
+import { type PersistentState, persistentStateOf, type RaftServer } from './server';
 
 /**
  * Returns Raft's decision, unless `EffectSink.decide` overrides it.
  *
- * @param raft its function in `RAFT_DECISION_RULES`; callers pass it, because a lookup here would slow down every
+ * @param raft its function in `RAFT_DECISION_FUNCTIONS`; callers pass it, because a lookup here would slow down every
  * message
  */
 export function decideWithOverride<D extends DecisionId>(
   decision: D,
-  raft: DecisionRules[D],
+  raft: DecisionFunctions[D],
   server: RaftServer,
   message: DecisionMessage<D>,
   out: EffectSink,
-): AnswerWithRule<DecisionAnswerType<D>> {
+): AnswerWithRule<DecisionAnswerOf<D>> {
   const own = raft(server, message);
   if (out.decide === undefined) return own;
   const answer = out.decide(decision, own, server, message);
@@ -38,9 +38,9 @@ export function decidePersistedState(
   disk: Readonly<PersistentState>,
   out: EffectSink,
 ): PersistentState {
-  const { currentTerm, votedFor, log, snapshot } = persistentState(server);
+  const { currentTerm, votedFor, log, snapshot } = persistentStateOf(server);
   const isStored = (part: 'storeTerm' | 'storeVote' | 'storeLog') =>
-    decideWithOverride(part, RAFT_DECISION_RULES[part], server, null, out).answer;
+    decideWithOverride(part, RAFT_DECISION_FUNCTIONS[part], server, null, out).answer;
   const hasNewLog = log !== disk.log || snapshot !== disk.snapshot;
   return {
     currentTerm: currentTerm === disk.currentTerm || isStored('storeTerm') ? currentTerm : disk.currentTerm,

@@ -1,12 +1,12 @@
 /** The inputs and effects of a server: its only connection to the outside world. */
 import type { ClientCommand } from './command';
 import type { ServerId } from './configuration';
-import type { AnswerWithRule, DecisionAnswerType, DecisionId, DecisionMessage } from './decisions';
+import type { AnswerWithRule, DecisionAnswerOf, DecisionId, DecisionMessage } from './decision-functions';
 import type { Entry } from './log';
 import type { Message } from './message';
-import type { RuleId } from './rules';
+import type { RuleId } from './rule-catalogue';
 import type { RaftServer } from './server';
-import type { Snapshot } from './snapshot';
+import type { Snapshot } from './snapshot-types';
 
 export type ServerInput =
   /** The election timer expired. */
@@ -45,10 +45,10 @@ export type ClientReply =
 /** @param own Raft's answer, which is returned unless it is overridden */
 export type DecisionOverride = <D extends DecisionId>(
   decision: D,
-  own: AnswerWithRule<DecisionAnswerType<D>>,
+  own: AnswerWithRule<DecisionAnswerOf<D>>,
   server: Readonly<RaftServer>,
   message: DecisionMessage<D>,
-) => DecisionAnswerType<D>;
+) => DecisionAnswerOf<D>;
 
 /** A step calls these methods; the caller must carry them out in that order. */
 export interface EffectSink {
@@ -72,7 +72,7 @@ export interface EffectSink {
 }
 
 /** The same effects as data, in order. */
-export type Effect =
+export type ServerEffect =
   | { readonly type: 'persist' }
   | { readonly type: 'send'; readonly message: Message }
   | { readonly type: 'setTimer'; readonly timer: RaftTimer }

@@ -1,12 +1,13 @@
 /** Leader election: §5.1, §5.2, §5.4.1. */
+
+import { becomeLeader, believesLeaderExists } from './become-leader';
 import type { ServerId } from './configuration';
+import { RAFT_DECISION_FUNCTIONS } from './decision-functions';
 import { decideWithOverride } from './decision-override';
-import { RAFT_DECISION_RULES } from './decisions';
 import type { EffectSink } from './effects';
-import { becomeLeader, believesInLeader } from './leadership';
 import type { RequestVote, RequestVoteResponse } from './message';
 import { isRuleDisabled } from './options';
-import { collectVotes } from './roles';
+import { startCollectingVotes } from './role-changes';
 import type { RaftServer } from './server';
 
 /**
@@ -18,18 +19,18 @@ import type { RaftServer } from './server';
 export function startElection(server: RaftServer, transfer: boolean, out: EffectSink): void {
   const { answer: term, rule } = decideWithOverride(
     'electionTerm',
-    RAFT_DECISION_RULES.electionTerm,
+    RAFT_DECISION_FUNCTIONS.electionTerm,
     server,
     null,
     out,
   );
-  const vote = decideWithOverride('candidateVote', RAFT_DECISION_RULES.candidateVote, server, null, out).answer;
+  const vote = decideWithOverride('candidateVote', RAFT_DECISION_FUNCTIONS.candidateVote, server, null, out).answer;
   out.rule(rule);
   server.currentTerm = term;
   server.votedFor = vote;
   out.persist();
-  collectVotes(server, 'candidate', out);
-  if (decideWithOverride('countVotes', RAFT_DECISION_RULES.countVotes, server, null, out).answer) {
+  startCollectingVotes(server, 'candidate', out);
+  if (decideWithOverride('countVotes', RAFT_DECISION_FUNCTIONS.countVotes, server, null, out).answer) {
     becomeLeader(server, out);
     return;
   }
@@ -44,7 +45,7 @@ export function startElection(server: RaftServer, transfer: boolean, out: Effect
 export function handleRequestVote(server: RaftServer, request: RequestVote, out: EffectSink): void {
   const { answer: voteGranted, rule } = decideWithOverride(
     'grantVote',
-    RAFT_DECISION_RULES.grantVote,
+    RAFT_DECISION_FUNCTIONS.grantVote,
     server,
     request,
     out,
@@ -65,9 +66,11 @@ export function handleRequestVote(server: RaftServer, request: RequestVote, out:
 }
 
 /** Whether to ignore a vote request because the server has heard from a leader recently (§6, D§4.2.3). */
-export function isDisruptive(server: RaftServer, request: RequestVote): boolean {
+export function isDisruptiveVoteRequest(server: RaftServer, request: RequestVote): boolean {
   const { options } = server;
-  return options.stickyLeader && !request.transfer && !isRuleDisabled(options, 'noPreVote') && believesInLeader(server);
+  return (
+    options.stickyLeader && !request.transfer && !isRuleDisabled(options, 'noPreVote') && believesLeaderExists(server)
+  );
 }
 
 /** Counts a vote of the current term. */
@@ -75,16 +78,16 @@ export function handleRequestVoteResponse(server: RaftServer, response: RequestV
   if (server.role !== 'candidate') {
     out.rule('ignoreLateVote');
   } else if (!response.voteGranted) {
-    addOnce(server.votesRefused, response.from);
+    addServerIdOnce(server.votesRefused, response.from);
     out.rule('countRefusal');
   } else {
-    addOnce(server.votesGranted, response.from);
+    addServerIdOnce(server.votesGranted, response.from);
     out.rule('countVote');
-    if (decideWithOverride('countVotes', RAFT_DECISION_RULES.countVotes, server, null, out).answer)
+    if (decideWithOverride('countVotes', RAFT_DECISION_FUNCTIONS.countVotes, server, null, out).answer)
       becomeLeader(server, out);
   }
 }
 
-export function addOnce(servers: ServerId[], server: ServerId): void {
+export function addServerIdOnce(servers: ServerId[], server: ServerId): void {
   if (!servers.includes(server)) servers.push(server);
 }

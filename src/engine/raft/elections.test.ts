@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import {
-  effectsOf,
-  onlySent,
+  effectLabelsOf,
+  onlySentMessage,
   restartsElectionTimer,
   sentMessages,
-  stepAll,
   stepElectionTimeout,
   stepHeartbeat,
+  stepThroughInputs,
   stepWithMessage,
   testMessage,
   testServer,
@@ -71,7 +71,7 @@ describe('terms', () => {
 
     expect(after.server.role).toBe('follower');
     expect(after.rules).toContain('leaderStepsDown');
-    expect(effectsOf(after)).toEqual(expect.arrayContaining(['clear heartbeat', 'set election']));
+    expect(effectLabelsOf(after)).toEqual(expect.arrayContaining(['clear heartbeat', 'set election']));
   });
 
   test.each(newer)('a candidate that sees a newer term in a %s becomes a follower', (_, received) => {
@@ -120,7 +120,7 @@ describe('terms', () => {
     // A request with a stale term is rejected, and the response carries the current term (Figure 2, Receiver 1; §5.1).
     const after = stepWithMessage(testServer(2, { term: 3 }), received);
 
-    expect(onlySent(after, type)).toMatchObject({ term: 3, to: 1, ...refused });
+    expect(onlySentMessage(after, type)).toMatchObject({ term: 3, to: 1, ...refused });
     expect(after.rules).toContain('refuseOlderTerm');
     expect(after.server.currentTerm).toBe(3);
   });
@@ -231,7 +231,7 @@ describe('winning', () => {
 
   test('a denied vote leaves the candidate waiting', () => {
     // A candidate remains one until it wins, another server wins, or it times out (§5.2).
-    const after = stepAll(
+    const after = stepThroughInputs(
       candidate(),
       [2, 3, 4, 5].map((from) => ({ type: 'receive', message: refusal(1, from) })),
     );
@@ -253,7 +253,7 @@ describe('winning', () => {
     // From now on it sends heartbeats periodically (Figure 2, Leaders; §5.2).
     const after = stepWithMessage(candidate({ votesGranted: [1, 2] }), vote(1, 3));
 
-    expect(effectsOf(after).filter((effect) => !effect.startsWith('send'))).toEqual([
+    expect(effectLabelsOf(after).filter((effect) => !effect.startsWith('send'))).toEqual([
       'clear election',
       'set heartbeat',
     ]);
@@ -281,7 +281,7 @@ describe('winning', () => {
 
   function stepAllVotes(start: ReturnType<typeof testServer>, from: number[]) {
     return {
-      server: stepAll(
+      server: stepThroughInputs(
         start,
         from.map((id) => ({ type: 'receive', message: vote(1, id) })),
       ),
@@ -313,14 +313,14 @@ describe('losing', () => {
     const after = stepWithMessage(candidate({ term: 3 }), testMessage.heartbeat({ from: 4, to: 1, term: 2 }));
 
     expect(after.server.role).toBe('candidate');
-    expect(onlySent(after, 'AppendEntriesResponse')).toMatchObject({ success: false, term: 3 });
+    expect(onlySentMessage(after, 'AppendEntriesResponse')).toMatchObject({ success: false, term: 3 });
   });
 
   test('a candidate denies its vote to another candidate of its term', () => {
     // It voted for itself (§5.2).
     const after = stepWithMessage(candidate({ term: 3 }), testMessage.requestVote({ from: 4, to: 1, term: 3 }));
 
-    expect(onlySent(after, 'RequestVoteResponse').voteGranted).toBe(false);
+    expect(onlySentMessage(after, 'RequestVoteResponse').voteGranted).toBe(false);
     expect(after.rules).toContain('refuseSecondVote');
   });
 
@@ -331,7 +331,7 @@ describe('losing', () => {
       testMessage.requestVote({ from: 4, to: 1, term: 3 }),
     );
 
-    expect(onlySent(after, 'RequestVoteResponse').voteGranted).toBe(false);
+    expect(onlySentMessage(after, 'RequestVoteResponse').voteGranted).toBe(false);
     expect(after.server.role).toBe('leader');
   });
 });
@@ -341,7 +341,7 @@ describe('voting', () => {
     // First-come-first-served (Figure 2, RequestVote 2; §5.2).
     const after = stepWithMessage(testServer(2, { term: 3 }), testMessage.requestVote({ term: 3 }));
 
-    expect(onlySent(after, 'RequestVoteResponse')).toMatchObject({ voteGranted: true, term: 3, to: 1 });
+    expect(onlySentMessage(after, 'RequestVoteResponse')).toMatchObject({ voteGranted: true, term: 3, to: 1 });
     expect(after.server.votedFor).toBe(1);
   });
 
@@ -349,7 +349,7 @@ describe('voting', () => {
     // At most one vote per term (Figure 2, RequestVote 2; §5.2).
     const after = stepWithMessage(testServer(2, { term: 3, votedFor: 4 }), testMessage.requestVote({ term: 3 }));
 
-    expect(onlySent(after, 'RequestVoteResponse').voteGranted).toBe(false);
+    expect(onlySentMessage(after, 'RequestVoteResponse').voteGranted).toBe(false);
     expect(after.server.votedFor).toBe(4);
   });
 
@@ -357,7 +357,7 @@ describe('voting', () => {
     // The response may have been lost, so a repeated request gets the same answer (Figure 2, RequestVote 2).
     const after = stepWithMessage(testServer(2, { term: 3, votedFor: 1 }), testMessage.requestVote({ term: 3 }));
 
-    expect(onlySent(after, 'RequestVoteResponse').voteGranted).toBe(true);
+    expect(onlySentMessage(after, 'RequestVoteResponse').voteGranted).toBe(true);
     expect(after.rules).toContain('grantVoteAgain');
   });
 
@@ -365,7 +365,7 @@ describe('voting', () => {
     // This identifies delayed and duplicated responses (§5.5).
     const after = stepWithMessage(testServer(2), testMessage.requestVote({ term: 1, id: 77 }));
 
-    expect(onlySent(after, 'RequestVoteResponse').re).toBe(77);
+    expect(onlySentMessage(after, 'RequestVoteResponse').re).toBe(77);
   });
 
   test.each([
@@ -384,7 +384,7 @@ describe('voting', () => {
       testMessage.requestVote({ term: 6, log: theirs }),
     );
 
-    expect(onlySent(after, 'RequestVoteResponse').voteGranted).toBe(granted);
+    expect(onlySentMessage(after, 'RequestVoteResponse').voteGranted).toBe(granted);
     expect(after.rules.includes('refuseStaleLog')).toBe(!granted);
   });
 

@@ -1,26 +1,27 @@
+export { believesLeaderExists } from './become-leader';
 export { type ClientCommand, type Command, type Operation, READ_MODES, type ReadMode } from './command';
 export {
   type Configuration,
   configurationOf,
   EMPTY_CONFIGURATION,
+  highestValueOnQuorum,
   isMember,
   isQuorum,
-  majority,
+  majoritySize,
   membersOf,
-  reachedByQuorum,
   type ServerId,
 } from './configuration';
-export { decidePersistedState } from './decision-override';
 export {
   type AnswerWithRule,
   type DecisionAnswer,
-  type DecisionAnswerType,
+  type DecisionAnswerOf,
   type DecisionId,
   type DecisionMessage,
   isCandidateUpToDate,
-} from './decisions';
-export type { ClientReply, DecisionOverride, Effect, EffectSink, RaftTimer, ServerInput } from './effects';
-export { believesInLeader } from './leadership';
+} from './decision-functions';
+export { decidePersistedState } from './decision-override';
+export type { ClientReply, DecisionOverride, EffectSink, RaftTimer, ServerEffect, ServerInput } from './effects';
+export { LIVENESS_RULES, type LivenessRule, mayLoseWritesWithout } from './liveness-rules';
 export {
   appendToLog,
   EMPTY_LOG,
@@ -34,7 +35,7 @@ export {
   termAt,
   truncateFrom,
 } from './log';
-export { isChanging } from './membership';
+export { isMembershipChanging } from './membership';
 export {
   type AppendEntries,
   type AppendEntriesResponse,
@@ -47,25 +48,24 @@ export {
   type PreVoteResponse,
   type RequestVote,
   type RequestVoteResponse,
-  responseOutcomeOf,
+  responseSuccessOrNull,
 } from './message';
-export { defaultRaftOptions, isRuleDisabled, type Options, RULE_SWITCHES, type RuleSwitch } from './options';
-export { changeSettings, hasLease } from './reads';
-export { LIVENESS_RULES, type LivenessRule, mayLoseWrites } from './rule-consequences';
-export { RAFT_RULES, RULE_IDS, type RuleId } from './rules';
-export { confirmedStamp } from './sending';
+export { defaultRaftOptions, isRuleDisabled, type RaftOptions, RULE_SWITCHES, type RuleSwitch } from './options';
+export { changeServerSettings, hasLease } from './reads';
+export { RAFT_RULES, RULE_IDS, type RuleId } from './rule-catalogue';
+export { lastQuorumConfirmedStamp } from './send-entries';
 export {
-  baseIndex,
   bootServer,
-  type CatchUp,
   cloneServer,
+  type LearnerCatchUp,
   mayStartElection,
   type PersistentState,
-  persistentState,
+  persistentStateOf,
   type RaftServer,
   type Role,
   refreshConfiguration,
   restartFromDisk,
+  snapshotLastIndex,
 } from './server';
-export type { LoggedConfiguration, Snapshot } from './snapshot';
-export { handleClientRequest, receiveMessage, type StepResult, step, stepInPlace } from './step';
+export type { LoggedConfiguration, Snapshot } from './snapshot-types';
+export { handleClientRequest, receiveMessage, type ServerStepResult, stepServer, stepServerInPlace } from './step';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { type ActionsAt, ms, testRun } from '../../testing/simulator-test-helpers';
+import { ms, type TimedTestActions, testRun } from '../../testing/simulator-test-helpers';
 import { findViolations } from '../invariants/safety-monitor';
 import type { Action, Run } from '../sim';
-import type { Options, ServerId } from '.';
+import type { RaftOptions, ServerId } from '.';
 
 const sticky = { stickyLeader: true, preVote: true, checkQuorum: true };
 const stand = (server: ServerId): Action => ({ type: 'expireTimer', server });
@@ -15,7 +15,7 @@ const put = (value: string, to: ServerId): Action => ({
 const read: Action = { type: 'clientRequest', client: 2, operation: { type: 'read', key: 'x', mode: 'lease' }, to: 1 };
 
 /** S1 leads and writes x←1, another server is elected and writes x←2, and then a client reads from S1. */
-const runWith = (options: Partial<Options>, actions: ActionsAt): Run =>
+const runWith = (options: Partial<RaftOptions>, actions: TimedTestActions): Run =>
   testRun({
     options,
     network: { latency: { min: ms(1), max: ms(2) } },

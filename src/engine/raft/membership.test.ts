@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import {
-  effectsOf,
-  onlySent,
+  effectLabelsOf,
+  onlySentMessage,
   sentMessages,
   stepClientRequest,
   stepElectionTimeout,
@@ -11,17 +11,24 @@ import {
   testServer,
 } from '../../testing/raft-test-helpers';
 import type { Command } from './command';
-import { type Configuration, configurationOf, isQuorum, majority, membersOf, reachedByQuorum } from './configuration';
+import {
+  type Configuration,
+  configurationOf,
+  highestValueOnQuorum,
+  isQuorum,
+  majoritySize,
+  membersOf,
+} from './configuration';
 import { appendToLog, type Entry, type Log } from './log';
 import type { RaftServer } from './server';
 import { configurationAt, mayStartElection, restartFromDisk } from './server';
-import { type StepResult, step } from './step';
+import { type ServerStepResult, stepServer } from './step';
 
 const MINIMUM = 150_000;
 const three = { of: 5, voters: [1, 2, 3] };
 
-const change = (of: RaftServer, voters: readonly number[], joint = false): StepResult =>
-  step(of, { type: 'changeConfiguration', voters, joint });
+const change = (of: RaftServer, voters: readonly number[], joint = false): ServerStepResult =>
+  stepServer(of, { type: 'changeConfiguration', voters, joint });
 
 /** A leader of term 1 that has committed an entry of its own term, which membership changes require. */
 const leader = (words = {}) =>
@@ -35,7 +42,7 @@ const leader = (words = {}) =>
     ...words,
   });
 
-const commandOfLast = ({ server: { log } }: StepResult): Command => log.command;
+const commandOfLast = ({ server: { log } }: ServerStepResult): Command => log.command;
 const members = (configuration: Configuration): Command => ({ type: 'configuration', configuration });
 
 describe('a configuration', () => {
@@ -47,7 +54,7 @@ describe('a configuration', () => {
     [7, 4],
   ])('of %i servers needs %i', (servers, needed) => {
     // A majority of all servers decides, running or not (§5.2).
-    expect(majority(configurationOf(Array.from({ length: servers }, (_, i) => i + 1)))).toBe(needed);
+    expect(majoritySize(configurationOf(Array.from({ length: servers }, (_, i) => i + 1)))).toBe(needed);
   });
 
   test('that is joint needs a majority of both its halves', () => {
@@ -63,12 +70,12 @@ describe('a configuration', () => {
     ]);
     expect(membersOf(joint)).toEqual([1, 2, 3, 4, 5]);
     // S1 to S5 store up to index 9, 8, 7, 3 and 2: a majority of the old half has 8, of the new half 3.
-    expect(reachedByQuorum(joint, [0, 9, 8, 7, 3, 2])).toBe(3);
+    expect(highestValueOnQuorum(joint, [0, 9, 8, 7, 3, 2])).toBe(3);
   });
 
   test('without voters decides nothing', () => {
     expect(isQuorum(configurationOf([]), [1, 2])).toBe(false);
-    expect(reachedByQuorum(configurationOf([]), [0, 9])).toBe(0);
+    expect(highestValueOnQuorum(configurationOf([]), [0, 9])).toBe(0);
   });
 });
 
@@ -114,7 +121,7 @@ describe('single-server changes', () => {
 
   test('need a leader that is not transferring leadership', () => {
     expect(change(testServer(2, { term: 1 }), [1, 2, 3, 4]).effects).toEqual([]);
-    const handing = step(leader(), { type: 'transferLeadership', to: 2 }).server;
+    const handing = stepServer(leader(), { type: 'transferLeadership', to: 2 }).server;
     expect(change(handing, [1, 2, 3, 4]).effects).toEqual([]);
   });
 
@@ -130,7 +137,7 @@ describe('a new server', () => {
     const begun = change(leader(three), [1, 2, 3, 4]);
     expect(begun.rules).toContain('catchUp');
     expect(begun.server.configuration.voters).toEqual([1, 2, 3]);
-    expect(onlySent(begun, 'AppendEntries')).toMatchObject({ to: 4, prevLogIndex: 0 });
+    expect(onlySentMessage(begun, 'AppendEntries')).toMatchObject({ to: 4, prevLogIndex: 0 });
     expect(stepHeartbeat(begun.server).effects.filter(({ type }) => type === 'send')).toHaveLength(3);
   });
 
@@ -274,9 +281,9 @@ describe('a follower', () => {
       ...testMessage.heartbeat({ to: 4, term: 1, log: [1] }),
       entries: [entry],
     });
-    expect(effectsOf(taken)).toContain('set election');
+    expect(effectLabelsOf(taken)).toContain('set election');
     const spare = stepWithMessage(newcomer, testMessage.heartbeat({ to: 4, term: 1, log: [1] }));
-    expect(effectsOf(spare)).not.toContain('set election');
+    expect(effectLabelsOf(spare)).not.toContain('set election');
   });
 
   test('returns to the previous configuration when the entry is deleted', () => {

@@ -3,9 +3,9 @@ import { type Configuration, configurationOf, isMember, membersOf, type ServerId
 import type { ConfigurationRequest, EffectSink } from './effects';
 import { appendToLog } from './log';
 import { isRuleDisabled } from './options';
-import { becomeFollower } from './roles';
-import { replicateLast, sendMore, trackServer } from './sending';
-import { findPeers, hasCommittedOwnTerm, mayStartElection, type RaftServer, refreshConfiguration } from './server';
+import { becomeFollower } from './role-changes';
+import { initFollowerProgress, replicateLastEntry, sendMissingEntries } from './send-entries';
+import { hasCommittedOwnTerm, mayStartElection, type RaftServer, refreshConfiguration, refreshPeers } from './server';
 
 /** D§4.2.1: a new server that still lags after this many rounds is abandoned. */
 const ROUNDS_MAX = 10;
@@ -14,7 +14,7 @@ const ROUNDS_MAX = 10;
 export function handleConfigurationRequest(server: RaftServer, request: ConfigurationRequest, out: EffectSink): void {
   if (server.role !== 'leader' || server.transfer !== null) return;
   if (!isAllowedChange(server, request)) return;
-  if (isChanging(server) && !isRuleDisabled(server.options, 'configOverlap')) {
+  if (isMembershipChanging(server) && !isRuleDisabled(server.options, 'configOverlap')) {
     out.rule('refuseSecondChange');
     return;
   }
@@ -42,7 +42,7 @@ function isAllowedChange(
 }
 
 /** Whether a change is in progress: its last entry is uncommitted, or new servers are still catching up. */
-export function isChanging(server: RaftServer): boolean {
+export function isMembershipChanging(server: RaftServer): boolean {
   return (
     server.catchUp !== null || server.configurationIndex > server.commitIndex || server.configuration.next !== null
   );
@@ -59,18 +59,18 @@ function startCatchUp(
 ): void {
   out.rule('catchUp');
   server.catchUp = { voters, joint, newcomers, round: 1, target: server.log.index, since: server.clock };
-  findPeers(server);
+  refreshPeers(server);
   for (const id of newcomers) {
-    trackServer(server, id);
+    initFollowerProgress(server, id);
     // The new server's log is unknown, but most likely empty.
     server.nextIndex[id] = 1;
-    sendMore(server, id, out);
+    sendMissingEntries(server, id, out);
   }
-  advanceCatchUp(server, out);
+  advanceLearnerCatchUp(server, out);
 }
 
 /** Ends the round once the new servers have its entries. A round faster than an election timeout was the last. */
-export function advanceCatchUp(server: RaftServer, out: EffectSink): void {
+export function advanceLearnerCatchUp(server: RaftServer, out: EffectSink): void {
   const { catchUp, matchIndex, clock, electionMin } = server;
   if (catchUp === null || catchUp.newcomers.some((id) => matchIndex[id] < catchUp.target)) return;
   const quick = clock - catchUp.since < electionMin;
@@ -81,7 +81,7 @@ export function advanceCatchUp(server: RaftServer, out: EffectSink): void {
       startChange(server, catchUp.voters, catchUp.joint, out);
     } else {
       out.rule('giveUpCatchUp');
-      findPeers(server);
+      refreshPeers(server);
     }
     return;
   }
@@ -101,8 +101,8 @@ function startChange(server: RaftServer, voters: readonly ServerId[], joint: boo
 function appendConfiguration(server: RaftServer, configuration: Configuration, out: EffectSink): void {
   server.log = appendToLog(server.log, server.currentTerm, { type: 'configuration', configuration });
   adoptConfiguration(server, out);
-  for (const id of membersOf(configuration)) if (server.matchIndex[id] === undefined) trackServer(server, id);
-  replicateLast(server, out);
+  for (const id of membersOf(configuration)) if (server.matchIndex[id] === undefined) initFollowerProgress(server, id);
+  replicateLastEntry(server, out);
   if (isRuleDisabled(server.options, 'removeSelfEarly') && !isMember(configuration, server.id))
     leaveCluster(server, out);
 }
@@ -114,7 +114,7 @@ function adoptConfiguration(server: RaftServer, out: EffectSink): void {
 }
 
 /** The same on a follower. A server that becomes a voter starts its election timer: the leader may have crashed. */
-export function followConfiguration(server: RaftServer, out: EffectSink): void {
+export function adoptConfigurationAsFollower(server: RaftServer, out: EffectSink): void {
   const couldStand = mayStartElection(server);
   adoptConfiguration(server, out);
   if (!couldStand && mayStartElection(server)) out.setTimer('election');
@@ -124,7 +124,7 @@ export function followConfiguration(server: RaftServer, out: EffectSink): void {
  * Called when the leader's configuration entry is committed. Cnew follows Cold,new; a leader outside Cnew steps down
  * (§6).
  */
-export function configurationCommitted(server: RaftServer, out: EffectSink): void {
+export function handleConfigurationCommitted(server: RaftServer, out: EffectSink): void {
   const { configuration, configurationIndex, commitIndex } = server;
   if (server.role !== 'leader' || configurationIndex > commitIndex) return;
   if (configuration.next !== null) {

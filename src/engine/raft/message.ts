@@ -1,7 +1,7 @@
 /** The messages of Figure 2, §7 and the dissertation. Fields have the paper's names. */
 import type { ServerId } from './configuration';
 import type { Entry, LogIndex, Term } from './log';
-import type { Snapshot } from './snapshot';
+import type { Snapshot } from './snapshot-types';
 
 interface Envelope {
   /** Unique within a run; assigned by the transport. */
@@ -165,66 +165,67 @@ interface MessageInfo<M extends Message> {
 }
 
 /** All types of messages. A new one needs its row here, its handler in `step.ts` and its names in `i18n`. */
-export const MESSAGE_INFO: { readonly [T in MessageType]: MessageInfo<Extract<Message, { readonly type: T }>> } = {
-  RequestVote: { family: 'vote', mark: 'vote', sender: 'candidateId', fields: ['lastLogIndex', 'lastLogTerm'] },
-  RequestVoteResponse: {
-    family: 'vote',
-    mark: ['granted', 'denied'],
-    verdict: ({ voteGranted }) => voteGranted,
-    fields: ['voteGranted'],
-  },
-  AppendEntries: {
-    family: 'append',
-    mark: 'append',
-    sender: 'leaderId',
-    fields: ['prevLogIndex', 'prevLogTerm', 'entries', 'leaderCommit'],
-  },
-  AppendEntriesResponse: {
-    family: 'append',
-    mark: ['success', 'rejected'],
-    verdict: ({ success }) => success,
-    fields: ['success', 'matchIndex', 'prevLogIndex', 'conflict'],
-  },
-  InstallSnapshot: {
-    family: 'snapshot',
-    mark: 'snapshot',
-    sender: 'leaderId',
-    fields: ['lastIncludedIndex', 'lastIncludedTerm'],
-  },
-  InstallSnapshotResponse: {
-    family: 'snapshot',
-    mark: ['installed', 'installed'],
-    verdict: () => true,
-    fields: ['matchIndex'],
-  },
-  PreVote: { family: 'prevote', mark: 'prevote', fields: ['nextTerm', 'lastLogIndex', 'lastLogTerm'] },
-  PreVoteResponse: {
-    family: 'prevote',
-    mark: ['pregranted', 'predenied'],
-    verdict: ({ voteGranted }) => voteGranted,
-    fields: ['nextTerm', 'voteGranted'],
-  },
-  TimeoutNow: { family: 'handover', mark: 'handover', sender: 'leaderId', fields: [] },
-  ReadIndex: { family: 'read', mark: 'readindex', fields: ['client', 'serial'] },
-  ReadIndexResponse: {
-    family: 'read',
-    mark: ['readable', 'readable'],
-    verdict: () => true,
-    fields: ['client', 'serial', 'readIndex'],
-  },
-};
+export const MESSAGE_TYPE_TABLE: { readonly [T in MessageType]: MessageInfo<Extract<Message, { readonly type: T }>> } =
+  {
+    RequestVote: { family: 'vote', mark: 'vote', sender: 'candidateId', fields: ['lastLogIndex', 'lastLogTerm'] },
+    RequestVoteResponse: {
+      family: 'vote',
+      mark: ['granted', 'denied'],
+      verdict: ({ voteGranted }) => voteGranted,
+      fields: ['voteGranted'],
+    },
+    AppendEntries: {
+      family: 'append',
+      mark: 'append',
+      sender: 'leaderId',
+      fields: ['prevLogIndex', 'prevLogTerm', 'entries', 'leaderCommit'],
+    },
+    AppendEntriesResponse: {
+      family: 'append',
+      mark: ['success', 'rejected'],
+      verdict: ({ success }) => success,
+      fields: ['success', 'matchIndex', 'prevLogIndex', 'conflict'],
+    },
+    InstallSnapshot: {
+      family: 'snapshot',
+      mark: 'snapshot',
+      sender: 'leaderId',
+      fields: ['lastIncludedIndex', 'lastIncludedTerm'],
+    },
+    InstallSnapshotResponse: {
+      family: 'snapshot',
+      mark: ['installed', 'installed'],
+      verdict: () => true,
+      fields: ['matchIndex'],
+    },
+    PreVote: { family: 'prevote', mark: 'prevote', fields: ['nextTerm', 'lastLogIndex', 'lastLogTerm'] },
+    PreVoteResponse: {
+      family: 'prevote',
+      mark: ['pregranted', 'predenied'],
+      verdict: ({ voteGranted }) => voteGranted,
+      fields: ['nextTerm', 'voteGranted'],
+    },
+    TimeoutNow: { family: 'handover', mark: 'handover', sender: 'leaderId', fields: [] },
+    ReadIndex: { family: 'read', mark: 'readindex', fields: ['client', 'serial'] },
+    ReadIndexResponse: {
+      family: 'read',
+      mark: ['readable', 'readable'],
+      verdict: () => true,
+      fields: ['client', 'serial', 'readIndex'],
+    },
+  };
 
 /** All types of messages, requests before their responses. */
-export const MESSAGE_TYPES = Object.keys(MESSAGE_INFO) as readonly MessageType[];
+export const MESSAGE_TYPES = Object.keys(MESSAGE_TYPE_TABLE) as readonly MessageType[];
 
 /** The row of a message in the table. */
 export const messageInfoOf = <M extends Message>(message: M): MessageInfo<M> =>
-  MESSAGE_INFO[message.type] as unknown as MessageInfo<M>;
+  MESSAGE_TYPE_TABLE[message.type] as unknown as MessageInfo<M>;
 
 export function isHeartbeat(message: Message): boolean {
   return message.type === 'AppendEntries' && message.entries.length === 0;
 }
 
 /** What a response says: granted, success or installed; null for a request. */
-export const responseOutcomeOf = (message: Message): boolean | null =>
+export const responseSuccessOrNull = (message: Message): boolean | null =>
   messageInfoOf(message).verdict?.(message) ?? null;

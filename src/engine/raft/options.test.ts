@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import {
-  onlySent,
+  onlySentMessage,
   sentMessages,
-  stepAll,
   stepElectionTimeout,
+  stepThroughInputs,
   stepWithMessage,
   termsOf,
   testMessage,
@@ -26,7 +26,7 @@ describe('without the rule', () => {
         testServer(2, { term: 3, votedFor: 4, options }),
         testMessage.requestVote({ term: 3 }),
       );
-      return onlySent(after, 'RequestVoteResponse').voteGranted;
+      return onlySentMessage(after, 'RequestVoteResponse').voteGranted;
     });
 
     expect(grants).toEqual([false, true]);
@@ -39,7 +39,7 @@ describe('without the rule', () => {
         testServer(2, { log: [1, 2], options }),
         testMessage.requestVote({ term: 3, log: [1] }),
       );
-      return onlySent(after, 'RequestVoteResponse').voteGranted;
+      return onlySentMessage(after, 'RequestVoteResponse').voteGranted;
     });
 
     expect(grants).toEqual([false, true]);
@@ -82,7 +82,7 @@ describe('without the rule', () => {
     // (§5.1)
     const answers = [{}, off('acceptStaleLeader')].map((options) => {
       const request = testMessage.appendEntries({ term: 1, log: [1] });
-      return onlySent(stepWithMessage(testServer(2, { term: 2, options }), request), 'AppendEntriesResponse');
+      return onlySentMessage(stepWithMessage(testServer(2, { term: 2, options }), request), 'AppendEntriesResponse');
     });
 
     expect(answers).toMatchObject([
@@ -103,7 +103,7 @@ describe('without the rule', () => {
     const granted = testMessage.requestVoteResponse({ term: 1, voteGranted: true });
 
     const elected = stepWithMessage(stepElectionTimeout(testServer(1, words)).server, granted).server;
-    const committed = stepAll(testServer(1, { role: 'leader', log: [1], ...words }), [
+    const committed = stepThroughInputs(testServer(1, { role: 'leader', log: [1], ...words }), [
       { type: 'receive', message: testMessage.accepted({ term: 1, matchIndex: 1 }) },
     ]);
 

@@ -1,5 +1,5 @@
 /** Protocol settings of a run. */
-export interface Options {
+export interface RaftOptions {
   /** A new leader immediately appends a no-op entry (§8). */
   readonly noop: boolean;
   /** A rejection names the conflicting term, so that nextIndex can skip it at once (end of §5.3). */
@@ -103,7 +103,7 @@ export const RULE_SWITCHES = [
 
 export type RuleSwitch = (typeof RULE_SWITCHES)[number];
 
-export function defaultRaftOptions(): Options {
+export function defaultRaftOptions(): RaftOptions {
   return {
     noop: true,
     conflictHint: false,
@@ -118,6 +118,6 @@ export function defaultRaftOptions(): Options {
   };
 }
 
-export function isRuleDisabled(options: Options, rule: RuleSwitch): boolean {
+export function isRuleDisabled(options: RaftOptions, rule: RuleSwitch): boolean {
   return options.off.length > 0 && options.off.includes(rule);
 }

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import {
-  effectsOf,
+  effectLabelsOf,
   logWithTerms,
-  onlySent,
+  onlySentMessage,
   stepClientRequest,
   stepElectionTimeout,
   stepHeartbeat,
@@ -11,11 +11,11 @@ import {
   testServer,
 } from '../../testing/raft-test-helpers';
 import { cloneServer, restartFromDisk } from './server';
-import type { StepResult } from './step';
+import type { ServerStepResult } from './step';
 
 /** The effects before the first message or reply. */
-const beforeFirstSend = (taken: StepResult) => {
-  const effects = effectsOf(taken);
+const beforeFirstSend = (taken: ServerStepResult) => {
+  const effects = effectLabelsOf(taken);
   return effects.slice(
     0,
     effects.findIndex((effect) => effect.startsWith('send') || effect.startsWith('respond')),
@@ -51,7 +51,7 @@ describe('written to disk before a message is sent', () => {
     // Adopting the term and granting the vote take one write.
     const after = stepWithMessage(testServer(2, { term: 3, votedFor: 4 }), testMessage.requestVote({ term: 4 }));
 
-    expect(effectsOf(after)).toEqual(['set election', 'persist', 'send RequestVoteResponse']);
+    expect(effectLabelsOf(after)).toEqual(['set election', 'persist', 'send RequestVoteResponse']);
   });
 
   test('a newer term is written even if nothing is sent', () => {
@@ -61,7 +61,7 @@ describe('written to disk before a message is sent', () => {
       testMessage.requestVoteResponse({ term: 4, voteGranted: false }),
     );
 
-    expect(effectsOf(after)).toEqual(['persist']);
+    expect(effectLabelsOf(after)).toEqual(['persist']);
   });
 
   function vote(term: number) {
@@ -82,7 +82,7 @@ describe('not written to disk', () => {
     ['a command that is sent elsewhere', stepClientRequest(follower)],
   ])('%s', (_, taken) => {
     // commitIndex, lastApplied and the leader's indexes are volatile (Figure 2, State).
-    expect(effectsOf(taken)).not.toContain('persist');
+    expect(effectLabelsOf(taken)).not.toContain('persist');
   });
 });
 
@@ -143,7 +143,7 @@ describe('a restart', () => {
 
     const after = stepWithMessage(back, testMessage.requestVote({ term: 4, from: 1 }));
 
-    expect(onlySent(after, 'RequestVoteResponse').voteGranted).toBe(false);
+    expect(onlySentMessage(after, 'RequestVoteResponse').voteGranted).toBe(false);
   });
 
   test('does not return to an older term', () => {
@@ -152,7 +152,7 @@ describe('a restart', () => {
 
     const after = stepWithMessage(back, testMessage.heartbeat({ term: 3 }));
 
-    expect(onlySent(after, 'AppendEntriesResponse')).toMatchObject({ success: false, term: 4 });
+    expect(onlySentMessage(after, 'AppendEntriesResponse')).toMatchObject({ success: false, term: 4 });
   });
 });
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import {
-  effectsOf,
-  onlySent,
+  effectLabelsOf,
+  onlySentMessage,
   sentMessages,
   stepElectionTimeout,
   stepWithMessage,
@@ -51,11 +51,11 @@ describe('a server whose election timer expires', () => {
   test('keeps its term and vote, and writes nothing to disk', () => {
     // A server increments its term only after a majority would vote for it (D§9.6).
     expect([asked.server.currentTerm, asked.server.votedFor]).toEqual([1, null]);
-    expect(effectsOf(asked)).not.toContain('persist');
+    expect(effectLabelsOf(asked)).not.toContain('persist');
   });
 
   test('waits an election timeout for the responses, then asks again', () => {
-    expect(effectsOf(asked)).toContain('set election');
+    expect(effectLabelsOf(asked)).toContain('set election');
     const again = stepElectionTimeout(asked.server);
     expect(again.rules).toContain('askPreVote');
     expect(again.server.currentTerm).toBe(1);
@@ -75,14 +75,14 @@ describe('a server that receives a pre-vote request', () => {
       testServer(2, { term: 1, log: [1], options }),
       preVote({ lastLogIndex: 1, lastLogTerm: 1 }),
     );
-    expect(onlySent(asked, 'PreVoteResponse')).toMatchObject({ voteGranted: true, nextTerm: 2, term: 1 });
+    expect(onlySentMessage(asked, 'PreVoteResponse')).toMatchObject({ voteGranted: true, nextTerm: 2, term: 1 });
   });
 
   test('changes nothing: not its term, vote, timer or disk', () => {
     const before = testServer(2, { term: 1, options });
     const asked = stepWithMessage(before, preVote({ term: 7, nextTerm: 8 }));
     expect(asked.server).toEqual(before);
-    expect(effectsOf(asked)).toEqual(['send PreVoteResponse']);
+    expect(effectLabelsOf(asked)).toEqual(['send PreVoteResponse']);
   });
 
   test('denies it to a stale log', () => {
@@ -91,7 +91,7 @@ describe('a server that receives a pre-vote request', () => {
       preVote({ lastLogIndex: 1, lastLogTerm: 1 }),
     );
     expect(asked.rules).toEqual(['refusePreVote']);
-    expect(onlySent(asked, 'PreVoteResponse').voteGranted).toBe(false);
+    expect(onlySentMessage(asked, 'PreVoteResponse').voteGranted).toBe(false);
   });
 
   test('denies it while it hears a leader, until the minimum timeout has passed', () => {
@@ -116,7 +116,7 @@ describe('a server that receives a pre-vote request', () => {
   test('sends a server that is behind its own term, so that it catches up', () => {
     // Otherwise two servers with different terms might never elect a leader.
     const asked = stepWithMessage(testServer(2, { term: 5, options }), preVote({ term: 1, nextTerm: 2 }));
-    expect(onlySent(asked, 'PreVoteResponse')).toMatchObject({ voteGranted: false, term: 5 });
+    expect(onlySentMessage(asked, 'PreVoteResponse')).toMatchObject({ voteGranted: false, term: 5 });
     const silent = stepWithMessage(
       testServer(2, { term: 5, options: { off: ['preVoteIgnoresLowerTerm'] } }),
       preVote(),

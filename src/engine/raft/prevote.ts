@@ -1,20 +1,20 @@
 /** PreVote (D§9.6): a server that cannot win keeps its term, so it does not disrupt the cluster when it returns. */
 
+import { believesLeaderExists } from './become-leader';
+import { hasMajorityOfVotes, isCandidateUpToDate, RAFT_DECISION_FUNCTIONS } from './decision-functions';
 import { decideWithOverride } from './decision-override';
-import { hasMajority, isCandidateUpToDate, RAFT_DECISION_RULES } from './decisions';
 import type { EffectSink } from './effects';
-import { addOnce, startElection } from './election';
-import { believesInLeader } from './leadership';
+import { addServerIdOnce, startElection } from './election';
 import type { PreVote, PreVoteResponse } from './message';
 import { isRuleDisabled } from './options';
-import { collectVotes } from './roles';
+import { startCollectingVotes } from './role-changes';
 import type { RaftServer } from './server';
 
 export function handleElectionTimeout(server: RaftServer, out: EffectSink): void {
   if (server.role === 'leader') return;
   const { answer: stands, rule } = decideWithOverride(
     'standForElection',
-    RAFT_DECISION_RULES.standForElection,
+    RAFT_DECISION_FUNCTIONS.standForElection,
     server,
     null,
     out,
@@ -33,8 +33,8 @@ export function handleElectionTimeout(server: RaftServer, out: EffectSink): void
  */
 function askForPreVotes(server: RaftServer, out: EffectSink): void {
   out.rule('askPreVote');
-  collectVotes(server, 'precandidate', out);
-  if (hasMajority(server)) {
+  startCollectingVotes(server, 'precandidate', out);
+  if (hasMajorityOfVotes(server)) {
     startElection(server, false, out);
     return;
   }
@@ -49,7 +49,7 @@ function askForPreVotes(server: RaftServer, out: EffectSink): void {
 export function handlePreVote(server: RaftServer, request: PreVote, out: EffectSink): void {
   if (request.term < server.currentTerm && isRuleDisabled(server.options, 'preVoteIgnoresLowerTerm')) return;
   const voteGranted =
-    request.nextTerm > server.currentTerm && isCandidateUpToDate(server, request) && !believesInLeader(server);
+    request.nextTerm > server.currentTerm && isCandidateUpToDate(server, request) && !believesLeaderExists(server);
   out.rule(voteGranted ? 'grantPreVote' : 'refusePreVote');
   const { id: from, currentTerm: term } = server;
   const { from: to, nextTerm, id: re } = request;
@@ -62,11 +62,11 @@ export function handlePreVoteResponse(server: RaftServer, response: PreVoteRespo
   if (server.role !== 'precandidate' || response.nextTerm !== server.currentTerm + 1 || ignored) {
     out.rule('ignoreLateVote');
   } else if (!response.voteGranted) {
-    addOnce(server.votesRefused, response.from);
+    addServerIdOnce(server.votesRefused, response.from);
     out.rule('countRefusal');
   } else {
-    addOnce(server.votesGranted, response.from);
+    addServerIdOnce(server.votesGranted, response.from);
     out.rule('countPreVote');
-    if (hasMajority(server)) startElection(server, false, out);
+    if (hasMajorityOfVotes(server)) startElection(server, false, out);
   }
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import {
-  repliesOf,
+  clientRepliesOf,
   sentMessages,
   stepHeartbeat,
   stepWithMessage,
@@ -10,7 +10,7 @@ import {
 import type { ClientCommand, ReadMode } from './command';
 import { hasLease } from './reads';
 import { type RaftServer, restartFromDisk } from './server';
-import { type StepResult, step } from './step';
+import { type ServerStepResult, stepServer } from './step';
 
 const MINIMUM = 150_000;
 const read = (mode: ReadMode, serial = 1): ClientCommand => ({
@@ -20,8 +20,8 @@ const read = (mode: ReadMode, serial = 1): ClientCommand => ({
   oldest: serial,
   operation: { type: 'read', key: 'x', mode },
 });
-const ask = (of: RaftServer, mode: ReadMode = 'readIndex', serial = 1): StepResult =>
-  step(of, { type: 'clientRequest', command: read(mode, serial) });
+const ask = (of: RaftServer, mode: ReadMode = 'readIndex', serial = 1): ServerStepResult =>
+  stepServer(of, { type: 'clientRequest', command: read(mode, serial) });
 const ack = (from: number, stamp: number, matchIndex = 2) => ({
   ...testMessage.accepted({ from, term: 2, matchIndex }),
   stamp,
@@ -38,7 +38,7 @@ const leader = (words = {}) =>
     matchIndex: { 2: 2, 3: 2 },
     ...words,
   });
-const isAnswered = (taken: StepResult): boolean => repliesOf(taken).some(({ type }) => type === 'read');
+const isAnswered = (taken: ServerStepResult): boolean => clientRepliesOf(taken).some(({ type }) => type === 'read');
 
 describe('a read at a follower', () => {
   const follower = (words = {}) =>
@@ -47,8 +47,8 @@ describe('a read at a follower', () => {
     ({ type: 'ReadIndexResponse', id: 9, from: 1, to: 2, term: 2, client: 1, serial, readIndex, re: 8 }) as const;
 
   test('is redirected unless followers may answer', () => {
-    expect(repliesOf(ask(follower({ options: {} })))).toMatchObject([{ type: 'redirect', leader: 1 }]);
-    expect(repliesOf(ask(follower({ leader: null })))).toMatchObject([{ type: 'redirect', leader: null }]);
+    expect(clientRepliesOf(ask(follower({ options: {} })))).toMatchObject([{ type: 'redirect', leader: 1 }]);
+    expect(clientRepliesOf(ask(follower({ leader: null })))).toMatchObject([{ type: 'redirect', leader: null }]);
   });
 
   test('waits for the index of the leader, and until it is applied', () => {
@@ -158,11 +158,13 @@ describe('ReadIndex', () => {
 
   test('is dropped when the leader steps down', () => {
     const deposed = stepWithMessage(asked.server, testMessage.heartbeat({ from: 3, to: 1, term: 3 }));
-    expect([deposed.server.reads, repliesOf(deposed)]).toEqual([[], []]);
+    expect([deposed.server.reads, clientRepliesOf(deposed)]).toEqual([[], []]);
   });
 
   test('is redirected by other servers', () => {
-    expect(repliesOf(ask(testServer(2, { term: 2, leader: 1 })))).toMatchObject([{ type: 'redirect', leader: 1 }]);
+    expect(clientRepliesOf(ask(testServer(2, { term: 2, leader: 1 })))).toMatchObject([
+      { type: 'redirect', leader: 1 },
+    ]);
   });
 
   test('is skipped if the rule is broken: the leader answers at once', () => {
@@ -198,7 +200,7 @@ describe('a lease', () => {
   });
 
   test('ends when the leader transfers leadership', () => {
-    const handing = (words = {}) => step(leased(words), { type: 'transferLeadership', to: 2 }).server;
+    const handing = (words = {}) => stepServer(leased(words), { type: 'transferLeadership', to: 2 }).server;
     expect(hasLease(handing())).toBe(false);
     expect(hasLease(handing({ options: { ...options, off: ['leaseDrift'] } }))).toBe(true);
   });
@@ -207,10 +209,10 @@ describe('a lease', () => {
     // Voters do not ignore the target's vote requests, which breaks the lease (D§3.10, D§6.4.1), and TimeoutNow may be
     // late.
     const ready = { matchIndex: { 1: 2, 2: 2 }, clock: 100_000 };
-    const handing = step(leased(ready), { type: 'transferLeadership', to: 2 });
+    const handing = stepServer(leased(ready), { type: 'transferLeadership', to: 2 });
     expect(handing.rules).toContain('sendTimeoutNow');
     const later = { ...handing.server, clock: 100_000 + 2 * MINIMUM };
-    const beaten = step(
+    const beaten = stepServer(
       { ...later, ackedStamp: later.ackedStamp.map(() => later.clock) },
       { type: 'heartbeatTimeout' },
     );

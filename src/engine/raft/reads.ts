@@ -6,8 +6,8 @@ import type { ClientCommand } from './command';
 import type { ServerId } from './configuration';
 import type { EffectSink } from './effects';
 import type { ReadIndex, ReadIndexResponse } from './message';
-import { isRuleDisabled, type Options } from './options';
-import { confirmedStamp, sendHeartbeats } from './sending';
+import { isRuleDisabled, type RaftOptions } from './options';
+import { lastQuorumConfirmedStamp, sendHeartbeats } from './send-entries';
 import { type FollowerRead, hasCommittedOwnTerm, type PendingRead, type RaftServer } from './server';
 
 /** The index of a read that arrived before the leader knew which entries are committed. */
@@ -55,7 +55,7 @@ function confirmFor(
   if (!knowsCommitted(server)) out.rule('readAwaitsOwnTerm');
   sendHeartbeats(server, out);
   server.reads.push({ ...read, index: knowsCommitted(server) ? server.commitIndex : UNKNOWN, stamp: server.stamp });
-  serveReads(server, out);
+  answerLeaderReads(server, out);
 }
 
 // Reads that followers answer: the leader says how far they must have applied the log (end of D§6.4).
@@ -86,11 +86,11 @@ export function handleReadIndexResponse(server: RaftServer, response: ReadIndexR
     return;
   }
   server.reads = server.reads.map((read) => (isAwaited(read) ? { ...read, index } : read));
-  answerReads(server, out);
+  answerFollowerReads(server, out);
 }
 
 /** Answers a follower's reads whose index is applied. */
-export function answerReads(server: RaftServer, out: EffectSink): void {
+export function answerFollowerReads(server: RaftServer, out: EffectSink): void {
   const isReady = ({ index }: { readonly index: number }) => index !== UNKNOWN && index <= server.lastApplied;
   const ready = server.reads.filter(isReady);
   if (ready.length === 0) return;
@@ -107,10 +107,10 @@ function knowsCommitted(server: RaftServer): boolean {
 }
 
 /** Answers the reads confirmed by a majority whose index is applied. */
-export function serveReads(server: RaftServer, out: EffectSink): void {
+export function answerLeaderReads(server: RaftServer, out: EffectSink): void {
   if (server.reads.length === 0) return;
   if (knowsCommitted(server)) server.reads = server.reads.map((read) => withIndex(read, server.commitIndex));
-  const confirmed = confirmedStamp(server);
+  const confirmed = lastQuorumConfirmedStamp(server);
   const waiting: RaftServer['reads'] = [];
   for (const read of server.reads) {
     if (read.index === UNKNOWN || read.stamp > confirmed || read.index > server.lastApplied) {
@@ -146,7 +146,7 @@ export function hasLease(server: RaftServer, clock = server.clock): boolean {
   const careless = isRuleDisabled(options, 'leaseDrift');
   if ((transfer !== null || toldToStand) && !careless) return false;
   const length = careless ? electionMin : electionMin * (1 - DRIFT);
-  const confirmed = confirmedStamp(server);
+  const confirmed = lastQuorumConfirmedStamp(server);
   return confirmed >= server.leaseFrom && clock - confirmed < length;
 }
 
@@ -157,7 +157,12 @@ export function hasLease(server: RaftServer, clock = server.clock): boolean {
  * @param electionMin in microseconds
  * @param clock the server's own clock, in microseconds
  */
-export function changeSettings(server: RaftServer, options: Options, electionMin: number, clock: number): void {
+export function changeServerSettings(
+  server: RaftServer,
+  options: RaftOptions,
+  electionMin: number,
+  clock: number,
+): void {
   const held = server.options.stickyLeader && !isRuleDisabled(server.options, 'noPreVote');
   if (!held || electionMin > server.electionMin) server.leaseFrom = Math.max(clock, server.stamp + 1);
   server.options = options;

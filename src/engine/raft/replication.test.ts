@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import {
-  effectsOf,
+  effectLabelsOf,
   logWithTerms,
-  onlySent,
+  onlySentMessage,
   sentMessages,
-  stepAll,
   stepClientRequest,
   stepHeartbeat,
+  stepThroughInputs,
   stepWithMessage,
   termsOf,
   testCommand,
@@ -66,7 +66,7 @@ describe('a leader', () => {
 
     const heartbeats = sentMessages(after, 'AppendEntries');
     expect(heartbeats.map(({ to, entries }) => [to, entries.length])).toEqual([2, 3, 4, 5].map((to) => [to, 0]));
-    expect(effectsOf(after)).toContain('set heartbeat');
+    expect(effectLabelsOf(after)).toContain('set heartbeat');
     expect(after.rules).toContain('heartbeat');
   });
 
@@ -135,7 +135,7 @@ describe('a leader', () => {
     const after = stepWithMessage(leaderOf([1, 1, 2, 2]), testMessage.rejected({ term: 2, prev: 4 }));
 
     expect(after.server.nextIndex[2]).toBe(4);
-    expect(onlySent(after, 'AppendEntries')).toMatchObject({ to: 2, prevLogIndex: 3, prevLogTerm: 2 });
+    expect(onlySentMessage(after, 'AppendEntries')).toMatchObject({ to: 2, prevLogIndex: 3, prevLogTerm: 2 });
     expect(after.rules).toContain('stepBack');
   });
 
@@ -189,7 +189,7 @@ describe('a leader', () => {
     const next = stepWithMessage(stepHeartbeat(leader).server, testMessage.accepted({ term: 1, matchIndex: 2 }));
 
     expect(first?.entries.map(({ index }) => index)).toEqual([1, 2]);
-    expect(onlySent(next, 'AppendEntries').entries.map(({ index }) => index)).toEqual([3, 4]);
+    expect(onlySentMessage(next, 'AppendEntries').entries.map(({ index }) => index)).toEqual([3, 4]);
   });
 });
 
@@ -201,7 +201,7 @@ describe('the pipeline option', () => {
     const acknowledged = stepWithMessage(waiting.server, testMessage.accepted({ term: 1, matchIndex: 2 }));
 
     expect(sentMessages(waiting, 'AppendEntries')).toEqual([]);
-    expect(onlySent(acknowledged, 'AppendEntries')).toMatchObject({ to: 2, prevLogIndex: 2 });
+    expect(onlySentMessage(acknowledged, 'AppendEntries')).toMatchObject({ to: 2, prevLogIndex: 2 });
   });
 
   test('on: a second command is sent at once', () => {
@@ -220,14 +220,14 @@ describe('the pipeline option', () => {
     const after = stepWithMessage(leader, testMessage.rejected({ term: 1, prev: 2 }));
 
     expect(after.server.nextIndex[2]).toBe(2);
-    expect(onlySent(after, 'AppendEntries')).toMatchObject({ prevLogIndex: 1 });
+    expect(onlySentMessage(after, 'AppendEntries')).toMatchObject({ prevLogIndex: 1 });
   });
 });
 
 describe('the conflict hint of a rejection', () => {
   const hinted = { conflictHint: true };
   const refuse = (follower: readonly Term[], log: readonly Term[], prev: number) =>
-    onlySent(
+    onlySentMessage(
       stepWithMessage(
         testServer(2, { term: 9, log: follower, options: hinted }),
         testMessage.appendEntries({ term: 9, log, prev }),
@@ -247,7 +247,7 @@ describe('the conflict hint of a rejection', () => {
       testMessage.heartbeat({ term: 9, log: [1, 2] }),
     );
 
-    expect(onlySent(after, 'AppendEntriesResponse').conflict).toBeNull();
+    expect(onlySentMessage(after, 'AppendEntriesResponse').conflict).toBeNull();
   });
 
   test('names the end of a log that is too short', () => {
@@ -296,7 +296,11 @@ describe('a follower that receives entries', () => {
     // Without an entry at prevLogIndex nothing is appended (Figure 2, AppendEntries 2; §5.3).
     const after = stepWithMessage(follower([1]), testMessage.appendEntries({ term: 5, log: [1, 1, 5], prev: 2 }));
 
-    expect(onlySent(after, 'AppendEntriesResponse')).toMatchObject({ success: false, prevLogIndex: 2, matchIndex: 0 });
+    expect(onlySentMessage(after, 'AppendEntriesResponse')).toMatchObject({
+      success: false,
+      prevLogIndex: 2,
+      matchIndex: 0,
+    });
     expect(termsOf(after.server.log)).toEqual([1]);
     expect(after.rules).toContain('failConsistencyCheck');
   });
@@ -305,7 +309,7 @@ describe('a follower that receives entries', () => {
     // The entry at prevLogIndex must have prevLogTerm (Figure 2, AppendEntries 2; §5.3).
     const after = stepWithMessage(follower([1, 2]), testMessage.appendEntries({ term: 5, log: [1, 3, 5], prev: 2 }));
 
-    expect(onlySent(after, 'AppendEntriesResponse').success).toBe(false);
+    expect(onlySentMessage(after, 'AppendEntriesResponse').success).toBe(false);
     expect(termsOf(after.server.log)).toEqual([1, 2]);
   });
 
@@ -313,7 +317,7 @@ describe('a follower that receives entries', () => {
     // All logs agree before their first entry (§5.3).
     const after = stepWithMessage(follower([]), testMessage.appendEntries({ term: 5, log: [5] }));
 
-    expect(onlySent(after, 'AppendEntriesResponse')).toMatchObject({ success: true, matchIndex: 1 });
+    expect(onlySentMessage(after, 'AppendEntriesResponse')).toMatchObject({ success: true, matchIndex: 1 });
   });
 
   test('appends missing entries', () => {
@@ -375,14 +379,14 @@ describe('a follower that receives entries', () => {
     // The response confirms prevLogIndex and this request's entries, nothing after them (§5.3).
     const after = stepWithMessage(follower([1, 5, 5, 5]), testMessage.appendEntries({ term: 5, log: [1, 5], prev: 1 }));
 
-    expect(onlySent(after, 'AppendEntriesResponse').matchIndex).toBe(2);
+    expect(onlySentMessage(after, 'AppendEntriesResponse').matchIndex).toBe(2);
   });
 
   test('responds with the id of the request', () => {
     // Responses may overtake one another, so each names its request.
     const after = stepWithMessage(follower([]), testMessage.appendEntries({ term: 5, id: 31, log: [5] }));
 
-    expect(onlySent(after, 'AppendEntriesResponse')).toMatchObject({ re: 31, from: 2, to: 1, term: 5 });
+    expect(onlySentMessage(after, 'AppendEntriesResponse')).toMatchObject({ re: 31, from: 2, to: 1, term: 5 });
   });
 });
 
@@ -397,7 +401,7 @@ describe('log repair', () => {
       count++;
       const heard = stepWithMessage(reached, requests[0]);
       reached = heard.server;
-      const answered = stepWithMessage(current, onlySent(heard, 'AppendEntriesResponse'));
+      const answered = stepWithMessage(current, onlySentMessage(heard, 'AppendEntriesResponse'));
       current = answered.server;
       requests = sentMessages(answered, 'AppendEntries');
     }
@@ -444,7 +448,7 @@ describe('log repair', () => {
     // It only appends, whatever messages it receives in its term (§5.3, Leader Append-Only).
     const leader = leaderOf([1, 1, 2]);
 
-    const after = stepAll(leader, [
+    const after = stepThroughInputs(leader, [
       { type: 'receive', message: testMessage.appendEntries({ term: 2, from: 3, to: 1, log: [1, 2, 2] }) },
       { type: 'receive', message: testMessage.rejected({ term: 2, prev: 3 }) },
       { type: 'receive', message: testMessage.accepted({ term: 2, from: 3, matchIndex: 1 }) },

@@ -1,33 +1,34 @@
 /** Log replication on the leader: §5.3. */
+
+import { stepDownWithoutQuorum } from './become-leader';
 import type { ClientCommand } from './command';
-import { commitAlone, commitByCounting } from './commitment';
+import { commitAsSoleVoter, commitReplicatedOnMajority } from './commitment';
 import type { ServerId } from './configuration';
 import type { EffectSink } from './effects';
-import { stepDownWithoutQuorum } from './leadership';
+import { abortTimedOutTransfer, sendTimeoutNow, transferToHigherPriority } from './leadership-transfer';
 import { appendToLog, entryAt, type LogIndex } from './log';
-import { advanceCatchUp } from './membership';
+import { advanceLearnerCatchUp } from './membership';
 import type { AppendEntriesResponse, InstallSnapshotResponse } from './message';
 import { isRuleDisabled } from './options';
-import { serveReads } from './reads';
-import { replicateLast, sendEntries, sendHeartbeats, sendMore } from './sending';
-import { baseIndex, type RaftServer } from './server';
-import { abortLateTransfer, sendTimeoutNow, yieldToPriority } from './transfer';
+import { answerLeaderReads } from './reads';
+import { replicateLastEntry, sendEntries, sendHeartbeats, sendMissingEntries } from './send-entries';
+import { type RaftServer, snapshotLastIndex } from './server';
 
 /** Sends heartbeats to all servers, and retries what is unanswered. */
-export function heartbeat(server: RaftServer, out: EffectSink): void {
+export function handleHeartbeatTimeout(server: RaftServer, out: EffectSink): void {
   if (server.role !== 'leader' || stepDownWithoutQuorum(server, out)) return;
-  commitAlone(server, out);
+  commitAsSoleVoter(server, out);
   if (server.role !== 'leader') return;
-  abortLateTransfer(server, out);
+  abortTimedOutTransfer(server, out);
   out.rule('heartbeat');
   sendHeartbeats(server, out);
   out.setTimer('heartbeat');
-  serveReads(server, out);
-  yieldToPriority(server, out);
+  answerLeaderReads(server, out);
+  transferToHigherPriority(server, out);
 }
 
 /** Appends and replicates a client's command, or redirects the client to the leader (§8). */
-export function handleCommand(server: RaftServer, command: ClientCommand, out: EffectSink): void {
+export function handleClientCommand(server: RaftServer, command: ClientCommand, out: EffectSink): void {
   if (server.role !== 'leader') {
     out.rule('redirectClient');
     out.respond({ type: 'redirect', command, leader: server.leader });
@@ -42,12 +43,12 @@ export function handleCommand(server: RaftServer, command: ClientCommand, out: E
     out.rule('awaitCommand');
     return;
   }
-  commitAlone(server, out);
+  commitAsSoleVoter(server, out);
   out.rule('acceptCommand');
   server.log = appendToLog(server.log, server.currentTerm, command);
   server.requests.push(server.log.index);
-  replicateLast(server, out);
-  if (isRuleDisabled(server.options, 'countSentAsAcked')) commitByCounting(server, out);
+  replicateLastEntry(server, out);
+  if (isRuleDisabled(server.options, 'countSentAsAcked')) commitReplicatedOnMajority(server, out);
 }
 
 /**
@@ -74,7 +75,7 @@ export function handleAppendEntriesResponse(
   recordResponse(server, response.from, response.stamp);
   if (response.success) acknowledge(server, response.from, response.matchIndex, out);
   else stepBack(server, response, out);
-  if (server.reads.length > 0) serveReads(server, out);
+  if (server.reads.length > 0) answerLeaderReads(server, out);
 }
 
 /** The server has installed the snapshot; the rest follows as entries (§7). */
@@ -89,7 +90,7 @@ export function handleInstallSnapshotResponse(
   }
   recordResponse(server, response.from, response.stamp);
   acknowledge(server, response.from, response.matchIndex, out);
-  if (server.reads.length > 0) serveReads(server, out);
+  if (server.reads.length > 0) answerLeaderReads(server, out);
 }
 
 function recordResponse(server: RaftServer, from: ServerId, stamp: number): void {
@@ -103,13 +104,13 @@ function acknowledge(server: RaftServer, from: ServerId, matchIndex: LogIndex, o
     server.matchIndex[from] = matchIndex;
     server.nextIndex[from] = Math.max(server.nextIndex[from], matchIndex + 1);
     out.rule('advanceMatch');
-    commitByCounting(server, out);
-    if (server.catchUp !== null) advanceCatchUp(server, out);
+    commitReplicatedOnMajority(server, out);
+    if (server.catchUp !== null) advanceLearnerCatchUp(server, out);
     if (server.role !== 'leader') return;
   } else {
     out.rule('ignoreStaleResponse');
   }
-  sendMore(server, from, out);
+  sendMissingEntries(server, from, out);
   if (server.transfer !== null) sendTimeoutNow(server, out);
 }
 
@@ -124,7 +125,7 @@ function stepBack(server: RaftServer, response: AppendEntriesResponse, out: Effe
     // An earlier message was lost, so the entries sent ahead of it cannot be appended.
     out.rule('ignoreStaleResponse');
     server.sentIndex[from] = 0;
-    sendMore(server, from, out);
+    sendMissingEntries(server, from, out);
     return;
   }
   if (prevLogIndex !== next - 1 || prevLogIndex <= server.matchIndex[from]) {
@@ -144,7 +145,7 @@ function stepBack(server: RaftServer, response: AppendEntriesResponse, out: Effe
  */
 function nextIndexFromHint(server: RaftServer, prevLogIndex: LogIndex, term: number, index: LogIndex): LogIndex {
   if (term === 0) return index;
-  const base = baseIndex(server);
+  const base = snapshotLastIndex(server);
   let entry = entryAt(server.log, prevLogIndex);
   while (entry !== null && entry.index > base && entry.term > term) entry = entry.previous;
   return entry !== null && entry.index > base && entry.term === term ? entry.index + 1 : index;

@@ -5,8 +5,8 @@ import type { ClientCommand } from './command';
 import { type Configuration, EMPTY_CONFIGURATION, isMember, membersOf, type ServerId } from './configuration';
 import { EMPTY_LOG, entryAt, type Log, type LogIndex, type Term, termAt } from './log';
 import type { ReadIndex } from './message';
-import { isRuleDisabled, type Options } from './options';
-import type { LoggedConfiguration, Snapshot } from './snapshot';
+import { isRuleDisabled, type RaftOptions } from './options';
+import type { LoggedConfiguration, Snapshot } from './snapshot-types';
 
 /** A precandidate asks whether it could win before it starts an election (D§9.6). */
 export type Role = 'follower' | 'precandidate' | 'candidate' | 'leader';
@@ -28,7 +28,7 @@ export interface PersistentState {
 export interface RaftServer extends PersistentState {
   readonly id: ServerId;
   /** Replaced as a whole when they change during the run. */
-  options: Options;
+  options: RaftOptions;
   /** The initial configuration; used until the log or a snapshot has another. */
   readonly initial: Configuration;
   /** The server's own clock in microseconds; never goes back. Set by the caller before each input. */
@@ -91,7 +91,7 @@ export interface RaftServer extends PersistentState {
    */
   patienceUntil: number;
   /** New servers that are catching up before a membership change, or null. */
-  catchUp: CatchUp | null;
+  catchUp: LearnerCatchUp | null;
 }
 
 export interface PendingRead {
@@ -116,7 +116,7 @@ interface Transfer {
 }
 
 /** D§4.2.1: the leader replicates its log in rounds. After a fast round the new servers have caught up. */
-export interface CatchUp {
+export interface LearnerCatchUp {
   readonly voters: readonly ServerId[];
   readonly joint: boolean;
   readonly newcomers: readonly ServerId[];
@@ -129,7 +129,7 @@ export interface CatchUp {
 }
 
 /** A server that starts for the first time (Figure 2, "initialized to 0 on first boot"). */
-export function bootServer(id: ServerId, configuration: Configuration, options: Options): RaftServer {
+export function bootServer(id: ServerId, configuration: Configuration, options: RaftOptions): RaftServer {
   return restartFromDisk(
     id,
     { currentTerm: 0, votedFor: null, log: EMPTY_LOG, snapshot: null },
@@ -148,7 +148,7 @@ export function restartFromDisk(
   id: ServerId,
   persisted: Readonly<PersistentState>,
   initial: Configuration,
-  options: Options,
+  options: RaftOptions,
   clock = 0,
 ): RaftServer {
   const { currentTerm, votedFor, log, snapshot } = persisted;
@@ -234,7 +234,7 @@ export function cloneServer(server: RaftServer): RaftServer {
 }
 
 /** The state that goes to disk (Figure 2, State). */
-export function persistentState({ currentTerm, votedFor, log, snapshot, options }: RaftServer): PersistentState {
+export function persistentStateOf({ currentTerm, votedFor, log, snapshot, options }: RaftServer): PersistentState {
   if (options.off.length === 0) return { currentTerm, votedFor, log, snapshot };
   return {
     currentTerm: isRuleDisabled(options, 'noPersistTerm') ? 0 : currentTerm,
@@ -245,7 +245,7 @@ export function persistentState({ currentTerm, votedFor, log, snapshot, options 
 }
 
 /** The index before the first entry in the log: 0, or the snapshot's last index. */
-export function baseIndex({ snapshot }: Readonly<PersistentState>): LogIndex {
+export function snapshotLastIndex({ snapshot }: Readonly<PersistentState>): LogIndex {
   return snapshot === null ? 0 : snapshot.last.index;
 }
 
@@ -254,7 +254,7 @@ export function refreshConfiguration(server: RaftServer): void {
   const { configuration, index } = configurationAt(server, server.log.index);
   server.configuration = configuration;
   server.configurationIndex = index;
-  findPeers(server);
+  refreshPeers(server);
 }
 
 /** The latest configuration at or before an index, committed or not (§6, D§4.1). */
@@ -269,7 +269,7 @@ export function configurationAt({ log, snapshot, initial }: RaftServer, index: L
   return snapshot?.configuration ?? { configuration: initial, index: 0 };
 }
 
-export function findPeers(server: RaftServer): void {
+export function refreshPeers(server: RaftServer): void {
   const { id, configuration, catchUp } = server;
   const members = membersOf(configuration);
   const newcomers = catchUp?.newcomers.filter((newcomer) => !members.includes(newcomer)) ?? [];

@@ -3,36 +3,38 @@ import { describe, expect, test } from 'vitest';
 import {
   faultyOptionsArbitrary,
   isPlausibleInput,
-  nonsenseInputs,
+  nonsenseInputsArbitrary,
   optionsArbitrary,
-  plausibleInputs,
+  plausibleInputsArbitrary,
   serverArbitrary,
 } from '../../testing/arbitrary-input';
-import { allSent, termsOf } from '../../testing/raft-test-helpers';
-import { majority } from './configuration';
+import { allSentMessages, termsOf } from '../../testing/raft-test-helpers';
+import { majoritySize } from './configuration';
 import type { EffectSink, ServerInput } from './effects';
 import { entryAt, termAt } from './log';
 import { cloneServer, type RaftServer } from './server';
-import { type StepResult, step, stepInPlace } from './step';
+import { type ServerStepResult, stepServer, stepServerInPlace } from './step';
 
 /** Runs the inputs and inspects each step together with the server before it. */
 function watch(
   start: RaftServer,
   inputs: readonly ServerInput[],
-  look: (before: RaftServer, taken: StepResult, input: ServerInput) => void,
+  look: (before: RaftServer, taken: ServerStepResult, input: ServerInput) => void,
 ) {
   let current = start;
   for (const input of inputs) {
     if (!isPlausibleInput(current, input)) continue;
-    const taken = step(current, input);
+    const taken = stepServer(current, input);
     look(current, taken, input);
     current = taken.server;
   }
 }
 
-function always(look: (before: RaftServer, taken: StepResult, input: ServerInput) => void, numRuns = 200): void {
+function always(look: (before: RaftServer, taken: ServerStepResult, input: ServerInput) => void, numRuns = 200): void {
   fc.assert(
-    fc.property(serverArbitrary(optionsArbitrary), plausibleInputs, (start, inputs) => watch(start, inputs, look)),
+    fc.property(serverArbitrary(optionsArbitrary), plausibleInputsArbitrary, (start, inputs) =>
+      watch(start, inputs, look),
+    ),
     { numRuns },
   );
 }
@@ -40,9 +42,9 @@ function always(look: (before: RaftServer, taken: StepResult, input: ServerInput
 describe('a step', () => {
   test('never throws, whatever the message and the broken rules', () => {
     fc.assert(
-      fc.property(serverArbitrary(faultyOptionsArbitrary), nonsenseInputs, (start, inputs) => {
+      fc.property(serverArbitrary(faultyOptionsArbitrary), nonsenseInputsArbitrary, (start, inputs) => {
         let current = start;
-        for (const input of inputs) current = step(current, input).server;
+        for (const input of inputs) current = stepServer(current, input).server;
       }),
       { numRuns: 1000 },
     );
@@ -51,7 +53,7 @@ describe('a step', () => {
   test('does not change the server passed in', () => {
     always((before, taken, input) => {
       const copy = cloneServer(before);
-      expect(step(before, input)).toEqual(taken);
+      expect(stepServer(before, input)).toEqual(taken);
       expect(before).toEqual(copy);
     }, 100);
   });
@@ -59,7 +61,7 @@ describe('a step', () => {
   test('in place has the same result', () => {
     always((before, taken, input) => {
       const inPlace = cloneServer(before);
-      stepInPlace(inPlace, input, NO_EFFECTS);
+      stepServerInPlace(inPlace, input, NO_EFFECTS);
       expect(inPlace).toEqual(taken.server);
     }, 100);
   });
@@ -125,7 +127,7 @@ describe('after any inputs', () => {
       expect(new Set(votesGranted).size).toBe(votesGranted.length);
       if (role === 'leader') {
         expect(leader).toBe(id);
-        expect(votesGranted.length).toBeGreaterThanOrEqual(majority(configuration));
+        expect(votesGranted.length).toBeGreaterThanOrEqual(majoritySize(configuration));
       }
     });
   });
@@ -153,7 +155,7 @@ describe('after any inputs', () => {
 
   test('messages carry the current term, go to other servers, and describe the log correctly', () => {
     always((_, { server: { id, currentTerm, log, commitIndex }, effects }) => {
-      for (const sent of allSent(effects)) {
+      for (const sent of allSentMessages(effects)) {
         expect([sent.from, sent.term]).toEqual([id, currentTerm]);
         expect(sent.to).not.toBe(id);
         if (sent.type === 'RequestVote') expect([sent.lastLogIndex, sent.lastLogTerm]).toEqual([log.index, log.term]);

@@ -2,47 +2,52 @@
 import { assertNever } from '../utils';
 import type { ClientCommand } from './command';
 import { takeSnapshot } from './commitment';
-import { handleInstallSnapshot } from './compaction';
-import type { Effect, EffectSink, ServerInput } from './effects';
-import { handleRequestVote, handleRequestVoteResponse, isDisruptive } from './election';
-import { handleAppendEntries } from './follower';
+import type { EffectSink, ServerEffect, ServerInput } from './effects';
+import { handleRequestVote, handleRequestVoteResponse, isDisruptiveVoteRequest } from './election';
+import { handleAppendEntries } from './follower-append-entries';
+import { handleInstallSnapshot } from './install-snapshot';
+import { handleTimeoutNow, handleTransferRequest } from './leadership-transfer';
 import { handleConfigurationRequest } from './membership';
-import { type Message, type PreVote, responseOutcomeOf } from './message';
+import { type Message, type PreVote, responseSuccessOrNull } from './message';
 import { isRuleDisabled } from './options';
 import { handleElectionTimeout, handlePreVote, handlePreVoteResponse } from './prevote';
 import { handleRead, handleReadIndex, handleReadIndexResponse } from './reads';
-import { handleAppendEntriesResponse, handleCommand, handleInstallSnapshotResponse, heartbeat } from './replication';
-import { adoptTerm } from './roles';
-import type { RuleId } from './rules';
+import {
+  handleAppendEntriesResponse,
+  handleClientCommand,
+  handleHeartbeatTimeout,
+  handleInstallSnapshotResponse,
+} from './replication';
+import { adoptTerm } from './role-changes';
+import type { RuleId } from './rule-catalogue';
 import { cloneServer, type RaftServer } from './server';
-import { handleTimeoutNow, handleTransferRequest } from './transfer';
 
-export interface StepResult {
+export interface ServerStepResult {
   /** The server after the input. The one passed in is unchanged. */
   readonly server: RaftServer;
   /** What the caller must carry out, in order. */
-  readonly effects: readonly Effect[];
+  readonly effects: readonly ServerEffect[];
   /** The rules that fired, in order. */
   readonly rules: readonly RuleId[];
 }
 
 /** Handles one input. Never throws, whatever the message. */
-export function step(server: RaftServer, input: ServerInput): StepResult {
+export function stepServer(server: RaftServer, input: ServerInput): ServerStepResult {
   const next = cloneServer(server);
   const collector = new Collector();
-  stepInPlace(next, input, collector);
+  stepServerInPlace(next, input, collector);
   collector.end();
   return { server: next, effects: collector.effects, rules: collector.rules };
 }
 
 /** The same step in place: changes `server` and calls `out`. Simulators use it, because nothing is copied. */
-export function stepInPlace(server: RaftServer, input: ServerInput, out: EffectSink): void {
+export function stepServerInPlace(server: RaftServer, input: ServerInput, out: EffectSink): void {
   switch (input.type) {
     case 'electionTimeout':
       handleElectionTimeout(server, out);
       return;
     case 'heartbeatTimeout':
-      heartbeat(server, out);
+      handleHeartbeatTimeout(server, out);
       return;
     case 'receive':
       receiveMessage(server, input.message, out);
@@ -67,7 +72,7 @@ export function stepInPlace(server: RaftServer, input: ServerInput, out: EffectS
 /** Writes and some reads go through the log, other reads bypass it (§8). */
 export function handleClientRequest(server: RaftServer, command: ClientCommand, out: EffectSink): void {
   if (command.operation.type === 'read') handleRead(server, command, out);
-  else handleCommand(server, command, out);
+  else handleClientCommand(server, command, out);
 }
 
 /** Handles a message: first its term (Figure 2, All Servers), then its content. */
@@ -76,7 +81,7 @@ export function receiveMessage(server: RaftServer, message: Message, out: Effect
     handlePreVote(server, message, out);
     return;
   }
-  if (message.type === 'RequestVote' && isDisruptive(server, message)) {
+  if (message.type === 'RequestVote' && isDisruptiveVoteRequest(server, message)) {
     out.rule('ignoreWhileLed');
     return;
   }
@@ -89,7 +94,7 @@ export function receiveMessage(server: RaftServer, message: Message, out: Effect
 /** Responses to requests of an earlier term are ignored (§5.1). Pre-vote responses name the term they belong to. */
 function isOlderResponse(server: RaftServer, message: Message): boolean {
   if (message.term >= server.currentTerm || message.type === 'PreVoteResponse') return false;
-  return responseOutcomeOf(message) !== null && !isRuleDisabled(server.options, 'countStaleReplies');
+  return responseSuccessOrNull(message) !== null && !isRuleDisabled(server.options, 'countStaleReplies');
 }
 
 function handleMessage(server: RaftServer, message: Exclude<Message, PreVote>, out: EffectSink): void {
@@ -131,7 +136,7 @@ function handleMessage(server: RaftServer, message: Exclude<Message, PreVote>, o
 
 /** Collects effects as data. Several changes before one message need only one write. */
 class Collector implements EffectSink {
-  readonly effects: Effect[] = [];
+  readonly effects: ServerEffect[] = [];
   readonly rules: RuleId[] = [];
   private dirty = false;
 
@@ -152,19 +157,19 @@ class Collector implements EffectSink {
     this.effects.push({ type: 'clearTimer', timer });
   }
 
-  apply(entry: Extract<Effect, { type: 'apply' }>['entry']): void {
+  apply(entry: Extract<ServerEffect, { type: 'apply' }>['entry']): void {
     this.effects.push({ type: 'apply', entry });
   }
 
-  takeSnapshot(snapshot: Extract<Effect, { type: 'takeSnapshot' }>['snapshot']): void {
+  takeSnapshot(snapshot: Extract<ServerEffect, { type: 'takeSnapshot' }>['snapshot']): void {
     this.effects.push({ type: 'takeSnapshot', snapshot });
   }
 
-  restore(snapshot: Extract<Effect, { type: 'restore' }>['snapshot']): void {
+  restore(snapshot: Extract<ServerEffect, { type: 'restore' }>['snapshot']): void {
     this.effects.push({ type: 'restore', snapshot });
   }
 
-  respond(reply: Extract<Effect, { type: 'respond' }>['reply']): void {
+  respond(reply: Extract<ServerEffect, { type: 'respond' }>['reply']): void {
     this.end();
     this.effects.push({ type: 'respond', reply });
   }

@@ -13,7 +13,7 @@ export interface BitCodec<T> {
 /** A codec for each field, in writing order. */
 type FieldCodecs<T> = { readonly [K in keyof T]-?: BitCodec<T[K]> };
 
-export const flagCodec: BitCodec<boolean> = {
+export const booleanCodec: BitCodec<boolean> = {
   write: (out, value) => out.bit(value),
   read: (from) => from.bit(),
 };
@@ -80,7 +80,7 @@ export const durationCodec: BitCodec<number> = {
 };
 
 /** A value from a list. Only append to the list. */
-export const choiceCodec = <T>(values: readonly T[], width: number): BitCodec<T> => {
+export const enumCodec = <T>(values: readonly T[], width: number): BitCodec<T> => {
   const number = smallNumberCodec(width);
   return {
     write: (out, value) => number.write(out, values.indexOf(value)),
@@ -148,7 +148,7 @@ export const textCodec = (most: number): BitCodec<string> => {
 };
 
 /** Texts. Those in the list `common` take `width` bits. */
-export const commonTextCodec = (
+export const dictionaryTextCodec = (
   common: readonly string[],
   width: number,
   other: BitCodec<string>,
@@ -165,7 +165,7 @@ export const commonTextCodec = (
 });
 
 /** Texts, optimized for numbers from 0. */
-export const numberTextCodec = (other: BitCodec<string>): BitCodec<string> => ({
+export const numericTextCodec = (other: BitCodec<string>): BitCodec<string> => ({
   write(out, value) {
     const number = /^(0|[1-9]\d{0,8})$/.test(value);
     out.bit(number);
@@ -219,7 +219,7 @@ export const unionCodec = <U extends { readonly type: string }>(
 ): BitCodec<U> => {
   const types = Object.keys(variants) as U['type'][];
   const codecs = variants as Readonly<Record<string, BitCodec<object>>>;
-  const tag = choiceCodec(types, width);
+  const tag = enumCodec(types, width);
   return {
     write(out, value) {
       tag.write(out, value.type);

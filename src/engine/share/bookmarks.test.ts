@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { arbitraryMarkedRun } from '../../testing/arbitrary-run';
+import { arbitraryBookmarkedRun } from '../../testing/arbitrary-run';
 import { type Bookmark, createRaftRun, type Run } from '../sim';
 import { seededRandom } from '../utils';
-import { parseLinkError } from './link-errors';
+import { parseRunLinkError } from './link-errors';
 import { runFromText } from './parse-run-text';
 import { runFromJson, runToJson } from './run-json';
 import { decodeRun, encodeRun } from './run-link';
@@ -24,7 +24,7 @@ const lecture: Run = {
 
 const codeOf = (text: string) => {
   const found = decodeRun(text);
-  return found.ok ? 'opens' : parseLinkError(found.error).code;
+  return found.ok ? 'opens' : parseRunLinkError(found.error).code;
 };
 
 function sealed(bytes: readonly number[]): string {
@@ -35,7 +35,7 @@ function sealed(bytes: readonly number[]): string {
 describe('a run with bookmarks', () => {
   test('opens unchanged from its link and from its file', () => {
     fc.assert(
-      fc.property(arbitraryMarkedRun(), (run) => {
+      fc.property(arbitraryBookmarkedRun(), (run) => {
         const link = encodeRun(run);
         expect(link).toMatch(/^[\w-]+$/);
         expect(decodeRun(link)).toEqual({ ok: true, value: run });
@@ -108,6 +108,6 @@ describe('invalid bookmarks', () => {
 
   test('in a file are rejected with one sentence', () => {
     const found = runFromText(`#run=${encodeRun(lecture).slice(0, -1)}`);
-    expect(found.ok ? 'opens' : parseLinkError(found.error).code).toBe('damaged');
+    expect(found.ok ? 'opens' : parseRunLinkError(found.error).code).toBe('damaged');
   });
 });

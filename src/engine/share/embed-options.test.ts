@@ -9,14 +9,14 @@ import {
   parseEmbedOptions,
 } from './embed-options';
 import { EMBED_SNIPPET_KINDS, embedSnippet } from './embed-snippet';
-import { embedAddress, serializeEmbedOptions } from './serialize-embed-options';
+import { embedRelativeUrl, serializeEmbedOptions } from './serialize-embed-options';
 
 const read = (text: string) => parseEmbedOptions(new URLSearchParams(text), ['en', 'zh-CN']);
 
 test('without parameters everything has its default', () => {
   expect(read('')).toEqual({ options: EMBED_DEFAULTS, faults: [] });
   expect(serializeEmbedOptions(EMBED_DEFAULTS)).toEqual([]);
-  expect(embedAddress(EMBED_DEFAULTS)).toBe('embed.html');
+  expect(embedRelativeUrl(EMBED_DEFAULTS)).toBe('embed.html');
 });
 
 test('each parameter is read', () => {
@@ -135,7 +135,7 @@ test('written options are read back, from an address too', () => {
   fc.assert(
     fc.property(optionsArbitrary, (options) => {
       expect(parseEmbedOptions(serializeEmbedOptions(options))).toEqual({ options, faults: [] });
-      const { searchParams, hash } = new URL(embedAddress(options), 'https://host.example/raftarium/');
+      const { searchParams, hash } = new URL(embedRelativeUrl(options), 'https://host.example/raftarium/');
       expect(parseEmbedOptions([...searchParams, ...new URLSearchParams(hash.slice(1))])).toEqual({
         options,
         faults: [],

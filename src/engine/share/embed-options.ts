@@ -2,9 +2,9 @@
  * The options of an embed. Parameters of `embed.html`, attributes of the custom element and messages use the same
  * names. Unknown names and invalid values fall back to the defaults and are reported as faults; nothing throws.
  */
-import { BUILT_IN_PROTOCOLS, type ProtocolId } from '../protocols/protocol-registry';
+import { BUILT_IN_PROTOCOL_IDS, type ProtocolId } from '../protocols/protocol-registry';
 import type { Microseconds } from '../sim';
-import { formatLinkTime, parseLinkTime } from './link-time';
+import { formatLinkTime, parseLinkTime } from './link-time-format';
 import { RUN_LIMITS } from './run-limits';
 
 export const EMBED_VIEWS = ['cluster', 'log', 'spacetime', 'inspector', 'why', 'clients', 'safety'] as const;
@@ -92,7 +92,7 @@ export const EMBED_DEFAULTS: EmbedOptions = {
 };
 
 /** How an option is written as text. `read` returns undefined for invalid text. */
-export interface EmbedParameter<Value> {
+export interface EmbedParameterCodec<Value> {
   read(text: string): Value | undefined;
   write(value: Value): string;
 }
@@ -101,17 +101,17 @@ const ID = /^[A-Za-z0-9][A-Za-z0-9_-]{0,99}$/;
 const ORIGIN = /^https?:\/\/[^/\s?#]{1,255}$/;
 
 /** Something packed for links, at most this long. */
-const packed = (most: number): EmbedParameter<string | null> => ({
+const packed = (most: number): EmbedParameterCodec<string | null> => ({
   read: (text) => (/^[\w-]+$/.test(text) && text.length <= most ? text : undefined),
   write: String,
 });
 
-const matching = (pattern: RegExp): EmbedParameter<string | null> => ({
+const matching = (pattern: RegExp): EmbedParameterCodec<string | null> => ({
   read: (text) => (pattern.test(text) ? text : undefined),
   write: String,
 });
 
-const choice = <Value extends string>(...values: readonly Value[]): EmbedParameter<Value> => ({
+const choice = <Value extends string>(...values: readonly Value[]): EmbedParameterCodec<Value> => ({
   read: (text) => values.find((value) => value === text),
   write: String,
 });
@@ -124,7 +124,7 @@ const number = (min: number, max: number, pattern = /^\d{1,10}(\.\d{1,6})?$/) =>
   write: (value: unknown) => String(value),
 });
 
-const time: EmbedParameter<Microseconds | null> = {
+const time: EmbedParameterCodec<Microseconds | null> = {
   read: (text) => (text === '' ? undefined : (parseLinkTime(text) ?? undefined)),
   write: (at) => formatLinkTime(at ?? 0),
 };
@@ -148,8 +148,8 @@ function someOf<Value extends string>(all: readonly Value[], words: Readonly<Rec
   };
 }
 
-export const EMBED_PARAMETERS: { readonly [Name in EmbedOptionName]: EmbedParameter<EmbedOptions[Name]> } = {
-  protocol: choice(...BUILT_IN_PROTOCOLS),
+export const EMBED_PARAMETER_CODECS: { readonly [Name in EmbedOptionName]: EmbedParameterCodec<EmbedOptions[Name]> } = {
+  protocol: choice(...BUILT_IN_PROTOCOL_IDS),
   scenario: matching(ID),
   story: matching(ID),
   challenge: matching(ID),
@@ -212,11 +212,11 @@ export function parseEmbedOptions(
   const options: Record<string, unknown> = { ...EMBED_DEFAULTS };
   const faults: EmbedOptionError[] = [];
   for (const [name, text] of fields) {
-    if (!Object.hasOwn(EMBED_PARAMETERS, name)) {
+    if (!Object.hasOwn(EMBED_PARAMETER_CODECS, name)) {
       faults.push({ type: 'unknown', name, value: text });
       continue;
     }
-    let value: unknown = EMBED_PARAMETERS[name as EmbedOptionName].read(text);
+    let value: unknown = EMBED_PARAMETER_CODECS[name as EmbedOptionName].read(text);
     if (name === 'lang' && text !== 'auto' && languages) {
       value &&= languages.find((one) => one.startsWith(text.slice(0, 2)));
     }

@@ -4,7 +4,7 @@
  */
 import type { EmbedOptions } from './embed-options';
 import { defaultEmbedSize } from './embed-size';
-import { embedAddress, serializeEmbedOptions } from './serialize-embed-options';
+import { embedRelativeUrl, serializeEmbedOptions } from './serialize-embed-options';
 import { crc16, escapeHtml } from './text-encoding';
 
 export const EMBED_SNIPPET_KINDS = [
@@ -20,17 +20,17 @@ export const EMBED_SNIPPET_KINDS = [
   'jekyll',
   'jupyter',
 ] as const;
-export type SnippetKind = (typeof EMBED_SNIPPET_KINDS)[number];
+export type EmbedSnippetKind = (typeof EMBED_SNIPPET_KINDS)[number];
 
 /** These bring a script that tells the frame the colours of the page. A frame alone cannot see them. */
-export const THEME_AWARE_SNIPPETS: readonly SnippetKind[] = ['element', 'reveal', 'quarto', 'slidev'];
+export const THEME_AWARE_SNIPPETS: readonly EmbedSnippetKind[] = ['element', 'reveal', 'quarto', 'slidev'];
 
 /**
  * The frames in slides, in pixels of the deck. With this scale, the smallest text has 24 pixels on a projector with
  * 1920 × 1080.
  */
 export const SLIDE_IFRAME_SIZES: Partial<
-  Record<SnippetKind, { readonly width: number; readonly height: number; readonly scale: number }>
+  Record<EmbedSnippetKind, { readonly width: number; readonly height: number; readonly scale: number }>
 > = {
   reveal: { width: 960, height: 600, scale: 1.5 },
   quarto: { width: 1050, height: 600, scale: 1.5 },
@@ -57,7 +57,7 @@ interface SnippetParts {
 }
 
 /** The code for an author to paste. */
-export function embedSnippet(kind: SnippetKind, parts: SnippetParts): string {
+export function embedSnippet(kind: EmbedSnippetKind, parts: SnippetParts): string {
   switch (kind) {
     case 'iframe':
       return figure(parts, iframe(parts));
@@ -84,7 +84,7 @@ export function embedSnippet(kind: SnippetKind, parts: SnippetParts): string {
   }
 }
 
-const address = ({ options, base }: SnippetParts): string => `${base}${embedAddress(options)}`;
+const address = ({ options, base }: SnippetParts): string => `${base}${embedRelativeUrl(options)}`;
 
 type FrameParts = Pick<SnippetParts, 'options' | 'width' | 'height' | 'title'>;
 
@@ -140,12 +140,12 @@ function dataUri(svg: string): string {
 /** The `sync` name for the copies of this embed in the speaker view. It differs between slides. */
 function nameInDeck({ options, slide }: SnippetParts): string {
   const { story, scenario, challenge } = options;
-  const text = embedAddress(options);
+  const text = embedRelativeUrl(options);
   const sum = crc16(Array.from(text, (letter) => letter.charCodeAt(0) & 255));
   return [story ?? scenario ?? challenge ?? 'run', sum.toString(36), slide].filter(Boolean).join('.');
 }
 
-const inDeck = (parts: SnippetParts, kind: SnippetKind): SnippetParts => ({
+const inDeck = (parts: SnippetParts, kind: EmbedSnippetKind): SnippetParts => ({
   ...parts,
   options: {
     ...parts.options,
@@ -233,7 +233,7 @@ function mdx(parts: SnippetParts): string {
 /** A Hugo shortcode, which a site defines once, and its use. */
 function hugo(parts: SnippetParts): string {
   const { width, height, title } = parts;
-  const source = parts.base + embedAddress(parts.options);
+  const source = parts.base + embedRelativeUrl(parts.options);
   return [
     '<!-- layouts/_shortcodes/raftarium.html -->',
     '<iframe src="{{ .Get "src" | safeURL }}" title="{{ .Get "title" }}" width="{{ .Get "width" }}" height="{{ .Get "height" }}"',

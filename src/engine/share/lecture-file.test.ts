@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { arbitraryRun } from '../../testing/arbitrary-run';
-import { anyText } from '../../testing/arbitrary-text';
+import { arbitraryText } from '../../testing/arbitrary-text';
 import { createRaftRun } from '../sim';
 import { seededRandom } from '../utils';
 import {
@@ -20,8 +20,8 @@ import { fromBase64Url, toBase64Url } from './text-encoding';
 const id = fc.stringMatching(/^[a-z0-9-]{1,60}$/);
 const words = {
   minutes: fc.integer({ min: 0, max: LECTURE_LIMITS.minutes }),
-  caption: anyText(60),
-  notes: anyText(60),
+  caption: arbitraryText(60),
+  notes: arbitraryText(60),
 };
 const step: fc.Arbitrary<LectureStep> = fc.oneof(
   fc.record(
@@ -37,7 +37,7 @@ const step: fc.Arbitrary<LectureStep> = fc.oneof(
       type: fc.constant('run' as const),
       run: arbitraryRun(5).map(encodeRun),
       at: fc.integer({ min: 0, max: 10 ** 12 }),
-      name: anyText(60),
+      name: arbitraryText(60),
       group: fc.integer({ min: 2, max: 5 }),
       ...words,
     },
@@ -45,7 +45,7 @@ const step: fc.Arbitrary<LectureStep> = fc.oneof(
   ),
 );
 const arbitraryLecture: fc.Arbitrary<Lecture> = fc.record({
-  name: anyText(40),
+  name: arbitraryText(40),
   steps: fc.array(step, { maxLength: 8 }),
 });
 

@@ -5,7 +5,7 @@
 import { checkRunLink } from '../protocols/run-link';
 import type { Microseconds } from '../sim';
 import { compressText, decompressText } from './compress-text';
-import { parseLinkError } from './link-errors';
+import { parseRunLinkError } from './link-errors';
 import { RUN_LIMITS } from './run-limits';
 import { crc16, fromBase64Url, toBase64Url } from './text-encoding';
 import {
@@ -16,10 +16,10 @@ import {
   objectValidator,
   oneOfValidator,
   optionalValidator,
-  ROOT_FIELD_PATH,
+  ROOT_FIELD_NAME,
   textValidator,
   type Validator,
-} from './validators';
+} from './validator-combinators';
 
 interface StepWords {
   /** The planned time. */
@@ -31,20 +31,20 @@ interface StepWords {
 }
 
 /** A cue of a chapter. */
-export interface ChapterStep extends StepWords {
+export interface LectureChapterStep extends StepWords {
   readonly type: 'chapter';
   readonly chapter: string;
   readonly cue: string;
 }
 
-export interface ChallengeStep extends StepWords {
+export interface LectureChallengeStep extends StepWords {
   readonly type: 'challenge';
   readonly challenge: string;
   readonly variant: number;
 }
 
 /** Any run at an instant. */
-export interface RunStep extends StepWords {
+export interface LectureRunStep extends StepWords {
   readonly type: 'run';
   /** As in a link. */
   readonly run: string;
@@ -55,7 +55,7 @@ export interface RunStep extends StepWords {
   readonly group?: number;
 }
 
-export type LectureStep = ChapterStep | ChallengeStep | RunStep;
+export type LectureStep = LectureChapterStep | LectureChallengeStep | LectureRunStep;
 
 export interface Lecture {
   readonly name: string;
@@ -107,7 +107,7 @@ export function lectureFromJson(json: string): LectureReading {
   }
   if (!isObject(value) || value.format !== LECTURE_FORMAT) return fault('notALecture');
   if (typeof value.version === 'number' && value.version > VERSION) return fault('newer');
-  const problem = file(value, ROOT_FIELD_PATH);
+  const problem = file(value, ROOT_FIELD_NAME);
   if (problem !== null) return fault('invalid', problem);
   return { ok: true, value: { name: value.name as string, steps: value.steps as readonly LectureStep[] } };
 }
@@ -154,7 +154,7 @@ const run: Validator = (value, name) => {
   if (problem !== null) return problem;
   const found = checkRunLink(value as string);
   if (found.ok) return null;
-  return `${name} ${parseLinkError(found.error).code === 'newer' ? 'was made by a newer version of Raftarium' : 'is damaged'}`;
+  return `${name} ${parseRunLinkError(found.error).code === 'newer' ? 'was made by a newer version of Raftarium' : 'is damaged'}`;
 };
 
 const words = {

@@ -14,18 +14,18 @@ const SENTENCES = {
 
 type LinkErrorCode = keyof typeof SENTENCES | 'invalid';
 
-export interface LinkError {
+export interface RunLinkError {
   readonly code: LinkErrorCode;
   /** The whole sentence in English; for `invalid` it names the field. */
   readonly detail: string;
 }
 
-export function linkErrorMessage(code: keyof typeof SENTENCES): string {
+export function runLinkErrorMessage(code: keyof typeof SENTENCES): string {
   return SENTENCES[code];
 }
 
 /** Finds the code of an error from this folder, so that it can be translated. */
-export function parseLinkError(error: string): LinkError {
+export function parseRunLinkError(error: string): RunLinkError {
   const found = (Object.keys(SENTENCES) as (keyof typeof SENTENCES)[]).find((code) => SENTENCES[code] === error);
   return { code: found ?? 'invalid', detail: error };
 }

@@ -1,15 +1,15 @@
 /**
  * Version 1 of the link format. FROZEN: links live on in slides, papers and bookmarks. Only append entries and fields
  * to the tables; never move, remove or change them. An action whose fields change becomes a new entry.
- * `LINK_BASE_CONFIG` is what links omit; it does not change even if `defaultRunConfig()` does.
+ * `LINK_V1_BASE_CONFIG` is what links omit; it does not change even if `defaultRunConfig()` does.
  */
 import type { Operation, ReadMode } from '../cluster-model';
-import type { DecisionAnswer, Options, RuleSwitch } from '../raft';
+import type { DecisionAnswer, RaftOptions, RuleSwitch } from '../raft';
 import type {
   Action,
   ClientConfig,
   DurationRange,
-  InitialServer,
+  InitialServerState,
   LatencyShape,
   LinkQuality,
   RunConfig,
@@ -18,16 +18,16 @@ import type {
 } from '../sim';
 import {
   type BitCodec,
+  booleanCodec,
   changedFieldsCodec,
-  choiceCodec,
-  commonTextCodec,
+  dictionaryTextCodec,
   durationCodec,
-  flagCodec,
+  enumCodec,
   listCodec,
   naturalNumberCodec,
   nullableCodec,
   numberSetCodec,
-  numberTextCodec,
+  numericTextCodec,
   offsetCodec,
   recordCodec,
   signedCodec,
@@ -83,7 +83,7 @@ const READ_MODES = names<ReadMode>({ readIndex: true, lease: true, stale: true }
 
 const KEYS = ['x', 'y', 'z'];
 
-export const LINK_BASE_CONFIG: Omit<RunConfig, 'servers'> = {
+export const LINK_V1_BASE_CONFIG: Omit<RunConfig, 'servers'> = {
   options: {
     noop: true,
     conflictHint: false,
@@ -118,14 +118,14 @@ const span: BitCodec<DurationRange> = {
   },
 };
 
-const quality = changedFieldsCodec<LinkQuality>(LINK_BASE_CONFIG.network, {
+const quality = changedFieldsCodec<LinkQuality>(LINK_V1_BASE_CONFIG.network, {
   latency: span,
-  shape: choiceCodec(SHAPES, 2),
+  shape: enumCodec(SHAPES, 2),
   loss: naturalNumberCodec(16),
   duplication: naturalNumberCodec(16),
 });
 
-const timing = changedFieldsCodec<Timing>(LINK_BASE_CONFIG.timing, {
+const timing = changedFieldsCodec<Timing>(LINK_V1_BASE_CONFIG.timing, {
   electionMin: durationCodec,
   electionMax: durationCodec,
   heartbeat: durationCodec,
@@ -150,45 +150,45 @@ const terms: BitCodec<readonly number[]> = {
   },
 };
 
-const initialServer = changedFieldsCodec<InitialServer>(
+const initialServer = changedFieldsCodec<InitialServerState>(
   { currentTerm: 0, votedFor: null, log: [] },
   { currentTerm: naturalNumberCodec(3), votedFor: nullableCodec(server), log: terms },
 );
 
-const options = changedFieldsCodec<Options>(LINK_BASE_CONFIG.options, {
-  noop: flagCodec,
-  conflictHint: flagCodec,
-  pipeline: flagCodec,
+const options = changedFieldsCodec<RaftOptions>(LINK_V1_BASE_CONFIG.options, {
+  noop: booleanCodec,
+  conflictHint: booleanCodec,
+  pipeline: booleanCodec,
   batchMax: naturalNumberCodec(4),
-  off: listCodec(choiceCodec(RULES, 3), smallNumberCodec(2), RULES.length),
-  preVote: flagCodec,
-  checkQuorum: flagCodec,
-  stickyLeader: flagCodec,
+  off: listCodec(enumCodec(RULES, 3), smallNumberCodec(2), RULES.length),
+  preVote: booleanCodec,
+  checkQuorum: booleanCodec,
+  stickyLeader: booleanCodec,
   snapshotEvery: naturalNumberCodec(4),
   priorities: listCodec(naturalNumberCodec(1), smallNumberCodec(4), RUN_LIMITS.serversMost),
-  heartbeatsWait: flagCodec,
-  followerReads: flagCodec,
+  heartbeatsWait: booleanCodec,
+  followerReads: booleanCodec,
 });
 
-export const linkConfigCodec = changedFieldsCodec<Omit<RunConfig, 'servers'>>(LINK_BASE_CONFIG, {
+export const runConfigBitCodec = changedFieldsCodec<Omit<RunConfig, 'servers'>>(LINK_V1_BASE_CONFIG, {
   options,
   timing,
   network: quality,
   disk: span,
-  clients: changedFieldsCodec<ClientConfig>(LINK_BASE_CONFIG.clients, {
+  clients: changedFieldsCodec<ClientConfig>(LINK_V1_BASE_CONFIG.clients, {
     count: naturalNumberCodec(2),
     interval: durationCodec,
     timeout: durationCodec,
     patience: durationCodec,
-    reads: choiceCodec(READS, 2),
+    reads: enumCodec(READS, 2),
   }),
   initial: nullableCodec(listCodec(initialServer, smallNumberCodec(4), RUN_LIMITS.serversMost)),
   voters: smallNumberCodec(3),
   groups: offsetCodec(1, smallNumberCodec(2)),
 });
 
-const key = commonTextCodec(KEYS, 2, textCodec(RUN_LIMITS.text));
-const value = numberTextCodec(textCodec(RUN_LIMITS.text));
+const key = dictionaryTextCodec(KEYS, 2, textCodec(RUN_LIMITS.text));
+const value = numericTextCodec(textCodec(RUN_LIMITS.text));
 
 const operation = unionCodec<Operation>(
   {
@@ -197,12 +197,12 @@ const operation = unionCodec<Operation>(
     append: recordCodec({ key, value }),
     inc: recordCodec({ key }),
     cas: recordCodec({ key, expected: nullableCodec(value), value }),
-    read: recordCodec({ key, mode: choiceCodec(READ_MODES, 2) }),
+    read: recordCodec({ key, mode: enumCodec(READ_MODES, 2) }),
   },
   2,
 );
 
-const yesOrNo = recordCodec({ answer: flagCodec });
+const yesOrNo = recordCodec({ answer: booleanCodec });
 const upTo = recordCodec({ answer: naturalNumberCodec(3) });
 
 const decision = unionCodec<DecisionAnswer>(
@@ -239,7 +239,7 @@ const ownAction = unionCodec<SingleGroupAction>(
     setClients: recordCodec({ interval: durationCodec }),
     crashClient: toClient,
     restartClient: toClient,
-    changeMembers: recordCodec({ server, voters: numberSetCodec, joint: flagCodec }),
+    changeMembers: recordCodec({ server, voters: numberSetCodec, joint: booleanCodec }),
     transfer: recordCodec({ server, to: server }),
     compact: toServer,
     alignTimers: recordCodec({}),
@@ -250,7 +250,7 @@ const ownAction = unionCodec<SingleGroupAction>(
 );
 
 /** The first seven take the fewest bits. */
-export const linkActionCodec = unionCodec<Action>(
+export const actionBitCodec = unionCodec<Action>(
   {
     crash: toServer,
     restart: toServer,
@@ -277,7 +277,7 @@ export const linkActionCodec = unionCodec<Action>(
     setTiming: recordCodec({ timing }),
     setOptions: recordCodec({ options }),
     addServer: recordCodec({}),
-    changeMembers: recordCodec({ server, voters: numberSetCodec, joint: flagCodec }),
+    changeMembers: recordCodec({ server, voters: numberSetCodec, joint: booleanCodec }),
     transfer: recordCodec({ server, to: server }),
     compact: toServer,
     crashClient: toClient,

@@ -7,7 +7,7 @@ import type { Action, Microseconds, RecordedAction, Run, SingleGroupAction } fro
 import { ArithmeticDecoder, ArithmeticEncoder } from './arithmetic-coder';
 import { offsetCodec, smallNumberCodec, uint32Codec } from './bit-codecs';
 import type { BitReader } from './bit-stream';
-import { linkActionCodec as actionCodec, linkConfigCodec } from './link-format-v1';
+import { actionBitCodec as actionCodec, runConfigBitCodec } from './link-format-v1';
 import { bookmarksCodec } from './link-format-v2';
 import { RUN_LIMITS } from './run-limits';
 
@@ -34,7 +34,7 @@ export function encodeCompactLink(run: Run): number[] {
   out.enter(HEAD);
   uint32Codec.write(out, run.seed);
   servers.write(out, count);
-  linkConfigCodec.write(out, rest);
+  runConfigBitCodec.write(out, rest);
   out.bit(run.bookmarks !== undefined);
   out.golomb(run.actions.length, 4);
   const guess = new Guess();
@@ -61,7 +61,7 @@ export function decodeCompactLink(bytes: readonly number[]): { readonly run: Run
   from.enter(HEAD);
   const seed = uint32Codec.read(from);
   const count = servers.read(from);
-  const rest = linkConfigCodec.read(from);
+  const rest = runConfigBitCodec.read(from);
   const isMarked = from.bit();
   const actions = readActions(from);
   from.enter(HEAD);

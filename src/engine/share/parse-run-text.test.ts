@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { createRaftRun, defaultRunConfig, type Run, recordAction } from '../sim';
-import { parseLinkError } from './link-errors';
-import { formatLinkTime, parseLinkTime } from './link-time';
-import { parseLinkFields, runFromText } from './parse-run-text';
+import { createRaftRun, defaultRunConfig, type Run, withRecordedAction } from '../sim';
+import { parseRunLinkError } from './link-errors';
+import { formatLinkTime, parseLinkTime } from './link-time-format';
+import { linkFragmentOf, runFromText } from './parse-run-text';
 import { runToJson } from './run-json';
 import { encodeRun } from './run-link';
 
-const run: Run = recordAction(createRaftRun(4127, defaultRunConfig(7)), 400_001, { type: 'crash', server: 2 });
+const run: Run = withRecordedAction(createRaftRun(4127, defaultRunConfig(7)), 400_001, { type: 'crash', server: 2 });
 const code = encodeRun(run);
 
 describe('an instant', () => {
@@ -59,7 +59,7 @@ describe('text without a run is reported by its problem', () => {
     ['A'.repeat(8_000_001), 'tooLong'],
   ])('%#: %.20s', (text, expected) => {
     const found = runFromText(text);
-    expect(found.ok ? 'opens' : parseLinkError(found.error).code).toBe(expected);
+    expect(found.ok ? 'opens' : parseRunLinkError(found.error).code).toBe(expected);
   });
 
   test('including the name of the invalid field', () => {
@@ -69,9 +69,9 @@ describe('text without a run is reported by its problem', () => {
 });
 
 test('fields of a link are distinguished from other text with #', () => {
-  expect(parseLinkFields('https://example.org/#scenario=figure-8&t=1')).toBe('scenario=figure-8&t=1');
-  expect(parseLinkFields('{"key":"#run="}')).toBeNull();
-  expect(parseLinkFields('see #run=abc')).toBeNull();
-  expect(parseLinkFields('see\n#run=abc and more')).toBeNull();
-  expect(parseLinkFields('#!/bin/sh\nls')).toBeNull();
+  expect(linkFragmentOf('https://example.org/#scenario=figure-8&t=1')).toBe('scenario=figure-8&t=1');
+  expect(linkFragmentOf('{"key":"#run="}')).toBeNull();
+  expect(linkFragmentOf('see #run=abc')).toBeNull();
+  expect(linkFragmentOf('see\n#run=abc and more')).toBeNull();
+  expect(linkFragmentOf('#!/bin/sh\nls')).toBeNull();
 });

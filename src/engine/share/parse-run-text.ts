@@ -1,11 +1,11 @@
 /** Reads runs from files and pasted text: JSON, or a link in any of its forms. */
 
-import { parseAnyRun } from '../protocols/run-file';
 import { decodeAnyRun } from '../protocols/run-link';
+import { parseAnyRun } from '../protocols/serialize-any-run';
 import type { AnyRun, Microseconds } from '../sim';
-import { failure, type Result, success } from '../utils';
-import { linkErrorMessage } from './link-errors';
-import { parseLinkTime } from './link-time';
+import { errorResult, okResult, type Result } from '../utils';
+import { runLinkErrorMessage } from './link-errors';
+import { parseLinkTime } from './link-time-format';
 import { RUN_LIMITS } from './run-limits';
 
 export interface ParsedRunText {
@@ -21,7 +21,7 @@ const ADDRESS = 2000;
  * The fields of a link without the `#`; null if the text is not a link. Accepts `https://…#run=…&t=…`, `#run=…` and
  * `run=…`, also with what mails and sentences add to them.
  */
-export function parseLinkFields(text: string): string | null {
+export function linkFragmentOf(text: string): string | null {
   // Lines of a broken link are at least this long on average.
   if (text.length > 2 * (RUN_LIMITS.link + ADDRESS)) return null;
   const line = bareLink(text);
@@ -43,22 +43,25 @@ function bareLink(text: string): string {
 
 /** Reads a run from JSON or a link, or says in one sentence what is wrong. Never throws. */
 export function runFromText(text: string): Result<ParsedRunText> {
-  const fields = parseLinkFields(text);
+  const fields = linkFragmentOf(text);
   if (fields !== null) return runFromFields(fields);
-  if (!/^\s*[{[]/.test(text)) return failure(linkErrorMessage(text.length > RUN_LIMITS.json ? 'tooLong' : 'neither'));
-  if (/^\s*\{"v":"raft-trace\//.test(text)) return failure(linkErrorMessage('trace'));
+  if (!/^\s*[{[]/.test(text))
+    return errorResult(runLinkErrorMessage(text.length > RUN_LIMITS.json ? 'tooLong' : 'neither'));
+  if (/^\s*\{"v":"raft-trace\//.test(text)) return errorResult(runLinkErrorMessage('trace'));
   const run = parseAnyRun(text);
-  return run.ok ? success({ run: run.value, time: null }) : run;
+  return run.ok ? okResult({ run: run.value, time: null }) : run;
 }
 
 function runFromFields(fields: string): Result<ParsedRunText> {
   const encoded = fieldOf(fields, 'run');
-  if (encoded === null) return failure(linkErrorMessage('noRun'));
+  if (encoded === null) return errorResult(runLinkErrorMessage('noRun'));
   const run = decodeAnyRun(encoded);
   if (!run.ok) return run;
   const text = fieldOf(fields, 't');
   const time = text === null ? null : parseLinkTime(text);
-  return text !== null && time === null ? failure(linkErrorMessage('noTime')) : success({ run: run.value, time });
+  return text !== null && time === null
+    ? errorResult(runLinkErrorMessage('noTime'))
+    : okResult({ run: run.value, time });
 }
 
 /** The first field with that name. Runs and times need no unescaping. */

@@ -1,12 +1,12 @@
 /** Runs as JSON, for files and bug reports. */
 
 import type { Run } from '../sim';
-import { failure, type Result } from '../utils';
-import { linkErrorMessage } from './link-errors';
-import { LINK_BASE_CONFIG } from './link-format-v1';
+import { errorResult, type Result } from '../utils';
+import { runLinkErrorMessage } from './link-errors';
+import { LINK_V1_BASE_CONFIG } from './link-format-v1';
 import { RUN_LIMITS } from './run-limits';
 import { validateRunWithBookmarks } from './validate-bookmarks';
-import { isObject } from './validators';
+import { isObject } from './validator-combinators';
 
 /** Bookmarks make it version 2, so that readers of version 1 report a newer file instead of losing them. */
 export function runToJson(run: Run): string {
@@ -18,21 +18,21 @@ export function runToJson(run: Run): string {
  * five servers.
  */
 export function runFromJson(text: string): Result<Run> {
-  if (text.length > RUN_LIMITS.json) return failure(linkErrorMessage('tooLong'));
+  if (text.length > RUN_LIMITS.json) return errorResult(runLinkErrorMessage('tooLong'));
   try {
     // Also removes a byte order mark.
     const value: unknown = JSON.parse(text.trim());
     if (!isObject(value) || typeof value.version !== 'number') return validateRunWithBookmarks(complete(value));
-    if (value.version > 2) return failure(linkErrorMessage('newer'));
+    if (value.version > 2) return errorResult(runLinkErrorMessage('newer'));
     return validateRunWithBookmarks(complete(value.version === 2 ? { ...value, version: 1 } : value));
   } catch {
-    return failure(linkErrorMessage('notJson'));
+    return errorResult(runLinkErrorMessage('notJson'));
   }
 }
 
 function complete(run: unknown): unknown {
   if (!isObject(run)) return run;
-  return { seed: 0, actions: [], ...run, config: fill({ servers: 5, ...LINK_BASE_CONFIG }, run.config ?? {}) };
+  return { seed: 0, actions: [], ...run, config: fill({ servers: 5, ...LINK_V1_BASE_CONFIG }, run.config ?? {}) };
 }
 
 /** Fills in missing fields from `base`, recursively. */

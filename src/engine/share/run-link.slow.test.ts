@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { arbitraryRun } from '../../testing/arbitrary-run';
-import { anyText } from '../../testing/arbitrary-text';
+import { arbitraryText } from '../../testing/arbitrary-text';
 import { type Action, createRaftRun, defaultRunConfig, type RecordedAction, type Run, SECOND } from '../sim';
 import { seededRandom, seededRandomBetween } from '../utils';
-import { parseLinkError } from './link-errors';
-import { LINK_BASE_CONFIG } from './link-format-v1';
-import { roundestTimeBetween } from './link-time';
+import { parseRunLinkError } from './link-errors';
+import { LINK_V1_BASE_CONFIG } from './link-format-v1';
+import { roundestTimeBetween } from './link-time-format';
 import { runFromJson, runToJson } from './run-json';
 import { decodeRun, encodeRun } from './run-link';
 import { crc16, fromBase64Url, toBase64Url } from './text-encoding';
@@ -96,7 +96,7 @@ describe('a link', () => {
   });
 
   test('omits the defaults of a new cluster', () => {
-    expect({ servers: 5, ...LINK_BASE_CONFIG }).toEqual(defaultRunConfig());
+    expect({ servers: 5, ...LINK_V1_BASE_CONFIG }).toEqual(defaultRunConfig());
   });
 
   test('returns the servers of a group in ascending order', () => {
@@ -112,7 +112,7 @@ describe('a link', () => {
 describe('an invalid link', () => {
   const codeOf = (text: string) => {
     const found = decodeRun(text);
-    return found.ok ? 'opens' : parseLinkError(found.error).code;
+    return found.ok ? 'opens' : parseRunLinkError(found.error).code;
   };
 
   test('is tested in both formats', () => {
@@ -154,7 +154,7 @@ describe('an invalid link', () => {
 
   test('never throws for any text', () => {
     fc.assert(
-      fc.property(fc.oneof(fc.string(), fc.base64String(), anyText()), (text) => {
+      fc.property(fc.oneof(fc.string(), fc.base64String(), arbitraryText()), (text) => {
         decodeRun(text);
         runFromJson(text);
       }),
@@ -211,7 +211,7 @@ describe('JSON', () => {
   test('that is invalid or of a later version is reported', () => {
     const codeOf = (text: string) => {
       const found = runFromJson(text);
-      return found.ok ? 'opens' : parseLinkError(found.error).code;
+      return found.ok ? 'opens' : parseRunLinkError(found.error).code;
     };
     expect(codeOf('{')).toBe('notJson');
     expect(codeOf('[]')).toBe('invalid');

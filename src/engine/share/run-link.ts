@@ -1,11 +1,11 @@
 /** A run as text for a URL: version, run and checksum, in base64url. */
 
 import type { RecordedAction, Run } from '../sim';
-import { failure, type Result } from '../utils';
+import { errorResult, type Result } from '../utils';
 import { offsetCodec, smallNumberCodec, uint32Codec } from './bit-codecs';
 import { BitReader, BitWriter, golombLength } from './bit-stream';
-import { linkErrorMessage } from './link-errors';
-import { LINK_FORMAT_VERSION, linkActionCodec, linkConfigCodec } from './link-format-v1';
+import { runLinkErrorMessage } from './link-errors';
+import { actionBitCodec, LINK_FORMAT_VERSION, runConfigBitCodec } from './link-format-v1';
 import { BOOKMARKS_LINK_VERSION, bookmarksCodec } from './link-format-v2';
 import { COMPACT_LINK_VERSION, decodeCompactLink, encodeCompactLink, MAX_COMPACT_LINK_BYTES } from './link-format-v3';
 import { RUN_LIMITS } from './run-limits';
@@ -48,7 +48,7 @@ function writePlain(run: Run): number[] {
   uint32Codec.write(out, run.seed);
   const { servers: count, ...rest } = run.config;
   servers.write(out, count);
-  linkConfigCodec.write(out, rest);
+  runConfigBitCodec.write(out, rest);
   writeActions(out, run.actions);
   if (run.bookmarks !== undefined) bookmarksCodec.write(out, run.bookmarks);
   return out.end();
@@ -56,16 +56,16 @@ function writePlain(run: Run): number[] {
 
 /** Reads the run of a link, or says in one sentence what is wrong. Never throws. */
 export function decodeRun(text: string): Result<Run> {
-  if (text.length > RUN_LIMITS.link) return failure(linkErrorMessage('tooLong'));
+  if (text.length > RUN_LIMITS.link) return errorResult(runLinkErrorMessage('tooLong'));
   const bytes = fromBase64Url(text);
-  if (bytes === null) return failure(linkErrorMessage(/^[\w-]*$/.test(text) ? 'damaged' : 'notALink'));
+  if (bytes === null) return errorResult(runLinkErrorMessage(/^[\w-]*$/.test(text) ? 'damaged' : 'notALink'));
   const sum = bytes.splice(-2);
-  if (bytes.length === 0 || crc16(bytes) !== sum[0] * 256 + sum[1]) return failure(linkErrorMessage('damaged'));
+  if (bytes.length === 0 || crc16(bytes) !== sum[0] * 256 + sum[1]) return errorResult(runLinkErrorMessage('damaged'));
   // All versions start with their number and end with this checksum.
-  if (bytes[0] < LINK_FORMAT_VERSION) return failure(linkErrorMessage('damaged'));
-  if (bytes[0] > COMPACT_LINK_VERSION) return failure(linkErrorMessage('newer'));
+  if (bytes[0] < LINK_FORMAT_VERSION) return errorResult(runLinkErrorMessage('damaged'));
+  if (bytes[0] > COMPACT_LINK_VERSION) return errorResult(runLinkErrorMessage('newer'));
   const { run, fault } = bytes[0] === COMPACT_LINK_VERSION ? decodeCompactLink(bytes.slice(1)) : readPlain(bytes);
-  return fault === null ? validateRunWithBookmarks(run) : failure(linkErrorMessage(fault));
+  return fault === null ? validateRunWithBookmarks(run) : errorResult(runLinkErrorMessage(fault));
 }
 
 function readPlain(bytes: readonly number[]): { readonly run: Run; readonly fault: BitReader['fault'] } {
@@ -73,7 +73,7 @@ function readPlain(bytes: readonly number[]): { readonly run: Run; readonly faul
   const isMarked = from.bits(8) === BOOKMARKS_LINK_VERSION;
   const seed = uint32Codec.read(from);
   const count = servers.read(from);
-  const rest = linkConfigCodec.read(from);
+  const rest = runConfigBitCodec.read(from);
   const actions = readActions(from);
   const marks = isMarked ? { bookmarks: bookmarksCodec.read(from) } : {};
   from.end();
@@ -92,7 +92,7 @@ function writeActions(out: BitWriter, actions: readonly RecordedAction[]): void 
   out.bits(order, ORDER_BITS);
   actions.forEach((recorded, i) => {
     out.golomb(gaps[i], order);
-    linkActionCodec.write(out, recorded.action);
+    actionBitCodec.write(out, recorded.action);
   });
 }
 
@@ -106,7 +106,7 @@ function readActions(from: BitReader): RecordedAction[] {
   let at = -unit;
   while (actions.length < count && from.fault === null) {
     at += (from.golomb(order) + 1) * unit;
-    actions.push({ at, action: linkActionCodec.read(from) });
+    actions.push({ at, action: actionBitCodec.read(from) });
   }
   return actions;
 }

@@ -3,10 +3,10 @@ import { DEFAULT_PROTOCOL } from '../protocols/default-protocol';
 import {
   EMBED_DEFAULTS,
   EMBED_OPTION_NAMES,
-  EMBED_PARAMETERS,
+  EMBED_PARAMETER_CODECS,
   type EmbedOptionName,
   type EmbedOptions,
-  type EmbedParameter,
+  type EmbedParameterCodec,
 } from './embed-options';
 
 const DEFAULT_SERVERS = 5;
@@ -19,14 +19,14 @@ export function serializeEmbedOptions(options: Partial<EmbedOptions>): readonly 
   return EMBED_OPTION_NAMES.flatMap((name) => {
     const value = options[name];
     if (value === undefined || value === null) return [];
-    const { write } = EMBED_PARAMETERS[name] as EmbedParameter<unknown>;
+    const { write } = EMBED_PARAMETER_CODECS[name] as EmbedParameterCodec<unknown>;
     const text = write(value);
     return usual[name] !== null && write(usual[name]) === text ? [] : [[name, text]];
   });
 }
 
 /** The relative address of an embed. Long values come after the `#`, so they are not sent to the server. */
-export function embedAddress(options: Partial<EmbedOptions>, file = 'embed.html'): string {
+export function embedRelativeUrl(options: Partial<EmbedOptions>, file = 'embed.html'): string {
   const fields = serializeEmbedOptions(options);
   const join = (some: typeof fields) =>
     some.map(([name, text]) => `${name}=${encodeURIComponent(text).replaceAll('%2C', ',').replaceAll('%3A', ':')}`);

@@ -1,7 +1,7 @@
 /** Checks runs with bookmarks. */
 
 import type { Bookmark, Run } from '../sim';
-import { failure, isRecord, type Result, success } from '../utils';
+import { errorResult, isRecord, okResult, type Result } from '../utils';
 import { RUN_LIMITS } from './run-limits';
 import { validateRun } from './validate-run';
 import {
@@ -11,7 +11,7 @@ import {
   refineValidator,
   textValidator as textCheck,
   type Validator,
-} from './validators';
+} from './validator-combinators';
 
 const check: Validator = refineValidator<Bookmark[]>(
   listValidator(
@@ -34,5 +34,5 @@ export function validateRunWithBookmarks(value: unknown): Result<Run> {
   const run = validateRun(rest);
   if (!run.ok) return run;
   const problem = check(marks, 'bookmarks');
-  return problem === null ? success(value as unknown as Run) : failure(problem);
+  return problem === null ? okResult(value as unknown as Run) : errorResult(problem);
 }

@@ -5,15 +5,15 @@ import { type DecisionAnswer, RULE_SWITCHES, type RuleSwitch } from '../raft';
 import {
   type Action,
   type DurationRange,
-  type InitialServer,
+  type InitialServerState,
   LATENCY_SHAPES,
   type RecordedAction,
   type Run,
   type RunConfig,
-  SINGLE_GROUP_ACTIONS,
+  SINGLE_GROUP_ACTION_TYPES,
   type Timing,
 } from '../sim';
-import { failure, type Result, success } from '../utils';
+import { errorResult, okResult, type Result } from '../utils';
 import { RUN_LIMITS } from './run-limits';
 import {
   booleanValidator,
@@ -25,11 +25,11 @@ import {
   objectValidator,
   oneOfValidator,
   optionalValidator,
-  ROOT_FIELD_PATH,
+  ROOT_FIELD_NAME,
   refineValidator,
   textValidator,
   type Validator,
-} from './validators';
+} from './validator-combinators';
 
 type Checks<T> = { readonly [K in keyof T]-?: Validator };
 
@@ -41,9 +41,9 @@ export function validateRun(value: unknown): Result<Run> {
   const servers = countServers(value);
   const problem = runCheck(servers, Math.min(RUN_LIMITS.serversMost, servers + countAdded(value)))(
     value,
-    ROOT_FIELD_PATH,
+    ROOT_FIELD_NAME,
   );
-  return problem === null ? success(value as Run) : failure(problem);
+  return problem === null ? okResult(value as Run) : errorResult(problem);
 }
 
 /** Cached for each number of servers, because the page validates possible actions many times a second. */
@@ -53,7 +53,7 @@ const actionChecks: Validator[] = [];
 export function validateAction(value: unknown, servers: number): Result<Action> {
   actionChecks[servers] ??= typed(actionFields(servers));
   const problem = actionChecks[servers](value, 'action');
-  return problem === null ? success(value as Action) : failure(problem);
+  return problem === null ? okResult(value as Action) : errorResult(problem);
 }
 
 /** The number of servers limits server ids. If it is invalid itself, that is reported separately. */
@@ -153,7 +153,7 @@ function configChecks(servers: number): Checks<RunConfig> {
       reads: oneOfValidator(['log', ...READ_MODES]),
     } satisfies Checks<RunConfig['clients']>),
     initial: nullableValidator(
-      refineValidator<InitialServer[]>(listValidator(initialServer(servers), RUN_LIMITS.serversMost), (all) =>
+      refineValidator<InitialServerState[]>(listValidator(initialServer(servers), RUN_LIMITS.serversMost), (all) =>
         all.length === servers ? null : `must have one item for each of the ${servers} servers`,
       ),
     ),
@@ -163,12 +163,12 @@ function configChecks(servers: number): Checks<RunConfig> {
 function initialServer(servers: number): Validator {
   const term = integerValidator(0, RUN_LIMITS.term);
   const entryTerm = integerValidator(1, RUN_LIMITS.term);
-  return refineValidator<InitialServer>(
+  return refineValidator<InitialServerState>(
     objectValidator({
       currentTerm: term,
       votedFor: nullableValidator(server(servers)),
       log: listValidator(entryTerm, RUN_LIMITS.initialLog),
-    } satisfies Checks<InitialServer>),
+    } satisfies Checks<InitialServerState>),
     ({ currentTerm, log }) => {
       if (log.some((entry, i) => i > 0 && entry < log[i - 1])) return 'must have a log whose terms never go down';
       return (log.at(-1) ?? 0) <= currentTerm ? null : 'must have no entry of a term above its currentTerm';
@@ -230,7 +230,7 @@ function actionFields(servers: number): {
     crashClient: { client: integerValidator(1, RUN_LIMITS.clients) },
     restartClient: { client: integerValidator(1, RUN_LIMITS.clients) },
   };
-  const own = Object.fromEntries(SINGLE_GROUP_ACTIONS.map((type) => [type, fields[type]]));
+  const own = Object.fromEntries(SINGLE_GROUP_ACTION_TYPES.map((type) => [type, fields[type]]));
   return { ...fields, inGroup: { group: integerValidator(2, RUN_LIMITS.groups), action: typed(own) } };
 }
 

@@ -1,6 +1,11 @@
 /** Creating and copying clusters of any protocol. */
 import { copyArray } from '../utils';
-import { type Client, type Host, LINK_STRIDE, type SimulatedCluster } from './cluster';
+import {
+  DIRECTED_LINK_INDEX_STRIDE,
+  type ServerHost,
+  type SimulatedClient,
+  type SimulatedCluster,
+} from './cluster-state';
 import type { ProtocolTypes, WorldConfig } from './protocol-types';
 import type { DurationRange, Timing } from './run';
 
@@ -9,10 +14,10 @@ export function createCluster<P extends ProtocolTypes>(
   { servers, clients, network }: WorldConfig,
   timing: Timing,
   options: P['options'],
-  start: (id: number) => Host<P>,
+  start: (id: number) => ServerHost<P>,
 ): SimulatedCluster<P> {
   const ids = Array.from({ length: servers }, (_, i) => i + 1);
-  const links = LINK_STRIDE * (servers + 1);
+  const links = DIRECTED_LINK_INDEX_STRIDE * (servers + 1);
   return {
     time: 0,
     transitions: 0,
@@ -61,7 +66,11 @@ export function copyCluster<P extends ProtocolTypes>(
  * Copying field by field, as in `createRunningHost`, is much faster than spreading, and searches copy thousands of
  * clusters.
  */
-function copyHost<P extends ProtocolTypes>(host: Host<P>, server: P['server'], store: P['machine']): Host<P> {
+function copyHost<P extends ProtocolTypes>(
+  host: ServerHost<P>,
+  server: P['server'],
+  store: P['machine'],
+): ServerHost<P> {
   return {
     id: host.id,
     status: host.status,
@@ -96,7 +105,7 @@ export function createRunningHost<P extends ProtocolTypes>(
   durable: Readonly<P['durable']>,
   disk: DurationRange,
   store: P['machine'],
-): Host<P> {
+): ServerHost<P> {
   return {
     id,
     status: 'up',
@@ -124,7 +133,7 @@ export function createRunningHost<P extends ProtocolTypes>(
   };
 }
 
-function createClient<P extends ProtocolTypes>(id: number, interval: number): Client<P> {
+function createClient<P extends ProtocolTypes>(id: number, interval: number): SimulatedClient<P> {
   const nextAt = interval > 0 ? interval : Number.POSITIVE_INFINITY;
   return {
     id,

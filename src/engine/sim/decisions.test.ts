@@ -1,11 +1,17 @@
 import { describe, expect, test } from 'vitest';
-import { type ActionsAt, deliveries, ms, playRun, quietTestRun } from '../../testing/simulator-test-helpers';
+import {
+  deliveryTransitions,
+  ms,
+  quietTestRun,
+  simulateTestRun,
+  type TimedTestActions,
+} from '../../testing/simulator-test-helpers';
 import { type ServerId, termAt } from '../cluster-model';
 import { findViolations } from '../invariants';
 import type { AppendEntriesResponse, DecisionAnswer, DecisionId, RuleId } from '../raft';
-import { recordAction } from './edit-run';
+import { withRecordedAction } from './edit-run';
+import { advanceCluster } from './raft-adapter';
 import { createRaftCluster } from './raft-cluster';
-import { advanceCluster } from './raft-protocol';
 
 const decide = (server: ServerId, decision: DecisionAnswer) => ({ type: 'decide', server, decision }) as const;
 const expire = (server: ServerId) => ({ type: 'expireTimer', server }) as const;
@@ -14,7 +20,7 @@ const expire = (server: ServerId) => ({ type: 'expireTimer', server }) as const;
 const rivals = quietTestRun({ actions: [[2, expire(2)]] });
 
 const rulesAt = (server: ServerId, run = rivals, until = 40) =>
-  playRun(run, until)
+  simulateTestRun(run, until)
     .transitions.filter((transition) => transition.server === server && transition.kind === 'deliver')
     .map(({ rules }) => rules);
 
@@ -35,7 +41,8 @@ describe('a decision made by an action', () => {
 
   test('a second vote elects two leaders of one term', () => {
     const twice = ([3, 4] as const).reduce(
-      (run, server) => recordAction(run, ms(11) + 500 + server, decide(server, { type: 'grantVote', answer: true })),
+      (run, server) =>
+        withRecordedAction(run, ms(11) + 500 + server, decide(server, { type: 'grantVote', answer: true })),
       rivals,
     );
     expect(findViolations(rivals, ms(60))).toEqual([]);
@@ -43,7 +50,7 @@ describe('a decision made by an action', () => {
   });
 
   test('that agrees with Raft changes nothing', () => {
-    const told = recordAction(rivals, ms(11) + 500, decide(3, { type: 'grantVote', answer: false }));
+    const told = withRecordedAction(rivals, ms(11) + 500, decide(3, { type: 'grantVote', answer: false }));
     expect(rulesAt(3, told)).toEqual(rulesAt(3));
   });
 
@@ -55,8 +62,11 @@ describe('a decision made by an action', () => {
       to: 1,
     } as const;
     /** The leader's commitIndex after each answer to its entry. */
-    const commits = (...actions: ActionsAt) =>
-      deliveries(playRun(quietTestRun({ actions: [[30, write], ...actions] }), 70), 'AppendEntriesResponse')
+    const commits = (...actions: TimedTestActions) =>
+      deliveryTransitions(
+        simulateTestRun(quietTestRun({ actions: [[30, write], ...actions] }), 70),
+        'AppendEntriesResponse',
+      )
         .filter(({ flight }) => (flight?.packet as AppendEntriesResponse | undefined)?.matchIndex === 1)
         .map(({ after }) => after?.commitIndex);
     const told = (answer: number) => commits([45, decide(1, { type: 'commitEntries', answer })]);
@@ -65,7 +75,7 @@ describe('a decision made by an action', () => {
     // Nobody can commit entries that the leader does not have.
     expect(told(99)).toEqual([1, 1, 1, 1]);
     // Nobody can keep entries that it does not have either: the leader's follow.
-    const keeper = playRun(
+    const keeper = simulateTestRun(
       quietTestRun({
         actions: [
           [30, write],
@@ -83,7 +93,7 @@ describe('a decision made by an action', () => {
         [35, decide(3, { type: 'keepEntries', answer: 0 })],
       ],
     });
-    const { log } = playRun(mismatch, 55).cluster.hosts[2].server;
+    const { log } = simulateTestRun(mismatch, 55).cluster.hosts[2].server;
     expect([log.index, termAt(log, 1)]).toEqual([1, 2]);
   });
 });

@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest';
 import { termsOf } from '../../testing/raft-test-helpers';
 import {
-  type ActionsAt,
-  deliveries,
+  deliveryTransitions,
   flightsOf,
   ms,
-  playRun,
   quietTestRun,
-  type RunFields,
+  simulateTestRun,
+  type TestRunOptions,
+  type TimedTestActions,
   testRun,
 } from '../../testing/simulator-test-helpers';
 import type { Action } from './run';
 
 /** The calm cluster with disk writes of 4 ms. */
-const calm = (actions: ActionsAt, until: number, words: RunFields = {}) =>
-  playRun(quietTestRun({ disk: { min: ms(4), max: ms(4) }, actions, ...words }), until);
+const calm = (actions: TimedTestActions, until: number, words: TestRunOptions = {}) =>
+  simulateTestRun(quietTestRun({ disk: { min: ms(4), max: ms(4) }, actions, ...words }), until);
 const crash = (server: number): Action => ({ type: 'crash', server });
 
 describe('messages that depend on the disk', () => {
@@ -33,7 +33,7 @@ describe('messages that depend on the disk', () => {
   test('a voter responds once its vote is written', () => {
     const played = calm([], 40);
 
-    expect(deliveries(played, 'RequestVote', 1, 2)[0].at).toBe(15_001);
+    expect(deliveryTransitions(played, 'RequestVote', 1, 2)[0].at).toBe(15_001);
     expect(flightsOf(played, 'RequestVoteResponse', 2)[0].sentAt).toBe(19_001);
   });
 
@@ -53,7 +53,7 @@ describe('messages that depend on the disk', () => {
   test('messages that need no write are sent at once', () => {
     const played = calm([], 60);
 
-    const [heartbeat] = deliveries(played, 'AppendEntries', 1, 2);
+    const [heartbeat] = deliveryTransitions(played, 'AppendEntries', 1, 2);
     expect(flightsOf(played, 'AppendEntriesResponse', 2)[0].sentAt).toBe(heartbeat.at);
   });
 
@@ -87,7 +87,7 @@ describe('a crash', () => {
   });
 
   test('during a write leaves nothing to send after the next one', () => {
-    const again: ActionsAt = [
+    const again: TimedTestActions = [
       [3, crash(1)],
       [7, { type: 'restart', server: 1 }],
       [8, { type: 'expireTimer', server: 1 }],
@@ -126,14 +126,14 @@ describe('a crash', () => {
 
 describe('disk latency', () => {
   test('is drawn from its range, both ends included', () => {
-    const { events } = playRun(testRun({ disk: { min: 3, max: 5 }, clients: { interval: ms(20) } }), 20_000);
+    const { events } = simulateTestRun(testRun({ disk: { min: 3, max: 5 }, clients: { interval: ms(20) } }), 20_000);
 
     const lengths = events.flatMap((event) => (event.type === 'write' ? [event.doneAt - event.at] : []));
     expect([...new Set(lengths)].sort()).toEqual([3, 4, 5]);
   });
 
   test('of 0 makes the write part of the step', () => {
-    const { transitions, events } = playRun(quietTestRun({}), 40);
+    const { transitions, events } = simulateTestRun(quietTestRun({}), 40);
 
     expect(transitions.some(({ kind }) => kind === 'diskWrite')).toBe(false);
     expect(events.some(({ type }) => type === 'persist')).toBe(true);

@@ -2,7 +2,7 @@ import type { BaseRunFields } from './protocol-types';
 import type { Microseconds } from './run';
 
 /** The earliest time at which two runs can differ; Infinity if they are equal. */
-export function earliestDivergence(a: BaseRunFields, b: BaseRunFields): Microseconds {
+export function earliestDivergenceTime(a: BaseRunFields, b: BaseRunFields): Microseconds {
   if (a === b) return Number.POSITIVE_INFINITY;
   if (a.seed !== b.seed || !isSame(a.config, b.config)) return 0;
   const most = Math.max(a.actions.length, b.actions.length);

@@ -6,11 +6,11 @@ import type { Action, Bookmark, Microseconds, Run } from './run';
  * The run with `action` at `time`. Drops later actions and bookmarks; the past does not change. Action times strictly
  * increase along a run.
  */
-export function recordAction(run: Run, time: Microseconds, action: Action): Run;
+export function withRecordedAction(run: Run, time: Microseconds, action: Action): Run;
 
-export function recordAction(run: AnyRun, time: Microseconds, action: AnyAction): AnyRun;
+export function withRecordedAction(run: AnyRun, time: Microseconds, action: AnyAction): AnyRun;
 
-export function recordAction(run: AnyRun, time: Microseconds, action: AnyAction): AnyRun {
+export function withRecordedAction(run: AnyRun, time: Microseconds, action: AnyAction): AnyRun {
   const kept = run.actions.filter((recorded) => recorded.at < time);
   const before = (run.bookmarks ?? []).filter(({ at }) => at < time);
   return withBookmarks({ ...run, actions: [...kept, { at: time, action }] }, before);

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Flight } from './cluster';
-import { changeFlights, popFlight, pushFlight } from './flight-heap';
+import type { Flight } from './cluster-state';
+import { popFlight, pushFlight, updateFlightsInHeap } from './flight-heap';
 
 const dues = fc.array(fc.nat(20), { maxLength: 60 });
 const flightOf = (due: number, key: number) => ({ due, key }) as Flight;
@@ -43,7 +43,7 @@ test('flights can be moved and removed', () => {
   fc.assert(
     fc.property(dues, (list) => {
       const heap = heapOf(list);
-      changeFlights(heap, (flight) => (flight.key % 3 === 0 ? null : { ...flight, due: 20 - flight.due }));
+      updateFlightsInHeap(heap, (flight) => (flight.key % 3 === 0 ? null : { ...flight, due: 20 - flight.due }));
       const kept = list.map(flightOf).filter(({ key }) => key % 3 !== 0);
       expect(popAll(heap)).toEqual(inOrder(kept.map((flight) => ({ ...flight, due: 20 - flight.due }))));
     }),

@@ -1,5 +1,5 @@
 /** A binary heap of flights ordered by (due, key). A plain array, so that the cluster remains plain data. */
-import type { Flight } from './cluster';
+import type { Flight } from './cluster-state';
 import type { ProtocolTypes } from './protocol-types';
 
 export function pushFlight<P extends ProtocolTypes>(heap: Flight<P>[], flight: Flight<P>): void {
@@ -23,7 +23,7 @@ export function popFlight<P extends ProtocolTypes>(heap: Flight<P>[]): Flight<P>
 }
 
 /** Replaces or removes flights: `change` returns the new flight, or null to remove it. */
-export function changeFlights<P extends ProtocolTypes>(
+export function updateFlightsInHeap<P extends ProtocolTypes>(
   heap: Flight<P>[],
   change: (flight: Flight<P>) => Flight<P> | null,
 ): void {

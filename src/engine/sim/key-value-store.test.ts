@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Entry, Operation } from '../cluster-model';
 import {
-  applyEntry,
+  applyEntryToKeyValueStore,
   cloneKeyValueStore,
   createKeyValueStore,
   type KeyValueAnswer,
@@ -22,7 +22,7 @@ function applied(
   oldest = serial,
 ): KeyValueAnswer {
   const command = { type: 'client', client, serial, oldest, operation } as const;
-  return applyEntry(store, { index: 1, term: 1, command, previous: null, jump: null } satisfies Entry);
+  return applyEntryToKeyValueStore(store, { index: 1, term: 1, command, previous: null, jump: null } satisfies Entry);
 }
 
 const apply = (...of: Parameters<typeof applied>): string | null => applied(...of).value;
@@ -64,13 +64,16 @@ describe('operations', () => {
     const command = { type: 'client', client: 1, serial: 1, oldest: 1, operation: add('a') } as const;
     const entry = { index: 1, term: 1, command, previous: null, jump: null } satisfies Entry;
 
-    expect([applyEntry(store, entry, true).value, applyEntry(store, entry, true).value]).toEqual(['a', 'aa']);
+    expect([
+      applyEntryToKeyValueStore(store, entry, true).value,
+      applyEntryToKeyValueStore(store, entry, true).value,
+    ]).toEqual(['a', 'aa']);
   });
 
   test('a no-op entry changes nothing', () => {
     const store = createKeyValueStore();
 
-    applyEntry(store, { index: 1, term: 1, command: { type: 'noop' }, previous: null, jump: null });
+    applyEntryToKeyValueStore(store, { index: 1, term: 1, command: { type: 'noop' }, previous: null, jump: null });
 
     expect(store).toEqual(createKeyValueStore());
   });

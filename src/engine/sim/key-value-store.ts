@@ -42,20 +42,20 @@ export interface KeyValueAnswer {
 }
 
 /** The answer to a command that is not an operation. */
-export const NO_ANSWER: KeyValueAnswer = { value: null, ok: true };
+export const EMPTY_KEY_VALUE_ANSWER: KeyValueAnswer = { value: null, ok: true };
 
 /**
  * Applies an entry and returns the answer. A duplicate gets the first answer.
  *
  * @param repeatsCommands executes duplicates again; only for the broken rule
  */
-export function applyEntry(store: KeyValueStore, entry: Entry, repeatsCommands = false): KeyValueAnswer {
+export function applyEntryToKeyValueStore(store: KeyValueStore, entry: Entry, repeatsCommands = false): KeyValueAnswer {
   const { command } = entry;
-  if (command.type !== 'client') return NO_ANSWER;
+  if (command.type !== 'client') return EMPTY_KEY_VALUE_ANSWER;
   own(store);
   if (repeatsCommands) return execute(store, command);
   const session = sessionOf(store, command);
-  if (command.serial < session.oldest) return NO_ANSWER;
+  if (command.serial < session.oldest) return EMPTY_KEY_VALUE_ANSWER;
   const known = session.answers.get(command.serial);
   if (known !== undefined) return known;
   const answered = execute(store, command);
@@ -65,7 +65,7 @@ export function applyEntry(store: KeyValueStore, entry: Entry, repeatsCommands =
 
 function execute(store: KeyValueStore, { operation }: ClientCommand): KeyValueAnswer {
   const present = store.values.get(operation.key) ?? null;
-  const answered = operationResult(operation, present);
+  const answered = evaluateKeyValueOperation(operation, present);
   if (answered.value !== null && answered.value !== present) store.values.set(operation.key, answered.value);
   return answered;
 }
@@ -75,7 +75,7 @@ function execute(store: KeyValueStore, { operation }: ClientCommand): KeyValueAn
  * finds another value and an `inc` of non-numeric text fail and change nothing: to the linearizability checker they are
  * reads.
  */
-export function operationResult(operation: Operation, present: string | null): KeyValueAnswer {
+export function evaluateKeyValueOperation(operation: Operation, present: string | null): KeyValueAnswer {
   switch (operation.type) {
     case 'get':
     case 'read':

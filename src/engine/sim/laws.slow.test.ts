@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   ACTION_TYPES,
-  ARBITRARY_ACTIVE_TIME,
+  ARBITRARY_RUN_ACTIVE_DURATION,
   actionArbitrary,
   runArbitrary,
   timeArbitrary,
@@ -10,18 +10,24 @@ import {
 import { ms, testRun } from '../../testing/simulator-test-helpers';
 import { entryAt } from '../cluster-model';
 import type { PersistentState } from '../raft';
-import { allFlights } from './actions';
-import { directedLinkIndex, type Flight, isBetweenServers, type Packet, type SimulatedCluster } from './cluster';
-import { digestCluster } from './cluster-digest';
-import { recordAction } from './edit-run';
+import { allMessagesInFlight } from './apply-action';
+import { hashCluster } from './cluster-hash';
+import {
+  directedLinkIndex,
+  type Flight,
+  isServerToServerPacket,
+  type Packet,
+  type SimulatedCluster,
+} from './cluster-state';
+import { withRecordedAction } from './edit-run';
+import { advanceCluster, nextTransitionTime, simulateRaftRun } from './raft-adapter';
 import { cloneRaftCluster, createRaftCluster } from './raft-cluster';
-import { advanceCluster, nextTransitionTime, simulateRaftRun } from './raft-protocol';
 import type { Action, Run } from './run';
-import type { Transition } from './transition';
+import type { Transition } from './transition-types';
 
-const END = ARBITRARY_ACTIVE_TIME + ms(500);
+const END = ARBITRARY_RUN_ACTIVE_DURATION + ms(500);
 const some = { numRuns: 25 };
-const digestOf = (run: Run, until: number) => digestCluster(simulateRaftRun(run, until));
+const digestOf = (run: Run, until: number) => hashCluster(simulateRaftRun(run, until));
 
 function transitionsOf(run: Run, until: number): Transition[] {
   const transitions: Transition[] = [];
@@ -59,7 +65,7 @@ describe('a simulation', () => {
           advanceCluster(cluster, run, stop);
         }
         advanceCluster(cluster, run, END);
-        expect(digestCluster(cluster)).toBe(digestOf(run, END));
+        expect(hashCluster(cluster)).toBe(digestOf(run, END));
       }),
       some,
     );
@@ -68,7 +74,7 @@ describe('a simulation', () => {
   test('gives the same result with and without an observer', () => {
     fc.assert(
       fc.property(runArbitrary, (run) => {
-        expect(digestCluster(simulateRaftRun(run, END, () => {}))).toBe(digestOf(run, END));
+        expect(hashCluster(simulateRaftRun(run, END, () => {}))).toBe(digestOf(run, END));
       }),
       some,
     );
@@ -79,12 +85,12 @@ describe('a simulation', () => {
       fc.property(runArbitrary, timeArbitrary, (run, time) => {
         const original = simulateRaftRun(run, time);
         const copy = cloneRaftCluster(original);
-        const before = digestCluster(copy);
+        const before = hashCluster(copy);
         advanceCluster(original, run, END);
-        expect(digestCluster(copy)).toBe(before);
-        const after = digestCluster(original);
+        expect(hashCluster(copy)).toBe(before);
+        const after = hashCluster(original);
         advanceCluster(copy, run, END);
-        expect([digestCluster(copy), digestCluster(original)]).toEqual([after, after]);
+        expect([hashCluster(copy), hashCluster(original)]).toEqual([after, after]);
       }),
       some,
     );
@@ -113,7 +119,7 @@ describe('recording an action', () => {
   test('never changes the past', () => {
     fc.assert(
       fc.property(runArbitrary, fc.integer({ min: 1, max: END }), actionArbitrary, (run, time, action) => {
-        const recorded = recordAction(run, time, action);
+        const recorded = withRecordedAction(run, time, action);
         expect(digestOf(recorded, time - 1)).toBe(digestOf(run, time - 1));
         expect(recorded.actions.at(-1)).toEqual({ at: time, action });
       }),
@@ -125,7 +131,7 @@ describe('recording an action', () => {
     fc.assert(
       fc.property(runArbitrary, fc.integer({ min: 1, max: END }), actionArbitrary, (run, time, action) => {
         const copy = structuredClone(run);
-        const times = recordAction(run, time, action).actions.map(({ at }) => at);
+        const times = withRecordedAction(run, time, action).actions.map(({ at }) => at);
         expect(times).toEqual([...new Set(times)].sort((a, b) => a - b));
         expect(run).toEqual(copy);
       }),
@@ -185,7 +191,7 @@ describe('transitions', () => {
           }
           if (kind === 'deliver') expect(open.delete(flight?.key ?? 0)).toBe(true);
         });
-        const left = allFlights(cluster).map(({ key }) => key);
+        const left = allMessagesInFlight(cluster).map(({ key }) => key);
         expect(left.sort((a, b) => a - b)).toEqual([...open.keys()].sort((a, b) => a - b));
       }),
       some,
@@ -201,7 +207,7 @@ describe("the content of a server's messages", () => {
         const run = { ...anyRun, actions: anyRun.actions.filter(({ action }) => action.type !== 'decide') };
         simulateRaftRun(run, END, ({ events }, { hosts }) => {
           for (const event of events) {
-            if (event.type !== 'send' || !isBetweenServers(event.flight.packet)) continue;
+            if (event.type !== 'send' || !isServerToServerPacket(event.flight.packet)) continue;
             const { packet } = event.flight;
             expect(isBacked(packet, hosts[packet.from - 1].durable)).toBe(true);
           }
@@ -235,7 +241,9 @@ describe('random draws', () => {
       fc.property(runArbitrary, fc.integer({ min: 1, max: 100 }), (anyRun, message) => {
         // Changing a link's quality midway would change the meaning of a draw.
         const run = { ...anyRun, actions: [] };
-        const [kept, dropped] = [run, recordAction(run, ms(500), { type: 'drop', message })].map((each) => drawn(each));
+        const [kept, dropped] = [run, withRecordedAction(run, ms(500), { type: 'drop', message })].map((each) =>
+          drawn(each),
+        );
         for (const [draw, value] of kept) expect(dropped.get(draw) ?? value).toBe(value);
       }),
       some,
@@ -248,7 +256,7 @@ describe('random draws', () => {
     const sent: number[] = [];
     simulateRaftRun(run, ms(1500), ({ events }, { hosts }) => {
       for (const event of events) {
-        if (event.type !== 'send' || !isBetweenServers(event.flight.packet)) continue;
+        if (event.type !== 'send' || !isServerToServerPacket(event.flight.packet)) continue;
         const { packet, sentAt, arrivesAt, doom } = event.flight;
         const at = directedLinkIndex(packet.from, packet.to);
         sent[at] = (sent[at] ?? 0) + 1;
@@ -282,7 +290,7 @@ describe('digests', () => {
     const digests = changes.map((change) => {
       const cluster = simulateRaftRun(run, ms(2000));
       change(cluster);
-      return digestCluster(cluster);
+      return hashCluster(cluster);
     });
 
     expect(new Set([digestOf(run, ms(2000)), ...digests]).size).toBe(changes.length + 1);

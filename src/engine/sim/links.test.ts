@@ -1,32 +1,33 @@
 import { describe, expect, test } from 'vitest';
 import {
-  type ActionsAt,
-  deliveries,
+  deliveryTransitions,
   flightsOf,
   lostMessages,
   ms,
-  playRun,
   quietTestRun,
-  type RunFields,
+  simulateTestRun,
+  type TestRunOptions,
+  type TimedTestActions,
 } from '../../testing/simulator-test-helpers';
-import { isLinkCut, LOSS_PROGRESS } from './cluster';
+import { isLinkCut, LOST_MESSAGE_PATH_FRACTION } from './cluster-state';
 import type { Action } from './run';
 
-const calm = (actions: ActionsAt, until: number, words: RunFields = {}) =>
-  playRun(quietTestRun({ actions, ...words }), until);
+const calm = (actions: TimedTestActions, until: number, words: TestRunOptions = {}) =>
+  simulateTestRun(quietTestRun({ actions, ...words }), until);
 const expire = (server: number): Action => ({ type: 'expireTimer', server });
 const heal: Action = { type: 'heal' };
 
 /** The servers that S1's vote requests of 1 ms reached. */
-const asked = (played: ReturnType<typeof playRun>) => deliveries(played, 'RequestVote', 1).map(({ server }) => server);
+const asked = (played: ReturnType<typeof simulateTestRun>) =>
+  deliveryTransitions(played, 'RequestVote', 1).map(({ server }) => server);
 
 describe('a calm cluster', () => {
   test('elects S1 after one round trip', () => {
     const played = calm([], 40);
 
     expect(asked(played)).toEqual([2, 3, 4, 5]);
-    expect(deliveries(played, 'RequestVote').map(({ at }) => at)).toEqual([11_001, 11_002, 11_003, 11_004]);
-    expect(deliveries(played, 'AppendEntries', 1)).toHaveLength(4);
+    expect(deliveryTransitions(played, 'RequestVote').map(({ at }) => at)).toEqual([11_001, 11_002, 11_003, 11_004]);
+    expect(deliveryTransitions(played, 'AppendEntries', 1)).toHaveLength(4);
   });
 });
 
@@ -118,7 +119,7 @@ describe('a partition', () => {
 
     const [flight] = flightsOf(played, 'RequestVote', 1, 3);
     expect(flight.doom).toBe('cut');
-    expect(flight.due).toBe(flight.sentAt + ms(10) * LOSS_PROGRESS);
+    expect(flight.due).toBe(flight.sentAt + ms(10) * LOST_MESSAGE_PATH_FRACTION);
     expect(lostMessages(played, 'RequestVote', 1, 3)).toMatchObject([{ at: flight.due, reason: 'cut' }]);
   });
 
@@ -144,7 +145,7 @@ describe('a partition', () => {
     );
     // The first requests were already in flight when the partition started; they are lost too.
     expect(lostMessages(played, 'RequestVote', 1).map(({ at }) => at)).toEqual([4801, 4802, 4803, 4804]);
-    expect(deliveries(played, 'RequestVote', 1).map(({ at }) => at)).toEqual([40_001, 40_002, 40_003, 40_004]);
+    expect(deliveryTransitions(played, 'RequestVote', 1).map(({ at }) => at)).toEqual([40_001, 40_002, 40_003, 40_004]);
   });
 });
 
@@ -179,7 +180,7 @@ describe('a one-way cut', () => {
     );
 
     expect(asked(played)).toEqual([2, 4, 5]);
-    expect(deliveries(played, 'RequestVote', 3).map(({ server }) => server)).toContain(1);
+    expect(deliveryTransitions(played, 'RequestVote', 3).map(({ server }) => server)).toContain(1);
   });
 
   test('loses messages in flight too', () => {
@@ -217,7 +218,7 @@ describe('isolation', () => {
     );
 
     expect(asked(played)).toEqual([2, 4, 5]);
-    expect(deliveries(played, 'RequestVote', 3)).toEqual([]);
+    expect(deliveryTransitions(played, 'RequestVote', 3)).toEqual([]);
   });
 
   test('ends with rejoin, or with heal', () => {
@@ -268,7 +269,7 @@ describe('a held link', () => {
   test.each([release, heal])('delivers them on $type, in order of arrival', (end) => {
     // With these latencies later messages overtake earlier ones.
     const network = { latency: { min: ms(1), max: ms(120) } };
-    const actions: ActionsAt = [
+    const actions: TimedTestActions = [
       [0.5, hold],
       [500, { type: 'setTiming', timing: { electionMin: ms(1e5), electionMax: ms(2e5), heartbeat: ms(5) } }],
       [900, end],
@@ -322,7 +323,7 @@ describe('a held link', () => {
       30,
     );
 
-    expect(deliveries(played, 'RequestVote', 1, 3)).toMatchObject([{ at: 20_001 }]);
+    expect(deliveryTransitions(played, 'RequestVote', 1, 3)).toMatchObject([{ at: 20_001 }]);
     expect(played.cluster.network.holds.some((held) => held)).toBe(true);
   });
 });
@@ -339,7 +340,7 @@ describe('a message in flight', () => {
   test('can be delivered at once', () => {
     const played = calm([[5, { type: 'deliver', message: 2 }]], 40);
 
-    expect(deliveries(played, 'RequestVote').map(({ server, at }) => [server, at])).toEqual([
+    expect(deliveryTransitions(played, 'RequestVote').map(({ server, at }) => [server, at])).toEqual([
       [3, 5001],
       [2, 11_001],
       [4, 11_002],
@@ -350,7 +351,7 @@ describe('a message in flight', () => {
   test('can be duplicated: the copy arrives later', () => {
     const played = calm([[5, { type: 'duplicate', message: 2 }]], 40);
 
-    const [first, second] = deliveries(played, 'RequestVote', 1, 3);
+    const [first, second] = deliveryTransitions(played, 'RequestVote', 1, 3);
     expect([first.at, second.at]).toEqual([11_002, 13_501]);
     expect(second.flight?.packet).toBe(first.flight?.packet);
     expect(second.rules).toContain('grantVoteAgain');
@@ -429,8 +430,8 @@ describe('link quality', () => {
   test('can be changed for one direction of a link, for messages sent from then on', () => {
     const played = calm([[0.5, { type: 'setLink', from: 1, to: 3, quality: fast }]], 40);
 
-    expect(deliveries(played, 'RequestVote').map(({ server, at }) => [server, at])[0]).toEqual([3, 1101]);
-    expect(deliveries(played, 'RequestVoteResponse', 3)[0].at).toBe(11_101);
+    expect(deliveryTransitions(played, 'RequestVote').map(({ server, at }) => [server, at])[0]).toEqual([3, 1101]);
+    expect(deliveryTransitions(played, 'RequestVoteResponse', 3)[0].at).toBe(11_101);
   });
 
   test('can be changed for all links without their own', () => {
@@ -442,7 +443,7 @@ describe('link quality', () => {
       ],
       40,
     );
-    expect(deliveries(played, 'RequestVote').map(({ at }) => at)).toEqual([1101, 8001, 8002, 8003]);
+    expect(deliveryTransitions(played, 'RequestVote').map(({ at }) => at)).toEqual([1101, 8001, 8002, 8003]);
   });
 
   test('does not affect messages in flight', () => {

@@ -7,10 +7,10 @@ import { seededRandom } from '../utils';
 import type { AnyAction, AnyRun } from './protocol-interface';
 import {
   type Action,
-  type PlainAction,
   type RecordedAction,
-  SINGLE_GROUP_ACTIONS,
+  SINGLE_GROUP_ACTION_TYPES,
   type SingleGroupAction,
+  type UngroupedAction,
 } from './run';
 
 /** The random stream for the seeds of the other groups. */
@@ -21,7 +21,7 @@ const SEEDS = 900;
  *
  * @param group from 1; the first group is the run itself, without the actions on other groups
  */
-export function runOfGroup<R extends AnyRun>(run: R, group: number): R {
+export function runOfRaftGroup<R extends AnyRun>(run: R, group: number): R {
   if ((run.config.groups ?? 1) === 1) return run;
   const seed = group === 1 ? run.seed : seededRandom(run.seed, SEEDS + group, 0);
   const actions = (run.actions as readonly RecordedAction[]).flatMap((recorded): RecordedAction[] => {
@@ -32,18 +32,18 @@ export function runOfGroup<R extends AnyRun>(run: R, group: number): R {
 }
 
 /** A recorded action as this group sees it, or null. */
-function actionIn(action: Action, group: number): PlainAction | null {
+function actionIn(action: Action, group: number): UngroupedAction | null {
   if (action.type === 'inGroup') return action.group === group ? action.action : null;
   return group === 1 || !isSingleGroupAction(action) ? action : null;
 }
 
 /** An action on a group, as the whole run records it. */
-export function toGroupAction(action: PlainAction, group: number): Action;
-export function toGroupAction(action: AnyAction, group: number): AnyAction;
-export function toGroupAction(action: AnyAction, group: number): AnyAction {
+export function toRaftGroupAction(action: UngroupedAction, group: number): Action;
+export function toRaftGroupAction(action: AnyAction, group: number): AnyAction;
+export function toRaftGroupAction(action: AnyAction, group: number): AnyAction {
   return group > 1 && isSingleGroupAction(action) ? { type: 'inGroup', group, action } : action;
 }
 
 export function isSingleGroupAction(action: AnyAction): action is SingleGroupAction {
-  return (SINGLE_GROUP_ACTIONS as readonly string[]).includes(action.type);
+  return (SINGLE_GROUP_ACTION_TYPES as readonly string[]).includes(action.type);
 }

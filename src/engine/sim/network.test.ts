@@ -1,7 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { testRun } from '../../testing/simulator-test-helpers';
-import { directedLinkIndex, type Flight, LOSS_PROGRESS, type Packet, type SimulatedCluster } from './cluster';
-import { lossTime, maybeDuplicate, transmit } from './network';
+import {
+  directedLinkIndex,
+  type Flight,
+  LOST_MESSAGE_PATH_FRACTION,
+  type Packet,
+  type SimulatedCluster,
+} from './cluster-state';
+import { maybeDuplicateFlight, messageLossTime, transmitPacket } from './network';
 import { createRaftCluster } from './raft-cluster';
 import type { LatencyShape, LinkQuality } from './run';
 
@@ -32,8 +38,8 @@ const clusterWith = (quality: Partial<LinkQuality>): SimulatedCluster =>
 /** Sends `count` packets, one every 1000 µs, and returns their flights and duplicates. */
 function sendMany(cluster: SimulatedCluster, packet: Packet, count = COUNT, seed = 1): [Flight, Flight | null][] {
   return Array.from({ length: count }, (_, i) => {
-    const flight = transmit(cluster, seed, packet, i * 1000, 0);
-    return [flight, maybeDuplicate(cluster, seed, flight)];
+    const flight = transmitPacket(cluster, seed, packet, i * 1000, 0);
+    return [flight, maybeDuplicateFlight(cluster, seed, flight)];
   });
 }
 
@@ -98,8 +104,11 @@ describe('loss', () => {
   test('happens in transit, before the message arrives', () => {
     const [[flight]] = sendMany(clusterWith({ loss: 1_000_000 }), vote(1, 2), 1);
 
-    expect(flight.due).toBe(lossTime(flight.sentAt, flight.arrivesAt));
-    expect((flight.due - flight.sentAt) / (flight.arrivesAt - flight.sentAt)).toBeCloseTo(LOSS_PROGRESS, 3);
+    expect(flight.due).toBe(messageLossTime(flight.sentAt, flight.arrivesAt));
+    expect((flight.due - flight.sentAt) / (flight.arrivesAt - flight.sentAt)).toBeCloseTo(
+      LOST_MESSAGE_PATH_FRACTION,
+      3,
+    );
   });
 
   test('does not change the latency of other messages', () => {

@@ -8,29 +8,29 @@ import { seededRandom, seededRandomBetween } from '../utils';
 import {
   directedLinkIndex,
   type Flight,
-  isBetweenServers,
   isLinkCut,
-  LOSS_PROGRESS,
-  type Network,
+  isServerToServerPacket,
+  LOST_MESSAGE_PATH_FRACTION,
+  type NetworkState,
   type Packet,
   type SimulatedCluster,
   type TransitionNumber,
-} from './cluster';
-import { changeFlights, pushFlight } from './flight-heap';
+} from './cluster-state';
+import { pushFlight, updateFlightsInHeap } from './flight-heap';
 import type { ProtocolTypes } from './protocol-types';
 import {
   duplicateLatencyRandomStream,
   duplicationRandomStream,
   latencyRandomStream,
+  latencyShapeRandomStream,
   lossRandomStream,
-  spreadRandomStream,
 } from './random-streams';
 import type { LinkQuality, Microseconds } from './run';
 
 const MILLION = 1_000_000;
 
-/** Sends a packet and returns its flight. Call `maybeDuplicate` afterwards. */
-export function transmit<P extends ProtocolTypes>(
+/** Sends a packet and returns its flight. Call `maybeDuplicateFlight` afterwards. */
+export function transmitPacket<P extends ProtocolTypes>(
   cluster: SimulatedCluster<P>,
   seed: number,
   packet: Packet<P>,
@@ -38,7 +38,7 @@ export function transmit<P extends ProtocolTypes>(
   cause: TransitionNumber,
 ): Flight<P> {
   const { network } = cluster;
-  const between = isBetweenServers(packet);
+  const between = isServerToServerPacket(packet);
   // Client messages use the rows and columns of the table that no pair of servers uses.
   const at = between ? directedLinkIndex(packet.from, packet.to) : clientLink(packet);
   const n = network.sent[at]++;
@@ -47,13 +47,13 @@ export function transmit<P extends ProtocolTypes>(
   return launch(cluster, packet, now, latencyOf(quality, seed, latencyRandomStream(at), at, n), doom, cause);
 }
 
-/** Returns the second flight if the network duplicates the message that `transmit` has just sent, otherwise null. */
-export function maybeDuplicate<P extends ProtocolTypes>(
+/** Returns the second flight if the network duplicates the message that `transmitPacket` has just sent, otherwise null. */
+export function maybeDuplicateFlight<P extends ProtocolTypes>(
   cluster: SimulatedCluster<P>,
   seed: number,
   { packet, sentAt, doom, cause }: Flight<P>,
 ): Flight<P> | null {
-  if (!isBetweenServers(packet)) return null;
+  if (!isServerToServerPacket(packet)) return null;
   const { network } = cluster;
   const at = directedLinkIndex(packet.from, packet.to);
   const quality = network.links[at] ?? network.quality;
@@ -75,11 +75,11 @@ export function dropFlightsOnCutLinks<P extends ProtocolTypes>(cluster: Simulate
   const { network, flights, held } = cluster;
   const doom = (flight: Flight<P>): Flight<P> => {
     const { packet, sentAt, arrivesAt } = flight;
-    if (flight.doom === 'cut' || !isBetweenServers(packet) || !isLinkCut(network, packet.from, packet.to))
+    if (flight.doom === 'cut' || !isServerToServerPacket(packet) || !isLinkCut(network, packet.from, packet.to))
       return flight;
-    return { ...flight, doom: 'cut', due: Math.max(now, lossTime(sentAt, arrivesAt)) };
+    return { ...flight, doom: 'cut', due: Math.max(now, messageLossTime(sentAt, arrivesAt)) };
   };
-  changeFlights(flights, doom);
+  updateFlightsInHeap(flights, doom);
   // Messages at a held link or at a stopped process have not been received either.
   for (const waiting of [held, ...cluster.hosts.map((host) => host.inbox)]) {
     for (const flight of waiting.splice(0)) {
@@ -91,8 +91,8 @@ export function dropFlightsOnCutLinks<P extends ProtocolTypes>(cluster: Simulate
 }
 
 /** When a message that is lost in transit disappears. */
-export function lossTime(sentAt: Microseconds, arrivesAt: Microseconds): Microseconds {
-  return sentAt + Math.floor((arrivesAt - sentAt) * LOSS_PROGRESS);
+export function messageLossTime(sentAt: Microseconds, arrivesAt: Microseconds): Microseconds {
+  return sentAt + Math.floor((arrivesAt - sentAt) * LOST_MESSAGE_PATH_FRACTION);
 }
 
 function launch<P extends ProtocolTypes>(
@@ -104,14 +104,14 @@ function launch<P extends ProtocolTypes>(
   cause: TransitionNumber,
 ): Flight<P> {
   const arrivesAt = now + latency;
-  const due = doom === null ? arrivesAt : lossTime(now, arrivesAt);
+  const due = doom === null ? arrivesAt : messageLossTime(now, arrivesAt);
   const flight: Flight<P> = { key: ++cluster.flightCount, packet, sentAt: now, arrivesAt, due, doom, cause };
   pushFlight(cluster.flights, flight);
   return flight;
 }
 
 function doomOf(
-  network: Network,
+  network: NetworkState,
   quality: LinkQuality,
   seed: number,
   at: number,
@@ -129,12 +129,12 @@ function latencyOf(quality: LinkQuality, seed: number, stream: number, at: numbe
     case 'uniform':
       return seededRandomBetween(seed, stream, n, min, max);
     case 'triangular': {
-      const other = seededRandomBetween(seed, spreadRandomStream(at), n, min, max);
+      const other = seededRandomBetween(seed, latencyShapeRandomStream(at), n, min, max);
       return (seededRandomBetween(seed, stream, n, min, max) + other) >> 1;
     }
     case 'tail': {
       // The number of leading zeros is k with probability 2^-(k+1), so each doubling is half as likely as the last.
-      const doublings = Math.min(6, Math.clz32(seededRandom(seed, spreadRandomStream(at), n)));
+      const doublings = Math.min(6, Math.clz32(seededRandom(seed, latencyShapeRandomStream(at), n)));
       return min + Math.floor((seededRandomBetween(seed, stream, n, 0, max - min) * (1 << doublings)) / 2);
     }
   }

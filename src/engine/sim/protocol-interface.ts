@@ -2,11 +2,18 @@
 
 import type { Configuration, Log, LogIndex, Operation, Role, ServerId, Term } from '../cluster-model';
 import type { Snapshot } from '../raft';
-import type { Client, ClientAnswer, Host, Packet, SimulatedCluster } from './cluster';
-import type { ActionOf, CommandOf, HostStatus, ProtocolTypes, RunOf, WorldConfig } from './protocol-types';
-import type { RaftEvent } from './raft-types';
+import type { ClientAnswer, Packet, ServerHost, SimulatedClient, SimulatedCluster } from './cluster-state';
+import type {
+  ClientCommandOf,
+  HostStatus,
+  ProtocolActionOf,
+  ProtocolRunOf,
+  ProtocolTypes,
+  WorldConfig,
+} from './protocol-types';
+import type { RaftTransitionEvent } from './raft-types';
 import type { Action, Bookmark, ClientConfig, Microseconds, WorldAction } from './run';
-import type { Transition, TransitionEvent } from './transition';
+import type { Transition, TransitionEvent } from './transition-types';
 
 /** What a picture of the past needs of any server. The optional parts are there if the protocol has a log like Raft's. */
 export interface AnyServerSummary {
@@ -36,7 +43,7 @@ export interface AnyProtocolTypes extends ProtocolTypes {
   readonly options: { readonly off: readonly string[] };
   readonly config: AnyConfig;
   readonly run: AnyRun;
-  readonly event: RaftEvent | DecideEvent | UserProtocolEvent;
+  readonly event: RaftTransitionEvent | DecideEvent | UserProtocolEvent;
   readonly summary: AnyServerSummary;
 }
 
@@ -59,7 +66,7 @@ export interface UserProtocolEvent {
 
 export type AnyCluster = SimulatedCluster<AnyProtocolTypes>;
 export type AnyTransition = Transition<AnyProtocolTypes>;
-export type AnyAction = ActionOf<AnyProtocolTypes>;
+export type AnyAction = ProtocolActionOf<AnyProtocolTypes>;
 
 /** A participant of two-phase commit says no from now on, or yes again. */
 export interface ParticipantVoteAction {
@@ -85,7 +92,7 @@ export interface AnyRun {
   /** Absent for Raft. */
   readonly protocol?: string;
   readonly config: AnyConfig;
-  readonly actions: readonly { readonly at: Microseconds; readonly action: ActionOf<AnyProtocolTypes> }[];
+  readonly actions: readonly { readonly at: Microseconds; readonly action: ProtocolActionOf<AnyProtocolTypes> }[];
   readonly bookmarks?: readonly Bookmark[];
 }
 
@@ -93,60 +100,60 @@ export interface AnyRun {
 export interface Protocol<P extends ProtocolTypes> {
   /** The rule that a server writes to disk before it sends; reported with each write. */
   readonly writeRule: P['rule'];
-  receive(host: Host<P>, message: P['message']): void;
+  receive(host: ServerHost<P>, message: P['message']): void;
   /** Whether something that was sent before this message is still missing. Then it waits in the inbox. */
-  isEarly?(host: Host<P>, packet: Packet<P>): boolean;
-  request(host: Host<P>, command: CommandOf<P>): void;
+  isEarly?(host: ServerHost<P>, packet: Packet<P>): boolean;
+  request(host: ServerHost<P>, command: ClientCommandOf<P>): void;
   /** The timer of random length expired. */
-  timeout(host: Host<P>): void;
+  timeout(host: ServerHost<P>): void;
   /** The timer of fixed length expired. */
-  interval(host: Host<P>): void;
+  interval(host: ServerHost<P>): void;
   /** Sets the server's first timers. After a restart it may also send and write. */
-  begin(host: Host<P>, isRestart: boolean): void;
+  begin(host: ServerHost<P>, isRestart: boolean): void;
   /** Rebuilds the server's memory from its disk. */
-  restart(host: Host<P>): void;
+  restart(host: ServerHost<P>): void;
   /** What its disk holds once the current write is done. */
-  durable(host: Host<P>): P['durable'];
+  durable(host: ServerHost<P>): P['durable'];
   /** The current write has reached the disk; what waited for it is about to be sent. */
-  stored?(host: Host<P>): void;
-  summary(host: Host<P>): P['summary'];
+  stored?(host: ServerHost<P>): void;
+  summary(host: ServerHost<P>): P['summary'];
   /** The run has another timing now; for servers that remember theirs. */
   retime?(): void;
   /** Carries out an action that only this protocol has. */
-  act(action: P['action'], host: Host<P> | null): void;
+  act(action: P['action'], host: ServerHost<P> | null): void;
   /** Sends before the disk write is done; only for a broken rule. */
-  sendsEarly(host: Host<P>): boolean;
+  sendsEarly(host: ServerHost<P>): boolean;
   /** Whether a client that knows no better may ask this server. */
-  takesRequests(host: Host<P>): boolean;
+  takesRequests(host: ServerHost<P>): boolean;
   /** The operation that a client begins by itself, chosen by a random number. */
-  operation(number: number, client: Client<P>): P['operation'];
+  operation(number: number, client: SimulatedClient<P>): P['operation'];
 }
 
 /** `election`: a timeout of random length; `heartbeat`: a fixed interval for retransmissions. */
-export type WorldTimer = 'election' | 'heartbeat';
+export type ServerTimerKind = 'election' | 'heartbeat';
 
 /** What the world does for the servers of a protocol, its actions and its clients. */
 export interface WorldContext<P extends ProtocolTypes> {
   readonly cluster: SimulatedCluster<P>;
-  readonly run: RunOf<P>;
+  readonly run: ProtocolRunOf<P>;
   readonly now: Microseconds;
   readonly protocol: Protocol<P>;
   /** Whether anybody listens to events and rules. */
   readonly isObserved: boolean;
   /** The server handling the current transition, or null. */
-  host: Host<P> | null;
+  host: ServerHost<P> | null;
   /** The server's durable state changed: it is written to disk before anything that is sent afterwards. */
   persist(): void;
   send(message: P['message']): void;
   transmit(packet: Packet<P>): void;
-  answer(host: Host<P>, command: CommandOf<P>, answer: ClientAnswer): void;
+  answer(host: ServerHost<P>, command: ClientCommandOf<P>, answer: ClientAnswer): void;
   /**
    * Starts the timer, or restarts it if it is running.
    *
    * @param length on the server's own clock; by default as the run says
    */
-  setTimer(timer: WorldTimer, length?: Microseconds): void;
-  clearTimer(timer: WorldTimer): void;
+  setTimer(timer: ServerTimerKind, length?: Microseconds): void;
+  clearTimer(timer: ServerTimerKind): void;
   /** Reports an event of the transition, such as a decision, for the check that all agree. */
   emit(event: TransitionEvent<P>): void;
   /** Reports that a rule fired, for captions and for "why". */

@@ -58,16 +58,16 @@ export interface WorldConfig {
 }
 
 /** What the world needs of a run. */
-export interface RunOf<P extends ProtocolTypes> {
+export interface ProtocolRunOf<P extends ProtocolTypes> {
   readonly seed: number;
   readonly config: P['config'];
-  readonly actions: readonly { readonly at: Microseconds; readonly action: ActionOf<P> }[];
+  readonly actions: readonly { readonly at: Microseconds; readonly action: ProtocolActionOf<P> }[];
 }
 
-export type ActionOf<P extends ProtocolTypes> = WorldAction<P['operation']> | P['action'];
+export type ProtocolActionOf<P extends ProtocolTypes> = WorldAction<P['operation']> | P['action'];
 
 /** A client's request, as the server gets it. */
-export interface CommandOf<P extends ProtocolTypes> {
+export interface ClientCommandOf<P extends ProtocolTypes> {
   readonly type: 'client';
   readonly client: number;
   readonly serial: number;

@@ -7,12 +7,12 @@ import {
   EMPTY_LOG,
   type Log,
 } from '../cluster-model';
-import { cloneServer, type Options, type PersistentState, restartFromDisk } from '../raft';
-import type { Host, SimulatedCluster } from './cluster';
+import { cloneServer, type PersistentState, type RaftOptions, restartFromDisk } from '../raft';
+import type { ServerHost, SimulatedCluster } from './cluster-state';
 import { copyCluster, createCluster, createRunningHost } from './create-cluster';
 import { cloneKeyValueStore, createKeyValueStore } from './key-value-store';
 import type { RaftTypes } from './raft-types';
-import type { DurationRange, InitialServer, Run, RunConfig } from './run';
+import type { DurationRange, InitialServerState, Run, RunConfig } from './run';
 
 /** The cluster before its first transition. `advanceCluster` sets the election timers. */
 export function createRaftCluster(run: Run): SimulatedCluster {
@@ -37,7 +37,7 @@ export function initialVoters({ servers, voters }: RunConfig): readonly number[]
 /** The lists [1], [1, 2] and so on, created once so that equal configurations share one list. */
 const FIRST_SERVERS: (readonly number[])[] = [];
 
-function startHost(run: Run, id: number, voters: readonly number[], log: Log): Host {
+function startHost(run: Run, id: number, voters: readonly number[], log: Log): ServerHost {
   const { options, disk, initial } = run.config;
   const start = initial?.[id - 1] ?? null;
   const durable = { currentTerm: start?.currentTerm ?? 0, votedFor: start?.votedFor ?? null, log, snapshot: null };
@@ -51,17 +51,17 @@ export function createRaftHost(
   id: number,
   durable: PersistentState,
   initial: Configuration,
-  options: Options,
+  options: RaftOptions,
   disk: DurationRange,
   electionMin: number,
-): Host {
+): ServerHost {
   const server = restartFromDisk(id, durable, initial, options);
   server.electionMin = electionMin;
   return createRunningHost<RaftTypes>(id, server, durable, disk, createKeyValueStore());
 }
 
 /** Logs with the given terms. Logs with a common prefix share its entries. */
-function buildLogs(initial: readonly InitialServer[]): Log[] {
+function buildLogs(initial: readonly InitialServerState[]): Log[] {
   const known = new Map<Log, Map<number, Log>>();
   return initial.map(({ log: terms }) => {
     let log = EMPTY_LOG;

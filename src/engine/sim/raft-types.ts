@@ -1,12 +1,12 @@
 /** Raft's types for the simulator. */
 import type { Configuration, Entry, Log, LogIndex, Operation, Role, ServerId, Term } from '../cluster-model';
-import type { Message, Options, PersistentState, RaftServer, RuleId, Snapshot } from '../raft';
+import type { Message, PersistentState, RaftOptions, RaftServer, RuleId, Snapshot } from '../raft';
 import type { KeyValueStore } from './key-value-store';
 import type { HostStatus } from './protocol-types';
-import type { GroupAction, RaftAction, Run, RunConfig } from './run';
+import type { RaftAction, RaftGroupAction, Run, RunConfig } from './run';
 
 /** What only servers of Raft do. */
-export type RaftEvent =
+export type RaftTransitionEvent =
   | { readonly type: 'apply'; readonly entry: Entry; readonly value: string | null }
   /** The server replaced its applied entries by a snapshot. */
   | { readonly type: 'takeSnapshot'; readonly snapshot: Snapshot }
@@ -32,11 +32,11 @@ export interface RaftTypes {
   readonly message: Message;
   readonly operation: Operation;
   readonly machine: KeyValueStore;
-  readonly options: Options;
+  readonly options: RaftOptions;
   readonly config: RunConfig;
   readonly run: Run;
-  readonly action: RaftAction | GroupAction;
+  readonly action: RaftAction | RaftGroupAction;
   readonly rule: RuleId;
-  readonly event: RaftEvent;
+  readonly event: RaftTransitionEvent;
   readonly summary: ServerSummary;
 }

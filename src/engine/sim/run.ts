@@ -1,12 +1,12 @@
 /** A Run is plain JSON from which the simulation derives everything visible. */
 import type { Operation, ReadMode, ServerId, Term } from '../cluster-model';
-import { type DecisionAnswer, defaultRaftOptions, type Options } from '../raft';
+import { type DecisionAnswer, defaultRaftOptions, type RaftOptions } from '../raft';
 
 /** An instant or duration of virtual time: an integer number of microseconds. */
 export type Microseconds = number;
 
 /** A probability in millionths, an integer in [0, 1_000_000]. */
-export type Millionths = number;
+export type ProbabilityPpm = number;
 
 export const MILLISECOND: Microseconds = 1000;
 export const SECOND: Microseconds = 1_000_000;
@@ -37,13 +37,13 @@ export interface RunConfig {
   readonly servers: number;
   /** Number of initial voters, from S1 on; the others wait to be added (§6). 0: all. */
   readonly voters: number;
-  readonly options: Options;
+  readonly options: RaftOptions;
   readonly timing: Timing;
   readonly network: LinkQuality;
   readonly disk: DurationRange;
   readonly clients: ClientConfig;
   /** Initial durable state instead of an empty one, for setups such as Figure 7. Index 0 is S1. */
-  readonly initial: readonly InitialServer[] | null;
+  readonly initial: readonly InitialServerState[] | null;
   /** Number of Raft groups on the same servers, from 1; see multi-raft.ts. */
   readonly groups: number;
 }
@@ -67,8 +67,8 @@ export interface LinkQuality {
   readonly latency: DurationRange;
   /** Distribution of latencies over the range. `tail`: most near the minimum, a few far beyond the maximum. */
   readonly shape: LatencyShape;
-  readonly loss: Millionths;
-  readonly duplication: Millionths;
+  readonly loss: ProbabilityPpm;
+  readonly duplication: ProbabilityPpm;
 }
 
 export const LATENCY_SHAPES = ['uniform', 'triangular', 'tail'] as const;
@@ -87,7 +87,7 @@ export interface ClientConfig {
   readonly reads: 'log' | ReadMode;
 }
 
-export interface InitialServer {
+export interface InitialServerState {
   readonly currentTerm: Term;
   readonly votedFor: ServerId | null;
   /** The terms of its entries, from index 1. Entries with equal index and term get the same command. */
@@ -100,20 +100,20 @@ export interface RecordedAction {
 }
 
 /** An action on a cluster from outside. It records the action, not its result. */
-export type Action = PlainAction | GroupAction;
+export type Action = UngroupedAction | RaftGroupAction;
 
 /**
  * An action on one of the other groups on the same servers; 2 is the second group. It wraps the action, because recorded
  * actions are frozen and get no new field.
  */
-export interface GroupAction {
+export interface RaftGroupAction {
   readonly type: 'inGroup';
   readonly group: number;
   readonly action: SingleGroupAction;
 }
 
 /** Actions on a single group: its timers, messages, clients and members. */
-export const SINGLE_GROUP_ACTIONS = [
+export const SINGLE_GROUP_ACTION_TYPES = [
   'expireTimer',
   'alignTimers',
   'spreadTimers',
@@ -130,9 +130,9 @@ export const SINGLE_GROUP_ACTIONS = [
   'decide',
 ] as const;
 
-export type SingleGroupAction = Extract<PlainAction, { readonly type: (typeof SINGLE_GROUP_ACTIONS)[number] }>;
+export type SingleGroupAction = Extract<UngroupedAction, { readonly type: (typeof SINGLE_GROUP_ACTION_TYPES)[number] }>;
 
-export type PlainAction = WorldAction<Operation> | RaftAction;
+export type UngroupedAction = WorldAction<Operation> | RaftAction;
 
 /** What one can do to the world, whatever the protocol. */
 export type WorldAction<Requested> =
@@ -145,7 +145,12 @@ export type WorldAction<Requested> =
   /** The running timer (a leader's heartbeat timer, otherwise the election timer) expires now. */
   | { readonly type: 'expireTimer'; readonly server: ServerId }
   /** The server's clock runs at `rate` millionths of true speed and is ahead by `offset`. */
-  | { readonly type: 'setClock'; readonly server: ServerId; readonly rate: Millionths; readonly offset: Microseconds }
+  | {
+      readonly type: 'setClock';
+      readonly server: ServerId;
+      readonly rate: ProbabilityPpm;
+      readonly offset: Microseconds;
+    }
   | { readonly type: 'setDisk'; readonly server: ServerId; readonly latency: DurationRange }
   // Network.
   /** Servers in different groups cannot reach each other. Servers that are not listed form one more group. */
@@ -182,7 +187,7 @@ export type WorldAction<Requested> =
   | { readonly type: 'restartClient'; readonly client: number };
 
 /** Every other action belongs to a protocol. */
-export const WORLD_ACTIONS: readonly string[] = [
+export const WORLD_ACTION_TYPES: readonly string[] = [
   'crash',
   'restart',
   'pause',
@@ -217,7 +222,7 @@ export type RaftAction =
   /** The running election timers expire one after another from now on, far enough apart for a winner. */
   | { readonly type: 'spreadTimers' }
   /** Changes the options of all servers, including the broken rules. */
-  | { readonly type: 'setOptions'; readonly options: Options }
+  | { readonly type: 'setOptions'; readonly options: RaftOptions }
   // Members (§6), snapshots (§7) and leadership (D§3.10).
   /** Adds a host with the next number, whose server waits to be added to the configuration. */
   | { readonly type: 'addServer' }

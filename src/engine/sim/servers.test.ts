@@ -1,21 +1,21 @@
 import { describe, expect, test } from 'vitest';
 import { termsOf } from '../../testing/raft-test-helpers';
 import {
-  type ActionsAt,
-  deliveries,
+  deliveryTransitions,
   flightsOf,
   lostMessages,
   ms,
-  playRun,
   quietTestRun,
-  type RunFields,
   roleLetters,
+  simulateTestRun,
+  type TestRunOptions,
+  type TimedTestActions,
   testRun,
 } from '../../testing/simulator-test-helpers';
 import type { Action } from './run';
 
-const calm = (actions: ActionsAt, until: number, words: RunFields = {}) =>
-  playRun(quietTestRun({ actions, ...words }), until);
+const calm = (actions: TimedTestActions, until: number, words: TestRunOptions = {}) =>
+  simulateTestRun(quietTestRun({ actions, ...words }), until);
 const crash = (server: number): Action => ({ type: 'crash', server });
 const restart = (server: number): Action => ({ type: 'restart', server });
 const pause = (server: number): Action => ({ type: 'pause', server });
@@ -31,7 +31,7 @@ const write = (value: string): Action => ({
 describe('an undisturbed cluster', () => {
   test.each([3, 4, 5, 6, 7, 8, 9])('of %i servers elects one leader and keeps it', (servers) => {
     // With a broadcast time far below the election timeout, a leader is elected and stays (§5.6).
-    const { cluster, transitions } = playRun(testRun({ servers }), 10_000);
+    const { cluster, transitions } = simulateTestRun(testRun({ servers }), 10_000);
 
     expect(roleLetters(cluster)).toMatch(/^F*LF*$/);
     expect(new Set(cluster.hosts.map(({ server }) => server.currentTerm)).size).toBe(1);
@@ -41,7 +41,7 @@ describe('an undisturbed cluster', () => {
 
   test('starts with followers that have different election timeouts', () => {
     // Timeouts are drawn from [min, max), so that few servers start elections at the same time (§5.2).
-    const { cluster } = playRun(testRun({ servers: 9 }), 0);
+    const { cluster } = simulateTestRun(testRun({ servers: 9 }), 0);
 
     expect(roleLetters(cluster)).toBe('FFFFFFFFF');
     const waits = cluster.hosts.map(({ electionAt }) => electionAt);
@@ -52,7 +52,7 @@ describe('an undisturbed cluster', () => {
   test('draws a new timeout for each wait', () => {
     // Each wait draws a new timeout (§5.2).
     const alone: Action = { type: 'partition', groups: [[1], [2], [3], [4], [5]] };
-    const { transitions } = playRun(testRun({ actions: [[0.5, alone]] }), 3000);
+    const { transitions } = simulateTestRun(testRun({ actions: [[0.5, alone]] }), 3000);
     const elections = transitions.filter(({ kind, server }) => kind === 'electionTimeout' && server === 2);
     const waits = elections.slice(1).map(({ at }, i) => at - elections[i].at);
 
@@ -64,7 +64,7 @@ describe('an undisturbed cluster', () => {
   test('with equal timeouts keeps splitting its votes', () => {
     // Without randomness the votes are split again and again (§5.2, §9.3).
     const timing = { electionMin: ms(150), electionMax: ms(150), heartbeat: ms(50) };
-    const { cluster } = playRun(testRun({ timing }), 5000);
+    const { cluster } = simulateTestRun(testRun({ timing }), 5000);
 
     expect(cluster.hosts.every(({ server }) => server.currentTerm > 10)).toBe(true);
   });
@@ -83,13 +83,13 @@ describe('a crash', () => {
     const played = calm([[0.5, crash(3)]], 30);
 
     expect(lostMessages(played, 'RequestVote', 1, 3)).toMatchObject([{ at: 11_002, reason: 'crashed' }]);
-    expect(deliveries(played, 'RequestVote')).toHaveLength(3);
+    expect(deliveryTransitions(played, 'RequestVote')).toHaveLength(3);
   });
 
   test('does not recall messages already sent', () => {
     const played = calm([[5, crash(1)]], 30);
 
-    expect(deliveries(played, 'RequestVote')).toHaveLength(4);
+    expect(deliveryTransitions(played, 'RequestVote')).toHaveLength(4);
   });
 
   test('loses messages waiting at a paused server', () => {
@@ -107,7 +107,7 @@ describe('a crash', () => {
 
   test('of the leader leads to a new election', () => {
     // Followers that hear from no leader elect one (§5.2).
-    const { cluster } = playRun(
+    const { cluster } = simulateTestRun(
       testRun({
         actions: [
           [3000, crash(1)],
@@ -122,19 +122,19 @@ describe('a crash', () => {
 
   test('of a majority leaves no leader', () => {
     // Three of five servers are unreachable, so no candidate can win (§5.2).
-    const actions: ActionsAt = [
+    const actions: TimedTestActions = [
       [0.5, crash(1)],
       [0.6, crash(2)],
       [0.7, crash(3)],
     ];
-    const { cluster } = playRun(testRun({ actions }), 5000);
+    const { cluster } = simulateTestRun(testRun({ actions }), 5000);
 
     expect(roleLetters(cluster)).not.toContain('L');
   });
 });
 
 describe('a restart', () => {
-  const actions: ActionsAt = [
+  const actions: TimedTestActions = [
     [30, write('a')],
     [110, crash(1)],
     [200, restart(1)],
@@ -163,7 +163,7 @@ describe('a restart', () => {
 
   test('applies the log again once the commitIndex is known', () => {
     // The state machine is rebuilt from the log (§5.3, D§3.8).
-    const again: ActionsAt = [...actions, [210, expire(2)], [240, { ...write('b'), to: 2 } as Action]];
+    const again: TimedTestActions = [...actions, [210, expire(2)], [240, { ...write('b'), to: 2 } as Action]];
     const host = calm(again, 500).cluster.hosts[0];
 
     expect(host.server).toMatchObject({ commitIndex: 2, lastApplied: 2 });
@@ -229,7 +229,7 @@ describe('a pause', () => {
 
   test('handles a heartbeat that arrived before the timeout first, and so remains a follower', () => {
     // The heartbeat arrived before the timer expired, so it is handled first.
-    const actions: ActionsAt = [
+    const actions: TimedTestActions = [
       [25, pause(2)],
       [40, expire(2)],
       [200, resume(2)],
@@ -301,7 +301,7 @@ describe('expiring a timer', () => {
 
 describe('a clock', () => {
   const clock = (server: number, rate: number): Action => ({ type: 'setClock', server, rate, offset: 0 });
-  const heartbeats = (actions: ActionsAt) =>
+  const heartbeats = (actions: TimedTestActions) =>
     calm(actions, 500)
       .transitions.filter(({ kind }) => kind === 'heartbeatTimeout')
       .map(({ at }) => at);

@@ -1,16 +1,16 @@
 /** Nobody waits long for the next event, and every election can be followed: in all scenarios and chapters. */
 import { describe, expect, test } from 'vitest';
-import { CHAPTERS, findCuePositions, groupOfCue, runOfAct } from '../../lessons/chapters';
-import { protocolScenario, SCENARIO_PLANS } from '../../lessons/protocols';
+import { CHAPTERS, findCuePositions, raftGroupOfCue, runOfChapterAct } from '../../lessons/chapters';
+import { nonRaftScenarioById, SCENARIO_PLANS } from '../../lessons/protocols';
 import { SCENARIOS } from '../../lessons/scenarios';
-import { createStepTempo, tempoSegmentsOf } from '../../player/chapter/step-tempo';
+import { createChapterStepPacer, pacingSegmentsOf } from '../../player/chapter/chapter-step-pacer';
 import { protocolKitOf } from '../protocols/kit-registry';
-import { type AnyRun, type AnyTransition, isBetweenServers, type Microseconds, runOfGroup } from '../sim';
-import { createLookahead, slowdownWeight, virtualTimeElapsed } from './auto-speed';
-import { roundAt } from './explain/rounds';
-import { isElected } from './explain/server-changes';
-import { createTrace, extendTrace, simulateRun } from './history';
-import { keyMomentOf } from './key-moments';
+import { type AnyRun, type AnyTransition, isServerToServerPacket, type Microseconds, runOfRaftGroup } from '../sim';
+import { autoSpeedSlowdownWeight, createAutoSpeedLookahead, virtualTimeAtAutoSpeed } from './auto-speed';
+import { wonElection } from './explain/detect-server-changes';
+import { roundStartAt } from './explain/protocol-rounds';
+import { keyMomentOf } from './record-key-moments';
+import { createTrace, extendTrace, simulateRun } from './trace-operations';
 
 /** In real milliseconds. */
 const FRAME = 16;
@@ -37,16 +37,16 @@ function whatHappens(run: AnyRun, until: Microseconds) {
     const { at } = transition;
     const isBusy = flights.some(
       ({ packet }) =>
-        !isBetweenServers(packet) || !['heartbeat', 'success', 'rejected'].includes(kit.lookOf(packet).mark),
+        !isServerToServerPacket(packet) || !['heartbeat', 'success', 'rejected'].includes(kit.lookOf(packet).mark),
     );
     if (isBusy) since ??= at;
-    else if (since !== null || slowdownWeight(kit, transition) > 0) {
+    else if (since !== null || autoSpeedSlowdownWeight(kit, transition) > 0) {
       busy.push({ from: since ?? at, to: at });
       if (since !== null) stood = null;
       since = null;
     }
     if (keyMomentOf(kit, transition) === 'election') stood ??= at;
-    if (!isElected(transition)) return;
+    if (!wonElection(transition)) return;
     // A server alone needs nobody's vote.
     if (stood !== null && at > stood) elections.push({ from: stood, to: at });
     stood = null;
@@ -83,12 +83,12 @@ function longestSilence(busy: readonly Period[], from: Microseconds, clock: (tim
 }
 
 test.each(SCENARIOS)('scenario $id', (scenario) => {
-  const run = runOfGroup(scenario.run, 1);
+  const run = runOfRaftGroup(scenario.run, 1);
   const { until } = scenario;
   const trace = createTrace(run);
   extendTrace(trace, until);
-  const lookout = createLookahead(trace);
-  const clock = clockOf(0, until, (time) => virtualTimeElapsed(trace, time, FRAME, lookout));
+  const lookout = createAutoSpeedLookahead(trace);
+  const clock = clockOf(0, until, (time) => virtualTimeAtAutoSpeed(trace, time, FRAME, lookout));
   const { busy, elections } = whatHappens(run, until);
   expect(longestSilence(busy, 0, clock)).toBeLessThanOrEqual(SILENCE_MOST);
   for (const { from, to } of elections) expect(clock(to) - clock(from)).toBeGreaterThanOrEqual(ELECTION_LEAST);
@@ -96,15 +96,15 @@ test.each(SCENARIOS)('scenario $id', (scenario) => {
 
 test.each(Object.entries(SCENARIO_PLANS))('%s is told in rounds that can be read', (protocol, plans) => {
   for (const { id } of plans) {
-    const { run, moment, start } = protocolScenario(protocol as keyof typeof SCENARIO_PLANS, id);
+    const { run, moment, start } = nonRaftScenarioById(protocol as keyof typeof SCENARIO_PLANS, id);
     const trace = createTrace(run);
-    const lookout = createLookahead(trace);
+    const lookout = createAutoSpeedLookahead(trace);
     const told: { readonly round: AnyTransition | null; frames: number }[] = [];
     for (let exact = start; exact < moment; ) {
       const time = Math.floor(exact);
-      exact += virtualTimeElapsed(trace, time, FRAME, lookout);
+      exact += virtualTimeAtAutoSpeed(trace, time, FRAME, lookout);
       extendTrace(trace, time);
-      const round = roundAt(trace, time);
+      const round = roundStartAt(trace, time);
       if (told.length === 0 || told[told.length - 1].round?.seq !== round?.seq) told.push({ round, frames: 0 });
       told[told.length - 1].frames++;
     }
@@ -125,16 +125,16 @@ describe.each(CHAPTERS)('chapter $id', (entry) => {
       const before = found.value[i - 1];
       // There is nothing to play between different runs, or figures.
       if (before?.act !== act || before.cue.figure !== undefined || cue.figure !== undefined) continue;
-      const { run } = runOfAct(chapter, act);
-      const group = groupOfCue(cue);
+      const { run } = runOfChapterAct(chapter, act);
+      const group = raftGroupOfCue(cue);
       let now = before.time;
-      const tempo = createStepTempo(() => now, tempoSegmentsOf(run, group, before.time, time), since);
+      const tempo = createChapterStepPacer(() => now, pacingSegmentsOf(run, group, before.time, time), since);
       const clock = clockOf(before.time, time, (at) => {
         now = at;
         return tempo.advance(FRAME);
       });
       expect(clock(time), `the way to ${cue.id}`).toBeLessThanOrEqual(STEP_MOST);
-      const { busy, elections } = whatHappens(runOfGroup(run, group), time);
+      const { busy, elections } = whatHappens(runOfRaftGroup(run, group), time);
       // Where several protocols are shown, another one is busy meanwhile.
       if (chapter.acts[act].beside !== undefined) continue;
       const shown = [...busy.filter(({ to }) => to > before.time), { from: time, to: time }];

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { createRaftRun, defaultRunConfig, MILLISECOND, type Run, recordAction, SECOND } from '../sim';
-import { autoSpeedAt, createLookahead, slowdownWeight, virtualTimeElapsed } from './auto-speed';
-import { createTrace, extendTrace, transitionsBetween } from './history';
-import type { Trace } from './trace';
+import { createRaftRun, defaultRunConfig, MILLISECOND, type Run, SECOND, withRecordedAction } from '../sim';
+import { autoSpeedAt, autoSpeedSlowdownWeight, createAutoSpeedLookahead, virtualTimeAtAutoSpeed } from './auto-speed';
+import { createTrace, extendTrace, transitionsBetween } from './trace-operations';
+import type { Trace } from './trace-types';
 
 const MS = MILLISECOND;
 const config = defaultRunConfig();
-const run: Run = recordAction(
+const run: Run = withRecordedAction(
   createRaftRun(3, { ...config, clients: { ...config.clients, interval: 400 * MS } }),
   1500 * MS,
   {
@@ -24,23 +24,25 @@ function seen(until: number, of = run) {
 
 /** How long one watches a part of a run, in real milliseconds. */
 function watched(trace: Trace, from: number, to: number): number {
-  const lookout = createLookahead(trace);
+  const lookout = createAutoSpeedLookahead(trace);
   let real = 0;
-  for (let time = from; time < to; time += virtualTimeElapsed(trace, time, 4, lookout)) real += 4;
+  for (let time = from; time < to; time += virtualTimeAtAutoSpeed(trace, time, 4, lookout)) real += 4;
   return real;
 }
 
 describe('automatic speed', () => {
   const whole = seen(4 * SECOND);
-  const decisive = transitionsBetween(whole, 0, 3 * SECOND).filter((one) => slowdownWeight(whole.kit, one) > 0);
+  const decisive = transitionsBetween(whole, 0, 3 * SECOND).filter(
+    (one) => autoSpeedSlowdownWeight(whole.kit, one) > 0,
+  );
 
   test('depends only on run and time, not on what was simulated or viewed before', () => {
-    const passing = createLookahead(whole);
+    const passing = createAutoSpeedLookahead(whole);
     for (let time = 0; time < 2500 * MS; time += 37 * MS) {
       const known = autoSpeedAt(whole, time);
       expect(autoSpeedAt(seen(time), time)).toBe(known);
       const moving = seen(time);
-      expect(autoSpeedAt(moving, time, createLookahead(moving))).toBe(known);
+      expect(autoSpeedAt(moving, time, createAutoSpeedLookahead(moving))).toBe(known);
       expect(autoSpeedAt(whole, time, passing)).toBe(known);
     }
     for (const time of [900 * MS, 200 * MS, 201 * MS, 2400 * MS]) {
@@ -50,7 +52,7 @@ describe('automatic speed', () => {
 
   test('does not extend the trace', () => {
     const trace = seen(300 * MS);
-    const lookout = createLookahead(trace);
+    const lookout = createAutoSpeedLookahead(trace);
     for (let n = 0; n < 20; n++) autoSpeedAt(trace, 300 * MS, lookout);
     expect(trace.horizon).toBe(300 * MS);
   });
@@ -67,9 +69,9 @@ describe('automatic speed', () => {
   });
 
   test('brakes over several frames', () => {
-    const lookout = createLookahead(whole);
+    const lookout = createAutoSpeedLookahead(whole);
     let pace = autoSpeedAt(whole, 0, lookout);
-    for (let time = 0; time < 2000 * MS; time += virtualTimeElapsed(whole, time, 16, lookout)) {
+    for (let time = 0; time < 2000 * MS; time += virtualTimeAtAutoSpeed(whole, time, 16, lookout)) {
       const next = autoSpeedAt(whole, Math.round(time), lookout);
       expect(Math.max(next / pace, pace / next)).toBeLessThan(4);
       pace = next;
@@ -82,7 +84,10 @@ describe('automatic speed', () => {
       extendTrace(calm, 2 * SECOND);
       const first = calm.marks.find(({ type }) => type === 'leader');
       const crash = (first?.at ?? 0) + 200 * MS;
-      const trace = seen(crash + SECOND, recordAction(calm.run, crash, { type: 'crash', server: first?.server ?? 1 }));
+      const trace = seen(
+        crash + SECOND,
+        withRecordedAction(calm.run, crash, { type: 'crash', server: first?.server ?? 1 }),
+      );
       const marks = trace.marks.filter(({ at, type }) => at > crash && (type === 'election' || type === 'leader'));
       const won = marks.find(({ type }) => type === 'leader');
       const stood = marks.find(({ type, server }) => type === 'election' && server === won?.server);
@@ -93,7 +98,10 @@ describe('automatic speed', () => {
 
   test('follows the heartbeats of a leader, else the timeouts', () => {
     const timing = { electionMin: 10_000 * MS, electionMax: 20_000 * MS, heartbeat: 75 * MS };
-    const patient = recordAction(createRaftRun(3, { ...config, timing }), 20 * MS, { type: 'expireTimer', server: 1 });
+    const patient = withRecordedAction(createRaftRun(3, { ...config, timing }), 20 * MS, {
+      type: 'expireTimer',
+      server: 1,
+    });
     const trace = seen(400 * MS, patient);
     expect(autoSpeedAt(trace, 400 * MS)).toBeCloseTo(3 / 5);
     expect(autoSpeedAt(seen(10 * MS, createRaftRun(3, { ...config, timing })), 10 * MS)).toBe(10);
@@ -106,9 +114,9 @@ describe('automatic speed', () => {
   });
 
   test('advances a frame by an amount between the speeds at its ends', () => {
-    const lookout = createLookahead(whole);
+    const lookout = createAutoSpeedLookahead(whole);
     for (let time = 0; time < 2000 * MS; time += 61 * MS) {
-      const length = virtualTimeElapsed(whole, time, 16, lookout);
+      const length = virtualTimeAtAutoSpeed(whole, time, 16, lookout);
       const end = autoSpeedAt(whole, time + Math.round(length));
       const [least, most] = [autoSpeedAt(whole, time), end].sort((a, b) => a - b);
       expect(length / MS / 16).toBeGreaterThan(least * 0.8);

@@ -4,14 +4,14 @@
  */
 
 import type { MessageSymbol } from '../cluster-model';
-import { type AnyCluster, type AnyTransition, isBetweenServers, MILLISECOND, type Microseconds } from '../sim';
+import { type AnyCluster, type AnyTransition, isServerToServerPacket, MILLISECOND, type Microseconds } from '../sim';
 import { clamp } from '../utils';
-import { isNarratedInRounds, isSameRound, roundOf } from './explain/rounds';
-import { commitChange, logTruncation } from './explain/server-changes';
-import { transitionsBetween } from './history';
-import { keyMomentOf, roleSpanAt } from './key-moments';
+import { commitIndexAdvance, truncatedEntriesOf } from './explain/detect-server-changes';
+import { isNarratedInRounds, isSameRound, roundEventIdOf } from './explain/protocol-rounds';
 import type { ProtocolKit } from './protocol-kit';
-import type { KeyMomentType, Trace } from './trace';
+import { keyMomentOf, rolePeriodAt } from './record-key-moments';
+import { transitionsBetween } from './trace-operations';
+import type { KeyMomentType, Trace } from './trace-types';
 
 /** A moment worth slowing down for. */
 interface Decisive {
@@ -76,16 +76,16 @@ const HELD_BACK = 0.9;
 const COMMIT = 0.5;
 
 /** How much a transition is worth slowing down for, 0 to 1. */
-export function slowdownWeight(kit: ProtocolKit, transition: AnyTransition): number {
+export function autoSpeedSlowdownWeight(kit: ProtocolKit, transition: AnyTransition): number {
   const mark = keyMomentOf(kit, transition);
   if (mark !== null) return WEIGHTS[mark];
-  if (logTruncation(transition) !== null) return CONFLICT;
-  if (transition.after?.role === 'leader' && commitChange(transition) !== null) return COMMIT;
+  if (truncatedEntriesOf(transition) !== null) return CONFLICT;
+  if (transition.after?.role === 'leader' && commitIndexAdvance(transition) !== null) return COMMIT;
   if (transition.rules.includes('holdBackOldTerm')) return HELD_BACK;
   const refuses = transition.events.some(
     (event) =>
       event.type === 'send' &&
-      isBetweenServers(event.flight.packet) &&
+      isServerToServerPacket(event.flight.packet) &&
       kit.lookOf(event.flight.packet).mark === 'rejected',
   );
   return refuses ? REFUSAL : 0;
@@ -100,7 +100,7 @@ function tempoOf({ keyframes: [{ timing }] }: Trace, isLed: boolean): number {
 /** Whether a running server believes at an instant that it leads. */
 function isLedAt({ spans }: Trace, time: Microseconds): boolean {
   return spans.some((all) => {
-    const span = roleSpanAt(all, time);
+    const span = rolePeriodAt(all, time);
     return span?.role === 'leader' && span.status === 'up';
   });
 }
@@ -185,13 +185,13 @@ function falloff(distance: number, near: number, far: number): number {
 }
 
 /** Finds the decisive moments around an instant, including those not simulated yet. */
-export interface Lookahead {
+export interface AutoSpeedLookahead {
   /** The moments with after < at <= upTo, in order. */
   between(after: Microseconds, upTo: Microseconds): readonly Decisive[];
 }
 
 /** Does not extend the trace: simulates beyond its horizon on a copy of the cluster. */
-export function createLookahead(trace: Trace): Lookahead {
+export function createAutoSpeedLookahead(trace: Trace): AutoSpeedLookahead {
   let ahead: { readonly cluster: AnyCluster; readonly moments: Decisive[] } | null = null;
   const beyond = (upTo: Microseconds): readonly Decisive[] => {
     if (ahead === null || ahead.cluster.time < trace.head.time) {
@@ -224,11 +224,11 @@ export function createLookahead(trace: Trace): Lookahead {
 function note(trace: Trace, moments: Decisive[], transition: AnyTransition): void {
   const { kit } = trace;
   const { at, flight } = transition;
-  const weight = slowdownWeight(kit, transition);
-  const round = isNarratedInRounds(kit) && roundOf(trace, transition) !== null ? transition : null;
+  const weight = autoSpeedSlowdownWeight(kit, transition);
+  const round = isNarratedInRounds(kit) && roundEventIdOf(trace, transition) !== null ? transition : null;
   const mark = keyMomentOf(kit, transition) ?? (weight === COMMIT ? 'commit' : null);
   if (weight > 0 || round !== null) moments.push({ at, weight, mark, round });
-  else if (flight !== null && isBetweenServers(flight.packet) && isVote(kit.lookOf(flight.packet).mark)) {
+  else if (flight !== null && isServerToServerPacket(flight.packet) && isVote(kit.lookOf(flight.packet).mark)) {
     moments.push({ at, weight, mark: 'vote', round });
   }
 }
@@ -236,7 +236,11 @@ function note(trace: Trace, moments: Decisive[], transition: AnyTransition): voi
 const isVote = (mark: MessageSymbol): boolean => mark === 'vote' || mark === 'granted' || mark === 'denied';
 
 /** Virtual time per real time at an instant of a trace, at most 10. */
-export function autoSpeedAt(trace: Trace, time: Microseconds, lookout: Lookahead = createLookahead(trace)): number {
+export function autoSpeedAt(
+  trace: Trace,
+  time: Microseconds,
+  lookout: AutoSpeedLookahead = createAutoSpeedLookahead(trace),
+): number {
   const { before, after } = reachOf(trace);
   return paceOf(lookout.between(time - before - 1, time + after), time, trace, isLedAt(trace, time));
 }
@@ -246,7 +250,12 @@ const STEP = 4;
 const STRIDE: Microseconds = 4 * MILLISECOND;
 
 /** The virtual time that passes during `elapsed` real milliseconds, starting at `time`. */
-export function virtualTimeElapsed(trace: Trace, time: Microseconds, elapsed: number, lookout: Lookahead): number {
+export function virtualTimeAtAutoSpeed(
+  trace: Trace,
+  time: Microseconds,
+  elapsed: number,
+  lookout: AutoSpeedLookahead,
+): number {
   const { before, after } = reachOf(trace);
   const isLed = isLedAt(trace, time);
   const most = elapsed * MILLISECOND * FAST * tempoOf(trace, isLed);

@@ -8,9 +8,9 @@ import {
   defaultRunConfig,
   MILLISECOND,
   type Run,
-  recordAction,
   simulateRaftRun,
   type Transition,
+  withRecordedAction,
 } from '../sim';
 import { BREAKPOINT_FIELDS } from './breakpoint-fields';
 import {
@@ -25,7 +25,7 @@ import {
   matchBreakpoint,
   parseBreakpoints,
 } from './breakpoints';
-import { clusterAt, createTrace, transitionsBetween } from './history';
+import { clusterAt, createTrace, transitionsBetween } from './trace-operations';
 
 const MS = MILLISECOND;
 const config = defaultRunConfig();
@@ -40,7 +40,7 @@ function eventful(): Run {
     [425, { type: 'clientRequest', client: 1, operation, to: leader }],
     [1400, { type: 'rejoin', server: leader }],
   ];
-  return actions.reduce((before, [at, action]) => recordAction(before, at * MS, action), run);
+  return actions.reduce((before, [at, action]) => withRecordedAction(before, at * MS, action), run);
 }
 
 const trace = createTrace(eventful());

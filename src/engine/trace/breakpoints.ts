@@ -5,16 +5,21 @@ import {
   type AnyServerSummary,
   type AnyTransition,
   type Flight,
-  isBetweenServers,
+  isServerToServerPacket,
   type Microseconds,
   type TransitionNumber,
 } from '../sim';
 import { BREAKPOINT_FIELDS } from './breakpoint-fields';
-import { commitChange, isLeaderChange, isQuorumDecision, logTruncation } from './explain/server-changes';
-import { transitionsBetween } from './history';
-import { roleSpanAt } from './key-moments';
+import {
+  becameLeader,
+  commitIndexAdvance,
+  reachedQuorumDecision,
+  truncatedEntriesOf,
+} from './explain/detect-server-changes';
 import type { ProtocolKit } from './protocol-kit';
-import type { Trace } from './trace';
+import { rolePeriodAt } from './record-key-moments';
+import { transitionsBetween } from './trace-operations';
+import type { Trace } from './trace-types';
 
 export const BREAKPOINT_ROLES = ['follower', 'precandidate', 'candidate', 'leader'] as const satisfies readonly Role[];
 export const BREAKPOINT_MESSAGE_FATES = ['sent', 'received', 'dropped'] as const;
@@ -55,7 +60,7 @@ export type Breakpoint =
   | { readonly type: 'client'; readonly client: number; readonly outcome: (typeof BREAKPOINT_OUTCOMES)[number] };
 
 /** Facts for describing a stop. 0 and null: not applicable. */
-export interface BreakpointFacts {
+export interface BreakpointHitDetails {
   readonly server: ServerId;
   readonly client: number;
   readonly term: Term;
@@ -71,13 +76,13 @@ export interface BreakpointHit {
   readonly at: Microseconds;
   readonly seq: TransitionNumber;
   readonly rule: Breakpoint;
-  readonly facts: BreakpointFacts;
+  readonly facts: BreakpointHitDetails;
 }
 
 export const MAX_BREAKPOINTS = 12;
 export const MAX_BREAKPOINT_VALUE = 1_000_000;
 
-const NOTHING: BreakpointFacts = {
+const NOTHING: BreakpointHitDetails = {
   server: 0,
   client: 0,
   term: 0,
@@ -113,7 +118,7 @@ export function breakpointAppliesTo(rule: Breakpoint, { roles, numbers, messages
 
 /** Whether a `termAbove` breakpoint has been passed. Only the first server to exceed the term triggers it. */
 export function isBreakpointPassed(rule: Breakpoint, trace: Trace, time: Microseconds): boolean {
-  return rule.type === 'termAbove' && trace.spans.some((spans) => (roleSpanAt(spans, time)?.term ?? 0) > rule.term);
+  return rule.type === 'termAbove' && trace.spans.some((spans) => (rolePeriodAt(spans, time)?.term ?? 0) > rule.term);
 }
 
 /** The first breakpoint hit after one instant, up to another, or null. */
@@ -138,17 +143,17 @@ export function firstBreakpointHit(
 }
 
 /** The facts if the transition matches the rule, otherwise null. */
-export function matchBreakpoint(rule: Breakpoint, transition: AnyTransition): BreakpointFacts | null {
+export function matchBreakpoint(rule: Breakpoint, transition: AnyTransition): BreakpointHitDetails | null {
   switch (rule.type) {
     case 'leader':
-      return isLeaderChange(transition) ? ofServer(transition) : null;
+      return becameLeader(transition) ? ofServer(transition) : null;
     case 'commit': {
-      if (isQuorumDecision(transition)) return ofServer(transition);
-      const change = transition.after?.role === 'leader' ? commitChange(transition) : null;
+      if (reachedQuorumDecision(transition)) return ofServer(transition);
+      const change = transition.after?.role === 'leader' ? commitIndexAdvance(transition) : null;
       return change === null ? null : { ...ofServer(transition), index: change.to };
     }
     case 'truncation': {
-      const change = logTruncation(transition);
+      const change = truncatedEntriesOf(transition);
       return change === null ? null : { ...ofServer(transition), index: change.kept + 1 };
     }
     case 'violation':
@@ -166,7 +171,7 @@ export function matchBreakpoint(rule: Breakpoint, transition: AnyTransition): Br
   }
 }
 
-function ofServer({ server, after }: AnyTransition): BreakpointFacts {
+function ofServer({ server, after }: AnyTransition): BreakpointHitDetails {
   return { ...NOTHING, server: server ?? 0, term: after?.currentTerm ?? 0, role: after?.role ?? null };
 }
 
@@ -190,7 +195,7 @@ function changesRole(rule: RuleOf<'role'>, { server, before, after }: AnyTransit
   return roleOf(before) !== rule.role && roleOf(after) === rule.role;
 }
 
-function numberFacts(rule: RuleOf<'number'>, transition: AnyTransition): BreakpointFacts | null {
+function numberFacts(rule: RuleOf<'number'>, transition: AnyTransition): BreakpointHitDetails | null {
   const { server, before, after } = transition;
   if (!isMeant(rule.server, server) || before === null || after === null) return null;
   const numberOf = ({ currentTerm, commitIndex, log }: NonNullable<typeof after>): number => {
@@ -217,9 +222,9 @@ function compare(number: number, { comparison, value }: RuleOf<'number'>): boole
   }
 }
 
-function messageFacts(rule: RuleOf<'message'>, { kind, flight, events }: AnyTransition): BreakpointFacts | null {
+function messageFacts(rule: RuleOf<'message'>, { kind, flight, events }: AnyTransition): BreakpointHitDetails | null {
   const fits = ({ packet }: Flight<AnyProtocolTypes>): boolean =>
-    isBetweenServers(packet) && (rule.message === 'any' || rule.message === packet.type);
+    isServerToServerPacket(packet) && (rule.message === 'any' || rule.message === packet.type);
   const found =
     rule.fate === 'received'
       ? kind === 'deliver' && flight !== null && fits(flight) && isMeant(rule.server, flight.packet.to)
@@ -234,13 +239,13 @@ function messageFacts(rule: RuleOf<'message'>, { kind, flight, events }: AnyTran
               (isMeant(rule.server, one.packet.from) ||
                 (rule.fate === 'dropped' && isMeant(rule.server, one.packet.to))),
           );
-  if (found === undefined || !isBetweenServers(found.packet)) return null;
+  if (found === undefined || !isServerToServerPacket(found.packet)) return null;
   const { type, from, to } = found.packet;
   const server = rule.fate === 'received' ? to : from;
   return { ...NOTHING, server, term: termOf(found), message: type, from, to };
 }
 
-function clientFacts(rule: RuleOf<'client'>, { events }: AnyTransition): BreakpointFacts | null {
+function clientFacts(rule: RuleOf<'client'>, { events }: AnyTransition): BreakpointHitDetails | null {
   for (const event of events) {
     if (event.type !== 'return' || !isMeant(rule.client, event.client)) continue;
     if (rule.outcome === 'any' || rule.outcome === event.status) return { ...NOTHING, client: event.client };

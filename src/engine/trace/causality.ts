@@ -17,14 +17,14 @@ export interface CausalOrder {
   readonly also: ArrayLike<number>;
 }
 
-export interface EventRowSet {
+export interface EventIndexSet {
   /** 1 for each row in the set. */
   readonly has: Uint8Array;
   readonly size: number;
 }
 
 /** All rows that could have influenced a row, except itself. */
-export function causalPast(order: CausalOrder, row: number): EventRowSet {
+export function causalPast(order: CausalOrder, row: number): EventIndexSet {
   const { prior, cause, also, count } = order;
   const has = new Uint8Array(count);
   if (row < 0 || row >= count) return { has, size: 0 };
@@ -42,7 +42,7 @@ export function causalPast(order: CausalOrder, row: number): EventRowSet {
 }
 
 /** All rows that a row could have influenced, except itself. */
-export function causalFuture(order: CausalOrder, row: number): EventRowSet {
+export function causalFuture(order: CausalOrder, row: number): EventIndexSet {
   const { prior, cause, also, count } = order;
   const has = new Uint8Array(count);
   if (row < 0 || row >= count) return { has, size: 0 };

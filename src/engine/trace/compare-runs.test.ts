@@ -2,16 +2,16 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { appendToLog, EMPTY_LOG, type Log } from '../cluster-model';
 import { type Action, createRaftRun, defaultRunConfig, MILLISECOND, type Run, SECOND } from '../sim';
-import { DifferenceSearch, findForkPoints, firstLogDifference, serverDifferences } from './compare-runs';
+import { findForkPoints, firstLogDifference, RunDivergenceSearch, serverDifferences } from './compare-runs';
 import { frameAt } from './frame-at';
-import { clusterAt, createTrace, digestAt, forkTrace } from './history';
-import type { Trace } from './trace';
+import { clusterAt, clusterHashAt, createTrace, forkTrace } from './trace-operations';
+import type { Trace } from './trace-types';
 
 const MS = MILLISECOND;
 const config = defaultRunConfig();
 
 function divergenceOf(a: Trace, b: Trace, until: number) {
-  const search = new DifferenceSearch(a, b);
+  const search = new RunDivergenceSearch(a, b);
   search.searchTo(until);
   return search.found;
 }
@@ -56,7 +56,7 @@ describe('the first difference', () => {
         expect(found?.at).toBe(at);
         expect(found?.a?.action).toEqual(action);
         // Until then both have the same cluster.
-        expect(digestAt(one, at - 1)).toBe(digestAt(other, at - 1));
+        expect(clusterHashAt(one, at - 1)).toBe(clusterHashAt(other, at - 1));
         expect(divergenceOf(other, one, 2 * SECOND)?.b?.action).toEqual(action);
       }),
       { numRuns: 60 },
@@ -72,13 +72,13 @@ describe('the first difference', () => {
     const options = { ...config.options, noop: false };
     const a: Run = { ...slow, actions: [{ at, action: { type: 'crash', server: 1 } }] };
     const [one, other] = [createTrace(a), createTrace(slow)];
-    const known = new DifferenceSearch(one, other);
+    const known = new RunDivergenceSearch(one, other);
     // The shared part of the runs need not be searched.
     expect(known.until).toBe(at - 1);
     known.searchTo(at);
     expect(known.found).toMatchObject({ at, a: { kind: 'action' }, b: null });
     // With another rule the whole run must be searched: the rule already exists at the first election.
-    const pieces = new DifferenceSearch(
+    const pieces = new RunDivergenceSearch(
       createTrace(slow),
       createTrace({ ...slow, config: { ...slow.config, options } }),
     );

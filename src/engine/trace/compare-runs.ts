@@ -1,12 +1,12 @@
 /** Compares two runs: where they diverge, and how they differ at an instant. */
 import { type Entry, entryAt, type Log, type LogIndex, type ServerId } from '../cluster-model';
-import { type AnyRun, type AnyTransition, earliestDivergence, type Microseconds, SECOND } from '../sim';
-import type { Frame, ServerView } from './frame';
-import { extendTrace, transitionsBetween } from './history';
-import type { Trace } from './trace';
+import { type AnyRun, type AnyTransition, earliestDivergenceTime, type Microseconds, SECOND } from '../sim';
+import type { Frame, ServerView } from './frame-types';
+import { extendTrace, transitionsBetween } from './trace-operations';
+import type { Trace } from './trace-types';
 
 /** Where two runs diverge: the first transition that only one of them has, or that differs. */
-export interface Divergence {
+export interface RunDivergence {
   readonly at: Microseconds;
   /** The transition in each run; null if there is none at that time. */
   readonly a: AnyTransition | null;
@@ -16,9 +16,9 @@ export interface Divergence {
 const SLICE: Microseconds = SECOND / 4;
 
 /** Searches for the first difference in steps, because runs can be of any length. */
-export class DifferenceSearch {
+export class RunDivergenceSearch {
   /** Null until a difference is found. */
-  found: Divergence | null = null;
+  found: RunDivergence | null = null;
   /** Both runs are equal up to this time. Starts with the part that the runs share. */
   until: Microseconds;
   private readonly a: Trace;
@@ -27,7 +27,7 @@ export class DifferenceSearch {
   constructor(a: Trace, b: Trace) {
     this.a = a;
     this.b = b;
-    this.until = earliestDivergence(a.run, b.run) - 1;
+    this.until = earliestDivergenceTime(a.run, b.run) - 1;
   }
 
   /**
@@ -52,7 +52,7 @@ export class DifferenceSearch {
   }
 }
 
-function differenceIn(ofA: readonly AnyTransition[], ofB: readonly AnyTransition[]): Divergence | null {
+function differenceIn(ofA: readonly AnyTransition[], ofB: readonly AnyTransition[]): RunDivergence | null {
   for (let i = 0; i < Math.max(ofA.length, ofB.length); i++) {
     const a = ofA[i] ?? null;
     const b = ofB[i] ?? null;
@@ -82,12 +82,12 @@ function isSame(a: unknown, b: unknown): boolean {
   return true;
 }
 
-export type DifferingField = 'status' | 'role' | 'term' | 'vote' | 'commit' | 'log';
+export type DifferingServerField = 'status' | 'role' | 'term' | 'vote' | 'commit' | 'log';
 
 export interface ServerDifference {
   readonly server: ServerId;
   /** How the server differs; empty if it exists in only one run. */
-  readonly facets: readonly DifferingField[];
+  readonly facets: readonly DifferingServerField[];
   /** The first and last index that differ, in their entries or else in whether they are committed. Null: none. */
   readonly entries: readonly [LogIndex, LogIndex] | null;
 }
@@ -115,8 +115,8 @@ function entriesOf(a: ServerView, b: ServerView, from: LogIndex): readonly [LogI
   return [Math.min(a.commitIndex, b.commitIndex) + 1, Math.max(a.commitIndex, b.commitIndex)];
 }
 
-function facetsOf(a: ServerView, b: ServerView, logDiffers: boolean): DifferingField[] {
-  const differs: Record<DifferingField, boolean> = {
+function facetsOf(a: ServerView, b: ServerView, logDiffers: boolean): DifferingServerField[] {
+  const differs: Record<DifferingServerField, boolean> = {
     status: a.status !== b.status,
     role: a.role !== b.role || (a.stored !== null && !isSame(a.says, b.says)),
     term: a.term !== b.term,
@@ -125,7 +125,7 @@ function facetsOf(a: ServerView, b: ServerView, logDiffers: boolean): DifferingF
     commit: a.stored === null && a.commitIndex !== b.commitIndex,
     log: logDiffers,
   };
-  return (Object.keys(differs) as DifferingField[]).filter((facet) => differs[facet]);
+  return (Object.keys(differs) as DifferingServerField[]).filter((facet) => differs[facet]);
 }
 
 /**
@@ -165,7 +165,7 @@ export function findForkPoints(runs: readonly AnyRun[]): readonly ForkPoint[] {
   return runs.map((run, i) => {
     let fork: ForkPoint = { parent: null, at: 0 };
     for (let parent = 0; parent < i; parent++) {
-      const at = earliestDivergence(runs[parent], run);
+      const at = earliestDivergenceTime(runs[parent], run);
       if (fork.parent === null || at > fork.at) fork = { parent, at };
     }
     return fork;

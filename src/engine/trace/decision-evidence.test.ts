@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { verdicts } from '../../i18n/en/core/verdicts';
-import { protocolScenario, scenarioPlansOf } from '../../lessons/protocols';
+import { decisionCardTexts } from '../../i18n/en/core/decision-cards';
+import { nonRaftScenarioById, scenarioPlansOf } from '../../lessons/protocols';
 import { runOfScenario } from '../../testing/simulator-test-helpers';
 import type { AnyRun } from '../sim';
 import { type DecisionView, grantedVotersIn } from './decision-evidence';
 import { frameAt } from './frame-at';
-import { createTrace, transitionsBetween } from './history';
+import { createTrace, transitionsBetween } from './trace-operations';
 
 /** Every decision of a run, from the frame of its own instant. */
 function decisionsIn(run: AnyRun, milliseconds: number): DecisionView[] {
@@ -16,7 +16,7 @@ function decisionsIn(run: AnyRun, milliseconds: number): DecisionView[] {
 }
 
 const inWords = (decision: DecisionView): string =>
-  `${verdicts.decided(decision)}: ${decision.evidence && verdicts.reason(decision.evidence, decision.asker)}`;
+  `${decisionCardTexts.decided(decision)}: ${decision.evidence && decisionCardTexts.reason(decision.evidence, decision.asker)}`;
 
 describe('Raft', () => {
   test.each([
@@ -69,12 +69,12 @@ describe('other protocols', () => {
     ['zab', /^S\d promises S\d: S\d’s epoch 1 > my 0$/],
     ['viewstamped-replication', /^S\d has committed entry 1: (2 of 3|3 of 5) copies$/],
   ] as const)('%s: %s', (protocol, said) => {
-    const { run, moment } = protocolScenario(protocol, scenarioPlansOf(protocol)[0].id);
+    const { run, moment } = nonRaftScenarioById(protocol, scenarioPlansOf(protocol)[0].id);
     expect(decisionsIn(run, moment / 1000 + 300).map(inWords)).toContainEqual(expect.stringMatching(said));
   });
 
   const runsOf = (protocol: 'zab' | 'viewstamped-replication') =>
-    scenarioPlansOf(protocol).map(({ id }) => protocolScenario(protocol, id));
+    scenarioPlansOf(protocol).map(({ id }) => nonRaftScenarioById(protocol, id));
 
   test('Viewstamped Replication shows each step of a view change and of a recovery', () => {
     const all = runsOf('viewstamped-replication').flatMap(({ run, moment }) => decisionsIn(run, moment / 1000 + 900));

@@ -6,7 +6,7 @@ import type { Microseconds } from '../sim';
 export type VoteState = 'unknown' | 'granting' | 'granted' | 'refusing' | 'refused';
 
 /** The answers of one configuration, as the counting server knows them. */
-export interface BallotRow {
+export interface VoteTallyRow {
   readonly voters: readonly ServerId[];
   /** In the order of `voters`. */
   readonly votes: readonly VoteState[];
@@ -21,7 +21,7 @@ export interface IndexAndTerm {
 }
 
 /** What there was to decide. */
-export type DecisionQuestion =
+export type DecisionSubject =
   /** Whether to start an election, and whether it is won. */
   | { readonly type: 'stand' | 'win'; readonly term: Term; readonly isPreVote: boolean }
   | { readonly type: 'vote'; readonly candidate: ServerId; readonly isPreVote: boolean }
@@ -41,7 +41,7 @@ export interface QuorumCount {
   readonly type: 'count';
   readonly of: 'votes' | 'prevotes' | 'copies' | 'promises' | 'calls' | 'logs' | 'answers';
   /** A row for each deciding configuration. */
-  readonly rows: readonly BallotRow[];
+  readonly rows: readonly VoteTallyRow[];
   /** Set if there are enough copies, but the entry is of another term than the leader. */
   readonly terms?: { readonly entry: Term; readonly leader: Term };
 }
@@ -68,7 +68,7 @@ export type DecisionEvidence =
   | { readonly type: 'timeout' | 'hearsLeader' | 'notLeader' | 'noQuorum' | 'locked' | 'leaderLacks' };
 
 export interface ProtocolDecision {
-  readonly question: DecisionQuestion;
+  readonly question: DecisionSubject;
   /** `open`: it waits for more answers. */
   readonly answer: 'yes' | 'no' | 'open';
   /** Independent of the answer, which may go against it when a rule is off or a reader decides. */
@@ -85,7 +85,7 @@ export interface DecisionView extends ProtocolDecision {
   readonly at: Microseconds;
 }
 
-export function compareNumbers(
+export function numberComparisonEvidence(
   unit: Extract<DecisionEvidence, { type: 'numbers' }>['unit'],
   theirs: number,
   own: number,
@@ -96,7 +96,10 @@ export function compareNumbers(
 }
 
 /** A row for each half of a configuration. */
-export function ballotRows({ voters, next }: Configuration, voteOf: (id: ServerId) => VoteState): BallotRow[] {
+export function voteTalliesPerVoterSet(
+  { voters, next }: Configuration,
+  voteOf: (id: ServerId) => VoteState,
+): VoteTallyRow[] {
   return [voters, ...(next === null ? [] : [next])].map((ids) => ({
     voters: ids,
     votes: ids.map(voteOf),
@@ -105,7 +108,7 @@ export function ballotRows({ voters, next }: Configuration, voteOf: (id: ServerI
 }
 
 /** The servers of a row whose yes has arrived. */
-export const grantedVotersIn = ({ voters, votes }: BallotRow): ServerId[] =>
+export const grantedVotersIn = ({ voters, votes }: VoteTallyRow): ServerId[] =>
   voters.filter((_, i) => votes[i] === 'granted');
 
 /** A count in which these servers have said yes, and the others nothing yet. */
@@ -114,5 +117,9 @@ export function quorumCountOf(
   configuration: Configuration,
   agreed: readonly ServerId[],
 ): QuorumCount {
-  return { type: 'count', of, rows: ballotRows(configuration, (id) => (agreed.includes(id) ? 'granted' : 'unknown')) };
+  return {
+    type: 'count',
+    of,
+    rows: voteTalliesPerVoterSet(configuration, (id) => (agreed.includes(id) ? 'granted' : 'unknown')),
+  };
 }

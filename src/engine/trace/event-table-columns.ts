@@ -2,7 +2,7 @@
  * Growing columns of numbers. They store a run's transitions and messages in a fraction of the memory that objects
  * need.
  */
-import type { LossReason, TransitionKind } from '../sim';
+import type { MessageLossReason, TransitionKind } from '../sim';
 import type { FlightKind } from './message-kinds';
 
 export const TRANSITION_KINDS: readonly TransitionKind[] = [
@@ -33,7 +33,7 @@ export type EventSymbol = 'plain' | 'timer' | 'snapshot' | 'members';
 export const EVENT_SYMBOLS: readonly EventSymbol[] = ['plain', 'timer', 'snapshot', 'members'];
 
 /** What has become of a message so far. */
-export type MessageFate = 'flying' | 'arrived' | 'waiting' | LossReason;
+export type MessageFate = 'flying' | 'arrived' | 'waiting' | MessageLossReason;
 
 export const MESSAGE_FATES: readonly MessageFate[] = [
   'flying',
@@ -45,7 +45,7 @@ export const MESSAGE_FATES: readonly MessageFate[] = [
   'crashed',
 ];
 
-export const [FLYING, ARRIVED, WAITING] = [0, 1, 2];
+export const [FATE_FLYING, FATE_ARRIVED, FATE_WAITING] = [0, 1, 2];
 
 type Numbers = Float64Array | Int32Array | Uint16Array | Int8Array | Uint8Array;
 

@@ -1,22 +1,22 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ARBITRARY_ACTIVE_TIME, runArbitrary } from '../../testing/arbitrary-actions';
+import { ARBITRARY_RUN_ACTIVE_DURATION, runArbitrary } from '../../testing/arbitrary-actions';
 import { ms } from '../../testing/simulator-test-helpers';
 import {
   advanceCluster,
-  allFlights,
+  allMessagesInFlight,
   createRaftCluster,
   type Run,
-  recordAction,
   simulateRaftRun,
   type Transition,
+  withRecordedAction,
 } from '../sim';
 import { type CausalOrder, causalFuture, causalPast, happenedBefore } from './causality';
 import { EventTable } from './event-table';
-import { FLYING, MESSAGE_FATES, TRANSITION_KINDS, WAITING } from './event-table-columns';
-import { createTrace, extendTrace, forkTrace } from './history';
+import { FATE_FLYING, FATE_WAITING, MESSAGE_FATES, TRANSITION_KINDS } from './event-table-columns';
+import { createTrace, extendTrace, forkTrace } from './trace-operations';
 
-const UNTIL = ARBITRARY_ACTIVE_TIME + ms(300);
+const UNTIL = ARBITRARY_RUN_ACTIVE_DURATION + ms(300);
 
 function readAll(run: Run, until = UNTIL): EventTable {
   const trace = createTrace(run);
@@ -168,8 +168,10 @@ describe('a chronicle', () => {
           if (ending[m] >= 0) expect(ending[m]).toBeGreaterThan(origin[m] - 1);
         }
         expect([...seen].sort()).toEqual([...fates].sort());
-        const under = allFlights(cluster).map(({ key }) => key);
-        const open = [...seen].filter(([, fate]) => fate === MESSAGE_FATES[FLYING] || fate === MESSAGE_FATES[WAITING]);
+        const under = allMessagesInFlight(cluster).map(({ key }) => key);
+        const open = [...seen].filter(
+          ([, fate]) => fate === MESSAGE_FATES[FATE_FLYING] || fate === MESSAGE_FATES[FATE_WAITING],
+        );
         expect(open.map(([key]) => key).sort()).toEqual(under.sort());
       }),
       { numRuns: 6 },
@@ -178,7 +180,7 @@ describe('a chronicle', () => {
 
   it('continued after the run changed equals a new one', () => {
     fc.assert(
-      fc.property(runArbitrary, fc.integer({ min: 1, max: ARBITRARY_ACTIVE_TIME }), (run, at) => {
+      fc.property(runArbitrary, fc.integer({ min: 1, max: ARBITRARY_RUN_ACTIVE_DURATION }), (run, at) => {
         const trace = createTrace(run);
         // A short interval gives short runs many keyframes.
         trace.interval = 50;
@@ -187,7 +189,7 @@ describe('a chronicle', () => {
         while (chronicle.isBehind) chronicle.read();
         const { actions } = run;
         const time = Math.max(at, (actions.at(-1)?.at ?? 0) + 1);
-        const other = forkTrace(trace, recordAction(run, time, { type: 'crash', server: 1 }));
+        const other = forkTrace(trace, withRecordedAction(run, time, { type: 'crash', server: 1 }));
         extendTrace(other, UNTIL + ms(100));
         expect(chronicle.follow(other)).toBe(true);
         while (chronicle.isBehind) chronicle.read();

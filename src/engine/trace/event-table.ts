@@ -7,45 +7,45 @@ import {
   type AnyCluster,
   type AnyProtocolTypes,
   type AnyTransition,
+  ELECTION_TIMER_ACTION_TYPES,
   type Flight,
-  isBetweenServers,
-  type LossReason,
+  isServerToServerPacket,
+  type MessageLossReason,
   type Microseconds,
-  TIMER_ACTIONS,
   type TransitionNumber,
 } from '../sim';
 import type { CausalOrder } from './causality';
 import {
-  ARRIVED,
   EVENT_SYMBOLS,
   EventColumns,
   type EventSymbol,
+  FATE_ARRIVED,
+  FATE_FLYING,
+  FATE_WAITING,
   FLIGHT_KINDS,
-  FLYING,
   lowerBound,
   MESSAGE_FATES,
   MessageColumns,
   TRANSITION_KINDS,
-  WAITING,
 } from './event-table-columns';
-import { commitChange } from './explain/server-changes';
+import { commitIndexAdvance } from './explain/detect-server-changes';
 import { actionCutsLink } from './explain/timeout-causes';
-import { transitionsBetween } from './history';
 import { flightAppearance } from './message-kinds';
 import type { ProtocolKit } from './protocol-kit';
-import type { Trace } from './trace';
+import { transitionsBetween } from './trace-operations';
+import type { Trace } from './trace-types';
 
 /** About 40 MB. */
 export const MAX_EVENT_ROWS = 400_000;
 /** Maximum number of heartbeats that may still be answered. */
 const HEARTBEATS_MAX = 20_000;
 /** Messages in transit for longer than this are indexed separately. */
-export const LONG_FLIGHT_TIME: Microseconds = 250_000;
+export const LONG_FLIGHT_THRESHOLD: Microseconds = 250_000;
 
 export class EventTable {
   readonly events = new EventColumns();
   readonly messages = new MessageColumns();
-  /** Messages that were in transit for longer than LONG_FLIGHT_TIME, or still are. There are few. */
+  /** Messages that were in transit for longer than LONG_FLIGHT_THRESHOLD, or still are. There are few. */
   readonly long: number[] = [];
   /** Everything after this time and up to `until` has been read. */
   readonly since: Microseconds;
@@ -122,10 +122,10 @@ export class EventTable {
     if (messages.ending[m] >= rows) {
       messages.end[m] = Number.POSITIVE_INFINITY;
       messages.ending[m] = -1;
-      messages.fate[m] = FLYING;
-    } else if (handled >= rows) messages.fate[m] = WAITING;
+      messages.fate[m] = FATE_FLYING;
+    } else if (handled >= rows) messages.fate[m] = FATE_WAITING;
     if (handled >= rows) messages.handled[m] = -1;
-    if (messages.fate[m] === FLYING || messages.fate[m] === WAITING) this.flying.set(messages.key[m], m);
+    if (messages.fate[m] === FATE_FLYING || messages.fate[m] === FATE_WAITING) this.flying.set(messages.key[m], m);
   }
 
   /** Reads on, at most up to the next keyframe. */
@@ -209,7 +209,7 @@ export class EventTable {
     messages.origin[m] = row;
     messages.ending[m] = -1;
     messages.handled[m] = -1;
-    messages.fate[m] = FLYING;
+    messages.fate[m] = FATE_FLYING;
     this.flying.set(key, m);
     if (look.kind === 'heartbeat' && look.positive === null) this.noteHeartbeat(packet.id);
   }
@@ -229,16 +229,16 @@ export class EventTable {
   private arrive(m: number, transition: AnyTransition, row: number): void {
     const { messages } = this;
     const { kind, at, flight } = transition;
-    const waited = messages.fate[m] === WAITING;
+    const waited = messages.fate[m] === FATE_WAITING;
     if (kind === 'wait') {
-      if (!waited) this.end(m, at, row, WAITING);
+      if (!waited) this.end(m, at, row, FATE_WAITING);
       return;
     }
     this.flying.delete(messages.key[m]);
     if (kind === 'deliver') {
       if (waited) messages.handled[m] = row;
-      else this.end(m, at, row, ARRIVED);
-      messages.fate[m] = ARRIVED;
+      else this.end(m, at, row, FATE_ARRIVED);
+      messages.fate[m] = FATE_ARRIVED;
       return;
     }
     const lost = transition.events.find((event) => event.type === 'lose' && event.flight === flight);
@@ -247,15 +247,15 @@ export class EventTable {
   }
 
   /** Records a message lost by another event: the user dropped it, or the server where it waited crashed. */
-  private loseAway({ key }: Flight<AnyProtocolTypes>, reason: LossReason, at: Microseconds, row: number): void {
+  private loseAway({ key }: Flight<AnyProtocolTypes>, reason: MessageLossReason, at: Microseconds, row: number): void {
     const m = this.flying.get(key);
     if (m === undefined) return;
     this.flying.delete(key);
-    this.lose(m, reason, at, row, this.messages.fate[m] === WAITING);
+    this.lose(m, reason, at, row, this.messages.fate[m] === FATE_WAITING);
   }
 
-  private lose(m: number, reason: LossReason, at: Microseconds, row: number, waited: boolean): void {
-    if (!waited) this.end(m, at, row, FLYING);
+  private lose(m: number, reason: MessageLossReason, at: Microseconds, row: number, waited: boolean): void {
+    if (!waited) this.end(m, at, row, FATE_FLYING);
     else this.messages.handled[m] = row;
     this.messages.fate[m] = MESSAGE_FATES.indexOf(reason);
   }
@@ -265,7 +265,7 @@ export class EventTable {
     messages.end[m] = at;
     messages.ending[m] = row;
     messages.fate[m] = fate;
-    if (at - messages.start[m] > LONG_FLIGHT_TIME) long.push(m);
+    if (at - messages.start[m] > LONG_FLIGHT_THRESHOLD) long.push(m);
   }
 
   /** The messages still in flight or waiting. */
@@ -281,7 +281,7 @@ export class EventTable {
       const origin = messages.origin[message];
       const hurried = this.hurried.get(flight.key);
       if (hurried !== undefined) return hurried;
-      if (messages.fate[message] === WAITING) return messages.ending[message];
+      if (messages.fate[message] === FATE_WAITING) return messages.ending[message];
       return origin === this.rowOf(flight.cause) ? -1 : origin;
     }
     const lost = events.find((event) => event.type === 'lose');
@@ -335,7 +335,7 @@ function isNotable(kit: ProtocolKit, transition: AnyTransition): boolean {
   if (client !== null) return transition.events.length > 0;
   if (isChanged(before, after)) return true;
   if (flight === null) return false;
-  const mark = isBetweenServers(flight.packet) ? kit.lookOf(flight.packet).mark : null;
+  const mark = isServerToServerPacket(flight.packet) ? kit.lookOf(flight.packet).mark : null;
   if (mark === 'rejected') return kind === 'deliver';
   return kind !== 'wait' && mark !== 'heartbeat' && mark !== 'success';
 }
@@ -360,10 +360,10 @@ function symbolOf({ kind, events, rules, action }: AnyTransition): EventSymbol {
   if (events.some(({ type }) => type === 'takeSnapshot' || type === 'restore')) return 'snapshot';
   if (rules.some((rule) => MEMBER_RULES.includes(rule))) return 'members';
   if (kind === 'electionTimeout') return 'timer';
-  return action !== null && TIMER_ACTIONS.includes(action.type) ? 'timer' : 'plain';
+  return action !== null && ELECTION_TIMER_ACTION_TYPES.includes(action.type) ? 'timer' : 'plain';
 }
 
 /** How far a leader committed, or null. Followers only learn about it. */
-function leaderCommit(transition: AnyTransition): ReturnType<typeof commitChange> {
-  return transition.after?.role === 'leader' ? commitChange(transition) : null;
+function leaderCommit(transition: AnyTransition): ReturnType<typeof commitIndexAdvance> {
+  return transition.after?.role === 'leader' ? commitIndexAdvance(transition) : null;
 }

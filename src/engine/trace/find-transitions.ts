@@ -1,7 +1,7 @@
 /** Searches the past and the future of an instant without extending the trace unnecessarily. */
-import { type AnyProtocolTypes, type AnyTransition, isBetweenServers, type Microseconds, SECOND } from '../sim';
-import { causalChain, extendTrace, forkTrace, isRecorded, transitionsBetween } from './history';
-import type { KeyMoment, Trace } from './trace';
+import { type AnyProtocolTypes, type AnyTransition, isServerToServerPacket, type Microseconds, SECOND } from '../sim';
+import { causalChain, extendTrace, forkTrace, isImportedRecording, transitionsBetween } from './trace-operations';
+import type { KeyMoment, Trace } from './trace-types';
 
 /** How far to search ahead. */
 const OUTLOOK: Microseconds = 10 * SECOND;
@@ -18,13 +18,13 @@ export function createLookaheadTrace(trace: Trace): Trace {
  * Runs `look` after each quarter of a second simulated beyond the horizon. Returns null after ten virtual seconds or
  * 50,000 transitions.
  */
-export function findAhead<Found>(
+export function searchBeyondHorizon<Found>(
   trace: Trace,
   time: Microseconds,
   look: (probe: Trace) => Found | null | undefined,
 ): Found | null {
   // A recording has no more to simulate.
-  if (isRecorded(trace)) return null;
+  if (isImportedRecording(trace)) return null;
   const probe = createLookaheadTrace(trace);
   const until = Math.max(time, trace.horizon) + OUTLOOK;
   const most = probe.head.transitions + OUTLOOK_MOST;
@@ -37,18 +37,18 @@ export function findAhead<Found>(
 }
 
 /** What a server sent; null if it sent no such message then. */
-export function messageSent(trace: Trace, key: number, at: Microseconds): AnyProtocolTypes['message'] | null {
+export function findSentMessage(trace: Trace, key: number, at: Microseconds): AnyProtocolTypes['message'] | null {
   for (const { events } of transitionsBetween(trace, at - 1, at)) {
     for (const event of events) {
       if (event.type !== 'send' || event.flight.key !== key) continue;
-      return isBetweenServers(event.flight.packet) ? event.flight.packet : null;
+      return isServerToServerPacket(event.flight.packet) ? event.flight.packet : null;
     }
   }
   return null;
 }
 
 /** What made a server send a message, which may then have waited for its disk; null if that is unknown. */
-export function messageOrigin(
+export function transitionThatSent(
   trace: Trace,
   { id }: AnyProtocolTypes['message'],
   sentAt: Microseconds,
@@ -60,7 +60,7 @@ export function messageOrigin(
   return causalChain(trace, sending.seq).find(({ kind }) => kind !== 'diskWrite') ?? null;
 }
 
-/** The first matching transition after a time; null if `findAhead` gives up. */
+/** The first matching transition after a time; null if `searchBeyondHorizon` gives up. */
 export function findTransitionAfter(
   trace: Trace,
   time: Microseconds,
@@ -76,7 +76,7 @@ export function findTransitionAfter(
     }
     return null;
   };
-  return search(trace) ?? findAhead(trace, time, search);
+  return search(trace) ?? searchBeyondHorizon(trace, time, search);
 }
 
 /** The last matching transition before a time, or null. */
@@ -105,5 +105,5 @@ export function keyMomentBefore(trace: Trace, time: Microseconds): KeyMoment | n
 /** The first key moment after a time, or null if there is none within ten virtual seconds. */
 export function keyMomentAfter(trace: Trace, time: Microseconds): KeyMoment | null {
   const next = (of: Trace) => of.marks.find((mark) => mark.at > time);
-  return next(trace) ?? findAhead(trace, time, next);
+  return next(trace) ?? searchBeyondHorizon(trace, time, next);
 }

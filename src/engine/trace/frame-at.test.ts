@@ -3,22 +3,22 @@ import { describe, expect, test } from 'vitest';
 import { runArbitrary, timeArbitrary } from '../../testing/arbitrary-actions';
 import { termsOf } from '../../testing/raft-test-helpers';
 import {
-  type ActionsAt,
   ms,
   quietTestRun,
-  type RunFields,
   stringifyState,
+  type TestRunOptions,
+  type TimedTestActions,
   testRun,
 } from '../../testing/simulator-test-helpers';
 import type { Action } from '../sim';
-import { AFTERGLOW_TIME, DELIVERY_TIME, type EventAfterglow, type Frame } from './frame';
 import { frameAt } from './frame-at';
-import { createTrace, extendTrace } from './history';
+import { DELIVERY_HIGHLIGHT_DURATION, EVENT_HIGHLIGHT_DURATION, type EventHighlight, type Frame } from './frame-types';
+import { createTrace, extendTrace } from './trace-operations';
 
-const calm = (at: number, actions: ActionsAt = [], words: RunFields = {}): Frame =>
+const calm = (at: number, actions: TimedTestActions = [], words: TestRunOptions = {}): Frame =>
   frameAt(createTrace(quietTestRun({ actions, ...words })), ms(at));
 const write: Action = { type: 'clientRequest', client: 1, operation: { type: 'put', key: 'x', value: 'a' }, to: 1 };
-const echoes = (frame: Frame, type: EventAfterglow['type']) => frame.echoes.filter((echo) => echo.type === type);
+const echoes = (frame: Frame, type: EventHighlight['type']) => frame.echoes.filter((echo) => echo.type === type);
 
 describe('a frame', () => {
   test('is a pure function of run and time: repeatedly, in any order, before and after extending', () => {
@@ -72,7 +72,9 @@ describe('a frame', () => {
         expect(fractions.every((fraction) => fraction >= 0 && fraction <= 1)).toBe(true);
         expect(messages.map(({ key }) => key)).toEqual(messages.map(({ key }) => key).sort((a, b) => a - b));
         for (const [i, { age, type, seq }] of all.entries()) {
-          expect(age >= 0 && age < (type === 'delivered' ? DELIVERY_TIME + 1 : AFTERGLOW_TIME)).toBe(true);
+          expect(
+            age >= 0 && age < (type === 'delivered' ? DELIVERY_HIGHLIGHT_DURATION + 1 : EVENT_HIGHLIGHT_DURATION),
+          ).toBe(true);
           expect(seq).toBeGreaterThanOrEqual(all[i - 1]?.seq ?? 0);
         }
       }),
@@ -169,8 +171,8 @@ describe('a server', () => {
   });
 
   test('that is a candidate shows each vote: unknown, in transit, received; a leader those that it had', () => {
-    const votes = (at: number, actions: ActionsAt = []) => calm(at, actions).servers[0].votes;
-    const voted: ActionsAt = [
+    const votes = (at: number, actions: TimedTestActions = []) => calm(at, actions).servers[0].votes;
+    const voted: TimedTestActions = [
       [0.5, { type: 'expireTimer', server: 5 }],
       [0.6, { type: 'hold', from: 5, to: 2 }],
     ];
@@ -230,9 +232,11 @@ describe('echoes', () => {
     const trace = createTrace(quietTestRun());
 
     expect(echoes(frameAt(trace, 11_001), 'delivered')).toMatchObject([{ age: 0, message: { to: 2 } }]);
-    expect(echoes(frameAt(trace, 11_001 + DELIVERY_TIME), 'delivered')[0]).toMatchObject({ age: DELIVERY_TIME });
-    const later = echoes(frameAt(trace, 11_002 + DELIVERY_TIME), 'delivered');
-    expect(later.every(({ age }) => age <= DELIVERY_TIME)).toBe(true);
+    expect(echoes(frameAt(trace, 11_001 + DELIVERY_HIGHLIGHT_DURATION), 'delivered')[0]).toMatchObject({
+      age: DELIVERY_HIGHLIGHT_DURATION,
+    });
+    const later = echoes(frameAt(trace, 11_002 + DELIVERY_HIGHLIGHT_DURATION), 'delivered');
+    expect(later.every(({ age }) => age <= DELIVERY_HIGHLIGHT_DURATION)).toBe(true);
   });
 
   test('of roles and statuses include both values', () => {
@@ -261,7 +265,7 @@ describe('echoes', () => {
   test('disappear after their time', () => {
     const trace = createTrace(quietTestRun());
 
-    expect(echoes(frameAt(trace, 1001 + AFTERGLOW_TIME - 1), 'role')).toHaveLength(2);
-    expect(echoes(frameAt(trace, 1001 + AFTERGLOW_TIME), 'role')).toHaveLength(1);
+    expect(echoes(frameAt(trace, 1001 + EVENT_HIGHLIGHT_DURATION - 1), 'role')).toHaveLength(2);
+    expect(echoes(frameAt(trace, 1001 + EVENT_HIGHLIGHT_DURATION), 'role')).toHaveLength(1);
   });
 });

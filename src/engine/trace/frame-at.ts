@@ -6,24 +6,24 @@ import {
   type AnyTransition,
   type ClientResponse,
   type Flight,
-  type Host,
-  isBetweenServers,
+  isServerToServerPacket,
   type Microseconds,
+  type ServerHost,
 } from '../sim';
 import type { DecisionView } from './decision-evidence';
-import { commitChange, logGrowth, logTruncation } from './explain/server-changes';
+import { appendedIndexRange, commitIndexAdvance, truncatedEntriesOf } from './explain/detect-server-changes';
 import {
-  AFTERGLOW_TIME,
-  DELIVERY_TIME,
-  type EventAfterglow,
+  DELIVERY_HIGHLIGHT_DURATION,
+  EVENT_HIGHLIGHT_DURATION,
+  type EventHighlight,
   type Frame,
   type MessageView,
   type ServerView,
   type TimerView,
-} from './frame';
-import { clusterAt, transitionsBetween } from './history';
+} from './frame-types';
 import type { ProtocolKit } from './protocol-kit';
-import type { Trace } from './trace';
+import { clusterAt, transitionsBetween } from './trace-operations';
+import type { Trace } from './trace-types';
 
 const NEVER = Number.POSITIVE_INFINITY;
 
@@ -32,7 +32,7 @@ export function frameAt(trace: Trace, time: Microseconds): Frame {
   const { kit } = trace;
   const cluster = clusterAt(trace, time);
   const servers = cluster.hosts.map((host) => viewServer(kit, cluster, host, time));
-  const recent = transitionsBetween(trace, time - AFTERGLOW_TIME, time);
+  const recent = transitionsBetween(trace, time - EVENT_HIGHLIGHT_DURATION, time);
   let decisions: readonly DecisionView[] | undefined;
   return {
     time,
@@ -66,7 +66,8 @@ function decisionsIn(
     if (server === null || recorded || kind === 'wait' || kind === 'lose' || kind === 'diskWrite') return [];
     const view = servers[server - 1];
     const decision = view.status === 'crashed' ? null : kit.decisionOf?.(transition, view);
-    const asker = flight !== null && isBetweenServers<AnyProtocolTypes>(flight.packet) ? flight.packet.from : null;
+    const asker =
+      flight !== null && isServerToServerPacket<AnyProtocolTypes>(flight.packet) ? flight.packet.from : null;
     return decision ? { ...decision, server, asker, at } : [];
   });
 }
@@ -97,7 +98,7 @@ export function serverViewsAt(
 function viewServer(
   kit: ProtocolKit,
   cluster: AnyCluster,
-  host: Host<AnyProtocolTypes>,
+  host: ServerHost<AnyProtocolTypes>,
   time: Microseconds,
 ): ServerView {
   const own = kit.viewOf(host, cluster, time);
@@ -115,7 +116,7 @@ function viewServer(
   });
 }
 
-function viewTimer(host: Host<AnyProtocolTypes>, leads: boolean, time: Microseconds): TimerView | null {
+function viewTimer(host: ServerHost<AnyProtocolTypes>, leads: boolean, time: Microseconds): TimerView | null {
   if (host.status === 'crashed') return null;
   const at = leads ? host.heartbeatAt : host.electionAt;
   if (at === NEVER) return null;
@@ -161,7 +162,7 @@ function viewMessage(
   time: Microseconds,
 ): MessageView | null {
   const { key, packet: message, sentAt, arrivesAt, due, doom } = flight;
-  if (!isBetweenServers<AnyProtocolTypes>(message)) return null;
+  if (!isServerToServerPacket<AnyProtocolTypes>(message)) return null;
   const { mark, positive, terms, candidate } = kit.lookOf(message);
   const receiver = cluster.hosts[message.to - 1];
   const cut = doom === 'cut';
@@ -190,8 +191,8 @@ function echoesOf(
   cluster: AnyCluster,
   transitions: readonly AnyTransition[],
   time: Microseconds,
-): EventAfterglow[] {
-  const echoes: EventAfterglow[] = [];
+): EventHighlight[] {
+  const echoes: EventHighlight[] = [];
   for (const transition of transitions) addEchoes(kit, cluster, echoes, transition, time - transition.at);
   return echoes;
 }
@@ -199,7 +200,7 @@ function echoesOf(
 function addEchoes(
   kit: ProtocolKit,
   cluster: AnyCluster,
-  echoes: EventAfterglow[],
+  echoes: EventHighlight[],
   transition: AnyTransition,
   age: Microseconds,
 ): void {
@@ -209,7 +210,7 @@ function addEchoes(
     const message = viewMessage(kit, cluster, event.flight, 'flying', transition.at);
     if (message !== null) echoes.push({ type: 'lost', age, seq, message, reason: event.reason });
   }
-  if (transition.kind === 'deliver' && age <= DELIVERY_TIME && flight !== null) {
+  if (transition.kind === 'deliver' && age <= DELIVERY_HIGHLIGHT_DURATION && flight !== null) {
     const message = viewMessage(kit, cluster, flight, 'flying', transition.at);
     if (message !== null) echoes.push({ type: 'delivered', age, seq, message });
   }
@@ -221,15 +222,15 @@ function addEchoes(
   if (before.log !== after.log) addLogEchoes(echoes, transition, server, age);
   const deleted = kit.deletedIn?.(transition);
   if (deleted?.length) echoes.push({ type: 'truncate', age, seq, server, entries: deleted });
-  const committed = commitChange(transition);
+  const committed = commitIndexAdvance(transition);
   if (committed !== null) echoes.push({ type: 'commit', age, seq, server, from: committed.from, to: committed.to });
 }
 
-function addLogEchoes(echoes: EventAfterglow[], transition: AnyTransition, server: number, age: Microseconds): void {
+function addLogEchoes(echoes: EventHighlight[], transition: AnyTransition, server: number, age: Microseconds): void {
   const { seq } = transition;
-  const lost = logTruncation(transition);
+  const lost = truncatedEntriesOf(transition);
   if (lost !== null) echoes.push({ type: 'truncate', age, seq, server, entries: lost.lost });
-  const gained = logGrowth(transition);
+  const gained = appendedIndexRange(transition);
   if (gained !== null) echoes.push({ type: 'append', age, seq, server, from: gained.from, to: gained.to });
 }
 

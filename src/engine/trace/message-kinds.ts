@@ -1,15 +1,15 @@
 /** Kinds of messages in time diagrams. */
 import type { MessageSymbol } from '../cluster-model';
-import { type AnyProtocolTypes, type ClientResponse, isBetweenServers, type Packet } from '../sim';
+import { type AnyProtocolTypes, type ClientResponse, isServerToServerPacket, type Packet } from '../sim';
 import type { ProtocolKit } from './protocol-kit';
 
 /** A request and its answer are one kind. Heartbeats are a kind of their own. */
-export type MessageLineKind = 'vote' | 'prevote' | 'handover' | 'append' | 'snapshot' | 'read' | 'heartbeat';
+export type ServerMessageKind = 'vote' | 'prevote' | 'handover' | 'append' | 'snapshot' | 'read' | 'heartbeat';
 
 /** Includes messages between clients and servers. */
-export type FlightKind = MessageLineKind | 'client';
+export type FlightKind = ServerMessageKind | 'client';
 
-const KINDS: Readonly<Record<MessageSymbol, MessageLineKind>> = {
+const KINDS: Readonly<Record<MessageSymbol, ServerMessageKind>> = {
   vote: 'vote',
   granted: 'vote',
   denied: 'vote',
@@ -42,7 +42,7 @@ export function flightAppearance(
   packet: Packet<AnyProtocolTypes>,
   heartbeats: ReadonlySet<number>,
 ): FlightLook {
-  if (!isBetweenServers(packet)) {
+  if (!isServerToServerPacket(packet)) {
     const { answer } = packet as Partial<ClientResponse>;
     const positive = answer === undefined ? null : answer.type === 'done' && answer.ok;
     return { kind: 'client', positive, entries: 0 };

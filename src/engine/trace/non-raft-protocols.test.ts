@@ -1,31 +1,31 @@
 /** The tools of the sandbox on runs of the protocols beside Raft. */
 import { beforeAll, describe, expect, test } from 'vitest';
-import { noticeBundle } from '../../i18n/en/player/notice-bundle';
-import { protocols as texts } from '../../i18n/en/protocols/protocols';
-import { chaosProtocolRun } from '../../lab/protocol-runs';
-import { protocolScenario, scenarioPlansOf } from '../../lessons/protocols';
-import { writeXAction } from '../../lessons/protocols/scenario-plan';
-import { stepSentence } from '../../picture/texts/protocol-sentences';
+import { noticeTextBundle } from '../../i18n/en/player/notice-bundle';
+import { nonRaftProtocolTexts as texts } from '../../i18n/en/protocols/protocols';
+import { chaosProtocolRun } from '../../lab/random-protocol-runs';
+import { nonRaftScenarioById, scenarioPlansOf } from '../../lessons/protocols';
+import { putKeyXAction } from '../../lessons/protocols/scenario-plan';
+import { transitionSentence } from '../../picture/texts/protocol-sentences';
 import { loadNarrator } from '../../player/explain/load-narrator';
-import { actionRefusal } from '../../player/store/action-refusal';
+import { actionRefusalReason } from '../../player/store/action-refusal';
 import { transitionsOf } from '../../testing/protocol-run-helpers';
 import { emptyRun, withRulesDisabled } from '../protocols/default-config';
 import { loadAllProtocols, protocolKitOf } from '../protocols/kit-registry';
-import { NON_RAFT_PROTOCOLS } from '../protocols/protocol-registry';
+import { NON_RAFT_PROTOCOL_IDS } from '../protocols/protocol-registry';
 import { type AnyRun, type ClientResponse, SECOND } from '../sim';
 import { type Breakpoint, firstBreakpointHit } from './breakpoints';
 import { serverDifferences } from './compare-runs';
-import { roundOf } from './explain/rounds';
-import { messageSent } from './find-transitions';
+import { roundEventIdOf } from './explain/protocol-rounds';
+import { findSentMessage } from './find-transitions';
 import { frameAt } from './frame-at';
-import { causalChain, clusterAt, createTrace, extendTrace, transitionsBetween } from './history';
-import { keyMomentOf } from './key-moments';
 import { flightAppearance } from './message-kinds';
+import { keyMomentOf } from './record-key-moments';
+import { causalChain, clusterAt, createTrace, extendTrace, transitionsBetween } from './trace-operations';
 
 beforeAll(loadAllProtocols);
 
 test('playback stops for a leader of Zab when it takes requests, not when it is elected', () => {
-  const { run } = protocolScenario('zab', 'first-leader');
+  const { run } = nonRaftScenarioById('zab', 'first-leader');
   const steps = transitionsOf(run, SECOND);
   const rules: Breakpoint[] = [{ type: 'leader' }, { type: 'role', server: 0, role: 'leader' }];
   for (const rule of rules) {
@@ -36,18 +36,18 @@ test('playback stops for a leader of Zab when it takes requests, not when it is 
 });
 
 test('side by side, a server differs where it has decided an entry in one run only', () => {
-  const { run, moment } = protocolScenario('viewstamped-replication', 'alone-in-view');
+  const { run, moment } = nonRaftScenarioById('viewstamped-replication', 'alone-in-view');
   const [broken, right] = [run, withRulesDisabled(run, [])].map((one) => frameAt(createTrace(one), moment));
   expect(serverDifferences(broken, right)).toContainEqual(expect.objectContaining({ server: 1, facets: ['log'] }));
   expect(serverDifferences(broken, frameAt(createTrace(run), moment))).toEqual([]);
 });
 
-describe.each(NON_RAFT_PROTOCOLS)('%s', (id) => {
-  const scenario = () => protocolScenario(id, null);
+describe.each(NON_RAFT_PROTOCOL_IDS)('%s', (id) => {
+  const scenario = () => nonRaftScenarioById(id, null);
 
   test('each message and each write to disk has a sentence of its own', () => {
     const { run, moment } = scenario();
-    const silent = transitionsOf(run, moment).filter((step) => stepSentence(texts, id, step) === texts.routine);
+    const silent = transitionsOf(run, moment).filter((step) => transitionSentence(texts, id, step) === texts.routine);
     expect(silent.map(({ kind }) => kind).filter((kind) => kind !== 'heartbeatTimeout')).toEqual([]);
   });
 
@@ -55,13 +55,13 @@ describe.each(NON_RAFT_PROTOCOLS)('%s', (id) => {
     const asked = transitionsOf(chaosProtocolRun(id, 5, 5, SECOND), SECOND).filter(({ kind }) => kind === 'client');
     expect(asked.length).toBeGreaterThan(0);
     for (const step of asked) {
-      expect(stepSentence(texts, id, step)).toMatch(step.events.length === 0 ? /still waits/ : /client.* \w=\d/i);
+      expect(transitionSentence(texts, id, step)).toMatch(step.events.length === 0 ? /still waits/ : /client.* \w=\d/i);
     }
   });
 
   test('playback stops at the first decision of each scenario, and that is a key moment', () => {
     const firsts = scenarioPlansOf(id).flatMap((plan) => {
-      const { run, moment } = protocolScenario(id, plan.id);
+      const { run, moment } = nonRaftScenarioById(id, plan.id);
       const steps = transitionsOf(run, moment + SECOND);
       const first = steps.find(({ events }) => events.some(({ type }) => type === 'decide'));
       // Whoever refuses has decided for itself, before anybody counts.
@@ -79,7 +79,7 @@ describe.each(NON_RAFT_PROTOCOLS)('%s', (id) => {
     const sent = transitionsOf(run, moment).flatMap(({ events }) =>
       events.flatMap((event) => (event.type === 'send' ? [event.flight] : [])),
     );
-    const found = sent.map(({ key, sentAt }) => messageSent(trace, key, sentAt)?.type);
+    const found = sent.map(({ key, sentAt }) => findSentMessage(trace, key, sentAt)?.type);
     expect(found).toEqual(sent.map(({ packet }) => (/^Client/.test(packet.type) ? undefined : packet.type)));
   });
 
@@ -87,7 +87,7 @@ describe.each(NON_RAFT_PROTOCOLS)('%s', (id) => {
     const kit = protocolKitOf(scenario().run);
     const { roles } = kit;
     const steps = scenarioPlansOf(id).flatMap((plan) => {
-      const { run, moment } = protocolScenario(id, plan.id);
+      const { run, moment } = nonRaftScenarioById(id, plan.id);
       return transitionsOf(run, moment);
     });
     const changes = steps.filter(
@@ -100,7 +100,7 @@ describe.each(NON_RAFT_PROTOCOLS)('%s', (id) => {
   test('a refused write looks refused wherever its end is drawn', () => {
     const kit = protocolKitOf(scenario().run);
     for (const plan of scenarioPlansOf(id)) {
-      const { run, moment } = protocolScenario(id, plan.id);
+      const { run, moment } = nonRaftScenarioById(id, plan.id);
       for (const step of transitionsOf(run, moment)) {
         const answers = step.events.flatMap((event) =>
           event.type === 'send' && event.flight.packet.type === 'ClientResponse' ? [event.flight.packet] : [],
@@ -137,11 +137,11 @@ describe.each(NON_RAFT_PROTOCOLS)('%s', (id) => {
     const leader = before.spans.findIndex((all) => all.at(-1)?.role === 'leader') + 1;
     const quality = { ...empty.config.network, loss: 600_000 };
     const causesOf = async (action: AnyRun['actions'][number]['action']) => {
-      const asked = { at: at - SECOND / 50, action: writeXAction('7', 1, leader) };
+      const asked = { at: at - SECOND / 50, action: putKeyXAction('7', 1, leader) };
       const trace = createTrace({ ...empty, actions: [asked, { at, action }] });
       const teller = await loadNarrator(trace, 'en');
       const waited = transitionsBetween(trace, at, at + SECOND).find(
-        (step) => step.kind === 'electionTimeout' && roundOf(trace, step) !== null,
+        (step) => step.kind === 'electionTimeout' && roundEventIdOf(trace, step) !== null,
       );
       return waited === undefined ? [] : teller.explain(trace, waited).steps.map(({ text }) => text);
     };
@@ -164,7 +164,7 @@ describe.each(NON_RAFT_PROTOCOLS)('%s', (id) => {
       transitionsOf({ ...run, actions }, 4 * SECOND).filter(({ kind }) => kind.endsWith('Timeout')).length;
     const begin = [
       { at: 1, action: { type: 'crash', server: 3 } },
-      { at: 2, action: writeXAction('1', 1, 1) },
+      { at: 2, action: putKeyXAction('1', 1, 1) },
     ] as const;
     expect(timers([{ at: 0, action: { type: 'setTiming', timing } }, ...begin])).toBeLessThan(timers(begin) / 2);
   });
@@ -173,7 +173,7 @@ describe.each(NON_RAFT_PROTOCOLS)('%s', (id) => {
     const { run, moment } = scenario();
     const cluster = clusterAt(createTrace(run), moment);
     const ask = (type: 'get' | 'put') =>
-      actionRefusal(
+      actionRefusalReason(
         protocolKitOf(run),
         cluster,
         { type: 'clientRequest', client: 1, operation: { type, key: 'x', value: '1' }, to: null } as never,
@@ -184,11 +184,13 @@ describe.each(NON_RAFT_PROTOCOLS)('%s', (id) => {
 });
 
 test('playback stops when something is decided, and at messages by their own names', () => {
-  const { run, moment } = protocolScenario('two-phase-commit', null);
-  const names = { ...noticeBundle.stops.names, commit: texts.decided };
+  const { run, moment } = nonRaftScenarioById('two-phase-commit', null);
+  const names = { ...noticeTextBundle.stops.names, commit: texts.decided };
   const said = (rule: Breakpoint) => {
     const stop = firstBreakpointHit(createTrace(run), [rule], 0, moment);
-    return stop === null ? null : noticeBundle.stops.stopped(rule, stop.facts, stop.at, names).replace(/^.*?: /, '');
+    return stop === null
+      ? null
+      : noticeTextBundle.stops.stopped(rule, stop.facts, stop.at, names).replace(/^.*?: /, '');
   };
   expect(said({ type: 'commit' })).toBe('something is decided.');
   expect(said({ type: 'message', server: 1, fate: 'received', message: 'Vote' })).toMatch(
@@ -198,7 +200,7 @@ test('playback stops when something is decided, and at messages by their own nam
 });
 
 test('a duel goes back to the request with which it began, and tells once what happened again and again', async () => {
-  const { run, moment } = protocolScenario('paxos', 'duel');
+  const { run, moment } = nonRaftScenarioById('paxos', 'duel');
   const trace = createTrace(run);
   const teller = await loadNarrator(trace, 'en');
   const latest = teller.headline(trace, moment);
@@ -216,7 +218,7 @@ test.each([
   ['zab', 'latest-history', ['S4 crashes', 'S3 carries out x=5', 'S5 crashes', 'voted for S3']],
   ['viewstamped-replication', 'power-cut', ['S1 crashes', 'S5 crashes', 'S1 is back']],
 ] as const)('after a crash, the causes tell who knew what: %s, %s', async (protocol, scenario, parts) => {
-  const { run, moment } = protocolScenario(protocol, scenario);
+  const { run, moment } = nonRaftScenarioById(protocol, scenario);
   const trace = createTrace(run);
   const teller = await loadNarrator(trace, 'en');
   const { steps } = teller.explain(trace, teller.headline(trace, moment) ?? expect.fail());
@@ -224,7 +226,7 @@ test.each([
 });
 
 test('a new leader goes back to the crash of the old one', async () => {
-  const { run, moment } = protocolScenario('zab', 'leader-dies');
+  const { run, moment } = nonRaftScenarioById('zab', 'leader-dies');
   const trace = createTrace(run);
   const teller = await loadNarrator(trace, 'en');
   const latest = teller.headline(trace, moment);

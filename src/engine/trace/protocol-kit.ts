@@ -1,23 +1,23 @@
 /** All that the layers above the engine may ask of a protocol. */
 
 import type { Entry, Role, ServerId } from '../cluster-model';
-import type { HistoryChecker } from '../invariants/linearizability';
-import type { CheckedCounts, Violation } from '../invariants/safety-property';
+import type { ClientHistoryChecker } from '../invariants/client-history-checker';
+import type { SafetyCheckCounts, Violation } from '../invariants/safety-property';
 import type {
   AnyProtocolTypes,
-  Host,
   Microseconds,
   Protocol,
   ProtocolTypes,
+  ServerHost,
   SimulatedCluster,
   Transition,
   WorldContext,
 } from '../sim';
-import type { RefusalReason } from './action-refusals';
+import type { ActionRefusalReason } from './action-refusal-reasons';
 import type { ProtocolDecision } from './decision-evidence';
-import type { ProtocolServerView } from './frame';
+import type { ProtocolServerView } from './frame-types';
 import type { MessageAppearance } from './message-appearance';
-import type { CreateTraceObserver, TraceObserver } from './trace-observer';
+import type { TraceObserver, TraceObserverFactory } from './trace-observer';
 
 export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   /** As runs and links name it. */
@@ -30,7 +30,7 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   /** A fingerprint. Equal digests mean equal histories. */
   digest(cluster: SimulatedCluster<P>): string;
   /** What a picture shows of a server beside what the world knows of it. */
-  viewOf(host: Host<P>, cluster: SimulatedCluster<P>, time: Microseconds): ProtocolServerView;
+  viewOf(host: ServerHost<P>, cluster: SimulatedCluster<P>, time: Microseconds): ProtocolServerView;
   /**
    * What a server decided when it handled a message or a timer; null if nothing.
    *
@@ -47,15 +47,15 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   firstVoters(run: P['run']): readonly ServerId[];
   lookOf(message: P['message']): MessageAppearance;
   /** The servers that it must hear from before its timeout. Default: the sender of the message that set its timer. */
-  awaits?(host: Host<P>, cluster: SimulatedCluster<P>): readonly ServerId[];
+  awaits?(host: ServerHost<P>, cluster: SimulatedCluster<P>): readonly ServerId[];
   /** What a message says field by field, if its sentence leaves anything out. */
   fieldsOf?(message: P['message']): readonly MessageField[];
   /** Whether a message changes little for its receiver, so that others stand out. */
-  isMinor?(message: P['message'], receiver: Host<P>, cluster: SimulatedCluster<P>): boolean;
+  isMinor?(message: P['message'], receiver: ServerHost<P>, cluster: SimulatedCluster<P>): boolean;
   /** What a trace shows of a server; Raft has a format of its own. */
-  stateOf?(host: Host<P>): Readonly<Record<string, unknown>>;
+  stateOf?(host: ServerHost<P>): Readonly<Record<string, unknown>>;
   /** Loads the safety monitor, lazily if it is large. */
-  loadMonitor(): Promise<CreateTraceObserver<P>>;
+  loadMonitor(): Promise<TraceObserverFactory<P>>;
   /** For user protocols: the time up to which the run has been recorded. */
   knownUntil?(run: P['run']): Microseconds;
   /** The ids of the safety properties that apply to a run. */
@@ -65,7 +65,7 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   /** Generic actions that have no effect in this protocol. */
   readonly idle?: readonly string[];
   /** Why an action is refused now; null if it is not. Called only for servers that exist. */
-  refuse?(cluster: SimulatedCluster<P>, action: P['action']): RefusalReason | null;
+  refuse?(cluster: SimulatedCluster<P>, action: P['action']): ActionRefusalReason | null;
   /** The decision that means "aborted", in protocols that can abort. */
   readonly refusal?: string;
   /** What clients can ask for. */
@@ -97,9 +97,9 @@ export interface AnySafetyMonitor extends TraceObserver {
   /** The first violation of each property so far, in order of time. */
   violations(): readonly Violation<string>[];
   /** What has been checked, if it counts. */
-  counts?(): CheckedCounts;
+  counts?(): SafetyCheckCounts;
   /** What clients have seen so far, if it checks that. Read or copy it, but do not change it. */
-  history?(): HistoryChecker;
+  history?(): ClientHistoryChecker;
 }
 
 export interface MessageField {

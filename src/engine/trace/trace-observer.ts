@@ -9,6 +9,6 @@ export interface TraceObserver<P extends ProtocolTypes = AnyProtocolTypes> {
 }
 
 /** Declared as a method for bivariance, so that an observer of any protocol is assignable for each one. */
-export type CreateTraceObserver<P extends ProtocolTypes = AnyProtocolTypes> = {
+export type TraceObserverFactory<P extends ProtocolTypes = AnyProtocolTypes> = {
   begin(start: SimulatedCluster<P>): TraceObserver<P>;
 }['begin'];

@@ -1,6 +1,6 @@
 /** The built-in experiments. */
 import type { Experiment, ExperimentVariant } from './experiment';
-import type { PartialExperimentSettings } from './settings';
+import type { PartialExperimentSettings } from './experiment-parameters';
 
 /** An election timeout range, named as in Figure 16. */
 export function timeoutRangeVariant(

@@ -2,19 +2,19 @@
  * An experiment is data: a base run, the settings that differ between series, a number of trials and a measure. All
  * series share their seeds.
  */
-import { failure, type Result, success } from '../../engine/utils';
+import { errorResult, okResult, type Result } from '../../engine/utils';
 import { TRIAL_SETUP_IDS, type TrialSetupId, trialSetupOf } from './bases';
-import { MEASURE_IDS, type MeasureId, measureOf } from './measures';
 import {
+  type ExperimentParameterId,
   type ExperimentSettings,
+  experimentParameterError,
+  experimentParameterOf,
   experimentSettingsWith,
-  isParameter,
-  type ParameterId,
+  isExperimentParameterId,
   type PartialExperimentSettings,
-  parameterError,
-  parameterOf,
   validateExperimentSettings,
-} from './settings';
+} from './experiment-parameters';
+import { EXPERIMENT_MEASURE_IDS, type ExperimentMeasureId, experimentMeasureById } from './measures';
 
 /** Shared by all series with the same name and colour. */
 export interface ExperimentVariant {
@@ -28,7 +28,7 @@ export interface ExperimentVariant {
 }
 
 export interface ParameterSweep {
-  readonly parameter: ParameterId;
+  readonly parameter: ExperimentParameterId;
   readonly values: readonly number[];
 }
 
@@ -41,7 +41,7 @@ export interface Experiment {
   /** Null: only the variants are compared. */
   readonly sweep: ParameterSweep | null;
   readonly trials: number;
-  readonly measure: MeasureId;
+  readonly measure: ExperimentMeasureId;
   /** Seed of the first trial of each series; the next trials use the following numbers. */
   readonly seed: number;
 }
@@ -78,7 +78,7 @@ export function trialSeed({ seed }: Experiment, trial: number): number {
 }
 
 /** The parameters that affect an experiment and are the same for all its series. */
-export function fixedParameters({ base, sweep, variants }: Experiment): ParameterId[] {
+export function fixedExperimentParameters({ base, sweep, variants }: Experiment): ExperimentParameterId[] {
   const varied = new Set<string>(variants.flatMap(({ settings }) => Object.keys(settings)));
   return trialSetupOf(base).parameters.filter((id) => id !== sweep?.parameter && !varied.has(id));
 }
@@ -86,36 +86,36 @@ export function fixedParameters({ base, sweep, variants }: Experiment): Paramete
 /** The experiment if it is valid, otherwise one sentence about the problem. */
 export function validateExperiment(experiment: Experiment): Result<Experiment> {
   const { base, measure, trials, seed, sweep, variants } = experiment;
-  if (!TRIAL_SETUP_IDS.includes(base)) return failure(`there is no base run "${base}"`);
-  if (!MEASURE_IDS.includes(measure)) return failure(`there is no measure "${measure}"`);
-  if ('compare' in trialSetupOf(base) !== 'compare' in measureOf(measure)) {
-    return failure(`${measure} cannot be read from ${base}`);
+  if (!TRIAL_SETUP_IDS.includes(base)) return errorResult(`there is no base run "${base}"`);
+  if (!EXPERIMENT_MEASURE_IDS.includes(measure)) return errorResult(`there is no measure "${measure}"`);
+  if ('compare' in trialSetupOf(base) !== 'compare' in experimentMeasureById(measure)) {
+    return errorResult(`${measure} cannot be read from ${base}`);
   }
   if (!isWhole(trials, 1, EXPERIMENT_LIMITS.trials))
-    return failure(`trials must be a whole number from 1 to ${EXPERIMENT_LIMITS.trials}`);
+    return errorResult(`trials must be a whole number from 1 to ${EXPERIMENT_LIMITS.trials}`);
   if (!isWhole(seed, 0, EXPERIMENT_LIMITS.seed))
-    return failure(`seed must be a whole number from 0 to ${EXPERIMENT_LIMITS.seed}`);
+    return errorResult(`seed must be a whole number from 0 to ${EXPERIMENT_LIMITS.seed}`);
   if (variants.length < 1 || variants.length > EXPERIMENT_LIMITS.variants)
-    return failure('an experiment has 1 to 16 variants');
+    return errorResult('an experiment has 1 to 16 variants');
   const swept = sweep === null ? null : sweepFault(sweep);
-  if (swept !== null) return failure(swept);
+  if (swept !== null) return errorResult(swept);
   for (const line of experimentSeriesOf(experiment)) {
     const checked = validateExperimentSettings(line.settings);
-    if (!checked.ok) return failure(checked.error);
+    if (!checked.ok) return errorResult(checked.error);
   }
-  return success(experiment);
+  return okResult(experiment);
 }
 
 function sweepFault({ parameter, values }: ParameterSweep): string | null {
-  if (!isParameter(parameter)) return `there is no parameter "${parameter}"`;
+  if (!isExperimentParameterId(parameter)) return `there is no parameter "${parameter}"`;
   if (values.length < 1 || values.length > EXPERIMENT_LIMITS.values)
     return `a sweep has 1 to ${EXPERIMENT_LIMITS.values} values`;
-  const { min, max } = parameterOf(parameter);
-  const wrong = values.find((value) => parameterError(parameter, value) !== null);
+  const { min, max } = experimentParameterOf(parameter);
+  const wrong = values.find((value) => experimentParameterError(parameter, value) !== null);
   return wrong === undefined ? null : `${parameter} must be from ${min} to ${max}, not ${wrong}`;
 }
 
 const isWhole = (value: number, low: number, high: number): boolean =>
   Number.isInteger(value) && value >= low && value <= high;
 
-export const experimentUnit = ({ measure }: Experiment) => measureOf(measure).unit;
+export const experimentUnit = ({ measure }: Experiment) => experimentMeasureById(measure).unit;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
-import { advanceCluster, digestCluster, type Run, simulateRaftRun } from '../../engine/sim';
-import { runTaskToEnd } from '..';
+import { advanceCluster, hashCluster, type Run, simulateRaftRun } from '../../engine/sim';
+import { runGeneratorToEnd } from '..';
 import {
   differsNotablyFromPaper,
   EXPERIMENTS,
@@ -9,17 +9,17 @@ import {
   experimentSeriesOf,
   experimentSettingsWith,
   findExperiment,
-  fixedParameters,
-  paperCurveFor,
+  fixedExperimentParameters,
+  paperFigure16CurveFor,
   quantile,
   resultsToCsv,
   resultsToJson,
+  runOfTrial,
   runTrial,
   runTrialBatch,
   seriesResultsOf,
   splitIntoTrialBatches,
   summariseSample,
-  trialRun,
   trialSetupOf,
   validateExperiment,
   wilsonInterval,
@@ -29,7 +29,7 @@ const FIGURE_16 = findExperiment('figure-16') as Experiment;
 
 function outcomesOf(experiment: Experiment) {
   return experimentSeriesOf(experiment).map(({ index, trials }) =>
-    runTaskToEnd(runTrialBatch, { experiment, line: index, from: 0, count: trials }),
+    runGeneratorToEnd(runTrialBatch, { experiment, line: index, from: 0, count: trials }),
   );
 }
 
@@ -37,11 +37,11 @@ describe('every experiment', () => {
   it.each(EXPERIMENTS.map((one) => [one.id, one] as const))('%s is valid, and its runs can be shared', (_, one) => {
     expect(validateExperiment(one)).toEqual({ ok: true, value: one });
     for (const line of experimentSeriesOf(one)) {
-      const run = trialRun(one, line, 0);
+      const run = runOfTrial(one, line, 0);
       const read = decodeAnyRun(encodeAnyRun(run));
       expect(read.ok && read.value).toEqual(run);
     }
-    expect(fixedParameters(one)).not.toContain(one.sweep?.parameter);
+    expect(fixedExperimentParameters(one)).not.toContain(one.sweep?.parameter);
   });
 
   it('is rejected if it is invalid', () => {
@@ -71,7 +71,7 @@ describe('a trial of a crashed leader', () => {
       for (let seed = 0; seed < 8; seed++) {
         const { run, cluster } = make(seed);
         advanceCluster(cluster, run, 400_000);
-        expect(digestCluster(cluster)).toBe(digestCluster(simulateRaftRun(run, 400_000)));
+        expect(hashCluster(cluster)).toBe(hashCluster(simulateRaftRun(run, 400_000)));
       }
     }
   });
@@ -80,7 +80,7 @@ describe('a trial of a crashed leader', () => {
     const [line] = experimentSeriesOf(FIGURE_16).filter(({ variant }) => variant.id === '150-300');
     const winners = new Set<number>();
     for (let trial = 0; trial < 60; trial++) {
-      const { hosts } = simulateRaftRun(trialRun(FIGURE_16, line, trial) as Run, 2_000_000);
+      const { hosts } = simulateRaftRun(runOfTrial(FIGURE_16, line, trial) as Run, 2_000_000);
       for (const { status, server } of hosts) if (status === 'up' && server.role === 'leader') winners.add(server.id);
     }
     expect([...winners].sort()).toEqual([1, 2]);
@@ -95,7 +95,7 @@ describe('Figure 16', () => {
   it.each(summaries.map(({ line, summary }) => [line.variant.id, summary] as const))(
     "has the paper's median for %s, or an explained difference",
     (range, { median }) => {
-      const paper = paperCurveFor(range);
+      const paper = paperFigure16CurveFor(range);
       expect(differsNotablyFromPaper(median, paper?.median ?? 0)).toBe(differing.includes(range));
     },
   );
@@ -107,9 +107,11 @@ describe('Figure 16', () => {
 
   it('gives the same result for the same seed, however it is run', () => {
     const line = experimentSeriesOf(FIGURE_16)[3];
-    const all = runTaskToEnd(runTrialBatch, { experiment: FIGURE_16, line: 3, from: 0, count: 20 });
+    const all = runGeneratorToEnd(runTrialBatch, { experiment: FIGURE_16, line: 3, from: 0, count: 20 });
     expect(all.map(({ trial }) => runTrial(FIGURE_16, line, trial))).toEqual(all);
-    expect(runTaskToEnd(runTrialBatch, { experiment: FIGURE_16, line: 3, from: 12, count: 8 })).toEqual(all.slice(12));
+    expect(runGeneratorToEnd(runTrialBatch, { experiment: FIGURE_16, line: 3, from: 12, count: 8 })).toEqual(
+      all.slice(12),
+    );
     // Every JavaScript engine gives exactly these numbers.
     expect(all.slice(0, 4).map(({ value }) => value)).toMatchInlineSnapshot(`
       [

@@ -7,37 +7,37 @@ export {
   type ExperimentSeries,
   type ExperimentVariant,
   experimentSeriesOf,
-  fixedParameters,
+  fixedExperimentParameters,
   validateExperiment,
 } from './experiment';
-export { MEASURE_IDS, type MeasureId, measureOf } from './measures';
+export {
+  type ExperimentParameterId,
+  type ExperimentSettings,
+  experimentParameterError,
+  experimentParameterOf,
+  experimentSettingsWith,
+  isExperimentParameterId,
+  type PartialExperimentSettings,
+  validateExperimentSettings,
+} from './experiment-parameters';
+export { EXPERIMENT_MEASURE_IDS, type ExperimentMeasureId, experimentMeasureById } from './measures';
 export {
   differsNotablyFromPaper,
   type ExperimentResults,
-  paperCurveFor,
-  resultsHeader,
+  paperFigure16CurveFor,
+  resultsMetadataLines,
   resultsToCsv,
   resultsToJson,
   type SeriesResult,
   seriesResultsOf,
-  summaryValue,
+  seriesSummaryValue,
 } from './results';
 export {
+  runOfTrial,
   runTrial,
   runTrialBatch,
   splitIntoTrialBatches,
   type TrialBatch,
   type TrialOutcome,
-  trialRun,
 } from './run-trials';
-export {
-  type ExperimentSettings,
-  experimentSettingsWith,
-  isParameter,
-  type ParameterId,
-  type PartialExperimentSettings,
-  parameterError,
-  parameterOf,
-  validateExperimentSettings,
-} from './settings';
 export { quantile, summariseSample, wilsonInterval } from './statistics';

@@ -1,7 +1,7 @@
 /** Results of an experiment: the outcome of each trial, and their text formats. */
 import { trialSetupOf } from './bases';
 import { type Experiment, type ExperimentSeries, experimentSeriesOf, experimentUnit, trialSeed } from './experiment';
-import { measureOf } from './measures';
+import { experimentMeasureById } from './measures';
 import type { TrialOutcome } from './run-trials';
 import { type SampleSummary, summariseSample } from './statistics';
 
@@ -24,9 +24,9 @@ export function seriesResultsOf(experiment: Experiment, results: ExperimentResul
 /**
  * The number that represents a series: median, mean or percentage, depending on the measure; NaN if there is none yet.
  */
-export function summaryValue({ measure }: Experiment, summary: SampleSummary): number {
+export function seriesSummaryValue({ measure }: Experiment, summary: SampleSummary): number {
   if (summary.count === 0) return Number.NaN;
-  const kind = measureOf(measure).summary;
+  const kind = experimentMeasureById(measure).summary;
   if (kind === 'share') return summary.share * 100;
   return kind === 'mean' ? summary.mean : summary.median;
 }
@@ -34,7 +34,7 @@ export function summaryValue({ measure }: Experiment, summary: SampleSummary): n
 /** One line per trial, after comment lines (#) that describe the experiment. Equal results give equal text. */
 export function resultsToCsv(experiment: Experiment, results: ExperimentResults): string {
   const { sweep } = experiment;
-  const head = resultsHeader(experiment).map((text) => `# ${text}`);
+  const head = resultsMetadataLines(experiment).map((text) => `# ${text}`);
   const columns = [
     'line',
     ...(sweep === null ? [] : [sweep.parameter]),
@@ -72,7 +72,7 @@ export function resultsToJson(experiment: Experiment, results: ExperimentResults
 }
 
 /** What a reader needs to repeat the experiment. */
-export function resultsHeader(experiment: Experiment): string[] {
+export function resultsMetadataLines(experiment: Experiment): string[] {
   const { id, base, measure, trials, seed } = experiment;
   const [{ settings: all }] = experimentSeriesOf(experiment);
   const varied = new Set([
@@ -106,7 +106,7 @@ function finite(summary: SampleSummary): Record<keyof SampleSummary, number | nu
  * The curves of Figure 16 of the extended paper (also section 9.4 of the dissertation) as quantiles read from the
  * published vector graphics. They match the numbers in the text within one percent.
  */
-export interface PaperCurve {
+export interface PaperFigure16Curve {
   /** The election timeout range in milliseconds, as named in the figure. */
   readonly range: string;
   /** Pairs of a share of trials and the milliseconds within which that share had a leader, both ascending. */
@@ -133,7 +133,7 @@ const READINGS: Readonly<Record<string, readonly number[]>> = {
 };
 
 /** The paper's curve for a range, or null. */
-export function paperCurveFor(range: string): PaperCurve | null {
+export function paperFigure16CurveFor(range: string): PaperFigure16Curve | null {
   const values = Object.hasOwn(READINGS, range) ? READINGS[range] : null;
   if (values === null) return null;
   const curve = SHARES.map((share, i) => [share, values[i]] as const);

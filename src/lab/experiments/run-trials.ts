@@ -2,8 +2,8 @@
 import type { AnyRun, Microseconds } from '../../engine/sim';
 import { trialSetupOf } from './bases';
 import { type Experiment, type ExperimentSeries, experimentSeriesOf, trialSeed } from './experiment';
-import { measureOf } from './measures';
-import type { Measurement } from './trial';
+import { experimentMeasureById } from './measures';
+import type { TrialMeasurement } from './trial-setup';
 
 export interface TrialOutcome {
   readonly trial: number;
@@ -14,9 +14,9 @@ export interface TrialOutcome {
 /** Returns a function that runs the trials of a series. */
 function trialsOf(experiment: Experiment, line: ExperimentSeries): (trial: number) => TrialOutcome {
   const base = trialSetupOf(experiment.base);
-  const measure = measureOf(experiment.measure);
+  const measure = experimentMeasureById(experiment.measure);
   const doneWith =
-    <Trial>(make: (seed: number) => Trial, read: (trial: Trial) => Measurement) =>
+    <Trial>(make: (seed: number) => Trial, read: (trial: Trial) => TrialMeasurement) =>
     (trial: number): TrialOutcome => ({ trial, ...read(make(trialSeed(experiment, trial))) });
   if ('compare' in base && 'compare' in measure) return doneWith(base.compare(line.settings), measure.compare);
   if ('prepare' in base && 'read' in measure) return doneWith(base.prepare(line.settings), measure.read);
@@ -29,7 +29,7 @@ export function runTrial(experiment: Experiment, line: ExperimentSeries, trial: 
 }
 
 /** The run of a trial, for viewing. */
-export function trialRun(experiment: Experiment, line: ExperimentSeries, trial: number): AnyRun {
+export function runOfTrial(experiment: Experiment, line: ExperimentSeries, trial: number): AnyRun {
   const base = trialSetupOf(experiment.base);
   const seed = trialSeed(experiment, trial);
   return 'compare' in base ? base.compare(line.settings)(seed).trace.run : base.prepare(line.settings)(seed).run;

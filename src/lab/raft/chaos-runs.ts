@@ -1,7 +1,7 @@
 /** Random failures: crashes, restarts, pauses, partitions, one-way cuts, loss, duplication and reordering. */
 
 import type { ServerId } from '../../engine/cluster-model';
-import { defaultRaftOptions, type Options } from '../../engine/raft';
+import { defaultRaftOptions, type RaftOptions } from '../../engine/raft';
 import {
   type Action,
   createRaftRun,
@@ -37,7 +37,7 @@ export function chaosRun(
   seed: number,
   servers: number,
   length: Microseconds,
-  options: Options = defaultRaftOptions(),
+  options: RaftOptions = defaultRaftOptions(),
   forced = false,
 ): Run {
   const base = defaultRunConfig(servers);
@@ -47,7 +47,7 @@ export function chaosRun(
 }
 
 /** The same servers and clients without any failure. */
-export function faultFreeRun(seed: number, servers: number, options: Options = defaultRaftOptions()): Run {
+export function faultFreeRun(seed: number, servers: number, options: RaftOptions = defaultRaftOptions()): Run {
   const base = defaultRunConfig(servers);
   return createRaftRun(seed, { ...base, options, clients: { ...base.clients, count: 2, interval: 80 * MILLISECOND } });
 }
@@ -61,7 +61,7 @@ export function allFeaturesChaosRun(
   seed: number,
   servers: number,
   length: Microseconds,
-  options: Options = defaultRaftOptions(),
+  options: RaftOptions = defaultRaftOptions(),
 ): Run {
   const pick = picker(seed, 1);
   const coin = (): boolean => pick(0, 1) === 1;

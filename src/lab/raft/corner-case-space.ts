@@ -5,7 +5,7 @@
 import type { DecisionOverride, RuleSwitch } from '../../engine/raft';
 import {
   type Action,
-  advanceUntil,
+  advanceClusterUntil,
   cloneRaftCluster,
   createRaftCluster,
   MILLISECOND,
@@ -15,17 +15,17 @@ import {
 } from '../../engine/sim';
 import { findFirstViolation } from '../fuzz';
 import type { SearchSpace } from '../search-space';
-import { abstractStateOf, actionsToReach, type SearchState } from './abstract-states';
-import { possibleSearchMoves, searchStyleOf, timerlessRun } from './search-moves';
-import { EMPTY_KNOWN_HISTORY, ViolationHeuristic } from './violation-heuristic';
+import { possibleSearchMoves, searchRoundConfigOf, timerlessRun } from './search-moves';
+import { actionsToReachSearchState, type SearchState, searchStateKeyOf } from './search-state-keys';
+import { NO_LEADERS_OR_COMMITS_SEEN, ViolationHeuristic } from './violation-heuristic';
 
 /** Decision overrides for the clusters of a search, and the check of its runs. */
-export interface SearchDeciders {
+export interface SearchDecisionOverrides {
   readonly decide: DecisionOverride | null;
   readonly judge: typeof findFirstViolation;
 }
 
-const RAFT_ITSELF: SearchDeciders = { decide: null, judge: findFirstViolation };
+const RAFT_ITSELF: SearchDecisionOverrides = { decide: null, judge: findFirstViolation };
 
 interface Corners {
   readonly seed: number;
@@ -39,16 +39,16 @@ export function raftCornerCaseSpace(
   { seed, off, like = off, round }: Corners,
   deciding = RAFT_ITSELF,
 ): SearchSpace<SearchState> {
-  const style = searchStyleOf(like, round);
+  const style = searchRoundConfigOf(like, round);
   const base = timerlessRun(seed, style, off);
   const cluster = createRaftCluster(base);
   // Sets the first timers.
   nextTransitionTime(cluster, base);
-  const start = { cluster, past: EMPTY_KNOWN_HISTORY, trail: null, depth: 0, next: GRID, visits: 0 };
+  const start = { cluster, past: NO_LEADERS_OR_COMMITS_SEEN, trail: null, depth: 0, next: GRID, visits: 0 };
   return {
     depth: style.depth,
     stride: 4,
-    start: [[abstractStateOf(start), start]],
+    start: [[searchStateKeyOf(start), start]],
     act(place, pick) {
       const moves = possibleSearchMoves(place.cluster, style);
       if (moves.length === 0) return null;
@@ -57,8 +57,10 @@ export function raftCornerCaseSpace(
       const patience = style.hurry && pick(2) === 0 ? GRID * (1 + pick(9)) : SETTLE;
       const { next, suspicious } = play(base, place, move, patience, deciding);
       const until = next.cluster.time + SETTLE;
-      const broken = suspicious ? deciding.judge({ ...base, actions: actionsToReach(next.trail) }, until) : null;
-      return { broken, reached: broken === null ? [[abstractStateOf(next), next]] : [] };
+      const broken = suspicious
+        ? deciding.judge({ ...base, actions: actionsToReachSearchState(next.trail) }, until)
+        : null;
+      return { broken, reached: broken === null ? [[searchStateKeyOf(next), next]] : [] };
     },
   };
 }
@@ -73,14 +75,20 @@ function play(
   place: SearchState,
   action: Action,
   wait: Microseconds,
-  { decide }: SearchDeciders,
+  { decide }: SearchDecisionOverrides,
 ): { next: SearchState; suspicious: boolean } {
   const cluster = cloneRaftCluster(place.cluster);
   cluster.actionsDone = 0;
   const last = { at: place.next, action };
   const watch = new ViolationHeuristic(place.past);
   const until = last.at + wait - 1;
-  const suspicious = advanceUntil(cluster, { ...base, actions: [last] }, until, (now) => watch.look(now), decide);
+  const suspicious = advanceClusterUntil(
+    cluster,
+    { ...base, actions: [last] },
+    until,
+    (now) => watch.look(now),
+    decide,
+  );
   const next = wait < SETTLE ? last.at + wait : (Math.floor(cluster.time / GRID) + 2) * GRID;
   const trail = { last, before: place.trail };
   return { next: { cluster, past: watch.past, trail, depth: place.depth + 1, next, visits: 0 }, suspicious };

@@ -6,7 +6,7 @@ import {
   defaultRaftOptions,
   isMember,
   type Operation,
-  type Options,
+  type RaftOptions,
   type RuleSwitch,
   type ServerId,
 } from '../../engine/raft';
@@ -15,16 +15,16 @@ import {
   createRaftRun,
   defaultRunConfig,
   directedLinkIndex,
-  type Host,
   MILLISECOND,
   type Microseconds,
   type Run,
   SECOND,
+  type ServerHost,
   type SimulatedCluster,
 } from '../../engine/sim';
 
 /** All moves of the style that could change something now. */
-export function possibleSearchMoves(cluster: SimulatedCluster, style: SearchStyle): Action[] {
+export function possibleSearchMoves(cluster: SimulatedCluster, style: SearchRoundConfig): Action[] {
   return style.kinds.flatMap((kind) => MOVES[kind](cluster, style));
 }
 
@@ -78,32 +78,36 @@ const MOVES = {
     hosts
       .filter(({ status, server }) => status === 'up' && server.lastApplied > 0)
       .map(({ id }) => ({ type: 'compact', server: id })),
-} satisfies Record<MoveKind, (cluster: SimulatedCluster, style: SearchStyle) => Action[]>;
+} satisfies Record<MoveKind, (cluster: SimulatedCluster, style: SearchRoundConfig) => Action[]>;
 
 const SLOW = 400 * MILLISECOND;
 
 /** Leases depend on clocks, so with them a timer may expire only after its minimum timeout. */
-function mayExpire({ server }: Host, time: Microseconds, termMost: number): boolean {
+function mayExpire({ server }: ServerHost, time: Microseconds, termMost: number): boolean {
   const { options, currentTerm, leaderHeardAt, electionMin } = server;
   return currentTerm < termMost && !(options.stickyLeader && time - leaderHeardAt < electionMin);
 }
 
-function leaders({ hosts }: SimulatedCluster): Host[] {
+function leaders({ hosts }: SimulatedCluster): ServerHost[] {
   return hosts.filter(({ status, server }) => status === 'up' && server.role === 'leader');
 }
 
-function ask({ id }: Host, operation: Operation): Action {
+function ask({ id }: ServerHost, operation: Operation): Action {
   return { type: 'clientRequest', client: 1, operation, to: id };
 }
 
-function links(hosts: readonly Host[]): [ServerId, ServerId][] {
+function links(hosts: readonly ServerHost[]): [ServerId, ServerId][] {
   return hosts.flatMap(({ id: from }) =>
     hosts.filter(({ id }) => id !== from).map(({ id }): [ServerId, ServerId] => [from, id]),
   );
 }
 
 /** Adds or removes one member; `any`: every other configuration. */
-function changes({ hosts }: SimulatedCluster, { id: server, server: { configuration } }: Host, any: boolean): Action[] {
+function changes(
+  { hosts }: SimulatedCluster,
+  { id: server, server: { configuration } }: ServerHost,
+  any: boolean,
+): Action[] {
   const change = (voters: ServerId[]): Action => ({ type: 'changeMembers', server, voters, joint: false });
   if (any) {
     const masks = Array.from({ length: 2 ** hosts.length - 1 }, (_, i) => i + 1);
@@ -122,7 +126,7 @@ function changes({ hosts }: SimulatedCluster, { id: server, server: { configurat
 
 // Styles of the guided search. None suits every rule, so they take turns.
 
-const PLAIN: SearchStyle = {
+const PLAIN: SearchRoundConfig = {
   kinds: ['expire', 'write', 'isolate'],
   servers: 3,
   voters: 3,
@@ -136,20 +140,20 @@ const PLAIN: SearchStyle = {
   depth: 16,
 };
 
-const CRASH: SearchStyle = { ...PLAIN, kinds: ['expire', 'write', 'isolate', 'crash'] };
+const CRASH: SearchRoundConfig = { ...PLAIN, kinds: ['expire', 'write', 'isolate', 'crash'] };
 /** Messages overtake each other. */
-const REORDER: SearchStyle = { ...PLAIN, latency: 60, hurry: true };
-const FOUR: SearchStyle = { ...CRASH, servers: 4, voters: 4 };
-const HOLD: SearchStyle = { ...PLAIN, kinds: ['expire', 'write', 'isolate', 'hold'] };
-const DISK: SearchStyle = { ...CRASH, kinds: ['expire', 'write', 'isolate', 'crash', 'disk'], hurry: true };
-const READ: SearchStyle = { ...PLAIN, kinds: ['expire', 'write', 'isolate', 'read'] };
-const LEASE: SearchStyle = {
+const REORDER: SearchRoundConfig = { ...PLAIN, latency: 60, hurry: true };
+const FOUR: SearchRoundConfig = { ...CRASH, servers: 4, voters: 4 };
+const HOLD: SearchRoundConfig = { ...PLAIN, kinds: ['expire', 'write', 'isolate', 'hold'] };
+const DISK: SearchRoundConfig = { ...CRASH, kinds: ['expire', 'write', 'isolate', 'crash', 'disk'], hurry: true };
+const READ: SearchRoundConfig = { ...PLAIN, kinds: ['expire', 'write', 'isolate', 'read'] };
+const LEASE: SearchRoundConfig = {
   ...PLAIN,
   kinds: ['expire', 'write', 'transfer', 'lease', 'hold'],
   options: { noop: false, stickyLeader: true },
 };
-const CLIENT: SearchStyle = { ...PLAIN, kinds: ['expire', 'increment', 'isolate', 'client'] };
-const SPARE: SearchStyle = {
+const CLIENT: SearchRoundConfig = { ...PLAIN, kinds: ['expire', 'increment', 'isolate', 'client'] };
+const SPARE: SearchRoundConfig = {
   ...PLAIN,
   kinds: ['expire', 'write', 'isolate', 'member'],
   servers: 4,
@@ -157,10 +161,10 @@ const SPARE: SearchStyle = {
   options: { noop: false, batchMax: 1 },
   isolatedMost: 1,
 };
-const LEAVE: SearchStyle = { ...SPARE, servers: 4, voters: 4 };
-const SWAP: SearchStyle = { ...SPARE, servers: 3, voters: 3 };
-const JUMP: SearchStyle = { ...SPARE, anyMembers: true };
-const COMPACT: SearchStyle = { ...PLAIN, kinds: ['expire', 'write', 'isolate', 'compact'] };
+const LEAVE: SearchRoundConfig = { ...SPARE, servers: 4, voters: 4 };
+const SWAP: SearchRoundConfig = { ...SPARE, servers: 3, voters: 3 };
+const JUMP: SearchRoundConfig = { ...SPARE, anyMembers: true };
+const COMPACT: SearchRoundConfig = { ...PLAIN, kinds: ['expire', 'write', 'isolate', 'compact'] };
 
 const GENERAL = [PLAIN, CRASH, REORDER];
 const ALL = [...GENERAL, HOLD, FOUR, DISK, READ, SWAP, SPARE, LEAVE, CLIENT, LEASE, COMPACT, JUMP];
@@ -174,7 +178,7 @@ const SIZES = [
 ];
 
 /** Styles for rules that the general ones reach late. */
-const SUITED: Partial<Record<RuleSwitch, readonly SearchStyle[]>> = {
+const SUITED: Partial<Record<RuleSwitch, readonly SearchRoundConfig[]>> = {
   quorumHalf: [FOUR],
   commitOldTerm: [PLAIN],
   commitNoMin: [SWAP],
@@ -194,21 +198,21 @@ const SUITED: Partial<Record<RuleSwitch, readonly SearchStyle[]>> = {
 };
 
 /** The style of a round: two of three rounds suit the broken rules, the third one cycles through all styles. */
-export function searchStyleOf(off: readonly RuleSwitch[], round: number): SearchStyle {
+export function searchRoundConfigOf(off: readonly RuleSwitch[], round: number): SearchRoundConfig {
   const suited = off.flatMap((rule) => SUITED[rule] ?? []);
   const third = Math.floor(round / 3);
   if (round % 3 === 2) return sized(ALL, third);
   return sized(suited.length > 0 ? suited : GENERAL, 2 * third + (round % 3));
 }
 
-function sized(styles: readonly SearchStyle[], turn: number): SearchStyle {
+function sized(styles: readonly SearchRoundConfig[], turn: number): SearchRoundConfig {
   return { ...styles[turn % styles.length], ...SIZES[Math.floor(turn / styles.length) % SIZES.length] };
 }
 
 /** A run in which nothing happens by itself: no timer expires, and clients do nothing. */
 export function timerlessRun(
   seed: number,
-  { servers, voters, options, latency }: SearchStyle,
+  { servers, voters, options, latency }: SearchRoundConfig,
   off: readonly RuleSwitch[],
 ): Run {
   const base = defaultRunConfig(servers);
@@ -240,12 +244,12 @@ type MoveKind =
   | 'compact';
 
 /** A style of the guided search. */
-export interface SearchStyle {
+export interface SearchRoundConfig {
   readonly kinds: readonly MoveKind[];
   readonly servers: number;
   /** Number of initial voters. */
   readonly voters: number;
-  readonly options: Partial<Options>;
+  readonly options: Partial<RaftOptions>;
   /** Also makes moves before the cluster is quiet. */
   readonly hurry: boolean;
   /** Limits for moves: no election above this term, and no longer log. */

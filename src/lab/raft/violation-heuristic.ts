@@ -1,25 +1,25 @@
 /** A cheap test for possible violations during the search. It may raise false alarms; the invariants decide. */
 import { type Entry, entryAt, type Log, type ServerId, type Term } from '../../engine/raft';
-import type { Client, Host, SimulatedCluster } from '../../engine/sim';
+import type { ServerHost, SimulatedClient, SimulatedCluster } from '../../engine/sim';
 
 /** Immutable, so copies share it. */
-export interface KnownHistory {
+export interface LeadersAndCommitsSeen {
   readonly leaders: readonly { readonly term: Term; readonly server: ServerId }[];
   /** The last committed entry, with the term of the leader that committed it. */
   readonly committed: Entry | null;
   readonly committedIn: Term;
 }
 
-export const EMPTY_KNOWN_HISTORY: KnownHistory = { leaders: [], committed: null, committedIn: 0 };
+export const NO_LEADERS_OR_COMMITS_SEEN: LeadersAndCommitsSeen = { leaders: [], committed: null, committedIn: 0 };
 
 /** Inspects a cluster after each transition. */
 export class ViolationHeuristic {
-  past: KnownHistory;
+  past: LeadersAndCommitsSeen;
   suspicious = false;
   private logs: (Log | undefined)[] = [];
-  private recent: Client['recent'] | null = null;
+  private recent: SimulatedClient['recent'] | null = null;
 
-  constructor(past: KnownHistory) {
+  constructor(past: LeadersAndCommitsSeen) {
     this.past = past;
   }
 
@@ -31,7 +31,7 @@ export class ViolationHeuristic {
   }
 
   /** The values written to x increase with the serials of the operations. */
-  private lookAtAnswers({ recent }: Client): void {
+  private lookAtAnswers({ recent }: SimulatedClient): void {
     this.recent = recent;
     const last = recent.at(-1);
     if (last === undefined || last.status !== 'ok') return;
@@ -44,7 +44,7 @@ export class ViolationHeuristic {
     }
   }
 
-  private lookAt({ id, server }: Host, cluster: SimulatedCluster): void {
+  private lookAt({ id, server }: ServerHost, cluster: SimulatedCluster): void {
     const { past } = this;
     if (server.role === 'leader') this.lookAtLeader(id, server.currentTerm, server.log);
     if (server.commitIndex > 0) {

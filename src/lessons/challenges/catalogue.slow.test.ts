@@ -4,23 +4,23 @@
  */
 import { describe, expect, test } from 'vitest';
 import { RAFT_RULES } from '../../engine/raft';
-import { simulateRun } from '../../engine/trace/history';
+import { simulateRun } from '../../engine/trace/trace-operations';
 import { type ChallengeTexts, LANGUAGES, type Language, loadChallengeTexts } from '../../i18n';
-import { challengeContents, checkChallengeTexts } from '../../testing/challenge-texts';
+import { challengeListTextsByLanguage, checkChallengeTexts } from '../../testing/check-challenge-texts';
 import { findProtocolViolations } from '../../testing/protocol-run-helpers';
 import { CHAPTERS } from '../chapters';
 import {
   CHALLENGE_TOPICS,
   CHALLENGES,
   type Challenge,
-  type ChallengeSituation,
-  challengeSituationOf,
+  type ChallengeInstance,
+  challengeInstanceOf,
   findChallenge,
-  loadTasks,
+  loadSandboxTasks,
 } from '.';
 
 const VARIANTS = [1, 2, 3, 4, 5, 6];
-const { SANDBOX_TASKS: TASKS } = await loadTasks();
+const { SANDBOX_GOAL_TASKS: TASKS } = await loadSandboxTasks();
 const challenges = await Promise.all(CHALLENGES.map((entry) => entry.load()));
 const words = new Map<Language, Readonly<Record<string, ChallengeTexts>>>();
 for (const language of LANGUAGES) {
@@ -28,12 +28,12 @@ for (const language of LANGUAGES) {
   words.set(language, Object.assign({}, ...all));
 }
 
-const checkOwn = ({ id }: Challenge, situation: ChallengeSituation): void =>
+const checkOwn = ({ id }: Challenge, situation: ChallengeInstance): void =>
   checkChallengeTexts(id, situation, (language) => words.get(language)?.[id]);
 
 for (const challenge of challenges) {
   describe(challenge.id, () => {
-    const situations = VARIANTS.map((variant) => challengeSituationOf(challenge, variant));
+    const situations = VARIANTS.map((variant) => challengeInstanceOf(challenge, variant));
 
     test('every variant pauses before the decision, and has its answers among the choices', () => {
       for (const { run, moment, play, parts, rule } of situations) {
@@ -50,7 +50,9 @@ for (const challenge of challenges) {
         if (rule === undefined) continue;
         expect(RAFT_RULES[rule]).toBeDefined();
         for (const language of LANGUAGES)
-          expect(challengeContents.get(language)?.ruleNames, 'name the rule in contents.ts').toHaveProperty(rule);
+          expect(challengeListTextsByLanguage.get(language)?.ruleNames, 'name the rule in contents.ts').toHaveProperty(
+            rule,
+          );
       }
     });
 
@@ -114,7 +116,7 @@ test('every kind of question occurs, including all of the user study', () => {
 
 test('challenges and tasks have titles in all languages, and every text belongs to a challenge', () => {
   for (const language of LANGUAGES) {
-    const text = challengeContents.get(language);
+    const text = challengeListTextsByLanguage.get(language);
     expect(Object.keys(text?.titles ?? {}), 'titles in contents.ts, in the order of the catalogues').toEqual(
       CHALLENGES.map(({ id }) => id),
     );
@@ -135,7 +137,7 @@ test('every chapter but the first ends with a challenge of its own', () => {
 
 test('the loop notices a text that is missing, and a placeholder without a fact', () => {
   const [challenge] = challenges;
-  const situation = challengeSituationOf(challenge, 1);
+  const situation = challengeInstanceOf(challenge, 1);
   expect(() => checkOwn(challenge, { ...situation, outcome: 'nonsense' })).toThrow();
   expect(() => checkOwn(challenge, { ...situation, facts: {} })).toThrow();
 });

@@ -1,7 +1,7 @@
-import type { Challenge } from './challenge';
+import type { Challenge } from './challenge-builders';
 
 /** A challenge before it is loaded. */
-export interface ChallengeListing {
+export interface ChallengeCatalogueEntry {
   /** Identifies the challenge in links and texts. */
   readonly id: string;
   readonly topic: ChallengeTopic;
@@ -17,7 +17,7 @@ const RAFT_TOPICS = ['elections', 'logs', 'commits', 'partitions', 'timing', 'me
 /** Each of the other protocols is a topic. */
 export const PROTOCOL_CHALLENGE_TOPICS = ['two-phase-commit', 'paxos', 'zab', 'viewstamped-replication'] as const;
 export const CHALLENGE_TOPICS = [...RAFT_TOPICS, ...PROTOCOL_CHALLENGE_TOPICS] as const;
-export type ProtocolTopic = (typeof PROTOCOL_CHALLENGE_TOPICS)[number];
+export type ProtocolChallengeTopic = (typeof PROTOCOL_CHALLENGE_TOPICS)[number];
 export type ChallengeTopic = (typeof CHALLENGE_TOPICS)[number];
 
 type Loader = () => Promise<Readonly<Record<string, Challenge>>>;
@@ -35,7 +35,12 @@ const LOADERS: Readonly<Record<ChallengeTopic, Loader>> = {
   'viewstamped-replication': () => import('./kinds/viewstamped-replication'),
 };
 
-const entry = (topic: ChallengeTopic, kind: number, id: string, study: string | null = null): ChallengeListing => ({
+const entry = (
+  topic: ChallengeTopic,
+  kind: number,
+  id: string,
+  study: string | null = null,
+): ChallengeCatalogueEntry => ({
   id,
   topic,
   kind,
@@ -48,7 +53,7 @@ const entry = (topic: ChallengeTopic, kind: number, id: string, study: string | 
 });
 
 /** All challenges, in the recommended order. */
-export const CHALLENGES: readonly ChallengeListing[] = [
+export const CHALLENGES: readonly ChallengeCatalogueEntry[] = [
   entry('elections', 1, 'first-candidate'),
   entry('elections', 2, 'near-tie'),
   entry('elections', 3, 'short-log'),
@@ -94,6 +99,6 @@ export const CHALLENGES: readonly ChallengeListing[] = [
   entry('viewstamped-replication', 43, 'all-at-once'),
 ];
 
-export function findChallenge(id: string): ChallengeListing | null {
+export function findChallenge(id: string): ChallengeCatalogueEntry | null {
   return CHALLENGES.find((challenge) => challenge.id === id) ?? null;
 }

@@ -1,37 +1,37 @@
 /** Compares the answers from the simulator with theory. */
 import { describe, expect, it } from 'vitest';
 import type { Run } from '../../engine/sim';
-import { randomSample } from '../../testing/sample';
-import { CHALLENGES, type ChallengeSituation, challengeSituationOf, findChallenge, VARIANTS_MAX } from '.';
-import type { AnswerChoice, RunSegment } from './challenge';
-import { instantOfRun, runningElectionTimers } from './run-queries';
+import { randomSample } from '../../testing/seeded-sample';
+import { CHALLENGES, type ChallengeInstance, challengeInstanceOf, findChallenge, MAX_CHALLENGE_VARIANTS } from '.';
+import type { AnswerChoice, RunSegment } from './challenge-builders';
+import { runningElectionTimers, runStateAt } from './run-queries';
 import { SeededRandom } from './seeded-random';
 
 const VARIANTS = Array.from({ length: 20 }, (_, i) => i + 1);
 
 /** For challenges about Raft. */
-type OfRaft = ChallengeSituation & { readonly run: Run; readonly play: RunSegment<Run> };
+type OfRaft = ChallengeInstance & { readonly run: Run; readonly play: RunSegment<Run> };
 
 async function situations(id: string): Promise<OfRaft[]> {
   const challenge = await findChallenge(id)?.load();
   if (challenge === undefined) throw new Error(`there is no challenge ${id}`);
-  return VARIANTS.map((variant) => challengeSituationOf(challenge, variant) as OfRaft);
+  return VARIANTS.map((variant) => challengeInstanceOf(challenge, variant) as OfRaft);
 }
 
-const right = ({ parts }: ChallengeSituation, id: string): AnswerChoice[] => {
+const right = ({ parts }: ChallengeInstance, id: string): AnswerChoice[] => {
   const part = parts.find((one) => one.id === id);
   return part?.answer.map((place) => part.choices[place]) ?? [];
 };
-const word = (situation: ChallengeSituation, id: string) =>
+const word = (situation: ChallengeInstance, id: string) =>
   right(situation, id).map((choice) => 'id' in choice && choice.id);
-const number = (situation: ChallengeSituation, id: string) =>
+const number = (situation: ChallengeInstance, id: string) =>
   right(situation, id).map((choice) => 'value' in choice && choice.value);
 
 describe('answers agree with theory', () => {
   it('first candidate: the server with the least time left', async () => {
     for (const situation of await situations('first-candidate')) {
       expect(word(situation, 'first')).toEqual([
-        runningElectionTimers(instantOfRun(situation.run, situation.moment))[0].id,
+        runningElectionTimers(runStateAt(situation.run, situation.moment))[0].id,
       ]);
     }
   });
@@ -55,7 +55,7 @@ describe('answers agree with theory', () => {
 
   it('the short log: one vote from each server that lacks the entry too', async () => {
     for (const situation of await situations('short-log')) {
-      const start = instantOfRun(situation.run, situation.moment);
+      const start = runStateAt(situation.run, situation.moment);
       const lacking = start.ids.filter((id) => start.log(id).length < 3 && !start.crashed.includes(id));
       expect(number(situation, 'votes')).toEqual([lacking.length]);
     }
@@ -102,7 +102,7 @@ describe('answers agree with theory', () => {
     for (const situation of await situations('stale-read')) {
       const { facts, run, moment, ask = '' } = situation;
       const fact = facts.next;
-      const { leaders } = instantOfRun(run, moment);
+      const { leaders } = runStateAt(run, moment);
       if (ask.endsWith('Early')) expect(leaders).toHaveLength(1);
       else expect(typeof fact === 'object' && 'servers' in fact && leaders.includes(fact.servers[0])).toBe(true);
     }
@@ -111,7 +111,7 @@ describe('answers agree with theory', () => {
   it('with PreVote no leader is disrupted; without it a new term starts', async () => {
     for (const id of ['rocket-term', 'half-deaf']) {
       for (const { run, play } of await situations(id)) {
-        const grows = instantOfRun(run, play.until).term > 1;
+        const grows = runStateAt(run, play.until).term > 1;
         expect(grows, id).toBe(!run.config.options.preVote);
       }
     }
@@ -129,7 +129,7 @@ it('a variant is the same every time', async () => {
   for (const { id, load } of CHALLENGES.slice(0, 4)) {
     const challenge = await load();
     const fresh = { ...challenge, id: challenge.id };
-    expect(challengeSituationOf(fresh, 3), id).toBe(challengeSituationOf(challenge, 3));
+    expect(challengeInstanceOf(fresh, 3), id).toBe(challengeInstanceOf(challenge, 3));
     expect(challenge.draw(new SeededRandom(5, 1))).toEqual(challenge.draw(new SeededRandom(5, 1)));
   }
 });
@@ -138,8 +138,8 @@ it('variants have answers, and can be answered wrongly', async () => {
   for (const { id, load } of CHALLENGES) {
     const challenge = await load();
     const unfair: number[] = [];
-    for (const variant of randomSample(Array.from({ length: VARIANTS_MAX }, (_, i) => i + 1))) {
-      const isFair = challengeSituationOf(challenge, variant).parts.every(
+    for (const variant of randomSample(Array.from({ length: MAX_CHALLENGE_VARIANTS }, (_, i) => i + 1))) {
+      const isFair = challengeInstanceOf(challenge, variant).parts.every(
         ({ form, choices, answer }) =>
           choices.length > 1 &&
           answer.every((place) => place < choices.length) &&
@@ -153,5 +153,5 @@ it('variants have answers, and can be answered wrongly', async () => {
 
 it('a challenge without a fair situation reports it', () => {
   const hopeless = { id: 'hopeless', logs: false, client: false, draw: () => null };
-  expect(() => challengeSituationOf(hopeless, 1)).toThrow('hopeless.1');
+  expect(() => challengeInstanceOf(hopeless, 1)).toThrow('hopeless.1');
 });

@@ -1,34 +1,34 @@
 export {
   CHALLENGE_TOPICS,
   CHALLENGES,
-  type ChallengeListing,
+  type ChallengeCatalogueEntry,
   findChallenge,
   PROTOCOL_CHALLENGE_TOPICS,
-  type ProtocolTopic,
+  type ProtocolChallengeTopic,
 } from './catalogue';
 export {
   type AnswerChoice,
   type Challenge,
-  type ChallengeSituation,
-  type ChosenIndexes,
-  challengeSituationOf,
+  type ChallengeInstance,
+  type ChallengeQuestionPart,
+  type ChallengeServerAnnotation,
+  type ChosenAnswerIndexes,
+  challengeInstanceOf,
   isSameAnswer,
-  type QuestionPart,
-  type ServerNotes,
-  VARIANTS_MAX,
-} from './challenge';
+  MAX_CHALLENGE_VARIANTS,
+} from './challenge-builders';
 export {
+  ANSWER_CONFIDENCES,
   type AnswerConfidence,
-  addAnswer,
-  addCompletedTask,
   type ChallengeProgress,
-  CONFIDENCES,
-  NO_PROGRESS,
-  parseProgress,
-  scoreOf,
-  serializeProgress,
-} from './progress';
+  challengeScoreOf,
+  EMPTY_CHALLENGE_PROGRESS,
+  parseChallengeProgress,
+  progressWithAnswer,
+  progressWithCompletedTask,
+  serializeChallengeProgress,
+} from './challenge-progress';
 
 /** The tasks and the code that checks them. Rejects if loading fails. */
-export const loadTasks = () => import('./sandbox-tasks');
-export type { GoalTask, GoalTaskState, TaskWatcher } from './sandbox-tasks';
+export const loadSandboxTasks = () => import('./sandbox-tasks');
+export type { SandboxGoalProgress, SandboxGoalTask, SandboxGoalTracker } from './sandbox-tasks';

@@ -1,17 +1,29 @@
 /** The challenge about several Raft groups on the same servers (D§2.2, §5.2). */
 import type { ServerId } from '../../engine/cluster-model';
-import { createRaftRun, type Run, runOfGroup, SECOND } from '../../engine/sim';
-import { countFact, numberFact, serversFact } from '../chapters';
-import { clientPut, crash, expireTimer, inGroup, randomTimeoutConfig, timedActions } from '../scenarios';
-import { allQuestionsOrNull, type Challenge, multipleChoiceQuestion, valueChoice } from './challenge';
+import { createRaftRun, type Run, runOfRaftGroup, SECOND } from '../../engine/sim';
+import { countCaptionValue, numberCaptionValue, serversCaptionValue } from '../chapters';
 import {
-  firstTransition,
-  forkWithAction,
-  instantOfRun,
+  clientPutAction,
+  crashAction,
+  expireTimerAction,
+  inRaftGroupAction,
+  randomTimeoutConfig,
+  toRecordedActions,
+} from '../scenarios';
+import {
+  type Challenge,
+  multipleChoiceQuestion,
+  questionPartsIfNoneMissing,
+  valueAnswerChoice,
+} from './challenge-builders';
+import {
+  firstMatchingTransition,
+  matchElectionStart,
   ms,
+  raftRunForkedWithAction,
+  runStateAt,
   runTransitionsBetween,
   serversExcept,
-  startsCandidacy,
 } from './run-queries';
 import type { SeededRandom } from './seeded-random';
 
@@ -21,7 +33,7 @@ const CRASH_AT = 300;
 const WRITE_AT = 1100;
 
 /** The servers that fail lead some groups, none, or form a majority. */
-export const manyGroupsChallenge: Challenge = {
+export const multiRaftChallenge: Challenge = {
   id: 'many-groups',
   logs: false,
   client: false,
@@ -33,21 +45,21 @@ export const manyGroupsChallenge: Challenge = {
     const run = runOf(random, leaders, down);
     const moment = ms(CRASH_AT) - 1;
     const until = moment + 2 * SECOND;
-    const groups = GROUPS.map((group) => runOfGroup(run, group));
-    const isSet = groups.every((own, i) => instantOfRun(own, moment).leaders.join() === String(leaders[i]));
-    const elects = groups.map((own) => firstTransition(own, moment, until, startsCandidacy()) !== null);
+    const groups = GROUPS.map((group) => runOfRaftGroup(run, group));
+    const isSet = groups.every((own, i) => runStateAt(own, moment).leaders.join() === String(leaders[i]));
+    const elects = groups.map((own) => firstMatchingTransition(own, moment, until, matchElectionStart()) !== null);
     const answers = groups.map((own) => isAnswered(own, ms(WRITE_AT) - 1, until));
     // Situations with failed elections are skipped.
     const isPlain = elects.every((elect, i) => elect === down.includes(leaders[i]));
     if (!isSet || !isPlain || answers.some((answer) => answer !== down.length < 3)) return null;
-    const choices = LETTERS.map(valueChoice);
-    const parts = allQuestionsOrNull(
+    const choices = LETTERS.map(valueAnswerChoice);
+    const parts = questionPartsIfNoneMissing(
       multipleChoiceQuestion('elect', choices, (_, i) => elects[i]),
       multipleChoiceQuestion('answer', choices, (_, i) => answers[i]),
     );
     if (parts === null) return null;
     const [other] = serversExcept(5, ...down);
-    const [alpha, beta, gamma] = leaders.map((id) => serversFact(id));
+    const [alpha, beta, gamma] = leaders.map((id) => serversCaptionValue(id));
     return {
       run,
       moment,
@@ -58,16 +70,16 @@ export const manyGroupsChallenge: Challenge = {
         alpha,
         beta,
         gamma,
-        down: serversFact(...down),
-        other: serversFact(other),
-        all: countFact(5),
-        up: countFact(5 - down.length),
-        seconds: numberFact(2),
+        down: serversCaptionValue(...down),
+        other: serversCaptionValue(other),
+        all: countCaptionValue(5),
+        up: countCaptionValue(5 - down.length),
+        seconds: numberCaptionValue(2),
       },
       outcome: kind,
       rule: kind === 'one' ? 'beginElection' : kind === 'majority' ? 'commitByCounting' : 'heartbeat',
       section: 'D§2.2; §5.2',
-      change: forkWithAction(run, moment, crash(other)),
+      change: raftRunForkedWithAction(run, moment, crashAction(other)),
     };
   },
 };
@@ -91,11 +103,18 @@ function runOf(random: SeededRandom, leaders: readonly ServerId[], down: readonl
   const config = { ...base, groups: 3, clients: { ...base.clients, timeout: ms(120) } };
   return {
     ...createRaftRun(random.runSeed, config),
-    actions: timedActions(
-      ...leaders.map((id, i) => [20 + 20 * i, i === 0 ? expireTimer(id) : inGroup(i + 1, expireTimer(id))] as const),
-      ...down.map((id, i) => [CRASH_AT + i / 1000, crash(id)] as const),
+    actions: toRecordedActions(
+      ...leaders.map(
+        (id, i) =>
+          [20 + 20 * i, i === 0 ? expireTimerAction(id) : inRaftGroupAction(i + 1, expireTimerAction(id))] as const,
+      ),
+      ...down.map((id, i) => [CRASH_AT + i / 1000, crashAction(id)] as const),
       ...GROUPS.map(
-        (group) => [WRITE_AT, group === 1 ? clientPut('x', '1') : inGroup(group, clientPut('x', '1'))] as const,
+        (group) =>
+          [
+            WRITE_AT,
+            group === 1 ? clientPutAction('x', '1') : inRaftGroupAction(group, clientPutAction('x', '1')),
+          ] as const,
       ),
     ),
   };

@@ -1,24 +1,24 @@
 /** Reads states and events from runs. */
 import type { ServerId } from '../../engine/cluster-model';
-import type { Options, RuleId } from '../../engine/raft';
+import type { RaftOptions, RuleId } from '../../engine/raft';
 import {
   type Action,
   MILLISECOND,
   type Microseconds,
   type Run,
-  recordAction,
   simulateRaftRun,
   type Transition,
+  withRecordedAction,
 } from '../../engine/sim';
-import type { CueMatcher, CueState } from '../chapters';
-import { groupStateAt } from '../chapters/locate-cues';
-import type { RunInstant } from './challenge';
+import type { ClusterAtCue, CueMatcher } from '../chapters';
+import { raftGroupClusterAt } from '../chapters/locate-cues';
+import type { RunInstant } from './challenge-builders';
 
 /** Milliseconds as virtual time. */
 export const ms = (milliseconds: number): Microseconds => Math.round(milliseconds * MILLISECOND);
 
 /** The state of a run at a time. */
-export const instantOfRun = (run: Run, time: Microseconds): CueState => groupStateAt(run, 1, time);
+export const runStateAt = (run: Run, time: Microseconds): ClusterAtCue => raftGroupClusterAt(run, 1, time);
 
 /** The transitions with after < at <= until. */
 export function runTransitionsBetween(run: Run, after: Microseconds, until: Microseconds): Transition[] {
@@ -30,7 +30,7 @@ export function runTransitionsBetween(run: Run, after: Microseconds, until: Micr
 }
 
 /** The first matching transition in a period, or null. */
-export function firstTransition(
+export function firstMatchingTransition(
   run: Run,
   after: Microseconds,
   until: Microseconds,
@@ -44,30 +44,30 @@ export function firstTransition(
   return found;
 }
 
-export const firesRule =
+export const matchRuleFiring =
   (rule: RuleId, server?: ServerId): CueMatcher =>
   ({ rules, server: own }) =>
     rules.includes(rule) && (server === undefined || own === server);
 
-export const winsElection = (server?: ServerId): CueMatcher => firesRule('winElection', server);
+export const matchElectionWin = (server?: ServerId): CueMatcher => matchRuleFiring('winElection', server);
 
 /** Whether a server started an election, for the first time or again. */
 export const isElectionStart = ({ rules }: Transition): boolean =>
   rules.includes('beginElection') || rules.includes('electAgain');
 
-export const startsCandidacy =
+export const matchElectionStart =
   (server?: ServerId): CueMatcher =>
   (transition) =>
     isElectionStart(transition) && (server === undefined || transition.server === server);
 
 /** Whether a server's commitIndex reaches an index. */
-export const commitsIndex =
+export const matchCommitOfIndex =
   (index: number, server: ServerId): CueMatcher =>
   ({ server: own, before, after }) =>
     own === server && before !== null && after !== null && before.commitIndex < index && after.commitIndex >= index;
 
 /** Votes that a candidate received in a term, including its own. */
-export function votesFor(candidate: ServerId, term: number, transitions: readonly Transition[]): number {
+export function countVotesFor(candidate: ServerId, term: number, transitions: readonly Transition[]): number {
   const givers = transitions
     .filter(({ rules }) => rules.includes('grantVote'))
     .filter(({ after }) => after?.votedFor === candidate && after.currentTerm === term);
@@ -75,8 +75,8 @@ export function votesFor(candidate: ServerId, term: number, transitions: readonl
 }
 
 /** The run with one more action at `time`, and without any later ones. */
-export function forkWithAction(run: Run, time: Microseconds, action: Action): RunInstant<Run> {
-  return { run: recordAction(run, time + 1, action), time: time + 1 };
+export function raftRunForkedWithAction(run: Run, time: Microseconds, action: Action): RunInstant<Run> {
+  return { run: withRecordedAction(run, time + 1, action), time: time + 1 };
 }
 
 /** The run with one more action and all recorded ones. */
@@ -86,7 +86,7 @@ export function withExtraAction(run: Run, time: Microseconds, action: Action): R
 }
 
 /** The run with other options from the start. */
-export function withOptions(run: Run, options: Partial<Options>): Run {
+export function withRaftOptions(run: Run, options: Partial<RaftOptions>): Run {
   return { ...run, config: { ...run.config, options: { ...run.config.options, ...options } } };
 }
 
@@ -96,7 +96,7 @@ export function serversExcept(count: number, ...without: readonly ServerId[]): S
 }
 
 /** The running election timers, earliest first. */
-export function runningElectionTimers(instant: CueState): { readonly id: ServerId; readonly at: Microseconds }[] {
+export function runningElectionTimers(instant: ClusterAtCue): { readonly id: ServerId; readonly at: Microseconds }[] {
   return instant.cluster.hosts
     .filter(({ status, electionAt }) => status === 'up' && electionAt < Number.POSITIVE_INFINITY)
     .map(({ id, electionAt }) => ({ id, at: electionAt }))

@@ -1,15 +1,24 @@
 /** The challenge about safe entries. It tries every possible election (§5.4). */
 import { createRaftRun, type Microseconds, type Run } from '../../engine/sim';
-import { numberFact, serversFact } from '../chapters';
-import { clientPut, crash, expireTimer, heal, paperFigureConfig, partition, restart, timedActions } from '../scenarios';
-import { type AnswerChoice, type Challenge, multipleChoiceQuestion } from './challenge';
+import { numberCaptionValue, serversCaptionValue } from '../chapters';
 import {
-  firstTransition,
-  forkWithAction,
-  instantOfRun,
+  clientPutAction,
+  crashAction,
+  expireTimerAction,
+  healAction,
+  paperFigureConfig,
+  partitionAction,
+  restartAction,
+  toRecordedActions,
+} from '../scenarios';
+import { type AnswerChoice, type Challenge, multipleChoiceQuestion } from './challenge-builders';
+import {
+  firstMatchingTransition,
+  matchElectionWin,
   ms,
+  raftRunForkedWithAction,
+  runStateAt,
   serversExcept,
-  winsElection,
   withExtraAction,
 } from './run-queries';
 import type { SeededRandom } from './seeded-random';
@@ -22,21 +31,28 @@ interface SafetyStart {
 /** A run in which servers lead, are cut off and crash. At its end all are running and none leads. */
 function randomLeaderlessRun(random: SeededRandom): SafetyStart {
   const empty = serversExcept(5).map(() => ({ currentTerm: 0, votedFor: null, log: [] }));
-  const steps: Parameters<typeof timedActions> = [];
+  const steps: Parameters<typeof toRecordedActions> = [];
   let time = 10;
   for (let round = 0; round < 4; round++) {
     const [leader, ...others] = random.shuffle(serversExcept(5));
     const voters = [leader, ...others.slice(0, random.int(2, 4))];
     const near = voters.slice(0, random.int(1, 4));
-    steps.push([time, partition(voters)], [time + 1, expireTimer(leader)], [time + 40, expireTimer(leader)]);
-    steps.push([time + 66, partition(near)], [time + 70, clientPut('x', String(round + 1), leader)]);
-    if (random.chance(35)) steps.push([time + 75, clientPut('y', String(round + 5), leader)]);
-    steps.push([time + 190, crash(leader)], [time + 192, restart(leader)]);
+    steps.push(
+      [time, partitionAction(voters)],
+      [time + 1, expireTimerAction(leader)],
+      [time + 40, expireTimerAction(leader)],
+    );
+    steps.push([time + 66, partitionAction(near)], [time + 70, clientPutAction('x', String(round + 1), leader)]);
+    if (random.chance(35)) steps.push([time + 75, clientPutAction('y', String(round + 5), leader)]);
+    steps.push([time + 190, crashAction(leader)], [time + 192, restartAction(leader)]);
     time += 200;
   }
-  steps.push([time, heal()], ...serversExcept(5).map((id) => [time + 1, crash(id)] as const));
-  steps.push(...serversExcept(5).map((id) => [time + 30, restart(id)] as const));
-  const run = { ...createRaftRun(random.runSeed, paperFigureConfig(empty, ms(50))), actions: timedActions(...steps) };
+  steps.push([time, healAction()], ...serversExcept(5).map((id) => [time + 1, crashAction(id)] as const));
+  steps.push(...serversExcept(5).map((id) => [time + 30, restartAction(id)] as const));
+  const run = {
+    ...createRaftRun(random.runSeed, paperFigureConfig(empty, ms(50))),
+    actions: toRecordedActions(...steps),
+  };
   return { run, moment: ms(time + 40) };
 }
 
@@ -50,10 +66,10 @@ function majoritiesWith(server: number): number[][] {
 function elections({ run, moment }: SafetyStart) {
   return serversExcept(5).flatMap((server) =>
     majoritiesWith(server).flatMap((group) => {
-      let tried = withExtraAction(run, moment + ms(1), partition(group));
-      for (const wait of [2, 42, 82]) tried = withExtraAction(tried, moment + ms(wait), expireTimer(server));
-      const won = firstTransition(tried, moment, moment + ms(140), winsElection(server));
-      return won === null ? [] : [{ run: tried, server, won: won.at, log: instantOfRun(tried, won.at).log(server) }];
+      let tried = withExtraAction(run, moment + ms(1), partitionAction(group));
+      for (const wait of [2, 42, 82]) tried = withExtraAction(tried, moment + ms(wait), expireTimerAction(server));
+      const won = firstMatchingTransition(tried, moment, moment + ms(140), matchElectionWin(server));
+      return won === null ? [] : [{ run: tried, server, won: won.at, log: runStateAt(tried, won.at).log(server) }];
     }),
   );
 }
@@ -65,7 +81,7 @@ export const safeToApplyChallenge: Challenge = {
   client: false,
   draw: (random) => {
     const start = randomLeaderlessRun(random);
-    const now = instantOfRun(start.run, start.moment);
+    const now = runStateAt(start.run, start.moment);
     const owner = serversExcept(5).reduce((best, id) => (now.log(id).length > now.log(best).length ? id : best));
     const log = now.log(owner);
     if (log.length < 3 || log.length > 6 || now.leaders.length > 0 || now.crashed.length > 0) return null;
@@ -86,12 +102,12 @@ export const safeToApplyChallenge: Challenge = {
     );
     if (tries.length < 4 || count !== wanted || count === log.length || worst === undefined) return null;
     const healed = withExtraAction(
-      withExtraAction(worst.run, worst.won + ms(60), heal()),
+      withExtraAction(worst.run, worst.won + ms(60), healAction()),
       worst.won + ms(70),
-      clientPut('z', '9', worst.server),
+      clientPutAction('z', '9', worst.server),
     );
     const until = worst.won + ms(400);
-    const end = instantOfRun(healed, until);
+    const end = runStateAt(healed, until);
     // If an entry can be lost, the run must show it disappear everywhere.
     if (serversExcept(5).some((id) => end.log(id)[count] === log[count])) return null;
     return {
@@ -100,16 +116,16 @@ export const safeToApplyChallenge: Challenge = {
       play: { run: healed, from: start.moment, until },
       parts: [part],
       facts: {
-        owner: serversFact(owner),
-        safe: numberFact(count),
-        lost: numberFact(count + 1),
-        server: serversFact(worst.server),
-        voters: serversFact(...majorityOf(worst.run).filter((id) => id !== worst.server)),
+        owner: serversCaptionValue(owner),
+        safe: numberCaptionValue(count),
+        lost: numberCaptionValue(count + 1),
+        server: serversCaptionValue(worst.server),
+        voters: serversCaptionValue(...majorityOf(worst.run).filter((id) => id !== worst.server)),
       },
       outcome: count === 0 ? 'none' : 'some',
       rule: 'refuseStaleLog',
       section: '§5.4.1, §5.4.2',
-      change: forkWithAction(start.run, start.moment, partition(majorityOf(worst.run))),
+      change: raftRunForkedWithAction(start.run, start.moment, partitionAction(majorityOf(worst.run))),
       select: owner,
     };
   },

@@ -1,86 +1,91 @@
 import { describe, expect, it } from 'vitest';
 import { type Action, type Microseconds, type Run, SECOND } from '../../engine/sim';
 import {
-  clientPut,
-  clientRead,
-  compactLog,
-  crash,
-  expireTimer,
+  clientPutAction,
+  clientReadAction,
+  compactLogAction,
+  crashAction,
+  expireTimerAction,
   figure8Scenario,
-  isolate,
-  partition,
-  rejoin,
-  restart,
-  setLinkLatency,
+  isolateAction,
+  partitionAction,
+  rejoinAction,
+  restartAction,
+  setLinkLatencyAction,
   type TimedAction,
-  timedActions,
+  toRecordedActions,
 } from '../scenarios';
-import { instantOfRun, ms, serversExcept, withOptions } from './run-queries';
-import { createTaskWatcher, findSandboxTask, type GoalTask, SANDBOX_TASKS } from './sandbox-tasks';
+import { ms, runStateAt, serversExcept, withRaftOptions } from './run-queries';
+import {
+  createSandboxGoalTracker,
+  findSandboxGoalTask,
+  SANDBOX_GOAL_TASKS,
+  type SandboxGoalTask,
+} from './sandbox-tasks';
 
 /** A task's run with actions at these milliseconds after its start. */
-function doing({ start }: GoalTask, ...steps: TimedAction[]): Run {
-  const actions = timedActions(...steps.map(([time, action]): TimedAction => [start.time / 1000 + time, action]));
+function doing({ start }: SandboxGoalTask, ...steps: TimedAction[]): Run {
+  const actions = toRecordedActions(...steps.map(([time, action]): TimedAction => [start.time / 1000 + time, action]));
   return { ...start.run, actions: [...start.run.actions, ...actions] };
 }
 
-const leaderOf = ({ start }: GoalTask): number => instantOfRun(start.run, start.time).leaders[0];
+const leaderOf = ({ start }: SandboxGoalTask): number => runStateAt(start.run, start.time).leaders[0];
 const all = (action: (id: number) => Action, time: number): TimedAction[] =>
   serversExcept(5).map((id) => [time, action(id)]);
 
 /** A solution for each task, and its duration in milliseconds. */
-const SOLUTIONS: Readonly<Record<string, (task: GoalTask) => { readonly run: Run; readonly within: number }>> = {
+const SOLUTIONS: Readonly<Record<string, (task: SandboxGoalTask) => { readonly run: Run; readonly within: number }>> = {
   'two-leaders': (task) => {
     const leader = leaderOf(task);
     const [near, ...others] = serversExcept(5, leader);
-    return { run: doing(task, [10, partition([leader, near], others)]), within: 1200 };
+    return { run: doing(task, [10, partitionAction([leader, near], others)]), within: 1200 };
   },
   'split-vote': (task) => {
     const leader = leaderOf(task);
     const [a, b, c, d] = serversExcept(5, leader);
     const links = [
-      setLinkLatency(a, c, 8),
-      setLinkLatency(a, d, 20),
-      setLinkLatency(b, d, 8),
-      setLinkLatency(b, c, 20),
+      setLinkLatencyAction(a, c, 8),
+      setLinkLatencyAction(a, d, 20),
+      setLinkLatencyAction(b, d, 8),
+      setLinkLatencyAction(b, c, 20),
     ];
     const begin = links.map((action): TimedAction => [1, action]);
     return {
-      run: doing(task, ...begin, [10, crash(leader)], [40, expireTimer(a)], [40, expireTimer(b)]),
+      run: doing(task, ...begin, [10, crashAction(leader)], [40, expireTimerAction(a)], [40, expireTimerAction(b)]),
       within: 600,
     };
   },
   deposed: (task) => {
     const [away] = serversExcept(5, leaderOf(task));
-    return { run: doing(task, [10, isolate(away)], [900, rejoin(away)]), within: 1200 };
+    return { run: doing(task, [10, isolateAction(away)], [900, rejoinAction(away)]), within: 1200 };
   },
-  unavailable: (task) => ({ run: doing(task, ...all(isolate, 10)), within: 2500 }),
+  unavailable: (task) => ({ run: doing(task, ...all(isolateAction, 10)), within: 2500 }),
   snapshot: (task) => {
     const leader = leaderOf(task);
     const [away] = serversExcept(5, leader);
     return {
       run: doing(
         task,
-        [10, crash(away)],
-        [20, clientPut('x', '1', leader)],
-        [60, clientPut('x', '2', leader)],
-        [200, compactLog(leader)],
-        [260, restart(away)],
+        [10, crashAction(away)],
+        [20, clientPutAction('x', '1', leader)],
+        [60, clientPutAction('x', '2', leader)],
+        [200, compactLogAction(leader)],
+        [260, restartAction(away)],
       ),
       within: 700,
     };
   },
-  'three-terms': (task) => ({ run: doing(task, ...all(isolate, 10)), within: 3000 }),
+  'three-terms': (task) => ({ run: doing(task, ...all(isolateAction, 10)), within: 3000 }),
   'stale-read': (task) => {
     const leader = leaderOf(task);
     const [away] = serversExcept(5, leader);
     return {
       run: doing(
         task,
-        [10, clientPut('x', '1', leader)],
-        [200, isolate(away)],
-        [210, clientPut('x', '2', leader)],
-        [320, clientRead('x', 'stale', away)],
+        [10, clientPutAction('x', '1', leader)],
+        [200, isolateAction(away)],
+        [210, clientPutAction('x', '2', leader)],
+        [320, clientReadAction('x', 'stale', away)],
       ),
       within: 500,
     };
@@ -88,12 +93,12 @@ const SOLUTIONS: Readonly<Record<string, (task: GoalTask) => { readonly run: Run
   overwritten: () => ({ run: figure8Scenario.run, within: 700 }),
 };
 
-describe.each(SANDBOX_TASKS.map((task) => [task.id, task] as const))('%s', (id, task) => {
+describe.each(SANDBOX_GOAL_TASKS.map((task) => [task.id, task] as const))('%s', (id, task) => {
   const { run, within } = SOLUTIONS[id](task);
   const until = task.start.time + ms(within);
 
   it('is completed by its solution, step by step, and remains so', () => {
-    const watcher = createTaskWatcher(task);
+    const watcher = createSandboxGoalTracker(task);
     let reached = 0;
     for (let time = task.start.time; time <= until; time += ms(25)) {
       const { steps } = watcher.look(run, time);
@@ -106,13 +111,13 @@ describe.each(SANDBOX_TASKS.map((task) => [task.id, task] as const))('%s', (id, 
     expect(state.steps).toEqual(Array.from({ length: task.steps }, () => true));
     expect(state.blockedBy).toBeNull();
     expect(state.doneAt).not.toBeNull();
-    const { doneAt } = createTaskWatcher(task).look(run, until);
+    const { doneAt } = createSandboxGoalTracker(task).look(run, until);
     expect(doneAt).toBe(state.doneAt);
-    expect(createTaskWatcher(task).look(run, (doneAt ?? 0) - 1).doneAt).toBeNull();
+    expect(createSandboxGoalTracker(task).look(run, (doneAt ?? 0) - 1).doneAt).toBeNull();
   });
 
   it('is not completed at its start, by waiting, or after going back to before the solution', () => {
-    const watcher = createTaskWatcher(task);
+    const watcher = createSandboxGoalTracker(task);
     expect(watcher.look(run, until).doneAt).not.toBeNull();
     expect(watcher.look(run, task.start.time).doneAt).toBeNull();
     expect(watcher.look(task.start.run, task.start.time).steps).not.toContain(true);
@@ -120,16 +125,16 @@ describe.each(SANDBOX_TASKS.map((task) => [task.id, task] as const))('%s', (id, 
   });
 
   it('is not completed with a rule off', () => {
-    const off = withOptions(run, { off: ['noDedup'] });
-    expect(createTaskWatcher(task).look(off, until)).toMatchObject({ doneAt: null, blockedBy: 'rules' });
+    const off = withRaftOptions(run, { off: ['noDedup'] });
+    expect(createSandboxGoalTracker(task).look(off, until)).toMatchObject({ doneAt: null, blockedBy: 'rules' });
   });
 });
 
 it('a crash fails a task that forbids crashes, until it is undone', () => {
-  const task = findSandboxTask('deposed');
+  const task = findSandboxGoalTask('deposed');
   if (task === null) throw new Error('the task is missing');
-  const watcher = createTaskWatcher(task);
-  const crashed = doing(task, [10, crash(leaderOf(task))]);
+  const watcher = createSandboxGoalTracker(task);
+  const crashed = doing(task, [10, crashAction(leaderOf(task))]);
   const after: Microseconds = task.start.time + SECOND;
   expect(watcher.look(crashed, after)).toMatchObject({ doneAt: null, blockedBy: 'crash' });
   expect(watcher.look(task.start.run, after).blockedBy).toBeNull();

@@ -12,26 +12,26 @@ import {
 import { figure8Scenario, randomTimeoutConfig } from '../scenarios';
 import {
   deposedLeaderGoal,
-  type GoalChecker,
   overwrittenEntryGoal,
+  type SandboxGoalChecker,
   snapshotGoal,
   splitVoteGoal,
   staleReadGoal,
   termsWithoutLeaderGoal,
   twoLeadersGoal,
   unavailabilityGoal,
-} from './task-goals';
+} from './sandbox-goal-checkers';
 
-export interface GoalTask {
+export interface SandboxGoalTask {
   /** Identifies the task in links, texts and saved progress. */
   readonly id: string;
   readonly start: { readonly run: Run; readonly time: Microseconds };
   /** Number of steps; the last one is the goal. */
   readonly steps: number;
-  readonly judge: () => GoalChecker;
+  readonly judge: () => SandboxGoalChecker;
 }
 
-export interface GoalTaskState {
+export interface SandboxGoalProgress {
   /** Which steps have been reached. The last one completes the task. */
   readonly steps: readonly boolean[];
   /** When the goal was reached, or null. */
@@ -56,7 +56,7 @@ const FIGURE = {
   time: 150 * MILLISECOND,
 };
 
-export const SANDBOX_TASKS: readonly GoalTask[] = [
+export const SANDBOX_GOAL_TASKS: readonly SandboxGoalTask[] = [
   { id: 'two-leaders', start: LIVE, steps: 2, judge: twoLeadersGoal },
   { id: 'split-vote', start: LIVE, steps: 2, judge: splitVoteGoal },
   { id: 'deposed', start: LIVE, steps: 2, judge: deposedLeaderGoal },
@@ -72,18 +72,18 @@ export const SANDBOX_TASKS: readonly GoalTask[] = [
   { id: 'overwritten', start: FIGURE, steps: 2, judge: overwrittenEntryGoal },
 ];
 
-export function findSandboxTask(id: string): GoalTask | null {
-  return SANDBOX_TASKS.find((task) => task.id === id) ?? null;
+export function findSandboxGoalTask(id: string): SandboxGoalTask | null {
+  return SANDBOX_GOAL_TASKS.find((task) => task.id === id) ?? null;
 }
 
 /** Follows the user's run as it grows, goes back or changes. */
-export interface TaskWatcher {
+export interface SandboxGoalTracker {
   /** The task's state in this run at this time. */
-  look(run: Run, time: Microseconds): GoalTaskState;
+  look(run: Run, time: Microseconds): SandboxGoalProgress;
 }
 
 /** Simulates only what is new, unless the run changed or went back. */
-export function createTaskWatcher(task: GoalTask): TaskWatcher {
+export function createSandboxGoalTracker(task: SandboxGoalTask): SandboxGoalTracker {
   let run: Run | null = null;
   let cluster: SimulatedCluster | null = null;
   let judge = task.judge();
@@ -115,7 +115,7 @@ export function createTaskWatcher(task: GoalTask): TaskWatcher {
   };
 }
 
-function blockReason(broken: boolean, judge: GoalChecker): GoalTaskState['blockedBy'] {
+function blockReason(broken: boolean, judge: SandboxGoalChecker): SandboxGoalProgress['blockedBy'] {
   if (broken) return 'rules';
   return judge.isFailed?.() === true ? 'crash' : null;
 }

@@ -1,7 +1,7 @@
 import type { Chapter } from './chapter-types';
 
 /** A chapter before it is loaded. */
-export interface ChapterListing {
+export interface ChapterCatalogueEntry {
   /** Identifies the chapter in links and texts. */
   readonly id: string;
   /** Number of cues. */
@@ -25,7 +25,7 @@ interface Released {
 }
 
 /** All chapters in order. Each one is loaded when it is opened. */
-export const CHAPTERS: readonly ChapterListing[] = [
+export const CHAPTERS: readonly ChapterCatalogueEntry[] = [
   {
     id: 'replicated-state',
     steps: 12,
@@ -110,7 +110,7 @@ export const CHAPTERS: readonly ChapterListing[] = [
 ];
 
 /** The chapter with these texts. */
-export function findChapterVersion(captions: string): ChapterListing | null {
+export function findChapterByTextsId(captions: string): ChapterCatalogueEntry | null {
   const entry = CHAPTERS.find((chapter) => chapterTextsId(chapter) === captions);
   if (entry !== undefined) return entry;
   const newer = CHAPTERS.find(({ id, released }) => id === captions && released !== undefined);
@@ -118,17 +118,18 @@ export function findChapterVersion(captions: string): ChapterListing | null {
 }
 
 /** The name of a chapter's texts. */
-export const chapterTextsId = ({ id, captions = id }: Pick<ChapterListing, 'id' | 'captions'>): string => captions;
+export const chapterTextsId = ({ id, captions = id }: Pick<ChapterCatalogueEntry, 'id' | 'captions'>): string =>
+  captions;
 
 /** The chapter with this id; as it was released, if `cue` is a step that it had then. */
-export function findChapter(id: string, cue: string | null = null): ChapterListing | null {
+export function findChapter(id: string, cue: string | null = null): ChapterCatalogueEntry | null {
   const entry = CHAPTERS.find((chapter) => chapter.id === id) ?? null;
   const isReleased = cue !== null && entry?.released?.cues.split(' ').includes(cue);
-  return isReleased ? findChapterVersion(id) : entry;
+  return isReleased ? findChapterByTextsId(id) : entry;
 }
 
 /** The chapter that an embed plays: the one that was released, unless it names a newer step. */
-export function findEmbeddedChapter(id: string, cue: string | null): ChapterListing | null {
+export function findEmbeddedChapter(id: string, cue: string | null): ChapterCatalogueEntry | null {
   const entry = findChapter(id, cue);
-  return cue === null && entry?.released !== undefined ? findChapterVersion(id) : entry;
+  return cue === null && entry?.released !== undefined ? findChapterByTextsId(id) : entry;
 }

@@ -4,12 +4,12 @@
  */
 import type { ServerId } from '../../engine/cluster-model';
 import type { AnyRun, Microseconds, SimulatedCluster, Transition } from '../../engine/sim';
-import type { CueState } from './cue-state';
+import type { ClusterAtCue } from './cluster-at-cue';
 import type { ProtocolDiagram } from './protocol-diagram';
 
 /** Symbols of the picture that chapters introduce, each at the cue that needs it. */
-export const INTRODUCED_SYMBOLS = ['role', 'message', 'vote', 'timer', 'term', 'lanes'] as const;
-export type IntroducedSymbol = (typeof INTRODUCED_SYMBOLS)[number];
+export const TEACHABLE_PICTURE_SYMBOLS = ['role', 'message', 'vote', 'timer', 'term', 'lanes'] as const;
+export type TeachablePictureSymbol = (typeof TEACHABLE_PICTURE_SYMBOLS)[number];
 
 export interface Chapter {
   /** Identifies the chapter in links and texts. */
@@ -24,7 +24,7 @@ export interface Chapter {
   /** Each server shows the word that it remembers. */
   readonly words?: boolean;
   /** The symbols that readers know from earlier chapters; all by default. Others are not drawn before their cue. */
-  readonly knows?: readonly IntroducedSymbol[];
+  readonly knows?: readonly TeachablePictureSymbol[];
   /** The id of the cue used as the chapter's thumbnail; by default a busy moment is chosen. */
   readonly still?: string;
   /** The runs of the chapter in order; most chapters have one. */
@@ -73,22 +73,22 @@ export interface ChapterCue {
   /** The id of a question whose page has the details, and the documentation that the caption relies on. */
   readonly question?: string;
   /** Values for the caption's own placeholders. */
-  readonly facts?: (at: CueState) => CaptionFacts;
+  readonly facts?: (at: ClusterAtCue) => CueCaptionValues;
   /** Checks everything the caption claims, besides its placeholders. */
-  readonly holds: (at: CueState) => boolean;
+  readonly holds: (at: ClusterAtCue) => boolean;
   /**
    * The id of the cue whose state the sandbox opens with for this cue's task; this cue if omitted. On the last cue it
    * applies to the chapter's task, which otherwise must work from every cue.
    */
   readonly tryAt?: string;
   /** The symbols that it introduces. */
-  readonly brings?: readonly IntroducedSymbol[];
+  readonly brings?: readonly TeachablePictureSymbol[];
   /** Shows the logs as the stage in this step. */
   readonly stage?: 'logs';
   /** Shows the outcome for each protocol at this cue. */
   readonly verdict?: true;
   /** What to highlight. */
-  readonly point?: (at: CueState) => CuePointer | null;
+  readonly point?: (at: ClusterAtCue) => CueHighlightTarget | null;
   /** Shown instead of the cluster. */
   readonly figure?: CueFigure;
 }
@@ -114,13 +114,13 @@ type Pause =
   /** Microseconds later; negative: earlier. */
   | Microseconds;
 
-export type CuePointer =
+export type CueHighlightTarget =
   | { readonly type: 'server'; readonly id: ServerId }
   /** A message in transit, by its flight key. */
   | { readonly type: 'message'; readonly key: number };
 
 /** The value of a placeholder. */
-export type CaptionFact =
+export type CueCaptionValue =
   | { readonly servers: readonly ServerId[] }
   /** A number in digits: terms, indexes. */
   | { readonly number: number }
@@ -129,9 +129,9 @@ export type CaptionFact =
   /** A command or a value. */
   | { readonly text: string };
 
-export type CaptionFacts = Readonly<Record<string, CaptionFact>>;
+export type CueCaptionValues = Readonly<Record<string, CueCaptionValue>>;
 
-export const serversFact = (...servers: ServerId[]): CaptionFact => ({ servers });
-export const numberFact = (number: number): CaptionFact => ({ number });
-export const countFact = (count: number): CaptionFact => ({ count });
-export const textFact = (text: string): CaptionFact => ({ text });
+export const serversCaptionValue = (...servers: ServerId[]): CueCaptionValue => ({ servers });
+export const numberCaptionValue = (number: number): CueCaptionValue => ({ number });
+export const countCaptionValue = (count: number): CueCaptionValue => ({ count });
+export const textCaptionValue = (text: string): CueCaptionValue => ({ text });

@@ -1,25 +1,32 @@
 /** Checks every cue of every chapter: its moment exists, its text is true there, and it has a text in all languages. */
 import { describe, expect, test } from 'vitest';
-import { clientRequestUpdate } from '../../engine/trace/explain/server-changes';
-import { createTrace, transitionsBetween } from '../../engine/trace/history';
-import { CHAPTER_LIST_TEXTS, fillCaption, LANGUAGES, type Language, loadCaptions, suggestionAtCue } from '../../i18n';
-import { createTexts } from '../../i18n/all-texts-eager';
-import { findContradictedClaims } from '../../testing/caption-contradictions';
+import { clientRequestUpdate } from '../../engine/trace/explain/detect-server-changes';
+import { createTrace, transitionsBetween } from '../../engine/trace/trace-operations';
+import {
+  CHAPTER_LIST_TEXTS,
+  fillCaptionPlaceholders,
+  LANGUAGES,
+  type Language,
+  loadChapterCaptions,
+  tryItTextAtCue,
+} from '../../i18n';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { findContradictedClaims } from '../../testing/find-false-caption-claims';
 import { findProtocolViolations } from '../../testing/protocol-run-helpers';
 import { findScenario } from '../scenarios';
 import {
   CHAPTERS,
   type Chapter,
   type CuePosition,
-  captionFactsAt,
+  captionValuesAt,
   chapterTextsId,
+  clusterAtCue,
+  cueToOpenInSandbox,
   diagramTextKeys,
   findChapter,
   findCuePositions,
-  runOfAct,
-  stateAtCue,
-  suggestionFactsAt,
-  takeOverPosition,
+  runOfChapterAct,
+  tryItValuesAt,
 } from '.';
 
 const CUES_MAX = 30;
@@ -52,7 +59,7 @@ const HARMLESS =
 for (const chapter of chapters) {
   describe(chapterTextsId(chapter), async () => {
     const stops = stopsOf(chapter);
-    const cues = stops.map((stop) => ({ stop, at: stateAtCue(chapter, stop) }));
+    const cues = stops.map((stop) => ({ stop, at: clusterAtCue(chapter, stop) }));
 
     test('all cues are found in order, and there are not too many', () => {
       expect(stops.map(({ cue }) => cue.id)).toEqual(chapter.acts.flatMap((act) => act.cues.map(({ id }) => id)));
@@ -89,8 +96,8 @@ for (const chapter of chapters) {
     }
 
     for (const language of LANGUAGES) {
-      const words = await loadCaptions(language, chapterTextsId(chapter));
-      const { common, citation } = createTexts(language);
+      const words = await loadChapterCaptions(language, chapterTextsId(chapter));
+      const { common, citation } = loadAllTextsSync(language);
 
       test(`${language}: it has all its texts, and no others`, () => {
         expect(Object.keys(words.cues)).toEqual(stops.map(({ cue }) => cue.id));
@@ -105,13 +112,13 @@ for (const chapter of chapters) {
       });
 
       test(`${language}: what it says to try can be done where it says so, and not on many steps in a row`, () => {
-        const tasks = cues.map(({ stop }) => suggestionAtCue(words, stop.cue.id, stop.index + 1 === stops.length));
+        const tasks = cues.map(({ stop }) => tryItTextAtCue(words, stop.cue.id, stop.index + 1 === stops.length));
         expect(tasks.filter((task, i) => task !== null && task === tasks[i - 1])).toEqual([]);
         for (const [i, { stop }] of cues.entries()) {
-          const taken = takeOverPosition(stops, stop);
-          const at = stateAtCue(chapter, taken);
-          const text = fillCaption(tasks[i] ?? '', suggestionFactsAt(chapter, stops, stop), common);
-          const { off } = runOfAct(chapter, taken.act).run.config.options;
+          const taken = cueToOpenInSandbox(stops, stop);
+          const at = clusterAtCue(chapter, taken);
+          const text = fillCaptionPlaceholders(tasks[i] ?? '', tryItValuesAt(chapter, stops, stop), common);
+          const { off } = runOfChapterAct(chapter, taken.act).run.config.options;
           if (text !== '' && off.length > 0) expect(text, `${stop.cue.id}: without ${off}`).toMatch(/\brules?\b|规则/i);
           for (const [name, id] of text.matchAll(/S(\d)/g))
             expect(at.host(Number(id)).status, `${stop.cue.id}: ${name} in “${text}”`).toBe('up');
@@ -132,7 +139,7 @@ for (const chapter of chapters) {
       test(`${language}: what it counts is what one sees`, () => {
         const wrong = cues.flatMap(({ stop, at }) => {
           if (stop.cue.figure !== undefined) return [];
-          const said = fillCaption(words.cues[stop.cue.id].say, captionFactsAt(stop.cue, at), common);
+          const said = fillCaptionPlaceholders(words.cues[stop.cue.id].say, captionValuesAt(stop.cue, at), common);
           return findContradictedClaims(language, said, at).map((part) => `${stop.cue.id}: ${part}`);
         });
         expect(wrong).toEqual([]);
@@ -141,15 +148,15 @@ for (const chapter of chapters) {
       for (const { stop, at } of cues) {
         test(`${language}: ${stop.cue.id} takes its facts from the state, and is short`, () => {
           const { say, tryIt } = words.cues[stop.cue.id];
-          const facts = captionFactsAt(stop.cue, at);
-          const said = fillCaption(say, facts, common);
+          const facts = captionValuesAt(stop.cue, at);
+          const said = fillCaptionPlaceholders(say, facts, common);
           expect(said).not.toMatch(/[{}]|[一二三四五六七八九] /);
           expect(said.length, said).toBeLessThanOrEqual(LENGTH_MAX[language] ?? LENGTH_MAX.en);
           // The plan of a run says who does what, so its sentences may say it, too.
           const isPlanned = chapter.acts[stop.act].scenario.id === null;
           if (!isPlanned) expect(say.replace(/\{\w+\}/g, '').replace(HARMLESS, '')).not.toMatch(BARE_FACT);
           expect(citation(stop.cue.section)).toMatch(/§|Figure|图|\(\d{4}\)/);
-          const toTry = fillCaption(tryIt ?? words.tryIt, suggestionFactsAt(chapter, stops, stop), common);
+          const toTry = fillCaptionPlaceholders(tryIt ?? words.tryIt, tryItValuesAt(chapter, stops, stop), common);
           expect(toTry).not.toMatch(/[{}]/);
           expect(toTry.length).toBeLessThanOrEqual(TRY_MAX[language] ?? TRY_MAX.en);
           const own = Object.keys(stop.cue.facts?.(at) ?? {});
@@ -160,9 +167,9 @@ for (const chapter of chapters) {
     }
 
     test('where the closing task is to write, no write that was lost comes back by itself', async () => {
-      if (!/\bwrite\b/i.test((await loadCaptions('en', chapterTextsId(chapter))).tryIt)) return;
-      const taken = takeOverPosition(stops, stops[stops.length - 1]);
-      const { run } = runOfAct(chapter, taken.act);
+      if (!/\bwrite\b/i.test((await loadChapterCaptions('en', chapterTextsId(chapter))).tryIt)) return;
+      const taken = cueToOpenInSandbox(stops, stops[stops.length - 1]);
+      const { run } = runOfChapterAct(chapter, taken.act);
       const trace = createTrace({ ...run, actions: run.actions.filter(({ at }) => at <= taken.time) } as typeof run);
       const again = transitionsBetween(trace, taken.time, taken.time + 2 * run.config.clients.timeout)
         .flatMap((step) => clientRequestUpdate(step) ?? [])
@@ -170,7 +177,7 @@ for (const chapter of chapters) {
         .map(({ key, value }) => `${key}=${value}`);
       const shown = cues.filter(({ stop }) => stop.act === taken.act && stop.time <= taken.time);
       const isLost = (text: string) =>
-        shown.some(({ at }) => at.keepers(text).length > 0) && stateAtCue(chapter, taken).keepers(text).length === 0;
+        shown.some(({ at }) => at.keepers(text).length > 0) && clusterAtCue(chapter, taken).keepers(text).length === 0;
       expect(again.filter(isLost)).toEqual([]);
     });
 
@@ -219,9 +226,9 @@ test('addresses that name a released step open the chapter as it was released', 
 test('the checks detect a false claim, a placeholder without a fact, and a bare number', () => {
   const [chapter] = chapters;
   const [first, second] = stopsOf(chapter);
-  expect(second.cue.holds(stateAtCue(chapter, first))).toBe(false);
-  const { common } = createTexts('en');
-  expect(fillCaption('{nobody} leads', {}, common)).toMatch(/[{}]/);
+  expect(second.cue.holds(clusterAtCue(chapter, first))).toBe(false);
+  const { common } = loadAllTextsSync('en');
+  expect(fillCaptionPlaceholders('{nobody} leads', {}, common)).toMatch(/[{}]/);
   for (const text of ['S3 leads', 'three votes', 'term 4', '{a} 得到三票']) {
     expect(text.replace(/\{\w+\}/g, '')).toMatch(BARE_FACT);
   }

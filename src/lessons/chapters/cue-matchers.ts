@@ -2,33 +2,33 @@
 import type { LogIndex, ServerId } from '../../engine/cluster-model';
 import type { MessageType, RuleId } from '../../engine/raft';
 import { type ActionType, MILLISECOND, type Microseconds } from '../../engine/sim';
-import type { CaptionFacts, ChapterCue, CueMatcher, CuePointer } from './chapter-types';
+import type { ChapterCue, CueCaptionValues, CueHighlightTarget, CueMatcher } from './chapter-types';
 import type { ProtocolDiagram } from './protocol-diagram';
 
 /** The start of the run; only for the first cue of an act. */
-export const atStart: CueMatcher = () => false;
+export const cueAtRunStart: CueMatcher = () => false;
 
 /** An action from outside: a crash, a cut, a write. */
-export const onAction =
+export const cueOnAction =
   (type: ActionType, server?: ServerId): CueMatcher =>
   ({ action }) =>
     action?.type === type && (server === undefined || ('server' in action && action.server === server));
 
 /** A rule fires, optionally at a given server. */
-export const onRule =
+export const cueOnRule =
   (rule: RuleId, server?: ServerId): CueMatcher =>
   ({ rules, server: own }) =>
     rules.includes(rule) && (server === undefined || own === server);
 
 /** A server starts an election. */
-export const onCandidacy =
+export const cueOnElectionStart =
   (server?: ServerId): CueMatcher =>
   ({ rules, server: own }) =>
     (rules.includes('beginElection') || rules.includes('electAgain')) && (server === undefined || own === server);
 
-export const onElected = (server?: ServerId): CueMatcher => onRule('winElection', server);
+export const cueOnElected = (server?: ServerId): CueMatcher => cueOnRule('winElection', server);
 
-export const onSend =
+export const cueOnSend =
   (type: MessageType | 'ClientRequest' | 'ClientResponse', from?: number, to?: number): CueMatcher =>
   ({ events }) =>
     events.some(
@@ -40,7 +40,7 @@ export const onSend =
     );
 
 /** A server handles a message of this type. */
-export const onReceive =
+export const cueOnReceive =
   (type: MessageType | 'ClientRequest' | 'ClientResponse', to?: number, from?: number): CueMatcher =>
   ({ kind, flight }) =>
     kind === 'deliver' &&
@@ -49,7 +49,7 @@ export const onReceive =
     (from === undefined || flight.packet.from === from);
 
 /** A server's log reaches an index. */
-export const onStored =
+export const cueOnEntryAppended =
   (index: LogIndex, server?: ServerId): CueMatcher =>
   ({ server: own, before, after }) =>
     before !== null &&
@@ -59,7 +59,7 @@ export const onStored =
     (server === undefined || own === server);
 
 /** A server's commitIndex reaches an index. */
-export const onCommit =
+export const cueOnCommit =
   (index: LogIndex, server?: ServerId): CueMatcher =>
   ({ server: own, before, after }) =>
     before !== null &&
@@ -69,18 +69,18 @@ export const onCommit =
     (server === undefined || own === server);
 
 /** A client's operation ends. */
-export const onClientReturn =
+export const cueOnClientResponse =
   (status: 'ok' | 'unknown' = 'ok'): CueMatcher =>
   ({ events }) =>
     events.some((event) => event.type === 'return' && event.status === status);
 
 /** The first transition after which this is true of the cluster: "when all servers store entry 2". */
-export const onceTrue =
+export const cueOnCondition =
   (condition: (cluster: Parameters<CueMatcher>[1]) => boolean): CueMatcher =>
   (_, cluster) =>
     condition(cluster);
 
-export const matchBoth =
+export const cueOnAllOf =
   (...finders: readonly CueMatcher[]): CueMatcher =>
   (transition, cluster) =>
     finders.every((finder) => finder(transition, cluster));
@@ -89,29 +89,29 @@ export const matchBoth =
 export const ms = (milliseconds: number): Microseconds => Math.round(milliseconds * MILLISECOND);
 
 /** What a cue points at. */
-export const pointAtServer = (id: ServerId) => (): CuePointer => ({ type: 'server', id });
+export const serverHighlightTarget = (id: ServerId) => (): CueHighlightTarget => ({ type: 'server', id });
 
 type CueFields = Omit<ChapterCue, 'id' | 'when' | 'section'>;
 
-export function cue(id: string, when: CueMatcher, section: string, fields: CueFields): ChapterCue {
+export function defineCue(id: string, when: CueMatcher, section: string, fields: CueFields): ChapterCue {
   return { id, when, section, ...fields };
 }
 
 interface DrawnFields {
   readonly part?: string;
-  readonly facts?: (diagram: ProtocolDiagram) => CaptionFacts;
+  readonly facts?: (diagram: ProtocolDiagram) => CueCaptionValues;
   /** Everything the caption claims about the diagram, besides its placeholders. */
   readonly holds: (diagram: ProtocolDiagram) => boolean;
 }
 
 /** A cue that shows a diagram of another protocol. */
-export function diagramCue(
+export function defineDiagramCue(
   id: string,
   diagram: ProtocolDiagram,
   section: string,
   { part, facts, holds }: DrawnFields,
 ): ChapterCue {
-  return cue(id, atStart, section, {
+  return defineCue(id, cueAtRunStart, section, {
     ...(part === undefined ? {} : { part }),
     ...(facts === undefined ? {} : { facts: () => facts(diagram) }),
     holds: () => holds(diagram),

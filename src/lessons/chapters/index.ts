@@ -1,34 +1,34 @@
 export { CHAPTERS, chapterTextsId, findChapter, findEmbeddedChapter } from './catalogue';
 export {
-  type CaptionFacts,
   type Chapter,
+  type CueCaptionValues,
   type CueFigure,
   type CueMatcher,
-  countFact,
-  INTRODUCED_SYMBOLS,
-  type IntroducedSymbol,
-  numberFact,
+  countCaptionValue,
+  numberCaptionValue,
   type SideBySideRun,
-  serversFact,
-  textFact,
+  serversCaptionValue,
+  TEACHABLE_PICTURE_SYMBOLS,
+  type TeachablePictureSymbol,
+  textCaptionValue,
 } from './chapter-types';
-export { CueState } from './cue-state';
+export { ClusterAtCue } from './cluster-at-cue';
 export {
   type CuePosition,
-  captionFactsAt,
+  captionValuesAt,
+  clusterAtCue,
+  cueToOpenInSandbox,
   findCuePositions,
-  groupOfCue,
-  runOfAct,
-  runsOfAct,
-  stateAtCue,
-  suggestionFactsAt,
-  takeOverPosition,
+  raftGroupOfCue,
+  runOfChapterAct,
+  sideBySideRunsOfAct,
+  tryItValuesAt,
 } from './locate-cues';
 export {
+  type DiagramLanePeriod,
+  type DiagramLaneState,
   type DiagramMark,
   type DiagramMessage,
   diagramTextKeys,
-  type LanePeriod,
-  type LaneState,
   type ProtocolDiagram,
 } from './protocol-diagram';

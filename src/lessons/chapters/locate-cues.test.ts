@@ -1,24 +1,24 @@
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND } from '../../engine/sim';
-import { manyGroupsScenario, replicationScenario } from '../scenarios';
+import { multiRaftScenario, replicationScenario } from '../scenarios';
 import type { Chapter, ChapterCue, CueMatcher } from './chapter-types';
 import {
-  atStart,
-  cue,
-  matchBoth,
+  cueAtRunStart,
+  cueOnAction,
+  cueOnAllOf,
+  cueOnClientResponse,
+  cueOnCommit,
+  cueOnCondition,
+  cueOnElected,
+  cueOnElectionStart,
+  cueOnEntryAppended,
+  cueOnReceive,
+  cueOnRule,
+  cueOnSend,
+  defineCue,
   ms,
-  onAction,
-  onCandidacy,
-  onClientReturn,
-  onCommit,
-  onceTrue,
-  onElected,
-  onReceive,
-  onRule,
-  onSend,
-  onStored,
 } from './cue-matchers';
-import { captionFactsAt, findCuePositions, stateAtCue } from './locate-cues';
+import { captionValuesAt, clusterAtCue, findCuePositions } from './locate-cues';
 
 const chapterOf = (...cues: ChapterCue[]): Chapter => ({
   id: 'trial',
@@ -31,7 +31,7 @@ const anything = { holds: () => true };
 const at = (chapter: Chapter, index = 0) => {
   const stops = findCuePositions(chapter);
   if (!stops.ok) throw new Error(stops.error);
-  return stateAtCue(chapter, stops.value[index]);
+  return clusterAtCue(chapter, stops.value[index]);
 };
 const timesOf = (chapter: Chapter) => {
   const stops = findCuePositions(chapter);
@@ -40,52 +40,64 @@ const timesOf = (chapter: Chapter) => {
 
 describe('the moment of a cue', () => {
   it('is the first match after the previous cue', () => {
-    const chapter = chapterOf(cue('begin', atStart, '§5', anything), cue('one', onCandidacy(1), '§5', anything));
+    const chapter = chapterOf(
+      defineCue('begin', cueAtRunStart, '§5', anything),
+      defineCue('one', cueOnElectionStart(1), '§5', anything),
+    );
     expect(timesOf(chapter)).toEqual([0, 20.001]);
     const twice = chapterOf(
-      cue('one', onRule('grantVote'), '§5', anything),
-      cue('two', onRule('grantVote'), '§5', anything),
+      defineCue('one', cueOnRule('grantVote'), '§5', anything),
+      defineCue('two', cueOnRule('grantVote'), '§5', anything),
     );
     expect(timesOf(twice)).toEqual([31.721, 32.458]);
   });
 
   it('is when messages are halfway, or later or earlier by a given time', () => {
-    const midway = chapterOf(cue('ask', onSend('RequestVote', 1), '§5', { ...anything, pause: 'midway' }));
+    const midway = chapterOf(defineCue('ask', cueOnSend('RequestVote', 1), '§5', { ...anything, pause: 'midway' }));
     const [flight] = at(midway).flights('RequestVote', { from: 1, to: 2 });
     expect(at(midway).time).toBe(Math.round((flight.sentAt + flight.arrivesAt) / 2));
-    expect(timesOf(chapterOf(cue('lead', onElected(1), '§5', { ...anything, pause: ms(-10) })))).toEqual([38.749]);
-    expect(timesOf(chapterOf(cue('lead', onElected(1), '§5', { ...anything, pause: ms(2) })))).toEqual([50.749]);
+    expect(timesOf(chapterOf(defineCue('lead', cueOnElected(1), '§5', { ...anything, pause: ms(-10) })))).toEqual([
+      38.749,
+    ]);
+    expect(timesOf(chapterOf(defineCue('lead', cueOnElected(1), '§5', { ...anything, pause: ms(2) })))).toEqual([
+      50.749,
+    ]);
   });
 
   it('is reported if it never comes, or comes in the wrong order', () => {
-    expect(timesOf(chapterOf(cue('nobody', onElected(2), '§5', anything)))).toBe('trial/nobody');
-    const late = chapterOf(cue('lead', onElected(1), '§5', anything), cue('stand', onCandidacy(1), '§5', anything));
+    expect(timesOf(chapterOf(defineCue('nobody', cueOnElected(2), '§5', anything)))).toBe('trial/nobody');
+    const late = chapterOf(
+      defineCue('lead', cueOnElected(1), '§5', anything),
+      defineCue('stand', cueOnElectionStart(1), '§5', anything),
+    );
     expect(timesOf(late)).toBe('trial/stand');
     const back = chapterOf(
-      cue('lead', onElected(1), '§5', anything),
-      cue('early', onStored(2, 1), '§5', { ...anything, pause: ms(-200) }),
+      defineCue('lead', cueOnElected(1), '§5', anything),
+      defineCue('early', cueOnEntryAppended(2, 1), '§5', { ...anything, pause: ms(-200) }),
     );
     expect(timesOf(back)).toBe('trial/early');
   });
 
   it('is found by events of logs, commits, clients and the whole cluster', () => {
-    const found = (when: CueMatcher) => timesOf(chapterOf(cue('it', when, '§5', anything)));
-    expect(found(onStored(2, 3))).toEqual([221.825]);
-    expect(found(onCommit(2, 1))).toEqual([233.01]);
-    expect(found(onCommit(2))).toEqual([233.01]);
-    expect(found(onClientReturn())).toEqual([245.552]);
-    expect(found(onClientReturn('unknown'))).toBe('trial/it');
-    expect(found(onAction('clientRequest'))).toEqual([150]);
-    expect(found(onAction('crash', 1))).toBe('trial/it');
-    expect(found(onReceive('ClientRequest', 5))).toEqual([167.727]);
-    expect(found(matchBoth(onRule('heartbeat'), onSend('AppendEntries', 1, 3)))).toEqual([123.749]);
-    expect(found(onceTrue(({ hosts }) => hosts.every(({ server }) => server.commitIndex >= 2)))).toEqual([293.504]);
+    const found = (when: CueMatcher) => timesOf(chapterOf(defineCue('it', when, '§5', anything)));
+    expect(found(cueOnEntryAppended(2, 3))).toEqual([221.825]);
+    expect(found(cueOnCommit(2, 1))).toEqual([233.01]);
+    expect(found(cueOnCommit(2))).toEqual([233.01]);
+    expect(found(cueOnClientResponse())).toEqual([245.552]);
+    expect(found(cueOnClientResponse('unknown'))).toBe('trial/it');
+    expect(found(cueOnAction('clientRequest'))).toEqual([150]);
+    expect(found(cueOnAction('crash', 1))).toBe('trial/it');
+    expect(found(cueOnReceive('ClientRequest', 5))).toEqual([167.727]);
+    expect(found(cueOnAllOf(cueOnRule('heartbeat'), cueOnSend('AppendEntries', 1, 3)))).toEqual([123.749]);
+    expect(found(cueOnCondition(({ hosts }) => hosts.every(({ server }) => server.commitIndex >= 2)))).toEqual([
+      293.504,
+    ]);
   });
 });
 
 describe('an instant', () => {
   it('knows the leader, the votes and who stores what', () => {
-    const instant = at(chapterOf(cue('commit', onCommit(2, 1), '§5', anything)));
+    const instant = at(chapterOf(defineCue('commit', cueOnCommit(2, 1), '§5', anything)));
     expect([instant.leaders, instant.candidates, instant.crashed]).toEqual([[1], [], []]);
     expect([instant.term, instant.majority]).toEqual([1, 3]);
     expect(instant.voters(1)).toEqual([1, 2, 3, 4, 5]);
@@ -97,8 +109,8 @@ describe('an instant', () => {
   });
 
   it('gives every caption facts about its leader and its acting server', () => {
-    const commit = cue('commit', onCommit(2, 1), '§5', { ...anything, facts: () => ({ own: { text: 'x' } }) });
-    expect(captionFactsAt(commit, at(chapterOf(commit)))).toEqual({
+    const commit = defineCue('commit', cueOnCommit(2, 1), '§5', { ...anything, facts: () => ({ own: { text: 'x' } }) });
+    expect(captionValuesAt(commit, at(chapterOf(commit)))).toEqual({
       all: { count: 5 },
       majority: { count: 3 },
       term: { number: 1 },
@@ -110,24 +122,24 @@ describe('an instant', () => {
       commit: { number: 2 },
       own: { text: 'x' },
     });
-    const begin = cue('begin', atStart, '§5', anything);
-    expect(Object.keys(captionFactsAt(begin, at(chapterOf(begin))))).toEqual(['all', 'majority', 'term']);
+    const begin = defineCue('begin', cueAtRunStart, '§5', anything);
+    expect(Object.keys(captionValuesAt(begin, at(chapterOf(begin))))).toEqual(['all', 'majority', 'term']);
   });
 });
 
 it('of another group is searched for in that group, and can query any group', () => {
-  const lead = { ...cue('lead', onElected(2), '§5.2', anything), group: 2 };
+  const lead = { ...defineCue('lead', cueOnElected(2), '§5.2', anything), group: 2 };
   const chapter: Chapter = {
     id: 'trial',
     logs: false,
     client: false,
-    acts: [{ scenario: manyGroupsScenario, cues: [lead] }],
+    acts: [{ scenario: multiRaftScenario, cues: [lead] }],
   };
   const instant = at(chapter);
   expect([instant.leaders, instant.groupCount, instant.transition.server]).toEqual([[2], 3, 2]);
   expect(instant.group(1).candidates).toEqual([1]);
   expect(instant.group(2).leaders).toEqual([2]);
-  expect(timesOf({ ...chapter, acts: [{ scenario: manyGroupsScenario, cues: [{ ...lead, group: 1 }] }] })).toBe(
+  expect(timesOf({ ...chapter, acts: [{ scenario: multiRaftScenario, cues: [{ ...lead, group: 1 }] }] })).toBe(
     'trial/lead',
   );
 });

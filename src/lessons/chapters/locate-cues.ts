@@ -10,25 +10,25 @@ import {
   type AnyTransition,
   MILLISECOND,
   type Microseconds,
-  runOfGroup,
+  runOfRaftGroup,
   type SimulatedCluster,
   type Transition,
 } from '../../engine/sim';
-import { simulateRun } from '../../engine/trace/history';
-import { failure, type Result, success } from '../../engine/utils';
+import { simulateRun } from '../../engine/trace/trace-operations';
+import { errorResult, okResult, type Result } from '../../engine/utils';
 import {
-  type CaptionFacts,
   type Chapter,
   type ChapterAct,
   type ChapterCue,
+  type CueCaptionValues,
   type CueMatcher,
-  countFact,
-  numberFact,
+  countCaptionValue,
+  numberCaptionValue,
   type SideBySideRun,
-  serversFact,
+  serversCaptionValue,
 } from './chapter-types';
-import { atStart } from './cue-matchers';
-import { CueState, EMPTY_TRANSITION } from './cue-state';
+import { ClusterAtCue, EMPTY_TRANSITION } from './cluster-at-cue';
+import { cueAtRunStart } from './cue-matchers';
 
 /** A cue with its position in the chapter and its time in the run. */
 export interface CuePosition {
@@ -45,12 +45,12 @@ export interface CuePosition {
 }
 
 /** The run of an act. */
-export function runOfAct(chapter: Chapter, act: number): ChapterAct['scenario'] {
+export function runOfChapterAct(chapter: Chapter, act: number): ChapterAct['scenario'] {
   return chapter.acts[act].scenario;
 }
 
 /** The runs that an act shows at once, its own first. */
-export function runsOfAct({ scenario: { run }, beside = [] }: ChapterAct): readonly SideBySideRun[] {
+export function sideBySideRunsOfAct({ scenario: { run }, beside = [] }: ChapterAct): readonly SideBySideRun[] {
   return [{ run, shift: 0 }, ...beside];
 }
 
@@ -64,12 +64,12 @@ export function findCuePositions(chapter: Chapter): Result<readonly CuePosition[
       act.beside === undefined ? (cue: ChapterCue) => findCue(cue, act.scenario.until, after, search) : finderIn(act);
     for (const cue of act.cues) {
       const found = find(cue);
-      if (found === null || found.time <= after) return failure(`${chapter.id}/${cue.id}`);
+      if (found === null || found.time <= after) return errorResult(`${chapter.id}/${cue.id}`);
       positions.push({ cue, index: positions.length, act: index, ...found });
       after = found.time;
     }
   }
-  return success(positions);
+  return okResult(positions);
 }
 
 /** A diagram comes this long after the previous cue. */
@@ -79,8 +79,8 @@ type Found = Pick<CuePosition, 'time' | 'since' | 'seq'>;
 
 function findCue(cue: ChapterCue, until: Microseconds, after: Microseconds, search: Search): Found | null {
   if (cue.figure?.type === 'diagram') return placeAt(Math.max(0, after + DIAGRAM_DELAY), 0);
-  if (cue.when === atStart) return placeAt(0, 0);
-  const found = search(groupOfCue(cue), until, after, cue.when as CueMatcher);
+  if (cue.when === cueAtRunStart) return placeAt(0, 0);
+  const found = search(raftGroupOfCue(cue), until, after, cue.when as CueMatcher);
   return found === null ? null : stopAt(found, cue);
 }
 
@@ -101,7 +101,7 @@ function searchIn(run: AnyRun): Search {
     };
     // A cue may stop before its transition, so the next search may start before the cached state. Then start over.
     const from = known !== null && known.time > after ? null : known;
-    reached.set(group, simulateRun(runOfGroup(run, group), until, goOn, from));
+    reached.set(group, simulateRun(runOfRaftGroup(run, group), until, goOn, from));
     return found;
   };
 }
@@ -111,7 +111,7 @@ function finderIn(act: ChapterAct): (cue: ChapterCue) => Found | null {
   /** The time up to which each run has been searched, by its protocol. */
   const searched = new Map<string, Microseconds>();
   const { from = 0, until } = act.scenario;
-  const runs = runsOfAct(act).map((beside) => ({ ...beside, search: searchIn(beside.run) }));
+  const runs = sideBySideRunsOfAct(act).map((beside) => ({ ...beside, search: searchIn(beside.run) }));
   return (cue) => {
     for (const { run, shift, search } of runs) {
       const protocol = protocolIdOf(run);
@@ -138,17 +138,23 @@ function stopAt(transition: Transition, { pause = 0 }: ChapterCue): Found {
 }
 
 /** The group that a cue is about, from 1. */
-export function groupOfCue({ group = 1 }: ChapterCue): number {
+export function raftGroupOfCue({ group = 1 }: ChapterCue): number {
   return group;
 }
 
 /** The cue whose state the sandbox opens with when the reader takes over at the given cue. */
-export const takeOverPosition = (stops: readonly CuePosition[], stop: CuePosition): CuePosition =>
+export const cueToOpenInSandbox = (stops: readonly CuePosition[], stop: CuePosition): CuePosition =>
   stops.find(({ cue }) => cue.id === stop.cue.tryAt) ?? stop;
 
 /** The state at a cue. */
-export function stateAtCue(chapter: Chapter, { act, cue, time, seq }: CuePosition): CueState {
-  return groupStateAt(runOfAct(chapter, act).run, groupOfCue(cue), time, seq, runsOfAct(chapter.acts[act]));
+export function clusterAtCue(chapter: Chapter, { act, cue, time, seq }: CuePosition): ClusterAtCue {
+  return raftGroupClusterAt(
+    runOfChapterAct(chapter, act).run,
+    raftGroupOfCue(cue),
+    time,
+    seq,
+    sideBySideRunsOfAct(chapter.acts[act]),
+  );
 }
 
 /**
@@ -156,55 +162,57 @@ export function stateAtCue(chapter: Chapter, { act, cue, time, seq }: CuePositio
  *
  * @param runs those that are shown at once
  */
-export function groupStateAt(
+export function raftGroupClusterAt(
   run: AnyRun,
   group: number,
   time: Microseconds,
   seq = Number.POSITIVE_INFINITY,
   runs: readonly SideBySideRun[] = [],
-): CueState {
+): ClusterAtCue {
   let found: AnyTransition | null = null;
-  const cluster = simulateRun(runOfGroup(run, group), time, (transition) => {
+  const cluster = simulateRun(runOfRaftGroup(run, group), time, (transition) => {
     if (transition.seq <= seq) found = transition;
   });
-  return new CueState(time, found ?? EMPTY_TRANSITION, cluster as unknown as SimulatedCluster, protocolKitOf(run), {
+  return new ClusterAtCue(time, found ?? EMPTY_TRANSITION, cluster as unknown as SimulatedCluster, protocolKitOf(run), {
     groups: run.config.groups ?? 1,
-    group: (other) => groupStateAt(run, other, time),
+    group: (other) => raftGroupClusterAt(run, other, time),
     of: (protocol) => {
       const other = runs.find((each) => protocolIdOf(each.run) === protocol);
       if (other === undefined) throw new Error(`no run of ${protocol}`);
-      return groupStateAt(other.run, 1, time + other.shift);
+      return raftGroupClusterAt(other.run, 1, time + other.shift);
     },
   });
 }
 
 /** Values for the placeholders of a caption: those that every caption may use, and the cue's own. */
-export function captionFactsAt(cue: ChapterCue, at: CueState): CaptionFacts {
+export function captionValuesAt(cue: ChapterCue, at: ClusterAtCue): CueCaptionValues {
   return { ...commonFacts(at), ...cue.facts?.(at) };
 }
 
 /** Values for the placeholders of a cue's suggestion of what to try. */
-export function suggestionFactsAt(chapter: Chapter, stops: readonly CuePosition[], stop: CuePosition): CaptionFacts {
-  const taken = takeOverPosition(stops, stop);
-  return captionFactsAt(taken.cue, stateAtCue(chapter, taken));
+export function tryItValuesAt(chapter: Chapter, stops: readonly CuePosition[], stop: CuePosition): CueCaptionValues {
+  const taken = cueToOpenInSandbox(stops, stop);
+  return captionValuesAt(taken.cue, clusterAtCue(chapter, taken));
 }
 
-function commonFacts(at: CueState): CaptionFacts {
+function commonFacts(at: ClusterAtCue): CueCaptionValues {
   const [leader] = at.leaders;
   const { server } = at.transition;
   const led = leader === undefined ? null : at.view(leader);
   return {
-    all: countFact(at.ids.length),
-    majority: countFact(at.majority),
-    term: numberFact(at.term),
-    ...(server === null ? {} : { actor: serversFact(server), actorTerm: numberFact(at.view(server).term) }),
+    all: countCaptionValue(at.ids.length),
+    majority: countCaptionValue(at.majority),
+    term: numberCaptionValue(at.term),
+    ...(server === null
+      ? {}
+      : { actor: serversCaptionValue(server), actorTerm: numberCaptionValue(at.view(server).term) }),
     ...(led === null
       ? {}
       : {
-          leader: serversFact(leader),
-          leaderTerm: numberFact(led.term),
-          last: numberFact(led.log.index),
-          commit: numberFact(led.commitIndex),
+          leader: serversCaptionValue(leader),
+          leaderTerm: numberCaptionValue(led.term),
+          last: numberCaptionValue(led.log.index),
+          commit: numberCaptionValue(led.commitIndex),
         }),
   };
 }

@@ -16,19 +16,19 @@ export interface DiagramLane {
   readonly name: string;
   /** Its role in the protocol. */
   readonly role: string;
-  readonly spans: readonly LanePeriod[];
+  readonly spans: readonly DiagramLanePeriod[];
 }
 
 /**
  * A process's state for a while: plain, leading, trying to lead, down, or blocked, when it can neither continue nor
  * abort.
  */
-export type LaneState = 'plain' | 'leads' | 'asks' | 'down' | 'stuck';
+export type DiagramLaneState = 'plain' | 'leads' | 'asks' | 'down' | 'stuck';
 
-export interface LanePeriod {
+export interface DiagramLanePeriod {
   readonly from: number;
   readonly to: number;
-  readonly state: LaneState;
+  readonly state: DiagramLaneState;
   /** Text above the lane. */
   readonly text?: string;
 }
@@ -64,13 +64,13 @@ interface Cut {
 }
 
 /** The state of a process at a time. */
-export function laneStateAt({ lanes }: ProtocolDiagram, lane: string, time: number): LaneState | null {
+export function diagramLaneStateAt({ lanes }: ProtocolDiagram, lane: string, time: number): DiagramLaneState | null {
   const spans = lanes.find(({ name }) => name === lane)?.spans ?? [];
   return spans.find(({ from, to }) => from <= time && time < to)?.state ?? null;
 }
 
 /** When a process learns the decision; null: never. */
-export function decidedAt({ marks }: ProtocolDiagram, lane: string): number | null {
+export function diagramDecisionTime({ marks }: ProtocolDiagram, lane: string): number | null {
   return marks.find((mark) => mark.type === 'decided' && mark.lane === lane)?.at ?? null;
 }
 

@@ -1,8 +1,8 @@
 /** The levels of "Be a server" before they are loaded. */
 
-import type { LevelId } from './ids';
-import { LEVEL_IDS } from './ids';
-import type { Level } from './level-types';
+import type { LevelId } from './level-ids';
+import { LEVEL_IDS } from './level-ids';
+import type { BeAServerLevel } from './level-types';
 
 const PREFIX = 'server-';
 
@@ -14,7 +14,7 @@ export const levelIdOfChallenge = (challenge: string): LevelId | null =>
   LEVEL_IDS.find((id) => levelChallengeId(id) === challenge) ?? null;
 
 /** Rejects if loading fails. */
-export async function loadLevel(challenge: string): Promise<Level | null> {
+export async function loadLevel(challenge: string): Promise<BeAServerLevel | null> {
   const id = levelIdOfChallenge(challenge);
   return id === null ? null : (await import('./levels')).findLevel(id);
 }

@@ -1,10 +1,10 @@
 /** A level of "Be a server" as data: a run in which the reader makes some decisions of one server. */
 import type { ServerId } from '../../engine/cluster-model';
 import type { Microseconds, Run } from '../../engine/sim';
-import type { LevelId } from './ids';
+import type { LevelId } from './level-ids';
 
 /** What readers decide there. */
-export type LevelDecision =
+export type LevelDecisionKind =
   | 'grantVote'
   | 'standForElection'
   | 'countVotes'
@@ -12,7 +12,7 @@ export type LevelDecision =
   | 'keepEntries'
   | 'commitEntries';
 
-export interface Level {
+export interface BeAServerLevel {
   /** Identifies the level in links, texts and saved progress. */
   readonly id: LevelId;
   readonly run: Run;
@@ -20,10 +20,10 @@ export interface Level {
   readonly from: Microseconds;
   readonly until: Microseconds;
   /** What the reader decides. Raft decides everything else. */
-  readonly decides: readonly LevelDecision[];
+  readonly decides: readonly LevelDecisionKind[];
   /** When a question was due that released links still name. It came before the level's only question, which replaces it. */
   readonly formerQuestionAt?: Microseconds;
 }
 
 /** The reader is this server in every level. */
-export const USER_SERVER_ID: ServerId = 3;
+export const USER_PLAYED_SERVER_ID: ServerId = 3;

@@ -1,25 +1,27 @@
 import { describe, expect, test } from 'vitest';
-import { reachedByQuorum, termAt } from '../../engine/cluster-model';
+import { highestValueOnQuorum, termAt } from '../../engine/cluster-model';
 import { findViolations } from '../../engine/invariants';
 import { isUpToDate } from '../../engine/raft';
 import { SECOND } from '../../engine/sim';
 import {
-  decisionsMadeIn,
-  type GivenAnswers,
+  judgedLevelDecisions,
+  type LevelAnswers,
   levelRunWithAnswers,
-  nextDueDecision,
+  nextPendingLevelDecision,
   type PendingLevelDecision,
   withLevelAnswer,
-} from './decisions';
-import { type Level, USER_SERVER_ID } from './level-types';
+} from './judge-decisions';
+import { type BeAServerLevel, USER_PLAYED_SERVER_ID } from './level-types';
 import { LEVELS } from './levels';
 import { consequenceOfMistake } from './mistake-consequences';
 
 /** The decisions of a level if all answers are right, each with the answers before it. */
-function decisionsOf(level: Level): readonly { readonly due: PendingLevelDecision; readonly before: GivenAnswers }[] {
-  const found: { due: PendingLevelDecision; before: GivenAnswers }[] = [];
-  for (let before: GivenAnswers = []; ; ) {
-    const due = nextDueDecision(level, before);
+function decisionsOf(
+  level: BeAServerLevel,
+): readonly { readonly due: PendingLevelDecision; readonly before: LevelAnswers }[] {
+  const found: { due: PendingLevelDecision; before: LevelAnswers }[] = [];
+  for (let before: LevelAnswers = []; ; ) {
+    const due = nextPendingLevelDecision(level, before);
     if (due === null) return found;
     found.push({ due, before });
     before = withLevelAnswer(before, due, due.own.answer);
@@ -30,7 +32,7 @@ const wrongAnswers = ({ choices, own }: PendingLevelDecision) => choices.filter(
 
 describe.each(LEVELS)('$id', (level) => {
   const decisions = decisionsOf(level);
-  const all = decisions.reduce((answers, { due }) => withLevelAnswer(answers, due, due.own.answer), [] as GivenAnswers);
+  const all = decisions.reduce((answers, { due }) => withLevelAnswer(answers, due, due.own.answer), [] as LevelAnswers);
 
   test('asks one to five questions, and breaks nothing if they are answered as Raft does', () => {
     expect(decisions.length).toBeGreaterThanOrEqual(1);
@@ -69,18 +71,18 @@ test('the levels that are about safety break a promise', () => {
 
 test('what the reader did is found again in the run', () => {
   const level = LEVELS[1];
-  const first = nextDueDecision(level, []);
+  const first = nextPendingLevelDecision(level, []);
   if (first === null) throw new Error('nothing to decide');
   const once = withLevelAnswer([], first, true);
-  const second = nextDueDecision(level, once);
+  const second = nextPendingLevelDecision(level, once);
   if (second === null) throw new Error('nothing more to decide');
   const twice = withLevelAnswer(once, second, true);
-  expect(decisionsMadeIn(level, twice).map(({ answer, isRight }) => [answer, isRight])).toEqual([
+  expect(judgedLevelDecisions(level, twice).map(({ answer, isRight }) => [answer, isRight])).toEqual([
     [true, true],
     [true, false],
   ]);
   expect(levelRunWithAnswers(level, twice).actions.filter(({ action }) => action.type === 'decide')).toHaveLength(2);
-  expect(twice.every(({ action }) => 'server' in action && action.server === USER_SERVER_ID)).toBe(true);
+  expect(twice.every(({ action }) => 'server' in action && action.server === USER_PLAYED_SERVER_ID)).toBe(true);
 });
 
 /** What speaks against yes, or against committing the last entry, each by itself. */
@@ -102,7 +104,7 @@ function objectionsTo(due: PendingLevelDecision): readonly string[] {
     }
     case 'commitEntries':
       return named({
-        majority: reachedByQuorum(server.configuration, server.matchIndex) < disk.log.index,
+        majority: highestValueOnQuorum(server.configuration, server.matchIndex) < disk.log.index,
         oldTerm: disk.log.term < disk.currentTerm,
       });
     default:
@@ -117,7 +119,7 @@ test('no question has two reasons for its answer', () => {
 });
 
 test('to append after a gap loses a committed entry', () => {
-  const level = LEVELS.find(({ id }) => id === 'missing-entries') as Level;
+  const level = LEVELS.find(({ id }) => id === 'missing-entries') as BeAServerLevel;
   const [{ due }] = decisionsOf(level);
   expect(consequenceOfMistake(level, withLevelAnswer([], due, true))).toMatchObject({
     violation: { property: 'leaderCompleteness' },

@@ -2,25 +2,25 @@
 import type { ServerId } from '../../engine/cluster-model';
 import { createRaftRun, MILLISECOND, type Run } from '../../engine/sim';
 import {
-  changeMembers,
-  clientPut,
-  crash,
-  cutLink,
-  expireTimer,
+  changeMembersAction,
+  clientPutAction,
+  crashAction,
+  cutOneWayAction,
+  expireTimerAction,
   FIGURE_8_TIMES,
   figure8Scenario,
-  heal,
-  isolate,
+  healAction,
+  isolateAction,
   paperFigureConfig,
-  partition,
+  partitionAction,
   randomTimeoutConfig,
-  rejoin,
-  restart,
-  setLinkLatency,
+  rejoinAction,
+  restartAction,
+  setLinkLatencyAction,
   type TimedAction,
-  timedActions,
+  toRecordedActions,
 } from '../scenarios';
-import { type Level, USER_SERVER_ID } from './level-types';
+import { type BeAServerLevel, USER_PLAYED_SERVER_ID } from './level-types';
 
 const ms = (time: number) => Math.round(time * MILLISECOND);
 
@@ -29,21 +29,21 @@ function runWithTimers(seed: number, ...actions: readonly TimedAction[]): Run {
   const base = randomTimeoutConfig();
   const exact = { min: ms(10), max: ms(10) };
   const config = { ...base, network: { ...base.network, latency: exact }, disk: { min: ms(1), max: ms(1) } };
-  return { ...createRaftRun(seed, config), actions: timedActions(...actions) };
+  return { ...createRaftRun(seed, config), actions: toRecordedActions(...actions) };
 }
 
 /** A cluster whose timers run out only when the level says so. All have one entry, and the first `voters` vote. */
 function figureOf(voters: number, ...actions: readonly TimedAction[]): Run {
   const start = { currentTerm: 1, votedFor: null, log: [1] };
   const config = paperFigureConfig([start, start, start, start, start], ms(50), { noop: true });
-  return { ...createRaftRun(1, { ...config, voters }), actions: timedActions(...actions) };
+  return { ...createRaftRun(1, { ...config, voters }), actions: toRecordedActions(...actions) };
 }
 
 const figure = (...actions: readonly TimedAction[]): Run => figureOf(0, ...actions);
 
 /** The run with the ids of `other` and the reader's server swapped. */
 function withReaderAs(run: Run, other: ServerId): Run {
-  const swapped = (id: unknown) => (id === other ? USER_SERVER_ID : id === USER_SERVER_ID ? other : id);
+  const swapped = (id: unknown) => (id === other ? USER_PLAYED_SERVER_ID : id === USER_PLAYED_SERVER_ID ? other : id);
   const actions = JSON.parse(JSON.stringify(run.actions), (name, value) =>
     ['server', 'from', 'to'].includes(name)
       ? swapped(value)
@@ -54,11 +54,11 @@ function withReaderAs(run: Run, other: ServerId): Run {
   return { ...run, actions };
 }
 
-export const LEVELS: readonly Level[] = [
+export const LEVELS: readonly BeAServerLevel[] = [
   {
     id: 'first-vote',
     // Two servers are down, so the candidate needs the reader's vote.
-    run: runWithTimers(1, [20, crash(4)], [21, crash(5)], [100, expireTimer(1)]),
+    run: runWithTimers(1, [20, crashAction(4)], [21, crashAction(5)], [100, expireTimerAction(1)]),
     from: ms(90),
     until: ms(150),
     decides: ['grantVote'],
@@ -67,14 +67,14 @@ export const LEVELS: readonly Level[] = [
     id: 'second-candidate',
     run: runWithTimers(
       1,
-      [1, setLinkLatency(1, 3, 12)],
-      [1, setLinkLatency(4, 2, 30)],
-      [1, setLinkLatency(1, 5, 30)],
-      [1, setLinkLatency(1, 4, 30)],
-      [1, setLinkLatency(4, 3, 17)],
-      [1, setLinkLatency(4, 1, 30)],
-      [100, expireTimer(1)],
-      [100, expireTimer(4)],
+      [1, setLinkLatencyAction(1, 3, 12)],
+      [1, setLinkLatencyAction(4, 2, 30)],
+      [1, setLinkLatencyAction(1, 5, 30)],
+      [1, setLinkLatencyAction(1, 4, 30)],
+      [1, setLinkLatencyAction(4, 3, 17)],
+      [1, setLinkLatencyAction(4, 1, 30)],
+      [100, expireTimerAction(1)],
+      [100, expireTimerAction(4)],
     ),
     from: ms(90),
     until: ms(170),
@@ -84,18 +84,18 @@ export const LEVELS: readonly Level[] = [
     id: 'stale-log',
     run: runWithTimers(
       1,
-      [20, expireTimer(2)],
-      [60, cutLink(2, 1)],
-      [60, cutLink(2, 5)],
-      [62, clientPut('x', '1', 2)],
+      [20, expireTimerAction(2)],
+      [60, cutOneWayAction(2, 1)],
+      [60, cutOneWayAction(2, 5)],
+      [62, clientPutAction('x', '1', 2)],
       // Early enough for the followers to hear that it is committed.
-      [80, clientPut('x', '2', 2)],
-      [150, crash(2)],
-      [160, heal()],
-      [170, expireTimer(5)],
+      [80, clientPutAction('x', '2', 2)],
+      [150, crashAction(2)],
+      [160, healAction()],
+      [170, expireTimerAction(5)],
       // The last candidate needs the reader's vote.
-      [205, crash(1)],
-      [220, expireTimer(4)],
+      [205, crashAction(1)],
+      [220, expireTimerAction(4)],
     ),
     from: ms(150),
     until: ms(290),
@@ -104,21 +104,21 @@ export const LEVELS: readonly Level[] = [
   {
     id: 'missing-entries',
     run: figure(
-      [10, expireTimer(1)],
-      [60, isolate(3)],
-      [62, clientPut('x', '1', 1)],
-      [110, partition([1], [5], [2, 3, 4])],
-      [111, clientPut('x', '2', 1)],
-      [112, rejoin(3)],
-      [120, expireTimer(2)],
+      [10, expireTimerAction(1)],
+      [60, isolateAction(3)],
+      [62, clientPutAction('x', '1', 1)],
+      [110, partitionAction([1], [5], [2, 3, 4])],
+      [111, clientPutAction('x', '2', 1)],
+      [112, rejoinAction(3)],
+      [120, expireTimerAction(2)],
       // The leader of the earlier term is back. S2 does not reach it, nor S5.
-      [203, cutLink(2, 1)],
-      [204, cutLink(2, 5)],
-      [205, partition()],
-      [262, crash(2)],
-      [268, expireTimer(1)],
+      [203, cutOneWayAction(2, 1)],
+      [204, cutOneWayAction(2, 5)],
+      [205, partitionAction()],
+      [262, crashAction(2)],
+      [268, expireTimerAction(1)],
       // With a gap in its log, the reader then leads without a committed entry.
-      [310, expireTimer(3)],
+      [310, expireTimerAction(3)],
     ),
     from: ms(135),
     until: ms(340),
@@ -127,25 +127,25 @@ export const LEVELS: readonly Level[] = [
   {
     id: 'conflicting-entries',
     run: figure(
-      [10, expireTimer(1)],
+      [10, expireTimerAction(1)],
       // S1 and S3 are alone with two entries that nobody else has.
-      [40, partition([1, 3], [2, 4, 5])],
-      [45, clientPut('x', '1', 1)],
-      [46, clientPut('x', '2', 1)],
-      [100, crash(1)],
-      [110, expireTimer(4)],
-      [140, clientPut('x', '3', 4)],
+      [40, partitionAction([1, 3], [2, 4, 5])],
+      [45, clientPutAction('x', '1', 1)],
+      [46, clientPutAction('x', '2', 1)],
+      [100, crashAction(1)],
+      [110, expireTimerAction(4)],
+      [140, clientPutAction('x', '3', 4)],
       // The first message to S3 takes long, and the next one overtakes it.
-      [150, setLinkLatency(4, 3, 60)],
-      [180, heal()],
-      [190, setLinkLatency(4, 3, 8)],
-      [195, cutLink(4, 2)],
-      [200, clientPut('x', '4', 4)],
-      [205, restart(1)],
-      [206, cutLink(4, 1)],
-      [270, crash(4)],
-      [275, expireTimer(2)],
-      [320, expireTimer(5)],
+      [150, setLinkLatencyAction(4, 3, 60)],
+      [180, healAction()],
+      [190, setLinkLatencyAction(4, 3, 8)],
+      [195, cutOneWayAction(4, 2)],
+      [200, clientPutAction('x', '4', 4)],
+      [205, restartAction(1)],
+      [206, cutOneWayAction(4, 1)],
+      [270, crashAction(4)],
+      [275, expireTimerAction(2)],
+      [320, expireTimerAction(5)],
     ),
     from: ms(170),
     until: ms(370),
@@ -155,15 +155,15 @@ export const LEVELS: readonly Level[] = [
     id: 'own-election',
     run: runWithTimers(
       1,
-      [20, expireTimer(2)],
-      [100, crash(2)],
-      [110, restart(2)],
-      [115, partition([3, 4], [1, 2, 5])],
-      [130, expireTimer(3)],
-      [135, expireTimer(1)],
-      [180, heal()],
-      [240, crash(1)],
-      [290, expireTimer(3)],
+      [20, expireTimerAction(2)],
+      [100, crashAction(2)],
+      [110, restartAction(2)],
+      [115, partitionAction([3, 4], [1, 2, 5])],
+      [130, expireTimerAction(3)],
+      [135, expireTimerAction(1)],
+      [180, healAction()],
+      [240, crashAction(1)],
+      [290, expireTimerAction(3)],
     ),
     from: ms(120),
     until: ms(360),
@@ -172,15 +172,15 @@ export const LEVELS: readonly Level[] = [
   {
     id: 'commit',
     run: figure(
-      [10, expireTimer(3)],
-      [11, setLinkLatency(1, 3, 15)],
-      [11, setLinkLatency(2, 3, 18)],
-      [11, setLinkLatency(5, 3, 21)],
-      [60, clientPut('x', '1', 3)],
-      [110, partition([3, 4], [1, 2, 5])],
-      [112, clientPut('x', '2', 3)],
-      [170, expireTimer(1)],
-      [230, heal()],
+      [10, expireTimerAction(3)],
+      [11, setLinkLatencyAction(1, 3, 15)],
+      [11, setLinkLatencyAction(2, 3, 18)],
+      [11, setLinkLatencyAction(5, 3, 21)],
+      [60, clientPutAction('x', '1', 3)],
+      [110, partitionAction([3, 4], [1, 2, 5])],
+      [112, clientPutAction('x', '2', 3)],
+      [170, expireTimerAction(1)],
+      [230, healAction()],
     ),
     from: ms(75),
     until: ms(300),
@@ -199,18 +199,18 @@ export const LEVELS: readonly Level[] = [
     id: 'restart',
     run: runWithTimers(
       1,
-      [1, setLinkLatency(1, 3, 12)],
-      [1, setLinkLatency(1, 4, 80)],
-      [1, setLinkLatency(1, 5, 80)],
-      [1, setLinkLatency(4, 1, 80)],
-      [1, setLinkLatency(4, 2, 80)],
-      [1, setLinkLatency(4, 3, 50)],
-      [100, expireTimer(1)],
-      [100, expireTimer(4)],
+      [1, setLinkLatencyAction(1, 3, 12)],
+      [1, setLinkLatencyAction(1, 4, 80)],
+      [1, setLinkLatencyAction(1, 5, 80)],
+      [1, setLinkLatencyAction(4, 1, 80)],
+      [1, setLinkLatencyAction(4, 2, 80)],
+      [1, setLinkLatencyAction(4, 3, 50)],
+      [100, expireTimerAction(1)],
+      [100, expireTimerAction(4)],
       // No entry of S1 reaches the reader, whose log would then be a second reason to refuse S4.
-      [115, setLinkLatency(1, 3, 80)],
-      [125, crash(3)],
-      [135, restart(3)],
+      [115, setLinkLatencyAction(1, 3, 80)],
+      [125, crashAction(3)],
+      [135, restartAction(3)],
     ),
     from: ms(120),
     until: ms(220),
@@ -220,12 +220,12 @@ export const LEVELS: readonly Level[] = [
     id: 'members',
     run: figureOf(
       3,
-      [10, expireTimer(3)],
-      [60, changeMembers(3, [3, 4, 5], true)],
+      [10, expireTimerAction(3)],
+      [60, changeMembersAction(3, [3, 4, 5], true)],
       // S1 and S2 never hear of the change.
-      [80, partition([1, 2], [3, 4, 5])],
-      [150, expireTimer(1)],
-      [210, heal()],
+      [80, partitionAction([1, 2], [3, 4, 5])],
+      [150, expireTimerAction(1)],
+      [210, healAction()],
     ),
     from: ms(60),
     until: ms(260),
@@ -233,4 +233,4 @@ export const LEVELS: readonly Level[] = [
   },
 ];
 
-export const findLevel = (id: string): Level | null => LEVELS.find((level) => level.id === id) ?? null;
+export const findLevel = (id: string): BeAServerLevel | null => LEVELS.find((level) => level.id === id) ?? null;

@@ -4,8 +4,8 @@ import type { LogIndex, ServerId } from '../../engine/cluster-model';
 import { findViolations } from '../../engine/invariants';
 import type { Violation } from '../../engine/invariants/safety-property';
 import { MILLISECOND, type Microseconds, type Run, SECOND, simulateRaftRun } from '../../engine/sim';
-import { type GivenAnswers, levelRunWithAnswers } from './decisions';
-import { type Level, USER_SERVER_ID } from './level-types';
+import { type LevelAnswers, levelRunWithAnswers } from './judge-decisions';
+import { type BeAServerLevel, USER_PLAYED_SERVER_ID } from './level-types';
 
 interface Late {
   /** When it happens after the mistake (null: not within a second), and when it would have happened without. */
@@ -32,7 +32,7 @@ const MIN_NOTICEABLE_DELAY = 15 * MILLISECOND;
 const MAX_SHOWN_DELAY = 400 * MILLISECOND;
 
 /** @param answers the last one is wrong */
-export function consequenceOfMistake(level: Level, answers: GivenAnswers): MistakeConsequence {
+export function consequenceOfMistake(level: BeAServerLevel, answers: LevelAnswers): MistakeConsequence {
   const since = answers[answers.length - 1].at;
   const end = level.until + SECOND;
   const wrong = levelRunWithAnswers(level, answers);
@@ -70,7 +70,7 @@ function progressOf(run: Run, since: Microseconds, end: Microseconds): Progress 
   simulateRaftRun(run, end, ({ at, server, rules, before, after }) => {
     if (at <= since || server === null || before === null || after === null) return;
     if (rules.includes('winElection')) progress.leader ??= { at, server };
-    for (const known of server === USER_SERVER_ID ? [progress.commit, progress.behind] : [progress.commit]) {
+    for (const known of server === USER_PLAYED_SERVER_ID ? [progress.commit, progress.behind] : [progress.commit]) {
       for (let index = before.commitIndex + 1; index <= after.commitIndex; index++) {
         if (!known.has(index)) known.set(index, at);
       }

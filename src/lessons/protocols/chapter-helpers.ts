@@ -1,6 +1,6 @@
 /** Helpers for chapters on other protocols than Raft: runs that follow a plan, and requests to compare. */
 import type { NonRaftProtocolId } from '../../engine/protocols/protocol-definition';
-import { type AnyProtocolTypes, type Client, MILLISECOND, type Microseconds } from '../../engine/sim';
+import { type AnyProtocolTypes, MILLISECOND, type Microseconds, type SimulatedClient } from '../../engine/sim';
 import type { ChapterAct } from '../chapters/chapter-types';
 import { initialRunOfPlan, performPlanSteps, type ScenarioPlan } from './scenario-plan';
 
@@ -8,7 +8,7 @@ import { initialRunOfPlan, performPlanSteps, type ScenarioPlan } from './scenari
 const TIME_AFTER_LAST_ACTION = 2000 * MILLISECOND;
 
 /** The run of a plan, for an act. */
-export function actRunOfPlan(
+export function chapterActRunOfPlan(
   protocol: NonRaftProtocolId,
   plan: Pick<ScenarioPlan, 'seed' | 'config' | 'steps'>,
 ): ChapterAct['scenario'] {
@@ -18,17 +18,17 @@ export function actRunOfPlan(
 }
 
 /** How a client's last request went. */
-export interface LastRequest {
+export interface LastClientRequest {
   readonly value: string;
   readonly status: 'waits' | 'done' | 'refused';
   /** How long the client has waited, or waited for its answer. */
   readonly waited: Microseconds;
 }
 
-export function lastRequest(
-  [client]: readonly Readonly<Client<AnyProtocolTypes>>[],
+export function lastClientRequestAt(
+  [client]: readonly Readonly<SimulatedClient<AnyProtocolTypes>>[],
   time: Microseconds,
-): LastRequest | null {
+): LastClientRequest | null {
   const open = client.pending.at(-1);
   if (open !== undefined) return { value: writtenIn(open), status: 'waits', waited: time - open.invokedAt };
   const last = client.recent.at(-1);

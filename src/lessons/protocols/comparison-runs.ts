@@ -1,12 +1,12 @@
 /** The same failure for two-phase commit, Paxos, Zab and Raft. Each run has one completed write and one in progress. */
 
 import type { ServerId } from '../../engine/cluster-model';
-import { emptyRun, protocolTiming } from '../../engine/protocols/default-config';
+import { emptyRun, toProtocolTimingConfig } from '../../engine/protocols/default-config';
 import { registerProtocolKit } from '../../engine/protocols/kit-registry';
-import { KIT as PAXOS } from '../../engine/protocols/paxos';
+import { PROTOCOL_KIT as PAXOS } from '../../engine/protocols/paxos';
 import type { ProtocolId } from '../../engine/protocols/protocol-definition';
-import { KIT as TWO_PHASE_COMMIT } from '../../engine/protocols/two-phase-commit';
-import { KIT as ZAB } from '../../engine/protocols/zab';
+import { PROTOCOL_KIT as TWO_PHASE_COMMIT } from '../../engine/protocols/two-phase-commit';
+import { PROTOCOL_KIT as ZAB } from '../../engine/protocols/zab';
 import {
   type AnyAction,
   type AnyRun,
@@ -15,17 +15,17 @@ import {
   type Microseconds,
   type RunConfig,
 } from '../../engine/sim';
-import { createTrace } from '../../engine/trace/history';
-import type { Trace } from '../../engine/trace/trace';
+import { createTrace } from '../../engine/trace/trace-operations';
+import type { Trace } from '../../engine/trace/trace-types';
 import {
   crashServerAction,
-  executePlan,
+  executeScenarioPlan,
+  matchRuleFired,
   performPlanSteps,
+  putKeyXAction,
   restartServerAction,
   type ScenarioPlan,
   type TransitionMatcher,
-  whenRuleFires,
-  writeXAction,
 } from './scenario-plan';
 
 registerProtocolKit(TWO_PHASE_COMMIT);
@@ -49,10 +49,10 @@ interface TroubledRun {
 const MILESTONES: Readonly<
   Record<ComparedProtocol, { readonly inCharge: TransitionMatcher | null; readonly decided: TransitionMatcher }>
 > = {
-  'two-phase-commit': { inCharge: null, decided: whenRuleFires('commitWhenAll') },
-  paxos: { inCharge: whenRuleFires('lead'), decided: whenRuleFires('choose') },
-  zab: { inCharge: whenRuleFires('activate'), decided: whenRuleFires('commit') },
-  raft: { inCharge: whenRuleFires('winElection'), decided: whenRuleFires('commitByCounting') },
+  'two-phase-commit': { inCharge: null, decided: matchRuleFired('commitWhenAll') },
+  paxos: { inCharge: matchRuleFired('lead'), decided: matchRuleFired('choose') },
+  zab: { inCharge: matchRuleFired('activate'), decided: matchRuleFired('commit') },
+  raft: { inCharge: matchRuleFired('winElection'), decided: matchRuleFired('commitByCounting') },
 };
 
 /** With this seed, every protocol takes about as long as it does with most seeds. */
@@ -91,7 +91,11 @@ const FAILURE_ACTIONS: Readonly<Record<ComparedFailure, FailureActions>> = {
   },
 };
 
-export function runWithFailure(id: ComparedProtocol, trouble: ComparedFailure, seed = TYPICAL_SEED): TroubledRun {
+export function protocolComparisonRun(
+  id: ComparedProtocol,
+  trouble: ComparedFailure,
+  seed = TYPICAL_SEED,
+): TroubledRun {
   const { inCharge, decided } = MILESTONES[id];
   const first = withClients(CLIENTS, emptyRun(id, seed, 5));
   const { begin, end } = FAILURE_ACTIONS[trouble];
@@ -101,20 +105,20 @@ export function runWithFailure(id: ComparedProtocol, trouble: ComparedFailure, s
     return begin(leader);
   };
   const steps: ScenarioPlan['steps'] = [
-    { when: inCharge ?? 30, after: 60, act: writeXAction('1') },
+    { when: inCharge ?? 30, after: 60, act: putKeyXAction('1') },
     // The leader crashes just before it would count the last response. Other failures begin before the write.
     ...(trouble === 'leader-dies'
       ? [
-          { when: decided, after: 100, act: writeXAction('2') },
+          { when: decided, after: 100, act: putKeyXAction('2') },
           { when: decided, after: -0.001, act: troubles },
         ]
       : [
           { when: decided, after: 100, act: troubles },
-          { when: 'then' as const, after: 10, act: writeXAction('2') },
+          { when: 'then' as const, after: 10, act: putKeyXAction('2') },
         ]),
     ...(end === undefined ? [] : [{ when: 'then' as const, after: end[0], act: () => end[1](leader) }]),
   ];
-  const { run } = executePlan(first, { id: trouble, steps, moment: () => true });
+  const { run } = executeScenarioPlan(first, { id: trouble, steps, moment: () => true });
   return { run, since: run.actions[1].at };
 }
 
@@ -146,7 +150,7 @@ export function leaderCrashRun(id: ComparedProtocol, conditions: CrashConditions
     emptyRun(id, seed, servers, {
       network,
       disk,
-      timing: protocolTiming(id, timing),
+      timing: toProtocolTimingConfig(id, timing),
     }),
   );
   /** Enough time for all servers to learn the decision, in milliseconds. */
@@ -158,7 +162,7 @@ export function leaderCrashRun(id: ComparedProtocol, conditions: CrashConditions
       after: rest,
       act: (step) => {
         leader = step?.server ?? leader;
-        return writeXAction('1', 1, leader);
+        return putKeyXAction('1', 1, leader);
       },
     },
     {
@@ -167,7 +171,7 @@ export function leaderCrashRun(id: ComparedProtocol, conditions: CrashConditions
       act: (step) => {
         // On slow networks, another server may lead by now.
         leader = step.server ?? leader;
-        return [crashServerAction(leader), writeXAction('2')];
+        return [crashServerAction(leader), putKeyXAction('2')];
       },
     },
     { when: 'then', after: downtime / MILLISECOND, act: () => restartServerAction(leader) },

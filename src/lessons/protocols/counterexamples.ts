@@ -4,18 +4,18 @@
  */
 import type { NonRaftProtocolId } from '../../engine/protocols/protocol-definition';
 import {
-  CONSTANT_LATENCY,
+  CONSTANT_LATENCY_CONFIG,
   crashServerAction,
   cutLinkAction,
-  loseMessage,
+  loseMessagePlanStep,
+  matchDecisionLearned,
+  matchRuleFired,
+  putKeyXAction,
   restartServerAction,
   type ScenarioPlan,
-  whenDecided,
-  whenRuleFires,
-  writeXAction,
 } from './scenario-plan';
 
-const THREE = { ...CONSTANT_LATENCY, servers: 3 };
+const THREE = { ...CONSTANT_LATENCY_CONFIG, servers: 3 };
 
 /** One value is to be chosen, and two clients want different ones. */
 const TWO_CLIENTS = { count: 2, interval: 0, timeout: 5_000_000, patience: 30_000_000 };
@@ -29,21 +29,21 @@ export const COUNTEREXAMPLE_PLANS: Readonly<Partial<Record<NonRaftProtocolId, re
       rule: 'persistFirst',
       config: { ...THREE, ...without('persistFirst') },
       steps: [
-        { when: 30, act: writeXAction('5') },
-        { when: whenRuleFires('voteYes', 2), after: 0.3, act: crashServerAction(2) },
+        { when: 30, act: putKeyXAction('5') },
+        { when: matchRuleFired('voteYes', 2), after: 0.3, act: crashServerAction(2) },
         { when: 'then', after: 3, act: restartServerAction(2) },
       ],
-      moment: whenDecided(2),
+      moment: matchDecisionLearned(2),
     },
     {
       id: 'nobody-waits',
       rule: 'waitInDoubt',
       config: { ...THREE, ...without('waitInDoubt') },
       steps: [
-        { when: 30, act: writeXAction('5') },
-        { when: whenDecided(1), act: { type: 'isolate', server: 1 } },
+        { when: 30, act: putKeyXAction('5') },
+        { when: matchDecisionLearned(1), act: { type: 'isolate', server: 1 } },
       ],
-      moment: whenRuleFires('breakPromise'),
+      moment: matchRuleFired('breakPromise'),
     },
     {
       id: 'silence-is-yes',
@@ -51,9 +51,9 @@ export const COUNTEREXAMPLE_PLANS: Readonly<Partial<Record<NonRaftProtocolId, re
       config: { ...THREE, ...without('needAllVotes') },
       steps: [
         { when: 10, act: crashServerAction(3) },
-        { when: 30, act: writeXAction('5') },
+        { when: 30, act: putKeyXAction('5') },
       ],
-      moment: whenDecided(1),
+      moment: matchDecisionLearned(1),
     },
   ],
   paxos: [
@@ -63,10 +63,10 @@ export const COUNTEREXAMPLE_PLANS: Readonly<Partial<Record<NonRaftProtocolId, re
       config: { ...THREE, ...without('persistFirst', 'one'), clients: TWO_CLIENTS },
       steps: [
         { when: 10, act: cutLinkAction(1, 3) },
-        { when: 30, act: writeXAction('5', 1, 1) },
-        { when: whenRuleFires('accept', 2), after: 0.3, act: crashServerAction(2) },
+        { when: 30, act: putKeyXAction('5', 1, 1) },
+        { when: matchRuleFired('accept', 2), after: 0.3, act: crashServerAction(2) },
       ],
-      moment: whenRuleFires('choose', 1),
+      moment: matchRuleFired('choose', 1),
     },
     {
       id: 'broken-promise',
@@ -74,21 +74,21 @@ export const COUNTEREXAMPLE_PLANS: Readonly<Partial<Record<NonRaftProtocolId, re
       config: { ...THREE, ...without('keepPromise', 'one'), clients: TWO_CLIENTS },
       steps: [
         { when: 10, act: cutLinkAction(3, 1) },
-        { when: 30, act: writeXAction('5', 1, 1) },
-        { when: 55, act: writeXAction('7', 2, 3) },
+        { when: 30, act: putKeyXAction('5', 1, 1) },
+        { when: 55, act: putKeyXAction('7', 2, 3) },
       ],
-      moment: whenRuleFires('learn', 2),
+      moment: matchRuleFired('learn', 2),
     },
     {
       id: 'own-value',
       rule: 'adoptValue',
       config: { ...THREE, ...without('adoptValue', 'one'), clients: TWO_CLIENTS },
       steps: [
-        { when: 30, act: writeXAction('5', 1, 1) },
-        { when: 81.5, act: writeXAction('7', 2, 3) },
-        { when: whenRuleFires('choose', 1), after: 2, act: { type: 'isolate', server: 1 } },
+        { when: 30, act: putKeyXAction('5', 1, 1) },
+        { when: 81.5, act: putKeyXAction('7', 2, 3) },
+        { when: matchRuleFired('choose', 1), after: 2, act: { type: 'isolate', server: 1 } },
       ],
-      moment: whenRuleFires('choose', 3),
+      moment: matchRuleFired('choose', 3),
     },
   ],
   zab: [
@@ -97,48 +97,48 @@ export const COUNTEREXAMPLE_PLANS: Readonly<Partial<Record<NonRaftProtocolId, re
       rule: 'persistFirst',
       config: { ...THREE, ...without('persistFirst'), clients: TWO_CLIENTS },
       steps: [
-        { when: whenRuleFires('activate'), after: 80, act: cutLinkAction(3, 1) },
-        { when: 'then', after: 5, act: writeXAction('5', 1, 3) },
-        { when: whenRuleFires('storeProposal', 2), after: 0.3, act: crashServerAction(2) },
-        { when: whenRuleFires('deliver', 3), after: 5, act: crashServerAction(3) },
+        { when: matchRuleFired('activate'), after: 80, act: cutLinkAction(3, 1) },
+        { when: 'then', after: 5, act: putKeyXAction('5', 1, 3) },
+        { when: matchRuleFired('storeProposal', 2), after: 0.3, act: crashServerAction(2) },
+        { when: matchRuleFired('deliver', 3), after: 5, act: crashServerAction(3) },
         { when: 'then', after: 5, act: restartServerAction(2) },
       ],
-      moment: whenRuleFires('activate', 2),
+      moment: matchRuleFired('activate', 2),
     },
     {
       id: 'greatest-number',
       rule: 'latestHistory',
       config: { ...THREE, ...without('latestHistory'), clients: TWO_CLIENTS },
       steps: [
-        { when: whenRuleFires('activate'), after: 80, act: cutLinkAction(3, 2) },
-        { when: 'then', after: 5, act: writeXAction('5', 1, 3) },
-        { when: whenRuleFires('deliver', 1), after: 5, act: crashServerAction(3) },
-        { when: whenRuleFires('activate'), after: 60, act: writeXAction('7', 2, 2) },
+        { when: matchRuleFired('activate'), after: 80, act: cutLinkAction(3, 2) },
+        { when: 'then', after: 5, act: putKeyXAction('5', 1, 3) },
+        { when: matchRuleFired('deliver', 1), after: 5, act: crashServerAction(3) },
+        { when: matchRuleFired('activate'), after: 60, act: putKeyXAction('7', 2, 2) },
       ],
-      moment: whenRuleFires('deliver', 2),
+      moment: matchRuleFired('deliver', 2),
     },
     {
       id: 'nothing-cut',
       rule: 'cutExtra',
       config: { ...THREE, ...without('cutExtra'), clients: TWO_CLIENTS },
       steps: [
-        { when: whenRuleFires('activate'), after: 80, act: { type: 'isolate', server: 3 } },
-        { when: 'then', after: 5, act: writeXAction('5', 1, 3) },
-        { when: whenRuleFires('activate'), after: 60, act: writeXAction('7', 2, 1) },
-        { when: whenRuleFires('deliver', 1), after: 30, act: { type: 'rejoin', server: 3 } },
+        { when: matchRuleFired('activate'), after: 80, act: { type: 'isolate', server: 3 } },
+        { when: 'then', after: 5, act: putKeyXAction('5', 1, 3) },
+        { when: matchRuleFired('activate'), after: 60, act: putKeyXAction('7', 2, 1) },
+        { when: matchRuleFired('deliver', 1), after: 30, act: { type: 'rejoin', server: 3 } },
       ],
-      moment: whenRuleFires('deliver', 3),
+      moment: matchRuleFired('deliver', 3),
     },
     {
       id: 'minority-commits',
       rule: 'needMajority',
       config: { ...THREE, ...without('needMajority'), clients: TWO_CLIENTS },
       steps: [
-        { when: whenRuleFires('activate'), after: 80, act: { type: 'isolate', server: 3 } },
-        { when: 'then', after: 5, act: writeXAction('5', 1, 3) },
-        { when: whenRuleFires('activate'), after: 60, act: writeXAction('7', 2, 1) },
+        { when: matchRuleFired('activate'), after: 80, act: { type: 'isolate', server: 3 } },
+        { when: 'then', after: 5, act: putKeyXAction('5', 1, 3) },
+        { when: matchRuleFired('activate'), after: 60, act: putKeyXAction('7', 2, 1) },
       ],
-      moment: whenRuleFires('deliver', 1),
+      moment: matchRuleFired('deliver', 1),
     },
   ],
   'viewstamped-replication': [
@@ -148,9 +148,9 @@ export const COUNTEREXAMPLE_PLANS: Readonly<Partial<Record<NonRaftProtocolId, re
       config: { ...THREE, ...without('needMajority'), clients: TWO_CLIENTS },
       steps: [
         { when: 20, act: { type: 'isolate', server: 1 } },
-        { when: 30, act: writeXAction('5', 1, 1) },
+        { when: 30, act: putKeyXAction('5', 1, 1) },
       ],
-      moment: whenRuleFires('startView', 2),
+      moment: matchRuleFired('startView', 2),
     },
     {
       id: 'missed-write',
@@ -158,9 +158,9 @@ export const COUNTEREXAMPLE_PLANS: Readonly<Partial<Record<NonRaftProtocolId, re
       config: { ...THREE, ...without('bestLog'), clients: TWO_CLIENTS },
       steps: [
         { when: 20, act: cutLinkAction(1, 2) },
-        { when: 30, act: writeXAction('5', 1, 1) },
+        { when: 30, act: putKeyXAction('5', 1, 1) },
       ],
-      moment: whenRuleFires('startView', 2),
+      moment: matchRuleFired('startView', 2),
     },
     {
       id: 'empty-handed',
@@ -168,12 +168,12 @@ export const COUNTEREXAMPLE_PLANS: Readonly<Partial<Record<NonRaftProtocolId, re
       config: { ...THREE, ...without('recoverFirst'), clients: TWO_CLIENTS },
       steps: [
         { when: 20, act: cutLinkAction(1, 3) },
-        { when: 30, act: writeXAction('5', 1, 1) },
-        { when: whenRuleFires('commit', 1), after: 5, act: crashServerAction(1) },
+        { when: 30, act: putKeyXAction('5', 1, 1) },
+        { when: matchRuleFired('commit', 1), after: 5, act: crashServerAction(1) },
         { when: 'then', after: 5, act: crashServerAction(2) },
         { when: 'then', after: 20, act: restartServerAction(2) },
       ],
-      moment: whenRuleFires('startView', 2),
+      moment: matchRuleFired('startView', 2),
     },
     {
       id: 'forgotten-word',
@@ -190,15 +190,15 @@ export const COUNTEREXAMPLE_PLANS: Readonly<Partial<Record<NonRaftProtocolId, re
       },
       steps: [
         { when: 30, act: { type: 'expireTimer', server: 2 } },
-        loseMessage('StartViewChange', 2, 1),
+        loseMessagePlanStep('StartViewChange', 2, 1),
         { when: 'then', after: 1, act: crashServerAction(2) },
         { when: 'then', after: 1, act: restartServerAction(2) },
-        loseMessage('StartViewChange', 3, 1),
+        loseMessagePlanStep('StartViewChange', 3, 1),
         { when: 'then', after: 1, act: crashServerAction(3) },
         { when: 'then', after: 1, act: restartServerAction(3) },
-        { when: whenRuleFires('recovered', 3), after: 1, act: writeXAction('5', 1, 1) },
+        { when: matchRuleFired('recovered', 3), after: 1, act: putKeyXAction('5', 1, 1) },
       ],
-      moment: whenRuleFires('startView', 2),
+      moment: matchRuleFired('startView', 2),
     },
   ],
 };

@@ -1,7 +1,7 @@
 /** Scenarios as plans, which say what happens when. The times come from the run itself, so load its protocol first. */
 
 import type { ServerId } from '../../engine/cluster-model';
-import type { ProtocolConfig } from '../../engine/protocols/default-config';
+import type { NonRaftRunConfig } from '../../engine/protocols/default-config';
 import { emptyRun } from '../../engine/protocols/default-config';
 import type { NonRaftProtocolId } from '../../engine/protocols/protocol-definition';
 import {
@@ -10,10 +10,10 @@ import {
   type AnyTransition,
   MILLISECOND,
   type Microseconds,
-  recordAction,
+  withRecordedAction,
 } from '../../engine/sim';
-import { createTrace, transitionsBetween } from '../../engine/trace/history';
-import type { Trace } from '../../engine/trace/trace';
+import { createTrace, transitionsBetween } from '../../engine/trace/trace-operations';
+import type { Trace } from '../../engine/trace/trace-types';
 
 /** The first transition of this kind. */
 export type TransitionMatcher = (transition: AnyTransition) => boolean;
@@ -21,7 +21,7 @@ export type TransitionMatcher = (transition: AnyTransition) => boolean;
 export interface ScenarioPlan {
   readonly id: string;
   readonly seed?: number;
-  readonly config?: Partial<ProtocolConfig>;
+  readonly config?: Partial<NonRaftRunConfig>;
   /**
    * Each step waits for `when` (a time in milliseconds, a matching transition, or `then`: the previous action), and
    * performs its action `after` milliseconds later.
@@ -39,7 +39,7 @@ export interface ScenarioPlan {
   readonly momentAfter?: number;
 }
 
-export interface ProtocolScenario {
+export interface NonRaftScenario {
   readonly id: string;
   readonly protocol: NonRaftProtocolId;
   readonly run: AnyRun;
@@ -49,8 +49,8 @@ export interface ProtocolScenario {
 }
 
 /** The scenario's run, with the steps of its plan resolved to times. */
-export function scenarioFromPlan(id: NonRaftProtocolId, plan: ScenarioPlan): ProtocolScenario {
-  const carriedOut = executePlan(initialRunOfPlan(id, plan), plan);
+export function scenarioFromPlan(id: NonRaftProtocolId, plan: ScenarioPlan): NonRaftScenario {
+  const carriedOut = executeScenarioPlan(initialRunOfPlan(id, plan), plan);
   return { id: plan.id, protocol: id, ...carriedOut, start: startOf(carriedOut) };
 }
 
@@ -65,7 +65,7 @@ const LEAD_IN = 80 * MILLISECOND;
 /** How long the cluster is shown before the first action. */
 const PAUSE_BEFORE_ACTION = 5 * MILLISECOND;
 
-function startOf({ run, moment }: Pick<ProtocolScenario, 'run' | 'moment'>): Microseconds {
+function startOf({ run, moment }: Pick<NonRaftScenario, 'run' | 'moment'>): Microseconds {
   // An early moment without actions, such as the first election, is shown from the start of the run.
   if (moment < 4 * LEAD_IN && run.actions.length === 0) return 0;
   const near = run.actions.find(({ at }) => at >= moment - 4 * LEAD_IN);
@@ -73,7 +73,7 @@ function startOf({ run, moment }: Pick<ProtocolScenario, 'run' | 'moment'>): Mic
 }
 
 /** The run with the actions of a plan, and the plan's moment. */
-export function executePlan(first: AnyRun, plan: ScenarioPlan): Pick<ProtocolScenario, 'run' | 'moment'> {
+export function executeScenarioPlan(first: AnyRun, plan: ScenarioPlan): Pick<NonRaftScenario, 'run' | 'moment'> {
   const { trace, time } = performPlanSteps(first, plan.steps) ?? fail(`${plan.id}: a step is not reached`);
   const found = nextMatchingTransition(trace, time, plan.moment) ?? fail(`${plan.id}: the moment does not come`);
   return { run: trace.run, moment: found.at + Math.round((plan.momentAfter ?? 0) * MILLISECOND) };
@@ -99,7 +99,7 @@ export function performPlanSteps(
     let { run } = trace;
     for (const [i, action] of actions.entries()) {
       time = Math.max(time + 1, at + i);
-      run = recordAction(run, time, action);
+      run = withRecordedAction(run, time, action);
     }
     trace = createTrace(run);
   }
@@ -126,19 +126,19 @@ export function nextMatchingTransition(
 // Matchers and actions for writing plans.
 
 /** A rule fires, at any server or at this one. */
-export const whenRuleFires =
+export const matchRuleFired =
   (id: string, server: ServerId | null = null): TransitionMatcher =>
   (step) =>
     step.rules.includes(id) && (server === null || step.server === server);
 
 /** A server learns a decision. */
-export const whenDecided =
+export const matchDecisionLearned =
   (server: ServerId): TransitionMatcher =>
   (step) =>
     step.server === server && step.events.some(({ type }) => type === 'decide');
 
 /** A message between two servers is lost on its way. */
-export function loseMessage(type: string, from: ServerId, to: ServerId): ScenarioPlan['steps'][number] {
+export function loseMessagePlanStep(type: string, from: ServerId, to: ServerId): ScenarioPlan['steps'][number] {
   const sentBy = ({ events }: AnyTransition) =>
     events
       .flatMap((event) => (event.type === 'send' ? [event.flight] : []))
@@ -151,13 +151,13 @@ export function loseMessage(type: string, from: ServerId, to: ServerId): Scenari
 }
 
 /** An action from outside. */
-export const whenActionDone =
+export const matchActionApplied =
   (type: string): TransitionMatcher =>
   ({ action }) =>
     action?.type === type;
 
 /** A disk write of a server is done. */
-export const whenStored =
+export const matchDiskWriteDone =
   (server: ServerId): TransitionMatcher =>
   (step) =>
     step.server === server && step.kind === 'diskWrite';
@@ -169,7 +169,7 @@ export const putAction = (key: string, value: string, client = 1, to: ServerId |
   to,
 });
 
-export const writeXAction = (value: string, client = 1, to: ServerId | null = null): AnyAction =>
+export const putKeyXAction = (value: string, client = 1, to: ServerId | null = null): AnyAction =>
   putAction('x', value, client, to);
 
 export const crashServerAction = (server: ServerId): AnyAction => ({ type: 'crash', server });
@@ -177,7 +177,7 @@ export const restartServerAction = (server: ServerId): AnyAction => ({ type: 're
 export const cutLinkAction = (from: ServerId, to: ServerId): AnyAction => ({ type: 'cut', from, to });
 
 /** Every message takes equally long, and so does every write. */
-export const CONSTANT_LATENCY: Partial<ProtocolConfig> = {
+export const CONSTANT_LATENCY_CONFIG: Partial<NonRaftRunConfig> = {
   network: { latency: { min: 15_000, max: 15_000 }, shape: 'uniform', loss: 0, duplication: 0 },
   disk: { min: 1000, max: 1000 },
 };

@@ -4,12 +4,12 @@ import { findProtocolKit } from '../../engine/protocols/kit-registry';
 import type { NonRaftProtocolId } from '../../engine/protocols/protocol-definition';
 import { MILLISECOND } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
-import { createTrace } from '../../engine/trace/history';
-import { protocols as en } from '../../i18n/en/protocols/protocols';
-import { protocols as zh } from '../../i18n/zh/protocols/protocols';
+import { createTrace } from '../../engine/trace/trace-operations';
+import { nonRaftProtocolTexts as en } from '../../i18n/en/protocols/protocols';
+import { nonRaftProtocolTexts as zh } from '../../i18n/zh/protocols/protocols';
 import { findProtocolViolations, transitionsOf } from '../../testing/protocol-run-helpers';
-import { groupStateAt } from '../chapters/locate-cues';
-import { protocolScenario, SCENARIO_PLANS } from '.';
+import { raftGroupClusterAt } from '../chapters/locate-cues';
+import { nonRaftScenarioById, SCENARIO_PLANS } from '.';
 
 const ids = Object.keys(SCENARIO_PLANS) as NonRaftProtocolId[];
 
@@ -18,7 +18,7 @@ const BROKEN: readonly string[] = ['lost-answer', 'giving-up', 'ignored-value', 
 
 describe.each(ids)('%s', (id) => {
   test.each(SCENARIO_PLANS[id].map((plan) => plan.id))('the scenario %s comes to its point', async (scenario) => {
-    const { run, moment } = protocolScenario(id, scenario);
+    const { run, moment } = nonRaftScenarioById(id, scenario);
     expect(moment).toBeLessThan(1_500_000);
     const broken = await findProtocolViolations(run, moment + 3_000_000);
     expect(broken.length > 0).toBe(BROKEN.includes(scenario));
@@ -27,7 +27,7 @@ describe.each(ids)('%s', (id) => {
 
   test('every scenario can be drawn at its point', () => {
     for (const { id: scenario } of SCENARIO_PLANS[id]) {
-      const { run, moment } = protocolScenario(id, scenario);
+      const { run, moment } = nonRaftScenarioById(id, scenario);
       expect(frameAt(createTrace(run), moment).servers).toHaveLength(5);
     }
   });
@@ -36,8 +36,8 @@ describe.each(ids)('%s', (id) => {
     for (const { switches, states } of [en, zh]) {
       expect(Object.keys(switches)).toEqual(expect.arrayContaining([...(findProtocolKit(id)?.switches ?? [])]));
       for (const { id: scenario } of SCENARIO_PLANS[id]) {
-        const { run, moment } = protocolScenario(id, scenario);
-        const at = groupStateAt(run, 1, moment);
+        const { run, moment } = nonRaftScenarioById(id, scenario);
+        const at = raftGroupClusterAt(run, 1, moment);
         for (const server of at.ids) {
           const { state, numbers } = at.says(server);
           expect(states[state](numbers)).not.toContain('undefined');
@@ -49,20 +49,20 @@ describe.each(ids)('%s', (id) => {
 
 // What the sentences say at the point of a scenario.
 test('a coordinator that crashes in time leaves everybody waiting', () => {
-  const { run, moment } = protocolScenario('two-phase-commit', 'coordinator-gone');
+  const { run, moment } = nonRaftScenarioById('two-phase-commit', 'coordinator-gone');
   for (const time of [moment, moment + 60_000_000]) {
-    expect(groupStateAt(run, 1, time).who('inDoubt')).toEqual([2, 3, 4, 5]);
+    expect(raftGroupClusterAt(run, 1, time).who('inDoubt')).toEqual([2, 3, 4, 5]);
   }
 });
 
 test('duelling proposers choose nothing for ten seconds', () => {
-  const { run } = protocolScenario('paxos', 'duel');
+  const { run } = nonRaftScenarioById('paxos', 'duel');
   const decisions = transitionsOf(run, 10_000_000).filter(({ events }) => events.some(({ type }) => type === 'decide'));
   expect(decisions).toEqual([]);
 });
 
 test('in an election of Zab, those votes stand out that change a mind, or reach whom they are for', () => {
-  const trace = createTrace(protocolScenario('zab', 'first-leader').run);
+  const trace = createTrace(nonRaftScenarioById('zab', 'first-leader').run);
   const seen = Array.from({ length: 150 }, (_, i) => frameAt(trace, i * MILLISECOND).messages);
   // Each has voted for itself.
   const first = seen.find(({ length }) => length === 20);
@@ -73,20 +73,20 @@ test('in an election of Zab, those votes stand out that change a mind, or reach 
 });
 
 test('a second value breaks the agreement of Paxos, though nobody had learned the first', async () => {
-  const { run } = protocolScenario('paxos', 'late-proposer');
+  const { run } = nonRaftScenarioById('paxos', 'late-proposer');
   const [broken] = await findProtocolViolations(withRulesDisabled(run, ['adoptValue']), 1000 * MILLISECOND);
   expect(broken).toMatchObject({ property: 'agreement', text: 'Slot 1: x=5 for a majority, x=7 for S5.' });
   expect(broken.proof.map(({ role, value }) => `${role} ${value}`)).toEqual(['chosen x=5', 'decided x=7']);
 });
 
 test('so does a second value with a majority, though all learn the first', async () => {
-  const { run, moment } = protocolScenario('paxos', 'broken-promise');
+  const { run, moment } = nonRaftScenarioById('paxos', 'broken-promise');
   const broken = (await findProtocolViolations(run, moment)).find(({ property }) => property === 'agreement');
   expect(broken?.proof.map(({ role, value }) => `${role} ${value}`)).toEqual(['chosen x=7', 'decided x=5']);
 });
 
 test('a write that Zab loses breaks a promise, though nobody writes again', async () => {
-  const { run } = protocolScenario('zab', 'latest-history');
+  const { run } = nonRaftScenarioById('zab', 'latest-history');
   const broken = await findProtocolViolations(withRulesDisabled(run, ['latestHistory']), 2000 * MILLISECOND);
   expect(broken.map(({ text }) => text)).toEqual(['S4 begins epoch 2 without 1.1, which was delivered.']);
 });

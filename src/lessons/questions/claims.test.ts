@@ -1,25 +1,26 @@
 import { describe, expect, test } from 'vitest';
 import { entriesBetween } from '../../engine/cluster-model';
 import { SECOND } from '../../engine/sim';
-import { type CueState, stateAtCue } from '../chapters';
+import { type ClusterAtCue, clusterAtCue } from '../chapters';
 import { ms } from '../chapters/cue-matchers';
 import { FAQ_QUESTIONS, FAQ_TOPICS } from '.';
-import { openQuestionMoment } from './open-moment';
+import { loadFaqIllustration } from './load-faq-illustration';
 
-const termOf = (at: CueState, id: number) => at.server(id).currentTerm;
-const votes = (at: CueState, id: number) => at.voters(id).length;
-const running = (at: CueState) => at.ids.filter((id) => at.host(id).status === 'up');
-const votersOf = (at: CueState, id: number) => at.server(id).configuration.voters.join();
-const commandsOf = (at: CueState, id: number) => {
+const termOf = (at: ClusterAtCue, id: number) => at.server(id).currentTerm;
+const votes = (at: ClusterAtCue, id: number) => at.voters(id).length;
+const running = (at: ClusterAtCue) => at.ids.filter((id) => at.host(id).status === 'up');
+const votersOf = (at: ClusterAtCue, id: number) => at.server(id).configuration.voters.join();
+const commandsOf = (at: ClusterAtCue, id: number) => {
   const { log } = at.server(id);
   return entriesBetween(log, 1, log.index).flatMap(({ command }) => (command.type === 'client' ? [command] : []));
 };
-const isTwoSided = (at: CueState) => at.leaders.length === 2 && termOf(at, at.leaders[0]) > termOf(at, at.leaders[1]);
+const isTwoSided = (at: ClusterAtCue) =>
+  at.leaders.length === 2 && termOf(at, at.leaders[0]) > termOf(at, at.leaders[1]);
 /** The first of a leader's entries that is not committed. */
-const open = (at: CueState, id: number) => at.server(id).commitIndex + 1;
+const open = (at: ClusterAtCue, id: number) => at.server(id).commitIndex + 1;
 
 /** What the answer to each question says about its run. */
-const CLAIMS: Readonly<Record<string, (at: CueState) => boolean>> = {
+const CLAIMS: Readonly<Record<string, (at: ClusterAtCue) => boolean>> = {
   // A majority has stored the change, in one order.
   'what-is-raft': (at) => new Set(at.ids.map((id) => at.log(id).join())).size === 1 && at.value(3, 'x') === '3',
   // One server that votes twice is enough for two leaders in a term.
@@ -148,10 +149,10 @@ const NOT_IN_A_RUN = ['name'];
 
 describe('the run of a question shows what its answer says', () => {
   test.each(FAQ_QUESTIONS)('$id', async ({ id, at }) => {
-    const { chapter, stop } = await openQuestionMoment(at);
+    const { chapter, stop } = await loadFaqIllustration(at);
     const claim = CLAIMS[id];
     if (NOT_IN_A_RUN.includes(id)) expect(claim).toBeUndefined();
-    else expect(claim(stateAtCue(chapter, stop))).toBe(true);
+    else expect(claim(clusterAtCue(chapter, stop))).toBe(true);
   });
 
   test('every claim belongs to a question', () => {

@@ -1,46 +1,46 @@
-import { cueMoment, type QuestionGroup } from './question-types';
+import { chapterCueRef, type FaqTopic } from './faq-types';
 
-export const electionQuestions: QuestionGroup = {
+export const electionFaq: FaqTopic = {
   id: 'elections',
   questions: [
     {
       id: 'voted-for-null',
-      at: cueMoment('staying-calm', 'deposed'),
+      at: chapterCueRef('staying-calm', 'deposed'),
       next: ['story=terms-and-roles', 'question=why-voted-for', 'story=leader-election'],
     },
     {
       id: 'why-voted-for',
-      at: cueMoment('leader-election', 'second'),
+      at: chapterCueRef('leader-election', 'second'),
       next: ['question=voted-for-null', 'scenario=break-voteTwice', 'story=split-votes'],
     },
     {
       id: 'candidate-hears-leader',
-      at: cueMoment('leader-election', 'yields'),
+      at: chapterCueRef('leader-election', 'yields'),
       next: ['story=leader-election', 'question=leader-steps-down', 'scenario=candidate-yields'],
     },
     {
       id: 'win-early',
-      at: cueMoment('leader-election', 'wins'),
+      at: chapterCueRef('leader-election', 'wins'),
       next: ['story=leader-election', 'question=wait-for-all'],
     },
     {
       id: 'leader-steps-down',
-      at: cueMoment('partition', 'down'),
+      at: chapterCueRef('partition', 'down'),
       next: ['story=staying-calm', 'question=returning-server', 'scenario=check-quorum'],
     },
     {
       id: 'random-timeouts',
-      at: cueMoment('split-votes', 'tie'),
+      at: chapterCueRef('split-votes', 'tie'),
       next: ['story=split-votes', 'lab=figure-16', 'question=endless-elections', 'challenge=near-tie'],
     },
     {
       id: 'endless-elections',
-      at: cueMoment('split-votes', 'tie-again'),
+      at: chapterCueRef('split-votes', 'tie-again'),
       next: ['question=random-timeouts', 'lab=split-votes', 'question=many-elections'],
     },
     {
       id: 'short-timeouts',
-      at: cueMoment('election-timeouts', 'impatient'),
+      at: chapterCueRef('election-timeouts', 'impatient'),
       next: [
         'story=election-timeouts',
         'lab=churn-latency',
@@ -50,22 +50,22 @@ export const electionQuestions: QuestionGroup = {
     },
     {
       id: 'election-pause',
-      at: cueMoment('leader-election', 'silence'),
+      at: chapterCueRef('leader-election', 'silence'),
       next: ['lab=figure-16', 'question=requests-without-leader', 'scenario=transfer'],
     },
     {
       id: 'terms-differ',
-      at: cueMoment('terms-and-roles', 'two'),
+      at: chapterCueRef('terms-and-roles', 'two'),
       next: ['story=terms-and-roles', 'question=voted-for-null'],
     },
     {
       id: 'returning-server',
-      at: cueMoment('staying-calm', 'back'),
+      at: chapterCueRef('staying-calm', 'back'),
       next: ['story=staying-calm', 'scenario=prevote', 'question=leader-steps-down', 'challenge=rocket-term'],
     },
     {
       id: 'sticky-voters',
-      at: cueMoment('reads', 'lease-over'),
+      at: chapterCueRef('reads', 'lease-over'),
       next: ['story=staying-calm', 'question=removed-disturbs', 'question=lease-clocks'],
     },
   ],

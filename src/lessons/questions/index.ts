@@ -1,23 +1,23 @@
-import { clientQuestions } from './clients';
-import { electionQuestions } from './elections';
-import { logQuestions } from './logs';
-import { majorityQuestions } from './majorities';
-import { membershipQuestions } from './members';
-import { paperQuestions } from './paper';
-import { operationsQuestions } from './practice';
-import type { FaqQuestion, QuestionGroup } from './question-types';
-import { generalRaftQuestions } from './raft';
+import { clientFaq } from './clients';
+import { electionFaq } from './elections';
+import type { FaqQuestion, FaqTopic } from './faq-types';
+import { logFaq } from './logs';
+import { majorityFaq } from './majorities';
+import { membershipFaq } from './members';
+import { raftPaperFaq } from './paper';
+import { operatorFaq } from './practice';
+import { generalRaftFaq } from './raft';
 
 /** All questions, in the order of the page. */
-export const FAQ_TOPICS: readonly QuestionGroup[] = [
-  generalRaftQuestions,
-  majorityQuestions,
-  electionQuestions,
-  logQuestions,
-  clientQuestions,
-  membershipQuestions,
-  paperQuestions,
-  operationsQuestions,
+export const FAQ_TOPICS: readonly FaqTopic[] = [
+  generalRaftFaq,
+  majorityFaq,
+  electionFaq,
+  logFaq,
+  clientFaq,
+  membershipFaq,
+  raftPaperFaq,
+  operatorFaq,
 ];
 
 export const FAQ_QUESTIONS: readonly FaqQuestion[] = FAQ_TOPICS.flatMap(({ questions }) => questions);

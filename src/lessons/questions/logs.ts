@@ -1,41 +1,41 @@
-import { cueMoment, type QuestionGroup } from './question-types';
+import { chapterCueRef, type FaqTopic } from './faq-types';
 
-export const logQuestions: QuestionGroup = {
+export const logFaq: FaqTopic = {
   id: 'logs',
   questions: [
     {
       id: 'figure-8',
-      at: cueMoment('earlier-terms', 'e-refuse'),
+      at: chapterCueRef('earlier-terms', 'e-refuse'),
       next: ['story=earlier-terms', 'question=figure-8-lost', 'question=no-op', 'challenge=figure-8'],
     },
     {
       id: 'figure-8-lost',
-      at: cueMoment('earlier-terms', 'd-all'),
+      at: chapterCueRef('earlier-terms', 'd-all'),
       next: ['question=figure-8', 'scenario=figure-8-unsafe', 'story=earlier-terms'],
     },
     {
       id: 'no-op',
-      at: cueMoment('reads', 'new-own'),
+      at: chapterCueRef('reads', 'new-own'),
       next: ['story=earlier-terms', 'question=figure-8', 'question=read-index', 'challenge=silent-leader'],
     },
     {
       id: 'committed-then-crash',
-      at: cueMoment('leader-crashes', 'committed-lead'),
+      at: chapterCueRef('leader-crashes', 'committed-lead'),
       next: ['story=leader-crashes', 'story=election-restriction', 'question=survives-or-not'],
     },
     {
       id: 'survives-or-not',
-      at: cueMoment('leader-crashes', 'some-crash'),
+      at: chapterCueRef('leader-crashes', 'some-crash'),
       next: ['story=leader-crashes', 'question=committed-then-crash', 'challenge=lost-tail'],
     },
     {
       id: 'volatile-commit-index',
-      at: cueMoment('consistency-check', 'restart'),
+      at: chapterCueRef('consistency-check', 'restart'),
       next: ['question=committed-or-applied', 'question=saved-vote', 'story=snapshots'],
     },
     {
       id: 'committed-or-applied',
-      at: cueMoment('log-replication', 'tell'),
+      at: chapterCueRef('log-replication', 'tell'),
       next: ['story=log-replication', 'question=volatile-commit-index', 'challenge=safe-to-apply'],
     },
     {
@@ -50,17 +50,17 @@ export const logQuestions: QuestionGroup = {
     },
     {
       id: 'wait-for-all',
-      at: cueMoment('log-replication', 'commit'),
+      at: chapterCueRef('log-replication', 'commit'),
       next: ['story=log-replication', 'lab=write-latency', 'question=cluster-size'],
     },
     {
       id: 'different-logs',
-      at: cueMoment('repairing-logs', 'logs'),
+      at: chapterCueRef('repairing-logs', 'logs'),
       next: ['story=repairing-logs', 'question=faster-back-up', 'challenge=possible-followers'],
     },
     {
       id: 'deposed-tail',
-      at: cueMoment('partition', 'gone'),
+      at: chapterCueRef('partition', 'gone'),
       next: ['story=repairing-logs', 'question=minority-writes', 'question=late-append'],
     },
     {
@@ -75,12 +75,12 @@ export const logQuestions: QuestionGroup = {
     },
     {
       id: 'two-checks',
-      at: cueMoment('election-restriction', 'asks'),
+      at: chapterCueRef('election-restriction', 'asks'),
       next: ['story=election-restriction', 'story=consistency-check'],
     },
     {
       id: 'saved-vote',
-      at: cueMoment('leader-election', 'disk'),
+      at: chapterCueRef('leader-election', 'disk'),
       next: ['scenario=break-noPersistVote', 'scenario=break-ackBeforeFsync', 'question=lying-disk'],
     },
   ],

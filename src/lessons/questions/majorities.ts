@@ -1,46 +1,46 @@
-import { cueMoment, type QuestionGroup } from './question-types';
+import { chapterCueRef, type FaqTopic } from './faq-types';
 
-export const majorityQuestions: QuestionGroup = {
+export const majorityFaq: FaqTopic = {
   id: 'majorities',
   questions: [
     {
       id: 'two-leaders',
-      at: cueMoment('partition', 'two'),
+      at: chapterCueRef('partition', 'two'),
       next: ['story=partition', 'question=old-leader-stops', 'question=read-from-leader', 'challenge=minority-leader'],
     },
     {
       id: 'odd-number',
-      at: cueMoment('majorities', 'odds'),
+      at: chapterCueRef('majorities', 'odds'),
       next: ['story=majorities', 'question=cluster-size', 'lab=availability', 'challenge=four-or-five'],
     },
     {
       id: 'one-of-five-down',
-      at: cueMoment('consistency-check', 'without'),
+      at: chapterCueRef('consistency-check', 'without'),
       next: ['question=majority-of-all', 'question=odd-number', 'lab=availability'],
     },
     {
       id: 'majority-of-all',
-      at: cueMoment('split-votes', 'crash'),
+      at: chapterCueRef('split-votes', 'crash'),
       next: ['question=half-down', 'question=dead-members', 'story=majorities'],
     },
     {
       id: 'half-down',
-      at: cueMoment('majorities', 'stuck'),
+      at: chapterCueRef('majorities', 'stuck'),
       next: ['question=quorum-lost', 'question=majority-of-all', 'story=majorities'],
     },
     {
       id: 'minority-writes',
-      at: cueMoment('partition', 'gone'),
+      at: chapterCueRef('partition', 'gone'),
       next: ['story=partition', 'question=client-retries', 'question=deposed-tail', 'challenge=healing'],
     },
     {
       id: 'old-leader-stops',
-      at: cueMoment('partition', 'few'),
+      at: chapterCueRef('partition', 'few'),
       next: ['question=two-leaders', 'question=leader-steps-down', 'story=partition'],
     },
     {
       id: 'two-sites',
-      at: cueMoment('majorities', 'cut'),
+      at: chapterCueRef('majorities', 'cut'),
       next: ['question=witness', 'question=timeouts-across-sites', 'lab=continents', 'question=half-down'],
     },
     {

@@ -1,26 +1,26 @@
-import { cueMoment, type QuestionGroup } from './question-types';
+import { chapterCueRef, type FaqTopic } from './faq-types';
 
-export const membershipQuestions: QuestionGroup = {
+export const membershipFaq: FaqTopic = {
   id: 'members',
   questions: [
     {
       id: 'joint-consensus',
-      at: cueMoment('members', 'joint-half'),
+      at: chapterCueRef('members', 'joint-half'),
       next: ['story=members', 'question=why-not-restart', 'challenge=joint-majority'],
     },
     {
       id: 'why-not-restart',
-      at: cueMoment('members', 'jump-both'),
+      at: chapterCueRef('members', 'jump-both'),
       next: ['question=joint-consensus', 'story=members', 'question=replace-member'],
     },
     {
       id: 'leader-leaves',
-      at: cueMoment('members', 'joint-leave'),
+      at: chapterCueRef('members', 'joint-leave'),
       next: ['scenario=remove-leader', 'question=removed-disturbs', 'challenge=leaving-early'],
     },
     {
       id: 'removed-disturbs',
-      at: cueMoment('staying-calm', 'ignore'),
+      at: chapterCueRef('staying-calm', 'ignore'),
       next: ['story=staying-calm', 'question=sticky-voters', 'question=leave-or-fail'],
     },
     {
@@ -30,22 +30,22 @@ export const membershipQuestions: QuestionGroup = {
     },
     {
       id: 'learners',
-      at: cueMoment('members', 'one-learn'),
+      at: chapterCueRef('members', 'one-learn'),
       next: ['story=members', 'scenario=slow-newcomer', 'question=replace-member'],
     },
     {
       id: 'snapshot-contents',
-      at: cueMoment('snapshots', 'take'),
+      at: chapterCueRef('snapshots', 'take'),
       next: ['story=snapshots', 'question=who-needs-snapshot'],
     },
     {
       id: 'who-needs-snapshot',
-      at: cueMoment('snapshots', 'send'),
+      at: chapterCueRef('snapshots', 'send'),
       next: ['story=snapshots', 'question=old-snapshot', 'lab=recovery', 'challenge=snapshot-gap'],
     },
     {
       id: 'old-snapshot',
-      at: cueMoment('snapshots', 'stays'),
+      at: chapterCueRef('snapshots', 'stays'),
       next: ['story=snapshots', 'scenario=snapshot-keeps-tail', 'question=who-needs-snapshot'],
     },
   ],

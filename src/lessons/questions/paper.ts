@@ -1,52 +1,52 @@
-import { cueMoment, type QuestionGroup } from './question-types';
+import { chapterCueRef, type FaqTopic } from './faq-types';
 
 /** The properties of the paper's Figure 3, and the messages of its Figure 2. */
-export const paperQuestions: QuestionGroup = {
+export const raftPaperFaq: FaqTopic = {
   id: 'paper',
   questions: [
     {
       id: 'election-safety',
-      at: cueMoment('terms-and-roles', 'leader'),
+      at: chapterCueRef('terms-and-roles', 'leader'),
       next: ['question=two-leaders', 'scenario=break-voteTwice', 'story=leader-election'],
     },
     {
       id: 'leader-append-only',
-      at: cueMoment('repairing-logs', 'met'),
+      at: chapterCueRef('repairing-logs', 'met'),
       next: ['story=repairing-logs', 'question=log-matching'],
     },
     {
       id: 'log-matching',
-      at: cueMoment('consistency-check', 'meet'),
+      at: chapterCueRef('consistency-check', 'meet'),
       next: ['story=consistency-check', 'scenario=break-noConsistencyCheck', 'question=append-entries'],
     },
     {
       id: 'leader-completeness',
-      at: cueMoment('election-restriction', 'wins'),
+      at: chapterCueRef('election-restriction', 'wins'),
       next: ['story=election-restriction', 'scenario=break-noElectionRestriction', 'question=figure-8'],
     },
     {
       id: 'state-machine-safety',
-      at: cueMoment('log-replication', 'same'),
+      at: chapterCueRef('log-replication', 'same'),
       next: ['story=log-replication', 'question=leader-completeness', 'question=log-matching'],
     },
     {
       id: 'request-vote',
-      at: cueMoment('election-restriction', 'asks'),
+      at: chapterCueRef('election-restriction', 'asks'),
       next: ['story=leader-election', 'question=why-voted-for', 'question=election-safety'],
     },
     {
       id: 'append-entries',
-      at: cueMoment('log-replication', 'send'),
+      at: chapterCueRef('log-replication', 'send'),
       next: ['story=log-replication', 'question=late-append', 'question=log-matching'],
     },
     {
       id: 'liveness',
-      at: cueMoment('split-votes', 'wins'),
+      at: chapterCueRef('split-votes', 'wins'),
       next: ['question=endless-elections', 'question=cap', 'story=split-votes'],
     },
     {
       id: 'cap',
-      at: cueMoment('partition', 'told'),
+      at: chapterCueRef('partition', 'told'),
       next: ['story=partition', 'question=two-leaders', 'question=read-from-leader'],
     },
   ],

@@ -1,4 +1,4 @@
-import { cueMoment, type QuestionGroup } from './question-types';
+import { chapterCueRef, type FaqTopic } from './faq-types';
 
 const ETCD = 'https://etcd.io/docs/latest/';
 
@@ -29,24 +29,24 @@ const ZOOKEEPER_ADMIN = {
 };
 
 /** For people who run etcd, Consul, Kafka or ZooKeeper. */
-export const operationsQuestions: QuestionGroup = {
+export const operatorFaq: FaqTopic = {
   id: 'practice',
   questions: [
     {
       id: 'etcd-slow-disk',
-      at: cueMoment('slow-disks', 'replaced'),
+      at: chapterCueRef('slow-disks', 'replaced'),
       next: ['story=slow-disks', 'lab=slow-disk', 'question=late-heartbeat', 'question=many-elections'],
       sources: [ETCD_FAQ, ETCD_TUNING, ZOOKEEPER_ADMIN],
     },
     {
       id: 'late-heartbeat',
-      at: cueMoment('slow-disks', 'waits'),
+      at: chapterCueRef('slow-disks', 'waits'),
       next: ['story=slow-disks', 'question=etcd-slow-disk', 'lab=slow-disk', 'challenge=slow-heartbeats'],
       sources: [ETCD_FAQ],
     },
     {
       id: 'many-elections',
-      at: cueMoment('election-timeouts', 'churn'),
+      at: chapterCueRef('election-timeouts', 'churn'),
       next: ['story=election-timeouts', 'question=etcd-slow-disk', 'lab=churn-loss', 'question=timeouts-across-sites'],
       sources: [
         { title: 'etcd: alerts', url: 'https://github.com/etcd-io/etcd/blob/main/contrib/mixin/mixin.libsonnet' },
@@ -55,25 +55,25 @@ export const operationsQuestions: QuestionGroup = {
     },
     {
       id: 'leader-changed',
-      at: cueMoment('reads', 'cut-down'),
+      at: chapterCueRef('reads', 'cut-down'),
       next: ['question=client-retries', 'question=many-elections', 'story=reads'],
       sources: [ETCD_GUARANTEES],
     },
     {
       id: 'slow-apply',
-      at: cueMoment('log-replication', 'learn'),
+      at: chapterCueRef('log-replication', 'learn'),
       next: ['question=committed-or-applied', 'question=etcd-slow-disk', 'story=slow-disks'],
       sources: [ETCD_FAQ],
     },
     {
       id: 'timeouts-across-sites',
-      at: cueMoment('election-timeouts', 'matched'),
+      at: chapterCueRef('election-timeouts', 'matched'),
       next: ['story=election-timeouts', 'lab=churn-latency', 'question=two-sites', 'challenge=go-worldwide'],
       sources: [ETCD_TUNING, CONSUL_PERFORMANCE, KAFKA_SETTINGS, ZOOKEEPER_ADMIN],
     },
     {
       id: 'quorum-lost',
-      at: cueMoment('lost-quorum', 'alone'),
+      at: chapterCueRef('lost-quorum', 'alone'),
       next: ['story=lost-quorum', 'question=half-down', 'question=replace-member', 'question=survives-or-not'],
       sources: [
         { title: 'etcd: Disaster recovery', url: `${ETCD}op-guide/recovery/` },
@@ -85,25 +85,25 @@ export const operationsQuestions: QuestionGroup = {
     },
     {
       id: 'replace-member',
-      at: cueMoment('replacing-servers', 'stuck'),
+      at: chapterCueRef('replacing-servers', 'stuck'),
       next: ['story=replacing-servers', 'question=dead-members', 'question=learners', 'story=members'],
       sources: [ETCD_FAQ, { title: 'etcd: raft library', url: 'https://github.com/etcd-io/raft#readme' }, KRAFT],
     },
     {
       id: 'dead-members',
-      at: cueMoment('replacing-servers', 'fails'),
+      at: chapterCueRef('replacing-servers', 'fails'),
       next: ['story=replacing-servers', 'question=leave-or-fail', 'question=majority-of-all'],
       sources: [{ title: 'Consul: force-leave', url: 'https://developer.hashicorp.com/consul/commands/force-leave' }],
     },
     {
       id: 'leave-or-fail',
-      at: cueMoment('replacing-servers', 'strangers'),
+      at: chapterCueRef('replacing-servers', 'strangers'),
       next: ['story=replacing-servers', 'question=dead-members', 'scenario=transfer', 'question=removed-disturbs'],
       sources: [CONSUL_LEAVE, KRAFT],
     },
     {
       id: 'one-of-two',
-      at: cueMoment('cluster-size', 'worse'),
+      at: chapterCueRef('cluster-size', 'worse'),
       next: ['story=cluster-size', 'question=odd-number', 'question=lonely-server', 'question=half-down'],
       sources: [ETCD_FAQ],
     },
@@ -120,19 +120,19 @@ export const operationsQuestions: QuestionGroup = {
     },
     {
       id: 'cluster-size',
-      at: cueMoment('cluster-size', 'many'),
+      at: chapterCueRef('cluster-size', 'many'),
       next: ['story=cluster-size', 'question=odd-number', 'lab=availability', 'lab=write-latency'],
       sources: [ETCD_FAQ, KRAFT, ZOOKEEPER_ADMIN],
     },
     {
       id: 'client-retries',
-      at: cueMoment('what-clients-do', 'unknown'),
+      at: chapterCueRef('what-clients-do', 'unknown'),
       next: ['story=what-clients-do', 'question=charged-once', 'question=request-lost', 'story=leader-crashes'],
       sources: [ETCD_GUARANTEES, ZOOKEEPER_FAQ, ZOOKEEPER_SESSIONS],
     },
     {
       id: 'lying-disk',
-      at: cueMoment('cluster-size', 'forgotten'),
+      at: chapterCueRef('cluster-size', 'forgotten'),
       next: ['story=cluster-size', 'scenario=break-ackBeforeFsync', 'question=saved-vote', 'question=malice'],
       sources: [{ title: 'etcd: Data corruption', url: `${ETCD}op-guide/data_corruption/` }, KRAFT, ZOOKEEPER_ADMIN],
     },

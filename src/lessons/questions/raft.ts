@@ -1,19 +1,19 @@
-import { cueMoment, type QuestionGroup } from './question-types';
+import { chapterCueRef, type FaqTopic } from './faq-types';
 
 const RAFT_SITE = { title: 'The Raft site', url: 'https://raft.github.io/' };
 
-export const generalRaftQuestions: QuestionGroup = {
+export const generalRaftFaq: FaqTopic = {
   id: 'raft',
   questions: [
     {
       id: 'what-is-raft',
-      at: cueMoment('replicated-state', 'same'),
+      at: chapterCueRef('replicated-state', 'same'),
       next: ['story=replicated-state', 'story=leader-election', 'story=log-replication'],
       sources: [RAFT_SITE],
     },
     {
       id: 'paxos',
-      at: cueMoment('paxos', 'propose'),
+      at: chapterCueRef('paxos', 'propose'),
       next: ['story=paxos', 'story=same-trouble', 'question=what-is-raft'],
     },
     {
@@ -23,7 +23,7 @@ export const generalRaftQuestions: QuestionGroup = {
     },
     {
       id: 'name',
-      at: cueMoment('replicated-state', 'log'),
+      at: chapterCueRef('replicated-state', 'log'),
       next: ['question=paxos', 'story=replicated-state'],
       sources: [{ title: 'Why the “Raft” name?', url: 'https://groups.google.com/g/raft-dev/c/95rZqptGpmU' }],
     },

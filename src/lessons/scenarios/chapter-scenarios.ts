@@ -1,19 +1,19 @@
 /** Scenarios made for single chapters. Other chapters reuse general ones. */
 import { createRaftRun, MILLISECOND } from '../../engine/sim';
 import {
-  clientAppend,
-  clientGet,
-  clientPut,
-  crash,
-  expireTimer,
-  heal,
-  isolate,
-  partition,
+  clientAppendAction,
+  clientGetAction,
+  clientPutAction,
+  crashAction,
+  expireTimerAction,
+  healAction,
+  isolateAction,
+  partitionAction,
   randomTimeoutConfig,
-  rejoin,
-  restart,
+  rejoinAction,
+  restartAction,
   type Scenario,
-  timedActions,
+  toRecordedActions,
 } from './scenario-builders';
 
 const plain = { noop: false };
@@ -23,7 +23,7 @@ export const oneServerScenario: Scenario = {
   about: 'One server remembers one word; when it crashes, nobody else knows.',
   run: {
     ...createRaftRun(14, { ...randomTimeoutConfig(3, plain), voters: 1 }),
-    actions: timedActions([10, expireTimer(1)], [60, clientPut('x', 'tea', 1)], [200, crash(1)]),
+    actions: toRecordedActions([10, expireTimerAction(1)], [60, clientPutAction('x', 'tea', 1)], [200, crashAction(1)]),
   },
   until: 260 * MILLISECOND,
 };
@@ -33,34 +33,34 @@ export const threeServersScenario: Scenario = {
   about: 'Three servers remember the same word, because all of them keep the same list in the same order.',
   run: {
     ...createRaftRun(14, randomTimeoutConfig(3, plain)),
-    actions: timedActions(
-      [10, expireTimer(1)],
-      [140, clientPut('x', 'tea', 1)],
-      [300, crash(3)],
-      [360, restart(3)],
-      [520, clientPut('x', 'bread', 1)],
-      [700, clientPut('x', 'plums', 1)],
-      [703, clientPut('x', 'milk', 1)],
+    actions: toRecordedActions(
+      [10, expireTimerAction(1)],
+      [140, clientPutAction('x', 'tea', 1)],
+      [300, crashAction(3)],
+      [360, restartAction(3)],
+      [520, clientPutAction('x', 'bread', 1)],
+      [700, clientPutAction('x', 'plums', 1)],
+      [703, clientPutAction('x', 'milk', 1)],
     ),
   },
   until: 1000 * MILLISECOND,
 };
 
-export const twoSidesScenario: Scenario = {
+export const twoWayPartitionScenario: Scenario = {
   id: 'two-sides',
   about: 'A cut leaves a leader on each side; only the side with a majority can keep a new word.',
   run: {
     ...createRaftRun(23, randomTimeoutConfig()),
-    actions: timedActions(
-      [20, expireTimer(1)],
-      [150, clientPut('x', 'tea', 1)],
-      [230, partition([1, 2], [3, 4, 5])],
-      [340, expireTimer(3)],
-      [440, clientPut('x', 'bread', 1)],
-      [470, clientPut('x', 'plums', 3)],
-      [560, crash(4)],
-      [580, clientPut('x', 'milk', 3)],
-      [660, restart(4)],
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [150, clientPutAction('x', 'tea', 1)],
+      [230, partitionAction([1, 2], [3, 4, 5])],
+      [340, expireTimerAction(3)],
+      [440, clientPutAction('x', 'bread', 1)],
+      [470, clientPutAction('x', 'plums', 3)],
+      [560, crashAction(4)],
+      [580, clientPutAction('x', 'milk', 3)],
+      [660, restartAction(4)],
     ),
   },
   until: 900 * MILLISECOND,
@@ -71,45 +71,50 @@ export const replicatedStateScenario: Scenario = {
   about: 'Three servers hold what one would lose: the same log, in the same order, gives the same state.',
   run: {
     ...createRaftRun(14, randomTimeoutConfig(3)),
-    actions: timedActions(
-      [10, expireTimer(1)],
-      [140, clientPut('x', '1', 1)],
-      [290, clientPut('y', '2', 1)],
-      [293, clientPut('x', '3', 1)],
-      [460, crash(1)],
-      [560, expireTimer(2)],
-      [680, clientGet('x', 2)],
+    actions: toRecordedActions(
+      [10, expireTimerAction(1)],
+      [140, clientPutAction('x', '1', 1)],
+      [290, clientPutAction('y', '2', 1)],
+      [293, clientPutAction('x', '3', 1)],
+      [460, crashAction(1)],
+      [560, expireTimerAction(2)],
+      [680, clientGetAction('x', 2)],
     ),
   },
   until: 800 * MILLISECOND,
 };
 
-export const cutOrCrashScenario: Scenario = {
+export const partitionOrCrashScenario: Scenario = {
   id: 'cut-or-crash',
   about: 'Followers cannot tell a cut from a crash; two majorities always share a server, so one side decides.',
   run: {
     ...createRaftRun(23, randomTimeoutConfig()),
-    actions: timedActions(
-      [20, expireTimer(1)],
-      [150, clientPut('x', '1', 1)],
-      [230, partition([1, 2], [3, 4, 5])],
-      [340, expireTimer(3)],
-      [440, clientPut('x', '2', 1)],
-      [470, clientPut('x', '3', 3)],
-      [560, crash(4)],
-      [580, clientPut('y', '4', 3)],
-      [700, restart(4)],
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [150, clientPutAction('x', '1', 1)],
+      [230, partitionAction([1, 2], [3, 4, 5])],
+      [340, expireTimerAction(3)],
+      [440, clientPutAction('x', '2', 1)],
+      [470, clientPutAction('x', '3', 3)],
+      [560, crashAction(4)],
+      [580, clientPutAction('y', '4', 3)],
+      [700, restartAction(4)],
     ),
   },
   until: 900 * MILLISECOND,
 };
 
-export const termClockScenario: Scenario = {
+export const termsAsClockScenario: Scenario = {
   id: 'term-clock',
   about: 'Terms are a logical clock: a leader that comes back with an old one steps down.',
   run: {
     ...createRaftRun(42, randomTimeoutConfig()),
-    actions: timedActions([20, expireTimer(2)], [160, isolate(2)], [230, expireTimer(3)], [345, rejoin(2)]),
+    actions: toRecordedActions(
+      [20, expireTimerAction(2)],
+      [160, isolateAction(2)],
+      [230, expireTimerAction(3)],
+      [345, rejoinAction(2)],
+    ),
   },
   until: 520 * MILLISECOND,
 };
@@ -119,7 +124,7 @@ export const electionScenario: Scenario = {
   about: 'A timer runs out, votes are asked for and given once; then the leader crashes, and two become candidates.',
   run: {
     ...createRaftRun(3, randomTimeoutConfig()),
-    actions: timedActions([390, crash(4)]),
+    actions: toRecordedActions([390, crashAction(4)]),
   },
   until: 900 * MILLISECOND,
 };
@@ -130,15 +135,15 @@ export const staleCandidateScenario: Scenario = {
     'A server that missed entries is the first candidate and is refused; one that has them all wins the next term.',
   run: {
     ...createRaftRun(17, randomTimeoutConfig()),
-    actions: timedActions(
-      [20, expireTimer(1)],
-      [100, crash(5)],
-      [130, clientPut('x', '1', 1)],
-      [200, clientPut('x', '2', 1)],
-      [320, crash(1)],
-      [330, restart(5)],
-      [345, expireTimer(5)],
-      [410, expireTimer(3)],
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [100, crashAction(5)],
+      [130, clientPutAction('x', '1', 1)],
+      [200, clientPutAction('x', '2', 1)],
+      [320, crashAction(1)],
+      [330, restartAction(5)],
+      [345, expireTimerAction(5)],
+      [410, expireTimerAction(3)],
     ),
   },
   until: 640 * MILLISECOND,
@@ -146,20 +151,20 @@ export const staleCandidateScenario: Scenario = {
 
 const twoClients = { ...randomTimeoutConfig().clients, count: 2 };
 
-export const cutWritesScenario: Scenario = {
+export const writesDuringPartitionScenario: Scenario = {
   id: 'cut-writes',
   about:
     'A client on each side of a cut: one is answered, the other waits; after the heal the minority is overwritten.',
   run: {
     ...createRaftRun(29, { ...randomTimeoutConfig(), clients: twoClients }),
-    actions: timedActions(
-      [20, expireTimer(1)],
-      [130, clientPut('x', '1', 1)],
-      [240, partition([1, 2], [3, 4, 5])],
-      [262, clientPut('x', '7', 1)],
-      [330, expireTimer(4)],
-      [430, clientPut('x', '9', 4, 2)],
-      [560, heal()],
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [130, clientPutAction('x', '1', 1)],
+      [240, partitionAction([1, 2], [3, 4, 5])],
+      [262, clientPutAction('x', '7', 1)],
+      [330, expireTimerAction(4)],
+      [430, clientPutAction('x', '9', 4, 2)],
+      [560, healAction()],
     ),
   },
   until: 800 * MILLISECOND,
@@ -168,16 +173,16 @@ export const cutWritesScenario: Scenario = {
 const impatient = { ...randomTimeoutConfig().clients, timeout: 120 * MILLISECOND };
 
 /** S1 leads, and the client knows it. The client then appends a to x, which would show a second execution. */
-function crashing(id: string, about: string, ...steps: Parameters<typeof timedActions>): Scenario {
+function crashing(id: string, about: string, ...steps: Parameters<typeof toRecordedActions>): Scenario {
   return {
     id,
     about,
     run: {
       ...createRaftRun(6, { ...randomTimeoutConfig(), clients: impatient }),
-      actions: timedActions(
-        [20, expireTimer(1)],
-        [90, clientPut('y', '1', 1)],
-        [200, clientAppend('x', 'a')],
+      actions: toRecordedActions(
+        [20, expireTimerAction(1)],
+        [90, clientPutAction('y', '1', 1)],
+        [200, clientAppendAction('x', 'a')],
         ...steps,
       ),
     },
@@ -185,53 +190,53 @@ function crashing(id: string, about: string, ...steps: Parameters<typeof timedAc
   };
 }
 
-export const crashBeforeScenario: Scenario = crashing(
+export const crashBeforeRequestScenario: Scenario = crashing(
   'crash-before',
   'The leader crashes before the request arrives: nothing is lost but time.',
-  [205, crash(1)],
-  [260, expireTimer(2)],
+  [205, crashAction(1)],
+  [260, expireTimerAction(2)],
 );
 
-export const crashAloneScenario: Scenario = crashing(
+export const crashBeforeReplicationScenario: Scenario = crashing(
   'crash-alone',
   'The leader crashes with an entry that nobody else has: the entry is overwritten later.',
-  [190, isolate(1)],
-  [235, crash(1)],
-  [238, rejoin(1)],
-  [260, expireTimer(2)],
-  [420, restart(1)],
+  [190, isolateAction(1)],
+  [235, crashAction(1)],
+  [238, rejoinAction(1)],
+  [260, expireTimerAction(2)],
+  [420, restartAction(1)],
 );
 
-export const crashSomeScenario: Scenario = crashing(
+export const crashAfterOneCopyScenario: Scenario = crashing(
   'crash-some',
   'The leader crashes when one follower has the entry: it may survive, and here it does.',
-  [190, partition([1, 2], [3, 4, 5])],
-  [235, crash(1)],
-  [238, heal()],
-  [260, expireTimer(2)],
+  [190, partitionAction([1, 2], [3, 4, 5])],
+  [235, crashAction(1)],
+  [238, healAction()],
+  [260, expireTimerAction(2)],
 );
 
-export const crashAllScenario: Scenario = crashing(
+export const crashBeforeAcksScenario: Scenario = crashing(
   'crash-all',
   'The leader crashes when all followers have the entry and none has said so.',
-  [231, crash(1)],
-  [260, expireTimer(2)],
+  [231, crashAction(1)],
+  [260, expireTimerAction(2)],
 );
 
-export const crashCommittedScenario: Scenario = crashing(
+export const crashAfterCommitScenario: Scenario = crashing(
   'crash-committed',
   'The leader crashes when it has committed and answered, and the followers do not know yet.',
-  [252, crash(1)],
-  [290, expireTimer(2)],
+  [252, crashAction(1)],
+  [290, expireTimerAction(2)],
 );
 
-export const crashAnswerScenario: Scenario = crashing(
+export const lostClientReplyScenario: Scenario = crashing(
   'crash-answer',
   'The entry is committed everywhere, but the answer is lost with the leader: the client asks again.',
   // The flight key of the response.
   [245, { type: 'drop', message: 52 }],
-  [300, crash(1)],
-  [315, expireTimer(2)],
+  [300, crashAction(1)],
+  [315, expireTimerAction(2)],
 );
 
 // For the chapter that compares Raft with other protocols: a lost leader and a partition, with three servers.
@@ -243,22 +248,27 @@ export const leaderLostScenario: Scenario = {
   about: 'A leader crashes before it hears that its entry is stored; the next one commits it without asking for it.',
   run: {
     ...createRaftRun(91, randomTimeoutConfig(3)),
-    actions: timedActions([20, expireTimer(1)], [130, clientPut('x', '1', 1)], [172, crash(1)], [520, restart(1)]),
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [130, clientPutAction('x', '1', 1)],
+      [172, crashAction(1)],
+      [520, restartAction(1)],
+    ),
   },
   until: 720 * MILLISECOND,
 };
 
-export const leaderCutScenario: Scenario = {
+export const leaderPartitionedScenario: Scenario = {
   id: 'leader-cut',
   about: 'A leader is cut off alone: it commits nothing, the others elect, and its entry gives way when the cut heals.',
   run: {
     ...createRaftRun(92, { ...randomTimeoutConfig(3), clients: callers }),
-    actions: timedActions(
-      [20, expireTimer(1)],
-      [120, partition([1], [2, 3])],
-      [140, clientPut('x', '1', 1)],
-      [400, clientPut('x', '2', 2, 2)],
-      [560, heal()],
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [120, partitionAction([1], [2, 3])],
+      [140, clientPutAction('x', '1', 1)],
+      [400, clientPutAction('x', '2', 2, 2)],
+      [560, healAction()],
     ),
   },
   until: 760 * MILLISECOND,
@@ -267,19 +277,19 @@ export const leaderCutScenario: Scenario = {
 export const CHAPTER_SCENARIOS: readonly Scenario[] = [
   oneServerScenario,
   threeServersScenario,
-  twoSidesScenario,
+  twoWayPartitionScenario,
   replicatedStateScenario,
-  cutOrCrashScenario,
-  termClockScenario,
+  partitionOrCrashScenario,
+  termsAsClockScenario,
   electionScenario,
   staleCandidateScenario,
-  cutWritesScenario,
+  writesDuringPartitionScenario,
   leaderLostScenario,
-  leaderCutScenario,
-  crashBeforeScenario,
-  crashAloneScenario,
-  crashSomeScenario,
-  crashAllScenario,
-  crashCommittedScenario,
-  crashAnswerScenario,
+  leaderPartitionedScenario,
+  crashBeforeRequestScenario,
+  crashBeforeReplicationScenario,
+  crashAfterOneCopyScenario,
+  crashBeforeAcksScenario,
+  crashAfterCommitScenario,
+  lostClientReplyScenario,
 ];

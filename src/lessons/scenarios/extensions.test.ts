@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { type Run, runOfGroup, simulateRaftRun, type Transition } from '../../engine/sim';
+import { type Run, runOfRaftGroup, simulateRaftRun, type Transition } from '../../engine/sim';
 import { findScenario } from '.';
 
 const MS = 1000;
@@ -139,7 +139,7 @@ describe('several groups', () => {
     const { run } = runOf('multi-raft');
     const leaders = (ms: number) =>
       [1, 2, 3].map((group) =>
-        simulateRaftRun(runOfGroup(run, group), ms * MS)
+        simulateRaftRun(runOfRaftGroup(run, group), ms * MS)
           .hosts.filter(({ server, status }) => server.role === 'leader' && status !== 'crashed')
           .map(({ id, server }) => `S${id} term ${server.currentTerm}`)
           .join(),

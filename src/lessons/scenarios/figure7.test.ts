@@ -3,7 +3,7 @@ import { entriesBetween, type Log } from '../../engine/cluster-model';
 import { isUpToDate } from '../../engine/raft';
 import { MILLISECOND, type SimulatedCluster, simulateRaftRun, type Transition } from '../../engine/sim';
 import { FIGURE_7_LOGS, FIGURE_7_MATCHED_AT, FIGURE_7_REPAIRED_AT } from '.';
-import { figure7HintScenario, figure7Scenario } from './figure7';
+import { figure7ConflictHintScenario, figure7Scenario } from './figure7';
 
 const LEADER = 1;
 /** The letters in the figure. */
@@ -114,9 +114,9 @@ describe('Figure 7 (§5.3)', () => {
   });
 
   it('with the conflict hint one rejection skips a whole term, or the missing end of a log', () => {
-    const { leader: _, ...followers } = rejections(play(figure7HintScenario.run));
+    const { leader: _, ...followers } = rejections(play(figure7ConflictHintScenario.run));
     expect(followers).toEqual({ a: 1, b: 1, c: 0, d: 0, e: 2, f: 2 });
-    expect(logsOf(simulateRaftRun(figure7HintScenario.run, 880 * MILLISECOND))[6]).toEqual([
+    expect(logsOf(simulateRaftRun(figure7ConflictHintScenario.run, 880 * MILLISECOND))[6]).toEqual([
       1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8,
     ]);
   });

@@ -1,6 +1,12 @@
 /** Figure 7 of the paper (§5.3): a leader of term 8 and six followers whose logs differ from its own. */
 import { createRaftRun, MILLISECOND, SECOND } from '../../engine/sim';
-import { clientPut, expireTimer, paperFigureConfig, type Scenario, timedActions } from './scenario-builders';
+import {
+  clientPutAction,
+  expireTimerAction,
+  paperFigureConfig,
+  type Scenario,
+  toRecordedActions,
+} from './scenario-builders';
 
 /** S1 is the figure's leader; S2 to S7 are its followers (a) to (f). */
 export const FIGURE_7_LOGS = [
@@ -25,12 +31,12 @@ export const figure7Scenario: Scenario = {
   about: 'A new leader brings six diverged logs in line with its own, stepping nextIndex back one by one.',
   run: {
     ...createRaftRun(7, paperFigureConfig(initial, SECOND)),
-    actions: timedActions([10, expireTimer(1)], [500, clientPut('x', '8', 1)]),
+    actions: toRecordedActions([10, expireTimerAction(1)], [500, clientPutAction('x', '8', 1)]),
   },
   until: FIGURE_7_REPAIRED_AT,
 };
 
-export const figure7HintScenario: Scenario = {
+export const figure7ConflictHintScenario: Scenario = {
   id: 'figure-7-hint',
   topic: 'log',
   about: 'The same with the conflict hint of the end of §5.3: a whole term is passed at once.',
@@ -38,4 +44,4 @@ export const figure7HintScenario: Scenario = {
   until: FIGURE_7_REPAIRED_AT,
 };
 
-export const FIGURE_7_SCENARIOS: readonly Scenario[] = [figure7Scenario, figure7HintScenario];
+export const FIGURE_7_SCENARIOS: readonly Scenario[] = [figure7Scenario, figure7ConflictHintScenario];

@@ -4,18 +4,18 @@
  */
 import { createRaftRun, MILLISECOND } from '../../engine/sim';
 import {
-  clientPut,
-  crash,
-  expireTimer,
-  heal,
-  isolate,
+  clientPutAction,
+  crashAction,
+  expireTimerAction,
+  healAction,
+  isolateAction,
   paperFigureConfig,
-  partition,
-  rejoin,
-  restart,
+  partitionAction,
+  rejoinAction,
+  restartAction,
   type Scenario,
   type TimedAction,
-  timedActions,
+  toRecordedActions,
 } from './scenario-builders';
 
 /** Times at which the states of the figure are visible. */
@@ -32,46 +32,46 @@ const initial = [1, 2, 3, 4, 5].map(() => ({ currentTerm: 1, votedFor: 1, log: [
 
 /** Up to the time when S1, leader of term 4, has replicated entry 2 of term 2 on a majority. */
 const start: readonly TimedAction[] = [
-  [10, expireTimer(1)],
+  [10, expireTimerAction(1)],
   // (a) S1 leads term 2; its entry 2 reaches S2 only.
-  [100, partition([1, 2], [3, 4, 5])],
-  [110, clientPut('x', '2', 1)],
+  [100, partitionAction([1, 2], [3, 4, 5])],
+  [110, clientPutAction('x', '2', 1)],
   // (b) S1 crashes; S5 leads term 3 with the votes of S3 and S4, and its entry 2 reaches no other server.
-  [160, crash(1)],
-  [180, expireTimer(5)],
-  [225, isolate(5)],
-  [226, clientPut('x', '3', 5)],
+  [160, crashAction(1)],
+  [180, expireTimerAction(5)],
+  [225, isolateAction(5)],
+  [226, clientPutAction('x', '3', 5)],
   // (c) S5 crashes; S1 restarts, loses the election of term 3 and wins that of term 4.
-  [250, crash(5)],
-  [255, rejoin(5)],
-  [260, heal()],
-  [270, restart(1)],
-  [280, expireTimer(1)],
-  [330, expireTimer(1)],
-  [353, isolate(4)],
+  [250, crashAction(5)],
+  [255, rejoinAction(5)],
+  [260, healAction()],
+  [270, restartAction(1)],
+  [280, expireTimerAction(1)],
+  [330, expireTimerAction(1)],
+  [353, isolateAction(4)],
 ];
 
 /** S1 cannot replicate its entry of term 4; it crashes, and S5 wins term 5. */
 const overwritten: readonly TimedAction[] = [
-  [400, isolate(1)],
-  [405, clientPut('x', '4', 1)],
-  [450, crash(1)],
-  [455, rejoin(1)],
-  [456, rejoin(4)],
-  [460, restart(5)],
-  [470, expireTimer(5)],
-  [520, expireTimer(5)],
-  [600, restart(1)],
+  [400, isolateAction(1)],
+  [405, clientPutAction('x', '4', 1)],
+  [450, crashAction(1)],
+  [455, rejoinAction(1)],
+  [456, rejoinAction(4)],
+  [460, restartAction(5)],
+  [470, expireTimerAction(5)],
+  [520, expireTimerAction(5)],
+  [600, restartAction(1)],
 ];
 
 /** S1 replicates its entry of term 4 on S2 and S3 before it crashes. */
 const committed: readonly TimedAction[] = [
-  [400, clientPut('x', '4', 1)],
-  [450, crash(1)],
-  [456, rejoin(4)],
-  [460, restart(5)],
-  [470, expireTimer(5)],
-  [520, expireTimer(5)],
+  [400, clientPutAction('x', '4', 1)],
+  [450, crashAction(1)],
+  [456, rejoinAction(4)],
+  [460, restartAction(5)],
+  [470, expireTimerAction(5)],
+  [520, expireTimerAction(5)],
 ];
 
 const config = paperFigureConfig(initial, 50 * MILLISECOND);
@@ -80,7 +80,7 @@ export const figure8Scenario: Scenario = {
   id: 'figure-8',
   topic: 'log',
   about: 'An entry of an older term is on a majority, is not committed, and is overwritten: (a) to (d).',
-  run: { ...createRaftRun(8, config), actions: timedActions(...start, ...overwritten) },
+  run: { ...createRaftRun(8, config), actions: toRecordedActions(...start, ...overwritten) },
   until: 750 * MILLISECOND,
 };
 
@@ -88,7 +88,7 @@ export const figure8CommitScenario: Scenario = {
   id: 'figure-8-commit',
   topic: 'log',
   about: 'Once an entry of the own term is on a majority, all before it are safe: (a), (b), (c), (e).',
-  run: { ...createRaftRun(8, config), actions: timedActions(...start, ...committed) },
+  run: { ...createRaftRun(8, config), actions: toRecordedActions(...start, ...committed) },
   until: 650 * MILLISECOND,
 };
 

@@ -5,7 +5,7 @@ import { FIGURE_7_SCENARIOS } from './figure7';
 import { FIGURE_8_SCENARIOS } from './figure8';
 import { MEMBERSHIP_SCENARIOS } from './membership';
 import { MULTI_RAFT_SCENARIOS } from './multi-raft';
-import { OPERATIONS_SCENARIOS } from './operations';
+import { OPERATOR_SCENARIOS } from './operator-scenarios';
 import { RANDOM_TIMEOUT_SCENARIOS } from './random-timeouts';
 import { READ_SCENARIOS } from './reads';
 import type { Scenario } from './scenario-builders';
@@ -14,64 +14,64 @@ import { SNAPSHOT_SCENARIOS } from './snapshots';
 import { STABLE_LEADERSHIP_SCENARIOS } from './stable-leadership';
 
 export {
-  crashAllScenario,
-  crashAloneScenario,
-  crashAnswerScenario,
-  crashBeforeScenario,
-  crashCommittedScenario,
-  crashSomeScenario,
-  cutOrCrashScenario,
-  cutWritesScenario,
+  crashAfterCommitScenario,
+  crashAfterOneCopyScenario,
+  crashBeforeAcksScenario,
+  crashBeforeReplicationScenario,
+  crashBeforeRequestScenario,
   electionScenario,
-  leaderCutScenario,
   leaderLostScenario,
+  leaderPartitionedScenario,
+  lostClientReplyScenario,
   oneServerScenario,
+  partitionOrCrashScenario,
   replicatedStateScenario,
   staleCandidateScenario,
-  termClockScenario,
+  termsAsClockScenario,
   threeServersScenario,
-  twoSidesScenario,
+  twoWayPartitionScenario,
+  writesDuringPartitionScenario,
 } from './chapter-scenarios';
 export { FIGURE_7_LOGS, FIGURE_7_MATCHED_AT, FIGURE_7_REPAIRED_AT, figure7Scenario } from './figure7';
 export { FIGURE_8_TIMES, figure8CommitScenario, figure8Scenario, figure8UnsafeScenario } from './figure8';
 export {
+  abruptMembershipChangeScenario,
   addAServerScenario,
-  changesWaitScenario,
-  configJumpScenario,
-  earlyChangeScenario,
+  deferredMembershipChangesScenario,
+  earlyMembershipChangeScenario,
   jointConsensusScenario,
   slowNewcomerScenario,
 } from './membership';
-export { manyGroupsScenario } from './multi-raft';
+export { multiRaftScenario } from './multi-raft';
 export {
-  addFirstScenario,
-  allLeaveScenario,
-  farApartScenario,
-  farPatientScenario,
-  fromSurvivorScenario,
-  onConditionScenario,
-  oneComesBackScenario,
-  patientDiskScenario,
-  pressedTwiceScenario,
-  removeFirstScenario,
+  addBeforeRemoveScenario,
+  allMembersLeaveScenario,
+  conditionalPaymentScenario,
+  duplicatePaymentScenario,
+  highLatencyLongTimeoutsScenario,
+  highLatencyScenario,
+  quorumRestoredScenario,
+  rebuildFromSurvivorScenario,
+  removeBeforeAddScenario,
   sevenServersScenario,
+  slowDiskLongTimeoutsScenario,
   slowDiskScenario,
   slowFollowerScenario,
   twoServersScenario,
-} from './operations';
+} from './operator-scenarios';
 export { laggingFollowerScenario, replicationScenario, splitVoteScenario } from './random-timeouts';
 export {
   exactlyOnceScenario,
   followerReadScenario,
   leaseReadScenario,
   newLeaderReadScenario,
-  readAloneScenario,
   readIndexScenario,
   readsComparedScenario,
   staleReadScenario,
+  unconfirmedLeaderReadScenario,
 } from './reads';
 export * from './scenario-builders';
-export { installSnapshotScenario, logsGrowScenario, tailStaysScenario } from './snapshots';
+export { entryAfterSnapshotKeptScenario, installSnapshotScenario, logsGrowScenario } from './snapshots';
 export {
   checkQuorumScenario,
   failedTransferScenario,
@@ -91,13 +91,13 @@ export const SCENARIOS: readonly Scenario[] = [
   ...STABLE_LEADERSHIP_SCENARIOS,
   ...READ_SCENARIOS,
   ...MULTI_RAFT_SCENARIOS,
-  ...OPERATIONS_SCENARIOS,
+  ...OPERATOR_SCENARIOS,
   ...CHAPTER_SCENARIOS,
   ...RULE_COUNTEREXAMPLES,
 ];
 
 /** The counterexample that shows why a rule exists. */
-export function counterexampleFor(rule: RuleSwitch): Scenario {
+export function counterexampleScenarioFor(rule: RuleSwitch): Scenario {
   const found = SCENARIOS.find(({ breaking }) => breaking?.rule === rule);
   assert(found !== undefined, 'every rule has a scenario that breaks it');
   return found;

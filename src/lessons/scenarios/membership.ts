@@ -1,19 +1,19 @@
 /** Membership changes: single-server changes (D§4.1), joint consensus (§6), and catching up (D§4.2.1). */
 import { createRaftRun, MILLISECOND, type RunConfig } from '../../engine/sim';
 import {
-  addServer,
-  changeMembers,
-  clientPut,
-  clientRequest,
-  expireTimer,
-  heal,
-  isolate,
-  partition,
+  addServerAction,
+  changeMembersAction,
+  clientPutAction,
+  clientRequestAction,
+  expireTimerAction,
+  healAction,
+  isolateAction,
+  partitionAction,
   randomTimeoutConfig,
-  rejoin,
+  rejoinAction,
   type Scenario,
-  setLinkLatency,
-  timedActions,
+  setLinkLatencyAction,
+  toRecordedActions,
 } from './scenario-builders';
 
 /** A cluster of `servers` in which S1 to S`voters` vote at first. */
@@ -25,13 +25,13 @@ export const addAServerScenario: Scenario = {
   about: 'A fourth server is added: it catches up as a learner, then one entry makes it a voter.',
   run: {
     ...createRaftRun(41, randomTimeoutConfig(3)),
-    actions: timedActions(
-      [20, expireTimer(1)],
-      [120, clientPut('x', '1')],
-      [180, clientPut('y', '2')],
-      [300, addServer()],
-      [350, changeMembers(1, [1, 2, 3, 4])],
-      [600, clientPut('z', '3')],
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [120, clientPutAction('x', '1')],
+      [180, clientPutAction('y', '2')],
+      [300, addServerAction()],
+      [350, changeMembersAction(1, [1, 2, 3, 4])],
+      [600, clientPutAction('z', '3')],
     ),
   },
   until: 750 * MILLISECOND,
@@ -46,12 +46,12 @@ export const slowNewcomerScenario: Scenario = {
       ...randomTimeoutConfig(3),
       clients: { ...randomTimeoutConfig().clients, interval: 120 * MILLISECOND },
     }),
-    actions: timedActions(
-      [20, expireTimer(1)],
-      [150, addServer()],
-      [160, setLinkLatency(1, 4, 160)],
-      [161, setLinkLatency(4, 1, 80)],
-      [200, changeMembers(1, [1, 2, 3, 4])],
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [150, addServerAction()],
+      [160, setLinkLatencyAction(1, 4, 160)],
+      [161, setLinkLatencyAction(4, 1, 80)],
+      [200, changeMembersAction(1, [1, 2, 3, 4])],
     ),
   },
   until: 2900 * MILLISECOND,
@@ -63,11 +63,11 @@ const removeLeader: Scenario = {
   about: 'The leader removes itself: it leads until the others have committed the change, then leaves.',
   run: {
     ...createRaftRun(43, randomTimeoutConfig(4)),
-    actions: timedActions(
-      [20, expireTimer(1)],
-      [120, clientPut('x', '1')],
-      [200, changeMembers(1, [2, 3, 4])],
-      [700, clientPut('y', '2', 2)],
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [120, clientPutAction('x', '1')],
+      [200, changeMembersAction(1, [2, 3, 4])],
+      [700, clientPutAction('y', '2', 2)],
     ),
   },
   until: 900 * MILLISECOND,
@@ -79,27 +79,27 @@ export const jointConsensusScenario: Scenario = {
   about: 'Two of three servers are replaced at once: while Cold and Cnew are joint, majorities of both decide.',
   run: {
     ...createRaftRun(44, withVoters(5, 3)),
-    actions: timedActions(
-      [20, expireTimer(1)],
-      [120, clientPut('x', '1')],
-      [200, changeMembers(1, [3, 4, 5], true)],
-      [700, clientPut('y', '2', 4)],
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [120, clientPutAction('x', '1')],
+      [200, changeMembersAction(1, [3, 4, 5], true)],
+      [700, clientPutAction('y', '2', 4)],
     ),
   },
   until: 850 * MILLISECOND,
 };
 
-export const changesWaitScenario: Scenario = {
+export const deferredMembershipChangesScenario: Scenario = {
   id: 'changes-wait',
   topic: 'members',
   about: 'A leader changes members neither before it has committed an entry of its term nor twice at once.',
   run: {
     ...createRaftRun(45, withVoters(5, 4)),
-    actions: timedActions(
-      [20, expireTimer(1)],
-      [62, changeMembers(1, [1, 2, 3])],
-      [200, changeMembers(1, [1, 2, 3])],
-      [201, changeMembers(1, [1, 2, 3, 5])],
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [62, changeMembersAction(1, [1, 2, 3])],
+      [200, changeMembersAction(1, [1, 2, 3])],
+      [201, changeMembersAction(1, [1, 2, 3, 5])],
     ),
   },
   until: 350 * MILLISECOND,
@@ -111,14 +111,14 @@ const changeRolledBack: Scenario = {
   about: 'A leader that is cut off begins a change nobody else hears of; the next leader deletes it, and it is undone.',
   run: {
     ...createRaftRun(46, randomTimeoutConfig()),
-    actions: timedActions(
-      [20, expireTimer(1)],
-      [150, isolate(1)],
-      [160, changeMembers(1, [1, 2, 3, 4])],
-      [200, expireTimer(2)],
-      [300, clientPut('x', '2', 2)],
-      [450, rejoin(1)],
-      [460, heal()],
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [150, isolateAction(1)],
+      [160, changeMembersAction(1, [1, 2, 3, 4])],
+      [200, expireTimerAction(2)],
+      [300, clientPutAction('x', '2', 2)],
+      [450, rejoinAction(1)],
+      [460, healAction()],
     ),
   },
   until: 700 * MILLISECOND,
@@ -126,7 +126,7 @@ const changeRolledBack: Scenario = {
 
 // For the chapter on membership changes: what goes wrong without each rule.
 
-export const configJumpScenario: Scenario = {
+export const abruptMembershipChangeScenario: Scenario = {
   id: 'config-jump',
   about: 'Three voters become five in one step: the old three elect a leader, and in the same term so do the new five.',
   run: {
@@ -135,33 +135,33 @@ export const configJumpScenario: Scenario = {
       voters: 3,
       clients: { ...randomTimeoutConfig().clients, count: 2 },
     }),
-    actions: timedActions(
-      [20, expireTimer(3)],
-      [120, changeMembers(3, [1, 2, 3, 4, 5])],
-      [140, partition([1, 2], [3, 4, 5])],
-      [205, expireTimer(1)],
-      [207, expireTimer(4)],
-      [290, clientRequest({ type: 'put', key: 'x', value: '1' }, 1, 1)],
-      [292, clientRequest({ type: 'put', key: 'x', value: '2' }, 4, 2)],
+    actions: toRecordedActions(
+      [20, expireTimerAction(3)],
+      [120, changeMembersAction(3, [1, 2, 3, 4, 5])],
+      [140, partitionAction([1, 2], [3, 4, 5])],
+      [205, expireTimerAction(1)],
+      [207, expireTimerAction(4)],
+      [290, clientRequestAction({ type: 'put', key: 'x', value: '1' }, 1, 1)],
+      [292, clientRequestAction({ type: 'put', key: 'x', value: '2' }, 4, 2)],
     ),
   },
   until: 420 * MILLISECOND,
 };
 
-export const earlyChangeScenario: Scenario = {
+export const earlyMembershipChangeScenario: Scenario = {
   id: 'early-change',
   about: 'A new leader changes the members before it has committed anything, and an older change overtakes it.',
   run: {
     ...createRaftRun(48, { ...randomTimeoutConfig(5, { off: ['configBeforeNoop'] }), voters: 4 }),
-    actions: timedActions(
-      [20, expireTimer(1)],
-      [120, changeMembers(1, [1, 2, 3, 4, 5])],
-      [140, partition([1, 5], [2, 3, 4])],
-      [240, expireTimer(2)],
-      [290, partition([1, 4, 5], [2, 3])],
-      [295, changeMembers(2, [2, 3, 4])],
-      [420, expireTimer(1)],
-      [560, heal()],
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [120, changeMembersAction(1, [1, 2, 3, 4, 5])],
+      [140, partitionAction([1, 5], [2, 3, 4])],
+      [240, expireTimerAction(2)],
+      [290, partitionAction([1, 4, 5], [2, 3])],
+      [295, changeMembersAction(2, [2, 3, 4])],
+      [420, expireTimerAction(1)],
+      [560, healAction()],
     ),
   },
   until: 760 * MILLISECOND,
@@ -172,8 +172,8 @@ export const MEMBERSHIP_SCENARIOS: readonly Scenario[] = [
   slowNewcomerScenario,
   removeLeader,
   jointConsensusScenario,
-  changesWaitScenario,
+  deferredMembershipChangesScenario,
   changeRolledBack,
-  configJumpScenario,
-  earlyChangeScenario,
+  abruptMembershipChangeScenario,
+  earlyMembershipChangeScenario,
 ];

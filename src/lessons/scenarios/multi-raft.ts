@@ -1,32 +1,32 @@
 /** For the chapter on several groups. */
 import { createRaftRun, MILLISECOND } from '../../engine/sim';
 import {
-  clientPut,
-  crash,
-  expireTimer,
-  inGroup,
+  clientPutAction,
+  crashAction,
+  expireTimerAction,
+  inRaftGroupAction,
   randomTimeoutConfig,
-  restart,
+  restartAction,
   type Scenario,
-  timedActions,
-  transferLeadership,
+  toRecordedActions,
+  transferLeadershipAction,
 } from './scenario-builders';
 
-export const manyGroupsScenario: Scenario = {
+export const multiRaftScenario: Scenario = {
   id: 'many-groups',
   about: 'Three groups on five servers: each with its own leader and log; one is handed over, one loses its leader.',
   run: {
     ...createRaftRun(8, { ...randomTimeoutConfig(), groups: 3 }),
-    actions: timedActions(
-      [20, expireTimer(1)],
-      [25, inGroup(2, expireTimer(2))],
-      [30, inGroup(3, expireTimer(2))],
-      [130, clientPut('x', '1', 1)],
-      [170, inGroup(2, clientPut('x', '7', 2))],
-      [280, inGroup(3, transferLeadership(2, 4))],
-      [400, crash(2)],
-      [430, clientPut('y', '2', 1)],
-      [760, restart(2)],
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [25, inRaftGroupAction(2, expireTimerAction(2))],
+      [30, inRaftGroupAction(3, expireTimerAction(2))],
+      [130, clientPutAction('x', '1', 1)],
+      [170, inRaftGroupAction(2, clientPutAction('x', '7', 2))],
+      [280, inRaftGroupAction(3, transferLeadershipAction(2, 4))],
+      [400, crashAction(2)],
+      [430, clientPutAction('y', '2', 1)],
+      [760, restartAction(2)],
     ),
   },
   until: 950 * MILLISECOND,
@@ -38,16 +38,16 @@ const multiRaft: Scenario = {
   about: 'Three groups on five servers; S2 leads two of them, and its crash starts two elections.',
   run: {
     ...createRaftRun(3, { ...randomTimeoutConfig(), groups: 3 }),
-    actions: timedActions(
-      [20, expireTimer(1)],
-      [40, inGroup(2, expireTimer(2))],
-      [60, inGroup(3, expireTimer(2))],
-      [150, clientPut('x', '1')],
-      [300, crash(2)],
-      [700, restart(2)],
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [40, inRaftGroupAction(2, expireTimerAction(2))],
+      [60, inRaftGroupAction(3, expireTimerAction(2))],
+      [150, clientPutAction('x', '1')],
+      [300, crashAction(2)],
+      [700, restartAction(2)],
     ),
   },
   until: 900 * MILLISECOND,
 };
 
-export const MULTI_RAFT_SCENARIOS: readonly Scenario[] = [multiRaft, manyGroupsScenario];
+export const MULTI_RAFT_SCENARIOS: readonly Scenario[] = [multiRaft, multiRaftScenario];

@@ -1,16 +1,16 @@
 /** Scenarios on a new cluster with the paper's random timeouts. */
 import { createRaftRun, defaultRunConfig, MILLISECOND } from '../../engine/sim';
 import {
-  clientPut,
-  crash,
-  expireTimer,
-  heal,
-  partition,
+  clientPutAction,
+  crashAction,
+  expireTimerAction,
+  healAction,
+  partitionAction,
   randomTimeoutConfig,
-  restart,
+  restartAction,
   type Scenario,
-  setLinkLatency,
-  timedActions,
+  setLinkLatencyAction,
+  toRecordedActions,
 } from './scenario-builders';
 
 const firstElection: Scenario = {
@@ -27,7 +27,11 @@ export const replicationScenario: Scenario = {
   about: 'One write: appended, replicated, committed, applied, answered; the followers learn of it later.',
   run: {
     ...createRaftRun(3, randomTimeoutConfig()),
-    actions: timedActions([20, expireTimer(1)], [150, clientPut('x', '1')], [300, clientPut('y', '4')]),
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [150, clientPutAction('x', '1')],
+      [300, clientPutAction('y', '4')],
+    ),
   },
   until: 500 * MILLISECOND,
 };
@@ -44,13 +48,13 @@ const writesWait: Scenario = {
       // Clients do not retry, so that no duplicates distract from the entries.
       clients: { ...defaultRunConfig().clients, timeout: 3000 * MILLISECOND },
     }),
-    actions: timedActions(
-      [20, expireTimer(1)],
-      ...[3, 4, 5].map((id) => [150, crash(id)] as const),
-      [200, clientPut('x', '1', 1)],
-      [240, clientPut('y', '2', 1)],
-      [280, clientPut('z', '3', 1)],
-      [500, restart(3)],
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      ...[3, 4, 5].map((id) => [150, crashAction(id)] as const),
+      [200, clientPutAction('x', '1', 1)],
+      [240, clientPutAction('y', '2', 1)],
+      [280, clientPutAction('z', '3', 1)],
+      [500, restartAction(3)],
     ),
   },
   until: 700 * MILLISECOND,
@@ -62,12 +66,12 @@ const leaderCrash: Scenario = {
   about: 'The leader crashes with a write under way; another server leads the next term, and the client asks again.',
   run: {
     ...createRaftRun(11, randomTimeoutConfig()),
-    actions: timedActions(
-      [20, expireTimer(2)],
-      [150, clientPut('x', '1')],
-      [300, clientPut('x', '2')],
-      [315, crash(2)],
-      [900, restart(2)],
+    actions: toRecordedActions(
+      [20, expireTimerAction(2)],
+      [150, clientPutAction('x', '1')],
+      [300, clientPutAction('x', '2')],
+      [315, crashAction(2)],
+      [900, restartAction(2)],
     ),
   },
   until: 1200 * MILLISECOND,
@@ -80,15 +84,15 @@ export const splitVoteScenario: Scenario = {
     'Two servers become candidates at once and get two votes each; nobody wins the term, and the next one settles it.',
   run: {
     ...createRaftRun(5, randomTimeoutConfig()),
-    actions: timedActions(
-      [1, setLinkLatency(2, 3, 8)],
-      [1, setLinkLatency(2, 5, 20)],
-      [1, setLinkLatency(4, 5, 8)],
-      [1, setLinkLatency(4, 3, 20)],
-      [20, expireTimer(1)],
-      [100, crash(1)],
-      [130, expireTimer(2)],
-      [130, expireTimer(4)],
+    actions: toRecordedActions(
+      [1, setLinkLatencyAction(2, 3, 8)],
+      [1, setLinkLatencyAction(2, 5, 20)],
+      [1, setLinkLatencyAction(4, 5, 8)],
+      [1, setLinkLatencyAction(4, 3, 20)],
+      [20, expireTimerAction(1)],
+      [100, crashAction(1)],
+      [130, expireTimerAction(2)],
+      [130, expireTimerAction(4)],
     ),
   },
   until: 700 * MILLISECOND,
@@ -100,15 +104,15 @@ const twoLeaders: Scenario = {
   about: 'A cut leaves the leader with two of five servers: two leaders on screen, one that can commit; then it heals.',
   run: {
     ...createRaftRun(4127, randomTimeoutConfig()),
-    actions: timedActions(
-      [20, expireTimer(1)],
-      [120, clientPut('x', '1')],
-      [200, clientPut('y', '4')],
-      [300, partition([1, 2], [3, 4, 5])],
-      [400, clientPut('x', '7', 1)],
-      [900, clientPut('z', '3', 3)],
-      [1000, clientPut('y', '0', 2)],
-      [1500, heal()],
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [120, clientPutAction('x', '1')],
+      [200, clientPutAction('y', '4')],
+      [300, partitionAction([1, 2], [3, 4, 5])],
+      [400, clientPutAction('x', '7', 1)],
+      [900, clientPutAction('z', '3', 3)],
+      [1000, clientPutAction('y', '0', 2)],
+      [1500, healAction()],
     ),
   },
   until: 1900 * MILLISECOND,
@@ -120,13 +124,13 @@ export const laggingFollowerScenario: Scenario = {
   about: 'A follower that was down lacks entries; the leader steps back to where the logs meet, then forward.',
   run: {
     ...createRaftRun(21, randomTimeoutConfig()),
-    actions: timedActions(
-      [20, expireTimer(3)],
-      [100, crash(5)],
-      ...[1, 2, 3, 4, 5].map((n) => [120 + 60 * n, clientPut('x', String(n))] as const),
-      [550, crash(3)],
-      [560, expireTimer(1)],
-      [700, restart(5)],
+    actions: toRecordedActions(
+      [20, expireTimerAction(3)],
+      [100, crashAction(5)],
+      ...[1, 2, 3, 4, 5].map((n) => [120 + 60 * n, clientPutAction('x', String(n))] as const),
+      [550, crashAction(3)],
+      [560, expireTimerAction(1)],
+      [700, restartAction(5)],
     ),
   },
   until: 1100 * MILLISECOND,
@@ -138,12 +142,12 @@ const staleAppend: Scenario = {
   about: 'A delayed, shorter AppendEntries arrives after longer ones and deletes nothing.',
   run: {
     ...createRaftRun(31, randomTimeoutConfig(3)),
-    actions: timedActions(
-      [20, expireTimer(1)],
-      [95, setLinkLatency(1, 2, 130)],
-      [100, clientPut('x', '1')],
-      [125, setLinkLatency(1, 2, 5)],
-      [130, clientPut('y', '2')],
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [95, setLinkLatencyAction(1, 2, 130)],
+      [100, clientPutAction('x', '1')],
+      [125, setLinkLatencyAction(1, 2, 5)],
+      [130, clientPutAction('y', '2')],
     ),
   },
   until: 350 * MILLISECOND,
@@ -158,7 +162,7 @@ const repeats: Scenario = {
       ...randomTimeoutConfig(3),
       network: { ...defaultRunConfig().network, duplication: 1_000_000 },
     }),
-    actions: timedActions([20, expireTimer(1)], [150, clientPut('x', '1')]),
+    actions: toRecordedActions([20, expireTimerAction(1)], [150, clientPutAction('x', '1')]),
   },
   until: 300 * MILLISECOND,
 };
@@ -169,7 +173,12 @@ const candidateYields: Scenario = {
   about: 'A candidate hears the leader of its own term, and follows it.',
   run: {
     ...createRaftRun(9, randomTimeoutConfig(3)),
-    actions: timedActions([20, expireTimer(1)], [30, expireTimer(2)], [90, crash(3)], [200, clientPut('z', '9', 2)]),
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [30, expireTimerAction(2)],
+      [90, crashAction(3)],
+      [200, clientPutAction('z', '9', 2)],
+    ),
   },
   until: 500 * MILLISECOND,
 };

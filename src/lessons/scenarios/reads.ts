@@ -1,29 +1,29 @@
 /** Clients: the guarantees of reads (D§6.4), and exactly-once execution (D§6.3). */
 import { createRaftRun, MILLISECOND } from '../../engine/sim';
 import {
-  clientGet,
-  clientPut,
-  clientRead,
-  clientRequest,
+  clientGetAction,
+  clientPutAction,
+  clientReadAction,
+  clientRequestAction,
   crashClientAction,
-  expireTimer,
-  heal,
-  partition,
+  expireTimerAction,
+  healAction,
+  partitionAction,
   randomTimeoutConfig,
   restartClientAction,
   type Scenario,
   type TimedAction,
-  timedActions,
-  transferLeadership,
+  toRecordedActions,
+  transferLeadershipAction,
 } from './scenario-builders';
 
 /** S1 is cut off with S2. S3 leads the others and has written a newer x. */
 const cutOff: readonly TimedAction[] = [
-  [20, expireTimer(1)],
-  [120, clientPut('x', '1')],
-  [200, partition([1, 2], [3, 4, 5])],
-  [220, expireTimer(3)],
-  [350, clientRequest({ type: 'put', key: 'x', value: '2' }, 3, 2)],
+  [20, expireTimerAction(1)],
+  [120, clientPutAction('x', '1')],
+  [200, partitionAction([1, 2], [3, 4, 5])],
+  [220, expireTimerAction(3)],
+  [350, clientRequestAction({ type: 'put', key: 'x', value: '2' }, 3, 2)],
 ];
 
 const twoClients = (options = {}) => ({
@@ -37,11 +37,11 @@ export const readIndexScenario: Scenario = {
   about: 'A leader that was cut off answers no ReadIndex read: nobody confirms that it still leads.',
   run: {
     ...createRaftRun(71, twoClients()),
-    actions: timedActions(
-      [150, clientRead('x', 'readIndex')],
+    actions: toRecordedActions(
+      [150, clientReadAction('x', 'readIndex')],
       ...cutOff,
-      [450, clientRead('x', 'readIndex', 1)],
-      [800, heal()],
+      [450, clientReadAction('x', 'readIndex', 1)],
+      [800, healAction()],
     ),
   },
   until: 1200 * MILLISECOND,
@@ -53,7 +53,7 @@ export const staleReadScenario: Scenario = {
   about: 'The same, read stale: the cut-off leader answers at once, and its answer is old.',
   run: {
     ...createRaftRun(71, twoClients()),
-    actions: timedActions(...cutOff, [450, clientRead('x', 'stale', 1)], [800, heal()]),
+    actions: toRecordedActions(...cutOff, [450, clientReadAction('x', 'stale', 1)], [800, healAction()]),
   },
   until: 900 * MILLISECOND,
 };
@@ -64,14 +64,14 @@ export const leaseReadScenario: Scenario = {
   about: 'During its lease a leader answers reads by itself; cut off, its lease runs out before another can lead.',
   run: {
     ...createRaftRun(72, randomTimeoutConfig(5, { stickyLeader: true })),
-    actions: timedActions(
-      [20, expireTimer(1)],
-      [120, clientPut('x', '1')],
-      [200, clientRead('x', 'lease', 1)],
-      [230, partition([1, 2], [3, 4, 5])],
-      [300, clientRead('x', 'lease', 1)],
-      [450, clientRead('x', 'lease', 1)],
-      [1000, heal()],
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [120, clientPutAction('x', '1')],
+      [200, clientReadAction('x', 'lease', 1)],
+      [230, partitionAction([1, 2], [3, 4, 5])],
+      [300, clientReadAction('x', 'lease', 1)],
+      [450, clientReadAction('x', 'lease', 1)],
+      [1000, healAction()],
     ),
   },
   until: 1300 * MILLISECOND,
@@ -83,11 +83,11 @@ export const newLeaderReadScenario: Scenario = {
   about: 'A new leader has every committed entry but not the knowledge: a read waits for its own empty entry.',
   run: {
     ...createRaftRun(73, randomTimeoutConfig(3)),
-    actions: timedActions(
-      [20, expireTimer(1)],
-      [120, clientPut('x', '1')],
-      [200, transferLeadership(1, 2)],
-      [247, clientRead('x', 'readIndex', 2)],
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [120, clientPutAction('x', '1')],
+      [200, transferLeadershipAction(1, 2)],
+      [247, clientReadAction('x', 'readIndex', 2)],
     ),
   },
   until: 450 * MILLISECOND,
@@ -100,11 +100,11 @@ export const followerReadScenario: Scenario = {
     'A follower answers a read itself: it asks the leader for its ReadIndex and first applies what it still lacks.',
   run: {
     ...createRaftRun(75, twoClients({ followerReads: true })),
-    actions: timedActions(
-      [20, expireTimer(1)],
-      [120, clientPut('x', '1', 1)],
-      [200, clientPut('x', '2', 1)],
-      [232, clientRequest({ type: 'read', key: 'x', mode: 'readIndex' }, 4, 2)],
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [120, clientPutAction('x', '1', 1)],
+      [200, clientPutAction('x', '2', 1)],
+      [232, clientRequestAction({ type: 'read', key: 'x', mode: 'readIndex' }, 4, 2)],
     ),
   },
   until: 450 * MILLISECOND,
@@ -116,12 +116,12 @@ export const exactlyOnceScenario: Scenario = {
   about: 'A client crashes before it hears the answer and asks again when it is back: the counter has grown by one.',
   run: {
     ...createRaftRun(74, randomTimeoutConfig(3)),
-    actions: timedActions(
-      [20, expireTimer(1)],
-      [120, clientRequest({ type: 'inc', key: 'x' }, 1)],
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [120, clientRequestAction({ type: 'inc', key: 'x' }, 1)],
       [150, crashClientAction()],
       [300, restartClientAction()],
-      [500, clientRequest({ type: 'inc', key: 'x' })],
+      [500, clientRequestAction({ type: 'inc', key: 'x' })],
     ),
   },
   until: 650 * MILLISECOND,
@@ -134,20 +134,20 @@ export const readsComparedScenario: Scenario = {
   about: 'One value read four ways: through the log, by ReadIndex, during a lease, and stale at a follower.',
   run: {
     ...createRaftRun(33, randomTimeoutConfig(5, { stickyLeader: true })),
-    actions: timedActions(
-      [20, expireTimer(1)],
-      [110, clientPut('x', '1', 1)],
-      [210, clientGet('x', 1)],
-      [320, clientRead('x', 'readIndex', 1)],
-      [400, clientRead('x', 'lease', 1)],
-      [440, clientPut('x', '2', 1)],
-      [483, clientRead('x', 'stale', 4)],
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [110, clientPutAction('x', '1', 1)],
+      [210, clientGetAction('x', 1)],
+      [320, clientReadAction('x', 'readIndex', 1)],
+      [400, clientReadAction('x', 'lease', 1)],
+      [440, clientPutAction('x', '2', 1)],
+      [483, clientReadAction('x', 'stale', 4)],
     ),
   },
   until: 650 * MILLISECOND,
 };
 
-export const readAloneScenario: Scenario = {
+export const unconfirmedLeaderReadScenario: Scenario = {
   id: 'read-alone',
   about: 'With the rule off a leader answers reads without asking anybody: cut off, it tells what was true before.',
   run: {
@@ -155,14 +155,14 @@ export const readAloneScenario: Scenario = {
       ...randomTimeoutConfig(5, { off: ['readLocal'] }),
       clients: { ...randomTimeoutConfig().clients, count: 2, patience: 2000 * MILLISECOND },
     }),
-    actions: timedActions(
-      [20, expireTimer(1)],
-      [120, clientPut('x', '1', 1)],
-      [200, partition([1, 2], [3, 4, 5])],
-      [220, expireTimer(3)],
-      [350, clientRequest({ type: 'put', key: 'x', value: '2' }, 3, 2)],
-      [450, clientRead('x', 'readIndex', 1)],
-      [560, heal()],
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [120, clientPutAction('x', '1', 1)],
+      [200, partitionAction([1, 2], [3, 4, 5])],
+      [220, expireTimerAction(3)],
+      [350, clientRequestAction({ type: 'put', key: 'x', value: '2' }, 3, 2)],
+      [450, clientReadAction('x', 'readIndex', 1)],
+      [560, healAction()],
     ),
   },
   until: 700 * MILLISECOND,
@@ -176,5 +176,5 @@ export const READ_SCENARIOS: readonly Scenario[] = [
   followerReadScenario,
   exactlyOnceScenario,
   readsComparedScenario,
-  readAloneScenario,
+  unconfirmedLeaderReadScenario,
 ];

@@ -1,10 +1,10 @@
 import type { Operation, ReadMode, ServerId } from '../../engine/cluster-model';
 import type { PropertyId } from '../../engine/invariants/safety-property';
-import { defaultRaftOptions, type Options, type RuleSwitch } from '../../engine/raft';
+import { defaultRaftOptions, type RaftOptions, type RuleSwitch } from '../../engine/raft';
 import {
   type Action,
   defaultRunConfig,
-  type InitialServer,
+  type InitialServerState,
   MILLISECOND,
   type Microseconds,
   type RecordedAction,
@@ -54,7 +54,7 @@ interface Breaking {
 export type TimedAction = readonly [at: number, action: Action];
 
 /** Sorts actions by time. Two at the same millisecond are one microsecond apart. */
-export function timedActions(...steps: TimedAction[]): RecordedAction[] {
+export function toRecordedActions(...steps: TimedAction[]): RecordedAction[] {
   let last = -1;
   return steps
     .slice()
@@ -67,37 +67,41 @@ export function timedActions(...steps: TimedAction[]): RecordedAction[] {
 
 // Short names for actions.
 
-export const crash = (server: ServerId): Action => ({ type: 'crash', server });
-export const restart = (server: ServerId): Action => ({ type: 'restart', server });
-export const expireTimer = (server: ServerId) => ({ type: 'expireTimer', server }) as const satisfies Action;
-export const isolate = (server: ServerId): Action => ({ type: 'isolate', server });
-export const rejoin = (server: ServerId): Action => ({ type: 'rejoin', server });
-export const partition = (...groups: ServerId[][]): Action => ({ type: 'partition', groups });
-export const heal = (): Action => ({ type: 'heal' });
+export const crashAction = (server: ServerId): Action => ({ type: 'crash', server });
+export const restartAction = (server: ServerId): Action => ({ type: 'restart', server });
+export const expireTimerAction = (server: ServerId) => ({ type: 'expireTimer', server }) as const satisfies Action;
+export const isolateAction = (server: ServerId): Action => ({ type: 'isolate', server });
+export const rejoinAction = (server: ServerId): Action => ({ type: 'rejoin', server });
+export const partitionAction = (...groups: ServerId[][]): Action => ({ type: 'partition', groups });
+export const healAction = (): Action => ({ type: 'heal' });
 
 /** Adds a host whose server waits to join the configuration. */
-export const addServer = (): Action => ({ type: 'addServer' });
+export const addServerAction = (): Action => ({ type: 'addServer' });
 /** Requests a membership change, by single-server changes or joint consensus. */
-export const changeMembers = (server: ServerId, voters: readonly ServerId[], joint = false): Action => ({
+export const changeMembersAction = (server: ServerId, voters: readonly ServerId[], joint = false): Action => ({
   type: 'changeMembers',
   server,
   voters,
   joint,
 });
-export const transferLeadership = (server: ServerId, to: ServerId) =>
+export const transferLeadershipAction = (server: ServerId, to: ServerId) =>
   ({ type: 'transfer', server, to }) as const satisfies Action;
-export const compactLog = (server: ServerId): Action => ({ type: 'compact', server });
+export const compactLogAction = (server: ServerId): Action => ({ type: 'compact', server });
 export const crashClientAction = (client = 1): Action => ({ type: 'crashClient', client });
 export const restartClientAction = (client = 1): Action => ({ type: 'restartClient', client });
 /** Cuts one direction of a link. */
-export const cutLink = (from: ServerId, to: ServerId): Action => ({ type: 'cut', from, to });
-export const repairLink = (from: ServerId, to: ServerId): Action => ({ type: 'repair', from, to });
+export const cutOneWayAction = (from: ServerId, to: ServerId): Action => ({ type: 'cut', from, to });
+export const repairOneWayAction = (from: ServerId, to: ServerId): Action => ({ type: 'repair', from, to });
 
 /** An action on one of the other groups on the same servers. */
-export const inGroup = (group: number, action: SingleGroupAction): Action => ({ type: 'inGroup', group, action });
+export const inRaftGroupAction = (group: number, action: SingleGroupAction): Action => ({
+  type: 'inGroup',
+  group,
+  action,
+});
 
 /** Gives a link a constant latency, in milliseconds. */
-export const setLinkLatency = (from: ServerId, to: ServerId, milliseconds: number): Action => ({
+export const setLinkLatencyAction = (from: ServerId, to: ServerId, milliseconds: number): Action => ({
   type: 'setLink',
   from,
   to,
@@ -108,33 +112,33 @@ export const setLinkLatency = (from: ServerId, to: ServerId, milliseconds: numbe
 });
 
 /** Gives a disk a constant latency, in milliseconds. */
-export const setDiskLatency = (server: ServerId, milliseconds: number): Action => ({
+export const setDiskLatencyAction = (server: ServerId, milliseconds: number): Action => ({
   type: 'setDisk',
   server,
   latency: { min: milliseconds * MILLISECOND, max: milliseconds * MILLISECOND },
 });
 
-export function clientRequest(operation: Operation, to: ServerId | null = null, client = 1) {
+export function clientRequestAction(operation: Operation, to: ServerId | null = null, client = 1) {
   return { type: 'clientRequest', client, operation, to } as const satisfies Action;
 }
 
-export const clientRead = (key: string, mode: ReadMode, to: ServerId | null = null): Action =>
-  clientRequest({ type: 'read', key, mode }, to);
+export const clientReadAction = (key: string, mode: ReadMode, to: ServerId | null = null): Action =>
+  clientRequestAction({ type: 'read', key, mode }, to);
 
-export function clientPut(key: string, value: string, to: ServerId | null = null, client = 1) {
-  return clientRequest({ type: 'put', key, value }, to, client);
+export function clientPutAction(key: string, value: string, to: ServerId | null = null, client = 1) {
+  return clientRequestAction({ type: 'put', key, value }, to, client);
 }
 
-export function clientAppend(key: string, value: string, to: ServerId | null = null): Action {
-  return clientRequest({ type: 'append', key, value }, to);
+export function clientAppendAction(key: string, value: string, to: ServerId | null = null): Action {
+  return clientRequestAction({ type: 'append', key, value }, to);
 }
 
-export function clientGet(key: string, to: ServerId | null = null): Action {
-  return clientRequest({ type: 'get', key }, to);
+export function clientGetAction(key: string, to: ServerId | null = null): Action {
+  return clientRequestAction({ type: 'get', key }, to);
 }
 
 /** A new cluster whose clients act only on request. */
-export function randomTimeoutConfig(servers = 5, options: Partial<Options> = {}): RunConfig {
+export function randomTimeoutConfig(servers = 5, options: Partial<RaftOptions> = {}): RunConfig {
   return { ...defaultRunConfig(servers), options: { ...defaultRaftOptions(), ...options } };
 }
 
@@ -143,9 +147,9 @@ export function randomTimeoutConfig(servers = 5, options: Partial<Options> = {})
  * leaders append no no-op entries, and clients wait patiently.
  */
 export function paperFigureConfig(
-  initial: readonly InitialServer[],
+  initial: readonly InitialServerState[],
   heartbeat: Microseconds,
-  options: Partial<Options> = {},
+  options: Partial<RaftOptions> = {},
 ): RunConfig {
   const base = defaultRunConfig(initial.length);
   return {

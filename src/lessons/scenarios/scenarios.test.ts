@@ -1,17 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import { SAFETY_PROPERTY_IDS } from '../../engine/invariants/property-ids';
 import { findViolations } from '../../engine/invariants/safety-monitor';
-import { LIVENESS_RULES, mayLoseWrites, RULE_IDS, RULE_SWITCHES, type RuleId } from '../../engine/raft';
-import { MILLISECOND, runOfGroup, simulateRaftRun } from '../../engine/sim';
+import { LIVENESS_RULES, mayLoseWritesWithout, RULE_IDS, RULE_SWITCHES, type RuleId } from '../../engine/raft';
+import { MILLISECOND, runOfRaftGroup, simulateRaftRun } from '../../engine/sim';
+import { formatRunForGoldenFile } from '../../testing/format-run-for-golden-file';
 import { expectGolden } from '../../testing/golden';
-import { printRun } from '../../testing/print-run';
-import { counterexampleFor, SCENARIOS, type Scenario } from '.';
+import { counterexampleScenarioFor, SCENARIOS, type Scenario } from '.';
 
 /** The run as text, one part for each group. */
 function dialogues({ run, until }: Scenario): string[] {
   const { groups } = run.config;
-  if (groups === 1) return [printRun(run, until)];
-  return Array.from({ length: groups }, (_, i) => `## Group ${i + 1}\n${printRun(runOfGroup(run, i + 1), until)}`);
+  if (groups === 1) return [formatRunForGoldenFile(run, until)];
+  return Array.from(
+    { length: groups },
+    (_, i) => `## Group ${i + 1}\n${formatRunForGoldenFile(runOfRaftGroup(run, i + 1), until)}`,
+  );
 }
 
 describe('every scenario', () => {
@@ -37,10 +40,10 @@ describe('every scenario', () => {
     const reads = ({ run }: Scenario) =>
       run.actions.some(({ action }) => action.type === 'clientRequest' && action.operation.type === 'read');
     const losing = RULE_SWITCHES.filter((rule) => {
-      const scenario = counterexampleFor(rule);
+      const scenario = counterexampleScenarioFor(rule);
       return scenario.breaking?.property !== null && !reads(scenario);
     });
-    expect(RULE_SWITCHES.filter(mayLoseWrites)).toEqual(losing);
+    expect(RULE_SWITCHES.filter(mayLoseWritesWithout)).toEqual(losing);
   });
 
   it('together they fire every rule', () => {
@@ -59,7 +62,7 @@ describe('every scenario', () => {
 const LATER = 500 * MILLISECOND;
 
 describe.each(RULE_SWITCHES)('without %s', (rule) => {
-  const { run, until, breaking } = counterexampleFor(rule);
+  const { run, until, breaking } = counterexampleScenarioFor(rule);
 
   it('only that rule is off', () => {
     expect(run.config.options.off).toEqual([rule]);

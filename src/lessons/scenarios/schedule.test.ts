@@ -1,65 +1,90 @@
 import { describe, expect, test } from 'vitest';
 import { MILLISECOND } from '../../engine/sim';
-import { clientPut, expireTimer, heal, partition, setLinkLatency } from './scenario-builders';
 import {
-  appendStep,
-  countScheduleSteps,
+  clientPutAction,
+  expireTimerAction,
+  healAction,
+  partitionAction,
+  setLinkLatencyAction,
+} from './scenario-builders';
+import {
+  type CounterexampleStep,
+  clientWriteStep,
+  countCounterexampleSteps,
+  counterexampleStepsToActions,
+  deliverAppendEntriesStep,
+  deliverRequestVoteStep,
+  electionTimeoutStep,
   extraActionStep,
-  heartbeatStep,
-  requestStep,
-  restartStep,
-  type ScheduleStep,
-  scheduleToActions,
-  timeoutStep,
-  voteStep,
-} from './shortest/schedule';
+  heartbeatTimeoutStep,
+  restartServerStep,
+} from './shortest/counterexample-steps';
 
 const VOTERS = [1, 2, 3];
-const actions = (...steps: ScheduleStep[]) => scheduleToActions(steps, VOTERS).map(({ action }) => action);
+const actions = (...steps: CounterexampleStep[]) =>
+  counterexampleStepsToActions(steps, VOTERS).map(({ action }) => action);
 
 describe('a schedule', () => {
   test('counts an RPC once for each receiver, and nothing that is not a step', () => {
     expect(
-      countScheduleSteps([
-        timeoutStep(1, 2),
-        voteStep(1, 2, 3),
-        heartbeatStep(1),
-        appendStep(1, 2),
-        extraActionStep(setLinkLatency(1, 2, 5)),
-        restartStep(3),
+      countCounterexampleSteps([
+        electionTimeoutStep(1, 2),
+        deliverRequestVoteStep(1, 2, 3),
+        heartbeatTimeoutStep(1),
+        deliverAppendEntriesStep(1, 2),
+        extraActionStep(setLinkLatencyAction(1, 2, 5)),
+        restartServerStep(3),
       ]),
     ).toBe(6);
   });
 
   test('changes the network only when necessary', () => {
-    expect(actions(timeoutStep(1), voteStep(1, 2, 3), requestStep(1, '1'), appendStep(1, 2, 3))).toEqual([
-      expireTimer(1),
-      clientPut('x', '1', 1),
-    ]);
+    expect(
+      actions(
+        electionTimeoutStep(1),
+        deliverRequestVoteStep(1, 2, 3),
+        clientWriteStep(1, '1'),
+        deliverAppendEntriesStep(1, 2, 3),
+      ),
+    ).toEqual([expireTimerAction(1), clientPutAction('x', '1', 1)]);
   });
 
   test('lets a server reach exactly the receivers of its RPCs', () => {
-    expect(actions(timeoutStep(1), voteStep(1, 3))).toEqual([partition([1, 3], [2]), expireTimer(1)]);
-    expect(actions(requestStep(1, '1'))).toEqual([partition([1], [2, 3]), clientPut('x', '1', 1)]);
+    expect(actions(electionTimeoutStep(1), deliverRequestVoteStep(1, 3))).toEqual([
+      partitionAction([1, 3], [2]),
+      expireTimerAction(1),
+    ]);
+    expect(actions(clientWriteStep(1, '1'))).toEqual([partitionAction([1], [2, 3]), clientPutAction('x', '1', 1)]);
   });
 
   test('reconnects the network when all servers must be reached', () => {
-    expect(actions(timeoutStep(1), voteStep(1, 3), timeoutStep(2), voteStep(2, 1, 3))).toEqual([
-      partition([1, 3], [2]),
-      expireTimer(1),
-      heal(),
-      expireTimer(2),
-    ]);
+    expect(
+      actions(
+        electionTimeoutStep(1),
+        deliverRequestVoteStep(1, 3),
+        electionTimeoutStep(2),
+        deliverRequestVoteStep(2, 1, 3),
+      ),
+    ).toEqual([partitionAction([1, 3], [2]), expireTimerAction(1), healAction(), expireTimerAction(2)]);
   });
 
   test('treats a held link as not reaching its receiver yet', () => {
     const hold = { type: 'hold', from: 1, to: 2 } as const;
-    expect(actions(extraActionStep(hold), timeoutStep(1), voteStep(1, 3))).toEqual([hold, expireTimer(1)]);
+    expect(actions(extraActionStep(hold), electionTimeoutStep(1), deliverRequestVoteStep(1, 3))).toEqual([
+      hold,
+      expireTimerAction(1),
+    ]);
   });
 
   test('leaves time between actions, and keeps their order', () => {
-    const times = scheduleToActions(
-      [timeoutStep(1, 2), voteStep(1, 2), voteStep(2, 1), restartStep(1), timeoutStep(3)],
+    const times = counterexampleStepsToActions(
+      [
+        electionTimeoutStep(1, 2),
+        deliverRequestVoteStep(1, 2),
+        deliverRequestVoteStep(2, 1),
+        restartServerStep(1),
+        electionTimeoutStep(3),
+      ],
       VOTERS,
     ).map(({ at }) => at);
     expect(times).toEqual(times.toSorted((a, b) => a - b));
@@ -68,15 +93,29 @@ describe('a schedule', () => {
   });
 
   test('inserts actions with a fixed time without affecting the others', () => {
-    const plain = scheduleToActions([timeoutStep(1), voteStep(1, 2, 3), timeoutStep(2), voteStep(2, 1, 3)], VOTERS);
-    const more = scheduleToActions(
-      [timeoutStep(1), voteStep(1, 2, 3), extraActionStep(heal(), 40), timeoutStep(2), voteStep(2, 1, 3)],
+    const plain = counterexampleStepsToActions(
+      [
+        electionTimeoutStep(1),
+        deliverRequestVoteStep(1, 2, 3),
+        electionTimeoutStep(2),
+        deliverRequestVoteStep(2, 1, 3),
+      ],
       VOTERS,
     );
-    expect(more).toEqual([plain[0], { at: plain[0].at + 40 * MILLISECOND, action: heal() }, plain[1]]);
+    const more = counterexampleStepsToActions(
+      [
+        electionTimeoutStep(1),
+        deliverRequestVoteStep(1, 2, 3),
+        extraActionStep(healAction(), 40),
+        electionTimeoutStep(2),
+        deliverRequestVoteStep(2, 1, 3),
+      ],
+      VOTERS,
+    );
+    expect(more).toEqual([plain[0], { at: plain[0].at + 40 * MILLISECOND, action: healAction() }, plain[1]]);
   });
 
   test('rejects an RPC that nothing makes its server send', () => {
-    expect(() => actions(timeoutStep(1), voteStep(2, 1))).toThrow(/makes its server send/);
+    expect(() => actions(electionTimeoutStep(1), deliverRequestVoteStep(2, 1))).toThrow(/makes its server send/);
   });
 });

@@ -3,34 +3,34 @@
  */
 import { createRaftRun, MILLISECOND } from '../../engine/sim';
 import {
-  changeMembers,
-  clientPut,
-  cutLink,
-  expireTimer,
-  heal,
-  isolate,
+  changeMembersAction,
+  clientPutAction,
+  cutOneWayAction,
+  expireTimerAction,
+  healAction,
+  isolateAction,
   randomTimeoutConfig,
-  rejoin,
+  rejoinAction,
   type Scenario,
   type TimedAction,
-  timedActions,
-  transferLeadership,
+  toRecordedActions,
+  transferLeadershipAction,
 } from './scenario-builders';
 
 /** S5 is cut off for a while and returns. */
 const away: readonly TimedAction[] = [
-  [20, expireTimer(1)],
-  [120, clientPut('x', '1')],
-  [150, isolate(5)],
-  [1000, rejoin(5)],
-  [1001, expireTimer(5)],
+  [20, expireTimerAction(1)],
+  [120, clientPutAction('x', '1')],
+  [150, isolateAction(5)],
+  [1000, rejoinAction(5)],
+  [1001, expireTimerAction(5)],
 ];
 
 export const noPreVoteScenario: Scenario = {
   id: 'isolated-returns',
   topic: 'calm',
   about: 'A server that was cut off kept raising its term; when it returns, a healthy leader must step down.',
-  run: { ...createRaftRun(61, randomTimeoutConfig()), actions: timedActions(...away) },
+  run: { ...createRaftRun(61, randomTimeoutConfig()), actions: toRecordedActions(...away) },
   until: 1500 * MILLISECOND,
 };
 
@@ -38,7 +38,7 @@ export const preVoteScenario: Scenario = {
   id: 'prevote',
   topic: 'calm',
   about: 'The same with PreVote: the server that was cut off asks first, is refused, and returns without harm.',
-  run: { ...createRaftRun(61, randomTimeoutConfig(5, { preVote: true })), actions: timedActions(...away) },
+  run: { ...createRaftRun(61, randomTimeoutConfig(5, { preVote: true })), actions: toRecordedActions(...away) },
   until: 1500 * MILLISECOND,
 };
 
@@ -49,7 +49,7 @@ export const removedServerScenario: Scenario = {
     'A removed server never hears of its removal and asks for votes again and again; who hears the leader ignores it.',
   run: {
     ...createRaftRun(62, randomTimeoutConfig(4, { stickyLeader: true })),
-    actions: timedActions([20, expireTimer(1)], [150, changeMembers(1, [1, 2, 3])]),
+    actions: toRecordedActions([20, expireTimerAction(1)], [150, changeMembersAction(1, [1, 2, 3])]),
   },
   until: 900 * MILLISECOND,
 };
@@ -60,12 +60,12 @@ export const checkQuorumScenario: Scenario = {
   about: 'A leader can send but hears nobody: with CheckQuorum it steps down, and a leader that hears is elected.',
   run: {
     ...createRaftRun(63, randomTimeoutConfig(3, { checkQuorum: true })),
-    actions: timedActions(
-      [20, expireTimer(1)],
-      [120, clientPut('x', '1')],
-      [200, cutLink(2, 1)],
-      [200, cutLink(3, 1)],
-      [900, heal()],
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [120, clientPutAction('x', '1')],
+      [200, cutOneWayAction(2, 1)],
+      [200, cutOneWayAction(3, 1)],
+      [900, healAction()],
     ),
   },
   until: 1200 * MILLISECOND,
@@ -78,11 +78,11 @@ export const leadershipTransferScenario: Scenario = {
     'The leader hands over: the other server gets all entries, is told to start an election, and wins without waiting.',
   run: {
     ...createRaftRun(64, randomTimeoutConfig()),
-    actions: timedActions(
-      [20, expireTimer(1)],
-      [120, clientPut('x', '1')],
-      [200, transferLeadership(1, 3)],
-      [205, clientPut('y', '2', 1)],
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [120, clientPutAction('x', '1')],
+      [200, transferLeadershipAction(1, 3)],
+      [205, clientPutAction('y', '2', 1)],
     ),
   },
   until: 550 * MILLISECOND,
@@ -94,12 +94,12 @@ export const failedTransferScenario: Scenario = {
   about: 'The server that was to take over cannot be reached; after an election timeout the leader goes on.',
   run: {
     ...createRaftRun(65, randomTimeoutConfig()),
-    actions: timedActions(
-      [20, expireTimer(1)],
-      [150, isolate(3)],
-      [160, clientPut('x', '1')],
-      [200, transferLeadership(1, 3)],
-      [210, clientPut('y', '2', 1)],
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [150, isolateAction(3)],
+      [160, clientPutAction('x', '1')],
+      [200, transferLeadershipAction(1, 3)],
+      [210, clientPutAction('y', '2', 1)],
     ),
   },
   until: 600 * MILLISECOND,
@@ -111,7 +111,7 @@ export const prioritiesScenario: Scenario = {
   about: 'S3 is wanted as leader and S5 never: whoever wins hands over to S3 once it has all entries.',
   run: {
     ...createRaftRun(66, randomTimeoutConfig(5, { priorities: [1, 1, 2, 1, 0] })),
-    actions: timedActions([20, expireTimer(1)], [200, clientPut('x', '1')]),
+    actions: toRecordedActions([20, expireTimerAction(1)], [200, clientPutAction('x', '1')]),
   },
   until: 700 * MILLISECOND,
 };

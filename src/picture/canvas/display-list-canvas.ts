@@ -1,5 +1,5 @@
 import { type DisplayList, drawDisplayList } from './display-list';
-import type { FromDisplayListWorker, ToDisplayListWorker } from './display-list-worker';
+import type { DisplayListWorkerRequest, DisplayListWorkerResponse } from './display-list-worker';
 import { startCanvasWorker } from './offscreen-canvas';
 import { pageFontSources } from './worker-fonts';
 
@@ -8,8 +8,8 @@ const REPLIES_UNTIL_VISIBLE = 2;
 
 /** The parts of Worker that are used. */
 export interface DisplayListWorkerHandle {
-  postMessage(message: ToDisplayListWorker, transfer?: Transferable[]): void;
-  onmessage: ((event: MessageEvent<FromDisplayListWorker>) => void) | null;
+  postMessage(message: DisplayListWorkerRequest, transfer?: Transferable[]): void;
+  onmessage: ((event: MessageEvent<DisplayListWorkerResponse>) => void) | null;
   onerror: ((event: ErrorEvent) => void) | null;
   terminate(): void;
 }

@@ -1,22 +1,22 @@
 /** The worker that draws display lists. Of those that arrive while it is drawing, it keeps only the latest. */
 
 import { type DisplayList, drawDisplayList } from './display-list';
+import type { FontSource } from './drawing-worker-messages';
 import { loadWorkerFonts } from './worker-fonts';
-import type { FontSource } from './worker-messages';
 
-export type ToDisplayListWorker =
+export type DisplayListWorkerRequest =
   | { readonly type: 'fonts'; readonly fonts: readonly FontSource[] }
   | { readonly type: 'canvas'; readonly canvas: OffscreenCanvas }
   | { readonly type: 'sketch'; readonly id: number; readonly sketch: DisplayList };
 
 /** `ready` once it can draw, then the number of each display list drawn. */
-export type FromDisplayListWorker = 'ready' | number;
+export type DisplayListWorkerResponse = 'ready' | number;
 
 const scope = self as unknown as DedicatedWorkerGlobalScope;
 const turn = new MessageChannel();
 let canvas: OffscreenCanvas | null = null;
-let latest: Extract<ToDisplayListWorker, { type: 'sketch' }> | null = null;
-const postToPage = (message: FromDisplayListWorker) => scope.postMessage(message);
+let latest: Extract<DisplayListWorkerRequest, { type: 'sketch' }> | null = null;
+const postToPage = (message: DisplayListWorkerResponse) => scope.postMessage(message);
 
 turn.port1.onmessage = () => {
   const asked = latest;
@@ -26,7 +26,7 @@ turn.port1.onmessage = () => {
   postToPage(asked.id);
 };
 
-scope.onmessage = ({ data }: MessageEvent<ToDisplayListWorker>) => {
+scope.onmessage = ({ data }: MessageEvent<DisplayListWorkerRequest>) => {
   if (data.type === 'fonts') void loadWorkerFonts(scope, data.fonts).then(() => postToPage('ready'));
   else if (data.type === 'canvas') canvas = data.canvas;
   else {

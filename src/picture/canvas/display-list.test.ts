@@ -1,19 +1,19 @@
 import { beforeEach, expect, test, vi } from 'vitest';
-import { createRaftRun, defaultRunConfig, MILLISECOND, recordAction, SECOND } from '../../engine/sim';
+import { createRaftRun, defaultRunConfig, MILLISECOND, SECOND, withRecordedAction } from '../../engine/sim';
 import { EventTable } from '../../engine/trace/event-table';
-import { createTrace, extendTrace } from '../../engine/trace/history';
-import { viewportOfRange } from '../scene/time/axis-folding';
+import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
+import { viewportOfRange } from '../scene/time/collapse-idle-time';
 import { spacetimeLayout } from '../scene/time/spacetime-lanes';
 import { type SpacetimeScene, spacetimeScene } from '../scene/time/spacetime-scene';
 import { type DisplayList, DisplayListRecorder, type DrawingContext, drawDisplayList } from './display-list';
 import { DisplayListCanvas, type DisplayListWorkerHandle } from './display-list-canvas';
-import type { FromDisplayListWorker, ToDisplayListWorker } from './display-list-worker';
-import { FakeCanvas, FakePath } from './fake-canvas';
+import type { DisplayListWorkerRequest, DisplayListWorkerResponse } from './display-list-worker';
+import { FakeCanvas, FakePath2D } from './fake-canvas';
 import type { CanvasPalette } from './palette';
 import { drawSpacetime, type SpacetimeHighlights } from './spacetime-drawing';
 
 beforeEach(() => {
-  vi.stubGlobal('Path2D', FakePath);
+  vi.stubGlobal('Path2D', FakePath2D);
   return () => vi.unstubAllGlobals();
 });
 
@@ -30,16 +30,20 @@ const palette = new Proxy(
 function busyScene(): SpacetimeScene {
   const config = defaultRunConfig(5);
   const calm = createRaftRun(3, { ...config, clients: { ...config.clients, count: 1, interval: 20 * MILLISECOND } });
-  const torn = recordAction(calm, 400 * MILLISECOND, {
+  const torn = withRecordedAction(calm, 400 * MILLISECOND, {
     type: 'partition',
     groups: [
       [1, 2],
       [3, 4, 5],
     ],
   });
-  const run = recordAction(recordAction(torn, 500 * MILLISECOND, { type: 'crash', server: 4 }), 600 * MILLISECOND, {
-    type: 'heal',
-  });
+  const run = withRecordedAction(
+    withRecordedAction(torn, 500 * MILLISECOND, { type: 'crash', server: 4 }),
+    600 * MILLISECOND,
+    {
+      type: 'heal',
+    },
+  );
   const trace = createTrace(run);
   extendTrace(trace, SECOND);
   const chronicle = new EventTable(trace);
@@ -101,14 +105,15 @@ function fakeSheet() {
     return canvas;
   };
   vi.stubGlobal('document', { styleSheets: [], baseURI: '', createElement: makeCanvas });
-  const sent: ToDisplayListWorker[] = [];
+  const sent: DisplayListWorkerRequest[] = [];
   const thread: DisplayListWorkerHandle = {
     postMessage: (message) => sent.push(message),
     onmessage: null,
     onerror: null,
     terminate: vi.fn(),
   };
-  const say = (data: FromDisplayListWorker) => thread.onmessage?.({ data } as MessageEvent<FromDisplayListWorker>);
+  const say = (data: DisplayListWorkerResponse) =>
+    thread.onmessage?.({ data } as MessageEvent<DisplayListWorkerResponse>);
   return { canvases, host, thread, sent, say };
 }
 

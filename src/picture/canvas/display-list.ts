@@ -2,8 +2,8 @@
  * Records the calls on a canvas as numbers. Sending them to a worker costs next to nothing, and drawing, which is most
  * of the work, happens there.
  */
-import { type CachedPath, cachedPath } from './canvas-styles';
-import { type AnyCanvas, directSurface } from './offscreen-canvas';
+import { type CachedPath2D, cachedPath2D } from './canvas-styles';
+import { type AnyCanvas, directDrawingSurface } from './offscreen-canvas';
 
 /** The canvas methods that pictures use. */
 export type DrawingContext = Pick<
@@ -125,15 +125,15 @@ export class DisplayListRecorder implements DrawingContext {
   clip(): void {
     this.codes.push(ASKED.clip);
   }
-  /** @param path created by `cachedPath` */
+  /** @param path created by `cachedPath2D` */
   fill(path?: unknown): void {
     if (path === undefined) this.codes.push(ASKED.fill);
-    else this.codes.push(ASKED.fillPath, this.place((path as CachedPath).d));
+    else this.codes.push(ASKED.fillPath, this.place((path as CachedPath2D).d));
   }
-  /** @param path created by `cachedPath` */
+  /** @param path created by `cachedPath2D` */
   stroke(path?: Path2D): void {
     if (path === undefined) this.codes.push(ASKED.stroke);
-    else this.codes.push(ASKED.strokePath, this.place((path as CachedPath).d));
+    else this.codes.push(ASKED.strokePath, this.place((path as CachedPath2D).d));
   }
   fillRect(x: number, y: number, width: number, height: number): void {
     this.codes.push(ASKED.fillRect, x, y, width, height);
@@ -185,7 +185,7 @@ export class DisplayListRecorder implements DrawingContext {
 
 /** Draws the display list on a canvas, replacing its content. */
 export function drawDisplayList(canvas: AnyCanvas, sketch: DisplayList): void {
-  directSurface(canvas)(sketch, (pen) => replay(pen, sketch));
+  directDrawingSurface(canvas)(sketch, (pen) => replay(pen, sketch));
 }
 
 /** Repeats the recorded calls. */
@@ -235,13 +235,13 @@ function replay(pen: DrawingContext, { codes, words }: DisplayList): void {
         pen.fill();
         break;
       case ASKED.fillPath:
-        pen.fill(cachedPath(word()));
+        pen.fill(cachedPath2D(word()));
         break;
       case ASKED.stroke:
         pen.stroke();
         break;
       case ASKED.strokePath:
-        pen.stroke(cachedPath(word()));
+        pen.stroke(cachedPath2D(word()));
         break;
       case ASKED.fillRect:
         pen.fillRect(next(), next(), next(), next());

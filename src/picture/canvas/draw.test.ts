@@ -1,25 +1,29 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { createRaftRun, defaultRunConfig, MILLISECOND, type Run } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
-import { createTrace, extendTrace } from '../../engine/trace/history';
-import { stageLinks } from '../scene/message-sprites';
+import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
+import { stageLinkGeometry } from '../scene/message-sprites';
 import { partitionWallsOf } from '../scene/partition-walls';
 import { layoutStage } from '../scene/stage-layout';
 import { timelineLayout } from '../scene/time/timeline-lanes';
+import { AnimatedStageCanvas } from './animated-stage-canvas';
 import { type CanvasStyle, type CanvasStyles, ReceivedCanvasStyles } from './canvas-styles';
-import { drawMotion, type MotionPlan } from './draw-motion';
+import { drawAnimatedStageLayer, type StageDrawOptions } from './draw-animated-stage-layer';
 import { DrawingWorkerClient } from './drawing-worker-client';
-import { DrawingWorkerConnection, type DrawingWorkerHandle, type OpenDrawingWorker } from './drawing-worker-connection';
-import { FakeCanvas, FakePath } from './fake-canvas';
-import { MotionCanvas } from './motion-canvas';
+import {
+  DrawingWorkerConnection,
+  type DrawingWorkerFactory,
+  type DrawingWorkerHandle,
+} from './drawing-worker-connection';
+import type { DrawingWorkerRequest, DrawingWorkerResponse } from './drawing-worker-messages';
+import { DrawingWorkerRenderer } from './drawing-worker-renderer';
+import { FakeCanvas, FakePath2D } from './fake-canvas';
 import type { CanvasPalette } from './palette';
-import type { TimelinePlan } from './timeline-view';
-import type { FromDrawingWorker, ToDrawingWorker } from './worker-messages';
-import { TimelinePicture } from './worker-pictures';
-import { WorkerRenderer } from './worker-renderer';
+import type { TimelineDrawOptions } from './timeline-draw-options';
+import { TimelineWorkerPicture } from './worker-pictures';
 
 beforeEach(() => {
-  vi.stubGlobal('Path2D', FakePath);
+  vi.stubGlobal('Path2D', FakePath2D);
   vi.stubGlobal('OffscreenCanvas', FakeCanvas);
   return () => vi.unstubAllGlobals();
 });
@@ -50,7 +54,7 @@ const crashed = (run: Run, milliseconds: number): Run => ({
   actions: [{ at: milliseconds * MILLISECOND, action: { type: 'crash', server: 2 } }],
 });
 
-function planFor(run: Run): MotionPlan {
+function planFor(run: Run): StageDrawOptions {
   const layout = layoutStage(5, { width: 600, height: 400 });
   const walls = partitionWallsOf(frameAt(createTrace(run), 0).network, layout);
   const servers = [1, 2, 3, 4, 5].map((id) => ({ look: `server s${id}`, timer: { width: 3, dash: [] }, disk: 6 }));
@@ -72,15 +76,15 @@ function planFor(run: Run): MotionPlan {
 
 /** A drawing worker without a thread. */
 function startThread() {
-  const posted: FromDrawingWorker[] = [];
+  const posted: DrawingWorkerResponse[] = [];
   const due: (() => void)[] = [];
   const delayed: (() => void)[] = [];
-  const drawing = new WorkerRenderer({
+  const drawing = new DrawingWorkerRenderer({
     post: (message) => posted.push(message),
     later: (callback, delay) => (delay === 0 ? due : delayed).push(callback),
     loadFonts: async () => {},
   });
-  const send = (...messages: ToDrawingWorker[]) => {
+  const send = (...messages: DrawingWorkerRequest[]) => {
     for (const message of messages) drawing.receive(message);
   };
   const turn = () => {
@@ -104,7 +108,7 @@ function startThread() {
   return { posted, send, turn, settle, wait };
 }
 
-const at = (milliseconds: number, reply = false, isSlow = false): ToDrawingWorker => ({
+const at = (milliseconds: number, reply = false, isSlow = false): DrawingWorkerRequest => ({
   type: 'at',
   time: milliseconds * MILLISECOND,
   known: milliseconds * MILLISECOND,
@@ -112,7 +116,7 @@ const at = (milliseconds: number, reply = false, isSlow = false): ToDrawingWorke
   isSlow,
 });
 
-function attachStage(send: (...messages: ToDrawingWorker[]) => void, plan: MotionPlan): FakeCanvas {
+function attachStage(send: (...messages: DrawingWorkerRequest[]) => void, plan: StageDrawOptions): FakeCanvas {
   const canvas = new FakeCanvas();
   send({ type: 'attach', id: 1, picture: 'stage', canvas: canvas as unknown as OffscreenCanvas });
   send({ type: 'motion', id: 1, plan });
@@ -124,9 +128,9 @@ test('the worker draws exactly what the page would: while playing, after rewindi
   const plan = planFor(run);
   const { send, settle } = startThread();
   const canvas = attachStage(send, plan);
-  const links = stageLinks(plan.layout, plan.walls);
+  const links = stageLinkGeometry(plan.layout, plan.walls);
   const own = new FakeCanvas(600, 400);
-  const motion = new MotionCanvas(own.getContext(), looksOfPage);
+  const motion = new AnimatedStageCanvas(own.getContext(), looksOfPage);
   const forked = crashed(run, 300);
   const visits: [Run, number][] = [
     [run, 180],
@@ -147,7 +151,7 @@ test('the worker draws exactly what the page would: while playing, after rewindi
     const frame = frameAt(createTrace(current), milliseconds * MILLISECOND);
     for (let i = 0; i < 2; i++) {
       own.taken();
-      drawMotion(motion, frame, links, plan);
+      drawAnimatedStageLayer(motion, frame, links, plan);
     }
     const expected = own.taken();
     expect(canvas.taken()).toEqual(expected);
@@ -191,7 +195,7 @@ test('draws nothing on the stage while nothing moves', () => {
   expect(canvas.taken()).toEqual([]);
 });
 
-function timelinePlan(): TimelinePlan {
+function timelinePlan(): TimelineDrawOptions {
   const term = { fill: '#fff', line: '#000', ink: '#000' };
   const palette = { heartbeatAlpha: 0.5, font: 'Sans', terms: [term], noTerm: term } as unknown as CanvasPalette;
   const layout = timelineLayout(1000, 250, 5, false);
@@ -230,7 +234,7 @@ test('on a slow device the stage follows each instant, and the timeline comes af
 
 test('draws the timeline only when the play head has moved by a pixel', () => {
   const canvas = new FakeCanvas();
-  const picture = new TimelinePicture(canvas as unknown as OffscreenCanvas);
+  const picture = new TimelineWorkerPicture(canvas as unknown as OffscreenCanvas);
   picture.show(timelinePlan());
   const trace = createTrace(busyRun());
   const draw = (time: number) => {
@@ -257,7 +261,7 @@ test('requests each missing style once', () => {
 
 /** A worker that only records its messages. */
 function silentThread() {
-  const sent: ToDrawingWorker[] = [];
+  const sent: DrawingWorkerRequest[] = [];
   const handle: DrawingWorkerHandle = {
     postMessage: (message) => sent.push(message),
     onmessage: null,
@@ -265,13 +269,14 @@ function silentThread() {
     onmessageerror: null,
     terminate: vi.fn(),
   };
-  const say = (message: FromDrawingWorker) => handle.onmessage?.({ data: message } as MessageEvent<FromDrawingWorker>);
+  const say = (message: DrawingWorkerResponse) =>
+    handle.onmessage?.({ data: message } as MessageEvent<DrawingWorkerResponse>);
   return { sent, handle, say };
 }
 
 function remoteOn(handle: DrawingWorkerHandle | null) {
   vi.stubGlobal('document', { styleSheets: [], baseURI: '', createElement: () => fakeElement() });
-  const make = vi.fn<OpenDrawingWorker>((listener) =>
+  const make = vi.fn<DrawingWorkerFactory>((listener) =>
     handle === null ? null : new DrawingWorkerConnection(handle, listener),
   );
   const remote = new DrawingWorkerClient(async () => make);

@@ -3,21 +3,21 @@
  * by itself.
  */
 import type { AnyRun } from '../../engine/sim';
-import type { DrawingWorkerConnection, OpenDrawingWorker } from './drawing-worker-connection';
+import type { DrawingWorkerConnection, DrawingWorkerFactory } from './drawing-worker-connection';
+import type { InstantToDraw, WorkerPictureKind } from './drawing-worker-messages';
 import type { WorkerCanvas } from './worker-canvas';
-import type { InstantToDraw, PictureKind } from './worker-messages';
 
 export type DrawingWorkerState = 'idle' | 'starting' | 'ready' | 'failed';
 
 /** The play head must move in this many frames before the worker starts. */
 const FRAMES_BEFORE_START = 3;
 
-async function loadThread(): Promise<OpenDrawingWorker> {
+async function loadThread(): Promise<DrawingWorkerFactory> {
   return (await import('./drawing-worker-connection')).openDrawingWorker;
 }
 
 export class DrawingWorkerClient {
-  private readonly load: () => Promise<OpenDrawingWorker>;
+  private readonly load: () => Promise<DrawingWorkerFactory>;
   private readonly listeners = new Set<() => void>();
   private thread: DrawingWorkerConnection | null = null;
   private known: DrawingWorkerState = 'idle';
@@ -25,7 +25,7 @@ export class DrawingWorkerClient {
   private frames = 0;
 
   /** @param load loads the code that starts a worker */
-  constructor(load: () => Promise<OpenDrawingWorker> = loadThread) {
+  constructor(load: () => Promise<DrawingWorkerFactory> = loadThread) {
     this.load = load;
   }
 
@@ -51,7 +51,7 @@ export class DrawingWorkerClient {
   }
 
   /** Adds a picture to an element of the page. Null if the worker is not ready. */
-  attach(picture: PictureKind, host: HTMLElement): WorkerCanvas | null {
+  attach(picture: WorkerPictureKind, host: HTMLElement): WorkerCanvas | null {
     return this.state() === 'ready' && this.thread !== null ? this.thread.attach(picture, host) : null;
   }
 

@@ -1,10 +1,15 @@
 /** The page's side of the drawing worker. Loaded when the worker starts. */
 import type { AnyRun } from '../../engine/sim';
 import type { NamedCanvasStyles } from './canvas-styles';
+import type {
+  DrawingWorkerRequest,
+  DrawingWorkerResponse,
+  InstantToDraw,
+  WorkerPictureKind,
+} from './drawing-worker-messages';
 import { startCanvasWorker } from './offscreen-canvas';
 import { WorkerCanvas } from './worker-canvas';
 import { pageFontSources } from './worker-fonts';
-import type { FromDrawingWorker, InstantToDraw, PictureKind, ToDrawingWorker } from './worker-messages';
 
 /** After this many frames without an answer, the worker counts as failed. */
 const MAX_UNANSWERED_FRAMES = 600;
@@ -15,12 +20,12 @@ const PING_INTERVAL_FRAMES = 60;
 type ThreadListener = (state: 'ready' | 'failed') => void;
 
 /** Starts a worker; null if that is not possible. */
-export type OpenDrawingWorker = (listener: ThreadListener) => DrawingWorkerConnection | null;
+export type DrawingWorkerFactory = (listener: ThreadListener) => DrawingWorkerConnection | null;
 
 /** The parts of Worker that are used. */
 export interface DrawingWorkerHandle {
-  postMessage(message: ToDrawingWorker, transfer?: Transferable[]): void;
-  onmessage: ((event: MessageEvent<FromDrawingWorker>) => void) | null;
+  postMessage(message: DrawingWorkerRequest, transfer?: Transferable[]): void;
+  onmessage: ((event: MessageEvent<DrawingWorkerResponse>) => void) | null;
   onerror: ((event: ErrorEvent) => void) | null;
   onmessageerror: ((event: MessageEvent) => void) | null;
   terminate(): void;
@@ -57,7 +62,7 @@ export class DrawingWorkerConnection {
   }
 
   /** Adds a picture to an element of the page. */
-  attach(picture: PictureKind, host: HTMLElement): WorkerCanvas {
+  attach(picture: WorkerPictureKind, host: HTMLElement): WorkerCanvas {
     const id = ++this.count;
     const canvas = document.createElement('canvas');
     const offscreen = canvas.transferControlToOffscreen();
@@ -86,7 +91,7 @@ export class DrawingWorkerConnection {
     return false;
   }
 
-  private receive(message: FromDrawingWorker): void {
+  private receive(message: DrawingWorkerResponse): void {
     this.answered = this.frames;
     if (message.type === 'ready') this.listener('ready');
     else if (message.type === 'drew') for (const picture of this.pictures.values()) picture.drew();
@@ -104,7 +109,7 @@ export class DrawingWorkerConnection {
   }
 }
 
-export const openDrawingWorker: OpenDrawingWorker = (listener) =>
+export const openDrawingWorker: DrawingWorkerFactory = (listener) =>
   startCanvasWorker(
     () =>
       new DrawingWorkerConnection(

@@ -1,5 +1,5 @@
 /** Canvases for tests. They record all calls. */
-export class FakePath {
+export class FakePath2D {
   readonly steps: string[];
 
   constructor(d = '') {
@@ -54,6 +54,6 @@ export class FakeCanvas {
 }
 
 function nameOf(value: unknown): string {
-  if (value instanceof FakePath) return value.steps.join(' ');
+  if (value instanceof FakePath2D) return value.steps.join(' ');
   return value instanceof FakeCanvas ? 'canvas' : String(value);
 }

@@ -36,8 +36,8 @@ export type DrawingSurface = (
  * Shows pictures on a canvas of the page. The browser keeps a bitmap, but would copy a canvas that was drawn on again
  * for every frame.
  */
-export function pageSurface(shown: HTMLCanvasElement): DrawingSurface {
-  if (typeof OffscreenCanvas === 'undefined') return directSurface(shown);
+export function bitmapDrawingSurface(shown: HTMLCanvasElement): DrawingSurface {
+  if (typeof OffscreenCanvas === 'undefined') return directDrawingSurface(shown);
   let pen: OffscreenCanvasRenderingContext2D | null = null;
   return ({ width, height }, draw) => {
     if (pen !== null && pen.canvas.width === width && pen.canvas.height === height) pen.reset();
@@ -51,7 +51,7 @@ export function pageSurface(shown: HTMLCanvasElement): DrawingSurface {
 }
 
 /** Draws on the canvas directly. */
-export function directSurface(sheet: AnyCanvas): DrawingSurface {
+export function directDrawingSurface(sheet: AnyCanvas): DrawingSurface {
   return ({ width, height }, draw) => {
     resizeCanvas(sheet, width, height, 1);
     const pen = context2dOf(sheet);

@@ -40,7 +40,7 @@ export type CanvasPalette = Readonly<Record<keyof typeof NAMES, string>> & {
 };
 
 /** Reads the theme at an element. Call it again when the theme changes. */
-export function readPalette(element: Element): CanvasPalette {
+export function readCanvasPalette(element: Element): CanvasPalette {
   const style = getComputedStyle(element);
   const read = (name: string) => style.getPropertyValue(name).trim();
   const named = Object.fromEntries(Object.entries(NAMES).map(([key, name]) => [key, read(name)]));

@@ -4,18 +4,25 @@
  */
 import type { EventSymbol } from '../../engine/trace/event-table-columns';
 import { estimateTextWidth, type Point } from '../scene/geometry';
-import { dropPath, MESSAGE_HUES, tagPath } from '../scene/message-glyphs';
+import { MESSAGE_COLOR_BY_KIND, requestGlyphPath, responseGlyphPath } from '../scene/message-glyphs';
 import { checkPath, crossPath } from '../scene/svg-paths';
-import { type LineSegment, lineSegment } from '../scene/time/message-lines';
-import { DENSITY_WIDTH, type SpacetimeLine } from '../scene/time/spacetime-lines';
-import type { SceneLane, SpacetimeScene } from '../scene/time/spacetime-scene';
+import { type LineSegment, messageLineSegment } from '../scene/time/message-lines';
+import { DENSITY_BIN_WIDTH_PX, type SpacetimeLine } from '../scene/time/spacetime-lines';
+import type { SpacetimeLane, SpacetimeScene } from '../scene/time/spacetime-scene';
 import { timeToX } from '../scene/time/time-axis';
-import type { TickRow } from '../scene/time/time-ticks';
-import { labelWidth } from '../scene/time/timeline-lanes';
-import { cachedPath } from './canvas-styles';
+import type { TimeTickLayout } from '../scene/time/time-ticks';
+import { laneLabelWidth } from '../scene/time/timeline-lanes';
+import { cachedPath2D } from './canvas-styles';
 import type { DrawingContext } from './display-list';
 import type { CanvasPalette } from './palette';
-import { drawArrowHead, drawCrossMark, drawLabel, drawPartitionRail, drawText, laneStyle } from './timeline-drawing';
+import {
+  drawArrowHead,
+  drawCrossMark,
+  drawLaneLabel,
+  drawPartitionLine,
+  drawText,
+  laneStyle,
+} from './timeline-drawing';
 
 /** The highlighted parts. The rest is dimmed. */
 export interface SpacetimeHighlights {
@@ -27,7 +34,7 @@ export interface SpacetimeHighlights {
   lane(lane: number): readonly { readonly from: number; readonly to: number }[];
 }
 
-export interface SpacetimeOptions {
+export interface SpacetimeDrawOptions {
   readonly palette: CanvasPalette;
   readonly ratio: number;
   /** The position of the selected event. */
@@ -38,7 +45,7 @@ export interface SpacetimeOptions {
   /** The duration of a folded part, in words. */
   readonly foldText: (length: number) => string;
   /** The label of a tick: digits, with the unit at the first one. */
-  readonly tickText: (text: string, unit: TickRow['unit'], isFirst: boolean) => string;
+  readonly tickText: (text: string, unit: TimeTickLayout['unit'], isFirst: boolean) => string;
 }
 
 /** The opacity of everything that is not highlighted. */
@@ -47,7 +54,7 @@ const DIMMED_OPACITY = 0.16;
 const MIN_LINE_LENGTH_FOR_GLYPH = 58;
 const GLYPHS_MAX = 160;
 
-export function drawSpacetime(pen: DrawingContext, scene: SpacetimeScene, options: SpacetimeOptions): void {
+export function drawSpacetime(pen: DrawingContext, scene: SpacetimeScene, options: SpacetimeDrawOptions): void {
   const { axis, layout } = scene;
   pen.save();
   pen.scale(options.ratio, options.ratio);
@@ -73,7 +80,7 @@ export function drawSpacetime(pen: DrawingContext, scene: SpacetimeScene, option
 }
 
 /** @param lit true: only the highlighted parts; false: only the rest; null: everything */
-function drawAll(pen: DrawingContext, scene: SpacetimeScene, options: SpacetimeOptions, lit: boolean | null): void {
+function drawAll(pen: DrawingContext, scene: SpacetimeScene, options: SpacetimeDrawOptions, lit: boolean | null): void {
   const chosen = (line: SpacetimeLine) => lit === null || options.lit?.line(line.message) === lit;
   drawLines(pen, scene, options, lit === null ? scene.lines : scene.lines.filter(chosen));
   scene.lanes.forEach((lane, i) => {
@@ -112,8 +119,8 @@ function drawDot(pen: DrawingContext, palette: CanvasPalette, x: number, y: numb
 function drawLitLane(
   pen: DrawingContext,
   scene: SpacetimeScene,
-  options: SpacetimeOptions,
-  lane: SceneLane,
+  options: SpacetimeDrawOptions,
+  lane: SpacetimeLane,
   i: number,
   { from, to }: { readonly from: number; readonly to: number },
 ): void {
@@ -139,8 +146,8 @@ function disc(pen: DrawingContext, x: number, y: number, radius: number): void {
 function drawLane(
   pen: DrawingContext,
   scene: SpacetimeScene,
-  { palette }: SpacetimeOptions,
-  lane: SceneLane,
+  { palette }: SpacetimeDrawOptions,
+  lane: SpacetimeLane,
   i: number,
 ): void {
   const { axis, layout, known } = scene;
@@ -169,14 +176,14 @@ function stroke(pen: DrawingContext, x1: number, y1: number, x2: number, y2: num
 }
 
 /** The background: message density where messages are left out, and partitions. */
-function drawGround(pen: DrawingContext, scene: SpacetimeScene, { palette }: SpacetimeOptions): void {
+function drawGround(pen: DrawingContext, scene: SpacetimeScene, { palette }: SpacetimeDrawOptions): void {
   const { axis, layout, density, rails } = scene;
   const [top, bottom] = [layout.lanes[0], layout.lanes[layout.servers - 1]];
   pen.fillStyle = palette.append;
   density.forEach((count, column) => {
     if (count === 0) return;
     pen.globalAlpha = Math.min(0.26, 0.05 + count / 160);
-    pen.fillRect(axis.left + column * DENSITY_WIDTH, top, DENSITY_WIDTH, bottom - top);
+    pen.fillRect(axis.left + column * DENSITY_BIN_WIDTH_PX, top, DENSITY_BIN_WIDTH_PX, bottom - top);
   });
   for (const rail of rails) {
     const from = Math.max(axis.left, timeToX(axis, rail.from));
@@ -186,7 +193,7 @@ function drawGround(pen: DrawingContext, scene: SpacetimeScene, { palette }: Spa
     pen.fillStyle = palette.fault;
     if (to > from) pen.fillRect(from, above, to - from, below - above);
     pen.globalAlpha = 1;
-    drawPartitionRail(pen, palette, axis, layout, { ...rail, to: Math.min(rail.to, scene.known) });
+    drawPartitionLine(pen, palette, axis, layout, { ...rail, to: Math.min(rail.to, scene.known) });
   }
   pen.globalAlpha = 1;
 }
@@ -202,7 +209,7 @@ interface Style {
 function drawLines(
   pen: DrawingContext,
   scene: SpacetimeScene,
-  options: SpacetimeOptions,
+  options: SpacetimeDrawOptions,
   lines: readonly SpacetimeLine[],
 ): void {
   const { axis, layout } = scene;
@@ -212,7 +219,7 @@ function drawLines(
   for (const line of lines) {
     const isStrong = options.strong.has(line.message);
     const name = `${line.kind} ${line.response} ${line.positive === false} ${isStrong}`;
-    const at = lineSegment(line, axis, layout.lanes);
+    const at = messageLineSegment(line, axis, layout.lanes);
     const group = groups.get(name);
     if (group !== undefined) group.members.push({ line, at });
     else groups.set(name, { style: styleOf(line, options.palette, bold, isStrong), members: [{ line, at }] });
@@ -241,7 +248,7 @@ function styleOf(
 ): Style {
   const isHeartbeat = kind === 'heartbeat';
   return {
-    color: kind === 'client' ? palette.soft : palette[MESSAGE_HUES[kind]],
+    color: kind === 'client' ? palette.soft : palette[MESSAGE_COLOR_BY_KIND[kind]],
     width: strong ? 3 : (isHeartbeat ? 0.9 : response ? 1.2 : 1.7) * bold,
     dash: positive === false ? [3, 2.5] : kind === 'prevote' ? [1.5, 3] : [],
     alpha: isHeartbeat && !strong ? palette.heartbeatAlpha : 1,
@@ -288,16 +295,16 @@ function glyphOn(
 function drawLabels(
   pen: DrawingContext,
   { lanes, layout, axis, hasLetters }: SpacetimeScene,
-  { palette, lit }: SpacetimeOptions,
+  { palette, lit }: SpacetimeDrawOptions,
 ): void {
   lanes.forEach(({ labels, y }, i) => {
     const stretches = lit?.lane(i + 1) ?? null;
     for (const label of labels) {
-      const x = label.x + labelWidth(label) / 2;
+      const x = label.x + laneLabelWidth(label) / 2;
       const isLit =
         stretches?.some(({ from, to }) => x >= timeToX(axis, from) - 12 && x <= timeToX(axis, to) + 12) ?? true;
       pen.globalAlpha = isLit ? 1 : DIMMED_OPACITY;
-      drawLabel(pen, palette, { ...layout, hasLetters }, label, y);
+      drawLaneLabel(pen, palette, { ...layout, hasLetters }, label, y);
     }
   });
   pen.globalAlpha = 1;
@@ -313,7 +320,7 @@ const GATE_OFFSET_PX = 17;
 function drawGates(
   pen: DrawingContext,
   { gates, axis, layout, known }: SpacetimeScene,
-  { palette }: SpacetimeOptions,
+  { palette }: SpacetimeDrawOptions,
 ): void {
   const away = Math.min(GATE_OFFSET_PX, layout.pitch * 0.36);
   for (const { lane, side, from, to, isCut, text } of gates) {
@@ -355,7 +362,7 @@ function drawGateText(
 function drawFolds(
   pen: DrawingContext,
   { folds, layout, axis }: SpacetimeScene,
-  { palette, foldText }: SpacetimeOptions,
+  { palette, foldText }: SpacetimeDrawOptions,
 ): void {
   const bottom = layout.marks - 14;
   for (const { x, width, from, to } of folds) {
@@ -378,7 +385,7 @@ function drawFolds(
 function drawTicks(
   pen: DrawingContext,
   { ticks, axis, layout, lanes, known }: SpacetimeScene,
-  options: SpacetimeOptions,
+  options: SpacetimeDrawOptions,
 ): void {
   const { palette } = options;
   pen.strokeStyle = palette.rule;
@@ -393,7 +400,7 @@ function drawTicks(
 }
 
 /** A ring around the selected event. */
-function drawChosen(pen: DrawingContext, { axis }: SpacetimeScene, { palette, chosen }: SpacetimeOptions): void {
+function drawChosen(pen: DrawingContext, { axis }: SpacetimeScene, { palette, chosen }: SpacetimeDrawOptions): void {
   if (chosen === null) return;
   const { x, y } = chosen;
   if (x < axis.left - 1 || x > axis.right + 1) return;
@@ -432,7 +439,7 @@ function drawGlyph(
   pen.save();
   pen.translate(x, y);
   pen.rotate(angle);
-  const body = cachedPath(outlineOf(line));
+  const body = cachedPath2D(outlineOf(line));
   pen.fillStyle = hollow ? palette.surface : color;
   pen.strokeStyle = hollow ? color : palette.surface;
   pen.lineWidth = 1.4;
@@ -444,9 +451,9 @@ function drawGlyph(
 }
 
 function outlineOf({ response, kind }: SpacetimeLine): string {
-  if (response) return dropPath(DROP.radius, DROP.length);
+  if (response) return responseGlyphPath(DROP.radius, DROP.length);
   const { length, height } = kind === 'heartbeat' ? SMALL_TAG : kind === 'snapshot' ? LARGE_TAG : TAG;
-  return tagPath(length, height);
+  return requestGlyphPath(length, height);
 }
 
 function drawAnswer(
@@ -460,7 +467,7 @@ function drawAnswer(
   pen.rotate(-angle);
   pen.strokeStyle = color;
   pen.lineWidth = 1.6;
-  pen.stroke(cachedPath(positive === false ? crossPath(2.2) : checkPath(3)));
+  pen.stroke(cachedPath2D(positive === false ? crossPath(2.2) : checkPath(3)));
 }
 
 function drawContent(pen: DrawingContext, palette: CanvasPalette, { kind, entries }: SpacetimeLine): void {

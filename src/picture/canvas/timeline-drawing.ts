@@ -1,20 +1,20 @@
 /** Draws the marks of the timeline on a canvas. Lengths are CSS pixels. */
 
-import type { RoleSpan } from '../../engine/trace/trace';
+import type { ServerRolePeriod } from '../../engine/trace/trace-types';
 import type { Point } from '../scene/geometry';
-import { badgePath, MESSAGE_HUES } from '../scene/message-glyphs';
-import { lineSegment, type MessageLine } from '../scene/time/message-lines';
+import { MESSAGE_COLOR_BY_KIND, roleBadgePath } from '../scene/message-glyphs';
+import { type MessageLine, messageLineSegment } from '../scene/time/message-lines';
 import { type TimeAxis, timeToX } from '../scene/time/time-axis';
 import type { TimelineLayout } from '../scene/time/timeline-lanes';
 import {
-  authorityOf,
-  BADGE_WIDTH,
-  chipWidth,
-  type LaneAuthority,
+  LANE_BADGE_WIDTH_PX,
   type LaneLabel,
-  type LaneRail,
+  type LanePartitionLine,
+  type LaneRole,
+  laneRoleOf,
+  termChipWidth,
 } from '../scene/time/timeline-lanes';
-import { cachedPath } from './canvas-styles';
+import { cachedPath2D } from './canvas-styles';
 import type { DrawingContext } from './display-list';
 import { type CanvasPalette, termColors } from './palette';
 
@@ -27,8 +27,14 @@ const SHAPES = {
   paused: 'square',
 } as const;
 
-export function drawLane(pen: DrawingContext, palette: CanvasPalette, axis: TimeAxis, span: RoleSpan, y: number): void {
-  const authority = authorityOf(span);
+export function drawTimelineLane(
+  pen: DrawingContext,
+  palette: CanvasPalette,
+  axis: TimeAxis,
+  span: ServerRolePeriod,
+  y: number,
+): void {
+  const authority = laneRoleOf(span);
   const from = Math.max(axis.left, timeToX(axis, span.from));
   const to = Math.min(axis.right, timeToX(axis, span.to));
   if (to <= from) return;
@@ -44,7 +50,7 @@ export function drawLane(pen: DrawingContext, palette: CanvasPalette, axis: Time
   pen.setLineDash([]);
 }
 
-export function laneStyle(palette: CanvasPalette, authority: LaneAuthority): [string, number, number[]] {
+export function laneStyle(palette: CanvasPalette, authority: LaneRole): [string, number, number[]] {
   switch (authority) {
     case 'follower':
       return [palette.follower, 1.8, []];
@@ -61,7 +67,7 @@ export function laneStyle(palette: CanvasPalette, authority: LaneAuthority): [st
   }
 }
 
-export function drawLabel(
+export function drawLaneLabel(
   pen: DrawingContext,
   palette: CanvasPalette,
   layout: Pick<TimelineLayout, 'badge' | 'chip'> & { readonly hasLetters: boolean },
@@ -70,8 +76,8 @@ export function drawLabel(
 ): void {
   let { x } = label;
   if (label.badge !== null) {
-    drawBadge(pen, palette, label.badge, { x: x + BADGE_WIDTH / 2, y }, layout.badge / 2, layout.hasLetters);
-    x += BADGE_WIDTH - 1;
+    drawBadge(pen, palette, label.badge, { x: x + LANE_BADGE_WIDTH_PX / 2, y }, layout.badge / 2, layout.hasLetters);
+    x += LANE_BADGE_WIDTH_PX - 1;
   }
   if (label.term !== null) drawChip(pen, palette, label.term, x, y, layout.chip);
 }
@@ -79,7 +85,7 @@ export function drawLabel(
 function drawBadge(
   pen: DrawingContext,
   palette: CanvasPalette,
-  authority: LaneAuthority,
+  authority: LaneRole,
   { x, y }: Point,
   r: number,
   hasLetter: boolean,
@@ -88,19 +94,19 @@ function drawBadge(
   pen.save();
   pen.translate(x, y);
   pen.fillStyle = palette.surface;
-  pen.fill(cachedPath(badgePath(SHAPES[authority], r + 1.8)));
+  pen.fill(cachedPath2D(roleBadgePath(SHAPES[authority], r + 1.8)));
   pen.fillStyle = fill;
-  pen.fill(cachedPath(badgePath(SHAPES[authority], r)));
+  pen.fill(cachedPath2D(roleBadgePath(SHAPES[authority], r)));
   if (authority === 'follower' || authority === 'precandidate') {
     pen.strokeStyle = authority === 'follower' ? palette.follower : palette.candidate;
     pen.lineWidth = 1.5;
-    pen.stroke(cachedPath(badgePath(SHAPES[authority], r - 0.75)));
+    pen.stroke(cachedPath2D(roleBadgePath(SHAPES[authority], r - 0.75)));
   }
   if (hasLetter || authority === 'crashed' || authority === 'paused') drawSign(pen, palette, authority, on, r);
   pen.restore();
 }
 
-function badgeColors(palette: CanvasPalette, authority: LaneAuthority): [string, string] {
+function badgeColors(palette: CanvasPalette, authority: LaneRole): [string, string] {
   switch (authority) {
     case 'follower':
       return [palette.followerBody, palette.onFollower];
@@ -117,13 +123,7 @@ function badgeColors(palette: CanvasPalette, authority: LaneAuthority): [string,
   }
 }
 
-function drawSign(
-  pen: DrawingContext,
-  palette: CanvasPalette,
-  authority: LaneAuthority,
-  color: string,
-  r: number,
-): void {
+function drawSign(pen: DrawingContext, palette: CanvasPalette, authority: LaneRole, color: string, r: number): void {
   pen.strokeStyle = color;
   pen.lineWidth = r * 0.24;
   pen.beginPath();
@@ -151,7 +151,7 @@ function drawChip(
   height: number,
 ): void {
   const { fill, line, ink } = termColors(palette, term);
-  const width = chipWidth(term);
+  const width = termChipWidth(term);
   pen.fillStyle = palette.surface;
   pen.beginPath();
   pen.roundRect(x - 1.5, y - height / 2 - 1.5, width + 3, height + 3, 4);
@@ -192,9 +192,9 @@ export function drawMessageLine(
   layout: TimelineLayout,
   line: MessageLine,
 ): void {
-  const { x1, y1, x2: x, y2: y } = lineSegment(line, axis, layout.lanes);
+  const { x1, y1, x2: x, y2: y } = messageLineSegment(line, axis, layout.lanes);
   const isHeartbeat = line.kind === 'heartbeat';
-  const color = palette[MESSAGE_HUES[line.kind]];
+  const color = palette[MESSAGE_COLOR_BY_KIND[line.kind]];
   pen.globalAlpha = isHeartbeat ? palette.heartbeatAlpha : 1;
   pen.strokeStyle = color;
   // With lanes close together, there are many lines per pixel.
@@ -237,12 +237,12 @@ export function drawCrossMark(pen: DrawingContext, x: number, y: number, s: numb
   pen.lineTo(x - s, y + s);
 }
 
-export function drawPartitionRail(
+export function drawPartitionLine(
   pen: DrawingContext,
   palette: CanvasPalette,
   axis: TimeAxis,
   layout: Pick<TimelineLayout, 'lanes'>,
-  rail: LaneRail,
+  rail: LanePartitionLine,
 ): void {
   const from = Math.max(axis.left, timeToX(axis, rail.from));
   const to = Math.min(axis.right, timeToX(axis, rail.to));

@@ -4,10 +4,15 @@
  * play head, so that playback alone repaints nothing.
  */
 
-import type { RoleSpan } from '../../engine/trace/trace';
+import type { ServerRolePeriod } from '../../engine/trace/trace-types';
 import { transitionDensity } from '../scene/time/message-lines';
 import { timeToX } from '../scene/time/time-axis';
-import { type LaneRail, laneLabels, partitionRailsOf, spansWithin } from '../scene/time/timeline-lanes';
+import {
+  type LanePartitionLine,
+  laneLabels,
+  lanePartitionLinesOf,
+  rolePeriodsWithin,
+} from '../scene/time/timeline-lanes';
 import {
   type AnyCanvas,
   type Context2D,
@@ -16,12 +21,12 @@ import {
   type DrawingSurface,
   resizeCanvas,
 } from './offscreen-canvas';
-import { drawLabel, drawLane, drawMessageLine, drawPartitionRail } from './timeline-drawing';
-import type { TimelineLines } from './timeline-lines';
-import type { TimelinePlan, TimelineView } from './timeline-view';
+import type { TimelineDrawOptions, TimelineView } from './timeline-draw-options';
+import { drawLaneLabel, drawMessageLine, drawPartitionLine, drawTimelineLane } from './timeline-drawing';
+import type { TimelineMessageLines } from './timeline-message-lines';
 
 export class TimelinePainter {
-  private readonly lines: TimelineLines;
+  private readonly lines: TimelineMessageLines;
   private view: TimelineView | null = null;
   private readonly past: AnyCanvas | null = createOffscreenCanvas();
   private readonly lanes: AnyCanvas | null = createOffscreenCanvas();
@@ -30,7 +35,7 @@ export class TimelinePainter {
   private dense = false;
 
   /** @param lines the messages of the window, updated by `show` and `paint` */
-  constructor(lines: TimelineLines) {
+  constructor(lines: TimelineMessageLines) {
     this.lines = lines;
   }
 
@@ -87,9 +92,9 @@ export class TimelinePainter {
   private paintLanes(view: TimelineView, upTo: number): void {
     const { axis, layout, trace } = view;
     const spans = layout.lanes.map((_, i) =>
-      spansWithin(trace.spans[i] ?? [], { from: axis.from, to: Math.min(axis.to, upTo + 1) }),
+      rolePeriodsWithin(trace.spans[i] ?? [], { from: axis.from, to: Math.min(axis.to, upTo + 1) }),
     );
-    const rails = layout.lanes.length === 0 ? [] : partitionRailsOf(trace.run, upTo);
+    const rails = layout.lanes.length === 0 ? [] : lanePartitionLinesOf(trace.run, upTo);
     const state = `${spans.map((one) => one.length)} ${rails.length} ${rails.at(-1)?.to} ${this.dense ? trace.keyframes.length : ''}`;
     if (this.lanes === null || state === this.laneState) return;
     this.laneState = state;
@@ -102,17 +107,17 @@ export class TimelinePainter {
 function drawLanes(
   pen: Context2D,
   view: TimelineView,
-  spans: readonly (readonly RoleSpan[])[],
-  rails: readonly LaneRail[],
+  spans: readonly (readonly ServerRolePeriod[])[],
+  rails: readonly LanePartitionLine[],
   dense: boolean,
 ): void {
   const { palette, axis, layout } = view;
   const hasLetters = view.trace.kit.hasRoles;
   clip(pen, view);
   if (dense) drawDensity(pen, view);
-  for (const rail of rails) drawPartitionRail(pen, palette, axis, layout, rail);
+  for (const rail of rails) drawPartitionLine(pen, palette, axis, layout, rail);
   layout.lanes.forEach((y, i) => {
-    for (const span of spans[i]) drawLane(pen, palette, axis, span, y);
+    for (const span of spans[i]) drawTimelineLane(pen, palette, axis, span, y);
   });
   pen.restore();
   // Labels at the left edge reach beyond the plot.
@@ -122,7 +127,7 @@ function drawLanes(
   const labels = layout.lanes.flatMap((y, i) => laneLabels(spans[i], axis, hasLetters).map((label) => ({ label, y })));
   labels.sort((a, b) => Number(a.label.badge !== null) - Number(b.label.badge !== null));
   const look = { ...layout, hasLetters };
-  for (const { label, y } of labels) drawLabel(pen, palette, look, label, y);
+  for (const { label, y } of labels) drawLaneLabel(pen, palette, look, label, y);
   pen.restore();
 }
 
@@ -142,7 +147,7 @@ function drawDensity(pen: Context2D, { trace, axis, layout, palette }: TimelineV
 }
 
 /** Saves the state of the canvas, and clips to the window. */
-function clip(pen: Context2D, { axis, layout, ratio }: TimelinePlan): void {
+function clip(pen: Context2D, { axis, layout, ratio }: TimelineDrawOptions): void {
   pen.save();
   pen.scale(ratio, ratio);
   pen.beginPath();

@@ -1,10 +1,10 @@
 import type { NamedCanvasStyles } from './canvas-styles';
-import type { MotionPlan } from './draw-motion';
-import type { TimelinePlan } from './timeline-view';
-import type { ToDrawingWorker } from './worker-messages';
+import type { StageDrawOptions } from './draw-animated-stage-layer';
+import type { DrawingWorkerRequest } from './drawing-worker-messages';
+import type { TimelineDrawOptions } from './timeline-draw-options';
 
 interface WorkerPort {
-  post(message: ToDrawingWorker): void;
+  post(message: DrawingWorkerRequest): void;
   end(): void;
 }
 
@@ -30,11 +30,11 @@ export class WorkerCanvas {
     return this.done !== null;
   }
 
-  motion(plan: MotionPlan | null): void {
+  motion(plan: StageDrawOptions | null): void {
     this.port.post({ type: 'motion', id: this.id, plan });
   }
 
-  timeline(plan: TimelinePlan): void {
+  timeline(plan: TimelineDrawOptions): void {
     this.port.post({ type: 'timeline', id: this.id, plan });
   }
 

@@ -1,4 +1,4 @@
-import type { FontSource } from './worker-messages';
+import type { FontSource } from './drawing-worker-messages';
 
 /** The page's font files. A worker has to load them itself. */
 export function pageFontSources(page: Document): FontSource[] {

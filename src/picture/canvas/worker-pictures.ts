@@ -1,70 +1,71 @@
 /** The pictures of the drawing worker. Each depends only on the trace and the instant. */
 
 import { frameAt } from '../../engine/trace/frame-at';
-import type { Trace } from '../../engine/trace/trace';
+import type { Trace } from '../../engine/trace/trace-types';
 import { clamp } from '../../engine/utils';
-import { type StageLinks, stageLinks } from '../scene/message-sprites';
+import { type StageLinkGeometry, stageLinkGeometry } from '../scene/message-sprites';
 import { timeToX } from '../scene/time/time-axis';
+import { AnimatedStageCanvas } from './animated-stage-canvas';
 import type { CanvasStyles } from './canvas-styles';
-import { drawMotion, type MotionPlan } from './draw-motion';
-import { MotionCanvas } from './motion-canvas';
-import { type AnyCanvas, type Context2D, type DrawingSurface, directSurface } from './offscreen-canvas';
-import { OverviewPainter, OverviewScale } from './overview-painter';
-import { TimelineLines } from './timeline-lines';
+import { drawAnimatedStageLayer, type StageDrawOptions } from './draw-animated-stage-layer';
+import type { InstantToDraw, WorkerPictureKind } from './drawing-worker-messages';
+import { type AnyCanvas, type Context2D, type DrawingSurface, directDrawingSurface } from './offscreen-canvas';
+import type { TimelineDrawOptions } from './timeline-draw-options';
+import { TimelineMessageLines } from './timeline-message-lines';
+import { TimelineOverviewPainter, TimelineOverviewScale } from './timeline-overview-painter';
 import { TimelinePainter } from './timeline-painter';
-import type { TimelinePlan } from './timeline-view';
-import type { InstantToDraw, PictureKind } from './worker-messages';
 
 export interface WorkerPicture {
-  readonly kind: PictureKind;
+  readonly kind: WorkerPictureKind;
   draw(trace: Trace, at: InstantToDraw): void;
 }
 
 /** The moving marks of the stage. */
-export class MotionPicture implements WorkerPicture {
+export class StageWorkerPicture implements WorkerPicture {
   readonly kind = 'stage';
   private readonly canvas: OffscreenCanvas;
-  private readonly motion: MotionCanvas | null;
-  private plan: MotionPlan | null = null;
-  private links: StageLinks | null = null;
+  private readonly motion: AnimatedStageCanvas | null;
+  private plan: StageDrawOptions | null = null;
+  private links: StageLinkGeometry | null = null;
 
   constructor(canvas: OffscreenCanvas, looks: CanvasStyles) {
     this.canvas = canvas;
     const pen = canvas.getContext('2d');
-    this.motion = pen === null ? null : new MotionCanvas(pen, looks);
+    this.motion = pen === null ? null : new AnimatedStageCanvas(pen, looks);
   }
 
-  show(plan: MotionPlan | null): void {
+  show(plan: StageDrawOptions | null): void {
     const { canvas } = this;
     this.plan = plan;
     if (plan === null) return;
-    this.links = stageLinks(plan.layout, plan.walls);
+    this.links = stageLinkGeometry(plan.layout, plan.walls);
     if (canvas.width !== plan.width) canvas.width = plan.width;
     if (canvas.height !== plan.height) canvas.height = plan.height;
   }
 
   draw(trace: Trace, { time }: InstantToDraw): void {
     const { motion, plan, links } = this;
-    if (motion !== null && plan !== null && links !== null) drawMotion(motion, frameAt(trace, time), links, plan);
+    if (motion !== null && plan !== null && links !== null)
+      drawAnimatedStageLayer(motion, frameAt(trace, time), links, plan);
   }
 }
 
 /** The timeline with its play head and covers. */
-export class TimelinePicture implements WorkerPicture {
+export class TimelineWorkerPicture implements WorkerPicture {
   readonly kind = 'timeline';
   private readonly surface: DrawingSurface;
-  private readonly painter = new TimelinePainter(new TimelineLines());
-  private readonly scale = new OverviewScale();
-  private readonly overview = new OverviewPainter(this.scale);
-  private plan: TimelinePlan | null = null;
+  private readonly painter = new TimelinePainter(new TimelineMessageLines());
+  private readonly scale = new TimelineOverviewScale();
+  private readonly overview = new TimelineOverviewPainter(this.scale);
+  private plan: TimelineDrawOptions | null = null;
   private trace: Trace | null = null;
   private drawn = '';
 
   constructor(canvas: OffscreenCanvas) {
-    this.surface = directSurface(canvas);
+    this.surface = directDrawingSurface(canvas);
   }
 
-  show(plan: TimelinePlan): void {
+  show(plan: TimelineDrawOptions): void {
     this.plan = plan;
     this.trace = null;
   }
@@ -98,7 +99,7 @@ const TRACK_HEIGHT_PX = 5;
 const FUTURE_COVER_OPACITY = 0.68;
 
 /** Draws covers, track and play head. `known` is how far the run is simulated; both times are in microseconds. */
-function drawProgress(pen: Context2D, plan: TimelinePlan, time: number, known: number): void {
+function drawProgress(pen: Context2D, plan: TimelineDrawOptions, time: number, known: number): void {
   const { axis, layout, palette, ratio } = plan;
   const place = (at: number) => clamp(timeToX(axis, at), axis.left, axis.right);
   const [now, end] = [place(time), place(Math.max(time, known))];
@@ -122,7 +123,7 @@ function drawProgress(pen: Context2D, plan: TimelinePlan, time: number, known: n
   pen.restore();
 }
 
-function drawHead(pen: Context2D, { layout, palette }: TimelinePlan, x: number): void {
+function drawHead(pen: Context2D, { layout, palette }: TimelineDrawOptions, x: number): void {
   pen.fillStyle = palette.ink;
   pen.fillRect(x - 0.75, 2, 1.5, layout.scrubber);
   pen.fillStyle = palette.surface;
@@ -135,7 +136,13 @@ function drawHead(pen: Context2D, { layout, palette }: TimelinePlan, x: number):
 }
 
 /** The overview strip of the whole run, with the visible window and the play head. */
-function drawStrip(pen: Context2D, plan: TimelinePlan, picture: AnyCanvas, scale: OverviewScale, time: number): void {
+function drawStrip(
+  pen: Context2D,
+  plan: TimelineDrawOptions,
+  picture: AnyCanvas,
+  scale: TimelineOverviewScale,
+  time: number,
+): void {
   const { layout, palette, ratio } = plan;
   pen.drawImage(picture, 0, Math.round(layout.overview * ratio));
   pen.save();

@@ -1,5 +1,5 @@
 /** Pointer and wheel events on an element, in its own pixels. */
-import { elementScale } from '../../ui/zoomed-boxes';
+import { elementScale } from '../../ui/css-zoom-rect-patch';
 import type { Point } from '../scene/geometry';
 import { preventTouchScroll } from './prevent-touch-scroll';
 

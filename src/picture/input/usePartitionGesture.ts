@@ -2,7 +2,7 @@
 import { type PointerEvent, type RefObject, useState } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
 import { distance, type Point } from '../scene/geometry';
-import { splitServersByLine, type WallGeometry } from '../scene/partition-walls';
+import { type PartitionWallGeometry, splitServersByLine } from '../scene/partition-walls';
 import type { StageLayout } from '../scene/stage-layout';
 
 interface CutLine {
@@ -13,7 +13,7 @@ interface CutLine {
 interface CuttingOptions {
   svg: RefObject<SVGSVGElement | null>;
   layout: StageLayout;
-  walls: WallGeometry;
+  walls: PartitionWallGeometry;
   active: boolean;
   onCut?: (groups: ServerId[][]) => void;
 }

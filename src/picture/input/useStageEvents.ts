@@ -9,22 +9,22 @@ import {
   useRef,
 } from 'react';
 import type { StagePainter } from '../stage/stage-painter';
-import type { FrameSource, StageTarget } from '../stage/stage-types';
+import type { FrameSource, StageSelectionTarget } from '../stage/stage-types';
 
 /** How long a touch must last to open the menu, in milliseconds of real time. */
 const LONG_PRESS_MS = 500;
 
 interface StageHandlers {
-  selection: StageTarget | null;
-  onSelect?: (target: StageTarget | null) => void;
-  onMenu?: (target: StageTarget, anchor: DOMRect) => void;
+  selection: StageSelectionTarget | null;
+  onSelect?: (target: StageSelectionTarget | null) => void;
+  onMenu?: (target: StageSelectionTarget, anchor: DOMRect) => void;
   /** Knows the positions of messages on the canvas. */
   painter: RefObject<StagePainter | null>;
   source: FrameSource;
 }
 
 interface Hit {
-  readonly target: StageTarget;
+  readonly target: StageSelectionTarget;
   /** Its position on the screen. */
   anchor(): DOMRect;
 }
@@ -35,7 +35,7 @@ function hitOf(start: EventTarget | null): Hit | null {
   const element = start.closest('[data-server],[data-message]');
   if (element === null) return null;
   const server = element.getAttribute('data-server');
-  const target: StageTarget =
+  const target: StageSelectionTarget =
     server !== null
       ? { type: 'server', id: Number(server) }
       : { type: 'message', key: Number(element.getAttribute('data-message')) };
@@ -54,7 +54,7 @@ function movingHit(event: MouseEvent, painter: StagePainter | null, source: Fram
   return { target: { type: 'message', key: mark.key }, anchor: () => new DOMRect(x - 16, y - 16, 32, 32) };
 }
 
-function isSame(a: StageTarget, b: StageTarget | null): boolean {
+function isSame(a: StageSelectionTarget, b: StageSelectionTarget | null): boolean {
   if (a.type === 'server') return b?.type === 'server' && a.id === b.id;
   return b?.type === 'message' && a.key === b.key;
 }

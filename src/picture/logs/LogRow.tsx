@@ -1,27 +1,27 @@
 import { memo } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
-import type { ServerView, StoredStateView } from '../../engine/trace/frame';
+import type { ServerView, StoredStateView } from '../../engine/trace/frame-types';
 import { useTexts } from '../../i18n';
-import { termClass } from '../canvas/canvas-styles';
+import { termColorClassName } from '../canvas/canvas-styles';
 import { estimateTextWidth } from '../scene/geometry';
-import { logCommandLabel, membersLabel } from '../scene/logs/entry-labels';
+import { configurationEntryLabel, logCommandLabel } from '../scene/logs/entry-labels';
 import {
+  collapsedEntriesText,
   columnEntries,
-  columnX,
   entryAtIndex,
-  gapText,
+  entryStorageStatus,
   type LogColumn,
-  type LogLayout,
-  rowY,
-  storedAt,
-  votersBefore,
+  type LogTableLayout,
+  logColumnX,
+  logRowY,
+  votersBeforeEntry,
 } from '../scene/logs/log-table-layout';
-import { hasRoleBadge, RoleBadge, serverStyleOf } from '../stage/badges';
+import { hasRoleBadge, RoleBadge, serverBadgeStyleOf } from '../stage/badges';
 
 type LogEnd = ServerView['log'];
 
 interface LogRowProps {
-  layout: LogLayout;
+  layout: LogTableLayout;
   columns: readonly LogColumn[];
   id: ServerId;
   role: ServerView['role'];
@@ -60,7 +60,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
   return (
     <tr
       className={classes}
-      style={{ top: rowY(layout, id - 1), height: layout.cellHeight, paddingLeft: columnX(layout, 0) }}
+      style={{ top: logRowY(layout, id - 1), height: layout.cellHeight, paddingLeft: logColumnX(layout, 0) }}
     >
       <ServerName {...props} />
       {layout.aside === 0 ? null : <td className="log-pledge">{props.pledge || '–'}</td>}
@@ -68,20 +68,20 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
         <LogSnapshot
           last={snapshot}
           columns={skipped}
-          width={columnX(layout, skipped - 1) + layout.cellWidth - layout.left}
+          width={logColumnX(layout, skipped - 1) + layout.cellWidth - layout.left}
         />
       )}
       {/* Cells are keyed by position: on scrolling, updating their text is faster than creating new ones. */}
       {columns.map((column, i) => {
         if (i < skipped) return null;
         if (column.type === 'gap')
-          return <LogGap key={columnX(layout, i)} from={column.from} to={column.to} log={log} />;
+          return <LogGap key={logColumnX(layout, i)} from={column.from} to={column.to} log={log} />;
         const { index } = column;
         const entry = entries[i];
-        const stored = entry === null ? null : storedAt(props, entry);
+        const stored = entry === null ? null : entryStorageStatus(props, entry);
         return (
           <LogCell
-            key={columnX(layout, i)}
+            key={logColumnX(layout, i)}
             {...{ entry, layout, firstVoters }}
             note={stored?.note ?? ''}
             look={stored?.look ?? 'open'}
@@ -103,7 +103,7 @@ function coveredColumns(columns: readonly LogColumn[], base: number): number {
 function ServerName({ layout, id, role, status, apart, log, commitIndex, match, next, onSelect }: LogRowProps) {
   const texts = useTexts();
   const { row, progress } = texts.tables.log;
-  const name = row(id, serverStyleOf(role, status, apart), log.index, commitIndex);
+  const name = row(id, serverBadgeStyleOf(role, status, apart), log.index, commitIndex);
   const label = match === null || next === null ? name : texts.common.parts([name, progress(match, next)]);
   const r = layout.rowPitch < 26 ? 8 : layout.rowPitch < 40 ? 9 : 10;
   return (
@@ -131,7 +131,7 @@ const ServerButton = memo(function ServerButton({ id, role, status, apart, r, on
         height={2 * r + 2}
         viewBox={`${-r - 1} ${-r - 1} ${2 * r + 2} ${2 * r + 2}`}
       >
-        {hasRoleBadge(serverStyleOf(role, status, apart), stage.letters) && (
+        {hasRoleBadge(serverBadgeStyleOf(role, status, apart), stage.letters) && (
           <RoleBadge role={role} status={status} apart={apart} r={r} fontSize={12} />
         )}
       </svg>
@@ -146,12 +146,12 @@ interface LogCellProps extends StoredStateView {
   durable: boolean;
   /** It differs from the compared log. */
   unlike: boolean;
-  layout: LogLayout;
+  layout: LogTableLayout;
   firstVoters: readonly ServerId[];
 }
 
 /** The note of a field if it is a number. Words are too wide for cells, whose style conveys the same. */
-export const numericNoteOf = ({ note }: Pick<StoredStateView, 'note'>): string => (/\d/.test(note) ? note : '');
+export const numericCellNoteOf = ({ note }: Pick<StoredStateView, 'note'>): string => (/\d/.test(note) ? note : '');
 
 /** An entry: its term, and its command if there is room; or its empty place. Memoised, because there are many. */
 const LogCell = memo(function LogCell(props: LogCellProps) {
@@ -163,11 +163,11 @@ const LogCell = memo(function LogCell(props: LogCellProps) {
   const short =
     members === null
       ? logCommandLabel(entry.command, texts.noop)
-      : membersLabel(members, votersBefore(entry, firstVoters));
+      : configurationEntryLabel(members, votersBeforeEntry(entry, firstVoters));
   const command = members === null ? short : texts.members(members.voters, members.next);
   const isTooLong = (text: string) =>
     (layout.style === 'inline'
-      ? estimateTextWidth(`${numericNoteOf({ note })} ${text}`, 12)
+      ? estimateTextWidth(`${numericCellNoteOf({ note })} ${text}`, 12)
       : estimateTextWidth(text, 13)) >
     layout.cellWidth - 5;
   // Values that are words are shown without their key, as are commands that are too long.
@@ -177,8 +177,8 @@ const LogCell = memo(function LogCell(props: LogCellProps) {
   const kind = members === null ? '' : members.next === null ? 'is-members' : 'is-members is-joint';
   const committed = look === 'sure';
   const state = `${committed ? '' : 'is-open'} ${durable ? '' : 'is-volatile'} ${look === 'void' ? 'is-void' : ''}`;
-  const classes = `${termClass(Number.parseInt(note, 10))} ${kind} ${state} ${unlike ? 'is-unlike' : ''} ${isLong ? 'is-long' : ''}`;
-  const above = layout.style === 'number' ? texts.narrowCell(note, shown) : numericNoteOf({ note });
+  const classes = `${termColorClassName(Number.parseInt(note, 10))} ${kind} ${state} ${unlike ? 'is-unlike' : ''} ${isLong ? 'is-long' : ''}`;
+  const above = layout.style === 'number' ? texts.narrowCell(note, shown) : numericCellNoteOf({ note });
   const label = texts.cell({ index, term, command, note, committed, durable });
   return (
     <td aria-label={label} title={label} className={`log-cell ${classes}`}>
@@ -219,7 +219,7 @@ function LogGap({ from, to, log }: LogGapProps) {
   const texts = useTexts().tables.log;
   return (
     <td className="log-gap" aria-label={texts.hidden(from, to)}>
-      {gapText(from, to, log)}
+      {collapsedEntriesText(from, to, log)}
     </td>
   );
 }

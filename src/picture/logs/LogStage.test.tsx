@@ -3,17 +3,17 @@ import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { afterEach, expect, test } from 'vitest';
 import { frameAt } from '../../engine/trace/frame-at';
-import { createTrace } from '../../engine/trace/history';
+import { createTrace } from '../../engine/trace/trace-operations';
 import { TextsProvider } from '../../i18n';
-import { createTexts } from '../../i18n/all-texts-eager';
-import { enableAct } from '../../testing/react-act';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { enableReactAct } from '../../testing/react-act';
 import { runOfScenario } from '../../testing/simulator-test-helpers';
 import type { CaptionMentions } from '../scene/logs/log-highlights';
-import { layoutLogStage, logStageFlights } from '../scene/logs/log-stage-layout';
-import { type StageTarget, staticFrameSource } from '../stage/stage-types';
+import { layoutLogStage, logStageMessages } from '../scene/logs/log-stage-layout';
+import { type StageSelectionTarget, staticFrameSource } from '../stage/stage-types';
 import { LogStage } from './LogStage';
 
-enableAct();
+enableReactAct();
 
 let unmount = () => {};
 
@@ -22,14 +22,14 @@ function show(
   id: string,
   ms: number,
   named: Partial<CaptionMentions> = {},
-  selected: (StageTarget | null)[] = [],
+  selected: (StageSelectionTarget | null)[] = [],
 ): HTMLElement {
   const page = document.createElement('div');
   document.body.append(page);
   const root = createRoot(page);
   act(() =>
     root.render(
-      <TextsProvider value={createTexts('en')}>
+      <TextsProvider value={loadAllTextsSync('en')}>
         <LogStage
           source={staticFrameSource(frameAt(createTrace(runOfScenario(id)), ms * 1000))}
           size={{ width: 784, height: 518 }}
@@ -106,14 +106,14 @@ test('messages beside the servers are whole, on phones, too', () => {
     [784, 518],
   ]) {
     const layout = layoutLogStage({ width, height }, 5, 1, 4);
-    const beside = frames.flatMap((frame) => logStageFlights(layout, frame, false));
+    const beside = frames.flatMap((frame) => logStageMessages(layout, frame, false));
     expect(beside.length).toBeGreaterThan(20);
     expect(Math.min(...beside.map(({ at }) => at.x))).toBeGreaterThanOrEqual(10);
   }
 });
 
 test('servers and messages can be selected', () => {
-  const selected: (StageTarget | null)[] = [];
+  const selected: (StageSelectionTarget | null)[] = [];
   const page = show('replication', 212, {}, selected);
   const message = page.querySelector('[data-message]');
   for (const mark of [page.querySelector('[data-server="2"]'), message]) {

@@ -3,55 +3,55 @@ import { createContext, memo, useContext, useSyncExternalStore } from 'react';
 import type { Entry, LogIndex, ServerId } from '../../engine/cluster-model';
 import type { Violation } from '../../engine/invariants/safety-property';
 import type { AppendEntries } from '../../engine/raft';
-import type { Frame, MessageView, ServerView } from '../../engine/trace/frame';
+import type { Frame, MessageView, ServerView } from '../../engine/trace/frame-types';
 import { useTexts } from '../../i18n';
-import { termClass } from '../canvas/canvas-styles';
+import { termColorClassName } from '../canvas/canvas-styles';
 import { useStageEvents } from '../input/useStageEvents';
-import { clientTraffic } from '../scene/client-traffic';
-import { centerOf } from '../scene/free-space';
-import { angleOnCurve, estimateTextWidth, type Size, viewpointLeader } from '../scene/geometry';
-import { logCommandLabel, membersLabel } from '../scene/logs/entry-labels';
+import { decisionToShow, violationLocationOf } from '../scene/decision-to-show';
+import { angleOnCurve, estimateTextWidth, leaderWhoseIndexesAreShown, type Size } from '../scene/geometry';
+import { centerOf } from '../scene/label-placer';
+import { latestClientExchange } from '../scene/latest-client-exchange';
+import { configurationEntryLabel, logCommandLabel } from '../scene/logs/entry-labels';
 import { type CaptionMentions, type LogHighlights, logHighlightsOf } from '../scene/logs/log-highlights';
 import {
-  cellX,
-  clientBelowLogs,
-  glyphScaleOf,
-  type LogFlight,
   type LogStageLayout,
+  type LogStageMessage,
   layoutLogStage,
-  logStageFlights,
+  logRowVoteTally,
+  logStageCellX,
+  logStageGlyphScale,
   logStageGrid,
+  logStageMessages,
+  logStageRowMiddle,
+  logStageRowTop,
   nextIndexMarkerBox,
-  partitionedRows,
-  railX,
-  railY,
-  rowBallot,
-  rowMiddle,
-  rowTop,
+  partitionLineStartX,
+  partitionLineY,
+  placeClientBelowLogs,
+  rowsBeforePartitionLines,
 } from '../scene/logs/log-stage-layout';
-import { entryAtIndex, longestLogIndex, votersBefore } from '../scene/logs/log-table-layout';
-import { committableIndex, layoutPausedLogStage } from '../scene/logs/paused-log-stage';
-import { SYMBOL_HUES, tagPath } from '../scene/message-glyphs';
-import { shownDecision, violationLocationOf } from '../scene/shown-decision';
+import { entryAtIndex, longestLogIndex, votersBeforeEntry } from '../scene/logs/log-table-layout';
+import { committableIndex, layoutPausedLogStage } from '../scene/logs/paused-log-stage-layout';
+import { MESSAGE_COLOR_BY_SYMBOL, requestGlyphPath } from '../scene/message-glyphs';
 import {
   crossPath,
   diskFillPath,
   diskPath,
   diskTopPath,
-  selectionPath,
-  TIMER_RING_RATIO,
-  trailPath,
+  messageTrailPath,
+  selectionArcsPath,
+  TIMER_RING_RADIUS_RATIO,
 } from '../scene/svg-paths';
-import { RoleBadge, serverStyleOf, TermChip } from '../stage/badges';
+import { RoleBadge, serverBadgeStyleOf, TermChip } from '../stage/badges';
 import { ClientMark } from '../stage/ClientMark';
 import { DecisionCard, decisionCardText, StageNotes } from '../stage/DecisionCard';
 import { MessageGlyph } from '../stage/MessageGlyph';
-import { ballotsOf } from '../stage/membership-status';
-import { WallRail } from '../stage/NetworkWalls';
-import { ServerBallot } from '../stage/ServerBallot';
-import type { FrameSource, StageTarget } from '../stage/stage-types';
+import { voteTallyRowsOf } from '../stage/membership-status';
+import { PartitionWall } from '../stage/NetworkWalls';
+import { ServerVoteTally } from '../stage/ServerVoteTally';
+import type { FrameSource, StageSelectionTarget } from '../stage/stage-types';
 import { useTextScale } from '../stage/useTextScale';
-import { LogEvidence } from './LogEvidence';
+import { DecisionEvidenceOverlay } from './DecisionEvidenceOverlay';
 
 interface LogStageProps {
   readonly source: FrameSource;
@@ -59,9 +59,9 @@ interface LogStageProps {
   /** The last column of the run. */
   readonly to: LogIndex;
   readonly named: CaptionMentions;
-  readonly selection: StageTarget | null;
-  readonly onSelect: (target: StageTarget | null) => void;
-  readonly onMenu?: (target: StageTarget, anchor: DOMRect) => void;
+  readonly selection: StageSelectionTarget | null;
+  readonly onSelect: (target: StageSelectionTarget | null) => void;
+  readonly onMenu?: (target: StageSelectionTarget, anchor: DOMRect) => void;
   readonly reducedMotion: boolean;
   /** Nothing moves, so there is time to read a verdict. */
   readonly paused?: boolean;
@@ -80,7 +80,8 @@ function useLabel(entry: Entry, firstVoters: readonly ServerId[]): string {
   const { noop } = useTexts().tables.log;
   const words = useContext(WordsContext);
   const { command } = entry;
-  if (command.type === 'configuration') return membersLabel(command.configuration, votersBefore(entry, firstVoters));
+  if (command.type === 'configuration')
+    return configurationEntryLabel(command.configuration, votersBeforeEntry(entry, firstVoters));
   const value = command.type === 'client' && command.operation.type === 'put' ? command.operation.value : '';
   return words?.[value] ?? logCommandLabel(command, noop);
 }
@@ -104,17 +105,17 @@ export function LogStage(props: LogStageProps) {
   const layout = layoutLogStage(size, frame.servers.length, Math.max(1, end - MAX_COLUMNS + 1), end, least);
   const explains = paused && words === undefined;
   const breach = explains ? violationLocationOf(broken, frame) : null;
-  const decision = explains && breach === null ? shownDecision(frame, selection, named.servers) : null;
+  const decision = explains && breach === null ? decisionToShow(frame, selection, named.servers) : null;
   const lighting = logHighlightsOf(frame, named, decision, texts.tables.log.noop);
-  const leader = showsNext ? viewpointLeader(frame.servers, null) : null;
+  const leader = showsNext ? leaderWhoseIndexesAreShown(frame.servers, null) : null;
   // The decision card already shows the ballot strip of its server.
   const counter = decision?.evidence?.type === 'count' ? decision.server : 0;
   const ballots = frame.servers.map((server) => {
-    const rows = server.id === counter ? null : ballotsOf(server, frame);
-    return rows && rowBallot(layout, server.id, rows);
+    const rows = server.id === counter ? null : voteTallyRowsOf(server, frame);
+    return rows && logRowVoteTally(layout, server.id, rows);
   });
-  const traffic = words === undefined && named.client ? clientTraffic(frame, texts.stage.verdicts) : null;
-  const client = traffic && clientBelowLogs(layout, traffic);
+  const traffic = words === undefined && named.client ? latestClientExchange(frame, texts.stage.verdicts) : null;
+  const client = traffic && placeClientBelowLogs(layout, traffic);
   const told = {
     texts: texts.stage.verdicts,
     client,
@@ -127,7 +128,7 @@ export function LogStage(props: LogStageProps) {
     reducedMotion,
   };
   const rest = paused ? layoutPausedLogStage(frame, layout, told) : null;
-  const flying = rest?.flights ?? logStageFlights(layout, frame, reducedMotion);
+  const flying = rest?.flights ?? logStageMessages(layout, frame, reducedMotion);
   const flights = (Part: typeof IncomingEntries | typeof Glyph) => (
     <g className="log-stage__flights">
       {flying.map((flight) => (
@@ -160,9 +161,11 @@ export function LogStage(props: LogStageProps) {
       >
         <Hatching />
         <ColumnNumbers layout={layout} lighting={lighting} />
-        {partitionedRows(frame).map((after) => (
+        {rowsBeforePartitionLines(frame).map((after) => (
           <g key={after} className="short-rail log-stage__rail">
-            <WallRail d={`M${railX(layout, frame, after)} ${railY(layout, after)}H${size.width}`} />
+            <PartitionWall
+              d={`M${partitionLineStartX(layout, frame, after)} ${partitionLineY(layout, after)}H${size.width}`}
+            />
           </g>
         ))}
         {client && <ClientMark client={client} />}
@@ -171,7 +174,7 @@ export function LogStage(props: LogStageProps) {
           <g
             key={server.id}
             data-server={server.id}
-            className={`server look-${serverStyleOf(server.role, server.status)}${isSelected(selection, 'server', server.id) ? ' is-selected' : ''}`}
+            className={`server look-${serverBadgeStyleOf(server.role, server.status)}${isSelected(selection, 'server', server.id) ? ' is-selected' : ''}`}
           >
             <RowHeader
               layout={layout}
@@ -201,9 +204,9 @@ export function LogStage(props: LogStageProps) {
           </g>
         ))}
         {frame.servers.map((server, i) => (
-          <ServerBallot key={server.id} server={server} ballot={ballots[i]} />
+          <ServerVoteTally key={server.id} server={server} ballot={ballots[i]} />
         ))}
-        <LogEvidence
+        <DecisionEvidenceOverlay
           frame={frame}
           grid={logStageGrid(layout)}
           decision={decision}
@@ -224,7 +227,7 @@ export function LogStage(props: LogStageProps) {
   );
 }
 
-const isSelected = (selection: StageTarget | null, type: StageTarget['type'], id: number) =>
+const isSelected = (selection: StageSelectionTarget | null, type: StageSelectionTarget['type'], id: number) =>
   selection?.type === type && (selection.type === 'server' ? selection.id : selection.key) === id;
 
 /** The indexes of one server's cells, joined into a string so that memoised rows can compare them. */
@@ -272,7 +275,7 @@ function ColumnNumbers({
     <text
       key={index}
       className={`log-stage__index${lit === null || lit.some((cell) => cell.index === index) ? '' : ' is-dim'}`}
-      x={cellX(layout, index) + layout.cell.width / 2}
+      x={logStageCellX(layout, index) + layout.cell.width / 2}
       y={layout.top - 9}
       fontSize={font ?? 14}
     >
@@ -293,7 +296,7 @@ function RowHeader({ layout, server, isLit, showsDisk }: RowHeaderProps) {
   const texts = useTexts();
   const { heads, chips, r } = layout;
   const { id, role, status, term, log, commitIndex, writing } = server;
-  const y = rowMiddle(layout, id);
+  const y = logStageRowMiddle(layout, id);
   const small = Math.max(6, r * 0.34);
   const dots = `0.1 ${(2 * Math.PI * r) / Math.round((2 * Math.PI * r) / 6) - 0.1}`;
   const dashes = { crashed: dots, candidate: '6 3.6', precandidate: '6 3.6' }[
@@ -323,9 +326,9 @@ function RowHeader({ layout, server, isLit, showsDisk }: RowHeaderProps) {
         r={Math.max(14, r + 3)}
         role="button"
         tabIndex={0}
-        aria-label={texts.tables.log.row(id, serverStyleOf(role, status), log.index, commitIndex)}
+        aria-label={texts.tables.log.row(id, serverBadgeStyleOf(role, status), log.index, commitIndex)}
       />
-      <path className="arcs" d={selectionPath(r * TIMER_RING_RATIO)} />
+      <path className="arcs" d={selectionArcsPath(r * TIMER_RING_RADIUS_RATIO)} />
     </g>
   );
 }
@@ -345,7 +348,7 @@ interface RowProps {
 
 const Row = memo(
   function Row({ layout, id, log, base, commitIndex, isDown, lit, plain, firstVoters }: RowProps) {
-    const top = rowTop(layout, id);
+    const top = logStageRowTop(layout, id);
     const has = (indexes: string | null, index: LogIndex) => indexes?.split(' ').includes(String(index)) === true;
     const isDim = (index: LogIndex) => lit !== null && !has(lit, index) && !has(plain, index);
     const columns = Array.from({ length: layout.to - layout.from + 1 }, (_, i) => layout.from + i);
@@ -357,7 +360,7 @@ const Row = memo(
         {columns.map((index) => {
           if (snapshot !== null && index <= base) return null;
           const entry = entryAtIndex(log, index);
-          const x = cellX(layout, index);
+          const x = logStageCellX(layout, index);
           if (entry === null) {
             const y = top + layout.cell.height;
             return <path key={index} className="log-stage__slot" d={`M${x} ${y}h${layout.cell.width}`} />;
@@ -415,7 +418,7 @@ function Cell({ layout, entry, x, y, look, firstVoters }: CellProps) {
   const size = isTall ? sizeFor(label, font) : undefined;
   const first = size === undefined ? height / 2 + font * 0.35 : height / 2 - font * 0.22;
   return (
-    <g className={`log-stage__cell ${termClass(term)} ${look}`} transform={`translate(${x} ${y})`}>
+    <g className={`log-stage__cell ${termColorClassName(term)} ${look}`} transform={`translate(${x} ${y})`}>
       <rect width={width} height={height} rx={3} />
       {look.includes('is-open') ? <rect className="log-stage__open" width={width} height={height} rx={3} /> : null}
       <text className="log-stage__term" x={width / 2} y={first} fontSize={small ?? termFont}>
@@ -435,7 +438,7 @@ function SnapshotBlock(props: { layout: LogStageLayout; top: number; last: Entry
   const { layout, top, last, isDim } = props;
   const texts = useTexts().tables.log;
   const { width, height } = layout.cell;
-  const whole = cellX(layout, last.index) + width - layout.left;
+  const whole = logStageCellX(layout, last.index) + width - layout.left;
   const text = texts.snapshotCell(last.index, last.index - layout.from > 1);
   return (
     <g className={`log-stage__snapshot${isDim ? ' is-dim' : ''}`} transform={`translate(${layout.left} ${top})`}>
@@ -458,7 +461,7 @@ function NextIndexMarker({ layout, id, next }: { layout: LogStageLayout; id: Ser
 
 interface FlightProps {
   readonly layout: LogStageLayout;
-  readonly flight: LogFlight;
+  readonly flight: LogStageMessage;
   readonly frame: Frame;
 }
 
@@ -479,7 +482,7 @@ function IncomingEntries({ layout, flight: { view, head, cross }, frame }: Fligh
         className="log-stage__coming"
         transform={`translate(${x} ${y})`}
         opacity={0.4 + 0.6 * head}
-        d={tagPath(Math.min(34, width * 0.6), Math.min(18, height * 0.5))}
+        d={requestGlyphPath(Math.min(34, width * 0.6), Math.min(18, height * 0.5))}
       />
     );
   });
@@ -489,14 +492,14 @@ function IncomingEntries({ layout, flight: { view, head, cross }, frame }: Fligh
 function Glyph({ layout, flight: { view, at, curve, head, cross } }: FlightProps) {
   return (
     <>
-      <path className={`wake hue-${SYMBOL_HUES[view.mark]}`} d={trailPath(curve, 0, head, 2.6)} />
+      <path className={`wake hue-${MESSAGE_COLOR_BY_SYMBOL[view.mark]}`} d={messageTrailPath(curve, 0, head, 2.6)} />
       <g
         data-message={view.key}
         transform={`translate(${at.x} ${at.y}) rotate(${Math.round((angleOnCurve(curve, head) * 180) / Math.PI)})`}
       >
-        <MessageGlyph kind={view.mark} scale={glyphScaleOf(layout)} />
+        <MessageGlyph kind={view.mark} scale={logStageGlyphScale(layout)} />
         <circle className="hit" r={14} />
-        <path className="arcs" d={selectionPath(14)} />
+        <path className="arcs" d={selectionArcsPath(14)} />
       </g>
       {cross === null ? null : (
         <g transform={`translate(${cross.x} ${cross.y})`}>

@@ -4,23 +4,23 @@ import { createRoot } from 'react-dom/client';
 import { afterEach, expect, test, vi } from 'vitest';
 import { emptyRun } from '../../engine/protocols/default-config';
 import { decodeAnyRun } from '../../engine/protocols/run-link';
-import { recordAction } from '../../engine/sim';
-import type { Frame } from '../../engine/trace/frame';
+import { withRecordedAction } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
-import { createTrace } from '../../engine/trace/history';
-import type { Trace } from '../../engine/trace/trace';
+import type { Frame } from '../../engine/trace/frame-types';
+import { createTrace } from '../../engine/trace/trace-operations';
+import type { Trace } from '../../engine/trace/trace-types';
 import { TextsProvider } from '../../i18n';
-import { createTexts } from '../../i18n/all-texts-eager';
-import { protocols } from '../../i18n/en/protocols/protocols';
-import { enableAct } from '../../testing/react-act';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { nonRaftProtocolTexts } from '../../i18n/en/protocols/protocols';
+import { enableReactAct } from '../../testing/react-act';
 import { runOfScenario, testRun } from '../../testing/simulator-test-helpers';
-import { termClass } from '../canvas/canvas-styles';
+import { termColorClassName } from '../canvas/canvas-styles';
 import { staticFrameSource } from '../stage/stage-types';
 import { protocolPageTexts } from '../texts/protocol-page-texts';
 import { Timeline } from '../timeline/Timeline';
 import { LogTable, type LogTableProps } from './LogTable';
 
-enableAct();
+enableReactAct();
 
 const trace: Trace = createTrace(
   testRun({ seed: 4, clients: { count: 1, interval: 30_000 }, actions: [[1, { type: 'expireTimer', server: 1 }]] }),
@@ -31,7 +31,7 @@ let end = () => {};
 function show(element: React.ReactNode, language: 'en' | 'zh-CN' = 'en'): HTMLElement {
   const box = document.body.appendChild(document.createElement('div'));
   const root = createRoot(box);
-  act(() => root.render(<TextsProvider value={createTexts(language)}>{element}</TextsProvider>));
+  act(() => root.render(<TextsProvider value={loadAllTextsSync(language)}>{element}</TextsProvider>));
   end = () => {
     act(() => root.unmount());
     box.remove();
@@ -56,7 +56,7 @@ test('is a table whose cells describe their content', () => {
 });
 
 test('another protocol speaks neither of roles and terms nor of a commit index', () => {
-  const { stage, tables } = protocolPageTexts(createTexts('en'), protocols, 'paxos');
+  const { stage, tables } = protocolPageTexts(loadAllTextsSync('en'), nonRaftProtocolTexts, 'paxos');
   expect(tables.log.row(2, 'candidate', 3, 1)).toBe('S2');
   const cell = { index: 1, term: 25, command: 'x=5', note: '25', committed: false, durable: true };
   expect(tables.log.cell(cell)).toBe('x=5, 25');
@@ -70,7 +70,7 @@ test('what a server has promised has a column of its own, and an entry has the c
   const run = decodeAnyRun(link);
   if (!run.ok) throw new Error('The link is damaged.');
   const table = logTable({ frame: frameAt(createTrace(run.value), 3_433_000) });
-  const words = protocolPageTexts(createTexts('en'), protocols, 'paxos');
+  const words = protocolPageTexts(loadAllTextsSync('en'), nonRaftProtocolTexts, 'paxos');
   const box = show(<TextsProvider value={words}>{table}</TextsProvider>);
   const rows = [...box.querySelectorAll<HTMLElement>('tbody tr')];
   const pledges = rows.map((row) => row.querySelector<HTMLElement>('.log-pledge'));
@@ -79,8 +79,8 @@ test('what a server has promised has a column of its own, and an entry has the c
   for (const row of rows) expect(row.children[1].className).toBe('log-pledge');
   // Its log ends before the columns that are shown.
   expect(rows[3].querySelector('.log-gap')?.textContent).toBe('…15');
-  expect(rows[2].querySelector('.is-open')?.classList).toContain(termClass(23));
-  expect(rows[2].querySelector('.log-cell:not(.is-open)')?.classList).toContain(termClass(0));
+  expect(rows[2].querySelector('.is-open')?.classList).toContain(termColorClassName(23));
+  expect(rows[2].querySelector('.log-cell:not(.is-open)')?.classList).toContain(termColorClassName(0));
 });
 
 test('long logs have only as many cells as columns, and keys scroll them', () => {
@@ -189,9 +189,14 @@ test('the scrubber is a slider with the time as its value, and keys move it', ()
 
 test('a cell with room for one word drops the key of a long value, not its end', () => {
   const operation = { type: 'put', key: 'x', value: 'plums' } as const;
-  const run = recordAction(emptyRun('zab', 1, 5), 400_000, { type: 'clientRequest', client: 1, operation, to: null });
+  const run = withRecordedAction(emptyRun('zab', 1, 5), 400_000, {
+    type: 'clientRequest',
+    client: 1,
+    operation,
+    to: null,
+  });
   const box = show(
-    <TextsProvider value={protocolPageTexts(createTexts('en'), protocols, 'zab')}>
+    <TextsProvider value={protocolPageTexts(loadAllTextsSync('en'), nonRaftProtocolTexts, 'zab')}>
       {logTable({ frame: frameAt(createTrace(run), 1_500_000), width: 240, height: 160, compact: true })}
     </TextsProvider>,
   );

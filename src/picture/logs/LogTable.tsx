@@ -2,35 +2,35 @@ import './LogTable.css';
 import { type CSSProperties, memo, type ReactNode, useMemo, useRef, useState } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
 import type { DecisionView } from '../../engine/trace/decision-evidence';
-import type { Frame, ServerView } from '../../engine/trace/frame';
+import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { useTexts } from '../../i18n';
-import { viewpointLeader } from '../scene/geometry';
-import { tableGrid } from '../scene/logs/log-grid';
+import { leaderWhoseIndexesAreShown } from '../scene/geometry';
+import { logTableGrid } from '../scene/logs/log-grid';
 import {
-  columnX,
-  commitLine,
-  edgeX,
-  FEW_COLUMNS,
+  commitIndexLinePath,
   firstDivergingIndex,
   firstShownIndex,
-  indexToShow,
-  indexX,
   type LogColumn,
-  type LogLayout,
+  type LogTableLayout,
   lastMatchingIndex,
   logColumns,
-  logLayout,
+  logColumnX,
+  logIndexCenterX,
+  logIndexRightEdgeX,
+  logIndexToKeepVisible,
+  logRowY,
+  logTableLayout,
   longestLogIndex,
-  maxFirstIndex,
-  rowY,
-  widenLogLayout,
+  MAX_COLUMNS_FOR_WIDE_CELLS,
+  maxLogScrollIndex,
+  widenLogTableLayout,
 } from '../scene/logs/log-table-layout';
 import { arePartitioned } from '../scene/time/timeline-lanes';
 import { currentLeader, type MembershipStatus, membershipStatusOf } from '../stage/membership-status';
 import { useTextScale } from '../stage/useTextScale';
-import { LogEvidence } from './LogEvidence';
+import { DecisionEvidenceOverlay } from './DecisionEvidenceOverlay';
 import { LogRow } from './LogRow';
-import { type LogScroll, useLogScroll } from './useLogScroll';
+import { type LogScrollState, useLogScroll } from './useLogScroll';
 
 export interface LogTableProps {
   /** The table renders again for each new frame, so pass one per transition, not one per animation frame. */
@@ -85,14 +85,14 @@ export function LogTable({
   const [wanted] = useState(whole ? last + 2 - floor : undefined);
   const longNumbers = frame.servers[0].stored !== null;
   const pledged = own?.pledge ?? '';
-  const isShort = last + 2 - floor <= FEW_COLUMNS;
+  const isShort = last + 2 - floor <= MAX_COLUMNS_FOR_WIDE_CELLS;
   const layout = useMemo(() => {
-    const usual = logLayout(width, room, count, compact, wanted, longNumbers, pledged);
-    return isShort ? widenLogLayout(usual) : usual;
+    const usual = logTableLayout(width, room, count, compact, wanted, longNumbers, pledged);
+    return isShort ? widenLogTableLayout(usual) : usual;
   }, [width, room, count, compact, wanted, longNumbers, pledged, isShort]);
   const scroll = useLogScroll(table, layout, last, floor);
   const columns = useColumns(frame, layout, last, floor, scroll.start ?? together?.from ?? null);
-  const seen = viewpointLeader(frame.servers, selected);
+  const seen = leaderWhoseIndexesAreShown(frame.servers, selected);
   // Only Raft's leaders have nextIndex and matchIndex.
   const leader = seen?.nextIndex == null ? null : seen;
   const reigning = currentLeader(frame.servers);
@@ -156,9 +156,9 @@ export function LogTable({
           </tbody>
         </table>
         <LogOverlay layout={layout} columns={columns} servers={frame.servers} breaks={breaks} leader={leader}>
-          <LogEvidence
+          <DecisionEvidenceOverlay
             frame={frame}
-            grid={tableGrid(layout, columns)}
+            grid={logTableGrid(layout, columns)}
             decision={decision ?? null}
             isResting={decision !== undefined}
           />
@@ -171,7 +171,7 @@ export function LogTable({
 /** The columns to show. Returns the same array while they do not change. */
 function useColumns(
   frame: Frame,
-  layout: LogLayout,
+  layout: LogTableLayout,
   last: number,
   floor: number,
   start: number | null,
@@ -179,7 +179,9 @@ function useColumns(
   const follows = last + 2 - floor > layout.room && start === null;
   const focus = follows ? firstDivergingIndex(frame.servers) : null;
   // Only when the logs overflow: otherwise a changing `keep` would invalidate the memo without changing a column.
-  const keep = follows ? Math.min(indexToShow(frame.servers, layout.room), maxFirstIndex(last, layout.room)) : 0;
+  const keep = follows
+    ? Math.min(logIndexToKeepVisible(frame.servers, layout.room), maxLogScrollIndex(last, layout.room))
+    : 0;
   const from = focus?.from ?? 0;
   const to = focus?.to ?? 0;
   return useMemo(
@@ -190,7 +192,7 @@ function useColumns(
 
 interface ColumnNumbersProps {
   pledged: string;
-  layout: LogLayout;
+  layout: LogTableLayout;
   columns: readonly LogColumn[];
 }
 
@@ -198,7 +200,7 @@ const ColumnNumbers = memo(function ColumnNumbers({ layout, columns, pledged }: 
   const texts = useTexts().tables.log;
   return (
     <thead className="log-columns">
-      <tr style={{ paddingLeft: columnX(layout, 0) }}>
+      <tr style={{ paddingLeft: logColumnX(layout, 0) }}>
         <th scope="col" className="logs-hidden">
           {texts.serverColumn}
         </th>
@@ -209,7 +211,7 @@ const ColumnNumbers = memo(function ColumnNumbers({ layout, columns, pledged }: 
         )}
         {columns.map((column, i) => (
           <th
-            key={columnX(layout, i)}
+            key={logColumnX(layout, i)}
             scope="col"
             aria-label={column.type === 'gap' ? texts.hidden(column.from, column.to) : texts.column(column.index)}
           >
@@ -232,7 +234,7 @@ function durableIndex({ log, durable }: ServerView): number {
 interface LogHeadProps {
   /** The leader whose nextIndex and matchIndex the triangles show. */
   leader: ServerId | null;
-  scroll: LogScroll;
+  scroll: LogScrollState;
 }
 
 /** The title, the legend of the triangles, and a button that returns to the end of the logs. */
@@ -273,7 +275,7 @@ function LogHead({ leader, scroll }: LogHeadProps) {
 }
 
 interface LogOverlayProps {
-  layout: LogLayout;
+  layout: LogTableLayout;
   columns: readonly LogColumn[];
   servers: readonly ServerView[];
   /** `breaks[i]`: a partition separates row i from the next. */
@@ -286,11 +288,11 @@ interface LogOverlayProps {
 function LogOverlay({ layout, columns, servers, breaks, leader, children }: LogOverlayProps) {
   // No commitIndex line for protocols that give each entry its own status.
   const edges = servers.map(({ status, commitIndex, stored }) =>
-    status === 'crashed' || stored !== null ? null : edgeX(layout, columns, commitIndex),
+    status === 'crashed' || stored !== null ? null : logIndexRightEdgeX(layout, columns, commitIndex),
   );
   return (
     <svg className="log-overlay" width="100%" height="100%" aria-hidden="true">
-      <path className="log-commit" d={commitLine(layout, edges, breaks)} />
+      <path className="log-commit" d={commitIndexLinePath(layout, edges, breaks)} />
       {breaks.map((cut, row) => (cut ? <Rail key={servers[row].id} layout={layout} row={row} /> : null))}
       {leader !== null && <Triangles layout={layout} columns={columns} servers={servers} leader={leader} />}
       {children}
@@ -312,9 +314,9 @@ function Triangles({ layout, columns, servers, leader }: TrianglesProps) {
     const match = leader.matchIndex?.[id];
     const next = leader.nextIndex?.[id];
     if (id === leader.id || match === undefined || next === undefined) continue;
-    const y = rowY(layout, id - 1) + layout.cellHeight + (layout.rowPitch < 40 ? 1 : 2);
-    const matchX = indexX(layout, columns, match);
-    const nextX = indexX(layout, columns, next);
+    const y = logRowY(layout, id - 1) + layout.cellHeight + (layout.rowPitch < 40 ? 1 : 2);
+    const matchX = logIndexCenterX(layout, columns, match);
+    const nextX = logIndexCenterX(layout, columns, next);
     const apart = matchX !== null && matchX === nextX ? size + 2 : 0;
     if (matchX !== null) matches += `M${matchX - apart} ${y}${shape}`;
     if (nextX !== null) nexts += `M${nextX + apart} ${y}${shape}`;
@@ -327,8 +329,8 @@ function Triangles({ layout, columns, servers, leader }: TrianglesProps) {
   );
 }
 
-function Rail({ layout, row }: { layout: LogLayout; row: number }) {
-  const y = rowY(layout, row + 1) - (layout.rowPitch < 40 ? 3.5 : 6.5);
+function Rail({ layout, row }: { layout: LogTableLayout; row: number }) {
+  const y = logRowY(layout, row + 1) - (layout.rowPitch < 40 ? 3.5 : 6.5);
   return (
     <>
       <line className="log-rail" x1="0" x2="100%" y1={y} y2={y} />

@@ -1,8 +1,8 @@
 import { type KeyboardEvent, type RefObject, useEffect, useRef, useState } from 'react';
 import { preventTouchScroll } from '../input/prevent-touch-scroll';
-import { type LogLayout, maxFirstIndex } from '../scene/logs/log-table-layout';
+import { type LogTableLayout, maxLogScrollIndex } from '../scene/logs/log-table-layout';
 
-export interface LogScroll {
+export interface LogScrollState {
   /** The first visible index; null follows the end. */
   readonly start: number | null;
   /** Whether there are more entries than columns. */
@@ -25,12 +25,12 @@ const CLICK_TOLERANCE_PX = 6;
  */
 export function useLogScroll(
   table: RefObject<HTMLElement | null>,
-  layout: LogLayout,
+  layout: LogTableLayout,
   last: number,
   floor: number,
-): LogScroll {
+): LogScrollState {
   const [wanted, setWanted] = useState<number | null>(null);
-  const most = maxFirstIndex(last, layout.room);
+  const most = maxLogScrollIndex(last, layout.room);
   const scrollable = last + 2 - floor > layout.room;
   const start = scrollable && wanted !== null && wanted < most ? wanted : null;
   const move = (columns: number) => {

@@ -1,5 +1,5 @@
 import type { ServerId } from '../../engine/cluster-model';
-import type { ServerView } from '../../engine/trace/frame';
+import type { ServerView } from '../../engine/trace/frame-types';
 
 /** Points, curves and circles. Lengths are in pixels, angles in radians, and y grows downwards. */
 
@@ -16,7 +16,7 @@ export interface Size {
 export interface Box extends Point, Size {}
 
 /** A quadratic Bézier curve from `a` to `b`. */
-export interface Curve {
+export interface QuadraticCurve {
   readonly a: Point;
   readonly control: Point;
   readonly b: Point;
@@ -44,7 +44,7 @@ export function polarPoint(center: Point, radius: number, angle: number): Point 
 }
 
 /** The point at `t` (0 to 1) on the curve. */
-export function pointOnCurve({ a, control, b }: Curve, t: number): Point {
+export function pointOnCurve({ a, control, b }: QuadraticCurve, t: number): Point {
   const s = 1 - t;
   return {
     x: s * s * a.x + 2 * s * t * control.x + t * t * b.x,
@@ -53,13 +53,13 @@ export function pointOnCurve({ a, control, b }: Curve, t: number): Point {
 }
 
 /** The direction of the curve at `t`, clockwise from 3 o'clock. */
-export function angleOnCurve({ a, control, b }: Curve, t: number): number {
+export function angleOnCurve({ a, control, b }: QuadraticCurve, t: number): number {
   const s = 1 - t;
   return Math.atan2(s * (control.y - a.y) + t * (b.y - control.y), s * (control.x - a.x) + t * (b.x - control.x));
 }
 
 /** The part of the curve between two positions. If `from` is larger than `to`, it is reversed. */
-export function subCurve(curve: Curve, from: number, to: number): Curve {
+export function subCurve(curve: QuadraticCurve, from: number, to: number): QuadraticCurve {
   const { a, control, b } = curve;
   const s = 1 - from;
   // The blossom of the curve at (from, to).
@@ -87,7 +87,7 @@ export function distanceToSegment(a: Point, b: Point, point: Point): number {
 }
 
 /** Whether two boxes overlap when each is grown by `gap / 2`. */
-export function overlaps(one: Box, other: Box, gap = 0): boolean {
+export function boxesOverlap(one: Box, other: Box, gap = 0): boolean {
   return (
     one.x < other.x + other.width + gap &&
     other.x < one.x + one.width + gap &&
@@ -97,13 +97,13 @@ export function overlaps(one: Box, other: Box, gap = 0): boolean {
 }
 
 /** Whether a box and a disc overlap. */
-export function touchesDisc(box: Box, center: Point, radius: number): boolean {
+export function boxTouchesCircle(box: Box, center: Point, radius: number): boolean {
   const x = Math.max(box.x, Math.min(center.x, box.x + box.width));
   const y = Math.max(box.y, Math.min(center.y, box.y + box.height));
   return distance({ x, y }, center) < radius;
 }
 
-export function isInside(box: Box, { width, height }: Size): boolean {
+export function isBoxInside(box: Box, { width, height }: Size): boolean {
   return box.x >= 0 && box.y >= 0 && box.x + box.width <= width && box.y + box.height <= height;
 }
 
@@ -133,7 +133,7 @@ function charWidth(char: string): number {
  * The leader whose nextIndex and matchIndex are shown: the selected server if it leads, else the leader of the highest
  * term.
  */
-export function viewpointLeader(servers: readonly ServerView[], chosen: ServerId | null): ServerView | null {
+export function leaderWhoseIndexesAreShown(servers: readonly ServerView[], chosen: ServerId | null): ServerView | null {
   const leaders = servers.filter((server) => server.role === 'leader' && server.status !== 'crashed');
   const own = leaders.find((server) => server.id === chosen);
   return own ?? leaders.reduce<ServerView | null>((best, one) => (best && best.term >= one.term ? best : one), null);

@@ -1,16 +1,16 @@
 /** The outlines of messages and badges. The origin is the centre, and messages point to the right. */
 import type { MessageSymbol } from '../../engine/cluster-model';
-import { MESSAGE_INFO } from '../../engine/raft/message';
+import { MESSAGE_TYPE_TABLE } from '../../engine/raft/message';
 import type { MessageAppearance } from '../../engine/trace/message-appearance';
-import type { MessageLineKind } from '../../engine/trace/message-kinds';
+import type { ServerMessageKind } from '../../engine/trace/message-kinds';
 import { TAU } from './geometry';
-import { checkPath, crossPath, pathNumber } from './svg-paths';
+import { checkPath, crossPath, formatSvgNumber } from './svg-paths';
 
 /** The colours of messages: `--msg-vote` and so on in `tokens.css`. */
 type MessageHue = 'vote' | 'append' | 'heartbeat' | 'snapshot';
 
 /** Related messages have the same colour, wherever they are drawn. */
-export const MESSAGE_HUES: Readonly<Record<MessageLineKind, MessageHue>> = {
+export const MESSAGE_COLOR_BY_KIND: Readonly<Record<ServerMessageKind, MessageHue>> = {
   vote: 'vote',
   prevote: 'vote',
   handover: 'vote',
@@ -21,7 +21,7 @@ export const MESSAGE_HUES: Readonly<Record<MessageLineKind, MessageHue>> = {
 };
 
 /** One element of a glyph. `upright` parts stay upright while the glyph turns. */
-export type GlyphPart = { readonly part: PartName; readonly x: number; readonly y: number } & (
+export type MessageGlyphPart = { readonly part: PartName; readonly x: number; readonly y: number } & (
   | { readonly shape: 'path'; readonly d: string; readonly upright: boolean }
   | { readonly shape: 'circle'; readonly radius: number }
   | { readonly shape: 'cell'; readonly size: number; readonly term: number }
@@ -43,7 +43,7 @@ type PartName =
   | 'cell'
   | 'number';
 
-export interface Glyph {
+export interface MessageGlyphShape {
   /** Glyphs with the same id look the same. */
   readonly id: string;
   readonly kind: MessageSymbol;
@@ -51,15 +51,17 @@ export interface Glyph {
   /** From back to tip. */
   readonly length: number;
   readonly height: number;
-  readonly parts: readonly GlyphPart[];
+  readonly parts: readonly MessageGlyphPart[];
 }
 
 /** The most entries drawn as cells. The rest is a number. */
 const CELLS_MAX = 3;
 
-export const SYMBOL_HUES = Object.fromEntries([
-  ['heartbeat', MESSAGE_HUES.heartbeat],
-  ...Object.values(MESSAGE_INFO).flatMap(({ family, mark }) => [mark].flat().map((one) => [one, MESSAGE_HUES[family]])),
+export const MESSAGE_COLOR_BY_SYMBOL = Object.fromEntries([
+  ['heartbeat', MESSAGE_COLOR_BY_KIND.heartbeat],
+  ...Object.values(MESSAGE_TYPE_TABLE).flatMap(({ family, mark }) =>
+    [mark].flat().map((one) => [one, MESSAGE_COLOR_BY_KIND[family]]),
+  ),
 ]) as Readonly<Record<MessageSymbol, MessageHue>>;
 
 const REQUESTS: readonly MessageSymbol[] = [
@@ -78,14 +80,14 @@ export function isResponseMessage(kind: MessageSymbol): boolean {
 }
 
 /** Between smaller servers, messages with readable numbers would cover everything else. */
-export const MIN_RADIUS_FOR_NUMBERS = 22;
+export const MIN_SERVER_RADIUS_FOR_MESSAGE_NUMBERS = 22;
 
 /** The size of glyphs next to servers of radius `r`; 1 is that of the legend. Numbers stay readable. */
-export function glyphScale(r: number): number {
-  return r < MIN_RADIUS_FOR_NUMBERS ? Math.max(0.5, r / 30) : Math.max(0.86, r / 38);
+export function messageGlyphScale(r: number): number {
+  return r < MIN_SERVER_RADIUS_FOR_MESSAGE_NUMBERS ? Math.max(0.5, r / 30) : Math.max(0.86, r / 38);
 }
 
-const cache = new Map<string, Glyph>();
+const cache = new Map<string, MessageGlyphShape>();
 
 /** What tells the glyphs of messages apart. */
 type Look = Pick<MessageAppearance, 'mark' | 'terms' | 'candidate'> & { readonly minor?: boolean };
@@ -94,9 +96,9 @@ type Look = Pick<MessageAppearance, 'mark' | 'terms' | 'candidate'> & { readonly
  * The glyph of a message. `backwards` means that it travels to the left: its cells still read from left to right.
  * `plain` means without numbers, for readers who know nothing of terms yet.
  */
-export function glyphOf(look: Look, scale: number, backwards = false, plain = false): Glyph {
+export function messageGlyphShapeOf(look: Look, scale: number, backwards = false, plain = false): MessageGlyphShape {
   const { mark: kind, terms, candidate = 0, minor = false } = look;
-  const size = `${pathNumber(scale * 10)} ${backwards ? 'b' : 'f'}${plain ? 'p' : ''}${minor ? 'm' : ''}`;
+  const size = `${formatSvgNumber(scale * 10)} ${backwards ? 'b' : 'f'}${plain ? 'p' : ''}${minor ? 'm' : ''}`;
   const id = `${kind} ${terms.slice(0, CELLS_MAX).join(',')} ${terms.length} ${candidate} ${size}`;
   let glyph = cache.get(id);
   if (glyph === undefined) {
@@ -105,7 +107,7 @@ export function glyphOf(look: Look, scale: number, backwards = false, plain = fa
     glyph = {
       id,
       kind,
-      hue: SYMBOL_HUES[kind],
+      hue: MESSAGE_COLOR_BY_SYMBOL[kind],
       ...shape,
       parts: plain ? parts.filter(({ part }) => part !== 'number') : parts,
     };
@@ -114,7 +116,7 @@ export function glyphOf(look: Look, scale: number, backwards = false, plain = fa
   return glyph;
 }
 
-type Shape = Pick<Glyph, 'length' | 'height' | 'parts'>;
+type Shape = Pick<MessageGlyphShape, 'length' | 'height' | 'parts'>;
 
 function shapeOf({ mark, terms, candidate }: Look, k: number, backwards: boolean): Shape {
   switch (mark) {
@@ -151,33 +153,33 @@ function shapeOf({ mark, terms, candidate }: Look, k: number, backwards: boolean
   }
 }
 
-function outline(part: 'solid' | 'hollow', d: string): GlyphPart {
+function outline(part: 'solid' | 'hollow', d: string): MessageGlyphPart {
   return { shape: 'path', part, x: 0, y: 0, d, upright: false };
 }
 
 /** A tag with a flat back and a tip, for requests. */
-export function tagPath(length: number, height: number): string {
+export function requestGlyphPath(length: number, height: number): string {
   const back = -length / 2;
   const neck = length / 2 - height * 0.44;
-  return `M${pathNumber(back)} ${pathNumber(-height / 2)}H${pathNumber(neck)}L${pathNumber(length / 2)} 0L${pathNumber(neck)} ${pathNumber(height / 2)}H${pathNumber(back)}Z`;
+  return `M${formatSvgNumber(back)} ${formatSvgNumber(-height / 2)}H${formatSvgNumber(neck)}L${formatSvgNumber(length / 2)} 0L${formatSvgNumber(neck)} ${formatSvgNumber(height / 2)}H${formatSvgNumber(back)}Z`;
 }
 
 /** A drop with a round back and a tip, for responses. */
-export function dropPath(radius: number, length: number): string {
+export function responseGlyphPath(radius: number, length: number): string {
   const center = radius - length / 2;
   const reach = length - radius;
   const angle = Math.acos(radius / reach);
-  const x = pathNumber(center + radius * Math.cos(angle));
+  const x = formatSvgNumber(center + radius * Math.cos(angle));
   const y = radius * Math.sin(angle);
-  const r = pathNumber(radius);
-  return `M${pathNumber(length / 2)} 0L${x} ${pathNumber(y)}A${r} ${r} 0 1 1 ${x} ${pathNumber(-y)}Z`;
+  const r = formatSvgNumber(radius);
+  return `M${formatSvgNumber(length / 2)} 0L${x} ${formatSvgNumber(y)}A${r} ${r} 0 1 1 ${x} ${formatSvgNumber(-y)}Z`;
 }
 
 function voteRequest(k: number): Shape {
   const length = 37 * k;
   const height = 25.5 * k;
-  const parts: GlyphPart[] = [
-    outline('solid', tagPath(length, height)),
+  const parts: MessageGlyphPart[] = [
+    outline('solid', requestGlyphPath(length, height)),
     { shape: 'circle', part: 'pip', x: -4 * k, y: 0, radius: 6.2 * k },
   ];
   return { length, height, parts };
@@ -199,7 +201,7 @@ function provisional({ parts, ...shape }: Shape): Shape {
 function handover(k: number): Shape {
   const { parts, ...shape } = voteRequest(k);
   const r = 6.2 * k;
-  const d = `M0 ${pathNumber(-r * 0.66)}V0H${pathNumber(r * 0.5)}`;
+  const d = `M0 ${formatSvgNumber(-r * 0.66)}V0H${formatSvgNumber(r * 0.5)}`;
   return { ...shape, parts: [...parts, { shape: 'path', part: 'hand', x: -4 * k, y: 0, d, upright: true }] };
 }
 
@@ -207,7 +209,7 @@ function handover(k: number): Shape {
 const smallGlyph = (k: number): Shape => ({
   length: 23.5 * k,
   height: 16 * k,
-  parts: [outline('hollow', tagPath(23.5 * k, 16 * k))],
+  parts: [outline('hollow', requestGlyphPath(23.5 * k, 16 * k))],
 });
 
 /** A glyph with a text, for messages that request or carry a number. */
@@ -215,8 +217,8 @@ function textGlyph(k: number, text: string): Shape {
   const length = 34 * k;
   const height = 25.5 * k;
   const size = Math.max(12, 15 * k);
-  const parts: GlyphPart[] = [
-    outline('solid', tagPath(length, height)),
+  const parts: MessageGlyphPart[] = [
+    outline('solid', requestGlyphPath(length, height)),
     { shape: 'text', part: 'number', x: -4 * k, y: 0, text, size, term: null },
   ];
   return { length, height, parts };
@@ -225,8 +227,8 @@ function textGlyph(k: number, text: string): Shape {
 function drop(k: number, radius: number, length: number, yes: boolean): Shape {
   const x = (radius - length / 2) * k;
   const d = yes ? checkPath(radius * 0.52 * k) : crossPath(radius * 0.36 * k);
-  const parts: GlyphPart[] = [
-    outline(yes ? 'solid' : 'hollow', dropPath(radius * k, length * k)),
+  const parts: MessageGlyphPart[] = [
+    outline(yes ? 'solid' : 'hollow', responseGlyphPath(radius * k, length * k)),
     { shape: 'path', part: yes ? 'mark' : 'mark-hollow', x, y: 0, d, upright: true },
   ];
   return { length: length * k, height: 2 * radius * k, parts };
@@ -236,10 +238,10 @@ function snapshot(k: number): Shape {
   const length = 44 * k;
   const height = 30 * k;
   const bars = [-7.5, 0, 7.5]
-    .map((y, i) => `M${pathNumber(-15 * k)} ${pathNumber(y * k)}H${pathNumber((i === 1 ? 8 : 4.5) * k)}`)
+    .map((y, i) => `M${formatSvgNumber(-15 * k)} ${formatSvgNumber(y * k)}H${formatSvgNumber((i === 1 ? 8 : 4.5) * k)}`)
     .join('');
-  const parts: GlyphPart[] = [
-    outline('solid', tagPath(length, height)),
+  const parts: MessageGlyphPart[] = [
+    outline('solid', requestGlyphPath(length, height)),
     { shape: 'path', part: 'bars', x: 0, y: 0, d: bars, upright: false },
   ];
   return { length, height, parts };
@@ -252,7 +254,7 @@ function entries(k: number, terms: readonly number[], backwards: boolean): Shape
   const height = 28.5 * k;
   const length = (shown.length * 20 + (more > 0 ? 17 : 0) + 23) * k;
   const size = Math.max(12, 12.5 * k);
-  const parts: GlyphPart[] = [outline('solid', tagPath(length, height))];
+  const parts: MessageGlyphPart[] = [outline('solid', requestGlyphPath(length, height))];
   const xs = shown.map((_, i) => -length / 2 + 5 * k + cell * (i + 0.5));
   if (more > 0) xs.push(-length / 2 + 5 * k + cell * shown.length + 9 * k);
   // The glyph is turned by 180°, so the first entry must be in front to appear on the left.
@@ -278,15 +280,15 @@ function mirrored(xs: readonly number[], i: number, counts: boolean, k: number, 
 const BADGE_REACH = { circle: 1, diamond: 1.12, hexagon: 1.12, octagon: 0.96, square: 0.88 } as const;
 
 /** The box of a badge: its middle and its size. Measuring it would make the browser lay out the page. */
-export function badgeBox(shape: keyof typeof BADGE_REACH, radius: number, x: number, y: number): string {
-  const size = pathNumber(2 * radius * BADGE_REACH[shape]);
-  return `${pathNumber(x)} ${pathNumber(y)} ${size} ${size}`;
+export function roleBadgeBox(shape: keyof typeof BADGE_REACH, radius: number, x: number, y: number): string {
+  const size = formatSvgNumber(2 * radius * BADGE_REACH[shape]);
+  return `${formatSvgNumber(x)} ${formatSvgNumber(y)} ${size} ${size}`;
 }
 
-export function badgePath(shape: 'circle' | 'diamond' | 'hexagon' | 'octagon' | 'square', radius: number): string {
+export function roleBadgePath(shape: 'circle' | 'diamond' | 'hexagon' | 'octagon' | 'square', radius: number): string {
   switch (shape) {
     case 'circle':
-      return `M${pathNumber(-radius)} 0A${pathNumber(radius)} ${pathNumber(radius)} 0 1 1 ${pathNumber(radius)} 0A${pathNumber(radius)} ${pathNumber(radius)} 0 1 1 ${pathNumber(-radius)} 0Z`;
+      return `M${formatSvgNumber(-radius)} 0A${formatSvgNumber(radius)} ${formatSvgNumber(radius)} 0 1 1 ${formatSvgNumber(radius)} 0A${formatSvgNumber(radius)} ${formatSvgNumber(radius)} 0 1 1 ${formatSvgNumber(-radius)} 0Z`;
     case 'diamond':
       return polygon(4, radius * 1.12, 0);
     case 'hexagon':
@@ -301,7 +303,7 @@ export function badgePath(shape: 'circle' | 'diamond' | 'hexagon' | 'octagon' | 
 function polygon(corners: number, radius: number, turn: number): string {
   const points = Array.from({ length: corners }, (_, i) => {
     const angle = turn + (i / corners) * TAU;
-    return `${pathNumber(radius * Math.cos(angle))} ${pathNumber(radius * Math.sin(angle))}`;
+    return `${formatSvgNumber(radius * Math.cos(angle))} ${formatSvgNumber(radius * Math.sin(angle))}`;
   });
   return `M${points.join('L')}Z`;
 }

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { createRaftRun, defaultRunConfig } from '../../engine/sim';
-import type { Frame } from '../../engine/trace/frame';
 import { frameAt } from '../../engine/trace/frame-at';
-import { createTrace, extendTrace } from '../../engine/trace/history';
+import type { Frame } from '../../engine/trace/frame-types';
+import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import { expectGolden } from '../../testing/golden';
 import {
   batchedMessagePath,
   type MessageSprite,
   type MessageSpriteOptions,
   messageSprites,
-  stageLinks,
+  stageLinkGeometry,
 } from './message-sprites';
 import { partitionWallsOf } from './partition-walls';
 import { layoutStage } from './stage-layout';
@@ -31,7 +31,7 @@ function election(): (ms: number) => Frame {
 
 function marksAt(frame: Frame, options: MessageSpriteOptions = CALM): MessageSprite[] {
   const layout = layoutStage(5, { width: 632, height: 364 });
-  return messageSprites(frame, stageLinks(layout, partitionWallsOf(frame.network, layout)), options);
+  return messageSprites(frame, stageLinkGeometry(layout, partitionWallsOf(frame.network, layout)), options);
 }
 
 function print(mark: MessageSprite): string {

@@ -1,18 +1,24 @@
 /** The messages of a frame as they appear on the stage: position, glyph, wake, and the path ahead. */
-import type { EventAfterglow, Frame, MessageView } from '../../engine/trace/frame';
-import type { FreeSpace, MessagePlace } from './free-space';
-import { angleOnCurve, type Curve, distance, type Point, pointOnCurve, roundToTenth } from './geometry';
-import { type Glyph, glyphOf, glyphScale, isResponseMessage, MIN_RADIUS_FOR_NUMBERS } from './message-glyphs';
+import type { EventHighlight, Frame, MessageView } from '../../engine/trace/frame-types';
+import { angleOnCurve, distance, type Point, pointOnCurve, type QuadraticCurve, roundToTenth } from './geometry';
+import type { LabelPlacer, MessagePlacement } from './label-placer';
 import {
-  LINK_CUT_POSITION,
-  LINK_GATE_POSITION,
+  isResponseMessage,
+  type MessageGlyphShape,
+  MIN_SERVER_RADIUS_FOR_MESSAGE_NUMBERS,
+  messageGlyphScale,
+  messageGlyphShapeOf,
+} from './message-glyphs';
+import {
+  HELD_LINK_PATH_FRACTION,
+  LINK_CUT_PATH_FRACTION,
   linkCurve,
   linkIndex,
-  type WallGeometry,
-  wallProgress,
+  type PartitionWallGeometry,
+  pathFractionAtWall,
 } from './partition-walls';
 import type { StageLayout } from './stage-layout';
-import { aheadPath, ticksPath, trailPath } from './svg-paths';
+import { directionArrowsPath, messageTrailPath, remainingRoutePath } from './svg-paths';
 
 type MessageState =
   | 'flying'
@@ -30,7 +36,7 @@ export interface MessageSprite {
   readonly key: number;
   readonly message: MessageView;
   readonly state: MessageState;
-  readonly glyph: Glyph;
+  readonly glyph: MessageGlyphShape;
   readonly x: number;
   readonly y: number;
   /** The direction of its tip, in whole degrees clockwise from 3 o'clock. */
@@ -54,7 +60,7 @@ export interface MessageSpriteOptions {
   /** Messages have no numbers. */
   readonly plain?: boolean;
   /** While paused: messages move aside into this free space. */
-  readonly space?: FreeSpace;
+  readonly space?: LabelPlacer;
 }
 
 /** From this rate on, heartbeats and responses to AppendEntries are only wakes. */
@@ -76,12 +82,12 @@ const WAKE_TIME = 6_000;
 const WAKE_TIME_QUIET = 20_000;
 
 /** The links of a stage. Curves and walls are computed once per layout and network. */
-export interface StageLinks {
+export interface StageLinkGeometry {
   readonly layout: StageLayout;
-  readonly walls: WallGeometry;
+  readonly walls: PartitionWallGeometry;
   /** Messages are as large as between servers of this radius: smaller than the servers' own on a tight ring. */
   readonly messageRadius: number;
-  curve(from: number, to: number): Curve;
+  curve(from: number, to: number): QuadraticCurve;
   /** Where a wall stops messages on this link, 0 to 1; null if none does. */
   wall(from: number, to: number): number | null;
 }
@@ -89,8 +95,8 @@ export interface StageLinks {
 /** Neighbours that are this many radii apart have room for messages of full size. */
 const ROOMY_RING = 4.4;
 
-export function stageLinks(layout: StageLayout, walls: WallGeometry): StageLinks {
-  const curves: Curve[] = [];
+export function stageLinkGeometry(layout: StageLayout, walls: PartitionWallGeometry): StageLinkGeometry {
+  const curves: QuadraticCurve[] = [];
   const stops: (number | null)[] = [];
   const { places, r } = layout;
   const apart = places.length < 2 ? Number.POSITIVE_INFINITY : distance(places[0], places[1]);
@@ -101,14 +107,14 @@ export function stageLinks(layout: StageLayout, walls: WallGeometry): StageLinks
     curve: (from, to) => (curves[linkIndex(from, to)] ??= linkCurve(layout, from, to)),
     wall(from, to) {
       const index = linkIndex(from, to);
-      if (stops[index] === undefined) stops[index] = wallProgress(layout, walls, from, to);
+      if (stops[index] === undefined) stops[index] = pathFractionAtWall(layout, walls, from, to);
       return stops[index];
     },
   };
 }
 
 /** The sprites of all messages. Lost ones come first, so that moving messages are above them. */
-export function messageSprites(frame: Frame, links: StageLinks, options: MessageSpriteOptions): MessageSprite[] {
+export function messageSprites(frame: Frame, links: StageLinkGeometry, options: MessageSpriteOptions): MessageSprite[] {
   const marks: MessageSprite[] = [];
   const crowd = frame.messages.length;
   const queue = new Map<number, number>();
@@ -139,14 +145,14 @@ function lostTime(rate: number): number {
 }
 
 /** Excludes messages of a server that was just added, until the links include it. */
-function isPlaced({ from, to }: MessageView, { layout: { places } }: StageLinks): boolean {
+function isPlaced({ from, to }: MessageView, { layout: { places } }: StageLinkGeometry): boolean {
   return from <= places.length && to <= places.length;
 }
 
 function addEcho(
   marks: MessageSprite[],
-  echo: EventAfterglow,
-  links: StageLinks,
+  echo: EventHighlight,
+  links: StageLinkGeometry,
   options: MessageSpriteOptions,
   crowd: number,
 ): void {
@@ -165,11 +171,11 @@ function addEcho(
   }
 }
 
-function glyphFor(view: MessageView, links: StageLinks, { plain }: MessageSpriteOptions): Glyph {
+function glyphFor(view: MessageView, links: StageLinkGeometry, { plain }: MessageSpriteOptions): MessageGlyphShape {
   const { places } = links.layout;
   const r = links.messageRadius;
   const backwards = places[view.to - 1].x < places[view.from - 1].x;
-  return glyphOf(view, glyphScale(r), backwards, plain || r < MIN_RADIUS_FOR_NUMBERS);
+  return messageGlyphShapeOf(view, messageGlyphScale(r), backwards, plain || r < MIN_SERVER_RADIUS_FOR_MESSAGE_NUMBERS);
 }
 
 function isQuiet(view: MessageView, { rate }: MessageSpriteOptions): boolean {
@@ -177,12 +183,12 @@ function isQuiet(view: MessageView, { rate }: MessageSpriteOptions): boolean {
 }
 
 /** The position of a message on its path, as limited by walls and gates. */
-function drawnProgress(view: MessageView, links: StageLinks, queue: Map<number, number>): number {
+function drawnProgress(view: MessageView, links: StageLinkGeometry, queue: Map<number, number>): number {
   if (view.doom === 'cut') return view.progress * stretch(view, links);
   const index = linkIndex(view.from, view.to);
   if (!links.walls.holds.some((hold) => hold.from === view.from && hold.to === view.to)) return view.progress;
   const before = queue.get(index) ?? 0;
-  const limit = Math.max(0.4, LINK_GATE_POSITION - 0.07 - before * 0.07);
+  const limit = Math.max(0.4, HELD_LINK_PATH_FRACTION - 0.07 - before * 0.07);
   if (view.phase === 'held') queue.set(index, before + 1);
   return Math.min(view.progress, limit);
 }
@@ -191,14 +197,14 @@ function drawnProgress(view: MessageView, links: StageLinks, queue: Map<number, 
  * Adjusts the speed, because the wall is drawn elsewhere than where the simulator loses the message. A message already
  * beyond the wall is lost where it is.
  */
-function stretch(view: MessageView, links: StageLinks): number {
+function stretch(view: MessageView, links: StageLinkGeometry): number {
   const wall = links.wall(view.from, view.to);
-  return wall === null || view.end > LINK_CUT_POSITION + 0.005 ? 1 : wall / Math.max(0.01, view.end);
+  return wall === null || view.end > LINK_CUT_PATH_FRACTION + 0.005 ? 1 : wall / Math.max(0.01, view.end);
 }
 
 function markOf(
   view: MessageView,
-  links: StageLinks,
+  links: StageLinkGeometry,
   options: MessageSpriteOptions,
   crowd: number,
   queue: Map<number, number>,
@@ -227,8 +233,9 @@ function markOf(
     glyph,
     ...roundPoint(at),
     degrees: degreesAt(curve, head),
-    wake: crowd > MAX_MESSAGES_WITH_WAKE ? '' : trailPath(curve, 0, head, wakeWidth(view, links)),
-    ahead: crowd > MAX_MESSAGES_WITH_PATH || quiet || head >= end || view.minor ? '' : aheadPath(curve, head, end),
+    wake: crowd > MAX_MESSAGES_WITH_WAKE ? '' : messageTrailPath(curve, 0, head, wakeWidth(view, links)),
+    ahead:
+      crowd > MAX_MESSAGES_WITH_PATH || quiet || head >= end || view.minor ? '' : remainingRoutePath(curve, head, end),
     cross: quiet ? null : cross,
   };
 }
@@ -236,8 +243,8 @@ function markOf(
 /** For reduced motion: half way to the receiver or the wall, with ticks that show the direction. */
 function stillMark(
   view: MessageView,
-  { curve, head, end, at }: MessagePlace,
-  glyph: Glyph,
+  { curve, head, end, at }: MessagePlacement,
+  glyph: MessageGlyphShape,
   state: MessageState,
   cross: MessageSprite['cross'],
 ): MessageSprite {
@@ -250,14 +257,14 @@ function stillMark(
     ...roundPoint(at),
     degrees: degreesAt(curve, head),
     wake: '',
-    ahead: `${aheadPath(curve, 0, end)}${ticksPath(curve, ticks, 7)}`,
+    ahead: `${remainingRoutePath(curve, 0, end)}${directionArrowsPath(curve, ticks, 7)}`,
     cross,
   };
 }
 
 function lostMark(
   view: MessageView,
-  links: StageLinks,
+  links: StageLinkGeometry,
   options: MessageSpriteOptions,
   atServer: boolean,
 ): MessageSprite {
@@ -265,7 +272,7 @@ function lostMark(
   const head = atServer ? 1 : Math.min(1, view.doom === 'cut' ? view.end * stretch(view, links) : view.progress);
   const point = roundPoint(pointOnCurve(curve, head));
   const state = isQuiet(view, options) ? 'wake' : 'lost';
-  const wake = options.reducedMotion ? '' : trailPath(curve, 0, head, wakeWidth(view, links));
+  const wake = options.reducedMotion ? '' : messageTrailPath(curve, 0, head, wakeWidth(view, links));
   return {
     key: view.key,
     message: view,
@@ -297,7 +304,12 @@ export function batchedMessagePath({ glyph: { kind, length, height }, x, y, degr
 }
 
 /** A wake that shrinks into the server after arrival; `age` is 0 to 1. */
-function settlingMark(view: MessageView, links: StageLinks, options: MessageSpriteOptions, age: number): MessageSprite {
+function settlingMark(
+  view: MessageView,
+  links: StageLinkGeometry,
+  options: MessageSpriteOptions,
+  age: number,
+): MessageSprite {
   const curve = links.curve(view.from, view.to);
   return {
     key: view.key,
@@ -306,18 +318,18 @@ function settlingMark(view: MessageView, links: StageLinks, options: MessageSpri
     glyph: glyphFor(view, links, options),
     ...roundPoint(curve.b),
     degrees: degreesAt(curve, 1),
-    wake: trailPath(curve, age, 1, wakeWidth(view, links)),
+    wake: messageTrailPath(curve, age, 1, wakeWidth(view, links)),
     ahead: '',
     cross: null,
   };
 }
 
-function wakeWidth(view: MessageView, links: StageLinks): number {
+function wakeWidth(view: MessageView, links: StageLinkGeometry): number {
   const width = Math.max(2.4, links.layout.r * 0.075);
   return view.heartbeat || view.minor ? width * 0.62 : width;
 }
 
-function degreesAt(curve: Curve, t: number): number {
+function degreesAt(curve: QuadraticCurve, t: number): number {
   return Math.round((angleOnCurve(curve, t) * 180) / Math.PI);
 }
 

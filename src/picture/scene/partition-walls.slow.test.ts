@@ -1,18 +1,18 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { directedLinkIndex as simLink } from '../../engine/sim';
-import type { Frame } from '../../engine/trace/frame';
+import type { Frame } from '../../engine/trace/frame-types';
 import { type Box, distanceToLine, interpolatePoint, sideOfLine } from './geometry';
 import {
   linkIndex,
-  type PartitionRail,
+  type PartitionWallSegment,
   partitionGroups,
   partitionWallsOf,
+  pathFractionAtWall,
   splitServersByLine,
-  wallProgress,
 } from './partition-walls';
 import { layoutStage, type StageLayout } from './stage-layout';
-import { TIMER_RING_RATIO } from './svg-paths';
+import { TIMER_RING_RADIUS_RATIO } from './svg-paths';
 
 type Network = Frame['network'];
 
@@ -51,13 +51,13 @@ describe('walls', () => {
         for (const [i, group] of groups.entries()) expect(sides[i]).toBe(sides[groups.indexOf(group)]);
         expect(new Set(sides).size).toBe(2);
         for (const place of layout.places)
-          expect(distanceToLine(from, to, place)).toBeGreaterThan(layout.r * TIMER_RING_RATIO);
+          expect(distanceToLine(from, to, place)).toBeGreaterThan(layout.r * TIMER_RING_RADIUS_RATIO);
       }),
     );
   });
 
   /** The distance from a wall to a box, in pixels. */
-  function nearest({ from, to }: PartitionRail, box: Box): number {
+  function nearest({ from, to }: PartitionWallSegment, box: Box): number {
     const points = Array.from({ length: 400 }, (_, i) => interpolatePoint(from, to, i / 399));
     return Math.min(
       ...points.map(({ x, y }) =>
@@ -67,7 +67,8 @@ describe('walls', () => {
   }
 
   /** The two handles at its ends, as walls without length. */
-  const gripsOf = ({ from, to }: PartitionRail): PartitionRail[] => [from, to].map((end) => ({ from: end, to: end }));
+  const gripsOf = ({ from, to }: PartitionWallSegment): PartitionWallSegment[] =>
+    [from, to].map((end) => ({ from: end, to: end }));
 
   /** The labels covered by the wall between these groups, or by one of its handles. */
   function coveredLabels(groups: readonly number[], layout: StageLayout): number[] {
@@ -120,7 +121,7 @@ describe('walls', () => {
         for (let from = 1; from <= groups.length; from++) {
           for (let to = 1; to <= groups.length; to++) {
             if (from === to || groups[from - 1] === groups[to - 1]) continue;
-            expect(wallProgress(layout, walls, from, to)).not.toBeNull();
+            expect(pathFractionAtWall(layout, walls, from, to)).not.toBeNull();
           }
         }
       }),
@@ -142,9 +143,9 @@ describe('walls', () => {
       layout,
     );
     expect(walls.isolated).toEqual([2]);
-    expect(wallProgress(layout, walls, 2, 4)).toBeLessThan(0.3);
-    expect(wallProgress(layout, walls, 4, 2)).toBeGreaterThan(0.6);
-    expect(wallProgress(layout, walls, 4, 5)).toBeNull();
+    expect(pathFractionAtWall(layout, walls, 2, 4)).toBeLessThan(0.3);
+    expect(pathFractionAtWall(layout, walls, 4, 2)).toBeGreaterThan(0.6);
+    expect(pathFractionAtWall(layout, walls, 4, 5)).toBeNull();
   });
 
   test('one-way cuts and holds are marked only in their direction', () => {

@@ -1,55 +1,55 @@
 /** The walls of a partitioned network on the stage, and the groups that a drawn line separates. */
 import type { Configuration, ServerId } from '../../engine/cluster-model';
-import type { Frame } from '../../engine/trace/frame';
+import type { Frame } from '../../engine/trace/frame-types';
 import {
   type Box,
-  type Curve,
+  boxesOverlap,
+  boxTouchesCircle,
   distance,
   distanceToLine,
   distanceToSegment,
   interpolatePoint,
-  isInside,
-  overlaps,
+  isBoxInside,
   type Point,
   pointOnCurve,
+  type QuadraticCurve,
   sideOfLine,
-  touchesDisc,
 } from './geometry';
 import type { StageLayout } from './stage-layout';
-import { messageCurve, TIMER_RING_RATIO, WALL_RING_RATIO } from './svg-paths';
+import { ISOLATION_RING_RADIUS_RATIO, messageCurve, TIMER_RING_RADIUS_RATIO } from './svg-paths';
 
 type Network = Frame['network'];
 
 /** A double line with cross ticks between two points. */
-export interface PartitionRail {
+export interface PartitionWallSegment {
   readonly from: Point;
   readonly to: Point;
 }
 
-export interface WallGeometry {
+export interface PartitionWallGeometry {
   /** `line`: one straight wall with handles. `spokes`: walls from the centre outwards. `rings`: closed walls. */
   readonly form: 'none' | 'line' | 'spokes' | 'rings';
-  readonly rails: readonly PartitionRail[];
+  readonly rails: readonly PartitionWallSegment[];
   /** Servers with a closed wall of their own. */
   readonly isolated: readonly ServerId[];
   /** Groups inside a closed wall, each as the path through its servers. */
   readonly closed: readonly (readonly Point[])[];
   /** Directed links that are cut individually, with their marks. */
-  readonly cuts: readonly LinkMark[];
+  readonly cuts: readonly BlockedLinkMark[];
   /** Directed links that are held, with the gate at their end. */
-  readonly holds: readonly LinkMark[];
+  readonly holds: readonly BlockedLinkMark[];
 }
 
-export interface LinkMark {
+export interface BlockedLinkMark {
   readonly from: ServerId;
   readonly to: ServerId;
-  readonly curve: Curve;
+  readonly curve: QuadraticCurve;
   /** The position of the mark on the link, 0 to 1. */
   readonly at: number;
 }
 
 /** The position of the cut on a one-way link, where the simulator loses its messages. */
-export const LINK_CUT_POSITION = 0.38;
+export const LINK_CUT_PATH_FRACTION = 0.38;
 
 /** Messages burst this far before the centre line of a wall. */
 const WALL_HALF_WIDTH_PX = 6;
@@ -58,7 +58,7 @@ const WALL_HALF_WIDTH_PX = 6;
 const WALL_CLEARANCE_PX = 7.5;
 
 /** The position of the gate on a held link, near the receiver. */
-export const LINK_GATE_POSITION = 0.86;
+export const HELD_LINK_PATH_FRACTION = 0.86;
 
 /** The index of a directed link in the arrays of Network. A test compares it with the simulator's. */
 export function linkIndex(from: ServerId, to: ServerId): number {
@@ -77,15 +77,15 @@ export function partitionGroups(network: Network): ServerId[][] {
 }
 
 /** The walls for the current partition. */
-export function partitionWallsOf(network: Network, layout: StageLayout): WallGeometry {
+export function partitionWallsOf(network: Network, layout: StageLayout): PartitionWallGeometry {
   const isolated = layout.places.flatMap((_, i) => (network.isolated[i] ? [i + 1] : []));
-  const cuts = marksOn(network.cuts, layout, LINK_CUT_POSITION);
-  const holds = marksOn(network.holds, layout, LINK_GATE_POSITION);
+  const cuts = marksOn(network.cuts, layout, LINK_CUT_PATH_FRACTION);
+  const holds = marksOn(network.holds, layout, HELD_LINK_PATH_FRACTION);
   return { ...partitionWalls(network, layout), isolated, cuts, holds };
 }
 
-function marksOn(flags: readonly boolean[], layout: StageLayout, at: number): LinkMark[] {
-  const marks: LinkMark[] = [];
+function marksOn(flags: readonly boolean[], layout: StageLayout, at: number): BlockedLinkMark[] {
+  const marks: BlockedLinkMark[] = [];
   for (let from = 1; from <= layout.places.length; from++) {
     for (let to = 1; to <= layout.places.length; to++) {
       if (from !== to && flags[linkIndex(from, to)]) marks.push({ from, to, curve: linkCurve(layout, from, to), at });
@@ -95,11 +95,11 @@ function marksOn(flags: readonly boolean[], layout: StageLayout, at: number): Li
 }
 
 /** The path of messages on a directed link. */
-export function linkCurve(layout: StageLayout, from: ServerId, to: ServerId): Curve {
-  return messageCurve(layout.places[from - 1], layout.places[to - 1], layout.r * TIMER_RING_RATIO);
+export function linkCurve(layout: StageLayout, from: ServerId, to: ServerId): QuadraticCurve {
+  return messageCurve(layout.places[from - 1], layout.places[to - 1], layout.r * TIMER_RING_RADIUS_RATIO);
 }
 
-type PartitionWalls = Pick<WallGeometry, 'form' | 'rails' | 'closed'>;
+type PartitionWalls = Pick<PartitionWallGeometry, 'form' | 'rails' | 'closed'>;
 
 function partitionWalls(network: Network, layout: StageLayout): PartitionWalls {
   const groups = partitionGroups(network);
@@ -136,7 +136,7 @@ function straightRail(
   first: number,
   second: number,
   group: readonly ServerId[],
-): PartitionRail | null {
+): PartitionWallSegment | null {
   const ends = gapsAfter(layout, second);
   const rails = gapsAfter(layout, first)
     .flatMap((a, i) => ends.map((b, j) => ({ a, b, far: i + j })))
@@ -154,7 +154,7 @@ function straightRail(
 
 /** Whether a line avoids all servers and separates the group from the others. */
 function separatesGroup(layout: StageLayout, a: Point, b: Point, group: readonly ServerId[]): boolean {
-  const clear = layout.r * TIMER_RING_RATIO + 8;
+  const clear = layout.r * TIMER_RING_RADIUS_RATIO + 8;
   let sides = 0;
   for (const [i, place] of layout.places.entries()) {
     if (distanceToLine(a, b, place) < clear) return false;
@@ -190,7 +190,7 @@ function clearOfLabels(layout: StageLayout, point: Point, gap = 16): boolean {
   });
 }
 
-function spoke(layout: StageLayout, border: number): PartitionRail {
+function spoke(layout: StageLayout, border: number): PartitionWallSegment {
   return { from: layout.center, to: extendOutwards(layout, layout.center, gapsAfter(layout, border)[0]) };
 }
 
@@ -205,7 +205,12 @@ function closedWalls(groups: readonly (readonly ServerId[])[], layout: StageLayo
  * How far a message gets before it meets a wall, 0 to 1; null if there is none. The simulator loses messages at a fixed
  * fraction of their way, but on the stage they burst at the wall.
  */
-export function wallProgress(layout: StageLayout, walls: WallGeometry, from: ServerId, to: ServerId): number | null {
+export function pathFractionAtWall(
+  layout: StageLayout,
+  walls: PartitionWallGeometry,
+  from: ServerId,
+  to: ServerId,
+): number | null {
   const curve = linkCurve(layout, from, to);
   const steps = 48;
   const before = (WALL_HALF_WIDTH_PX + layout.r * 0.2) / Math.max(1, distance(curve.a, curve.b));
@@ -220,21 +225,25 @@ export function wallProgress(layout: StageLayout, walls: WallGeometry, from: Ser
 }
 
 /** Whether a short step crosses a wall. */
-function meetsWall(layout: StageLayout, walls: WallGeometry, last: Point, point: Point): boolean {
+function meetsWall(layout: StageLayout, walls: PartitionWallGeometry, last: Point, point: Point): boolean {
   const leaves = (way: readonly Point[], radius: number): boolean =>
     distanceToWay(way, last) < radius !== distanceToWay(way, point) < radius;
   if (walls.rails.some((rail) => crosses(...beyond(layout, walls, rail), last, point))) return true;
-  if (walls.isolated.some((id) => leaves([layout.places[id - 1]], layout.r * WALL_RING_RATIO))) return true;
-  return walls.closed.some((way) => leaves(way, closedWallRadius(layout)));
+  if (walls.isolated.some((id) => leaves([layout.places[id - 1]], layout.r * ISOLATION_RING_RADIUS_RATIO))) return true;
+  return walls.closed.some((way) => leaves(way, isolationWallRadius(layout)));
 }
 
 /** The distance of a closed wall from the servers inside. */
-export function closedWallRadius(layout: StageLayout): number {
+export function isolationWallRadius(layout: StageLayout): number {
   return layout.r * 1.37;
 }
 
 /** The wall is drawn up to the labels, but separates everything beyond. */
-function beyond(layout: StageLayout, { form }: WallGeometry, { from, to }: PartitionRail): [Point, Point] {
+function beyond(
+  layout: StageLayout,
+  { form }: PartitionWallGeometry,
+  { from, to }: PartitionWallSegment,
+): [Point, Point] {
   const { width, height } = layout.size;
   const stretch = (width + height) / Math.max(1, distance(from, to));
   return [form === 'line' ? interpolatePoint(to, from, 1 + stretch) : from, interpolatePoint(from, to, 1 + stretch)];
@@ -267,13 +276,16 @@ interface SidePlace {
 }
 
 /** How many servers of a configuration. */
-export interface VoterShare {
+export interface PartitionVoterCount {
   readonly granted: number;
   readonly all: number;
 }
 
 /** How many of the voters a group has. In a joint configuration, those of each half count by themselves. */
-export function voterSharesOf({ voters, next }: Configuration, group: readonly ServerId[]): readonly VoterShare[] {
+export function partitionVoterCountsOf(
+  { voters, next }: Configuration,
+  group: readonly ServerId[],
+): readonly PartitionVoterCount[] {
   return [voters, ...(next === null ? [] : [next])].map((ids) => ({
     granted: ids.filter((id) => group.includes(id)).length,
     all: ids.length,
@@ -282,7 +294,7 @@ export function voterSharesOf({ voters, next }: Configuration, group: readonly S
 
 /** Whether a group can elect a leader and commit: it has a majority, or in a joint configuration one of each half. */
 export function holdsMajority(configuration: Configuration, group: readonly ServerId[]): boolean {
-  return voterSharesOf(configuration, group).every(({ granted, all }) => granted * 2 > all);
+  return partitionVoterCountsOf(configuration, group).every(({ granted, all }) => granted * 2 > all);
 }
 
 /** How far from the edge to look for a place, and in what steps. */
@@ -297,9 +309,9 @@ const HANDLE_CLEARANCE_PX = 22;
  *
  * @param corner how high something else covers the lower right corner
  */
-export function sideLabelPositions(
+export function partitionLabelPositions(
   groups: readonly (readonly ServerId[])[],
-  walls: WallGeometry,
+  walls: PartitionWallGeometry,
   layout: StageLayout,
   width: number,
   height: number,
@@ -312,7 +324,7 @@ export function sideLabelPositions(
 
 function placeBeside(
   group: readonly ServerId[],
-  walls: WallGeometry,
+  walls: PartitionWallGeometry,
   layout: StageLayout,
   width: number,
   height: number,
@@ -339,8 +351,8 @@ function placeBeside(
         (point) => Math.sign(sideOfLine(from, to, point)) === side && distanceToLine(from, to, point) > SEARCH_STEP_PX,
       );
       const isClear =
-        ![from, to].some((grip) => touchesDisc(box, grip, HANDLE_CLEARANCE_PX)) &&
-        !touchesDisc(box, layout.center, inner);
+        ![from, to].some((grip) => boxTouchesCircle(box, grip, HANDLE_CLEARANCE_PX)) &&
+        !boxTouchesCircle(box, layout.center, inner);
       if (isBeside && isClear && isFree(box, layout)) best = { box, away };
     }
   }
@@ -348,9 +360,10 @@ function placeBeside(
 }
 
 function isFree(box: Box, { places, r, size }: StageLayout): boolean {
-  if (!isInside(box, size)) return false;
+  if (!isBoxInside(box, size)) return false;
   return places.every(
-    (place) => !touchesDisc(box, place, r * WALL_RING_RATIO + 6) && !overlaps(box, place.label.box, 10),
+    (place) =>
+      !boxTouchesCircle(box, place, r * ISOLATION_RING_RADIUS_RATIO + 6) && !boxesOverlap(box, place.label.box, 10),
   );
 }
 

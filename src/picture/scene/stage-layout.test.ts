@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { distance, estimateTextWidth, isInside, overlaps, pointOnCurve, touchesDisc } from './geometry';
-import { glyphOf, glyphScale } from './message-glyphs';
+import { boxesOverlap, boxTouchesCircle, distance, estimateTextWidth, isBoxInside, pointOnCurve } from './geometry';
+import { messageGlyphScale, messageGlyphShapeOf } from './message-glyphs';
 import { linkCurve } from './partition-walls';
 import { layoutStage, stageFontSizes } from './stage-layout';
-import { TIMER_RING_RATIO, WALL_RING_RATIO } from './svg-paths';
+import { ISOLATION_RING_RADIUS_RATIO, TIMER_RING_RADIUS_RATIO } from './svg-paths';
 
 const servers = fc.integer({ min: 3, max: 9 });
 const size = fc.record({ width: fc.integer({ min: 320, max: 1400 }), height: fc.integer({ min: 260, max: 1000 }) });
@@ -31,9 +31,9 @@ describe('stage layout', () => {
       fc.property(servers, size, (count, box) => {
         const { places, r } = layoutStage(count, box);
         expect(places).toHaveLength(count);
-        const reach = r * WALL_RING_RATIO;
+        const reach = r * ISOLATION_RING_RADIUS_RATIO;
         for (const { x, y } of places) {
-          expect(isInside({ x: x - reach, y: y - reach, width: 2 * reach, height: 2 * reach }, box)).toBe(true);
+          expect(isBoxInside({ x: x - reach, y: y - reach, width: 2 * reach, height: 2 * reach }, box)).toBe(true);
         }
         expect(Math.abs(places[0].x - box.width / 2)).toBeLessThan(1);
         expect(Math.min(...places.map(({ y }) => y))).toBe(places[0].y);
@@ -55,8 +55,8 @@ describe('stage layout', () => {
     ]) {
       const { places, r, lines } = layoutStage(5, { width, height }, { beside: true, wordless: true });
       const [first, second] = places;
-      const request = glyphOf({ mark: 'vote', terms: [] }, glyphScale(r)).length;
-      expect(distance(first, second) - 2 * r * TIMER_RING_RATIO).toBeGreaterThan(request * 0.6);
+      const request = messageGlyphShapeOf({ mark: 'vote', terms: [] }, messageGlyphScale(r)).length;
+      expect(distance(first, second) - 2 * r * TIMER_RING_RADIUS_RATIO).toBeGreaterThan(request * 0.6);
       expect(lines).toBe(0);
     }
   });
@@ -68,7 +68,7 @@ describe('stage layout', () => {
         if (lines === 0) return;
         for (const [i, a] of places.entries()) {
           for (const b of places.slice(i + 1)) {
-            expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(2 * WALL_RING_RATIO * r);
+            expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(2 * ISOLATION_RING_RADIUS_RATIO * r);
           }
         }
       }),
@@ -81,10 +81,10 @@ describe('stage layout', () => {
         const { places, r, lines } = layoutStage(count, box);
         if (lines === 0) return;
         for (const [i, place] of places.entries()) {
-          expect(isInside(place.label.box, box)).toBe(true);
+          expect(isBoxInside(place.label.box, box)).toBe(true);
           for (const [j, other] of places.entries()) {
-            expect(touchesDisc(place.label.box, other, r * WALL_RING_RATIO + 2)).toBe(false);
-            if (j > i) expect(overlaps(place.label.box, other.label.box)).toBe(false);
+            expect(boxTouchesCircle(place.label.box, other, r * ISOLATION_RING_RADIUS_RATIO + 2)).toBe(false);
+            if (j > i) expect(boxesOverlap(place.label.box, other.label.box)).toBe(false);
           }
         }
       }),
@@ -99,7 +99,7 @@ describe('stage layout', () => {
         const low = count / 2 + 1;
         for (const next of [low - 1, low + 1]) {
           for (const curve of [linkCurve(layout, low, next), linkCurve(layout, next, low)]) {
-            expect(touchesDisc(layout.places[low - 1].label.box, pointOnCurve(curve, 0.3), layout.r * 0.35)).toBe(
+            expect(boxTouchesCircle(layout.places[low - 1].label.box, pointOnCurve(curve, 0.3), layout.r * 0.35)).toBe(
               false,
             );
           }
@@ -127,7 +127,7 @@ describe('stage layout', () => {
       const { places, r } = layoutStage(5, { width, height }, { r: 30 });
       expect(r).toBeGreaterThanOrEqual(13);
       for (const [i, a] of places.entries()) {
-        expect(isInside({ x: a.x - r, y: a.y - r, width: 2 * r, height: 2 * r }, { width, height })).toBe(true);
+        expect(isBoxInside({ x: a.x - r, y: a.y - r, width: 2 * r, height: 2 * r }, { width, height })).toBe(true);
         for (const b of places.slice(i + 1)) expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(2 * r);
       }
     }

@@ -4,18 +4,18 @@
  */
 import {
   type Box,
+  boxesOverlap,
+  boxTouchesCircle,
   estimateTextWidth,
-  isInside,
-  overlaps,
+  isBoxInside,
   type Point,
   pointOnCurve,
   polarPoint,
   roundToTenth,
   type Size,
   TAU,
-  touchesDisc,
 } from './geometry';
-import { messageCurve, TIMER_RING_RATIO, WALL_RING_RATIO } from './svg-paths';
+import { ISOLATION_RING_RADIUS_RATIO, messageCurve, TIMER_RING_RADIUS_RATIO } from './svg-paths';
 
 export interface StageLayout {
   readonly size: Size;
@@ -91,7 +91,8 @@ const LABEL_GAP = 0.38;
 const WALL_GAP = 4;
 
 /** The distance from a server's centre to a label above or below it. */
-const reachOf = (r: number): number => Math.max(r * (TIMER_RING_RATIO + LABEL_GAP), r * WALL_RING_RATIO + WALL_GAP);
+const reachOf = (r: number): number =>
+  Math.max(r * (TIMER_RING_RADIUS_RATIO + LABEL_GAP), r * ISOLATION_RING_RADIUS_RATIO + WALL_GAP);
 
 /** The part of the font size above the baseline. */
 const ASCENT = 0.92;
@@ -159,7 +160,7 @@ const FLAT_LAYOUT_RADII = [24, 22, 20, 18, 16, 15, 14, 13];
 function flatLayout(servers: number, size: Size, r: number, options: LayoutOptions): StageLayout | null {
   const layout = bareLayout(servers, size, r, options);
   const { places } = layout;
-  return places.every((place, i) => farFrom(places[(i + 1) % servers], place, 2 * TIMER_RING_RATIO * r + 4))
+  return places.every((place, i) => farFrom(places[(i + 1) % servers], place, 2 * TIMER_RING_RADIUS_RATIO * r + 4))
     ? layout
     : null;
 }
@@ -180,7 +181,7 @@ function tryLayout(
   const font = stageFontSizes(r, options.least);
   const label = labelSize(font, lines, options);
   const margin = options.margin ?? 6;
-  const wall = r * WALL_RING_RATIO + margin;
+  const wall = r * ISOLATION_RING_RADIUS_RATIO + margin;
   const tall = lines === 0 ? wall : Math.max(wall, reachOf(r) + label.height + margin);
   const beyond =
     mode === 'below' ? label.width / 2 : mode === 'low' ? label.width * 0.9 : r * SIDE_LABEL_DISTANCE + label.width;
@@ -199,7 +200,7 @@ function tryLayout(
 function bareLayout(servers: number, size: Size, r: number, options: LayoutOptions): StageLayout {
   const font = stageFontSizes(r, options.least);
   const center = { x: size.width / 2, y: size.height / 2 };
-  const margin = r * WALL_RING_RATIO + (options.margin ?? 0);
+  const margin = r * ISOLATION_RING_RADIUS_RATIO + (options.margin ?? 0);
   const rx = Math.max(1, size.width / 2 - margin);
   const ry = Math.max(1, size.height / 2 - margin);
   const spots = ringAngles(servers, rx, ry).map((angle) => placeAt(center, rx, ry, angle));
@@ -249,7 +250,7 @@ function ringPlaces(
   const rx = Math.min(roomX, roomY * (servers > 5 ? 2.2 : 1.75), Math.max(r * 5.2, size.width * 0.4));
   const ry = Math.min(roomY, roomX * 1.25, Math.max(r * 5, size.height * 0.4));
   const spots = ringAngles(servers, rx, ry).map((angle) => placeAt(center, rx, ry, angle));
-  const apart = 2 * WALL_RING_RATIO * r + 2;
+  const apart = 2 * ISOLATION_RING_RADIUS_RATIO * r + 2;
   return spots.every((spot, i) => farFrom(spots[(i + 1) % servers], spot, apart)) ? spots : null;
 }
 
@@ -305,9 +306,11 @@ function placeLabels(spots: readonly Spot[], labelling: Labelling): ServerPlace[
 
 function isFree(box: Box, own: Spot, spots: readonly Spot[], taken: readonly Box[], { size, r, lines }: Labelling) {
   if (lines === 0) return true;
-  if (!isInside(box, size) || taken.some((other) => overlaps(other, box, 4))) return false;
+  if (!isBoxInside(box, size) || taken.some((other) => boxesOverlap(other, box, 4))) return false;
   if (isAmid(box, spots)) return false;
-  return spots.every((spot) => !touchesDisc(box, spot, r * WALL_RING_RATIO + (spot === own ? 2 : WALL_GAP)));
+  return spots.every(
+    (spot) => !boxTouchesCircle(box, spot, r * ISOLATION_RING_RADIUS_RATIO + (spot === own ? 2 : WALL_GAP)),
+  );
 }
 
 /** Whether messages between neighbours would cover the label of the lowest server, which stands alone in its row. */
@@ -315,8 +318,8 @@ function isCrossed(box: Box, own: Spot, spots: readonly Spot[], r: number): bool
   if (Math.sin(own.angle) < 0.9) return false;
   const at = spots.indexOf(own);
   return [spots.at(at - 1) ?? own, spots[(at + 1) % spots.length]].some((next) =>
-    [messageCurve(own, next, r * TIMER_RING_RATIO), messageCurve(next, own, r * TIMER_RING_RATIO)].some((curve) =>
-      ALONG.some((t) => touchesDisc(box, pointOnCurve(curve, t), r * 0.35)),
+    [messageCurve(own, next, r * TIMER_RING_RADIUS_RATIO), messageCurve(next, own, r * TIMER_RING_RADIUS_RATIO)].some(
+      (curve) => ALONG.some((t) => boxTouchesCircle(box, pointOnCurve(curve, t), r * 0.35)),
     ),
   );
 }
@@ -336,7 +339,8 @@ function labelChoices(spot: Spot, { size, r, font, lines, label, mode }: Labelli
   const right = Math.cos(spot.angle) > -0.15;
   // Raised next to the topmost server and lowered next to the lowest, so that their messages don't cross the label.
   const side = Math.abs(Math.sin(spot.angle)) > 0.9 ? Math.sign(spot.angle) : 0;
-  const shift = side * Math.max(0, Math.min(label.height / 2 + r * 0.3, r * WALL_RING_RATIO - label.height / 2));
+  const shift =
+    side * Math.max(0, Math.min(label.height / 2 + r * 0.3, r * ISOLATION_RING_RADIUS_RATIO - label.height / 2));
   const beside = (toRight: boolean): LabelPlace => {
     const x = toRight ? r * SIDE_LABEL_DISTANCE : -r * SIDE_LABEL_DISTANCE;
     const y = -label.height / 2 + shift + font.role * ASCENT;

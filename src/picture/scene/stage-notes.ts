@@ -1,9 +1,9 @@
 /** Short notes beside the symbols of a paused picture. */
 import type { AppendEntries, PreVote, RequestVote } from '../../engine/raft/message';
-import type { MessageView } from '../../engine/trace/frame';
-import type { VerdictTexts } from '../../i18n/en/core/verdicts';
-import type { FreeSpace } from './free-space';
+import type { MessageView } from '../../engine/trace/frame-types';
+import type { DecisionCardTexts } from '../../i18n/en/core/decision-cards';
 import { type Box, estimateTextWidth, type Point } from './geometry';
+import type { LabelPlacer } from './label-placer';
 import { logCommandLabel } from './logs/entry-labels';
 
 export interface StageNote {
@@ -16,7 +16,12 @@ export interface StageNote {
 }
 
 /** Nothing, if there is no free place within `reach` pixels. */
-export function placeNote(space: FreeSpace, note: Omit<StageNote, 'box'>, anchor: Point, reach: number): StageNote[] {
+export function placeStageNote(
+  space: LabelPlacer,
+  note: Omit<StageNote, 'box'>,
+  anchor: Point,
+  reach: number,
+): StageNote[] {
   const { text, font, look } = note;
   const pad = look === 'message' ? 6 : 0;
   const size = { width: estimateTextWidth(text, font) + 2 * pad, height: font + 1 + pad };
@@ -25,7 +30,7 @@ export function placeNote(space: FreeSpace, note: Omit<StageNote, 'box'>, anchor
 }
 
 /** What a request of Raft says; empty for other messages. */
-export function requestNoteText({ message }: MessageView, texts: VerdictTexts): string {
+export function requestNoteText({ message }: MessageView, texts: DecisionCardTexts): string {
   if (message.type === 'RequestVote' || message.type === 'PreVote') {
     // A user protocol may use the same names for other messages.
     if (!('lastLogTerm' in message)) return '';

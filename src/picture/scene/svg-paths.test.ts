@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { distance, pointOnCurve, sideOfLine, subCurve } from './geometry';
 import { linkCurve } from './partition-walls';
 import { layoutStage } from './stage-layout';
-import { messageCurve, TIMER_RING_RATIO, timerPath } from './svg-paths';
+import { messageCurve, TIMER_RING_RADIUS_RATIO, timerArcPath } from './svg-paths';
 
 const link = fc
   .record({
@@ -25,7 +25,7 @@ describe('the way of a message', () => {
     fc.assert(
       fc.property(link, ({ layout, from, to }) => {
         const curve = linkCurve(layout, from, to);
-        const ring = layout.r * TIMER_RING_RATIO;
+        const ring = layout.r * TIMER_RING_RADIUS_RATIO;
         for (const [end, server] of [[curve.a, from] as const, [curve.b, to] as const]) {
           const away = distance(end, layout.places[server - 1]);
           expect(away).toBeGreaterThan(ring - 0.5);
@@ -64,8 +64,8 @@ describe('the way of a message', () => {
 
 describe('a timer', () => {
   test('empties clockwise from 12 o’clock', () => {
-    expect(timerPath(100, 0.5)).toMatch(/^M0\.75 99\.997A100 100 0 1 1 0 -100M/);
-    expect(timerPath(100, 0)).toBe('M0 -92.6L0 -107.4');
+    expect(timerArcPath(100, 0.5)).toMatch(/^M0\.75 99\.997A100 100 0 1 1 0 -100M/);
+    expect(timerArcPath(100, 0)).toBe('M0 -92.6L0 -107.4');
   });
 
   test('stays around its server, however much is left', () => {
@@ -74,7 +74,7 @@ describe('a timer', () => {
         fc.double({ min: 15, max: 110, noNaN: true }),
         fc.double({ min: 0.01, max: 1, noNaN: true }),
         (r, left) => {
-          const middle = middleOf(timerPath(r, left));
+          const middle = middleOf(timerArcPath(r, left));
           expect(distance(middle, { x: 0, y: 0 })).toBeLessThan(0.5);
         },
       ),

@@ -1,11 +1,11 @@
 /** SVG paths for messages, and for the arcs around servers. */
 import {
   angleOnCurve,
-  type Curve,
   distance,
   type Point,
   pointOnCurve,
   polarPoint,
+  type QuadraticCurve,
   roundToTenth,
   subCurve,
   TAU,
@@ -17,16 +17,16 @@ const LINK_CURVATURE = 0.09;
 /**
  * The radii of the timer ring, of the wall around an isolated server, and of the selection, relative to the server's.
  */
-export const TIMER_RING_RATIO = 1.22;
-export const WALL_RING_RATIO = 1.51;
-export const SELECTION_ARC_RATIO = 1.43;
+export const TIMER_RING_RADIUS_RATIO = 1.22;
+export const ISOLATION_RING_RADIUS_RATIO = 1.51;
+export const SELECTION_ARC_RADIUS_RATIO = 1.43;
 
 /**
  * Where a server of radius `r` wears its badge, and how large.
  *
  * @param hasTimer then the badge stands outside of the ring, whose last part it would hide
  */
-export function badgePlace(r: number, hasTimer: boolean): Point & { readonly r: number } {
+export function roleBadgePosition(r: number, hasTimer: boolean): Point & { readonly r: number } {
   const size = Math.max(8.4, r * 0.27);
   const out = hasTimer ? r * 1.3 + size * 1.2 : r * 1.16;
   return hasTimer ? { x: -out * 0.74, y: -out * 0.67, r: size } : { x: -out * 0.866, y: -out * 0.5, r: size };
@@ -36,14 +36,14 @@ export function badgePlace(r: number, hasTimer: boolean): Point & { readonly r: 
  * The path of a message between two servers with rings of `radius` pixels. It starts and ends a little outside of them,
  * or closer if the servers are near each other.
  */
-export function messageCurve(from: Point, to: Point, radius: number): Curve {
+export function messageCurve(from: Point, to: Point, radius: number): QuadraticCurve {
   const length = distance(from, to);
   const gap = Math.max(0, Math.min(radius * 0.27, (length - 2 * radius) * 0.16));
   const ux = (to.x - from.x) / Math.max(1e-9, length);
   const uy = (to.y - from.y) / Math.max(1e-9, length);
   // The right-hand side in direction (ux, uy), with y growing downwards.
   const bow = 2 * LINK_CURVATURE * length;
-  const whole: Curve = {
+  const whole: QuadraticCurve = {
     a: from,
     control: { x: (from.x + to.x) / 2 - uy * bow, y: (from.y + to.y) / 2 + ux * bow },
     b: to,
@@ -53,7 +53,7 @@ export function messageCurve(from: Point, to: Point, radius: number): Curve {
 }
 
 /** The `t` at which a curve is `radius` away from its start. By symmetry, it is that far from its end at 1 - t. */
-function curveExitAt(curve: Curve, radius: number): number {
+function curveExitAt(curve: QuadraticCurve, radius: number): number {
   let low = 0;
   let high = 0.5;
   for (let i = 0; i < 20; i++) {
@@ -65,27 +65,27 @@ function curveExitAt(curve: Curve, radius: number): number {
 }
 
 /** Formats a number for a path, in tenths. */
-export function pathNumber(value: number): string {
+export function formatSvgNumber(value: number): string {
   return String(roundToTenth(value));
 }
 
 /** A point in a path. */
-export const pathPoint = ({ x, y }: Point): string => `${pathNumber(x)} ${pathNumber(y)}`;
+export const formatSvgPoint = ({ x, y }: Point): string => `${formatSvgNumber(x)} ${formatSvgNumber(y)}`;
 
-export function curvePath({ a, control, b }: Curve): string {
-  return `M${pathPoint(a)}Q${pathPoint(control)} ${pathPoint(b)}`;
+export function curvePath({ a, control, b }: QuadraticCurve): string {
+  return `M${formatSvgPoint(a)}Q${formatSvgPoint(control)} ${formatSvgPoint(b)}`;
 }
 
 /** The wake from `tail` to `head` (0 to 1) on the path, growing from nothing to `width` pixels. */
-export function trailPath(curve: Curve, tail: number, head: number, width: number): string {
+export function messageTrailPath(curve: QuadraticCurve, tail: number, head: number, width: number): string {
   const { a, control, b } = subCurve(curve, tail, head);
   const angle = angleOnCurve(curve, head) + TAU / 4;
-  const aside = (point: Point, share: number) => pathPoint(polarPoint(point, width * share, angle));
-  return `M${pathPoint(a)}Q${aside(control, 0.25)} ${aside(b, 0.5)}L${aside(b, -0.5)}Q${aside(control, -0.25)} ${pathPoint(a)}Z`;
+  const aside = (point: Point, share: number) => formatSvgPoint(polarPoint(point, width * share, angle));
+  return `M${formatSvgPoint(a)}Q${aside(control, 0.25)} ${aside(b, 0.5)}L${aside(b, -0.5)}Q${aside(control, -0.25)} ${formatSvgPoint(a)}Z`;
 }
 
 /** The path ahead, from `end` back to `head`. The reverse direction keeps its dots in place while it shrinks. */
-export function aheadPath(curve: Curve, head: number, end: number): string {
+export function remainingRoutePath(curve: QuadraticCurve, head: number, end: number): string {
   return curvePath(subCurve(curve, end, head));
 }
 
@@ -105,7 +105,7 @@ function arcPath(radius: number, from: number, to: number): string {
  * The remaining arc of a timer, with a short hand at its moving end. `fraction` 1 is a full ring, 0 only the hand. It
  * empties clockwise from 12 o'clock.
  */
-export function timerPath(radius: number, fraction: number): string {
+export function timerArcPath(radius: number, fraction: number): string {
   const end = (3 * TAU) / 4;
   // Steps of 1.5 pixels need fewer updates, and smaller ones are invisible.
   const steps = Math.max(1, Math.round((TAU * radius) / 1.5));
@@ -113,12 +113,12 @@ export function timerPath(radius: number, fraction: number): string {
   const edge = end - left * TAU;
   const inner = polarPoint({ x: 0, y: 0 }, radius * 0.926, edge);
   const outer = polarPoint({ x: 0, y: 0 }, radius * 1.074, edge);
-  const hand = `M${pathPoint(inner)}L${pathPoint(outer)}`;
+  const hand = `M${formatSvgPoint(inner)}L${formatSvgPoint(outer)}`;
   return left === 0 ? hand : `${arcPath(radius, end - Math.min(0.9985, left) * TAU, end)}${hand}`;
 }
 
 /** Four short arcs on the diagonals, around the selected or focused server. */
-export function selectionPath(radius: number): string {
+export function selectionArcsPath(radius: number): string {
   return [0.125, 0.375, 0.625, 0.875]
     .map((turn) => arcPath(radius, (turn - 0.048) * TAU, (turn + 0.048) * TAU))
     .join('');
@@ -126,23 +126,23 @@ export function selectionPath(radius: number): string {
 
 /** Two strokes that cross at the origin. */
 export function crossPath(size: number): string {
-  return `M${pathNumber(-size)} ${pathNumber(-size)}L${pathNumber(size)} ${pathNumber(size)}M${pathNumber(size)} ${pathNumber(-size)}L${pathNumber(-size)} ${pathNumber(size)}`;
+  return `M${formatSvgNumber(-size)} ${formatSvgNumber(-size)}L${formatSvgNumber(size)} ${formatSvgNumber(size)}M${formatSvgNumber(size)} ${formatSvgNumber(-size)}L${formatSvgNumber(-size)} ${formatSvgNumber(size)}`;
 }
 
 /** A check mark at the origin, `size` pixels to each side. */
 export function checkPath(size: number): string {
-  return `M${pathNumber(-size)} ${pathNumber(size * 0.08)}L${pathNumber(-size * 0.28)} ${pathNumber(size * 0.76)}L${pathNumber(size)} ${pathNumber(-size * 0.72)}`;
+  return `M${formatSvgNumber(-size)} ${formatSvgNumber(size * 0.08)}L${formatSvgNumber(-size * 0.28)} ${formatSvgNumber(size * 0.76)}L${formatSvgNumber(size)} ${formatSvgNumber(-size * 0.72)}`;
 }
 
 /** Open arrow heads that show the direction of a message while nothing moves. */
-export function ticksPath(curve: Curve, at: readonly number[], size: number): string {
+export function directionArrowsPath(curve: QuadraticCurve, at: readonly number[], size: number): string {
   return at
     .map((t) => {
       const tip = pointOnCurve(curve, t);
       const angle = angleOnCurve(curve, t);
       const left = polarPoint(tip, size, angle + 2.5);
       const right = polarPoint(tip, size, angle - 2.5);
-      return `M${pathPoint(left)}L${pathPoint(tip)}L${pathPoint(right)}`;
+      return `M${formatSvgPoint(left)}L${formatSvgPoint(tip)}L${formatSvgPoint(right)}`;
     })
     .join('');
 }

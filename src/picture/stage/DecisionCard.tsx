@@ -1,15 +1,15 @@
 /** The verdict of a decision, and the short notes beside other marks. The ring and the logs draw them alike. */
 import './decision.css';
 import {
-  DECISION_ICON_WIDTH,
+  DECISION_ICON_WIDTH_EM,
   type DecisionCardLayout,
   type DecisionSummary,
-  isTitlePart,
-} from '../scene/decision-card';
-import { centerOf, nearestPointInBox } from '../scene/free-space';
+  isDecisionCardTitlePart,
+} from '../scene/decision-card-layout';
 import { type Box, distance, interpolatePoint, type Point } from '../scene/geometry';
+import { centerOf, nearestPointInBox } from '../scene/label-placer';
 import type { StageNote } from '../scene/stage-notes';
-import { checkPath, crossPath, pathNumber, pathPoint } from '../scene/svg-paths';
+import { checkPath, crossPath, formatSvgNumber, formatSvgPoint } from '../scene/svg-paths';
 import { VoteTally } from './VoteTally';
 
 /** The verdict for screen readers. */
@@ -26,10 +26,10 @@ interface VerdictMarkProps {
 
 export function DecisionCard({ card, subject }: VerdictMarkProps) {
   const { box, font, look, parts, strip, count } = card;
-  const sign = look === 'open' ? 0 : font * DECISION_ICON_WIDTH;
+  const sign = look === 'open' ? 0 : font * DECISION_ICON_WIDTH_EM;
   return (
     <g className={`decision is-${look}`}>
-      <g transform={`translate(${pathPoint(box)})`}>
+      <g transform={`translate(${formatSvgPoint(box)})`}>
         <rect className="decision__card" width={box.width} height={box.height} rx={font * 0.55} />
         {parts.map(({ part, text, x, y }) => {
           if (part === 'strip') {
@@ -40,20 +40,20 @@ export function DecisionCard({ card, subject }: VerdictMarkProps) {
               )
             );
           }
-          const isTitle = isTitlePart(part);
+          const isTitle = isDecisionCardTitlePart(part);
           return (
-            <g key={part} transform={`translate(${pathNumber(x)} ${pathNumber(y)})`}>
+            <g key={part} transform={`translate(${formatSvgNumber(x)} ${formatSvgNumber(y)})`}>
               {part === parts[0].part && sign > 0 && (
                 <path
                   className="decision__sign"
-                  transform={`translate(${pathNumber(font * 0.38)} 0)`}
+                  transform={`translate(${formatSvgNumber(font * 0.38)} 0)`}
                   d={look === 'yes' ? checkPath(font * 0.36) : crossPath(font * 0.28)}
                 />
               )}
               <text
                 className={isTitle ? 'decision__title' : 'decision__reason'}
-                x={isTitle ? pathNumber(sign) : 0}
-                y={pathNumber(font * 0.35)}
+                x={isTitle ? formatSvgNumber(sign) : 0}
+                y={formatSvgNumber(font * 0.35)}
                 fontSize={font}
               >
                 {text}
@@ -81,21 +81,21 @@ function Pointer({ box, to, gap }: PointerProps) {
   const tip = length <= gap ? from : interpolatePoint(from, to, 1 - gap / length);
   return (
     <g className="decision__pointer">
-      <path d={`M${pathPoint(from)}L${pathPoint(tip)}`} />
-      <circle cx={pathNumber(tip.x)} cy={pathNumber(tip.y)} r={2.6} />
+      <path d={`M${formatSvgPoint(from)}L${formatSvgPoint(tip)}`} />
+      <circle cx={formatSvgNumber(tip.x)} cy={formatSvgNumber(tip.y)} r={2.6} />
     </g>
   );
 }
 
 export function StageNotes({ notes }: { readonly notes: readonly StageNote[] }) {
   return notes.map(({ text, look, font, box, pointsAt }) => (
-    <g key={pathPoint(box)} className={`mark-note is-${look}`}>
+    <g key={formatSvgPoint(box)} className={`mark-note is-${look}`}>
       {pointsAt && <Pointer box={box} to={pointsAt} gap={12} />}
       {look === 'message' && <rect {...box} rx={3} />}
       <text
         className="mark-note__text"
-        x={pathNumber(centerOf(box).x)}
-        y={pathNumber(centerOf(box).y + font * 0.35)}
+        x={formatSvgNumber(centerOf(box).x)}
+        y={formatSvgNumber(centerOf(box).y + font * 0.35)}
         fontSize={font}
       >
         {text}

@@ -1,7 +1,7 @@
 /** A message that stands still, as in legends. */
 import type { MessageSymbol } from '../../engine/cluster-model';
-import { termClass } from '../canvas/canvas-styles';
-import { type Glyph, type GlyphPart, glyphOf } from '../scene/message-glyphs';
+import { termColorClassName } from '../canvas/canvas-styles';
+import { type MessageGlyphPart, type MessageGlyphShape, messageGlyphShapeOf } from '../scene/message-glyphs';
 import './stage.css';
 
 interface MessageGlyphProps {
@@ -22,7 +22,7 @@ interface MessageGlyphProps {
 /** A message centred at (x, y). */
 export function MessageGlyph(props: MessageGlyphProps) {
   const { kind, terms = [], x = 0, y = 0, scale = 1, degrees = 0, state = 'flying', plain } = props;
-  const glyph = glyphOf({ mark: kind, terms }, scale, false, plain);
+  const glyph = messageGlyphShapeOf({ mark: kind, terms }, scale, false, plain);
   return (
     <g className={`message hue-${glyph.hue} is-${state}`} transform={`translate(${x} ${y}) rotate(${degrees})`}>
       <GlyphParts glyph={glyph} degrees={degrees} />
@@ -30,11 +30,11 @@ export function MessageGlyph(props: MessageGlyphProps) {
   );
 }
 
-function GlyphParts({ glyph, degrees }: { glyph: Glyph; degrees: number }) {
+function GlyphParts({ glyph, degrees }: { glyph: MessageGlyphShape; degrees: number }) {
   return glyph.parts.map((part) => <GlyphElement key={`${part.part} ${part.x}`} part={part} degrees={degrees} />);
 }
 
-function GlyphElement({ part, degrees }: { part: GlyphPart; degrees: number }) {
+function GlyphElement({ part, degrees }: { part: MessageGlyphPart; degrees: number }) {
   const { x, y } = part;
   switch (part.shape) {
     case 'path':
@@ -50,7 +50,7 @@ function GlyphElement({ part, degrees }: { part: GlyphPart; degrees: number }) {
     case 'cell':
       return (
         <rect
-          className={`glyph-cell ${termClass(part.term)}`}
+          className={`glyph-cell ${termColorClassName(part.term)}`}
           x={x - part.size / 2}
           y={y - part.size / 2}
           width={part.size}
@@ -61,7 +61,7 @@ function GlyphElement({ part, degrees }: { part: GlyphPart; degrees: number }) {
     case 'text':
       return (
         <text
-          className={`glyph-number ${part.term === null ? 'is-count' : termClass(part.term)}`}
+          className={`glyph-number ${part.term === null ? 'is-count' : termColorClassName(part.term)}`}
           x={x}
           y={y + part.size * 0.345}
           fontSize={part.size}

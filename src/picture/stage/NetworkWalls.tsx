@@ -1,25 +1,25 @@
 import { memo } from 'react';
 import { angleOnCurve, distance, interpolatePoint, type Point, pointOnCurve, subCurve } from '../scene/geometry';
 import {
-  closedWallRadius,
-  type LinkMark,
-  type PartitionRail as RailShape,
-  type WallGeometry as WallsShape,
+  type BlockedLinkMark,
+  isolationWallRadius,
+  type PartitionWallSegment as RailShape,
+  type PartitionWallGeometry as WallsShape,
 } from '../scene/partition-walls';
 import type { StageLayout } from '../scene/stage-layout';
-import { curvePath, pathPoint } from '../scene/svg-paths';
+import { curvePath, formatSvgPoint } from '../scene/svg-paths';
 
 /** The walls of partitions, one-way cuts, and the gates of held links. */
 export const NetworkWalls = memo(function Walls({ walls, layout }: { walls: WallsShape; layout: StageLayout }) {
   return (
     <g className="walls">
       {walls.closed.map((way) => (
-        <ClosedWall key={wayPath(way)} way={way} radius={closedWallRadius(layout)} />
+        <ClosedWall key={wayPath(way)} way={way} radius={isolationWallRadius(layout)} />
       ))}
       {walls.form === 'spokes' && <Hub rails={walls.rails} />}
-      {walls.form === 'line' && walls.rails.map((rail) => <WallRail key="line" d={railPath(rail)} />)}
+      {walls.form === 'line' && walls.rails.map((rail) => <PartitionWall key="line" d={railPath(rail)} />)}
       {walls.cuts.map((cut) => (
-        <LinkCut key={`${cut.from} ${cut.to}`} mark={cut} />
+        <OneWayCutMark key={`${cut.from} ${cut.to}`} mark={cut} />
       ))}
       {walls.holds.map((hold) => (
         <HeldLinkGate key={`${hold.from} ${hold.to}`} mark={hold} />
@@ -29,16 +29,16 @@ export const NetworkWalls = memo(function Walls({ walls, layout }: { walls: Wall
 });
 
 function railPath({ from, to }: RailShape): string {
-  return `M${pathPoint(from)}L${pathPoint(to)}`;
+  return `M${formatSvgPoint(from)}L${formatSvgPoint(to)}`;
 }
 
 /** Each layer of the spokes is one path, so that they join at the centre without seams. */
 function Hub({ rails }: { rails: readonly RailShape[] }) {
-  return <WallRail d={rails.map(railPath).join('')} />;
+  return <PartitionWall d={rails.map(railPath).join('')} />;
 }
 
 /** Two red rails with cross ticks along a path. */
-export function WallRail({ d }: { d: string }) {
+export function PartitionWall({ d }: { d: string }) {
   return (
     <>
       <path className="rail-halo" d={d} />
@@ -50,7 +50,7 @@ export function WallRail({ d }: { d: string }) {
 }
 
 /** The first segment has no length, so that round line caps show a single point as a dot. */
-const wayPath = (way: readonly Point[]): string => `M${[way[0], ...way].map(pathPoint).join('L')}`;
+const wayPath = (way: readonly Point[]): string => `M${[way[0], ...way].map(formatSvgPoint).join('L')}`;
 
 /** A closed wall around servers that are not neighbours: the outline of a thick path through them. */
 function ClosedWall({ way, radius }: { way: readonly Point[]; radius: number }) {
@@ -72,19 +72,19 @@ function ClosedWall({ way, radius }: { way: readonly Point[]; radius: number }) 
 }
 
 /** A short rail across one direction of a link, with the blocked path. */
-export function LinkCut({ mark: { curve, at } }: { mark: LinkMark }) {
+export function OneWayCutMark({ mark: { curve, at } }: { mark: BlockedLinkMark }) {
   return (
     <g>
       <path className="cut-way" d={curvePath(subCurve(curve, 0, at - 0.02))} />
       <g className="short-rail" transform={acrossAt(curve, at)}>
-        <WallRail d="M0 -13L0 13" />
+        <PartitionWall d="M0 -13L0 13" />
       </g>
     </g>
   );
 }
 
 /** The gate at the end of a held link, where messages queue. */
-export function HeldLinkGate({ mark: { curve, at } }: { mark: LinkMark }) {
+export function HeldLinkGate({ mark: { curve, at } }: { mark: BlockedLinkMark }) {
   return (
     <g>
       <path className="cut-way" d={curvePath(subCurve(curve, 0, at - 0.02))} />
@@ -95,25 +95,25 @@ export function HeldLinkGate({ mark: { curve, at } }: { mark: LinkMark }) {
   );
 }
 
-function acrossAt(curve: LinkMark['curve'], at: number): string {
-  return `translate(${pathPoint(pointOnCurve(curve, at))}) rotate(${Math.round((angleOnCurve(curve, at) * 180) / Math.PI)})`;
+function acrossAt(curve: BlockedLinkMark['curve'], at: number): string {
+  return `translate(${formatSvgPoint(pointOnCurve(curve, at))}) rotate(${Math.round((angleOnCurve(curve, at) * 180) / Math.PI)})`;
 }
 
 /** The handles at the ends of a straight wall. */
-export function WallHandles({ rail, preview }: { rail: RailShape; preview: boolean }) {
+export function PartitionWallHandles({ rail, preview }: { rail: RailShape; preview: boolean }) {
   if (preview || distance(rail.from, rail.to) < 40) return null;
   return (
     <g>
-      <WallHandle point={rail.from} end="from" />
-      <WallHandle point={rail.to} end="to" />
+      <PartitionWallHandle point={rail.from} end="from" />
+      <PartitionWallHandle point={rail.to} end="to" />
     </g>
   );
 }
 
-export function WallHandle({ point, end }: { point: Point; end: 'from' | 'to' }) {
+export function PartitionWallHandle({ point, end }: { point: Point; end: 'from' | 'to' }) {
   const dots = [-3, 3].flatMap((x) => [-3, 3].map((y) => `M${x - 1.3} ${y}a1.3 1.3 0 1 0 2.6 0a1.3 1.3 0 1 0 -2.6 0Z`));
   return (
-    <g className="grip" data-grip={end} transform={`translate(${pathPoint(point)})`}>
+    <g className="grip" data-grip={end} transform={`translate(${formatSvgPoint(point)})`}>
       <circle className="hit" r={22} />
       <circle className="grip-disc" r={12} />
       <path className="grip-dots" d={dots.join('')} />
@@ -122,11 +122,11 @@ export function WallHandle({ point, end }: { point: Point; end: 'from' | 'to' })
 }
 
 /** The line being drawn, dashed because it is provisional. */
-export function CutPreview({ from, to }: { from: Point; to: Point }) {
+export function PartitionDragPreview({ from, to }: { from: Point; to: Point }) {
   const middle = interpolatePoint(from, to);
   return (
     <g>
-      <path className="cut-preview" d={`M${pathPoint(from)}L${pathPoint(middle)}L${pathPoint(to)}`} />
+      <path className="cut-preview" d={`M${formatSvgPoint(from)}L${formatSvgPoint(middle)}L${formatSvgPoint(to)}`} />
     </g>
   );
 }

@@ -1,21 +1,21 @@
 import { type Box, estimateTextWidth } from '../scene/geometry';
 import {
   holdsMajority,
+  type PartitionWallGeometry,
   partitionGroups,
-  sideLabelPositions,
-  voterSharesOf,
-  type WallGeometry,
+  partitionLabelPositions,
+  partitionVoterCountsOf,
 } from '../scene/partition-walls';
 import type { StageLayout } from '../scene/stage-layout';
 import type { ShownConfiguration } from './membership-status';
 import type { StageTexts } from './stage-types';
-import type { NetworkModel, ServerModel } from './useStageStructure';
+import type { StageNetworkState, StageServerState } from './useSlowChangingStageState';
 
 interface SidesFacts {
-  walls: WallGeometry;
+  walls: PartitionWallGeometry;
   layout: StageLayout;
-  network: NetworkModel;
-  servers: readonly ServerModel[];
+  network: StageNetworkState;
+  servers: readonly StageServerState[];
   /** The configuration that each side knows, which determines its majority. */
   electorates: readonly ShownConfiguration[];
   texts: StageTexts;
@@ -23,7 +23,7 @@ interface SidesFacts {
   corner?: number;
 }
 
-export interface SideLabel {
+export interface PartitionSideLabel {
   readonly name: string;
   readonly note: string;
   readonly box: Box;
@@ -31,18 +31,26 @@ export interface SideLabel {
 }
 
 /** Names the side of a straight wall that has the majority, and what follows from it. */
-export function sideLabels({ walls, layout, network, servers, electorates, texts, corner }: SidesFacts): SideLabel[] {
+export function partitionSideLabels({
+  walls,
+  layout,
+  network,
+  servers,
+  electorates,
+  texts,
+  corner,
+}: SidesFacts): PartitionSideLabel[] {
   if (walls.form !== 'line') return [];
   const groups = partitionGroups(network);
   const words = wordsOf(groups, servers, electorates, texts);
   const width = Math.max(...words.flat().map((text) => estimateTextWidth(text, 14))) + 4;
-  return sideLabelPositions(groups, walls, layout, width, 40, corner).map(({ box, anchor }, i) => {
+  return partitionLabelPositions(groups, walls, layout, width, 40, corner).map(({ box, anchor }, i) => {
     const [name, note] = words[i];
     return { name, note, box, anchor };
   });
 }
 
-export function PartitionSideLabels({ labels }: { readonly labels: readonly SideLabel[] }) {
+export function PartitionSideLabels({ labels }: { readonly labels: readonly PartitionSideLabel[] }) {
   return labels.map(({ name, note, box, anchor }) => {
     const x = anchor === 'start' ? box.x : box.x + box.width;
     return (
@@ -60,13 +68,13 @@ export function PartitionSideLabels({ labels }: { readonly labels: readonly Side
 
 function wordsOf(
   groups: readonly (readonly number[])[],
-  servers: readonly ServerModel[],
+  servers: readonly StageServerState[],
   electorates: readonly ShownConfiguration[],
   texts: StageTexts,
 ): string[][] {
   const decides = groups.map((group, i) => holdsMajority(electorates[i], group));
   return groups.map((group, i) => {
-    const shares = voterSharesOf(electorates[i], group);
+    const shares = partitionVoterCountsOf(electorates[i], group);
     if (decides[i]) {
       const running = group.filter((id) => servers[id - 1].status !== 'crashed');
       const able = holdsMajority(electorates[i], running);

@@ -3,30 +3,30 @@ import { DIMMED_SERVER_OPACITY } from '../scene/dimming';
 import { type Box, estimateTextWidth } from '../scene/geometry';
 import type { StageFontSizes, StageLayout } from '../scene/stage-layout';
 import {
-  badgePlace,
   diskPath,
   diskTopPath,
-  pathPoint,
-  SELECTION_ARC_RATIO,
-  selectionPath,
-  TIMER_RING_RATIO,
-  timerPath,
-  WALL_RING_RATIO,
+  formatSvgPoint,
+  ISOLATION_RING_RADIUS_RATIO,
+  roleBadgePosition,
+  SELECTION_ARC_RADIUS_RATIO,
+  selectionArcsPath,
+  TIMER_RING_RADIUS_RATIO,
+  timerArcPath,
 } from '../scene/svg-paths';
-import { diskPlace, timerStrokeWidth } from '../scene/timer-rings';
+import { diskIconPosition, timerStrokeWidth } from '../scene/timer-rings';
 import { describeServer, serverLabelLines, serverStateText } from '../texts/server-labels';
-import { hasRoleBadge, RoleBadge, serverStyleOf, TermChip } from './badges';
-import { GroupBadges, type StageGroups } from './GroupBadges';
-import { InboxBadge, IsolationRing, ServerBody } from './ServerParts';
+import { hasRoleBadge, RoleBadge, serverBadgeStyleOf, TermChip } from './badges';
+import { RaftGroupBadges, type RaftGroupRoles } from './RaftGroupBadges';
+import { IsolationRing, QueuedMessagesBadge, ServerBody } from './ServerParts';
 import type { StageTexts } from './stage-types';
-import type { ServerModel } from './useStageStructure';
+import type { StageServerState } from './useSlowChangingStageState';
 
 interface ServerProps {
-  server: ServerModel;
+  server: StageServerState;
   layout: StageLayout;
   texts: StageTexts;
   selected: boolean;
-  groups?: StageGroups | null;
+  groups?: RaftGroupRoles | null;
   /** Stands beside it in place of the vote and commitIndex. */
   note?: string | null;
   timers?: boolean;
@@ -50,7 +50,7 @@ export const ServerNode = memo(function Server({
   faint,
 }: ServerProps) {
   const place = layout.places[server.id - 1];
-  const look = serverStyleOf(server.role, server.status, apartOf(server));
+  const look = serverBadgeStyleOf(server.role, server.status, apartOf(server));
   return (
     <g
       className={`server look-${look}${selected ? ' is-selected' : ''}`}
@@ -60,8 +60,8 @@ export const ServerNode = memo(function Server({
     >
       {/* biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing in it can have the focus. */}
       <g aria-hidden="true">
-        <ServerMarks server={server} r={layout.r} font={layout.font} texts={texts} timers={timers} plain={plain} />
-        {groups === null ? null : <GroupBadges id={server.id} groups={groups} r={layout.r} />}
+        <ServerGraphic server={server} r={layout.r} font={layout.font} texts={texts} timers={timers} plain={plain} />
+        {groups === null ? null : <RaftGroupBadges id={server.id} groups={groups} r={layout.r} />}
       </g>
       {/* A hidden copy of the label, for scripts that look for a server's text inside its group. */}
       <g display="none">
@@ -70,7 +70,7 @@ export const ServerNode = memo(function Server({
       {/* biome-ignore lint/a11y/useSemanticElements: there is no button element in SVG. */}
       <circle
         className="hit"
-        r={Math.max(22, layout.r * TIMER_RING_RATIO + 3)}
+        r={Math.max(22, layout.r * TIMER_RING_RADIUS_RATIO + 3)}
         role="button"
         tabIndex={0}
         aria-pressed={selected}
@@ -82,15 +82,15 @@ export const ServerNode = memo(function Server({
 });
 
 /** Whether it is a learner or a spare, not a voter. */
-function apartOf({ standing }: ServerModel): 'learner' | 'spare' | null {
+function apartOf({ standing }: StageServerState): 'learner' | 'spare' | null {
   return standing === 'learner' || standing === 'spare' ? standing : null;
 }
 
 /** The relative size of servers that do not vote. */
 const NON_VOTER_SCALE = 0.78;
 
-interface ServerMarksProps {
-  server: ServerModel;
+interface ServerGraphicProps {
+  server: StageServerState;
   r: number;
   font: StageFontSizes;
   texts: StageTexts;
@@ -101,10 +101,10 @@ interface ServerMarksProps {
 }
 
 /** Everything about a server except its label and its votes, around the origin. */
-export function ServerMarks(props: ServerMarksProps) {
+export function ServerGraphic(props: ServerGraphicProps) {
   const { server, r: full, font: fonts, texts, timer, timers = true, plain } = props;
   const apart = apartOf(server);
-  const look = serverStyleOf(server.role, server.status, apart);
+  const look = serverBadgeStyleOf(server.role, server.status, apart);
   const r = apart === null ? full : full * NON_VOTER_SCALE;
   const font = apart === null ? fonts : { ...fonts, name: Math.max(13, fonts.name * NON_VOTER_SCALE) };
   const hasBadge = look !== 'follower' && hasRoleBadge(look, texts.letters);
@@ -120,27 +120,28 @@ export function ServerMarks(props: ServerMarksProps) {
           role={server.role}
           status={server.status}
           apart={apart}
-          {...badgePlace(r, hasTimer)}
+          {...roleBadgePosition(r, hasTimer)}
           fontSize={font.badge}
         />
       )}
       {timer === undefined && !plain && <Disk r={r} />}
-      {server.waiting > 0 && <InboxBadge count={server.waiting} r={r} />}
+      {server.waiting > 0 && <QueuedMessagesBadge count={server.waiting} r={r} />}
     </>
   );
 }
 
 /** Shown when the server is selected or focused. It follows the disc, so that a sibling selector can find it. */
-export function SelectionArcs({ server, r }: { server: ServerModel; r: number }) {
+export function SelectionArcs({ server, r }: { server: StageServerState; r: number }) {
   const size =
-    (apartOf(server) === null ? 1 : NON_VOTER_SCALE) * (server.isolated ? WALL_RING_RATIO + 0.12 : SELECTION_ARC_RATIO);
-  return <path className="arcs" d={selectionPath(r * size)} />;
+    (apartOf(server) === null ? 1 : NON_VOTER_SCALE) *
+    (server.isolated ? ISOLATION_RING_RADIUS_RATIO + 0.12 : SELECTION_ARC_RADIUS_RATIO);
+  return <path className="arcs" d={selectionArcsPath(r * size)} />;
 }
 
 /** The election timer. A leader has a thin closed ring instead, a crashed server none. */
-function Ring({ server, r, timer }: { server: ServerModel; r: number; timer?: number }) {
+function Ring({ server, r, timer }: { server: StageServerState; r: number; timer?: number }) {
   if (server.status === 'crashed') return null;
-  const radius = r * TIMER_RING_RATIO;
+  const radius = r * TIMER_RING_RADIUS_RATIO;
   const striped = server.status === 'paused' ? '3 2.6' : undefined;
   if (server.role === 'leader') {
     const leaves = server.handsOverTo !== null || server.standing === 'leaving';
@@ -156,7 +157,7 @@ function Ring({ server, r, timer }: { server: ServerModel; r: number; timer?: nu
       <path
         className="timer-left"
         data-live={live ? 'timer' : undefined}
-        d={live ? undefined : timerPath(radius, timer)}
+        d={live ? undefined : timerArcPath(radius, timer)}
         strokeWidth={width}
         strokeDasharray={striped}
       />
@@ -170,7 +171,7 @@ function ServerName({
   font,
   texts,
 }: {
-  server: ServerModel;
+  server: StageServerState;
   r: number;
   font: StageFontSizes;
   texts: StageTexts;
@@ -194,9 +195,9 @@ function ServerName({
 
 /** A disk that fills up during a write. */
 function Disk({ r }: { r: number }) {
-  const { x, y, size: w } = diskPlace(r);
+  const { x, y, size: w } = diskIconPosition(r);
   return (
-    <g data-live="disk" data-size={w} transform={`translate(${pathPoint({ x, y })})`} visibility="hidden">
+    <g data-live="disk" data-size={w} transform={`translate(${formatSvgPoint({ x, y })})`} visibility="hidden">
       <circle className="badge-halo" r={w * 1.4} />
       <path className="disk-body" d={diskPath(w)} />
       <path className="disk-fill" data-live="disk-fill" />
@@ -220,7 +221,7 @@ function labelX({ places, size, r }: StageLayout, id: number, text: string | nul
 }
 
 interface LabelProps {
-  server: ServerModel;
+  server: StageServerState;
   layout: StageLayout;
   texts: StageTexts;
   /** Replaces the vote and commitIndex. */
@@ -234,7 +235,7 @@ export const ServerLabel = memo(function Label({ faint, ...said }: LabelProps) {
   const { x, y } = layout.places[server.id - 1];
   return (
     <g
-      className={`look-${serverStyleOf(server.role, server.status, apartOf(server))}`}
+      className={`look-${serverBadgeStyleOf(server.role, server.status, apartOf(server))}`}
       transform={`translate(${x} ${y})`}
       data-label={server.id}
       opacity={faint ? DIMMED_SERVER_OPACITY : undefined}
@@ -246,7 +247,7 @@ export const ServerLabel = memo(function Label({ faint, ...said }: LabelProps) {
 
 /** The lines that a label has room for. `null` stands for commitIndex. */
 function shownLines(
-  server: ServerModel,
+  server: StageServerState,
   { lines }: StageLayout,
   texts: StageTexts,
   note: string | null,
@@ -260,7 +261,7 @@ function shownLines(
 
 /** The box of each line of a label, in stage coordinates. */
 export function serverLabelBoxes(
-  server: ServerModel,
+  server: StageServerState,
   layout: StageLayout,
   texts: StageTexts,
   note: string | null,

@@ -1,8 +1,8 @@
 /** The marks of servers that all protocols share. */
 import { estimateTextWidth, polarPoint } from '../scene/geometry';
-import { badgePath } from '../scene/message-glyphs';
-import { pathPoint, WALL_RING_RATIO } from '../scene/svg-paths';
-import { timerReach } from '../scene/timer-rings';
+import { roleBadgePath } from '../scene/message-glyphs';
+import { formatSvgPoint, ISOLATION_RING_RADIUS_RATIO } from '../scene/svg-paths';
+import { timerOuterRadius } from '../scene/timer-rings';
 
 export function ServerBody({ look, r }: { look: string; r: number }) {
   const whole = 2 * Math.PI * r;
@@ -20,23 +20,26 @@ export function ServerBody({ look, r }: { look: string; r: number }) {
 /** The closed wall around an isolated server. */
 export function IsolationRing({ r }: { r: number }) {
   const depth = Math.max(4, r * 0.12);
-  const radius = r * WALL_RING_RATIO - depth / 2;
+  const radius = r * ISOLATION_RING_RADIUS_RATIO - depth / 2;
   const whole = 2 * Math.PI * radius;
   const step = whole / Math.round(whole / 6);
   return (
     <>
-      <circle className="wall-ring" r={r * WALL_RING_RATIO} />
+      <circle className="wall-ring" r={r * ISOLATION_RING_RADIUS_RATIO} />
       <circle className="wall-ticks" r={radius} strokeWidth={depth} strokeDasharray={`1.6 ${step - 1.6}`} />
     </>
   );
 }
 
 /** The number of messages that wait at a paused server, outside of its timer. */
-export function InboxBadge({ count, r }: { count: number; r: number }) {
+export function QueuedMessagesBadge({ count, r }: { count: number; r: number }) {
   const width = estimateTextWidth(String(count), 12) + 12;
   return (
-    <g className="inbox" transform={`translate(${pathPoint(polarPoint({ x: 0, y: 0 }, timerReach(r) + 11, -0.8))})`}>
-      <path className="badge-halo" d={badgePath('circle', width / 2 + 3)} />
+    <g
+      className="inbox"
+      transform={`translate(${formatSvgPoint(polarPoint({ x: 0, y: 0 }, timerOuterRadius(r) + 11, -0.8))})`}
+    >
+      <path className="badge-halo" d={roleBadgePath('circle', width / 2 + 3)} />
       <rect x={-width / 2} y={-9} width={width} height={18} rx={9} />
       <text fontSize={12} y={4.2}>
         {count}

@@ -3,21 +3,21 @@ import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { createRaftRun, defaultRunConfig } from '../../engine/sim';
-import type { Frame } from '../../engine/trace/frame';
 import { frameAt } from '../../engine/trace/frame-at';
-import { createTrace, extendTrace, transitionsBetween } from '../../engine/trace/history';
+import type { Frame } from '../../engine/trace/frame-types';
+import { createTrace, extendTrace, transitionsBetween } from '../../engine/trace/trace-operations';
 import { TextsProvider } from '../../i18n';
-import { createTexts } from '../../i18n/all-texts-eager';
-import { faultFreeProtocolRun } from '../../lab/protocol-runs';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { faultFreeProtocolRun } from '../../lab/random-protocol-runs';
 import { LEVELS } from '../../lessons/levels/levels';
-import { enableAct } from '../../testing/react-act';
+import { enableReactAct } from '../../testing/react-act';
 import { runOfScenario } from '../../testing/simulator-test-helpers';
 import { holdsMajority, partitionGroups } from '../scene/partition-walls';
-import { ballotsOf, configurationsBySide, currentLeader, membershipStatusOf } from './membership-status';
+import { configurationsByPartitionSide, currentLeader, membershipStatusOf, voteTallyRowsOf } from './membership-status';
 import { Stage, type StageProps } from './Stage';
 import type { FrameSource } from './stage-types';
 
-enableAct();
+enableReactAct();
 
 const SIZE = { width: 632, height: 364 };
 
@@ -59,7 +59,7 @@ function show(source: FrameSource, props: Partial<StageProps> = {}): HTMLElement
   const page = document.createElement('div');
   document.body.append(page);
   const root = createRoot(page);
-  const texts = createTexts('en');
+  const texts = loadAllTextsSync('en');
   act(() =>
     root.render(
       <TextsProvider value={texts}>
@@ -249,7 +249,7 @@ describe('Stage', () => {
     const won = trace.marks.filter(({ type }) => type === 'leader').map(({ at }) => at);
     const frame = frameAt(trace, won[1]);
     const granted = frame.servers.flatMap((view) =>
-      (ballotsOf(view, frame) ?? []).map(({ votes }) => votes.filter((vote) => vote === 'granted').length),
+      (voteTallyRowsOf(view, frame) ?? []).map(({ votes }) => votes.filter((vote) => vote === 'granted').length),
     );
     expect(granted).toEqual([2, 2]);
   });
@@ -297,9 +297,9 @@ describe('Stage', () => {
     const trace = createTrace(faultFreeProtocolRun('two-phase-commit', 1, 3));
     const frames = Array.from({ length: 200 }, (_, i) => frameAt(trace, i * 5000));
     expect(frames.some(({ echoes }) => echoes.some((echo) => echo.type === 'role' && echo.to === 'leader'))).toBe(true);
-    expect(frames.flatMap((frame) => frame.servers.map((server) => ballotsOf(server, frame))).filter(Boolean)).toEqual(
-      [],
-    );
+    expect(
+      frames.flatMap((frame) => frame.servers.map((server) => voteTallyRowsOf(server, frame))).filter(Boolean),
+    ).toEqual([]);
   });
 
   test('whom the leader counts is part of the picture, though it has yet to hear of it', () => {
@@ -317,7 +317,7 @@ describe('Stage', () => {
   test('each side of a partition uses the configuration that it knows', () => {
     const decide = (frame: Frame) => {
       const groups = partitionGroups(frame.network);
-      const electorates = configurationsBySide(frame);
+      const electorates = configurationsByPartitionSide(frame);
       return groups.map((group, i) => [electorates[i].voters.length, holdsMajority(electorates[i], group)]);
     };
     expect(decide(scene('config-jump', 250))).toEqual([

@@ -11,34 +11,34 @@ import {
 } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
 import type { Violation } from '../../engine/invariants/safety-property';
-import { DEFAULT_PLAYBACK_RATE } from '../../engine/trace/frame';
+import { DEFAULT_PLAYBACK_RATE } from '../../engine/trace/frame-types';
 import { useSize } from '../../ui/useSize';
 import { preventTouchScroll } from '../input/prevent-touch-scroll';
 import { usePartitionGesture } from '../input/usePartitionGesture';
 import { useStageEvents } from '../input/useStageEvents';
-import { placeBallots } from '../scene/ballot-layout';
 import { DIMMED_SERVER_OPACITY } from '../scene/dimming';
 import type { Size } from '../scene/geometry';
 import type { CaptionMentions } from '../scene/logs/log-highlights';
-import { stageLinks } from '../scene/message-sprites';
+import { stageLinkGeometry } from '../scene/message-sprites';
 import { partitionWallsOf } from '../scene/partition-walls';
 import { layoutStage, NARROW_STAGE_WIDTH, type StageLayout } from '../scene/stage-layout';
-import { TIMER_RING_RATIO } from '../scene/svg-paths';
-import { longestLabels, typicalLongestLabels } from '../texts/server-labels';
+import { TIMER_RING_RADIUS_RATIO } from '../scene/svg-paths';
+import { placeVoteTallies } from '../scene/vote-tally-layout';
+import { longestServerLabels, typicalLongestServerLabels } from '../texts/server-labels';
 import { ClientMark } from './ClientMark';
 import { DecisionCard, decisionCardText, StageNotes } from './DecisionCard';
 import { useDrawingWorker } from './drawing-worker-hooks';
-import type { StageGroups } from './GroupBadges';
-import { CutPreview, NetworkWalls, WallHandles } from './NetworkWalls';
-import { PartitionSideLabels, sideLabels } from './PartitionSideLabels';
-import { ServerBallot } from './ServerBallot';
+import { NetworkWalls, PartitionDragPreview, PartitionWallHandles } from './NetworkWalls';
+import { PartitionSideLabels, partitionSideLabels } from './PartitionSideLabels';
+import type { RaftGroupRoles } from './RaftGroupBadges';
 import { ServerLabel, ServerNode } from './ServerNode';
-import { DecisionLines, VoteLines } from './StageLines';
-import { useStageAtRest } from './stage-at-rest';
+import { ServerVoteTally } from './ServerVoteTally';
 import { StagePainter } from './stage-painter';
-import { type FrameSource, type StageTarget, type StageTexts, settledSourceOf } from './stage-types';
-import { useStageStructure } from './useStageStructure';
+import { type FrameSource, type StageSelectionTarget, type StageTexts, throttledFrameSourceOf } from './stage-types';
+import { usePausedStageLayout } from './usePausedStageLayout';
+import { useSlowChangingStageState } from './useSlowChangingStageState';
 import { useTextScale } from './useTextScale';
+import { DecisionLines, VoteLines } from './VoteAndDecisionLines';
 
 export interface StageProps {
   source: FrameSource;
@@ -49,10 +49,10 @@ export interface StageProps {
   radius?: number;
   /** Puts labels below the servers, which are then larger, for lectures. */
   below?: boolean;
-  selection?: StageTarget | null;
-  onSelect?: (target: StageTarget | null) => void;
+  selection?: StageSelectionTarget | null;
+  onSelect?: (target: StageSelectionTarget | null) => void;
   /** Opens the menu of a server or message; `anchor` is its position on the screen. */
-  onMenu?: (target: StageTarget, anchor: DOMRect) => void;
+  onMenu?: (target: StageSelectionTarget, anchor: DOMRect) => void;
   /** In `cut` mode, dragging across the stage draws a partition. */
   mode?: 'select' | 'cut';
   /** Called with the servers on each side of the drawn line; one group if all are on the same side. */
@@ -75,7 +75,7 @@ export interface StageProps {
   /** Reserves less space for labels, and places them next to the servers even on narrow stages. */
   brief?: boolean;
   /** The roles of the servers in several Raft groups. */
-  groups?: StageGroups | null;
+  groups?: RaftGroupRoles | null;
   /** Texts that replace the vote and commitIndex of each server; index 0 is S1; null for none. */
   notes?: readonly (string | null)[];
   /** Called when labels, and so notes, appear or disappear for lack of room. */
@@ -117,14 +117,16 @@ export function Stage(props: StageProps) {
   painter.current ??= new StagePainter();
   const measured = useSize(box);
   const size = props.size ?? measured ?? UNKNOWN;
-  const { servers, network, electorates } = useStageStructure(source);
+  const { servers, network, electorates } = useSlowChangingStageState(source);
   const count = servers.length;
   const least = 12 * useTextScale(1.5);
   // Ignores the digits, so that changing numbers do not move the servers.
   const noteRoom = [...new Set(props.notes?.map((note) => note?.replace(/\d+/g, '000') ?? ''))].join('\n');
   const layout = useMemo(() => {
     const labels =
-      brief || size.width < NARROW_STAGE_WIDTH ? typicalLongestLabels(texts, count) : longestLabels(texts, count);
+      brief || size.width < NARROW_STAGE_WIDTH
+        ? typicalLongestServerLabels(texts, count)
+        : longestServerLabels(texts, count);
     const notes = noteRoom === '' ? [] : noteRoom.split('\n');
     const needsWords = texts.letters.leader === '';
     return layoutStage(count, size, { r: radius, below, wordless, needsWords, least, beside: brief, ...labels, notes });
@@ -133,21 +135,21 @@ export function Stage(props: StageProps) {
   const { onLabels } = props;
   useEffect(() => onLabels?.(areLabelsShown), [onLabels, areLabelsShown]);
   const walls = useMemo(() => partitionWallsOf(network, layout), [network, layout]);
-  const links = useMemo(() => stageLinks(layout, walls), [layout, walls]);
+  const links = useMemo(() => stageLinkGeometry(layout, walls), [layout, walls]);
   const { corner } = props;
   const sides = useMemo(
-    () => (showSides ? sideLabels({ walls, layout, network, servers, electorates, texts, corner }) : []),
+    () => (showSides ? partitionSideLabels({ walls, layout, network, servers, electorates, texts, corner }) : []),
     [showSides, walls, layout, network, servers, electorates, texts, corner],
   );
   const ballots = useMemo(() => {
     const counts = servers.map((server) => server.ballots);
     const written = sides.map((side) => side.box);
-    return placeBallots(layout, counts, written);
+    return placeVoteTallies(layout, counts, written);
   }, [layout, servers, sides]);
   const explains = showVerdicts && !plain;
   // Effects that linger to be visible at high speed would be stale in a still picture.
   const motion = { paused, rate: paused ? Math.min(rate, DEFAULT_PLAYBACK_RATE) : rate, reducedMotion };
-  const rest = useStageAtRest(source, links, {
+  const rest = usePausedStageLayout(source, links, {
     // Challenges may ask where messages are, so there they must not be moved aside.
     isResting: paused && (showSides || plain || wordless === true) && size.width > 0,
     rate: motion.rate,
@@ -182,10 +184,10 @@ export function Stage(props: StageProps) {
       marksFirstTimer: explains && motion.rate <= DEFAULT_PLAYBACK_RATE,
       ...motion,
     });
-    painter.current?.write(settledSourceOf(source).current());
+    painter.current?.write(throttledFrameSourceOf(source).current());
     painter.current?.paint(source.current());
   });
-  useEffect(() => settledSourceOf(source).subscribe((frame) => painter.current?.write(frame)), [source]);
+  useEffect(() => throttledFrameSourceOf(source).subscribe((frame) => painter.current?.write(frame)), [source]);
   useEffect(() => {
     if (thread.draws) return undefined;
     // The previous frame source may have painted in the meantime.
@@ -249,9 +251,9 @@ export function Stage(props: StageProps) {
           <g data-live="crowd" />
           <g data-live="glyphs" />
           {walls.form === 'line' && onCut !== undefined && (
-            <WallHandles rail={walls.rails[0]} preview={cutting.line !== null} />
+            <PartitionWallHandles rail={walls.rails[0]} preview={cutting.line !== null} />
           )}
-          {cutting.line !== null && <CutPreview from={cutting.line.from} to={cutting.line.to} />}
+          {cutting.line !== null && <PartitionDragPreview from={cutting.line.from} to={cutting.line.to} />}
         </svg>
       )}
       <div ref={host} className="stage-elsewhere" style={{ width: size.width, height: size.height }} />
@@ -287,10 +289,10 @@ export function Stage(props: StageProps) {
           {rest?.client && <ClientMark client={rest.client} />}
           {rest && <StageNotes notes={rest.notes} />}
           {rest?.card && (
-            <DecisionCard card={rest.card} subject={subject && { ...subject, r: layout.r * TIMER_RING_RATIO }} />
+            <DecisionCard card={rest.card} subject={subject && { ...subject, r: layout.r * TIMER_RING_RADIUS_RATIO }} />
           )}
           {servers.map((server, i) => (
-            <ServerBallot
+            <ServerVoteTally
               key={server.id}
               server={server}
               ballot={ballots[i]}

@@ -1,33 +1,39 @@
 import type { ReactNode } from 'react';
 import type { VoteState } from '../../engine/trace/decision-evidence';
 import type { DialogTexts } from '../../i18n';
-import type { MessageExample } from '../../i18n/protocol-facts';
-import { termClass } from '../canvas/canvas-styles';
-import { LostEntry } from '../logs/LogEvidence';
-import { serverBallot } from '../scene/ballot-layout';
-import { placeDecisionCard } from '../scene/decision-card';
-import { FreeSpace } from '../scene/free-space';
-import { type Curve, pointOnCurve } from '../scene/geometry';
-import { tagPath } from '../scene/message-glyphs';
+import type { LegendMessageExample } from '../../i18n/protocol-text-params';
+import { termColorClassName } from '../canvas/canvas-styles';
+import { DeletedEntryGhost } from '../logs/DecisionEvidenceOverlay';
+import { placeDecisionCard } from '../scene/decision-card-layout';
+import { pointOnCurve, type QuadraticCurve } from '../scene/geometry';
+import { LabelPlacer } from '../scene/label-placer';
+import { requestGlyphPath } from '../scene/message-glyphs';
 import { stageFontSizes } from '../scene/stage-layout';
-import { aheadPath, crossPath, trailPath } from '../scene/svg-paths';
-import { RoleBadge, serverStyleOf, TermChip } from './badges';
+import { crossPath, messageTrailPath, remainingRoutePath } from '../scene/svg-paths';
+import { serverVoteTallyLayout } from '../scene/vote-tally-layout';
+import { RoleBadge, serverBadgeStyleOf, TermChip } from './badges';
 import { DecisionCard } from './DecisionCard';
-import { GroupBadge, groupLetter } from './GroupBadges';
 import { MessageGlyph } from './MessageGlyph';
-import { HeldLinkGate, LinkCut, WallHandle, WallRail } from './NetworkWalls';
-import { ServerBallot } from './ServerBallot';
-import { SelectionArcs, ServerMarks } from './ServerNode';
+import { HeldLinkGate, OneWayCutMark, PartitionWall, PartitionWallHandle } from './NetworkWalls';
+import { RaftGroupBadge, raftGroupLetter } from './RaftGroupBadges';
+import { SelectionArcs, ServerGraphic } from './ServerNode';
+import { ServerVoteTally } from './ServerVoteTally';
 import type { StageTexts } from './stage-types';
-import type { ServerModel } from './useStageStructure';
-import { VotePip } from './VoteTally';
+import type { StageServerState } from './useSlowChangingStageState';
+import { VoteDot } from './VoteTally';
 import './stage.css';
 import './legend.css';
 
 type LegendTexts = StageTexts & Pick<DialogTexts, 'legend'>;
 
 /** Every symbol of the picture with its meaning, grouped by subject. Symbols without a text are omitted. */
-export function StageLegend({ texts, examples = [] }: { texts: LegendTexts; examples?: readonly MessageExample[] }) {
+export function StageLegend({
+  texts,
+  examples = [],
+}: {
+  texts: LegendTexts;
+  examples?: readonly LegendMessageExample[];
+}) {
   const { legend } = texts;
   // The messages of other protocols carry no terms.
   const term = examples.length === 0 ? 4 : 0;
@@ -103,7 +109,7 @@ function Item({
   );
 }
 
-const SERVER: ServerModel = {
+const SERVER: StageServerState = {
   id: 2,
   role: 'follower',
   status: 'up',
@@ -130,7 +136,7 @@ const doubtsTerm = (legend: LegendTexts['legend'], term: number): number => (leg
 function ServerItems({ texts }: { texts: LegendTexts }) {
   const { legend } = texts;
   const ballots = legend.voteLine === '' ? null : ballotOf(VOTES);
-  const items: { text: string; server: Partial<ServerModel>; timer: number; selected?: boolean }[] = [
+  const items: { text: string; server: Partial<StageServerState>; timer: number; selected?: boolean }[] = [
     { text: legend.follower, server: {}, timer: 0.7 },
     { text: legend.timer, server: { id: 5 }, timer: 0.08 },
     {
@@ -159,7 +165,14 @@ function ServerItems({ texts }: { texts: LegendTexts }) {
       ))}
       <Item text={legend.groups} height={100}>
         {(['leader', 'follower', 'candidate'] as const).map((role, i) => (
-          <GroupBadge key={role} letter={groupLetter(i + 1)} role={role} shown={i === 0} size={10} x={-30 + 30 * i} />
+          <RaftGroupBadge
+            key={role}
+            letter={raftGroupLetter(i + 1)}
+            role={role}
+            shown={i === 0}
+            size={10}
+            x={-30 + 30 * i}
+          />
         ))}
       </Item>
     </>
@@ -167,7 +180,7 @@ function ServerItems({ texts }: { texts: LegendTexts }) {
 }
 
 interface ServerPictureProps {
-  server: ServerModel;
+  server: StageServerState;
   timer: number;
   selected?: boolean;
   texts: LegendTexts;
@@ -178,11 +191,14 @@ const ballotOf = (votes: readonly VoteState[]) => [{ voters: [3, 1, 2, 4, 5], vo
 function ServerPicture({ server, timer, selected, texts }: ServerPictureProps) {
   const { standing } = server;
   const apart = standing === 'learner' || standing === 'spare' ? standing : null;
-  const look = serverStyleOf(server.role, server.status, apart);
+  const look = serverBadgeStyleOf(server.role, server.status, apart);
   return (
     <g className={`look-${look} server${selected ? ' is-selected' : ''}`}>
-      <ServerMarks server={server} r={RADIUS} font={stageFontSizes(RADIUS)} texts={texts} timer={timer} />
-      <ServerBallot server={server} ballot={server.ballots && serverBallot(server.ballots, { x: 0, y: 0 }, RADIUS)} />
+      <ServerGraphic server={server} r={RADIUS} font={stageFontSizes(RADIUS)} texts={texts} timer={timer} />
+      <ServerVoteTally
+        server={server}
+        ballot={server.ballots && serverVoteTallyLayout(server.ballots, { x: 0, y: 0 }, RADIUS)}
+      />
       <SelectionArcs server={server} r={RADIUS} />
     </g>
   );
@@ -193,7 +209,7 @@ function VoteItems({ texts: { legend } }: { texts: LegendTexts }) {
     <>
       {(['unknown', 'granted', 'refused'] as const).map((vote) => (
         <Item key={vote} text={legend[vote]} height={24}>
-          <VotePip vote={vote} voter={3} r={10} />
+          <VoteDot vote={vote} voter={3} r={10} />
         </Item>
       ))}
       <Item text={legend.voteLine} height={24}>
@@ -217,7 +233,7 @@ function DecisionItems({ texts: { legend, verdicts } }: { texts: LegendTexts }) 
   });
   const card = placeDecisionCard(
     { look: 'no', title, reason: '', count: null },
-    new FreeSpace(CARD_ROOM),
+    new LabelPlacer(CARD_ROOM),
     { x: 60, y: 22 },
     12,
   );
@@ -229,7 +245,7 @@ function DecisionItems({ texts: { legend, verdicts } }: { texts: LegendTexts }) 
         </g>
       </Item>
       <Item text={legend.compared} height={44}>
-        <g className={`log-evidence ${termClass(4)}`}>
+        <g className={`log-evidence ${termColorClassName(4)}`}>
           <path className="log-evidence__join" d="M-12 -22V-9m-4 -6l4 6l4 -6" />
           <rect className="log-evidence__theirs" x={-19} y={-7} width={38} height={26} rx={4} />
           <text className="log-evidence__asked" y={10.5} fontSize={13}>
@@ -242,7 +258,7 @@ function DecisionItems({ texts: { legend, verdicts } }: { texts: LegendTexts }) 
       </Item>
       <Item text={legend.deleted} height={24}>
         <g className="log-evidence">
-          <LostEntry term={4} texts={['4']} box={{ x: -19, y: -9, width: 38, height: 18 }} />
+          <DeletedEntryGhost term={4} texts={['4']} box={{ x: -19, y: -9, width: 38, height: 18 }} />
         </g>
       </Item>
       <Item text={legend.breach} height={36}>
@@ -290,13 +306,13 @@ function MessageItems({ texts: { message, legend } }: { texts: LegendTexts }) {
   );
 }
 
-const exampleItem = ({ type, mark, says }: MessageExample) => (
+const exampleItem = ({ type, mark, says }: LegendMessageExample) => (
   <Item key={type + mark} text={`${type} · ${says}`} height={36}>
     <MessageGlyph kind={mark} terms={mark === 'append' ? [0] : undefined} />
   </Item>
 );
 
-const WAY: Curve = { a: { x: -58, y: 8 }, control: { x: 0, y: -12 }, b: { x: 58, y: 8 } };
+const WAY: QuadraticCurve = { a: { x: -58, y: 8 }, control: { x: 0, y: -12 }, b: { x: 58, y: 8 } };
 
 function FlightItem({ text, state, term }: { text: string; term: number; state: 'flying' | 'doomed' | 'lost' }) {
   const head = state === 'lost' ? 0.6 : 0.5;
@@ -305,8 +321,10 @@ function FlightItem({ text, state, term }: { text: string; term: number; state: 
   return (
     <Item text={text} height={36}>
       <g className="hue-append">
-        {state !== 'lost' && <path className="ahead" d={aheadPath(WAY, head, state === 'doomed' ? 0.85 : 1)} />}
-        <path className={`wake is-${state}`} d={trailPath(WAY, 0, head, 2.8)} />
+        {state !== 'lost' && (
+          <path className="ahead" d={remainingRoutePath(WAY, head, state === 'doomed' ? 0.85 : 1)} />
+        )}
+        <path className={`wake is-${state}`} d={messageTrailPath(WAY, 0, head, 2.8)} />
       </g>
       <MessageGlyph kind="append" terms={[term]} x={x} y={y} scale={0.86} state={state} />
       {state !== 'flying' && <Cross x={end.x} y={end.y} thin={state === 'doomed'} />}
@@ -344,7 +362,7 @@ function LogItems({ texts: { legend } }: { texts: LegendTexts }) {
         <path className="legend-commit" d="M0 -18V18" />
       </Item>
       <Item text={legend.members} height={36}>
-        <rect className={`legend-members ${termClass(4)}`} x={-24} y={-14} width={48} height={28} rx={3} />
+        <rect className={`legend-members ${termColorClassName(4)}`} x={-24} y={-14} width={48} height={28} rx={3} />
         <text className="legend-words" y={4.4} fontSize={12}>
           123+4
         </text>
@@ -371,7 +389,7 @@ const HATCH = 'M-18 -5L-10 -13M-18 5L0 -13M-16 13L10 -13M-6 13L18 -11M4 13L18 -1
 
 function Cell({ text, x, committed }: { text: string; x: number; committed: boolean }) {
   return (
-    <g className={`legend-cell ${termClass(4)}${committed ? '' : ' is-open'}`} transform={`translate(${x} 0)`}>
+    <g className={`legend-cell ${termColorClassName(4)}${committed ? '' : ' is-open'}`} transform={`translate(${x} 0)`}>
       <rect x={-19} y={-13} width={38} height={26} rx={3} />
       {!committed && <path className="legend-hatch" d={HATCH} />}
       <text y={4.6} fontSize={13}>
@@ -435,26 +453,26 @@ function Lanes({ legend }: Pick<LegendTexts, 'legend'>) {
   ));
 }
 
-const SHORT: Curve = { a: { x: -52, y: 0 }, control: { x: 0, y: 0 }, b: { x: 52, y: 0 } };
+const SHORT: QuadraticCurve = { a: { x: -52, y: 0 }, control: { x: 0, y: 0 }, b: { x: 52, y: 0 } };
 
 function NetworkItems({ texts: { legend } }: { texts: LegendTexts }) {
   return (
     <>
       <Item text={legend.wall} height={36}>
-        <WallRail d="M-44 0H44" />
-        <WallHandle point={{ x: -44, y: 0 }} end="from" />
-        <WallHandle point={{ x: 44, y: 0 }} end="to" />
+        <PartitionWall d="M-44 0H44" />
+        <PartitionWallHandle point={{ x: -44, y: 0 }} end="from" />
+        <PartitionWallHandle point={{ x: 44, y: 0 }} end="to" />
       </Item>
       <Item text={legend.cut} height={36}>
-        <LinkCut mark={{ from: 1, to: 2, curve: SHORT, at: 0.6 }} />
+        <OneWayCutMark mark={{ from: 1, to: 2, curve: SHORT, at: 0.6 }} />
       </Item>
       <Item text={legend.hold} height={36}>
         <HeldLinkGate mark={{ from: 1, to: 2, curve: SHORT, at: 0.86 }} />
         <g className="message hue-heartbeat" transform="translate(18 0)">
-          <path className="glyph-hollow" d={tagPath(23, 16)} />
+          <path className="glyph-hollow" d={requestGlyphPath(23, 16)} />
         </g>
         <g className="message hue-heartbeat" transform="translate(-10 0)">
-          <path className="glyph-hollow" d={tagPath(23, 16)} />
+          <path className="glyph-hollow" d={requestGlyphPath(23, 16)} />
         </g>
       </Item>
     </>

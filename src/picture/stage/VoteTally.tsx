@@ -1,14 +1,14 @@
 import type { ServerId } from '../../engine/cluster-model';
-import type { BallotRow, QuorumCount, VoteState } from '../../engine/trace/decision-evidence';
-import { serverName } from '../../i18n/server-names';
-import type { BallotShape } from '../scene/ballot-layout';
-import { crossPath, pathNumber } from '../scene/svg-paths';
+import type { QuorumCount, VoteState, VoteTallyRow } from '../../engine/trace/decision-evidence';
+import { serverName } from '../../i18n/server-display-names';
+import { crossPath, formatSvgNumber } from '../scene/svg-paths';
+import type { VoteTallyShape } from '../scene/vote-tally-layout';
 
 interface BallotProps {
   /** A row for each deciding configuration. A joint configuration has two, Cold above Cnew. */
-  rows: readonly BallotRow[];
+  rows: readonly VoteTallyRow[];
   kind: QuorumCount['of'];
-  shape: BallotShape;
+  shape: VoteTallyShape;
   /** Its centre. */
   x?: number;
   y: number;
@@ -32,7 +32,7 @@ export function VoteTally({ rows, kind, shape, x = 0, y, doubled = [] }: BallotP
   // The notch reaches beyond a single row.
   const reach = line / 2 + (rows.length > 1 ? 0 : 2);
   return (
-    <g className={`ballot ${LOOKS[kind]}`} transform={`translate(${pathNumber(x)} ${pathNumber(y)})`}>
+    <g className={`ballot ${LOOKS[kind]}`} transform={`translate(${formatSvgNumber(x)} ${formatSvgNumber(y)})`}>
       <rect
         className={`ballot-box ${LOOKS[kind]}`}
         x={-width / 2}
@@ -42,11 +42,11 @@ export function VoteTally({ rows, kind, shape, x = 0, y, doubled = [] }: BallotP
         rx={line / 2}
       />
       {rows.length > 1 && (
-        <path className="ballot-line" d={`M${pathNumber(-width / 2 + 3)} 0H${pathNumber(width / 2 - 3)}`} />
+        <path className="ballot-line" d={`M${formatSvgNumber(-width / 2 + 3)} 0H${formatSvgNumber(width / 2 - 3)}`} />
       )}
       {rows.map((row, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the old configuration is above the new one.
-        <g key={i} transform={`translate(0 ${pathNumber(line * (i - (rows.length - 1) / 2))})`}>
+        <g key={i} transform={`translate(0 ${formatSvgNumber(line * (i - (rows.length - 1) / 2))})`}>
           <Row row={row} shape={shape} reach={reach} doubled={doubled} />
         </g>
       ))}
@@ -55,8 +55,8 @@ export function VoteTally({ rows, kind, shape, x = 0, y, doubled = [] }: BallotP
 }
 
 interface RowProps {
-  row: BallotRow;
-  shape: BallotShape;
+  row: VoteTallyRow;
+  shape: VoteTallyShape;
   /** Half the height of the notch. */
   reach: number;
   doubled: readonly ServerId[];
@@ -75,7 +75,7 @@ function Row({ row: { voters, votes, majority }, shape: { pip, step, label, font
   return (
     <>
       {pips.map(({ id, vote }, i) => (
-        <VotePip
+        <VoteDot
           key={id}
           vote={vote}
           voter={id}
@@ -88,13 +88,13 @@ function Row({ row: { voters, votes, majority }, shape: { pip, step, label, font
       ))}
       <path
         className="ballot-notch"
-        d={`M${pathNumber(first + step * (majority - 0.5))} ${pathNumber(-reach)}V${pathNumber(reach)}`}
+        d={`M${formatSvgNumber(first + step * (majority - 0.5))} ${formatSvgNumber(-reach)}V${formatSvgNumber(reach)}`}
       />
     </>
   );
 }
 
-interface PipProps extends Partial<Pick<BallotShape, 'label' | 'font'>> {
+interface PipProps extends Partial<Pick<VoteTallyShape, 'label' | 'font'>> {
   vote: PipState;
   voter: ServerId;
   x?: number;
@@ -103,11 +103,11 @@ interface PipProps extends Partial<Pick<BallotShape, 'label' | 'font'>> {
 }
 
 /** A yes is filled and carries its voter's name, a no is crossed out; a vote that is out or on its way is empty. */
-export function VotePip({ vote, voter, x = 0, r, label = 'name', font = 12, isDoubled = false }: PipProps) {
+export function VoteDot({ vote, voter, x = 0, r, label = 'name', font = 12, isDoubled = false }: PipProps) {
   return (
     <g
       className={isDoubled && vote === 'granted' ? 'is-broken' : undefined}
-      transform={`translate(${pathNumber(x)} 0)`}
+      transform={`translate(${formatSvgNumber(x)} 0)`}
     >
       <circle className={`pip pip-${vote}`} r={r} />
       {vote === 'refused' && <path className="pip-cross" d={crossPath(r * 0.46)} />}

@@ -1,9 +1,9 @@
 /** Small marks shared by the stage, the log table, the timeline and the legend, as SVG. */
 import type { Role } from '../../engine/cluster-model';
 import { useTexts } from '../../i18n';
-import { termClass } from '../canvas/canvas-styles';
+import { termColorClassName } from '../canvas/canvas-styles';
 import { estimateTextWidth } from '../scene/geometry';
-import { badgeBox, badgePath } from '../scene/message-glyphs';
+import { roleBadgeBox, roleBadgePath } from '../scene/message-glyphs';
 import './stage.css';
 
 type BadgeLook = Role | 'crashed' | 'paused' | 'learner' | 'spare';
@@ -20,7 +20,7 @@ export const ROLE_BADGE_SHAPES = {
 } as const;
 
 /** The style of a server. Its status comes before its role, and servers without a configuration have no role. */
-export function serverStyleOf(
+export function serverBadgeStyleOf(
   role: Role,
   status: 'up' | 'paused' | 'crashed',
   apart: 'learner' | 'spare' | null = null,
@@ -48,16 +48,16 @@ interface BadgeProps {
 /** The role as a shape with a letter: F in a circle, C in a diamond, L in a hexagon, × in an octagon, Ⅱ in a square. */
 export function RoleBadge(props: BadgeProps) {
   const { role, status = 'up', apart = null, r, x = 0, y = 0, fontSize = Math.max(12, r * 1.12) } = props;
-  const look = serverStyleOf(role, status, apart);
+  const look = serverBadgeStyleOf(role, status, apart);
   const halo = r + Math.max(2, r * 0.16);
   return (
     <g
       className={`badge look-${look}`}
       transform={`translate(${x} ${y})`}
-      data-cover={badgeBox(ROLE_BADGE_SHAPES[look], halo, x, y)}
+      data-cover={roleBadgeBox(ROLE_BADGE_SHAPES[look], halo, x, y)}
     >
-      <path className="badge-halo" d={badgePath(ROLE_BADGE_SHAPES[look], halo)} />
-      <path className="badge-shape" d={badgePath(ROLE_BADGE_SHAPES[look], r)} />
+      <path className="badge-halo" d={roleBadgePath(ROLE_BADGE_SHAPES[look], halo)} />
+      <path className="badge-shape" d={roleBadgePath(ROLE_BADGE_SHAPES[look], r)} />
       <BadgeSign look={look} r={r} fontSize={fontSize} />
     </g>
   );
@@ -117,7 +117,7 @@ export function TermChip({ term, text = String(term), x = 0, y = 0, fontSize = 1
   const width = estimateTextWidth(text, fontSize) * 1.04 + fontSize * 0.56;
   const height = fontSize * 1.42;
   return (
-    <g className={`chip ${termClass(term)}`} transform={`translate(${x} ${y})`}>
+    <g className={`chip ${termColorClassName(term)}`} transform={`translate(${x} ${y})`}>
       <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={3} />
       <text fontSize={fontSize} y={fontSize * 0.345}>
         {text}

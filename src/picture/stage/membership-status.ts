@@ -1,7 +1,7 @@
 /** Where a server stands in the configuration, and which votes it has. */
 import type { ServerId } from '../../engine/cluster-model';
-import { type BallotRow, ballotRows } from '../../engine/trace/decision-evidence';
-import type { Frame, ServerView } from '../../engine/trace/frame';
+import { type VoteTallyRow, voteTalliesPerVoterSet } from '../../engine/trace/decision-evidence';
+import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { partitionGroups } from '../scene/partition-walls';
 
 export type ShownConfiguration = ServerView['configuration'];
@@ -42,7 +42,7 @@ export function membershipStatusOf(view: ServerView, leader: ServerView | null):
 /** The halves of a joint configuration that a server is in; null if the configuration is not joint. */
 export type JointConfigurationHalf = 'old' | 'new' | 'both' | null;
 
-export function jointHalfOf({ voters, next }: ShownConfiguration, id: ServerId): JointConfigurationHalf {
+export function jointConfigurationHalfOf({ voters, next }: ShownConfiguration, id: ServerId): JointConfigurationHalf {
   if (next === null) return null;
   const isNew = next.includes(id);
   if (voters.includes(id)) return isNew ? 'both' : 'old';
@@ -50,7 +50,7 @@ export function jointHalfOf({ voters, next }: ShownConfiguration, id: ServerId):
 }
 
 /** The configuration that each side of a partition uses, in the order of `groupsOf`. */
-export function configurationsBySide({ servers, network }: Frame): readonly ShownConfiguration[] {
+export function configurationsByPartitionSide({ servers, network }: Frame): readonly ShownConfiguration[] {
   return partitionGroups(network).map((group) => electorateOf(group.map((id) => servers[id - 1])));
 }
 
@@ -65,14 +65,14 @@ function electorateOf(servers: readonly ServerView[]): ShownConfiguration {
 const WINNING_VOTES_SHOWN_US = 20_000;
 
 /** The votes that a server collects. For a leader in a joint configuration, the copies of the entry that joins them. */
-export function ballotsOf(view: ServerView, { servers, echoes }: Frame): readonly BallotRow[] | null {
+export function voteTallyRowsOf(view: ServerView, { servers, echoes }: Frame): readonly VoteTallyRow[] | null {
   const { id, votes, configuration, status, role, term } = view;
   // Other protocols than Raft have leaders without votes.
   if (status === 'crashed' || votes === null) return null;
   if (role === 'leader') {
     if (configuration.next !== null) {
       const { matchIndex, configurationIndex } = view;
-      return ballotRows(configuration, (other) =>
+      return voteTalliesPerVoterSet(configuration, (other) =>
         (matchIndex?.[other] ?? 0) >= configurationIndex ? 'granted' : 'unknown',
       );
     }
@@ -83,10 +83,10 @@ export function ballotsOf(view: ServerView, { servers, echoes }: Frame): readonl
     const hasRival = servers.some((other) => other.id !== id && other.role === role && other.term === term);
     if (!isNew && !hasRival) return null;
   }
-  return ballotRows(configuration, (other) => votes[other - 1] ?? 'unknown');
+  return voteTalliesPerVoterSet(configuration, (other) => votes[other - 1] ?? 'unknown');
 }
 
-export function isSameBallots(a: readonly BallotRow[] | null, b: readonly BallotRow[] | null): boolean {
+export function isSameVoteTally(a: readonly VoteTallyRow[] | null, b: readonly VoteTallyRow[] | null): boolean {
   if (a === null || b === null) return a === b;
   return (
     a.length === b.length &&

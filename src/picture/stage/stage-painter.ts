@@ -3,25 +3,25 @@
  * canvas, drawn by the drawing worker if there is one. While paused, or without a canvas, the painter writes the
  * changed attributes of elements marked `data-live` and of a pool of message elements.
  */
-import type { Frame, ServerView } from '../../engine/trace/frame';
+import type { Frame, ServerView } from '../../engine/trace/frame-types';
+import { AnimatedStageCanvas } from '../canvas/animated-stage-canvas';
 import {
   BATCHED_MESSAGES_THRESHOLD,
-  drawMotion,
-  MAX_RATE_FOR_DISK_WRITES,
-  type MotionPlan,
+  drawAnimatedStageLayer,
+  MAX_PLAYBACK_RATE_SHOWING_DISK_WRITES,
   type ServerDrawingMetrics,
-} from '../canvas/draw-motion';
-import { MotionCanvas } from '../canvas/motion-canvas';
+  type StageDrawOptions,
+} from '../canvas/draw-animated-stage-layer';
 import type { WorkerCanvas } from '../canvas/worker-canvas';
 import { isMessageDimmed } from '../scene/dimming';
 import type { Box, Point } from '../scene/geometry';
 import { batchedMessagePath, type MessageSprite, messageSprites } from '../scene/message-sprites';
-import { diskFillPath, TIMER_RING_RATIO, timerPath } from '../scene/svg-paths';
-import { firstToTimeOut, timerClass } from '../scene/timer-rings';
-import { AttributeWriter } from './attribute-writer';
+import { diskFillPath, TIMER_RING_RADIUS_RATIO, timerArcPath } from '../scene/svg-paths';
+import { firstToTimeOut, timerClassName } from '../scene/timer-rings';
+import { CachedAttributeWriter } from './cached-attribute-writer';
 import { ComputedStyleCache } from './computed-style-cache';
-import { MessageLayer } from './message-layer';
-import type { PaintSettings } from './stage-types';
+import type { StagePainterOptions } from './stage-types';
+import { SvgMessagePool } from './svg-message-pool';
 
 /** How far from the centre of a moving message a click still hits it. */
 const HIT_RADIUS_PX = 22;
@@ -31,7 +31,7 @@ type MotionRenderer = 'svg' | 'nobody' | 'canvas' | 'thread';
 
 interface Canvas {
   readonly element: HTMLCanvasElement;
-  readonly motion: MotionCanvas;
+  readonly motion: AnimatedStageCanvas;
 }
 
 interface LiveServer {
@@ -51,7 +51,7 @@ export class StagePainter {
   private servers: LiveServer[] = [];
   /** Where each server's commitIndex is written, if it has one and there is room for it. */
   private commits: (readonly Element[])[] = [];
-  private messages: MessageLayer | null = null;
+  private messages: SvgMessagePool | null = null;
   private trails: MergedPaths | null = null;
   private crowd: MergedPaths | null = null;
   private svg: SVGSVGElement | null = null;
@@ -59,11 +59,11 @@ export class StagePainter {
   private canvas: Canvas | null = null;
   private remote: WorkerCanvas | null = null;
   private means: MotionRenderer = 'svg';
-  private settings: PaintSettings | null = null;
-  private plan: MotionPlan | null = null;
+  private settings: StagePainterOptions | null = null;
+  private plan: StageDrawOptions | null = null;
   /** The marks in the last frame. */
   private marks: readonly MessageSprite[] = [];
-  private readonly writer = new AttributeWriter();
+  private readonly writer = new CachedAttributeWriter();
   private transitions = -1;
 
   /** Call it after React has rendered, to find the live elements again. */
@@ -71,7 +71,7 @@ export class StagePainter {
     svg: SVGSVGElement,
     words: SVGSVGElement | null,
     canvas: HTMLCanvasElement | null,
-    settings: PaintSettings,
+    settings: StagePainterOptions,
   ): void {
     if (this.svg !== svg) {
       this.svg = svg;
@@ -90,7 +90,7 @@ export class StagePainter {
     const [trails, crowd, glyphs] = [find('trails'), find('crowd'), find('glyphs')];
     if (trails === null || crowd === null || glyphs === null) return;
     if (this.messages?.isIn(glyphs) !== true) {
-      this.messages = new MessageLayer(glyphs);
+      this.messages = new SvgMessagePool(glyphs);
       this.trails = new MergedPaths(trails);
       this.crowd = new MergedPaths(crowd);
     }
@@ -136,7 +136,7 @@ export class StagePainter {
       for (const [i, server] of this.servers.entries()) {
         const view = frame.servers[i];
         if (view !== undefined) this.paintServer(server, view, settings, still);
-        if (server.timer !== null) this.writer.attribute(server.timer, 'class', timerClass(i + 1 === first));
+        if (server.timer !== null) this.writer.attribute(server.timer, 'class', timerClassName(i + 1 === first));
       }
       if (still) return;
       this.marks =
@@ -144,7 +144,7 @@ export class StagePainter {
       this.paintMessages(this.marks, settings);
     } else if (!still && means === 'canvas' && this.canvas !== null && this.plan !== null) {
       this.looks?.refresh();
-      this.marks = drawMotion(this.canvas.motion, frame, settings.links, this.plan);
+      this.marks = drawAnimatedStageLayer(this.canvas.motion, frame, settings.links, this.plan);
     }
   }
 
@@ -209,7 +209,7 @@ export class StagePainter {
     return best;
   }
 
-  private paintMessages(marks: readonly MessageSprite[], { paused, selection, lit }: PaintSettings): void {
+  private paintMessages(marks: readonly MessageSprite[], { paused, selection, lit }: StagePainterOptions): void {
     const crowded = marks.length > BATCHED_MESSAGES_THRESHOLD && !paused;
     const chosen = selection?.type === 'message' ? selection.key : -1;
     const single: MessageSprite[] = [];
@@ -227,13 +227,15 @@ export class StagePainter {
     this.messages?.paint(single);
   }
 
-  private paintServer(live: LiveServer, view: ServerView, settings: PaintSettings, still: boolean): void {
+  private paintServer(live: LiveServer, view: ServerView, settings: StagePainterOptions, still: boolean): void {
     if (live.timer !== null && !still) {
-      const d = view.timer === null ? '' : timerPath(settings.links.layout.r * TIMER_RING_RATIO, view.timer.fraction);
+      const d =
+        view.timer === null ? '' : timerArcPath(settings.links.layout.r * TIMER_RING_RADIUS_RATIO, view.timer.fraction);
       this.writer.attribute(live.timer, 'd', d);
     }
     if (live.disk === null || live.diskFill === null || live.diskSize === null) return;
-    const isWriting = view.writing !== null && (settings.paused || settings.rate <= MAX_RATE_FOR_DISK_WRITES);
+    const isWriting =
+      view.writing !== null && (settings.paused || settings.rate <= MAX_PLAYBACK_RATE_SHOWING_DISK_WRITES);
     const shown = isWriting || settings.disks?.includes(view.id) === true;
     this.writer.attribute(live.disk, 'visibility', shown ? 'visible' : 'hidden');
     if (shown) this.writer.attribute(live.diskFill, 'd', diskFillPath(live.diskSize, view.writing ?? 1));
@@ -246,11 +248,11 @@ function canvasOf(element: HTMLCanvasElement | null, looks: ComputedStyleCache |
   if (element === null || pen === null || looks === null) return null;
   // The first use of a context allocates its buffer. Doing that early keeps a tap on "Play" fast.
   setTimeout(() => pen.setTransform(1, 0, 0, 1, 0, 0));
-  return { element, motion: new MotionCanvas(pen, looks) };
+  return { element, motion: new AnimatedStageCanvas(pen, looks) };
 }
 
 /** What the canvas needs besides the frame, read from the SVG. */
-function planOf(servers: readonly LiveServer[], settings: PaintSettings): MotionPlan {
+function planOf(servers: readonly LiveServer[], settings: StagePainterOptions): StageDrawOptions {
   const { links, rate, selection, lit, plain = false } = settings;
   const { width, height } = links.layout.size;
   const scale = typeof devicePixelRatio === 'number' ? devicePixelRatio : 1;
@@ -313,7 +315,7 @@ const SVG = 'http://www.w3.org/2000/svg';
 
 class MergedPaths {
   private readonly parent: Element;
-  private readonly writer = new AttributeWriter();
+  private readonly writer = new CachedAttributeWriter();
   private readonly paths = new Map<string, Element>();
   private readonly texts = new Map<string, string>();
 

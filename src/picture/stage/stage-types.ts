@@ -1,10 +1,10 @@
-import type { Frame } from '../../engine/trace/frame';
+import type { Frame } from '../../engine/trace/frame-types';
 import type { Texts } from '../../i18n';
 import type { DrawingWorkerClient } from '../canvas/drawing-worker-client';
+import type { StageSelectionTarget } from '../scene/decision-to-show';
 import type { HighlightedServers } from '../scene/dimming';
-import type { MessageSpriteOptions, StageLinks } from '../scene/message-sprites';
-import type { PausedStage } from '../scene/paused-stage';
-import type { StageTarget } from '../scene/shown-decision';
+import type { MessageSpriteOptions, StageLinkGeometry } from '../scene/message-sprites';
+import type { PausedStageLayout } from '../scene/paused-stage-layout';
 
 /** The texts of the stage. */
 export type StageTexts = Texts['stage'];
@@ -31,24 +31,24 @@ interface DrawingWorker {
   subscribeTime(listener: (time: number) => void): () => void;
 }
 
-export type { StageTarget };
+export type { StageSelectionTarget };
 
-export const settledSourceOf = (source: FrameSource) => source.settled ?? source;
+export const throttledFrameSourceOf = (source: FrameSource) => source.settled ?? source;
 
 export function staticFrameSource(frame: Frame): FrameSource {
   return { current: () => frame, subscribe: () => () => {} };
 }
 
 /** What the painter needs besides the frame. */
-export interface PaintSettings extends MessageSpriteOptions {
-  readonly links: StageLinks;
+export interface StagePainterOptions extends MessageSpriteOptions {
+  readonly links: StageLinkGeometry;
   readonly texts: StageTexts;
-  readonly selection: StageTarget | null;
+  readonly selection: StageSelectionTarget | null;
   readonly lit: HighlightedServers;
   /** Nothing moves, and the keyboard can reach messages. */
   readonly paused: boolean;
   /** The message positions for a paused picture, moved apart for legibility; null: their true positions. */
-  readonly rest: Pick<PausedStage, 'frame' | 'marks'> | null;
+  readonly rest: Pick<PausedStageLayout, 'frame' | 'marks'> | null;
   /** The servers whose disks are shown although they do not write. */
   readonly disks?: readonly number[];
   /** Highlights the timer that expires first. */

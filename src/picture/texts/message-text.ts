@@ -1,8 +1,8 @@
 /** Says what a message is, who sends it to whom, and what it carries. */
 import type { AnyProtocolTypes, Microseconds } from '../../engine/sim';
-import { messageSent } from '../../engine/trace/find-transitions';
+import { findSentMessage } from '../../engine/trace/find-transitions';
 import type { MessageAppearance } from '../../engine/trace/message-appearance';
-import type { Trace } from '../../engine/trace/trace';
+import type { Trace } from '../../engine/trace/trace-types';
 import type { StageTexts } from '../stage/stage-types';
 
 type Message = AnyProtocolTypes['message'];
@@ -19,6 +19,6 @@ const termOf = (message: object): number => ('term' in message ? Number(message.
 
 /** Describes the message sent at `at`, without a full stop; null unless one server sent it to another. */
 export function sentMessageText(texts: StageTexts, trace: Trace, key: number, at: Microseconds): string | null {
-  const message = messageSent(trace, key, at);
+  const message = findSentMessage(trace, key, at);
   return message === null ? null : messageText(texts, message, trace.kit.lookOf(message)).replace(/[.。]$/, '');
 }

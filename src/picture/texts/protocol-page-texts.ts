@@ -4,13 +4,13 @@ import {
   CLIENT_TEXTS,
   DIALOG_TEXTS,
   NOTICE_TEXTS,
+  PLAYBACK_TOOL_TEXTS,
+  type ProtocolTextOverrides,
   type ProtocolTexts,
-  type ProtocolWording,
-  SCENARIO_MOMENT_TEXTS,
+  SCENARIO_CLIMAX_TEXTS,
   SCENARIO_TEXTS,
   SCREEN_READER_TEXTS,
   type Texts,
-  TIME_TOOL_TEXTS,
 } from '../../i18n';
 import { legendMessageExamples, messageSentence } from './protocol-sentences';
 import { protocolStageTexts } from './protocol-stage-texts';
@@ -23,7 +23,7 @@ function insteadOf(words: ProtocolTexts, protocol: string, describe: object): Re
   const doubts = words.doubts[protocol] ?? '';
   return new Map<unknown, object>([
     [CLIENT_TEXTS, { toAnybody: words.receivers[protocol], more: words.writing.more }],
-    [SCENARIO_MOMENT_TEXTS, of(({ see, tryIt }) => ({ sees: see, tries: tryIt }))],
+    [SCENARIO_CLIMAX_TEXTS, of(({ see, tryIt }) => ({ sees: see, tries: tryIt }))],
     [
       DIALOG_TEXTS,
       {
@@ -55,12 +55,12 @@ function insteadOf(words: ProtocolTexts, protocol: string, describe: object): Re
     ],
     [SCENARIO_TEXTS, of(({ title }) => title)],
     [SCREEN_READER_TEXTS, { describe }],
-    [TIME_TOOL_TEXTS, { beside: { facets: { ...words.facets, term: words.numberNames[protocol] ?? '' } } }],
+    [PLAYBACK_TOOL_TEXTS, { beside: { facets: { ...words.facets, term: words.numberNames[protocol] ?? '' } } }],
   ]);
 }
 
 export function protocolPageTexts(texts: Texts, words: ProtocolTexts, protocol: string): Texts {
-  const tells: ProtocolWording['tells'] = (message) => messageSentence(words, protocol, message);
+  const tells: ProtocolTextOverrides['tells'] = (message) => messageSentence(words, protocol, message);
   const first = protocolStageTexts(texts, words, protocol, tells);
   const { app, common, tables } = texts;
   const describe: Partial<FrameDescriptionTexts> = {

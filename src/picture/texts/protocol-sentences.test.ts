@@ -1,30 +1,30 @@
 import { expect, test } from 'vitest';
 import { protocolKitOf } from '../../engine/protocols/kit-registry';
-import { defaultProtocolConfig } from '../../engine/protocols/protocol-definition';
-import { NON_RAFT_PROTOCOLS } from '../../engine/protocols/protocol-registry';
-import { type AnyRun, isBetweenServers, MILLISECOND, SECOND } from '../../engine/sim';
+import { defaultNonRaftRunConfig } from '../../engine/protocols/protocol-definition';
+import { NON_RAFT_PROTOCOL_IDS } from '../../engine/protocols/protocol-registry';
+import { type AnyRun, isServerToServerPacket, MILLISECOND, SECOND } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
-import { createTrace } from '../../engine/trace/history';
+import { createTrace } from '../../engine/trace/trace-operations';
 import type { Language } from '../../i18n';
-import { createTexts } from '../../i18n/all-texts-eager';
-import { protocols as en } from '../../i18n/en/protocols/protocols';
-import { protocols as zh } from '../../i18n/zh/protocols/protocols';
-import { chaosProtocolRun } from '../../lab/protocol-runs';
-import { protocolScenario } from '../../lessons/protocols';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { nonRaftProtocolTexts as en } from '../../i18n/en/protocols/protocols';
+import { nonRaftProtocolTexts as zh } from '../../i18n/zh/protocols/protocols';
+import { chaosProtocolRun } from '../../lab/random-protocol-runs';
+import { nonRaftScenarioById } from '../../lessons/protocols';
 import { transitionsOf } from '../../testing/protocol-run-helpers';
 import { protocolPageTexts } from './protocol-page-texts';
 import {
-  isNotableStep,
+  isNotableTransition,
   legendMessageExamples,
+  messageReasonSentence,
   messageSentence,
-  notableStepSentence,
-  reasonSentence,
+  notableTransitionSentence,
 } from './protocol-sentences';
 
 /** What a sentence looks like when a fact is missing. */
 const GAPS = /undefined|null| {2}| [.,:?，。]|S0|[一-龥] ?[：] ?[。]/;
 
-test.each(NON_RAFT_PROTOCOLS)('%s: every message and every event can be told', (id) => {
+test.each(NON_RAFT_PROTOCOL_IDS)('%s: every message and every event can be told', (id) => {
   const transitions = transitionsOf(chaosProtocolRun(id, 5, 5, 20 * SECOND), 20 * SECOND);
   for (const texts of [en, zh]) {
     const told = new Set<string>();
@@ -35,8 +35,9 @@ test.each(NON_RAFT_PROTOCOLS)('%s: every message and every event can be told', (
     };
     for (const step of transitions) {
       const { rules, action, flight } = step;
-      if (isNotableStep(texts, step)) hear(rules.join() || `${action?.type}`, notableStepSentence(texts, id, step));
-      if (flight !== null && isBetweenServers(flight.packet)) {
+      if (isNotableTransition(texts, step))
+        hear(rules.join() || `${action?.type}`, notableTransitionSentence(texts, id, step));
+      if (flight !== null && isServerToServerPacket(flight.packet)) {
         hear(flight.packet.type, messageSentence(texts, id, flight.packet));
       }
     }
@@ -45,11 +46,13 @@ test.each(NON_RAFT_PROTOCOLS)('%s: every message and every event can be told', (
   }
 });
 
-test.each(NON_RAFT_PROTOCOLS)('%s: the legend has each message with each mark that it takes', (id) => {
+test.each(NON_RAFT_PROTOCOL_IDS)('%s: the legend has each message with each mark that it takes', (id) => {
   const run = chaosProtocolRun(id, 5, 5, 20 * SECOND);
   const kit = protocolKitOf(run);
   const seen = transitionsOf(run, 20 * SECOND).flatMap(({ flight }) =>
-    flight !== null && isBetweenServers(flight.packet) ? `${flight.packet.type} ${kit.lookOf(flight.packet).mark}` : [],
+    flight !== null && isServerToServerPacket(flight.packet)
+      ? `${flight.packet.type} ${kit.lookOf(flight.packet).mark}`
+      : [],
   );
   for (const texts of [en, zh]) {
     const examples = legendMessageExamples(texts, kit);
@@ -63,7 +66,7 @@ test('a client that asks a server that is down is not left without a word', () =
     version: 1,
     protocol: 'two-phase-commit',
     seed: 1,
-    config: defaultProtocolConfig(3),
+    config: defaultNonRaftRunConfig(3),
     actions: [
       { at: 0, action: { type: 'crash', server: 1 } },
       {
@@ -72,8 +75,8 @@ test('a client that asks a server that is down is not left without a word', () =
       },
     ],
   };
-  const last = transitionsOf(run, SECOND / 10).findLast((step) => isNotableStep(en, step));
-  expect(last === undefined ? null : notableStepSentence(en, 'two-phase-commit', last)).toBe(
+  const last = transitionsOf(run, SECOND / 10).findLast((step) => isNotableTransition(en, step));
+  expect(last === undefined ? null : notableTransitionSentence(en, 'two-phase-commit', last)).toBe(
     'S1 is down, so nobody hears the client. It will ask again.',
   );
 });
@@ -89,11 +92,11 @@ test('whoever says no says why', () => {
       version: 1,
       protocol: 'two-phase-commit',
       seed: 1,
-      config: defaultProtocolConfig(3),
+      config: defaultNonRaftRunConfig(3),
       actions,
     };
     const refusals = transitionsOf(run, SECOND / 5).filter(({ rules }) => rules.includes('voteNo'));
-    return refusals.map((step) => notableStepSentence(en, 'two-phase-commit', step));
+    return refusals.map((step) => notableTransitionSentence(en, 'two-phase-commit', step));
   };
   const refuse = { at: 0, action: { type: 'refuse', server: 2, refuses: true } } as const;
   expect(told([refuse, writeAt(1, '5')])).toEqual([
@@ -112,11 +115,11 @@ test('in Paxos, whoever asks for the chosen value again does not come too late',
     }) as const;
   const answers = (value: string) => {
     const actions = [write(1, '8'), write(250 * MILLISECOND, value)];
-    const config = { ...defaultProtocolConfig(3), options: { off: [], mode: 'one' } };
+    const config = { ...defaultNonRaftRunConfig(3), options: { off: [], mode: 'one' } };
     const run: AnyRun = { version: 1, protocol: 'paxos', seed: 1, config, actions };
     return transitionsOf(run, SECOND)
-      .filter((step) => isNotableStep(en, step))
-      .map((step) => notableStepSentence(en, 'paxos', step));
+      .filter((step) => isNotableTransition(en, step))
+      .map((step) => notableTransitionSentence(en, 'paxos', step));
   };
   expect(answers('8')).toContain(
     'The client hears that x=8 comes too late: only one request is chosen here, and that was another, with the value 8.',
@@ -137,7 +140,7 @@ test('in Zab, a follower that has copied the history hears who leads, not that t
 
 test('under a cut, only two-phase commit does not speak of majorities', () => {
   const sides = (language: Language, id: string) => {
-    const { stage } = protocolPageTexts(createTexts(language), language === 'en' ? en : zh, id);
+    const { stage } = protocolPageTexts(loadAllTextsSync(language), language === 'en' ? en : zh, id);
     return [stage.majoritySide([{ granted: 3, all: 5 }]), stage.canCommit, stage.cannotCommit];
   };
   expect(sides('en', 'paxos')).toEqual(['Majority side, 3 of 5', 'can decide', 'cannot decide']);
@@ -151,23 +154,23 @@ test('under a cut, only two-phase commit does not speak of majorities', () => {
 
 test('where a message is lost, a client is not taken for a server', () => {
   const lost = transitionsOf(chaosProtocolRun('zab', 5, 5, 20 * SECOND), 20 * SECOND).filter(
-    (step) => step.kind === 'lose' && step.flight !== null && !isBetweenServers(step.flight.packet),
+    (step) => step.kind === 'lose' && step.flight !== null && !isServerToServerPacket(step.flight.packet),
   );
   expect(lost.length).toBeGreaterThan(0);
-  for (const step of lost) expect(reasonSentence(en, 'zab', step)).toContain('a client');
+  for (const step of lost) expect(messageReasonSentence(en, 'zab', step)).toContain('a client');
 });
 
 test('in Paxos, whoever ignores what was accepted is not said to propose a value that it does not have', () => {
-  const { run } = protocolScenario('paxos', 'nobody-knows');
+  const { run } = nonRaftScenarioById('paxos', 'nobody-knows');
   const config = { ...run.config, options: { ...run.config.options, off: ['adoptValue'] } };
   const step = transitionsOf({ ...run, config }, SECOND).find(({ rules }) => rules.includes('ignoreValue'));
-  expect(step && notableStepSentence(en, 'paxos', step)).toBe(
+  expect(step && notableTransitionSentence(en, 'paxos', step)).toBe(
     'S4 ignores what others have accepted. It has no value of its own, so it proposes nothing.',
   );
 });
 
 test('in two-phase commit, a decision is not shown as made before it is on disk', () => {
-  const { run } = protocolScenario('two-phase-commit', 'all-say-yes');
+  const { run } = nonRaftScenarioById('two-phase-commit', 'all-say-yes');
   const at = transitionsOf(run, SECOND).find(({ rules }) => rules.includes('commitWhenAll'))?.at ?? 0;
   const shown = (time: number) => {
     const [{ says, commitIndex }] = frameAt(createTrace(run), time).servers;

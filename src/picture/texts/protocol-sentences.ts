@@ -1,24 +1,28 @@
 /** Says in one sentence what a step of a protocol did, and what a message says. */
 import type { NonRaftProtocolId, NonRaftTypes } from '../../engine/protocols/protocol-definition';
-import { formatPlainFields } from '../../engine/protocols/user-defined/format-values';
-import type { PlainFields } from '../../engine/protocols/user-defined/script';
+import type { JsonLikeFields } from '../../engine/protocols/user-defined/behavior-types';
+import { formatJsonLikeFields } from '../../engine/protocols/user-defined/format-values';
 import {
   type AnyAction,
   type AnyProtocolTypes,
   type AnyTransition,
-  isBetweenServers,
+  isServerToServerPacket,
   type Transition,
 } from '../../engine/sim';
-import { clientRequestUpdate } from '../../engine/trace/explain/server-changes';
+import { clientRequestUpdate } from '../../engine/trace/explain/detect-server-changes';
 import type { ProtocolKit } from '../../engine/trace/protocol-kit';
 import type { ProtocolTexts } from '../../i18n';
-import type { MessageExample, MessageFacts, StepFacts } from '../../i18n/protocol-facts';
+import type {
+  LegendMessageExample,
+  ProtocolMessageTextParams,
+  ProtocolStepTextParams,
+} from '../../i18n/protocol-text-params';
 
 /** Any protocol's transition; some callers know theirs more exactly. */
 type Step = AnyTransition | Transition<NonRaftTypes>;
 
 /** Whether a step deserves a sentence in the narration. The others are routine. */
-export const isNotableStep = ({ rules: words }: ProtocolTexts, step: Step): boolean =>
+export const isNotableTransition = ({ rules: words }: ProtocolTexts, step: Step): boolean =>
   step.action !== null ||
   step.rules.some((rule) => Object.hasOwn(words, rule)) ||
   changesReceiver(step) ||
@@ -33,7 +37,7 @@ const isRequestToDownServer = ({ kind, flight, events }: Step): boolean =>
 
 /** A message that changed what its receiver knows, such as one vote of several. */
 function changesReceiver({ kind, flight, before, after }: Step): boolean {
-  if (kind !== 'deliver' || flight === null || !isBetweenServers(flight.packet) || before === null) return false;
+  if (kind !== 'deliver' || flight === null || !isServerToServerPacket(flight.packet) || before === null) return false;
   const now = after as unknown as Readonly<Record<string, unknown>>;
   // A change of `counted` alone is routine: the picture shows the tally.
   return Object.entries(before).some(([name, value]) => name !== 'counted' && now[name] !== value);
@@ -43,7 +47,7 @@ function changesReceiver({ kind, flight, before, after }: Step): boolean {
  * The sentence for the most significant rule, the action or the message; null for routine steps.
  * @param isNamed a client retries the same server and does not look for another
  */
-export function notableStepSentence(
+export function notableTransitionSentence(
   texts: ProtocolTexts,
   protocol: string,
   step: Step,
@@ -60,9 +64,9 @@ export function notableStepSentence(
     : null;
 }
 
-/** Like `notableStepSentence`, but also describes routine steps. */
-export function stepSentence(texts: ProtocolTexts, protocol: string, step: Step, isNamed = false): string {
-  const told = notableStepSentence(texts, protocol, step, isNamed);
+/** Like `notableTransitionSentence`, but also describes routine steps. */
+export function transitionSentence(texts: ProtocolTexts, protocol: string, step: Step, isNamed = false): string {
+  const told = notableTransitionSentence(texts, protocol, step, isNamed);
   if (told !== null) return told;
   const { kind, flight } = step;
   if (kind === 'diskWrite') return texts.written(factsOf(step));
@@ -70,7 +74,7 @@ export function stepSentence(texts: ProtocolTexts, protocol: string, step: Step,
   if (flight === null) return texts.routine;
   if (kind === 'lose') return lossSentence(texts, step);
   if (flight.packet.type === 'ClientResponse') return texts.answered;
-  return isBetweenServers(flight.packet)
+  return isServerToServerPacket(flight.packet)
     ? messageSentence(texts, protocol, flight.packet)
     : texts.rules.ownRequest(factsOf(step));
 }
@@ -82,11 +86,11 @@ function lossSentence(texts: ProtocolTexts, step: Step): string {
 }
 
 /** Why a server sent a message in this step, or why the message was lost; null for routine messages. */
-export function reasonSentence(texts: ProtocolTexts, protocol: string, step: Step): string | null {
+export function messageReasonSentence(texts: ProtocolTexts, protocol: string, step: Step): string | null {
   if (step.kind === 'lose') return lossSentence(texts, step);
   return step.flight?.packet.type === 'ClientRequest'
     ? texts.rules.ownRequest(factsOf(step))
-    : notableStepSentence(texts, protocol, step);
+    : notableTransitionSentence(texts, protocol, step);
 }
 
 /** What was done to the cluster, in a sentence. */
@@ -106,7 +110,7 @@ export const actionSentence = (texts: ProtocolTexts, action: AnyAction): string 
 
 function factsOf(
   step: Pick<Step, 'kind' | 'server' | 'flight' | 'action' | 'events' | 'before' | 'after' | 'rules'>,
-): StepFacts {
+): ProtocolStepTextParams {
   const { server, flight, action, events } = step;
   const sent = events.flatMap((event) => (event.type === 'send' ? [event.flight.packet] : []));
   const decided = events.find((event) => event.type === 'decide');
@@ -120,7 +124,8 @@ function factsOf(
     carried;
   const value = textOf(operation);
   const dropped = action?.type === 'drop' ? events.find((event) => event.type === 'lose')?.flight.packet : undefined;
-  const link = action !== null && 'from' in action ? action : dropped && isBetweenServers(dropped) ? dropped : null;
+  const link =
+    action !== null && 'from' in action ? action : dropped && isServerToServerPacket(dropped) ? dropped : null;
   const asked = action?.type === 'clientRequest' ? action.to : news?.to;
   // Paxos can choose an empty value; two-phase commit decides “commit”, not a value.
   const stated = decided?.type === 'decide' && /^$|=/.test(decided.value) ? decided.value : value;
@@ -162,13 +167,13 @@ export function messageSentence(
   name = nameOf,
 ): string {
   const packet = message as unknown as Carrier;
-  const facts: MessageFacts = {
+  const facts: ProtocolMessageTextParams = {
     from: name(message.from),
     to: name(message.to),
     value:
       packet.content === undefined
         ? textOf(operationIn(packet) ?? reportedOperationIn(packet))
-        : formatPlainFields(packet.content),
+        : formatJsonLikeFields(packet.content),
     n: String(packet.ballot ?? packet.epoch ?? packet.view ?? ''),
     yes: packet.yes ?? false,
     leader: name(packet.leader),
@@ -181,7 +186,7 @@ export function messageSentence(
 export function legendMessageExamples(
   texts: ProtocolTexts,
   { id, messages, lookOf }: ProtocolKit,
-): readonly MessageExample[] {
+): readonly LegendMessageExample[] {
   if (!Object.hasOwn(texts.messages, id)) return [];
   // Letters instead of S1, S2, …: on the stage, S1 has a role and sends only some of these messages.
   const letter = (server = 0) => 'ABC'[server];
@@ -206,7 +211,7 @@ interface Command {
 /** The fields in which messages carry what is stored, and the number under which it is proposed. */
 interface Carrier {
   /** The payload of a user protocol's message. */
-  readonly content?: PlainFields;
+  readonly content?: JsonLikeFields;
   readonly command?: Command;
   readonly value?: Command | null;
   readonly write?: Operation;

@@ -1,14 +1,14 @@
 /** The stage texts for a non-Raft protocol. */
 import type { ProtocolId } from '../../engine/protocols/protocol-registry';
-import type { ProtocolStageTexts, ProtocolWording, Texts } from '../../i18n';
-import { LABELS_WITHOUT_DETAILS } from './server-labels';
+import type { ProtocolStageTexts, ProtocolTextOverrides, Texts } from '../../i18n';
+import { EMPTY_SERVER_DETAIL_LABELS } from './server-labels';
 
 /** @param tells describes a message; empty until its texts are loaded */
 export function protocolStageTexts(
   texts: Texts,
   words: ProtocolStageTexts,
   protocol: string,
-  tells: ProtocolWording['tells'] = () => '',
+  tells: ProtocolTextOverrides['tells'] = () => '',
 ) {
   const says: Texts['stage']['says'] = ({ state, numbers }) => words.states[state]?.(numbers) ?? '';
   const statesWith = (number: number) => Object.values(words.states).map((say) => say([number, 5, 3]));
@@ -25,7 +25,7 @@ export function protocolStageTexts(
     app: { ...app, quiet: words.start },
     stage: {
       ...stage,
-      ...LABELS_WITHOUT_DETAILS,
+      ...EMPTY_SERVER_DETAIL_LABELS,
       ...words.status,
       ...words.sides,
       ...withoutMajorities(words, protocol),

@@ -1,15 +1,15 @@
-import { groupLetter, type StageGroups } from '../stage/GroupBadges';
+import { type RaftGroupRoles, raftGroupLetter } from '../stage/RaftGroupBadges';
 import type { StageTexts } from '../stage/stage-types';
-import type { ServerModel } from '../stage/useStageStructure';
+import type { StageServerState } from '../stage/useSlowChangingStageState';
 
 /** The lines next to a server. `null` stands for commitIndex, which changes too often for React. */
-export function serverLabelLines(server: ServerModel, texts: StageTexts): (string | null)[] {
+export function serverLabelLines(server: StageServerState, texts: StageTexts): (string | null)[] {
   const rest = [secondLine(server, texts), ...(server.status === 'crashed' ? [] : [tally(server, texts)])];
   return [serverStateText(server, texts), ...rest.filter((line) => line !== '')];
 }
 
 /** The server's special status, or else its vote. */
-function secondLine({ votedFor, standing, half, handsOverTo }: ServerModel, texts: StageTexts): string {
+function secondLine({ votedFor, standing, half, handsOverTo }: StageServerState, texts: StageTexts): string {
   if (handsOverTo !== null) return texts.handsOver(handsOverTo);
   if (half !== null) return texts.half[half];
   if (standing === 'leaving' || standing === 'removed') return texts.standing[standing];
@@ -17,7 +17,7 @@ function secondLine({ votedFor, standing, half, handsOverTo }: ServerModel, text
 }
 
 /** How many servers of each configuration agree. */
-function tally({ ballots, role, half }: ServerModel, texts: StageTexts): string | null {
+function tally({ ballots, role, half }: StageServerState, texts: StageTexts): string | null {
   // A leader's label shows its commitIndex instead of its votes, except in a joint configuration.
   if (ballots === null || (role === 'leader' && half === null)) return null;
   const counts = ballots.map(({ votes }) => ({
@@ -29,7 +29,7 @@ function tally({ ballots, role, half }: ServerModel, texts: StageTexts): string 
 
 /** The role, or "crashed" or "paused". */
 export function serverStateText(
-  { status, standing, says }: Pick<ServerModel, 'status' | 'standing' | 'says'>,
+  { status, standing, says }: Pick<StageServerState, 'status' | 'standing' | 'says'>,
   texts: StageTexts,
 ): string {
   if (status === 'crashed') return texts.crashed;
@@ -39,9 +39,9 @@ export function serverStateText(
 
 /** The description for screen readers. */
 export function describeServer(
-  server: ServerModel,
+  server: StageServerState,
   texts: StageTexts,
-  groups: StageGroups | null = null,
+  groups: RaftGroupRoles | null = null,
   note: string | null = null,
 ): string {
   const { id, term, isolated, waiting, status, role, standing, half, handsOverTo } = server;
@@ -59,7 +59,7 @@ export function describeServer(
   for (const [i, { members }] of (groups?.states ?? []).entries()) {
     const member = members[id - 1];
     if (member !== undefined && member.status !== 'crashed' && i + 1 !== groups?.shown) {
-      rest.push(texts.inGroup(groupLetter(i + 1), texts.role[member.role]));
+      rest.push(texts.inGroup(raftGroupLetter(i + 1), texts.role[member.role]));
     }
   }
   if (note) rest.push(note);
@@ -69,7 +69,7 @@ export function describeServer(
 const none = () => '';
 
 /** For servers that have only their state beside them. */
-export const LABELS_WITHOUT_DETAILS = {
+export const EMPTY_SERVER_DETAIL_LABELS = {
   half: { old: '', new: '', both: '' },
   noVote: '',
   voted: none,
@@ -79,7 +79,7 @@ export const LABELS_WITHOUT_DETAILS = {
 } satisfies Partial<StageTexts>;
 
 /** The longest texts that labels can have. The layout reserves room for them, so that nothing moves. */
-export function longestLabels(texts: StageTexts, servers: number): { roles: string[]; details: string[] } {
+export function longestServerLabels(texts: StageTexts, servers: number): { roles: string[]; details: string[] } {
   return {
     roles: [...texts.states, texts.crashed, texts.paused, texts.standing.learner],
     details: [
@@ -94,7 +94,7 @@ export function longestLabels(texts: StageTexts, servers: number): { roles: stri
 }
 
 /** The longest texts in most runs. Rare longer labels may overlap a little or move inwards. */
-export function typicalLongestLabels(texts: StageTexts, servers: number): { roles: string[]; details: string[] } {
+export function typicalLongestServerLabels(texts: StageTexts, servers: number): { roles: string[]; details: string[] } {
   return {
     roles: [...texts.usualStates, texts.crashed],
     details: [texts.voted(servers), texts.noVote, texts.commit(99), texts.votes([{ granted: servers, all: servers }])],

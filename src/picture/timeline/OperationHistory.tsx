@@ -1,16 +1,21 @@
 import { type KeyboardEvent, useMemo, useRef, useState } from 'react';
 import { NOTICE_TEXTS, useTexts } from '../../i18n';
-import { type ClientInterval, clientHistoryScene, HISTORY_ROW, type HistoryBar } from '../scene/time/client-history';
+import {
+  type ClientOperationBar,
+  type ClientOperationInterval,
+  clientHistoryLayout,
+  OPERATION_ROW_HEIGHT_PX,
+} from '../scene/time/client-history-layout';
 import { type TimeAxis, timeToX } from '../scene/time/time-axis';
 import './History.css';
 
-export interface NamedInterval extends ClientInterval {
+export interface NamedOperationInterval extends ClientOperationInterval {
   /** The operation in words, with its times and outcome. */
   readonly name: string;
 }
 
 interface HistoryProps {
-  readonly intervals: readonly NamedInterval[];
+  readonly intervals: readonly NamedOperationInterval[];
   readonly clients: readonly number[];
   /** The timeline's axis, or another one with the same window. */
   readonly axis: TimeAxis;
@@ -26,7 +31,7 @@ interface HistoryProps {
 export function OperationHistory({ intervals, clients, axis, now, onSeek }: HistoryProps) {
   const texts = useTexts(NOTICE_TEXTS).safety.history;
   const { lanes, bars, height } = useMemo(
-    () => clientHistoryScene(intervals, clients, axis, now),
+    () => clientHistoryLayout(intervals, clients, axis, now),
     [intervals, clients, axis, now],
   );
   const root = useRef<HTMLDivElement>(null);
@@ -69,7 +74,7 @@ export function OperationHistory({ intervals, clients, axis, now, onSeek }: Hist
 }
 
 interface BarProps {
-  readonly bar: HistoryBar<NamedInterval>;
+  readonly bar: ClientOperationBar<NamedOperationInterval>;
   readonly isReachable: boolean;
   readonly onSeek: (time: number) => void;
   readonly onFocus: (key: string) => void;
@@ -83,7 +88,7 @@ function Bar({ bar, isReachable, onSeek, onFocus }: BarProps) {
       type="button"
       className={style}
       data-key={interval.key}
-      style={{ left: x, width, top: y - HISTORY_ROW / 2 + 2, height: HISTORY_ROW - 4 }}
+      style={{ left: x, width, top: y - OPERATION_ROW_HEIGHT_PX / 2 + 2, height: OPERATION_ROW_HEIGHT_PX - 4 }}
       tabIndex={isReachable ? 0 : -1}
       aria-label={interval.name}
       title={interval.name}

@@ -1,4 +1,4 @@
-import { elementScale } from '../../ui/zoomed-boxes';
+import { elementScale } from '../../ui/css-zoom-rect-patch';
 import type { Point } from '../scene/geometry';
 import './Timeline.css';
 import {
@@ -11,37 +11,37 @@ import {
   useRef,
   useState,
 } from 'react';
-import type { Frame } from '../../engine/trace/frame';
-import type { Trace } from '../../engine/trace/trace';
+import type { Frame } from '../../engine/trace/frame-types';
+import type { Trace } from '../../engine/trace/trace-types';
 import { useTexts } from '../../i18n';
 import { useSize } from '../../ui/useSize';
-import type { TimelineView } from '../canvas/timeline-view';
+import type { TimelineView } from '../canvas/timeline-draw-options';
 import { listenToPointers, pinchZoomFactor, wheelZoomFactor } from '../input/pointer-gestures';
 import { type TimeAxis, type TimeWindow, xToTime } from '../scene/time/time-axis';
-import type { PlacedMarker } from '../scene/time/timeline-lanes';
+import type { PlacedTimelineMarker } from '../scene/time/timeline-lanes';
 import {
   laneCount,
-  panWindow,
+  panTimeWindow,
   type TimelineLayout,
   timelineLayout,
   windowFollowingPlayhead,
-  zoomWindow,
+  zoomTimeWindow,
 } from '../scene/time/timeline-lanes';
 import { useDrawingWorkerState } from '../stage/drawing-worker-hooks';
-import { type FrameSource, settledSourceOf } from '../stage/stage-types';
+import { type FrameSource, throttledFrameSourceOf } from '../stage/stage-types';
 import { useTextScale } from '../stage/useTextScale';
 import { sentMessageText } from '../texts/message-text';
 import {
   LaneServerNames,
-  TimelineMarks,
+  TimelineMarkerButtons,
   TimelineSlider,
   TimelineTicks,
-  type TimelineTip,
   TimelineTooltip,
+  type TimelineTooltipState,
   ZoomButtons,
 } from './TimelineParts';
-import { TimelineDriver } from './timeline-driver';
-import { usePalette, useTimeWindow } from './timeline-hooks';
+import { TimelineController } from './timeline-controller';
+import { useCanvasPalette, useTimeWindow } from './timeline-hooks';
 
 interface TimelineProps {
   /** May grow in place. Another object means another run. */
@@ -71,9 +71,9 @@ export function Timeline(props: TimelineProps) {
   const { tables, stage } = useTexts();
   const texts = tables.timeline;
   const root = useRef<HTMLDivElement>(null);
-  const [driver] = useState(() => new TimelineDriver());
+  const [driver] = useState(() => new TimelineController());
   const width = useSize(root)?.width ?? 0;
-  const palette = usePalette(root);
+  const palette = useCanvasPalette(root);
   const [window, setWindow] = useTimeWindow(props);
   const servers = laneCount(trace.run);
   const layout = useMemo(() => timelineLayout(width, height, servers, compact), [width, height, servers, compact]);
@@ -83,8 +83,8 @@ export function Timeline(props: TimelineProps) {
     () => (palette === null || width === 0 ? null : { trace, axis, layout, palette, ratio: ratioOf(root.current) }),
     [trace, axis, layout, palette, width],
   );
-  const [lineTip, setLineTip] = useState<TimelineTip | null>(null);
-  const [markTip, setMarkTip] = useState<TimelineTip | null>(null);
+  const [lineTip, setLineTip] = useState<TimelineTooltipState | null>(null);
+  const [markTip, setMarkTip] = useState<TimelineTooltipState | null>(null);
   const tip = markTip ?? lineTip;
   const dragging = useRef(false);
 
@@ -100,7 +100,7 @@ export function Timeline(props: TimelineProps) {
     };
     driver.show(view);
     settle(source.current());
-    return settledSourceOf(source).subscribe(settle);
+    return throttledFrameSourceOf(source).subscribe(settle);
   }, [view, source, driver, isRemote]);
 
   // A layout effect, so that it resubscribes before the next frame, which would otherwise move the old window.
@@ -117,7 +117,7 @@ export function Timeline(props: TimelineProps) {
 
   const zoomBy = (factor: number, about = source.current().time) => {
     const inside = about >= from && about <= to;
-    setWindow(zoomWindow(window, factor, inside ? about : (from + to) / 2), true);
+    setWindow(zoomTimeWindow(window, factor, inside ? about : (from + to) / 2), true);
   };
   useTimelinePointer(root, {
     seek: (x) => onSeek(xToTime(axis, Math.min(layout.right, Math.max(layout.left, x)))),
@@ -125,7 +125,7 @@ export function Timeline(props: TimelineProps) {
       dragging.current = on;
     },
     zoom: (factor, x) => zoomBy(factor, xToTime(axis, x)),
-    pan: (pixels) => setWindow(panWindow(window, xToTime(axis, axis.left + pixels) - from, trace.horizon)),
+    pan: (pixels) => setWindow(panTimeWindow(window, xToTime(axis, axis.left + pixels) - from, trace.horizon)),
     hover: (point) => {
       const line = point === null ? null : driver.lineAt(point);
       const known = line !== null && line.start <= Math.max(source.current().time, trace.horizon);
@@ -137,7 +137,7 @@ export function Timeline(props: TimelineProps) {
       );
     },
   });
-  const tipOf = (mark: PlacedMarker | null) =>
+  const tipOf = (mark: PlacedTimelineMarker | null) =>
     setMarkTip(
       mark === null
         ? null
@@ -172,7 +172,9 @@ export function Timeline(props: TimelineProps) {
       <LaneServerNames layout={layout} />
       {width > 0 && props.overlay?.(axis, layout)}
       <TimelineTicks axis={axis} layout={layout} />
-      {layout.marks !== null && <TimelineMarks driver={driver} y={layout.marks} onSeek={onSeek} onTip={tipOf} />}
+      {layout.marks !== null && (
+        <TimelineMarkerButtons driver={driver} y={layout.marks} onSeek={onSeek} onTip={tipOf} />
+      )}
       <TimelineOverview driver={driver} layout={layout} window={window} onWindow={setWindow} onSeek={onSeek} />
       <div ref={refs.head} className="timeline-head" style={{ height: layout.scrubber }}>
         <TimelineSlider source={source} trace={trace} span={to - from} onSeek={onSeek} onZoom={zoomBy} />
@@ -190,7 +192,7 @@ function subscribeTime(source: FrameSource, listener: (time: number) => void): (
 
 /** Whether the drawing worker's picture is visible: from its first one until it fails. */
 function useDrawingWorker(
-  driver: TimelineDriver,
+  driver: TimelineController,
   source: FrameSource,
   host: RefObject<HTMLElement | null>,
   view: TimelineView | null,
@@ -217,7 +219,7 @@ function ratioOf(element: HTMLElement | null): number {
 }
 
 interface TimelineOverviewProps {
-  driver: TimelineDriver;
+  driver: TimelineController;
   layout: TimelineLayout;
   window: TimeWindow;
   onWindow: (window: TimeWindow) => void;

@@ -1,16 +1,16 @@
 /** The parts of the timeline that rarely change. */
 import { type KeyboardEvent, memo, type RefObject, useEffect, useRef, useState, useSyncExternalStore } from 'react';
-import type { Frame } from '../../engine/trace/frame';
-import type { Trace } from '../../engine/trace/trace';
+import type { Frame } from '../../engine/trace/frame-types';
+import type { Trace } from '../../engine/trace/trace-types';
 import { useTexts } from '../../i18n';
-import { viewpointLeader } from '../scene/geometry';
+import { leaderWhoseIndexesAreShown } from '../scene/geometry';
 import { checkPath, crossPath } from '../scene/svg-paths';
 import type { TimeAxis } from '../scene/time/time-axis';
-import { tickRow } from '../scene/time/time-ticks';
-import type { PlacedMarker, TimelineLayout, TimelineMarker } from '../scene/time/timeline-lanes';
+import { timeAxisTicks } from '../scene/time/time-ticks';
+import type { PlacedTimelineMarker, TimelineLayout, TimelineMarker } from '../scene/time/timeline-lanes';
 import { RoleBadge } from '../stage/badges';
-import { type FrameSource, settledSourceOf } from '../stage/stage-types';
-import type { TimelineDriver } from './timeline-driver';
+import { type FrameSource, throttledFrameSourceOf } from '../stage/stage-types';
+import type { TimelineController } from './timeline-controller';
 
 export const LaneServerNames = memo(function ServerNames({ layout }: { layout: TimelineLayout }) {
   const { server } = useTexts().common;
@@ -27,7 +27,7 @@ export const LaneServerNames = memo(function ServerNames({ layout }: { layout: T
 
 export const TimelineTicks = memo(function TimelineTicks({ axis, layout }: { axis: TimeAxis; layout: TimelineLayout }) {
   const { units } = useTexts().tables.timeline;
-  const { unit, ticks } = tickRow(axis);
+  const { unit, ticks } = timeAxisTicks(axis);
   const y = layout.ticks;
   return (
     <svg className="timeline-ticks" width={layout.width} height={layout.height} aria-hidden="true">
@@ -66,7 +66,7 @@ export function ZoomButtons({ layout, onZoom }: ZoomButtonsProps) {
   );
 }
 
-export interface TimelineTip {
+export interface TimelineTooltipState {
   /** In pixels from the timeline's top left corner. */
   readonly x: number;
   readonly y: number;
@@ -78,7 +78,7 @@ export function TimelineTooltip({
   tip,
   layout,
 }: {
-  tip: TimelineTip;
+  tip: TimelineTooltipState;
   layout: Pick<TimelineLayout, 'width' | 'height'>;
 }) {
   const side = tip.x > layout.width / 2 ? { right: layout.width - tip.x - 8 } : { left: tip.x - 8 };
@@ -132,7 +132,7 @@ export function TimelineSlider({ source, trace, span, onSeek, onZoom }: Timeline
   const handle = useRef<HTMLDivElement>(null);
   const values = (frame: Frame) => {
     const { time } = frame;
-    const leader = viewpointLeader(frame.servers, null);
+    const leader = leaderWhoseIndexesAreShown(frame.servers, null);
     const term = leader?.term ?? frame.servers.reduce((most, server) => Math.max(most, server.term), 0);
     return {
       'aria-valuemax': Math.floor(Math.max(time, trace.horizon) / 1000),
@@ -144,7 +144,7 @@ export function TimelineSlider({ source, trace, span, onSeek, onZoom }: Timeline
   latest.current = values;
   useEffect(
     () =>
-      settledSourceOf(source).subscribe((frame) => {
+      throttledFrameSourceOf(source).subscribe((frame) => {
         for (const [name, value] of Object.entries(latest.current(frame))) {
           handle.current?.setAttribute(name, String(value));
         }
@@ -190,17 +190,17 @@ export function TimelineSlider({ source, trace, span, onSeek, onZoom }: Timeline
   );
 }
 
-interface TimelineMarksProps {
-  driver: Pick<TimelineDriver, 'markers'>;
+interface TimelineMarkerButtonsProps {
+  driver: Pick<TimelineController, 'markers'>;
   /** The vertical centre of the row. */
   y: number;
   onSeek: (time: number) => void;
   /** Called with the marker that is hovered or focused; null if none is. */
-  onTip: (mark: PlacedMarker | null) => void;
+  onTip: (mark: PlacedTimelineMarker | null) => void;
 }
 
 /** The key moments of a run as buttons. They are one tab stop, and arrow keys move between them. */
-export function TimelineMarks({ driver, y, onSeek, onTip }: TimelineMarksProps) {
+export function TimelineMarkerButtons({ driver, y, onSeek, onTip }: TimelineMarkerButtonsProps) {
   const texts = useTexts().tables.timeline;
   const marks = useSyncExternalStore(driver.markers.subscribe, driver.markers.current);
   const row = useRef<HTMLDivElement>(null);
@@ -239,10 +239,10 @@ export function TimelineMarks({ driver, y, onSeek, onTip }: TimelineMarksProps) 
 }
 
 interface MarkButtonProps {
-  placed: PlacedMarker;
+  placed: PlacedTimelineMarker;
   index: number;
   reachable: boolean;
-  actions: RefObject<Pick<TimelineMarksProps, 'onSeek' | 'onTip'> & { setCurrent: (index: number) => void }>;
+  actions: RefObject<Pick<TimelineMarkerButtonsProps, 'onSeek' | 'onTip'> & { setCurrent: (index: number) => void }>;
 }
 
 const MarkButton = memo(function MarkButton({ placed, index, reachable, actions }: MarkButtonProps) {

@@ -1,16 +1,21 @@
 import { type RefObject, useCallback, useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
-import type { Trace } from '../../engine/trace/trace';
-import { type CanvasPalette, readPalette } from '../canvas/palette';
+import type { Trace } from '../../engine/trace/trace-types';
+import { type CanvasPalette, readCanvasPalette } from '../canvas/palette';
 import type { TimeWindow } from '../scene/time/time-axis';
-import { firstWindow, windowSpanForRate, windowSpanForRun, withWindowSpan } from '../scene/time/timeline-lanes';
-import { type FrameSource, settledSourceOf } from '../stage/stage-types';
+import {
+  initialTimeWindow,
+  timeWindowSpanForRate,
+  timeWindowSpanForRun,
+  withTimeWindowSpan,
+} from '../scene/time/timeline-lanes';
+import { type FrameSource, throttledFrameSourceOf } from '../stage/stage-types';
 
 /** The theme's colours at an element, read again when the theme changes. */
-export function usePalette(element: RefObject<HTMLElement | null>): CanvasPalette | null {
+export function useCanvasPalette(element: RefObject<HTMLElement | null>): CanvasPalette | null {
   const [palette, setPalette] = useState<CanvasPalette | null>(null);
   useLayoutEffect(() => {
     const read = () => {
-      if (element.current !== null) setPalette(readPalette(element.current));
+      if (element.current !== null) setPalette(readCanvasPalette(element.current));
     };
     read();
     const observer = new MutationObserver(read);
@@ -36,11 +41,11 @@ interface WindowProps {
 /** The visible window. Its duration follows speed and run until the reader chooses one: `setWindow(window, true)`. */
 export function useTimeWindow(props: WindowProps): [TimeWindow, (window: TimeWindow, chosen?: boolean) => void] {
   const { source, trace, rate, onWindow } = props;
-  const subscribe = useCallback((listener: () => void) => settledSourceOf(source).subscribe(listener), [source]);
+  const subscribe = useCallback((listener: () => void) => throttledFrameSourceOf(source).subscribe(listener), [source]);
   const span = useSyncExternalStore(subscribe, () =>
-    Math.min(windowSpanForRate(rate), windowSpanForRun(trace.horizon)),
+    Math.min(timeWindowSpanForRate(rate), timeWindowSpanForRun(trace.horizon)),
   );
-  const [own, setOwn] = useState(() => firstWindow(source.current().time, span));
+  const [own, setOwn] = useState(() => initialTimeWindow(source.current().time, span));
   const chosen = useRef(false);
   const window = props.window ?? own;
   const setWindow = useCallback(
@@ -55,7 +60,8 @@ export function useTimeWindow(props: WindowProps): [TimeWindow, (window: TimeWin
   latest.current = window;
   useEffect(() => {
     const { from, to } = latest.current;
-    if (!chosen.current && to - from !== span) setWindow(withWindowSpan(latest.current, span, source.current().time));
+    if (!chosen.current && to - from !== span)
+      setWindow(withTimeWindowSpan(latest.current, span, source.current().time));
   }, [span, source, setWindow]);
   return [window, setWindow];
 }

@@ -1,24 +1,24 @@
 import { type FormEvent, useEffect, useRef } from 'react';
 import { CHALLENGE_LIST_TEXTS, type ChallengeTexts, useTexts } from '../../i18n';
 import {
+  ANSWER_CONFIDENCES,
   type AnswerConfidence,
-  type ChallengeSituation,
-  CONFIDENCES,
-  type QuestionPart,
+  type ChallengeInstance,
+  type ChallengeQuestionPart,
 } from '../../lessons/challenges';
 import { Button, Icon, SegmentedControl } from '../../ui';
 import type { ChallengePhase } from './challenge-player';
-import type { ChallengeWording } from './challenge-wording';
-import { type Prediction, pickedChoices, unansweredParts } from './prediction';
+import type { ChallengeTextFormatter } from './challenge-text-formatter';
+import { type ChallengePrediction, choicesMarkedYes, unansweredQuestionParts } from './prediction';
 import { QuestionPartField } from './QuestionPartField';
 
 interface QuestionProps {
-  readonly situation: ChallengeSituation;
+  readonly situation: ChallengeInstance;
   readonly words: ChallengeTexts;
-  readonly wording: ChallengeWording;
-  readonly prediction: Prediction;
+  readonly wording: ChallengeTextFormatter;
+  readonly prediction: ChallengePrediction;
   readonly phase: ChallengePhase;
-  readonly onChange: (prediction: Prediction) => void;
+  readonly onChange: (prediction: ChallengePrediction) => void;
   readonly onLock: () => void;
   readonly onUnlock: () => void;
   readonly onRun: () => void;
@@ -56,11 +56,11 @@ export function ChallengeQuestion(props: QuestionProps) {
 function SubmitAnswer({ situation, words, wording, prediction, onChange, vote }: QuestionProps) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const { common } = useTexts();
-  const open = unansweredParts(prediction, situation.parts);
+  const open = unansweredQuestionParts(prediction, situation.parts);
   const isUnsure = vote === undefined && prediction.confidence === null;
   const isReady = open.length === 0 && !isUnsure;
   const missing = [
-    ...open.map((part: QuestionPart) => wording.fill(words.parts[part.id])),
+    ...open.map((part: ChallengeQuestionPart) => wording.fill(words.parts[part.id])),
     ...(isUnsure ? [contents.confidence] : []),
   ];
   return (
@@ -71,7 +71,7 @@ function SubmitAnswer({ situation, words, wording, prediction, onChange, vote }:
           <SegmentedControl<AnswerConfidence>
             label={contents.confidence}
             value={prediction.confidence}
-            choices={CONFIDENCES.map((value) => ({ value, label: contents.confidences[value] }))}
+            choices={ANSWER_CONFIDENCES.map((value) => ({ value, label: contents.confidences[value] }))}
             onChange={(confidence) => onChange({ ...prediction, confidence })}
           />
         </div>
@@ -95,9 +95,9 @@ function LockedAnswer({ situation, wording, prediction, phase, onUnlock, vote }:
   const button = useRef<HTMLButtonElement>(null);
   // The focused button disappears, so the next one takes the focus. The run stays in sight.
   useEffect(() => button.current?.focus({ preventScroll: true }), []);
-  const isAnswered = phase !== 'predict' && unansweredParts(prediction, situation.parts).length === 0;
+  const isAnswered = phase !== 'predict' && unansweredQuestionParts(prediction, situation.parts).length === 0;
   const said = situation.parts.flatMap((part) =>
-    part.form === 'each' ? [] : [wording.answer(part, pickedChoices(prediction, part))],
+    part.form === 'each' ? [] : [wording.answer(part, choicesMarkedYes(prediction, part))],
   );
   return (
     <div className="commit commit--locked">

@@ -6,26 +6,32 @@ import {
   type ChallengeListTexts,
   type ChallengeTexts,
   EXPLANATION_TEXTS,
-  useLazyLocalized,
+  useLocalizedResource,
   useTexts,
 } from '../../i18n';
-import { type ChallengeSituation, type QuestionPart, VARIANTS_MAX } from '../../lessons/challenges';
+import { type ChallengeInstance, type ChallengeQuestionPart, MAX_CHALLENGE_VARIANTS } from '../../lessons/challenges';
 import { Button, Icon, IconButton, usePanelMotion } from '../../ui';
-import { challengeAddress, withBackTarget } from '../route';
-import { CHALLENGE_IDS } from './challenge-order';
-import { type ChallengeWording, followUpText } from './challenge-wording';
-import { correctParts, isPredictionCorrect, type Prediction, pickedChoices, unansweredParts } from './prediction';
-import { ChoiceContent } from './QuestionPartField';
+import { challengeAddress, withSandboxOrigin } from '../route';
+import { CHALLENGE_IDS } from './challenge-ids';
+import { type ChallengeTextFormatter, challengeFollowUpText } from './challenge-text-formatter';
+import {
+  type ChallengePrediction,
+  choicesMarkedYes,
+  countCorrectParts,
+  isPredictionCorrect,
+  unansweredQuestionParts,
+} from './prediction';
+import { AnswerChoiceContent } from './QuestionPartField';
 import { runAddress } from './run-address';
 
 export interface ChallengeResultProps {
   readonly id: string;
   readonly variant: number;
-  readonly situation: ChallengeSituation;
+  readonly situation: ChallengeInstance;
   readonly words: ChallengeTexts;
-  readonly wording: ChallengeWording;
-  readonly prediction: Prediction;
-  readonly onWatch: (stretch: ChallengeSituation['play']) => void;
+  readonly wording: ChallengeTextFormatter;
+  readonly prediction: ChallengePrediction;
+  readonly onWatch: (stretch: ChallengeInstance['play']) => void;
   /** The links to what comes next; defaults to those of the page. */
   readonly nextSteps?: ReactNode;
 }
@@ -41,8 +47,8 @@ export function ChallengeResult(props: ChallengeResultProps) {
   // The focused button is gone, so the focus moves to the result.
   useEffect(() => box.current?.focus({ preventScroll: true }), []);
   // In a class poll, the lecturer may reveal the result before this reader has answered.
-  const isUnanswered = unansweredParts(prediction, parts).length > 0;
-  const isRight = correctParts(prediction, parts) === parts.length;
+  const isUnanswered = unansweredQuestionParts(prediction, parts).length > 0;
+  const isRight = countCorrectParts(prediction, parts) === parts.length;
   return (
     <section ref={box} className="verdict" aria-labelledby={id} tabIndex={-1}>
       <h2 id={id} className="verdict__head">
@@ -64,10 +70,10 @@ export function ChallengeResult(props: ChallengeResultProps) {
 }
 
 /** The rule that decides, and where it is written. */
-function Reason({ situation, said }: { readonly situation: ChallengeSituation; readonly said: string | undefined }) {
+function Reason({ situation, said }: { readonly situation: ChallengeInstance; readonly said: string | undefined }) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const { citation, common } = useTexts();
-  const why = useLazyLocalized(EXPLANATION_TEXTS).here;
+  const why = useLocalizedResource(EXPLANATION_TEXTS).here;
   const { rule, section = rule && RAFT_RULES[rule].section } = situation;
   const source = section && common.capital(citation(section));
   if (rule === undefined) {
@@ -88,8 +94,8 @@ function Reason({ situation, said }: { readonly situation: ChallengeSituation; r
   );
 }
 
-function headline(prediction: Prediction, { parts }: ChallengeSituation, contents: ChallengeListTexts): string {
-  const right = correctParts(prediction, parts);
+function headline(prediction: ChallengePrediction, { parts }: ChallengeInstance, contents: ChallengeListTexts): string {
+  const right = countCorrectParts(prediction, parts);
   const { confidence } = prediction;
   if (right === parts.length) return confidence === 'guess' ? contents.lucky : contents.right;
   const said = right === 0 ? contents.wrong : contents.partly(right, parts.length);
@@ -101,12 +107,12 @@ function NextSteps({ id, variant, situation, words, wording, onWatch }: Challeng
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const { change, play } = situation;
   const following = CHALLENGE_IDS[CHALLENGE_IDS.indexOf(id) + 1];
-  const other = variant < VARIANTS_MAX ? variant + 1 : 1;
+  const other = variant < MAX_CHALLENGE_VARIANTS ? variant + 1 : 1;
   return (
     <div className="verdict__ways stack">
-      <a className="verdict__change" href={withBackTarget(runAddress(change), { challenge: id, variant })}>
+      <a className="verdict__change" href={withSandboxOrigin(runAddress(change), { challenge: id, variant })}>
         <span>
-          <strong>{contents.changeOne}</strong> {wording.fill(followUpText(words, situation))}
+          <strong>{contents.changeOne}</strong> {wording.fill(challengeFollowUpText(words, situation))}
         </span>
         <Icon name="hand" size={18} />
       </a>
@@ -133,7 +139,7 @@ type ResultsProps = Pick<ChallengeResultProps, 'situation' | 'words' | 'wording'
 /** The outcome of each part, with the prediction if it was different. */
 function Results({ situation, words, wording, prediction }: ResultsProps) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
-  const open = unansweredParts(prediction, situation.parts);
+  const open = unansweredQuestionParts(prediction, situation.parts);
   return (
     <dl className="verdict__parts">
       {situation.parts.map((part) =>
@@ -142,7 +148,7 @@ function Results({ situation, words, wording, prediction }: ResultsProps) {
             <dt>{wording.fill(words.parts[part.id])}</dt>
             {isPredictionCorrect(prediction, part) || open.includes(part) ? null : (
               <dd className="quiet">
-                {contents.yours} {wording.answer(part, pickedChoices(prediction, part))}
+                {contents.yours} {wording.answer(part, choicesMarkedYes(prediction, part))}
               </dd>
             )}
             <dd className="verdict__truth">
@@ -157,32 +163,36 @@ function Results({ situation, words, wording, prediction }: ResultsProps) {
 }
 
 /** Logs are drawn, everything else is text. */
-function Answer({ part, wording }: { readonly part: QuestionPart; readonly wording: ChallengeWording }) {
+function Answer({ part, wording }: { readonly part: ChallengeQuestionPart; readonly wording: ChallengeTextFormatter }) {
   const [only] = part.answer.map((place) => part.choices[place]);
-  return only?.type === 'log' ? <ChoiceContent choice={only} wording={wording} /> : wording.answer(part, part.answer);
+  return only?.type === 'log' ? (
+    <AnswerChoiceContent choice={only} wording={wording} />
+  ) : (
+    wording.answer(part, part.answer)
+  );
 }
 
 interface JudgedResultProps {
-  readonly part: QuestionPart;
-  readonly wording: ChallengeWording;
-  readonly prediction: Prediction;
-  readonly onWatch: (stretch: ChallengeSituation['play']) => void;
+  readonly part: ChallengeQuestionPart;
+  readonly wording: ChallengeTextFormatter;
+  readonly prediction: ChallengePrediction;
+  readonly onWatch: (stretch: ChallengeInstance['play']) => void;
 }
 
 /** Each choice, whether it is possible, and whether the user was right. Possible ones can be played. */
 function JudgedResult({ part, wording, prediction, onWatch }: JudgedResultProps) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
-  const isUnanswered = unansweredParts(prediction, [part]).length > 0;
+  const isUnanswered = unansweredQuestionParts(prediction, [part]).length > 0;
   return (
     <ul className="verdict__judged">
       {part.choices.map((choice, place) => {
         const isTrue = part.answer.includes(place);
-        const isSeen = pickedChoices(prediction, part).includes(place) === isTrue;
+        const isSeen = choicesMarkedYes(prediction, part).includes(place) === isTrue;
         const made = choice.type === 'log' ? choice.made : null;
         const said = choice.type === 'log' ? contents.watch(choice.terms.join(' ')) : '';
         return (
           <li key={wording.choice(choice)}>
-            <ChoiceContent choice={choice} wording={wording} />
+            <AnswerChoiceContent choice={choice} wording={wording} />
             {made === null ? null : (
               <IconButton
                 tip="above-start"

@@ -1,18 +1,18 @@
 import { useMemo, useRef, useState } from 'react';
-import { runOfGroup } from '../../engine/sim';
+import { runOfRaftGroup } from '../../engine/sim';
 import { CHALLENGE_LIST_TEXTS, formatInstant, useTexts } from '../../i18n';
-import type { ChallengeSituation } from '../../lessons/challenges';
+import type { ChallengeInstance } from '../../lessons/challenges';
 import { type TimeAxis, timeToX } from '../../picture/scene/time/time-axis';
 import { useSize } from '../../ui';
 import { ChapterLanes, PlayheadHandle } from '../chapter/ChapterTimeline';
-import { chapterTimelinePaths, traceOfAct } from '../chapter/timeline-paths';
-import { useStore } from '../store';
+import { chapterTimelinePaths, traceOfChapterAct } from '../chapter/timeline-paths';
+import { useAppState } from '../store';
 import type { ChallengePhase, ChallengePlayer } from './challenge-player';
 import './run-line.css';
 
 export interface ChallengeTimelineProps {
   readonly player: Pick<ChallengePlayer, 'stretch' | 'look'>;
-  readonly situation: Pick<ChallengeSituation, 'run' | 'moment' | 'play'>;
+  readonly situation: Pick<ChallengeInstance, 'run' | 'moment' | 'play'>;
   readonly phase: ChallengePhase;
   /** The layout for phones. */
   readonly compact: boolean;
@@ -33,8 +33,8 @@ export function ChallengeTimeline({ player, situation, phase, compact }: Challen
   const isFrozen = phase === 'predict' || phase === 'locked';
   const axis = useAxis(situation, stretch, isFrozen, compact ? SIDE_COMPACT : SIDE, width);
   const pitch = run.config.servers > 5 ? 8 : 11;
-  const group = useStore((state) => state.session.group);
-  const trace = useMemo(() => traceOfAct(runOfGroup(run, group), until), [run, group, until]);
+  const group = useAppState((state) => state.session.group);
+  const trace = useMemo(() => traceOfChapterAct(runOfRaftGroup(run, group), until), [run, group, until]);
   const lanes = useMemo(() => (compact ? [] : trace.spans.map((_, i) => TOP + i * pitch)), [trace, compact, pitch]);
   const drawing = useMemo(
     () => (compact ? null : chapterTimelinePaths(trace, axis, lanes)),
@@ -69,7 +69,7 @@ function momentX(
 /** The visible range: some of the past, and only the revealed part of the future, rounded. */
 function useAxis(
   { moment, play }: ChallengeTimelineProps['situation'],
-  { run, from, until }: ChallengeSituation['play'],
+  { run, from, until }: ChallengeInstance['play'],
   isFrozen: boolean,
   side: number,
   width: number,

@@ -1,21 +1,27 @@
 import { useId } from 'react';
 import { CHALLENGE_LIST_TEXTS, type ChallengeListTexts, useTexts } from '../../i18n';
-import type { AnswerChoice, QuestionPart } from '../../lessons/challenges';
-import { termClass } from '../../picture/canvas/canvas-styles';
+import type { AnswerChoice, ChallengeQuestionPart } from '../../lessons/challenges';
+import { termColorClassName } from '../../picture/canvas/canvas-styles';
 import { Icon } from '../../ui';
 import { lazyComponent } from '../loading/lazy-component';
-import type { ChallengeWording } from './challenge-wording';
-import type { LogSliderProps } from './LogSlider';
-import { deniedChoices, markChoice, type Prediction, pickedChoices, toggleChoice } from './prediction';
+import type { ChallengeTextFormatter } from './challenge-text-formatter';
+import type { LogIndexAnswerSliderProps } from './LogIndexAnswerSlider';
+import {
+  type ChallengePrediction,
+  choicesMarkedNo,
+  choicesMarkedYes,
+  markChoiceYesOrNo,
+  toggleChoice,
+} from './prediction';
 
 interface PartFieldProps {
-  readonly part: QuestionPart;
+  readonly part: ChallengeQuestionPart;
   readonly label: string;
-  readonly wording: ChallengeWording;
-  readonly prediction: Prediction;
+  readonly wording: ChallengeTextFormatter;
+  readonly prediction: ChallengePrediction;
   /** The answer is locked and read-only. */
   readonly locked: boolean;
-  readonly onChange: (prediction: Prediction) => void;
+  readonly onChange: (prediction: ChallengePrediction) => void;
 }
 
 /** One part of the question with its choices. */
@@ -30,7 +36,7 @@ export function QuestionPartField(props: PartFieldProps) {
         {hint === null || locked ? null : <span className="part__hint">{hint}</span>}
       </legend>
       {part.log !== undefined ? (
-        <LogSlider {...props} />
+        <LogIndexAnswerSlider {...props} />
       ) : part.form === 'each' ? (
         <YesNoChoices {...props} />
       ) : (
@@ -40,7 +46,7 @@ export function QuestionPartField(props: PartFieldProps) {
   );
 }
 
-function hintOf({ form, choices, log }: QuestionPart, contents: ChallengeListTexts): string | null {
+function hintOf({ form, choices, log }: ChallengeQuestionPart, contents: ChallengeListTexts): string | null {
   if (log !== undefined) return contents.drag[log.mark];
   if (form !== 'one') return form === 'several' ? contents.several : contents.each;
   return choices[0].type === 'server' ? contents.tap : null;
@@ -49,7 +55,7 @@ function hintOf({ form, choices, log }: QuestionPart, contents: ChallengeListTex
 /** Choices in a row. */
 function ChoiceRow({ part, wording, prediction, locked, onChange }: PartFieldProps) {
   const name = useId();
-  const picks = pickedChoices(prediction, part);
+  const picks = choicesMarkedYes(prediction, part);
   return (
     <div className="choices wrap">
       {part.choices.map((choice, place) => {
@@ -67,7 +73,7 @@ function ChoiceRow({ part, wording, prediction, locked, onChange }: PartFieldPro
             />
             <span className="choice__face">
               {locked && isPicked ? <Icon name="lock" size={14} /> : null}
-              <ChoiceContent choice={choice} wording={wording} />
+              <AnswerChoiceContent choice={choice} wording={wording} />
             </span>
           </label>
         );
@@ -86,18 +92,18 @@ function YesNoChoices({ part, wording, prediction, onChange }: PartFieldProps) {
         const said = wording.choice(choice);
         return (
           <div key={said} className="judged__row row" role="radiogroup" aria-label={said}>
-            <ChoiceContent choice={choice} wording={wording} />
+            <AnswerChoiceContent choice={choice} wording={wording} />
             {([true, false] as const).map((isYes) => {
-              const isPicked = (isYes ? pickedChoices(prediction, part) : deniedChoices(prediction, part)).includes(
-                place,
-              );
+              const isPicked = (
+                isYes ? choicesMarkedYes(prediction, part) : choicesMarkedNo(prediction, part)
+              ).includes(place);
               return (
                 <label key={String(isYes)} className={`choice${isPicked ? ' is-picked' : ''}`}>
                   <input
                     type="radio"
                     name={`${name}.${place}`}
                     checked={isPicked}
-                    onChange={() => onChange(markChoice(prediction, part, place, isYes))}
+                    onChange={() => onChange(markChoiceYesOrNo(prediction, part, place, isYes))}
                   />
                   <span className="choice__face">{isYes ? choices.yes : choices.no}</span>
                 </label>
@@ -112,11 +118,11 @@ function YesNoChoices({ part, wording, prediction, onChange }: PartFieldProps) {
 
 interface ChoiceFaceProps {
   readonly choice: AnswerChoice;
-  readonly wording: ChallengeWording;
+  readonly wording: ChallengeTextFormatter;
 }
 
 /** The face of a choice: entries and logs as cells, everything else as text. */
-export function ChoiceContent({ choice, wording }: ChoiceFaceProps) {
+export function AnswerChoiceContent({ choice, wording }: ChoiceFaceProps) {
   if (choice.type === 'entry') {
     return (
       <>
@@ -142,13 +148,13 @@ export function ChoiceContent({ choice, wording }: ChoiceFaceProps) {
 
 function Cell({ term }: { readonly term: number }) {
   return (
-    <span className={`choice__cell ${term === 0 ? 'is-hole' : termClass(term)}`} aria-hidden="true">
+    <span className={`choice__cell ${term === 0 ? 'is-hole' : termColorClassName(term)}`} aria-hidden="true">
       {term === 0 ? '' : term}
     </span>
   );
 }
 
-const LogSlider = lazyComponent<LogSliderProps>(
-  async () => (await import('./LogSlider')).LogSlider,
+const LogIndexAnswerSlider = lazyComponent<LogIndexAnswerSliderProps>(
+  async () => (await import('./LogIndexAnswerSlider')).LogIndexAnswerSlider,
   ({ children }) => <div className="log-slider">{children}</div>,
 );

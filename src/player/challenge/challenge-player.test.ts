@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type ChallengeSituation, challengeSituationOf, findChallenge } from '../../lessons/challenges';
+import { type ChallengeInstance, challengeInstanceOf, findChallenge } from '../../lessons/challenges';
 import type { AppStore } from '../store';
 import { createFakeEnvironment } from '../store/fake-environment';
 import { type ChallengePlayer, createChallengePlayer, playbackRateForRange } from './challenge-player';
@@ -12,15 +12,15 @@ async function pass(milliseconds: number): Promise<void> {
   await Promise.resolve();
 }
 
-async function findSituation(id: string, variant = 1): Promise<ChallengeSituation> {
+async function findSituation(id: string, variant = 1): Promise<ChallengeInstance> {
   const challenge = await findChallenge(id)?.load();
   if (challenge === undefined) throw new Error('the challenge has gone');
-  return challengeSituationOf(challenge, variant);
+  return challengeInstanceOf(challenge, variant);
 }
 
 let store: AppStore;
 let player: ChallengePlayer;
-let situation: ChallengeSituation;
+let situation: ChallengeInstance;
 
 async function begin(id: string, variant = 1, reduced = false): Promise<void> {
   situation = await findSituation(id, variant);

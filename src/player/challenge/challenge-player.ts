@@ -1,13 +1,13 @@
 /** Runs a challenge: the run is frozen, the prediction is locked, then playback continues to the decisive moment. */
-import type { ChallengeSituation } from '../../lessons/challenges';
+import type { ChallengeInstance } from '../../lessons/challenges';
 import type { AppStore } from '../store';
-import { createSegmentPlayer } from './segment-player';
+import { createRunSegmentPlayer } from './run-segment-player';
 
 export type ChallengePhase = 'predict' | 'locked' | 'running' | 'revealed';
-type Stretch = ChallengeSituation['play'];
+type Stretch = ChallengeInstance['play'];
 
 /** The interface of a player that asks the reader about a run. */
-export interface QuestionPlayer {
+export interface ExercisePlayer {
   phase(): ChallengePhase;
   /** The part of the run on stage: the challenge's own, or an example played afterwards. */
   stretch(): Stretch;
@@ -20,7 +20,7 @@ export interface QuestionPlayer {
   dispose(): void;
 }
 
-export interface ChallengePlayer extends QuestionPlayer {
+export interface ChallengePlayer extends ExercisePlayer {
   /** Whether playback has reached the decisive moment and pauses there before the result shows. */
   isDecided(): boolean;
   subscribe(listener: () => void): () => void;
@@ -46,7 +46,7 @@ export function playbackRateForRange(length: number): number {
 const MAX_AUTO_SPEED_RANGE = 2_000_000;
 
 /** @param hold how long the decisive moment stands before the result, in real milliseconds */
-export function createChallengePlayer(store: AppStore, situation: ChallengeSituation, hold = 0): ChallengePlayer {
+export function createChallengePlayer(store: AppStore, situation: ChallengeInstance, hold = 0): ChallengePlayer {
   const { run, moment, play, select } = situation;
   const listeners = new Set<() => void>();
   let phase: ChallengePhase = 'predict';
@@ -64,7 +64,7 @@ export function createChallengePlayer(store: AppStore, situation: ChallengeSitua
     stretch = next;
     store.select(select === undefined || next.run !== run ? null : { type: 'server', id: select });
   };
-  const player = createSegmentPlayer(store, () => {
+  const player = createRunSegmentPlayer(store, () => {
     if (hold === 0 || store.isMotionReduced()) set('revealed');
     else {
       timer = setTimeout(reveal, hold);

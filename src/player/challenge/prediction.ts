@@ -1,19 +1,27 @@
 /** The user's answers, by part of the question. */
-import { type AnswerConfidence, type ChosenIndexes, isSameAnswer, type QuestionPart } from '../../lessons/challenges';
+import {
+  type AnswerConfidence,
+  type ChallengeQuestionPart,
+  type ChosenAnswerIndexes,
+  isSameAnswer,
+} from '../../lessons/challenges';
 
-export interface Prediction {
+export interface ChallengePrediction {
   /** By part: the selected choices; if choices are judged one by one, those judged possible. */
-  readonly picks: Readonly<Record<string, ChosenIndexes>>;
+  readonly picks: Readonly<Record<string, ChosenAnswerIndexes>>;
   /** By part: the choices judged impossible. */
-  readonly denied: Readonly<Record<string, ChosenIndexes>>;
+  readonly denied: Readonly<Record<string, ChosenAnswerIndexes>>;
   readonly confidence: AnswerConfidence | null;
 }
 
-export const EMPTY_PREDICTION: Prediction = { picks: {}, denied: {}, confidence: null };
+export const EMPTY_PREDICTION: ChallengePrediction = { picks: {}, denied: {}, confidence: null };
 
 /** The prediction for an earlier answer, given as the indexes chosen in each part. */
-export function predictionOf(parts: readonly QuestionPart[], chosen: readonly ChosenIndexes[]): Prediction {
-  const deniedIn = ({ form, choices }: QuestionPart, i: number) =>
+export function predictionOf(
+  parts: readonly ChallengeQuestionPart[],
+  chosen: readonly ChosenAnswerIndexes[],
+): ChallengePrediction {
+  const deniedIn = ({ form, choices }: ChallengeQuestionPart, i: number) =>
     form === 'each' ? choices.map((_, place) => place).filter((place) => !chosen[i].includes(place)) : [];
   return {
     ...EMPTY_PREDICTION,
@@ -22,25 +30,37 @@ export function predictionOf(parts: readonly QuestionPart[], chosen: readonly Ch
   };
 }
 
-const NONE: ChosenIndexes = [];
+const NONE: ChosenAnswerIndexes = [];
 
-export const pickedChoices = ({ picks }: Prediction, { id }: QuestionPart): ChosenIndexes => picks[id] ?? NONE;
-export const deniedChoices = ({ denied }: Prediction, { id }: QuestionPart): ChosenIndexes => denied[id] ?? NONE;
+export const choicesMarkedYes = ({ picks }: ChallengePrediction, { id }: ChallengeQuestionPart): ChosenAnswerIndexes =>
+  picks[id] ?? NONE;
+export const choicesMarkedNo = ({ denied }: ChallengePrediction, { id }: ChallengeQuestionPart): ChosenAnswerIndexes =>
+  denied[id] ?? NONE;
 
-const without = (answer: ChosenIndexes, place: number): ChosenIndexes => answer.filter((other) => other !== place);
-const withPlace = (answer: ChosenIndexes, place: number): ChosenIndexes =>
+const without = (answer: ChosenAnswerIndexes, place: number): ChosenAnswerIndexes =>
+  answer.filter((other) => other !== place);
+const withPlace = (answer: ChosenAnswerIndexes, place: number): ChosenAnswerIndexes =>
   [...without(answer, place), place].sort((a, b) => a - b);
 
 /** Selects a choice; with multiple choices, toggles it. */
-export function toggleChoice(prediction: Prediction, part: QuestionPart, place: number): Prediction {
-  const own = pickedChoices(prediction, part);
+export function toggleChoice(
+  prediction: ChallengePrediction,
+  part: ChallengeQuestionPart,
+  place: number,
+): ChallengePrediction {
+  const own = choicesMarkedYes(prediction, part);
   const next = part.form === 'one' ? [place] : own.includes(place) ? without(own, place) : withPlace(own, place);
   return { ...prediction, picks: { ...prediction.picks, [part.id]: next } };
 }
 
 /** Judges one choice. */
-export function markChoice(prediction: Prediction, part: QuestionPart, place: number, isYes: boolean): Prediction {
-  const [yes, no] = [pickedChoices(prediction, part), deniedChoices(prediction, part)];
+export function markChoiceYesOrNo(
+  prediction: ChallengePrediction,
+  part: ChallengeQuestionPart,
+  place: number,
+  isYes: boolean,
+): ChallengePrediction {
+  const [yes, no] = [choicesMarkedYes(prediction, part), choicesMarkedNo(prediction, part)];
   return {
     ...prediction,
     picks: { ...prediction.picks, [part.id]: isYes ? withPlace(yes, place) : without(yes, place) },
@@ -49,16 +69,19 @@ export function markChoice(prediction: Prediction, part: QuestionPart, place: nu
 }
 
 /** The parts without an answer. With multiple choices, none is a valid answer. */
-export function unansweredParts(prediction: Prediction, parts: readonly QuestionPart[]): readonly QuestionPart[] {
+export function unansweredQuestionParts(
+  prediction: ChallengePrediction,
+  parts: readonly ChallengeQuestionPart[],
+): readonly ChallengeQuestionPart[] {
   return parts.filter((part) => {
     if (part.form === 'several') return false;
-    const judged = pickedChoices(prediction, part).length + deniedChoices(prediction, part).length;
+    const judged = choicesMarkedYes(prediction, part).length + choicesMarkedNo(prediction, part).length;
     return judged < (part.form === 'one' ? 1 : part.choices.length);
   });
 }
 
-export const isPredictionCorrect = (prediction: Prediction, part: QuestionPart): boolean =>
-  isSameAnswer(pickedChoices(prediction, part), part.answer);
+export const isPredictionCorrect = (prediction: ChallengePrediction, part: ChallengeQuestionPart): boolean =>
+  isSameAnswer(choicesMarkedYes(prediction, part), part.answer);
 
-export const correctParts = (prediction: Prediction, parts: readonly QuestionPart[]): number =>
+export const countCorrectParts = (prediction: ChallengePrediction, parts: readonly ChallengeQuestionPart[]): number =>
   parts.filter((part) => isPredictionCorrect(prediction, part)).length;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { addAnswer, NO_PROGRESS } from '../../lessons/challenges';
-import { createProgressStore } from './progress-store';
+import { EMPTY_CHALLENGE_PROGRESS, progressWithAnswer } from '../../lessons/challenges';
+import { createChallengeProgressStore } from './progress-store';
 
 function memory() {
   const kept = new Map<string, string>();
@@ -11,20 +11,21 @@ function memory() {
   };
 }
 
-const answer = (name: string) => (progress: typeof NO_PROGRESS) => addAnswer(progress, name, true, 'fair');
+const answer = (name: string) => (progress: typeof EMPTY_CHALLENGE_PROGRESS) =>
+  progressWithAnswer(progress, name, true, 'fair');
 
 it('is restored on the next page, merged with changes from another tab', () => {
   const storage = memory();
-  const [one, other] = [createProgressStore(storage), createProgressStore(storage)];
+  const [one, other] = [createChallengeProgressStore(storage), createChallengeProgressStore(storage)];
   one.change(answer('twice.1'));
   other.change(answer('twice.2'));
-  expect(Object.keys(createProgressStore(storage).getState().answers)).toEqual(['twice.1', 'twice.2']);
+  expect(Object.keys(createChallengeProgressStore(storage).getState().answers)).toEqual(['twice.1', 'twice.2']);
   expect(one.isSaved()).toBe(true);
 });
 
 it('notifies listeners, and can be cleared', () => {
   const storage = memory();
-  const keep = createProgressStore(storage);
+  const keep = createChallengeProgressStore(storage);
   let told = 0;
   const stop = keep.subscribe(() => told++);
   keep.change(answer('twice.1'));
@@ -33,7 +34,7 @@ it('notifies listeners, and can be cleared', () => {
   keep.change(answer('twice.1'));
   expect(told).toBe(2);
   keep.clear();
-  expect(createProgressStore(storage).getState()).toEqual(NO_PROGRESS);
+  expect(createChallengeProgressStore(storage).getState()).toEqual(EMPTY_CHALLENGE_PROGRESS);
 });
 
 it('works without storage, and with storage that throws', () => {
@@ -49,13 +50,13 @@ it('works without storage, and with storage that throws', () => {
     },
   };
   for (const storage of [null, broken]) {
-    const keep = createProgressStore(storage);
+    const keep = createChallengeProgressStore(storage);
     keep.change(answer('twice.1'));
     keep.change(answer('twice.2'));
     expect(Object.keys(keep.getState().answers)).toHaveLength(2);
     expect(keep.isSaved()).toBe(false);
     keep.clear();
-    expect(keep.getState()).toEqual(NO_PROGRESS);
+    expect(keep.getState()).toEqual(EMPTY_CHALLENGE_PROGRESS);
   }
 });
 
@@ -63,7 +64,7 @@ it('leaves alone what a newer version has saved', () => {
   const storage = memory();
   const newer = JSON.stringify({ version: 2, answers: 'in another form' });
   storage.setItem('raftarium.challenges', newer);
-  const keep = createProgressStore(storage);
+  const keep = createChallengeProgressStore(storage);
   keep.change(answer('twice.1'));
   expect(storage.getItem('raftarium.challenges')).toBe(newer);
   expect([Object.keys(keep.getState().answers), keep.isSaved()]).toEqual([['twice.1'], false]);

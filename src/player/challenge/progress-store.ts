@@ -1,9 +1,14 @@
 /** The user's progress, saved in localStorage if available. Never throws. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { type ChallengeProgress, NO_PROGRESS, parseProgress, serializeProgress } from '../../lessons/challenges';
-import { PROGRESS_VERSION } from '../../lessons/challenges/progress';
+import {
+  type ChallengeProgress,
+  EMPTY_CHALLENGE_PROGRESS,
+  parseChallengeProgress,
+  serializeChallengeProgress,
+} from '../../lessons/challenges';
+import { CHALLENGE_PROGRESS_FORMAT_VERSION } from '../../lessons/challenges/challenge-progress';
 import { useStoreSelector } from '../../ui/useStoreSelector';
-import { browserStorage } from '../store/environment';
+import { browserStorage } from '../store/environment-types';
 import { isSavedByNewerVersion } from '../store/storage-version';
 
 const KEY = 'raftarium.challenges';
@@ -18,15 +23,15 @@ interface ProgressStore extends Omit<StoreApi<ChallengeProgress>, 'setState' | '
 type BrowserStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
 
 /** @param storage null where it is blocked; methods may throw */
-export function createProgressStore(storage: BrowserStorage | null): ProgressStore {
+export function createChallengeProgressStore(storage: BrowserStorage | null): ProgressStore {
   let saved = storage !== null;
   const store = createStore(load);
   function load(): ChallengeProgress {
     try {
-      return parseProgress(storage?.getItem(KEY) ?? null);
+      return parseChallengeProgress(storage?.getItem(KEY) ?? null);
     } catch {
       saved = false;
-      return NO_PROGRESS;
+      return EMPTY_CHALLENGE_PROGRESS;
     }
   }
   const save = (work: (storage: BrowserStorage) => void) => {
@@ -45,15 +50,15 @@ export function createProgressStore(storage: BrowserStorage | null): ProgressSto
       // Another tab may have added something.
       const progress = change(saved ? load() : store.getState());
       save((one) => {
-        if (isSavedByNewerVersion(one.getItem(KEY), PROGRESS_VERSION))
+        if (isSavedByNewerVersion(one.getItem(KEY), CHALLENGE_PROGRESS_FORMAT_VERSION))
           throw new Error('A newer version has saved its own.');
-        one.setItem(KEY, serializeProgress(progress));
+        one.setItem(KEY, serializeChallengeProgress(progress));
       });
       store.setState(progress, true);
     },
     clear: () => {
       save((one) => one.removeItem(KEY));
-      store.setState(NO_PROGRESS, true);
+      store.setState(EMPTY_CHALLENGE_PROGRESS, true);
     },
     isSaved: () => saved,
   };
@@ -62,9 +67,9 @@ export function createProgressStore(storage: BrowserStorage | null): ProgressSto
 let shared: ProgressStore | null = null;
 
 /** The store shared by the page. */
-export function progressStore(): ProgressStore {
-  shared ??= createProgressStore(browserStorage('localStorage'));
+export function getChallengeProgressStore(): ProgressStore {
+  shared ??= createChallengeProgressStore(browserStorage('localStorage'));
   return shared;
 }
 
-export const useProgress = (): ChallengeProgress => useStoreSelector(progressStore());
+export const useChallengeProgress = (): ChallengeProgress => useStoreSelector(getChallengeProgressStore());

@@ -1,5 +1,5 @@
 import { encodeAnyRun } from '../../engine/protocols/run-link';
-import type { RunInstant } from '../../lessons/challenges/challenge';
+import type { RunInstant } from '../../lessons/challenges/challenge-builders';
 import { serializeAddress } from '../store/address/serialize-address';
 
 /** The link to an instant of a run, from `#` on. */

@@ -1,23 +1,23 @@
 /** What a challenge adds to the stage: notes next to the servers, the user's choice, and choosing by click. */
 import { useCallback, useMemo } from 'react';
 import { MILLISECOND } from '../../engine/sim';
-import type { Frame } from '../../engine/trace/frame';
+import type { Frame } from '../../engine/trace/frame-types';
 import { CHALLENGE_LIST_TEXTS, type ChallengeListTexts, formatInstant, useTexts } from '../../i18n';
-import type { ChallengeSituation, QuestionPart, ServerNotes } from '../../lessons/challenges';
+import type { ChallengeInstance, ChallengeQuestionPart, ChallengeServerAnnotation } from '../../lessons/challenges';
 import type { StageLayout } from '../../picture/scene/stage-layout';
-import type { StageTarget } from '../../picture/stage/stage-types';
-import { useFrame } from '../store';
+import type { StageSelectionTarget } from '../../picture/stage/stage-types';
+import { useFrameSelector } from '../store';
 import type { ChallengePhase } from './challenge-player';
-import { type Prediction, pickedChoices } from './prediction';
+import { type ChallengePrediction, choicesMarkedYes } from './prediction';
 
 export interface ChallengeStageProps {
-  readonly situation: ChallengeSituation;
+  readonly situation: ChallengeInstance;
   readonly phase: ChallengePhase;
-  readonly prediction: Prediction;
+  readonly prediction: ChallengePrediction;
   /** The label of the correct server after the reveal, such as "First candidate". */
   readonly truth?: string | null;
   /** Called when a server on the stage is chosen. */
-  readonly onPick: (part: QuestionPart, place: number) => void;
+  readonly onPick: (part: ChallengeQuestionPart, place: number) => void;
 }
 
 /**
@@ -27,16 +27,16 @@ export interface ChallengeStageProps {
  */
 export function useChallengeStageProps(
   { situation, phase, prediction, truth = null, onPick }: ChallengeStageProps,
-  select: (target: StageTarget | null) => void,
+  select: (target: StageSelectionTarget | null) => void,
 ) {
   const notes = useNotesOf(situation.notes);
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const part = situation.parts.find(({ choices, form }) => form === 'one' && choices[0].type === 'server');
-  const choice = part?.choices[pickedChoices(prediction, part)[0]];
+  const choice = part?.choices[choicesMarkedYes(prediction, part)[0]];
   const picked = choice?.type === 'server' ? choice.id : null;
   const answer = truth === null || part === undefined ? undefined : part.choices[part.answer[0]];
   const right = answer?.type === 'server' ? answer.id : null;
-  const onSelect = (target: StageTarget | null) => {
+  const onSelect = (target: StageSelectionTarget | null) => {
     if (phase !== 'predict' || target?.type !== 'server' || part === undefined) {
       select(target);
       return;
@@ -48,9 +48,9 @@ export function useChallengeStageProps(
     (layout: StageLayout) => (
       <>
         {picked === null || picked === right ? null : (
-          <ChoiceRingLabel layout={layout} id={picked} label={contents.yourPick} />
+          <ChosenServerRingLabel layout={layout} id={picked} label={contents.yourPick} />
         )}
-        {right === null ? null : <ChoiceRingLabel layout={layout} id={right} label={truth ?? ''} />}
+        {right === null ? null : <ChosenServerRingLabel layout={layout} id={right} label={truth ?? ''} />}
       </>
     ),
     [picked, right, truth, contents],
@@ -60,8 +60,8 @@ export function useChallengeStageProps(
   const underlay = useCallback(
     (layout: StageLayout) => (
       <>
-        {picked === null || picked === right ? null : <ChoiceRing layout={layout} id={picked} />}
-        {right === null ? null : <ChoiceRing layout={layout} id={right} isTrue />}
+        {picked === null || picked === right ? null : <ChosenServerRing layout={layout} id={picked} />}
+        {right === null ? null : <ChosenServerRing layout={layout} id={right} isTrue />}
       </>
     ),
     [picked, right],
@@ -79,7 +79,7 @@ interface PickRingProps {
 const CHOICE_RING_RATIO = 1.46;
 
 /** A ring around a server: dashed for the user's choice, solid for the correct answer. */
-export function ChoiceRing({ layout, id, isTrue = false }: PickRingProps) {
+export function ChosenServerRing({ layout, id, isTrue = false }: PickRingProps) {
   const place = layout.places[id - 1];
   if (place === undefined) return null;
   return (
@@ -100,7 +100,7 @@ interface PickProps extends Omit<PickRingProps, 'isTrue'> {
 }
 
 /** What the ring around a server means. */
-export function ChoiceRingLabel({ layout, id, label, isName = false }: PickProps) {
+export function ChosenServerRingLabel({ layout, id, label, isName = false }: PickProps) {
   const place = layout.places[id - 1];
   if (place === undefined || place.label.anchor === 'middle') return null;
   const r = layout.r * CHOICE_RING_RATIO;
@@ -124,7 +124,7 @@ export function ChoiceRingLabel({ layout, id, label, isName = false }: PickProps
 // Notes next to the servers
 
 /** A text for each server, or null; undefined: the usual votes and commit indexes. */
-function useNotesOf(notes: ServerNotes | undefined): readonly (string | null)[] | undefined {
+function useNotesOf(notes: ChallengeServerAnnotation | undefined): readonly (string | null)[] | undefined {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const select = useMemo(() => {
     let last: { readonly key: string; readonly texts: readonly (string | null)[] } | null = null;
@@ -135,13 +135,13 @@ function useNotesOf(notes: ServerNotes | undefined): readonly (string | null)[] 
       return last.texts;
     };
   }, [notes, contents]);
-  const shown = useFrame(select);
+  const shown = useFrameSelector(select);
   return notes === undefined ? undefined : shown;
 }
 
 /** The same for one frame. */
 export function serverNotesAt(
-  notes: ServerNotes | undefined,
+  notes: ChallengeServerAnnotation | undefined,
   frame: Frame,
   contents: ChallengeListTexts,
 ): readonly (string | null)[] | undefined {
@@ -151,13 +151,16 @@ export function serverNotesAt(
 }
 
 /** Notes without their unit: a small picture has no room for it, and the question names it. */
-export function shortServerNotes({ notes }: Pick<ChallengeSituation, 'notes'>): readonly (string | null)[] | null {
+export function shortServerNotes({ notes }: Pick<ChallengeInstance, 'notes'>): readonly (string | null)[] | null {
   if (notes?.type !== 'roundTrips') return null;
   return notes.values.map((value) => (value === null ? null : formatInstant(value * MILLISECOND)));
 }
 
 /** The number beside each server, or null. */
-export function serverNoteValues(notes: ServerNotes | undefined, { servers }: Frame): readonly (number | null)[] {
+export function serverNoteValues(
+  notes: ChallengeServerAnnotation | undefined,
+  { servers }: Frame,
+): readonly (number | null)[] {
   if (notes === undefined) return [];
   if (notes.type === 'roundTrips') return notes.values;
   return servers.map(({ timer, role }) =>

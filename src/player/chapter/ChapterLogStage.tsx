@@ -1,11 +1,11 @@
 import { useMemo, useRef } from 'react';
 import { protocolKitOf } from '../../engine/protocols/kit-registry';
-import { type AnyRun, type Microseconds, type RunConfig, runOfGroup } from '../../engine/sim';
-import { simulateRun } from '../../engine/trace/history';
+import { type AnyRun, type Microseconds, type RunConfig, runOfRaftGroup } from '../../engine/sim';
+import { simulateRun } from '../../engine/trace/trace-operations';
 import { LogStage } from '../../picture/logs/LogStage';
 import type { StageProps } from '../../picture/stage/Stage';
 import { useSize } from '../../ui';
-import { useAppStore, useStore } from '../store';
+import { useAppState, useAppStore } from '../store';
 import { useStageProps } from '../store/playback/frame-source-hooks';
 import { mentionsInCaption } from '../texts/caption-mentions';
 
@@ -26,7 +26,7 @@ export function ChapterLogStage({ run, until, caption, showsNext, words, onMenu 
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const { stage } = useStageProps();
-  const group = useStore((state) => state.session.group);
+  const group = useAppState((state) => state.session.group);
   const columns = useMemo(() => logColumnsUsed(run, group, until), [run, group, until]);
   const named = useMemo(() => mentionsInCaption(caption), [caption]);
   return (
@@ -54,7 +54,7 @@ export function ChapterLogStage({ run, until, caption, showsNext, words, onMenu 
 /** The columns that the logs fill up to an instant, and an empty one. */
 export function logColumnsUsed(run: AnyRun, group: number, until: Microseconds): number {
   let last = Math.max(1, ...((run.config as Partial<RunConfig>).initial?.map(({ log }) => log.length) ?? []));
-  const whole = runOfGroup(run, group);
+  const whole = runOfRaftGroup(run, group);
   const cluster = simulateRun(whole, until, ({ after }) => {
     last = Math.max(last, after?.log?.index ?? 0);
   });

@@ -1,33 +1,33 @@
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
-import type { Frame } from '../../engine/trace/frame';
-import { type ChapterCaptions, fillCaption, useLazyLocalized, useTexts } from '../../i18n';
+import type { Frame } from '../../engine/trace/frame-types';
+import { type ChapterCaptions, fillCaptionPlaceholders, useLocalizedResource, useTexts } from '../../i18n';
 import {
   type Chapter,
   chapterTextsId,
+  cueToOpenInSandbox,
   findChapter,
   findCuePositions,
-  runOfAct,
-  suggestionFactsAt,
-  takeOverPosition,
+  runOfChapterAct,
+  tryItValuesAt,
 } from '../../lessons/chapters';
 import type { ChapterLink } from '../route';
-import { hasRunningLeader, useAppStore, useFrame, useStore } from '../store';
-import type { ChapterCarryOver } from '../views/chapter-carry-over';
-import { CHAPTER_CACHE, isChapterCrowded, type LoadedChapter } from './chapter-cache';
-import { hiddenSymbolClasses, unintroducedSymbolsAt } from './introduced-symbols';
+import { hasRunningLeader, useAppState, useAppStore, useFrameSelector } from '../store';
+import type { ChapterSandboxSettings } from '../views/chapter-sandbox-settings';
+import { CHAPTER_CACHE, chapterNeedsCompactLayout, type LoadedChapter } from './chapter-cache';
+import { hiddenSymbolClasses, unintroducedSymbolsAt } from './hide-unintroduced-symbols';
 import { LazyChapterLogStage } from './lazy-pictures';
 import { chapterStageProps } from './StoredValueLabels';
 
 export interface ChapterSandboxProps {
   readonly back: ChapterLink;
   /** Null: there is no such chapter. */
-  readonly children: (taken: ChapterCarryOver | null) => ReactNode;
+  readonly children: (taken: ChapterSandboxSettings | null) => ReactNode;
 }
 
 /** A taken-over chapter: the sandbox with its cluster and its task. */
 export function ChapterSandbox({ back, children }: ChapterSandboxProps) {
   const entry = findChapter(back.chapter, back.cue);
-  const { here, failed } = useLazyLocalized(
+  const { here, failed } = useLocalizedResource(
     entry === null ? null : CHAPTER_CACHE,
     entry === null ? '' : chapterTextsId(entry),
   );
@@ -51,7 +51,7 @@ function TakenChapter({ back, chapter, captions, children }: ChapterSandboxProps
     logs ? 'page--logs' : '',
     stage === undefined ? '' : 'page--pictured',
     client ? 'page--client' : '',
-    isChapterCrowded(chapter) ? 'page--crowded' : '',
+    chapterNeedsCompactLayout(chapter) ? 'page--crowded' : '',
     words ? 'has-words' : '',
   ];
   return children({
@@ -79,22 +79,22 @@ function useTask(chapter: Chapter, captions: ChapterCaptions, { cue }: ChapterLi
     const found = findCuePositions(chapter);
     const stops = found.ok ? found.value : [];
     const stop = stops.find((one) => one.cue.id === cue) ?? stops[0];
-    const taken = takeOverPosition(stops, stop);
+    const taken = cueToOpenInSandbox(stops, stop);
     const own = captions.cues[stop.cue.id]?.tryIt;
     const last = stops[stops.length - 1];
     // A cue's task applies at its instant; the chapter's task at a given instant, or else to any working cluster.
     const isForAny = own === undefined && last.cue.tryAt === undefined;
-    const isForOther = own === undefined && !isForAny && taken !== takeOverPosition(stops, last);
-    const asked = fillCaption(
+    const isForOther = own === undefined && !isForAny && taken !== cueToOpenInSandbox(stops, last);
+    const asked = fillCaptionPlaceholders(
       isForOther ? pages.story.free : (own ?? captions.tryIt),
-      suggestionFactsAt(chapter, stops, stop),
+      tryItValuesAt(chapter, stops, stop),
       common,
     );
     const isCut = new Set(store.frame().network.groups).size > 1;
     return {
       text: isForAny && isCut ? `${pages.story.healFirst} ${asked}` : asked,
       isForLeader: isForAny,
-      run: runOfAct(chapter, taken.act).run,
+      run: runOfChapterAct(chapter, taken.act).run,
       until: stops.findLast(({ act }) => act === taken.act)?.time ?? taken.time,
       // Messages and votes are always drawn: the reader may crash the leader and start an election.
       unknown: unintroducedSymbolsAt(chapter, stops, stop.index).filter(
@@ -109,7 +109,7 @@ function useTask(chapter: Chapter, captions: ChapterCaptions, { cue }: ChapterLi
   }, [text, store]);
   const [isReady, setReady] = useState(false);
   const from = useMemo(() => store.time(), [store]);
-  const canBegin = useFrame(
+  const canBegin = useFrameSelector(
     useCallback(
       (frame: Frame) =>
         hasRunningLeader(frame) ||
@@ -118,7 +118,7 @@ function useTask(chapter: Chapter, captions: ChapterCaptions, { cue }: ChapterLi
       [from],
     ),
   );
-  const needsLeader = useStore(({ session }) => session.trace.kit.needsLeader);
+  const needsLeader = useAppState(({ session }) => session.trace.kit.needsLeader);
   const waits = isForLeader && needsLeader && !isReady && !canBegin;
   useEffect(() => {
     setReady(!waits);

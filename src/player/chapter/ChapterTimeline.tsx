@@ -1,14 +1,14 @@
 import { useMemo, useRef } from 'react';
-import { runOfGroup } from '../../engine/sim';
+import { runOfRaftGroup } from '../../engine/sim';
 import { PROTOCOL_TEXTS, useTexts } from '../../i18n';
-import { type Chapter, type CuePosition, runOfAct, runsOfAct } from '../../lessons/chapters';
+import { type Chapter, type CuePosition, runOfChapterAct, sideBySideRunsOfAct } from '../../lessons/chapters';
 import type { TimeAxis } from '../../picture/scene/time/time-axis';
 import { useSize } from '../../ui';
 import { lazyComponent } from '../loading/lazy-component';
-import { useStore } from '../store';
-import { RevealedLanes, usePlayheadPosition } from './RevealedLanes';
-import { ChapterPartLabels, progressBarStrokes, StepSlider } from './step-progress';
-import { type ChapterTimelinePaths, chapterTimelinePaths, traceOfAct } from './timeline-paths';
+import { useAppState } from '../store';
+import { ChapterPartLabels, ChapterStepSlider, chapterProgressBarPaths } from './chapter-progress-bar';
+import { LanesUpToPlayhead, usePlayheadPosition } from './LanesUpToPlayhead';
+import { type ChapterTimelinePaths, chapterTimelinePaths, traceOfChapterAct } from './timeline-paths';
 import { chapterTimeAxis } from './timeline-segments';
 
 const Protocols = lazyComponent(
@@ -42,7 +42,7 @@ export function ChapterTimeline({ chapter, stops, index, parts, compact, onGo }:
   const size = useSize(box);
   const { act } = stops[index];
   const actStops = useMemo(() => stops.filter((stop) => stop.act === act), [stops, act]);
-  const runs = runsOfAct(chapter.acts[act]);
+  const runs = sideBySideRunsOfAct(chapter.acts[act]);
   const isTogether = runs.length > 1;
   const side = compact ? SIDE_COMPACT : SIDE;
   const left = isTogether && !compact ? COMPARISON_LABEL_WIDTH : side;
@@ -53,9 +53,9 @@ export function ChapterTimeline({ chapter, stops, index, parts, compact, onGo }:
     () => chapterTimeAxis(actStops, left, Math.max(left + 1, width - side), since),
     [actStops, left, side, width, since],
   );
-  const group = useStore((state) => state.session.group);
-  const run = useMemo(() => runOfGroup(runOfAct(chapter, act).run, group), [chapter, act, group]);
-  const trace = useMemo(() => traceOfAct(run, axis.to), [run, axis.to]);
+  const group = useAppState((state) => state.session.group);
+  const run = useMemo(() => runOfRaftGroup(runOfChapterAct(chapter, act).run, group), [chapter, act, group]);
+  const trace = useMemo(() => traceOfChapterAct(run, axis.to), [run, axis.to]);
   const pitch = isTogether ? LANE_TOGETHER : run.config.servers > 5 ? 10 : LANE;
   const count = isTogether ? runs.length : trace.spans.length;
   const lanes = useMemo(
@@ -81,7 +81,7 @@ export function ChapterTimeline({ chapter, stops, index, parts, compact, onGo }:
             )}
             <PlayheadHandle axis={axis} top={compact || isDrawn ? bar : 0} y={bar} r={9} />
           </svg>
-          <StepSlider stops={actStops} all={stops} axis={axis} y={bar} index={index} parts={parts} onGo={onGo} />
+          <ChapterStepSlider stops={actStops} all={stops} axis={axis} y={bar} index={index} parts={parts} onGo={onGo} />
         </>
       )}
     </div>
@@ -98,7 +98,7 @@ interface LanesProps {
 export function ChapterLanes({ drawing, lanes, axis }: LanesProps) {
   const { server } = useTexts().common;
   return (
-    <RevealedLanes names={lanes.map((_, i) => server(i + 1))} lanes={lanes} axis={axis}>
+    <LanesUpToPlayhead names={lanes.map((_, i) => server(i + 1))} lanes={lanes} axis={axis}>
       <path className="story-line__rail" d={drawing.rails} />
       {Object.entries(drawing.lines).map(([look, d]) => (
         <path key={look} className={`story-line__message is-${look}`} d={d} />
@@ -113,7 +113,7 @@ export function ChapterLanes({ drawing, lanes, axis }: LanesProps) {
           d={`M${x - 3.5} ${y - 3.5}l7 7M${x + 3.5} ${y - 3.5}l-7 7`}
         />
       ))}
-    </RevealedLanes>
+    </LanesUpToPlayhead>
   );
 }
 
@@ -129,7 +129,7 @@ function Bar({
 }) {
   const seen = useRef<SVGRectElement>(null);
   usePlayheadPosition(axis, (x) => seen.current?.setAttribute('width', String(Math.max(0, x))));
-  const { bar, ticks } = useMemo(() => progressBarStrokes(stops, axis, y), [stops, axis, y]);
+  const { bar, ticks } = useMemo(() => chapterProgressBarPaths(stops, axis, y), [stops, axis, y]);
   return (
     <>
       <path className="story-line__bar" d={bar} />

@@ -1,12 +1,18 @@
 import { useMemo, useRef } from 'react';
 import type { FigureTexts } from '../../i18n';
-import type { DiagramMark, DiagramMessage, LanePeriod, LaneState, ProtocolDiagram } from '../../lessons/chapters';
+import type {
+  DiagramLanePeriod,
+  DiagramLaneState,
+  DiagramMark,
+  DiagramMessage,
+  ProtocolDiagram,
+} from '../../lessons/chapters';
 import { ScrollRightButton, useSize } from '../../ui';
 import {
   diagramMessagePath,
   layoutProtocolDiagram,
   type ProtocolDiagramLayout,
-  partitionRailPath,
+  partitionLinePath,
 } from './diagram-layout';
 import './protocol-diagram.css';
 
@@ -111,7 +117,7 @@ function Names({ diagram, layout, say }: PartProps) {
 }
 
 /** The process in charge at the start is drawn as a leader. */
-const stateOf = (spans: readonly LanePeriod[]): LaneState =>
+const stateOf = (spans: readonly DiagramLanePeriod[]): DiagramLaneState =>
   spans.find(({ from, state }) => from < EARLY && state !== 'plain')?.state ?? 'plain';
 
 const EARLY = 10;
@@ -137,7 +143,7 @@ function Spans({ diagram, layout, say }: PartProps) {
 }
 
 function SpanText(props: {
-  readonly state: LaneState;
+  readonly state: DiagramLaneState;
   readonly x: number;
   readonly y: number;
   readonly text: string | null;
@@ -172,7 +178,7 @@ function Wall({
 }) {
   if (cut === undefined) return null;
   const y = Math.round(layout.y(cut.below) + layout.pitch / 2);
-  return <path className="drawing__wall" d={partitionRailPath(layout.x(cut.from), layout.x(cut.to), y)} />;
+  return <path className="drawing__wall" d={partitionLinePath(layout.x(cut.from), layout.x(cut.to), y)} />;
 }
 
 interface MessageProps {

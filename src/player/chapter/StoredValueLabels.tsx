@@ -1,12 +1,12 @@
 import './stored-value-labels.css';
 import { useCallback } from 'react';
 import { type Entry, entryAt } from '../../engine/cluster-model';
-import type { Frame } from '../../engine/trace/frame';
-import type { IntroducedSymbol } from '../../lessons/chapters';
+import type { Frame } from '../../engine/trace/frame-types';
+import type { TeachablePictureSymbol } from '../../lessons/chapters';
 import { estimateTextWidth } from '../../picture/scene/geometry';
 import type { StageProps } from '../../picture/stage/Stage';
-import { useFrame } from '../store';
-import { visibleStageParts } from './introduced-symbols';
+import { useFrameSelector } from '../store';
+import { visibleStageParts } from './hide-unintroduced-symbols';
 
 /** The radius of servers that show a word. */
 const LABELLED_SERVER_RADIUS = 52;
@@ -17,7 +17,10 @@ const LABELLED_SERVER_RADIUS = 52;
  * @param unknown the marks that the reader does not know yet
  * @param words how to write the words that the servers remember; undefined: they show none
  */
-export function chapterStageProps(unknown: readonly IntroducedSymbol[], words: RememberedProps['words'] | undefined) {
+export function chapterStageProps(
+  unknown: readonly TeachablePictureSymbol[],
+  words: RememberedProps['words'] | undefined,
+) {
   if (words === undefined) return visibleStageParts(unknown);
   return {
     ...visibleStageParts(unknown),
@@ -34,7 +37,7 @@ interface RememberedProps {
 
 /** The last value that each server has stored: dashed until it is committed. */
 export function StoredValueLabels(props: RememberedProps) {
-  return <StoredValueLabelsAt {...props} frame={useFrame(useCallback((frame: Frame) => frame, []))} />;
+  return <StoredValueLabelsAt {...props} frame={useFrameSelector(useCallback((frame: Frame) => frame, []))} />;
 }
 
 /** The same for one frame. */

@@ -1,9 +1,9 @@
 /** A chapter with its texts. Cached, so that nothing flickers when readers take over and come back. */
-import { type ChapterCaptions, createLazyCache, type Language, loadCaptions } from '../../i18n';
-import { GLOSSARY_TEXTS } from '../../i18n/question-texts';
+import { type ChapterCaptions, createLazyCache, type Language, loadChapterCaptions } from '../../i18n';
+import { GLOSSARY_TEXTS } from '../../i18n/faq-text-loaders';
 import type { Chapter } from '../../lessons/chapters';
-import { chapterTextsId, findChapterVersion } from '../../lessons/chapters/catalogue';
-import { loadProtocolWording } from '../../picture/texts/protocol-wording';
+import { chapterTextsId, findChapterByTextsId } from '../../lessons/chapters/catalogue';
+import { preloadProtocolPageTexts } from '../../picture/texts/protocol-text-adapter';
 
 export interface LoadedChapter {
   readonly chapter: Chapter;
@@ -11,14 +11,14 @@ export interface LoadedChapter {
 }
 
 async function loadBook(language: Language, id: string): Promise<LoadedChapter | null> {
-  const entry = findChapterVersion(id);
+  const entry = findChapterByTextsId(id);
   if (entry === null) return null;
   const [{ chapter }, captions] = await Promise.all([
     entry.load(),
-    loadCaptions(language, chapterTextsId(entry)),
+    loadChapterCaptions(language, chapterTextsId(entry)),
     // Before the first caption, which would be read aloud again if its words were marked later.
     GLOSSARY_TEXTS.load(language).catch(() => undefined),
-    loadProtocolWording(language, entry.id),
+    preloadProtocolPageTexts(language, entry.id),
   ]);
   return { chapter, captions };
 }
@@ -27,5 +27,5 @@ async function loadBook(language: Language, id: string): Promise<LoadedChapter |
 export const CHAPTER_CACHE = createLazyCache((language, id = '') => loadBook(language as Language, id));
 
 /** Five logs fit below a large stage, but not with requests or more servers, or with a choice between runs. */
-export const isChapterCrowded = ({ acts, client }: Chapter): boolean =>
+export const chapterNeedsCompactLayout = ({ acts, client }: Chapter): boolean =>
   acts.length > 1 || acts[0].scenario.run.config.servers + (client ? 2 : 0) > 5;

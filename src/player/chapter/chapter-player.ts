@@ -1,9 +1,9 @@
 /** Steps through the cues of a chapter: plays to the next one, or jumps there when asked again. */
 import { MILLISECOND } from '../../engine/sim';
-import { type Chapter, type CuePosition, groupOfCue, runOfAct, stateAtCue } from '../../lessons/chapters';
+import { type Chapter, type CuePosition, clusterAtCue, raftGroupOfCue, runOfChapterAct } from '../../lessons/chapters';
 import type { AppStore } from '../store';
-import { type InterimEvent, interimSentences } from './interim-narration';
-import { createStepTempo, tempoSegmentsOf } from './step-tempo';
+import { type BetweenCuesEvent, betweenCuesSentences } from './between-cues-narration';
+import { createChapterStepPacer, pacingSegmentsOf } from './chapter-step-pacer';
 
 export interface ChapterPlayerState {
   /** The index of the current cue. */
@@ -17,7 +17,7 @@ export interface ChapterPlayer {
   /** The cue whose caption is shown; null while playing towards its event. */
   due(): number | null;
   /** The interim narration meanwhile; null: the last cue's caption stays. */
-  between(): InterimEvent | null;
+  between(): BetweenCuesEvent | null;
   subscribe(listener: () => void): () => void;
   /** Plays to the next cue, or jumps there if already playing. Returns false at the end. */
   next(): boolean;
@@ -42,7 +42,7 @@ export function createChapterPlayer(
   let state: ChapterPlayerState = { index: first, goal: null };
   let act = -1;
   let due: number | null = first;
-  let between: InterimEvent | null = null;
+  let between: BetweenCuesEvent | null = null;
 
   const set = (next: ChapterPlayerState) => {
     state = next;
@@ -58,23 +58,23 @@ export function createChapterPlayer(
     const stop = stops[index];
     store.pause();
     if (stop.act !== act || !isOnStage(store, chapter, stop)) {
-      const { run } = runOfAct(chapter, stop.act);
+      const { run } = runOfChapterAct(chapter, stop.act);
       store.openRun(run, stop.time, chapter.acts[stop.act].scenario.id);
       act = stop.act;
     } else {
       store.seek(stop.time);
     }
-    store.showGroup(groupOfCue(stop.cue));
-    store.select(stop.cue.point?.(stateAtCue(chapter, stop)) ?? null);
+    store.showGroup(raftGroupOfCue(stop.cue));
+    store.select(stop.cue.point?.(clusterAtCue(chapter, stop)) ?? null);
     set({ index, goal: null });
   };
   const play = (goal: number) => {
     const from = store.time();
     const { time, since, cue } = stops[goal];
-    const { run } = runOfAct(chapter, stops[goal].act);
-    const stretches = tempoSegmentsOf(run, groupOfCue(cue), from, time);
-    const { advance, isDue } = createStepTempo(store.time, stretches, since);
-    const sentences = isDue() ? [] : interimSentences(run, groupOfCue(cue), stretches, from, since);
+    const { run } = runOfChapterAct(chapter, stops[goal].act);
+    const stretches = pacingSegmentsOf(run, raftGroupOfCue(cue), from, time);
+    const { advance, isDue } = createChapterStepPacer(store.time, stretches, since);
+    const sentences = isDue() ? [] : betweenCuesSentences(run, raftGroupOfCue(cue), stretches, from, since);
     const look = () => {
       const next = isDue()
         ? { due: goal, between: null }
@@ -84,7 +84,7 @@ export function createChapterPlayer(
       return isNew;
     };
     store.select(null);
-    store.showGroup(groupOfCue(cue));
+    store.showGroup(raftGroupOfCue(cue));
     store.setRate((time - from) / MILLISECOND / stretches.reduce((sum, { lasts }) => sum + lasts, 0));
     store.setTempo((elapsed) => {
       const length = advance(elapsed);
@@ -129,7 +129,7 @@ export function createChapterPlayer(
 
 /** Whether the cue's run is on stage. */
 function isOnStage(store: AppStore, chapter: Chapter, stop: CuePosition): boolean {
-  return store.getState().session.run === runOfAct(chapter, stop.act).run;
+  return store.getState().session.run === runOfChapterAct(chapter, stop.act).run;
 }
 
 /** Whether there is nothing to play between the two: different runs, or a figure. */

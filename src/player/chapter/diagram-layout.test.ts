@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { loadCaptions } from '../../i18n';
+import { loadChapterCaptions } from '../../i18n';
 import { findChapter, type ProtocolDiagram } from '../../lessons/chapters';
 import { estimateTextWidth } from '../../picture/scene/geometry';
 import { diagramMessagePath, layoutProtocolDiagram } from './diagram-layout';
@@ -12,7 +12,7 @@ const diagrams = chapter.acts.flatMap(({ cues }) =>
 );
 
 describe.each(['en', 'zh-CN'] as const)('drawings in %s', async (language) => {
-  const { figures } = await loadCaptions(language, chapter.id);
+  const { figures } = await loadChapterCaptions(language, chapter.id);
   const word = (key: string) => figures?.words[key] ?? key;
 
   /** The bounding boxes of message labels. */

@@ -93,7 +93,7 @@ function lostAt(y1: number, y2: number, wall: number | null): number {
 }
 
 /** A line with ticks across: the sign for a partition on all pictures. */
-export function partitionRailPath(x1: number, x2: number, y: number): string {
+export function partitionLinePath(x1: number, x2: number, y: number): string {
   const ticks = Array.from(
     { length: Math.floor((x2 - x1) / 8) },
     (_, i) => `M${roundToTenth(x1 + 4 + 8 * i)} ${y - 3}v6`,

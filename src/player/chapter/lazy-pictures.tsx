@@ -13,14 +13,17 @@ export const LazyProtocolComparison = lazyComponent(
   Box,
   [PROTOCOL_TEXTS],
 );
-export const LazyComparisonResults = lazyComponent(
-  async () => (await import('./side-by-side/ComparisonResults')).ComparisonResults,
+export const LazyProtocolComparisonResults = lazyComponent(
+  async () => (await import('./side-by-side/ProtocolComparisonResults')).ProtocolComparisonResults,
   Box,
   [PROTOCOL_TEXTS],
 );
 
 /** Loads what a chapter begins with, if that is not the cluster. */
-export async function preloadFirstPicture({ acts: [{ beside }], stage }: Chapter, language: Language): Promise<void> {
+export async function preloadFirstChapterPicture(
+  { acts: [{ beside }], stage }: Chapter,
+  language: Language,
+): Promise<void> {
   const picture = beside !== undefined ? LazyProtocolComparison : stage !== undefined ? LazyChapterLogStage : null;
   // If loading fails, the fallback shows the error.
   await picture?.load(language).catch(() => undefined);

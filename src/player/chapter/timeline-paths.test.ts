@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { type CuePosition, findChapter, findCuePositions, runOfAct } from '../../lessons/chapters';
+import { type CuePosition, findChapter, findCuePositions, runOfChapterAct } from '../../lessons/chapters';
 import { timeToX } from '../../picture/scene/time/time-axis';
-import { chapterTimelinePaths, traceOfAct } from './timeline-paths';
-import { actSegments, chapterTimeAxis, nearestCue, segmentLabels } from './timeline-segments';
+import { chapterTimelinePaths, traceOfChapterAct } from './timeline-paths';
+import { chapterTimeAxis, chapterTimelineLabels, chapterTimelineSegments, nearestCue } from './timeline-segments';
 
 const entry = findChapter('leader-election');
 if (entry === null) throw new Error('the chapter has gone');
@@ -28,7 +28,7 @@ describe('the axis of a chapter', () => {
 });
 
 describe('segments', () => {
-  const segments = actSegments(stops, axis);
+  const segments = chapterTimelineSegments(stops, axis);
 
   it('are the parts of the chapter from edge to edge, with gaps, and contain every stop once', () => {
     expect(segments.map(({ part }) => part)).toEqual(['timeout', 'votes', 'leader', 'crash']);
@@ -44,7 +44,7 @@ describe('segments', () => {
   it('labels never overlap, and the current one is visible', () => {
     const texts = segments.map(() => 'a label that is rather long for a segment of so few pixels');
     for (const current of segments.keys()) {
-      const labels = segmentLabels(segments, texts, current, 1216);
+      const labels = chapterTimelineLabels(segments, texts, current, 1216);
       expect(labels[current].shown).toBe(true);
       const shown = labels.filter(({ shown }) => shown).map(({ x }) => x);
       for (const [i, x] of shown.entries()) if (i > 0) expect(x - shown[i - 1]).toBeGreaterThan(300);
@@ -53,8 +53,8 @@ describe('segments', () => {
 });
 
 describe('the drawing', () => {
-  const { run } = runOfAct(chapter, 0);
-  const drawing = chapterTimelinePaths(traceOfAct(run, axis.to), axis, lanes);
+  const { run } = runOfChapterAct(chapter, 0);
+  const drawing = chapterTimelinePaths(traceOfChapterAct(run, axis.to), axis, lanes);
 
   it('has a lane for each role and state of a server, and a cross for a crash', () => {
     expect(Object.keys(drawing.lanes).sort()).toEqual(['candidate', 'crashed', 'follower', 'leader']);

@@ -1,20 +1,20 @@
 /** The timeline of a chapter as SVG paths: lanes, messages and partitions of one run. */
-import { createTrace, extendTrace } from '../../engine/trace/history';
-import type { Trace } from '../../engine/trace/trace';
+import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
+import type { Trace } from '../../engine/trace/trace-types';
 import { roundToTenth } from '../../picture/scene/geometry';
-import { MESSAGE_HUES } from '../../picture/scene/message-glyphs';
+import { MESSAGE_COLOR_BY_KIND } from '../../picture/scene/message-glyphs';
 import {
   createMessageLineTracker,
-  lineSegment,
   type MessageLine,
-  messagesBetween,
+  messageLineSegment,
   trackMessageLines,
+  transitionsForMessageLines,
 } from '../../picture/scene/time/message-lines';
 import { type TimeAxis, timeToX } from '../../picture/scene/time/time-axis';
-import { authorityOf, type LaneAuthority, partitionRailsOf } from '../../picture/scene/time/timeline-lanes';
+import { type LaneRole, lanePartitionLinesOf, laneRoleOf } from '../../picture/scene/time/timeline-lanes';
 
 export interface ChapterTimelinePaths {
-  readonly lanes: Readonly<Partial<Record<LaneAuthority, string>>>;
+  readonly lanes: Readonly<Partial<Record<LaneRole, string>>>;
   /** Messages grouped by style. */
   readonly lines: Readonly<Record<string, string>>;
   readonly crashes: readonly { readonly x: number; readonly y: number }[];
@@ -22,7 +22,7 @@ export interface ChapterTimelinePaths {
 }
 
 /** The run of an act, simulated to the end of its time axis. */
-export function traceOfAct(run: Trace['run'], until: number): Trace {
+export function traceOfChapterAct(run: Trace['run'], until: number): Trace {
   const trace = createTrace(run);
   extendTrace(trace, until);
   return trace;
@@ -30,12 +30,12 @@ export function traceOfAct(run: Trace['run'], until: number): Trace {
 
 /** @param lanes the centre of each server's lane, in pixels */
 export function chapterTimelinePaths(trace: Trace, axis: TimeAxis, lanes: readonly number[]): ChapterTimelinePaths {
-  const drawn: Partial<Record<LaneAuthority, string>> = {};
+  const drawn: Partial<Record<LaneRole, string>> = {};
   const crashes: { x: number; y: number }[] = [];
   for (const [i, spans] of trace.spans.entries()) {
     for (const span of spans) {
       if (span.to <= axis.from || span.from >= axis.to) continue;
-      const look = authorityOf(span);
+      const look = laneRoleOf(span);
       const from = timeToX(axis, Math.max(axis.from, span.from));
       const to = timeToX(axis, Math.min(axis.to, span.to));
       drawn[look] = `${drawn[look] ?? ''}M${roundToTenth(from)} ${lanes[i]}H${roundToTenth(to)}`;
@@ -50,19 +50,20 @@ function linesOf(trace: Trace, axis: TimeAxis, lanes: readonly number[]): Record
   const book = createMessageLineTracker();
   const note = (line: MessageLine) => {
     if (line.end < axis.from || line.start > axis.to) return;
-    const { x1, y1, x2, y2 } = lineSegment(line, axis, lanes);
-    const hue = MESSAGE_HUES[line.kind];
+    const { x1, y1, x2, y2 } = messageLineSegment(line, axis, lanes);
+    const hue = MESSAGE_COLOR_BY_KIND[line.kind];
     const look = line.fate === 'lost' ? 'lost' : line.positive === false ? `${hue} is-no` : hue;
     paths[look] =
       `${paths[look] ?? ''}M${roundToTenth(x1)} ${roundToTenth(y1)}L${roundToTenth(x2)} ${roundToTenth(y2)}`;
   };
-  for (const transition of messagesBetween(trace, -1, axis.to)) trackMessageLines(book, trace, transition, note);
+  for (const transition of transitionsForMessageLines(trace, -1, axis.to))
+    trackMessageLines(book, trace, transition, note);
   for (const line of book.flying.values()) note(line);
   return paths;
 }
 
 function railsPath(trace: Trace, axis: TimeAxis, lanes: readonly number[]): string {
-  return partitionRailsOf(trace.run, axis.to)
+  return lanePartitionLinesOf(trace.run, axis.to)
     .filter(({ from, to }) => to > axis.from && from < axis.to)
     .map(({ after, from, to }) => {
       const y = (lanes[after - 1] + lanes[after]) / 2;

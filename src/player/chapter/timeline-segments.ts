@@ -37,7 +37,7 @@ interface ChapterSegment {
 const GAP = 6;
 
 /** The parts of an act as ranges of pixels, with gaps between them. */
-export function actSegments(stops: readonly TimelineCue[], axis: TimeAxis): ChapterSegment[] {
+export function chapterTimelineSegments(stops: readonly TimelineCue[], axis: TimeAxis): ChapterSegment[] {
   const starts = stops.filter(({ cue }, i) => i === 0 || cue.part !== undefined);
   return starts.map((start, i) => {
     const next = starts[i + 1];
@@ -54,7 +54,7 @@ export function actSegments(stops: readonly TimelineCue[], axis: TimeAxis): Chap
 }
 
 /** The labels that fit at the start of their segments. The current one is always included. */
-export function segmentLabels(
+export function chapterTimelineLabels(
   segments: readonly ChapterSegment[],
   texts: readonly string[],
   current: number,

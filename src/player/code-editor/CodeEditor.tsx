@@ -7,7 +7,7 @@ import { EditorView, keymap } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { basicSetup } from 'codemirror';
 import { useEffect, useId, useRef } from 'react';
-import { syntaxErrorIn } from '../../user-code/rules';
+import { syntaxErrorOffset } from '../../user-code/rules';
 
 export interface CodeEditorProps {
   readonly label: string;
@@ -60,7 +60,7 @@ export function CodeEditor({ label, hint, source, onChange, fields, syntaxError,
       return { from: word.from, options, validFor: /^[\w.]*$/ };
     };
     const check = linter(({ state }): Diagnostic[] => {
-      const at = syntaxErrorIn(state.doc.toString());
+      const at = syntaxErrorOffset(state.doc.toString());
       if (at === null) return [];
       const line = state.doc.lineAt(at);
       const message = current.current.syntaxError(line.number);

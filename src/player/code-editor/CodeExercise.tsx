@@ -3,14 +3,14 @@ import './code-editor.css';
 import { type ComponentType, type ReactNode, useMemo } from 'react';
 import { USER_FUNCTION_TEXTS, type UserFunctionTexts, useTexts } from '../../i18n';
 import { Button } from '../../ui';
-import { codeErrorSentence, type FunctionExercise } from '../../user-code/rules';
+import { type UserFunctionExercise, userCodeErrorSentence } from '../../user-code/rules';
 import type { CodeEditorProps } from './CodeEditor';
-import { CodeOutcome } from './CodeOutcome';
 import { UserCodeConsole } from './UserCodeConsole';
+import { UserFunctionOutcomeMessage } from './UserFunctionOutcomeMessage';
 import { useUserFunction } from './useUserFunction';
 
 interface TaskProps {
-  readonly exercise: FunctionExercise;
+  readonly exercise: UserFunctionExercise;
   readonly source: string;
   readonly onChange: (source: string) => void;
   readonly onJudged?: (isRight: boolean) => void;
@@ -38,7 +38,9 @@ export function CodeExercise({ exercise, source, onChange, onJudged, Editor, isT
   const error = result?.type === 'failed' ? result.error : null;
   const fault = useMemo(
     () =>
-      error === null || error.line === null ? null : { line: error.line, text: codeErrorSentence(error, id, texts) },
+      error === null || error.line === null
+        ? null
+        : { line: error.line, text: userCodeErrorSentence(error, id, texts) },
     [error, id, texts],
   );
   const isBusy = result?.type === 'searching';
@@ -70,7 +72,7 @@ export function CodeExercise({ exercise, source, onChange, onJudged, Editor, isT
         {parts.tools}
       </div>
       <UserCodeConsole label={texts.console} lines={printed} />
-      <CodeOutcome
+      <UserFunctionOutcomeMessage
         id={id}
         result={result}
         texts={texts}
@@ -95,7 +97,7 @@ function ExerciseReference({
   exercise,
   texts,
 }: {
-  readonly exercise: FunctionExercise;
+  readonly exercise: UserFunctionExercise;
   readonly texts: UserFunctionTexts;
 }) {
   const fields = texts.fields as Readonly<Record<string, string>>;

@@ -1,22 +1,24 @@
 /** What the reader's code has printed in the run on stage, up to the play head. */
 import { useCallback, useEffect, useRef } from 'react';
-import type { Frame } from '../../engine/trace/frame';
-import { countWhile } from '../../engine/utils';
+import type { Frame } from '../../engine/trace/frame-types';
+import { countLeadingMatches } from '../../engine/utils';
 import { formatInstant, useTexts } from '../../i18n';
-import type { PrintedLine } from '../../user-code/rules';
-import { useFrame } from '../store';
+import type { ConsoleLine } from '../../user-code/rules';
+import { useFrameSelector } from '../store';
 
 interface ConsoleProps {
   readonly label: string;
   /** In order of time. */
-  readonly lines: readonly PrintedLine[];
+  readonly lines: readonly ConsoleLine[];
 }
 
 const SHOWN = 100;
 
 export function UserCodeConsole({ label, lines }: ConsoleProps) {
   const { common } = useTexts();
-  const count = useFrame(useCallback(({ time }: Frame) => countWhile(lines, ({ at }) => at <= time), [lines]));
+  const count = useFrameSelector(
+    useCallback(({ time }: Frame) => countLeadingMatches(lines, ({ at }) => at <= time), [lines]),
+  );
   const box = useRef<HTMLPreElement>(null);
   useEffect(() => {
     if (count > 0 && box.current !== null) box.current.scrollTop = box.current.scrollHeight;

@@ -2,12 +2,12 @@
 import { expect, test } from 'vitest';
 import { type Run, SECOND } from '../../engine/sim';
 import { explainTransition } from '../../engine/trace/explain/explain-transition';
-import { createTrace, extendTrace, transitionsBetween } from '../../engine/trace/history';
-import type { RaftTrace } from '../../engine/trace/trace';
+import { createTrace, extendTrace, transitionsBetween } from '../../engine/trace/trace-operations';
+import type { RaftTrace } from '../../engine/trace/trace-types';
 import { topicTextsOf } from '../../i18n';
-import { explanations } from '../../i18n/en/explanations/explanations';
+import { explanationTexts } from '../../i18n/en/explanations/explanations';
 import { simulateUserFunction, type UserFunctionId } from '../../user-code/rules';
-import { FUZZ_RUN_LENGTH, fuzzRunAt } from '../../user-code/rules/test-clusters';
+import { FUZZ_RUN_DURATION, nthFuzzRun } from '../../user-code/rules/demo-and-fuzz-runs';
 
 function captionsOf(run: Run, rule: string): readonly string[] {
   const trace = createTrace(run) as unknown as RaftTrace;
@@ -17,14 +17,16 @@ function captionsOf(run: Run, rule: string): readonly string[] {
     .slice(0, 40)
     .map((transition) => {
       const { topic, facts } = explainTransition(trace, transition);
-      return (topic === 'overruled' ? explanations.overruledByFunction : topicTextsOf(explanations, topic)).why(facts);
+      return (topic === 'overruled' ? explanationTexts.overruledByFunction : topicTextsOf(explanationTexts, topic)).why(
+        facts,
+      );
     });
 }
 
 const captions = (id: UserFunctionId, answer: string, rule: string): readonly string[] => {
   const source = `const ${id} = (me, request) => ${answer};`;
   for (let place = 0; place < 100; place++) {
-    const { run, differences } = simulateUserFunction(fuzzRunAt(id, 1, place), FUZZ_RUN_LENGTH, { id, source });
+    const { run, differences } = simulateUserFunction(nthFuzzRun(id, 1, place), FUZZ_RUN_DURATION, { id, source });
     if (differences.length > 0) return captionsOf(run, rule);
   }
   return [];

@@ -1,13 +1,13 @@
 /** Runs and fuzzes a user function, and holds the outcome. */
 import { useEffect, useState } from 'react';
 import {
+  type ConsoleLine,
   type FunctionFuzzResult,
-  type PrintedLine,
   type UserFunctionSource,
   userFunctionDemoRun,
 } from '../../user-code/rules';
 import { useAppStore } from '../store';
-import type { CodeResult } from './CodeOutcome';
+import type { UserFunctionOutcome } from './UserFunctionOutcomeMessage';
 import { createUserCodeWorker } from './user-code-worker';
 import { createUserFunctionCluster, toUserFunctionFault } from './user-function-cluster';
 import { validateFuzzResult } from './validate-worker-output';
@@ -22,8 +22,8 @@ const RUNS = 1000;
  */
 export function useUserFunction(written: UserFunctionSource, isTrusted: boolean, onJudged: (isRight: boolean) => void) {
   const store = useAppStore();
-  const [result, setResult] = useState<CodeResult | null>(null);
-  const [printed, setPrinted] = useState<readonly PrintedLine[]>([]);
+  const [result, setResult] = useState<UserFunctionOutcome | null>(null);
+  const [printed, setPrinted] = useState<readonly ConsoleLine[]>([]);
   const [thread] = useState(createUserCodeWorker);
   const [cluster] = useState(() =>
     createUserFunctionCluster(store, thread, { onFault: setResult, onPrinted: setPrinted }),

@@ -1,7 +1,7 @@
 /** The worker that runs user code, inside a sandboxed frame with an opaque origin. */
 
-import type { CodeError } from '../../user-code/rules';
-import { createWorkerPool, type FromWorker, type WorkerPool, type WorkerPort } from '../../workers';
+import type { UserCodeError } from '../../user-code/rules';
+import { createWorkerPool, type WorkerPool, type WorkerPort, type WorkerResponse } from '../../workers';
 
 /** The worker is terminated after this long without a heartbeat, in ms. Guards stop most calls after one second. */
 const HEARTBEAT_TIMEOUT_MS = 1500;
@@ -12,7 +12,7 @@ const STUCK = 'stuck';
 const UNLOADED = 'unloaded';
 
 /** What ended the worker: a call of user code, a frame that did not load, or something else. */
-export const workerFaultOf = ({ message }: Error): CodeError | 'lost' =>
+export const userCodeWorkerFaultOf = ({ message }: Error): UserCodeError | 'lost' =>
   message === STUCK || message === UNLOADED ? { type: message, line: null, detail: '' } : 'lost';
 
 /** The page in one file has the sandboxed frame in it. Other pages load it within `own-code.html`. */
@@ -74,7 +74,7 @@ function framedPort(): WorkerPort {
           isAlive = true;
           expect();
         } else if (data.type === 'died') fail(String(data.reason));
-        else hear(data as FromWorker);
+        else hear(data as WorkerResponse);
       };
       window.addEventListener('message', onMessage);
       // An error page fires `load` too, but never posts a message.

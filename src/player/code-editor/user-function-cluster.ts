@@ -1,37 +1,42 @@
 /** Plays a cluster whose servers decide by the reader's function, whatever the reader does to it. */
 import { type Microseconds, type Run, SECOND } from '../../engine/sim';
 import {
-  type CallReport,
-  type CodeFailureResult,
-  type PrintedLine,
+  type ConsoleLine,
+  type UserCodeFailedResult,
+  type UserFunctionCallReport,
   type UserFunctionSource,
   userFunctionDemoRun,
 } from '../../user-code/rules';
 import type { WorkerPool } from '../../workers';
 import type { AppStore } from '../store';
-import { workerFaultOf } from './user-code-worker';
-import { isCallReport, isCodeFailureResult, isPrintedLine, validateWorkerRun } from './validate-worker-output';
+import { userCodeWorkerFaultOf } from './user-code-worker';
+import {
+  isConsoleLine,
+  isUserCodeFailedResult,
+  isUserFunctionCallReport,
+  validateRunFromWorker,
+} from './validate-worker-output';
 
 /** How far beyond the play head the worker simulates with the function. */
 const LOOKAHEAD = 10 * SECOND;
 const NEAR = 4 * SECOND;
 
 /** Why the function is no longer called. `lost`: the worker ended without an answer. */
-export type UserFunctionFault = CodeFailureResult | { readonly type: 'lost' };
+export type UserFunctionFault = UserCodeFailedResult | { readonly type: 'lost' };
 
 export function toUserFunctionFault(error: Error): UserFunctionFault {
-  const fault = workerFaultOf(error);
+  const fault = userCodeWorkerFaultOf(error);
   return fault === 'lost' ? { type: fault } : { type: 'failed', error: fault };
 }
 
 interface Listeners {
   onFault(fault: UserFunctionFault): void;
   /** All that the function prints in the run on stage. */
-  onPrinted(lines: readonly PrintedLine[]): void;
+  onPrinted(lines: readonly ConsoleLine[]): void;
 }
 
 /** `call` reports mistakes in the code, such as reading a field that does not exist. */
-type StartResult = { readonly call: CallReport | null } | null;
+type StartResult = { readonly call: UserFunctionCallReport | null } | null;
 
 export interface UserFunctionCluster {
   /** Plays a fresh cluster, or a run, with this function from now on. Resolves to null if it could not. */
@@ -65,14 +70,14 @@ export function createUserFunctionCluster(
       const [found] = await thread.start('tellWritten', [input]).result;
       if (mine !== turn) return null;
       if (found.type === 'played') {
-        const checked = validateWorkerRun(found.run);
+        const checked = validateRunFromWorker(found.run);
         if (checked === null) return null;
         told = { run: checked, until };
-        onPrinted([...found.printed].filter(isPrintedLine));
+        onPrinted([...found.printed].filter(isConsoleLine));
         show(checked);
-        return { call: found.call !== null && isCallReport(found.call) ? found.call : null };
+        return { call: found.call !== null && isUserFunctionCallReport(found.call) ? found.call : null };
       }
-      onFault(isCodeFailureResult(found) ? found : { type: 'lost' });
+      onFault(isUserCodeFailedResult(found) ? found : { type: 'lost' });
     } catch (error) {
       if (mine !== turn) return null;
       onFault(toUserFunctionFault(error as Error));

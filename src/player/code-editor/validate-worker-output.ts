@@ -4,20 +4,20 @@ import { RAFT_RULES } from '../../engine/raft';
 import { runFromJson } from '../../engine/share/run-json';
 import { type Run, SECOND } from '../../engine/sim';
 import {
-  type CallReport,
-  CODE_ERRORS,
-  type CodeError,
-  type CodeFailureResult,
+  type ConsoleLine,
   type DeviationFromRaft,
   type FunctionFuzzResult,
-  type PrintedLine,
+  USER_CODE_ERROR_TYPES,
+  type UserCodeError,
+  type UserCodeFailedResult,
+  type UserFunctionCallReport,
 } from '../../user-code/rules';
 
 /** No search ends later, in virtual time. */
 const LATEST = 600 * SECOND;
 
 /** The run, or null if it is none. */
-export function validateWorkerRun(run: Run): Run | null {
+export function validateRunFromWorker(run: Run): Run | null {
   const found = runFromJson(JSON.stringify(run));
   return found.ok ? found.value : null;
 }
@@ -36,7 +36,7 @@ const isDifference = ({ rule, server, about, term, voted, at, decision }: Deviat
 const isText = (text: unknown): boolean => typeof text === 'string';
 const isTextOrNull = (text: unknown): boolean => text === null || isText(text);
 
-export const isCallReport = (call: CallReport): boolean =>
+export const isUserFunctionCallReport = (call: UserFunctionCallReport): boolean =>
   [call.given, call.printed, call.unknownFields].every(Array.isArray) &&
   Number.isInteger(call.server) &&
   call.given.every(({ name, value }) => isText(name) && isText(value)) &&
@@ -47,21 +47,21 @@ export const isCallReport = (call: CallReport): boolean =>
       isText(name) && [owner, nearest].every(isTextOrNull) && (line === null || Number.isInteger(line)),
   );
 
-export const isPrintedLine = ({ at, server, text }: PrintedLine): boolean =>
+export const isConsoleLine = ({ at, server, text }: ConsoleLine): boolean =>
   [at, server].every(Number.isInteger) && isText(text);
 
-export const isCodeError = ({ type, line, detail }: CodeError): boolean =>
-  CODE_ERRORS.includes(type) && (line === null || Number.isInteger(line)) && typeof detail === 'string';
+export const isUserCodeError = ({ type, line, detail }: UserCodeError): boolean =>
+  USER_CODE_ERROR_TYPES.includes(type) && (line === null || Number.isInteger(line)) && typeof detail === 'string';
 
-export const isCodeFailureResult = ({ error, call }: CodeFailureResult): boolean =>
-  isCodeError(error) && (call === undefined || isCallReport(call));
+export const isUserCodeFailedResult = ({ error, call }: UserCodeFailedResult): boolean =>
+  isUserCodeError(error) && (call === undefined || isUserFunctionCallReport(call));
 
 /** Re-checks a fuzz result against its run; throws if the run does not show it. */
 export function validateFuzzResult(found: FunctionFuzzResult): FunctionFuzzResult {
   if (found.type === 'right' && Number.isInteger(found.clusters) && Number.isInteger(found.decisions)) return found;
-  if (found.type === 'failed' && isCodeFailureResult(found)) return found;
-  if ('run' in found && isDifference(found.because) && isCallReport(found.call)) {
-    const run = validateWorkerRun(found.run);
+  if (found.type === 'failed' && isUserCodeFailedResult(found)) return found;
+  if ('run' in found && isDifference(found.because) && isUserFunctionCallReport(found.call)) {
+    const run = validateRunFromWorker(found.run);
     if (run !== null && found.type !== 'broken') return { ...found, run };
     if (run !== null && found.type === 'broken' && isTime(found.violation.at)) {
       const [violation] = findViolations(run, found.violation.at);

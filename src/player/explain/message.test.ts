@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { loadProtocol } from '../../engine/protocols/kit-registry';
 import { PROTOCOL_IDS } from '../../engine/protocols/protocol-registry';
 import { MESSAGE_TYPES } from '../../engine/raft';
-import { isBetweenServers, SECOND } from '../../engine/sim';
-import { createTrace, extendTrace, transitionsBetween } from '../../engine/trace/history';
+import { isServerToServerPacket, SECOND } from '../../engine/sim';
+import { createTrace, extendTrace, transitionsBetween } from '../../engine/trace/trace-operations';
 import { LANGUAGES } from '../../i18n';
-import { chaosProtocolRun } from '../../lab/protocol-runs';
+import { chaosProtocolRun } from '../../lab/random-protocol-runs';
 import { SCENARIOS } from '../../lessons/scenarios';
 import { loadNarrator } from './load-narrator';
 
@@ -31,7 +31,7 @@ test.each(PROTOCOL_IDS.filter((id) => id !== 'own'))(
           for (const event of events) {
             if (event.type !== 'send' && event.type !== 'lose') continue;
             const { packet: message, key, sentAt } = event.flight;
-            if (!isBetweenServers(message)) continue;
+            if (!isServerToServerPacket(message)) continue;
             const lostIn = event.type === 'lose' ? seq : null;
             const { question, why } = teller.message(trace, { key, message, sentAt, lostIn });
             told.add(message.type);

@@ -1,6 +1,6 @@
 import type { ServerId } from '../../engine/cluster-model';
 import type { AnyTransition, Microseconds, TransitionNumber } from '../../engine/sim';
-import type { Trace } from '../../engine/trace/trace';
+import type { Trace } from '../../engine/trace/trace-types';
 import type { SelectedMessage } from '../hooks/useSelectedMessage';
 
 export interface Narrator {

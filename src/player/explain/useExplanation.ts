@@ -1,8 +1,8 @@
 /** The latest notable event and its explanation, updated while it plays. */
 import { useMemo } from 'react';
 import type { AnyTransition, TransitionNumber } from '../../engine/sim';
-import type { Trace } from '../../engine/trace/trace';
-import { type AppStore, useAppStore, useSettledValue, useStore } from '../store';
+import type { Trace } from '../../engine/trace/trace-types';
+import { type AppStore, useAppState, useAppStore, useThrottledSnapshot } from '../store';
 import { useNarrator } from './load-narrator';
 import type { NarratedEvent, Narrator } from './narrator-types';
 
@@ -13,9 +13,9 @@ const READABLE = 1 / 60;
 export function useExplanation(server: number | null): NarratedEvent | null {
   const store = useAppStore();
   const teller = useNarrator();
-  const isPassing = useStore(({ playback: { playing, auto, rate } }) => playing && (auto || rate > READABLE));
+  const isPassing = useAppState(({ playback: { playing, auto, rate } }) => playing && (auto || rate > READABLE));
   const passing = isPassing && server === null;
-  return useSettledValue(
+  return useThrottledSnapshot(
     useMemo(() => explanationOf(store, teller, server, passing), [store, teller, server, passing]),
   );
 }

@@ -10,5 +10,5 @@ export function downloadBlob(blob: Blob, name: string): void {
 }
 
 /** The same under a name that a reader has given, as far as files may have it. */
-export const downloadAs = (blob: Blob, name: string, ending: string): void =>
+export const downloadBlobWithSafeName = (blob: Blob, name: string, ending: string): void =>
   downloadBlob(blob, `${name.replaceAll(/[\s\\/:*?"<>|.]+/g, '-').replaceAll(/^-|-$/g, '') || 'lecture'}.${ending}`);

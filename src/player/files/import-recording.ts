@@ -1,5 +1,5 @@
 /** Reads recordings in short slices, so that the page stays responsive. The open run is replaced only at the end. */
-import { type FoundMistake, searchMistakes } from '../../diagnose/causes';
+import { createMistakeSearch, type FoundMistake } from '../../diagnose/causes';
 import {
   createRecordingDecoder,
   detectEncoding,
@@ -7,9 +7,9 @@ import {
   traceOfRecording,
 } from '../../diagnose/recordings';
 import { createSafetyMonitor } from '../../engine/invariants/safety-monitor';
-import { extendTrace } from '../../engine/trace/history';
-import type { Trace } from '../../engine/trace/trace';
-import { areRecordedNamesUsable } from '../../i18n/server-names';
+import { extendTrace } from '../../engine/trace/trace-operations';
+import type { Trace } from '../../engine/trace/trace-types';
+import { areRecordedNamesUsable } from '../../i18n/server-display-names';
 import { type AppStore, lastActionOutcomeTime } from '../store';
 
 /** The largest file, in bytes. */
@@ -57,7 +57,7 @@ function refuse(store: AppStore, name: string | null, problem: 'tooLong' | 'unre
 
 /** The whole trace; null if the user cancelled or a notice shows the error. */
 async function read(store: AppStore, file: Blob, name: string | null): Promise<LoadedRecording | null> {
-  const progress = new ImportProgress(store, name);
+  const progress = new ImportProgressReporter(store, name);
   const decoder = createRecordingDecoder();
   if (!(await decodeFile(decoder, file, progress))) return null;
   const decoded = decoder.end();
@@ -67,7 +67,7 @@ async function read(store: AppStore, file: Blob, name: string | null): Promise<L
   }
   const { steps, nodes, unproven } = decoded.recording;
   const trace = traceOfRecording(decoded.recording, 'trace', name, (start) => createSafetyMonitor(start, unproven));
-  const search = searchMistakes(decoded.recording, areRecordedNamesUsable(nodes) ? nodes : []);
+  const search = createMistakeSearch(decoded.recording, areRecordedNamesUsable(nodes) ? nodes : []);
   for (let next = STEPS_PER_CLOCK_CHECK; next < steps.length; next += STEPS_PER_CLOCK_CHECK) {
     extendTrace(trace, steps[next].at);
     search.advance(steps[next].at);
@@ -78,7 +78,7 @@ async function read(store: AppStore, file: Blob, name: string | null): Promise<L
 }
 
 /** Whether the file was read to the end; false if the user cancelled. Errors are reported later. */
-async function decodeFile(decoder: RecordingDecoder, file: Blob, progress: ImportProgress): Promise<boolean> {
+async function decodeFile(decoder: RecordingDecoder, file: Blob, progress: ImportProgressReporter): Promise<boolean> {
   let text: TextDecoder | null = null;
   for (let at = 0; at < file.size; at += CHUNK_BYTES) {
     const bytes = new Uint8Array(await file.slice(at, at + CHUNK_BYTES).arrayBuffer());
@@ -91,7 +91,7 @@ async function decodeFile(decoder: RecordingDecoder, file: Blob, progress: Impor
 }
 
 /** Yields to the page, reports progress, and returns whether to continue. */
-export class ImportProgress {
+export class ImportProgressReporter {
   private readonly store: AppStore;
   private readonly name: string | null;
   private readonly started: number;

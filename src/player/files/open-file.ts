@@ -1,10 +1,10 @@
 /** Opens files and text that were chosen, dropped or pasted. */
-import { DETECTION_HEAD_LENGTH, detectEncoding, isRecording, stripCodeFences } from '../../diagnose/recordings';
+import { detectEncoding, FILE_SNIFF_LENGTH, looksLikeRecording, stripCodeFences } from '../../diagnose/recordings';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import { preloadForAddress } from '../loading/preload-for-address';
 import type { AppStore } from '../store';
 import { loadLogReport } from '../views/log-report/load-report';
-import type { DroppedData } from './early-drop';
+import type { DroppedData } from './buffer-early-drops';
 
 /** The dropped files, and those in dropped folders under their paths. */
 export async function droppedFiles({ files, entries }: DroppedData): Promise<readonly File[]> {
@@ -59,7 +59,7 @@ async function unfenced(file: File): Promise<File> {
   return isFenced ? new File([stripCodeFences(await textOf(file)).trimStart()], file.name) : file;
 }
 
-const headOf = (file: File): Promise<string> => textOf(file.slice(0, DETECTION_HEAD_LENGTH)).catch(() => '');
+const headOf = (file: File): Promise<string> => textOf(file.slice(0, FILE_SNIFF_LENGTH)).catch(() => '');
 
 /** The text of a file in UTF-8 or UTF-16, without its byte order mark. */
 async function textOf(file: Blob): Promise<string> {
@@ -75,7 +75,7 @@ function mayBeLog(head: string): boolean {
   if (head.startsWith('PK') || head.startsWith('\u001f')) return true;
   const isRun = /^\s*\{\s*"version"|^\s*\S*#\w+=/.test(head);
   // An export may be one long line.
-  return !isRecording(head) && !isRun && /\S[^\r\n]*[\r\n]\s*\S|^\s*\[|^\s*\S[\s\S]{999}/.test(head);
+  return !looksLikeRecording(head) && !isRun && /\S[^\r\n]*[\r\n]\s*\S|^\s*\[|^\s*\S[\s\S]{999}/.test(head);
 }
 
 /** The link of a trace of another protocol, which names its run; null for everything else. */
@@ -94,9 +94,9 @@ async function openFile(store: AppStore, file: File, head: string): Promise<bool
 }
 
 /** The same for pasted text, a file without a name. */
-export async function openText(store: AppStore, given: string): Promise<boolean> {
+export async function openPastedText(store: AppStore, given: string): Promise<boolean> {
   const text = stripCodeFences(given);
-  const head = text.slice(0, DETECTION_HEAD_LENGTH);
+  const head = text.slice(0, FILE_SNIFF_LENGTH);
   const link = linkOfTrace(head);
   if (link !== null) return store.importRun(link, null);
   const isReport = mayBeLog(head) ? await openReport(store, [new File([text], '')]) : null;
@@ -111,7 +111,7 @@ const readable = async (text: string): Promise<string | null> => ((await preload
 
 /** Whether it was opened; null if it is not a recording. The reader for recordings loads on first use. */
 async function openRecorded(store: AppStore, head: string, file: Blob, name: string | null): Promise<boolean | null> {
-  if (!isRecording(head)) return null;
+  if (!looksLikeRecording(head)) return null;
   const importing = await import('./import-recording').catch(() => null);
   if (importing !== null) return importing.importRecording(store, file, name);
   store.notify({ type: 'notRecorded', name, problem: 'unreadable' });

@@ -1,7 +1,7 @@
 import { useCallback } from 'react';
 import type { TransitionNumber } from '../../engine/sim';
-import type { Frame, MessageView } from '../../engine/trace/frame';
-import { useFrame, useStore } from '../store';
+import type { Frame, MessageView } from '../../engine/trace/frame-types';
+import { useAppState, useFrameSelector } from '../store';
 
 export interface SelectedMessage extends Pick<MessageView, 'key' | 'message' | 'sentAt'> {
   /** The transition that lost it; null while it is on its way. */
@@ -10,8 +10,8 @@ export interface SelectedMessage extends Pick<MessageView, 'key' | 'message' | '
 
 /** The selected message, as long as one can see it; else null. */
 export function useSelectedMessage(): SelectedMessage | null {
-  const key = useStore(({ view: { selection } }) => (selection?.type === 'message' ? selection.key : 0));
-  return useFrame(
+  const key = useAppState(({ view: { selection } }) => (selection?.type === 'message' ? selection.key : 0));
+  return useFrameSelector(
     useCallback((frame: Frame) => (key === 0 ? null : findMessage(frame, key)), [key]),
     isSame,
   );

@@ -1,17 +1,17 @@
 /** Applies settings to the document. */
 import { createContext, useContext, useEffect, useLayoutEffect, useMemo, useSyncExternalStore } from 'react';
 import type { Language } from '../../i18n';
-import { useStore } from '../store';
+import { useAppState } from '../store';
 
 const Override = createContext<'projector' | 'light' | null>(null);
 
 /** Overrides the user's theme for everything below; lectures use the projector theme. Null: no override. */
-export const ThemeOverride = Override.Provider;
+export const ThemeOverrideProvider = Override.Provider;
 
 /** The active theme; `auto` is resolved to the system's preference. */
 export function useTheme(): 'light' | 'dark' | 'projector' {
   const override = useContext(Override);
-  const theme = useStore((state) => state.settings.theme);
+  const theme = useAppState((state) => state.settings.theme);
   const dark = useMedia('(prefers-color-scheme: dark)');
   if (override !== null) return override;
   if (theme !== 'auto') return theme;
@@ -20,7 +20,7 @@ export function useTheme(): 'light' | 'dark' | 'projector' {
 
 /** Whether the settings or the system ask for reduced motion. */
 export function useReducedMotion(): boolean {
-  const motion = useStore((state) => state.settings.motion);
+  const motion = useAppState((state) => state.settings.motion);
   const reduced = useMedia('(prefers-reduced-motion: reduce)');
   return motion === 'reduce' || (motion === 'auto' && reduced);
 }
@@ -53,7 +53,7 @@ function useSpacedText(): void {
 }
 
 /** Sets the document title; null: another component does. */
-export function useTitle(title: string | null): void {
+export function usePageTitle(title: string | null): void {
   useEffect(() => {
     if (title !== null) document.title = title;
   }, [title]);

@@ -1,6 +1,6 @@
 /** Chooses one of three layouts for the window. */
 import { createContext, useContext, useLayoutEffect, useMemo, useRef, useSyncExternalStore } from 'react';
-import { useStore } from '../store';
+import { useAppState } from '../store';
 import { useTheme } from './document-hooks';
 import { type PageLayout, pageLayoutFor } from './window-layout';
 
@@ -17,8 +17,8 @@ function onResize(listener: () => void): () => void {
 }
 
 /** The scale of the page: the user's setting, times that of the projector theme, as far as the window has room. */
-export function useZoom(): number {
-  const scale = useStore((state) => state.settings.scale);
+export function usePageZoom(): number {
+  const scale = useAppState((state) => state.settings.scale);
   const theme = useTheme();
   const width = useSyncExternalStore(onResize, () => window.innerWidth);
   const wanted = theme === 'projector' ? scale * Math.max(1, width / PROJECTOR_WIDTH) : scale;
@@ -26,8 +26,8 @@ export function useZoom(): number {
 }
 
 /** The layout for the current window and font size. */
-export function useWindowLayout(): PageLayout {
-  const zoom = useZoom();
+export function useMeasuredPageLayout(): PageLayout {
+  const zoom = usePageZoom();
   const width = useSyncExternalStore(onResize, () => Math.round(window.innerWidth / zoom));
   const height = useSyncExternalStore(onResize, () => Math.round(window.innerHeight / zoom));
   const isProjected = useTheme() === 'projector';
@@ -36,7 +36,7 @@ export function useWindowLayout(): PageLayout {
 
 const LayoutContext = createContext<PageLayout>({ form: 'wide', width: 1440, height: 900, lecture: false });
 
-export const LayoutProvider = LayoutContext.Provider;
+export const PageLayoutProvider = LayoutContext.Provider;
 
 export function usePageLayout(): PageLayout {
   return useContext(LayoutContext);
@@ -46,7 +46,7 @@ export function usePageLayout(): PageLayout {
  * For a fixed footer: `--foot` has its height, so that it covers neither what is focused nor the end of the page. Only the
  * root and the footer's parent have it.
  */
-export function useFooterHeightVariable() {
+export function useFooterHeightCssVariable() {
   const ref = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
     const foot = ref.current;

@@ -4,12 +4,21 @@ import type { PageId } from '../route';
 interface Section {
   readonly id: 'learn' | 'play' | 'practise' | 'questions' | 'lab' | 'teach';
   /** The header leads to the first. Each is at `#` and its id. */
-  readonly pages: readonly ListedPage[];
+  readonly pages: readonly NavigationPageId[];
   /** Subpages, for which the header highlights this section too. */
   readonly below?: readonly PageId[];
 }
 
-export type ListedPage = 'learn' | 'play' | 'challenges' | 'levels' | 'write' | 'questions' | 'lab' | 'teach' | 'embed';
+export type NavigationPageId =
+  | 'learn'
+  | 'play'
+  | 'challenges'
+  | 'levels'
+  | 'write'
+  | 'questions'
+  | 'lab'
+  | 'teach'
+  | 'embed';
 
 /** The single-file build cannot be embedded. */
 const canEmbed = () => window.location.protocol !== 'file:';

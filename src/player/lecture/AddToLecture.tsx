@@ -5,10 +5,10 @@ import { LECTURE_LIMITS, type LectureStep } from '../../engine/share/lecture-fil
 import { LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
 import { Button, Dialog, FieldGroup, SelectField, useStoreSelector } from '../../ui';
 import { parseRoute } from '../route';
-import { useAppStore, useStore } from '../store';
-import { useIsRecording } from '../store/commands/command-hooks';
-import { lectureStepOfRun, stepsOfBookmarks, stepsOfChapter } from './plan/create-steps';
-import { savedLectureStore } from './saved-lectures';
+import { useAppState, useAppStore } from '../store';
+import { useIsViewingRecording } from '../store/commands/command-hooks';
+import { lectureStepOfRun, lectureStepsOfBookmarks, lectureStepsOfChapter } from './plan/create-lecture-steps';
+import { getSavedLectureStore } from './saved-lectures';
 
 interface StepsOffered {
   readonly label: string;
@@ -24,7 +24,7 @@ interface AddToLectureProps {
 export function AddChapterStepToLecture({ chapter, onClose }: AddToLectureProps & { readonly chapter: string }) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const [cue] = useState(cueOfPage);
-  const whole = async () => stepsOfChapter(chapter);
+  const whole = async () => lectureStepsOfChapter(chapter);
   const one = async () => (await whole()).filter((step, i) => (cue === null ? i === 0 : step.cue === cue));
   return (
     <Framed onClose={onClose}>
@@ -64,12 +64,12 @@ export function AddChallengeToLecture({ challenge, variant, onClose }: AddChalle
 export function AddRunToLecture({ onClose }: AddToLectureProps) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const store = useAppStore();
-  const time = useStore((state) => state.playback.time);
-  const marks = useStore((state) => state.session.run.bookmarks?.length ?? 0);
-  if (useIsRecording()) return <p>{texts.recorded}</p>;
+  const time = useAppState((state) => state.playback.time);
+  const marks = useAppState((state) => state.session.run.bookmarks?.length ?? 0);
+  if (useIsViewingRecording()) return <p>{texts.recorded}</p>;
   const run = () => store.getState().session.run;
   const here = async () => [lectureStepOfRun(run(), store.time(), store.getState().session.group)];
-  const all = { label: texts.allBookmarks(marks), steps: async () => stepsOfBookmarks(run()) };
+  const all = { label: texts.allBookmarks(marks), steps: async () => lectureStepsOfBookmarks(run()) };
   return (
     <AddToLectureForm
       offers={[{ label: texts.thisMoment(time), steps: here }, ...(marks === 0 ? [] : [all])]}
@@ -98,7 +98,7 @@ interface ChoosingProps extends AddToLectureProps {
 function AddToLectureForm({ offers, onClose }: ChoosingProps) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const { app } = useTexts();
-  const shelf = savedLectureStore();
+  const shelf = getSavedLectureStore();
   const all = useStoreSelector(shelf);
   const [chosen, setWhat] = useState(0);
   // The bookmarks may be gone by now, with the run that had them.

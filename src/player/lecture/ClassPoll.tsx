@@ -6,12 +6,12 @@ import { Button } from '../../ui';
 import { lazyComponent } from '../loading/lazy-component';
 import type { PollTally } from '../sync/class-messages';
 import { displayUrl, useLecturerState } from '../sync/lecturer-client';
-import { classVoteOn } from './class-vote';
+import { classPollStateOf } from './class-poll-state';
 import { useLectureSession, useLectureState } from './lecture-hooks';
-import { type Poll, pollBarLengths } from './poll';
+import { type ClassPollQuestion, pollBarLengths } from './poll';
 
 interface HallProps {
-  readonly poll: Poll;
+  readonly poll: ClassPollQuestion;
   /** The slide's default lines, shown while there are no votes. */
   readonly lines: readonly string[];
   /** The answer is revealed: bars mark it, and phones show the run. */
@@ -33,9 +33,9 @@ export const ClassPoll = lazyComponent<HallProps>(
   [CLASS_POLL_TEXTS],
 );
 
-function useVotes(poll: Poll) {
+function useVotes(poll: ClassPollQuestion) {
   const desk = useLecturerState();
-  return { desk, isReachable: desk?.outage === null, ...classVoteOn(poll, desk, useLectureState().show.hands) };
+  return { desk, isReachable: desk?.outage === null, ...classPollStateOf(poll, desk, useLectureState().show.hands) };
 }
 
 function HallContent({ poll, lines, isTold }: HallProps) {
@@ -51,11 +51,11 @@ function HallContent({ poll, lines, isTold }: HallProps) {
 }
 
 /** The buttons to ask the class, on the slide or in the presenter window. */
-export const AskClassButtons = lazyComponent<{ readonly poll: Poll }>(async () => AskContent, undefined, [
+export const AskClassButtons = lazyComponent<{ readonly poll: ClassPollQuestion }>(async () => AskContent, undefined, [
   CLASS_POLL_TEXTS,
 ]);
 
-function AskContent({ poll }: { readonly poll: Poll }) {
+function AskContent({ poll }: { readonly poll: ClassPollQuestion }) {
   const words = useTexts(CLASS_POLL_TEXTS);
   const session = useLectureSession();
   const { desk, isReachable, asked, answered, isByPhone, rounds, ask, close } = useVotes(poll);
@@ -93,7 +93,7 @@ function AskContent({ poll }: { readonly poll: Poll }) {
 /** More choices than this leave little room for the logs. */
 const CHOICES_MOST = 7;
 
-const longOf = ({ parts }: Poll): string =>
+const longOf = ({ parts }: ClassPollQuestion): string =>
   parts.flatMap(({ choices }) => choices).length > CHOICES_MOST ? ' is-long' : '';
 
 interface BarsProps extends Pick<HallProps, 'poll' | 'isTold'> {

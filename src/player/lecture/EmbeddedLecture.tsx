@@ -5,20 +5,20 @@ import { BOOKMARK_TEXTS, LECTURE_TEXTS, type Texts, useTexts } from '../../i18n'
 import { type AppStore, importLinkCodec } from '../store';
 import { disableDrawingWorker } from '../store/playback/frame-source-hooks';
 import { useIdlePointer, useWakeLock } from './idle-hooks';
+import { LectureSlide } from './LectureSlide';
 import { type LectureAddress, parseLectureAddress } from './lecture-address';
 import { LecturePermissionsProvider, LectureSessionProvider, useLectureKeys } from './lecture-hooks';
 import { type LectureEnvironment, LectureSession } from './lecture-session';
-import { cueAt, type LecturePlan, type NamedInstant, planOfRun } from './plan/lecture-plan';
-import { Slide } from './Slide';
+import { cueIndexAt, type LecturePlan, lecturePlanOfBookmarks, type NamedInstant } from './plan/lecture-plan';
 import './lecture.css';
 
 export type { LecturePosition } from './lecture-player';
-export { LECTURE_REGISTER_READERS } from './overlay-state';
+export { LECTURE_SYNC_PARSERS } from './overlay-state';
 export { loadKeyMomentCues } from './plan/auto-captions';
 export type { LectureEnvironment, LectureSession };
 
 /** The lecture to open: a chapter, else the run on stage with these moments as cues if it has no bookmarks. */
-export interface LectureRequest {
+export interface EmbeddedLectureRequest {
   readonly chapter: string | null;
   readonly cue: string | null;
   readonly title: string;
@@ -33,7 +33,7 @@ export interface LectureRequest {
 export async function prepareEmbeddedLecture(
   store: AppStore,
   texts: Texts,
-  request: LectureRequest,
+  request: EmbeddedLectureRequest,
   environment: LectureEnvironment,
 ): Promise<() => LectureSession> {
   const [, marks, links] = await Promise.all([
@@ -46,13 +46,17 @@ export async function prepareEmbeddedLecture(
   const source = request.source === null ? null : (parseLectureAddress(request.source)?.source ?? null);
   const chapter = source === null ? request.chapter : source.type === 'chapter' ? source.id : null;
   if (chapter !== null) {
-    const plan = await (await import('./plan/chapter-plan')).loadChapterPlan(chapter, texts, saved?.cue ?? request.cue);
+    const plan = await (await import('./plan/chapter-plan')).loadChapterLecturePlan(
+      chapter,
+      texts,
+      saved?.cue ?? request.cue,
+    );
     if (plan !== null) return begin(plan, { type: 'chapter', id: chapter });
   }
   const given = source?.type === 'own' ? links.decodeRun(source.run) : null;
   const marked = given?.ok ? given.value : markedRun();
   const isSilent = (marked.bookmarks ?? []).every(({ caption, notes }) => caption === '' && notes === '');
-  const plan = planOfRun(marked, request.title, marks.name);
+  const plan = lecturePlanOfBookmarks(marked, request.title, marks.name);
   const cues = plan.cues.map((cue) => ({ ...cue, content: { ...cue.content, why: isSilent || cue.content.why } }));
   return begin({ ...plan, cues }, { type: 'own', run: links.encodeRun(marked) });
 
@@ -65,7 +69,7 @@ export async function prepareEmbeddedLecture(
   function begin(plan: LecturePlan, source: LectureAddress['source']): () => LectureSession {
     return () => {
       const isCue = plan.cues.some(({ id }) => id === request.cue);
-      const nearest = plan.cues[cueAt(plan.cues, store.time())].id;
+      const nearest = plan.cues[cueIndexAt(plan.cues, store.time())].id;
       const first = { cue: isCue ? request.cue : nearest, time: store.time(), now: null };
       const { cue, time, now } = saved ?? first;
       const address = { source, cue, time, now, until: null, channel: null, role: 'audience' } as const;
@@ -107,7 +111,7 @@ function Picture({ session, allows, onLeave }: Parameters<typeof EmbeddedLecture
   useWakeLock();
   return (
     <main className={`lecture${isIdle ? ' is-idle' : ''}`}>
-      <Slide />
+      <LectureSlide />
       <div className="lecture__ways">
         <button type="button" className="lecture__leave" onClick={onLeave}>
           {words.leave}

@@ -1,8 +1,8 @@
 import { useEffect, useMemo, useRef } from 'react';
 import { DEFAULT_PROTOCOL } from '../../engine/protocols/default-protocol';
 import { LECTURE_TEXTS, useTexts } from '../../i18n';
-import { useAppStore, useStore } from '../store';
-import { useCurrentCue, useLectureAllows, useLectureSession, useLectureState } from './lecture-hooks';
+import { useAppState, useAppStore } from '../store';
+import { useCurrentCue, useLecturePermissions, useLectureSession, useLectureState } from './lecture-hooks';
 import { countLectureSteps } from './plan/lecture-plan';
 
 /** The footer of a slide: the cues on a timeline, the controls, and the progress of the lecture. */
@@ -11,7 +11,7 @@ export function SlideFooter({ quiet }: { readonly quiet: boolean }) {
   const { improvised } = useLectureState();
   const { reached } = useCurrentCue();
   const words = useTexts(LECTURE_TEXTS);
-  const protocol = useStore(({ session }) => session.trace.kit.id);
+  const protocol = useAppState(({ session }) => session.trace.kit.id);
   const names: Readonly<Record<string, string>> = useTexts().app.header.protocols;
   const name = names[protocol];
   const isNamed = protocol === DEFAULT_PROTOCOL || name === undefined || plan.title.includes(name);
@@ -36,8 +36,8 @@ function Keys() {
   const words = useTexts(LECTURE_TEXTS).keys;
   const { plan } = useLectureSession();
   const isLast = useCurrentCue().reached === plan.cues.length;
-  const allows = useLectureAllows();
-  const shortcuts = useStore((state) => state.settings.shortcuts);
+  const allows = useLecturePermissions();
+  const shortcuts = useAppState((state) => state.settings.shortcuts);
   const keys = [
     ['→', isLast && plan.next !== undefined ? words.nextChapter : words.next, 'cueNext'],
     ['←', words.back, 'cueBack'],
@@ -65,7 +65,7 @@ function Line() {
   const words = useTexts(LECTURE_TEXTS);
   const { place } = useLectureState();
   const { cues } = session.plan;
-  const run = useStore((state) => state.session.run);
+  const run = useAppState((state) => state.session.run);
   const { from, to, shown } = useMemo(() => spanOf(cues, place.index), [cues, place.index]);
   const seen = useRef<HTMLDivElement>(null);
   /** As fractions of the line's length. */

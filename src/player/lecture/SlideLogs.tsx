@@ -1,12 +1,12 @@
 import { useRef } from 'react';
-import type { Frame } from '../../engine/trace/frame';
+import type { Frame } from '../../engine/trace/frame-types';
 import { LogTable } from '../../picture/logs/LogTable';
 import { useSize } from '../../ui';
-import { useShownDecision } from '../hooks/useShownDecision';
-import { useAppStore, useFrame, useStore } from '../store';
+import { useDecisionToShow } from '../hooks/useDecisionToShow';
+import { useAppState, useAppStore, useFrameSelector } from '../store';
 import { mentionsInCaption } from '../texts/caption-mentions';
-import { minReadableLogHeight } from '../views/log-height';
-import { useHighlightedSentence, useIsAsking } from './lecture-hooks';
+import { minReadableLogHeight } from '../views/log-pane-height';
+import { useHighlightedSentence, useIsQuestionOpenOnSlide } from './lecture-hooks';
 
 const wholeFrame = (frame: Frame): Frame => frame;
 
@@ -15,10 +15,10 @@ export function SlideLogs() {
   const store = useAppStore();
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
-  const frame = useFrame(wholeFrame);
-  const selected = useStore(({ view }) => (view.selection?.type === 'server' ? view.selection.id : null));
-  const isAsking = useIsAsking();
-  const decision = useShownDecision(frame, mentionsInCaption(useHighlightedSentence()).servers);
+  const frame = useFrameSelector(wholeFrame);
+  const selected = useAppState(({ view }) => (view.selection?.type === 'server' ? view.selection.id : null));
+  const isAsking = useIsQuestionOpenOnSlide();
+  const decision = useDecisionToShow(frame, mentionsInCaption(useHighlightedSentence()).servers);
   return (
     <div ref={box} className="slide__logs">
       {/* Cut off, they would tell something else. */}

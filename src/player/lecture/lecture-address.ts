@@ -5,7 +5,7 @@
  * improvised run on stage, `until` the end of the automatic cues for a run without bookmarks, `of` its scenario, `with` the channel that
  * syncs the windows, and `role` the view of this window.
  */
-import { formatLinkTime, parseLinkTime } from '../../engine/share/link-time';
+import { formatLinkTime, parseLinkTime } from '../../engine/share/link-time-format';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import type { Microseconds } from '../../engine/sim';
 

@@ -2,7 +2,7 @@
 import { createContext, useContext, useEffect, useLayoutEffect, useSyncExternalStore } from 'react';
 import { toggleFullScreen } from '../layout/full-screen';
 import { lectureCommandForKey, useAppStore } from '../store';
-import { commandContextOf } from '../store/commands/command-hooks';
+import { uiCommandContextOf } from '../store/commands/command-hooks';
 import type { LectureSession, LectureState } from './lecture-session';
 import type { LectureCue, SlideContent } from './plan/lecture-plan';
 
@@ -39,7 +39,7 @@ export function useCurrentCue(): CurrentCue {
 }
 
 /** The cue whose caption is on the slide: a caption appears before its motion. */
-export function useCaptionCue(): Pick<CurrentCue, 'cue' | 'isPast'> {
+export function useCueOfShownCaption(): Pick<CurrentCue, 'cue' | 'isPast'> {
   const { plan } = useLectureSession();
   const { place, isTold } = useLectureState();
   const current = useCurrentCue();
@@ -49,7 +49,7 @@ export function useCaptionCue(): Pick<CurrentCue, 'cue' | 'isPast'> {
 /** The sentence whose servers are highlighted; empty while there is none. */
 export function useHighlightedSentence(): string {
   const { improvised } = useLectureState();
-  const { cue, isPast } = useCaptionCue();
+  const { cue, isPast } = useCueOfShownCaption();
   // A question is about all servers, whichever it names, and so is its answer.
   const isQuestion = cue?.lines !== undefined;
   return improvised || isPast || isQuestion ? '' : (cue?.caption ?? '');
@@ -69,7 +69,7 @@ const AllowsContext = createContext<(id: string) => boolean>(always);
 export const LecturePermissionsProvider = AllowsContext.Provider;
 
 /** Whether an action is allowed here. */
-export const useLectureAllows = () => useContext(AllowsContext);
+export const useLecturePermissions = () => useContext(AllowsContext);
 
 /**
  * Handles the shortcuts of a lecture, wherever the focus is.
@@ -86,7 +86,7 @@ export function useLectureKeys(session: LectureSession, allows: (id: string) => 
       const isPress =
         event.key === 'Enter' && event.target instanceof Element && event.target.closest('button, a[href]');
       if (isPress) return;
-      const context = { ...commandContextOf(store), toggleFullScreen: fullScreen, lecture: session.controls };
+      const context = { ...uiCommandContextOf(store), toggleFullScreen: fullScreen, lecture: session.controls };
       event.preventDefault();
       if (found.entry.enabled(context)) found.entry.run(context, found.key);
     };
@@ -116,7 +116,7 @@ export function useDocumentTitle(title: string): void {
 }
 
 /** Whether the slide asks a question, whose answer its pictures must not give away. */
-export function useIsAsking(): boolean {
+export function useIsQuestionOpenOnSlide(): boolean {
   const { side, improvised } = useLectureState();
   const { cue } = useCurrentCue();
   return cue?.asks === true && side === 0 && !improvised;

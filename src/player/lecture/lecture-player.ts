@@ -1,8 +1,13 @@
 /** Steps through the cues of a lecture: plays to the next one, or jumps there when asked again. */
 import { type AnyRun, MILLISECOND, type Microseconds } from '../../engine/sim';
-import { createStepTempo, type StepTempo, type TempoSegment, tempoSegmentsOf } from '../chapter/step-tempo';
+import {
+  type ChapterStepPacer,
+  createChapterStepPacer,
+  type PacingSegment,
+  pacingSegmentsOf,
+} from '../chapter/chapter-step-pacer';
 import { type AppStore, seekSynchronously } from '../store';
-import { cueAtFromPrevious, type LectureCue } from './plan/lecture-plan';
+import { cueIndexAtGivenPrevious, type LectureCue } from './plan/lecture-plan';
 
 export interface LecturePosition {
   /** The index of the current cue. */
@@ -55,7 +60,7 @@ export function createLecturePlayer(store: AppStore, options: PlayerOptions): Le
   const { cues, first, isSame, leads } = options;
   const listeners = new Set<(own: boolean) => void>();
   let place: LecturePosition = { index: first.index, goal: null };
-  let tempo: StepTempo | null = null;
+  let tempo: ChapterStepPacer | null = null;
   const set = (next: LecturePosition, own = true) => {
     place = next;
     if (next.goal === null) {
@@ -77,11 +82,11 @@ export function createLecturePlayer(store: AppStore, options: PlayerOptions): Le
   };
   const sinceOf = ({ time, since = time }: LectureCue) => since;
   /** The way to a cue, and how long its parts take. */
-  const approach = (goal: number): readonly TempoSegment[] => {
+  const approach = (goal: number): readonly PacingSegment[] => {
     const { time, group, run: played } = cues[goal];
     const from = store.time();
-    const stretches = tempoSegmentsOf(played, group, from, time);
-    tempo = createStepTempo(store.time, stretches, sinceOf(cues[goal]));
+    const stretches = pacingSegmentsOf(played, group, from, time);
+    tempo = createChapterStepPacer(store.time, stretches, sinceOf(cues[goal]));
     return stretches;
   };
   const run = (goal: number) => {
@@ -103,7 +108,7 @@ export function createLecturePlayer(store: AppStore, options: PlayerOptions): Le
       arrive(goal);
       return;
     }
-    const current = isOnStage(cues[index].run) ? cueAtFromPrevious(cues, index, time) : index;
+    const current = isOnStage(cues[index].run) ? cueIndexAtGivenPrevious(cues, index, time) : index;
     if (current !== index || goal !== null) set({ index: current, goal: null });
   };
   /** Whether the play head is before the current cue, in the same run. */

@@ -3,30 +3,30 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { decodeRun, encodeRun } from '../../engine/share/run-link';
 import { validateAction } from '../../engine/share/validate-run';
 import { createRaftRun, type Run, SECOND, withBookmarks } from '../../engine/sim';
-import { createTrace, extendTrace } from '../../engine/trace/history';
+import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import { EMBED_TEXTS } from '../../i18n';
-import { createTexts } from '../../i18n/all-texts-eager';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { polylinePath } from '../../picture/scene/polyline';
 import { createFakeEnvironment } from '../store/fake-environment';
-import { storeDigest } from '../sync';
+import { hashStoreState } from '../sync';
 import { parseLectureAddress } from './lecture-address';
 import { LectureSession } from './lecture-session';
 import {
   formatElapsed,
-  LECTURE_REGISTER_READERS,
-  NO_OVERLAYS,
+  LECTURE_SYNC_PARSERS,
+  NO_LECTURE_OVERLAYS,
   parseLectureOverlays,
-  picturePointOf,
+  slidePointUnderPointer,
 } from './overlay-state';
 import { loadKeyMomentCues } from './plan/auto-captions';
-import { loadChapterPlan } from './plan/chapter-plan';
+import { loadChapterLecturePlan } from './plan/chapter-plan';
 import {
-  cueAt,
-  cueAtFromPrevious,
-  endOfCues,
+  automaticCuesEndTime,
+  cueIndexAt,
+  cueIndexAtGivenPrevious,
   type LecturePlan,
-  planOfMoments,
-  planOfRun,
+  lecturePlanOfBookmarks,
+  lecturePlanOfKeyMoments,
   withoutRepeatedNotes,
 } from './plan/lecture-plan';
 
@@ -61,14 +61,14 @@ function begin(plan: LecturePlan, address: string, { kept = null as unknown, red
     { encodeRun, decodeRun, validateAction },
   );
   open.push(session);
-  const digest = () => storeDigest(store);
+  const digest = () => hashStoreState(store);
   /** Reloads: only the address and its history state survive. */
   const reload = () => begin(plan, around.address, { kept: around.state });
   return { store, page, session, digest, around, reload, index: () => session.state().place.index };
 }
 
 async function chapterPlan(id: string): Promise<LecturePlan> {
-  const plan = await loadChapterPlan(id, createTexts('en'));
+  const plan = await loadChapterLecturePlan(id, loadAllTextsSync('en'));
   if (plan === null) throw new Error('no chapter');
   return plan;
 }
@@ -81,7 +81,7 @@ const marked: Run = {
     { at: 400_000, name: 'Last', caption: '', notes: '' },
   ],
 };
-const own = planOfRun(marked, 'Mine', (name, place) => name || `Bookmark ${place}`);
+const own = lecturePlanOfBookmarks(marked, 'Mine', (name, place) => name || `Bookmark ${place}`);
 const ownAddress = `#lecture=own&run=${encodeRun(marked)}`;
 
 describe('with the four buttons of a remote', () => {
@@ -159,10 +159,10 @@ describe('bookmarks', () => {
 
   test('may be missing: the key moments become cues, a little beyond what was seen', async () => {
     const run = createRaftRun(1);
-    const end = endOfCues(run, 2 * SECOND);
+    const end = automaticCuesEndTime(run, 2 * SECOND);
     const trace = createTrace(run);
     extendTrace(trace, end);
-    const plan = planOfMoments(run, 'Mine', await loadKeyMomentCues(run, trace.marks, [0, end], 'en'));
+    const plan = lecturePlanOfKeyMoments(run, 'Mine', await loadKeyMomentCues(run, trace.marks, [0, end], 'en'));
     const times = plan.cues.map(({ time }) => time);
     expect(end).toBeGreaterThan(2 * SECOND);
     expect(times).toEqual([0, ...new Set(trace.marks.map(({ at }) => at))]);
@@ -173,7 +173,7 @@ describe('bookmarks', () => {
 
 describe('the current cue follows the play head', () => {
   const inOrder = { ...marked, bookmarks: marked.bookmarks?.toSorted((a, b) => a.at - b.at) };
-  const plan = planOfRun(inOrder, 'Mine', (name) => name);
+  const plan = lecturePlanOfBookmarks(inOrder, 'Mine', (name) => name);
   const address = `#lecture=own&run=${encodeRun(inOrder)}`;
 
   test('during playback and after seeking', () => {
@@ -182,14 +182,14 @@ describe('the current cue follows the play head', () => {
     store.play();
     for (let n = 0; n < 99 && store.time() < 750_000; n++) {
       page.pass(16);
-      expect(index()).toBe(cueAt(plan.cues, store.time()));
+      expect(index()).toBe(cueIndexAt(plan.cues, store.time()));
     }
     expect([index(), session.state().place.goal]).toEqual([2, null]);
     store.pause();
     for (const time of [450_000, 200_000, 900_000, 399_999]) {
       store.seek(time);
       page.pass(16);
-      expect(index()).toBe(cueAt(plan.cues, time));
+      expect(index()).toBe(cueIndexAt(plan.cues, time));
     }
     session.controls.next();
     session.controls.next();
@@ -222,9 +222,9 @@ describe('the current cue follows the play head', () => {
   test('in presentation order, even if that differs from the order in time', () => {
     const { cues } = own;
     expect(cues.map(({ time }) => time)).toEqual([700_000, 200_000, 400_000]);
-    expect([300_000, 800_000].map((time) => cueAtFromPrevious(cues, 1, time))).toEqual([1, 2]);
-    expect([650_000, 750_000].map((time) => cueAtFromPrevious(cues, 0, time))).toEqual([0, 0]);
-    expect([300_000, 100_000].map((time) => cueAtFromPrevious(cues, 2, time))).toEqual([1, 0]);
+    expect([300_000, 800_000].map((time) => cueIndexAtGivenPrevious(cues, 1, time))).toEqual([1, 2]);
+    expect([650_000, 750_000].map((time) => cueIndexAtGivenPrevious(cues, 0, time))).toEqual([0, 0]);
+    expect([300_000, 100_000].map((time) => cueIndexAtGivenPrevious(cues, 2, time))).toEqual([1, 0]);
   });
 });
 
@@ -301,7 +301,7 @@ describe('overlays', () => {
       false,
     );
     expect(polylinePath(lecture.session.state().ink[199])).toBe('M0,0L9,9');
-    expect(LECTURE_REGISTER_READERS.ink(lecture.session.state().ink)).toBeDefined();
+    expect(LECTURE_SYNC_PARSERS.ink(lecture.session.state().ink)).toBeDefined();
     lecture.session.controls.next();
     expect(lecture.session.state().ink).toEqual([]);
   });
@@ -320,7 +320,7 @@ describe('overlays', () => {
   test('are validated when they come from another window', () => {
     fc.assert(
       fc.property(fc.anything(), (value) => {
-        for (const read of Object.values(LECTURE_REGISTER_READERS)) read(value);
+        for (const read of Object.values(LECTURE_SYNC_PARSERS)) read(value);
       }),
     );
     const show = { black: true, focus: 3, qr: false };
@@ -328,15 +328,15 @@ describe('overlays', () => {
     const hands = { 'near-tie.1': [[[3, 0, 12]]] };
     expect(parseLectureOverlays({ ...show, hands })).toEqual({ ...show, hands });
     expect(parseLectureOverlays({ ...show, hands: { x: [[['3']]] } })).toEqual({ ...show, hands: { x: [] } });
-    expect(LECTURE_REGISTER_READERS.place({ index: 2, goal: 'x' })).toBeUndefined();
-    expect(LECTURE_REGISTER_READERS.ink([[[0, 1e9]]])).toBeUndefined();
-    expect(LECTURE_REGISTER_READERS.laser([1, 2, 3])).toBeUndefined();
+    expect(LECTURE_SYNC_PARSERS.place({ index: 2, goal: 'x' })).toBeUndefined();
+    expect(LECTURE_SYNC_PARSERS.ink([[[0, 1e9]]])).toBeUndefined();
+    expect(LECTURE_SYNC_PARSERS.laser([1, 2, 3])).toBeUndefined();
   });
 
   test('can be changed by another window, like the position; the next cue erases them', () => {
     const lecture = begin(own, ownAddress, { reduced: true });
     const { session } = lecture;
-    session.applyOverlays({ show: { ...NO_OVERLAYS, black: true, focus: 2 }, ink: [[[1, 2]]], laser: [5, 6] });
+    session.applyOverlays({ show: { ...NO_LECTURE_OVERLAYS, black: true, focus: 2 }, ink: [[[1, 2]]], laser: [5, 6] });
     expect(session.state()).toMatchObject({ show: { black: true, focus: 2 }, ink: [[[1, 2]]], laser: [5, 6] });
     session.follow({ index: 0, goal: 1 });
     expect(session.state().ink).toEqual([[[1, 2]]]);
@@ -347,8 +347,8 @@ describe('overlays', () => {
   });
 
   test('use coordinates relative to the picture', () => {
-    expect(picturePointOf({ left: 100, top: 50, width: 500, height: 281 }, 350, 190.5)).toEqual([500, 281]);
-    expect(picturePointOf({ left: 0, top: 0, width: 1000, height: 562 }, -5, 9999)).toEqual([0, 562]);
+    expect(slidePointUnderPointer({ left: 100, top: 50, width: 500, height: 281 }, 350, 190.5)).toEqual([500, 281]);
+    expect(slidePointUnderPointer({ left: 0, top: 0, width: 1000, height: 562 }, -5, 9999)).toEqual([0, 562]);
     expect(polylinePath([])).toBe('');
     expect([0, 61_000, 3_725_000, -5].map(formatElapsed)).toEqual(['00:00', '01:01', '1:02:05', '00:00']);
   });

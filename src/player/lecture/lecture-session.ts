@@ -16,23 +16,23 @@ import {
   type LecturePosition,
 } from './lecture-player';
 import {
-  LECTURE_REGISTER_READERS,
+  LECTURE_SYNC_PARSERS,
   type LectureOverlayState,
   type LectureTimer,
   MAX_PEN_STROKES,
   MAX_STROKE_POINTS,
-  NO_OVERLAYS,
+  NO_LECTURE_OVERLAYS,
   type PenStroke,
-  type PicturePoint,
   parseLectureOverlays,
+  type SlidePoint,
 } from './overlay-state';
-import { cueAt, currentCueAddress, type LecturePlan } from './plan/lecture-plan';
+import { cueIndexAt, type LecturePlan, upgradeCueAddress } from './plan/lecture-plan';
 
 /** The state shared by all windows besides the position. */
 interface LectureOverlays {
   readonly show: LectureOverlayState;
   readonly ink: readonly PenStroke[];
-  readonly laser: PicturePoint | null;
+  readonly laser: SlidePoint | null;
   readonly timer: LectureTimer;
 }
 
@@ -199,9 +199,9 @@ export class LectureSession {
     // The sync code loads only when there may be another window.
     const {
       createWindowSync: createSync,
-      storeDigest: digestOf,
-      STORE_REGISTER_READERS: FOLLOW_READERS,
-      syncStore: followStore,
+      hashStoreState: digestOf,
+      STORE_SYNC_PARSERS: FOLLOW_READERS,
+      syncStoreAcrossWindows: followStore,
       openWindowChannel: openWire,
     } = await import('../sync');
     const wire = this.isOver ? null : openWire(name);
@@ -211,7 +211,7 @@ export class LectureSession {
       id: environment.token(),
       role: this.address.role,
       wire,
-      readers: { ...FOLLOW_READERS, ...LECTURE_REGISTER_READERS, chapter: readChapter },
+      readers: { ...FOLLOW_READERS, ...LECTURE_SYNC_PARSERS, chapter: readChapter },
       digest: () => digestOf(store),
       now: () => store.now(),
     });
@@ -224,7 +224,7 @@ export class LectureSession {
   }
 
   private heard(sync: WindowSync, changed: readonly string[], digest: string): void {
-    const overlays = changed.filter((name) => name !== 'place' && name in LECTURE_REGISTER_READERS);
+    const overlays = changed.filter((name) => name !== 'place' && name in LECTURE_SYNC_PARSERS);
     this.put({
       ...Object.fromEntries(overlays.map((name) => [name, sync.value(name)])),
       others: othersOf(sync, digest),
@@ -244,7 +244,7 @@ export class LectureSession {
     const channel = token === undefined ? null : `${token}-turn${Number(count) + 1}`;
     const there = { source: { type: 'chapter', id }, cue, time: null, now: null, until: null, channel } as const;
     this.environment.openChapter?.(serializeLectureAddress({ ...this.address, ...there }), {
-      lecture: { show: NO_OVERLAYS, timer: this.current.timer },
+      lecture: { show: NO_LECTURE_OVERLAYS, timer: this.current.timer },
     });
   }
 
@@ -333,7 +333,7 @@ export class LectureSession {
   readonly look = () => this.player.look();
 
   /** Moves the laser pointer; null hides it. */
-  readonly point = (laser: PicturePoint | null) => {
+  readonly point = (laser: SlidePoint | null) => {
     if (laser !== null && this.store.now() - this.laserAt < LASER_INTERVAL) return;
     this.laserAt = this.store.now();
     this.put({ laser });
@@ -376,11 +376,11 @@ function firstPlace(
   { now, ...address }: LectureAddress,
   { decodeRun }: LinkCodec,
 ): InitialLecturePosition {
-  const { cue, time } = currentCueAddress(cues, address);
+  const { cue, time } = upgradeCueAddress(cues, address);
   const named = cues.findIndex(({ id }) => id === cue);
   const found = named < 0 && cue === END ? cues.length - 1 : named;
   const isFromRun = cue === null && time !== null;
-  const index = isFromRun ? cueAt(cues, time) : Math.max(0, found);
+  const index = isFromRun ? cueIndexAt(cues, time) : Math.max(0, found);
   const isReached = found >= 0 || (isFromRun && cues[index].time <= time);
   const improvised = now === null ? null : decodeRun(now);
   return { index, goal: null, time: isReached ? time : null, now: improvised?.ok ? improvised.value : null };
@@ -401,10 +401,8 @@ function othersOf(sync: WindowSync, digest: string): LectureState['others'] {
 function readSaved(kept: unknown): { readonly show: LectureOverlayState; readonly timer: LectureTimer } {
   const lecture = isRecord(kept) ? kept.lecture : null;
   const show = isRecord(lecture) ? parseLectureOverlays(lecture.show) : undefined;
-  const timer = isRecord(lecture)
-    ? (LECTURE_REGISTER_READERS.timer(lecture.timer) as LectureTimer | undefined)
-    : undefined;
-  return { show: show ?? NO_OVERLAYS, timer: timer ?? { since: null } };
+  const timer = isRecord(lecture) ? (LECTURE_SYNC_PARSERS.timer(lecture.timer) as LectureTimer | undefined) : undefined;
+  return { show: show ?? NO_LECTURE_OVERLAYS, timer: timer ?? { since: null } };
 }
 
 // Caches the encoded text of each run.

@@ -1,6 +1,6 @@
 /** The overlays and the position of a lecture, with their validation for sync. */
 import { clamp, isRecord } from '../../engine/utils';
-import type { RegisterReader } from '../sync';
+import type { SyncValueParser } from '../sync';
 import type { PollTally } from '../sync/class-messages';
 import type { LecturePosition } from './lecture-player';
 
@@ -13,11 +13,11 @@ export interface LectureOverlayState {
   readonly hands: Readonly<Record<string, readonly PollTally[]>>;
 }
 
-export const NO_OVERLAYS: LectureOverlayState = { black: false, focus: null, qr: false, hands: {} };
+export const NO_LECTURE_OVERLAYS: LectureOverlayState = { black: false, focus: null, qr: false, hands: {} };
 
 /** A point of the picture, which is 1000 units wide; the height has the same scale. */
-export type PicturePoint = readonly [x: number, y: number];
-export type PenStroke = readonly PicturePoint[];
+export type SlidePoint = readonly [x: number, y: number];
+export type PenStroke = readonly SlidePoint[];
 
 export const MAX_PEN_STROKES = 200;
 export const MAX_STROKE_POINTS = 600;
@@ -30,7 +30,7 @@ export interface LectureTimer {
 const isInteger = (value: unknown, low: number, high: number): value is number =>
   Number.isSafeInteger(value) && (value as number) >= low && (value as number) <= high;
 
-const readPoint = (value: unknown): PicturePoint | null => {
+const readPoint = (value: unknown): SlidePoint | null => {
   if (!Array.isArray(value) || value.length !== 2) return null;
   const [x, y] = value;
   return isInteger(x, -2000, 4000) && isInteger(y, -2000, 4000) ? [x, y] : null;
@@ -42,22 +42,21 @@ function readAll<Item>(value: unknown, most: number, read: (item: unknown) => It
   return items.every((item) => item !== null) ? (items as Item[]) : null;
 }
 
-export const LECTURE_REGISTER_READERS: Readonly<Record<'place' | 'show' | 'ink' | 'laser' | 'timer', RegisterReader>> =
-  {
-    place: (value): LecturePosition | undefined => {
-      if (!isRecord(value) || !isInteger(value.index, 0, 1000)) return undefined;
-      const { index, goal } = value;
-      return goal === null || isInteger(goal, 0, 1000) ? { index, goal } : undefined;
-    },
-    show: parseLectureOverlays,
-    ink: (value): readonly PenStroke[] | undefined =>
-      readAll(value, MAX_PEN_STROKES, (stroke) => readAll(stroke, MAX_STROKE_POINTS, readPoint)) ?? undefined,
-    laser: (value): PicturePoint | null | undefined => (value === null ? null : (readPoint(value) ?? undefined)),
-    timer: (value): LectureTimer | undefined => {
-      if (!isRecord(value)) return undefined;
-      return value.since === null || isInteger(value.since, 0, 2 ** 50) ? { since: value.since } : undefined;
-    },
-  };
+export const LECTURE_SYNC_PARSERS: Readonly<Record<'place' | 'show' | 'ink' | 'laser' | 'timer', SyncValueParser>> = {
+  place: (value): LecturePosition | undefined => {
+    if (!isRecord(value) || !isInteger(value.index, 0, 1000)) return undefined;
+    const { index, goal } = value;
+    return goal === null || isInteger(goal, 0, 1000) ? { index, goal } : undefined;
+  },
+  show: parseLectureOverlays,
+  ink: (value): readonly PenStroke[] | undefined =>
+    readAll(value, MAX_PEN_STROKES, (stroke) => readAll(stroke, MAX_STROKE_POINTS, readPoint)) ?? undefined,
+  laser: (value): SlidePoint | null | undefined => (value === null ? null : (readPoint(value) ?? undefined)),
+  timer: (value): LectureTimer | undefined => {
+    if (!isRecord(value)) return undefined;
+    return value.since === null || isInteger(value.since, 0, 2 ** 50) ? { since: value.since } : undefined;
+  },
+};
 
 export function parseLectureOverlays(value: unknown): LectureOverlayState | undefined {
   if (!isRecord(value) || typeof value.black !== 'boolean' || typeof value.qr !== 'boolean') return undefined;
@@ -73,11 +72,11 @@ function readHands(value: unknown): LectureOverlayState['hands'] {
 }
 
 /** The point of the picture under the pointer, limited to its edges. */
-export function picturePointOf(
+export function slidePointUnderPointer(
   box: { readonly left: number; readonly top: number; readonly width: number; readonly height: number },
   x: number,
   y: number,
-): PicturePoint {
+): SlidePoint {
   const unit = 1000 / Math.max(1, box.width);
   return [
     Math.round(clamp((x - box.left) * unit, 0, 1000)),

@@ -1,30 +1,30 @@
 /** Phones in the class show what the projector shows. */
 import { useEffect } from 'react';
-import { formatLinkTime } from '../../engine/share/link-time';
+import { formatLinkTime } from '../../engine/share/link-time-format';
 import { type AnyRun, type Microseconds, withBookmarks } from '../../engine/sim';
 import { loadedLinkCodec, preloadForAddress } from '../loading/preload-for-address';
 import { type AppStore, importLinkCodec, useAppStore } from '../store';
-import type { PhoneInstruction } from '../sync/class-messages';
-import { instructPhones, useLecturerState } from '../sync/lecturer-client';
+import type { PhoneDisplayState } from '../sync/class-messages';
+import { sendPhoneDisplayState, useLecturerState } from '../sync/lecturer-client';
 import type { LectureCue } from './plan/lecture-plan';
 
 /** How often phones are updated while the projector plays, in milliseconds. */
-export const PHONE_UPDATE_INTERVAL = 1000;
+export const PHONE_UPDATE_INTERVAL_MS = 1000;
 
 /** The run and instant on the projector. */
-export interface ProjectorView {
+export interface ProjectedRunState {
   readonly run: AnyRun;
   readonly time: Microseconds;
 }
 
 /** Without the notes of the lecturer. */
-async function writeLook({ run, time }: ProjectorView): Promise<string> {
+async function writeLook({ run, time }: ProjectedRunState): Promise<string> {
   const { encodeRun } = await importLinkCodec();
   return `#run=${encodeRun(withBookmarks(run, []))}&t=${formatLinkTime(time)}`;
 }
 
 /** Null if it cannot be read. */
-export async function parseProjectorView(address: string): Promise<ProjectorView | null> {
+export async function parseProjectedRunState(address: string): Promise<ProjectedRunState | null> {
   if (!(await preloadForAddress(address))) return null;
   const fields = new URLSearchParams(address.slice(1));
   const run = loadedLinkCodec()?.decodeRun(fields.get('run') ?? '');
@@ -32,7 +32,7 @@ export async function parseProjectorView(address: string): Promise<ProjectorView
 }
 
 /** Shows the stage on all phones, now and whenever it changes. Returns how to end that. */
-export function mirrorToPhones(store: AppStore, steering: Omit<PhoneInstruction, 'look'>): () => void {
+export function mirrorToPhones(store: AppStore, steering: Omit<PhoneDisplayState, 'look'>): () => void {
   let later: ReturnType<typeof setTimeout> | null = null;
   let isOver = false;
   let told = '';
@@ -40,13 +40,13 @@ export function mirrorToPhones(store: AppStore, steering: Omit<PhoneInstruction,
     later = null;
     const look = await writeLook({ run: store.getState().session.run, time: store.time() });
     if (isOver || look === told) return;
-    await instructPhones({ ...steering, look });
+    await sendPhoneDisplayState({ ...steering, look });
     told = look;
   };
   const tellNow = () => void tell().catch(() => undefined);
   tellNow();
   const end = store.subscribeTick(() => {
-    later ??= setTimeout(tellNow, PHONE_UPDATE_INTERVAL);
+    later ??= setTimeout(tellNow, PHONE_UPDATE_INTERVAL_MS);
   });
   return () => {
     isOver = true;
@@ -69,7 +69,7 @@ export function usePhoneMirroring({ poll, asks }: LectureCue, leads: boolean): v
     if (!hasClass || isAsked) return undefined;
     if (!asks) return mirrorToPhones(store, { question: null });
     // The run would give the answer away.
-    instructPhones({ question: null, look: null }).catch(() => undefined);
+    sendPhoneDisplayState({ question: null, look: null }).catch(() => undefined);
     return undefined;
   }, [store, hasClass, isAsked, asks]);
 }

@@ -1,5 +1,5 @@
 /** A question of a lecture, as the class votes on it. */
-export interface Poll {
+export interface ClassPollQuestion {
   /** The challenge and its variant, as in `healing.2`. */
   readonly question: string;
   readonly parts: readonly PollPart[];

@@ -10,7 +10,7 @@ import {
   lectureToJson,
 } from '../../engine/share/lecture-file';
 import { isRecord } from '../../engine/utils';
-import { browserStorage } from '../store/environment';
+import { browserStorage } from '../store/environment-types';
 import { randomWindowId } from '../sync/window-id';
 
 const KEY = 'raftarium.lectures';
@@ -123,7 +123,7 @@ function readKept(item: unknown): SavedLecture | null {
 }
 
 /** The id of the lecture in a link, which is saved unless it already is. Null if it cannot be parsed. */
-export function saveLinkedLecture(steps: string, shelf = savedLectureStore()): string | null {
+export function saveLectureFromLink(steps: string, shelf = getSavedLectureStore()): string | null {
   const same = shelf.getState().find(({ lecture }) => encodeLecture(lecture) === steps);
   if (same !== undefined) return same.id;
   const read = decodeLecture(steps);
@@ -133,7 +133,7 @@ export function saveLinkedLecture(steps: string, shelf = savedLectureStore()): s
 let shared: LectureShelf | null = null;
 
 /** The store shared by the page. */
-export function savedLectureStore(): LectureShelf {
+export function getSavedLectureStore(): LectureShelf {
   shared ??= createSavedLectureStore(browserStorage('localStorage'));
   return shared;
 }

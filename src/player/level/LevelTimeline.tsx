@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
-import type { Level } from '../../lessons/levels/level-types';
+import type { BeAServerLevel } from '../../lessons/levels/level-types';
 import { ChallengeTimeline } from '../challenge/ChallengeTimeline';
 import type { LevelPlayer, LevelPlayerState } from './level-player';
 
 interface LineProps {
-  readonly level: Level;
+  readonly level: BeAServerLevel;
   readonly turn: LevelPlayerState;
   readonly player: LevelPlayer;
   readonly compact: boolean;

@@ -1,21 +1,21 @@
 import { describe, expect, test } from 'vitest';
 import { EXPLANATION_TEXTS, LANGUAGES, LEVEL_TEXTS } from '../../i18n';
-import { createTexts } from '../../i18n/all-texts-eager';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import {
-  decisionsMadeIn,
-  type GivenAnswers,
-  type MadeDecision,
-  nextDueDecision,
+  type JudgedLevelDecision,
+  judgedLevelDecisions,
+  type LevelAnswers,
+  nextPendingLevelDecision,
   withLevelAnswer,
-} from '../../lessons/levels/decisions';
+} from '../../lessons/levels/judge-decisions';
 import { LEVELS } from '../../lessons/levels/levels';
 import { consequenceOfMistake } from '../../lessons/levels/mistake-consequences';
 import {
-  consequenceText,
   decisionAnswerText,
   decisionPromptContent,
   decisionReasonText,
-  madeDecisionText,
+  judgedDecisionText,
+  mistakeConsequenceText,
 } from './decision-texts';
 
 /** Longer sentences would not fit beside the stage. */
@@ -25,10 +25,10 @@ describe.each(LANGUAGES)('%s', (language) => {
   test.each(LEVELS)('$id has words for every question, answer and mistake', async (level) => {
     const words = await LEVEL_TEXTS.load(language);
     const why = await EXPLANATION_TEXTS.load(language);
-    const texts = createTexts(language);
+    const texts = loadAllTextsSync(language);
     const said: string[] = [words.titles[level.id], words.goals[level.id], words.learnt[level.id]];
-    for (let answers: GivenAnswers = []; ; ) {
-      const due = nextDueDecision(level, answers);
+    for (let answers: LevelAnswers = []; ; ) {
+      const due = nextPendingLevelDecision(level, answers);
       if (due === null) break;
       const { question, head, rows, note } = decisionPromptContent(due, words, texts);
       const choices = due.choices.map((choice) => decisionAnswerText(due, choice, words));
@@ -37,9 +37,9 @@ describe.each(LANGUAGES)('%s', (language) => {
       if (note !== null) said.push(note);
       for (const choice of due.choices) {
         const after = withLevelAnswer(answers, due, choice);
-        const made = decisionsMadeIn(level, after)[answers.length];
-        said.push(madeDecisionText(made, words), decisionReasonText(made, words, why));
-        if (!made.isRight) said.push(consequenceText(consequenceOfMistake(level, after), made, words));
+        const made = judgedLevelDecisions(level, after)[answers.length];
+        said.push(judgedDecisionText(made, words), decisionReasonText(made, words, why));
+        if (!made.isRight) said.push(mistakeConsequenceText(consequenceOfMistake(level, after), made, words));
       }
       answers = withLevelAnswer(answers, due, due.own.answer);
     }
@@ -52,14 +52,14 @@ describe.each(LANGUAGES)('%s', (language) => {
 
   test('a leader reads who has confirmed an entry, which more servers may store', async () => {
     const level = LEVELS.find(({ id }) => id === 'commit');
-    const due = level && nextDueDecision(level, []);
-    const asked = due && decisionPromptContent(due, await LEVEL_TEXTS.load(language), createTexts(language));
+    const due = level && nextPendingLevelDecision(level, []);
+    const asked = due && decisionPromptContent(due, await LEVEL_TEXTS.load(language), loadAllTextsSync(language));
     expect(asked?.head?.at(-1)).toMatch(/^Confirmed by$|确认/);
   });
 
   test('whoever waits after a split vote hears why not', async () => {
     const due = { own: { rule: 'electAgain' }, server: { configuration: { next: null } } };
-    const made = { due, answer: false, isRight: false } as unknown as MadeDecision;
+    const made = { due, answer: false, isRight: false } as unknown as JudgedLevelDecision;
     const why = await EXPLANATION_TEXTS.load(language);
     expect(decisionReasonText(made, await LEVEL_TEXTS.load(language), why)).toBe(why.rules.electAgain.neutral);
   });

@@ -1,8 +1,12 @@
 /** What a decision is about, as a question and a small table: the message beside the reader's own disk. */
 import { entryAt, type Log, type LogIndex } from '../../engine/cluster-model';
 import type { ExplanationTexts, LevelTexts, Texts } from '../../i18n';
-import { type MadeDecision, type PendingLevelDecision, ruleBehindDecision } from '../../lessons/levels/decisions';
-import { USER_SERVER_ID } from '../../lessons/levels/level-types';
+import {
+  type JudgedLevelDecision,
+  type PendingLevelDecision,
+  ruleBehindDecision,
+} from '../../lessons/levels/judge-decisions';
+import { USER_PLAYED_SERVER_ID } from '../../lessons/levels/level-types';
 import type { MistakeConsequence } from '../../lessons/levels/mistake-consequences';
 
 export interface DecisionPromptContent {
@@ -126,8 +130,8 @@ export function decisionAnswerText(
 }
 
 /** What the reader did, as a sentence. */
-export function madeDecisionText({ due, answer }: MadeDecision, { did }: LevelTexts): string {
-  const from = due.message?.from ?? USER_SERVER_ID;
+export function judgedDecisionText({ due, answer }: JudgedLevelDecision, { did }: LevelTexts): string {
+  const from = due.message?.from ?? USER_PLAYED_SERVER_ID;
   if (due.decision === 'keepEntries') return did.keepEntries(answer as LogIndex);
   if (due.decision === 'commitEntries')
     return did.commitEntries(answer as LogIndex, (answer as LogIndex) > due.server.commitIndex);
@@ -135,19 +139,19 @@ export function madeDecisionText({ due, answer }: MadeDecision, { did }: LevelTe
 }
 
 /** The mistake in a wrong answer; undefined if there are no words for it. */
-function mistakeIn({ due, answer }: MadeDecision, { because }: LevelTexts): string | undefined {
+function mistakeIn({ due, answer }: JudgedLevelDecision, { because }: LevelTexts): string | undefined {
   if (due.decision === 'commitEntries' && Number(answer) < due.own.answer) return because.notCommitted;
   return because[ruleBehindDecision(due) as keyof LevelTexts['because']];
 }
 
 /** The mistake, or the rule that asks for the answer. */
-export function decisionReasonText(made: MadeDecision, words: LevelTexts, { rules }: ExplanationTexts): string {
+export function decisionReasonText(made: JudgedLevelDecision, words: LevelTexts, { rules }: ExplanationTexts): string {
   const mistake = made.isRight ? undefined : mistakeIn(made, words);
   return mistake === undefined ? rules[ruleBehindDecision(made.due)].neutral : words.mistake(mistake);
 }
 
 /** The consequence of a wrong decision, and the mistake behind it. */
-export function consequenceText(harm: MistakeConsequence, made: MadeDecision, words: LevelTexts): string {
+export function mistakeConsequenceText(harm: MistakeConsequence, made: JudgedLevelDecision, words: LevelTexts): string {
   const because = mistakeIn(made, words) ?? '';
   switch (harm.type) {
     case 'broken': {

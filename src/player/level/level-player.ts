@@ -1,26 +1,26 @@
 /** Runs a level: plays to the next decision that is up to the reader, and goes on with the answer. */
-import type { RunSegment } from '../../lessons/challenges/challenge';
+import type { RunSegment } from '../../lessons/challenges/challenge-builders';
 import {
-  decisionsMadeIn,
-  type GivenAnswers,
+  type JudgedLevelDecision,
+  judgedLevelDecisions,
+  type LevelAnswers,
   levelRunWithAnswers,
-  type MadeDecision,
-  nextDueDecision,
+  nextPendingLevelDecision,
   type PendingLevelDecision,
   withLevelAnswer,
-} from '../../lessons/levels/decisions';
-import type { Level } from '../../lessons/levels/level-types';
+} from '../../lessons/levels/judge-decisions';
+import type { BeAServerLevel } from '../../lessons/levels/level-types';
 import { consequenceOfMistake, type MistakeConsequence } from '../../lessons/levels/mistake-consequences';
-import type { QuestionPlayer } from '../challenge/challenge-player';
-import { createSegmentPlayer } from '../challenge/segment-player';
+import type { ExercisePlayer } from '../challenge/challenge-player';
+import { createRunSegmentPlayer } from '../challenge/run-segment-player';
 import type { AppStore } from '../store';
 
 export interface LevelPlayerState {
   /** The run plays; a decision is due; or the level is over. */
   readonly phase: 'watching' | 'asked' | 'over';
-  readonly answers: GivenAnswers;
+  readonly answers: LevelAnswers;
   /** What the reader has decided so far. */
-  readonly made: readonly MadeDecision[];
+  readonly made: readonly JudgedLevelDecision[];
   /** The decision that comes next, or null. */
   readonly due: PendingLevelDecision | null;
   /** The consequence of the last decision, if it was wrong. */
@@ -29,7 +29,7 @@ export interface LevelPlayerState {
   readonly stretch: RunSegment;
 }
 
-export interface LevelPlayer extends QuestionPlayer {
+export interface LevelPlayer extends ExercisePlayer {
   turn(): LevelPlayerState;
   subscribe(listener: () => void): () => void;
   decide(answer: PendingLevelDecision['choices'][number]): void;
@@ -43,7 +43,7 @@ const PHASES = { watching: 'running', asked: 'predict', over: 'revealed' } as co
 /** Playback goes this many virtual microseconds past a consequence, so that it is visible. */
 const CONSEQUENCE_MARGIN = 3000;
 
-export function createLevelPlayer(store: AppStore, level: Level): LevelPlayer {
+export function createLevelPlayer(store: AppStore, level: BeAServerLevel): LevelPlayer {
   const listeners = new Set<() => void>();
   let turn: LevelPlayerState;
   const set = (next: LevelPlayerState) => {
@@ -51,12 +51,12 @@ export function createLevelPlayer(store: AppStore, level: Level): LevelPlayer {
     store.passViolations(next.phase === 'watching');
     for (const listener of listeners) listener();
   };
-  const player = createSegmentPlayer(store, () => set({ ...turn, phase: turn.due === null ? 'over' : 'asked' }));
+  const player = createRunSegmentPlayer(store, () => set({ ...turn, phase: turn.due === null ? 'over' : 'asked' }));
 
-  const turnOf = (answers: GivenAnswers, from: number): LevelPlayerState => {
-    const made = decisionsMadeIn(level, answers);
+  const turnOf = (answers: LevelAnswers, from: number): LevelPlayerState => {
+    const made = judgedLevelDecisions(level, answers);
     const isWrong = made.at(-1)?.isRight === false;
-    const due = isWrong ? null : nextDueDecision(level, answers);
+    const due = isWrong ? null : nextPendingLevelDecision(level, answers);
     const harm = isWrong ? consequenceOfMistake(level, answers) : null;
     const until = harm === null ? (due === null ? level.until : due.at - 1) : harm.at + CONSEQUENCE_MARGIN;
     return {

@@ -1,6 +1,13 @@
 /** `React.lazy` with what this project needs around it: texts load with the code, and a failed download can be retried. */
 import { type ComponentType, lazy, type ReactNode, Suspense, useState } from 'react';
-import { createLazyCache, type Language, type LazyCache, loadTexts, type useLazyLocalized, useTexts } from '../../i18n';
+import {
+  createLazyCache,
+  type Language,
+  type LazyCache,
+  loadTexts,
+  type useLocalizedResource,
+  useTexts,
+} from '../../i18n';
 import { Button } from '../../ui';
 
 /** Reserves the space of a component that is loading. Its children are the error if that fails, else null. */
@@ -54,7 +61,7 @@ export function lazyComponent<Props extends object>(
 }
 
 /** The fallback for a page while its content loads. */
-export function PageLoadingFallback({ failed, retry }: Omit<ReturnType<typeof useLazyLocalized>, 'here'>) {
+export function PageLoadingFallback({ failed, retry }: Omit<ReturnType<typeof useLocalizedResource>, 'here'>) {
   const { loading } = useTexts().app.missing;
   return (
     <main className="loading" aria-busy={!failed}>

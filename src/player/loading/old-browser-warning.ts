@@ -1,8 +1,8 @@
 /** Tells users of old browsers what the page needs. A classic script, so that browsers of 2017 can run it. */
 
-import { oldBrowser as english } from '../../i18n/en/site/old-browser';
-import { OLDEST_SUPPORTED_BROWSERS } from '../../i18n/supported-browsers';
-import { oldBrowser as chinese } from '../../i18n/zh/site/old-browser';
+import { oldBrowserWarning as english } from '../../i18n/en/site/old-browser';
+import { OLDEST_SUPPORTED_BROWSERS } from '../../i18n/oldest-browser-versions';
+import { oldBrowserWarning as chinese } from '../../i18n/zh/site/old-browser';
 
 /** Checks the newest browser features that the page needs. */
 function canRun(): boolean {

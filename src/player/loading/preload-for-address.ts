@@ -1,12 +1,12 @@
 /** Loads what is needed to read an address: scenarios and the link codec. */
-import { type FoundScenario, importLinkCodec, type LinkCodec } from '../store';
+import { importLinkCodec, type LinkCodec, type ResolvedScenario } from '../store';
 
-let usual: readonly FoundScenario[] = [];
-let find = (id: string): FoundScenario | null => usual.find((one) => one.id === id) ?? null;
+let usual: readonly ResolvedScenario[] = [];
+let find = (id: string): ResolvedScenario | null => usual.find((one) => one.id === id) ?? null;
 let links: LinkCodec | null = null;
 
 /** A loaded scenario, or null. */
-export function loadedScenario(id: string): FoundScenario | null {
+export function loadedScenario(id: string): ResolvedScenario | null {
   return find(id);
 }
 
@@ -28,14 +28,14 @@ export async function preloadForAddress(hash: string): Promise<boolean> {
 
 /** Loads the scenarios of all protocols. */
 export async function loadAllScenarios(): Promise<void> {
-  find = (await import('../../lessons/scenario-registry')).openScenario;
+  find = (await import('../../lessons/scenario-registry')).resolveScenarioByName;
 }
 
 /** Loads the scenarios if a text names one: only those of Raft, if they are enough. */
 async function loadNamedScenarios(text: string): Promise<void> {
   if (!/[#&](scenario|protocol)=/.test(text)) return;
   if (NON_RAFT_ADDRESS_PATTERN.test(text)) await loadAllScenarios();
-  else usual = (await import('../../lessons/scenarios/scenario-data')).SCENARIO_DATA;
+  else usual = (await import('../../lessons/scenarios/linkable-scenarios')).LINKABLE_RAFT_SCENARIOS;
 }
 
 /** In addresses of other protocols than Raft. All links to their runs begin alike. */

@@ -16,7 +16,7 @@ export const prerenderedFileOf = (address: string, language: string): string =>
 const isReady = (root: HTMLElement) => root.textContent !== '' && root.querySelector('[aria-busy=true]') === null;
 
 /** What the page will set on its root element, too. */
-export interface RootAttributes {
+export interface HtmlRootAttributes {
   readonly language: string;
   /** As chosen; whatever is neither light nor dark stands for that of the system. */
   readonly theme: string | null;
@@ -80,7 +80,7 @@ function isAt(element: Element, { clientX, clientY }: MouseEvent): boolean {
 /**
  * Covers the page until it is ready. Clicks reach what is below, or count as soon as it is there.
  */
-export function showPrerendered(root: HTMLElement, drawn: Node, { language, theme }: RootAttributes): void {
+export function showPrerendered(root: HTMLElement, drawn: Node, { language, theme }: HtmlRootAttributes): void {
   if (isReady(root)) return;
   const isDark = matchMedia('(prefers-color-scheme: dark)').matches;
   document.documentElement.lang = language;

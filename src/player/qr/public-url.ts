@@ -1,5 +1,5 @@
 /** The public address of the page: other devices cannot open local files or localhost. */
-import { browserStorage, saveToLocalStorage } from '../store/environment';
+import { browserStorage, saveToLocalStorage } from '../store/environment-types';
 
 const KEY = 'raftarium.public-page';
 

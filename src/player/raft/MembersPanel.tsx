@@ -3,9 +3,9 @@ import { isMember, membersOf, type ServerId } from '../../engine/cluster-model';
 import type { Action } from '../../engine/sim';
 import { DIALOG_TEXTS, NOTICE_TEXTS, useTexts } from '../../i18n';
 import { Button, SegmentedControl } from '../../ui';
-import { useAppStore, useFrame } from '../store';
+import { useAppStore, useFrameSelector } from '../store';
 import { shallowEqual } from '../store/shallow-equal';
-import { leaderState, type MembersState, membersState } from '../views/panels/members-state';
+import { type MembersPanelState, membersPanelStateOf, runningLeaderOf } from '../views/panels/members-panel-state';
 
 type Method = 'single' | 'joint';
 
@@ -13,7 +13,7 @@ type Method = 'single' | 'joint';
 export function MembersPanel() {
   const store = useAppStore();
   const words = useTexts(DIALOG_TEXTS).members;
-  const state = useFrame(useCallback(membersState, []), shallowEqual);
+  const state = useFrameSelector(useCallback(membersPanelStateOf, []), shallowEqual);
   const [wanted, setWanted] = useState<readonly ServerId[]>(() => startOf(state));
   const [method, setMethod] = useState<Method>('single');
   const voters = wanted.filter((id) => id <= state.count).sort((a, b) => a - b);
@@ -24,7 +24,7 @@ export function MembersPanel() {
     const id = state.count + 1;
     if (!store.act({ type: 'addServer' }).ok) return;
     setWanted([...voters, id]);
-    const now = leaderState(store.frame());
+    const now = runningLeaderOf(store.frame());
     if (now !== null) {
       store.act({ type: 'changeMembers', server: now.id, voters: [...membersOf(now.configuration), id], joint: false });
     }
@@ -59,13 +59,13 @@ export function MembersPanel() {
 }
 
 /** The configuration of the leader, else the one that most servers have. */
-function startOf({ voters, next }: MembersState): readonly ServerId[] {
+function startOf({ voters, next }: MembersPanelState): readonly ServerId[] {
   return next ?? voters;
 }
 
 interface MemberProps {
   readonly id: ServerId;
-  readonly state: MembersState;
+  readonly state: MembersPanelState;
   readonly votes: boolean;
   readonly onToggle: (id: ServerId) => void;
 }
@@ -92,7 +92,7 @@ function Member({ id, state, votes, onToggle }: MemberProps) {
 }
 
 /** The current quorum, and the one after the change. */
-function Majorities({ state, voters }: { readonly state: MembersState; readonly voters: readonly ServerId[] }) {
+function Majorities({ state, voters }: { readonly state: MembersPanelState; readonly voters: readonly ServerId[] }) {
   const words = useTexts(DIALOG_TEXTS).members;
   const rows = [
     [words.old, state.voters],
@@ -111,7 +111,7 @@ function Majorities({ state, voters }: { readonly state: MembersState; readonly 
 }
 
 interface AskingProps {
-  readonly state: MembersState;
+  readonly state: MembersPanelState;
   readonly voters: readonly ServerId[];
   readonly joint: boolean;
 }
@@ -123,7 +123,7 @@ function SubmitChange({ state, voters, joint }: AskingProps) {
   const words = useTexts(DIALOG_TEXTS).members;
   const { leader } = state;
   const action: Action | null = leader === 0 ? null : { type: 'changeMembers', server: leader, voters, joint };
-  const why = useFrame(() => (action === null ? null : store.refusal(action)));
+  const why = useFrameSelector(() => (action === null ? null : store.refusal(action)));
   const reason = action === null ? words.noLeader : why === null ? '' : refusals[why]({ server: leader });
   return (
     <>

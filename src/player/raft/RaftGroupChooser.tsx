@@ -1,13 +1,13 @@
 import { useTexts } from '../../i18n';
-import { groupLetter } from '../../picture/stage/GroupBadges';
+import { raftGroupLetter } from '../../picture/stage/RaftGroupBadges';
 import { SegmentedControl } from '../../ui';
-import { type RaftGroupState, useAppStore, useStore } from '../store';
+import { type RaftGroupState, useAppState, useAppStore } from '../store';
 
 /** Switches between Raft groups and shows the leader of each. */
 export function RaftGroupChooser({ groups }: { readonly groups: readonly RaftGroupState[] }) {
   const store = useAppStore();
   const words = useTexts().app.groups;
-  const shown = useStore((state) => state.session.group);
+  const shown = useAppState((state) => state.session.group);
   if (groups.length === 0) return null;
   return (
     <div className="groups">
@@ -16,7 +16,7 @@ export function RaftGroupChooser({ groups }: { readonly groups: readonly RaftGro
         value={shown}
         choices={groups.map(({ group, leader }) => ({
           value: group,
-          label: words.choice(groupLetter(group), leader ?? 0),
+          label: words.choice(raftGroupLetter(group), leader ?? 0),
         }))}
         onChange={(group) => store.showGroup(group)}
       />

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import type { LivenessRule } from '../../engine/raft';
-import { measureRuleCost, runTaskToEnd } from '../../lab';
-import { createWorkerPool, sameThreadPort, type WorkerPort } from '../../workers';
+import { measureRuleCost, runGeneratorToEnd } from '../../lab';
+import { createMainThreadWorkerPort, createWorkerPool, type WorkerPort } from '../../workers';
 import { createRuleCostStore, type RuleCostState, type RuleCostStore } from './rule-cost-store';
 
 const RULE = 'removeSelfEarly';
-const localPool = async () => createWorkerPool(1, sameThreadPort);
+const localPool = async () => createWorkerPool(1, createMainThreadWorkerPort);
 
 function until(measurer: RuleCostStore, rule: LivenessRule, phase: RuleCostState['phase']): Promise<RuleCostState> {
   return new Promise((resolve) => {
@@ -23,7 +23,7 @@ test('measures on request and stores the result', async () => {
   expect(measurer.state(RULE)).toEqual({ phase: 'idle' });
   measurer.start(RULE);
   expect(measurer.state(RULE)).toMatchObject({ phase: 'measuring' });
-  const done = { phase: 'done', comparison: runTaskToEnd(measureRuleCost, { rule: RULE }) };
+  const done = { phase: 'done', comparison: runGeneratorToEnd(measureRuleCost, { rule: RULE }) };
   expect(await until(measurer, RULE, 'done')).toEqual(done);
   measurer.close();
   measurer.start(RULE);
@@ -44,7 +44,7 @@ test('reports why it failed, and retries', async () => {
   const measurer = createRuleCostStore(async () =>
     createWorkerPool(1, (): WorkerPort => {
       if (isBroken) throw new Error('no workers here');
-      return sameThreadPort();
+      return createMainThreadWorkerPort();
     }),
   );
   measurer.start(RULE);

@@ -1,13 +1,13 @@
 /** Measures on a worker what a rule costs. The result is deterministic. */
 import { createStore } from 'zustand/vanilla';
 import type { LivenessRule } from '../../engine/raft';
-import type { CostComparison } from '../../lab';
+import type { RuleCostComparison } from '../../lab';
 import type { WorkerPool } from '../../workers';
 
 export type RuleCostState =
   | { readonly phase: 'idle' }
   | { readonly phase: 'measuring'; readonly done: number; readonly of: number }
-  | { readonly phase: 'done'; readonly comparison: CostComparison }
+  | { readonly phase: 'done'; readonly comparison: RuleCostComparison }
   | { readonly phase: 'failed'; readonly reason: string };
 
 export interface RuleCostStore {

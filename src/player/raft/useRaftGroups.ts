@@ -1,13 +1,13 @@
 import { useCallback } from 'react';
-import { type RaftGroupState, useAppStore, useFrame, useStore } from '../store';
+import { type RaftGroupState, useAppState, useAppStore, useFrameSelector } from '../store';
 
 const NONE: readonly RaftGroupState[] = [];
 
 /** The state of all Raft groups, updated live; empty if there is only one. */
 export function useRaftGroups(): readonly RaftGroupState[] {
   const store = useAppStore();
-  const count = useStore((state) => state.session.run.config.groups ?? 1);
-  return useFrame(
+  const count = useAppState((state) => state.session.run.config.groups ?? 1);
+  return useFrameSelector(
     useCallback(() => (count > 1 ? store.groups() : NONE), [store, count]),
     isSameGroups,
   );

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { useAppStore } from '../store';
-import { initialToneState, newTonesAt, type Tone } from './tones';
+import { type EventSoundTone, initialToneState, newTonesAt } from './event-sound-tones';
 
 /** Plays sounds for role changes and commits during playback. Renders nothing. */
 export function EventSounds() {
@@ -32,7 +32,7 @@ export function EventSounds() {
 }
 
 interface Speaker {
-  play(tones: readonly Tone[]): void;
+  play(tones: readonly EventSoundTone[]): void;
   close(): void;
 }
 
@@ -61,7 +61,7 @@ function openSpeaker(): Speaker | null {
 }
 
 /** A soft tone, faded in and out to avoid clicks. */
-function sound(context: AudioContext, { frequency, length }: Tone, at: number): void {
+function sound(context: AudioContext, { frequency, length }: EventSoundTone, at: number): void {
   const source = new OscillatorNode(context, { type: 'sine', frequency });
   const volume = new GainNode(context, { gain: 0 });
   volume.gain.setValueAtTime(0, at);

@@ -1,15 +1,17 @@
 import { SECOND } from '../../engine/sim';
-import { describeFrame } from '../../engine/trace/explain/describe-frame';
-import { isNarratedInRounds } from '../../engine/trace/explain/rounds';
+import { describeFrameForScreenReader } from '../../engine/trace/explain/describe-frame';
+import { isNarratedInRounds } from '../../engine/trace/explain/protocol-rounds';
 import { PROTOCOL_TEXTS, SCREEN_READER_TEXTS, useTexts } from '../../i18n';
 import { lazyComponent } from '../loading/lazy-component';
-import { useAnnouncement, useAppStore, useStore } from '../store';
+import { useAnnouncement, useAppState, useAppStore } from '../store';
 import { ProtocolTextsProvider } from '../texts/ProtocolTextsProvider';
 
 const Sound = lazyComponent(async () => (await import('./EventSounds')).EventSounds);
-const SpokenRounds = lazyComponent(async () => (await import('../explain/RoundAnnouncer')).RoundAnnouncer, undefined, [
-  PROTOCOL_TEXTS,
-]);
+const SpokenRounds = lazyComponent(
+  async () => (await import('../explain/ProtocolRoundAnnouncer')).ProtocolRoundAnnouncer,
+  undefined,
+  [PROTOCOL_TEXTS],
+);
 
 export interface ScreenReaderProps {
   /** Announces events in addition to the description. */
@@ -18,7 +20,7 @@ export interface ScreenReaderProps {
 
 /** A description of the cluster for screen readers, and announcements of events. */
 export function ScreenReaderPane({ announces }: ScreenReaderProps) {
-  const protocol = useStore(({ session }) => session.trace.kit.id);
+  const protocol = useAppState(({ session }) => session.trace.kit.id);
   return (
     <>
       {/* Pages open their run while they are rendered. The texts above may still be those of the run before. */}
@@ -26,7 +28,7 @@ export function ScreenReaderPane({ announces }: ScreenReaderProps) {
         <Description />
       </ProtocolTextsProvider>
       {announces ? <Announcer /> : null}
-      {useStore((state) => state.settings.sound) ? <Sound /> : null}
+      {useAppState((state) => state.settings.sound) ? <Sound /> : null}
     </>
   );
 }
@@ -36,11 +38,13 @@ function Description() {
   const store = useAppStore();
   const texts = useTexts();
   const words = useTexts(SCREEN_READER_TEXTS);
-  useStore(({ playback }) => (playback.playing ? Math.floor(playback.time / (playback.rate * SECOND)) : playback.time));
-  useStore((state) => state.session.revision);
+  useAppState(({ playback }) =>
+    playback.playing ? Math.floor(playback.time / (playback.rate * SECOND)) : playback.time,
+  );
+  useAppState((state) => state.session.revision);
   return (
     <section className="unseen" aria-label={texts.app.regions.describe}>
-      {describeFrame(store.frame(), words.describe).map((sentence, i) => (
+      {describeFrameForScreenReader(store.frame(), words.describe).map((sentence, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: sentences have no other identity.
         <p key={i}>{sentence}</p>
       ))}
@@ -50,7 +54,7 @@ function Description() {
 
 /** A polite live region, updated at most every 1.5 seconds. */
 function Announcer() {
-  const inRounds = useStore(({ session }) => isNarratedInRounds(session.trace.kit));
+  const inRounds = useAppState(({ session }) => isNarratedInRounds(session.trace.kit));
   return (
     <p className="unseen" aria-live="polite">
       {inRounds ? <SpokenRounds /> : <Events />}

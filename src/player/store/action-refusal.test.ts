@@ -10,21 +10,21 @@ import {
   createRaftRun,
   MILLISECOND,
   type Run,
-  recordAction,
   simulateRaftRun,
+  withRecordedAction,
 } from '../../engine/sim';
-import { simulateRun } from '../../engine/trace/history';
-import { actionRefusal } from './action-refusal';
+import { simulateRun } from '../../engine/trace/trace-operations';
+import { actionRefusalReason } from './action-refusal';
 import { linkCodec } from './address/link-codec';
 
 const MS = MILLISECOND;
 const fresh = createRaftRun(7);
 
 const after = (...actions: Action[]): Run =>
-  actions.reduce((run, action, i) => recordAction(run, i + 1, action), fresh);
+  actions.reduce((run, action, i) => withRecordedAction(run, i + 1, action), fresh);
 
 const refused = (action: Action, ...before: Action[]) =>
-  actionRefusal(RAFT_KIT, simulateRaftRun(after(...before), 10), action, linkCodec);
+  actionRefusalReason(RAFT_KIT, simulateRaftRun(after(...before), 10), action, linkCodec);
 
 test('an action that is already in effect is refused', () => {
   const twice: [Action, string][] = [
@@ -87,16 +87,18 @@ test('a partition with other group numbers is the same partition', () => {
 });
 
 test('a message across a partition cannot be delivered, nor can one that is gone', () => {
-  const run = recordAction(fresh, 30, { type: 'expireTimer', server: 1 });
+  const run = withRecordedAction(fresh, 30, { type: 'expireTimer', server: 1 });
   let time = 30;
   while (simulateRaftRun(run, time).flights.length === 0) time += 100;
   const cluster = simulateRaftRun(run, time);
   const { key } = cluster.flights[0];
-  expect(actionRefusal(RAFT_KIT, cluster, { type: 'deliver', message: key }, linkCodec)).toBeNull();
-  expect(actionRefusal(RAFT_KIT, cluster, { type: 'drop', message: key + 100 }, linkCodec)).toBe('messageGone');
-  const isolated = simulateRaftRun(recordAction(run, time + 1, { type: 'isolate', server: 1 }), time + 1);
-  expect(actionRefusal(RAFT_KIT, isolated, { type: 'deliver', message: key }, linkCodec)).toBe('messageBehindCut');
-  expect(actionRefusal(RAFT_KIT, isolated, { type: 'drop', message: key }, linkCodec)).toBeNull();
+  expect(actionRefusalReason(RAFT_KIT, cluster, { type: 'deliver', message: key }, linkCodec)).toBeNull();
+  expect(actionRefusalReason(RAFT_KIT, cluster, { type: 'drop', message: key + 100 }, linkCodec)).toBe('messageGone');
+  const isolated = simulateRaftRun(withRecordedAction(run, time + 1, { type: 'isolate', server: 1 }), time + 1);
+  expect(actionRefusalReason(RAFT_KIT, isolated, { type: 'deliver', message: key }, linkCodec)).toBe(
+    'messageBehindCut',
+  );
+  expect(actionRefusalReason(RAFT_KIT, isolated, { type: 'drop', message: key }, linkCodec)).toBeNull();
 });
 
 test('values out of range are refused; everything accepted can be shared', () => {
@@ -131,8 +133,8 @@ test('values out of range are refused; everything accepted can be shared', () =>
   const cluster = simulateRaftRun(fresh, 10);
   fc.assert(
     fc.property(action, (candidate) => {
-      if (actionRefusal(RAFT_KIT, cluster, candidate, linkCodec) !== null) return;
-      const run = recordAction(fresh, 11, candidate);
+      if (actionRefusalReason(RAFT_KIT, cluster, candidate, linkCodec) !== null) return;
+      const run = withRecordedAction(fresh, 11, candidate);
       expect(decodeRun(encodeRun(run)).ok).toBe(true);
     }),
     { numRuns: 500 },
@@ -143,10 +145,10 @@ test('a participant of two-phase commit can say no once, unless it is down; the 
   await loadProtocol('two-phase-commit');
   const run = emptyRun('two-phase-commit', 1, 5);
   const no = { type: 'refuse', server: 4, refuses: true } as const;
-  expect(actionRefusal(protocolKitOf(run), simulateRun(run, 10), no, linkCodec)).toBeNull();
+  expect(actionRefusalReason(protocolKitOf(run), simulateRun(run, 10), no, linkCodec)).toBeNull();
   const down = { ...run, actions: [{ at: 1, action: { type: 'crash', server: 4 } }] } as AnyRun;
-  expect(actionRefusal(protocolKitOf(run), simulateRun(down, 10), no, linkCodec)).toBe('crashed');
-  expect(actionRefusal(protocolKitOf(run), simulateRun(run, 10), { ...no, server: 1 }, linkCodec)).toBe('noSay');
+  expect(actionRefusalReason(protocolKitOf(run), simulateRun(down, 10), no, linkCodec)).toBe('crashed');
+  expect(actionRefusalReason(protocolKitOf(run), simulateRun(run, 10), { ...no, server: 1 }, linkCodec)).toBe('noSay');
   const said = { ...run, actions: [{ at: 1, action: no }] } as AnyRun;
-  expect(actionRefusal(protocolKitOf(run), simulateRun(said, 10), no, linkCodec)).toBe('noChange');
+  expect(actionRefusalReason(protocolKitOf(run), simulateRun(said, 10), no, linkCodec)).toBe('noChange');
 });

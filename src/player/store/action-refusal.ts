@@ -7,13 +7,13 @@ import {
   type AnyProtocolTypes,
   directedLinkIndex,
   findFlight,
-  type Host,
-  isBetweenServers,
   isLinkCut,
-  WORLD_ACTIONS,
+  isServerToServerPacket,
+  type ServerHost,
+  WORLD_ACTION_TYPES,
   type WorldAction,
 } from '../../engine/sim';
-import { type RefusalReason, refuseUnlessChanged } from '../../engine/trace/action-refusals';
+import { type ActionRefusalReason, refuseUnlessChanged } from '../../engine/trace/action-refusal-reasons';
 import type { ProtocolKit } from '../../engine/trace/protocol-kit';
 import { assertNever } from '../../engine/utils';
 import type { LinkCodec } from './link-codec-type';
@@ -23,13 +23,13 @@ type OfWorld = WorldAction<AnyProtocolTypes['operation']>;
 type ServerAction = Extract<OfWorld, { server: ServerId }>;
 type LinkAction = Extract<OfWorld, { from: ServerId }>;
 
-const isOfWorld = (action: AnyAction): action is OfWorld => WORLD_ACTIONS.includes(action.type);
+const isOfWorld = (action: AnyAction): action is OfWorld => WORLD_ACTION_TYPES.includes(action.type);
 
 /** Whether there is such an action in runs of a protocol. */
 export const protocolSupportsAction = (
   { actions, idle = [] }: Pick<ProtocolKit, 'actions' | 'idle'>,
   type: string,
-): boolean => (WORLD_ACTIONS.includes(type) && !idle.includes(type)) || actions.includes(type);
+): boolean => (WORLD_ACTION_TYPES.includes(type) && !idle.includes(type)) || actions.includes(type);
 
 /**
  * Returns why the action is refused on this cluster, or null. Changes nothing.
@@ -37,12 +37,12 @@ export const protocolSupportsAction = (
  * @param links an action that a link cannot hold is refused, so that every run can be shared; null while the codec is
  * loading
  */
-export function actionRefusal(
+export function actionRefusalReason(
   kit: Checked,
   cluster: AnyCluster,
   action: AnyAction,
   links: Pick<LinkCodec, 'validateAction'> | null,
-): RefusalReason | null {
+): ActionRefusalReason | null {
   if (!protocolSupportsAction(kit, action.type)) return 'noChange';
   if (action.type === 'clientRequest' && !kit.operations.includes(action.operation.type)) return 'onlyWrites';
   const isFaulty = () => links !== null && !links.validateAction(action, cluster.hosts.length).ok;
@@ -51,12 +51,12 @@ export function actionRefusal(
 }
 
 /** Only the protocol knows whether its own actions make sense. */
-function refuseOwn(kit: Checked, cluster: AnyCluster, action: AnyProtocolTypes['action']): RefusalReason | null {
+function refuseOwn(kit: Checked, cluster: AnyCluster, action: AnyProtocolTypes['action']): ActionRefusalReason | null {
   if ('server' in action && cluster.hosts[action.server - 1] === undefined) return 'noServer';
   return kit.refuse?.(cluster, action) ?? null;
 }
 
-function reasonAgainst(cluster: AnyCluster, action: OfWorld): RefusalReason | null {
+function reasonAgainst(cluster: AnyCluster, action: OfWorld): ActionRefusalReason | null {
   if ('server' in action) {
     const host = cluster.hosts[action.server - 1];
     return host === undefined ? 'noServer' : refuseServer(cluster, host, action);
@@ -88,7 +88,11 @@ function reasonAgainst(cluster: AnyCluster, action: OfWorld): RefusalReason | nu
   }
 }
 
-function refuseServer(cluster: AnyCluster, host: Host<AnyProtocolTypes>, action: ServerAction): RefusalReason | null {
+function refuseServer(
+  cluster: AnyCluster,
+  host: ServerHost<AnyProtocolTypes>,
+  action: ServerAction,
+): ActionRefusalReason | null {
   const { status } = host;
   const isolated = cluster.network.isolated[host.id - 1];
   switch (action.type) {
@@ -120,14 +124,14 @@ function refuseClient(
   { clients }: AnyCluster,
   type: 'crashClient' | 'restartClient',
   id: number,
-): RefusalReason | null {
+): ActionRefusalReason | null {
   const client = clients[id - 1];
   if (client === undefined) return 'noClient';
   if (type === 'crashClient') return client.crashed ? 'clientCrashed' : null;
   return client.crashed ? null : 'clientRuns';
 }
 
-function refuseLink({ hosts, network }: AnyCluster, action: LinkAction): RefusalReason | null {
+function refuseLink({ hosts, network }: AnyCluster, action: LinkAction): ActionRefusalReason | null {
   const { from, to } = action;
   if (from === to || hosts[from - 1] === undefined || hosts[to - 1] === undefined) return 'noLink';
   const at = directedLinkIndex(from, to);
@@ -150,7 +154,7 @@ function refuseLink({ hosts, network }: AnyCluster, action: LinkAction): Refusal
 function refusePartition(
   { hosts, network }: AnyCluster,
   groups: readonly (readonly ServerId[])[],
-): RefusalReason | null {
+): ActionRefusalReason | null {
   const named = groups.flat();
   if (named.some((id) => hosts[id - 1] === undefined)) return 'noServer';
   if (new Set(named).size < named.length) return 'serverTwice';
@@ -159,18 +163,22 @@ function refusePartition(
   return hasSameWalls(numbers, network.groups) ? 'samePartition' : null;
 }
 
-function refuseMessage(cluster: AnyCluster, type: 'drop' | 'duplicate' | 'deliver', key: number): RefusalReason | null {
+function refuseMessage(
+  cluster: AnyCluster,
+  type: 'drop' | 'duplicate' | 'deliver',
+  key: number,
+): ActionRefusalReason | null {
   const flight = findFlight(cluster, key);
   if (flight === null) return 'messageGone';
   const { packet } = flight;
-  if (!isBetweenServers(packet)) return type === 'duplicate' ? 'clientMessage' : null;
+  if (!isServerToServerPacket(packet)) return type === 'duplicate' ? 'clientMessage' : null;
   return type === 'deliver' && isLinkCut(cluster.network, packet.from, packet.to) ? 'messageBehindCut' : null;
 }
 
 function refuseRequest(
   { clients, hosts }: AnyCluster,
   { client, to }: Extract<OfWorld, { type: 'clientRequest' }>,
-): RefusalReason | null {
+): ActionRefusalReason | null {
   if (clients[client - 1] === undefined) return 'noClient';
   if (clients[client - 1].crashed) return 'clientCrashed';
   return to !== null && hosts[to - 1] === undefined ? 'noServer' : null;

@@ -4,21 +4,21 @@ import type { LogReport } from '../../diagnose/logs';
 import type { RecordingParseError } from '../../diagnose/recordings';
 import type { ServerId } from '../../engine/cluster-model';
 import type { Violation } from '../../engine/invariants/safety-property';
-import type { LinkError } from '../../engine/share/link-errors';
+import type { RunLinkError } from '../../engine/share/link-errors';
 import type { AnyAction, AnyRun, Microseconds } from '../../engine/sim';
-import type { RefusalReason } from '../../engine/trace/action-refusals';
+import type { ActionRefusalReason } from '../../engine/trace/action-refusal-reasons';
 import type { Breakpoint, BreakpointHit } from '../../engine/trace/breakpoints';
-import type { Trace } from '../../engine/trace/trace';
-import type { Language, Refusal } from '../../i18n';
+import type { Trace } from '../../engine/trace/trace-types';
+import type { Language, UnreadableFileCause } from '../../i18n';
 
 export interface AppState {
-  readonly session: PageSession;
+  readonly session: RunSession;
   readonly playback: PlaybackState;
   readonly view: ViewState;
   readonly settings: UserSettings;
 }
 
-export interface PageSession {
+export interface RunSession {
   /** The run with all its groups. */
   readonly run: AnyRun;
   /** The Raft group that is shown, from 1. */
@@ -26,7 +26,7 @@ export interface PageSession {
   /** The trace of that group. It grows in place; `revision` tells when it was replaced. */
   readonly trace: Trace;
   /** The other branches, oldest first. */
-  readonly branches: readonly Branch[];
+  readonly branches: readonly RunBranch[];
   /** The name of the current branch; null while there is no other. */
   readonly current: BranchName | null;
   readonly scenario: string | null;
@@ -45,7 +45,7 @@ export interface BranchName {
   readonly title: string | null;
 }
 
-export interface Branch extends BranchName {
+export interface RunBranch extends BranchName {
   readonly run: AnyRun;
   /** The position of the play head when the user left the branch. */
   readonly leftAt: Microseconds;
@@ -54,7 +54,7 @@ export interface Branch extends BranchName {
 }
 
 /** The branches of a run as saved across reloads. */
-export type SavedBranches = Pick<PageSession, 'branches' | 'current'>;
+export type SavedBranches = Pick<RunSession, 'branches' | 'current'>;
 
 /** A part of the run that repeats. `to` is null until the user has chosen an end. */
 export interface PlaybackLoop {
@@ -66,7 +66,7 @@ export interface PlaybackLoop {
  * What a run is about, and once the reader has followed its invitation, the answer. Playback is slow just before it, and
  * stops there.
  */
-export interface ScenarioMomentState {
+export interface ScenarioClimaxState {
   readonly from: Microseconds;
   /** When playback stops for the moment; Infinity: the task applies at every instant. */
   readonly at: Microseconds;
@@ -89,13 +89,13 @@ export interface PlaybackState {
   readonly loop: PlaybackLoop | null;
   /** The breakpoints that pause playback. */
   readonly stops: readonly Breakpoint[];
-  readonly moment: ScenarioMomentState | null;
+  readonly moment: ScenarioClimaxState | null;
   /** The play head is at the end of the simulated part. */
   readonly live: boolean;
 }
 
 export interface ViewState {
-  readonly selection: Selection | null;
+  readonly selection: StageSelection | null;
   readonly panel: PanelId | null;
   readonly notice: Notice | null;
   /** The selected client, from 1. */
@@ -105,7 +105,7 @@ export interface ViewState {
   /** The recording being read, with its progress from 0 to 1; null when there is none. */
   readonly reading: { readonly name: string | null; readonly share: number } | null;
   /** The open report on log files, or null. */
-  readonly report: OpenedReport | null;
+  readonly report: OpenedLogReport | null;
   /** The space-time diagram replaces the stage. */
   readonly diagram: boolean;
   /** The current task for the reader, or null. While it is set, playback continues after each action. */
@@ -117,14 +117,14 @@ export interface ViewState {
 }
 
 /** The report on log files, and the files themselves. */
-export interface OpenedReport {
+export interface OpenedLogReport {
   readonly report: LogReport;
   readonly files: readonly File[];
   /** Closed while one of its moments is on stage; it can be reopened. */
   readonly isOpen: boolean;
 }
 
-export type Selection =
+export type StageSelection =
   | { readonly type: 'server'; readonly id: ServerId }
   | { readonly type: 'message'; readonly key: number };
 
@@ -166,7 +166,7 @@ export type PanelId = (typeof PANELS)[number];
 export type Notice = { readonly id: number } & NoticeContent;
 
 export type NoticeContent =
-  | { readonly type: 'refused'; readonly reason: RefusalReason; readonly action: AnyAction }
+  | { readonly type: 'refused'; readonly reason: ActionRefusalReason; readonly action: AnyAction }
   /** Acting in the past saved the old future as a branch. */
   | { readonly type: 'branchKept'; readonly branch: number; readonly name: string }
   | { readonly type: 'branchMade'; readonly branch: number; readonly name: string }
@@ -186,17 +186,17 @@ export type NoticeContent =
   | { readonly type: 'stopped'; readonly stop: BreakpointHit }
   /** The simulation has no more events. */
   | { readonly type: 'noEvent' }
-  | { readonly type: 'badLink'; readonly part: InvalidLinkPart; readonly error: LinkError | null }
+  | { readonly type: 'badLink'; readonly part: InvalidLinkPart; readonly error: RunLinkError | null }
   /** For a file, which has a name, or pasted text. Without part and error it could not be read at all. */
   | {
       readonly type: 'notOpened';
       readonly name: string | null;
       readonly part: InvalidLinkPart | null;
-      readonly error: LinkError | null;
+      readonly error: RunLinkError | null;
     }
   | { readonly type: 'opened'; readonly name: string | null }
   /** A file without any trace of Raft, with its detected format. */
-  | { readonly type: 'noLog'; readonly name: string; readonly what: Refusal }
+  | { readonly type: 'noLog'; readonly name: string; readonly what: UnreadableFileCause }
   /** A recording with its error; null: too long or unreadable. */
   | {
       readonly type: 'notRecorded';
@@ -252,5 +252,5 @@ export const PLAYBACK_RATES = [1 / 200, 1 / 100, 1 / 50, 1 / 20, 1 / 10, 1 / 5, 
 export const DEFAULT_BREAKPOINTS: readonly Breakpoint[] = [{ type: 'violation' }];
 
 /** Whether a branch is shown for comparison and still exists. */
-export const hasComparison = ({ view, session }: AppState): boolean =>
+export const isComparingBranches = ({ view, session }: AppState): boolean =>
   !view.diagram && session.branches.some(({ id }) => id === view.comparedTo);

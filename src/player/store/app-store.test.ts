@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { loadAllProtocols } from '../../engine/protocols/kit-registry';
 import { type Action, createRaftRun, defaultRunConfig, type Run } from '../../engine/sim';
-import { clusterAt, createTrace, digestAt, transitionAfter } from '../../engine/trace/history';
+import { clusterAt, clusterHashAt, createTrace, transitionAfter } from '../../engine/trace/trace-operations';
 import type { AppStore } from './app-store';
-import { createFakeEnvironment, waitForStoreTools } from './fake-environment';
+import { createFakeEnvironment, waitForLazyStoreActions } from './fake-environment';
 
 const MS = 1000;
 const run: Run = createRaftRun(7, { ...defaultRunConfig(5) });
@@ -16,7 +16,7 @@ function paused(time = 0) {
   return fake;
 }
 
-const digest = (store: AppStore) => digestAt(store.getState().session.trace, store.time());
+const digest = (store: AppStore) => clusterHashAt(store.getState().session.trace, store.time());
 const crash = (server: number): Action => ({ type: 'crash', server });
 const notice = (store: AppStore) => store.getState().view.notice;
 
@@ -271,7 +271,7 @@ test('undo removes actions that came with a link', () => {
   const whole = store.getState().session.run;
   store.undo();
   expect(store.getState().session.run).toEqual(run);
-  expect(digest(store)).toBe(digestAt(createTrace(run), store.time()));
+  expect(digest(store)).toBe(clusterHashAt(createTrace(run), store.time()));
   expect(store.getState().session.branches).toMatchObject([{ run: whole }]);
 });
 
@@ -304,7 +304,7 @@ test('acting in the past saves the old future as a branch that can be reopened',
   expect(store.getState().session.run).toBe(old);
   expect(store.getState().session.branches).toHaveLength(1);
   store.seek(600 * MS);
-  expect(digest(store)).toBe(digestAt(createTrace(old), 600 * MS));
+  expect(digest(store)).toBe(clusterHashAt(createTrace(old), 600 * MS));
 });
 
 test('acting at or just before the end saves no branch', () => {
@@ -437,7 +437,7 @@ test('a scenario stays what it is after reloading, until somebody changes it', (
 
 test('what a scenario invites to plays on up to its answer, and undoing it invites again', async () => {
   const { store, page } = createFakeEnvironment({ hash: '#scenario=known', reduced: true });
-  await waitForStoreTools(store);
+  await waitForLazyStoreActions(store);
   const invitation = store.getState().playback.moment;
   store.setSettings({ motion: 'full' });
   store.act({ type: 'expireTimer', server: 2 });
@@ -482,7 +482,7 @@ test('who drops a message of a paused run can drop the next, whatever the page i
 
 test('with few tools, an action on a paused run plays it up to what follows', async () => {
   const { store, page } = paused(400 * MS);
-  await waitForStoreTools(store);
+  await waitForLazyStoreActions(store);
   const write = {
     type: 'clientRequest',
     client: 1,
@@ -551,7 +551,7 @@ test('a distant instant is simulated frame by frame, and can be interrupted', ()
   expect(store.time()).toBe(0);
   for (let i = 0; i < 10_000 && store.time() < 60_000 * MS; i++) page.pass(16);
   expect(store.time()).toBe(60_000 * MS);
-  expect(digest(store)).toBe(digestAt(createTrace(run), 60_000 * MS));
+  expect(digest(store)).toBe(clusterHashAt(createTrace(run), 60_000 * MS));
   store.seek(120_000 * MS);
   store.pause();
   page.pass(16);

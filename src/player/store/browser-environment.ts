@@ -1,4 +1,4 @@
-import type { StoreEnvironment } from './environment';
+import type { StoreEnvironment } from './environment-types';
 import type { LinkCodec } from './link-codec-type';
 import { browserAnimationFrames } from './playback/animation-clock';
 

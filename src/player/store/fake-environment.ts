@@ -4,7 +4,7 @@ import { createRaftRun } from '../../engine/sim';
 import { createAppStore } from './address/create-app-store';
 import { linkCodec } from './address/link-codec';
 import type { AppStore } from './app-store';
-import type { StoreEnvironment } from './environment';
+import type { StoreEnvironment } from './environment-types';
 
 const KNOWN = { run: createRaftRun(9), moment: 150_000 };
 
@@ -82,7 +82,7 @@ export function createFakeEnvironment({
 }
 
 /** Waits for the tools, which pages load soon after they open. */
-export async function waitForStoreTools({ compareWith }: AppStore): Promise<void> {
+export async function waitForLazyStoreActions({ compareWith }: AppStore): Promise<void> {
   compareWith(null);
   await vi.dynamicImportSettled();
 }

@@ -1,50 +1,55 @@
 export { protocolSupportsAction } from './action-refusal';
 export { createAppStore } from './address/create-app-store';
 export * from './app-state';
-export { type AppStore, createStoreWith } from './app-store';
+export { type AppStore, createAppStoreWithEnvironment } from './app-store';
 export { browserEnvironment, importLinkCodec } from './browser-environment';
-export { defaultRequestReceiver } from './commands/default-receiver';
+export { defaultRequestReceiver } from './commands/default-request-receiver';
 export {
   LECTURE_COMMANDS,
   type LectureCommandId,
   lectureCommandForKey,
-  SINGLE_CLUSTER_COMMANDS,
+  SINGLE_CLUSTER_ONLY_COMMAND_IDS,
 } from './commands/lecture-commands';
 export {
-  COMMAND_REGISTRY,
-  type CommandId,
-  commandById,
   commandSuitsProtocol,
-  commandsInGroup,
+  UI_COMMAND_REGISTRY,
+  type UiCommandId,
+  uiCommandById,
   uiCommandLabel,
+  uiCommandsInGroup,
 } from './commands/registry';
-export { commandForKey } from './commands/shortcuts';
+export { uiCommandForKey } from './commands/shortcuts';
 export {
-  COMMAND_GROUPS,
-  type CommandContext,
-  type CommandTexts,
   type DiagramControl,
   type LectureControls,
+  UI_COMMAND_GROUPS,
+  type UiCommandContext,
+  type UiCommandTexts,
 } from './commands/ui-command';
-export type { FoundScenario, StoreEnvironment } from './environment';
+export type { ResolvedScenario, StoreEnvironment } from './environment-types';
 export type { LinkCodec } from './link-codec-type';
-export { type ClusterSetup, DEFAULT_CLIENT_INTERVAL, newRun, SERVER_COUNT_RANGE } from './new-run';
+export {
+  createNewClusterRun,
+  DEFAULT_CLIENT_INTERVAL,
+  type NewClusterOptions,
+  SERVER_COUNT_RANGE,
+} from './new-cluster-run';
 export { browserAnimationFrames } from './playback/animation-clock';
-export { ANNOUNCE_INTERVAL, useAnnouncement } from './playback/announcer';
-export { lastActionOutcomeTime } from './playback/last-action-outcome';
-export { isMomentTaskPending } from './playback/playback';
+export { lastActionOutcomeTime } from './playback/last-action-outcome-time';
+export { isClimaxTaskPending } from './playback/playback';
+export { ANNOUNCE_INTERVAL_MS, useAnnouncement } from './playback/screen-reader-announcer';
 export { seekSynchronously } from './playback/seek-synchronously';
 export type { RaftGroupState } from './raft-groups';
 export { latestViolationAt, latestViolationOf, type SafetyStatus, violationsOf } from './safety-status';
-export { recordingMistakes } from './session';
-export { hasRunningLeader } from './store-core';
+export { recordingMistakes } from './session-actions';
 export {
   StoreProvider,
+  useAppState,
   useAppStore,
-  useFrame,
+  useFrameSelector,
   useLatestViolation,
-  useSafety,
-  useSettledValue,
-  useStore,
+  useSafetyStatus,
+  useThrottledSnapshot,
   useViolationToExplain,
 } from './store-hooks';
+export { hasRunningLeader } from './store-internals';

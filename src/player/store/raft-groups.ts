@@ -1,11 +1,11 @@
 /** The Raft groups of a run: which one is shown, and the state of each. */
 import type { ServerId, Term } from '../../engine/cluster-model';
-import { runOfGroup } from '../../engine/sim';
-import type { ServerView } from '../../engine/trace/frame';
+import { runOfRaftGroup } from '../../engine/sim';
 import { serverViewsAt } from '../../engine/trace/frame-at';
-import { clusterAt, createTrace, forkTrace } from '../../engine/trace/history';
-import type { Trace } from '../../engine/trace/trace';
-import { afterSeek, replaceSession, type StoreCore } from './store-core';
+import type { ServerView } from '../../engine/trace/frame-types';
+import { clusterAt, createTrace, forkTrace } from '../../engine/trace/trace-operations';
+import type { Trace } from '../../engine/trace/trace-types';
+import { replaceSession, type StoreInternals, syncAfterSeek } from './store-internals';
 
 /** One group at an instant. */
 export interface RaftGroupState {
@@ -20,7 +20,7 @@ export interface RaftGroupState {
 }
 
 /** Shows another group at the same instant; ignores unknown numbers. */
-export function showRaftGroup(core: StoreCore, group: number): void {
+export function showRaftGroup(core: StoreInternals, group: number): void {
   const { session } = core.state.getState();
   if (group === session.group || group < 1 || group > (session.run.config.groups ?? 1)) return;
   const { trace: left, time } = core.playhead;
@@ -29,16 +29,16 @@ export function showRaftGroup(core: StoreCore, group: number): void {
   core.others.delete(group);
   clusterAt(trace, time);
   replaceSession(core, { ...session, group, trace }, time);
-  afterSeek(core);
+  syncAfterSeek(core);
 }
 
 /** The state of all groups at the play head. */
-export function raftGroupStates(core: StoreCore): readonly RaftGroupState[] {
+export function raftGroupStates(core: StoreInternals): readonly RaftGroupState[] {
   const { run } = core.state.getState().session;
   return Array.from({ length: run.config.groups ?? 1 }, (_, i) => stateOf(core, i + 1));
 }
 
-function stateOf(core: StoreCore, group: number): RaftGroupState {
+function stateOf(core: StoreInternals, group: number): RaftGroupState {
   const members = serverViewsAt(traceOf(core, group), core.playhead.time);
   const leader = members.reduce<(typeof members)[number] | null>(
     (best, one) => (one.role !== 'leader' || one.status === 'crashed' || one.term <= (best?.term ?? -1) ? best : one),
@@ -48,12 +48,12 @@ function stateOf(core: StoreCore, group: number): RaftGroupState {
 }
 
 /** The trace of a group. Reuses the simulation it shares with the last trace created. */
-function traceOf(core: StoreCore, group: number): Trace {
+function traceOf(core: StoreInternals, group: number): Trace {
   const { session } = core.state.getState();
   if (group === session.group) return core.playhead.trace;
   const known = core.others.get(group);
   if (known?.whole === session.run) return known.trace;
-  const run = runOfGroup(session.run, group);
+  const run = runOfRaftGroup(session.run, group);
   const trace = known === undefined ? createTrace(run) : forkTrace(known.trace, run);
   core.others.set(group, { whole: session.run, trace });
   return trace;

@@ -1,16 +1,16 @@
 /** Recordings on stage: played to their end, read-only, and closed to return to the previous run. */
 import { expect, test } from 'vitest';
-import { decodeTrace, traceOfRecording } from '../../diagnose/recordings';
+import { decodeRecording, traceOfRecording } from '../../diagnose/recordings';
 import { createSafetyMonitor } from '../../engine/invariants/safety-monitor';
-import { createRaftRun, defaultRunConfig, recordAction } from '../../engine/sim';
+import { createRaftRun, defaultRunConfig, withRecordedAction } from '../../engine/sim';
 import { exportTrace } from '../../engine/trace/export/export-trace';
-import { extendTrace } from '../../engine/trace/history';
-import type { Trace } from '../../engine/trace/trace';
+import { extendTrace } from '../../engine/trace/trace-operations';
+import type { Trace } from '../../engine/trace/trace-types';
 import { serverName } from '../../i18n';
 import { createAppStore } from './address/create-app-store';
-import { COMMAND_REGISTRY, commandById } from './commands/registry';
+import { UI_COMMAND_REGISTRY, uiCommandById } from './commands/registry';
 import { createFakeEnvironment } from './fake-environment';
-import { lastActionOutcomeTime } from './playback/last-action-outcome';
+import { lastActionOutcomeTime } from './playback/last-action-outcome-time';
 
 const TEXT = `{"v":"raft-trace/1","kind":"header","nodes":["a","b","c"]}
 {"t":10,"node":"a","kind":"becomeLeader","state":{"currentTerm":1,"votesGranted":["a","b"]}}
@@ -18,7 +18,7 @@ const TEXT = `{"v":"raft-trace/1","kind":"header","nodes":["a","b","c"]}
 {"t":30,"node":"b","kind":"tick"}`;
 
 function recording(text = TEXT) {
-  const decoded = decodeTrace(text);
+  const decoded = decodeRecording(text);
   if (!decoded.ok) throw new Error('the text is no recording');
   const trace = traceOfRecording(decoded.recording, 'trace', 'mine.jsonl', createSafetyMonitor);
   extendTrace(trace, trace.source.end);
@@ -40,10 +40,10 @@ test('a recording opens at its violation, is read-only, and closing it restores 
   expect(store.refusal({ type: 'crash', server: 4 })).toBe('recorded');
   expect(store.act({ type: 'crash', server: 4 })).toEqual({ ok: false, error: 'recorded' });
   const context = { store, target: { type: 'server', id: 1 } as const, toggleFullScreen: () => {}, save: () => {} };
-  const changing = COMMAND_REGISTRY.filter(({ acts }) => acts.length > 0);
+  const changing = UI_COMMAND_REGISTRY.filter(({ acts }) => acts.length > 0);
   expect(changing.length).toBeGreaterThan(15);
   expect(changing.filter(({ enabled }) => enabled(context)).map(({ id }) => id)).toEqual([]);
-  expect(commandById('saveRun').enabled(context)).toBe(false);
+  expect(uiCommandById('saveRun').enabled(context)).toBe(false);
 
   store.seek(90_000);
   expect(store.time()).toBe(30_000);
@@ -66,7 +66,7 @@ test('a recording opens at its violation, is read-only, and closing it restores 
 
 test('a saved trace opens where the saved run does, and others with their first leader', async () => {
   const store = createAppStore(createFakeEnvironment({ hash: '#servers=5&seed=3' }).environment);
-  const run = recordAction(createRaftRun(3, defaultRunConfig()), 900_000, { type: 'crash', server: 4 });
+  const run = withRecordedAction(createRaftRun(3, defaultRunConfig()), 900_000, { type: 'crash', server: 4 });
   const lines: string[] = [];
   exportTrace(run, 1_500_000, (line) => lines.push(line));
   await store.importRun(JSON.stringify(run), 'run.json');

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { findViolations } from '../../engine/invariants/safety-monitor';
 import { defaultRaftOptions } from '../../engine/raft';
 import { encodeRun } from '../../engine/share/run-link';
-import { type Run, recordAction, SECOND } from '../../engine/sim';
-import { extendTrace, forkTrace } from '../../engine/trace/history';
+import { type Run, SECOND, withRecordedAction } from '../../engine/sim';
+import { extendTrace, forkTrace } from '../../engine/trace/trace-operations';
 import { chaosRun } from '../../lab';
 import { doubleVoteRun } from '../../testing/double-vote-run';
 import { serializeAddress } from './address/serialize-address';
@@ -115,7 +115,7 @@ describe('the verdict depends only on run and time', () => {
     extendTrace(trace, LENGTH);
     const found = findViolations(chaos, LENGTH, 9);
     expect(found.length).toBeGreaterThan(1);
-    const changed = forkTrace(trace, recordAction(chaos, 5 * SECOND, { type: 'heal' }));
+    const changed = forkTrace(trace, withRecordedAction(chaos, 5 * SECOND, { type: 'heal' }));
     for (const time of [9, 3, 6, 0, 10].map((s) => s * SECOND)) {
       const played = forkTrace(
         { ...trace, keyframes: trace.keyframes.slice(0, 1), companions: trace.companions.slice(0, 1) },

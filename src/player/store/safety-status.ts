@@ -1,16 +1,16 @@
 /** The verdict of the safety monitor at an instant of a run. */
-import type { CheckedCounts, Violation } from '../../engine/invariants/safety-property';
+import type { SafetyCheckCounts, Violation } from '../../engine/invariants/safety-property';
 import type { Microseconds } from '../../engine/sim';
-import { traceObserverAt } from '../../engine/trace/history';
 import type { AnySafetyMonitor } from '../../engine/trace/protocol-kit';
-import type { Trace } from '../../engine/trace/trace';
+import { traceObserverAt } from '../../engine/trace/trace-operations';
+import type { Trace } from '../../engine/trace/trace-types';
 
 /** The state of the safety properties at an instant. */
 export interface SafetyStatus {
   /** The first violation of each property up to this instant, in order of time. */
   readonly violations: readonly Violation<string>[];
   /** What has been checked; null if nobody counts. */
-  readonly counts: CheckedCounts | null;
+  readonly counts: SafetyCheckCounts | null;
   /** Violations already seen after this instant. They do not affect the verdict but remain reachable. */
   readonly ahead: readonly Violation<string>[];
 }
@@ -38,7 +38,7 @@ export function latestViolationOf(all: readonly Violation<string>[], time: Micro
 }
 
 /** The violation to explain at an instant: the latest one so far, else the first known to follow. */
-export function violationNear(trace: Trace, time: Microseconds): Violation<string> | null {
+export function violationToExplainAt(trace: Trace, time: Microseconds): Violation<string> | null {
   return latestViolationAt(trace, time) ?? violationsOf(trace)[0] ?? null;
 }
 

@@ -3,12 +3,12 @@ import { act, createElement } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, test } from 'vitest';
 import { createRaftRun } from '../../engine/sim';
-import { enableAct } from '../../testing/react-act';
+import { enableReactAct } from '../../testing/react-act';
 import { createFakeEnvironment } from './fake-environment';
-import { useAnnouncement } from './playback/announcer';
-import { StoreProvider, useFrame, useStore } from './store-hooks';
+import { useAnnouncement } from './playback/screen-reader-announcer';
+import { StoreProvider, useAppState, useFrameSelector } from './store-hooks';
 
-enableAct();
+enableReactAct();
 
 test('a component re-renders only when its part of the state or frame changes', async () => {
   const { store, page } = createFakeEnvironment({ reduced: true });
@@ -16,8 +16,8 @@ test('a component re-renders only when its part of the state or frame changes', 
   page.pass(16);
   const seen: string[] = [];
   function Probe() {
-    const leader = useFrame((frame) => frame.servers.find(({ role }) => role === 'leader')?.id ?? 0);
-    const playing = useStore((state) => state.playback.playing);
+    const leader = useFrameSelector((frame) => frame.servers.find(({ role }) => role === 'leader')?.id ?? 0);
+    const playing = useAppState((state) => state.playback.playing);
     const said = useAnnouncement();
     seen.push(`${leader} ${playing}`);
     return said === null ? 'silence' : 'said';

@@ -1,7 +1,7 @@
 /** React context and hooks for the store. The hooks re-render only when the selected value changes. */
 import { createContext, useContext, useMemo, useRef, useSyncExternalStore } from 'react';
 import type { Violation } from '../../engine/invariants/safety-property';
-import type { Frame } from '../../engine/trace/frame';
+import type { Frame } from '../../engine/trace/frame-types';
 import { useStoreSelector } from '../../ui/useStoreSelector';
 import type { AppState } from './app-state';
 import type { AppStore } from './app-store';
@@ -23,7 +23,7 @@ export function useAppStore(): AppStore {
  * Selects part of the state. The selector must return an existing object or a primitive: a new object each time
  * re-renders forever.
  */
-export function useStore<Part>(selector: (state: AppState) => Part): Part {
+export function useAppState<Part>(selector: (state: AppState) => Part): Part {
   return useStoreSelector(useAppStore(), selector);
 }
 
@@ -33,7 +33,7 @@ export function useStore<Part>(selector: (state: AppState) => Part): Part {
  *
  * @param isEqual whether two values look the same; if so, the earlier object is reused
  */
-export function useFrame<Part>(
+export function useFrameSelector<Part>(
   selector: (frame: Frame) => Part,
   isEqual: (a: Part, b: Part) => boolean = Object.is,
 ): Part {
@@ -51,7 +51,7 @@ export function useFrame<Part>(
       return cached.current.part;
     };
   }, [store, selector, isEqual]);
-  return useSettledValue(snapshot);
+  return useThrottledSnapshot(snapshot);
 }
 
 /**
@@ -59,26 +59,26 @@ export function useFrame<Part>(
  *
  * @param snapshot a stable function that returns the same object while nothing changes
  */
-export function useSettledValue<Part>(snapshot: () => Part): Part {
+export function useThrottledSnapshot<Part>(snapshot: () => Part): Part {
   return useSyncExternalStore(useAppStore().subscribeTransition, snapshot);
 }
 
 /** The state of the safety properties at the play head, or null; at most 5 updates a second while playing. */
-export function useSafety(): SafetyStatus | null {
+export function useSafetyStatus(): SafetyStatus | null {
   const store = useAppStore();
-  const time = useFrame((frame) => frame.time);
-  const trace = useStore((state) => state.session.trace);
-  const watched = useStore((state) => state.session.watched);
+  const time = useFrameSelector((frame) => frame.time);
+  const trace = useAppState((state) => state.session.trace);
+  const watched = useAppState((state) => state.session.watched);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the result also depends on the current run and monitor.
   return useMemo(() => store.safety(time), [store, trace, watched, time]);
 }
 
 /** The latest violation up to the play head, or null. */
 export const useLatestViolation = (): Violation<string> | null =>
-  useStore(({ session, playback }) => latestViolationAt(session.trace, playback.time));
+  useAppState(({ session, playback }) => latestViolationAt(session.trace, playback.time));
 
 /** The violation to explain at the play head, or null; the same object until it changes. */
 export function useViolationToExplain(): Violation<string> | null {
   const store = useAppStore();
-  return useFrame((frame) => store.violation(frame.time));
+  return useFrameSelector((frame) => store.violation(frame.time));
 }

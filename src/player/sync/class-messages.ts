@@ -2,7 +2,7 @@
 import { isRecord } from '../../engine/utils';
 
 /** A question to the class. */
-export interface AskedQuestion {
+export interface ActivePollQuestion {
   /** A challenge with its variant, as in `healing.2`. */
   readonly id: string;
   /** How many choices each part has. */
@@ -17,8 +17,8 @@ export interface AskedQuestion {
 }
 
 /** What the phones show. */
-export interface PhoneInstruction {
-  readonly question: AskedQuestion | null;
+export interface PhoneDisplayState {
+  readonly question: ActivePollQuestion | null;
   /** The run and instant on the projector, as a link from `#` on; null if there is none. */
   readonly look: string | null;
   /** How many groups play the servers of a cluster; by default there are none. */
@@ -47,15 +47,15 @@ export interface PollCounts {
 }
 
 /** What the server tells the lecturer. */
-export interface LecturerMessage extends PollCounts {
-  readonly steering: PhoneInstruction;
+export interface ServerToLecturerMessage extends PollCounts {
+  readonly steering: PhoneDisplayState;
   /** What phones open. */
   readonly address: string;
   readonly isRedisDown: boolean;
 }
 
 /** Names one vote on one question. */
-export const pollRoundKey = (question: AskedQuestion | null): string | null =>
+export const pollRoundKey = (question: ActivePollQuestion | null): string | null =>
   question && `${question.id} ${question.round}`;
 
 const PARTS_MOST = 8;
@@ -67,7 +67,7 @@ export const MAX_CLASS_SERVERS = 9;
 const isCount = (value: unknown, most: number): value is number =>
   Number.isInteger(value) && (value as number) >= 1 && (value as number) <= most;
 
-export function parsePhoneInstruction(value: unknown): PhoneInstruction | null {
+export function parsePhoneDisplayState(value: unknown): PhoneDisplayState | null {
   if (!isRecord(value)) return null;
   const { question, look, groups } = value;
   const isLook = look === null || (typeof look === 'string' && look.startsWith('#') && look.length <= LINK_MOST);
@@ -78,7 +78,7 @@ export function parsePhoneInstruction(value: unknown): PhoneInstruction | null {
   return found === null ? null : { question: found, look, ...played };
 }
 
-function readQuestion(value: unknown): AskedQuestion | null {
+function readQuestion(value: unknown): ActivePollQuestion | null {
   if (!isRecord(value)) return null;
   const { id, parts, round, isOpen, isShown, server } = value;
   if (typeof id !== 'string' || !/^[a-z0-9-]{1,60}\.\d{1,2}$/.test(id)) return null;
@@ -90,7 +90,7 @@ function readQuestion(value: unknown): AskedQuestion | null {
 }
 
 /** A ballot that fits the question, or null. */
-export function parsePollBallot(value: unknown, { parts }: AskedQuestion): PollBallot | null {
+export function parsePollBallot(value: unknown, { parts }: ActivePollQuestion): PollBallot | null {
   if (!Array.isArray(value) || value.length !== parts.length) return null;
   const fits = value.every(
     (places, i) =>

@@ -1,12 +1,12 @@
 /** The state of a class: who is connected, what is asked, and who chose what. Has no network code. */
 import {
-  type AskedQuestion,
+  type ActivePollQuestion,
   MAX_CLASS_SERVERS,
-  type PhoneInstruction,
+  type PhoneDisplayState,
   type PollBallot,
   type PollCounts,
   type PollRoundResult,
-  parsePhoneInstruction,
+  parsePhoneDisplayState,
   parsePollBallot,
 } from './class-messages';
 
@@ -24,13 +24,13 @@ export type ClassRoomEvent =
 
 /** The answers to one question. */
 interface Poll {
-  readonly question: AskedQuestion;
+  readonly question: ActivePollQuestion;
   /** Ballots by the numbers of their phones, for each round. */
   readonly rounds: Map<number, PollBallot>[];
 }
 
 export class ClassRoomModel {
-  steering: PhoneInstruction = { question: null, look: null };
+  steering: PhoneDisplayState = { question: null, look: null };
   /** The latest connection of each phone that is here. */
   private readonly open = new Map<string, { readonly connection: string; readonly server: number }>();
   /** From 1, in the order in which they came. */
@@ -65,7 +65,7 @@ export class ClassRoomModel {
       case 'vote':
         return this.ballotOf(event.phone, event.ballot) !== null;
       case 'steer':
-        return parsePhoneInstruction(event.steering) !== null;
+        return parsePhoneDisplayState(event.steering) !== null;
     }
   }
 
@@ -87,7 +87,7 @@ export class ClassRoomModel {
 
   /** Applies the lecturer's instruction; returns whether it was valid. */
   private steer(value: unknown): boolean {
-    const next = parsePhoneInstruction(value);
+    const next = parsePhoneDisplayState(value);
     if (next === null) return false;
     this.steering = next;
     const { question } = next;
@@ -146,7 +146,7 @@ export class ClassRoomModel {
 }
 
 const voteOf =
-  ({ parts }: AskedQuestion) =>
+  ({ parts }: ActivePollQuestion) =>
   (ballots: ReadonlyMap<number, PollBallot>): PollRoundResult => {
     const tally = parts.map((choices) => Array.from({ length: choices }, () => 0));
     for (const ballot of ballots.values()) {

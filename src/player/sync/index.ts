@@ -1,11 +1,11 @@
-export type { RegisterReader } from './register-replica';
+export type { SyncValueParser } from './last-write-wins-registers';
 export {
-  type KnownRun,
-  STORE_REGISTER_READERS,
+  type AlreadyLoadedRun,
+  hashStoreState,
+  STORE_SYNC_PARSERS,
   type StoreSync,
   type SyncedPlayhead,
-  storeDigest,
-  syncStore,
+  syncStoreAcrossWindows,
 } from './store-sync';
 export type { SyncRole } from './sync-message';
 export { openWindowChannel } from './window-channel';

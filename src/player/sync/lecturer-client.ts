@@ -1,13 +1,13 @@
 /** The lecturer's side of a class: what is asked, and how many have answered. Without a class it is never connected. */
 import { useSyncExternalStore } from 'react';
-import { browserStorage, saveToLocalStorage } from '../store/environment';
-import type { LecturerMessage, PhoneInstruction } from './class-messages';
-import { type Disconnection, type EventStream, subscribeToEventStream } from './server-sent-events';
+import { browserStorage, saveToLocalStorage } from '../store/environment-types';
+import type { PhoneDisplayState, ServerToLecturerMessage } from './class-messages';
+import { type DisconnectReason, type EventStream, subscribeToEventStream } from './server-sent-events';
 
 /** The latest state from the server. */
-export interface LecturerState extends LecturerMessage {
+export interface LecturerState extends ServerToLecturerMessage {
   /** Why that may be outdated, and nothing can be asked now. */
-  readonly outage: Disconnection | 'redis' | null;
+  readonly outage: DisconnectReason | 'redis' | null;
 }
 
 const KEY = 'raftarium.class';
@@ -38,7 +38,7 @@ export const lecturerPageAddress = (code: string, key: string, groups = false): 
 function connect(key: string | null): void {
   if (key === null || key === connection?.key) return;
   connection?.stream.close();
-  const stream = subscribeToEventStream<LecturerMessage>(
+  const stream = subscribeToEventStream<ServerToLecturerMessage>(
     addressOf(key, 'count'),
     (message) => set({ ...message, outage: message.isRedisDown ? 'redis' : null }),
     (outage) => {
@@ -58,7 +58,7 @@ async function request(key: string, what: string, init?: RequestInit): Promise<s
 }
 
 /** Rejects if the phones were not told. */
-export async function instructPhones(steering: PhoneInstruction): Promise<void> {
+export async function sendPhoneDisplayState(steering: PhoneDisplayState): Promise<void> {
   if (connection === null || state === null) return;
   await request(connection.key, 'steer', { method: 'POST', body: JSON.stringify(steering) });
 }

@@ -7,9 +7,9 @@
 export const SSE_KEEPALIVE_MS = 15_000;
 
 /** `away`: the server does not answer, or cannot now. `gone`: it answers that there is no such stream. */
-export type Disconnection = 'away' | 'gone';
+export type DisconnectReason = 'away' | 'gone';
 
-const RETRY_AFTER: Readonly<Record<Disconnection, number>> = { away: 1000, gone: 5000 };
+const RETRY_AFTER: Readonly<Record<DisconnectReason, number>> = { away: 1000, gone: 5000 };
 
 /** Calls `onMessage` with the JSON of each event, and `onBytes` whenever anything arrives, until the stream ends. */
 export async function readServerSentEvents<Message>(
@@ -40,7 +40,7 @@ export interface EventStream {
 export function subscribeToEventStream<Message>(
   address: string,
   onMessage: (message: Message) => void,
-  onDisconnect: (why: Disconnection) => void,
+  onDisconnect: (why: DisconnectReason) => void,
 ): EventStream {
   let request: AbortController | undefined;
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -48,7 +48,7 @@ export function subscribeToEventStream<Message>(
     clearTimeout(timer);
     request?.abort();
   };
-  const retry = (why: Disconnection) => {
+  const retry = (why: DisconnectReason) => {
     close();
     timer = setTimeout(reconnect, RETRY_AFTER[why]);
     onDisconnect(why);

@@ -1,12 +1,12 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { emptyRun } from '../../engine/protocols/default-config';
-import { NON_RAFT_PROTOCOLS } from '../../engine/protocols/protocol-registry';
+import { NON_RAFT_PROTOCOL_IDS } from '../../engine/protocols/protocol-registry';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
-import { createRaftRun, recordAction } from '../../engine/sim';
+import { createRaftRun, withRecordedAction } from '../../engine/sim';
 import { seekSynchronously } from '../store';
 import { createFakeEnvironment } from '../store/fake-environment';
 import { createFakeChannel } from './fake-channel';
-import { type KnownRun, STORE_REGISTER_READERS, storeDigest, syncStore } from './store-sync';
+import { type AlreadyLoadedRun, hashStoreState, STORE_SYNC_PARSERS, syncStoreAcrossWindows } from './store-sync';
 import { createWindowSync, type WindowSync } from './window-sync';
 
 const open: WindowSync[] = [];
@@ -19,7 +19,7 @@ function window(
   id: string,
   wire: ReturnType<typeof createFakeChannel>,
   run = createRaftRun(7),
-  known: readonly KnownRun[] = [],
+  known: readonly AlreadyLoadedRun[] = [],
 ) {
   const { store, page } = createFakeEnvironment({ reduced: false });
   store.openRun(run, 100_000);
@@ -27,18 +27,18 @@ function window(
     id,
     role: 'audience',
     wire: wire.wire(id),
-    readers: STORE_REGISTER_READERS,
-    digest: () => storeDigest(store),
+    readers: STORE_SYNC_PARSERS,
+    digest: () => hashStoreState(store),
     now: () => page.now,
   });
   open.push(sync);
-  const following = syncStore(
+  const following = syncStoreAcrossWindows(
     store,
     sync,
     () => page.hidden,
     () => known,
   );
-  return { store, page, sync, following, digest: () => storeDigest(store) };
+  return { store, page, sync, following, digest: () => hashStoreState(store) };
 }
 
 function two() {
@@ -55,7 +55,7 @@ function two() {
   return { wire, a, b, seeSame };
 }
 
-test.each(NON_RAFT_PROTOCOLS)('a window follows to a run of %s, which it has not loaded', async (id) => {
+test.each(NON_RAFT_PROTOCOL_IDS)('a window follows to a run of %s, which it has not loaded', async (id) => {
   const { wire, a, b } = two();
   // As if the other window alone had it.
   const text = encodeAnyRun(emptyRun(id, 7, 5));
@@ -73,7 +73,7 @@ describe('two windows', () => {
       () => a.store.stepEvent(1),
       () => b.store.select({ type: 'server', id: 3 }),
       () => a.store.undo(),
-      () => b.store.openRun(recordAction(createRaftRun(9), 5000, { type: 'isolate', server: 1 }), 800_000),
+      () => b.store.openRun(withRecordedAction(createRaftRun(9), 5000, { type: 'isolate', server: 1 }), 800_000),
       () => a.store.stepMark(-1),
     ];
     for (const change of changes) {
@@ -185,7 +185,7 @@ describe('two windows', () => {
   test('reuse a run that both already have', () => {
     const wire = createFakeChannel();
     const a = window('a', wire);
-    const own = recordAction(createRaftRun(9), 5000, { type: 'isolate', server: 1 });
+    const own = withRecordedAction(createRaftRun(9), 5000, { type: 'isolate', server: 1 });
     const b = window('b', wire, createRaftRun(7), [{ run: own, scenario: 'mine' }]);
     wire.flow();
     a.store.openRun(structuredClone(own), 6000, 'theirs');

@@ -6,10 +6,10 @@
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import type { AnyRun, Microseconds } from '../../engine/sim';
-import { digestAt } from '../../engine/trace/history';
+import { clusterHashAt } from '../../engine/trace/trace-operations';
 import { isRecord } from '../../engine/utils';
-import { type AppState, type AppStore, type Selection, seekSynchronously } from '../store';
-import type { RegisterReader } from './register-replica';
+import { type AppState, type AppStore, type StageSelection, seekSynchronously } from '../store';
+import type { SyncValueParser } from './last-write-wins-registers';
 import type { WindowSync } from './window-sync';
 
 interface RunShown {
@@ -28,13 +28,13 @@ export interface SyncedPlayhead {
 }
 
 /** A run that a window already has, with its name. */
-export interface KnownRun {
+export interface AlreadyLoadedRun {
   readonly run: AnyRun;
   readonly scenario: string | null;
 }
 
 /** The registers synced here; a window may add more. */
-export const STORE_REGISTER_READERS: Readonly<Record<'run' | 'time' | 'selection', RegisterReader>> = {
+export const STORE_SYNC_PARSERS: Readonly<Record<'run' | 'time' | 'selection', SyncValueParser>> = {
   run: (value) => {
     if (!isRecord(value) || typeof value.run !== 'string' || !isNumber(value.group, 1, RUN_LIMITS.groups))
       return undefined;
@@ -77,8 +77,8 @@ export interface StoreSync {
 }
 
 /** A digest of what a store shows. */
-export function storeDigest(store: AppStore): string {
-  return String(digestAt(store.getState().session.trace, store.time()));
+export function hashStoreState(store: AppStore): string {
+  return String(clusterHashAt(store.getState().session.trace, store.time()));
 }
 
 /**
@@ -87,11 +87,11 @@ export function storeDigest(store: AppStore): string {
  * @param isHidden whether this window gets no animation frames now
  * @param known runs that can be opened directly when another window shows them
  */
-export function syncStore(
+export function syncStoreAcrossWindows(
   store: AppStore,
   sync: WindowSync,
   isHidden: () => boolean,
-  known: () => readonly KnownRun[] = () => [],
+  known: () => readonly AlreadyLoadedRun[] = () => [],
 ): StoreSync {
   const texts = new WeakMap<AnyRun, string>();
   let isApplying = false;
@@ -145,7 +145,7 @@ export function syncStore(
         if (shown?.playing && changed.includes('time')) receivedAt = store.now();
         if (shown !== undefined) applyTime(store, shown, isHidden());
       }
-      if (changed.includes('selection')) store.select(sync.value('selection') as Selection | null);
+      if (changed.includes('selection')) store.select(sync.value('selection') as StageSelection | null);
     } finally {
       isApplying = false;
     }
@@ -162,7 +162,7 @@ export function syncStore(
       } finally {
         isApplying = false;
       }
-      apply(Object.keys(STORE_REGISTER_READERS).filter((name) => sync.value(name) !== undefined));
+      apply(Object.keys(STORE_SYNC_PARSERS).filter((name) => sync.value(name) !== undefined));
     },
     end: () => {
       for (const end of endings) end();
@@ -174,7 +174,7 @@ function applyRun(
   store: AppStore,
   { run: text, group }: RunShown,
   textOf: (run: AnyRun) => string,
-  known: readonly KnownRun[],
+  known: readonly AlreadyLoadedRun[],
 ): void {
   const { session, view } = store.getState();
   if (textOf(session.run) !== text) {

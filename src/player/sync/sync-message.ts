@@ -2,14 +2,14 @@
 import { isRecord } from '../../engine/utils';
 
 /** A logical timestamp: a growing counter, with the writer's name to break ties. */
-export interface WriteStamp {
+export interface LamportTimestamp {
   readonly count: number;
   readonly writer: string;
 }
 
 /** A shared value: the last write wins. */
-export interface SyncRegister {
-  readonly stamp: WriteStamp;
+export interface LastWriteWinsValue {
+  readonly stamp: LamportTimestamp;
   readonly value: unknown;
 }
 
@@ -18,9 +18,13 @@ export type SyncRole = (typeof ROLES)[number];
 
 export type SyncMessage =
   /** The latest known values of these registers. */
-  | { readonly raftarium: 1; readonly type: 'sync:set'; readonly registers: Readonly<Record<string, SyncRegister>> }
+  | {
+      readonly raftarium: 1;
+      readonly type: 'sync:set';
+      readonly registers: Readonly<Record<string, LastWriteWinsValue>>;
+    }
   /** The version of each register here. Peers send what is missing and ask for what they lack. */
-  | { readonly raftarium: 1; readonly type: 'sync:have'; readonly stamps: Readonly<Record<string, WriteStamp>> }
+  | { readonly raftarium: 1; readonly type: 'sync:have'; readonly stamps: Readonly<Record<string, LamportTimestamp>> }
   /** A heartbeat. `digest`: of the paused state, to compare what is shown. */
   | {
       readonly raftarium: 1;
@@ -60,7 +64,7 @@ export function parseSyncMessage(data: unknown): SyncMessage | null {
 }
 
 /** Whether the first stamp is newer. */
-export function isNewerStamp(a: WriteStamp, b: WriteStamp | undefined): boolean {
+export function isNewerTimestamp(a: LamportTimestamp, b: LamportTimestamp | undefined): boolean {
   if (b === undefined) return true;
   return a.count !== b.count ? a.count > b.count : a.writer > b.writer;
 }
@@ -78,12 +82,12 @@ function readTable<Item>(value: unknown, read: (item: unknown) => Item | null): 
   return Object.fromEntries(found);
 }
 
-function readRegister(value: unknown): SyncRegister | null {
+function readRegister(value: unknown): LastWriteWinsValue | null {
   const stamp = isRecord(value) ? readStamp(value.stamp) : null;
   return stamp === null || !isRecord(value) ? null : { stamp, value: value.value };
 }
 
-function readStamp(value: unknown): WriteStamp | null {
+function readStamp(value: unknown): LamportTimestamp | null {
   if (!isRecord(value)) return null;
   const { count, writer } = value;
   if (!Number.isSafeInteger(count) || (count as number) < 0 || (count as number) > COUNT_MOST || !isId(writer)) {

@@ -4,7 +4,7 @@ import { DEFAULT_PROTOCOL } from '../../engine/protocols/default-protocol';
 import { protocolInLink } from '../../engine/protocols/detect-protocol';
 import { findProtocolKit, loadProtocol } from '../../engine/protocols/kit-registry';
 import { isRecord } from '../../engine/utils';
-import { type RegisterReader, RegisterReplica } from './register-replica';
+import { LastWriteWinsRegisters, type SyncValueParser } from './last-write-wins-registers';
 import { parseSyncMessage, type SyncRole } from './sync-message';
 import type { WindowChannel } from './window-channel';
 
@@ -40,7 +40,7 @@ interface SyncOptions {
   readonly id: string;
   readonly role: SyncRole;
   readonly wire: WindowChannel;
-  readonly readers: Readonly<Record<string, RegisterReader>>;
+  readonly readers: Readonly<Record<string, SyncValueParser>>;
   /** The digest of what is shown now. */
   readonly digest: () => string;
   readonly now: () => number;
@@ -62,7 +62,7 @@ function missingProtocol(data: unknown): string | null {
 }
 
 export function createWindowSync({ id, role, wire, readers, digest, now }: SyncOptions): WindowSync {
-  const replica = new RegisterReplica(id, readers);
+  const replica = new LastWriteWinsRegisters(id, readers);
   const listeners = new Set<(changed: readonly string[]) => void>();
   const peers = new Map<string, SyncPeer>();
   const notify = (changed: readonly string[]) => {

@@ -1,6 +1,6 @@
 import { type ReactNode, useCallback, useMemo, useSyncExternalStore } from 'react';
-import { TextsProvider, useLazyLocalized, useTexts } from '../../i18n';
-import { type ProtocolTextAdapter, protocolTextAdapterOf } from '../../picture/texts/protocol-wording';
+import { TextsProvider, useLocalizedResource, useTexts } from '../../i18n';
+import { type ProtocolTextAdapter, protocolTextAdapterOf } from '../../picture/texts/protocol-text-adapter';
 import { useAppStore } from '../store';
 import { LazyUserProtocolRunner } from '../user-protocol/LazyUserProtocolRunner';
 
@@ -28,7 +28,7 @@ export function CurrentProtocolTextsProvider({ children, first }: OwnTextsProps)
 export function ProtocolTextsProvider({ protocol, children, first }: OwnTextsProps & { readonly protocol: string }) {
   const here = useTexts();
   const texts = here.own?.others ?? here;
-  const { here: all, failed } = useLazyLocalized(protocolTextAdapterOf(protocol));
+  const { here: all, failed } = useLocalizedResource(protocolTextAdapterOf(protocol));
   const speak = all ?? (failed ? undefined : first);
   const own = useMemo(() => speak?.(texts, protocol) ?? texts, [texts, speak, protocol]);
   return <TextsProvider value={own}>{children}</TextsProvider>;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { LANGUAGES, loadTexts } from '../../i18n';
-import { loadFaqTexts } from '../../i18n/question-texts';
+import { loadFaqTexts } from '../../i18n/faq-text-loaders';
 import { FAQ_QUESTIONS, FAQ_TOPICS } from '../../lessons/questions';
 import { loadLinkTitles } from './link-titles';
 

@@ -1,18 +1,18 @@
 /** All chapters in the order in which they are read. */
 import type { ChapterListTexts } from '../../i18n';
-import { CHAPTERS, type ChapterListing } from '../../lessons/chapters/catalogue';
+import { CHAPTERS, type ChapterCatalogueEntry } from '../../lessons/chapters/catalogue';
 
 /** Retired chapters, each with its replacement. Their links still work, but they are not listed. */
 const REPLACED: Readonly<Record<string, string>> = { 'where-raft-stands': 'two-phase-commit' };
 
-export type SyllabusChapter = Pick<ChapterListing, 'id' | 'steps' | 'together'>;
+export type SyllabusChapter = Pick<ChapterCatalogueEntry, 'id' | 'steps' | 'together'>;
 
-export const SYLLABUS: readonly SyllabusChapter[] = CHAPTERS.filter(({ id }) => !(id in REPLACED));
+export const CHAPTER_SYLLABUS: readonly SyllabusChapter[] = CHAPTERS.filter(({ id }) => !(id in REPLACED));
 
 /** What everybody needs of Raft: the chapters up to network partitions. */
-export const CORE_CHAPTERS: readonly SyllabusChapter[] = SYLLABUS.slice(
+export const CORE_CHAPTERS: readonly SyllabusChapter[] = CHAPTER_SYLLABUS.slice(
   0,
-  SYLLABUS.findIndex(({ id }) => id === 'partition') + 1,
+  CHAPTER_SYLLABUS.findIndex(({ id }) => id === 'partition') + 1,
 );
 
 /** An estimate: to watch a step, read its caption, and think about it. */
@@ -23,17 +23,17 @@ export const readingMinutesOf = ({ steps }: SyllabusChapter): number => Math.cei
 /** The chapter after this one, or null. */
 export function nextChapterOf(id: string): string | null {
   if (id in REPLACED) return REPLACED[id];
-  return SYLLABUS[SYLLABUS.findIndex((chapter) => chapter.id === id) + 1]?.id ?? null;
+  return CHAPTER_SYLLABUS[CHAPTER_SYLLABUS.findIndex((chapter) => chapter.id === id) + 1]?.id ?? null;
 }
 
 /** What comes before and after this chapter in a lecture. */
 export function adjacentChapters(id: string, contents: ChapterListTexts) {
   const next = nextChapterOf(id);
   return {
-    before: SYLLABUS[SYLLABUS.findIndex((chapter) => chapter.id === id) - 1]?.id,
+    before: CHAPTER_SYLLABUS[CHAPTER_SYLLABUS.findIndex((chapter) => chapter.id === id) - 1]?.id,
     next: next === null ? undefined : { id: next, title: contents[next].title },
   };
 }
 
 /** Its number in the list, from 1; 0 if it is not listed. */
-export const chapterNumberOf = (id: string): number => SYLLABUS.findIndex((chapter) => chapter.id === id) + 1;
+export const chapterNumberOf = (id: string): number => CHAPTER_SYLLABUS.findIndex((chapter) => chapter.id === id) + 1;

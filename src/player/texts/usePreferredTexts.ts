@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react';
 import { loadTexts, negotiateLanguage, preferredLanguages, type Texts } from '../../i18n';
-import { useStore } from '../store';
+import { useAppState } from '../store';
 
 /** The texts for the user's or the browser's language; the previous ones while new ones load. */
 export function usePreferredTexts(initial: Texts): Texts {
-  const choice = useStore((state) => state.settings.language);
+  const choice = useAppState((state) => state.settings.language);
   const [preferred, setPreferred] = useState(preferredLanguages);
   const [texts, setTexts] = useState(initial);
   useEffect(() => {

@@ -5,23 +5,23 @@ import { NOTICE_TEXTS, USER_PROTOCOL_TEXTS, useTexts } from '../../i18n';
 import { Button, Dialog, PanelBody, useStoreSelector } from '../../ui';
 import { protocolErrorSentence } from '../../user-code/protocols';
 import { createUserCodeWorker } from '../code-editor/user-code-worker';
-import { useAppStore, useStore } from '../store';
+import { useAppState, useAppStore } from '../store';
 import { allowUserCode, isUserCodeAllowed, userProtocolStore } from './draft-and-consent';
-import { driveStoreWithUserProtocol } from './drive-store';
+import { runUserProtocolInStore } from './run-protocol-in-store';
 
 /** Runs the code of the run on stage, on any page, once the reader has agreed. */
 export function UserProtocolRunner() {
   const store = useAppStore();
   const texts = useTexts(USER_PROTOCOL_TEXTS);
   const { dismiss } = useTexts(NOTICE_TEXTS).notices;
-  const code = useStore(({ session }) => session.run.config.code ?? '');
+  const code = useAppState(({ session }) => session.run.config.code ?? '');
   const running = useStoreSelector(userProtocolStore);
   const { fault } = running;
   const runs = isUserCodeAllowed(code, running);
   useEffect(() => {
     if (!runs) return;
     const thread = createUserCodeWorker();
-    const stop = driveStoreWithUserProtocol(store, thread, (found) => {
+    const stop = runUserProtocolInStore(store, thread, (found) => {
       store.pause();
       userProtocolStore.setState({ fault: found });
     });

@@ -1,8 +1,8 @@
 /** The draft of the user protocol, saved on the device, and which code the reader has allowed to run. */
 import { createStore } from 'zustand/vanilla';
 import { compressUserCode, decompressUserCode } from '../../engine/share/compress-text';
-import type { CodeError } from '../../user-code/rules';
-import { browserStorage, saveToLocalStorage } from '../store/environment';
+import type { UserCodeError } from '../../user-code/rules';
+import { browserStorage, saveToLocalStorage } from '../store/environment-types';
 
 const KEY = 'raftarium.protocol';
 
@@ -17,7 +17,7 @@ export function loadProtocolDraft(): string | null {
 export const saveProtocolDraft = (source: string): void => saveToLocalStorage('localStorage', KEY, source);
 
 /** What is wrong with the code; `lost`: it did not answer. */
-export type UserProtocolFault = CodeError | 'lost';
+export type UserProtocolFault = UserCodeError | 'lost';
 
 interface Running {
   /** The compressed sources that the reader has allowed to run, until the tab closes. */

@@ -1,13 +1,13 @@
 import { expect, test, vi } from 'vitest';
-import { cacheRecordedCalls, recordedCallsOf } from '../../engine/protocols/user-defined/recorded-calls';
+import { cacheRecordedCalls, recordedCallsOf } from '../../engine/protocols/user-defined/recorded-call-cache';
 import { compressUserCode } from '../../engine/share/compress-text';
 import type { AnyRun } from '../../engine/sim';
 import { firstBreakpointHit } from '../../engine/trace/breakpoints';
-import { createTrace } from '../../engine/trace/history';
-import { noticeBundle } from '../../i18n/en/player/notice-bundle';
-import { userProtocol as en } from '../../i18n/en/user-code/user-protocol';
-import { userProtocol as zh } from '../../i18n/zh/user-code/user-protocol';
-import { runTaskToEnd } from '../../lab';
+import { createTrace } from '../../engine/trace/trace-operations';
+import { noticeTextBundle } from '../../i18n/en/player/notice-bundle';
+import { userProtocolTexts as en } from '../../i18n/en/user-code/user-protocol';
+import { userProtocolTexts as zh } from '../../i18n/zh/user-code/user-protocol';
+import { runGeneratorToEnd } from '../../lab';
 import {
   createUserProtocolRun,
   type ExampleProtocolId,
@@ -18,12 +18,12 @@ import {
 import type { WorkerPool } from '../../workers';
 import { createFakeEnvironment } from '../store/fake-environment';
 import { videoFrameTimes } from '../views/export/video-frame-times';
-import { driveStoreWithUserProtocol } from './drive-store';
-import { validateProtocolRecording } from './validate-worker-output';
+import { runUserProtocolInStore } from './run-protocol-in-store';
+import { validateUserProtocolWorkerOutput } from './validate-worker-output';
 
 const tell = (source: string) => {
   const run = createUserProtocolRun({ source, code: source }, 1, 5);
-  return { run, told: runTaskToEnd(recordUserProtocol, { run, source, since: -1, until: 800_000 }) };
+  return { run, told: runGeneratorToEnd(recordUserProtocol, { run, source, since: -1, until: 800_000 }) };
 };
 
 test.each(Object.keys(en.names) as ExampleProtocolId[])('%s runs in both languages, and promises in words', (id) => {
@@ -31,7 +31,7 @@ test.each(Object.keys(en.names) as ExampleProtocolId[])('%s runs in both languag
     const { run, told } = tell(exampleProtocolSource(texts, id));
     expect(told.error).toBeNull();
     expect(told.promises).toEqual([texts.notes[id].promise]);
-    expect(validateProtocolRecording(run, told).deeds.size).toBeGreaterThan(10);
+    expect(validateUserProtocolWorkerOutput(run, told).deeds.size).toBeGreaterThan(10);
   }
 });
 
@@ -41,12 +41,12 @@ test('a told run stops at its rules, in words that fit, and its film ends where 
     ...createUserProtocolRun({ source, code: source }, 1, 5),
     actions: [{ at: 100_000, action: { type: 'crash', server: 1 } }],
   };
-  const told = runTaskToEnd(recordUserProtocol, { run: run as AnyRun, source, since: -1, until: 2_000_000 });
-  cacheRecordedCalls(validateProtocolRecording(run as AnyRun, told), -1);
+  const told = runGeneratorToEnd(recordUserProtocol, { run: run as AnyRun, source, since: -1, until: 2_000_000 });
+  cacheRecordedCalls(validateUserProtocolWorkerOutput(run as AnyRun, told), -1);
   const trace = createTrace(run as AnyRun);
   const stop = firstBreakpointHit(trace, [{ type: 'leader' }], 0, 2_000_000);
   if (stop === null) throw new Error('nobody took over');
-  expect(noticeBundle.stops.stopped(stop.rule, stop.facts, stop.at, noticeBundle.stops.names)).toMatch(
+  expect(noticeTextBundle.stops.stopped(stop.rule, stop.facts, stop.at, noticeTextBundle.stops.names)).toMatch(
     /: S[2-5] leads\.$/,
   );
   const times = videoFrameTimes(trace, 1_800_000, { loop: null, auto: false, rate: 1 });
@@ -56,10 +56,12 @@ test('a told run stops at its rules, in words that fit, and its film ends where 
 test('a branch beside the run is told as far as the run', async () => {
   const source = exampleProtocolSource(en, 'copying');
   const { store, page } = createFakeEnvironment();
-  const result = async (input: Parameters<typeof recordUserProtocol>[0]) => [runTaskToEnd(recordUserProtocol, input)];
+  const result = async (input: Parameters<typeof recordUserProtocol>[0]) => [
+    runGeneratorToEnd(recordUserProtocol, input),
+  ];
   const thread = { start: (_: string, [input]: [never]) => ({ result: result(input) }) } as unknown as WorkerPool;
   store.openRun(createUserProtocolRun({ source, code: compressUserCode(source) }, 1, 5), 0);
-  const stop = driveStoreWithUserProtocol(store, thread, (fault) => expect(fault).toBeNull());
+  const stop = runUserProtocolInStore(store, thread, (fault) => expect(fault).toBeNull());
   store.branchHere();
   const [{ id, run }] = await vi.waitUntil(() => {
     const { branches } = store.getState().session;
@@ -96,7 +98,7 @@ test('what the code could say in place of the truth is refused', () => {
   ];
   for (const part of faulty)
     expect(
-      () => validateProtocolRecording(run, { ...told, ...part } as ProtocolRecording),
+      () => validateUserProtocolWorkerOutput(run, { ...told, ...part } as ProtocolRecording),
       JSON.stringify(Object.keys(part)),
     ).toThrow();
 });

@@ -1,24 +1,24 @@
 /** Validates the worker's output for a user protocol. It is untrusted: the user code may have posted it. */
 
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
-import type { RecordedProtocolCalls } from '../../engine/protocols/user-defined/recorded-calls';
 import type {
-  PlainValue,
+  JsonLikeValue,
   UserProtocolStepResult,
   UserServerAppearance,
-} from '../../engine/protocols/user-defined/script';
+} from '../../engine/protocols/user-defined/behavior-types';
+import type { RecordedProtocolCalls } from '../../engine/protocols/user-defined/recorded-call-cache';
 import type { AnyRun } from '../../engine/sim';
 import type { ProtocolFuzzResult, ProtocolRecording } from '../../user-code/protocols';
-import type { CodeError } from '../../user-code/rules';
-import { isCodeError } from '../code-editor/validate-worker-output';
+import type { UserCodeError } from '../../user-code/rules';
+import { isUserCodeError } from '../code-editor/validate-worker-output';
 
 const DEEPEST = 24;
 const LONGEST = 50_000;
 
 /** Whether a value consists of arrays, plain objects, strings and numbers. Each object is visited once. */
-function plainChecker(): (value: unknown, depth?: number) => value is PlainValue {
+function plainChecker(): (value: unknown, depth?: number) => value is JsonLikeValue {
   const known = new WeakSet<object>();
-  const isPlain = (value: unknown, depth = 0): value is PlainValue => {
+  const isPlain = (value: unknown, depth = 0): value is JsonLikeValue => {
     if (typeof value === 'string') return value.length <= LONGEST;
     if (typeof value !== 'object' || value === null)
       return value === null || ['boolean', 'number'].includes(typeof value);
@@ -63,10 +63,10 @@ const isDeed = ({ memory, sent, answers, wait, said }: UserProtocolStepResult, s
   typeof said === 'string';
 
 /** Validates the recording of a run; throws if it is malformed. */
-export function validateProtocolRecording(
+export function validateUserProtocolWorkerOutput(
   run: AnyRun,
   told: ProtocolRecording,
-): RecordedProtocolCalls & { readonly error: CodeError | null } {
+): RecordedProtocolCalls & { readonly error: UserCodeError | null } {
   const { until, deeds, broken, promises, error } = told;
   const isPlain = plainChecker();
   const areTexts = (all: readonly unknown[]) => all.every((text) => typeof text === 'string' && text.length < 1000);
@@ -78,14 +78,14 @@ export function validateProtocolRecording(
       ([place, breaches]) => isCount(place) && breaches.every(({ promise, text }) => areTexts([promise, text])),
     ) &&
     areTexts(promises) &&
-    (error === null || isCodeError(error));
+    (error === null || isUserCodeError(error));
   if (!isRight) throw new Error('The thread said something else.');
   return { run, until, deeds: new Map(deeds), broken: new Map(broken), promises, error };
 }
 
 /** Validates a fuzz result; throws if it is malformed. The run itself is recorded again before it is shown. */
 export function validateProtocolFuzzResult(found: ProtocolFuzzResult, code: string): ProtocolFuzzResult {
-  if (found.type === 'failed' && isCodeError(found.error)) return found;
+  if (found.type === 'failed' && isUserCodeError(found.error)) return found;
   if (found.type === 'right' && [found.clusters, found.answers, found.promises].every((count) => isCount(count))) {
     return found;
   }

@@ -1,17 +1,17 @@
-import { DIALOG_TEXTS, useLazyLocalized } from '../../i18n';
-import { useStore } from '../store';
+import { DIALOG_TEXTS, useLocalizedResource } from '../../i18n';
+import { useAppState } from '../store';
 
 /** The names of rules, such as the disabled ones; null while they load. */
 export function useRuleNames(rules: readonly string[]): readonly string[] | null {
-  const switches = useLazyLocalized(rules.length === 0 ? null : DIALOG_TEXTS).here?.switches;
+  const switches = useLocalizedResource(rules.length === 0 ? null : DIALOG_TEXTS).here?.switches;
   return switches === undefined ? null : rules.map((id) => switches[id]?.name ?? id);
 }
 
 /** Says which rules are disabled in a run; null if none. */
 export function DisabledRulesNote({ className }: { readonly className: string }) {
-  const off = useStore(({ session }) => session.run.config.options.off);
+  const off = useAppState(({ session }) => session.run.config.options.off);
   const names = useRuleNames(off);
-  const words = useLazyLocalized(off.length === 0 ? null : DIALOG_TEXTS).here;
+  const words = useLocalizedResource(off.length === 0 ? null : DIALOG_TEXTS).here;
   if (off.length === 0) return null;
   // Reserves its line while the texts load.
   return <p className={className}>{names === null ? '\u00a0' : words?.rulesOff(names)}</p>;

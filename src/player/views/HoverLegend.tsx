@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useState } from 'react';
-import type { Frame } from '../../engine/trace/frame';
+import type { Frame } from '../../engine/trace/frame-types';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
-import { useFrame } from '../store';
+import { useFrameSelector } from '../store';
 import './hover-legend.css';
 
 /** The server or message on the stage that is hovered or focused. */
@@ -16,7 +16,7 @@ export function HoverLegend() {
   const { legend } = useTexts(DIALOG_TEXTS);
   const pointed = usePointed();
   const id = pointed?.server ?? 0;
-  const look = useFrame(useCallback((frame: Frame) => lookAt(frame, id), [id]));
+  const look = useFrameSelector(useCallback((frame: Frame) => lookAt(frame, id), [id]));
   if (pointed === null) return null;
   // Messages show their name, servers the meaning of their mark if it has one.
   return (

@@ -1,14 +1,14 @@
 import { useCallback } from 'react';
-import type { Frame } from '../../engine/trace/frame';
+import type { Frame } from '../../engine/trace/frame-types';
 import { usePageLayout } from '../layout/layout-hooks';
 import { type LazyPlaceholder, lazyComponent } from '../loading/lazy-component';
-import { useFrame } from '../store';
+import { useFrameSelector } from '../store';
 import type { LogPaneProps } from './LogPane';
-import { mobileLogHeight } from './log-height';
+import { mobileLogHeight } from './log-pane-height';
 
 const Box: LazyPlaceholder<LogPaneProps> = ({ children }) => {
   const { form } = usePageLayout();
-  const servers = useFrame(useCallback((frame: Frame) => frame.servers.length, []));
+  const servers = useFrameSelector(useCallback((frame: Frame) => frame.servers.length, []));
   return (
     <div className="log-pane">
       <div className="log-pane__box" style={form === 'narrow' ? { height: mobileLogHeight(servers) } : undefined}>

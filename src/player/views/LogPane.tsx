@@ -1,12 +1,12 @@
 import { type CSSProperties, useCallback, useRef } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
-import type { Frame } from '../../engine/trace/frame';
+import type { Frame } from '../../engine/trace/frame-types';
 import { LogTable } from '../../picture/logs/LogTable';
 import { useSize } from '../../ui';
-import { useShownDecision } from '../hooks/useShownDecision';
+import { useDecisionToShow } from '../hooks/useDecisionToShow';
 import { usePageLayout } from '../layout/layout-hooks';
-import { useAppStore, useFrame, useStore } from '../store';
-import { minMobileLogHeight, minReadableLogHeight, mobileLogHeight } from './log-height';
+import { useAppState, useAppStore, useFrameSelector } from '../store';
+import { minMobileLogHeight, minReadableLogHeight, mobileLogHeight } from './log-pane-height';
 
 const wholeFrame = (frame: Frame): Frame => frame;
 
@@ -25,9 +25,9 @@ export function LogPane({ whole, showVerdicts = !whole, named }: LogPaneProps) {
   const { form } = usePageLayout();
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
-  const frame = useFrame(wholeFrame);
-  const selected = useStore(({ view }) => (view.selection?.type === 'server' ? view.selection.id : null));
-  const decision = useShownDecision(frame, named);
+  const frame = useFrameSelector(wholeFrame);
+  const selected = useAppState(({ view }) => (view.selection?.type === 'server' ? view.selection.id : null));
+  const decision = useDecisionToShow(frame, named);
   const select = useCallback((id: ServerId) => store.select({ type: 'server', id }), [store]);
   const compact = form === 'narrow';
   const height = size?.height ?? 0;

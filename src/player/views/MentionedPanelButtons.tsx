@@ -1,7 +1,7 @@
 import { useTexts } from '../../i18n';
 import { Button } from '../../ui';
-import { useCommand } from '../store/commands/command-hooks';
-import { type MentionedPanel, panelsMentionedIn } from './mentioned-panels';
+import { useUiCommand } from '../store/commands/command-hooks';
+import { type MentionedPanel, panelsMentionedIn } from './panels-mentioned-in-text';
 
 /** Buttons for the panels that a task names, so that one click opens them on phones, too. */
 export function MentionedPanelButtons({ task }: { readonly task: string }) {
@@ -10,7 +10,7 @@ export function MentionedPanelButtons({ task }: { readonly task: string }) {
 }
 
 function PanelButton({ id }: { readonly id: MentionedPanel }) {
-  const { label, enabled, run } = useCommand(id);
+  const { label, enabled, run } = useUiCommand(id);
   return (
     <Button aria-haspopup="dialog" disabled={!enabled} onClick={run}>
       {label}

@@ -1,7 +1,7 @@
 import { useTexts } from '../../i18n';
-import { BareButton, Icon, type IconName } from '../../ui';
-import { useCommand } from '../store/commands/command-hooks';
-import { useCrashAction, useGoBackAction, useLoseMessageAction, usePartitionAction } from './QuickActions';
+import { Icon, type IconName, UnstyledButton } from '../../ui';
+import { useUiCommand } from '../store/commands/command-hooks';
+import { useCrashButton, useLoseMessageButton, usePartitionButton, useUndoOrRewindButton } from './QuickActions';
 import './selection-strip.css';
 
 interface ThumbToolsProps {
@@ -13,11 +13,11 @@ interface ThumbToolsProps {
 /** On phones, while nothing is selected: the quick actions, within reach of the thumb. */
 export function MobileToolbar({ cutting, onCutting }: ThumbToolsProps) {
   const { few, stage, hints } = useTexts().app;
-  const { heal, cut } = usePartitionAction({ cutting, onCutting });
-  const write = useCommand('write');
-  const crash = useCrashAction();
-  const lose = useLoseMessageAction();
-  const back = useGoBackAction();
+  const { heal, cut } = usePartitionButton({ cutting, onCutting });
+  const write = useUiCommand('write');
+  const crash = useCrashButton();
+  const lose = useLoseMessageButton();
+  const back = useUndoOrRewindButton();
   return (
     <fieldset className="strip strip--tools" aria-label={stage.acts}>
       {cutting ? null : <Tool icon="power" word={crash.name} onClick={crash.run} />}
@@ -51,7 +51,7 @@ interface ToolProps {
 
 function Tool({ icon, word, pressed, disabled, onClick }: ToolProps) {
   return (
-    <BareButton
+    <UnstyledButton
       className="strip__button"
       aria-pressed={pressed}
       disabled={disabled}
@@ -59,6 +59,6 @@ function Tool({ icon, word, pressed, disabled, onClick }: ToolProps) {
     >
       <Icon name={icon} />
       <span>{word}</span>
-    </BareButton>
+    </UnstyledButton>
   );
 }

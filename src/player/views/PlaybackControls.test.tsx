@@ -3,13 +3,13 @@ import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, test } from 'vitest';
 import { formatInstant, TextsProvider } from '../../i18n';
-import { createTexts } from '../../i18n/all-texts-eager';
-import { enableAct } from '../../testing/react-act';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { enableReactAct } from '../../testing/react-act';
 import { createFakeEnvironment } from '../store/fake-environment';
 import { StoreProvider } from '../store/store-hooks';
 import { PlaybackControls } from './PlaybackControls';
 
-enableAct();
+enableReactAct();
 
 test('the clock keeps up on a slow device, is not written in every frame, and is exact at rest', async () => {
   const { store, page } = createFakeEnvironment();
@@ -17,7 +17,7 @@ test('the clock keeps up on a slow device, is not written in every frame, and is
   const root = createRoot(host);
   await act(() =>
     root.render(
-      <TextsProvider value={createTexts('en')}>
+      <TextsProvider value={loadAllTextsSync('en')}>
         <StoreProvider value={store}>
           <PlaybackControls />
         </StoreProvider>

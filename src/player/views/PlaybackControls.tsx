@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { formatInstant, formatPlaybackRate, useTexts } from '../../i18n';
 import { Icon, IconButton, MenuButton, type MenuItem, SegmentedControl } from '../../ui';
-import { PLAYBACK_RATES, useAppStore, useStore } from '../store';
+import { PLAYBACK_RATES, useAppState, useAppStore } from '../store';
 
 const SHOWN: readonly number[] = [1 / 100, 1 / 20, 1 / 5, 1];
 
@@ -54,7 +54,7 @@ export function PlaybackControls() {
 function PlayButton() {
   const store = useAppStore();
   const texts = useTexts();
-  const playing = useStore((state) => state.playback.playing);
+  const playing = useAppState((state) => state.playback.playing);
   return (
     <IconButton
       variant="primary"
@@ -70,8 +70,8 @@ function PlayButton() {
 export function SpeedControl() {
   const store = useAppStore();
   const texts = useTexts().app.transport;
-  const rate = useStore((state) => state.playback.rate);
-  const auto = useStore((state) => state.playback.auto);
+  const rate = useAppState((state) => state.playback.rate);
+  const auto = useAppState((state) => state.playback.auto);
   // At automatic speed, the stored rate is not a choice of the user's.
   const isShown = auto || SHOWN.includes(rate);
   const rates = isShown ? SHOWN : [...SHOWN, rate].sort((a, b) => a - b);
@@ -93,7 +93,7 @@ export function SpeedControl() {
 function SpeedMenu({ children }: { readonly children?: string }) {
   const store = useAppStore();
   const texts = useTexts().app.transport;
-  const rate = useStore((state) => (state.playback.auto ? 0 : state.playback.rate));
+  const rate = useAppState((state) => (state.playback.auto ? 0 : state.playback.rate));
   const items = () =>
     [0, ...PLAYBACK_RATES].map(
       (value): MenuItem => ({
@@ -120,8 +120,8 @@ function SpeedMenu({ children }: { readonly children?: string }) {
 export function MobilePlaybackControls() {
   const store = useAppStore();
   const texts = useTexts().app.transport;
-  const playing = useStore((state) => state.playback.playing);
-  const rate = useStore((state) => (state.playback.auto ? 0 : state.playback.rate));
+  const playing = useAppState((state) => state.playback.playing);
+  const rate = useAppState((state) => (state.playback.auto ? 0 : state.playback.rate));
   return (
     <fieldset className="transport transport--narrow" aria-label={texts.label}>
       <button type="button" className="button" aria-label={texts.back} onClick={() => store.stepEvent(-1)}>

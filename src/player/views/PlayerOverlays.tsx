@@ -6,13 +6,13 @@ import {
   INSPECTOR_TEXTS,
   LECTURE_TEXTS,
   NOTICE_TEXTS,
+  PLAYBACK_TOOL_TEXTS,
   SCENARIO_TEXTS,
-  TIME_TOOL_TEXTS,
 } from '../../i18n';
 import { lazyComponent } from '../loading/lazy-component';
 import { OverlayFallback } from '../loading/OverlayFallback';
 import { ScreenReaderText } from '../screen-reader/ScreenReaderText';
-import { useAppStore, useStore } from '../store';
+import { useAppState, useAppStore } from '../store';
 import { LazyStepAnnouncer } from './LazyStepAnnouncer';
 import type { ActivePanelProps } from './panels/ActivePanel';
 import type { StageContextMenuProps, StageContextMenuState } from './StageContextMenu';
@@ -26,7 +26,7 @@ interface OverlaysProps {
 export function PlayerOverlays({ menu, onMenu, onCutting }: OverlaysProps) {
   const store = useAppStore();
   // The header renders the command palette.
-  const hasPanel = useStore(({ view: { panel } }) => panel !== null && panel !== 'palette');
+  const hasPanel = useAppState(({ view: { panel } }) => panel !== null && panel !== 'palette');
   return (
     <>
       {menu === null ? null : <TargetMenu state={menu} onClose={() => onMenu(null)} />}
@@ -46,7 +46,7 @@ const TargetMenu = lazyComponent<StageContextMenuProps>(
 
 /** The latest notice, and the progress of an export or import. */
 const Notices = lazyComponent<object>(
-  async () => (await import('../notices/NoticeBar')).NoticeBar,
+  async () => (await import('../notices/NoticeToast')).NoticeToast,
   ({ children }) => <div className="notices">{children}</div>,
   [NOTICE_TEXTS],
 );
@@ -55,5 +55,5 @@ const Notices = lazyComponent<object>(
 const Panels = lazyComponent<ActivePanelProps>(
   async () => (await import('./panels/ActivePanel')).ActivePanel,
   OverlayFallback,
-  [CLIENT_TEXTS, INSPECTOR_TEXTS, LECTURE_TEXTS, DIALOG_TEXTS, NOTICE_TEXTS, SCENARIO_TEXTS, TIME_TOOL_TEXTS],
+  [CLIENT_TEXTS, INSPECTOR_TEXTS, LECTURE_TEXTS, DIALOG_TEXTS, NOTICE_TEXTS, SCENARIO_TEXTS, PLAYBACK_TOOL_TEXTS],
 );

@@ -1,22 +1,22 @@
 /** The most common commands: four buttons, and a field to write a value. */
 import './quick-actions.css';
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
-import type { Frame } from '../../engine/trace/frame';
+import type { Frame } from '../../engine/trace/frame-types';
 import { CLIENT_TEXTS, useTexts } from '../../i18n';
 import { serverStateText } from '../../picture/texts/server-labels';
-import { BareButton, Button, Icon } from '../../ui';
+import { Button, Icon, UnstyledButton } from '../../ui';
 import { lazyComponent } from '../loading/lazy-component';
-import { type Selection, useAppStore, useFrame, useStore } from '../store';
-import { useCommand } from '../store/commands/command-hooks';
-import { leaderOrCandidate } from './inspector/default-server';
+import { type StageSelection, useAppState, useAppStore, useFrameSelector } from '../store';
+import { useUiCommand } from '../store/commands/command-hooks';
+import { leaderOrCandidate } from './inspector/default-inspected-server';
 
-export interface CutMode {
+export interface PartitionDrawMode {
   /** The next drag across the stage partitions the network. */
   readonly cutting: boolean;
   readonly onCutting: (cutting: boolean) => void;
 }
 
-export function QuickActions(cut: CutMode) {
+export function QuickActions(cut: PartitionDrawMode) {
   return (
     <>
       <Actions {...cut} />
@@ -36,23 +36,23 @@ const Composer = lazyComponent<object>(
 );
 
 /** The id of the selected server, or the key of the selected message; 0 if there is none. */
-export const useSelectedId = (type: Selection['type']): number =>
-  useStore(({ view: { selection } }) =>
+export const useSelectedId = (type: StageSelection['type']): number =>
+  useAppState(({ view: { selection } }) =>
     selection?.type !== type ? 0 : selection.type === 'server' ? selection.id : selection.key,
   );
 
 /** Crashes a server, or restarts it if it is down. */
 const useCrashOf = (id: number) =>
-  useCommand(
+  useUiCommand(
     'crash',
     useMemo(() => ({ type: 'server', id }), [id]),
   ).run;
 
 /** Crashes or restarts the selected server, or else the leader. */
-export function useCrashAction() {
+export function useCrashButton() {
   const { app, stage } = useTexts();
   const { few } = app;
-  const first = useFrame(leaderOrCandidate);
+  const first = useFrameSelector(leaderOrCandidate);
   const selected = useSelectedId('server');
   const id = selected || first;
   const run = useCrashOf(id);
@@ -63,8 +63,8 @@ export function useCrashAction() {
     },
     [id, stage],
   );
-  const isDown = useFrame(useCallback((frame: Frame) => frame.servers[id - 1]?.status === 'crashed', [id]));
-  return { name: isDown ? few.restart(id) : few.crash(id), about: useFrame(state), run };
+  const isDown = useFrameSelector(useCallback((frame: Frame) => frame.servers[id - 1]?.status === 'crashed', [id]));
+  return { name: isDown ? few.restart(id) : few.crash(id), about: useFrameSelector(state), run };
 }
 
 /** The servers that are down, a digit each. */
@@ -73,9 +73,9 @@ const downIn = ({ servers }: Frame): string =>
 
 /** Restarts crashed servers other than the first button's target; shows a fallback if there are none. */
 export function RestartButton({ children = null }: { readonly children?: ReactNode }) {
-  const first = useFrame(leaderOrCandidate);
+  const first = useFrameSelector(leaderOrCandidate);
   const offered = useSelectedId('server') || first;
-  const ids = [...useFrame(downIn)].map(Number).filter((id) => id !== offered);
+  const ids = [...useFrameSelector(downIn)].map(Number).filter((id) => id !== offered);
   if (ids.length === 0) return children;
   return (
     <div className="few__restart">
@@ -96,9 +96,9 @@ function RestartOne({ id }: { readonly id: number }) {
 }
 
 /** Cuts the network by hand, or heals it. */
-export function usePartitionAction({ cutting, onCutting }: CutMode) {
-  const heal = useCommand('heal');
-  const partition = useCommand('partition');
+export function usePartitionButton({ cutting, onCutting }: PartitionDrawMode) {
+  const heal = useUiCommand('heal');
+  const partition = useUiCommand('partition');
   return {
     heal,
     cut: (isKey: boolean) => {
@@ -114,7 +114,7 @@ const lastMessage = ({ messages }: Frame): number =>
   messages.findLast(({ phase, doom }) => phase === 'flying' && doom === null)?.key ?? -1;
 
 /** Loses the selected message, or else the last one that was sent; if there is none, the next. */
-export function useLoseMessageAction() {
+export function useLoseMessageButton() {
   const store = useAppStore();
   const { few } = useTexts().app;
   const [isLosing, setLosing] = useState(false);
@@ -141,17 +141,17 @@ export function useLoseMessageAction() {
 }
 
 /** Undoes the last action in the run on stage, or else goes to the key moment before. */
-export function useGoBackAction() {
+export function useUndoOrRewindButton() {
   const store = useAppStore();
-  return { enabled: useCommand('toStart').enabled, run: () => store.goBack() };
+  return { enabled: useUiCommand('toStart').enabled, run: () => store.goBack() };
 }
 
-function Actions({ cutting, onCutting }: CutMode) {
+function Actions({ cutting, onCutting }: PartitionDrawMode) {
   const { few } = useTexts().app;
-  const crash = useCrashAction();
-  const { heal, cut } = usePartitionAction({ cutting, onCutting });
-  const lose = useLoseMessageAction();
-  const back = useGoBackAction();
+  const crash = useCrashButton();
+  const { heal, cut } = usePartitionButton({ cutting, onCutting });
+  const lose = useLoseMessageButton();
+  const back = useUndoOrRewindButton();
   return (
     <fieldset className="few" aria-label={few.label}>
       <Act name={crash.name} about={crash.about} onClick={crash.run} isFirst />
@@ -179,7 +179,7 @@ interface ActProps {
 
 function Act({ name, about, disabled, pressed, isFirst = false, onClick }: ActProps) {
   return (
-    <BareButton
+    <UnstyledButton
       className={`button few__act${isFirst ? ' button--primary' : ''}`}
       disabled={disabled}
       aria-pressed={pressed}
@@ -188,6 +188,6 @@ function Act({ name, about, disabled, pressed, isFirst = false, onClick }: ActPr
     >
       <span>{name}</span>
       <small>{about}</small>
-    </BareButton>
+    </UnstyledButton>
   );
 }

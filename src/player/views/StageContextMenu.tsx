@@ -1,21 +1,21 @@
 import { useTexts } from '../../i18n';
 import { Icon, type IconName, Menu, type MenuItem, type Rect } from '../../ui';
 import {
-  type CommandId,
-  commandById,
   commandSuitsProtocol,
-  type Selection,
+  type StageSelection,
+  type UiCommandId,
+  uiCommandById,
   uiCommandLabel,
   useAppStore,
 } from '../store';
-import { commandContextOf } from '../store/commands/command-hooks';
+import { uiCommandContextOf } from '../store/commands/command-hooks';
 
 export interface StageContextMenuState {
-  readonly target: Selection;
+  readonly target: StageSelection;
   readonly anchor: Rect;
 }
 
-const ICONS: Partial<Record<CommandId, IconName>> = {
+const ICONS: Partial<Record<UiCommandId, IconName>> = {
   crash: 'power',
   freeze: 'pause',
   expireTimer: 'timer',
@@ -26,7 +26,7 @@ const ICONS: Partial<Record<CommandId, IconName>> = {
   deliver: 'deliver',
 };
 
-const ENTRIES: Record<Selection['type'], readonly CommandId[]> = {
+const ENTRIES: Record<StageSelection['type'], readonly UiCommandId[]> = {
   server: ['crash', 'freeze', 'expireTimer', 'isolate', 'refuse', 'transfer', 'membership', 'compact', 'machine'],
   message: ['drop', 'duplicate', 'deliver'],
 };
@@ -35,7 +35,7 @@ export interface StageContextMenuProps {
   readonly state: StageContextMenuState;
   readonly onClose: () => void;
   /** Filters the items; by default all are shown. */
-  readonly allows?: (id: CommandId) => boolean;
+  readonly allows?: (id: UiCommandId) => boolean;
 }
 
 /** The context menu of a server or a message. */
@@ -43,16 +43,16 @@ export function StageContextMenu({ state, onClose, allows = () => true }: StageC
   const store = useAppStore();
   const texts = useTexts();
   const { target, anchor } = state;
-  const context = commandContextOf(store, target);
+  const context = uiCommandContextOf(store, target);
   const { kit } = store.getState().session.trace;
-  const offered = ENTRIES[target.type].filter((id) => allows(id) && commandSuitsProtocol(commandById(id), kit));
+  const offered = ENTRIES[target.type].filter((id) => allows(id) && commandSuitsProtocol(uiCommandById(id), kit));
   const items = offered.map((id): MenuItem => {
-    const { enabled, run, keys } = commandById(id);
+    const { enabled, run, keys } = uiCommandById(id);
     const icon = ICONS[id];
     return {
       type: 'item',
       id,
-      label: uiCommandLabel(commandById(id), texts.actions, context),
+      label: uiCommandLabel(uiCommandById(id), texts.actions, context),
       icon: icon === undefined ? undefined : <Icon name={icon} />,
       keyName: keys[0] === undefined ? undefined : texts.keyName(keys[0]),
       disabled: !enabled(context),

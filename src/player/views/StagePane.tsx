@@ -5,13 +5,13 @@ import { Button, Icon } from '../../ui';
 import { usePageLayout } from '../layout/layout-hooks';
 import { lazyComponent } from '../loading/lazy-component';
 import { RaftGroupChooser } from '../raft/RaftGroupChooser';
-import { useAppStore, useStore } from '../store';
-import { useCommand, useIsRecording } from '../store/commands/command-hooks';
+import { useAppState, useAppStore } from '../store';
+import { useIsViewingRecording, useUiCommand } from '../store/commands/command-hooks';
 import { useStageProps } from '../store/playback/frame-source-hooks';
 import { mentionsInCaption } from '../texts/caption-mentions';
-import type { ChapterCarryOver } from './chapter-carry-over';
-import { type CutMode, RestartButton, useCrashAction, usePartitionAction } from './QuickActions';
-import { useCurrentMomentTexts } from './ScenarioMomentCaption';
+import type { ChapterSandboxSettings } from './chapter-sandbox-settings';
+import { type PartitionDrawMode, RestartButton, useCrashButton, usePartitionButton } from './QuickActions';
+import { useCurrentClimaxTexts } from './ScenarioClimaxCaption';
 import type { StageContextMenuState } from './StageContextMenu';
 import { CurrentViolationBadge } from './safety/CurrentViolationBadge';
 
@@ -22,12 +22,12 @@ const PointedLegend = lazyComponent<object>(
   [DIALOG_TEXTS],
 );
 
-export interface StagePaneProps extends CutMode, Pick<StageProps, 'showVerdicts'> {
+export interface StagePaneProps extends PartitionDrawMode, Pick<StageProps, 'showVerdicts'> {
   readonly onMenu: (menu: StageContextMenuState) => void;
   /** Lectures have the tools above the stage. */
   readonly hasTools?: boolean;
   /** The picture of the chapter that the reader has taken over. */
-  readonly taken?: ChapterCarryOver | null;
+  readonly taken?: ChapterSandboxSettings | null;
 }
 
 /** The ring of servers, with the network tools above it. */
@@ -36,7 +36,7 @@ export function StagePane({ cutting, onCutting, onMenu, hasTools = true, taken =
   const texts = useTexts();
   const { lecture } = usePageLayout();
   const { states, stage } = useStageProps();
-  const moment = useCurrentMomentTexts();
+  const moment = useCurrentClimaxTexts();
   const named = useMemo(() => (moment?.sees == null ? undefined : mentionsInCaption(moment.sees)), [moment]);
   const pane = useRef<HTMLElement>(null);
   useCutFromOutside(pane, cutting);
@@ -58,7 +58,7 @@ export function StagePane({ cutting, onCutting, onMenu, hasTools = true, taken =
   };
   return (
     <section ref={pane} id="stage" className="stage-pane" aria-label={texts.app.regions.stage} tabIndex={-1}>
-      {lecture && hasTools ? <StageTools cutting={cutting} onCutting={onCutting} /> : null}
+      {lecture && hasTools ? <StageToolbar cutting={cutting} onCutting={onCutting} /> : null}
       <RaftGroupChooser groups={states} />
       <div className="stage-pane__picture">
         <CurrentViolationBadge />
@@ -118,15 +118,15 @@ function useCutFromOutside(pane: RefObject<HTMLElement | null>, cutting: boolean
 }
 
 /** Buttons for the leader and the network, and the meaning of what one points at. */
-export function StageTools({ cutting, onCutting }: Pick<StagePaneProps, 'cutting' | 'onCutting'>) {
+export function StageToolbar({ cutting, onCutting }: Pick<StagePaneProps, 'cutting' | 'onCutting'>) {
   const texts = useTexts().app;
-  const crash = useCrashAction();
-  const { heal, cut } = usePartitionAction({ cutting, onCutting });
-  const recorded = useIsRecording();
-  const write = useCommand('write');
+  const crash = useCrashButton();
+  const { heal, cut } = usePartitionButton({ cutting, onCutting });
+  const recorded = useIsViewingRecording();
+  const write = useUiCommand('write');
   // A lecture has no client pane, and some clusters are idle until a client writes.
   const { lecture } = usePageLayout();
-  const writes = useStore(({ session }) => lecture && session.trace.kit.clientsWrite !== true);
+  const writes = useAppState(({ session }) => lecture && session.trace.kit.clientsWrite !== true);
   return (
     <fieldset className="stage-tools" aria-label={texts.few.label}>
       <Button
@@ -165,7 +165,7 @@ export function StageTools({ cutting, onCutting }: Pick<StagePaneProps, 'cutting
 /** How to cut. On phones the tools say so. */
 function CutHint() {
   const texts = useTexts().app.hints;
-  const hasKeys = useStore((state) => state.settings.shortcuts);
+  const hasKeys = useAppState((state) => state.settings.shortcuts);
   return (
     <p className="stage-tools__hint" aria-live="polite">
       {hasKeys ? texts.cutOrKey : texts.cut}

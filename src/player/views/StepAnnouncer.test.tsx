@@ -4,24 +4,24 @@ import { createRoot, type Root } from 'react-dom/client';
 import { expect, test, vi } from 'vitest';
 import { emptyRun } from '../../engine/protocols/default-config';
 import { loadProtocol } from '../../engine/protocols/kit-registry';
-import { NON_RAFT_PROTOCOLS } from '../../engine/protocols/protocol-registry';
-import { serializeAnyRun } from '../../engine/protocols/run-file';
+import { NON_RAFT_PROTOCOL_IDS } from '../../engine/protocols/protocol-registry';
+import { serializeAnyRun } from '../../engine/protocols/serialize-any-run';
 import type { AnyRun } from '../../engine/sim';
 import { CLIENT_TEXTS, SCREEN_READER_TEXTS, TextsProvider } from '../../i18n';
-import { createTexts } from '../../i18n/all-texts-eager';
-import { protocolScenario } from '../../lessons/protocols';
-import { enableAct } from '../../testing/react-act';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { nonRaftScenarioById } from '../../lessons/protocols';
+import { enableReactAct } from '../../testing/react-act';
 import type { AppStore } from '../store/app-store';
-import { createFakeEnvironment, waitForStoreTools } from '../store/fake-environment';
+import { createFakeEnvironment, waitForLazyStoreActions } from '../store/fake-environment';
 import { StoreProvider } from '../store/store-hooks';
 import { StepAnnouncer } from './StepAnnouncer';
 
-enableAct();
+enableReactAct();
 
 const showIn = (root: Root, store: AppStore) =>
   act(() =>
     root.render(
-      <TextsProvider value={createTexts('en')}>
+      <TextsProvider value={loadAllTextsSync('en')}>
         <StoreProvider value={store}>
           <StepAnnouncer />
         </StoreProvider>
@@ -32,7 +32,7 @@ const showIn = (root: Root, store: AppStore) =>
 test('playing and pausing are announced, also where the browser drops every other frame', async () => {
   await Promise.all([CLIENT_TEXTS, SCREEN_READER_TEXTS].map((part) => part.load('en')));
   const { store, page } = createFakeEnvironment();
-  await waitForStoreTools(store);
+  await waitForLazyStoreActions(store);
   store.pause();
   const host = document.createElement('div');
   const root = createRoot(host);
@@ -81,7 +81,7 @@ test('playing and pausing are announced, also where the browser drops every othe
   other.store.dispose();
 });
 
-test.each(NON_RAFT_PROTOCOLS)('the answer at which a run of %s opens is told in its own words', async (id) => {
+test.each(NON_RAFT_PROTOCOL_IDS)('the answer at which a run of %s opens is told in its own words', async (id) => {
   await Promise.all([loadProtocol(id), CLIENT_TEXTS.load('en'), SCREEN_READER_TEXTS.load('en')]);
   const { store } = createFakeEnvironment();
   store.pause();
@@ -102,7 +102,7 @@ test.each(NON_RAFT_PROTOCOLS)('the answer at which a run of %s opens is told in 
 test('a write that is called off is announced as refused', async () => {
   await Promise.all([loadProtocol('two-phase-commit'), CLIENT_TEXTS.load('en'), SCREEN_READER_TEXTS.load('en')]);
   const { store, page } = createFakeEnvironment();
-  store.openRun(protocolScenario('two-phase-commit', 'one-says-no').run, 0);
+  store.openRun(nonRaftScenarioById('two-phase-commit', 'one-says-no').run, 0);
   const host = document.createElement('div');
   const root = createRoot(host);
   await showIn(root, store);

@@ -1,10 +1,10 @@
 import { type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
-import { transitionAt } from '../../engine/trace/history';
+import { transitionAt } from '../../engine/trace/trace-operations';
 import { CLIENT_TEXTS, SCREEN_READER_TEXTS, useTexts } from '../../i18n';
-import { viewpointLeader } from '../../picture/scene/geometry';
+import { leaderWhoseIndexesAreShown } from '../../picture/scene/geometry';
 import { loadNarrator } from '../explain/load-narrator';
 import { useAppStore } from '../store';
-import { rowForDisplay } from './client/latest-operations';
+import { operationRowForDisplay } from './client/latest-operations';
 import { userOperations } from './client/user-operations';
 
 /** Steps within this many milliseconds, as with a held key, are announced as one. */
@@ -57,7 +57,7 @@ function useStepWords(): ReactNode {
     }
     if (wasPlaying) return spoken.pausedAt(time);
     const { servers } = store.frame();
-    const leader = viewpointLeader(servers, null);
+    const leader = leaderWhoseIndexesAreShown(servers, null);
     return now(time, leader?.term ?? Math.max(...servers.map(({ term }) => term)), leader?.id ?? null);
   };
   const latest = useRef(words);
@@ -110,7 +110,9 @@ function useAnswerWords(): ReactNode {
     let known = new Map<string, string>();
     return store.subscribeTransition((frame) => {
       const { session, playback } = store.getState();
-      const rows = userOperations(session.trace, frame, OPERATIONS).map((row) => rowForDisplay(row, session.trace.kit));
+      const rows = userOperations(session.trace, frame, OPERATIONS).map((row) =>
+        operationRowForDisplay(row, session.trace.kit),
+      );
       const news = rows.filter((row) => DECIDED.includes(row.outcome) && known.get(row.key) !== row.outcome);
       known = new Map(rows.map(({ key, outcome: now }) => [key, now]));
       const { playing, moment } = playback;

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import type { NonRaftProtocolId } from '../../engine/protocols/protocol-definition';
 import type { AnyAction, AnyRun, Microseconds } from '../../engine/sim';
-import { clusterAt, createTrace } from '../../engine/trace/history';
-import { moments as englishMoments } from '../../i18n/en/core/scenarios';
-import { protocols as english } from '../../i18n/en/protocols/protocols';
-import { protocolScenario, SCENARIO_PLANS, scenarioPlansOf } from '../../lessons/protocols';
+import { clusterAt, createTrace } from '../../engine/trace/trace-operations';
+import { scenarioClimaxTexts as englishMoments } from '../../i18n/en/core/scenarios';
+import { nonRaftProtocolTexts as english } from '../../i18n/en/protocols/protocols';
+import { nonRaftScenarioById, SCENARIO_PLANS, scenarioPlansOf } from '../../lessons/protocols';
 import { SCENARIOS } from '../../lessons/scenarios';
-import { scenarioMomentTime } from '../../lessons/scenarios/scenario-moments';
-import { actionRefusal } from '../store/action-refusal';
+import { scenarioClimaxTime } from '../../lessons/scenarios/scenario-climaxes';
+import { actionRefusalReason } from '../store/action-refusal';
 
 /** What a task asks for first. */
 function firstOf(task: string): AnyAction | null {
@@ -23,11 +23,11 @@ test('what a task asks for first can be done when it appears', () => {
   const moments: Readonly<Record<string, { readonly tries: string }>> = englishMoments;
   const cases: [string, string, AnyRun, Microseconds | null][] = [
     ...SCENARIOS.map(
-      (one) => [one.id, moments[one.id]?.tries ?? '', one.run, scenarioMomentTime(one)] as (typeof cases)[0],
+      (one) => [one.id, moments[one.id]?.tries ?? '', one.run, scenarioClimaxTime(one)] as (typeof cases)[0],
     ),
     ...(Object.keys(SCENARIO_PLANS) as NonRaftProtocolId[]).flatMap((protocol) =>
       scenarioPlansOf(protocol).map(({ id }) => {
-        const { run, moment } = protocolScenario(protocol, id);
+        const { run, moment } = nonRaftScenarioById(protocol, id);
         return [id, english.scenes[id].tryIt, run, moment] as (typeof cases)[0];
       }),
     ),
@@ -36,7 +36,7 @@ test('what a task asks for first can be done when it appears', () => {
     const action = firstOf(task);
     if (action === null || time === null) return [];
     const trace = createTrace(run);
-    const reason = actionRefusal(trace.kit, clusterAt(trace, time), action, null);
+    const reason = actionRefusalReason(trace.kit, clusterAt(trace, time), action, null);
     return reason === null ? [] : [`${id}: ${task} ${reason}`];
   });
   expect(refused).toEqual([]);

@@ -1,10 +1,10 @@
-import { earliestDivergence } from '../../engine/sim';
+import { earliestDivergenceTime } from '../../engine/sim';
 import { loadedScenario } from '../loading/preload-for-address';
-import { useStore } from '../store';
+import { useAppState } from '../store';
 
 /** Whether the reader has acted in a scenario. Its name may then no longer describe the run. */
 export const useIsScenarioModified = (): boolean =>
-  useStore(({ session: { scenario, run } }) => {
+  useAppState(({ session: { scenario, run } }) => {
     const found = scenario === null ? null : loadedScenario(scenario);
-    return found !== null && Number.isFinite(earliestDivergence(found.run, run));
+    return found !== null && Number.isFinite(earliestDivergenceTime(found.run, run));
   });

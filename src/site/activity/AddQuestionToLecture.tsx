@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
-import { LazyAddChallengeToLecture } from '../../player/lecture/lazy-forms';
+import { LazyAddChallengeToLecture } from '../../player/lecture/lazy-lecture-components';
 import { usePageShortcuts } from '../shell/usePageShortcuts';
 
 interface Posed {
@@ -14,7 +14,7 @@ async function presentChallenge(place: Posed): Promise<void> {
 }
 
 /** The S key presents the question as a lecture. */
-export function usePresentShortcut(place: Posed): void {
+export function usePresentAsLectureShortcut(place: Posed): void {
   usePageShortcuts({
     lecture: () => {
       presentChallenge(place).catch(() => undefined);
@@ -26,7 +26,7 @@ export function usePresentShortcut(place: Posed): void {
 export function AddQuestionToLecture(place: Posed) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const [isOpen, setOpen] = useState(false);
-  usePresentShortcut(place);
+  usePresentAsLectureShortcut(place);
   return (
     <>
       <button type="button" className="button button--plain challenge__lecture" onClick={() => setOpen(true)}>

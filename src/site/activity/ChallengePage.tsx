@@ -18,9 +18,9 @@ import {
 } from '../../i18n';
 import {
   type Challenge,
-  type ChallengeSituation,
-  type ChosenIndexes,
-  challengeSituationOf,
+  type ChallengeInstance,
+  type ChosenAnswerIndexes,
+  challengeInstanceOf,
 } from '../../lessons/challenges';
 import { Stage } from '../../picture/stage/Stage';
 import { ChallengeQuestion } from '../../player/challenge/ChallengeQuestion';
@@ -31,11 +31,11 @@ import {
   type ChallengePlayer,
   createChallengePlayer,
 } from '../../player/challenge/challenge-player';
-import { challengeWordingOf } from '../../player/challenge/challenge-wording';
-import { FrozenTimeBadge } from '../../player/challenge/FrozenTimeBadge';
-import { EMPTY_PREDICTION, pickedChoices, predictionOf, toggleChoice } from '../../player/challenge/prediction';
+import { createChallengeTextFormatter } from '../../player/challenge/challenge-text-formatter';
+import { PausedAtTimeBadge } from '../../player/challenge/PausedAtTimeBadge';
+import { choicesMarkedYes, EMPTY_PREDICTION, predictionOf, toggleChoice } from '../../player/challenge/prediction';
 import { type ChallengeStageProps, ServerNoteList, useChallengeStageProps } from '../../player/challenge/stage-overlay';
-import { useTitle } from '../../player/layout/document-hooks';
+import { usePageTitle } from '../../player/layout/document-hooks';
 import { usePageLayout } from '../../player/layout/layout-hooks';
 import { PageHeading } from '../../player/layout/PageHeading';
 import { type LazyPlaceholder, lazyComponent } from '../../player/loading/lazy-component';
@@ -45,9 +45,9 @@ import { useAppStore } from '../../player/store';
 import { useStageProps } from '../../player/store/playback/frame-source-hooks';
 import { LazyRecentOperations } from '../../player/views/client/LazyRecentOperations';
 import { LazyLogPane } from '../../player/views/LazyLogPane';
-import { ActivityFrame } from './ActivityFrame';
-import { AddQuestionToLecture, usePresentShortcut } from './AddQuestionToLecture';
-import { ChallengeNumbering, useChallengeAddress, useSavedAnswer } from './challenge-parts';
+import { ActivityLayout } from './ActivityLayout';
+import { AddQuestionToLecture, usePresentAsLectureShortcut } from './AddQuestionToLecture';
+import { ChallengeBreadcrumb, useSaveAnswerWhenRevealed, useSyncChallengeAddress } from './challenge-parts';
 
 export interface ChallengePageProps {
   readonly className: string;
@@ -77,13 +77,13 @@ export const ChallengePage = mountAfterPrevious(
     const contents = useTexts(CHALLENGE_LIST_TEXTS);
     const { id } = challenge;
     const title = contents.titles[id as keyof typeof contents.titles];
-    useTitle(texts.pages.titles.story(title));
-    useChallengeAddress(id, variant);
+    usePageTitle(texts.pages.titles.story(title));
+    useSyncChallengeAddress(id, variant);
     const head = (asked: string, phase: ChallengePhase) => (
       <>
-        <ChallengeNumbering id={id} variant={variant} lost={lost}>
-          <FrozenTimeBadge phase={phase} />
-        </ChallengeNumbering>
+        <ChallengeBreadcrumb id={id} variant={variant} lost={lost}>
+          <PausedAtTimeBadge phase={phase} />
+        </ChallengeBreadcrumb>
         <PageHeading className="unseen">{title}</PageHeading>
         <p className="challenge__ask">{asked}</p>
       </>
@@ -91,7 +91,7 @@ export const ChallengePage = mountAfterPrevious(
     const foot = <AddQuestionToLecture challenge={id} variant={variant} />;
     const { phase, question, pictures, line } = useChallenge(challenge, words, variant, { head, foot });
     return (
-      <ActivityFrame
+      <ActivityLayout
         className={`${className} challenge challenge--${phase}${challenge.logs ? ' learn--logs' : ''}`}
         page="challenge"
         title={title}
@@ -100,7 +100,7 @@ export const ChallengePage = mountAfterPrevious(
         line={line}
       >
         <ScreenReaderText announces={phase === 'running'} />
-      </ActivityFrame>
+      </ActivityLayout>
     );
   },
 );
@@ -119,9 +119,9 @@ interface AskedByLecturer {
   /** The text shown once the answer has been sent. */
   readonly told: string;
   /** What this phone answered before a reload. */
-  readonly given: readonly ChosenIndexes[] | null;
+  readonly given: readonly ChosenAnswerIndexes[] | null;
   /** Receives the indexes of the chosen options of each part. */
-  readonly onAnswer: (picks: readonly ChosenIndexes[]) => void;
+  readonly onAnswer: (picks: readonly ChosenAnswerIndexes[]) => void;
 }
 
 /** A challenge within another page. */
@@ -129,7 +129,7 @@ export const InlineChallenge = mountAfterPrevious(
   ({ challenge, words, variant, nextSteps, asked }: InlineChallengeProps) => {
     const contents = useTexts(CHALLENGE_LIST_TEXTS);
     const narrow = usePageLayout().form === 'narrow';
-    usePresentShortcut({ challenge: challenge.id, variant });
+    usePresentAsLectureShortcut({ challenge: challenge.id, variant });
     const head = (asked: string) => (
       <>
         <h2 className="unseen">{contents.titles[challenge.id as keyof typeof contents.titles]}</h2>
@@ -161,7 +161,7 @@ function useChallenge(
   const texts = useTexts();
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const narrow = usePageLayout().form === 'narrow';
-  const situation = useMemo(() => challengeSituationOf(challenge, variant), [challenge, variant]);
+  const situation = useMemo(() => challengeInstanceOf(challenge, variant), [challenge, variant]);
   const { player, phase, isDecided } = usePlayer(situation);
   const given = byLecturer?.given ?? null;
   const [prediction, setPrediction] = useState(() =>
@@ -175,18 +175,18 @@ function useChallenge(
     player.lock();
   }, [JSON.stringify(given)]);
   const wording = useMemo(
-    () => challengeWordingOf(situation, words, contents, texts),
+    () => createChallengeTextFormatter(situation, words, contents, texts),
     [situation, words, contents, texts],
   );
   const { id } = challenge;
-  useSavedAnswer(id, variant, phase, situation, prediction);
+  useSaveAnswerWhenRevealed(id, variant, phase, situation, prediction);
   const lock = () => {
     // Loads the explanations in advance.
     EXPLANATION_TEXTS.load(texts.language).catch(() => undefined);
     expectVerdict();
     player.lock();
     if (byLecturer === undefined) player.run();
-    else byLecturer.onAnswer(situation.parts.map((part) => pickedChoices(prediction, part)));
+    else byLecturer.onAnswer(situation.parts.map((part) => choicesMarkedYes(prediction, part)));
   };
   useFollowedLecturer(player, byLecturer);
   const asked = wording.question;
@@ -250,7 +250,7 @@ function useFollowedLecturer(player: ChallengePlayer, asked: AskedByLecturer | u
   }, [player, isShown]);
 }
 
-function isBrief(asked: string, { parts }: ChallengeSituation, language: Language): boolean {
+function isBrief(asked: string, { parts }: ChallengeInstance, language: Language): boolean {
   return (
     asked.length <= languageInfo(language).briefQuestion &&
     parts.length < 3 &&
@@ -268,7 +268,7 @@ function Clients() {
   );
 }
 
-function usePlayer(situation: ChallengeSituation) {
+function usePlayer(situation: ChallengeInstance) {
   const store = useAppStore();
   const [player] = useState(() => createChallengePlayer(store, situation, RESULT_DELAY_MS));
   const phase = useSyncExternalStore(player.subscribe, player.phase);

@@ -2,12 +2,12 @@
 
 import { type ReactNode, useEffect, useState } from 'react';
 import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
-import { addAnswer, type ChallengeSituation } from '../../lessons/challenges';
-import { CHALLENGE_IDS } from '../../player/challenge/challenge-order';
+import { type ChallengeInstance, progressWithAnswer } from '../../lessons/challenges';
+import { CHALLENGE_IDS } from '../../player/challenge/challenge-ids';
 import type { ChallengePhase } from '../../player/challenge/challenge-player';
-import { correctParts, type Prediction } from '../../player/challenge/prediction';
-import { progressStore } from '../../player/challenge/progress-store';
-import { challengeAddress, keepAddressInSync } from '../../player/route';
+import { type ChallengePrediction, countCorrectParts } from '../../player/challenge/prediction';
+import { getChallengeProgressStore } from '../../player/challenge/progress-store';
+import { challengeAddress, replaceAddressUnlessNavigated } from '../../player/route';
 import { BackToListLink } from '../shell/BackToListLink';
 
 interface NumberingProps {
@@ -19,7 +19,7 @@ interface NumberingProps {
 }
 
 /** The number and variant, with a link to the list. */
-export function ChallengeNumbering({ id, variant, lost, children }: NumberingProps) {
+export function ChallengeBreadcrumb({ id, variant, lost, children }: NumberingProps) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   return (
     <>
@@ -37,24 +37,26 @@ export function ChallengeNumbering({ id, variant, lost, children }: NumberingPro
 }
 
 /** Saves the answer once the outcome is known. */
-export function useSavedAnswer(
+export function useSaveAnswerWhenRevealed(
   id: string,
   variant: number,
   phase: ChallengePhase,
-  puzzle: ChallengeSituation,
-  prediction: Prediction,
+  puzzle: ChallengeInstance,
+  prediction: ChallengePrediction,
 ): void {
   const [isNoted, setNoted] = useState(false);
   useEffect(() => {
     const { confidence } = prediction;
     if (isNoted || phase !== 'revealed' || confidence === null) return;
     setNoted(true);
-    const isRight = correctParts(prediction, puzzle.parts) === puzzle.parts.length;
-    progressStore().change((progress) => addAnswer(progress, `${id}.${variant}`, isRight, confidence));
+    const isRight = countCorrectParts(prediction, puzzle.parts) === puzzle.parts.length;
+    getChallengeProgressStore().change((progress) =>
+      progressWithAnswer(progress, `${id}.${variant}`, isRight, confidence),
+    );
   }, [isNoted, id, variant, phase, puzzle, prediction]);
 }
 
 /** Updates the address to the current variant. */
-export function useChallengeAddress(challenge: string, variant: number): void {
-  useEffect(() => keepAddressInSync(challengeAddress({ challenge, variant })), [challenge, variant]);
+export function useSyncChallengeAddress(challenge: string, variant: number): void {
+  useEffect(() => replaceAddressUnlessNavigated(challengeAddress({ challenge, variant })), [challenge, variant]);
 }

@@ -4,14 +4,19 @@ import '../../player/challenge/verdict.css';
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import { LEVEL_TEXTS, useTexts } from '../../i18n';
 import { levelChallengeId } from '../../lessons/levels/catalogue';
-import type { Level } from '../../lessons/levels/level-types';
+import type { BeAServerLevel } from '../../lessons/levels/level-types';
 import { findLevel, LEVELS } from '../../lessons/levels/levels';
-import { passedLevels } from '../../lessons/levels/progress';
+import { passedLevels } from '../../lessons/levels/passed-levels';
 import { Stage } from '../../picture/stage/Stage';
-import { progressStore } from '../../player/challenge/progress-store';
-import { useTitle } from '../../player/layout/document-hooks';
-import { LayoutProvider, layoutClassNames, usePageLayout, useWindowLayout } from '../../player/layout/layout-hooks';
-import { LevelDecisions } from '../../player/level/LevelDecisions';
+import { getChallengeProgressStore } from '../../player/challenge/progress-store';
+import { usePageTitle } from '../../player/layout/document-hooks';
+import {
+  layoutClassNames,
+  PageLayoutProvider,
+  useMeasuredPageLayout,
+  usePageLayout,
+} from '../../player/layout/layout-hooks';
+import { LevelDecisionPanel } from '../../player/level/LevelDecisionPanel';
 import { LevelTimeline } from '../../player/level/LevelTimeline';
 import { createLevelPlayer, type LevelPlayer } from '../../player/level/level-player';
 import { useUserServerMarker } from '../../player/level/useUserServerMarker';
@@ -20,7 +25,7 @@ import { ScreenReaderText } from '../../player/screen-reader/ScreenReaderText';
 import { useAppStore } from '../../player/store';
 import { useStageProps } from '../../player/store/playback/frame-source-hooks';
 import { LazyLogPane } from '../../player/views/LazyLogPane';
-import { ActivityFrame } from '../activity/ActivityFrame';
+import { ActivityLayout } from '../activity/ActivityLayout';
 import { AddQuestionToLecture } from '../activity/AddQuestionToLecture';
 import { BackToListLink } from '../shell/BackToListLink';
 import type { LevelEndActionsProps } from './LevelEndActions';
@@ -38,24 +43,26 @@ interface ServerPageProps {
 
 /** "Be a server": the reader decides for S3, and the simulator plays the others. */
 export function BeAServerPage({ id }: ServerPageProps) {
-  const layout = useWindowLayout();
-  const [open] = useState(() => LEVELS.find((level) => !passedLevels(progressStore().getState()).has(level.id)));
+  const layout = useMeasuredPageLayout();
+  const [open] = useState(() =>
+    LEVELS.find((level) => !passedLevels(getChallengeProgressStore().getState()).has(level.id)),
+  );
   const level = findLevel(id ?? '') ?? (id === null ? open : undefined) ?? LEVELS[0];
   return (
-    <LayoutProvider value={layout}>
+    <PageLayoutProvider value={layout}>
       <PlayedLevel
         key={level.id}
         className={layoutClassNames(layout, 'learn')}
         level={level}
         isLost={id !== null && level.id !== id}
       />
-    </LayoutProvider>
+    </PageLayoutProvider>
   );
 }
 
 interface LevelProps {
   readonly className: string;
-  readonly level: Level;
+  readonly level: BeAServerLevel;
   /** The address names no level. */
   readonly isLost: boolean;
 }
@@ -87,11 +94,11 @@ function LevelPage({ className, level, isLost, player }: LevelProps & { readonly
   const turn = useSyncExternalStore(player.subscribe, player.turn);
   const title = words.titles[level.id];
   const narrow = usePageLayout().form === 'narrow';
-  useTitle(`${title} · ${words.title}`);
+  usePageTitle(`${title} · ${words.title}`);
   const number = LEVELS.indexOf(level);
   const isOver = turn.phase === 'over';
   const question = (
-    <LevelDecisions
+    <LevelDecisionPanel
       level={level}
       turn={turn}
       player={player}
@@ -112,7 +119,7 @@ function LevelPage({ className, level, isLost, player }: LevelProps & { readonly
     />
   );
   return (
-    <ActivityFrame
+    <ActivityLayout
       className={`${className} challenge server server--${turn.phase} learn--logs`}
       page="server"
       title={title}
@@ -127,7 +134,7 @@ function LevelPage({ className, level, isLost, player }: LevelProps & { readonly
       line={<LevelTimeline level={level} turn={turn} player={player} compact={narrow} />}
     >
       <ScreenReaderText announces />
-    </ActivityFrame>
+    </ActivityLayout>
   );
 }
 

@@ -1,16 +1,16 @@
 import { useEffect } from 'react';
 import { LEVEL_TEXTS, useTexts } from '../../i18n';
-import { addCompletedTask } from '../../lessons/challenges';
+import { progressWithCompletedTask } from '../../lessons/challenges';
 import { levelChallengeId } from '../../lessons/levels/catalogue';
-import type { LevelId } from '../../lessons/levels/ids';
-import type { Level } from '../../lessons/levels/level-types';
-import { progressStore } from '../../player/challenge/progress-store';
+import type { LevelId } from '../../lessons/levels/level-ids';
+import type { BeAServerLevel } from '../../lessons/levels/level-types';
+import { getChallengeProgressStore } from '../../player/challenge/progress-store';
 import { runAddress } from '../../player/challenge/run-address';
 import type { LevelPlayerState } from '../../player/level/level-player';
-import { levelAddress, withBackTarget } from '../../player/route';
+import { levelAddress, withSandboxOrigin } from '../../player/route';
 
 export interface LevelEndActionsProps {
-  readonly level: Level;
+  readonly level: BeAServerLevel;
   readonly turn: LevelPlayerState;
   /** Null after the last one. */
   readonly next: LevelId | null;
@@ -23,11 +23,14 @@ export function LevelEndActions({ level, turn, next }: LevelEndActionsProps) {
   const link = runAddress({ run: stretch.run, time: level.from });
   const isPassed = harm === null;
   useEffect(() => {
-    if (isPassed) progressStore().change((progress) => addCompletedTask(progress, levelChallengeId(level.id), link));
+    if (isPassed)
+      getChallengeProgressStore().change((progress) =>
+        progressWithCompletedTask(progress, levelChallengeId(level.id), link),
+      );
   }, [isPassed, level, link]);
   return (
     <>
-      <a className="button" href={withBackTarget(link, { level: level.id })}>
+      <a className="button" href={withSandboxOrigin(link, { level: level.id })}>
         {words.open}
       </a>
       {isPassed ? (

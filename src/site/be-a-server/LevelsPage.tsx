@@ -1,25 +1,25 @@
 import '../../player/chapter/chapter.css';
 import '../../player/challenge/list.css';
 import { LEVEL_TEXTS, useTexts } from '../../i18n';
-import { LEVEL_IDS } from '../../lessons/levels/ids';
-import { passedLevels } from '../../lessons/levels/progress';
-import { useProgress } from '../../player/challenge/progress-store';
-import { useTitle } from '../../player/layout/document-hooks';
+import { LEVEL_IDS } from '../../lessons/levels/level-ids';
+import { passedLevels } from '../../lessons/levels/passed-levels';
+import { useChallengeProgress } from '../../player/challenge/progress-store';
+import { usePageTitle } from '../../player/layout/document-hooks';
 import { PageHeading } from '../../player/layout/PageHeading';
-import { SectionLinks } from '../../player/layout/SectionLinks';
+import { SiteSectionLinks } from '../../player/layout/SiteSectionLinks';
 import { levelAddress } from '../../player/route';
 import { Icon } from '../../ui';
-import { PageFrame } from '../shell/PageFrame';
+import { PageShell } from '../shell/PageShell';
 
 /** The levels of "Be a server". */
 export function LevelsPage() {
   const words = useTexts(LEVEL_TEXTS);
-  const done = passedLevels(useProgress());
+  const done = passedLevels(useChallengeProgress());
   const next = LEVEL_IDS.find((id) => !done.has(id)) ?? LEVEL_IDS[0];
-  useTitle(`${words.title} · Raftarium`);
+  usePageTitle(`${words.title} · Raftarium`);
   return (
-    <PageFrame page="levels">
-      <SectionLinks page="levels" />
+    <PageShell page="levels">
+      <SiteSectionLinks page="levels" />
       <main className="chapters challenges">
         <div className="intro">
           <PageHeading>{words.title}</PageHeading>
@@ -50,6 +50,6 @@ export function LevelsPage() {
           </ol>
         </section>
       </main>
-    </PageFrame>
+    </PageShell>
   );
 }

@@ -4,21 +4,21 @@ import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
 import {
   CHALLENGE_TOPICS,
   CHALLENGES,
-  type GoalTask,
-  scoreOf,
-  serializeProgress,
-  VARIANTS_MAX,
+  challengeScoreOf,
+  MAX_CHALLENGE_VARIANTS,
+  type SandboxGoalTask,
+  serializeChallengeProgress,
 } from '../../lessons/challenges';
-import { progressStore, useProgress } from '../../player/challenge/progress-store';
+import { getChallengeProgressStore, useChallengeProgress } from '../../player/challenge/progress-store';
 import { runAddress } from '../../player/challenge/run-address';
 import { downloadBlob } from '../../player/files/download';
 import { PageHeading } from '../../player/layout/PageHeading';
-import { challengeAddress, challengeListAddress, withBackTarget } from '../../player/route';
+import { challengeAddress, challengeListAddress, withSandboxOrigin } from '../../player/route';
 import { CopyLink } from '../../player/views/CopyLink';
 import { Button, Icon } from '../../ui';
 
 export interface ChallengeListProps {
-  readonly tasks: readonly GoalTask[];
+  readonly tasks: readonly SandboxGoalTask[];
   /** The variant in all links; null: the first one not answered yet. */
   readonly assignedVariant: number | null;
   /** The address names an unknown challenge. */
@@ -57,7 +57,7 @@ export function ChallengeList({ tasks, assignedVariant, fault, first }: Challeng
         <p>{contents.tasksAbout}</p>
         <ol className="ruled">
           {tasks.map(({ id, start }) => (
-            <TaskRow key={id} id={id} href={withBackTarget(runAddress(start), { task: id })} />
+            <TaskRow key={id} id={id} href={withSandboxOrigin(runAddress(start), { task: id })} />
           ))}
         </ol>
       </section>
@@ -75,8 +75,8 @@ interface ChallengeRowProps {
 
 function ChallengeRow({ id, study, assignedVariant }: ChallengeRowProps) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
-  const { answers } = useProgress();
-  const { answered, right } = scoreOf({ answers, tasks: {} }, id);
+  const { answers } = useChallengeProgress();
+  const { answered, right } = challengeScoreOf({ answers, tasks: {} }, id);
   return (
     <li>
       <a
@@ -106,7 +106,7 @@ export function firstUnansweredVariant(id: string, answers: Readonly<Record<stri
 function TaskRow({ id, href }: { readonly id: string; readonly href: string }) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const { title, goal } = contents.tasks[id as keyof typeof contents.tasks];
-  const link = useProgress().tasks[id];
+  const link = useChallengeProgress().tasks[id];
   return (
     <li>
       <a className="challenges__row challenges__task" href={href}>
@@ -123,7 +123,7 @@ function TaskRow({ id, href }: { readonly id: string; readonly href: string }) {
   );
 }
 
-const NUMBERS = Array.from({ length: VARIANTS_MAX }, (_, i) => i + 1);
+const NUMBERS = Array.from({ length: MAX_CHALLENGE_VARIANTS }, (_, i) => i + 1);
 
 /** For teachers: a number in the address gives each student the same questions about different runs. */
 function ClassBox({ assignedVariant }: { readonly assignedVariant: number | null }) {
@@ -173,15 +173,18 @@ function ClassBox({ assignedVariant }: { readonly assignedVariant: number | null
 /** The overall result, with buttons to save, load and clear it. */
 function ProgressBox() {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
-  const progress = useProgress();
+  const progress = useChallengeProgress();
   const [asks, setAsks] = useState(false);
-  const { answered, right, certain, certainRight } = scoreOf(progress);
+  const { answered, right, certain, certainRight } = challengeScoreOf(progress);
   const isEmpty = answered === 0 && Object.keys(progress.tasks).length === 0;
   const texts = contents.progress;
   const save = () =>
-    downloadBlob(new Blob([serializeProgress(progress)], { type: 'application/json' }), 'raftarium-challenges.json');
+    downloadBlob(
+      new Blob([serializeChallengeProgress(progress)], { type: 'application/json' }),
+      'raftarium-challenges.json',
+    );
   const clear = () => {
-    progressStore().clear();
+    getChallengeProgressStore().clear();
     setAsks(false);
   };
   return (
@@ -189,7 +192,7 @@ function ProgressBox() {
       <p>
         {answered === 0 ? contents.fresh : contents.total(right, answered)}
         {certain === 0 ? '' : ` · ${contents.certain(certainRight, certain)}`} ·{' '}
-        <span className="quiet">{progressStore().isSaved() ? texts.kept : texts.notKept}</span>
+        <span className="quiet">{getChallengeProgressStore().isSaved() ? texts.kept : texts.notKept}</span>
       </p>
       {isEmpty ? null : (
         <div className="wrap">

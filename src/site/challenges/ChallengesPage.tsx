@@ -1,25 +1,25 @@
 import type { ComponentType } from 'react';
-import { CHALLENGE_LIST_TEXTS, type ChallengeTexts, type Language, useLazyLocalized, useTexts } from '../../i18n';
+import { CHALLENGE_LIST_TEXTS, type ChallengeTexts, type Language, useLocalizedResource, useTexts } from '../../i18n';
 import {
   CHALLENGES,
   type Challenge,
+  challengeScoreOf,
   findChallenge,
-  type GoalTask,
-  loadTasks,
-  scoreOf,
-  VARIANTS_MAX,
+  loadSandboxTasks,
+  MAX_CHALLENGE_VARIANTS,
+  type SandboxGoalTask,
 } from '../../lessons/challenges';
-import { loadProtocolWording } from '../../picture/texts/protocol-wording';
-import { CHALLENGE_IDS } from '../../player/challenge/challenge-order';
+import { preloadProtocolPageTexts } from '../../picture/texts/protocol-text-adapter';
+import { CHALLENGE_IDS } from '../../player/challenge/challenge-ids';
 import { loadChallenge } from '../../player/challenge/load-challenge';
-import { progressStore } from '../../player/challenge/progress-store';
-import { useTitle } from '../../player/layout/document-hooks';
-import { LayoutProvider, layoutClassNames, useWindowLayout } from '../../player/layout/layout-hooks';
-import { SectionLinks } from '../../player/layout/SectionLinks';
+import { getChallengeProgressStore } from '../../player/challenge/progress-store';
+import { usePageTitle } from '../../player/layout/document-hooks';
+import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../../player/layout/layout-hooks';
+import { SiteSectionLinks } from '../../player/layout/SiteSectionLinks';
 import { PageLoadingFallback } from '../../player/loading/lazy-component';
 import type { ChallengeLink } from '../../player/route';
 import type { ChallengePageProps, InlineChallengeProps } from '../activity/ChallengePage';
-import { PageFrame } from '../shell/PageFrame';
+import { PageShell } from '../shell/PageShell';
 import type { ChallengeListProps } from './ChallengeList';
 import '../../player/chapter/chapter.css';
 import '../../player/challenge/challenges.css';
@@ -32,24 +32,24 @@ interface ChallengesPageProps {
 
 /** A challenge, or the list of all. */
 export function ChallengesPage({ place, assignedVariant = null }: ChallengesPageProps) {
-  const layout = useWindowLayout();
+  const layout = useMeasuredPageLayout();
   const id = place !== null && CHALLENGE_IDS.includes(place.challenge) ? place.challenge : '';
-  const { here: book, failed, retry } = useLazyLocalized(loadContent, id);
+  const { here: book, failed, retry } = useLocalizedResource(loadContent, id);
   const { challenges } = useTexts().pages.titles;
-  useTitle(book !== undefined && 'List' in book ? challenges : null);
+  usePageTitle(book !== undefined && 'List' in book ? challenges : null);
   const className = layoutClassNames(layout, 'learn');
-  const variant = place === null || Number.isNaN(place.variant) ? 1 : Math.min(place.variant, VARIANTS_MAX);
+  const variant = place === null || Number.isNaN(place.variant) ? 1 : Math.min(place.variant, MAX_CHALLENGE_VARIANTS);
   const shown = { className, variant, lost: place !== null && Number.isNaN(place.variant) };
   if (book !== undefined && 'Page' in book) {
     return (
-      <LayoutProvider value={layout}>
+      <PageLayoutProvider value={layout}>
         <book.Page {...shown} key={`${book.challenge.id}.${variant}`} challenge={book.challenge} words={book.words} />
-      </LayoutProvider>
+      </PageLayoutProvider>
     );
   }
   return (
-    <PageFrame page="challenges">
-      <SectionLinks page="challenges" />
+    <PageShell page="challenges">
+      <SiteSectionLinks page="challenges" />
       {book === undefined ? (
         <PageLoadingFallback {...{ failed, retry }} />
       ) : (
@@ -60,7 +60,7 @@ export function ChallengesPage({ place, assignedVariant = null }: ChallengesPage
           first={<book.Live key={assignedVariant} {...book.first} variant={assignedVariant ?? book.first.variant} />}
         />
       )}
-    </PageFrame>
+    </PageShell>
   );
 }
 
@@ -68,7 +68,7 @@ export function ChallengesPage({ place, assignedVariant = null }: ChallengesPage
 type ChallengesContent =
   | {
       readonly List: ComponentType<ChallengeListProps>;
-      readonly tasks: readonly GoalTask[];
+      readonly tasks: readonly SandboxGoalTask[];
       readonly Live: ComponentType<InlineChallengeProps>;
       /** The question on top: the first challenge without an answer. */
       readonly first: InlineChallengeProps;
@@ -82,16 +82,17 @@ type ChallengesContent =
 async function loadContent(language: Language, id: string): Promise<ChallengesContent> {
   const entry = findChallenge(id);
   if (entry === null) {
-    const { answers } = progressStore().getState();
-    const open = CHALLENGES.find(({ id }) => scoreOf({ answers, tasks: {} }, id).answered === 0) ?? CHALLENGES[0];
+    const { answers } = getChallengeProgressStore().getState();
+    const open =
+      CHALLENGES.find(({ id }) => challengeScoreOf({ answers, tasks: {} }, id).answered === 0) ?? CHALLENGES[0];
     const [
       { ChallengeList: List, firstUnansweredVariant: newVariant },
-      { SANDBOX_TASKS: tasks },
+      { SANDBOX_GOAL_TASKS: tasks },
       { InlineChallenge: Live },
       found,
     ] = await Promise.all([
       import('./ChallengeList'),
-      loadTasks(),
+      loadSandboxTasks(),
       import('../activity/ChallengePage'),
       loadChallenge(open, language),
       CHALLENGE_LIST_TEXTS.load(language),
@@ -102,7 +103,7 @@ async function loadContent(language: Language, id: string): Promise<ChallengesCo
   const [{ ChallengePage: Page }, found] = await Promise.all([
     import('../activity/ChallengePage'),
     loadChallenge(entry, language),
-    loadProtocolWording(language, entry.topic),
+    preloadProtocolPageTexts(language, entry.topic),
     CHALLENGE_LIST_TEXTS.load(language),
   ]);
   return { Page, ...found };

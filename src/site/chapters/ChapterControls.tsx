@@ -2,13 +2,13 @@
 import { useTexts } from '../../i18n';
 import type { CuePosition } from '../../lessons/chapters';
 import { lazyComponent } from '../../player/loading/lazy-component';
-import { BareButton, Icon } from '../../ui';
-import type { ChapterActions } from './chapter-input';
+import { Icon, UnstyledButton } from '../../ui';
+import type { ChapterKeyHandlers } from './chapter-keys-and-swipes';
 
 interface ControlsProps {
   readonly index: number;
   readonly count: number;
-  readonly keys: ChapterActions;
+  readonly keys: ChapterKeyHandlers;
   /** What the next step does; null: nothing in particular. */
   readonly label: string | null;
   /** On phones: in the footer, with the link to the sandbox between the two buttons. */
@@ -21,10 +21,10 @@ export function ChapterControls({ index, count, keys, label, narrow = false }: C
   const next = index + 1 < count ? (label ?? texts.next) : keys.isLast ? texts.finish : texts.nextChapter;
   return (
     <fieldset className={`controls${narrow ? ' controls--narrow' : ''}`} aria-label={texts.controls}>
-      <BareButton className="button controls__back" disabled={index === 0} onClick={keys.back}>
+      <UnstyledButton className="button controls__back" disabled={index === 0} onClick={keys.back}>
         <Icon name="previous" />
         <span>{texts.back}</span>
-      </BareButton>
+      </UnstyledButton>
       {narrow ? (
         <button type="button" className="button controls__hand" onClick={() => keys.takeOver()}>
           <Icon name="hand" size={20} />

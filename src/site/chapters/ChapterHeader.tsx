@@ -1,9 +1,9 @@
 import { type ReactNode, useState } from 'react';
 import { type ChapterListTexts, useTexts } from '../../i18n';
 import { usePageLayout } from '../../player/layout/layout-hooks';
-import { LazyAddChapterStepToLecture } from '../../player/lecture/lazy-forms';
+import { LazyAddChapterStepToLecture } from '../../player/lecture/lazy-lecture-components';
 import { chapterAddress } from '../../player/route';
-import { chapterNumberOf, SYLLABUS } from '../../player/texts/syllabus';
+import { CHAPTER_SYLLABUS, chapterNumberOf } from '../../player/texts/syllabus';
 import { MenuButton, type MenuItem } from '../../ui';
 
 interface ChapterMenuProps {
@@ -37,7 +37,7 @@ export function ChapterMenu({ id: own, contents }: ChapterMenuProps) {
     window.location.hash = hash;
   };
   const items = (): MenuItem[] => [
-    ...SYLLABUS.map(
+    ...CHAPTER_SYLLABUS.map(
       ({ id }, i): MenuItem => ({
         type: 'item',
         id,

@@ -3,10 +3,10 @@ import { useState } from 'react';
 import { type ChapterListTexts, useTexts } from '../../i18n';
 import { PageHeading } from '../../player/layout/PageHeading';
 import { chapterAddress } from '../../player/route';
-import { CORE_CHAPTERS, readingMinutesOf, SYLLABUS, type SyllabusChapter } from '../../player/texts/syllabus';
+import { CHAPTER_SYLLABUS, CORE_CHAPTERS, readingMinutesOf, type SyllabusChapter } from '../../player/texts/syllabus';
 import { ChapterThumbnail } from './ChapterThumbnail';
-import { OperatorQuestions } from './OperatorQuestions';
-import { isChapterEnd, loadReadingProgress, type ReadingPosition, type ReadingProgress } from './reading-progress';
+import { OperatorFaqLinks } from './OperatorFaqLinks';
+import { isLastChapterStep, loadReadingProgress, type ReadingPosition, type ReadingProgress } from './reading-progress';
 
 /** The parts in order, each with the chapter that begins it. */
 const PARTS = [
@@ -16,7 +16,7 @@ const PARTS = [
   ['practice', 'slow-disks'],
   ['others', 'two-phase-commit'],
 ] as const;
-const STARTS = PARTS.map(([, first]) => SYLLABUS.findIndex(({ id }) => id === first));
+const STARTS = PARTS.map(([, first]) => CHAPTER_SYLLABUS.findIndex(({ id }) => id === first));
 
 export interface ChapterListProps {
   readonly contents: ChapterListTexts;
@@ -26,9 +26,9 @@ export interface ChapterListProps {
 
 /** The chapter that was read last or, if that is finished, the next one that is not. */
 function chapterToRead({ last, places }: ReadingProgress): SyllabusChapter {
-  const begun = SYLLABUS.findIndex(({ id }) => id === last);
-  const ahead = [...SYLLABUS.slice(Math.max(0, begun)), ...SYLLABUS];
-  return ahead.find(({ id }) => !isChapterEnd(id, places[id])) ?? SYLLABUS[0];
+  const begun = CHAPTER_SYLLABUS.findIndex(({ id }) => id === last);
+  const ahead = [...CHAPTER_SYLLABUS.slice(Math.max(0, begun)), ...CHAPTER_SYLLABUS];
+  return ahead.find(({ id }) => !isLastChapterStep(id, places[id])) ?? CHAPTER_SYLLABUS[0];
 }
 
 /** All chapters in their parts, with the one to begin with, or to continue, on top. */
@@ -56,12 +56,12 @@ export function ChapterList({ contents, fault }: ChapterListProps) {
         <section key={part} className="chapter-list__part sections">
           <h2>{list.parts[part]}</h2>
           <ol start={STARTS[i] + 1}>
-            {SYLLABUS.slice(STARTS[i], STARTS[i + 1]).map((chapter) => (
+            {CHAPTER_SYLLABUS.slice(STARTS[i], STARTS[i + 1]).map((chapter) => (
               <ChapterCard key={chapter.id} chapter={chapter} contents={contents} place={places[chapter.id]} />
             ))}
           </ol>
           {part === 'works' ? <Exercises /> : null}
-          {part === 'practice' ? <OperatorQuestions /> : null}
+          {part === 'practice' ? <OperatorFaqLinks /> : null}
         </section>
       ))}
       <a className="chapter-list__teach" href="#teach">
@@ -97,7 +97,7 @@ interface ChapterProps {
 const textsOf = (contents: ChapterListTexts, { id }: SyllabusChapter) => contents[id as keyof ChapterListTexts];
 /** A finished chapter begins anew. */
 const addressOf = ({ id }: SyllabusChapter, place: ReadingPosition | undefined) =>
-  chapterAddress({ chapter: id, cue: isChapterEnd(id, place) ? null : (place?.cue ?? null) });
+  chapterAddress({ chapter: id, cue: isLastChapterStep(id, place) ? null : (place?.cue ?? null) });
 
 interface FirstChapterProps extends ChapterProps {
   /** Nothing has been read yet. */
@@ -110,7 +110,7 @@ function FirstChapter({ chapter, contents, place, isNew }: FirstChapterProps) {
   return (
     <a className="chapter-list__first" href={addressOf(chapter, place)}>
       <div>
-        <p className="chapter-list__here">{isNew ? list.start : list.chapter(SYLLABUS.indexOf(chapter) + 1)}</p>
+        <p className="chapter-list__here">{isNew ? list.start : list.chapter(CHAPTER_SYLLABUS.indexOf(chapter) + 1)}</p>
         <p className="chapter-list__title">{title}</p>
         <p className="chapter-list__about">{about}</p>
         <span className="button button--primary">{place === undefined ? list.begin : list.goOn(place.step)}</span>
@@ -123,13 +123,13 @@ function FirstChapter({ chapter, contents, place, isNew }: FirstChapterProps) {
 function ChapterCard({ chapter, contents, place }: ChapterProps) {
   const { list } = useTexts().pages;
   const { title, about } = textsOf(contents, chapter);
-  const isRead = isChapterEnd(chapter.id, place);
+  const isRead = isLastChapterStep(chapter.id, place);
   return (
     <li>
       <a className="chapter" href={addressOf(chapter, place)}>
         <ChapterThumbnail id={chapter.id} />
         <h3>
-          <span className="chapter__number">{SYLLABUS.indexOf(chapter) + 1}</span> {title}
+          <span className="chapter__number">{CHAPTER_SYLLABUS.indexOf(chapter) + 1}</span> {title}
         </h3>
         <p>{about}</p>
         <p className={`chapter__steps${isRead ? ' is-read' : ''}`}>

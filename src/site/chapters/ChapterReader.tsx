@@ -3,49 +3,49 @@ import {
   CHAPTER_READER_TEXTS,
   type ChapterCaptions,
   type ChapterListTexts,
-  fillCaption,
+  fillCaptionPlaceholders,
   LECTURE_TEXTS,
-  suggestionAtCue,
-  useLazyLocalized,
+  tryItTextAtCue,
+  useLocalizedResource,
   useTexts,
 } from '../../i18n';
 import {
   CHAPTERS,
   type Chapter,
   type CuePosition,
-  captionFactsAt,
+  captionValuesAt,
+  clusterAtCue,
+  cueToOpenInSandbox,
   findCuePositions,
-  groupOfCue,
-  type IntroducedSymbol,
-  runOfAct,
-  runsOfAct,
+  raftGroupOfCue,
+  runOfChapterAct,
   type SideBySideRun,
-  stateAtCue,
-  suggestionFactsAt,
-  takeOverPosition,
+  sideBySideRunsOfAct,
+  type TeachablePictureSymbol,
+  tryItValuesAt,
 } from '../../lessons/chapters';
 import { Stage } from '../../picture/stage/Stage';
+import { type BetweenCuesEvent, betweenCuesText } from '../../player/chapter/between-cues-narration';
 import { ChapterTimeline } from '../../player/chapter/ChapterTimeline';
-import { isChapterCrowded } from '../../player/chapter/chapter-cache';
+import { chapterNeedsCompactLayout } from '../../player/chapter/chapter-cache';
 import { type ChapterPlayer, type ChapterPlayerState, createChapterPlayer } from '../../player/chapter/chapter-player';
-import { type InterimEvent, interimText } from '../../player/chapter/interim-narration';
-import { hiddenSymbolClasses, unintroducedSymbolsAt } from '../../player/chapter/introduced-symbols';
+import { hiddenSymbolClasses, unintroducedSymbolsAt } from '../../player/chapter/hide-unintroduced-symbols';
 import { LazyChapterSandbox } from '../../player/chapter/LazyChapterSandbox';
 import {
   LazyChapterFigures,
   LazyChapterLogStage,
-  LazyComparisonResults,
   LazyProtocolComparison,
+  LazyProtocolComparisonResults,
 } from '../../player/chapter/lazy-pictures';
 import { chapterStageProps } from '../../player/chapter/StoredValueLabels';
-import { useTitle } from '../../player/layout/document-hooks';
-import { useFooterHeightVariable, usePageLayout } from '../../player/layout/layout-hooks';
+import { usePageTitle } from '../../player/layout/document-hooks';
+import { useFooterHeightCssVariable, usePageLayout } from '../../player/layout/layout-hooks';
 import { lazyComponent } from '../../player/loading/lazy-component';
 import { RaftGroupChooser } from '../../player/raft/RaftGroupChooser';
-import { challengeAddress, chapterAddress, keepAddressInSync } from '../../player/route';
+import { challengeAddress, chapterAddress, replaceAddressUnlessNavigated } from '../../player/route';
 import { ScreenReaderText } from '../../player/screen-reader/ScreenReaderText';
 import { useAppStore } from '../../player/store';
-import { takeOverInSandbox } from '../../player/store/address/take-over';
+import { continueInSandbox } from '../../player/store/address/continue-in-sandbox';
 import { useStageProps } from '../../player/store/playback/frame-source-hooks';
 import { mentionsInCaption } from '../../player/texts/caption-mentions';
 import { nextChapterOf } from '../../player/texts/syllabus';
@@ -55,13 +55,13 @@ import { PageHeader } from '../shell/PageHeader';
 import { PreloadSandboxContext } from '../shell/sandbox-preload';
 import { ChapterControls, ChapterRunLinks, LazyChapterShortcuts } from './ChapterControls';
 import { ChapterMenu } from './ChapterHeader';
-import { type ChapterActions, listenToSwipes, useChapterKeys } from './chapter-input';
+import { ChapterNarration, type CueTexts, TryItSuggestion } from './ChapterNarration';
+import { type ChapterKeyHandlers, listenToSwipes, useChapterKeys } from './chapter-keys-and-swipes';
 import { localizeRunValues } from './localize-run';
-import { type CueTexts, Narration, TryItSuggestion } from './Narration';
 import type { OpenAsLectureLinkProps } from './OpenAsLectureLink';
 import { saveReadingStep } from './reading-progress';
 
-export { preloadFirstPicture } from '../../player/chapter/lazy-pictures';
+export { preloadFirstChapterPicture } from '../../player/chapter/lazy-pictures';
 
 export interface ChapterReaderProps {
   readonly className: string;
@@ -76,7 +76,7 @@ export interface ChapterReaderProps {
 export function ChapterReader({ className, chapter, cue, captions, contents }: ChapterReaderProps) {
   const texts = useTexts();
   const { form, width, height } = usePageLayout();
-  const foot = useFooterHeightVariable();
+  const foot = useFooterHeightCssVariable();
   const stops = useMemo(() => stopsOf(chapter), [chapter]);
   const { player, state, due, between, lost } = usePlayer(chapter, stops, cue);
   const { title } = contents[chapter.id];
@@ -85,7 +85,7 @@ export function ChapterReader({ className, chapter, cue, captions, contents }: C
   const stopTexts = useSentence(useStopTexts(chapter, stops, saidAt, captions), between);
   const keys = useStoryActions(chapter, captions.words, player, stop, stops);
   useChapterKeys(keys);
-  useTitle(texts.pages.titles.story(title));
+  usePageTitle(texts.pages.titles.story(title));
   const swipes = useCallback((story: HTMLElement) => listenToSwipes(story, keys), [keys]);
   const narrow = form === 'narrow';
   const isTogether = chapter.acts[stop.act].beside !== undefined;
@@ -105,7 +105,7 @@ export function ChapterReader({ className, chapter, cue, captions, contents }: C
     />
   );
   const narration = (
-    <Narration
+    <ChapterNarration
       chapter={chapter}
       contents={contents}
       stopTexts={stopTexts}
@@ -119,11 +119,11 @@ export function ChapterReader({ className, chapter, cue, captions, contents }: C
           {width >= 1600 && height >= 840 ? <LazyOpenAsLectureLink address={lecture} /> : null}
         </>
       )}
-    </Narration>
+    </ChapterNarration>
   );
   return (
     <div
-      className={`${className} learn--story${chapter.logs ? ' learn--logs' : ''}${isChapterCrowded(chapter) ? ' learn--crowded' : ''}${isTogether ? ' learn--several' : ''}${hiddenSymbolClasses(unknown)}`}
+      className={`${className} learn--story${chapter.logs ? ' learn--logs' : ''}${chapterNeedsCompactLayout(chapter) ? ' learn--crowded' : ''}${isTogether ? ' learn--several' : ''}${hiddenSymbolClasses(unknown)}`}
     >
       <PageHeader page="story" content="narration" title={<ChapterMenu id={chapter.id} contents={contents} />} />
       <main className="story" ref={swipes}>
@@ -203,7 +203,7 @@ function usePlayer(chapter: Chapter, stops: readonly CuePosition[], cue: string 
     const { id: cue } = stops[state.index].cue;
     const address = chapterAddress({ chapter: chapter.id, cue });
     saveReadingStep(chapter.id, { cue, step: state.index + 1 });
-    keepAddressInSync(address);
+    replaceAddressUnlessNavigated(address);
   }, [chapter, stops, state.index]);
   return { player, state, due, between, lost };
 }
@@ -217,11 +217,11 @@ function useStopTexts(
 ): CueTexts {
   const { common, citation } = useTexts();
   return useMemo(() => {
-    const tryIt = suggestionAtCue(captions, stop.cue.id, stop.index + 1 === stops.length);
-    const facts = captionFactsAt(stop.cue, stateAtCue(chapter, stop));
+    const tryIt = tryItTextAtCue(captions, stop.cue.id, stop.index + 1 === stops.length);
+    const facts = captionValuesAt(stop.cue, clusterAtCue(chapter, stop));
     return {
-      caption: fillCaption(captions.cues[stop.cue.id].say, facts, common),
-      tryIt: tryIt && fillCaption(tryIt, suggestionFactsAt(chapter, stops, stop), common),
+      caption: fillCaptionPlaceholders(captions.cues[stop.cue.id].say, facts, common),
+      tryIt: tryIt && fillCaptionPlaceholders(tryIt, tryItValuesAt(chapter, stops, stop), common),
       citation: common.capital(citation(stop.cue.section)),
       details: stop.cue.question === undefined ? null : `#question=${stop.cue.question}`,
     };
@@ -229,13 +229,13 @@ function useStopTexts(
 }
 
 /** While playing towards the next cue, the sentence narrates the current event. */
-function useSentence(texts: CueTexts, between: InterimEvent | null): CueTexts {
-  const words = useLazyLocalized(CHAPTER_READER_TEXTS).here;
+function useSentence(texts: CueTexts, between: BetweenCuesEvent | null): CueTexts {
+  const words = useLocalizedResource(CHAPTER_READER_TEXTS).here;
   return useMemo(
     () =>
       between === null || words === undefined
         ? texts
-        : { ...texts, caption: interimText(between, words.between), citation: '', details: null },
+        : { ...texts, caption: betweenCuesText(between, words.between), citation: '', details: null },
     [texts, words, between],
   );
 }
@@ -246,7 +246,7 @@ function useStoryActions(
   player: ChapterPlayer,
   stop: CuePosition,
   stops: readonly CuePosition[],
-): ChapterActions {
+): ChapterKeyHandlers {
   const store = useAppStore();
   const { language } = useTexts();
   const preloadSandbox = use(PreloadSandboxContext);
@@ -262,16 +262,16 @@ function useStoryActions(
       last: () => player.goTo(stops.length - 1),
       takeOver: (beside) => {
         store.pause();
-        const at = takeOverPosition(stops, stop);
+        const at = cueToOpenInSandbox(stops, stop);
         const isHere = at === stop;
         const { group, run } = isHere
           ? store.getState().session
-          : { group: groupOfCue(at.cue), run: runOfAct(chapter, at.act).run };
+          : { group: raftGroupOfCue(at.cue), run: runOfChapterAct(chapter, at.act).run };
         const time = Math.max(0, (isHere ? store.time() : at.time) + (beside?.shift ?? 0));
         const taken = beside?.run ?? (words === undefined ? run : localizeRunValues(run, words));
         const back = { chapter: chapter.id, cue: stop.cue.id, ...(group > 1 ? { group } : {}) };
         Promise.allSettled([preloadSandbox(language), LazyChapterSandbox.load(language)])
-          .then(() => takeOverInSandbox({ run: taken, time }, back))
+          .then(() => continueInSandbox({ run: taken, time }, back))
           .catch(() => undefined);
       },
       isLast: following === null,
@@ -285,7 +285,7 @@ interface PictureProps {
   readonly stop: CuePosition;
   readonly captions: ChapterCaptions;
   readonly caption: string;
-  readonly unknown: readonly IntroducedSymbol[];
+  readonly unknown: readonly TeachablePictureSymbol[];
   readonly onOpen: (run: SideBySideRun) => void;
 }
 
@@ -293,13 +293,13 @@ interface PictureProps {
 function Picture({ chapter, stops, stop, captions, caption, unknown, onOpen }: PictureProps) {
   const texts = useTexts();
   const { figure } = stop.cue;
-  const { run } = runOfAct(chapter, stop.act);
+  const { run } = runOfChapterAct(chapter, stop.act);
   if (chapter.acts[stop.act].beside !== undefined) {
     return figure?.type === 'verdicts' ? (
-      <LazyComparisonResults {...{ chapter, stops, captions, onOpen }} />
+      <LazyProtocolComparisonResults {...{ chapter, stops, captions, onOpen }} />
     ) : (
       <LazyProtocolComparison
-        runs={runsOfAct(chapter.acts[stop.act])}
+        runs={sideBySideRunsOfAct(chapter.acts[stop.act])}
         each={captions.each?.[stop.cue.id] ?? {}}
         onOpen={onOpen}
       />
@@ -330,7 +330,7 @@ interface StoryStageProps {
   readonly caption: string;
   /** The labels of the values that the servers store; undefined: they show none. */
   readonly words: ChapterCaptions['words'];
-  readonly unknown: readonly IntroducedSymbol[];
+  readonly unknown: readonly TeachablePictureSymbol[];
 }
 
 function StoryStage({ caption, words, unknown }: StoryStageProps) {

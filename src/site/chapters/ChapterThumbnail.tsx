@@ -1,16 +1,16 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { entriesBetween } from '../../engine/cluster-model';
-import { advanceCluster, createRaftCluster, type Microseconds, type Run, runOfGroup } from '../../engine/sim';
-import type { Frame } from '../../engine/trace/frame';
+import { advanceCluster, createRaftCluster, type Microseconds, type Run, runOfRaftGroup } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
-import { createTrace } from '../../engine/trace/history';
+import type { Frame } from '../../engine/trace/frame-types';
+import { createTrace } from '../../engine/trace/trace-operations';
 import { useTexts } from '../../i18n';
-import { type Chapter, findCuePositions, runsOfAct } from '../../lessons/chapters';
+import { type Chapter, findCuePositions, sideBySideRunsOfAct } from '../../lessons/chapters';
 import { findChapter } from '../../lessons/chapters/catalogue';
-import { termClass } from '../../picture/canvas/canvas-styles';
+import { termColorClassName } from '../../picture/canvas/canvas-styles';
 import { Stage } from '../../picture/stage/Stage';
 import { type StageTexts, staticFrameSource } from '../../picture/stage/stage-types';
-import { LABELS_WITHOUT_DETAILS } from '../../picture/texts/server-labels';
+import { EMPTY_SERVER_DETAIL_LABELS } from '../../picture/texts/server-labels';
 
 /** The runs at one instant; most chapters have one. */
 interface Scene {
@@ -64,10 +64,13 @@ function sceneOf(chapter: Chapter): Scene {
     const act = acts.find(({ cues }) => cues.some(({ id }) => id === still)) ?? acts[0];
     const stops = findCuePositions({ ...chapter, acts: [act] });
     const time = stops.ok ? (stops.value.find(({ cue }) => cue.id === still)?.time ?? 0) : 0;
-    return { frames: runsOfAct(act).map(({ run, shift }) => frameAt(createTrace(run), time + shift)), hasLogs: false };
+    return {
+      frames: sideBySideRunsOfAct(act).map(({ run, shift }) => frameAt(createTrace(run), time + shift)),
+      hasLogs: false,
+    };
   }
   const { run, until } = acts[0].scenario;
-  const trace = createTrace(runOfGroup(run, 1));
+  const trace = createTrace(runOfRaftGroup(run, 1));
   const time = bestMoment(trace.run as Run, until, stage !== undefined);
   return { frames: [frameAt(trace, time)], hasLogs: stage !== undefined };
 }
@@ -109,7 +112,7 @@ function Cluster({ frame }: { readonly frame: Frame }) {
 
 const withoutLabels = (texts: StageTexts): StageTexts => ({
   ...texts,
-  ...LABELS_WITHOUT_DETAILS,
+  ...EMPTY_SERVER_DETAIL_LABELS,
   says: () => '',
   states: [],
   usualStates: [],
@@ -130,7 +133,7 @@ function Logs({ frame: { servers } }: { readonly frame: Frame }) {
         entriesBetween(log, first, log.index).map(({ index, term }) => (
           <rect
             key={`${id}.${index}`}
-            className={`still__cell ${termClass(term)}${index > commitIndex ? ' is-open' : ''}`}
+            className={`still__cell ${termColorClassName(term)}${index > commitIndex ? ' is-open' : ''}`}
             x={(index - first) * width + 3}
             y={(id - 1) * height + 3}
             width={width - 6}

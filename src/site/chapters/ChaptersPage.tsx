@@ -1,12 +1,12 @@
 import '../../player/chapter/chapter.css';
 import './reader.css';
-import { useLazyLocalized, useTexts } from '../../i18n';
+import { useLocalizedResource, useTexts } from '../../i18n';
 import { chapterTextsId } from '../../lessons/chapters/catalogue';
-import { useTitle } from '../../player/layout/document-hooks';
-import { LayoutProvider, layoutClassNames, useWindowLayout } from '../../player/layout/layout-hooks';
+import { usePageTitle } from '../../player/layout/document-hooks';
+import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../../player/layout/layout-hooks';
 import { PageLoadingFallback } from '../../player/loading/lazy-component';
 import type { ChapterLink } from '../../player/route';
-import { PageFrame } from '../shell/PageFrame';
+import { PageShell } from '../shell/PageShell';
 import { CHAPTERS_PAGE_CACHE, chaptersPageKey } from './load-chapters';
 
 interface LearnPageProps {
@@ -15,13 +15,13 @@ interface LearnPageProps {
 
 /** A chapter, or the list of all. */
 export function ChaptersPage({ place }: LearnPageProps) {
-  const layout = useWindowLayout();
-  const { here: book, failed, retry } = useLazyLocalized(CHAPTERS_PAGE_CACHE, chaptersPageKey(place));
+  const layout = useMeasuredPageLayout();
+  const { here: book, failed, retry } = useLocalizedResource(CHAPTERS_PAGE_CACHE, chaptersPageKey(place));
   const { learn } = useTexts().pages.titles;
-  useTitle(book !== undefined && book.current === null ? learn : null);
+  usePageTitle(book !== undefined && book.current === null ? learn : null);
   if (book !== undefined && book.current !== null) {
     return (
-      <LayoutProvider value={layout}>
+      <PageLayoutProvider value={layout}>
         <book.current.Reader
           key={chapterTextsId(book.current.chapter)}
           className={layoutClassNames(layout, 'learn')}
@@ -30,16 +30,16 @@ export function ChaptersPage({ place }: LearnPageProps) {
           cue={place?.cue ?? null}
           contents={book.contents}
         />
-      </LayoutProvider>
+      </PageLayoutProvider>
     );
   }
   return (
-    <PageFrame page="learn">
+    <PageShell page="learn">
       {book === undefined || book.List === null ? (
         <PageLoadingFallback {...{ failed, retry }} />
       ) : (
         <book.List contents={book.contents} fault={place !== null} />
       )}
-    </PageFrame>
+    </PageShell>
   );
 }

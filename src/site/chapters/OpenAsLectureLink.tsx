@@ -1,5 +1,5 @@
 import { LECTURE_TEXTS, useTexts } from '../../i18n';
-import { useStore } from '../../player/store';
+import { useAppState } from '../../player/store';
 
 export interface OpenAsLectureLinkProps {
   /** The address of the lecture, at the current cue. */
@@ -10,7 +10,7 @@ export interface OpenAsLectureLinkProps {
 export function OpenAsLectureLink({ address }: OpenAsLectureLinkProps) {
   const words = useTexts(LECTURE_TEXTS);
   const { keyName } = useTexts();
-  const hasKey = useStore((state) => state.settings.shortcuts);
+  const hasKey = useAppState((state) => state.settings.shortcuts);
   return (
     <div className="try lecture-offer">
       <div>

@@ -22,7 +22,7 @@ export const CHAPTERS_PAGE_CACHE = createLazyCache(async (language, id = ''): Pr
     id === '' ? import('./ChapterList') : import('./ChapterReader'),
   ]);
   if (book === null) return { contents, List: (await import('./ChapterList')).ChapterList, current: null };
-  const { ChapterReader: Reader, preloadFirstPicture: loadFirstPicture } = await import('./ChapterReader');
+  const { ChapterReader: Reader, preloadFirstChapterPicture: loadFirstPicture } = await import('./ChapterReader');
   await loadFirstPicture(book.chapter, language);
   return { contents, List: null, current: { ...book, Reader } };
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isChapterEnd, loadReadingProgress, saveReadingStep } from './reading-progress';
+import { isLastChapterStep, loadReadingProgress, saveReadingStep } from './reading-progress';
 
 /** A storage with this text in it. */
 function storageOf(text: string | null) {
@@ -33,8 +33,8 @@ test('a chapter that was read stays read, whichever version of it that was', () 
   saveReadingStep('replicated-state', { cue: 'dead', step: 3 }, storage);
   saveReadingStep('paxos', { cue: 'ask', step: 2 }, storage);
   expect(loadReadingProgress(storage)).toEqual({ last: 'paxos', places: ends });
-  for (const [id, place] of Object.entries(ends)) expect(isChapterEnd(id, place)).toBe(true);
-  expect(isChapterEnd('paxos', { cue: 'ask', step: 13 })).toBe(false);
+  for (const [id, place] of Object.entries(ends)) expect(isLastChapterStep(id, place)).toBe(true);
+  expect(isLastChapterStep('paxos', { cue: 'ask', step: 13 })).toBe(false);
 });
 
 test('starts anew where nothing readable is stored', () => {

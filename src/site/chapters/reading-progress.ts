@@ -1,6 +1,6 @@
 /** Where the reader stopped in each chapter, kept in localStorage if available. Never throws. */
 import { CHAPTERS } from '../../lessons/chapters/catalogue';
-import { browserStorage } from '../../player/store/environment';
+import { browserStorage } from '../../player/store/environment-types';
 
 const KEY = 'raftarium.reading';
 
@@ -43,7 +43,7 @@ const EARLIER_ENDS: Readonly<Record<string, string>> = {
 };
 
 /** Whether this place is the end of its chapter. */
-export function isChapterEnd(chapter: string, place: ReadingPosition | undefined): boolean {
+export function isLastChapterStep(chapter: string, place: ReadingPosition | undefined): boolean {
   if (place === undefined) return false;
   const steps = CHAPTERS.find(({ id }) => id === chapter)?.steps ?? Number.POSITIVE_INFINITY;
   return place.step >= steps || place.cue === EARLIER_ENDS[chapter];
@@ -56,7 +56,7 @@ export function saveReadingStep(
   storage = browserStorage('localStorage'),
 ): void {
   const { places } = loadReadingProgress(storage);
-  if (place.step < 2 || isChapterEnd(chapter, places[chapter])) return;
+  if (place.step < 2 || isLastChapterStep(chapter, places[chapter])) return;
   try {
     storage?.setItem(KEY, JSON.stringify({ last: chapter, places: { ...places, [chapter]: place } }));
   } catch {

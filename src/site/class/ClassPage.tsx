@@ -9,20 +9,20 @@ import {
   type Language,
   LECTURE_TEXTS,
   LEVEL_TEXTS,
-  useLazyLocalized,
+  useLocalizedResource,
   useTexts,
 } from '../../i18n';
 import { findChallenge } from '../../lessons/challenges';
 import { loadChallenge } from '../../player/challenge/load-challenge';
-import { LayoutProvider, layoutClassNames, useWindowLayout } from '../../player/layout/layout-hooks';
+import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../../player/layout/layout-hooks';
 import { PageHeading } from '../../player/layout/PageHeading';
-import { ClassOutage } from '../../player/lecture/ClassOutage';
+import { ClassConnectionWarning } from '../../player/lecture/ClassConnectionWarning';
 import { lazyComponent } from '../../player/loading/lazy-component';
 import { loadedLinkCodec } from '../../player/loading/preload-for-address';
 import { QrCode } from '../../player/qr/QrCode';
-import { keepAddressInSync } from '../../player/route';
-import { takeOverAddress } from '../../player/store/address/take-over';
-import type { AskedQuestion, PollBallot } from '../../player/sync/class-messages';
+import { replaceAddressUnlessNavigated } from '../../player/route';
+import { sandboxAddressAtInstant } from '../../player/store/address/continue-in-sandbox';
+import type { ActivePollQuestion, PollBallot } from '../../player/sync/class-messages';
 import {
   displayUrl,
   lecturerPageAddress,
@@ -32,10 +32,10 @@ import {
 } from '../../player/sync/lecturer-client';
 import { Button } from '../../ui';
 import { InlineChallenge, type InlineChallengeProps } from '../activity/ChallengePage';
-import { PageFrame } from '../shell/PageFrame';
-import type { ClassClusterProjectorProps } from './ClassClusterProjector';
+import { PageShell } from '../shell/PageShell';
+import type { ClassRolePlayProjectorProps } from './ClassRolePlayProjector';
 import type { PhoneAsServerProps } from './PhoneAsServer';
-import { PhoneStage, useProjectorView } from './PhoneStage';
+import { PhoneStage, useProjectedRunState } from './PhoneStage';
 import { usePhoneConnection } from './usePhoneConnection';
 
 interface ClassPageProps {
@@ -48,19 +48,19 @@ interface ClassPageProps {
 
 /** A class: the questions on a phone, or the lecturer's overview. */
 export function ClassPage({ code, desk: named, groups }: ClassPageProps) {
-  const layout = useWindowLayout();
+  const layout = useMeasuredPageLayout();
   const desk = named === '' ? savedLecturerKey() : named;
   if (groups && desk !== null) {
     return (
-      <LayoutProvider value={layout}>
+      <PageLayoutProvider value={layout}>
         <Groups code={code} desk={desk} className={layoutClassNames(layout, 'learn')} />
-      </LayoutProvider>
+      </PageLayoutProvider>
     );
   }
   return (
-    <PageFrame className="class" page="class">
+    <PageShell className="class" page="class">
       {desk === null ? <Phone code={code} /> : <Desk code={code} desk={desk} />}
-    </PageFrame>
+    </PageShell>
   );
 }
 
@@ -115,7 +115,7 @@ function PhoneContent({ code }: { readonly code: string }) {
 }
 
 interface AskedProps {
-  readonly question: AskedQuestion;
+  readonly question: ActivePollQuestion;
   readonly words: ClassPollTexts;
   /** The text shown while the answer is undelivered; null once it has arrived. */
   readonly undelivered: string | null;
@@ -132,7 +132,7 @@ async function loadQuestion(language: Language, id: string): Promise<InlineChall
 }
 
 function Asked({ question, words, undelivered, given, onAnswer }: AskedProps) {
-  const { here: asked } = useLazyLocalized(loadQuestion, question.id);
+  const { here: asked } = useLocalizedResource(loadQuestion, question.id);
   if (!asked) return null;
   const { isOpen, isShown, round } = question;
   const told = undelivered ?? (isOpen ? words.sent : words.closed);
@@ -147,13 +147,13 @@ interface LookProps {
 
 /** The run on the projector. */
 function ProjectorMirror({ code, address, words }: LookProps) {
-  const shown = useProjectorView(address);
+  const shown = useProjectedRunState(address);
   const links = loadedLinkCodec();
   if (shown === null || links === null) return null;
   return (
     <>
       <p>
-        {words.look} <a href={takeOverAddress(shown, { room: code }, links)}>{words.own}</a>
+        {words.look} <a href={sandboxAddressAtInstant(shown, { room: code }, links)}>{words.own}</a>
       </p>
       <PhoneStage />
     </>
@@ -166,8 +166,8 @@ const Played = lazyComponent<PhoneAsServerProps>(
   [LEVEL_TEXTS],
 );
 
-const Groups = lazyComponent<ClassClusterProjectorProps>(
-  async () => (await import('./ClassClusterProjector')).ClassClusterProjector,
+const Groups = lazyComponent<ClassRolePlayProjectorProps>(
+  async () => (await import('./ClassRolePlayProjector')).ClassRolePlayProjector,
   ({ children }) => <main className="class__wait">{children}</main>,
   [CLASS_POLL_TEXTS, LEVEL_TEXTS],
 );
@@ -191,9 +191,9 @@ function DeskContent({ code, desk }: DeskProps) {
   useEffect(() => {
     const presents = new URLSearchParams(window.location.hash).has('present');
     saveLecturerKey(desk);
-    keepAddressInSync(lecturerPageAddress(code, desk));
+    replaceAddressUnlessNavigated(lecturerPageAddress(code, desk));
     if (!presents) return;
-    import('./present-file')
+    import('./present-lecture-file')
       .then(({ presentLectureFile: presentFile }) => presentFile(desk))
       .catch(() => setFailure('notOpened'));
   }, [code, desk]);
@@ -228,7 +228,7 @@ function DeskContent({ code, desk }: DeskProps) {
         <Button onClick={() => save().catch(() => setFailure('notSaved'))}>{words.desk.save}</Button>
       </p>
       {failure === null ? null : <p role="alert">{words.desk[failure]}</p>}
-      <ClassOutage />
+      <ClassConnectionWarning />
     </main>
   );
 }

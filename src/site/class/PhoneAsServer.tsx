@@ -3,17 +3,17 @@ import '../../player/level/level.css';
 import { useMemo, useState } from 'react';
 import type { Run } from '../../engine/sim';
 import { CLASS_POLL_TEXTS, LEVEL_TEXTS, useTexts } from '../../i18n';
-import type { MadeDecision } from '../../lessons/levels/decisions';
+import type { JudgedLevelDecision } from '../../lessons/levels/judge-decisions';
 import { PageHeading } from '../../player/layout/PageHeading';
 import { decisionPromptContent } from '../../player/level/decision-texts';
-import { DecisionPrompt, LastDecision } from '../../player/level/LevelDecisions';
-import type { AskedQuestion, PhoneInstruction, PollBallot } from '../../player/sync/class-messages';
+import { LastLevelDecision, LevelDecisionPrompt } from '../../player/level/LevelDecisionPanel';
+import type { ActivePollQuestion, PhoneDisplayState, PollBallot } from '../../player/sync/class-messages';
 import { Button } from '../../ui';
-import { nextDecisionFor } from './class-cluster';
-import { PhoneStageWithMarker, useProjectorView } from './PhoneStage';
+import { nextDecisionForServers } from './class-role-play';
+import { PhoneStageWithMarker, useProjectedRunState } from './PhoneStage';
 
 export interface PhoneAsServerProps {
-  readonly steering: PhoneInstruction;
+  readonly steering: PhoneDisplayState;
   /** The server that this phone plays, or 0. */
   readonly server: number;
   /** The text shown while the answer is undelivered; null once it has arrived. */
@@ -28,8 +28,8 @@ export function PhoneAsServer({ steering, server, undelivered, given, onServer, 
   const { groups: words } = useTexts(CLASS_POLL_TEXTS);
   const { common } = useTexts();
   const { question, look, groups = 0 } = steering;
-  const shown = useProjectorView(look);
-  const [last, setLast] = useState<MadeDecision | null>(null);
+  const shown = useProjectedRunState(look);
+  const [last, setLast] = useState<JudgedLevelDecision | null>(null);
   if (server === 0 || server > groups) {
     return (
       <fieldset className="class__groups">
@@ -61,7 +61,7 @@ export function PhoneAsServer({ steering, server, undelivered, given, onServer, 
         />
       ) : (
         <div className="class__decision">
-          {last === null ? null : <LastDecision {...last} />}
+          {last === null ? null : <LastLevelDecision {...last} />}
           <p role="status">{question?.server === undefined ? words.wait : words.upTo(question.server)}</p>
         </div>
       )}
@@ -71,10 +71,10 @@ export function PhoneAsServer({ steering, server, undelivered, given, onServer, 
 }
 
 interface DecisionProps extends Pick<PhoneAsServerProps, 'undelivered'> {
-  readonly question: AskedQuestion;
-  readonly shown: NonNullable<ReturnType<typeof useProjectorView>>;
+  readonly question: ActivePollQuestion;
+  readonly shown: NonNullable<ReturnType<typeof useProjectedRunState>>;
   readonly before: number | null;
-  readonly onDecide: (made: MadeDecision, place: number) => void;
+  readonly onDecide: (made: JudgedLevelDecision, place: number) => void;
 }
 
 /** The decision that is pending on the projector, recomputed from the same run. */
@@ -83,12 +83,12 @@ function Decision({ question: { server = 0, parts }, shown, undelivered, before,
   const levels = useTexts(LEVEL_TEXTS);
   const { groups } = useTexts(CLASS_POLL_TEXTS);
   const [given, setGiven] = useState(before);
-  const due = useMemo(() => nextDecisionFor(shown.run as Run, shown.time, [server]), [shown, server]);
+  const due = useMemo(() => nextDecisionForServers(shown.run as Run, shown.time, [server]), [shown, server]);
   if (due === null || due.choices.length !== parts[0]) return null;
   return (
     <section className="class__decision">
       <PageHeading>{decisionPromptContent(due, levels, texts).question}</PageHeading>
-      <DecisionPrompt
+      <LevelDecisionPrompt
         due={due}
         given={given}
         onDecide={(choice) => {

@@ -2,14 +2,18 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { MILLISECOND, SECOND } from '../../engine/sim';
 import { Stage } from '../../picture/stage/Stage';
-import { createSegmentPlayer } from '../../player/challenge/segment-player';
-import { PHONE_UPDATE_INTERVAL, type ProjectorView, parseProjectorView } from '../../player/lecture/phone-mirroring';
+import { createRunSegmentPlayer } from '../../player/challenge/run-segment-player';
+import {
+  PHONE_UPDATE_INTERVAL_MS,
+  type ProjectedRunState,
+  parseProjectedRunState,
+} from '../../player/lecture/phone-mirroring';
 import { useUserServerMarker } from '../../player/level/useUserServerMarker';
 import { useAppStore } from '../../player/store';
 import { useStageProps } from '../../player/store/playback/frame-source-hooks';
 import { LazyLogPane } from '../../player/views/LazyLogPane';
 
-interface Shown extends ProjectorView {
+interface Shown extends ProjectedRunState {
   readonly address: string;
 }
 
@@ -17,17 +21,17 @@ interface Shown extends ProjectorView {
 const MAX_LAG = 5 * SECOND;
 
 /** Mirrors the run on the projector. Returns the latest instant that has loaded, or null. */
-export function useProjectorView(address: string | null): Shown | null {
+export function useProjectedRunState(address: string | null): Shown | null {
   const store = useAppStore();
   const [shown, setShown] = useState<Shown | null>(null);
   const latest = useRef<Shown | null>(null);
-  const player = useMemo(() => createSegmentPlayer(store, () => undefined), [store]);
+  const player = useMemo(() => createRunSegmentPlayer(store, () => undefined), [store]);
   useEffect(() => player.dispose, [player]);
   useEffect(() => {
     if (address === null) return;
     let isWanted = true;
     const show = async () => {
-      const found = await parseProjectorView(address);
+      const found = await parseProjectedRunState(address);
       if (!isWanted || found === null) return;
       const before = latest.current;
       const isSame = before !== null && runIn(before.address) === runIn(address);
@@ -36,7 +40,7 @@ export function useProjectorView(address: string | null): Shown | null {
       const behind = time - store.time();
       if (isSame && behind > 0 && behind <= MAX_LAG) {
         store.passViolations(true);
-        store.setRate(behind / MILLISECOND / PHONE_UPDATE_INTERVAL);
+        store.setRate(behind / MILLISECOND / PHONE_UPDATE_INTERVAL_MS);
         player.playTo(time);
       } else player.show(run, time);
       latest.current = { address, run, time };

@@ -1,6 +1,6 @@
 /** The answers of a class as a readable table: the server knows only the indexes of the chosen options. */
 import { type ClassPollTexts, LEVEL_TEXTS, type LevelTexts, type Texts } from '../../i18n';
-import { downloadAs } from '../../player/files/download';
+import { downloadBlobWithSafeName } from '../../player/files/download';
 import { createLectureStepLoader } from '../../player/lecture/plan/custom-lecture-plan';
 import { importLinkCodec, type LinkCodec } from '../../player/store';
 import { loadClassAnswers } from '../../player/sync/lecturer-client';
@@ -12,7 +12,7 @@ export async function downloadClassAnswers(key: string, words: ClassPollTexts, t
     { words, levels, texts },
     await importLinkCodec(),
   );
-  downloadAs(new Blob([table], { type: 'text/csv' }), words.desk.title, 'csv');
+  downloadBlobWithSafeName(new Blob([table], { type: 'text/csv' }), words.desk.title, 'csv');
 }
 
 const cell = (text: string): string => {

@@ -2,11 +2,11 @@
 import { act, createElement } from 'react';
 import { createRoot } from 'react-dom/client';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import type { PhoneInstruction } from '../../player/sync/class-messages';
-import { enableAct } from '../../testing/react-act';
+import type { PhoneDisplayState } from '../../player/sync/class-messages';
+import { enableReactAct } from '../../testing/react-act';
 import { type PhoneConnection, usePhoneConnection } from './usePhoneConnection';
 
-enableAct();
+enableReactAct();
 
 const streams = new Set<ReadableStreamDefaultController>();
 
@@ -34,7 +34,7 @@ afterEach(() => {
 });
 
 const question = { id: 'healing.2', parts: [3], round: 1, isOpen: true, isShown: false };
-const steer = (steering: PhoneInstruction) =>
+const steer = (steering: PhoneDisplayState) =>
   act(async () => {
     for (const stream of streams) stream.enqueue(new TextEncoder().encode(`data: ${JSON.stringify(steering)}\n\n`));
     await vi.advanceTimersByTimeAsync(0);

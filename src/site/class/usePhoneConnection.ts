@@ -1,17 +1,17 @@
 /** A phone's connection to the class: mirrors the lecturer, and resends answers until they are confirmed. */
 import { useEffect, useRef, useState } from 'react';
 import {
-  type PhoneInstruction,
+  type PhoneDisplayState,
   type PollBallot,
-  parsePhoneInstruction,
+  parsePhoneDisplayState,
   pollRoundKey,
 } from '../../player/sync/class-messages';
-import { type Disconnection, type EventStream, subscribeToEventStream } from '../../player/sync/server-sent-events';
+import { type DisconnectReason, type EventStream, subscribeToEventStream } from '../../player/sync/server-sent-events';
 import { usePhoneStorage } from './usePhoneStorage';
 
 export interface PhoneConnection {
-  readonly steering: PhoneInstruction | null;
-  readonly connection: 'connecting' | 'connected' | Disconnection;
+  readonly steering: PhoneDisplayState | null;
+  readonly connection: 'connecting' | 'connected' | DisconnectReason;
   /** The server that this phone plays, or 0. */
   readonly server: number;
   readonly chooseServer: (server: number) => void;
@@ -29,12 +29,12 @@ const addressOf = (code: string, route: string): string => new URL(`./class/${co
 
 export function usePhoneConnection(code: string): PhoneConnection {
   const [{ name, server, answer }, remember] = usePhoneStorage(code);
-  const [steering, setSteering] = useState<PhoneInstruction | null>(null);
+  const [steering, setSteering] = useState<PhoneDisplayState | null>(null);
   const [connection, setConnection] = useState<PhoneConnection['connection']>('connecting');
   const stream = useRef<EventStream | null>(null);
   useEffect(() => {
     const onMessage = (message: unknown) => {
-      setSteering(parsePhoneInstruction(message));
+      setSteering(parsePhoneDisplayState(message));
       setConnection('connected');
     };
     const events = subscribeToEventStream(

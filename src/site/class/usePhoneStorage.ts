@@ -1,7 +1,7 @@
 /** A phone's saved state for its class. All its tabs share it, so they have one vote. */
 import { useCallback, useEffect, useMemo } from 'react';
 import { createStore } from 'zustand/vanilla';
-import { browserStorage, saveToLocalStorage } from '../../player/store/environment';
+import { browserStorage, saveToLocalStorage } from '../../player/store/environment-types';
 import { isPhoneName, type PollBallot } from '../../player/sync/class-messages';
 import { useStoreSelector } from '../../ui';
 

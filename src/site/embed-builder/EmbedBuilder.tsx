@@ -15,13 +15,13 @@ import {
   SLIDE_IFRAME_SIZES,
   THEME_AWARE_SNIPPETS,
 } from '../../engine/share/embed-snippet';
-import { embedAddress } from '../../engine/share/serialize-embed-options';
-import { EMBED_BUILDER_TEXTS, PROTOCOL_TEXTS, useLazyLocalized, useTexts } from '../../i18n';
+import { embedRelativeUrl } from '../../engine/share/serialize-embed-options';
+import { EMBED_BUILDER_TEXTS, PROTOCOL_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
 import { PageHeading } from '../../player/layout/PageHeading';
 import { preloadForAddress } from '../../player/loading/preload-for-address';
 import { toPublicUrl } from '../../player/qr/public-url';
 import { protocolAddress, scenarioAddress } from '../../player/route';
-import { lastRunAddress } from '../../player/store/address/last-run';
+import { lastRunAddress } from '../../player/store/address/last-viewed-run';
 import { Button, Checkbox, SegmentedControl, useSize } from '../../ui';
 import { EmbedOptionsForm, SCENARIO_CHOICES } from './EmbedOptionsForm';
 import {
@@ -29,16 +29,16 @@ import {
   draftFromPageLink,
   draftFromPastedLink,
   draftFullPageAddress,
-  draftHeight,
   draftToEmbedOptions,
   EMBED_SIZE_LIMITS,
   type EmbedDraft,
-  growPreviewHeight,
-  type PreviewHeight,
+  type EmbedPreviewHeight,
+  embedDraftHeight,
+  embedViewsForChapter,
+  growEmbedPreviewHeight,
   parseEmbedSize,
-  protocolShown,
-  updateDraft,
-  viewsForChapter,
+  protocolOfEmbedOptions,
+  updateEmbedDraft,
 } from './embed-draft';
 
 /** Options on one side, the preview and the code to copy on the other. */
@@ -53,7 +53,7 @@ export function EmbedBuilder({ link }: { readonly link: string | null }) {
     setDraft((before) => draftFromPageLink(before, link));
   }
   const change = async (fields: Partial<EmbedDraft>) => {
-    const apply = () => setDraft((before) => updateDraft(before, fields));
+    const apply = () => setDraft((before) => updateEmbedDraft(before, fields));
     const { scenario, protocol, link: pasted } = fields;
     // A pasted link may name a scenario instead of a run, which has to be loaded first.
     if (pasted !== undefined) {
@@ -66,19 +66,19 @@ export function EmbedBuilder({ link }: { readonly link: string | null }) {
     if (named === undefined || (await preloadForAddress(named))) apply();
   };
   const story = draft.content === 'story' ? `${draft.story} ${draft.instant}`.trim() : null;
-  const { here: needed } = useLazyLocalized(story === null ? null : viewsForChapter, story ?? '');
+  const { here: needed } = useLocalizedResource(story === null ? null : embedViewsForChapter, story ?? '');
   const { options, faults } = useMemo(() => draftToEmbedOptions(draft, needed), [draft, needed]);
   const { views } = options;
   const slide = SLIDE_IFRAME_SIZES[draft.kind];
   const width = slide?.width ?? parseEmbedSize(draft.width, EMBED_SIZE_LIMITS.width) ?? 640;
-  const [room, setRoom] = useState<PreviewHeight | null>(null);
-  const height = slide?.height ?? draftHeight(draft, room);
+  const [room, setRoom] = useState<EmbedPreviewHeight | null>(null);
+  const height = slide?.height ?? embedDraftHeight(draft, room);
   const preview = useRef<PreviewHandle>(null);
   // A synced preview would move slides that are open elsewhere, and one restricted to an origin would not respond.
   const previewed = { ...options, sync: null, origin: null, scale: options.scale ?? slide?.scale };
-  const address = embedAddress(previewed, './embed.html');
+  const address = embedRelativeUrl(previewed, './embed.html');
   const [shown, setShown] = useState<Shown | null>(null);
-  const onRoom = useCallback((now: PreviewHeight) => setRoom((before) => growPreviewHeight(before, now)), []);
+  const onRoom = useCallback((now: EmbedPreviewHeight) => setRoom((before) => growEmbedPreviewHeight(before, now)), []);
   const isLow = slide === undefined && room !== null && height < room.height;
   return (
     <main className="builder__main">
@@ -145,10 +145,10 @@ function Code({ draft, options, width, height, preview, shown, onChange }: CodeP
   const { common } = useTexts();
   const { names } = useTexts(PROTOCOL_TEXTS);
   const base = window.location.href.replace(/[^/]*([?#].*)?$/, '');
-  const address = `${base}${embedAddress(options)}`;
+  const address = `${base}${embedRelativeUrl(options)}`;
   const isChallenge = draft.content === 'challenge';
-  const protocol = names[protocolShown(options)];
-  const scenario = useLazyLocalized(draft.content === 'scenario' ? SCENARIO_CHOICES : null).here?.find(
+  const protocol = names[protocolOfEmbedOptions(options)];
+  const scenario = useLocalizedResource(draft.content === 'scenario' ? SCENARIO_CHOICES : null).here?.find(
     ({ value }) => value === draft.scenario,
   );
   const about = scenario === undefined ? texts.captionOf(protocol) : common.labelled(protocol, scenario.label);
@@ -276,7 +276,7 @@ interface PreviewProps {
   /** As typed. An embed keeps its layout while its frame grows, so another height reloads the preview. */
   readonly ownHeight: string;
   /** Called when the frame says which height it needs. */
-  readonly onRoom: (room: PreviewHeight) => void;
+  readonly onRoom: (room: EmbedPreviewHeight) => void;
   /** Called when the frame has loaded and accepts requests. */
   readonly onReady: (shown: Shown) => void;
 }

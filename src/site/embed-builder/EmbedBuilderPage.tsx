@@ -1,17 +1,17 @@
 import { CHAPTER_LIST_TEXTS, EMBED_BUILDER_TEXTS, PROTOCOL_TEXTS, SCENARIO_TEXTS } from '../../i18n';
-import { SectionLinks } from '../../player/layout/SectionLinks';
+import { SiteSectionLinks } from '../../player/layout/SiteSectionLinks';
 import { lazyComponent } from '../../player/loading/lazy-component';
 import { loadAllScenarios } from '../../player/loading/preload-for-address';
-import { PageFrame } from '../shell/PageFrame';
+import { PageShell } from '../shell/PageShell';
 import './builder.css';
 
 /** The embed builder. */
 export function EmbedBuilderPage({ link }: { readonly link: string | null }) {
   return (
-    <PageFrame look="builder" page="embed">
-      <SectionLinks page="embed" />
+    <PageShell look="builder" page="embed">
+      <SiteSectionLinks page="embed" />
       <LazyEmbedBuilder link={link} />
-    </PageFrame>
+    </PageShell>
   );
 }
 

@@ -1,4 +1,4 @@
-import { BUILT_IN_PROTOCOLS } from '../../engine/protocols/protocol-registry';
+import { BUILT_IN_PROTOCOL_IDS } from '../../engine/protocols/protocol-registry';
 import { qualifiedScenarioName } from '../../engine/protocols/scenario-name';
 import { EMBED_PERMISSIONS, EMBED_VIEWS, type EmbedView } from '../../engine/share/embed-options';
 import { SLIDE_IFRAME_SIZES, THEME_AWARE_SNIPPETS } from '../../engine/share/embed-snippet';
@@ -15,25 +15,25 @@ import {
   PROTOCOL_TEXTS,
   SCENARIO_TEXTS,
   USER_FUNCTION_TEXTS,
-  useLazyLocalized,
+  useLocalizedResource,
   useTexts,
-  withProtocolWording,
+  withProtocolTextOverrides,
 } from '../../i18n';
 import { levelChallengeId } from '../../lessons/levels/catalogue';
-import { LEVEL_IDS } from '../../lessons/levels/ids';
-import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../picture/texts/protocol-wording';
+import { LEVEL_IDS } from '../../lessons/levels/level-ids';
+import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../picture/texts/protocol-text-adapter';
 import { SERVER_COUNT_RANGE } from '../../player/store';
-import { SYLLABUS } from '../../player/texts/syllabus';
+import { CHAPTER_SYLLABUS } from '../../player/texts/syllabus';
 import { Button, Checkbox, FieldGroup, NumberField, SelectField, TextField } from '../../ui';
-import { exerciseChallengeId, FUNCTION_EXERCISES } from '../../user-code/rules/exercises';
+import { exerciseChallengeId, USER_FUNCTION_EXERCISES } from '../../user-code/rules/exercises';
 import {
-  applyPastedLink,
+  draftFieldsFromPastedRunLink,
+  draftHasRandomSeed,
+  draftHasSpeakerNotes,
+  draftSupportsStartTime,
   EMBED_SIZE_LIMITS,
   type EmbedContentKind,
   type EmbedDraft,
-  hasInstant,
-  hasNotes,
-  isRandomCluster,
   parseEmbedSize,
 } from './embed-draft';
 
@@ -84,14 +84,14 @@ function What({ draft, faults, onChange, onTake }: ChoicesProps) {
           value={draft.link}
           spellCheck={false}
           aria-invalid={faults.includes('link')}
-          onChange={(text) => onChange(applyPastedLink(text))}
+          onChange={(text) => onChange(draftFieldsFromPastedRunLink(text))}
         >
           <span className="builder__hint" role="status">
             {faultOf('link', texts.linkFault) ?? texts.linkHint}
           </span>
         </TextField>
       ) : null}
-      {hasNotes(draft) ? (
+      {draftHasSpeakerNotes(draft) ? (
         <Checkbox label={texts.notes} checked={draft.notes} onChange={(notes) => onChange({ notes })}>
           {texts.notesHint}
         </Checkbox>
@@ -114,14 +114,14 @@ function What({ draft, faults, onChange, onTake }: ChoicesProps) {
           />
           <NumberField
             label={texts.seed}
-            unit={draft.seed !== '' ? undefined : isRandomCluster(draft) ? texts.seedHint : texts.seedFixed}
+            unit={draft.seed !== '' ? undefined : draftHasRandomSeed(draft) ? texts.seedHint : texts.seedFixed}
             text={draft.seed}
             fault={faultOf('seed', texts.numberFault(0, 2 ** 32 - 1))}
             onChange={(seed) => onChange({ seed })}
           />
         </div>
       ) : null}
-      {hasInstant(draft) ? (
+      {draftSupportsStartTime(draft) ? (
         <NumberField
           label={texts.instant}
           unit={texts.ms}
@@ -130,7 +130,7 @@ function What({ draft, faults, onChange, onTake }: ChoicesProps) {
           onChange={(instant) => onChange({ instant })}
         />
       ) : null}
-      {hasInstant(draft) ? (
+      {draftSupportsStartTime(draft) ? (
         <div className="builder__pair">
           {(['from', 'to'] as const).map((name) => (
             <NumberField
@@ -164,8 +164,12 @@ export const SCENARIO_CHOICES = createLazyCache(async (language: Language) => {
     SCENARIO_TEXTS.load(language),
     PROTOCOL_TEXTS.load(language),
   ]);
-  return BUILT_IN_PROTOCOLS.flatMap((protocol) => {
-    const own: Readonly<Record<string, string>> = withProtocolWording(speak(texts, protocol), SCENARIO_TEXTS, titles);
+  return BUILT_IN_PROTOCOL_IDS.flatMap((protocol) => {
+    const own: Readonly<Record<string, string>> = withProtocolTextOverrides(
+      speak(texts, protocol),
+      SCENARIO_TEXTS,
+      titles,
+    );
     const scenarios = idsOf(protocol).map((id) => qualifiedScenarioName(protocol, id));
     return scenarios.map((value) => ({ value, label: own[value], group: names[protocol] }));
   });
@@ -177,7 +181,7 @@ function Scenario({ draft, onChange }: Pick<ChoicesProps, 'draft' | 'onChange'>)
     <SelectField
       label={texts.scenario}
       value={draft.scenario}
-      choices={useLazyLocalized(SCENARIO_CHOICES).here ?? []}
+      choices={useLocalizedResource(SCENARIO_CHOICES).here ?? []}
       onChange={(scenario) => onChange({ scenario })}
     />
   );
@@ -187,7 +191,7 @@ function Story({ draft, onChange }: Pick<ChoicesProps, 'draft' | 'onChange'>) {
   const texts = useTexts(EMBED_BUILDER_TEXTS);
   const contents = useTexts(CHAPTER_LIST_TEXTS);
   const { story } = draft;
-  const choices = SYLLABUS.flatMap(({ id, together }, i) =>
+  const choices = CHAPTER_SYLLABUS.flatMap(({ id, together }, i) =>
     together ? [] : { value: id, label: `${i + 1}. ${contents[id].title}` },
   );
   // A link may name one that is no longer listed.
@@ -206,9 +210,9 @@ function Story({ draft, onChange }: Pick<ChoicesProps, 'draft' | 'onChange'>) {
 function Challenge({ draft, faults, onChange }: Pick<ChoicesProps, 'draft' | 'faults' | 'onChange'>) {
   const texts = useTexts(EMBED_BUILDER_TEXTS);
   const { common } = useTexts();
-  const titles = useLazyLocalized(CHALLENGE_LIST_TEXTS).here?.titles;
-  const levels = useLazyLocalized(LEVEL_TEXTS).here;
-  const written = useLazyLocalized(USER_FUNCTION_TEXTS).here;
+  const titles = useLocalizedResource(CHALLENGE_LIST_TEXTS).here?.titles;
+  const levels = useLocalizedResource(LEVEL_TEXTS).here;
+  const written = useLocalizedResource(USER_FUNCTION_TEXTS).here;
   const choices =
     titles === undefined || levels === undefined || written === undefined
       ? [{ value: draft.challenge, label: '…' }]
@@ -218,7 +222,7 @@ function Challenge({ draft, faults, onChange }: Pick<ChoicesProps, 'draft' | 'fa
             value: levelChallengeId(id),
             label: common.labelled(levels.title, levels.titles[id]),
           })),
-          ...FUNCTION_EXERCISES.map(({ id }) => ({
+          ...USER_FUNCTION_EXERCISES.map(({ id }) => ({
             value: exerciseChallengeId(id),
             label: common.labelled(written.title, written.exercises[id].title),
           })),

@@ -1,35 +1,37 @@
 import { beforeAll, expect, test } from 'vitest';
 import { emptyRun } from '../../engine/protocols/default-config';
 import { loadAllProtocols, loadProtocol } from '../../engine/protocols/kit-registry';
-import { BUILT_IN_PROTOCOLS } from '../../engine/protocols/protocol-registry';
+import { BUILT_IN_PROTOCOL_IDS } from '../../engine/protocols/protocol-registry';
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
-import { formatLinkTime } from '../../engine/share/link-time';
-import { embedAddress } from '../../engine/share/serialize-embed-options';
+import { formatLinkTime } from '../../engine/share/link-time-format';
+import { embedRelativeUrl } from '../../engine/share/serialize-embed-options';
 import { createRaftRun, SECOND, withBookmarks } from '../../engine/sim';
-import { clusterAt, createTrace, extendTrace } from '../../engine/trace/history';
-import { openScenario } from '../../lessons/scenario-registry';
+import { clusterAt, createTrace, extendTrace } from '../../engine/trace/trace-operations';
+import { resolveScenarioByName } from '../../lessons/scenario-registry';
 import { loadAllScenarios } from '../../player/loading/preload-for-address';
-import { newRun } from '../../player/store';
+import { createNewClusterRun } from '../../player/store';
 import {
-  applyPastedLink,
   DEFAULT_EMBED_DRAFT,
+  draftFieldsFromPastedRunLink,
   draftFromPageLink,
   draftFromPastedLink,
   draftFullPageAddress,
-  draftHeight,
+  draftHasSpeakerNotes,
   draftToEmbedOptions,
-  growPreviewHeight,
-  hasNotes,
-  protocolShown,
-  updateDraft,
-  viewsForChapter,
+  embedDraftHeight,
+  embedViewsForChapter,
+  growEmbedPreviewHeight,
+  protocolOfEmbedOptions,
+  updateEmbedDraft,
 } from './embed-draft';
 
 beforeAll(() => loadAllScenarios());
 
 const embedOf = (link: string | null) => {
   const { options, faults } = draftToEmbedOptions(draftFromPageLink(DEFAULT_EMBED_DRAFT, link));
-  return faults.length > 0 ? faults : embedAddress(options).replace('&views=cluster', '').replace('embed.html?', '');
+  return faults.length > 0
+    ? faults
+    : embedRelativeUrl(options).replace('&views=cluster', '').replace('embed.html?', '');
 };
 
 test('a link becomes an embed of its run', () => {
@@ -48,8 +50,8 @@ test('a link becomes an embed of its run', () => {
 test('a chapter about logs is shown with them, unless its author chooses', async () => {
   const viewsOf = async (link: string, views: typeof DEFAULT_EMBED_DRAFT.views = null) => {
     const draft = draftFromPageLink({ ...DEFAULT_EMBED_DRAFT, views }, link);
-    return draftToEmbedOptions(draft, await viewsForChapter('en', `${draft.story} ${draft.instant}`.trim())).options
-      .views;
+    return draftToEmbedOptions(draft, await embedViewsForChapter('en', `${draft.story} ${draft.instant}`.trim()))
+      .options.views;
   };
   expect(await viewsOf('#story=repairing-logs')).toEqual(['cluster', 'log']);
   expect(await viewsOf('#story=repairing-logs', ['cluster'])).toEqual(['cluster']);
@@ -61,7 +63,7 @@ test('a chapter about logs is shown with them, unless its author chooses', async
 
 test('whoever embeds a new cluster of any protocol need not ask it for anything', async () => {
   await loadAllProtocols();
-  for (const protocol of BUILT_IN_PROTOCOLS) {
+  for (const protocol of BUILT_IN_PROTOCOL_IDS) {
     for (const seed of ['', '9']) {
       const { options } = draftToEmbedOptions({
         ...DEFAULT_EMBED_DRAFT,
@@ -71,7 +73,7 @@ test('whoever embeds a new cluster of any protocol need not ask it for anything'
         seed,
       });
       const written = decodeAnyRun(options.run ?? '');
-      const trace = createTrace(written.ok ? written.value : newRun(3, 9, () => 9));
+      const trace = createTrace(written.ok ? written.value : createNewClusterRun(3, 9, () => 9));
       expect(trace.run.config.servers).toBe(3);
       extendTrace(trace, SECOND);
       expect(clusterAt(trace, SECOND).clients[0].serial, `${protocol} ${seed}`).toBeGreaterThan(0);
@@ -80,7 +82,7 @@ test('whoever embeds a new cluster of any protocol need not ask it for anything'
 });
 
 test('an embed is named after its protocol, however it was chosen', async () => {
-  const run = encodeAnyRun(openScenario('zab/first-leader')?.run ?? createRaftRun(1));
+  const run = encodeAnyRun(resolveScenarioByName('zab/first-leader')?.run ?? createRaftRun(1));
   const links = [
     '#protocol=paxos&scenario=duel',
     '#protocol=zab',
@@ -90,7 +92,9 @@ test('an embed is named after its protocol, however it was chosen', async () => 
     '#servers=3',
   ];
   expect(
-    links.map((link) => protocolShown(draftToEmbedOptions(draftFromPageLink(DEFAULT_EMBED_DRAFT, link)).options)),
+    links.map((link) =>
+      protocolOfEmbedOptions(draftToEmbedOptions(draftFromPageLink(DEFAULT_EMBED_DRAFT, link)).options),
+    ),
   ).toEqual(['paxos', 'zab', 'zab', 'paxos', 'raft', 'raft']);
 });
 
@@ -112,20 +116,20 @@ test('the code of an embed links to the same on the full page, from the first mo
 });
 
 test('a scenario begins where it is to be watched from, and a new cluster at 500 ms', async () => {
-  const momentOf = (id: string) => formatLinkTime(openScenario(id)?.moment ?? 0);
+  const momentOf = (id: string) => formatLinkTime(resolveScenarioByName(id)?.moment ?? 0);
   expect(embedOf(null)).toBe(`scenario=split-vote&t=${momentOf('split-vote')}`);
   expect(embedOf('#scenario=figure-8')).toBe(`scenario=figure-8&t=${momentOf('figure-8')}`);
-  const leaders = updateDraft(draftFromPageLink(DEFAULT_EMBED_DRAFT, '#scenario=figure-8&t=320'), {
+  const leaders = updateEmbedDraft(draftFromPageLink(DEFAULT_EMBED_DRAFT, '#scenario=figure-8&t=320'), {
     scenario: 'two-leaders',
   });
   expect(leaders.instant).toBe(momentOf('two-leaders'));
   await loadProtocol('paxos');
-  expect(updateDraft(leaders, { scenario: 'paxos/duel' }).instant).toBe(
-    formatLinkTime(openScenario('paxos/duel')?.start ?? -1),
+  expect(updateEmbedDraft(leaders, { scenario: 'paxos/duel' }).instant).toBe(
+    formatLinkTime(resolveScenarioByName('paxos/duel')?.start ?? -1),
   );
-  expect(updateDraft(leaders, { content: 'story' }).instant).toBe('');
-  expect(updateDraft(leaders, { content: 'fresh' }).instant).toBe('500');
-  expect(updateDraft(leaders, { instant: '12' }).instant).toBe('12');
+  expect(updateEmbedDraft(leaders, { content: 'story' }).instant).toBe('');
+  expect(updateEmbedDraft(leaders, { content: 'fresh' }).instant).toBe('500');
+  expect(updateEmbedDraft(leaders, { instant: '12' }).instant).toBe('12');
 });
 
 test('another link keeps the chosen appearance', () => {
@@ -139,35 +143,35 @@ test('another link keeps the chosen appearance', () => {
 
 test('the height follows what the preview needs, until the author types one', () => {
   const room = { preview: 'cluster and logs', height: 483 };
-  expect(draftHeight(DEFAULT_EMBED_DRAFT, null)).toBe(302);
-  expect(draftHeight(DEFAULT_EMBED_DRAFT, room)).toBe(483);
-  expect(draftHeight({ ...DEFAULT_EMBED_DRAFT, least: 540 }, room)).toBe(540);
-  expect(draftHeight({ ...DEFAULT_EMBED_DRAFT, height: '320' }, room)).toBe(320);
+  expect(embedDraftHeight(DEFAULT_EMBED_DRAFT, null)).toBe(302);
+  expect(embedDraftHeight(DEFAULT_EMBED_DRAFT, room)).toBe(483);
+  expect(embedDraftHeight({ ...DEFAULT_EMBED_DRAFT, least: 540 }, room)).toBe(540);
+  expect(embedDraftHeight({ ...DEFAULT_EMBED_DRAFT, height: '320' }, room)).toBe(320);
   // A question is pasted into narrower columns than the preview, where its answers need more.
-  expect(draftHeight({ ...DEFAULT_EMBED_DRAFT, content: 'challenge' }, room)).toBe(560);
+  expect(embedDraftHeight({ ...DEFAULT_EMBED_DRAFT, content: 'challenge' }, room)).toBe(560);
   // Incomplete numbers count for nothing yet.
-  expect(draftHeight({ ...DEFAULT_EMBED_DRAFT, height: '3' }, room)).toBe(483);
+  expect(embedDraftHeight({ ...DEFAULT_EMBED_DRAFT, height: '3' }, room)).toBe(483);
 });
 
 test('as long as the preview shows the same, it keeps the most room that it has needed', () => {
   const question = { preview: 'challenge', height: 375 };
-  expect(growPreviewHeight(null, question)).toBe(question);
-  expect(growPreviewHeight(question, { preview: 'challenge', height: 340 })).toBe(question);
-  expect(growPreviewHeight(question, { preview: 'challenge', height: 400 }).height).toBe(400);
-  expect(growPreviewHeight(question, { preview: 'cluster', height: 302 }).height).toBe(302);
+  expect(growEmbedPreviewHeight(null, question)).toBe(question);
+  expect(growEmbedPreviewHeight(question, { preview: 'challenge', height: 340 })).toBe(question);
+  expect(growEmbedPreviewHeight(question, { preview: 'challenge', height: 400 }).height).toBe(400);
+  expect(growEmbedPreviewHeight(question, { preview: 'cluster', height: 302 }).height).toBe(302);
 });
 
 test('a pasted link sets the instant; without one the typed instant stays', () => {
-  expect(applyPastedLink('https://example.org/#run=abc&t=12.5')).toEqual({
+  expect(draftFieldsFromPastedRunLink('https://example.org/#run=abc&t=12.5')).toEqual({
     link: 'https://example.org/#run=abc&t=12.5',
     instant: '12.5',
   });
-  expect(applyPastedLink('#run=abc')).toEqual({ link: '#run=abc' });
+  expect(draftFieldsFromPastedRunLink('#run=abc')).toEqual({ link: '#run=abc' });
 });
 
 test('a pasted link shows what it names, also if that is no run', () => {
   const withText = (link: string) =>
-    draftFromPastedLink({ ...DEFAULT_EMBED_DRAFT, content: 'link', ...applyPastedLink(link) }, link);
+    draftFromPastedLink({ ...DEFAULT_EMBED_DRAFT, content: 'link', ...draftFieldsFromPastedRunLink(link) }, link);
   expect(withText('https://example.org/#protocol=paxos&scenario=one-value&t=80')).toMatchObject({
     content: 'scenario',
     scenario: 'paxos/one-value',
@@ -184,15 +188,15 @@ test.each([createRaftRun(1), emptyRun('zab', 1, 5)])('the notes of bookmarks are
   const linkWith = (notes: string) =>
     encodeAnyRun(withBookmarks(run, [{ at: 0, name: 'Start', caption: 'Look', notes }]));
   const draft = draftFromPageLink(DEFAULT_EMBED_DRAFT, `#run=${linkWith('Ask the back row')}`);
-  expect(hasNotes(draft)).toBe(true);
+  expect(draftHasSpeakerNotes(draft)).toBe(true);
   expect(draftToEmbedOptions(draft).options.run).toBe(linkWith(''));
   expect(draftToEmbedOptions({ ...draft, notes: true }).options.run).toBe(linkWith('Ask the back row'));
-  expect(hasNotes(draftFromPageLink(DEFAULT_EMBED_DRAFT, `#run=${linkWith('')}`))).toBe(false);
+  expect(draftHasSpeakerNotes(draftFromPageLink(DEFAULT_EMBED_DRAFT, `#run=${linkWith('')}`))).toBe(false);
 });
 
 test('a run is trimmed, until another is chosen', () => {
-  const trimmed = updateDraft(DEFAULT_EMBED_DRAFT, { from: '300', to: '650' });
-  expect(embedAddress(draftToEmbedOptions(trimmed).options)).toContain('t=500&from=300&to=650');
+  const trimmed = updateEmbedDraft(DEFAULT_EMBED_DRAFT, { from: '300', to: '650' });
+  expect(embedRelativeUrl(draftToEmbedOptions(trimmed).options)).toContain('t=500&from=300&to=650');
   expect(draftToEmbedOptions({ ...trimmed, to: '300' })).toMatchObject({ options: { to: undefined }, faults: ['to'] });
-  expect(updateDraft(trimmed, { scenario: 'figure-8' })).toMatchObject({ from: '', to: '' });
+  expect(updateEmbedDraft(trimmed, { scenario: 'figure-8' })).toMatchObject({ from: '', to: '' });
 });

@@ -4,21 +4,21 @@ import { DEFAULT_PROTOCOL } from '../../engine/protocols/default-protocol';
 import { protocolInLink } from '../../engine/protocols/detect-protocol';
 import { protocolKitOf } from '../../engine/protocols/kit-registry';
 import { PROTOCOL_IDS, type ProtocolId } from '../../engine/protocols/protocol-registry';
-import { encodeAnyRun, linkWithoutNotes } from '../../engine/protocols/run-link';
+import { encodeAnyRun, linkWithoutSpeakerNotes } from '../../engine/protocols/run-link';
 import { parseScenarioName, qualifiedScenarioName } from '../../engine/protocols/scenario-name';
 import { EMBED_DEFAULTS, type EmbedOptions, parseEmbedOptions } from '../../engine/share/embed-options';
 import { defaultEmbedSize } from '../../engine/share/embed-size';
-import { EMBED_SNIPPET_KINDS, type SnippetKind } from '../../engine/share/embed-snippet';
-import { formatLinkTime } from '../../engine/share/link-time';
-import { parseLinkFields } from '../../engine/share/parse-run-text';
-import { variantOfSeed } from '../../lessons/challenges/variants';
+import { EMBED_SNIPPET_KINDS, type EmbedSnippetKind } from '../../engine/share/embed-snippet';
+import { formatLinkTime } from '../../engine/share/link-time-format';
+import { linkFragmentOf } from '../../engine/share/parse-run-text';
+import { challengeVariantOfSeed } from '../../lessons/challenges/variant-numbers';
 import { findEmbeddedChapter } from '../../lessons/chapters/catalogue';
 import { levelChallengeId, levelIdOfChallenge } from '../../lessons/levels/catalogue';
-import { LEVEL_IDS } from '../../lessons/levels/ids';
+import { LEVEL_IDS } from '../../lessons/levels/level-ids';
 import { loadedScenario } from '../../player/loading/preload-for-address';
 import { challengeAddress, chapterAddress, levelAddress, scenarioAddress } from '../../player/route';
-import { DEFAULT_CLIENT_INTERVAL, newRun, SERVER_COUNT_RANGE } from '../../player/store';
-import { exerciseChallengeId, exerciseOfChallenge, FUNCTION_EXERCISES } from '../../user-code/rules/exercises';
+import { createNewClusterRun, DEFAULT_CLIENT_INTERVAL, SERVER_COUNT_RANGE } from '../../player/store';
+import { exerciseChallengeId, exerciseOfChallengeId, USER_FUNCTION_EXERCISES } from '../../user-code/rules/exercises';
 
 export type EmbedContentKind = 'fresh' | 'scenario' | 'story' | 'challenge' | 'link';
 
@@ -64,7 +64,7 @@ export interface EmbedDraft {
     'controls' | 'theme' | 'lang' | 'speed' | 'load' | 'autoplay' | 'hotkeys' | 'allow'
   >;
   readonly picture: boolean;
-  readonly kind: SnippetKind;
+  readonly kind: EmbedSnippetKind;
 }
 
 export const DEFAULT_EMBED_DRAFT: EmbedDraft = {
@@ -107,18 +107,23 @@ export function parseEmbedSize(text: string, [min, max]: readonly [number, numbe
 }
 
 /** The height that a preview needs, in pixels. */
-export interface PreviewHeight {
+export interface EmbedPreviewHeight {
   /** Identifies the preview by its content and width. */
   readonly preview: string;
   readonly height: number;
 }
 
 /** As long as a preview shows the same, its height only grows: the answer to a question may need less room. */
-export const growPreviewHeight = (before: PreviewHeight | null, now: PreviewHeight): PreviewHeight =>
-  before?.preview === now.preview && before.height > now.height ? before : now;
+export const growEmbedPreviewHeight = (
+  before: EmbedPreviewHeight | null,
+  now: EmbedPreviewHeight,
+): EmbedPreviewHeight => (before?.preview === now.preview && before.height > now.height ? before : now);
 
 /** The height of the embed, in pixels: the author's, the default, or whatever its preview needs. */
-export function draftHeight({ height, least, content, challenge }: EmbedDraft, room: PreviewHeight | null): number {
+export function embedDraftHeight(
+  { height, least, content, challenge }: EmbedDraft,
+  room: EmbedPreviewHeight | null,
+): number {
   const usual = defaultEmbedSize(content === 'challenge' ? challenge : null).height;
   return (
     parseEmbedSize(height, EMBED_SIZE_LIMITS.height) ??
@@ -127,7 +132,7 @@ export function draftHeight({ height, least, content, challenge }: EmbedDraft, r
 }
 
 /** Updates the draft. Choosing another run resets the start time. */
-export function updateDraft(draft: EmbedDraft, fields: Partial<EmbedDraft>): EmbedDraft {
+export function updateEmbedDraft(draft: EmbedDraft, fields: Partial<EmbedDraft>): EmbedDraft {
   const code = fields.challenge === undefined ? draft.code : '';
   const next = { ...draft, code, ...fields };
   const isOther = fields.content !== undefined || fields.scenario !== undefined || fields.story !== undefined;
@@ -151,7 +156,7 @@ interface EmbedResult {
 const CLUSTER: EmbedOptions['views'] = ['cluster'];
 
 /** The views that a chapter needs, with the logs if it mentions them. `id` is the chapter, optionally with a step. */
-export async function viewsForChapter(_language: string, id: string): Promise<EmbedOptions['views']> {
+export async function embedViewsForChapter(_language: string, id: string): Promise<EmbedOptions['views']> {
   const [story, cue = null] = id.split(' cue:');
   const found = await findEmbeddedChapter(story, cue)?.load();
   return found?.chapter.logs ? EMBED_DEFAULTS.views : CLUSTER;
@@ -179,8 +184,8 @@ export function draftToEmbedOptions(draft: EmbedDraft, needed = CLUSTER): EmbedR
     scale: read('scale', draft.scale, 'scale'),
   };
   const t = read('t', draft.instant, 'instant');
-  const from = hasInstant(draft) ? read('from', draft.from, 'from') : undefined;
-  const end = hasInstant(draft) ? read('to', draft.to, 'to') : undefined;
+  const from = draftSupportsStartTime(draft) ? read('from', draft.from, 'from') : undefined;
+  const end = draftSupportsStartTime(draft) ? read('to', draft.to, 'to') : undefined;
   const isBackwards = end != null && end <= (from ?? 0);
   if (isBackwards) faults.push('to');
   const times = { t, from, to: isBackwards ? undefined : end };
@@ -191,7 +196,7 @@ export function draftToEmbedOptions(draft: EmbedDraft, needed = CLUSTER): EmbedR
       const seed = read('seed', draft.seed, 'seed');
       const named = { protocol, servers, seed };
       const what = protocolKitOf(named).clientsWrite ? named : { run: busyRun(named) };
-      return { options: { ...common, ...what, ...(!isRandomCluster(draft) && times) }, faults };
+      return { options: { ...common, ...what, ...(!draftHasRandomSeed(draft) && times) }, faults };
     }
     case 'scenario': {
       const { protocol, scenario } = parseScenarioName(draft.scenario);
@@ -207,24 +212,24 @@ export function draftToEmbedOptions(draft: EmbedDraft, needed = CLUSTER): EmbedR
     case 'link': {
       const whole = runOfLink(draft.link);
       if (whole === null && draft.link.trim() !== '') faults.push('link');
-      const run = whole === null || draft.notes ? whole : linkWithoutNotes(whole);
+      const run = whole === null || draft.notes ? whole : linkWithoutSpeakerNotes(whole);
       return { options: { ...common, run, ...times }, faults };
     }
   }
 }
 
 /** Whether each reader gets a random cluster. That needs a protocol whose clients write by default. */
-export const isRandomCluster = ({ protocol, seed }: EmbedDraft): boolean =>
+export const draftHasRandomSeed = ({ protocol, seed }: EmbedDraft): boolean =>
   seed.trim() === '' && protocolKitOf({ protocol }).clientsWrite === true;
 
 /** An instant of a random cluster means nothing. */
-export const hasInstant = (draft: EmbedDraft): boolean =>
-  draft.content === 'fresh' ? !isRandomCluster(draft) : draft.content === 'scenario' || draft.content === 'link';
+export const draftSupportsStartTime = (draft: EmbedDraft): boolean =>
+  draft.content === 'fresh' ? !draftHasRandomSeed(draft) : draft.content === 'scenario' || draft.content === 'link';
 
 /** A new cluster with a writing client. One named only by its protocol is idle, as in released embeds. */
 function busyRun({ protocol, servers, seed }: Partial<EmbedOptions>): string {
   const setup = { protocol: protocol ?? DEFAULT_PROTOCOL, clients: { interval: DEFAULT_CLIENT_INTERVAL } };
-  return encodeAnyRun(newRun(servers ?? SERVER_COUNT_RANGE.usual, seed ?? null, () => 1, setup));
+  return encodeAnyRun(createNewClusterRun(servers ?? SERVER_COUNT_RANGE.usual, seed ?? null, () => 1, setup));
 }
 
 function pick({ options }: EmbedDraft): EmbedDraft['options'] {
@@ -234,18 +239,18 @@ function pick({ options }: EmbedDraft): EmbedDraft['options'] {
 
 /** The run in a link, or null. */
 function runOfLink(link: string): string | null {
-  const fields = parseLinkFields(link);
+  const fields = linkFragmentOf(link);
   const run = fields === null ? null : new URLSearchParams(fields).get('run');
   return run !== null && parseEmbedOptions([['run', run]]).faults.length === 0 ? run : null;
 }
 
-export function hasNotes({ content, link }: EmbedDraft): boolean {
+export function draftHasSpeakerNotes({ content, link }: EmbedDraft): boolean {
   const run = content === 'link' ? runOfLink(link) : null;
-  return run !== null && linkWithoutNotes(run) !== run;
+  return run !== null && linkWithoutSpeakerNotes(run) !== run;
 }
 
 /** The protocol that the embed shows. Chapters on other protocols have the protocol's id. */
-export function protocolShown({ protocol, run, story }: Partial<EmbedOptions>): ProtocolId {
+export function protocolOfEmbedOptions({ protocol, run, story }: Partial<EmbedOptions>): ProtocolId {
   const named = protocol ?? (run ? protocolInLink(run) : story);
   return PROTOCOL_IDS.find((id) => id === named) ?? DEFAULT_PROTOCOL;
 }
@@ -276,14 +281,14 @@ export function draftFullPageAddress({
 function linkToChallenge(challenge: string, seed: number, code: string | null): string {
   const level = levelIdOfChallenge(challenge);
   if (level !== null) return levelAddress(level);
-  const exercise = exerciseOfChallenge(challenge);
+  const exercise = exerciseOfChallengeId(challenge);
   if (exercise !== null) return `#write=${exercise.id}${code === null ? '' : `&code=${code}`}`;
-  return challengeAddress({ challenge, variant: variantOfSeed(seed) });
+  return challengeAddress({ challenge, variant: challengeVariantOfSeed(seed) });
 }
 
 /** Applies a pasted link and its instant. */
-export function applyPastedLink(link: string): Partial<EmbedDraft> {
-  const t = new URLSearchParams(parseLinkFields(link) ?? '').get('t');
+export function draftFieldsFromPastedRunLink(link: string): Partial<EmbedDraft> {
+  const t = new URLSearchParams(linkFragmentOf(link) ?? '').get('t');
   return t === null ? { link } : { link, instant: t };
 }
 
@@ -295,17 +300,17 @@ export function draftFromPastedLink(draft: EmbedDraft, link: string): EmbedDraft
 
 /** A draft for a link to the page; without one, the default draft. Load the protocol that it names first. */
 export function draftFromPageLink(draft: EmbedDraft, link: string | null): EmbedDraft {
-  const fields = new URLSearchParams(parseLinkFields(link ?? '') ?? '');
+  const fields = new URLSearchParams(linkFragmentOf(link ?? '') ?? '');
   const [challenge, story, scenario] = ['challenge', 'story', 'scenario'].map((name) => fields.get(name));
   const instant = fields.get('t') ?? '';
   if (link === null) {
     const { content, scenario } = DEFAULT_EMBED_DRAFT;
-    return updateDraft(draft, { content, scenario });
+    return updateEmbedDraft(draft, { content, scenario });
   }
   if (challenge !== null) return { ...draft, content: 'challenge', challenge, variant: fields.get('v') ?? '1' };
   const level = LEVEL_IDS.find((id) => id === fields.get('server'));
   if (level !== undefined) return { ...draft, content: 'challenge', challenge: levelChallengeId(level), variant: '1' };
-  const exercise = FUNCTION_EXERCISES.find(({ id }) => id === fields.get('write'));
+  const exercise = USER_FUNCTION_EXERCISES.find(({ id }) => id === fields.get('write'));
   if (exercise !== undefined) {
     const code = fields.get('code') ?? '';
     return { ...draft, content: 'challenge', challenge: exerciseChallengeId(exercise.id), variant: '', code };
@@ -318,7 +323,7 @@ export function draftFromPageLink(draft: EmbedDraft, link: string | null): Embed
   const protocol = fields.get('protocol');
   if (scenario !== null) {
     const chosen = { content: 'scenario', scenario: qualifiedScenarioName(protocol, scenario) } as const;
-    return updateDraft(draft, fields.has('t') ? { ...chosen, instant } : chosen);
+    return updateEmbedDraft(draft, fields.has('t') ? { ...chosen, instant } : chosen);
   }
   if (fields.has('seed') || fields.has('servers') || protocol !== null) {
     const [servers, seed] = [fields.get('servers') ?? DEFAULT_EMBED_DRAFT.servers, fields.get('seed') ?? ''];

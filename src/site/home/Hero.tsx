@@ -1,19 +1,19 @@
 import { type FormEvent, type RefObject, useCallback, useRef, useState } from 'react';
-import type { Frame } from '../../engine/trace/frame';
+import type { Frame } from '../../engine/trace/frame-types';
 import { useTexts } from '../../i18n';
-import { FIRST_CHAPTER } from '../../lessons/home-page-summary';
+import { FIRST_CHAPTER_ID } from '../../lessons/lesson-counts';
 import { Stage, type StageProps } from '../../picture/stage/Stage';
-import type { StageTarget } from '../../picture/stage/stage-types';
+import type { StageSelectionTarget } from '../../picture/stage/stage-types';
 import { useReducedMotion } from '../../player/layout/document-hooks';
 import { PageHeading } from '../../player/layout/PageHeading';
 import { chapterAddress } from '../../player/route';
-import { type AppStore, useAppStore, useFrame, useStore } from '../../player/store';
+import { type AppStore, useAppState, useAppStore, useFrameSelector } from '../../player/store';
 import { useFrameSource } from '../../player/store/playback/frame-source-hooks';
 import { Button, Icon, IconButton } from '../../ui';
-import { useHomeGuide } from './home-guide';
 import type { HomeNarrationEvent } from './home-narration';
-import { storeWordAction } from './home-run';
+import { storeWordAction } from './home-page-run';
 import { ClickServerHint, StoredWordLabels } from './StoredWordLabels';
+import { useHomeNarration } from './useHomeNarration';
 
 /** The longest word that fits beside a server. */
 const WORD_MAX = 12;
@@ -105,7 +105,7 @@ function SectionButtons() {
   };
   return (
     <div className="hero__ways">
-      <a className="button button--outline" href={chapterAddress({ chapter: FIRST_CHAPTER, cue: null })}>
+      <a className="button button--outline" href={chapterAddress({ chapter: FIRST_CHAPTER_ID, cue: null })}>
         {texts.beginning}
         <Icon name="next" />
       </a>
@@ -150,13 +150,13 @@ interface ClusterProps {
 
 function Cluster({ stays, onAct }: ClusterProps) {
   const store = useAppStore();
-  const { told, words } = useHomeGuide(stays);
+  const { told, words } = useHomeNarration(stays);
   const texts = useTexts();
   const { hero } = texts.pages;
   const source = useFrameSource();
-  const playing = useStore((state) => state.playback.playing);
+  const playing = useAppState((state) => state.playback.playing);
   const reducedMotion = useReducedMotion();
-  const down = useFrame(
+  const down = useFrameSelector(
     useCallback((frame: Frame) => frame.servers.filter(({ status }) => status === 'crashed').map(({ id }) => id), []),
     isSameList,
   );
@@ -178,7 +178,7 @@ function Cluster({ stays, onAct }: ClusterProps) {
       )}
     </>
   );
-  const select = (target: StageTarget | null) => {
+  const select = (target: StageSelectionTarget | null) => {
     if (target?.type === 'server') onAct({ type: down.includes(target.id) ? 'restart' : 'crash', server: target.id });
   };
   return (
@@ -243,7 +243,7 @@ const isSameList = (a: readonly number[], b: readonly number[]): boolean => a.jo
 function ShareButton() {
   const store = useAppStore();
   const { pages, app } = useTexts();
-  const run = useStore((state) => state.session.run);
+  const run = useAppState((state) => state.session.run);
   const [sent, setSent] = useState<object | null>(null);
   if (!run.actions.some(({ action }) => action.type === 'crash')) return null;
   const send = async () => {

@@ -1,7 +1,7 @@
 import type { MouseEvent, ReactNode } from 'react';
 import { useTexts } from '../../i18n';
-import { LESSON_COUNTS } from '../../lessons/home-page-summary';
-import { useSandbox } from '../../player/hooks/useSandbox';
+import { LESSON_COUNTS } from '../../lessons/lesson-counts';
+import { useSandboxContext } from '../../player/hooks/useSandboxContext';
 import { Icon } from '../../ui';
 
 /** Featured runs, by scenario. */
@@ -10,7 +10,7 @@ const SCENES = ['two-leaders', 'figure-7', 'figure-8', 'figure-8-unsafe'] as con
 export function HomeCards() {
   const texts = useTexts();
   const { cards, learn, play, lab, challenges, levels, write } = texts.pages;
-  const sandbox = useSandbox();
+  const sandbox = useSandboxContext();
   const openLogs = (event: MouseEvent) => {
     event.preventDefault();
     window.location.hash = '#play';

@@ -3,11 +3,11 @@ import { useTexts } from '../../i18n';
 import { openAsLectureOrHandout } from '../../player/files/open-as-lecture';
 import { ScreenReaderText } from '../../player/screen-reader/ScreenReaderText';
 import { useAppStore } from '../../player/store';
-import { PageFrame } from '../shell/PageFrame';
+import { PageShell } from '../shell/PageShell';
 import { usePageShortcuts } from '../shell/usePageShortcuts';
 import { Hero } from './Hero';
 import { HomeCards } from './HomeCards';
-import { openHomeRun, translateHomeRun } from './home-guide';
+import { openHomePageRun, translateHomePageRun } from './useHomeNarration';
 import './home.css';
 
 /**
@@ -20,13 +20,13 @@ export function HomePage({ sent }: { readonly sent: string | null }) {
   const store = useAppStore();
   usePageShortcuts({ lecture: () => openAsLectureOrHandout('lecture', store) });
   return (
-    <PageFrame look="home" page="home" content="stage">
+    <PageShell look="home" page="home" content="stage">
       <main>
         <Hero isLost={isLost} />
         <HomeCards />
       </main>
       <ScreenReaderText announces={false} />
-    </PageFrame>
+    </PageShell>
   );
 }
 
@@ -34,7 +34,7 @@ export function HomePage({ sent }: { readonly sent: string | null }) {
 function useHomeRun(sent: string | null): boolean {
   const store = useAppStore();
   const { words } = useTexts().pages.hero;
-  const [isLost] = useState(() => !openHomeRun(store, words, sent));
-  useEffect(() => translateHomeRun(store, words), [store, words]);
+  const [isLost] = useState(() => !openHomePageRun(store, words, sent));
+  useEffect(() => translateHomePageRun(store, words), [store, words]);
   return isLost;
 }

@@ -1,7 +1,11 @@
 import { estimateTextWidth } from '../../picture/scene/geometry';
 import type { StageLayout } from '../../picture/scene/stage-layout';
-import { SELECTION_ARC_RATIO, selectionPath, WALL_RING_RATIO } from '../../picture/scene/svg-paths';
-import type { StoredWord } from './home-narration';
+import {
+  ISOLATION_RING_RADIUS_RATIO,
+  SELECTION_ARC_RADIUS_RATIO,
+  selectionArcsPath,
+} from '../../picture/scene/svg-paths';
+import type { StoredWordEntry } from './home-narration';
 
 /** More words are counted only. */
 const SHOWN = 4;
@@ -15,7 +19,7 @@ const LEAST = 44;
 interface WordsProps {
   readonly layout: StageLayout;
   /** Index 0 is S1. */
-  readonly words: readonly (readonly StoredWord[])[];
+  readonly words: readonly (readonly StoredWordEntry[])[];
   /** The servers that are down. */
   readonly down: readonly number[];
 }
@@ -29,14 +33,14 @@ export function StoredWordLabels({ layout, words, down }: WordsProps) {
   const shown = size.width < SMALL.width || size.height < SMALL.height ? SHOWN - 1 : SHOWN;
   return words.map((all, i) => {
     const place = places[i];
-    const gap = r * WALL_RING_RATIO - 4;
+    const gap = r * ISOLATION_RING_RADIUS_RATIO - 4;
     const roomOn = (right: boolean) => (right ? size.width - place.x : place.x) - gap - 2;
     const isOnRight = Math.cos(place.angle) > -0.15;
     // Flips to the inner side if the outer one has no room, as at 400 % zoom.
     const isRight = roomOn(isOnRight) < LEAST ? !isOnRight : isOnRight;
     const room = roomOn(isRight);
     const hidden = all.length > shown ? all.length - shown + 1 : 0;
-    const cells: readonly StoredWord[] = [
+    const cells: readonly StoredWordEntry[] = [
       ...(hidden === 0 ? [] : [{ text: `+${hidden}`, isKept: true }]),
       ...all.slice(hidden),
     ];
@@ -88,7 +92,7 @@ export function ClickServerHint({ layout, server, label, isLeader }: InvitationP
   const fits = estimateTextWidth(label, font) <= 1.7 * r;
   return (
     <g className={`invitation${isLeader ? ' is-leader' : ''}`} transform={`translate(${place.x} ${place.y})`}>
-      <path d={selectionPath(r * SELECTION_ARC_RATIO)} />
+      <path d={selectionArcsPath(r * SELECTION_ARC_RADIUS_RATIO)} />
       {fits ? (
         <text y={r * 0.6} fontSize={font}>
           {label}

@@ -1,29 +1,29 @@
 import { expect, test } from 'vitest';
 import { EMPTY_LOG } from '../../engine/cluster-model';
 import { type Action, type Run, simulateRaftRun } from '../../engine/sim';
-import { home } from '../../i18n/en/site/home';
+import { homePageTexts } from '../../i18n/en/site/home';
 import { createHomeNarrator, type HomeNarrationEvent, storedWordsOf } from './home-narration';
-import { createHomeRun, HOME_START_TIME, storeWordAction } from './home-run';
-import { createNarrationTempo, sceneIndexAt } from './narration-tempo';
+import { createHomePageRun, HOME_PAGE_RUN_START_TIME, storeWordAction } from './home-page-run';
+import { createNarrationPacer, narrationIndexAt } from './narration-pacer';
 
 const crash = (server: number): Action => ({ type: 'crash', server });
 const restart = (server: number): Action => ({ type: 'restart', server });
 
 /** The first page's run with actions at these milliseconds after the reader's arrival. */
 function runWith(...acts: readonly (readonly [number, Action])[]): Run {
-  const run = createHomeRun(['tea', 'bread', 'milk']);
+  const run = createHomePageRun(['tea', 'bread', 'milk']);
   return {
     ...run,
-    actions: [...run.actions, ...acts.map(([at, action]) => ({ at: HOME_START_TIME + at * 1000, action }))],
+    actions: [...run.actions, ...acts.map(([at, action]) => ({ at: HOME_PAGE_RUN_START_TIME + at * 1000, action }))],
   };
 }
 
 const say = (saying: HomeNarrationEvent): string =>
-  (home.say[saying.type] as (saying: HomeNarrationEvent) => string)(saying);
+  (homePageTexts.say[saying.type] as (saying: HomeNarrationEvent) => string)(saying);
 
 const sentences = (run: Run, until: number): string[] =>
-  createHomeNarrator(run, HOME_START_TIME)
-    .until(HOME_START_TIME + until * 1000)
+  createHomeNarrator(run, HOME_PAGE_RUN_START_TIME)
+    .until(HOME_PAGE_RUN_START_TIME + until * 1000)
     .map(({ saying }) => say(saying));
 
 test('a word survives the crash of the leader, and of two more', () => {
@@ -66,8 +66,8 @@ test('a word told to two of five is no promise until a third is back', () => {
 
 test('whenever the leader crashes in the first minute, somebody is elected and knows the words', () => {
   for (let at = 10; at < 2000; at += 90) {
-    const told = createHomeNarrator(runWith([at, crash(4)]), HOME_START_TIME).until(
-      HOME_START_TIME + (at + 900) * 1000,
+    const told = createHomeNarrator(runWith([at, crash(4)]), HOME_PAGE_RUN_START_TIME).until(
+      HOME_PAGE_RUN_START_TIME + (at + 900) * 1000,
     );
     expect(told.map(({ saying }) => saying.type)).toEqual(['leads', 'leaderDown', 'asks', 'vote', 'elected']);
     expect(told[4].saying).toMatchObject({ word: 'milk', knows: true });
@@ -76,16 +76,16 @@ test('whenever the leader crashes in the first minute, somebody is elected and k
 
 test('each sentence comes before its motion, silence is short, and one can count the votes', () => {
   const run = runWith([400, crash(4)]);
-  const teller = createHomeNarrator(run, HOME_START_TIME);
-  let time = HOME_START_TIME + 400_000;
+  const teller = createHomeNarrator(run, HOME_PAGE_RUN_START_TIME);
+  let time = HOME_PAGE_RUN_START_TIME + 400_000;
   const scenes = () => teller.until(time + 700_000);
-  const tempo = createNarrationTempo({ time: () => time, scenes, usual: 1 / 30, isStill: () => false });
+  const tempo = createNarrationPacer({ time: () => time, scenes, usual: 1 / 30, isStill: () => false });
   /** When each sentence appeared, and when its event happened, in real milliseconds. */
   const shown: Record<string, number> = {};
   const moved: Record<string, number> = {};
   for (let now = 0; now < 8000; now += 10) {
     const told = teller.until(time + 1);
-    const { at, saying } = told[sceneIndexAt(told, time)];
+    const { at, saying } = told[narrationIndexAt(told, time)];
     shown[saying.type] ??= now;
     if (time >= at) moved[saying.type] ??= now;
     time += Math.floor(tempo(10));
@@ -97,11 +97,11 @@ test('each sentence comes before its motion, silence is short, and one can count
 
 test('a word stands beside the leader soon after the sentence about it, though the client first asks who is down', () => {
   const run = runWith([400, crash(4)], [1100, crash(1)], [1300, crash(3)], [1500, storeWordAction('plums', 4)]);
-  const teller = createHomeNarrator(run, HOME_START_TIME);
+  const teller = createHomeNarrator(run, HOME_PAGE_RUN_START_TIME);
   for (const isStill of [false, true]) {
-    let time = HOME_START_TIME + 1_500_000;
+    let time = HOME_PAGE_RUN_START_TIME + 1_500_000;
     const scenes = () => teller.until(time + 700_000);
-    const tempo = createNarrationTempo({ time: () => time, scenes, usual: 1 / 30, isStill: () => isStill });
+    const tempo = createNarrationPacer({ time: () => time, scenes, usual: 1 / 30, isStill: () => isStill });
     for (let now = 0; now <= 300; now += 10) time += Math.floor(tempo(10));
     const leader = simulateRaftRun(run, time).hosts.find(
       ({ status, server }) => status === 'up' && server.role === 'leader',
@@ -129,8 +129,8 @@ test('whatever the reader does, in whatever order, the last sentence is true', (
       }
     }
     const run = runWith(...acts);
-    const until = HOME_START_TIME + 4_000_000;
-    const { saying } = createHomeNarrator(run, HOME_START_TIME).until(until).at(-1) ?? expect.fail();
+    const until = HOME_PAGE_RUN_START_TIME + 4_000_000;
+    const { saying } = createHomeNarrator(run, HOME_PAGE_RUN_START_TIME).until(until).at(-1) ?? expect.fail();
     const { hosts } = simulateRaftRun(run, until);
     const up = hosts.filter(({ status }) => status === 'up');
     expect(saying).toMatchObject({ up: 5 - down.size, all: 5 });
@@ -148,10 +148,10 @@ test('whatever the reader does, in whatever order, the last sentence is true', (
 
 test('a confirmation that was under way does not hide that too few are left', () => {
   const word = [200, storeWordAction('plums', 4)] as const;
-  const kept = createHomeNarrator(runWith(word), HOME_START_TIME)
-    .until(HOME_START_TIME + 400_000)
+  const kept = createHomeNarrator(runWith(word), HOME_PAGE_RUN_START_TIME)
+    .until(HOME_PAGE_RUN_START_TIME + 400_000)
     .find(({ saying }) => saying.type === 'kept');
-  const before = Math.floor(((kept?.at ?? 0) - HOME_START_TIME) / 1000) - 4;
+  const before = Math.floor(((kept?.at ?? 0) - HOME_PAGE_RUN_START_TIME) / 1000) - 4;
   const told = runWith(word, [before, crash(1)], [before + 1, crash(2)], [before + 2, crash(3)]);
   expect(sentences(told, 2000).at(-1)).toMatch(/^Two of five cannot decide anything/);
 });

@@ -4,15 +4,15 @@ import {
   type Action,
   advanceCluster,
   createRaftCluster,
-  type Host,
   type Microseconds,
   type Run,
+  type ServerHost,
   type SimulatedCluster,
   type Transition,
 } from '../../engine/sim';
-import { isCandidacy, isLeaderChange } from '../../engine/trace/explain/server-changes';
-import { wordOfAction } from './home-run';
-import type { PacedScene } from './narration-tempo';
+import { becameLeader, startedElection } from '../../engine/trace/explain/detect-server-changes';
+import { wordWrittenByAction } from './home-page-run';
+import type { PacedNarrationEvent } from './narration-pacer';
 
 /** What happened, as data; `texts.pages.hero.say` has the words. `up` of `all` servers are running. */
 export type HomeNarrationEvent = { readonly up: number; readonly all: number } & (
@@ -47,25 +47,25 @@ export type HomeNarrationEvent = { readonly up: number; readonly all: number } &
     }
 );
 
-export interface NarratedScene extends PacedScene {
+export interface NarratedHomeEvent extends PacedNarrationEvent {
   readonly saying: HomeNarrationEvent;
 }
 
 interface SceneTeller {
   /** What happens up to an instant, in order. */
-  until(time: Microseconds): readonly NarratedScene[];
+  until(time: Microseconds): readonly NarratedHomeEvent[];
   /** The committed log at an instant that has been reached. */
   keptAt(time: Microseconds): Log;
 }
 
-export interface StoredWord {
+export interface StoredWordEntry {
   readonly text: string;
   /** Whether it is committed. */
   readonly isKept: boolean;
 }
 
 /** The words that a server has stored. Equal entries of two logs have the same index and term. */
-export function storedWordsOf(log: Log, kept: Log): readonly StoredWord[] {
+export function storedWordsOf(log: Log, kept: Log): readonly StoredWordEntry[] {
   return putsIn(log).map(({ index, term, text }) => ({ text, isKept: entryAt(kept, index)?.term === term }));
 }
 
@@ -84,7 +84,7 @@ function putsIn(log: Log) {
 /** Narrates a run. @param from the instant at which the reader arrives; earlier events are not narrated */
 export function createHomeNarrator(run: Run, from: Microseconds): SceneTeller {
   const cluster = createRaftCluster(run);
-  const told: (NarratedScene & { seenAt?: Microseconds })[] = [];
+  const told: (NarratedHomeEvent & { seenAt?: Microseconds })[] = [];
   const memory: Memory = { word: null, crashed: false, asked: null, kept: [{ at: 0, log: EMPTY_LOG }] };
   const note = (transition: Transition, after: SimulatedCluster) => {
     const last = told[told.length - 1];
@@ -117,7 +117,7 @@ export function createHomeNarrator(run: Run, from: Microseconds): SceneTeller {
 const SIMULTANEITY_WINDOW = 50;
 
 /** How long each event and what follows it are shown, in real milliseconds. */
-const SCENE_DURATION_MS: Record<HomeNarrationEvent['type'], Pick<PacedScene, 'least' | 'most'>> = {
+const SCENE_DURATION_MS: Record<HomeNarrationEvent['type'], Pick<PacedNarrationEvent, 'least' | 'most'>> = {
   leads: { least: 1500, most: 2500 },
   told: { least: 1600, most: 1800 },
   kept: { least: 1500, most: 3000 },
@@ -148,7 +148,7 @@ type Plain = HomeNarrationEvent extends infer One
     : never
   : never;
 
-const isLeading = ({ status, server }: Host): boolean => status === 'up' && server.role === 'leader';
+const isLeading = ({ status, server }: ServerHost): boolean => status === 'up' && server.role === 'leader';
 
 function strengthOf({ hosts }: SimulatedCluster): { readonly up: number; readonly all: number } {
   return { up: hosts.filter(({ status }) => status === 'up').length, all: hosts.length };
@@ -164,12 +164,12 @@ function sayingOf(transition: Transition, cluster: SimulatedCluster, memory: Mem
   if (action !== null) return afterAction(action, transition, cluster, memory);
   if (id === null || before === null || after === null) return null;
   const { server } = cluster.hosts[id - 1];
-  if (isLeaderChange(transition)) {
+  if (becameLeader(transition)) {
     memory.asked = null;
     const knows = putsIn(after.log).some(({ text }) => text === memory.word);
     return { type: 'elected', server: id, votes: server.votesGranted.length, word: memory.word, knows };
   }
-  if (isCandidacy(transition)) return asked(id, after.currentTerm, memory);
+  if (startedElection(transition)) return asked(id, after.currentTerm, memory);
   const known = memory.kept[memory.kept.length - 1].log;
   if (after.role === 'leader' && after.commitIndex > known.index) {
     const log = entryAt(after.log, after.commitIndex) ?? after.log;
@@ -198,7 +198,7 @@ const isWrittenDown = (saying: HomeNarrationEvent, { server, before, after }: Tr
 
 function afterAction(action: Action, { before }: Transition, cluster: SimulatedCluster, memory: Memory): Plain | null {
   const leader = cluster.hosts.find(isLeading)?.id ?? null;
-  const word = wordOfAction(action);
+  const word = wordWrittenByAction(action);
   if (word !== null) {
     memory.word = word;
     return { type: 'told', word, leader };
@@ -208,7 +208,7 @@ function afterAction(action: Action, { before }: Transition, cluster: SimulatedC
     memory.crashed = true;
     memory.asked = null;
     if (!hasMajority(cluster)) {
-      const knows = (host: Host) => putsIn(host.server.log).some(({ text }) => text === memory.word);
+      const knows = (host: ServerHost) => putsIn(host.server.log).some(({ text }) => text === memory.word);
       const isKnown = cluster.hosts.every((host) => host.status !== 'up' || knows(host));
       return { type: 'tooFew', server, word: isKnown ? memory.word : null };
     }
@@ -217,7 +217,7 @@ function afterAction(action: Action, { before }: Transition, cluster: SimulatedC
   if (action.type !== 'restart') return null;
   memory.asked = null;
   const { server } = action;
-  const countAt = (host: Host) => putsIn(host.server.log).length;
+  const countAt = (host: ServerHost) => putsIn(host.server.log).length;
   const most = Math.max(...cluster.hosts.map((host) => (host.status === 'up' ? countAt(host) : 0)));
   return { type: 'back', server, leader, isBehind: countAt(cluster.hosts[server - 1]) < most };
 }

@@ -1,14 +1,14 @@
 import { useMemo } from 'react';
 import { LAB_TEXTS, type LabTexts, useTexts } from '../../i18n';
 import type { Experiment, SeriesResult } from '../../lab';
-import { type CumulativeScene, cumulativeScene } from '../../picture/scene/plots/cumulative-plot';
+import { type CumulativePlotLayout, cumulativePlotLayout } from '../../picture/scene/plots/cumulative-plot';
 import type { PlotBox } from '../../picture/scene/plots/plot-axis';
 import { PlotFrame } from './PlotFrame';
-import { matchesPaperSetup, paperResultsFor } from './paper-comparison';
-import type { TrialSpot } from './plot-cursor';
-import { measuredText, seriesColour, seriesName, trialPointText } from './plot-labels';
+import { matchesPaperSetup, paperFiguresForSeries } from './paper-comparison';
+import { finishedTrials } from './pick-and-open-trials';
+import type { TrialPlotPoint } from './plot-cursor';
+import { measuredValueText, seriesColour, seriesName, trialPointText } from './plot-labels';
 import type { PlotProps } from './plot-types';
-import { finishedTrials } from './trials';
 
 /** The end of the time axis, in milliseconds. Slower trials are not drawn. */
 const LIMIT = 100_000;
@@ -24,19 +24,19 @@ const boxOf = (width: number, height: number): PlotBox => ({
 export function CumulativePlot({ experiment, results, panel, width, height }: PlotProps) {
   const texts = useTexts(LAB_TEXTS);
   const lines = useMemo(() => linesOf(results, texts, experiment), [results, texts, experiment]);
-  const timeOf = (value: number) => measuredText(texts, experiment, value);
+  const timeOf = (value: number) => measuredValueText(texts, experiment, value);
   const note = useMemo(
-    () => noteOf(lines, experiment, (value) => texts.fiveOfRandomness(measuredText(texts, experiment, value))),
+    () => noteOf(lines, experiment, (value) => texts.fiveOfRandomness(measuredValueText(texts, experiment, value))),
     [lines, texts, experiment],
   );
   const scene = useMemo(() => {
-    const papers = lines.flatMap(({ result }) => paperResultsFor(experiment, result) ?? []);
+    const papers = lines.flatMap(({ result }) => paperFiguresForSeries(experiment, result) ?? []);
     const references = papers.map(({ range, curve }) => ({ id: range, curve }));
-    return cumulativeScene(lines, references, boxOf(width, height), LIMIT, note);
+    return cumulativePlotLayout(lines, references, boxOf(width, height), LIMIT, note);
   }, [lines, width, height, experiment, note]);
   const spots = useMemo(() => lines.map((line) => spotsOf(line, scene)), [lines, scene]);
   const noted = note === null ? undefined : spots[note.line][note.index];
-  const describe = (spot: TrialSpot): string[] => {
+  const describe = (spot: TrialPlotPoint): string[] => {
     const { result, outcome } = spot;
     const place = finishedTrials(result).findIndex(({ trial }) => trial === outcome.trial) + 1;
     const within = texts.within((place * 100) / result.outcomes.length, timeOf(outcome.value ?? 0));
@@ -127,7 +127,7 @@ function noteOf(lines: readonly Line[], experiment: Experiment, say: (value: num
   return value === undefined ? null : { line, index, value, share: (index + 1) / count, lines: say(value) };
 }
 
-const spotsOf = ({ result, count }: Line, { x, y }: CumulativeScene): TrialSpot[] =>
+const spotsOf = ({ result, count }: Line, { x, y }: CumulativePlotLayout): TrialPlotPoint[] =>
   finishedTrials(result).map((outcome, i) => ({
     x: x.of(outcome.value),
     y: y.of(((i + 1) * 100) / count),

@@ -2,11 +2,11 @@ import { useEffect, useState } from 'react';
 import { LAB_TEXTS, useTexts } from '../../i18n';
 import {
   EXPERIMENT_LIMITS,
+  EXPERIMENT_MEASURE_IDS,
   type Experiment,
-  MEASURE_IDS,
-  type MeasureId,
-  type ParameterId,
-  parameterOf,
+  type ExperimentMeasureId,
+  type ExperimentParameterId,
+  experimentParameterOf,
   TRIAL_SETUP_IDS,
   type TrialSetupId,
   trialSetupOf,
@@ -15,7 +15,7 @@ import {
 import { SelectField } from '../../ui';
 
 /** The measures that apply to each kind of run. */
-const MEASURES: Readonly<Record<TrialSetupId, readonly MeasureId[]>> = {
+const MEASURES: Readonly<Record<TrialSetupId, readonly ExperimentMeasureId[]>> = {
   failover: ['leaderless', 'lostTerms', 'available'],
   repairs: ['available', 'leaderChanges'],
   quiet: ['leaderChanges', 'available'],
@@ -55,7 +55,7 @@ export function CustomExperimentForm({ experiment, busy, onChange }: OwnChoicesP
       <SelectField
         label={texts.own.measure}
         value={measure}
-        choices={MEASURE_IDS.filter((id) => MEASURES[base].includes(id)).map((id) => ({
+        choices={EXPERIMENT_MEASURE_IDS.filter((id) => MEASURES[base].includes(id)).map((id) => ({
           value: id,
           label: texts.measures[id],
         }))}
@@ -77,7 +77,7 @@ function Values({ experiment, onChange }: Pick<OwnChoicesProps, 'experiment' | '
     [values],
   );
   if (sweep === null) return null;
-  const { min, max } = parameterOf(sweep.parameter);
+  const { min, max } = experimentParameterOf(sweep.parameter);
   const numbers = numbersOf(text);
   const isList = numbers.length > 0 && numbers.length <= EXPERIMENT_LIMITS.values && numbers.every(Number.isFinite);
   const fault = isList ? texts.faults.range(min, max) : texts.faults.list(EXPERIMENT_LIMITS.values);
@@ -120,7 +120,7 @@ function numbersOf(text: string): number[] {
 function withBase(experiment: Experiment, base: TrialSetupId): Experiment {
   const { parameters } = trialSetupOf(base);
   const settings = Object.fromEntries(
-    Object.entries(experiment.settings).filter(([id]) => parameters.includes(id as ParameterId)),
+    Object.entries(experiment.settings).filter(([id]) => parameters.includes(id as ExperimentParameterId)),
   );
   const measure = MEASURES[base].includes(experiment.measure) ? experiment.measure : MEASURES[base][0];
   const next = {
@@ -135,9 +135,9 @@ function withBase(experiment: Experiment, base: TrialSetupId): Experiment {
 }
 
 /** Default values: all named values, else some around the default. */
-function withSweep(experiment: Experiment, parameter: ParameterId): Experiment {
+function withSweep(experiment: Experiment, parameter: ExperimentParameterId): Experiment {
   const { [parameter]: _, ...settings } = experiment.settings;
-  const { min, max, usual, unit, whole } = parameterOf(parameter);
+  const { min, max, usual, unit, whole } = experimentParameterOf(parameter);
   const named = ['switch', 'place', 'mode', 'protocol', 'count'].includes(unit) && max - min < 12;
   const parts = [0.5, 1, 2, 4].map((part) => (usual === 0 ? part * Math.min(10, max / 4) : part * usual));
   const rough = named ? Array.from({ length: max - min + 1 }, (_, i) => min + i) : parts;

@@ -3,9 +3,9 @@ import {
   AWS_REGIONS,
   differsNotablyFromPaper,
   type Experiment,
-  paperCurveFor,
+  paperFigure16CurveFor,
   type SeriesResult,
-  summaryValue,
+  seriesSummaryValue,
 } from '../../lab';
 import { matchesPaperSetup } from './paper-comparison';
 import { seriesName, summaryValueText } from './plot-labels';
@@ -98,7 +98,7 @@ export function paperDifferenceReasons(
 ): Reasons {
   const reasons: Reasons = { clocks: false, rough: false, sparse: false, few: [], tail: [], maximum: [] };
   for (const result of results) {
-    const paper = paperCurveFor(result.line.variant.id);
+    const paper = paperFigure16CurveFor(result.line.variant.id);
     const { summary } = result;
     if (paper === null || summary.count === 0) continue;
     const [median, p99, max] = [
@@ -133,7 +133,7 @@ function BestLeader({
   if (results.some(({ outcomes }) => outcomes.length === 0)) return null;
   const means = AWS_REGIONS.map((_, i) => {
     const mine = results.filter(({ line }) => line.settings.leader === i + 1);
-    return mine.reduce((sum, { summary }) => sum + summaryValue(experiment, summary), 0) / mine.length;
+    return mine.reduce((sum, { summary }) => sum + seriesSummaryValue(experiment, summary), 0) / mine.length;
   });
   const best = means.indexOf(Math.min(...means));
   if (!Number.isFinite(means[best])) return null;

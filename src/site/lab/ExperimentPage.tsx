@@ -3,10 +3,10 @@ import { LAB_TEXTS, useTexts } from '../../i18n';
 import { type Experiment, seriesResultsOf } from '../../lab';
 import { PageHeading } from '../../player/layout/PageHeading';
 import { lazyComponent } from '../../player/loading/lazy-component';
-import { keepAddressInSync } from '../../player/route';
+import { replaceAddressUnlessNavigated } from '../../player/route';
 import { BackToListLink } from '../shell/BackToListLink';
 import { ExperimentConclusion, ExperimentFindings } from './ExperimentFindings';
-import { ExperimentProgressBar } from './ExperimentProgressBar';
+import { ExperimentRunControls } from './ExperimentRunControls';
 import { ExperimentSetupForm } from './ExperimentSetupForm';
 import { createExperimentRunner, type ExperimentRunner, type ExperimentRunnerState } from './experiment-runner';
 import { CUSTOM_EXPERIMENT, labAddress, parseExperimentAddress } from './lab-address';
@@ -69,7 +69,7 @@ export function ExperimentPage({ preset, address }: { readonly preset: Experimen
       </div>
       <div className="lab-page__main">
         <ExperimentConclusion experiment={shown} results={results} />
-        <ExperimentProgressBar runner={runner} state={state} disabled={!isSound} />
+        <ExperimentRunControls runner={runner} state={state} disabled={!isSound} />
         <PlotPane experiment={shown} results={inPanel} panel={place} onPanel={setPanel} />
         <ExperimentFindings experiment={shown} results={results} />
         <ResultTable experiment={shown} results={inPanel} />
@@ -85,7 +85,7 @@ function useExperiment(preset: Experiment, address: string) {
   useEffect(() => setExperiment(read.ok ? read.value : preset), [read, preset]);
   const change = useCallback((next: Experiment) => {
     setExperiment(next);
-    keepAddressInSync(labAddress(next));
+    replaceAddressUnlessNavigated(labAddress(next));
   }, []);
   return { experiment, fault: read.ok ? null : read.error, change };
 }

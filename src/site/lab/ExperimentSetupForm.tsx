@@ -3,11 +3,11 @@ import { LAB_TEXTS, type LabTexts, useTexts } from '../../i18n';
 import {
   EXPERIMENT_LIMITS,
   type Experiment,
+  type ExperimentParameterId,
+  experimentParameterError,
+  experimentParameterOf,
   experimentSeriesOf,
-  fixedParameters,
-  type ParameterId,
-  parameterError,
-  parameterOf,
+  fixedExperimentParameters,
   type SeriesResult,
   validateExperiment,
   validateExperimentSettings,
@@ -16,7 +16,7 @@ import { Button } from '../../ui';
 import { CustomExperimentForm } from './CustomExperimentForm';
 import { CUSTOM_EXPERIMENT } from './lab-address';
 import { PlotLegend } from './PlotLegend';
-import { settingText, unitText } from './plot-labels';
+import { parameterUnitText, parameterValueText } from './plot-labels';
 
 interface SetUpProps {
   readonly preset: Experiment;
@@ -49,7 +49,7 @@ export function ExperimentSetupForm({ preset, experiment, results, panel, busy, 
       onChange(next);
     } else setTyped((previous) => ({ ...previous, [id]: text }));
   };
-  const setting = (id: ParameterId) => (text: string) =>
+  const setting = (id: ExperimentParameterId) => (text: string) =>
     type(id, text, (value) => ({ ...experiment, settings: { ...experiment.settings, [id]: value } }));
   const changed = experiment !== preset && JSON.stringify(experiment) !== JSON.stringify(preset);
   return (
@@ -59,8 +59,8 @@ export function ExperimentSetupForm({ preset, experiment, results, panel, busy, 
       ) : null}
       <PlotLegend experiment={experiment} results={results} panel={panel} busy={busy} onChange={onChange} />
       <h2 className="set-up__head">{texts.cluster}</h2>
-      {fixedParameters(experiment).map((id) =>
-        ['switch', 'place', 'mode'].includes(parameterOf(id).unit) ? (
+      {fixedExperimentParameters(experiment).map((id) =>
+        ['switch', 'place', 'mode'].includes(experimentParameterOf(id).unit) ? (
           <Choices
             key={id}
             id={id}
@@ -72,7 +72,7 @@ export function ExperimentSetupForm({ preset, experiment, results, panel, busy, 
           <Stepper
             key={id}
             label={texts.parameters[id]}
-            unit={unitText(texts, id)}
+            unit={parameterUnitText(texts, id)}
             text={typed[id] ?? (id === 'heartbeat' && settings[id] === 0 ? '' : String(settings[id]))}
             placeholder={id === 'heartbeat' ? String(settings.electionMin / 2) : undefined}
             step={stepOf(id, settings[id])}
@@ -114,8 +114,8 @@ export function ExperimentSetupForm({ preset, experiment, results, panel, busy, 
 }
 
 /** The step of the + and − buttons: about a tenth, rounded. */
-function stepOf(id: ParameterId, value: number): number {
-  if (parameterOf(id).whole) return value >= 100 ? 50 : value >= 20 ? 10 : 1;
+function stepOf(id: ExperimentParameterId, value: number): number {
+  if (experimentParameterOf(id).whole) return value >= 100 ? 50 : value >= 20 ? 10 : 1;
   if (value >= 100) return 25;
   if (value >= 20) return 5;
   return value >= 1 ? 0.5 : 0.05;
@@ -131,14 +131,14 @@ function faultsOf(typed: Texts, experiment: Experiment, texts: FaultTexts): Read
     if (id === 'trials' || id === 'seed') {
       const [low, high] = id === 'trials' ? [1, EXPERIMENT_LIMITS.trials] : [0, EXPERIMENT_LIMITS.seed];
       faults[id] = Number.isInteger(value) ? texts.range(low, high) : texts.whole;
-    } else faults[id] = settingFault(id as ParameterId, value, experiment, texts);
+    } else faults[id] = settingFault(id as ExperimentParameterId, value, experiment, texts);
   }
   return faults;
 }
 
-function settingFault(id: ParameterId, value: number, experiment: Experiment, texts: FaultTexts): string {
-  const { min, max, whole } = parameterOf(id);
-  const fault = parameterError(id, value);
+function settingFault(id: ExperimentParameterId, value: number, experiment: Experiment, texts: FaultTexts): string {
+  const { min, max, whole } = experimentParameterOf(id);
+  const fault = experimentParameterError(id, value);
   if (fault === 'number') return whole ? texts.whole : texts.number;
   if (fault === 'range') return texts.range(min, max);
   for (const { settings } of experimentSeriesOf({ ...experiment, settings: { ...experiment.settings, [id]: value } })) {
@@ -150,7 +150,7 @@ function settingFault(id: ParameterId, value: number, experiment: Experiment, te
 }
 
 interface ChoicesProps {
-  readonly id: ParameterId;
+  readonly id: ExperimentParameterId;
   readonly value: number;
   readonly disabled: boolean;
   readonly onChange: (value: number) => void;
@@ -160,7 +160,7 @@ interface ChoicesProps {
 function Choices({ id, value, disabled, onChange }: ChoicesProps) {
   const texts = useTexts(LAB_TEXTS);
   const field = useId();
-  const { min, max } = parameterOf(id);
+  const { min, max } = experimentParameterOf(id);
   const values = Array.from({ length: max - min + 1 }, (_, i) => min + i);
   return (
     <div className="stepper">
@@ -174,7 +174,7 @@ function Choices({ id, value, disabled, onChange }: ChoicesProps) {
       >
         {values.map((one) => (
           <option key={one} value={one}>
-            {settingText(texts, id, one)}
+            {parameterValueText(texts, id, one)}
           </option>
         ))}
       </select>

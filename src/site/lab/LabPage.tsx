@@ -3,7 +3,7 @@ import { LAB_TEXTS, useTexts } from '../../i18n';
 import { EXPERIMENT_IDS } from '../../lab';
 import { PageHeading } from '../../player/layout/PageHeading';
 import { Icon } from '../../ui';
-import { PageFrame } from '../shell/PageFrame';
+import { PageShell } from '../shell/PageShell';
 import { ExperimentPage } from './ExperimentPage';
 import { CUSTOM_EXPERIMENT, experimentPreset } from './lab-address';
 
@@ -12,13 +12,13 @@ export function LabPage({ address }: { readonly address: string }) {
   const id = new URLSearchParams(address.slice(1)).get('lab') ?? '';
   const preset = experimentPreset(id);
   return (
-    <PageFrame look="lab" page="lab" content={preset === null ? '' : 'run'}>
+    <PageShell look="lab" page="lab" content={preset === null ? '' : 'run'}>
       {preset === null ? (
         <ExperimentList fault={id !== ''} />
       ) : (
         <ExperimentPage key={id} preset={preset} address={address} />
       )}
-    </PageFrame>
+    </PageShell>
   );
 }
 

@@ -3,9 +3,9 @@ import { LAB_TEXTS, useTexts } from '../../i18n';
 import type { Experiment } from '../../lab';
 import { placePlotTooltip } from '../../picture/scene/plots/curve-labels';
 import type { PlotAxis, PlotBox } from '../../picture/scene/plots/plot-axis';
-import { tickRows } from '../../picture/scene/plots/plot-axis';
-import { movePlotCursor, type PlotCursor, plotCursorAt, type TrialSpot } from './plot-cursor';
-import { openTrial } from './trials';
+import { tickLabelRows } from '../../picture/scene/plots/plot-axis';
+import { openTrialInSandbox } from './pick-and-open-trials';
+import { movePlotCursor, type PlotCursor, plotCursorAt, type TrialPlotPoint } from './plot-cursor';
 
 interface PlotFrameProps extends AxesProps {
   readonly experiment: Experiment;
@@ -13,10 +13,10 @@ interface PlotFrameProps extends AxesProps {
   readonly width: number;
   readonly height: number;
   /** Grouped by line, in the order of the arrow keys. */
-  readonly spots: readonly (readonly TrialSpot[])[];
-  readonly describe: (spot: TrialSpot) => readonly string[];
+  readonly spots: readonly (readonly TrialPlotPoint[])[];
+  readonly describe: (spot: TrialPlotPoint) => readonly string[];
   /** The text shown while no point is selected. */
-  readonly note?: { readonly spot: TrialSpot; readonly lines: readonly string[] } | null;
+  readonly note?: { readonly spot: TrialPlotPoint; readonly lines: readonly string[] } | null;
   readonly children: ReactNode;
 }
 
@@ -30,7 +30,7 @@ export function PlotFrame(props: PlotFrameProps) {
   const spot = cursor === null ? undefined : spots[cursor.line]?.[cursor.index];
   const shown = spot === undefined ? note : { spot, lines: describe(spot) };
   const open = () => {
-    if (spot !== undefined) openTrial(experiment, spot.result, spot.outcome);
+    if (spot !== undefined) openTrialInSandbox(experiment, spot.result, spot.outcome);
   };
   const onPointer = (event: PointerEvent) => setCursor(plotCursorAt(spots, svg.current, event, width));
   const onKeyDown = (event: KeyboardEvent) => {
@@ -87,7 +87,7 @@ interface AxesProps {
 
 /** Grid lines, ticks and labels of the axes. */
 function Axes({ box, x, y, xText, yText, xTitle, yTitle }: AxesProps) {
-  const rows = x === null ? [] : tickRows(x.ticks, xText);
+  const rows = x === null ? [] : tickLabelRows(x.ticks, xText);
   return (
     <g className="plot__axes">
       {y.ticks.map(({ value, at, labelled }) =>
@@ -125,7 +125,7 @@ function Axes({ box, x, y, xText, yText, xTitle, yTitle }: AxesProps) {
 }
 
 interface CursorMarkProps {
-  readonly spot: TrialSpot;
+  readonly spot: TrialPlotPoint;
   readonly box: PlotBox;
   readonly lines: readonly string[];
 }

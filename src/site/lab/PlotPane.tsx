@@ -4,10 +4,10 @@ import type { Experiment, SeriesResult } from '../../lab';
 import { usePageLayout } from '../../player/layout/layout-hooks';
 import { SegmentedControl, useSize } from '../../ui';
 import { CumulativePlot } from './CumulativePlot';
-import { DotsPlot } from './DotsPlot';
+import { DotPlot } from './DotPlot';
 import { matchesPaperSetup } from './paper-comparison';
 import { chartCount } from './plot-labels';
-import type { PlotView } from './plot-types';
+import type { PlotKind } from './plot-types';
 import { TrendPlot } from './TrendPlot';
 
 interface PlotPaneProps {
@@ -17,7 +17,7 @@ interface PlotPaneProps {
   readonly onPanel: (panel: number) => void;
 }
 
-const PLOTS = { curves: CumulativePlot, trend: TrendPlot, dots: DotsPlot };
+const PLOTS = { curves: CumulativePlot, trend: TrendPlot, dots: DotPlot };
 
 /** The results in the selected kind of plot. */
 export function PlotPane({ experiment, results, panel, onPanel }: PlotPaneProps) {
@@ -25,8 +25,8 @@ export function PlotPane({ experiment, results, panel, onPanel }: PlotPaneProps)
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const { height: tall, form } = usePageLayout();
-  const first: PlotView = experiment.sweep === null ? 'curves' : 'trend';
-  const [view, setView] = useState<PlotView | null>(null);
+  const first: PlotKind = experiment.sweep === null ? 'curves' : 'trend';
+  const [view, setView] = useState<PlotKind | null>(null);
   const shown = view === 'dots' ? 'dots' : first;
   const Plot = PLOTS[shown];
   const width = size?.width ?? 0;
@@ -43,7 +43,7 @@ export function PlotPane({ experiment, results, panel, onPanel }: PlotPaneProps)
             onChange={onPanel}
           />
         ) : null}
-        <SegmentedControl<PlotView>
+        <SegmentedControl<PlotKind>
           label={texts.views}
           value={shown}
           choices={[first, 'dots' as const].map((value) => ({ value, label: texts.view[value] }))}

@@ -2,15 +2,15 @@ import { LAB_TEXTS, useTexts } from '../../i18n';
 import {
   differsNotablyFromPaper,
   type Experiment,
-  measureOf,
+  experimentMeasureById,
   type SeriesResult,
-  summaryValue,
+  seriesSummaryValue,
   type TrialOutcome,
 } from '../../lab';
 import { ScrollRightButton, useFocusableScroll } from '../../ui';
-import { paperResultsFor } from './paper-comparison';
-import { measuredText, seriesName, summaryValueText } from './plot-labels';
-import { medianOutcome, openTrial, worstOutcome } from './trials';
+import { paperFiguresForSeries } from './paper-comparison';
+import { medianTrialOutcome, openTrialInSandbox, worstTrialOutcome } from './pick-and-open-trials';
+import { measuredValueText, seriesName, summaryValueText } from './plot-labels';
 
 interface ResultTableProps {
   readonly experiment: Experiment;
@@ -22,9 +22,9 @@ export function ResultTable({ experiment, results }: ResultTableProps) {
   const texts = useTexts(LAB_TEXTS);
   const stop = useFocusableScroll<HTMLElement>();
   const { columns } = texts;
-  const { summary: kind } = measureOf(experiment.measure);
+  const { summary: kind } = experimentMeasureById(experiment.measure);
   const hasNever = results.some(({ summary }) => summary.never > 0);
-  const isTime = measureOf(experiment.measure).unit === 'ms';
+  const isTime = experimentMeasureById(experiment.measure).unit === 'ms';
   return (
     <section className="results">
       <h2>{texts.table}</h2>
@@ -64,15 +64,17 @@ interface RowProps {
 function Row({ experiment, result, hasNever }: RowProps) {
   const texts = useTexts(LAB_TEXTS);
   const { line, summary } = result;
-  const { summary: kind, unit } = measureOf(experiment.measure);
-  const paper = paperResultsFor(experiment, result);
-  const text = (value: number) => (summary.count === 0 ? '' : measuredText(texts, experiment, value));
+  const { summary: kind, unit } = experimentMeasureById(experiment.measure);
+  const paper = paperFiguresForSeries(experiment, result);
+  const text = (value: number) => (summary.count === 0 ? '' : measuredValueText(texts, experiment, value));
   return (
     <tr>
       <th scope="row">{seriesName(texts, experiment, line)}</th>
       <td>{summary.count.toLocaleString('en')}</td>
       {kind === 'median' ? null : (
-        <td>{summary.count === 0 ? '' : summaryValueText(texts, experiment, summaryValue(experiment, summary))}</td>
+        <td>
+          {summary.count === 0 ? '' : summaryValueText(texts, experiment, seriesSummaryValue(experiment, summary))}
+        </td>
       )}
       <Cell text={text(summary.median)} ours={summary.median} theirs={paper?.median ?? null} />
       <td>{summary.count === 0 ? '' : `${text(summary.p10)} – ${text(summary.p90)}`}</td>
@@ -80,8 +82,13 @@ function Row({ experiment, result, hasNever }: RowProps) {
       <Cell text={text(summary.max)} ours={summary.max} theirs={paper?.max ?? null} />
       {hasNever ? <td>{summary.never === 0 ? '' : summary.never.toLocaleString('en')}</td> : null}
       <td className="results__open">
-        <OpenLink experiment={experiment} result={result} outcome={medianOutcome(result)} label={texts.openMedian} />
-        <OpenLink experiment={experiment} result={result} outcome={worstOutcome(result)} label={texts.openMax} />
+        <OpenLink
+          experiment={experiment}
+          result={result}
+          outcome={medianTrialOutcome(result)}
+          label={texts.openMedian}
+        />
+        <OpenLink experiment={experiment} result={result} outcome={worstTrialOutcome(result)} label={texts.openMax} />
       </td>
     </tr>
   );
@@ -129,7 +136,7 @@ function OpenLink({ experiment, result, outcome, label }: OpenLinkProps) {
       type="button"
       className="link-button"
       aria-label={common.labelled(label, seriesName(texts, experiment, result.line))}
-      onClick={() => openTrial(experiment, result, outcome)}
+      onClick={() => openTrialInSandbox(experiment, result, outcome)}
     >
       {label}
     </button>

@@ -1,13 +1,20 @@
 import { useMemo } from 'react';
 import { LAB_TEXTS, useTexts } from '../../i18n';
-import { measureOf, parameterOf, type SeriesResult, summaryValue } from '../../lab';
+import { experimentMeasureById, experimentParameterOf, type SeriesResult, seriesSummaryValue } from '../../lab';
 import type { PlotBox } from '../../picture/scene/plots/plot-axis';
-import { type TrendScene, trendScene } from '../../picture/scene/plots/trend-plot';
+import { type TrendPlotLayout, trendPlotLayout } from '../../picture/scene/plots/trend-plot';
 import { PlotFrame } from './PlotFrame';
-import type { TrialSpot } from './plot-cursor';
-import { seriesColour, seriesName, settingText, summaryValueText, variantName, variantsInChart } from './plot-labels';
+import { medianTrialOutcome } from './pick-and-open-trials';
+import type { TrialPlotPoint } from './plot-cursor';
+import {
+  parameterValueText,
+  seriesColour,
+  seriesName,
+  summaryValueText,
+  variantName,
+  variantsInChart,
+} from './plot-labels';
 import type { PlotProps } from './plot-types';
-import { medianOutcome } from './trials';
 
 const boxOf = (width: number, height: number): PlotBox => ({
   left: 74,
@@ -28,16 +35,16 @@ export function TrendPlot({ experiment, results, panel, width, height }: PlotPro
       name: variantName(texts, experiment, variant),
       points: resultsOfVariant(results, variant.id).map((result) => pointOf(experiment, result)),
     }));
-    const places = sweep !== null && ['place', 'mode', 'switch'].includes(parameterOf(sweep.parameter).unit);
-    return trendScene(lines, sweep?.values ?? [], boxOf(width, height), places, topOf(experiment));
+    const places = sweep !== null && ['place', 'mode', 'switch'].includes(experimentParameterOf(sweep.parameter).unit);
+    return trendPlotLayout(lines, sweep?.values ?? [], boxOf(width, height), places, topOf(experiment));
   }, [experiment, results, panel, width, height, texts, sweep]);
   const spots = useMemo(
     () => scene.lines.map(({ id, marks }) => spotsOf(marks, resultsOfVariant(results, id))),
     [scene, results],
   );
   if (sweep === null) return null;
-  const describe = ({ result: { line, summary } }: TrialSpot): string[] => {
-    const value = summaryValueText(texts, experiment, summaryValue(experiment, summary));
+  const describe = ({ result: { line, summary } }: TrialPlotPoint): string[] => {
+    const value = summaryValueText(texts, experiment, seriesSummaryValue(experiment, summary));
     return [common.labelled(seriesName(texts, experiment, line), value), texts.open];
   };
   return (
@@ -49,7 +56,7 @@ export function TrendPlot({ experiment, results, panel, width, height }: PlotPro
       box={scene.box}
       x={scene.x}
       y={scene.y}
-      xText={(value) => settingText(texts, sweep.parameter, value)}
+      xText={(value) => parameterValueText(texts, sweep.parameter, value)}
       yText={(value) => summaryValueText(texts, experiment, value)}
       xTitle={texts.parameters[sweep.parameter]}
       yTitle={`${texts.measures[experiment.measure]}${scene.y.log ? ` · ${texts.logScale}` : ''}`}
@@ -72,7 +79,7 @@ export function TrendPlot({ experiment, results, panel, width, height }: PlotPro
   );
 }
 
-function Labels({ scene, names }: { readonly scene: TrendScene; readonly names: readonly string[] }) {
+function Labels({ scene, names }: { readonly scene: TrendPlotLayout; readonly names: readonly string[] }) {
   return (
     <g className="plot__labels">
       {scene.labels.map(({ id, x, y, from, to }) => {
@@ -94,8 +101,8 @@ const resultsOfVariant = (results: readonly SeriesResult[], id: string): SeriesR
   results.filter(({ line }) => line.variant.id === id);
 
 function pointOf(experiment: PlotProps['experiment'], { line, summary }: SeriesResult) {
-  const y = summaryValue(experiment, summary);
-  const isShare = measureOf(experiment.measure).summary === 'share';
+  const y = seriesSummaryValue(experiment, summary);
+  const isShare = experimentMeasureById(experiment.measure).summary === 'share';
   const [low, high] = isShare ? [summary.shareLow * 100, summary.shareHigh * 100] : [summary.p10, summary.p90];
   const or = (value: number) => (Number.isFinite(value) ? value : y);
   return { x: line.x ?? 0, y, low: or(low), high: or(high) };
@@ -103,15 +110,15 @@ function pointOf(experiment: PlotProps['experiment'], { line, summary }: SeriesR
 
 /** The maximum, if the measure has one; else null. */
 function topOf(experiment: PlotProps['experiment']): number | null {
-  const { unit, summary } = measureOf(experiment.measure);
+  const { unit, summary } = experimentMeasureById(experiment.measure);
   return unit === 'percent' || summary === 'share' ? 100 : null;
 }
 
 /** Each mark opens the trial closest to it. */
-function spotsOf(marks: TrendScene['lines'][number]['marks'], results: readonly SeriesResult[]): TrialSpot[] {
+function spotsOf(marks: TrendPlotLayout['lines'][number]['marks'], results: readonly SeriesResult[]): TrialPlotPoint[] {
   return marks.flatMap(({ x, y, index }) => {
     const result = results[index];
-    const outcome = result && medianOutcome(result);
+    const outcome = result && medianTrialOutcome(result);
     return outcome ? [{ x, y, result, outcome }] : [];
   });
 }

@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { type Experiment, experimentSeriesOf, runTrial } from '../../lab';
-import { createWorkerPool, sameThreadPort, type WorkerPool, type WorkerPort } from '../../workers';
+import { createMainThreadWorkerPort, createWorkerPool, type WorkerPool, type WorkerPort } from '../../workers';
 import { createExperimentRunner, type ExperimentRunner } from './experiment-runner';
 import { experimentPreset } from './lab-address';
 
@@ -24,7 +24,7 @@ const DENIED = {
 
 const pools: WorkerPool[] = [];
 
-function local(spawn: () => WorkerPort = sameThreadPort): () => Promise<WorkerPool> {
+function local(spawn: () => WorkerPort = createMainThreadWorkerPort): () => Promise<WorkerPool> {
   return async () => {
     const pool = createWorkerPool(2, spawn);
     pools.push(pool);
@@ -53,7 +53,7 @@ it('runs all trials, with the same results as in sequence', async () => {
 it('repeats the trials of a worker that crashed', async () => {
   let spawned = 0;
   const mortal = (): WorkerPort => {
-    const port = sameThreadPort();
+    const port = createMainThreadWorkerPort();
     if (spawned++ > 0) return port;
     let die: (reason: string) => void = () => undefined;
     return {

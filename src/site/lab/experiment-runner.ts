@@ -7,9 +7,9 @@ import {
   type TrialBatch,
   type TrialOutcome,
 } from '../../lab';
-import { browserStorage } from '../../player/store/environment';
+import { browserStorage } from '../../player/store/environment-types';
 import type { RunningJob, WorkerPool } from '../../workers';
-import { loadResults, outcomesUntilGap, saveResults } from './saved-results';
+import { contiguousTrialOutcomes, loadExperimentResults, saveExperimentResults } from './saved-results';
 
 type Status = 'idle' | 'running' | 'paused' | 'done' | 'broken';
 
@@ -47,7 +47,7 @@ export interface ExperimentRunner {
 const SHOW_MS = 150;
 const KEEP_MS = 3000;
 
-type ResultStorage = Parameters<typeof saveResults>[0];
+type ResultStorage = Parameters<typeof saveExperimentResults>[0];
 
 /** @param openPool creates the workers on first use */
 export function createExperimentRunner(
@@ -65,7 +65,7 @@ export function createExperimentRunner(
   let clock = { startedAt: 0, doneBefore: 0 };
 
   const fresh = (experiment: Experiment): ExperimentRunnerState => {
-    const saved = loadResults(store, experiment);
+    const saved = loadExperimentResults(store, experiment);
     const lines = experimentSeriesOf(experiment);
     results = lines.map(({ index }) => saved?.[index] ?? []);
     const total = lines.reduce((sum, { trials }) => sum + trials, 0);
@@ -79,7 +79,7 @@ export function createExperimentRunner(
 
   const save = (): void => {
     keptAt = performance.now();
-    saveResults(store, getState().experiment, results);
+    saveExperimentResults(store, getState().experiment, results);
   };
 
   /** Shows the latest results. */
@@ -112,7 +112,7 @@ export function createExperimentRunner(
 
   const start = (): void => {
     // Trials after a gap are repeated: there are few, and the results are deterministic.
-    results = results.map(outcomesUntilGap);
+    results = results.map(contiguousTrialOutcomes);
     const shares = splitIntoTrialBatches(
       getState().experiment,
       results.map((outcomes) => outcomes.length),

@@ -1,9 +1,9 @@
 /** Saves results: as CSV with parameters and seeds, or the plots as SVG or PNG with the same captions. */
 import type { LabTexts } from '../../i18n';
-import { type Experiment, type ExperimentResults, resultsHeader, resultsToCsv } from '../../lab';
+import { type Experiment, type ExperimentResults, resultsMetadataLines, resultsToCsv } from '../../lab';
 import { cloneWithInlineStyles } from '../../picture/stage/inline-styles';
 import { downloadBlob } from '../../player/files/download';
-import { svgElement, svgFile, svgToPng } from '../../player/views/export/svg-file';
+import { createSvgElement, standaloneSvgText, svgToPng } from '../../player/views/export/svg-file';
 
 const LINE = 16;
 const MARGIN = 20;
@@ -23,21 +23,21 @@ export async function downloadPlots(experiment: Experiment, texts: LabTexts, as:
   const width = Math.ceil((Math.max(...bounds.map((one) => one.right)) - left) * scale) + 2 * MARGIN;
   const below = Math.ceil((Math.max(...bounds.map((one) => one.bottom)) - top) * scale);
   const notes = wrap(
-    [texts.experiments[experiment.id]?.title ?? '', ...resultsHeader(experiment)],
+    [texts.experiments[experiment.id]?.title ?? '', ...resultsMetadataLines(experiment)],
     Math.floor(width / 6.4),
   );
   const height = below + notes.length * LINE + 3 * MARGIN;
   const style = getComputedStyle(document.documentElement);
   const font = { fill: style.getPropertyValue('--ink-2'), 'font-family': 'sans-serif', 'font-size': 12 };
-  const text = svgFile(width, height, style.getPropertyValue('--surface'), [
-    svgElement('desc', {}, resultsHeader(experiment).join('\n')),
+  const text = standaloneSvgText(width, height, style.getPropertyValue('--surface'), [
+    createSvgElement('desc', {}, resultsMetadataLines(experiment).join('\n')),
     ...plots.map((plot, i) => {
       const [x, y] = [bounds[i].left - left, bounds[i].top - top].map((at) => MARGIN + at * scale);
-      const group = svgElement('g', { transform: `translate(${x} ${y})` });
+      const group = createSvgElement('g', { transform: `translate(${x} ${y})` });
       group.append(...[...plot.children].map((child) => cloneWithInlineStyles(child)));
       return group;
     }),
-    ...notes.map((note, i) => svgElement('text', { x: MARGIN, y: below + 2 * MARGIN + i * LINE, ...font }, note)),
+    ...notes.map((note, i) => createSvgElement('text', { x: MARGIN, y: below + 2 * MARGIN + i * LINE, ...font }, note)),
   ]);
   // PNG files have twice the size, for print and slides.
   const file = as === 'svg' ? new Blob([text], { type: 'image/svg+xml' }) : await svgToPng(text, width, height, 2);

@@ -1,12 +1,12 @@
 /** Converts experiments to addresses and back: `#lab=figure-16&servers=7&trials=200`, `#lab=own&base=…`. */
-import { failure, type Result } from '../../engine/utils';
+import { errorResult, type Result } from '../../engine/utils';
 import {
   EXPERIMENT_LIMITS,
   type Experiment,
+  type ExperimentMeasureId,
+  type ExperimentParameterId,
   findExperiment,
-  isParameter,
-  type MeasureId,
-  type ParameterId,
+  isExperimentParameterId,
   type PartialExperimentSettings,
   type TrialSetupId,
   timeoutRangeVariant,
@@ -34,16 +34,16 @@ const LENGTH_MAX = 4000;
 
 /** Parses the changes to a preset, or returns the error. */
 export function parseExperimentAddress(hash: string, preset: Experiment): Result<Experiment> {
-  if (hash.length > LENGTH_MAX) return failure('too long');
+  if (hash.length > LENGTH_MAX) return errorResult('too long');
   const fields = new URLSearchParams(hash.replace(/^#/, ''));
   fields.delete('lab');
   let experiment = preset;
-  const settings: Partial<Record<ParameterId, number>> = { ...preset.settings };
+  const settings: Partial<Record<ExperimentParameterId, number>> = { ...preset.settings };
   for (const [name, text] of fields) {
-    if (isParameter(name)) settings[name] = text === '' ? Number.NaN : Number(text);
+    if (isExperimentParameterId(name)) settings[name] = text === '' ? Number.NaN : Number(text);
     else {
       const changed = withField(experiment, name, text);
-      if (changed === null) return failure(`${name}=${text.slice(0, 40)}`);
+      if (changed === null) return errorResult(`${name}=${text.slice(0, 40)}`);
       experiment = changed;
     }
   }
@@ -61,14 +61,14 @@ function withField(experiment: Experiment, name: string, text: string): Experime
     case 'base':
       return experiment.id === CUSTOM_EXPERIMENT.id ? { ...experiment, base: text as TrialSetupId } : null;
     case 'measure':
-      return experiment.id === CUSTOM_EXPERIMENT.id ? { ...experiment, measure: text as MeasureId } : null;
+      return experiment.id === CUSTOM_EXPERIMENT.id ? { ...experiment, measure: text as ExperimentMeasureId } : null;
     case 'sweep': {
       const [parameter, values = ''] = text.split(':');
       if (values === '') return null;
       const isOpen =
         experiment.sweep !== null &&
         (experiment.id === CUSTOM_EXPERIMENT.id || parameter === experiment.sweep.parameter);
-      if (!isOpen || !isParameter(parameter)) return null;
+      if (!isOpen || !isExperimentParameterId(parameter)) return null;
       return { ...experiment, sweep: { parameter, values: values.split(',').map(Number) } };
     }
     default:
@@ -98,7 +98,8 @@ export function labAddress(experiment: Experiment): string {
   const added = variants.slice(preset.variants.length).map(({ id }) => id);
   if (added.length > 0) parts.push(`ranges=${added.join(',')}`);
   for (const [name, value] of Object.entries(settings)) {
-    if (value !== (preset.settings as PartialExperimentSettings)[name as ParameterId]) parts.push(`${name}=${value}`);
+    if (value !== (preset.settings as PartialExperimentSettings)[name as ExperimentParameterId])
+      parts.push(`${name}=${value}`);
   }
   if (trials !== preset.trials) parts.push(`trials=${trials}`);
   if (seed !== preset.seed) parts.push(`seed=${seed}`);

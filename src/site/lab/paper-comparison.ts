@@ -1,4 +1,4 @@
-import { type Experiment, findExperiment, paperCurveFor, type SeriesResult } from '../../lab';
+import { type Experiment, findExperiment, paperFigure16CurveFor, type SeriesResult } from '../../lab';
 
 /** Whether the experiment is Figure 16 with the paper's cluster, so that the numbers are comparable. */
 export function matchesPaperSetup(experiment: Experiment): boolean {
@@ -7,5 +7,5 @@ export function matchesPaperSetup(experiment: Experiment): boolean {
 }
 
 /** The paper's numbers for a series, if they are comparable; else null. */
-export const paperResultsFor = (experiment: Experiment, { line }: SeriesResult) =>
-  matchesPaperSetup(experiment) ? paperCurveFor(line.variant.id) : null;
+export const paperFiguresForSeries = (experiment: Experiment, { line }: SeriesResult) =>
+  matchesPaperSetup(experiment) ? paperFigure16CurveFor(line.variant.id) : null;

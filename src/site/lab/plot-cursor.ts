@@ -1,10 +1,10 @@
 /** Moves the cursor of a plot with pointer and keys. */
 import type { PointerEvent } from 'react';
 import type { SeriesResult, TrialOutcome } from '../../lab';
-import { nearestSpot, type PlotSpot } from '../../picture/scene/plots/curve-labels';
+import { nearestPlotPointIndex, type SelectablePlotPoint } from '../../picture/scene/plots/curve-labels';
 
 /** A point of a plot that represents a trial. */
-export interface TrialSpot extends PlotSpot {
+export interface TrialPlotPoint extends SelectablePlotPoint {
   readonly result: SeriesResult;
   readonly outcome: TrialOutcome;
 }
@@ -19,7 +19,7 @@ const REACH = 40;
 
 /** The point nearest to the pointer; null if none is close. */
 export function plotCursorAt(
-  spots: readonly (readonly PlotSpot[])[],
+  spots: readonly (readonly SelectablePlotPoint[])[],
   svg: SVGSVGElement | null,
   event: PointerEvent,
   width: number,
@@ -29,7 +29,7 @@ export function plotCursorAt(
   const scale = width / bounds.width;
   const [x, y] = [(event.clientX - bounds.left) * scale, (event.clientY - bounds.top) * scale];
   const flat = spots.flat();
-  const found = nearestSpot(flat, x, y, REACH);
+  const found = nearestPlotPointIndex(flat, x, y, REACH);
   if (found < 0) return null;
   let index = found;
   for (let line = 0; line < spots.length; line++) {
@@ -41,7 +41,7 @@ export function plotCursorAt(
 
 /** The cursor after a key press; null if the key does not move it. */
 export function movePlotCursor(
-  spots: readonly (readonly PlotSpot[])[],
+  spots: readonly (readonly SelectablePlotPoint[])[],
   cursor: PlotCursor | null,
   key: string,
 ): PlotCursor | null {

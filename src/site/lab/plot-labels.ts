@@ -2,14 +2,14 @@
 import type { LabTexts } from '../../i18n';
 import {
   type Experiment,
+  type ExperimentParameterId,
   type ExperimentSeries,
   type ExperimentVariant,
+  experimentMeasureById,
+  experimentParameterOf,
   experimentSeriesOf,
-  measureOf,
-  type ParameterId,
-  parameterOf,
 } from '../../lab';
-import type { TrialSpot } from './plot-cursor';
+import type { TrialPlotPoint } from './plot-cursor';
 
 export function variantName(texts: LabTexts, experiment: Experiment, { id }: ExperimentVariant): string {
   if (experiment.id === 'figure-16') return `${id.replace('-', '–')}\u00a0${texts.units.ms}`;
@@ -17,8 +17,8 @@ export function variantName(texts: LabTexts, experiment: Experiment, { id }: Exp
 }
 
 /** A parameter's value with its unit. */
-export function settingText(texts: LabTexts, id: ParameterId, value: number): string {
-  const { unit } = parameterOf(id);
+export function parameterValueText(texts: LabTexts, id: ExperimentParameterId, value: number): string {
+  const { unit } = experimentParameterOf(id);
   if (unit === 'place') return texts.regions[value - 1] ?? String(value);
   if (unit === 'protocol') return texts.protocols[value - 1] ?? String(value);
   if (unit === 'mode') return texts.modes[value] ?? String(value);
@@ -27,8 +27,8 @@ export function settingText(texts: LabTexts, id: ParameterId, value: number): st
 }
 
 /** The unit of a parameter; empty if it has none. */
-export function unitText(texts: LabTexts, id: ParameterId): string {
-  const { unit } = parameterOf(id);
+export function parameterUnitText(texts: LabTexts, id: ExperimentParameterId): string {
+  const { unit } = experimentParameterOf(id);
   return unit in texts.units ? texts.units[unit as keyof LabTexts['units']] : '';
 }
 
@@ -37,26 +37,29 @@ export function seriesName(texts: LabTexts, experiment: Experiment, line: Experi
   const { sweep, variants } = experiment;
   const name = variantName(texts, experiment, line.variant);
   if (sweep === null || line.x === null) return name;
-  const value = texts.parameterAt(texts.parameters[sweep.parameter], settingText(texts, sweep.parameter, line.x));
+  const value = texts.parameterAt(
+    texts.parameters[sweep.parameter],
+    parameterValueText(texts, sweep.parameter, line.x),
+  );
   return variants.length === 1 ? value : texts.lineAt(name, value);
 }
 
 /** A measured value with its unit. */
-export function measuredText(texts: LabTexts, experiment: Experiment, value: number | null): string {
-  const { unit } = measureOf(experiment.measure);
+export function measuredValueText(texts: LabTexts, experiment: Experiment, value: number | null): string {
+  const { unit } = experimentMeasureById(experiment.measure);
   return texts.value(value ?? Number.POSITIVE_INFINITY, unit);
 }
 
 /** A trial with its series, value and seed. */
-export function trialPointText(texts: LabTexts, experiment: Experiment, { result, outcome }: TrialSpot): string {
+export function trialPointText(texts: LabTexts, experiment: Experiment, { result, outcome }: TrialPlotPoint): string {
   const { value, trial } = outcome;
   const name = seriesName(texts, experiment, result.line);
-  return texts.point(name, measuredText(texts, experiment, value), trial, (experiment.seed + trial) >>> 0);
+  return texts.point(name, measuredValueText(texts, experiment, value), trial, (experiment.seed + trial) >>> 0);
 }
 
 /** What summarizes a series: its median or mean, or the percentage of trials with an event. */
 export function summaryValueText(texts: LabTexts, experiment: Experiment, value: number): string {
-  const { unit, summary } = measureOf(experiment.measure);
+  const { unit, summary } = experimentMeasureById(experiment.measure);
   return texts.value(value, summary === 'share' ? 'percent' : unit);
 }
 

@@ -10,4 +10,4 @@ export interface PlotProps {
   readonly height: number;
 }
 
-export type PlotView = 'curves' | 'trend' | 'dots';
+export type PlotKind = 'curves' | 'trend' | 'dots';

@@ -18,13 +18,15 @@ interface SavedResult {
 }
 
 /** Saves the results of an experiment, dropping older ones if necessary. Never throws. */
-export function saveResults(
+export function saveExperimentResults(
   store: ResultStorage | null,
   experiment: Experiment,
   results: readonly (readonly TrialOutcome[])[],
 ): void {
   const address = labAddress(experiment);
-  const lines = results.map((outcomes) => outcomesUntilGap(outcomes).flatMap(({ value, at }) => [packed(value), at]));
+  const lines = results.map((outcomes) =>
+    contiguousTrialOutcomes(outcomes).flatMap(({ value, at }) => [packed(value), at]),
+  );
   const all = [{ address, lines }, ...readAll(store).filter((kept) => kept.address !== address)].slice(0, MAX_SAVED);
   for (let count = all.length; count >= 1; count--) {
     const text = JSON.stringify({ version: VERSION, kept: all.slice(0, count) });
@@ -39,7 +41,7 @@ export function saveResults(
 }
 
 /** The saved results of an experiment; null if there are none. */
-export function loadResults(store: ResultStorage | null, experiment: Experiment): TrialOutcome[][] | null {
+export function loadExperimentResults(store: ResultStorage | null, experiment: Experiment): TrialOutcome[][] | null {
   const address = labAddress(experiment);
   const kept = readAll(store).find((one) => one.address === address);
   if (kept === undefined) return null;
@@ -50,7 +52,7 @@ export function loadResults(store: ResultStorage | null, experiment: Experiment)
 }
 
 /** The outcomes up to the first gap. */
-export function outcomesUntilGap(outcomes: readonly (TrialOutcome | undefined)[]): TrialOutcome[] {
+export function contiguousTrialOutcomes(outcomes: readonly (TrialOutcome | undefined)[]): TrialOutcome[] {
   const found: TrialOutcome[] = [];
   for (let trial = 0; outcomes[trial] !== undefined; trial++) found.push(outcomes[trial] as TrialOutcome);
   return found;

@@ -1,9 +1,10 @@
 import '../../player/lecture/lecture.css';
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
-import { formatLinkTime } from '../../engine/share/link-time';
+import { formatLinkTime } from '../../engine/share/link-time-format';
 import { CLASS_POLL_TEXTS, LECTURE_TEXTS, type Texts, useTexts } from '../../i18n';
-import { useClassRemote } from '../../player/lecture/class-vote';
+import { usePollRemoteControl } from '../../player/lecture/class-poll-state';
 import { useIdlePointer, useWakeLock } from '../../player/lecture/idle-hooks';
+import { LectureSlide } from '../../player/lecture/LectureSlide';
 import { type LectureAddress, parseLectureAddress } from '../../player/lecture/lecture-address';
 import {
   LecturePermissionsProvider,
@@ -17,11 +18,10 @@ import { type LectureEnvironment, LectureSession } from '../../player/lecture/le
 import { usePhoneMirroring } from '../../player/lecture/phone-mirroring';
 import type { LectureCue, LecturePlan } from '../../player/lecture/plan/lecture-plan';
 import { loadLecturePlan } from '../../player/lecture/plan/load-plan';
-import { Slide } from '../../player/lecture/Slide';
 import { KeyPressBuffer } from '../../player/loading/KeyPressBuffer';
 import { lazyComponent } from '../../player/loading/lazy-component';
 import { chapterAddress } from '../../player/route';
-import { type AppStore, importLinkCodec, SINGLE_CLUSTER_COMMANDS, useAppStore } from '../../player/store';
+import { type AppStore, importLinkCodec, SINGLE_CLUSTER_ONLY_COMMAND_IDS, useAppStore } from '../../player/store';
 import { useLecturerState } from '../../player/sync/lecturer-client';
 import { Button } from '../../ui';
 
@@ -29,7 +29,7 @@ import { Button } from '../../ui';
 const { source } = parseLectureAddress(window.location.hash) ?? { source: null };
 if (source?.type === 'chapter') {
   import('../../player/lecture/plan/chapter-plan')
-    .then(({ fetchChapter }) => fetchChapter(source.id))
+    .then(({ preloadChapter }) => preloadChapter(source.id))
     .catch(() => undefined);
 }
 
@@ -170,8 +170,8 @@ const Presenter = lazyComponent(async () => (await import('./PresenterView')).Pr
   LECTURE_TEXTS,
 ]);
 
-const ClassOutage = lazyComponent(
-  async () => (await import('../../player/lecture/ClassOutage')).ClassOutage,
+const ClassConnectionWarning = lazyComponent(
+  async () => (await import('../../player/lecture/ClassConnectionWarning')).ClassConnectionWarning,
   undefined,
   [CLASS_POLL_TEXTS],
 );
@@ -186,9 +186,9 @@ function Lecture({ address }: { readonly address: LectureAddress }) {
   const allows = useCallback((id: string) => isPossible(id, session), [session]);
   useLectureKeys(session, allows);
   usePhoneMirroring(session.plan.cues[useLectureState().place.index], !isPresenter);
-  useClassRemote(session);
+  usePollRemoteControl(session);
   // Loaded as soon as there is a class: during an outage it could not be fetched.
-  const outage = useLecturerState() === null ? null : <ClassOutage />;
+  const outage = useLecturerState() === null ? null : <ClassConnectionWarning />;
   useWakeLock();
   useDocumentTitle(isPresenter ? words.presenterTitle(title) : words.title(title));
   if (isPresenter) {
@@ -202,7 +202,7 @@ function Lecture({ address }: { readonly address: LectureAddress }) {
   return (
     <LecturePermissionsProvider value={allows}>
       <main className={`lecture${isIdle ? ' is-idle' : ''}`}>
-        <Slide />
+        <LectureSlide />
         {outage}
         <LeaveLink address={address} />
       </main>
@@ -211,7 +211,7 @@ function Lecture({ address }: { readonly address: LectureAddress }) {
 }
 
 const isPossible = (id: string, { plan, state }: LectureSession): boolean =>
-  plan.cues[state().place.index].together === undefined || !SINGLE_CLUSTER_COMMANDS.has(id);
+  plan.cues[state().place.index].together === undefined || !SINGLE_CLUSTER_ONLY_COMMAND_IDS.has(id);
 
 /** Except on phones, visible only while the pointer moves or a control has the focus: the audience is not distracted. */
 function LeaveLink({ address }: { readonly address: LectureAddress }) {
@@ -221,7 +221,7 @@ function LeaveLink({ address }: { readonly address: LectureAddress }) {
   const href = wayBack(address.source, plan, plan.cues[place.index]);
   const { source } = address;
   const keep = async (steps: string) => {
-    const id = (await import('../../player/lecture/saved-lectures')).saveLinkedLecture(steps);
+    const id = (await import('../../player/lecture/saved-lectures')).saveLectureFromLink(steps);
     if (id !== null) window.location.hash = `teach=${id}`;
   };
   return (

@@ -1,15 +1,15 @@
 import { useEffect, useRef, useState } from 'react';
 import { LECTURE_TEXTS, useTexts } from '../../i18n';
 import { AskClassButtons } from '../../player/lecture/ClassPoll';
+import { LectureSlide } from '../../player/lecture/LectureSlide';
 import {
   useCurrentCue,
-  useLectureAllows,
+  useLecturePermissions,
   useLectureSession,
   useLectureState,
 } from '../../player/lecture/lecture-hooks';
 import { formatElapsed } from '../../player/lecture/overlay-state';
 import { countLectureSteps, plannedMinutesUntil } from '../../player/lecture/plan/lecture-plan';
-import { Slide } from '../../player/lecture/Slide';
 import { LazyExplanationPane } from '../../player/views/why/LazyExplanationPane';
 import { Button, Icon } from '../../ui';
 
@@ -18,7 +18,7 @@ export function PresenterView() {
   return (
     <main className="presenter">
       <div className="presenter__left">
-        <Slide quiet />
+        <LectureSlide quiet />
         <Tools />
         <Question />
         <AudienceSyncStatus />
@@ -124,7 +124,7 @@ function Tools() {
   const { show, tool, ink } = useLectureState();
   const words = useTexts(LECTURE_TEXTS);
   const { actions } = words;
-  const allows = useLectureAllows();
+  const allows = useLecturePermissions();
   return (
     <fieldset className="wrap" aria-label={words.presenter.tools}>
       <Button icon={<Icon name="previous" />} onClick={controls.back}>

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { decodeAnyRun } from '../../engine/protocols/run-link';
-import { protocolScenario } from '../../lessons/protocols';
+import { nonRaftScenarioById } from '../../lessons/protocols';
 import { parseLectureAddress } from '../../player/lecture/lecture-address';
 import { upgradeLegacyLectureAddress } from './legacy-address';
 
 test('a released address presents the scenario or run that it names', async () => {
-  const { run, start } = protocolScenario('paxos', 'duel');
+  const { run, start } = nonRaftScenarioById('paxos', 'duel');
   const read = async (address: string) => parseLectureAddress(await upgradeLegacyLectureAddress(address));
   const scenario = await read('#protocol=paxos&scenario=duel&lecture');
   const { source } = scenario ?? {};

@@ -2,8 +2,8 @@
 
 import { loadDetectedProtocol } from '../../engine/protocols/load-detected-protocol';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
-import { formatLinkTime, parseLinkTime } from '../../engine/share/link-time';
-import { openScenario } from '../../lessons/scenario-registry';
+import { formatLinkTime, parseLinkTime } from '../../engine/share/link-time-format';
+import { resolveScenarioByName } from '../../lessons/scenario-registry';
 
 /** The address of the same lecture today; the same one if it names its run in another way, or if there is no scenario. */
 export async function upgradeLegacyLectureAddress(address: string): Promise<string> {
@@ -14,7 +14,7 @@ export async function upgradeLegacyLectureAddress(address: string): Promise<stri
   const asked = fields.has('t') ? parseLinkTime(fields.get('t')) : null;
   const run = fields.get('run');
   if (run !== null) return addressOf(run, asked ?? 0);
-  const found = openScenario(`${protocol}/${fields.get('scenario') ?? ''}`);
+  const found = resolveScenarioByName(`${protocol}/${fields.get('scenario') ?? ''}`);
   return found === null ? address : `${addressOf(encodeAnyRun(found.run), asked ?? found.start ?? 0)}&of=${found.id}`;
 }
 

@@ -1,6 +1,6 @@
-import { type Language, useLazyLocalized } from '../../i18n';
+import { type Language, useLocalizedResource } from '../../i18n';
 import { findFaqQuestion } from '../../lessons/questions';
-import type { FaqQuestion } from '../../lessons/questions/question-types';
+import type { FaqQuestion } from '../../lessons/questions/faq-types';
 import { LoadErrorFallback } from '../../player/loading/lazy-component';
 import { loadLinkTitles } from '../../player/texts/link-titles';
 
@@ -8,7 +8,7 @@ const loadPlaces = (language: Language, id: string) => loadLinkTitles(language, 
 
 /** Further reading. The titles are in other pages' text bundles, for which the answer does not wait. */
 export function FurtherReading({ question: { id, next } }: { readonly question: FaqQuestion }) {
-  const { here: places, failed, retry } = useLazyLocalized(loadPlaces, id);
+  const { here: places, failed, retry } = useLocalizedResource(loadPlaces, id);
   if (places === undefined)
     return failed ? <LoadErrorFallback onRetry={retry} /> : <div style={{ height: `${next.length}lh` }} />;
   return (

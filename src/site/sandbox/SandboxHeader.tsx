@@ -1,30 +1,30 @@
 import { useCallback, useState } from 'react';
-import type { Frame } from '../../engine/trace/frame';
+import type { Frame } from '../../engine/trace/frame-types';
 import { NOTICE_TEXTS, useScenarioName, useTexts } from '../../i18n';
 import { usePageLayout } from '../../player/layout/layout-hooks';
 import { lazyComponent } from '../../player/loading/lazy-component';
-import type { BackTarget } from '../../player/route';
+import type { SandboxOrigin } from '../../player/route';
 import {
-  commandById,
   commandSuitsProtocol,
   SERVER_COUNT_RANGE,
+  uiCommandById,
+  useAppState,
   useAppStore,
-  useFrame,
-  useStore,
+  useFrameSelector,
 } from '../../player/store';
-import { commandContextOf, useIsRecording } from '../../player/store/commands/command-hooks';
+import { uiCommandContextOf, useIsViewingRecording } from '../../player/store/commands/command-hooks';
 import { useRuleNames } from '../../player/views/DisabledRulesNote';
 import { useIsScenarioModified } from '../../player/views/useIsScenarioModified';
 import { Button, Icon, IconButton, MenuButton, type MenuItem } from '../../ui';
 import { PageHeader } from '../shell/PageHeader';
-import { AllToolsToggle } from './AllToolsToggle';
-import { BackLink } from './BackLink';
 import { protocolMenuItems } from './protocol-menu-items';
-import { SandboxBar } from './SandboxBar';
+import { SandboxBackLink } from './SandboxBackLink';
+import { SandboxModeToggle } from './SandboxModeToggle';
+import { SandboxToolbar } from './SandboxToolbar';
 
 /** The menu of everything without a button of its own, loaded after the first picture. */
-const HeaderMenu = lazyComponent<object>(
-  async () => (await import('./HeaderMenu')).HeaderMenu,
+const SandboxOverflowMenu = lazyComponent<object>(
+  async () => (await import('./SandboxOverflowMenu')).SandboxOverflowMenu,
   ({ children }) =>
     children ?? (
       <span className="button button--plain button--icon">
@@ -36,11 +36,11 @@ const HeaderMenu = lazyComponent<object>(
 /** The header of the sandbox, with a row for what belongs to this run. */
 export function SandboxHeader({ back, hasFew, isTaken }: HeaderProps) {
   const { form, lecture } = usePageLayout();
-  const title = back === null ? <ProtocolButton /> : <BackLink back={back} />;
+  const title = back === null ? <ProtocolButton /> : <SandboxBackLink back={back} />;
   const menu = (
     <>
       <RulesOff />
-      <HeaderMenu />
+      <SandboxOverflowMenu />
     </>
   );
   if (form === 'narrow') return <PageHeader page="play" content="stage" title={title} menu={menu} />;
@@ -53,9 +53,9 @@ export function SandboxHeader({ back, hasFew, isTaken }: HeaderProps) {
       {lecture && back !== null ? <RunName /> : null}
       {lecture && back !== null ? null : <ServersButton />}
       {lecture ? null : <CopyLink />}
-      {hasFew ? <AllToolsToggle /> : null}
+      {hasFew ? <SandboxModeToggle /> : null}
       <HelpButton />
-      <HeaderMenu />
+      <SandboxOverflowMenu />
     </>
   );
   // On a projector, the pictures need the room.
@@ -64,14 +64,14 @@ export function SandboxHeader({ back, hasFew, isTaken }: HeaderProps) {
     <div className="page__top">
       {/* The other row is full. */}
       <PageHeader page="play" content="stage" tools={<RunName />} />
-      <SandboxBar>{own}</SandboxBar>
+      <SandboxToolbar>{own}</SandboxToolbar>
     </div>
   );
 }
 
 interface HeaderProps {
   /** The place to go back to; null if there is none, or if the page has the link. */
-  readonly back: BackTarget | null;
+  readonly back: SandboxOrigin | null;
   /** The simple sandbox is available here. */
   readonly hasFew: boolean;
   /** The cluster was taken over from a chapter. */
@@ -82,7 +82,7 @@ interface HeaderProps {
 function RulesOff() {
   const store = useAppStore();
   const texts = useTexts().app.header;
-  const off = useFrame(useCallback((frame: Frame) => frame.options.off, []));
+  const off = useFrameSelector(useCallback((frame: Frame) => frame.options.off, []));
   const names = useRuleNames(off);
   if (off.length === 0) return null;
   return (
@@ -100,9 +100,9 @@ function RulesOff() {
 
 /** The name of a scenario or recording. A new cluster has none. */
 function RunName() {
-  const recorded = useIsRecording();
-  const name = useScenarioName(useStore((state) => state.session.scenario));
-  const code = useStore(({ session }) => session.run.config.code);
+  const recorded = useIsViewingRecording();
+  const name = useScenarioName(useAppState((state) => state.session.scenario));
+  const code = useAppState(({ session }) => session.run.config.code);
   const isChanged = useIsScenarioModified();
   const { own, app } = useTexts();
   if (recorded) return <RecordingBadge />;
@@ -119,10 +119,10 @@ function RunName() {
 /** On phones and projectors, replaces the row of protocols. Recordings and user protocols are not listed. */
 function ProtocolButton() {
   const { app, common, own } = useTexts();
-  const { id } = useStore(({ session }) => session.trace.kit);
+  const { id } = useAppState(({ session }) => session.trace.kit);
   const names: Readonly<Record<string, string | undefined>> = app.header.protocols;
-  const recorded = useIsRecording();
-  const hasCode = useStore(({ session }) => session.run.config.code !== undefined);
+  const recorded = useIsViewingRecording();
+  const hasCode = useAppState(({ session }) => session.run.config.code !== undefined);
   if (recorded || hasCode) return <RunName />;
   const name = names[id] ?? own?.name ?? '';
   return (
@@ -145,8 +145,8 @@ function ServersButton() {
   const store = useAppStore();
   const texts = useTexts();
   const { header } = texts.app;
-  const count = useFrame(useCallback((frame: Frame) => frame.servers.length, []));
-  const kit = useStore(({ session }) => session.trace.kit);
+  const count = useFrameSelector(useCallback((frame: Frame) => frame.servers.length, []));
+  const kit = useAppState(({ session }) => session.trace.kit);
   const items = (): MenuItem[] => [
     ...Array.from({ length: SERVER_COUNT_RANGE.max - SERVER_COUNT_RANGE.min + 1 }, (_, i): MenuItem => {
       const servers = SERVER_COUNT_RANGE.min + i;
@@ -159,16 +159,16 @@ function ServersButton() {
       };
     }),
     { type: 'rule' },
-    ...ON_SERVERS.filter((id) => commandSuitsProtocol(commandById(id), kit)).map((id): MenuItem => {
-      const context = commandContextOf(store);
+    ...ON_SERVERS.filter((id) => commandSuitsProtocol(uiCommandById(id), kit)).map((id): MenuItem => {
+      const context = uiCommandContextOf(store);
       return {
         type: 'item',
         id,
         label: texts.actions[id].label,
-        keyName: texts.keyName(commandById(id).keys[0]),
+        keyName: texts.keyName(uiCommandById(id).keys[0]),
         checked: false,
-        disabled: !commandById(id).enabled(context),
-        onSelect: () => commandById(id).run(context),
+        disabled: !uiCommandById(id).enabled(context),
+        onSelect: () => uiCommandById(id).run(context),
       };
     }),
     { type: 'rule' },
@@ -191,7 +191,7 @@ function ServersButton() {
 function CopyLink() {
   const store = useAppStore();
   const texts = useTexts().app.header;
-  const recorded = useIsRecording();
+  const recorded = useIsViewingRecording();
   const [state, setState] = useState<'idle' | 'copied' | 'failed'>('idle');
   const copy = () => {
     const write = (link: string) => navigator.clipboard.writeText(`${location.href.split('#')[0]}${link}`);

@@ -3,50 +3,56 @@ import './narrow.css';
 import './task-bar.css';
 import '../../player/views/client/operations.css';
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
-import type { Frame } from '../../engine/trace/frame';
+import type { Frame } from '../../engine/trace/frame-types';
 import {
   CLIENT_TEXTS,
   DIAGRAM_TEXTS,
   EXPLANATION_TEXTS,
   LOG_REPORT_TEXTS,
   NOTICE_TEXTS,
-  TIME_TOOL_TEXTS,
+  PLAYBACK_TOOL_TEXTS,
   useTexts,
 } from '../../i18n';
 import { LazyChapterSandbox } from '../../player/chapter/LazyChapterSandbox';
 import {
-  LayoutProvider,
   layoutClassNames,
-  useFooterHeightVariable,
+  PageLayoutProvider,
+  useFooterHeightCssVariable,
+  useMeasuredPageLayout,
   usePageLayout,
-  useWindowLayout,
 } from '../../player/layout/layout-hooks';
 import { type LazyPlaceholder, lazyComponent } from '../../player/loading/lazy-component';
-import type { BackTarget, ChapterLink } from '../../player/route';
-import { hasComparison, type OpenedReport, useAppStore, useFrame, useStore } from '../../player/store';
-import { useIsRecording } from '../../player/store/commands/command-hooks';
+import type { ChapterLink, SandboxOrigin } from '../../player/route';
+import {
+  isComparingBranches,
+  type OpenedLogReport,
+  useAppState,
+  useAppStore,
+  useFrameSelector,
+} from '../../player/store';
+import { useIsViewingRecording } from '../../player/store/commands/command-hooks';
 import { LazyBookmarkCaption } from '../../player/views/bookmarks/lazy-bookmarks';
-import type { ChapterCarryOver } from '../../player/views/chapter-carry-over';
-import { operationRowsThatFit } from '../../player/views/client/row-capacity';
-import { InspectorPane, LazySelectionStrip } from '../../player/views/inspector/InspectorPane';
+import type { ChapterSandboxSettings } from '../../player/views/chapter-sandbox-settings';
+import { operationRowsThatFit } from '../../player/views/client/operation-rows-that-fit';
+import { InspectorPane, LazySelectionActionBar } from '../../player/views/inspector/InspectorPane';
 import { LazyLogPane } from '../../player/views/LazyLogPane';
 import { MobileToolbar } from '../../player/views/MobileToolbar';
 import { PlayerOverlays } from '../../player/views/PlayerOverlays';
-import { isModalPanel } from '../../player/views/panels/modal-panels';
-import { hasTask, ScenarioMomentCaption, useScenarioSuggestion } from '../../player/views/ScenarioMomentCaption';
+import { isModalPanel } from '../../player/views/panels/is-modal-panel';
+import { originHasTask, ScenarioClimaxCaption, useScenarioTryItText } from '../../player/views/ScenarioClimaxCaption';
 import type { StageContextMenuState } from '../../player/views/StageContextMenu';
-import { StagePane, type StagePaneProps, StageTools } from '../../player/views/StagePane';
-import { TimePane } from '../../player/views/TimePane';
+import { StagePane, type StagePaneProps, StageToolbar } from '../../player/views/StagePane';
+import { TimelinePane } from '../../player/views/TimelinePane';
 import { hasBreakpointsOrLoop } from '../../player/views/time/LazyBreakpointBar';
 import { LazyExplanationPane } from '../../player/views/why/LazyExplanationPane';
-import { ToolsModeProvider, useToolsMode } from './AllToolsToggle';
-import { LazyTaskBar } from './LazyTaskBar';
+import { LazySandboxTaskBanner } from './LazySandboxTaskBanner';
 import { SandboxHeader } from './SandboxHeader';
+import { SandboxModeProvider, useSandboxMode } from './SandboxModeToggle';
 import { SimpleSandbox } from './SimpleSandbox';
 import { useCommandShortcuts } from './useCommandShortcuts';
 
 /** The sandbox. `back`: the cue, challenge or task from which it was opened. */
-export function SandboxPage({ back }: { readonly back: BackTarget | null }) {
+export function SandboxPage({ back }: { readonly back: SandboxOrigin | null }) {
   const store = useAppStore();
   useEffect(() => {
     const keeping = import('../../player/views/branches/saved-branches').then(
@@ -56,24 +62,24 @@ export function SandboxPage({ back }: { readonly back: BackTarget | null }) {
     return () => void keeping.then((end) => end?.());
   }, [store]);
   return (
-    <ToolsModeProvider isTaken={isOfChapter(back)}>
+    <SandboxModeProvider isTaken={isOfChapter(back)}>
       <Workbench back={back} />
-    </ToolsModeProvider>
+    </SandboxModeProvider>
   );
 }
 
-const isOfChapter = (back: BackTarget | null): back is ChapterLink => back !== null && 'chapter' in back;
+const isOfChapter = (back: SandboxOrigin | null): back is ChapterLink => back !== null && 'chapter' in back;
 
 /** Stage, logs, client, inspector, explanation and timeline, in the layout that fits the window. */
-function Workbench({ back }: { readonly back: BackTarget | null }) {
-  const { all } = useToolsMode();
-  const inWindow = useWindowLayout();
+function Workbench({ back }: { readonly back: SandboxOrigin | null }) {
+  const { all } = useSandboxMode();
+  const inWindow = useMeasuredPageLayout();
   // The projector has its own layout, but a cluster taken over from a chapter keeps its position.
   const staysPut = inWindow.lecture && isOfChapter(back) && !all;
   const layout = useMemo(() => (staysPut ? { ...inWindow, lecture: false } : inWindow), [inWindow, staysPut]);
-  const isDiagram = useStore((state) => state.view.diagram);
-  const isComparing = useStore(hasComparison);
-  const recorded = useIsRecording();
+  const isDiagram = useAppState((state) => state.view.diagram);
+  const isComparing = useAppState(isComparingBranches);
+  const recorded = useIsViewingRecording();
   // A recording has tools of its own, and a comparison needs the whole page.
   const canBeCalm = !layout.lecture && !isDiagram && !isComparing && !recorded;
   const hasFew = canBeCalm && (layout.form === 'narrow' || !all);
@@ -85,21 +91,21 @@ function Workbench({ back }: { readonly back: BackTarget | null }) {
   }, [store, hasFew]);
   useCommandShortcuts();
   useInspectorSoon();
-  const panes = (taken: ChapterCarryOver | null) => (
+  const panes = (taken: ChapterSandboxSettings | null) => (
     <Panes back={back} canBeCalm={canBeCalm} taken={hasFew ? taken : null} />
   );
   return (
-    <LayoutProvider value={layout}>
+    <PageLayoutProvider value={layout}>
       {isOfChapter(back) ? <LazyChapterSandbox back={back}>{panes}</LazyChapterSandbox> : panes(null)}
-    </LayoutProvider>
+    </PageLayoutProvider>
   );
 }
 
 interface PanesProps {
-  readonly back: BackTarget | null;
+  readonly back: SandboxOrigin | null;
   /** The simple sandbox is available here. */
   readonly canBeCalm: boolean;
-  readonly taken: ChapterCarryOver | null;
+  readonly taken: ChapterSandboxSettings | null;
 }
 
 function Panes({ back, canBeCalm, taken }: PanesProps) {
@@ -107,20 +113,20 @@ function Panes({ back, canBeCalm, taken }: PanesProps) {
   const layout = usePageLayout();
   const [menu, setMenu] = useState<StageContextMenuState | null>(null);
   const [cutting, setCutting] = useState(false);
-  const kit = useStore(({ session }) => session.trace.kit);
+  const kit = useAppState(({ session }) => session.trace.kit);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another protocol begins with its own task, not with a line to draw.
   useEffect(() => setCutting(false), [kit]);
-  const recorded = useIsRecording();
-  const isDiagram = useStore((state) => state.view.diagram);
-  const isComparing = useStore(hasComparison);
-  const { all } = useToolsMode();
-  const foot = useFooterHeightVariable();
+  const recorded = useIsViewingRecording();
+  const isDiagram = useAppState((state) => state.view.diagram);
+  const isComparing = useAppState(isComparingBranches);
+  const { all } = useSandboxMode();
+  const foot = useFooterHeightCssVariable();
   const { form } = layout;
   const narrow = form === 'narrow';
   const hasTools = narrow && !isDiagram && !isComparing && !recorded;
   const task = back !== null && 'task' in back ? back.task : null;
   const isCalm = canBeCalm && !narrow && !all;
-  const isAsked = hasTask(back);
+  const isAsked = originHasTask(back);
   // The task is permanent, so it gets its own row.
   const hasRow = isAsked && !narrow;
   const parts = {
@@ -133,7 +139,7 @@ function Panes({ back, canBeCalm, taken }: PanesProps) {
     'page--asked': isAsked,
     'page--told': isAsked && !isDiagram && !isComparing,
   };
-  const tools = layout.lecture ? null : <StageTools cutting={cutting} onCutting={setCutting} />;
+  const tools = layout.lecture ? null : <StageToolbar cutting={cutting} onCutting={setCutting} />;
   const stage: StagePaneProps = {
     cutting,
     // Partitions are drawn on the stage, not on the logs.
@@ -144,7 +150,7 @@ function Panes({ back, canBeCalm, taken }: PanesProps) {
   return (
     <PageBox parts={parts} className={taken?.className}>
       <SandboxHeader back={isCalm ? null : back} hasFew={canBeCalm} isTaken={taken !== null} />
-      {task === null ? null : <LazyTaskBar id={task} />}
+      {task === null ? null : <LazySandboxTaskBanner id={task} />}
       {isDiagram ? (
         <main className="page__main" id="stage" tabIndex={-1}>
           <Diagram />
@@ -157,15 +163,15 @@ function Panes({ back, canBeCalm, taken }: PanesProps) {
         <SimpleSandbox {...stage} back={back} />
       ) : (
         <main className="page__main">
-          {hasRow ? <ScenarioMomentCaption back={back} /> : null}
+          {hasRow ? <ScenarioClimaxCaption back={back} /> : null}
           <StagePane {...stage} />
           <div className="why-cell">
             <LazyBookmarkCaption />
-            {hasRow ? null : <ScenarioMomentCaption back={back} />}
+            {hasRow ? null : <ScenarioClimaxCaption back={back} />}
             {narrow ? <LazyExplanationPane brief leads /> : <Explanation asks={!layout.lecture} />}
             {narrow ? null : form === 'medium' ? (
               <Selected otherwise={tools}>
-                <LazySelectionStrip />
+                <LazySelectionActionBar />
               </Selected>
             ) : (
               tools
@@ -182,8 +188,8 @@ function Panes({ back, canBeCalm, taken }: PanesProps) {
       )}
       <footer ref={foot} className="page__foot">
         {hasTools ? <Selected otherwise={<MobileToolbar cutting={cutting} onCutting={stage.onCutting} />} /> : null}
-        {narrow && !isDiagram ? <LazySelectionStrip /> : null}
-        <TimePane low={taken !== null} />
+        {narrow && !isDiagram ? <LazySelectionActionBar /> : null}
+        <TimelinePane low={taken !== null} />
       </footer>
       <PlayerOverlays menu={menu} onMenu={setMenu} onCutting={setCutting} />
       <LogReport />
@@ -191,7 +197,7 @@ function Panes({ back, canBeCalm, taken }: PanesProps) {
   );
 }
 
-const useIsSelected = () => useStore((state) => state.view.selection !== null);
+const useIsSelected = () => useAppState((state) => state.view.selection !== null);
 
 interface PageBoxProps {
   /** The page's modifier classes, and whether each applies. */
@@ -207,11 +213,11 @@ function PageBox({ parts, className, children }: PageBoxProps) {
   // Classes instead of `:has`, which the browser would re-evaluate on each change.
   const names = Object.entries({
     ...parts,
-    'page--off': useFrame(useCallback((frame: Frame) => frame.options.off.length > 0, [])),
-    'page--watch': useStore(hasBreakpointsOrLoop),
+    'page--off': useFrameSelector(useCallback((frame: Frame) => frame.options.off.length > 0, [])),
+    'page--watch': useAppState(hasBreakpointsOrLoop),
     'page--strip': isSelected || parts['page--strip'],
-    'page--panel': useStore((state) => state.view.panel !== null),
-    'page--sheet': useStore(({ view: { panel } }) => panel !== null && !isModalPanel(panel)),
+    'page--panel': useAppState((state) => state.view.panel !== null),
+    'page--sheet': useAppState(({ view: { panel } }) => panel !== null && !isModalPanel(panel)),
     'page--inspected': isSelected,
   }).flatMap(([name, isThere]) => (isThere ? [name] : []));
   return <div className={[layoutClassNames(layout), ...names, className].join(' ')}>{children}</div>;
@@ -224,14 +230,14 @@ function Selected({ children, otherwise }: { readonly children?: ReactNode; read
 
 /** The explanation of the last event, below the scenario's suggestion. */
 function Explanation({ asks }: { readonly asks: boolean }) {
-  return <LazyExplanationPane brief leads asks={asks} invites={useScenarioSuggestion()} />;
+  return <LazyExplanationPane brief leads asks={asks} invites={useScenarioTryItText()} />;
 }
 
 /** Two branches side by side. */
 const ComparePane = lazyComponent<object>(
   async () => (await import('../../player/views/branches/ComparePane')).ComparePane,
   ({ children }) => <section className="beside-pane">{children}</section>,
-  [NOTICE_TEXTS, TIME_TOOL_TEXTS, EXPLANATION_TEXTS],
+  [NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, EXPLANATION_TEXTS],
 );
 
 /** Preloads the inspector, so that its pane is not empty on the first selection. */
@@ -250,7 +256,7 @@ const Recording = lazyComponent<object>(
   [NOTICE_TEXTS],
 );
 
-const Found = lazyComponent<{ readonly opened: OpenedReport }>(
+const Found = lazyComponent<{ readonly opened: OpenedLogReport }>(
   async () => (await import('../../player/views/log-report/LogReportDialog')).LogReportDialog,
   () => null,
   [LOG_REPORT_TEXTS],
@@ -258,7 +264,7 @@ const Found = lazyComponent<{ readonly opened: OpenedReport }>(
 
 /** The report on log files, loaded when first needed. */
 function LogReport() {
-  const opened = useStore((state) => state.view.report);
+  const opened = useAppState((state) => state.view.report);
   return opened?.isOpen ? <Found opened={opened} /> : null;
 }
 

@@ -1,34 +1,34 @@
 /** The simple sandbox: one sentence, one picture, four actions and a field to write. */
 import './simple-sandbox.css';
 import { useEffect, useState } from 'react';
-import type { Frame } from '../../engine/trace/frame';
-import { createLazyCache, DIALOG_TEXTS, SCENARIO_TEXTS, useLazyLocalized, useTexts } from '../../i18n';
+import type { Frame } from '../../engine/trace/frame-types';
+import { createLazyCache, DIALOG_TEXTS, SCENARIO_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
 import { lazyComponent } from '../../player/loading/lazy-component';
-import { type BackTarget, protocolAddress, scenarioAddress } from '../../player/route';
-import { useFrame, useStore } from '../../player/store';
+import { protocolAddress, type SandboxOrigin, scenarioAddress } from '../../player/route';
+import { useAppState, useFrameSelector } from '../../player/store';
 import { LazyBookmarkCaption } from '../../player/views/bookmarks/lazy-bookmarks';
 import { LazyRecentOperations } from '../../player/views/client/LazyRecentOperations';
 import { InspectorPane } from '../../player/views/inspector/InspectorPane';
 import { LazyLogPane } from '../../player/views/LazyLogPane';
 import { QuickActions, RestartButton, useSelectedId } from '../../player/views/QuickActions';
-import { ScenarioMomentCaption } from '../../player/views/ScenarioMomentCaption';
+import { ScenarioClimaxCaption } from '../../player/views/ScenarioClimaxCaption';
 import { StagePane, type StagePaneProps } from '../../player/views/StagePane';
 import { LazyExplanationPane } from '../../player/views/why/LazyExplanationPane';
-import { fitText } from '../../ui';
-import { AllToolsToggle } from './AllToolsToggle';
-import { BackLink } from './BackLink';
+import { markOverflowingTextRef } from '../../ui';
+import { SandboxBackLink } from './SandboxBackLink';
+import { SandboxModeToggle } from './SandboxModeToggle';
 
 interface CalmProps extends StagePaneProps {
   /** Where the sandbox was opened from. */
-  readonly back: BackTarget | null;
+  readonly back: SandboxOrigin | null;
 }
 
 export function SimpleSandbox({ back, taken = null, ...stage }: CalmProps) {
   return (
     <main className="calm">
-      <div ref={fitText} className="calm__said">
+      <div ref={markOverflowingTextRef} className="calm__said">
         <LazyBookmarkCaption />
-        <ScenarioMomentCaption back={back} />
+        <ScenarioClimaxCaption back={back} />
         <LazyExplanationPane brief asks />
       </div>
       <StagePane {...stage} taken={taken} />
@@ -40,8 +40,8 @@ export function SimpleSandbox({ back, taken = null, ...stage }: CalmProps) {
           </RestartButton>
         ) : (
           <div className="calm__ways">
-            <BackLink back={back} />
-            {taken === null ? null : <AllToolsToggle />}
+            <SandboxBackLink back={back} />
+            {taken === null ? null : <SandboxModeToggle />}
             <RestartButton />
           </div>
         )}
@@ -70,15 +70,15 @@ const modeOf = ({ options }: Frame): string => options.mode ?? '';
 function StartLinks() {
   const { few } = useTexts().app;
   const names: Readonly<Record<string, string>> = useTexts(SCENARIO_TEXTS);
-  const protocol = useStore(({ session }) => session.trace.kit.id);
-  const scenario = useStore(({ session }) => session.scenario);
-  const plans = useLazyLocalized(STARTS[protocol] === undefined ? PLANS : null).here?.[protocol] ?? [];
+  const protocol = useAppState(({ session }) => session.trace.kit.id);
+  const scenario = useAppState(({ session }) => session.scenario);
+  const plans = useLocalizedResource(STARTS[protocol] === undefined ? PLANS : null).here?.[protocol] ?? [];
   const all = plans.map(({ id }) => `${protocol}/${id}`);
   // Choosing one of these protocols opens its first scenario.
   const hasArrived = scenario === null || scenario === all[0];
   // A cluster that decides only one value needs a link to another.
-  const mode = useFrame(modeOf);
-  const words = useLazyLocalized(mode === '' ? null : DIALOG_TEXTS).here?.app.clients;
+  const mode = useFrameSelector(modeOf);
+  const words = useLocalizedResource(mode === '' ? null : DIALOG_TEXTS).here?.app.clients;
   const usual = words?.inVain[mode] === undefined ? null : words.usual;
   const starts = STARTS[protocol] ?? all.filter((id) => id !== scenario).slice(0, usual === null ? 2 : 1);
   if (!hasArrived || starts.length === 0) return null;
@@ -111,7 +111,7 @@ function SidePanel({ taken }: Pick<StagePaneProps, 'taken'>) {
   useEffect(() => {
     setOpen((now) => (selected > 0 ? (follows ? 'server' : now) : now === 'server' ? first : now));
   }, [selected, follows, first]);
-  const writes = useStore(
+  const writes = useAppState(
     ({ session }) => session.run.actions.filter(({ action }) => action.type === 'clientRequest').length,
   );
   const [before] = useState(writes);

@@ -1,8 +1,8 @@
 import { useLayoutEffect } from 'react';
-import { isRecorded } from '../../engine/trace/history';
-import { viewpointLeader } from '../../picture/scene/geometry';
-import { type AppStore, commandForKey, type Selection, useAppStore } from '../../player/store';
-import { commandContextOf } from '../../player/store/commands/command-hooks';
+import { isImportedRecording } from '../../engine/trace/trace-operations';
+import { leaderWhoseIndexesAreShown } from '../../picture/scene/geometry';
+import { type AppStore, type StageSelection, uiCommandForKey, useAppStore } from '../../player/store';
+import { uiCommandContextOf } from '../../player/store/commands/command-hooks';
 
 /** Shortcuts that work while a modal dialog is open. */
 const IN_DIALOGS = ['close', 'help', 'palette'];
@@ -33,22 +33,22 @@ export function useCommandShortcuts(): void {
       if (pointed === null || pointed !== document.activeElement || !wouldTake(pointed, key)) return;
       if (document.querySelector('dialog[open], [role="menu"]') !== null) return;
       const press = { key, repeat, ctrlKey, metaKey, altKey, shiftKey };
-      const found = commandForKey(press, store.getState().settings.shortcuts);
+      const found = uiCommandForKey(press, store.getState().settings.shortcuts);
       if (found === null) return;
       event.preventDefault();
       event.stopPropagation();
       (pointed as HTMLElement).blur();
-      found.entry.run(commandContextOf(store), found.key);
+      found.entry.run(uiCommandContextOf(store), found.key);
     };
     const onKeyDown = (event: KeyboardEvent) => {
-      const found = commandForKey(event, store.getState().settings.shortcuts);
+      const found = uiCommandForKey(event, store.getState().settings.shortcuts);
       if (found === null) return;
       if (document.querySelector('dialog[open]') !== null && !IN_DIALOGS.includes(found.entry.id)) return;
-      const context = commandContextOf(store, meantServer(store));
+      const context = uiCommandContextOf(store, meantServer(store));
       event.preventDefault();
       restoreFocus();
       if (found.entry.enabled(context)) found.entry.run(context, found.key);
-      else if (found.entry.acts.length > 0 && isRecorded(store.getState().session.trace)) refuse(store);
+      else if (found.entry.acts.length > 0 && isImportedRecording(store.getState().session.trace)) refuse(store);
     };
     let isChosen = false;
     /** After a server is selected by keyboard, the next tab stop is the button that crashes it. */
@@ -82,11 +82,11 @@ function restoreFocus(): void {
 }
 
 /** Without a selection, shortcuts act on the focused server or the leader. */
-function meantServer(store: AppStore): Selection | null {
+function meantServer(store: AppStore): StageSelection | null {
   if (store.getState().view.selection !== null) return null;
   const id =
     document.activeElement?.closest('[data-server]')?.getAttribute('data-server') ??
-    viewpointLeader(store.frame().servers, null)?.id;
+    leaderWhoseIndexesAreShown(store.frame().servers, null)?.id;
   return id ? { type: 'server', id: Number(id) } : null;
 }
 

@@ -1,9 +1,9 @@
 import './drop-zone.css';
 import { useEffect, useState } from 'react';
 import { useTexts } from '../../i18n';
-import { captureDropData, type DroppedData, takeBufferedDrop } from '../../player/files/early-drop';
-import { droppedFiles, openFiles, openText } from '../../player/files/open-file';
-import { useSandbox } from '../../player/hooks/useSandbox';
+import { captureDropData, type DroppedData, takeBufferedDrop } from '../../player/files/buffer-early-drops';
+import { droppedFiles, openFiles, openPastedText } from '../../player/files/open-file';
+import { useSandboxContext } from '../../player/hooks/useSandboxContext';
 import { useAppStore } from '../../player/store';
 
 export interface DropZoneProps {
@@ -20,7 +20,7 @@ export function DropZone({ isSandbox }: DropZoneProps) {
 /** Handles drops on the page. Returns whether something that can be opened is being dragged over it. */
 function useDropping(isSandbox: boolean): boolean {
   const own = useAppStore();
-  const sandbox = useSandbox();
+  const sandbox = useSandboxContext();
   const [isOver, setOver] = useState(false);
   useEffect(() => {
     // Text dropped on a field is left to the field.
@@ -48,7 +48,7 @@ function useDropping(isSandbox: boolean): boolean {
       const data = event.dataTransfer;
       if (data === null || !isForUs(data)) return;
       event.preventDefault();
-      if (data.files.length === 0) void openText(target(), data.getData('text/plain'));
+      if (data.files.length === 0) void openPastedText(target(), data.getData('text/plain'));
       else open(captureDropData(data));
     };
     const early = takeBufferedDrop();

@@ -2,13 +2,13 @@ import { NoticeBox } from '../../player/notices/NoticeBox';
 import '../../player/notices/notices.css';
 import './version.css';
 import { useEffect, useState } from 'react';
-import { NEW_VERSION_TEXTS, useLazyLocalized } from '../../i18n';
+import { NEW_VERSION_TEXTS, useLocalizedResource } from '../../i18n';
 import { Button, Icon, IconButton } from '../../ui';
 
 /** Offers to switch to a new version of the page. */
 export function NewVersionPrompt() {
   const [switchVersion, setSwitchVersion] = useState<SwitchVersion | null>(null);
-  const texts = useLazyLocalized(switchVersion !== null ? NEW_VERSION_TEXTS : null).here;
+  const texts = useLocalizedResource(switchVersion !== null ? NEW_VERSION_TEXTS : null).here;
   useEffect(() => {
     let shown = true;
     void watchVersion((newer) => {

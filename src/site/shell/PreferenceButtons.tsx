@@ -1,6 +1,6 @@
 import { languageInfo, nextLanguage, useTexts } from '../../i18n';
 import { useTheme } from '../../player/layout/document-hooks';
-import { type UserSettings, useAppStore, useStore } from '../../player/store';
+import { type UserSettings, useAppState, useAppStore } from '../../player/store';
 import { Button, Icon, MenuButton, type MenuItem } from '../../ui';
 
 /** Switches to the other language. The label is in that language. */
@@ -26,7 +26,7 @@ export function ThemeButton() {
   const store = useAppStore();
   const { app, common } = useTexts();
   const texts = app.header;
-  const chosen = useStore((state) => state.settings.theme);
+  const chosen = useAppState((state) => state.settings.theme);
   const theme = useTheme();
   const items = () =>
     THEMES.map(

@@ -3,12 +3,12 @@
  * and window, until React has rendered the page itself.
  */
 import { negotiateLanguage, preferredLanguages } from '../../i18n/language';
-import { bufferEarlyDrops } from '../../player/files/early-drop';
+import { bufferEarlyDrops } from '../../player/files/buffer-early-drops';
 import { layoutClassNames, pageLayoutFor } from '../../player/layout/window-layout';
-import { prerenderedFileOf, type RootAttributes, showPrerendered } from '../../player/loading/prerendered';
+import { type HtmlRootAttributes, prerenderedFileOf, showPrerendered } from '../../player/loading/prerendered';
 import { parseRoute } from '../../player/route';
-import { browserStorage } from '../../player/store/environment';
-import { loadSettings } from '../../player/store/settings';
+import { browserStorage } from '../../player/store/environment-types';
+import { loadSettings } from '../../player/store/settings-storage';
 
 /** Inserted by the build: the first words of the addresses that it has prerendered, such as `play`. */
 declare const PRERENDERED: readonly string[];
@@ -48,7 +48,7 @@ async function fetchHtml(language: string): Promise<string | undefined> {
   return response.ok && formAt(window.innerWidth) === 'narrow' ? html : undefined;
 }
 
-function show(html: string, look: RootAttributes): void {
+function show(html: string, look: HtmlRootAttributes): void {
   const template = document.createElement('template');
   template.innerHTML = html;
   const layout = pageLayoutFor(window.innerWidth, window.innerHeight);

@@ -1,14 +1,14 @@
 import { useEffect } from 'react';
-import { type CommandId, useAppStore } from '../../player/store';
+import { type UiCommandId, useAppStore } from '../../player/store';
 
 /** Keys of the sandbox that mean the same on another page, such as S for what the page can present. */
-export function usePageShortcuts(actions: Partial<Readonly<Record<CommandId, () => void>>>): void {
+export function usePageShortcuts(actions: Partial<Readonly<Record<UiCommandId, () => void>>>): void {
   const store = useAppStore();
   useEffect(() => {
     const left = new AbortController();
     // The command registry need not delay the page.
     import('../../player/store/commands/shortcuts').then(
-      ({ commandForKey: entryForKey }) => {
+      ({ uiCommandForKey: entryForKey }) => {
         const onKeyDown = (event: KeyboardEvent) => {
           const id = entryForKey(event, store.getState().settings.shortcuts)?.entry.id;
           const action = id === undefined ? undefined : actions[id];

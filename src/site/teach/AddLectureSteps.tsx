@@ -2,10 +2,10 @@ import { useEffect, useState } from 'react';
 import { LECTURE_LIMITS, type LectureStep } from '../../engine/share/lecture-file';
 import { CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
 import { CHALLENGES } from '../../lessons/challenges/catalogue';
-import { loadChapterPlan } from '../../player/lecture/plan/chapter-plan';
-import { stepsOfText } from '../../player/lecture/plan/create-steps';
+import { loadChapterLecturePlan } from '../../player/lecture/plan/chapter-plan';
+import { lectureStepsOfLinkOrText } from '../../player/lecture/plan/create-lecture-steps';
 import type { LectureCue } from '../../player/lecture/plan/lecture-plan';
-import { SYLLABUS } from '../../player/texts/syllabus';
+import { CHAPTER_SYLLABUS } from '../../player/texts/syllabus';
 import { Button, SelectField, TextField } from '../../ui';
 import { lectureFileErrorText } from './LectureList';
 
@@ -69,7 +69,7 @@ function FromChapter({ onAdd }: PartProps) {
   const [chosen, setChosen] = useState<readonly string[]>([]);
   useEffect(() => {
     let wanted = true;
-    loadChapterPlan(id, all).then(
+    loadChapterLecturePlan(id, all).then(
       (plan) => {
         if (wanted) setCues(plan?.cues ?? []);
       },
@@ -87,7 +87,7 @@ function FromChapter({ onAdd }: PartProps) {
       <SelectField
         label={texts.chapter}
         value={id}
-        choices={SYLLABUS.map((entry) => ({ value: entry.id, label: chapters[entry.id].title }))}
+        choices={CHAPTER_SYLLABUS.map((entry) => ({ value: entry.id, label: chapters[entry.id].title }))}
         onChange={(next) => {
           setId(next);
           setCues([]);
@@ -158,7 +158,7 @@ function FromLink({ onAdd, onFault }: PartProps & { readonly onFault: (text: str
   const { app } = useTexts();
   const [link, setLink] = useState('');
   const add = async () => {
-    const found = await stepsOfText(link);
+    const found = await lectureStepsOfLinkOrText(link);
     if (!found.ok) onFault(lectureFileErrorText(found.fault, texts));
     else if (onAdd(found.steps)) setLink('');
   };

@@ -1,12 +1,12 @@
 import { useState } from 'react';
 import { escapeHtml } from '../../engine/share/text-encoding';
-import { CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, TEACH_TEXTS, useTexts } from '../../i18n';
-import { findSandboxTask } from '../../lessons/challenges/sandbox-tasks';
-import { parseWorksheet } from '../../lessons/challenges/worksheet';
+import { CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
+import { findSandboxGoalTask } from '../../lessons/challenges/sandbox-tasks';
+import { parseWorksheet } from '../../lessons/challenges/worksheet-items';
 import { COURSES, type CourseItem, courseItemAddress } from '../../lessons/courses';
 import { runAddress } from '../../player/challenge/run-address';
 import { PageHeading } from '../../player/layout/PageHeading';
-import { withBackTarget } from '../../player/route';
+import { withSandboxOrigin } from '../../player/route';
 import { Button } from '../../ui';
 
 interface CourseProps {
@@ -20,7 +20,7 @@ interface CourseProps {
 /** What to read, answer and try, in order, to copy into a page for students. */
 export function CourseOutline({ id, address, alone = false }: CourseProps) {
   const { common } = useTexts();
-  const texts = useTexts(TEACH_TEXTS);
+  const texts = useTexts(TEACH_PAGE_TEXTS);
   const chapters = useTexts(CHAPTER_LIST_TEXTS);
   const challenges = useTexts(CHALLENGE_LIST_TEXTS);
   const [copied, setCopied] = useState(false);
@@ -34,8 +34,8 @@ export function CourseOutline({ id, address, alone = false }: CourseProps) {
       : challenges.tasks[item.id as keyof typeof challenges.tasks].title;
   };
   const hrefOf = (item: CourseItem): string => {
-    const task = item.kind === 'task' ? findSandboxTask(item.id) : null;
-    return task === null ? courseItemAddress(item) : withBackTarget(runAddress(task.start), { task: task.id });
+    const task = item.kind === 'task' ? findSandboxGoalTask(item.id) : null;
+    return task === null ? courseItemAddress(item) : withSandboxOrigin(runAddress(task.start), { task: task.id });
   };
   const whenOf = ({ when }: CourseItem) => (id === 'lecture' ? texts.minutes(when) : texts.day(when));
   const copy = () => {

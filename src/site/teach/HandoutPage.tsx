@@ -7,16 +7,16 @@ import {
   LECTURE_TEXTS,
   type LectureTexts,
   loadTexts,
-  TEACH_TEXTS,
-  type TeachTexts,
-  useLazyLocalized,
+  TEACH_PAGE_TEXTS,
+  type TeachPageTexts,
+  useLocalizedResource,
 } from '../../i18n';
 import { PageHeading } from '../../player/layout/PageHeading';
-import { CuePicture, cueStillsOf } from '../../player/lecture/CuePicture';
 import { type LectureAddress, parseLectureAddress } from '../../player/lecture/lecture-address';
+import { cueStillFramesOf, PrintedCuePicture } from '../../player/lecture/PrintedCuePicture';
 import {
   countLectureSteps,
-  isWideCue,
+  cueNeedsFullWidth,
   type LecturePlan,
   withoutRepeatedNotes,
   withoutSolutions,
@@ -28,7 +28,7 @@ import { importLinkCodec } from '../../player/store';
 import { Button, Checkbox } from '../../ui';
 
 interface Book {
-  readonly texts: TeachTexts;
+  readonly texts: TeachPageTexts;
   readonly lecture: LectureTexts;
   readonly source: LectureAddress['source'] | null;
   /** Null if the address leads to none. */
@@ -38,7 +38,7 @@ interface Book {
 async function loadBook(language: Language, address: string): Promise<Book> {
   const found = parseLectureAddress(address);
   const [texts, lecture, all, links] = await Promise.all([
-    TEACH_TEXTS.load(language),
+    TEACH_PAGE_TEXTS.load(language),
     LECTURE_TEXTS.load(language),
     loadTexts(language),
     importLinkCodec(),
@@ -57,7 +57,7 @@ interface HandoutPageProps {
 
 /** A chapter or a lecture on paper: every step with its picture and its caption. */
 export function HandoutPage({ lecture, notes, slides }: HandoutPageProps) {
-  const { here: book, failed, retry } = useLazyLocalized(loadBook, lecture);
+  const { here: book, failed, retry } = useLocalizedResource(loadBook, lecture);
   const solutions = new URLSearchParams(lecture).get('solutions') !== '0';
   if (book !== undefined) return <Handout {...book} notes={notes} slides={slides} solutions={solutions} />;
   return <PageLoadingFallback {...{ failed, retry }} />;
@@ -78,7 +78,7 @@ function Handout({ texts, lecture, source, plan, notes, slides, solutions }: Han
   useEffect(() => {
     if (!isKnown && source?.type === 'own') window.location.replace(`#run=${source.run}`);
   }, [isKnown, source]);
-  const stills = useMemo(() => cueStillsOf(cues), [cues]);
+  const stills = useMemo(() => cueStillFramesOf(cues), [cues]);
   const page = `${window.location.origin}${window.location.pathname}`;
   return (
     <main className="handout">
@@ -123,8 +123,8 @@ function Handout({ texts, lecture, source, plan, notes, slides, solutions }: Han
         ) : (
           <ol className="handout__steps">
             {cues.map((cue, i) => (
-              <li key={cue.id} className={isWideCue(cue) ? 'is-wide' : undefined}>
-                <CuePicture cue={cue} still={stills[i]} />
+              <li key={cue.id} className={cueNeedsFullWidth(cue) ? 'is-wide' : undefined}>
+                <PrintedCuePicture cue={cue} still={stills[i]} />
                 <p>
                   {cue.continues ? null : <b>{countLectureSteps(cues.slice(0, i + 1))}</b>} {cue.caption || cue.name}
                 </p>

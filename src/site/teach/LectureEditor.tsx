@@ -3,31 +3,31 @@ import { protocolInLink } from '../../engine/protocols/detect-protocol';
 import { LECTURE_LIMITS, type Lecture, type LectureStep } from '../../engine/share/lecture-file';
 import { CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
 import { PageHeading } from '../../player/layout/PageHeading';
-import { LazyLectureDownloads } from '../../player/lecture/lazy-forms';
+import { LazyLectureDownloads } from '../../player/lecture/lazy-lecture-components';
 import { createLectureStepLoader } from '../../player/lecture/plan/custom-lecture-plan';
 import type { LectureCue } from '../../player/lecture/plan/lecture-plan';
-import { savedLectureStore } from '../../player/lecture/saved-lectures';
+import { getSavedLectureStore } from '../../player/lecture/saved-lectures';
 import { handoutAddress } from '../../player/route';
 import { importLinkCodec } from '../../player/store';
 import { Button, Icon, IconButton, TextField, useStoreSelector } from '../../ui';
 import { BackToListLink } from '../shell/BackToListLink';
 import { AddLectureSteps } from './AddLectureSteps';
 import {
+  type LectureStepMove,
+  lectureStepToMove,
   moveLectureStep,
   parseMinutes,
-  plannedMinutes,
-  type StepMove,
-  stepToMove,
-  withoutStep,
-  withStep,
+  plannedLectureMinutes,
+  withEditedLectureStep,
+  withoutLectureStep,
 } from './lecture-edits';
-import { type LectureTools, lectureAddress, useLectureTools } from './lecture-tools';
+import { type LectureFileActions, lectureAddress, useLectureFileActions } from './useLectureFileActions';
 import './lectures.css';
 
 /** Edits a saved lecture: its steps in order, with times, captions and notes. */
 export function LectureEditor({ id }: { readonly id: string }) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
-  const lecture = useStoreSelector(savedLectureStore()).find((kept) => kept.id === id)?.lecture;
+  const lecture = useStoreSelector(getSavedLectureStore()).find((kept) => kept.id === id)?.lecture;
   useEffect(() => {
     if (lecture !== undefined) document.title = texts.pageTitle(lecture.name);
   }, [lecture, texts]);
@@ -41,7 +41,7 @@ export function LectureEditor({ id }: { readonly id: string }) {
 
 function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lecture }) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
-  const tools = useLectureTools();
+  const tools = useLectureFileActions();
   const [before, setBefore] = useState<Lecture | null>(null);
   const [open, setOpen] = useState(-1);
   /** New steps go here; null: to the end. */
@@ -49,11 +49,11 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
   const [dragged, setDragged] = useState<Drag | null>(null);
   const rows = useRef<HTMLOListElement>(null);
   const cues = useCues(lecture.steps);
-  const change = (change: (lecture: Lecture) => Lecture) => savedLectureStore().change(id, change);
+  const change = (change: (lecture: Lecture) => Lecture) => getSavedLectureStore().change(id, change);
   const sourceOf = useSources();
-  const push = useRef<StepMove>(null);
-  const move = (row: number, by: StepMove['by'], isPointed: boolean) => {
-    const from = stepToMove(lecture, row, by, push.current);
+  const push = useRef<LectureStepMove>(null);
+  const move = (row: number, by: LectureStepMove['by'], isPointed: boolean) => {
+    const from = lectureStepToMove(lecture, row, by, push.current);
     const at = from + by;
     if (at < 0 || at >= lecture.steps.length) return;
     change((one) => {
@@ -130,11 +130,11 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
               onOpen={() => show(i)}
               onDrag={(isDragged) => setDragged(isDragged ? { from: i, over: i } : null)}
               onMove={(by, isPointed) => move(i, by, isPointed)}
-              onMinutes={(minutes) => change((one) => withStep(one, i, { minutes }))}
+              onMinutes={(minutes) => change((one) => withEditedLectureStep(one, i, { minutes }))}
               onRemove={() => {
                 setBefore(lecture);
                 tools.say(texts.stepRemoved);
-                change((one) => withoutStep(one, i));
+                change((one) => withoutLectureStep(one, i));
                 setOpen(-1);
                 setPlace(null);
               }}
@@ -142,7 +142,7 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
             {i === open ? (
               <>
                 <MoveTo place={i} count={lecture.steps.length} onMove={(to) => moveTo(i, to)} />
-                <Words step={step} onChange={(words) => change((one) => withStep(one, i, words))} />
+                <Words step={step} onChange={(words) => change((one) => withEditedLectureStep(one, i, words))} />
               </>
             ) : null}
           </li>
@@ -183,14 +183,14 @@ function Name({ lecture, onChange }: NameProps) {
         value={lecture.name}
         onChange={({ target }) => onChange(target.value)}
       />
-      <p>{texts.size(lecture.steps.length, plannedMinutes(lecture))}</p>
+      <p>{texts.size(lecture.steps.length, plannedLectureMinutes(lecture))}</p>
     </header>
   );
 }
 
 interface ToTakeAwayProps {
   readonly lecture: Lecture;
-  readonly tools: LectureTools;
+  readonly tools: LectureFileActions;
 }
 
 function ToTakeAway({ lecture, tools }: ToTakeAwayProps) {
@@ -322,7 +322,7 @@ interface StepRowProps {
   readonly onOpen: () => void;
   readonly onDrag: (isDragged: boolean) => void;
   /** `isPointed`: by mouse or finger. */
-  readonly onMove: (by: StepMove['by'], isPointed: boolean) => void;
+  readonly onMove: (by: LectureStepMove['by'], isPointed: boolean) => void;
   readonly onMinutes: (minutes: number) => void;
   readonly onRemove: () => void;
 }

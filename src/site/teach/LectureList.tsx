@@ -1,12 +1,12 @@
 import { useRef, useState } from 'react';
 import { LECTURE_EDITOR_TEXTS, type LectureEditorTexts, useTexts } from '../../i18n';
-import { stepsOfFile } from '../../player/lecture/plan/create-steps';
-import { type SavedLecture, savedLectureStore } from '../../player/lecture/saved-lectures';
+import { lectureStepsOfFile } from '../../player/lecture/plan/create-lecture-steps';
+import { getSavedLectureStore, type SavedLecture } from '../../player/lecture/saved-lectures';
 import { handoutAddress } from '../../player/route';
 import { Button, Icon, MenuButton, type MenuItem, useStoreSelector } from '../../ui';
 import { EXAMPLE_LECTURE } from './example-lecture';
-import { plannedMinutes } from './lecture-edits';
-import { type LectureTools, lectureAddress, useLectureTools } from './lecture-tools';
+import { plannedLectureMinutes } from './lecture-edits';
+import { type LectureFileActions, lectureAddress, useLectureFileActions } from './useLectureFileActions';
 import './lectures.css';
 
 const openEditor = (id: string) => {
@@ -16,15 +16,15 @@ const openEditor = (id: string) => {
 /** The lectures saved on this device, and how to begin one. */
 export function LectureList() {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
-  const shelf = savedLectureStore();
+  const shelf = getSavedLectureStore();
   const all = useStoreSelector(shelf);
-  const tools = useLectureTools();
+  const tools = useLectureFileActions();
   const [removed, setRemoved] = useState(false);
   const file = useRef<HTMLInputElement>(null);
   const open = async (chosen: File | undefined) => {
     if (chosen === undefined) return;
     setRemoved(false);
-    const found = await stepsOfFile(await chosen.text().catch(() => ''));
+    const found = await lectureStepsOfFile(await chosen.text().catch(() => ''));
     if (found.ok) openEditor(shelf.add({ name: found.name || nameOfFile(chosen.name), steps: found.steps }));
     else tools.say(lectureFileErrorText(found.fault, texts));
   };
@@ -110,7 +110,7 @@ export function lectureFileErrorText(
 
 interface RowProps {
   readonly kept: SavedLecture;
-  readonly tools: LectureTools;
+  readonly tools: LectureFileActions;
   readonly onRemove: () => void;
 }
 
@@ -143,7 +143,7 @@ function Row({ kept: { id, lecture }, tools, onRemove }: RowProps) {
       <a href={`#teach=${id}`} aria-label={texts.editOf(name)}>
         {name || texts.unnamed(1)}
       </a>
-      <span>{texts.size(steps.length, plannedMinutes(lecture))}</span>
+      <span>{texts.size(steps.length, plannedLectureMinutes(lecture))}</span>
       {steps.length === 0 ? null : (
         <a className="button button--outline" href={lectureAddress(lecture)} aria-label={texts.presentOf(name)}>
           <Icon name="play" />

@@ -1,14 +1,14 @@
 import '../../player/chapter/chapter.css';
 import './teach.css';
-import { CHAPTER_LIST_TEXTS, TEACH_TEXTS, useTexts } from '../../i18n';
+import { CHAPTER_LIST_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { COURSES } from '../../lessons/courses';
-import { useTitle } from '../../player/layout/document-hooks';
+import { usePageTitle } from '../../player/layout/document-hooks';
 import { PageHeading } from '../../player/layout/PageHeading';
-import { SectionLinks } from '../../player/layout/SectionLinks';
-import { SYLLABUS } from '../../player/texts/syllabus';
-import { PageFrame } from '../shell/PageFrame';
-import { ChapterSlides } from './ChapterSlides';
-import { Citation } from './Citation';
+import { SiteSectionLinks } from '../../player/layout/SiteSectionLinks';
+import { CHAPTER_SYLLABUS } from '../../player/texts/syllabus';
+import { PageShell } from '../shell/PageShell';
+import { ChapterSlideDownloads } from './ChapterSlideDownloads';
+import { CiteThisProject } from './CiteThisProject';
 import { CourseOutline } from './CourseOutline';
 import { LectureEditor } from './LectureEditor';
 import { LectureList } from './LectureList';
@@ -22,11 +22,11 @@ interface TeachPageProps {
 
 /** Lectures, handouts, courses to copy, how to cite, and the licence. */
 export function TeachPage({ lecture = null, course = null }: TeachPageProps) {
-  const texts = useTexts(TEACH_TEXTS);
+  const texts = useTexts(TEACH_PAGE_TEXTS);
   const title = isCourse(course) ? `${texts.courseNames[course]} · Raftarium` : texts.pageTitle;
-  useTitle(lecture === null ? title : null);
+  usePageTitle(lecture === null ? title : null);
   return (
-    <PageFrame className="teach-page" page="teach">
+    <PageShell className="teach-page" page="teach">
       {lecture !== null ? (
         <LectureEditor key={lecture} id={lecture} />
       ) : isCourse(course) ? (
@@ -46,11 +46,11 @@ export function TeachPage({ lecture = null, course = null }: TeachPageProps) {
         </main>
       ) : (
         <>
-          <SectionLinks page="teach" />
+          <SiteSectionLinks page="teach" />
           <Teach />
         </>
       )}
-    </PageFrame>
+    </PageShell>
   );
 }
 
@@ -60,7 +60,7 @@ const isCourse = (id: string | null): id is keyof typeof COURSES => id !== null 
 const pageAddress = () => `${window.location.origin}${window.location.pathname}`;
 
 function Teach() {
-  const texts = useTexts(TEACH_TEXTS);
+  const texts = useTexts(TEACH_PAGE_TEXTS);
   const chapters = useTexts(CHAPTER_LIST_TEXTS);
   const address = pageAddress();
   return (
@@ -104,7 +104,7 @@ function Teach() {
       <section>
         <h2>{texts.chapters}</h2>
         <ol className="teach__chapters ruled">
-          {SYLLABUS.map(({ id }) => (
+          {CHAPTER_SYLLABUS.map(({ id }) => (
             <li key={id}>
               <a href={`#story=${id}`}>{chapters[id].title}</a>
               <span>
@@ -119,7 +119,7 @@ function Teach() {
           ))}
         </ol>
       </section>
-      <ChapterSlides />
+      <ChapterSlideDownloads />
       <section className="teach__wide">
         <h2>{texts.sheets}</h2>
         <p>{texts.sheetsAbout}</p>
@@ -136,7 +136,7 @@ function Teach() {
           ))}
         </div>
       </section>
-      <Citation texts={texts} address={address} />
+      <CiteThisProject texts={texts} address={address} />
       <section>
         <h2>{texts.licence}</h2>
         <p>{texts.licenceAbout}</p>

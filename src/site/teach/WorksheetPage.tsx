@@ -2,27 +2,27 @@ import '../../player/challenge/challenges.css';
 import '../../player/lecture/handout.css';
 import './worksheet.css';
 import { Suspense, useEffect, useMemo, useRef, useState } from 'react';
-import { CHALLENGE_LIST_TEXTS, type Language, useLazyLocalized, useTexts, WORKSHEET_TEXTS } from '../../i18n';
-import { CHALLENGE_TOPICS, CHALLENGES, VARIANTS_MAX } from '../../lessons/challenges';
+import { CHALLENGE_LIST_TEXTS, type Language, useLocalizedResource, useTexts, WORKSHEET_TEXTS } from '../../i18n';
+import { CHALLENGE_TOPICS, CHALLENGES, MAX_CHALLENGE_VARIANTS } from '../../lessons/challenges';
 import {
-  hasUnknownQuestion,
   parseWorksheet,
-  quizAddress,
   serializeWorksheet,
   type WorksheetItem,
-} from '../../lessons/challenges/worksheet';
-import { useTitle } from '../../player/layout/document-hooks';
+  worksheetHasUnknownChallenge,
+  worksheetQuizAddress,
+} from '../../lessons/challenges/worksheet-items';
+import { usePageTitle } from '../../player/layout/document-hooks';
 import { PageHeading } from '../../player/layout/PageHeading';
 import { lazyComponent } from '../../player/loading/lazy-component';
-import { PublicUrlPrompt } from '../../player/qr/InstantQr';
+import { PublicUrlPrompt } from '../../player/qr/CurrentStateQrCode';
 import { publicPageUrl } from '../../player/qr/public-url';
 import { Button, Checkbox } from '../../ui';
-import type { QuizDownloadsProps } from './QuizDownloads';
+import type { LmsQuizDownloadsProps } from './LmsQuizDownloads';
 import { QuestionWorksheet, SolutionWorksheet } from './Worksheets';
 import { loadWorksheetQuestions, type WorksheetQuestion } from './worksheet-questions';
 
-const QuizDownloads = lazyComponent<QuizDownloadsProps>(
-  async () => (await import('./QuizDownloads')).QuizDownloads,
+const LmsQuizDownloads = lazyComponent<LmsQuizDownloadsProps>(
+  async () => (await import('./LmsQuizDownloads')).LmsQuizDownloads,
   () => null,
 );
 
@@ -43,13 +43,13 @@ export function WorksheetPage(props: SheetPageProps) {
   // Local state: the address updates a moment later, and a checkbox must not wait for it.
   const [{ items, show }, setChoice] = useState(props);
   useEffect(() => setChoice({ items: props.items, show: props.show }), [props.items, props.show]);
-  useTitle(useTexts(WORKSHEET_TEXTS).pageTitle);
+  usePageTitle(useTexts(WORKSHEET_TEXTS).pageTitle);
   const chosen = useMemo(() => parseWorksheet(items ?? FIRST), [items]);
   const shown = SHEETS.filter((part) => show === null || show.includes(part));
   return (
     <Sheets
       chosen={chosen}
-      lacks={items !== null && items !== NONE && hasUnknownQuestion(items)}
+      lacks={items !== null && items !== NONE && worksheetHasUnknownChallenge(items)}
       shown={shown}
       onChoose={(choice) => {
         setChoice(choice);
@@ -73,7 +73,7 @@ const loadSheet = (language: Language, sheet: string) => loadWorksheetQuestions(
 function Sheets({ lacks, chosen, shown, onChoose }: SheetsProps) {
   const texts = useTexts(WORKSHEET_TEXTS);
   const [site, setSite] = useState(() => publicPageUrl());
-  const { here, failed, retry } = useLazyLocalized(loadSheet, serializeWorksheet(chosen));
+  const { here, failed, retry } = useLocalizedResource(loadSheet, serializeWorksheet(chosen));
   const isReady = here !== undefined;
   // While others load, the previous ones stay.
   const last = useRef<readonly WorksheetQuestion[]>([]);
@@ -101,8 +101,8 @@ function Sheets({ lacks, chosen, shown, onChoose }: SheetsProps) {
         ) : null}
         <p role="status">{failed ? texts.failed : isReady ? '' : texts.preparing}</p>
         {failed ? <Button onClick={retry}>{texts.again}</Button> : null}
-        {chosen.length === 0 ? <p>{texts.empty}</p> : <a href={quizAddress(chosen)}>{texts.online}</a>}
-        {isReady && questions.length > 0 ? <QuizDownloads texts={texts} questions={questions} /> : null}
+        {chosen.length === 0 ? <p>{texts.empty}</p> : <a href={worksheetQuizAddress(chosen)}>{texts.online}</a>}
+        {isReady && questions.length > 0 ? <LmsQuizDownloads texts={texts} questions={questions} /> : null}
       </div>
       {questions.length === 0 ? null : (
         <Suspense fallback={null}>
@@ -132,7 +132,7 @@ const choiceOf = (items: readonly WorksheetItem[], shown: readonly SheetPart[]):
   show: shown.length === SHEETS.length ? null : shown.join(''),
 });
 
-const VARIANTS = Array.from({ length: VARIANTS_MAX }, (_, i) => i + 1);
+const VARIANTS = Array.from({ length: MAX_CHALLENGE_VARIANTS }, (_, i) => i + 1);
 
 /** All challenges, each with its variant, and what to print. */
 function Chooser({ chosen, shown, onChoose }: Omit<SheetsProps, 'lacks'>) {

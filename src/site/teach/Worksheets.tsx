@@ -2,13 +2,16 @@
 import { useMemo } from 'react';
 import { RAFT_RULES } from '../../engine/raft';
 import { CHALLENGE_LIST_TEXTS, useTexts, type WorksheetTexts } from '../../i18n';
-import type { QuestionPart } from '../../lessons/challenges';
-import { type ChallengeWording, challengeWordingOf } from '../../player/challenge/challenge-wording';
-import { ChoiceContent } from '../../player/challenge/QuestionPartField';
+import type { ChallengeQuestionPart } from '../../lessons/challenges';
+import {
+  type ChallengeTextFormatter,
+  createChallengeTextFormatter,
+} from '../../player/challenge/challenge-text-formatter';
+import { AnswerChoiceContent } from '../../player/challenge/QuestionPartField';
 import { QrCode } from '../../player/qr/QrCode';
-import { challengeAddress, withBackTarget } from '../../player/route';
-import { ExercisePictures } from './ExercisePictures';
-import type { PosedQuestion, WorksheetQuestion, WorksheetVersion } from './worksheet-questions';
+import { challengeAddress, withSandboxOrigin } from '../../player/route';
+import { WorksheetPictures } from './WorksheetPictures';
+import type { WorksheetQuestion, WorksheetQuestionVariant, WorksheetVersion } from './worksheet-questions';
 
 interface SheetProps {
   readonly texts: WorksheetTexts;
@@ -45,7 +48,7 @@ function usePosed({ words, posed }: WorksheetQuestion, sheet: WorksheetVersion) 
   const texts = useTexts();
   const { situation, variant, address } = posed[sheet];
   const wording = useMemo(
-    () => challengeWordingOf(situation, words, contents, texts),
+    () => createChallengeTextFormatter(situation, words, contents, texts),
     [situation, words, contents, texts],
   );
   return { situation, variant, address, wording };
@@ -80,22 +83,22 @@ function Exercise({ texts, question, sheet, number }: ExerciseProps) {
       <h3>
         <b>{number}</b> {wording.question}
       </h3>
-      <ExercisePictures
+      <WorksheetPictures
         situation={situation}
         logs={challenge.logs}
         clients={challenge.client ? texts.clients : null}
         name={name}
       >
         {answers}
-      </ExercisePictures>
+      </WorksheetPictures>
     </li>
   );
 }
 
 interface PartProps {
-  readonly part: QuestionPart;
+  readonly part: ChallengeQuestionPart;
   readonly label: string;
-  readonly wording: ChallengeWording;
+  readonly wording: ChallengeTextFormatter;
   readonly texts: WorksheetTexts;
 }
 
@@ -111,7 +114,7 @@ function Part({ part, label, wording, texts }: PartProps) {
         {part.choices.map((choice) => (
           <li key={wording.choice(choice)}>
             {part.form === 'each' ? null : <span className={part.form === 'one' ? 'tick tick--one' : 'tick'} />}
-            <ChoiceContent choice={choice} wording={wording} />
+            <AnswerChoiceContent choice={choice} wording={wording} />
             {part.form === 'each' ? (
               <>
                 <span className="tick tick--one" /> {choices.yes}
@@ -157,7 +160,7 @@ function Solution({ texts, question, sheet, number, site }: ExerciseProps & Pick
   const { parts, outcome } = situation;
   const place = { challenge: challenge.id, variant };
   const page = site ?? `${window.location.origin}${window.location.pathname}`;
-  const run = `${page}${withBackTarget(address, place)}`;
+  const run = `${page}${withSandboxOrigin(address, place)}`;
   const letters = `${page}${challengeAddress(place)}`;
   return (
     <li className="solution">
@@ -195,7 +198,10 @@ function Solution({ texts, question, sheet, number, site }: ExerciseProps & Pick
 }
 
 /** The rule behind the answer, and where it is written. */
-function Source({ situation, said }: Pick<PosedQuestion, 'situation'> & { readonly said: string | undefined }) {
+function Source({
+  situation,
+  said,
+}: Pick<WorksheetQuestionVariant, 'situation'> & { readonly said: string | undefined }) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const { citation, common } = useTexts();
   const { rule, section = rule && RAFT_RULES[rule].section } = situation;
@@ -204,8 +210,8 @@ function Source({ situation, said }: Pick<PosedQuestion, 'situation'> & { readon
 }
 
 /** Logs are drawn, everything else is text. */
-function Answer({ part, wording }: { readonly part: QuestionPart; readonly wording: ChallengeWording }) {
+function Answer({ part, wording }: { readonly part: ChallengeQuestionPart; readonly wording: ChallengeTextFormatter }) {
   const right = part.answer.map((place) => part.choices[place]);
   if (right[0]?.type !== 'log') return wording.answer(part, part.answer);
-  return right.map((choice) => <ChoiceContent key={wording.choice(choice)} choice={choice} wording={wording} />);
+  return right.map((choice) => <AnswerChoiceContent key={wording.choice(choice)} choice={choice} wording={wording} />);
 }

@@ -8,7 +8,7 @@ interface StepWords {
 }
 
 /** Empty texts and durations are omitted, so that equal lectures have equal links. */
-export function withStep(lecture: Lecture, place: number, words: StepWords): Lecture {
+export function withEditedLectureStep(lecture: Lecture, place: number, words: StepWords): Lecture {
   const { minutes, caption, notes, ...step } = { ...lecture.steps[place], ...words };
   const next = {
     ...step,
@@ -19,7 +19,7 @@ export function withStep(lecture: Lecture, place: number, words: StepWords): Lec
   return { ...lecture, steps: lecture.steps.with(place, next) };
 }
 
-export const withoutStep = (lecture: Lecture, place: number): Lecture => ({
+export const withoutLectureStep = (lecture: Lecture, place: number): Lecture => ({
   ...lecture,
   steps: lecture.steps.toSpliced(place, 1),
 });
@@ -30,7 +30,7 @@ export function moveLectureStep(lecture: Lecture, from: number, to: number): Lec
 }
 
 /** A step that was moved by the button of the row where it was. */
-export interface StepMove {
+export interface LectureStepMove {
   readonly row: number;
   readonly by: -1 | 1;
   /** Where it is now. */
@@ -43,11 +43,17 @@ export interface StepMove {
  * The step that a button moves. Rows change places under a resting pointer: pressed again, the same button still means
  * the step that it moved last.
  */
-export function stepToMove({ steps }: Lecture, row: number, by: StepMove['by'], last: StepMove | null): number {
+export function lectureStepToMove(
+  { steps }: Lecture,
+  row: number,
+  by: LectureStepMove['by'],
+  last: LectureStepMove | null,
+): number {
   return last?.steps === steps && last.by === by && last.row === row ? last.at : row;
 }
 
-export const plannedMinutes = ({ steps }: Lecture): number => steps.reduce((sum, { minutes = 0 }) => sum + minutes, 0);
+export const plannedLectureMinutes = ({ steps }: Lecture): number =>
+  steps.reduce((sum, { minutes = 0 }) => sum + minutes, 0);
 
 /** The minutes that somebody typed: rounded, within the limits; 0 for none. */
 export function parseMinutes(text: string): number {

@@ -1,10 +1,10 @@
 // @vitest-environment happy-dom
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { canvasQuiz, moodleQuiz, type QuizItem } from './lms-quiz-export';
+import { canvasQtiZip, type LmsQuizItem, moodleQuizXml } from './lms-quiz-export';
 
 const picture = new Uint8Array([137, 80, 78, 71]);
-const ITEMS: readonly QuizItem[] = [
+const ITEMS: readonly LmsQuizItem[] = [
   {
     title: 'Who leads?',
     question: 'Two ask & "one" <wins>.',
@@ -33,7 +33,7 @@ function read(text: string): Document {
 const textIn = (node: Element | Document, selector: string) => node.querySelector(selector)?.textContent;
 
 test('Moodle gets each part as a question whose right answers are worth all points', () => {
-  const questions = [...read(moodleQuiz(ITEMS, 'None')).querySelectorAll('question')];
+  const questions = [...read(moodleQuizXml(ITEMS, 'None')).querySelectorAll('question')];
   expect(questions.map((question) => textIn(question, 'name text'))).toEqual([
     'Who leads? 1',
     'Who leads? 2',
@@ -55,7 +55,7 @@ test('Moodle gets each part as a question whose right answers are worth all poin
 });
 
 test('Canvas gets a package whose manifest names every file, and whose conditions name every choice', () => {
-  const files = unzipSync(canvasQuiz('Raft', ITEMS, 'None'));
+  const files = unzipSync(canvasQtiZip('Raft', ITEMS, 'None'));
   const manifest = read(strFromU8(files['imsmanifest.xml']));
   const named = [...manifest.querySelectorAll('file')].map((file) => file.getAttribute('href'));
   expect(named).toEqual(['quiz.xml', 'images/cluster-1.png']);

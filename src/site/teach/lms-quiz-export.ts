@@ -1,7 +1,7 @@
 /** Writes questions as the files that Moodle and Canvas import: Moodle XML, and QTI 1.2 in a zip. */
 import { type ZipEntry, zipFiles } from '../../engine/share/zip';
 
-export interface QuizItem {
+export interface LmsQuizItem {
   readonly title: string;
   readonly question: string;
   /** The cluster at the instant of the question, as a PNG; null if there is nothing to see. */
@@ -36,7 +36,7 @@ const escaped = (text: string): string =>
  * @param none the choice that no other one is right
  * @param addressOf where a platform keeps a picture with this name
  */
-function askedOf(items: readonly QuizItem[], none: string, addressOf: (name: string) => string): readonly Asked[] {
+function askedOf(items: readonly LmsQuizItem[], none: string, addressOf: (name: string) => string): readonly Asked[] {
   return items.flatMap(({ title, question, picture, parts, why }, i) => {
     const name = `cluster-${i + 1}.png`;
     const image = picture === null ? '' : `<p><img src="${addressOf(name)}" alt="" /></p>`;
@@ -66,7 +66,7 @@ const base64 = (bytes: Uint8Array): string => {
   return btoa(text);
 };
 
-export function moodleQuiz(items: readonly QuizItem[], none: string): string {
+export function moodleQuizXml(items: readonly LmsQuizItem[], none: string): string {
   const questions = askedOf(items, none, (name) => `@@PLUGINFILE@@/${name}`).map(
     ({ title, html, why, picture, choices, answer, isOne }) => {
       const wrong = choices.length - answer.length;
@@ -97,7 +97,7 @@ export function moodleQuiz(items: readonly QuizItem[], none: string): string {
 const QTI = 'http://www.imsglobal.org/xsd/ims_qtiasiv1p2';
 const PACKAGE = 'http://www.imsglobal.org/xsd/imsccv1p1/imscp_v1p1';
 
-export function canvasQuiz(title: string, items: readonly QuizItem[], none: string): Uint8Array {
+export function canvasQtiZip(title: string, items: readonly LmsQuizItem[], none: string): Uint8Array {
   const asked = askedOf(items, none, (name) => `%24IMS-CC-FILEBASE%24/images/${name}`);
   const pictures = new Map(asked.flatMap(({ picture }) => (picture === null ? [] : [picture])));
   const assessment = [

@@ -1,9 +1,9 @@
 /** The questions of a sheet, with all that their pages need. */
 import { protocolIdOf } from '../../engine/protocols/kit-registry';
 import type { ChallengeTexts, Language } from '../../i18n';
-import { type Challenge, type ChallengeSituation, challengeSituationOf, findChallenge } from '../../lessons/challenges';
-import { neighbourVariant, type WorksheetItem } from '../../lessons/challenges/worksheet';
-import { loadProtocolWording } from '../../picture/texts/protocol-wording';
+import { type Challenge, type ChallengeInstance, challengeInstanceOf, findChallenge } from '../../lessons/challenges';
+import { variantForNeighbouringStudent, type WorksheetItem } from '../../lessons/challenges/worksheet-items';
+import { preloadProtocolPageTexts } from '../../picture/texts/protocol-text-adapter';
 import { loadChallenge } from '../../player/challenge/load-challenge';
 import { runAddress } from '../../player/challenge/run-address';
 
@@ -11,9 +11,9 @@ import { runAddress } from '../../player/challenge/run-address';
 export type WorksheetVersion = 'a' | 'b';
 
 /** A challenge as it appears in one version of the worksheet. */
-export interface PosedQuestion {
+export interface WorksheetQuestionVariant {
   readonly variant: number;
-  readonly situation: ChallengeSituation;
+  readonly situation: ChallengeInstance;
   /** The run from the question on, from `#` on. */
   readonly address: string;
 }
@@ -23,7 +23,7 @@ export interface WorksheetQuestion {
   /** By its id. */
   readonly protocol: string;
   readonly words: ChallengeTexts;
-  readonly posed: Readonly<Record<WorksheetVersion, PosedQuestion>>;
+  readonly posed: Readonly<Record<WorksheetVersion, WorksheetQuestionVariant>>;
 }
 
 /** Rejects if something cannot be loaded. */
@@ -38,16 +38,18 @@ export async function loadWorksheetQuestions(
     const { challenge, words } = await loadChallenge(entry, language);
     // Finding a fair run takes up to a second, so yield to the event loop before each.
     await new Promise((resolve) => setTimeout(resolve));
-    const [a, b] = [variant, neighbourVariant(challenge, variant)].map((number) => pose(challenge, number));
+    const [a, b] = [variant, variantForNeighbouringStudent(challenge, variant)].map((number) =>
+      pose(challenge, number),
+    );
     const protocol = protocolIdOf(a.situation.run);
-    await loadProtocolWording(language, protocol);
+    await preloadProtocolPageTexts(language, protocol);
     questions.push({ challenge, protocol, words, posed: { a, b } });
   }
   return questions;
 }
 
-function pose(challenge: Challenge, variant: number): PosedQuestion {
-  const situation = challengeSituationOf(challenge, variant);
+function pose(challenge: Challenge, variant: number): WorksheetQuestionVariant {
+  const situation = challengeInstanceOf(challenge, variant);
   const { run, from } = situation.play;
   return { variant, situation, address: runAddress({ run, time: from }) };
 }

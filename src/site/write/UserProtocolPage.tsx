@@ -1,17 +1,17 @@
 import { useEffect, useMemo, useState } from 'react';
-import { consoleOutputIn, recordedCallsOf } from '../../engine/protocols/user-defined/recorded-calls';
+import { consoleOutputIn, recordedCallsOf } from '../../engine/protocols/user-defined/recorded-call-cache';
 import { compressUserCode, decompressUserCode } from '../../engine/share/compress-text';
 import type { AnyRun, Microseconds } from '../../engine/sim';
 import { PROTOCOL_TEXTS, USER_PROTOCOL_TEXTS, useTexts } from '../../i18n';
 import { actionSentence } from '../../picture/texts/protocol-sentences';
 import type { CodeEditorProps } from '../../player/code-editor/CodeEditor';
 import { UserCodeConsole } from '../../player/code-editor/UserCodeConsole';
-import { createUserCodeWorker, workerFaultOf } from '../../player/code-editor/user-code-worker';
+import { createUserCodeWorker, userCodeWorkerFaultOf } from '../../player/code-editor/user-code-worker';
 import { downloadBlob } from '../../player/files/download';
-import { useTitle } from '../../player/layout/document-hooks';
+import { usePageTitle } from '../../player/layout/document-hooks';
 import { PageHeading } from '../../player/layout/PageHeading';
 import { lazyComponent } from '../../player/loading/lazy-component';
-import { useAppStore, useStore } from '../../player/store';
+import { useAppState, useAppStore } from '../../player/store';
 import {
   allowUserCode,
   isUserCodeAllowed,
@@ -31,9 +31,9 @@ import {
   protocolErrorSentence,
   protocolFuzzSentence,
 } from '../../user-code/protocols';
-import { WorkspaceLayout } from '../activity/WorkspaceLayout';
+import { EditorAndClusterLayout } from '../activity/EditorAndClusterLayout';
 import { BackToListLink } from '../shell/BackToListLink';
-import { ProtocolApiManual } from './ProtocolApiManual';
+import { UserProtocolApiReference } from './UserProtocolApiReference';
 
 export interface UserProtocolPageProps {
   readonly className: string;
@@ -70,7 +70,7 @@ export function UserProtocolPage({ className, code }: UserProtocolPageProps) {
   const { result: found, play, hunt, stop, watch } = useOwnCode(source, isKnown);
   const stageFault = useStoreSelector(userProtocolStore, ({ fault }) => fault);
   const result: Result | null = stageFault === null ? found : { type: 'fault', fault: stageFault };
-  useTitle(texts.pageTitle);
+  usePageTitle(texts.pageTitle);
   const change = (next: string) => {
     setSource(next);
     saveProtocolDraft(next);
@@ -85,7 +85,7 @@ export function UserProtocolPage({ className, code }: UserProtocolPageProps) {
   );
   const isBusy = result?.type === 'searching';
   return (
-    <WorkspaceLayout className={className} title={texts.title}>
+    <EditorAndClusterLayout className={className} title={texts.title}>
       <p className="challenge__number">
         <BackToListLink href="#write">{texts.all}</BackToListLink>
       </p>
@@ -114,8 +114,8 @@ export function UserProtocolPage({ className, code }: UserProtocolPageProps) {
       />
       <OwnConsole />
       <Files source={source} onOpen={change} />
-      <ProtocolApiManual />
-    </WorkspaceLayout>
+      <UserProtocolApiReference />
+    </EditorAndClusterLayout>
   );
 }
 
@@ -178,7 +178,7 @@ function useOwnCode(source: string, isTrusted: boolean) {
         else if (found.type === 'right') openNew(code);
       })
       .catch((error: Error) => {
-        if (error.name !== 'Cancelled') setResult({ type: 'fault', fault: workerFaultOf(error) });
+        if (error.name !== 'Cancelled') setResult({ type: 'fault', fault: userCodeWorkerFaultOf(error) });
       });
   };
   const playHere = () => {
@@ -193,7 +193,7 @@ function Outcome({ result, onWatch }: { readonly result: Result | null; readonly
   const words = useTexts(PROTOCOL_TEXTS);
   const store = useAppStore();
   // The notice on the stage would say the same.
-  const isTwice = useStore(({ view }) => view.notice?.type === 'broken') && result?.type === 'broken';
+  const isTwice = useAppState(({ view }) => view.notice?.type === 'broken') && result?.type === 'broken';
   useEffect(() => {
     if (isTwice) store.dismissNotice();
   }, [isTwice, store]);
@@ -234,7 +234,7 @@ function Outcome({ result, onWatch }: { readonly result: Result | null; readonly
 
 function OwnConsole() {
   const texts = useTexts(USER_PROTOCOL_TEXTS);
-  const told = useStore(({ session }) => recordedCallsOf(session.run).told);
+  const told = useAppState(({ session }) => recordedCallsOf(session.run).told);
   const lines = useMemo(() => consoleOutputIn(told), [told]);
   return <UserCodeConsole label={texts.console} lines={lines} />;
 }

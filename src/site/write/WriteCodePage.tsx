@@ -13,17 +13,17 @@ import {
   USER_PROTOCOL_TEXTS,
   useTexts,
 } from '../../i18n';
-import { userFunctionAddress } from '../../player/code-editor/code-address';
-import { useTitle } from '../../player/layout/document-hooks';
-import { LayoutProvider, layoutClassNames, useWindowLayout } from '../../player/layout/layout-hooks';
+import { userFunctionAddress } from '../../player/code-editor/user-function-link';
+import { usePageTitle } from '../../player/layout/document-hooks';
+import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../../player/layout/layout-hooks';
 import { PageHeading } from '../../player/layout/PageHeading';
-import { SectionLinks } from '../../player/layout/SectionLinks';
+import { SiteSectionLinks } from '../../player/layout/SiteSectionLinks';
 import { lazyComponent } from '../../player/loading/lazy-component';
 import { Icon } from '../../ui';
-import { FUNCTION_EXERCISES, type FunctionExercise } from '../../user-code/rules';
+import { USER_FUNCTION_EXERCISES, type UserFunctionExercise } from '../../user-code/rules';
 import { PageHeader } from '../shell/PageHeader';
+import { type CodeExercisePageProps, CodeExercisePage as Loaded } from './CodeExercisePage';
 import { loadCodeDrafts } from './code-drafts';
-import { type ExercisePageProps, ExercisePage as Loaded } from './ExercisePage';
 import type { UserProtocolPageProps } from './UserProtocolPage';
 
 export interface WriteCodePageProps {
@@ -35,27 +35,27 @@ export interface WriteCodePageProps {
 
 /** Functions of a server to write, or one of them. */
 export function WriteCodePage({ id, code }: WriteCodePageProps) {
-  const layout = useWindowLayout();
-  const exercise = FUNCTION_EXERCISES.find((one) => one.id === id) ?? null;
+  const layout = useMeasuredPageLayout();
+  const exercise = USER_FUNCTION_EXERCISES.find((one) => one.id === id) ?? null;
   const className = layoutClassNames(layout, 'learn');
   return (
-    <LayoutProvider value={layout}>
+    <PageLayoutProvider value={layout}>
       {id === 'own' ? (
         <OwnPage key={code} className={className} code={code} />
       ) : exercise === null ? (
         <div className={className}>
           <PageHeader page="write" />
-          <SectionLinks page="write" />
+          <SiteSectionLinks page="write" />
           <List isLost={id !== null} />
         </div>
       ) : (
         <ExercisePage key={`${exercise.id} ${code}`} className={className} exercise={exercise} code={code} />
       )}
-    </LayoutProvider>
+    </PageLayoutProvider>
   );
 }
 
-const ExercisePage = lazyComponent<ExercisePageProps>(
+const ExercisePage = lazyComponent<CodeExercisePageProps>(
   async () => Loaded,
   ({ className, children }) => (
     <div className={className}>
@@ -90,7 +90,7 @@ function ExerciseList({ isLost }: { readonly isLost: boolean }) {
   const texts = useTexts(USER_FUNCTION_TEXTS);
   const own = useTexts(USER_PROTOCOL_TEXTS);
   const drafts = loadCodeDrafts();
-  useTitle(texts.pageTitle);
+  usePageTitle(texts.pageTitle);
   return (
     <main className="chapters challenges">
       <div className="intro">
@@ -103,7 +103,7 @@ function ExerciseList({ isLost }: { readonly isLost: boolean }) {
         ) : null}
       </div>
       <ol className="write__list">
-        {FUNCTION_EXERCISES.map(({ id }: FunctionExercise) => (
+        {USER_FUNCTION_EXERCISES.map(({ id }: UserFunctionExercise) => (
           <li key={id}>
             <a className="write__row" href={userFunctionAddress(id)}>
               <strong>{texts.exercises[id].title}</strong>

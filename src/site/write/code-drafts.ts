@@ -1,6 +1,6 @@
 /** Drafts of user code, saved on this device. */
 
-import { browserStorage, saveToLocalStorage } from '../../player/store/environment';
+import { browserStorage, saveToLocalStorage } from '../../player/store/environment-types';
 import { USER_FUNCTION_IDS, type UserFunctionId } from '../../user-code/rules';
 
 const KEY = 'raftarium.written';

@@ -3,86 +3,86 @@ import { SECOND } from '../../engine/sim';
 import { allFeaturesChaosRun } from '../../lab';
 import {
   allFeaturesTrace,
-  type CheckerCase,
-  editHeader,
+  editLineMessage,
+  editLineState,
   editTrace,
+  editTraceHeader,
   exportedTraceLines,
-  isHeader,
-  isReceipt,
-  isSent,
-  type LineEdit,
-  type LineMatcher,
+  isHeaderLine,
+  isReceiveLine,
+  isSendLine,
   NINE_SERVER_NAMES,
   parseTraceLines,
   scenarioTrace,
+  type TraceCheckerTestCase,
   type TraceLine,
+  type TraceLineEdit,
+  type TraceLineMatcher,
   violatedRulesOf,
-  withMessage,
-  withState,
-} from './edited-traces';
+} from './trace-editing-helpers';
 
 const wide = allFeaturesTrace();
 const features =
-  (fields: object): LineEdit =>
+  (fields: object): TraceLineEdit =>
   (line) => [{ ...line, features: { ...(line.features as object), ...fields } }];
 const receives =
-  (type: string): LineMatcher =>
+  (type: string): TraceLineMatcher =>
   (line, _, lines) =>
-    isReceipt(line, type, lines);
+    isReceiveLine(line, type, lines);
 describe('the independent checker detects faults in elections:', () => {
   const sticky = parseTraceLines(exportedTraceLines(allFeaturesChaosRun(2, 5, 6 * SECOND), 6 * SECOND));
   const calm = scenarioTrace('first-election');
   const handOver = scenarioTrace('transfer');
-  const cases: CheckerCase[] = [
+  const cases: TraceCheckerTestCase[] = [
     [
       'a pre-vote raises the term of who is asked',
       'prevote',
       wide,
       receives('PreVote'),
-      withState({ currentTerm: 99 }),
+      editLineState({ currentTerm: 99 }),
     ],
     ['a pre-vote restarts a timer', 'prevote', wide, isLaterPreVote, (line) => withDeadline(line, 200)],
-    ['a refused pre-vote is granted', 'prevote', wide, isRefusal, withMessage(() => ({ granted: true }))],
+    ['a refused pre-vote is granted', 'prevote', wide, isRefusal, editLineMessage(() => ({ granted: true }))],
     [
       'too few would vote for who stands',
       'prevote',
       scenarioTrace('prevote'),
-      isHeader,
-      editHeader({ voters: NINE_SERVER_NAMES }),
+      isHeaderLine,
+      editTraceHeader({ voters: NINE_SERVER_NAMES }),
     ],
-    ['a pre-vote asks with another log', 'send', wide, sends('PreVote'), withMessage(() => ({ lastLogIndex: 99 }))],
-    ['pre-votes count as votes', 'quorum', wide, isRole('precandidate'), withState({ votesGranted: ['S1', 'S2'] })],
-    ['nobody asks for pre-votes', 'prevote', calm, isHeader, features({ preVote: true })],
+    ['a pre-vote asks with another log', 'send', wide, sends('PreVote'), editLineMessage(() => ({ lastLogIndex: 99 }))],
+    ['pre-votes count as votes', 'quorum', wide, isRole('precandidate'), editLineState({ votesGranted: ['S1', 'S2'] })],
+    ['nobody asks for pre-votes', 'prevote', calm, isHeaderLine, features({ preVote: true })],
     [
       'requests are ignored though nobody leads',
       'sticky',
       sticky,
-      isHeader,
-      editHeader({ electionTimeout: { min: 1, max: 999 } }),
+      isHeaderLine,
+      editTraceHeader({ electionTimeout: { min: 1, max: 999 } }),
     ],
     [
       'votes are given while a leader is heard',
       'sticky',
       wide,
-      isHeader,
-      editHeader({ electionTimeout: { min: 999, max: 9999 } }),
+      isHeaderLine,
+      editTraceHeader({ electionTimeout: { min: 999, max: 9999 } }),
     ],
-    ['requests are ignored without leave to', 'term', sticky, isHeader, features({ stickyLeader: false })],
+    ['requests are ignored without leave to', 'term', sticky, isHeaderLine, features({ stickyLeader: false })],
     [
       'a leader gives up though all answer',
       'role',
       calm,
       isBeat,
-      withState({ role: 'follower', votesGranted: [], nextIndex: {}, matchIndex: {} }),
+      editLineState({ role: 'follower', votesGranted: [], nextIndex: {}, matchIndex: {} }),
     ],
-    ['a voter calls itself a learner', 'role', calm, receives('AppendEntries'), withState({ role: 'learner' })],
+    ['a voter calls itself a learner', 'role', calm, receives('AppendEntries'), editLineState({ role: 'learner' })],
     ['a timer is set for too short', 'timer', calm, isTimerSet, (line) => withDeadline(line, 9)],
     [
       'a candidate says that it was told to stand',
       'transfer',
       calm,
       sends('RequestVote'),
-      withMessage(() => ({ transfer: true })),
+      editLineMessage(() => ({ transfer: true })),
     ],
     [
       'a server is told to stand that lacks entries',
@@ -91,7 +91,13 @@ describe('the independent checker detects faults in elections:', () => {
       sends('TimeoutNow'),
       (line) => [acknowledging(line), line],
     ],
-    ['a server is told to stand that does not vote', 'transfer', handOver, isHeader, editHeader({ voters: ['S1'] })],
+    [
+      'a server is told to stand that does not vote',
+      'transfer',
+      handOver,
+      isHeaderLine,
+      editTraceHeader({ voters: ['S1'] }),
+    ],
     [
       'who was not told stands at once',
       'role',
@@ -105,14 +111,14 @@ describe('the independent checker detects faults in elections:', () => {
     expect(violatedRulesOf(editTrace(lines, fits, change))).toContain(rule);
   });
 
-  function sends(type: string): LineMatcher {
-    return (line) => isSent(line, type);
+  function sends(type: string): TraceLineMatcher {
+    return (line) => isSendLine(line, type);
   }
-  function isRole(role: string): LineMatcher {
+  function isRole(role: string): TraceLineMatcher {
     return ({ state }) => state?.role === role;
   }
   function isLaterPreVote(line: TraceLine, at: number, lines: readonly TraceLine[]): boolean {
-    return at > 1000 && isReceipt(line, 'PreVote', lines);
+    return at > 1000 && isReceiveLine(line, 'PreVote', lines);
   }
   function isRefusal({ msg }: TraceLine): boolean {
     return msg?.granted === false;
@@ -125,7 +131,7 @@ describe('the independent checker detects faults in elections:', () => {
     return known && state?.electionDeadline !== undefined;
   }
   function withDeadline(line: TraceLine, after: number) {
-    return withState({ electionDeadline: Number(line.t) + after })(line);
+    return editLineState({ electionDeadline: Number(line.t) + after })(line);
   }
   /** The leader appends one more entry. */
   function acknowledging({ t, node }: TraceLine) {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { violatedRulesOf } from './edited-traces';
+import { violatedRulesOf } from './trace-editing-helpers';
 
 const header = (fields: object = {}) => ({
   ...{ v: 'raft-trace/1', kind: 'header', t: 0, nodes: ['S1', 'S2', 'S3'] },

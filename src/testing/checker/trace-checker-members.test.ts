@@ -1,32 +1,32 @@
 import { describe, expect, test } from 'vitest';
 import {
   allFeaturesTrace,
-  type CheckerCase,
-  editHeader,
+  editLineMessage,
+  editLineState,
   editTrace,
-  isHeader,
-  isReceipt,
-  isSent,
-  type LineEdit,
-  type LineMatcher,
+  editTraceHeader,
+  isHeaderLine,
+  isReceiveLine,
+  isSendLine,
   NINE_SERVER_NAMES,
-  removeLine,
+  removeTraceLine,
   scenarioTrace,
+  type TraceCheckerTestCase,
   type TraceLine,
+  type TraceLineEdit,
+  type TraceLineMatcher,
   violatedRulesOf,
-  withMessage,
-  withState,
-} from './edited-traces';
+} from './trace-editing-helpers';
 
 const wide = allFeaturesTrace();
 const base = (line: TraceLine) => line.state?.base as { index: number; term: number; cfg?: unknown };
-const withBase = (line: TraceLine, change: object) => withState({ base: { ...base(line), ...change } })(line);
+const withBase = (line: TraceLine, change: object) => editLineState({ base: { ...base(line), ...change } })(line);
 const ofKind =
-  (kind: string): LineMatcher =>
+  (kind: string): TraceLineMatcher =>
   (line) =>
     line.kind === kind;
 const isFirstPersistAfter =
-  (kind: string): LineMatcher =>
+  (kind: string): TraceLineMatcher =>
   (line, at, lines) => {
     const first = lines.findIndex((other) => other.kind === kind);
     return at > first && line.kind === 'persist' && line.node === lines[first].node;
@@ -36,23 +36,23 @@ describe('the independent checker detects faults in membership changes:', () => 
   const added = scenarioTrace('add-server');
   const joint = scenarioTrace('joint-consensus');
   const removed = scenarioTrace('remove-leader');
-  const isChange: LineMatcher = ({ kind, cmd }) =>
+  const isChange: TraceLineMatcher = ({ kind, cmd }) =>
     kind === 'clientRequest' && (cmd as { cfg?: unknown }).cfg !== undefined;
   const withMembers =
-    (cfg: unknown): LineEdit =>
+    (cfg: unknown): TraceLineEdit =>
     (line) =>
-      withState({ logDelta: { ...(line.state?.logDelta as object), cmds: [{ cfg }] } })({ ...line, cmd: { cfg } });
-  const isLeaving: LineMatcher = ({ state }, at, lines) =>
+      editLineState({ logDelta: { ...(line.state?.logDelta as object), cmds: [{ cfg }] } })({ ...line, cmd: { cfg } });
+  const isLeaving: TraceLineMatcher = ({ state }, at, lines) =>
     state?.role === 'follower' && at > lines.findIndex((line) => isChange(line, at, lines));
-  const isFirstAnswer: LineMatcher = (line, at, lines) =>
+  const isFirstAnswer: TraceLineMatcher = (line, at, lines) =>
     at > lines.findIndex(({ state }) => JSON.stringify(state?.logDelta ?? '').includes('"old"')) &&
-    isReceipt(line, 'AppendEntriesResponse', lines);
+    isReceiveLine(line, 'AppendEntriesResponse', lines);
   const logOf = (lines: readonly TraceLine[], part: string): number => {
     const { state } = lines.find((line) => JSON.stringify(line.state?.logDelta ?? '').includes(part)) as TraceLine;
     return Number((state as { logDelta: { from: number } }).logDelta.from);
   };
-  const cases: CheckerCase[] = [
-    ['a server does something that never appeared', 'format', added, ofKind('nodeAdded'), removeLine],
+  const cases: TraceCheckerTestCase[] = [
+    ['a server does something that never appeared', 'format', added, ofKind('nodeAdded'), removeTraceLine],
     ['a server appears twice', 'format', added, ofKind('nodeAdded'), (line) => [line, line]],
     ['two leave at once', 'membership', removed, isChange, withMembers(['S3', 'S4'])],
     ['nobody is left', 'membership', removed, isChange, withMembers([])],
@@ -68,18 +68,30 @@ describe('the independent checker detects faults in membership changes:', () => 
       'membership',
       removed,
       isLeaving,
-      withState({ commitIndex: 2 }),
+      editLineState({ commitIndex: 2 }),
     ],
-    ['a leader leads on that was removed', 'membership', removed, isLeaving, withState({ role: 'leader' })],
-    ['one half decides for both', 'commit', joint, isFirstAnswer, withState({ commitIndex: logOf(joint, '"old"') })],
-    ['who does not vote stands', 'membership', joint, isHeader, editHeader({ voters: ['S2', 'S3', 'S4', 'S5'] })],
-    ['votes of others elect', 'quorum', joint, isHeader, editHeader({ voters: ['S1', 'S4', 'S5'] })],
+    ['a leader leads on that was removed', 'membership', removed, isLeaving, editLineState({ role: 'leader' })],
+    [
+      'one half decides for both',
+      'commit',
+      joint,
+      isFirstAnswer,
+      editLineState({ commitIndex: logOf(joint, '"old"') }),
+    ],
+    [
+      'who does not vote stands',
+      'membership',
+      joint,
+      isHeaderLine,
+      editTraceHeader({ voters: ['S2', 'S3', 'S4', 'S5'] }),
+    ],
+    ['votes of others elect', 'quorum', joint, isHeaderLine, editTraceHeader({ voters: ['S1', 'S4', 'S5'] })],
     [
       'copies of others commit',
       'commit',
       scenarioTrace('replication'),
-      isHeader,
-      editHeader({ voters: NINE_SERVER_NAMES }),
+      isHeaderLine,
+      editTraceHeader({ voters: NINE_SERVER_NAMES }),
     ],
   ];
 
@@ -91,15 +103,15 @@ describe('the independent checker detects faults in membership changes:', () => 
 describe('the independent checker detects faults in snapshots:', () => {
   const tail = scenarioTrace('tail-stays');
   const sent = scenarioTrace('install-snapshot');
-  const isSecond: LineMatcher = ({ kind, node }, at, lines) =>
+  const isSecond: TraceLineMatcher = ({ kind, node }, at, lines) =>
     kind === 'snapshot' && lines.slice(0, at).some((line) => line.kind === 'snapshot' && line.node === node);
-  const isBack: LineMatcher = ({ kind, state }) => kind === 'restart' && base({ state }).index > 0;
-  const response: LineMatcher = (line) => isSent(line, 'InstallSnapshotResponse');
-  const back: LineEdit = (line) => [line, { ...line, index: 5, state: { base: { index: 5, term: 1 } } }];
+  const isBack: TraceLineMatcher = ({ kind, state }) => kind === 'restart' && base({ state }).index > 0;
+  const response: TraceLineMatcher = (line) => isSendLine(line, 'InstallSnapshotResponse');
+  const back: TraceLineEdit = (line) => [line, { ...line, index: 5, state: { base: { index: 5, term: 1 } } }];
   const one =
-    (change: (line: TraceLine) => object): LineEdit =>
+    (change: (line: TraceLine) => object): TraceLineEdit =>
     (line) => [change(line)];
-  const cases: CheckerCase[] = [
+  const cases: TraceCheckerTestCase[] = [
     ['it goes back', 'snapshot', wide, isSecond, back],
     [
       'it covers what is not applied',
@@ -117,52 +129,70 @@ describe('the independent checker detects faults in snapshots:', () => {
       ofKind('snapshot'),
       (line) => withBase({ ...line, state: { ...line.state, log: [], cmds: [] } }, { index: 3 }),
     ],
-    ['entries that follow are dropped', 'snapshot', tail, ofKind('installSnapshot'), withState({ log: [], cmds: [] })],
+    [
+      'entries that follow are dropped',
+      'snapshot',
+      tail,
+      ofKind('installSnapshot'),
+      editLineState({ log: [], cmds: [] }),
+    ],
     [
       'entries that do not fit are kept',
       'snapshot',
       sent,
       ofKind('installSnapshot'),
-      withState({ log: [1], cmds: ['other'] }),
+      editLineState({ log: [1], cmds: ['other'] }),
     ],
     [
       'what it covers is not applied',
       'snapshot',
       sent,
       ofKind('installSnapshot'),
-      withState({ lastApplied: 0, commitIndex: 0 }),
+      editLineState({ lastApplied: 0, commitIndex: 0 }),
     ],
-    ['it is not installed', 'snapshot', sent, ofKind('installSnapshot'), removeLine],
-    ['it is acknowledged before it is on disk', 'durability', sent, isFirstPersistAfter('installSnapshot'), removeLine],
+    ['it is not installed', 'snapshot', sent, ofKind('installSnapshot'), removeTraceLine],
+    [
+      'it is acknowledged before it is on disk',
+      'durability',
+      sent,
+      isFirstPersistAfter('installSnapshot'),
+      removeTraceLine,
+    ],
     [
       'more is acknowledged than it covers',
       'reply',
       sent,
       response,
-      withMessage((msg) => ({ matchIndex: Number(msg.matchIndex) + 1 })),
+      editLineMessage((msg) => ({ matchIndex: Number(msg.matchIndex) + 1 })),
     ],
     [
       'a leader counts more than was acknowledged',
       'match-index',
       sent,
       response,
-      withMessage(() => ({ matchIndex: 0 })),
+      editLineMessage(() => ({ matchIndex: 0 })),
     ],
     [
       'a leader sends one that it does not have',
       'send',
       sent,
-      (line) => isSent(line, 'InstallSnapshot'),
-      withMessage(() => ({ lastIncludedIndex: 99 })),
+      (line) => isSendLine(line, 'InstallSnapshot'),
+      editLineMessage(() => ({ lastIncludedIndex: 99 })),
     ],
     [
       'it is gone after a restart',
       'restart',
       wide,
       isBack,
-      withState({ base: { index: 0, term: 0 }, log: [], cmds: [] }),
+      editLineState({ base: { index: 0, term: 0 }, log: [], cmds: [] }),
     ],
-    ['a restart forgets that it is applied', 'restart', wide, isBack, withState({ commitIndex: 0, lastApplied: 0 })],
+    [
+      'a restart forgets that it is applied',
+      'restart',
+      wide,
+      isBack,
+      editLineState({ commitIndex: 0, lastApplied: 0 }),
+    ],
   ];
 
   test('the unchanged trace is valid', () => {

@@ -6,12 +6,12 @@ import {
   defaultRunConfig,
   MILLISECOND,
   type Run,
-  runOfGroup,
+  runOfRaftGroup,
   SECOND,
 } from '../../engine/sim';
 import { allFeaturesChaosRun, chaosRun } from '../../lab';
 import { findScenario, SCENARIOS, type Scenario } from '../../lessons/scenarios';
-import { checkTraceLines, exportedTraceLines, parseTraceLines, violatedRulesOf } from './edited-traces';
+import { checkTraceLines, exportedTraceLines, parseTraceLines, violatedRulesOf } from './trace-editing-helpers';
 
 const linesOf = (run: Run, length: number) => parseTraceLines(exportedTraceLines(run, length));
 const wideLines = (seed: number, servers: number) =>
@@ -31,7 +31,7 @@ describe('the independent checker accepts runs', () => {
     'of the scenario $id',
     ({ run, until }) => {
       for (let group = 1; group <= run.config.groups; group++) {
-        expect(checkTraceLines(linesOf(runOfGroup(run, group), until))).toEqual([]);
+        expect(checkTraceLines(linesOf(runOfRaftGroup(run, group), until))).toEqual([]);
       }
     },
   );

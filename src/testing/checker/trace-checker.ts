@@ -3,11 +3,11 @@
  * dissertation, and shares no code with the engine: when the two disagree, either may be wrong. How long a server must
  * keep to its leader is judged only if the trace names the `electionTimeout`. The feature `delayedAcks` is not checked.
  */
-import { TracedCluster } from './cluster';
-import { type CheckedRule, isObject, type JsonLine, type TraceViolation } from './json-lines';
-import { TracedClientHistory } from './linearizable';
+import { CheckerCluster } from './checker-cluster';
+import { TraceLinearizabilityChecker } from './linearizability-checker';
+import { isObject, type JsonLine, type TraceCheckerRuleId, type TraceViolation } from './trace-line-fields';
 
-export type { TraceViolation } from './json-lines';
+export type { TraceViolation } from './trace-line-fields';
 
 /** The violations in a trace in the order of its lines, at most `most` of them. */
 export function checkTrace(text: string, most = 20): TraceViolation[] {
@@ -26,14 +26,14 @@ const NETWORK = ['drop', 'duplicate', 'partition', 'cut', 'uncut', 'heal'];
 class Checker {
   readonly violations: TraceViolation[] = [];
   private number = 0;
-  private readonly clients = new TracedClientHistory();
-  private cluster: TracedCluster;
+  private readonly clients = new TraceLinearizabilityChecker();
+  private cluster: CheckerCluster;
 
   constructor() {
-    this.cluster = new TracedCluster({}, this.report);
+    this.cluster = new CheckerCluster({}, this.report);
   }
 
-  readonly report = (rule: CheckedRule, text: string): void => {
+  readonly report = (rule: TraceCheckerRuleId, text: string): void => {
     this.violations.push({ line: this.number, rule, text });
   };
 
@@ -47,7 +47,7 @@ class Checker {
 
   private header(line: JsonLine): void {
     if (line.v !== 'raft-trace/1' || line.kind !== 'header') this.report('format', 'the first line is no header');
-    this.cluster = new TracedCluster(line, this.report);
+    this.cluster = new CheckerCluster(line, this.report);
   }
 
   private laterLine(line: JsonLine): void {

@@ -1,6 +1,6 @@
-import type { Frame } from '../../engine/trace/frame';
+import type { Frame } from '../../engine/trace/frame-types';
 import { type Language, TextsProvider } from '../../i18n';
-import { createTexts } from '../../i18n/all-texts-eager';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { Stage, type StageProps } from '../../picture/stage/Stage';
 import { staticFrameSource } from '../../picture/stage/stage-types';
 import { galleryFrame, galleryRun } from './frames';
@@ -17,7 +17,7 @@ const put = (key: string, value: string) =>
 const expire = (server: number) => ({ type: 'expireTimer', server }) as const;
 
 /** The cluster at moments that show each of its marks. */
-export const STAGE_CASES: StageCase[] = [
+export const STAGE_GALLERY_CASES: StageCase[] = [
   { name: 'election', frame: () => galleryFrame(galleryRun(5, 3, [[20, expire(3)]]), 42) },
   {
     name: 'votes',
@@ -138,11 +138,11 @@ export const STAGE_CASES: StageCase[] = [
 
 /** All cases in one theme and language, at the same size. */
 export function StageGallery({ language, size }: { language: Language; size: { width: number; height: number } }) {
-  const texts = createTexts(language);
+  const texts = loadAllTextsSync(language);
   return (
     <TextsProvider value={texts}>
       <div style={{ display: 'flex', flexWrap: 'wrap', gap: 8, background: 'var(--page)' }}>
-        {STAGE_CASES.map(({ name, frame, props }) => (
+        {STAGE_GALLERY_CASES.map(({ name, frame, props }) => (
           <figure key={name} style={{ margin: 0, background: 'var(--surface)', width: size.width }}>
             <figcaption style={{ font: '12px system-ui', color: 'var(--ink-3)' }}>{name}</figcaption>
             <div style={size}>

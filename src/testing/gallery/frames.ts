@@ -1,8 +1,8 @@
 /** Frames for the gallery. */
 import { type Action, createRaftRun, defaultRunConfig, type Run } from '../../engine/sim';
-import type { Frame } from '../../engine/trace/frame';
 import { frameAt } from '../../engine/trace/frame-at';
-import { createTrace, extendTrace } from '../../engine/trace/history';
+import type { Frame } from '../../engine/trace/frame-types';
+import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 
 /** A run with `servers` servers and actions at these milliseconds of virtual time. */
 export function galleryRun(servers: number, seed: number, actions: readonly (readonly [number, Action])[] = []): Run {

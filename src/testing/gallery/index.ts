@@ -1,1 +1,1 @@
-export { STAGE_CASES, StageGallery } from './StageGallery';
+export { STAGE_GALLERY_CASES, StageGallery } from './StageGallery';

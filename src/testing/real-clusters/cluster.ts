@@ -6,27 +6,27 @@ import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ClusterOperation, GroundTruth } from './ground-truth';
-import type { ClusterProgram, Member, Order, Request } from './programs';
+import type { RealClusterGroundTruth, RealClusterOperation } from './ground-truth';
+import type { JsonRequester, RealClusterAdminCommand, RealClusterMember, RealClusterProgram } from './programs';
 
 const FOUNDERS = ['m1', 'm2', 'm3'];
 const LEARNER = 'm4';
 const POLL_MS = 100;
 
-interface RunningMember extends Member {
+interface RunningMember extends RealClusterMember {
   process: ChildProcess | null;
 }
 
 export class RealCluster {
-  readonly truth: GroundTruth = { ids: {}, addresses: {}, operations: [], leaderships: [] };
+  readonly truth: RealClusterGroundTruth = { ids: {}, addresses: {}, operations: [], leaderships: [] };
   private readonly folder = mkdtempSync(join(tmpdir(), 'cluster-'));
   private readonly members = new Map<string, RunningMember>();
-  private readonly program: ClusterProgram;
+  private readonly program: RealClusterProgram;
   private readonly command: readonly string[];
   private isOpen = true;
 
   /** @param command the executable and further flags */
-  constructor(program: ClusterProgram, command: readonly string[]) {
+  constructor(program: RealClusterProgram, command: readonly string[]) {
     this.program = program;
     this.command = command;
   }
@@ -63,7 +63,7 @@ export class RealCluster {
   }
 
   /** Sends an administrative request about the member `name` to the member `through`. */
-  async order(through: string, type: Order, name: string): Promise<void> {
+  async order(through: string, type: RealClusterAdminCommand, name: string): Promise<void> {
     this.note(type, name);
     await this.program.order(this.requestTo(through, 3000), type, this.member(name), this.truth.ids[name] ?? '');
   }
@@ -124,7 +124,7 @@ export class RealCluster {
   }
 
   /** Many scenarios intend that a member does not answer. */
-  private requestTo(name: string, timeout: number): Request {
+  private requestTo(name: string, timeout: number): JsonRequester {
     return async <T>(method: string, path: string, body?: object) => {
       const { host, ports, process } = this.member(name);
       if (process?.exitCode !== null || process.signalCode !== null) return null;
@@ -141,7 +141,7 @@ export class RealCluster {
     return member;
   }
 
-  private note(type: ClusterOperation, member: string): void {
+  private note(type: RealClusterOperation, member: string): void {
     this.truth.operations.push({ at: Date.now(), type, member });
   }
 }

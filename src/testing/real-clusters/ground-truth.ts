@@ -1,6 +1,6 @@
 /** What really happened to a recorded cluster. Times are milliseconds from 1970. */
 
-export type ClusterOperation =
+export type RealClusterOperation =
   | 'start'
   | 'kill'
   | 'terminate'
@@ -11,12 +11,12 @@ export type ClusterOperation =
   | 'addLearner'
   | 'wipe';
 
-export interface GroundTruth {
+export interface RealClusterGroundTruth {
   /** The id of each member, by its name. */
   readonly ids: Record<string, string>;
   /** The address at which the others reach each member, by its name. */
   addresses?: Record<string, string>;
-  readonly operations: { readonly at: number; readonly type: ClusterOperation; readonly member: string }[];
+  readonly operations: { readonly at: number; readonly type: RealClusterOperation; readonly member: string }[];
   /** When a member first and last answered that it leads. */
   readonly leaderships: { readonly member: string; readonly term: number; readonly from: number; to: number }[];
 }

@@ -1,7 +1,7 @@
 /** How each program is started, asked who leads, and told to change its members. */
-import type { ClusterOperation } from './ground-truth';
+import type { RealClusterOperation } from './ground-truth';
 
-export interface Member {
+export interface RealClusterMember {
   readonly name: string;
   /** Each member has a loopback address of its own, as on separate hosts. */
   readonly host: string;
@@ -9,31 +9,36 @@ export interface Member {
 }
 
 /** Sends JSON to the HTTP interface of one member. Null if it does not answer. */
-export type Request = <T>(method: string, path: string, body?: object) => Promise<T | null>;
+export type JsonRequester = <T>(method: string, path: string, body?: object) => Promise<T | null>;
 
-export interface MemberStatus {
+export interface RealMemberStatus {
   readonly id: string;
   readonly term: number;
   readonly isLeader: boolean;
 }
 
-export interface ClusterProgram {
+export interface RealClusterProgram {
   /** The further flags of each variant that is recorded. */
   readonly variants: Readonly<Record<string, readonly string[]>>;
   /** Scenarios that it does not support. */
   readonly lacks: readonly string[];
   /** Its arguments, and the content of the file NAME.json if they name it. */
-  launch(member: Member, all: readonly Member[], isNew: boolean): { args: string[]; config?: object };
-  status(request: Request): Promise<MemberStatus | null>;
+  launch(
+    member: RealClusterMember,
+    all: readonly RealClusterMember[],
+    isNew: boolean,
+  ): { args: string[]; config?: object };
+  status(request: JsonRequester): Promise<RealMemberStatus | null>;
   /** @param id empty for a member that has not started yet */
-  order(request: Request, type: Order, member: Member, id: string): Promise<unknown>;
+  order(request: JsonRequester, type: RealClusterAdminCommand, member: RealClusterMember, id: string): Promise<unknown>;
 }
 
-export type Order = Extract<ClusterOperation, 'transferTo' | 'remove' | 'addLearner'>;
+export type RealClusterAdminCommand = Extract<RealClusterOperation, 'transferTo' | 'remove' | 'addLearner'>;
 
-const urlOf = ({ host, ports }: Member, port: keyof Member['ports']): string => `http://${host}:${ports[port]}`;
+const urlOf = ({ host, ports }: RealClusterMember, port: keyof RealClusterMember['ports']): string =>
+  `http://${host}:${ports[port]}`;
 
-const etcd: ClusterProgram = {
+const etcd: RealClusterProgram = {
   // The defaults of etcd 3.4, and those of later versions.
   variants: { text: [], json: ['--logger=zap', '--pre-vote'] },
   lacks: [],
@@ -66,16 +71,23 @@ const etcd: ClusterProgram = {
 };
 
 /** Configuration shared by Consul and Nomad. Update checks are off, so that they contact no outside host. */
-const agentConfig = ({ name, host }: Member) => ({ disable_update_check: true, bind_addr: host, data_dir: name });
-const gossipAddresses = (all: readonly Member[]) => all.map(({ host, ports }) => `${host}:${ports.gossip}`);
-const raftStatus = (id: string | undefined, raft: { state: string; term: string } | undefined): MemberStatus | null =>
+const agentConfig = ({ name, host }: RealClusterMember) => ({
+  disable_update_check: true,
+  bind_addr: host,
+  data_dir: name,
+});
+const gossipAddresses = (all: readonly RealClusterMember[]) => all.map(({ host, ports }) => `${host}:${ports.gossip}`);
+const raftStatus = (
+  id: string | undefined,
+  raft: { state: string; term: string } | undefined,
+): RealMemberStatus | null =>
   id === undefined || raft === undefined ? null : { id, term: Number(raft.term), isLeader: raft.state === 'Leader' };
-const orderAgent: ClusterProgram['order'] = (request, type, _, id) =>
+const orderAgent: RealClusterProgram['order'] = (request, type, _, id) =>
   type === 'remove'
     ? request('DELETE', `/v1/operator/raft/peer?id=${id}`)
     : request('PUT', `/v1/operator/raft/transfer-leadership?id=${id}`);
 
-const consul: ClusterProgram = {
+const consul: RealClusterProgram = {
   variants: { text: [], json: ['-log-json', '-log-level=debug'] },
   lacks: ['transfer', 'failed-transfer', 'learner', 'wiped'],
   launch: (member, all) => ({
@@ -106,7 +118,7 @@ const consul: ClusterProgram = {
   order: orderAgent,
 };
 
-const nomad: ClusterProgram = {
+const nomad: RealClusterProgram = {
   variants: { text: [], json: ['-log-json', '-log-level=debug'] },
   lacks: ['learner', 'wiped'],
   launch: (member, all) => ({
@@ -140,4 +152,4 @@ const nomad: ClusterProgram = {
   order: orderAgent,
 };
 
-export const CLUSTER_PROGRAMS: Readonly<Record<string, ClusterProgram>> = { etcd, consul, nomad };
+export const REAL_CLUSTER_PROGRAMS: Readonly<Record<string, RealClusterProgram>> = { etcd, consul, nomad };

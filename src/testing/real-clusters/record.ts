@@ -8,7 +8,7 @@ import { basename, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 import { RealCluster } from './cluster';
-import { CLUSTER_PROGRAMS } from './programs';
+import { REAL_CLUSTER_PROGRAMS } from './programs';
 
 /** Each begins with a healthy cluster. The leader is the first of the members. */
 const SCENARIOS: Record<string, (cluster: RealCluster, members: string[]) => Promise<void>> = {
@@ -69,7 +69,7 @@ const SCENARIOS: Record<string, (cluster: RealCluster, members: string[]) => Pro
 const SETTLE_MS = 6500;
 
 export async function main([executable = '', folder, ...chosen]: string[]): Promise<number> {
-  const program = CLUSTER_PROGRAMS[basename(executable)];
+  const program = REAL_CLUSTER_PROGRAMS[basename(executable)];
   if (program === undefined || folder === undefined) {
     console.error('Name the program etcd, consul or nomad, and a folder for the logs.');
     return 2;

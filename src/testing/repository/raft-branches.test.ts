@@ -21,7 +21,7 @@ const EXCEPTIONS = {
   'player/route.ts': 1,
   'player/store/address/parse-address.ts': 1,
   'player/store/address/serialize-address.ts': 2,
-  'player/store/store-core.ts': 1,
+  'player/store/store-internals.ts': 1,
   'site/embed-builder/embed-draft.ts': 1,
   // This test double provides Raft's monitor without a dynamic import.
   'player/store/fake-environment.ts': 1,

@@ -3,14 +3,14 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { EXPERIMENTS } from '../../lab/experiments/catalogue';
 import { CHALLENGES } from '../../lessons/challenges/catalogue';
-import { FIRST_CHAPTER, LESSON_COUNTS } from '../../lessons/home-page-summary';
+import { FIRST_CHAPTER_ID, LESSON_COUNTS } from '../../lessons/lesson-counts';
 import { FAQ_QUESTIONS } from '../../lessons/questions';
-import { SYLLABUS } from '../../player/texts/syllabus';
+import { CHAPTER_SYLLABUS } from '../../player/texts/syllabus';
 
 const readme = readFileSync('README.md', 'utf8');
 
 test.each([
-  ['chapters', SYLLABUS.length],
+  ['chapters', CHAPTER_SYLLABUS.length],
   ['clusters stand still', CHALLENGES.length],
   ['answers', FAQ_QUESTIONS.length],
   ['experiments', EXPERIMENTS.length],
@@ -19,6 +19,6 @@ test.each([
 });
 
 test('the first page counts the same', () => {
-  expect(LESSON_COUNTS).toEqual({ chapters: SYLLABUS.length, challenges: CHALLENGES.length });
-  expect(SYLLABUS[0].id).toBe(FIRST_CHAPTER);
+  expect(LESSON_COUNTS).toEqual({ chapters: CHAPTER_SYLLABUS.length, challenges: CHALLENGES.length });
+  expect(CHAPTER_SYLLABUS[0].id).toBe(FIRST_CHAPTER_ID);
 });

@@ -1,18 +1,18 @@
 /** Fuzzes a user protocol with random failures, and finds the shortest run that violates a property. */
 import type { Violation } from '../../engine/invariants/safety-property';
 import { formatChangedFields } from '../../engine/protocols/user-defined/format-values';
-import { userViolationsIn } from '../../engine/protocols/user-defined/scripted-protocol';
+import { userViolationsIn } from '../../engine/protocols/user-defined/user-protocol-kit';
 import { type AnyRun, MILLISECOND, type Microseconds, type Run, SECOND } from '../../engine/sim';
 import type { ViolatingRun } from '../../lab/fuzz';
-import { runSubtask } from '../../lab/generator-task';
 import { chaosRun } from '../../lab/raft/chaos-runs';
+import { runNestedGeneratorTask } from '../../lab/run-generator-task';
 import { shrinkCounterexamples } from '../../lab/shrink-counterexample';
-import { type CodeFailureResult, catchCodeFailure } from '../rules/errors';
+import { catchUserCodeException, type UserCodeFailedResult } from '../rules/errors';
 import {
-  cachedProgramOf,
+  cachedUserProtocolProgram,
   createUserProtocolRun,
+  protocolAcceptsRequests,
   simulateUserProtocol,
-  takesRequests,
   type UserProtocolCode,
   type UserProtocolRun,
 } from './run-user-protocol';
@@ -39,7 +39,7 @@ export type ProtocolFuzzResult =
   /** Without any failure, no client gets an answer. */
   | { readonly type: 'silent'; readonly run: AnyRun }
   | { readonly type: 'right'; readonly clusters: number; readonly answers: number; readonly promises: number }
-  | CodeFailureResult;
+  | UserCodeFailedResult;
 
 /** Virtual length of each run. */
 const RUN_LENGTH = 5 * SECOND;
@@ -56,11 +56,11 @@ const FIRST_RESPONSE_TIMEOUT = 4 * SECOND;
 
 /** Reports the number of clusters tried. */
 export const fuzzUserProtocol = (hunt: ProtocolFuzzInput): Generator<number, ProtocolFuzzResult, void> =>
-  catchCodeFailure(search(hunt));
+  catchUserCodeException(search(hunt));
 
 function* search({ source, code, seed, runs }: ProtocolFuzzInput): Generator<number, ProtocolFuzzResult, void> {
-  const { promises } = cachedProgramOf(source);
-  const hasClients = takesRequests(source);
+  const { promises } = cachedUserProtocolProgram(source);
+  const hasClients = protocolAcceptsRequests(source);
   const fresh = (at: number, servers: number) => createUserProtocolRun({ source, code }, at, servers);
   let answers = 0;
   const judge = (run: AnyRun, until: Microseconds): ViolatingRun | null => {
@@ -85,7 +85,7 @@ function* search({ source, code, seed, runs }: ProtocolFuzzInput): Generator<num
   const [shortest] = findings.sort((a, b) => lengthUntil(a) - lengthUntil(b) || a.violation.at - b.violation.at);
   if (shortest === undefined) return { type: 'right', clusters: runs, answers, promises: promises.length };
   const usual = (at: number, servers: number) => fresh(at, servers).config;
-  const { best } = yield* runSubtask(shrinkCounterexamples([shortest], judge as never, usual), runs);
+  const { best } = yield* runNestedGeneratorTask(shrinkCounterexamples([shortest], judge as never, usual), runs);
   const { run, violation } = best;
   const { at, property, text, servers } = violation as Violation<string>;
   const { change } = judgeOwn({ run, source }, at);

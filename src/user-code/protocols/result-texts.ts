@@ -1,6 +1,6 @@
 /** Localized sentences for the results of a user protocol. */
 import type { AnyAction, AnyRun } from '../../engine/sim';
-import type { CodeError } from '../rules/errors';
+import type { UserCodeError } from '../rules/errors';
 import type { ProtocolFuzzResult } from './fuzz';
 
 /** One sentence for each event of a counterexample. */
@@ -27,7 +27,7 @@ interface FoundTexts {
   readonly errors: ErrorTexts;
 }
 
-export function protocolErrorSentence({ type, line, detail }: CodeError, errors: ErrorTexts): string {
+export function protocolErrorSentence({ type, line, detail }: UserCodeError, errors: ErrorTexts): string {
   if (type === 'missing') return errors.missing;
   return type === 'thrown' || type === 'answer' ? errors.thrown(line, detail) : errors[type](line ?? 1);
 }

@@ -1,18 +1,18 @@
 /** Simulates and records runs of a user protocol. */
 
-import type { ProtocolConfig } from '../../engine/protocols/default-config';
-import { defaultProtocolConfig } from '../../engine/protocols/protocol-definition';
-import { callOrderKey } from '../../engine/protocols/user-defined/recorded-calls';
+import type { NonRaftRunConfig } from '../../engine/protocols/default-config';
+import { defaultNonRaftRunConfig } from '../../engine/protocols/protocol-definition';
 import type {
-  UserProtocolScript,
+  UserProtocolBehavior,
   UserProtocolStepResult,
   UserProtocolTypes,
   UserProtocolViolation,
-} from '../../engine/protocols/user-defined/script';
-import { createUserProtocolKit } from '../../engine/protocols/user-defined/scripted-protocol';
+} from '../../engine/protocols/user-defined/behavior-types';
+import { recordedCallSortKey } from '../../engine/protocols/user-defined/recorded-call-cache';
+import { createUserProtocolKit } from '../../engine/protocols/user-defined/user-protocol-kit';
 import { type AnyRun, MILLISECOND, type Microseconds, SimulatedWorld, type TransitionObserver } from '../../engine/sim';
-import { type CodeError, CodeFailure } from '../rules/errors';
-import { UserProtocolProgram } from './program';
+import { type UserCodeError, UserCodeException } from '../rules/errors';
+import { UserProtocolProgram } from './user-protocol-program';
 
 /** A run of a user protocol, with its source. */
 export interface UserProtocolRun {
@@ -21,14 +21,14 @@ export interface UserProtocolRun {
 }
 
 /** Whether clients can ask for something. */
-export const takesRequests = (source: string): boolean =>
+export const protocolAcceptsRequests = (source: string): boolean =>
   /^\s*(?:(?:async\s+)?function|const|let|var)\s+request\b/m.test(source);
 
 /** A fresh cluster. `code`: the same text, packed. */
 export function createUserProtocolRun({ source, code }: UserProtocolCode, seed: number, servers: number): AnyRun {
-  const base = defaultProtocolConfig(servers);
-  const clients = { ...base.clients, interval: takesRequests(source) ? 350 * MILLISECOND : 0 };
-  const config: ProtocolConfig = { ...base, clients, code };
+  const base = defaultNonRaftRunConfig(servers);
+  const clients = { ...base.clients, interval: protocolAcceptsRequests(source) ? 350 * MILLISECOND : 0 };
+  const config: NonRaftRunConfig = { ...base, clients, code };
   return { version: 1, protocol: 'own', seed, config, actions: [] };
 }
 
@@ -40,19 +40,19 @@ export interface UserProtocolCode {
 let last: { readonly source: string; readonly program: UserProtocolProgram } | null = null;
 
 /** Cached, because fuzzing simulates thousands of runs with the same source. */
-export function cachedProgramOf(source: string): UserProtocolProgram {
+export function cachedUserProtocolProgram(source: string): UserProtocolProgram {
   if (last?.source !== source) last = { source, program: new UserProtocolProgram(source) };
   return last.program;
 }
 
-/** Plays a run up to a time. Throws a `CodeFailure` if the code fails. */
+/** Plays a run up to a time. Throws a `UserCodeException` if the code fails. */
 export function simulateUserProtocol(
   { run, source }: UserProtocolRun,
   until: Microseconds,
   observe: TransitionObserver<UserProtocolTypes> | null,
   hear?: Hear,
 ): void {
-  const script = cachedProgramOf(source).script(run.seed, run.config.servers, hear !== undefined);
+  const script = cachedUserProtocolProgram(source).script(run.seed, run.config.servers, hear !== undefined);
   const kit = createUserProtocolKit(() => (hear === undefined ? script : heard(script, hear)));
   const cluster = kit.start(run as never);
   new SimulatedWorld<UserProtocolTypes>((world) => kit.create(world), cluster, run as never, observe).advance(
@@ -66,15 +66,15 @@ interface Hear {
   broken(place: number, broken: readonly UserProtocolViolation[]): void;
 }
 
-const heard = (script: UserProtocolScript, hear: Hear): UserProtocolScript => ({
+const heard = (script: UserProtocolBehavior, hear: Hear): UserProtocolBehavior => ({
   carryOut: (host, occasion, now) => {
     const deed = script.carryOut(host, occasion, now);
-    if (deed !== null) hear.deed(callOrderKey(host.id, now), deed);
+    if (deed !== null) hear.deed(recordedCallSortKey(host.id, now), deed);
     return deed;
   },
   judge: (host, told, now) => {
     const broken = script.judge(host, told, now);
-    if (broken.length > 0) hear.broken(callOrderKey(host.id, now), broken);
+    if (broken.length > 0) hear.broken(recordedCallSortKey(host.id, now), broken);
     return broken;
   },
 });
@@ -92,7 +92,7 @@ export interface ProtocolRecording {
   readonly deeds: readonly (readonly [place: number, deed: UserProtocolStepResult])[];
   readonly broken: readonly (readonly [place: number, broken: readonly UserProtocolViolation[]])[];
   readonly promises: readonly string[];
-  readonly error: CodeError | null;
+  readonly error: UserCodeError | null;
 }
 
 /** Recording stops here, because more would slow the page down. */
@@ -112,19 +112,19 @@ export function* recordUserProtocol({
     at = transition.at;
     return deeds.length < MAX_RECORDED_CALLS;
   };
-  const first = callOrderKey(0, since + 1);
+  const first = recordedCallSortKey(0, since + 1);
   const hear: Hear = {
     deed: (place, deed) => void (place >= first && deeds.push([place, deed])),
     broken: (place, breaches) => void (place >= first && broken.push([place, breaches])),
   };
-  let error: CodeError | null = null;
+  let error: UserCodeError | null = null;
   try {
     simulateUserProtocol({ run, source }, until, observe, hear);
   } catch (thrown) {
-    if (!(thrown instanceof CodeFailure)) throw thrown;
+    if (!(thrown instanceof UserCodeException)) throw thrown;
     error = thrown.fault;
   }
   const isWhole = error === null && deeds.length < MAX_RECORDED_CALLS;
-  const promises = at < 0 && error !== null ? [] : cachedProgramOf(source).promises.map(([name]) => name);
+  const promises = at < 0 && error !== null ? [] : cachedUserProtocolProgram(source).promises.map(([name]) => name);
   return { until: isWhole ? until : at, deeds, broken, promises, error };
 }

@@ -1,10 +1,10 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { loadProtocol } from '../../engine/protocols/kit-registry';
-import { cacheRecordedCalls } from '../../engine/protocols/user-defined/recorded-calls';
-import { type AnyRun, recordAction, SECOND } from '../../engine/sim';
-import { clusterAt, createTrace, forkTrace } from '../../engine/trace/history';
-import type { Trace } from '../../engine/trace/trace';
-import { runTaskToEnd } from '../../lab/generator-task';
+import { cacheRecordedCalls } from '../../engine/protocols/user-defined/recorded-call-cache';
+import { type AnyRun, SECOND, withRecordedAction } from '../../engine/sim';
+import { clusterAt, createTrace, forkTrace } from '../../engine/trace/trace-operations';
+import type { Trace } from '../../engine/trace/trace-types';
+import { runGeneratorToEnd } from '../../lab/run-generator-task';
 import { exampleProtocolSource } from './examples';
 import { fuzzUserProtocol, type ProtocolFuzzResult } from './fuzz';
 import { createUserProtocolRun, type ProtocolRecording, recordUserProtocol } from './run-user-protocol';
@@ -17,7 +17,7 @@ const REGISTER = exampleProtocolSource(TEXTS, 'register');
 beforeAll(() => loadProtocol('own'));
 
 const hunt = (source: string, runs: number): ProtocolFuzzResult =>
-  runTaskToEnd(fuzzUserProtocol, { source, code: 'x', seed: 1, runs });
+  runGeneratorToEnd(fuzzUserProtocol, { source, code: 'x', seed: 1, runs });
 
 describe('a search', () => {
   test.each([
@@ -42,7 +42,7 @@ describe('a search', () => {
 });
 
 const tell = (source: string, run: AnyRun, until: number, since = -1): ProtocolRecording => {
-  const told = runTaskToEnd(recordUserProtocol, { run, source, since, until });
+  const told = runGeneratorToEnd(recordUserProtocol, { run, source, since, until });
   cacheRecordedCalls({ ...told, run, deeds: new Map(told.deeds), broken: new Map(told.broken) }, since);
   return told;
 };
@@ -61,7 +61,7 @@ test('a page replays a run from what it was told, and knows no more than that', 
   expect(statesAt(trace, SECOND)[2]).toMatchObject({ id: 3, leader: 1, log: [{ id: 'C1-1' }, {}, {}] });
 
   // What the reader does to it is known once it is told, and the past stays.
-  const crashed = recordAction(run, SECOND / 2, { type: 'crash', server: 1 });
+  const crashed = withRecordedAction(run, SECOND / 2, { type: 'crash', server: 1 });
   const branch = forkTrace(trace, crashed);
   expect(statesAt(branch, SECOND)).toEqual(statesAt(trace, SECOND / 2 - 1));
   const { deeds } = tell(source, crashed, 2 * SECOND, SECOND / 2 - 1);
@@ -87,8 +87,8 @@ test('a crash takes the memory and leaves the disk', () => {
 const memory = { calls: 0 };
 function start(me) { me.starts++; wait(10); }
 function timeout(me) { me.calls++; wait(10); }`;
-  const crashed = recordAction(fresh(source), SECOND / 2, { type: 'crash', server: 2 });
-  const run = recordAction(crashed, SECOND, { type: 'restart', server: 2 });
+  const crashed = withRecordedAction(fresh(source), SECOND / 2, { type: 'crash', server: 2 });
+  const run = withRecordedAction(crashed, SECOND, { type: 'restart', server: 2 });
   tell(source, run, SECOND + 100_000);
   const [other, restarted] = statesAt(createTrace(run), SECOND + 100_000);
   expect(restarted).toMatchObject({ starts: 2 });

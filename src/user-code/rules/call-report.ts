@@ -1,21 +1,21 @@
 /** One call of a reader's function, as a verdict shows it. All values are text. */
-export interface CallReport {
+export interface UserFunctionCallReport {
   /** The server that called. */
   readonly server: number;
-  readonly given: readonly ArgumentField[];
+  readonly given: readonly UserFunctionArgumentField[];
   /** Null if the function threw. */
   readonly returned: string | null;
   readonly returnedByRaft: string;
   readonly printed: readonly string[];
   /** Nonexistent fields that the function read: first in this call, then in other calls. */
-  readonly unknownFields: readonly UnknownField[];
+  readonly unknownFields: readonly UnknownFieldAccess[];
   /** This call read one of them. */
   readonly readsUnknownField: boolean;
   /** The result depends on `me.matchIndex[0]`, which belongs to no server. */
   readonly countsSlotZero: boolean;
 }
 
-export interface ArgumentField {
+export interface UserFunctionArgumentField {
   /** As in the code: `me.currentTerm`. */
   readonly name: string;
   readonly value: string;
@@ -23,7 +23,7 @@ export interface ArgumentField {
 }
 
 /** A field that the function read, and that does not exist. */
-export interface UnknownField {
+export interface UnknownFieldAccess {
   /** What it was read from, as in `request`; null: from a number. */
   readonly owner: string | null;
   readonly name: string;

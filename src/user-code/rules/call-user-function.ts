@@ -1,27 +1,27 @@
 /** Calls a user function for the decisions of a server. */
-import type { DecisionAnswerType, DecisionId, DecisionMessage, RaftServer } from '../../engine/raft';
+import type { DecisionAnswerOf, DecisionId, DecisionMessage, RaftServer } from '../../engine/raft';
 import { compileUserFunction } from './compile';
-import { createUserConsole, formatValue } from './console';
-import { CodeFailure } from './errors';
+import { createUserConsole, formatConsoleValue } from './console';
+import { UserCodeException } from './errors';
 import { userFunctionArguments } from './function-arguments';
-import { inspectCall, type RecordedCall } from './inspect-call';
+import { inspectUserFunctionCall, type RecordedUserFunctionCall } from './inspect-call';
 import {
   isValidReturnValue,
-  returnedByRaft,
+  referenceReturnValue,
   USER_FUNCTION_SPECS,
   type UserFunctionSource,
   type UserFunctionSpec,
 } from './user-functions';
 
 /**
- * The answer, and what the function returned for it; undefined if it leaves the decision to Raft. Throws a `CodeFailure`
+ * The answer, and what the function returned for it; undefined if it leaves the decision to Raft. Throws a `UserCodeException`
  * if it has no usable answer.
  */
 export type UserFunctionCaller = <D extends DecisionId>(
   decision: D,
   server: Readonly<RaftServer>,
   message: DecisionMessage<D>,
-) => { readonly answer: DecisionAnswerType<D>; readonly returned: unknown } | undefined;
+) => { readonly answer: DecisionAnswerOf<D>; readonly returned: unknown } | undefined;
 
 /** @param print gets what the function writes to the console */
 export function createUserFunctionCaller(
@@ -40,26 +40,29 @@ export function createUserFunctionCaller(
       returned = call({ seed, now }, me, request);
     } catch (error) {
       // A call that timed out or ran out of memory is not repeated.
-      if (!(error instanceof CodeFailure) || error.fault.type !== 'thrown') throw error;
-      throw new CodeFailure(error.fault, inspectCall(written, recordCall(written, server, message, null)));
+      if (!(error instanceof UserCodeException) || error.fault.type !== 'thrown') throw error;
+      throw new UserCodeException(
+        error.fault,
+        inspectUserFunctionCall(written, recordUserFunctionCall(written, server, message, null)),
+      );
     }
     if (!isValidReturnValue(id, returned, server)) {
-      const detail = formatValue(returned);
-      const report = inspectCall(written, recordCall(written, server, message, detail));
-      throw new CodeFailure({ type: 'answer', line: null, detail: detail.slice(0, 60) }, report);
+      const detail = formatConsoleValue(returned);
+      const report = inspectUserFunctionCall(written, recordUserFunctionCall(written, server, message, detail));
+      throw new UserCodeException({ type: 'answer', line: null, detail: detail.slice(0, 60) }, report);
     }
     const answer = answerOf(returned);
     return answer === undefined ? undefined : { answer, returned };
   };
 }
 
-export const recordCall = (
+export const recordUserFunctionCall = (
   { id }: UserFunctionSource,
   server: Readonly<RaftServer>,
   message: DecisionMessage<DecisionId>,
   returned: string | null,
-): RecordedCall => ({
+): RecordedUserFunctionCall => ({
   given: userFunctionArguments(server, message),
   returned,
-  returnedByRaft: formatValue(returnedByRaft(id, server, message)),
+  returnedByRaft: formatConsoleValue(referenceReturnValue(id, server, message)),
 });

@@ -3,7 +3,7 @@
  */
 import { parser } from '@lezer/javascript';
 import { seededRandom } from '../../engine/utils';
-import { CodeFailure } from './errors';
+import { UserCodeException } from './errors';
 
 /** Resource limits of one call. The page must survive a list that grows in a loop, even on a phone. */
 const CALL_LIMITS = {
@@ -16,7 +16,7 @@ const CALL_LIMITS = {
 };
 
 /** The first place that is not JavaScript, as an index in the text; null if there is none. */
-export function syntaxErrorIn(source: string): number | null {
+export function syntaxErrorOffset(source: string): number | null {
   let at: number | null = null;
   parser.parse(source).iterate({
     enter: ({ type, from }) => {
@@ -85,15 +85,15 @@ function insertGuards(source: string): string {
 }
 
 /** The context of a call. It alone determines `Date` and `Math.random`, so that runs are reproducible. */
-export interface CallContext {
+export interface UserCodeCallContext {
   readonly seed: number;
   /** The time of the caller's clock, in milliseconds. */
   readonly now: number;
 }
 
 /** Deterministic replacements for the browser's clock and random numbers. */
-function deterministicGlobals(call: () => CallContext) {
-  let last: CallContext | null = null;
+function deterministicGlobals(call: () => UserCodeCallContext) {
+  let last: UserCodeCallContext | null = null;
   let draws = 0;
   const now = () => call().now;
   const random = () => {
@@ -122,11 +122,11 @@ let beat = () => {};
 /**
  * Makes the worker report that calls still return. Guards cannot stop native code, such as a slow regular expression.
  */
-export const reportLivenessDuringCalls = (tell: () => void): void => {
+export const sendWatchdogPingsDuringCalls = (tell: () => void): void => {
   beat = tell;
 };
 
-/** Tests with `in` first, because `inspectCall` would report reading a missing `length` as the user's mistake. */
+/** Tests with `in` first, because `inspectUserFunctionCall` would report reading a missing `length` as the user's mistake. */
 const lengthOf = (value: unknown): unknown =>
   typeof value === 'string' || (typeof value === 'object' && value !== null && 'length' in value) ? value.length : 0;
 
@@ -134,8 +134,8 @@ const lengthOf = (value: unknown): unknown =>
 export interface LoadedUserCode {
   /** The requested definitions by name; undefined if the source lacks one. */
   readonly found: Readonly<Record<string, unknown>>;
-  /** Runs `work`, which calls user code, under the limits. Throws a `CodeFailure` if that code throws. */
-  run<T>(call: CallContext, work: () => T): T;
+  /** Runs `work`, which calls user code, under the limits. Throws a `UserCodeException` if that code throws. */
+  run<T>(call: UserCodeCallContext, work: () => T): T;
   /** The generator behind the user code's `Math.random`. */
   random(): number;
 }
@@ -150,25 +150,25 @@ export function evaluateUserCode(
   names: readonly string[],
   tools: Readonly<Record<string, unknown>> = {},
 ): LoadedUserCode {
-  const wrong = syntaxErrorIn(source);
-  if (wrong !== null) throw new CodeFailure({ type: 'syntax', line: lineAtOffset(source, wrong), detail: '' });
+  const wrong = syntaxErrorOffset(source);
+  if (wrong !== null) throw new UserCodeException({ type: 'syntax', line: lineAtOffset(source, wrong), detail: '' });
   let begun = 0;
   let turns = 0;
   let room = 0;
   const $turn = (line: number) => {
     turns++;
     if (turns > CALL_LIMITS.turns || (turns % 1024 === 0 && performance.now() - begun > CALL_LIMITS.time)) {
-      throw new CodeFailure({ type: 'endless', line, detail: '' });
+      throw new UserCodeException({ type: 'endless', line, detail: '' });
     }
   };
   const $made = <T>(value: T, line: number): T => {
     const size = lengthOf(value);
     if (typeof size === 'number' && size > 0) room += size;
-    if (room > CALL_LIMITS.room) throw new CodeFailure({ type: 'memory', line, detail: '' });
+    if (room > CALL_LIMITS.room) throw new UserCodeException({ type: 'memory', line, detail: '' });
     return value;
   };
-  let current: CallContext = { seed: 0, now: 0 };
-  const run = <T>(call: CallContext, work: () => T): T => {
+  let current: UserCodeCallContext = { seed: 0, now: 0 };
+  const run = <T>(call: UserCodeCallContext, work: () => T): T => {
     current = call;
     begun = performance.now();
     if (begun - lastBeat > LIVENESS_INTERVAL_MS) {
@@ -189,15 +189,15 @@ export function evaluateUserCode(
   return { found, run, random: world.Math.random };
 }
 
-/** Compiles the named function. Each call takes a `CallContext`, and throws a `CodeFailure` if the code throws. */
+/** Compiles the named function. Each call takes a `UserCodeCallContext`, and throws a `UserCodeException` if the code throws. */
 export function compileUserFunction(
   source: string,
   name: string,
   tools: Readonly<Record<string, unknown>> = {},
-): (call: CallContext, ...values: unknown[]) => unknown {
+): (call: UserCodeCallContext, ...values: unknown[]) => unknown {
   const { found, run } = evaluateUserCode(source, [name], tools);
   const written = found[name];
-  if (typeof written !== 'function') throw new CodeFailure({ type: 'missing', line: null, detail: name });
+  if (typeof written !== 'function') throw new UserCodeException({ type: 'missing', line: null, detail: name });
   return (call, ...values) => run(call, () => written(...values));
 }
 
@@ -205,9 +205,9 @@ function attempt<T>(work: () => T): T {
   try {
     return work();
   } catch (error) {
-    if (error instanceof CodeFailure) throw error;
+    if (error instanceof UserCodeException) throw error;
     const detail = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-    throw new CodeFailure({ type: 'thrown', line: errorLineOf(error), detail });
+    throw new UserCodeException({ type: 'thrown', line: errorLineOf(error), detail });
   }
 }
 

@@ -4,7 +4,7 @@ const MAX_LINE_CHARS = 300;
 const MAX_DEPTH = 4;
 
 /** A value as one would write it in JavaScript. */
-export function formatValue(value: unknown): string {
+export function formatConsoleValue(value: unknown): string {
   const text = literal(value, 0);
   return text.length > MAX_LINE_CHARS ? `${text.slice(0, MAX_LINE_CHARS)}…` : text;
 }
@@ -29,14 +29,14 @@ export function createUserConsole(print?: (line: string) => void) {
   const log = (...values: unknown[]) =>
     print?.(
       values
-        .map((value) => (typeof value === 'string' ? value.slice(0, MAX_LINE_CHARS) : formatValue(value)))
+        .map((value) => (typeof value === 'string' ? value.slice(0, MAX_LINE_CHARS) : formatConsoleValue(value)))
         .join(' '),
     );
   return { log, info: log, warn: log, error: log, debug: log, table: log, dir: log };
 }
 
 /** A line that a server has printed. */
-export interface PrintedLine {
+export interface ConsoleLine {
   /** Virtual microseconds. */
   readonly at: number;
   /** 0: the code printed it when it was loaded. */

@@ -1,7 +1,7 @@
 /** The functions to write, easiest first. Each has starter code that runs but is not correct yet. */
 import type { UserFunctionId } from './user-functions';
 
-export interface FunctionExercise {
+export interface UserFunctionExercise {
   readonly id: UserFunctionId;
   /** The section of the paper that describes it. */
   readonly section: string;
@@ -12,7 +12,7 @@ export interface FunctionExercise {
   readonly mistake: string;
 }
 
-export const FUNCTION_EXERCISES: readonly FunctionExercise[] = [
+export const USER_FUNCTION_EXERCISES: readonly UserFunctionExercise[] = [
   {
     id: 'grantVote',
     section: 'Figure 2, RequestVote; §5.2, §5.4.1',
@@ -113,5 +113,5 @@ export const exerciseChallengeId = (id: UserFunctionId): string =>
   `write-${id.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 
 /** The exercise of such a name; null for any other challenge. */
-export const exerciseOfChallenge = (challenge: string): FunctionExercise | null =>
-  FUNCTION_EXERCISES.find(({ id }) => exerciseChallengeId(id) === challenge) ?? null;
+export const exerciseOfChallengeId = (challenge: string): UserFunctionExercise | null =>
+  USER_FUNCTION_EXERCISES.find(({ id }) => exerciseChallengeId(id) === challenge) ?? null;

@@ -7,26 +7,26 @@ import {
   MILLISECOND,
   type Microseconds,
   type Run,
-  recordAction,
   SECOND,
   type TransitionObserver,
+  withRecordedAction,
 } from '../../engine/sim';
 import { findFirstViolation, type ViolatingRun } from '../../lab/fuzz';
-import { runSubtask } from '../../lab/generator-task';
-import { searchWithinSpace } from '../../lab/guided-search';
+import { exploreSearchSpace } from '../../lab/guided-search';
 import { faultFreeRun } from '../../lab/raft/chaos-runs';
 import { raftCornerCaseSpace } from '../../lab/raft/corner-case-space';
+import { runNestedGeneratorTask } from '../../lab/run-generator-task';
 import { shrinkCounterexamples } from '../../lab/shrink-counterexample';
-import type { CallReport } from './call-report';
-import { type CodeFailureResult, catchCodeFailure } from './errors';
-import { inspectCall, type RecordedCall } from './inspect-call';
+import type { UserFunctionCallReport } from './call-report';
+import { FUZZ_RUN_DURATION, nthFuzzRun, raftOptionsForExercise } from './demo-and-fuzz-runs';
+import { catchUserCodeException, type UserCodeFailedResult } from './errors';
+import { inspectUserFunctionCall, type RecordedUserFunctionCall } from './inspect-call';
 import {
   type DeviationFromRaft,
-  decideByUserFunction,
   simulateUserFunction,
   type UserFunctionSimulation,
+  userFunctionDecisionOverride,
 } from './run-user-function';
-import { FUZZ_RUN_LENGTH, fuzzRunAt, optionsForUserFunction } from './test-clusters';
 import type { UserFunctionId, UserFunctionSource } from './user-functions';
 
 export interface FunctionFuzzInput extends UserFunctionSource {
@@ -53,7 +53,7 @@ interface Right {
 }
 
 /** The outcome of fuzzing a function. */
-export type FunctionFuzzResult = (Finding & { readonly call: CallReport }) | Right | CodeFailureResult;
+export type FunctionFuzzResult = (Finding & { readonly call: UserFunctionCallReport }) | Right | UserCodeFailedResult;
 
 /** Fuzzing continues after the first finding, because a later one may be shorter. */
 const MAX_FINDINGS = 4;
@@ -63,30 +63,32 @@ const isSmall = ({ run }: Pick<ViolatingRun, 'run'>): boolean => run.config.serv
 
 /** Reports the number of clusters tried. */
 export const fuzzUserFunction = (hunt: FunctionFuzzInput): Generator<number, FunctionFuzzResult, void> =>
-  catchCodeFailure(searchAndInspect(hunt));
+  catchUserCodeException(searchAndInspect(hunt));
 
 function* searchAndInspect(hunt: FunctionFuzzInput): Generator<number, FunctionFuzzResult, void> {
-  const samples = new Map<RuleId, RecordedCall>();
+  const samples = new Map<RuleId, RecordedUserFunctionCall>();
   const found = yield* search(hunt, samples);
-  return found.type === 'right' ? found : { ...found, call: inspectCall(hunt, found.because.call, samples.values()) };
+  return found.type === 'right'
+    ? found
+    : { ...found, call: inspectUserFunctionCall(hunt, found.because.call, samples.values()) };
 }
 
 /** @param samples is filled with one sample call for each rule */
 function* search(
   hunt: FunctionFuzzInput,
-  samples: Map<RuleId, RecordedCall>,
+  samples: Map<RuleId, RecordedUserFunctionCall>,
 ): Generator<number, Finding | Right, void> {
   const { seed, runs, corners = 9 } = hunt;
-  const calm = faultFreeRun(seed, 5, optionsForUserFunction(hunt.id));
+  const calm = faultFreeRun(seed, 5, raftOptionsForExercise(hunt.id));
   const stuck = stuckIn(calm, hunt);
   if (stuck !== null) return stuck;
   let findings: ViolatingRun[] = [];
   let differs: { readonly played: UserFunctionSimulation; readonly because: DeviationFromRaft } | null = null;
   let decisions = 0;
   for (let i = 0; i < runs && findings.filter(isSmall).length < MAX_FINDINGS; i++) {
-    const run = fuzzRunAt(hunt.id, seed, i);
+    const run = nthFuzzRun(hunt.id, seed, i);
     if (findings.length > 0 && !isSmall({ run })) continue;
-    const { broken, played } = judgeWritten(run, FUZZ_RUN_LENGTH, hunt);
+    const { broken, played } = judgeWritten(run, FUZZ_RUN_DURATION, hunt);
     decisions += played.decisions;
     for (const [rule, call] of played.samples) if (!samples.has(rule)) samples.set(rule, call);
     if (broken !== null) findings.push(broken);
@@ -106,15 +108,18 @@ function* search(
   // Random runs rarely reach corner cases, so the guided search looks for one where the deviation does harm.
   for (let round = 0; round < corners && findings.length === 0; round++) {
     const corners = { seed: GUIDED_SEARCH_SEED, off: [], like: SEARCH_RULES[hunt.id], round };
-    const steps = searchWithinSpace(raftCornerCaseSpace(corners, { decide: decideByUserFunction(hunt), judge }), {
-      ...corners,
-      moves: 20_000,
-    });
-    findings = [...(yield* runSubtask(steps, runs)).findings];
+    const steps = exploreSearchSpace(
+      raftCornerCaseSpace(corners, { decide: userFunctionDecisionOverride(hunt), judge }),
+      {
+        ...corners,
+        moves: 20_000,
+      },
+    );
+    findings = [...(yield* runNestedGeneratorTask(steps, runs)).findings];
   }
   if (findings.length === 0)
     return { type: 'differs', run: differs.played.run, because: differs.because, clusters: runs };
-  return explainViolation((yield* runSubtask(shrinkCounterexamples(findings, judge), runs)).best, hunt);
+  return explainViolation((yield* runNestedGeneratorTask(shrinkCounterexamples(findings, judge), runs)).best, hunt);
 }
 
 /** A seed with which the guided search finds violations quickly. */
@@ -158,7 +163,7 @@ function explainViolation({ run, violation }: ViolatingRun, written: UserFunctio
 }
 
 /** All servers stand for election at once. */
-const splitVoteRun = (calm: Run): Run => recordAction(calm, 20 * MILLISECOND, { type: 'alignTimers' });
+const splitVoteRun = (calm: Run): Run => withRecordedAction(calm, 20 * MILLISECOND, { type: 'alignTimers' });
 
 /** The first leader fails, and a follower with it. Three of five are left. */
 const bareMajorityRun = (calm: Run): Run =>
@@ -168,7 +173,7 @@ const bareMajorityRun = (calm: Run): Run =>
       [SECOND, { type: 'crash', server: 1 }],
       [SECOND + 1, { type: 'crash', server: 2 }],
     ] as const
-  ).reduce((run, [at, action]) => recordAction(run, at, action), calm);
+  ).reduce((run, [at, action]) => withRecordedAction(run, at, action), calm);
 
 /** How long a majority may take to elect a leader and store a value. */
 const PROGRESS_TIMEOUT = 4 * SECOND;

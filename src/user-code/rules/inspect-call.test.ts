@@ -1,30 +1,31 @@
 import { expect, test } from 'vitest';
 import { SECOND } from '../../engine/sim';
-import { userFunction as texts } from '../../i18n/en/user-code/user-function';
-import { runTaskToEnd } from '../../lab/generator-task';
+import { userFunctionTexts as texts } from '../../i18n/en/user-code/user-function';
+import { runGeneratorToEnd } from '../../lab/run-generator-task';
 import { REFERENCE_USER_FUNCTIONS } from '../../testing/reference-user-functions';
 import {
-  type CallReport,
+  codingHintSentences,
   fuzzUserFunction,
-  hintSentences,
   raftReasonSentence,
   recordUserFunction,
+  type UserFunctionCallReport,
   type UserFunctionId,
   userFunctionDemoRun,
 } from '.';
-import { formatValue } from './console';
+import { formatConsoleValue } from './console';
 
 const hunt = (id: UserFunctionId, source: string) =>
-  runTaskToEnd(fuzzUserFunction, { id, source, seed: 1, runs: 6, corners: 0 });
+  runGeneratorToEnd(fuzzUserFunction, { id, source, seed: 1, runs: 6, corners: 0 });
 
-function callOf(id: UserFunctionId, source: string): CallReport {
+function callOf(id: UserFunctionId, source: string): UserFunctionCallReport {
   const found = hunt(id, source);
   if (found.type === 'right' || found.call === undefined) throw new Error('no call was reported');
   return found.call;
 }
 
 const changed = (id: UserFunctionId, from: string, to: string) => REFERENCE_USER_FUNCTIONS[id].replace(from, to);
-const valuesIn = ({ given }: CallReport) => Object.fromEntries(given.map(({ name, value }) => [name, value]));
+const valuesIn = ({ given }: UserFunctionCallReport) =>
+  Object.fromEntries(given.map(({ name, value }) => [name, value]));
 
 test('half of an even cluster is no majority', () => {
   const call = callOf('commitEntries', changed('commitEntries', 'length > me', 'length >= me'));
@@ -57,13 +58,13 @@ test.each([
   ['me.logs.length > 0', 'Line 2 reads me.logs, which does not exist. Did you mean me.log?'],
 ])('%s names the field that does not exist', (answer, sentence) => {
   const call = callOf('grantVote', `function grantVote(me, request) {\n  return ${answer};\n}`);
-  expect(hintSentences(call, texts)).toEqual([sentence]);
+  expect(codingHintSentences(call, texts)).toEqual([sentence]);
 });
 
 test('a field that does not exist is named, too, if the call of the verdict does not reach it', () => {
   const source = `const grantVote = (me, request) =>
     request.term >= me.currentTerm && (me.votedFor === null || me.votedFor === request.candidateId);`;
-  const found = runTaskToEnd(fuzzUserFunction, { id: 'grantVote', source, seed: 1, runs: 40 });
+  const found = runGeneratorToEnd(fuzzUserFunction, { id: 'grantVote', source, seed: 1, runs: 40 });
   expect(found).toMatchObject({
     because: { rule: 'refuseStaleLog' },
     call: { readsUnknownField: false, unknownFields: [{ name: 'candidateId', line: 2, nearest: 'request.from' }] },
@@ -73,7 +74,7 @@ test('a field that does not exist is named, too, if the call of the verdict does
 test('a field of a number is named, and no rule is cited for it', () => {
   const found = hunt('acceptEntries', changed('acceptEntries', 'prevLogIndex]', 'prevLogIndex].term'));
   if (found.type !== 'stuck') throw new Error(found.type);
-  expect(hintSentences(found.call, texts)).toEqual([expect.stringMatching(/^Line 2 reads \.term of a number/)]);
+  expect(codingHintSentences(found.call, texts)).toEqual([expect.stringMatching(/^Line 2 reads \.term of a number/)]);
   expect(raftReasonSentence('acceptEntries', found.because, found.call, texts)).toBe('');
   expect(Object.getPrototypeOf(Number.prototype)).toBe(Object.prototype);
 });
@@ -99,7 +100,7 @@ test('the console has a line for each call of a run, and the verdict has those o
   const source = `console.log('loaded');
     function standForElection(me) { console.log('I am', { id: me.id }); return { currentTerm: 1, votedFor: null }; }`;
   const id = 'standForElection';
-  const told = runTaskToEnd(recordUserFunction, { id, source, run: userFunctionDemoRun(id), until: SECOND });
+  const told = runGeneratorToEnd(recordUserFunction, { id, source, run: userFunctionDemoRun(id), until: SECOND });
   if (told.type !== 'played') throw new Error(told.error.detail);
   const [loaded, first, second] = told.printed;
   expect(loaded).toEqual({ at: 0, server: 0, text: 'loaded' });
@@ -111,7 +112,7 @@ test('the console has a line for each call of a run, and the verdict has those o
 test('values that contain themselves, or are huge, give a short line', () => {
   const loop: unknown[] = [];
   loop.push(loop);
-  expect(formatValue(loop)).toBe('[[[[…]]]]');
-  expect(formatValue(new Array(100_000).fill(1))).toHaveLength(301);
-  expect(formatValue([undefined, Number.NaN, 'a', new Set([1]), {}])).toBe('[undefined, NaN, "a", [1], {}]');
+  expect(formatConsoleValue(loop)).toBe('[[[[…]]]]');
+  expect(formatConsoleValue(new Array(100_000).fill(1))).toHaveLength(301);
+  expect(formatConsoleValue([undefined, Number.NaN, 'a', new Set([1]), {}])).toBe('[undefined, NaN, "a", [1], {}]');
 });

@@ -1,26 +1,26 @@
 /** Repeats one call of a user function and records what it reads and prints. Separate, so that fuzzing stays fast. */
-import { closestSpelling } from '../../engine/spelling';
-import type { CallReport, UnknownField } from './call-report';
+import { closestSpelling } from '../../engine/spelling-suggestions';
+import type { UnknownFieldAccess, UserFunctionCallReport } from './call-report';
 import { compileUserFunction, errorLineOf } from './compile';
-import { createUserConsole, formatValue } from './console';
-import { CodeFailure } from './errors';
-import { FUNCTION_EXERCISES } from './exercises';
+import { createUserConsole, formatConsoleValue } from './console';
+import { UserCodeException } from './errors';
+import { USER_FUNCTION_EXERCISES } from './exercises';
 import type { UserFunctionArguments } from './function-arguments';
 import type { UserFunctionSource } from './user-functions';
 
 /** A call as it happened in a run. */
-export interface RecordedCall extends Pick<CallReport, 'returned' | 'returnedByRaft'> {
+export interface RecordedUserFunctionCall extends Pick<UserFunctionCallReport, 'returned' | 'returnedByRaft'> {
   readonly given: UserFunctionArguments;
 }
 
 const MAX_PRINTED_LINES = 20;
 
 /** @param others more calls, which may reach other lines */
-export function inspectCall(
+export function inspectUserFunctionCall(
   written: UserFunctionSource,
-  call: RecordedCall,
-  others: Iterable<RecordedCall> = [],
-): CallReport {
+  call: RecordedUserFunctionCall,
+  others: Iterable<RecordedUserFunctionCall> = [],
+): UserFunctionCallReport {
   const report = reportOn(written, call);
   const all = [report, ...[...others].map((other) => reportOn(written, other))].flatMap((one) => one.unknownFields);
   return {
@@ -29,10 +29,13 @@ export function inspectCall(
   };
 }
 
-function reportOn(written: UserFunctionSource, { given, returned, returnedByRaft }: RecordedCall): CallReport {
+function reportOn(
+  written: UserFunctionSource,
+  { given, returned, returnedByRaft }: RecordedUserFunctionCall,
+): UserFunctionCallReport {
   const fields = fieldsOf(given);
   const read = new Set<string>();
-  const unknownFields = new Map<string, UnknownField>();
+  const unknownFields = new Map<string, UnknownFieldAccess>();
   const printed: string[] = [];
   const onRead: OnRead = (owner, name, exists) => {
     const path = `${owner}.${name}`;
@@ -51,14 +54,14 @@ function reportOn(written: UserFunctionSource, { given, returned, returnedByRaft
     request: withReadTracking(given.request, 'request', onRead),
   };
   const result = watchingNumbers(onRead, () => repeat(written, watchedGiven, (line) => printed.push(line)));
-  const listed = FUNCTION_EXERCISES.find(({ id }) => id === written.id)?.given ?? [];
+  const listed = USER_FUNCTION_EXERCISES.find(({ id }) => id === written.id)?.given ?? [];
   return {
     server: given.me.id,
     given: [...fields]
       .filter(([name]) => listed.includes(name) || read.has(name))
       .map(([name, value]) => ({
         name,
-        value: name === 'me.log' ? formatLog(given.me.log) : formatValue(value),
+        value: name === 'me.log' ? formatLog(given.me.log) : formatConsoleValue(value),
         isRead: read.has(name),
       })),
     returned,
@@ -80,11 +83,11 @@ function repeat(
   print?: (line: string) => void,
 ): string | null {
   try {
-    return formatValue(
+    return formatConsoleValue(
       compileUserFunction(source, id, { console: createUserConsole(print) })({ seed, now }, me, request),
     );
   } catch (error) {
-    if (error instanceof CodeFailure) return null;
+    if (error instanceof UserCodeException) return null;
     throw error;
   }
 }
@@ -163,7 +166,7 @@ function nearestField(owner: string | null, name: string, fields: ReadonlyMap<st
 const LISTED_ENTRIES = 12;
 
 function formatLog(terms: readonly number[]): string {
-  if (terms.length <= LISTED_ENTRIES) return formatValue(terms);
+  if (terms.length <= LISTED_ENTRIES) return formatConsoleValue(terms);
   const starts = terms.flatMap((term, index) => (index > 0 && term !== terms[index - 1] ? [index] : []));
   return starts
     .map((first, i) => {

@@ -2,9 +2,9 @@
 import { parser } from '@lezer/javascript';
 import { describe, expect, test } from 'vitest';
 import { REFERENCE_USER_FUNCTIONS } from '../../testing/reference-user-functions';
-import { CodeFailure } from './errors';
+import { FUZZ_RUN_DURATION, nthFuzzRun } from './demo-and-fuzz-runs';
+import { UserCodeException } from './errors';
 import { simulateUserFunction } from './run-user-function';
-import { FUZZ_RUN_LENGTH, fuzzRunAt } from './test-clusters';
 import { USER_FUNCTION_IDS, type UserFunctionId } from './user-functions';
 
 const COMPARISONS = ['<', '<=', '>', '>=', '===', '!=='];
@@ -157,10 +157,11 @@ const CLUSTERS = 1000;
 function isCaught(id: UserFunctionId, source: string): boolean {
   try {
     return upTo(CLUSTERS - 1).some(
-      (place) => simulateUserFunction(fuzzRunAt(id, 1, place), FUZZ_RUN_LENGTH, { id, source }).differences.length > 0,
+      (place) =>
+        simulateUserFunction(nthFuzzRun(id, 1, place), FUZZ_RUN_DURATION, { id, source }).differences.length > 0,
     );
   } catch (error) {
-    if (error instanceof CodeFailure) return true;
+    if (error instanceof UserCodeException) return true;
     throw error;
   }
 }

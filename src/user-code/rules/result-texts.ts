@@ -1,5 +1,5 @@
-import type { CallReport, UnknownField } from './call-report';
-import type { CodeError } from './errors';
+import type { UnknownFieldAccess, UserFunctionCallReport } from './call-report';
+import type { UserCodeError } from './errors';
 import type { FunctionFuzzResult } from './fuzz';
 import type { DeviationFromRaft } from './run-user-function';
 import { USER_FUNCTION_SPECS, type UserFunctionId } from './user-functions';
@@ -26,8 +26,8 @@ interface ErrorTexts {
   durable(found: string): string;
 }
 
-export function codeErrorSentence(
-  { type, line, detail }: CodeError,
+export function userCodeErrorSentence(
+  { type, line, detail }: UserCodeError,
   id: UserFunctionId,
   { errors }: { readonly errors: ErrorTexts },
 ): string {
@@ -53,17 +53,20 @@ export function functionFuzzSentence(
     case 'broken':
       return broken(found);
     case 'failed':
-      return codeErrorSentence(found.error, id, texts);
+      return userCodeErrorSentence(found.error, id, texts);
   }
 }
 
 interface HintTexts {
-  unknownField(field: UnknownField): string;
+  unknownField(field: UnknownFieldAccess): string;
   readonly slotZero: string;
 }
 
 /** Hints on coding errors in a call: reading unknown fields, and counting `matchIndex[0]`, which is no server. */
-export const hintSentences = ({ unknownFields, countsSlotZero }: CallReport, texts: HintTexts): readonly string[] => [
+export const codingHintSentences = (
+  { unknownFields, countsSlotZero }: UserFunctionCallReport,
+  texts: HintTexts,
+): readonly string[] => [
   ...unknownFields.slice(0, 3).map(texts.unknownField),
   ...(countsSlotZero ? [texts.slotZero] : []),
 ];
@@ -76,7 +79,7 @@ interface ReasonTexts {
 export function raftReasonSentence(
   id: UserFunctionId,
   { rule }: DeviationFromRaft,
-  call: CallReport,
+  call: UserFunctionCallReport,
   texts: ReasonTexts,
 ): string {
   return call.readsUnknownField || call.countsSlotZero ? '' : (texts.exercises[id].reasons[rule] ?? '');

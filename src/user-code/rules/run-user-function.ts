@@ -3,7 +3,7 @@
  * action, so the run replays without the function.
  */
 import type { ServerId, Term } from '../../engine/cluster-model';
-import type { DecisionAnswer, DecisionAnswerType, DecisionId, DecisionOverride, RuleId } from '../../engine/raft';
+import type { DecisionAnswer, DecisionAnswerOf, DecisionId, DecisionOverride, RuleId } from '../../engine/raft';
 import {
   advanceCluster,
   createRaftCluster,
@@ -13,9 +13,9 @@ import {
   type SimulatedCluster,
   type TransitionObserver,
 } from '../../engine/sim';
-import { createUserFunctionCaller, recordCall, type UserFunctionCaller } from './call-user-function';
-import { formatValue, type PrintedLine } from './console';
-import type { RecordedCall } from './inspect-call';
+import { createUserFunctionCaller, recordUserFunctionCall, type UserFunctionCaller } from './call-user-function';
+import { type ConsoleLine, formatConsoleValue } from './console';
+import type { RecordedUserFunctionCall } from './inspect-call';
 import type { UserFunctionSource } from './user-functions';
 
 /** An answer that Raft would not have given. */
@@ -30,7 +30,7 @@ export interface DeviationFromRaft {
   readonly decision: DecisionAnswer;
   /** The rule of Raft that asks for something else. */
   readonly rule: RuleId;
-  readonly call: RecordedCall;
+  readonly call: RecordedUserFunctionCall;
 }
 
 export interface UserFunctionSimulation {
@@ -38,7 +38,7 @@ export interface UserFunctionSimulation {
   readonly run: Run;
   readonly differences: readonly DeviationFromRaft[];
   /** The first call for each rule by which Raft decided. Together they reach most lines of a function. */
-  readonly samples: ReadonlyMap<RuleId, RecordedCall>;
+  readonly samples: ReadonlyMap<RuleId, RecordedUserFunctionCall>;
   /** How often the function was asked. */
   readonly decisions: number;
 }
@@ -53,7 +53,7 @@ function cachedCaller(written: UserFunctionSource): UserFunctionCaller {
 }
 
 /** Decides by the function, without remembering anything. */
-export function decideByUserFunction(written: UserFunctionSource): DecisionOverride {
+export function userFunctionDecisionOverride(written: UserFunctionSource): DecisionOverride {
   const ask = cachedCaller(written);
   return (decision, own, server, message) => (ask(decision, server, message) ?? own).answer;
 }
@@ -62,7 +62,7 @@ export function decideByUserFunction(written: UserFunctionSource): DecisionOverr
 function askAloud(
   written: UserFunctionSource,
   cluster: SimulatedCluster,
-  print: (line: PrintedLine) => void,
+  print: (line: ConsoleLine) => void,
 ): UserFunctionCaller {
   let caller = { server: 0, decision: '' };
   let first = { ...caller, at: -1 };
@@ -78,10 +78,10 @@ function askAloud(
 
 interface Watchers {
   readonly observe?: TransitionObserver;
-  readonly print?: (line: PrintedLine) => void;
+  readonly print?: (line: ConsoleLine) => void;
 }
 
-/** Plays a run up to a time. Throws a `CodeFailure` if the function fails. */
+/** Plays a run up to a time. Throws a `UserCodeException` if the function fails. */
 export function simulateUserFunction(
   run: Run,
   until: Microseconds,
@@ -95,13 +95,13 @@ export function simulateUserFunction(
   const taken: Microseconds[] = [];
   const since: Microseconds[] = [];
   const asked = new Map<string, Microseconds>();
-  const samples = new Map<RuleId, RecordedCall>();
+  const samples = new Map<RuleId, RecordedUserFunctionCall>();
   let decisions = 0;
   const decide: DecisionOverride = (decision, own, server, message) => {
     const reply = ask(decision, server, message);
     if (reply === undefined) return own.answer;
     const { answer, returned } = reply;
-    const call = () => recordCall(written, server, message, formatValue(returned));
+    const call = () => recordUserFunctionCall(written, server, message, formatConsoleValue(returned));
     decisions++;
     if (!samples.has(own.rule)) samples.set(own.rule, call());
     const kind = `${server.id} ${decision}`;
@@ -132,7 +132,7 @@ export function simulateUserFunction(
   return { run: { ...run, actions: all }, differences, samples, decisions };
 }
 
-const told = <D extends DecisionId>(type: D, answer: DecisionAnswerType<D>) =>
+const told = <D extends DecisionId>(type: D, answer: DecisionAnswerOf<D>) =>
   ({ type, answer }) as unknown as DecisionAnswer;
 
 /** Schedules each deviation as an action at the last free instant before it, so that no other event moves. */

@@ -2,22 +2,22 @@ import { describe, expect, test } from 'vitest';
 import { findViolations } from '../../engine/invariants/safety-monitor';
 import { defaultRaftOptions } from '../../engine/raft';
 import { decodeRun } from '../../engine/share/run-link';
-import { advanceCluster, createRaftCluster, digestCluster, SECOND, type TransitionObserver } from '../../engine/sim';
-import { runTaskToEnd } from '../../lab/generator-task';
+import { advanceCluster, createRaftCluster, hashCluster, SECOND, type TransitionObserver } from '../../engine/sim';
 import { chaosRun } from '../../lab/raft/chaos-runs';
+import { runGeneratorToEnd } from '../../lab/run-generator-task';
 import { REFERENCE_USER_FUNCTIONS } from '../../testing/reference-user-functions';
 import {
-  FUNCTION_EXERCISES,
   type FunctionFuzzResult,
   fuzzUserFunction,
   simulateUserFunction,
+  USER_FUNCTION_EXERCISES,
   type UserFunctionId,
 } from '.';
 import { compileUserFunction } from './compile';
-import { CodeFailure } from './errors';
+import { UserCodeException } from './errors';
 
 const hunt = (id: UserFunctionId, source: string, runs = 40): FunctionFuzzResult =>
-  runTaskToEnd(fuzzUserFunction, { id, source, seed: 1, runs });
+  runGeneratorToEnd(fuzzUserFunction, { id, source, seed: 1, runs });
 
 test.each(Object.entries(REFERENCE_USER_FUNCTIONS))('a right %s agrees with Raft in every decision', (id, source) => {
   const found = hunt(id as UserFunctionId, source, 12);
@@ -79,15 +79,18 @@ test('a server that never votes leaves the cluster without a leader', () => {
   expect(found).toMatchObject({ type: 'stuck', what: 'leader', because: { rule: 'grantVote' } });
 });
 
-test.each(FUNCTION_EXERCISES)('the start of $id goes wrong in the run that lectures show', ({ id, start, mistake }) => {
-  const shown = decodeRun(mistake);
-  if (!shown.ok) throw new Error('the link is damaged');
-  const [violation] = findViolations(shown.value, 6 * SECOND);
-  expect(violation).toBeDefined();
-  const actions = shown.value.actions.filter(({ action }) => action.type !== 'decide');
-  const played = simulateUserFunction({ ...shown.value, actions }, violation.at, { id, source: start });
-  expect(findViolations(played.run, violation.at)).toMatchObject([{ property: violation.property }]);
-});
+test.each(USER_FUNCTION_EXERCISES)(
+  'the start of $id goes wrong in the run that lectures show',
+  ({ id, start, mistake }) => {
+    const shown = decodeRun(mistake);
+    if (!shown.ok) throw new Error('the link is damaged');
+    const [violation] = findViolations(shown.value, 6 * SECOND);
+    expect(violation).toBeDefined();
+    const actions = shown.value.actions.filter(({ action }) => action.type !== 'decide');
+    const played = simulateUserFunction({ ...shown.value, actions }, violation.at, { id, source: start });
+    expect(findViolations(played.run, violation.at)).toMatchObject([{ property: violation.property }]);
+  },
+);
 
 test.each([
   ['stands once', "me.role === 'candidate' ? null : { currentTerm: me.currentTerm + 1, votedFor: me.id }"],
@@ -103,13 +106,13 @@ test('a leader that waits for every server stores nothing once two of five have 
     const index = Math.min(...me.servers.map((id) => me.matchIndex[id] ?? 0));
     return me.log[index] === me.currentTerm ? Math.max(index, me.commitIndex) : me.commitIndex;
   }`;
-  const found = runTaskToEnd(fuzzUserFunction, { id: 'commitEntries', source, seed: 1, runs: 4 });
+  const found = runGeneratorToEnd(fuzzUserFunction, { id: 'commitEntries', source, seed: 1, runs: 4 });
   expect(found).toMatchObject({ type: 'stuck', what: 'commit', because: { rule: 'commitByCounting' } });
 });
 
 test('a harmless difference, such as a log that is never dropped, is told as one', () => {
   const source = 'const takeSnapshot = () => 0;';
-  const found = runTaskToEnd(fuzzUserFunction, { id: 'takeSnapshot', source, seed: 1, runs: 4, corners: 1 });
+  const found = runGeneratorToEnd(fuzzUserFunction, { id: 'takeSnapshot', source, seed: 1, runs: 4, corners: 1 });
   expect(found).toMatchObject({ type: 'differs', because: { rule: 'takeSnapshot' } });
 });
 
@@ -130,7 +133,7 @@ test('the answers of a function, as actions, give the same run without it', () =
       again.push(`${time} ${hosts.map(({ server: { currentTerm, role, log } }) => [currentTerm, role, log.index])}`);
     });
     expect(again).toEqual(terms);
-    expect(digestCluster(cluster)).toHaveLength(16);
+    expect(hashCluster(cluster)).toHaveLength(16);
   }
 });
 
@@ -139,7 +142,7 @@ describe('a text that cannot be used is refused with its line', () => {
     try {
       compileUserFunction(source, 'vote')({ seed: 1, now: 0 }, ...values);
     } catch (error) {
-      return error instanceof CodeFailure ? error.fault : error;
+      return error instanceof UserCodeException ? error.fault : error;
     }
     return null;
   };

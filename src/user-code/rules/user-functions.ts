@@ -1,7 +1,7 @@
 /** The functions of a server that a reader can write. Each makes one of Raft's decisions, from plain values. */
 import { type LogIndex, membersOf, type ServerId } from '../../engine/cluster-model';
-import type { DecisionAnswerType, DecisionId, DecisionMessage, RaftServer } from '../../engine/raft';
-import { RAFT_DECISION_RULES } from '../../engine/raft/decisions';
+import type { DecisionAnswerOf, DecisionId, DecisionMessage, RaftServer } from '../../engine/raft';
+import { RAFT_DECISION_FUNCTIONS } from '../../engine/raft/decision-functions';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import type { UserFunctionServer } from './function-arguments';
 
@@ -29,9 +29,9 @@ const isUpTo = (found: unknown, most: number): boolean =>
 export interface UserFunctionSpec<Returned> {
   readonly returns: keyof typeof FORMS;
   /** Each decision that it makes, from what it returned. Undefined leaves a decision to Raft. */
-  readonly decides: { readonly [D in DecisionId]?: (returned: Returned) => DecisionAnswerType<D> | undefined };
+  readonly decides: { readonly [D in DecisionId]?: (returned: Returned) => DecisionAnswerOf<D> | undefined };
   /** The inverse of `decides`: the return value that produces these answers. */
-  fromAnswers(answerTo: <D extends DecisionId>(decision: D) => DecisionAnswerType<D>): Returned;
+  fromAnswers(answerTo: <D extends DecisionId>(decision: D) => DecisionAnswerOf<D>): Returned;
 }
 
 const yesOrNo = (decision: DecisionId): UserFunctionSpec<boolean> => ({
@@ -83,13 +83,13 @@ export type UserFunctionId = keyof typeof USER_FUNCTION_SPECS;
 export const USER_FUNCTION_IDS = Object.keys(USER_FUNCTION_SPECS) as readonly UserFunctionId[];
 
 /** What the function returns if it is Raft's. */
-export function returnedByRaft(
+export function referenceReturnValue(
   id: UserFunctionId,
   server: Readonly<RaftServer>,
   message: DecisionMessage<DecisionId>,
 ): unknown {
   return USER_FUNCTION_SPECS[id].fromAnswers(
-    (decision) => RAFT_DECISION_RULES[decision](server, message as never).answer,
+    (decision) => RAFT_DECISION_FUNCTIONS[decision](server, message as never).answer,
   );
 }
 

@@ -3,19 +3,19 @@
 import { createSafetyMonitor, type SafetyMonitor } from '../../../engine/invariants/safety-monitor';
 import type { Violation } from '../../../engine/invariants/safety-property';
 import type { Message } from '../../../engine/raft';
-import { isBetweenServers } from '../../../engine/sim';
-import { extendTrace } from '../../../engine/trace/history';
-import type { RoleSpan, Trace } from '../../../engine/trace/trace';
-import { countWhile } from '../../../engine/utils';
-import { findMistakes } from '../../causes';
+import { isServerToServerPacket } from '../../../engine/sim';
+import { extendTrace } from '../../../engine/trace/trace-operations';
+import type { ServerRolePeriod, Trace } from '../../../engine/trace/trace-types';
+import { countLeadingMatches } from '../../../engine/utils';
+import { findImplementationMistakes } from '../../causes';
 import { type Recording, traceOfRecording } from '../../recordings';
-import type { HandledMessage, ReportedMistake, ReportedViolation } from '../report/group-report';
-import { type LineReference, toLineProof } from '../report/line-references';
-import type { LoggedEvent } from './event-order';
-import type { LogGroup } from './split-raft-groups';
+import { type LogLineReference, toEvidenceLines } from '../report/evidence-lines';
+import type { HandledMessageRef, ReportedMistake, ReportedViolation } from '../report/group-report';
+import type { LoggedEvent } from './order-logged-events';
+import type { LoggedRaftGroup } from './split-raft-groups';
 
 export interface CheckedRecordedRuns {
-  readonly group: LogGroup;
+  readonly group: LoggedRaftGroup;
   readonly broken: readonly ReportedViolation[];
   readonly mistakes: readonly ReportedMistake[];
 }
@@ -39,14 +39,14 @@ export function checkRecordedRuns(runs: readonly Recording[], file: number): Che
         text: text.replace(/\bS(\d)\b/g, (_, id) => recording.nodes[id - 1] ?? `S${id}`),
         ...place(at),
         message: handled.message,
-        proof: toLineProof(place(at), ...handled.lines, ...proof.map((step) => place(step.at))),
+        proof: toEvidenceLines(place(at), ...handled.lines, ...proof.map((step) => place(step.at))),
       });
     }
-    for (const { at, ...mistake } of findMistakes(recording)) {
+    for (const { at, ...mistake } of findImplementationMistakes(recording)) {
       // A stall has no message as its proof: it cites the lines at its start and its end.
       const { message, lines } =
         'lasted' in mistake ? { message: null, lines: [place(at + mistake.lasted * 1000)] } : handledAt(at);
-      mistakes.push({ mistake, message, ...place(at), proof: toLineProof(place(at), ...lines) });
+      mistakes.push({ mistake, message, ...place(at), proof: toEvidenceLines(place(at), ...lines) });
     }
     return loggedEventsOf(trace, recording, place);
   });
@@ -64,7 +64,7 @@ const stepAt = ({ steps }: Recording, at: number): Recording['steps'][number] | 
   steps[
     Math.max(
       1,
-      countWhile(steps, (step) => step.at <= at),
+      countLeadingMatches(steps, (step) => step.at <= at),
     ) - 1
   ];
 
@@ -72,12 +72,14 @@ const lineAt = (recording: Recording, at: number): number => stepAt(recording, a
 
 /** Finds the message that a server received or answered at an instant, and the lines in which it was sent and received. */
 function messagesOf(recording: Recording, file: number) {
-  const known = new Map<number, { readonly packet: Message; readonly lines: LineReference[] }>();
+  const known = new Map<number, { readonly packet: Message; readonly lines: LogLineReference[] }>();
   const sentIn = ({ items }: Recording['steps'][number]) =>
-    items.flatMap((item) => (item.type === 'send' && isBetweenServers(item.flight.packet) ? [item.flight.packet] : []));
+    items.flatMap((item) =>
+      item.type === 'send' && isServerToServerPacket(item.flight.packet) ? [item.flight.packet] : [],
+    );
   const receivedIn = ({ kind, flight }: Recording['steps'][number]) =>
-    kind === 'deliver' && flight !== null && isBetweenServers(flight.packet) ? [flight.packet] : [];
-  return (at: number): { message: HandledMessage | null; lines: readonly LineReference[] } => {
+    kind === 'deliver' && flight !== null && isServerToServerPacket(flight.packet) ? [flight.packet] : [];
+  return (at: number): { message: HandledMessageRef | null; lines: readonly LogLineReference[] } => {
     for (const step of known.size === 0 ? recording.steps : []) {
       for (const packet of [...receivedIn(step), ...sentIn(step)])
         known.set(packet.id, { packet, lines: [...(known.get(packet.id)?.lines ?? []), { file, line: step.line }] });
@@ -108,7 +110,7 @@ function loggedEventsOf(
   { nodes }: Recording,
   place: (at: number) => { readonly file: number; readonly line: number; readonly at: number },
 ): LoggedEvent[] {
-  const kindOf = ({ status, role }: RoleSpan) => (status === 'crashed' ? 'stopped' : KINDS[role]);
+  const kindOf = ({ status, role }: ServerRolePeriod) => (status === 'crashed' ? 'stopped' : KINDS[role]);
   return trace.spans
     .flat()
     .filter(({ from, role }) => from > 0 || role === 'leader')

@@ -2,14 +2,14 @@
  * Different clusters may use the same server ids: Dgraph's zero1 and alpha1 are both server 1. If two containers log as
  * the same server at the same time, containers are split into groups by their name without its number.
  */
-import { groupedBy } from '../../../engine/utils';
-import { logFileStem } from '../parse/line-wrappers';
-import type { LogFactCollector, LogSection } from '../parse/log-facts';
+import { groupBy } from '../../../engine/utils';
+import type { LogFactCollector, LogFileSection } from '../parse/log-facts';
+import { logFileStem } from '../parse/unwrap-log-lines';
 
 /** The container or file without its number: zero1, dgraph-zero-0. */
 const kindOf = (name: string): string => logFileStem(name).replace(/[-_.]?\d+$/, '');
 
-const overlap = (a: LogSection, b: LogSection): boolean =>
+const overlap = (a: LogFileSection, b: LogFileSection): boolean =>
   a.first !== null && b.first !== null && a.first < (b.last ?? 0) && b.first < (a.last ?? 0);
 
 /** @param files names of the files */
@@ -17,11 +17,11 @@ export function separateDuplicateServerIds(
   { sections, facts, members }: LogFactCollector,
   files: readonly string[],
 ): void {
-  const nameOf = ({ from, file }: LogSection): string => from ?? files[file] ?? '';
+  const nameOf = ({ from, file }: LogFileSection): string => from ?? files[file] ?? '';
   for (const program of new Set(facts.flatMap(({ group, program: one }) => (group === null ? [one] : [])))) {
     const key = `${program} `;
     const claims = sections.flatMap((section) => [...(section.writers.get(key) ?? [])].map((id) => ({ id, section })));
-    const doubles = [...groupedBy(claims, ({ id }) => id)].flatMap(([id, all]) =>
+    const doubles = [...groupBy(claims, ({ id }) => id)].flatMap(([id, all]) =>
       /^\d+$/.test(id)
         ? all.flatMap(({ section: a }, i) =>
             all.slice(i + 1).flatMap(({ section: b }) => (overlap(a, b) && nameOf(a) !== nameOf(b) ? [[a, b]] : [])),
@@ -30,7 +30,8 @@ export function separateDuplicateServerIds(
     );
     const isClear = doubles.every(([a, b]) => kindOf(nameOf(a)) !== kindOf(nameOf(b)));
     if (doubles.length === 0 || !isClear) continue;
-    const idIn = (section: LogSection, id: string | null) => (id === null ? null : `${kindOf(nameOf(section))}/${id}`);
+    const idIn = (section: LogFileSection, id: string | null) =>
+      id === null ? null : `${kindOf(nameOf(section))}/${id}`;
     for (const [i, fact] of facts.entries()) {
       if (fact.program !== program || fact.group !== null) continue;
       const { section, server, other } = fact;

@@ -1,23 +1,23 @@
 /** Servers that looked for a leader in vain, and what the others answered. */
-import { groupedBy } from '../../../engine/utils';
+import { groupBy } from '../../../engine/utils';
 import {
   type LogFactKind,
   type LoggingProgram,
   REQUEST_RETRY_WINDOW_MS,
   type VoteRefusalReason,
 } from '../parse/log-facts';
-import { type LineProof, type LogPosition, logPositionOf, toLineProof } from '../report/line-references';
-import { type LoggedEvent, UNKNOWN_WRITER } from './event-order';
-import type { LeadershipContext } from './leaderships';
+import { type EvidenceLines, type LogFilePosition, logFilePositionOf, toEvidenceLines } from '../report/evidence-lines';
+import type { LeadershipContext } from './leadership-periods';
+import { type LoggedEvent, UNKNOWN_LOG_WRITER } from './order-logged-events';
 
-export interface VoteRefusedBy {
+export interface VoteRefusalGroup {
   /** Empty if the lines name nobody. */
   readonly servers: readonly string[];
   readonly isMajority: boolean;
   readonly reason: VoteRefusalReason | null;
 }
 
-export interface FailedElections extends LogPosition {
+export interface FailedElections extends LogFilePosition {
   readonly server: string;
   readonly lasted: number | null;
   /** Whether its own log shows when it found a leader. If not, `lasted` only reaches to its last request. */
@@ -27,7 +27,7 @@ export interface FailedElections extends LogPosition {
   readonly isWon: boolean;
   /** Whether it had been removed from the cluster. */
   readonly isRemoved: boolean;
-  readonly refusals: readonly VoteRefusedBy[];
+  readonly refusals: readonly VoteRefusalGroup[];
   /** Servers to which it could not send its request. */
   readonly unreachable: readonly string[];
   /** Servers whose answers came after it had begun the next election. */
@@ -40,15 +40,15 @@ export interface FailedElections extends LogPosition {
   readonly silent: readonly string[];
   /** Itself and all that it asked; null if the lines do not list them. Learners and former members are not asked. */
   readonly voters: number | null;
-  readonly proof: LineProof;
+  readonly proof: EvidenceLines;
 }
 
 interface Search {
   readonly first: LoggedEvent;
   /** The last request, or the line that ended the search. */
-  last: LogPosition;
+  last: LogFilePosition;
   /** Its requests as its own log has them. */
-  own: { readonly first: LoggedEvent; last: LogPosition } | null;
+  own: { readonly first: LoggedEvent; last: LogFilePosition } | null;
   isEndExact: boolean;
   isOpen: boolean;
   isWon: boolean;
@@ -75,7 +75,7 @@ const ENDS_PROCESS: ReadonlySet<LogFactKind> = new Set(['stopped', 'began', 'los
 const MAX_RESPONSE_MS = 1000;
 const NEXT_ROUND_MS = 3000;
 /** A server that has sent no request for this long may have stopped asking. */
-export const STILL_ASKING_MS = 20_000;
+export const CANDIDATE_SILENCE_LIMIT_MS = 20_000;
 
 export function findFailedElections(run: readonly LoggedEvent[], context: LeadershipContext): FailedElections[] {
   const searches: Search[] = [];
@@ -121,7 +121,7 @@ export function findFailedElections(run: readonly LoggedEvent[], context: Leader
       // Another server lost it as leader, so it had won, unless that loss is from the start of this search.
       if ((one.at ?? 0) - (open.get(other)?.first.at ?? 0) > NEXT_ROUND_MS) abandon(other);
     }
-    const seeker = RESPONSE_FACTS.has(kind) ? (other ?? UNKNOWN_WRITER) : server;
+    const seeker = RESPONSE_FACTS.has(kind) ? (other ?? UNKNOWN_LOG_WRITER) : server;
     const search = open.get(seeker);
     if (search !== undefined) note(search, one);
     else if (one.times > 1)
@@ -130,7 +130,7 @@ export function findFailedElections(run: readonly LoggedEvent[], context: Leader
       open.get(server)?.rivals.add(other);
     if (other !== null && !isOwn && (REQUEST_FACTS.has(kind) || kind === 'leads')) open.get(other)?.rivals.add(server);
   }
-  const changes = groupedBy(
+  const changes = groupBy(
     run.filter(({ kind }) => kind === 'removed' || kind === 'added'),
     ({ server }) => server,
   );
@@ -140,7 +140,7 @@ export function findFailedElections(run: readonly LoggedEvent[], context: Leader
   return searches.map((search) => summaryOf(search, changes.get(search.first.server) ?? [], learners, context));
 }
 
-const lastOf = ({ file, lastLine, until }: LoggedEvent): LogPosition => ({ file, line: lastLine, at: until });
+const lastOf = ({ file, lastLine, until }: LoggedEvent): LogFilePosition => ({ file, line: lastLine, at: until });
 
 function begin(first: LoggedEvent): Search {
   const empty = {
@@ -177,7 +177,7 @@ function close(search: Search, leader: LoggedEvent): void {
   search.isEndExact =
     pause >= 0 &&
     // A win is logged right after the last request; another leader may appear later.
-    pause <= (leader.kind === 'led' ? NEXT_ROUND_MS : STILL_ASKING_MS) &&
+    pause <= (leader.kind === 'led' ? NEXT_ROUND_MS : CANDIDATE_SILENCE_LIMIT_MS) &&
     leader.isOwn &&
     leader.server === search.first.server &&
     search.own?.last.file === leader.file;
@@ -230,12 +230,12 @@ function summaryOf(
   ]);
   const namesOf = (servers: readonly string[]) =>
     servers
-      .filter((one) => one !== UNKNOWN_WRITER)
+      .filter((one) => one !== UNKNOWN_LOG_WRITER)
       .map(nameOf)
       .sort();
   const refused = [...outcomes.values()].filter(isRefusal);
-  const refusals = [...groupedBy(refused, ({ reason }) => reason)].map(
-    ([reason, all]): VoteRefusedBy => ({
+  const refusals = [...groupBy(refused, ({ reason }) => reason)].map(
+    ([reason, all]): VoteRefusalGroup => ({
       servers: namesOf(all.map(({ server }) => server)),
       isMajority: false,
       reason,
@@ -266,11 +266,11 @@ function summaryOf(
     change?.kind === 'removed' && (change.at ?? 0) >= (first.at ?? 0) - REQUEST_RETRY_WINDOW_MS ? change : undefined;
   const end = logsEnd([search.own?.first ?? first])?.at ?? null;
   return {
-    ...logPositionOf(first),
+    ...logFilePositionOf(first),
     server: nameOf(first.server),
     lasted,
     isEndExact: search.isEndExact,
-    isOpen: search.isOpen && (end ?? 0) - (own?.last.at ?? 0) <= STILL_ASKING_MS,
+    isOpen: search.isOpen && (end ?? 0) - (own?.last.at ?? 0) <= CANDIDATE_SILENCE_LIMIT_MS,
     isWon: search.isWon,
     isRemoved: removal !== undefined,
     refusals:
@@ -283,7 +283,7 @@ function summaryOf(
     learners: namesOf(learners.map(({ server }) => server)),
     silent: namesOf(silent.map(([server]) => server)),
     voters: listsVoters ? asked.size + 1 : null,
-    proof: toLineProof(
+    proof: toEvidenceLines(
       first,
       last,
       removal,

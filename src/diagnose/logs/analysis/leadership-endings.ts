@@ -3,9 +3,9 @@
  * a latest time. A candidacy alone ends nothing: the candidate may be the one that is cut off.
  */
 import type { LogFactKind } from '../parse/log-facts';
-import type { LogPosition } from '../report/line-references';
-import { CLOCK_SKEW_TOLERANCE_MS, type LoggedEvent } from './event-order';
-import { isNamedAfterFile } from './server-identities';
+import type { LogFilePosition } from '../report/evidence-lines';
+import { CLOCK_SKEW_TOLERANCE_MS, type LoggedEvent } from './order-logged-events';
+import { isUnknownWriterId } from './server-identities';
 import type { AnalyzedTerm, LoggedLeader } from './term-leaders';
 
 export type LeadershipEndReason =
@@ -32,7 +32,7 @@ export type LeadershipEndReason =
   | 'unsure'
   | 'unknown';
 
-type Moment = LogPosition & { readonly isCoarse: boolean };
+type Moment = LogFilePosition & { readonly isCoarse: boolean };
 
 /** A leader with its term. */
 export interface LeaderAndTerm extends LoggedLeader {
@@ -65,7 +65,7 @@ export interface LeadershipEnding {
   readonly restart: LoggedEvent | null;
   /** Transfers that no line shows to have succeeded. */
   readonly transfers: readonly LoggedEvent[];
-  readonly lines: readonly (LogPosition | null | undefined)[];
+  readonly lines: readonly (LogFilePosition | null | undefined)[];
 }
 
 /** The target of a leadership transfer starts its election within this time. */
@@ -168,16 +168,16 @@ export function findLeadershipEnding(circumstances: LeadershipEndContext): Leade
 function isSuccessionUnsure(earlier: LeaderAndTerm, later: LeaderAndTerm): boolean {
   if (earlier.server === later.server || (Number.isInteger(earlier.term) && Number.isInteger(later.term))) return false;
   // A log that does not name its writer may be that of a server that other logs name.
-  if (isNamedAfterFile(earlier.server)) return true;
+  if (isUnknownWriterId(earlier.server)) return true;
   // A deposed leader may keep logging as leader until after its successor's leadership has ended.
   const mayBeDeposed = later.isOwn && later.at === null && !Number.isInteger(later.term);
-  return earlier.log !== later.log && (isNamedAfterFile(later.server) || mayBeDeposed);
+  return earlier.log !== later.log && (isUnknownWriterId(later.server) || mayBeDeposed);
 }
 
 const isOfTerm = ({ term }: LoggedEvent, reign: LeaderAndTerm): boolean =>
   term === null || term === reign.term || !Number.isInteger(reign.term);
 
-const isAfter = (one: LogPosition, other: LogPosition, slack: number): boolean =>
+const isAfter = (one: LogFilePosition, other: LogFilePosition, slack: number): boolean =>
   one.at !== null && other.at !== null && one.at > other.at + slack;
 
 function earliest(...moments: readonly (Moment | null | undefined)[]): Moment | null {

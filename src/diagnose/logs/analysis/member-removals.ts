@@ -1,11 +1,11 @@
 /** Servers that were removed from the cluster. */
-import { type LineProof, type LogPosition, logPositionOf, toLineProof } from '../report/line-references';
-import type { LoggedEvent } from './event-order';
+import { type EvidenceLines, type LogFilePosition, logFilePositionOf, toEvidenceLines } from '../report/evidence-lines';
+import type { LoggedEvent } from './order-logged-events';
 
-export interface MemberRemoval extends LogPosition {
+export interface MemberRemoval extends LogFilePosition {
   readonly server: string;
   readonly isAddedAgain: boolean;
-  readonly proof: LineProof;
+  readonly proof: EvidenceLines;
 }
 
 /** A starting server logs old removals again, within this time. */
@@ -20,10 +20,15 @@ export function findMemberRemovals(all: readonly LoggedEvent[], nameOf: (server:
     const known = removals.get(server);
     if (kind === 'began' && at !== null) starts.set(log, at);
     else if (kind === 'added' && known?.isAddedAgain === false)
-      removals.set(server, { ...known, isAddedAgain: true, proof: toLineProof(known, one) });
+      removals.set(server, { ...known, isAddedAgain: true, proof: toEvidenceLines(known, one) });
     else if (kind === 'removed' && known?.isAddedAgain !== false) {
       const isReplayed = at !== null && at - (starts.get(log) ?? Number.NEGATIVE_INFINITY) <= STARTUP_REPLAY_MS;
-      const removal = { ...logPositionOf(one), server: nameOf(server), isAddedAgain: false, proof: toLineProof(one) };
+      const removal = {
+        ...logFilePositionOf(one),
+        server: nameOf(server),
+        isAddedAgain: false,
+        proof: toEvidenceLines(one),
+      };
       if (!isReplayed) removals.set(server, removal);
     }
   }

@@ -1,9 +1,9 @@
 /** Identifies servers. Each has an id, an address and names, and many lines do not say who wrote them. */
 
-import { groupedBy } from '../../../engine/utils';
-import { isAddress } from '../parse/line-fields';
-import { logFileStem } from '../parse/line-wrappers';
-import { addToSetMap, type LogFactCollector, type LoggingProgram, type LogSection } from '../parse/log-facts';
+import { groupBy } from '../../../engine/utils';
+import { addToSetMap, type LogFactCollector, type LogFileSection, type LoggingProgram } from '../parse/log-facts';
+import { isHostAndPort } from '../parse/parse-line-fields';
+import { logFileStem } from '../parse/unwrap-log-lines';
 
 /** Ids that are not names people chose: long numbers, hexadecimal numbers, addresses. */
 const MACHINE_ID = /^[0-9a-f]{10,16}$|^[0-9a-f]{8}-[0-9a-f-]{27}$|^\[?[\d.:a-f]+\]?:\d+$|^[\w.-]+:\d+$/;
@@ -37,7 +37,7 @@ export class ServerIdentities {
   }
 
   /** The server that wrote a section's lines about a group. Null if several did and cannot be separated. */
-  writer(section: LogSection, program: LoggingProgram, group: string | null): string | null {
+  writer(section: LogFileSection, program: LoggingProgram, group: string | null): string | null {
     const key = `${section.index} ${program} ${group ?? ''}`;
     let writer = this.writers.get(key);
     if (writer === undefined) {
@@ -100,7 +100,7 @@ export class ServerIdentities {
       for (const name of names) if ((owners.get(name)?.size ?? 0) > 1) names.delete(name);
   }
 
-  private find(section: LogSection, program: LoggingProgram, group: string | null): string | null {
+  private find(section: LogFileSection, program: LoggingProgram, group: string | null): string | null {
     const own = this.claimed([section], program, group);
     if (own.size > 0) return own.size === 1 ? [...own][0] : null;
     const stream = logStreamKey(section);
@@ -115,7 +115,7 @@ export class ServerIdentities {
 
   /** Finds the server behind each source: it names itself, its name matches, or all other servers are ruled out. */
   private assign(program: LoggingProgram, group: string | null): Map<string, string | null> {
-    const streams = groupedBy(this.evidence.sections, logStreamKey);
+    const streams = groupBy(this.evidence.sections, logStreamKey);
     const members = new Set(
       [...(this.evidence.members.get(`${program} ${group ?? ''}`) ?? [])].map((id) => this.root(id)),
     );
@@ -146,23 +146,24 @@ export class ServerIdentities {
   }
 
   /** Whether two files are parts of one log: the same container, or a rotated file such as server.log.1. */
-  private isContinued(sections: readonly LogSection[], others: readonly LogSection[]): boolean {
+  private isContinued(sections: readonly LogFileSection[], others: readonly LogFileSection[]): boolean {
     const [a, b] = [sections[0], others[0]];
     if (a.from !== null || b.from !== null) return a.from === b.from;
     const [one, other] = [a, b].map(({ file }) => logFileStem(this.files[file] ?? ''));
-    const isApart = (section: LogSection) => others.every((part) => isBefore(section, part) || isBefore(part, section));
+    const isApart = (section: LogFileSection) =>
+      others.every((part) => isBefore(section, part) || isBefore(part, section));
     return one === other && sections.every(isApart);
   }
 
-  private notOthers(sections: readonly LogSection[], members: ReadonlySet<string>): string[] {
+  private notOthers(sections: readonly LogFileSection[], members: ReadonlySet<string>): string[] {
     const others = new Set(sections.flatMap((one) => [...one.others].map((id) => this.root(id))));
-    const forms = [...members].map((id) => this.idsOf(id).map(isAddress));
+    const forms = [...members].map((id) => this.idsOf(id).map(isHostAndPort));
     const mayHaveAliases = forms.some((one) => !one.includes(true)) && forms.some((one) => !one.includes(false));
     // Elimination needs the full membership: two known servers rarely are that, and one server may have two ids.
     return members.size < 3 || mayHaveAliases ? [] : [...members].filter((id) => !others.has(id));
   }
 
-  private claimed(sections: readonly LogSection[], program: LoggingProgram, group: string | null): Set<string> {
+  private claimed(sections: readonly LogFileSection[], program: LoggingProgram, group: string | null): Set<string> {
     const ids = new Set<string>();
     for (const { writers } of sections) {
       for (const key of new Set([`${program} ${group ?? ''}`, `${program} `])) {
@@ -189,7 +190,7 @@ export class ServerIdentities {
 }
 
 /** Whether a section ends before another one begins. */
-function isBefore(a: LogSection, b: LogSection): boolean {
+function isBefore(a: LogFileSection, b: LogFileSection): boolean {
   const [end, begin] = [Math.max(a.first ?? 0, a.last ?? 0), Math.min(b.first ?? 0, b.last ?? 0)];
   return end <= begin;
 }
@@ -204,10 +205,10 @@ function partOf(text: string, id: string): number {
 }
 
 /** Whether an id stands for the unknown writer of a file or container. */
-export const isNamedAfterFile = (id: string): boolean => id.startsWith('?');
+export const isUnknownWriterId = (id: string): boolean => id.startsWith('?');
 
 /** Identifies one source in one file. */
-export const logStreamKey = ({ file, from }: LogSection): string => `${file} ${from ?? ''}`;
+export const logStreamKey = ({ file, from }: LogFileSection): string => `${file} ${from ?? ''}`;
 
 const onlyOne = (ids: readonly string[]): string | null => (ids.length === 1 ? ids[0] : null);
 

@@ -1,23 +1,23 @@
 /** Slow disks, late heartbeats and lost connections, by the server that had them. */
-import { countWhile, groupedBy } from '../../../engine/utils';
+import { countLeadingMatches, groupBy } from '../../../engine/utils';
 import type { LogFactCollector, TroubleKind } from '../parse/log-facts';
-import { type LineProof, type LogPosition, toLineProof } from '../report/line-references';
-import type { LoggedEventOrder } from './event-order';
+import { type EvidenceLines, type LogFilePosition, toEvidenceLines } from '../report/evidence-lines';
+import type { LoggedEventOrder } from './order-logged-events';
 import type { ServerIdentities } from './server-identities';
 
-export interface LikelyCause extends LogPosition {
+export interface TroubleOccurrence extends LogFilePosition {
   readonly kind: TroubleKind;
   readonly server: string;
   readonly worst: number;
 }
 
 /** By server, in order of time. */
-export type TroublesByServer = ReadonlyMap<string, readonly LikelyCause[]>;
+export type TroublesByServer = ReadonlyMap<string, readonly TroubleOccurrence[]>;
 
 /** All trouble of one kind that a server had. */
-export interface TroubleSummary extends LikelyCause {
+export interface TroubleSummary extends TroubleOccurrence {
   readonly times: number;
-  readonly proof: LineProof;
+  readonly proof: EvidenceLines;
 }
 
 /** Trouble shortly before the end of a leadership may be its cause, and may be logged shortly after it. */
@@ -40,17 +40,21 @@ export function troublesByServer(
     if (subject === null) return [];
     return [{ kind, server: servers.name(subject), worst, file: section.file, line, at: order.timeOf(section, to) }];
   });
-  return groupedBy(
+  return groupBy(
     causes.sort((a, b) => a.at - b.at),
     ({ server }) => server,
   );
 }
 
 /** The worst trouble of each kind just before a leadership ended. */
-export function likelyCausesBefore(all: readonly LikelyCause[], since: number | null, until: number): LikelyCause[] {
+export function worstTroublesBefore(
+  all: readonly TroubleOccurrence[],
+  since: number | null,
+  until: number,
+): TroubleOccurrence[] {
   const from = Math.max(until - CAUSE_WINDOW_BEFORE_MS, since ?? Number.NEGATIVE_INFINITY);
-  const worst = new Map<TroubleKind, LikelyCause>();
-  for (let i = countWhile(all, ({ at }) => (at ?? 0) < from); i < all.length; i++) {
+  const worst = new Map<TroubleKind, TroubleOccurrence>();
+  for (let i = countLeadingMatches(all, ({ at }) => (at ?? 0) < from); i < all.length; i++) {
     const one = all[i];
     const lead = until - (one.at ?? 0);
     if (lead < -CAUSE_WINDOW_AFTER_MS) break;
@@ -76,7 +80,7 @@ export function summarizeTroubles(
       const known = sums.get(`${kind} ${server}`);
       const own = { kind, server, worst, file, line, at: order.timeOf(section, at) };
       const greater = known !== undefined && known.worst > worst ? known : own;
-      const proof = toLineProof(greater, ...(known?.proof ?? []), ...lines.map((one) => ({ file, line: one })));
+      const proof = toEvidenceLines(greater, ...(known?.proof ?? []), ...lines.map((one) => ({ file, line: one })));
       sums.set(`${kind} ${server}`, { ...greater, times: times + (known?.times ?? 0), proof });
     }
   }

@@ -2,13 +2,13 @@
  * Separates Raft groups. A program may run many of them, a folder may hold logs of several clusters, and a recreated
  * cluster starts again at term 1. Terms and leaders of different groups are unrelated.
  */
-import { groupedBy } from '../../../engine/utils';
-import { isAddress } from '../parse/line-fields';
+import { groupBy } from '../../../engine/utils';
 import type { LogFactCollector, LoggingProgram } from '../parse/log-facts';
-import { type LoggedEvent, UNKNOWN_WRITER } from './event-order';
-import { isNamedAfterFile, type ServerIdentities } from './server-identities';
+import { isHostAndPort } from '../parse/parse-line-fields';
+import { type LoggedEvent, UNKNOWN_LOG_WRITER } from './order-logged-events';
+import { isUnknownWriterId, type ServerIdentities } from './server-identities';
 
-export interface LogGroup {
+export interface LoggedRaftGroup {
   readonly program: LoggingProgram;
   /** Null if the program has only one group. */
   readonly name: string | null;
@@ -24,9 +24,9 @@ export function splitIntoRaftGroups(
   happenings: readonly LoggedEvent[],
   { members, together, sections }: LogFactCollector,
   servers: ServerIdentities,
-): LogGroup[] {
+): LoggedRaftGroup[] {
   const processes = happenings.filter(isOfProcess);
-  const found = groupedBy(
+  const found = groupBy(
     happenings.filter((one) => !isOfProcess(one)),
     ({ program, group }) => `${program} ${group ?? ''}`,
   );
@@ -44,7 +44,7 @@ export function splitIntoRaftGroups(
     if (!all.some(({ kind }) => SAYS_RAFT.has(kind))) return [];
     const voters = [...new Set([...(members.get(key) ?? [])].map((id) => servers.root(id)))];
     // A server that is known only by its id may be one that others know by its address.
-    const isComparable = (id: string) => program !== 'hashicorp' || servers.idsOf(id).some(isAddress);
+    const isComparable = (id: string) => program !== 'hashicorp' || servers.idsOf(id).some(isHostAndPort);
     const parts = name === null ? clustersOf(all, voters, links, isComparable) : [{ all, ids: idsIn(all, voters) }];
     return parts.map(({ all: own, ids }) => ({
       program,
@@ -62,7 +62,7 @@ export function splitIntoRaftGroups(
         ),
       ),
       servers:
-        program === 'hashicorp' || [...ids].some(isNamedAfterFile) ? withoutAliases(own, ids, servers) : [...ids],
+        program === 'hashicorp' || [...ids].some(isUnknownWriterId) ? withoutAliases(own, ids, servers) : [...ids],
     }));
   });
 }
@@ -123,7 +123,7 @@ const MEMBER_ONLY_FACTS: ReadonlySet<string> = new Set([
 function idsIn(all: readonly LoggedEvent[], members: readonly string[]): Set<string> {
   const ids = new Set(members);
   for (const { server, other, kind } of all) {
-    if (MEMBER_ONLY_FACTS.has(kind) && server !== UNKNOWN_WRITER) ids.add(server);
+    if (MEMBER_ONLY_FACTS.has(kind) && server !== UNKNOWN_LOG_WRITER) ids.add(server);
     if (other !== null && kind === 'heard') ids.add(other);
   }
   // Warnings alone may name nobody but their writer.
@@ -135,16 +135,16 @@ function idsIn(all: readonly LoggedEvent[], members: readonly string[]): Set<str
  * a log that does not name its writer is known only by its file.
  */
 function withoutAliases(all: readonly LoggedEvent[], ids: ReadonlySet<string>, servers: ServerIdentities): string[] {
-  const logs = groupedBy(
+  const logs = groupBy(
     all.filter(({ isOwn }) => isOwn),
     ({ server }) => server,
   );
   const callsOther = (writer: string, id: string) =>
     logs.get(writer)?.some(({ section }) => servers.idsOf(id).some((one) => section?.others.has(one))) ?? false;
   const isAliasOf = (id: string, other: string): boolean => {
-    if (logs.has(id)) return isNamedAfterFile(id) && !logs.has(other) && !callsOther(id, other);
-    const [addresses, others] = [id, other].map((one) => servers.idsOf(one).map(isAddress));
-    if (isNamedAfterFile(other) || addresses.some((one) => others.includes(one))) return false;
+    if (logs.has(id)) return isUnknownWriterId(id) && !logs.has(other) && !callsOther(id, other);
+    const [addresses, others] = [id, other].map((one) => servers.idsOf(one).map(isHostAndPort));
+    if (isUnknownWriterId(other) || addresses.some((one) => others.includes(one))) return false;
     return logs.has(other) ? !callsOther(other, id) : !addresses[0];
   };
   return [...ids].filter((id) => ![...ids].some((other) => isAliasOf(id, other)));
@@ -166,9 +166,9 @@ function clustersOf(
     if (root(a) !== root(b)) links.set(root(a), root(b));
   };
   for (const [a, b] of together) link(a, b);
-  for (const { server, other } of all) if (other !== null && server !== UNKNOWN_WRITER) link(server, other);
-  const parts = groupedBy(all, ({ server, other }) =>
-    root(server === UNKNOWN_WRITER ? (other ?? UNKNOWN_WRITER) : server),
+  for (const { server, other } of all) if (other !== null && server !== UNKNOWN_LOG_WRITER) link(server, other);
+  const parts = groupBy(all, ({ server, other }) =>
+    root(server === UNKNOWN_LOG_WRITER ? (other ?? UNKNOWN_LOG_WRITER) : server),
   );
   const led = [...parts].filter(([, part]) => part.some(({ kind }) => MEMBER_ONLY_FACTS.has(kind) || kind === 'heard'));
   // A server that names no other may belong to any cluster, unless it has a different leader in the same term.

@@ -1,6 +1,6 @@
 /** Finds who led in which term, and which properties are certainly broken. */
-import { groupedBy } from '../../../engine/utils';
-import { CLOCK_SKEW_TOLERANCE_MS, type LoggedEvent, UNKNOWN_WRITER } from './event-order';
+import { groupBy } from '../../../engine/utils';
+import { CLOCK_SKEW_TOLERANCE_MS, type LoggedEvent, UNKNOWN_LOG_WRITER } from './order-logged-events';
 
 export interface LoggedLeader {
   readonly server: string;
@@ -29,7 +29,7 @@ export interface AnalyzedTerm {
 
 /** The terms of a run in which somebody stood for election or led, in order. */
 export function analyzeTerms(run: readonly LoggedEvent[]): AnalyzedTerm[] {
-  const terms = [...groupedBy(withLeaders(run), ({ term }) => term ?? 0)].sort(([a], [b]) => a - b);
+  const terms = [...groupBy(withLeaders(run), ({ term }) => term ?? 0)].sort(([a], [b]) => a - b);
   const judged: AnalyzedTerm[] = [];
   for (const [term, all] of terms) {
     judged.push({
@@ -96,7 +96,7 @@ const ELECTIONS: ReadonlySet<string> = new Set([
   'transferBegan',
 ]);
 /** Facts that apply only to leaders, which may have been elected long before. */
-export const LEADER_ONLY_FACTS: ReadonlySet<string> = new Set([
+export const LEADER_ONLY_LOG_FACTS: ReadonlySet<string> = new Set([
   'leads',
   'lostLeader',
   'lostQuorum',
@@ -139,7 +139,7 @@ function withLeaders(run: readonly LoggedEvent[]): LoggedEvent[] {
       (term ?? 0) > (victory.term ?? 0)
     )
       return [];
-    const isOld = LEADER_ONLY_FACTS.has(kind);
+    const isOld = LEADER_ONLY_LOG_FACTS.has(kind);
     const leader = isOld || kind === 'led' ? server : kind === 'heard' ? other : null;
     const isNews = leader !== null && (isOld ? !known.has(leader) : leader !== latest);
     if (leader !== null) {
@@ -181,7 +181,7 @@ function leadersOf(all: readonly LoggedEvent[], before: readonly LoggedLeader[])
   const heard = firstOf(named('heard'));
   if (heard.length > 0) return heard.slice(0, 1);
   // Since when it had led is unknown. The line may also tell why it ended.
-  const [old] = firstOf(all.filter(({ kind }) => LEADER_ONLY_FACTS.has(kind)));
+  const [old] = firstOf(all.filter(({ kind }) => LEADER_ONLY_LOG_FACTS.has(kind)));
   if (old !== undefined) return [{ ...old, at: null, place: old.place - 1 }];
   // When a term begins, RabbitMQ may name the previous leader once more: only votes would prove that it was elected again.
   const voted = new Set(all.filter(({ kind }) => kind === 'voted').map(({ other }) => other));
@@ -212,7 +212,7 @@ function firstOf(all: readonly LoggedEvent[]): LoggedLeader[] {
 
 const votesIn = (all: readonly LoggedEvent[], kind: 'voted' | 'refused'): LoggedEvent[] =>
   all.filter(
-    (one) => one.kind === kind && one.other !== null && one.server !== one.other && one.server !== UNKNOWN_WRITER,
+    (one) => one.kind === kind && one.other !== null && one.server !== one.other && one.server !== UNKNOWN_LOG_WRITER,
   );
 
 /** A term with two leaders. */

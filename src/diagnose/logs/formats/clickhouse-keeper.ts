@@ -1,9 +1,9 @@
 /** ClickHouse Keeper and others on NuRaft. Servers have numbers, and only some lines name their writer. */
-import { compileLinePatterns, type LogFormat } from './log-format';
+import { compileLinePatterns, type ServerLogFormat } from './log-format';
 
 const DENIED = '[PRE-VOTE RESP] peer $other (X), term $term';
 
-export const clickHouseKeeperLogFormat: LogFormat = {
+export const clickHouseKeeperLogFormat: ServerLogFormat = {
   program: 'keeper',
   sentences: compileLinePatterns(String.raw`\d+`, [
     ['heard', 'my id: $me, leader: $other, term: $term'],

@@ -1,9 +1,9 @@
 /** CockroachDB: each range is a group, and its replicas have their own numbers on the nodes. */
 
-import { parseLogField } from '../parse/line-fields';
 import type { LogFactCollector } from '../parse/log-facts';
+import { parseLogField } from '../parse/parse-line-fields';
 import { ETCD_RAFT_LINE_PATTERNS } from './etcd-raft-library';
-import type { LogFormat } from './log-format';
+import type { ServerLogFormat } from './log-format';
 
 /** Tags as in [n1,s1,r61/3:/Table/106]; as JSON {"n":"1","r":"61/3:…"}. */
 const TAGS = /[[,]n(\d+)[,\]](?:[^\]]*,)?r(\d+)\/(\d+)/;
@@ -23,7 +23,7 @@ function readPlaces(text: string, evidence: LogFactCollector): void {
     evidence.isNamed(`r${range?.[1]}/${replica}`, `n${node}`);
 }
 
-export const cockroachLogFormat: LogFormat = {
+export const cockroachLogFormat: ServerLogFormat = {
   program: 'cockroach',
   signs: ['):1,'],
   sentences: ETCD_RAFT_LINE_PATTERNS,

@@ -1,9 +1,9 @@
 /** etcd 2 and later, and other programs that use its raft library. */
 
-import { parseGoDuration, parseLogField } from '../parse/line-fields';
 import type { LogFactCollector } from '../parse/log-facts';
+import { parseGoDuration, parseLogField } from '../parse/parse-line-fields';
 import { ETCD_RAFT_LINE_PATTERNS } from './etcd-raft-library';
-import { compileLinePatterns, type LogFormat } from './log-format';
+import { compileLinePatterns, type ServerLogFormat } from './log-format';
 
 /** Every member without a name is called "default". */
 function nameSelf(name: string | null | undefined, evidence: LogFactCollector): void {
@@ -13,7 +13,7 @@ function nameSelf(name: string | null | undefined, evidence: LogFactCollector): 
 /** etcd warns about delays from 100 ms on, which are routine. An election starts only after a second. */
 const MIN_NOTABLE_DELAY_MS = 500;
 
-export const etcdLogFormat: LogFormat = {
+export const etcdLogFormat: ServerLogFormat = {
   program: 'etcd',
   sentences: [
     ...ETCD_RAFT_LINE_PATTERNS,

@@ -1,9 +1,9 @@
 /** Hyperledger Fabric: each channel is a group on the same ordering nodes. */
-import { parseLogField } from '../parse/line-fields';
+import { parseLogField } from '../parse/parse-line-fields';
 import { ETCD_RAFT_LINE_PATTERNS } from './etcd-raft-library';
-import type { LogFormat } from './log-format';
+import type { ServerLogFormat } from './log-format';
 
-export const fabricLogFormat: LogFormat = {
+export const fabricLogFormat: ServerLogFormat = {
   program: 'fabric',
   sentences: ETCD_RAFT_LINE_PATTERNS,
   context(text) {

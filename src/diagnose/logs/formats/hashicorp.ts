@@ -3,9 +3,9 @@
  * id.
  */
 
-import { isAddress, parseLogField } from '../parse/line-fields';
 import type { LogFactCollector } from '../parse/log-facts';
-import { compileLinePatterns, type LogFormat } from './log-format';
+import { isHostAndPort, parseLogField } from '../parse/parse-line-fields';
+import { compileLinePatterns, type ServerLogFormat } from './log-format';
 
 /** {Suffrage:Voter ID:vault-0 Address:10.0.4.11:8300}, {Voter vault-0 10.0.4.11:8300}, {"Suffrage":0,"ID":…}. */
 const PEER =
@@ -27,7 +27,7 @@ function readServers(text: string, evidence: LogFactCollector): void {
   if (pairs.length === 1 && !text.includes('[{')) evidence.isOther(pairs[0][0]);
   const named = PAIRS.map(([address, id]) => [parseLogField(text, address), parseLogField(text, id)] as const);
   for (const [address, id] of [...pairs, ...named]) {
-    if (!isAddress(address)) continue;
+    if (!isHostAndPort(address)) continue;
     evidence.isMember(address);
     if (id !== null) evidence.isSame(address, id);
   }
@@ -66,7 +66,7 @@ const rejects = (since: string, rest = ''): string[] => [
 ];
 const PEER_ID = ['{Voter|Nonvoter} $other ', '"ID":"$other"'];
 
-export const hashicorpLogFormat: LogFormat = {
+export const hashicorpLogFormat: ServerLogFormat = {
   program: 'hashicorp',
   sentences: compileLinePatterns(String.raw`[\w.:[\]-]*\w`, [
     ['led', 'entering {l|L}eader state'],

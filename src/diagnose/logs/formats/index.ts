@@ -6,12 +6,12 @@ import { etcdLogFormat } from './etcd';
 import { fabricLogFormat } from './fabric';
 import { hashicorpLogFormat } from './hashicorp';
 import { kafkaLogFormat } from './kafka';
-import type { LogFormat } from './log-format';
+import type { ServerLogFormat } from './log-format';
 import { rabbitmqLogFormat } from './rabbitmq';
 import { tikvLogFormat } from './tikv';
 
 /** Programs that add a group to the messages of etcd's library come before etcd. */
-export const LOG_FORMATS: readonly LogFormat[] = [
+export const SERVER_LOG_FORMATS: readonly ServerLogFormat[] = [
   cockroachLogFormat,
   tikvLogFormat,
   fabricLogFormat,

@@ -1,6 +1,6 @@
 /** Kafka without ZooKeeper (KRaft). Terms are called epochs. Each change names the new state, then the old one. */
 import type { LogFactCollector } from '../parse/log-facts';
-import { compileLinePatterns, type LogFormat } from './log-format';
+import { compileLinePatterns, type ServerLogFormat } from './log-format';
 
 const TO = 'Completed transition to ';
 const REQUEST = 'Vote request …{candidateId|replicaId}=$other';
@@ -36,7 +36,7 @@ const keyOf = (leader: ReturnType<typeof leaderIn>): string => `${leader?.term} 
 const knownLeaderOf = (state: string): string | undefined =>
   /^Prospective.*?epoch=(\d+), leaderId=OptionalInt\[(\d+)/.exec(state)?.slice(1).join(' ');
 
-export const kafkaLogFormat: LogFormat = {
+export const kafkaLogFormat: ServerLogFormat = {
   program: 'kafka',
   sentences: compileLinePatterns(String.raw`\d+`, [
     ['led', `${TO}Leader…epoch=$term`],

@@ -14,8 +14,8 @@
  * - `$took`: a duration; `$id`: an id that does not matter
  */
 
-import { parseGoDuration } from '../parse/line-fields';
 import type { LogFactCollector, LogFactKind, LoggingProgram, TroubleKind, VoteRefusalReason } from '../parse/log-facts';
+import { parseGoDuration } from '../parse/parse-line-fields';
 
 /** What a line pattern yields: a fact, a trouble, or only the names of servers. */
 export type LinePatternMeaning = LogFactKind | TroubleKind | 'names';
@@ -39,7 +39,7 @@ interface Context {
   id?(id: string): string;
 }
 
-export interface LogFormat {
+export interface ServerLogFormat {
   readonly program: LoggingProgram;
   readonly sentences: readonly CompiledPattern[];
   /** More substrings that pass the prefilter, for lines that only `context` reads. */
@@ -109,7 +109,7 @@ export function compileLinePatterns(id: string, table: readonly Row[]): Compiled
 
 /** Collects the facts of a line. Returns what it says; null if it is not this program's. */
 export function parseLogLine(
-  { program, sentences, signs, rewrite, context: open }: LogFormat,
+  { program, sentences, signs, rewrite, context: open }: ServerLogFormat,
   raw: string,
   evidence: LogFactCollector,
 ): LinePatternMeaning | null {

@@ -1,13 +1,13 @@
 /**
  * RabbitMQ: each quorum queue is a group of its library, ra. Lines name the queue, but rarely the node that wrote them.
  */
-import { compileLinePatterns, type LogFormat } from './log-format';
+import { compileLinePatterns, type ServerLogFormat } from './log-format';
 
 /** queue 'orders' in vhost '/': …; before 3.8.10 {'%2F_orders',rabbit@mq-a}: … */
 const QUEUE = /queue '([^']*)' in vhost '([^']*)':? (.*)/;
 const SERVER = /(?:^|[\s>])\{?'?(?:%2F_)?([\w%.-]+)'?(?:,'?[\w@.-]+'?\})?: (.*)/;
 
-export const rabbitmqLogFormat: LogFormat = {
+export const rabbitmqLogFormat: ServerLogFormat = {
   program: 'rabbitmq',
   sentences: compileLinePatterns(String.raw`[\w.-]+@[\w.-]+`, [
     ['led', ' -> leader in term: $term'],

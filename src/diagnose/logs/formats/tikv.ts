@@ -1,6 +1,6 @@
 /** raft-rs: ids are in fields of the line. In TiKV each region is a group, and its peers have ids of their own. Qdrant has one. */
-import { parseLogField } from '../parse/line-fields';
-import { compileLinePatterns, type LogFormat } from './log-format';
+import { parseLogField } from '../parse/parse-line-fields';
+import { compileLinePatterns, type ServerLogFormat } from './log-format';
 
 const VOTE = '$me [logterm: $logterm, index: $index, vote: $vote]';
 const LOG = '$me [{logterm|log_term}: $logterm, index: $index, vote: $id]';
@@ -30,7 +30,7 @@ function inBrackets(text: string): string {
   return `${text.slice(0, at)}"] ${[...fields, id].join(' ')}`;
 }
 
-export const tikvLogFormat: LogFormat = {
+export const tikvLogFormat: ServerLogFormat = {
   program: 'tikv',
   // Where a fact has two patterns, the second is usually the wording of raft-rs 0.4.
   sentences: compileLinePatterns(String.raw`\d+`, [

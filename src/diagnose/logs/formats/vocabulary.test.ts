@@ -4,7 +4,7 @@
  * in a report as they are.
  */
 import { describe, expect, test } from 'vitest';
-import { LogReader } from '../parse/log-reader';
+import { LogFileReader } from '../parse/log-reader';
 
 const IGNORED = {
   followed: 'the next statement tells the same, with more',
@@ -24,7 +24,7 @@ type Reason = (typeof IGNORED)[keyof typeof IGNORED];
 type Statement = readonly [lines: string, facts: readonly string[] | Reason];
 
 function factsIn(lines: string): string[] {
-  const reader = new LogReader();
+  const reader = new LogFileReader();
   reader.open('server.log');
   reader.feed(lines);
   reader.close();

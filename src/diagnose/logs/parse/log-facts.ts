@@ -86,10 +86,10 @@ export interface LoggedLastEntry {
   readonly commit?: number;
 }
 
-export interface LogFact {
+export interface ParsedLogFact {
   readonly kind: LogFactKind;
   readonly program: LoggingProgram;
-  readonly section: LogSection;
+  readonly section: LogFileSection;
   readonly line: number;
   /** Counts the records that were read. A line may hold several, and a record may state several facts. */
   readonly record: number;
@@ -116,7 +116,7 @@ export interface LogFact {
 interface Trouble {
   readonly kind: TroubleKind;
   readonly program: LoggingProgram;
-  readonly section: LogSection;
+  readonly section: LogFileSection;
   readonly server: string | null;
   readonly other: string | null;
   readonly from: number;
@@ -139,7 +139,7 @@ export type LoggingProgram =
   | 'keeper';
 
 /** Consecutive lines of one writer in one file, while time runs in one direction. */
-export interface LogSection {
+export interface LogFileSection {
   readonly index: number;
   readonly file: number;
   readonly from: string | null;
@@ -160,7 +160,7 @@ export interface LogSection {
   readonly mentioned: Set<string>;
   readonly totals: Map<TroubleKind, Total>;
   /** The latest pre-votes and their answers, or the latest leader. Servers repeat them endlessly. */
-  readonly repeated: Map<string, LogFact>;
+  readonly repeated: Map<string, ParsedLogFact>;
   /** What a format has to remember, where it takes two lines to state a fact. */
   readonly notes: Map<string, string>;
   /** The latest trouble, unless a fact followed it. */
@@ -180,7 +180,7 @@ interface Total {
 
 /** How far the clock of another server differs from the writer's, as the writer measured it. */
 interface Drift extends Total {
-  readonly section: LogSection;
+  readonly section: LogFileSection;
   readonly other: string;
 }
 
@@ -225,9 +225,9 @@ const TROUBLE_WINDOW_MS = 60_000;
 const TROUBLE_MERGE_MS = 5000;
 
 export class LogFactCollector {
-  readonly facts: LogFact[] = [];
+  readonly facts: ParsedLogFact[] = [];
   readonly troubles: Trouble[] = [];
-  readonly sections: LogSection[] = [];
+  readonly sections: LogFileSection[] = [];
   /** By section and the other server. */
   readonly drifts = new Map<string, Drift>();
   /** Members of the cluster, by group. */
@@ -242,8 +242,8 @@ export class LogFactCollector {
   /** Times increase from line to line. */
   isInOrder = true;
   program: LoggingProgram = 'etcd';
-  private readonly open = new Map<string, LogSection>();
-  private section: LogSection | null = null;
+  private readonly open = new Map<string, LogFileSection>();
+  private section: LogFileSection | null = null;
   private latest = Number.NEGATIVE_INFINITY;
   private line = 0;
   private record = 0;
@@ -253,7 +253,7 @@ export class LogFactCollector {
   private isCoarse = false;
   /** Trouble of the last minute, kept if a Raft event follows. */
   private recent: Trouble[] = [];
-  private readonly anchors = new Map<LogSection, number>();
+  private readonly anchors = new Map<LogFileSection, number>();
 
   /** Starts a line. The facts that follow are from it. */
   begin(file: number, from: string | null, line: number, at: number | null, stamp: LogTimestamp | null): void {
@@ -349,10 +349,10 @@ export class LogFactCollector {
 
   private factOf(
     kind: LogFactKind,
-    section: LogSection,
-    { line, at }: Pick<LogFact, 'line' | 'at'>,
+    section: LogFileSection,
+    { line, at }: Pick<ParsedLogFact, 'line' | 'at'>,
     fields: FactFields,
-  ): LogFact {
+  ): ParsedLogFact {
     const { program, isCoarse, record } = this;
     const { group = null, server = null, other = null, term = null } = fields;
     const { last = null, formerTerm = null, reason = null } = fields;
@@ -471,6 +471,6 @@ export function addToSetMap(sets: Map<string, Set<string>>, key: string, value: 
 }
 
 /** Whether a line continues the section's direction of time. */
-function fits({ direction, last }: LogSection, at: number | null): boolean {
+function fits({ direction, last }: LogFileSection, at: number | null): boolean {
   return at === null || last === null || direction === 0 || (at - last) * direction > -CLOCK_JITTER_MS;
 }

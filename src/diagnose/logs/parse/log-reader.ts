@@ -1,13 +1,13 @@
 /** Reads logs in pieces and keeps only the facts about Raft, so files may be larger than the memory. */
-import { createMultiRunReader, type MultiRunReader, type RecordedRuns } from '../../recordings';
-import { LOG_FORMATS } from '../formats';
+import { createMultiRunRecordingReader, type MultiRunRecordingReader, type RecordedRuns } from '../../recordings';
+import { SERVER_LOG_FORMATS } from '../formats';
 import { type LinePatternMeaning, parseLogLine } from '../formats/log-format';
-import { LineUnwrapper, type LogLine } from './line-wrappers';
 import { LogFactCollector, type LogFactKind } from './log-facts';
 import { splitJoinedRecords } from './split-joined-records';
 import { TimestampCompleter } from './timestamps';
-import type { TextSink, UnreadableFile } from './unpack-archives';
-import { SEVERITY_PATTERN, severityOf, WarningCollector } from './warning-collector';
+import type { UnpackedTextSink, UnreadableFileReason } from './unpack-archives';
+import { LogLineUnwrapper, type UnwrappedLogLine } from './unwrap-log-lines';
+import { logSeverityOf, SEVERITY_PATTERN, WarningCollector } from './warning-collector';
 
 /** Longer lines are cut. Only exports with many records on one line come close. */
 const MAX_LINE_CHARS = 1 << 26;
@@ -24,7 +24,7 @@ const RECORDING = '"raft-trace/';
 /** Prefilter: only lines that match are parsed. journald's byte lists may hold anything, so they always match. */
 const SIGNS = [
   ...new Set([
-    ...LOG_FORMATS.flatMap(({ sentences, signs = [] }) => [...signs, ...sentences.map(({ sign }) => sign)]),
+    ...SERVER_LOG_FORMATS.flatMap(({ sentences, signs = [] }) => [...signs, ...sentences.map(({ sign }) => sign)]),
     '"MESSAGE":[',
     '"MESSAGE" : [',
     RECORDING,
@@ -48,7 +48,7 @@ const LEADER_CHANGE_FACTS: ReadonlySet<LogFactKind> = new Set([
 /** Such lines are only partly parsed. Those logged as errors are kept too: an expired certificate may be the cause. */
 const PARTLY_READ: ReadonlySet<LinePatternMeaning> = new Set(['leads', 'unreachable', 'names']);
 
-export interface LogFile {
+export interface ParsedLogFile {
   readonly name: string;
   lines: number;
   /** How many lines are about Raft. */
@@ -58,30 +58,30 @@ export interface LogFile {
   readonly warnings: WarningCollector;
   sample: string;
   /** Why the file was not read. */
-  unread: UnreadableFile | null;
+  unread: UnreadableFileReason | null;
   /** The runs in raft-trace/1 that the file holds. */
   recorded: RecordedRuns | null;
 }
 
-export class LogReader implements TextSink {
+export class LogFileReader implements UnpackedTextSink {
   readonly evidence = new LogFactCollector();
-  readonly files: LogFile[] = [];
+  readonly files: ParsedLogFile[] = [];
   private readonly signs = new RegExp(`${SIGNS}|${SEVERITY_PATTERN}`, 'g');
   private readonly calendar = new TimestampCompleter();
-  private containers = new LineUnwrapper();
+  private containers = new LogLineUnwrapper();
   private rest = '';
   /** The first and the last line of the file. One of them is the newest. */
   private edges: readonly { readonly raw: string; readonly line: number }[] = [];
   /** The time of the latest line that had one. A panic has none. */
   private lastAt: number | null = null;
   /** Reads the rest of the file once a recording begins. */
-  private runs: MultiRunReader | null = null;
+  private runs: MultiRunRecordingReader | null = null;
 
   /** Starts a file. The text fed next belongs to it. */
   open(name: string): void {
     this.close();
     this.files.push(newFile(name, null));
-    this.containers = new LineUnwrapper();
+    this.containers = new LogLineUnwrapper();
     this.edges = [];
     this.lastAt = null;
   }
@@ -118,14 +118,14 @@ export class LogReader implements TextSink {
     this.edges = [];
   }
 
-  skip(name: string, why: UnreadableFile): void {
+  skip(name: string, why: UnreadableFileReason): void {
     const file = this.files.at(-1);
     if (file?.name === name) file.unread = why;
     else this.files.push(newFile(name, why));
   }
 
   /** @param text complete lines */
-  private read(text: string, file: LogFile): void {
+  private read(text: string, file: ParsedLogFile): void {
     const { signs } = this;
     let line = 0;
     const before = file.lines;
@@ -141,7 +141,7 @@ export class LogReader implements TextSink {
       const end = text.indexOf('\n', found.index);
       const raw = text.slice(begin, end);
       if (raw.includes(RECORDING)) {
-        this.runs = createMultiRunReader(file.lines);
+        this.runs = createMultiRunRecordingReader(file.lines);
         this.runs.feed(text.slice(begin) + this.rest);
         this.rest = '';
         return;
@@ -162,22 +162,22 @@ export class LogReader implements TextSink {
   }
 
   /** Notes the time of a line, unless it has no date: after many hours the day would be a guess. */
-  private date(raw: string, file: LogFile, line: number): void {
+  private date(raw: string, file: ParsedLogFile, line: number): void {
     if (raw.length > MAX_REPARSED_LINE_CHARS) return;
     for (const { stamp } of splitJoinedRecords(raw).flatMap((record) => this.containers.read(record)))
       if (stamp !== null && stamp.lacks !== 'date') noteTime(file, line, this.calendar.timeOf(stamp));
   }
 
-  private line(raw: string, file: LogFile, number: number): void {
+  private line(raw: string, file: ParsedLogFile, number: number): void {
     for (const record of splitJoinedRecords(raw)) {
-      if (LOG_FORMATS.some((format) => format.ignores?.(record))) continue;
+      if (SERVER_LOG_FORMATS.some((format) => format.ignores?.(record))) continue;
       const hasSign = HAS_SIGN.test(record);
       for (const one of this.containers.read(record)) {
         const at = one.stamp === null ? null : this.calendar.timeOf(one.stamp);
         this.lastAt = at ?? this.lastAt;
         if (at !== null && (hasSign || one.stamp?.lacks !== 'date')) noteTime(file, number, at);
         const says = hasSign ? this.sentence(one, at, file, number) : null;
-        const severity = says === null || PARTLY_READ.has(says) ? severityOf(one.text) : null;
+        const severity = says === null || PARTLY_READ.has(says) ? logSeverityOf(one.text) : null;
         if (severity !== null && (says === null || severity !== 'warning'))
           file.warnings.add(severity, one.json || one.text, number, severity === 'fatal' ? this.lastAt : at);
       }
@@ -186,16 +186,16 @@ export class LogReader implements TextSink {
 
   /** Collects the facts of a line. Returns what it says. */
   private sentence(
-    { text, stamp, from }: LogLine,
+    { text, stamp, from }: UnwrappedLogLine,
     at: number | null,
-    file: LogFile,
+    file: ParsedLogFile,
     number: number,
   ): LinePatternMeaning | null {
     const { evidence } = this;
     evidence.begin(this.files.length - 1, from, number, at, stamp);
     const before = evidence.facts.length;
     let says: LinePatternMeaning | null = null;
-    for (const format of LOG_FORMATS) says ??= parseLogLine(format, text, evidence);
+    for (const format of SERVER_LOG_FORMATS) says ??= parseLogLine(format, text, evidence);
     const facts = evidence.facts.slice(before);
     if (facts.length > 0) file.raftLines++;
     if (facts.some(({ kind }) => LEADER_CHANGE_FACTS.has(kind))) file.warnings.change(at);
@@ -203,11 +203,11 @@ export class LogReader implements TextSink {
   }
 }
 
-function newFile(name: string, unread: UnreadableFile | null): LogFile {
+function newFile(name: string, unread: UnreadableFileReason | null): ParsedLogFile {
   const warnings = new WarningCollector();
   return { name, lines: 0, raftLines: 0, latest: null, warnings, sample: '', unread, recorded: null };
 }
 
-function noteTime(file: LogFile, line: number, at: number): void {
+function noteTime(file: ParsedLogFile, line: number, at: number): void {
   if (file.latest === null || at >= file.latest.at) file.latest = { line, at };
 }

@@ -4,7 +4,7 @@
  * right.
  */
 import { stripCodeFences } from '../../recordings/detect-file-type';
-import { logTableColumns } from './line-wrappers';
+import { parseLogTableHeader } from './unwrap-log-lines';
 
 /** Objects in a list, or one that goes on in the next line. */
 const DOCUMENT = /^\s*(?:\[\s*\{\s*"|\[\s*\n\s*\{|\{\s*\n)/;
@@ -41,7 +41,7 @@ export class LogRecordSplitter {
       const isTable = text
         .slice(0, DETECTION_CHARS)
         .split('\n')
-        .some((line) => logTableColumns(line) !== null);
+        .some((line) => parseLogTableHeader(line) !== null);
       this.kind = DOCUMENT.test(text) ? 'document' : isTable ? 'table' : 'lines';
     }
     return this.kind === 'lines' ? text : this.split(text, SPECIAL[this.kind]) + (isLast ? this.missing() : '');

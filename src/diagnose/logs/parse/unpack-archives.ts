@@ -3,15 +3,15 @@ import { Gunzip, Unzip, type UnzipFile, UnzipInflate, UnzipPassThrough } from 'f
 import { detectEncoding } from '../../recordings/detect-file-type';
 import { LogRecordSplitter } from './record-splitter';
 
-export interface TextSink {
+export interface UnpackedTextSink {
   open(name: string): void;
   feed(text: string): void;
   close(): void;
   /** Reports a file that is not text. */
-  skip(name: string, why: UnreadableFile): void;
+  skip(name: string, why: UnreadableFileReason): void;
 }
 
-export type UnreadableFile = 'packed' | 'binary' | 'broken';
+export type UnreadableFileReason = 'packed' | 'binary' | 'broken';
 
 /** TextDecoder of browsers and Node. */
 interface ArchiveDecoder {
@@ -26,9 +26,9 @@ interface Unpacker {
 const DETECTION_BYTES = 1024;
 
 /** @param decoderOf creates a decoder for a named encoding */
-export function createUnpacker(
+export function createArchiveUnpacker(
   name: string,
-  sink: TextSink,
+  sink: UnpackedTextSink,
   decoderOf: (encoding: string) => ArchiveDecoder,
 ): Unpacker {
   return new File(name, sink, decoderOf);
@@ -36,12 +36,12 @@ export function createUnpacker(
 
 class File implements Unpacker {
   private readonly name: string;
-  private readonly sink: TextSink;
+  private readonly sink: UnpackedTextSink;
   private readonly decoderOf: (encoding: string) => ArchiveDecoder;
   private head: Uint8Array | null = new Uint8Array(0);
   private inner: Unpacker | null = null;
 
-  constructor(name: string, sink: TextSink, decoderOf: (encoding: string) => ArchiveDecoder) {
+  constructor(name: string, sink: UnpackedTextSink, decoderOf: (encoding: string) => ArchiveDecoder) {
     this.name = name;
     this.sink = sink;
     this.decoderOf = decoderOf;
@@ -92,10 +92,10 @@ function withoutHole(bytes: Uint8Array): Uint8Array {
 
 class Text implements Unpacker {
   private readonly records = new LogRecordSplitter();
-  private readonly sink: TextSink;
+  private readonly sink: UnpackedTextSink;
   private readonly decoder: ArchiveDecoder;
 
-  constructor(name: string, sink: TextSink, decoder: ArchiveDecoder) {
+  constructor(name: string, sink: UnpackedTextSink, decoder: ArchiveDecoder) {
     this.sink = sink;
     this.decoder = decoder;
     sink.open(name);
@@ -108,7 +108,7 @@ class Text implements Unpacker {
 }
 
 /** In a truncated file, the complete part still counts. */
-function unzipped(inner: File, name: string, sink: TextSink): Unpacker {
+function unzipped(inner: File, name: string, sink: UnpackedTextSink): Unpacker {
   const gunzip = new Gunzip((bytes, isLast) => inner.push(bytes, isLast));
   let isBroken = false;
   return {
@@ -128,7 +128,7 @@ function unzipped(inner: File, name: string, sink: TextSink): Unpacker {
 /** What file managers add to folders and archives: .DS_Store, __MACOSX. */
 const HIDDEN = /(?:^|\/)(?:\.[^/]|__MACOSX\/)/;
 
-function archive(sink: TextSink, decoderOf: (encoding: string) => ArchiveDecoder): Unpacker {
+function archive(sink: UnpackedTextSink, decoderOf: (encoding: string) => ArchiveDecoder): Unpacker {
   const unzip = new Unzip((file: UnzipFile) => {
     if (file.name.endsWith('/') || HIDDEN.test(file.name)) return;
     const inner = new File(file.name, sink, decoderOf);
@@ -155,7 +155,7 @@ const textIn = (bytes: Uint8Array, from: number, length: number): string =>
 
 /** Blocks of 512 bytes: a header, then the file. */
 class Tar implements Unpacker {
-  private readonly sink: TextSink;
+  private readonly sink: UnpackedTextSink;
   private readonly decoderOf: (encoding: string) => ArchiveDecoder;
   private rest = new Uint8Array(0);
   private inner: File | null = null;
@@ -163,7 +163,7 @@ class Tar implements Unpacker {
   private left = 0;
   private filling = 0;
 
-  constructor(sink: TextSink, decoderOf: (encoding: string) => ArchiveDecoder) {
+  constructor(sink: UnpackedTextSink, decoderOf: (encoding: string) => ArchiveDecoder) {
     this.sink = sink;
     this.decoderOf = decoderOf;
   }

@@ -1,6 +1,11 @@
 /** Warnings and errors that no format understands. Those near a change of leader or the end of a log are shown. */
-import { countWhile, groupedBy } from '../../../engine/utils';
-import { type LineProof, type LogPosition, limitProofLines, toLineProof } from '../report/line-references';
+import { countLeadingMatches, groupBy } from '../../../engine/utils';
+import {
+  type EvidenceLines,
+  type LogFilePosition,
+  limitEvidenceLines,
+  toEvidenceLines,
+} from '../report/evidence-lines';
 
 export type LogSeverity = 'fatal' | 'error' | 'warning';
 
@@ -16,11 +21,11 @@ export interface LoggedWarning {
   times: number;
 }
 
-export interface ShownWarning extends LogPosition {
+export interface ReportedWarning extends LogFilePosition {
   readonly severity: LogSeverity;
   readonly text: string;
   readonly times: number;
-  readonly proof: LineProof;
+  readonly proof: EvidenceLines;
 }
 
 /** Every line with a severity has one of these, as a regular expression. */
@@ -44,7 +49,7 @@ const SEVERITIES: Readonly<Record<string, LogSeverity>> = {
   p: 'fatal',
 };
 
-export function severityOf(text: string): LogSeverity | null {
+export function logSeverityOf(text: string): LogSeverity | null {
   for (const pattern of LEVEL_PATTERNS) {
     const level = pattern.exec(text)?.[1].toLowerCase();
     if (level !== undefined) return SEVERITIES[level.replace('dpanic', 'panic')[0]] ?? null;
@@ -126,10 +131,14 @@ const ORDER: readonly LogSeverity[] = ['fatal', 'error', 'warning'];
  *
  * @param changes when leaderships ended and searches began
  */
-export function warningsNear(files: readonly FileWarnings[], changes: readonly number[]): ShownWarning[] {
+export function warningsNearLeaderChanges(
+  files: readonly FileWarnings[],
+  changes: readonly number[],
+): ReportedWarning[] {
   const times = changes.toSorted((a, b) => a - b);
   const distance = (at: number | null): number => {
-    const next = at === null ? Number.NaN : times[countWhile(times, (time) => time < at - WINDOW_AFTER_MS)] - at;
+    const next =
+      at === null ? Number.NaN : times[countLeadingMatches(times, (time) => time < at - WINDOW_AFTER_MS)] - at;
     return next <= WINDOW_BEFORE_MS ? Math.abs(next) : Number.POSITIVE_INFINITY;
   };
   const near = files.flatMap(({ file, warnings, end, timeOf }) =>
@@ -142,15 +151,15 @@ export function warningsNear(files: readonly FileWarnings[], changes: readonly n
       return one.severity === 'fatal' || isLast || distance(at) <= WINDOW_BEFORE_MS ? [{ ...one, file, at }] : [];
     }),
   );
-  const rank = ({ severity, at }: Pick<ShownWarning, 'severity' | 'at'>) =>
+  const rank = ({ severity, at }: Pick<ReportedWarning, 'severity' | 'at'>) =>
     ORDER.indexOf(severity) * (WINDOW_BEFORE_MS + 2) + Math.min(distance(at), WINDOW_BEFORE_MS + 1);
-  return [...groupedBy(near, ({ key }) => key).values()]
-    .map((all): ShownWarning => {
+  return [...groupBy(near, ({ key }) => key).values()]
+    .map((all): ReportedWarning => {
       const [first] = all.sort((a, b) => rank(a) - rank(b) || a.file - b.file || a.line - b.line);
       const { severity, text, file, line, at } = first;
-      const lines = limitProofLines(all).flatMap((one) => [one, { file: one.file, line: one.lastLine }]);
+      const lines = limitEvidenceLines(all).flatMap((one) => [one, { file: one.file, line: one.lastLine }]);
       const count = all.reduce((sum, one) => sum + one.times, 0);
-      return { severity, text, times: count, file, line, at, proof: toLineProof(first, ...lines) };
+      return { severity, text, times: count, file, line, at, proof: toEvidenceLines(first, ...lines) };
     })
     .sort((a, b) => rank(a) - rank(b))
     .slice(0, MAX_SHOWN);

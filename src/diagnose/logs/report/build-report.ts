@@ -2,21 +2,26 @@
 
 import { type CheckedRecordedRuns, checkRecordedRuns } from '../analysis/check-recorded-runs';
 import { separateDuplicateServerIds } from '../analysis/duplicate-server-ids';
-import { type LoggedEvent, type LoggedEventOrder, orderLoggedEvents, UNKNOWN_WRITER } from '../analysis/event-order';
-import { isNamedAfterFile, ServerIdentities } from '../analysis/server-identities';
+import {
+  type LoggedEvent,
+  type LoggedEventOrder,
+  orderLoggedEvents,
+  UNKNOWN_LOG_WRITER,
+} from '../analysis/order-logged-events';
+import { isUnknownWriterId, ServerIdentities } from '../analysis/server-identities';
 import { summarizeTroubles, troublesByServer } from '../analysis/server-troubles';
-import { type LogGroup, splitIntoRaftGroups } from '../analysis/split-raft-groups';
+import { type LoggedRaftGroup, splitIntoRaftGroups } from '../analysis/split-raft-groups';
 import type { LogFactCollector } from '../parse/log-facts';
-import type { LogFile, LogReader } from '../parse/log-reader';
+import type { LogFileReader, ParsedLogFile } from '../parse/log-reader';
 import type { LogTimestamp } from '../parse/timestamps';
-import { warningsNear } from '../parse/warning-collector';
+import { warningsNearLeaderChanges } from '../parse/warning-collector';
+import { type LogFilePosition, logFilePositionOf, toEvidenceLines } from './evidence-lines';
 import { NOTICEABLE_OUTAGE_MS, type ReportFinding, reportFindings } from './findings';
-import { buildGroupReport, type GroupReport, groupVerdicts, logTimeSpan } from './group-report';
-import { type LogPosition, logPositionOf, toLineProof } from './line-references';
+import { buildRaftGroupReport, logTimeSpan, type RaftGroupReport, raftGroupSafetyVerdicts } from './group-report';
 
 export interface LogReport {
-  readonly files: readonly LogFile[];
-  readonly groups: readonly GroupReport[];
+  readonly files: readonly ParsedLogFile[];
+  readonly groups: readonly RaftGroupReport[];
   readonly findings: readonly ReportFinding[];
   readonly first: number | null;
   readonly last: number | null;
@@ -37,13 +42,13 @@ export interface LogReport {
 /** Smaller timestamps are relative to the start of a recording, not dates. */
 const YEAR_MS = 31_536_000_000;
 
-export function buildLogReport({ evidence, files }: LogReader): LogReport {
+export function buildLogReport({ evidence, files }: LogFileReader): LogReport {
   const names = files.map(({ name }) => name);
   separateDuplicateServerIds(evidence, names);
   const servers = new ServerIdentities(evidence, names);
   const order = orderLoggedEvents(evidence, servers);
   const troubles = troublesByServer(evidence, servers, order);
-  const logsEnd = (known: readonly LoggedEvent[]): LogPosition | null =>
+  const logsEnd = (known: readonly LoggedEvent[]): LogFilePosition | null =>
     [...new Set(known.flatMap(({ section }) => section ?? []))]
       .flatMap((section) => {
         const { latest } = files[section.file];
@@ -53,7 +58,7 @@ export function buildLogReport({ evidence, files }: LogReader): LogReport {
   const groups = [
     ...recordedGroups(files, servers),
     ...splitIntoRaftGroups(order.happenings, evidence, servers).map((group) =>
-      buildGroupReport(group, servers, groupVerdicts(group, servers), { troubles, logsEnd }),
+      buildRaftGroupReport(group, servers, raftGroupSafetyVerdicts(group, servers), { troubles, logsEnd }),
     ),
   ]
     .filter(hasReportableEvents)
@@ -66,9 +71,9 @@ export function buildLogReport({ evidence, files }: LogReader): LogReport {
     ...evidence.sections.flatMap((section) => [...section.writers.values()].flatMap((ids) => [...ids])),
   ];
   const written = new Set(writers.map((server) => servers.name(server)));
-  const unnamed = [...new Set(writers.filter(isNamedAfterFile).map((server) => servers.name(server)))];
+  const unnamed = [...new Set(writers.filter(isUnknownWriterId).map((server) => servers.name(server)))];
   const zones = new Set(evidence.sections.filter(({ first }) => first !== null).map(({ zone }) => zone));
-  const isMixed = order.happenings.some(({ server }) => server === UNKNOWN_WRITER);
+  const isMixed = order.happenings.some(({ server }) => server === UNKNOWN_LOG_WRITER);
   const lacks = evidence.sections.some((one) => one.lacks === 'nothing')
     ? 'nothing'
     : (evidence.sections[0]?.lacks ?? (times.every((time) => time < YEAR_MS) ? 'date' : 'nothing'));
@@ -93,29 +98,29 @@ export function buildLogReport({ evidence, files }: LogReader): LogReport {
 }
 
 /** Whether a group is worth reporting: it is a recording, or it has a leader, an election or lost data. */
-const hasReportableEvents = ({ program, leaderships, elections, searches, losses }: GroupReport): boolean =>
+const hasReportableEvents = ({ program, leaderships, elections, searches, losses }: RaftGroupReport): boolean =>
   program === 'trace' || leaderships.length + elections + searches.length + losses.length > 0;
 
-function recordedGroups(files: readonly LogFile[], servers: ServerIdentities): GroupReport[] {
+function recordedGroups(files: readonly ParsedLogFile[], servers: ServerIdentities): RaftGroupReport[] {
   const judged = files.flatMap(({ recorded }, file) => {
     const runs = (recorded?.runs ?? []).flatMap((run) => (run.ok ? [run.recording] : []));
     return runs.length === 0 ? [] : [{ ...checkRecordedRuns(runs, file), name: files[file].name }];
   });
   const whole = joinPerServerRecordings(judged);
   if (whole !== null) {
-    const own = groupVerdicts(whole, servers);
+    const own = raftGroupSafetyVerdicts(whole, servers);
     const broken = [...judged.flatMap((one) => one.broken), ...own.broken];
     const mistakes = judged.flatMap((one) => one.mistakes);
-    return [buildGroupReport(whole, servers, { broken, mistakes, unclear: own.unclear })];
+    return [buildRaftGroupReport(whole, servers, { broken, mistakes, unclear: own.unclear })];
   }
   return judged.map(({ group, broken, mistakes, name }) => {
     const named = judged.length > 1 ? { ...group, name } : group;
-    return buildGroupReport(named, servers, { broken, mistakes, unclear: [] });
+    return buildRaftGroupReport(named, servers, { broken, mistakes, unclear: [] });
   });
 }
 
 /** Joins recordings in which each server of a cluster wrote its own file. Null if they do not fit. */
-function joinPerServerRecordings(judged: readonly CheckedRecordedRuns[]): LogGroup | null {
+function joinPerServerRecordings(judged: readonly CheckedRecordedRuns[]): LoggedRaftGroup | null {
   const groups = judged.map(({ group }) => group);
   const writers = groups.flatMap(({ runs }) => [...new Set(runs.flat().map(({ server }) => server))]);
   const isOne =
@@ -128,8 +133,8 @@ function joinPerServerRecordings(judged: readonly CheckedRecordedRuns[]): LogGro
 }
 
 function warningsOf(
-  files: readonly LogFile[],
-  groups: readonly GroupReport[],
+  files: readonly ParsedLogFile[],
+  groups: readonly RaftGroupReport[],
   evidence: LogFactCollector,
   order: LoggedEventOrder,
 ): ReportFinding[] {
@@ -143,7 +148,7 @@ function warningsOf(
     if (section === undefined) return [];
     return [{ file, warnings: warnings.all, end: latest, timeOf: (at: number) => order.timeOf(section, at) }];
   });
-  return warningsNear(read, changes).map((one) => ({ type: 'warning', group: null, ...one }));
+  return warningsNearLeaderChanges(read, changes).map((one) => ({ type: 'warning', group: null, ...one }));
 }
 
 /** Clocks that are wrong by the order of events, then differences that the servers measured. */
@@ -159,8 +164,8 @@ function clocksOf(
         server: servers.name(server),
         by,
         group: null,
-        ...logPositionOf(effect),
-        proof: toLineProof(effect, cause),
+        ...logFilePositionOf(effect),
+        proof: toEvidenceLines(effect, cause),
       }) as const,
   );
   const told = new Set(wrong.map(({ server }) => server));
@@ -175,7 +180,7 @@ function clocksOf(
     const place = { group: null, file: section.file, line, at: timeOf(section, at) };
     const own = { type: 'drift', server: pair[0], other: pair[1], times, worst, ...place } as const;
     const greater = known !== undefined && known.worst > worst ? known : own;
-    const proof = toLineProof(
+    const proof = toEvidenceLines(
       greater,
       ...(known?.proof ?? []),
       ...lines.map((one) => ({ file: section.file, line: one })),

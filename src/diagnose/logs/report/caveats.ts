@@ -1,6 +1,6 @@
 /** Notes on what the files of a report leave open. */
-import { type DecodeResult, isLabRecording, type ServerPatch } from '../../recordings';
-import type { LogFile } from '../parse/log-reader';
+import { isMitLabRecording, type RecordingDecodeResult, type ServerStatePatch } from '../../recordings';
+import type { ParsedLogFile } from '../parse/log-reader';
 import type { LogReport } from './build-report';
 import { detectFileKind, type UnsupportedFileKind } from './unsupported-files';
 
@@ -26,14 +26,14 @@ export type ReportCaveat =
   | { readonly type: 'noRaft'; readonly files: readonly string[] }
   | { readonly type: 'unread'; readonly file: string; readonly why: UnsupportedFileKind };
 
-const isRead = ({ raftLines, recorded }: LogFile): boolean =>
+const isRead = ({ raftLines, recorded }: ParsedLogFile): boolean =>
   raftLines > 0 || (recorded?.runs.some(({ ok }) => ok) ?? false);
 
 /** Whether the run mentions any entries. False for a run that cannot be read. */
-function holdsEntries(run: DecodeResult): boolean {
+function holdsEntries(run: RecordingDecodeResult): boolean {
   if (!run.ok) return true;
   const { initial, steps } = run.recording;
-  const isFilled = (patch: ServerPatch | null): boolean => (patch?.log?.index ?? 0) > 0;
+  const isFilled = (patch: ServerStatePatch | null): boolean => (patch?.log?.index ?? 0) > 0;
   return (
     initial.some(isFilled) || steps.some(({ items }) => items.some((item) => 'patch' in item && isFilled(item.patch)))
   );
@@ -62,7 +62,7 @@ export function reportCaveats(report: LogReport): ReportCaveat[] {
   const isLed = recordings.some(({ leaderships }) => leaderships.length > 0);
   if (recordings.length > 0 && !isLed) remarks.push({ type: 'noLeader' });
   if (isLed && !recorded.some(holdsEntries))
-    remarks.push({ type: 'noEntries', isLab: recorded.some((run) => run.ok && isLabRecording(run.recording)) });
+    remarks.push({ type: 'noEntries', isLab: recorded.some((run) => run.ok && isMitLabRecording(run.recording)) });
   if (recorded.some((run) => run.ok && !run.recording.isWhole)) remarks.push({ type: 'lacksLines' });
   const skipped = files.reduce((sum, { recorded }) => sum + (recorded?.skipped ?? 0), 0);
   if (skipped > 0) remarks.push({ type: 'passedOver', lines: skipped });

@@ -3,13 +3,13 @@ import { describe, expect, test } from 'vitest';
 import { LOG_REPORT_TEXTS } from '../../../i18n';
 import {
   buildLogReport,
-  createUnpacker,
+  createArchiveUnpacker,
   detectFileKind,
-  LogReader,
+  LogFileReader,
   type LogReport,
   leadershipAsFinding,
-  QuotedLineReader,
-  type TextSink,
+  QuotedLogLineReader,
+  type UnpackedTextSink,
 } from '..';
 
 /** A line, with its time in seconds. */
@@ -20,16 +20,16 @@ const logOf = (lines: readonly Line[], level = 'INFO'): string =>
     .map(([second, text]) => `${new Date(Date.UTC(2027, 2, 9) + second * 1000).toISOString()} [${level}] ${text}\n`)
     .join('');
 
-function feed<T extends TextSink>(sink: T, files: readonly string[]): T {
+function feed<T extends UnpackedTextSink>(sink: T, files: readonly string[]): T {
   for (const [i, text] of files.entries())
-    createUnpacker(`${i}.log`, sink, (encoding) => new TextDecoder(encoding)).push(
+    createArchiveUnpacker(`${i}.log`, sink, (encoding) => new TextDecoder(encoding)).push(
       new TextEncoder().encode(text),
       true,
     );
   return sink;
 }
 
-const read = (...files: string[]): LogReport => buildLogReport(feed(new LogReader(), files));
+const read = (...files: string[]): LogReport => buildLogReport(feed(new LogFileReader(), files));
 
 const [english, chinese] = await Promise.all([LOG_REPORT_TEXTS.load('en'), LOG_REPORT_TEXTS.load('zh-CN')]);
 
@@ -413,7 +413,7 @@ describe('warnings', () => {
   });
 
   test('can be quoted from their lines', () => {
-    const quote = feed(new QuotedLineReader(warnings[1].proof), [log]);
+    const quote = feed(new QuotedLogLineReader(warnings[1].proof), [log]);
     expect(quote.lines.map(({ text }) => /expired (\d+)/.exec(text)?.[1])).toEqual(['292', '294', '296', '298']);
   });
 });

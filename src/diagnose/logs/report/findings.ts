@@ -1,24 +1,30 @@
 /** The most important findings in logs, as facts. The page turns them into sentences. */
-import { groupedBy } from '../../../engine/utils';
-import { type FailedElections, STILL_ASKING_MS } from '../analysis/failed-elections';
-import type { BoundedTime, Leadership } from '../analysis/leaderships';
+import { groupBy } from '../../../engine/utils';
+import { CANDIDATE_SILENCE_LIMIT_MS, type FailedElections } from '../analysis/failed-elections';
+import type { BoundedDuration, LeadershipPeriod } from '../analysis/leadership-periods';
 import type { MemberRemoval } from '../analysis/member-removals';
-import type { LikelyCause, TroubleSummary } from '../analysis/server-troubles';
+import type { TroubleOccurrence, TroubleSummary } from '../analysis/server-troubles';
 import type { TroubleKind } from '../parse/log-facts';
-import type { ShownWarning } from '../parse/warning-collector';
-import type { DataLoss, GroupReport, ReportedMistake, ReportedViolation } from './group-report';
-import { type LineProof, type LogPosition, limitProofLines, logPositionOf, toLineProof } from './line-references';
+import type { ReportedWarning } from '../parse/warning-collector';
+import {
+  type EvidenceLines,
+  type LogFilePosition,
+  limitEvidenceLines,
+  logFilePositionOf,
+  toEvidenceLines,
+} from './evidence-lines';
+import type { RaftGroupReport, ReportedDataLoss, ReportedMistake, ReportedViolation } from './group-report';
 
-export type ReportFinding = LogPosition & {
+export type ReportFinding = LogFilePosition & {
   /** Null if there is only one group. */
   readonly group: string | null;
-  readonly proof: LineProof;
+  readonly proof: EvidenceLines;
 } & (
     | ({ readonly type: 'mistake' } & ReportedMistake)
     | ({ readonly type: 'broken' } & ReportedViolation)
-    | ({ readonly type: 'lostData' } & DataLoss)
+    | ({ readonly type: 'lostData' } & ReportedDataLoss)
     | ({ readonly type: 'removed' } & MemberRemoval)
-    | ({ readonly type: 'warning' } & ShownWarning)
+    | ({ readonly type: 'warning' } & ReportedWarning)
     /** A server lost its leadership repeatedly. `withTrouble` times after this trouble. */
     | {
         readonly type: 'unsteady';
@@ -33,7 +39,7 @@ export type ReportFinding = LogPosition & {
     /** The time between two leaders. */
     | {
         readonly type: 'leaderless';
-        readonly lasted: BoundedTime;
+        readonly lasted: BoundedDuration;
         readonly term: number | null;
         /** Whether a term in between may have had a leader of which no line tells. */
         readonly mayHaveHadLeader: boolean;
@@ -42,7 +48,7 @@ export type ReportFinding = LogPosition & {
       }
     | ({ readonly type: 'searched' } & FailedElections)
     | ({ readonly type: 'ended'; readonly cause: TroubleKind | null; readonly worst: number } & Pick<
-        Leadership,
+        LeadershipPeriod,
         'server' | 'term' | 'lasted' | 'end' | 'next' | 'isRestartedLater'
       >)
     /** A transfer of leadership that no line shows to have succeeded. */
@@ -82,13 +88,13 @@ export const NOTICEABLE_OUTAGE_MS = 5000;
 /** More changes of leader than this are not listed one by one. */
 const MAX_LISTED_ENDINGS = 200;
 
-export function reportFindings(groups: readonly GroupReport[], sums: readonly TroubleSummary[]): ReportFinding[] {
-  const name = (group: GroupReport) => (groups.length > 1 ? group.name : null);
-  const of = (find: (group: GroupReport) => readonly Ungrouped[]): ReportFinding[] =>
+export function reportFindings(groups: readonly RaftGroupReport[], sums: readonly TroubleSummary[]): ReportFinding[] {
+  const name = (group: RaftGroupReport) => (groups.length > 1 ? group.name : null);
+  const of = (find: (group: RaftGroupReport) => readonly Ungrouped[]): ReportFinding[] =>
     groups.flatMap((group) => find(group).map((one) => ({ ...one, group: name(group) })));
   // Conclusions are unsafe if several groups may be mixed up. In a recording everything is known, and changes of leader
   // alone are no trouble.
-  const clear = (find: (group: GroupReport) => readonly Ungrouped[]) =>
+  const clear = (find: (group: RaftGroupReport) => readonly Ungrouped[]) =>
     of((group) => (group.unclear.length > 0 || group.program === 'trace' ? [] : find(group)));
   return [
     ...of(({ mistakes }) => mistakes.map((one) => ({ type: 'mistake', ...one }))),
@@ -117,16 +123,21 @@ export function groupFindingsByHeading(
 }
 
 /** Excludes changes of leader that somebody asked for. */
-const UNREQUESTED_ENDS: ReadonlySet<Leadership['end']> = new Set(['lostQuorum', 'outvoted', 'newerTerm', 'restarted']);
+const UNREQUESTED_ENDS: ReadonlySet<LeadershipPeriod['end']> = new Set([
+  'lostQuorum',
+  'outvoted',
+  'newerTerm',
+  'restarted',
+]);
 
-function repeatedLossFindings({ leaderships, first, last }: GroupReport): Ungrouped[] {
+function repeatedLossFindings({ leaderships, first, last }: RaftGroupReport): Ungrouped[] {
   const lost = leaderships.filter(({ end }) => UNREQUESTED_ENDS.has(end));
-  return [...groupedBy(lost, ({ server }) => server)]
+  return [...groupBy(lost, ({ server }) => server)]
     .filter(([, all]) => all.length > 2)
     .sort(([, a], [, b]) => b.length - a.length)
     .map(([server, all]) => {
       const worst = mostFrequent(all.flatMap(({ causes }) => causes.slice(0, 1)));
-      const position = logPositionOf(worst[0] ?? all[0]);
+      const position = logFilePositionOf(worst[0] ?? all[0]);
       return {
         type: 'unsteady',
         server,
@@ -136,18 +147,18 @@ function repeatedLossFindings({ leaderships, first, last }: GroupReport): Ungrou
         withTrouble: worst.length,
         least: worst.reduce((least, one) => Math.min(least, one.worst), worst[0]?.worst ?? 0),
         ...position,
-        proof: toLineProof(position, ...limitProofLines(all).flatMap(({ proof }) => proof)),
+        proof: toEvidenceLines(position, ...limitEvidenceLines(all).flatMap(({ proof }) => proof)),
       };
     });
 }
 
-function mostFrequent(causes: readonly LikelyCause[]): readonly LikelyCause[] {
-  const kinds = groupedBy(causes, ({ kind }) => kind).values();
-  return [...kinds].reduce<readonly LikelyCause[]>((most, all) => (all.length > most.length ? all : most), []);
+function mostFrequent(causes: readonly TroubleOccurrence[]): readonly TroubleOccurrence[] {
+  const kinds = groupBy(causes, ({ kind }) => kind).values();
+  return [...kinds].reduce<readonly TroubleOccurrence[]>((most, all) => (all.length > most.length ? all : most), []);
 }
 
 /** The longest time between two leaders, if people notice it. */
-function leaderlessFindings({ leaderships, searches }: GroupReport): Extract<Ungrouped, { type: 'leaderless' }>[] {
+function leaderlessFindings({ leaderships, searches }: RaftGroupReport): Extract<Ungrouped, { type: 'leaderless' }>[] {
   let longest: Extract<Ungrouped, { type: 'leaderless' }> | null = null;
   for (const [i, { until, isEndExact, run, term, file, line, proof }] of leaderships.entries()) {
     const next = leaderships[i + 1];
@@ -165,7 +176,7 @@ function leaderlessFindings({ leaderships, searches }: GroupReport): Extract<Ung
       file,
       line,
       at: until,
-      proof: toLineProof(next, ...proof),
+      proof: toEvidenceLines(next, ...proof),
     };
   }
   return longest === null ? [] : [longest];
@@ -175,8 +186,8 @@ function leaderlessFindings({ leaderships, searches }: GroupReport): Extract<Ung
 function isSpentSearching(searches: readonly FailedElections[], from: number, to: number): boolean {
   let reached = from;
   for (const { at, lasted } of searches)
-    if (at !== null && at <= reached + STILL_ASKING_MS) reached = Math.max(reached, at + (lasted ?? 0));
-  return to <= reached + STILL_ASKING_MS;
+    if (at !== null && at <= reached + CANDIDATE_SILENCE_LIMIT_MS) reached = Math.max(reached, at + (lasted ?? 0));
+  return to <= reached + CANDIDATE_SILENCE_LIMIT_MS;
 }
 
 /** Refusals that an ordinary election has, too. Several without a reason may be anything. */
@@ -184,7 +195,7 @@ const isOrdinary = ({ servers, reason }: FailedElections['refusals'][number]): b
   reason === null ? servers.length < 2 : reason !== 'logBehind' && reason !== 'notMember' && reason !== 'notVoter';
 
 /** For each server, its longest search that went wrong, and one that is still going on. */
-function searchFindings(group: GroupReport): Extract<Ungrouped, { type: 'searched' }>[] {
+function searchFindings(group: RaftGroupReport): Extract<Ungrouped, { type: 'searched' }>[] {
   const [gap] = leaderlessFindings(group);
   const lastLed = group.leaderships.at(-1);
   const standsOut = ({ at, lasted, isOpen, isWon, refusals, unreachable, late, silent }: FailedElections): boolean => {
@@ -195,13 +206,13 @@ function searchFindings(group: GroupReport): Extract<Ungrouped, { type: 'searche
     const isUnsolved = isOpen || (at ?? 0) > (lastLed.at ?? 0) + NOTICEABLE_OUTAGE_MS || lastLed.at === null;
     return !isWon && (isUnsolved ? hasOutcome : !refusals.every(isOrdinary));
   };
-  return [...groupedBy(group.searches.filter(standsOut), ({ server }) => server).values()].flatMap((all) => {
+  return [...groupBy(group.searches.filter(standsOut), ({ server }) => server).values()].flatMap((all) => {
     const longest = all.reduce((most, one) => ((one.lasted ?? 0) > (most.lasted ?? 0) ? one : most));
     return all.filter((one) => one === longest || one.isOpen).map((one) => ({ type: 'searched', ...one }));
   });
 }
 
-function failedElectionFindings({ failed: all, isCounted }: GroupReport): Ungrouped[] {
+function failedElectionFindings({ failed: all, isCounted }: RaftGroupReport): Ungrouped[] {
   const rows: (typeof all)[number][][] = [];
   for (const one of all) {
     const before = rows.at(-1)?.at(-1);
@@ -216,20 +227,20 @@ function failedElectionFindings({ failed: all, isCounted }: GroupReport): Ungrou
       from: isCounted ? null : first.term,
       to: last.term,
       stood: [...firsts.keys()].sort(),
-      ...logPositionOf(first),
-      proof: toLineProof(first, last, ...[...firsts.values()].flatMap(({ proof }) => proof)),
+      ...logFilePositionOf(first),
+      proof: toEvidenceLines(first, last, ...[...firsts.values()].flatMap(({ proof }) => proof)),
     };
   });
 }
 
-function transferFindings({ leaderships }: GroupReport): Ungrouped[] {
+function transferFindings({ leaderships }: RaftGroupReport): Ungrouped[] {
   return leaderships.flatMap(({ server, transfers: all }) =>
-    all.map((one) => ({ type: 'transfer', server, ...one, proof: toLineProof(one) })),
+    all.map((one) => ({ type: 'transfer', server, ...one, proof: toEvidenceLines(one) })),
   );
 }
 
 /** Removals that no other finding mentions. */
-function removalFindings(group: GroupReport): Ungrouped[] {
+function removalFindings(group: RaftGroupReport): Ungrouped[] {
   const told = new Set([
     ...group.leaderships.flatMap(({ server, end }) => (end === 'removed' ? server : [])),
     ...searchFindings(group).flatMap((one) => (one.isRemoved ? one.server : [])),
@@ -237,12 +248,12 @@ function removalFindings(group: GroupReport): Ungrouped[] {
   return group.removals.filter(({ server }) => !told.has(server)).map((one) => ({ type: 'removed', ...one }));
 }
 
-function endingFindings({ leaderships }: GroupReport): Ungrouped[] {
+function endingFindings({ leaderships }: RaftGroupReport): Ungrouped[] {
   return leaderships.filter(({ end }) => end !== 'open').map(leadershipAsFinding);
 }
 
 /** A leadership as a finding, placed where it ended, or else where it began. */
-export function leadershipAsFinding(leadership: Leadership): Extract<ReportFinding, { type: 'ended' }> {
+export function leadershipAsFinding(leadership: LeadershipPeriod): Extract<ReportFinding, { type: 'ended' }> {
   const { server, term, at, until, lasted, end, next, isRestartedLater, causes, file, line, proof } = leadership;
   return {
     type: 'ended',

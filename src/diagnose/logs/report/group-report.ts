@@ -3,31 +3,31 @@
 import type { PropertyId } from '../../../engine/invariants/safety-property';
 import type { MessageType } from '../../../engine/raft';
 import type { ImplementationMistake } from '../../causes';
-import type { LoggedEvent } from '../analysis/event-order';
 import { type FailedElections, findFailedElections } from '../analysis/failed-elections';
-import { findLeaderships, type Leadership, type LeadershipContext } from '../analysis/leaderships';
+import { findLeadershipPeriods, type LeadershipContext, type LeadershipPeriod } from '../analysis/leadership-periods';
 import { findMemberRemovals, type MemberRemoval } from '../analysis/member-removals';
+import type { LoggedEvent } from '../analysis/order-logged-events';
 import type { ServerIdentities } from '../analysis/server-identities';
-import type { LogGroup } from '../analysis/split-raft-groups';
-import { type AnalyzedTerm, analyzeTerms, LEADER_ONLY_FACTS, termsWithTwoLeaders } from '../analysis/term-leaders';
+import type { LoggedRaftGroup } from '../analysis/split-raft-groups';
+import { type AnalyzedTerm, analyzeTerms, LEADER_ONLY_LOG_FACTS, termsWithTwoLeaders } from '../analysis/term-leaders';
 import type { LoggingProgram } from '../parse/log-facts';
-import { type LineProof, type LogPosition, logPositionOf, toLineProof } from './line-references';
+import { type EvidenceLines, type LogFilePosition, logFilePositionOf, toEvidenceLines } from './evidence-lines';
 
-interface FailedElection extends LogPosition {
+interface FailedElection extends LogFilePosition {
   readonly term: number;
   readonly run: number;
   readonly stood: readonly string[];
-  readonly proof: LineProof;
+  readonly proof: EvidenceLines;
 }
 
 /** The message that a server of a recording was handling. */
-export interface HandledMessage {
+export interface HandledMessageRef {
   readonly type: MessageType | 'heartbeat';
   readonly from: string;
   readonly to: string;
 }
 
-export interface ReportedViolation extends LogPosition {
+export interface ReportedViolation extends LogFilePosition {
   readonly property: PropertyId;
   /** Null if the description of the violation names everything. */
   readonly term: number | null;
@@ -35,35 +35,35 @@ export interface ReportedViolation extends LogPosition {
   /** Servers that voted for both leaders. */
   readonly twice: readonly string[];
   readonly text: string | null;
-  readonly message: HandledMessage | null;
-  readonly proof: LineProof;
+  readonly message: HandledMessageRef | null;
+  readonly proof: EvidenceLines;
 }
 
 /** A mistake of a server in a recording. */
-export interface ReportedMistake extends LogPosition {
+export interface ReportedMistake extends LogFilePosition {
   readonly mistake: ImplementationMistake;
-  readonly message: HandledMessage | null;
-  readonly proof: LineProof;
+  readonly message: HandledMessageRef | null;
+  readonly proof: EvidenceLines;
 }
 
 /** A server that crashed because entries that it had stored were gone, and how often. */
-export interface DataLoss extends LogPosition {
+export interface ReportedDataLoss extends LogFilePosition {
   readonly server: string;
   readonly times: number;
-  readonly proof: LineProof;
+  readonly proof: EvidenceLines;
 }
 
-export interface GroupReport {
+export interface RaftGroupReport {
   readonly program: LoggingProgram;
   readonly name: string | null;
   readonly servers: readonly string[];
   readonly isCounted: boolean;
   readonly runs: number;
-  readonly leaderships: readonly Leadership[];
+  readonly leaderships: readonly LeadershipPeriod[];
   /** Servers that looked for a leader. */
   readonly searches: readonly FailedElections[];
   readonly removals: readonly MemberRemoval[];
-  readonly losses: readonly DataLoss[];
+  readonly losses: readonly ReportedDataLoss[];
   /** In how many terms somebody is known to have stood for election. */
   readonly elections: number;
   /** Terms without a known leader. */
@@ -80,41 +80,41 @@ export interface GroupReport {
   /** When the logs end, with lines that may have nothing to do with Raft. */
   readonly logsEnd: number | null;
   /** All events by run, with servers by id. */
-  readonly happenings: LogGroup['runs'];
+  readonly happenings: LoggedRaftGroup['runs'];
   /** The name of a server by its id. */
   call(server: string): string;
 }
 
-export type GroupVerdicts = Pick<GroupReport, 'broken' | 'mistakes' | 'unclear'>;
+export type RaftGroupSafetyVerdicts = Pick<RaftGroupReport, 'broken' | 'mistakes' | 'unclear'>;
 
 /** Whether the lines prove two leaders in a term, and the terms in which they prove nothing. */
-export function groupVerdicts({ runs }: LogGroup, servers: ServerIdentities): GroupVerdicts {
+export function raftGroupSafetyVerdicts({ runs }: LoggedRaftGroup, servers: ServerIdentities): RaftGroupSafetyVerdicts {
   const doubles = runs.flatMap((run) => termsWithTwoLeaders(run, (server) => servers.idsOf(server)));
   const name = (server: string) => servers.name(server);
   return {
     broken: doubles
       .filter(({ isCertain }) => isCertain)
       .map(({ term: { term, leaders, votes }, twice }) => ({
-        ...logPositionOf(leaders[1]),
+        ...logFilePositionOf(leaders[1]),
         property: 'electionSafety',
         term,
         servers: leaders.map(({ server }) => name(server)),
         twice: twice.map(name),
         text: null,
         message: null,
-        proof: toLineProof(leaders[0], ...leaders, ...votes.filter(({ server }) => twice.includes(server))),
+        proof: toEvidenceLines(leaders[0], ...leaders, ...votes.filter(({ server }) => twice.includes(server))),
       })),
     mistakes: [],
     unclear: doubles.filter(({ isCertain }) => !isCertain).map(({ term }) => term.term),
   };
 }
 
-export function buildGroupReport(
-  group: LogGroup,
+export function buildRaftGroupReport(
+  group: LoggedRaftGroup,
   servers: ServerIdentities,
-  verdicts: GroupVerdicts,
+  verdicts: RaftGroupSafetyVerdicts,
   { troubles, logsEnd }: Pick<LeadershipContext, 'troubles' | 'logsEnd'> = { troubles: new Map(), logsEnd: () => null },
-): GroupReport {
+): RaftGroupReport {
   const { program, name, runs, isCounted } = group;
   const terms = runs.map(analyzeTerms);
   const known = runs.flat();
@@ -138,7 +138,7 @@ export function buildGroupReport(
     isCounted,
     runs: runs.length,
     leaderships: runs
-      .flatMap((all, run) => findLeaderships(all, terms[run], contexts[run]))
+      .flatMap((all, run) => findLeadershipPeriods(all, terms[run], contexts[run]))
       .map((one) => (isCounted || !Number.isInteger(one.term) ? { ...one, term: null } : one)),
     searches: runs.flatMap((all, run) => findFailedElections(all, contexts[run])),
     removals: findMemberRemovals(known, nameOf),
@@ -156,7 +156,7 @@ export function buildGroupReport(
 /** Whether the logs tell of the election, not only of its winner. */
 const isElection = ({ term, stood, leaders, refused, first }: AnalyzedTerm): boolean =>
   Number.isInteger(term) &&
-  (stood.length + refused.length > 0 || (leaders.length > 0 && !LEADER_ONLY_FACTS.has(first.kind)));
+  (stood.length + refused.length > 0 || (leaders.length > 0 && !LEADER_ONLY_LOG_FACTS.has(first.kind)));
 
 function failedOf(terms: readonly AnalyzedTerm[], { run, nameOf }: LeadershipContext): FailedElection[] {
   // A leader of an unknown term may have led the term before.
@@ -166,16 +166,16 @@ function failedOf(terms: readonly AnalyzedTerm[], { run, nameOf }: LeadershipCon
   return terms
     .filter((one, i) => one.leaders.length === 0 && one.stood.length > 0 && !mayBeLed(one, terms[i + 1]))
     .map(({ term, stood }) => ({
-      ...logPositionOf(stood[0]),
+      ...logFilePositionOf(stood[0]),
       term,
       run,
       stood: stood.map(({ server }) => nameOf(server)),
-      proof: toLineProof(stood[0], ...stood),
+      proof: toEvidenceLines(stood[0], ...stood),
     }));
 }
 
-function lossesOf(all: readonly LoggedEvent[], nameOf: LeadershipContext['nameOf']): DataLoss[] {
-  const losses = new Map<string, DataLoss>();
+function lossesOf(all: readonly LoggedEvent[], nameOf: LeadershipContext['nameOf']): ReportedDataLoss[] {
+  const losses = new Map<string, ReportedDataLoss>();
   const down = new Set<string>();
   for (const one of all) {
     const { kind, server, isOwn } = one;
@@ -184,17 +184,17 @@ function lossesOf(all: readonly LoggedEvent[], nameOf: LeadershipContext['nameOf
     if (kind !== 'lostData' || down.has(server)) continue;
     down.add(server);
     const known = losses.get(server) ?? {
-      ...logPositionOf(one),
+      ...logFilePositionOf(one),
       server: nameOf(server),
       times: 0,
-      proof: toLineProof(one),
+      proof: toEvidenceLines(one),
     };
-    losses.set(server, { ...known, times: known.times + 1, proof: toLineProof(...known.proof, one) });
+    losses.set(server, { ...known, times: known.times + 1, proof: toEvidenceLines(...known.proof, one) });
   }
   return [...losses.values()];
 }
 
-export const logTimeSpan = (times: readonly number[]): Pick<GroupReport, 'first' | 'last'> => ({
+export const logTimeSpan = (times: readonly number[]): Pick<RaftGroupReport, 'first' | 'last'> => ({
   first: times.length === 0 ? null : times.reduce((a, b) => Math.min(a, b)),
   last: times.length === 0 ? null : times.reduce((a, b) => Math.max(a, b)),
 });

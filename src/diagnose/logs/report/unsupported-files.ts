@@ -1,6 +1,6 @@
 /** Classifies a file without election events, so that the report can say what to supply instead. */
-import { decodeTrace, type RecordingParseError } from '../../recordings';
-import type { LogFile } from '../parse/log-reader';
+import { decodeRecording, type RecordingParseError } from '../../recordings';
+import type { ParsedLogFile } from '../parse/log-reader';
 
 export type UnsupportedFileKind =
   | { readonly type: 'quiet' | 'ownWords' | 'noRaft' | 'packed' | 'binary' | 'broken' | 'empty' }
@@ -50,7 +50,7 @@ const RAFT_WORDS =
   /(?<![a-z])(vot(?:e[sd]?|ing)|elect(?:s|ed|ion)|candidate|follower|leader|heartbeats?|term|appendentries|requestvote)(?![a-z])/gi;
 const RAFT = /(?<![a-z])(?:lib)?raft/i;
 
-export function detectFileKind({ sample, unread, recorded, raftLines }: LogFile): UnsupportedFileKind {
+export function detectFileKind({ sample, unread, recorded, raftLines }: ParsedLogFile): UnsupportedFileKind {
   if (unread !== null) return { type: unread };
   const wrong = recorded?.runs.find((run) => !run.ok);
   if (wrong !== undefined && !wrong.ok) return { type: 'recording', problem: wrong.problem };
@@ -59,7 +59,7 @@ export function detectFileKind({ sample, unread, recorded, raftLines }: LogFile)
   if (program !== undefined) return { type: 'program', program };
   if (raftLines > 0) return { type: 'quiet' };
   if (TRACE.test(sample)) {
-    const decoded = decodeTrace(sample.slice(0, sample.lastIndexOf('\n') + 1) || sample);
+    const decoded = decodeRecording(sample.slice(0, sample.lastIndexOf('\n') + 1) || sample);
     if (!decoded.ok) return { type: 'recording', problem: decoded.problem };
   }
   const words = new Set([...sample.matchAll(RAFT_WORDS)].map(([word]) => word.toLowerCase()));
@@ -79,7 +79,7 @@ const ORDER: readonly UnsupportedFileKind['type'][] = [
 ];
 
 /** Why there is nothing to report: the file that is closest to a readable one. */
-export function explainEmptyReport(files: readonly LogFile[]): {
+export function explainEmptyReport(files: readonly ParsedLogFile[]): {
   readonly name: string;
   readonly kind: UnsupportedFileKind;
 } {

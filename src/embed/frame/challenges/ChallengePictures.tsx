@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
-import { useStore } from '../../../player/store';
+import { useAppState } from '../../../player/store';
 import { LazyRecentOperations } from '../../../player/views/client/LazyRecentOperations';
 import { EmbedLogs } from '../views/EmbedLogs';
 import { StackOrTabs } from '../views/StackOrTabs';
@@ -15,7 +15,7 @@ interface AskedPicturesProps {
 /** What the reader sees beside a question: the cluster, and whatever else it is about. */
 export function ChallengePictures({ stage, logs = true, client = false }: AskedPicturesProps) {
   const texts = useTexts(EMBED_TEXTS);
-  const servers = useStore((state) => state.session.run.config.servers);
+  const servers = useAppState((state) => state.session.run.config.servers);
   const panes = [{ id: 'cluster', label: texts.cluster, height: minViewHeight('cluster', servers), node: stage }];
   if (logs)
     panes.push({ id: 'log', label: texts.logs, height: minViewHeight('log', servers), node: <EmbedLogs whole /> });

@@ -6,9 +6,9 @@ import {
   shortServerNotes,
   useChallengeStageProps,
   useRaftGroups,
-} from '../../../player/challenge/embed-chunk';
+} from '../../../player/challenge/lazy-embed-exports';
 import { useTheme } from '../../../player/layout/document-hooks';
-import { useAppStore, useStore } from '../../../player/store';
+import { useAppState, useAppStore } from '../../../player/store';
 import { useSize } from '../../../ui';
 import { EmbedCluster } from '../views/EmbedCluster';
 
@@ -22,7 +22,7 @@ export function ChallengeStage(props: ChallengeStageProps) {
   const store = useAppStore();
   const texts = useTexts();
   const states = useRaftGroups();
-  const shown = useStore((state) => state.session.group);
+  const shown = useAppState((state) => state.session.group);
   const box = useRef<HTMLElement>(null);
   const { width = 0, height = 0 } = useSize(box) ?? {};
   const isLow = height < LOW;

@@ -5,47 +5,47 @@ import {
   type ChallengeTexts,
   EMBED_TEXTS,
   EXPLANATION_TEXTS,
-  useLazyLocalized,
+  useLocalizedResource,
   useTexts,
 } from '../../../i18n';
-import { VARIANTS_MAX } from '../../../lessons/challenges';
-import type { ChallengePlayer, QuestionPlayer } from '../../../player/challenge/challenge-player';
+import { MAX_CHALLENGE_VARIANTS } from '../../../lessons/challenges';
+import type { ChallengePlayer, ExercisePlayer } from '../../../player/challenge/challenge-player';
 import {
   type ChallengePhase,
+  type ChallengePrediction,
   ChallengeQuestion,
   ChallengeResult,
+  type ChallengeTextFormatter,
   ChallengeTimeline,
-  type ChallengeWording,
-  challengeWordingOf,
+  challengeFollowUpText,
+  choicesMarkedYes,
+  createChallengeTextFormatter,
   EMPTY_PREDICTION,
-  FrozenTimeBadge,
-  followUpText,
   isPredictionCorrect,
   loadTextsOfChallenge,
-  type Prediction,
-  pickedChoices,
+  PausedAtTimeBadge,
   runAddress,
   toggleChoice,
-  withBackTarget,
-} from '../../../player/challenge/embed-chunk';
+  withSandboxOrigin,
+} from '../../../player/challenge/lazy-embed-exports';
 import type { LevelPlayer } from '../../../player/level/level-player';
 import { ScreenReaderText } from '../../../player/screen-reader/ScreenReaderText';
 import { Button, Icon } from '../../../ui';
-import type { OpenedChallenge, OpenedLevel } from '../embed-content';
-import type { EmbedModel } from '../embed-state';
+import type { EmbedChallengeContent, EmbedLevelContent } from '../embed-content-types';
+import type { EmbedModel } from '../embed-state-types';
 import { fullPageUrl } from '../full-page-url';
 import { FullPageLink } from '../views/EmbedControlBar';
 import { ChallengePictures } from './ChallengePictures';
 import { ChallengeStage } from './ChallengeStage';
-import { answerEventFields, predictEventFields, type ReportedPrediction } from './xapi-statements';
+import { challengeAnswerEventPayload, challengePredictEventPayload, type ReportedPrediction } from './xapi-statements';
 
 const Level = lazy(async () => ({ default: (await import('./EmbedLevel')).EmbedLevel }));
 
 export interface EmbedChallengeProps {
   readonly embed: EmbedModel;
-  readonly challenge: OpenedChallenge | OpenedLevel;
+  readonly challenge: EmbedChallengeContent | EmbedLevelContent;
   /** The player that the challenge created. */
-  readonly quiz: QuestionPlayer;
+  readonly quiz: ExercisePlayer;
   /** Shown until the texts are loaded. */
   readonly still: ReactNode;
 }
@@ -54,7 +54,7 @@ export interface EmbedChallengeProps {
 export function EmbedChallenge(props: EmbedChallengeProps) {
   const { embed, challenge, still } = props;
   const texts = useTexts(EMBED_TEXTS);
-  const { here: words, failed, retry } = useLazyLocalized(loadTextsOfChallenge, challenge.id);
+  const { here: words, failed, retry } = useLocalizedResource(loadTextsOfChallenge, challenge.id);
   useEffect(() => {
     if (failed) embed.fail('The texts of the challenge could not be loaded.');
   }, [embed, failed]);
@@ -80,7 +80,7 @@ export function EmbedChallenge(props: EmbedChallengeProps) {
 
 interface AskingProps {
   readonly embed: EmbedModel;
-  readonly challenge: OpenedChallenge;
+  readonly challenge: EmbedChallengeContent;
   readonly quiz: ChallengePlayer;
   readonly words: ChallengeTexts;
 }
@@ -94,7 +94,7 @@ function ChallengeLayout({ embed, challenge, quiz, words }: AskingProps) {
   const phase = useSyncExternalStore(quiz.subscribe, quiz.phase);
   const [prediction, setPrediction] = usePrediction(quiz);
   const wording = useMemo(
-    () => challengeWordingOf(situation, words, contents, texts),
+    () => createChallengeTextFormatter(situation, words, contents, texts),
     [situation, words, contents, texts],
   );
   const title = contents.titles[id as keyof typeof contents.titles];
@@ -177,7 +177,7 @@ function ChallengeLayout({ embed, challenge, quiz, words }: AskingProps) {
       </div>
       {controls === 'none' ? null : (
         <div className="embed__controls">
-          <FrozenTimeBadge phase={phase} />
+          <PausedAtTimeBadge phase={phase} />
           <ChallengeTimeline player={quiz} situation={situation} phase={phase} compact />
           <FullPageLink />
         </div>
@@ -196,10 +196,10 @@ function usePrediction(quiz: ChallengePlayer) {
 
 interface NextStepsProps {
   readonly embed: EmbedModel;
-  readonly challenge: OpenedChallenge;
+  readonly challenge: EmbedChallengeContent;
   readonly quiz: ChallengePlayer;
   readonly words: ChallengeTexts;
-  readonly wording: ChallengeWording;
+  readonly wording: ChallengeTextFormatter;
 }
 
 /** What to do next: change one thing on the full page, try again, or open another variant here. */
@@ -210,7 +210,7 @@ function NextSteps({ embed, challenge, quiz, words, wording }: NextStepsProps) {
   const { change } = situation;
   const bringAnother = () => {
     setComing(true);
-    const seed = variant < VARIANTS_MAX ? variant + 1 : 1;
+    const seed = variant < MAX_CHALLENGE_VARIANTS ? variant + 1 : 1;
     embed
       .bring(id, seed)
       .catch(embed.fail)
@@ -220,12 +220,12 @@ function NextSteps({ embed, challenge, quiz, words, wording }: NextStepsProps) {
     <div className="verdict__ways stack">
       <a
         className="verdict__change"
-        href={fullPageUrl(withBackTarget(runAddress(change), { challenge: id, variant }))}
+        href={fullPageUrl(withSandboxOrigin(runAddress(change), { challenge: id, variant }))}
         target="_blank"
         rel="noopener"
       >
         <span>
-          <strong>{contents.changeOne}</strong> {wording.fill(followUpText(words, situation))}
+          <strong>{contents.changeOne}</strong> {wording.fill(challengeFollowUpText(words, situation))}
         </span>
         <Icon name="hand" size={18} />
       </a>
@@ -244,12 +244,12 @@ function NextSteps({ embed, challenge, quiz, words, wording }: NextStepsProps) {
 // Reports the prediction and its result to the host page.
 
 interface Reported {
-  readonly challenge: OpenedChallenge;
+  readonly challenge: EmbedChallengeContent;
   readonly quiz: ChallengePlayer;
   readonly phase: ChallengePhase;
-  readonly prediction: Prediction;
+  readonly prediction: ChallengePrediction;
   readonly words: ChallengeTexts;
-  readonly wording: ChallengeWording;
+  readonly wording: ChallengeTextFormatter;
   readonly title: string;
   readonly question: string;
 }
@@ -276,11 +276,11 @@ function useReport(embed: EmbedModel, base: string, reported: Reported): () => v
   useEffect(() => {
     if (phase !== 'revealed' || shown.current.isReported) return;
     shown.current.isReported = true;
-    embed.tell('challenge:answer', answerEventFields(predicted()));
+    embed.tell('challenge:answer', challengeAnswerEventPayload(predicted()));
   });
   return () => {
     shown.current.thought = performance.now() - shown.current.at;
-    embed.tell('challenge:predict', predictEventFields(predicted()));
+    embed.tell('challenge:predict', challengePredictEventPayload(predicted()));
   };
 }
 
@@ -289,7 +289,7 @@ function answersOf({ challenge, prediction, words, wording, title, question }: R
   const parts = situation.parts.map((part) => ({
     part,
     question: wording.fill(words.parts[part.id]),
-    yours: wording.answer(part, pickedChoices(prediction, part)),
+    yours: wording.answer(part, choicesMarkedYes(prediction, part)),
     truth: wording.answer(part, part.answer),
     isRight: isPredictionCorrect(prediction, part),
   }));

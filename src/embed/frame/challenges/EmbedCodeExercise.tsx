@@ -2,20 +2,20 @@ import './challenge.css';
 import { type ReactNode, useState } from 'react';
 import { USER_FUNCTION_TEXTS, useTexts } from '../../../i18n';
 import { CodeExercise } from '../../../player/code-editor/CodeExercise';
-import { userFunctionAddress } from '../../../player/code-editor/code-address';
 import { PlainTextEditor } from '../../../player/code-editor/PlainTextEditor';
+import { userFunctionAddress } from '../../../player/code-editor/user-function-link';
 import { ScreenReaderText } from '../../../player/screen-reader/ScreenReaderText';
 import { Button } from '../../../ui';
-import { exerciseChallengeId, FUNCTION_EXERCISES } from '../../../user-code/rules/exercises';
-import type { OpenedExercise } from '../embed-content';
-import type { EmbedModel } from '../embed-state';
+import { exerciseChallengeId, USER_FUNCTION_EXERCISES } from '../../../user-code/rules/exercises';
+import type { EmbedCodeExerciseContent } from '../embed-content-types';
+import type { EmbedModel } from '../embed-state-types';
 import { InteractiveEmbedCluster } from '../views/EmbedCluster';
 import { EmbedControlBar } from '../views/EmbedControlBar';
 import { ChallengePictures } from './ChallengePictures';
 
 export interface EmbedCodeExerciseProps {
   readonly embed: EmbedModel;
-  readonly challenge: OpenedExercise;
+  readonly challenge: EmbedCodeExerciseContent;
   /** Shown until the texts are loaded. */
   readonly still: ReactNode;
 }
@@ -26,7 +26,7 @@ export function EmbedCodeExercise({ embed, challenge }: EmbedCodeExerciseProps) 
   const texts = useTexts(USER_FUNCTION_TEXTS);
   const [source, setSource] = useState(code ?? exercise.start);
   const { title, ask } = texts.exercises[exercise.id];
-  const next = FUNCTION_EXERCISES[FUNCTION_EXERCISES.indexOf(exercise) + 1];
+  const next = USER_FUNCTION_EXERCISES[USER_FUNCTION_EXERCISES.indexOf(exercise) + 1];
   const change = (text: string) => {
     setSource(text);
     // The full page opens with what the reader has written.

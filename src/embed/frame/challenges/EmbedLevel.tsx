@@ -1,15 +1,15 @@
 import { useSyncExternalStore } from 'react';
 import { LEVEL_TEXTS, useTexts } from '../../../i18n';
 import { levelChallengeId } from '../../../lessons/levels/catalogue';
-import type { Level as LevelData } from '../../../lessons/levels/level-types';
+import type { BeAServerLevel as LevelData } from '../../../lessons/levels/level-types';
 import { LEVELS } from '../../../lessons/levels/levels';
-import { LevelDecisions } from '../../../player/level/LevelDecisions';
+import { LevelDecisionPanel } from '../../../player/level/LevelDecisionPanel';
 import { LevelTimeline } from '../../../player/level/LevelTimeline';
 import type { LevelPlayer } from '../../../player/level/level-player';
 import { useUserServerMarker } from '../../../player/level/useUserServerMarker';
 import { ScreenReaderText } from '../../../player/screen-reader/ScreenReaderText';
 import { Button } from '../../../ui';
-import type { EmbedModel } from '../embed-state';
+import type { EmbedModel } from '../embed-state-types';
 import { EmbedCluster } from '../views/EmbedCluster';
 import { FullPageLink } from '../views/EmbedControlBar';
 import { ChallengePictures } from './ChallengePictures';
@@ -38,7 +38,7 @@ export function EmbedLevel({ embed, level, player }: LevelProps) {
         <ChallengePictures stage={stage} />
         <div className="embed__question">
           <div className="challenge">
-            <LevelDecisions
+            <LevelDecisionPanel
               level={level}
               turn={turn}
               player={player}

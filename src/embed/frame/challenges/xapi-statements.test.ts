@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
-import { type ChallengeSituation, challengeSituationOf, findChallenge } from '../../../lessons/challenges';
-import { answerEventFields, predictEventFields, type ReportedPrediction } from './xapi-statements';
+import { type ChallengeInstance, challengeInstanceOf, findChallenge } from '../../../lessons/challenges';
+import { challengeAnswerEventPayload, challengePredictEventPayload, type ReportedPrediction } from './xapi-statements';
 
 const BASE = 'https://host.example/raftarium/';
 
-async function loadSituation(id: string): Promise<ChallengeSituation> {
+async function loadSituation(id: string): Promise<ChallengeInstance> {
   const challenge = await findChallenge(id)?.load();
   if (challenge === undefined) throw new Error(`there is no challenge ${id}`);
-  return challengeSituationOf(challenge, 2);
+  return challengeInstanceOf(challenge, 2);
 }
 
-function predicted({ parts }: ChallengeSituation, right: readonly boolean[]): ReportedPrediction {
+function predicted({ parts }: ChallengeInstance, right: readonly boolean[]): ReportedPrediction {
   return {
     id: 'first-candidate',
     variant: 2,
@@ -74,8 +74,8 @@ test('a prediction and its answer are valid statements, and the first does not r
   const situation = await loadSituation('first-candidate');
   expect(situation.parts).toHaveLength(2);
   const given = predicted(situation, [true, false]);
-  const first = predictEventFields(given) as Fields;
-  const then = answerEventFields(given) as Fields;
+  const first = challengePredictEventPayload(given) as Fields;
+  const then = challengeAnswerEventPayload(given) as Fields;
   for (const fields of [first, then]) expect(faultsOf(fields.xapi as Fields)).toEqual([]);
   expect(JSON.stringify(first)).not.toContain(`truth of ${situation.parts[1].id}`);
   expect(first).toMatchObject({ challenge: 'first-candidate', variant: 2, confidence: 'certain' });
@@ -84,11 +84,11 @@ test('a prediction and its answer are valid statements, and the first does not r
     object: { id: `${BASE}#challenge=first-candidate&v=2` },
     result: { success: false, score: { scaled: 0.5, raw: 1, min: 0, max: 2 }, duration: 'PT12.34S' },
   });
-  expect(answerEventFields(predicted(situation, [true, true]))).toMatchObject({ success: true, right: 2 });
+  expect(challengeAnswerEventPayload(predicted(situation, [true, true]))).toMatchObject({ success: true, right: 2 });
 });
 
 test('the checker finds invalid statements', async () => {
-  const { xapi } = answerEventFields(predicted(await loadSituation('first-candidate'), [true, true])) as {
+  const { xapi } = challengeAnswerEventPayload(predicted(await loadSituation('first-candidate'), [true, true])) as {
     xapi: Fields;
   };
   expect(faultsOf({ ...xapi, verb: { id: 'answered', display: {} } })).toEqual(['verb']);

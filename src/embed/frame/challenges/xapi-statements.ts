@@ -1,10 +1,10 @@
 /** What a reader predicted and what happened, for hosts: as plain fields, and as xAPI 1.0.3 statements. */
 import type { Language } from '../../../i18n';
-import type { QuestionPart } from '../../../lessons/challenges';
+import type { ChallengeQuestionPart } from '../../../lessons/challenges';
 
 /** One part of the question, with its choices in words. */
 interface AnsweredPart {
-  readonly part: QuestionPart;
+  readonly part: ChallengeQuestionPart;
   readonly question: string;
   /** The prediction, and what happened. */
   readonly yours: string;
@@ -39,14 +39,14 @@ const VERBS = {
 type StatementKind = keyof typeof VERBS;
 
 /** The fields of `challenge:predict`, sent when the prediction is locked. They do not reveal the answer. */
-export function predictEventFields(predicted: ReportedPrediction): object {
+export function challengePredictEventPayload(predicted: ReportedPrediction): object {
   const { id, variant, confidence, parts } = predicted;
   const prediction = parts.map(({ part, yours }) => ({ part: part.id, yours }));
   return { challenge: id, variant, confidence, prediction, xapi: statement('predict', predicted) };
 }
 
 /** The fields of `challenge:answer`, sent when the outcome is known. */
-export function answerEventFields(predicted: ReportedPrediction): object {
+export function challengeAnswerEventPayload(predicted: ReportedPrediction): object {
   const { id, variant, confidence, parts } = predicted;
   const right = parts.filter(({ isRight }) => isRight).length;
   return {

@@ -2,15 +2,15 @@
 import { parseEmbedOptions } from '../../../engine/share/embed-options';
 import { RUN_LIMITS } from '../../../engine/share/run-limits';
 import { serializeEmbedOptions } from '../../../engine/share/serialize-embed-options';
-import type { RegisterReader, WindowSync } from '../../../player/sync';
-import type { EmbedContent } from '../embed-content';
-import type { EmbedModel } from '../embed-state';
+import type { SyncValueParser, WindowSync } from '../../../player/sync';
+import type { EmbedContent } from '../embed-content-types';
+import type { EmbedModel } from '../embed-state-types';
 import { fetchEmbedContent } from '../load-content';
 
 const optionsIn = (query: string) => parseEmbedOptions(new URLSearchParams(query)).options;
 
 /** The options that name what was loaded last, as in an address. Challenges are never shared. */
-export const CONTENT_REGISTER_READER: RegisterReader = (value) =>
+export const parseSyncedContent: SyncValueParser = (value) =>
   typeof value === 'string' && value.length <= 2 * RUN_LIMITS.link && optionsIn(value).challenge === null
     ? value
     : undefined;

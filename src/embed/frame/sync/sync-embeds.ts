@@ -7,23 +7,23 @@ import { RUN_LIMITS } from '../../../engine/share/run-limits';
 import { isRecord } from '../../../engine/utils';
 import {
   createWindowSync,
+  hashStoreState,
   openWindowChannel,
-  type RegisterReader,
   randomWindowId,
-  STORE_REGISTER_READERS,
+  STORE_SYNC_PARSERS,
   type StoreSync,
-  storeDigest,
-  syncStore,
+  type SyncValueParser,
+  syncStoreAcrossWindows,
   type WindowSync,
 } from '../../../player/sync';
-import type { HostInbox } from '../../protocol/host-inbox';
-import { filterHostMessages, refuseHostCommands } from '../../protocol/message-filter';
+import { filterHostMessages, refuseHostCommands } from '../../protocol/host-message-filter';
+import type { HostMessageQueue } from '../../protocol/host-message-queue';
 import { detectSpeakerWindow } from '../../slides/speaker-window';
-import type { EmbedModel, SyncedEmbeds } from '../embed-state';
-import { endWhenOver } from '../pause-at-end';
-import { createAudienceSync } from './audience-role';
-import { freezeAsPreview } from './still-preview';
-import { CONTENT_REGISTER_READER, syncEmbedContent } from './sync-content';
+import type { EmbedModel, SyncedEmbeds } from '../embed-state-types';
+import { pauseIfPastEnd } from '../pause-at-end';
+import { freezeEmbedAsPreview } from './frozen-preview';
+import { createAudienceSync } from './receive-only-sync';
+import { parseSyncedContent, syncEmbedContent } from './sync-content';
 
 /** An embed that hears of no other for this long publishes its own state. */
 const PUBLISH_DELAY_MS = 350;
@@ -34,10 +34,10 @@ const FIRST_PEER_DELAY_MS = 2000;
  * Joins the synced copies, or stands still, as the options say. Call it before handling messages of the host. Returns a
  * function that stops it.
  */
-export function joinSyncGroup(embed: EmbedModel, inbox: HostInbox): () => void {
+export function joinSyncGroup(embed: EmbedModel, inbox: HostMessageQueue): () => void {
   const { sync: name, role } = embed.state().options;
   const where = name === null || role !== null ? 'elsewhere' : detectSpeakerWindow(window);
-  if (role === 'preview' || where === 'upcoming') return freezeAsPreview(embed, inbox);
+  if (role === 'preview' || where === 'upcoming') return freezeEmbedAsPreview(embed, inbox);
   if (name === null) return () => undefined;
   if (embed.state().quiz !== null) {
     console.warn(`Raftarium: nothing is followed as "${name}": everybody predicts by themselves.`);
@@ -54,12 +54,12 @@ export function joinSyncGroup(embed: EmbedModel, inbox: HostInbox): () => void {
     role: role ?? 'presenter',
     wire,
     readers: {
-      ...STORE_REGISTER_READERS,
-      content: CONTENT_REGISTER_READER,
-      place: POSITION_REGISTER_READER,
+      ...STORE_SYNC_PARSERS,
+      content: parseSyncedContent,
+      place: parseSyncedPosition,
       hall: LECTURE_READER,
     },
-    digest: () => storeDigest(store),
+    digest: () => hashStoreState(store),
     now: () => store.now(),
   });
   const onLeave = () => sync.leave();
@@ -80,11 +80,11 @@ export function joinSyncGroup(embed: EmbedModel, inbox: HostInbox): () => void {
   };
 }
 
-function keepWith(embed: EmbedModel, all: WindowSync, isEcho: boolean, inbox: HostInbox): () => void {
+function keepWith(embed: EmbedModel, all: WindowSync, isEcho: boolean, inbox: HostMessageQueue): () => void {
   const { store, visibility } = embed;
   const audience = embed.state().options.role === 'audience' ? createAudienceSync(all, store.now) : null;
   const sync = audience?.sync ?? all;
-  const following: StoreSync = syncStore(
+  const following: StoreSync = syncStoreAcrossWindows(
     store,
     sync,
     () => !visibility.isVisible(),
@@ -151,7 +151,7 @@ function look(embed: EmbedModel): void {
   const goal = player?.state().goal ?? null;
   const isThere = goal !== null && store.time() >= (content.story?.stops[goal].time ?? 0);
   if (isThere && store.getState().playback.playing) player?.goTo(goal);
-  endWhenOver(embed);
+  pauseIfPastEnd(embed);
 }
 
 /** The runs of the chapter, or the run that the embed was opened with. */
@@ -164,7 +164,7 @@ function runsOf(embed: EmbedModel) {
 // Synced embeds enter and leave the lecture view together.
 
 /** The address of the current lecture, or null if there is none. */
-const LECTURE_READER: RegisterReader = (value) =>
+const LECTURE_READER: SyncValueParser = (value) =>
   value === null || (typeof value === 'string' && value.length <= 2 * RUN_LIMITS.link) ? value : undefined;
 
 /** Enters and leaves the lecture view with the others. */
@@ -200,7 +200,7 @@ const STOPS_MOST = 1000;
 const isStop = (value: unknown): value is number =>
   Number.isSafeInteger(value) && (value as number) >= 0 && (value as number) < STOPS_MOST;
 
-export const POSITION_REGISTER_READER: RegisterReader = (value): SyncedPosition | undefined => {
+export const parseSyncedPosition: SyncValueParser = (value): SyncedPosition | undefined => {
   if (!isRecord(value)) return undefined;
   const { story, index, goal } = value;
   if (typeof story !== 'string' || story.length > 100 || !isStop(index)) return undefined;

@@ -3,14 +3,14 @@ import { EMBED_TEXTS, useTexts } from '../../../i18n';
 import { Stage } from '../../../picture/stage/Stage';
 import { useReducedMotion, useTheme } from '../../../player/layout/document-hooks';
 import { lazyComponent } from '../../../player/loading/lazy-component';
-import { useAppStore, useLatestViolation, useStore } from '../../../player/store';
+import { useAppState, useAppStore, useLatestViolation } from '../../../player/store';
 import type { StageContextMenuState } from '../../../player/views/StageContextMenu';
 import { useEmbedModel, useEmbedState } from '../embed-context';
+import type { EmbedContextMenuProps } from './EmbedContextMenu';
 import { EmbedErrorBoundary } from './EmbedErrorBoundary';
-import type { ServerMenuProps } from './ServerMenu';
 
-const ServerMenu = lazyComponent<ServerMenuProps>(
-  async () => (await import('./ServerMenu')).ServerMenu,
+const EmbedContextMenu = lazyComponent<EmbedContextMenuProps>(
+  async () => (await import('./EmbedContextMenu')).EmbedContextMenu,
   ({ children }) => children,
 );
 
@@ -26,9 +26,9 @@ type StageProps = ComponentProps<typeof Stage>;
 export function EmbedCluster(props: Partial<StageProps>) {
   const store = useAppStore();
   const texts = useTexts();
-  const selection = useStore((state) => state.view.selection);
-  const playing = useStore((state) => state.playback.playing);
-  const rate = useStore((state) => state.playback.rate);
+  const selection = useAppState((state) => state.view.selection);
+  const playing = useAppState((state) => state.playback.playing);
+  const rate = useAppState((state) => state.playback.rate);
   const reducedMotion = useReducedMotion();
   const broken = useLatestViolation();
   // The lecture theme sizes the marks by the room they have.
@@ -59,7 +59,7 @@ export function InteractiveEmbedCluster() {
   const { options, resting } = useEmbedState((state) => state);
   const [menu, setMenu] = useState<StageContextMenuState | null>(null);
   // Preloads the menu, so that it opens without delay.
-  useEffect(() => void ServerMenu.load(texts.language).catch(() => undefined), [texts.language]);
+  useEffect(() => void EmbedContextMenu.load(texts.language).catch(() => undefined), [texts.language]);
   const onMenu: StageProps['onMenu'] = (target, anchor) => {
     store.select(target);
     if (options.allow.length > 0) setMenu({ target, anchor });
@@ -83,7 +83,7 @@ export function InteractiveEmbedCluster() {
       {/* The stage would clip it. */}
       {menu === null ? null : (
         <EmbedErrorBoundary>
-          <ServerMenu state={menu} onClose={() => setMenu(null)} />
+          <EmbedContextMenu state={menu} onClose={() => setMenu(null)} />
         </EmbedErrorBoundary>
       )}
     </>

@@ -1,7 +1,7 @@
 import { type MouseEvent, type SVGProps, useEffect, useRef } from 'react';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
 import { lazyComponent } from '../../../player/loading/lazy-component';
-import { useAppStore, useStore } from '../../../player/store';
+import { useAppState, useAppStore } from '../../../player/store';
 import { IconButton } from '../../../ui';
 import { CrashButton } from '../CrashButton';
 import { useEmbedModel, useEmbedState } from '../embed-context';
@@ -60,7 +60,7 @@ export function EmbedControlBar() {
 function PlayButton() {
   const model = useEmbedModel();
   const texts = useTexts(EMBED_TEXTS);
-  const playing = useStore((state) => state.playback.playing);
+  const playing = useAppState((state) => state.playback.playing);
   const nameOf = useShortcutNames();
   return (
     <IconButton

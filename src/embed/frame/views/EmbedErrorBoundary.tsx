@@ -2,7 +2,7 @@ import { Component, type ReactNode } from 'react';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
 import { Button } from '../../../ui';
 import { useEmbedModel } from '../embed-context';
-import type { EmbedModel } from '../embed-state';
+import type { EmbedModel } from '../embed-state-types';
 
 interface GuardProps {
   readonly children: ReactNode;

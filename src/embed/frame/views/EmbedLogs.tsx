@@ -1,9 +1,9 @@
 import { useRef } from 'react';
-import type { Frame } from '../../../engine/trace/frame';
+import type { Frame } from '../../../engine/trace/frame-types';
 import { LogTable, type LogTableProps } from '../../../picture/logs/LogTable';
-import { useShownDecision } from '../../../player/hooks/useShownDecision';
-import { useAppStore, useFrame, useStore } from '../../../player/store';
-import { minMobileLogHeight, mobileLogHeight } from '../../../player/views/log-height';
+import { useDecisionToShow } from '../../../player/hooks/useDecisionToShow';
+import { useAppState, useAppStore, useFrameSelector } from '../../../player/store';
+import { minMobileLogHeight, mobileLogHeight } from '../../../player/views/log-pane-height';
 import { useSize } from '../../../ui';
 
 const same = (frame: Frame): Frame => frame;
@@ -13,9 +13,9 @@ export function EmbedLogs({ whole }: Pick<LogTableProps, 'whole'>) {
   const store = useAppStore();
   const box = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(box) ?? { width: 0, height: 0 };
-  const frame = useFrame(same);
-  const selected = useStore(({ view }) => (view.selection?.type === 'server' ? view.selection.id : null));
-  const decision = useShownDecision(frame);
+  const frame = useFrameSelector(same);
+  const selected = useAppState(({ view }) => (view.selection?.type === 'server' ? view.selection.id : null));
+  const decision = useDecisionToShow(frame);
   const servers = frame.servers.length;
   return (
     <div

@@ -1,21 +1,21 @@
 import { qualifiedScenarioName } from '../../../engine/protocols/scenario-name';
 import { EMBED_DEFAULTS, type EmbedOptions } from '../../../engine/share/embed-options';
-import type { Frame } from '../../../engine/trace/frame';
-import { EMBED_TEXTS, formatPlaybackRate, SCENARIO_TEXTS, useLazyLocalized, useTexts } from '../../../i18n';
+import type { Frame } from '../../../engine/trace/frame-types';
+import { EMBED_TEXTS, formatPlaybackRate, SCENARIO_TEXTS, useLocalizedResource, useTexts } from '../../../i18n';
 import { FEATURED_SCENARIOS } from '../../../lessons/featured-scenarios';
 import {
-  type CommandId,
-  commandById,
   commandSuitsProtocol,
   PLAYBACK_RATES,
   SERVER_COUNT_RANGE,
+  type UiCommandId,
+  uiCommandById,
   uiCommandLabel,
+  useAppState,
   useAppStore,
-  useFrame,
-  useStore,
+  useFrameSelector,
 } from '../../../player/store';
-import { commandContextOf } from '../../../player/store/commands/command-hooks';
-import { leaderOrCandidate } from '../../../player/views/inspector/default-server';
+import { uiCommandContextOf } from '../../../player/store/commands/command-hooks';
+import { leaderOrCandidate } from '../../../player/views/inspector/default-inspected-server';
 import { MenuButton, type MenuItem } from '../../../ui';
 import { useEmbedModel, useEmbedState } from '../embed-context';
 import { fetchEmbedContent } from '../load-content';
@@ -39,7 +39,7 @@ function Speed() {
   const { actions, app } = useTexts();
   const texts = app.transport;
   const keyOf = useShortcutNames();
-  const rate = useStore(({ playback }) => (playback.auto ? 0 : playback.rate));
+  const rate = useAppState(({ playback }) => (playback.auto ? 0 : playback.rate));
   const nameOf = (value: number) => (value === 0 ? texts.auto : formatPlaybackRate(value));
   const items = () => [
     ...[0, ...PLAYBACK_RATES].map(
@@ -59,7 +59,7 @@ function Speed() {
         label: actions[id].label,
         keyName: keyOf(id),
         checked: false,
-        onSelect: () => commandById(id).run(commandContextOf(store)),
+        onSelect: () => uiCommandById(id).run(uiCommandContextOf(store)),
       }),
     ),
   ];
@@ -83,24 +83,24 @@ const isUnrestricted = ({ scenario, story, run, allow }: EmbedOptions) =>
 const states = ({ servers }: Frame) => servers.map(({ role, status }) => `${role} ${status}`).join();
 
 function Actions() {
-  useFrame(states);
+  useFrameSelector(states);
   const model = useEmbedModel();
   const store = useAppStore();
   const words = useTexts(EMBED_TEXTS);
   const texts = useTexts();
   const options = useEmbedState((state) => state.options);
   const { allow } = options;
-  const names: Readonly<Record<string, string>> = useLazyLocalized(SCENARIO_TEXTS).here ?? {};
+  const names: Readonly<Record<string, string>> = useLocalizedResource(SCENARIO_TEXTS).here ?? {};
   const nameOf = useShortcutNames();
-  const itemOf = (id: CommandId): MenuItem => {
-    const context = commandContextOf(store);
+  const itemOf = (id: UiCommandId): MenuItem => {
+    const context = uiCommandContextOf(store);
     return {
       type: 'item',
       id,
-      label: uiCommandLabel(commandById(id), texts.actions, context),
+      label: uiCommandLabel(uiCommandById(id), texts.actions, context),
       keyName: nameOf(id),
-      disabled: !commandById(id).enabled(context),
-      onSelect: () => commandById(id).run(context),
+      disabled: !uiCommandById(id).enabled(context),
+      onSelect: () => uiCommandById(id).run(context),
     };
   };
   const crashFirst = (): MenuItem => {
@@ -113,13 +113,15 @@ function Actions() {
       id: 'crash',
       label: hasRoles ? words.crashLeader : texts.app.few.crash(id),
       disabled: status !== 'up' || (hasRoles && role !== 'leader'),
-      onSelect: () => commandById('crash').run(commandContextOf(store, { type: 'server', id })),
+      onSelect: () => uiCommandById('crash').run(uiCommandContextOf(store, { type: 'server', id })),
     };
   };
   const items = (): MenuItem[] => {
     const { kit, run } = store.getState().session.trace;
     const protocol = (run.protocol ?? null) as EmbedOptions['protocol'];
-    const offered = ACTIONS.filter((id) => isCommandPermitted(id, allow) && commandSuitsProtocol(commandById(id), kit));
+    const offered = ACTIONS.filter(
+      (id) => isCommandPermitted(id, allow) && commandSuitsProtocol(uiCommandById(id), kit),
+    );
     const sceneOf = (id: string, label: string, what: Partial<EmbedOptions>): MenuItem => ({
       type: 'item',
       id,

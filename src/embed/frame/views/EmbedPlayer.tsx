@@ -3,12 +3,12 @@ import { EMBED_TEXTS, EXPLANATION_TEXTS, NOTICE_TEXTS, USER_FUNCTION_TEXTS, useT
 import { useDocumentSettings } from '../../../player/layout/document-hooks';
 import { lazyComponent } from '../../../player/loading/lazy-component';
 import { ScreenReaderText } from '../../../player/screen-reader/ScreenReaderText';
-import { useLatestViolation, useStore } from '../../../player/store';
+import { useAppState, useLatestViolation } from '../../../player/store';
 import { DisabledRulesNote } from '../../../player/views/DisabledRulesNote';
 import { LazyExplanationPane } from '../../../player/views/why/LazyExplanationPane';
 import type { EmbedChallengeProps } from '../challenges/EmbedChallenge';
 import type { EmbedCodeExerciseProps } from '../challenges/EmbedCodeExercise';
-import type { OpenedChapter } from '../embed-content';
+import type { EmbedChapterContent } from '../embed-content-types';
 import { useEmbedModel, useEmbedState } from '../embed-context';
 import { suggestParameterName } from '../misspelt-parameters';
 import type { EmbedChapterCaptionProps } from './EmbedChapterCaption';
@@ -42,7 +42,7 @@ const Exercise = lazyComponent<EmbedCodeExerciseProps>(
 export function EmbedPlayer() {
   const { language, own } = useTexts();
   const texts = useTexts(EMBED_TEXTS);
-  const scale = useStore((state) => state.settings.scale);
+  const scale = useAppState((state) => state.settings.scale);
   useDocumentSettings(language, own?.name ?? texts.title, scale);
   const embed = useEmbedModel();
   const challenge = useEmbedState((state) => state.content.challenge);
@@ -67,7 +67,7 @@ export function EmbedPlayer() {
 /** The cluster with its caption, the other views, and the controls. */
 function RunView({ scale }: { readonly scale: number }) {
   const { views, controls } = useEmbedState((state) => state.options);
-  const servers = useStore((state) => state.session.run.config.servers);
+  const servers = useAppState((state) => state.session.run.config.servers);
   const fold = useViewArrangement(views, servers, scale, controls !== 'none');
   const folded = fold !== null;
   const hasWhy = views.includes('why') && !folded;
@@ -127,10 +127,10 @@ function ChallengeView({ controls, children }: ChallengeViewProps) {
 }
 
 /** The chapter being played. Null if there is none or the reader has changed the run. */
-function useStory(): OpenedChapter | null {
+function useStory(): EmbedChapterContent | null {
   const model = useEmbedModel();
   const story = useEmbedState(({ content }) => content.story);
-  useStore(({ session }) => session.run);
+  useAppState(({ session }) => session.run);
   return model.isUntouched() ? story : null;
 }
 
@@ -138,7 +138,7 @@ function useStory(): OpenedChapter | null {
 function Caption({ brief }: { readonly brief: boolean }) {
   const texts = useTexts(EMBED_TEXTS);
   const { content, missing, misspelt } = useEmbedState((state) => state);
-  const playing = useStore(({ playback }) => playback.playing);
+  const playing = useAppState(({ playback }) => playback.playing);
   const story = useStory();
   const broken = useLatestViolation();
   return (

@@ -1,14 +1,14 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import type { KeyMoment, Trace } from '../../../engine/trace/trace';
+import type { KeyMoment, Trace } from '../../../engine/trace/trace-types';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
 import { preventTouchScroll } from '../../../picture/input/prevent-touch-scroll';
 import { type TimeAxis, timeToX, xToTime } from '../../../picture/scene/time/time-axis';
 import { RoleBadge } from '../../../picture/stage/badges';
-import { useAppStore, useFrame, useStore } from '../../../player/store';
+import { useAppState, useAppStore, useFrameSelector } from '../../../player/store';
 import { useSize } from '../../../ui';
-import type { EmbedContent } from '../embed-content';
+import type { EmbedContent } from '../embed-content-types';
 import { useChapterPosition, useEmbedModel, useEmbedState } from '../embed-context';
-import { findKeyMomentsAhead, nonOverlappingKeyMoments, seekBarEnd } from './seek-bar-range';
+import { findKeyMomentsAhead, nonOverlappingKeyMoments, seekBarEndTime } from './seek-bar-range';
 
 const SIDE = 12;
 const MIDDLE = 23;
@@ -21,7 +21,7 @@ export function EmbedSeekBar() {
   const width = useSize(box)?.width ?? 0;
   useEffect(() => preventTouchScroll(box.current), []);
   const { marks, end, axis } = useAxis(width);
-  const time = useStore((state) => state.playback.time);
+  const time = useAppState((state) => state.playback.time);
   const seek = (event: PointerEvent) => {
     const frame = event.currentTarget.getBoundingClientRect();
     const x = ((event.clientX - frame.left) / frame.width) * width;
@@ -66,15 +66,15 @@ export function EmbedSeekBar() {
 /** The time axis of the slider, and the moments on it. */
 function useAxis(width: number) {
   const model = useEmbedModel();
-  const trace = useStore((state) => state.session.trace);
-  const run = useStore((state) => state.session.run);
+  const trace = useAppState((state) => state.session.trace);
+  const run = useAppState((state) => state.session.run);
   const content = useEmbedState((state) => state.content);
   const { index } = useChapterPosition();
   const until = model.isUntouched() ? untilOf(content, index) : null;
   // A run without an end grows in steps of an eighth, so that the scale does not change all the time.
-  const horizon = useFrame(useMemo(() => () => grown(trace.horizon), [trace]));
+  const horizon = useFrameSelector(useMemo(() => () => grown(trace.horizon), [trace]));
   const { from } = content;
-  const end = seekBarEnd(run, until, horizon, from);
+  const end = seekBarEndTime(run, until, horizon, from);
   const [ahead, setAhead] = useState<{ readonly trace: Trace; readonly marks: readonly KeyMoment[] } | null>(null);
   useEffect(() => findKeyMomentsAhead(trace, end, (marks) => setAhead({ trace, marks })), [trace, end]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the trace grows in place, up to its horizon.

@@ -1,11 +1,11 @@
 import type { EmbedView } from '../../../engine/share/embed-options';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
 import { type LazyPlaceholder, lazyComponent } from '../../../player/loading/lazy-component';
-import { useStore } from '../../../player/store';
-import { minMobileLogHeight, mobileLogHeight } from '../../../player/views/log-height';
+import { useAppState } from '../../../player/store';
+import { minMobileLogHeight, mobileLogHeight } from '../../../player/views/log-pane-height';
 import { InteractiveEmbedCluster } from './EmbedCluster';
 import { type EmbedPane, EmbedViewPane } from './EmbedViewPane';
-import type { OptionalEmbedViewProps } from './OptionalEmbedView';
+import type { LazyEmbedViewProps } from './LazyEmbedView';
 import type { StackOrTabsProps } from './StackOrTabs';
 import { minViewHeight } from './view-layout';
 
@@ -24,8 +24,8 @@ const Fold = lazyComponent<StackOrTabsProps>(
   async () => (await import('./StackOrTabs')).StackOrTabs,
   ({ className, children }) => <div className={className}>{children}</div>,
 );
-const OtherView = lazyComponent<OptionalEmbedViewProps>(
-  async () => (await import('./OptionalEmbedView')).OptionalEmbedView,
+const OtherView = lazyComponent<LazyEmbedViewProps>(
+  async () => (await import('./LazyEmbedView')).LazyEmbedView,
   ViewPlaceholder,
 );
 
@@ -39,7 +39,7 @@ interface ViewsProps {
 export function EmbedViews({ views, folded }: ViewsProps) {
   const texts = useTexts(EMBED_TEXTS);
   const { regions } = useTexts().app;
-  const servers = useStore((state) => state.session.run.config.servers);
+  const servers = useAppState((state) => state.session.run.config.servers);
   const labels: Readonly<Record<EmbedView, string>> = {
     cluster: texts.cluster,
     log: texts.logs,

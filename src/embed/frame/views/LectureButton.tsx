@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
-import { elementScale } from '../../../ui/zoomed-boxes';
+import { elementScale } from '../../../ui/css-zoom-rect-patch';
 import { useEmbedModel, useEmbedState } from '../embed-context';
 import { openLecture } from '../open-lecture';
 import { useShortcutNames } from '../useShortcutNames';

@@ -1,7 +1,7 @@
 /** The time range of the embed's slider, and the moments on it. */
 import { type AnyRun, MILLISECOND, type Microseconds, SECOND } from '../../../engine/sim';
-import { extendTrace, forkTrace } from '../../../engine/trace/history';
-import type { KeyMoment, KeyMomentType, Trace } from '../../../engine/trace/trace';
+import { extendTrace, forkTrace } from '../../../engine/trace/trace-operations';
+import type { KeyMoment, KeyMomentType, Trace } from '../../../engine/trace/trace-types';
 import { type TimeAxis, timeToX } from '../../../picture/scene/time/time-axis';
 
 /** How much of an endless run to show after its last action. */
@@ -12,7 +12,7 @@ const LEAST: Microseconds = SECOND;
 const AHEAD_MOST: Microseconds = 60 * SECOND;
 
 /** The end of the slider. */
-export function seekBarEnd(
+export function seekBarEndTime(
   run: AnyRun,
   until: Microseconds | null,
   horizon: Microseconds,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isTooLowToStack, stackedViewsHeight } from './view-layout';
+import { isTooShortToStackViews, stackedViewsHeight } from './view-layout';
 
 test('the height of all views is known before they are drawn, and the cluster shrinks first', () => {
   const usual = stackedViewsHeight(['cluster', 'log'], 5, 640, true);
@@ -17,11 +17,11 @@ test('the height of all views is known before they are drawn, and the cluster sh
 });
 
 test('in a small frame the cluster and the other views take turns', () => {
-  expect(isTooLowToStack(['cluster', 'log'], 5, 427, 320)).toBe(true);
-  expect(isTooLowToStack(['cluster', 'log'], 5, 427, 480)).toBe(false);
+  expect(isTooShortToStackViews(['cluster', 'log'], 5, 427, 320)).toBe(true);
+  expect(isTooShortToStackViews(['cluster', 'log'], 5, 427, 480)).toBe(false);
   // The logs of all servers have to be in sight.
-  expect(isTooLowToStack(['cluster', 'log'], 5, 360, 400)).toBe(false);
-  expect(isTooLowToStack(['cluster', 'log'], 7, 360, 400)).toBe(true);
-  expect(isTooLowToStack(['cluster', 'log'], 5, 640, 302)).toBe(false);
-  expect(isTooLowToStack(['log', 'safety'], 5, 427, 320)).toBe(false);
+  expect(isTooShortToStackViews(['cluster', 'log'], 5, 360, 400)).toBe(false);
+  expect(isTooShortToStackViews(['cluster', 'log'], 7, 360, 400)).toBe(true);
+  expect(isTooShortToStackViews(['cluster', 'log'], 5, 640, 302)).toBe(false);
+  expect(isTooShortToStackViews(['log', 'safety'], 5, 427, 320)).toBe(false);
 });

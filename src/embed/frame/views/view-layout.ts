@@ -1,7 +1,7 @@
 /** Decides whether the views fit below one another, or have to go side by side or take turns. */
 import { useState, useSyncExternalStore } from 'react';
 import type { EmbedView } from '../../../engine/share/embed-options';
-import { minMobileLogHeight, mobileLogHeight } from '../../../player/views/log-height';
+import { minMobileLogHeight, mobileLogHeight } from '../../../player/views/log-pane-height';
 
 /** The least useful height of each view, in pixels. */
 const LEAST: Readonly<Record<Exclude<EmbedView, 'log'>, number>> = {
@@ -19,7 +19,7 @@ export const minViewHeight = (view: EmbedView, servers: number): number =>
 /** Preferred heights of the cluster, the controls, and the caption in narrow frames, in pixels. */
 export const PREFERRED_STAGE_HEIGHT = 256;
 const BAR = 46;
-export const CAPTION_HEIGHT = 84;
+export const NARROW_CAPTION_HEIGHT_PX = 84;
 /** Narrower frames stack everything. */
 export const NARROW_EMBED_WIDTH = 520;
 /** What the cluster, four lines of text and the controls need at least, in pixels. */
@@ -36,7 +36,7 @@ export function stackedViewsHeight(views: readonly EmbedView[], servers: number,
   const rest =
     others.reduce((sum, view) => sum + minViewHeight(view, servers), 0) +
     (hasBar ? BAR : 0) +
-    (hasStage && width < NARROW_EMBED_WIDTH ? CAPTION_HEIGHT : 0);
+    (hasStage && width < NARROW_EMBED_WIDTH ? NARROW_CAPTION_HEIGHT_PX : 0);
   return { least: rest + (hasStage ? LEAST.cluster : 0), wanted: rest + (hasStage ? PREFERRED_STAGE_HEIGHT : 0) };
 }
 
@@ -45,7 +45,12 @@ const belowOf = (views: readonly EmbedView[], servers: number): number =>
   (views.includes('log') ? minMobileLogHeight(servers) + 5 : MIN_VIEW_HEIGHT) + (views.length > 2 ? CHOICE : 0);
 
 /** Whether the frame is too low for the cluster and another view. */
-export const isTooLowToStack = (views: readonly EmbedView[], servers: number, width: number, height: number): boolean =>
+export const isTooShortToStackViews = (
+  views: readonly EmbedView[],
+  servers: number,
+  width: number,
+  height: number,
+): boolean =>
   width < NARROW_EMBED_WIDTH && height < MIN_MAIN_HEIGHT + belowOf(views, servers) && views.includes('cluster');
 
 const onResize = (listener: () => void) => {
@@ -82,6 +87,6 @@ export function useViewArrangement(
   const fits = fitting === key || height >= least || views.length < 2;
   if (fits && fitting !== key) setFitting(key);
   if (fits) return null;
-  const turned = isTooLowToStack(views, servers, width, height);
+  const turned = isTooShortToStackViews(views, servers, width, height);
   return { wanted, narrow: width < NARROW_EMBED_WIDTH, below: belowOf(views, servers), turned };
 }

@@ -1,7 +1,7 @@
 /** Reads from a transition what an acceptor compared, or a proposer counted. */
 import type { Transition } from '../../sim';
-import { compareNumbers, type ProtocolDecision, quorumCountOf } from '../../trace/decision-evidence';
-import type { ProtocolServerView } from '../../trace/frame';
+import { numberComparisonEvidence, type ProtocolDecision, quorumCountOf } from '../../trace/decision-evidence';
+import type { ProtocolServerView } from '../../trace/frame-types';
 import type { PaxosTypes } from './server';
 
 export function paxosDecisionOf(
@@ -14,11 +14,11 @@ export function paxosDecisionOf(
     return {
       question: { type: packet.type === 'Prepare' ? 'promise' : 'accept' },
       answer: rules.includes('refuse') ? 'no' : 'yes',
-      evidence: compareNumbers('ballot', packet.ballot, before.promised),
+      evidence: numberComparisonEvidence('ballot', packet.ballot, before.promised),
     };
   }
   if (packet.type === 'Refuse' && (rules.includes('stepDown') || rules.includes('tryAgain'))) {
-    const evidence = compareNumbers('ballot', packet.promised, packet.ballot);
+    const evidence = numberComparisonEvidence('ballot', packet.promised, packet.ballot);
     return { question: { type: 'stepDown' }, answer: 'no', evidence };
   }
   if (packet.type === 'Promise' && after.counted.promises !== before.counted.promises) {

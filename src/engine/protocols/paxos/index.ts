@@ -1,8 +1,8 @@
 import type { Log, ServerId } from '../../cluster-model';
-import type { Host, SimulatedCluster } from '../../sim';
+import type { ServerHost, SimulatedCluster } from '../../sim';
 import { createProtocolKit } from '../create-kit';
-import { createDisplayLogs, type DisplayLogCell, withLogCell } from '../display-log';
 import type { ProtocolDefinition, ServerAppearance } from '../protocol-definition';
+import { createDisplayLogConverter, type DisplayLogCell, withLogCell } from '../state-as-display-log';
 import { paxosDecisionOf } from './decision-evidence';
 import { createPaxos } from './protocol';
 import { createPaxosChecks } from './safety-checks';
@@ -12,7 +12,7 @@ import {
   type ChosenValue,
   EMPTY_PAXOS_DISK,
   formatSlotValue,
-  lastSlot,
+  lastChosenSlot,
   PAXOS_MODES,
   PAXOS_RULE_SWITCHES,
   type PaxosProposal,
@@ -21,7 +21,7 @@ import {
   proposerOf,
 } from './server';
 
-export const PAXOS: ProtocolDefinition<PaxosTypes> = {
+export const PAXOS_DEFINITION: ProtocolDefinition<PaxosTypes> = {
   id: 'paxos',
   create: createPaxos,
   firstDurable: () => EMPTY_PAXOS_DISK,
@@ -64,7 +64,7 @@ export const PAXOS: ProtocolDefinition<PaxosTypes> = {
     ballot: server.ballot,
     promised: server.promised,
     accepted: server.accepted.map(({ slot, ballot, value }) => [slot, ballot, formatSlotValue(value)]),
-    chosen: lastSlot(server),
+    chosen: lastChosenSlot(server),
     values: server.values,
   }),
 };
@@ -81,7 +81,7 @@ function factsOf({ phase, ballot, promised, promises, running }: PaxosServer, se
 }
 
 /** A proposer waits for replies; an idle server waits for the proposer of the ballot that it promised. */
-function awaitedBy({ server }: Host<PaxosTypes>, { hosts }: SimulatedCluster<PaxosTypes>): readonly ServerId[] {
+function awaitedBy({ server }: ServerHost<PaxosTypes>, { hosts }: SimulatedCluster<PaxosTypes>): readonly ServerId[] {
   const { phase, promised, promises, refusals, running } = server;
   if (phase === 'idle') return promised === 0 ? [] : [proposerOf(promised)];
   const all = hosts.map(({ id }) => id);
@@ -101,10 +101,10 @@ const acceptedCell = ({ ballot, ...proposal }: AcceptedProposal): DisplayLogCell
   note: String(ballot),
   look: 'open',
 });
-const chosenLog = createDisplayLogs<ChosenValue>(chosenCell);
+const chosenLog = createDisplayLogConverter<ChosenValue>(chosenCell);
 
 /** The slots: chosen as far as the server knows, or accepted. */
 const logOf = ({ chosen, early, accepted }: PaxosServer): Log =>
   [...accepted.map(acceptedCell), ...early.map(chosenCell)].reduce(withLogCell, chosenLog(chosen));
 
-export const KIT = createProtocolKit(PAXOS);
+export const PROTOCOL_KIT = createProtocolKit(PAXOS_DEFINITION);

@@ -1,9 +1,9 @@
 /** How proposers, acceptors and learners act. */
 
 import type { ServerId } from '../../cluster-model';
-import { type Host, localClock, type Protocol, type WorldContext } from '../../sim';
+import { hostClockTime, type Protocol, type ServerHost, type WorldContext } from '../../sim';
 import { assertNever } from '../../utils';
-import { isRequestObsolete, isSameRequest, ProtocolBase } from '../client-requests';
+import { isRequestObsolete, isSameRequest, NonRaftProtocolBase } from '../client-request-dedup';
 import {
   type AcceptedProposal,
   type AcceptedResponse,
@@ -13,7 +13,7 @@ import {
   chosenValuesFrom,
   formatSlotValue,
   isSameSlotValue,
-  lastSlot,
+  lastChosenSlot,
   type PaxosAccept,
   type PaxosCommand,
   type PaxosDisk,
@@ -22,7 +22,7 @@ import {
   type PaxosProposal,
   type PaxosRefusal,
   type PaxosServer,
-  type PaxosSummary,
+  type PaxosServerSummary,
   type PaxosTypes,
   type PromiseResponse,
   type ProposalInProgress,
@@ -31,11 +31,11 @@ import {
   type SlotValue,
 } from './server';
 
-type Node = Host<PaxosTypes>;
+type Node = ServerHost<PaxosTypes>;
 
 export const createPaxos = (world: WorldContext<PaxosTypes>): Protocol<PaxosTypes> => new PaxosProtocol(world);
 
-class PaxosProtocol extends ProtocolBase<PaxosTypes> implements Protocol<PaxosTypes> {
+class PaxosProtocol extends NonRaftProtocolBase<PaxosTypes> implements Protocol<PaxosTypes> {
   receive(host: Node, message: PaxosMessage): void {
     const { server } = host;
     switch (message.type) {
@@ -61,7 +61,7 @@ class PaxosProtocol extends ProtocolBase<PaxosTypes> implements Protocol<PaxosTy
       case 'Heartbeat':
         if (message.ballot < server.promised) return;
         this.wait(host);
-        if (message.last > lastSlot(server)) this.ask(host, message.from);
+        if (message.last > lastChosenSlot(server)) this.ask(host, message.from);
         return;
       case 'Ask': {
         const chosen = chosenValuesFrom(server.chosen, message.slot);
@@ -120,7 +120,7 @@ class PaxosProtocol extends ProtocolBase<PaxosTypes> implements Protocol<PaxosTy
   /** Accepts a value, unless the slot's value is known to be chosen. */
   private store({ server }: Node, accepted: AcceptedProposal): void {
     this.world.persist();
-    if (accepted.slot <= lastSlot(server)) return;
+    if (accepted.slot <= lastChosenSlot(server)) return;
     const others = server.accepted.filter(({ slot }) => slot !== accepted.slot);
     server.accepted = [...others, accepted].sort((a, b) => a.slot - b.slot);
   }
@@ -138,7 +138,7 @@ class PaxosProtocol extends ProtocolBase<PaxosTypes> implements Protocol<PaxosTy
     server.running = [];
     this.world.rule('prepare');
     this.world.persist();
-    const first = lastSlot(server) + 1;
+    const first = lastChosenSlot(server) + 1;
     for (const to of this.others(host)) {
       this.world.send({ type: 'Prepare', id: 0, from: id, to, ballot: server.ballot, first });
     }
@@ -172,7 +172,7 @@ class PaxosProtocol extends ProtocolBase<PaxosTypes> implements Protocol<PaxosTy
   /** What a majority may have accepted must be proposed again; slots between are filled with nothing. */
   private finishFound(host: Node): void {
     const { server } = host;
-    const found = server.found.filter(({ slot }) => slot > lastSlot(server));
+    const found = server.found.filter(({ slot }) => slot > lastChosenSlot(server));
     if (found.length === 0) return;
     if (this.isOff('adoptValue')) {
       this.world.rule('ignoreValue');
@@ -180,7 +180,7 @@ class PaxosProtocol extends ProtocolBase<PaxosTypes> implements Protocol<PaxosTy
     }
     this.world.rule('adoptValue');
     const last = Math.max(...found.map(({ slot }) => slot));
-    for (let slot = lastSlot(server) + 1; slot <= last; slot++) {
+    for (let slot = lastChosenSlot(server) + 1; slot <= last; slot++) {
       if (server.early.some((early) => early.slot === slot)) continue;
       this.propose(host, slot, found.find((one) => one.slot === slot)?.value ?? null);
     }
@@ -203,7 +203,7 @@ class PaxosProtocol extends ProtocolBase<PaxosTypes> implements Protocol<PaxosTy
     if (running.some((other) => isSameRequest(other, command)) || isRequestObsolete(command, running)) return;
     this.world.rule('proposeOwn');
     const taken = [...server.running, ...server.early].map(({ slot }) => slot);
-    this.propose(host, Math.max(lastSlot(server), ...taken) + 1, command);
+    this.propose(host, Math.max(lastChosenSlot(server), ...taken) + 1, command);
   }
 
   private propose(host: Node, slot: number, value: SlotValue): void {
@@ -285,7 +285,7 @@ class PaxosProtocol extends ProtocolBase<PaxosTypes> implements Protocol<PaxosTy
     for (const one of chosen) this.learn(host, one);
     const { server } = host;
     for (;;) {
-      const next = server.early.find(({ slot }) => slot === lastSlot(server) + 1);
+      const next = server.early.find(({ slot }) => slot === lastChosenSlot(server) + 1);
       if (next === undefined) break;
       server.early = server.early.filter((one) => one !== next);
       this.append(host, next);
@@ -332,7 +332,7 @@ class PaxosProtocol extends ProtocolBase<PaxosTypes> implements Protocol<PaxosTy
 
   private ask({ id, server }: Node, to: ServerId): void {
     this.world.rule('askForMissing');
-    this.world.send({ type: 'Ask', id: 0, from: id, to, slot: lastSlot(server) + 1 });
+    this.world.send({ type: 'Ask', id: 0, from: id, to, slot: lastChosenSlot(server) + 1 });
   }
 
   // Clients.
@@ -391,7 +391,7 @@ class PaxosProtocol extends ProtocolBase<PaxosTypes> implements Protocol<PaxosTy
 
   private sendHeartbeats(host: Node): void {
     const { server, id } = host;
-    const last = lastSlot(server);
+    const last = lastChosenSlot(server);
     for (const to of this.others(host)) {
       this.world.send({ type: 'Heartbeat', id: 0, from: id, to, ballot: server.ballot, last });
     }
@@ -427,14 +427,14 @@ class PaxosProtocol extends ProtocolBase<PaxosTypes> implements Protocol<PaxosTy
   }
 
   restart(host: Node): void {
-    host.server = bootPaxosServer(host.id, host.durable, localClock(host, this.world.now));
+    host.server = bootPaxosServer(host.id, host.durable, hostClockTime(host, this.world.now));
   }
 
   durable({ server }: Node): PaxosDisk {
     return paxosDiskOf(server);
   }
 
-  summary({ status, server }: Node): PaxosSummary {
+  summary({ status, server }: Node): PaxosServerSummary {
     const { phase, ballot, promised, accepted, chosen, promises, running } = server;
     const counted = { promises, running };
     return { status, isProposing: phase === 'proposing', phase, ballot, promised, accepted, chosen, counted };
@@ -456,4 +456,4 @@ function withHighest(found: readonly AcceptedProposal[], one: AcceptedProposal):
 
 /** The server takes some value for the one chosen in the slot. */
 const knows = (server: PaxosServer, slot: number): boolean =>
-  slot <= lastSlot(server) || server.early.some((one) => one.slot === slot);
+  slot <= lastChosenSlot(server) || server.early.some((one) => one.slot === slot);

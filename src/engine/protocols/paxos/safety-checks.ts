@@ -1,16 +1,16 @@
 /** The safety checks of Paxos. */
 
 import type { ServerId } from '../../cluster-model';
-import { type ProofStep, proofStep } from '../../invariants/safety-property';
+import { createProofStep, type ProofStep } from '../../invariants/safety-property';
 import type { SimulatedCluster, Transition } from '../../sim';
-import { agreementCheck, decideEventsOf, type ProtocolCheck } from '../protocol-definition';
+import { createAgreementCheck, decideEventsOf, type ProtocolSafetyCheck } from '../protocol-definition';
 import { chosenValuesFrom, formatSlotValue, type PaxosTypes } from './server';
 
-export const createPaxosChecks = (): readonly ProtocolCheck<PaxosTypes>[] => [oneValue(), validity(), majority()];
+export const createPaxosChecks = (): readonly ProtocolSafetyCheck<PaxosTypes>[] => [oneValue(), validity(), majority()];
 
 /** A value is chosen as soon as a majority has accepted it under one number, even if nobody learns of it. */
-function oneValue(): ProtocolCheck<PaxosTypes> {
-  const learned = agreementCheck<PaxosTypes>((slot) => `Slot ${slot}`);
+function oneValue(): ProtocolSafetyCheck<PaxosTypes> {
+  const learned = createAgreementCheck<PaxosTypes>((slot) => `Slot ${slot}`);
   /** For each slot, the proposals that had a majority. */
   const chosen = new Map<number, readonly ProofStep[]>();
   /** Who has accepted each proposal. */
@@ -24,7 +24,7 @@ function oneValue(): ProtocolCheck<PaxosTypes> {
       const acceptors = (accepted.get(proposal) ?? new Set<ServerId>()).add(server);
       accepted.set(proposal, acceptors);
       if (acceptors.size * 2 <= hosts.length) continue;
-      chosen.set(slot, [...before, proofStep('chosen', transition, { server, value: text })]);
+      chosen.set(slot, [...before, createProofStep('chosen', transition, { server, value: text })]);
       accepted.delete(proposal);
     }
   };
@@ -49,7 +49,7 @@ function oneValue(): ProtocolCheck<PaxosTypes> {
 }
 
 /** Only what a client asked for is chosen. */
-function validity(): ProtocolCheck<PaxosTypes> {
+function validity(): ProtocolSafetyCheck<PaxosTypes> {
   const asked = new Set(['']);
   return {
     id: 'validity',
@@ -64,7 +64,7 @@ function validity(): ProtocolCheck<PaxosTypes> {
 }
 
 /** What a server takes for chosen is on the disks of a majority. */
-function majority(): ProtocolCheck<PaxosTypes> {
+function majority(): ProtocolSafetyCheck<PaxosTypes> {
   return {
     id: 'majority',
     check(transition, cluster) {

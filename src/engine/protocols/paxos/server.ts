@@ -3,25 +3,25 @@
  * slot of a log. With a leader, phase 1 runs once for all slots; without one, everybody proposes.
  */
 import type { ServerId } from '../../cluster-model';
-import type { CommandOf, HostStatus } from '../../sim';
-import type { ProtocolConfig, ProtocolOptions } from '../default-config';
+import type { ClientCommandOf, HostStatus } from '../../sim';
+import type { NonRaftOptions, NonRaftRunConfig } from '../default-config';
 import type { NonRaftTypes } from '../protocol-definition';
 
 export interface PaxosTypes extends NonRaftTypes {
   readonly server: PaxosServer;
   readonly durable: PaxosDisk;
   readonly message: PaxosMessage;
-  readonly options: ProtocolOptions;
-  readonly config: ProtocolConfig;
+  readonly options: NonRaftOptions;
+  readonly config: NonRaftRunConfig;
   readonly action: never;
   readonly rule: PaxosRuleId;
-  readonly summary: PaxosSummary;
+  readonly summary: PaxosServerSummary;
 }
 
 /** `one`: a single value is chosen, once. `everyone`: many slots, but no leader. */
 export const PAXOS_MODES = ['one', 'everyone'] as const;
 
-export type PaxosCommand = CommandOf<PaxosTypes>;
+export type PaxosCommand = ClientCommandOf<PaxosTypes>;
 
 /** A slot's value; null fills a slot that nobody needs. */
 export type SlotValue = PaxosCommand | null;
@@ -192,7 +192,7 @@ export interface PaxosServer {
   waiting: readonly PaxosCommand[];
 }
 
-export interface PaxosSummary {
+export interface PaxosServerSummary {
   readonly status: HostStatus;
   readonly isProposing: boolean;
   readonly phase: ProposerPhase;
@@ -222,7 +222,7 @@ export const bootPaxosServer = (_id: ServerId, durable: PaxosDisk, clock: number
   waiting: [],
 });
 
-export const lastSlot = ({ chosen }: Pick<PaxosServer, 'chosen'>): number => chosen?.slot ?? 0;
+export const lastChosenSlot = ({ chosen }: Pick<PaxosServer, 'chosen'>): number => chosen?.slot ?? 0;
 
 /** The chosen values from a slot on, in order. */
 export function chosenValuesFrom(chosen: ChosenValue | null, slot: number): PaxosProposal[] {

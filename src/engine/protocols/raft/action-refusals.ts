@@ -1,10 +1,13 @@
-import { baseIndex, isChanging, isRuleDisabled, membersOf, type ServerId, termAt } from '../../raft';
+import { isMembershipChanging, isRuleDisabled, membersOf, type ServerId, snapshotLastIndex, termAt } from '../../raft';
 import { RUN_LIMITS } from '../../share/run-limits';
-import { type Action, type Host, hostsWithElectionTimer, type RaftTypes, type SimulatedCluster } from '../../sim';
-import { type RefusalReason, refuseUnlessChanged } from '../../trace/action-refusals';
+import { type Action, hostsWithElectionTimer, type RaftTypes, type ServerHost, type SimulatedCluster } from '../../sim';
+import { type ActionRefusalReason, refuseUnlessChanged } from '../../trace/action-refusal-reasons';
 
 /** Why an action that only Raft has makes no sense now; null if it does. */
-export function raftActionRefusal(cluster: SimulatedCluster, action: RaftTypes['action']): RefusalReason | null {
+export function raftActionRefusalReason(
+  cluster: SimulatedCluster,
+  action: RaftTypes['action'],
+): ActionRefusalReason | null {
   switch (action.type) {
     case 'addServer':
       return cluster.hosts.length < RUN_LIMITS.serversMost ? null : 'tooManyServers';
@@ -22,9 +25,9 @@ export function raftActionRefusal(cluster: SimulatedCluster, action: RaftTypes['
 
 function refuseServer(
   cluster: SimulatedCluster,
-  host: Host,
+  host: ServerHost,
   action: Extract<RaftTypes['action'], { server: ServerId }>,
-): RefusalReason | null {
+): ActionRefusalReason | null {
   const { status, server } = host;
   switch (action.type) {
     case 'changeMembers':
@@ -33,14 +36,14 @@ function refuseServer(
       return refuseLeader(host) ?? refuseTransfer(cluster, host, action.to);
     case 'compact':
       if (status !== 'up') return status;
-      return server.lastApplied > baseIndex(server) ? null : 'nothingToCompact';
+      return server.lastApplied > snapshotLastIndex(server) ? null : 'nothingToCompact';
     case 'decide':
       return status === 'crashed' ? 'crashed' : null;
   }
 }
 
 /** Requires a running leader that is not about to step down. */
-function refuseLeader({ status, server }: Host): RefusalReason | null {
+function refuseLeader({ status, server }: ServerHost): ActionRefusalReason | null {
   if (status !== 'up') return status;
   if (server.role !== 'leader') return 'notLeader';
   return server.transfer === null ? null : 'handingOver';
@@ -48,9 +51,9 @@ function refuseLeader({ status, server }: Host): RefusalReason | null {
 
 function refuseMembers(
   { hosts }: SimulatedCluster,
-  { server }: Host,
+  { server }: ServerHost,
   { voters, joint }: Extract<Action, { type: 'changeMembers' }>,
-): RefusalReason | null {
+): ActionRefusalReason | null {
   const { configuration, options, log, commitIndex, currentTerm } = server;
   if (voters.length === 0) return 'lastServer';
   if (voters.some((id) => hosts[id - 1] === undefined)) return 'noServer';
@@ -58,15 +61,19 @@ function refuseMembers(
   const changed = voters.filter((id) => !now.includes(id)).length + now.filter((id) => !voters.includes(id)).length;
   if (changed === 0) return 'sameMembers';
   if (!joint && changed > 1 && !isRuleDisabled(options, 'configJump')) return 'oneAtATime';
-  if (isChanging(server) && !isRuleDisabled(options, 'configOverlap')) return 'changePending';
+  if (isMembershipChanging(server) && !isRuleDisabled(options, 'configOverlap')) return 'changePending';
   const knowsCommitted = termAt(log, commitIndex) === currentTerm || isRuleDisabled(options, 'configBeforeNoop');
   return knowsCommitted ? null : 'ownTermFirst';
 }
 
-function refuseTransfer({ hosts }: SimulatedCluster, { id, server }: Host, to: ServerId): RefusalReason | null {
+function refuseTransfer(
+  { hosts }: SimulatedCluster,
+  { id, server }: ServerHost,
+  to: ServerId,
+): ActionRefusalReason | null {
   if (to === id) return 'leadsAlready';
   if (hosts[to - 1] === undefined) return 'noServer';
   if (!server.configuration.voters.includes(to)) return 'notVoter';
   if (hosts[to - 1].status !== 'up') return 'targetDown';
-  return isChanging(server) ? 'changePending' : null;
+  return isMembershipChanging(server) ? 'changePending' : null;
 }

@@ -3,14 +3,14 @@ import { type AppendEntries, entryAt, type LogIndex, type RequestVote, type Rule
 import type { PreVote } from '../../raft/message';
 import type { ServerSummary, Transition } from '../../sim';
 import {
-  ballotRows,
-  compareNumbers,
   type DecisionEvidence,
   grantedVotersIn,
+  numberComparisonEvidence,
   type ProtocolDecision,
+  voteTalliesPerVoterSet,
 } from '../../trace/decision-evidence';
-import { logTruncation } from '../../trace/explain/server-changes';
-import type { ProtocolServerView } from '../../trace/frame';
+import { truncatedEntriesOf } from '../../trace/explain/detect-server-changes';
+import type { ProtocolServerView } from '../../trace/frame-types';
 
 interface Step {
   readonly before: ServerSummary;
@@ -29,7 +29,7 @@ export function raftDecisionOf(
   if (packet?.type === 'RequestVote' || packet?.type === 'PreVote') return vote(step, packet);
   if (packet?.type === 'AppendEntries') return append(step, packet);
   if (fired('leaderStepsDown') && packet !== undefined && 'term' in packet) {
-    return stepDown(compareNumbers('term', packet.term, before.currentTerm));
+    return stepDown(numberComparisonEvidence('term', packet.term, before.currentTerm));
   }
   if (fired('quorumLost')) return stepDown({ type: 'noQuorum' });
   if (fired('redirectClient')) {
@@ -72,11 +72,11 @@ function voteEvidence(voter: ServerSummary, request: RequestVote | PreVote, isGr
   const theirs = { index: request.lastLogIndex, term: request.lastLogTerm };
   const logs = { type: 'lastEntries', theirs, own: { index: log.index, term: log.term } } as const;
   if (request.type === 'PreVote') {
-    if (request.nextTerm <= currentTerm) return compareNumbers('term', request.term, currentTerm);
+    if (request.nextTerm <= currentTerm) return numberComparisonEvidence('term', request.term, currentTerm);
     const isBehind = theirs.term < log.term || (theirs.term === log.term && theirs.index < log.index);
     return isGranted || isBehind ? logs : { type: 'hearsLeader' };
   }
-  if (request.term < currentTerm) return compareNumbers('term', request.term, currentTerm);
+  if (request.term < currentTerm) return numberComparisonEvidence('term', request.term, currentTerm);
   const hasVoted = request.term === currentTerm && votedFor !== null && votedFor !== request.from;
   return hasVoted ? { type: 'voted', candidate: votedFor, term: currentTerm } : logs;
 }
@@ -85,10 +85,10 @@ function append({ before, after, fired }: Step, request: AppendEntries): Protoco
   const { term, prevLogIndex, prevLogTerm, entries } = request;
   const question = { type: 'append', from: prevLogIndex + 1, to: prevLogIndex + entries.length } as const;
   const answer = fired('acceptHeartbeat', 'appendEntries', 'keepEntries', 'truncateConflict') ? 'yes' : 'no';
-  const terms = compareNumbers('term', term, before.currentTerm);
+  const terms = numberComparisonEvidence('term', term, before.currentTerm);
   if (term < before.currentTerm) return { question, answer, evidence: terms };
   if (fired('leaderStepsDown')) return stepDown(terms);
-  const [lost] = logTruncation({ before, after })?.lost ?? [];
+  const [lost] = truncatedEntriesOf({ before, after })?.lost ?? [];
   if (lost !== undefined) {
     const theirs = entryAt(after.log, lost.index);
     return {
@@ -116,7 +116,7 @@ function election({ before, after, fired }: Step, { votes, configuration }: Prot
     const evidence = isTimeout ? ({ type: 'timeout' } as const) : null;
     return { question: { type: 'stand', term, isPreVote }, answer: 'open', evidence };
   }
-  const rows = ballotRows(configuration, (id) => votes?.[id - 1] ?? 'unknown');
+  const rows = voteTalliesPerVoterSet(configuration, (id) => votes?.[id - 1] ?? 'unknown');
   return {
     question: { type: 'win', term, isPreVote },
     answer: after.role === 'leader' ? 'yes' : 'open',
@@ -129,7 +129,9 @@ function commit(
   index: LogIndex,
   { configuration, matchIndex, commitIndex, log, term }: ProtocolServerView,
 ): ProtocolDecision {
-  const rows = ballotRows(configuration, (id) => ((matchIndex?.[id] ?? 0) >= index ? 'granted' : 'unknown'));
+  const rows = voteTalliesPerVoterSet(configuration, (id) =>
+    (matchIndex?.[id] ?? 0) >= index ? 'granted' : 'unknown',
+  );
   const count = { type: 'count', of: 'copies', rows } as const;
   const question = { type: 'commit', index } as const;
   if (index <= commitIndex) return { question, answer: 'yes', evidence: count };

@@ -7,25 +7,25 @@ import {
   type MessageSymbol,
   messageInfoOf,
   RULE_SWITCHES,
-  responseOutcomeOf,
+  responseSuccessOrNull,
 } from '../../raft';
 import {
   cloneKeyValueStore,
   copyCluster,
   createRaftCluster,
-  digestCluster,
+  hashCluster,
   initialVoters,
   type RaftTypes,
   type SimulatedCluster,
 } from '../../sim';
-import { createRaftProtocol } from '../../sim/raft-protocol';
+import { createRaftProtocol } from '../../sim/raft-adapter';
 import { BREAKPOINT_FIELDS } from '../../trace/breakpoint-fields';
 import type { ProtocolKit } from '../../trace/protocol-kit';
-import { raftActionRefusal } from './action-refusals';
-import { hasCleanFirstElection } from './clean-first-election';
+import { raftActionRefusalReason } from './action-refusals';
 import { raftDecisionOf } from './decision-evidence';
+import { hasCleanFirstElection } from './has-clean-first-election';
 import { raftMessageFields } from './message-fields';
-import { RULE_TOPICS } from './rule-topics';
+import { RULE_SWITCHES_BY_TOPIC } from './rule-topics';
 import { raftServerView } from './server-view';
 
 export const RAFT_KIT: ProtocolKit<RaftTypes> = {
@@ -33,7 +33,7 @@ export const RAFT_KIT: ProtocolKit<RaftTypes> = {
   create: createRaftProtocol,
   start: createRaftCluster,
   copy: (cluster: SimulatedCluster) => copyCluster<RaftTypes>(cluster, cloneServer, cloneKeyValueStore),
-  digest: (cluster) => digestCluster(cluster),
+  digest: (cluster) => hashCluster(cluster),
   viewOf: raftServerView,
   decisionOf: raftDecisionOf,
   clientsWrite: true,
@@ -41,14 +41,14 @@ export const RAFT_KIT: ProtocolKit<RaftTypes> = {
   firstVoters: ({ config }) => initialVoters(config),
   lookOf: (message) => ({
     mark: markOf(message),
-    positive: responseOutcomeOf(message),
+    positive: responseSuccessOrNull(message),
     terms: message.type === 'AppendEntries' ? message.entries.map(({ term }) => term) : NO_TERMS,
   }),
   fieldsOf: raftMessageFields,
   loadMonitor: async () => (await import('../../invariants')).createSafetyMonitor,
   promisesOf: () => SAFETY_PROPERTY_IDS,
   actions: ['alignTimers', 'spreadTimers', 'setOptions', 'addServer', 'changeMembers', 'transfer', 'compact', 'decide'],
-  refuse: raftActionRefusal,
+  refuse: raftActionRefusalReason,
   operations: ['put', 'append', 'inc', 'cas', 'get', 'read'],
   messages: MESSAGE_TYPES,
   numbers: BREAKPOINT_FIELDS,
@@ -57,7 +57,7 @@ export const RAFT_KIT: ProtocolKit<RaftTypes> = {
   hasRoles: true,
   hasIndexes: true,
   switches: RULE_SWITCHES,
-  topics: RULE_TOPICS,
+  topics: RULE_SWITCHES_BY_TOPIC,
   modes: [],
   rounds: [],
 };
@@ -67,5 +67,5 @@ const NO_TERMS: readonly number[] = [];
 function markOf(message: Message): MessageSymbol {
   const { mark } = messageInfoOf(message);
   if (message.type === 'AppendEntries' && message.entries.length === 0) return 'heartbeat';
-  return typeof mark === 'string' ? mark : mark[responseOutcomeOf(message) === false ? 1 : 0];
+  return typeof mark === 'string' ? mark : mark[responseSuccessOrNull(message) === false ? 1 : 0];
 }

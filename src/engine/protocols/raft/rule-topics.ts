@@ -1,7 +1,7 @@
 import type { RuleSwitch } from '../../raft';
 
 /** The rules that can be switched off, by topic. */
-export const RULE_TOPICS = {
+export const RULE_SWITCHES_BY_TOPIC = {
   elections: [
     'voteTwice',
     'sameTermClearsVote',

@@ -1,19 +1,26 @@
 /** What a picture shows of a server of Raft. */
-import { baseIndex, hasLease, isMember, majority, type PreVoteResponse, type RequestVoteResponse } from '../../raft';
 import {
-  type Host,
+  hasLease,
+  isMember,
+  majoritySize,
+  type PreVoteResponse,
+  type RequestVoteResponse,
+  snapshotLastIndex,
+} from '../../raft';
+import {
+  hostClockTime,
   keyValueContents,
-  localClock,
   type Microseconds,
   type Packet,
   type RaftTypes,
+  type ServerHost,
   type SimulatedCluster,
 } from '../../sim';
 import type { VoteState } from '../../trace/decision-evidence';
-import type { LeaderDuties, MembershipView, ProtocolServerView } from '../../trace/frame';
+import type { LeaderActivityView, MembershipKind, ProtocolServerView } from '../../trace/frame-types';
 
 export function raftServerView(
-  host: Host<RaftTypes>,
+  host: ServerHost<RaftTypes>,
   cluster: SimulatedCluster<RaftTypes>,
   time: Microseconds,
 ): ProtocolServerView {
@@ -29,11 +36,11 @@ export function raftServerView(
     log: server.log,
     durable: host.durable,
     votes: server.role === 'follower' ? null : viewVotes(cluster, host),
-    majority: majority(server.configuration),
+    majority: majoritySize(server.configuration),
     configuration: server.configuration,
     configurationIndex: server.configurationIndex,
     membership: membershipOf(cluster, host),
-    base: baseIndex(server),
+    base: snapshotLastIndex(server),
     duties: leads ? viewDuties(host, time) : null,
     nextIndex: leads ? server.nextIndex.slice() : null,
     matchIndex: leads ? server.matchIndex.slice() : null,
@@ -44,18 +51,18 @@ export function raftServerView(
   };
 }
 
-function viewDuties(host: Host, time: Microseconds): LeaderDuties {
+function viewDuties(host: ServerHost, time: Microseconds): LeaderActivityView {
   const { transfer, catchUp, reads } = host.server;
   return {
     transferTo: transfer?.to ?? null,
     catchUp,
     readsWaiting: reads.length,
-    hasLease: hasLease(host.server, localClock(host, time)),
+    hasLease: hasLease(host.server, hostClockTime(host, time)),
   };
 }
 
 /** A server's own log says whether it votes; only a leader knows whether it is catching up. */
-function membershipOf({ hosts }: SimulatedCluster, { id, server }: Host): MembershipView {
+function membershipOf({ hosts }: SimulatedCluster, { id, server }: ServerHost): MembershipKind {
   if (isMember(server.configuration, id)) return 'voter';
   const isTaken = hosts.some(
     ({ server: other }) => other.role === 'leader' && (other.catchUp?.newcomers.includes(id) ?? false),
@@ -64,7 +71,7 @@ function membershipOf({ hosts }: SimulatedCluster, { id, server }: Host): Member
 }
 
 /** Each server's vote in the current election or, for a leader, in its own, including responses in transit. */
-function viewVotes(cluster: SimulatedCluster, host: Host): VoteState[] {
+function viewVotes(cluster: SimulatedCluster, host: ServerHost): VoteState[] {
   const { server } = host;
   const votes = cluster.hosts.map(({ id }): VoteState => {
     if (server.votesGranted.includes(id)) return 'granted';
@@ -82,7 +89,7 @@ function viewVotes(cluster: SimulatedCluster, host: Host): VoteState[] {
 }
 
 /** Whether a packet is a response to the server's current election or pre-vote. */
-function answersElection(packet: Packet, { id, server }: Host): packet is RequestVoteResponse | PreVoteResponse {
+function answersElection(packet: Packet, { id, server }: ServerHost): packet is RequestVoteResponse | PreVoteResponse {
   if (packet.to !== id) return false;
   if (server.role === 'precandidate') {
     return packet.type === 'PreVoteResponse' && packet.nextTerm === server.currentTerm + 1;

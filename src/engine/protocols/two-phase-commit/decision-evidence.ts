@@ -1,8 +1,8 @@
 /** Reads from a transition how a participant voted, or which votes the coordinator counted. */
 import type { Transition } from '../../sim';
 import type { ProtocolDecision, VoteState } from '../../trace/decision-evidence';
-import type { ProtocolServerView } from '../../trace/frame';
-import { COORDINATOR, type TwoPhaseCommitTypes } from './server';
+import type { ProtocolServerView } from '../../trace/frame-types';
+import { COORDINATOR_ID, type TwoPhaseCommitTypes } from './server';
 
 export function twoPhaseDecisionOf(
   transition: Transition<TwoPhaseCommitTypes>,
@@ -19,7 +19,7 @@ export function twoPhaseDecisionOf(
   );
   if (counted === undefined) return null;
   const refuser = rules.includes('abortOnNo') ? flight?.packet.from : undefined;
-  const voters = view.configuration.voters.filter((id) => id !== COORDINATOR);
+  const voters = view.configuration.voters.filter((id) => id !== COORDINATOR_ID);
   const votes = voters.map(
     (id): VoteState => (counted.yes.includes(id) ? 'granted' : id === refuser ? 'refused' : 'unknown'),
   );

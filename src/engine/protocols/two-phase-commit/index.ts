@@ -1,13 +1,13 @@
-import type { Host } from '../../sim';
+import type { ServerHost } from '../../sim';
 import { createProtocolKit } from '../create-kit';
-import { createDisplayLogs } from '../display-log';
 import type { ProtocolDefinition, ServerAppearance } from '../protocol-definition';
+import { createDisplayLogConverter } from '../state-as-display-log';
 import { twoPhaseDecisionOf } from './decision-evidence';
 import { createTwoPhaseCommit } from './protocol';
 import { createTwoPhaseChecks } from './safety-checks';
 import {
   bootTwoPhaseServer,
-  COORDINATOR,
+  COORDINATOR_ID,
   type CommitOrAbort,
   EMPTY_TWO_PHASE_DISK,
   TWO_PHASE_RULE_SWITCHES,
@@ -16,7 +16,7 @@ import {
   type TwoPhaseServer,
 } from './server';
 
-export const TWO_PHASE_COMMIT: ProtocolDefinition<TwoPhaseCommitTypes> = {
+export const TWO_PHASE_COMMIT_DEFINITION: ProtocolDefinition<TwoPhaseCommitTypes> = {
   id: 'two-phase-commit',
   create: createTwoPhaseCommit,
   firstDurable: () => EMPTY_TWO_PHASE_DISK,
@@ -25,7 +25,7 @@ export const TWO_PHASE_COMMIT: ProtocolDefinition<TwoPhaseCommitTypes> = {
   actions: ['refuse'],
   refuse: ({ hosts }, { server: id, refuses }) => {
     const { server, status } = hosts[id - 1];
-    if (id === COORDINATOR) return 'noSay';
+    if (id === COORDINATOR_ID) return 'noSay';
     if (server.refuses === refuses) return 'noChange';
     return status === 'up' ? null : status;
   },
@@ -52,9 +52,9 @@ export const TWO_PHASE_COMMIT: ProtocolDefinition<TwoPhaseCommitTypes> = {
   decisionOf: twoPhaseDecisionOf,
   looks: ['plain', 'asks', 'doubts'],
   factsOf: (host, { hosts }) =>
-    host.id === COORDINATOR
+    host.id === COORDINATOR_ID
       ? coordinator(host, hosts.length - 1)
-      : participant(host.server, hosts[COORDINATOR - 1].server.last),
+      : participant(host.server, hosts[COORDINATOR_ID - 1].server.last),
   logOf: (host) => logOf(host.server.log, (record) => record === host.server.log && isWritingCommit(host)),
   marks: {
     Prepare: 'vote',
@@ -65,24 +65,24 @@ export const TWO_PHASE_COMMIT: ProtocolDefinition<TwoPhaseCommitTypes> = {
     Inquiry: 'prevote',
   },
   awaits: ({ id, server: { asked } }, { hosts }) => {
-    if (id !== COORDINATOR) return [COORDINATOR];
+    if (id !== COORDINATOR_ID) return [COORDINATOR_ID];
     const heard = asked.map(({ decision, yes, acks }) => (decision === null ? yes : acks));
     return hosts.flatMap((host) => (heard.every((ids) => ids.includes(host.id)) ? [] : [host.id]));
   },
   stateOf: ({ id, server: { log, asked, promised, values } }) => ({
-    role: id === COORDINATOR ? 'coordinator' : 'participant',
+    role: id === COORDINATOR_ID ? 'coordinator' : 'participant',
     log: log === null ? 0 : `${log.number}: ${log.type} ${log.transaction}`,
-    ...(id === COORDINATOR
+    ...(id === COORDINATOR_ID
       ? { open: asked.map(({ transaction, decision }) => [transaction, decision]) }
       : { inDoubt: promised.map(({ transaction }) => transaction), values }),
   }),
 };
 
 /** The decision does not count yet: a crash now would undo it. */
-const isWritingCommit = ({ id, server: { log }, durable, writeDoneAt }: Host<TwoPhaseCommitTypes>): boolean =>
-  id === COORDINATOR && log?.type === 'commit' && log !== durable.log && Number.isFinite(writeDoneAt);
+const isWritingCommit = ({ id, server: { log }, durable, writeDoneAt }: ServerHost<TwoPhaseCommitTypes>): boolean =>
+  id === COORDINATOR_ID && log?.type === 'commit' && log !== durable.log && Number.isFinite(writeDoneAt);
 
-function coordinator(host: Host<TwoPhaseCommitTypes>, participants: number): ServerAppearance {
+function coordinator(host: ServerHost<TwoPhaseCommitTypes>, participants: number): ServerAppearance {
   const { asked } = host.server;
   const voting = asked.find(({ decision }) => decision === null);
   if (voting !== undefined) return { look: 'asks', state: 'counting', numbers: [voting.yes.length, participants] };
@@ -105,7 +105,7 @@ function participant({ promised, refuses, log }: TwoPhaseServer, begun: number):
 }
 
 /** Each transaction with what was written last. */
-const logOf = createDisplayLogs(({ transaction, type, write }: TwoPhaseLogRecord) =>
+const logOf = createDisplayLogConverter(({ transaction, type, write }: TwoPhaseLogRecord) =>
   write === null
     ? null
     : {
@@ -116,4 +116,4 @@ const logOf = createDisplayLogs(({ transaction, type, write }: TwoPhaseLogRecord
       },
 );
 
-export const KIT = createProtocolKit(TWO_PHASE_COMMIT);
+export const PROTOCOL_KIT = createProtocolKit(TWO_PHASE_COMMIT_DEFINITION);

@@ -1,14 +1,14 @@
 /** How coordinator and participants act. */
 
 import type { ServerId } from '../../cluster-model';
-import { type CommandOf, type Host, localClock, type Protocol, type WorldContext } from '../../sim';
+import { type ClientCommandOf, hostClockTime, type Protocol, type ServerHost, type WorldContext } from '../../sim';
 import { assertNever } from '../../utils';
-import { isRequestObsolete, isSameRequest, ProtocolBase } from '../client-requests';
+import { isRequestObsolete, isSameRequest, NonRaftProtocolBase } from '../client-request-dedup';
 import type { WriteRequest } from '../protocol-definition';
 import {
-  appendRecord,
+  appendTwoPhaseRecord,
   bootTwoPhaseServer,
-  COORDINATOR,
+  COORDINATOR_ID,
   type CommitOrAbort,
   type OpenTransaction,
   type OutcomeInquiry,
@@ -21,19 +21,19 @@ import {
   type TwoPhaseMessage,
   type TwoPhaseRecordType,
   type TwoPhaseServer,
-  type TwoPhaseSummary,
+  type TwoPhaseServerSummary,
   transactionOutcomeIn,
   twoPhaseDiskOf,
   type VoteResponse,
 } from './server';
 
-type Node = Host<TwoPhaseCommitTypes>;
-type Command = CommandOf<TwoPhaseCommitTypes>;
+type Node = ServerHost<TwoPhaseCommitTypes>;
+type Command = ClientCommandOf<TwoPhaseCommitTypes>;
 
 export const createTwoPhaseCommit = (world: WorldContext<TwoPhaseCommitTypes>): Protocol<TwoPhaseCommitTypes> =>
   new TwoPhaseCommitProtocol(world);
 
-class TwoPhaseCommitProtocol extends ProtocolBase<TwoPhaseCommitTypes> implements Protocol<TwoPhaseCommitTypes> {
+class TwoPhaseCommitProtocol extends NonRaftProtocolBase<TwoPhaseCommitTypes> implements Protocol<TwoPhaseCommitTypes> {
   receive(host: Node, message: TwoPhaseMessage): void {
     switch (message.type) {
       case 'Prepare':
@@ -63,7 +63,7 @@ class TwoPhaseCommitProtocol extends ProtocolBase<TwoPhaseCommitTypes> implement
     const hasVoted =
       this.isOver(server, transaction) || server.promised.some((each) => each.transaction === transaction);
     // Nobody can have been told to commit without its yes, so it calls the transaction off.
-    if (host.id !== COORDINATOR && !hasVoted) {
+    if (host.id !== COORDINATOR_ID && !hasVoted) {
       this.world.rule('callOff');
       this.refuse(host, transaction, null);
     }
@@ -79,8 +79,8 @@ class TwoPhaseCommitProtocol extends ProtocolBase<TwoPhaseCommitTypes> implement
   request(host: Node, command: Command): void {
     const { server, id } = host;
     const { operation } = command;
-    if (id !== COORDINATOR) {
-      this.world.answer(host, command, { type: 'redirect', leader: COORDINATOR });
+    if (id !== COORDINATOR_ID) {
+      this.world.answer(host, command, { type: 'redirect', leader: COORDINATOR_ID });
       return;
     }
     const known = server.answered.find((answered) => isSameRequest(answered, command));
@@ -190,7 +190,7 @@ class TwoPhaseCommitProtocol extends ProtocolBase<TwoPhaseCommitTypes> implement
       this.world.rule('obey');
       this.end(host, transaction, type === 'Commit' ? 'commit' : 'abort');
     }
-    if (from === COORDINATOR) this.send(host, from, 'Ack', transaction);
+    if (from === COORDINATOR_ID) this.send(host, from, 'Ack', transaction);
   }
 
   private end(host: Node, transaction: TransactionId, outcome: CommitOrAbort): void {
@@ -229,7 +229,7 @@ class TwoPhaseCommitProtocol extends ProtocolBase<TwoPhaseCommitTypes> implement
 
   timeout(host: Node): void {
     const { server, id } = host;
-    if (id === COORDINATOR) {
+    if (id === COORDINATOR_ID) {
       this.stopWaiting(host);
       return;
     }
@@ -287,14 +287,14 @@ class TwoPhaseCommitProtocol extends ProtocolBase<TwoPhaseCommitTypes> implement
 
   restart(host: Node): void {
     const { refuses } = host.server;
-    host.server = bootTwoPhaseServer(host.id, host.durable, localClock(host, this.world.now));
+    host.server = bootTwoPhaseServer(host.id, host.durable, hostClockTime(host, this.world.now));
     host.server.refuses = refuses;
   }
 
   begin(host: Node, isRestart: boolean): void {
     if (!isRestart) return;
     const { server } = host;
-    if (host.id !== COORDINATOR) {
+    if (host.id !== COORDINATOR_ID) {
       if (server.promised.length > 0) {
         this.world.rule('stillInDoubt');
         this.inquire(host);
@@ -322,22 +322,22 @@ class TwoPhaseCommitProtocol extends ProtocolBase<TwoPhaseCommitTypes> implement
   // Clients and actions.
 
   override takesRequests({ id }: Node): boolean {
-    return id === COORDINATOR;
+    return id === COORDINATOR_ID;
   }
 
   override act(action: TwoPhaseAction, host: Node | null): void {
     if (host !== null) host.server.refuses = action.refuses;
   }
 
-  summary({ id, status, server }: Node): TwoPhaseSummary {
+  summary({ id, status, server }: Node): TwoPhaseServerSummary {
     const { log, asked, promised, values } = server;
-    return { status, isAppointed: id === COORDINATOR, records: log, asked, promised, values };
+    return { status, isAppointed: id === COORDINATOR_ID, records: log, asked, promised, values };
   }
 
   // Shorthands.
 
   private participants(): readonly ServerId[] {
-    return this.world.cluster.hosts.filter(({ id }) => id !== COORDINATOR).map(({ id }) => id);
+    return this.world.cluster.hosts.filter(({ id }) => id !== COORDINATOR_ID).map(({ id }) => id);
   }
 
   private replace(server: TwoPhaseServer, asked: OpenTransaction): void {
@@ -350,7 +350,7 @@ class TwoPhaseCommitProtocol extends ProtocolBase<TwoPhaseCommitTypes> implement
     transaction: TransactionId,
     write: WriteRequest | null,
   ): void {
-    server.log = appendRecord(server.log, type, transaction, write);
+    server.log = appendTwoPhaseRecord(server.log, type, transaction, write);
   }
 
   private send(

@@ -1,12 +1,12 @@
 /** The safety checks of two-phase commit. */
 import type { ServerId } from '../../cluster-model';
-import { agreementCheck, decideEventsOf, type ProtocolCheck } from '../protocol-definition';
-import { COORDINATOR, type TwoPhaseCommitTypes } from './server';
+import { createAgreementCheck, decideEventsOf, type ProtocolSafetyCheck } from '../protocol-definition';
+import { COORDINATOR_ID, type TwoPhaseCommitTypes } from './server';
 
-type Check = ProtocolCheck<TwoPhaseCommitTypes>;
+type Check = ProtocolSafetyCheck<TwoPhaseCommitTypes>;
 
 export const createTwoPhaseChecks = (servers: number): readonly Check[] => [
-  agreementCheck((id) => `Transaction ${id}`),
+  createAgreementCheck((id) => `Transaction ${id}`),
   unanimity(servers),
   kept(),
 ];
@@ -40,7 +40,7 @@ function kept(): Check {
     id: 'kept',
     check(transition) {
       const { server, before } = transition;
-      if (server === COORDINATOR || before === null) return null;
+      if (server === COORDINATOR_ID || before === null) return null;
       for (const { id, value } of decideEventsOf(transition)) {
         const remembers = before.promised.some(({ transaction }) => String(transaction) === id);
         if (value === 'commit' && !remembers) return `Transaction ${id}: S${server} had forgotten its promise.`;

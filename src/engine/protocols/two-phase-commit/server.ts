@@ -3,11 +3,11 @@
  * they can store a value, and tells them to store it if all say yes. Whoever has said yes must wait for the decision.
  */
 import type { ServerId } from '../../cluster-model';
-import type { CommandOf, DecideEvent, HostStatus } from '../../sim';
-import type { ProtocolConfig, ProtocolOptions } from '../default-config';
+import type { ClientCommandOf, DecideEvent, HostStatus } from '../../sim';
+import type { NonRaftOptions, NonRaftRunConfig } from '../default-config';
 import type { NonRaftTypes, WriteRequest } from '../protocol-definition';
 
-export const COORDINATOR: ServerId = 1;
+export const COORDINATOR_ID: ServerId = 1;
 
 export type CommitOrAbort = 'commit' | 'abort';
 
@@ -15,12 +15,12 @@ export interface TwoPhaseCommitTypes extends NonRaftTypes {
   readonly server: TwoPhaseServer;
   readonly durable: TwoPhaseDisk;
   readonly message: TwoPhaseMessage;
-  readonly options: ProtocolOptions;
-  readonly config: ProtocolConfig;
+  readonly options: NonRaftOptions;
+  readonly config: NonRaftRunConfig;
   readonly action: TwoPhaseAction;
   readonly rule: TwoPhaseRuleId;
   readonly event: DecideEvent;
-  readonly summary: TwoPhaseSummary;
+  readonly summary: TwoPhaseServerSummary;
 }
 
 /** Makes a participant vote no from now on, or yes again. */
@@ -109,7 +109,7 @@ export interface TwoPhaseLogRecord {
 /** A transaction of the coordinator that some server may still have to hear of. Never changed in place. */
 export interface OpenTransaction {
   readonly transaction: TransactionId;
-  readonly command: CommandOf<TwoPhaseCommitTypes>;
+  readonly command: ClientCommandOf<TwoPhaseCommitTypes>;
   /** When it began, by the coordinator's clock. */
   readonly since: number;
   /** Who said yes. */
@@ -126,7 +126,7 @@ interface InDoubt {
 }
 
 /** The outcome of a client's request, for a client that asks again. */
-interface Answered extends Pick<CommandOf<TwoPhaseCommitTypes>, 'client' | 'serial' | 'oldest'> {
+interface Answered extends Pick<ClientCommandOf<TwoPhaseCommitTypes>, 'client' | 'serial' | 'oldest'> {
   readonly transaction: TransactionId;
   readonly decision: CommitOrAbort;
 }
@@ -161,7 +161,7 @@ export interface TwoPhaseServer extends TwoPhaseDisk {
   deciding: readonly DecideEvent[];
 }
 
-export interface TwoPhaseSummary {
+export interface TwoPhaseServerSummary {
   readonly status: HostStatus;
   readonly isAppointed: boolean;
   readonly records: TwoPhaseLogRecord | null;
@@ -193,7 +193,7 @@ export const bootTwoPhaseServer = (_id: ServerId, durable: TwoPhaseDisk, clock: 
   deciding: [],
 });
 
-export const appendRecord = (
+export const appendTwoPhaseRecord = (
   log: TwoPhaseLogRecord | null,
   type: TwoPhaseRecordType,
   transaction: TransactionId,

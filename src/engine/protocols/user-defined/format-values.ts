@@ -1,28 +1,28 @@
 /** Formats the values of a user protocol as short text. */
 import { isRecord } from '../../utils';
-import type { PlainFields, PlainValue } from './script';
+import type { JsonLikeFields, JsonLikeValue } from './behavior-types';
 
 /** How many of a list's last elements are shown. */
 const LAST = 3;
 
 /** A write as x=5, a list by its last elements, and an object by its fields. */
-export function formatPlainValue(value: PlainValue): string {
+export function formatJsonLikeValue(value: JsonLikeValue): string {
   if (Array.isArray(value)) {
-    const last = value.slice(-LAST).map(formatPlainValue).join(' ');
+    const last = value.slice(-LAST).map(formatJsonLikeValue).join(' ');
     return value.length === 0 ? '[]' : `${value.length > LAST ? '… ' : ''}${last}`;
   }
   if (!isRecord(value)) return String(value);
   if ('key' in value && 'value' in value) return `${value.key}=${value.value}`;
-  return `{${formatPlainFields(value as PlainFields)}}`;
+  return `{${formatJsonLikeFields(value as JsonLikeFields)}}`;
 }
 
-export const formatPlainFields = (fields: PlainFields): string =>
+export const formatJsonLikeFields = (fields: JsonLikeFields): string =>
   Object.entries(fields)
-    .map(([name, value]) => `${name}: ${formatPlainValue(value)}`)
+    .map(([name, value]) => `${name}: ${formatJsonLikeValue(value)}`)
     .join(', ');
 
 /** The fields that are new or different, as in the code. */
-export const formatChangedFields = (before: PlainFields, after: PlainFields): string =>
+export const formatChangedFields = (before: JsonLikeFields, after: JsonLikeFields): string =>
   Object.entries(after)
-    .flatMap(([name, value]) => (before[name] === value ? [] : [`me.${name} = ${formatPlainValue(value)}`]))
+    .flatMap(([name, value]) => (before[name] === value ? [] : [`me.${name} = ${formatJsonLikeValue(value)}`]))
     .join(', ');

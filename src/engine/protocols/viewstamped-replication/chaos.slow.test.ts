@@ -3,11 +3,11 @@
  * with the protocol or its checks.
  */
 import { expect, test } from 'vitest';
-import { chaosProtocolRun } from '../../../lab/protocol-runs';
-import { protocolScenario } from '../../../lessons/protocols';
+import { chaosProtocolRun } from '../../../lab/random-protocol-runs';
+import { nonRaftScenarioById } from '../../../lessons/protocols';
 import { transitionsOf } from '../../../testing/protocol-run-helpers';
 import { type AnyRun, MILLISECOND, SECOND } from '../../sim';
-import { exportProtocolInSlices } from '../export-trace';
+import { createProtocolTraceExporter } from '../export-trace';
 import { protocolKitOf } from '../kit-registry';
 
 const ID = 'viewstamped-replication';
@@ -145,7 +145,7 @@ function judge(lines: readonly string[]) {
 
 function judgeRun(run: AnyRun, length = LENGTH) {
   const lines: string[] = [];
-  exportProtocolInSlices(protocolKitOf(run), run, (line) => lines.push(line))(length);
+  createProtocolTraceExporter(protocolKitOf(run), run, (line) => lines.push(line))(length);
   return judge(lines);
 }
 
@@ -192,12 +192,12 @@ test.each([
 });
 
 test('what a replica said and forgot may not count', () => {
-  const { run, moment } = protocolScenario(ID, 'forgotten-word');
+  const { run, moment } = nonRaftScenarioById(ID, 'forgotten-word');
   expect(judgeRun(run, moment).broken).toEqual(['forgets what was done']);
 });
 
 test('in that run one server fails at a time, and with the rule the next view has the write', () => {
-  const { run } = protocolScenario(ID, 'forgotten-word');
+  const { run } = nonRaftScenarioById(ID, 'forgotten-word');
   const story = (shown: AnyRun) =>
     transitionsOf(shown, SECOND).flatMap(({ action, rules, server }) =>
       [action?.type ?? '', ...rules]

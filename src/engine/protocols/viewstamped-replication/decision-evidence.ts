@@ -1,8 +1,13 @@
 /** Reads from a transition which views a replica compared, or whose copies, logs or answers it counted. */
 import type { ServerId } from '../../cluster-model';
 import type { Transition } from '../../sim';
-import { compareNumbers, type ProtocolDecision, type QuorumCount, quorumCountOf } from '../../trace/decision-evidence';
-import type { ProtocolServerView } from '../../trace/frame';
+import {
+  numberComparisonEvidence,
+  type ProtocolDecision,
+  type QuorumCount,
+  quorumCountOf,
+} from '../../trace/decision-evidence';
+import type { ProtocolServerView } from '../../trace/frame-types';
 import { opNumberOf, type ViewstampedTypes, withoutPreCrashMessages } from './server';
 
 export function viewstampedDecisionOf(
@@ -16,7 +21,7 @@ export function viewstampedDecisionOf(
     return {
       question: { type: 'append', from: packet.op, to: packet.op },
       answer: packet.view < before.view ? 'no' : 'yes',
-      evidence: compareNumbers('view', packet.view, before.view),
+      evidence: numberComparisonEvidence('view', packet.view, before.view),
     };
   }
   const change = viewChangeDecisionOf(transition, view);
@@ -66,12 +71,20 @@ function viewChangeDecisionOf(
     return { question: { type: 'sendLog', view }, answer: 'yes', evidence };
   }
   if (rules.includes('joinViewChange')) {
-    return { question: { type: 'callView', view }, answer: 'yes', evidence: compareNumbers('view', view, before.view) };
+    return {
+      question: { type: 'callView', view },
+      answer: 'yes',
+      evidence: numberComparisonEvidence('view', view, before.view),
+    };
   }
   if (after.phase === 'viewChange' && after.counted.doViewChanges !== doViewChanges) {
     const evidence = count('logs', senders(after.counted.doViewChanges));
     return { question: { type: 'startView', view }, answer: 'open', evidence };
   }
   if (!rules.includes('enterView')) return null;
-  return { question: { type: 'enterView', view }, answer: 'yes', evidence: compareNumbers('view', view, before.view) };
+  return {
+    question: { type: 'enterView', view },
+    answer: 'yes',
+    evidence: numberComparisonEvidence('view', view, before.view),
+  };
 }

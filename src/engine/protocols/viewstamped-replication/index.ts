@@ -1,8 +1,8 @@
 import type { ServerId } from '../../cluster-model';
-import type { Host, SimulatedCluster } from '../../sim';
+import type { ServerHost, SimulatedCluster } from '../../sim';
 import { createProtocolKit } from '../create-kit';
-import { createDisplayLogs, droppedEntries } from '../display-log';
 import type { ProtocolDefinition, ServerAppearance } from '../protocol-definition';
+import { createDisplayLogConverter, droppedEntries } from '../state-as-display-log';
 import { viewstampedDecisionOf } from './decision-evidence';
 import { createViewstampedReplication } from './protocol';
 import { createViewstampedChecks } from './safety-checks';
@@ -15,7 +15,7 @@ import {
   type ViewstampedTypes,
 } from './server';
 
-export const VIEWSTAMPED_REPLICATION: ProtocolDefinition<ViewstampedTypes> = {
+export const VIEWSTAMPED_REPLICATION_DEFINITION: ProtocolDefinition<ViewstampedTypes> = {
   id: 'viewstamped-replication',
   create: createViewstampedReplication,
   firstDurable: () => ({}),
@@ -66,7 +66,7 @@ export const VIEWSTAMPED_REPLICATION: ProtocolDefinition<ViewstampedTypes> = {
   }),
 };
 
-function factsOf({ id, server }: Host<ViewstampedTypes>, servers: number): ServerAppearance {
+function factsOf({ id, server }: ServerHost<ViewstampedTypes>, servers: number): ServerAppearance {
   const { status, view } = server;
   if (status === 'recovering') return { look: 'doubts', state: 'recovering', numbers: [] };
   if (status === 'viewChange') return { look: 'asks', state: 'changingView', numbers: [view] };
@@ -78,7 +78,7 @@ function factsOf({ id, server }: Host<ViewstampedTypes>, servers: number): Serve
 
 /** A backup waits for its primary, a new primary for the logs of the others, and a server without memory for answers. */
 function awaitedBy(
-  { id, server }: Host<ViewstampedTypes>,
+  { id, server }: ServerHost<ViewstampedTypes>,
   { hosts }: SimulatedCluster<ViewstampedTypes>,
 ): readonly ServerId[] {
   const { status, view, doViewChanges, responses } = server;
@@ -89,7 +89,7 @@ function awaitedBy(
   return hosts.map((host) => host.id).filter((other) => !heard.includes(other));
 }
 
-const logOf = createDisplayLogs(({ op, view, command: { operation } }: ViewstampedEntry) => ({
+const logOf = createDisplayLogConverter(({ op, view, command: { operation } }: ViewstampedEntry) => ({
   column: op,
   text: `${operation.key}=${operation.value}`,
   // The viewstamp that the protocol is named after.
@@ -98,4 +98,4 @@ const logOf = createDisplayLogs(({ op, view, command: { operation } }: Viewstamp
   epoch: view,
 }));
 
-export const KIT = createProtocolKit(VIEWSTAMPED_REPLICATION);
+export const PROTOCOL_KIT = createProtocolKit(VIEWSTAMPED_REPLICATION_DEFINITION);

@@ -1,7 +1,7 @@
 /** How replicas order requests, change the primary, and recover without a disk. */
 import type { ServerId } from '../../cluster-model';
-import { type Host, localClock, type Protocol, type WorldContext } from '../../sim';
-import { isRequestObsolete, isSameRequest, ProtocolBase } from '../client-requests';
+import { hostClockTime, type Protocol, type ServerHost, type WorldContext } from '../../sim';
+import { isRequestObsolete, isSameRequest, NonRaftProtocolBase } from '../client-request-dedup';
 import {
   appendViewstampedEntry,
   type ClientTableRow,
@@ -28,12 +28,15 @@ import {
   withoutPreCrashMessages,
 } from './server';
 
-type Node = Host<ViewstampedTypes>;
+type Node = ServerHost<ViewstampedTypes>;
 
 export const createViewstampedReplication = (world: WorldContext<ViewstampedTypes>): Protocol<ViewstampedTypes> =>
   new ViewstampedReplicationProtocol(world);
 
-class ViewstampedReplicationProtocol extends ProtocolBase<ViewstampedTypes> implements Protocol<ViewstampedTypes> {
+class ViewstampedReplicationProtocol
+  extends NonRaftProtocolBase<ViewstampedTypes>
+  implements Protocol<ViewstampedTypes>
+{
   receive(host: Node, message: ViewstampedMessage): void {
     const { server } = host;
     if (server.status === 'recovering') {
@@ -315,7 +318,7 @@ class ViewstampedReplicationProtocol extends ProtocolBase<ViewstampedTypes> impl
   // Recovery.
 
   restart(host: Node): void {
-    const clock = localClock(host, this.world.now);
+    const clock = hostClockTime(host, this.world.now);
     host.server = createReplica(clock);
     if (this.isOff('recoverFirst')) return;
     host.server.status = 'recovering';

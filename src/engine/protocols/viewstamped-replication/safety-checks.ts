@@ -1,13 +1,13 @@
 /** The safety checks of Viewstamped Replication. */
 import type { ServerId } from '../../cluster-model';
-import { agreementCheck, type ProtocolCheck } from '../protocol-definition';
+import { createAgreementCheck, type ProtocolSafetyCheck } from '../protocol-definition';
 import { entriesAfterOp, primaryOf, type ReplicaSummary, type ViewstampedTypes } from './server';
 
-type Check = ProtocolCheck<ViewstampedTypes>;
+type Check = ProtocolSafetyCheck<ViewstampedTypes>;
 type Step = Parameters<Check['check']>[0];
 
 export const createViewstampedChecks = (servers: number): readonly Check[] => [
-  agreementCheck((op) => `Operation ${op}`),
+  createAgreementCheck((op) => `Operation ${op}`),
   confirmed(servers),
   onePrimary(servers),
   sameAnswer(),

@@ -4,8 +4,8 @@
  * who was down asks the others for everything.
  */
 import type { ServerId } from '../../cluster-model';
-import type { CommandOf, HostStatus } from '../../sim';
-import type { ProtocolConfig, ProtocolOptions } from '../default-config';
+import type { ClientCommandOf, HostStatus } from '../../sim';
+import type { NonRaftOptions, NonRaftRunConfig } from '../default-config';
 import type { NonRaftTypes } from '../protocol-definition';
 
 export interface ViewstampedTypes extends NonRaftTypes {
@@ -16,14 +16,14 @@ export interface ViewstampedTypes extends NonRaftTypes {
    */
   readonly durable: Readonly<Record<string, never>>;
   readonly message: ViewstampedMessage;
-  readonly options: ProtocolOptions;
-  readonly config: ProtocolConfig;
+  readonly options: NonRaftOptions;
+  readonly config: NonRaftRunConfig;
   readonly action: never;
   readonly rule: ViewRuleId;
   readonly summary: ReplicaSummary;
 }
 
-export type ViewstampedRequest = CommandOf<ViewstampedTypes>;
+export type ViewstampedRequest = ClientCommandOf<ViewstampedTypes>;
 
 /** A request, and the view in which it got its place. */
 interface Viewstamped {

@@ -1,8 +1,8 @@
 /** Reads from a transition which votes or epochs a server compared, or which acknowledgements a leader counted. */
 import type { Transition } from '../../sim';
-import { compareNumbers, type ProtocolDecision, quorumCountOf } from '../../trace/decision-evidence';
-import type { ProtocolServerView } from '../../trace/frame';
-import { formatZxid, isSameVote, lastZxidOf, transactionsUpTo, type ZabTypes, type ZabVote } from './server';
+import { numberComparisonEvidence, type ProtocolDecision, quorumCountOf } from '../../trace/decision-evidence';
+import type { ProtocolServerView } from '../../trace/frame-types';
+import { formatZxid, isSameZabVote, lastZxidOf, transactionsUpTo, type ZabTypes, type ZabVote } from './server';
 
 export function zabDecisionOf(transition: Transition<ZabTypes>, view: ProtocolServerView): ProtocolDecision | null {
   const { server, before, after, rules, flight } = transition;
@@ -12,7 +12,7 @@ export function zabDecisionOf(transition: Transition<ZabTypes>, view: ProtocolSe
     return { question: { type: 'stepDown' }, answer: 'no', evidence: { type: 'noQuorum' } };
   }
   if (rules.includes('elected')) {
-    const voters = before.counted.votes.flatMap((vote) => (isSameVote(vote, before.counted) ? vote.from : []));
+    const voters = before.counted.votes.flatMap((vote) => (isSameZabVote(vote, before.counted) ? vote.from : []));
     const evidence = quorumCountOf('votes', view.configuration, [server, ...voters]);
     return { question: { type: 'lead' }, answer: 'yes', evidence };
   }
@@ -23,7 +23,7 @@ export function zabDecisionOf(transition: Transition<ZabTypes>, view: ProtocolSe
     return { question, answer: 'yes', evidence: { ...compareVotes(packet, vote), rival } };
   }
   if (packet?.type === 'NewEpoch' && (rules.includes('acceptEpoch') || rules.includes('look'))) {
-    const evidence = compareNumbers('epoch', packet.epoch, before.acceptedEpoch);
+    const evidence = numberComparisonEvidence('epoch', packet.epoch, before.acceptedEpoch);
     return { question: { type: 'promise' }, answer: rules.includes('look') ? 'no' : 'yes', evidence };
   }
   const isAck = packet?.type === 'Ack' && after.state === 'leading' && packet.zxid > lastZxidOf(before.delivered);
@@ -43,7 +43,7 @@ export function zabDecisionOf(transition: Transition<ZabTypes>, view: ProtocolSe
 
 /** The first thing in which two votes differ. */
 function compareVotes(theirs: ZabVote, own: ZabVote) {
-  if (theirs.epoch !== own.epoch) return compareNumbers('epoch', theirs.epoch, own.epoch);
-  if (theirs.zxid !== own.zxid) return compareNumbers('zxid', theirs.zxid, own.zxid, formatZxid);
-  return compareNumbers('id', theirs.leader, own.leader);
+  if (theirs.epoch !== own.epoch) return numberComparisonEvidence('epoch', theirs.epoch, own.epoch);
+  if (theirs.zxid !== own.zxid) return numberComparisonEvidence('zxid', theirs.zxid, own.zxid, formatZxid);
+  return numberComparisonEvidence('id', theirs.leader, own.leader);
 }

@@ -1,8 +1,8 @@
 import type { ServerId } from '../../cluster-model';
-import type { Host, SimulatedCluster } from '../../sim';
+import type { ServerHost, SimulatedCluster } from '../../sim';
 import { createProtocolKit } from '../create-kit';
-import { createDisplayLogs, droppedEntries } from '../display-log';
 import type { ProtocolDefinition, ServerAppearance } from '../protocol-definition';
+import { createDisplayLogConverter, droppedEntries } from '../state-as-display-log';
 import { zabDecisionOf } from './decision-evidence';
 import { createZab } from './protocol';
 import { createZabChecks } from './safety-checks';
@@ -20,7 +20,7 @@ import {
   type ZabTypes,
 } from './server';
 
-export const ZAB: ProtocolDefinition<ZabTypes> = {
+export const ZAB_DEFINITION: ProtocolDefinition<ZabTypes> = {
   id: 'zab',
   create: createZab,
   firstDurable: () => EMPTY_ZAB_DISK,
@@ -91,7 +91,7 @@ function factsOf({ state, phase, vote, epoch, acceptedEpoch }: ZabServer): Serve
   return { look: 'plain', state: phase === 'broadcast' ? 'follows' : 'joining', numbers: [vote.leader, acceptedEpoch] };
 }
 
-const logOf = createDisplayLogs(({ index, zxid, command: { operation } }: ZabTransaction) => ({
+const logOf = createDisplayLogConverter(({ index, zxid, command: { operation } }: ZabTransaction) => ({
   column: index,
   text: `${operation.key}=${operation.value}`,
   note: formatZxid(zxid),
@@ -102,7 +102,7 @@ const logOf = createDisplayLogs(({ index, zxid, command: { operation } }: ZabTra
 /** Whether a vote is minor for its receiver: it neither changes the receiver's vote nor is for the receiver. */
 function isForOthers(
   message: ZabMessage,
-  { id, server }: Host<ZabTypes>,
+  { id, server }: ServerHost<ZabTypes>,
   { options }: SimulatedCluster<ZabTypes>,
 ): boolean {
   if (message.type !== 'Notification' || message.state !== 'looking' || server.state !== 'looking') return false;
@@ -111,7 +111,10 @@ function isForOthers(
 }
 
 /** A follower waits for its leader, and a leader for its followers if too few have answered lately. */
-function awaitedBy({ server }: Host<ZabTypes>, { hosts, timing }: SimulatedCluster<ZabTypes>): readonly ServerId[] {
+function awaitedBy(
+  { server }: ServerHost<ZabTypes>,
+  { hosts, timing }: SimulatedCluster<ZabTypes>,
+): readonly ServerId[] {
   const { state, vote, followers, clock } = server;
   if (state !== 'leading') return state === 'following' ? [vote.leader] : [];
   const near = followers.filter(({ heardAt }) => clock - heardAt <= timing.electionMax / 2).map(({ id }) => id);
@@ -119,4 +122,4 @@ function awaitedBy({ server }: Host<ZabTypes>, { hosts, timing }: SimulatedClust
   return hosts.map(({ id }) => id).filter((id) => !near.includes(id));
 }
 
-export const KIT = createProtocolKit(ZAB);
+export const PROTOCOL_KIT = createProtocolKit(ZAB_DEFINITION);

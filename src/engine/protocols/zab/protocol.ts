@@ -1,7 +1,7 @@
 /** How servers look for a leader, take over its history, and store what it broadcasts. */
 import type { ServerId } from '../../cluster-model';
-import { type Host, localClock, type Packet, type Protocol, type WorldContext } from '../../sim';
-import { isRequestObsolete, isSameRequest, ProtocolBase } from '../client-requests';
+import { hostClockTime, type Packet, type Protocol, type ServerHost, type WorldContext } from '../../sim';
+import { isRequestObsolete, isSameRequest, NonRaftProtocolBase } from '../client-request-dedup';
 import {
   type AckEpoch,
   appendTransaction,
@@ -10,7 +10,7 @@ import {
   type FollowerInfo,
   formatZxid,
   isBetterVote,
-  isSameVote,
+  isSameZabVote,
   lastZxidOf,
   type NewEpoch,
   type NewLeader,
@@ -24,7 +24,7 @@ import {
   type ZabMessage,
   type ZabProposal,
   type ZabServer,
-  type ZabSummary,
+  type ZabServerSummary,
   type ZabTransaction,
   type ZabTypes,
   type ZabVote,
@@ -35,11 +35,11 @@ import {
   zxidOf,
 } from './server';
 
-type Node = Host<ZabTypes>;
+type Node = ServerHost<ZabTypes>;
 
 export const createZab = (world: WorldContext<ZabTypes>): Protocol<ZabTypes> => new ZabProtocol(world);
 
-class ZabProtocol extends ProtocolBase<ZabTypes> implements Protocol<ZabTypes> {
+class ZabProtocol extends NonRaftProtocolBase<ZabTypes> implements Protocol<ZabTypes> {
   receive(host: Node, message: ZabMessage): void {
     const { server } = host;
     switch (message.type) {
@@ -183,7 +183,7 @@ class ZabProtocol extends ProtocolBase<ZabTypes> implements Protocol<ZabTypes> {
   /** An interval has passed without a better vote. */
   private settle(host: Node): void {
     const { server, id } = host;
-    const agreeing = server.votes.filter((ballot) => isSameVote(ballot, server));
+    const agreeing = server.votes.filter((ballot) => isSameZabVote(ballot, server));
     if (!this.isMajority(agreeing.length + 1)) {
       this.world.rule('tooFewAgree');
       this.notifyAll(host);
@@ -520,14 +520,14 @@ class ZabProtocol extends ProtocolBase<ZabTypes> implements Protocol<ZabTypes> {
   }
 
   restart(host: Node): void {
-    host.server = bootZabServer(host.id, host.durable, localClock(host, this.world.now));
+    host.server = bootZabServer(host.id, host.durable, hostClockTime(host, this.world.now));
   }
 
   durable({ server }: Node): ZabDisk {
     return zabDiskOf(server);
   }
 
-  summary({ status, server }: Node): ZabSummary {
+  summary({ status, server }: Node): ZabServerSummary {
     const { state, phase, vote, acceptedEpoch, currentEpoch, history, delivered, followers } = server;
     const leader = state === 'looking' ? null : vote.leader;
     const isElect = state === 'leading' && phase !== 'broadcast';

@@ -1,10 +1,10 @@
 /** The safety checks of Zab. */
 import type { ServerId } from '../../cluster-model';
-import { agreementCheck, type ProtocolCheck } from '../protocol-definition';
+import { createAgreementCheck, type ProtocolSafetyCheck } from '../protocol-definition';
 import { epochOf, formatZxid, type ZabTransaction, type ZabTypes, type Zxid, zxidCounterOf } from './server';
 
-export const createZabChecks = (): readonly ProtocolCheck<ZabTypes>[] => [
-  agreementCheck((zxid) => `Transaction ${zxid}`),
+export const createZabChecks = (): readonly ProtocolSafetyCheck<ZabTypes>[] => [
+  createAgreementCheck((zxid) => `Transaction ${zxid}`),
   totalOrder(),
   primaryOrder(),
   confirmed(),
@@ -18,7 +18,7 @@ function deliveredNow(before: ZabTransaction | null, after: ZabTransaction | nul
 }
 
 /** All servers deliver the same transactions in the same order. */
-function totalOrder(): ProtocolCheck<ZabTypes> {
+function totalOrder(): ProtocolSafetyCheck<ZabTypes> {
   const first: { readonly server: ServerId | null; readonly zxid: Zxid }[] = [];
   return {
     id: 'totalOrder',
@@ -40,7 +40,7 @@ function totalOrder(): ProtocolCheck<ZabTypes> {
 }
 
 /** The transactions of a leader are delivered in the order in which it made them, without gaps. */
-function primaryOrder(): ProtocolCheck<ZabTypes> {
+function primaryOrder(): ProtocolSafetyCheck<ZabTypes> {
   return {
     id: 'primaryOrder',
     check({ server, before, after }) {
@@ -57,7 +57,7 @@ function primaryOrder(): ProtocolCheck<ZabTypes> {
 }
 
 /** A leader begins with all that was delivered in earlier epochs: the paper's primary integrity. */
-function confirmed(): ProtocolCheck<ZabTypes> {
+function confirmed(): ProtocolSafetyCheck<ZabTypes> {
   /** The last delivered transaction of each epoch. */
   const last = new Map<number, ZabTransaction>();
   return {

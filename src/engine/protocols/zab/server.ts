@@ -3,22 +3,22 @@
  * latest history, agree on a new epoch, take over its history, and from then on store what it broadcasts.
  */
 import type { ServerId } from '../../cluster-model';
-import type { CommandOf, HostStatus } from '../../sim';
-import type { ProtocolConfig, ProtocolOptions } from '../default-config';
+import type { ClientCommandOf, HostStatus } from '../../sim';
+import type { NonRaftOptions, NonRaftRunConfig } from '../default-config';
 import type { NonRaftTypes } from '../protocol-definition';
 
 export interface ZabTypes extends NonRaftTypes {
   readonly server: ZabServer;
   readonly durable: ZabDisk;
   readonly message: ZabMessage;
-  readonly options: ProtocolOptions;
-  readonly config: ProtocolConfig;
+  readonly options: NonRaftOptions;
+  readonly config: NonRaftRunConfig;
   readonly action: never;
   readonly rule: ZabRuleId;
-  readonly summary: ZabSummary;
+  readonly summary: ZabServerSummary;
 }
 
-export type ZabCommand = CommandOf<ZabTypes>;
+export type ZabCommand = ClientCommandOf<ZabTypes>;
 
 /** The number of a transaction: its epoch, and its place in the epoch. Later ones are greater. 0: none. */
 export type Zxid = number;
@@ -242,7 +242,7 @@ export interface ZabServer {
   waiting: readonly ZabCommand[];
 }
 
-export interface ZabSummary {
+export interface ZabServerSummary {
   readonly status: HostStatus;
   readonly isElect: boolean;
   readonly state: State;
@@ -310,7 +310,7 @@ export function transactionsAfter(history: ZabTransaction | null, zxid: Zxid): Z
 }
 
 /** Servers that already follow this vote in this round count too, or the last one to decide would find no majority. */
-export function isSameVote(
+export function isSameZabVote(
   { state, round, leader, epoch, zxid }: ReceivedVote,
   { vote, round: own }: Pick<ZabServer, 'vote' | 'round'>,
 ): boolean {

@@ -2,28 +2,28 @@
 import { entriesBetween, membersOf, type ServerId } from '../../cluster-model';
 import {
   type ActionType,
-  localClock,
+  ELECTION_TIMER_ACTION_TYPES,
+  hostClockTime,
   type Microseconds,
   type SimulatedCluster,
-  TIMER_ACTIONS,
   type Transition,
 } from '../../sim';
-import { transitionByNumber, transitionsBetween } from '../history';
-import type { RaftTrace } from '../trace';
-import type { TransitionFacts } from './facts';
-import { diskWriteTime } from './facts-changes';
-import type { PartialFacts } from './facts-types';
+import { transitionByNumber, transitionsBetween } from '../trace-operations';
+import type { RaftTrace } from '../trace-types';
+import { appendedIndexRange } from './detect-server-changes';
 import {
+  asTransitionCause,
   causeChainOf,
-  causeOf,
+  findInitiatingTransition,
   LEADERSHIP_TRANSFER_RULES,
   lastRuleFiring,
   recentTransitions,
-  startingTransition,
   type TransitionCause,
-} from './look-back';
-import { logGrowth } from './server-changes';
-import type { ExplanationTopic } from './topics';
+} from './search-earlier-transitions';
+import { diskWriteDuration } from './server-change-facts';
+import type { PartialTransitionFacts } from './transition-fact-types';
+import type { TransitionFacts } from './transition-facts';
+import type { ExplanationTopic } from './transition-topics';
 
 /** The causes of a transition in order of time. If the chain starts with a timeout, includes why the timer expired. */
 export function transitionsLeadingTo(
@@ -48,12 +48,12 @@ function storyOf(
     case 'winElection':
       return withVotes(trace, transition, chain, facts);
     case 'beginElection':
-      return facts.because === 'preVotes' ? withPreVotes(trace, transition, chain) : chain.map(causeOf);
+      return facts.because === 'preVotes' ? withPreVotes(trace, transition, chain) : chain.map(asTransitionCause);
     case 'electAtOnce':
       return withHandover(trace, transition, chain);
     case 'sendTimeoutNow':
     case 'abandonTransfer':
-      return startingTransition(trace, transition, LEADERSHIP_TRANSFER_RULES) ?? chain.map(causeOf);
+      return findInitiatingTransition(trace, transition, LEADERSHIP_TRANSFER_RULES) ?? chain.map(asTransitionCause);
     case 'commitByCounting':
       return withCopies(trace, transition, chain, facts, facts.index);
     case 'leaveJoint':
@@ -61,12 +61,12 @@ function storyOf(
       return withCommit(trace, transition, chain);
     case 'nextRound':
     case 'giveUpCatchUp':
-      return startingTransition(trace, transition, ['catchUp']) ?? chain.map(causeOf);
+      return findInitiatingTransition(trace, transition, ['catchUp']) ?? chain.map(asTransitionCause);
     case 'beginJoint':
     case 'changeMember':
       // A change that added no servers had no catch-up phase to show.
-      if (!transition.rules.includes('caughtUp')) return chain.map(causeOf);
-      return startingTransition(trace, transition, ['catchUp']) ?? chain.map(causeOf);
+      if (!transition.rules.includes('caughtUp')) return chain.map(asTransitionCause);
+      return findInitiatingTransition(trace, transition, ['catchUp']) ?? chain.map(asTransitionCause);
     case 'serveRead':
       return withAnswers(trace, transition, chain, facts);
     case 'quorumLost':
@@ -74,17 +74,17 @@ function storyOf(
     case 'installSnapshot':
       return withSnapshot(trace, chain);
     default:
-      return chain.map(causeOf);
+      return chain.map(asTransitionCause);
   }
 }
 
 /** Facts that this transition removed from the server's state, read from before it. */
-export function factsFromPast(
+export function factsFromEarlierTransitions(
   trace: RaftTrace,
   transition: Transition,
   topic: ExplanationTopic,
   cluster: SimulatedCluster,
-): PartialFacts {
+): PartialTransitionFacts {
   const { server, at } = transition;
   switch (topic) {
     case 'askPreVote':
@@ -92,7 +92,7 @@ export function factsFromPast(
       return transition.kind === 'electionTimeout' && isForced(trace, transition) ? { because: 'forced' } : {};
     case 'quorumLost': {
       const host = cluster.hosts[(server ?? 0) - 1];
-      const limit = localClock(host, at) - cluster.timing.electionMin;
+      const limit = hostClockTime(host, at) - cluster.timing.electionMin;
       const members = new Set<ServerId>([host.id]);
       for (const other of recentTransitions(trace, transition)) {
         const packet = other.flight?.packet;
@@ -140,7 +140,7 @@ function withVotes(
       other.after?.currentTerm === after?.currentTerm &&
       (other.rules.includes('beginElection') || other.rules.includes('electAgain')),
   );
-  if (start === undefined) return chain.map(causeOf);
+  if (start === undefined) return chain.map(asTransitionCause);
   const votes = transitionsBetween(trace, start.at, at).filter(
     (other) =>
       other.rules.includes('grantVote') &&
@@ -159,13 +159,13 @@ function startOf(trace: RaftTrace, start: Transition): readonly TransitionCause[
     return [...withHandover(trace, start, chain), { transition: start, topic: 'electAtOnce' }];
   }
   const asked = start.kind === 'electionTimeout' ? [] : withPreVotes(trace, start, chain);
-  return [...asked, causeOf(start)];
+  return [...asked, asTransitionCause(start)];
 }
 
 /** The pre-vote request and every pre-vote that counted. */
 function withPreVotes(trace: RaftTrace, start: Transition, chain: readonly Transition[]): readonly TransitionCause[] {
   const asked = lastRuleFiring(trace, start, start.server, ['askPreVote']);
-  if (asked === undefined) return chain.map(causeOf);
+  if (asked === undefined) return chain.map(asTransitionCause);
   const meanwhile = transitionsBetween(trace, asked.at - 1, start.at);
   const counted = meanwhile
     .filter(({ server, rules }) => server === start.server && rules.includes('countPreVote'))
@@ -182,8 +182,8 @@ function withPreVotes(trace: RaftTrace, start: Transition, chain: readonly Trans
 function withHandover(trace: RaftTrace, start: Transition, chain: readonly Transition[]): readonly TransitionCause[] {
   const leader = start.flight?.packet.from ?? 0;
   const sending = lastRuleFiring(trace, start, leader, ['sendTimeoutNow']);
-  if (sending === undefined) return chain.map(causeOf);
-  const began = startingTransition(trace, sending, LEADERSHIP_TRANSFER_RULES) ?? [];
+  if (sending === undefined) return chain.map(asTransitionCause);
+  const began = findInitiatingTransition(trace, sending, LEADERSHIP_TRANSFER_RULES) ?? [];
   return [...began, { transition: sending, topic: 'sendTimeoutNow' }];
 }
 
@@ -197,11 +197,11 @@ function beforeTimeout(trace: RaftTrace, timeout: Transition, depth = ELECTIONS)
   const told = silenceBefore(trace, timeout, depth);
   const cause = transitionByNumber(trace, timeout.cause);
   const isToldAlready = told.some(({ transition }) => transition === cause);
-  return isForcing(cause) && cause.server === null && !isToldAlready ? [...told, causeOf(cause)] : told;
+  return isForcing(cause) && cause.server === null && !isToldAlready ? [...told, asTransitionCause(cause)] : told;
 }
 
 const isForcing = (cause: Transition | null): cause is Transition =>
-  cause !== null && cause.action !== null && TIMER_ACTIONS.includes(cause.action.type);
+  cause !== null && cause.action !== null && ELECTION_TIMER_ACTION_TYPES.includes(cause.action.type);
 
 /**
  * When the server last heard from its leader, and what silenced the leader since. Includes the server's own elections
@@ -216,7 +216,7 @@ function silenceBefore(trace: RaftTrace, timeout: Transition, depth: number): re
   if (server === null) return [];
   const hasVoted = reset?.rules.includes('resetTimerByVote') === true;
   // The user's action is the cause only if there was a leader before; the first election needs no cause.
-  if (forced !== null && (reset === null || hasVoted) && hadLeader(trace, timeout)) return [causeOf(forced)];
+  if (forced !== null && (reset === null || hasVoted) && hadLeader(trace, timeout)) return [asTransitionCause(forced)];
   if (reset === null) return [];
   if (reset.kind === 'electionTimeout') {
     const before = depth > 0 ? beforeTimeout(trace, reset, depth - 1) : [];
@@ -238,9 +238,9 @@ function silenceBefore(trace: RaftTrace, timeout: Transition, depth: number): re
     const silenced: TransitionCause = { transition: write, topic: 'slowWrite' };
     return write.seq < reset.seq ? [silenced, heard] : [heard, silenced];
   }
-  if (kept === undefined) return [forced === null ? heard : causeOf(forced)];
+  if (kept === undefined) return [forced === null ? heard : asTransitionCause(forced)];
   // Messages that the leader sent before it stopped may arrive afterwards.
-  return kept.seq < reset.seq ? [causeOf(kept), heard] : [heard, causeOf(kept)];
+  return kept.seq < reset.seq ? [asTransitionCause(kept), heard] : [heard, asTransitionCause(kept)];
 }
 
 /** Whether only the user's action made the election timer expire. */
@@ -289,7 +289,7 @@ function writeDuring(
   const half = (timeout.at - reset.at) / 2;
   return recentTransitions(trace, timeout).findLast((other) => {
     if (other.server !== leader) return false;
-    return Math.min(timeout.at, other.at + diskWriteTime(other)) - Math.max(reset.at, other.at) >= half;
+    return Math.min(timeout.at, other.at + diskWriteDuration(other)) - Math.max(reset.at, other.at) >= half;
   });
 }
 
@@ -313,10 +313,10 @@ function withCopies(
 ): readonly TransitionCause[] {
   const copies = copiesOf(trace, transition, term, members, index);
   const [first] = copies;
-  if (first === undefined) return chain.map(causeOf);
+  if (first === undefined) return chain.map(asTransitionCause);
   const asked = first.rules.includes('acceptCommand') ? transitionByNumber(trace, first.cause) : null;
   const isOutside = asked?.kind === 'client' || asked?.kind === 'action';
-  return [...(asked !== null && isOutside ? [causeOf(asked)] : []), ...copies.map(copyOf)];
+  return [...(asked !== null && isOutside ? [asTransitionCause(asked)] : []), ...copies.map(copyOf)];
 }
 
 /** When members stored the entry, and when the leader, who may not be a member, appended it in its term. */
@@ -330,7 +330,7 @@ function copiesOf(
   return recentTransitions(trace, transition).filter((other) => {
     const isCounted = members.includes(other.server ?? 0) || other.server === transition.server;
     if (other.after?.currentTerm !== term || !isCounted) return false;
-    const grown = logGrowth(other);
+    const grown = appendedIndexRange(other);
     return grown !== null && grown.from <= index && index <= grown.to;
   });
 }
@@ -340,7 +340,7 @@ const COPIES = ['beginJoint', 'changeMember', 'leaveJoint', 'acceptCommand', 'ap
 /** How the entry entered a log, whatever else happened in the same step. */
 function copyOf(transition: Transition): TransitionCause {
   const how = COPIES.find((id) => transition.rules.includes(id));
-  return how === undefined ? causeOf(transition) : { transition, topic: how };
+  return how === undefined ? asTransitionCause(transition) : { transition, topic: how };
 }
 
 /**
@@ -352,11 +352,11 @@ function withCommit(
   chain: readonly Transition[],
 ): readonly TransitionCause[] {
   const { before, after } = transition;
-  if (before === null || after === null) return chain.map(causeOf);
+  if (before === null || after === null) return chain.map(asTransitionCause);
   const committed = entriesBetween(before.log, before.commitIndex + 1, after.commitIndex);
   const entry = committed.findLast(({ command }) => command.type === 'configuration');
   // With that rule off, a leader may leave before the commit.
-  if (entry === undefined) return chain.map(causeOf);
+  if (entry === undefined) return chain.map(asTransitionCause);
   const members = membersOf(before.configuration);
   const copies = copiesOf(trace, transition, entry.term, members, entry.index);
   return [...copies.map(copyOf), { transition, topic: 'commitByCounting' }];
@@ -376,7 +376,7 @@ function withAnswers(
       flight?.packet.type === 'ClientRequest' &&
       flight.packet.from === client,
   );
-  if (began === undefined) return chain.map(causeOf);
+  if (began === undefined) return chain.map(asTransitionCause);
   const heard = new Map<ServerId, Transition>();
   for (const other of transitionsBetween(trace, began.at, transition.at)) {
     const { server, flight, kind } = other;
@@ -386,7 +386,7 @@ function withAnswers(
     // A response to a request sent before the read arrived proves nothing.
     if (flight !== null && flight.cause >= began.seq) heard.set(server, other);
   }
-  return [{ transition: began, topic: 'beginRead' }, ...[...heard.values()].map(causeOf)];
+  return [{ transition: began, topic: 'beginRead' }, ...[...heard.values()].map(asTransitionCause)];
 }
 
 /** Actions that can prevent responses from arriving. */
@@ -412,7 +412,7 @@ function withLastAnswers(
   const disturbed = past.filter(
     ({ action, at }) => action !== null && at > heardUntil - BEFORE && DISTURBANCES.includes(action.type),
   );
-  return [...answers, ...disturbed.map(causeOf)].sort((a, b) => a.transition.seq - b.transition.seq);
+  return [...answers, ...disturbed.map(asTransitionCause)].sort((a, b) => a.transition.seq - b.transition.seq);
 }
 
 /** The server whose response to this leader was delivered, or null. */
@@ -425,7 +425,7 @@ function answeredTo({ kind, server, flight }: Transition, leader: ServerId | nul
 /** An installed snapshot: when the leader took it, and when it was sent. */
 function withSnapshot(trace: RaftTrace, chain: readonly Transition[]): readonly TransitionCause[] {
   const sent = chain.find(({ rules }) => rules.includes('sendSnapshot'));
-  if (sent === undefined) return chain.map(causeOf);
+  if (sent === undefined) return chain.map(asTransitionCause);
   const taken = lastRuleFiring(trace, sent, sent.server, ['takeSnapshot']);
   const before: TransitionCause[] = taken === undefined ? [] : [{ transition: taken, topic: 'takeSnapshot' }];
   return [...before, { transition: sent, topic: 'sendSnapshot' }];

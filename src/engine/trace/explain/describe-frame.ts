@@ -1,8 +1,15 @@
 /** Describes a frame in sentences for screen readers: what a sighted reader would see at a glance. */
 import { membersOf, type Role, type ServerId, type Term } from '../../cluster-model';
 import { MESSAGE_TYPES, type MessageType } from '../../raft';
-import { LINK_STRIDE, type Network } from '../../sim';
-import type { AnyProtocolOptions, Frame, MembershipView, MessageView, ServerStateLabel, ServerView } from '../frame';
+import { DIRECTED_LINK_INDEX_STRIDE, type NetworkState } from '../../sim';
+import type {
+  AnyProtocolOptions,
+  Frame,
+  MembershipKind,
+  MessageView,
+  ServerStateLabel,
+  ServerView,
+} from '../frame-types';
 
 /** The texts of a description; i18n has them in each language. Empty sentences are left out. */
 export interface FrameDescriptionTexts {
@@ -12,9 +19,9 @@ export interface FrameDescriptionTexts {
   /** The voters according to the newest leader, unless all servers vote. */
   members(configuration: { readonly voters: readonly ServerId[]; readonly next: readonly ServerId[] }): string;
   /** A leader's other tasks. */
-  duties(facts: LeaderDutyFacts): string;
+  duties(facts: LeaderActivityFacts): string;
   /** Broken rules and options that differ from basic Raft. */
-  options(facts: OptionFacts): string;
+  options(facts: ActiveOptionFacts): string;
   /** Messages in transit between servers, by type. Heartbeats are counted separately. */
   messages(
     counts: readonly { readonly type: MessageType | 'heartbeat'; readonly count: number }[],
@@ -42,7 +49,7 @@ export interface ServerFacts {
   readonly votes: number;
   readonly majority: number;
   readonly joint: boolean;
-  readonly membership: MembershipView;
+  readonly membership: MembershipKind;
   /** The last index covered by its snapshot; 0 if it has none. */
   readonly base: number;
   /** What it does, in words of its own protocol; null for Raft. */
@@ -50,7 +57,7 @@ export interface ServerFacts {
 }
 
 /** 0 and empty: not applicable. */
-export interface LeaderDutyFacts {
+export interface LeaderActivityFacts {
   readonly server: ServerId;
   readonly target: ServerId;
   readonly newcomers: readonly ServerId[];
@@ -59,7 +66,7 @@ export interface LeaderDutyFacts {
   readonly lease: boolean;
 }
 
-export interface OptionFacts {
+export interface ActiveOptionFacts {
   readonly broken: readonly string[];
   readonly on: readonly (typeof SPOKEN)[number][];
   readonly snapshotEvery: number;
@@ -70,7 +77,7 @@ export interface OptionFacts {
 const SPOKEN = ['preVote', 'checkQuorum', 'stickyLeader', 'heartbeatsWait', 'followerReads'] as const;
 
 /** The whole frame in sentences: special options, leaders and members, each server, messages, network failures. */
-export function describeFrame(frame: Frame, words: FrameDescriptionTexts): string[] {
+export function describeFrameForScreenReader(frame: Frame, words: FrameDescriptionTexts): string[] {
   return [
     ...describeOptions(frame.options, words),
     describeLeaders(frame, words),
@@ -163,10 +170,12 @@ function describeNetwork({ network, servers }: Frame, words: FrameDescriptionTex
 }
 
 /** The groups of a partition, starting with S1's. */
-function groupsOf({ groups }: Pick<Network, 'groups'>, ids: readonly ServerId[]): ServerId[][] {
+function groupsOf({ groups }: Pick<NetworkState, 'groups'>, ids: readonly ServerId[]): ServerId[][] {
   return [...new Set(groups)].map((group) => ids.filter((id) => groups[id - 1] === group));
 }
 
 function linksOf(flags: readonly boolean[]): { from: ServerId; to: ServerId }[] {
-  return flags.flatMap((flag, at) => (flag ? [{ from: Math.floor(at / LINK_STRIDE), to: at % LINK_STRIDE }] : []));
+  return flags.flatMap((flag, at) =>
+    flag ? [{ from: Math.floor(at / DIRECTED_LINK_INDEX_STRIDE), to: at % DIRECTED_LINK_INDEX_STRIDE }] : [],
+  );
 }

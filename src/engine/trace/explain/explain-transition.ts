@@ -7,14 +7,14 @@ import {
   type Transition,
   type TransitionNumber,
 } from '../../sim';
-import { clusterAt } from '../history';
-import type { RaftTrace } from '../trace';
-import { factsFromPast, transitionsLeadingTo } from './cause-chains';
-import { type TransitionFacts, transitionFacts } from './facts';
-import type { TransitionCause } from './look-back';
-import { type ExplanationTopic, topicOf } from './topics';
+import { clusterAt } from '../trace-operations';
+import type { RaftTrace } from '../trace-types';
+import { factsFromEarlierTransitions, transitionsLeadingTo } from './cause-chains';
+import type { TransitionCause } from './search-earlier-transitions';
+import { type TransitionFacts, transitionFacts } from './transition-facts';
+import { type ExplanationTopic, explanationTopicOf } from './transition-topics';
 
-export interface Explanation {
+export interface TransitionExplanation {
   readonly seq: TransitionNumber;
   readonly at: Microseconds;
   readonly topic: ExplanationTopic;
@@ -55,12 +55,12 @@ const COUNTED: ReadonlySet<ExplanationTopic> = new Set([
   'refuseSecondChange',
 ]);
 
-export function explainTransition(trace: RaftTrace, transition: Transition): Explanation {
-  const topic = topicOf(transition);
+export function explainTransition(trace: RaftTrace, transition: Transition): TransitionExplanation {
+  const topic = explanationTopicOf(transition);
   // The cluster is valid only until the next call, and the steps below make more calls.
   const cluster = cloneRaftCluster(clusterAt(trace, transition.at));
   const seen = transitionFacts(transition, topic, cluster, trace.run);
-  const facts = { ...seen, ...factsFromPast(trace, transition, topic, cluster) };
+  const facts = { ...seen, ...factsFromEarlierTransitions(trace, transition, topic, cluster) };
   const led = transitionsLeadingTo(trace, transition, topic, facts).filter(
     (cause) => cause.transition.seq !== transition.seq || cause.topic !== topic,
   );
@@ -81,7 +81,7 @@ export function explainTransition(trace: RaftTrace, transition: Transition): Exp
 
 /** A single transition as a step. */
 export function explanationStepOf(trace: RaftTrace, transition: Transition): ExplanationStep {
-  const topic = topicOf(transition);
+  const topic = explanationTopicOf(transition);
   const cluster = COUNTED.has(topic) ? clusterAt(trace, transition.at) : trace.head;
   return {
     seq: transition.seq,

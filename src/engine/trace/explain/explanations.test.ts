@@ -1,21 +1,21 @@
 /** Chains of causes and facts for rules beyond Figure 2, in the runs that the texts are tested with. */
 import { describe, expect, test } from 'vitest';
 import { topicTextsOf } from '../../../i18n';
-import { createTexts } from '../../../i18n/all-texts-eager';
+import { loadAllTextsSync } from '../../../i18n/all-texts-eager';
 import { CHAPTERS } from '../../../lessons/chapters';
 import { figure8Scenario, SCENARIOS, type Scenario } from '../../../lessons/scenarios';
-import { EXTENSION_RULE_RUNS } from '../../../testing/extension-rule-runs';
-import { type ActionsAt, ms, testRun } from '../../../testing/simulator-test-helpers';
+import { RAFT_EXTENSION_TEST_RUNS } from '../../../testing/raft-extension-test-runs';
+import { ms, type TimedTestActions, testRun } from '../../../testing/simulator-test-helpers';
 import type { RuleId } from '../../raft';
 import { type Action, defaultRunConfig, type Run, type Transition } from '../../sim';
-import { clusterAt, createTrace, transitionsBetween } from '../history';
-import { type Explanation, explainTransition, explanationStepOf } from './explain-transition';
-import { transitionFacts } from './facts';
+import { clusterAt, createTrace, transitionsBetween } from '../trace-operations';
+import { explainTransition, explanationStepOf, type TransitionExplanation } from './explain-transition';
 import type { ExplanationTopic } from './topic-priorities';
-import { headlineAt, topicOf } from './topics';
+import { transitionFacts } from './transition-facts';
+import { explanationTopicOf, mostNotableTransitionAt } from './transition-topics';
 
 const traces = new Map(
-  EXTENSION_RULE_RUNS.map(({ name, run, until }) => [name, { trace: createTrace(run), until: until * 1000 }]),
+  RAFT_EXTENSION_TEST_RUNS.map(({ name, run, until }) => [name, { trace: createTrace(run), until: until * 1000 }]),
 );
 
 function find(name: string) {
@@ -25,26 +25,26 @@ function find(name: string) {
 }
 
 /** The explanation of the first (or n-th) transition with this topic. */
-function about(name: string, topic: ExplanationTopic, n = 0): Explanation {
+function about(name: string, topic: ExplanationTopic, n = 0): TransitionExplanation {
   const { trace, all } = find(name);
-  const found = all.filter((transition) => topicOf(transition) === topic)[n];
+  const found = all.filter((transition) => explanationTopicOf(transition) === topic)[n];
   if (found === undefined) throw new Error(`${name} has nothing about ${topic}.`);
   return explainTransition(trace, found);
 }
 
-const topicsOf = ({ steps }: Explanation): ExplanationTopic[] => steps.map(({ topic }) => topic);
-const actorsOf = ({ steps }: Explanation): number[] => steps.map(({ facts }) => facts.server);
+const topicsOf = ({ steps }: TransitionExplanation): ExplanationTopic[] => steps.map(({ topic }) => topic);
+const actorsOf = ({ steps }: TransitionExplanation): number[] => steps.map(({ facts }) => facts.server);
 
 test('a client that gives up on a read has no answer, but there is no effect that it could not know of', () => {
   const read: Action = { type: 'clientRequest', client: 1, operation: { type: 'get', key: 'x' }, to: 1 };
   const run = testRun({ actions: [1, 2, 3].map((server) => [1, { type: 'crash', server }]) });
   const trace = createTrace({ ...run, actions: [...run.actions, { at: ms(2), action: read }] });
-  const givesUp = transitionsBetween(trace, 0, ms(20_000)).find((step) => topicOf(step) === 'clientGivesUp');
+  const givesUp = transitionsBetween(trace, 0, ms(20_000)).find((step) => explanationTopicOf(step) === 'clientGivesUp');
   const { facts } = explainTransition(trace, givesUp ?? expect.fail());
-  expect(topicTextsOf(createTexts('en'), 'clientGivesUp').why(facts)).toMatch(
+  expect(topicTextsOf(loadAllTextsSync('en'), 'clientGivesUp').why(facts)).toMatch(
     /It has no answer, but a read changes nothing/,
   );
-  expect(topicTextsOf(createTexts('zh-CN'), 'clientGivesUp').why(facts)).toMatch(
+  expect(topicTextsOf(loadAllTextsSync('zh-CN'), 'clientGivesUp').why(facts)).toMatch(
     /没有得到回复，不过读请求什么都不改变/,
   );
 });
@@ -52,9 +52,9 @@ test('a client that gives up on a read has no answer, but there is no effect tha
 test('a leader that takes a confirmation for a copy is not said to have a majority of copies', () => {
   const { run, until } = SCENARIOS.find(({ id }) => id === 'break-ackBeforeFsync') ?? expect.fail();
   const trace = createTrace(run);
-  const commit = transitionsBetween(trace, 0, until).find((step) => topicOf(step) === 'commitByCounting');
+  const commit = transitionsBetween(trace, 0, until).find((step) => explanationTopicOf(step) === 'commitByCounting');
   const { facts } = explainTransition(trace, commit ?? expect.fail());
-  expect(topicTextsOf(createTexts('en'), 'commitByCounting').why(facts)).toContain(
+  expect(topicTextsOf(loadAllTextsSync('en'), 'commitByCounting').why(facts)).toContain(
     'in this run, a confirmation is enough',
   );
 });
@@ -113,7 +113,7 @@ describe('elections', () => {
 
 describe('a server whose timer the user expires', () => {
   /** S1 leads from the start; S2's timer expires at 260 ms. */
-  const second = (actions: ActionsAt): Explanation => {
+  const second = (actions: TimedTestActions): TransitionExplanation => {
     const expire = (server: number) => ({ type: 'expireTimer', server }) as const;
     const trace = createTrace(testRun({ actions: [[20, expire(1)], ...actions, [260, expire(2)]] }));
     const stands = transitionsBetween(trace, ms(260), ms(261)).find(({ kind }) => kind === 'electionTimeout');
@@ -124,7 +124,7 @@ describe('a server whose timer the user expires', () => {
     const explanation = second([]);
     expect(topicsOf(explanation)).toEqual(['expireTimer', 'electionTimer', 'beginElection']);
     expect(explanation.facts.because).toBe('forced');
-    expect(topicTextsOf(createTexts('en'), 'beginElection').why(explanation.facts)).toMatch(
+    expect(topicTextsOf(loadAllTextsSync('en'), 'beginElection').why(explanation.facts)).toMatch(
       /^S2 was forced to time out early/,
     );
   });
@@ -163,7 +163,7 @@ test('a candidate whose log is older than those of a majority: its timeouts are 
   );
   const why = (transition: Transition) => {
     const { topic, facts } = explainTransition(trace, transition);
-    return topicTextsOf(createTexts('en'), topic).why(facts);
+    return topicTextsOf(loadAllTextsSync('en'), topic).why(facts);
   };
   expect(why(first)).toMatch(/^S3 was forced to time out early/);
   expect(why(second)).toMatch(/but cannot win: too many servers have newer logs\.$/);
@@ -174,7 +174,7 @@ test('ties are said to last while no timeout is shorter than another by as long 
     const trace = createTrace(
       testRun({ timing: { electionMin: ms(150), electionMax: ms(electionMax), heartbeat: ms(75) } }),
     );
-    const again = transitionsBetween(trace, 0, ms(5000)).filter((one) => topicOf(one) === 'electAgain');
+    const again = transitionsBetween(trace, 0, ms(5000)).filter((one) => explanationTopicOf(one) === 'electAgain');
     return again.map((one) => explainTransition(trace, one).facts.because);
   };
   expect(new Set(reasons(152))).toEqual(new Set(['tie']));
@@ -184,7 +184,7 @@ test('ties are said to last while no timeout is shorter than another by as long 
 test('an election because the leader waited for its disk names the write', () => {
   const { run, until } = SCENARIOS.find(({ id }) => id === 'slow-disk') as Scenario;
   const trace = createTrace(run);
-  const stands = transitionsBetween(trace, 240_000, until).find((one) => topicOf(one) === 'beginElection');
+  const stands = transitionsBetween(trace, 240_000, until).find((one) => explanationTopicOf(one) === 'beginElection');
   const explanation = explainTransition(trace, stands as Transition);
   expect(topicsOf(explanation)).toEqual(['lastHeard', 'slowWrite', 'electionTimer', 'beginElection']);
   expect(explanation.steps[1].facts).toMatchObject({ server: 1, count: 400 });
@@ -195,12 +195,12 @@ function factsIn(id: string, topic: ExplanationTopic) {
   const { run, until } = SCENARIOS.find((scenario) => scenario.id === id) as Scenario;
   const trace = createTrace(run);
   return transitionsBetween(trace, 0, until)
-    .filter((transition) => topicOf(transition) === topic)
+    .filter((transition) => explanationTopicOf(transition) === topic)
     .map((transition) => explainTransition(trace, transition).facts);
 }
 
 test('a hint is either a conflicting term or a log that is too short', () => {
-  const why = topicTextsOf(createTexts('en'), 'jumpBack').why;
+  const why = topicTextsOf(loadAllTextsSync('en'), 'jumpBack').why;
   const sentences = factsIn('figure-7-hint', 'jumpBack').map(why);
   expect(sentences).toContain('The log of S2 ends with entry 9, so S1 goes straight back to there: nextIndex is 10.');
   expect(sentences.some((sentence) => /^S7 named the term that conflicts, 3,/.test(sentence))).toBe(true);
@@ -212,7 +212,7 @@ test('a candidate waits for other votes only while they could elect it', () => {
 });
 
 test('without a rule that writes depend on, an answer to a client is not called final', () => {
-  const why = topicTextsOf(createTexts('en'), 'clientDone').why;
+  const why = topicTextsOf(loadAllTextsSync('en'), 'clientDone').why;
   expect(factsIn('break-lengthOnly', 'clientDone').map(why).join()).not.toContain('cannot be lost');
   expect(factsIn('replication', 'clientDone').map(why).join()).toContain('cannot be lost');
   expect(factsIn('break-readLocal', 'clientDone').map(why).join()).toContain('cannot be lost');
@@ -220,7 +220,9 @@ test('without a rule that writes depend on, an answer to a client is not called 
 
 test('a client that a server has sent on was not told to ask only the next one', () => {
   // S2, which was asked, names S1.
-  expect(factsIn('two-leaders', 'clientRetries').map(topicTextsOf(createTexts('en'), 'clientRetries').why)).toContain(
+  expect(
+    factsIn('two-leaders', 'clientRetries').map(topicTextsOf(loadAllTextsSync('en'), 'clientRetries').why),
+  ).toContain(
     'Client 1 got no reply in time and asks S1 again. It was told whom to ask, so it looks for no other server by itself: y←0 has to wait for S1.',
   );
 });
@@ -342,7 +344,7 @@ test('elections and commits name as many servers as they need, in both halves of
   let joint = 0;
   for (const { trace, until } of traces.values()) {
     for (const transition of transitionsBetween(trace, 0, until)) {
-      const topic = topicOf(transition);
+      const topic = explanationTopicOf(transition);
       if (topic !== 'winElection' && topic !== 'commitByCounting') continue;
       const { facts } = explainTransition(trace, transition);
       expect(facts.count).toBeGreaterThanOrEqual(facts.majority);
@@ -357,7 +359,7 @@ test('elections and commits name as many servers as they need, in both halves of
 test('every rule beyond Figure 2 is the topic of some step, or belongs to one that is', () => {
   const told = new Set<ExplanationTopic>();
   for (const { trace, until } of traces.values()) {
-    for (const transition of transitionsBetween(trace, 0, until)) told.add(topicOf(transition));
+    for (const transition of transitionsBetween(trace, 0, until)) told.add(explanationTopicOf(transition));
   }
   const companions: RuleId[] = ['caughtUp', 'keepAfterSnapshot'];
   const beyond: RuleId[] = [
@@ -375,7 +377,7 @@ test('every rule beyond Figure 2 is the topic of some step, or belongs to one th
 test('a single step reads the same as in its explanation, however old it is', () => {
   const trace = createTrace(figure8Scenario.run);
   const all = transitionsBetween(trace, 0, figure8Scenario.until);
-  const told = (topic: ExplanationTopic) => all.filter((transition) => topicOf(transition) === topic);
+  const told = (topic: ExplanationTopic) => all.filter((transition) => explanationTopicOf(transition) === topic);
   for (const transition of [...told('holdBackOldTerm'), ...told('winElection')]) {
     const { index, otherTerm, members } = explainTransition(trace, transition).facts;
     expect(explanationStepOf(trace, transition).facts).toMatchObject({ index, otherTerm, members });
@@ -384,12 +386,12 @@ test('a single step reads the same as in its explanation, however old it is', ()
 });
 
 test('every event is described with the state of its own time', () => {
-  const why = createTexts('en');
+  const why = loadAllTextsSync('en');
   const wrong = new Map<ExplanationTopic, string>();
   for (const { run, until } of SCENARIOS) {
     const trace = createTrace(run);
     for (const transition of transitionsBetween(trace, 0, until)) {
-      const topic = topicOf(transition);
+      const topic = explanationTopicOf(transition);
       const { step } = topicTextsOf(why, topic);
       const then = step(transitionFacts(transition, topic, clusterAt(trace, transition.at), run));
       const told = step(explanationStepOf(trace, transition).facts);
@@ -405,13 +407,13 @@ test('only a run without a rule is said to lack it', async () => {
   const ofRaft = acts
     .filter(({ run }) => run.protocol === undefined)
     .map(({ run, until }) => ({ run: run as Run, until }));
-  const why = createTexts('en');
+  const why = loadAllTextsSync('en');
   const wrong = new Set<string>();
   for (const { run, until } of [...SCENARIOS, ...ofRaft]) {
     const trace = createTrace(run);
     // Readers take a run over, and see what comes after its end.
     for (const transition of transitionsBetween(trace, 0, until + ms(500))) {
-      const topic = topicOf(transition);
+      const topic = explanationTopicOf(transition);
       const cluster = clusterAt(trace, transition.at);
       const { off } = cluster.options;
       const facts = transitionFacts(transition, topic, cluster, run);
@@ -426,9 +428,11 @@ test('only a run without a rule is said to lack it', async () => {
 test('what a follower lacked is no longer the headline once it has it', () => {
   const { run } = SCENARIOS.find(({ id }) => id === 'lagging-follower') as Scenario;
   const trace = createTrace(run);
-  const refused = transitionsBetween(trace, 0, ms(2000)).findLast((one) => topicOf(one) === 'failConsistencyCheck');
+  const refused = transitionsBetween(trace, 0, ms(2000)).findLast(
+    (one) => explanationTopicOf(one) === 'failConsistencyCheck',
+  );
   const at = refused?.at ?? 0;
-  expect(headlineAt(trace, at)).toBe(refused);
-  const later = headlineAt(trace, at + ms(1500));
-  expect(later === null ? null : topicOf(later)).toBe('appendEntries');
+  expect(mostNotableTransitionAt(trace, at)).toBe(refused);
+  const later = mostNotableTransitionAt(trace, at + ms(1500));
+  expect(later === null ? null : explanationTopicOf(later)).toBe('appendEntries');
 });

@@ -5,17 +5,17 @@ import {
   type AnyCluster,
   type AnyProtocolTypes,
   type AnyTransition,
+  ELECTION_TIMER_ACTION_TYPES,
   type Flight,
-  isBetweenServers,
+  isServerToServerPacket,
   type Microseconds,
-  TIMER_ACTIONS,
 } from '../../sim';
-import { clusterAt, transitionByNumber, transitionsBetween } from '../history';
-import type { KeyMoment, Trace } from '../trace';
-import { isStepDown } from './server-changes';
+import { clusterAt, transitionByNumber, transitionsBetween } from '../trace-operations';
+import type { KeyMoment, Trace } from '../trace-types';
+import { leaderSteppedDown } from './detect-server-changes';
 
 /** Longer than servers wait for each other. */
-export const TIMEOUT_LOOKBACK: Microseconds = 2_000_000;
+export const TIMEOUT_CAUSE_LOOKBACK: Microseconds = 2_000_000;
 
 /** What was known when a timer ran out: the state of all servers, the key moments, and every step of the last seconds. */
 interface Past {
@@ -31,11 +31,11 @@ export function faultsBeforeTimeout(trace: Trace, timeout: AnyTransition): reado
   if (server === null || (kind !== 'electionTimeout' && kind !== 'heartbeatTimeout')) return [];
   const set = transitionByNumber(trace, timeout.cause)?.action?.type;
   // Somebody made it run out by hand.
-  if (set !== undefined && TIMER_ACTIONS.includes(set)) return [];
+  if (set !== undefined && ELECTION_TIMER_ACTION_TYPES.includes(set)) return [];
   const past = {
     trace,
     marks: trace.marks.filter((mark) => mark.seq < seq),
-    recent: transitionsBetween(trace, at - TIMEOUT_LOOKBACK, at).filter((step) => step.seq < seq),
+    recent: transitionsBetween(trace, at - TIMEOUT_CAUSE_LOOKBACK, at).filter((step) => step.seq < seq),
     cluster: clusterAt(trace, at - 1),
   };
   const found = [
@@ -46,7 +46,11 @@ export function faultsBeforeTimeout(trace: Trace, timeout: AnyTransition): reado
 }
 
 /** The restart after a crash, or the healing after a cut, if it came before a later transition. */
-export function faultRecovery(trace: Trace, { action, seq }: AnyTransition, before: number): AnyTransition | null {
+export function findRecoveryFromFault(
+  trace: Trace,
+  { action, seq }: AnyTransition,
+  before: number,
+): AnyTransition | null {
   const isCut = trace.marks.some((mark) => mark.seq === seq && mark.type === 'cut');
   const ends = ({ type, server }: KeyMoment) =>
     action?.type === 'crash' ? type === 'restart' && server === action.server : type === 'heal' && isCut;
@@ -81,7 +85,7 @@ function awaitedBy({ trace, cluster }: Past, server: ServerId): readonly ServerI
   const host = cluster.hosts[server - 1];
   if (trace.kit.awaits !== undefined) return trace.kit.awaits(host, cluster);
   const packet = transitionByNumber(trace, host.electionCause)?.flight?.packet;
-  return packet !== undefined && isBetweenServers(packet) ? [packet.from] : [];
+  return packet !== undefined && isServerToServerPacket(packet) ? [packet.from] : [];
 }
 
 /** When a server sent the last message that reached the other, or at least could do so again. */
@@ -103,7 +107,7 @@ function stopOf(past: Past, from: ServerId, to: ServerId): AnyTransition | undef
     const step = type === 'cut' || server === from ? transitionByNumber(past.trace, seq) : null;
     if (step !== null && step.action !== null && silences(step.action, from, to)) return step;
   }
-  return past.recent.findLast((step) => step.at >= since && step.server === from && isStepDown(step));
+  return past.recent.findLast((step) => step.at >= since && step.server === from && leaderSteppedDown(step));
 }
 
 /** How a message was lost between two servers since; rather one to the server that waits. */
@@ -117,7 +121,7 @@ function lossBetween(past: Past, from: ServerId, to: ServerId): AnyTransition | 
 }
 
 const isOnWay = ({ packet }: Flight<AnyProtocolTypes>, from: ServerId, to: ServerId): boolean =>
-  isBetweenServers(packet) && packet.from === from && packet.to === to;
+  isServerToServerPacket(packet) && packet.from === from && packet.to === to;
 
 function silences(action: AnyAction, from: ServerId, to: ServerId): boolean {
   if (action.type === 'crash' || action.type === 'pause') return action.server === from;

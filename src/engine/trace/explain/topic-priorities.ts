@@ -3,7 +3,7 @@ import type { RuleId } from '../../raft';
 import type { ActionType, Microseconds } from '../../sim';
 
 /** Changes in a recording, whichever rule fired. */
-export type RecordedTopic =
+export type RecordingExplanationTopic =
   | 'sawLeader'
   | 'sawCandidate'
   | 'sawPreCandidate'
@@ -20,7 +20,7 @@ export type RecordedTopic =
 
 /** Events without a rule. A restart has a rule. */
 type EventTopic =
-  | RecordedTopic
+  | RecordingExplanationTopic
   | Exclude<ActionType, 'restart' | 'inGroup'>
   /** An election timer expired. The rule for starting an election always follows. */
   | 'electionTimer'
@@ -50,7 +50,7 @@ type EventTopic =
 export type ExplanationTopic = RuleId | EventTopic;
 
 /** If several rules fire in one step, the first one in this list is the topic. */
-export const TOPIC_PRIORITY: readonly RuleId[] = [
+export const EXPLANATION_TOPIC_PRIORITY: readonly RuleId[] = [
   'overruled',
   'winElection',
   'quorumLost',
@@ -140,7 +140,7 @@ export const TOPIC_PRIORITY: readonly RuleId[] = [
  * How long, in virtual time, a topic remains the headline while less important ones follow. Topics not listed never
  * become the headline.
  */
-export const HEADLINE_HOLD_TIME: { readonly [T in ExplanationTopic]?: Microseconds } = {
+export const TOPIC_HOLD_DURATIONS: { readonly [T in ExplanationTopic]?: Microseconds } = {
   winElection: 150_000,
   quorumLost: 150_000,
   leaveCluster: 150_000,

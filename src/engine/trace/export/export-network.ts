@@ -1,15 +1,15 @@
 /** The lines of exported traces that say which servers reach each other. */
 import type { ServerId } from '../../cluster-model';
-import { type Host, isLinkCut, type Network } from '../../sim';
+import { isLinkCut, type NetworkState, type ServerHost } from '../../sim';
 import { exportedServerId, type JsonFields } from './export-state';
 
 interface Connected {
-  readonly network: Network;
-  readonly hosts: readonly Pick<Host, 'id'>[];
+  readonly network: NetworkState;
+  readonly hosts: readonly Pick<ServerHost, 'id'>[];
 }
 
 /** Remembers what was written last: the groups, and the links cut in one direction. */
-export class NetworkLineWriter {
+export class PartitionTraceWriter {
   private groups: string | null = null;
   private cuts: readonly string[] = [];
 

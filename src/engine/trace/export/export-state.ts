@@ -10,7 +10,7 @@ import {
   type ServerId,
 } from '../../cluster-model';
 import type { Snapshot } from '../../raft';
-import type { Host } from '../../sim';
+import type { ServerHost } from '../../sim';
 
 export type JsonFields = Record<string, unknown>;
 
@@ -18,7 +18,7 @@ export type JsonFields = Record<string, unknown>;
 export const exportedServerId = (id: ServerId): string => `S${id}`;
 
 /** All fields except the log. Votes include those of an election, but not pre-votes. */
-export function scalarStateJson({ server, electionAt }: Host, tellsDeadline: boolean): JsonFields {
+export function serverStateJsonWithoutLog({ server, electionAt }: ServerHost, tellsDeadline: boolean): JsonFields {
   const leads = server.role === 'leader';
   const collects = leads || server.role === 'candidate';
   const others = membersOf(server.configuration).filter((id) => id !== server.id);
@@ -36,8 +36,8 @@ export function scalarStateJson({ server, electionAt }: Host, tellsDeadline: boo
   };
 }
 
-export function fullStateJson(host: Host, tellsDeadline: boolean): JsonFields {
-  return { ...scalarStateJson(host, tellsDeadline), ...logJson(host.server.log, host.server.snapshot) };
+export function serverStateJson(host: ServerHost, tellsDeadline: boolean): JsonFields {
+  return { ...serverStateJsonWithoutLog(host, tellsDeadline), ...logJson(host.server.log, host.server.snapshot) };
 }
 
 /** The entries after the snapshot. */
@@ -59,7 +59,7 @@ export function stringifyFields(state: JsonFields): Map<string, string> {
 }
 
 /** Truncate from this index on, then append. */
-export function logDelta(before: Log, after: Log): JsonFields {
+export function logDeltaJson(before: Log, after: Log): JsonFields {
   let kept = Math.min(before.index, after.index);
   while (kept > 0 && entryAt(before, kept) !== entryAt(after, kept)) kept--;
   const entries = entriesBetween(after, kept + 1, after.index);

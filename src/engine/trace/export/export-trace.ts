@@ -4,46 +4,46 @@
  * message.
  */
 import type { Log, ServerId } from '../../cluster-model';
-import { type Message, messageInfoOf, type Options, type RuleId, type Snapshot } from '../../raft';
+import { type Message, messageInfoOf, type RaftOptions, type RuleId, type Snapshot } from '../../raft';
 import {
   type Action,
   advanceCluster,
   createRaftCluster,
+  ELECTION_TIMER_ACTION_TYPES,
   type Flight,
-  type Host,
   initialVoters,
-  isBetweenServers,
+  isServerToServerPacket,
   type Microseconds,
   type Run,
+  type ServerHost,
   type SimulatedCluster,
-  TIMER_ACTIONS,
   type Transition,
   type TransitionEvent,
 } from '../../sim';
-import { NetworkLineWriter } from './export-network';
+import { PartitionTraceWriter } from './export-network';
 import {
   commandJson,
   configurationJson,
   exportedServerId,
-  fullStateJson,
   type JsonFields,
-  logDelta,
+  logDeltaJson,
   logJson,
   operationJson,
-  scalarStateJson,
+  serverStateJson,
+  serverStateJsonWithoutLog,
   stringifyFields,
 } from './export-state';
 
 /** Passes each line to `write`, without a line break: the header and all transitions up to `until`. */
 export function exportTrace(run: Run, until: Microseconds, write: (line: string) => void): void {
-  exportTraceInSlices(run, write)(until);
+  createRaftTraceExporter(run, write)(until);
 }
 
 /**
  * The same in slices, for callers that must not block. Writes the header and returns a function that continues up to a
  * time.
  */
-export function exportTraceInSlices(run: Run, write: (line: string) => void): (until: Microseconds) => void {
+export function createRaftTraceExporter(run: Run, write: (line: string) => void): (until: Microseconds) => void {
   const cluster = createRaftCluster(run);
   const exporter = new Exporter(run, cluster, (line) => write(JSON.stringify(line)));
   return (until) => advanceCluster(cluster, run, until, (transition) => exporter.transition(transition));
@@ -67,7 +67,7 @@ class Exporter {
    * fault.
    */
   private readonly writesDeadlines: boolean;
-  private readonly network = new NetworkLineWriter();
+  private readonly network = new PartitionTraceWriter();
   /** Servers that won by their own vote alone. They lead once it is on disk. */
   private readonly alone = new Set<ServerId>();
   /** The copies of each duplicated message still in transit, and whether one has arrived. */
@@ -91,7 +91,7 @@ class Exporter {
     };
     if (run.config.initial !== null) {
       header.initial = Object.fromEntries(
-        cluster.hosts.map((host) => [exportedServerId(host.id), fullStateJson(host, this.writesDeadlines)]),
+        cluster.hosts.map((host) => [exportedServerId(host.id), serverStateJson(host, this.writesDeadlines)]),
       );
     }
     write(header);
@@ -108,7 +108,7 @@ class Exporter {
     this.clientLines(transition, 'return');
   }
 
-  private handlerLines(transition: Transition, host: Host): void {
+  private handlerLines(transition: Transition, host: ServerHost): void {
     const { kind, flight } = transition;
     const node = exportedServerId(host.id);
     switch (kind) {
@@ -139,7 +139,7 @@ class Exporter {
     }
   }
 
-  private actionLines(transition: Transition, host: Host | null): void {
+  private actionLines(transition: Transition, host: ServerHost | null): void {
     const { action } = transition;
     if (action === null) return;
     if (host !== null && transition.before?.status !== transition.after?.status) {
@@ -150,7 +150,7 @@ class Exporter {
         return;
       }
       if (action.type === 'restart') {
-        const state = fullStateJson(host, this.writesDeadlines);
+        const state = serverStateJson(host, this.writesDeadlines);
         this.lastWritten[host.id - 1] = { log: host.server.log, fields: stringifyFields(state) };
         this.line(transition, { node: exportedServerId(host.id), kind: 'restart', state });
         return;
@@ -165,7 +165,7 @@ class Exporter {
   /** Writes hosts added during the run. */
   private newHostLines(transition: Transition): void {
     for (const host of this.cluster.hosts.slice(this.lastWritten.length)) {
-      const state = fullStateJson(host, this.writesDeadlines);
+      const state = serverStateJson(host, this.writesDeadlines);
       this.lastWritten.push({ log: host.server.log, fields: stringifyFields(state) });
       this.line(transition, { node: exportedServerId(host.id), kind: 'nodeAdded', state });
     }
@@ -174,7 +174,7 @@ class Exporter {
   /** A membership request counts as a command if the leader acts on it. */
   private membersLine(
     transition: Transition,
-    host: Host,
+    host: ServerHost,
     { voters, joint }: Extract<Action, { type: 'changeMembers' }>,
   ): void {
     if (transition.before?.role !== 'leader' || !transition.rules.some((rule) => BEGINNINGS.includes(rule))) return;
@@ -188,7 +188,7 @@ class Exporter {
     });
   }
 
-  private eventLine(transition: Transition, event: TransitionEvent, host: Host | null): void {
+  private eventLine(transition: Transition, event: TransitionEvent, host: ServerHost | null): void {
     switch (event.type) {
       case 'apply': {
         if (host === null) return;
@@ -213,7 +213,7 @@ class Exporter {
         return;
       case 'send': {
         const { packet } = event.flight;
-        if (!isBetweenServers(packet)) return;
+        if (!isServerToServerPacket(packet)) return;
         this.line(transition, { node: exportedServerId(packet.from), kind: 'send', msg: messageJson(packet) });
         return;
       }
@@ -225,7 +225,7 @@ class Exporter {
         return;
       }
       case 'lose':
-        if (isBetweenServers(event.flight.packet)) this.lossLine(transition, event.flight, event.reason);
+        if (isServerToServerPacket(event.flight.packet)) this.lossLine(transition, event.flight, event.reason);
         return;
       default:
         return;
@@ -233,7 +233,7 @@ class Exporter {
   }
 
   /** A server that is a majority by itself counts its own vote, and so becomes leader, once the vote is on disk. */
-  private persistLines(transition: Transition, host: Host): void {
+  private persistLines(transition: Transition, host: ServerHost): void {
     const node = exportedServerId(host.id);
     this.line(transition, { node, kind: 'persist' });
     if (!this.alone.delete(host.id)) return;
@@ -244,7 +244,7 @@ class Exporter {
   /** The start of the log moved, so its remaining entries are written again. */
   private snapshotLine(
     transition: Transition,
-    host: Host,
+    host: ServerHost,
     { type, snapshot }: { type: string; snapshot: Snapshot },
   ): void {
     const lastWritten = this.lastWritten[host.id - 1];
@@ -302,7 +302,7 @@ class Exporter {
    * The state after the transition, as far as it differs from the last one written. Applied entries have their own
    * lines.
    */
-  private changedState(transition: Transition, host: Host, elected = false): JsonFields {
+  private changedState(transition: Transition, host: ServerHost, elected = false): JsonFields {
     const lastWritten = this.lastWritten[host.id - 1];
     const state: JsonFields = {};
     const restored = transition.events.some(({ type }) => type === 'restore');
@@ -312,7 +312,7 @@ class Exporter {
     const alone = !elected && this.wonAlone(transition, host);
     const leading = alone ? { role: 'candidate', nextIndex: {}, matchIndex: {} } : {};
     for (const [key, value] of Object.entries({
-      ...scalarStateJson(host, this.writesDeadlines),
+      ...serverStateJsonWithoutLog(host, this.writesDeadlines),
       ...later,
       ...leading,
     })) {
@@ -322,14 +322,14 @@ class Exporter {
       state[key] = value;
     }
     if (lastWritten.log !== host.server.log && !restored && !alone) {
-      state.logDelta = logDelta(lastWritten.log, host.server.log);
+      state.logDelta = logDeltaJson(lastWritten.log, host.server.log);
       lastWritten.log = host.server.log;
     }
     return state;
   }
 
   /** Whether the server started and won an election in one step, and its vote is not on disk yet. */
-  private wonAlone({ before, rules }: Transition, { id, server }: Host): boolean {
+  private wonAlone({ before, rules }: Transition, { id, server }: ServerHost): boolean {
     const stood = rules.includes('beginElection') || rules.includes('electAgain');
     if (stood && server.role === 'leader' && before?.role !== 'leader') this.alone.add(id);
     return this.alone.has(id);
@@ -348,7 +348,7 @@ function featuresOf(run: Run): JsonFields {
 }
 
 /** All options used during the run. */
-function allOptions({ config, actions }: Run): Options[] {
+function allOptions({ config, actions }: Run): RaftOptions[] {
   return [config.options, ...actions.flatMap(({ action }) => (action.type === 'setOptions' ? [action.options] : []))];
 }
 
@@ -364,14 +364,15 @@ function timeoutOf({ config: { timing }, actions }: Run): JsonFields {
 /** Whether timers expire, start or change for reasons outside the protocol, such as a user's action. */
 function movesTimers(run: Run): boolean {
   const all = allOptions(run);
-  const frees = ({ priorities, off }: Options): boolean => priorities.includes(0) || off.includes('removeSelfEarly');
+  const frees = ({ priorities, off }: RaftOptions): boolean =>
+    priorities.includes(0) || off.includes('removeSelfEarly');
   if (all.length > 1 && all.some(frees)) return true;
-  return run.actions.some(({ action: { type } }) => type === 'setClock' || TIMER_ACTIONS.includes(type));
+  return run.actions.some(({ action: { type } }) => type === 'setClock' || ELECTION_TIMER_ACTION_TYPES.includes(type));
 }
 
 // Messages.
 
-/** The fields listed in MESSAGE_INFO, unchanged. */
+/** The fields listed in MESSAGE_TYPE_TABLE, unchanged. */
 const carriedBy = (message: Message): JsonFields =>
   Object.fromEntries(messageInfoOf(message).fields.map((name) => [name, message[name as keyof Message]]));
 

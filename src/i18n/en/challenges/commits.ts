@@ -1,4 +1,4 @@
-export const words = {
+export const challengeTexts = {
   'whose-answer': {
     ask: {
       all: '{leader} has just appended an entry. Next to each server you see how long a request and its reply take. Whose reply commits the entry?',

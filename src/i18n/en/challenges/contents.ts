@@ -1,7 +1,7 @@
 import { formatInstant } from '../../format-numbers';
 
 /** Titles of challenges and tasks by id, and the other texts of their pages. */
-export const contents = {
+export const challengeListTexts = {
   title: 'Predict, then watch',
   about:
     'A cluster stands still. Say what happens next, then watch. You learn little by watching, and a lot by being wrong.',

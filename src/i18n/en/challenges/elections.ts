@@ -1,4 +1,4 @@
-export const words = {
+export const challengeTexts = {
   'first-candidate': {
     ask: {
       ask: '{leader} led term {term} and has just crashed. Who becomes a candidate first, and does it win?',

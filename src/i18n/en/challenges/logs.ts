@@ -1,4 +1,4 @@
-export const words = {
+export const challengeTexts = {
   'legal-logs': {
     ask: { ask: 'Which of these logs could a Raft server have? Each cell shows the term of an entry.' },
     parts: { logs: 'Possible?' },

@@ -1,4 +1,4 @@
-export const words = {
+export const challengeTexts = {
   'joint-majority': {
     ask: {
       joint:

@@ -1,4 +1,4 @@
-export const words = {
+export const challengeTexts = {
   'four-or-five': {
     ask: {
       ask: 'A cluster of {all} servers. They crash one by one, and after each crash a client writes. How many crashes can the cluster take?',

@@ -1,6 +1,6 @@
-import type { ProtocolChallengeTexts } from '../../challenge-texts';
+import type { ProtocolChallengeTexts } from '../../challenge-text-loaders';
 
-export const words = {
+export const challengeTexts = {
   'who-promises': {
     ask: {
       ask: '{early} has reached some of them with number {before}. Now {late} asks everybody to ignore all numbers below {number}. Who promises?',

@@ -1,4 +1,4 @@
-export const words = {
+export const challengeTexts = {
   'slow-heartbeats': {
     ask: {
       ask: 'Election timeouts are {min} to {max}\u00a0ms. From now on, leaders send a heartbeat every {heartbeat}\u00a0ms. What happens in the next {seconds}\u00a0s?',

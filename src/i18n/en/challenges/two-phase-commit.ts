@@ -1,6 +1,6 @@
-import type { ProtocolChallengeTexts } from '../../challenge-texts';
+import type { ProtocolChallengeTexts } from '../../challenge-text-loaders';
 
-export const words = {
+export const challengeTexts = {
   'all-or-none': {
     ask: {
       fine: '{first} asks everybody to store {value}. Nothing is wrong with anybody. How does it end?',

@@ -1,6 +1,6 @@
-import type { ProtocolChallengeTexts } from '../../challenge-texts';
+import type { ProtocolChallengeTexts } from '../../challenge-text-loaders';
 
-export const words = {
+export const challengeTexts = {
   'next-in-line': {
     ask: {
       next: '{old} led, and has just crashed. Who will lead next?',

@@ -1,6 +1,6 @@
-import type { ProtocolChallengeTexts } from '../../challenge-texts';
+import type { ProtocolChallengeTexts } from '../../challenge-text-loaders';
 
-export const words = {
+export const challengeTexts = {
   'who-leads': {
     ask: {
       ask: '{old} led, and has crashed. {away} had been down and missed {value}, but can vote again. Who will lead next?',

@@ -1,12 +1,12 @@
-import { OLDEST_SUPPORTED_BROWSERS } from '../../supported-browsers';
-import { oldBrowser } from '../site/old-browser';
-import { common } from './common';
-import { first } from './first';
+import { OLDEST_SUPPORTED_BROWSERS } from '../../oldest-browser-versions';
+import { oldBrowserWarning } from '../site/old-browser';
+import { commonPhrases } from './common-phrases';
+import { startupTexts } from './startup-texts';
 
-const { server } = common;
+const { server } = commonPhrases;
 
-export const app = {
-  ...first.app,
+export const appTexts = {
+  ...startupTexts.app,
   name: 'Raftarium',
   pageTitle: 'Raftarium: Raft, running',
   skip: 'Skip to the content',
@@ -110,7 +110,7 @@ export const app = {
 
   error: {
     title: 'Something went wrong',
-    old: oldBrowser(OLDEST_SUPPORTED_BROWSERS),
+    old: oldBrowserWarning(OLDEST_SUPPORTED_BROWSERS),
     text: 'Your run is not lost: the address below reopens it at the same instant.',
     detail: 'What happened',
     copy: 'Copy the address',

@@ -1,9 +1,9 @@
 import { formatInstant, formatNumber } from '../../format-numbers';
-import { common } from './common';
+import { commonPhrases } from './common-phrases';
 
 type Badge = 'follower' | 'precandidate' | 'learner' | 'spare' | 'candidate' | 'leader' | 'paused' | 'crashed';
 
-export type MarkFacts = {
+export type TimelineMarkerTextParams = {
   readonly kind:
     | 'election'
     | 'leader'
@@ -43,14 +43,14 @@ type EntryFacts = {
   readonly durable: boolean;
 };
 
-const { server } = common;
+const { server } = commonPhrases;
 
 const BADGES: Partial<Record<Badge, string>> = { precandidate: 'pre-candidate' };
 
 /** "S3", or "the cluster". */
 const somebody = (id: number | null): string => (id === null ? 'the cluster' : server(id));
 
-const moment = ({ kind, server: id, term, from, to, said }: MarkFacts): string => {
+const moment = ({ kind, server: id, term, from, to, said }: TimelineMarkerTextParams): string => {
   if (said !== undefined) return said(somebody(id));
   switch (kind) {
     case 'election':
@@ -84,11 +84,11 @@ const moment = ({ kind, server: id, term, from, to, said }: MarkFacts): string =
     case 'refusal':
       return 'a request is called off';
     case 'commit':
-      return `${somebody(id)} commits ${common.entries(from, to)}`;
+      return `${somebody(id)} commits ${commonPhrases.entries(from, to)}`;
   }
 };
 
-export const logAndTimeline = {
+export const logAndTimelineTexts = {
   log: {
     title: 'Logs',
     /** The empty command in a cell. */
@@ -114,8 +114,8 @@ export const logAndTimeline = {
     /** A configuration entry: who votes by it. */
     members: (voters: readonly number[], next: readonly number[] | null) =>
       next === null
-        ? `members ${common.servers(voters)}`
-        : `members ${common.servers(voters)} joint with ${common.servers(next)}`,
+        ? `members ${commonPhrases.servers(voters)}`
+        : `members ${commonPhrases.servers(voters)} joint with ${commonPhrases.servers(next)}`,
     row: (id: number, badge: Badge, last: number, commit: number) =>
       `${server(id)}, ${BADGES[badge] ?? badge}, ${formatNumber(last)} ${last === 1 ? 'entry' : 'entries'}, commit index ${formatNumber(commit)}`,
     progress: (match: number, next: number) => `match index ${formatNumber(match)}, next index ${formatNumber(next)}`,
@@ -136,7 +136,7 @@ export const logAndTimeline = {
     zoomOut: 'Zoom out',
     whole: 'The whole run',
     moments: 'Moments',
-    mark: (facts: MarkFacts) =>
+    mark: (facts: TimelineMarkerTextParams) =>
       `${formatInstant(facts.at)}: ${moment(facts)}${facts.others > 0 ? ` (and ${facts.others} more)` : ''}`,
     lost: (message: string) => `${message}, lost`,
     legend: {

@@ -20,7 +20,7 @@ export const messageNames: Readonly<Record<MessageName, string>> = {
 };
 
 /** What each message mark means. */
-export const messageMarks: Readonly<Record<MessageSymbol, string>> = {
+export const messageSymbolNames: Readonly<Record<MessageSymbol, string>> = {
   vote: 'RequestVote',
   granted: 'Vote granted',
   denied: 'Vote denied',

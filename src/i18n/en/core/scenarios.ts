@@ -1,9 +1,9 @@
 /** Names of scenarios by their ids. */
-import { counterexampleMomentTexts, counterexampleTexts } from '../../rule-texts';
+import { counterexampleClimaxTexts, counterexampleTexts } from '../../build-rule-texts';
 import { ruleNames } from '../player/option-names';
 import { homeScenarioNames } from './home-scenario-names';
 
-export const scenarios = {
+export const scenarioNames = {
   ...homeScenarioNames,
   'first-election': 'First election',
   'candidate-yields': 'A candidate yields',
@@ -85,7 +85,7 @@ export const scenarios = {
 };
 
 /** What each one shows. */
-export const scenarioNotes = {
+export const scenarioDescriptions = {
   'first-election': 'The first timer to run out makes a leader.',
   'candidate-yields': 'A candidate hears from the leader of its own term and follows it.',
   'split-vote': 'Two candidates at once, nobody wins; random timeouts settle the next term.',
@@ -173,8 +173,8 @@ export const scenarioNotes = {
 const at = (sees: string, tries = 'Switch the rule on again. Does it still happen?') => ({ sees, tries });
 
 /** What to see and what to try at the moment that each scenario is about. Those that break a rule have their notes. */
-export const moments = {
-  ...counterexampleMomentTexts(scenarioNotes, at),
+export const scenarioClimaxTexts = {
+  ...counterexampleClimaxTexts(scenarioDescriptions, at),
   'first-election': at('S4 asked first and has three of five votes: it leads.', 'Crash S4. Who asks next?'),
   'candidate-yields': at(
     'S2 wanted to lead too. It hears that S1 has won, and follows.',

@@ -1,19 +1,19 @@
 /** Recordings of other Rafts, and what is wrong with a file. */
-import { common } from '../core/common';
-import { logReport, type Refusal } from './log-report';
-import { mistake } from './mistakes';
+import { commonPhrases } from '../core/common-phrases';
+import { logReportTexts, type UnreadableFileCause } from './log-report';
+import { mistakeSentence } from './mistakes';
 
-const { server } = common;
+const { server } = commonPhrases;
 
 /** An error in a file: where it is, what was expected, and what was found. */
 interface ProblemFacts {
   readonly line: number;
   readonly field: string | null;
-  readonly expected: ExpectedFacts;
+  readonly expected: ExpectedValueTextParams;
   readonly found: string;
 }
 
-export type ExpectedFacts =
+export type ExpectedValueTextParams =
   | { readonly type: 'integer'; readonly low: number; readonly high: number }
   | { readonly type: 'number' | 'text' | 'boolean' | 'list' | 'object' | 'json' | 'header' | 'version' | 'newId' }
   | { readonly type: 'something' }
@@ -26,7 +26,7 @@ export type ExpectedFacts =
   | { readonly type: 'shorter'; readonly most: number };
 
 /** How often something occurs in a recording, and its first line (0: none). */
-export interface RemarkFacts {
+export interface RecordingCaveatTextParams {
   readonly count: number;
   readonly line: number;
 }
@@ -44,7 +44,7 @@ const EXPECTED = {
   something: 'at least one event',
 };
 
-function expected(one: ExpectedFacts): string {
+function expected(one: ExpectedValueTextParams): string {
   switch (one.type) {
     case 'integer':
       return `a whole number from ${one.low} to ${one.high}`;
@@ -69,10 +69,10 @@ function expected(one: ExpectedFacts): string {
   }
 }
 
-const times = ({ count }: RemarkFacts): string => (count === 1 ? 'once' : `${count} times`);
-const since = ({ line }: RemarkFacts): string => (line === 0 ? '' : `, first in line ${line}`);
+const times = ({ count }: RecordingCaveatTextParams): string => (count === 1 ? 'once' : `${count} times`);
+const since = ({ line }: RecordingCaveatTextParams): string => (line === 0 ? '' : `, first in line ${line}`);
 
-export const importErrors = {
+export const recordingImportTexts = {
   title: 'Recording',
   badge: (name: string | null): string => `Recording: ${name ?? 'pasted text'}`,
   intro: (format: 'trace' | 'logs', name: string | null, lines: number): string =>
@@ -87,27 +87,30 @@ export const importErrors = {
   noLink: 'A link cannot hold a recording. To share it, send the file.',
   reading: (name: string | null): string => `Reading ${name ?? 'the text'}`,
   mistakesTitle: 'What went wrong',
-  mistake,
+  mistake: mistakeSentence,
   /** Opens a scenario in which the same happens. */
-  example: logReport.page.example,
-  protocol: logReport.page.protocol,
-  nobodyLed: logReport.open({ type: 'noLeader' }),
+  example: logReportTexts.page.example,
+  protocol: logReportTexts.page.protocol,
+  nobodyLed: logReportTexts.open({ type: 'noLeader' }),
   remarksTitle: 'What it leaves out',
   remarks: {
-    receivedUnsent: (f: RemarkFacts): string =>
+    receivedUnsent: (f: RecordingCaveatTextParams): string =>
       `A message was received or lost, but never sent before: ${times(f)}${since(f)}.`,
-    receivedTwice: (f: RemarkFacts): string =>
+    receivedTwice: (f: RecordingCaveatTextParams): string =>
       `A message was received more often than it was sent: ${times(f)}${since(f)}.`,
-    fateUnknown: (f: RemarkFacts): string => `The fate of a message, ${times(f)}: it is shown as lost on the way.`,
-    timeGoesBack: (f: RemarkFacts): string => `Time goes back, ${times(f)}${since(f)}: the lines keep their order.`,
-    kindUnknown: (f: RemarkFacts): string => `Lines of an unknown kind were skipped: ${times(f)}${since(f)}.`,
-    actsCrashed: (f: RemarkFacts): string => `A server acts after it crashed: ${times(f)}${since(f)}.`,
-    noCommands: (_: RemarkFacts): string => 'What entries contain: logs are compared by term only.',
-    noDisk: (_: RemarkFacts): string => 'What is on disk: everything is assumed to survive a crash.',
-    noMessages: (_: RemarkFacts): string => 'Messages: none are shown.',
-    noApplied: (_: RemarkFacts): string => 'What is applied: State Machine Safety cannot be checked.',
-    noTimers: (_: RemarkFacts): string => 'Election timers: none are shown.',
-    entriesGuessed: (_: RemarkFacts): string =>
+    fateUnknown: (f: RecordingCaveatTextParams): string =>
+      `The fate of a message, ${times(f)}: it is shown as lost on the way.`,
+    timeGoesBack: (f: RecordingCaveatTextParams): string =>
+      `Time goes back, ${times(f)}${since(f)}: the lines keep their order.`,
+    kindUnknown: (f: RecordingCaveatTextParams): string =>
+      `Lines of an unknown kind were skipped: ${times(f)}${since(f)}.`,
+    actsCrashed: (f: RecordingCaveatTextParams): string => `A server acts after it crashed: ${times(f)}${since(f)}.`,
+    noCommands: (_: RecordingCaveatTextParams): string => 'What entries contain: logs are compared by term only.',
+    noDisk: (_: RecordingCaveatTextParams): string => 'What is on disk: everything is assumed to survive a crash.',
+    noMessages: (_: RecordingCaveatTextParams): string => 'Messages: none are shown.',
+    noApplied: (_: RecordingCaveatTextParams): string => 'What is applied: State Machine Safety cannot be checked.',
+    noTimers: (_: RecordingCaveatTextParams): string => 'Election timers: none are shown.',
+    entriesGuessed: (_: RecordingCaveatTextParams): string =>
       'Logs: only the last entry is mentioned, now and then; those before it are unknown.',
   },
   /** The error in one sentence. */
@@ -115,13 +118,13 @@ export const importErrors = {
     const where = line === 0 ? 'the file' : `line ${line}${field === null ? '' : `, field ${field}`}`;
     return `${where} should be ${expected(what)}; ${found === '' ? 'it is missing' : found === '""' ? 'it is empty' : `it is ${found}`}`;
   },
-  noLog: (name: string, what: Refusal): string => logReport.refusal(name, what),
+  noLog: (name: string, what: UnreadableFileCause): string => logReportTexts.refusal(name, what),
   notOpened: (name: string | null, problem: ProblemFacts | 'tooLong' | 'unreadable'): string => {
     const what = name ?? 'The text';
     if (problem === 'tooLong') return `${what} was not opened: recordings can have at most 64 MB.`;
     if (problem === 'unreadable') return `${what} was not opened: it cannot be read.`;
     if (problem.found.startsWith('"protocol-trace/'))
       return `${what} was not opened: it records another protocol than Raft, and not in Raftarium.`;
-    return `${what} was not opened: ${importErrors.problem(problem)}.`;
+    return `${what} was not opened: ${recordingImportTexts.problem(problem)}.`;
   },
 };

@@ -1,26 +1,26 @@
 /** The report on the logs of a cluster, in sentences. */
 import type {
-  BoundedTime,
+  BoundedDuration,
   ReportCaveat,
   ReportFinding,
   UnsupportedFileKind,
   VoteRefusalReason,
 } from '../../../diagnose/logs';
-import { BOUND_ROUNDING, formatMeasuredDuration, formatNumber } from '../../format-numbers';
-import { mistake } from './mistakes';
+import { formatMeasuredDuration, formatNumber, ROUNDING_FUNCTION_BY_BOUND_KIND } from '../../format-numbers';
+import { mistakeSentence } from './mistakes';
 
 type Trouble = Extract<ReportFinding, { type: 'slow' }>['trouble'];
 
 type OtherProgram = Extract<UnsupportedFileKind, { type: 'program' }>['program'];
 
-export type PropertyName = Extract<ReportFinding, { type: 'broken' }>['property'];
+export type SafetyPropertyName = Extract<ReportFinding, { type: 'broken' }>['property'];
 
 /** Why a file cannot be read. For recordings, `text` is already a sentence. */
-export type Refusal =
+export type UnreadableFileCause =
   | Exclude<UnsupportedFileKind, { type: 'recording' }>
   | { readonly type: 'recording'; readonly text: string };
 
-const PROPERTIES: Readonly<Record<PropertyName, string>> = {
+const PROPERTIES: Readonly<Record<SafetyPropertyName, string>> = {
   electionSafety: 'Election Safety',
   leaderAppendOnly: 'Leader Append-Only',
   logMatching: 'Log Matching',
@@ -80,7 +80,8 @@ const EACH: Readonly<Record<Trouble, (server: string, least: string) => string>>
 
 const BOUNDS = { exact: '', atMost: 'at most ', atLeast: 'at least ' } as const;
 
-const bounded = ({ ms, bound }: BoundedTime): string => `${BOUNDS[bound]}${span(ms, BOUND_ROUNDING[bound])}`;
+const bounded = ({ ms, bound }: BoundedDuration): string =>
+  `${BOUNDS[bound]}${span(ms, ROUNDING_FUNCTION_BY_BOUND_KIND[bound])}`;
 
 /** How a leadership ended. */
 function ended({ end, next, server }: Extract<ReportFinding, { type: 'ended' }>): string {
@@ -168,7 +169,7 @@ function handling(message: Extract<ReportFinding, { type: 'broken' }>['message']
 function finding(f: ReportFinding): string {
   switch (f.type) {
     case 'mistake':
-      return `${mistake(f.mistake)}${handling(f.message)}`;
+      return `${mistakeSentence(f.mistake)}${handling(f.message)}`;
     case 'broken':
       return `${PROPERTIES[f.property]} is broken: ${f.text ?? `${list(f.servers)} both led in term ${f.term}`}.${
         f.twice.length === 0 ? '' : ` ${list(f.twice)} voted for both.`
@@ -241,7 +242,7 @@ function aboutProgram({ name, protocol, ask, flag }: OtherProgram): string {
   return ask === undefined ? why : `${why} There, ${ask} tells who leads.`;
 }
 
-function refusal(file: string, f: Refusal): string {
+function refusal(file: string, f: UnreadableFileCause): string {
   // Pasted text has no name.
   const name = file === '' ? 'The text' : file;
   switch (f.type) {
@@ -336,4 +337,10 @@ const page = {
   more: (rest: number): string => `Show more of ${formatNumber(rest)}`,
 };
 
-export const logReport = { finding, open, refusal, property: (name: PropertyName): string => PROPERTIES[name], page };
+export const logReportTexts = {
+  finding,
+  open,
+  refusal,
+  property: (name: SafetyPropertyName): string => PROPERTIES[name],
+  page,
+};

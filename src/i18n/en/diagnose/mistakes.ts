@@ -20,7 +20,7 @@ function comparison({
   return index >= ownIndex ? ' The last term counts before the length' : ' Such a candidate must not get a vote';
 }
 
-export function mistake(f: ImplementationMistake): string {
+export function mistakeSentence(f: ImplementationMistake): string {
   switch (f.type) {
     case 'votedTwice': {
       const when = f.isRestarted ? ' when it restarted' : '';

@@ -1,5 +1,5 @@
 /** The page about the format of recordings. */
-export const traceFormat = {
+export const traceFormatTexts = {
   intro:
     'A recording is a text file with one JSON object per line: first a header, then what each server does, in order. Write down what you have; the rest is simply not shown.',
   lines: 'The lines',

@@ -1,5 +1,5 @@
 /** The embed builder: what to show, how, and the code to paste. */
-export const embedBuilder = {
+export const embedBuilderTexts = {
   title: 'Put a cluster on your page',
   about:
     'Choose what to show. The preview is the embed itself, at its real size: play it to the instant you want, then copy the code into your post, slides or notebook.',

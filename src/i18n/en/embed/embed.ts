@@ -1,6 +1,6 @@
 /** The embed. */
 import { formatInstant } from '../../format-numbers';
-import { common } from '../core/common';
+import { commonPhrases } from '../core/common-phrases';
 
 const badge: Record<string, string> = {
   leader: 'leader',
@@ -13,7 +13,7 @@ const badge: Record<string, string> = {
   snapshot: 'snapshot',
 };
 
-export const embed = {
+export const embedTexts = {
   title: 'A Raft cluster',
   open: 'Open this run',
   openHint: 'Opens this run at this instant on the full page',
@@ -24,8 +24,8 @@ export const embed = {
   track: 'Time',
   lecture: 'Lecture',
   act: 'Try',
-  crash: (id: number) => `Crash ${common.server(id)}`,
-  restart: (id: number) => `Restart ${common.server(id)}`,
+  crash: (id: number) => `Crash ${commonPhrases.server(id)}`,
+  restart: (id: number) => `Restart ${commonPhrases.server(id)}`,
   crashLeader: 'Crash the leader',
   newCluster: 'Start a new cluster',
   /** @param end in microseconds */

@@ -1,15 +1,16 @@
 /** Explanations of why something happened. */
-import { events } from './events';
-import { messageTitles } from './message-titles';
-import { overruledBy } from './overridden-decisions';
-import { recordedEvents } from './recorded-events';
-import { rules } from './rules';
 
-export const explanations = {
-  rules,
+import { messageTitles } from './message-titles';
+import { overriddenDecisionExplanations } from './overridden-decisions';
+import { recordedEventExplanations } from './recorded-events';
+import { ruleExplanations } from './rules';
+import { simulatorEventExplanations } from './simulator-events';
+
+export const explanationTexts = {
+  rules: ruleExplanations,
   /** In place of `rules.overruled`, where the reader has written what decides. */
-  overruledByFunction: overruledBy('Your function'),
-  events: { ...events, ...recordedEvents },
+  overruledByFunction: overriddenDecisionExplanations('Your function'),
+  events: { ...simulatorEventExplanations, ...recordedEventExplanations },
   messages: messageTitles,
   pane: {
     quietQuestion: 'What is happening?',

@@ -1,11 +1,11 @@
 /** What a message says, as the title of why it was sent. */
 import type { MessageType } from '../../../engine/raft';
-import type { RaftMessageFacts } from '../../explanation-text-types';
-import { common } from '../core/common';
+import type { RaftMessageTextParams } from '../../explanation-text-types';
+import { commonPhrases } from '../core/common-phrases';
 
-const { entries } = common;
+const { entries } = commonPhrases;
 
-export const messageTitles: Readonly<Record<MessageType, (facts: RaftMessageFacts) => string>> = {
+export const messageTitles: Readonly<Record<MessageType, (facts: RaftMessageTextParams) => string>> = {
   RequestVote: ({ from, to, term }) => `${from} asks ${to} for its vote in term ${term}`,
   RequestVoteResponse: ({ from, to, yes }) => (yes ? `${from} gives ${to} its vote` : `${from} refuses ${to} its vote`),
   AppendEntries: ({ from, to, count, index }) =>

@@ -1,16 +1,16 @@
 /** Sentences about what was switched on or off during a run. */
-import type { OptionChange } from '../../../engine/trace/explain/facts-types';
-import { common } from '../core/common';
-import { flagNames, ruleNames } from '../player/option-names';
+import type { OptionChange } from '../../../engine/trace/explain/transition-fact-types';
+import { commonPhrases } from '../core/common-phrases';
+import { booleanOptionNames, ruleNames } from '../player/option-names';
 
-const { server, list } = common;
+const { server, list } = commonPhrases;
 
 /** "Rules switched off: “One vote per term”. Options switched on: “PreVote”." */
-export const optionsChanged = (changes: readonly OptionChange[]): string => {
+export const optionChangesSentence = (changes: readonly OptionChange[]): string => {
   const named = (on: boolean, type: 'rule' | 'flag') =>
     changes.flatMap((change) => {
       if (change.type !== type || change.on !== on) return [];
-      return [`“${change.type === 'rule' ? ruleNames[change.rule] : flagNames[change.flag]}”`];
+      return [`“${change.type === 'rule' ? ruleNames[change.rule] : booleanOptionNames[change.flag]}”`];
     });
   const groups: [string, readonly string[]][] = [
     ['Rules switched off', named(false, 'rule')],
@@ -26,17 +26,19 @@ export const optionsChanged = (changes: readonly OptionChange[]): string => {
 };
 
 const valueChanged = (change: OptionChange): string[] => {
-  if (change.type === 'priorities') return [`Priorities: ${priorities(change.values)}.`];
+  if (change.type === 'priorities') return [`Priorities: ${prioritiesPhrase(change.values)}.`];
   if (change.type !== 'number') return [];
   return [
-    change.option === 'batchMax' ? `At most ${change.value} entries per message.` : `${snapshots(change.value)}.`,
+    change.option === 'batchMax'
+      ? `At most ${change.value} entries per message.`
+      : `${snapshotIntervalPhrase(change.value)}.`,
   ];
 };
 
-export const snapshots = (every: number): string =>
+export const snapshotIntervalPhrase = (every: number): string =>
   every === 0
     ? 'Snapshots are taken only by hand'
     : `A snapshot is taken after every ${every === 1 ? 'applied entry' : `${every} applied entries`}`;
 
-export const priorities = (values: readonly number[]): string =>
+export const prioritiesPhrase = (values: readonly number[]): string =>
   values.length === 0 ? 'all equal' : values.map((value, i) => `${server(i + 1)} ${value}`).join(', ');

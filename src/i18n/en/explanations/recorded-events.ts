@@ -1,11 +1,15 @@
 /** Events in recordings of another Raft, where the changes are known but not the rules behind them. */
-import type { TransitionFacts } from '../../../engine/trace/explain/facts-types';
-import type { TopicTexts } from '../../explanation-text-types';
-import { common } from '../core/common';
+import type { TransitionFacts } from '../../../engine/trace/explain/transition-fact-types';
+import type { ExplanationTopicTexts } from '../../explanation-text-types';
+import { commonPhrases } from '../core/common-phrases';
 
-const { server, servers } = common;
+const { server, servers } = commonPhrases;
 
-const words = (question: TopicTexts['question'], why: TopicTexts['why'], step: TopicTexts['step']): TopicTexts => ({
+const words = (
+  question: ExplanationTopicTexts['question'],
+  why: ExplanationTopicTexts['why'],
+  step: ExplanationTopicTexts['step'],
+): ExplanationTopicTexts => ({
   question,
   why,
   step,
@@ -13,9 +17,10 @@ const words = (question: TopicTexts['question'], why: TopicTexts['why'], step: T
 const me = (facts: TransitionFacts): string => server(facts.server);
 const entries = ({ from, index }: TransitionFacts): string =>
   from === index ? `entry ${index}` : `entries ${from} to ${index}`;
-const message = (f: TransitionFacts): string => (f.heartbeat ? common.heartbeat : common.message[f.message]);
+const message = (f: TransitionFacts): string =>
+  f.heartbeat ? commonPhrases.heartbeat : commonPhrases.message[f.message];
 
-export const recordedEvents = {
+export const recordedEventExplanations = {
   sawLeader: words(
     (f) => `How did ${me(f)} become leader?`,
     (f) =>

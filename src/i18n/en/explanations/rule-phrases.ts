@@ -1,14 +1,14 @@
 /** Shared pieces of the sentences about rules. */
-import type { TransitionFacts } from '../../../engine/trace/explain/facts-types';
-import type { TopicTexts } from '../../explanation-text-types';
-import { common } from '../core/common';
+import type { TransitionFacts } from '../../../engine/trace/explain/transition-fact-types';
+import type { ExplanationTopicTexts } from '../../explanation-text-types';
+import { commonPhrases } from '../core/common-phrases';
 
-const { server, servers, share, number, capital } = common;
+const { server, servers, share, number, capital } = commonPhrases;
 
-export const words = (
-  question: TopicTexts['question'],
-  why: TopicTexts['why'],
-  step: TopicTexts['step'],
+export const defineExplanation = (
+  question: ExplanationTopicTexts['question'],
+  why: ExplanationTopicTexts['why'],
+  step: ExplanationTopicTexts['step'],
   neutral: string,
 ) => ({
   question,
@@ -18,13 +18,13 @@ export const words = (
   neutral,
 });
 
-export const me = (facts: TransitionFacts): string => server(facts.server);
-export const you = (facts: TransitionFacts): string => server(facts.other);
+export const actingServerName = (facts: TransitionFacts): string => server(facts.server);
+export const otherServerName = (facts: TransitionFacts): string => server(facts.other);
 
 const isJoint = ({ nextVoters }: TransitionFacts): boolean => nextVoters.length > 0;
 
 /** "Three of five is a majority." In a joint configuration, this covers both halves. */
-export const isMajority = (facts: TransitionFacts): string => {
+export const majoritySentence = (facts: TransitionFacts): string => {
   const { count, servers: all, nextCount, nextVoters } = facts;
   const isHalf = count * 2 <= all || (isJoint(facts) && nextCount * 2 <= nextVoters.length);
   const shares = isJoint(facts)
@@ -35,7 +35,7 @@ export const isMajority = (facts: TransitionFacts): string => {
 };
 
 /** "three of five". In a joint configuration, this covers both halves and the votes so far. */
-export const needs = (facts: TransitionFacts): string => {
+export const votesNeededPhrase = (facts: TransitionFacts): string => {
   const { majority, servers: all, count, nextMajority, nextVoters, nextCount } = facts;
   if (!isJoint(facts)) return `${number(majority)} of ${number(all)}`;
   const half = (most: number, of: number, has: number) => `${number(most)} of ${number(of)} (has ${number(has)})`;
@@ -43,31 +43,31 @@ export const needs = (facts: TransitionFacts): string => {
 };
 
 /** "one vote", "two votes". */
-export const votes = (count: number, kind = 'vote'): string =>
+export const voteCountPhrase = (count: number, kind = 'vote'): string =>
   count === 1 ? `one ${kind}` : `${number(count)} ${kind}s`;
 
 /** The servers that a candidate asks: "the other four". */
-export const theOthers = ({ others, voters, nextVoters, server: id }: TransitionFacts): string => {
+export const otherServersPhrase = ({ others, voters, nextVoters, server: id }: TransitionFacts): string => {
   if (others.length === 0) return 'nobody else';
   if (others.length === 1 || !(voters.includes(id) || nextVoters.includes(id))) return servers(others);
   return `the other ${number(others.length)}`;
 };
 
 /** The end of a log, as the up-to-date check compares it. */
-export const logEnd = (index: number, term: number): string =>
+export const lastEntryPhrase = (index: number, term: number): string =>
   index === 0 ? 'is empty' : `ends with term ${term}, index ${index}`;
 
 /** "S1, S2 and S3 vote". In a joint configuration, this covers both halves. */
-export const whoVotes = ({ voters, nextVoters }: TransitionFacts): string =>
+export const votersPhrase = ({ voters, nextVoters }: TransitionFacts): string =>
   nextVoters.length === 0
     ? `${servers(voters)} ${voters.length === 1 ? 'votes' : 'vote'}`
     : `${servers(voters)} vote as the old configuration and ${servers(nextVoters)} as the new one`;
 
-export const verb = (ids: readonly number[], one: string, several: string): string =>
+export const singularOrPlural = (ids: readonly number[], one: string, several: string): string =>
   ids.length === 1 ? one : several;
 
 /** Why a server's election timer ran out. */
-export const timedOut = (f: TransitionFacts): string =>
+export const timeoutReasonSentence = (f: TransitionFacts): string =>
   f.because === 'forced'
-    ? `${me(f)} was forced to time out early.`
-    : `${me(f)} heard from no leader before its election timer ran out.`;
+    ? `${actingServerName(f)} was forced to time out early.`
+    : `${actingServerName(f)} heard from no leader before its election timer ran out.`;

@@ -1,7 +1,7 @@
 /** Bookmarks: named instants with captions. */
 import { formatInstant } from '../../format-numbers';
 
-export const bookmarks = {
+export const bookmarkTexts = {
   intro: 'Bookmark instants of this run, in the order you want to present them. The link includes them.',
   none: 'Which instant is worth coming back to? Mark it here.',
   add: 'Bookmark this instant',

@@ -1,11 +1,11 @@
 /** Client operations and their outcomes. */
 import { formatDuration, formatNumber } from '../../format-numbers';
-import { common } from '../core/common';
+import { commonPhrases } from '../core/common-phrases';
 
-const { server } = common;
+const { server } = commonPhrases;
 
 /** The state of one client operation. Server and index are 0 if there is none. */
-export interface OperationFacts {
+export interface OperationTextParams {
   readonly outcome:
     | 'ok'
     | 'fail'
@@ -32,7 +32,7 @@ export interface OperationFacts {
   readonly attempts: number;
 }
 
-const outcome = ({ outcome: type, target, index, value, age, attempts }: OperationFacts): string => {
+const outcome = ({ outcome: type, target, index, value, age, attempts }: OperationTextParams): string => {
   switch (type) {
     case 'ok':
       // Not every protocol numbers what is done.
@@ -71,7 +71,7 @@ const outcome = ({ outcome: type, target, index, value, age, attempts }: Operati
   }
 };
 
-export const client = {
+export const clientTexts = {
   to: (id: number) => `to ${server(id)}`,
   outcome,
   none: 'Nobody has asked for anything.',

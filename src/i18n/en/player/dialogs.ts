@@ -1,14 +1,15 @@
 /** The texts of panels, loaded with the first one. */
+
+import type { RuleSwitchTexts } from '../../build-rule-texts';
 import { formatDuration, formatNumber } from '../../format-numbers';
-import type { RuleSwitchTexts } from '../../rule-texts';
-import { common } from '../core/common';
-import { scenarioNotes } from '../core/scenarios';
-import { panels } from './panels';
-import { ruleSwitches } from './rule-switches';
+import { commonPhrases } from '../core/common-phrases';
+import { scenarioDescriptions } from '../core/scenarios';
+import { toolPanelTexts } from './panels';
+import { ruleSwitchTexts } from './rule-switches';
 
 /** The legend of all marks. */
 
-export const legend = {
+export const legendTexts = {
   title: 'What the marks mean',
   servers: 'Servers are circles',
   follower: 'Follower: the ring is its election timer',
@@ -72,7 +73,7 @@ export const legend = {
 const count = (n: number, one: string, many: string): string => `${formatNumber(n)} ${n === 1 ? one : many}`;
 
 /** For the shortest run in which a promise breaks, with the rules as they are. */
-export const search = {
+export const violationSearchTexts = {
   intro: 'A search crashes servers, cuts links, loses messages, and keeps the shortest run that breaks a promise.',
   seed: 'Seed',
   seedFault: 'The seed must be a whole number up to 4,294,967,295.',
@@ -95,7 +96,7 @@ export const search = {
   failed: (reason: string) => `The search stopped: ${reason}.`,
 };
 
-const { server, servers } = common;
+const { server, servers } = commonPhrases;
 
 const MEASURES = {
   terms: 'Terms passed',
@@ -103,13 +104,13 @@ const MEASURES = {
   answer: 'A client waits',
 };
 
-export const dialogs = {
-  app: panels,
-  legend,
+export const dialogTexts = {
+  app: toolPanelTexts,
+  legend: legendTexts,
 
   rulesOff: (names: readonly string[]) => `Switched off here: ${names.map((name) => `“${name}”`).join(', ')}`,
   /** Each rule that can be switched off. */
-  switches: ruleSwitches as Readonly<Record<string, RuleSwitchTexts>>,
+  switches: ruleSwitchTexts as Readonly<Record<string, RuleSwitchTexts>>,
 
   rules: {
     intro: 'Switch off a rule to see what it is for. Changes apply from the playhead on, and are part of the link.',
@@ -147,7 +148,7 @@ export const dialogs = {
       return `${MEASURES[measure]}: ${say(withRule)} with the rule, ${say(without)} without.`;
     },
     runs: (count: number): string => `Measured here, medians of ${count} runs each way.`,
-    search,
+    search: violationSearchTexts,
   },
 
   options: {
@@ -257,6 +258,6 @@ export const dialogs = {
       groups: 'Several groups',
       shortest: 'The shortest way to break each rule',
     },
-    notes: scenarioNotes,
+    notes: scenarioDescriptions,
   },
 };

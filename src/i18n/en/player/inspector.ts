@@ -1,11 +1,11 @@
 /** The inspector: the full state of a server or a message. */
 import { formatDuration, formatNumber } from '../../format-numbers';
-import type { actions } from '../core/actions';
-import { common } from '../core/common';
+import { commonPhrases } from '../core/common-phrases';
+import type { uiCommandTexts } from '../core/ui-commands';
 
 // What each action does, for key help, tooltips and the command palette.
 
-export const hints: Record<keyof typeof actions, string> = {
+export const uiCommandHints: Record<keyof typeof uiCommandTexts, string> = {
   play: 'Start or stop virtual time.',
   eventBack: 'Go back to the previous event.',
   eventForward: 'Go to the next event.',
@@ -92,7 +92,7 @@ export const hints: Record<keyof typeof actions, string> = {
   traceFormat: 'How to record what your own Raft does, so you can open it here.',
 };
 
-const { server } = common;
+const { server } = commonPhrases;
 
 const app = {
   server: {
@@ -151,14 +151,14 @@ const app = {
     transfer: 'hands over to',
     catchUp: 'catching up',
     catchUpValue: (ids: readonly number[], round: number, target: number) =>
-      `${common.servers(ids)}, round ${round}, to entry ${formatNumber(target)}`,
+      `${commonPhrases.servers(ids)}, round ${round}, to entry ${formatNumber(target)}`,
     diskSame: 'Nothing waits for the disk.',
     /** When the disk is behind memory. */
     diskBehind: (parts: readonly string[], writing: boolean) =>
       `${writing ? 'Being written' : 'Not yet on disk'}: ${parts.join(', ')}.`,
     diskTerm: (term: number) => `term ${term}`,
     diskVote: (id: number) => `the vote for ${server(id)}`,
-    diskEntries: (from: number, to: number) => common.entries(from, to),
+    diskEntries: (from: number, to: number) => commonPhrases.entries(from, to),
     diskShorter: 'a shorter log',
     votes: 'votes',
     voteStates: {
@@ -221,4 +221,4 @@ const app = {
   },
 };
 
-export const inspector = { app, hints };
+export const inspectorTexts = { app, hints: uiCommandHints };

@@ -1,15 +1,15 @@
 /** Notices, refusals and proofs, loaded with the first of them. */
 import type { Role } from '../../../engine/cluster-model';
-import type { Breakpoint, BreakpointFacts } from '../../../engine/trace/breakpoints';
+import type { Breakpoint, BreakpointHitDetails } from '../../../engine/trace/breakpoints';
 import { formatInstant } from '../../format-numbers';
-import { common } from '../core/common';
-import { importErrors } from '../diagnose/import-errors';
-import { branches, notices, refusals } from './notices';
-import { safety } from './safety';
+import { commonPhrases } from '../core/common-phrases';
+import { recordingImportTexts } from '../diagnose/import-errors';
+import { actionRefusalTexts, branchTexts, noticeTexts } from './notices';
+import { safetyTexts } from './safety';
 
 // When playback stops, and why it did.
 
-const { server, client, message } = common;
+const { server, client, message } = commonPhrases;
 
 type MessageRule = Extract<Breakpoint, { readonly type: 'message' }>;
 
@@ -17,7 +17,7 @@ const SIGNS = { equal: '=', above: '>', atLeast: '≥', below: '<', atMost: '≤
 const NUMBERS = { commitIndex: 'commitIndex', logLength: 'log length' };
 
 /** What a protocol calls its numbers and decisions. */
-export interface StopNames {
+export interface BreakpointVocabulary {
   /** "term" */
   readonly number: string;
   /** "an entry is committed" */
@@ -27,9 +27,14 @@ export interface StopNames {
   readonly roles: Readonly<Record<Role, string>>;
 }
 
-const NAMES: StopNames = { number: 'term', commit: 'an entry is committed', becomes: 'becomes', roles: common.role };
+const NAMES: BreakpointVocabulary = {
+  number: 'term',
+  commit: 'an entry is committed',
+  becomes: 'becomes',
+  roles: commonPhrases.role,
+};
 
-const numberName = (what: 'term' | keyof typeof NUMBERS, { number }: StopNames): string =>
+const numberName = (what: 'term' | keyof typeof NUMBERS, { number }: BreakpointVocabulary): string =>
   what === 'term' ? number : NUMBERS[what];
 
 const anyServer = (id: number): string => (id === 0 ? 'any server' : server(id));
@@ -61,7 +66,7 @@ const TOLD = {
   unknown: 'gave up',
 };
 
-export const stops = {
+export const breakpointTexts = {
   signs: SIGNS,
   names: NAMES,
   outcomes: OUTCOMES,
@@ -70,7 +75,7 @@ export const stops = {
   message: (type: string): string => (type === 'any' ? 'any message' : nameOf(type)),
 
   /** A rule in words, after "Stops when". */
-  rule: (rule: Breakpoint, names: StopNames): string => {
+  rule: (rule: Breakpoint, names: BreakpointVocabulary): string => {
     switch (rule.type) {
       case 'leader':
         return 'a server becomes leader';
@@ -94,7 +99,7 @@ export const stops = {
   },
 
   /** Why playback stopped. */
-  stopped: (rule: Breakpoint, facts: BreakpointFacts, at: number, names: StopNames): string => {
+  stopped: (rule: Breakpoint, facts: BreakpointHitDetails, at: number, names: BreakpointVocabulary): string => {
     const say = (text: string) => `Stopped at ${formatInstant(at)}: ${text}.`;
     switch (rule.type) {
       case 'leader':
@@ -128,13 +133,13 @@ export const stops = {
   },
 };
 
-export const noticeBundle = {
-  notices,
-  refusals,
-  branches,
-  safety,
-  imports: importErrors,
-  stops,
+export const noticeTextBundle = {
+  notices: noticeTexts,
+  refusals: actionRefusalTexts,
+  branches: branchTexts,
+  safety: safetyTexts,
+  imports: recordingImportTexts,
+  stops: breakpointTexts,
   saving: {
     trace: 'Saving the trace',
     share: (part: number) => `${Math.floor(part * 100)}%`,

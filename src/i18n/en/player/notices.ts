@@ -1,28 +1,30 @@
 import { formatInstant } from '../../format-numbers';
-import { common } from '../core/common';
+import { commonPhrases } from '../core/common-phrases';
 
-const { server } = common;
+const { server } = commonPhrases;
 
 /** The server, link or client that a refused action was about. */
-export interface ActionFacts {
+export interface RefusedActionTextParams {
   readonly server?: number;
   readonly from?: number;
   readonly to?: number | null;
   readonly client?: number;
 }
 
-const name = (facts: ActionFacts): string => (facts.server === undefined ? 'That server' : server(facts.server));
-const target = (facts: ActionFacts): string =>
+const name = (facts: RefusedActionTextParams): string =>
+  facts.server === undefined ? 'That server' : server(facts.server);
+const target = (facts: RefusedActionTextParams): string =>
   facts.to === undefined || facts.to === null ? 'That server' : server(facts.to);
-const client = (facts: ActionFacts): string => (facts.client === undefined ? 'That client' : `Client ${facts.client}`);
-const way = (facts: ActionFacts): string => `from ${server(facts.from ?? 0)} to ${server(facts.to ?? 0)}`;
+const client = (facts: RefusedActionTextParams): string =>
+  facts.client === undefined ? 'That client' : `Client ${facts.client}`;
+const way = (facts: RefusedActionTextParams): string => `from ${server(facts.from ?? 0)} to ${server(facts.to ?? 0)}`;
 
 const sentence =
-  (make: (facts: ActionFacts) => string) =>
-  (facts: ActionFacts): string =>
+  (make: (facts: RefusedActionTextParams) => string) =>
+  (facts: RefusedActionTextParams): string =>
     make(facts);
 
-export const refusals = {
+export const actionRefusalTexts = {
   noServer: sentence(() => 'There is no such server in this cluster.'),
   crashed: sentence((facts) => `${name(facts)} has crashed: restart it first.`),
   notCrashed: sentence((facts) => `${name(facts)} is running, so there is nothing to restart.`),
@@ -104,7 +106,7 @@ interface NotOpenedFacts {
   readonly error: LinkFaultFacts['error'];
 }
 
-export const notices = {
+export const noticeTexts = {
   branchKept: (facts: { readonly name: string }): string =>
     `The run now continues differently. The earlier one is saved as branch ${facts.name}.`,
   branchOpened: (facts: { readonly name: string }): string => `Now open: ${facts.name}.`,
@@ -142,7 +144,7 @@ export const notices = {
   dismiss: 'Dismiss',
 };
 
-export const branches = {
+export const branchTexts = {
   name: (letter: string): string => `Branch ${letter}`,
   leftAt: (at: number): string => `left at ${formatInstant(at)}`,
   actions: (count: number): string => (count === 1 ? '1 action' : `${count} actions`),

@@ -36,7 +36,7 @@ export const ruleNames = {
 
 export type RuleName = keyof typeof ruleNames;
 
-export const flagNames = {
+export const booleanOptionNames = {
   noop: 'Empty entry of a new leader',
   conflictHint: 'Conflict hint',
   pipeline: 'Pipelining',

@@ -1,10 +1,10 @@
 /** The texts of panels: dialogs and sheets. */
-import { common } from '../core/common';
-import type { Shares } from '../core/first';
+import { commonPhrases } from '../core/common-phrases';
+import type { VoterCounts } from '../core/startup-texts';
 
-const { server } = common;
+const { server } = commonPhrases;
 
-export const panels = {
+export const toolPanelTexts = {
   apply: 'Apply',
 
   panels: {
@@ -41,8 +41,8 @@ export const panels = {
     apply: 'Cut',
     heal: 'Heal the network',
     draw: 'Draw the cut instead',
-    majority: (side: string, shares: Shares) => {
-      const [old, next] = shares.map(({ granted, all }) => common.share(granted, all));
+    majority: (side: string, shares: VoterCounts) => {
+      const [old, next] = shares.map(({ granted, all }) => commonPhrases.share(granted, all));
       return `Side ${side} has ${next === undefined ? old : `${old} old and ${next} new voters`}: a majority.`;
     },
     noMajority: 'No side has a majority, so nothing can be committed.',

@@ -1,7 +1,7 @@
-import { withRuleNames } from '../../rule-texts';
+import { withRuleNames } from '../../build-rule-texts';
 import { ruleNames } from './option-names';
 
-export const ruleSwitches = withRuleNames(ruleNames, {
+export const ruleSwitchTexts = withRuleNames(ruleNames, {
   voteTwice: {
     says: 'Each server votes for one candidate per term (§5.2).',
     breaks: 'two leaders in one term.',

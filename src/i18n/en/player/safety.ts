@@ -1,11 +1,11 @@
 /** Safety checks: properties, proofs that one is broken, rules that are off, and what clients saw. */
 import { formatInstant, formatNumber } from '../../format-numbers';
-import { common } from '../core/common';
+import { commonPhrases } from '../core/common-phrases';
 
-const { server, client, capital } = common;
+const { server, client, capital } = commonPhrases;
 
 /** A part of a proof. Unused numbers are 0, unused texts are ''. */
-export interface ProofFacts {
+export interface ProofStepTextParams {
   readonly server: number;
   readonly other: number;
   readonly client: number;
@@ -33,7 +33,7 @@ interface CheckedFacts {
 }
 
 /** One client operation, as it is drawn. Times are in microseconds, or null. */
-export interface DrawnFacts {
+export interface HistoryBarTextParams {
   readonly client: number;
   readonly operation: string;
   readonly isRead: boolean;
@@ -52,15 +52,16 @@ const told = (value: string | null): string => (value === null || value === '' ?
 /** What servers decide on in two-phase commit. */
 const OUTCOMES: Readonly<Record<string, string>> = { commit: 'do it', abort: 'call it off' };
 
-const entry = ({ index, entryTerm }: ProofFacts): string => `entry ${formatNumber(index)} of term ${entryTerm}`;
+const entry = ({ index, entryTerm }: ProofStepTextParams): string =>
+  `entry ${formatNumber(index)} of term ${entryTerm}`;
 
-const answer = (f: Pick<ProofFacts, 'operation' | 'isRead' | 'value'>): string =>
+const answer = (f: Pick<ProofStepTextParams, 'operation' | 'isRead' | 'value'>): string =>
   f.isRead
     ? `${f.operation} was answered with ${told(f.value)}`
     : `${f.operation} was acknowledged, with the value ${told(f.value)}`;
 
 /** What a protocol promises. */
-export interface PropertyWords {
+export interface SafetyPropertyTexts {
   readonly name: string;
   readonly statement: string;
   /** Where the paper says so. */
@@ -68,17 +69,17 @@ export interface PropertyWords {
   /** How much has been checked, if it is counted. */
   readonly checked?: (facts: CheckedFacts) => string;
   /** The notice when it breaks. Its facts come from the last part of the proof. */
-  readonly broken: (facts: ProofFacts, servers: readonly number[]) => string;
+  readonly broken: (facts: ProofStepTextParams, servers: readonly number[]) => string;
 }
 
-const properties: Readonly<Record<string, PropertyWords>> = {
+const properties: Readonly<Record<string, SafetyPropertyTexts>> = {
   electionSafety: {
     name: 'Election Safety',
     statement: 'At most one leader is elected in a term.',
     section: 'Figure 3; §5.2',
     checked: (f) => `${some(f.elections, 'candidacy', 'candidacies')}, ${some(f.leaders, 'leader', 'leaders')}`,
     broken: (f, servers) =>
-      `Election Safety is broken: ${common.servers(servers)} were both elected in term ${f.term}.`,
+      `Election Safety is broken: ${commonPhrases.servers(servers)} were both elected in term ${f.term}.`,
   },
   leaderAppendOnly: {
     name: 'Leader Append-Only',
@@ -94,7 +95,7 @@ const properties: Readonly<Record<string, PropertyWords>> = {
     section: 'Figure 3; §5.3',
     checked: (f) => `${some(f.entries, 'entry', 'entries')} compared`,
     broken: (f, servers) =>
-      `Log Matching is broken: ${common.servers(servers)} both have ${entry(f)}, but their logs differ.`,
+      `Log Matching is broken: ${commonPhrases.servers(servers)} both have ${entry(f)}, but their logs differ.`,
   },
   leaderCompleteness: {
     name: 'Leader Completeness',
@@ -112,7 +113,7 @@ const properties: Readonly<Record<string, PropertyWords>> = {
     broken: (f, servers) =>
       servers.length < 2
         ? `State Machine Safety is broken: ${server(f.server)} applied two different commands at index ${f.index}.`
-        : `State Machine Safety is broken: ${common.servers(servers)} applied different commands at index ${f.index}.`,
+        : `State Machine Safety is broken: ${commonPhrases.servers(servers)} applied different commands at index ${f.index}.`,
   },
   linearizability: {
     name: 'Linearizability',
@@ -123,7 +124,7 @@ const properties: Readonly<Record<string, PropertyWords>> = {
   },
 };
 
-export const safety = {
+export const safetyTexts = {
   intro: 'Checked after every event, up to the instant you see.',
   waiting: 'Loading the checks…',
   properties,
@@ -133,30 +134,32 @@ export const safety = {
   /** The notice about a promise that has only a name, because a reader wrote it. */
   broken: (promise: string): string => `This promise is broken: ${promise}.`,
   /** The notice of two leaders where one of them was not elected. */
-  bothLed: (f: ProofFacts, servers: readonly number[]): string =>
-    `Election Safety is broken: ${common.servers(servers)} both led term ${f.term}.`,
+  bothLed: (f: ProofStepTextParams, servers: readonly number[]): string =>
+    `Election Safety is broken: ${commonPhrases.servers(servers)} both led term ${f.term}.`,
   /** What each part of a proof shows. */
   proof: {
-    voted: (f: ProofFacts): string =>
+    voted: (f: ProofStepTextParams): string =>
       `${server(f.server)} voted for ${f.other === f.server ? 'itself' : server(f.other)} in term ${f.term}`,
-    elected: (f: ProofFacts): string => `${server(f.server)} was elected leader of term ${f.term}`,
-    ledOn: (f: ProofFacts): string => `${server(f.server)} led, took term ${f.term} and went on leading`,
-    electedWithout: (f: ProofFacts): string =>
+    elected: (f: ProofStepTextParams): string => `${server(f.server)} was elected leader of term ${f.term}`,
+    ledOn: (f: ProofStepTextParams): string => `${server(f.server)} led, took term ${f.term} and went on leading`,
+    electedWithout: (f: ProofStepTextParams): string =>
       `${server(f.server)} was elected leader of term ${f.term} without ${entry(f)}`,
-    committed: (f: ProofFacts): string => `${server(f.server)}, leader of term ${f.term}, committed ${entry(f)}`,
-    overwrote: (f: ProofFacts): string => `${server(f.server)}, leader of term ${f.term}, lost ${entry(f)}`,
-    appended: (f: ProofFacts): string => `${server(f.server)} stored ${entry(f)}`,
-    appendedOther: (f: ProofFacts): string =>
+    committed: (f: ProofStepTextParams): string =>
+      `${server(f.server)}, leader of term ${f.term}, committed ${entry(f)}`,
+    overwrote: (f: ProofStepTextParams): string => `${server(f.server)}, leader of term ${f.term}, lost ${entry(f)}`,
+    appended: (f: ProofStepTextParams): string => `${server(f.server)} stored ${entry(f)}`,
+    appendedOther: (f: ProofStepTextParams): string =>
       `${server(f.server)} stored ${entry(f)} too, but its log differs up to there`,
-    applied: (f: ProofFacts): string => `${server(f.server)} applied ${entry(f)}`,
-    appliedOther: (f: ProofFacts): string =>
+    applied: (f: ProofStepTextParams): string => `${server(f.server)} applied ${entry(f)}`,
+    appliedOther: (f: ProofStepTextParams): string =>
       `${server(f.server)} applied another command at index ${f.index}, of term ${f.entryTerm}`,
-    chosen: (f: ProofFacts): string => `With ${server(f.server)}, a majority had accepted ${told(f.value)}`,
-    decided: (f: ProofFacts): string => `${server(f.server)} decided: ${OUTCOMES[f.value ?? ''] ?? told(f.value)}`,
-    ledWithout: (f: ProofFacts): string => `${server(f.server)} began to lead without that write`,
-    asked: (f: ProofFacts): string => `${capital(client(f.client))} asked for ${f.operation}`,
-    answered: (f: ProofFacts): string => `${capital(client(f.client))}: ${answer(f)}`,
-    answeredBefore: (f: ProofFacts): string => `${capital(client(f.client))}: ${answer(f)}`,
+    chosen: (f: ProofStepTextParams): string => `With ${server(f.server)}, a majority had accepted ${told(f.value)}`,
+    decided: (f: ProofStepTextParams): string =>
+      `${server(f.server)} decided: ${OUTCOMES[f.value ?? ''] ?? told(f.value)}`,
+    ledWithout: (f: ProofStepTextParams): string => `${server(f.server)} began to lead without that write`,
+    asked: (f: ProofStepTextParams): string => `${capital(client(f.client))} asked for ${f.operation}`,
+    answered: (f: ProofStepTextParams): string => `${capital(client(f.client))}: ${answer(f)}`,
+    answeredBefore: (f: ProofStepTextParams): string => `${capital(client(f.client))}: ${answer(f)}`,
   },
   proofTitle: 'Proof',
   open: 'Show the proof',
@@ -173,7 +176,7 @@ export const safety = {
     /** @param from where the time shown begins */
     empty: (from: number): string =>
       from === 0 ? 'No client requests yet.' : `No client requests since ${formatInstant(from)}.`,
-    operation: (f: DrawnFacts): string => {
+    operation: (f: HistoryBarTextParams): string => {
       const who = `${capital(client(f.client))}, ${f.operation}`;
       const when =
         f.to === null ? `since ${formatInstant(f.from)}` : `${formatInstant(f.from)} to ${formatInstant(f.to)}`;

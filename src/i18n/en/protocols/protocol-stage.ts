@@ -3,7 +3,7 @@
 import type { MessageSymbol } from '../../../engine/cluster-model';
 import type { ProtocolId } from '../../../engine/protocols/protocol-definition';
 
-export const protocolStage = {
+export const nonRaftStageTexts = {
   names: {
     raft: 'Raft',
     'two-phase-commit': 'Two-phase commit',

@@ -1,21 +1,21 @@
 import type { NonRaftProtocolId } from '../../../engine/protocols/protocol-definition';
-import type { MessageFacts, StepFacts } from '../../protocol-facts';
-import type { RuleSwitchTexts } from '../../rule-texts';
-import type { PropertyWords } from '../player/safety';
-import { protocolStage } from './protocol-stage';
+import type { RuleSwitchTexts } from '../../build-rule-texts';
+import type { ProtocolMessageTextParams, ProtocolStepTextParams } from '../../protocol-text-params';
+import type { SafetyPropertyTexts } from '../player/safety';
+import { nonRaftStageTexts } from './protocol-stage';
 
-type StateWords = Readonly<Record<string, (facts: MessageFacts) => string>>;
+type StateWords = Readonly<Record<string, (facts: ProtocolMessageTextParams) => string>>;
 
 /** What a protocol promises, and what has happened when it breaks. */
-const promise = (name: string, statement: string, broken: string): PropertyWords => ({
+const promise = (name: string, statement: string, broken: string): SafetyPropertyTexts => ({
   name,
   statement,
   broken: () => `${name} is broken: ${broken}.`,
 });
 
 /** The protocols beside Raft. */
-export const protocols = {
-  ...protocolStage,
+export const nonRaftProtocolTexts = {
+  ...nonRaftStageTexts,
   /** What these numbers are. */
   numberNames: {
     paxos: 'number',
@@ -136,7 +136,7 @@ export const protocols = {
     ),
     onePrimary: promise('One primary', 'Every view begins only once.', 'a view has begun twice'),
     sameAnswer: promise('Exactly once', 'No request is carried out twice.', 'a request was carried out twice'),
-  } as Readonly<Record<string, PropertyWords>>,
+  } as Readonly<Record<string, SafetyPropertyTexts>>,
   /** Promises of the same name that say something else in one protocol. */
   promisesOf: {
     paxos: {
@@ -158,7 +158,7 @@ export const protocols = {
         'a write was carried out, and the new leader does not have it',
       ),
     },
-  } as Readonly<Record<string, Readonly<Record<string, PropertyWords>>>>,
+  } as Readonly<Record<string, Readonly<Record<string, SafetyPropertyTexts>>>>,
   rulesAbout: 'Every rule is there for a reason. Leave one out, and the run begins anew without it.',
   /** Why a protocol has no rules to leave out. */
   noRules: {
@@ -235,67 +235,69 @@ export const protocols = {
   },
   openRun: 'Take over this run',
   actionsDone: {
-    crash: ({ s }: StepFacts) => `${s} crashes, and forgets what was only in its memory.`,
-    restart: ({ s }: StepFacts) => `${s} starts again.`,
-    pause: ({ s }: StepFacts) => `${s} falls asleep.`,
-    resume: ({ s }: StepFacts) => `${s} wakes up.`,
-    isolate: ({ s }: StepFacts) => `${s} is cut off from everybody.`,
-    rejoin: ({ s }: StepFacts) => `${s} can reach the others again.`,
+    crash: ({ s }: ProtocolStepTextParams) => `${s} crashes, and forgets what was only in its memory.`,
+    restart: ({ s }: ProtocolStepTextParams) => `${s} starts again.`,
+    pause: ({ s }: ProtocolStepTextParams) => `${s} falls asleep.`,
+    resume: ({ s }: ProtocolStepTextParams) => `${s} wakes up.`,
+    isolate: ({ s }: ProtocolStepTextParams) => `${s} is cut off from everybody.`,
+    rejoin: ({ s }: ProtocolStepTextParams) => `${s} can reach the others again.`,
     partition: () => 'The network splits.',
-    cut: ({ from, to }: StepFacts) => `The cable from ${from} to ${to} breaks.`,
+    cut: ({ from, to }: ProtocolStepTextParams) => `The cable from ${from} to ${to} breaks.`,
     heal: () => 'The network is whole again.',
-    setDisk: ({ s }: StepFacts) => `${s} gets another disk.`,
-    refuse: ({ s, yes }: StepFacts) => (yes ? `${s} takes writes again.` : `From now on, ${s} takes no writes.`),
-    repair: ({ from, to }: StepFacts) => `The cable from ${from} to ${to} works again.`,
-    hold: ({ from, to }: StepFacts) => `Whatever ${from} sends to ${to} has to wait.`,
-    release: ({ from, to }: StepFacts) => `${to} gets what ${from} has sent.`,
-    drop: ({ from, to }: StepFacts) =>
+    setDisk: ({ s }: ProtocolStepTextParams) => `${s} gets another disk.`,
+    refuse: ({ s, yes }: ProtocolStepTextParams) =>
+      yes ? `${s} takes writes again.` : `From now on, ${s} takes no writes.`,
+    repair: ({ from, to }: ProtocolStepTextParams) => `The cable from ${from} to ${to} works again.`,
+    hold: ({ from, to }: ProtocolStepTextParams) => `Whatever ${from} sends to ${to} has to wait.`,
+    release: ({ from, to }: ProtocolStepTextParams) => `${to} gets what ${from} has sent.`,
+    drop: ({ from, to }: ProtocolStepTextParams) =>
       from === '' || to === '' ? 'A message will never arrive.' : `A message from ${from} to ${to} will never arrive.`,
     duplicate: () => 'This message will arrive twice.',
     deliver: () => 'This message arrives at once.',
     setNetwork: () => 'The network changes its speed or its losses.',
-    setLink: ({ from, to }: StepFacts) => `The cable from ${from} to ${to} changes its speed or its losses.`,
+    setLink: ({ from, to }: ProtocolStepTextParams) =>
+      `The cable from ${from} to ${to} changes its speed or its losses.`,
     setTiming: () => 'The servers have more patience, or less.',
     setClients: () => 'The clients change their pace.',
     crashClient: () => 'A client crashes.',
     restartClient: () => 'The client is back, and asks again.',
-    expireTimer: ({ s }: StepFacts) => `${s} loses its patience.`,
-    setClock: ({ s }: StepFacts) => `${s} gets another clock.`,
-    clientRequest: ({ value, to }: StepFacts) =>
+    expireTimer: ({ s }: ProtocolStepTextParams) => `${s} loses its patience.`,
+    setClock: ({ s }: ProtocolStepTextParams) => `${s} gets another clock.`,
+    clientRequest: ({ value, to }: ProtocolStepTextParams) =>
       to === '' ? `A client wants to store ${value}.` : `A client asks ${to} to store ${value}.`,
-  } as Readonly<Record<string, (facts: StepFacts) => string>>,
+  } as Readonly<Record<string, (facts: ProtocolStepTextParams) => string>>,
   /** An event that changes nothing, such as a sign of life. */
   routine: 'Nothing new.',
   busy: 'The client still waits for an answer, and asks for nothing new.',
   crashWhileWriting: (id: number) => `S${id} crashes before its disk is done. What it was writing is lost.`,
-  written: ({ s }: StepFacts) => `${s} has finished writing to its disk.`,
-  lost: ({ from, to }: StepFacts) => `What ${from} sent to ${to} is lost.`,
-  lostRequest: ({ to }: StepFacts) => `What a client sent to ${to} is lost.`,
-  lostAnswer: ({ from }: StepFacts) => `What ${from} sent to a client is lost.`,
+  written: ({ s }: ProtocolStepTextParams) => `${s} has finished writing to its disk.`,
+  lost: ({ from, to }: ProtocolStepTextParams) => `What ${from} sent to ${to} is lost.`,
+  lostRequest: ({ to }: ProtocolStepTextParams) => `What a client sent to ${to} is lost.`,
+  lostAnswer: ({ from }: ProtocolStepTextParams) => `What ${from} sent to a client is lost.`,
   answered: 'The client hears the answer.',
   /** What marks on the timeline stand for. */
   moments: {
     election: (s: string) => `${s} asks the others`,
     leader: (s: string) => `${s} leads`,
   } as Readonly<Record<string, (s: string) => string>>,
-  unheard: ({ to }: StepFacts) => `${to} is down, so nobody hears the client. It will ask again.`,
+  unheard: ({ to }: ProtocolStepTextParams) => `${to} is down, so nobody hears the client. It will ask again.`,
   /** What becomes of a request, as its client sees it. */
   requestNews: {
-    ok: ({ value }: StepFacts) => `The client hears that ${value} is stored.`,
+    ok: ({ value }: ProtocolStepTextParams) => `The client hears that ${value} is stored.`,
     /** `told`: what was chosen instead, if that is why. */
-    fail: ({ value, told }: StepFacts) =>
+    fail: ({ value, told }: ProtocolStepTextParams) =>
       told === ''
         ? `The client hears “no”: ${value} will not be stored.`
         : `The client hears that ${value} comes too late: only one request is chosen here, and that was another, with the value ${told}.`,
-    unknown: ({ value }: StepFacts) =>
+    unknown: ({ value }: ProtocolStepTextParams) =>
       `The client has waited long enough and gives up. It can’t know whether ${value} will still be stored.`,
     /** Somebody named the server, or the one that sent the client on. */
-    waits: ({ value, to }: StepFacts) =>
+    waits: ({ value, to }: ProtocolStepTextParams) =>
       `The client has no answer yet, and sends ${value} to ${to} again. It was told whom to ask, so it tries nobody else.`,
-    again: ({ value, to }: StepFacts) => `The client has no answer yet, and sends ${value} to ${to}.`,
+    again: ({ value, to }: ProtocolStepTextParams) => `The client has no answer yet, and sends ${value} to ${to}.`,
   },
   /** A message of a protocol that the reader wrote. */
-  sends: ({ from, to, value }: MessageFacts) => `${from} sends ${to}: ${value}.`,
+  sends: ({ from, to, value }: ProtocolMessageTextParams) => `${from} sends ${to}: ${value}.`,
   /** They say what a server has heard, not how things are elsewhere: without a rule, or after a crash, the two differ. */
   rules: {
     // What readers wrote, and what no rule is about.
@@ -408,7 +410,7 @@ export const protocols = {
     prepareOk: ({ s, carried }) => `${s} keeps ${carried} in memory and confirms.`,
     execute: ({ s, value }) => `${s} carries out ${value}.`,
     advanceOp: ({ s, value }) => `${s} puts ${value} next in line and sends it to its backups.`,
-  } as Readonly<Record<string, (facts: StepFacts) => string>>,
+  } as Readonly<Record<string, (facts: ProtocolStepTextParams) => string>>,
   /** What a message says, by its type. */
   messages: {
     copying: { Copy: ({ from, to, value }) => `${from} sends ${to} a copy${value === '' ? '' : ` of ${value}`}.` },

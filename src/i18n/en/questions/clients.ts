@@ -1,4 +1,4 @@
-export const words = {
+export const faqTexts = {
   'read-from-leader': {
     ask: 'Reading from the leader sounds safe. Why isn’t it?',
     answer:

@@ -1,5 +1,5 @@
 /** The texts around the questions. */
-export const contents = {
+export const faqListTexts = {
   title: 'Questions',
   about: 'What people ask about Raft. Each answer comes with a run that shows it, stopped at the right moment.',
   topics: {

@@ -1,4 +1,4 @@
-export const words = {
+export const faqTexts = {
   'voted-for-null': {
     ask: 'A higher term arrives: do I set votedFor to null or to the sender?',
     answer:

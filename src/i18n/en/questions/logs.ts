@@ -1,4 +1,4 @@
-export const words = {
+export const faqTexts = {
   'figure-8': {
     ask: 'How does “commit only entries of the current term” solve Figure 8?',
     answer:

@@ -1,4 +1,4 @@
-export const words = {
+export const faqTexts = {
   'two-leaders': {
     ask: 'Can Raft end up with two leaders, a split brain?',
     answer:

@@ -1,4 +1,4 @@
-export const words = {
+export const faqTexts = {
   'joint-consensus': {
     ask: 'What are Cold and Cnew, and when does joint consensus end?',
     answer:

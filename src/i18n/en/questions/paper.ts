@@ -1,4 +1,4 @@
-export const words = {
+export const faqTexts = {
   'election-safety': {
     ask: 'What is Election Safety?',
     answer:

@@ -1,4 +1,4 @@
-export const words = {
+export const faqTexts = {
   'etcd-slow-disk': {
     ask: 'Why does etcd lose its leader when the disk is slow?',
     answer:

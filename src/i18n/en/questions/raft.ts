@@ -1,4 +1,4 @@
-export const words = {
+export const faqTexts = {
   'what-is-raft': {
     ask: 'What is Raft, in short?',
     answer:

@@ -1,18 +1,18 @@
 /** The cluster for screen readers: its state at a glance, and what just happened. */
-import type { LeaderDutyFacts, OptionFacts, ServerFacts } from '../../../engine/trace/explain/describe-frame';
-import { common } from '../core/common';
-import { priorities, snapshots } from '../explanations/option-changes';
-import { flagNames, ruleNames } from '../player/option-names';
-import { messageCounts } from './message-counts';
+import type { ActiveOptionFacts, LeaderActivityFacts, ServerFacts } from '../../../engine/trace/explain/describe-frame';
+import { commonPhrases } from '../core/common-phrases';
+import { prioritiesPhrase, snapshotIntervalPhrase } from '../explanations/option-changes';
+import { booleanOptionNames, ruleNames } from '../player/option-names';
+import { messagePluralForms } from './message-plurals';
 
-const { server, servers, number, capital, list } = common;
+const { server, servers, number, capital, list } = commonPhrases;
 
 const names: Readonly<Record<string, string>> = ruleNames;
 
 type Link = { readonly from: number; readonly to: number };
 
 /** Who votes; `next`: the new half of a joint configuration, otherwise empty. */
-export interface Members {
+export interface ConfigurationVoters {
   readonly voters: readonly number[];
   readonly next: readonly number[];
 }
@@ -27,7 +27,7 @@ interface AnnouncementFacts {
   readonly handover: { readonly from: number; readonly to: number; readonly failed: boolean } | null;
   readonly learners: readonly number[];
   readonly gaveUp: boolean;
-  readonly configuration: Members | null;
+  readonly configuration: ConfigurationVoters | null;
   readonly rolledBack: readonly number[];
   readonly installed: readonly number[];
   readonly crashed: readonly number[];
@@ -56,7 +56,7 @@ const held = ({ role, votes, majority, joint }: ServerFacts): string => {
 
 const MEMBERSHIP = { voter: '', learner: 'learner without a vote, ', spare: 'not a member, ' };
 
-const members = ({ voters, next }: Members): string =>
+const members = ({ voters, next }: ConfigurationVoters): string =>
   next.length === 0
     ? `${servers(voters)} ${voters.length === 1 ? 'votes' : 'vote'}`
     : `Joint configuration: decisions need a majority of ${servers(voters)} and one of ${servers(next)}`;
@@ -69,7 +69,7 @@ const vote = ({ votedFor, server: id }: ServerFacts): string => {
   return votedFor === id ? 'voted for itself' : `voted for ${server(votedFor)}`;
 };
 
-export const describe = {
+export const clusterDescriptionTexts = {
   leaders: (leaders: readonly { readonly server: number; readonly term: number }[], term: number): string => {
     if (leaders.length === 0) return term === 0 ? 'No leader yet.' : `No leader in term ${term}.`;
     return `${list(leaders.map((leader) => `${server(leader.server)} leads term ${leader.term}`))}.`;
@@ -80,10 +80,10 @@ export const describe = {
     if (status === 'crashed')
       return `${server(facts.server)}: ${membership}crashed; on disk term ${term}, ${vote(facts)}, ${stored(facts)}.`;
     const paused = status === 'paused' ? 'paused, ' : '';
-    return `${server(facts.server)}: ${membership}${paused}${common.role[role]} in term ${term}${held(facts)}, ${vote(facts)}, ${stored(facts)}, ${committed(facts)}.`;
+    return `${server(facts.server)}: ${membership}${paused}${commonPhrases.role[role]} in term ${term}${held(facts)}, ${vote(facts)}, ${stored(facts)}, ${committed(facts)}.`;
   },
-  members: (configuration: Members): string => `${members(configuration)}.`,
-  duties: (facts: LeaderDutyFacts): string => {
+  members: (configuration: ConfigurationVoters): string => `${members(configuration)}.`,
+  duties: (facts: LeaderActivityFacts): string => {
     const duties: string[] = [];
     if (facts.target > 0) duties.push(`hands over to ${server(facts.target)}`);
     if (facts.newcomers.length > 0) duties.push(`brings ${servers(facts.newcomers)} up to date, round ${facts.round}`);
@@ -92,15 +92,15 @@ export const describe = {
     if (facts.lease) duties.push('holds a lease');
     return `${server(facts.server)} ${list(duties)}.`;
   },
-  options: ({ broken, on, snapshotEvery, priorities: wanted }: OptionFacts): string =>
+  options: ({ broken, on, snapshotEvery, priorities: wanted }: ActiveOptionFacts): string =>
     [
       ...(broken.length > 0 ? [`Rules switched off: ${list(broken.map((rule) => `“${names[rule]}”`))}.`] : []),
-      ...(on.length > 0 ? [`Options switched on: ${list(on.map((flag) => `“${flagNames[flag]}”`))}.`] : []),
-      ...(snapshotEvery > 0 ? [`${snapshots(snapshotEvery)}.`] : []),
-      ...(wanted.length > 0 ? [`Priorities: ${priorities(wanted)}.`] : []),
+      ...(on.length > 0 ? [`Options switched on: ${list(on.map((flag) => `“${booleanOptionNames[flag]}”`))}.`] : []),
+      ...(snapshotEvery > 0 ? [`${snapshotIntervalPhrase(snapshotEvery)}.`] : []),
+      ...(wanted.length > 0 ? [`Priorities: ${prioritiesPhrase(wanted)}.`] : []),
     ].join(' '),
-  messages: (counts: readonly { readonly type: keyof typeof messageCounts; readonly count: number }[]): string =>
-    `In flight: ${list(counts.map(({ type, count }) => `${count} ${messageCounts[type][count === 1 ? 0 : 1]}`))}.`,
+  messages: (counts: readonly { readonly type: keyof typeof messagePluralForms; readonly count: number }[]): string =>
+    `In flight: ${list(counts.map(({ type, count }) => `${count} ${messagePluralForms[type][count === 1 ? 0 : 1]}`))}.`,
   partition: (groups: readonly (readonly number[])[]): string =>
     `The network is partitioned: ${groups.map((group) => servers(group)).join(' | ')}.`,
   isolated: (ids: readonly number[]): string => `${servers(ids)} ${ids.length === 1 ? 'is' : 'are'} isolated.`,
@@ -108,7 +108,7 @@ export const describe = {
   holds: (links: readonly Link[]): string => `Held: ${list(links.map(link))}.`,
 };
 
-export const announce = (facts: AnnouncementFacts): string => {
+export const announcementSentence = (facts: AnnouncementFacts): string => {
   const sentences: string[] = [];
   const say = (ids: readonly number[], verb: string) => {
     if (ids.length > 0) sentences.push(`${servers(ids)} ${verb}.`);

@@ -1,13 +1,13 @@
 /** Texts for screen readers: the cluster in words, and announcements. */
 import { formatInstant } from '../../format-numbers';
-import { common } from '../core/common';
-import { announce, describe } from './cluster-description';
+import { commonPhrases } from '../core/common-phrases';
+import { announcementSentence, clusterDescriptionTexts } from './cluster-description';
 
-const { server } = common;
+const { server } = commonPhrases;
 
-export const screenReader = {
-  describe,
-  announce,
+export const screenReaderTexts = {
+  describe: clusterDescriptionTexts,
+  announce: announcementSentence,
   playing: 'Playing.',
   pausedAt: (time: number): string => `Paused at ${formatInstant(time)}.`,
   pausedWhen: (what: string): string => `Paused. ${what}`,

@@ -1,9 +1,9 @@
 /** What the page says while a chapter plays from one step to the next. */
-import { common } from '../core/common';
+import { commonPhrases } from '../core/common-phrases';
 
-const { server, servers } = common;
+const { server, servers } = commonPhrases;
 
-export const chapterReader = {
+export const chapterReaderTexts = {
   between: {
     asks: (id: number) => `${server(id)} has run out of patience. It asks the others for their votes.`,
     answers: (id: number) => `The answers are on their way to ${server(id)}.`,

@@ -1,7 +1,7 @@
 /** The first page: a cluster that remembers the reader's word. */
-import { common } from '../core/common';
+import { commonPhrases } from '../core/common-phrases';
 
-const { server, number, capital, share } = common;
+const { server, number, capital, share } = commonPhrases;
 
 const said = (word: string): string => `“${word}”`;
 
@@ -21,7 +21,7 @@ const rest = ({ up, all }: Strength): string =>
     ? `${capital(number(up))} are left, and that is just enough.`
     : `${capital(number(up))} are left; ${number(enough(all))} are enough.`;
 
-export const home = {
+export const homePageTexts = {
   title: 'Watch five servers agree.',
   about:
     'Raft keeps the same data on several servers, even when some crash. Tell them a word, then crash the one in charge, and see who remembers.',

@@ -1,8 +1,8 @@
 /** The texts of the lab, loaded with its page. */
-import { formatMeasuredDuration, formatNumber, roundSensibly } from '../../format-numbers';
+import { formatMeasuredDuration, formatNumber, roundForDisplay } from '../../format-numbers';
 
 /** The question of an experiment, what it does, and the names of its lines. */
-export interface ExperimentText {
+export interface ExperimentTexts {
   readonly title: string;
   readonly about: string;
   /** What the results show. */
@@ -15,7 +15,7 @@ const modes = { log: 'through the log', readIndex: 'ReadIndex', lease: 'lease', 
 const four = { twoPhaseCommit: 'two-phase commit', paxos: 'Paxos', zab: 'Zab', raft: 'Raft' };
 
 /** By id. */
-const experiments: Readonly<Record<string, ExperimentText>> = {
+const experiments: Readonly<Record<string, ExperimentTexts>> = {
   'figure-16': {
     title: 'How much randomness does an election need?',
     about: 'Crash the leader, time how long the cluster has none, repeat. As in Figure 16 of the Raft paper.',
@@ -154,7 +154,7 @@ const units = { ms: 'ms', seconds: 's', percent: '%' };
 const inSentence = (text: string): string =>
   /^\w[a-z]*\b/.test(text) ? text.charAt(0).toLowerCase() + text.slice(1) : text;
 
-export const lab = {
+export const labTexts = {
   heading: 'Experiments with real numbers',
   intro:
     'Change a parameter and see what it does to a thousand clusters. Every trial runs the same Raft as Play, and you can open every point there.',
@@ -299,14 +299,14 @@ export const lab = {
       case 'percent':
         return `${Math.round(value * 10) / 10}%`;
       case 'perSecond':
-        return `${formatNumber(roundSensibly(value))}${SPACE}/s`;
+        return `${formatNumber(roundForDisplay(value))}${SPACE}/s`;
       case 'perMinute':
-        return `${formatNumber(roundSensibly(value))}${SPACE}/min`;
+        return `${formatNumber(roundForDisplay(value))}${SPACE}/min`;
       case 'perHour':
-        return `${formatNumber(roundSensibly(value))}${SPACE}/h`;
+        return `${formatNumber(roundForDisplay(value))}${SPACE}/h`;
       case 'terms':
       case 'count':
-        return formatNumber(roundSensibly(value));
+        return formatNumber(roundForDisplay(value));
     }
   },
   neverWithin: (line: string, limit: string) => `${line}: never within ${limit}`,

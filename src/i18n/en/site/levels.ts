@@ -1,7 +1,7 @@
 import { formatInstant } from '../../format-numbers';
-import { common } from '../core/common';
+import { commonPhrases } from '../core/common-phrases';
 
-const { server, servers, entries, number } = common;
+const { server, servers, entries, number } = commonPhrases;
 
 interface LateFacts {
   readonly usual: number;
@@ -20,7 +20,7 @@ const sends = (from: number, first: number, last: number): string =>
   `${server(from)} sends ${entries(first, last)}${first === 1 ? '' : `, to follow entry ${first - 1}`}.`;
 
 /** "Be a server": the reader decides for S3. */
-export const levels = {
+export const levelTexts = {
   title: 'Be a server',
   about:
     'You are S3 of five. Messages come in, and you decide. After a mistake the run goes on, and shows what it breaks.',
@@ -133,7 +133,7 @@ export const levels = {
     beginJoint: 'you asked only one of the two groups',
     holdBackOldTerm: 'you counted copies of an entry from an older term',
   },
-  mistake: (because: string): string => `${common.capital(because)}.`,
+  mistake: (because: string): string => `${commonPhrases.capital(because)}.`,
   /** What came of it. */
   harm: {
     electionSafety: (because: string, f: BrokenFacts) =>

@@ -1,5 +1,5 @@
 /** Texts of link previews. */
-export const linkPreviews = {
+export const linkPreviewTexts = {
   scenario: (name: string) => `${name}: a real Raft cluster that you can play, rewind and break in your browser.`,
   picture: (name: string) => `A Raft cluster in the middle of “${name}”`,
   frame: (name: string) => `Raftarium: ${name}`,

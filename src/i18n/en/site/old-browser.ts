@@ -1,5 +1,5 @@
-import type { OLDEST_SUPPORTED_BROWSERS } from '../../supported-browsers';
+import type { OLDEST_SUPPORTED_BROWSERS } from '../../oldest-browser-versions';
 
-/** Shown in browsers that are older than those in `supported-browsers.ts`. */
-export const oldBrowser = ({ chrome, firefox, safari }: typeof OLDEST_SUPPORTED_BROWSERS): string =>
+/** Shown in browsers that are older than those in `oldest-browser-versions.ts`. */
+export const oldBrowserWarning = ({ chrome, firefox, safari }: typeof OLDEST_SUPPORTED_BROWSERS): string =>
   `This browser is too old for Raftarium. It needs Chrome or Edge ${chrome}, Firefox ${firefox}, Safari ${safari}, or a newer one.`;

@@ -1,5 +1,5 @@
 /** The search on every page. */
-export const search = {
+export const siteSearchTexts = {
   title: 'Search',
   field: 'Search questions, chapters and commands',
   placeholder: 'A question, a word, a command…',

@@ -1,4 +1,4 @@
-export const captions = {
+export const chapterCaptions = {
   tryIt: 'Crash seven servers one by one. How many may go? Then try it with nine, under “New cluster”.',
   parts: {
     few: 'A pair',

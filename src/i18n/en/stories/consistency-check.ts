@@ -1,4 +1,4 @@
-export const captions = {
+export const chapterCaptions = {
   tryIt:
     'Write a few entries and crash the leader. Once there is a new one, restart the server that was down all along: how many refusals until the logs meet?',
   parts: {

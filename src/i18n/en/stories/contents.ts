@@ -1,5 +1,5 @@
 /** Titles of the chapters, and what each is about, by their ids. */
-export const contents = {
+export const chapterTitles = {
   'replicated-state': {
     title: 'Replicated state machines',
     about: 'One server dies, and your data with it. Several servers with the same log don’t lose a word.',

@@ -1,4 +1,4 @@
-export const captions = {
+export const chapterCaptions = {
   tryIt:
     'Back in (c), let the old entry reach a majority. Find a way to lose it all the same, and then one that makes it safe.',
   parts: {

@@ -1,4 +1,4 @@
-export const captions = {
+export const chapterCaptions = {
   tryIt:
     'Isolate a follower, write something, and wait until it times out. Let it rejoin: can it win? And what does it cost the others?',
   parts: {

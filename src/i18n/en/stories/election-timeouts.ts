@@ -1,4 +1,4 @@
-export const captions = {
+export const chapterCaptions = {
   tryIt:
     'Under “Timing”, make the election timeout shorter. How short can it be before the leader changes again and again?',
   parts: {

@@ -1,4 +1,4 @@
-export const captions = {
+export const chapterCaptions = {
   tryIt: 'Crash the leader at a moment of your own choice during a write. What may the client have heard by then?',
   parts: {
     before: '1. Before it arrives',

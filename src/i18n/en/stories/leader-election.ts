@@ -1,4 +1,4 @@
-export const captions = {
+export const chapterCaptions = {
   tryIt: 'Crash the leader and watch the rings. Who will be the next candidate? Guess before one is empty.',
   parts: { timeout: 'A timer runs out', votes: 'Asking for votes', leader: 'A leader', crash: 'The leader fails' },
   cues: {

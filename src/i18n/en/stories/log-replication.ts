@@ -1,4 +1,4 @@
-export const captions = {
+export const chapterCaptions = {
   tryIt: 'Crash two followers and write: it still works. Crash a third, and the client has to wait. Why?',
   parts: { ask: 'A request', copy: 'Copies', commit: 'Committed', follow: 'Followers learn', round: 'One round trip' },
   cues: {

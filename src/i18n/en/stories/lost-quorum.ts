@@ -1,4 +1,4 @@
-export const captions = {
+export const chapterCaptions = {
   tryIt:
     'In the first cluster, one server is still down. Restart it, too: what does it have to learn before it is up to date?',
   parts: {

@@ -1,4 +1,4 @@
-export const captions = {
+export const chapterCaptions = {
   tryIt: 'Crash servers one by one. At which crash does the leader stop committing? Try a new cluster of four as well.',
   parts: {
     majority: 'A majority',

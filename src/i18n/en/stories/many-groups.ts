@@ -1,4 +1,4 @@
-export const captions = {
+export const chapterCaptions = {
   tryIt: 'Choose a group above the stage and write to it. Then isolate a server: which groups need an election?',
   parts: {
     split: 'Three groups',

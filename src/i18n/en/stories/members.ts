@@ -1,4 +1,4 @@
-export const captions = {
+export const chapterCaptions = {
   tryIt: 'Under “Members”, add one more voter, then remove the leader itself. Who makes up the majority at each step?',
   parts: {
     jump: 'All at once',

@@ -1,4 +1,4 @@
-export const captions = {
+export const chapterCaptions = {
   tryIt: 'Under “Partition”, cut the network into three, so that no side has a majority. What do the clients hear now?',
   parts: {
     cut: 'A cut',

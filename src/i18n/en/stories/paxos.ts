@@ -1,6 +1,6 @@
-import type { ChapterCaptions } from '../../chapter-texts';
+import type { ChapterCaptions } from '../../chapter-text-loaders';
 
-export const captions = {
+export const chapterCaptions = {
   tryIt:
     'Write another value to another server, and crash as many as you like. Can you make them choose two different values?',
   parts: {

@@ -1,4 +1,4 @@
-export const captions = {
+export const chapterCaptions = {
   tryIt:
     'Cut the network, write on the larger side, then ask both sides in three ways: “x?”, “x? ReadIndex” and “x? stale”. Who hears what?',
   parts: {

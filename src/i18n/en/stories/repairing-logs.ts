@@ -1,4 +1,4 @@
-export const captions = {
+export const chapterCaptions = {
   tryIt: 'Under “Protocol options”, switch on the conflict hint. How many refusals does each follower need now?',
   parts: {
     diverged: 'A mess',

@@ -1,4 +1,4 @@
-export const captions = {
+export const chapterCaptions = {
   tryIt:
     'One of three is dead. Under “Members”, remove it first, and only then add S4. Does the cluster survive another crash now?',
   parts: {

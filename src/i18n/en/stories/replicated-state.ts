@@ -1,4 +1,4 @@
-export const captions = {
+export const chapterCaptions = {
   tryIt:
     'Write something, crash the new leader too, then restart one of the crashed servers. Is your value still there?',
   parts: {

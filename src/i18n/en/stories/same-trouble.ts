@@ -1,6 +1,6 @@
-import type { ChapterCaptions } from '../../chapter-texts';
+import type { ChapterCaptions } from '../../chapter-text-loaders';
 
-export const captions = {
+export const chapterCaptions = {
   tryIt: 'Take over one of these protocols. Can you find trouble that stops Raft, but not Paxos?',
   parts: {
     dies: 'The leader dies',

@@ -1,4 +1,4 @@
-export const captions = {
+export const chapterCaptions = {
   tryIt:
     'Under “Clock and disk”, make the disk of S1 slower step by step. From which write time on do the others elect a new leader?',
   parts: {

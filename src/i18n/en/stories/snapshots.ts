@@ -1,4 +1,4 @@
-export const captions = {
+export const chapterCaptions = {
   tryIt:
     'Crash a follower and write until the leader takes a snapshot. Then restart the follower. Which message helps it?',
   parts: {

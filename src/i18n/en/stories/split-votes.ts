@@ -1,4 +1,4 @@
-export const captions = {
+export const chapterCaptions = {
   tryIt: 'Under “Timing”, make all timeouts almost equal, then crash the leader. How many terms pass without a winner?',
   parts: { tie: 'A tie', again: 'And another', settled: 'Settled' },
   cues: {

@@ -1,4 +1,4 @@
-export const captions = {
+export const chapterCaptions = {
   tryIt:
     'Isolate a follower for a while, then let it rejoin. Do it again with PreVote, under “Protocol options”. Who gets disturbed?',
   parts: {

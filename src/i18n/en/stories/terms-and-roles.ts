@@ -1,4 +1,4 @@
-export const captions = {
+export const chapterCaptions = {
   tryIt: 'Cut the leader off, let the others elect a new one, then heal. Which message makes the old one step down?',
   parts: { roles: 'Three roles', clock: 'Terms go on', yield: 'The old term yields' },
   cues: {

@@ -1,6 +1,6 @@
-import type { ChapterCaptions } from '../../chapter-texts';
+import type { ChapterCaptions } from '../../chapter-text-loaders';
 
-export const captions = {
+export const chapterCaptions = {
   tryIt: 'Let it run, and crash the coordinator whenever you like. Is there a good moment?',
   parts: {
     agree: 'All or none',

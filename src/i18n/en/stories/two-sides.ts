@@ -1,4 +1,4 @@
-export const captions = {
+export const chapterCaptions = {
   tryIt: 'Crash servers one by one. After which crash can the leader no longer keep a new word?',
   words: { tea: 'tea', bread: 'bread', plums: 'plums', milk: 'milk' },
   parts: { majority: 'More than half', cut: 'Cut or crash?', sides: 'Two sides', stop: 'Nobody has enough' },

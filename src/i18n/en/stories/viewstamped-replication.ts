@@ -1,6 +1,6 @@
-import type { ChapterCaptions } from '../../chapter-texts';
+import type { ChapterCaptions } from '../../chapter-text-loaders';
 
-export const captions = {
+export const chapterCaptions = {
   tryIt: 'Crash and restart one server after the other. Then crash three at once. What is the difference?',
   parts: {
     write: 'One write',

@@ -1,4 +1,4 @@
-export const captions = {
+export const chapterCaptions = {
   tryIt:
     'The answer to the first “x++” is lost. Write it again, then go back and write “x:0->1” instead. What is x each time?',
   parts: {

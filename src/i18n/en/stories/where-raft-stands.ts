@@ -1,4 +1,4 @@
-export const captions = {
+export const chapterCaptions = {
   tryIt:
     'Take Raft to where the others get stuck: crash the leader, or cut it off alone. How long until somebody leads?',
   parts: {

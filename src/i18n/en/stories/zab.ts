@@ -1,6 +1,6 @@
-import type { ChapterCaptions } from '../../chapter-texts';
+import type { ChapterCaptions } from '../../chapter-text-loaders';
 
-export const captions = {
+export const chapterCaptions = {
   tryIt: 'Cut off the leader and write a value. Which of the two leaders will be believed?',
   parts: {
     write: 'One write',

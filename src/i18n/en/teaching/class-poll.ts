@@ -1,10 +1,10 @@
 /** Questions to the class, on phones and on the projector. */
 import { formatNumber } from '../../format-numbers';
-import { common } from '../core/common';
+import { commonPhrases } from '../core/common-phrases';
 
-const { server } = common;
+const { server } = commonPhrases;
 
-export const classPoll = {
+export const classPollTexts = {
   title: 'In class',
   waiting: 'You are in the room. Questions appear here.',
   look: 'This is the run on the projector.',

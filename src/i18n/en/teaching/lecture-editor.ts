@@ -4,7 +4,7 @@ import { formatInstant } from '../../format-numbers';
 const minutes = (count: number) => `${count} min`;
 const steps = (count: number) => `${count} ${count === 1 ? 'step' : 'steps'}`;
 
-export const lectureEditor = {
+export const lectureEditorTexts = {
   title: 'Your lectures',
   about: 'Put together steps from chapters, challenges and your own runs. They are kept on this device.',
   notKept: 'This browser keeps nothing: save your lectures as files before you close the page.',

@@ -1,5 +1,5 @@
 /** A lecture: what the audience sees, and what only the lecturer sees. */
-export const lecture = {
+export const lectureTexts = {
   title: (name: string): string => `${name} · Lecture · Raftarium`,
   presenterTitle: (name: string): string => `${name} · Presenter · Raftarium`,
   own: 'Your lecture',

@@ -1,5 +1,5 @@
 /** The page for lecturers, and printed handouts. */
-export const teach = {
+export const teachPageTexts = {
   pageTitle: 'Teach with it · Raftarium',
   title: 'Teach with it',
   about:

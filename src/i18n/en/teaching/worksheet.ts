@@ -1,5 +1,5 @@
 /** Exercise sheets to print. */
-export const worksheet = {
+export const worksheetTexts = {
   pageTitle: 'Exercise sheet · Raftarium',
   title: 'Exercise sheet',
   about:

@@ -1,8 +1,8 @@
 /** Functions of a server that readers write themselves. */
 import { formatNumber } from '../../format-numbers';
-import { common } from '../core/common';
+import { commonPhrases } from '../core/common-phrases';
 
-const { server } = common;
+const { server } = commonPhrases;
 
 /** An answer of the reader's function that Raft would not have given. */
 interface Answered {
@@ -56,7 +56,7 @@ const did = ({ server: id, decision: { type, answer }, about, term, voted }: Ans
   }
 };
 
-export const userFunction = {
+export const userFunctionTexts = {
   title: 'Write a rule of Raft',
   pageTitle: 'Write a rule · Raftarium',
   about:

@@ -1,10 +1,10 @@
 /** Protocols that readers write from nothing. */
 import { formatNumber } from '../../format-numbers';
-import { common } from '../core/common';
+import { commonPhrases } from '../core/common-phrases';
 
-const { server } = common;
+const { server } = commonPhrases;
 
-export const userProtocol = {
+export const userProtocolTexts = {
   title: 'Write your own protocol',
   pageTitle: 'Your own protocol · Raftarium',
   ask: 'Four functions make a protocol. This one looks fine. What goes wrong?',

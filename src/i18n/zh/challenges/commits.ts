@@ -1,6 +1,6 @@
-import type { words as en } from '../../en/challenges/commits';
+import type { challengeTexts as en } from '../../en/challenges/commits';
 
-export const words: typeof en = {
+export const challengeTexts: typeof en = {
   'whose-answer': {
     ask: {
       all: '{leader} 刚追加了一个条目。每个节点旁边写着一次请求加回复要多久。谁的回复使这个条目提交？',

@@ -1,7 +1,7 @@
-import type { contents as en } from '../../en/challenges/contents';
+import type { challengeListTexts as en } from '../../en/challenges/contents';
 import { formatInstant } from '../core/format-times';
 
-export const contents: typeof en = {
+export const challengeListTexts: typeof en = {
   title: '先预测，再观察',
   about: '集群停在关键时刻：先说说接下来会发生什么，再看结果。光看记不住，猜错了才忘不掉。',
   topics: {

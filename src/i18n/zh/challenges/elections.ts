@@ -1,6 +1,6 @@
-import type { words as en } from '../../en/challenges/elections';
+import type { challengeTexts as en } from '../../en/challenges/elections';
 
-export const words: typeof en = {
+export const challengeTexts: typeof en = {
   'first-candidate': {
     ask: { ask: '任期 {term} 的领导者 {leader} 刚刚宕机。哪个节点最先参选？它能当选吗？' },
     parts: { first: '最先参选', wins: '这次能当选' },

@@ -1,6 +1,6 @@
-import type { words as en } from '../../en/challenges/logs';
+import type { challengeTexts as en } from '../../en/challenges/logs';
 
-export const words: typeof en = {
+export const challengeTexts: typeof en = {
   'legal-logs': {
     ask: { ask: '在 Raft 中，一个节点可能有下面哪些日志？每格写的是一个条目的任期。' },
     parts: { logs: '可能吗？' },

@@ -1,6 +1,6 @@
-import type { words as en } from '../../en/challenges/members';
+import type { challengeTexts as en } from '../../en/challenges/members';
 
-export const words: typeof en = {
+export const challengeTexts: typeof en = {
   'joint-majority': {
     ask: {
       joint:

@@ -1,6 +1,6 @@
-import type { words as en } from '../../en/challenges/partitions';
+import type { challengeTexts as en } from '../../en/challenges/partitions';
 
-export const words: typeof en = {
+export const challengeTexts: typeof en = {
   'four-or-five': {
     ask: { ask: '{all}个节点的集群，节点一个接一个地宕机，每次宕机后客户端写入一次。集群能承受几次宕机？' },
     parts: { crashes: '宕机几次，写入仍能得到回复' },

@@ -1,6 +1,6 @@
-import type { words as en } from '../../en/challenges/paxos';
+import type { challengeTexts as en } from '../../en/challenges/paxos';
 
-export const words: typeof en = {
+export const challengeTexts: typeof en = {
   'who-promises': {
     ask: {
       ask: '{early} 已经用编号 {before} 问过几个节点。现在 {late} 请大家忽略编号小于 {number} 的提议。谁会答应？',

@@ -1,6 +1,6 @@
-import type { words as en } from '../../en/challenges/timing';
+import type { challengeTexts as en } from '../../en/challenges/timing';
 
-export const words: typeof en = {
+export const challengeTexts: typeof en = {
   'slow-heartbeats': {
     ask: {
       ask: '选举超时是 {min} 至 {max} 毫秒。从现在起，领导者每 {heartbeat} 毫秒发一次心跳。接下来的 {seconds} 秒会怎样？',

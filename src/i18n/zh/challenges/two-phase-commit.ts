@@ -1,6 +1,6 @@
-import type { words as en } from '../../en/challenges/two-phase-commit';
+import type { challengeTexts as en } from '../../en/challenges/two-phase-commit';
 
-export const words: typeof en = {
+export const challengeTexts: typeof en = {
   'all-or-none': {
     ask: {
       fine: '{first} 请所有节点写入 {value}，谁都没有故障。结果会怎样？',

@@ -1,6 +1,6 @@
-import type { words as en } from '../../en/challenges/viewstamped-replication';
+import type { challengeTexts as en } from '../../en/challenges/viewstamped-replication';
 
-export const words: typeof en = {
+export const challengeTexts: typeof en = {
   'next-in-line': {
     ask: {
       next: '主节点 {old} 刚刚宕机。下一个主节点是谁？',

@@ -1,6 +1,6 @@
-import type { words as en } from '../../en/challenges/zab';
+import type { challengeTexts as en } from '../../en/challenges/zab';
 
-export const words: typeof en = {
+export const challengeTexts: typeof en = {
   'who-leads': {
     ask: { ask: '领导者 {old} 宕机了。{away} 刚恢复，漏掉了 {value}。下一个领导者是谁？' },
     parts: { leader: '下一个领导者' },

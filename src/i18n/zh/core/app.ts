@@ -1,13 +1,13 @@
-import type { app as en } from '../../en/core/app';
-import { serverName } from '../../server-names';
-import { OLDEST_SUPPORTED_BROWSERS } from '../../supported-browsers';
-import { oldBrowser } from '../site/old-browser';
-import { first } from './first';
+import type { appTexts as en } from '../../en/core/app';
+import { OLDEST_SUPPORTED_BROWSERS } from '../../oldest-browser-versions';
+import { serverName } from '../../server-display-names';
+import { oldBrowserWarning } from '../site/old-browser';
+import { startupTexts } from './startup-texts';
 
 const server = serverName;
 
-export const app: typeof en = {
-  ...first.app,
+export const appTexts: typeof en = {
+  ...startupTexts.app,
   name: 'Raftarium',
   pageTitle: 'Raftarium：运行中的 Raft',
   skip: '跳到主要内容',
@@ -100,7 +100,7 @@ export const app: typeof en = {
 
   error: {
     title: '页面出错了',
-    old: oldBrowser(OLDEST_SUPPORTED_BROWSERS),
+    old: oldBrowserWarning(OLDEST_SUPPORTED_BROWSERS),
     text: '集群没有丢失：打开下面的地址即可回到同一时刻。',
     detail: '出了什么问题',
     copy: '复制地址',

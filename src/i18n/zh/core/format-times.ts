@@ -7,4 +7,4 @@ const inChinese = (time: string): string => time.replace(/[a-z]+$/, (unit) => UN
 
 export const formatInstant = (microseconds: number): string => inChinese(instant(microseconds));
 
-export const formatLength = (microseconds: number): string => inChinese(length(microseconds));
+export const formatChineseDuration = (microseconds: number): string => inChinese(length(microseconds));

@@ -1,9 +1,9 @@
-import type { logAndTimeline as en, MarkFacts } from '../../en/core/log-and-timeline';
+import type { logAndTimelineTexts as en, TimelineMarkerTextParams } from '../../en/core/log-and-timeline';
 import { formatNumber } from '../../format-numbers';
-import { common } from './common';
+import { commonPhrases } from './common-phrases';
 import { formatInstant } from './format-times';
 
-const { server } = common;
+const { server } = commonPhrases;
 
 const ROLES = {
   follower: '跟随者',
@@ -18,7 +18,7 @@ const ROLES = {
 
 const somebody = (id: number | null): string => (id === null ? '集群' : server(id));
 
-const moment = ({ kind, server: id, term, from, to, said }: MarkFacts): string => {
+const moment = ({ kind, server: id, term, from, to, said }: TimelineMarkerTextParams): string => {
   if (said !== undefined) return said(somebody(id));
   switch (kind) {
     case 'election':
@@ -52,11 +52,11 @@ const moment = ({ kind, server: id, term, from, to, said }: MarkFacts): string =
     case 'refusal':
       return '请求被取消';
     case 'commit':
-      return `${somebody(id)} 提交${common.entries(from, to)}`;
+      return `${somebody(id)} 提交${commonPhrases.entries(from, to)}`;
   }
 };
 
-export const logAndTimeline: typeof en = {
+export const logAndTimelineTexts: typeof en = {
   log: {
     title: '日志',
     noop: '空',
@@ -74,8 +74,8 @@ export const logAndTimeline: typeof en = {
     snapshot: (index, term) => `快照，直到任期 ${term} 的条目 ${formatNumber(index)}`,
     members: (voters, next) =>
       next === null
-        ? `成员 ${common.servers(voters)}`
-        : `成员 ${common.servers(voters)}，与 ${common.servers(next)} 联合`,
+        ? `成员 ${commonPhrases.servers(voters)}`
+        : `成员 ${commonPhrases.servers(voters)}，与 ${commonPhrases.servers(next)} 联合`,
     row: (id, badge, last, commit) =>
       `${server(id)}，${ROLES[badge]}，共 ${formatNumber(last)} 个条目，commitIndex 为 ${formatNumber(commit)}`,
     progress: (match, next) => `matchIndex 为 ${formatNumber(match)}，nextIndex 为 ${formatNumber(next)}`,

@@ -17,7 +17,7 @@ export const messageNames: typeof en.messageNames = {
   ClientResponse: '给客户端的回复',
 };
 
-export const messageMarks: typeof en.messageMarks = {
+export const messageSymbolNames: typeof en.messageSymbolNames = {
   vote: '投票请求',
   granted: '同意投票',
   denied: '拒绝投票',

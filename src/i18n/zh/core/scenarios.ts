@@ -1,9 +1,13 @@
-import type { scenarios as en, moments as enMoments, scenarioNotes as enNotes } from '../../en/core/scenarios';
-import { counterexampleMomentTexts, counterexampleTexts } from '../../rule-texts';
+import { counterexampleClimaxTexts, counterexampleTexts } from '../../build-rule-texts';
+import type {
+  scenarioNames as en,
+  scenarioClimaxTexts as enMoments,
+  scenarioDescriptions as enNotes,
+} from '../../en/core/scenarios';
 import { ruleNames } from '../player/option-names';
 import { homeScenarioNames } from './home-scenario-names';
 
-export const scenarios: typeof en = {
+export const scenarioNames: typeof en = {
   ...homeScenarioNames,
   'first-election': '第一次选举',
   'candidate-yields': '候选人让位',
@@ -84,7 +88,7 @@ export const scenarios: typeof en = {
   'leader-cut': '领导者被隔离',
 };
 
-export const scenarioNotes: typeof enNotes = {
+export const scenarioDescriptions: typeof enNotes = {
   'first-election': '第一个到期的定时器产生领导者。',
   'candidate-yields': '候选人收到同一任期领导者的消息，于是跟随它。',
   'split-vote': '两个节点同时参选，谁也没有当选；随机超时决定下一个任期。',
@@ -163,8 +167,8 @@ export const scenarioNotes: typeof enNotes = {
 
 const at = (sees: string, tries = '重新打开这条规则，还会这样吗？') => ({ sees, tries });
 
-export const moments: typeof enMoments = {
-  ...counterexampleMomentTexts(scenarioNotes, at),
+export const scenarioClimaxTexts: typeof enMoments = {
+  ...counterexampleClimaxTexts(scenarioDescriptions, at),
   'first-election': at('S4 最先拉票，得到五票中的三票，成为领导者。', '让 S4 宕机，看看下一个参选的是谁。'),
   'candidate-yields': at('S2 也想当领导者，但得知 S1 已经当选，于是转为跟随者。', '让 S1 宕机，这次轮到 S2 了吗？'),
   'split-vote': at('S2 和 S4 各得两票，而当选需要三票，所以谁也没有当选。', '让 S3 超时，它能当选吗？'),

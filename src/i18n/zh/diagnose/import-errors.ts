@@ -1,9 +1,13 @@
-import type { ExpectedFacts, importErrors as english, RemarkFacts } from '../../en/diagnose/import-errors';
-import { common } from '../core/common';
-import { logReport } from './log-report';
-import { mistake } from './mistakes';
+import type {
+  ExpectedValueTextParams,
+  recordingImportTexts as english,
+  RecordingCaveatTextParams,
+} from '../../en/diagnose/import-errors';
+import { commonPhrases } from '../core/common-phrases';
+import { logReportTexts } from './log-report';
+import { mistakeSentence } from './mistakes';
 
-const { server } = common;
+const { server } = commonPhrases;
 
 const EXPECTED = {
   number: '数字',
@@ -18,7 +22,7 @@ const EXPECTED = {
   something: '至少一个事件',
 };
 
-function expected(one: ExpectedFacts): string {
+function expected(one: ExpectedValueTextParams): string {
   switch (one.type) {
     case 'integer':
       return `${one.low} 到 ${one.high} 之间的整数`;
@@ -43,10 +47,10 @@ function expected(one: ExpectedFacts): string {
   }
 }
 
-const times = ({ count }: RemarkFacts): string => `${count} 次`;
-const since = ({ line }: RemarkFacts): string => (line === 0 ? '' : `，首次在第 ${line} 行`);
+const times = ({ count }: RecordingCaveatTextParams): string => `${count} 次`;
+const since = ({ line }: RecordingCaveatTextParams): string => (line === 0 ? '' : `，首次在第 ${line} 行`);
 
-export const importErrors: typeof english = {
+export const recordingImportTexts: typeof english = {
   title: '记录',
   badge: (name) => `记录：${name ?? '粘贴的文字'}`,
   intro: (format, name, lines) =>
@@ -60,10 +64,10 @@ export const importErrors: typeof english = {
   noLink: '链接里放不下记录。要分享，请把文件发给对方。',
   reading: (name) => `正在读取${name === null ? '这段文字' : ` ${name}`}`,
   mistakesTitle: '出了什么问题',
-  mistake,
-  example: logReport.page.example,
-  protocol: logReport.page.protocol,
-  nobodyLed: logReport.open({ type: 'noLeader' }),
+  mistake: mistakeSentence,
+  example: logReportTexts.page.example,
+  protocol: logReportTexts.page.protocol,
+  nobodyLed: logReportTexts.open({ type: 'noLeader' }),
   remarksTitle: '记录中没有的内容',
   remarks: {
     receivedUnsent: (f) => `收到或丢失了从未发送过的消息：${times(f)}${since(f)}。`,
@@ -83,13 +87,13 @@ export const importErrors: typeof english = {
     const where = line === 0 ? '文件' : `第 ${line} 行${field === null ? '' : `的字段 ${field} `}`;
     return `${where}应为${expected(what)}，实际${found === '' ? '缺失' : found === '""' ? '为空' : `为 ${found}`}`;
   },
-  noLog: (name, what) => logReport.refusal(name, what),
+  noLog: (name, what) => logReportTexts.refusal(name, what),
   notOpened: (name, problem) => {
     const what = name === null ? '这段文字' : `文件 ${name} `;
     if (problem === 'tooLong') return `${what}没有打开：记录最多 64 MB。`;
     if (problem === 'unreadable') return `${what}没有打开：无法读取。`;
     if (problem.found.startsWith('"protocol-trace/'))
       return `${what}没有打开：它记录的不是 Raft，而且不是在 Raftarium 里运行的。`;
-    return `${what}没有打开：${importErrors.problem(problem)}。`;
+    return `${what}没有打开：${recordingImportTexts.problem(problem)}。`;
   },
 };

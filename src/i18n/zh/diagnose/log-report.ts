@@ -1,13 +1,13 @@
-import type { BoundedTime, ReportCaveat, ReportFinding, VoteRefusalReason } from '../../../diagnose/logs';
-import type { logReport as english, PropertyName, Refusal } from '../../en/diagnose/log-report';
-import { BOUND_ROUNDING, formatMeasuredDuration, formatNumber } from '../../format-numbers';
-import { mistake } from './mistakes';
+import type { BoundedDuration, ReportCaveat, ReportFinding, VoteRefusalReason } from '../../../diagnose/logs';
+import type { logReportTexts as english, SafetyPropertyName, UnreadableFileCause } from '../../en/diagnose/log-report';
+import { formatMeasuredDuration, formatNumber, ROUNDING_FUNCTION_BY_BOUND_KIND } from '../../format-numbers';
+import { mistakeSentence } from './mistakes';
 
 type Ended = Extract<ReportFinding, { type: 'ended' }>;
-type Program = Extract<Refusal, { type: 'program' }>['program'];
+type Program = Extract<UnreadableFileCause, { type: 'program' }>['program'];
 type Trouble = Exclude<Ended['cause'], null>;
 
-const PROPERTIES: Readonly<Record<PropertyName, string>> = {
+const PROPERTIES: Readonly<Record<SafetyPropertyName, string>> = {
   electionSafety: '选举安全性',
   leaderAppendOnly: '领导者只追加',
   logMatching: '日志匹配',
@@ -45,7 +45,8 @@ const ADVICE: Readonly<Record<Trouble, (server: string) => string>> = {
 
 const BOUNDS = { exact: ' ', atMost: '至多 ', atLeast: '至少 ' } as const;
 
-const bounded = ({ ms, bound }: BoundedTime): string => `${BOUNDS[bound]}${span(ms, BOUND_ROUNDING[bound])}`;
+const bounded = ({ ms, bound }: BoundedDuration): string =>
+  `${BOUNDS[bound]}${span(ms, ROUNDING_FUNCTION_BY_BOUND_KIND[bound])}`;
 
 function ended({ end, next, server }: Ended): string {
   switch (end) {
@@ -127,7 +128,7 @@ function handling(message: Extract<ReportFinding, { type: 'broken' }>['message']
 function finding(f: ReportFinding): string {
   switch (f.type) {
     case 'mistake':
-      return `${mistake(f.mistake)}${handling(f.message)}`;
+      return `${mistakeSentence(f.mistake)}${handling(f.message)}`;
     case 'broken':
       return `${PROPERTIES[f.property]}被破坏：${f.text ?? `${list(f.servers)} 都在任期 ${f.term} 当选`}。${
         f.twice.length === 0 ? '' : `${list(f.twice)} 两边都投了票。`
@@ -201,7 +202,7 @@ function aboutProgram({ name, protocol, ask, flag }: Program): string {
   return ask === undefined ? why : `${why}想知道谁是领导者，可以用 ${ask}。`;
 }
 
-function refusal(file: string, f: Refusal): string {
+function refusal(file: string, f: UnreadableFileCause): string {
   // 粘贴的文字没有文件名。
   const name = file === '' ? '这段文字' : file;
   switch (f.type) {
@@ -290,4 +291,4 @@ const page: (typeof english)['page'] = {
   more: (rest) => `还有 ${formatNumber(rest)} 条`,
 };
 
-export const logReport: typeof english = { finding, open, refusal, property: (name) => PROPERTIES[name], page };
+export const logReportTexts: typeof english = { finding, open, refusal, property: (name) => PROPERTIES[name], page };

@@ -20,7 +20,7 @@ function comparison({
   return index >= ownIndex ? '要先比较最后的任期，再比较长度' : '不该投给这样的候选人';
 }
 
-export function mistake(f: ImplementationMistake): string {
+export function mistakeSentence(f: ImplementationMistake): string {
   switch (f.type) {
     case 'votedTwice':
       return `${f.server} 在任期 ${f.term} 先投票给${self(f.first, f.server)}，又投给${self(f.second, f.server)}：${f.isRestarted ? '重启后' : ''}它忘了自己投过票。`;

@@ -1,6 +1,6 @@
-import type { traceFormat as english } from '../../en/diagnose/trace-format';
+import type { traceFormatTexts as english } from '../../en/diagnose/trace-format';
 
-export const traceFormat: typeof english = {
+export const traceFormatTexts: typeof english = {
   intro:
     '记录是一个文本文件，每行一个 JSON 对象：先是文件头，然后按发生的先后写下每个节点做了什么。有什么写什么，没有写的就不显示。',
   lines: '各种行',

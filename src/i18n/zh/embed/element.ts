@@ -1,5 +1,5 @@
-import type { element as en } from '../../en/embed/element';
+import type { customElementTexts as en } from '../../en/embed/element';
 
-export const element: typeof en = {
+export const customElementTexts: typeof en = {
   noAnswer: (address) => `${address} 上没有 Raftarium 响应。“base”应指向 embed.html 所在的文件夹，并以斜杠结尾。`,
 };

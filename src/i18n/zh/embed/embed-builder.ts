@@ -1,6 +1,6 @@
-import type { embedBuilder as english } from '../../en/embed/embed-builder';
+import type { embedBuilderTexts as english } from '../../en/embed/embed-builder';
 
-export const embedBuilder: typeof english = {
+export const embedBuilderTexts: typeof english = {
   title: '把集群放进你的页面',
   about:
     '先选要展示什么。预览就是嵌入页面后的样子，大小也一样：播放到你想要的那一刻，再复制代码，粘贴到文章、幻灯片或笔记本里。',

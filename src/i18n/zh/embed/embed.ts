@@ -1,8 +1,8 @@
-import type { embed as english } from '../../en/embed/embed';
-import { common } from '../core/common';
+import type { embedTexts as english } from '../../en/embed/embed';
+import { commonPhrases } from '../core/common-phrases';
 import { formatInstant } from '../core/format-times';
 
-export const embed: typeof english = {
+export const embedTexts: typeof english = {
   title: '一个 Raft 集群',
   open: '打开这个集群',
   openHint: '在完整页面中打开此刻的集群',
@@ -24,8 +24,8 @@ export const embed: typeof english = {
   },
   lecture: '讲课',
   act: '试一试',
-  crash: (id) => `让 ${common.server(id)} 宕机`,
-  restart: (id) => `重启 ${common.server(id)}`,
+  crash: (id) => `让 ${commonPhrases.server(id)} 宕机`,
+  restart: (id) => `重启 ${commonPhrases.server(id)}`,
   crashLeader: '让领导者宕机',
   newCluster: '换一个新集群',
   narration: '刚刚发生了什么',

@@ -1,14 +1,14 @@
-import type { explanations as en } from '../../en/explanations/explanations';
-import { events } from './events';
+import type { explanationTexts as en } from '../../en/explanations/explanations';
 import { messageTitles } from './message-titles';
-import { overruledBy } from './overridden-decisions';
-import { recordedEvents } from './recorded-events';
-import { rules } from './rules';
+import { overriddenDecisionExplanations } from './overridden-decisions';
+import { recordedEventExplanations } from './recorded-events';
+import { ruleExplanations } from './rules';
+import { simulatorEventExplanations } from './simulator-events';
 
-export const explanations: typeof en = {
-  rules,
-  overruledByFunction: overruledBy('你的函数'),
-  events: { ...events, ...recordedEvents },
+export const explanationTexts: typeof en = {
+  rules: ruleExplanations,
+  overruledByFunction: overriddenDecisionExplanations('你的函数'),
+  events: { ...simulatorEventExplanations, ...recordedEventExplanations },
   messages: messageTitles,
   pane: {
     quietQuestion: '正在发生什么？',

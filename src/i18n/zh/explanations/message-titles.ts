@@ -1,7 +1,7 @@
 import type { messageTitles as en } from '../../en/explanations/message-titles';
-import { common } from '../core/common';
+import { commonPhrases } from '../core/common-phrases';
 
-const { entries } = common;
+const { entries } = commonPhrases;
 
 export const messageTitles: typeof en = {
   RequestVote: ({ from, to, term }) => `${from} 请 ${to} 在任期 ${term} 投票给自己`,

@@ -1,14 +1,14 @@
-import type { OptionChange } from '../../../engine/trace/explain/facts-types';
-import { common } from '../core/common';
-import { flagNames, ruleNames } from '../player/option-names';
+import type { OptionChange } from '../../../engine/trace/explain/transition-fact-types';
+import { commonPhrases } from '../core/common-phrases';
+import { booleanOptionNames, ruleNames } from '../player/option-names';
 
-const { server } = common;
+const { server } = commonPhrases;
 
-export const optionsChanged = (changes: readonly OptionChange[]): string => {
+export const optionChangesSentence = (changes: readonly OptionChange[]): string => {
   const named = (on: boolean, type: 'rule' | 'flag') =>
     changes.flatMap((change) => {
       if (change.type !== type || change.on !== on) return [];
-      return [`“${change.type === 'rule' ? ruleNames[change.rule] : flagNames[change.flag]}”`];
+      return [`“${change.type === 'rule' ? ruleNames[change.rule] : booleanOptionNames[change.flag]}”`];
     });
   const groups: [string, readonly string[]][] = [
     ['关闭规则', named(false, 'rule')],
@@ -24,13 +24,17 @@ export const optionsChanged = (changes: readonly OptionChange[]): string => {
 };
 
 const valueChanged = (change: OptionChange): string[] => {
-  if (change.type === 'priorities') return [`优先级：${priorities(change.values)}。`];
+  if (change.type === 'priorities') return [`优先级：${prioritiesPhrase(change.values)}。`];
   if (change.type !== 'number') return [];
-  return [change.option === 'batchMax' ? `一条消息最多 ${change.value} 个条目。` : `${snapshots(change.value)}。`];
+  return [
+    change.option === 'batchMax'
+      ? `一条消息最多 ${change.value} 个条目。`
+      : `${snapshotIntervalPhrase(change.value)}。`,
+  ];
 };
 
-export const snapshots = (every: number): string =>
+export const snapshotIntervalPhrase = (every: number): string =>
   every === 0 ? '只手动生成快照' : `每应用 ${every} 个条目生成一次快照`;
 
-export const priorities = (values: readonly number[]): string =>
+export const prioritiesPhrase = (values: readonly number[]): string =>
   values.length === 0 ? '所有节点相同' : values.map((value, i) => `${server(i + 1)} 为 ${value}`).join('，');

@@ -1,22 +1,22 @@
-import type { TransitionFacts } from '../../../engine/trace/explain/facts-types';
-import type { TopicTexts } from '../../explanation-text-types';
-import { common } from '../core/common';
+import type { TransitionFacts } from '../../../engine/trace/explain/transition-fact-types';
+import type { ExplanationTopicTexts } from '../../explanation-text-types';
+import { commonPhrases } from '../core/common-phrases';
 
-const { server, servers, share, number } = common;
+const { server, servers, share, number } = commonPhrases;
 
 /** Removes spaces before punctuation and between Chinese characters. */
 const tidied =
-  (say: TopicTexts['why']): TopicTexts['why'] =>
+  (say: ExplanationTopicTexts['why']): ExplanationTopicTexts['why'] =>
   (facts) =>
     say(facts)
       .replace(/ (?=[，。；：？])/g, '')
       .replace(/([\u3400-\u9fff]) (?=[\u3400-\u9fff])/g, '$1')
       .trim();
 
-export const words = (
-  question: TopicTexts['question'],
-  why: TopicTexts['why'],
-  step: TopicTexts['step'],
+export const defineExplanation = (
+  question: ExplanationTopicTexts['question'],
+  why: ExplanationTopicTexts['why'],
+  step: ExplanationTopicTexts['step'],
   neutral: string,
 ) => ({
   question: tidied(question),
@@ -25,12 +25,12 @@ export const words = (
   neutral,
 });
 
-export const me = (facts: TransitionFacts): string => server(facts.server);
-export const you = (facts: TransitionFacts): string => server(facts.other);
+export const actingServerName = (facts: TransitionFacts): string => server(facts.server);
+export const otherServerName = (facts: TransitionFacts): string => server(facts.other);
 
 const isJoint = ({ nextVoters }: TransitionFacts): boolean => nextVoters.length > 0;
 
-export const isMajority = (facts: TransitionFacts): string => {
+export const majoritySentence = (facts: TransitionFacts): string => {
   const { count, servers: all, nextCount, nextVoters } = facts;
   const isHalf = count * 2 <= all || (isJoint(facts) && nextCount * 2 <= nextVoters.length);
   const shares = isJoint(facts)
@@ -41,7 +41,7 @@ export const isMajority = (facts: TransitionFacts): string => {
 };
 
 /** The votes needed. In a joint configuration, this covers both halves and the votes so far. */
-export const needs = (facts: TransitionFacts): string => {
+export const votesNeededPhrase = (facts: TransitionFacts): string => {
   const { majority, servers: all, count, nextMajority, nextVoters, nextCount } = facts;
   if (!isJoint(facts)) return `需要 ${all} 票中的 ${majority} 票`;
   const half = (most: number, of: number, has: number) => `${of} 票中的 ${most} 票（已有 ${has}）`;
@@ -49,21 +49,23 @@ export const needs = (facts: TransitionFacts): string => {
 };
 
 /** The servers that a candidate asks, spaced for Latin letters. */
-export const theOthers = ({ others, voters, nextVoters, server: id }: TransitionFacts): string => {
+export const otherServersPhrase = ({ others, voters, nextVoters, server: id }: TransitionFacts): string => {
   if (others.length === 0) return '任何节点';
   const isMember = voters.includes(id) || nextVoters.includes(id);
   return others.length === 1 || !isMember ? ` ${servers(others)} ` : `另外${number(others.length)}个节点`;
 };
 
-export const logEnd = (index: number, term: number): string =>
+export const lastEntryPhrase = (index: number, term: number): string =>
   index === 0 ? '是空的' : `到任期 ${term} 的条目 ${index}`;
 
 /** The voters. In a joint configuration, this covers both halves. */
-export const whoVotes = ({ voters, nextVoters }: TransitionFacts): string =>
+export const votersPhrase = ({ voters, nextVoters }: TransitionFacts): string =>
   nextVoters.length === 0
     ? `投票成员为 ${servers(voters)}`
     : `旧配置的投票成员为 ${servers(voters)}，新配置的为 ${servers(nextVoters)}`;
 
 /** Why a server's election timer ran out. */
-export const timedOut = (f: TransitionFacts): string =>
-  f.because === 'forced' ? `${me(f)} 被人为提前超时。` : `直到选举定时器到期，${me(f)} 都没有收到领导者的消息。`;
+export const timeoutReasonSentence = (f: TransitionFacts): string =>
+  f.because === 'forced'
+    ? `${actingServerName(f)} 被人为提前超时。`
+    : `直到选举定时器到期，${actingServerName(f)} 都没有收到领导者的消息。`;

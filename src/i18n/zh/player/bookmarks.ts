@@ -1,7 +1,7 @@
-import type { bookmarks as en } from '../../en/player/bookmarks';
+import type { bookmarkTexts as en } from '../../en/player/bookmarks';
 import { formatInstant } from '../core/format-times';
 
-export const bookmarks: typeof en = {
+export const bookmarkTexts: typeof en = {
   intro: '为重要时刻加书签，并按讲解的顺序排列。链接会包含它们。',
   none: '哪个瞬间值得再看一次？在这里记下来。',
   add: '为此刻加书签',

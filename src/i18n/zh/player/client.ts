@@ -1,24 +1,24 @@
-import type { client as en, OperationFacts } from '../../en/player/client';
+import type { clientTexts as en, OperationTextParams } from '../../en/player/client';
 import { formatNumber } from '../../format-numbers';
-import { serverName } from '../../server-names';
+import { serverName } from '../../server-display-names';
 import { formatOperation } from '../core/format-operation';
-import { formatLength } from '../core/format-times';
+import { formatChineseDuration } from '../core/format-times';
 
 const server = serverName;
 
-const outcome = ({ outcome: type, target, index, value, age, attempts }: OperationFacts): string => {
+const outcome = ({ outcome: type, target, index, value, age, attempts }: OperationTextParams): string => {
   switch (type) {
     case 'ok':
-      return `${index === 0 ? '已完成' : `已提交：索引 ${formatNumber(index)}`}，用时 ${formatLength(age)}`;
+      return `${index === 0 ? '已完成' : `已提交：索引 ${formatNumber(index)}`}，用时 ${formatChineseDuration(age)}`;
     case 'read':
-      return `${value === null || value === '' ? '没有值' : `值为 ${value}`}，${formatLength(age)}后在索引 ${formatNumber(index)} 处读到`;
+      return `${value === null || value === '' ? '没有值' : `值为 ${value}`}，${formatChineseDuration(age)}后在索引 ${formatNumber(index)} 处读到`;
     case 'fail':
       if (index === 0) return value === null ? '被拒绝' : `被拒绝：已经先选定了值 ${value}`;
       return `没有改变：${value === null || value === '' ? '没有值' : `当前值为 ${value}`}（索引 ${formatNumber(index)}）`;
     case 'unknown':
-      return `${formatLength(age)}后放弃，结果未知`;
+      return `${formatChineseDuration(age)}后放弃，结果未知`;
     case 'unread':
-      return `${formatLength(age)}后放弃，没有读到`;
+      return `${formatChineseDuration(age)}后放弃，没有读到`;
     case 'waiting':
       return `条目 ${formatNumber(index)} 等待多数派存储`;
     case 'older':
@@ -44,7 +44,7 @@ const outcome = ({ outcome: type, target, index, value, age, attempts }: Operati
   }
 };
 
-export const client: typeof en = {
+export const clientTexts: typeof en = {
   to: (id) => `发往 ${server(id)}`,
   outcome,
   none: '还没有客户端来读写。',
@@ -65,5 +65,5 @@ export const client: typeof en = {
       : 'x ← 8 赋值，x += 8 追加，x++ 加一，x:1→2 比较并设置，x? 读取。',
   more: '更多操作与读取方式',
   load: '负载',
-  loads: (interval) => (interval === 0 ? '不自动请求' : `每 ${formatLength(interval)}至多请求一次`),
+  loads: (interval) => (interval === 0 ? '不自动请求' : `每 ${formatChineseDuration(interval)}至多请求一次`),
 };

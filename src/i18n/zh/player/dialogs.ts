@@ -1,10 +1,14 @@
-import type { legend as en, dialogs as english, search as enSearch } from '../../en/player/dialogs';
+import type {
+  legendTexts as en,
+  dialogTexts as english,
+  violationSearchTexts as enSearch,
+} from '../../en/player/dialogs';
 import { formatNumber } from '../../format-numbers';
-import { common } from '../core/common';
-import { formatLength } from '../core/format-times';
-import { scenarioNotes } from '../core/scenarios';
-import { panels } from './panels';
-import { ruleSwitches } from './rule-switches';
+import { commonPhrases } from '../core/common-phrases';
+import { formatChineseDuration } from '../core/format-times';
+import { scenarioDescriptions } from '../core/scenarios';
+import { toolPanelTexts } from './panels';
+import { ruleSwitchTexts } from './rule-switches';
 
 const search: typeof enSearch = {
   intro: '搜索会让节点宕机、切断链路、丢失消息，并留下破坏某条性质的最短过程。',
@@ -89,7 +93,7 @@ const legend: typeof en = {
   hold: '被拦截的链路：消息在闸口等待',
 };
 
-const { server, servers } = common;
+const { server, servers } = commonPhrases;
 
 const MEASURES = {
   terms: '经过的任期',
@@ -97,12 +101,12 @@ const MEASURES = {
   answer: '客户端的等待',
 };
 
-export const dialogs: typeof english = {
-  app: panels,
+export const dialogTexts: typeof english = {
+  app: toolPanelTexts,
   legend,
 
   rulesOff: (names) => `这里关闭了规则${names.map((name) => `“${name}”`).join('、')}`,
-  switches: ruleSwitches,
+  switches: ruleSwitchTexts,
 
   rules: {
     intro: '关闭一条规则，看看它有什么用。改动从当前时刻起生效，并包含在链接里。',
@@ -132,7 +136,7 @@ export const dialogs: typeof english = {
     measureFailed: (reason) => `无法测量：${reason}。`,
     measured: (measure, withRule, without) => {
       const say = (value: number | null) =>
-        value === null ? '超过一分钟' : measure === 'terms' ? ` ${value} 个` : ` ${formatLength(value)}`;
+        value === null ? '超过一分钟' : measure === 'terms' ? ` ${value} 个` : ` ${formatChineseDuration(value)}`;
       return `${MEASURES[measure]}：有规则时${say(withRule)}，没有时${say(without)}。`;
     },
     runs: (count) => `在此实测，两种情形各运行 ${count} 次，取中位数。`,
@@ -238,6 +242,6 @@ export const dialogs: typeof english = {
       groups: '多个组',
       shortest: '破坏每条规则的最短方式',
     },
-    notes: scenarioNotes,
+    notes: scenarioDescriptions,
   },
 };

@@ -1,7 +1,7 @@
-import type { inspector as en, hints as enHints } from '../../en/player/inspector';
+import type { inspectorTexts as en, uiCommandHints as enHints } from '../../en/player/inspector';
 import { formatNumber } from '../../format-numbers';
-import { common } from '../core/common';
-import { formatLength } from '../core/format-times';
+import { commonPhrases } from '../core/common-phrases';
+import { formatChineseDuration } from '../core/format-times';
 
 const hints: typeof enHints = {
   play: '开始或暂停虚拟时间。',
@@ -89,7 +89,7 @@ const hints: typeof enHints = {
   traceFormat: '怎样记录你自己的 Raft，以便在这里打开。',
 };
 
-const { server } = common;
+const { server } = commonPhrases;
 
 const app: (typeof en)['app'] = {
   server: {
@@ -183,7 +183,7 @@ const app: (typeof en)['app'] = {
     },
     clock: '时钟',
     clockValue: (rate, offset) =>
-      `${formatNumber(rate)}×${offset === 0 ? '' : `，${offset > 0 ? '快' : '慢'} ${formatLength(Math.abs(offset))}`}`,
+      `${formatNumber(rate)}×${offset === 0 ? '' : `，${offset > 0 ? '快' : '慢'} ${formatChineseDuration(Math.abs(offset))}`}`,
     queue: '等待中',
     queueValue: (waiting, outgoing) => `收到 ${waiting}，待发 ${outgoing}`,
     change: '更改时钟或磁盘',
@@ -197,7 +197,7 @@ const app: (typeof en)['app'] = {
     to: '发往',
     sent: '发出',
     arrives: '到达',
-    arrivesIn: (time) => `${formatLength(time)}后`,
+    arrivesIn: (time) => `${formatChineseDuration(time)}后`,
     held: '被拦截在链路末端',
     waiting: '已到达，尚未处理',
     doomed: '不会到达：将在切断的链路上丢失',
@@ -211,4 +211,4 @@ const app: (typeof en)['app'] = {
   },
 };
 
-export const inspector: typeof en = { app, hints };
+export const inspectorTexts: typeof en = { app, hints };

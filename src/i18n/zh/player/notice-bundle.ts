@@ -1,18 +1,22 @@
 import type { Breakpoint } from '../../../engine/trace/breakpoints';
-import type { noticeBundle as en, stops as enStops, StopNames } from '../../en/player/notice-bundle';
-import { common } from '../core/common';
+import type {
+  BreakpointVocabulary,
+  noticeTextBundle as en,
+  breakpointTexts as enStops,
+} from '../../en/player/notice-bundle';
+import { commonPhrases } from '../core/common-phrases';
 import { formatInstant } from '../core/format-times';
-import { importErrors } from '../diagnose/import-errors';
-import { branches, notices, refusals } from './notices';
-import { safety } from './safety';
+import { recordingImportTexts } from '../diagnose/import-errors';
+import { actionRefusalTexts, branchTexts, noticeTexts } from './notices';
+import { safetyTexts } from './safety';
 
-const { server, client, message } = common;
+const { server, client, message } = commonPhrases;
 
 type MessageRule = Extract<Breakpoint, { readonly type: 'message' }>;
 
 const SIGNS = { equal: '=', above: '>', atLeast: '≥', below: '<', atMost: '≤' };
 const NUMBERS = { commitIndex: 'commitIndex', logLength: '日志长度' };
-const numberName = (what: 'term' | keyof typeof NUMBERS, { number }: StopNames): string =>
+const numberName = (what: 'term' | keyof typeof NUMBERS, { number }: BreakpointVocabulary): string =>
   what === 'term' ? number : NUMBERS[what];
 
 const anyServer = (id: number): string => (id === 0 ? '任一节点' : server(id));
@@ -35,7 +39,7 @@ const OUTCOMES = { any: '得到回复或放弃', ok: '得知操作成功', fail:
 
 const stops: typeof enStops = {
   signs: SIGNS,
-  names: { number: '任期', commit: '有日志条目被提交', becomes: '成为', roles: common.role },
+  names: { number: '任期', commit: '有日志条目被提交', becomes: '成为', roles: commonPhrases.role },
   outcomes: OUTCOMES,
   anyServer,
   anyClient,
@@ -104,12 +108,12 @@ const stops: typeof enStops = {
   },
 };
 
-export const noticeBundle: typeof en = {
-  notices,
-  refusals,
-  branches,
-  safety,
-  imports: importErrors,
+export const noticeTextBundle: typeof en = {
+  notices: noticeTexts,
+  refusals: actionRefusalTexts,
+  branches: branchTexts,
+  safety: safetyTexts,
+  imports: recordingImportTexts,
   stops,
   saving: {
     trace: '正在保存轨迹',

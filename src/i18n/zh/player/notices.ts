@@ -1,21 +1,22 @@
 import type {
-  ActionFacts,
-  branches as enBranches,
-  notices as enNotices,
-  refusals as enRefusals,
+  branchTexts as enBranches,
+  noticeTexts as enNotices,
+  actionRefusalTexts as enRefusals,
+  RefusedActionTextParams,
 } from '../../en/player/notices';
-import { common } from '../core/common';
+import { commonPhrases } from '../core/common-phrases';
 import { formatInstant } from '../core/format-times';
 
-const { server } = common;
+const { server } = commonPhrases;
 
-const name = (facts: ActionFacts): string => (facts.server === undefined ? '该节点' : server(facts.server));
-const target = (facts: ActionFacts): string =>
+const name = (facts: RefusedActionTextParams): string => (facts.server === undefined ? '该节点' : server(facts.server));
+const target = (facts: RefusedActionTextParams): string =>
   facts.to === undefined || facts.to === null ? '该节点' : server(facts.to);
-const client = (facts: ActionFacts): string => (facts.client === undefined ? '该客户端' : `客户端 ${facts.client}`);
-const way = (facts: ActionFacts): string => `${server(facts.from ?? 0)} 到 ${server(facts.to ?? 0)} 的链路`;
+const client = (facts: RefusedActionTextParams): string =>
+  facts.client === undefined ? '该客户端' : `客户端 ${facts.client}`;
+const way = (facts: RefusedActionTextParams): string => `${server(facts.from ?? 0)} 到 ${server(facts.to ?? 0)} 的链路`;
 
-export const refusals: typeof enRefusals = {
+export const actionRefusalTexts: typeof enRefusals = {
   noServer: () => '集群中没有这个节点。',
   crashed: (facts) => `${name(facts)} 已经宕机，请先重启它。`,
   notCrashed: (facts) => `${name(facts)} 正在运行，无需重启。`,
@@ -81,7 +82,7 @@ const RUN_FAULTS = {
   invalid: (detail: string) => `内容不合规（${detail.replace(/\.$/, '')}）`,
 };
 
-export const notices: typeof enNotices = {
+export const noticeTexts: typeof enNotices = {
   branchKept: (facts) => `你改动了之前的操作，原来的走向已存为分支 ${facts.name}。`,
   branchOpened: (facts) => `现在打开的是：${facts.name}。`,
   branchMade: ({ name }) => `已保留为分支 ${name}。`,
@@ -113,7 +114,7 @@ export const notices: typeof enNotices = {
   dismiss: '关闭',
 };
 
-export const branches: typeof enBranches = {
+export const branchTexts: typeof enBranches = {
   name: (letter) => `分支 ${letter}`,
   leftAt: (at) => `离开于 ${formatInstant(at)}`,
   actions: (count) => `${count} 个操作`,

@@ -1,4 +1,4 @@
-import type { flagNames as enFlags, ruleNames as enRules } from '../../en/player/option-names';
+import type { booleanOptionNames as enFlags, ruleNames as enRules } from '../../en/player/option-names';
 
 export const ruleNames: typeof enRules = {
   voteTwice: '每个任期一票',
@@ -33,7 +33,7 @@ export const ruleNames: typeof enRules = {
   noCheckQuorum: '收不到回复就退位',
 };
 
-export const flagNames: typeof enFlags = {
+export const booleanOptionNames: typeof enFlags = {
   noop: '新领导者的空条目',
   conflictHint: '冲突提示',
   pipeline: '流水线',

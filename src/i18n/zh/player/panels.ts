@@ -1,9 +1,9 @@
-import type { panels as en } from '../../en/player/panels';
-import { common } from '../core/common';
+import type { toolPanelTexts as en } from '../../en/player/panels';
+import { commonPhrases } from '../core/common-phrases';
 
-const { server } = common;
+const { server } = commonPhrases;
 
-export const panels: typeof en = {
+export const toolPanelTexts: typeof en = {
   apply: '应用',
 
   panels: {

@@ -1,7 +1,7 @@
-import { withRuleNames } from '../../rule-texts';
+import { withRuleNames } from '../../build-rule-texts';
 import { ruleNames } from './option-names';
 
-export const ruleSwitches = withRuleNames(ruleNames, {
+export const ruleSwitchTexts = withRuleNames(ruleNames, {
   voteTwice: {
     says: '每个节点在一个任期内只投给一个候选人（§5.2）。',
     breaks: '同一任期出现两个领导者。',

@@ -1,18 +1,19 @@
-import type { DrawnFacts, safety as en, ProofFacts } from '../../en/player/safety';
+import type { safetyTexts as en, HistoryBarTextParams, ProofStepTextParams } from '../../en/player/safety';
 import { formatNumber } from '../../format-numbers';
-import { common } from '../core/common';
+import { commonPhrases } from '../core/common-phrases';
 import { formatOperation } from '../core/format-operation';
 import { formatInstant } from '../core/format-times';
 
-const { server, client } = common;
+const { server, client } = commonPhrases;
 
 const told = (value: string | null): string => (value === null || value === '' ? '空' : value);
 
 const OUTCOMES: Readonly<Record<string, string>> = { commit: '提交', abort: '回滚' };
 
-const entry = ({ index, entryTerm }: ProofFacts): string => `索引 ${formatNumber(index)}、任期 ${entryTerm} 的日志条目`;
+const entry = ({ index, entryTerm }: ProofStepTextParams): string =>
+  `索引 ${formatNumber(index)}、任期 ${entryTerm} 的日志条目`;
 
-const answer = (f: Pick<ProofFacts, 'operation' | 'isRead' | 'value'>): string =>
+const answer = (f: Pick<ProofStepTextParams, 'operation' | 'isRead' | 'value'>): string =>
   f.isRead
     ? `${formatOperation(f.operation)} 得到的回复是 ${told(f.value)}`
     : `${f.operation} 得到确认，值为 ${told(f.value)}`;
@@ -23,7 +24,7 @@ const properties: typeof en.properties = {
     statement: '一个任期内最多选出一个领导者。',
     section: 'Figure 3; §5.2',
     checked: (f) => `参选 ${formatNumber(f.elections)} 次，领导者 ${formatNumber(f.leaders)} 个`,
-    broken: (f, servers) => `选举安全性被破坏：${common.servers(servers)} 都当选为任期 ${f.term} 的领导者。`,
+    broken: (f, servers) => `选举安全性被破坏：${commonPhrases.servers(servers)} 都当选为任期 ${f.term} 的领导者。`,
   },
   leaderAppendOnly: {
     name: '领导者只追加',
@@ -37,7 +38,7 @@ const properties: typeof en.properties = {
     statement: '两份日志若有索引和任期都相同的条目，则到该条目为止完全相同。',
     section: 'Figure 3; §5.3',
     checked: (f) => `比较了 ${formatNumber(f.entries)} 个条目`,
-    broken: (f, servers) => `日志匹配被破坏：${common.servers(servers)} 都有${entry(f)}，但两份日志并不相同。`,
+    broken: (f, servers) => `日志匹配被破坏：${commonPhrases.servers(servers)} 都有${entry(f)}，但两份日志并不相同。`,
   },
   leaderCompleteness: {
     name: '领导者完整性',
@@ -54,7 +55,7 @@ const properties: typeof en.properties = {
     broken: (f, servers) =>
       servers.length < 2
         ? `状态机安全性被破坏：${server(f.server)} 在索引 ${f.index} 处应用了与先前不同的命令。`
-        : `状态机安全性被破坏：${common.servers(servers)} 在索引 ${f.index} 处应用了不同的命令。`,
+        : `状态机安全性被破坏：${commonPhrases.servers(servers)} 在索引 ${f.index} 处应用了不同的命令。`,
   },
   linearizability: {
     name: '线性一致性',
@@ -65,14 +66,14 @@ const properties: typeof en.properties = {
   },
 };
 
-export const safety: typeof en = {
+export const safetyTexts: typeof en = {
   intro: '从运行开始到当前时刻，每个事件之后都做了检查。',
   waiting: '正在加载检查程序…',
   properties,
   holds: (breaks) => (breaks === null ? '成立' : `成立，直到 ${formatInstant(breaks)}`),
   brokenAt: (at) => `在 ${formatInstant(at)}被破坏`,
   broken: (promise) => `这条承诺没有守住：${promise}。`,
-  bothLed: (f, servers) => `选举安全性被破坏：任期 ${f.term} 有不止一位领导者：${common.servers(servers)}。`,
+  bothLed: (f, servers) => `选举安全性被破坏：任期 ${f.term} 有不止一位领导者：${commonPhrases.servers(servers)}。`,
   proof: {
     voted: (f) => `${server(f.server)} 在任期 ${f.term} 投票给${f.other === f.server ? '自己' : ` ${server(f.other)}`}`,
     elected: (f) => `${server(f.server)} 当选为任期 ${f.term} 的领导者`,
@@ -103,7 +104,7 @@ export const safety: typeof en = {
     lane: (id) => `C${id}`,
     laneName: client,
     empty: (from) => (from === 0 ? '这里还没有客户端发出请求。' : `${formatInstant(from)}之后没有客户端的请求。`),
-    operation: (f: DrawnFacts) => {
+    operation: (f: HistoryBarTextParams) => {
       const when =
         f.to === null ? `从 ${formatInstant(f.from)}开始` : `${formatInstant(f.from)}至 ${formatInstant(f.to)}`;
       const who = `${client(f.client)}，${f.operation}，${when}`;

@@ -1,6 +1,6 @@
-import type { protocolStage as english } from '../../en/protocols/protocol-stage';
+import type { nonRaftStageTexts as english } from '../../en/protocols/protocol-stage';
 
-export const protocolStage: typeof english = {
+export const nonRaftStageTexts: typeof english = {
   names: {
     raft: 'Raft',
     'two-phase-commit': '两阶段提交',

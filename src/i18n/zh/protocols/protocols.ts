@@ -1,6 +1,6 @@
-import type { protocols as english } from '../../en/protocols/protocols';
-import type { StepFacts } from '../../protocol-facts';
-import { protocolStage } from './protocol-stage';
+import type { nonRaftProtocolTexts as english } from '../../en/protocols/protocols';
+import type { ProtocolStepTextParams } from '../../protocol-text-params';
+import { nonRaftStageTexts } from './protocol-stage';
 
 const promise = (name: string, statement: string, broken: string) => ({
   name,
@@ -9,8 +9,8 @@ const promise = (name: string, statement: string, broken: string) => ({
 });
 
 /** The protocols beside Raft. */
-export const protocols: typeof english = {
-  ...protocolStage,
+export const nonRaftProtocolTexts: typeof english = {
+  ...nonRaftStageTexts,
   numberNames: { paxos: '编号', zab: '纪元', 'viewstamped-replication': '视图', own: '任期' },
   cellNumbers: {
     paxos: { cell: '11', numbered: '随 11 号提案被接受，末位数字是提案者的编号' },
@@ -177,33 +177,33 @@ export const protocols: typeof english = {
   },
   openRun: '接管集群',
   actionsDone: {
-    crash: ({ s }: StepFacts) => `${s} 宕机了，只在内存里的都会忘掉。`,
-    restart: ({ s }: StepFacts) => `${s} 重新启动。`,
-    pause: ({ s }: StepFacts) => `${s} 卡住了。`,
-    resume: ({ s }: StepFacts) => `${s} 恢复运行。`,
-    isolate: ({ s }: StepFacts) => `${s} 跟其他节点都断了联系。`,
-    rejoin: ({ s }: StepFacts) => `${s} 又连上了其他节点。`,
+    crash: ({ s }: ProtocolStepTextParams) => `${s} 宕机了，只在内存里的都会忘掉。`,
+    restart: ({ s }: ProtocolStepTextParams) => `${s} 重新启动。`,
+    pause: ({ s }: ProtocolStepTextParams) => `${s} 卡住了。`,
+    resume: ({ s }: ProtocolStepTextParams) => `${s} 恢复运行。`,
+    isolate: ({ s }: ProtocolStepTextParams) => `${s} 跟其他节点都断了联系。`,
+    rejoin: ({ s }: ProtocolStepTextParams) => `${s} 又连上了其他节点。`,
     partition: () => '网络分区了。',
     cut: ({ from, to }) => `从 ${from} 到 ${to} 的线路断了。`,
     heal: () => '网络修好了。',
-    setDisk: ({ s }: StepFacts) => `${s} 的磁盘速度变了。`,
-    refuse: ({ s, yes }: StepFacts) => (yes ? `${s} 又接受写入了。` : `从现在起，${s} 不接受写入。`),
+    setDisk: ({ s }: ProtocolStepTextParams) => `${s} 的磁盘速度变了。`,
+    refuse: ({ s, yes }: ProtocolStepTextParams) => (yes ? `${s} 又接受写入了。` : `从现在起，${s} 不接受写入。`),
     repair: ({ from, to }) => `从 ${from} 到 ${to} 的线路又通了。`,
-    hold: ({ from, to }: StepFacts) => `${from} 发给 ${to} 的消息都被拦在半路。`,
-    release: ({ from, to }: StepFacts) => `放行，${to} 收到了 ${from} 发来的消息。`,
+    hold: ({ from, to }: ProtocolStepTextParams) => `${from} 发给 ${to} 的消息都被拦在半路。`,
+    release: ({ from, to }: ProtocolStepTextParams) => `放行，${to} 收到了 ${from} 发来的消息。`,
     drop: ({ from, to }) =>
       from === '' || to === '' ? '有条消息永远送不到了。' : `${from} 发给 ${to} 的一条消息永远送不到了。`,
     duplicate: () => '这条消息会送到两次。',
     deliver: () => '这条消息马上送到。',
     setNetwork: () => '网络的快慢和丢包情况变了。',
-    setLink: ({ from, to }: StepFacts) => `${from} 到 ${to} 的线路变了样。`,
+    setLink: ({ from, to }: ProtocolStepTextParams) => `${from} 到 ${to} 的线路变了样。`,
     setTiming: () => '节点的耐心变了。',
     setClients: () => '客户端的请求频率变了。',
     crashClient: () => '一个客户端宕机了。',
     restartClient: () => '客户端回来了，接着问。',
-    expireTimer: ({ s }: StepFacts) => `${s} 等不下去了。`,
-    setClock: ({ s }: StepFacts) => `${s} 的时钟快慢变了。`,
-    clientRequest: ({ value, to }: StepFacts) =>
+    expireTimer: ({ s }: ProtocolStepTextParams) => `${s} 等不下去了。`,
+    setClock: ({ s }: ProtocolStepTextParams) => `${s} 的时钟快慢变了。`,
+    clientRequest: ({ value, to }: ProtocolStepTextParams) =>
       to === '' ? `客户端想写入 ${value}。` : `客户端请 ${to} 写入 ${value}。`,
   },
   routine: '没有新的变化。',

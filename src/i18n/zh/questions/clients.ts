@@ -1,6 +1,6 @@
-import type { words as en } from '../../en/questions/clients';
+import type { faqTexts as en } from '../../en/questions/clients';
 
-export const words: typeof en = {
+export const faqTexts: typeof en = {
   'read-from-leader': {
     ask: '从领导者读取看起来很安全，为什么还会读到旧数据？',
     answer:

@@ -1,6 +1,6 @@
-import type { contents as en } from '../../en/questions/contents';
+import type { faqListTexts as en } from '../../en/questions/contents';
 
-export const contents: typeof en = {
+export const faqListTexts: typeof en = {
   title: '常见问题',
   about: '大家学习和使用 Raft 时常问的问题。每个答案都配有一个集群，停在能说明问题的那一刻。',
   topics: {

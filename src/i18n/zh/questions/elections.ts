@@ -1,6 +1,6 @@
-import type { words as en } from '../../en/questions/elections';
+import type { faqTexts as en } from '../../en/questions/elections';
 
-export const words: typeof en = {
+export const faqTexts: typeof en = {
   'voted-for-null': {
     ask: '收到更高的任期时，votedFor 应该设为 null 还是发送方？',
     answer:

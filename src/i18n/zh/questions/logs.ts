@@ -1,6 +1,6 @@
-import type { words as en } from '../../en/questions/logs';
+import type { faqTexts as en } from '../../en/questions/logs';
 
-export const words: typeof en = {
+export const faqTexts: typeof en = {
   'figure-8': {
     ask: '“只提交当前任期的日志”怎样解决论文图 8 的问题？',
     answer:

@@ -1,6 +1,6 @@
-import type { words as en } from '../../en/questions/majorities';
+import type { faqTexts as en } from '../../en/questions/majorities';
 
-export const words: typeof en = {
+export const faqTexts: typeof en = {
   'two-leaders': {
     ask: 'Raft 会不会同时出现两个领导者，也就是脑裂？',
     answer:

@@ -1,6 +1,6 @@
-import type { words as en } from '../../en/questions/members';
+import type { faqTexts as en } from '../../en/questions/members';
 
-export const words: typeof en = {
+export const faqTexts: typeof en = {
   'joint-consensus': {
     ask: 'Cold 和 Cnew 是什么，联合共识到什么时候结束？',
     answer:

@@ -1,6 +1,6 @@
-import type { words as en } from '../../en/questions/paper';
+import type { faqTexts as en } from '../../en/questions/paper';
 
-export const words: typeof en = {
+export const faqTexts: typeof en = {
   'election-safety': {
     ask: '什么是选举安全性（Election Safety）？',
     answer:

@@ -1,6 +1,6 @@
-import type { words as en } from '../../en/questions/practice';
+import type { faqTexts as en } from '../../en/questions/practice';
 
-export const words: typeof en = {
+export const faqTexts: typeof en = {
   'etcd-slow-disk': {
     ask: '磁盘一慢，etcd 为什么就会重新选举？',
     answer:

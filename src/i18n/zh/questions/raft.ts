@@ -1,6 +1,6 @@
-import type { words as en } from '../../en/questions/raft';
+import type { faqTexts as en } from '../../en/questions/raft';
 
-export const words: typeof en = {
+export const faqTexts: typeof en = {
   'what-is-raft': {
     ask: 'Raft 是什么？',
     answer:

@@ -1,11 +1,15 @@
 import type { ServerFacts } from '../../../engine/trace/explain/describe-frame';
-import type { describe as en, announce as enAnnounce, Members } from '../../en/screen-reader/cluster-description';
-import { common } from '../core/common';
-import { priorities, snapshots } from '../explanations/option-changes';
-import { flagNames, ruleNames } from '../player/option-names';
-import { messageCounts } from './message-counts';
+import type {
+  ConfigurationVoters,
+  clusterDescriptionTexts as en,
+  announcementSentence as enAnnounce,
+} from '../../en/screen-reader/cluster-description';
+import { commonPhrases } from '../core/common-phrases';
+import { prioritiesPhrase, snapshotIntervalPhrase } from '../explanations/option-changes';
+import { booleanOptionNames, ruleNames } from '../player/option-names';
+import { messagePluralForms } from './message-plurals';
 
-const { server, servers, list } = common;
+const { server, servers, list } = commonPhrases;
 
 const names: Readonly<Record<string, string>> = ruleNames;
 
@@ -29,7 +33,7 @@ const held = ({ role, votes, majority, joint }: ServerFacts): string => {
 
 const MEMBERSHIP = { voter: '', learner: '没有投票权的学习者，', spare: '不是成员，' };
 
-const members = ({ voters, next }: Members): string =>
+const members = ({ voters, next }: ConfigurationVoters): string =>
   next.length === 0
     ? `投票成员为 ${servers(voters)}`
     : `联合配置：决定需要 ${servers(voters)} 的多数派以及 ${servers(next)} 的多数派`;
@@ -42,7 +46,7 @@ const vote = ({ votedFor, server: id }: ServerFacts): string => {
   return votedFor === id ? '投票给自己' : `投票给 ${server(votedFor)}`;
 };
 
-export const describe: typeof en = {
+export const clusterDescriptionTexts: typeof en = {
   leaders: (leaders, term) => {
     if (leaders.length === 0) return term === 0 ? '还没有领导者。' : `任期 ${term} 没有领导者。`;
     return `${leaders.map((leader) => `任期 ${leader.term} 的领导者是 ${server(leader.server)}`).join('，')}。`;
@@ -54,7 +58,7 @@ export const describe: typeof en = {
     if (status === 'crashed')
       return `${id}：${membership}已宕机；磁盘上有任期 ${term}，${vote(facts)}，${stored(facts)}。`;
     const paused = status === 'paused' ? '已暂停，' : '';
-    return `${id}：${membership}${paused}任期 ${term} 的${common.role[role]}${held(facts)}，${vote(facts)}，${stored(facts)}，${committed(facts)}。`;
+    return `${id}：${membership}${paused}任期 ${term} 的${commonPhrases.role[role]}${held(facts)}，${vote(facts)}，${stored(facts)}，${committed(facts)}。`;
   },
   members: (configuration) => `${members(configuration)}。`,
   duties: (facts) => {
@@ -68,18 +72,18 @@ export const describe: typeof en = {
   options: ({ broken, on, snapshotEvery, priorities: wanted }) =>
     [
       ...(broken.length > 0 ? [`已关闭的规则：${broken.map((rule) => `“${names[rule]}”`).join('、')}。`] : []),
-      ...(on.length > 0 ? [`已开启的选项：${on.map((flag) => `“${flagNames[flag]}”`).join('、')}。`] : []),
-      ...(snapshotEvery > 0 ? [`${snapshots(snapshotEvery)}。`] : []),
-      ...(wanted.length > 0 ? [`优先级：${priorities(wanted)}。`] : []),
+      ...(on.length > 0 ? [`已开启的选项：${on.map((flag) => `“${booleanOptionNames[flag]}”`).join('、')}。`] : []),
+      ...(snapshotEvery > 0 ? [`${snapshotIntervalPhrase(snapshotEvery)}。`] : []),
+      ...(wanted.length > 0 ? [`优先级：${prioritiesPhrase(wanted)}。`] : []),
     ].join(''),
-  messages: (counts) => `在途：${list(counts.map(({ type, count }) => `${count} ${messageCounts[type]}`))}。`,
+  messages: (counts) => `在途：${list(counts.map(({ type, count }) => `${count} ${messagePluralForms[type]}`))}。`,
   partition: (groups) => `网络已分区：${groups.map((group) => servers(group)).join(' | ')}。`,
   isolated: (ids) => `${servers(ids)} 被隔离。`,
   cuts: (links) => `单向断开：${list(links.map(link))}。`,
   holds: (links) => `被拦截：${list(links.map(link))}。`,
 };
 
-export const announce: typeof enAnnounce = (facts) => {
+export const announcementSentence: typeof enAnnounce = (facts) => {
   const sentences: string[] = [];
   const say = (ids: readonly number[], verb: string) => {
     if (ids.length > 0) sentences.push(`${servers(ids)} ${verb}。`);

@@ -1,13 +1,13 @@
-import type { screenReader as en } from '../../en/screen-reader/screen-reader';
-import { common } from '../core/common';
+import type { screenReaderTexts as en } from '../../en/screen-reader/screen-reader';
+import { commonPhrases } from '../core/common-phrases';
 import { formatInstant } from '../core/format-times';
-import { announce, describe } from './cluster-description';
+import { announcementSentence, clusterDescriptionTexts } from './cluster-description';
 
-const { server } = common;
+const { server } = commonPhrases;
 
-export const screenReader: typeof en = {
-  describe,
-  announce,
+export const screenReaderTexts: typeof en = {
+  describe: clusterDescriptionTexts,
+  announce: announcementSentence,
   playing: '正在播放。',
   pausedAt: (time) => `已暂停在 ${formatInstant(time)}。`,
   pausedWhen: (what) => `已暂停。${what}`,

@@ -1,9 +1,9 @@
-import type { chapterReader as english } from '../../en/site/chapter-reader';
-import { common } from '../core/common';
+import type { chapterReaderTexts as english } from '../../en/site/chapter-reader';
+import { commonPhrases } from '../core/common-phrases';
 
-const { server, servers } = common;
+const { server, servers } = commonPhrases;
 
-export const chapterReader: typeof english = {
+export const chapterReaderTexts: typeof english = {
   between: {
     asks: (id) => `${server(id)} 等不到领导者的消息，开始向其他节点拉票。`,
     answers: (id) => `投票结果正在送往 ${server(id)}。`,

@@ -1,7 +1,7 @@
-import type { home as en } from '../../en/site/home';
-import { common } from '../core/common';
+import type { homePageTexts as en } from '../../en/site/home';
+import { commonPhrases } from '../core/common-phrases';
 
-const { server, number } = common;
+const { server, number } = commonPhrases;
 
 /** Never broken between two lines. */
 const whole = (words: string): string => [...words].join('\u2060');
@@ -18,7 +18,7 @@ const isEnough = ({ up, all }: Strength): boolean => up >= enough(all);
 const rest = ({ up, all }: Strength): string =>
   up === enough(all) ? `还剩${number(up)}个，刚好够多数。` : `还剩${number(up)}个，有${number(enough(all))}个就够。`;
 
-export const home: typeof en = {
+export const homePageTexts: typeof en = {
   title: `${whole('看五个节点')}${whole('达成一致')}`,
   about: 'Raft 让多个节点保存同样的数据，坏掉几个也不丢。告诉它们一个词，再让领头的那个宕机，看看谁还记得。',
   words: ['茶', '面包', '牛奶'],

@@ -1,11 +1,11 @@
-import type { ExperimentText, lab as en } from '../../en/site/lab';
-import { formatMeasuredDuration, formatNumber, roundSensibly } from '../../format-numbers';
+import type { ExperimentTexts, labTexts as en } from '../../en/site/lab';
+import { formatMeasuredDuration, formatNumber, roundForDisplay } from '../../format-numbers';
 
 const churn = { plain: '都不用', preVote: 'PreVote', checkQuorum: 'CheckQuorum', both: '两者都用' };
 const modes = { log: '走日志', readIndex: 'ReadIndex', lease: '租约读', stale: '陈旧读' };
 const four = { twoPhaseCommit: '两阶段提交', paxos: 'Paxos', zab: 'ZAB', raft: 'Raft' };
 
-const experiments: Readonly<Record<string, ExperimentText>> = {
+const experiments: Readonly<Record<string, ExperimentTexts>> = {
   'figure-16': {
     title: '选举需要多少随机性？',
     about: '让领导者宕机，测量集群多久没有领导者，反复进行。对应 Raft 论文图 16。',
@@ -122,7 +122,7 @@ const SPACE = '\u00a0';
 
 const units = { ms: '毫秒', seconds: '秒', percent: '%' };
 
-export const lab: typeof en = {
+export const labTexts: typeof en = {
   heading: '用数据说话',
   intro: '改一个参数，看它对一千个集群有什么影响。每次试验都运行沙盒里的同一个 Raft，图上每个点都能打开。',
   all: '全部实验',
@@ -262,14 +262,14 @@ export const lab: typeof en = {
       case 'percent':
         return `${Math.round(value * 10) / 10}%`;
       case 'perSecond':
-        return `${formatNumber(roundSensibly(value))} 次/秒`;
+        return `${formatNumber(roundForDisplay(value))} 次/秒`;
       case 'perMinute':
-        return `${formatNumber(roundSensibly(value))} 次/分钟`;
+        return `${formatNumber(roundForDisplay(value))} 次/分钟`;
       case 'perHour':
-        return `${formatNumber(roundSensibly(value))} 次/小时`;
+        return `${formatNumber(roundForDisplay(value))} 次/小时`;
       case 'terms':
       case 'count':
-        return formatNumber(roundSensibly(value));
+        return formatNumber(roundForDisplay(value));
     }
   },
   neverWithin: (line, limit) => `${line}：${limit}之内从未选出`,

@@ -1,13 +1,13 @@
-import type { levels as en } from '../../en/site/levels';
-import { common } from '../core/common';
+import type { levelTexts as en } from '../../en/site/levels';
+import { commonPhrases } from '../core/common-phrases';
 import { formatInstant } from '../core/format-times';
 
-const { server, servers, entries, number } = common;
+const { server, servers, entries, number } = commonPhrases;
 
 const sends = (from: number, first: number, last: number): string =>
   `${server(from)} 发来${entries(first, last)}${first === 1 ? '' : `，要接在条目 ${first - 1} 之后`}。`;
 
-export const levels: typeof en = {
+export const levelTexts: typeof en = {
   title: '你来当节点',
   about: '你是五个节点中的 S3。消息来了，由你决定。决定错了，运行照样继续，让你看到后果。',
   place: (level, count) => `第 ${level} 关，共 ${count} 关`,

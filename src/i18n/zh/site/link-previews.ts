@@ -1,6 +1,6 @@
-import type { linkPreviews as english } from '../../en/site/link-previews';
+import type { linkPreviewTexts as english } from '../../en/site/link-previews';
 
-export const linkPreviews: typeof english = {
+export const linkPreviewTexts: typeof english = {
   scenario: (name) => `${name}：一个真实的 Raft 集群，可以在浏览器里播放、回退，也可以亲手制造故障。`,
   picture: (name) => `“${name}”进行中的 Raft 集群`,
   frame: (name) => `Raftarium：${name}`,

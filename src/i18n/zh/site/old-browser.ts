@@ -1,4 +1,4 @@
-import type { oldBrowser as english } from '../../en/site/old-browser';
+import type { oldBrowserWarning as english } from '../../en/site/old-browser';
 
-export const oldBrowser: typeof english = ({ chrome, firefox, safari }) =>
+export const oldBrowserWarning: typeof english = ({ chrome, firefox, safari }) =>
   `这个浏览器太旧，打不开 Raftarium。请使用 Chrome 或 Edge ${chrome}、Firefox ${firefox}、Safari ${safari}，或更高版本。`;

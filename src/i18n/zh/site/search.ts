@@ -1,6 +1,6 @@
-import type { search as en } from '../../en/site/search';
+import type { siteSearchTexts as en } from '../../en/site/search';
 
-export const search: typeof en = {
+export const siteSearchTexts: typeof en = {
   title: '搜索',
   field: '搜索命令、问题和章节',
   placeholder: '问题、术语或命令……',

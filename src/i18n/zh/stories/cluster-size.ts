@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/cluster-size';
+import type { chapterCaptions as en } from '../../en/stories/cluster-size';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '让七个节点一个接一个宕机。最多能坏几个？再到“新建集群”中用九个试试。',
   parts: {
     few: '一对',

@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/consistency-check';
+import type { chapterCaptions as en } from '../../en/stories/consistency-check';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '写入几个条目，让领导者宕机。等新的领导者当选，再重启一直宕机的那个节点。要拒绝几次，两份日志才能对上？',
   parts: {
     missing: '错过的条目',

@@ -1,6 +1,6 @@
-import type { contents as en } from '../../en/stories/contents';
+import type { chapterTitles as en } from '../../en/stories/contents';
 
-export const contents: typeof en = {
+export const chapterTitles: typeof en = {
   'replicated-state': {
     title: '复制状态机',
     about: '只有一个节点，它一坏，数据就没了。几个节点保存同一份日志，就一个字也不会丢。',

@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/earlier-terms';
+import type { chapterCaptions as en } from '../../en/stories/earlier-terms';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '回到 (c)，先让旧条目到达多数节点。找一种办法照样让它丢失，再找一种让它安全。',
   parts: {
     a: '(a) 任期 2',

@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/election-restriction';
+import type { chapterCaptions as en } from '../../en/stories/election-restriction';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '隔离一个跟随者，写入一个值，等它超时，再让它重新接入。它能当选吗？又会给其他节点添什么麻烦？',
   parts: {
     short: '较短的日志',

@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/election-timeouts';
+import type { chapterCaptions as en } from '../../en/stories/election-timeouts';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '在“时间参数”中缩短选举超时。短到什么程度，领导者就会换个不停？',
   parts: {
     short: '超时太短',

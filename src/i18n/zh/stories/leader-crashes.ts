@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/leader-crashes';
+import type { chapterCaptions as en } from '../../en/stories/leader-crashes';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '在写入过程中任选一刻让领导者宕机。那时客户端可能已经收到了什么回复？',
   parts: {
     before: '1. 请求到达之前',

@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/leader-election';
+import type { chapterCaptions as en } from '../../en/stories/leader-election';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '让领导者宕机，看着那些圆环：下一个候选人会是谁？在某一个走完之前猜一猜。',
   parts: { timeout: '定时器到期', votes: '拉票', leader: '新的领导者', crash: '领导者失效' },
   cues: {

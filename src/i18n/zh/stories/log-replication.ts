@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/log-replication';
+import type { chapterCaptions as en } from '../../en/stories/log-replication';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '让两个跟随者宕机，再写入：照样成功。第三个也宕机，客户端就只能等。为什么？',
   parts: { ask: '请求', copy: '复制', commit: '提交', follow: '跟随者得知', round: '一次往返' },
   cues: {

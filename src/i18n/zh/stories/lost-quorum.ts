@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/lost-quorum';
+import type { chapterCaptions as en } from '../../en/stories/lost-quorum';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '第一个集群里还有一个节点宕机。把它也重启：它要补上什么才算追上？',
   parts: {
     gone: '只剩一个',

@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/majorities';
+import type { chapterCaptions as en } from '../../en/stories/majorities';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '逐个让节点宕机。到第几个时领导者无法再提交？再试试四个的集群。',
   parts: {
     majority: '多数派',

@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/many-groups';
+import type { chapterCaptions as en } from '../../en/stories/many-groups';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '在画面上方选一个组并写入。再隔离一个节点：哪些组需要重新选举？',
   parts: {
     split: '三个组',

@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/members';
+import type { chapterCaptions as en } from '../../en/stories/members';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '在“成员”中再添加一个投票成员，然后把领导者自己移除。每一步的多数派由谁组成？',
   parts: {
     jump: '一步到位',

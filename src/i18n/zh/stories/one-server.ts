@@ -1,6 +1,6 @@
-import type { captions as english } from '../../en/stories/one-server';
+import type { chapterCaptions as english } from '../../en/stories/one-server';
 
-export const captions: typeof english = {
+export const chapterCaptions: typeof english = {
   tryIt: '让领导者宕机，等一会儿。还有谁记得最后那个词？',
   words: { tea: '茶', bread: '面包', plums: '李子', milk: '牛奶' },
   parts: { one: '一个节点', three: '三个节点', leader: '谁说了算', list: '同一份日志' },

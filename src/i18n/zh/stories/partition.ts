@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/partition';
+import type { chapterCaptions as en } from '../../en/stories/partition';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '在“网络分区”中把节点分成三侧，让哪一侧都没有多数派。客户端现在会收到什么？',
   parts: {
     cut: '网络分区',

@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/paxos';
+import type { chapterCaptions as en } from '../../en/stories/paxos';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '向另一个节点写入另一个值，想让几个节点宕机都行。你能让它们选定两个不同的值吗？',
   parts: {
     choose: '选定一个值',

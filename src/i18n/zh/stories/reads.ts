@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/reads';
+import type { chapterCaptions as en } from '../../en/stories/reads';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '切断网络，在多数一侧写入，再到两侧去读：“x?”“x? ReadIndex”“x? 陈旧读”。各读到什么？',
   parts: {
     log: '走日志',

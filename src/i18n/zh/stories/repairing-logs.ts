@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/repairing-logs';
+import type { chapterCaptions as en } from '../../en/stories/repairing-logs';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '在“协议选项”中打开冲突提示。现在每个跟随者要拒绝几次？',
   parts: {
     diverged: '各不相同',

@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/replacing-servers';
+import type { chapterCaptions as en } from '../../en/stories/replacing-servers';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '三个节点坏了一个。在“成员”中先移除它，再加入 S4。现在再坏一个，集群还能工作吗？',
   parts: {
     add: '先加入',

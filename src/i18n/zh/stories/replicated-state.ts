@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/replicated-state';
+import type { chapterCaptions as en } from '../../en/stories/replicated-state';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '写点什么，再让新的领导者也宕机，然后重启其中一个。你写的值还在吗？',
   parts: {
     copies: '副本',

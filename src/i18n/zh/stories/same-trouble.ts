@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/same-trouble';
+import type { chapterCaptions as en } from '../../en/stories/same-trouble';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '接管其中一种协议的集群。有没有一种故障，能难住 Raft，却难不住 Paxos？',
   parts: {
     dies: '领导者宕机',

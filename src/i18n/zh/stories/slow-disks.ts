@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/slow-disks';
+import type { chapterCaptions as en } from '../../en/stories/slow-disks';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '在“时钟与磁盘”中把 S1 的磁盘一点点调慢。写盘要多久，其他节点才会另选领导者？',
   parts: {
     leader: '磁盘变慢',

@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/snapshots';
+import type { chapterCaptions as en } from '../../en/stories/snapshots';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '让一个跟随者宕机，不断写入，直到领导者生成快照，再重启跟随者。哪种消息能帮到它？',
   parts: {
     grow: '日志变长',

@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/split-votes';
+import type { chapterCaptions as en } from '../../en/stories/split-votes';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '在“时间参数”里把选举超时的上下限调到几乎相同，再让领导者宕机。会白白过去几个任期？',
   parts: { tie: '平票', again: '再次平票', settled: '分出胜负' },
   cues: {

@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/staying-calm';
+import type { chapterCaptions as en } from '../../en/stories/staying-calm';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '把一个跟随者隔离一阵再接回来。然后在“协议选项”中打开 PreVote，再来一次。它打扰了谁？',
   parts: {
     returns: '分区后重新加入',

@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/terms-and-roles';
+import type { chapterCaptions as en } from '../../en/stories/terms-and-roles';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '隔离领导者，等其余节点选出新的，再恢复网络。是哪条消息让旧领导者退位？',
   parts: { roles: '三种角色', clock: '任期递增', yield: '旧任期让位' },
   cues: {

@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/two-phase-commit';
+import type { chapterCaptions as en } from '../../en/stories/two-phase-commit';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '继续运行，随便挑个时刻让协调者宕机。有没有哪个时刻不要紧？',
   parts: {
     agree: '要么都做，要么都不做',

@@ -1,6 +1,6 @@
-import type { captions as english } from '../../en/stories/two-sides';
+import type { chapterCaptions as english } from '../../en/stories/two-sides';
 
-export const captions: typeof english = {
+export const chapterCaptions: typeof english = {
   tryIt: '让节点一个接一个宕机。到第几个，领导者就再也存不下新的词？',
   words: { tea: '茶', bread: '面包', plums: '李子', milk: '牛奶' },
   parts: { majority: '多数派', cut: '宕机还是分区', sides: '网络分区', stop: '都不够多数' },

@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/viewstamped-replication';
+import type { chapterCaptions as en } from '../../en/stories/viewstamped-replication';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '让节点一个接一个地宕机再重启。然后让三个同时宕机，有什么不同？',
   parts: {
     write: '一次写入',

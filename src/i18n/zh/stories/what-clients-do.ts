@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/what-clients-do';
+import type { chapterCaptions as en } from '../../en/stories/what-clients-do';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '第一次“x++”的回复丢了。再写一次；然后点“回到之前”，改写“x:0->1”。x 各是多少？',
   parts: {
     again: '重复付款',

@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/where-raft-stands';
+import type { chapterCaptions as en } from '../../en/stories/where-raft-stands';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '别的协议会卡住的地方，看看 Raft 怎么办：让领导者宕机，或者单独隔离它。多久之后又有领导者？',
   parts: {
     lost: '协调者宕机',

@@ -1,6 +1,6 @@
-import type { captions as en } from '../../en/stories/zab';
+import type { chapterCaptions as en } from '../../en/stories/zab';
 
-export const captions: typeof en = {
+export const chapterCaptions: typeof en = {
   tryIt: '断开领导者的网络，再写一个值。两个领导者，大家会听谁的？',
   parts: {
     write: '一次写入',

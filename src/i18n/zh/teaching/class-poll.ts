@@ -1,10 +1,10 @@
-import type { classPoll as en } from '../../en/teaching/class-poll';
+import type { classPollTexts as en } from '../../en/teaching/class-poll';
 import { formatNumber } from '../../format-numbers';
-import { common } from '../core/common';
+import { commonPhrases } from '../core/common-phrases';
 
-const { server } = common;
+const { server } = commonPhrases;
 
-export const classPoll: typeof en = {
+export const classPollTexts: typeof en = {
   title: '课堂',
   waiting: '你已经进入课堂，问题会显示在这里。',
   look: '这是投影上的运行。',

@@ -1,11 +1,11 @@
-import type { lectureEditor as english } from '../../en/teaching/lecture-editor';
+import type { lectureEditorTexts as english } from '../../en/teaching/lecture-editor';
 import { formatInstant } from '../core/format-times';
 
 const minutes = (count: number) => `${count} 分钟`;
 const steps = (count: number) => `${count} 步`;
 
 /** Lectures with a name: the list, the editor, and adding steps from other pages. */
-export const lectureEditor: typeof english = {
+export const lectureEditorTexts: typeof english = {
   title: '我的课',
   about: '从章节、挑战和自己的沙盒里挑出要讲的步骤，排成一堂课。课保存在这台设备上。',
   notKept: '这个浏览器不保存任何内容：关闭页面之前，请把课存成文件。',

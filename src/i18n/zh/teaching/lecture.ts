@@ -1,6 +1,6 @@
-import type { lecture as en } from '../../en/teaching/lecture';
+import type { lectureTexts as en } from '../../en/teaching/lecture';
 
-export const lecture: typeof en = {
+export const lectureTexts: typeof en = {
   title: (name) => `${name} · 讲课 · Raftarium`,
   presenterTitle: (name) => `${name} · 讲者 · Raftarium`,
   own: '你的讲稿',

@@ -1,7 +1,7 @@
-import type { teach as english } from '../../en/teaching/teach';
+import type { teachPageTexts as english } from '../../en/teaching/teach';
 
 /** The page for lecturers, and printed handouts. */
-export const teach: typeof english = {
+export const teachPageTexts: typeof english = {
   pageTitle: '用它来讲课 · Raftarium',
   title: '用它来讲课',
   about: '今晚要用的课、明天要发的讲义、两周的自学安排，这里都有。全部在浏览器里运行，没有网络也行。',

@@ -1,7 +1,7 @@
-import type { worksheet as english } from '../../en/teaching/worksheet';
+import type { worksheetTexts as english } from '../../en/teaching/worksheet';
 
 /** Exercise sheets to print. */
-export const worksheet: typeof english = {
+export const worksheetTexts: typeof english = {
   pageTitle: '练习卷 · Raftarium',
   title: '练习卷',
   about: '勾选要出的题。A 卷和 B 卷题目相同，集群的运行过程不同，发给相邻的学生就抄不了。地址里记着你选的题。',

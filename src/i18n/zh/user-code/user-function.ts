@@ -1,8 +1,8 @@
-import type { userFunction as en } from '../../en/user-code/user-function';
+import type { userFunctionTexts as en } from '../../en/user-code/user-function';
 import { formatNumber } from '../../format-numbers';
-import { common } from '../core/common';
+import { commonPhrases } from '../core/common-phrases';
 
-const { server } = common;
+const { server } = commonPhrases;
 
 type Answered = Parameters<typeof en.because>[0];
 
@@ -41,7 +41,7 @@ const did = ({ server: id, decision: { type, answer }, about, term, voted }: Ans
   }
 };
 
-export const userFunction: typeof en = {
+export const userFunctionTexts: typeof en = {
   title: '自己写一条 Raft 规则',
   pageTitle: '自己写规则 · Raftarium',
   about: '你来写节点的一个函数，其余部分由我们提供。先让它在集群里运行，再用一千个会出故障的集群找出你的错误。',

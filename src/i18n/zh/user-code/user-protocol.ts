@@ -1,10 +1,10 @@
-import type { userProtocol as en } from '../../en/user-code/user-protocol';
+import type { userProtocolTexts as en } from '../../en/user-code/user-protocol';
 import { formatNumber } from '../../format-numbers';
-import { common } from '../core/common';
+import { commonPhrases } from '../core/common-phrases';
 
-const { server } = common;
+const { server } = commonPhrases;
 
-export const userProtocol: typeof en = {
+export const userProtocolTexts: typeof en = {
   title: '自己写一个协议',
   pageTitle: '自己写协议 · Raftarium',
   ask: '四个函数就是一个协议。这一个看上去没问题，它会在哪里出错？',

@@ -1,7 +1,7 @@
 /** A server on each of five continents. */
 import { createRaftCluster, createRaftRun, MILLISECOND, type RecordedAction } from '../../../engine/sim';
-import type { ExperimentSettings } from '../settings';
-import { durationRangeOf, type TrialSetup, toSeconds, trialConfig } from '../trial';
+import type { ExperimentSettings } from '../experiment-parameters';
+import { durationRangeOf, secondsToMicroseconds, type TrialSetup, trialConfig } from '../trial-setup';
 
 /** The regions of S1 to S5: Amazon's us-east-1, sa-east-1, eu-west-1, ap-northeast-1 and ap-southeast-2. */
 export const AWS_REGIONS = ['virginia', 'saoPaulo', 'ireland', 'tokyo', 'sydney'] as const;
@@ -31,17 +31,17 @@ export function regionRoundTripMs(one: number, other: number): number {
   return one === other ? LOCAL_TRIP : ROUND_TRIPS[one - 1][other - 1];
 }
 
-export const continentsSetup: TrialSetup = {
+export const continentsTrialSetup: TrialSetup = {
   parameters: ['leader', 'client', 'electionMin', 'electionMax', 'heartbeat', 'diskMin', 'diskMax', 'loss', 'length'],
   prepare(settings) {
     const config = trialConfig({ ...settings, servers: AWS_REGIONS.length });
     // Client messages use the default quality; each pair of servers has its own.
     const network = qualityOf(settings, regionRoundTripMs(settings.client, settings.leader));
-    const clients = { ...config.clients, count: 1, interval: WRITE_EVERY, timeout: toSeconds(5) };
+    const clients = { ...config.clients, count: 1, interval: WRITE_EVERY, timeout: secondsToMicroseconds(5) };
     const actions = actionsOf(settings);
     return (seed) => {
       const run = { ...createRaftRun(seed, { ...config, network, clients }), actions };
-      return { run, cluster: createRaftCluster(run), limit: toSeconds(settings.length) };
+      return { run, cluster: createRaftCluster(run), limit: secondsToMicroseconds(settings.length) };
     };
   },
 };

@@ -5,7 +5,7 @@
 
 import {
   advanceCluster,
-  advanceUntil,
+  advanceClusterUntil,
   cloneRaftCluster,
   createRaftCluster,
   createRaftRun,
@@ -15,16 +15,16 @@ import {
   SECOND,
 } from '../../../engine/sim';
 import { seededRandomBetween } from '../../../engine/utils';
-import type { ExperimentSettings } from '../settings';
+import type { ExperimentSettings } from '../experiment-parameters';
 import {
   durationRangeOf,
+  msToMicroseconds,
+  secondsToMicroseconds,
   type TrialSetup,
-  toSeconds,
-  toVirtualTime,
   trialConfig,
   trialHeartbeatInterval,
   trialLinkQuality,
-} from '../trial';
+} from '../trial-setup';
 
 /** Not used by the simulation. */
 const CRASH_STREAM = 81;
@@ -43,7 +43,7 @@ const SENT = PREPARED + 30;
 /** Maximum time to wait for a leader. With equal timeouts there may never be one. */
 const FAILOVER_LIMIT: Microseconds = 100 * SECOND;
 
-export const failoverSetup: TrialSetup = {
+export const failoverTrialSetup: TrialSetup = {
   parameters: [
     'servers',
     'electionMin',
@@ -77,7 +77,7 @@ function runBefore(settings: ExperimentSettings): Run {
   const others = Array.from({ length: servers - 1 }, (_, i) => i + 1);
   const swift = { ...QUIET_LINK, latency: { min: SWIFT, max: SWIFT } };
   // The heartbeats are sent together and arrive slightly apart.
-  const last = { ...QUIET_LINK, latency: { min: SWIFT, max: SWIFT + toVirtualTime(settings.skew) } };
+  const last = { ...QUIET_LINK, latency: { min: SWIFT, max: SWIFT + msToMicroseconds(settings.skew) } };
   const disk = durationRangeOf(settings.diskMin, settings.diskMax);
   const lengths = lengthsOf(settings);
   const actions: RecordedAction[] = [
@@ -112,7 +112,7 @@ function lengthsOf({ servers, unequal }: ExperimentSettings): number[] {
 /** When the leader has received the votes and sends its heartbeats. */
 function electedAt(start: ReturnType<typeof createRaftCluster>, run: Run): Microseconds {
   const cluster = cloneRaftCluster(start);
-  advanceUntil(cluster, run, SENT, ({ hosts }) => hosts[hosts.length - 1].server.role === 'leader');
+  advanceClusterUntil(cluster, run, SENT, ({ hosts }) => hosts[hosts.length - 1].server.role === 'leader');
   return cluster.time;
 }
 
@@ -124,7 +124,7 @@ function crash(settings: ExperimentSettings, seed: number, elected: Microseconds
 
 // No clients and no actions: only the network has an effect.
 
-export const quietClusterSetup: TrialSetup = {
+export const quietClusterTrialSetup: TrialSetup = {
   parameters: [
     'servers',
     'loss',
@@ -144,7 +144,7 @@ export const quietClusterSetup: TrialSetup = {
     const config = trialConfig(settings);
     return (seed) => {
       const run = createRaftRun(seed, config);
-      return { run, cluster: createRaftCluster(run), limit: toSeconds(settings.length) };
+      return { run, cluster: createRaftCluster(run), limit: secondsToMicroseconds(settings.length) };
     };
   },
 };

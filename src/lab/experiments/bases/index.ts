@@ -1,21 +1,21 @@
 /** The base runs by name. */
-import type { ProtocolTrialSetup, TrialSetup } from '../trial';
-import { continentsSetup } from './continents';
-import { failoverSetup, quietClusterSetup } from './failover';
-import { laggingFollowerSetup, logRepairSetup } from './lagging-follower';
-import { protocolComparisonSetup } from './protocol-comparison';
-import { readLoadSetup } from './reads';
-import { writeLoadSetup } from './writes';
+import type { ProtocolTrialSetup, TrialSetup } from '../trial-setup';
+import { continentsTrialSetup } from './continents';
+import { failoverTrialSetup, quietClusterTrialSetup } from './failover';
+import { laggingFollowerTrialSetup, logRepairTrialSetup } from './lagging-follower';
+import { protocolComparisonTrialSetup } from './protocol-comparison';
+import { readLoadTrialSetup } from './reads';
+import { writeLoadTrialSetup } from './writes';
 
 const BASES = {
-  failover: failoverSetup,
-  repairs: logRepairSetup,
-  quiet: quietClusterSetup,
-  writes: writeLoadSetup,
-  lagging: laggingFollowerSetup,
-  reads: readLoadSetup,
-  continents: continentsSetup,
-  protocols: protocolComparisonSetup,
+  failover: failoverTrialSetup,
+  repairs: logRepairTrialSetup,
+  quiet: quietClusterTrialSetup,
+  writes: writeLoadTrialSetup,
+  lagging: laggingFollowerTrialSetup,
+  reads: readLoadTrialSetup,
+  continents: continentsTrialSetup,
+  protocols: protocolComparisonTrialSetup,
 } as const satisfies Record<string, TrialSetup | ProtocolTrialSetup>;
 
 export type TrialSetupId = keyof typeof BASES;

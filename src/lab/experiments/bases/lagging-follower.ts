@@ -9,8 +9,8 @@ import {
   SECOND,
 } from '../../../engine/sim';
 import { seededRandomBetween } from '../../../engine/utils';
-import type { ExperimentSettings } from '../settings';
-import { type TrialSetup, toSeconds, trialConfig, trialHeartbeatInterval } from '../trial';
+import type { ExperimentSettings } from '../experiment-parameters';
+import { secondsToMicroseconds, type TrialSetup, trialConfig, trialHeartbeatInterval } from '../trial-setup';
 
 /** Not used by the simulation. */
 const RESTART_STREAM = 84;
@@ -21,7 +21,7 @@ const SHARED = 10;
 const COMPACT = 500 * MILLISECOND;
 const RESTART = SECOND;
 
-export const laggingFollowerSetup: TrialSetup = {
+export const laggingFollowerTrialSetup: TrialSetup = {
   parameters: [
     'servers',
     'lag',
@@ -42,7 +42,7 @@ export const laggingFollowerSetup: TrialSetup = {
     const config = { ...trialConfig(settings), initial: logsOf(settings) };
     return (seed) => {
       const run = { ...createRaftRun(seed, config), actions: actionsOf(settings, seed) };
-      return { run, cluster: createRaftCluster(run), limit: toSeconds(60) };
+      return { run, cluster: createRaftCluster(run), limit: secondsToMicroseconds(60) };
     };
   },
 };
@@ -72,7 +72,7 @@ function actionsOf(settings: ExperimentSettings, seed: number): RecordedAction[]
 /** Not used by the simulation; one stream per server. */
 const FAULT_STREAM = 820;
 
-export const logRepairSetup: TrialSetup = {
+export const logRepairTrialSetup: TrialSetup = {
   parameters: [
     'servers',
     'uptime',
@@ -91,7 +91,7 @@ export const logRepairSetup: TrialSetup = {
     const config = trialConfig(settings);
     return (seed) => {
       const run = { ...createRaftRun(seed, config), actions: faultsOf(settings, seed) };
-      return { run, cluster: createRaftCluster(run), limit: toSeconds(settings.length) };
+      return { run, cluster: createRaftCluster(run), limit: secondsToMicroseconds(settings.length) };
     };
   },
 };
@@ -100,7 +100,7 @@ export const logRepairSetup: TrialSetup = {
  * Times between failures are uniform from 0 to twice their mean, repair times from half to one and a half of theirs.
  */
 function faultsOf(settings: ExperimentSettings, seed: number): RecordedAction[] {
-  const [uptime, downtime, end] = [settings.uptime, settings.downtime, settings.length].map(toSeconds);
+  const [uptime, downtime, end] = [settings.uptime, settings.downtime, settings.length].map(secondsToMicroseconds);
   const actions: RecordedAction[] = [];
   for (let server = 1; server <= settings.servers; server++) {
     let n = 0;

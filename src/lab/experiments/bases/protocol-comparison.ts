@@ -1,8 +1,8 @@
 /** Runs of two-phase commit, Paxos, Zab and Raft in which a value is stored, then the leader or coordinator crashes. */
 import { COMPARED_PROTOCOLS, leaderCrashRun } from '../../../lessons/protocols/comparison-runs';
-import { type ProtocolTrialSetup, toSeconds, trialConfig } from '../trial';
+import { type ProtocolTrialSetup, secondsToMicroseconds, trialConfig } from '../trial-setup';
 
-export const protocolComparisonSetup: ProtocolTrialSetup = {
+export const protocolComparisonTrialSetup: ProtocolTrialSetup = {
   parameters: [
     'protocol',
     'servers',
@@ -19,6 +19,6 @@ export const protocolComparisonSetup: ProtocolTrialSetup = {
     const { servers, timing, network, disk } = trialConfig(settings);
     const id = COMPARED_PROTOCOLS[settings.protocol - 1];
     return (seed) =>
-      leaderCrashRun(id, { seed, servers, timing, network, disk, downtime: toSeconds(settings.downtime) });
+      leaderCrashRun(id, { seed, servers, timing, network, disk, downtime: secondsToMicroseconds(settings.downtime) });
   },
 };

@@ -3,9 +3,9 @@
 import type { Operation, ReadMode } from '../../../engine/cluster-model';
 import { createRaftCluster, createRaftRun, MILLISECOND, type RecordedAction } from '../../../engine/sim';
 import { seededRandomBetween } from '../../../engine/utils';
+import type { ExperimentSettings } from '../experiment-parameters';
 import { WARM_UP_TIME } from '../measures/clients';
-import type { ExperimentSettings } from '../settings';
-import { type TrialSetup, toSeconds, trialConfig } from '../trial';
+import { secondsToMicroseconds, type TrialSetup, trialConfig } from '../trial-setup';
 
 /** Ways to read, by index: through the log (§8), or bypassing it (D§6.4). */
 export const READ_STRATEGIES = ['log', 'readIndex', 'lease', 'stale'] as const satisfies readonly ('log' | ReadMode)[];
@@ -16,7 +16,7 @@ const READ_STREAM = 83;
 const WRITE_EVERY = 20 * MILLISECOND;
 const READ_EVERY = 10 * MILLISECOND;
 
-export const readLoadSetup: TrialSetup = {
+export const readLoadTrialSetup: TrialSetup = {
   parameters: [
     'servers',
     'reads',
@@ -38,13 +38,13 @@ export const readLoadSetup: TrialSetup = {
     return (seed) => {
       const actions = actionsOf(settings, seed);
       const run = { ...createRaftRun(seed, { ...config, options, clients }), actions };
-      return { run, cluster: createRaftCluster(run), limit: toSeconds(settings.length) };
+      return { run, cluster: createRaftCluster(run), limit: secondsToMicroseconds(settings.length) };
     };
   },
 };
 
 function actionsOf(settings: ExperimentSettings, seed: number): RecordedAction[] {
-  const end = toSeconds(settings.length);
+  const end = secondsToMicroseconds(settings.length);
   const mode = READ_STRATEGIES[settings.reads];
   const read: Operation = mode === 'log' ? { type: 'get', key: 'x' } : { type: 'read', key: 'x', mode };
   const actions: RecordedAction[] = [{ at: 1, action: { type: 'expireTimer', server: 1 } }];

@@ -1,12 +1,12 @@
 /** Clients that write again as soon as they get an answer. Some followers are far away. */
 import { createRaftCluster, createRaftRun, MILLISECOND, type RecordedAction } from '../../../engine/sim';
-import type { ExperimentSettings } from '../settings';
-import { durationRangeOf, type TrialSetup, toSeconds, trialConfig, trialLinkQuality } from '../trial';
+import type { ExperimentSettings } from '../experiment-parameters';
+import { durationRangeOf, secondsToMicroseconds, type TrialSetup, trialConfig, trialLinkQuality } from '../trial-setup';
 
 /** About how long a client waits before its next write. */
 const THOUGHT = MILLISECOND;
 
-export const writeLoadSetup: TrialSetup = {
+export const writeLoadTrialSetup: TrialSetup = {
   parameters: [
     'servers',
     'writers',
@@ -30,7 +30,7 @@ export const writeLoadSetup: TrialSetup = {
     const actions = actionsOf(settings);
     return (seed) => {
       const run = { ...createRaftRun(seed, { ...config, clients }), actions };
-      return { run, cluster: createRaftCluster(run), limit: toSeconds(settings.length) };
+      return { run, cluster: createRaftCluster(run), limit: secondsToMicroseconds(settings.length) };
     };
   },
 };

@@ -1,12 +1,18 @@
 /** Availability of a cluster, and how often its leader changes. */
-import { advanceCluster, advanceUntil, isLinkCut, type Microseconds, type SimulatedCluster } from '../../../engine/sim';
-import type { Measurement, Trial } from '../trial';
+import {
+  advanceCluster,
+  advanceClusterUntil,
+  isLinkCut,
+  type Microseconds,
+  type SimulatedCluster,
+} from '../../../engine/sim';
+import type { ExperimentTrial, TrialMeasurement } from '../trial-setup';
 
 /**
  * Percentage of time in which a majority follows a leader, from the first such moment on. The instant is the start of
  * the longest outage.
  */
-export function availabilityPercent({ cluster, run, limit }: Trial): Measurement {
+export function availabilityPercent({ cluster, run, limit }: ExperimentTrial): TrialMeasurement {
   let since = -1;
   let last: Microseconds = 0;
   let wasUp = false;
@@ -22,7 +28,7 @@ export function availabilityPercent({ cluster, run, limit }: Trial): Measurement
     last = now;
     wasUp = isUp;
   };
-  advanceUntil(cluster, run, limit, (now) => {
+  advanceClusterUntil(cluster, run, limit, (now) => {
     account(now.time, canServe(now));
     return false;
   });
@@ -32,12 +38,12 @@ export function availabilityPercent({ cluster, run, limit }: Trial): Measurement
 }
 
 /** New leaders per minute, not counting the first. The instant is that of the first change. */
-export function leaderChangesPerMinute({ cluster, run, limit }: Trial): Measurement {
+export function leaderChangesPerMinute({ cluster, run, limit }: ExperimentTrial): TrialMeasurement {
   let term = 0;
   let changes = -1;
   let since: Microseconds = 0;
   let at: Microseconds = 0;
-  advanceUntil(cluster, run, limit, (now) => {
+  advanceClusterUntil(cluster, run, limit, (now) => {
     for (const { status, server } of now.hosts) {
       if (server.role !== 'leader' || status === 'crashed' || server.currentTerm <= term) continue;
       term = server.currentTerm;
@@ -52,14 +58,14 @@ export function leaderChangesPerMinute({ cluster, run, limit }: Trial): Measurem
 }
 
 /** Elections per hour after the first leader, won or not. The instant is the start of the first one. */
-export function electionsPerHour({ cluster, run, limit }: Trial): Measurement {
+export function electionsPerHour({ cluster, run, limit }: ExperimentTrial): TrialMeasurement {
   const newestTerm = ({ hosts }: SimulatedCluster) => Math.max(...hosts.map(({ server }) => server.currentTerm));
-  if (!advanceUntil(cluster, run, limit, ({ hosts }) => hosts.some(({ server }) => server.role === 'leader'))) {
+  if (!advanceClusterUntil(cluster, run, limit, ({ hosts }) => hosts.some(({ server }) => server.role === 'leader'))) {
     return { value: null, at: 0 };
   }
   const since = cluster.time;
   const first = newestTerm(cluster);
-  const found = advanceUntil(cluster, run, limit, (now) => newestTerm(now) > first);
+  const found = advanceClusterUntil(cluster, run, limit, (now) => newestTerm(now) > first);
   const at = found ? cluster.time : since;
   advanceCluster(cluster, run, limit);
   return { value: ((newestTerm(cluster) - first) * 3_600_000_000) / (limit - since), at };
@@ -84,12 +90,12 @@ function canServe({ hosts, network }: SimulatedCluster): boolean {
 // How long a restarted server needs to catch up.
 
 /** Time in milliseconds from the last restart until that server has committed all the leader's entries. */
-export function recoveryTime({ cluster, run, limit }: Trial): Measurement {
+export function measureRecoveryTime({ cluster, run, limit }: ExperimentTrial): TrialMeasurement {
   const restart = run.actions.findLast(({ action }) => action.type === 'restart');
   if (restart === undefined || restart.action.type !== 'restart') return { value: null, at: 0 };
   const { server } = restart.action;
   advanceCluster(cluster, run, restart.at);
-  const found = advanceUntil(cluster, run, restart.at + limit, (now) => hasAll(now, server));
+  const found = advanceClusterUntil(cluster, run, restart.at + limit, (now) => hasAll(now, server));
   return { value: found ? (cluster.time - restart.at) / 1000 : null, at: restart.at };
 }
 

@@ -1,13 +1,13 @@
 /** What clients experience: throughput, latency and staleness, measured from `WARM_UP_TIME` on. */
 import { mean as average, median } from 'd3';
 import {
-  advanceUntil,
+  advanceClusterUntil,
   type FinishedOperation,
   type Microseconds,
   SECOND,
   type SimulatedCluster,
 } from '../../../engine/sim';
-import type { Measurement, Trial } from '../trial';
+import type { ExperimentTrial, TrialMeasurement } from '../trial-setup';
 
 /** By then the clients know the leader. */
 export const WARM_UP_TIME: Microseconds = SECOND / 2;
@@ -16,20 +16,20 @@ const isRead = ({ operation }: FinishedOperation): boolean => operation.type ===
 const lengthOf = ({ invokedAt, finishedAt }: FinishedOperation): number => (finishedAt - invokedAt) / 1000;
 
 /** Answered operations per second. */
-export function operationRate(trial: Trial): Measurement {
+export function measureOperationRate(trial: ExperimentTrial): TrialMeasurement {
   const done = operationsOf(trial).filter(({ invokedAt }) => invokedAt >= WARM_UP_TIME);
   const seconds = (trial.limit - WARM_UP_TIME) / SECOND;
   return { value: seconds > 0 ? done.length / seconds : null, at: slowest(done)?.invokedAt ?? WARM_UP_TIME };
 }
 
 /** Median latency of writes in milliseconds. */
-export function writeLatency(trial: Trial): Measurement {
+export function measureWriteLatency(trial: ExperimentTrial): TrialMeasurement {
   const writes = operationsOf(trial).filter((one) => one.invokedAt >= WARM_UP_TIME && !isRead(one));
   return { value: median(writes, lengthOf) ?? null, at: slowest(writes)?.invokedAt ?? WARM_UP_TIME };
 }
 
 /** Reads per second of a client that reads again after each answer. */
-export function readRate(trial: Trial): Measurement {
+export function measureReadRate(trial: ExperimentTrial): TrialMeasurement {
   const reads = operationsOf(trial).filter((one) => one.invokedAt >= WARM_UP_TIME && isRead(one));
   const mean = average(reads, lengthOf) ?? null;
   return { value: mean === null || mean === 0 ? null : 1000 / mean, at: slowest(reads)?.invokedAt ?? WARM_UP_TIME };
@@ -39,7 +39,7 @@ export function readRate(trial: Trial): Measurement {
  * Average staleness of reads in milliseconds: how long before the read started the returned value had been overwritten
  * by a completed write. Requires writes that increment one key.
  */
-export function readStaleness(trial: Trial): Measurement {
+export function measureReadStaleness(trial: ExperimentTrial): TrialMeasurement {
   const done = operationsOf(trial);
   const overwritten = new Map<number, Microseconds>();
   for (const one of done) if (!isRead(one)) overwritten.set(Number(one.value) - 1, one.finishedAt);
@@ -56,10 +56,10 @@ export function readStaleness(trial: Trial): Measurement {
 }
 
 /** The completed operations, in the order they completed. */
-function operationsOf({ cluster, run, limit }: Trial): FinishedOperation[] {
+function operationsOf({ cluster, run, limit }: ExperimentTrial): FinishedOperation[] {
   const done: FinishedOperation[] = [];
   const seen = cluster.clients.map(({ recent }) => recent);
-  advanceUntil(cluster, run, limit, ({ clients }: SimulatedCluster) => {
+  advanceClusterUntil(cluster, run, limit, ({ clients }: SimulatedCluster) => {
     for (let i = 0; i < clients.length; i++) {
       const { recent } = clients[i];
       if (recent === seen[i]) continue;

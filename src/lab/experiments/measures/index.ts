@@ -1,9 +1,9 @@
 /** The measures by name. Each reads a number from a run and names an interesting instant in it. */
 import type { LeaderCrashRun } from '../../../lessons/protocols/comparison-runs';
-import type { Measurement, Trial } from '../trial';
-import { availabilityPercent, electionsPerHour, leaderChangesPerMinute, recoveryTime } from './availability';
-import { operationRate, readRate, readStaleness, writeLatency } from './clients';
-import { leaderlessTime, termsWithoutLeader } from './leaderless';
+import type { ExperimentTrial, TrialMeasurement } from '../trial-setup';
+import { availabilityPercent, electionsPerHour, leaderChangesPerMinute, measureRecoveryTime } from './availability';
+import { measureOperationRate, measureReadRate, measureReadStaleness, measureWriteLatency } from './clients';
+import { measureLeaderlessTime, measureTermsWithoutLeader } from './leaderless';
 import { diskWritesPerDecision, downtimeAfterCrash, messagesPerDecision } from './protocol-costs';
 
 export type MeasureUnit = 'ms' | 'percent' | 'perSecond' | 'perMinute' | 'perHour' | 'terms' | 'count';
@@ -15,30 +15,30 @@ interface Summarised {
 }
 
 interface Measure extends Summarised {
-  readonly read: (trial: Trial) => Measurement;
+  readonly read: (trial: ExperimentTrial) => TrialMeasurement;
 }
 
 /** For runs of the four protocols. */
 interface ProtocolMeasure extends Summarised {
-  readonly compare: (trial: LeaderCrashRun) => Measurement;
+  readonly compare: (trial: LeaderCrashRun) => TrialMeasurement;
 }
 
 const MEASURES = {
-  leaderless: { unit: 'ms', read: leaderlessTime, summary: 'median' },
-  lostTerms: { unit: 'terms', read: termsWithoutLeader, summary: 'share' },
+  leaderless: { unit: 'ms', read: measureLeaderlessTime, summary: 'median' },
+  lostTerms: { unit: 'terms', read: measureTermsWithoutLeader, summary: 'share' },
   available: { unit: 'percent', read: availabilityPercent, summary: 'mean' },
   leaderChanges: { unit: 'perMinute', read: leaderChangesPerMinute, summary: 'mean' },
   elections: { unit: 'perHour', read: electionsPerHour, summary: 'mean' },
-  operationRate: { unit: 'perSecond', read: operationRate, summary: 'median' },
-  writeLatency: { unit: 'ms', read: writeLatency, summary: 'median' },
-  readRate: { unit: 'perSecond', read: readRate, summary: 'median' },
-  staleness: { unit: 'ms', read: readStaleness, summary: 'mean' },
-  recovery: { unit: 'ms', read: recoveryTime, summary: 'median' },
+  operationRate: { unit: 'perSecond', read: measureOperationRate, summary: 'median' },
+  writeLatency: { unit: 'ms', read: measureWriteLatency, summary: 'median' },
+  readRate: { unit: 'perSecond', read: measureReadRate, summary: 'median' },
+  staleness: { unit: 'ms', read: measureReadStaleness, summary: 'mean' },
+  recovery: { unit: 'ms', read: measureRecoveryTime, summary: 'median' },
   decisionMessages: { unit: 'count', compare: messagesPerDecision, summary: 'median' },
   decisionWrites: { unit: 'count', compare: diskWritesPerDecision, summary: 'median' },
   withoutService: { unit: 'ms', compare: downtimeAfterCrash, summary: 'median' },
 } as const satisfies Record<string, Measure | ProtocolMeasure>;
 
-export type MeasureId = keyof typeof MEASURES;
-export const MEASURE_IDS = Object.keys(MEASURES) as MeasureId[];
-export const measureOf = <Id extends MeasureId>(id: Id): (typeof MEASURES)[Id] => MEASURES[id];
+export type ExperimentMeasureId = keyof typeof MEASURES;
+export const EXPERIMENT_MEASURE_IDS = Object.keys(MEASURES) as ExperimentMeasureId[];
+export const experimentMeasureById = <Id extends ExperimentMeasureId>(id: Id): (typeof MEASURES)[Id] => MEASURES[id];

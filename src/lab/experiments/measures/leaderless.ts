@@ -1,28 +1,28 @@
 /** How long a cluster has no leader after a crash, and how many terms the election takes (§9.3). */
-import { advanceCluster, advanceUntil, type Run, type SimulatedCluster } from '../../../engine/sim';
-import type { Measurement, Trial } from '../trial';
+import { advanceCluster, advanceClusterUntil, type Run, type SimulatedCluster } from '../../../engine/sim';
+import type { ExperimentTrial, TrialMeasurement } from '../trial-setup';
 
 /** Time in milliseconds from the leader's crash until all running servers have heard from the new leader. */
-export function leaderlessTime(trial: Trial): Measurement {
+export function measureLeaderlessTime(trial: ExperimentTrial): TrialMeasurement {
   const { cluster, run, limit } = trial;
   const crash = toCrash(trial);
   if (crash === null) return { value: null, at: 0 };
-  const found = advanceUntil(cluster, run, crash + limit, followsOne);
+  const found = advanceClusterUntil(cluster, run, crash + limit, followsOne);
   return { value: found ? (cluster.time - crash) / 1000 : null, at: crash };
 }
 
 /** Number of terms that ended without a leader before the new leader's term. */
-export function termsWithoutLeader(trial: Trial): Measurement {
+export function measureTermsWithoutLeader(trial: ExperimentTrial): TrialMeasurement {
   const { cluster, run, limit } = trial;
   const crash = toCrash(trial);
   if (crash === null) return { value: null, at: 0 };
   const before = highestTerm(cluster);
-  const found = advanceUntil(cluster, run, crash + limit, hasLeader);
+  const found = advanceClusterUntil(cluster, run, crash + limit, hasLeader);
   return { value: found ? highestLeader(cluster) - before - 1 : null, at: crash };
 }
 
 /** Simulates up to the first crash. Returns its time, or null if there is none. */
-function toCrash({ cluster, run }: Trial): number | null {
+function toCrash({ cluster, run }: ExperimentTrial): number | null {
   const crash = firstCrash(run);
   if (crash === null) return null;
   advanceCluster(cluster, run, crash);

@@ -10,15 +10,15 @@ import {
   SECOND,
   simulateRaftRun,
 } from '../../../engine/sim';
-import type { Trial } from '../trial';
-import { type MeasureId, measureOf } from '.';
+import type { ExperimentTrial } from '../trial-setup';
+import { type ExperimentMeasureId, experimentMeasureById } from '.';
 
 /** Three servers with 10 ms latency, no disk latency, and timers that never expire by themselves. */
 function trialOf(
   script: readonly (readonly [milliseconds: number, action: Action])[],
   limit = 2 * SECOND,
   heartbeat = 50,
-): Trial {
+): ExperimentTrial {
   const base = defaultRunConfig(3);
   const config: RunConfig = {
     ...base,
@@ -33,8 +33,8 @@ function trialOf(
   return { run, cluster: createRaftCluster(run), limit };
 }
 
-function read(id: MeasureId, trial: Trial) {
-  const measure = measureOf(id);
+function read(id: ExperimentMeasureId, trial: ExperimentTrial) {
+  const measure = experimentMeasureById(id);
   if (!('read' in measure)) throw new Error(id);
   return measure.read(trial);
 }

@@ -1,12 +1,12 @@
 /** What a decision costs in each of the four protocols, and what the loss of the one in charge costs. */
-import { type AnyTransition, isBetweenServers } from '../../../engine/sim';
-import { transitionsBetween } from '../../../engine/trace/history';
+import { type AnyTransition, isServerToServerPacket } from '../../../engine/sim';
+import { transitionsBetween } from '../../../engine/trace/trace-operations';
 import type { LeaderCrashRun } from '../../../lessons/protocols/comparison-runs';
 import { nextMatchingTransition } from '../../../lessons/protocols/scenario-plan';
-import type { Measurement } from '../trial';
+import type { TrialMeasurement } from '../trial-setup';
 
 /** Counts what a request led to before the crash. Timers would also run without it. */
-function count({ trace, moments }: LeaderCrashRun, worth: (step: AnyTransition) => number): Measurement {
+function count({ trace, moments }: LeaderCrashRun, worth: (step: AnyTransition) => number): TrialMeasurement {
   if (moments === null) return { value: null, at: 0 };
   const { asked, crashed } = moments;
   const led = new Set<number>();
@@ -22,18 +22,19 @@ function count({ trace, moments }: LeaderCrashRun, worth: (step: AnyTransition) 
 }
 
 /** Messages between servers for one decision. */
-export const messagesPerDecision = (trial: LeaderCrashRun): Measurement =>
+export const messagesPerDecision = (trial: LeaderCrashRun): TrialMeasurement =>
   count(
     trial,
-    ({ events }) => events.filter((event) => event.type === 'send' && isBetweenServers(event.flight.packet)).length,
+    ({ events }) =>
+      events.filter((event) => event.type === 'send' && isServerToServerPacket(event.flight.packet)).length,
   );
 
 /** Writes to disk for one decision, by all servers together. */
-export const diskWritesPerDecision = (trial: LeaderCrashRun): Measurement =>
+export const diskWritesPerDecision = (trial: LeaderCrashRun): TrialMeasurement =>
   count(trial, ({ kind }) => (kind === 'diskWrite' ? 1 : 0));
 
 /** Milliseconds from the crash until the next write is done. Its client asks again and again. */
-export function downtimeAfterCrash({ trace, moments }: LeaderCrashRun): Measurement {
+export function downtimeAfterCrash({ trace, moments }: LeaderCrashRun): TrialMeasurement {
   if (moments === null) return { value: null, at: 0 };
   const { crashed } = moments;
   const done = nextMatchingTransition(trace, crashed, ({ events }) =>

@@ -1,45 +1,45 @@
 /** Challenges about commitment: which entries are safe, since when, and which servers know it (§5.3, §5.4.2). */
 import { type Action, createRaftRun, type DurationRange, type Run } from '../../../engine/sim';
-import { countFact, numberFact, serversFact, textFact } from '../../chapters';
+import { countCaptionValue, numberCaptionValue, serversCaptionValue, textCaptionValue } from '../../chapters';
 import {
-  clientPut,
-  compactLog,
-  crash,
-  cutLink,
-  expireTimer,
+  clientPutAction,
+  compactLogAction,
+  crashAction,
+  cutOneWayAction,
+  expireTimerAction,
   FIGURE_8_TIMES,
   figure8CommitScenario,
   figure8Scenario,
-  heal,
-  partition,
+  healAction,
+  partitionAction,
   randomTimeoutConfig,
-  restart,
-  setLinkLatency,
-  timedActions,
+  restartAction,
+  setLinkLatencyAction,
+  toRecordedActions,
 } from '../../scenarios';
 import {
-  allQuestionsOrNull,
   type Challenge,
   integersBetween,
-  isWordChoice,
   logPositionQuestion,
+  matchesWordChoice,
   multipleChoiceQuestion,
+  questionPartsIfNoneMissing,
   singleChoiceQuestion,
   whichServerQuestion,
-  wordChoice,
+  wordAnswerChoice,
   yesOrNoQuestion,
-} from '../challenge';
+} from '../challenge-builders';
 import {
-  commitsIndex,
-  firesRule,
-  firstTransition,
-  forkWithAction,
-  instantOfRun,
+  firstMatchingTransition,
+  matchCommitOfIndex,
+  matchElectionWin,
+  matchRuleFiring,
   ms,
+  raftRunForkedWithAction,
+  runStateAt,
   serversExcept,
-  winsElection,
   withExtraAction,
-  withOptions,
+  withRaftOptions,
 } from '../run-queries';
 
 const setDisk = (server: number, milliseconds: number): Action => {
@@ -48,7 +48,7 @@ const setDisk = (server: number, milliseconds: number): Action => {
 };
 
 /** Responses are sent before the state they depend on is on disk. */
-export const lostTailChallenge: Challenge = {
+export const replyBeforePersistChallenge: Challenge = {
   id: 'lost-tail',
   logs: true,
   client: false,
@@ -59,29 +59,29 @@ export const lostTailChallenge: Challenge = {
     const slow = wanted === 'luck' ? [one_] : [one_, two];
     const run = {
       ...createRaftRun(random.runSeed, randomTimeoutConfig(5, { off: isOff ? ['ackBeforeFsync'] : [] })),
-      actions: timedActions(
-        [20, expireTimer(leader)],
-        [110, clientPut('x', '1', leader)],
-        [190, partition([leader, one_, two], others)],
+      actions: toRecordedActions(
+        [20, expireTimerAction(leader)],
+        [110, clientPutAction('x', '1', leader)],
+        [190, partitionAction([leader, one_, two], others)],
         ...slow.map((id) => [191, setDisk(id, isOff ? 120 : 12)] as const),
-        [205, clientPut('y', '2', leader)],
-        [285, crash(leader)],
-        [286, crash(one_)],
-        [287, crash(two)],
+        [205, clientPutAction('y', '2', leader)],
+        [285, crashAction(leader)],
+        [286, crashAction(one_)],
+        [287, crashAction(two)],
         ...slow.map((id) => [288, setDisk(id, 1)] as const),
-        [292, restart(one_)],
-        [293, restart(two)],
-        [295, heal()],
+        [292, restartAction(one_)],
+        [293, restartAction(two)],
+        [295, healAction()],
       ),
     };
-    const told = firstTransition(run, ms(200), ms(285), commitsIndex(3, leader));
+    const told = firstMatchingTransition(run, ms(200), ms(285), matchCommitOfIndex(3, leader));
     const moment = ms(296);
-    const start = instantOfRun(run, moment);
-    const won = firstTransition(run, moment, ms(1500), winsElection());
+    const start = runStateAt(run, moment);
+    const won = firstMatchingTransition(run, moment, ms(1500), matchElectionWin());
     if (told === null || won === null || won.server === null || start.term !== 1) return null;
-    const survives = won.after?.log.index !== undefined && instantOfRun(run, won.at - 1).log(won.server)[2] === 1;
+    const survives = won.after?.log.index !== undefined && runStateAt(run, won.at - 1).log(won.server)[2] === 1;
     if (isOff && survives !== (wanted === 'luck')) return null;
-    const parts = allQuestionsOrNull(
+    const parts = questionPartsIfNoneMissing(
       whichServerQuestion('leader', serversExcept(5, leader), won.server),
       yesOrNoQuestion('survives', survives),
     );
@@ -93,15 +93,15 @@ export const lostTailChallenge: Challenge = {
       parts,
       ask: isOff ? 'off' : 'on',
       facts: {
-        leader: serversFact(leader),
-        two: serversFact(...[one_, two].sort((a, b) => a - b)),
-        slow: serversFact(...slow.slice().sort((a, b) => a - b)),
-        entry: numberFact(3),
-        winner: serversFact(won.server),
+        leader: serversCaptionValue(leader),
+        two: serversCaptionValue(...[one_, two].sort((a, b) => a - b)),
+        slow: serversCaptionValue(...slow.slice().sort((a, b) => a - b)),
+        entry: numberCaptionValue(3),
+        winner: serversCaptionValue(won.server),
       },
       outcome: survives ? (isOff ? 'luck' : 'kept') : 'gone',
       rule: 'persistBeforeSend',
-      change: { run: withOptions(run, { off: isOff ? [] : ['ackBeforeFsync'] }), time: ms(200) },
+      change: { run: withRaftOptions(run, { off: isOff ? [] : ['ackBeforeFsync'] }), time: ms(200) },
     };
   },
 };
@@ -119,35 +119,35 @@ export const deposedLeaderChallenge: Challenge = {
     const next = isAlone ? others[0] : one_;
     const run = {
       ...createRaftRun(random.runSeed, randomTimeoutConfig()),
-      actions: timedActions(
-        [20, expireTimer(leader)],
-        [110, clientPut('x', '1', leader)],
-        [190, setLinkLatency(one_, leader, slow[0])],
-        [190, setLinkLatency(two, leader, slow[1])],
-        ...others.map((id) => [191, cutLink(leader, id)] as const),
-        ...others.map((id) => [191, setLinkLatency(id, leader, 170)] as const),
-        ...(isAlone ? [[191, cutLink(leader, two)] as const] : []),
-        [200, clientPut('y', '2', leader)],
-        [252, expireTimer(next)],
+      actions: toRecordedActions(
+        [20, expireTimerAction(leader)],
+        [110, clientPutAction('x', '1', leader)],
+        [190, setLinkLatencyAction(one_, leader, slow[0])],
+        [190, setLinkLatencyAction(two, leader, slow[1])],
+        ...others.map((id) => [191, cutOneWayAction(leader, id)] as const),
+        ...others.map((id) => [191, setLinkLatencyAction(id, leader, 170)] as const),
+        ...(isAlone ? [[191, cutOneWayAction(leader, two)] as const] : []),
+        [200, clientPutAction('y', '2', leader)],
+        [252, expireTimerAction(next)],
       ),
     };
-    const won = firstTransition(run, ms(250), ms(310), winsElection(next));
+    const won = firstMatchingTransition(run, ms(250), ms(310), matchElectionWin(next));
     if (won === null) return null;
     const moment = won.at;
-    const start = instantOfRun(run, moment);
+    const start = runStateAt(run, moment);
     if (start.leaders.length !== 2 || start.server(leader).commitIndex !== 2) return null;
-    const decided = firstTransition(
+    const decided = firstMatchingTransition(
       run,
       moment,
       ms(600),
       (transition, cluster) =>
-        commitsIndex(3, leader)(transition, cluster) ||
+        matchCommitOfIndex(3, leader)(transition, cluster) ||
         (transition.server === leader && transition.after?.role !== 'leader'),
     );
     if (decided === null) return null;
     const isDone = decided.after?.role === 'leader';
     if (isDone !== (wanted === 'late')) return null;
-    const parts = allQuestionsOrNull(
+    const parts = questionPartsIfNoneMissing(
       yesOrNoQuestion('commits', isDone),
       yesOrNoQuestion('holds', start.log(next).length >= 3 && start.log(next)[2] === 1),
     );
@@ -158,17 +158,17 @@ export const deposedLeaderChallenge: Challenge = {
       play: { run, from: moment, until: decided.at },
       parts,
       facts: {
-        leader: serversFact(leader),
-        next: serversFact(next),
-        entry: numberFact(3),
-        old: numberFact(1),
-        newTerm: numberFact(2),
-        stored: serversFact(...start.holders(3, 1)),
+        leader: serversCaptionValue(leader),
+        next: serversCaptionValue(next),
+        entry: numberCaptionValue(3),
+        old: numberCaptionValue(1),
+        newTerm: numberCaptionValue(2),
+        stored: serversCaptionValue(...start.holders(3, 1)),
       },
       outcome: isDone ? 'late' : isAlone ? 'alone' : 'overtaken',
       rule: isDone ? 'commitByCounting' : 'leaderStepsDown',
       section: '§5.1, §5.4.3',
-      change: forkWithAction(run, moment, crash(next)),
+      change: raftRunForkedWithAction(run, moment, crashAction(next)),
       select: leader,
     };
   },
@@ -206,14 +206,17 @@ export const figureEightChallenge: Challenge = {
     const run = { ...moved, config };
     const moment = ending === 'committed' ? ms(396) : ms(398);
     const { until } = source;
-    const start = instantOfRun(run, moment);
+    const start = runStateAt(run, moment);
     const [leader, last] = [name(1), name(5)];
     const old = 2 + offset;
     if (start.leaders[0] !== leader || start.holders(2, old).length !== 3) return null;
-    const end = instantOfRun(run, until);
+    const end = runStateAt(run, until);
     const committed = start.server(leader).commitIndex >= 2;
     const survives = end.holders(2, old).length >= end.majority;
-    const parts = allQuestionsOrNull(yesOrNoQuestion('committed', committed), yesOrNoQuestion('survives', survives));
+    const parts = questionPartsIfNoneMissing(
+      yesOrNoQuestion('committed', committed),
+      yesOrNoQuestion('survives', survives),
+    );
     if (parts === null) return null;
     return {
       run,
@@ -222,25 +225,25 @@ export const figureEightChallenge: Challenge = {
       parts,
       ask: ending,
       facts: {
-        leader: serversFact(leader),
-        last: serversFact(last),
-        entry: numberFact(2),
-        holders: countFact(3),
-        all: countFact(5),
-        old: numberFact(old),
-        term: numberFact(4 + offset),
-        between: numberFact(3 + offset),
+        leader: serversCaptionValue(leader),
+        last: serversCaptionValue(last),
+        entry: numberCaptionValue(2),
+        holders: countCaptionValue(3),
+        all: countCaptionValue(5),
+        old: numberCaptionValue(old),
+        term: numberCaptionValue(4 + offset),
+        between: numberCaptionValue(3 + offset),
       },
       outcome: ending,
       rule: ending === 'off' ? 'commitByCounting' : 'holdBackOldTerm',
       section: '§5.4.2, Figure 8',
-      change: { run: withOptions(run, { off: ending === 'off' ? [] : ['commitOldTerm'] }), time: FIGURE_8_TIMES.b },
+      change: { run: withRaftOptions(run, { off: ending === 'off' ? [] : ['commitOldTerm'] }), time: FIGURE_8_TIMES.b },
     };
   },
 };
 
 /** A new leader has all entries, but its commitIndex does not advance. */
-export const silentLeaderChallenge: Challenge = {
+export const stuckCommitIndexChallenge: Challenge = {
   id: 'silent-leader',
   logs: true,
   client: false,
@@ -251,28 +254,28 @@ export const silentLeaderChallenge: Challenge = {
     const first_ = noop ? 1 : 0;
     const begin: Run = {
       ...createRaftRun(random.runSeed, randomTimeoutConfig(5, { noop })),
-      actions: timedActions(
-        [20, expireTimer(leader)],
-        ...integersBetween(1, writes).map((n) => [110 + 4 * n, clientPut('x', String(n), leader)] as const),
+      actions: toRecordedActions(
+        [20, expireTimerAction(leader)],
+        ...integersBetween(1, writes).map((n) => [110 + 4 * n, clientPutAction('x', String(n), leader)] as const),
       ),
     };
     const last = first_ + writes;
-    const told = firstTransition(begin, ms(100), ms(300), commitsIndex(last, leader));
+    const told = firstMatchingTransition(begin, ms(100), ms(300), matchCommitOfIndex(last, leader));
     if (told === null) return null;
-    const crashed = withExtraAction(begin, told.at + 1, crash(leader));
-    const stood = withExtraAction(crashed, told.at + ms(35), expireTimer(next));
-    const won = firstTransition(stood, told.at, told.at + ms(120), winsElection(next));
+    const crashed = withExtraAction(begin, told.at + 1, crashAction(leader));
+    const stood = withExtraAction(crashed, told.at + ms(35), expireTimerAction(next));
+    const won = firstMatchingTransition(stood, told.at, told.at + ms(120), matchElectionWin(next));
     if (won === null) return null;
     const moment = won.at;
-    const run = withExtraAction(stood, moment + ms(300), clientPut('y', '9', next));
-    const start = instantOfRun(run, moment);
+    const run = withExtraAction(stood, moment + ms(300), clientPutAction('y', '9', next));
+    const start = runStateAt(run, moment);
     const own = start.server(next).commitIndex;
     if (own >= last || start.log(next).length !== last + first_) return null;
     const until = moment + ms(480);
-    const quiet = instantOfRun(run, moment + ms(299)).server(next).commitIndex;
-    const after = instantOfRun(run, until).server(next).commitIndex;
+    const quiet = runStateAt(run, moment + ms(299)).server(next).commitIndex;
+    const after = runStateAt(run, until).server(next).commitIndex;
     const range = [...start.log(next), ...integersBetween(start.log(next).length + 1, last + 2).map(() => 0)];
-    const parts = allQuestionsOrNull(
+    const parts = questionPartsIfNoneMissing(
       logPositionQuestion('quiet', range, 'commit', own, quiet),
       logPositionQuestion('after', range, 'commit', own, after),
     );
@@ -284,20 +287,20 @@ export const silentLeaderChallenge: Challenge = {
       parts,
       ask: noop ? 'noop' : 'plain',
       facts: {
-        leader: serversFact(leader),
-        next: serversFact(next),
-        own: numberFact(own),
-        wait: numberFact(300),
-        last: numberFact(last),
-        quiet: numberFact(quiet),
-        after: numberFact(after),
-        term: numberFact(start.server(next).currentTerm),
+        leader: serversCaptionValue(leader),
+        next: serversCaptionValue(next),
+        own: numberCaptionValue(own),
+        wait: numberCaptionValue(300),
+        last: numberCaptionValue(last),
+        quiet: numberCaptionValue(quiet),
+        after: numberCaptionValue(after),
+        term: numberCaptionValue(start.server(next).currentTerm),
       },
       outcome: noop ? 'noop' : 'plain',
       rule: noop ? 'appendNoop' : 'holdBackOldTerm',
       section: noop ? '§8; D§6.4' : '§5.4.2; §8',
       change: {
-        run: withOptions({ ...run, actions: run.actions.slice(0, -1) }, { noop: !noop }),
+        run: withRaftOptions({ ...run, actions: run.actions.slice(0, -1) }, { noop: !noop }),
         time: told.at + ms(34),
       },
       select: next,
@@ -306,7 +309,7 @@ export const silentLeaderChallenge: Challenge = {
 };
 
 /** Five links with different latencies. */
-export const whoseAnswerChallenge: Challenge = {
+export const whoseAckCommitsChallenge: Challenge = {
   id: 'whose-answer',
   logs: true,
   client: false,
@@ -317,25 +320,25 @@ export const whoseAnswerChallenge: Challenge = {
     const down = servers > 3 && random.cycle([false, true]) ? followers.slice(0, 1) : [];
     const run = {
       ...createRaftRun(random.runSeed, randomTimeoutConfig(servers)),
-      actions: timedActions(
-        [20, expireTimer(leader)],
+      actions: toRecordedActions(
+        [20, expireTimerAction(leader)],
         ...followers.flatMap((id, i) => [
-          [150, setLinkLatency(leader, id, trips[i])] as const,
-          [150, setLinkLatency(id, leader, trips[i])] as const,
+          [150, setLinkLatencyAction(leader, id, trips[i])] as const,
+          [150, setLinkLatencyAction(id, leader, trips[i])] as const,
         ]),
-        ...down.map((id) => [320, crash(id)] as const),
-        [450, clientPut('x', '1', leader)],
+        ...down.map((id) => [320, crashAction(id)] as const),
+        [450, clientPutAction('x', '1', leader)],
       ),
     };
-    const taken = firstTransition(run, ms(450), ms(500), firesRule('acceptCommand', leader));
+    const taken = firstMatchingTransition(run, ms(450), ms(500), matchRuleFiring('acceptCommand', leader));
     if (taken === null) return null;
     const moment = taken.at + 1;
-    const done = firstTransition(run, moment, ms(700), commitsIndex(2, leader));
+    const done = firstMatchingTransition(run, moment, ms(700), matchCommitOfIndex(2, leader));
     const from = done?.flight?.packet.from ?? null;
     const alive = serversExcept(servers, leader, ...down);
-    const start = instantOfRun(run, moment);
+    const start = runStateAt(run, moment);
     if (done === null || start.leaders[0] !== leader || start.term !== 1) return null;
-    const parts = allQuestionsOrNull(whichServerQuestion('server', alive, from));
+    const parts = questionPartsIfNoneMissing(whichServerQuestion('server', alive, from));
     if (parts === null || from === null) return null;
     return {
       run,
@@ -344,17 +347,17 @@ export const whoseAnswerChallenge: Challenge = {
       parts,
       ask: down.length > 0 ? 'crashed' : 'all',
       facts: {
-        leader: serversFact(leader),
-        down: serversFact(...down),
-        all: countFact(servers),
-        majority: countFact(start.majority),
-        others: countFact(start.majority - 1),
-        server: serversFact(from),
-        trip: numberFact(2 * trips[followers.indexOf(from)]),
+        leader: serversCaptionValue(leader),
+        down: serversCaptionValue(...down),
+        all: countCaptionValue(servers),
+        majority: countCaptionValue(start.majority),
+        others: countCaptionValue(start.majority - 1),
+        server: serversCaptionValue(from),
+        trip: numberCaptionValue(2 * trips[followers.indexOf(from)]),
       },
       outcome: down.length > 0 ? 'crashed' : 'all',
       rule: 'commitByCounting',
-      change: forkWithAction(run, moment, crash(from)),
+      change: raftRunForkedWithAction(run, moment, crashAction(from)),
       notes: {
         type: 'roundTrips',
         values: serversExcept(servers).map((id) => (alive.includes(id) ? 2 * trips[followers.indexOf(id)] : null)),
@@ -367,7 +370,7 @@ export const whoseAnswerChallenge: Challenge = {
 const KEPT = ['term', 'vote', 'log', 'commitIndex', 'lastApplied', 'role'] as const;
 
 /** All servers crash and restart. */
-export const everybodyOffChallenge: Challenge = {
+export const fullClusterRestartChallenge: Challenge = {
   id: 'everybody-off',
   logs: true,
   client: false,
@@ -378,21 +381,23 @@ export const everybodyOffChallenge: Challenge = {
     const hasSnapshot = random.cycle([false, false, true]);
     const run = {
       ...createRaftRun(random.runSeed, randomTimeoutConfig(5, { noop })),
-      actions: timedActions(
-        [20, expireTimer(leader)],
-        ...integersBetween(1, writes).map((n) => [90 + 40 * n, clientPut('x', String(n), leader)] as const),
-        ...(hasSnapshot ? serversExcept(5).map((id) => [195, compactLog(id)] as const) : []),
-        ...serversExcept(5).map((id) => [400, crash(id)] as const),
-        ...serversExcept(5).map((id) => [430, restart(id)] as const),
-        [1100, clientPut('y', '9')],
+      actions: toRecordedActions(
+        [20, expireTimerAction(leader)],
+        ...integersBetween(1, writes).map((n) => [90 + 40 * n, clientPutAction('x', String(n), leader)] as const),
+        ...(hasSnapshot ? serversExcept(5).map((id) => [195, compactLogAction(id)] as const) : []),
+        ...serversExcept(5).map((id) => [400, crashAction(id)] as const),
+        ...serversExcept(5).map((id) => [430, restartAction(id)] as const),
+        [1100, clientPutAction('y', '9')],
       ),
     };
     const moment = ms(399);
-    const start = instantOfRun(run, moment);
-    const risen = instantOfRun(run, ms(431));
+    const start = runStateAt(run, moment);
+    const risen = runStateAt(run, ms(431));
     const before = start.server(leader);
     const back = risen.server(leader);
-    const apply = firstTransition(run, ms(431), ms(2500), ({ events }) => events.some(({ type }) => type === 'apply'));
+    const apply = firstMatchingTransition(run, ms(431), ms(2500), ({ events }) =>
+      events.some(({ type }) => type === 'apply'),
+    );
     // Entries in the snapshot are no longer in the log.
     const terms = start.log(leader);
     const inSnapshot = integersBetween(terms.length + 1, before.log.index).map(() => before.snapshot?.last.term ?? 0);
@@ -411,10 +416,14 @@ export const everybodyOffChallenge: Challenge = {
       : apply.rules.includes('winElection')
         ? 'election'
         : 'ownEntry';
-    const parts = allQuestionsOrNull(
-      multipleChoiceQuestion('kept', KEPT.map(wordChoice), (_, i) => isKept[KEPT[i]]),
+    const parts = questionPartsIfNoneMissing(
+      multipleChoiceQuestion('kept', KEPT.map(wordAnswerChoice), (_, i) => isKept[KEPT[i]]),
       logPositionQuestion('commit', [...inSnapshot, ...terms], 'commit', 0, back.commitIndex),
-      singleChoiceQuestion('apply', ['restart', 'election', 'ownEntry'].map(wordChoice), isWordChoice(reason)),
+      singleChoiceQuestion(
+        'apply',
+        ['restart', 'election', 'ownEntry'].map(wordAnswerChoice),
+        matchesWordChoice(reason),
+      ),
     );
     if (parts === null) return null;
     return {
@@ -424,17 +433,17 @@ export const everybodyOffChallenge: Challenge = {
       parts,
       ask: hasSnapshot ? 'snapshot' : 'plain',
       facts: {
-        leader: serversFact(leader),
-        commit: numberFact(before.commitIndex),
-        base: numberFact(back.commitIndex),
-        first: serversFact(apply.server ?? 0),
-        term: numberFact(apply.after?.currentTerm ?? 0),
-        write: textFact('y←9'),
+        leader: serversCaptionValue(leader),
+        commit: numberCaptionValue(before.commitIndex),
+        base: numberCaptionValue(back.commitIndex),
+        first: serversCaptionValue(apply.server ?? 0),
+        term: numberCaptionValue(apply.after?.currentTerm ?? 0),
+        write: textCaptionValue('y←9'),
       },
       outcome: `${hasSnapshot ? 'snapshot' : 'plain'}${noop ? '' : 'Quiet'}`,
       rule: 'restartFromDisk',
       section: 'Figure 2, State',
-      change: { run: withOptions(run, { noop: !noop }), time: moment },
+      change: { run: withRaftOptions(run, { noop: !noop }), time: moment },
       select: leader,
     };
   },

@@ -1,36 +1,36 @@
 /** Challenges about elections: candidates, votes and winners (§5.2, §5.4.1). */
 import { createRaftRun } from '../../../engine/sim';
-import { countFact, numberFact, serversFact } from '../../chapters';
+import { countCaptionValue, numberCaptionValue, serversCaptionValue } from '../../chapters';
 import {
-  clientPut,
-  crash,
-  expireTimer,
-  isolate,
-  partition,
+  clientPutAction,
+  crashAction,
+  expireTimerAction,
+  isolateAction,
+  partitionAction,
   randomTimeoutConfig,
-  rejoin,
-  restart,
-  timedActions,
+  rejoinAction,
+  restartAction,
+  toRecordedActions,
 } from '../../scenarios';
 import {
-  allQuestionsOrNull,
   type Challenge,
   howManyQuestion,
+  questionPartsIfNoneMissing,
   whichServerQuestion,
   yesOrNoQuestion,
-} from '../challenge';
+} from '../challenge-builders';
 import {
-  firstTransition,
-  forkWithAction,
-  instantOfRun,
+  countVotesFor,
+  firstMatchingTransition,
+  matchElectionStart,
+  matchElectionWin,
   ms,
+  raftRunForkedWithAction,
   runningElectionTimers,
+  runStateAt,
   runTransitionsBetween,
   serversExcept,
-  startsCandidacy,
-  votesFor,
-  winsElection,
-  withOptions,
+  withRaftOptions,
 } from '../run-queries';
 
 /** The leader crashed. Whose timer expires first, and is that enough to win? */
@@ -45,31 +45,31 @@ export const firstCandidateChallenge: Challenge = {
     const crashAt = random.int(262, 320);
     const run = {
       ...createRaftRun(random.runSeed, randomTimeoutConfig()),
-      actions: timedActions(
-        [20, expireTimer(leader)],
-        [120, clientPut('x', '1', leader)],
-        [200, clientPut('y', '2', leader)],
+      actions: toRecordedActions(
+        [20, expireTimerAction(leader)],
+        [120, clientPutAction('x', '1', leader)],
+        [200, clientPutAction('y', '2', leader)],
         ...(isLate
           ? ([
-              [190, isolate(late)],
-              [crashAt + 1, rejoin(late)],
+              [190, isolateAction(late)],
+              [crashAt + 1, rejoinAction(late)],
             ] as const)
           : []),
-        [crashAt, crash(leader)],
+        [crashAt, crashAction(leader)],
       ),
     };
     const moment = ms(crashAt + 30);
-    const stood = firstTransition(run, ms(60), ms(1600), startsCandidacy());
-    const won = firstTransition(run, moment, ms(1600), winsElection());
+    const stood = firstMatchingTransition(run, ms(60), ms(1600), matchElectionStart());
+    const won = firstMatchingTransition(run, moment, ms(1600), matchElectionWin());
     if (stood === null || won === null || stood.at <= moment) return null;
-    const start = instantOfRun(run, moment);
+    const start = runStateAt(run, moment);
     if (!start.crashed.includes(leader) || start.server(leader).currentTerm !== 1) return null;
     const [soonest, second] = runningElectionTimers(start);
     const isWon = won.server === stood.server && won.after?.currentTerm === stood.after?.currentTerm;
     const isBehind = isLate && stood.server === late;
     // A near tie is a separate challenge.
     if (isWon ? second.at - soonest.at < ms(35) || isBehind : !isBehind || second.at - soonest.at < ms(25)) return null;
-    const parts = allQuestionsOrNull(
+    const parts = questionPartsIfNoneMissing(
       whichServerQuestion('first', serversExcept(5, leader), stood.server),
       yesOrNoQuestion('wins', isWon),
     );
@@ -80,23 +80,23 @@ export const firstCandidateChallenge: Challenge = {
       play: { run, from: moment, until: won.at },
       parts,
       facts: {
-        leader: serversFact(leader),
-        term: numberFact(1),
-        first: serversFact(stood.server ?? 0),
-        winner: serversFact(won.server ?? 0),
-        newTerm: numberFact(won.after?.currentTerm ?? 0),
-        second: serversFact(second.id),
+        leader: serversCaptionValue(leader),
+        term: numberCaptionValue(1),
+        first: serversCaptionValue(stood.server ?? 0),
+        winner: serversCaptionValue(won.server ?? 0),
+        newTerm: numberCaptionValue(won.after?.currentTerm ?? 0),
+        second: serversCaptionValue(second.id),
       },
       outcome: isWon ? 'wins' : 'behind',
       rule: isWon ? 'beginElection' : 'refuseStaleLog',
-      change: forkWithAction(run, moment, expireTimer(second.id)),
+      change: raftRunForkedWithAction(run, moment, expireTimerAction(second.id)),
       notes: { type: 'timers' },
     };
   },
 };
 
 /** Two timers expire within one network delay. */
-export const nearTieChallenge: Challenge = {
+export const nearlySimultaneousTimeoutsChallenge: Challenge = {
   id: 'near-tie',
   logs: false,
   client: false,
@@ -105,22 +105,22 @@ export const nearTieChallenge: Challenge = {
     const crashAt = random.int(120, 300);
     const run = {
       ...createRaftRun(random.runSeed, randomTimeoutConfig()),
-      actions: timedActions([20, expireTimer(leader)], [crashAt, crash(leader)]),
+      actions: toRecordedActions([20, expireTimerAction(leader)], [crashAt, crashAction(leader)]),
     };
     const moment = ms(crashAt + 30);
-    const start = instantOfRun(run, moment);
+    const start = runStateAt(run, moment);
     const [one, two, three] = runningElectionTimers(start);
     if (start.term !== 1 || start.server(leader).currentTerm !== 1) return null;
     if (two.at - one.at > ms(9) || three.at - one.at < ms(45)) return null;
-    const won = firstTransition(run, moment, ms(2500), winsElection());
+    const won = firstMatchingTransition(run, moment, ms(2500), matchElectionWin());
     const term = won?.after?.currentTerm ?? 0;
-    const parts = allQuestionsOrNull(howManyQuestion('term', 2, 5, term));
+    const parts = questionPartsIfNoneMissing(howManyQuestion('term', 2, 5, term));
     // Both outcomes are equally frequent.
     if (won === null || parts === null || term > 2 !== random.cycle([false, true])) return null;
     // Both are candidates in the next term. If it has no winner, each has two votes.
     const seen = runTransitionsBetween(run, moment, won.at);
-    const both = [one.id, two.id].every((id) => seen.some((each) => startsCandidacy(id)(each, start.cluster)));
-    const isTie = [one.id, two.id].every((id) => votesFor(id, 2, seen) === 2);
+    const both = [one.id, two.id].every((id) => seen.some((each) => matchElectionStart(id)(each, start.cluster)));
+    const isTie = [one.id, two.id].every((id) => countVotesFor(id, 2, seen) === 2);
     if (!both || (term > 2 && !isTie)) return null;
     return {
       run,
@@ -128,25 +128,25 @@ export const nearTieChallenge: Challenge = {
       play: { run, from: moment, until: won.at },
       parts,
       facts: {
-        leader: serversFact(leader),
-        both: serversFact(...[one.id, two.id].sort((a, b) => a - b)),
-        gap: numberFact(Math.max(1, Math.round((two.at - one.at) / 1000))),
-        winner: serversFact(won.server ?? 0),
-        newTerm: numberFact(term),
-        votes: countFact(votesFor(won.server ?? 0, term, seen)),
-        majority: countFact(start.majority),
-        second: serversFact(two.id),
+        leader: serversCaptionValue(leader),
+        both: serversCaptionValue(...[one.id, two.id].sort((a, b) => a - b)),
+        gap: numberCaptionValue(Math.max(1, Math.round((two.at - one.at) / 1000))),
+        winner: serversCaptionValue(won.server ?? 0),
+        newTerm: numberCaptionValue(term),
+        votes: countCaptionValue(countVotesFor(won.server ?? 0, term, seen)),
+        majority: countCaptionValue(start.majority),
+        second: serversCaptionValue(two.id),
       },
       outcome: term === 2 ? 'won' : 'split',
       rule: term === 2 ? 'grantVote' : 'electAgain',
-      change: forkWithAction(run, moment, expireTimer(two.id)),
+      change: raftRunForkedWithAction(run, moment, expireTimerAction(two.id)),
       notes: { type: 'timers' },
     };
   },
 };
 
 /** A server that lacks an entry is the first candidate. */
-export const shortLogChallenge: Challenge = {
+export const shortLogCandidateChallenge: Challenge = {
   id: 'short-log',
   logs: true,
   client: false,
@@ -158,28 +158,28 @@ export const shortLogChallenge: Challenge = {
     const [holder] = others.slice(lacking.length);
     const run = {
       ...createRaftRun(random.runSeed, randomTimeoutConfig()),
-      actions: timedActions(
-        [20, expireTimer(leader)],
-        [110, clientPut('x', '1', leader)],
-        ...lacking.map((id) => [190, isolate(id)] as const),
-        [205, clientPut('y', '2', leader)],
-        [250, crash(leader)],
-        ...lacking.map((id) => [251, rejoin(id)] as const),
-        [275, expireTimer(stale)],
+      actions: toRecordedActions(
+        [20, expireTimerAction(leader)],
+        [110, clientPutAction('x', '1', leader)],
+        ...lacking.map((id) => [190, isolateAction(id)] as const),
+        [205, clientPutAction('y', '2', leader)],
+        [250, crashAction(leader)],
+        ...lacking.map((id) => [251, rejoinAction(id)] as const),
+        [275, expireTimerAction(stale)],
       ),
     };
     const moment = ms(274);
-    const start = instantOfRun(run, moment);
+    const start = runStateAt(run, moment);
     const last = start.server(leader).log.index;
     const has = (id: number) => start.server(id).log.index === last;
     if (start.term !== 1 || last !== 3 || lacking.some(has) || others.filter(has).length !== 4 - lacking.length) {
       return null;
     }
-    const won = firstTransition(run, moment, ms(2000), winsElection());
+    const won = firstMatchingTransition(run, moment, ms(2000), matchElectionWin());
     const term = won?.after?.currentTerm ?? 0;
     if (won === null || (won.server === stale && term !== 2)) return null;
-    const votes = votesFor(stale, 2, runTransitionsBetween(run, moment, won.at + ms(60)));
-    const parts = allQuestionsOrNull(
+    const votes = countVotesFor(stale, 2, runTransitionsBetween(run, moment, won.at + ms(60)));
+    const parts = questionPartsIfNoneMissing(
       howManyQuestion('votes', 1, 4, votes),
       whichServerQuestion('leader', serversExcept(5, leader), won.server),
     );
@@ -190,20 +190,20 @@ export const shortLogChallenge: Challenge = {
       play: { run, from: moment, until: won.at + ms(won.server === stale ? 25 : 0) },
       parts,
       facts: {
-        leader: serversFact(leader),
-        stale: serversFact(stale),
-        entry: numberFact(last),
-        votes: countFact(votes),
-        majority: countFact(start.majority),
-        winner: serversFact(won.server ?? 0),
-        newTerm: numberFact(term),
-        holder: serversFact(holder),
-        holders: countFact(others.filter(has).length + 1),
-        all: countFact(5),
+        leader: serversCaptionValue(leader),
+        stale: serversCaptionValue(stale),
+        entry: numberCaptionValue(last),
+        votes: countCaptionValue(votes),
+        majority: countCaptionValue(start.majority),
+        winner: serversCaptionValue(won.server ?? 0),
+        newTerm: numberCaptionValue(term),
+        holder: serversCaptionValue(holder),
+        holders: countCaptionValue(others.filter(has).length + 1),
+        all: countCaptionValue(5),
       },
       outcome: won.server === stale ? 'minority' : 'refused',
       rule: 'refuseStaleLog',
-      change: forkWithAction(run, moment, expireTimer(holder)),
+      change: raftRunForkedWithAction(run, moment, expireTimerAction(holder)),
       // If the candidate is refused, the timers decide who leads in the end.
       notes: { type: 'timers' },
     };
@@ -225,26 +225,29 @@ export const forgottenVoteChallenge: Challenge = {
     const off = isOff ? (['noPersistVote'] as const) : [];
     const run = {
       ...createRaftRun(random.runSeed, randomTimeoutConfig(5, { noop: false, off })),
-      actions: timedActions(
-        [5, partition([leader, ...voters], [second, ...fresh])],
-        [20, expireTimer(leader)],
-        ...forget.map((id) => [70, crash(id)] as const),
-        ...forget.map((id) => [80, restart(id)] as const),
-        [85, partition([leader], serversExcept(5, leader))],
-        [90, expireTimer(second)],
+      actions: toRecordedActions(
+        [5, partitionAction([leader, ...voters], [second, ...fresh])],
+        [20, expireTimerAction(leader)],
+        ...forget.map((id) => [70, crashAction(id)] as const),
+        ...forget.map((id) => [80, restartAction(id)] as const),
+        [85, partitionAction([leader], serversExcept(5, leader))],
+        [90, expireTimerAction(second)],
       ),
     };
     const moment = ms(89);
-    const start = instantOfRun(run, moment);
+    const start = runStateAt(run, moment);
     const isSet = start.leaders[0] === leader && start.server(second).currentTerm === 0 && start.crashed.length === 0;
     if (!isSet) return null;
-    const won = firstTransition(run, moment, ms(150), winsElection(second));
+    const won = firstMatchingTransition(run, moment, ms(150), matchElectionWin(second));
     const until = won?.at ?? ms(150);
     const leaders = runTransitionsBetween(run, 0, until).filter(
       ({ rules, after }) => rules.includes('winElection') && after?.currentTerm === 1,
     ).length;
-    const votes = votesFor(second, 1, runTransitionsBetween(run, moment, ms(150)));
-    const parts = allQuestionsOrNull(howManyQuestion('votes', 1, 5, votes), howManyQuestion('leaders', 0, 2, leaders));
+    const votes = countVotesFor(second, 1, runTransitionsBetween(run, moment, ms(150)));
+    const parts = questionPartsIfNoneMissing(
+      howManyQuestion('votes', 1, 5, votes),
+      howManyQuestion('leaders', 0, 2, leaders),
+    );
     if (parts === null || (isOff && leaders > 1 !== (wanted === 'two'))) return null;
     return {
       run,
@@ -253,18 +256,18 @@ export const forgottenVoteChallenge: Challenge = {
       parts,
       ask: isOff ? 'off' : 'on',
       facts: {
-        leader: serversFact(leader),
-        second: serversFact(second),
-        forget: serversFact(...forget.slice().sort((a, b) => a - b)),
-        votes: countFact(votes),
-        majority: countFact(start.majority),
-        leaders: countFact(leaders),
-        term: numberFact(1),
+        leader: serversCaptionValue(leader),
+        second: serversCaptionValue(second),
+        forget: serversCaptionValue(...forget.slice().sort((a, b) => a - b)),
+        votes: countCaptionValue(votes),
+        majority: countCaptionValue(start.majority),
+        leaders: countCaptionValue(leaders),
+        term: numberCaptionValue(1),
       },
       outcome: !isOff ? 'kept' : leaders > 1 ? 'two' : 'enough',
       rule: 'persistBeforeSend',
       section: 'Figure 2, State; §5.2',
-      change: { run: withOptions(run, { off: isOff ? [] : ['noPersistVote'] }), time: moment },
+      change: { run: withRaftOptions(run, { off: isOff ? [] : ['noPersistVote'] }), time: moment },
     };
   },
 };

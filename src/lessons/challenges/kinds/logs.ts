@@ -1,40 +1,40 @@
 /** Challenges about logs: which are possible, how they diverge, and how they are repaired (§5.3). */
 import { createRaftRun, type Microseconds, type Run } from '../../../engine/sim';
-import { numberFact, serversFact } from '../../chapters';
+import { numberCaptionValue, serversCaptionValue } from '../../chapters';
 import {
-  clientPut,
-  compactLog,
-  crash,
-  cutLink,
-  expireTimer,
-  isolate,
+  clientPutAction,
+  compactLogAction,
+  crashAction,
+  cutOneWayAction,
+  expireTimerAction,
+  isolateAction,
   randomTimeoutConfig,
-  rejoin,
-  repairLink,
-  restart,
-  setLinkLatency,
-  timedActions,
+  rejoinAction,
+  repairOneWayAction,
+  restartAction,
+  setLinkLatencyAction,
+  toRecordedActions,
 } from '../../scenarios';
 import {
   type AnswerChoice,
-  allQuestionsOrNull,
   type Challenge,
-  type ChallengeSituation,
+  type ChallengeInstance,
   howManyQuestion,
-  isWordChoice,
   logPositionQuestion,
+  matchesWordChoice,
   multipleChoiceQuestion,
+  questionPartsIfNoneMissing,
   type RunSegment,
   singleChoiceQuestion,
-  wordChoice,
+  wordAnswerChoice,
   yesOrNoQuestion,
-} from '../challenge';
-import { isLegalLog, isPossibleLogPair, producesLogs, runProducingLogs } from '../log-pairs';
+} from '../challenge-builders';
+import { isLegalLog, isPossibleLogPair, runEndsWithLogs, runProducingLogs } from '../possible-log-pairs';
 import {
-  firstTransition,
-  forkWithAction,
-  instantOfRun,
+  firstMatchingTransition,
   ms,
+  raftRunForkedWithAction,
+  runStateAt,
   runTransitionsBetween,
   serversExcept,
 } from '../run-queries';
@@ -62,7 +62,7 @@ export const legalLogsChallenge: Challenge = {
     return possibleLogsSituation(random, 'logs', logs, (log) => {
       if (!isLegalLog(log)) return null;
       const made = runProducingLogs(log, [], (log.at(-1) ?? 0) + 1);
-      return producesLogs(made, log, []) ? made : null;
+      return runEndsWithLogs(made, log, []) ? made : null;
     });
   },
 };
@@ -82,9 +82,9 @@ function possibleLogsSituation(
   outcome: string,
   logs: readonly (readonly number[])[],
   history: (log: readonly number[]) => RunSegment | null,
-  facts: ChallengeSituation['facts'] = {},
+  facts: ChallengeInstance['facts'] = {},
   shown: { readonly run: Run; readonly moment: Microseconds } | null = null,
-): ChallengeSituation | null {
+): ChallengeInstance | null {
   const choices = random.shuffle(logs).map((terms): AnswerChoice => ({ type: 'log', terms, made: history(terms) }));
   const part = multipleChoiceQuestion(
     outcome,
@@ -109,7 +109,7 @@ function possibleLogsSituation(
 }
 
 /** Which logs could the followers of a newly elected leader have? */
-export const possibleFollowersChallenge: Challenge = {
+export const possibleFollowerLogsChallenge: Challenge = {
   id: 'possible-followers',
   logs: true,
   client: false,
@@ -133,9 +133,9 @@ export const possibleFollowersChallenge: Challenge = {
       chosen,
       (log) => {
         const made = runProducingLogs(leader, log, term);
-        return isRight(log) && producesLogs(made, leader, log) ? made : null;
+        return isRight(log) && runEndsWithLogs(made, leader, log) ? made : null;
       },
-      { leader: serversFact(1), follower: serversFact(2), term: numberFact(term) },
+      { leader: serversCaptionValue(1), follower: serversCaptionValue(2), term: numberCaptionValue(term) },
       { run: alone.run, moment: alone.until },
     );
   },
@@ -170,50 +170,59 @@ export const wrongNextIndexChallenge: Challenge = {
   },
 };
 
-function tooSmall(random: SeededRandom): ChallengeSituation | null {
+function tooSmall(random: SeededRandom): ChallengeInstance | null {
   const [leader, follower] = random.shuffle(serversExcept(5));
   const writes = random.int(1, 3);
   const back = 260 + 40 * writes;
   const run = {
     ...createRaftRun(random.runSeed, randomTimeoutConfig()),
-    actions: timedActions(
-      [20, expireTimer(leader)],
-      [110, clientPut('x', '1', leader)],
-      [200, cutLink(follower, leader)],
-      ...Array.from({ length: writes }, (_, i) => [205 + 40 * i, clientPut('y', String(i + 1), leader)] as const),
-      [back, repairLink(follower, leader)],
+    actions: toRecordedActions(
+      [20, expireTimerAction(leader)],
+      [110, clientPutAction('x', '1', leader)],
+      [200, cutOneWayAction(follower, leader)],
+      ...Array.from({ length: writes }, (_, i) => [205 + 40 * i, clientPutAction('y', String(i + 1), leader)] as const),
+      [back, repairOneWayAction(follower, leader)],
     ),
   };
   return repairSituation(run, ms(back) - 1, leader, follower, 'small');
 }
 
-function tooLarge(random: SeededRandom, isDiverged: boolean): ChallengeSituation | null {
+function tooLarge(random: SeededRandom, isDiverged: boolean): ChallengeInstance | null {
   const [old, leader, follower, ...rest] = random.shuffle(serversExcept(5));
   const late = isDiverged ? old : follower;
   const missed = random.int(1, 3);
   const extra = random.int(1, 2);
   const run = {
     ...createRaftRun(random.runSeed, randomTimeoutConfig(5, { noop: false })),
-    actions: timedActions(
-      [20, expireTimer(old)],
-      [110, clientPut('x', '1', old)],
-      [190, isolate(late)],
+    actions: toRecordedActions(
+      [20, expireTimerAction(old)],
+      [110, clientPutAction('x', '1', old)],
+      [190, isolateAction(late)],
       ...(isDiverged
         ? [
-            ...Array.from({ length: extra }, (_, i) => [195 + 5 * i, clientPut('z', String(i + 5), old)] as const),
-            [260, crash(old)] as const,
-            [265, expireTimer(rest[0])] as const,
-            ...Array.from({ length: missed }, (_, i) => [340 + 5 * i, clientPut('y', String(i + 1), rest[0])] as const),
-            [425, crash(rest[0])] as const,
+            ...Array.from(
+              { length: extra },
+              (_, i) => [195 + 5 * i, clientPutAction('z', String(i + 5), old)] as const,
+            ),
+            [260, crashAction(old)] as const,
+            [265, expireTimerAction(rest[0])] as const,
+            ...Array.from(
+              { length: missed },
+              (_, i) => [340 + 5 * i, clientPutAction('y', String(i + 1), rest[0])] as const,
+            ),
+            [425, crashAction(rest[0])] as const,
           ]
         : [
-            ...Array.from({ length: missed }, (_, i) => [195 + 5 * i, clientPut('y', String(i + 1), old)] as const),
-            [265, crash(follower)] as const,
-            [290, crash(old)] as const,
+            ...Array.from(
+              { length: missed },
+              (_, i) => [195 + 5 * i, clientPutAction('y', String(i + 1), old)] as const,
+            ),
+            [265, crashAction(follower)] as const,
+            [290, crashAction(old)] as const,
           ]),
-      [430, expireTimer(leader)],
-      [505, restart(late)],
-      [506, rejoin(late)],
+      [430, expireTimerAction(leader)],
+      [505, restartAction(late)],
+      [506, rejoinAction(late)],
     ),
   };
   return repairSituation(run, ms(507), leader, late, isDiverged ? 'diverged' : 'large');
@@ -226,23 +235,26 @@ function repairSituation(
   leader: number,
   follower: number,
   outcome: string,
-): ChallengeSituation | null {
-  const start = instantOfRun(run, moment);
+): ChallengeInstance | null {
+  const start = runStateAt(run, moment);
   const last = start.server(leader).log.index;
   const isLeader = start.leaders.length === 1 && start.leaders[0] === leader;
-  const match = firstTransition(
+  const match = firstMatchingTransition(
     run,
     moment,
     moment + ms(900),
     (_, { hosts }) => hosts[leader - 1].server.matchIndex[follower] === last,
   );
-  if (!isLeader || match === null || instantOfRun(run, match.at).leaders[0] !== leader) return null;
+  if (!isLeader || match === null || runStateAt(run, match.at).leaders[0] !== leader) return null;
   const seen = runTransitionsBetween(run, moment, match.at).filter(({ server }) => server === follower);
   const refusals = seen.filter(({ rules }) => rules.includes('failConsistencyCheck')).length;
   const next = start.server(leader).nextIndex[follower];
   const own = start.server(follower).log.index;
   const deletes = seen.some(({ rules }) => rules.includes('truncateConflict'));
-  const parts = allQuestionsOrNull(howManyQuestion('refusals', 0, 5, refusals), yesOrNoQuestion('deletes', deletes));
+  const parts = questionPartsIfNoneMissing(
+    howManyQuestion('refusals', 0, 5, refusals),
+    yesOrNoQuestion('deletes', deletes),
+  );
   const isSmall = outcome === 'small' && next <= own;
   if (parts === null || (outcome === 'small' ? !isSmall : next <= own && outcome === 'large')) return null;
   const hinting: Run = { ...run, config: { ...run.config, options: { ...run.config.options, conflictHint: true } } };
@@ -252,11 +264,11 @@ function repairSituation(
     play: { run, from: moment, until: match.at },
     parts,
     facts: {
-      leader: serversFact(leader),
-      follower: serversFact(follower),
-      next: numberFact(next),
-      last: numberFact(own),
-      refusals: numberFact(refusals),
+      leader: serversCaptionValue(leader),
+      follower: serversCaptionValue(follower),
+      next: numberCaptionValue(next),
+      last: numberCaptionValue(own),
+      refusals: numberCaptionValue(refusals),
     },
     outcome,
     rule: outcome === 'small' ? 'keepEntries' : 'stepBack',
@@ -266,7 +278,7 @@ function repairSituation(
 }
 
 /** An older and shorter AppendEntries arrives after a newer one. */
-export const repeatedNetworkChallenge: Challenge = {
+export const reorderedAppendEntriesChallenge: Challenge = {
   id: 'repeated-network',
   logs: true,
   client: false,
@@ -276,15 +288,15 @@ export const repeatedNetworkChallenge: Challenge = {
     const isOff = random.cycle([false, true, false]);
     const run = {
       ...createRaftRun(random.runSeed, randomTimeoutConfig(3, { off: isOff ? ['overTruncate'] : [] })),
-      actions: timedActions(
-        [20, expireTimer(leader)],
-        [95, setLinkLatency(leader, follower, 150)],
-        [100, clientPut('x', '1', leader)],
-        [125, setLinkLatency(leader, follower, 5)],
-        ...Array.from({ length: more }, (_, i) => [130 + 4 * i, clientPut('y', String(i + 2), leader)] as const),
+      actions: toRecordedActions(
+        [20, expireTimerAction(leader)],
+        [95, setLinkLatencyAction(leader, follower, 150)],
+        [100, clientPutAction('x', '1', leader)],
+        [125, setLinkLatencyAction(leader, follower, 5)],
+        ...Array.from({ length: more }, (_, i) => [130 + 4 * i, clientPutAction('y', String(i + 2), leader)] as const),
       ),
     };
-    const late = firstTransition(
+    const late = firstMatchingTransition(
       run,
       ms(200),
       ms(330),
@@ -296,13 +308,13 @@ export const repeatedNetworkChallenge: Challenge = {
     );
     if (late?.flight?.packet.type !== 'AppendEntries') return null;
     const moment = late.at - ms(6);
-    const start = instantOfRun(run, moment);
+    const start = runStateAt(run, moment);
     const { prevLogIndex, entries } = late.flight.packet;
     const own = start.server(follower).log.index;
     const upTo = prevLogIndex + entries.length;
-    const length = instantOfRun(run, late.at).server(follower).log.index;
+    const length = runStateAt(run, late.at).server(follower).log.index;
     if (start.leaders[0] !== leader || entries.length === 0 || own <= upTo || own !== 2 + more) return null;
-    const parts = allQuestionsOrNull(logPositionQuestion('length', start.log(follower), 'end', 0, length));
+    const parts = questionPartsIfNoneMissing(logPositionQuestion('length', start.log(follower), 'end', 0, length));
     if (parts === null) return null;
     return {
       run,
@@ -311,11 +323,11 @@ export const repeatedNetworkChallenge: Challenge = {
       parts,
       ask: isOff ? 'off' : 'on',
       facts: {
-        leader: serversFact(leader),
-        follower: serversFact(follower),
-        last: numberFact(own),
-        upTo: numberFact(upTo),
-        length: numberFact(length),
+        leader: serversCaptionValue(leader),
+        follower: serversCaptionValue(follower),
+        last: numberCaptionValue(own),
+        upTo: numberCaptionValue(upTo),
+        length: numberCaptionValue(length),
       },
       outcome: isOff ? 'cut' : 'kept',
       rule: isOff ? 'truncateConflict' : 'keepEntries',
@@ -345,23 +357,26 @@ export const snapshotGapChallenge: Challenge = {
     const crashAt = 190 + 40 * early;
     const run = {
       ...createRaftRun(random.runSeed, randomTimeoutConfig(3)),
-      actions: timedActions(
-        [20, expireTimer(leader)],
-        ...Array.from({ length: early }, (_, i) => [100 + 40 * i, clientPut('x', String(i + 1), leader)] as const),
-        ...(isEarly ? [[crashAt - 5, compactLog(leader)] as const] : []),
-        [crashAt, crash(follower)],
+      actions: toRecordedActions(
+        [20, expireTimerAction(leader)],
+        ...Array.from(
+          { length: early },
+          (_, i) => [100 + 40 * i, clientPutAction('x', String(i + 1), leader)] as const,
+        ),
+        ...(isEarly ? [[crashAt - 5, compactLogAction(leader)] as const] : []),
+        [crashAt, crashAction(follower)],
         ...Array.from(
           { length: writes },
-          (_, i) => [crashAt + 20 + 45 * i, clientPut('y', String(i + 3), leader)] as const,
+          (_, i) => [crashAt + 20 + 45 * i, clientPutAction('y', String(i + 3), leader)] as const,
         ),
-        ...(isEarly ? [] : [[crashAt + 45 * writes - 15, compactLog(leader)] as const]),
-        [crashAt + 260, restart(follower)],
+        ...(isEarly ? [] : [[crashAt + 45 * writes - 15, compactLogAction(leader)] as const]),
+        [crashAt + 260, restartAction(follower)],
       ),
     };
     const moment = ms(crashAt + 261);
-    const start = instantOfRun(run, moment);
+    const start = runStateAt(run, moment);
     const { snapshot, log } = start.server(leader);
-    const changed = firstTransition(
+    const changed = firstMatchingTransition(
       run,
       moment,
       moment + ms(900),
@@ -369,7 +384,7 @@ export const snapshotGapChallenge: Challenge = {
     );
     const type = changed?.flight?.packet.type;
     if (start.leaders[0] !== leader || snapshot === null || changed === null || type === undefined) return null;
-    const whole = firstTransition(
+    const whole = firstMatchingTransition(
       run,
       moment,
       moment + ms(1200),
@@ -377,12 +392,12 @@ export const snapshotGapChallenge: Challenge = {
     );
     const gap = start.server(follower).log.index < snapshot.last.index;
     if (whole === null || gap === isEarly) return null;
-    const base = instantOfRun(run, whole.at).server(follower).snapshot?.last.index ?? 0;
-    const parts = allQuestionsOrNull(
+    const base = runStateAt(run, whole.at).server(follower).snapshot?.last.index ?? 0;
+    const parts = questionPartsIfNoneMissing(
       singleChoiceQuestion(
         'rpc',
-        [wordChoice('AppendEntries'), wordChoice('InstallSnapshot'), wordChoice('RequestVote')],
-        isWordChoice(type),
+        [wordAnswerChoice('AppendEntries'), wordAnswerChoice('InstallSnapshot'), wordAnswerChoice('RequestVote')],
+        matchesWordChoice(type),
       ),
       howManyQuestion('first', 1, log.index, base + 1),
     );
@@ -393,15 +408,15 @@ export const snapshotGapChallenge: Challenge = {
       play: { run, from: moment, until: whole.at },
       parts,
       facts: {
-        leader: serversFact(leader),
-        follower: serversFact(follower),
-        base: numberFact(snapshot.last.index),
-        last: numberFact(start.server(follower).log.index),
-        needed: numberFact(start.server(follower).log.index + 1),
+        leader: serversCaptionValue(leader),
+        follower: serversCaptionValue(follower),
+        base: numberCaptionValue(snapshot.last.index),
+        last: numberCaptionValue(start.server(follower).log.index),
+        needed: numberCaptionValue(start.server(follower).log.index + 1),
       },
       outcome: gap ? 'gap' : 'reaches',
       rule: gap ? 'sendSnapshot' : 'sendEntries',
-      change: forkWithAction(run, moment, clientPut('z', '9', leader)),
+      change: raftRunForkedWithAction(run, moment, clientPutAction('z', '9', leader)),
       select: leader,
     };
   },

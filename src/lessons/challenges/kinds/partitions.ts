@@ -1,37 +1,37 @@
 /** Challenges about partitions, crashes and what clients see (§5.3, §8, D§6). */
 import { createRaftRun, type Microseconds, type Run, SECOND } from '../../../engine/sim';
-import { countFact, numberFact, serversFact, textFact } from '../../chapters';
+import { countCaptionValue, numberCaptionValue, serversCaptionValue, textCaptionValue } from '../../chapters';
 import {
-  clientPut,
-  clientRead,
-  clientRequest,
-  crash,
-  expireTimer,
-  heal,
-  partition,
+  clientPutAction,
+  clientReadAction,
+  clientRequestAction,
+  crashAction,
+  expireTimerAction,
+  healAction,
+  partitionAction,
   randomTimeoutConfig,
-  timedActions,
+  toRecordedActions,
 } from '../../scenarios';
 import {
-  allQuestionsOrNull,
   type Challenge,
-  type ChallengeSituation,
+  type ChallengeInstance,
   howManyQuestion,
-  isWordChoice,
+  matchesWordChoice,
   multipleChoiceQuestion,
+  questionPartsIfNoneMissing,
   singleChoiceQuestion,
-  valueChoice,
-  wordChoice,
-} from '../challenge';
+  valueAnswerChoice,
+  wordAnswerChoice,
+} from '../challenge-builders';
 import {
-  commitsIndex,
-  firstTransition,
-  instantOfRun,
+  firstMatchingTransition,
+  matchCommitOfIndex,
   ms,
+  runStateAt,
   runTransitionsBetween,
   serversExcept,
   withExtraAction,
-  withOptions,
+  withRaftOptions,
 } from '../run-queries';
 import type { SeededRandom } from '../seeded-random';
 
@@ -59,25 +59,27 @@ export const minorityLeaderChallenge: Challenge = {
     const others = serversExcept(5, ...own);
     const start = {
       ...createRaftRun(random.runSeed, config({ checkQuorum })),
-      actions: timedActions(
-        [20, expireTimer(leader)],
-        [120, clientPut('x', '1', leader)],
-        [230, partition(own, others)],
-        [300, clientPut('x', '7', leader, 1)],
+      actions: toRecordedActions(
+        [20, expireTimerAction(leader)],
+        [120, clientPutAction('x', '1', leader)],
+        [230, partitionAction(own, others)],
+        [300, clientPutAction('x', '7', leader, 1)],
       ),
     };
     // Write to that side's leader, if it has one: the client would end up there, and the request list shows it.
-    const other = instantOfRun(start, ms(900)).leaders.find((id) => others.includes(id)) ?? others[0];
-    const run = withExtraAction(start, ms(900), clientPut('y', '8', other, 2));
+    const other = runStateAt(start, ms(900)).leaders.find((id) => others.includes(id)) ?? others[0];
+    const run = withExtraAction(start, ms(900), clientPutAction('y', '8', other, 2));
     const moment = ms(231);
     const until = ms(1250);
-    if (instantOfRun(run, moment).leaders[0] !== leader || instantOfRun(run, moment).term !== 1) return null;
-    const end = instantOfRun(run, until);
+    if (runStateAt(run, moment).leaders[0] !== leader || runStateAt(run, moment).term !== 1) return null;
+    const end = runStateAt(run, until);
     const told = answered(run, moment, until);
     const isOf = (client: number) => told.has(client);
-    const parts = allQuestionsOrNull(
+    const parts = questionPartsIfNoneMissing(
       howManyQuestion('leaders', 0, 3, end.leaders.length),
-      multipleChoiceQuestion('answered', [wordChoice('client1'), wordChoice('client2')], (_, i) => isOf(i + 1)),
+      multipleChoiceQuestion('answered', [wordAnswerChoice('client1'), wordAnswerChoice('client2')], (_, i) =>
+        isOf(i + 1),
+      ),
     );
     // Situations with longer elections are skipped.
     const isPlain =
@@ -90,22 +92,22 @@ export const minorityLeaderChallenge: Challenge = {
       parts,
       ask: checkQuorum ? 'quorum' : 'plain',
       facts: {
-        leader: serversFact(leader),
-        own: serversFact(...own.slice().sort((a, b) => a - b)),
-        others: serversFact(...others),
-        other: serversFact(other),
-        leaders: countFact(end.leaders.length),
-        majority: countFact(end.majority),
+        leader: serversCaptionValue(leader),
+        own: serversCaptionValue(...own.slice().sort((a, b) => a - b)),
+        others: serversCaptionValue(...others),
+        other: serversCaptionValue(other),
+        leaders: countCaptionValue(end.leaders.length),
+        majority: countCaptionValue(end.majority),
       },
       outcome: !isMinor ? 'majority' : checkQuorum ? 'stepsDown' : 'both',
       rule: isMinor && checkQuorum ? 'quorumLost' : 'commitByCounting',
-      change: { run: withOptions(run, { checkQuorum: !checkQuorum }), time: moment },
+      change: { run: withRaftOptions(run, { checkQuorum: !checkQuorum }), time: moment },
     };
   },
 };
 
 /** A partition with writes on both sides is about to heal. */
-export const healingChallenge: Challenge = {
+export const partitionHealingChallenge: Challenge = {
   id: 'healing',
   logs: true,
   client: false,
@@ -117,20 +119,20 @@ export const healingChallenge: Challenge = {
     const kept = values.slice(2, 2 + random.int(1, 2));
     const run = {
       ...createRaftRun(random.runSeed, config({}, ms(260))),
-      actions: timedActions(
-        [20, expireTimer(leader)],
-        [120, clientPut('x', '1', leader, 1)],
-        [230, partition([leader, near], others)],
-        ...lost.map((value, i) => [250 + 12 * i, clientPut('x', value, leader, 1)] as const),
-        [330, expireTimer(next)],
-        ...kept.map((value, i) => [440 + 70 * i, clientPut('y', value, next, 2)] as const),
-        [760, heal()],
+      actions: toRecordedActions(
+        [20, expireTimerAction(leader)],
+        [120, clientPutAction('x', '1', leader, 1)],
+        [230, partitionAction([leader, near], others)],
+        ...lost.map((value, i) => [250 + 12 * i, clientPutAction('x', value, leader, 1)] as const),
+        [330, expireTimerAction(next)],
+        ...kept.map((value, i) => [440 + 70 * i, clientPutAction('y', value, next, 2)] as const),
+        [760, healAction()],
       ),
     };
     const moment = ms(760) - 1;
     const until = ms(1300);
-    const start = instantOfRun(run, moment);
-    const end = instantOfRun(run, until);
+    const start = runStateAt(run, moment);
+    const end = runStateAt(run, until);
     const own = start.log(leader);
     const theirs = start.log(next);
     const isSet = start.leaders.length === 2 && start.leaders[0] === next && start.client.pending.length === 0;
@@ -138,9 +140,9 @@ export const healingChallenge: Challenge = {
     const merged = [...own, ...theirs.slice(2)];
     const logs = random.shuffle([own, theirs, merged]).map((terms) => ({ type: 'log', terms, made: null }) as const);
     const commands = [...lost.map((value) => `x←${value}`), ...kept.map((value) => `y←${value}`), 'x←1'];
-    const shuffled = random.shuffle(commands).map(valueChoice);
+    const shuffled = random.shuffle(commands).map(valueAnswerChoice);
     const isGone = (text: string) => !commandsOf(end, leader).includes(text) && !commandsOf(end, next).includes(text);
-    const parts = allQuestionsOrNull(
+    const parts = questionPartsIfNoneMissing(
       singleChoiceQuestion(
         'log',
         logs,
@@ -155,17 +157,17 @@ export const healingChallenge: Challenge = {
       play: { run, from: moment, until },
       parts,
       facts: {
-        leader: serversFact(leader),
-        near: serversFact(near),
-        next: serversFact(next),
-        term: numberFact(start.server(next).currentTerm),
-        old: numberFact(start.server(leader).currentTerm),
-        gone: countFact(parts[1].answer.length),
+        leader: serversCaptionValue(leader),
+        near: serversCaptionValue(near),
+        next: serversCaptionValue(next),
+        term: numberCaptionValue(start.server(next).currentTerm),
+        old: numberCaptionValue(start.server(leader).currentTerm),
+        gone: countCaptionValue(parts[1].answer.length),
       },
       outcome: 'overwritten',
       rule: 'truncateConflict',
       change: {
-        run: { ...run, actions: [...run.actions.slice(0, -1), { at: moment + 1, action: crash(next) }] },
+        run: { ...run, actions: [...run.actions.slice(0, -1), { at: moment + 1, action: crashAction(next) }] },
         time: moment + 1,
       },
       select: next,
@@ -174,7 +176,7 @@ export const healingChallenge: Challenge = {
 };
 
 /** The client commands in a server's log, in readable form. */
-function commandsOf(end: ReturnType<typeof instantOfRun>, id: number): string[] {
+function commandsOf(end: ReturnType<typeof runStateAt>, id: number): string[] {
   const texts: string[] = [];
   for (let entry = end.server(id).log; entry.index > 0; ) {
     const { command } = entry;
@@ -191,7 +193,7 @@ function commandsOf(end: ReturnType<typeof instantOfRun>, id: number): string[] 
 const RECOVERY_MS = 1500;
 
 /** Servers crash one after another. */
-export const fourOrFiveChallenge: Challenge = {
+export const clusterSizeChallenge: Challenge = {
   id: 'four-or-five',
   logs: false,
   client: true,
@@ -203,18 +205,18 @@ export const fourOrFiveChallenge: Challenge = {
     const steps = order
       .slice(0, -1)
       .flatMap((id, i) => [
-        [200 + RECOVERY_MS * i, crash(id)] as const,
-        [200 + RECOVERY_MS * i + 600, clientPut('x', String(i + 1))] as const,
+        [200 + RECOVERY_MS * i, crashAction(id)] as const,
+        [200 + RECOVERY_MS * i + 600, clientPutAction('x', String(i + 1))] as const,
       ]);
     const run = {
       ...createRaftRun(random.runSeed, { ...base, clients: { ...base.clients, patience: ms(RECOVERY_MS - 650) } }),
-      actions: timedActions([20, expireTimer(leader)], ...steps),
+      actions: toRecordedActions([20, expireTimerAction(leader)], ...steps),
     };
     const moment = ms(199);
-    if (instantOfRun(run, moment).leaders[0] !== leader) return null;
+    if (runStateAt(run, moment).leaders[0] !== leader) return null;
     const survived = order.findIndex((_, i) => !isWritten(run, i));
     const until = ms(200 + RECOVERY_MS * (survived + 1) - 100);
-    const parts = allQuestionsOrNull(howManyQuestion('crashes', 0, 5, survived));
+    const parts = questionPartsIfNoneMissing(howManyQuestion('crashes', 0, 5, survived));
     if (parts === null) return null;
     return {
       run,
@@ -222,11 +224,11 @@ export const fourOrFiveChallenge: Challenge = {
       play: { run, from: moment, until },
       parts,
       facts: {
-        all: countFact(servers),
-        majority: countFact(Math.floor(servers / 2) + 1),
-        survived: countFact(survived),
-        left: countFact(servers - survived - 1),
-        fewer: countFact(servers - 1),
+        all: countCaptionValue(servers),
+        majority: countCaptionValue(Math.floor(servers / 2) + 1),
+        survived: countCaptionValue(survived),
+        left: countCaptionValue(servers - survived - 1),
+        fewer: countCaptionValue(servers - 1),
       },
       outcome: servers % 2 === 0 ? 'even' : 'odd',
       rule: 'commitByCounting',
@@ -263,17 +265,17 @@ export const staleReadChallenge: Challenge = {
     const readAt = isEarly ? random.int(240, 270) : random.int(640, 700);
     const run = {
       ...createRaftRun(random.runSeed, config({ stickyLeader: true })),
-      actions: timedActions(
-        [20, expireTimer(leader)],
-        [120, clientPut('x', '1', leader, 1)],
-        [225, partition([leader, near], others)],
-        [540, clientRequest({ type: 'put', key: 'x', value: '2' }, next, 2)],
-        [readAt, clientRead('x', mode, leader)],
+      actions: toRecordedActions(
+        [20, expireTimerAction(leader)],
+        [120, clientPutAction('x', '1', leader, 1)],
+        [225, partitionAction([leader, near], others)],
+        [540, clientRequestAction({ type: 'put', key: 'x', value: '2' }, next, 2)],
+        [readAt, clientReadAction('x', mode, leader)],
       ),
     };
     const moment = ms(readAt) - 1;
     const until = ms(readAt + 400);
-    const start = instantOfRun(run, moment);
+    const start = runStateAt(run, moment);
     const answer = runTransitionsBetween(run, moment, until)
       .flatMap(({ events, at: time }) => events.map((event) => ({ event, time })))
       .find(({ event }) => event.type === 'return' && event.client === 1 && event.status === 'ok');
@@ -282,9 +284,12 @@ export const staleReadChallenge: Challenge = {
     if (!start.leaders.includes(leader) || start.value(leader, 'x') !== '1' || isNew === isEarly) return null;
     if ((ahead === null) !== isEarly) return null;
     const value = answer?.event.type === 'return' ? answer.event.value : null;
-    const parts = allQuestionsOrNull(
-      singleChoiceQuestion('answer', [valueChoice('x=1'), valueChoice('x=2'), wordChoice('none')], (choice) =>
-        value === null ? isWordChoice('none')(choice) : choice.type === 'text' && choice.text === `x=${value}`,
+    const parts = questionPartsIfNoneMissing(
+      singleChoiceQuestion(
+        'answer',
+        [valueAnswerChoice('x=1'), valueAnswerChoice('x=2'), wordAnswerChoice('none')],
+        (choice) =>
+          value === null ? matchesWordChoice('none')(choice) : choice.type === 'text' && choice.text === `x=${value}`,
       ),
     );
     if (parts === null) return null;
@@ -295,11 +300,11 @@ export const staleReadChallenge: Challenge = {
       parts,
       ask: `${mode}${isEarly ? 'Early' : ''}`,
       facts: {
-        leader: serversFact(leader),
-        next: serversFact(ahead ?? next),
-        near: serversFact(near),
-        old: textFact('x=1'),
-        fresh: textFact('x=2'),
+        leader: serversCaptionValue(leader),
+        next: serversCaptionValue(ahead ?? next),
+        near: serversCaptionValue(near),
+        old: textCaptionValue('x=1'),
+        fresh: textCaptionValue('x=2'),
       },
       outcome: value === null ? (mode === 'lease' ? 'expired' : 'silent') : isEarly ? 'current' : 'stale',
       rule: mode === 'stale' ? 'readStale' : mode === 'lease' ? 'readByLease' : 'serveRead',
@@ -311,52 +316,64 @@ export const staleReadChallenge: Challenge = {
 function readWith(run: Run, mode: 'stale' | 'readIndex', moment: Microseconds, leader: number) {
   const actions = run.actions.filter(({ at: time }) => time < moment);
   return {
-    run: { ...run, actions: [...actions, { at: moment + 1, action: clientRead('x', mode, leader) }] },
+    run: { ...run, actions: [...actions, { at: moment + 1, action: clientReadAction('x', mode, leader) }] },
     time: moment + 1,
   };
 }
 
 /** The leader crashes before the client gets the answer to its write. */
-export const twiceChallenge: Challenge = {
+export const duplicateWriteChallenge: Challenge = {
   id: 'twice',
   logs: true,
   client: true,
   draw: (random) => twiceWith(random, random.cycle([false, true])),
 };
 
-function twiceWith(random: SeededRandom, isOff: boolean): ChallengeSituation | null {
+function twiceWith(random: SeededRandom, isOff: boolean): ChallengeInstance | null {
   const [leader, next] = random.shuffle(serversExcept(5));
   const before = random.int(0, 2);
   const base = randomTimeoutConfig(5, { off: isOff ? ['noDedup'] : [] });
   const writeAt = 200 + 70 * before;
   const begin: Run = {
     ...createRaftRun(random.runSeed, { ...base, clients: { ...base.clients, timeout: ms(120) } }),
-    actions: timedActions(
-      [20, expireTimer(leader)],
-      [90, clientPut('y', '1', leader)],
-      ...Array.from({ length: before }, (_, i) => [180 + 70 * i, clientRequest({ type: 'inc', key: 'x' })] as const),
-      [writeAt, clientRequest({ type: 'inc', key: 'x' })],
+    actions: toRecordedActions(
+      [20, expireTimerAction(leader)],
+      [90, clientPutAction('y', '1', leader)],
+      ...Array.from(
+        { length: before },
+        (_, i) => [180 + 70 * i, clientRequestAction({ type: 'inc', key: 'x' })] as const,
+      ),
+      [writeAt, clientRequestAction({ type: 'inc', key: 'x' })],
     ),
   };
-  const committed = firstTransition(begin, ms(writeAt), ms(writeAt + 120), commitsIndex(3 + before, leader));
+  const committed = firstMatchingTransition(
+    begin,
+    ms(writeAt),
+    ms(writeAt + 120),
+    matchCommitOfIndex(3 + before, leader),
+  );
   const reply = committed?.events.find(
     (event) => event.type === 'send' && event.flight.packet.type === 'ClientResponse',
   );
   if (committed === null || reply?.type !== 'send') return null;
   const crashAt = committed.at + 2;
   const drop = withExtraAction(begin, committed.at + 1, { type: 'drop', message: reply.flight.key });
-  const run = withExtraAction(withExtraAction(drop, crashAt, crash(leader)), crashAt + ms(60), expireTimer(next));
+  const run = withExtraAction(
+    withExtraAction(drop, crashAt, crashAction(leader)),
+    crashAt + ms(60),
+    expireTimerAction(next),
+  );
   const moment = crashAt;
-  const told = firstTransition(run, moment, ms(2500), ({ events }) =>
+  const told = firstMatchingTransition(run, moment, ms(2500), ({ events }) =>
     events.some((event) => event.type === 'return' && event.status === 'ok'),
   );
-  if (told === null || instantOfRun(run, moment).client.pending.length !== 1) return null;
+  if (told === null || runStateAt(run, moment).client.pending.length !== 1) return null;
   const until = told.at;
-  const end = instantOfRun(run, until);
+  const end = runStateAt(run, until);
   const ahead = end.leaders[0];
   if (ahead === undefined) return null;
   const value = Number(end.value(ahead, 'x'));
-  const parts = allQuestionsOrNull(howManyQuestion('value', before, before + 3, value));
+  const parts = questionPartsIfNoneMissing(howManyQuestion('value', before, before + 3, value));
   if (parts === null) return null;
   return {
     run,
@@ -365,15 +382,15 @@ function twiceWith(random: SeededRandom, isOff: boolean): ChallengeSituation | n
     parts,
     ask: isOff ? 'off' : 'on',
     facts: {
-      leader: serversFact(leader),
-      winner: serversFact(ahead),
-      before: numberFact(before),
-      entry: numberFact(3 + before),
-      value: numberFact(value),
+      leader: serversCaptionValue(leader),
+      winner: serversCaptionValue(ahead),
+      before: numberCaptionValue(before),
+      entry: numberCaptionValue(3 + before),
+      value: numberCaptionValue(value),
     },
     outcome: value > before + 1 ? 'twice' : 'once',
     rule: isOff ? 'acceptCommand' : 'awaitCommand',
     section: '§8; D§6.3',
-    change: { run: withOptions(run, { off: isOff ? [] : ['noDedup'] }), time: moment },
+    change: { run: withRaftOptions(run, { off: isOff ? [] : ['noDedup'] }), time: moment },
   };
 }

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import type { AcceptedProposal, PaxosServer, PromiseResponse } from '../../../engine/protocols/paxos/server';
-import { createTrace, transitionsBetween } from '../../../engine/trace/history';
-import { type ChallengeSituation, challengeSituationOf } from '..';
-import { instantOfTrace } from '../planned-situations';
-import { closeRaceChallenge, whatIsKeptChallenge, whichValueChallenge } from './paxos';
+import { createTrace, transitionsBetween } from '../../../engine/trace/trace-operations';
+import { type ChallengeInstance, challengeInstanceOf } from '..';
+import { traceStateAt } from '../plan-run-helpers';
+import { paxosChosenValueChallenge, paxosDuelingProposersChallenge, paxosSurvivingWritesChallenge } from './paxos';
 
 const slots = (accepted: readonly AcceptedProposal[]) => [...new Set(accepted.map(({ slot }) => slot))].sort().join();
 
 /** What a proposer may learn after the question, by its number: from itself and each two of the others. */
-function learnt({ run, moment, play }: ChallengeSituation) {
+function learnt({ run, moment, play }: ChallengeInstance) {
   const trace = createTrace(run);
   const promises = new Map<number, PromiseResponse[]>();
   const found = new Map<number, Set<string>>();
@@ -19,7 +19,7 @@ function learnt({ run, moment, play }: ChallengeSituation) {
       if (packet.type !== 'Promise' || arrivesAt <= moment || doom !== null) continue;
       const promise = packet as unknown as PromiseResponse;
       const { ballot, to, accepted } = promise;
-      const own = (instantOfTrace(trace, time).cluster.hosts[to - 1].server as unknown as PaxosServer).found;
+      const own = (traceStateAt(trace, time).cluster.hosts[to - 1].server as unknown as PaxosServer).found;
       const before = promises.get(ballot) ?? [];
       const all = found.get(ballot) ?? new Set();
       for (const other of before) all.add(slots([...own, ...accepted, ...other.accepted]));
@@ -30,11 +30,11 @@ function learnt({ run, moment, play }: ChallengeSituation) {
   return [...found.values()];
 }
 
-test.each([closeRaceChallenge, whichValueChallenge, whatIsKeptChallenge])(
+test.each([paxosDuelingProposersChallenge, paxosChosenValueChallenge, paxosSurvivingWritesChallenge])(
   '$id: the answer is the same whoever promises first',
   (challenge) => {
     for (let variant = 1; variant <= 40; variant++) {
-      for (const ways of learnt(challengeSituationOf(challenge, variant))) {
+      for (const ways of learnt(challengeInstanceOf(challenge, variant))) {
         expect([...ways].length, `variant ${variant}: ${[...ways].join(' or ')}`).toBeLessThan(2);
       }
     }

@@ -1,41 +1,41 @@
 import { registerProtocolKit } from '../../../engine/protocols/kit-registry';
-import { KIT as PAXOS } from '../../../engine/protocols/paxos';
-import { isBetweenServers, type Microseconds } from '../../../engine/sim';
-import { transitionsBetween } from '../../../engine/trace/history';
-import { numberFact, serversFact, textFact } from '../../chapters/chapter-types';
+import { PROTOCOL_KIT as PAXOS } from '../../../engine/protocols/paxos';
+import { isServerToServerPacket, type Microseconds } from '../../../engine/sim';
+import { transitionsBetween } from '../../../engine/trace/trace-operations';
+import { numberCaptionValue, serversCaptionValue, textCaptionValue } from '../../chapters/chapter-types';
 import {
-  CONSTANT_LATENCY,
+  CONSTANT_LATENCY_CONFIG,
   crashServerAction,
   cutLinkAction,
+  matchRuleFired,
   nextMatchingTransition,
+  putKeyXAction,
   type ScenarioPlan,
-  whenRuleFires,
-  writeXAction,
 } from '../../protocols/scenario-plan';
 import {
   type Challenge,
   multipleChoiceQuestion,
-  serverChoice,
+  serverAnswerChoice,
   singleChoiceQuestion,
-  valueChoice,
-  wordChoice,
-} from '../challenge';
+  valueAnswerChoice,
+  wordAnswerChoice,
+} from '../challenge-builders';
 import {
-  forkedWithAction,
-  instantOfTrace,
+  challengeRunFromTrace,
   ms,
-  patientClients,
+  nonRetryingClientsConfig,
+  runForkedWithAction,
   runFromPlanSteps,
-  situationFrom,
-  timeAfterRule,
+  timeAfterRuleFires,
+  traceStateAt,
   withRuleDisabled,
-} from '../planned-situations';
+} from '../plan-run-helpers';
 import { serversExcept } from '../run-queries';
 
 registerProtocolKit(PAXOS);
 
 const LAMPORT = 'Lamport (2001)';
-const ONE = { options: { off: [], mode: 'one' }, clients: patientClients(2) } as const;
+const ONE = { options: { off: [], mode: 'one' }, clients: nonRetryingClientsConfig(2) } as const;
 
 type Steps = ScenarioPlan['steps'];
 
@@ -43,7 +43,7 @@ type Steps = ScenarioPlan['steps'];
 const firstNumber = (id: number): number => 10 + id;
 
 /** A proposer sends Prepare, and some acceptors have already promised another proposal. */
-export const whoPromisesChallenge: Challenge = {
+export const paxosPromisesChallenge: Challenge = {
   id: 'who-promises',
   logs: true,
   client: false,
@@ -57,23 +57,23 @@ export const whoPromisesChallenge: Challenge = {
     const reached = random.shuffle(serversExcept(5, early, late)).slice(0, random.int(1, 2));
     const steps: Steps = [
       { when: 10, act: serversExcept(5, early, ...reached).map((id) => cutLinkAction(early, id)) },
-      { when: 30, act: writeXAction('5', 1, early) },
-      { when: whenRuleFires('promise'), after: 6, act: writeXAction('7', 2, late) },
+      { when: 30, act: putKeyXAction('5', 1, early) },
+      { when: matchRuleFired('promise'), after: 6, act: putKeyXAction('7', 2, late) },
     ];
     const posed = runFromPlanSteps({
       protocol: 'paxos',
       seed: random.runSeed,
-      config: { ...CONSTANT_LATENCY, ...ONE },
+      config: { ...CONSTANT_LATENCY_CONFIG, ...ONE },
       steps,
     });
     if (posed === null) return null;
     const { trace, time } = posed;
     const number = firstNumber(late);
-    const moment = timeAfterRule(trace, time, 'prepare', 8);
+    const moment = timeAfterRuleFires(trace, time, 'prepare', 8);
     const until = moment + ms(22);
     const promises = transitionsBetween(trace, moment, until).flatMap(({ events }) => {
       return events.flatMap((event) => {
-        if (event.type !== 'send' || !isBetweenServers(event.flight.packet)) return [];
+        if (event.type !== 'send' || !isServerToServerPacket(event.flight.packet)) return [];
         const { type, to, from } = event.flight.packet;
         return type === 'Promise' && to === late ? [from] : [];
       });
@@ -82,19 +82,19 @@ export const whoPromisesChallenge: Challenge = {
     const expected = isLow ? others.filter((id) => id !== early && !reached.includes(id)) : others;
     if (promises.sort((a, b) => a - b).join() !== expected.join()) return null;
     return {
-      ...situationFrom(trace, moment, until),
+      ...challengeRunFromTrace(trace, moment, until),
       parts: [
         multipleChoiceQuestion(
           'promise',
-          others.map(serverChoice),
+          others.map(serverAnswerChoice),
           (choice) => choice.type === 'server' && expected.includes(choice.id),
         ),
       ],
       facts: {
-        late: serversFact(late),
-        number: numberFact(number),
-        early: serversFact(early),
-        before: numberFact(firstNumber(early)),
+        late: serversCaptionValue(late),
+        number: numberCaptionValue(number),
+        early: serversCaptionValue(early),
+        before: numberCaptionValue(firstNumber(early)),
       },
       outcome: isLow ? 'low' : 'high',
       section: LAMPORT,
@@ -104,7 +104,7 @@ export const whoPromisesChallenge: Challenge = {
 };
 
 /** A proposer has crashed, and another one proposes a different value. */
-export const whichValueChallenge: Challenge = {
+export const paxosChosenValueChallenge: Challenge = {
   id: 'which-value',
   logs: true,
   client: false,
@@ -114,43 +114,45 @@ export const whichValueChallenge: Challenge = {
     const [old, wanted] = random.shuffle(['1', '2', '3', '4', '5', '6', '7', '8', '9']);
     const dead = { seen: [first, other], unseen: [first, holder], few: [first, holder, other] }[kind];
     const steps: Steps = [
-      { when: 30, act: writeXAction(old, 1, first) },
+      { when: 30, act: putKeyXAction(old, 1, first) },
       {
-        when: whenRuleFires('proposeOwn', first),
+        when: matchRuleFired('proposeOwn', first),
         act: serversExcept(5, first, holder).map((id) => cutLinkAction(first, id)),
       },
-      { when: whenRuleFires('accept', holder), after: 2, act: dead.map(crashServerAction) },
-      { when: 'then', after: 20, act: writeXAction(wanted, 2, late) },
+      { when: matchRuleFired('accept', holder), after: 2, act: dead.map(crashServerAction) },
+      { when: 'then', after: 20, act: putKeyXAction(wanted, 2, late) },
     ];
     const posed = runFromPlanSteps({
       protocol: 'paxos',
       seed: random.runSeed,
-      config: { ...CONSTANT_LATENCY, ...ONE },
+      config: { ...CONSTANT_LATENCY_CONFIG, ...ONE },
       steps,
     });
     if (posed === null) return null;
     const { trace, time } = posed;
-    const moment = timeAfterRule(trace, time, 'prepare', 8);
-    const chosen = kind === 'few' ? null : nextMatchingTransition(trace, moment, whenRuleFires('choose'));
+    const moment = timeAfterRuleFires(trace, time, 'prepare', 8);
+    const chosen = kind === 'few' ? null : nextMatchingTransition(trace, moment, matchRuleFired('choose'));
     const until = (chosen?.at ?? moment + ms(500)) + ms(18);
-    const end = instantOfTrace(trace, until);
+    const end = traceStateAt(trace, until);
     const texts = [`x=${old}`, `x=${wanted}`];
     const winner = texts.find((text) => end.keepers(text, 'sure').length > 0) ?? null;
     if (winner !== { seen: texts[0], unseen: texts[1], few: null }[kind]) return null;
-    const part = singleChoiceQuestion('chosen', [...texts.map(valueChoice), wordChoice('none')], (choice) =>
-      choice.type === 'text' ? choice.text === winner : winner === null,
+    const part = singleChoiceQuestion(
+      'chosen',
+      [...texts.map(valueAnswerChoice), wordAnswerChoice('none')],
+      (choice) => (choice.type === 'text' ? choice.text === winner : winner === null),
     );
     if (part === null) return null;
     return {
-      ...situationFrom(trace, moment, until),
+      ...challengeRunFromTrace(trace, moment, until),
       parts: [part],
       facts: {
-        first: serversFact(first),
-        dead: serversFact(...dead.slice().sort((a, b) => a - b)),
-        late: serversFact(late),
-        holder: serversFact(holder),
-        old: textFact(texts[0]),
-        wanted: textFact(texts[1]),
+        first: serversCaptionValue(first),
+        dead: serversCaptionValue(...dead.slice().sort((a, b) => a - b)),
+        late: serversCaptionValue(late),
+        holder: serversCaptionValue(holder),
+        old: textCaptionValue(texts[0]),
+        wanted: textCaptionValue(texts[1]),
       },
       outcome: kind,
       section: LAMPORT,
@@ -160,7 +162,7 @@ export const whichValueChallenge: Challenge = {
 };
 
 /** The Multi-Paxos leader crashes while its last writes have reached different numbers of acceptors. */
-export const whatIsKeptChallenge: Challenge = {
+export const paxosSurvivingWritesChallenge: Challenge = {
   id: 'what-is-kept',
   logs: true,
   client: false,
@@ -170,7 +172,7 @@ export const whatIsKeptChallenge: Challenge = {
     let leader = 0;
     const apart: Steps = [
       { when: 'then', after: 45, act: () => ({ type: 'isolate', server: leader }) },
-      { when: 'then', after: 2, act: () => writeXAction(values[1], 2, leader) },
+      { when: 'then', after: 2, act: () => putKeyXAction(values[1], 2, leader) },
     ];
     const last: Steps = {
       reached: [
@@ -182,53 +184,60 @@ export const whatIsKeptChallenge: Challenge = {
               .slice(random.int(2, 3))
               .map((id) => cutLinkAction(leader, id)),
         },
-        { when: 'then', after: 2, act: () => writeXAction(values[1], 2, leader) },
-        { when: whenRuleFires('accept'), after: 3, act: () => crashServerAction(leader) },
+        { when: 'then', after: 2, act: () => putKeyXAction(values[1], 2, leader) },
+        { when: matchRuleFired('accept'), after: 3, act: () => crashServerAction(leader) },
       ] as Steps,
-      alone: [...apart, { when: whenRuleFires('proposeOwn'), after: 6, act: () => crashServerAction(leader) }] as Steps,
+      alone: [
+        ...apart,
+        { when: matchRuleFired('proposeOwn'), after: 6, act: () => crashServerAction(leader) },
+      ] as Steps,
       hole: [
         ...apart,
         {
-          when: whenRuleFires('proposeOwn'),
+          when: matchRuleFired('proposeOwn'),
           after: 2,
-          act: () => [{ type: 'rejoin', server: leader }, writeXAction(values[2], 3, leader)],
+          act: () => [{ type: 'rejoin', server: leader }, putKeyXAction(values[2], 3, leader)],
         },
-        { when: whenRuleFires('accept'), after: 3, act: () => crashServerAction(leader) },
+        { when: matchRuleFired('accept'), after: 3, act: () => crashServerAction(leader) },
       ] as Steps,
     }[kind];
     const steps: Steps = [
       {
-        when: whenRuleFires('lead'),
+        when: matchRuleFired('lead'),
         after: 60,
         act: ({ server }) => {
           leader = server ?? 0;
-          return writeXAction(values[0], 1, leader);
+          return putKeyXAction(values[0], 1, leader);
         },
       },
-      { when: whenRuleFires('choose'), after: 16, act: () => ({ type: 'heal' }) },
+      { when: matchRuleFired('choose'), after: 16, act: () => ({ type: 'heal' }) },
       ...last,
     ];
     const posed = runFromPlanSteps({
       protocol: 'paxos',
       seed: random.runSeed,
-      config: { ...CONSTANT_LATENCY, clients: patientClients(3) },
+      config: { ...CONSTANT_LATENCY_CONFIG, clients: nonRetryingClientsConfig(3) },
       steps,
     });
     if (posed === null) return null;
     const { trace, time: moment } = posed;
     const texts = values.map((value) => `x=${value}`);
     const kept = { reached: [0, 1], alone: [0], hole: [0, 2] }[kind];
-    const leads = nextMatchingTransition(trace, moment, whenRuleFires('lead'));
+    const leads = nextMatchingTransition(trace, moment, matchRuleFired('lead'));
     if (leads === null) return null;
     const until: Microseconds = leads.at + ms(70);
-    const [now, end] = [instantOfTrace(trace, moment), instantOfTrace(trace, until)];
+    const [now, end] = [traceStateAt(trace, moment), traceStateAt(trace, until)];
     const isSet = kind === 'reached' || now.keepers(texts[1]).length <= 1;
     const isKept = texts.map((text) => end.keepers(text, 'sure').filter((id) => id !== leader).length > 2);
     if (!isSet || isKept.some((each, i) => each !== kept.includes(i))) return null;
     return {
-      ...situationFrom(trace, moment, until),
-      parts: [multipleChoiceQuestion('kept', texts.map(valueChoice), (_, i) => kept.includes(i))],
-      facts: { leader: serversFact(leader), second: textFact(texts[1]), third: textFact(texts[2] ?? '') },
+      ...challengeRunFromTrace(trace, moment, until),
+      parts: [multipleChoiceQuestion('kept', texts.map(valueAnswerChoice), (_, i) => kept.includes(i))],
+      facts: {
+        leader: serversCaptionValue(leader),
+        second: textCaptionValue(texts[1]),
+        third: textCaptionValue(texts[2] ?? ''),
+      },
       outcome: kind,
       section: LAMPORT,
       change: { run: withRuleDisabled(trace, 'adoptValue'), time: moment },
@@ -237,7 +246,7 @@ export const whatIsKeptChallenge: Challenge = {
 };
 
 /** Two proposers at nearly the same time. */
-export const closeRaceChallenge: Challenge = {
+export const paxosDuelingProposersChallenge: Challenge = {
   id: 'close-race',
   logs: true,
   client: false,
@@ -247,41 +256,48 @@ export const closeRaceChallenge: Challenge = {
     const [a, b] = random.shuffle(['1', '2', '3', '4', '5', '6', '7', '8', '9']);
     const later = kind === 'first' ? random.int(35, 43) : random.int(18, 27);
     const steps: Steps = [
-      { when: 30, act: writeXAction(a, 1, early) },
-      { when: 30 + later, act: writeXAction(b, 2, late) },
+      { when: 30, act: putKeyXAction(a, 1, early) },
+      { when: 30 + later, act: putKeyXAction(b, 2, late) },
       // Cut the link between the proposers: promises arrive together, so whether the early one's counts would be luck.
-      { when: whenRuleFires('prepare', late), after: 1, act: cutLinkAction(early, late) },
+      { when: matchRuleFired('prepare', late), after: 1, act: cutLinkAction(early, late) },
     ];
     const posed = runFromPlanSteps({
       protocol: 'paxos',
       seed: random.runSeed,
-      config: { ...CONSTANT_LATENCY, ...ONE },
+      config: { ...CONSTANT_LATENCY_CONFIG, ...ONE },
       steps,
     });
     if (posed === null) return null;
     const { trace } = posed;
-    const proposed = nextMatchingTransition(trace, 0, whenRuleFires('proposeOwn', early));
-    const asked = nextMatchingTransition(trace, 0, whenRuleFires('prepare', late));
-    const chosen = nextMatchingTransition(trace, 0, whenRuleFires('choose'));
+    const proposed = nextMatchingTransition(trace, 0, matchRuleFired('proposeOwn', early));
+    const asked = nextMatchingTransition(trace, 0, matchRuleFired('prepare', late));
+    const chosen = nextMatchingTransition(trace, 0, matchRuleFired('choose'));
     if (proposed === null || asked === null || chosen === null) return null;
     const moment = Math.max(proposed.at, asked.at) + ms(2.5);
     const until = chosen.at + ms(18);
-    const end = instantOfTrace(trace, until);
+    const end = traceStateAt(trace, until);
     const texts = [`x=${a}`, `x=${b}`];
     const isFirst = end.keepers(texts[0], 'sure').length > 0;
     // Skip runs that need a second attempt: their outcome depends on luck.
     if (isFirst !== (kind === 'first') || until > moment + ms(100)) return null;
-    const part = singleChoiceQuestion('chosen', [...texts.map(valueChoice), wordChoice('none')], (choice) =>
-      choice.type === 'text' ? choice.text === texts[isFirst ? 0 : 1] : false,
+    const part = singleChoiceQuestion(
+      'chosen',
+      [...texts.map(valueAnswerChoice), wordAnswerChoice('none')],
+      (choice) => (choice.type === 'text' ? choice.text === texts[isFirst ? 0 : 1] : false),
     );
     if (part === null) return null;
     return {
-      ...situationFrom(trace, moment, until),
+      ...challengeRunFromTrace(trace, moment, until),
       parts: [part],
-      facts: { early: serversFact(early), late: serversFact(late), one: textFact(texts[0]), other: textFact(texts[1]) },
+      facts: {
+        early: serversCaptionValue(early),
+        late: serversCaptionValue(late),
+        one: textCaptionValue(texts[0]),
+        other: textCaptionValue(texts[1]),
+      },
       outcome: kind,
       section: LAMPORT,
-      change: { run: forkedWithAction(trace, moment, crashServerAction(early)), time: moment },
+      change: { run: runForkedWithAction(trace, moment, crashServerAction(early)), time: moment },
     };
   },
 };

@@ -1,30 +1,43 @@
 /** Challenges about timing: heartbeats, timeouts, latency, servers with a bad connection (§5.2, §5.6, D§9.6). */
 import { createRaftRun, type Microseconds, type Run, SECOND } from '../../../engine/sim';
-import { numberFact, serversFact } from '../../chapters';
-import { clientPut, cutLink, expireTimer, isolate, randomTimeoutConfig, rejoin, timedActions } from '../../scenarios';
+import { numberCaptionValue, serversCaptionValue } from '../../chapters';
 import {
-  allQuestionsOrNull,
+  clientPutAction,
+  cutOneWayAction,
+  expireTimerAction,
+  isolateAction,
+  randomTimeoutConfig,
+  rejoinAction,
+  toRecordedActions,
+} from '../../scenarios';
+import {
   type Challenge,
-  type ChallengeSituation,
+  type ChallengeInstance,
   integersBetween,
-  isNumberChoice,
-  numberChoice,
-  rangeChoice,
+  matchesNumberChoice,
+  numberAnswerChoice,
+  questionPartsIfNoneMissing,
+  rangeAnswerChoice,
   singleChoiceQuestion,
   whichServerQuestion,
-} from '../challenge';
+} from '../challenge-builders';
 import {
-  instantOfRun,
   isElectionStart,
   ms,
+  runStateAt,
   runTransitionsBetween,
   serversExcept,
   withExtraAction,
-  withOptions,
+  withRaftOptions,
 } from '../run-queries';
 import type { SeededRandom } from '../seeded-random';
 
-const ELECTIONS = [rangeChoice(0, 0), rangeChoice(1, 5), rangeChoice(6, 20), rangeChoice(21, null)];
+const ELECTIONS = [
+  rangeAnswerChoice(0, 0),
+  rangeAnswerChoice(1, 5),
+  rangeAnswerChoice(6, 20),
+  rangeAnswerChoice(21, null),
+];
 
 const countElections = (run: Run, after: Microseconds, until: Microseconds): number =>
   runTransitionsBetween(run, after, until).filter(isElectionStart).length;
@@ -44,11 +57,11 @@ function isStable(run: Run, latency: number, timeout: number): boolean {
   const { config } = run;
   const timing = { ...config.timing, electionMin: ms(timeout), electionMax: ms(2 * timeout) };
   const fresh: Run = { ...run, config: { ...config, timing, network: link(latency) }, actions: [] };
-  return countElections(fresh, 4 * SECOND, 10 * SECOND) === 0 && instantOfRun(fresh, 10 * SECOND).leaders.length === 1;
+  return countElections(fresh, 4 * SECOND, 10 * SECOND) === 0 && runStateAt(fresh, 10 * SECOND).leaders.length === 1;
 }
 
 /** The servers move far apart, but the timeout stays the same. */
-export const goWorldwideChallenge: Challenge = {
+export const highLatencyTimeoutChallenge: Challenge = {
   id: 'go-worldwide',
   logs: false,
   client: false,
@@ -60,16 +73,16 @@ export const goWorldwideChallenge: Challenge = {
     const run: Run = {
       ...base,
       actions: [
-        ...timedActions([20, expireTimer(leader)], [200, clientPut('x', '1', leader)]),
+        ...toRecordedActions([20, expireTimerAction(leader)], [200, clientPutAction('x', '1', leader)]),
         { at: moment + 1, action: { type: 'setNetwork', quality: link(latency) } },
       ],
     };
     const until = moment + 10 * SECOND;
     const elections = countElections(run, moment, until);
     const stable = TIMEOUTS.find((timeout) => isStable(run, latency, timeout)) ?? 0;
-    const parts = allQuestionsOrNull(
-      singleChoiceQuestion('elections', ELECTIONS, isNumberChoice(elections)),
-      singleChoiceQuestion('timeout', TIMEOUTS.map(numberChoice), isNumberChoice(stable)),
+    const parts = questionPartsIfNoneMissing(
+      singleChoiceQuestion('elections', ELECTIONS, matchesNumberChoice(elections)),
+      singleChoiceQuestion('timeout', TIMEOUTS.map(numberAnswerChoice), matchesNumberChoice(stable)),
     );
     if (parts === null) return null;
     const wider = { ...run.config.timing, electionMin: ms(stable), electionMax: ms(2 * stable) };
@@ -79,15 +92,15 @@ export const goWorldwideChallenge: Challenge = {
       play: { run, from: moment, until },
       parts,
       facts: {
-        leader: serversFact(leader),
-        near: numberFact(5),
-        min: numberFact(150),
-        max: numberFact(300),
-        seconds: numberFact(10),
-        latency: numberFact(latency),
-        trip: numberFact(2 * latency),
-        elections: numberFact(elections),
-        stable: numberFact(stable),
+        leader: serversCaptionValue(leader),
+        near: numberCaptionValue(5),
+        min: numberCaptionValue(150),
+        max: numberCaptionValue(300),
+        seconds: numberCaptionValue(10),
+        latency: numberCaptionValue(latency),
+        trip: numberCaptionValue(2 * latency),
+        elections: numberCaptionValue(elections),
+        stable: numberCaptionValue(stable),
       },
       outcome: elections > 0 ? 'never' : stable === 150 ? 'calm' : 'fragile',
       rule: 'beginElection',
@@ -101,7 +114,7 @@ export const goWorldwideChallenge: Challenge = {
 };
 
 /** A server that receives nothing, or nothing from the leader. */
-export const halfDeafChallenge: Challenge = {
+export const oneWayLinkFailureChallenge: Challenge = {
   id: 'half-deaf',
   logs: false,
   client: false,
@@ -112,23 +125,23 @@ export const halfDeafChallenge: Challenge = {
     const unheard = hearsOthers ? [leader] : serversExcept(5, deaf);
     const run = {
       ...createRaftRun(random.runSeed, randomTimeoutConfig(5, { preVote })),
-      actions: timedActions(
-        [20, expireTimer(leader)],
-        [120, clientPut('x', '1', leader)],
-        ...unheard.map((from) => [250, cutLink(from, deaf)] as const),
+      actions: toRecordedActions(
+        [20, expireTimerAction(leader)],
+        [120, clientPutAction('x', '1', leader)],
+        ...unheard.map((from) => [250, cutOneWayAction(from, deaf)] as const),
       ),
     };
     const moment = ms(251);
     const until = moment + 2 * SECOND;
-    const start = instantOfRun(run, moment);
-    const end = instantOfRun(run, until);
+    const start = runStateAt(run, moment);
+    const end = runStateAt(run, until);
     if (start.leaders[0] !== leader || start.term !== 1) return null;
     const growth = end.term - start.term;
-    const parts = allQuestionsOrNull(
+    const parts = questionPartsIfNoneMissing(
       singleChoiceQuestion(
         'growth',
-        [rangeChoice(0, 0), rangeChoice(1, 2), rangeChoice(3, null)],
-        isNumberChoice(growth),
+        [rangeAnswerChoice(0, 0), rangeAnswerChoice(1, 2), rangeAnswerChoice(3, null)],
+        matchesNumberChoice(growth),
       ),
       whichServerQuestion('leader', serversExcept(5), end.leaders[0] ?? null, true),
     );
@@ -146,22 +159,22 @@ export const halfDeafChallenge: Challenge = {
       parts,
       ask: `${hearsOthers ? 'leader' : 'all'}${preVote ? 'PreVote' : ''}`,
       facts: {
-        leader: serversFact(leader),
-        deaf: serversFact(deaf),
-        term: numberFact(start.term),
-        seconds: numberFact(2),
-        newTerm: numberFact(end.term),
+        leader: serversCaptionValue(leader),
+        deaf: serversCaptionValue(deaf),
+        term: numberCaptionValue(start.term),
+        seconds: numberCaptionValue(2),
+        newTerm: numberCaptionValue(end.term),
       },
       outcome: growth === 0 ? 'calm' : growth > 2 ? 'restless' : 'settles',
       rule: preVote ? 'refusePreVote' : 'adoptNewerTerm',
-      change: { run: withOptions(run, { preVote: !preVote }), time: moment },
+      change: { run: withRaftOptions(run, { preVote: !preVote }), time: moment },
       select: deaf,
     };
   },
 };
 
 /** A server returns from a partition with a much higher term than the others. */
-export const rocketTermChallenge: Challenge = {
+export const inflatedTermChallenge: Challenge = {
   id: 'rocket-term',
   logs: true,
   client: false,
@@ -173,25 +186,25 @@ export const rocketTermChallenge: Challenge = {
     const back = 200 + 1000 * seconds;
     const run = {
       ...createRaftRun(random.runSeed, randomTimeoutConfig(5, { preVote })),
-      actions: timedActions(
-        [20, expireTimer(leader)],
-        [110, clientPut('x', '1', leader)],
-        [200, isolate(away)],
-        ...(isStale ? [[400, clientPut('y', '2', leader)] as const] : []),
-        [back, rejoin(away)],
+      actions: toRecordedActions(
+        [20, expireTimerAction(leader)],
+        [110, clientPutAction('x', '1', leader)],
+        [200, isolateAction(away)],
+        ...(isStale ? [[400, clientPutAction('y', '2', leader)] as const] : []),
+        [back, rejoinAction(away)],
       ),
     };
     const moment = ms(back) - 1;
     const until = moment + SECOND;
-    const start = instantOfRun(run, moment);
+    const start = runStateAt(run, moment);
     const far = start.server(away).currentTerm;
     const near = start.server(leader).currentTerm;
-    const end = instantOfRun(run, until);
+    const end = runStateAt(run, until);
     if (start.leaders[0] !== leader || (far === near) !== preVote) return null;
     const terms = preVote ? integersBetween(near, near + 3) : [near, near + 1, far, far + 1, far + 2];
-    const parts = allQuestionsOrNull(
+    const parts = questionPartsIfNoneMissing(
       whichServerQuestion('leader', serversExcept(5), end.leaders[0] ?? null, true),
-      singleChoiceQuestion('term', terms.map(numberChoice), isNumberChoice(end.term)),
+      singleChoiceQuestion('term', terms.map(numberAnswerChoice), matchesNumberChoice(end.term)),
     );
     if (parts === null) return null;
     const now = end.leaders[0] ?? null;
@@ -203,23 +216,28 @@ export const rocketTermChallenge: Challenge = {
       parts,
       ask: preVote ? 'preVote' : 'plain',
       facts: {
-        leader: serversFact(leader),
-        away: serversFact(away),
-        seconds: numberFact(seconds),
-        near: numberFact(near),
-        far: numberFact(far),
-        newTerm: numberFact(end.term),
-        winner: serversFact(now),
+        leader: serversCaptionValue(leader),
+        away: serversCaptionValue(away),
+        seconds: numberCaptionValue(seconds),
+        near: numberCaptionValue(near),
+        far: numberCaptionValue(far),
+        newTerm: numberCaptionValue(end.term),
+        winner: serversCaptionValue(now),
       },
       outcome: preVote ? 'calm' : now === away ? 'takesOver' : now === leader ? 'again' : 'deposed',
       rule: preVote ? 'refusePreVote' : 'leaderStepsDown',
-      change: { run: withOptions(run, { preVote: !preVote }), time: moment },
+      change: { run: withRaftOptions(run, { preVote: !preVote }), time: moment },
       select: away,
     };
   },
 };
 
-const REIGNS = [rangeChoice(0, 149), rangeChoice(150, 299), rangeChoice(300, 999), rangeChoice(1000, null)];
+const REIGNS = [
+  rangeAnswerChoice(0, 149),
+  rangeAnswerChoice(150, 299),
+  rangeAnswerChoice(300, 999),
+  rangeAnswerChoice(1000, null),
+];
 
 /** Heartbeats are as rare as elections, or rarer. */
 export const slowHeartbeatsChallenge: Challenge = {
@@ -229,7 +247,7 @@ export const slowHeartbeatsChallenge: Challenge = {
   draw: (random) => slowHeartbeat(random, random.cycle([250, 100, 400, 140, 200, 600])),
 };
 
-function slowHeartbeat(random: SeededRandom, heartbeat: number): ChallengeSituation | null {
+function slowHeartbeat(random: SeededRandom, heartbeat: number): ChallengeInstance | null {
   const leader = random.int(1, 5);
   const base = createRaftRun(random.runSeed, randomTimeoutConfig());
   const moment = ms(300);
@@ -237,16 +255,16 @@ function slowHeartbeat(random: SeededRandom, heartbeat: number): ChallengeSituat
   const run: Run = {
     ...base,
     actions: [
-      ...timedActions([20, expireTimer(leader)]),
+      ...toRecordedActions([20, expireTimerAction(leader)]),
       { at: moment + 1, action: { type: 'setTiming', timing: { ...base.config.timing, heartbeat: ms(heartbeat) } } },
     ],
   };
-  if (instantOfRun(run, moment).leaders[0] !== leader) return null;
+  if (runStateAt(run, moment).leaders[0] !== leader) return null;
   const reign = longestLeadership(run, leader, moment, until);
   const elections = countElections(run, moment, until);
-  const parts = allQuestionsOrNull(
-    singleChoiceQuestion('elections', ELECTIONS, isNumberChoice(elections)),
-    singleChoiceQuestion('reign', REIGNS, isNumberChoice(Math.floor(reign / 1000))),
+  const parts = questionPartsIfNoneMissing(
+    singleChoiceQuestion('elections', ELECTIONS, matchesNumberChoice(elections)),
+    singleChoiceQuestion('reign', REIGNS, matchesNumberChoice(Math.floor(reign / 1000))),
   );
   if (parts === null) return null;
   return {
@@ -255,13 +273,13 @@ function slowHeartbeat(random: SeededRandom, heartbeat: number): ChallengeSituat
     play: { run, from: moment, until },
     parts,
     facts: {
-      leader: serversFact(leader),
-      heartbeat: numberFact(heartbeat),
-      elections: numberFact(elections),
-      reign: numberFact(Math.floor(reign / 1000)),
-      min: numberFact(150),
-      max: numberFact(300),
-      seconds: numberFact(4),
+      leader: serversCaptionValue(leader),
+      heartbeat: numberCaptionValue(heartbeat),
+      elections: numberCaptionValue(elections),
+      reign: numberCaptionValue(Math.floor(reign / 1000)),
+      min: numberCaptionValue(150),
+      max: numberCaptionValue(300),
+      seconds: numberCaptionValue(4),
     },
     outcome: elections === 0 ? 'calm' : 'restless',
     rule: 'heartbeat',

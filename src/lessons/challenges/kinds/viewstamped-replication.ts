@@ -1,26 +1,26 @@
 import { registerProtocolKit } from '../../../engine/protocols/kit-registry';
-import { KIT as VIEWSTAMPED_REPLICATION } from '../../../engine/protocols/viewstamped-replication';
-import { serversFact, textFact } from '../../chapters/chapter-types';
+import { PROTOCOL_KIT as VIEWSTAMPED_REPLICATION } from '../../../engine/protocols/viewstamped-replication';
+import { serversCaptionValue, textCaptionValue } from '../../chapters/chapter-types';
 import {
-  CONSTANT_LATENCY,
+  CONSTANT_LATENCY_CONFIG,
   crashServerAction,
   cutLinkAction,
+  matchRuleFired,
   nextMatchingTransition,
+  putKeyXAction,
   restartServerAction,
   type ScenarioPlan,
-  whenRuleFires,
-  writeXAction,
 } from '../../protocols/scenario-plan';
-import { type Challenge, whichServerQuestion, yesOrNoQuestion } from '../challenge';
+import { type Challenge, whichServerQuestion, yesOrNoQuestion } from '../challenge-builders';
 import {
-  forkedWithAction,
-  instantOfTrace,
+  challengeRunFromTrace,
   ms,
-  patientClients,
+  nonRetryingClientsConfig,
+  runForkedWithAction,
   runFromPlanSteps,
-  situationFrom,
+  traceStateAt,
   withRuleDisabled,
-} from '../planned-situations';
+} from '../plan-run-helpers';
 import { serversExcept } from '../run-queries';
 
 registerProtocolKit(VIEWSTAMPED_REPLICATION);
@@ -32,7 +32,7 @@ const protocol = 'viewstamped-replication';
 type Steps = ScenarioPlan['steps'];
 
 /** The primary crashes. The next primary follows from the view number, not from the logs. */
-export const nextInLineChallenge: Challenge = {
+export const viewstampedNextPrimaryChallenge: Challenge = {
   id: 'next-in-line',
   logs: true,
   client: false,
@@ -45,41 +45,51 @@ export const nextInLineChallenge: Challenge = {
     const dead = kind === 'skipped' ? [old, next] : [old];
     // Each timeout of S5 starts the next view.
     const earlier = Array.from({ length: views }, (_, i) => ({
-      when: i === 0 ? 20 : whenRuleFires('startView'),
+      when: i === 0 ? 20 : matchRuleFired('startView'),
       after: 60,
       act: { type: 'expireTimer', server: 5 } as const,
     }));
     const steps: Steps = [
       ...earlier,
       {
-        when: views === 0 ? 20 : whenRuleFires('startView'),
+        when: views === 0 ? 20 : matchRuleFired('startView'),
         after: 60,
-        act: [...(kind === 'behind' ? [cutLinkAction(old, next)] : []), writeXAction(value, 1, old)],
+        act: [...(kind === 'behind' ? [cutLinkAction(old, next)] : []), putKeyXAction(value, 1, old)],
       },
-      { when: whenRuleFires('commit', old), after: 40, act: [...dead.map(crashServerAction), { type: 'heal' }] },
+      { when: matchRuleFired('commit', old), after: 40, act: [...dead.map(crashServerAction), { type: 'heal' }] },
     ];
-    const posed = runFromPlanSteps({ protocol, seed: random.runSeed, config: { clients: patientClients(1) }, steps });
+    const posed = runFromPlanSteps({
+      protocol,
+      seed: random.runSeed,
+      config: { clients: nonRetryingClientsConfig(1) },
+      steps,
+    });
     if (posed === null) return null;
     const { trace, time: moment } = posed;
-    const begun = nextMatchingTransition(trace, moment, whenRuleFires('startView'));
+    const begun = nextMatchingTransition(trace, moment, matchRuleFired('startView'));
     const best = kind === 'skipped' ? next + 1 : next;
     const part = whichServerQuestion('leader', serversExcept(5, ...dead), best);
     if (part === null || begun?.server !== best) return null;
     const until = begun.at + ms(40);
     return {
-      ...situationFrom(trace, moment, until),
+      ...challengeRunFromTrace(trace, moment, until),
       parts: [part],
       ask: kind,
-      facts: { old: serversFact(old), next: serversFact(next), best: serversFact(best), value: textFact(`x=${value}`) },
+      facts: {
+        old: serversCaptionValue(old),
+        next: serversCaptionValue(next),
+        best: serversCaptionValue(best),
+        value: textCaptionValue(`x=${value}`),
+      },
       outcome: kind,
       section: PAPER,
-      change: { run: forkedWithAction(trace, until, restartServerAction(old)), time: moment },
+      change: { run: runForkedWithAction(trace, until, restartServerAction(old)), time: moment },
     };
   },
 };
 
 /** The primary crashes before a majority has its last request. */
-export const halfSentChallenge: Challenge = {
+export const viewstampedPartlySentRequestChallenge: Challenge = {
   id: 'half-sent',
   logs: true,
   client: false,
@@ -90,41 +100,41 @@ export const halfSentChallenge: Challenge = {
     // Three servers remain, so the view change needs all of them.
     const dead = [1, isKept ? other : holder];
     const steps: Steps = [
-      { when: 20, act: writeXAction(before, 1, 1) },
+      { when: 20, act: putKeyXAction(before, 1, 1) },
       {
-        when: whenRuleFires('commit', 1),
+        when: matchRuleFired('commit', 1),
         after: 10,
         act: serversExcept(5, 1, holder).map((id) => cutLinkAction(1, id)),
       },
-      { when: 'then', after: 2, act: writeXAction(value, 2, 1) },
-      { when: whenRuleFires('prepareOk', holder), after: 5, act: dead.map(crashServerAction) },
+      { when: 'then', after: 2, act: putKeyXAction(value, 2, 1) },
+      { when: matchRuleFired('prepareOk', holder), after: 5, act: dead.map(crashServerAction) },
     ];
     const posed = runFromPlanSteps({
       protocol,
       seed: random.runSeed,
-      config: { ...CONSTANT_LATENCY, clients: patientClients(2) },
+      config: { ...CONSTANT_LATENCY_CONFIG, clients: nonRetryingClientsConfig(2) },
       steps,
     });
     if (posed === null) return null;
     const { trace, time: moment } = posed;
     const text = `x=${value}`;
-    const committed = nextMatchingTransition(trace, moment, whenRuleFires('commit', 2));
-    const begun = nextMatchingTransition(trace, moment, whenRuleFires('startView', 2));
+    const committed = nextMatchingTransition(trace, moment, matchRuleFired('commit', 2));
+    const begun = nextMatchingTransition(trace, moment, matchRuleFired('startView', 2));
     const until = (committed ?? begun)?.at;
     if (until === undefined) return null;
-    const survives = instantOfTrace(trace, until + ms(100)).keepers(text, 'sure').length === 3;
+    const survives = traceStateAt(trace, until + ms(100)).keepers(text, 'sure').length === 3;
     const part = yesOrNoQuestion('survives', survives);
     if (part === null || survives !== isKept) return null;
     return {
-      ...situationFrom(trace, moment, until + ms(100)),
+      ...challengeRunFromTrace(trace, moment, until + ms(100)),
       parts: [part],
       ask: isKept ? 'kept' : 'lost',
       facts: {
-        old: serversFact(1),
-        holder: serversFact(holder),
-        next: serversFact(2),
-        value: textFact(text),
-        ...(isKept ? { other: serversFact(other) } : {}),
+        old: serversCaptionValue(1),
+        holder: serversCaptionValue(holder),
+        next: serversCaptionValue(2),
+        value: textCaptionValue(text),
+        ...(isKept ? { other: serversCaptionValue(other) } : {}),
       },
       outcome: isKept ? 'kept' : 'lost',
       section: PAPER,
@@ -134,7 +144,7 @@ export const halfSentChallenge: Challenge = {
 };
 
 /** Several servers lose their memory, at once or one after the other. */
-export const allAtOnceChallenge: Challenge = {
+export const viewstampedMemoryLossChallenge: Challenge = {
   id: 'all-at-once',
   logs: true,
   client: false,
@@ -144,32 +154,40 @@ export const allAtOnceChallenge: Challenge = {
     const [value] = random.shuffle(VALUES);
     const inTurn: Steps = forgetful.flatMap((server, i) => [
       {
-        when: i === 0 ? whenRuleFires('execute', 5) : whenRuleFires('recovered'),
+        when: i === 0 ? matchRuleFired('execute', 5) : matchRuleFired('recovered'),
         after: 40,
         act: crashServerAction(server),
       },
       { when: 'then', after: 20, act: restartServerAction(server) },
     ]);
     const together: Steps = [
-      { when: whenRuleFires('execute', 5), after: 40, act: forgetful.map(crashServerAction) },
+      { when: matchRuleFired('execute', 5), after: 40, act: forgetful.map(crashServerAction) },
       { when: 'then', after: 20, act: forgetful.map(restartServerAction) },
     ];
-    const steps: Steps = [{ when: 20, act: writeXAction(value, 1, 1) }, ...(kind === 'turn' ? inTurn : together)];
-    const posed = runFromPlanSteps({ protocol, seed: random.runSeed, config: { clients: patientClients(1) }, steps });
+    const steps: Steps = [{ when: 20, act: putKeyXAction(value, 1, 1) }, ...(kind === 'turn' ? inTurn : together)];
+    const posed = runFromPlanSteps({
+      protocol,
+      seed: random.runSeed,
+      config: { clients: nonRetryingClientsConfig(1) },
+      steps,
+    });
     if (posed === null) return null;
     const { trace, time } = posed;
     const moment = (trace.run.actions.find(({ action }) => action.type === 'crash')?.at ?? 0) - 1;
     const until = time + ms(500);
-    const end = instantOfTrace(trace, until);
+    const end = traceStateAt(trace, until);
     const goesOn = end.who('leadsView').length === 1 && end.who('leadsView', 'backsUp').length === 5;
     const part = yesOrNoQuestion('on', goesOn);
     if (part === null || goesOn !== (kind !== 'three')) return null;
     const sorted = [...forgetful].sort((a, b) => a - b);
     return {
-      ...situationFrom(trace, moment, until),
+      ...challengeRunFromTrace(trace, moment, until),
       parts: [part],
       ask: kind,
-      facts: { who: serversFact(...(kind === 'turn' ? forgetful : sorted)), value: textFact(`x=${value}`) },
+      facts: {
+        who: serversCaptionValue(...(kind === 'turn' ? forgetful : sorted)),
+        value: textCaptionValue(`x=${value}`),
+      },
       outcome: kind,
       section: PAPER,
       change: { run: withRuleDisabled(trace, 'recoverFirst'), time: moment },

@@ -1,36 +1,36 @@
 import { registerProtocolKit } from '../../../engine/protocols/kit-registry';
 import { decideEventsOf } from '../../../engine/protocols/protocol-definition';
-import { KIT as ZAB } from '../../../engine/protocols/zab';
-import type { CueState } from '../../chapters';
-import { serversFact, textFact } from '../../chapters/chapter-types';
+import { PROTOCOL_KIT as ZAB } from '../../../engine/protocols/zab';
+import type { ClusterAtCue } from '../../chapters';
+import { serversCaptionValue, textCaptionValue } from '../../chapters/chapter-types';
 import {
-  CONSTANT_LATENCY,
+  CONSTANT_LATENCY_CONFIG,
   crashServerAction,
   cutLinkAction,
+  matchRuleFired,
   nextMatchingTransition,
+  putKeyXAction,
   restartServerAction,
   type ScenarioPlan,
-  whenRuleFires,
-  writeXAction,
 } from '../../protocols/scenario-plan';
 import {
-  allQuestionsOrNull,
   type Challenge,
   multipleChoiceQuestion,
+  questionPartsIfNoneMissing,
   singleChoiceQuestion,
-  valueChoice,
+  valueAnswerChoice,
   whichServerQuestion,
   yesOrNoQuestion,
-} from '../challenge';
+} from '../challenge-builders';
 import {
-  forkedWithAction,
-  instantOfTrace,
+  challengeRunFromTrace,
   ms,
-  patientClients,
+  nonRetryingClientsConfig,
+  runForkedWithAction,
   runFromPlanSteps,
-  situationFrom,
+  traceStateAt,
   withRuleDisabled,
-} from '../planned-situations';
+} from '../plan-run-helpers';
 import { serversExcept } from '../run-queries';
 
 registerProtocolKit(ZAB);
@@ -45,7 +45,7 @@ const FIRST_LEADER = 5;
 type Steps = ScenarioPlan['steps'];
 
 /** Servers with histories of different lengths elect a leader. */
-export const whoLeadsChallenge: Challenge = {
+export const zabElectionChallenge: Challenge = {
   id: 'who-leads',
   logs: true,
   client: false,
@@ -55,31 +55,31 @@ export const whoLeadsChallenge: Challenge = {
     const [value] = random.shuffle(VALUES);
     const [helper] = serversExcept(4, ...away);
     const steps: Steps = [
-      { when: whenRuleFires('activate'), after: 80, act: away.map(crashServerAction) },
-      { when: whenRuleFires('ping'), after: 20, act: writeXAction(value, 1, helper) },
-      { when: whenRuleFires('deliver', helper), after: 60, act: crashServerAction(FIRST_LEADER) },
-      { when: whenRuleFires('leaderSilent'), after: 1, act: away.map(restartServerAction) },
+      { when: matchRuleFired('activate'), after: 80, act: away.map(crashServerAction) },
+      { when: matchRuleFired('ping'), after: 20, act: putKeyXAction(value, 1, helper) },
+      { when: matchRuleFired('deliver', helper), after: 60, act: crashServerAction(FIRST_LEADER) },
+      { when: matchRuleFired('leaderSilent'), after: 1, act: away.map(restartServerAction) },
     ];
     const posed = runFromPlanSteps({
       protocol: 'zab',
       seed: random.runSeed,
-      config: { clients: patientClients(1) },
+      config: { clients: nonRetryingClientsConfig(1) },
       steps,
     });
     if (posed === null) return null;
     const { trace, time: moment } = posed;
-    const active = nextMatchingTransition(trace, moment, whenRuleFires('activate'));
+    const active = nextMatchingTransition(trace, moment, matchRuleFired('activate'));
     const best = Math.max(...serversExcept(4, ...away));
     const part = whichServerQuestion('leader', serversExcept(4), best);
     if (part === null || active?.server !== best) return null;
     return {
-      ...situationFrom(trace, moment, active.at + ms(10)),
+      ...challengeRunFromTrace(trace, moment, active.at + ms(10)),
       parts: [part],
       facts: {
-        old: serversFact(FIRST_LEADER),
-        away: serversFact(...away.sort((a, b) => a - b)),
-        value: textFact(`x=${value}`),
-        best: serversFact(best),
+        old: serversCaptionValue(FIRST_LEADER),
+        away: serversCaptionValue(...away.sort((a, b) => a - b)),
+        value: textCaptionValue(`x=${value}`),
+        best: serversCaptionValue(best),
       },
       outcome: isMissing ? 'history' : 'number',
       section: THESIS,
@@ -89,10 +89,10 @@ export const whoLeadsChallenge: Challenge = {
 };
 
 /** Keeps variant numbers stable: released links name variants that were chosen by this count of transitions. */
-const quartersOf = ({ cluster }: CueState): number => Math.floor(cluster.transitions / 400);
+const quartersOf = ({ cluster }: ClusterAtCue): number => Math.floor(cluster.transitions / 400);
 
 /** An old leader comes back with writes of its own. */
-export const whatIsCutChallenge: Challenge = {
+export const zabTruncationChallenge: Challenge = {
   id: 'what-is-cut',
   logs: true,
   client: false,
@@ -103,12 +103,12 @@ export const whatIsCutChallenge: Challenge = {
     const texts = values.map((value) => `x=${value}`);
     const alone = values.slice(1, 1 + count);
     const steps: Steps = [
-      { when: whenRuleFires('activate'), after: 80, act: writeXAction(values[0], 1, 3) },
-      { when: whenRuleFires('deliver', 1), after: 40, act: { type: 'isolate', server: FIRST_LEADER } },
-      ...alone.map((value, i) => ({ when: 'then' as const, after: 4, act: writeXAction(value, 2 + i, FIRST_LEADER) })),
-      ...(isBusy ? [{ when: whenRuleFires('activate'), after: 80, act: writeXAction(values[1 + count], 4, 3) }] : []),
+      { when: matchRuleFired('activate'), after: 80, act: putKeyXAction(values[0], 1, 3) },
+      { when: matchRuleFired('deliver', 1), after: 40, act: { type: 'isolate', server: FIRST_LEADER } },
+      ...alone.map((value, i) => ({ when: 'then' as const, after: 4, act: putKeyXAction(value, 2 + i, FIRST_LEADER) })),
+      ...(isBusy ? [{ when: matchRuleFired('activate'), after: 80, act: putKeyXAction(values[1 + count], 4, 3) }] : []),
       {
-        when: isBusy ? whenRuleFires('deliver', 3) : whenRuleFires('activate'),
+        when: isBusy ? matchRuleFired('deliver', 3) : matchRuleFired('activate'),
         after: 60,
         act: { type: 'rejoin', server: FIRST_LEADER },
       },
@@ -116,29 +116,29 @@ export const whatIsCutChallenge: Challenge = {
     const posed = runFromPlanSteps({
       protocol: 'zab',
       seed: random.runSeed,
-      config: { ...CONSTANT_LATENCY, clients: patientClients(4) },
+      config: { ...CONSTANT_LATENCY_CONFIG, clients: nonRetryingClientsConfig(4) },
       steps,
     });
     if (posed === null) return null;
     const { trace, time } = posed;
     const moment = time - 1;
-    const joined = nextMatchingTransition(trace, moment, whenRuleFires('takeHistory', FIRST_LEADER));
+    const joined = nextMatchingTransition(trace, moment, matchRuleFired('takeHistory', FIRST_LEADER));
     if (joined === null) return null;
     const until = joined.at + ms(30);
     const asked = texts.slice(0, isBusy ? texts.length : -1);
-    const [now, end] = [instantOfTrace(trace, moment), instantOfTrace(trace, until)];
+    const [now, end] = [traceStateAt(trace, moment), traceStateAt(trace, until)];
     if (quartersOf(now) === quartersOf(end)) return null;
     const isGone = (text: string) =>
       now.keepers(text).includes(FIRST_LEADER) && !end.keepers(text).includes(FIRST_LEADER);
     if (asked.some((text, i) => isGone(text) !== (i > 0 && i <= count))) return null;
     const choices = random.shuffle(asked);
     return {
-      ...situationFrom(trace, moment, until),
-      parts: [multipleChoiceQuestion('gone', choices.map(valueChoice), (_, i) => isGone(choices[i]))],
+      ...challengeRunFromTrace(trace, moment, until),
+      parts: [multipleChoiceQuestion('gone', choices.map(valueAnswerChoice), (_, i) => isGone(choices[i]))],
       facts: {
-        old: serversFact(FIRST_LEADER),
-        leader: serversFact(...now.who('leads').filter((id) => id !== FIRST_LEADER)),
-        common: textFact(texts[0]),
+        old: serversCaptionValue(FIRST_LEADER),
+        leader: serversCaptionValue(...now.who('leads').filter((id) => id !== FIRST_LEADER)),
+        common: textCaptionValue(texts[0]),
       },
       outcome: 'cut',
       section: PAPER,
@@ -148,7 +148,7 @@ export const whatIsCutChallenge: Challenge = {
 };
 
 /** A server crashes, then a client writes: which zxid does the write get? */
-export const whichNumberChallenge: Challenge = {
+export const zabNextZxidChallenge: Challenge = {
   id: 'which-number',
   logs: true,
   client: false,
@@ -160,26 +160,26 @@ export const whichNumberChallenge: Challenge = {
     const [asked] = serversExcept(3, follower);
     const text = `x=${values[count]}`;
     const steps: Steps = [
-      { when: whenRuleFires('activate'), after: 80, act: writeXAction(values[0], 1, asked) },
+      { when: matchRuleFired('activate'), after: 80, act: putKeyXAction(values[0], 1, asked) },
       ...values
         .slice(1, count)
-        .map((value) => ({ when: whenRuleFires('deliver', asked), after: 5, act: writeXAction(value, 1, asked) })),
+        .map((value) => ({ when: matchRuleFired('deliver', asked), after: 5, act: putKeyXAction(value, 1, asked) })),
       {
-        when: whenRuleFires('deliver', asked),
+        when: matchRuleFired('deliver', asked),
         after: 40,
         act: crashServerAction(kind === 'follower' ? follower : FIRST_LEADER),
       },
-      ...(kind === 'twice' ? [{ when: whenRuleFires('activate'), after: 30, act: crashServerAction(4) }] : []),
+      ...(kind === 'twice' ? [{ when: matchRuleFired('activate'), after: 30, act: crashServerAction(4) }] : []),
       {
-        when: kind === 'follower' ? whenRuleFires('ping') : whenRuleFires('activate'),
+        when: kind === 'follower' ? matchRuleFired('ping') : matchRuleFired('activate'),
         after: 60,
-        act: writeXAction(values[count], 2, asked),
+        act: putKeyXAction(values[count], 2, asked),
       },
     ];
     const posed = runFromPlanSteps({
       protocol: 'zab',
       seed: random.runSeed,
-      config: { clients: patientClients(2) },
+      config: { clients: nonRetryingClientsConfig(2) },
       steps,
     });
     if (posed === null) return null;
@@ -193,26 +193,26 @@ export const whichNumberChallenge: Challenge = {
     const numbers = [...new Set([`1.${count + 1}`, '2.1', `2.${count + 1}`, '3.1', `3.${count + 1}`])].sort();
     const part = singleChoiceQuestion(
       'number',
-      numbers.map(valueChoice),
+      numbers.map(valueAnswerChoice),
       (choice) => choice.type === 'text' && choice.text === id,
     );
     const expected = { leader: '2.1', follower: `1.${count + 1}`, twice: '3.1' }[kind];
     if (part === null || id !== expected) return null;
     return {
-      ...situationFrom(trace, moment, stored.at + ms(10)),
+      ...challengeRunFromTrace(trace, moment, stored.at + ms(10)),
       parts: [part],
       ask: kind,
       facts: {
-        leader: serversFact(FIRST_LEADER),
-        next: serversFact(4),
-        who: serversFact(kind === 'follower' ? follower : FIRST_LEADER),
-        last: textFact(`1.${count}`),
-        value: textFact(text),
+        leader: serversCaptionValue(FIRST_LEADER),
+        next: serversCaptionValue(4),
+        who: serversCaptionValue(kind === 'follower' ? follower : FIRST_LEADER),
+        last: textCaptionValue(`1.${count}`),
+        value: textCaptionValue(text),
       },
       outcome: kind,
       section: PAPER,
       change: {
-        run: forkedWithAction(
+        run: runForkedWithAction(
           trace,
           stored.at + ms(10),
           restartServerAction(kind === 'follower' ? follower : FIRST_LEADER),
@@ -224,7 +224,7 @@ export const whichNumberChallenge: Challenge = {
 };
 
 /** The leader crashes in the middle of a write. */
-export const lastWordsChallenge: Challenge = {
+export const zabCrashDuringWriteChallenge: Challenge = {
   id: 'last-words',
   logs: true,
   client: false,
@@ -235,11 +235,11 @@ export const lastWordsChallenge: Challenge = {
     const rest = serversExcept(4, ...(kind === 'unheard' ? [] : [holder]));
     const dead = kind === 'gone' ? [FIRST_LEADER, holder] : [FIRST_LEADER];
     const steps: Steps = [
-      { when: whenRuleFires('activate'), after: 80, act: writeXAction(before, 1, 2) },
-      { when: whenRuleFires('deliver', 2), after: 40, act: rest.map((id) => cutLinkAction(FIRST_LEADER, id)) },
-      { when: 'then', after: 2, act: writeXAction(value, 2, FIRST_LEADER) },
+      { when: matchRuleFired('activate'), after: 80, act: putKeyXAction(before, 1, 2) },
+      { when: matchRuleFired('deliver', 2), after: 40, act: rest.map((id) => cutLinkAction(FIRST_LEADER, id)) },
+      { when: 'then', after: 2, act: putKeyXAction(value, 2, FIRST_LEADER) },
       {
-        when: kind === 'unheard' ? whenRuleFires('propose', FIRST_LEADER) : whenRuleFires('storeProposal', holder),
+        when: kind === 'unheard' ? matchRuleFired('propose', FIRST_LEADER) : matchRuleFired('storeProposal', holder),
         after: 5,
         act: dead.map(crashServerAction),
       },
@@ -247,29 +247,32 @@ export const lastWordsChallenge: Challenge = {
     const posed = runFromPlanSteps({
       protocol: 'zab',
       seed: random.runSeed,
-      config: { ...CONSTANT_LATENCY, clients: patientClients(2) },
+      config: { ...CONSTANT_LATENCY_CONFIG, clients: nonRetryingClientsConfig(2) },
       steps,
     });
     if (posed === null) return null;
     const { trace, time: moment } = posed;
-    const active = nextMatchingTransition(trace, moment, whenRuleFires('activate'));
+    const active = nextMatchingTransition(trace, moment, matchRuleFired('activate'));
     const best = kind === 'heard' ? holder : 4;
     if (active?.server !== best) return null;
     const until = active.at + ms(60);
     const text = `x=${value}`;
-    const survives = instantOfTrace(trace, until).keepers(text, 'sure').length > 2;
+    const survives = traceStateAt(trace, until).keepers(text, 'sure').length > 2;
     const live = serversExcept(4, ...dead);
-    const parts = allQuestionsOrNull(yesOrNoQuestion('survives', survives), whichServerQuestion('leader', live, best));
+    const parts = questionPartsIfNoneMissing(
+      yesOrNoQuestion('survives', survives),
+      whichServerQuestion('leader', live, best),
+    );
     if (parts === null || survives !== (kind === 'heard')) return null;
     return {
-      ...situationFrom(trace, moment, until),
+      ...challengeRunFromTrace(trace, moment, until),
       parts,
       ask: kind,
       facts: {
-        old: serversFact(FIRST_LEADER),
-        holder: serversFact(holder),
-        value: textFact(text),
-        best: serversFact(best),
+        old: serversCaptionValue(FIRST_LEADER),
+        holder: serversCaptionValue(holder),
+        value: textCaptionValue(text),
+        best: serversCaptionValue(best),
       },
       outcome: kind,
       section: PAPER,

@@ -1,29 +1,29 @@
 import { laggingFollowerScenario } from '../../scenarios';
-import { type Chapter, countFact, numberFact, serversFact } from '../chapter-types';
+import { type Chapter, countCaptionValue, numberCaptionValue, serversCaptionValue } from '../chapter-types';
+import type { ClusterAtCue } from '../cluster-at-cue';
 import {
-  cue,
-  matchBoth,
-  onAction,
-  onCommit,
-  onceTrue,
-  onElected,
-  onReceive,
-  onRule,
-  onSend,
-  onStored,
-  pointAtServer,
+  cueOnAction,
+  cueOnAllOf,
+  cueOnCommit,
+  cueOnCondition,
+  cueOnElected,
+  cueOnEntryAppended,
+  cueOnReceive,
+  cueOnRule,
+  cueOnSend,
+  defineCue,
+  serverHighlightTarget,
 } from '../cue-matchers';
-import type { CueState } from '../cue-state';
 
-const next = (at: CueState) => at.server(1).nextIndex[5];
+const next = (at: ClusterAtCue) => at.server(1).nextIndex[5];
 /** The entry preceding those in the leader's message to S5. */
-const probe = (at: CueState) => {
+const probe = (at: ClusterAtCue) => {
   const packet = at.flights('AppendEntries', { to: 5 }).at(-1)?.packet;
   return packet?.type === 'AppendEntries' ? packet : null;
 };
-const toS5 = (at: CueState) =>
+const toS5 = (at: ClusterAtCue) =>
   ({ type: 'message', key: at.flights('AppendEntries', { to: 5 }).at(-1)?.key ?? 0 }) as const;
-const refused = (at: CueState) => {
+const refused = (at: ClusterAtCue) => {
   const packet = at.transition.flight?.packet;
   return packet?.type === 'AppendEntries' || packet?.type === 'AppendEntriesResponse' ? packet.prevLogIndex : 0;
 };
@@ -37,88 +37,99 @@ export const chapter: Chapter = {
     {
       scenario: laggingFollowerScenario,
       cues: [
-        cue('crash', onAction('crash', 5), '§5.3', {
+        defineCue('crash', cueOnAction('crash', 5), '§5.3', {
           part: 'missing',
-          facts: (at) => ({ dead: serversFact(5), last: numberFact(at.log(5).length) }),
+          facts: (at) => ({ dead: serversCaptionValue(5), last: numberCaptionValue(at.log(5).length) }),
           holds: (at) => at.log(5).length === 1 && at.crashed.join() === '5',
-          point: pointAtServer(5),
+          point: serverHighlightTarget(5),
         }),
-        cue('without', onCommit(6, 3), '§5.3', {
-          facts: () => ({ away: serversFact(5) }),
+        defineCue('without', cueOnCommit(6, 3), '§5.3', {
+          facts: () => ({ away: serversCaptionValue(5) }),
           holds: (at) => at.log(3).length === 6 && at.log(5).length === 1,
-          point: pointAtServer(3),
+          point: serverHighlightTarget(3),
         }),
-        cue('leader', onElected(1), '§5.3', {
-          facts: (at) => ({ next: numberFact(next(at)), dead: serversFact(3), away: serversFact(5) }),
+        defineCue('leader', cueOnElected(1), '§5.3', {
+          facts: (at) => ({
+            next: numberCaptionValue(next(at)),
+            dead: serversCaptionValue(3),
+            away: serversCaptionValue(5),
+          }),
           holds: (at) =>
             at
               .server(1)
               .nextIndex.slice(2)
               .every((index) => index === 7) && at.crashed.includes(3),
-          point: pointAtServer(1),
+          point: serverHighlightTarget(1),
         }),
-        cue('restart', onAction('restart', 5), '§5.3', {
+        defineCue('restart', cueOnAction('restart', 5), '§5.3', {
           part: 'back',
-          facts: (at) => ({ own: numberFact(at.log(5).length) }),
+          facts: (at) => ({ own: numberCaptionValue(at.log(5).length) }),
           holds: (at) => at.log(5).join() === '1' && at.log(1).length === 7,
-          point: pointAtServer(5),
+          point: serverHighlightTarget(5),
         }),
-        cue('probe', matchBoth(onSend('AppendEntries', 1, 5), onRule('heartbeat')), '§5.3', {
+        defineCue('probe', cueOnAllOf(cueOnSend('AppendEntries', 1, 5), cueOnRule('heartbeat')), '§5.3', {
           pause: 'midway',
           facts: (at) => ({
-            entry: numberFact(probe(at)?.entries[0]?.index ?? 0),
-            prev: numberFact(probe(at)?.prevLogIndex ?? 0),
-            prevTerm: numberFact(probe(at)?.prevLogTerm ?? 0),
-            to: serversFact(5),
+            entry: numberCaptionValue(probe(at)?.entries[0]?.index ?? 0),
+            prev: numberCaptionValue(probe(at)?.prevLogIndex ?? 0),
+            prevTerm: numberCaptionValue(probe(at)?.prevLogTerm ?? 0),
+            to: serversCaptionValue(5),
           }),
           holds: (at) => probe(at)?.entries[0]?.index === 7 && probe(at)?.prevLogIndex === 6,
           point: toS5,
         }),
-        cue('refuse', onRule('failConsistencyCheck', 5), '§5.3', {
-          facts: (at) => ({ prev: numberFact(refused(at)) }),
+        defineCue('refuse', cueOnRule('failConsistencyCheck', 5), '§5.3', {
+          facts: (at) => ({ prev: numberCaptionValue(refused(at)) }),
           holds: (at) => refused(at) === 6 && at.log(5).length === 1,
-          point: pointAtServer(5),
+          point: serverHighlightTarget(5),
         }),
-        cue('step', onRule('stepBack', 1), '§5.3', {
-          facts: (at) => ({ to: serversFact(5), next: numberFact(next(at)), was: numberFact(next(at) + 1) }),
+        defineCue('step', cueOnRule('stepBack', 1), '§5.3', {
+          facts: (at) => ({
+            to: serversCaptionValue(5),
+            next: numberCaptionValue(next(at)),
+            was: numberCaptionValue(next(at) + 1),
+          }),
           holds: (at) => next(at) === 6 && probe(at)?.entries.length === 2,
-          point: pointAtServer(1),
+          point: serverHighlightTarget(1),
         }),
-        cue('again', onRule('failConsistencyCheck', 5), '§5.3', {
-          facts: (at) => ({ prev: numberFact(refused(at)) }),
+        defineCue('again', cueOnRule('failConsistencyCheck', 5), '§5.3', {
+          facts: (at) => ({ prev: numberCaptionValue(refused(at)) }),
           holds: (at) => refused(at) === 5 && at.log(5).length === 1,
-          point: pointAtServer(5),
+          point: serverHighlightTarget(5),
         }),
-        cue(
+        defineCue(
           'down',
-          matchBoth(
-            onRule('stepBack', 1),
-            onceTrue(({ hosts }) => hosts[0].server.nextIndex[5] === 2),
+          cueOnAllOf(
+            cueOnRule('stepBack', 1),
+            cueOnCondition(({ hosts }) => hosts[0].server.nextIndex[5] === 2),
           ),
           '§5.3',
           {
-            facts: (at) => ({ count: countFact(7 - next(at)), prev: numberFact(probe(at)?.prevLogIndex ?? 0) }),
+            facts: (at) => ({
+              count: countCaptionValue(7 - next(at)),
+              prev: numberCaptionValue(probe(at)?.prevLogIndex ?? 0),
+            }),
             holds: (at) => next(at) === 2 && probe(at)?.prevLogIndex === 1,
-            point: pointAtServer(1),
+            point: serverHighlightTarget(1),
           },
         ),
-        cue('meet', onStored(7, 5), '§5.3', {
+        defineCue('meet', cueOnEntryAppended(7, 5), '§5.3', {
           part: 'forward',
-          facts: (at) => ({ prev: numberFact(refused(at)), count: countFact(at.log(5).length - 1) }),
+          facts: (at) => ({ prev: numberCaptionValue(refused(at)), count: countCaptionValue(at.log(5).length - 1) }),
           holds: (at) => refused(at) === 1 && at.log(5).join() === at.log(1).join(),
-          point: pointAtServer(5),
+          point: serverHighlightTarget(5),
         }),
-        cue(
+        defineCue(
           'match',
-          onceTrue(({ hosts }) => hosts[0].server.matchIndex[5] === 7),
+          cueOnCondition(({ hosts }) => hosts[0].server.matchIndex[5] === 7),
           '§5.3',
           {
-            facts: (at) => ({ to: serversFact(5), match: numberFact(at.server(1).matchIndex[5]) }),
+            facts: (at) => ({ to: serversCaptionValue(5), match: numberCaptionValue(at.server(1).matchIndex[5]) }),
             holds: (at) => at.server(1).matchIndex[5] === 7 && next(at) === 8,
-            point: pointAtServer(1),
+            point: serverHighlightTarget(1),
           },
         ),
-        cue('matching', onReceive('AppendEntries', 5), '§5.3, Figure 3', {
+        defineCue('matching', cueOnReceive('AppendEntries', 5), '§5.3, Figure 3', {
           tryAt: 'matching',
           holds: (at) => at.log(5).join() === at.log(1).join() && at.server(1).matchIndex[5] === 7,
         }),

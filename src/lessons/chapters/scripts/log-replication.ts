@@ -1,26 +1,32 @@
 import { MILLISECOND } from '../../../engine/sim';
 import { replicationScenario } from '../../scenarios';
-import { type Chapter, countFact, numberFact, serversFact, textFact } from '../chapter-types';
 import {
-  cue,
-  matchBoth,
+  type Chapter,
+  countCaptionValue,
+  numberCaptionValue,
+  serversCaptionValue,
+  textCaptionValue,
+} from '../chapter-types';
+import type { ClusterAtCue } from '../cluster-at-cue';
+import {
+  cueOnAction,
+  cueOnAllOf,
+  cueOnClientResponse,
+  cueOnCommit,
+  cueOnCondition,
+  cueOnEntryAppended,
+  cueOnReceive,
+  cueOnRule,
+  cueOnSend,
+  defineCue,
   ms,
-  onAction,
-  onClientReturn,
-  onCommit,
-  onceTrue,
-  onReceive,
-  onRule,
-  onSend,
-  onStored,
-  pointAtServer,
+  serverHighlightTarget,
 } from '../cue-matchers';
-import type { CueState } from '../cue-state';
 
 /** Servers that the leader knows to store the entry, including itself. */
-const known = (at: CueState, index: number) => at.ids.filter((id) => at.server(1).matchIndex[id] >= index);
+const known = (at: ClusterAtCue, index: number) => at.ids.filter((id) => at.server(1).matchIndex[id] >= index);
 /** A server's commitIndex. */
-const commit = (at: CueState, id: number) => at.server(id).commitIndex;
+const commit = (at: ClusterAtCue, id: number) => at.server(id).commitIndex;
 
 export const chapter: Chapter = {
   id: 'log-replication',
@@ -31,40 +37,43 @@ export const chapter: Chapter = {
     {
       scenario: replicationScenario,
       cues: [
-        cue('quiet', onAction('clientRequest'), '§5.3', {
+        defineCue('quiet', cueOnAction('clientRequest'), '§5.3', {
           part: 'ask',
           pause: ms(-8),
           holds: (at) => at.leaders.join() === '1' && at.ids.every((id) => at.log(id).join() === '1'),
         }),
-        cue('asks', onAction('clientRequest'), '§5.3, §8', {
+        defineCue('asks', cueOnAction('clientRequest'), '§5.3, §8', {
           pause: 'midway',
-          facts: (at) => ({ command: textFact('x←1'), target: serversFact(at.client.pending[0].target) }),
+          facts: (at) => ({
+            command: textCaptionValue('x←1'),
+            target: serversCaptionValue(at.client.pending[0].target),
+          }),
           holds: (at) => at.client.pending.length === 1 && at.server(at.client.pending[0].target).role === 'follower',
           point: (at) => ({ type: 'server', id: at.client.pending[0].target }),
         }),
-        cue('redirect', onReceive('ClientRequest', 5), '§8', {
+        defineCue('redirect', cueOnReceive('ClientRequest', 5), '§8', {
           pause: 'midway',
-          facts: () => ({ target: serversFact(5) }),
+          facts: () => ({ target: serversCaptionValue(5) }),
           holds: (at) => at.server(5).leader === 1 && at.ids.every((id) => at.log(id).length === 1),
-          point: pointAtServer(5),
+          point: serverHighlightTarget(5),
         }),
-        cue('append', onStored(2, 1), '§5.3', {
+        defineCue('append', cueOnEntryAppended(2, 1), '§5.3', {
           part: 'copy',
           holds: (at) =>
             at.log(1).length === 2 && [2, 3, 4, 5].every((id) => at.log(id).length === 1) && commit(at, 1) === 1,
-          point: pointAtServer(1),
+          point: serverHighlightTarget(1),
         }),
-        cue('send', onSend('AppendEntries', 1), '§5.3', {
+        defineCue('send', cueOnSend('AppendEntries', 1), '§5.3', {
           pause: 'midway',
-          facts: (at) => ({ count: countFact(at.entryFlights().length) }),
+          facts: (at) => ({ count: countCaptionValue(at.entryFlights().length) }),
           holds: (at) => at.entryFlights().length === 4,
           point: (at) => ({ type: 'message', key: at.entryFlights()[0].key }),
         }),
-        cue('check', onStored(2, 2), '§5.3', {
+        defineCue('check', cueOnEntryAppended(2, 2), '§5.3', {
           holds: (at) => at.log(2).length === 2 && at.host(2).durable.log.index === 1,
-          point: pointAtServer(2),
+          point: serverHighlightTarget(2),
         }),
-        cue('disk', onSend('AppendEntriesResponse', 2), 'Figure 2, State; §5.3', {
+        defineCue('disk', cueOnSend('AppendEntriesResponse', 2), 'Figure 2, State; §5.3', {
           pause: ms(2),
           holds: (at) => at.host(2).durable.log.index === 2 && at.transition.kind === 'diskWrite',
           point: (at) => ({
@@ -72,37 +81,37 @@ export const chapter: Chapter = {
             key: at.transition.events.find((event) => event.type === 'send')?.flight.key ?? 0,
           }),
         }),
-        cue(
+        defineCue(
           'stored',
-          onceTrue(({ hosts }) => hosts.every(({ server }) => server.log.index >= 2)),
+          cueOnCondition(({ hosts }) => hosts.every(({ server }) => server.log.index >= 2)),
           '§5.3',
           {
             holds: (at) => known(at, 2).join() === '1' && commit(at, 1) === 1,
-            point: pointAtServer(1),
+            point: serverHighlightTarget(1),
           },
         ),
-        cue('first-yes', onRule('advanceMatch', 1), '§5.3', {
+        defineCue('first-yes', cueOnRule('advanceMatch', 1), '§5.3', {
           part: 'commit',
           facts: (at) => ({
-            other: serversFact(at.transition.flight?.packet.from ?? 0),
-            copies: countFact(known(at, 2).length),
+            other: serversCaptionValue(at.transition.flight?.packet.from ?? 0),
+            copies: countCaptionValue(known(at, 2).length),
           }),
           holds: (at) => known(at, 2).length === 2 && commit(at, 1) === 1,
-          point: pointAtServer(1),
+          point: serverHighlightTarget(1),
         }),
-        cue('commit', onCommit(2, 1), '§5.3', {
+        defineCue('commit', cueOnCommit(2, 1), '§5.3', {
           facts: (at) => ({
-            other: serversFact(at.transition.flight?.packet.from ?? 0),
-            copies: countFact(known(at, 2).length),
+            other: serversCaptionValue(at.transition.flight?.packet.from ?? 0),
+            copies: countCaptionValue(known(at, 2).length),
           }),
           holds: (at) => known(at, 2).length === at.majority && commit(at, 1) === 2 && at.value(1, 'x') === '1',
-          point: pointAtServer(1),
+          point: serverHighlightTarget(1),
         }),
-        cue('answer', onClientReturn(), '§5.3', {
-          facts: (at) => ({ value: textFact(at.value(1, 'x') ?? '') }),
+        defineCue('answer', cueOnClientResponse(), '§5.3', {
+          facts: (at) => ({ value: textCaptionValue(at.value(1, 'x') ?? '') }),
           holds: (at) => at.client.pending.length === 0 && [2, 3, 4, 5].every((id) => commit(at, id) === 1),
         }),
-        cue('tell', matchBoth(onSend('AppendEntries', 1), onRule('heartbeat')), '§5.3', {
+        defineCue('tell', cueOnAllOf(cueOnSend('AppendEntries', 1), cueOnRule('heartbeat')), '§5.3', {
           part: 'follow',
           pause: 'midway',
           holds: (at) =>
@@ -112,30 +121,32 @@ export const chapter: Chapter = {
             [2, 3, 4, 5].every((id) => commit(at, id) === 1),
           point: (at) => ({ type: 'message', key: at.flights('AppendEntries')[0].key }),
         }),
-        cue('learn', onCommit(2), '§5.3', {
-          facts: (at) => ({ index: numberFact(commit(at, at.transition.server ?? 0)) }),
+        defineCue('learn', cueOnCommit(2), '§5.3', {
+          facts: (at) => ({ index: numberCaptionValue(commit(at, at.transition.server ?? 0)) }),
           holds: (at) => at.value(at.transition.server ?? 0, 'x') === '1' && at.transition.server !== 1,
           point: (at) => ({ type: 'server', id: at.transition.server ?? 0 }),
         }),
-        cue(
+        defineCue(
           'same',
-          onceTrue(({ hosts }) => hosts.every(({ server }) => server.commitIndex >= 2)),
+          cueOnCondition(({ hosts }) => hosts.every(({ server }) => server.commitIndex >= 2)),
           '§5.3',
           {
-            facts: (at) => ({ value: textFact(at.value(2, 'x') ?? '') }),
+            facts: (at) => ({ value: textCaptionValue(at.value(2, 'x') ?? '') }),
             holds: (at) => at.ids.every((id) => at.value(id, 'x') === '1' && at.log(id).join() === '1,1'),
           },
         ),
-        cue('direct', onAction('clientRequest'), '§5.3, §8', {
+        defineCue('direct', cueOnAction('clientRequest'), '§5.3, §8', {
           part: 'round',
           pause: 'midway',
-          facts: () => ({ command: textFact('y←4') }),
+          facts: () => ({ command: textCaptionValue('y←4') }),
           holds: (at) => at.client.pending[0]?.target === 1 && at.client.pending[0].attempts === 1,
         }),
-        cue('round', onClientReturn(), '§5.3', {
+        defineCue('round', cueOnClientResponse(), '§5.3', {
           facts: (at) => {
             const last = at.client.recent.at(-1);
-            return { took: numberFact(Math.round(((last?.finishedAt ?? 0) - (last?.invokedAt ?? 0)) / MILLISECOND)) };
+            return {
+              took: numberCaptionValue(Math.round(((last?.finishedAt ?? 0) - (last?.invokedAt ?? 0)) / MILLISECOND)),
+            };
           },
           holds: (at) => at.value(1, 'y') === '4' && commit(at, 1) === 3,
         }),

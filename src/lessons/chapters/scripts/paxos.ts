@@ -1,30 +1,34 @@
 import { registerProtocolKit } from '../../../engine/protocols/kit-registry';
-import { KIT as PAXOS } from '../../../engine/protocols/paxos';
+import { PROTOCOL_KIT as PAXOS } from '../../../engine/protocols/paxos';
 import { decideEventsOf } from '../../../engine/protocols/protocol-definition';
-import { actRunOfPlan } from '../../protocols/chapter-helpers';
+import { chapterActRunOfPlan } from '../../protocols/chapter-helpers';
 import {
-  CONSTANT_LATENCY,
+  CONSTANT_LATENCY_CONFIG,
   crashServerAction,
+  matchActionApplied,
+  matchRuleFired,
+  putKeyXAction,
   type TransitionMatcher,
-  whenActionDone,
-  whenRuleFires,
-  writeXAction,
 } from '../../protocols/scenario-plan';
-import { type Chapter, countFact, numberFact, serversFact } from '../chapter-types';
-import type { CueState } from '../cue-state';
+import { type Chapter, countCaptionValue, numberCaptionValue, serversCaptionValue } from '../chapter-types';
+import type { ClusterAtCue } from '../cluster-at-cue';
 
 registerProtocolKit(PAXOS);
 
 const PAPER = 'Lamport (2001)';
 const CLIENTS = { count: 2, interval: 0, timeout: 5_000_000, patience: 30_000_000 };
-const one = (off: readonly string[] = []) => ({ ...CONSTANT_LATENCY, clients: CLIENTS, options: { off, mode: 'one' } });
+const one = (off: readonly string[] = []) => ({
+  ...CONSTANT_LATENCY_CONFIG,
+  clients: CLIENTS,
+  options: { off, mode: 'one' },
+});
 
 /** The proposal number that a server uses. */
-const numberOf = (at: CueState, id: number) => numberFact(Number(at.says(id).numbers[0]));
+const numberOf = (at: ClusterAtCue, id: number) => numberCaptionValue(Number(at.says(id).numbers[0]));
 
 const RIVALS = [
-  { when: 30, act: writeXAction('5', 1, 1) },
-  { when: 61.5, act: writeXAction('7', 2, 5) },
+  { when: 30, act: putKeyXAction('5', 1, 1) },
+  { when: 61.5, act: putKeyXAction('7', 2, 5) },
 ];
 
 export const chapter: Chapter = {
@@ -34,98 +38,101 @@ export const chapter: Chapter = {
   still: 'adopt',
   acts: [
     {
-      scenario: actRunOfPlan('paxos', { config: one(), steps: [{ when: 30, act: writeXAction('5', 1, 1) }] }),
+      scenario: chapterActRunOfPlan('paxos', { config: one(), steps: [{ when: 30, act: putKeyXAction('5', 1, 1) }] }),
       cues: [
         {
           id: 'one-value',
           part: 'choose',
-          when: whenActionDone('clientRequest'),
+          when: matchActionApplied('clientRequest'),
           section: PAPER,
           holds: (at) => at.keepers('x=5').length === 0,
         },
         {
           id: 'prepare',
-          when: whenRuleFires('prepare'),
+          when: matchRuleFired('prepare'),
           pause: 9000,
           section: PAPER,
-          facts: (at) => ({ asks: serversFact(1), number: numberOf(at, 1) }),
+          facts: (at) => ({ asks: serversCaptionValue(1), number: numberOf(at, 1) }),
           holds: (at) => at.flights('Prepare').length === 4,
         },
         {
           id: 'promise',
-          when: whenRuleFires('promise'),
+          when: matchRuleFired('promise'),
           pause: 8000,
           section: PAPER,
-          facts: (at) => ({ number: numberFact(Number(at.says(2).numbers[0])) }),
+          facts: (at) => ({ number: numberCaptionValue(Number(at.says(2).numbers[0])) }),
           holds: (at) => at.who('promised').length === 4 && at.flights('Promise').length === 4,
           point: (at) => ({ type: 'message', key: at.flights('Promise')[0].key }),
         },
         {
           id: 'propose',
-          when: whenRuleFires('proposeOwn'),
+          when: matchRuleFired('proposeOwn'),
           pause: 9000,
           section: PAPER,
-          facts: () => ({ asks: serversFact(1) }),
+          facts: () => ({ asks: serversCaptionValue(1) }),
           holds: (at) => at.flights('Accept').length === 4,
         },
         {
           id: 'chosen',
-          when: whenRuleFires('choose'),
+          when: matchRuleFired('choose'),
           section: PAPER,
           holds: (at) => at.keepers('x=5').length >= 3,
         },
       ],
     },
     {
-      scenario: actRunOfPlan('paxos', {
+      scenario: chapterActRunOfPlan('paxos', {
         config: one(),
         steps: [
-          { when: 30, act: writeXAction('5', 1, 1) },
-          { when: whenRuleFires('accept', 3), act: crashServerAction(1) },
-          { when: whenRuleFires('accept'), after: 30, act: writeXAction('7', 2, 5) },
+          { when: 30, act: putKeyXAction('5', 1, 1) },
+          { when: matchRuleFired('accept', 3), act: crashServerAction(1) },
+          { when: matchRuleFired('accept'), after: 30, act: putKeyXAction('7', 2, 5) },
         ],
       }),
       cues: [
         {
           id: 'crash',
           part: 'late',
-          when: whenActionDone('crash'),
+          when: matchActionApplied('crash'),
           pause: 4000,
           section: PAPER,
-          facts: (at) => ({ dead: serversFact(...at.who('crashed')), holders: countFact(at.keepers('x=5').length) }),
+          facts: (at) => ({
+            dead: serversCaptionValue(...at.who('crashed')),
+            holders: countCaptionValue(at.keepers('x=5').length),
+          }),
           holds: (at) => at.who('crashed').join() === '1' && at.keepers('x=5', 'sure').length === 0,
         },
         {
           id: 'late',
-          when: whenRuleFires('prepare', 5),
+          when: matchRuleFired('prepare', 5),
           pause: 9000,
           section: PAPER,
-          facts: (at) => ({ late: serversFact(5), number: numberOf(at, 5) }),
+          facts: (at) => ({ late: serversCaptionValue(5), number: numberOf(at, 5) }),
           holds: (at) => at.who('preparing').join() === '5',
         },
         {
           id: 'adopt',
-          when: whenRuleFires('adoptValue', 5),
+          when: matchRuleFired('adoptValue', 5),
           pause: 6000,
           section: PAPER,
-          facts: () => ({ late: serversFact(5) }),
+          facts: () => ({ late: serversCaptionValue(5) }),
           holds: (at) => at.flights('Accept').length > 0 && at.who('proposing').join() === '5',
         },
         {
           id: 'again',
-          when: whenRuleFires('choose', 5),
+          when: matchRuleFired('choose', 5),
           section: PAPER,
           holds: (at) => at.keepers('x=7').length === 0 && at.keepers('x=5', 'sure').join() === '5',
         },
       ],
     },
     {
-      scenario: actRunOfPlan('paxos', { config: one(['randomWait']), steps: RIVALS }),
+      scenario: chapterActRunOfPlan('paxos', { config: one(['randomWait']), steps: RIVALS }),
       cues: [
         {
           id: 'rivals',
           part: 'duel',
-          when: whenRuleFires('refuse'),
+          when: matchRuleFired('refuse'),
           pause: 8000,
           section: PAPER,
           holds: (at) => at.flights('Refuse').length > 0,
@@ -140,34 +147,34 @@ export const chapter: Chapter = {
       ],
     },
     {
-      scenario: actRunOfPlan('paxos', { config: one(), steps: RIVALS }),
+      scenario: chapterActRunOfPlan('paxos', { config: one(), steps: RIVALS }),
       cues: [
         {
           id: 'patience',
           part: 'patience',
-          when: whenRuleFires('choose'),
+          when: matchRuleFired('choose'),
           section: PAPER,
-          facts: (at) => ({ winner: serversFact(at.transition.server ?? 0) }),
+          facts: (at) => ({ winner: serversCaptionValue(at.transition.server ?? 0) }),
           holds: (at) => at.keepers('x=5', 'sure').length + at.keepers('x=7', 'sure').length > 0,
         },
       ],
     },
     {
-      scenario: actRunOfPlan('paxos', {
+      scenario: chapterActRunOfPlan('paxos', {
         config: { clients: CLIENTS },
         steps: [
-          { when: whenRuleFires('lead'), after: 60, act: writeXAction('1') },
-          { when: whenRuleFires('choose'), after: 5, act: writeXAction('2') },
-          { when: whenRuleFires('choose'), after: 5, act: writeXAction('3') },
+          { when: matchRuleFired('lead'), after: 60, act: putKeyXAction('1') },
+          { when: matchRuleFired('choose'), after: 5, act: putKeyXAction('2') },
+          { when: matchRuleFired('choose'), after: 5, act: putKeyXAction('3') },
         ],
       }),
       cues: [
         {
           id: 'leader',
           part: 'leader',
-          when: whenRuleFires('lead'),
+          when: matchRuleFired('lead'),
           section: PAPER,
-          facts: (at) => ({ leader: serversFact(...at.who('leading')) }),
+          facts: (at) => ({ leader: serversCaptionValue(...at.who('leading')) }),
           holds: (at) => at.who('leading').length === 1 && at.keepers('x=1').length === 0,
         },
         {

@@ -1,21 +1,27 @@
 import { figure7Scenario } from '../../scenarios';
-import { type Chapter, countFact, numberFact, serversFact, textFact } from '../chapter-types';
 import {
-  atStart,
-  cue,
+  type Chapter,
+  countCaptionValue,
+  numberCaptionValue,
+  serversCaptionValue,
+  textCaptionValue,
+} from '../chapter-types';
+import type { ClusterAtCue } from '../cluster-at-cue';
+import {
+  cueAtRunStart,
+  cueOnCommit,
+  cueOnCondition,
+  cueOnElected,
+  cueOnEntryAppended,
+  cueOnReceive,
+  cueOnRule,
+  defineCue,
   ms,
-  onCommit,
-  onceTrue,
-  onElected,
-  onReceive,
-  onRule,
-  onStored,
-  pointAtServer,
+  serverHighlightTarget,
 } from '../cue-matchers';
-import type { CueState } from '../cue-state';
 
-const isLeaders = (at: CueState, id: number) => at.log(id).join() === at.log(1).join();
-const probe = (at: CueState) => {
+const isLeaders = (at: ClusterAtCue, id: number) => at.log(id).join() === at.log(1).join();
+const probe = (at: ClusterAtCue) => {
   const packet = at.flights('AppendEntries')[0]?.packet;
   return packet?.type === 'AppendEntries' ? packet : null;
 };
@@ -29,99 +35,119 @@ export const chapter: Chapter = {
     {
       scenario: figure7Scenario,
       cues: [
-        cue('logs', atStart, '§5.3, Figure 7', {
+        defineCue('logs', cueAtRunStart, '§5.3, Figure 7', {
           part: 'diverged',
           facts: () => ({
-            first: serversFact(1),
-            short: serversFact(2, 3),
-            long: serversFact(4, 5),
-            other: serversFact(6, 7),
+            first: serversCaptionValue(1),
+            short: serversCaptionValue(2, 3),
+            long: serversCaptionValue(4, 5),
+            other: serversCaptionValue(6, 7),
           }),
           holds: (at) =>
             [2, 3].every((id) => at.log(1).join().startsWith(at.log(id).join()) && at.log(id).length < 10) &&
             [4, 5].every((id) => at.log(id).join().startsWith(at.log(1).join()) && at.log(id).length > 10) &&
             [6, 7].every((id) => at.log(id)[5] !== at.log(1)[5]),
         }),
-        cue('leader', onElected(1), '§5.3', {
-          facts: (at) => ({ next: numberFact(at.server(1).nextIndex[2]) }),
+        defineCue('leader', cueOnElected(1), '§5.3', {
+          facts: (at) => ({ next: numberCaptionValue(at.server(1).nextIndex[2]) }),
           holds: (at) =>
             at
               .server(1)
               .nextIndex.slice(2)
               .every((index) => index === 11),
-          point: pointAtServer(1),
+          point: serverHighlightTarget(1),
         }),
-        cue('probe', onRule('ignoreLateVote', 1), '§5.3', {
+        defineCue('probe', cueOnRule('ignoreLateVote', 1), '§5.3', {
           pause: ms(4),
           facts: (at) => ({
-            prev: numberFact(probe(at)?.prevLogIndex ?? 0),
-            prevTerm: numberFact(probe(at)?.prevLogTerm ?? 0),
+            prev: numberCaptionValue(probe(at)?.prevLogIndex ?? 0),
+            prevTerm: numberCaptionValue(probe(at)?.prevLogTerm ?? 0),
           }),
           holds: (at) => at.flights('AppendEntries').length === 6 && probe(at)?.prevLogIndex === 10,
         }),
-        cue('refused', onRule('failConsistencyCheck', 7), '§5.3', {
-          facts: (at) => ({ lacking: serversFact(2, 3, 6), prev: numberFact(10), own: numberFact(at.log(7)[9]) }),
+        defineCue('refused', cueOnRule('failConsistencyCheck', 7), '§5.3', {
+          facts: (at) => ({
+            lacking: serversCaptionValue(2, 3, 6),
+            prev: numberCaptionValue(10),
+            own: numberCaptionValue(at.log(7)[9]),
+          }),
           holds: (at) => [2, 3, 6].every((id) => at.log(id).length < 10) && at.log(7)[9] === 3,
-          point: pointAtServer(7),
+          point: serverHighlightTarget(7),
         }),
-        cue(
+        defineCue(
           'agreed',
-          onceTrue(({ hosts }) => hosts[0].server.matchIndex[5] === 10),
+          cueOnCondition(({ hosts }) => hosts[0].server.matchIndex[5] === 10),
           '§5.3',
           {
-            facts: () => ({ both: serversFact(4, 5), prev: numberFact(10) }),
+            facts: () => ({ both: serversCaptionValue(4, 5), prev: numberCaptionValue(10) }),
             holds: (at) => [4, 5].every((id) => at.server(1).matchIndex[id] === 10 && at.log(id).length > 10),
-            point: pointAtServer(5),
+            point: serverHighlightTarget(5),
           },
         ),
-        cue('a', onStored(10, 2), '§5.3', {
+        defineCue('a', cueOnEntryAppended(10, 2), '§5.3', {
           part: 'repair',
-          facts: () => ({ entry: numberFact(10) }),
+          facts: () => ({ entry: numberCaptionValue(10) }),
           holds: (at) => isLeaders(at, 2) && at.server(1).nextIndex[7] === 10,
-          point: pointAtServer(2),
+          point: serverHighlightTarget(2),
         }),
-        cue('e', onRule('truncateConflict', 6), '§5.3', {
-          facts: (at) => ({ conflict: numberFact(6), mine: numberFact(4), leaders: numberFact(at.log(1)[5]) }),
-          holds: (at) => isLeaders(at, 6) && at.transition.before?.log.term === 4 && at.log(1)[5] === 5,
-          point: pointAtServer(6),
-        }),
-        cue('b', onStored(10, 3), '§5.3', {
-          facts: (at) => ({ prev: numberFact(4), term: numberFact(at.log(3)[3]), count: countFact(6) }),
-          holds: (at) => isLeaders(at, 3) && at.transition.before?.log.index === 4,
-          point: pointAtServer(3),
-        }),
-        cue('f', onRule('truncateConflict', 7), '§5.3', {
-          facts: (at) => ({ kept: numberFact(3), lost: countFact((at.transition.before?.log.index ?? 0) - 3) }),
-          holds: (at) => isLeaders(at, 7) && at.transition.before?.log.index === 11 && at.log(7)[2] === 1,
-          point: pointAtServer(7),
-        }),
-        cue('met', onReceive('AppendEntriesResponse', 1, 7), '§5.3', {
+        defineCue('e', cueOnRule('truncateConflict', 6), '§5.3', {
           facts: (at) => ({
-            match: numberFact(Math.min(...at.server(1).matchIndex.slice(2))),
-            longer: serversFact(4, 5),
+            conflict: numberCaptionValue(6),
+            mine: numberCaptionValue(4),
+            leaders: numberCaptionValue(at.log(1)[5]),
+          }),
+          holds: (at) => isLeaders(at, 6) && at.transition.before?.log.term === 4 && at.log(1)[5] === 5,
+          point: serverHighlightTarget(6),
+        }),
+        defineCue('b', cueOnEntryAppended(10, 3), '§5.3', {
+          facts: (at) => ({
+            prev: numberCaptionValue(4),
+            term: numberCaptionValue(at.log(3)[3]),
+            count: countCaptionValue(6),
+          }),
+          holds: (at) => isLeaders(at, 3) && at.transition.before?.log.index === 4,
+          point: serverHighlightTarget(3),
+        }),
+        defineCue('f', cueOnRule('truncateConflict', 7), '§5.3', {
+          facts: (at) => ({
+            kept: numberCaptionValue(3),
+            lost: countCaptionValue((at.transition.before?.log.index ?? 0) - 3),
+          }),
+          holds: (at) => isLeaders(at, 7) && at.transition.before?.log.index === 11 && at.log(7)[2] === 1,
+          point: serverHighlightTarget(7),
+        }),
+        defineCue('met', cueOnReceive('AppendEntriesResponse', 1, 7), '§5.3', {
+          facts: (at) => ({
+            match: numberCaptionValue(Math.min(...at.server(1).matchIndex.slice(2))),
+            longer: serversCaptionValue(4, 5),
           }),
           holds: (at) =>
             at
               .server(1)
               .matchIndex.slice(2)
               .every((index) => index === 10) && at.server(1).commitIndex === 0,
-          point: pointAtServer(4),
+          point: serverHighlightTarget(4),
         }),
-        cue('own', onStored(11, 1), '§5.3, §5.4.2', {
+        defineCue('own', cueOnEntryAppended(11, 1), '§5.3, §5.4.2', {
           part: 'commit',
-          facts: () => ({ command: textFact('x←8'), both: serversFact(4, 5) }),
+          facts: () => ({ command: textCaptionValue('x←8'), both: serversCaptionValue(4, 5) }),
           holds: (at) => at.log(1).at(-1) === 8 && at.log(4).at(-1) === 6 && at.log(5).at(-1) === 7,
-          point: pointAtServer(1),
+          point: serverHighlightTarget(1),
         }),
-        cue('d', onRule('truncateConflict', 5), '§5.3', {
-          facts: () => ({ both: serversFact(4, 5), entry: numberFact(11), gone: numberFact(7), old: numberFact(6) }),
+        defineCue('d', cueOnRule('truncateConflict', 5), '§5.3', {
+          facts: () => ({
+            both: serversCaptionValue(4, 5),
+            entry: numberCaptionValue(11),
+            gone: numberCaptionValue(7),
+            old: numberCaptionValue(6),
+          }),
           holds: (at) => [4, 5].every((id) => isLeaders(at, id)) && at.transition.before?.log.term === 7,
-          point: pointAtServer(5),
+          point: serverHighlightTarget(5),
         }),
-        cue('commit', onCommit(11, 1), '§5.3, §5.4.2', {
+        defineCue('commit', cueOnCommit(11, 1), '§5.3, §5.4.2', {
           tryAt: 'leader',
           holds: (at) => at.ids.every((id) => isLeaders(at, id)) && at.server(1).commitIndex === 11,
-          point: pointAtServer(1),
+          point: serverHighlightTarget(1),
         }),
       ],
     },

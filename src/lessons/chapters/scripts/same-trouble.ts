@@ -1,21 +1,27 @@
 import type { AnyTransition } from '../../../engine/sim';
-import { type LastRequest, lastRequest } from '../../protocols/chapter-helpers';
+import { type LastClientRequest, lastClientRequestAt } from '../../protocols/chapter-helpers';
 import {
   COMPARED_PROTOCOLS,
   type ComparedFailure,
   type ComparedProtocol,
-  runWithFailure,
+  protocolComparisonRun,
 } from '../../protocols/comparison-runs';
-import { type TransitionMatcher, whenActionDone, whenRuleFires } from '../../protocols/scenario-plan';
-import { type CaptionFacts, type Chapter, type ChapterAct, countFact, numberFact } from '../chapter-types';
-import type { CueState } from '../cue-state';
+import { matchActionApplied, matchRuleFired, type TransitionMatcher } from '../../protocols/scenario-plan';
+import {
+  type Chapter,
+  type ChapterAct,
+  type CueCaptionValues,
+  countCaptionValue,
+  numberCaptionValue,
+} from '../chapter-types';
+import type { ClusterAtCue } from '../cluster-at-cue';
 
 /** The maximum time from the start of the failure to the last cue. */
 const ACT_LENGTH = 3_000_000;
 
 /** The runs of all compared protocols with the same failure. */
 function together(trouble: ComparedFailure): Pick<ChapterAct, 'scenario' | 'beside'> {
-  const [own, ...others] = COMPARED_PROTOCOLS.map((id) => runWithFailure(id, trouble));
+  const [own, ...others] = COMPARED_PROTOCOLS.map((id) => protocolComparisonRun(id, trouble));
   return {
     scenario: { id: null, run: own.run, from: own.since, until: own.since + ACT_LENGTH },
     beside: others.map(({ run, since }) => ({ run, shift: since - own.since })),
@@ -33,19 +39,23 @@ const all = <Id extends ComparedProtocol>(
 const answered: TransitionMatcher = ({ events }: AnyTransition) => events.some(({ type }) => type === 'return');
 
 /** Matches the election of a new leader. */
-const TAKEN_OVER = { paxos: whenRuleFires('lead'), zab: whenRuleFires('activate'), raft: whenRuleFires('winElection') };
-
-const askedOf = (at: CueState, id: ComparedProtocol): LastRequest | null => {
-  const { cluster, time } = at.of(id);
-  return lastRequest(cluster.clients, time);
+const TAKEN_OVER = {
+  paxos: matchRuleFired('lead'),
+  zab: matchRuleFired('activate'),
+  raft: matchRuleFired('winElection'),
 };
-const statuses = (at: CueState) => COMPARED_PROTOCOLS.map((id) => askedOf(at, id)?.status).join(' ');
-const waitedIn = (at: CueState, id: ComparedProtocol): number => Math.round((askedOf(at, id)?.waited ?? 0) / 1000);
+
+const askedOf = (at: ClusterAtCue, id: ComparedProtocol): LastClientRequest | null => {
+  const { cluster, time } = at.of(id);
+  return lastClientRequestAt(cluster.clients, time);
+};
+const statuses = (at: ClusterAtCue) => COMPARED_PROTOCOLS.map((id) => askedOf(at, id)?.status).join(' ');
+const waitedIn = (at: ClusterAtCue, id: ComparedProtocol): number => Math.round((askedOf(at, id)?.waited ?? 0) / 1000);
 /** The longest wait of a client among the majority-based protocols. */
-const longest = (at: CueState) => numberFact(Math.max(...MAJORITIES.map((id) => waitedIn(at, id))));
+const longest = (at: ClusterAtCue) => numberCaptionValue(Math.max(...MAJORITIES.map((id) => waitedIn(at, id))));
 
 /** Whether all five servers of every protocol still have the first write. */
-const keepsAll = (at: CueState): boolean => COMPARED_PROTOCOLS.every((id) => at.of(id).keepers('x=1').length === 5);
+const keepsAll = (at: ClusterAtCue): boolean => COMPARED_PROTOCOLS.every((id) => at.of(id).keepers('x=1').length === 5);
 
 const SOURCE = 'Gray & Lamport (2006)';
 
@@ -61,7 +71,7 @@ export const chapter: Chapter = {
         {
           id: 'dies',
           part: 'dies',
-          when: all(COMPARED_PROTOCOLS, whenActionDone('crash')),
+          when: all(COMPARED_PROTOCOLS, matchActionApplied('crash')),
           section: SOURCE,
           holds: (at) =>
             COMPARED_PROTOCOLS.every(
@@ -82,7 +92,7 @@ export const chapter: Chapter = {
           when: all(MAJORITIES, answered),
           pause: 20_000,
           section: SOURCE,
-          facts: (at): CaptionFacts => ({ wait: longest(at) }),
+          facts: (at): CueCaptionValues => ({ wait: longest(at) }),
           holds: (at) =>
             statuses(at) === 'waits done done done' && at.of('two-phase-commit').who('inDoubt').length === 4,
         },
@@ -104,14 +114,14 @@ export const chapter: Chapter = {
         {
           id: 'splits',
           part: 'splits',
-          when: all(COMPARED_PROTOCOLS, whenActionDone('partition')),
+          when: all(COMPARED_PROTOCOLS, matchActionApplied('partition')),
           section: SOURCE,
-          facts: (at) => ({ few: countFact(sides(at)[0]), many: countFact(sides(at)[1]) }),
+          facts: (at) => ({ few: countCaptionValue(sides(at)[0]), many: countCaptionValue(sides(at)[1]) }),
           holds: (at) => sides(at).join() === '2,3',
         },
         {
           id: 'both-sides',
-          when: { ...TAKEN_OVER, 'two-phase-commit': whenRuleFires('abortOnSilence') },
+          when: { ...TAKEN_OVER, 'two-phase-commit': matchRuleFired('abortOnSilence') },
           section: SOURCE,
           holds: (at) =>
             MAJORITIES.every((id) => at.of(id).who('leading', 'leads', 'leader').length >= 1) &&
@@ -127,7 +137,7 @@ export const chapter: Chapter = {
         },
         {
           id: 'heals',
-          when: all(COMPARED_PROTOCOLS, whenActionDone('heal')),
+          when: all(COMPARED_PROTOCOLS, matchActionApplied('heal')),
           pause: 200_000,
           section: SOURCE,
           holds: (at) =>
@@ -143,9 +153,9 @@ export const chapter: Chapter = {
         {
           id: 'gone',
           part: 'gone',
-          when: all(COMPARED_PROTOCOLS, whenActionDone('clientRequest')),
+          when: all(COMPARED_PROTOCOLS, matchActionApplied('clientRequest')),
           section: SOURCE,
-          facts: (at) => ({ gone: countFact(at.of('raft').who('crashed').length) }),
+          facts: (at) => ({ gone: countCaptionValue(at.of('raft').who('crashed').length) }),
           holds: (at) => COMPARED_PROTOCOLS.every((id) => at.of(id).who('crashed').length === 3),
         },
         {
@@ -171,7 +181,7 @@ export const chapter: Chapter = {
         {
           id: 'slow',
           part: 'slow',
-          when: all(COMPARED_PROTOCOLS, whenActionDone('clientRequest')),
+          when: all(COMPARED_PROTOCOLS, matchActionApplied('clientRequest')),
           section: SOURCE,
           holds: (at) =>
             COMPARED_PROTOCOLS.every((id) => at.of(id).cluster.hosts.filter(({ disk }) => disk.min > 1e5).length === 1),
@@ -188,15 +198,15 @@ export const chapter: Chapter = {
           when: { 'two-phase-commit': answered },
           section: SOURCE,
           facts: (at) => ({
-            slow: numberFact(waitedIn(at, 'two-phase-commit')),
-            raft: numberFact(waitedIn(at, 'raft')),
+            slow: numberCaptionValue(waitedIn(at, 'two-phase-commit')),
+            raft: numberCaptionValue(waitedIn(at, 'raft')),
           }),
           holds: (at) => statuses(at) === 'done done done done',
         },
         {
           id: 'beside',
           part: 'beside',
-          when: { 'two-phase-commit': whenRuleFires('forget') },
+          when: { 'two-phase-commit': matchRuleFired('forget') },
           section: SOURCE,
           figure: { type: 'verdicts' },
           holds: (at) => at.of('two-phase-commit').who('coordinator').length === 1,
@@ -207,7 +217,7 @@ export const chapter: Chapter = {
 };
 
 /** How many servers are on each side of the cut, the leader's first. */
-const sides = (at: CueState): readonly number[] => {
+const sides = (at: ClusterAtCue): readonly number[] => {
   const { groups } = at.of('raft').cluster.network;
   return [...new Set(groups)].map((side) => groups.filter((each) => each === side).length).sort();
 };

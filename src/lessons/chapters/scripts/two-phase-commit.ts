@@ -1,19 +1,19 @@
 import { registerProtocolKit } from '../../../engine/protocols/kit-registry';
-import { KIT as TWO_PHASE_COMMIT } from '../../../engine/protocols/two-phase-commit';
-import { actRunOfPlan } from '../../protocols/chapter-helpers';
+import { PROTOCOL_KIT as TWO_PHASE_COMMIT } from '../../../engine/protocols/two-phase-commit';
+import { chapterActRunOfPlan } from '../../protocols/chapter-helpers';
 import {
-  CONSTANT_LATENCY,
+  CONSTANT_LATENCY_CONFIG,
   crashServerAction,
   cutLinkAction,
+  matchActionApplied,
+  matchDecisionLearned,
+  matchRuleFired,
+  putKeyXAction,
   restartServerAction,
   type TransitionMatcher,
-  whenActionDone,
-  whenDecided,
-  whenRuleFires,
-  writeXAction,
 } from '../../protocols/scenario-plan';
 import { voteNoAction } from '../../protocols/two-phase-commit';
-import { type Chapter, countFact, serversFact } from '../chapter-types';
+import { type Chapter, countCaptionValue, serversCaptionValue } from '../chapter-types';
 
 registerProtocolKit(TWO_PHASE_COMMIT);
 
@@ -28,76 +28,76 @@ export const chapter: Chapter = {
   still: 'crash',
   acts: [
     {
-      scenario: actRunOfPlan('two-phase-commit', { steps: [{ when: 30, act: writeXAction('5') }] }),
+      scenario: chapterActRunOfPlan('two-phase-commit', { steps: [{ when: 30, act: putKeyXAction('5') }] }),
       cues: [
         {
           id: 'all-or-none',
           part: 'agree',
-          when: whenActionDone('clientRequest'),
+          when: matchActionApplied('clientRequest'),
           section: GRAY,
           holds: (at) => at.keepers('x=5').length === 0,
         },
         {
           id: 'ask',
-          when: whenRuleFires('askAll'),
+          when: matchRuleFired('askAll'),
           pause: 8000,
           section: GRAY,
-          facts: () => ({ asks: serversFact(1) }),
+          facts: () => ({ asks: serversCaptionValue(1) }),
           holds: (at) => at.flights('Prepare').length === 4,
         },
         {
           id: 'promise',
-          when: whenRuleFires('voteYes'),
+          when: matchRuleFired('voteYes'),
           pause: 4000,
           section: GRAY,
-          facts: (at) => ({ first: serversFact(at.who('inDoubt')[0]) }),
+          facts: (at) => ({ first: serversCaptionValue(at.who('inDoubt')[0]) }),
           holds: (at) => at.who('inDoubt').length > 0 && at.flights('Vote').length > 0,
         },
         {
           id: 'decided',
-          when: whenRuleFires('commitWhenAll'),
+          when: matchRuleFired('commitWhenAll'),
           section: GRAY,
-          facts: (at) => ({ all: countFact(at.who('inDoubt').length) }),
+          facts: (at) => ({ all: countCaptionValue(at.who('inDoubt').length) }),
           holds: (at) => at.who('inDoubt').length === 4 && at.who('writingCommit').join() === '1',
         },
         {
           id: 'done',
-          when: whenRuleFires('forget'),
+          when: matchRuleFired('forget'),
           section: GRAY,
           holds: (at) => at.keepers('x=5', 'sure').length === 5 && at.who('inDoubt').length === 0,
         },
       ],
     },
     {
-      scenario: actRunOfPlan('two-phase-commit', {
+      scenario: chapterActRunOfPlan('two-phase-commit', {
         steps: [
           { when: 10, act: voteNoAction(4) },
-          { when: 30, act: writeXAction('5') },
+          { when: 30, act: putKeyXAction('5') },
         ],
       }),
       cues: [
         {
           id: 'no',
           part: 'no',
-          when: whenRuleFires('voteNo'),
+          when: matchRuleFired('voteNo'),
           pause: 6000,
           section: GRAY,
-          facts: (at) => ({ says: serversFact(...at.who('refuses')) }),
+          facts: (at) => ({ says: serversCaptionValue(...at.who('refuses')) }),
           holds: (at) => at.who('refuses').join() === '4',
         },
         {
           id: 'called-off',
-          when: whenRuleFires('forget'),
+          when: matchRuleFired('forget'),
           section: GRAY,
           holds: (at) => at.who('inDoubt').length === 0 && at.keepers('x=5', 'void').length >= 4,
         },
       ],
     },
     {
-      scenario: actRunOfPlan('two-phase-commit', {
+      scenario: chapterActRunOfPlan('two-phase-commit', {
         steps: [
-          { when: 30, act: writeXAction('5') },
-          { when: whenRuleFires('commitWhenAll'), act: crashServerAction(1) },
+          { when: 30, act: putKeyXAction('5') },
+          { when: matchRuleFired('commitWhenAll'), act: crashServerAction(1) },
           { when: 'then', after: 600, act: restartServerAction(1) },
         ],
       }),
@@ -105,16 +105,16 @@ export const chapter: Chapter = {
         {
           id: 'crash',
           part: 'stuck',
-          when: whenActionDone('crash'),
+          when: matchActionApplied('crash'),
           section: GRAY,
           holds: (at) => at.who('inDoubt').length === 4 && at.who('crashed').join() === '1',
         },
         {
           id: 'neither',
-          when: whenRuleFires('askAgain', 2),
+          when: matchRuleFired('askAgain', 2),
           pause: 8000,
           section: TERMINATION,
-          facts: () => ({ asks: serversFact(2) }),
+          facts: () => ({ asks: serversCaptionValue(2) }),
           holds: (at) =>
             at.flights('Inquiry').some(({ packet }) => packet.from === 2) && at.who('inDoubt').length === 4,
         },
@@ -128,48 +128,48 @@ export const chapter: Chapter = {
         },
         {
           id: 'recover',
-          when: whenRuleFires('recover'),
+          when: matchRuleFired('recover'),
           pause: 6000,
           section: MOHAN,
           holds: (at) => at.who('tellingAbort').join() === '1',
         },
         {
           id: 'free',
-          when: whenRuleFires('forget'),
+          when: matchRuleFired('forget'),
           section: MOHAN,
           holds: (at) => at.who('inDoubt').length === 0 && at.keepers('x=5', 'void').length === 5,
         },
       ],
     },
     {
-      scenario: actRunOfPlan('two-phase-commit', {
-        config: { ...CONSTANT_LATENCY, options: { off: ['waitInDoubt'], mode: null } },
+      scenario: chapterActRunOfPlan('two-phase-commit', {
+        config: { ...CONSTANT_LATENCY_CONFIG, options: { off: ['waitInDoubt'], mode: null } },
         steps: [
-          { when: 30, act: writeXAction('5') },
+          { when: 30, act: putKeyXAction('5') },
           {
-            when: whenRuleFires('commitWhenAll'),
+            when: matchRuleFired('commitWhenAll'),
             act: [cutLinkAction(1, 3), cutLinkAction(1, 4), cutLinkAction(1, 5)],
           },
-          { when: whenDecided(2), act: crashServerAction(1) },
+          { when: matchDecisionLearned(2), act: crashServerAction(1) },
         ],
       }),
       cues: [
         {
           id: 'impatient',
           part: 'impatient',
-          when: whenDecided(2),
+          when: matchDecisionLearned(2),
           pause: 5000,
           section: MOHAN,
-          facts: (at) => ({ knows: serversFact(2), others: countFact(at.who('inDoubt').length) }),
+          facts: (at) => ({ knows: serversCaptionValue(2), others: countCaptionValue(at.who('inDoubt').length) }),
           holds: (at) => at.keepers('x=5', 'sure').join() === '1,2' && at.who('inDoubt').join() === '3,4,5',
         },
         {
           id: 'torn',
           tryAt: 'all-or-none',
-          when: whenRuleFires('breakPromise'),
+          when: matchRuleFired('breakPromise'),
           pause: 1500,
           section: MOHAN,
-          facts: (at) => ({ has: serversFact(2), gave: serversFact(at.keepers('x=5', 'void')[0]) }),
+          facts: (at) => ({ has: serversCaptionValue(2), gave: serversCaptionValue(at.keepers('x=5', 'void')[0]) }),
           holds: (at) => at.keepers('x=5', 'void').length > 0 && at.keepers('x=5', 'sure').includes(2),
         },
       ],

@@ -1,15 +1,15 @@
 import { registerProtocolKit } from '../../../engine/protocols/kit-registry';
-import { KIT as VIEWSTAMPED_REPLICATION } from '../../../engine/protocols/viewstamped-replication';
-import { actRunOfPlan } from '../../protocols/chapter-helpers';
+import { PROTOCOL_KIT as VIEWSTAMPED_REPLICATION } from '../../../engine/protocols/viewstamped-replication';
+import { chapterActRunOfPlan } from '../../protocols/chapter-helpers';
 import {
   crashServerAction,
   cutLinkAction,
+  matchActionApplied,
+  matchRuleFired,
+  putKeyXAction,
   restartServerAction,
-  whenActionDone,
-  whenRuleFires,
-  writeXAction,
 } from '../../protocols/scenario-plan';
-import { type Chapter, countFact, numberFact, serversFact } from '../chapter-types';
+import { type Chapter, countCaptionValue, numberCaptionValue, serversCaptionValue } from '../chapter-types';
 
 registerProtocolKit(VIEWSTAMPED_REPLICATION);
 
@@ -24,14 +24,14 @@ export const chapter: Chapter = {
   still: 'best',
   acts: [
     {
-      scenario: actRunOfPlan('viewstamped-replication', {
+      scenario: chapterActRunOfPlan('viewstamped-replication', {
         config: { clients: CLIENTS },
         steps: [
           { when: 20, act: cutLinkAction(1, 2) },
-          { when: 30, act: writeXAction('5', 1, 1) },
-          { when: whenRuleFires('commit', 1), after: 40, act: crashServerAction(1) },
+          { when: 30, act: putKeyXAction('5', 1, 1) },
+          { when: matchRuleFired('commit', 1), after: 40, act: crashServerAction(1) },
           {
-            when: whenRuleFires('commit', 2),
+            when: matchRuleFired('commit', 2),
             after: 60,
             act: [{ type: 'repair', from: 1, to: 2 }, restartServerAction(1)],
           },
@@ -41,89 +41,89 @@ export const chapter: Chapter = {
         {
           id: 'next-in-line',
           part: 'write',
-          when: whenRuleFires('advanceOp'),
+          when: matchRuleFired('advanceOp'),
           pause: 7000,
           section: PAPER,
-          facts: (at) => ({ primary: serversFact(...at.who('leadsView')) }),
+          facts: (at) => ({ primary: serversCaptionValue(...at.who('leadsView')) }),
           holds: (at) => at.flights('Prepare').length > 0 && at.keepers('x=5').join() === '1',
         },
         {
           id: 'in-memory',
-          when: whenRuleFires('prepareOk'),
+          when: matchRuleFired('prepareOk'),
           pause: 1000,
           section: PAPER,
-          facts: (at) => ({ backup: serversFact(at.transition.server ?? 0) }),
+          facts: (at) => ({ backup: serversCaptionValue(at.transition.server ?? 0) }),
           holds: (at) => at.flights('PrepareOk', { from: at.transition.server ?? 0 }).length === 1,
         },
         {
           id: 'done',
-          when: whenRuleFires('commit', 1),
+          when: matchRuleFired('commit', 1),
           section: PAPER,
-          facts: (at) => ({ primary: serversFact(...at.who('leadsView')), missed: serversFact(2) }),
+          facts: (at) => ({ primary: serversCaptionValue(...at.who('leadsView')), missed: serversCaptionValue(2) }),
           holds: (at) => at.keepers('x=5', 'sure').join() === '1' && at.keepers('x=5').join() === '1,3,4,5',
         },
         {
           id: 'crash',
           part: 'view',
-          when: whenActionDone('crash'),
+          when: matchActionApplied('crash'),
           section: PAPER,
-          facts: (at) => ({ dead: serversFact(...at.crashed), next: serversFact(2) }),
+          facts: (at) => ({ dead: serversCaptionValue(...at.crashed), next: serversCaptionValue(2) }),
           holds: (at) => at.crashed.join() === '1' && at.who('backsUp').length === 4,
         },
         {
           id: 'call',
-          when: whenRuleFires('startViewChange'),
+          when: matchRuleFired('startViewChange'),
           pause: 6000,
           section: PAPER,
-          facts: (at) => ({ caller: serversFact(...at.who('changingView')), next: serversFact(2) }),
+          facts: (at) => ({ caller: serversCaptionValue(...at.who('changingView')), next: serversCaptionValue(2) }),
           holds: (at) => at.flights('StartViewChange').length > 0 && at.who('changingView').length === 1,
         },
         {
           id: 'logs',
-          when: whenRuleFires('doViewChange'),
+          when: matchRuleFired('doViewChange'),
           pause: 6000,
           section: PAPER,
-          facts: (at) => ({ view: numberFact(Number(at.says(3).numbers[0])), next: serversFact(2) }),
+          facts: (at) => ({ view: numberCaptionValue(Number(at.says(3).numbers[0])), next: serversCaptionValue(2) }),
           holds: (at) => at.flights('DoViewChange', { to: 2 }).length > 0 && at.says(3).numbers[0] === 1,
         },
         {
           id: 'best',
-          when: whenRuleFires('bestLog'),
+          when: matchRuleFired('bestLog'),
           section: PAPER,
-          facts: (at) => ({ next: serversFact(...at.who('leadsView')) }),
+          facts: (at) => ({ next: serversCaptionValue(...at.who('leadsView')) }),
           holds: (at) => at.who('leadsView').join() === '2' && at.keepers('x=5').includes(2),
         },
         {
           id: 'kept',
-          when: whenRuleFires('commit', 2),
+          when: matchRuleFired('commit', 2),
           section: PAPER,
-          facts: (at) => ({ next: serversFact(...at.who('leadsView')) }),
+          facts: (at) => ({ next: serversCaptionValue(...at.who('leadsView')) }),
           holds: (at) => at.keepers('x=5', 'sure').includes(2),
         },
         {
           id: 'blank',
           part: 'memory',
-          when: whenRuleFires('askRecovery', 1),
+          when: matchRuleFired('askRecovery', 1),
           pause: 6000,
           section: PAPER,
-          facts: (at) => ({ back: serversFact(...at.who('recovering')) }),
+          facts: (at) => ({ back: serversCaptionValue(...at.who('recovering')) }),
           holds: (at) => at.flights('Recovery').length === 4 && at.kept(1).length === 0,
         },
         {
           id: 'recovered',
-          when: whenRuleFires('recovered', 1),
+          when: matchRuleFired('recovered', 1),
           section: PAPER,
-          facts: (at) => ({ back: serversFact(1), next: serversFact(...at.who('leadsView')) }),
+          facts: (at) => ({ back: serversCaptionValue(1), next: serversCaptionValue(...at.who('leadsView')) }),
           holds: (at) => at.who('backsUp').includes(1) && at.keepers('x=5').length === 5,
         },
       ],
     },
     {
-      scenario: actRunOfPlan('viewstamped-replication', {
+      scenario: chapterActRunOfPlan('viewstamped-replication', {
         config: { clients: CLIENTS },
         steps: [
-          { when: 30, act: writeXAction('5', 1, 1) },
-          { when: whenRuleFires('execute', 3), after: 20, act: EVERYBODY.map(crashServerAction) },
+          { when: 30, act: putKeyXAction('5', 1, 1) },
+          { when: matchRuleFired('execute', 3), after: 20, act: EVERYBODY.map(crashServerAction) },
           { when: 'then', after: 60, act: EVERYBODY.map(restartServerAction) },
         ],
       }),
@@ -131,16 +131,16 @@ export const chapter: Chapter = {
         {
           id: 'power-cut',
           part: 'power',
-          when: whenRuleFires('askRecovery', 5),
+          when: matchRuleFired('askRecovery', 5),
           pause: 6000,
           section: PAPER,
-          facts: (at) => ({ count: countFact(at.who('recovering').length) }),
+          facts: (at) => ({ count: countCaptionValue(at.who('recovering').length) }),
           holds: (at) => at.who('recovering').length === 5 && at.keepers('x=5').length === 0,
         },
         {
           id: 'like-raft',
           tryAt: 'recovered',
-          when: whenRuleFires('repeatRecovery', 5),
+          when: matchRuleFired('repeatRecovery', 5),
           section: 'Ongaro & Ousterhout (2014)',
           holds: (at) => at.who('recovering').length === 5,
         },

@@ -1,14 +1,14 @@
 import { registerProtocolKit } from '../../../engine/protocols/kit-registry';
-import { KIT as ZAB } from '../../../engine/protocols/zab';
-import { actRunOfPlan } from '../../protocols/chapter-helpers';
+import { PROTOCOL_KIT as ZAB } from '../../../engine/protocols/zab';
+import { chapterActRunOfPlan } from '../../protocols/chapter-helpers';
 import {
-  CONSTANT_LATENCY,
+  CONSTANT_LATENCY_CONFIG,
   crashServerAction,
+  matchRuleFired,
+  putKeyXAction,
   restartServerAction,
-  whenRuleFires,
-  writeXAction,
 } from '../../protocols/scenario-plan';
-import { type Chapter, numberFact, serversFact, textFact } from '../chapter-types';
+import { type Chapter, numberCaptionValue, serversCaptionValue, textCaptionValue } from '../chapter-types';
 
 registerProtocolKit(ZAB);
 
@@ -23,39 +23,42 @@ export const chapter: Chapter = {
   still: 'better',
   acts: [
     {
-      scenario: actRunOfPlan('zab', {
+      scenario: chapterActRunOfPlan('zab', {
         config: { clients: CLIENTS },
         steps: [
-          { when: whenRuleFires('activate'), after: 80, act: crashServerAction(4) },
-          { when: whenRuleFires('ping'), after: 20, act: writeXAction('5', 1, 2) },
-          { when: whenRuleFires('deliver', 2), after: 40, act: crashServerAction(5) },
-          { when: whenRuleFires('leaderSilent'), after: 1, act: restartServerAction(4) },
+          { when: matchRuleFired('activate'), after: 80, act: crashServerAction(4) },
+          { when: matchRuleFired('ping'), after: 20, act: putKeyXAction('5', 1, 2) },
+          { when: matchRuleFired('deliver', 2), after: 40, act: crashServerAction(5) },
+          { when: matchRuleFired('leaderSilent'), after: 1, act: restartServerAction(4) },
         ],
       }),
       cues: [
         {
           id: 'passed-on',
           part: 'write',
-          when: whenRuleFires('passOn'),
+          when: matchRuleFired('passOn'),
           pause: 6000,
           section: PAPER,
-          facts: (at) => ({ asked: serversFact(2), leader: serversFact(...at.who('leads')) }),
+          facts: (at) => ({ asked: serversCaptionValue(2), leader: serversCaptionValue(...at.who('leads')) }),
           holds: (at) => at.flights('Request').length === 1,
         },
         {
           id: 'proposed',
-          when: whenRuleFires('propose'),
+          when: matchRuleFired('propose'),
           pause: 9000,
           section: PAPER,
-          facts: (at) => ({ leader: serversFact(...at.who('leads')), number: textFact(at.kept(5)[0]?.note ?? '') }),
+          facts: (at) => ({
+            leader: serversCaptionValue(...at.who('leads')),
+            number: textCaptionValue(at.kept(5)[0]?.note ?? ''),
+          }),
           holds: (at) => at.flights('Proposal').length > 0,
         },
         {
           id: 'committed',
-          when: whenRuleFires('commit'),
+          when: matchRuleFired('commit'),
           pause: 6000,
           section: PAPER,
-          facts: (at) => ({ leader: serversFact(...at.who('leads')) }),
+          facts: (at) => ({ leader: serversCaptionValue(...at.who('leads')) }),
           holds: (at) => at.keepers('x=5').length >= 3 && at.flights('Commit').length > 0,
         },
         {
@@ -63,89 +66,92 @@ export const chapter: Chapter = {
           part: 'elect',
           when: ({ action }) => action?.type === 'crash' && 'server' in action && action.server === 5,
           section: PAPER,
-          facts: () => ({ dead: serversFact(5), missed: serversFact(4) }),
+          facts: () => ({ dead: serversCaptionValue(5), missed: serversCaptionValue(4) }),
           holds: (at) => at.who('crashed').join() === '4,5' && !at.keepers('x=5').includes(4),
         },
         {
           id: 'vote',
-          when: whenRuleFires('look', 4),
+          when: matchRuleFired('look', 4),
           pause: 9000,
           section: THESIS,
           holds: (at) => at.flights('Notification').length > 0 && at.says(4).numbers[0] === 4,
         },
         {
           id: 'better',
-          when: whenRuleFires('betterVote', 4),
+          when: matchRuleFired('betterVote', 4),
           section: THESIS,
-          facts: (at) => ({ changes: serversFact(4), best: serversFact(Number(at.says(4).numbers[0])) }),
+          facts: (at) => ({
+            changes: serversCaptionValue(4),
+            best: serversCaptionValue(Number(at.says(4).numbers[0])),
+          }),
           holds: (at) => at.says(4).numbers[0] === 3 && at.keepers('x=5').includes(3),
         },
         {
           id: 'elected',
-          when: whenRuleFires('elected'),
+          when: matchRuleFired('elected'),
           section: THESIS,
-          facts: (at) => ({ leader: serversFact(at.transition.server ?? 0) }),
+          facts: (at) => ({ leader: serversCaptionValue(at.transition.server ?? 0) }),
           holds: (at) => at.who('gathering').join() === '3',
         },
         {
           id: 'epoch',
-          when: whenRuleFires('newEpoch'),
+          when: matchRuleFired('newEpoch'),
           pause: 6000,
           section: PAPER,
           facts: (at) => ({
-            leader: serversFact(...at.who('gathering')),
-            epoch: numberFact(Number(at.says(3).numbers[0])),
+            leader: serversCaptionValue(...at.who('gathering')),
+            epoch: numberCaptionValue(Number(at.says(3).numbers[0])),
           }),
           holds: (at) => at.who('gathering').join() === '3' && at.says(3).numbers[0] === 2,
         },
         {
           id: 'history',
-          when: whenRuleFires('takeHistory', 4),
+          when: matchRuleFired('takeHistory', 4),
           section: PAPER,
-          facts: () => ({ missed: serversFact(4) }),
+          facts: () => ({ missed: serversCaptionValue(4) }),
           holds: (at) => at.keepers('x=5').includes(4),
         },
       ],
     },
     {
-      scenario: actRunOfPlan('zab', {
-        config: { ...CONSTANT_LATENCY, clients: { ...CLIENTS, count: 2 } },
+      scenario: chapterActRunOfPlan('zab', {
+        config: { ...CONSTANT_LATENCY_CONFIG, clients: { ...CLIENTS, count: 2 } },
         steps: [
-          { when: whenRuleFires('activate'), after: 80, act: { type: 'isolate', server: 5 } },
-          { when: whenRuleFires('ping'), after: 5, act: writeXAction('5', 2, 5) },
+          { when: matchRuleFired('activate'), after: 80, act: { type: 'isolate', server: 5 } },
+          { when: matchRuleFired('ping'), after: 5, act: putKeyXAction('5', 2, 5) },
           // Otherwise the client retries, and x=5 reappears once the reader takes over the cluster.
-          { when: whenRuleFires('propose', 5), after: 1, act: { type: 'crashClient', client: 2 } },
-          { when: whenRuleFires('activate'), after: 80, act: writeXAction('7', 1, 3) },
-          { when: whenRuleFires('deliver', 3), after: 40, act: { type: 'rejoin', server: 5 } },
+          { when: matchRuleFired('propose', 5), after: 1, act: { type: 'crashClient', client: 2 } },
+          { when: matchRuleFired('activate'), after: 80, act: putKeyXAction('7', 1, 3) },
+          { when: matchRuleFired('deliver', 3), after: 40, act: { type: 'rejoin', server: 5 } },
         ],
       }),
       cues: [
         {
           id: 'alone',
           part: 'alone',
-          when: whenRuleFires('propose', 5),
+          when: matchRuleFired('propose', 5),
           pause: 4000,
           section: PAPER,
-          facts: () => ({ old: serversFact(5) }),
+          facts: () => ({ old: serversCaptionValue(5) }),
           holds: (at) => at.keepers('x=5').join() === '5' && at.who('leads').join() === '5',
         },
         {
           id: 'meanwhile',
-          when: whenRuleFires('deliver', 3),
+          when: matchRuleFired('deliver', 3),
           section: PAPER,
-          facts: (at) => ({ leader: serversFact(...at.who('leads')) }),
+          facts: (at) => ({ leader: serversCaptionValue(...at.who('leads')) }),
           holds: (at) => at.keepers('x=7').length >= 3 && at.who('leads').join() === '4',
         },
         {
           id: 'cut',
-          when: whenRuleFires('cutExtra', 5),
+          when: matchRuleFired('cutExtra', 5),
           section: PAPER,
-          facts: () => ({ old: serversFact(5) }),
+          facts: () => ({ old: serversCaptionValue(5) }),
           holds: (at) => at.keepers('x=5').length === 0,
         },
         {
           id: 'like-raft',
-          when: whenRuleFires('deliver', 5),
+          when: matchRuleFired('deliver', 5),
           section: PAPER,
           holds: (at) => at.keepers('x=7', 'sure').length === 5,
         },

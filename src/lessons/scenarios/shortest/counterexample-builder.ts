@@ -1,6 +1,6 @@
 /** Shared by the shortest schedules. */
 import type { PropertyId } from '../../../engine/invariants/safety-property';
-import { defaultRaftOptions, type Options, type RuleSwitch } from '../../../engine/raft';
+import { defaultRaftOptions, type RaftOptions, type RuleSwitch } from '../../../engine/raft';
 import {
   createRaftRun,
   defaultRunConfig,
@@ -11,7 +11,11 @@ import {
   SECOND,
 } from '../../../engine/sim';
 import type { Scenario } from '../scenario-builders';
-import { countScheduleSteps, type ScheduleStep, scheduleToActions } from './schedule';
+import {
+  type CounterexampleStep,
+  countCounterexampleSteps,
+  counterexampleStepsToActions,
+} from './counterexample-steps';
 
 interface Shortest {
   readonly rule: RuleSwitch;
@@ -19,17 +23,17 @@ interface Shortest {
   /** Length of the shortest possible schedule. */
   readonly shortest: number;
   readonly about: string;
-  readonly steps: readonly ScheduleStep[];
+  readonly steps: readonly CounterexampleStep[];
   /** Differences from the default of three servers. */
   readonly servers?: number;
   readonly voters?: number;
-  readonly options?: Partial<Options>;
+  readonly options?: Partial<RaftOptions>;
   readonly initial?: RunConfig['initial'];
   /** Time shown after the last action. */
   readonly after?: Microseconds;
 }
 
-export function shortestCounterexample({
+export function defineCounterexample({
   rule,
   property,
   shortest,
@@ -42,7 +46,7 @@ export function shortestCounterexample({
   let made: Pick<Scenario, 'run' | 'until'> | undefined;
   const make = () => {
     const config = timerlessConfig(rule, world);
-    const actions = scheduleToActions(steps, initialVoters(config));
+    const actions = counterexampleStepsToActions(steps, initialVoters(config));
     return { run: { ...createRaftRun(1, config), actions }, until: actions[actions.length - 1].at + after };
   };
   const plan = () => {
@@ -58,7 +62,7 @@ export function shortestCounterexample({
     get until() {
       return plan().until;
     },
-    breaking: { rule, property, steps: countScheduleSteps(steps), shortest },
+    breaking: { rule, property, steps: countCounterexampleSteps(steps), shortest },
   };
 }
 

@@ -1,94 +1,106 @@
 /** The shortest schedules that break the rules of elections and of persistent state. */
 import { MILLISECOND } from '../../../engine/sim';
 import type { Scenario } from '../scenario-builders';
-import { shortestCounterexample } from './counterexample-builder';
+import { defineCounterexample } from './counterexample-builder';
 import {
-  appendStep,
+  type CounterexampleStep,
+  clientWriteStep,
+  deliverAppendEntriesStep,
+  deliverRequestVoteStep,
+  electionTimeoutStep,
   extraActionStep,
-  heartbeatStep,
-  requestStep,
-  restartStep,
-  type ScheduleStep,
-  timeoutStep,
-  voteStep,
-} from './schedule';
+  heartbeatTimeoutStep,
+  restartServerStep,
+} from './counterexample-steps';
 
 /** S1 leads term 1 with the vote of S3, which restarts and votes again. */
-const forgetful: readonly ScheduleStep[] = [
-  timeoutStep(1),
-  voteStep(1, 3),
-  restartStep(1),
-  timeoutStep(2),
-  voteStep(2, 1),
+const forgetful: readonly CounterexampleStep[] = [
+  electionTimeoutStep(1),
+  deliverRequestVoteStep(1, 3),
+  restartServerStep(1),
+  electionTimeoutStep(2),
+  deliverRequestVoteStep(2, 1),
 ];
 
 /** S1 leads term 1, and all servers know it. */
-const led = [timeoutStep(1), voteStep(1, 2, 3)];
+const led = [electionTimeoutStep(1), deliverRequestVoteStep(1, 2, 3)];
 
 export const electionCounterexamples: readonly Scenario[] = [
-  shortestCounterexample({
+  defineCounterexample({
     rule: 'voteTwice',
     property: 'electionSafety',
     shortest: 4,
     about: 'Two servers become candidates at once; each has voted for itself, and votes for the other too.',
-    steps: [timeoutStep(1, 2), voteStep(1, 2), voteStep(2, 1)],
+    steps: [electionTimeoutStep(1, 2), deliverRequestVoteStep(1, 2), deliverRequestVoteStep(2, 1)],
   }),
-  shortestCounterexample({
+  defineCounterexample({
     rule: 'sameTermClearsVote',
     property: 'electionSafety',
     shortest: 5,
     about: 'A heartbeat of the leader clears the vote of S3, which then votes again in the same term.',
-    steps: [timeoutStep(1), voteStep(1, 3), appendStep(1, 3), timeoutStep(2), voteStep(2, 3)],
+    steps: [
+      electionTimeoutStep(1),
+      deliverRequestVoteStep(1, 3),
+      deliverAppendEntriesStep(1, 3),
+      electionTimeoutStep(2),
+      deliverRequestVoteStep(2, 3),
+    ],
   }),
-  shortestCounterexample({
+  defineCounterexample({
     rule: 'noElectionRestriction',
     property: 'leaderCompleteness',
     shortest: 6,
     about: 'A server with an empty log gets the vote of one that holds a committed entry.',
-    steps: [...led, requestStep(1, '1'), appendStep(1, 3), timeoutStep(2), voteStep(2, 3)],
+    steps: [
+      ...led,
+      clientWriteStep(1, '1'),
+      deliverAppendEntriesStep(1, 3),
+      electionTimeoutStep(2),
+      deliverRequestVoteStep(2, 3),
+    ],
   }),
-  shortestCounterexample({
+  defineCounterexample({
     rule: 'lengthOnly',
     property: 'leaderCompleteness',
     shortest: 10,
     about: 'An old entry that nobody else has is as good as a committed one: the logs are equally long.',
     steps: [
       ...led,
-      requestStep(1, '1'),
-      timeoutStep(2),
-      voteStep(2, 3),
-      requestStep(2, '2'),
-      appendStep(2, 3),
-      heartbeatStep(1),
-      appendStep(1, 2, 3),
-      timeoutStep(1),
-      voteStep(1, 2, 3),
+      clientWriteStep(1, '1'),
+      electionTimeoutStep(2),
+      deliverRequestVoteStep(2, 3),
+      clientWriteStep(2, '2'),
+      deliverAppendEntriesStep(2, 3),
+      heartbeatTimeoutStep(1),
+      deliverAppendEntriesStep(1, 2, 3),
+      electionTimeoutStep(1),
+      deliverRequestVoteStep(1, 2, 3),
     ],
   }),
-  shortestCounterexample({
+  defineCounterexample({
     rule: 'lastTermOnly',
     property: 'leaderCompleteness',
     shortest: 8,
     about: 'A server without the last committed entry wins: its last term is the same.',
     steps: [
       ...led,
-      requestStep(1, '1'),
-      appendStep(1, 2, 3),
-      requestStep(1, '2'),
-      appendStep(1, 3),
-      timeoutStep(2),
-      voteStep(2, 3),
+      clientWriteStep(1, '1'),
+      deliverAppendEntriesStep(1, 2, 3),
+      clientWriteStep(1, '2'),
+      deliverAppendEntriesStep(1, 3),
+      electionTimeoutStep(2),
+      deliverRequestVoteStep(2, 3),
     ],
   }),
-  shortestCounterexample({
+  defineCounterexample({
     rule: 'quorumHalf',
     property: 'electionSafety',
     shortest: 4,
     about: 'Two halves of four servers elect a leader each.',
     servers: 4,
-    steps: [timeoutStep(1), voteStep(1, 3), timeoutStep(2), voteStep(2, 4)],
+    steps: [electionTimeoutStep(1), deliverRequestVoteStep(1, 3), electionTimeoutStep(2), deliverRequestVoteStep(2, 4)],
   }),
-  shortestCounterexample({
+  defineCounterexample({
     rule: 'countStaleReplies',
     property: 'leaderCompleteness',
     shortest: 8,
@@ -96,34 +108,34 @@ export const electionCounterexamples: readonly Scenario[] = [
     steps: [
       extraActionStep({ type: 'hold', from: 2, to: 1 }),
       extraActionStep({ type: 'hold', from: 3, to: 1 }),
-      timeoutStep(1),
-      voteStep(1, 2, 3),
-      timeoutStep(2),
-      voteStep(2, 3),
-      requestStep(2, '2'),
-      appendStep(2, 3),
-      timeoutStep(1),
-      voteStep(1, 2, 3),
-      timeoutStep(1),
-      voteStep(1, 2, 3),
+      electionTimeoutStep(1),
+      deliverRequestVoteStep(1, 2, 3),
+      electionTimeoutStep(2),
+      deliverRequestVoteStep(2, 3),
+      clientWriteStep(2, '2'),
+      deliverAppendEntriesStep(2, 3),
+      electionTimeoutStep(1),
+      deliverRequestVoteStep(1, 2, 3),
+      electionTimeoutStep(1),
+      deliverRequestVoteStep(1, 2, 3),
       extraActionStep({ type: 'release', from: 2, to: 1 }),
     ],
   }),
-  shortestCounterexample({
+  defineCounterexample({
     rule: 'noPersistVote',
     property: 'electionSafety',
     shortest: 5,
     about: 'S1 leads, restarts without the vote that it gave itself, and elects another leader of the same term.',
     steps: forgetful,
   }),
-  shortestCounterexample({
+  defineCounterexample({
     rule: 'noPersistTerm',
     property: 'electionSafety',
     shortest: 5,
     about: 'S1 leads term 1, restarts in term 0, and elects another leader of term 1.',
     steps: forgetful,
   }),
-  shortestCounterexample({
+  defineCounterexample({
     rule: 'ackBeforeFsync',
     property: 'leaderCompleteness',
     shortest: 7,
@@ -131,11 +143,11 @@ export const electionCounterexamples: readonly Scenario[] = [
     steps: [
       ...led,
       extraActionStep({ type: 'setDisk', server: 3, latency: { min: 400 * MILLISECOND, max: 400 * MILLISECOND } }),
-      requestStep(1, '1'),
-      appendStep(1, 3),
-      restartStep(3),
-      timeoutStep(2),
-      voteStep(2, 3),
+      clientWriteStep(1, '1'),
+      deliverAppendEntriesStep(1, 3),
+      restartServerStep(3),
+      electionTimeoutStep(2),
+      deliverRequestVoteStep(2, 3),
     ],
   }),
 ];

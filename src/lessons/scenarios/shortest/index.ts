@@ -3,7 +3,7 @@ import { electionCounterexamples } from './elections';
 import { livenessCounterexamples } from './liveness';
 import { logCounterexamples } from './logs';
 import { membershipCounterexamples, readCounterexamples } from './membership-and-reads';
-import { otherCounterexamples } from './snapshots-leases-sessions';
+import { snapshotLeaseSessionCounterexamples } from './snapshots-leases-sessions';
 
 /**
  * One run for each rule that can be switched off, showing why it exists: it breaks without the rule, and not with it. For
@@ -14,6 +14,6 @@ export const RULE_COUNTEREXAMPLES: readonly Scenario[] = [
   ...logCounterexamples,
   ...membershipCounterexamples,
   ...readCounterexamples,
-  ...otherCounterexamples,
+  ...snapshotLeaseSessionCounterexamples,
   ...livenessCounterexamples,
 ];

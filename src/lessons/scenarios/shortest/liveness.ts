@@ -1,20 +1,20 @@
 /** Rules that do not affect safety: without them time is lost, or no leader is elected. */
-import type { LivenessRule, Options } from '../../../engine/raft';
+import type { LivenessRule, RaftOptions } from '../../../engine/raft';
 import { createRaftRun, MILLISECOND, type RunConfig } from '../../../engine/sim';
 import {
-  changeMembers,
-  clientPut,
-  crash,
-  cutLink,
-  expireTimer,
-  isolate,
+  changeMembersAction,
+  clientPutAction,
+  crashAction,
+  cutOneWayAction,
+  expireTimerAction,
+  isolateAction,
   randomTimeoutConfig,
-  rejoin,
-  repairLink,
+  rejoinAction,
+  repairOneWayAction,
   type Scenario,
   type TimedAction,
-  timedActions,
-  transferLeadership,
+  toRecordedActions,
+  transferLeadershipAction,
 } from '../scenario-builders';
 
 /** The effect of the rule starts with the last action. */
@@ -26,7 +26,7 @@ function livenessCounterexample(
   until: number,
   ...steps: readonly TimedAction[]
 ): Scenario {
-  const actions = timedActions(...steps);
+  const actions = toRecordedActions(...steps);
   return {
     id: `break-${rule}`,
     about,
@@ -36,7 +36,7 @@ function livenessCounterexample(
   };
 }
 
-const without = (rule: LivenessRule, servers: number, options: Partial<Options> = {}): RunConfig =>
+const without = (rule: LivenessRule, servers: number, options: Partial<RaftOptions> = {}): RunConfig =>
   randomTimeoutConfig(servers, { ...options, off: [rule] });
 
 const noPreVote = livenessCounterexample(
@@ -45,10 +45,10 @@ const noPreVote = livenessCounterexample(
   1,
   without('noPreVote', 5, { preVote: true, stickyLeader: true }),
   2300,
-  [20, expireTimer(1)],
-  [120, clientPut('x', '1')],
-  [150, isolate(5)],
-  [1750, rejoin(5)],
+  [20, expireTimerAction(1)],
+  [120, clientPutAction('x', '1')],
+  [150, isolateAction(5)],
+  [1750, rejoinAction(5)],
 );
 
 const preVoteIgnoresLowerTerm = livenessCounterexample(
@@ -57,13 +57,13 @@ const preVoteIgnoresLowerTerm = livenessCounterexample(
   1,
   without('preVoteIgnoresLowerTerm', 3, { preVote: true }),
   1800,
-  [20, expireTimer(1)],
-  [150, isolate(3)],
-  [200, transferLeadership(1, 2)],
-  [350, transferLeadership(2, 1)],
-  [500, transferLeadership(1, 2)],
-  [700, rejoin(3)],
-  [701, crash(2)],
+  [20, expireTimerAction(1)],
+  [150, isolateAction(3)],
+  [200, transferLeadershipAction(1, 2)],
+  [350, transferLeadershipAction(2, 1)],
+  [500, transferLeadershipAction(1, 2)],
+  [700, rejoinAction(3)],
+  [701, crashAction(2)],
 );
 
 /** Figure 16: the leader crashed, all timers started together, and two of the other four servers have shorter logs. */
@@ -79,7 +79,7 @@ const timerOnAnyRpc = livenessCounterexample(
     initial: [2, 2, 2, 1, 1].map((entries) => ({ currentTerm: 1, votedFor: 1, log: [1, 1].slice(0, entries) })),
   },
   1000,
-  [0.001, crash(1)],
+  [0.001, crashAction(1)],
 );
 
 const deaf = without('noCheckQuorum', 3, { checkQuorum: true, preVote: true, stickyLeader: true });
@@ -89,11 +89,11 @@ const noCheckQuorum = livenessCounterexample(
   1,
   { ...deaf, clients: { ...deaf.clients, patience: 100_000 * MILLISECOND } },
   1200,
-  [20, expireTimer(1)],
-  [120, clientPut('x', '1')],
-  [200, cutLink(2, 1)],
-  [201, cutLink(3, 1)],
-  [240, clientPut('x', '2')],
+  [20, expireTimerAction(1)],
+  [120, clientPutAction('x', '1')],
+  [200, cutOneWayAction(2, 1)],
+  [201, cutOneWayAction(3, 1)],
+  [240, clientPutAction('x', '2')],
 );
 
 const removeSelfEarly = livenessCounterexample(
@@ -102,11 +102,11 @@ const removeSelfEarly = livenessCounterexample(
   1,
   { ...without('removeSelfEarly', 3), voters: 2 },
   1300,
-  [20, expireTimer(1)],
-  [120, clientPut('x', '1')],
-  [250, cutLink(1, 2)],
-  [260, changeMembers(1, [2])],
-  [300, repairLink(1, 2)],
+  [20, expireTimerAction(1)],
+  [120, clientPutAction('x', '1')],
+  [250, cutOneWayAction(1, 2)],
+  [260, changeMembersAction(1, [2])],
+  [300, repairOneWayAction(1, 2)],
 );
 
 export const livenessCounterexamples: readonly Scenario[] = [

@@ -1,29 +1,36 @@
 /** The shortest schedules that break the rules of replication and commitment. */
 import { MILLISECOND } from '../../../engine/sim';
-import { type Scenario, setLinkLatency } from '../scenario-builders';
-import { shortestCounterexample } from './counterexample-builder';
+import { type Scenario, setLinkLatencyAction } from '../scenario-builders';
+import { defineCounterexample } from './counterexample-builder';
 import {
-  appendStep,
+  clientWriteStep,
+  deliverAppendEntriesStep,
+  deliverRequestVoteStep,
+  electionTimeoutStep,
   extraActionStep,
-  heartbeatStep,
+  heartbeatTimeoutStep,
   reconfigureStep,
-  requestStep,
-  timeoutStep,
-  voteStep,
-} from './schedule';
+} from './counterexample-steps';
 
 /** S1 leads term 1, and all servers know it. */
-const led = [timeoutStep(1), voteStep(1, 2, 3)];
+const led = [electionTimeoutStep(1), deliverRequestVoteStep(1, 2, 3)];
 
 export const logCounterexamples: readonly Scenario[] = [
-  shortestCounterexample({
+  defineCounterexample({
     rule: 'acceptStaleLeader',
     property: 'leaderCompleteness',
     shortest: 6,
     about: 'A deposed leader goes on: S3, which elected another, stores its entry, and it counts as committed.',
-    steps: [...led, requestStep(1, '1'), timeoutStep(2), voteStep(2, 3), heartbeatStep(1), appendStep(1, 3)],
+    steps: [
+      ...led,
+      clientWriteStep(1, '1'),
+      electionTimeoutStep(2),
+      deliverRequestVoteStep(2, 3),
+      heartbeatTimeoutStep(1),
+      deliverAppendEntriesStep(1, 3),
+    ],
   }),
-  shortestCounterexample({
+  defineCounterexample({
     rule: 'noConsistencyCheck',
     property: 'leaderCompleteness',
     shortest: 6,
@@ -33,71 +40,77 @@ export const logCounterexamples: readonly Scenario[] = [
       { currentTerm: 1, votedFor: 1, log: [1] },
       { currentTerm: 1, votedFor: 1, log: [] },
     ],
-    steps: [...led, requestStep(1, '2'), appendStep(1, 3), timeoutStep(3), voteStep(3, 2)],
+    steps: [
+      ...led,
+      clientWriteStep(1, '2'),
+      deliverAppendEntriesStep(1, 3),
+      electionTimeoutStep(3),
+      deliverRequestVoteStep(3, 2),
+    ],
   }),
-  shortestCounterexample({
+  defineCounterexample({
     rule: 'noTruncate',
     property: 'logMatching',
     shortest: 8,
     about: 'S1 keeps its own first entry and takes the leader’s second one: the same entry after different logs.',
     steps: [
       ...led,
-      requestStep(1, '1'),
-      timeoutStep(2),
-      voteStep(2, 3),
-      requestStep(2, '2'),
-      requestStep(2, '3'),
-      heartbeatStep(2),
-      appendStep(2, 1),
+      clientWriteStep(1, '1'),
+      electionTimeoutStep(2),
+      deliverRequestVoteStep(2, 3),
+      clientWriteStep(2, '2'),
+      clientWriteStep(2, '3'),
+      heartbeatTimeoutStep(2),
+      deliverAppendEntriesStep(2, 1),
     ],
   }),
-  shortestCounterexample({
+  defineCounterexample({
     rule: 'overTruncate',
     property: 'leaderCompleteness',
     shortest: 7,
     about: 'A heartbeat that was overtaken by an entry deletes it, after it was counted as stored.',
     steps: [
-      extraActionStep(setLinkLatency(1, 3, 185)),
-      timeoutStep(1),
-      voteStep(1, 2, 3),
-      extraActionStep(setLinkLatency(1, 3, 12)),
-      requestStep(1, '1'),
-      appendStep(1, 3),
-      timeoutStep(2),
-      voteStep(2, 3),
+      extraActionStep(setLinkLatencyAction(1, 3, 185)),
+      electionTimeoutStep(1),
+      deliverRequestVoteStep(1, 2, 3),
+      extraActionStep(setLinkLatencyAction(1, 3, 12)),
+      clientWriteStep(1, '1'),
+      deliverAppendEntriesStep(1, 3),
+      electionTimeoutStep(2),
+      deliverRequestVoteStep(2, 3),
     ],
   }),
-  shortestCounterexample({
+  defineCounterexample({
     rule: 'countSentAsAcked',
     property: 'leaderCompleteness',
     shortest: 5,
     about: 'A leader that reaches nobody commits what it has sent; the others elect a leader that never had it.',
-    steps: [...led, requestStep(1, '1'), timeoutStep(2), voteStep(2, 3)],
+    steps: [...led, clientWriteStep(1, '1'), electionTimeoutStep(2), deliverRequestVoteStep(2, 3)],
   }),
-  shortestCounterexample({
+  defineCounterexample({
     rule: 'commitOldTerm',
     property: 'leaderCompleteness',
     shortest: 13,
     about: 'Figure 8 with three servers: an old entry on a majority counts as committed, and is lost.',
     steps: [
       ...led,
-      requestStep(1, '1'),
-      timeoutStep(2),
-      voteStep(2, 3),
-      requestStep(2, '2'),
-      heartbeatStep(1),
-      appendStep(1, 3),
-      timeoutStep(1),
-      voteStep(1, 3),
-      appendStep(1, 3),
-      heartbeatStep(2),
-      appendStep(2, 1, 3),
-      timeoutStep(2),
-      voteStep(2, 1, 3),
+      clientWriteStep(1, '1'),
+      electionTimeoutStep(2),
+      deliverRequestVoteStep(2, 3),
+      clientWriteStep(2, '2'),
+      heartbeatTimeoutStep(1),
+      deliverAppendEntriesStep(1, 3),
+      electionTimeoutStep(1),
+      deliverRequestVoteStep(1, 3),
+      deliverAppendEntriesStep(1, 3),
+      heartbeatTimeoutStep(2),
+      deliverAppendEntriesStep(2, 1, 3),
+      electionTimeoutStep(2),
+      deliverRequestVoteStep(2, 1, 3),
     ],
     after: 60 * MILLISECOND,
   }),
-  shortestCounterexample({
+  defineCounterexample({
     rule: 'commitNoMin',
     property: 'stateMachineSafety',
     shortest: 8,
@@ -106,17 +119,17 @@ export const logCounterexamples: readonly Scenario[] = [
     options: { batchMax: 1 },
     steps: [
       ...led,
-      requestStep(1, '1'),
-      appendStep(1, 2, 3),
-      requestStep(1, '2'),
-      timeoutStep(2),
-      voteStep(2, 3),
-      requestStep(2, '3'),
-      appendStep(2, 3),
+      clientWriteStep(1, '1'),
+      deliverAppendEntriesStep(1, 2, 3),
+      clientWriteStep(1, '2'),
+      electionTimeoutStep(2),
+      deliverRequestVoteStep(2, 3),
+      clientWriteStep(2, '3'),
+      deliverAppendEntriesStep(2, 3),
       reconfigureStep(2, 2, 3),
-      appendStep(2, 3),
+      deliverAppendEntriesStep(2, 3),
       reconfigureStep(2, 1, 2, 3),
-      appendStep(2, 1),
+      deliverAppendEntriesStep(2, 1),
     ],
   }),
 ];

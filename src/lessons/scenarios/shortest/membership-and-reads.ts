@@ -1,22 +1,22 @@
 /** The shortest schedules that break the rules of membership changes and reads. */
 import { MILLISECOND } from '../../../engine/sim';
-import { cutLink, repairLink, type Scenario } from '../scenario-builders';
-import { shortestCounterexample } from './counterexample-builder';
+import { cutOneWayAction, repairOneWayAction, type Scenario } from '../scenario-builders';
+import { defineCounterexample } from './counterexample-builder';
 import {
-  appendStep,
+  clientReadStep,
+  clientWriteStep,
+  deliverAppendEntriesStep,
+  deliverRequestVoteStep,
+  electionTimeoutStep,
   extraActionStep,
-  heartbeatStep,
-  readStep,
+  heartbeatTimeoutStep,
   reconfigureStep,
-  requestStep,
-  timeoutStep,
-  voteStep,
-} from './schedule';
+} from './counterexample-steps';
 
-const led = [timeoutStep(1), voteStep(1, 2, 3)];
+const led = [electionTimeoutStep(1), deliverRequestVoteStep(1, 2, 3)];
 
 export const membershipCounterexamples: readonly Scenario[] = [
-  shortestCounterexample({
+  defineCounterexample({
     rule: 'configJump',
     property: 'electionSafety',
     shortest: 8,
@@ -27,38 +27,38 @@ export const membershipCounterexamples: readonly Scenario[] = [
     steps: [
       ...led,
       reconfigureStep(1, 1, 4),
-      appendStep(1, 4),
+      deliverAppendEntriesStep(1, 4),
       // S4's response is in transit. Nothing may be committed before both servers are candidates.
-      extraActionStep(cutLink(4, 1), 60),
-      extraActionStep(repairLink(4, 1)),
-      timeoutStep(2),
-      voteStep(2, 3),
-      timeoutStep(4),
-      voteStep(4, 1),
+      extraActionStep(cutOneWayAction(4, 1), 60),
+      extraActionStep(repairOneWayAction(4, 1)),
+      electionTimeoutStep(2),
+      deliverRequestVoteStep(2, 3),
+      electionTimeoutStep(4),
+      deliverRequestVoteStep(4, 1),
     ],
     after: 60 * MILLISECOND,
   }),
-  shortestCounterexample({
+  defineCounterexample({
     rule: 'configBeforeNoop',
     property: 'leaderCompleteness',
     shortest: 12,
     about: 'Two leaders each remove a server before they have committed anything: their majorities share nobody.',
     servers: 4,
     steps: [
-      timeoutStep(1),
-      voteStep(1, 2, 3),
+      electionTimeoutStep(1),
+      deliverRequestVoteStep(1, 2, 3),
       reconfigureStep(1, 1, 2, 3),
-      timeoutStep(2),
-      voteStep(2, 3, 4),
+      electionTimeoutStep(2),
+      deliverRequestVoteStep(2, 3, 4),
       reconfigureStep(2, 1, 2, 4),
-      appendStep(2, 4),
-      heartbeatStep(1),
-      appendStep(1, 3),
-      timeoutStep(1),
-      voteStep(1, 3),
+      deliverAppendEntriesStep(2, 4),
+      heartbeatTimeoutStep(1),
+      deliverAppendEntriesStep(1, 3),
+      electionTimeoutStep(1),
+      deliverRequestVoteStep(1, 3),
     ],
   }),
-  shortestCounterexample({
+  defineCounterexample({
     rule: 'configOverlap',
     property: 'leaderCompleteness',
     shortest: 7,
@@ -70,44 +70,44 @@ export const membershipCounterexamples: readonly Scenario[] = [
       ...led,
       reconfigureStep(1, 1, 2),
       reconfigureStep(1, 1, 2, 4),
-      appendStep(1, 4),
-      timeoutStep(2),
-      voteStep(2, 3),
+      deliverAppendEntriesStep(1, 4),
+      electionTimeoutStep(2),
+      deliverRequestVoteStep(2, 3),
     ],
     after: 60 * MILLISECOND,
   }),
 ];
 
 export const readCounterexamples: readonly Scenario[] = [
-  shortestCounterexample({
+  defineCounterexample({
     rule: 'readLocal',
     property: 'linearizability',
     shortest: 7,
     about: 'A leader that was replaced answers a read with the old value.',
     steps: [
       ...led,
-      requestStep(1, '1'),
-      appendStep(1, 2, 3),
-      timeoutStep(2),
-      voteStep(2, 3),
-      requestStep(2, '2'),
-      appendStep(2, 3),
-      readStep(1, 'readIndex'),
+      clientWriteStep(1, '1'),
+      deliverAppendEntriesStep(1, 2, 3),
+      electionTimeoutStep(2),
+      deliverRequestVoteStep(2, 3),
+      clientWriteStep(2, '2'),
+      deliverAppendEntriesStep(2, 3),
+      clientReadStep(1, 'readIndex'),
     ],
   }),
-  shortestCounterexample({
+  defineCounterexample({
     rule: 'readNoNoop',
     property: 'linearizability',
     shortest: 7,
     about: 'A new leader has the committed write but does not know that it is committed, and reads without it.',
     steps: [
       ...led,
-      requestStep(1, '1'),
-      appendStep(1, 2, 3),
-      timeoutStep(2),
-      voteStep(2, 1, 3),
-      readStep(2, 'readIndex'),
-      appendStep(2, 1, 3),
+      clientWriteStep(1, '1'),
+      deliverAppendEntriesStep(1, 2, 3),
+      electionTimeoutStep(2),
+      deliverRequestVoteStep(2, 1, 3),
+      clientReadStep(2, 'readIndex'),
+      deliverAppendEntriesStep(2, 1, 3),
     ],
   }),
 ];

@@ -3,16 +3,16 @@ import type { PropertyId } from '../../../engine/invariants/safety-property';
 import type { RuleSwitch } from '../../../engine/raft';
 import { createRaftRun, MILLISECOND, type RunConfig } from '../../../engine/sim';
 import {
-  clientPut,
-  clientRead,
-  clientRequest,
-  compactLog,
-  crash,
-  expireTimer,
-  partition,
+  clientPutAction,
+  clientReadAction,
+  clientRequestAction,
+  compactLogAction,
+  crashAction,
+  expireTimerAction,
+  partitionAction,
   type Scenario,
   type TimedAction,
-  timedActions,
+  toRecordedActions,
 } from '../scenario-builders';
 import { timerlessConfig } from './counterexample-builder';
 
@@ -24,7 +24,7 @@ function way(
   until: number,
   ...steps: readonly TimedAction[]
 ): Scenario {
-  const actions = timedActions(...steps);
+  const actions = toRecordedActions(...steps);
   return {
     id: `break-${rule}`,
     about,
@@ -40,15 +40,15 @@ const snapshotRules = way(
   'S3 has two entries that were never committed, and is sent a snapshot in place of the first: it keeps the second.',
   timerlessConfig('snapshotRules', { servers: 5 }),
   850,
-  [100, expireTimer(4)],
-  [200, partition([1, 2, 5], [3, 4])],
-  [220, clientPut('x', '1', 4)],
-  [320, clientPut('x', '2', 4)],
-  [420, expireTimer(1)],
-  [540, clientPut('x', '3', 1)],
-  [640, compactLog(1)],
-  [720, partition([1, 2, 3, 5], [4])],
-  [750, expireTimer(1)],
+  [100, expireTimerAction(4)],
+  [200, partitionAction([1, 2, 5], [3, 4])],
+  [220, clientPutAction('x', '1', 4)],
+  [320, clientPutAction('x', '2', 4)],
+  [420, expireTimerAction(1)],
+  [540, clientPutAction('x', '3', 1)],
+  [640, compactLogAction(1)],
+  [720, partitionAction([1, 2, 3, 5], [4])],
+  [750, expireTimerAction(1)],
 );
 
 /** S1's clock runs 9 percent slow, so its lease of 1.3 seconds lasts 1.43. */
@@ -64,12 +64,12 @@ const leaseDrift = way(
   },
   1700,
   [20, { type: 'setClock', server: 1, rate: 910_000, offset: 0 }],
-  [100, expireTimer(1)],
-  [200, clientPut('x', '1', 1)],
-  [260, partition([1], [2, 3])],
-  [1512, expireTimer(2)],
-  [1536, clientPut('x', '2', 2)],
-  [1600, clientRead('x', 'lease', 1)],
+  [100, expireTimerAction(1)],
+  [200, clientPutAction('x', '1', 1)],
+  [260, partitionAction([1], [2, 3])],
+  [1512, expireTimerAction(2)],
+  [1536, clientPutAction('x', '2', 2)],
+  [1600, clientReadAction('x', 'lease', 1)],
 );
 
 const retrying = timerlessConfig('noDedup', { options: { noop: true } });
@@ -79,10 +79,10 @@ const noDedup = way(
   'The leader crashes before it answers; the client asks again, and one is added twice.',
   { ...retrying, clients: { ...retrying.clients, timeout: 300 * MILLISECOND } },
   700,
-  [100, expireTimer(1)],
-  [220, clientRequest({ type: 'inc', key: 'x' })],
-  [278, crash(1)],
-  [360, expireTimer(2)],
+  [100, expireTimerAction(1)],
+  [220, clientRequestAction({ type: 'inc', key: 'x' })],
+  [278, crashAction(1)],
+  [360, expireTimerAction(2)],
 );
 
-export const otherCounterexamples: readonly Scenario[] = [snapshotRules, leaseDrift, noDedup];
+export const snapshotLeaseSessionCounterexamples: readonly Scenario[] = [snapshotRules, leaseDrift, noDedup];

@@ -5,7 +5,7 @@ import type { Command, Configuration, ServerId } from '../../../engine/cluster-m
  * The label of a configuration entry: the voters, with the change if there is one (123+4 or 123−4), or both halves of a
  * joint configuration (123/345).
  */
-export function membersLabel({ voters, next }: Configuration, before: readonly ServerId[] | null): string {
+export function configurationEntryLabel({ voters, next }: Configuration, before: readonly ServerId[] | null): string {
   if (next !== null) return `${voters.join('')}/${next.join('')}`;
   const come = before === null ? [] : voters.filter((id) => !before.includes(id));
   const gone = before === null ? [] : before.filter((id) => !voters.includes(id));
@@ -20,7 +20,7 @@ export function membersLabel({ voters, next }: Configuration, before: readonly S
  */
 export function logCommandLabel(command: Command, noop: string): string {
   if (command.type === 'noop') return noop;
-  if (command.type === 'configuration') return membersLabel(command.configuration, null);
+  if (command.type === 'configuration') return configurationEntryLabel(command.configuration, null);
   if (command.type === 'opaque') return command.text;
   const { operation } = command;
   switch (operation.type) {

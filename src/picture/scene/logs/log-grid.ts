@@ -1,8 +1,8 @@
 /** The cells of any picture of the logs, for the marks that are drawn over them. */
 import type { Entry, LogIndex, ServerId } from '../../../engine/cluster-model';
-import type { Frame } from '../../../engine/trace/frame';
+import type { Frame } from '../../../engine/trace/frame-types';
 import type { Box } from '../geometry';
-import { columnX, deletedEntryOpacity, type LogColumn, type LogLayout, rowY } from './log-table-layout';
+import { deletedEntryOpacity, type LogColumn, type LogTableLayout, logColumnX, logRowY } from './log-table-layout';
 
 export interface LogGrid {
   /** Null if the index has no column. */
@@ -11,18 +11,18 @@ export interface LogGrid {
   readonly lane: number;
 }
 
-export function tableGrid(layout: LogLayout, columns: readonly LogColumn[]): LogGrid {
+export function logTableGrid(layout: LogTableLayout, columns: readonly LogColumn[]): LogGrid {
   const { cellWidth: width, cellHeight: height } = layout;
   return {
     lane: layout.rowPitch - height,
     cell: (server, index) => {
       const at = columns.findIndex((column) => column.type === 'entry' && column.index === index);
-      return at < 0 ? null : { x: columnX(layout, at), y: rowY(layout, server - 1), width, height };
+      return at < 0 ? null : { x: logColumnX(layout, at), y: logRowY(layout, server - 1), width, height };
     },
   };
 }
 
-export interface LostCell {
+export interface DeletedEntryCell {
   readonly server: ServerId;
   readonly entry: Entry;
   readonly box: Box;
@@ -40,7 +40,11 @@ const LOST_SHIFT = 14;
 const MAX_DELETION_AGE_US = 40_000;
 
 /** The entries that each server deleted last, between its row and the next. They fade only while it plays. */
-export function lostCells({ servers, echoes }: Frame, { cell, lane }: LogGrid, isResting: boolean): LostCell[] {
+export function deletedEntryCells(
+  { servers, echoes }: Frame,
+  { cell, lane }: LogGrid,
+  isResting: boolean,
+): DeletedEntryCell[] {
   const height = Math.max(LOST_HEIGHT, Math.min(26, lane - 8));
   return servers.flatMap(({ id: server }) => {
     const echo = echoes.findLast((one) => one.type === 'truncate' && one.server === server);

@@ -1,8 +1,8 @@
 /** Which log cells a step highlights: those that its caption names, and the evidence for its decision. */
 import type { Entry, LogIndex, ServerId } from '../../../engine/cluster-model';
 import type { DecisionView } from '../../../engine/trace/decision-evidence';
-import type { Frame } from '../../../engine/trace/frame';
-import { evidenceCells, type LogCellPosition } from '../shown-decision';
+import type { Frame } from '../../../engine/trace/frame-types';
+import { decisionEvidenceCells, type LogCellPosition } from '../decision-to-show';
 import { logCommandLabel } from './entry-labels';
 import { entryAtIndex } from './log-table-layout';
 
@@ -42,7 +42,7 @@ export function logHighlightsOf(
       at.flatMap((index) => (entryAtIndex(frame.servers[server - 1].log, index) === null ? [] : { server, index })),
     );
   const servers = named.servers.filter((id) => everybody.includes(id));
-  const evidence = decision === null ? [] : evidenceCells(decision);
+  const evidence = decision === null ? [] : decisionEvidenceCells(decision);
   // For servers in the evidence, highlight only the evidence, not every index that the caption names.
   const others = servers.filter((id) => !evidence.some(({ server }) => server === id));
   const lit = [...evidence, ...cellsOf(servers.length + evidence.length === 0 ? everybody : others, indexes)];
@@ -57,7 +57,7 @@ export function logHighlightsOf(
   const plain = [
     ...(decision?.evidence?.type === 'lastEntries' ? [] : cellsOf(servers, indexes)),
     ...cellsOf(everybody, indexes.filter(isAboutAllCopies)),
-    ...(decision === null ? [] : cellsOf(isCompared ? decisionParties(decision) : everybody, affected)),
+    ...(decision === null ? [] : cellsOf(isCompared ? serversInDecision(decision) : everybody, affected)),
     // Whole logs: all of them, or those of named servers that have none of the named entries.
     ...(named.allLogs ? everybody : others.filter((id) => cellsOf([id], indexes).length === 0)).flatMap((id) =>
       cellsOf([id], range(1, frame.servers[id - 1].log.index)),
@@ -68,7 +68,7 @@ export function logHighlightsOf(
 }
 
 /** The server that decided, and the one that asked. */
-export const decisionParties = ({ server, asker }: DecisionView): ServerId[] =>
+export const serversInDecision = ({ server, asker }: DecisionView): ServerId[] =>
   asker === null ? [server] : [server, asker];
 
 const range = (from: LogIndex, to: LogIndex): LogIndex[] =>

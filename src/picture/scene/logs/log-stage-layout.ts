@@ -1,14 +1,19 @@
 /** The logs as the stage: servers head their rows, and entries are large enough to follow from the back of a hall. */
 
 import type { LogIndex, ServerId } from '../../../engine/cluster-model';
-import type { BallotRow } from '../../../engine/trace/decision-evidence';
-import type { Frame, MessageView } from '../../../engine/trace/frame';
+import type { VoteTallyRow } from '../../../engine/trace/decision-evidence';
+import type { Frame, MessageView } from '../../../engine/trace/frame-types';
 import { clamp } from '../../../engine/utils';
-import { ballotShape, MIN_PIP_RADIUS, MIN_PIP_RADIUS_FOR_DIGIT, type PlacedBallot } from '../ballot-layout';
-import { type ClientTraffic, clientSize, type PlacedClient } from '../client-traffic';
-import { boxAround, type FreeSpace } from '../free-space';
-import { type Box, type Curve, type Point, pointOnCurve, type Size } from '../geometry';
+import { type Box, type Point, pointOnCurve, type QuadraticCurve, type Size } from '../geometry';
+import { boxAround, type LabelPlacer } from '../label-placer';
+import { clientMarkSize, type LatestClientExchange, type PlacedClient } from '../latest-client-exchange';
 import { arePartitioned } from '../time/timeline-lanes';
+import {
+  MIN_VOTE_DOT_RADIUS,
+  MIN_VOTE_DOT_RADIUS_FOR_DIGIT,
+  type PlacedVoteTally,
+  voteTallyShape,
+} from '../vote-tally-layout';
 import type { LogGrid } from './log-grid';
 
 export interface LogStageLayout {
@@ -93,63 +98,72 @@ export function layoutLogStage(size: Size, servers: number, from: LogIndex, to: 
   };
 }
 
-export const cellX = ({ left, pitch, from }: LogStageLayout, index: LogIndex): number => left + (index - from) * pitch;
+export const logStageCellX = ({ left, pitch, from }: LogStageLayout, index: LogIndex): number =>
+  left + (index - from) * pitch;
 
 /** The top of a server's cells. */
-export const rowTop = ({ top, rowPitch }: LogStageLayout, id: ServerId): number => top + (id - 1) * rowPitch;
+export const logStageRowTop = ({ top, rowPitch }: LogStageLayout, id: ServerId): number => top + (id - 1) * rowPitch;
 
 /** The middle of a server's row. */
-export const rowMiddle = (layout: LogStageLayout, id: ServerId): number => rowTop(layout, id) + layout.cell.height / 2;
+export const logStageRowMiddle = (layout: LogStageLayout, id: ServerId): number =>
+  logStageRowTop(layout, id) + layout.cell.height / 2;
 
 export function logStageGrid(layout: LogStageLayout): LogGrid {
   const { from, to, cell, rowPitch } = layout;
   return {
     lane: rowPitch - cell.height,
     cell: (id, index) =>
-      index < from || index > to ? null : { x: cellX(layout, index), y: rowTop(layout, id), ...cell },
+      index < from || index > to ? null : { x: logStageCellX(layout, index), y: logStageRowTop(layout, id), ...cell },
   };
 }
 
 /** The triangle below the next entry that the leader sends to a follower. */
 export function nextIndexMarkerBox(layout: LogStageLayout, id: ServerId, next: LogIndex): Box {
   const half = clamp((layout.rowPitch - layout.cell.height) * 0.36, 3.4, 6);
-  const x = cellX(layout, clamp(next, layout.from, layout.to)) + layout.cell.width / 2;
-  return { x: x - half, y: rowTop(layout, id) + layout.cell.height + 3, width: 2 * half, height: half * 1.6 };
+  const x = logStageCellX(layout, clamp(next, layout.from, layout.to)) + layout.cell.width / 2;
+  return { x: x - half, y: logStageRowTop(layout, id) + layout.cell.height + 3, width: 2 * half, height: half * 1.6 };
 }
 
 /** The votes of a candidate: below its term, or on phones at the start of the lane below its row. */
-export function rowBallot(layout: LogStageLayout, id: ServerId, rows: readonly BallotRow[]): PlacedBallot {
+export function logRowVoteTally(layout: LogStageLayout, id: ServerId, rows: readonly VoteTallyRow[]): PlacedVoteTally {
   const { chips, heads, r, cell, rowPitch } = layout;
-  const shape = ballotShape(
+  const shape = voteTallyShape(
     rows,
-    clamp((rowPitch - cell.height) / rows.length / 2 - 2.5, MIN_PIP_RADIUS, MIN_PIP_RADIUS_FOR_DIGIT),
+    clamp((rowPitch - cell.height) / rows.length / 2 - 2.5, MIN_VOTE_DOT_RADIUS, MIN_VOTE_DOT_RADIUS_FOR_DIGIT),
   );
   const { width, height } = shape;
-  const top = rowTop(layout, id) + cell.height + 1;
+  const top = logStageRowTop(layout, id) + cell.height + 1;
   return { rows, shape, box: { x: heads + r * (chips === null ? 0.7 : 0.9), y: top, width, height } };
 }
 
 /** The client and what it asks or hears, below the gutter. */
-export function clientBelowLogs(layout: LogStageLayout, traffic: ClientTraffic): PlacedClient {
+export function placeClientBelowLogs(layout: LogStageLayout, traffic: LatestClientExchange): PlacedClient {
   const { size, top, rowPitch, servers, heads, r } = layout;
   const font = layout.font - 1;
-  const { width, height } = clientSize(traffic, font);
+  const { width, height } = clientMarkSize(traffic, font);
   const box = { x: 2, y: Math.min(size.height - height - 2, top + servers * rowPitch + 2), width, height };
-  const y = rowMiddle(layout, traffic.server) - r * 0.6;
+  const y = logStageRowMiddle(layout, traffic.server) - r * 0.6;
   const way = { a: { x: 10, y: box.y }, control: { x: 2, y: y - r * 0.5 }, b: { x: heads - r - 1, y } };
   return { ...traffic, font, box, way };
 }
 
 /** The rows after which the network is cut. */
-export function partitionedRows({ network, servers }: Pick<Frame, 'network' | 'servers'>): readonly ServerId[] {
+export function rowsBeforePartitionLines({
+  network,
+  servers,
+}: Pick<Frame, 'network' | 'servers'>): readonly ServerId[] {
   return servers.slice(1).flatMap(({ id }) => (arePartitioned(network, id - 1, id) ? [id - 1] : []));
 }
 
-export const railY = (layout: LogStageLayout, after: ServerId): number =>
-  rowTop(layout, after + 1) - (layout.rowPitch - layout.cell.height) / 2;
+export const partitionLineY = (layout: LogStageLayout, after: ServerId): number =>
+  logStageRowTop(layout, after + 1) - (layout.rowPitch - layout.cell.height) / 2;
 
 /** Where a rail begins: beside the messages, if some of them pass the server that is cut off. */
-export function railX({ heads, r }: LogStageLayout, { network }: Pick<Frame, 'network'>, after: ServerId): number {
+export function partitionLineStartX(
+  { heads, r }: LogStageLayout,
+  { network }: Pick<Frame, 'network'>,
+  after: ServerId,
+): number {
   const ids = network.groups.map((_, i) => i + 1);
   const passes = ids.some(
     (one) => one <= after && ids.some((other) => other > after && !arePartitioned(network, one, other)),
@@ -164,8 +178,8 @@ function wayOf(layout: LogStageLayout, view: MessageView, rails: readonly Server
   if (doom !== 'cut') return { head, end: 1 };
   const step = to > from ? 1 : -1;
   const rail = [...rails].sort((a, b) => step * (a - b)).find((after) => (after + 0.5 - from) * (after + 0.5 - to) < 0);
-  const [start, goal] = [rowMiddle(layout, from), rowMiddle(layout, to)];
-  const stop = rail === undefined ? end : (railY(layout, rail) - start) / (goal - start);
+  const [start, goal] = [logStageRowMiddle(layout, from), logStageRowMiddle(layout, to)];
+  const stop = rail === undefined ? end : (partitionLineY(layout, rail) - start) / (goal - start);
   return { head: (head / Math.max(0.01, end)) * stop, end: stop };
 }
 
@@ -174,7 +188,7 @@ function curveOf(
   { heads, r, rowPitch, servers }: LogStageLayout,
   view: MessageView,
   y: readonly [number, number],
-): Curve {
+): QuadraticCurve {
   const rows = Math.abs(y[0] - y[1]) / rowPitch;
   const x = heads - r - 3;
   const share = (rows + (view.positive === null ? 0.5 : 0)) / (servers - 0.5);
@@ -182,20 +196,20 @@ function curveOf(
   return { a: { x, y: y[0] }, control: { x: x - 2 * depth, y: (y[0] + y[1]) / 2 }, b: { x, y: y[1] } };
 }
 
-export const glyphScaleOf = ({ r }: LogStageLayout): number => Math.max(0.62, r / 34);
+export const logStageGlyphScale = ({ r }: LogStageLayout): number => Math.max(0.62, r / 34);
 
 /** The room that a message needs. */
 const flightSize = (layout: LogStageLayout): Size => ({
-  width: 32 * glyphScaleOf(layout),
-  height: 26 * glyphScaleOf(layout),
+  width: 32 * logStageGlyphScale(layout),
+  height: 26 * logStageGlyphScale(layout),
 });
 
 /** A message on the log stage. */
-export interface LogFlight {
+export interface LogStageMessage {
   readonly view: MessageView;
   /** The centre of its glyph. */
   readonly at: Point;
-  readonly curve: Curve;
+  readonly curve: QuadraticCurve;
   readonly head: number;
   /** It is or will be lost at this point. */
   readonly cross: Point | null;
@@ -206,18 +220,18 @@ export interface LogFlight {
  * @param isStill messages stand half way
  * @param space while paused: messages move aside into this free space
  */
-export function logStageFlights(
+export function logStageMessages(
   layout: LogStageLayout,
   frame: Frame,
   isStill: boolean,
-  space?: FreeSpace,
-): LogFlight[] {
-  const rails = partitionedRows(frame);
+  space?: LabelPlacer,
+): LogStageMessage[] {
+  const rails = rowsBeforePartitionLines(frame);
   const flights = frame.messages
     .filter(({ phase }) => phase !== 'waiting')
     .map((view) => {
       const { head, end } = wayOf(layout, view, rails, isStill);
-      const curve = curveOf(layout, view, [rowMiddle(layout, view.from), rowMiddle(layout, view.to)]);
+      const curve = curveOf(layout, view, [logStageRowMiddle(layout, view.from), logStageRowMiddle(layout, view.to)]);
       const isLost = view.doom === 'cut' || frame.servers[view.to - 1].status === 'crashed';
       return { view, curve, head, end, at: pointOnCurve(curve, head), cross: isLost ? pointOnCurve(curve, end) : null };
     });

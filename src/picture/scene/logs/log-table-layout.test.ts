@@ -3,25 +3,25 @@ import { describe, expect, test } from 'vitest';
 import { appendToLog, EMPTY_LOG, entryAt, type Log } from '../../../engine/cluster-model';
 import { createRaftRun, defaultRunConfig } from '../../../engine/sim';
 import { frameAt } from '../../../engine/trace/frame-at';
-import { createTrace } from '../../../engine/trace/history';
-import { viewpointLeader } from '../geometry';
+import { createTrace } from '../../../engine/trace/trace-operations';
+import { leaderWhoseIndexesAreShown } from '../geometry';
 import { logCommandLabel } from './entry-labels';
 import {
   columnEntries,
-  columnX,
-  commitLine,
+  commitIndexLinePath,
   deletedEntryOpacity,
-  edgeX,
   firstDivergingIndex,
-  indexToShow,
-  indexX,
   type LogColumn,
   lastMatchingIndex,
   logColumns,
-  logLayout,
+  logColumnX,
+  logIndexCenterX,
+  logIndexRightEdgeX,
+  logIndexToKeepVisible,
+  logRowY,
+  logTableLayout,
   longestLogIndex,
-  maxFirstIndex,
-  rowY,
+  maxLogScrollIndex,
 } from './log-table-layout';
 
 const log = (...terms: number[]): Log =>
@@ -107,7 +107,7 @@ describe('columns', () => {
     fc.assert(
       fc.property(extent, (one) => {
         const start = Math.max(one.floor, one.start ?? 1);
-        fc.pre(one.last + 1 > one.room && start < maxFirstIndex(one.last, one.room));
+        fc.pre(one.last + 1 > one.room && start < maxLogScrollIndex(one.last, one.room));
         expect(logColumns({ ...one, start })).toContainEqual({ type: 'entry', index: start });
       }),
     );
@@ -155,51 +155,51 @@ describe('layout', () => {
   test('keeps rows and columns inside and apart', () => {
     fc.assert(
       fc.property(layouts, ({ width, height, servers, compact }) => {
-        const layout = logLayout(width, height, servers, compact);
+        const layout = logTableLayout(width, height, servers, compact);
         expect(layout.cellWidth).toBeLessThan(layout.pitch);
         expect(layout.cellHeight).toBeLessThan(layout.rowPitch);
-        expect(columnX(layout, layout.room - 1) + layout.cellWidth).toBeLessThanOrEqual(width);
-        expect(rowY(layout, servers - 1) + layout.rowPitch).toBeLessThanOrEqual(height + 1);
+        expect(logColumnX(layout, layout.room - 1) + layout.cellWidth).toBeLessThanOrEqual(width);
+        expect(logRowY(layout, servers - 1) + layout.rowPitch).toBeLessThanOrEqual(height + 1);
       }),
     );
   });
 
   test('puts the term above the command if there is height, and only terms where commands have no room', () => {
-    expect(logLayout(388, 300, 5, false).style).toBe('stacked');
-    expect(logLayout(388, 230, 9, false).style).toBe('inline');
-    expect(logLayout(358, 190, 5, true)).toMatchObject({ style: 'inline', room: 6 });
-    expect(logLayout(300, 190, 5, true).style).toBe('number');
+    expect(logTableLayout(388, 300, 5, false).style).toBe('stacked');
+    expect(logTableLayout(388, 230, 9, false).style).toBe('inline');
+    expect(logTableLayout(358, 190, 5, true)).toMatchObject({ style: 'inline', room: 6 });
+    expect(logTableLayout(300, 190, 5, true).style).toBe('number');
     for (const pledged of ['promised', 'its epoch', '已承诺', '所在纪元']) {
-      const { style, cellWidth } = logLayout(358, 190, 5, true, 0, true, pledged);
+      const { style, cellWidth } = logTableLayout(358, 190, 5, true, 0, true, pledged);
       expect(style, pledged).toBe('inline');
-      expect(cellWidth, pledged).toBeGreaterThanOrEqual(logLayout(358, 190, 5, true, 0, true).cellWidth);
+      expect(cellWidth, pledged).toBeGreaterThanOrEqual(logTableLayout(358, 190, 5, true, 0, true).cellWidth);
     }
     // A question about a log needs all of it.
-    expect(logLayout(358, 190, 5, true, 6)).toMatchObject({ style: 'inline', room: 6 });
-    expect(logLayout(358, 190, 5, true, 9)).toMatchObject({ style: 'number', room: 9 });
-    expect(logLayout(388, 300, 5, false).room).toBe(7);
+    expect(logTableLayout(358, 190, 5, true, 6)).toMatchObject({ style: 'inline', room: 6 });
+    expect(logTableLayout(358, 190, 5, true, 9)).toMatchObject({ style: 'number', room: 9 });
+    expect(logTableLayout(388, 300, 5, false).room).toBe(7);
   });
 
   test('puts indexes in their columns or gaps, and nowhere beyond the end', () => {
-    const layout = logLayout(388, 300, 5, false);
+    const layout = logTableLayout(388, 300, 5, false);
     const columns = logColumns({ last: 30, room: layout.room, start: null, keep: 0, focus: null });
-    expect(indexX(layout, columns, 30)).toBe(columnX(layout, 5) + layout.cellWidth / 2);
-    expect(indexX(layout, columns, 3)).toBe(columnX(layout, 0) + layout.cellWidth / 2);
-    expect(indexX(layout, columns, 99)).toBeNull();
-    expect(edgeX(layout, columns, 0)).toBeLessThan(layout.left);
-    expect(edgeX(layout, columns, 30)).toBeGreaterThan(columnX(layout, 5) + layout.cellWidth);
-    expect(edgeX(layout, columns, 30)).toBeLessThan(columnX(layout, 6));
-    expect(edgeX(layout, columns, 2)).toBe(columnX(layout, 0) + 3);
+    expect(logIndexCenterX(layout, columns, 30)).toBe(logColumnX(layout, 5) + layout.cellWidth / 2);
+    expect(logIndexCenterX(layout, columns, 3)).toBe(logColumnX(layout, 0) + layout.cellWidth / 2);
+    expect(logIndexCenterX(layout, columns, 99)).toBeNull();
+    expect(logIndexRightEdgeX(layout, columns, 0)).toBeLessThan(layout.left);
+    expect(logIndexRightEdgeX(layout, columns, 30)).toBeGreaterThan(logColumnX(layout, 5) + layout.cellWidth);
+    expect(logIndexRightEdgeX(layout, columns, 30)).toBeLessThan(logColumnX(layout, 6));
+    expect(logIndexRightEdgeX(layout, columns, 2)).toBe(logColumnX(layout, 0) + 3);
   });
 
   test('draws one stepped line, interrupted by partitions and crashed servers', () => {
-    const layout = logLayout(388, 300, 4, false);
+    const layout = logTableLayout(388, 300, 4, false);
     const count = (path: string, letter: string) => path.split(letter).length - 1;
-    const whole = commitLine(layout, [100, 100, 150, 150], [false, false, false, false]);
+    const whole = commitIndexLinePath(layout, [100, 100, 150, 150], [false, false, false, false]);
     expect(count(whole, 'M')).toBe(1);
     expect(count(whole, 'H')).toBe(3);
-    expect(count(commitLine(layout, [100, 100, 150, 150], [false, true, false, false]), 'M')).toBe(2);
-    expect(count(commitLine(layout, [100, null, 150, 150], [false, false, false, false]), 'M')).toBe(2);
+    expect(count(commitIndexLinePath(layout, [100, 100, 150, 150], [false, true, false, false]), 'M')).toBe(2);
+    expect(count(commitIndexLinePath(layout, [100, null, 150, 150], [false, false, false, false]), 'M')).toBe(2);
   });
 });
 
@@ -213,18 +213,18 @@ describe('what servers know', () => {
 
   test('shows the view of the selected leader, else that of the leader of the highest term', () => {
     const leader = frame.servers.find(({ role }) => role === 'leader')!;
-    expect(viewpointLeader(frame.servers, null)).toBe(leader);
+    expect(leaderWhoseIndexesAreShown(frame.servers, null)).toBe(leader);
     const old = { ...frame.servers.find((server) => server !== leader)!, role: 'leader' as const, term: 0 };
     const two = frame.servers.map((server) => (server.id === old.id ? old : server));
-    expect(viewpointLeader(two, null)).toBe(leader);
-    expect(viewpointLeader(two, old.id)).toBe(old);
-    expect(viewpointLeader([], null)).toBeNull();
+    expect(leaderWhoseIndexesAreShown(two, null)).toBe(leader);
+    expect(leaderWhoseIndexesAreShown(two, old.id)).toBe(old);
+    expect(leaderWhoseIndexesAreShown([], null)).toBeNull();
   });
 
   test('finds no difference in a calm cluster', () => {
     expect(firstDivergingIndex(frame.servers)).toBeNull();
     expect(longestLogIndex(frame)).toBeGreaterThan(5);
-    expect(indexToShow(frame.servers, 7)).toBeLessThanOrEqual(longestLogIndex(frame));
+    expect(logIndexToKeepVisible(frame.servers, 7)).toBeLessThanOrEqual(longestLogIndex(frame));
   });
 
   test('finds the first entry that the leader does not have', () => {
@@ -251,7 +251,7 @@ test('lost entries fade', () => {
 });
 
 test('a small table has wider cells for long numbers, unless that leaves too few columns', () => {
-  expect(logLayout(610, 160, 5, true).cellWidth).toBeLessThan(52);
-  expect(logLayout(610, 160, 5, true, 0, true).cellWidth).toBeGreaterThanOrEqual(52);
-  expect(logLayout(358, 160, 5, true, 0, true)).toEqual(logLayout(358, 160, 5, true));
+  expect(logTableLayout(610, 160, 5, true).cellWidth).toBeLessThan(52);
+  expect(logTableLayout(610, 160, 5, true, 0, true).cellWidth).toBeGreaterThanOrEqual(52);
+  expect(logTableLayout(358, 160, 5, true, 0, true)).toEqual(logTableLayout(358, 160, 5, true));
 });

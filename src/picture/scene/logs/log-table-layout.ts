@@ -1,9 +1,14 @@
 /** The layout of the log table, and the choice of columns for long logs. Lengths are CSS pixels. */
 
 import type { Entry, Log, LogIndex, ServerId } from '../../../engine/cluster-model';
-import { AFTERGLOW_TIME, type Frame, type ServerView, type StoredStateView } from '../../../engine/trace/frame';
+import {
+  EVENT_HIGHLIGHT_DURATION,
+  type Frame,
+  type ServerView,
+  type StoredStateView,
+} from '../../../engine/trace/frame-types';
 import { clamp } from '../../../engine/utils';
-import { estimateTextWidth, viewpointLeader } from '../geometry';
+import { estimateTextWidth, leaderWhoseIndexesAreShown } from '../geometry';
 
 /** `gap` stands for the entries from `from` to `to`, which have no columns. */
 export type LogColumn =
@@ -13,7 +18,7 @@ export type LogColumn =
 /** The content of a cell: term above command, both in one line, or only the term. */
 type CellStyle = 'stacked' | 'inline' | 'number';
 
-export interface LogLayout {
+export interface LogTableLayout {
   readonly style: CellStyle;
   /** The width of a column between the names and the entries. */
   readonly aside: number;
@@ -53,7 +58,7 @@ const HEADER_HEIGHT_PX = 22;
  * @param longNumbers entries have numbers such as 1.1, for which cells are wider if there is room
  * @param pledged the head of a column for what servers have promised, which belongs to no entry
  */
-export function logLayout(
+export function logTableLayout(
   width: number,
   height: number,
   servers: number,
@@ -61,7 +66,7 @@ export function logLayout(
   wanted = 0,
   longNumbers = false,
   pledged = '',
-): LogLayout {
+): LogTableLayout {
   const rowPitch = clamp(Math.floor((height - HEADER_HEIGHT_PX - 4) / servers), 20, compact ? 33 : 53);
   const foot = rowPitch >= 40 ? ROW_FOOTER_PX : SMALL_ROW_FOOTER_PX;
   const cellHeight = Math.max(14, Math.min(compact ? 27 : 36, rowPitch - foot + (compact ? 3 : 0)));
@@ -92,14 +97,14 @@ export function logLayout(
 }
 
 /** Logs that fit into this many columns get wider cells in a wide table. */
-export const FEW_COLUMNS = 7;
+export const MAX_COLUMNS_FOR_WIDE_CELLS = 7;
 
 /** The same table with few columns, if it has room for many more. */
-export function widenLogLayout(layout: LogLayout): LogLayout {
+export function widenLogTableLayout(layout: LogTableLayout): LogTableLayout {
   const { room, pitch, cellWidth } = layout;
-  if (room < FEW_COLUMNS * 1.5) return layout;
-  const wider = Math.floor(Math.min(2 * pitch, (pitch * room) / FEW_COLUMNS));
-  return { ...layout, room: FEW_COLUMNS, pitch: wider, cellWidth: wider - (pitch - cellWidth) };
+  if (room < MAX_COLUMNS_FOR_WIDE_CELLS * 1.5) return layout;
+  const wider = Math.floor(Math.min(2 * pitch, (pitch * room) / MAX_COLUMNS_FOR_WIDE_CELLS));
+  return { ...layout, room: MAX_COLUMNS_FOR_WIDE_CELLS, pitch: wider, cellWidth: wider - (pitch - cellWidth) };
 }
 
 interface LogExtent {
@@ -126,7 +131,7 @@ interface LogExtent {
  */
 export function logColumns({ last, room, start, keep, focus, floor = 1 }: LogExtent): LogColumn[] {
   if (last + 2 - floor <= room) return entries(floor, floor + room - 1);
-  const first = maxFirstIndex(last, room);
+  const first = maxLogScrollIndex(last, room);
   if (start !== null && start < first) return scrolledColumns(Math.max(floor, start), last + 1, room, floor);
   if (keep > 0 && keep < first) return scrolledColumns(Math.max(floor, keep), last + 1, room, floor);
   if (focus === null || focus.to >= first || focus.to < floor || room < 7)
@@ -135,14 +140,14 @@ export function logColumns({ last, room, start, keep, focus, floor = 1 }: LogExt
 }
 
 /** The index to keep visible: the leader's commitIndex, or a later one if the end of its log would be cut off. */
-export function indexToShow(servers: readonly ServerView[], room: number): LogIndex {
-  const leader = viewpointLeader(servers, null);
+export function logIndexToKeepVisible(servers: readonly ServerView[], room: number): LogIndex {
+  const leader = leaderWhoseIndexesAreShown(servers, null);
   if (leader === null) return 0;
   return Math.max(1, leader.commitIndex, leader.log.index + 4 - room);
 }
 
 /** The largest first index that still fills the table. */
-export function maxFirstIndex(last: LogIndex, room: number): LogIndex {
+export function maxLogScrollIndex(last: LogIndex, room: number): LogIndex {
   return Math.max(1, last + 1 - room + 2);
 }
 
@@ -189,7 +194,7 @@ export function columnEntries(log: Log, columns: readonly LogColumn[]): (Entry |
 }
 
 /** How a row shows entries without columns: if its log ends among them, it says where. */
-export const gapText = (from: LogIndex, to: LogIndex, { index }: Log): string =>
+export const collapsedEntriesText = (from: LogIndex, to: LogIndex, { index }: Log): string =>
   index < from ? '' : index < to ? `…${index}` : '⋯';
 
 /** The entry at an index; null if the log does not have it. */
@@ -198,7 +203,7 @@ export function entryAtIndex(log: Log, index: LogIndex): Entry | null {
 }
 
 /** The status of an entry on a server: from `stored` if the protocol sets it, else from term and commitIndex. */
-export function storedAt(
+export function entryStorageStatus(
   { stored, commitIndex }: Pick<ServerView, 'stored' | 'commitIndex'>,
   entry: Entry,
 ): StoredStateView {
@@ -217,7 +222,7 @@ const MAX_LOOKBACK_ENTRIES = 4000;
 /**
  * The voters before a configuration entry: from the previous one, or the initial voters. Null if it is too far back.
  */
-export function votersBefore(entry: Entry, firstVoters: readonly ServerId[]): readonly ServerId[] | null {
+export function votersBeforeEntry(entry: Entry, firstVoters: readonly ServerId[]): readonly ServerId[] | null {
   let one = entry.previous;
   for (let i = 0; i < MAX_LOOKBACK_ENTRIES; i++) {
     if (one === null || one.index === 0) return firstVoters;
@@ -260,7 +265,8 @@ function lastUpTo(log: Entry | null, index: LogIndex): Entry | null {
 /** The first difference between a log and the leader's, or the longest log if there is no leader. */
 export function firstDivergingIndex(servers: readonly ServerView[]): { from: LogIndex; to: LogIndex } | null {
   const reference =
-    viewpointLeader(servers, null)?.log ?? servers.map(({ log }) => log).reduce((a, b) => (b.index > a.index ? b : a));
+    leaderWhoseIndexesAreShown(servers, null)?.log ??
+    servers.map(({ log }) => log).reduce((a, b) => (b.index > a.index ? b : a));
   let found: { from: LogIndex; to: LogIndex } | null = null;
   for (const { log } of servers) {
     const from = lastMatchingIndex(log, reference) + 1;
@@ -274,28 +280,28 @@ export function longestLogIndex(frame: Frame): LogIndex {
   return frame.servers.reduce((most, { log }) => Math.max(most, log.index), 0);
 }
 
-export function columnX(layout: LogLayout, column: number): number {
+export function logColumnX(layout: LogTableLayout, column: number): number {
   return layout.left + column * layout.pitch;
 }
 
 /** The centre of the column, or of the gap, that contains an index; null beyond the end. */
-export function indexX(layout: LogLayout, columns: readonly LogColumn[], index: LogIndex): number | null {
+export function logIndexCenterX(layout: LogTableLayout, columns: readonly LogColumn[], index: LogIndex): number | null {
   if (index < (columns[0]?.type === 'entry' ? columns[0].index : 1)) {
     return columns[0]?.type === 'entry' && columns[0].index === index + 1 ? layout.left - 8 : null;
   }
   const at = columnOf(columns, index);
-  return at < 0 ? null : columnX(layout, at) + layout.cellWidth / 2;
+  return at < 0 ? null : logColumnX(layout, at) + layout.cellWidth / 2;
 }
 
 /** The edge to the right of an index, where the commitIndex line is. Within a gap, near its start. */
-export function edgeX(layout: LogLayout, columns: readonly LogColumn[], index: LogIndex): number {
+export function logIndexRightEdgeX(layout: LogTableLayout, columns: readonly LogColumn[], index: LogIndex): number {
   const half = (layout.pitch - layout.cellWidth) / 2;
   if (index <= 0) return layout.left - half;
   const at = columnOf(columns, index);
-  if (at < 0) return columnX(layout, isBefore(columns, index) ? 0 : columns.length) - half;
+  if (at < 0) return logColumnX(layout, isBefore(columns, index) ? 0 : columns.length) - half;
   const column = columns[at];
-  if (column.type === 'gap' && index < column.to) return columnX(layout, at) + 3;
-  return columnX(layout, at + 1) - half;
+  if (column.type === 'gap' && index < column.to) return logColumnX(layout, at) + 3;
+  return logColumnX(layout, at + 1) - half;
 }
 
 function isBefore([first]: readonly LogColumn[], index: LogIndex): boolean {
@@ -308,7 +314,7 @@ function columnOf(columns: readonly LogColumn[], index: LogIndex): number {
   );
 }
 
-export function rowY(layout: LogLayout, row: number): number {
+export function logRowY(layout: LogTableLayout, row: number): number {
   return layout.top + row * layout.rowPitch;
 }
 
@@ -316,13 +322,17 @@ export function rowY(layout: LogLayout, row: number): number {
  * The stepped line through the servers' commitIndexes, from top to bottom. `edges` are the positions in each row, null
  * for none. `breaks[i]` interrupts the line between row i and the next.
  */
-export function commitLine(layout: LogLayout, edges: readonly (number | null)[], breaks: readonly boolean[]): string {
+export function commitIndexLinePath(
+  layout: LogTableLayout,
+  edges: readonly (number | null)[],
+  breaks: readonly boolean[],
+): string {
   const parts: string[] = [];
   const over = Math.min(6, (layout.rowPitch - layout.cellHeight) / 2);
   edges.forEach((x, row) => {
     if (x === null) return;
     const joined = row > 0 && edges[row - 1] !== null && !breaks[row - 1];
-    const top = rowY(layout, row);
+    const top = logRowY(layout, row);
     // Below the triangles, so that the line does not cross them.
     const turn = top - (layout.rowPitch < 40 ? 2 : 3.5);
     parts.push(joined ? `V${turn}H${x}` : `M${x} ${top - over}`);
@@ -333,5 +343,5 @@ export function commitLine(layout: LogLayout, edges: readonly (number | null)[],
 
 /** The opacity of a deleted entry, from 1 to 0, `age` microseconds after its deletion. */
 export function deletedEntryOpacity(age: number): number {
-  return clamp(1 - age / AFTERGLOW_TIME, 0, 1);
+  return clamp(1 - age / EVENT_HIGHLIGHT_DURATION, 0, 1);
 }

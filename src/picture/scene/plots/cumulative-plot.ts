@@ -26,7 +26,7 @@ interface CumulativeNote {
   readonly lines: readonly string[];
 }
 
-export interface CumulativeScene {
+export interface CumulativePlotLayout {
   readonly box: PlotBox;
   readonly x: PlotAxis;
   /** In percent, from 0 to 100. */
@@ -39,13 +39,13 @@ export interface CumulativeScene {
 }
 
 /** @param limit trials were stopped after this time */
-export function cumulativeScene(
+export function cumulativePlotLayout(
   lines: readonly CumulativeLine[],
   references: readonly ReferenceLine[],
   box: PlotBox,
   limit: number,
   note: CumulativeNote | null = null,
-): CumulativeScene {
+): CumulativePlotLayout {
   const ours = lines.flatMap(({ sorted }) => (sorted.length === 0 ? [] : [sorted[0], sorted[sorted.length - 1]]));
   const theirs = references.flatMap(({ curve }) => curve.map(([, value]) => Math.min(value, limit)));
   const [low, high] = logarithmicDomain([...ours, ...theirs]);

@@ -149,7 +149,7 @@ function sample(points: readonly PlotPoint[]): PlotPoint[] {
 }
 
 /** A point that the pointer can select. */
-export interface PlotSpot {
+export interface SelectablePlotPoint {
   readonly x: number;
   readonly y: number;
 }
@@ -157,7 +157,7 @@ export interface PlotSpot {
 const LINE_HEIGHT_PX = 19;
 
 /** Where the description of a spot stands: the baseline of its first line, its side, and what it covers. */
-export function placePlotTooltip({ x, y }: PlotSpot, lines: readonly string[], frame: PlotBox) {
+export function placePlotTooltip({ x, y }: SelectablePlotPoint, lines: readonly string[], frame: PlotBox) {
   const isRight = x < frame.right * 0.64;
   const height = lines.length * LINE_HEIGHT_PX;
   const top = y < frame.bottom - height - 20 ? y + 26 : y - height - 2;
@@ -168,7 +168,12 @@ export function placePlotTooltip({ x, y }: PlotSpot, lines: readonly string[], f
 }
 
 /** The index of the nearest spot, or -1 if none is within reach. */
-export function nearestSpot(spots: readonly PlotSpot[], x: number, y: number, reach: number): number {
+export function nearestPlotPointIndex(
+  spots: readonly SelectablePlotPoint[],
+  x: number,
+  y: number,
+  reach: number,
+): number {
   let best = -1;
   let least = reach * reach;
   for (const [i, spot] of spots.entries()) {

@@ -25,20 +25,20 @@ interface DotColumn {
   readonly median: number | null;
 }
 
-export interface DotsScene {
+export interface DotPlotLayout {
   readonly box: PlotBox;
   readonly y: PlotAxis;
   readonly columns: readonly DotColumn[];
 }
 
 /** The axis that all small multiples share. */
-export function valueAxis(values: readonly number[], box: PlotBox): PlotAxis {
+export function sharedValueAxis(values: readonly number[], box: PlotBox): PlotAxis {
   const range = [box.bottom, box.top] as const;
   if (values.length > 0 && needsLogarithmicAxis(values)) return logarithmicAxis(...logarithmicDomain(values), range);
   return linearAxis(0, Math.max(1e-9, ...values), range, 5);
 }
 
-export function dotsScene(groups: readonly DotGroup[], box: PlotBox, y: PlotAxis): DotsScene {
+export function dotPlotLayout(groups: readonly DotGroup[], box: PlotBox, y: PlotAxis): DotPlotLayout {
   const step = (box.right - box.left) / Math.max(1, groups.length);
   const width = Math.min(56, step * 0.72);
   const columns = groups.map(({ id, values, median }, i): DotColumn => {

@@ -1,5 +1,5 @@
-export { cumulativeScene } from './cumulative-plot';
-export { nearestSpot } from './curve-labels';
-export { dotJitter, dotsScene, valueAxis } from './dot-plot';
-export { linearAxis, logarithmicAxis, tickRows } from './plot-axis';
-export { trendScene } from './trend-plot';
+export { cumulativePlotLayout } from './cumulative-plot';
+export { nearestPlotPointIndex } from './curve-labels';
+export { dotJitter, dotPlotLayout, sharedValueAxis } from './dot-plot';
+export { linearAxis, logarithmicAxis, tickLabelRows } from './plot-axis';
+export { trendPlotLayout } from './trend-plot';

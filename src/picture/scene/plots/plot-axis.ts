@@ -70,7 +70,7 @@ const GAP = 8;
 /**
  * The row of each tick's text: 0, or 1 if it would touch its neighbour in the first row; null if it fits in neither.
  */
-export function tickRows(ticks: readonly PlotTick[], text: (value: number) => string): (0 | 1 | null)[] {
+export function tickLabelRows(ticks: readonly PlotTick[], text: (value: number) => string): (0 | 1 | null)[] {
   const ends = [Number.NEGATIVE_INFINITY, Number.NEGATIVE_INFINITY];
   return ticks.map(({ value, at, labelled }) => {
     if (!labelled) return null;

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import {
-  cumulativeScene,
+  cumulativePlotLayout,
   dotJitter,
-  dotsScene,
+  dotPlotLayout,
   linearAxis,
   logarithmicAxis,
-  nearestSpot,
-  tickRows,
-  trendScene,
-  valueAxis,
+  nearestPlotPointIndex,
+  sharedValueAxis,
+  tickLabelRows,
+  trendPlotLayout,
 } from '.';
 import { placePlotTooltip } from './curve-labels';
 
@@ -34,9 +34,9 @@ describe('texts below an axis', () => {
   const ticks = [0, 40, 80, 200].map((at, value) => ({ value, at, labelled: value !== 3 }));
 
   it('use a second row where they would touch, and are left out if that is full', () => {
-    expect(tickRows(ticks, () => '1')).toEqual([0, 0, 0, null]);
-    expect(tickRows(ticks, () => '170 毫秒')).toEqual([0, 1, 0, null]);
-    expect(tickRows(ticks, () => 'leader in São Paulo')).toEqual([0, 1, null, null]);
+    expect(tickLabelRows(ticks, () => '1')).toEqual([0, 0, 0, null]);
+    expect(tickLabelRows(ticks, () => '170 毫秒')).toEqual([0, 1, 0, null]);
+    expect(tickLabelRows(ticks, () => 'leader in São Paulo')).toEqual([0, 1, null, null]);
   });
 });
 
@@ -44,7 +44,7 @@ describe('cumulative curves', () => {
   const line = { id: 'a', name: 'a line', sorted: [100, 200, 200, 400], count: 8 };
 
   it('rise at the value of each trial, and end with the last finished one', () => {
-    const { lines, y, x } = cumulativeScene([line], [], BOX, 1000);
+    const { lines, y, x } = cumulativePlotLayout([line], [], BOX, 1000);
     const points = lines[0].path
       .split(/[ML]/)
       .filter(Boolean)
@@ -66,10 +66,10 @@ describe('cumulative curves', () => {
         [1, 2000],
       ] as const,
     };
-    const scene = cumulativeScene([{ ...line, sorted: [] }], [reference], BOX, 1000);
+    const scene = cumulativePlotLayout([{ ...line, sorted: [] }], [reference], BOX, 1000);
     expect(scene.flat).toEqual(['a']);
     expect(scene.references[0].points).toHaveLength(2);
-    expect(cumulativeScene([{ ...line, sorted: [], count: 0 }], [], BOX, 1000).flat).toEqual([]);
+    expect(cumulativePlotLayout([{ ...line, sorted: [], count: 0 }], [], BOX, 1000).flat).toEqual([]);
   });
 
   it('have labels inside the frame that do not overlap', () => {
@@ -80,7 +80,7 @@ describe('cumulative curves', () => {
       sorted: Array.from({ length: 100 }, (_, k) => 100 + i * 8 + k * 3),
       count: 100,
     }));
-    const { labels, x, y } = cumulativeScene(lines, [], BOX, 10_000);
+    const { labels, x, y } = cumulativePlotLayout(lines, [], BOX, 10_000);
     expect(labels.map(({ id }) => id)).toEqual(names);
     // A note about a point stands where a label would: the label goes elsewhere.
     const note = { value: 240, share: 0.35, lines: ['half of all elections', 'end within 240 ms'] };
@@ -91,7 +91,7 @@ describe('cumulative curves', () => {
       base > covers.y &&
       base - 14 < covers.y + covers.height;
     expect(labels.some(isCovered)).toBe(true);
-    expect(cumulativeScene(lines, [], BOX, 10_000, note).labels.some(isCovered)).toBe(false);
+    expect(cumulativePlotLayout(lines, [], BOX, 10_000, note).labels.some(isCovered)).toBe(false);
     for (const [i, one] of labels.entries()) {
       expect(one.y).toBeGreaterThan(BOX.top);
       expect(one.y).toBeLessThan(BOX.bottom + 8);
@@ -131,7 +131,7 @@ describe('labels of close curves', () => {
 
   it('stand on the side of their own', () => {
     const frame = { left: 54, right: 810, top: 40, bottom: 298 };
-    const { labels } = cumulativeScene(lines, [{ id: 'paper', curve: [[1, 80_000]] }], frame, 100_000);
+    const { labels } = cumulativePlotLayout(lines, [{ id: 'paper', curve: [[1, 80_000]] }], frame, 100_000);
     const sideOf = (name: string) =>
       labels.filter(({ id }) => id === name).map(({ x, to }) => (x < to[0] ? 'left' : 'right'));
     expect(sideOf('150–200 ms')).toEqual(['left']);
@@ -144,7 +144,7 @@ describe('trends', () => {
 
   it('have a mark with its spread for each measured value', () => {
     const line = { id: 'a', name: 'a', points: [point(0, 10), point(10, Number.NaN), point(20, 40)] };
-    const { lines, x } = trendScene([line], [0, 10, 20], BOX, false, null);
+    const { lines, x } = trendPlotLayout([line], [0, 10, 20], BOX, false, null);
     expect(lines[0].marks.map(({ index }) => index)).toEqual([0, 2]);
     expect(lines[0].marks[0].x).toBe(x.of(0));
     expect(lines[0].marks[1].low).toBeGreaterThan(lines[0].marks[1].y);
@@ -152,7 +152,7 @@ describe('trends', () => {
   });
 
   it('have evenly spaced places without a line, and sizes on a log axis', () => {
-    const places = trendScene(
+    const places = trendPlotLayout(
       [{ id: 'a', name: 'a', points: [1, 2, 4].map((x) => point(x, 5)) }],
       [1, 2, 4],
       BOX,
@@ -162,7 +162,7 @@ describe('trends', () => {
     const [one, two, three] = places.lines[0].marks;
     expect(two.x - one.x).toBe(three.x - two.x);
     expect(places.lines[0].path).toBe('');
-    const sizes = trendScene(
+    const sizes = trendPlotLayout(
       [{ id: 'a', name: 'a', points: [1, 30, 900].map((x) => point(x, x)) }],
       [1, 30, 900],
       BOX,
@@ -173,7 +173,13 @@ describe('trends', () => {
   });
 
   it('show differences near 100%', () => {
-    const { y } = trendScene([{ id: 'a', name: 'a', points: [point(3, 88), point(9, 97)] }], [3, 9], BOX, false, 100);
+    const { y } = trendPlotLayout(
+      [{ id: 'a', name: 'a', points: [point(3, 88), point(9, 97)] }],
+      [3, 9],
+      BOX,
+      false,
+      100,
+    );
     expect(y.ticks[0].value).toBeGreaterThanOrEqual(70);
     expect(y.ticks.at(-1)?.value).toBe(100);
   });
@@ -181,8 +187,8 @@ describe('trends', () => {
 
 describe('dots', () => {
   it('show each finished trial in the column of its group', () => {
-    const y = valueAxis([0, 10], BOX);
-    const { columns } = dotsScene(
+    const y = sharedValueAxis([0, 10], BOX);
+    const { columns } = dotPlotLayout(
       [
         { id: 'a', values: [1, null, 3], median: 3 },
         { id: 'b', values: [], median: Number.NaN },
@@ -205,6 +211,6 @@ it('the nearest spot within reach is selected', () => {
     { x: 0, y: 0 },
     { x: 10, y: 0 },
   ];
-  expect(nearestSpot(spots, 7, 1, 20)).toBe(1);
-  expect(nearestSpot(spots, 70, 1, 20)).toBe(-1);
+  expect(nearestPlotPointIndex(spots, 7, 1, 20)).toBe(1);
+  expect(nearestPlotPointIndex(spots, 70, 1, 20)).toBe(-1);
 });

@@ -36,7 +36,7 @@ interface TrendMark {
   readonly index: number;
 }
 
-export interface TrendScene {
+export interface TrendPlotLayout {
   readonly box: PlotBox;
   readonly x: PlotAxis;
   readonly y: PlotAxis;
@@ -49,13 +49,13 @@ export interface TrendScene {
  * @param places the values are names of places, without distances
  * @param top the largest possible value; null if there is none
  */
-export function trendScene(
+export function trendPlotLayout(
   lines: readonly TrendLine[],
   xs: readonly number[],
   box: PlotBox,
   places: boolean,
   top: number | null,
-): TrendScene {
+): TrendPlotLayout {
   const x = xAxis(xs, box, places);
   const y = yAxis(lines, box, top);
   // Marks of different lines at the same value are next to each other.

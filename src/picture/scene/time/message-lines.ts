@@ -1,12 +1,12 @@
 /** Converts transitions to the slanted lines of messages. Times are microseconds of virtual time. */
 
 import type { ServerId } from '../../../engine/cluster-model';
-import { transitionsBetween } from '../../../engine/trace/history';
-import { flightAppearance, type MessageLineKind } from '../../../engine/trace/message-kinds';
-import type { KeyMomentType, Trace } from '../../../engine/trace/trace';
+import { flightAppearance, type ServerMessageKind } from '../../../engine/trace/message-kinds';
+import { transitionsBetween } from '../../../engine/trace/trace-operations';
+import type { KeyMomentType, Trace } from '../../../engine/trace/trace-types';
 import { clamp } from '../../../engine/utils';
 import { type TimeAxis, type TimeWindow, timeToX } from './time-axis';
-import { railBlockingMessage } from './timeline-lanes';
+import { laneWherePartitionStopsMessage } from './timeline-lanes';
 
 type Transition = Trace['tail'][number];
 type Flight = NonNullable<Transition['flight']>;
@@ -15,7 +15,7 @@ export interface MessageLine {
   readonly key: number;
   readonly from: ServerId;
   readonly to: ServerId;
-  readonly kind: MessageLineKind;
+  readonly kind: ServerMessageKind;
   readonly response: boolean;
   /** Whether a response grants the vote or reports success; null for requests. */
   readonly positive: boolean | null;
@@ -52,7 +52,11 @@ export function trackMessageLines(
 ): void {
   const { flight, kind, at } = transition;
   const done = (line: MessageLine) =>
-    ended(line.fate === 'lost' ? { ...line, rail: railBlockingMessage(trace.run, at, line.from, line.to) } : line);
+    ended(
+      line.fate === 'lost'
+        ? { ...line, rail: laneWherePartitionStopsMessage(trace.run, at, line.from, line.to) }
+        : line,
+    );
   if (flight !== null && (kind === 'deliver' || kind === 'wait')) finish(trace.kit, book, flight, at, 'arrived', done);
   if (flight !== null && kind === 'lose') finish(trace.kit, book, flight, at, 'lost', done);
   for (const event of transition.events) {
@@ -109,7 +113,7 @@ function lineOf(kit: Trace['kit'], book: MessageLineTracker, flight: Flight): Me
 }
 
 /** The transitions after `after`, up to and including `upTo`. */
-export function messagesBetween(trace: Trace, after: number, upTo: number): readonly Transition[] {
+export function transitionsForMessageLines(trace: Trace, after: number, upTo: number): readonly Transition[] {
   return transitionsBetween(trace, after, upTo);
 }
 
@@ -128,7 +132,7 @@ const LANE_CLEARANCE_PX = 4.5;
 export type MessageLineEnds = Pick<MessageLine, 'from' | 'to' | 'start' | 'end' | 'reach' | 'rail'>;
 
 /** `lanes`: the vertical centre of each lane in pixels, S1 first. */
-export function lineSegment(line: MessageLineEnds, axis: TimeAxis, lanes: readonly number[]): LineSegment {
+export function messageLineSegment(line: MessageLineEnds, axis: TimeAxis, lanes: readonly number[]): LineSegment {
   const down = line.to > line.from ? 1 : -1;
   const y1 = lanes[line.from - 1] + down * LANE_CLEARANCE_PX;
   const y2 = lanes[line.to - 1] - down * LANE_CLEARANCE_PX;
@@ -139,7 +143,7 @@ export function lineSegment(line: MessageLineEnds, axis: TimeAxis, lanes: readon
 }
 
 /** The line nearest to a point, within `reach` pixels. Other messages take precedence over heartbeats. */
-export function nearestLine<Line extends MessageLineEnds & { readonly kind: string }>(
+export function nearestMessageLine<Line extends MessageLineEnds & { readonly kind: string }>(
   lines: Iterable<Line>,
   axis: TimeAxis,
   lanes: readonly number[],
@@ -149,7 +153,7 @@ export function nearestLine<Line extends MessageLineEnds & { readonly kind: stri
   let best: Line | null = null;
   let least = reach;
   for (const line of lines) {
-    const away = distanceTo(lineSegment(line, axis, lanes), point) + (line.kind === 'heartbeat' ? 1.5 : 0);
+    const away = distanceTo(messageLineSegment(line, axis, lanes), point) + (line.kind === 'heartbeat' ? 1.5 : 0);
     if (away < least) [best, least] = [line, away];
   }
   return best;
@@ -174,7 +178,7 @@ export const MAX_MESSAGE_LINES = 8000;
 const FAULTS: ReadonlySet<KeyMomentType> = new Set(['crash', 'cut', 'pause', 'message']);
 
 /** The leaders by term, up to a time. Of two at once, the one with the higher term. */
-export function termBands(trace: Trace, upTo: number): TermBand[] {
+export function leaderTermBands(trace: Trace, upTo: number): TermBand[] {
   const led = trace.spans
     .flatMap((spans) => spans.filter((span) => span.role === 'leader' && span.status === 'up' && span.from < upTo))
     .sort((a, b) => a.from - b.from || a.term - b.term);

@@ -1,19 +1,19 @@
 /** Lanes for long time windows: periods too short to be seen are replaced by more important ones. */
 
-import type { RoleSpan } from '../../../engine/trace/trace';
+import type { ServerRolePeriod } from '../../../engine/trace/trace-types';
 import { clamp } from '../../../engine/utils';
 import { type TimeAxis, timeToX } from './time-axis';
-import { authorityOf, type LaneAuthority, type TimelineLayout } from './timeline-lanes';
+import { type LaneRole, laneRoleOf, type TimelineLayout } from './timeline-lanes';
 
 /** A part of a lane, as drawn. */
 export interface LaneSegment {
-  readonly authority: LaneAuthority;
+  readonly authority: LaneRole;
   readonly x1: number;
   readonly x2: number;
 }
 
 /** Decides which of several periods within a pixel is shown. */
-const PRIORITY: Record<LaneAuthority, number> = {
+const PRIORITY: Record<LaneRole, number> = {
   leader: 5,
   crashed: 4,
   candidate: 3,
@@ -29,13 +29,13 @@ const MAX_LABEL_CANDIDATES = 300;
 const LABEL_GAP = 14;
 
 /** The parts of a lane up to an instant. `spans` are those of one server that overlap the window. */
-export function laneSegments(spans: readonly RoleSpan[], axis: TimeAxis, upTo: number): LaneSegment[] {
-  const runs: { authority: LaneAuthority; x1: number; x2: number }[] = [];
+export function laneSegments(spans: readonly ServerRolePeriod[], axis: TimeAxis, upTo: number): LaneSegment[] {
+  const runs: { authority: LaneRole; x1: number; x2: number }[] = [];
   for (const span of spans) {
     const x1 = Math.max(axis.left, timeToX(axis, Math.max(span.from, axis.from)));
     const x2 = Math.min(axis.right, timeToX(axis, Math.min(span.to, upTo, axis.to)));
     if (x2 <= x1) continue;
-    const authority = authorityOf(span);
+    const authority = laneRoleOf(span);
     const last = runs.at(-1);
     if (last?.authority === authority) last.x2 = x2;
     else if (last !== undefined && last.x2 - last.x1 < MIN_SEGMENT_PX) {
@@ -50,14 +50,17 @@ export function laneSegments(spans: readonly RoleSpan[], axis: TimeAxis, upTo: n
 const MIN_FOLLOWER_LABEL_PX = 18;
 
 /** The periods whose labels are worth trying. */
-export function spansWorthLabelling(all: readonly RoleSpan[], axis: TimeAxis): readonly RoleSpan[] {
-  const lasts = (span: RoleSpan, i: number) =>
+export function rolePeriodsWorthLabelling(
+  all: readonly ServerRolePeriod[],
+  axis: TimeAxis,
+): readonly ServerRolePeriod[] {
+  const lasts = (span: ServerRolePeriod, i: number) =>
     i === all.length - 1 ||
-    authorityOf(span) !== 'follower' ||
+    laneRoleOf(span) !== 'follower' ||
     timeToX(axis, span.to) - timeToX(axis, Math.max(span.from, axis.from)) >= MIN_FOLLOWER_LABEL_PX;
   const spans = all.filter(lasts);
   if (spans.length <= MAX_LABEL_CANDIDATES) return spans;
-  const chosen: RoleSpan[] = [];
+  const chosen: ServerRolePeriod[] = [];
   let free = Number.NEGATIVE_INFINITY;
   for (const span of spans) {
     const x = timeToX(axis, span.from);
@@ -65,7 +68,7 @@ export function spansWorthLabelling(all: readonly RoleSpan[], axis: TimeAxis): r
     if (x >= free) {
       chosen.push(span);
       free = x + LABEL_GAP;
-    } else if (previous !== undefined && PRIORITY[authorityOf(span)] > PRIORITY[authorityOf(previous)]) {
+    } else if (previous !== undefined && PRIORITY[laneRoleOf(span)] > PRIORITY[laneRoleOf(previous)]) {
       chosen[chosen.length - 1] = span;
     }
   }
@@ -127,7 +130,7 @@ export function spacetimeLayout(
 }
 
 /** The lane of a server (by id) or a client (by negative number), from 1; 0 if it has none. */
-export function laneOfNode({ servers, clients }: SpacetimeLayout, place: number): number {
+export function laneOfServerOrClient({ servers, clients }: SpacetimeLayout, place: number): number {
   if (place > 0) return place <= servers ? place : 0;
   const i = clients.indexOf(-place);
   return i < 0 ? 0 : servers + 1 + i;

@@ -1,21 +1,21 @@
 /** Chooses which messages of a window to draw as lines. */
 
-import { type EventTable, LONG_FLIGHT_TIME } from '../../../engine/trace/event-table';
+import { type EventTable, LONG_FLIGHT_THRESHOLD } from '../../../engine/trace/event-table';
 import {
+  FATE_FLYING,
+  FATE_WAITING,
   FLIGHT_KINDS,
-  FLYING,
   lowerBound,
   MESSAGE_FATES,
   type MessageFate,
-  WAITING,
 } from '../../../engine/trace/event-table-columns';
 import type { FlightKind } from '../../../engine/trace/message-kinds';
-import type { Trace } from '../../../engine/trace/trace';
+import type { Trace } from '../../../engine/trace/trace-types';
 import { clamp } from '../../../engine/utils';
 import type { MessageLineEnds } from './message-lines';
-import { laneOfNode, type SpacetimeLayout } from './spacetime-lanes';
+import { laneOfServerOrClient, type SpacetimeLayout } from './spacetime-lanes';
 import { type TimeAxis, type TimeWindow, timeToX } from './time-axis';
-import { railBlockingMessage } from './timeline-lanes';
+import { laneWherePartitionStopsMessage } from './timeline-lanes';
 
 export interface SpacetimeLine extends MessageLineEnds {
   /** The index of the message in the event table. */
@@ -28,18 +28,18 @@ export interface SpacetimeLine extends MessageLineEnds {
   readonly fate: MessageFate;
 }
 
-export interface ShownLines {
+export interface VisibleMessageLines {
   readonly lines: readonly SpacetimeLine[];
   /** Messages in the window that do not fit: heartbeats with their responses, and others. */
   readonly hiddenHeartbeats: number;
   readonly hiddenOthers: number;
   /**
-   * The number of hidden messages in each column of DENSITY_WIDTH pixels, from the left edge; empty if there are none.
+   * The number of hidden messages in each column of DENSITY_BIN_WIDTH_PX pixels, from the left edge; empty if there are none.
    */
   readonly density: readonly number[];
 }
 
-export const DENSITY_WIDTH = 4;
+export const DENSITY_BIN_WIDTH_PX = 4;
 /** About as many lines as can be distinguished, and drawn within a frame. */
 const MAX_LINES = 1000;
 /** In a crowded window, lines between the same lanes that start within this many pixels become one. */
@@ -50,7 +50,7 @@ const RANKS = 5;
 /** The scale from which on messages of each rank are shown, in pixels per millisecond. */
 const MIN_SCALE_BY_RANK: readonly number[] = [0, 0, 0.06, 0.22, 1];
 
-const isLost = (fate: number): boolean => fate > WAITING;
+const isLost = (fate: number): boolean => fate > FATE_WAITING;
 
 const HEARTBEAT = FLIGHT_KINDS.indexOf('heartbeat');
 const APPEND = FLIGHT_KINDS.indexOf('append');
@@ -72,7 +72,7 @@ export function spacetimeLines(
   axis: TimeAxis,
   layout: SpacetimeLayout,
   { perMillisecond, folds, everything = false }: LineWish,
-): ShownLines {
+): VisibleMessageLines {
   const found = candidates(chronicle, axis);
   const { messages } = chronicle;
   const isFolded = folded(folds);
@@ -83,7 +83,7 @@ export function spacetimeLines(
   }
   const admitted = everything ? { whole: RANKS, sampled: RANKS } : admit(counts, perMillisecond);
   const lines: SpacetimeLine[] = [];
-  const density = new Array<number>(Math.ceil((axis.right - axis.left) / DENSITY_WIDTH)).fill(0);
+  const density = new Array<number>(Math.ceil((axis.right - axis.left) / DENSITY_BIN_WIDTH_PX)).fill(0);
   const taken = new Set<number>();
   let hiddenHeartbeats = 0;
   let hiddenOthers = 0;
@@ -102,7 +102,7 @@ export function spacetimeLines(
     }
     if (messages.kind[m] === HEARTBEAT) hiddenHeartbeats++;
     else hiddenOthers++;
-    const column = Math.floor((timeToX(axis, messages.start[m]) - axis.left) / DENSITY_WIDTH);
+    const column = Math.floor((timeToX(axis, messages.start[m]) - axis.left) / DENSITY_BIN_WIDTH_PX);
     if (column >= 0 && column < density.length) density[column]++;
   }
   return { lines, hiddenHeartbeats, hiddenOthers, density: hiddenHeartbeats + hiddenOthers > 0 ? density : [] };
@@ -145,7 +145,7 @@ interface Candidates {
 
 function candidates(chronicle: EventTable, { from, to }: TimeAxis): Candidates {
   const { events, messages, long, until } = chronicle;
-  const row = lowerBound(events.at, events.count, from - LONG_FLIGHT_TIME);
+  const row = lowerBound(events.at, events.count, from - LONG_FLIGHT_THRESHOLD);
   const next = lowerBound(events.at, events.count, to + 1);
   const start = row === 0 ? 0 : row < events.count ? events.sent[row] : messages.count;
   const end = next < events.count ? events.sent[next] : messages.count;
@@ -181,14 +181,14 @@ function lineOf(
   layout: SpacetimeLayout,
   m: number,
 ): SpacetimeLine | null {
-  const from = laneOfNode(layout, messages.from[m]);
-  const to = laneOfNode(layout, messages.to[m]);
+  const from = laneOfServerOrClient(layout, messages.from[m]);
+  const to = laneOfServerOrClient(layout, messages.to[m]);
   if (from === 0 || to === 0) return null;
   const fate = messages.fate[m];
   const [start, arrives] = [messages.start[m], messages.arrives[m]];
-  const isOver = fate !== FLYING && !isLost(fate);
+  const isOver = fate !== FATE_FLYING && !isLost(fate);
   // A message lost after its arrival, while it was waiting, has travelled the whole way.
-  const gone = fate === FLYING ? until : messages.end[m];
+  const gone = fate === FATE_FLYING ? until : messages.end[m];
   const reach = isOver ? 1 : clamp((gone - start) / Math.max(1, arrives - start), 0, 1);
   return {
     message: m,
@@ -197,7 +197,7 @@ function lineOf(
     start,
     end: isOver ? messages.end[m] : arrives,
     reach,
-    rail: MESSAGE_FATES[fate] === 'cut' ? railBlockingMessage(run, gone, from, to) : 0,
+    rail: MESSAGE_FATES[fate] === 'cut' ? laneWherePartitionStopsMessage(run, gone, from, to) : 0,
     kind: FLIGHT_KINDS[messages.kind[m]],
     response: messages.response[m] === 1,
     positive: messages.positive[m] === 2 ? null : messages.positive[m] === 1,

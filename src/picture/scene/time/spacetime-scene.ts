@@ -1,18 +1,29 @@
 /** The geometry of the space-time diagram for a window. Times are microseconds, lengths CSS pixels. */
 import type { EventTable } from '../../../engine/trace/event-table';
-import type { Trace } from '../../../engine/trace/trace';
-import { FOLD_WIDTH, foldedAxis, foldsAt, type TimeViewport } from './axis-folding';
-import { type BlockedLinkPeriod, blockedLinkPeriods, type LaneGate, laneGates } from './spacetime-gates';
+import type { Trace } from '../../../engine/trace/trace-types';
+import {
+  type BlockedLinkLaneMarker,
+  type BlockedLinkPeriod,
+  blockedLinkLaneMarkers,
+  blockedLinkPeriods,
+} from './blocked-link-markers';
+import { AXIS_FOLD_WIDTH_PX, axisFoldsAtScale, foldedTimeAxis, type TimeViewport } from './collapse-idle-time';
+import { type LaneEventDot, laneEventDots, spacetimeKeyMomentMarkers } from './spacetime-event-markers';
 import type { SpacetimeLayout } from './spacetime-lanes';
-import { type LaneSegment, laneSegments, spansWorthLabelling } from './spacetime-lanes';
-import { type ShownLines, spacetimeLines } from './spacetime-lines';
-import { type LaneDot, laneDots, spacetimeMarks } from './spacetime-marks';
+import { type LaneSegment, laneSegments, rolePeriodsWorthLabelling } from './spacetime-lanes';
+import { spacetimeLines, type VisibleMessageLines } from './spacetime-lines';
 import { type TimeAxis, type TimeWindow, timeToX } from './time-axis';
-import { type TickRow, tickRow } from './time-ticks';
-import type { PlacedMarker } from './timeline-lanes';
-import { type LaneLabel, type LaneRail, laneLabels, partitionRailsOf, spansWithin } from './timeline-lanes';
+import { type TimeTickLayout, timeAxisTicks } from './time-ticks';
+import type { PlacedTimelineMarker } from './timeline-lanes';
+import {
+  type LaneLabel,
+  type LanePartitionLine,
+  laneLabels,
+  lanePartitionLinesOf,
+  rolePeriodsWithin,
+} from './timeline-lanes';
 
-export interface SceneLane {
+export interface SpacetimeLane {
   readonly y: number;
   /** Empty for clients, which have no roles. */
   readonly runs: readonly LaneSegment[];
@@ -26,18 +37,18 @@ interface FoldMark {
   readonly to: number;
 }
 
-export interface SpacetimeScene extends ShownLines {
+export interface SpacetimeScene extends VisibleMessageLines {
   readonly axis: TimeAxis;
   readonly layout: SpacetimeLayout;
-  readonly lanes: readonly SceneLane[];
-  readonly rails: readonly LaneRail[];
+  readonly lanes: readonly SpacetimeLane[];
+  readonly rails: readonly LanePartitionLine[];
   /** Links that are cut or held one way, and their marks next to the lanes. */
   readonly barred: readonly BlockedLinkPeriod[];
-  readonly gates: readonly LaneGate[];
+  readonly gates: readonly BlockedLinkLaneMarker[];
   readonly folds: readonly FoldMark[];
-  readonly dots: readonly LaneDot[];
-  readonly marks: readonly PlacedMarker[];
-  readonly ticks: TickRow;
+  readonly dots: readonly LaneEventDot[];
+  readonly marks: readonly PlacedTimelineMarker[];
+  readonly ticks: TimeTickLayout;
   /** How far the run is known. */
   readonly known: number;
   readonly hasLetters: boolean;
@@ -59,10 +70,10 @@ const MIN_GATE_WIDTH_PX = 6;
 
 export function spacetimeScene(wish: SpacetimeSceneOptions): SpacetimeScene {
   const { trace, chronicle, view, layout, quiet } = wish;
-  const axis = foldedAxis(view, quiet, layout.left, layout.right);
+  const axis = foldedTimeAxis(view, quiet, layout.left, layout.right);
   const known = trace.horizon;
   const perPixel = view.span / (axis.right - axis.left);
-  const near = foldsAt(quiet, perPixel).filter(({ from, to }) => to > axis.from && from < axis.to);
+  const near = axisFoldsAtScale(quiet, perPixel).filter(({ from, to }) => to > axis.from && from < axis.to);
   const seen = { from: axis.from, to: Math.min(known, axis.to) };
   const lines = { perMillisecond: 1000 / perPixel, folds: near, everything: wish.everything };
   return {
@@ -70,36 +81,43 @@ export function spacetimeScene(wish: SpacetimeSceneOptions): SpacetimeScene {
     axis,
     layout,
     lanes: layout.lanes.map((y, i) => laneOf(trace, i, y, axis, layout, known)),
-    rails: partitionRailsOf(trace.run, Math.min(known, axis.to)).filter(({ to }) => to > axis.from),
+    rails: lanePartitionLinesOf(trace.run, Math.min(known, axis.to)).filter(({ to }) => to > axis.from),
     barred: blockedLinkPeriods(trace.run, seen),
-    gates: laneGates(trace.run, layout.servers, seen, MIN_GATE_WIDTH_PX * perPixel),
-    folds: near.map(({ from, to }) => ({ x: timeToX(axis, from), width: FOLD_WIDTH, from, to })),
-    dots: laneDots(chronicle, axis, layout),
-    marks: spacetimeMarks(trace, chronicle, axis),
+    gates: blockedLinkLaneMarkers(trace.run, layout.servers, seen, MIN_GATE_WIDTH_PX * perPixel),
+    folds: near.map(({ from, to }) => ({ x: timeToX(axis, from), width: AXIS_FOLD_WIDTH_PX, from, to })),
+    dots: laneEventDots(chronicle, axis, layout),
+    marks: spacetimeKeyMomentMarkers(trace, chronicle, axis),
     ticks: ticksOf(axis, near),
     known,
     hasLetters: trace.kit.hasRoles,
   };
 }
 
-function laneOf(trace: Trace, i: number, y: number, axis: TimeAxis, layout: SpacetimeLayout, known: number): SceneLane {
+function laneOf(
+  trace: Trace,
+  i: number,
+  y: number,
+  axis: TimeAxis,
+  layout: SpacetimeLayout,
+  known: number,
+): SpacetimeLane {
   if (i >= layout.servers) return { y, runs: [], labels: [] };
-  const spans = spansWithin(trace.spans[i] ?? [], { from: axis.from, to: Math.min(axis.to, known + 1) });
+  const spans = rolePeriodsWithin(trace.spans[i] ?? [], { from: axis.from, to: Math.min(axis.to, known + 1) });
   return {
     y,
     runs: laneSegments(spans, axis, known),
-    labels: laneLabels(spansWorthLabelling(spans, axis), axis, trace.kit.hasRoles),
+    labels: laneLabels(rolePeriodsWorthLabelling(spans, axis), axis, trace.kit.hasRoles),
   };
 }
 
 /** Ticks at round times that suit each part between folds, never too close together. */
-function ticksOf(axis: TimeAxis, folds: readonly TimeWindow[]): TickRow {
-  if (folds.length === 0) return tickRow(axis);
+function ticksOf(axis: TimeAxis, folds: readonly TimeWindow[]): TimeTickLayout {
+  if (folds.length === 0) return timeAxisTicks(axis);
   const starts = [axis.from, ...folds.map(({ to }) => to)];
   const ends = [...folds.map(({ from }) => from), axis.to];
   const rows = starts.flatMap((from, i) => {
     const to = ends[i];
-    return to <= from ? [] : [tickRow({ from, to, left: timeToX(axis, from), right: timeToX(axis, to) })];
+    return to <= from ? [] : [timeAxisTicks({ from, to, left: timeToX(axis, from), right: timeToX(axis, to) })];
   });
   const unit = rows.at(-1)?.unit ?? 'ms';
   let free = Number.NEGATIVE_INFINITY;

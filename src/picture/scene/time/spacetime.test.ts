@@ -11,19 +11,19 @@ import {
   simulateRaftRun,
 } from '../../../engine/sim';
 import { EventTable } from '../../../engine/trace/event-table';
-import { createTrace, extendTrace } from '../../../engine/trace/history';
+import { createTrace, extendTrace } from '../../../engine/trace/trace-operations';
 import { chaosRun } from '../../../lab';
 import { SCENARIOS } from '../../../lessons/scenarios';
 import { expectGolden } from '../../../testing/golden';
 import {
-  FOLD_WIDTH,
-  foldedAxis,
-  foldsAt,
+  AXIS_FOLD_WIDTH_PX,
+  axisFoldsAtScale,
+  foldedTimeAxis,
+  heartbeatOnlyPeriods,
   panViewport,
-  quietStretches,
   viewportOfRange,
   zoomViewport,
-} from './axis-folding';
+} from './collapse-idle-time';
 import { spacetimeLayout } from './spacetime-lanes';
 import { type SpacetimeScene, type SpacetimeSceneOptions, spacetimeScene } from './spacetime-scene';
 import { timeToX, xToTime } from './time-axis';
@@ -42,7 +42,7 @@ function sceneOf(run: Run, until: number, { folded = false, everything = false, 
   extendTrace(trace, until);
   const chronicle = new EventTable(trace);
   while (chronicle.isBehind) chronicle.read();
-  const quiet = folded ? quietStretches(chronicle) : [];
+  const quiet = folded ? heartbeatOnlyPeriods(chronicle) : [];
   const clients = Array.from({ length: run.config.clients.count }, (_, i) => i + 1);
   const layout = spacetimeLayout(WIDTH, HEIGHT, run.config.servers, clients);
   const view = viewportOfRange({ from, to }, quiet, layout.right - layout.left);
@@ -148,15 +148,15 @@ describe('folded periods', () => {
             end = from + length;
             return { from, to: end };
           });
-          const axis = foldedAxis({ from, span }, quiet, 50, 950);
+          const axis = foldedTimeAxis({ from, span }, quiet, 50, 950);
           expect(timeToX(axis, from)).toBeCloseTo(50, 3);
           const sorted = times.toSorted((a, b) => a - b);
           for (let i = 1; i < sorted.length; i++) {
             expect(timeToX(axis, sorted[i])).toBeGreaterThanOrEqual(timeToX(axis, sorted[i - 1]) - 1e-6);
           }
           for (const time of times) expect(Math.abs(xToTime(axis, timeToX(axis, time)) - time)).toBeLessThanOrEqual(2);
-          for (const fold of foldsAt(quiet, span / 900)) {
-            expect(timeToX(axis, fold.to) - timeToX(axis, fold.from)).toBeCloseTo(FOLD_WIDTH, 3);
+          for (const fold of axisFoldsAtScale(quiet, span / 900)) {
+            expect(timeToX(axis, fold.to) - timeToX(axis, fold.from)).toBeCloseTo(AXIS_FOLD_WIDTH_PX, 3);
           }
         },
       ),
@@ -173,8 +173,8 @@ describe('folded periods', () => {
     const moved = panViewport(panViewport(view, quiet, 900, 120, 1e8), quiet, 900, -120, 1e8);
     expect(moved.from).toBeCloseTo(view.from, 0);
     const zoomed = zoomViewport(view, quiet, 900, 0.5, 300);
-    const before = foldedAxis(view, quiet, 0, 900);
-    const after = foldedAxis(zoomed, quiet, 0, 900);
+    const before = foldedTimeAxis(view, quiet, 0, 900);
+    const after = foldedTimeAxis(zoomed, quiet, 0, 900);
     expect(xToTime(after, 300)).toBeCloseTo(xToTime(before, 300), -1);
     expect(panViewport(view, [], 900, -1e9, 1e8).from).toBe(0);
   });

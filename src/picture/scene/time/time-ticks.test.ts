@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { timeToX, xToTime } from './time-axis';
-import { tickRow } from './time-ticks';
+import { timeAxisTicks } from './time-ticks';
 
 const axisOf = (from: number, to: number, width = 1352) => ({ from, to, left: 64, right: 64 + width });
 const labels = (from: number, to: number, width?: number) => {
-  const { unit, ticks } = tickRow(axisOf(from, to, width));
+  const { unit, ticks } = timeAxisTicks(axisOf(from, to, width));
   return `${ticks.map(({ text }) => text).join(' ')} ${unit}`;
 };
 
@@ -25,7 +25,7 @@ describe('ticks', () => {
   test('do not overlap, lie within the axis, and all differ', () => {
     fc.assert(
       fc.property(axes, (axis) => {
-        const { ticks } = tickRow(axis);
+        const { ticks } = timeAxisTicks(axis);
         ticks.forEach(({ x, time }, i) => {
           expect(x).toBeGreaterThanOrEqual(axis.left - 1e-6);
           expect(x).toBeLessThanOrEqual(axis.right + 1e-6);

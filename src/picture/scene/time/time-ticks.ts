@@ -9,7 +9,7 @@ interface Tick {
   readonly text: string;
 }
 
-export interface TickRow {
+export interface TimeTickLayout {
   /** The unit of the digits; a clock time needs none. */
   readonly unit: 'ms' | 's' | 'clock';
   readonly ticks: readonly Tick[];
@@ -26,7 +26,7 @@ const TICK_GAP = 84;
 const CLOCK_STEPS = [5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14_400, 43_200, 86_400];
 
 /** Ticks at round times, in the unit with the shortest labels. */
-export function tickRow(axis: TimeAxis): TickRow {
+export function timeAxisTicks(axis: TimeAxis): TimeTickLayout {
   const count = Math.max(2, Math.floor((axis.right - axis.left) / TICK_GAP));
   const times = roundTimes(axis, count);
   const step = times.length > 1 ? times[1] - times[0] : axis.to - axis.from;
@@ -41,12 +41,12 @@ function roundTimes({ from, to }: TimeWindow, count: number): number[] {
   return range(Math.ceil(from / step) * step, Math.floor(to) + 1, step);
 }
 
-function unitOf(last: number, step: number): TickRow['unit'] {
+function unitOf(last: number, step: number): TimeTickLayout['unit'] {
   if (last > 10 * MINUTE) return 'clock';
   return step >= SECOND || last > 100 * SECOND ? 's' : 'ms';
 }
 
-function digits(time: number, unit: TickRow['unit'], step: number): string {
+function digits(time: number, unit: TimeTickLayout['unit'], step: number): string {
   if (unit === 'ms') return grouped((time / MILLISECOND).toFixed(decimals(step, MILLISECOND)));
   if (unit === 's') return (time / SECOND).toFixed(decimals(step, SECOND));
   const hours = Math.floor(time / (60 * MINUTE));

@@ -1,36 +1,36 @@
 /** Lanes with their labels, and the rails of partitions between them. Times are microseconds, lengths pixels. */
 
 import type { ServerId } from '../../../engine/cluster-model';
-import { commitChange } from '../../../engine/trace/explain/server-changes';
-import type { KeyMomentType, RoleSpan, Trace } from '../../../engine/trace/trace';
+import { commitIndexAdvance } from '../../../engine/trace/explain/detect-server-changes';
+import type { KeyMomentType, ServerRolePeriod, Trace } from '../../../engine/trace/trace-types';
 import { clamp } from '../../../engine/utils';
 import { type TimeAxis, type TimeWindow, timeToX } from './time-axis';
 
 type Action = Trace['run']['actions'][number]['action'];
 
 /** What a server may do, which determines the thickness of its lane. */
-export type LaneAuthority = 'follower' | 'precandidate' | 'candidate' | 'leader' | 'paused' | 'crashed';
+export type LaneRole = 'follower' | 'precandidate' | 'candidate' | 'leader' | 'paused' | 'crashed';
 
 export interface LaneLabel {
   /** The left edge of the badge, or of the term chip if there is no badge. */
   readonly x: number;
-  readonly badge: LaneAuthority | null;
+  readonly badge: LaneRole | null;
   readonly term: number | null;
   /** When the server entered this state. */
   readonly at: number;
 }
 
 /** A partition between lane `after` (1 is S1) and the next one. */
-export interface LaneRail {
+export interface LanePartitionLine {
   readonly after: ServerId;
   readonly from: number;
   /** Infinity if it has not ended. */
   readonly to: number;
 }
 
-export const BADGE_WIDTH = 20;
+export const LANE_BADGE_WIDTH_PX = 20;
 
-export function authorityOf({ status, role }: Pick<RoleSpan, 'status' | 'role'>): LaneAuthority {
+export function laneRoleOf({ status, role }: Pick<ServerRolePeriod, 'status' | 'role'>): LaneRole {
   return status === 'up' ? role : status;
 }
 
@@ -39,12 +39,15 @@ export function laneCount({ config, actions }: Trace['run']): number {
   return Math.min(9, config.servers + actions.filter(({ action }) => action.type === 'addServer').length);
 }
 
-export function chipWidth(term: number): number {
+export function termChipWidth(term: number): number {
   return 9 + 7 * String(term).length;
 }
 
 /** The periods that overlap a window, in order. `spans` are those of one server. */
-export function spansWithin(spans: readonly RoleSpan[], { from, to }: TimeWindow): readonly RoleSpan[] {
+export function rolePeriodsWithin(
+  spans: readonly ServerRolePeriod[],
+  { from, to }: TimeWindow,
+): readonly ServerRolePeriod[] {
   let low = 0;
   let high = spans.length;
   while (low < high) {
@@ -64,7 +67,7 @@ export function spansWithin(spans: readonly RoleSpan[], { from, to }: TimeWindow
  *
  * @param hasTermZero whether servers begin in a term of that number, or have none yet
  */
-export function laneLabels(spans: readonly RoleSpan[], axis: TimeAxis, hasTermZero = true): LaneLabel[] {
+export function laneLabels(spans: readonly ServerRolePeriod[], axis: TimeAxis, hasTermZero = true): LaneLabel[] {
   const taken = new Uint8Array(Math.ceil(axis.right) + 64);
   const wanted = spans
     .map((span, i) => labelOf(span, i === 0 ? null : spans[i - 1], axis, hasTermZero))
@@ -90,34 +93,39 @@ const MAX_CHIP_SHIFT_PX = 72;
 
 /** Places a label at the first free place from its own on, if it ends there before `end`. */
 function placeLate(taken: Uint8Array, label: LaneLabel, end: number): LaneLabel | null {
-  const width = labelWidth(label);
+  const width = laneLabelWidth(label);
   for (let { x } = label; x + width <= end; x++) if (claim(taken, x, width)) return { ...label, x };
   return null;
 }
 
 /** The width of badge and chip together. */
-export function labelWidth({ badge, term }: Pick<LaneLabel, 'badge' | 'term'>): number {
-  return (badge === null ? 0 : BADGE_WIDTH) + (term === null ? 0 : chipWidth(term));
+export function laneLabelWidth({ badge, term }: Pick<LaneLabel, 'badge' | 'term'>): number {
+  return (badge === null ? 0 : LANE_BADGE_WIDTH_PX) + (term === null ? 0 : termChipWidth(term));
 }
 
-function labelOf(span: RoleSpan, before: RoleSpan | null, axis: TimeAxis, hasTermZero: boolean): LaneLabel {
-  const authority = authorityOf(span);
+function labelOf(
+  span: ServerRolePeriod,
+  before: ServerRolePeriod | null,
+  axis: TimeAxis,
+  hasTermZero: boolean,
+): LaneLabel {
+  const authority = laneRoleOf(span);
   const returns = before !== null && before.status !== 'up' && span.status === 'up';
-  const changed = before === null ? authority !== 'follower' : authorityOf(before) !== authority;
+  const changed = before === null ? authority !== 'follower' : laneRoleOf(before) !== authority;
   const badge = returns || (changed && authority !== 'follower') ? authority : null;
   const news = before === null || before.term !== span.term || authority === 'leader';
   const term = news && (span.term > 0 || hasTermZero) && (badge !== 'crashed' || before === null) ? span.term : null;
-  const half = badge === null ? (term === null ? 0 : chipWidth(term) / 2) : BADGE_WIDTH / 2;
+  const half = badge === null ? (term === null ? 0 : termChipWidth(term) / 2) : LANE_BADGE_WIDTH_PX / 2;
   return { x: timeToX(axis, Math.max(span.from, axis.from)) - half, badge, term, at: span.from };
 }
 
 /** There is no room for a newer term's chip beside a leader's label, so that label shows the newer term. */
-function withLatestTerm(label: LaneLabel, spans: readonly RoleSpan[], i: number, axis: TimeAxis): LaneLabel {
+function withLatestTerm(label: LaneLabel, spans: readonly ServerRolePeriod[], i: number, axis: TimeAxis): LaneLabel {
   if (label.badge !== 'leader') return label;
-  const end = label.x + labelWidth({ badge: 'leader', term: label.term ?? 0 });
+  const end = label.x + laneLabelWidth({ badge: 'leader', term: label.term ?? 0 });
   let { term } = label;
   for (let next = i + 1; next < spans.length && timeToX(axis, spans[next].from) <= end; next++) {
-    if (authorityOf(spans[next]) === 'leader' && spans[next].term > 0) term = spans[next].term;
+    if (laneRoleOf(spans[next]) === 'leader' && spans[next].term > 0) term = spans[next].term;
   }
   return { ...label, term };
 }
@@ -133,7 +141,7 @@ function rank({ badge, term }: LaneLabel): number {
 function place(taken: Uint8Array, label: LaneLabel): LaneLabel | null {
   const attempts: LaneLabel[] = label.badge === null ? [label] : [label, { ...label, term: null }];
   for (const one of attempts) {
-    const width = labelWidth(one);
+    const width = laneLabelWidth(one);
     if (width > 0 && claim(taken, one.x, width)) return one;
   }
   return null;
@@ -149,8 +157,8 @@ function claim(taken: Uint8Array, x: number, width: number): boolean {
 }
 
 /** The rails up to a time: between neighbours, while their links are cut. */
-export function partitionRailsOf(run: Trace['run'], upTo: number): LaneRail[] {
-  const rails: LaneRail[] = [];
+export function lanePartitionLinesOf(run: Trace['run'], upTo: number): LanePartitionLine[] {
+  const rails: LanePartitionLine[] = [];
   const servers = laneCount(run);
   const since = new Array<number | null>(servers).fill(null);
   for (const { at, wall } of wallsOver(run)) {
@@ -171,7 +179,7 @@ export function partitionRailsOf(run: Trace['run'], upTo: number): LaneRail[] {
 }
 
 /** The lane above the first rail that stops a message sent at this time; 0 if none does. */
-export function railBlockingMessage(run: Trace['run'], at: number, from: ServerId, to: ServerId): number {
+export function laneWherePartitionStopsMessage(run: Trace['run'], at: number, from: ServerId, to: ServerId): number {
   const walls = wallsOver(run);
   let low = 0;
   let high = walls.length;
@@ -315,7 +323,7 @@ const MAX_PLAYBACK_STEP = 0.1;
 /**
  * The visible duration for a speed, so that the play head moves at a readable pace. `rate` is virtual per real time.
  */
-export function windowSpanForRate(rate: number): number {
+export function timeWindowSpanForRate(rate: number): number {
   return Math.round(clamp(SPAN_AT_REAL_TIME * rate, 260_000, 60_000_000));
 }
 
@@ -323,17 +331,17 @@ export function windowSpanForRate(rate: number): number {
 const INITIAL_SPAN = 450_000;
 
 /** The visible duration for a run of this length. It grows in steps, so that the picture is seldom rescaled. */
-export function windowSpanForRun(horizon: number): number {
-  let span = windowSpanForRate(1 / 20);
+export function timeWindowSpanForRun(horizon: number): number {
+  let span = timeWindowSpanForRate(1 / 20);
   if (horizon <= INITIAL_SPAN * POSITION_AFTER_JUMP) return INITIAL_SPAN;
   while (horizon > span * POSITION_AFTER_JUMP) span *= 3;
   return span;
 }
 
-/** The playback rate at which the window has this duration; the inverse of `windowSpanForRate`. */
-export const rateForWindowSpan = (span: number): number => span / SPAN_AT_REAL_TIME;
+/** The playback rate at which the window has this duration; the inverse of `timeWindowSpanForRate`. */
+export const rateForTimeWindowSpan = (span: number): number => span / SPAN_AT_REAL_TIME;
 
-export function firstWindow(time: number, span: number): TimeWindow {
+export function initialTimeWindow(time: number, span: number): TimeWindow {
   const from = time <= span * SCROLL_THRESHOLD ? 0 : Math.round(time - span * POSITION_AFTER_JUMP);
   return { from, to: from + span };
 }
@@ -352,15 +360,15 @@ export function windowFollowingPlayhead(shown: TimeWindow, before: number, time:
 }
 
 /** The window with another duration. It shows the run from its start if it can; else the play head stays in place. */
-export function withWindowSpan(shown: TimeWindow, span: number, time: number): TimeWindow {
+export function withTimeWindowSpan(shown: TimeWindow, span: number, time: number): TimeWindow {
   const isShown = time >= shown.from && time <= shown.to;
   return time <= span * SCROLL_THRESHOLD || !isShown
-    ? firstWindow(time, span)
-    : zoomWindow(shown, span / (shown.to - shown.from), time);
+    ? initialTimeWindow(time, span)
+    : zoomTimeWindow(shown, span / (shown.to - shown.from), time);
 }
 
 /** Changes the duration of the window by `factor`. `about` stays in place, unless the start of the run prevents it. */
-export function zoomWindow(shown: TimeWindow, factor: number, about: number): TimeWindow {
+export function zoomTimeWindow(shown: TimeWindow, factor: number, about: number): TimeWindow {
   const span = shown.to - shown.from;
   const next = Math.round(clamp(span * factor, SPAN_MIN, SPAN_MAX));
   const from = Math.max(0, Math.round(about - ((about - shown.from) / span) * next));
@@ -368,14 +376,14 @@ export function zoomWindow(shown: TimeWindow, factor: number, about: number): Ti
 }
 
 /** Moves the window, within the run and a little beyond. */
-export function panWindow(shown: TimeWindow, by: number, horizon: number): TimeWindow {
+export function panTimeWindow(shown: TimeWindow, by: number, horizon: number): TimeWindow {
   const span = shown.to - shown.from;
   const from = Math.round(clamp(shown.from + by, 0, Math.max(0, horizon - span * POSITION_AFTER_SCROLL)));
   return { from, to: from + span };
 }
 
 /** The end of the scale for a growing run. It grows in steps, and the run fills at least two thirds of it. */
-export function scaleEnd(horizon: number, least: number): number {
+export function timelineEndTime(horizon: number, least: number): number {
   let end = least;
   while (end < horizon) end *= 1.4;
   return Math.round(end);
@@ -395,7 +403,7 @@ export interface TimelineMarker {
   readonly to: number;
 }
 
-export interface PlacedMarker {
+export interface PlacedTimelineMarker {
   readonly mark: TimelineMarker;
   readonly x: number;
   /** How many hidden moments near it are included. */
@@ -428,13 +436,13 @@ const RANKS: Record<TimelineMarker['kind'], number> = {
 export function commitMarker(transition: Transition): TimelineMarker | null {
   const { after, at, server } = transition;
   if (after === null || after.role !== 'leader') return null;
-  const change = commitChange(transition);
+  const change = commitIndexAdvance(transition);
   if (change === null) return null;
   return { kind: 'commit', at, server, term: after.currentTerm, from: change.from + 1, to: change.to };
 }
 
 /** The key moments in a window, up to a time. */
-export function markersWithin(trace: Trace, { from, to }: TimeWindow): TimelineMarker[] {
+export function timelineMarkersWithin(trace: Trace, { from, to }: TimeWindow): TimelineMarker[] {
   const { marks } = trace;
   let low = 0;
   let high = marks.length;
@@ -452,7 +460,7 @@ export function markersWithin(trace: Trace, { from, to }: TimeWindow): TimelineM
 }
 
 /** Places the markers, most important first. Those without room are counted by their neighbour. */
-export function placeMarkers(marks: readonly TimelineMarker[], axis: TimeAxis): PlacedMarker[] {
+export function placeTimelineMarkers(marks: readonly TimelineMarker[], axis: TimeAxis): PlacedTimelineMarker[] {
   const columns = Math.max(1, Math.ceil((axis.right - axis.left) / MIN_MARKER_GAP) + 1);
   const taken = new Array<{ mark: TimelineMarker; x: number; others: number } | undefined>(columns);
   for (const mark of marks.toSorted((a, b) => RANKS[a.kind] - RANKS[b.kind] || a.at - b.at)) {

@@ -1,42 +1,42 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { createTrace, extendTrace } from '../../../engine/trace/history';
-import type { RoleSpan, Trace } from '../../../engine/trace/trace';
+import { createTrace, extendTrace } from '../../../engine/trace/trace-operations';
+import type { ServerRolePeriod, Trace } from '../../../engine/trace/trace-types';
 import { expectGolden } from '../../../testing/golden';
 import { ms, quietTestRun, testRun } from '../../../testing/simulator-test-helpers';
 import {
   createMessageLineTracker,
   estimateTransitionCount,
   faultTimes,
-  lineSegment,
+  leaderTermBands,
   type MessageLine,
-  messagesBetween,
-  nearestLine,
-  termBands,
+  messageLineSegment,
+  nearestMessageLine,
   trackMessageLines,
   transitionDensity,
+  transitionsForMessageLines,
 } from './message-lines';
 import { type TimeAxis, timeToX } from './time-axis';
 import {
-  authorityOf,
   commitMarker,
-  firstWindow,
-  labelWidth,
+  initialTimeWindow,
   laneLabels,
+  laneLabelWidth,
+  lanePartitionLinesOf,
+  laneRoleOf,
   MIN_MARKER_GAP,
-  markersWithin,
-  panWindow,
-  partitionRailsOf,
-  placeMarkers,
-  scaleEnd,
-  spansWithin,
+  panTimeWindow,
+  placeTimelineMarkers,
+  rolePeriodsWithin,
   type TimelineMarker,
+  timelineEndTime,
   timelineLayout,
+  timelineMarkersWithin,
+  timeWindowSpanForRate,
+  timeWindowSpanForRun,
   windowFollowingPlayhead,
-  windowSpanForRate,
-  windowSpanForRun,
-  withWindowSpan,
-  zoomWindow,
+  withTimeWindowSpan,
+  zoomTimeWindow,
 } from './timeline-lanes';
 
 const axis: TimeAxis = { from: 0, to: ms(1300), left: 64, right: 1364 };
@@ -50,7 +50,7 @@ function traceOf(run: Trace['run'], until: number): Trace {
 function linesOf(trace: Trace, upTo: number, from = 0): { ended: MessageLine[]; flying: MessageLine[] } {
   const book = createMessageLineTracker();
   const ended: MessageLine[] = [];
-  for (const transition of messagesBetween(trace, from, upTo))
+  for (const transition of transitionsForMessageLines(trace, from, upTo))
     trackMessageLines(book, trace, transition, (line) => ended.push(line));
   return { ended, flying: [...book.flying.values()] };
 }
@@ -115,7 +115,7 @@ describe('message lines', () => {
         const ended: MessageLine[] = [];
         let from = 0;
         for (const to of [...cuts.sort((a, b) => a - b), ms(1300)]) {
-          for (const transition of messagesBetween(trace, from, to))
+          for (const transition of transitionsForMessageLines(trace, from, to))
             trackMessageLines(book, trace, transition, (l) => ended.push(l));
           from = to;
         }
@@ -141,12 +141,12 @@ describe('message lines', () => {
     const lost = linesOf(trace, ms(400)).ended.filter(({ fate }) => fate === 'lost');
     expect(new Set(lost.map(({ to }) => to))).toEqual(new Set([3, 4]));
     for (const line of lost) {
-      const { x1, x2, y2 } = lineSegment(line, axis, lanes);
+      const { x1, x2, y2 } = messageLineSegment(line, axis, lanes);
       expect([line.from, y2]).toEqual([1, 80]);
       expect(x2).toBeGreaterThan(x1);
       expect(x2).toBeLessThan(timeToX(axis, line.end));
     }
-    const rails = partitionRailsOf(trace.run, ms(400)).map(({ after }) => after);
+    const rails = lanePartitionLinesOf(trace.run, ms(400)).map(({ after }) => after);
     expect(rails).toEqual([2, 4]);
   });
 
@@ -154,11 +154,11 @@ describe('message lines', () => {
     const lanes = [20, 60, 100, 140, 180];
     const { ended } = linesOf(traceOf(quietTestRun(), 40), ms(40));
     for (const line of ended.filter(({ to }) => to === 5)) {
-      const { x1, y1, x2, y2 } = lineSegment(line, axis, lanes);
-      const near = nearestLine(ended, axis, lanes, { x: x1 + (x2 - x1) * 0.8, y: y1 + (y2 - y1) * 0.8 });
+      const { x1, y1, x2, y2 } = messageLineSegment(line, axis, lanes);
+      const near = nearestMessageLine(ended, axis, lanes, { x: x1 + (x2 - x1) * 0.8, y: y1 + (y2 - y1) * 0.8 });
       expect(near?.to).toBe(5);
     }
-    expect(nearestLine(ended, axis, lanes, { x: 900, y: 90 })).toBeNull();
+    expect(nearestMessageLine(ended, axis, lanes, { x: 900, y: 90 })).toBeNull();
   });
 });
 
@@ -175,8 +175,8 @@ describe('lanes', () => {
     )
     .map((steps) => {
       let from = 0;
-      return steps.map(({ gap, ...step }): RoleSpan => {
-        const span = { server: 1, ...step, from, to: from + gap } as RoleSpan;
+      return steps.map(({ gap, ...step }): ServerRolePeriod => {
+        const span = { server: 1, ...step, from, to: from + gap } as ServerRolePeriod;
         from += gap;
         return span;
       });
@@ -185,16 +185,16 @@ describe('lanes', () => {
   test('have labels that do not overlap', () => {
     fc.assert(
       fc.property(spans, (all) => {
-        const labels = laneLabels(spansWithin(all, axis), axis);
+        const labels = laneLabels(rolePeriodsWithin(all, axis), axis);
         labels.forEach((label, i) => {
-          if (i > 0) expect(label.x).toBeGreaterThanOrEqual(labels[i - 1].x + labelWidth(labels[i - 1]) - 1);
+          if (i > 0) expect(label.x).toBeGreaterThanOrEqual(labels[i - 1].x + laneLabelWidth(labels[i - 1]) - 1);
         });
       }),
     );
   });
 
   test('show the earlier state at the left edge, and every leader that fits', () => {
-    const one = (authority: Partial<RoleSpan>, from: number, to: number): RoleSpan => ({
+    const one = (authority: Partial<ServerRolePeriod>, from: number, to: number): ServerRolePeriod => ({
       server: 1,
       status: 'up',
       role: 'follower',
@@ -213,21 +213,23 @@ describe('lanes', () => {
       [null, 3],
       ['leader', 4],
     ]);
-    expect(all.map(authorityOf)).toEqual(['follower', 'candidate', 'leader']);
-    expect(authorityOf(one({ status: 'crashed', role: 'leader' }, 0, 1))).toBe('crashed');
+    expect(all.map(laneRoleOf)).toEqual(['follower', 'candidate', 'leader']);
+    expect(laneRoleOf(one({ status: 'crashed', role: 'leader' }, 0, 1))).toBe('crashed');
   });
 
   test('are separated by rails during a partition', () => {
-    expect(partitionRailsOf(twoLeaders, ms(200))).toEqual([]);
-    expect(partitionRailsOf(twoLeaders, ms(600))).toEqual([{ after: 2, from: ms(300), to: Number.POSITIVE_INFINITY }]);
-    expect(partitionRailsOf(twoLeaders, ms(1300))).toEqual([{ after: 2, from: ms(300), to: ms(900) }]);
+    expect(lanePartitionLinesOf(twoLeaders, ms(200))).toEqual([]);
+    expect(lanePartitionLinesOf(twoLeaders, ms(600))).toEqual([
+      { after: 2, from: ms(300), to: Number.POSITIVE_INFINITY },
+    ]);
+    expect(lanePartitionLinesOf(twoLeaders, ms(1300))).toEqual([{ after: 2, from: ms(300), to: ms(900) }]);
     const alone = testRun({
       actions: [
         [10, { type: 'isolate', server: 3 }],
         [50, { type: 'rejoin', server: 3 }],
       ],
     });
-    expect(partitionRailsOf(alone, ms(99)).map(({ after, from, to }) => [after, from, to])).toEqual([
+    expect(lanePartitionLinesOf(alone, ms(99)).map(({ after, from, to }) => [after, from, to])).toEqual([
       [2, ms(10), ms(50)],
       [3, ms(10), ms(50)],
     ]);
@@ -247,7 +249,7 @@ describe('markers', () => {
     fc.assert(
       fc.property(marks, (some) => {
         const all = some.map((mark): TimelineMarker => ({ ...mark, server: 1, term: 1, from: 0, to: 0 }));
-        const placed = placeMarkers(all, axis);
+        const placed = placeTimelineMarkers(all, axis);
         placed.forEach(({ x }, i) => {
           if (i > 0) expect(x - placed[i - 1].x).toBeGreaterThanOrEqual(MIN_MARKER_GAP);
         });
@@ -260,7 +262,7 @@ describe('markers', () => {
 
   test('are inside the window', () => {
     const trace = traceOf(twoLeaders, 1300);
-    const kinds = markersWithin(trace, { from: ms(250), to: ms(850) }).map(({ kind }) => kind);
+    const kinds = timelineMarkersWithin(trace, { from: ms(250), to: ms(850) }).map(({ kind }) => kind);
     expect(kinds[0]).toBe('cut');
     expect(kinds).toContain('crash');
     expect(kinds).not.toContain('heal');
@@ -270,7 +272,7 @@ describe('markers', () => {
 describe('the overview strip', () => {
   test('shows each term with its leader, and higher terms above lower ones', () => {
     const trace = traceOf(twoLeaders, 1300);
-    const bands = termBands(trace, ms(1300));
+    const bands = leaderTermBands(trace, ms(1300));
     bands.forEach((band, i) => {
       expect(band.to).toBeGreaterThan(band.from);
       if (i > 0) expect(band.from).toBeGreaterThanOrEqual(bands[i - 1].to);
@@ -283,7 +285,7 @@ describe('the overview strip', () => {
   test('estimates transitions without simulating', () => {
     const trace = traceOf(testRun({ clients: { count: 3, interval: ms(20) } }), 8000);
     expect(trace.keyframes.length).toBeGreaterThan(2);
-    const exact = messagesBetween(trace, ms(2000), ms(6000)).length;
+    const exact = transitionsForMessageLines(trace, ms(2000), ms(6000)).length;
     expect(estimateTransitionCount(trace, { from: ms(2000), to: ms(6000) }) / exact).toBeCloseTo(1, 1);
     const dense = transitionDensity(trace, { from: ms(2000), to: ms(6000) });
     expect(dense.length).toBeGreaterThan(1);
@@ -326,7 +328,7 @@ describe('the window', () => {
           const span = window.to - window.from;
           fc.pre(span * factor >= 10_000);
           const about = window.from + part * span;
-          const next = zoomWindow(window, factor, about);
+          const next = zoomTimeWindow(window, factor, about);
           expect(Math.abs((about - next.from) / (next.to - next.from) - part)).toBeLessThan(1e-3);
         },
       ),
@@ -334,39 +336,42 @@ describe('the window', () => {
   });
 
   test('never starts before the run, and pans only within it', () => {
-    expect(zoomWindow({ from: 0, to: 1_000_000 }, 3, 500_000).from).toBe(0);
-    expect(panWindow({ from: 100, to: 1100 }, -500, 5000)).toEqual({ from: 0, to: 1000 });
-    expect(panWindow({ from: 100, to: 1100 }, 9000, 5000)).toEqual({ from: 4700, to: 5700 });
+    expect(zoomTimeWindow({ from: 0, to: 1_000_000 }, 3, 500_000).from).toBe(0);
+    expect(panTimeWindow({ from: 100, to: 1100 }, -500, 5000)).toEqual({ from: 0, to: 1000 });
+    expect(panTimeWindow({ from: 100, to: 1100 }, 9000, 5000)).toEqual({ from: 4700, to: 5700 });
   });
 
   test('grows with a short run before the play head would turn the page', () => {
-    expect([0, 400, 900, 1000, 3000].map((time) => windowSpanForRun(ms(time)))).toEqual(
+    expect([0, 400, 900, 1000, 3000].map((time) => timeWindowSpanForRun(ms(time)))).toEqual(
       [450, 1300, 1300, 3900, 11_700].map(ms),
     );
   });
 
   test('keeps the play head in view when a jump makes the run longer', () => {
-    expect(withWindowSpan({ from: 0, to: ms(450) }, ms(1300), ms(5000))).toEqual({ from: ms(4090), to: ms(5390) });
+    expect(withTimeWindowSpan({ from: 0, to: ms(450) }, ms(1300), ms(5000))).toEqual({ from: ms(4090), to: ms(5390) });
   });
 
   test('shows the run from its start again when its duration allows', () => {
-    expect(withWindowSpan({ from: ms(1200), to: ms(27_200) }, ms(3900), ms(1280))).toEqual({ from: 0, to: ms(3900) });
-    expect(withWindowSpan({ from: ms(4000), to: ms(6000) }, ms(1000), ms(5000))).toEqual({
+    expect(withTimeWindowSpan({ from: ms(1200), to: ms(27_200) }, ms(3900), ms(1280))).toEqual({
+      from: 0,
+      to: ms(3900),
+    });
+    expect(withTimeWindowSpan({ from: ms(4000), to: ms(6000) }, ms(1000), ms(5000))).toEqual({
       from: ms(4500),
       to: ms(5500),
     });
   });
 
   test('fits the speed', () => {
-    expect(windowSpanForRate(1 / 20)).toBe(ms(1300));
-    expect(firstWindow(ms(200), ms(1300))).toEqual({ from: 0, to: ms(1300) });
-    expect(firstWindow(ms(5000), ms(1000))).toEqual({ from: ms(4300), to: ms(5300) });
+    expect(timeWindowSpanForRate(1 / 20)).toBe(ms(1300));
+    expect(initialTimeWindow(ms(200), ms(1300))).toEqual({ from: 0, to: ms(1300) });
+    expect(initialTimeWindow(ms(5000), ms(1000))).toEqual({ from: ms(4300), to: ms(5300) });
   });
 
   test('grows in steps when it shows the whole run', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1000, max: 1e12 }), (horizon) => {
-        const end = scaleEnd(horizon, 1000);
+        const end = timelineEndTime(horizon, 1000);
         expect(end).toBeGreaterThanOrEqual(horizon - 1);
         expect(end).toBeLessThan(horizon * 1.41 + 1);
       }),
@@ -432,22 +437,22 @@ test('golden: two leaders', () => {
     'lanes',
   ];
   trace.spans.forEach((spans, i) => {
-    const stretches = spansWithin(spans, axis).map((span) => `${at(span.from)} ${authorityOf(span)} ${span.term}`);
+    const stretches = rolePeriodsWithin(spans, axis).map((span) => `${at(span.from)} ${laneRoleOf(span)} ${span.term}`);
     text.push(`  S${i + 1}: ${stretches.join(', ')}`);
-    const labels = laneLabels(spansWithin(spans, axis), axis);
+    const labels = laneLabels(rolePeriodsWithin(spans, axis), axis);
     text.push(`      ${labels.map(({ x, badge, term }) => `${Math.round(x)} ${badge ?? ''}${term ?? ''}`).join(', ')}`);
   });
   text.push(
     '',
     'rails',
-    ...partitionRailsOf(trace.run, ms(1300)).map(
+    ...lanePartitionLinesOf(trace.run, ms(1300)).map(
       ({ after, from, to }) => `  S${after}|S${after + 1} ${at(from)} to ${at(to)}`,
     ),
   );
-  const commits = messagesBetween(trace, 0, ms(1300))
+  const commits = transitionsForMessageLines(trace, 0, ms(1300))
     .map(commitMarker)
     .filter((mark) => mark !== null);
-  const marks = placeMarkers([...markersWithin(trace, axis), ...commits], axis);
+  const marks = placeTimelineMarkers([...timelineMarkersWithin(trace, axis), ...commits], axis);
   text.push(
     '',
     'marks',
@@ -456,7 +461,7 @@ test('golden: two leaders', () => {
   text.push(
     '',
     'terms',
-    ...termBands(trace, ms(1300)).map(({ from, to, term }) => `  ${term}: ${at(from)} to ${at(to)}`),
+    ...leaderTermBands(trace, ms(1300)).map(({ from, to, term }) => `  ${term}: ${at(from)} to ${at(to)}`),
   );
   text.push('', 'messages but answers to heartbeats');
   for (const line of linesOf(trace, ms(1300)).ended) {

@@ -1,11 +1,11 @@
 import './protocol-comparison.css';
 import { useMemo } from 'react';
 import { protocolIdOf } from '../../../engine/protocols/kit-registry';
-import { createTrace, transitionsBetween } from '../../../engine/trace/history';
+import { createTrace, transitionsBetween } from '../../../engine/trace/trace-operations';
 import { PROTOCOL_TEXTS, useTexts } from '../../../i18n';
 import type { SideBySideRun } from '../../../lessons/chapters';
 import { type TimeAxis, timeToX } from '../../../picture/scene/time/time-axis';
-import { RevealedLanes } from '../RevealedLanes';
+import { LanesUpToPlayhead } from '../LanesUpToPlayhead';
 
 interface WaitsProps {
   readonly runs: readonly SideBySideRun[];
@@ -18,9 +18,9 @@ export function ClientWaitLanes(props: WaitsProps) {
   const { names } = useTexts(PROTOCOL_TEXTS);
   const own = props.runs.map(({ run }) => names[protocolIdOf(run) as keyof typeof names]);
   return (
-    <RevealedLanes names={own} lanes={props.lanes} axis={props.axis}>
+    <LanesUpToPlayhead names={own} lanes={props.lanes} axis={props.axis}>
       <Waits {...props} />
-    </RevealedLanes>
+    </LanesUpToPlayhead>
   );
 }
 

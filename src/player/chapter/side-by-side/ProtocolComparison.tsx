@@ -3,15 +3,15 @@ import { type ReactNode, useMemo } from 'react';
 import { protocolIdOf } from '../../../engine/protocols/kit-registry';
 import type { Microseconds } from '../../../engine/sim';
 import { frameAt } from '../../../engine/trace/frame-at';
-import { createTrace } from '../../../engine/trace/history';
+import { createTrace } from '../../../engine/trace/trace-operations';
 import { formatNumber, PROTOCOL_TEXTS, type ProtocolTexts, useTexts } from '../../../i18n';
 import type { SideBySideRun } from '../../../lessons/chapters';
-import { lastRequest } from '../../../lessons/protocols/chapter-helpers';
+import { lastClientRequestAt } from '../../../lessons/protocols/chapter-helpers';
 import { Stage } from '../../../picture/stage/Stage';
 import { type FrameSource, staticFrameSource } from '../../../picture/stage/stage-types';
 import { useReducedMotion } from '../../layout/document-hooks';
-import { useAppStore, useStore } from '../../store';
-import { frameSourceAtPlayhead, useSettledFrame } from '../../store/playback/synced-frame-source';
+import { useAppState, useAppStore } from '../../store';
+import { frameSourceAtPlayhead, useThrottledFrame } from '../../store/playback/synced-frame-source';
 import { ProtocolTextsProvider } from '../../texts/ProtocolTextsProvider';
 
 export interface ProtocolComparisonProps {
@@ -37,7 +37,7 @@ export function ProtocolComparison({ runs, each, at, abreast = false, onOpen }: 
         return (
           <ProtocolTextsProvider key={protocol} protocol={protocol}>
             <ComparedRun run={run} at={at} words={words} name={name} said={each[protocol] ?? ''}>
-              <ComparedRunName run={run} onOpen={onOpen} />
+              <ComparedProtocolName run={run} onOpen={onOpen} />
             </ComparedRun>
           </ProtocolTextsProvider>
         );
@@ -49,7 +49,7 @@ export function ProtocolComparison({ runs, each, at, abreast = false, onOpen }: 
 type RunNameProps = Pick<ProtocolComparisonProps, 'onOpen'> & { readonly run: SideBySideRun };
 
 /** The name of a run's protocol; a button if `onOpen` is given. */
-export function ComparedRunName({ run, onOpen }: RunNameProps) {
+export function ComparedProtocolName({ run, onOpen }: RunNameProps) {
   const { names, openRun } = useTexts(PROTOCOL_TEXTS);
   const name = names[protocolIdOf(run.run) as keyof typeof names];
   if (onOpen === undefined) return name;
@@ -72,8 +72,8 @@ interface OneProps extends Pick<ProtocolComparisonProps, 'at'> {
 function ComparedRun({ run: { run, shift }, at, words, name, said, children }: OneProps) {
   const store = useAppStore();
   const texts = useTexts();
-  const playing = useStore((state) => state.playback.playing);
-  const rate = useStore((state) => state.playback.rate);
+  const playing = useAppState((state) => state.playback.playing);
+  const rate = useAppState((state) => state.playback.rate);
   const reducedMotion = useReducedMotion();
   const source = useMemo(() => {
     const trace = createTrace(run);
@@ -104,8 +104,8 @@ function ComparedRun({ run: { run, shift }, at, words, name, said, children }: O
 
 /** What a client has been told. */
 function Request({ source, words }: { readonly source: FrameSource; readonly words: ProtocolTexts }) {
-  const { clients, time } = useSettledFrame(source);
-  const request = lastRequest(clients, time);
+  const { clients, time } = useThrottledFrame(source);
+  const request = lastClientRequestAt(clients, time);
   if (request === null) return null;
   const { value, status, waited } = request;
   return (

@@ -3,9 +3,9 @@ import { findProtocolViolations } from '../../../engine/protocols/find-violation
 import { protocolIdOf, protocolKitOf } from '../../../engine/protocols/kit-registry';
 import { RUN_LIMITS } from '../../../engine/share/run-limits';
 import type { AnyRun, Microseconds } from '../../../engine/sim';
-import { isNarratedInRounds } from '../../../engine/trace/explain/rounds';
-import { createTrace, extendTrace } from '../../../engine/trace/history';
-import type { KeyMoment } from '../../../engine/trace/trace';
+import { isNarratedInRounds } from '../../../engine/trace/explain/protocol-rounds';
+import { createTrace, extendTrace } from '../../../engine/trace/trace-operations';
+import type { KeyMoment } from '../../../engine/trace/trace-types';
 import {
   EMBED_TEXTS,
   formatInstant,
@@ -14,9 +14,9 @@ import {
   LECTURE_TEXTS,
   loadTexts,
   NOTICE_TEXTS,
-  withProtocolWording,
+  withProtocolTextOverrides,
 } from '../../../i18n';
-import { protocolTextAdapterOf } from '../../../picture/texts/protocol-wording';
+import { protocolTextAdapterOf } from '../../../picture/texts/protocol-text-adapter';
 import { loadNarrator } from '../../explain/load-narrator';
 import { violationSentence } from '../../texts/violation-text';
 import { distinctNamedInstants, type NamedInstant } from './lecture-plan';
@@ -53,7 +53,7 @@ export async function loadKeyMomentCues(
   marks: readonly KeyMoment[],
   [from, to]: readonly [Microseconds, Microseconds],
   language: Language,
-  { about = [], firsts = [] }: Partial<LectureScenarioMoments> = {},
+  { about = [], firsts = [] }: Partial<LectureScenarioHighlights> = {},
 ): Promise<readonly NamedInstant[]> {
   const [nameOf, broken] = await Promise.all([loadMomentNames(run, language), loadBroken(run, to, language)]);
   const named = marks.map((mark) => ({ at: mark.at, name: nameOf(mark) ?? formatInstant(mark.at) }));
@@ -66,18 +66,18 @@ export async function loadKeyMomentCues(
 async function loadBroken(run: AnyRun, to: Microseconds, language: Language): Promise<readonly NamedInstant[]> {
   const violations = await findProtocolViolations(run, to);
   if (violations.length === 0) return [];
-  const words = await loadWithProtocolWording(NOTICE_TEXTS, run, language);
-  return violations.map((violation) => captionedInstant(violation.at, violationSentence(violation, words)));
+  const words = await loadTextsForProtocol(NOTICE_TEXTS, run, language);
+  return violations.map((violation) => instantWithCaption(violation.at, violationSentence(violation, words)));
 }
 
-export const captionedInstant = (at: Microseconds, caption: string): NamedInstant => ({
+export const instantWithCaption = (at: Microseconds, caption: string): NamedInstant => ({
   at,
   name: caption.slice(0, RUN_LIMITS.bookmarkName),
   caption,
 });
 
 /** A text bundle with the wording of the run's protocol. */
-export async function loadWithProtocolWording<Words>(
+export async function loadTextsForProtocol<Words>(
   part: LazyCache<Words>,
   run: AnyRun,
   language: Language,
@@ -88,10 +88,10 @@ export async function loadWithProtocolWording<Words>(
     part.load(language),
     protocolTextAdapterOf(protocol)?.load(language),
   ]);
-  return withProtocolWording(speak?.(texts, protocol) ?? texts, part, words);
+  return withProtocolTextOverrides(speak?.(texts, protocol) ?? texts, part, words);
 }
 
-export interface LectureScenarioMoments {
+export interface LectureScenarioHighlights {
   readonly title: string;
   /** The moment that the scenario is about, if it has a caption. */
   readonly about: readonly NamedInstant[];

@@ -1,22 +1,22 @@
 /** What a lecture says of a challenge: first the question with its choices, then what happened. */
 import type { ChallengeListTexts, ChallengeTexts, Texts } from '../../../i18n';
-import type { ChallengeSituation, QuestionPart } from '../../../lessons/challenges';
-import { challengeWordingOf } from '../../challenge/challenge-wording';
-import type { Poll } from '../poll';
+import type { ChallengeInstance, ChallengeQuestionPart } from '../../../lessons/challenges';
+import { createChallengeTextFormatter } from '../../challenge/challenge-text-formatter';
+import type { ClassPollQuestion } from '../poll';
 import type { LectureCue } from './lecture-plan';
 
 type CueWords = Pick<LectureCue, 'caption' | 'lines' | 'notes' | 'name'>;
 
 export function challengeCueTexts(
-  situation: ChallengeSituation,
+  situation: ChallengeInstance,
   words: ChallengeTexts,
   contents: ChallengeListTexts,
   texts: Texts,
-): { readonly question: CueWords; readonly answer: CueWords; readonly parts: Poll['parts'] } {
+): { readonly question: CueWords; readonly answer: CueWords; readonly parts: ClassPollQuestion['parts'] } {
   const { parts, outcome } = situation;
-  const wording = challengeWordingOf(situation, words, contents, texts);
+  const wording = createChallengeTextFormatter(situation, words, contents, texts);
   const { asked, labelled } = texts.common;
-  const labelOf = (part: QuestionPart) => wording.fill(words.parts[part.id]);
+  const labelOf = (part: ChallengeQuestionPart) => wording.fill(words.parts[part.id]);
   const answers = parts.map((part) => labelled(labelOf(part), wording.answer(part, part.answer)));
   const why = wording.fill(words.why[outcome]);
   const { question } = wording;

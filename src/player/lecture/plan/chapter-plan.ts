@@ -3,33 +3,33 @@ import {
   CHAPTER_LIST_TEXTS,
   type ChapterCaptions,
   type ChapterListTexts,
-  fillCaption,
-  loadCaptions,
-  suggestionAtCue,
+  fillCaptionPlaceholders,
+  loadChapterCaptions,
   type Texts,
+  tryItTextAtCue,
 } from '../../../i18n';
 import {
   type Chapter,
   type CuePosition,
-  captionFactsAt,
+  captionValuesAt,
   chapterTextsId,
+  clusterAtCue,
   findChapter,
   findCuePositions,
-  groupOfCue,
-  runOfAct,
-  runsOfAct,
-  stateAtCue,
-  suggestionFactsAt,
+  raftGroupOfCue,
+  runOfChapterAct,
+  sideBySideRunsOfAct,
+  tryItValuesAt,
 } from '../../../lessons/chapters';
-import { unintroducedSymbolsAt } from '../../chapter/introduced-symbols';
+import { unintroducedSymbolsAt } from '../../chapter/hide-unintroduced-symbols';
 import { adjacentChapters } from '../../texts/syllabus';
 import type { LecturePlan } from './lecture-plan';
 
 /** Starts loading a chapter. Rejects when that fails. */
-export const fetchChapter = async (id: string): Promise<unknown> => findChapter(id)?.load();
+export const preloadChapter = async (id: string): Promise<unknown> => findChapter(id)?.load();
 
 /** The plan of a chapter, or null if it does not exist. Rejects when loading fails. */
-export async function loadChapterPlan(
+export async function loadChapterLecturePlan(
   id: string,
   texts: Texts,
   cue: string | null = null,
@@ -39,7 +39,7 @@ export async function loadChapterPlan(
   const [contents, { chapter }, captions] = await Promise.all([
     CHAPTER_LIST_TEXTS.load(texts.language),
     entry.load(),
-    loadCaptions(texts.language, chapterTextsId(entry)),
+    loadChapterCaptions(texts.language, chapterTextsId(entry)),
   ]);
   const stops = findCuePositions(chapter);
   return stops.ok ? planOfChapter(chapter, stops.value, captions, contents, texts) : null;
@@ -59,21 +59,21 @@ function planOfChapter(
     ...adjacentChapters(chapter.id, contents),
     cues: stops.map((stop) => {
       const words = captions.cues[stop.cue.id];
-      const tryIt = suggestionAtCue(captions, stop.cue.id, stop.index + 1 === stops.length);
-      const at = stateAtCue(chapter, stop);
-      const facts = captionFactsAt(stop.cue, at);
-      const caption = fillCaption(words.say, facts, common);
+      const tryIt = tryItTextAtCue(captions, stop.cue.id, stop.index + 1 === stops.length);
+      const at = clusterAtCue(chapter, stop);
+      const facts = captionValuesAt(stop.cue, at);
+      const caption = fillCaptionPlaceholders(words.say, facts, common);
       const source = common.capital(citation(stop.cue.section));
       return {
         id: stop.cue.id,
-        run: runOfAct(chapter, stop.act).run,
+        run: runOfChapterAct(chapter, stop.act).run,
         scenario: chapter.acts[stop.act].scenario.id,
         time: stop.time,
         since: stop.since,
-        group: groupOfCue(stop.cue),
+        group: raftGroupOfCue(stop.cue),
         caption,
         source,
-        notes: [source, words.ask, tryIt && fillCaption(tryIt, suggestionFactsAt(chapter, stops, stop), common)]
+        notes: [source, words.ask, tryIt && fillCaptionPlaceholders(tryIt, tryItValuesAt(chapter, stops, stop), common)]
           .filter(Boolean)
           .join('\n'),
         name: caption,
@@ -83,7 +83,7 @@ function planOfChapter(
           ? {}
           : {
               together: {
-                runs: runsOfAct(chapter.acts[stop.act]),
+                runs: sideBySideRunsOfAct(chapter.acts[stop.act]),
                 each: captions.each?.[stop.cue.id] ?? {},
                 verdicts: stop.cue.figure?.type === 'verdicts' ? { chapter, stops, captions } : null,
               },

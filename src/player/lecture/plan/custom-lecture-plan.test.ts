@@ -1,29 +1,40 @@
 import { describe, expect, test } from 'vitest';
 import { emptyRun } from '../../../engine/protocols/default-config';
 import { loadProtocol } from '../../../engine/protocols/kit-registry';
-import { NON_RAFT_PROTOCOLS } from '../../../engine/protocols/protocol-registry';
-import { serializeAnyRun } from '../../../engine/protocols/run-file';
+import { NON_RAFT_PROTOCOL_IDS } from '../../../engine/protocols/protocol-registry';
 import { decodeAnyRun, encodeAnyRun } from '../../../engine/protocols/run-link';
+import { serializeAnyRun } from '../../../engine/protocols/serialize-any-run';
 import { encodeLecture, type Lecture, lectureToJson } from '../../../engine/share/lecture-file';
 import { createRaftRun, type Run } from '../../../engine/sim';
-import { createTrace, extendTrace, transitionsBetween } from '../../../engine/trace/history';
+import { createTrace, extendTrace, transitionsBetween } from '../../../engine/trace/trace-operations';
 import { LANGUAGES, type Language } from '../../../i18n';
-import { createTexts } from '../../../i18n/all-texts-eager';
-import { protocols } from '../../../i18n/en/protocols/protocols';
+import { loadAllTextsSync } from '../../../i18n/all-texts-eager';
+import { nonRaftProtocolTexts } from '../../../i18n/en/protocols/protocols';
 import { levelChallengeId } from '../../../lessons/levels/catalogue';
-import { LEVEL_IDS } from '../../../lessons/levels/ids';
-import { protocolScenario } from '../../../lessons/protocols';
+import { LEVEL_IDS } from '../../../lessons/levels/level-ids';
+import { nonRaftScenarioById } from '../../../lessons/protocols';
 import { EXAMPLE_LECTURE } from '../../../site/teach/example-lecture';
-import { moveLectureStep, parseMinutes, plannedMinutes, stepToMove, withStep } from '../../../site/teach/lecture-edits';
-import { FUNCTION_EXERCISES } from '../../../user-code/rules/exercises';
+import {
+  lectureStepToMove,
+  moveLectureStep,
+  parseMinutes,
+  plannedLectureMinutes,
+  withEditedLectureStep,
+} from '../../../site/teach/lecture-edits';
+import { USER_FUNCTION_EXERCISES } from '../../../user-code/rules/exercises';
 import { createSavedLectureStore } from '../saved-lectures';
-import { lectureStepOfRun, stepsOfBookmarks, stepsOfChapter, stepsOfText } from './create-steps';
+import {
+  lectureStepOfRun,
+  lectureStepsOfBookmarks,
+  lectureStepsOfChapter,
+  lectureStepsOfLinkOrText,
+} from './create-lecture-steps';
 import { loadCustomLecturePlan } from './custom-lecture-plan';
-import { countLectureSteps, currentCueAddress, plannedMinutesUntil, withoutSolutions } from './lecture-plan';
+import { countLectureSteps, plannedMinutesUntil, upgradeCueAddress, withoutSolutions } from './lecture-plan';
 import { loadLecturePlan } from './load-plan';
 
 const planIn = (language: Language, lecture: Lecture) =>
-  loadCustomLecturePlan(lecture, { texts: createTexts(language), links: { decodeRun: decodeAnyRun } });
+  loadCustomLecturePlan(lecture, { texts: loadAllTextsSync(language), links: { decodeRun: decodeAnyRun } });
 
 const marked: Run = {
   ...createRaftRun(7),
@@ -93,13 +104,13 @@ describe('a lecture with a name', () => {
     // The bookmark of a run says it, too.
     const plain = { ...run, bookmarks: [{ at, name: '', caption: '', notes: '' }] };
     const own = { source: { type: 'own', run: encodeAnyRun(plain) }, cue: null, time: null, until: null } as const;
-    const { plan } = (await loadLecturePlan(own, createTexts('en'), { decodeRun: decodeAnyRun })) ?? {};
+    const { plan } = (await loadLecturePlan(own, loadAllTextsSync('en'), { decodeRun: decodeAnyRun })) ?? {};
     expect(plan?.cues[0]).toMatchObject({ caption: cues[0].caption, content: { why: true } });
     expect(cues[0].time).toBe(at);
   });
 
   test('lists bookmarks by their names, as the lecture of their run does', async () => {
-    const { cues } = await planIn('en', { name: '', steps: stepsOfBookmarks(marked) });
+    const { cues } = await planIn('en', { name: '', steps: lectureStepsOfBookmarks(marked) });
     expect(cues.map(({ name, caption }) => [name, caption])).toEqual([
       ['Start', 'Start'],
       ['Quiet', 'Nobody leads.'],
@@ -107,7 +118,7 @@ describe('a lecture with a name', () => {
   });
 
   test('takes steps from chapters on any protocol, and shows several at once', async () => {
-    const chapters = await Promise.all(['leader-election', 'paxos', 'same-trouble'].map(stepsOfChapter));
+    const chapters = await Promise.all(['leader-election', 'paxos', 'same-trouble'].map(lectureStepsOfChapter));
     const { cues } = await planIn('en', { name: '', steps: chapters.flat() });
     expect(cues.length).toBe(chapters.flat().length);
     expect(new Set(cues.map(({ run }) => run.protocol))).toEqual(new Set([undefined, 'paxos', 'two-phase-commit']));
@@ -119,9 +130,9 @@ describe('a lecture with a name', () => {
     }
   });
 
-  test.each(NON_RAFT_PROTOCOLS)('keeps moments of %s, and says what happens there', async (id) => {
+  test.each(NON_RAFT_PROTOCOL_IDS)('keeps moments of %s, and says what happens there', async (id) => {
     await loadProtocol(id);
-    const { run, moment } = protocolScenario(id, null);
+    const { run, moment } = nonRaftScenarioById(id, null);
     const storage = memory();
     const shelf = createSavedLectureStore(storage);
     const kept = shelf.add({ name: 'Mine', steps: [] });
@@ -130,7 +141,7 @@ describe('a lecture with a name', () => {
     expect([lecture.steps.length, others]).toEqual([2, []]);
     const { cues } = await planIn('en', lecture);
     expect(cues).toHaveLength(2);
-    for (const { caption } of cues) expect(caption).not.toContain(protocols.why);
+    for (const { caption } of cues) expect(caption).not.toContain(nonRaftProtocolTexts.why);
   });
 
   test('asks about other protocols, too, and plays to the answer', async () => {
@@ -186,7 +197,7 @@ test.each(Object.entries(RELEASED_QUESTIONS))('released links to the questions o
   const step = { type: 'challenge', challenge: `server-${id}`, variant: 1 } as const;
   const { cues } = await planIn('en', { name: '', steps: [step, step] });
   const opened = (cue: string, at: number) => {
-    const now = currentCueAddress(cues, { cue, time: at - 1 });
+    const now = upgradeCueAddress(cues, { cue, time: at - 1 });
     const found = cues.find((one) => one.id === now.cue);
     return { asks: found?.asks === true, isAtCue: found !== undefined && (now.time ?? found.time) === found.time };
   };
@@ -200,8 +211,8 @@ test.each(Object.entries(RELEASED_QUESTIONS))('released links to the questions o
 });
 
 test('a function to write shows its start to the class, then what goes wrong', async () => {
-  for (const { id, start } of FUNCTION_EXERCISES) {
-    const steps = await stepsOfText(`https://raft.example/#write=${id}`);
+  for (const { id, start } of USER_FUNCTION_EXERCISES) {
+    const steps = await lectureStepsOfLinkOrText(`https://raft.example/#write=${id}`);
     if (!steps.ok) throw new Error(id);
     const { cues } = await planIn('en', { name: '', steps: steps.steps });
     expect(cues.map(({ asks = false }) => asks)).toEqual([true, false]);
@@ -213,7 +224,7 @@ test('a function to write shows its start to the class, then what goes wrong', a
 
 describe('steps come from', () => {
   const from = async (text: string) => {
-    const found = await stepsOfText(text);
+    const found = await lectureStepsOfLinkOrText(text);
     return found.ok ? found.steps : found.fault.code;
   };
   const own = encodeAnyRun(marked);
@@ -248,7 +259,7 @@ describe('steps come from', () => {
     expect(await from(lectureToJson({ name: 'x', steps: EXAMPLE_LECTURE }))).toEqual(EXAMPLE_LECTURE);
     expect(await from(serializeAnyRun(marked))).toMatchObject([{ caption: 'Start' }, { caption: 'Nobody leads.' }]);
     const { bookmarks } = marked;
-    for (const id of NON_RAFT_PROTOCOLS)
+    for (const id of NON_RAFT_PROTOCOL_IDS)
       expect(await from(serializeAnyRun({ ...emptyRun(id, 7, 5), bookmarks }))).toMatchObject([{ notes: 'Wait.' }, {}]);
   });
 
@@ -327,8 +338,8 @@ const assertFull = () => {
 test('edits leave no empty fields, so that equal lectures have equal links', () => {
   const [step, ...others] = EXAMPLE_LECTURE;
   const lecture = { name: 'x', steps: [{ ...step, notes: 'Wait.' }, ...others] };
-  expect(withStep(lecture, 0, { notes: '' })).toEqual({ name: 'x', steps: EXAMPLE_LECTURE });
-  expect(plannedMinutes(withStep(lecture, 0, { minutes: 0 }))).toBe(43);
+  expect(withEditedLectureStep(lecture, 0, { notes: '' })).toEqual({ name: 'x', steps: EXAMPLE_LECTURE });
+  expect(plannedLectureMinutes(withEditedLectureStep(lecture, 0, { minutes: 0 }))).toBe(43);
   expect(moveLectureStep(moveLectureStep(lecture, 0, 5), 5, 0)).toEqual(lecture);
   expect(['12', ' 5 min', 'x', '99999', '1.5', '2,4'].map(parseMinutes)).toEqual([12, 5, 0, 600, 2, 2]);
 });
@@ -336,8 +347,8 @@ test('edits leave no empty fields, so that equal lectures have equal links', () 
 test('a button that is pressed again moves the same step, although its row has another one now', () => {
   const next = moveLectureStep({ name: '', steps: EXAMPLE_LECTURE }, 5, 4);
   const last = { row: 5, by: -1, at: 4, steps: next.steps } as const;
-  expect(stepToMove(next, 5, -1, last)).toBe(4);
+  expect(lectureStepToMove(next, 5, -1, last)).toBe(4);
   // Another button, or another change since then.
-  expect([stepToMove(next, 4, -1, last), stepToMove(next, 5, 1, last)]).toEqual([4, 5]);
-  expect(stepToMove(moveLectureStep(next, 0, 1), 5, -1, last)).toBe(5);
+  expect([lectureStepToMove(next, 4, -1, last), lectureStepToMove(next, 5, 1, last)]).toEqual([4, 5]);
+  expect(lectureStepToMove(moveLectureStep(next, 0, 1), 5, -1, last)).toBe(5);
 });

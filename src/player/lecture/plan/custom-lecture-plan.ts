@@ -3,28 +3,28 @@
 import { protocolInLink } from '../../../engine/protocols/detect-protocol';
 import { loadProtocol } from '../../../engine/protocols/kit-registry';
 import {
-  type ChallengeStep,
-  type ChapterStep,
   decodeLecture,
   encodeLecture,
   type Lecture,
+  type LectureChallengeStep,
+  type LectureChapterStep,
+  type LectureRunStep,
   type LectureStep,
-  type RunStep,
 } from '../../../engine/share/lecture-file';
 import { frameAt } from '../../../engine/trace/frame-at';
-import { createTrace } from '../../../engine/trace/history';
+import { createTrace } from '../../../engine/trace/trace-operations';
 import { CHALLENGE_LIST_TEXTS, formatInstant, type Texts } from '../../../i18n';
-import { type ChallengeSituation, challengeSituationOf, findChallenge } from '../../../lessons/challenges';
+import { type ChallengeInstance, challengeInstanceOf, findChallenge } from '../../../lessons/challenges';
 import { loadLevel } from '../../../lessons/levels/catalogue';
-import { exerciseOfChallenge } from '../../../user-code/rules/exercises';
+import { exerciseOfChallengeId } from '../../../user-code/rules/exercises';
 import { loadChallenge } from '../../challenge/load-challenge';
 import { serverNoteValues } from '../../challenge/stage-overlay';
 import type { LinkCodec } from '../../store';
-import { savedLectureStore } from '../saved-lectures';
+import { getSavedLectureStore } from '../saved-lectures';
 import { loadAutoCaptioner } from './auto-captions';
 import { challengeCueTexts } from './challenge-cue-texts';
-import { loadChapterPlan } from './chapter-plan';
-import { type LectureCue, type LecturePlan, lectureCueOf } from './lecture-plan';
+import { loadChapterLecturePlan } from './chapter-plan';
+import { createLectureCue, type LectureCue, type LecturePlan } from './lecture-plan';
 
 interface PlanContext {
   readonly texts: Texts;
@@ -36,7 +36,7 @@ export async function loadLinkedLecturePlan(link: string, context: PlanContext):
   const found = decodeLecture(link);
   const plan = found.ok ? await loadCustomLecturePlan(found.value, context) : null;
   if (plan === null || plan.cues.length === 0) return null;
-  const kept = savedLectureStore()
+  const kept = getSavedLectureStore()
     .getState()
     .find(({ lecture }) => encodeLecture(lecture) === link);
   return kept === undefined ? plan : { ...plan, home: `#teach=${kept.id}` };
@@ -53,7 +53,7 @@ export async function loadCustomLecturePlan({ name, steps }: Lecture, context: P
 type StepLoader = (step: LectureStep, index: number) => Promise<readonly LectureCue[]>;
 
 export function createLectureStepLoader(context: PlanContext): StepLoader {
-  const chapters = new Map<string, ReturnType<typeof loadChapterPlan>>();
+  const chapters = new Map<string, ReturnType<typeof loadChapterLecturePlan>>();
   const runs = new Map<string, ReturnType<typeof loadRun>>();
   return async (step, index) => {
     const id = String(index + 1);
@@ -72,15 +72,15 @@ export function createLectureStepLoader(context: PlanContext): StepLoader {
     }
   }
 
-  async function cuesOfChapter({ chapter, cue }: ChapterStep, id: string): Promise<readonly LectureCue[]> {
+  async function cuesOfChapter({ chapter, cue }: LectureChapterStep, id: string): Promise<readonly LectureCue[]> {
     // Cues of one run share it, so that the cluster plays from one to the next.
     const key = `${chapter} ${cue}`;
-    const known = chapters.get(chapter) ?? loadChapterPlan(chapter, context.texts);
+    const known = chapters.get(chapter) ?? loadChapterLecturePlan(chapter, context.texts);
     chapters.set(chapter, known);
     const found = (await known)?.cues.find((one) => one.id === cue);
     if (found !== undefined) return [{ ...found, id }];
     // A cue that only an older version of the chapter has.
-    const older = chapters.get(key) ?? loadChapterPlan(chapter, context.texts, cue);
+    const older = chapters.get(key) ?? loadChapterLecturePlan(chapter, context.texts, cue);
     chapters.set(key, older);
     return ((await older)?.cues ?? []).filter((one) => one.id === cue).map((one) => ({ ...one, id }));
   }
@@ -91,14 +91,14 @@ export function createLectureStepLoader(context: PlanContext): StepLoader {
     return context.links.decodeRun(link);
   }
 
-  async function cuesOfRun({ run: link, at, group = 1 }: RunStep, id: string): Promise<readonly LectureCue[]> {
+  async function cuesOfRun({ run: link, at, group = 1 }: LectureRunStep, id: string): Promise<readonly LectureCue[]> {
     const known = runs.get(link) ?? loadRun(link);
     runs.set(link, known);
     const found = await known;
     if (!found.ok) return [];
     const run = found.value;
     const said = (await loadAutoCaptioner(run, context.texts.language))(at);
-    return [{ ...lectureCueOf(run, { at, name: said || formatInstant(at) }, 0, said), id, group }];
+    return [{ ...createLectureCue(run, { at, name: said || formatInstant(at) }, 0, said), id, group }];
   }
 }
 
@@ -117,21 +117,21 @@ function withWords(cue: LectureCue, step: LectureStep): LectureCue {
 
 /** The question on a cluster that stands still, then what happened. */
 async function cuesOfChallenge(
-  { challenge: name, variant }: ChallengeStep,
+  { challenge: name, variant }: LectureChallengeStep,
   id: string,
   texts: Texts,
 ): Promise<readonly LectureCue[]> {
   const level = await loadLevel(name);
-  if (level !== null) return (await import('./level-cues')).cuesOfLevel(level, id, texts);
-  const exercise = exerciseOfChallenge(name);
-  if (exercise !== null) return (await import('./exercise-cues')).cuesOfExercise(exercise, id, texts);
+  if (level !== null) return (await import('./level-cues')).lectureCuesOfLevel(level, id, texts);
+  const exercise = exerciseOfChallengeId(name);
+  if (exercise !== null) return (await import('./exercise-cues')).lectureCuesOfExercise(exercise, id, texts);
   const entry = findChallenge(name);
   if (entry === null) return [];
   const [{ challenge, words }, contents] = await Promise.all([
     loadChallenge(entry, texts.language),
     CHALLENGE_LIST_TEXTS.load(texts.language),
   ]);
-  const situation = challengeSituationOf(challenge, variant);
+  const situation = challengeInstanceOf(challenge, variant);
   const { question, answer, parts } = challengeCueTexts(situation, words, contents, texts);
   const { run, moment, play, notes } = situation;
   const content = { logs: challenge.logs, captions: null };
@@ -145,7 +145,7 @@ async function cuesOfChallenge(
 }
 
 function besideServers(
-  { run, moment, notes }: ChallengeSituation,
+  { run, moment, notes }: ChallengeInstance,
   word: (value: number) => string,
 ): LectureCue['beside'] {
   if (notes === undefined) return undefined;

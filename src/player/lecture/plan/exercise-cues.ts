@@ -4,7 +4,7 @@ import { findViolations } from '../../../engine/invariants/safety-monitor';
 import { decodeRun } from '../../../engine/share/run-link';
 import { SECOND } from '../../../engine/sim';
 import { NOTICE_TEXTS, type Texts, USER_FUNCTION_TEXTS } from '../../../i18n';
-import type { FunctionExercise } from '../../../user-code/rules/exercises';
+import type { UserFunctionExercise } from '../../../user-code/rules/exercises';
 import { violationSentence } from '../../texts/violation-text';
 import type { LectureCue } from './lecture-plan';
 
@@ -13,8 +13,8 @@ const BEFORE = 0.05 * SECOND;
 /** All of these runs have gone wrong by then. */
 const END = 6 * SECOND;
 
-export async function cuesOfExercise(
-  exercise: FunctionExercise,
+export async function lectureCuesOfExercise(
+  exercise: UserFunctionExercise,
   id: string,
   texts: Texts,
 ): Promise<readonly LectureCue[]> {

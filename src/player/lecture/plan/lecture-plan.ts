@@ -2,11 +2,11 @@
 
 import { type AnyRun, type Microseconds, SECOND } from '../../../engine/sim';
 import { type ChapterCaptions, formatInstant } from '../../../i18n';
-import type { Chapter, CueFigure, IntroducedSymbol, SideBySideRun } from '../../../lessons/chapters';
-import type { ComparisonResultsProps } from '../../chapter/side-by-side/ComparisonResults';
-import type { Selection } from '../../store';
+import type { Chapter, CueFigure, SideBySideRun, TeachablePictureSymbol } from '../../../lessons/chapters';
+import type { ProtocolComparisonResultsProps } from '../../chapter/side-by-side/ProtocolComparisonResults';
+import type { StageSelection } from '../../store';
 import type { LectureAddress } from '../lecture-address';
-import type { Poll } from '../poll';
+import type { ClassPollQuestion } from '../poll';
 
 export interface LectureCue {
   /** Identifies the cue in the address. */
@@ -26,13 +26,13 @@ export interface LectureCue {
   readonly notes: string;
   /** The title in lists. */
   readonly name: string;
-  readonly point: () => Selection | null;
+  readonly point: () => StageSelection | null;
   readonly figure: CueFigure | null;
   readonly content: SlideContent;
   /** Below the caption: what there is to choose from, or the answer. */
   readonly lines?: readonly string[];
   /** What the class can vote on. */
-  readonly poll?: Poll;
+  readonly poll?: ClassPollQuestion;
   /** A note for each server, shown while paused at this cue. */
   readonly beside?: readonly (string | null)[];
   /** The cue asks what will happen, so the picture must not give it away. */
@@ -54,7 +54,7 @@ interface Together {
   /** A caption for each protocol, by its id. */
   readonly each: Readonly<Record<string, string>>;
   /** If set, a table of the requests' outcomes replaces the runs. */
-  readonly verdicts: ComparisonResultsProps | null;
+  readonly verdicts: ProtocolComparisonResultsProps | null;
 }
 
 /** How many steps of a lecture the cues are, counted as in its list. */
@@ -66,7 +66,8 @@ export const withoutSolutions = (cues: readonly LectureCue[]): readonly LectureC
   cues.filter((_, i) => !cues[i - 1]?.asks).map((cue) => (cue.asks ? { ...cue, notes: '' } : cue));
 
 /** Whether its picture is too wide to have words beside it. */
-export const isWideCue = ({ figure, together }: LectureCue): boolean => figure !== null || together !== undefined;
+export const cueNeedsFullWidth = ({ figure, together }: LectureCue): boolean =>
+  figure !== null || together !== undefined;
 
 /** A cue's notes without the lines of the previous cue, so that a handout prints them once. */
 export function withoutRepeatedNotes({ notes, source }: LectureCue, before: LectureCue | undefined): string {
@@ -87,7 +88,7 @@ export interface SlideContent {
   /** There is no caption; an automatic explanation replaces it. */
   readonly why?: boolean;
   /** Symbols that are not drawn yet, because no caption has introduced them; none by default. */
-  readonly unknown?: readonly IntroducedSymbol[];
+  readonly unknown?: readonly TeachablePictureSymbol[];
 }
 
 export interface LecturePlan {
@@ -120,7 +121,13 @@ const PLAIN: SlideContent = { logs: true, captions: null, faults: true };
 const EXPLAINED: SlideContent = { ...PLAIN, why: true };
 
 /** An instant of a run. Without a caption, the slide explains what has just happened. */
-export function lectureCueOf(run: AnyRun, { at, name }: NamedInstant, i: number, caption = '', notes = ''): LectureCue {
+export function createLectureCue(
+  run: AnyRun,
+  { at, name }: NamedInstant,
+  i: number,
+  caption = '',
+  notes = '',
+): LectureCue {
   return {
     id: String(i + 1),
     run,
@@ -137,16 +144,20 @@ export function lectureCueOf(run: AnyRun, { at, name }: NamedInstant, i: number,
 }
 
 /** The plan of a run with bookmarks, in their order. */
-export function planOfRun(run: AnyRun, title: string, nameOf: (name: string, place: number) => string): LecturePlan {
+export function lecturePlanOfBookmarks(
+  run: AnyRun,
+  title: string,
+  nameOf: (name: string, place: number) => string,
+): LecturePlan {
   const cues = (run.bookmarks ?? []).map(({ at, name, caption, notes }, i) =>
-    lectureCueOf(run, { at, name: nameOf(name, i + 1) }, i, caption || name, notes),
+    createLectureCue(run, { at, name: nameOf(name, i + 1) }, i, caption || name, notes),
   );
   return { title, cues };
 }
 
 /** The plan of a run without bookmarks: its key moments are the cues. */
-export function planOfMoments(run: AnyRun, title: string, moments: readonly NamedInstant[]): LecturePlan {
-  return { title, cues: moments.map((moment, i) => lectureCueOf(run, moment, i, moment.caption)) };
+export function lecturePlanOfKeyMoments(run: AnyRun, title: string, moments: readonly NamedInstant[]): LecturePlan {
+  return { title, cues: moments.map((moment, i) => createLectureCue(run, moment, i, moment.caption)) };
 }
 
 /** The limit of the messages between windows. */
@@ -163,12 +174,12 @@ export function distinctNamedInstants(named: readonly NamedInstant[], from: Micr
 const AFTER: Microseconds = SECOND;
 
 /** The end of the automatic cues. */
-export function endOfCues(run: AnyRun, begun: Microseconds | null): Microseconds {
+export function automaticCuesEndTime(run: AnyRun, begun: Microseconds | null): Microseconds {
   return Math.max(run.actions.at(-1)?.at ?? 0, begun ?? 0) + AFTER;
 }
 
 /** What an address names today: itself, or the cue that has replaced a released one. Time null: at that cue. */
-export function currentCueAddress(cues: readonly LectureCue[], address: CueAddress): CueAddress {
+export function upgradeCueAddress(cues: readonly LectureCue[], address: CueAddress): CueAddress {
   const { cue, time } = address;
   for (const { id, replaces = [] } of cues) {
     const former = replaces.find((one) => one.cue === cue);
@@ -178,7 +189,7 @@ export function currentCueAddress(cues: readonly LectureCue[], address: CueAddre
 }
 
 /** The latest cue at or before an instant, else the first one. */
-export function cueAt(cues: readonly LectureCue[], time: Microseconds): number {
+export function cueIndexAt(cues: readonly LectureCue[], time: Microseconds): number {
   const reached = cues.filter((cue) => cue.run === cues[0].run && cue.time <= time);
   return reached.length === 0 ? 0 : cues.indexOf(reached.reduce((last, cue) => (cue.time > last.time ? cue : last)));
 }
@@ -187,7 +198,7 @@ export function cueAt(cues: readonly LectureCue[], time: Microseconds): number {
  * The cue for an instant, given the previous cue. Cues are in presentation order, which may differ from their order in
  * time.
  */
-export function cueAtFromPrevious(cues: readonly LectureCue[], index: number, time: Microseconds): number {
+export function cueIndexAtGivenPrevious(cues: readonly LectureCue[], index: number, time: Microseconds): number {
   const { run, time: from } = cues[index];
   const isOf = (i: number) => cues[i]?.run === run;
   if (time < from) {

@@ -1,17 +1,23 @@
 /** A level of "Be a server" in a lecture: each decision as a question to the class, then what Raft decides. */
 import { EXPLANATION_TEXTS, LEVEL_TEXTS, type Texts } from '../../../i18n';
-import { allDueDecisions, ruleBehindDecision } from '../../../lessons/levels/decisions';
-import { type Level, USER_SERVER_ID } from '../../../lessons/levels/level-types';
+import { allLevelDecisions, ruleBehindDecision } from '../../../lessons/levels/judge-decisions';
+import { type BeAServerLevel, USER_PLAYED_SERVER_ID } from '../../../lessons/levels/level-types';
 import { decisionAnswerText, decisionPromptContent, decisionPromptLines } from '../../level/decision-texts';
 import type { LectureCue } from './lecture-plan';
 
-export async function cuesOfLevel(level: Level, id: string, texts: Texts): Promise<readonly LectureCue[]> {
+export async function lectureCuesOfLevel(
+  level: BeAServerLevel,
+  id: string,
+  texts: Texts,
+): Promise<readonly LectureCue[]> {
   const [words, why] = await Promise.all([LEVEL_TEXTS.load(texts.language), EXPLANATION_TEXTS.load(texts.language)]);
   const { run, until } = level;
   const content = { logs: true, captions: null };
   const base = { run, scenario: null, group: 1, point: () => null, figure: null, content, notes: '' };
-  const beside = Array.from({ length: run.config.servers }, (_, i) => (i + 1 === USER_SERVER_ID ? words.you : null));
-  const all = allDueDecisions(level);
+  const beside = Array.from({ length: run.config.servers }, (_, i) =>
+    i + 1 === USER_PLAYED_SERVER_ID ? words.you : null,
+  );
+  const all = allLevelDecisions(level);
   const cues = all.flatMap((due, i): LectureCue[] => {
     const asked = decisionPromptContent(due, words, texts);
     const { question } = asked;
@@ -36,7 +42,7 @@ export async function cuesOfLevel(level: Level, id: string, texts: Texts): Promi
         id: `${name}-answer`,
         time: (all[i + 1]?.at ?? until + 1) - 1,
         // Shows only the reader's server's decision: another's could give the next answer away.
-        point: () => ({ type: 'server', id: USER_SERVER_ID }),
+        point: () => ({ type: 'server', id: USER_PLAYED_SERVER_ID }),
         caption: rule,
         lines: [answer],
         name: answer,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { decodeAnyRun, encodeAnyRun } from '../../../engine/protocols/run-link';
-import { createTexts } from '../../../i18n/all-texts-eager';
-import { openScenario } from '../../../lessons/scenario-registry';
+import { loadAllTextsSync } from '../../../i18n/all-texts-eager';
+import { resolveScenarioByName } from '../../../lessons/scenario-registry';
 import { loadLecturePlan } from './load-plan';
 
 test.each([
@@ -9,9 +9,9 @@ test.each([
   ['zab/nothing-cut', 'Total order is broken'],
   ['figure-8-unsafe', 'Leader Completeness is broken'],
 ])('the lecture of %s stops where a promise breaks, and says so', async (id, says) => {
-  const run = openScenario(id)?.run;
+  const run = resolveScenarioByName(id)?.run;
   const source = { type: 'own', run: run ? encodeAnyRun(run) : '' } as const;
-  const found = await loadLecturePlan({ source, cue: null, time: null, until: null }, createTexts('en'), {
+  const found = await loadLecturePlan({ source, cue: null, time: null, until: null }, loadAllTextsSync('en'), {
     decodeRun: decodeAnyRun,
   });
   const cues = found?.plan.cues ?? [];
@@ -20,9 +20,9 @@ test.each([
 });
 
 async function captionsOf(id: string, of: string) {
-  const run = openScenario(id)?.run;
+  const run = resolveScenarioByName(id)?.run;
   const source = { type: 'own', run: run ? encodeAnyRun(run) : '', of } as const;
-  const found = await loadLecturePlan({ source, cue: null, time: null, until: null }, createTexts('en'), {
+  const found = await loadLecturePlan({ source, cue: null, time: null, until: null }, loadAllTextsSync('en'), {
     decodeRun: decodeAnyRun,
   });
   return found?.plan.cues.map(({ caption }) => caption).filter((caption) => caption !== '');

@@ -1,13 +1,18 @@
 /** Finds what an address presents: a chapter, a saved lecture, or a run. */
 import { protocolIdOf } from '../../../engine/protocols/kit-registry';
 import type { Microseconds } from '../../../engine/sim';
-import { createTrace, extendTrace } from '../../../engine/trace/history';
+import { createTrace, extendTrace } from '../../../engine/trace/trace-operations';
 import { BOOKMARK_TEXTS, LECTURE_TEXTS, type Texts } from '../../../i18n';
-import { loadProtocolWording } from '../../../picture/texts/protocol-wording';
+import { preloadProtocolPageTexts } from '../../../picture/texts/protocol-text-adapter';
 import type { LinkCodec } from '../../store';
 import type { LectureAddress } from '../lecture-address';
 import { loadAutoCaptioner, loadKeyMomentCues } from './auto-captions';
-import { endOfCues, type LecturePlan, planOfMoments, planOfRun } from './lecture-plan';
+import {
+  automaticCuesEndTime,
+  type LecturePlan,
+  lecturePlanOfBookmarks,
+  lecturePlanOfKeyMoments,
+} from './lecture-plan';
 
 interface LoadedPlan {
   readonly plan: LecturePlan;
@@ -25,7 +30,7 @@ export async function loadLecturePlan(
 ): Promise<LoadedPlan | null> {
   const found = await findPlan(place, texts, links);
   const protocols = new Set(found?.plan.cues.map(({ run }) => protocolIdOf(run)));
-  await Promise.all([...protocols].map((protocol) => loadProtocolWording(texts.language, protocol)));
+  await Promise.all([...protocols].map((protocol) => preloadProtocolPageTexts(texts.language, protocol)));
   return found;
 }
 
@@ -35,8 +40,8 @@ async function findPlan(
   links: Pick<LinkCodec, 'decodeRun'>,
 ): Promise<LoadedPlan | null> {
   if (source.type === 'chapter') {
-    const { loadChapterPlan } = await import('./chapter-plan');
-    const plan = await loadChapterPlan(source.id, texts, cue);
+    const { loadChapterLecturePlan } = await import('./chapter-plan');
+    const plan = await loadChapterLecturePlan(source.id, texts, cue);
     return plan === null ? null : { plan, until: null };
   }
   const words = await LECTURE_TEXTS.load(texts.language);
@@ -49,19 +54,24 @@ async function findPlan(
   if (!run.ok) return null;
   const { name } = await BOOKMARK_TEXTS.load(texts.language);
   if ((run.value.bookmarks ?? []).length > 0) {
-    const plan = planOfRun(run.value, words.own, name);
+    const plan = lecturePlanOfBookmarks(run.value, words.own, name);
     const happened = await loadAutoCaptioner(run.value, texts.language);
     // Slides generate missing captions live; a handout needs them in advance.
     const cues = plan.cues.map((cue) => (cue.caption === '' ? { ...cue, caption: happened(cue.time) } : cue));
     return { plan: { ...plan, cues }, until: null };
   }
-  const end = until ?? endOfCues(run.value, time);
+  const end = until ?? automaticCuesEndTime(run.value, time);
   const trace = createTrace(run.value);
   extendTrace(trace, end);
   const scenario =
     source.of === undefined
       ? null
-      : await (await import('./scenario-moments')).loadScenarioMoments(source.of, trace, end, texts.language);
+      : await (await import('./scenario-highlights')).loadLectureScenarioHighlights(
+          source.of,
+          trace,
+          end,
+          texts.language,
+        );
   const moments = await loadKeyMomentCues(run.value, trace.marks, [0, end], texts.language, scenario ?? {});
-  return { plan: planOfMoments(run.value, scenario?.title ?? words.own, moments), until: end };
+  return { plan: lecturePlanOfKeyMoments(run.value, scenario?.title ?? words.own, moments), until: end };
 }

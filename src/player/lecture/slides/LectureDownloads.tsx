@@ -2,24 +2,24 @@
 import { useEffect, useRef, useState } from 'react';
 import { LECTURE_EDITOR_TEXTS, useTexts } from '../../../i18n';
 import { Button, Checkbox, Icon } from '../../../ui';
-import { downloadAs } from '../../files/download';
+import { downloadBlobWithSafeName } from '../../files/download';
 import { slidesAddress } from '../../route';
 import { importLinkCodec } from '../../store';
 import { canEncodeVideo, renderVideo } from '../../views/export/render-video';
 import { VIDEO_FRAME_MS } from '../../views/export/video-frame-times';
-import { type CueStill, cueStillsOf } from '../CuePicture';
 import { parseLectureAddress } from '../lecture-address';
-import { isWideCue, type LectureCue, type LecturePlan } from '../plan/lecture-plan';
+import { type CueStillFrame, cueStillFramesOf } from '../PrintedCuePicture';
+import { cueNeedsFullWidth, type LectureCue, type LecturePlan } from '../plan/lecture-plan';
 import { loadLecturePlan } from '../plan/load-plan';
 import { pngOfElement } from './element-to-png';
+import { lectureVideoClipsOf } from './lecture-video-clips';
 import { withoutAnyNotes } from './reveal-deck';
 import { SLIDE_PIXEL_RATIO, SlidePicture } from './SlidePicture';
-import { videoShotsOf } from './video-shots';
 import { zipRevealDeck, zipSlideImages } from './zip-slides';
 
 interface Shot {
   readonly cue: LectureCue;
-  readonly still: CueStill;
+  readonly still: CueStillFrame;
   readonly done: () => void;
 }
 
@@ -51,13 +51,13 @@ export function LectureDownloads({ address }: { readonly address: string }) {
   );
   const draw = async (parts: Omit<Shot, 'done'>, scale = SLIDE_PIXEL_RATIO) => {
     await new Promise<void>((done) => setShot({ ...parts, done }));
-    if (isWideCue(parts.cue)) await new Promise((done) => setTimeout(done, SETTLED));
+    if (cueNeedsFullWidth(parts.cue)) await new Promise((done) => setTimeout(done, SETTLED));
     if (studio.current === null) throw new Error('The page was left.');
     return pngOfElement(studio.current, scale);
   };
   const film = async ({ title, cues }: LecturePlan) => {
-    const shots = videoShotsOf(cues);
-    const stills = cueStillsOf(shots.map(({ cue }) => cue));
+    const shots = lectureVideoClipsOf(cues);
+    const stills = cueStillFramesOf(shots.map(({ cue }) => cue));
     const frames = shots.flatMap(({ frames }, i) => Array<number>(frames).fill(i));
     let drawn: { readonly shot: number; readonly picture: Uint8Array } | null = null;
     isWanted.current = true;
@@ -76,7 +76,7 @@ export function LectureDownloads({ address }: { readonly address: string }) {
         return isWanted.current;
       },
     });
-    if (made !== null) downloadAs(made.blob, title, made.ending);
+    if (made !== null) downloadBlobWithSafeName(made.blob, title, made.ending);
     say(made === null ? '' : made.ending === 'webm' ? texts.filmMade : texts.framesMade(VIDEO_FRAME_MS));
   };
   const make = async (what: 'slides' | 'pictures' | 'film') => {
@@ -86,7 +86,7 @@ export function LectureDownloads({ address }: { readonly address: string }) {
     if (loaded === null) throw new Error('There is no such lecture.');
     const { plan } = loaded;
     if (what === 'film') return film(plan);
-    const stills = cueStillsOf(plan.cues);
+    const stills = cueStillFramesOf(plan.cues);
     const pictures: Uint8Array[] = [];
     for (const [i, cue] of plan.cues.entries()) {
       say(texts.making(i + 1, plan.cues.length));
@@ -95,7 +95,7 @@ export function LectureDownloads({ address }: { readonly address: string }) {
     const deck =
       what === 'slides' ? await zipRevealDeck(withNotes ? plan : withoutAnyNotes(plan), pictures, all.language) : null;
     const zip = deck?.zip ?? zipSlideImages(pictures);
-    downloadAs(new Blob([zip as BlobPart], { type: 'application/zip' }), plan.title, `${what}.zip`);
+    downloadBlobWithSafeName(new Blob([zip as BlobPart], { type: 'application/zip' }), plan.title, `${what}.zip`);
     const aboutNotes = withNotes ? texts.hasNotes : texts.hasNoNotes;
     say(deck === null ? texts.picturesMade : `${deck.isLive ? texts.slidesMade : texts.slidesStill} ${aboutNotes}`);
   };

@@ -2,8 +2,8 @@ import '../../chapter/chapter.css';
 import '../handout.css';
 import './slides.css';
 import { type ReactNode, type Ref, Suspense, useLayoutEffect, useRef } from 'react';
-import { CuePicture, type CueStill } from '../CuePicture';
-import { isWideCue, type LectureCue } from '../plan/lecture-plan';
+import { type CueStillFrame, PrintedCuePicture } from '../PrintedCuePicture';
+import { cueNeedsFullWidth, type LectureCue } from '../plan/lecture-plan';
 import { isLongCaption } from './reveal-deck';
 
 /** Pixels of a picture for each pixel of the layout, which is 640 × 360. */
@@ -15,7 +15,7 @@ const WIDTH = { cluster: 500, logs: 370 };
 interface SlidePictureProps {
   readonly ref?: Ref<HTMLDivElement>;
   readonly cue: LectureCue;
-  readonly still: CueStill;
+  readonly still: CueStillFrame;
   /** Called when all parts are there. */
   readonly onDrawn?: () => void;
 }
@@ -25,10 +25,10 @@ export function SlidePicture({ ref, cue, still, onDrawn }: SlidePictureProps) {
   const { caption, name, lines = [], source, content } = cue;
   const said = caption || name;
   return (
-    <div ref={ref} className={`slide-picture${isWideCue(cue) ? ' slide-picture--figure' : ''}`}>
+    <div ref={ref} className={`slide-picture${cueNeedsFullWidth(cue) ? ' slide-picture--figure' : ''}`}>
       <Suspense fallback={null}>
         <ScaledToFit>
-          <CuePicture cue={cue} still={still} width={content.stage === undefined ? WIDTH.cluster : WIDTH.logs} />
+          <PrintedCuePicture cue={cue} still={still} width={content.stage === undefined ? WIDTH.cluster : WIDTH.logs} />
         </ScaledToFit>
         <div className="slide-picture__words">
           <p className={isLongCaption(said) ? 'is-long' : undefined}>{said}</p>
@@ -41,7 +41,7 @@ export function SlidePicture({ ref, cue, still, onDrawn }: SlidePictureProps) {
           )}
           <small>{source}</small>
         </div>
-        {onDrawn === undefined ? null : <RenderedSignal onDrawn={onDrawn} />}
+        {onDrawn === undefined ? null : <OnRendered onDrawn={onDrawn} />}
       </Suspense>
     </div>
   );
@@ -65,7 +65,7 @@ function ScaledToFit({ children }: { readonly children: ReactNode }) {
 }
 
 /** Calls `onDrawn` once its siblings have rendered. */
-export function RenderedSignal({ onDrawn }: { readonly onDrawn: () => void }) {
+export function OnRendered({ onDrawn }: { readonly onDrawn: () => void }) {
   useLayoutEffect(() => {
     let isHere = true;
     // Preact runs effects even while a sibling is suspended, and then unmounts. The microtask waits for that.

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { decodeRun } from '../../../engine/share/run-link';
 import { createRaftRun } from '../../../engine/sim';
-import { lectureCueOf } from '../plan/lecture-plan';
+import { createLectureCue } from '../plan/lecture-plan';
 import { revealDeckHtml, withoutAnyNotes } from './reveal-deck';
 
 const run = createRaftRun(7);
-const cue = lectureCueOf(run, { at: 260_500, name: 'One' }, 0, 'Is 1 < 2 & "so"?', 'Ask <b>first</b>.\nThen wait.');
+const cue = createLectureCue(run, { at: 260_500, name: 'One' }, 0, 'Is 1 < 2 & "so"?', 'Ask <b>first</b>.\nThen wait.');
 
 test('a slide has its words as text, the notes for the speaker, and the run at its instant', () => {
   const text = revealDeckHtml({ title: 'Raft </title>', cues: [cue, { ...cue, notes: '' }] }, 'zh-CN', true);

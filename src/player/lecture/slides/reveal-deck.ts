@@ -1,11 +1,11 @@
 /** A lecture as slides for reveal.js: a page that opens from its folder, without a server. */
 
 import { encodeAnyRun } from '../../../engine/protocols/run-link';
-import { embedAddress } from '../../../engine/share/serialize-embed-options';
+import { embedRelativeUrl } from '../../../engine/share/serialize-embed-options';
 import { escapeHtml } from '../../../engine/share/text-encoding';
-import { runOfGroup, withBookmarks } from '../../../engine/sim';
+import { runOfRaftGroup, withBookmarks } from '../../../engine/sim';
 import type { Language } from '../../../i18n';
-import { isWideCue, type LectureCue, type LecturePlan } from '../plan/lecture-plan';
+import { cueNeedsFullWidth, type LectureCue, type LecturePlan } from '../plan/lecture-plan';
 import template from './deck.html?raw';
 
 /** The picture of a slide, in the folder of the deck. */
@@ -36,7 +36,7 @@ export function revealDeckHtml(
 function slideOf(cue: LectureCue, place: number, language: Language, isLive: boolean): string {
   const { caption, name, lines = [], notes, source, beside } = cue;
   const said = caption || name;
-  const isWhole = isWideCue(cue);
+  const isWhole = cueNeedsFullWidth(cue);
   // Notes beside the servers exist only in the still picture, so such slides get no live embed.
   const canRun = !isWhole && beside === undefined;
   const live = isLive && canRun ? ` data-live="${escapeHtml(liveAddress(cue, language))}"` : '';
@@ -57,8 +57,8 @@ function slideOf(cue: LectureCue, place: number, language: Language, isLive: boo
 
 /** The embed address for a slide. It is scaled by two, so that no text is below 24 pixels. */
 function liveAddress({ run, group, time, content }: LectureCue, language: Language): string {
-  const address = embedAddress({
-    run: encodeAnyRun(runOfGroup(run, group)),
+  const address = embedRelativeUrl({
+    run: encodeAnyRun(runOfRaftGroup(run, group)),
     t: { type: 'time', at: time },
     views: content.logs || content.stage !== undefined ? ['cluster', 'log'] : ['cluster'],
     controls: 'min',

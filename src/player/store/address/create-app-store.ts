@@ -1,31 +1,32 @@
 import { DEFAULT_PROTOCOL } from '../../../engine/protocols/default-protocol';
 import { parseScenarioName } from '../../../engine/protocols/scenario-name';
 import type { AnyRun, Microseconds } from '../../../engine/sim';
-import { failure } from '../../../engine/utils';
-import { type AppStore, createStoreWith } from '../app-store';
-import type { FoundScenario, StoreEnvironment } from '../environment';
-import { expectScenarioMoment, pause, playUntil } from '../playback/playback';
-import { placePlayhead } from '../playback/playhead';
+import { errorResult } from '../../../engine/utils';
+import { type AppStore, createAppStoreWithEnvironment } from '../app-store';
+import type { ResolvedScenario, StoreEnvironment } from '../environment-types';
+import { pause, pauseAtScenarioClimax, playUntil } from '../playback/playback';
+import { movePlayheadTo } from '../playback/playhead';
 import { showRaftGroup } from '../raft-groups';
-import { newCluster, replaceRun } from '../session';
-import { afterSeek, patchState, type StoreCore, showNotice, syncAddress } from '../store-core';
-import { addressOpensDiagram, parseAddress, protocolToStart } from './parse-address';
+import { openNewCluster, replaceRun } from '../session-actions';
+import { patchAppState, type StoreInternals, showNotice, syncAddressBar, syncAfterSeek } from '../store-internals';
+import { addressOpensDiagram, parseAddress, protocolForNewCluster } from './parse-address';
 
 /** A store that opens the address, and each that follows it. Without one, a new cluster starts to play. */
-export const createAppStore = (environment: StoreEnvironment): AppStore => createStoreWith(environment, openAddress);
+export const createAppStore = (environment: StoreEnvironment): AppStore =>
+  createAppStoreWithEnvironment(environment, openAddress);
 
 /** Opening an address that names a run requires the link codec. */
-const UNREAD = { decodeRun: () => failure('What reads links is not loaded.') };
+const UNREAD = { decodeRun: () => errorResult('What reads links is not loaded.') };
 
 /** Opens what the address names. If it names nothing valid, opens a new cluster. */
-function openAddress(core: StoreCore): void {
+function openAddress(core: StoreInternals): void {
   const { hash } = core.environment.location;
   if (hash !== '' && hash === core.address) return;
-  patchState(core, 'view', { diagram: addressOpensDiagram(hash) });
+  patchAppState(core, 'view', { diagram: addressOpensDiagram(hash) });
   const address = parseAddress(hash, core.links ?? UNREAD);
   switch (address.type) {
     case 'none':
-      newCluster(core, 5, null, { protocol: DEFAULT_PROTOCOL });
+      openNewCluster(core, 5, null, { protocol: DEFAULT_PROTOCOL });
       return;
     case 'run': {
       const { run, time, group, scenario } = address;
@@ -37,17 +38,17 @@ function openAddress(core: StoreCore): void {
       break;
     }
     case 'fresh':
-      newCluster(core, address.servers, address.seed, { protocol: address.protocol });
+      openNewCluster(core, address.servers, address.seed, { protocol: address.protocol });
       if (address.time > 0) {
         pause(core);
-        placePlayhead(core.playhead, address.time);
-        afterSeek(core);
+        movePlayheadTo(core.playhead, address.time);
+        syncAfterSeek(core);
       }
       break;
     case 'scenario': {
       const found = core.environment.findScenario(address.id);
       if (found === null) {
-        newCluster(core, 5, null, { protocol: protocolToStart(parseScenarioName(address.id).protocol) });
+        openNewCluster(core, 5, null, { protocol: protocolForNewCluster(parseScenarioName(address.id).protocol) });
         showNotice(core, { type: 'badLink', part: 'scenario', error: null });
         return;
       }
@@ -60,18 +61,18 @@ function openAddress(core: StoreCore): void {
 }
 
 /** Restores a run's branches after browser Back: the address does not contain them. */
-function regainBranches(core: StoreCore): void {
+function regainBranches(core: StoreInternals): void {
   const { links, past, state } = core;
   const isOpen = (run: AnyRun) =>
     links !== null && links.encodeRun(run) === links.encodeRun(state.getState().session.run);
   const left = past.findLast(({ branches, run }) => branches.length > 0 && isOpen(run));
-  if (left !== undefined) patchState(core, 'session', { branches: left.branches, current: left.current });
+  if (left !== undefined) patchAppState(core, 'session', { branches: left.branches, current: left.current });
 }
 
 /** @param time null: the moment that the scenario is about */
 function openScenario(
-  core: StoreCore,
-  { id, run, moment, start }: FoundScenario,
+  core: StoreInternals,
+  { id, run, moment, start }: ResolvedScenario,
   time: Microseconds | null,
   asked: string | null,
 ): void {
@@ -79,7 +80,7 @@ function openScenario(
   if (moment === null) return;
   if (time === null) playUntil(core, moment, start);
   else {
-    expectScenarioMoment(core, moment);
-    syncAddress(core);
+    pauseAtScenarioClimax(core, moment);
+    syncAddressBar(core);
   }
 }

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { emptyRun } from '../../../engine/protocols/default-config';
 import { loadProtocol } from '../../../engine/protocols/kit-registry';
-import { BUILT_IN_PROTOCOLS } from '../../../engine/protocols/protocol-registry';
-import { serializeAnyRun } from '../../../engine/protocols/run-file';
+import { BUILT_IN_PROTOCOL_IDS } from '../../../engine/protocols/protocol-registry';
+import { serializeAnyRun } from '../../../engine/protocols/serialize-any-run';
 import type { AnyRun } from '../../../engine/sim';
-import { createFakeEnvironment, waitForStoreTools } from '../fake-environment';
+import { createFakeEnvironment, waitForLazyStoreActions } from '../fake-environment';
 import { linkCodec } from './link-codec';
 import { serializeAddress } from './serialize-address';
 
@@ -16,12 +16,12 @@ const write = {
   to: null,
 } as const;
 
-test.each(BUILT_IN_PROTOCOLS)('%s: a saved run opens where an action leaves the reader', async (id) => {
+test.each(BUILT_IN_PROTOCOL_IDS)('%s: a saved run opens where an action leaves the reader', async (id) => {
   await loadProtocol(id);
   const { store, page } = createFakeEnvironment();
   store.openRun(emptyRun(id, 7, 5), 400 * MS);
   store.showOutcomes(true);
-  await waitForStoreTools(store);
+  await waitForLazyStoreActions(store);
   store.act(write);
   for (let i = 0; i < 2000 && store.getState().playback.playing; i++) page.pass(50);
   const { run } = store.getState().session;

@@ -2,16 +2,16 @@
 
 import { loadDetectedProtocol } from '../../../engine/protocols/load-detected-protocol';
 import { decodeAnyRun } from '../../../engine/protocols/run-link';
-import { type LinkError, parseLinkError } from '../../../engine/share/link-errors';
-import { parseLinkTime } from '../../../engine/share/link-time';
-import { parseLinkFields, runFromText } from '../../../engine/share/parse-run-text';
+import { parseRunLinkError, type RunLinkError } from '../../../engine/share/link-errors';
+import { parseLinkTime } from '../../../engine/share/link-time-format';
+import { linkFragmentOf, runFromText } from '../../../engine/share/parse-run-text';
 import type { AnyRun, Microseconds } from '../../../engine/sim';
 import type { InvalidLinkPart } from '../app-state';
-import { newRun } from '../new-run';
-import { lastActionOutcomeTime } from '../playback/last-action-outcome';
+import { createNewClusterRun } from '../new-cluster-run';
+import { lastActionOutcomeTime } from '../playback/last-action-outcome-time';
 import { playUntil, seek } from '../playback/playback';
-import { openRun, undoStackWithCurrent } from '../session';
-import { type StoreCore, showNotice } from '../store-core';
+import { openRun, undoStackWithCurrent } from '../session-actions';
+import { type StoreInternals, showNotice } from '../store-internals';
 import { parseAddress } from './parse-address';
 
 interface ImportedRun {
@@ -25,7 +25,7 @@ interface ImportedRun {
 
 interface ImportError {
   readonly part: InvalidLinkPart | null;
-  readonly error: LinkError | null;
+  readonly error: RunLinkError | null;
 }
 
 /**
@@ -35,7 +35,7 @@ interface ImportError {
  * @param name the file name, or null
  * @returns whether it was opened; otherwise a notice says why
  */
-export async function importRun(core: StoreCore, text: string | null, name: string | null): Promise<boolean> {
+export async function importRun(core: StoreInternals, text: string | null, name: string | null): Promise<boolean> {
   if (text !== null) await loadDetectedProtocol(text);
   const found = text === null ? { part: null, error: null } : find(core, text);
   if (!('run' in found)) {
@@ -56,17 +56,17 @@ function timeInName(name: string | null): Microseconds | null {
   return text === undefined ? null : parseLinkTime(text);
 }
 
-function find(core: StoreCore, text: string): ImportedRun | ImportError {
-  const fields = parseLinkFields(text);
+function find(core: StoreInternals, text: string): ImportedRun | ImportError {
+  const fields = linkFragmentOf(text);
   const isOther = fields !== null && !/(^|&)run=/.test(fields);
   if (isOther) return findFields(core, fields);
   const found = runFromText(text);
-  if (!found.ok) return { part: null, error: parseLinkError(found.error) };
+  if (!found.ok) return { part: null, error: parseRunLinkError(found.error) };
   return { run: found.value.run, time: found.value.time, scenario: null };
 }
 
 /** Seeks to the outcome of the last action. A run without actions is simulated ahead, and opens at its start. */
-function seekLastOutcome(core: StoreCore, { actions }: AnyRun): void {
+function seekLastOutcome(core: StoreInternals, { actions }: AnyRun): void {
   const last = actions.at(-1)?.at ?? 0;
   seek(core, last);
   // A distant seek continues over the next frames.
@@ -76,7 +76,7 @@ function seekLastOutcome(core: StoreCore, { actions }: AnyRun): void {
 }
 
 /** Links to a scenario or a fresh cluster. */
-function findFields(core: StoreCore, fields: string): ImportedRun | ImportError {
+function findFields(core: StoreInternals, fields: string): ImportedRun | ImportError {
   const address = parseAddress(fields, { decodeRun: decodeAnyRun });
   if (address.type === 'none' || address.type === 'run') return { part: 'link', error: null };
   if (address.fault !== null) return address.fault;
@@ -87,6 +87,6 @@ function findFields(core: StoreCore, fields: string): ImportedRun | ImportError 
     return { run, time: address.time ?? 0, scenario: address.id, moment: address.time === null ? moment : null };
   }
   const { servers, seed, time } = address;
-  const run = newRun(servers, seed, core.environment.randomSeed, { protocol: address.protocol });
+  const run = createNewClusterRun(servers, seed, core.environment.randomSeed, { protocol: address.protocol });
   return { run, time, scenario: null };
 }

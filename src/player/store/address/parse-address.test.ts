@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { encodeRun } from '../../../engine/share/run-link';
 import { crc16, fromBase64Url, toBase64Url } from '../../../engine/share/text-encoding';
-import { createRaftRun, defaultRunConfig, type Run, recordAction } from '../../../engine/sim';
-import { anyText } from '../../../testing/arbitrary-text';
+import { createRaftRun, defaultRunConfig, type Run, withRecordedAction } from '../../../engine/sim';
+import { arbitraryText } from '../../../testing/arbitrary-text';
 import { MAX_PLAYHEAD_TIME } from '../playback/playhead';
 import { linkCodec } from './link-codec';
 import { parseAddress } from './parse-address';
@@ -12,7 +12,7 @@ import { serializeAddress } from './serialize-address';
 const read = (hash: string) => parseAddress(hash, linkCodec);
 const write = (run: Run, time: number) => serializeAddress(run, time, linkCodec);
 
-const run: Run = recordAction(createRaftRun(4127, defaultRunConfig(7)), 400_001, {
+const run: Run = withRecordedAction(createRaftRun(4127, defaultRunConfig(7)), 400_001, {
   type: 'partition',
   groups: [[1, 2], [3]],
 });
@@ -26,11 +26,11 @@ test('every instant of a run survives the round trip through an address', () => 
 });
 
 test('reading an address never throws, and reports what is wrong', () => {
-  const value = fc.oneof(fc.string(), fc.base64String(), anyText(), fc.integer().map(String));
+  const value = fc.oneof(fc.string(), fc.base64String(), arbitraryText(), fc.integer().map(String));
   const name = fc.constantFrom('run', 't', 'servers', 'seed', 'scenario', 'x');
   const pair = fc.tuple(name, value).map(([key, text]) => `${key}=${text}`);
   const hash = fc.oneof(
-    anyText(),
+    arbitraryText(),
     fc.array(pair, { maxLength: 5 }).map((pairs) => `#${pairs.join('&')}`),
   );
   fc.assert(

@@ -6,13 +6,13 @@
 import { DEFAULT_PROTOCOL } from '../../../engine/protocols/default-protocol';
 import { findProtocolKit } from '../../../engine/protocols/kit-registry';
 import { qualifiedScenarioName } from '../../../engine/protocols/scenario-name';
-import { type LinkError, parseLinkError } from '../../../engine/share/link-errors';
-import { parseLinkTime } from '../../../engine/share/link-time';
+import { parseRunLinkError, type RunLinkError } from '../../../engine/share/link-errors';
+import { parseLinkTime } from '../../../engine/share/link-time-format';
 import { RUN_LIMITS } from '../../../engine/share/run-limits';
 import type { AnyRun, Microseconds } from '../../../engine/sim';
 import type { InvalidLinkPart } from '../app-state';
 import type { LinkCodec } from '../link-codec-type';
-import { SERVER_COUNT_RANGE } from '../new-run';
+import { SERVER_COUNT_RANGE } from '../new-cluster-run';
 
 type Address =
   /** An empty address: a first visit. */
@@ -47,7 +47,7 @@ type Address =
 interface AddressFault {
   readonly part: InvalidLinkPart;
   /** Why the run cannot be read. */
-  readonly error: LinkError | null;
+  readonly error: RunLinkError | null;
 }
 
 /** Longer addresses are not read. */
@@ -63,13 +63,13 @@ export function parseAddress(hash: string, { decodeRun }: Pick<LinkCodec, 'decod
   if (text.length > LENGTH_MAX) return fresh({ part: 'link', error: null });
   const fields = new URLSearchParams(text);
   const named = fields.get('protocol') ?? DEFAULT_PROTOCOL;
-  const protocol = protocolToStart(named);
+  const protocol = protocolForNewCluster(named);
   const time = parseLinkTime(fields.get('t'));
   const timeFault: AddressFault | null = time === null ? { part: 'time', error: null } : null;
   const encoded = fields.get('run');
   if (encoded !== null) {
     const run = decodeRun(encoded);
-    if (!run.ok) return fresh({ part: 'run', error: parseLinkError(run.error) }, protocol);
+    if (!run.ok) return fresh({ part: 'run', error: parseRunLinkError(run.error) }, protocol);
     const group = readInteger(fields.get('g'), 1, run.value.config.groups ?? 1) ?? 1;
     const id = fields.get('scenario');
     const scenario = id === null ? null : qualifiedScenarioName(run.value.protocol, id);
@@ -87,7 +87,7 @@ export function parseAddress(hash: string, { decodeRun }: Pick<LinkCodec, 'decod
 }
 
 /** The protocol of a new cluster: the one that a link names, or Raft if it names none or a user protocol. */
-export const protocolToStart = (named: string): string =>
+export const protocolForNewCluster = (named: string): string =>
   findProtocolKit(named) === null || named === 'own' ? DEFAULT_PROTOCOL : named;
 
 /** Whether an address opens the space-time diagram. */

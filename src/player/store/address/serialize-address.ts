@@ -1,5 +1,5 @@
 import { parseScenarioName } from '../../../engine/protocols/scenario-name';
-import { formatLinkTime } from '../../../engine/share/link-time';
+import { formatLinkTime } from '../../../engine/share/link-time-format';
 import type { AnyRun, Microseconds } from '../../../engine/sim';
 import type { LinkCodec } from '../link-codec-type';
 

@@ -1,15 +1,15 @@
 /** Commands for bookmarks. */
 import { RUN_LIMITS } from '../../../engine/share/run-limits';
 import type { Bookmark } from '../../../engine/sim';
-import { panelCommand } from './cluster-commands';
-import type { CommandContext, UiCommand } from './ui-command';
+import { definePanelCommand } from './cluster-commands';
+import type { UiCommand, UiCommandContext } from './ui-command';
 
 const NONE: readonly Bookmark[] = [];
 
-const bookmarksOf = ({ store }: CommandContext) => store.getState().session.run.bookmarks ?? NONE;
+const bookmarksOf = ({ store }: UiCommandContext) => store.getState().session.run.bookmarks ?? NONE;
 
 /** Adds a bookmark, unless there is one, and opens the panel to edit it. It goes after the previous one in the list. */
-function mark({ store }: CommandContext, all: readonly Bookmark[]): void {
+function mark({ store }: UiCommandContext, all: readonly Bookmark[]): void {
   store.pause();
   const at = store.time();
   if (all.length < RUN_LIMITS.bookmarks && all.every((bookmark) => bookmark.at !== at)) {
@@ -20,7 +20,7 @@ function mark({ store }: CommandContext, all: readonly Bookmark[]): void {
 }
 
 /** The next bookmark after the play head; the first one follows the last. */
-function next({ store }: CommandContext, all: readonly Bookmark[]): void {
+function next({ store }: UiCommandContext, all: readonly Bookmark[]): void {
   const times = all.map(({ at }) => at).sort((a, b) => a - b);
   const { moment } = store.getState().playback;
   const time = store.time();
@@ -29,23 +29,23 @@ function next({ store }: CommandContext, all: readonly Bookmark[]): void {
   store.arrive(times.find((at) => at > here) ?? times[0] ?? here);
 }
 
-export const bookmarkCommands = [
+export const bookmarkUiCommands = [
   {
     id: 'bookmark',
     group: 'transport',
     keys: ['m'],
     acts: [],
     enabled: () => true,
-    run: (context: CommandContext) => mark(context, bookmarksOf(context)),
+    run: (context: UiCommandContext) => mark(context, bookmarksOf(context)),
   },
   {
     id: 'nextBookmark',
     group: 'transport',
     keys: ['n'],
     acts: [],
-    enabled: (context: CommandContext) => bookmarksOf(context).length > 0,
-    run: (context: CommandContext) => next(context, bookmarksOf(context)),
+    enabled: (context: UiCommandContext) => bookmarksOf(context).length > 0,
+    run: (context: UiCommandContext) => next(context, bookmarksOf(context)),
   },
-  panelCommand('run', 'bookmarks', 'bookmarks'),
-  panelCommand('run', 'addToLecture', 'addToLecture'),
+  definePanelCommand('run', 'bookmarks', 'bookmarks'),
+  definePanelCommand('run', 'addToLecture', 'addToLecture'),
 ] as const satisfies readonly UiCommand[];

@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest';
 import { decodeRun } from '../../../engine/share/run-link';
 import { createRaftRun } from '../../../engine/sim';
 import { createFakeEnvironment } from '../fake-environment';
-import { commandById } from './registry';
-import type { CommandContext } from './ui-command';
+import { uiCommandById } from './registry';
+import type { UiCommandContext } from './ui-command';
 
 function start(time = 260_000) {
   const { store, page } = createFakeEnvironment({ reduced: true });
   store.openRun(createRaftRun(7), time);
-  const context: CommandContext = { store, toggleFullScreen: () => undefined, save: () => undefined };
+  const context: UiCommandContext = { store, toggleFullScreen: () => undefined, save: () => undefined };
   const times = () => (store.getState().session.run.bookmarks ?? []).map(({ at }) => at);
   return { store, page, context, times };
 }
@@ -18,23 +18,23 @@ const named = (at: number, name = '') => ({ at, name, caption: '', notes: '' });
 describe('bookmarks', () => {
   test('are added once at the play head, after the previous caption', () => {
     const { store, context, times } = start();
-    commandById('bookmark').run(context);
-    commandById('bookmark').run(context);
+    uiCommandById('bookmark').run(context);
+    uiCommandById('bookmark').run(context);
     expect(times()).toEqual([260_000]);
     expect(store.getState().view.panel).toBe('bookmarks');
     store.seek(100_000);
-    commandById('bookmark').run(context);
+    uiCommandById('bookmark').run(context);
     store.seek(200_000);
-    commandById('bookmark').run(context);
+    uiCommandById('bookmark').run(context);
     expect(times()).toEqual([100_000, 200_000, 260_000]);
   });
 
   test('are visited in order, and the first follows the last', () => {
     const { store, context } = start();
-    expect(commandById('nextBookmark').enabled(context)).toBe(false);
+    expect(uiCommandById('nextBookmark').enabled(context)).toBe(false);
     store.setBookmarks([named(300_000), named(100_000)]);
     const seen = [1, 2, 3].map(() => {
-      commandById('nextBookmark').run(context);
+      uiCommandById('nextBookmark').run(context);
       return store.getState().playback.moment?.at;
     });
     expect(seen).toEqual([300_000, 100_000, 300_000]);

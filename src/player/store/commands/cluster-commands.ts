@@ -1,16 +1,16 @@
 /** Commands on servers, links and messages. */
 import type { ServerId } from '../../../engine/cluster-model';
 import type { Action, AnyAction, HostStatus } from '../../../engine/sim';
-import { isRecorded } from '../../../engine/trace/history';
+import { isImportedRecording } from '../../../engine/trace/trace-operations';
 import { protocolSupportsAction } from '../action-refusal';
 import type { PanelId } from '../app-state';
 import {
+  ALSO_IN_EMBED_AND_LECTURE,
   availableEverywhere,
   availableInEmbeds,
-  type CommandContext,
-  type CommandGroup,
-  EMBED_AND_LECTURE,
   type UiCommand,
+  type UiCommandContext,
+  type UiCommandGroup,
 } from './ui-command';
 
 /** Most commands run a single action, with or without a target. They work in embeds, too, if the author allows it. */
@@ -20,12 +20,12 @@ interface ActionEntry<Id extends string> {
   readonly acts: UiCommand['acts'];
   readonly also?: UiCommand['also'];
   /** The action to run now; null without a target. */
-  action(context: CommandContext): AnyAction | null;
-  state?(context: CommandContext): 0 | 1;
+  action(context: UiCommandContext): AnyAction | null;
+  state?(context: UiCommandContext): 0 | 1;
 }
 
-export function actionCommand<Id extends string>(
-  group: CommandGroup,
+export function defineActionCommand<Id extends string>(
+  group: UiCommandGroup,
   { keys = [], action, ...rest }: ActionEntry<Id>,
 ): UiCommand<Id> {
   return {
@@ -45,54 +45,57 @@ export function actionCommand<Id extends string>(
 }
 
 /** A command whose action needs options: opens the panel for them. */
-export function panelCommand<Id extends string>(
-  group: CommandGroup,
+export function definePanelCommand<Id extends string>(
+  group: UiCommandGroup,
   id: Id,
   panel: PanelId,
   acts: UiCommand['acts'] = [],
   keys: readonly string[] = [],
 ): UiCommand<Id> {
   // Panels of actions are of no use in a recording, nor in a protocol without these actions.
-  const enabled = ({ store }: CommandContext) => {
+  const enabled = ({ store }: UiCommandContext) => {
     const { trace } = store.getState().session;
-    return acts.length === 0 || (!isRecorded(trace) && acts.some((type) => protocolSupportsAction(trace.kit, type)));
+    return (
+      acts.length === 0 || (!isImportedRecording(trace) && acts.some((type) => protocolSupportsAction(trace.kit, type)))
+    );
   };
   return { id, group, keys, acts, panel, enabled, run: ({ store }) => store.showPanel(panel) };
 }
 
-const server = <Id extends string>(parts: ActionEntry<Id>) => actionCommand('server', parts);
-const message = <Id extends string>(parts: ActionEntry<Id>) => actionCommand('message', parts);
+const server = <Id extends string>(parts: ActionEntry<Id>) => defineActionCommand('server', parts);
+const message = <Id extends string>(parts: ActionEntry<Id>) => defineActionCommand('message', parts);
 
 /** The target server, or null. */
-export function targetServer({ store, target }: CommandContext): ServerId | null {
+export function commandTargetServer({ store, target }: UiCommandContext): ServerId | null {
   const meant = target ?? store.getState().view.selection;
   return meant?.type === 'server' ? meant.id : null;
 }
 
 /** The flight key of the target message, or null. */
-function targetMessage({ store, target }: CommandContext): number | null {
+function targetMessage({ store, target }: UiCommandContext): number | null {
   const meant = target ?? store.getState().view.selection;
   return meant?.type === 'message' ? meant.key : null;
 }
 
-const serverView = (context: CommandContext) => context.store.frame().servers[(targetServer(context) ?? 0) - 1] ?? null;
+const serverView = (context: UiCommandContext) =>
+  context.store.frame().servers[(commandTargetServer(context) ?? 0) - 1] ?? null;
 
-const hasStatus = (context: CommandContext, status: HostStatus): 0 | 1 =>
+const hasStatus = (context: UiCommandContext, status: HostStatus): 0 | 1 =>
   serverView(context)?.status === status ? 1 : 0;
 
-const isIsolated = (context: CommandContext): 0 | 1 => (serverView(context)?.isolated ? 1 : 0);
+const isIsolated = (context: UiCommandContext): 0 | 1 => (serverView(context)?.isolated ? 1 : 0);
 
 /** Runs the first action in state 0, the second in state 1. */
 function opposites(
   types: readonly ['crash' | 'pause' | 'isolate', 'restart' | 'resume' | 'rejoin'],
-  state: (context: CommandContext) => 0 | 1,
+  state: (context: UiCommandContext) => 0 | 1,
 ) {
   return {
     acts: types,
-    also: EMBED_AND_LECTURE,
+    also: ALSO_IN_EMBED_AND_LECTURE,
     state,
-    action: (context: CommandContext): Action | null => {
-      const id = targetServer(context);
+    action: (context: UiCommandContext): Action | null => {
+      const id = commandTargetServer(context);
       return id === null ? null : { type: types[state(context)], server: id };
     },
   };
@@ -101,7 +104,7 @@ function opposites(
 function onMessage(type: 'drop' | 'duplicate' | 'deliver') {
   return {
     acts: [type],
-    action: (context: CommandContext): Action | null => {
+    action: (context: UiCommandContext): Action | null => {
       const key = targetMessage(context);
       return key === null ? null : { type, message: key };
     },
@@ -142,9 +145,9 @@ const selectMessage: UiCommand<'selectMessage'> = {
   },
 };
 
-const hasServer = (context: CommandContext): boolean => targetServer(context) !== null;
+const hasServer = (context: UiCommandContext): boolean => commandTargetServer(context) !== null;
 
-export const serverCommands = [
+export const serverUiCommands = [
   availableEverywhere(selectServer),
   server({ id: 'crash', keys: ['c'], ...opposites(['crash', 'restart'], (c) => hasStatus(c, 'crashed')) }),
   server({ id: 'freeze', keys: ['z'], ...opposites(['pause', 'resume'], (c) => hasStatus(c, 'paused')) }),
@@ -152,21 +155,22 @@ export const serverCommands = [
     id: 'expireTimer',
     keys: ['t'],
     acts: ['expireTimer'],
-    also: EMBED_AND_LECTURE,
+    also: ALSO_IN_EMBED_AND_LECTURE,
     action: (context) => {
-      const id = targetServer(context);
+      const id = commandTargetServer(context);
       return id === null ? null : { type: 'expireTimer', server: id };
     },
   }),
   server({ id: 'isolate', keys: ['i'], ...opposites(['isolate', 'rejoin'], isIsolated) }),
   {
-    ...panelCommand('server', 'machine', 'machine', ['setClock', 'setDisk']),
-    enabled: (context: CommandContext) => hasServer(context) && !isRecorded(context.store.getState().session.trace),
+    ...definePanelCommand('server', 'machine', 'machine', ['setClock', 'setDisk']),
+    enabled: (context: UiCommandContext) =>
+      hasServer(context) && !isImportedRecording(context.store.getState().session.trace),
   },
 ] as const;
 
 /** The actions that bring back each server that is down. */
-const returns = ({ store }: CommandContext): Action[] =>
+const returns = ({ store }: UiCommandContext): Action[] =>
   store.frame().servers.flatMap(({ id, status }): Action[] => {
     if (status === 'up') return [];
     return [{ type: status === 'crashed' ? 'restart' : 'resume', server: id }];
@@ -183,34 +187,40 @@ const restartAll: UiCommand<'restartAll'> = {
   },
 };
 
-export const networkCommands = [
-  actionCommand('network', {
+export const networkUiCommands = [
+  defineActionCommand('network', {
     id: 'alignTimers',
     keys: ['Shift+v'],
     acts: ['alignTimers'],
-    also: EMBED_AND_LECTURE,
+    also: ALSO_IN_EMBED_AND_LECTURE,
     action: () => ({ type: 'alignTimers' }),
   }),
-  actionCommand('network', {
+  defineActionCommand('network', {
     id: 'spreadTimers',
     keys: ['Shift+x'],
     acts: ['spreadTimers'],
-    also: EMBED_AND_LECTURE,
+    also: ALSO_IN_EMBED_AND_LECTURE,
     action: () => ({ type: 'spreadTimers' }),
   }),
   availableEverywhere(restartAll),
-  panelCommand('network', 'partition', 'partition', ['partition'], ['p']),
-  actionCommand('network', {
+  definePanelCommand('network', 'partition', 'partition', ['partition'], ['p']),
+  defineActionCommand('network', {
     id: 'heal',
     keys: ['h'],
     acts: ['heal'],
-    also: EMBED_AND_LECTURE,
+    also: ALSO_IN_EMBED_AND_LECTURE,
     action: () => ({ type: 'heal' }),
   }),
-  panelCommand('network', 'network', 'network', ['setNetwork', 'setLink', 'cut', 'repair', 'hold', 'release'], ['o']),
+  definePanelCommand(
+    'network',
+    'network',
+    'network',
+    ['setNetwork', 'setLink', 'cut', 'repair', 'hold', 'release'],
+    ['o'],
+  ),
 ] as const;
 
-export const messageCommands = [
+export const messageUiCommands = [
   availableInEmbeds(selectMessage),
   message({ id: 'drop', keys: ['x'], ...onMessage('drop') }),
   message({ id: 'deliver', keys: ['d'], ...onMessage('deliver') }),

@@ -1,31 +1,31 @@
 /** Gives components access to the command registry. */
 import { createContext, useCallback, useContext, useMemo } from 'react';
-import { isRecorded } from '../../../engine/trace/history';
+import { isImportedRecording } from '../../../engine/trace/trace-operations';
 import { useTexts } from '../../../i18n';
 import { openAsLectureOrHandout } from '../../files/open-as-lecture';
 import { toggleFullScreen } from '../../layout/full-screen';
 import {
   type AppStore,
-  type CommandContext,
-  type CommandId,
-  commandById,
-  type Selection,
+  type StageSelection,
+  type UiCommandContext,
+  type UiCommandId,
+  uiCommandById,
   uiCommandLabel,
+  useAppState,
   useAppStore,
-  useFrame,
-  useStore,
+  useFrameSelector,
 } from '..';
-import { activeDiagramControl } from '../active-diagram';
+import { activeDiagramControl } from '../active-diagram-registry';
 
 /** The export code loads on first use. */
 function save(store: AppStore, what: 'run' | 'trace'): void {
-  import('../../files/save-run').then(
-    ({ saveRun, saveTrace }) => (what === 'run' ? saveRun(store) : saveTrace(store)),
+  import('../../files/download-run').then(
+    ({ downloadRun, downloadTrace }) => (what === 'run' ? downloadRun(store) : downloadTrace(store)),
     () => store.notify({ type: 'notSaved' }),
   );
 }
 
-export function commandContextOf(store: AppStore, target?: Selection | null): CommandContext {
+export function uiCommandContextOf(store: AppStore, target?: StageSelection | null): UiCommandContext {
   return {
     store,
     target,
@@ -37,34 +37,34 @@ export function commandContextOf(store: AppStore, target?: Selection | null): Co
 }
 
 /** The allowed commands; an embed's author may restrict them. */
-const AllowedContext = createContext<(id: CommandId) => boolean>(() => true);
+const AllowedContext = createContext<(id: UiCommandId) => boolean>(() => true);
 
 export const AllowedCommandsProvider = AllowedContext.Provider;
 
 /** The current label and state of a command; updates with the cluster, and without a target with the selection. */
-export function useCommand(id: CommandId, target?: Selection | null) {
+export function useUiCommand(id: UiCommandId, target?: StageSelection | null) {
   const store = useAppStore();
   const texts = useTexts();
-  const about = useStore(({ view }) => (target === undefined ? view.selection : target));
-  const context = useMemo(() => commandContextOf(store, about), [store, about]);
-  const isEnabled = useCallback(() => commandById(id).enabled(context), [id, context]);
-  const stateOf = useCallback(() => commandById(id).state?.(context) ?? 0, [id, context]);
+  const about = useAppState(({ view }) => (target === undefined ? view.selection : target));
+  const context = useMemo(() => uiCommandContextOf(store, about), [store, about]);
+  const isEnabled = useCallback(() => uiCommandById(id).enabled(context), [id, context]);
+  const stateOf = useCallback(() => uiCommandById(id).state?.(context) ?? 0, [id, context]);
   const isAllowed = useContext(AllowedContext)(id);
-  const enabled = useFrame(isEnabled) && isAllowed;
-  const state = useFrame(stateOf);
-  const key = commandById(id).keys[0];
+  const enabled = useFrameSelector(isEnabled) && isAllowed;
+  const state = useFrameSelector(stateOf);
+  const key = uiCommandById(id).keys[0];
   return {
-    label: uiCommandLabel(commandById(id), texts.actions, context),
+    label: uiCommandLabel(uiCommandById(id), texts.actions, context),
     keyName: key === undefined ? undefined : texts.keyName(key),
     enabled,
     state,
-    run: () => commandById(id).run(context),
+    run: () => uiCommandById(id).run(context),
   };
 }
 
 // Recordings
 
 /** Whether a recording is on stage, which is read-only. */
-export function useIsRecording(): boolean {
-  return useStore((state) => isRecorded(state.session.trace));
+export function useIsViewingRecording(): boolean {
+  return useAppState((state) => isImportedRecording(state.session.trace));
 }

@@ -3,16 +3,16 @@
  * their keys differ, and load with the lecture or the help.
  */
 
-import { COMMAND_REGISTRY, type CommandId } from './registry';
+import { UI_COMMAND_REGISTRY, type UiCommandId } from './registry';
 import { type KeyPress, unclaimedShortcutKey } from './shortcuts';
-import type { CommandContext, LectureControls, UiCommand } from './ui-command';
+import type { LectureControls, UiCommand, UiCommandContext } from './ui-command';
 
 function lecture<Id extends string>(id: Id, keys: readonly string[], what: keyof LectureControls) {
   return {
     id,
     keys,
-    enabled: ({ lecture }: CommandContext): boolean => lecture !== undefined,
-    run: ({ lecture }: CommandContext): void => lecture?.[what](),
+    enabled: ({ lecture }: UiCommandContext): boolean => lecture !== undefined,
+    run: ({ lecture }: UiCommandContext): void => lecture?.[what](),
   };
 }
 
@@ -32,17 +32,17 @@ export const LECTURE_COMMANDS = [
 
 export type LectureCommandId = (typeof LECTURE_COMMANDS)[number]['id'];
 
-const OTHERS = COMMAND_REGISTRY.filter(({ also }) => also?.includes('lecture'));
+const OTHERS = UI_COMMAND_REGISTRY.filter(({ also }) => also?.includes('lecture'));
 
-const WITHOUT_CLUSTER: readonly CommandId[] = ['play', 'slower', 'faster', 'fullScreen', 'close'];
+const WITHOUT_CLUSTER: readonly UiCommandId[] = ['play', 'slower', 'faster', 'fullScreen', 'close'];
 
 /** What has no meaning while several clusters are shown. */
-export const SINGLE_CLUSTER_COMMANDS: ReadonlySet<string> = new Set([
+export const SINGLE_CLUSTER_ONLY_COMMAND_IDS: ReadonlySet<string> = new Set([
   ...OTHERS.map(({ id }) => id).filter((id) => !WITHOUT_CLUSTER.includes(id)),
   'focusServer',
 ]);
 
-interface LectureEntry extends Pick<UiCommand<CommandId | LectureCommandId>, 'id' | 'keys' | 'enabled' | 'run'> {}
+interface LectureEntry extends Pick<UiCommand<UiCommandId | LectureCommandId>, 'id' | 'keys' | 'enabled' | 'run'> {}
 
 const BY_KEY = new Map<string, LectureEntry>(
   [...OTHERS, ...LECTURE_COMMANDS].flatMap((entry: LectureEntry) => entry.keys.map((key) => [key, entry] as const)),

@@ -1,20 +1,20 @@
 /** Commands for playback, clients, the view and the run. */
 import { type Action, SECOND } from '../../../engine/sim';
-import { isRecorded } from '../../../engine/trace/history';
+import { isImportedRecording } from '../../../engine/trace/trace-operations';
 import { DEFAULT_SETTINGS, type TimeDirection, UI_SCALES, type UserSettings } from '../app-state';
-import { hasRunningLeader } from '../store-core';
-import { actionCommand, panelCommand } from './cluster-commands';
-import { defaultRequestReceiver } from './default-receiver';
+import { hasRunningLeader } from '../store-internals';
+import { defineActionCommand, definePanelCommand } from './cluster-commands';
+import { defaultRequestReceiver } from './default-request-receiver';
 import {
   availableEverywhere,
   availableInEmbeds,
-  type CommandContext,
-  type CommandGroup,
   type UiCommand,
+  type UiCommandContext,
+  type UiCommandGroup,
 } from './ui-command';
 
 function plain<Id extends string>(
-  group: CommandGroup,
+  group: UiCommandGroup,
   id: Id,
   keys: readonly string[],
   run: UiCommand['run'],
@@ -23,11 +23,11 @@ function plain<Id extends string>(
   return { id, group, keys, acts: [], enabled, run };
 }
 
-const isPlaying = ({ store }: CommandContext): 0 | 1 => (store.getState().playback.playing ? 1 : 0);
+const isPlaying = ({ store }: UiCommandContext): 0 | 1 => (store.getState().playback.playing ? 1 : 0);
 
-const isAfterStart = ({ store }: CommandContext): boolean => store.time() > 0;
+const isAfterStart = ({ store }: UiCommandContext): boolean => store.time() > 0;
 
-export const playbackCommands = [
+export const playbackUiCommands = [
   availableEverywhere({ ...plain('transport', 'play', [' ', 'k'], ({ store }) => store.toggle()), state: isPlaying }),
   availableInEmbeds(plain('transport', 'eventBack', ['ArrowLeft'], ({ store }) => store.stepEvent(-1), isAfterStart)),
   availableInEmbeds(plain('transport', 'eventForward', ['ArrowRight'], ({ store }) => store.stepEvent(1))),
@@ -55,7 +55,7 @@ export const playbackCommands = [
     ({ store }) => store.setLoop(null),
     ({ store }) => store.getState().playback.loop !== null,
   ),
-  panelCommand('transport', 'stops', 'stops', [], ['Shift+p']),
+  definePanelCommand('transport', 'stops', 'stops', [], ['Shift+p']),
   availableInEmbeds(plain('transport', 'toStart', ['Home'], ({ store }) => store.seek(0), isAfterStart)),
   availableInEmbeds(
     plain('transport', 'toEnd', ['End'], ({ store }) => store.seek(store.getState().session.trace.horizon)),
@@ -63,7 +63,7 @@ export const playbackCommands = [
 ] as const;
 
 /** The next write of the selected client: x, y and z in turn, values 1 to 9. */
-function nextWrite({ store }: CommandContext): Action | null {
+function nextWrite({ store }: UiCommandContext): Action | null {
   const client = store.frame().clients[store.getState().view.client - 1];
   if (client === undefined) return null;
   const n = client.serial;
@@ -87,11 +87,11 @@ const write: UiCommand<'write'> = {
   },
 };
 
-const clientOf = ({ store }: CommandContext) => store.frame().clients[store.getState().view.client - 1] ?? null;
+const clientOf = ({ store }: UiCommandContext) => store.frame().clients[store.getState().view.client - 1] ?? null;
 
-export const clientCommands = [
+export const clientUiCommands = [
   availableEverywhere(write),
-  actionCommand('client', {
+  defineActionCommand('client', {
     id: 'crashClient',
     keys: ['Shift+k'],
     acts: ['crashClient', 'restartClient'],
@@ -101,19 +101,19 @@ export const clientCommands = [
       return client === null ? null : { type: client.crashed ? 'restartClient' : 'crashClient', client: client.id };
     },
   }),
-  panelCommand('client', 'compose', 'write', ['clientRequest'], ['Shift+w']),
-  panelCommand('client', 'clients', 'clients', ['setClients']),
+  definePanelCommand('client', 'compose', 'write', ['clientRequest'], ['Shift+w']),
+  definePanelCommand('client', 'clients', 'clients', ['setClients']),
 ] as const;
 
 const THEMES: readonly UserSettings['theme'][] = ['auto', 'light', 'dark', 'projector'];
 
-function nextTheme({ store }: CommandContext): void {
+function nextTheme({ store }: UiCommandContext): void {
   const { theme } = store.getState().settings;
   store.setSettings({ theme: THEMES[(THEMES.indexOf(theme) + 1) % THEMES.length] });
 }
 
 /** In the space-time diagram, zooms the time axis. */
-function zoom({ store, diagram }: CommandContext, direction: TimeDirection): void {
+function zoom({ store, diagram }: UiCommandContext, direction: TimeDirection): void {
   if (diagram != null) {
     diagram.zoom(direction);
     return;
@@ -124,7 +124,7 @@ function zoom({ store, diagram }: CommandContext, direction: TimeDirection): voi
 }
 
 /** Closes the topmost item: a panel, else a notice, else the selection. */
-function close({ store, lecture }: CommandContext): void {
+function close({ store, lecture }: UiCommandContext): void {
   const { panel, notice, diagram, report } = store.getState().view;
   if (lecture !== undefined) lecture.close();
   else if (report?.isOpen) store.showReport({ ...report, isOpen: false });
@@ -134,13 +134,13 @@ function close({ store, lecture }: CommandContext): void {
   else store.select(null);
 }
 
-const canLight = ({ diagram }: CommandContext): boolean => diagram?.canLight === true;
+const canLight = ({ diagram }: UiCommandContext): boolean => diagram?.canLight === true;
 
-export const viewCommands = [
-  panelCommand('view', 'why', 'why', [], ['e']),
-  panelCommand('view', 'safety', 'safety', [], ['Shift+s']),
-  panelCommand('view', 'inspector', 'inspector'),
-  panelCommand('view', 'legend', 'legend', [], ['Shift+l']),
+export const viewUiCommands = [
+  definePanelCommand('view', 'why', 'why', [], ['e']),
+  definePanelCommand('view', 'safety', 'safety', [], ['Shift+s']),
+  definePanelCommand('view', 'inspector', 'inspector'),
+  definePanelCommand('view', 'legend', 'legend', [], ['Shift+l']),
   availableInEmbeds(plain('view', 'zoomIn', ['+', '='], (context) => zoom(context, 1))),
   availableInEmbeds(plain('view', 'zoomOut', ['-', '−'], (context) => zoom(context, -1))),
   availableInEmbeds(
@@ -167,15 +167,15 @@ export const viewCommands = [
     ({ openLecture }) => openLecture !== undefined,
   ),
   { ...plain('view', 'fullScreen', ['f'], (context) => context.toggleFullScreen()), also: ['lecture'] },
-  panelCommand('view', 'settings', 'settings'),
-  panelCommand('view', 'help', 'help', [], ['?']),
-  panelCommand('view', 'palette', 'palette', [], ['Ctrl+k']),
+  definePanelCommand('view', 'settings', 'settings'),
+  definePanelCommand('view', 'help', 'help', [], ['?']),
+  definePanelCommand('view', 'palette', 'palette', [], ['Ctrl+k']),
   availableEverywhere(plain('view', 'close', ['Escape'], close)),
 ] as const;
 
-const isSimulated = ({ store }: CommandContext): boolean => !isRecorded(store.getState().session.trace);
+const isSimulated = ({ store }: UiCommandContext): boolean => !isImportedRecording(store.getState().session.trace);
 
-export const runCommands = [
+export const runUiCommands = [
   availableEverywhere(
     plain(
       'run',
@@ -185,20 +185,20 @@ export const runCommands = [
       ({ store }) => store.getState().session.undoable,
     ),
   ),
-  panelCommand('run', 'newCluster', 'newCluster'),
-  panelCommand('run', 'timing', 'timing', ['setTiming']),
+  definePanelCommand('run', 'newCluster', 'newCluster'),
+  definePanelCommand('run', 'timing', 'timing', ['setTiming']),
   plain(
     'run',
     'branchHere',
     ['y'],
     ({ store }) => store.branchHere(),
-    ({ store }) => !isRecorded(store.getState().session.trace),
+    ({ store }) => !isImportedRecording(store.getState().session.trace),
   ),
-  panelCommand('run', 'branches', 'branches', [], ['Shift+y']),
-  panelCommand('run', 'share', 'share'),
+  definePanelCommand('run', 'branches', 'branches', [], ['Shift+y']),
+  definePanelCommand('run', 'share', 'share'),
   plain('run', 'saveRun', [], ({ save }) => save('run'), isSimulated),
   plain('run', 'saveTrace', [], ({ save }) => save('trace'), isSimulated),
-  panelCommand('run', 'open', 'open', [], ['Shift+o']),
-  panelCommand('run', 'goTo', 'goTo', [], ['g']),
-  panelCommand('run', 'traceFormat', 'traceFormat'),
+  definePanelCommand('run', 'open', 'open', [], ['Shift+o']),
+  definePanelCommand('run', 'goTo', 'goTo', [], ['g']),
+  definePanelCommand('run', 'traceFormat', 'traceFormat'),
 ] as const;

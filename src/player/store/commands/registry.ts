@@ -1,32 +1,32 @@
 /** The registry of all commands. Menus, buttons, shortcuts, help and command palette are built from it. */
 import type { ProtocolKit } from '../../../engine/trace/protocol-kit';
 import { protocolSupportsAction } from '../action-refusal';
-import { bookmarkCommands } from './bookmark-commands';
-import { messageCommands, networkCommands, serverCommands } from './cluster-commands';
-import { membershipCommands, protocolCommands, raftGroupCommands } from './membership-commands';
-import { clientCommands, playbackCommands, runCommands, viewCommands } from './page-commands';
-import type { CommandContext, CommandGroup, CommandTexts, UiCommand } from './ui-command';
+import { bookmarkUiCommands } from './bookmark-commands';
+import { messageUiCommands, networkUiCommands, serverUiCommands } from './cluster-commands';
+import { clientUiCommands, playbackUiCommands, runUiCommands, viewUiCommands } from './page-commands';
+import { membershipUiCommands, protocolUiCommands, raftGroupUiCommands } from './protocol-commands';
+import type { UiCommand, UiCommandContext, UiCommandGroup, UiCommandTexts } from './ui-command';
 
 const ENTRIES = [
-  ...playbackCommands,
-  ...bookmarkCommands,
-  ...serverCommands,
-  ...membershipCommands,
-  ...networkCommands,
-  ...messageCommands,
-  ...clientCommands,
-  ...viewCommands,
-  ...raftGroupCommands,
-  ...runCommands,
-  ...protocolCommands,
+  ...playbackUiCommands,
+  ...bookmarkUiCommands,
+  ...serverUiCommands,
+  ...membershipUiCommands,
+  ...networkUiCommands,
+  ...messageUiCommands,
+  ...clientUiCommands,
+  ...viewUiCommands,
+  ...raftGroupUiCommands,
+  ...runUiCommands,
+  ...protocolUiCommands,
 ] as const;
 
-export type CommandId = (typeof ENTRIES)[number]['id'];
+export type UiCommandId = (typeof ENTRIES)[number]['id'];
 
-export const COMMAND_REGISTRY: readonly UiCommand<CommandId>[] = ENTRIES;
+export const UI_COMMAND_REGISTRY: readonly UiCommand<UiCommandId>[] = ENTRIES;
 
-export function commandById(id: CommandId): UiCommand<CommandId> {
-  return COMMAND_REGISTRY.find((other) => other.id === id) as UiCommand<CommandId>;
+export function uiCommandById(id: UiCommandId): UiCommand<UiCommandId> {
+  return UI_COMMAND_REGISTRY.find((other) => other.id === id) as UiCommand<UiCommandId>;
 }
 
 /** Whether a command applies to runs of a protocol. Those of other protocols are not offered. */
@@ -36,8 +36,8 @@ export const commandSuitsProtocol = (
 ): boolean => acts.length === 0 || acts.some((type) => protocolSupportsAction(kit, type));
 
 /** The commands of a group in display order. */
-export function commandsInGroup(group: CommandGroup): readonly UiCommand<CommandId>[] {
-  return COMMAND_REGISTRY.filter((other) => other.group === group);
+export function uiCommandsInGroup(group: UiCommandGroup): readonly UiCommand<UiCommandId>[] {
+  return UI_COMMAND_REGISTRY.filter((other) => other.group === group);
 }
 
 /**
@@ -46,9 +46,9 @@ export function commandsInGroup(group: CommandGroup): readonly UiCommand<Command
  * @param words `texts.actions`
  */
 export function uiCommandLabel(
-  { id, state }: UiCommand<CommandId>,
-  words: Readonly<Record<CommandId, CommandTexts>>,
-  context: CommandContext | null = null,
+  { id, state }: UiCommand<UiCommandId>,
+  words: Readonly<Record<UiCommandId, UiCommandTexts>>,
+  context: UiCommandContext | null = null,
 ): string {
   const { label, states } = words[id];
   return context !== null && state !== undefined && states !== undefined ? states[state(context)] : label;

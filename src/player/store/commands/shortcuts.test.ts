@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { LECTURE_COMMANDS, lectureCommandForKey } from './lecture-commands';
-import { COMMAND_REGISTRY } from './registry';
-import { commandForKey, type KeyPress } from './shortcuts';
+import { UI_COMMAND_REGISTRY } from './registry';
+import { type KeyPress, uiCommandForKey } from './shortcuts';
 
 /** A key press as written in the registry. */
 function press(name: string, more: Partial<KeyPress> = {}): KeyPress {
@@ -19,18 +19,18 @@ function press(name: string, more: Partial<KeyPress> = {}): KeyPress {
 }
 
 const idOf = (name: string, more?: Partial<KeyPress>, shortcuts = true) =>
-  commandForKey(press(name, more), shortcuts)?.entry.id ?? null;
+  uiCommandForKey(press(name, more), shortcuts)?.entry.id ?? null;
 
 test('no two entries share an id or a key', () => {
-  const ids = COMMAND_REGISTRY.map(({ id }) => id);
+  const ids = UI_COMMAND_REGISTRY.map(({ id }) => id);
   expect(new Set(ids).size).toBe(ids.length);
-  const keys = COMMAND_REGISTRY.flatMap((entry) => entry.keys);
+  const keys = UI_COMMAND_REGISTRY.flatMap((entry) => entry.keys);
   expect(new Set(keys).size).toBe(keys.length);
 });
 
 test('every key of the registry finds its entry', () => {
-  for (const entry of COMMAND_REGISTRY) {
-    for (const key of entry.keys) expect(commandForKey(press(key), true), key).toEqual({ entry, key });
+  for (const entry of UI_COMMAND_REGISTRY) {
+    for (const key of entry.keys) expect(uiCommandForKey(press(key), true), key).toEqual({ entry, key });
   }
 });
 

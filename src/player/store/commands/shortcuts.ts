@@ -1,6 +1,6 @@
 /** Finds the command for a key press. Pure; the caller listens to the keyboard. */
 
-import { COMMAND_REGISTRY, type CommandId } from './registry';
+import { UI_COMMAND_REGISTRY, type UiCommandId } from './registry';
 import type { UiCommand } from './ui-command';
 
 /** The fields of `KeyboardEvent` that are read. */
@@ -19,7 +19,7 @@ export interface KeyPress {
 }
 
 /** Commands that repeat while their key is held. */
-const REPEATED: readonly CommandId[] = [
+const REPEATED: readonly UiCommandId[] = [
   'eventBack',
   'eventForward',
   'serverBack',
@@ -32,17 +32,17 @@ const REPEATED: readonly CommandId[] = [
   'zoomOut',
 ];
 
-const BY_KEY = new Map(COMMAND_REGISTRY.flatMap((entry) => entry.keys.map((key) => [key, entry] as const)));
+const BY_KEY = new Map(UI_COMMAND_REGISTRY.flatMap((entry) => entry.keys.map((key) => [key, entry] as const)));
 
 /**
  * Returns the command for a key press with its key as the registry writes it, or null when it is not a shortcut.
  *
  * @param shortcuts whether single-key shortcuts are on; Ctrl combinations and Esc always work
  */
-export function commandForKey(
+export function uiCommandForKey(
   press: KeyPress,
   shortcuts: boolean,
-): { readonly entry: UiCommand<CommandId>; readonly key: string } | null {
+): { readonly entry: UiCommand<UiCommandId>; readonly key: string } | null {
   if (press.altKey || press.isComposing || press.defaultPrevented) return null;
   const key = nameOf(press);
   const entry = BY_KEY.get(key);

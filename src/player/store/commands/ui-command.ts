@@ -1,16 +1,16 @@
 /** The common shape of all commands that the user can run. */
 import type { AnyAction } from '../../../engine/sim';
-import type { PanelId, Selection } from '../app-state';
+import type { PanelId, StageSelection } from '../app-state';
 import type { AppStore } from '../app-store';
 
-export const COMMAND_GROUPS = ['transport', 'server', 'network', 'message', 'client', 'view', 'run'] as const;
-export type CommandGroup = (typeof COMMAND_GROUPS)[number];
+export const UI_COMMAND_GROUPS = ['transport', 'server', 'network', 'message', 'client', 'view', 'run'] as const;
+export type UiCommandGroup = (typeof UI_COMMAND_GROUPS)[number];
 
 /** What a command needs to decide whether it is available, and to run. */
-export interface CommandContext {
+export interface UiCommandContext {
   readonly store: AppStore;
   /** The target of an open menu; without one, the selection is used. */
-  readonly target?: Selection | null;
+  readonly target?: StageSelection | null;
   toggleFullScreen(): void;
   /** The space-time diagram, if shown. */
   readonly diagram?: DiagramControl | null;
@@ -54,7 +54,7 @@ export interface DiagramControl {
 }
 
 /** The texts of one command. `states`: labels for the two directions of a toggle. `also`: synonyms for the search. */
-export interface CommandTexts {
+export interface UiCommandTexts {
   readonly label: string;
   readonly states?: readonly [string, string];
   readonly also?: readonly string[];
@@ -62,7 +62,7 @@ export interface CommandTexts {
 
 export interface UiCommand<Id extends string = string> {
   readonly id: Id;
-  readonly group: CommandGroup;
+  readonly group: UiCommandGroup;
   /**
    * Keys as `KeyboardEvent.key` names them, letters in lower case, prefixed with `Shift+` and `Ctrl+` (Ctrl also means
    * Command). The first one is displayed.
@@ -74,16 +74,16 @@ export interface UiCommand<Id extends string = string> {
   readonly panel?: PanelId;
   /** Where else it works than in the sandbox. */
   readonly also?: readonly ('embed' | 'lecture')[];
-  enabled(context: CommandContext): boolean;
+  enabled(context: UiCommandContext): boolean;
   /** @param key the pressed key, if any */
-  run(context: CommandContext, key?: string): void;
+  run(context: UiCommandContext, key?: string): void;
   /** For toggles: 0 or 1, the direction that it would take now. */
-  state?(context: CommandContext): 0 | 1;
+  state?(context: UiCommandContext): 0 | 1;
 }
 
-export const EMBED_AND_LECTURE: UiCommand['also'] = ['embed', 'lecture'];
+export const ALSO_IN_EMBED_AND_LECTURE: UiCommand['also'] = ['embed', 'lecture'];
 
 type WithPlaces = <Id extends string>(entry: UiCommand<Id>) => UiCommand<Id>;
 
 export const availableInEmbeds: WithPlaces = (entry) => ({ ...entry, also: ['embed'] });
-export const availableEverywhere: WithPlaces = (entry) => ({ ...entry, also: EMBED_AND_LECTURE });
+export const availableEverywhere: WithPlaces = (entry) => ({ ...entry, also: ALSO_IN_EMBED_AND_LECTURE });

@@ -2,7 +2,7 @@
  * The one animation clock. It requests frames only when needed and never while the page is hidden: at rest no frame or
  * timer is pending.
  */
-import type { StoreEnvironment } from '../environment';
+import type { StoreEnvironment } from '../environment-types';
 
 /** Longer gaps between frames count as this many milliseconds, so that a stalled page does not jump ahead. */
 const ELAPSED_MAX = 100;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { createRaftRun, defaultRunConfig, MILLISECOND, recordAction, SECOND } from '../../../engine/sim';
-import { createTrace, extendTrace } from '../../../engine/trace/history';
-import type { Trace } from '../../../engine/trace/trace';
+import { createRaftRun, defaultRunConfig, MILLISECOND, SECOND, withRecordedAction } from '../../../engine/sim';
+import { createTrace, extendTrace } from '../../../engine/trace/trace-operations';
+import type { Trace } from '../../../engine/trace/trace-types';
 import { createFramePublisher } from './frame-publisher';
 import type { Playhead } from './playhead';
 
@@ -81,7 +81,7 @@ test('a device is slow after two late ticks in a row, until one is in time or pl
 
 test('on a slow device, a crash is shown almost as soon as on others', () => {
   const crash = SECOND + 700 * MILLISECOND;
-  const { publisher, frame, now, time } = playing(recordAction(calm, crash, { type: 'crash', server: 2 }));
+  const { publisher, frame, now, time } = playing(withRecordedAction(calm, crash, { type: 'crash', server: 2 }));
   const seen: number[] = [];
   publisher.subscribeTransition(({ servers }) => {
     if (servers[1].status === 'crashed') seen.push(now());
@@ -97,7 +97,7 @@ test('on a slow device, a crash is shown almost as soon as on others', () => {
 test('what happens after some quiet is shown in its own frame', () => {
   const quiet = createRaftRun(3, { ...config, clients: { ...config.clients, interval: 0 } });
   const crash = SECOND + 300 * MILLISECOND;
-  const { publisher, frame, time } = playing(recordAction(quiet, crash, { type: 'crash', server: 2 }));
+  const { publisher, frame, time } = playing(withRecordedAction(quiet, crash, { type: 'crash', server: 2 }));
   const seen: number[] = [];
   publisher.subscribeTransition(({ servers }) => {
     if (servers[1].status === 'crashed') seen.push(time());

@@ -4,11 +4,11 @@
  */
 
 import type { Microseconds } from '../../../engine/sim';
-import type { Frame } from '../../../engine/trace/frame';
 import { frameAt } from '../../../engine/trace/frame-at';
-import { clusterAt } from '../../../engine/trace/history';
-import { roleSpanAt } from '../../../engine/trace/key-moments';
-import type { Trace } from '../../../engine/trace/trace';
+import type { Frame } from '../../../engine/trace/frame-types';
+import { rolePeriodAt } from '../../../engine/trace/record-key-moments';
+import { clusterAt } from '../../../engine/trace/trace-operations';
+import type { Trace } from '../../../engine/trace/trace-types';
 import { clamp } from '../../../engine/utils';
 import type { Playhead } from './playhead';
 
@@ -170,7 +170,7 @@ function happened(published: Published, now: Published, playing: boolean): boole
 
 /** Whether a server has changed its role, its term or its status between two instants. */
 function hasNewRole({ spans }: Trace, after: Microseconds, upTo: Microseconds): boolean {
-  return spans.some((each) => (roleSpanAt(each, upTo)?.from ?? 0) > after);
+  return spans.some((each) => (rolePeriodAt(each, upTo)?.from ?? 0) > after);
 }
 
 /** No message is in flight or has just arrived. */

@@ -1,26 +1,26 @@
 import { useMemo } from 'react';
-import { isRecorded } from '../../../engine/trace/history';
+import { isImportedRecording } from '../../../engine/trace/trace-operations';
 import { useTexts } from '../../../i18n';
 import { DrawingWorkerClient } from '../../../picture/canvas/drawing-worker-client';
-import type { FrameSource, StageTarget } from '../../../picture/stage/stage-types';
+import type { FrameSource, StageSelectionTarget } from '../../../picture/stage/stage-types';
 import { useReducedMotion } from '../../layout/document-hooks';
 import { useRaftGroups } from '../../raft/useRaftGroups';
-import { type AppStore, type RaftGroupState, useAppStore, useLatestViolation, useStore } from '..';
+import { type AppStore, type RaftGroupState, useAppState, useAppStore, useLatestViolation } from '..';
 
 /** The frames, selection and playback state for a stage, and the Raft groups for their chooser. */
 export function useStageProps() {
   const store = useAppStore();
   const texts = useTexts();
   const source = useFrameSource();
-  const selection = useStore((state) => state.view.selection);
-  const playing = useStore((state) => state.playback.playing);
-  const rate = useStore((state) => state.playback.rate);
+  const selection = useAppState((state) => state.view.selection);
+  const playing = useAppState((state) => state.playback.playing);
+  const rate = useAppState((state) => state.playback.rate);
   const reducedMotion = useReducedMotion();
   const states: readonly RaftGroupState[] = useRaftGroups();
-  const shown = useStore((state) => state.session.group);
+  const shown = useAppState((state) => state.session.group);
   const groups = useMemo(() => (states.length === 0 ? null : { shown, states }), [states, shown]);
   const broken = useLatestViolation();
-  const onSelect = (target: StageTarget | null) => store.select(target);
+  const onSelect = (target: StageSelectionTarget | null) => store.select(target);
   return {
     states,
     stage: { source, texts: texts.stage, selection, onSelect, rate, paused: !playing, reducedMotion, groups, broken },
@@ -46,7 +46,7 @@ function sourceOf(store: AppStore): FrameSource {
   const drawing = new DrawingWorkerClient();
   store.subscribe(({ session }, before) => {
     if (session.trace !== before.session.trace)
-      drawing.rest(isRecorded(session.trace) || session.trace.kit.knownUntil !== undefined);
+      drawing.rest(isImportedRecording(session.trace) || session.trace.kit.knownUntil !== undefined);
   });
   store.subscribeTime((time) => {
     const { trace } = store.getState().session;

@@ -2,21 +2,21 @@
 
 import { MILLISECOND, type Microseconds } from '../../../engine/sim';
 import { keyMomentAfter, keyMomentBefore } from '../../../engine/trace/find-transitions';
-import { isRecorded, transitionAfter, transitionBefore } from '../../../engine/trace/history';
+import { isImportedRecording, transitionAfter, transitionBefore } from '../../../engine/trace/trace-operations';
 import { clamp } from '../../../engine/utils';
-import { type NoticeContent, PLAYBACK_RATES, type ScenarioMomentState, type TimeDirection } from '../app-state';
+import { type NoticeContent, PLAYBACK_RATES, type ScenarioClimaxState, type TimeDirection } from '../app-state';
 import { violationBetween } from '../safety-status';
 import {
-  afterSeek,
   isAddressUpdateDue,
-  patchState,
-  type StoreCore,
+  patchAppState,
+  type StoreInternals,
   showNotice,
-  syncAddress,
+  syncAddressBar,
+  syncAfterSeek,
   syncStateWithPlayhead,
-} from '../store-core';
-import { enterLoop } from './loop';
-import { advancePlayhead, placePlayhead, simulateTowardsSeekTarget } from './playhead';
+} from '../store-internals';
+import { keepPlayheadInLoop } from './loop';
+import { advancePlayhead, movePlayheadTo, simulateTowardsSeekTarget } from './playhead';
 
 /** The greatest speed just before the moment that a run is about, and for how long, in virtual time. */
 const INTO_MOMENT = 1 / 80;
@@ -25,13 +25,13 @@ const LEAD: Microseconds = 15 * MILLISECOND;
 const CAPTION_LEAD_MS = 300;
 
 /** One animation frame: advances time, then draws, then syncs state and address, which may lag behind. */
-export function onAnimationFrame(core: StoreCore, elapsed: number): void {
+export function onAnimationFrame(core: StoreInternals, elapsed: number): void {
   const { playhead, environment, state } = core;
   const { playing, rate } = state.getState().playback;
   if (playhead.goal !== null) {
     simulateTowardsSeekTarget(playhead, environment.now);
     // The seek waits here while user code has not been simulated that far; the worker's reply resumes it.
-    if (playhead.goal === null) afterSeek(core);
+    if (playhead.goal === null) syncAfterSeek(core);
     else if (playhead.trace.horizon < playhead.trace.source.known) core.clock.request();
   } else if (playing && core.still > 0) {
     if (core.publisher.isWatched()) core.still -= elapsed;
@@ -46,15 +46,15 @@ export function onAnimationFrame(core: StoreCore, elapsed: number): void {
   };
   // On a slow phone, a tick and its painting are too long for one task.
   if (!core.publisher.move(environment.now(), isSteady)) {
-    if (playing && isAddressUpdateDue(core)) syncAddress(core);
+    if (playing && isAddressUpdateDue(core)) syncAddressBar(core);
   } else if (isSteady) environment.afterFrame(tick);
   else tick();
 }
 
 /** Advances playback by one frame, and stops early at a breakpoint. */
-function advance(core: StoreCore, elapsed: number, usual: number): void {
+function advance(core: StoreInternals, elapsed: number, usual: number): void {
   const { playhead, tools, state } = core;
-  enterLoop(core);
+  keepPlayheadInLoop(core);
   const before = playhead.time;
   const { auto, loop, moment: expected } = state.getState().playback;
   // A loop does not stop at the scenario's moment.
@@ -65,7 +65,7 @@ function advance(core: StoreCore, elapsed: number, usual: number): void {
   const length = core.tempo?.(elapsed) ?? Math.min(most, left, tools?.lengthOf(core, elapsed, usual) ?? usual);
   advancePlayhead(playhead, length, isMotionReduced(core));
   const hasArrived = moment !== null && before < moment.at && playhead.time >= moment.at;
-  if (hasArrived) placePlayhead(playhead, moment.at);
+  if (hasArrived) movePlayheadTo(playhead, moment.at);
   // Seeking does not stop at a violation: whoever seeks has named an instant.
   const isWatched = state.getState().playback.stops.some(({ type }) => type === 'violation');
   const found = isWatched ? violationBetween(playhead.trace, before, playhead.time) : null;
@@ -91,54 +91,54 @@ const OF_INSTANT: readonly NoticeContent['type'][] = [
   'recordingEnds',
 ];
 
-function leaveInstant(core: StoreCore): void {
+function leaveInstant(core: StoreInternals): void {
   const { notice } = core.state.getState().view;
-  if (notice !== null && OF_INSTANT.includes(notice.type)) patchState(core, 'view', { notice: null });
+  if (notice !== null && OF_INSTANT.includes(notice.type)) patchAppState(core, 'view', { notice: null });
 }
 
-export function play(core: StoreCore): void {
+export function play(core: StoreInternals): void {
   if (core.state.getState().playback.playing) return;
-  patchState(core, 'playback', { playing: true });
+  patchAppState(core, 'playback', { playing: true });
   leaveInstant(core);
   core.clock.start();
 }
 
-export function pause(core: StoreCore): void {
+export function pause(core: StoreInternals): void {
   core.still = 0;
   const { playback } = core.state.getState();
   if (!playback.playing && core.playhead.goal === null) return;
   core.playhead.goal = null;
   core.clock.stop();
-  patchState(core, 'playback', { playing: false });
-  afterSeek(core);
+  patchAppState(core, 'playback', { playing: false });
+  syncAfterSeek(core);
 }
 
 /** Pauses at the transition and shows a notice that says why. */
-function stopAt(core: StoreCore, time: Microseconds, why: NoticeContent): void {
-  placePlayhead(core.playhead, time);
+function stopAt(core: StoreInternals, time: Microseconds, why: NoticeContent): void {
+  movePlayheadTo(core.playhead, time);
   pause(core);
   showNotice(core, why);
 }
 
-export function seek(core: StoreCore, time: Microseconds): void {
+export function seek(core: StoreInternals, time: Microseconds): void {
   if (time !== core.playhead.time) leaveInstant(core);
-  placePlayhead(core.playhead, time);
-  afterSeek(core);
+  movePlayheadTo(core.playhead, time);
+  syncAfterSeek(core);
 }
 
 /** Says which instant the run is about: playback slows down before it, and stops there. */
-export function expectScenarioMoment(core: StoreCore, at: Microseconds, start?: Microseconds): Microseconds {
+export function pauseAtScenarioClimax(core: StoreInternals, at: Microseconds, start?: Microseconds): Microseconds {
   const from = start ?? Math.max(0, at - LEAD);
   // The scenario's next action would do the reader's task, so the task ends there.
   const next = core.playhead.trace.run.actions.find((action) => action.at > at);
   const until = next?.at ?? Number.POSITIVE_INFINITY;
-  patchState(core, 'playback', { moment: { from, at, until, followed: false, isAsked: true } });
+  patchAppState(core, 'playback', { moment: { from, at, until, followed: false, isAsked: true } });
   return from;
 }
 
 /** Whether a moment's task is pending: the reader has reached it, and has not seen the answer. */
-export const isMomentTaskPending = (
-  { from, at, until, followed, isAsked }: ScenarioMomentState,
+export const isClimaxTaskPending = (
+  { from, at, until, followed, isAsked }: ScenarioClimaxState,
   time: Microseconds,
 ): boolean => isAsked && time >= (followed ? from : at) && time < until;
 
@@ -147,9 +147,9 @@ export const isMomentTaskPending = (
  *
  * @param start where to begin; by default shortly before it
  */
-export function playUntil(core: StoreCore, at: Microseconds, start?: Microseconds): void {
+export function playUntil(core: StoreInternals, at: Microseconds, start?: Microseconds): void {
   pause(core);
-  const from = expectScenarioMoment(core, at, start);
+  const from = pauseAtScenarioClimax(core, at, start);
   if (isMotionReduced(core)) {
     seek(core, at);
     return;
@@ -160,7 +160,7 @@ export function playUntil(core: StoreCore, at: Microseconds, start?: Microsecond
 }
 
 /** Moves to the next or previous transition and pauses. */
-export function stepEvent(core: StoreCore, direction: TimeDirection): void {
+export function seekToAdjacentEvent(core: StoreInternals, direction: TimeDirection): void {
   pause(core);
   const { trace, time } = core.playhead;
   if (direction < 0) {
@@ -168,7 +168,7 @@ export function stepEvent(core: StoreCore, direction: TimeDirection): void {
     return;
   }
   const next = transitionAfter(trace, time);
-  if (next === null) showNotice(core, { type: isRecorded(trace) ? 'recordingEnds' : 'noEvent' });
+  if (next === null) showNotice(core, { type: isImportedRecording(trace) ? 'recordingEnds' : 'noEvent' });
   else {
     seek(core, next.at);
     const violation = violationBetween(trace, time, next.at);
@@ -177,33 +177,37 @@ export function stepEvent(core: StoreCore, direction: TimeDirection): void {
 }
 
 /** Moves to the next or previous key moment and pauses. */
-export function stepKeyMoment(core: StoreCore, direction: TimeDirection): void {
+export function seekToAdjacentKeyMoment(core: StoreInternals, direction: TimeDirection): void {
   pause(core);
   const { trace, time } = core.playhead;
   const mark = direction < 0 ? keyMomentBefore(trace, time) : keyMomentAfter(trace, time);
   if (mark !== null) seek(core, mark.at);
   else if (direction < 0) seek(core, 0);
-  else showNotice(core, isRecorded(core.playhead.trace) ? { type: 'recordingEnds' } : { type: 'noMoment', direction });
+  else
+    showNotice(
+      core,
+      isImportedRecording(core.playhead.trace) ? { type: 'recordingEnds' } : { type: 'noMoment', direction },
+    );
 }
 
 /** @param rate virtual time per real time, limited to the range of RATES */
-export function setRate(core: StoreCore, rate: number): void {
+export function setPlaybackRate(core: StoreInternals, rate: number): void {
   core.tempo = null;
-  patchState(core, 'playback', {
+  patchAppState(core, 'playback', {
     rate: clamp(rate, PLAYBACK_RATES[0], PLAYBACK_RATES[PLAYBACK_RATES.length - 1]),
     auto: false,
   });
 }
 
-export function changeRate(core: StoreCore, direction: TimeDirection): void {
+export function stepPlaybackRate(core: StoreInternals, direction: TimeDirection): void {
   const { rate } = core.state.getState().playback;
   const next =
     direction > 0 ? PLAYBACK_RATES.find((other) => other > rate) : PLAYBACK_RATES.findLast((other) => other < rate);
-  setRate(core, next ?? rate);
+  setPlaybackRate(core, next ?? rate);
 }
 
 /** Whether the settings or the system ask for reduced motion. */
-export function isMotionReduced({ state, environment }: StoreCore): boolean {
+export function isMotionReduced({ state, environment }: StoreInternals): boolean {
   const { motion } = state.getState().settings;
   return motion === 'reduce' || (motion === 'auto' && environment.prefersReducedMotion());
 }

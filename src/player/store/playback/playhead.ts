@@ -2,8 +2,8 @@
 
 import { RUN_LIMITS } from '../../../engine/share/run-limits';
 import type { Microseconds } from '../../../engine/sim';
-import { extendTrace, transitionAt } from '../../../engine/trace/history';
-import type { Trace } from '../../../engine/trace/trace';
+import { extendTrace, transitionAt } from '../../../engine/trace/trace-operations';
+import type { Trace } from '../../../engine/trace/trace-types';
 import { clamp } from '../../../engine/utils';
 
 /** The last instant that links accept. */
@@ -39,7 +39,7 @@ export function advancePlayhead(playhead: Playhead, length: number, byEvents: bo
 }
 
 /** Moves the play head. An instant far beyond the simulated part becomes a goal for the next frames. */
-export function placePlayhead(playhead: Playhead, time: Microseconds): void {
+export function movePlayheadTo(playhead: Playhead, time: Microseconds): void {
   const { end, known } = playhead.trace.source;
   const target = Math.round(clamp(time, 0, Math.min(MAX_PLAYHEAD_TIME, end)));
   playhead.carry = 0;

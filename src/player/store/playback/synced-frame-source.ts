@@ -1,10 +1,10 @@
 /** Pictures of other runs that follow the play head of the store. */
 import { useSyncExternalStore } from 'react';
 import type { Microseconds } from '../../../engine/sim';
-import type { Frame } from '../../../engine/trace/frame';
 import { frameAt } from '../../../engine/trace/frame-at';
-import type { Trace } from '../../../engine/trace/trace';
-import { type FrameSource, settledSourceOf } from '../../../picture/stage/stage-types';
+import type { Frame } from '../../../engine/trace/frame-types';
+import type { Trace } from '../../../engine/trace/trace-types';
+import { type FrameSource, throttledFrameSourceOf } from '../../../picture/stage/stage-types';
 import type { AppStore } from '..';
 
 /**
@@ -31,7 +31,7 @@ export function frameSourceAtPlayhead(store: AppStore, trace: Trace, shift: Micr
 }
 
 /** The frame of a source for what is read beside its picture. */
-export function useSettledFrame(source: FrameSource): Frame {
-  const { subscribe, current } = settledSourceOf(source);
+export function useThrottledFrame(source: FrameSource): Frame {
+  const { subscribe, current } = throttledFrameSourceOf(source);
   return useSyncExternalStore(subscribe, current);
 }

@@ -1,10 +1,10 @@
 import { useLayoutEffect } from 'react';
 import type { Bookmark } from '../../../engine/sim';
-import type { Frame } from '../../../engine/trace/frame';
+import type { Frame } from '../../../engine/trace/frame-types';
 import { BOOKMARK_TEXTS, useTexts } from '../../../i18n';
-import { fitText, useFocusableScroll } from '../../../ui';
+import { markOverflowingTextRef, useFocusableScroll } from '../../../ui';
 import { useSelectedMessage } from '../../hooks/useSelectedMessage';
-import { useFrame, useStore } from '../../store';
+import { useAppState, useFrameSelector } from '../../store';
 import { bookmarkIndexAt } from './bookmark-edits';
 import './bookmarks.css';
 
@@ -19,12 +19,12 @@ export function BookmarkCaptionPane({ bookmarks }: BookmarkCaptionProps) {
   const words = useTexts(BOOKMARK_TEXTS);
   const isAsked = useSelectedMessage() !== null;
   const stop = useFocusableScroll<HTMLElement>();
-  const time = useFrame(timeOf);
-  const moment = useStore((state) => state.playback.moment);
+  const time = useFrameSelector(timeOf);
+  const moment = useAppState((state) => state.playback.moment);
   // The caption comes before the motion into its instant.
   const isNear = moment !== null && time >= moment.from && time < moment.at;
   const caption = isAsked ? '' : (bookmarks[bookmarkIndexAt(bookmarks, isNear ? moment.at : time)]?.caption ?? '');
-  useLayoutEffect(() => fitText(stop.ref.current), [stop.ref]);
+  useLayoutEffect(() => markOverflowingTextRef(stop.ref.current), [stop.ref]);
   return (
     <section className={caption === '' ? 'told' : 'told is-here'} aria-label={words.told} aria-live="polite" {...stop}>
       <p>{caption}</p>

@@ -1,9 +1,9 @@
 import type { Bookmark } from '../../../engine/sim';
-import type { Frame } from '../../../engine/trace/frame';
+import type { Frame } from '../../../engine/trace/frame-types';
 import { BOOKMARK_TEXTS, useTexts } from '../../../i18n';
 import { type TimeAxis, timeToX } from '../../../picture/scene/time/time-axis';
 import type { TimelineLayout } from '../../../picture/scene/time/timeline-lanes';
-import { useAppStore, useFrame } from '../../store';
+import { useAppStore, useFrameSelector } from '../../store';
 import './bookmarks.css';
 
 export interface BookmarkFlagsProps {
@@ -21,7 +21,7 @@ const timeOf = (frame: Frame) => frame.time;
 export function BookmarkFlagList({ bookmarks, axis, layout }: BookmarkFlagsProps) {
   const store = useAppStore();
   const words = useTexts(BOOKMARK_TEXTS);
-  const time = useFrame(timeOf);
+  const time = useFrameSelector(timeOf);
   const top = (layout.lanes.at(-1) ?? 0) + (layout.lanes.length === 0 ? layout.scrubber - 28 : 5);
   return (
     <ul className="bookmark-marks" aria-label={words.marks}>

@@ -1,12 +1,12 @@
 import { type Ref, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { RUN_LIMITS } from '../../../engine/share/run-limits';
 import type { Bookmark } from '../../../engine/sim';
-import type { Frame } from '../../../engine/trace/frame';
+import type { Frame } from '../../../engine/trace/frame-types';
 import { BOOKMARK_TEXTS, useTexts } from '../../../i18n';
 import { Button, Icon, IconButton, TextField } from '../../../ui';
 import { openAsLectureOrHandout } from '../../files/open-as-lecture';
-import { commandById, useAppStore, useFrame, useStore } from '../../store';
-import { commandContextOf } from '../../store/commands/command-hooks';
+import { uiCommandById, useAppState, useAppStore, useFrameSelector } from '../../store';
+import { uiCommandContextOf } from '../../store/commands/command-hooks';
 import {
   areBookmarksSorted,
   bookmarkIndexAt,
@@ -24,9 +24,9 @@ const timeOf = (frame: Frame) => frame.time;
 export function BookmarksPanel() {
   const store = useAppStore();
   const words = useTexts(BOOKMARK_TEXTS);
-  const all = useStore((state) => state.session.run.bookmarks ?? NONE);
-  const undoable = useStore((state) => state.session.undoable);
-  const here = bookmarkIndexAt(all, useFrame(timeOf));
+  const all = useAppState((state) => state.session.run.bookmarks ?? NONE);
+  const undoable = useAppState((state) => state.session.undoable);
+  const here = bookmarkIndexAt(all, useFrameSelector(timeOf));
   const instant = all[here]?.at;
   const [open, setOpen] = useState(here);
   const [isContinued, setContinued] = useState<string | null>(null);
@@ -51,7 +51,7 @@ export function BookmarksPanel() {
     store.setBookmarks(next, step !== null && step === isContinued);
     setContinued(step);
   };
-  const add = commandById('bookmark');
+  const add = uiCommandById('bookmark');
   return (
     <div className="panel-stack">
       <p>{words.intro}</p>
@@ -62,7 +62,7 @@ export function BookmarksPanel() {
           disabled={all.length >= RUN_LIMITS.bookmarks}
           onClick={() => {
             setContinued(null);
-            add.run(commandContextOf(store));
+            add.run(uiCommandContextOf(store));
           }}
         >
           {words.add}
@@ -76,7 +76,7 @@ export function BookmarksPanel() {
               icon={<Icon name="play" />}
               onClick={() => {
                 store.seek(all[0].at);
-                commandById('lecture').run(commandContextOf(store));
+                uiCommandById('lecture').run(uiCommandContextOf(store));
               }}
             >
               {words.lecture}

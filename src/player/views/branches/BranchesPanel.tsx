@@ -3,19 +3,26 @@ import { useState } from 'react';
 import { withRulesDisabled } from '../../../engine/protocols/default-config';
 import type { AnyRun, Microseconds } from '../../../engine/sim';
 import { type ForkPoint, findForkPoints } from '../../../engine/trace/compare-runs';
-import { isRecorded } from '../../../engine/trace/history';
-import { DIALOG_TEXTS, formatInstant, NOTICE_TEXTS, SCENARIO_TEXTS, TIME_TOOL_TEXTS, useTexts } from '../../../i18n';
-import { listedScenariosOf, openScenario } from '../../../lessons/scenario-registry';
+import { isImportedRecording } from '../../../engine/trace/trace-operations';
+import {
+  DIALOG_TEXTS,
+  formatInstant,
+  NOTICE_TEXTS,
+  PLAYBACK_TOOL_TEXTS,
+  SCENARIO_TEXTS,
+  useTexts,
+} from '../../../i18n';
+import { listedScenariosOf, resolveScenarioByName } from '../../../lessons/scenario-registry';
 import { Button, FieldGroup, Icon, IconButton, SelectField } from '../../../ui';
-import { type Branch, useAppStore, useStore } from '../../store';
+import { type RunBranch, useAppState, useAppStore } from '../../store';
 import { useBranchName } from './useBranchName';
 
 /** The tree of branches: switch to one, compare, rename or delete it. */
 export function BranchesPanel({ onClose }: { readonly onClose: () => void }) {
   const store = useAppStore();
-  const texts = useTexts(TIME_TOOL_TEXTS).branches;
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).branches;
   const nameOf = useBranchName();
-  const { run, branches, current, trace } = useStore((state) => state.session);
+  const { run, branches, current, trace } = useAppState((state) => state.session);
   const forks = findForkPoints([run, ...branches.map((branch) => branch.run)]);
   const rows: readonly TreeRow[] = [
     { id: 0, name: nameOf(current), until: Math.max(trace.horizon, lastAction(run)), fork: forks[0] },
@@ -39,7 +46,7 @@ export function BranchesPanel({ onClose }: { readonly onClose: () => void }) {
             <BranchItem key={branch.id} branch={branch} parts={parts} onClose={onClose} />
           ))}
       </ul>
-      {isRecorded(trace) ? null : (
+      {isImportedRecording(trace) ? null : (
         <>
           <div className="wrap">
             <Button onClick={() => store.branchHere()}>{texts.keep}</Button>
@@ -52,10 +59,10 @@ export function BranchesPanel({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-const lastAction = ({ actions }: Branch['run']): number => actions.at(-1)?.at ?? 0;
+const lastAction = ({ actions }: RunBranch['run']): number => actions.at(-1)?.at ?? 0;
 
 interface BranchItemProps {
-  readonly branch: Branch;
+  readonly branch: RunBranch;
   /** When the branch left its parent. */
   readonly parts: number;
   readonly onClose: () => void;
@@ -63,7 +70,7 @@ interface BranchItemProps {
 
 function BranchItem({ branch, parts, onClose }: BranchItemProps) {
   const store = useAppStore();
-  const texts = useTexts(TIME_TOOL_TEXTS).branches;
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).branches;
   const words = useTexts(NOTICE_TEXTS).branches;
   const { common } = useTexts();
   const name = useBranchName()(branch);
@@ -109,9 +116,9 @@ const TITLE_MAX = 60;
 /** Focuses the field when renaming starts. */
 const takeFocus = (field: HTMLElement | null) => field?.focus();
 
-function Renaming({ branch, onDone }: { readonly branch: Branch; readonly onDone: () => void }) {
+function Renaming({ branch, onDone }: { readonly branch: RunBranch; readonly onDone: () => void }) {
   const store = useAppStore();
-  const texts = useTexts(TIME_TOOL_TEXTS).branches;
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).branches;
   const [title, setTitle] = useState(branch.title ?? '');
   const name = useBranchName()(branch);
   return (
@@ -196,11 +203,11 @@ function withOther(run: AnyRun, rule: string, rules: readonly string[]): AnyRun 
 /** Compares with another run: the same actions under another rule, or a scenario. */
 function OtherRun({ onClose }: { readonly onClose: () => void }) {
   const store = useAppStore();
-  const texts = useTexts(TIME_TOOL_TEXTS).branches;
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).branches;
   const { switches } = useTexts(DIALOG_TEXTS);
   const names: Readonly<Record<string, string>> = useTexts(SCENARIO_TEXTS);
-  const run = useStore((state) => state.session.run);
-  const { id: protocol, switches: rules } = useStore((state) => state.session.trace.kit);
+  const run = useAppState((state) => state.session.run);
+  const { id: protocol, switches: rules } = useAppState((state) => state.session.trace.kit);
   const scenarios = listedScenariosOf(protocol).map(({ id }) => ({ value: id, label: names[id] }));
   const [kind, setKind] = useState<'rule' | 'scenario'>('rule');
   const [rule, setRule] = useState(rules.find((one) => run.config.options.off.includes(one)) ?? rules[0]);
@@ -213,7 +220,7 @@ function OtherRun({ onClose }: { readonly onClose: () => void }) {
       const { name } = switches[rule];
       store.compareWithRun(withOther(run, rule, rules), isOff ? texts.with(name) : texts.without(name));
     } else {
-      const found = openScenario(scenario);
+      const found = resolveScenarioByName(scenario);
       const name = scenarios.find(({ value }) => value === scenario)?.label ?? '';
       if (found !== null) store.compareWithRun(found.run, name);
     }

@@ -1,10 +1,14 @@
 import './branches.css';
 import { type ReactNode, useMemo, useRef } from 'react';
 import type { AnyTransition } from '../../../engine/sim';
-import { type DifferingField, type ServerDifference, serverDifferences } from '../../../engine/trace/compare-runs';
-import type { Frame } from '../../../engine/trace/frame';
-import type { Trace } from '../../../engine/trace/trace';
-import { TIME_TOOL_TEXTS, useTexts } from '../../../i18n';
+import {
+  type DifferingServerField,
+  type ServerDifference,
+  serverDifferences,
+} from '../../../engine/trace/compare-runs';
+import type { Frame } from '../../../engine/trace/frame-types';
+import type { Trace } from '../../../engine/trace/trace-types';
+import { PLAYBACK_TOOL_TEXTS, useTexts } from '../../../i18n';
 import { LogTable } from '../../../picture/logs/LogTable';
 import { longestLogIndex } from '../../../picture/scene/logs/log-table-layout';
 import { Stage } from '../../../picture/stage/Stage';
@@ -13,9 +17,9 @@ import { Button, useSize } from '../../../ui';
 import { useNarrator } from '../../explain/load-narrator';
 import { useReducedMotion } from '../../layout/document-hooks';
 import { usePageLayout } from '../../layout/layout-hooks';
-import { latestViolationAt, useAppStore, useStore } from '../../store';
-import { useSettledFrame } from '../../store/playback/synced-frame-source';
-import { LazySelectionStrip } from '../inspector/InspectorPane';
+import { latestViolationAt, useAppState, useAppStore } from '../../store';
+import { useThrottledFrame } from '../../store/playback/synced-frame-source';
+import { LazySelectionActionBar } from '../inspector/InspectorPane';
 import { ViolationBadge } from '../safety/ViolationBadge';
 import { type ComparedBranch, useBranchOrder, useComparedBranch, useDivergence } from './compared-branch';
 import { useBranchName } from './useBranchName';
@@ -28,14 +32,14 @@ export function ComparePane() {
 
 function Both({ compared }: { readonly compared: ComparedBranch }) {
   const store = useAppStore();
-  const texts = useTexts(TIME_TOOL_TEXTS).beside;
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).beside;
   const nameOf = useBranchName();
-  const current = useStore((state) => state.session.current);
-  const trace = useStore((state) => state.session.trace);
+  const current = useAppState((state) => state.session.current);
+  const trace = useAppState((state) => state.session.trace);
   // Drawn on the main thread, like the branch beside it.
   const here = useAppStore().frames;
-  const a = useSettledFrame(here);
-  const b = useSettledFrame(compared.source);
+  const a = useThrottledFrame(here);
+  const b = useThrottledFrame(compared.source);
   const differences = useMemo(() => serverDifferences(a, b), [a, b]);
   const together = useMemo(() => columnsOf(a, b, differences), [a, b, differences]);
   const goOver = () => {
@@ -63,10 +67,10 @@ function Both({ compared }: { readonly compared: ComparedBranch }) {
 
 /** Marks the active branch and shows the commands for the selection. Phones have those in the bottom toolbar. */
 function ActiveBranchControls() {
-  const { onStage } = useTexts(TIME_TOOL_TEXTS).beside;
+  const { onStage } = useTexts(PLAYBACK_TOOL_TEXTS).beside;
   const { form } = usePageLayout();
-  const isSelected = useStore((state) => state.view.selection !== null);
-  return isSelected && form !== 'narrow' ? <LazySelectionStrip /> : <span className="quiet">{onStage}</span>;
+  const isSelected = useAppState((state) => state.view.selection !== null);
+  return isSelected && form !== 'narrow' ? <LazySelectionActionBar /> : <span className="quiet">{onStage}</span>;
 }
 
 /** Both tables show the same columns, starting where the logs diverge. */
@@ -88,9 +92,9 @@ interface HalfProps {
 function Half({ trace, source, frame, differences, name, together, children }: HalfProps) {
   const store = useAppStore();
   const { stage } = useTexts();
-  const selection = useStore((state) => state.view.selection);
-  const playing = useStore((state) => state.playback.playing);
-  const rate = useStore((state) => state.playback.rate);
+  const selection = useAppState((state) => state.view.selection);
+  const playing = useAppState((state) => state.playback.playing);
+  const rate = useAppState((state) => state.playback.rate);
   const reducedMotion = useReducedMotion();
   const violation = latestViolationAt(trace, frame.time);
   const marks = differences.map(({ server }) => `differs-${server}`).join(' ');
@@ -121,7 +125,7 @@ function Logs({ frame, differences, name, together }: Omit<HalfProps, 'trace' | 
   const store = useAppStore();
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
-  const selected = useStore(({ view }) => (view.selection?.type === 'server' ? view.selection.id : null));
+  const selected = useAppState(({ view }) => (view.selection?.type === 'server' ? view.selection.id : null));
   const unlike = useMemo(
     () => frame.servers.map(({ id }) => differences.find(({ server }) => server === id)?.entries ?? null),
     [frame, differences],
@@ -153,10 +157,10 @@ interface DifferenceProps {
 /** Says when the branches diverge and how they differ at the play head. */
 function Difference({ compared, differences }: DifferenceProps) {
   const store = useAppStore();
-  const texts = useTexts(TIME_TOOL_TEXTS).beside;
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).beside;
   const nameOf = useBranchName();
-  const trace = useStore((state) => state.session.trace);
-  const current = useStore((state) => state.session.current);
+  const trace = useAppState((state) => state.session.trace);
+  const current = useAppState((state) => state.session.current);
   const { found, until, isLooking } = useDivergence(trace, compared);
   const teller = useNarrator();
   /** What happened in one of the branches. */
@@ -209,7 +213,7 @@ function Difference({ compared, differences }: DifferenceProps) {
   );
 }
 
-const FACETS: readonly (DifferingField | null)[] = ['role', 'term', 'vote', 'log', 'commit', 'status', null];
+const FACETS: readonly (DifferingServerField | null)[] = ['role', 'term', 'vote', 'log', 'commit', 'status', null];
 
 /** What differs, and on which servers. */
 function byFacet(differences: readonly ServerDifference[]) {

@@ -1,15 +1,15 @@
 import { useRef, useState } from 'react';
 import type { Microseconds } from '../../../engine/sim';
-import type { Trace } from '../../../engine/trace/trace';
+import type { Trace } from '../../../engine/trace/trace-types';
 import { type TimeAxis, type TimeWindow, timeToX } from '../../../picture/scene/time/time-axis';
 import type { TimelineLayout } from '../../../picture/scene/time/timeline-lanes';
-import { firstWindow, windowSpanForRate } from '../../../picture/scene/time/timeline-lanes';
+import { initialTimeWindow, timeWindowSpanForRate } from '../../../picture/scene/time/timeline-lanes';
 import type { FrameSource } from '../../../picture/stage/stage-types';
 import { Timeline } from '../../../picture/timeline/Timeline';
 import { useSize } from '../../../ui';
 import { usePageLayout } from '../../layout/layout-hooks';
-import { useAppStore, useStore } from '../../store';
-import { LoopBand } from '../time/LoopBand';
+import { useAppState, useAppStore } from '../../store';
+import { TimelineLoopRange } from '../time/TimelineLoopRange';
 import { type ComparedBranch, useBranchOrder, useComparedBranch, useDivergence } from './compared-branch';
 import { useBranchName } from './useBranchName';
 import './branches.css';
@@ -23,10 +23,10 @@ export function CompareTimelines() {
 function Both({ compared }: { readonly compared: ComparedBranch }) {
   const store = useAppStore();
   const nameOf = useBranchName();
-  const trace = useStore((state) => state.session.trace);
-  const current = useStore((state) => state.session.current);
-  const rate = useStore((state) => state.playback.rate);
-  const [window, setWindow] = useState(() => firstWindow(store.time(), windowSpanForRate(rate)));
+  const trace = useAppState((state) => state.session.trace);
+  const current = useAppState((state) => state.session.current);
+  const rate = useAppState((state) => state.playback.rate);
+  const [window, setWindow] = useState(() => initialTimeWindow(store.time(), timeWindowSpanForRate(rate)));
   const { found } = useDivergence(trace, compared);
   const shared = { window, onWindow: setWindow, rate, difference: found?.at ?? null };
   const [first, second] = useBranchOrder()(
@@ -72,7 +72,7 @@ function Half({ trace, source, name, difference, ...window }: HalfProps) {
           compact={compact}
           overlay={(axis, layout) => (
             <>
-              <LoopBand axis={axis} layout={layout} />
+              <TimelineLoopRange axis={axis} layout={layout} />
               {difference === null ? null : <DifferenceMark at={difference} axis={axis} layout={layout} />}
             </>
           )}

@@ -1,15 +1,15 @@
 /** The branch compared with the current run: its trace, its frames, and where the two diverge. */
 import { useMemo, useSyncExternalStore } from 'react';
-import { type AnyRun, type Microseconds, runOfGroup, SECOND } from '../../../engine/sim';
-import { attachTraceObserver, forkTrace } from '../../../engine/trace/history';
-import type { Trace } from '../../../engine/trace/trace';
+import { type AnyRun, type Microseconds, runOfRaftGroup, SECOND } from '../../../engine/sim';
+import { attachTraceObserver, forkTrace } from '../../../engine/trace/trace-operations';
+import type { Trace } from '../../../engine/trace/trace-types';
 import type { FrameSource } from '../../../picture/stage/stage-types';
-import { type AppStore, type Branch, useAppStore, useStore } from '../../store';
+import { type AppStore, type RunBranch, useAppState, useAppStore } from '../../store';
 import { frameSourceAtPlayhead } from '../../store/playback/synced-frame-source';
 import { type DivergenceSearchProgress, searchForDivergence } from './divergence-search';
 
 export interface ComparedBranch {
-  readonly branch: Branch;
+  readonly branch: RunBranch;
   readonly trace: Trace;
   readonly source: FrameSource;
 }
@@ -20,21 +20,21 @@ const made = new WeakMap<AppStore, ComparedBranch & { readonly group: number; re
 /** The compared branch, or null. Simulates only from where it leaves the current run. */
 export function useComparedBranch(): ComparedBranch | null {
   const store = useAppStore();
-  const id = useStore((state) => state.view.comparedTo);
-  const branch = useStore(({ session }) => session.branches.find((one) => one.id === id) ?? null);
-  const group = useStore((state) => state.session.group);
+  const id = useAppState((state) => state.view.comparedTo);
+  const branch = useAppState(({ session }) => session.branches.find((one) => one.id === id) ?? null);
+  const group = useAppState((state) => state.session.group);
   // A user protocol is recorded incrementally, each time with a new trace.
-  const told = useStore(({ session: { trace } }) => (trace.kit.knownUntil === undefined ? null : trace));
+  const told = useAppState(({ session: { trace } }) => (trace.kit.knownUntil === undefined ? null : trace));
   return useMemo(
     () => (branch === null ? null : comparedBranchOf(store, branch, group, told)),
     [store, branch, group, told],
   );
 }
 
-function comparedBranchOf(store: AppStore, branch: Branch, group: number, told: Trace | null): ComparedBranch {
+function comparedBranchOf(store: AppStore, branch: RunBranch, group: number, told: Trace | null): ComparedBranch {
   const known = made.get(store);
   if (known?.branch.run === branch.run && known.group === group && known.told === told) return { ...known, branch };
-  const trace = forkTrace(store.getState().session.trace, runOfGroup(branch.run, group));
+  const trace = forkTrace(store.getState().session.trace, runOfRaftGroup(branch.run, group));
   if (trace.companion === null && trace.createCompanion !== null) attachTraceObserver(trace, trace.createCompanion);
   const next = { branch, trace, source: frameSourceAtPlayhead(store, trace), group, told };
   made.set(store, next);
@@ -43,7 +43,7 @@ function comparedBranchOf(store: AppStore, branch: Branch, group: number, told: 
 
 /** Orders a pair of values, for the current and the compared run, as the page shows them. */
 export function useBranchOrder(): <T>(here: T, there: T) => readonly [T, T] {
-  const isFirst = useStore((state) => state.view.comparedFirst);
+  const isFirst = useAppState((state) => state.view.comparedFirst);
   return (here, there) => (isFirst ? [there, here] : [here, there]);
 }
 
@@ -52,7 +52,7 @@ const COMPARE_STEP: Microseconds = 2 * SECOND;
 
 /** Where the branches diverge, or how far they are known to be equal. */
 export function useDivergence(trace: Trace, { trace: other, branch }: ComparedBranch): DivergenceSearchProgress {
-  const known = useStore(({ playback, session }) => Math.max(playback.time, session.trace.horizon));
+  const known = useAppState(({ playback, session }) => Math.max(playback.time, session.trace.horizon));
   const acted = Math.max(lastAction(trace.run), lastAction(other.run));
   const wanted = Math.max(known, branch.seen, acted) + COMPARE_STEP / 2;
   const until = Math.ceil(wanted / COMPARE_STEP) * COMPARE_STEP;

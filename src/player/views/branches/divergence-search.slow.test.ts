@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { createRaftRun, defaultRunConfig, type Run, SECOND } from '../../../engine/sim';
-import { createTrace, extendTrace, forkTrace } from '../../../engine/trace/history';
+import { createTrace, extendTrace, forkTrace } from '../../../engine/trace/trace-operations';
 import { BackgroundDivergenceSearch, searchForDivergence } from './divergence-search';
 
 beforeEach(() => {

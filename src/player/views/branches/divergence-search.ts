@@ -1,11 +1,11 @@
 /** Searches for the first difference of two traces, which may lie hours away, in slices that leave time for frames. */
 import type { Microseconds } from '../../../engine/sim';
-import { DifferenceSearch, type Divergence } from '../../../engine/trace/compare-runs';
+import { type RunDivergence, RunDivergenceSearch } from '../../../engine/trace/compare-runs';
 import { createLookaheadTrace } from '../../../engine/trace/find-transitions';
-import type { Trace } from '../../../engine/trace/trace';
+import type { Trace } from '../../../engine/trace/trace-types';
 
 export interface DivergenceSearchProgress {
-  readonly found: Divergence | null;
+  readonly found: RunDivergence | null;
   /** If there is no difference: both traces are equal up to here. */
   readonly until: Microseconds;
   /** The search continues. */
@@ -16,14 +16,14 @@ export interface DivergenceSearchProgress {
 const SLICE = 8;
 
 export class BackgroundDivergenceSearch {
-  private readonly search: DifferenceSearch;
+  private readonly search: RunDivergenceSearch;
   private goal: Microseconds = 0;
   private state: DivergenceSearchProgress = { found: null, until: 0, isLooking: false };
   private timer: ReturnType<typeof setTimeout> | undefined;
   private readonly listeners = new Set<() => void>();
 
   constructor(trace: Trace, other: Trace) {
-    this.search = new DifferenceSearch(createLookaheadTrace(trace), createLookaheadTrace(other));
+    this.search = new RunDivergenceSearch(createLookaheadTrace(trace), createLookaheadTrace(other));
   }
 
   /** Searches up to an instant: one slice immediately, more while somebody listens. */

@@ -2,10 +2,10 @@
 
 import { decodeAnyRun, encodeAnyRun } from '../../../engine/protocols/run-link';
 import { RUN_LIMITS } from '../../../engine/share/run-limits';
-import { isRecorded } from '../../../engine/trace/history';
+import { isImportedRecording } from '../../../engine/trace/trace-operations';
 import { isRecord } from '../../../engine/utils';
-import type { AppStore, Branch, BranchName, SavedBranches } from '../../store';
-import { browserStorage } from '../../store/environment';
+import type { AppStore, BranchName, RunBranch, SavedBranches } from '../../store';
+import { browserStorage } from '../../store/environment-types';
 
 const KEY = 'raftarium.branches';
 const VERSION = 1;
@@ -36,7 +36,7 @@ export function persistBranches(
   const save = () => {
     const { session } = store.getState();
     // No address leads back to a recording, so the branches saved before it stay.
-    if (isRecorded(session.trace)) return;
+    if (isImportedRecording(session.trace)) return;
     try {
       if (session.branches.length === 0) storage?.removeItem(KEY);
       else storage?.setItem(KEY, serializeBranches(encodeAnyRun(session.run), session));
@@ -73,7 +73,7 @@ export function parseBranches(text: string | null, run: string): SavedBranches |
   return { branches, current: readName(saved.current) };
 }
 
-function readBranch(value: unknown): Branch | null {
+function readBranch(value: unknown): RunBranch | null {
   const name = readName(value);
   if (name === null || !isRecord(value) || typeof value.run !== 'string') return null;
   const { leftAt, seen } = value;

@@ -1,13 +1,13 @@
 import { type FormEvent, useCallback, useId, useState } from 'react';
-import type { Frame } from '../../../engine/trace/frame';
+import type { Frame } from '../../../engine/trace/frame-types';
 import { CLIENT_TEXTS, useTexts } from '../../../i18n';
 import { Button, Icon, IconButton, SelectField } from '../../../ui';
 import { usePageLayout } from '../../layout/layout-hooks';
-import { useAppStore, useFrame, useStore } from '../../store';
+import { useAppState, useAppStore, useFrameSelector } from '../../store';
 import { parseOperation } from '../../texts/operation-text';
+import { operationRowsThatFit } from './operation-rows-that-fit';
 import { RecentOperations } from './RecentOperations';
-import { ANY_SERVER, requestTargetOf, useRequestTargets } from './request-targets';
-import { operationRowsThatFit } from './row-capacity';
+import { AUTOMATIC_REQUEST_TARGET, requestTargetOf, useRequestTargets } from './request-targets';
 
 /** The latest operations of the clients, and a form for new ones. */
 export function ClientPane() {
@@ -15,7 +15,7 @@ export function ClientPane() {
   const words = useTexts(CLIENT_TEXTS);
   const store = useAppStore();
   const { form, height } = usePageLayout();
-  const hasClients = useFrame(useCallback((frame: Frame) => frame.clients.length > 0, []));
+  const hasClients = useFrameSelector(useCallback((frame: Frame) => frame.clients.length > 0, []));
   return (
     <section className="client" aria-label={texts.regions.client}>
       <div className="client__head row apart">
@@ -50,7 +50,7 @@ const INTERVALS = [0, 1_000_000, 350_000, 100_000, 30_000];
 function LoadChooser() {
   const store = useAppStore();
   const texts = useTexts(CLIENT_TEXTS);
-  const interval = useFrame(useCallback((frame: Frame) => frame.clients[0]?.interval ?? 0, []));
+  const interval = useFrameSelector(useCallback((frame: Frame) => frame.clients[0]?.interval ?? 0, []));
   const intervals = INTERVALS.includes(interval) ? INTERVALS : [...INTERVALS, interval];
   return (
     <SelectField
@@ -70,7 +70,7 @@ const DIGITS = [...'8359271460'];
 function useExample(): string {
   const { suggestions } = useTexts().pages.hero;
   const { placeholder } = useTexts(CLIENT_TEXTS);
-  const { actions } = useStore(({ session }) => session.run);
+  const { actions } = useAppState(({ session }) => session.run);
   const said = actions.flatMap(({ action }) =>
     action.type === 'clientRequest' && action.operation.type === 'put' ? action.operation.value : [],
   );
@@ -83,14 +83,14 @@ function useExample(): string {
 export function OperationInput() {
   const store = useAppStore();
   const texts = useTexts(CLIENT_TEXTS);
-  const { operations } = useStore(({ session }) => session.trace.kit);
+  const { operations } = useAppState(({ session }) => session.trace.kit);
   const id = useId();
   const targets = useRequestTargets();
-  const client = useStore(({ view }) => view.client);
+  const client = useAppState(({ view }) => view.client);
   const example = useExample();
-  const [chosen, setTarget] = useState(ANY_SERVER);
+  const [chosen, setTarget] = useState(AUTOMATIC_REQUEST_TARGET);
   // The next cluster may have fewer servers.
-  const target = Number(chosen) < targets.length ? chosen : ANY_SERVER;
+  const target = Number(chosen) < targets.length ? chosen : AUTOMATIC_REQUEST_TARGET;
   const [text, setText] = useState('');
   const [faulty, setFaulty] = useState(false);
   const send = (event: FormEvent) => {

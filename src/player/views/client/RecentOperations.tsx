@@ -1,10 +1,10 @@
 import { useCallback } from 'react';
-import type { Frame } from '../../../engine/trace/frame';
+import type { Frame } from '../../../engine/trace/frame-types';
 import { CLIENT_TEXTS, useTexts } from '../../../i18n';
 import { Icon } from '../../../ui';
-import { useFrame, useStore } from '../../store';
+import { useAppState, useFrameSelector } from '../../store';
 import { shallowEqualLists } from '../../store/shallow-equal';
-import { type OperationRow, rowForDisplay } from './latest-operations';
+import { type OperationRow, operationRowForDisplay } from './latest-operations';
 import { shownOperations } from './user-operations';
 import './operations.css';
 
@@ -14,9 +14,9 @@ export interface RecentOperationsProps {
 
 /** The latest operations with their results, those of the user on top. */
 export function RecentOperations({ count }: RecentOperationsProps) {
-  const trace = useStore((state) => state.session.trace);
+  const trace = useAppState((state) => state.session.trace);
   const select = useCallback((frame: Frame) => shownOperations(trace, frame, count), [trace, count]);
-  return <OperationList rows={useFrame(select, shallowEqualLists)} count={count} />;
+  return <OperationList rows={useFrameSelector(select, shallowEqualLists)} count={count} />;
 }
 
 interface OperationListProps extends RecentOperationsProps {
@@ -38,8 +38,8 @@ export function OperationList({ rows, count }: OperationListProps) {
 function Operation({ row }: { readonly row: OperationRow }) {
   const texts = useTexts(CLIENT_TEXTS);
   const isDone = row.outcome === 'ok' || row.outcome === 'read';
-  const kit = useStore(({ session }) => session.trace.kit);
-  const words = texts.outcome(rowForDisplay(row, kit));
+  const kit = useAppState(({ session }) => session.trace.kit);
+  const words = texts.outcome(operationRowForDisplay(row, kit));
   return (
     <li className={isDone ? 'operation operation--done' : 'operation'}>
       <strong title={texts.written(row.command)}>{texts.written(row.command)}</strong>

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { type Action, createRaftRun, defaultRunConfig, MILLISECOND, recordAction } from '../../../engine/sim';
-import type { Frame } from '../../../engine/trace/frame';
+import { type Action, createRaftRun, defaultRunConfig, MILLISECOND, withRecordedAction } from '../../../engine/sim';
 import { frameAt } from '../../../engine/trace/frame-at';
-import { createTrace } from '../../../engine/trace/history';
-import { crashAnswerScenario, crashCommittedScenario, figure8Scenario } from '../../../lessons/scenarios';
+import type { Frame } from '../../../engine/trace/frame-types';
+import { createTrace } from '../../../engine/trace/trace-operations';
+import { crashAfterCommitScenario, figure8Scenario, lostClientReplyScenario } from '../../../lessons/scenarios';
 import { latestOperations } from './latest-operations';
 import { shownOperations, userOperations } from './user-operations';
 
@@ -21,8 +21,8 @@ function frameAfter(wait: number, before: (leader: number) => Action | null): Fr
   const settled = 600 * MILLISECOND;
   const leader = frameAt(createTrace(run), settled).servers.find(({ role }) => role === 'leader')?.id ?? 0;
   const action = before(leader);
-  const changed = action === null ? run : recordAction(run, settled, action);
-  const asked = recordAction(changed, settled + 1, { ...write, to: leader } as Action);
+  const changed = action === null ? run : withRecordedAction(run, settled, action);
+  const asked = withRecordedAction(changed, settled + 1, { ...write, to: leader } as Action);
   return frameAt(createTrace(asked), settled + wait);
 }
 
@@ -48,10 +48,10 @@ test('an entry of an old leader cannot commit after the others rejoin', () => {
   const run = createRaftRun(7, config);
   const settled = 600 * MILLISECOND;
   const leader = frameAt(createTrace(run), settled).servers.find(({ role }) => role === 'leader')?.id ?? 0;
-  const cut = recordAction(run, settled, { type: 'isolate', server: leader });
-  const asked = recordAction(cut, settled + 1, { ...write, to: leader } as Action);
+  const cut = withRecordedAction(run, settled, { type: 'isolate', server: leader });
+  const asked = withRecordedAction(cut, settled + 1, { ...write, to: leader } as Action);
   const healed = settled + 800 * MILLISECOND;
-  const frame = frameAt(createTrace(recordAction(asked, healed, { type: 'heal' })), healed + 1);
+  const frame = frameAt(createTrace(withRecordedAction(asked, healed, { type: 'heal' })), healed + 1);
   expect(frame.servers[leader - 1].role).toBe('leader');
   const row = latestOperations(frame, 4).find(({ target }) => target === leader);
   expect(row?.outcome).toBe('stuck');
@@ -61,8 +61,8 @@ test('another entry at the same index on the next leader does not commit the old
   const run = createRaftRun(7, config);
   const settled = 600 * MILLISECOND;
   const leader = frameAt(createTrace(run), settled).servers.find(({ role }) => role === 'leader')?.id ?? 0;
-  const cut = recordAction(run, settled, { type: 'isolate', server: leader });
-  const trace = createTrace(recordAction(cut, settled + 1, write));
+  const cut = withRecordedAction(run, settled, { type: 'isolate', server: leader });
+  const trace = createTrace(withRecordedAction(cut, settled + 1, write));
   const outcomes = Array.from({ length: 300 }, (_, i) => {
     const frame = frameAt(trace, settled + (100 + 5 * i) * MILLISECOND);
     const clients = frame.clients.map((client) => ({
@@ -79,12 +79,12 @@ test('an entry survives its leader if the next leader has it', () => {
   const settled = 600 * MILLISECOND;
   const before = frameAt(createTrace(run), settled);
   const leader = before.servers.find(({ role }) => role === 'leader')?.id ?? 0;
-  const asked = recordAction(run, settled, { ...write, to: leader } as Action);
+  const asked = withRecordedAction(run, settled, { ...write, to: leader } as Action);
   const told = settled + 30 * MILLISECOND;
   const next = frameAt(createTrace(asked), told).servers.find(
     ({ id, log }) => id !== leader && log.index > before.servers[id - 1].log.index,
   );
-  const trace = createTrace(recordAction(asked, told, { type: 'expireTimer', server: next?.id ?? 0 }));
+  const trace = createTrace(withRecordedAction(asked, told, { type: 'expireTimer', server: next?.id ?? 0 }));
   const outcomes = Array.from({ length: 200 }, (_, i) => {
     const frame = frameAt(trace, told + (i + 1) * MILLISECOND);
     const isOver = frame.servers[leader - 1].role !== 'leader';
@@ -98,13 +98,13 @@ test('an entry survives its leader if the next leader has it', () => {
 test('a reply is on its way until it arrives or is lost, whatever becomes of its sender', () => {
   const outcomeAt = (run: typeof figure8Scenario.run, time: number) =>
     latestOperations(frameAt(createTrace(run), time * MILLISECOND), 1)[0].outcome;
-  expect([230, 244, 246, 290].map((time) => outcomeAt(crashAnswerScenario.run, time))).toEqual([
+  expect([230, 244, 246, 290].map((time) => outcomeAt(lostClientReplyScenario.run, time))).toEqual([
     'waiting',
     'answering',
     'unheard',
     'unheard',
   ]);
-  expect([251, 253, 300].map((time) => outcomeAt(crashCommittedScenario.run, time))).toEqual([
+  expect([251, 253, 300].map((time) => outcomeAt(crashAfterCommitScenario.run, time))).toEqual([
     'answering',
     'answering',
     'ok',
@@ -125,8 +125,8 @@ test('a read waits on a leader that cannot confirm its leadership', () => {
   const settled = 600 * MILLISECOND;
   const leader = frameAt(createTrace(run), settled).servers.find(({ role }) => role === 'leader')?.id ?? 0;
   const operation = { type: 'read', key: 'x', mode: 'readIndex' } as const;
-  const cut = recordAction(run, settled, { type: 'isolate', server: leader });
-  const asked = recordAction(cut, settled + 1, { type: 'clientRequest', client: 1, operation, to: leader });
+  const cut = withRecordedAction(run, settled, { type: 'isolate', server: leader });
+  const asked = withRecordedAction(cut, settled + 1, { type: 'clientRequest', client: 1, operation, to: leader });
   const [row] = latestOperations(frameAt(createTrace(asked), settled + 100 * MILLISECOND), 4);
   expect(row).toMatchObject({ command: 'x? ReadIndex', outcome: 'reading', target: leader });
 });
@@ -139,7 +139,7 @@ test('an entry of an older term stored by a majority waits for one of the curren
 
 test('requests of the user stay on top, with their end, however much the clients go on', () => {
   const busy = createRaftRun(7, { ...config, clients: { ...config.clients, interval: 40 * MILLISECOND } });
-  const trace = createTrace(recordAction(busy, 600 * MILLISECOND, write));
+  const trace = createTrace(withRecordedAction(busy, 600 * MILLISECOND, write));
   for (const time of [660, 900, 3000]) {
     const frame = frameAt(trace, time * MILLISECOND);
     const rows = shownOperations(trace, frame, 3);
@@ -155,11 +155,11 @@ test('a write that healing deletes says so, and a read that was given up has no 
   const settled = 600 * MILLISECOND;
   const quiet = createRaftRun(7, config);
   const leader = frameAt(createTrace(quiet), settled).servers.find(({ role }) => role === 'leader')?.id ?? 0;
-  const cut = recordAction(quiet, settled, { type: 'isolate', server: leader });
-  const asked = recordAction(cut, settled + 1, { ...write, to: leader } as Action);
+  const cut = withRecordedAction(quiet, settled, { type: 'isolate', server: leader });
+  const asked = withRecordedAction(cut, settled + 1, { ...write, to: leader } as Action);
   const healed = settled + 5000 * MILLISECOND;
   const read: Action = { type: 'clientRequest', client: 1, operation: { type: 'get', key: 'x' }, to: leader };
-  const trace = createTrace(recordAction(recordAction(asked, settled + 2, read), healed, { type: 'heal' }));
+  const trace = createTrace(withRecordedAction(withRecordedAction(asked, settled + 2, read), healed, { type: 'heal' }));
   const outcomeAt = (time: number, place = 0) => userOperations(trace, frameAt(trace, time), 3)[place].outcome;
   expect(outcomeAt(settled + 100 * MILLISECOND)).toBe('stuck');
   expect(outcomeAt(healed - 1)).toBe('unknown');
@@ -168,7 +168,7 @@ test('a write that healing deletes says so, and a read that was given up has no 
 });
 
 test('a request to a stopped client is no operation, however long ago it was', () => {
-  const stopped = recordAction(createRaftRun(7, config), 500 * MILLISECOND, { type: 'crashClient', client: 1 });
-  const trace = createTrace(recordAction(stopped, 600 * MILLISECOND, write));
+  const stopped = withRecordedAction(createRaftRun(7, config), 500 * MILLISECOND, { type: 'crashClient', client: 1 });
+  const trace = createTrace(withRecordedAction(stopped, 600 * MILLISECOND, write));
   expect(userOperations(trace, frameAt(trace, 5000 * MILLISECOND), 3)).toEqual([]);
 });

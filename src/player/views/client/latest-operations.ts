@@ -1,7 +1,7 @@
 /** The latest operations of all clients, with their results. */
-import { type Entry, isQuorum, membersOf, reachedByQuorum, type ServerId } from '../../../engine/cluster-model';
+import { type Entry, highestValueOnQuorum, isQuorum, membersOf, type ServerId } from '../../../engine/cluster-model';
 import { isLinkCut } from '../../../engine/sim';
-import type { Frame, ServerView } from '../../../engine/trace/frame';
+import type { Frame, ServerView } from '../../../engine/trace/frame-types';
 import type { ProtocolKit } from '../../../engine/trace/protocol-kit';
 import { formatOperation } from '../../texts/operation-text';
 
@@ -35,7 +35,7 @@ export interface OperationRow {
 }
 
 /** A row prepared for display: without an index in protocols whose clients learn none. */
-export const rowForDisplay = (row: OperationRow, { hasIndexes }: ProtocolKit): OperationRow =>
+export const operationRowForDisplay = (row: OperationRow, { hasIndexes }: ProtocolKit): OperationRow =>
   hasIndexes ? row : { ...row, index: 0 };
 
 /** How many log entries are searched for a running operation. */
@@ -47,7 +47,7 @@ export function latestOperations(frame: Frame, count: number): OperationRow[] {
   const rows = frame.clients.flatMap((client) => [
     ...client.recent
       .slice(-count)
-      .map((finished) => ({ at: finished.invokedAt, row: finishedRow(client.id, finished) })),
+      .map((finished) => ({ at: finished.invokedAt, row: finishedOperationRow(client.id, finished) })),
     ...client.pending
       .slice(-count)
       .map((pending) => ({ at: pending.invokedAt, row: pendingRow(frame, client, pending) })),
@@ -58,7 +58,7 @@ export function latestOperations(frame: Frame, count: number): OperationRow[] {
     .map(({ row }) => row);
 }
 
-export function finishedRow(id: number, finished: ClientView['recent'][number]): OperationRow {
+export function finishedOperationRow(id: number, finished: ClientView['recent'][number]): OperationRow {
   const { serial, operation, target, attempts, index, value, status, finishedAt, invokedAt } = finished;
   const isRead = operation.type === 'get' || operation.type === 'read';
   const outcome = isRead && status !== 'fail' ? (status === 'ok' ? 'read' : 'unread') : status;
@@ -100,7 +100,7 @@ function pendingOutcome(
   if (server !== undefined && index > 0) {
     if (index <= Math.max(server.commitIndex, carrier?.commitIndex ?? 0)) return 'unheard';
     if (carrier !== undefined) {
-      const stored = reachedByQuorum(carrier.configuration, carrier.matchIndex ?? []);
+      const stored = highestValueOnQuorum(carrier.configuration, carrier.matchIndex ?? []);
       // Stored by a majority, but from an older term (§5.4.2).
       return index <= stored ? 'older' : 'waiting';
     }

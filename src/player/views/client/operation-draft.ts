@@ -6,8 +6,8 @@ export const OPERATION_KINDS = ['put', 'append', 'inc', 'cas', 'get'] as const;
 type OperationKind = (typeof OPERATION_KINDS)[number];
 
 /** Reads go through the log like a write, or use one of the faster modes. */
-export const READ_CHOICES = ['log', ...READ_MODES] as const;
-export type ReadChoice = 'log' | ReadMode;
+export const READ_MODE_CHOICES = ['log', ...READ_MODES] as const;
+export type ReadModeChoice = 'log' | ReadMode;
 
 export interface OperationDraft {
   readonly kind: OperationKind;
@@ -15,11 +15,11 @@ export interface OperationDraft {
   readonly value: string;
   /** The expected value of a compare-and-swap; empty: the key must not exist. */
   readonly expected: string;
-  readonly read: ReadChoice;
+  readonly read: ReadModeChoice;
 }
 
 /** The operation, or null while a required field is missing or too long. */
-export function toOperation({ kind, key: text, value, expected, read }: OperationDraft): Operation | null {
+export function draftToOperation({ kind, key: text, value, expected, read }: OperationDraft): Operation | null {
   const key = text.trim();
   const isValid = key !== '' && [key, value, expected].every(({ length }) => length <= RUN_LIMITS.text);
   if (!isValid) return null;

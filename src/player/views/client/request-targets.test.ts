@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { emptyRun } from '../../../engine/protocols/default-config';
-import { type Action, MILLISECOND, recordAction } from '../../../engine/sim';
+import { type Action, MILLISECOND, withRecordedAction } from '../../../engine/sim';
 import { frameAt } from '../../../engine/trace/frame-at';
-import { createTrace } from '../../../engine/trace/history';
-import { client as words } from '../../../i18n/en/player/client';
-import { expectedReceiver } from './request-targets';
+import { createTrace } from '../../../engine/trace/trace-operations';
+import { clientTexts as words } from '../../../i18n/en/player/client';
+import { expectedReceiverText } from './request-targets';
 
 /** What the list says before and after somebody did something to the first leader, which has answered a write. */
 function toldAfter(action: Action): string[] {
@@ -14,9 +14,9 @@ function toldAfter(action: Action): string[] {
     operation: { type: 'put', key: 'x', value: '7' },
     to: null,
   };
-  const run = recordAction(emptyRun('viewstamped-replication', 1, 3), 10 * MILLISECOND, write);
-  const trace = createTrace(recordAction(run, 200 * MILLISECOND, action));
-  return [0, 199, 250, 900].map((at) => expectedReceiver(frameAt(trace, at * MILLISECOND), 1, words));
+  const run = withRecordedAction(emptyRun('viewstamped-replication', 1, 3), 10 * MILLISECOND, write);
+  const trace = createTrace(withRecordedAction(run, 200 * MILLISECOND, action));
+  return [0, 199, 250, 900].map((at) => expectedReceiverText(frameAt(trace, at * MILLISECOND), 1, words));
 }
 
 test('clients know only who answered them, and readers see who leads', () => {

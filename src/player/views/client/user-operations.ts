@@ -1,10 +1,10 @@
 /** The operations that the user requested, with their outcomes. They stay visible among automatic ones. */
 import type { Entry } from '../../../engine/cluster-model';
 import { MILLISECOND, type Microseconds } from '../../../engine/sim';
-import type { Frame } from '../../../engine/trace/frame';
-import { clusterAt, transitionAt, transitionsBetween } from '../../../engine/trace/history';
-import type { Trace } from '../../../engine/trace/trace';
-import { finishedRow, latestOperations, logIndexOfOperation, type OperationRow } from './latest-operations';
+import type { Frame } from '../../../engine/trace/frame-types';
+import { clusterAt, transitionAt, transitionsBetween } from '../../../engine/trace/trace-operations';
+import type { Trace } from '../../../engine/trace/trace-types';
+import { finishedOperationRow, latestOperations, logIndexOfOperation, type OperationRow } from './latest-operations';
 
 /** The latest requests of the user on top, then those that clients made by themselves. */
 export function shownOperations(trace: Trace, frame: Frame, count: number): OperationRow[] {
@@ -56,7 +56,7 @@ function endOf(trace: Trace, frame: Frame, at: Microseconds, client: number, ser
     const { recent } = clusterAt(trace, end.at).clients[client - 1];
     const finished = recent.find((one) => one.serial === serial);
     if (finished === undefined) return null;
-    const row = finishedRow(client, finished);
+    const row = finishedOperationRow(client, finished);
     known.set(key, row);
     return row;
   }

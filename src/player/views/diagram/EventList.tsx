@@ -1,15 +1,15 @@
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { DIAGRAM_TEXTS, formatInstant, formatNumber, useTexts } from '../../../i18n';
-import type { BlockedLinkPeriod } from '../../../picture/scene/time/spacetime-gates';
+import type { BlockedLinkPeriod } from '../../../picture/scene/time/blocked-link-markers';
 import { useSize } from '../../../ui';
 import { useNarrator } from '../../explain/load-narrator';
-import { useStore } from '../../store';
-import type { DiagramDriver } from './diagram-driver';
+import { useAppState } from '../../store';
+import type { SpacetimeDiagramController } from './diagram-controller';
+import type { DiagramState } from './diagram-state';
 import { diagramEventText } from './diagram-texts';
-import type { DiagramState } from './driver-state';
 
 interface EventListProps {
-  readonly driver: DiagramDriver;
+  readonly driver: SpacetimeDiagramController;
   readonly state: DiagramState;
 }
 
@@ -26,13 +26,13 @@ const PAGE = 10;
 export function EventList({ driver, state }: EventListProps) {
   const texts = useTexts(DIAGRAM_TEXTS);
   const teller = useNarrator();
-  const trace = useStore(({ session }) => session.trace);
+  const trace = useAppState(({ session }) => session.trace);
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const [top, setTop] = useState(0);
   const rows = useMemo(() => rowsOf(driver, state), [driver, state]);
   const current = rows.indexOf(driver.row);
-  const time = useStore(({ playback }) => (playback.playing ? -1 : playback.time));
+  const time = useAppState(({ playback }) => (playback.playing ? -1 : playback.time));
   const followed = current >= 0 ? current : rows.findLastIndex((row) => driver.chronicle.events.at[row] <= time);
   useEffect(() => {
     const { current: list } = box;
@@ -132,7 +132,10 @@ function uniqueLinks(barred: readonly BlockedLinkPeriod[]): BlockedLinkPeriod[] 
 }
 
 /** The rows in view. Events without effect are listed only if they are drawn. */
-function rowsOf({ chronicle }: DiagramDriver, { rows: [from, to], showsHeartbeats }: DiagramState): readonly number[] {
+function rowsOf(
+  { chronicle }: SpacetimeDiagramController,
+  { rows: [from, to], showsHeartbeats }: DiagramState,
+): readonly number[] {
   const { notable } = chronicle.events;
   const rows: number[] = [];
   for (let row = from; row < to; row++) if (showsHeartbeats || notable[row] === 1) rows.push(row);

@@ -1,17 +1,17 @@
 import { useMemo } from 'react';
-import { transitionByNumber } from '../../../engine/trace/history';
-import type { Trace } from '../../../engine/trace/trace';
+import { transitionByNumber } from '../../../engine/trace/trace-operations';
+import type { Trace } from '../../../engine/trace/trace-types';
 import { DIAGRAM_TEXTS, formatInstant, useTexts } from '../../../i18n';
 import { useNarrator } from '../../explain/load-narrator';
 import type { NarratedStep, Narrator } from '../../explain/narrator-types';
-import { useStore } from '../../store';
-import type { DiagramDriver } from './diagram-driver';
+import { useAppState } from '../../store';
+import type { SpacetimeDiagramController } from './diagram-controller';
+import type { DiagramState } from './diagram-state';
 import { diagramEventText, messageLineTexts } from './diagram-texts';
-import type { DiagramState } from './driver-state';
 import '../why/steps.css';
 
 interface ChosenEventProps {
-  readonly driver: DiagramDriver;
+  readonly driver: SpacetimeDiagramController;
   readonly state: DiagramState;
 }
 
@@ -19,7 +19,7 @@ interface ChosenEventProps {
 export function SelectedEventDetails({ driver, state }: ChosenEventProps) {
   const texts = useTexts(DIAGRAM_TEXTS);
   const teller = useNarrator();
-  const trace = useStore(({ session }) => session.trace);
+  const trace = useAppState(({ session }) => session.trace);
   const seq = state.chosen?.seq ?? 0;
   const steps = useMemo(() => stepsTo(teller, trace, seq), [teller, trace, seq]);
   const { row } = driver;
@@ -76,10 +76,10 @@ function stepsTo(teller: Narrator, trace: Trace, seq: number): readonly Narrated
 }
 
 /** The message that caused the event, and those it sent, with their outcomes. */
-function Messages({ driver, row }: { readonly driver: DiagramDriver; readonly row: number }) {
+function Messages({ driver, row }: { readonly driver: SpacetimeDiagramController; readonly row: number }) {
   const texts = useTexts(DIAGRAM_TEXTS);
   const { stage } = useTexts();
-  const trace = useStore(({ session }) => session.trace);
+  const trace = useAppState(({ session }) => session.trace);
   const { chronicle } = driver;
   const { messages, events } = chronicle;
   const [from, to] = chronicle.sentBy(row);

@@ -1,32 +1,32 @@
-import { elementScale } from '../../../ui/zoomed-boxes';
+import { elementScale } from '../../../ui/css-zoom-rect-patch';
 import './diagram.css';
 import { type RefObject, useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { DIAGRAM_TEXTS, useTexts } from '../../../i18n';
-import type { SpacetimeOptions } from '../../../picture/canvas/spacetime-drawing';
+import type { SpacetimeDrawOptions } from '../../../picture/canvas/spacetime-drawing';
 import { listenToPointers, pinchZoomFactor, wheelZoomFactor } from '../../../picture/input/pointer-gestures';
 import type { Point } from '../../../picture/scene/geometry';
-import type { PlacedMarker } from '../../../picture/scene/time/timeline-lanes';
+import type { PlacedTimelineMarker } from '../../../picture/scene/time/timeline-lanes';
 import {
-  TimelineMarks,
+  TimelineMarkerButtons,
   TimelineSlider,
-  type TimelineTip,
   TimelineTooltip,
+  type TimelineTooltipState,
 } from '../../../picture/timeline/TimelineParts';
-import { usePalette } from '../../../picture/timeline/timeline-hooks';
+import { useCanvasPalette } from '../../../picture/timeline/timeline-hooks';
 import { Button, Icon, IconButton, useSize } from '../../../ui';
-import { useAppStore, useStore } from '../../store';
-import { registerDiagramControl } from '../../store/active-diagram';
+import { useAppState, useAppStore } from '../../store';
+import { registerDiagramControl } from '../../store/active-diagram-registry';
 import { useFrameSource } from '../../store/playback/frame-source-hooks';
-import { DiagramDriver } from './diagram-driver';
+import { SpacetimeDiagramController } from './diagram-controller';
+import type { DiagramState } from './diagram-state';
 import { messageLineTexts } from './diagram-texts';
-import type { DiagramState } from './driver-state';
 import { EventList } from './EventList';
 import { SelectedEventDetails } from './SelectedEventDetails';
 
 /** The space-time diagram with its tools, the selected event, and the list of visible events. */
 export function SpacetimeDiagram() {
   const store = useAppStore();
-  const [driver] = useState(() => new DiagramDriver(store));
+  const [driver] = useState(() => new SpacetimeDiagramController(store));
   useEffect(() => driver.start(), [driver]);
   useEffect(() => registerDiagramControl(driver.control()), [driver]);
   const state = useSyncExternalStore(driver.subscribe, driver.snapshot);
@@ -44,7 +44,7 @@ export function SpacetimeDiagram() {
 }
 
 interface PictureProps {
-  readonly driver: DiagramDriver;
+  readonly driver: SpacetimeDiagramController;
   readonly state: DiagramState;
 }
 
@@ -54,16 +54,16 @@ function Picture({ driver, state }: PictureProps) {
   const page = useTexts();
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
-  const palette = usePalette(box);
-  const [tip, setTip] = useState<TimelineTip | null>(null);
+  const palette = useCanvasPalette(box);
+  const [tip, setTip] = useState<TimelineTooltipState | null>(null);
   const source = useFrameSource();
-  const trace = useStore(({ session }) => session.trace);
+  const trace = useAppState(({ session }) => session.trace);
   const { quiet } = texts;
   const { units } = page.tables.timeline;
   useEffect(() => {
     const { current } = box;
     if (current === null || size === null || palette === null) return;
-    const tickText: SpacetimeOptions['tickText'] = (text, unit, isFirst) =>
+    const tickText: SpacetimeDrawOptions['tickText'] = (text, unit, isFirst) =>
       isFirst && units[unit] !== '' ? `${text} ${units[unit]}` : text;
     const ratio = (window.devicePixelRatio || 1) * elementScale(current);
     driver.show({ width: size.width, height: size.height, palette, ratio, foldText: quiet, tickText });
@@ -80,7 +80,7 @@ function Picture({ driver, state }: PictureProps) {
   );
   const { scene } = state;
   const layout = scene?.layout ?? null;
-  const tipOf = (mark: PlacedMarker | null) =>
+  const tipOf = (mark: PlacedTimelineMarker | null) =>
     setTip(
       mark === null
         ? null
@@ -102,7 +102,7 @@ function Picture({ driver, state }: PictureProps) {
               </span>
             ))}
           </div>
-          <TimelineMarks driver={driver} y={layout.marks} onSeek={(time) => driver.goTo(time)} onTip={tipOf} />
+          <TimelineMarkerButtons driver={driver} y={layout.marks} onSeek={(time) => driver.goTo(time)} onTip={tipOf} />
           <svg className="timeline-ticks" width={layout.width} height={layout.height} aria-hidden="true">
             <line
               x1={layout.left}
@@ -136,7 +136,11 @@ const CLICK_TOLERANCE_PX = 4;
 type OnHover = (point: Point | null, message: number) => void;
 
 /** @param onHover receives the hovered message; -1 for none */
-function useDiagramPointer(box: RefObject<HTMLElement | null>, driver: DiagramDriver, onHover: OnHover): void {
+function useDiagramPointer(
+  box: RefObject<HTMLElement | null>,
+  driver: SpacetimeDiagramController,
+  onHover: OnHover,
+): void {
   const latest = useRef(onHover);
   latest.current = onHover;
   useEffect(
@@ -152,7 +156,7 @@ interface Finger {
   readonly scrubs: boolean;
 }
 
-function listen(element: HTMLElement, driver: DiagramDriver, onHover: OnHover): () => void {
+function listen(element: HTMLElement, driver: SpacetimeDiagramController, onHover: OnHover): () => void {
   const fingers = new Map<number, Finger>();
   const hover = (point: Point | null) => {
     const message = point === null ? -1 : driver.at(point).message;
@@ -196,7 +200,7 @@ function listen(element: HTMLElement, driver: DiagramDriver, onHover: OnHover): 
 }
 
 interface DiagramToolsProps {
-  readonly driver: DiagramDriver;
+  readonly driver: SpacetimeDiagramController;
   readonly state: DiagramState;
 }
 

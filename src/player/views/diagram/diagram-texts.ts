@@ -1,9 +1,9 @@
 /** Describes events and messages of the event table. */
 import type { EventTable } from '../../../engine/trace/event-table';
-import { FLYING, MESSAGE_FATES } from '../../../engine/trace/event-table-columns';
-import { transitionByNumber } from '../../../engine/trace/history';
-import type { Trace } from '../../../engine/trace/trace';
-import type { DiagramMessageFacts, DiagramTexts, Texts } from '../../../i18n';
+import { FATE_FLYING, MESSAGE_FATES } from '../../../engine/trace/event-table-columns';
+import { transitionByNumber } from '../../../engine/trace/trace-operations';
+import type { Trace } from '../../../engine/trace/trace-types';
+import type { DiagramMessageTextParams, DiagramTexts, Texts } from '../../../i18n';
 import { sentMessageText } from '../../../picture/texts/message-text';
 import type { Narrator } from '../../explain/narrator-types';
 
@@ -21,13 +21,13 @@ export function messageLineTexts(
 }
 
 /** The facts about a message, for a sentence by i18n. */
-function lineFacts({ messages }: EventTable, m: number): DiagramMessageFacts {
+function lineFacts({ messages }: EventTable, m: number): DiagramMessageTextParams {
   return {
     positive: messages.positive[m] === 2 ? null : messages.positive[m] === 1,
     from: messages.from[m],
     to: messages.to[m],
     start: messages.start[m],
-    end: messages.fate[m] === FLYING ? messages.arrives[m] : messages.end[m],
+    end: messages.fate[m] === FATE_FLYING ? messages.arrives[m] : messages.end[m],
     fate: MESSAGE_FATES[messages.fate[m]],
   };
 }

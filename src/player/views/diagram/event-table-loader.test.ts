@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { createRaftRun, defaultRunConfig, recordAction, SECOND } from '../../../engine/sim';
-import { createTrace, extendTrace, forkTrace } from '../../../engine/trace/history';
+import { createRaftRun, defaultRunConfig, SECOND, withRecordedAction } from '../../../engine/sim';
+import { createTrace, extendTrace, forkTrace } from '../../../engine/trace/trace-operations';
 import { EventTableLoader } from './event-table-loader';
 
 afterEach(() => vi.useRealTimers());
@@ -54,7 +54,7 @@ it('continues when an action extends the run, and restarts with a different run'
   const reader = new EventTableLoader(trace, () => {});
   reader.read();
   vi.runAllTimers();
-  const forked = forkTrace(trace, recordAction(run, 20 * SECOND, { type: 'crash', server: 1 }));
+  const forked = forkTrace(trace, withRecordedAction(run, 20 * SECOND, { type: 'crash', server: 1 }));
   expect(reader.follow(forked)).toBe(true);
   expect(reader.chronicle.until).toBeGreaterThan(15 * SECOND);
   const other = createTrace(createRaftRun(4, defaultRunConfig(3)));

@@ -2,11 +2,11 @@
 import type { EventTable } from '../../../engine/trace/event-table';
 import { lowerBound } from '../../../engine/trace/event-table-columns';
 import type { Point } from '../../../picture/scene/geometry';
-import { nearestLine } from '../../../picture/scene/time/message-lines';
-import { laneOfNode } from '../../../picture/scene/time/spacetime-lanes';
+import { nearestMessageLine } from '../../../picture/scene/time/message-lines';
+import { laneOfServerOrClient } from '../../../picture/scene/time/spacetime-lanes';
 import type { SpacetimeScene } from '../../../picture/scene/time/spacetime-scene';
 import { timeToX, xToTime } from '../../../picture/scene/time/time-axis';
-import { BADGE_WIDTH } from '../../../picture/scene/time/timeline-lanes';
+import { LANE_BADGE_WIDTH_PX } from '../../../picture/scene/time/timeline-lanes';
 
 /** The index of a message in the event table, or the row of an event; -1 for none. */
 export interface DiagramHit {
@@ -14,7 +14,7 @@ export interface DiagramHit {
   readonly row: number;
 }
 
-export const NO_HIT: DiagramHit = { message: -1, row: -1 };
+export const NO_DIAGRAM_HIT: DiagramHit = { message: -1, row: -1 };
 
 /** How close to an event on a lane a click counts, in pixels. */
 const HIT_RADIUS_PX = 9;
@@ -24,18 +24,20 @@ const NO_EFFECT_PENALTY_PX = 3;
 /** Events take precedence, because every message ends at one. */
 export function hitTestDiagram(chronicle: EventTable, scene: SpacetimeScene, point: Point): DiagramHit {
   const { axis, layout, lines } = scene;
-  if (point.x < axis.left || point.x > axis.right) return NO_HIT;
+  if (point.x < axis.left || point.x > axis.right) return NO_DIAGRAM_HIT;
   const row = eventAt(chronicle, scene, point);
   if (row >= 0) return { message: -1, row };
-  const line = nearestLine(lines, axis, layout.lanes, point);
-  return line === null ? NO_HIT : { message: line.message, row: -1 };
+  const line = nearestMessageLine(lines, axis, layout.lanes, point);
+  return line === null ? NO_DIAGRAM_HIT : { message: line.message, row: -1 };
 }
 
 function eventAt({ events }: EventTable, { axis, layout, lanes }: SpacetimeScene, { x, y }: Point): number {
   const lane = layout.lanes.findIndex((middle) => Math.abs(middle - y) <= HIT_RADIUS_PX) + 1;
   if (lane === 0) return -1;
   // A badge stands for the event that caused it, whatever else happened nearby.
-  const label = lanes[lane - 1].labels.find((one) => one.badge !== null && x >= one.x && x <= one.x + BADGE_WIDTH);
+  const label = lanes[lane - 1].labels.find(
+    (one) => one.badge !== null && x >= one.x && x <= one.x + LANE_BADGE_WIDTH_PX,
+  );
   if (label !== undefined && label.at >= axis.from) {
     for (let row = lowerBound(events.at, events.count, label.at); events.at[row] === label.at; row++)
       if (events.place[row] === lane) return row;
@@ -44,7 +46,7 @@ function eventAt({ events }: EventTable, { axis, layout, lanes }: SpacetimeScene
   let best = -1;
   let least = HIT_RADIUS_PX;
   for (let row = lowerBound(events.at, events.count, xToTime(axis, x - HIT_RADIUS_PX)); row < end; row++) {
-    if (laneOfNode(layout, events.place[row]) !== lane) continue;
+    if (laneOfServerOrClient(layout, events.place[row]) !== lane) continue;
     const away = Math.abs(timeToX(axis, events.at[row]) - x) + (events.notable[row] === 1 ? 0 : NO_EFFECT_PENALTY_PX);
     if (away < least) [best, least] = [row, away];
   }

@@ -2,14 +2,14 @@ import { expect, it } from 'vitest';
 import { SECOND } from '../../../engine/sim';
 import { happenedBefore } from '../../../engine/trace/causality';
 import { EventTable } from '../../../engine/trace/event-table';
-import { createTrace, extendTrace } from '../../../engine/trace/history';
+import { createTrace, extendTrace } from '../../../engine/trace/trace-operations';
 import { chaosRun } from '../../../lab';
-import { viewportOfRange } from '../../../picture/scene/time/axis-folding';
-import { lineSegment } from '../../../picture/scene/time/message-lines';
+import { viewportOfRange } from '../../../picture/scene/time/collapse-idle-time';
+import { messageLineSegment } from '../../../picture/scene/time/message-lines';
 import { spacetimeLayout } from '../../../picture/scene/time/spacetime-lanes';
 import { spacetimeScene } from '../../../picture/scene/time/spacetime-scene';
 import { clientIdsIn, hitTestDiagram } from './hit-test';
-import { causalConeOf, eventPosition, highlightsOfCone, messagesOfEvent } from './selection';
+import { causalConeOf, diagramEventPosition, highlightsOfCausalCone, messagesOfEvent } from './selection';
 
 const trace = createTrace(chaosRun(5, 5, 2 * SECOND));
 extendTrace(trace, 2 * SECOND);
@@ -24,7 +24,7 @@ const chosen = events.notable.findIndex((notable, row) => notable === 1 && row >
 it('highlights everything before and after an event, on each lane and among the messages', () => {
   const cone = causalConeOf(chronicle, chosen, { past: true, future: true });
   if (cone === null) throw new Error('Nothing is lit.');
-  const lit = highlightsOfCone(chronicle, scene, cone);
+  const lit = highlightsOfCausalCone(chronicle, scene, cone);
   const { order } = chronicle;
   expect(cone.past?.size).toBeGreaterThan(20);
   expect(cone.future?.size).toBeGreaterThan(20);
@@ -65,7 +65,7 @@ it('finds the election behind a leader badge, and the crash behind a crash badge
 it('finds events and messages where they are drawn', () => {
   let found = 0;
   for (const { row } of scene.dots) {
-    const point = eventPosition(chronicle, scene, row);
+    const point = diagramEventPosition(chronicle, scene, row);
     if (point === null) throw new Error('It is nowhere.');
     const hit = hitTestDiagram(chronicle, scene, point).row;
     // Two events may be drawn at the same point.
@@ -83,7 +83,7 @@ it('finds events and messages where they are drawn', () => {
       end < scene.axis.to,
   );
   if (line === undefined) throw new Error('There is no message.');
-  const { x1, y1, x2, y2 } = lineSegment(line, scene.axis, layout.lanes);
+  const { x1, y1, x2, y2 } = messageLineSegment(line, scene.axis, layout.lanes);
   const hit = hitTestDiagram(chronicle, scene, { x: (x1 + x2) / 2, y: (y1 + y2) / 2 });
   expect(hit.row).toBe(-1);
   expect(hit.message).toBeGreaterThanOrEqual(0);

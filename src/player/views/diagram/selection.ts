@@ -1,10 +1,10 @@
 /** The selected event of the diagram, and the highlighted causes and effects. */
-import { causalFuture, causalPast, type EventRowSet } from '../../../engine/trace/causality';
+import { causalFuture, causalPast, type EventIndexSet } from '../../../engine/trace/causality';
 import type { EventTable } from '../../../engine/trace/event-table';
 import type { SpacetimeHighlights } from '../../../picture/canvas/spacetime-drawing';
 import type { Point } from '../../../picture/scene/geometry';
-import { lineSegment } from '../../../picture/scene/time/message-lines';
-import { laneOfNode } from '../../../picture/scene/time/spacetime-lanes';
+import { messageLineSegment } from '../../../picture/scene/time/message-lines';
+import { laneOfServerOrClient } from '../../../picture/scene/time/spacetime-lanes';
 import type { SpacetimeScene } from '../../../picture/scene/time/spacetime-scene';
 import { timeToX } from '../../../picture/scene/time/time-axis';
 
@@ -22,8 +22,8 @@ export interface CausalHighlightMode {
 
 export interface CausalCone {
   readonly row: number;
-  readonly past: EventRowSet | null;
-  readonly future: EventRowSet | null;
+  readonly past: EventIndexSet | null;
+  readonly future: EventIndexSet | null;
   /** For each lane, the end of the past and the start of the future, in microseconds. */
   readonly until: ReadonlyMap<number, number>;
   readonly since: ReadonlyMap<number, number>;
@@ -54,7 +54,7 @@ export function causalConeOf(
   return { row, past, future, until, since };
 }
 
-export function highlightsOfCone(
+export function highlightsOfCausalCone(
   { messages }: EventTable,
   { layout }: SpacetimeScene,
   cone: CausalCone,
@@ -88,14 +88,14 @@ export function messagesOfEvent(chronicle: EventTable, row: number, key: number 
 }
 
 /** Where an event is drawn: on its lane or at the end of its message; null if it is not drawn. */
-export function eventPosition(chronicle: EventTable, scene: SpacetimeScene, row: number): Point | null {
+export function diagramEventPosition(chronicle: EventTable, scene: SpacetimeScene, row: number): Point | null {
   if (row < 0) return null;
   const { axis, layout, lines } = scene;
   const { at, place, message } = chronicle.events;
-  const lane = laneOfNode(layout, place[row]);
+  const lane = laneOfServerOrClient(layout, place[row]);
   if (lane > 0) return { x: timeToX(axis, at[row]), y: layout.lanes[lane - 1] };
   const line = lines.find((other) => other.message === message[row]);
   if (line === undefined) return { x: timeToX(axis, at[row]), y: layout.marks };
-  const { x2, y2 } = lineSegment(line, axis, layout.lanes);
+  const { x2, y2 } = messageLineSegment(line, axis, layout.lanes);
   return { x: x2, y: y2 };
 }

@@ -1,30 +1,40 @@
 import './share.css';
 import { type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import { findProtocolViolations } from '../../../engine/protocols/find-violations';
-import { formatLinkTime } from '../../../engine/share/link-time';
-import { describeFrame } from '../../../engine/trace/explain/describe-frame';
+import { formatLinkTime } from '../../../engine/share/link-time-format';
+import { describeFrameForScreenReader } from '../../../engine/trace/explain/describe-frame';
 import { createLookaheadTrace } from '../../../engine/trace/find-transitions';
 import { frameAt } from '../../../engine/trace/frame-at';
-import type { Trace } from '../../../engine/trace/trace';
+import type { Trace } from '../../../engine/trace/trace-types';
 import {
   DIALOG_TEXTS,
   formatInstant,
   formatPercent,
   NOTICE_TEXTS,
+  PLAYBACK_TOOL_TEXTS,
   SCREEN_READER_TEXTS,
-  TIME_TOOL_TEXTS,
   useScenarioName,
   useTexts,
 } from '../../../i18n';
 import { Button, Icon, SelectField } from '../../../ui';
 import { useNarrator } from '../../explain/load-narrator';
-import { downloadFile } from '../../files/save-run';
+import { downloadRunFile } from '../../files/download-run';
 import { scenarioAddress } from '../../route';
-import { type AppStore, latestViolationOf, useAppStore, useStore } from '../../store';
+import { type AppStore, latestViolationOf, useAppState, useAppStore } from '../../store';
 import { violationSentence } from '../../texts/violation-text';
 import { useIsScenarioModified } from '../useIsScenarioModified';
-import { COPY_KINDS, type CopyKind, type CopyParts, formatForClipboard } from './copy-formats';
-import { EXPORT_SIZE, type ExportCaption, OffscreenRenderer, type OffscreenRendererHandle } from './OffscreenRenderer';
+import {
+  CLIPBOARD_FORMATS,
+  type ClipboardContent,
+  type ClipboardFormat,
+  formatForClipboard,
+} from './clipboard-formats';
+import {
+  EXPORT_IMAGE_SIZE,
+  type ExportCaption,
+  OffscreenRenderer,
+  type OffscreenRendererHandle,
+} from './OffscreenRenderer';
 import { canEncodeVideo, type RenderedVideo, renderVideo } from './render-video';
 import { svgToPng } from './svg-file';
 import { MAX_VIDEO_FRAMES, VIDEO_FRAME_MS, videoFrameTimes, videoFrameTimesUpTo } from './video-frame-times';
@@ -50,9 +60,9 @@ export function ExportOptions({ address }: ExportOptionsProps) {
 function useTitle(): (time: number) => string {
   const { app, own } = useTexts();
   const { header } = app;
-  const { at } = useTexts(TIME_TOOL_TEXTS).share;
-  const name = useScenarioName(useStore((state) => state.session.scenario));
-  const seed = useStore((state) => state.session.run.seed);
+  const { at } = useTexts(PLAYBACK_TOOL_TEXTS).share;
+  const name = useScenarioName(useAppState((state) => state.session.scenario));
+  const seed = useAppState((state) => state.session.run.seed);
   const isChanged = useIsScenarioModified();
   const run =
     isChanged && name !== null ? [own?.name, header.changed(name)].filter(Boolean).join(' · ') : header.run(name, seed);
@@ -70,22 +80,22 @@ function useSentence(): (trace: Trace, time: number) => string {
 
 function TextCopies({ address }: ExportOptionsProps) {
   const store = useAppStore();
-  const texts = useTexts(TIME_TOOL_TEXTS).share;
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).share;
   const { header } = useTexts().app;
   const words = useTexts(SCREEN_READER_TEXTS);
   const title = useTitle();
   const sentence = useSentence();
-  const [kind, setKind] = useState<CopyKind>('markdown');
+  const [kind, setKind] = useState<ClipboardFormat>('markdown');
   const [copied, setCopied] = useState<string | null>(null);
-  const trace = useStore((state) => state.session.trace);
-  const time = useStore((state) => state.playback.time);
+  const trace = useAppState((state) => state.session.trace);
+  const time = useAppState((state) => state.playback.time);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the texts follow the language of the page.
-  const parts = useMemo<CopyParts>(
+  const parts = useMemo<ClipboardContent>(
     () => ({
       address,
       title: title(time),
       sentence: sentence(trace, time),
-      described: describeFrame(store.frame(), words.describe),
+      described: describeFrameForScreenReader(store.frame(), words.describe),
     }),
     [store, address, trace, time],
   );
@@ -102,7 +112,7 @@ function TextCopies({ address }: ExportOptionsProps) {
       <SelectField
         label={texts.kind}
         value={kind}
-        choices={COPY_KINDS.map((value) => ({ value, label: texts.kinds[value] }))}
+        choices={CLIPBOARD_FORMATS.map((value) => ({ value, label: texts.kinds[value] }))}
         onChange={setKind}
       />
       <textarea
@@ -131,10 +141,10 @@ interface PicturesProps extends ExportOptionsProps {
 
 function Pictures({ studio, address }: PicturesProps) {
   const store = useAppStore();
-  const texts = useTexts(TIME_TOOL_TEXTS).share;
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).share;
   const title = useTitle();
   const sentence = useSentence();
-  const scenario = useStore(({ session }) => session.scenario);
+  const scenario = useAppState(({ session }) => session.scenario);
   // A link to the run itself is too long to be typed from a picture.
   const place = useIsScenarioModified() || scenario === null ? '' : scenarioAddress(scenario);
   const shown = address.replace(/#.*$/, place);
@@ -162,7 +172,7 @@ function Pictures({ studio, address }: PicturesProps) {
   };
   const saveSvg = async () => saveFile(store, new Blob([await draw()], { type: 'image/svg+xml' }), 'svg');
   const savePng = async () =>
-    saveFile(store, await svgToPng(await draw(), EXPORT_SIZE.width, EXPORT_SIZE.height, 2), 'png');
+    saveFile(store, await svgToPng(await draw(), EXPORT_IMAGE_SIZE.width, EXPORT_IMAGE_SIZE.height, 2), 'png');
   return (
     <section className="share-part">
       <h3>{texts.picture}</h3>
@@ -187,7 +197,7 @@ function Pictures({ studio, address }: PicturesProps) {
 /** Downloads a file named after the run and the instant. */
 function saveFile(store: AppStore, blob: Blob | null, ending: string): void {
   if (blob === null) store.notify({ type: 'notSaved' });
-  else downloadFile(store, blob, `${Math.floor(store.time() / 1000)}ms.${ending}`);
+  else downloadRunFile(store, blob, `${Math.floor(store.time() / 1000)}ms.${ending}`);
 }
 
 interface FilmingProps {
@@ -201,8 +211,8 @@ interface FilmingProps {
 /** Renders a short video, with progress and a way to cancel. */
 function VideoExport({ trace: copy, prepare, onFilm }: FilmingProps) {
   const store = useAppStore();
-  const texts = useTexts(TIME_TOOL_TEXTS).share;
-  const hasLoop = useStore(({ playback }) => playback.loop?.to != null);
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).share;
+  const hasLoop = useAppState(({ playback }) => playback.loop?.to != null);
   const [part, setPart] = useState<number | null>(null);
   const wanted = useRef(false);
   useEffect(
@@ -219,7 +229,7 @@ function VideoExport({ trace: copy, prepare, onFilm }: FilmingProps) {
     const times = timesOf(trace, store.time(), store.getState().playback);
     const drawing = prepare(trace, Math.max(...times));
     const film = await renderVideo({
-      ...EXPORT_SIZE,
+      ...EXPORT_IMAGE_SIZE,
       count: times.length,
       frame: async (n) => (await drawing)(times[n]),
       progress: (done) => {

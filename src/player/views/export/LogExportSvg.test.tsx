@@ -2,9 +2,9 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { decodeAnyRun } from '../../../engine/protocols/run-link';
 import { frameAt } from '../../../engine/trace/frame-at';
-import { createTrace } from '../../../engine/trace/history';
+import { createTrace } from '../../../engine/trace/trace-operations';
 import { TextsProvider } from '../../../i18n';
-import { createTexts } from '../../../i18n/all-texts-eager';
+import { loadAllTextsSync } from '../../../i18n/all-texts-eager';
 import { LogExportSvg } from './LogExportSvg';
 
 test('a picture strikes out what was called off, and says where a log ends that is out of view', () => {
@@ -15,7 +15,7 @@ test('a picture strikes out what was called off, and says where a log ends that 
   if (!run.ok) throw new Error('The link is damaged.');
   const frame = frameAt(createTrace(run.value), 3_433_000);
   const picture = renderToStaticMarkup(
-    <TextsProvider value={createTexts('en')}>
+    <TextsProvider value={loadAllTextsSync('en')}>
       <LogExportSvg frame={frame} width={360} height={400} />
     </TextsProvider>,
   );

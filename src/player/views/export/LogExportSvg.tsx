@@ -1,27 +1,27 @@
 import type { Violation } from '../../../engine/invariants/safety-property';
-import type { Frame, ServerView } from '../../../engine/trace/frame';
+import type { Frame, ServerView } from '../../../engine/trace/frame-types';
 import { useTexts } from '../../../i18n';
-import { termClass } from '../../../picture/canvas/canvas-styles';
-import { LogEvidence } from '../../../picture/logs/LogEvidence';
-import { numericNoteOf } from '../../../picture/logs/LogRow';
-import { logCommandLabel, membersLabel } from '../../../picture/scene/logs/entry-labels';
-import { tableGrid } from '../../../picture/scene/logs/log-grid';
+import { termColorClassName } from '../../../picture/canvas/canvas-styles';
+import { DecisionEvidenceOverlay } from '../../../picture/logs/DecisionEvidenceOverlay';
+import { numericCellNoteOf } from '../../../picture/logs/LogRow';
+import { decisionToShow, violationLocationOf } from '../../../picture/scene/decision-to-show';
+import { configurationEntryLabel, logCommandLabel } from '../../../picture/scene/logs/entry-labels';
+import { logTableGrid } from '../../../picture/scene/logs/log-grid';
 import {
+  collapsedEntriesText,
   columnEntries,
-  columnX,
-  gapText,
-  indexToShow,
+  entryStorageStatus,
   type LogColumn,
-  type LogLayout,
+  type LogTableLayout,
   logColumns,
-  logLayout,
+  logColumnX,
+  logIndexToKeepVisible,
+  logRowY,
+  logTableLayout,
   longestLogIndex,
-  maxFirstIndex,
-  rowY,
-  storedAt,
-  votersBefore,
+  maxLogScrollIndex,
+  votersBeforeEntry,
 } from '../../../picture/scene/logs/log-table-layout';
-import { shownDecision, violationLocationOf } from '../../../picture/scene/shown-decision';
 import { RoleBadge } from '../../../picture/stage/badges';
 
 interface LogPictureProps {
@@ -36,12 +36,12 @@ interface LogPictureProps {
 export function LogExportSvg({ frame, broken = null, width, height }: LogPictureProps) {
   const { servers } = frame;
   const pledged = useTexts().own?.pledge ?? '';
-  const layout = logLayout(width, height, servers.length, false, 0, false, pledged);
+  const layout = logTableLayout(width, height, servers.length, false, 0, false, pledged);
   const last = longestLogIndex(frame);
-  const keep = Math.min(indexToShow(servers, layout.room), maxFirstIndex(last, layout.room));
+  const keep = Math.min(logIndexToKeepVisible(servers, layout.room), maxLogScrollIndex(last, layout.room));
   const columns = logColumns({ last, room: layout.room, start: null, keep, focus: null });
   const breach = violationLocationOf(broken, frame);
-  const decision = breach === null ? shownDecision(frame, null) : null;
+  const decision = breach === null ? decisionToShow(frame, null) : null;
   return (
     <svg className="log-picture" width={width} height={height} aria-hidden="true">
       {pledged === '' ? null : (
@@ -53,7 +53,7 @@ export function LogExportSvg({ frame, broken = null, width, height }: LogPicture
         <text
           key={column.type === 'gap' ? `gap ${column.from}` : column.index}
           className="log-picture__index"
-          x={columnX(layout, i) + layout.cellWidth / 2}
+          x={logColumnX(layout, i) + layout.cellWidth / 2}
           y={14}
         >
           {column.type === 'gap' ? '⋯' : column.index}
@@ -62,16 +62,22 @@ export function LogExportSvg({ frame, broken = null, width, height }: LogPicture
       {servers.map((server) => (
         <Row key={server.id} server={server} layout={layout} columns={columns} frame={frame} />
       ))}
-      <LogEvidence frame={frame} grid={tableGrid(layout, columns)} decision={decision} breach={breach} isResting />
+      <DecisionEvidenceOverlay
+        frame={frame}
+        grid={logTableGrid(layout, columns)}
+        decision={decision}
+        breach={breach}
+        isResting
+      />
     </svg>
   );
 }
 
-const pledgeX = ({ left, aside }: LogLayout): number => left - aside / 2 - 6;
+const pledgeX = ({ left, aside }: LogTableLayout): number => left - aside / 2 - 6;
 
 interface RowProps {
   readonly server: ServerView;
-  readonly layout: LogLayout;
+  readonly layout: LogTableLayout;
   readonly columns: readonly LogColumn[];
   readonly frame: Frame;
 }
@@ -83,7 +89,7 @@ function Row({ server, layout, columns, frame }: RowProps) {
   return (
     <g
       className={server.status === 'crashed' ? 'log-picture__row is-crashed' : 'log-picture__row'}
-      transform={`translate(0 ${rowY(layout, server.id - 1)})`}
+      transform={`translate(0 ${logRowY(layout, server.id - 1)})`}
     >
       <g transform={`translate(12 ${cellHeight / 2})`} className="marks-svg">
         <RoleBadge role={server.role} status={server.status} r={9} fontSize={12} />
@@ -98,12 +104,12 @@ function Row({ server, layout, columns, frame }: RowProps) {
       )}
       {columnEntries(server.log, columns).map((entry, i) => {
         const column = columns[i];
-        const x = columnX(layout, i);
+        const x = logColumnX(layout, i);
         const middle = cellWidth / 2;
         if (column.type === 'gap') {
           return (
             <text key={`gap ${column.from}`} className="log-picture__index" x={x + middle} y={cellHeight / 2 + 5}>
-              {gapText(column.from, column.to, server.log)}
+              {collapsedEntriesText(column.from, column.to, server.log)}
             </text>
           );
         }
@@ -111,17 +117,19 @@ function Row({ server, layout, columns, frame }: RowProps) {
         const { command, index } = entry;
         const label =
           command.type === 'configuration'
-            ? membersLabel(command.configuration, votersBefore(entry, frame.firstVoters))
+            ? configurationEntryLabel(command.configuration, votersBeforeEntry(entry, frame.firstVoters))
             : logCommandLabel(command, texts.tables.log.noop);
-        const stored = storedAt(server, entry);
+        const stored = entryStorageStatus(server, entry);
         const isOpen = stored.look !== 'sure';
-        const note = numericNoteOf(stored);
+        const note = numericCellNoteOf(stored);
         const isReplaced = index <= server.base;
         return (
           <g
             key={index}
             className={
-              isReplaced ? 'log-picture__cell is-replaced' : `log-picture__cell ${termClass(Number.parseInt(note, 10))}`
+              isReplaced
+                ? 'log-picture__cell is-replaced'
+                : `log-picture__cell ${termColorClassName(Number.parseInt(note, 10))}`
             }
             transform={`translate(${x} 0)`}
           >

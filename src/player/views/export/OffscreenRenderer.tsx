@@ -1,14 +1,14 @@
 import { type Ref, useImperativeHandle, useLayoutEffect, useRef, useState } from 'react';
 import type { Violation } from '../../../engine/invariants/safety-property';
-import type { Frame } from '../../../engine/trace/frame';
+import type { Frame } from '../../../engine/trace/frame-types';
 import { useTexts } from '../../../i18n';
 import { cloneWithInlineStyles } from '../../../picture/stage/inline-styles';
 import { Stage } from '../../../picture/stage/Stage';
 import { staticFrameSource } from '../../../picture/stage/stage-types';
 import { LogExportSvg } from './LogExportSvg';
-import { svgFile } from './svg-file';
+import { standaloneSvgText } from './svg-file';
 
-export const EXPORT_SIZE = { width: 960, height: 540 } as const;
+export const EXPORT_IMAGE_SIZE = { width: 960, height: 540 } as const;
 
 const STAGE = { width: 560, height: 440 };
 const LOGS = { width: 360, height: 400 };
@@ -70,7 +70,7 @@ export function OffscreenRenderer({ ref }: { readonly ref: Ref<OffscreenRenderer
 }
 
 function Words({ caption }: { readonly caption: ExportCaption }) {
-  const { width, height } = EXPORT_SIZE;
+  const { width, height } = EXPORT_IMAGE_SIZE;
   return (
     <svg className="studio__words" width={width} height={height} aria-hidden="true">
       <text className="studio__title" x={24} y={32}>
@@ -102,7 +102,7 @@ function fileOf(box: HTMLElement): string {
     return [group];
   };
   const background = getComputedStyle(document.documentElement).getPropertyValue('--surface').trim();
-  return svgFile(EXPORT_SIZE.width, EXPORT_SIZE.height, background, [
+  return standaloneSvgText(EXPORT_IMAGE_SIZE.width, EXPORT_IMAGE_SIZE.height, background, [
     ...place('.stage-svg', 12, TOP),
     ...place('.stage-words', 12, TOP),
     ...place('.log-picture', STAGE.width + 16, TOP + 20),

@@ -1,6 +1,6 @@
 /** Renders a video: WebM with the browser's encoder, or an archive of its frames. */
 import { zipFiles } from '../../../engine/share/zip';
-import { drawSvg } from './svg-file';
+import { drawSvgOnCanvas } from './svg-file';
 import { VIDEO_FRAME_MS } from './video-frame-times';
 
 export interface RenderedVideo {
@@ -89,7 +89,7 @@ async function record(frames: readonly Picture[], type: string, filming: Filming
 }
 
 async function draw(picture: Picture, canvas: HTMLCanvasElement): Promise<void> {
-  if (typeof picture === 'string') return drawSvg(picture, canvas);
+  if (typeof picture === 'string') return drawSvgOnCanvas(picture, canvas);
   const image = await createImageBitmap(new Blob([picture as BlobPart]));
   canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height);
   image.close();

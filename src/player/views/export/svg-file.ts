@@ -3,13 +3,22 @@
 const XML = 'http://www.w3.org/2000/svg';
 
 /** An SVG file of a given size, with a background and no external resources. */
-export function svgFile(width: number, height: number, background: string, parts: readonly Element[]): string {
-  const root = svgElement('svg', { xmlns: XML, width, height, viewBox: `0 0 ${width} ${height}` });
-  root.append(svgElement('rect', { width, height, fill: background }), ...parts);
+export function standaloneSvgText(
+  width: number,
+  height: number,
+  background: string,
+  parts: readonly Element[],
+): string {
+  const root = createSvgElement('svg', { xmlns: XML, width, height, viewBox: `0 0 ${width} ${height}` });
+  root.append(createSvgElement('rect', { width, height, fill: background }), ...parts);
   return new XMLSerializer().serializeToString(root);
 }
 
-export function svgElement(name: string, attributes: Readonly<Record<string, string | number>>, text = ''): SVGElement {
+export function createSvgElement(
+  name: string,
+  attributes: Readonly<Record<string, string | number>>,
+  text = '',
+): SVGElement {
   const made = document.createElementNS(XML, name);
   for (const [key, value] of Object.entries(attributes)) made.setAttribute(key, String(value));
   made.textContent = text;
@@ -17,7 +26,7 @@ export function svgElement(name: string, attributes: Readonly<Record<string, str
 }
 
 /** Draws an SVG file on a canvas, at the size of the canvas. */
-export async function drawSvg(text: string, canvas: HTMLCanvasElement): Promise<void> {
+export async function drawSvgOnCanvas(text: string, canvas: HTMLCanvasElement): Promise<void> {
   const image = new Image();
   image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(text)}`;
   await image.decode();
@@ -29,6 +38,6 @@ export async function svgToPng(text: string, width: number, height: number, scal
   const canvas = document.createElement('canvas');
   canvas.width = width * scale;
   canvas.height = height * scale;
-  await drawSvg(text, canvas);
+  await drawSvgOnCanvas(text, canvas);
   return new Promise((done) => canvas.toBlob(done, 'image/png'));
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createRaftRun, MILLISECOND } from '../../../engine/sim';
 import { autoSpeedAt } from '../../../engine/trace/auto-speed';
-import { createTrace } from '../../../engine/trace/history';
+import { createTrace } from '../../../engine/trace/trace-operations';
 import { MAX_VIDEO_FRAMES, videoFrameTimes, videoFrameTimesUpTo } from './video-frame-times';
 
 const MS = MILLISECOND;

@@ -1,7 +1,7 @@
 /** Chooses the instants of a video. */
 import { MILLISECOND, type Microseconds } from '../../../engine/sim';
-import { createLookahead, virtualTimeElapsed } from '../../../engine/trace/auto-speed';
-import type { Trace } from '../../../engine/trace/trace';
+import { createAutoSpeedLookahead, virtualTimeAtAutoSpeed } from '../../../engine/trace/auto-speed';
+import type { Trace } from '../../../engine/trace/trace-types';
 import type { PlaybackState } from '../../store';
 
 /** The duration of one frame, in real milliseconds. */
@@ -38,11 +38,11 @@ function timesBetween(
   { auto, rate }: Pace,
   most: number,
 ): Microseconds[] {
-  const lookout = createLookahead(trace);
+  const lookout = createAutoSpeedLookahead(trace);
   const times: Microseconds[] = [];
   for (let at = from; at <= to && times.length < most; ) {
     times.push(Math.round(at));
-    at += auto ? virtualTimeElapsed(trace, at, VIDEO_FRAME_MS, lookout) : VIDEO_FRAME_MS * MILLISECOND * rate;
+    at += auto ? virtualTimeAtAutoSpeed(trace, at, VIDEO_FRAME_MS, lookout) : VIDEO_FRAME_MS * MILLISECOND * rate;
   }
   return times;
 }

@@ -1,7 +1,7 @@
 import { useCallback } from 'react';
-import type { Frame } from '../../../engine/trace/frame';
+import type { Frame } from '../../../engine/trace/frame-types';
 import { INSPECTOR_TEXTS, useTexts } from '../../../i18n';
-import { useFrame, useStore } from '../../store';
+import { useAppState, useFrameSelector } from '../../store';
 import { MessageInspector } from './MessageInspector';
 import { ServerInspector } from './ServerInspector';
 import './inspector.css';
@@ -10,8 +10,8 @@ import './inspector.css';
 export function Inspector() {
   const { inspector } = useTexts().app.regions;
   const words = useTexts(INSPECTOR_TEXTS).app.server;
-  const selection = useStore((state) => state.view.selection);
-  const leader = useFrame(useCallback(leaderOf, []));
+  const selection = useAppState((state) => state.view.selection);
+  const leader = useFrameSelector(useCallback(leaderOf, []));
   return (
     <section id="inspector" className="inspector" aria-label={inspector} tabIndex={-1}>
       {selection?.type === 'message' ? (

@@ -16,8 +16,8 @@ export const InspectorPane = lazyComponent<object>(async () => (await import('./
 ]);
 
 /** The actions for the selection, where there is no room for its full state. */
-export const LazySelectionStrip = lazyComponent<object>(
-  async () => (await import('../SelectionStrip')).SelectionStrip,
+export const LazySelectionActionBar = lazyComponent<object>(
+  async () => (await import('../SelectionActionBar')).SelectionActionBar,
   ({ children }) => children,
   [INSPECTOR_TEXTS],
 );

@@ -1,11 +1,11 @@
 import { useCallback, useMemo } from 'react';
-import type { Frame, MessageView } from '../../../engine/trace/frame';
+import type { Frame, MessageView } from '../../../engine/trace/frame-types';
 import type { MessageField } from '../../../engine/trace/protocol-kit';
 import { formatInstant, formatNumber, INSPECTOR_TEXTS, type InspectorTexts, type Texts, useTexts } from '../../../i18n';
 import { messageText } from '../../../picture/texts/message-text';
 import { Button, Icon, type IconName } from '../../../ui';
-import { type CommandId, type Selection, useFrame, useStore } from '../../store';
-import { useCommand } from '../../store/commands/command-hooks';
+import { type StageSelection, type UiCommandId, useAppState, useFrameSelector } from '../../store';
+import { useUiCommand } from '../../store/commands/command-hooks';
 import { shallowEqual } from '../../store/shallow-equal';
 import { InspectorField } from './InspectorField';
 
@@ -19,9 +19,9 @@ export function MessageInspector({ id }: { readonly id: number }) {
   const texts = useTexts();
   const words = useTexts(INSPECTOR_TEXTS).app.message;
   const select = useCallback((frame: Frame) => messageStateOf(frame, id), [id]);
-  const state = useFrame(select, isSameState);
-  const kit = useStore(({ session }) => session.trace.kit);
-  const target = useMemo((): Selection => ({ type: 'message', key: id }), [id]);
+  const state = useFrameSelector(select, isSameState);
+  const kit = useAppState(({ session }) => session.trace.kit);
+  const target = useMemo((): StageSelection => ({ type: 'message', key: id }), [id]);
   if (state === null) return <p className="inspector__empty">{words.gone}</p>;
   const { message } = state;
   return (
@@ -64,7 +64,7 @@ function Arrival({ state }: { readonly state: InspectedMessage }) {
     (frame: Frame) => Math.ceil(Math.max(0, arrivesAt - frame.time) / 1000) * 1000,
     [arrivesAt],
   );
-  const left = useFrame(select);
+  const left = useFrameSelector(select);
   const value =
     doom === 'cut'
       ? words.doomed
@@ -88,14 +88,14 @@ function valueText(value: MessageField['value'], { common }: Texts, words: Words
 }
 
 interface MessageButtonProps {
-  readonly id: CommandId;
+  readonly id: UiCommandId;
   readonly icon: IconName;
   readonly word: 'drop' | 'duplicate' | 'deliver';
-  readonly target: Selection;
+  readonly target: StageSelection;
 }
 
 function MessageButton({ id, icon, word, target }: MessageButtonProps) {
-  const { enabled, run } = useCommand(id, target);
+  const { enabled, run } = useUiCommand(id, target);
   const words = useTexts(INSPECTOR_TEXTS).app.message.buttons;
   return (
     <Button icon={<Icon name={icon} size={15} />} disabled={!enabled} onClick={run}>

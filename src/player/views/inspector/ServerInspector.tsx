@@ -1,31 +1,31 @@
 import { useCallback, useMemo } from 'react';
 import type { ServerId } from '../../../engine/cluster-model';
-import { formatPlainValue } from '../../../engine/protocols/user-defined/format-values';
-import type { PlainValue } from '../../../engine/protocols/user-defined/script';
-import type { Frame } from '../../../engine/trace/frame';
+import type { JsonLikeValue } from '../../../engine/protocols/user-defined/behavior-types';
+import { formatJsonLikeValue } from '../../../engine/protocols/user-defined/format-values';
+import type { Frame } from '../../../engine/trace/frame-types';
 import type { ProtocolKit } from '../../../engine/trace/protocol-kit';
 import { isRecord } from '../../../engine/utils';
 import { INSPECTOR_TEXTS, useTexts } from '../../../i18n';
 import { RoleBadge, TermChip } from '../../../picture/stage/badges';
 import { Button, Icon, IconButton } from '../../../ui';
-import { RaftState } from '../../raft/RaftState';
-import { type Selection, useAppStore, useFrame, useStore } from '../../store';
-import { useCommand } from '../../store/commands/command-hooks';
+import { RaftServerStateFields } from '../../raft/RaftServerStateFields';
+import { type StageSelection, useAppState, useAppStore, useFrameSelector } from '../../store';
+import { useUiCommand } from '../../store/commands/command-hooks';
 import { InspectorField } from './InspectorField';
-import { type InspectedServer, inspectServer, isSameInspectedServer } from './server-state';
-import { type ServerButton, useServerButtons } from './useServerButtons';
+import { type InspectorServerState, inspectorServerStateOf, isSameInspectorServerState } from './server-state';
+import { type ServerActionButton, useServerActionButtons } from './useServerActionButtons';
 
 /** A server: what it does, the actions on it, and all its state. */
 export function ServerInspector({ id }: { readonly id: ServerId }) {
-  const { stateOf } = useStore(({ session }) => session.trace.kit);
-  const select = useCallback((frame: Frame) => inspectServer(frame, id), [id]);
-  const state = useFrame(select, isSameInspectedServer);
+  const { stateOf } = useAppState(({ session }) => session.trace.kit);
+  const select = useCallback((frame: Frame) => inspectorServerStateOf(frame, id), [id]);
+  const state = useFrameSelector(select, isSameInspectorServerState);
   if (state === null) return null;
   return (
     <>
       <Head state={state} />
       <Buttons id={id} />
-      {stateOf === undefined ? <RaftState state={state} /> : <Fields id={id} stateOf={stateOf} />}
+      {stateOf === undefined ? <RaftServerStateFields state={state} /> : <Fields id={id} stateOf={stateOf} />}
       <ServerDetails state={state} />
     </>
   );
@@ -41,8 +41,8 @@ function Fields({ id, stateOf }: FieldsProps) {
   const store = useAppStore();
   const words = useTexts(INSPECTOR_TEXTS).app.server;
   const { parts } = useTexts().common;
-  const isOwn = useStore(({ session }) => session.trace.kit.id === 'own');
-  useFrame(useCallback((frame: Frame) => frame.transitions, []));
+  const isOwn = useAppState(({ session }) => session.trace.kit.id === 'own');
+  useFrameSelector(useCallback((frame: Frame) => frame.transitions, []));
   const host = store.cluster().hosts[id - 1];
   return (
     <dl className="duties">
@@ -50,7 +50,7 @@ function Fields({ id, stateOf }: FieldsProps) {
         .filter(([name]) => isOwn || name in words.fields)
         .map(([name, value]) => (
           <InspectorField key={name} name={isOwn ? name : words.fields[name]}>
-            {isOwn ? formatPlainValue(value as PlainValue) : formatField(value, words, parts)}
+            {isOwn ? formatJsonLikeValue(value as JsonLikeValue) : formatField(value, words, parts)}
           </InspectorField>
         ))}
     </dl>
@@ -69,14 +69,14 @@ function formatField(
   return parts(pairs) || storeEmpty;
 }
 
-function Head({ state }: { readonly state: InspectedServer }) {
+function Head({ state }: { readonly state: InspectorServerState }) {
   const store = useAppStore();
   const texts = useTexts();
   const words = useTexts(INSPECTOR_TEXTS).app.server;
   const { id, role, status, term, isolated } = state;
   // The server may be shown without being selected. Embeds have no such panel.
   const shown = useMemo(() => ({ type: 'server', id }) as const, [id]);
-  const { enabled: isChanged } = useCommand('machine', shown);
+  const { enabled: isChanged } = useUiCommand('machine', shown);
   const apart = state.membership === 'voter' || role !== 'follower' ? null : state.membership;
   const does = apart === null ? texts.stage.says(state.says) : texts.stage.standing[apart];
   const chip = texts.stage.chip(term);
@@ -109,10 +109,10 @@ function Head({ state }: { readonly state: InspectedServer }) {
 }
 
 function Buttons({ id }: { readonly id: ServerId }) {
-  const target = useMemo((): Selection => ({ type: 'server', id }), [id]);
+  const target = useMemo((): StageSelection => ({ type: 'server', id }), [id]);
   return (
     <div className="inspector__buttons">
-      {useServerButtons().map((button) => (
+      {useServerActionButtons().map((button) => (
         <EntryButton key={button.id} button={button} target={target} />
       ))}
     </div>
@@ -120,13 +120,13 @@ function Buttons({ id }: { readonly id: ServerId }) {
 }
 
 interface EntryButtonProps {
-  readonly button: ServerButton;
-  readonly target: Selection;
+  readonly button: ServerActionButton;
+  readonly target: StageSelection;
 }
 
 function EntryButton({ button, target }: EntryButtonProps) {
   const { id, icon, word } = button;
-  const { enabled, state, run } = useCommand(id, target);
+  const { enabled, state, run } = useUiCommand(id, target);
   const store = useAppStore();
   const { app, hints } = useTexts(INSPECTOR_TEXTS);
   const words = app.server.buttons;
@@ -150,7 +150,7 @@ function EntryButton({ button, target }: EntryButtonProps) {
 }
 
 /** What every server has, whatever its protocol. */
-function ServerDetails({ state }: { readonly state: InspectedServer }) {
+function ServerDetails({ state }: { readonly state: InspectorServerState }) {
   const words = useTexts(INSPECTOR_TEXTS).app.server;
   return (
     <dl className="computer">

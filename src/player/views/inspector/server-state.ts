@@ -1,10 +1,10 @@
 /** The slowly changing state of a server for the inspector. */
 import { type Entry, entryAt, type ServerId } from '../../../engine/cluster-model';
-import type { Frame, ServerView } from '../../../engine/trace/frame';
+import type { Frame, ServerView } from '../../../engine/trace/frame-types';
 import { shallowEqual } from '../../store/shallow-equal';
 
 /** State in memory that is not on disk yet; null when they agree. */
-export interface DiskLag {
+export interface UnpersistedState {
   readonly term: number | null;
   readonly vote: ServerId | null;
   /** The first and last entry that are not on disk. */
@@ -14,9 +14,9 @@ export interface DiskLag {
   readonly shorter: boolean;
 }
 
-export type InspectedServer = Omit<ServerView, 'timer' | 'writing' | 'durable'> & {
+export type InspectorServerState = Omit<ServerView, 'timer' | 'writing' | 'durable'> & {
   readonly writing: boolean;
-  readonly lag: DiskLag | null;
+  readonly lag: UnpersistedState | null;
   /** The term of the last entry in the snapshot; 0 without one. */
   readonly baseTerm: number;
   /** The snapshot is on disk. */
@@ -27,7 +27,7 @@ export type InspectedServer = Omit<ServerView, 'timer' | 'writing' | 'durable'> 
   readonly leases: boolean;
 };
 
-export function inspectServer(frame: Frame, id: ServerId): InspectedServer | null {
+export function inspectorServerStateOf(frame: Frame, id: ServerId): InspectorServerState | null {
   const view = frame.servers[id - 1];
   if (view === undefined) return null;
   const { timer: _, durable, ...rest } = view;
@@ -44,9 +44,9 @@ export function inspectServer(frame: Frame, id: ServerId): InspectedServer | nul
 }
 
 /** The lag is a new object in each frame, so compare its fields. */
-export function isSameInspectedServer(a: InspectedServer | null, b: InspectedServer | null): boolean {
+export function isSameInspectorServerState(a: InspectorServerState | null, b: InspectorServerState | null): boolean {
   if (a === null || b === null) return a === b;
-  return (Object.keys(a) as (keyof InspectedServer)[]).every((key) => isSameField(a[key], b[key]));
+  return (Object.keys(a) as (keyof InspectorServerState)[]).every((key) => isSameField(a[key], b[key]));
 }
 
 function isSameField(a: unknown, b: unknown): boolean {
@@ -59,7 +59,7 @@ function isSameField(a: unknown, b: unknown): boolean {
 const isPlain = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && ('shorter' in value || 'hasLease' in value);
 
-function lagOf(view: ServerView, durable: ServerView['durable']): DiskLag | null {
+function lagOf(view: ServerView, durable: ServerView['durable']): UnpersistedState | null {
   const term = view.term === durable.currentTerm ? null : view.term;
   const vote = view.votedFor === durable.votedFor ? null : view.votedFor;
   const common = view.log === durable.log ? view.log.index : commonIndex(view.log, durable.log);

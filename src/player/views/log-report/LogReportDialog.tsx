@@ -1,22 +1,22 @@
 import { useState } from 'react';
 import {
-  type GroupReport,
   groupFindingsByHeading,
   leadershipAsFinding,
-  type QuotedLine,
+  type QuotedLogLine,
+  type RaftGroupReport,
   type ReportFinding,
   reportCaveats,
 } from '../../../diagnose/logs';
 import { formatLogTimestamp, LOG_REPORT_TEXTS, type LogReportTexts, useTexts } from '../../../i18n';
 import { Button, Dialog, Icon, PanelBody, SelectField } from '../../../ui';
-import { type OpenedReport, useAppStore } from '../../store';
+import { type OpenedLogReport, useAppStore } from '../../store';
 import { exampleScenarioFor } from './example-scenarios';
 import { reportToMarkdown } from './markdown';
 import { readQuotedLines, showFindingOnStage } from './read-logs';
 import './report.css';
 
 /** The findings in log files, each with its lines and its instant. */
-export function LogReportDialog({ opened }: { readonly opened: OpenedReport }) {
+export function LogReportDialog({ opened }: { readonly opened: OpenedLogReport }) {
   const store = useAppStore();
   const words = useTexts(LOG_REPORT_TEXTS);
   const { report } = opened;
@@ -83,8 +83,8 @@ export function LogReportDialog({ opened }: { readonly opened: OpenedReport }) {
 }
 
 interface RowsProps {
-  readonly opened: OpenedReport;
-  readonly group: GroupReport;
+  readonly opened: OpenedLogReport;
+  readonly group: RaftGroupReport;
   readonly words: LogReportTexts;
   readonly findings: readonly ReportFinding[];
   /** For findings dated by their end: when each began. */
@@ -120,7 +120,7 @@ interface RowProps extends Omit<RowsProps, 'findings' | 'times'> {
 
 function Row({ finding, began, opened, group, words }: RowProps) {
   const store = useAppStore();
-  const [lines, setLines] = useState<readonly QuotedLine[]>([]);
+  const [lines, setLines] = useState<readonly QuotedLogLine[]>([]);
   const [isVague, setVague] = useState(false);
   const { file, line } = finding;
   const example = exampleScenarioFor(finding);

@@ -1,7 +1,12 @@
 import { expect, test } from 'vitest';
 import type { ImplementationMistake } from '../../../diagnose/causes';
 import { findScenario } from '../../../lessons/scenarios';
-import { LEADERSHIP_END_EXAMPLES, MISTAKE_EXAMPLES, mistakeExample, VIOLATION_EXAMPLES } from './example-scenarios';
+import {
+  exampleScenarioForMistake,
+  SCENARIO_BY_LEADERSHIP_END,
+  SCENARIO_BY_MISTAKE,
+  SCENARIO_BY_VIOLATION,
+} from './example-scenarios';
 
 test('every example is a scenario', () => {
   const vote = { type: 'votedBehind', server: 'a', candidate: 'b', term: 3 } as const;
@@ -14,8 +19,8 @@ test('every example is a scenario', () => {
     { type: 'tooFewVotes', server: 'a', term: 2, votes: 2, voters: 4, oldTerm: null, refusals: 0 },
     { type: 'tooFewVotes', server: 'a', term: 2, votes: 3, voters: 4, oldTerm: 1, refusals: 0 },
   ];
-  const ids = [VIOLATION_EXAMPLES, LEADERSHIP_END_EXAMPLES, MISTAKE_EXAMPLES]
+  const ids = [SCENARIO_BY_VIOLATION, SCENARIO_BY_LEADERSHIP_END, SCENARIO_BY_MISTAKE]
     .flatMap((all) => Object.values(all))
-    .concat(some.map(mistakeExample));
+    .concat(some.map(exampleScenarioForMistake));
   for (const id of ids) expect(id === null || findScenario(id) !== null, String(id)).toBe(true);
 });

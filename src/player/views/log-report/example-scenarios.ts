@@ -6,9 +6,9 @@ import type { ReportFinding } from '../../../diagnose/logs';
 export function exampleScenarioFor(finding: ReportFinding): string | null {
   switch (finding.type) {
     case 'mistake':
-      return mistakeExample(finding.mistake);
+      return exampleScenarioForMistake(finding.mistake);
     case 'broken':
-      return VIOLATION_EXAMPLES[finding.property];
+      return SCENARIO_BY_VIOLATION[finding.property];
     case 'leaderless':
     case 'failed':
       return 'split-vote';
@@ -24,14 +24,14 @@ export function exampleScenarioFor(finding: ReportFinding): string | null {
     case 'slow':
       return 'cut-or-crash';
     case 'ended':
-      return LEADERSHIP_END_EXAMPLES[finding.end];
+      return SCENARIO_BY_LEADERSHIP_END[finding.end];
     case 'clock':
     case 'drift':
       return 'term-clock';
   }
 }
 
-export const VIOLATION_EXAMPLES: Readonly<Record<Extract<ReportFinding, { type: 'broken' }>['property'], string>> = {
+export const SCENARIO_BY_VIOLATION: Readonly<Record<Extract<ReportFinding, { type: 'broken' }>['property'], string>> = {
   electionSafety: 'break-voteTwice',
   leaderAppendOnly: 'replication',
   logMatching: 'break-noConsistencyCheck',
@@ -40,7 +40,7 @@ export const VIOLATION_EXAMPLES: Readonly<Record<Extract<ReportFinding, { type: 
   linearizability: 'stale-read',
 };
 
-export const LEADERSHIP_END_EXAMPLES: Readonly<
+export const SCENARIO_BY_LEADERSHIP_END: Readonly<
   Record<Extract<ReportFinding, { type: 'ended' }>['end'], string | null>
 > = {
   stopped: 'leader-crash',
@@ -59,7 +59,7 @@ export const LEADERSHIP_END_EXAMPLES: Readonly<
   unknown: null,
 };
 
-export const MISTAKE_EXAMPLES: Readonly<
+export const SCENARIO_BY_MISTAKE: Readonly<
   Record<Exclude<ImplementationMistake['type'], 'votedTwice' | 'votedBehind' | 'tooFewVotes'>, string>
 > = {
   votedLate: 'term-clock',
@@ -102,7 +102,7 @@ export const MISTAKE_EXAMPLES: Readonly<
 };
 
 /** The same mistake in a simulated cluster, or how it should be. */
-export function mistakeExample(mistake: ImplementationMistake): string {
+export function exampleScenarioForMistake(mistake: ImplementationMistake): string {
   switch (mistake.type) {
     case 'votedTwice':
       return mistake.isRestarted ? 'break-noPersistVote' : 'break-voteTwice';
@@ -112,6 +112,6 @@ export function mistakeExample(mistake: ImplementationMistake): string {
     case 'tooFewVotes':
       return mistake.oldTerm === null ? 'break-quorumHalf' : 'break-countStaleReplies';
     default:
-      return MISTAKE_EXAMPLES[mistake.type];
+      return SCENARIO_BY_MISTAKE[mistake.type];
   }
 }

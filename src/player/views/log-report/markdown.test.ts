@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { buildLogReport, LogReader } from '../../../diagnose/logs';
+import { buildLogReport, LogFileReader } from '../../../diagnose/logs';
 import { LOG_REPORT_TEXTS } from '../../../i18n';
 import { reportToMarkdown } from './markdown';
 
@@ -24,7 +24,7 @@ test.each([
     ],
   ],
 ])('the report is Markdown: %s', async (language, lines) => {
-  const reader = new LogReader();
+  const reader = new LogFileReader();
   reader.open('server.log');
   reader.feed(LOG);
   reader.close();

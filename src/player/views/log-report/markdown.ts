@@ -1,15 +1,15 @@
 /** The report as Markdown, for example for an incident report. */
 import {
-  type GroupReport,
   groupFindingsByHeading,
   type LogReport,
   leadershipAsFinding,
+  type RaftGroupReport,
   type ReportFinding,
   reportCaveats,
 } from '../../../diagnose/logs';
 import { formatLogTimestamp, type LogReportTexts } from '../../../i18n';
 
-export function reportToMarkdown(report: LogReport, group: GroupReport, words: LogReportTexts): string {
+export function reportToMarkdown(report: LogReport, group: RaftGroupReport, words: LogReportTexts): string {
   const { files, findings, groups } = report;
   const sentence = (finding: ReportFinding): string => {
     // The text of a log must not become Markdown.

@@ -2,20 +2,20 @@
 
 import {
   buildLogReport,
-  createUnpacker,
-  type GroupReport,
-  type LineProof,
-  type LogPosition,
-  LogReader,
+  createArchiveUnpacker,
+  type EvidenceLines,
+  type LogFilePosition,
+  LogFileReader,
   type LogReport,
-  type QuotedLine,
-  QuotedLineReader,
+  type QuotedLogLine,
+  QuotedLogLineReader,
+  type RaftGroupReport,
   recordingAroundLine,
 } from '../../../diagnose/logs';
 import { traceOfRecording } from '../../../diagnose/recordings';
 import { createSafetyMonitor } from '../../../engine/invariants/safety-monitor';
-import { extendTrace } from '../../../engine/trace/history';
-import { ImportProgress } from '../../files/import-recording';
+import { extendTrace } from '../../../engine/trace/trace-operations';
+import { ImportProgressReporter } from '../../files/import-recording';
 import type { AppStore } from '../../store';
 
 /** The bytes read at once; processing them takes a few milliseconds. */
@@ -25,13 +25,13 @@ const decoderOf = (encoding: string) => new TextDecoder(encoding);
 
 /** The report; null if the user cancelled. */
 export async function readLogFiles(store: AppStore, files: readonly File[]): Promise<LogReport | null> {
-  const reader = new LogReader();
-  const pace = new ImportProgress(store, files[0]?.name || null);
+  const reader = new LogFileReader();
+  const pace = new ImportProgressReporter(store, files[0]?.name || null);
   const size = files.reduce((sum, file) => sum + file.size, 1);
   let done = 0;
   try {
     for (const file of files) {
-      const unpacker = createUnpacker(file.name, reader, decoderOf);
+      const unpacker = createArchiveUnpacker(file.name, reader, decoderOf);
       for (let at = 0; at < file.size; at += CHUNK_BYTES) {
         unpacker.push(new Uint8Array(await file.slice(at, at + CHUNK_BYTES).arrayBuffer()), false);
         if (!(await pace.rest((done + at) / size))) return null;
@@ -46,10 +46,10 @@ export async function readLogFiles(store: AppStore, files: readonly File[]): Pro
 }
 
 /** The lines that a finding rests on. Their files may be in archives. */
-export async function readQuotedLines(files: readonly File[], proof: LineProof): Promise<readonly QuotedLine[]> {
-  const found = new QuotedLineReader(proof);
+export async function readQuotedLines(files: readonly File[], proof: EvidenceLines): Promise<readonly QuotedLogLine[]> {
+  const found = new QuotedLogLineReader(proof);
   for (const file of files) {
-    const unpacker = createUnpacker(file.name, found, decoderOf);
+    const unpacker = createArchiveUnpacker(file.name, found, decoderOf);
     for (let at = 0; at < file.size && !found.isDone; at += CHUNK_BYTES) {
       unpacker.push(new Uint8Array(await file.slice(at, at + CHUNK_BYTES).arrayBuffer()), false);
     }
@@ -65,8 +65,8 @@ export async function readQuotedLines(files: readonly File[], proof: LineProof):
  */
 export function showFindingOnStage(
   store: AppStore,
-  group: GroupReport,
-  spot: LogPosition,
+  group: RaftGroupReport,
+  spot: LogFilePosition,
   name: string,
   isWhole = false,
 ): boolean {

@@ -5,7 +5,7 @@ import { emptyRun } from '../../../engine/protocols/default-config';
 import { loadProtocol } from '../../../engine/protocols/kit-registry';
 import { createRaftRun } from '../../../engine/sim';
 import { DIALOG_TEXTS, LECTURE_EDITOR_TEXTS, NOTICE_TEXTS, TextsProvider } from '../../../i18n';
-import { createTexts } from '../../../i18n/all-texts-eager';
+import { loadAllTextsSync } from '../../../i18n/all-texts-eager';
 import { createFakeEnvironment } from '../../store/fake-environment';
 import { StoreProvider } from '../../store/store-hooks';
 import { violationSearchStore } from '../violation-search/search-store';
@@ -20,7 +20,7 @@ beforeEach(async () => {
   await Promise.all([LECTURE_EDITOR_TEXTS, DIALOG_TEXTS, NOTICE_TEXTS].map((part) => part.load('en')));
   store.openRun(createRaftRun(7), 0);
   root.render(
-    <TextsProvider value={createTexts('en')}>
+    <TextsProvider value={loadAllTextsSync('en')}>
       <StoreProvider value={store}>
         <ActivePanel onDrawCut={() => undefined} onClose={() => store.showPanel(null)} />
       </StoreProvider>

@@ -5,20 +5,20 @@ import { StageLegend } from '../../../picture/stage/StageLegend';
 import { TimelineLegend } from '../../../picture/timeline/TimelineParts';
 import { Dialog, PanelBody, SideSheet } from '../../../ui';
 import { usePageLayout } from '../../layout/layout-hooks';
-import { LazyAddRunToLecture } from '../../lecture/lazy-forms';
+import { LazyAddRunToLecture } from '../../lecture/lazy-lecture-components';
 import { KeyPressBuffer } from '../../loading/KeyPressBuffer';
 import { lazyComponent } from '../../loading/lazy-component';
 import { MembersPanel } from '../../raft/MembersPanel';
-import { OptionsPanel } from '../../raft/OptionsPanel';
+import { RaftOptionsPanel } from '../../raft/RaftOptionsPanel';
 import {
-  COMMAND_REGISTRY,
   commandSuitsProtocol,
-  hasComparison,
+  isComparingBranches,
   type PanelId,
+  UI_COMMAND_REGISTRY,
+  useAppState,
   useAppStore,
-  useStore,
 } from '../../store';
-import { useIsRecording } from '../../store/commands/command-hooks';
+import { useIsViewingRecording } from '../../store/commands/command-hooks';
 import { BranchesPanel } from '../branches/BranchesPanel';
 import { InspectorPane } from '../inspector/InspectorPane';
 import type { TraceFormatPanelProps } from '../recording/TraceFormatPanel';
@@ -28,7 +28,7 @@ import { ClientsPanel } from './ClientsPanel';
 import { ClockAndDiskPanel } from './ClockAndDiskPanel';
 import { GoToTimePanel } from './GoToTimePanel';
 import { HelpPanel } from './HelpPanel';
-import { isModalPanel } from './modal-panels';
+import { isModalPanel } from './is-modal-panel';
 import { NetworkPanel } from './NetworkPanel';
 import { NewClusterPanel } from './NewClusterPanel';
 import { NewOperationPanel } from './NewOperationPanel';
@@ -52,15 +52,17 @@ export function ActivePanel({ onDrawCut, onClose }: ActivePanelProps) {
   const store = useAppStore();
   const { app } = useTexts();
   const { panels } = useTexts(DIALOG_TEXTS).app;
-  const panel = useStore((state) => state.view.panel);
-  const server = useStore(({ view }) => (view.selection?.type === 'server' ? view.selection.id : 0));
-  const hasPane = useStore((state) => state.view.selection !== null && !state.view.diagram && !hasComparison(state));
-  const task = useStore(({ view }) => view.task);
+  const panel = useAppState((state) => state.view.panel);
+  const server = useAppState(({ view }) => (view.selection?.type === 'server' ? view.selection.id : 0));
+  const hasPane = useAppState(
+    (state) => state.view.selection !== null && !state.view.diagram && !isComparingBranches(state),
+  );
+  const task = useAppState(({ view }) => view.task);
   const { form } = usePageLayout();
-  const kit = useStore(({ session }) => session.trace.kit);
-  const isRecorded = useIsRecording();
+  const kit = useAppState(({ session }) => session.trace.kit);
+  const isRecorded = useIsViewingRecording();
   const cluster = useClusterNumber();
-  const command = COMMAND_REGISTRY.find((one) => one.panel === panel);
+  const command = UI_COMMAND_REGISTRY.find((one) => one.panel === panel);
   const acts = command !== undefined && command.acts.length > 0;
   const isIdle = acts && (isRecorded || !commandSuitsProtocol(command, kit));
   useEffect(() => {
@@ -92,7 +94,7 @@ export function ActivePanel({ onDrawCut, onClose }: ActivePanelProps) {
 
 /** A number that changes with each newly opened cluster, but not with actions on it. */
 function useClusterNumber(): number {
-  const { config } = useStore(({ session }) => session.run);
+  const { config } = useAppState(({ session }) => session.run);
   const last = useRef({ config, number: 0 });
   if (last.current.config !== config) last.current = { config, number: last.current.number + 1 };
   return last.current.number;
@@ -114,7 +116,7 @@ interface ContentProps extends ActivePanelProps {
 function Content({ panel, onClose, onDrawCut }: ContentProps): ReactNode {
   const { stage, own } = useTexts();
   const all = useTexts(DIALOG_TEXTS).legend;
-  const kit = useStore(({ session }) => session.trace.kit);
+  const kit = useAppState(({ session }) => session.trace.kit);
   const legend = {
     ...all,
     ...(!kit.roles.includes('precandidate') && { lanePrecandidate: '' }),
@@ -158,7 +160,7 @@ function Content({ panel, onClose, onDrawCut }: ContentProps): ReactNode {
     case 'members':
       return <MembersPanel />;
     case 'options':
-      return <OptionsPanel />;
+      return <RaftOptionsPanel />;
     case 'rules':
       return <RulesPanel onClose={onClose} />;
     case 'scenarios':

@@ -1,9 +1,9 @@
 import { useState } from 'react';
-import type { Frame } from '../../../engine/trace/frame';
+import type { Frame } from '../../../engine/trace/frame-types';
 import { DIALOG_TEXTS, useTexts } from '../../../i18n';
 import { Button, NumberField } from '../../../ui';
-import { useAppStore, useFrame } from '../../store';
-import { formatNumberInput, MILLISECONDS_RANGE, parseNumberInput } from './number-input';
+import { useAppStore, useFrameSelector } from '../../store';
+import { formatNumberInput, MILLISECONDS_INPUT_RANGE, parseNumberInput } from './number-input';
 
 const modeOf = ({ options }: Frame): string => options.mode ?? '';
 
@@ -12,10 +12,10 @@ export function ClientsPanel() {
   const store = useAppStore();
   const texts = useTexts(DIALOG_TEXTS).app;
   const [text, setText] = useState(() =>
-    formatNumberInput(store.frame().clients[0]?.interval ?? 0, MILLISECONDS_RANGE),
+    formatNumberInput(store.frame().clients[0]?.interval ?? 0, MILLISECONDS_INPUT_RANGE),
   );
-  const interval = parseNumberInput(text, MILLISECONDS_RANGE, texts.faults);
-  const inVain = texts.clients.inVain[useFrame(modeOf)];
+  const interval = parseNumberInput(text, MILLISECONDS_INPUT_RANGE, texts.faults);
+  const inVain = texts.clients.inVain[useFrameSelector(modeOf)];
   return (
     <form
       className="panel-stack"

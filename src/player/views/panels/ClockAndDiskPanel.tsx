@@ -2,8 +2,8 @@ import { useState } from 'react';
 import { RUN_LIMITS } from '../../../engine/share/run-limits';
 import { DIALOG_TEXTS, useTexts } from '../../../i18n';
 import { Button, FieldGroup, NumberField } from '../../../ui';
-import { useAppStore, useStore } from '../../store';
-import { formatNumberInput, MILLISECONDS_RANGE, type NumberInputRange, parseNumberInput } from './number-input';
+import { useAppState, useAppStore } from '../../store';
+import { formatNumberInput, MILLISECONDS_INPUT_RANGE, type NumberInputRange, parseNumberInput } from './number-input';
 
 const MILLION = 1_000_000;
 const RATE: NumberInputRange = {
@@ -11,12 +11,12 @@ const RATE: NumberInputRange = {
   max: RUN_LIMITS.clockRateMost / MILLION,
   factor: MILLION,
 };
-const OFFSET: NumberInputRange = { ...MILLISECONDS_RANGE, min: -MILLISECONDS_RANGE.max };
+const OFFSET: NumberInputRange = { ...MILLISECONDS_INPUT_RANGE, min: -MILLISECONDS_INPUT_RANGE.max };
 
 /** The clock and disk of the selected server. */
 export function ClockAndDiskPanel() {
   const words = useTexts(DIALOG_TEXTS).app.machine;
-  const id = useStore(({ view }) => (view.selection?.type === 'server' ? view.selection.id : null));
+  const id = useAppState(({ view }) => (view.selection?.type === 'server' ? view.selection.id : null));
   if (id === null) return <p>{words.noServer}</p>;
   return (
     <div key={id} className="panel-stack">
@@ -61,10 +61,10 @@ function DiskForm({ id }: { readonly id: number }) {
   const texts = useTexts(DIALOG_TEXTS).app;
   const words = texts.machine;
   const disk = store.cluster().hosts[id - 1]?.disk ?? { min: 0, max: 0 };
-  const [min, setMin] = useState(formatNumberInput(disk.min, MILLISECONDS_RANGE));
-  const [max, setMax] = useState(formatNumberInput(disk.max, MILLISECONDS_RANGE));
-  const least = parseNumberInput(min, MILLISECONDS_RANGE, texts.faults);
-  const most = parseNumberInput(max, MILLISECONDS_RANGE, texts.faults);
+  const [min, setMin] = useState(formatNumberInput(disk.min, MILLISECONDS_INPUT_RANGE));
+  const [max, setMax] = useState(formatNumberInput(disk.max, MILLISECONDS_INPUT_RANGE));
+  const least = parseNumberInput(min, MILLISECONDS_INPUT_RANGE, texts.faults);
+  const most = parseNumberInput(max, MILLISECONDS_INPUT_RANGE, texts.faults);
   const order = least.fault === null && most.fault === null && most.value < least.value ? texts.faults.order : null;
   const isFaulty = least.fault !== null || most.fault !== null || order !== null;
   return (

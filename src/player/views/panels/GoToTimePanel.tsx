@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { formatLinkTime } from '../../../engine/share/link-time';
+import { formatLinkTime } from '../../../engine/share/link-time-format';
 import { DIALOG_TEXTS, useTexts } from '../../../i18n';
 import { Button, NumberField } from '../../../ui';
 import { useAppStore } from '../../store';

@@ -2,12 +2,12 @@ import { Fragment } from 'react';
 import { DIALOG_TEXTS, INSPECTOR_TEXTS, LECTURE_TEXTS, useTexts } from '../../../i18n';
 import { Button } from '../../../ui';
 import {
-  COMMAND_GROUPS,
   commandSuitsProtocol,
-  commandsInGroup,
   LECTURE_COMMANDS,
+  UI_COMMAND_GROUPS,
+  uiCommandsInGroup,
+  useAppState,
   useAppStore,
-  useStore,
 } from '../../store';
 
 /** An introduction, and all shortcuts from the registry. */
@@ -17,7 +17,7 @@ export function HelpPanel() {
   const words = useTexts(DIALOG_TEXTS).app.help;
   const { hints } = useTexts(INSPECTOR_TEXTS);
   const lecture = useTexts(LECTURE_TEXTS);
-  const kit = useStore(({ session }) => session.trace.kit);
+  const kit = useAppState(({ session }) => session.trace.kit);
   return (
     <div className="panel-stack">
       <p>{words.intro}</p>
@@ -31,10 +31,10 @@ export function HelpPanel() {
         <Button onClick={() => store.showPanel('palette')}>{texts.actions.palette.label}</Button>
       </div>
       <h3>{words.keys}</h3>
-      {useStore((state) => state.settings.shortcuts) ? null : <p>{words.keysOff}</p>}
+      {useAppState((state) => state.settings.shortcuts) ? null : <p>{words.keysOff}</p>}
       <div className="help-keys">
-        {COMMAND_GROUPS.map((group) => {
-          const entries = commandsInGroup(group).filter(
+        {UI_COMMAND_GROUPS.map((group) => {
+          const entries = uiCommandsInGroup(group).filter(
             (entry) => entry.keys.length > 0 && commandSuitsProtocol(entry, kit),
           );
           if (entries.length === 0) return null;

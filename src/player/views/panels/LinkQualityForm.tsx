@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { LATENCY_SHAPES, type LatencyShape, type LinkQuality } from '../../../engine/sim';
 import { DIALOG_TEXTS, useTexts } from '../../../i18n';
 import { Button, NumberField, SelectField } from '../../../ui';
-import { formatNumberInput, MILLISECONDS_RANGE, PERCENT_RANGE, parseNumberInput } from './number-input';
+import { formatNumberInput, MILLISECONDS_INPUT_RANGE, PERCENT_INPUT_RANGE, parseNumberInput } from './number-input';
 
 interface QualityFormProps {
   /** The initial values. */
@@ -14,15 +14,15 @@ interface QualityFormProps {
 export function LinkQualityForm({ quality, onApply }: QualityFormProps) {
   const texts = useTexts(DIALOG_TEXTS).app;
   const words = texts.network;
-  const [min, setMin] = useState(formatNumberInput(quality.latency.min, MILLISECONDS_RANGE));
-  const [max, setMax] = useState(formatNumberInput(quality.latency.max, MILLISECONDS_RANGE));
+  const [min, setMin] = useState(formatNumberInput(quality.latency.min, MILLISECONDS_INPUT_RANGE));
+  const [max, setMax] = useState(formatNumberInput(quality.latency.max, MILLISECONDS_INPUT_RANGE));
   const [shape, setShape] = useState<LatencyShape>(quality.shape);
-  const [loss, setLoss] = useState(formatNumberInput(quality.loss, PERCENT_RANGE));
-  const [duplication, setDuplication] = useState(formatNumberInput(quality.duplication, PERCENT_RANGE));
-  const least = parseNumberInput(min, MILLISECONDS_RANGE, texts.faults);
-  const most = parseNumberInput(max, MILLISECONDS_RANGE, texts.faults);
-  const lost = parseNumberInput(loss, PERCENT_RANGE, texts.faults);
-  const repeated = parseNumberInput(duplication, PERCENT_RANGE, texts.faults);
+  const [loss, setLoss] = useState(formatNumberInput(quality.loss, PERCENT_INPUT_RANGE));
+  const [duplication, setDuplication] = useState(formatNumberInput(quality.duplication, PERCENT_INPUT_RANGE));
+  const least = parseNumberInput(min, MILLISECONDS_INPUT_RANGE, texts.faults);
+  const most = parseNumberInput(max, MILLISECONDS_INPUT_RANGE, texts.faults);
+  const lost = parseNumberInput(loss, PERCENT_INPUT_RANGE, texts.faults);
+  const repeated = parseNumberInput(duplication, PERCENT_INPUT_RANGE, texts.faults);
   const order = least.fault === null && most.fault === null && most.value < least.value ? texts.faults.order : null;
   const isFaulty = [least, most, lost, repeated].some(({ fault }) => fault !== null) || order !== null;
   return (

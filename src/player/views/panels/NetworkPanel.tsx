@@ -3,8 +3,8 @@ import { directedLinkIndex } from '../../../engine/sim';
 import { DIALOG_TEXTS, useTexts } from '../../../i18n';
 import { SelectField } from '../../../ui';
 import { useAppStore } from '../../store';
-import { LinkMatrix } from './LinkMatrix';
 import { LinkQualityForm } from './LinkQualityForm';
+import { NetworkLinkMatrix } from './NetworkLinkMatrix';
 
 const ALL = 'all';
 
@@ -38,7 +38,7 @@ export function NetworkPanel() {
           )
         }
       />
-      <LinkMatrix />
+      <NetworkLinkMatrix />
     </div>
   );
 }

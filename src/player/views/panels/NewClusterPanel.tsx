@@ -1,12 +1,18 @@
 import { useState } from 'react';
-import type { Options } from '../../../engine/raft';
+import type { RaftOptions } from '../../../engine/raft';
 import { RUN_LIMITS } from '../../../engine/share/run-limits';
 import type { ClientConfig } from '../../../engine/sim';
 import { DIALOG_TEXTS, useTexts } from '../../../i18n';
 import { Button, SegmentedControl, SelectField, TextField } from '../../../ui';
 import { protocolAddress } from '../../route';
-import { type ClusterSetup, protocolSupportsAction, SERVER_COUNT_RANGE, useAppStore, useStore } from '../../store';
-import { READ_CHOICES, type ReadChoice } from '../client/operation-draft';
+import {
+  type NewClusterOptions,
+  protocolSupportsAction,
+  SERVER_COUNT_RANGE,
+  useAppState,
+  useAppStore,
+} from '../../store';
+import { READ_MODE_CHOICES, type ReadModeChoice } from '../client/operation-draft';
 
 const COUNTS = Array.from(
   { length: SERVER_COUNT_RANGE.max - SERVER_COUNT_RANGE.min + 1 },
@@ -19,8 +25,8 @@ export function NewClusterPanel({ onClose }: { readonly onClose: () => void }) {
   const store = useAppStore();
   const { header } = useTexts().app;
   const words = useTexts(DIALOG_TEXTS).app.newCluster;
-  const { config } = useStore((state) => state.session.run);
-  const { id: protocol } = useStore(({ session }) => session.trace.kit);
+  const { config } = useAppState((state) => state.session.run);
+  const { id: protocol } = useAppState(({ session }) => session.trace.kit);
   const [servers, setServers] = useState(config.servers);
   const [seed, setSeed] = useState('');
   const [setup, setSetup] = useState<Choices>({
@@ -40,7 +46,7 @@ export function NewClusterPanel({ onClose }: { readonly onClose: () => void }) {
         store.newCluster(
           servers,
           seed.trim() === '' ? null : Number(seed),
-          setupOf(setup, servers, store.frame().options as Options),
+          setupOf(setup, servers, store.frame().options as RaftOptions),
         );
         onClose();
       }}
@@ -81,15 +87,15 @@ interface Choices {
   readonly voters: number;
   readonly options: 'usual' | 'present';
   readonly clients: number;
-  readonly reads: ReadChoice;
+  readonly reads: ReadModeChoice;
   readonly groups: number;
 }
 
 function setupOf(
   { voters, options, clients, reads, groups }: Choices,
   servers: number,
-  present: Options,
-): ClusterSetup {
+  present: RaftOptions,
+): NewClusterOptions {
   return {
     voters: voters >= servers ? 0 : voters,
     ...(options === 'present' ? { options: present } : {}),
@@ -111,7 +117,7 @@ const numbers = (from: number, to: number) =>
 function SetupFields({ setup, servers, onChange }: SetupFieldsProps) {
   const more = useTexts(DIALOG_TEXTS);
   const words = more.newCluster;
-  const kit = useStore(({ session }) => session.trace.kit);
+  const kit = useAppState(({ session }) => session.trace.kit);
   const hasOptions = protocolSupportsAction(kit, 'setOptions');
   return (
     <>
@@ -142,7 +148,7 @@ function SetupFields({ setup, servers, onChange }: SetupFieldsProps) {
           <SelectField
             label={words.reads}
             value={setup.reads}
-            choices={READ_CHOICES.map((value) => ({ value, label: more.compose.modes[value] }))}
+            choices={READ_MODE_CHOICES.map((value) => ({ value, label: more.compose.modes[value] }))}
             onChange={(reads) => onChange({ reads })}
           />
         ) : null}

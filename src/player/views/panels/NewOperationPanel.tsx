@@ -1,30 +1,30 @@
 import { type FormEvent, useCallback, useState } from 'react';
 import type { Operation } from '../../../engine/cluster-model';
-import type { Frame } from '../../../engine/trace/frame';
+import type { Frame } from '../../../engine/trace/frame-types';
 import { CLIENT_TEXTS, DIALOG_TEXTS, useTexts } from '../../../i18n';
 import { Button, SegmentedControl, SelectField, TextField } from '../../../ui';
-import { useAppStore, useFrame, useStore } from '../../store';
-import { useCommand } from '../../store/commands/command-hooks';
+import { useAppState, useAppStore, useFrameSelector } from '../../store';
+import { useUiCommand } from '../../store/commands/command-hooks';
 import {
+  draftToOperation,
   OPERATION_KINDS,
   type OperationDraft,
-  READ_CHOICES,
-  type ReadChoice,
-  toOperation,
+  READ_MODE_CHOICES,
+  type ReadModeChoice,
 } from '../client/operation-draft';
-import { ANY_SERVER, requestTargetOf, useRequestTargets } from '../client/request-targets';
+import { AUTOMATIC_REQUEST_TARGET, requestTargetOf, useRequestTargets } from '../client/request-targets';
 
 /** A form for one operation with all its options, and the client that sends it. */
 export function NewOperationPanel() {
   const store = useAppStore();
   const texts = useTexts(CLIENT_TEXTS);
   const words = useTexts(DIALOG_TEXTS).compose;
-  const client = useStore(({ view }) => view.client);
-  const { operations } = useStore(({ session }) => session.trace.kit);
+  const client = useAppState(({ view }) => view.client);
+  const { operations } = useAppState(({ session }) => session.trace.kit);
   const targets = useRequestTargets();
   const [draft, setDraft] = useState<OperationDraft>({ kind: 'put', key: 'x', value: '1', expected: '', read: 'log' });
-  const [target, setTarget] = useState(ANY_SERVER);
-  const operation = toOperation(draft);
+  const [target, setTarget] = useState(AUTOMATIC_REQUEST_TARGET);
+  const operation = draftToOperation(draft);
   const send = (event: FormEvent) => {
     event.preventDefault();
     if (operation === null) return;
@@ -90,12 +90,18 @@ function DraftFields({ draft, operation, onChange }: DraftFieldsProps) {
 }
 
 /** The read modes, with how each stays consistent and its name in Consul. */
-function ReadModes({ read, onChange }: { readonly read: ReadChoice; readonly onChange: (read: ReadChoice) => void }) {
+function ReadModes({
+  read,
+  onChange,
+}: {
+  readonly read: ReadModeChoice;
+  readonly onChange: (read: ReadModeChoice) => void;
+}) {
   const words = useTexts(DIALOG_TEXTS).compose;
   return (
     <fieldset className="field-group sections">
       <legend className="field-group__label">{words.mode}</legend>
-      {READ_CHOICES.map((mode) => (
+      {READ_MODE_CHOICES.map((mode) => (
         <label key={mode} className="read-mode">
           <input type="radio" name="read-mode" checked={mode === read} onChange={() => onChange(mode)} />
           <strong>{words.modes[mode]}</strong>
@@ -111,8 +117,8 @@ function ReadModes({ read, onChange }: { readonly read: ReadChoice; readonly onC
 function ClientChoice() {
   const store = useAppStore();
   const words = useTexts(DIALOG_TEXTS).compose;
-  const client = useStore(({ view }) => view.client);
-  const count = useFrame(useCallback((frame: Frame) => frame.clients.length, []));
+  const client = useAppState(({ view }) => view.client);
+  const count = useFrameSelector(useCallback((frame: Frame) => frame.clients.length, []));
   if (count < 2) return null;
   return (
     <SegmentedControl
@@ -126,7 +132,7 @@ function ClientChoice() {
 
 function CrashClient() {
   const words = useTexts(DIALOG_TEXTS).compose;
-  const { enabled, state, run } = useCommand('crashClient');
+  const { enabled, state, run } = useUiCommand('crashClient');
   return (
     <>
       <div className="wrap">

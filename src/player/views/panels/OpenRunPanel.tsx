@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react';
 import { DIALOG_TEXTS, useTexts } from '../../../i18n';
 import { Button, Icon } from '../../../ui';
-import { openFiles, openText } from '../../files/open-file';
+import { openFiles, openPastedText } from '../../files/open-file';
 import { useAppStore } from '../../store';
 
 /** Opens a run from a file or pasted text. Invalid text stays in the field so that it can be corrected. */
@@ -22,7 +22,7 @@ export function OpenRunPanel({ onClose }: { readonly onClose: () => void }) {
       className="panel-stack"
       onSubmit={(event) => {
         event.preventDefault();
-        void openText(store, text).then(closeIf);
+        void openPastedText(store, text).then(closeIf);
       }}
     >
       <p>{texts.intro}</p>

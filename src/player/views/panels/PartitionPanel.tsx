@@ -1,13 +1,13 @@
 import { useCallback, useState } from 'react';
 import { type Configuration, isQuorum } from '../../../engine/cluster-model';
 import { DIALOG_TEXTS, useTexts } from '../../../i18n';
-import { type VoterShare, voterSharesOf } from '../../../picture/scene/partition-walls';
+import { type PartitionVoterCount, partitionVoterCountsOf } from '../../../picture/scene/partition-walls';
 import { Button, Icon, SegmentedControl } from '../../../ui';
 import { usePageLayout } from '../../layout/layout-hooks';
-import { useAppStore, useFrame } from '../../store';
-import { useCommand } from '../../store/commands/command-hooks';
+import { useAppStore, useFrameSelector } from '../../store';
+import { useUiCommand } from '../../store/commands/command-hooks';
 import { shallowEqual } from '../../store/shallow-equal';
-import { membersState } from './members-state';
+import { membersPanelStateOf } from './members-panel-state';
 
 const SIDES = ['A', 'B', 'C'] as const;
 type Side = (typeof SIDES)[number];
@@ -23,8 +23,8 @@ export function PartitionPanel({ onDrawCut, onClose }: PartitionPanelProps) {
   const texts = useTexts();
   const words = useTexts(DIALOG_TEXTS).app.partition;
   const { form } = usePageLayout();
-  const heal = useCommand('heal');
-  const state = useFrame(useCallback(membersState, []), shallowEqual);
+  const heal = useUiCommand('heal');
+  const state = useFrameSelector(useCallback(membersPanelStateOf, []), shallowEqual);
   const [chosen, setSides] = useState<readonly Side[]>(() => sidesOf(store.frame().network.groups));
   // Servers may join while the panel is open.
   const sides = Array.from({ length: state.count }, (_, i) => chosen[i] ?? 'A');
@@ -93,12 +93,12 @@ function sidesOf(groups: readonly number[]): Side[] {
 interface VerdictWords {
   readonly whole: string;
   readonly noMajority: string;
-  readonly majority: (side: string, shares: readonly VoterShare[]) => string;
+  readonly majority: (side: string, shares: readonly PartitionVoterCount[]) => string;
 }
 
 function verdict(groups: readonly (readonly number[])[], members: Configuration, words: VerdictWords): string {
   if (groups.filter((group) => group.length > 0).length < 2) return words.whole;
   const at = groups.findIndex((group) => isQuorum(members, group));
   if (at < 0) return words.noMajority;
-  return words.majority(SIDES[at], voterSharesOf(members, groups[at]));
+  return words.majority(SIDES[at], partitionVoterCountsOf(members, groups[at]));
 }

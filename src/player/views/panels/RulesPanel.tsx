@@ -1,15 +1,15 @@
 import { useCallback, useState } from 'react';
-import type { Options } from '../../../engine/raft';
-import type { Frame } from '../../../engine/trace/frame';
+import type { RaftOptions } from '../../../engine/raft';
+import type { Frame } from '../../../engine/trace/frame-types';
 import { DIALOG_TEXTS, useTexts } from '../../../i18n';
-import { counterexampleWithoutRule } from '../../../lessons/scenario-registry';
-import { Button, bringIntoView, Checkbox } from '../../../ui';
+import { counterexampleScenarioIdFor } from '../../../lessons/scenario-registry';
+import { Button, Checkbox, scrollIntoViewRef } from '../../../ui';
 import { lazyComponent } from '../../loading/lazy-component';
 import { RuleCost } from '../../raft/RuleCost';
 import { scenarioAddress } from '../../route';
-import { useAppStore, useFrame, useStore } from '../../store';
-import { panelsMentionedIn } from '../mentioned-panels';
-import { useCurrentMomentTexts } from '../ScenarioMomentCaption';
+import { useAppState, useAppStore, useFrameSelector } from '../../store';
+import { panelsMentionedIn } from '../panels-mentioned-in-text';
+import { useCurrentClimaxTexts } from '../ScenarioClimaxCaption';
 import type { ViolationSearchProps } from '../violation-search/ViolationSearch';
 
 /** Simulates many clusters, on workers. */
@@ -26,21 +26,21 @@ export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
   const store = useAppStore();
   const { rules: words, switches } = useTexts(DIALOG_TEXTS);
   const { common, actions } = useTexts();
-  const { id: protocol, switches: all, topics = { all } } = useStore(({ session }) => session.trace.kit);
-  const code = useStore(({ session }) => session.run.config.code);
-  const off = useFrame(useCallback((frame: Frame) => frame.options.off, []));
+  const { id: protocol, switches: all, topics = { all } } = useAppState(({ session }) => session.trace.kit);
+  const code = useAppState(({ session }) => session.run.config.code);
+  const off = useFrameSelector(useCallback((frame: Frame) => frame.options.off, []));
   const fresh = () => {
     const { options, servers } = store.frame();
-    store.newCluster(servers.length, null, { options: options as Options });
+    store.newCluster(servers.length, null, { options: options as RaftOptions });
     onClose();
   };
-  const moment = useCurrentMomentTexts();
-  const task = useStore(({ view }) => view.task) ?? moment?.tries ?? '';
+  const moment = useCurrentClimaxTexts();
+  const task = useAppState(({ view }) => view.task) ?? moment?.tries ?? '';
   const [first] = useState(() => all.find((id) => task.includes(switches[id].name)) ?? off[0]);
   const isInvited = panelsMentionedIn(moment?.tries ?? '', actions).includes('rules');
   const leaveOut = (rules: readonly string[]) => store.leaveOut(rules, isInvited);
   const known = off.map((id) => {
-    const scenario = counterexampleWithoutRule(protocol, id);
+    const scenario = counterexampleScenarioIdFor(protocol, id);
     return scenario === undefined ? null : (
       <a key={id} href={scenarioAddress(scenario)} onClick={onClose}>
         {words.shortestOf(switches[id].name)}
@@ -82,13 +82,13 @@ export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
           {topic in words.topics ? <legend className="field-group__label">{words.topics[topic]}</legend> : null}
           {topic in words.about ? <p>{words.about[topic]}</p> : null}
           {rules.map((id) => (
-            <div key={id} ref={id === first ? bringIntoView : undefined}>
+            <div key={id} ref={id === first ? scrollIntoViewRef : undefined}>
               <Rule
                 id={id}
                 on={!off.includes(id)}
                 onChange={(on) => leaveOut(all.filter((one) => (one === id ? !on : off.includes(one))))}
               />
-              <RuleFoot id={id} scenario={counterexampleWithoutRule(protocol, id)} onClose={onClose} />
+              <RuleFoot id={id} scenario={counterexampleScenarioIdFor(protocol, id)} onClose={onClose} />
             </div>
           ))}
         </fieldset>

@@ -1,9 +1,9 @@
 import { useCallback } from 'react';
 import type { ProofStep } from '../../../engine/invariants/safety-property';
-import type { Frame } from '../../../engine/trace/frame';
+import type { Frame } from '../../../engine/trace/frame-types';
 import { DIALOG_TEXTS, formatInstant, NOTICE_TEXTS, useTexts } from '../../../i18n';
 import { Icon } from '../../../ui';
-import { type SafetyStatus, useAppStore, useFrame, useSafety, useStore } from '../../store';
+import { type SafetyStatus, useAppState, useAppStore, useFrameSelector, useSafetyStatus } from '../../store';
 import { proofStepText, propertyTextsOf, violationSentence } from '../../texts/violation-text';
 import { ClientHistory } from '../safety/ClientHistory';
 import '../safety/safety.css';
@@ -12,8 +12,8 @@ import '../why/steps.css';
 /** The protocol's safety properties: what was checked, what is violated and why, and what the clients saw. */
 export function SafetyPanel() {
   const texts = useTexts(NOTICE_TEXTS).safety;
-  const safety = useSafety();
-  const { kit, run } = useStore(({ session }) => session.trace);
+  const safety = useSafetyStatus();
+  const { kit, run } = useAppState(({ session }) => session.trace);
   return (
     <div className="safety">
       <DisabledRules />
@@ -79,7 +79,7 @@ function Property({ id, safety: { violations, ahead, counts } }: PropertyProps) 
 function Proof({ violation }: { readonly violation: SafetyStatus['violations'][number] | null }) {
   const store = useAppStore();
   const texts = useTexts(NOTICE_TEXTS);
-  const now = useFrame((frame) => frame.time);
+  const now = useFrameSelector((frame) => frame.time);
   if (violation === null) return null;
   const steps = violation.proof.map((step: ProofStep) => ({ at: step.at, text: proofStepText(step, texts) }));
   return (
@@ -111,7 +111,7 @@ function Proof({ violation }: { readonly violation: SafetyStatus['violations'][n
 function DisabledRules() {
   const words = useTexts(NOTICE_TEXTS).safety.off;
   const { switches } = useTexts(DIALOG_TEXTS);
-  const off = useFrame(useCallback((frame: Frame) => frame.options.off, []));
+  const off = useFrameSelector(useCallback((frame: Frame) => frame.options.off, []));
   if (off.length === 0) return null;
   return (
     <section className="rules-away">

@@ -1,14 +1,14 @@
 import { DIALOG_TEXTS, SCENARIO_TEXTS, useTexts } from '../../../i18n';
 import { listedScenariosOf } from '../../../lessons/scenario-registry';
 import { scenarioAddress } from '../../route';
-import { useStore } from '../../store';
+import { useAppState } from '../../store';
 
 /** Prepared runs, each with one lesson. */
 export function ScenariosPanel({ onClose }: { readonly onClose: () => void }) {
   const names: Readonly<Record<string, string>> = useTexts(SCENARIO_TEXTS);
   const words = useTexts(DIALOG_TEXTS).scenarios;
   const notes: Readonly<Record<string, string>> = words.notes;
-  const all = listedScenariosOf(useStore(({ session }) => session.trace.kit.id));
+  const all = listedScenariosOf(useAppState(({ session }) => session.trace.kit.id));
   if (all.length === 0) return <p>{words.none}</p>;
   return (
     <div className="panel-stack">

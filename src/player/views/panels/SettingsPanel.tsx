@@ -1,6 +1,6 @@
 import { DIALOG_TEXTS, languageChoices, useTexts } from '../../../i18n';
 import { SelectField } from '../../../ui';
-import { UI_SCALES, type UserSettings, useAppStore, useStore } from '../../store';
+import { UI_SCALES, type UserSettings, useAppState, useAppStore } from '../../store';
 
 const THEMES = ['auto', 'light', 'dark', 'projector'] as const;
 const MOTIONS = ['auto', 'reduce', 'full'] as const;
@@ -9,7 +9,7 @@ export function SettingsPanel() {
   const store = useAppStore();
   const { header } = useTexts().app;
   const words = useTexts(DIALOG_TEXTS).app.settings;
-  const settings = useStore((state) => state.settings);
+  const settings = useAppState((state) => state.settings);
   const set = (change: Partial<UserSettings>) => store.setSettings(change);
   const choices = <Value extends string>(values: readonly Value[], labels: Readonly<Record<Value, string>>) =>
     values.map((value) => ({ value, label: labels[value] }));

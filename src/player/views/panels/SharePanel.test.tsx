@@ -6,12 +6,12 @@ import {
   EXPLANATION_TEXTS,
   INSPECTOR_TEXTS,
   NOTICE_TEXTS,
+  PLAYBACK_TOOL_TEXTS,
   SCENARIO_TEXTS,
   SCREEN_READER_TEXTS,
   TextsProvider,
-  TIME_TOOL_TEXTS,
 } from '../../../i18n';
-import { createTexts } from '../../../i18n/all-texts-eager';
+import { loadAllTextsSync } from '../../../i18n/all-texts-eager';
 import { createFakeEnvironment } from '../../store/fake-environment';
 import { StoreProvider } from '../../store/store-hooks';
 import { SharePanel } from './SharePanel';
@@ -24,7 +24,7 @@ test('the link to an instant follows whoever moves on', async () => {
       NOTICE_TEXTS,
       SCENARIO_TEXTS,
       SCREEN_READER_TEXTS,
-      TIME_TOOL_TEXTS,
+      PLAYBACK_TOOL_TEXTS,
       EXPLANATION_TEXTS,
     ].map((part) => part.load('en')),
   );
@@ -32,7 +32,7 @@ test('the link to an instant follows whoever moves on', async () => {
   const host = document.createElement('div');
   const root = createRoot(host);
   root.render(
-    <TextsProvider value={createTexts('en')}>
+    <TextsProvider value={loadAllTextsSync('en')}>
       <StoreProvider value={store}>
         <SharePanel />
       </StoreProvider>

@@ -5,15 +5,15 @@ import {
   LECTURE_TEXTS,
   languageSuffix,
   NOTICE_TEXTS,
+  PLAYBACK_TOOL_TEXTS,
   SCENARIO_TEXTS,
   SCREEN_READER_TEXTS,
-  TIME_TOOL_TEXTS,
   useTexts,
 } from '../../../i18n';
 import { Button, Icon } from '../../../ui';
 import { lazyComponent } from '../../loading/lazy-component';
-import { type CommandId, commandById, useAppStore, useStore } from '../../store';
-import { commandContextOf, useIsRecording } from '../../store/commands/command-hooks';
+import { type UiCommandId, uiCommandById, useAppState, useAppStore } from '../../store';
+import { uiCommandContextOf, useIsViewingRecording } from '../../store/commands/command-hooks';
 import type { ExportOptionsProps } from '../export/ExportOptions';
 
 /** The single-file build has no embed page. */
@@ -24,8 +24,8 @@ function NoLink() {
   return <p>{useTexts(NOTICE_TEXTS).imports.noLink}</p>;
 }
 
-const InstantQr = lazyComponent(
-  async () => (await import('../../qr/InstantQr')).InstantQr,
+const CurrentStateQrCode = lazyComponent(
+  async () => (await import('../../qr/CurrentStateQrCode')).CurrentStateQrCode,
   () => <div className="qr-place" />,
   [LECTURE_TEXTS],
 );
@@ -35,11 +35,11 @@ export function SharePanel() {
   const store = useAppStore();
   const { actions, app } = useTexts();
   const texts = useTexts(DIALOG_TEXTS).app;
-  const run = (id: CommandId) => commandById(id).run(commandContextOf(store));
+  const run = (id: UiCommandId) => uiCommandById(id).run(uiCommandContextOf(store));
   const [copiedText, setCopiedText] = useState<string | null>(null);
   const [link, setLink] = useState(() => store.address());
-  const { run: shared, branches } = useStore((state) => state.session);
-  const time = useStore((state) => state.playback.time);
+  const { run: shared, branches } = useAppState((state) => state.session);
+  const time = useAppState((state) => state.playback.time);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the run and the instant may change while the panel is open.
   useEffect(() => {
     store.link().then(setLink, () => undefined);
@@ -52,7 +52,7 @@ export function SharePanel() {
       () => setCopiedText(null),
     );
   };
-  if (useIsRecording()) return <NoLink />;
+  if (useIsViewingRecording()) return <NoLink />;
   const oneBranch = branches.length === 0 ? null : <p>{texts.share.oneBranch}</p>;
   return (
     <div className="panel-stack">
@@ -89,7 +89,7 @@ export function SharePanel() {
       {link === null ? null : <Copies address={address} />}
       <h3>{texts.share.qr}</h3>
       <p>{texts.share.qrIntro}</p>
-      <InstantQr tooLong={texts.share.qrTooLong} />
+      <CurrentStateQrCode tooLong={texts.share.qrTooLong} />
       <h3>{texts.share.files}</h3>
       <p>{texts.share.filesIntro}</p>
       {oneBranch}
@@ -112,7 +112,7 @@ export function SharePanel() {
 const Copies = lazyComponent<ExportOptionsProps>(
   async () => (await import('../export/ExportOptions')).ExportOptions,
   undefined,
-  [NOTICE_TEXTS, SCENARIO_TEXTS, SCREEN_READER_TEXTS, TIME_TOOL_TEXTS, EXPLANATION_TEXTS],
+  [NOTICE_TEXTS, SCENARIO_TEXTS, SCREEN_READER_TEXTS, PLAYBACK_TOOL_TEXTS, EXPLANATION_TEXTS],
 );
 
 /** Preview pages exist only on the hosted site. */
@@ -122,7 +122,7 @@ const IS_HOSTED = import.meta.env.PROD && import.meta.env.MODE !== 'single' && l
 function PreviewLink() {
   const { share } = useTexts(DIALOG_TEXTS).app;
   const { language } = useTexts();
-  const scenario = useStore((state) => state.session.scenario);
+  const scenario = useAppState((state) => state.session.scenario);
   if (scenario === null || !IS_HOSTED) return null;
   const page = `s/${scenario}${languageSuffix(language)}.html`;
   return (

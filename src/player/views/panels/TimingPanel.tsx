@@ -2,9 +2,9 @@ import { useState } from 'react';
 import { DIALOG_TEXTS, useTexts } from '../../../i18n';
 import { Button, NumberField } from '../../../ui';
 import { useAppStore } from '../../store';
-import { formatNumberInput, MILLISECONDS_RANGE, parseNumberInput } from './number-input';
+import { formatNumberInput, MILLISECONDS_INPUT_RANGE, parseNumberInput } from './number-input';
 
-const RANGE = { ...MILLISECONDS_RANGE, min: 1 };
+const RANGE = { ...MILLISECONDS_INPUT_RANGE, min: 1 };
 
 export function TimingPanel() {
   const store = useAppStore();

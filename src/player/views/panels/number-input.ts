@@ -8,8 +8,8 @@ export interface NumberInputRange {
   readonly factor: number;
 }
 
-export const MILLISECONDS_RANGE: NumberInputRange = { min: 0, max: 600_000, factor: 1000 };
-export const PERCENT_RANGE: NumberInputRange = { min: 0, max: 100, factor: 10_000 };
+export const MILLISECONDS_INPUT_RANGE: NumberInputRange = { min: 0, max: 600_000, factor: 1000 };
+export const PERCENT_INPUT_RANGE: NumberInputRange = { min: 0, max: 100, factor: 10_000 };
 
 export interface ParsedNumberInput {
   readonly value: number;

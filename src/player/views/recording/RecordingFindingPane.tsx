@@ -1,17 +1,17 @@
 import { NOTICE_TEXTS, useTexts } from '../../../i18n';
-import { useAppStore, useStore } from '../../store';
+import { useAppState, useAppStore } from '../../store';
 import { type RecordingFinding, recordingFindings } from './findings';
 
 /** The finding at this instant of a recording, in the place of the explanation. */
 export function RecordingFindingPane({ at }: { readonly at: number }) {
   const texts = useTexts(NOTICE_TEXTS);
-  const trace = useStore((state) => state.session.trace);
+  const trace = useAppState((state) => state.session.trace);
   const wrong = recordingFindings(trace, texts).find((one) => one.at === at);
   return (
     <section className="why why--brief why--wrong" aria-label={texts.imports.mistakesTitle}>
       <div className="why__head">
         <h2>{texts.imports.mistakesTitle}</h2>
-        {wrong === undefined ? null : <FindingLinks example={wrong.example} />}
+        {wrong === undefined ? null : <RecordingFindingLinks example={wrong.example} />}
       </div>
       <p className="why__sentence">{wrong?.text}</p>
     </section>
@@ -19,7 +19,7 @@ export function RecordingFindingPane({ at }: { readonly at: number }) {
 }
 
 /** Leads to the same mistake in a simulated cluster, or to the proof that a property is broken. */
-export function FindingLinks({ example }: Pick<RecordingFinding, 'example'>) {
+export function RecordingFindingLinks({ example }: Pick<RecordingFinding, 'example'>) {
   const store = useAppStore();
   const { imports, safety } = useTexts(NOTICE_TEXTS);
   return example === null ? (

@@ -1,12 +1,12 @@
-import type { RecordingOrigin } from '../../../engine/trace/trace';
+import type { RecordingOrigin } from '../../../engine/trace/trace-types';
 import { NOTICE_TEXTS, serverName, useTexts } from '../../../i18n';
 import { Button, Icon, useFocusableScroll } from '../../../ui';
-import { useAppStore, useStore } from '../../store';
+import { useAppState, useAppStore } from '../../store';
 import { recordingFindings } from './findings';
-import { FindingLinks } from './RecordingFindingPane';
+import { RecordingFindingLinks } from './RecordingFindingPane';
 import './recording.css';
 
-const useOrigin = (): RecordingOrigin | null => useStore((state) => state.session.trace.source.origin);
+const useOrigin = (): RecordingOrigin | null => useAppState((state) => state.session.trace.source.origin);
 
 /** Shows that this is a recording, with its file name. */
 export function RecordingSourceBadge() {
@@ -25,9 +25,9 @@ export function RecordingPane() {
   const store = useAppStore();
   const texts = useTexts(NOTICE_TEXTS);
   const words = texts.imports;
-  const trace = useStore((state) => state.session.trace);
+  const trace = useAppState((state) => state.session.trace);
   const { origin } = trace.source;
-  const opened = useStore((state) => state.view.report);
+  const opened = useAppState((state) => state.view.report);
   const stop = useFocusableScroll<HTMLDivElement>(words.title);
   if (origin === null) return null;
   const { format, name, lines, nodes, remarks } = origin;
@@ -59,7 +59,7 @@ export function RecordingPane() {
                   <button type="button" className="recording__mistake" onClick={() => store.seek(at)}>
                     {text}
                   </button>{' '}
-                  <FindingLinks example={example} />
+                  <RecordingFindingLinks example={example} />
                 </li>
               ))}
             </ul>

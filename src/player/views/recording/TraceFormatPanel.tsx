@@ -1,13 +1,13 @@
 import { useState } from 'react';
 import { TRACE_FORMAT_TEXTS, useTexts } from '../../../i18n';
 import { Button, Icon, SegmentedControl, useFocusableScroll } from '../../../ui';
-import { openText } from '../../files/open-file';
+import { openPastedText } from '../../files/open-file';
 import { useAppStore } from '../../store';
-import { EXAMPLE_LINES_BY_KIND, EXAMPLE_RECORDING } from './example-recording';
-import { RECORDER_SOURCES } from './recorders';
+import { EXAMPLE_RECORDING, EXAMPLE_TRACE_LINES_BY_KIND } from './example-recording';
+import { TRACE_RECORDER_SOURCE_CODE } from './recorders';
 import './format.css';
 
-type Recipe = keyof typeof RECORDER_SOURCES;
+type Recipe = keyof typeof TRACE_RECORDER_SOURCE_CODE;
 
 export interface TraceFormatPanelProps {
   readonly onClose: () => void;
@@ -21,10 +21,10 @@ export function TraceFormatPanel({ onClose }: TraceFormatPanelProps) {
       <p>{words.intro}</p>
       <h3>{words.lines}</h3>
       <dl className="format__lines">
-        {(Object.keys(EXAMPLE_LINES_BY_KIND) as (keyof typeof EXAMPLE_LINES_BY_KIND)[]).map((kind) => (
+        {(Object.keys(EXAMPLE_TRACE_LINES_BY_KIND) as (keyof typeof EXAMPLE_TRACE_LINES_BY_KIND)[]).map((kind) => (
           <div key={kind}>
             <dt>
-              <code>{EXAMPLE_LINES_BY_KIND[kind]}</code>
+              <code>{EXAMPLE_TRACE_LINES_BY_KIND[kind]}</code>
             </dt>
             <dd>{words.kinds[kind]}</dd>
           </div>
@@ -47,12 +47,12 @@ export function TraceFormatPanel({ onClose }: TraceFormatPanelProps) {
 function Recipes() {
   const words = useTexts(TRACE_FORMAT_TEXTS);
   const [recipe, setRecipe] = useState<Recipe>('Python');
-  const choices = (Object.keys(RECORDER_SOURCES) as Recipe[]).map((value) => ({ value, label: value }));
+  const choices = (Object.keys(TRACE_RECORDER_SOURCE_CODE) as Recipe[]).map((value) => ({ value, label: value }));
   return (
     <>
       <h3>{words.recipes}</h3>
       <SegmentedControl label={words.recipe} value={recipe} choices={choices} onChange={setRecipe} />
-      <Code label={recipe} text={RECORDER_SOURCES[recipe]} />
+      <Code label={recipe} text={TRACE_RECORDER_SOURCE_CODE[recipe]} />
     </>
   );
 }
@@ -62,7 +62,7 @@ function Example({ onClose }: TraceFormatPanelProps) {
   const words = useTexts(TRACE_FORMAT_TEXTS);
   const open = () => {
     onClose();
-    void openText(store, EXAMPLE_RECORDING);
+    void openPastedText(store, EXAMPLE_RECORDING);
   };
   return (
     <>

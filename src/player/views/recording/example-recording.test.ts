@@ -1,16 +1,16 @@
 /** The documentation of the recording format has the page's example, which opens. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { findMistakes } from '../../../diagnose/causes';
-import { decodeTrace, formatParseError, traceOfRecording } from '../../../diagnose/recordings';
-import { clusterAt, extendTrace } from '../../../engine/trace/history';
-import { EXAMPLE_LINES_BY_KIND, EXAMPLE_RECORDING } from './example-recording';
+import { findImplementationMistakes } from '../../../diagnose/causes';
+import { decodeRecording, formatRecordingParseError, traceOfRecording } from '../../../diagnose/recordings';
+import { clusterAt, extendTrace } from '../../../engine/trace/trace-operations';
+import { EXAMPLE_RECORDING, EXAMPLE_TRACE_LINES_BY_KIND } from './example-recording';
 
 const docs = readFileSync('docs/trace.md', 'utf8');
 
 function opened(text: string) {
-  const decoded = decodeTrace(text);
-  if (!decoded.ok) throw new Error(formatParseError(decoded.problem));
+  const decoded = decodeRecording(text);
+  if (!decoded.ok) throw new Error(formatRecordingParseError(decoded.problem));
   const trace = traceOfRecording(decoded.recording, 'trace', null);
   extendTrace(trace, trace.source.end);
   return trace;
@@ -32,13 +32,13 @@ test('nobody is blamed for what the example leaves out', () => {
   const silent = lines.filter((line) => kindOf(line) !== 'send').map((line) => line.replace('"recv"', '"change"'));
   const thinned = [...new Set(lines.slice(1).map(kindOf))].map((kind) => lines.filter((line) => kindOf(line) !== kind));
   for (const some of [lines, silent, ...thinned]) {
-    const decoded = decodeTrace(some.join('\n'));
-    expect(decoded.ok && findMistakes(decoded.recording)).toEqual([]);
+    const decoded = decodeRecording(some.join('\n'));
+    expect(decoded.ok && findImplementationMistakes(decoded.recording)).toEqual([]);
   }
 });
 
 test('every line explained on the page can be parsed', () => {
-  const kinds = Object.values(EXAMPLE_LINES_BY_KIND).map((line) =>
+  const kinds = Object.values(EXAMPLE_TRACE_LINES_BY_KIND).map((line) =>
     line.replace('{…}', '{}').replace('"from":4', '"from":1'),
   );
   const [header, ...lines] = kinds;

@@ -18,7 +18,7 @@ export const EXAMPLE_RECORDING = `{"v":"raft-trace/1","kind":"header","t":0,"nod
 `;
 
 /** One line of each kind. */
-export const EXAMPLE_LINES_BY_KIND = {
+export const EXAMPLE_TRACE_LINES_BY_KIND = {
   header: '{"v":"raft-trace/1","kind":"header","nodes":["n1","n2","n3"]}',
   state: '{"t":150,"node":"n1","kind":"becomeLeader","state":{"currentTerm":2,"role":"leader"}}',
   recv: '{"t":160,"node":"n2","kind":"recv","id":7,"state":{"votedFor":"n1"}}',

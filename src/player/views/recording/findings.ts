@@ -1,10 +1,10 @@
 /** What went wrong in a recording, in the words and the order of `explain`. */
 import type { Microseconds } from '../../../engine/sim';
-import type { Trace } from '../../../engine/trace/trace';
+import type { Trace } from '../../../engine/trace/trace-types';
 import type { NoticeTexts } from '../../../i18n';
 import { recordingMistakes, violationsOf } from '../../store';
 import { violationSentence } from '../../texts/violation-text';
-import { mistakeExample } from '../log-report/example-scenarios';
+import { exampleScenarioForMistake } from '../log-report/example-scenarios';
 
 export interface RecordingFinding {
   readonly at: Microseconds;
@@ -18,7 +18,7 @@ export function recordingFindings(trace: Trace, texts: NoticeTexts): readonly Re
     ...recordingMistakes(trace).map((one) => ({
       at: one.at,
       text: texts.imports.mistake(one),
-      example: mistakeExample(one),
+      example: exampleScenarioForMistake(one),
     })),
     ...violationsOf(trace).map((one) => ({ at: one.at, text: violationSentence(one, texts), example: null })),
   ];

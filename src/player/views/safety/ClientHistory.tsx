@@ -1,18 +1,21 @@
 import { useMemo, useRef } from 'react';
-import { type LinearizedOperation, operationKey } from '../../../engine/invariants/key-history';
-import { createHistoryChecker, type HistoryChecker } from '../../../engine/invariants/linearizability';
-import { feedClientEvents } from '../../../engine/invariants/linearizability-check';
+import {
+  type ClientHistoryChecker,
+  createClientHistoryChecker,
+} from '../../../engine/invariants/client-history-checker';
+import { type LinearizedOperation, operationKey } from '../../../engine/invariants/key-linearizability-checker';
+import { addClientEventsToHistory } from '../../../engine/invariants/linearizability-check';
 import type { Violation } from '../../../engine/invariants/safety-property';
 import type { Microseconds, Transition } from '../../../engine/sim';
-import { clusterAt, traceObserverAt, transitionsBetween } from '../../../engine/trace/history';
 import type { AnySafetyMonitor } from '../../../engine/trace/protocol-kit';
-import type { RaftTrace } from '../../../engine/trace/trace';
+import { clusterAt, traceObserverAt, transitionsBetween } from '../../../engine/trace/trace-operations';
+import type { RaftTrace } from '../../../engine/trace/trace-types';
 import { CLIENT_TEXTS, NOTICE_TEXTS, type NoticeTexts, useTexts } from '../../../i18n';
 import type { TimeAxis, TimeWindow } from '../../../picture/scene/time/time-axis';
-import { windowSpanForRate } from '../../../picture/scene/time/timeline-lanes';
-import { type NamedInterval, OperationHistory } from '../../../picture/timeline/OperationHistory';
+import { timeWindowSpanForRate } from '../../../picture/scene/time/timeline-lanes';
+import { type NamedOperationInterval, OperationHistory } from '../../../picture/timeline/OperationHistory';
 import { useSize } from '../../../ui';
-import { useAppStore, useFrame, useStore } from '../../store';
+import { useAppState, useAppStore, useFrameSelector } from '../../store';
 import { formatOperation, returnsValue } from '../../texts/operation-text';
 
 /** The operations around the play head, with one lane for each client. */
@@ -23,11 +26,11 @@ export function ClientHistory({ violations }: { readonly violations: readonly Vi
   const words = texts.safety.history;
   const box = useRef<HTMLDivElement>(null);
   const width = useSize(box)?.width ?? 0;
-  const now = useFrame((frame) => frame.time);
-  const trace = useStore((state) => state.session.trace);
-  const rate = useStore((state) => state.playback.rate);
+  const now = useFrameSelector((frame) => frame.time);
+  const trace = useAppState((state) => state.session.trace);
+  const rate = useAppState((state) => state.playback.rate);
   const violation = violations.find(({ property }) => property === 'linearizability') ?? null;
-  const window = useMemo(() => windowOf(now, windowSpanForRate(rate), violation), [now, rate, violation]);
+  const window = useMemo(() => windowOf(now, timeWindowSpanForRate(rate), violation), [now, rate, violation]);
   const operations = useMemo(() => operationsWithin(trace as RaftTrace, window.from, now), [trace, window.from, now]);
   const intervals = useMemo(
     () => namedIntervals(operations, violation, texts, print),
@@ -70,7 +73,7 @@ function namedIntervals(
   violation: Violation<string> | null,
   texts: NoticeTexts,
   print: (operation: string) => string,
-): NamedInterval[] {
+): NamedOperationInterval[] {
   const culprit = violation?.proof.find(({ role }) => role === 'asked')?.seq ?? -1;
   return operations.map(({ client, serial, operation, failed, invoked, returned, answer, ...placed }) => {
     const { status, point } = failed === undefined ? placed : ({ status: 'fail', point: null } as const);
@@ -98,7 +101,7 @@ function operationsWithin(trace: RaftTrace, from: Microseconds, upTo: Microsecon
   const history = (monitor?.history?.() ?? historyFrom(trace, from)).clone(place);
   for (const operation of history.open()) if (operation.status === 'pending') place(operation);
   for (const transition of transitionsBetween(trace, from, upTo)) {
-    feedClientEvents(history, transition);
+    addClientEventsToHistory(history, transition);
     // Keys with a broken history are no longer checked, but their operations are still shown.
     for (const operation of operationsIn(transition, found)) place(operation);
   }
@@ -107,8 +110,8 @@ function operationsWithin(trace: RaftTrace, from: Microseconds, upTo: Microsecon
 }
 
 /** For a protocol that does not check its clients: what they were waiting for at an instant. */
-function historyFrom(trace: RaftTrace, time: Microseconds): HistoryChecker {
-  const history = createHistoryChecker();
+function historyFrom(trace: RaftTrace, time: Microseconds): ClientHistoryChecker {
+  const history = createClientHistoryChecker();
   for (const { id: client, pending } of clusterAt(trace, time).clients) {
     for (const { serial, operation, invokedAt: at } of pending) {
       history.note({ type: 'invoke', client, serial, operation, at, seq: 0 });

@@ -3,21 +3,21 @@ import type { Violation } from '../../../engine/invariants/safety-property';
 import { NOTICE_TEXTS, useTexts } from '../../../i18n';
 import type { TimeAxis } from '../../../picture/scene/time/time-axis';
 import type { TimelineLayout } from '../../../picture/scene/time/timeline-lanes';
-import { TimelineProof } from '../../../picture/timeline/TimelineProof';
+import { TimelineViolationProof } from '../../../picture/timeline/TimelineViolationProof';
 import { proofStepText } from '../../texts/violation-text';
 
-export interface ProofProps {
+export interface ProofMarksProps {
   readonly violation: Violation;
   readonly axis: TimeAxis;
   readonly layout: TimelineLayout;
 }
 
 /** Marks each step of the proof at its transition. */
-export function ProofMarks({ violation, axis, layout }: ProofProps) {
+export function ProofMarks({ violation, axis, layout }: ProofMarksProps) {
   const notes = useTexts(NOTICE_TEXTS);
   const parts = useMemo(
     () => violation.proof.map((step) => ({ at: step.at, server: step.server, text: proofStepText(step, notes) })),
     [violation, notes],
   );
-  return <TimelineProof parts={parts} axis={axis} layout={layout} />;
+  return <TimelineViolationProof parts={parts} axis={axis} layout={layout} />;
 }

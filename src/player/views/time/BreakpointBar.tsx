@@ -1,18 +1,18 @@
 import { breakpointAppliesTo } from '../../../engine/trace/breakpoints';
-import { NOTICE_TEXTS, TIME_TOOL_TEXTS, useTexts } from '../../../i18n';
+import { NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, useTexts } from '../../../i18n';
 import { Icon, IconButton } from '../../../ui';
-import { useAppStore, useStore } from '../../store';
+import { useAppState, useAppStore } from '../../store';
 import './time.css';
 
 /** The active breakpoints and loop. */
 export function BreakpointBar() {
   const store = useAppStore();
-  const texts = useTexts(TIME_TOOL_TEXTS).watch;
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).watch;
   const words = useTexts(NOTICE_TEXTS).stops;
   const { names } = words;
-  const stops = useStore((state) => state.playback.stops);
-  const loop = useStore((state) => state.playback.loop);
-  const kit = useStore((state) => state.session.trace.kit);
+  const stops = useAppState((state) => state.playback.stops);
+  const loop = useAppState((state) => state.playback.loop);
+  const kit = useAppState((state) => state.session.trace.kit);
   const rules = stops.filter((rule) => rule.type !== 'violation' && breakpointAppliesTo(rule, kit));
   if (rules.length === 0 && loop === null) return null;
   return (
@@ -39,7 +39,7 @@ interface ChipProps {
 
 function Chip({ text, clear, onClear }: ChipProps) {
   const store = useAppStore();
-  const { change } = useTexts(TIME_TOOL_TEXTS).watch;
+  const { change } = useTexts(PLAYBACK_TOOL_TEXTS).watch;
   return (
     <span className="watch__chip">
       <button type="button" title={`${text}. ${change}`} onClick={() => store.showPanel('stops')}>

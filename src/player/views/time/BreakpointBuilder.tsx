@@ -7,9 +7,9 @@ import {
   type Breakpoint,
   MAX_BREAKPOINT_VALUE,
 } from '../../../engine/trace/breakpoints';
-import { DIALOG_TEXTS, NOTICE_TEXTS, TIME_TOOL_TEXTS, useTexts } from '../../../i18n';
-import { Button, bringIntoView, FieldGroup, NumberField, SelectField } from '../../../ui';
-import { useAppStore, useStore } from '../../store';
+import { DIALOG_TEXTS, NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, useTexts } from '../../../i18n';
+import { Button, FieldGroup, NumberField, SelectField, scrollIntoViewRef } from '../../../ui';
+import { useAppState, useAppStore } from '../../store';
 import { parseNumberInput } from '../panels/number-input';
 
 const CONDITION_KINDS = ['role', 'term', 'commitIndex', 'logLength', 'sent', 'received', 'dropped', 'client'] as const;
@@ -63,11 +63,11 @@ interface RuleMakerProps {
 
 /** Builds a condition from menus, and shows it in words. */
 export function BreakpointBuilder({ onAdd, onCancel }: RuleMakerProps) {
-  const texts = useTexts(TIME_TOOL_TEXTS);
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS);
   const { faults } = useTexts(DIALOG_TEXTS).app;
   const words = useTexts(NOTICE_TEXTS).stops;
   const { names } = words;
-  const { numbers, roles } = useStore(({ session }) => session.trace.kit);
+  const { numbers, roles } = useAppState(({ session }) => session.trace.kit);
   const kinds = CONDITION_KINDS.filter((kind) => !isNumeric(kind) || numbers.includes(kind));
   const [draft, setDraft] = useState({ ...FIRST, role: roles.at(-1) ?? FIRST.role });
   const [text, setText] = useState('5');
@@ -85,7 +85,7 @@ export function BreakpointBuilder({ onAdd, onCancel }: RuleMakerProps) {
   };
   return (
     <form
-      ref={bringIntoView}
+      ref={scrollIntoViewRef}
       className="stack"
       onSubmit={(event) => {
         event.preventDefault();
@@ -127,7 +127,7 @@ interface PartProps {
 /** Chooses one of the servers or clients, or any. */
 function SubjectSelect({ draft, onChange }: PartProps) {
   const store = useAppStore();
-  const texts = useTexts(TIME_TOOL_TEXTS).stops;
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).stops;
   const words = useTexts(NOTICE_TEXTS).stops;
   const { servers, clients } = store.frame();
   const isClient = draft.what === 'client';
@@ -145,9 +145,9 @@ function SubjectSelect({ draft, onChange }: PartProps) {
 
 /** The new state, the message, or the comparison. */
 function ConditionFields({ draft, onChange }: PartProps) {
-  const texts = useTexts(TIME_TOOL_TEXTS).stops;
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).stops;
   const words = useTexts(NOTICE_TEXTS).stops;
-  const { messages, roles } = useStore(({ session }) => session.trace.kit);
+  const { messages, roles } = useAppState(({ session }) => session.trace.kit);
   switch (draft.what) {
     case 'role':
       return (

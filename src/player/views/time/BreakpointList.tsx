@@ -6,10 +6,10 @@ import {
   MAX_BREAKPOINT_VALUE,
   MAX_BREAKPOINTS,
 } from '../../../engine/trace/breakpoints';
-import type { Frame } from '../../../engine/trace/frame';
-import { DIALOG_TEXTS, NOTICE_TEXTS, TIME_TOOL_TEXTS, useTexts } from '../../../i18n';
+import type { Frame } from '../../../engine/trace/frame-types';
+import { DIALOG_TEXTS, NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, useTexts } from '../../../i18n';
 import { Button, Checkbox, Icon, IconButton, NumberField } from '../../../ui';
-import { useAppStore, useFrame, useStore } from '../../store';
+import { useAppState, useAppStore, useFrameSelector } from '../../store';
 import { parseNumberInput } from '../panels/number-input';
 import { BreakpointBuilder } from './BreakpointBuilder';
 
@@ -20,16 +20,16 @@ const isPlain = ({ type }: Breakpoint): boolean => (PLAIN as readonly string[]).
 /** The breakpoints: common ones as checkboxes, and custom conditions. */
 export function BreakpointList() {
   const store = useAppStore();
-  const texts = useTexts(TIME_TOOL_TEXTS).stops;
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).stops;
   const words = useTexts(NOTICE_TEXTS).stops;
-  const stops = useStore((state) => state.playback.stops);
+  const stops = useAppState((state) => state.playback.stops);
   const { names } = words;
-  const kit = useStore(({ session }) => session.trace.kit);
+  const kit = useAppState(({ session }) => session.trace.kit);
   const own = stops.filter((rule) => !isPlain(rule) && rule.type !== 'termAbove' && breakpointAppliesTo(rule, kit));
   const without = (rule: Breakpoint) => store.setStops(stops.filter((other) => other !== rule));
   const toggle = (type: (typeof PLAIN)[number], on: boolean) =>
     store.setStops(on ? [...stops, { type }] : stops.filter((rule) => rule.type !== type));
-  const playsOn = useStore(
+  const playsOn = useAppState(
     ({ playback, session }) => playback.moment?.followed === false && session.run.config.options.off.length > 0,
   );
   const isFull = stops.length >= MAX_BREAKPOINTS;
@@ -77,15 +77,15 @@ const highestOf = ({ servers }: Frame): number => Math.max(...servers.map(({ ter
 /** Stops when the first term above the given number begins. */
 function TermRule({ stops }: RulesProps) {
   const store = useAppStore();
-  const texts = useTexts(TIME_TOOL_TEXTS).stops;
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).stops;
   const { number } = useTexts(NOTICE_TEXTS).stops.names;
   const { common } = useTexts();
   const { faults } = useTexts(DIALOG_TEXTS).app;
   const rule = stops.find(({ type }) => type === 'termAbove') as
     | Extract<Breakpoint, { readonly type: 'termAbove' }>
     | undefined;
-  const highest = useFrame(highestOf);
-  const isPassed = useStore(
+  const highest = useFrameSelector(highestOf);
+  const isPassed = useAppState(
     ({ session, playback }) => rule !== undefined && isBreakpointPassed(rule, session.trace, playback.time),
   );
   const [text, setText] = useState(() => String(rule?.term ?? Math.max(3, highest)));
@@ -120,7 +120,7 @@ function TermRule({ stops }: RulesProps) {
 /** A custom condition. */
 function CustomBreakpoint({ stops }: RulesProps) {
   const store = useAppStore();
-  const texts = useTexts(TIME_TOOL_TEXTS).stops;
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).stops;
   const [open, setOpen] = useState(false);
   if (!open) {
     return (

@@ -1,10 +1,10 @@
 import './time.css';
 import { useEffect, useState } from 'react';
-import { formatLinkTime } from '../../../engine/share/link-time';
-import { DIALOG_TEXTS, TIME_TOOL_TEXTS, useTexts } from '../../../i18n';
+import { formatLinkTime } from '../../../engine/share/link-time-format';
+import { DIALOG_TEXTS, PLAYBACK_TOOL_TEXTS, useTexts } from '../../../i18n';
 import { Button, Checkbox, Icon, IconButton, NumberField } from '../../../ui';
-import { type CommandId, commandById, useAppStore, useStore } from '../../store';
-import { commandContextOf } from '../../store/commands/command-hooks';
+import { type UiCommandId, uiCommandById, useAppState, useAppStore } from '../../store';
+import { uiCommandContextOf } from '../../store/commands/command-hooks';
 import { parseNumberInput } from '../panels/number-input';
 import { BreakpointList } from './BreakpointList';
 
@@ -22,14 +22,14 @@ export function BreakpointsPanel() {
 
 interface StepKind {
   readonly label: string;
-  readonly back: CommandId;
-  readonly forward: CommandId;
+  readonly back: UiCommandId;
+  readonly forward: UiCommandId;
   readonly disabled?: boolean;
 }
 
 function Steps() {
-  const texts = useTexts(TIME_TOOL_TEXTS).steps;
-  const server = useStore(({ view }) => (view.selection?.type === 'server' ? view.selection.id : 0));
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).steps;
+  const server = useAppState(({ view }) => (view.selection?.type === 'server' ? view.selection.id : 0));
   const stepKinds: readonly StepKind[] = [
     { label: texts.event, back: 'eventBack', forward: 'eventForward' },
     { label: texts.mark, back: 'markBack', forward: 'markForward' },
@@ -52,9 +52,9 @@ function Steps() {
 function Steppers({ label, back, forward, disabled = false }: StepKind) {
   const store = useAppStore();
   const words = useTexts();
-  const texts = useTexts(TIME_TOOL_TEXTS).steps;
-  const run = (id: CommandId) => () => commandById(id).run(commandContextOf(store));
-  const keyOf = (id: CommandId) => words.keyName(commandById(id).keys[0] ?? '');
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).steps;
+  const run = (id: UiCommandId) => () => uiCommandById(id).run(uiCommandContextOf(store));
+  const keyOf = (id: UiCommandId) => words.keyName(uiCommandById(id).keys[0] ?? '');
   return (
     <li>
       <span>{label}</span>
@@ -81,8 +81,8 @@ function Steppers({ label, back, forward, disabled = false }: StepKind) {
 
 function AutoSpeed() {
   const store = useAppStore();
-  const texts = useTexts(TIME_TOOL_TEXTS).speed;
-  const auto = useStore((state) => state.playback.auto);
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).speed;
+  const auto = useAppState((state) => state.playback.auto);
   return (
     <section className="time-tools stack">
       <h3>{texts.title}</h3>
@@ -100,9 +100,9 @@ const LEAST = 1000;
 /** Sets the loop by numbers or from the play head. */
 function LoopFields() {
   const store = useAppStore();
-  const texts = useTexts(TIME_TOOL_TEXTS).loop;
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).loop;
   const { faults } = useTexts(DIALOG_TEXTS).app;
-  const loop = useStore((state) => state.playback.loop);
+  const loop = useAppState((state) => state.playback.loop);
   const [from, setFrom] = useState('');
   const [to, setTo] = useState('');
   useEffect(() => {

@@ -1,12 +1,12 @@
 import { useEffect } from 'react';
-import { NOTICE_TEXTS, TIME_TOOL_TEXTS } from '../../../i18n';
+import { NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS } from '../../../i18n';
 import { lazyComponent } from '../../loading/lazy-component';
-import { type AppState, useAppStore, useStore } from '../../store';
+import { type AppState, useAppState, useAppStore } from '../../store';
 
 const Bar = lazyComponent<object>(
   async () => (await import('./BreakpointBar')).BreakpointBar,
   () => null,
-  [NOTICE_TEXTS, TIME_TOOL_TEXTS],
+  [NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS],
 );
 
 /** Whether playback has custom breakpoints or a loop. */
@@ -16,7 +16,7 @@ export const hasBreakpointsOrLoop = ({ playback }: AppState): boolean =>
 /** Shows the active breakpoints and loop. */
 export function LazyBreakpointBar() {
   const store = useAppStore();
-  const isOn = useStore(hasBreakpointsOrLoop);
+  const isOn = useAppState(hasBreakpointsOrLoop);
   useEffect(() => store.restoreStops(), [store]);
   return isOn ? <Bar /> : null;
 }

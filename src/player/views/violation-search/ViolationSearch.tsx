@@ -4,7 +4,7 @@ import { MILLISECOND } from '../../../engine/sim';
 import { DIALOG_TEXTS, NOTICE_TEXTS, useTexts } from '../../../i18n';
 import type { ViolatingRun } from '../../../lab';
 import { Button, Icon, TextField } from '../../../ui';
-import { type AppStore, useAppStore, useStore } from '../../store';
+import { type AppStore, useAppState, useAppStore } from '../../store';
 import { violationSentence } from '../../texts/violation-text';
 import { isSearchRunning, totalSearchMoves, type ViolationSearchState, violationSearchStore } from './search-store';
 
@@ -25,7 +25,7 @@ export interface ViolationSearchProps {
 export function ViolationSearch({ off, known, onClose }: ViolationSearchProps) {
   const store = useAppStore();
   const words = useTexts(DIALOG_TEXTS).rules.search;
-  const { id: protocol, switches } = useStore(({ session }) => session.trace.kit);
+  const { id: protocol, switches } = useAppState(({ session }) => session.trace.kit);
   const latest = useSyncExternalStore(violationSearchStore.subscribe, violationSearchStore.state);
   const searched = violationSearchStore.searched();
   const isThis = searched?.protocol === protocol && searched.off.join() === off.join();

@@ -1,9 +1,9 @@
 import { expect, test, vi } from 'vitest';
 import { findViolations } from '../../../engine/invariants/safety-monitor';
-import { createWorkerPool, sameThreadPort, type WorkerPort } from '../../../workers';
+import { createMainThreadWorkerPort, createWorkerPool, type WorkerPort } from '../../../workers';
 import { createViolationSearchStore, type ViolationSearchState, type ViolationSearchStore } from './search-store';
 
-const makePool = () => createWorkerPool(1, sameThreadPort);
+const makePool = () => createWorkerPool(1, createMainThreadWorkerPort);
 
 /** A clock that advances on each call, so that no progress report is skipped. */
 function impatientClock(): () => number {

@@ -1,6 +1,6 @@
 /** Searches for runs with a violation, one search at a time, on workers that end with it. Reports its state as data. */
 import { createStore } from 'zustand/vanilla';
-import { counterexampleLength, type GuidedSearchInput, movesPerRound, type ViolatingRun } from '../../../lab';
+import { counterexampleLength, type GuidedSearchInput, searchMovesPerRound, type ViolatingRun } from '../../../lab';
 import { createBrowserWorkerPool, JobCancelledError, type RunningJob, type WorkerPool } from '../../../workers';
 
 export type ViolationSearchState =
@@ -28,7 +28,7 @@ const roundsOf = (what: Searched): GuidedSearchInput[] =>
 
 /** How many moves a search makes if it finds nothing. */
 export const totalSearchMoves = (what: Searched): number =>
-  roundsOf(what).reduce((sum, round) => sum + movesPerRound(round), 0);
+  roundsOf(what).reduce((sum, round) => sum + searchMovesPerRound(round), 0);
 
 const PROGRESS_INTERVAL_MS = 150;
 

@@ -1,13 +1,13 @@
 import './steps.css';
 import { useMemo } from 'react';
 import { EXPLANATION_TEXTS, formatInstant, NOTICE_TEXTS, useTexts } from '../../../i18n';
-import { fitText } from '../../../ui';
+import { markOverflowingTextRef } from '../../../ui';
 import { useNarrator } from '../../explain/load-narrator';
 import type { NarratedEvent } from '../../explain/narrator-types';
 import { useExplanation } from '../../explain/useExplanation';
 import { useSelectedMessage } from '../../hooks/useSelectedMessage';
 import { lazyComponent } from '../../loading/lazy-component';
-import { recordingMistakes, useAppStore, useSettledValue, useStore, violationsOf } from '../../store';
+import { recordingMistakes, useAppState, useAppStore, useThrottledSnapshot, violationsOf } from '../../store';
 
 export interface ExplanationPaneProps {
   /** Only the sentence and, if there is room, its reference to the paper. */
@@ -39,12 +39,12 @@ function useWrongInstant(): number | null {
     },
     [store],
   );
-  return useSettledValue(snapshot);
+  return useThrottledSnapshot(snapshot);
 }
 
 /** What the selected message says, and why it was sent; null if there is none. */
 function useMessageTold(): Pick<NarratedEvent, 'question' | 'why'> | null {
-  const trace = useStore(({ session }) => session.trace);
+  const trace = useAppState(({ session }) => session.trace);
   const teller = useNarrator();
   const sent = useSelectedMessage();
   return useMemo(() => sent && teller.message(trace, sent), [trace, teller, sent]);
@@ -55,7 +55,7 @@ export function ExplanationPane({ brief = false, asks = false, invites = null, l
   const store = useAppStore();
   const texts = useTexts();
   const words = useTexts(EXPLANATION_TEXTS).pane;
-  const server = useStore(({ view }) => (view.selection?.type === 'server' ? view.selection.id : null));
+  const server = useAppState(({ view }) => (view.selection?.type === 'server' ? view.selection.id : null));
   const latest = useExplanation(server);
   const message = useMessageTold();
   // A selected message is explained instead of the latest event.
@@ -65,7 +65,7 @@ export function ExplanationPane({ brief = false, asks = false, invites = null, l
   const section = explanation?.section == null ? null : texts.citation(explanation.section);
   const hasHead = asks || invites !== null;
   const isAsking = asks && invites === null;
-  const trails = useStore(({ playback }) => leads && !isAsking && !playback.playing);
+  const trails = useAppState(({ playback }) => leads && !isAsking && !playback.playing);
   const more =
     explanation === null ? null : (
       <button type="button" className="why__more" aria-haspopup="dialog" onClick={() => store.showPanel('why')}>
@@ -83,7 +83,7 @@ export function ExplanationPane({ brief = false, asks = false, invites = null, l
             {isAsking ? more : null}
           </div>
         ) : null}
-        <p ref={fitText} className="why__sentence">
+        <p ref={markOverflowingTextRef} className="why__sentence">
           {message === null || isAsking ? null : <b>{words.before(question)}</b>}
           {sentence}
           {hasHead && section !== null ? (

@@ -1,16 +1,16 @@
 import { useCallback } from 'react';
-import type { Frame } from '../../../engine/trace/frame';
-import { transitionAt } from '../../../engine/trace/history';
+import type { Frame } from '../../../engine/trace/frame-types';
+import { transitionAt } from '../../../engine/trace/trace-operations';
 import { EXPLANATION_TEXTS, useTexts } from '../../../i18n';
 import { type LazyPlaceholder, lazyComponent } from '../../loading/lazy-component';
-import { useFrame, useStore } from '../../store';
+import { useAppState, useFrameSelector } from '../../store';
 import type { ExplanationPaneProps } from './ExplanationPane';
 
 const Box: LazyPlaceholder<ExplanationPaneProps> = ({ brief = false, asks = false, children }) => {
   const texts = useTexts();
-  const trace = useStore(({ session }) => session.trace);
+  const trace = useAppState(({ session }) => session.trace);
   // Before the first event, the text is fixed and the explanations need not be loaded.
-  const isQuiet = useFrame(
+  const isQuiet = useFrameSelector(
     useCallback(({ time }: Frame) => !asks && transitionAt(trace, time) === null, [asks, trace]),
   );
   return (

@@ -1,8 +1,8 @@
 import './terms.css';
 import { type ReactNode, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { useLazyLocalized, useTexts } from '../../../i18n';
-import { GLOSSARY_TEXTS, type GlossaryTermId } from '../../../i18n/question-texts';
+import { useLocalizedResource, useTexts } from '../../../i18n';
+import { GLOSSARY_TEXTS, type GlossaryTermId } from '../../../i18n/faq-text-loaders';
 import { GLOSSARY_TERMS } from '../../../lessons/questions/glossary';
 import { chapterAddress } from '../../../player/route';
 import { positionBesideAnchor } from '../../../ui/place-menu';
@@ -18,7 +18,7 @@ export function GlossaryText({ children }: { readonly children: string }) {
  * them anew each time, and a screen reader would repeat the sentence.
  */
 export function useGlossaryTerms(pieces: readonly string[]): readonly ReactNode[] {
-  const terms = useLazyLocalized(GLOSSARY_TEXTS).here;
+  const terms = useLocalizedResource(GLOSSARY_TEXTS).here;
   if (terms === undefined) return pieces.map((piece) => piece || null);
   return markGlossaryTerms(pieces, terms).map((piece) =>
     piece.map((part, i) =>
@@ -105,7 +105,7 @@ interface CardProps {
 /** What the word means, with a link to the run that shows it. */
 function Card({ id, anchor, isPressed, onStay, onLeave, onClose }: CardProps) {
   const { pages } = useTexts();
-  const words = useLazyLocalized(GLOSSARY_TEXTS).here?.[id];
+  const words = useLocalizedResource(GLOSSARY_TEXTS).here?.[id];
   const card = useRef<HTMLDivElement>(null);
   const name = useId();
   useLayoutEffect(() => {

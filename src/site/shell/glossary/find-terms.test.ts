@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { GLOSSARY_TEXTS } from '../../../i18n/question-texts';
+import { GLOSSARY_TEXTS } from '../../../i18n/faq-text-loaders';
 import { GLOSSARY_TERMS } from '../../../lessons/questions/glossary';
-import { openQuestionMoment } from '../../../lessons/questions/open-moment';
+import { loadFaqIllustration } from '../../../lessons/questions/load-faq-illustration';
 import { markGlossaryTerms } from './find-terms';
 
 const [en, zh] = await Promise.all(['en', 'zh-CN'].map((language) => GLOSSARY_TEXTS.load(language)));
@@ -46,5 +46,5 @@ test('a term keeps the marks beside it on its line', () => {
 
 test('every term has a sentence and a cue that shows it', async () => {
   expect(Object.keys(GLOSSARY_TERMS).sort()).toEqual(Object.keys(en).sort());
-  for (const cue of Object.values(GLOSSARY_TERMS)) expect((await openQuestionMoment(cue)).stop.cue.id).toBe(cue.cue);
+  for (const cue of Object.values(GLOSSARY_TERMS)) expect((await loadFaqIllustration(cue)).stop.cue.id).toBe(cue.cue);
 });

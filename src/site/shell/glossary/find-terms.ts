@@ -1,5 +1,5 @@
 /** Finds glossary terms in sentences. */
-import type { GlossaryTermId, GlossaryTexts } from '../../../i18n/question-texts';
+import type { GlossaryTermId, GlossaryTexts } from '../../../i18n/faq-text-loaders';
 
 export interface GlossaryMatch {
   readonly term: GlossaryTermId;

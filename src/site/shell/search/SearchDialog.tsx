@@ -1,10 +1,16 @@
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
-import { createLazyCache, LANGUAGES, useLazyLocalized, useTexts } from '../../../i18n';
-import { SEARCH_TEXTS } from '../../../i18n/search-texts';
-import { useSandbox } from '../../../player/hooks/useSandbox';
+import { createLazyCache, LANGUAGES, useLocalizedResource, useTexts } from '../../../i18n';
+import { SEARCH_TEXTS } from '../../../i18n/search-text-loader';
+import { useSandboxContext } from '../../../player/hooks/useSandboxContext';
 import type { PageId } from '../../../player/route';
-import { type CommandContext, type CommandId, commandById, uiCommandLabel, useAppStore } from '../../../player/store';
-import { commandContextOf } from '../../../player/store/commands/command-hooks';
+import {
+  type UiCommandContext,
+  type UiCommandId,
+  uiCommandById,
+  uiCommandLabel,
+  useAppStore,
+} from '../../../player/store';
+import { uiCommandContextOf } from '../../../player/store/commands/command-hooks';
 import { Dialog, Icon, IconButton } from '../../../ui';
 import { loadSearchDocuments, type SearchDocument } from './search-documents';
 import { createSearchIndex, type SearchIndex } from './search-index';
@@ -44,18 +50,18 @@ export function SearchDialog({ page, onClose }: SearchDialogProps) {
   const texts = useTexts(SEARCH_TEXTS);
   const { app } = useTexts();
   const own = useAppStore();
-  const sandbox = useSandbox();
+  const sandbox = useSandboxContext();
   const id = useId();
   const list = useRef<HTMLDivElement>(null);
   const [query, setQuery] = useState('');
   const [at, setAt] = useState(0);
   /** Enter was pressed before the texts had arrived. */
   const [isEntered, setEntered] = useState(false);
-  const { here: library, failed } = useLazyLocalized(LIBRARY);
+  const { here: library, failed } = useLocalizedResource(LIBRARY);
   const isSandbox = page === 'play';
   const found = library === undefined ? [] : resultsOf(library, query, isSandbox);
   const isEnabled = ({ kind, id }: SearchDocument) =>
-    kind !== 'command' || !isSandbox || commandById(id as CommandId).enabled(commandContextOf(own));
+    kind !== 'command' || !isSandbox || uiCommandById(id as UiCommandId).enabled(uiCommandContextOf(own));
   const choose = (index: number) => {
     const chosen = found[index];
     if (chosen === undefined || !isEnabled(chosen)) return;
@@ -66,7 +72,7 @@ export function SearchDialog({ page, onClose }: SearchDialogProps) {
     }
     const store = isSandbox ? own : sandbox();
     if (!isSandbox) window.location.hash = '#play';
-    commandById(chosen.id as CommandId).run(commandContextOf(store));
+    uiCommandById(chosen.id as UiCommandId).run(uiCommandContextOf(store));
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.nativeEvent.isComposing) return;
@@ -128,7 +134,7 @@ export function SearchDialog({ page, onClose }: SearchDialogProps) {
             >
               <Result
                 document={document}
-                context={isSandbox ? commandContextOf(own) : null}
+                context={isSandbox ? uiCommandContextOf(own) : null}
                 kind={texts.kinds[document.kind]}
               />
             </div>
@@ -159,13 +165,13 @@ interface ResultProps {
   /** What the document is. */
   readonly kind: string;
   /** For what a command would do now; null outside the sandbox. */
-  readonly context: CommandContext | null;
+  readonly context: UiCommandContext | null;
 }
 
 /** Answers are long enough to be read in the list. */
 function Result({ document: { id, kind: type, title, text }, kind, context }: ResultProps) {
   const texts = useTexts();
-  const command = type === 'command' ? commandById(id as CommandId) : null;
+  const command = type === 'command' ? uiCommandById(id as UiCommandId) : null;
   return (
     <>
       <span className="search__title">
@@ -190,4 +196,4 @@ function resultsOf({ documents, index }: Library, query: string, isSandbox: bool
 
 /** Commands that need a server, a message or an instant are only offered in the sandbox. */
 const isForAll = ({ kind, id }: SearchDocument): boolean =>
-  kind !== 'command' || ['view', 'run', 'client', 'network'].includes(commandById(id as CommandId).group);
+  kind !== 'command' || ['view', 'run', 'client', 'network'].includes(uiCommandById(id as UiCommandId).group);

@@ -1,13 +1,13 @@
 import './search.css';
 import { useEffect } from 'react';
 import { useTexts } from '../../../i18n';
-import { SEARCH_TEXTS } from '../../../i18n/search-texts';
+import { SEARCH_TEXTS } from '../../../i18n/search-text-loader';
 import { usePageLayout } from '../../../player/layout/layout-hooks';
 import { isSearchShortcut } from '../../../player/loading/KeyPressBuffer';
 import { lazyComponent } from '../../../player/loading/lazy-component';
 import { OverlayFallback } from '../../../player/loading/OverlayFallback';
 import type { PageId } from '../../../player/route';
-import { useAppStore, useStore } from '../../../player/store';
+import { useAppState, useAppStore } from '../../../player/store';
 import { Icon } from '../../../ui';
 import type { SearchDialogProps } from './SearchDialog';
 
@@ -17,7 +17,7 @@ export function SearchField({ page }: { readonly page: PageId }) {
   const texts = useTexts();
   // The header of the sandbox is full, and phones have no such keys.
   const isShort = usePageLayout().form !== 'wide' || page === 'play';
-  const isOpen = useStore((state) => state.view.panel === 'palette');
+  const isOpen = useAppState((state) => state.view.panel === 'palette');
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
       if (!isSearchShortcut(event)) return;

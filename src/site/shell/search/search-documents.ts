@@ -1,5 +1,5 @@
 /** Everything that the search finds, in one language. */
-import { BUILT_IN_PROTOCOLS } from '../../../engine/protocols/protocol-registry';
+import { BUILT_IN_PROTOCOL_IDS } from '../../../engine/protocols/protocol-registry';
 import { qualifiedScenarioName } from '../../../engine/protocols/scenario-name';
 import {
   CHALLENGE_LIST_TEXTS,
@@ -12,18 +12,18 @@ import {
   loadTexts,
   SCENARIO_TEXTS,
   USER_FUNCTION_TEXTS,
-  withProtocolWording,
+  withProtocolTextOverrides,
 } from '../../../i18n';
-import { GLOSSARY_TEXTS, loadFaqTexts } from '../../../i18n/question-texts';
-import { SEARCH_TEXTS } from '../../../i18n/search-texts';
-import { LEVEL_IDS } from '../../../lessons/levels/ids';
+import { GLOSSARY_TEXTS, loadFaqTexts } from '../../../i18n/faq-text-loaders';
+import { SEARCH_TEXTS } from '../../../i18n/search-text-loader';
+import { LEVEL_IDS } from '../../../lessons/levels/level-ids';
 import { FAQ_TOPICS } from '../../../lessons/questions';
 import { GLOSSARY_TERMS } from '../../../lessons/questions/glossary';
-import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../../picture/texts/protocol-wording';
+import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../../picture/texts/protocol-text-adapter';
 import { chapterAddress, levelAddress, scenarioAddress } from '../../../player/route';
-import { COMMAND_REGISTRY, type CommandId, type CommandTexts } from '../../../player/store';
-import { SYLLABUS } from '../../../player/texts/syllabus';
-import { exerciseChallengeId, FUNCTION_EXERCISES } from '../../../user-code/rules/exercises';
+import { UI_COMMAND_REGISTRY, type UiCommandId, type UiCommandTexts } from '../../../player/store';
+import { CHAPTER_SYLLABUS } from '../../../player/texts/syllabus';
+import { exerciseChallengeId, USER_FUNCTION_EXERCISES } from '../../../user-code/rules/exercises';
 
 export type SearchDocumentKind =
   | 'term'
@@ -72,7 +72,7 @@ const SHORT_NAMES: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Commands that only make sense as a key press, or that open the search. */
-const HIDDEN: readonly CommandId[] = ['palette', 'close'];
+const HIDDEN: readonly UiCommandId[] = ['palette', 'close'];
 
 /** Rejects if any of the texts cannot be fetched. */
 export async function loadSearchDocuments(language: Language): Promise<readonly SearchDocument[]> {
@@ -125,13 +125,13 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
     ...Object.entries(questions).map(([id, { ask, answer, also }]) =>
       made('question', id, `#question=${id}`, ask, answer, also.split(', ')),
     ),
-    ...SYLLABUS.map(({ id }) =>
+    ...CHAPTER_SYLLABUS.map(({ id }) =>
       made('chapter', id, `#story=${id}`, chapters[id].title, chapters[id].about, SHORT_NAMES[id]),
     ),
-    ...BUILT_IN_PROTOCOLS.flatMap((protocol) => {
+    ...BUILT_IN_PROTOCOL_IDS.flatMap((protocol) => {
       const words = speak(texts, protocol);
-      const titles: Titles = withProtocolWording(words, SCENARIO_TEXTS, names);
-      const { scenarios, switches } = withProtocolWording(words, DIALOG_TEXTS, more);
+      const titles: Titles = withProtocolTextOverrides(words, SCENARIO_TEXTS, names);
+      const { scenarios, switches } = withProtocolTextOverrides(words, DIALOG_TEXTS, more);
       const said = (text: string) => (words.own === undefined ? text : `${words.own.name} · ${text}`);
       return scenariosOf(protocol).map(({ id, rule }) => {
         const address = scenarioAddress(id);
@@ -144,7 +144,7 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
       made('challenge', id, `#challenge=${id}`, title, ''),
     ),
     ...LEVEL_IDS.map((id) => made('challenge', `server-${id}`, levelAddress(id), levels.titles[id], levels.title)),
-    ...FUNCTION_EXERCISES.map(({ id }) =>
+    ...USER_FUNCTION_EXERCISES.map(({ id }) =>
       made('challenge', exerciseChallengeId(id), `#write=${id}`, written.exercises[id].title, written.title),
     ),
     ...Object.entries(lab.experiments as Described).map(([id, { title, about }]) =>
@@ -153,8 +153,8 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
     ...Object.entries(search.pages).map(([id, { title, text, also }]) =>
       made('page', id, `#${id}`, title, text, also.split(', ')),
     ),
-    ...COMMAND_REGISTRY.filter(({ id }) => !HIDDEN.includes(id)).map(({ id, group }) => {
-      const { label, states, also }: CommandTexts = texts.actions[id];
+    ...UI_COMMAND_REGISTRY.filter(({ id }) => !HIDDEN.includes(id)).map(({ id, group }) => {
+      const { label, states, also }: UiCommandTexts = texts.actions[id];
       return made('command', id, null, label, `${hints[id]} ${texts.groups[group]}`, [
         ...(states ?? []),
         ...(also ?? []),

@@ -4,4 +4,4 @@ import go from './trace.go?raw';
 import python from './trace.py?raw';
 import rust from './trace.rs?raw';
 
-export const RECORDER_SOURCES = { Python: python, Go: go, Rust: rust, Java: java } as const;
+export const TRACE_RECORDER_SOURCE_CODE = { Python: python, Go: go, Rust: rust, Java: java } as const;

@@ -1,0 +1,153 @@
+/**
+ * Builds the npm package: `lib/` has the modules, their types, and the command. Everything is bundled, so it has no
+ * dependencies.
+ */
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join, resolve } from 'node:path';
+import { build, type InlineConfig } from 'vite';
+import { treeshakeOptions } from './build-options.ts';
+
+const FOLDER = 'lib';
+
+/** The modules, by their names in the `exports` of `package.json`. */
+const MODULES: Readonly<Record<string, string>> = {
+  index: 'src/index.ts',
+  react: 'src/embed/react/react.tsx',
+  element: 'src/embed/element/npm-element-entry.ts',
+};
+
+const COMMON: InlineConfig = { configFile: false, logLevel: 'error', publicDir: false };
+
+export async function main(): Promise<number> {
+  rmSync(FOLDER, { recursive: true, force: true });
+  await build({
+    ...COMMON,
+    build: {
+      outDir: FOLDER,
+      target: 'es2022',
+      lib: { entry: MODULES, formats: ['cjs'], fileName: (_, name) => `${name}.cjs` },
+      rolldownOptions: { external: REACT },
+    },
+  });
+  // One build for the library and the CLI, so that they share the engine's chunks.
+  await build({
+    ...COMMON,
+    ssr: { noExternal: true, external: ['@redis/client'], resolve: { conditions: ['module', 'browser'] } },
+    build: {
+      ssr: true,
+      outDir: FOLDER,
+      emptyOutDir: false,
+      target: 'es2022',
+      minify: true,
+      rolldownOptions: {
+        input: { ...MODULES, 'cli/raftarium': 'src/cli/bin.ts' },
+        // The CLI needs the titles of chapters, but not their scripts.
+        external: [REACT, /^\.\/scripts\//],
+        preserveEntrySignatures: 'strict',
+        // Drops React from the CLI: the text modules that it imports also create contexts and caches.
+        treeshake: {
+          ...treeshakeOptions,
+          manualPureFunctions: [...treeshakeOptions.manualPureFunctions, 'createLazyCache', 'createContext'],
+          moduleSideEffects: [{ external: true, sideEffects: false }],
+        },
+        output: { entryFileNames: '[name].js', chunkFileNames: 'parts/[name].js', codeSplitting: { groups: GROUPS } },
+      },
+    },
+  });
+  writeFileSync(join(FOLDER, 'licences.txt'), licences());
+  return writeTypes();
+}
+
+/** A peer dependency of the component, so it is not bundled. */
+const REACT = /^react(\/|$)/;
+
+/** The libraries bundled into `dist/` or `lib/`. */
+const BUNDLED = [
+  'codemirror',
+  '@codemirror/lang-javascript',
+  'd3',
+  'fflate',
+  'framer-motion',
+  'minisearch',
+  'open',
+  'preact',
+  'react',
+  'react-dom',
+  'uqr',
+  'zustand',
+];
+
+/** The licences of these libraries, of their dependencies, and of the fonts. */
+function licences(): string {
+  const namesOf = new Map([[readFileSync('src/ui/fonts/OFL.txt', 'utf8').trim(), ['Fonts']]]);
+  const found = new Set(BUNDLED);
+  for (const name of found) {
+    const folder = join('node_modules', name);
+    const { dependencies = {} } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+    for (const other of Object.keys(dependencies)) found.add(other);
+    const file = readdirSync(folder).find((file) => /^licen[cs]e/i.test(file));
+    const text = file === undefined ? `See the package ${name}.` : readFileSync(join(folder, file), 'utf8').trim();
+    namesOf.set(text, [...(namesOf.get(text) ?? []), name]);
+  }
+  return [...namesOf].map(([text, names]) => `${names.join(', ')}\n\n${text}\n`).join(`\n${'-'.repeat(80)}\n\n`);
+}
+
+/**
+ * Files with what they import: what the component and the element share, the engine, what it loads later, and what
+ * commands share. Worker threads load a second copy of the file with `node-worker-pool.ts`.
+ */
+const GROUPS = [
+  {
+    name: 'embed',
+    test: /\/src\/(embed\/protocol\/embed-client|engine\/(share\/embed-size|spelling-suggestions)|i18n\/\w+\/embed\/element)\.ts$/,
+    priority: 4,
+  },
+  { name: 'engine', test: /\/src\/index\.ts$/, priority: 3 },
+  { name: 'protocols', test: /\/src\/engine\/(protocols|invariants)\//, priority: 2 },
+  { name: 'texts', test: /\/src\/(i18n|lessons)\//, priority: 1 },
+  { name: 'commands', test: /\/src\/(engine|diagnose|lab|user-code|workers|cli\/node-worker-pool)/ },
+];
+
+/** Writes the type declarations. They are those of CommonJS, which `import` takes, too. */
+function writeTypes(): number {
+  const made = mkdtempSync(join(tmpdir(), 'raftarium-types-'));
+  try {
+    const command = ['node_modules/typescript/bin/tsc', '-p', 'src/tsconfig.package.json', '--outDir', made];
+    const { status } = spawnSync(process.execPath, command, { stdio: ['ignore', 'inherit', 'inherit'] });
+    if (status !== 0) return 1;
+    for (const [name, source] of Object.entries(MODULES)) {
+      const entry = source.replace(/^src\/|\.tsx?$/g, '');
+      copyTypes(made, entry);
+      for (const ending of ['.d.ts', '.d.cts']) {
+        writeFileSync(join(FOLDER, name + ending), `export * from './types/${entry}.cjs';\n`);
+      }
+    }
+  } finally {
+    rmSync(made, { recursive: true });
+  }
+  return 0;
+}
+
+/** Copies the types of a module and its imports. Node needs complete file names. */
+function copyTypes(made: string, entry: string): void {
+  const reached = new Set([entry]);
+  for (const path of reached) {
+    const text = readFileSync(join(made, `${path}.d.ts`), 'utf8');
+    const full = (name: string) => {
+      const target = join(dirname(path), name).replaceAll('\\', '/');
+      const isFile = existsSync(join(made, `${target}.d.ts`));
+      reached.add(isFile ? target : `${target}/index`);
+      return isFile ? name : `${name.replace(/\/$/, '')}/index`;
+    };
+    const file = resolve(FOLDER, 'types', `${path}.d.cts`);
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(
+      file,
+      text.replace(/(from |import\()(['"])(\.[^'"]*)\2/g, (_, before, quote, name) => {
+        return `${before}${quote}${full(name)}.cjs${quote}`;
+      }),
+    );
+  }
+}

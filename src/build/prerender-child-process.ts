@@ -1,0 +1,115 @@
+/** Renders the first picture of pages as HTML. It runs in a process of its own, because it has the globals of a browser. */
+import { builtinEnvironments } from 'vitest/runtime';
+import type { Run } from '../engine/sim';
+import { frameAt } from '../engine/trace/frame-at';
+import type { ServerView } from '../engine/trace/frame-types';
+import { createTrace } from '../engine/trace/trace-operations';
+import { LANGUAGES, languageFolder } from '../i18n/language';
+import { CHAPTERS } from '../lessons/chapters/catalogue';
+import { SCENARIO_PLANS } from '../lessons/protocols';
+import { FAQ_QUESTIONS } from '../lessons/questions';
+import { listedScenariosOf } from '../lessons/scenario-registry';
+import { SCENARIOS } from '../lessons/scenarios';
+import type { Size } from '../picture/scene/geometry';
+import { chapterNeedsCompactLayout } from '../player/chapter/chapter-cache';
+import type { PrerenderedEmbeds } from '../player/loading/prerendered';
+import { parseRoute } from '../player/route';
+
+const WINDOWS = { narrow: { width: 390, height: 844 }, wide: { width: 1280, height: 800 } };
+
+/** How large the stage is in these windows, by page. */
+const STAGES: Readonly<Record<keyof typeof WINDOWS, Readonly<Record<string, Size>>>> = {
+  narrow: {
+    home: { width: 390, height: 296 },
+    story: { width: 390, height: 328 },
+    questions: { width: 350, height: 312 },
+    play: { width: 390, height: 300 },
+  },
+  wide: { home: { width: 672, height: 515 } },
+};
+
+/** The height of the stage on a phone in chapters with many servers, as `chapter.css` sets it. */
+const CROWDED = { logs: 414, ring: 304, ringWithClient: 234 };
+
+async function stageAt(address: string, form: keyof typeof WINDOWS): Promise<Size> {
+  const entry = CHAPTERS.find(({ id }) => address === `#story=${id}`);
+  const chapter = (await entry?.load())?.chapter;
+  if (chapter?.logs && chapterNeedsCompactLayout(chapter)) {
+    const ring = chapter.client ? CROWDED.ringWithClient : CROWDED.ring;
+    return { width: WINDOWS.narrow.width, height: chapter.stage === 'logs' ? CROWDED.logs : ring };
+  }
+  return STAGES[form][parseRoute(address)?.page ?? 'home'];
+}
+
+/** Links that people share. Prerendered for phones, where scripts load slowly. */
+const DEEP_LINKS = [
+  ...CHAPTERS.map(({ id }) => `#story=${id}`),
+  ...FAQ_QUESTIONS.map(({ id }) => `#question=${id}`),
+  ...SCENARIOS.map(({ id }) => `#scenario=${id}`),
+  ...Object.keys(SCENARIO_PLANS).flatMap((protocol) => [
+    `#protocol=${protocol}`,
+    ...listedScenariosOf(protocol).map(({ id }) => `#scenario=${id}`),
+  ]),
+];
+
+/** How a page looks at first. */
+interface PrerenderedPage {
+  readonly address: string;
+  readonly language: string;
+  readonly form: keyof typeof WINDOWS;
+  readonly html: string;
+}
+
+export interface PrerenderedPages {
+  readonly pages: readonly PrerenderedPage[];
+  readonly embeds: PrerenderedEmbeds;
+}
+
+/** The cluster sizes of most scenarios. */
+const PRERENDERED_SIZES = [3, 4, 5];
+const STAGE_OF_EMBED = { width: 390, height: 256 };
+
+async function renderEmbeds(language: string): Promise<PrerenderedEmbeds> {
+  const { prerenderEmbedHtml } = await import('./prerender-to-html');
+  const html: Record<number, string> = {};
+  for (const servers of PRERENDERED_SIZES) {
+    html[servers] = await prerenderEmbedHtml(`servers=${servers}&lang=${language}`, STAGE_OF_EMBED);
+  }
+  const fresh = SCENARIOS.filter(({ run }) => PRERENDERED_SIZES.includes(run.config.servers) && looksNew(run));
+  return {
+    html: { [language]: html },
+    scenarios: Object.fromEntries(fresh.map(({ id, run }) => [id, run.config.servers])),
+  };
+}
+
+/** Whether the run's first frame looks like a new cluster, so that the prerendered one can stand in. */
+function looksNew(run: Run): boolean {
+  const { servers, network, options } = frameAt(createTrace(run), 0);
+  const isNew = ({ status, term, log, membership }: ServerView) =>
+    status === 'up' && term === 0 && log.index === 0 && membership === 'voter';
+  return servers.every(isNew) && !network.cuts.some(Boolean) && options.off.length === 0;
+}
+
+/** Prints them as JSON, in the language of a folder in `src/i18n`. */
+export async function main([folder, deepLinks]: readonly string[]): Promise<number> {
+  const language = LANGUAGES.find((one) => languageFolder(one) === folder) ?? LANGUAGES[0];
+  const pages: PrerenderedPage[] = [];
+  const addresses = { narrow: ['#home', '#play', ...(deepLinks ? DEEP_LINKS : [])], wide: ['#home'] };
+  let embeds: PrerenderedEmbeds | undefined;
+  for (const form of ['narrow', 'wide'] as const) {
+    const happyDOM = { url: 'https://localhost/', ...WINDOWS[form] };
+    const { teardown } = await builtinEnvironments['happy-dom'].setup(globalThis, { happyDOM });
+    // A fresh cluster is the same in each build.
+    globalThis.crypto.getRandomValues = (numbers) => numbers;
+    const { prerenderPageHtml } = await import('./prerender-to-html');
+    for (const address of addresses[form]) {
+      const stage = await stageAt(address, form);
+      const html = await prerenderPageHtml(address, language, stage);
+      pages.push({ address, language, form, html });
+    }
+    if (form === 'narrow') embeds = await renderEmbeds(language);
+    await teardown(globalThis);
+  }
+  process.stdout.write(JSON.stringify({ pages, embeds }));
+  return 0;
+}

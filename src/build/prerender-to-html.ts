@@ -1,0 +1,152 @@
+/** Renders the page with the React components that readers get, and simplifies the result. */
+import { act, createElement } from 'react';
+import { createRoot } from 'react-dom/client';
+import { startEmbed } from '../embed/frame/start-embed';
+import type { Size } from '../picture/scene/geometry';
+import { layoutClassNames, pageLayoutFor } from '../player/layout/window-layout';
+import { App, preloadApp } from '../site';
+
+/** A page that has not changed for this long is ready. */
+const SETTLE_MS = 10;
+
+// Within `act`, React shows what has loaded at once. Otherwise it keeps each fallback for 300 ms.
+Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
+
+/** happy-dom has no layout, so every element reports the size of the stage. */
+function setSizes({ width, height }: Size): void {
+  const sizes = { clientWidth: width, clientHeight: height };
+  for (const [name, value] of Object.entries(sizes)) {
+    Object.defineProperty(HTMLElement.prototype, name, { configurable: true, get: () => value });
+  }
+}
+
+const frames = new Set<number>();
+
+/** Animation frames with a timestamp of 0: nothing moves, but pending seeks complete. */
+function runFrames(): void {
+  globalThis.requestAnimationFrame = (draw) => {
+    const id = Number(setTimeout(draw, 0, 0));
+    frames.add(id);
+    return id;
+  };
+  globalThis.cancelAnimationFrame = clearTimeout;
+}
+
+/** Otherwise the clusters of unmounted pages would keep running and change the URL. */
+function endFrames(): void {
+  for (const id of frames) clearTimeout(id);
+  frames.clear();
+}
+
+/** Sets the address and blocks later changes, or the page would react to its own `replaceState`. */
+function setAddress(address: string): void {
+  History.prototype.replaceState.call(window.history, null, '', address);
+  window.history.replaceState = () => undefined;
+}
+
+function emptyRoot(): HTMLElement {
+  const root = document.createElement('div');
+  document.body.replaceChildren(root);
+  return root;
+}
+
+/** The simplified HTML of what is in an element, as soon as it no longer changes. */
+async function settled(root: HTMLElement): Promise<HTMLElement> {
+  for (let before = ''; ; ) {
+    await act(() => new Promise((done) => setTimeout(done, SETTLE_MS)));
+    const now = root.innerHTML;
+    if (now === before && root.textContent !== '' && root.querySelector('[aria-busy=true]') === null) break;
+    before = now;
+  }
+  endFrames();
+  const drawn = root.cloneNode(true) as HTMLElement;
+  simplify(drawn);
+  return drawn;
+}
+
+const written = (drawn: HTMLElement): string =>
+  drawn.innerHTML.replace(/\d+\.\d{2,}/g, (number) => String(Math.round(Number(number) * 10) / 10));
+
+/** The HTML of the page at this address. */
+export async function prerenderPageHtml(hash: string, language: string, stage: Size): Promise<string> {
+  setSizes(stage);
+  runFrames();
+  document.head.innerHTML = `<meta name="language" content="${language}" />`;
+  setAddress(hash);
+  const root = emptyRoot();
+  const page = createRoot(root);
+  await act(async () => page.render(createElement(App, await preloadApp())));
+  const drawn = await settled(root);
+  await act(async () => page.unmount());
+  return written(drawn);
+}
+
+/**
+ * The HTML of an embed with a new cluster. Its policy forbids styles in the HTML, so they are in `data-style`.
+ *
+ * @param options as in the address of an embed
+ */
+export async function prerenderEmbedHtml(options: string, stage: Size): Promise<string> {
+  setSizes(stage);
+  runFrames();
+  setAddress(`embed.html?${options}`);
+  const root = emptyRoot();
+  await act(() => startEmbed(root));
+  const drawn = await settled(root);
+  for (const element of drawn.querySelectorAll('[style]')) {
+    element.setAttribute('data-style', element.getAttribute('style') ?? '');
+    element.removeAttribute('style');
+  }
+  return written(drawn);
+}
+
+/** What cannot be seen, needs a script, or is below the first screen. */
+const REMOVED_SELECTORS = [
+  '.unseen, .skip, .newer, .probe, canvas, .stage-elsewhere, .hit, .arcs, g:empty, [display=none], [visibility=hidden]',
+  '.log-pane, .client, .question__client, .question__more, .embed__logs > *, .embed__track *',
+  // Narrow frames have no room for these.
+  '.embed__menus, .embed__open-text, .embed__address',
+].join();
+const NEEDLESS = [
+  'id',
+  'role',
+  'tabindex',
+  'title',
+  'target',
+  'rel',
+  'aria-label',
+  'aria-hidden',
+  'aria-live',
+  'aria-haspopup',
+  'aria-expanded',
+  'aria-valuemin',
+  'aria-valuemax',
+  'aria-valuenow',
+  'aria-valuetext',
+  'data-tip',
+  'data-cover',
+  'data-label',
+  'data-live',
+  'data-server',
+  'type',
+];
+
+function simplify(drawn: HTMLElement): void {
+  for (const element of drawn.querySelectorAll(REMOVED_SELECTORS)) element.remove();
+  // Shapes refer to these by their id.
+  for (const element of drawn.querySelectorAll(':not(clipPath)')) {
+    for (const name of NEEDLESS) element.removeAttribute(name);
+  }
+  // The window may be larger or smaller than the one that this was drawn for.
+  for (const stage of drawn.querySelectorAll('.stage-svg, .stage-words')) {
+    stage.setAttribute('width', '100%');
+    stage.setAttribute('height', '100%');
+  }
+  for (const page of drawn.querySelectorAll('[class*="--tight"]')) {
+    const name = /(\w+)--tight/.exec(page.className)?.[1] ?? '';
+    // Removes the layout classes, which `show-prerendered.ts` sets for the real window. Other classes stay.
+    const { innerWidth, innerHeight } = window;
+    page.classList.remove(...layoutClassNames(pageLayoutFor(innerWidth, innerHeight), name).split(' '));
+    page.setAttribute('data-page', name);
+  }
+}

@@ -1,0 +1,143 @@
+/** Static HTML pages for search engines: each question with its answer, in every language. */
+
+import { cspMetaTag } from '../embed/frame/loader/content-security-policy';
+import { escapeHtml } from '../engine/share/text-encoding';
+import { LANGUAGES, type Language, LINK_PREVIEW_TEXTS, languageInfo, languageSuffix } from '../i18n';
+import { FAQ_LIST_TEXTS, loadFaqTexts } from '../i18n/faq-text-loaders';
+import { FAQ_TOPICS } from '../lessons/questions';
+import type { FaqQuestion } from '../lessons/questions/faq-types';
+import { loadLinkTitles } from '../player/texts/link-titles';
+import { STATIC_PAGE_CSP } from './content-security-policy';
+import {
+  type BuildOutputFile,
+  canonicalLink,
+  hreflangLinks,
+  PREVIEW_IMAGE_SIZE,
+  socialCardTags,
+} from './html-meta-tags';
+
+const QUESTIONS = FAQ_TOPICS.flatMap(({ questions }) => questions);
+
+/** Top-level await: Vite closes its module runner after the import, so later dynamic imports fail. */
+const TEXTS_BY_LANGUAGE = await Promise.all(
+  LANGUAGES.map(async (language) => ({
+    language,
+    contents: await FAQ_LIST_TEXTS.load(language),
+    words: await loadFaqTexts(
+      language,
+      FAQ_TOPICS.map(({ id }) => id),
+    ),
+    previews: await LINK_PREVIEW_TEXTS.load(language),
+    next: new Map(
+      await Promise.all(QUESTIONS.map(async ({ id, next }) => [id, await loadLinkTitles(language, next)] as const)),
+    ),
+  })),
+);
+
+type Texts = (typeof TEXTS_BY_LANGUAGE)[number];
+
+const pathOf = (id: string, language: Language) => `q/${id}${languageSuffix(language)}.html`;
+
+/** @param root the address of the site with a slash at its end, or null */
+export function staticFaqPages(root: string | null, pictures: ReadonlySet<string>): BuildOutputFile[] {
+  return TEXTS_BY_LANGUAGE.flatMap((texts) => [
+    { path: pathOf('index', texts.language), text: listOf(texts, root) },
+    ...QUESTIONS.map((question) => ({
+      path: pathOf(question.id, texts.language),
+      text: pageOf(question, texts, root, pictures),
+    })),
+  ]);
+}
+
+/** The picture of the question, or of what it shows. */
+function pictureOf({ id, at }: FaqQuestion, pictures: ReadonlySet<string>): string {
+  const name = [`q-${id}`, 'scenario' in at ? `s-${at.scenario}` : `c-${at.chapter}`].find((one) => pictures.has(one));
+  return `preview/${name ?? 'c-leader-election'}.jpg`;
+}
+
+function pageOf(question: FaqQuestion, texts: Texts, root: string | null, pictures: ReadonlySet<string>): string {
+  const { id, sources = [] } = question;
+  const { language, contents, words, next } = texts;
+  const { ask, answer, tryIt } = words[id];
+  const live = escapeHtml(`../${homeOf(language)}#question=${id}`);
+  const linkTo = (address: string) => {
+    const other = /^#question=(.+)$/.exec(address)?.[1];
+    return other === undefined ? `../${homeOf(language)}${address}` : `../${pathOf(other, language)}`;
+  };
+  const picture = pictureOf(question, pictures);
+  const body = `<p class="answer">${escapeHtml(answer)}</p>
+<p><a href="${live}"><img src="../${picture}" width="${PREVIEW_IMAGE_SIZE.width}" height="${PREVIEW_IMAGE_SIZE.height}" alt="${escapeHtml(contents.picture(ask))}" /></a></p>
+<p><a class="button" href="${live}">${escapeHtml(contents.open)}</a></p>
+<h2>${escapeHtml(contents.tryIt)}</h2>
+<p>${escapeHtml(tryIt)}</p>
+<h2>${escapeHtml(contents.next)}</h2>
+${listOfLinks((next.get(id) ?? []).map(({ address, title }) => [linkTo(address), title]))}
+${sources.length === 0 ? '' : `<h2>${escapeHtml(contents.sources)}</h2>\n${listOfLinks(sources.map(({ url, title }) => [url, title]))}`}`;
+  return htmlOf({ id, title: ask, about: answer, picture }, texts, root, body);
+}
+
+function listOf(texts: Texts, root: string | null): string {
+  const { language, contents, words } = texts;
+  const headings: Readonly<Record<string, string>> = contents.topics;
+  const body = FAQ_TOPICS.map(
+    ({ id, questions }) =>
+      `<h2>${escapeHtml(headings[id])}</h2>\n${listOfLinks(
+        questions.map((question) => [`../${pathOf(question.id, language)}`, words[question.id].ask]),
+      )}`,
+  ).join('\n');
+  const { title, about } = contents;
+  return htmlOf({ id: 'index', title, about, picture: 'preview/c-leader-election.jpg' }, texts, root, body);
+}
+
+/** The first page in a language, from the site's folder. */
+const homeOf = (language: Language) => (languageSuffix(language) === '' ? '' : `index${languageSuffix(language)}.html`);
+
+const listOfLinks = (links: readonly (readonly [address: string, title: string])[]) =>
+  `<ul>\n${links.map(([address, title]) => `<li><a href="${escapeHtml(address)}">${escapeHtml(title)}</a></li>`).join('\n')}\n</ul>`;
+
+interface Described {
+  readonly id: string;
+  readonly title: string;
+  readonly about: string;
+  readonly picture: string;
+}
+
+function htmlOf({ id, title, about, picture }: Described, texts: Texts, root: string | null, body: string): string {
+  const { language, contents } = texts;
+  const others = LANGUAGES.filter((one) => one !== language).map((one) => {
+    const { name } = languageInfo(one);
+    return `<a href="../${pathOf(id, one)}" hreflang="${one}" lang="${one}">${escapeHtml(name)}</a>`;
+  });
+  const lines = [
+    '<meta charset="utf-8" />',
+    cspMetaTag(STATIC_PAGE_CSP),
+    '<meta name="viewport" content="width=device-width, initial-scale=1" />',
+    '<meta name="color-scheme" content="light dark" />',
+    `<title>${escapeHtml(contents.pageTitle(title))}</title>`,
+    `<meta name="description" content="${escapeHtml(about)}" />`,
+    ...socialCardTags({ type: 'article', language, title, about, picture, alt: contents.picture(title) }, root),
+    ...(root === null
+      ? []
+      : [
+          canonicalLink(root + pathOf(id, language)),
+          `<link rel="canonical" href="${escapeHtml(root + pathOf(id, language))}" />`,
+        ]),
+    ...hreflangLinks(root, (one) => pathOf(id, one)),
+    '<link rel="icon" type="image/svg+xml" href="../icon.svg" />',
+    '<link rel="stylesheet" href="../pages.css" />',
+  ];
+  return `<!doctype html>
+<html lang="${language}">
+<head>
+${lines.join('\n')}
+</head>
+<body>
+<nav><a href="../${homeOf(language)}">Raftarium</a> <a href="../${pathOf('index', language)}">${escapeHtml(contents.all)}</a> ${others.join(' ')}</nav>
+<main>
+<h1>${escapeHtml(title)}</h1>
+${body}
+</main>
+</body>
+</html>
+`;
+}

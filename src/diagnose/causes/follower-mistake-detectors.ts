@@ -1,0 +1,150 @@
+/** What servers commit because a leader says so, apply, and put into snapshots (§5.3, §7). */
+import { entryAt, type LogIndex, type ServerId } from '../../engine/cluster-model';
+import type { Microseconds, ServerSummary, SimulatedCluster, Transition } from '../../engine/sim';
+import type { FoundMistake, MistakeDetector, MistakeDetectorContext } from './mistake-types';
+
+/** A follower may commit only up to leaderCommit, and only entries that its leader has too. */
+export class FollowerCommitMistakeDetector implements MistakeDetector {
+  private readonly notes: MistakeDetectorContext;
+  /** The highest leaderCommit that each server received; null if messages from before the recording arrive. */
+  private readonly told: Map<ServerId, LogIndex> | null;
+
+  /** The highest entry that a message has offered to each server. */
+  private readonly offered = new Map<ServerId, LogIndex>();
+  private readonly untold: FoundMistake[] = [];
+
+  constructor(notes: MistakeDetectorContext, startsEarly: boolean) {
+    this.notes = notes;
+    this.told = startsEarly ? new Map() : null;
+  }
+
+  see({ server, before, after, at, action }: Transition, cluster: SimulatedCluster): void {
+    for (const packet of this.notes.sent) {
+      const sent =
+        packet.type === 'AppendEntries'
+          ? packet.leaderCommit
+          : packet.type === 'InstallSnapshot'
+            ? packet.lastIncludedIndex
+            : 0;
+      if (packet.type === 'AppendEntries' || packet.type === 'InstallSnapshot') {
+        const last = packet.type === 'AppendEntries' ? (packet.entries.at(-1)?.index ?? 0) : packet.lastIncludedIndex;
+        this.offered.set(packet.to, Math.max(last, this.offered.get(packet.to) ?? 0));
+      }
+      if (sent > 0) this.told?.set(packet.to, Math.max(sent, this.told.get(packet.to) ?? 0));
+    }
+    if (server === null || before === null || after === null || action !== null) return;
+    if (this.notes.tellsHeard(server, after.currentTerm, 'entries', cluster)) this.grown(server, before, after, at);
+    const { commitIndex: index, currentTerm: term } = after;
+    if (index <= before.commitIndex || after.role === 'leader') return;
+    const leader = cluster.hosts.find(
+      ({ id, status, server: one }) =>
+        id !== server && status !== 'crashed' && one.role === 'leader' && one.currentTerm === term,
+    );
+    const own = entryAt(after.log, index);
+    const others = leader === undefined ? null : entryAt(leader.server.log, index);
+    const { name } = this.notes;
+    const isKnown = own?.index === index && others?.index === index && own.term > 0 && others.term > 0;
+    if (leader === undefined || !isKnown || own.term === others.term) {
+      const told = Math.max(this.told?.get(server) ?? 0, after.snapshot?.last.index ?? 0);
+      // A leader commits by itself, and this one may have led before the recording or before its role was recorded.
+      const hasLed = [before, after].some(
+        (state) => state.currentTerm === 0 || this.notes.mayHaveLed(server, state.currentTerm),
+      );
+      const isTold = (['entries', 'leaderCommit'] as const).every((kind) =>
+        this.notes.tellsHeard(server, term, kind, cluster),
+      );
+      if (isTold && !hasLed && index > told)
+        this.untold.push({ type: 'committedUntold', server: name(server), index, told, at });
+      return;
+    }
+    this.notes.tell(at, {
+      type: 'committedOther',
+      server: name(server),
+      leader: name(leader.id),
+      index,
+      entryTerm: own.term,
+      leaderTerm: others.term,
+    });
+  }
+
+  /** Detects entries that no leader sent. Those of terms without a recorded election may predate the recording. */
+  private grown(server: ServerId, before: ServerSummary, after: ServerSummary, at: Microseconds): void {
+    const { index, term: entryTerm } = after.log;
+    const isOffered = index <= (this.offered.get(server) ?? 0);
+    const isOwn = this.notes.mayHaveLed(server, entryTerm) || !this.notes.stood.has(entryTerm);
+    if (this.told === null || index <= before.log.index || after.snapshot !== before.snapshot || isOffered || isOwn)
+      return;
+    this.notes.tell(at, { type: 'appendedAlone', server: this.notes.name(server), index, entryTerm });
+  }
+
+  end(): void {
+    // Not every recording includes leaderCommit.
+    if ((this.told?.size ?? 0) > 0) for (const one of this.untold) this.notes.tell(one.at, one);
+  }
+}
+
+/** Checks the order in which entries are applied, and that snapshots hold only applied ones. */
+export class ApplyOrderMistakeDetector implements MistakeDetector {
+  private readonly notes: MistakeDetectorContext;
+  /** The indexes applied individually by a transition, given its number. */
+  private readonly appliedIn: (seq: number) => readonly LogIndex[];
+  private readonly last = new Map<ServerId, LogIndex>();
+  /** The next entry that a stopped process would have applied, and still may. */
+  private readonly late = new Map<ServerId, LogIndex>();
+  /** The first entry that each server skipped; null once it applied more, because then a line may just be missing. */
+  private readonly skipped = new Map<ServerId, FoundMistake | null>();
+  /** The last indexes of a server's snapshots, and of those sent to it. */
+  private readonly bases = new Map<ServerId, Set<LogIndex>>();
+
+  constructor(notes: MistakeDetectorContext, appliedIn: (seq: number) => readonly LogIndex[]) {
+    this.notes = notes;
+    this.appliedIn = appliedIn;
+  }
+
+  see({ server, before, after, action, seq, at }: Transition): void {
+    for (const packet of this.notes.sent)
+      if (packet.type === 'InstallSnapshot') this.basesOf(packet.to).add(packet.lastIncludedIndex);
+    if (server === null || after === null) return;
+    if (action?.type === 'crash' || action?.type === 'restart') {
+      const last = this.last.get(server);
+      if (last !== undefined) this.late.set(server, last + 1);
+      this.last.delete(server);
+    }
+    const bases = this.basesOf(server);
+    const indexes = this.appliedIn(seq);
+    const base = after.snapshot?.last.index ?? 0;
+    const applied = Math.max(this.last.get(server) ?? base, after.lastApplied, ...indexes);
+    if (action === null && after.snapshot !== before?.snapshot && base > applied && !bases.has(base)) {
+      this.notes.tell(at, { type: 'snapshotAhead', server: this.notes.name(server), index: base, applied });
+    }
+    if (base > 0) bases.add(base);
+    for (const index of indexes) {
+      // Applying starts over after a restart, and not every recording includes restarts.
+      if (index === base + 1 && !this.notes.coverage.tellsRestarts) this.last.delete(server);
+      const previous = this.last.get(server);
+      if (previous === undefined && index > 1 && this.late.get(server) === index) {
+        this.late.set(server, index + 1);
+        continue;
+      }
+      this.last.set(server, index);
+      if (previous === undefined || index === previous + 1 || bases.has(index - 1)) {
+        if (this.skipped.has(server)) this.skipped.set(server, null);
+        continue;
+      }
+      const name = this.notes.name(server);
+      const mistake = { type: 'appliedOutOfOrder', server: name, before: previous, index } as const;
+      if (index <= previous || this.skipped.has(server)) this.notes.tell(at, mistake);
+      else this.skipped.set(server, { ...mistake, at });
+    }
+  }
+
+  end(): void {
+    for (const skipped of this.skipped.values()) if (skipped !== null) this.notes.tell(skipped.at, skipped);
+  }
+
+  private basesOf(server: ServerId): Set<LogIndex> {
+    const known = this.bases.get(server) ?? new Set<LogIndex>();
+    this.bases.set(server, known);
+    return known;
+  }
+}

@@ -1,0 +1,45 @@
+/** A leader that never appends anything. */
+import type { ServerId, Term } from '../../engine/cluster-model';
+import type { Microseconds, Transition } from '../../engine/sim';
+import type { MistakeDetector, MistakeDetectorContext } from './mistake-types';
+
+/** The tests of MIT's course wait ten seconds for a command. Its election tests never keep one leader this long. */
+const MIN_EMPTY_LEADERSHIP: Microseconds = 7_000_000;
+
+export class LeaderNeverAppendsDetector implements MistakeDetector {
+  private readonly notes: MistakeDetectorContext;
+  private readonly patience: Microseconds;
+  private readonly isLab: boolean;
+  private hasEntries = false;
+  private leader: { server: ServerId; term: Term; since: Microseconds; askedAt: Microseconds | null } | null = null;
+
+  /** @param isLab whether the tracer of the course made the recording. It cannot see calls of Start. */
+  constructor(notes: MistakeDetectorContext, patience: Microseconds, isLab: boolean) {
+    this.notes = notes;
+    this.patience = patience;
+    this.isLab = isLab;
+  }
+
+  see({ server, after, action, kind, flight, at }: Transition): void {
+    const sendsEntries = this.notes.sent.some(
+      (packet) => packet.type === 'AppendEntries' && packet.prevLogIndex + packet.entries.length > 0,
+    );
+    this.hasEntries ||= sendsEntries || (after?.log.index ?? 0) > 0;
+    const isDeposed = server === this.leader?.server && after?.role !== 'leader';
+    if (isDeposed || action !== null) this.leader = null;
+    if (server === null || after?.role !== 'leader') return;
+    if (this.leader?.term !== after.currentTerm)
+      this.leader = { server, term: after.currentTerm, since: at, askedAt: null };
+    // A delivery without a message is a client's request: recordings have no message for those.
+    if (kind === 'deliver' && flight === null) this.leader.askedAt ??= at;
+  }
+
+  end(at: Microseconds): void {
+    const { leader, notes } = this;
+    if (leader === null || this.hasEntries || !notes.coverage.sends(leader.server, 'AppendEntries')) return;
+    const { server, term, since, askedAt } = leader;
+    const isAsked = askedAt !== null && at - askedAt >= this.patience && notes.coverage.has(server, 'log');
+    if (!isAsked && !(this.isLab && at - since >= MIN_EMPTY_LEADERSHIP)) return;
+    notes.tell(since, { type: 'neverAppends', server: notes.name(server), term, isAsked, lasted: (at - since) / 1000 });
+  }
+}

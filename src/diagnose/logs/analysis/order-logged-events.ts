@@ -1,0 +1,370 @@
+/**
+ * Puts events in order, by their times if the servers' clocks agree. Where times are whole seconds or clocks differ,
+ * causes come before effects, such as a candidacy before its votes.
+ */
+import type {
+  LogFactCollector,
+  LogFactKind,
+  LogFileSection,
+  LoggedLastEntry,
+  LoggingProgram,
+  ParsedLogFact,
+  VoteRefusalReason,
+} from '../parse/log-facts';
+import { calendarDateOf, DAY_MS, withYear } from '../parse/timestamps';
+import { logStreamKey, type ServerIdentities } from './server-identities';
+
+export interface LoggedEvent {
+  /** Its position in the order of events. */
+  place: number;
+  readonly kind: LogFactKind;
+  readonly program: LoggingProgram;
+  readonly group: string | null;
+  readonly server: string;
+  readonly other: string | null;
+  readonly term: number | null;
+  readonly last: LoggedLastEntry | null;
+  /** Null if the lines have no times. */
+  readonly at: number | null;
+  readonly until: number | null;
+  readonly isCoarse: boolean;
+  readonly formerTerm: number | null;
+  readonly reason: VoteRefusalReason | null;
+  readonly times: number;
+  readonly lastLine: number;
+  readonly file: number;
+  readonly line: number;
+  /** The file and the writer. */
+  readonly log: string;
+  /** Whether the event comes from the log of the server that it is about. */
+  readonly isOwn: boolean;
+  /** Who wrote it and when; null for a recording. */
+  readonly section: LogFileSection | null;
+}
+
+interface WrongClock {
+  readonly server: string;
+  /** How far it is ahead, in milliseconds. */
+  readonly by: number;
+  /** What shows it: an effect that seems to precede its cause. */
+  readonly effect: LoggedEvent;
+  readonly cause: LoggedEvent;
+}
+
+/** Smaller differences between clocks go unnoticed, in milliseconds. */
+export const CLOCK_SKEW_TOLERANCE_MS = 1500;
+
+export interface LoggedEventOrder {
+  readonly happenings: readonly LoggedEvent[];
+  /** The clocks that differ from most others. */
+  readonly clocks: readonly WrongClock[];
+  /** The time of a line, corrected for its clock. */
+  timeOf(section: LogFileSection, at: number): number;
+}
+
+export function orderLoggedEvents(evidence: LogFactCollector, servers: ServerIdentities): LoggedEventOrder {
+  const shifts = shiftsOf(evidence.sections);
+  const directions = directionsOf(evidence.sections);
+  const known = evidence.facts
+    .map((fact) => ({ fact, place: fact.record * (directions.get(fact.section) ?? 1) }))
+    .sort((a, b) => a.fact.section.index - b.fact.section.index || a.place - b.place)
+    .flatMap(({ fact }) => loggedEventOf(fact, servers, shifts.get(fact.section) ?? 0));
+  const complete = withTerms(withoutCopies(known));
+  const { clocks, sections } = clocksAhead(complete);
+  const corrected = (one: LoggedEvent) => moved(one, -(one.section === null ? 0 : (sections.get(one.section) ?? 0)));
+  return {
+    happenings: sortByTime(complete.map(corrected)),
+    clocks: clocks.map((clock) => ({ ...clock, effect: corrected(clock.effect) })),
+    timeOf: (section, at) => at + (shifts.get(section) ?? 0) - (sections.get(section) ?? 0),
+  };
+}
+
+/** Drops what was read twice: a file that was saved again, or two parts that overlap. */
+function withoutCopies(happenings: readonly LoggedEvent[]): readonly LoggedEvent[] {
+  const times = Float64Array.from(happenings, ({ at }) => at ?? Number.NaN);
+  const byTime = Uint32Array.from(happenings.keys()).sort((a, b) => times[a] - times[b] || a - b);
+  const copies = new Set<LoggedEvent>();
+  let [same, time] = [new Set<string>(), Number.NaN];
+  for (const i of byTime) {
+    const one = happenings[i];
+    if (one.at === null) continue;
+    if (one.at !== time) [same, time] = [new Set(), one.at];
+    const key = `${one.program} ${one.group} ${one.kind} ${one.server} ${one.other} ${one.term} ${one.reason} ${one.isOwn}`;
+    if (same.has(key)) copies.add(one);
+    same.add(key);
+  }
+  return copies.size === 0 ? happenings : happenings.filter((one) => !copies.has(one));
+}
+
+/** Sorts by time. Lines of one writer keep their order, even if its threads mixed up the times. */
+function sortByTime(happenings: readonly LoggedEvent[]): LoggedEvent[] {
+  let section: LogFileSection | null = null;
+  let latest = 0;
+  return happenings
+    .map((one) => {
+      if (one.section !== section) latest = Number.NEGATIVE_INFINITY;
+      section = one.section;
+      latest = Math.max(latest, one.at ?? latest);
+      return { one, at: latest };
+    })
+    .sort((a, b) => (a.at === b.at ? 0 : a.at - b.at))
+    .map(({ one }, place) => Object.assign(one, { place }));
+}
+
+const moved = (one: LoggedEvent, by: number): LoggedEvent =>
+  by === 0 || one.at === null ? one : { ...one, at: one.at + by, until: (one.until ?? one.at) + by };
+
+/** 1 if later lines are newer. A section too short to tell is like the rest of its file. */
+function directionsOf(sections: readonly LogFileSection[]): ReadonlyMap<LogFileSection, 1 | -1> {
+  const files = new Map<number, number>();
+  for (const { file, direction } of sections) files.set(file, (files.get(file) ?? 0) + direction);
+  return new Map(
+    sections.map((section) => {
+      const { direction, file, trend } = section;
+      return [section, (direction || files.get(file) || trend) < 0 ? -1 : 1];
+    }),
+  );
+}
+
+/** Moves sections without a year or a date next to those that have one. */
+function shiftsOf(sections: readonly LogFileSection[]): Map<LogFileSection, number> {
+  const shifts = new Map<LogFileSection, number>();
+  const whole = sections.find(({ lacks, first }) => lacks === 'nothing' && first !== null)?.first ?? null;
+  if (whole === null) return shifts;
+  for (const section of sections) {
+    const { lacks, first } = section;
+    if (first === null || lacks === 'nothing') continue;
+    const { year } = calendarDateOf(whole);
+    const near = [year - 1, year, year + 1].map((one) => withYear(first, one));
+    const time =
+      lacks === 'date'
+        ? first + Math.round((whole - first) / DAY_MS) * DAY_MS
+        : near.reduce((best, one) => (Math.abs(one - whole) < Math.abs(best - whole) ? one : best));
+    shifts.set(section, time - first);
+  }
+  return shifts;
+}
+
+/** Stands for the writer of a line that may be any of several servers. */
+export const UNKNOWN_LOG_WRITER = '';
+
+/** Maps a fact that the writer logs about another server to what that server must have done. */
+const IMPLIED_PEER_FACTS: Partial<Record<LogFactKind, LogFactKind>> = {
+  granted: 'voted',
+  denied: 'refused',
+  agreed: 'agreed',
+  declined: 'declined',
+  wasAsked: 'probed',
+  turnedDown: 'probed',
+  asks: 'stood',
+  toldToStand: 'transferBegan',
+  leads: 'leads',
+  lostLeader: 'lostLeader',
+  answeredLate: 'answeredLate',
+  removed: 'removed',
+  added: 'added',
+  learner: 'learner',
+};
+
+/** Without another server, these are about the writer. */
+const REFLEXIVE: ReadonlySet<LogFactKind> = new Set(['leads', 'lostLeader', 'removed', 'learner']);
+
+/** Facts that also imply the writer's reply. */
+const REPLIES: Partial<Record<LogFactKind, LogFactKind>> = { wasAsked: 'agreed', turnedDown: 'declined' };
+
+function loggedEventOf(fact: ParsedLogFact, servers: ServerIdentities, shift: number): LoggedEvent[] {
+  const { kind, program, group, term, formerTerm, reason, last, isCoarse, times, section } = fact;
+  // Where the newest line is first, a repetition comes before the fact that it repeats.
+  const isReversed = (fact.until ?? 0) < (fact.at ?? 0);
+  const [at, until] = isReversed ? [fact.until, fact.at] : [fact.at, fact.until];
+  const [line, lastLine] = isReversed ? [fact.lastLine, fact.line] : [fact.line, fact.lastLine];
+  const writer = servers.writer(section, program, group);
+  const named = fact.server === null ? null : servers.root(fact.server);
+  const other = fact.other === null ? null : servers.root(fact.other);
+  // A line of an unknown writer still counts if it names another server, such as its leader.
+  const subject = named ?? writer ?? (other === null ? null : UNKNOWN_LOG_WRITER);
+  if (subject === null) return [];
+  const own: LoggedEvent = {
+    place: 0,
+    kind,
+    program,
+    group,
+    term,
+    formerTerm,
+    reason,
+    last,
+    isCoarse,
+    times,
+    section,
+    line,
+    lastLine,
+    server: subject,
+    other: other === subject && REFLEXIVE.has(kind) ? null : other,
+    at: at === null ? null : at + shift,
+    until: until === null ? null : until + shift,
+    file: section.file,
+    log: logStreamKey(section),
+    isOwn: subject === (writer ?? named) && subject !== UNKNOWN_LOG_WRITER,
+  };
+  const [deed, reply] = [IMPLIED_PEER_FACTS[kind], REPLIES[kind]];
+  if (deed === undefined || (REFLEXIVE.has(kind) && own.other === null)) return [own];
+  if (other === null || other === subject) return [];
+  const told: LoggedEvent = { ...own, kind: deed, server: other, other: subject, isOwn: false };
+  if (reply !== undefined) return [told, { ...own, kind: reply }].map((one) => ({ ...one, term: null }));
+  return subject === UNKNOWN_LOG_WRITER && !REFLEXIVE.has(kind) ? [] : [told];
+}
+
+/** A server may log the loss of its leader only after it has started this many elections. */
+const MAX_LATE_TERMS = 2;
+
+/**
+ * Some programs log the term of a candidate, but not the term of the leader that it becomes. Others log the loss of a
+ * leader with the term that follows.
+ */
+function withTerms(happenings: readonly LoggedEvent[]): LoggedEvent[] {
+  const stood = new Map<string, number>();
+  /** The terms in which servers last had a leader. */
+  const before = new Map<string, number>();
+  /** The leader that each server named last. */
+  const followed = new Map<string, { readonly leader: string; readonly term: number }>();
+  const keyOf = ({ section, group }: LoggedEvent, writer: string) => `${section?.index} ${group} ${writer}`;
+  const upcoming = new Map<string, LoggedEvent>();
+  /** For each event, the next change of its writer's role. */
+  const changes = happenings
+    .toReversed()
+    .map((one) => {
+      const next = upcoming.get(keyOf(one, one.isOwn ? one.server : (one.other ?? one.server)));
+      if (one.isOwn && (one.kind === 'stood' || one.kind === 'follows')) upcoming.set(keyOf(one, one.server), one);
+      return next;
+    })
+    .reverse();
+  return happenings.map((one, i) => {
+    const { kind, term, formerTerm, isOwn, server, other } = one;
+    const key = keyOf(one, isOwn ? server : (other ?? server));
+    const next = changes[i];
+    if (kind === 'lostLeader') {
+      if (formerTerm !== null) return { ...one, term: formerTerm };
+      if (term === null) return { ...one, term: next?.kind === 'stood' && next.term ? next.term - 1 : null };
+      const [lost, known] = [before.get(key), followed.get(key)];
+      before.delete(key);
+      const isKnown = known?.leader === server && known.term <= term && known.term >= (lost ?? term) - MAX_LATE_TERMS;
+      return { ...one, term: isKnown ? known.term : (lost ?? term - 0.5) };
+    }
+    if (kind === 'led' && term === null) return { ...one, term: stood.get(key) ?? null };
+    // A leader that lacks its majority becomes a follower in the same term.
+    if (kind === 'lostQuorum' && next?.kind === 'follows' && next.term !== null && next.other === null) {
+      if (Math.abs((next.at ?? 0) - (one.at ?? 0)) > CLOCK_SKEW_TOLERANCE_MS || one.program === 'kafka') return one;
+      before.set(key, next.term);
+      return { ...one, term: next.term };
+    }
+    if (term === null) return one;
+    if (kind === (isOwn ? 'stood' : 'voted')) stood.set(key, term);
+    if (isOwn && (kind === 'heard' || kind === 'led')) followed.set(key, { leader: other ?? server, term });
+    const isCandidate = kind === 'stood' || kind === 'asked';
+    if (formerTerm !== null) before.set(key, formerTerm);
+    else if (isOwn && (isCandidate || kind === 'probed' || kind === 'askedBefore'))
+      before.set(key, isCandidate ? term - 1 : term);
+    return one;
+  });
+}
+
+/**
+ * Finds differences between clocks from effects that seem to precede their causes. A late effect proves nothing: its
+ * server may have been paused.
+ */
+function clocksAhead(happenings: readonly LoggedEvent[]): Clocks {
+  const causes = new Map<string, LoggedEvent[]>();
+  const keyOf = ({ program, group, term }: LoggedEvent, kind: LogFactKind, server: string | null) =>
+    `${program} ${group} ${term} ${kind} ${server}`;
+  for (const one of happenings) {
+    if (!one.isOwn || one.at === null || (one.kind !== 'stood' && one.kind !== 'led' && one.kind !== 'voted')) continue;
+    const key = keyOf(one, one.kind, one.server);
+    const list = causes.get(key);
+    if (list === undefined) causes.set(key, [one]);
+    else if (list.length < 8) list.push(one);
+  }
+  const gaps = new Map<string, CauseEffectGap>();
+  for (const effect of happenings) {
+    const { kind, isOwn, server, other, at } = effect;
+    if (at === null || other === null || (kind !== 'voted' && (kind !== 'heard' || !isOwn))) continue;
+    // A candidacy causes a vote, a vote its receipt, and a victory the news of it.
+    const [from, to] = isOwn ? [other, server] : [server, other];
+    const cause = nearestCause(
+      effect,
+      causes.get(keyOf(effect, kind === 'heard' ? 'led' : isOwn ? 'stood' : kind, from)),
+    );
+    if (cause === undefined) continue;
+    const by = at - (cause.at ?? at);
+    const key = `${from}\n${to}`;
+    if (by < (gaps.get(key)?.by ?? Number.POSITIVE_INFINITY)) gaps.set(key, { from, to, by, cause, effect });
+  }
+  return clocksOf(happenings, [...gaps.values()]);
+}
+
+/** The shortest time from a cause on one clock to its effect on another. */
+interface CauseEffectGap {
+  readonly from: string;
+  readonly to: string;
+  readonly by: number;
+  readonly cause: LoggedEvent;
+  readonly effect: LoggedEvent;
+}
+
+const isWrong = ({ by }: CauseEffectGap): boolean => by < -CLOCK_SKEW_TOLERANCE_MS;
+
+/** The nearest cause on another clock. Terms repeat when a cluster is recreated. */
+function nearestCause({ at, log }: LoggedEvent, causes: readonly LoggedEvent[] = []): LoggedEvent | undefined {
+  const distance = (cause: LoggedEvent) => Math.abs((at ?? 0) - (cause.at ?? 0));
+  return causes.filter((cause) => cause.log !== log).sort((a, b) => distance(a) - distance(b))[0];
+}
+
+/** How far the clock of each server is ahead of most others. */
+function offsetsOf(gaps: readonly CauseEffectGap[]): ReadonlyMap<string, number> {
+  const apart = new Map<string, Map<string, number>>();
+  for (const gap of gaps) {
+    const { from, to, by } = gap;
+    const isOff = isWrong(gap);
+    for (const [a, b, offset] of [
+      [from, to, by],
+      [to, from, -by],
+    ] as const) {
+      const others = apart.get(a) ?? new Map<string, number>();
+      if (isOff || !others.has(b)) others.set(b, isOff ? offset : 0);
+      apart.set(a, others);
+    }
+  }
+  const offsets = new Map<string, number>();
+  for (const first of apart.keys()) {
+    if (offsets.has(first)) continue;
+    const cluster = new Map([[first, 0]]);
+    // Iterating over a map includes entries that are added meanwhile.
+    for (const [server, own] of cluster) {
+      for (const [other, offset] of apart.get(server) ?? []) if (!cluster.has(other)) cluster.set(other, own + offset);
+    }
+    const sorted = [...cluster.values()].sort((a, b) => a - b);
+    const middle = sorted[Math.floor((sorted.length - 1) / 2)];
+    for (const [server, offset] of cluster) offsets.set(server, offset - middle);
+  }
+  return offsets;
+}
+
+interface Clocks {
+  readonly clocks: readonly WrongClock[];
+  /** How far the clock behind each section is ahead. */
+  readonly sections: ReadonlyMap<LogFileSection, number>;
+}
+
+function clocksOf(happenings: readonly LoggedEvent[], gaps: readonly CauseEffectGap[]): Clocks {
+  const wrong = gaps.filter(isWrong).sort((a, b) => Math.abs(b.by) - Math.abs(a.by));
+  const clocks = [...offsetsOf(gaps)].flatMap(([server, by]) => {
+    const shown = wrong.find(({ from, to }) => from === server || to === server) ?? wrong[0];
+    return Math.abs(by) > CLOCK_SKEW_TOLERANCE_MS ? [{ server, by, effect: shown.effect, cause: shown.cause }] : [];
+  });
+  const ahead = new Map(clocks.map(({ server, by }) => [server, by]));
+  const sections = new Map<LogFileSection, number>();
+  if (clocks.length > 0) {
+    for (const { section, server, isOwn } of happenings)
+      if (isOwn && section !== null) sections.set(section, ahead.get(server) ?? 0);
+  }
+  return { clocks, sections };
+}

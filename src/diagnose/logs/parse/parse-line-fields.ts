@@ -1,0 +1,39 @@
+/** Fields in the text of a line. */
+
+const FIELDS = new Map<string, RegExp>();
+
+/** A field of a line, in any notation: name=value, name="value", [name=value], "name":"value", name: value. */
+export function parseLogField(text: string, name: string): string | null {
+  let field = FIELDS.get(name);
+  if (field === undefined) {
+    field = new RegExp(
+      String.raw`(?:^|[\s[,{"])${name}(?:"?=(?:"((?:[^"\\]|\\.)*)"|([^\s\]}]*))|"?: ?(?:"((?:[^"\\]|\\.)*)"|([^\s\],}]*)))`,
+    );
+    FIELDS.set(name, field);
+  }
+  const found = field.exec(text);
+  const first = found?.slice(1).find((value) => value !== undefined) ?? '';
+  return first === '' ? null : first;
+}
+
+/** A duration in Go's notation, in milliseconds: 1m2.5s, 213.35ms. */
+export function parseGoDuration(text: string | null): number | null {
+  if (text === null) return null;
+  let sum: number | null = null;
+  for (const [, count, unit] of text.matchAll(/(\d+(?:\.\d+)?) ?(h|ms|m|s|µs|us|ns)/g))
+    sum = (sum ?? 0) + Number(count) * UNITS[unit];
+  return sum;
+}
+
+const UNITS: Readonly<Record<string, number>> = {
+  h: 3_600_000,
+  m: 60_000,
+  s: 1000,
+  ms: 1,
+  µs: 0.001,
+  us: 0.001,
+  ns: 0.000001,
+};
+
+/** An address has a port. */
+export const isHostAndPort = (text: string | null): text is string => /^[\w.[\]:-]*:\d+$/.test(text ?? '');

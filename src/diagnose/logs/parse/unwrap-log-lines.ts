@@ -1,0 +1,258 @@
+/**
+ * Strips what log collectors, services and people wrap around a program's lines: prefixes, JSON objects, tables. To
+ * support another export format, add a field name or a pattern to one of the lists below.
+ */
+import { isRecord } from '../../../engine/utils';
+import { type LogTimestamp, parseTimestamp } from './timestamps';
+
+export interface UnwrappedLogLine {
+  /** As the program wrote it, without colours. The fields of a JSON object follow as name=value. */
+  readonly text: string;
+  /** The program's JSON, if the text was made of its fields. */
+  readonly json?: string;
+  readonly stamp: LogTimestamp | null;
+  /** The container, pod or host that wrote the line, if known. */
+  readonly from: string | null;
+}
+
+/** The fields and columns that hold the line, its time and its writer, in lower case. Earlier ones count more. */
+const MESSAGE_FIELDS = ['_raw', 'message', '@message', 'msg', 'log', 'line', 'textpayload', 'text', 'content'];
+const TIME_FIELDS = [
+  'ts',
+  'time',
+  'timestamp',
+  '@timestamp',
+  '_time',
+  '__realtime_timestamp',
+  'asctime',
+  'date_time',
+  'date',
+];
+const WRITER_FIELDS = [
+  '_hostname',
+  'pod_name',
+  'pod',
+  'container_name',
+  'hostname',
+  'host',
+  'instance',
+  'container',
+  'logstreamname',
+];
+/** Objects that may name the writer. */
+const LABELS = ['kubernetes', 'labels', 'resource', 'fields', 'stream', 'host', 'pod', 'container'];
+
+const NAME = '[a-z0-9]+(?:[-.][a-z0-9]+)+';
+const POD = new RegExp(String.raw`^\[(?:pod/([^\]\s/]+)/[^\]\s]*|(${NAME}))\] `);
+
+/** What names the writer before a line; the first group is the name. */
+const NAME_PREFIXES: readonly RegExp[] = [
+  // Quoted in a mail.
+  /^(?:> ?)+()/,
+  // grep: the file, the number of the line.
+  /^([\w@./\\-]+\.(?:log|txt|out|err|json)(?:[.-]\d+)*)[:-]/,
+  /^\d+[:-](?!\d\d[:-]\d\d)()/,
+  // docker service: "NAME.SLOT.TASK@HOST | …"; docker compose: "etcd1  | …"; cockroach debug merge-logs: "node-1> …". A
+  // single letter is a log level.
+  /^([\w-]+\.\d+)\.[a-z0-9]{10,}@[\w.-]* *\| ?/,
+  /^([\w@.-]{2,})(?: *\||>) ?/,
+  // kubectl logs --prefix: "[pod/etcd-0/etcd] …"; kubetail: "[etcd-0] …".
+  POD,
+  // stern: "etcd-0 etcd …"; others: "etcd-0 …". What follows distinguishes them from a sentence.
+  new RegExp(String.raw`^(${NAME}) (?:[a-z0-9][a-z0-9.-]* )?(?=\d{4}[-/.]\d\d|\{|\[|[IWEF]\d{4}|\w{3} +\d)`),
+];
+
+/** Container runtimes: "… stdout F …". Then journald and syslog: a time, the host, the program. */
+const TIMESTAMP_PREFIXES: readonly RegExp[] = [
+  /^\S+ std(?:out|err) [FP] ()/,
+  /^(?:<\d+>\d? ?)?(?:\w{3} )?(?:\w{3} +\d{1,2} (?:\d{4} )?[\d:.]+|\d{4}-\d\d-\d\d[T ][\d:.,]+(?: ?(?:Z|UTC|[A-Z]{3,4}|[+-]\d\d:?\d\d))?|1\d{9}\.\d+) ([\w.-]+) [\w.@/-]+(?:\[\d+\]:|:| \d+ - -) /,
+];
+
+/** Colour codes, unusual spaces and quotes. rsyslog writes control characters as #033. */
+const SPECIAL_CHARACTERS = /[\p{Cc}\u00a0\u2007\u202f\u200b\ufeff“”]|#033\[|\^\[\[/u;
+const COLOURS = /(?:\p{Cc}|#033|\^\[)\[[\d;]*[A-Za-z]/gu;
+
+const plain = (text: string): string =>
+  SPECIAL_CHARACTERS.test(text)
+    ? text
+        .replace(COLOURS, '')
+        .replace(/[\u00a0\u2007\u202f]/g, ' ')
+        .replace(/[“”]/g, '"')
+        .replace(/[\0\u200b\ufeff\r]/g, '')
+    : text;
+
+/** The name of a log without its folder, number and ending, unless only a number is left. */
+export function logFileStem(file: string, isNumbered = false): string {
+  const endings = isNumbered ? /(?:\.(?:log|txt|out|err|json|gz))+$/i : /(?:[.-](?:log|txt|out|err|json|gz|\d+))+$/i;
+  const whole = file.replace(endings, '');
+  const last = whole.replace(/^.*[\\/]/, '');
+  return /[a-z]/i.test(last) ? last : whole;
+}
+
+/** Strips the wrappers (prefixes, JSON, table columns) from the lines of one file. */
+export class LogLineUnwrapper {
+  private columns: Columns | null = null;
+  /** stern also puts its prefix before the continuation lines of a message. */
+  private readonly known = new Map<string, string>();
+
+  /** Reads one of the first lines, which may name the columns of a table. */
+  head(line: string): void {
+    this.columns ??= parseLogTableHeader(line);
+  }
+
+  /** The lines of the program within a line of the file. */
+  read(raw: string): readonly UnwrappedLogLine[] {
+    const row = this.columns === null ? null : cellsIn(raw, this.columns.between);
+    if (row === null || row.length < 2) return this.inner(plain(raw), null, null);
+    return this.records(Object.fromEntries(row.map((cell, i) => [this.columns?.names[i] ?? i, cell])), null, null);
+  }
+
+  private inner(line: string, before: LogTimestamp | null, writer: string | null): readonly UnwrappedLogLine[] {
+    let text = line.trimStart();
+    let from = writer;
+    let file: string | null = null;
+    for (const pattern of NAME_PREFIXES) {
+      const found = pattern.exec(text);
+      if (found === null) continue;
+      const name = found[1] || found[2];
+      if (pattern === NAME_PREFIXES[1]) file = logFileStem(name);
+      else from ??= name || null;
+      text = text.slice(found[0].length).trimStart();
+      if (name && this.known.size < 1000) this.known.set(found[0], name);
+    }
+    const prefix =
+      from === null && this.known.size > 0 ? text.slice(0, text.indexOf(' ', text.indexOf(' ') + 1) + 1) : '';
+    const again = this.known.get(prefix);
+    if (again !== undefined) [from, text] = [again, text.slice(prefix.length)];
+    let message = text;
+    for (const pattern of TIMESTAMP_PREFIXES) {
+      const found = pattern.exec(message);
+      if (found === null) continue;
+      from ??= found[1] || null;
+      message = message.slice(found[0].length);
+    }
+    const name = from ?? file;
+    const object = objectIn(message);
+    if (object !== null) {
+      const lines = this.records(
+        object,
+        preferredTimestamp(parseTimestamp(text.slice(0, -message.length)), before),
+        name,
+      );
+      return lines.length === 1 && lines[0].json === '' ? [{ ...lines[0], json: message }] : lines;
+    }
+    // The end of a record whose beginning is cut off.
+    if (/^[^{]*"\}$/.test(message)) return [];
+    const cells = /^"(?:[^"]|"")*"[,;\t]/.test(message) ? cellsIn(message, /[,;\t]/y) : [message];
+    if (cells.length < 2)
+      return [{ text: message, stamp: preferredTimestamp(parseTimestamp(text), before), from: name }];
+    const longest = cells.reduce((most, cell) => (cell.length > most.length ? cell : most));
+    return this.inner(longest, parseTimestamp(cells.filter((cell) => cell !== longest).join(' ')), name);
+  }
+
+  /** The lines within an object. Collectors store a whole line in one field, which may be an object again. */
+  private records(value: unknown, before: LogTimestamp | null, writer: string | null): readonly UnwrappedLogLine[] {
+    if (Array.isArray(value)) {
+      // Loki: a time and a line.
+      if (value.length === 2 && typeof value[1] === 'string')
+        return this.inner(value[1], parseTimestamp(String(value[0])), writer);
+      return value.flatMap((one) => this.records(one, before, writer));
+    }
+    if (!isRecord(value)) return [];
+    const fields = new Map(Object.entries(value).map(([name, field]) => [name.toLowerCase(), field]));
+    // Columns such as kubernetes.pod.name.
+    for (const [name, field] of [...fields])
+      if (name.endsWith('.name')) fields.set(name.split('.').at(-2) ?? '', field);
+    const key = MESSAGE_FIELDS.find((name) => isText(fields.get(name)));
+    // Where the fields of the logger begin with @, `time` is a duration.
+    const time = (key === '@message' ? ['@timestamp', ...TIME_FIELDS] : TIME_FIELDS).find(
+      (name) => fields.has(name) && parseTimestamp(String(fields.get(name))) !== null,
+    );
+    const stamp = preferredTimestamp(time === undefined ? null : parseTimestamp(String(fields.get(time))), before);
+    const from = writer ?? writerIn(fields);
+    if (key === undefined) {
+      const within = [...fields.values()].flatMap((one) => this.records(one, stamp, from));
+      return within.length > 0 ? within : [{ text: JSON.stringify(value), stamp, from }];
+    }
+    const lines = this.inner(plain(textOf(fields.get(key))), null, from);
+    return lines.map((line) => {
+      if (line.stamp !== null) return { ...line, stamp: preferredTimestamp(line.stamp, stamp) };
+      let { text } = line;
+      for (const [name, field] of Object.entries(value)) {
+        if (name.toLowerCase() !== key && name.toLowerCase() !== time)
+          text += ` ${name}=${typeof field === 'string' && /^\S+$/.test(field) ? field : JSON.stringify(field)}`;
+      }
+      return { json: '', ...line, text, stamp };
+    });
+  }
+}
+
+interface Columns {
+  readonly names: readonly string[];
+  readonly between: RegExp;
+}
+
+/** The columns that a line names, if one of them holds log lines. */
+export function parseLogTableHeader(line: string): Columns | null {
+  const between = /^[^\n]{3,500}$/.test(line) && !line.includes('{') ? /[,;\t]/.exec(line) : null;
+  if (between === null) return null;
+  const separator = new RegExp(between[0], 'y');
+  const names = cellsIn(line, separator).map((name) => name.trim().toLowerCase());
+  const isTable =
+    names.length > 1 && names.some((name) => MESSAGE_FIELDS.includes(name)) && names.every((name) => name.length < 60);
+  return isTable ? { names, between: separator } : null;
+}
+
+/** The cells of a row. Quotes within a quoted cell are doubled. */
+function cellsIn(row: string, between: RegExp): string[] {
+  const cells: string[] = [];
+  const quoted = /\s*"((?:[^"]|"")*)"\s*/y;
+  for (let at = 0; at <= row.length; at++) {
+    quoted.lastIndex = at;
+    const found = quoted.exec(row);
+    let end = found === null ? at : quoted.lastIndex;
+    for (between.lastIndex = end; end < row.length && !between.test(row); between.lastIndex = ++end);
+    cells.push(found === null ? row.slice(at, end).trim() : found[1].replaceAll('""', '"'));
+    at = end;
+  }
+  return cells;
+}
+
+/** The JSON object in a line, which may be one of a list. */
+function objectIn(text: string): unknown {
+  if (!/^[\s,[]*\{/.test(text)) return null;
+  try {
+    return JSON.parse(text.slice(text.indexOf('{'), text.lastIndexOf('}') + 1));
+  } catch {
+    return null;
+  }
+}
+
+const isText = (value: unknown): boolean =>
+  typeof value === 'string' || (Array.isArray(value) && typeof value[0] === 'number');
+
+/** journald stores texts with colours as lists of bytes. */
+const textOf = (value: unknown): string =>
+  Array.isArray(value) ? String.fromCharCode(...value.map(Number).slice(0, 10_000)) : String(value);
+
+/** The program's own timestamp, unless the collector's is more complete. */
+function preferredTimestamp(own: LogTimestamp | null, other: LogTimestamp | null): LogTimestamp | null {
+  if (own === null || other === null) return own ?? other;
+  const worth = ({ lacks, isCoarse }: LogTimestamp) =>
+    (lacks === 'nothing' ? 4 : lacks === 'year' ? 2 : 0) + (isCoarse ? 0 : 1);
+  return worth(other) > worth(own) ? other : own;
+}
+
+function writerIn(fields: ReadonlyMap<string, unknown>): string | null {
+  const named = WRITER_FIELDS.map((name) => fields.get(name)).find(
+    (value) => typeof value === 'string' && value !== '',
+  );
+  if (typeof named === 'string') return named;
+  for (const label of LABELS) {
+    const value = fields.get(label);
+    if (!isRecord(value)) continue;
+    const found = writerIn(new Map(Object.entries(value))) ?? value.name;
+    if (typeof found === 'string') return found;
+  }
+  return null;
+}

@@ -1,0 +1,74 @@
+/** What an embed shows: a run, with the chapter or challenge that it belongs to. */
+import type { ProtocolId } from '../../engine/protocols/protocol-registry';
+import type { EmbedOptions } from '../../engine/share/embed-options';
+import type { AnyRun, Microseconds } from '../../engine/sim';
+import type { ChallengeCatalogueEntry, ChallengeInstance } from '../../lessons/challenges';
+import type { Chapter, CueCaptionValues, CuePosition } from '../../lessons/chapters';
+import type { BeAServerLevel } from '../../lessons/levels/level-types';
+import type { ChallengePlayerFactory, ChapterPlayerFactory, LevelPlayerFactory } from '../../player/lazy-embed-parts';
+import type { UserFunctionExercise } from '../../user-code/rules/exercises';
+
+/** What could not be opened. The reader gets a message and a new cluster. */
+export type EmbedLoadErrorKind = 'run' | 'code' | 'scenario' | 'story' | 'cue' | 'challenge';
+
+export interface EmbedChapterContent {
+  readonly chapter: Chapter;
+  readonly stops: readonly CuePosition[];
+  /** The index of the first cue to show. */
+  readonly stop: number;
+  readonly createPlayer: ChapterPlayerFactory;
+  /** Values for the placeholders of a cue's caption. */
+  factsAt(stop: CuePosition): CueCaptionValues;
+}
+
+export interface EmbedExerciseIdentity {
+  readonly id: string;
+  readonly variant: number;
+  /** On the full page, from `#` on. */
+  readonly address: string;
+}
+
+/** A level of "Be a server". */
+export interface EmbedLevelContent extends EmbedExerciseIdentity {
+  readonly level: BeAServerLevel;
+  readonly createPlayer: LevelPlayerFactory;
+}
+
+/** A user function exercise. */
+export interface EmbedCodeExerciseContent extends EmbedExerciseIdentity {
+  readonly exercise: UserFunctionExercise;
+  /** The page author's starter code, which replaces the default. */
+  readonly code: string | null;
+}
+
+/** A variant of a challenge, paused at its question. */
+export interface EmbedChallengeContent extends EmbedExerciseIdentity {
+  readonly topic: ChallengeCatalogueEntry['topic'];
+  readonly logs: boolean;
+  readonly client: boolean;
+  readonly situation: ChallengeInstance;
+  readonly createPlayer: ChallengePlayerFactory;
+}
+
+export interface EmbedContent {
+  /** The options that this content was loaded from. */
+  readonly what: EmbedContentOptions;
+  /** The protocol to use for a new cluster. */
+  readonly protocol: ProtocolId;
+  /** Null for a new cluster. */
+  readonly run: AnyRun | null;
+  readonly time: Microseconds;
+  readonly scenario: string | null;
+  /** Where the part that is shown begins. */
+  readonly from: Microseconds;
+  /** The end of the demonstration; null if the run goes on. */
+  readonly until: Microseconds | null;
+  readonly story: EmbedChapterContent | null;
+  readonly challenge: EmbedChallengeContent | EmbedLevelContent | EmbedCodeExerciseContent | null;
+  readonly fault: EmbedLoadErrorKind | null;
+}
+
+export type EmbedContentOptions = Pick<
+  EmbedOptions,
+  'protocol' | 'servers' | 'scenario' | 'story' | 'challenge' | 'run' | 'seed' | 't' | 'from' | 'to' | 'code'
+>;

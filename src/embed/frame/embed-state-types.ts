@@ -1,0 +1,74 @@
+/** The state of an embed beside its run, and what can be done with it. */
+import type { StoreApi } from 'zustand/vanilla';
+import type { EmbedOptions } from '../../engine/share/embed-options';
+import type { ExercisePlayer } from '../../player/challenge/challenge-player';
+import type { ChapterPlayer } from '../../player/chapter/chapter-player';
+import type { AppStore } from '../../player/store';
+import type { EmbedContent } from './embed-content-types';
+import type { EmbedVisibility } from './visibility';
+
+export interface EmbedState {
+  readonly options: EmbedOptions;
+  readonly content: EmbedContent;
+  /** Plays the chapter; null if there is none. */
+  readonly player: ChapterPlayer | null;
+  /** Runs the challenge; null if there is none. */
+  readonly quiz: ExercisePlayer | null;
+  /** Autoplay stopped after five seconds, and waits for the reader. */
+  readonly resting: boolean;
+  /** A download failed. */
+  readonly missing: boolean;
+  /** URL parameters that look like misspellings of known ones. */
+  readonly misspelt: readonly string[];
+}
+
+export interface EmbedModel {
+  readonly store: AppStore;
+  /** Sends an event to the host page, once it can be sent. */
+  tell(event: string, fields?: object): void;
+  /** Reports an error or a message to the host page. */
+  fail(error: unknown): void;
+  /** Sets the function that sends events. */
+  tellWith(tell: EmbedModel['tell']): void;
+  readonly visibility: EmbedVisibility;
+  state(): EmbedState;
+  readonly subscribe: StoreApi<EmbedState>['subscribe'];
+  set(fields: Partial<EmbedState>): void;
+  /** Loads a variant of a challenge and shows it. Rejects if it cannot be loaded. */
+  bring(challenge: string, seed: number): Promise<void>;
+  /** Shows other content, paused at its instant. */
+  show(content: EmbedContent): void;
+  /** Goes to the next or previous cue, or key moment if there are no cues. Returns false if there is none. */
+  step(direction: -1 | 1): boolean;
+  /** Goes to a cue of the chapter. Returns false if it does not exist. */
+  goToCue(id: string): boolean;
+  setSpeed(speed: EmbedOptions['speed']): void;
+  play(): void;
+  toggle(): void;
+  /** The synced copies; null if the embed is not synced. */
+  copies: SyncedEmbeds | null;
+  /** The lecture view is open and handles the keys. */
+  inLecture: boolean;
+  /** Closes the lecture view, because the synced embeds have left it. */
+  leaveLecture?: () => void;
+  /** The run is still the one that the options name. */
+  isUntouched(): boolean;
+}
+
+/** The other embeds with the same `sync` value. */
+export interface SyncedEmbeds {
+  /** Whether this embed decides how time passes for the others. */
+  leads(): boolean;
+  /** Whether there are others. */
+  hasOthers(): boolean;
+  /** Whether this embed has joined others and shows their state. */
+  hasJoined(): boolean;
+  /** Changes the store without sending it. Afterwards the store shows the shared state. */
+  quietly(work: () => void): void;
+  /** The address of the lecture that the others are in; null if they have left it, undefined if none was reported. */
+  lecture(): string | null | undefined;
+  /** Moves all copies into a lecture, or out of it (null). */
+  sendLecture(address: string | null): void;
+  /** Called when the position of the others arrives. */
+  readonly onHeard: Set<() => void>;
+}

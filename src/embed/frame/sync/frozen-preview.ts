@@ -1,0 +1,32 @@
+/** A preview: a still picture that neither the reader nor the host can change. */
+import { errorResult } from '../../../engine/utils';
+import { commandChangesRun, type EmbedCommandType } from '../../protocol/command-parser';
+import { refuseHostCommands } from '../../protocol/host-message-filter';
+import type { HostMessageQueue } from '../../protocol/host-message-queue';
+import type { EmbedModel } from '../embed-state-types';
+
+const MOVING: readonly EmbedCommandType[] = ['play', 'seek', 'step', 'setSpeed'];
+
+/** Refuses commands that would change the picture. Returns a function that stops it. */
+export function freezeEmbedAsPreview(embed: EmbedModel, inbox: HostMessageQueue): () => void {
+  const { store } = embed;
+  embed.set({
+    options: { ...embed.state().options, role: 'preview', controls: 'none', allow: [], hotkeys: 'off' },
+  });
+  store.setSettings({ shortcuts: false });
+  const nothing = () => undefined;
+  Object.assign(store, {
+    play: nothing,
+    toggle: nothing,
+    seek: nothing,
+    stepEvent: nothing,
+    stepMark: nothing,
+    select: nothing,
+    openRun: nothing,
+    act: () => errorResult('A preview stands still.'),
+  });
+  Object.assign(embed, { play: nothing, toggle: nothing, show: nothing, step: () => false, goToCue: () => false });
+  return refuseHostCommands(inbox, (command) =>
+    commandChangesRun(command) || MOVING.includes(command.type) ? 'A preview stands still.' : null,
+  );
+}

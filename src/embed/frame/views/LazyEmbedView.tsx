@@ -1,0 +1,53 @@
+import { type ReactNode, useCallback } from 'react';
+import type { EmbedView } from '../../../engine/share/embed-options';
+import { rateForTimeWindowSpan } from '../../../picture/scene/time/timeline-lanes';
+import { Timeline } from '../../../picture/timeline/Timeline';
+import { SafetyPane } from '../../../player/lazy-embed-parts';
+import { type UiCommandId, useAppState, useAppStore } from '../../../player/store';
+import { AllowedCommandsProvider } from '../../../player/store/commands/command-hooks';
+import { LazyRecentOperations } from '../../../player/views/client/LazyRecentOperations';
+import { InspectorPane } from '../../../player/views/inspector/InspectorPane';
+import { LazyExplanationPane } from '../../../player/views/why/LazyExplanationPane';
+import { useEmbedState } from '../embed-context';
+import { isCommandPermitted } from '../permissions';
+
+const VIEWS: Partial<Record<EmbedView, () => ReactNode>> = {
+  spacetime: Spacetime,
+  inspector: () => <InspectorPane />,
+  why: () => <LazyExplanationPane />,
+  clients: () => <LazyRecentOperations count={4} />,
+  safety: () => <SafetyPane />,
+};
+
+export interface LazyEmbedViewProps {
+  readonly view: EmbedView;
+  /** The height of the fallback while the view loads, in pixels. */
+  readonly height: number;
+}
+
+/** A rarely used view, loaded lazily. */
+export function LazyEmbedView({ view }: LazyEmbedViewProps) {
+  const { allow } = useEmbedState(({ options }) => options);
+  const isAllowed = useCallback((id: UiCommandId) => isCommandPermitted(id, allow), [allow]);
+  const View = VIEWS[view];
+  return <AllowedCommandsProvider value={isAllowed}>{View === undefined ? null : <View />}</AllowedCommandsProvider>;
+}
+
+const DIAGRAM = 200;
+
+function Spacetime() {
+  const store = useAppStore();
+  const trace = useAppState((state) => state.session.trace);
+  const rate = useAppState((state) => state.playback.rate);
+  const end = useEmbedState(({ content }) => content.until) ?? Number.POSITIVE_INFINITY;
+  return (
+    <Timeline
+      trace={trace}
+      source={store.frames}
+      // Limits the rate, which sets the visible time span, so that a short run fills the diagram.
+      rate={Math.min(rate, rateForTimeWindowSpan(end))}
+      onSeek={(time) => store.seek(time)}
+      height={DIAGRAM}
+    />
+  );
+}

@@ -1,0 +1,138 @@
+/**
+ * Linearizability of the key-value store: every operation takes effect at one instant between its invocation and its
+ * return. Keys are independent, so each one is checked separately. An operation without an answer may take effect at
+ * any time after its invocation, or never.
+ */
+import type { Operation } from '../cluster-model';
+import {
+  type ClientOperation,
+  KeyLinearizabilityChecker,
+  type LinearizedOperation,
+  type LinearizedOperationsListener,
+  type NonLinearizableHistory,
+  operationKey,
+  type TransitionTime,
+} from './key-linearizability-checker';
+import type { RegisterValue } from './register-value-constraints';
+
+/** An event of a history. Events are given in order of time. */
+export type ClientHistoryEvent = TransitionTime & { readonly client: number; readonly serial: number } & (
+    | { readonly type: 'invoke'; readonly operation: Operation }
+    | { readonly type: 'return'; readonly status: 'ok' | 'fail' | 'unknown'; readonly value: RegisterValue }
+  );
+
+export interface ClientHistoryChecker {
+  /** Adds an event. Returns the contradiction that it causes, or null. */
+  note(event: ClientHistoryEvent): NonLinearizableHistory | null;
+  /** Number of started and of answered operations. */
+  count(): { readonly begun: number; readonly answered: number };
+  /** The operations that are not final, with their current points, in order of invocation. */
+  open(): LinearizedOperation[];
+  /** An independent copy. `finished` receives the operations that become final in the copy. */
+  clone(finished?: LinearizedOperationsListener): ClientHistoryChecker;
+}
+
+export function createClientHistoryChecker(finished: LinearizedOperationsListener | null = null): ClientHistoryChecker {
+  return new Checker(finished);
+}
+
+/** Checks a whole history. Returns each operation with its point, or the first contradiction. */
+export function checkLinearizability(events: readonly ClientHistoryEvent[]): {
+  readonly operations: readonly LinearizedOperation[];
+  readonly contradiction: NonLinearizableHistory | null;
+} {
+  const placed = new Map<string, LinearizedOperation>();
+  const keep: LinearizedOperationsListener = (operation) => placed.set(operationKey(operation), operation);
+  const checker = createClientHistoryChecker(keep);
+  let contradiction: NonLinearizableHistory | null = null;
+  for (const event of events) {
+    contradiction = checker.note(event);
+    if (contradiction !== null) break;
+  }
+  checker.open().forEach(keep);
+  return { operations: [...placed.values()].sort((a, b) => a.invoked.seq - b.invoked.seq), contradiction };
+}
+
+class Checker implements ClientHistoryChecker {
+  private keys = new Map<string, KeyLinearizabilityChecker>();
+  /** The keys whose histories are not shared with a copy. */
+  private own = new Set<string>();
+  private pending = new Map<string, ClientOperation>();
+  private tick = 0;
+  private begun = 0;
+  private answered = 0;
+  private readonly finished: LinearizedOperationsListener | null;
+
+  constructor(finished: LinearizedOperationsListener | null) {
+    this.finished = finished;
+  }
+
+  note(event: ClientHistoryEvent): NonLinearizableHistory | null {
+    return event.type === 'invoke' ? this.invoke(event) : this.return(event);
+  }
+
+  private invoke(event: ClientHistoryEvent & { type: 'invoke' }): null {
+    const { client, serial, operation, at, seq } = event;
+    const begun: ClientOperation = {
+      client,
+      serial,
+      operation,
+      invoked: { at, seq },
+      returned: null,
+      status: 'pending',
+      answer: null,
+    };
+    this.begun++;
+    this.pending.set(operationKey(event), begun);
+    this.history(operation.key).invoke(begun, this.tick++);
+    return null;
+  }
+
+  private return(event: ClientHistoryEvent & { type: 'return' }): NonLinearizableHistory | null {
+    const begun = this.pending.get(operationKey(event));
+    if (begun === undefined) return null;
+    this.pending.delete(operationKey(event));
+    const { value, at, seq } = event;
+    // A put does not depend on what it finds, so its refusal says nothing about the key.
+    const isRefused = event.status === 'fail' && begun.operation.type === 'put';
+    const status = event.status === 'unknown' || isRefused ? 'unknown' : 'ok';
+    if (event.status !== 'unknown') this.answered++;
+    const { key } = begun.operation;
+    const history = this.history(key);
+    const asked = event.status === 'fail' ? failedTo(begun.operation) : { operation: begun.operation };
+    const ended: ClientOperation = { ...begun, ...asked, returned: { at, seq }, status, answer: value };
+    return history.return(ended, this.tick++, this.finished) ? null : history.contradiction;
+  }
+
+  count(): { begun: number; answered: number } {
+    return { begun: this.begun, answered: this.answered };
+  }
+
+  open(): LinearizedOperation[] {
+    const all = [...this.keys.values()].flatMap((history) => history.open());
+    return all.sort((a, b) => a.invoked.seq - b.invoked.seq);
+  }
+
+  clone(finished?: LinearizedOperationsListener): Checker {
+    const copy = new Checker(finished ?? null);
+    copy.keys = new Map(this.keys);
+    copy.pending = new Map(this.pending);
+    copy.tick = this.tick;
+    copy.begun = this.begun;
+    copy.answered = this.answered;
+    this.own = new Set();
+    return copy;
+  }
+
+  /** The history of a key, ready to be changed. */
+  private history(key: string): KeyLinearizabilityChecker {
+    let history = this.keys.get(key);
+    if (history !== undefined && this.own.has(key)) return history;
+    history = history?.clone() ?? new KeyLinearizabilityChecker();
+    this.keys.set(key, history);
+    this.own.add(key);
+    return history;
+  }
+}
+
+const failedTo = (failed: Operation) => ({ operation: { type: 'get', key: failed.key } as const, failed });

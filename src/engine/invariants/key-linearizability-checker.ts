@@ -1,0 +1,495 @@
+/**
+ * Checks the history of one key as it grows. A stretch starts and ends when no operation is in progress. Of earlier
+ * stretches only the possible values of the key and the writes with an unknown outcome are kept. Where a stretch has too
+ * many orders, the past of the key is forgotten: a violation may be missed, but none is invented.
+ */
+import type { Operation } from '../cluster-model';
+import type { Microseconds, TransitionNumber } from '../sim';
+import {
+  type AnsweredOperation,
+  findLinearizations,
+  type LinearizationEnd,
+  type LinearizationResult,
+  type LinearizationStart,
+  type UnansweredOperations,
+} from './linearization-search';
+import {
+  ANY_REGISTER_VALUE,
+  isWriteOperation,
+  operationEffectKey,
+  type RegisterValue,
+  type RegisterValueOrAny,
+  valueConstraintOf,
+} from './register-value-constraints';
+
+/** A valid order of the current stretch's operations. */
+interface Path {
+  readonly start: number;
+  readonly value: RegisterValueOrAny;
+  readonly placed: readonly string[];
+  /** The effects of the unanswered writes that the order uses. */
+  readonly doubted: ReadonlySet<string>;
+}
+
+/** The orders of earlier stretches that led to a start, newest first. */
+interface EarlierOrders {
+  readonly placed: readonly LinearizedOperation[];
+  readonly before: EarlierOrders | null;
+}
+
+/** Receives operations whose place in the order is final. */
+export type LinearizedOperationsListener = (placed: LinearizedOperation) => void;
+
+/** How a stretch started and what happened in it. Kept for a while to explain a later contradiction. */
+interface StretchRecord {
+  readonly starts: readonly LinearizationStart[];
+  readonly carried: readonly Doubtful[];
+  readonly stretch: readonly Tracked[];
+}
+
+/** A longer stretch is forgotten, and any current value of the key is accepted. */
+const STRETCH_MAX = 2000;
+const STARTS_MAX = 200;
+const LINKS_MAX = 20;
+const PAST_MAX = 12;
+
+export class KeyLinearizabilityChecker {
+  private starts: readonly LinearizationStart[] = [{ value: null, used: [] }];
+  private links: readonly (EarlierOrders | null)[] = [null];
+  private carried: readonly Doubtful[] = [];
+  private stretch: readonly Tracked[] = [];
+  private past: readonly StretchRecord[] = [];
+  private live = 0;
+  private path: Path | null = null;
+  /** Operations that were in progress when a stretch was dropped. Their answers are not checked. */
+  private excused: ReadonlySet<string> = new Set();
+  /** The end of the previous stretch. */
+  private since: Microseconds = 0;
+  contradiction: NonLinearizableHistory | null = null;
+
+  clone(): KeyLinearizabilityChecker {
+    return Object.assign(new KeyLinearizabilityChecker(), this);
+  }
+
+  invoke(operation: ClientOperation, tick: number): void {
+    if (this.contradiction !== null) return;
+    this.stretch = [...this.stretch, { operation, invoked: tick, returned: Number.POSITIVE_INFINITY }];
+    this.live++;
+  }
+
+  /** The operation ended. Returns false if no order explains the history any more. */
+  return(ended: ClientOperation, tick: number, finished: LinearizedOperationsListener | null): boolean {
+    if (this.contradiction !== null) return true;
+    const i = this.stretch.findLastIndex(({ operation }) => operationKey(operation) === operationKey(ended));
+    if (i < 0) return true;
+    const isProof = ended.status === 'ok' && !this.excused.has(operationKey(ended));
+    const operation: ClientOperation = isProof ? ended : { ...ended, status: 'unknown' };
+    const returned = isProof ? tick : Number.POSITIVE_INFINITY;
+    this.stretch = this.stretch.with(i, { operation, invoked: this.stretch[i].invoked, returned });
+    this.live--;
+    if (isProof && !this.follows(operation) && !this.findPath(operation)) return false;
+    if (!isProof && ended.failed !== undefined && !this.doesWithout(ended.failed)) return false;
+    if (this.live === 0) this.cut(ended.returned?.at ?? 0, finished);
+    else if (this.stretch.length > STRETCH_MAX) this.forget(finished);
+    return true;
+  }
+
+  /** The operations of the current stretch, and earlier ones whose order is not final, with their points. */
+  open(): LinearizedOperation[] {
+    const before: (readonly LinearizedOperation[])[] = [];
+    for (let link = this.links[this.path?.start ?? 0] ?? null; link !== null; link = link.before)
+      before.push(link.placed);
+    return [...before.reverse().flat(), ...this.place(this.path?.placed ?? [], this.doubts())];
+  }
+
+  /** Whether the operation fits after the order found before. */
+  private follows({ operation, answer, ...name }: ClientOperation): boolean {
+    const path = this.path ?? { start: 0, value: this.starts[0].value, placed: [], doubted: new Set<string>() };
+    const { found, left } = valueConstraintOf(operation, answer);
+    const fits =
+      path.value === ANY_REGISTER_VALUE
+        ? found.length > 0
+        : found.includes(path.value) || found.includes(ANY_REGISTER_VALUE);
+    if (!fits || path.doubted.has(operationEffectKey(operation))) return false;
+    this.path = { ...path, value: left, placed: [...path.placed, operationKey(name)] };
+    return true;
+  }
+
+  /**
+   * Whether a valid order remains once a write is known to have had no effect. If not, the operation that saw it is
+   * blamed.
+   */
+  private doesWithout(refused: Operation): boolean {
+    if (!this.path?.doubted.has(operationEffectKey(refused))) return true;
+    const answered = settledOf(this.stretch).map(({ operation }) => operation);
+    const saw = answered.findLast(({ answer }) => refused.type === 'put' && answer === refused.value);
+    return this.findPath(saw ?? answered[answered.length - 1]);
+  }
+
+  /** Searches an order for the whole stretch, including the new answer of `newest`. */
+  private findPath(newest: ClientOperation): boolean {
+    const doubts = this.doubts();
+    const search = this.search(doubts, false);
+    if (search.type === 'tooMany') {
+      this.forget(null);
+      return true;
+    }
+    const [end] = search.ends;
+    if (end === undefined) this.contradiction = this.explain(newest);
+    else this.path = this.pathOf(end, doubts);
+    return end !== undefined;
+  }
+
+  private search(doubts: readonly Doubtful[], all: boolean): LinearizationResult {
+    return findLinearizations(answeredOf(settledOf(this.stretch), doubts), doubts, startsFor(this.starts, doubts), all);
+  }
+
+  /** Unanswered writes, here called doubts. Those of earlier stretches come first, in the order that the starts index. */
+  private doubts(): Doubtful[] {
+    return doubtsOf(this.carried, this.stretch);
+  }
+
+  private pathOf(end: LinearizationEnd, doubts: readonly Doubtful[]): Path {
+    const settled = settledOf(this.stretch);
+    const used = [...startsFor(this.starts, doubts)[end.start].used];
+    const doubted = new Set<string>();
+    const placed = end.steps.flatMap(({ type, i }) => {
+      if (type === 'answered') return [operationKey(settled[i].operation)];
+      doubted.add(doubts[i].name);
+      const member = doubts[i].members[used[i]++];
+      return member === undefined ? [] : [operationKey(member.operation)];
+    });
+    return { start: end.start, value: end.value, placed, doubted };
+  }
+
+  /** The operations of the stretch and its doubtful writes, with their points in an order. */
+  private place(placed: readonly string[], doubts: readonly Doubtful[]): LinearizedOperation[] {
+    const all = [...doubts.flatMap(({ members }) => members), ...this.stretch].map(({ operation }) => operation);
+    const byName = new Map(all.map((operation) => [operationKey(operation), operation]));
+    const order = placed.flatMap((name) => byName.get(name) ?? []);
+    const points = pointsOf(order, this.since);
+    const pointOf = new Map(order.map((operation, i) => [operationKey(operation), points[i]]));
+    const shown = new Set([...this.stretch.map(({ operation }) => operationKey(operation)), ...placed]);
+    return [...shown].flatMap((name) => {
+      const operation = byName.get(name);
+      return operation === undefined ? [] : [{ ...operation, point: pointOf.get(name) ?? null }];
+    });
+  }
+
+  /** Ends the stretch: no operation is in progress, so only the possible values matter from now on. */
+  private cut(at: Microseconds, finished: LinearizedOperationsListener | null): void {
+    if (this.isAlone() && finished === null) {
+      this.past = [...this.past.slice(1 - PAST_MAX), this.present()];
+      this.starts = [{ value: this.path?.value ?? null, used: this.starts[0].used }];
+      this.begin(at, []);
+      return;
+    }
+    const doubts = this.doubts();
+    const search = this.search(doubts, true);
+    if (search.type === 'tooMany' || search.ends.length > STARTS_MAX) {
+      this.forget(finished);
+      return;
+    }
+    const { ends } = search;
+    if (finished !== null) this.settle(ends, doubts, finished);
+    this.past = [...this.past.slice(1 - PAST_MAX), this.present()];
+    const spent = doubts.map((_, d) => Math.min(...ends.map(({ used }) => used[d])));
+    const isKept = doubts.map(({ members, endless }, d) => endless || members.length > spent[d]);
+    this.carried = doubts
+      .map((doubt, d) => carryOver({ ...doubt, members: doubt.members.slice(spent[d]) }))
+      .filter((_, d) => isKept[d]);
+    this.starts = ends.map(({ value, used }) => ({
+      value,
+      used: used.map((count, d) => count - spent[d]).filter((_, d) => isKept[d]),
+    }));
+    this.begin(at, []);
+  }
+
+  /** Whether the stretch is a single answered operation with only one possible effect, which is the usual case. */
+  private isAlone(): boolean {
+    const { stretch, starts, path } = this;
+    return stretch.length === 1 && starts.length === 1 && path !== null && path.doubted.size === 0;
+  }
+
+  /** Reports the operations whose order is final, and links the others to the starts. */
+  private settle(
+    ends: readonly LinearizationEnd[],
+    doubts: readonly Doubtful[],
+    finished: LinearizedOperationsListener,
+  ): void {
+    const links = ends.map((end): EarlierOrders => {
+      const { placed } = this.pathOf(end, doubts);
+      return { placed: this.place(placed, doubts), before: this.links[end.start] ?? null };
+    });
+    this.links = links;
+    if (links.length > 1 && depthOf(links[0]) <= LINKS_MAX) return;
+    const settled: (readonly LinearizedOperation[])[] = [];
+    for (let link: EarlierOrders | null = links[0]; link !== null; link = link.before) settled.push(link.placed);
+    for (const placed of settled.reverse().flat()) finished(placed);
+    this.links = ends.map(() => null);
+  }
+
+  /** Forgets everything about the key. This may miss a violation, but never reports a false one. */
+  private forget(finished: LinearizedOperationsListener | null): void {
+    const isPending = ({ operation }: Tracked) => operation.status === 'pending';
+    if (finished !== null) for (const placed of this.open()) if (placed.status !== 'pending') finished(placed);
+    this.carried = doubtsOf(
+      this.carried,
+      this.stretch.filter((one) => !isPending(one)),
+    ).map(carryOver);
+    this.starts = [{ value: ANY_REGISTER_VALUE, used: [] }];
+    this.links = [null];
+    this.past = [];
+    const pending = this.stretch.filter(isPending);
+    this.excused = new Set(pending.map(({ operation }) => operationKey(operation)));
+    this.begin(this.since, pending);
+  }
+
+  private begin(since: Microseconds, stretch: readonly Tracked[]): void {
+    this.since = since;
+    this.stretch = stretch;
+    this.path = null;
+    if (stretch.length === 0) this.excused = new Set();
+  }
+
+  private present(): StretchRecord {
+    const { starts, carried, stretch } = this;
+    return { starts, carried, stretch };
+  }
+
+  /** Goes back only as far as necessary to find operations that contradict the newest one. */
+  private explain(newest: ClientOperation): NonLinearizableHistory {
+    let here = this.present();
+    for (let back = this.past.length; ; back--) {
+      const against = contradicted(here, newest);
+      if (against.length > 0 || back === 0) {
+        return { operation: newest, against, from: here.stretch[0].operation.invoked };
+      }
+      const earlier = this.past[back - 1];
+      here = { ...earlier, stretch: [...earlier.stretch, ...here.stretch] };
+    }
+  }
+}
+
+/** The smallest set of operations that, with the newest one, allows no order. */
+function contradicted({ starts, carried, stretch }: StretchRecord, newest: ClientOperation): ClientOperation[] {
+  const settled = settledOf(stretch);
+  const writes = settled.filter(({ operation }) => isWriteOperation(operation.operation));
+  // A write that is left out counts as unanswered, so the list needs an entry for its effect.
+  const none = doubtsOf(carried, stretch);
+  const doubts = writes.reduce((all, { operation }) => withDoubt(all, operation.operation, []), none);
+  const culprit = settled.findIndex(({ operation }) => operation === newest);
+  const against = smallestContradiction(answeredOf(settled, doubts), doubts, startsFor(starts, doubts), culprit);
+  return against.map((i) => settled[i].operation);
+}
+
+function settledOf(stretch: readonly Tracked[]): Tracked[] {
+  return stretch.filter(({ operation }) => operation.status === 'ok');
+}
+
+function answeredOf(settled: readonly Tracked[], doubts: readonly Doubtful[]): Removable[] {
+  const index = new Map(doubts.map(({ name }, d) => [name, d]));
+  return settled.map(({ operation: { operation, answer }, invoked, returned }) => {
+    const doubt = isWriteOperation(operation) ? (index.get(operationEffectKey(operation)) ?? null) : null;
+    return { proof: valueConstraintOf(operation, answer), invoked, returned, doubt };
+  });
+}
+
+function startsFor(starts: readonly LinearizationStart[], doubts: readonly Doubtful[]): LinearizationStart[] {
+  return starts.map(({ value, used }) => ({ value, used: doubts.map((_, d) => used[d] ?? 0) }));
+}
+
+function depthOf(link: EarlierOrders): number {
+  let depth = 0;
+  for (let next: EarlierOrders | null = link; next !== null; next = next.before) depth++;
+  return depth;
+}
+
+// Assigns each operation of an order the time at which it took effect.
+
+/**
+ * A time for each operation: in order, within the operation, and not before `since`. Operations that share an interval
+ * are spread over it.
+ */
+function pointsOf(order: readonly ClientOperation[], since: Microseconds): Microseconds[] {
+  const ends = latest(order);
+  let before = since;
+  return order.map(({ invoked }, i) => {
+    const start = Math.max(before, invoked.at);
+    const end = Number.isFinite(ends[i]) ? ends[i] : start;
+    let sharing = 1;
+    while (i + sharing < order.length && order[i + sharing].invoked.at <= start) sharing++;
+    before = Math.max(start, Math.round(start + (end - start) / (sharing + 1)));
+    return before;
+  });
+}
+
+/** The latest possible time for each: before it or any later operation of the order returns. */
+function latest(order: readonly ClientOperation[]): number[] {
+  const ends = new Array<number>(order.length);
+  let end = Number.POSITIVE_INFINITY;
+  for (let i = order.length - 1; i >= 0; i--) {
+    const { returned, status } = order[i];
+    if (status === 'ok' && returned !== null) end = Math.min(end, returned.at);
+    ends[i] = end;
+  }
+  return ends;
+}
+
+// Writes without an answer. They may take effect at any time after their invocation, or never.
+
+/** An operation with its positions in the order of all invocations and returns. */
+interface Tracked {
+  readonly operation: ClientOperation;
+  readonly invoked: number;
+  /** Infinity without an answer. */
+  readonly returned: number;
+}
+
+/** Doubtful writes with the same effect. It does not matter which of them took effect. */
+interface Doubtful extends UnansweredOperations {
+  readonly name: string;
+  readonly members: readonly Tracked[];
+}
+
+/**
+ * Maximum number of equal doubtful writes that are counted. More make no difference, and the limit keeps the search
+ * short.
+ */
+const MEMBERS_MAX = 8;
+
+/** The doubtful writes of a stretch, after the earlier ones, which keep their positions. */
+function doubtsOf(before: readonly Doubtful[], stretch: readonly Tracked[]): Doubtful[] {
+  let doubts = before.slice();
+  for (const one of stretch) {
+    const { operation, status } = one.operation;
+    if (status !== 'ok' && isWriteOperation(operation)) doubts = withDoubt(doubts, operation, [one]);
+  }
+  return doubts;
+}
+
+function withDoubt(doubts: readonly Doubtful[], operation: Operation, more: readonly Tracked[]): Doubtful[] {
+  const name = operationEffectKey(operation);
+  const i = doubts.findIndex((doubt) => doubt.name === name);
+  const known = i < 0 ? { name, operation, members: [], endless: false } : doubts[i];
+  const joined = counted({ ...known, members: [...known.members, ...more] });
+  return i < 0 ? [...doubts, joined] : doubts.with(i, joined);
+}
+
+/** The same doubtful writes for a later stretch. They may take effect from its start on. */
+function carryOver({ members, ...doubt }: Omit<Doubtful, 'invoked'>): Doubtful {
+  return counted({ ...doubt, members: members.map((one) => ({ ...one, invoked: -1 })) });
+}
+
+function counted({ members, endless, ...doubt }: Omit<Doubtful, 'invoked'>): Doubtful {
+  const kept = members.slice(0, MEMBERS_MAX);
+  return {
+    ...doubt,
+    members: kept,
+    invoked: kept.map(({ invoked }) => invoked),
+    endless: endless || members.length > MEMBERS_MAX,
+  };
+}
+
+// Which operations of a history are needed to prove that it has no order.
+
+/** An answered operation, and the doubtful write it becomes without its answer; null for reads. */
+interface Removable extends AnsweredOperation {
+  readonly doubt: number | null;
+}
+
+/**
+ * Finds a smallest set of answered operations that allows no order, by leaving them out one by one. Returns ascending
+ * indexes. A read without its answer is forgotten; a write without its answer may take effect at any time or never. So
+ * the remaining operations alone prove the contradiction.
+ */
+function smallestContradiction(
+  answered: readonly Removable[],
+  doubts: readonly UnansweredOperations[],
+  starts: readonly LinearizationStart[],
+  culprit: number,
+): number[] {
+  if (isContradiction(answered, [culprit], doubts, starts)) return [];
+  let kept = answered.map((_, i) => i);
+  for (let size = Math.ceil(kept.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
+    for (let from = 0; from < kept.length; ) {
+      const fewer = kept.filter((i, k) => i === culprit || k < from || k >= from + size);
+      if (fewer.length < kept.length && isContradiction(answered, fewer, doubts, starts)) kept = fewer;
+      else from += size;
+    }
+  }
+  return kept.filter((i) => i !== culprit);
+}
+
+function isContradiction(
+  answered: readonly Removable[],
+  kept: readonly number[],
+  doubts: readonly UnansweredOperations[],
+  starts: readonly LinearizationStart[],
+): boolean {
+  const more = doubts.map(() => 0);
+  answered.forEach(({ doubt }, i) => {
+    if (doubt !== null && !kept.includes(i)) more[doubt]++;
+  });
+  const loosened = doubts.map(
+    (doubt, d): UnansweredOperations => ({
+      ...doubt,
+      invoked: [...new Array<number>(more[d]).fill(-1), ...doubt.invoked],
+    }),
+  );
+  const search = findLinearizations(
+    kept.map((i) => answered[i]),
+    loosened,
+    starts,
+    false,
+  );
+  return search.type === 'done' && search.ends.length === 0;
+}
+
+// One operation, as the client sees it.
+
+/** The time and sequence number of a transition. */
+export interface TransitionTime {
+  readonly at: Microseconds;
+  readonly seq: TransitionNumber;
+}
+
+export interface ClientOperation {
+  readonly client: number;
+  /** The client's serial number for it. */
+  readonly serial: number;
+  /**
+   * The operation it must be consistent with. A failed one returned the current value, so it proves the same as a read;
+   * a refused put, as much as a read without an answer.
+   */
+  readonly operation: Operation;
+  /** The requested operation, if it failed. */
+  readonly failed?: Operation;
+  readonly invoked: TransitionTime;
+  /** When the client got its answer or gave up; null: not yet. */
+  readonly returned: TransitionTime | null;
+  /** `pending` and `unknown`: it may take effect at any time from now on, or never. */
+  readonly status: 'pending' | 'ok' | 'unknown';
+  /** The answer, if the status is `ok`. */
+  readonly answer: RegisterValue;
+}
+
+/** An operation and the time at which it takes effect in the order found; null: never, or not yet. */
+export interface LinearizedOperation extends ClientOperation {
+  readonly point: Microseconds | null;
+}
+
+/** A history without a valid order. */
+export interface NonLinearizableHistory {
+  /** The operation whose answer no order explains. */
+  readonly operation: ClientOperation;
+  /** The operations that it contradicts, in order of time. Without any one of them there would be an order. */
+  readonly against: readonly ClientOperation[];
+  /** The history before this moment is taken as given, so none of its operations is listed. */
+  readonly from: TransitionTime;
+}
+
+/** A name for an operation, unique within the run. */
+export function operationKey({ client, serial }: Pick<ClientOperation, 'client' | 'serial'>): string {
+  return `${client} ${serial}`;
+}

@@ -1,0 +1,73 @@
+/**
+ * What an answer proves about a key's value before and after the operation. The checker knows nothing else about
+ * operations: a new kind needs one more case in each function.
+ */
+import type { Operation } from '../cluster-model';
+
+/** The value of a key, or null if it was never written. */
+export type RegisterValue = string | null;
+
+/** Stands for every value. */
+export const ANY_REGISTER_VALUE = Symbol('any value');
+
+export type RegisterValueOrAny = RegisterValue | typeof ANY_REGISTER_VALUE;
+
+/** What an answered operation proves. */
+export interface ValueConstraint {
+  /** The possible values before the operation. Empty if the answer is impossible. */
+  readonly found: readonly RegisterValueOrAny[];
+  /** The value after the operation. */
+  readonly left: RegisterValue;
+}
+
+/** @param answer the value that was read, or the value after a write */
+export function valueConstraintOf(operation: Operation, answer: RegisterValue): ValueConstraint {
+  switch (operation.type) {
+    case 'get':
+    case 'read':
+      return { found: [answer], left: answer };
+    case 'put':
+      return { found: [ANY_REGISTER_VALUE], left: operation.value };
+    case 'append':
+    case 'inc':
+    case 'cas':
+      return { found: possibleValuesBeforeOperation(operation, answer), left: answer };
+  }
+}
+
+/** The values from which the operation produces `value`; empty if it never does. */
+export function possibleValuesBeforeOperation(
+  operation: Operation,
+  value: RegisterValue,
+): readonly RegisterValueOrAny[] {
+  switch (operation.type) {
+    case 'get':
+    case 'read':
+      return [];
+    case 'inc':
+      return NUMBER.test(value ?? '') ? (value === '1' ? ['0', null] : [String(Number(value) - 1)]) : [];
+    case 'cas':
+      return value === operation.value ? [operation.expected] : [];
+    case 'put':
+      return value === operation.value ? [ANY_REGISTER_VALUE] : [];
+    case 'append': {
+      if (value === null || !value.endsWith(operation.value)) return [];
+      const start = value.slice(0, value.length - operation.value.length);
+      return start === '' ? [start, null] : [start];
+    }
+  }
+}
+
+/** Whether the operation can change the store. Without an answer, one that cannot is irrelevant. */
+export function isWriteOperation(operation: Operation): boolean {
+  return operation.type !== 'get' && operation.type !== 'read';
+}
+
+/** Operations with the same name have the same effect. */
+export function operationEffectKey(operation: Operation): string {
+  const { key: _, ...effect } = operation;
+  return JSON.stringify(effect);
+}
+
+/** The result of `inc`: a number from 1. */
+const NUMBER = /^[1-9]\d{0,15}$/;

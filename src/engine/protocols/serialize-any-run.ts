@@ -1,0 +1,37 @@
+/** Runs as JSON, and runs with their past as JSON Lines, for every protocol. */
+
+import { runFromJson, runToJson } from '../share/run-json';
+import type { AnyRun, Microseconds, Run } from '../sim';
+import { createRaftTraceExporter } from '../trace/export/export-trace';
+import { isRecord, type Result } from '../utils';
+import { createProtocolTraceExporter } from './export-trace';
+import { protocolKitOf } from './kit-registry';
+import { validateNonRaftRun } from './validate-run';
+
+/** Older versions of the page then say that the file is newer, instead of opening it as a run of Raft. */
+const VERSION = 3;
+
+export const serializeAnyRun = (run: AnyRun): string =>
+  run.protocol === undefined ? runToJson(run as Run) : JSON.stringify({ ...run, version: VERSION });
+
+/** The protocol that a file names; null if it is Raft's. */
+const protocolInFile = (text: string): string | null =>
+  /^\uFEFF?\s*\{\s*"version":\s*3,.*?"protocol":\s*"([\w-]+)"/s.exec(text.slice(0, 10_000))?.[1] ?? null;
+
+/** Reads the JSON of any run. Load the protocol that it names first. Never throws. */
+export function parseAnyRun(text: string): Result<AnyRun> {
+  if (protocolInFile(text) === null) return runFromJson(text);
+  try {
+    const run: unknown = JSON.parse(text.trim());
+    if (isRecord(run)) return validateNonRaftRun({ ...run, version: 1 } as never);
+  } catch {
+    // The reader of Raft's runs says what is wrong.
+  }
+  return runFromJson(text);
+}
+
+/** Writes the header, and returns a function that continues up to a time. */
+export const createAnyTraceExporter = (run: AnyRun, write: (line: string) => void): ((until: Microseconds) => void) =>
+  run.protocol === undefined
+    ? createRaftTraceExporter(run as Run, write)
+    : createProtocolTraceExporter(protocolKitOf(run), run, write);

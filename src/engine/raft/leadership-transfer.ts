@@ -1,0 +1,68 @@
+/** Leadership transfer: D§3.10. */
+import type { ServerId } from './configuration';
+import type { EffectSink } from './effects';
+import { startElection } from './election';
+import { isMembershipChanging } from './membership';
+import type { TimeoutNow } from './message';
+import { sendMissingEntries } from './send-entries';
+import { mayStartElection, type RaftServer } from './server';
+
+/** After a failed transfer a leader starts none by itself for this many minimum election timeouts. */
+const RETRY_AFTER_TIMEOUTS = 10;
+
+/**
+ * Starts a transfer: brings the target up to date first and accepts no commands meanwhile. During a membership change that
+ * would stop clients for no gain.
+ */
+export function handleTransferRequest(server: RaftServer, to: ServerId, out: EffectSink): void {
+  if (server.role !== 'leader' || server.transfer !== null || to === server.id) return;
+  if (!server.configuration.voters.includes(to) || isMembershipChanging(server)) return;
+  out.rule('beginTransfer');
+  server.transfer = { to, since: server.clock, sent: false };
+  sendMissingEntries(server, to, out);
+  sendTimeoutNow(server, out);
+}
+
+/** Sends TimeoutNow as soon as the target has all entries. */
+export function sendTimeoutNow(server: RaftServer, out: EffectSink): void {
+  const { transfer } = server;
+  if (transfer === null || transfer.sent || server.matchIndex[transfer.to] < server.log.index) return;
+  server.transfer = { ...transfer, sent: true };
+  server.toldToStand = true;
+  out.rule('sendTimeoutNow');
+  out.send({ type: 'TimeoutNow', id: 0, from: server.id, to: transfer.to, term: server.currentTerm });
+}
+
+/** Aborts a transfer if the server still leads after an election timeout, and accepts commands again. */
+export function abortTimedOutTransfer(server: RaftServer, out: EffectSink): void {
+  const { transfer } = server;
+  if (transfer === null || server.clock - transfer.since < server.electionMin) return;
+  out.rule('abandonTransfer');
+  server.transfer = null;
+  server.patienceUntil = server.clock + RETRY_AFTER_TIMEOUTS * server.electionMin;
+}
+
+/** Hands over to an up-to-date server with a higher priority. */
+export function transferToHigherPriority(server: RaftServer, out: EffectSink): void {
+  const { priorities } = server.options;
+  if (priorities.length === 0 || server.transfer !== null || server.clock < server.patienceUntil) return;
+  let best = server.id;
+  for (const id of server.configuration.voters) {
+    const wanted = (priorities[id - 1] ?? 0) > (priorities[best - 1] ?? 0);
+    if (wanted && server.matchIndex[id] === server.log.index && isResponsive(server, id)) best = id;
+  }
+  if (best === server.id || isMembershipChanging(server)) return;
+  out.rule('yieldToPriority');
+  handleTransferRequest(server, best, out);
+}
+
+function isResponsive(server: RaftServer, id: ServerId): boolean {
+  return server.clock - server.heardAt[id] < server.electionMin;
+}
+
+/** Starts an election at once, without a pre-vote. */
+export function handleTimeoutNow(server: RaftServer, request: TimeoutNow, out: EffectSink): void {
+  if (request.term < server.currentTerm || server.role === 'leader' || !mayStartElection(server)) return;
+  out.rule('electAtOnce');
+  startElection(server, true, out);
+}

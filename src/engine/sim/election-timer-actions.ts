@@ -1,0 +1,34 @@
+/** Lets all election timers expire: at once, so that the vote splits, or one by one, so that somebody wins. */
+import type { ServerHost, SimulatedCluster } from './cluster-state';
+import { MILLISECOND, type Microseconds } from './run';
+
+/** The actions that make election timers expire. */
+export const ELECTION_TIMER_ACTION_TYPES: readonly string[] = ['expireTimer', 'alignTimers', 'spreadTimers'];
+
+type TimerMove = 'alignTimers' | 'spreadTimers';
+
+/** The servers that stand for election unless they hear from a leader, in order of their timers. */
+export function hostsWithElectionTimer({ hosts }: Pick<SimulatedCluster, 'hosts'>): ServerHost[] {
+  return hosts
+    .filter(({ status, electionAt }) => status === 'up' && Number.isFinite(electionAt))
+    .sort((a, b) => a.electionAt - b.electionAt);
+}
+
+/** From one expiry to the next. */
+export function timerExpirySpacing({ hosts, network }: SimulatedCluster, type: TimerMove): Microseconds {
+  if (type === 'alignTimers') return 0;
+  // The longest round trip of a vote request, including disk writes.
+  const write = Math.max(...hosts.map(({ disk }) => disk.max));
+  return Math.max(MILLISECOND, 2 * (network.quality.latency.max + write));
+}
+
+/** Does nothing if only one timer runs. */
+export function rescheduleElectionTimers(cluster: SimulatedCluster, now: Microseconds, type: TimerMove): void {
+  const waiting = hostsWithElectionTimer(cluster);
+  if (waiting.length < 2) return;
+  const distance = timerExpirySpacing(cluster, type);
+  for (const [i, host] of waiting.entries()) {
+    host.electionAt = now + i * distance;
+    host.electionCause = cluster.transitions;
+  }
+}

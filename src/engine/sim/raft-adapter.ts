@@ -1,0 +1,384 @@
+/** Adapts Raft to the simulator: passes inputs to its servers and carries out their effects. */
+
+import {
+  type ClientCommand,
+  type ClientReply,
+  EMPTY_CONFIGURATION,
+  EMPTY_LOG,
+  type Entry,
+  isMember,
+  type Operation,
+  type ReadMode,
+  type ServerId,
+} from '../cluster-model';
+import {
+  type AnswerWithRule,
+  changeServerSettings,
+  type DecisionAnswerOf,
+  type DecisionId,
+  type DecisionMessage,
+  type DecisionOverride,
+  decidePersistedState,
+  type EffectSink,
+  handleClientRequest,
+  isRuleDisabled,
+  type Message,
+  mayStartElection,
+  type PersistentState,
+  persistentStateOf,
+  type RaftServer,
+  type RaftTimer,
+  type RuleId,
+  receiveMessage,
+  restartFromDisk,
+  type ServerInput,
+  type Snapshot,
+  stepServerInPlace,
+} from '../raft';
+import { assertNever } from '../utils';
+import {
+  type ClientAnswer,
+  DIRECTED_LINK_INDEX_STRIDE,
+  hostClockTime,
+  type ServerHost,
+  type SimulatedCluster,
+} from './cluster-state';
+import { rescheduleElectionTimers } from './election-timer-actions';
+import {
+  applyEntryToKeyValueStore,
+  cloneKeyValueStore,
+  createKeyValueStore,
+  EMPTY_KEY_VALUE_ANSWER,
+  evaluateKeyValueOperation,
+  type KeyValueStore,
+} from './key-value-store';
+import type { Protocol, WorldContext } from './protocol-interface';
+import { createRaftCluster, createRaftHost } from './raft-cluster';
+import type { RaftTypes, ServerSummary } from './raft-types';
+import type { Microseconds, RaftAction, RaftGroupAction, Run } from './run';
+import { SimulatedWorld, type TransitionObserver } from './simulated-world';
+
+type RaftHost = ServerHost<RaftTypes>;
+
+const NEVER = Number.POSITIVE_INFINITY;
+const ELECTION_TIMEOUT: ServerInput = { type: 'electionTimeout' };
+const HEARTBEAT_TIMEOUT: ServerInput = { type: 'heartbeatTimeout' };
+
+/** Simulates a run from its start. */
+export function simulateRaftRun(
+  run: Run,
+  until: Microseconds,
+  observe: TransitionObserver | null = null,
+): SimulatedCluster {
+  const cluster = createRaftCluster(run);
+  advanceCluster(cluster, run, until, observe);
+  return cluster;
+}
+
+/**
+ * Carries out all transitions up to and including `until`. Changes `cluster` in place. A shorter simulation is a prefix
+ * of a longer one. Without an observer nothing is recorded, which is much faster.
+ *
+ * @param decide makes the decisions that no action has made
+ */
+export function advanceCluster(
+  cluster: SimulatedCluster,
+  run: Run,
+  until: Microseconds,
+  observe: TransitionObserver | null = null,
+  decide: DecisionOverride | null = null,
+): void {
+  new SimulatedWorld(raftWith(decide), cluster, run, observe).advance(until, null);
+}
+
+/** Like `advanceCluster`, but stops after the first transition for which `enough` holds. Returns whether it did. */
+export function advanceClusterUntil(
+  cluster: SimulatedCluster,
+  run: Run,
+  until: Microseconds,
+  enough: (cluster: SimulatedCluster) => boolean,
+  decide: DecisionOverride | null = null,
+): boolean {
+  return new SimulatedWorld(raftWith(decide), cluster, run, null).advance(until, enough);
+}
+
+/** The time of the next transition; Infinity if there will be none. */
+export function nextTransitionTime(cluster: SimulatedCluster, run: Run): Microseconds {
+  return new SimulatedWorld(createRaftProtocol, cluster, run, null).nextTime();
+}
+
+const raftWith =
+  (decide: DecisionOverride | null) =>
+  (world: WorldContext<RaftTypes>): Protocol<RaftTypes> =>
+    new RaftProtocol(world, decide);
+
+export const createRaftProtocol = raftWith(null);
+
+class RaftProtocol implements Protocol<RaftTypes>, EffectSink {
+  readonly writeRule = 'persistBeforeSend';
+  private lastAnswer = EMPTY_KEY_VALUE_ANSWER;
+  private readonly world: WorldContext<RaftTypes>;
+  private readonly others: DecisionOverride | null;
+  /** Undefined while no decision is overridden, which keeps the check on every message cheap. */
+  decide: DecisionOverride | undefined;
+
+  constructor(world: WorldContext<RaftTypes>, others: DecisionOverride | null) {
+    this.world = world;
+    this.others = others;
+    this.decide = this.whoDecides();
+  }
+
+  // What happens to the servers.
+
+  receive({ server }: RaftHost, message: Message): void {
+    receiveMessage(server, message, this);
+  }
+
+  request({ server }: RaftHost, command: ClientCommand): void {
+    handleClientRequest(server, command, this);
+  }
+
+  timeout({ server }: RaftHost): void {
+    stepServerInPlace(server, ELECTION_TIMEOUT, this);
+  }
+
+  interval({ server }: RaftHost): void {
+    stepServerInPlace(server, HEARTBEAT_TIMEOUT, this);
+  }
+
+  /** Every server begins as a follower (§5.2). */
+  begin({ server }: RaftHost, isRestart: boolean): void {
+    if (isRestart) this.world.rule('restartFromDisk');
+    if (mayStartElection(server)) this.world.setTimer('election');
+  }
+
+  restart(host: RaftHost): void {
+    const { cluster, now } = this.world;
+    const { server, durable } = host;
+    host.server = restartFromDisk(host.id, durable, server.initial, server.options, hostClockTime(host, now));
+    host.server.electionMin = cluster.timing.electionMin;
+    const { snapshot } = durable;
+    host.store = snapshot === null ? createKeyValueStore() : cloneKeyValueStore(snapshot.image as KeyValueStore);
+  }
+
+  durable({ server, durable }: RaftHost): PersistentState {
+    return this.decide === undefined ? persistentStateOf(server) : decidePersistedState(server, durable, this);
+  }
+
+  summary({ status, server }: RaftHost): ServerSummary {
+    return {
+      status,
+      role: server.role,
+      currentTerm: server.currentTerm,
+      votedFor: server.votedFor,
+      commitIndex: server.commitIndex,
+      lastApplied: server.lastApplied,
+      log: server.log,
+      snapshot: server.snapshot,
+      configuration: server.configuration,
+    };
+  }
+
+  sendsEarly({ server }: RaftHost): boolean {
+    return isRuleDisabled(server.options, 'ackBeforeFsync');
+  }
+
+  takesRequests({ id, server }: RaftHost): boolean {
+    return isMember(server.configuration, id);
+  }
+
+  /** Mostly writes of one digit to x, y and z, and some reads. */
+  operation(number: number): Operation {
+    const isRead = (number >>> 16) % 10 === 0;
+    const reads = READS_BY_MODE[this.world.run.config.clients.reads];
+    return isRead ? reads[number % reads.length] : PUTS[number % PUTS.length];
+  }
+
+  retime(): void {
+    for (const each of this.world.cluster.hosts) this.updateSettings(each);
+  }
+
+  act(action: RaftAction | RaftGroupAction, host: RaftHost | null): void {
+    const { cluster } = this.world;
+    switch (action.type) {
+      case 'setOptions':
+        cluster.options = action.options;
+        for (const each of cluster.hosts) {
+          this.updateSettings(each);
+          // A new priority may allow this server to start elections.
+          const isIdle = each.electionAt === NEVER && each.server.role !== 'leader' && each.status !== 'crashed';
+          if (isIdle && mayStartElection(each.server)) this.startElectionTimer(each);
+        }
+        return;
+      case 'alignTimers':
+      case 'spreadTimers':
+        rescheduleElectionTimers(cluster, this.world.now, action.type);
+        return;
+      case 'addServer':
+        addServer(this.world);
+        return;
+      case 'changeMembers':
+        if (action.voters.some((id) => cluster.hosts[id - 1] === undefined)) return;
+        this.ask(host, { type: 'changeConfiguration', voters: action.voters, joint: action.joint });
+        return;
+      case 'transfer':
+        this.ask(host, { type: 'transferLeadership', to: action.to });
+        return;
+      case 'compact':
+        this.ask(host, { type: 'compact' });
+        return;
+      case 'decide': {
+        const { server, decision } = action;
+        const isOther = (one: Pick<typeof action, 'server' | 'decision'>) =>
+          one.server !== server || one.decision.type !== decision.type;
+        cluster.decided = [...(cluster.decided ?? []).filter(isOther), { server, decision }];
+        this.decide = this.whoDecides();
+        return;
+      }
+      case 'inGroup':
+        // Another group's action.
+        return;
+      default:
+        assertNever(action);
+    }
+  }
+
+  /** Only a running process handles requests. */
+  private ask(host: RaftHost | null, input: ServerInput): void {
+    if (host?.status === 'up') stepServerInPlace(host.server, input, this);
+  }
+
+  /** Passes the cluster's current options and timing to the server. */
+  private updateSettings(host: RaftHost): void {
+    const { cluster, now } = this.world;
+    changeServerSettings(host.server, cluster.options, cluster.timing.electionMin, hostClockTime(host, now));
+  }
+
+  private startElectionTimer(host: RaftHost): void {
+    const { world } = this;
+    world.host = host;
+    world.setTimer('election');
+    world.host = null;
+  }
+
+  // What the servers ask for.
+
+  persist(): void {
+    this.world.persist();
+  }
+
+  send(message: Message): void {
+    this.world.send(message);
+  }
+
+  setTimer(timer: RaftTimer): void {
+    this.world.setTimer(timer);
+  }
+
+  clearTimer(timer: RaftTimer): void {
+    this.world.clearTimer(timer);
+  }
+
+  apply(entry: Entry): void {
+    const { store, server } = this.world.host as RaftHost;
+    this.lastAnswer = applyEntryToKeyValueStore(store, entry, isRuleDisabled(server.options, 'noDedup'));
+    if (this.world.isObserved) this.world.emit({ type: 'apply', entry, value: this.lastAnswer.value });
+  }
+
+  takeSnapshot(snapshot: Snapshot): void {
+    snapshot.image = cloneKeyValueStore((this.world.host as RaftHost).store);
+    this.world.emit({ type: 'takeSnapshot', snapshot });
+  }
+
+  restore(snapshot: Snapshot): void {
+    (this.world.host as RaftHost).store = cloneKeyValueStore(snapshot.image as KeyValueStore);
+    this.world.emit({ type: 'restore', snapshot });
+  }
+
+  respond(reply: ClientReply): void {
+    const command = reply.type === 'applied' ? reply.entry.command : reply.command;
+    // The entries of an initial log have no client to answer.
+    if (command.type !== 'client' || command.client === 0) return;
+    const host = this.world.host as RaftHost;
+    this.world.answer(host, command, this.answerOf(reply, host));
+  }
+
+  private answerOf(reply: ClientReply, { store, server }: RaftHost): ClientAnswer {
+    switch (reply.type) {
+      case 'applied':
+        return { type: 'done', index: reply.entry.index, ...this.lastAnswer };
+      case 'read': {
+        const { operation } = reply.command;
+        const answered = evaluateKeyValueOperation(operation, store.values.get(operation.key) ?? null);
+        return { type: 'done', index: server.lastApplied, ...answered };
+      }
+      case 'redirect':
+        return { type: 'redirect', leader: reply.leader };
+    }
+  }
+
+  rule(id: RuleId): void {
+    this.world.rule(id);
+  }
+
+  private whoDecides(): DecisionOverride | undefined {
+    return this.others === null && this.world.cluster.decided === undefined ? undefined : this.inItsPlace;
+  }
+
+  private inItsPlace<D extends DecisionId>(
+    decision: D,
+    own: AnswerWithRule<DecisionAnswerOf<D>>,
+    server: Readonly<RaftServer>,
+    message: DecisionMessage<D>,
+  ): DecisionAnswerOf<D> {
+    const { cluster } = this.world;
+    const made = cluster.decided?.find((one) => one.server === server.id && one.decision.type === decision);
+    if (made === undefined) return this.others === null ? own.answer : this.others(decision, own, server, message);
+    const rest = cluster.decided?.filter((one) => one !== made);
+    cluster.decided = rest?.length === 0 ? undefined : rest;
+    this.decide = this.whoDecides();
+    return made.decision.answer as DecisionAnswerOf<D>;
+  }
+}
+
+/** The operations that clients choose from. Shared objects, because a long log contains each many times. */
+const KEYS = ['x', 'y', 'z'];
+const GETS: readonly Operation[] = KEYS.map((key) => ({ type: 'get', key }));
+const READS = (mode: ReadMode): readonly Operation[] => KEYS.map((key) => ({ type: 'read', key, mode }));
+const READS_BY_MODE = { readIndex: READS('readIndex'), lease: READS('lease'), stale: READS('stale'), log: GETS };
+const PUTS: readonly Operation[] = KEYS.flatMap((key) =>
+  Array.from({ length: 10 }, (_, value): Operation => ({ type: 'put', key, value: String(value) })),
+);
+
+/** Adds a host. Its links have the network's default quality. */
+function addServer({ cluster, run, now }: WorldContext<RaftTypes>): void {
+  const { hosts, timing, options } = cluster;
+  const id = hosts.length + 1;
+  if (id >= DIRECTED_LINK_INDEX_STRIDE) return;
+  const durable = { currentTerm: 0, votedFor: null, log: EMPTY_LOG, snapshot: null };
+  const host = createRaftHost(id, durable, EMPTY_CONFIGURATION, options, run.config.disk, timing.electionMin);
+  host.server.clock = hostClockTime(host, now);
+  connectNewHost(cluster, host);
+}
+
+/** Connects a new host, which must have the next number, on the latest leader's side of any partition. */
+export function connectNewHost(cluster: SimulatedCluster, host: ServerHost): void {
+  const { network } = cluster;
+  const side = network.groups[latestLeader(cluster.hosts) - 1] ?? 0;
+  cluster.hosts = [...cluster.hosts, host];
+  const links = DIRECTED_LINK_INDEX_STRIDE * (host.id + 1);
+  const longer = <T>(values: readonly T[], value: T): T[] =>
+    Array.from({ length: links }, (_, at) => values[at] ?? value);
+  network.groups = [...network.groups, side];
+  network.isolated = [...network.isolated, false];
+  network.cuts = longer(network.cuts, false);
+  network.holds = longer(network.holds, false);
+  network.sent = longer(network.sent, 0);
+}
+
+/** The leader of the highest term, or S1 if there is none. */
+function latestLeader(hosts: readonly ServerHost[]): ServerId {
+  const leaders = hosts.filter(({ status, server }) => status !== 'crashed' && server.role === 'leader');
+  const [latest] = leaders.toSorted((a, b) => b.server.currentTerm - a.server.currentTerm);
+  return latest?.id ?? 1;
+}

@@ -1,0 +1,67 @@
+/** What happened at one instant, as data. The trace, the pictures and the explanations are based on it. */
+import type { ServerId } from '../cluster-model';
+import type { Flight, MessageLossReason, TransitionNumber } from './cluster-state';
+import type { ProtocolActionOf, ProtocolTypes } from './protocol-types';
+import type { RaftTypes } from './raft-types';
+import type { Microseconds } from './run';
+
+export type TransitionKind =
+  /** A recorded action was applied. */
+  | 'action'
+  /** A message was received and handled. */
+  | 'deliver'
+  /** A message was lost in transit or at a crashed server. */
+  | 'lose'
+  /** A message arrived at a held link, or at a server that is paused or writing, and now waits. */
+  | 'wait'
+  | 'electionTimeout'
+  | 'heartbeatTimeout'
+  /** A disk write finished; the messages waiting for it were sent. */
+  | 'diskWrite'
+  /** A client started an operation by itself, retried or gave up. */
+  | 'client';
+
+export interface Transition<P extends ProtocolTypes = RaftTypes> {
+  readonly seq: TransitionNumber;
+  readonly at: Microseconds;
+  readonly kind: TransitionKind;
+  /** The transition that caused this one, by sending the message or setting the timer; 0: none. */
+  readonly cause: TransitionNumber;
+  /** The server involved, or null. */
+  readonly server: ServerId | null;
+  /** The client involved, or null. */
+  readonly client: number | null;
+  /** The message involved, or null. */
+  readonly flight: Flight<P> | null;
+  readonly action: ProtocolActionOf<P> | null;
+  readonly rules: readonly P['rule'][];
+  /** What happened, in order. */
+  readonly events: readonly TransitionEvent<P>[];
+  /** The server before and after, or null if no server was involved. */
+  readonly before: P['summary'] | null;
+  readonly after: P['summary'] | null;
+  /** Read from a recording of another Raft implementation, which does not name the rules that fired. */
+  readonly recorded?: true;
+}
+
+export type TransitionEvent<P extends ProtocolTypes = RaftTypes> = WorldEvent<P> | P['event'];
+
+/** What happens in the world, whatever the protocol. */
+type WorldEvent<P extends ProtocolTypes> =
+  | { readonly type: 'send'; readonly flight: Flight<P> }
+  | { readonly type: 'lose'; readonly flight: Flight<P>; readonly reason: MessageLossReason }
+  | { readonly type: 'duplicate'; readonly flight: Flight<P> }
+  /** A disk write started. It ends with `persist` unless the server crashes. */
+  | { readonly type: 'write'; readonly doneAt: Microseconds }
+  /** The server's durable state is on disk. */
+  | { readonly type: 'persist' }
+  | { readonly type: 'timer'; readonly timer: 'election' | 'heartbeat'; readonly at: Microseconds }
+  | { readonly type: 'invoke'; readonly client: number; readonly serial: number; readonly operation: P['operation'] }
+  | {
+      readonly type: 'return';
+      readonly client: number;
+      readonly serial: number;
+      readonly operation: P['operation'];
+      readonly status: 'ok' | 'fail' | 'unknown';
+      readonly value: string | null;
+    };

@@ -1,0 +1,56 @@
+/**
+ * Automatic client requests come too fast to read. During playback they are narrated as one stream, and other events
+ * take precedence.
+ */
+import type { Microseconds, Transition } from '../sim';
+import { commitIndexAdvance } from './explain/detect-server-changes';
+import { TOPIC_HOLD_DURATIONS } from './explain/topic-priorities';
+import {
+  clientCommandIn,
+  concernsManualRequest,
+  explanationTopicOf,
+  isRoutineTransition,
+  mostNotableTransition,
+  mostNotableTransitionAt,
+} from './explain/transition-topics';
+import { transitionsBetween } from './trace-operations';
+import type { RaftTrace } from './trace-types';
+
+/** Topics with a shorter hold time are details of a larger event. */
+const MIN_NOTABLE_HOLD: Microseconds = 60_000;
+
+/** How long a notable event stays the caption before background commits are narrated again. */
+const NOTABLE_EVENT_HOLD: Microseconds = 800_000;
+
+/** The latest notable event during playback, or else the latest background commit. */
+export function latestNotableEventAt(trace: RaftTrace, time: Microseconds): Transition | null {
+  const recent = transitionsBetween(trace, time - NOTABLE_EVENT_HOLD, time);
+  const commit = recent.findLast((transition) => isCommitOfAutomaticRequests(trace, transition));
+  if (commit === undefined) {
+    const found = mostNotableTransitionAt(trace, time);
+    return found !== null && isArranged(trace, found) ? null : found;
+  }
+  return (
+    mostNotableTransition(
+      recent.filter((transition) => isNews(trace, transition)),
+      trace,
+    ) ?? commit
+  );
+}
+
+/** Whether the run has only had setup actions so far, such as slowing links. */
+const isArranged = (trace: RaftTrace, { at, action }: Transition): boolean =>
+  action?.type.startsWith('set') === true && transitionsBetween(trace, -1, at).every((one) => one.action !== null);
+
+/** Whether a leader commits automatic client requests. With a rule disabled, any commit may matter. */
+export function isCommitOfAutomaticRequests(trace: RaftTrace, transition: Transition): boolean {
+  if (trace.head.options.off.length > 0) return false;
+  const isCommit = transition.after?.role === 'leader' && commitIndexAdvance(transition) !== null;
+  const isRequest = isRoutineTransition(transition) && clientCommandIn(transition) !== null;
+  return isCommit && isRequest && !concernsManualRequest(trace, transition);
+}
+
+function isNews(trace: RaftTrace, transition: Transition): boolean {
+  if (isRoutineTransition(transition)) return concernsManualRequest(trace, transition);
+  return transition.action !== null || (TOPIC_HOLD_DURATIONS[explanationTopicOf(transition)] ?? 0) >= MIN_NOTABLE_HOLD;
+}

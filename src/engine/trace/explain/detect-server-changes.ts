@@ -1,0 +1,107 @@
+/** What a transition changed in a server. */
+import { type Entry, entriesBetween, entryAt, type Log, type LogIndex, type ServerId } from '../../cluster-model';
+import type { AnyProtocolTypes, AnyServerSummary, AnyTransition, ClientRequest, TransitionEvent } from '../../sim';
+
+type ReturnEvent = Extract<TransitionEvent<AnyProtocolTypes>, { readonly type: 'return' }>;
+
+/** A step of any protocol. */
+interface RequestStep {
+  readonly kind: AnyTransition['kind'];
+  readonly events: readonly { readonly type: string }[];
+}
+
+/** What a client hears of its request, or that it asks a server again. */
+export type ClientRequestUpdate = Pick<ReturnEvent, 'client' | 'serial' | 'operation' | 'value'> & {
+  readonly status: ReturnEvent['status'] | 'again';
+  readonly to?: ServerId;
+};
+
+/** What a transition changed in its server. */
+type Change = Pick<AnyTransition, 'before' | 'after'>;
+
+const leads = (server: Change['after']): boolean => server?.role === 'leader' || server?.isAppointed === true;
+
+const serves = (server: AnyServerSummary): boolean => leads(server) && server.isElect !== true;
+
+/** Whether a server became leader: from now on it takes requests. */
+export function becameLeader({ before, after }: Change): boolean {
+  return before !== null && after !== null && !serves(before) && serves(after);
+}
+
+/** Whether a server won an election. In Zab it serves only later. */
+export const wonElection = ({ before, after }: Change): boolean => before !== null && !leads(before) && leads(after);
+
+/** Whether a leader stepped down. A crash does not count. */
+export function leaderSteppedDown({ before, after }: Change): boolean {
+  return leads(before) && after !== null && !leads(after) && after.status !== 'crashed';
+}
+
+/** How far commitIndex advanced, or null. */
+export function commitIndexAdvance({ before, after }: Change): { from: LogIndex; to: LogIndex } | null {
+  const from = before?.commitIndex ?? 0;
+  const to = after?.commitIndex ?? 0;
+  return before === null || to <= from ? null : { from, to };
+}
+
+/** The entries removed from the log, and the last index kept. */
+export function truncatedEntriesOf({
+  before,
+  after,
+}: Record<keyof Change, Pick<AnyServerSummary, 'log'> | null>): { kept: LogIndex; lost: readonly Entry[] } | null {
+  if (before?.log === undefined || after?.log === undefined || before.log === after.log) return null;
+  const kept = commonIndex(before.log, after.log);
+  return kept === before.log.index ? null : { kept, lost: entriesBetween(before.log, kept + 1, before.log.index) };
+}
+
+/** The indexes added to the log, or null. */
+export function appendedIndexRange({ before, after }: Change): { from: LogIndex; to: LogIndex } | null {
+  if (before?.log === undefined || after?.log === undefined || before.log === after.log) return null;
+  const kept = commonIndex(before.log, after.log);
+  return kept === after.log.index ? null : { from: kept + 1, to: after.log.index };
+}
+
+/** The last index at which both logs have the same entry. */
+function commonIndex(before: Log, after: Log): LogIndex {
+  const kept = entryAt(after, before.index);
+  if (kept === before) return before.index;
+  // A recorded log may start later. Unknown entries are not lost ones.
+  if (kept === null && before.index <= after.index) return before.index;
+  let low = 0;
+  let high = Math.min(before.index, after.index);
+  while (low < high) {
+    const middle = (low + high + 1) >> 1;
+    if (entryAt(before, middle) === entryAt(after, middle)) low = middle;
+    else high = middle - 1;
+  }
+  return low;
+}
+
+/** Whether the server started an election, or another one. */
+export function startedElection({ before, after }: Change): boolean {
+  if (before === null || after?.role !== 'candidate') return false;
+  return before.role !== 'candidate' || after.currentTerm > before.currentTerm;
+}
+
+/** Whether the server has a new snapshot. If its term is unknown, the log is only known after it. */
+export function hasNewSnapshot({ before, after }: Change): boolean {
+  const last = after?.snapshot?.last;
+  return before !== null && last !== undefined && last.term > 0 && last.index > (before.snapshot?.last.index ?? 0);
+}
+
+/** What becomes of a client's request in a step; null if that is about none. */
+export function clientRequestUpdate({ kind, events }: RequestStep): ClientRequestUpdate | null {
+  const all = events as AnyTransition['events'];
+  const answer = all.find((event) => event.type === 'return');
+  if (answer !== undefined) return answer;
+  if (kind !== 'client' || all.some(({ type }) => type === 'invoke')) return null;
+  const sent = all.find((event) => event.type === 'send')?.flight.packet as ClientRequest<AnyProtocolTypes> | undefined;
+  if (sent === undefined) return null;
+  const { client, serial, operation } = sent.command;
+  return { status: 'again', client, serial, operation, value: null, to: sent.to };
+}
+
+/** Whether a leader, candidate or proposer reached a decision. Raft's commits are too frequent to count. */
+export function reachedQuorumDecision({ events, before, after }: Change & Pick<AnyTransition, 'events'>): boolean {
+  const counts = after?.role === 'candidate' || after?.role === 'leader' || before?.isProposing === true;
+  return counts && events.some(({ type }) => type === 'decide');
+}

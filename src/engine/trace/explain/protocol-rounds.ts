@@ -1,0 +1,73 @@
+/** The rounds of a protocol, such as "S1 asks everybody". Most of its events are part of one. */
+import type { AnyTransition, Microseconds } from '../../sim';
+import { findTransitionBefore } from '../find-transitions';
+import type { ProtocolKit } from '../protocol-kit';
+import { keyMomentOf, rolePeriodAt } from '../record-key-moments';
+import { transitionAt } from '../trace-operations';
+import type { Trace } from '../trace-types';
+import { type ClientRequestUpdate, clientRequestUpdate } from './detect-server-changes';
+
+/** Whether a run is narrated round by round, instead of by weighted events with causes. */
+export const isNarratedInRounds = ({ rounds }: ProtocolKit): boolean => rounds.length > 0;
+
+/** Whether the user sent this request. Automatic requests are too frequent to narrate. */
+export function isManualRequest(
+  trace: Trace,
+  request: Pick<ClientRequestUpdate, 'client' | 'serial' | 'operation'>,
+): boolean {
+  return trace.run.actions.some(({ at, action }) => {
+    if (action.type !== 'clientRequest' || action.client !== request.client) return false;
+    if (JSON.stringify(action.operation) !== JSON.stringify(request.operation)) return false;
+    if (at > trace.horizon) return true;
+    // An automatic request may have the same operation, so the serial is compared too.
+    const sent = transitionAt(trace, at)?.events.find((event) => event.type === 'invoke');
+    return sent?.serial === request.serial;
+  });
+}
+
+/** The round that a transition starts or ends, or its action or that action's result; null within a round. */
+export function roundEventIdOf(trace: Trace, { rules, action, ...step }: AnyTransition): string | null {
+  const round = action?.type ?? rules.find((rule) => trace.kit.rounds.includes(rule));
+  if (round !== undefined) return round;
+  const news = clientRequestUpdate(step);
+  if (news === null) return null;
+  const isNews = news.status === 'fail' || news.status === 'unknown' || isManualRequest(trace, news);
+  return isNews ? `${news.status} ${news.to}` : null;
+}
+
+/**
+ * Whether two transitions are narrated as one round, as when all servers look for a leader, three links are cut, or a
+ * client retries. Each crash and each new term, ballot or epoch is a separate round.
+ */
+export function isSameRound(trace: Trace, before: AnyTransition, next: AnyTransition): boolean {
+  if (roundEventIdOf(trace, before) !== roundEventIdOf(trace, next)) return false;
+  if (next.action !== null) return !('server' in next.action);
+  if (next.client !== null) return clientRequestUpdate(next)?.status === 'again';
+  return before.server !== next.server && before.after?.currentTerm === next.after?.currentTerm;
+}
+
+/** Limits the search: a round never ends if everybody keeps asking a crashed server. */
+const MAX_ROUND_EVENTS = 40;
+
+/** The latest key moment, or the latest event that began or ended a round; null if nothing has happened yet. */
+export const latestRoundEventAt = (trace: Trace, time: Microseconds): AnyTransition | null =>
+  findTransitionBefore(trace, time + 1, (step) => roundEventIdOf(trace, step) !== null || isMarkAt(trace, step, time));
+
+/** Whether the step is a key moment at this time. A candidacy counts only while the server is still a candidate. */
+function isMarkAt({ kit, spans }: Trace, step: AnyTransition, time: Microseconds): boolean {
+  const mark = keyMomentOf(kit, step);
+  if (mark !== 'election' || step.server === null) return mark !== null;
+  return rolePeriodAt(spans[step.server - 1], time)?.role === 'candidate';
+}
+
+/** What began the round at an instant; null if nothing has happened yet. */
+export function roundStartAt(trace: Trace, time: Microseconds): AnyTransition | null {
+  const events: AnyTransition[] = [];
+  findTransitionBefore(trace, time + 1, (event) => {
+    if (roundEventIdOf(trace, event) === null) return false;
+    if (events.length > 0 && !isSameRound(trace, event, events[events.length - 1])) return true;
+    return events.push(event) === MAX_ROUND_EVENTS;
+  });
+  if (events.length === MAX_ROUND_EVENTS) events.sort((a, b) => (b.server ?? 0) - (a.server ?? 0));
+  return events.at(-1) ?? null;
+}

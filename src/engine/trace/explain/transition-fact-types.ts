@@ -1,0 +1,232 @@
+/** All facts that texts can use. 0, an empty list and '' mean "not applicable". */
+
+import type { Configuration, Operation, Role, ServerId, Term } from '../../cluster-model';
+import type { DecisionAnswer, RuleSwitch } from '../../raft';
+import type {
+  AnyCluster,
+  AnyTransition,
+  DurationRange,
+  LinkQuality,
+  MessageLossReason,
+  Microseconds,
+  Packet,
+  ProbabilityPpm,
+  Timing,
+} from '../../sim';
+import { clientRequestUpdate } from './detect-server-changes';
+
+export interface TransitionFacts {
+  /** The acting server. For a message in transit, its sender. */
+  readonly server: ServerId;
+  /** The server at the other end of the message. */
+  readonly other: ServerId;
+  /** The recipients. */
+  readonly others: readonly ServerId[];
+  /** The server's term afterwards, and before. */
+  readonly term: Term;
+  readonly oldTerm: Term;
+  /** The term of the message, or of the entry that it names. */
+  readonly otherTerm: Term;
+  /** The term for which a pre-vote is asked. */
+  readonly nextTerm: Term;
+  /** The entry concerned; of several, the last and the first. */
+  readonly index: number;
+  readonly from: number;
+  readonly count: number;
+  readonly majority: number;
+  /** How many servers vote, which is the length of `voters`. */
+  readonly servers: number;
+  /** Who voted for the server, stores the entry, or has answered. */
+  readonly members: readonly ServerId[];
+  /** The configuration that the server counts by, or that a change introduces. For a joint one, its old half. */
+  readonly voters: readonly ServerId[];
+  /** The new half of a joint configuration. `count` and `majority` refer to the old half. */
+  readonly nextVoters: readonly ServerId[];
+  readonly nextCount: number;
+  readonly nextMajority: number;
+  readonly oldVoters: readonly ServerId[];
+  /** Servers that catch up before they vote, and the current round. */
+  readonly newcomers: readonly ServerId[];
+  readonly round: number;
+  /** The server that leadership is transferred to. */
+  readonly target: ServerId;
+  /** The priorities of the target and of the server itself. */
+  readonly priority: number;
+  readonly ownPriority: number;
+  /** The last entry in the server's snapshot. */
+  readonly base: number;
+  readonly votedFor: ServerId;
+  readonly leader: ServerId;
+  /** The role before the transition, and after it. */
+  readonly role: Role;
+  readonly newRole: Role;
+  /** The last entry of the candidate's log. */
+  readonly lastIndex: number;
+  readonly lastTerm: Term;
+  /** The last entry of the server's own log, or the term of its entry at the requested index; -1 if it has none. */
+  readonly ownIndex: number;
+  readonly ownTerm: Term;
+  readonly client: number;
+  /** An operation of a client, such as x←7. */
+  readonly command: string;
+  /** The key of a read that bypasses the log. */
+  readonly key: string;
+  readonly message: Packet['type'];
+  /** The message is an AppendEntries without entries. */
+  readonly heartbeat: boolean;
+  readonly reason: MessageLossReason;
+  readonly because: RuleReason;
+  readonly broken: DisabledRuleEffect;
+  /** A reader makes some decisions in this run, so Raft's rules do not tell what comes next. */
+  readonly hasDecisions: boolean;
+  /** The decision that went against Raft's rules. */
+  readonly decision: DecisionAnswer | null;
+  readonly changes: readonly OptionChange[];
+  /** What an action set, under the names that it has there. */
+  readonly quality: LinkQuality;
+  readonly timing: Timing;
+  readonly latency: DurationRange;
+  readonly interval: Microseconds;
+  readonly rate: ProbabilityPpm;
+  readonly groups: readonly (readonly ServerId[])[];
+}
+
+/** Why a rule applied, where there are several possible reasons. */
+export type RuleReason =
+  | ''
+  /** For an election: the timer, a timer expired by the user, pre-votes of a majority, or a leadership transfer. */
+  | 'timer'
+  | 'forced'
+  | 'preVotes'
+  /** For a denied pre-vote: a current leader, a stale log, or a term that is over. */
+  | 'leader'
+  | 'log'
+  | 'term'
+  /** For a denied vote: the remaining servers are too few for a majority. */
+  | 'lost'
+  /** For a repeated election: too few servers are reachable to win. If too many have newer logs, it is 'log'. */
+  | 'minority'
+  /** For the same: election timeouts differ by less than a message takes. */
+  | 'tie'
+  /** For a server that starts no election: its priority is 0, or it is no voter. */
+  | 'priority'
+  | 'member'
+  /** For a rejected change: new servers are catching up, the configuration is joint, or its entry is uncommitted. */
+  | 'catchUp'
+  | 'joint'
+  | 'pending'
+  /** For a request without effect: the server is down, is no leader, or has nothing to do. */
+  | 'down'
+  | 'notLeader'
+  | 'idle'
+  /** For a client that retries: the user chose the server, so the client switches only on a redirect. */
+  | 'named';
+
+/** The broken rule that made a difference, so that the usual reason does not apply. */
+export type DisabledRuleEffect = '' | RuleSwitch;
+
+export type PartialTransitionFacts = { -readonly [Name in keyof TransitionFacts]?: TransitionFacts[Name] };
+
+const NO_TIME: DurationRange = { min: 0, max: 0 };
+
+export const EMPTY_TRANSITION_FACTS: TransitionFacts = {
+  server: 0,
+  other: 0,
+  others: [],
+  term: 0,
+  oldTerm: 0,
+  otherTerm: 0,
+  nextTerm: 0,
+  index: 0,
+  from: 0,
+  count: 0,
+  majority: 0,
+  servers: 0,
+  members: [],
+  voters: [],
+  nextVoters: [],
+  nextCount: 0,
+  nextMajority: 0,
+  oldVoters: [],
+  newcomers: [],
+  round: 0,
+  target: 0,
+  priority: 0,
+  ownPriority: 0,
+  base: 0,
+  votedFor: 0,
+  leader: 0,
+  role: 'follower',
+  newRole: 'follower',
+  lastIndex: 0,
+  lastTerm: 0,
+  ownIndex: 0,
+  ownTerm: 0,
+  client: 0,
+  command: '',
+  key: '',
+  message: 'AppendEntries',
+  heartbeat: false,
+  reason: 'loss',
+  because: '',
+  broken: '',
+  hasDecisions: false,
+  decision: null,
+  changes: [],
+  quality: { latency: NO_TIME, shape: 'uniform', loss: 0, duplication: 0 },
+  timing: { electionMin: 0, electionMax: 0, heartbeat: 0 },
+  latency: NO_TIME,
+  interval: 0,
+  rate: 0,
+  groups: [],
+};
+
+/** The voters by which a server counts majorities. */
+export function voterFactsOf({ voters, next }: Configuration): PartialTransitionFacts {
+  return { voters, nextVoters: next ?? [], servers: voters.length };
+}
+
+/** Whether the user chose this request's server, so that the client retries there. */
+export function isServerChosenByUser({ clients }: Pick<AnyCluster, 'clients'>, step: AnyTransition): boolean {
+  const serial = clientRequestUpdate(step)?.serial;
+  return clients.some(
+    ({ id, pending }) => id === step.client && pending.some((one) => one.serial === serial && one.pinned),
+  );
+}
+
+/** An operation in readable form. */
+export function describeOperation(operation: Operation): string {
+  switch (operation.type) {
+    case 'put':
+      return `${operation.key}←${operation.value}`;
+    case 'append':
+      return `${operation.key}+${operation.value}`;
+    case 'get':
+    case 'read':
+      return `${operation.key}?`;
+    case 'inc':
+      return `${operation.key}++`;
+    case 'cas':
+      return `${operation.key}:${operation.expected ?? '∅'}→${operation.value}`;
+  }
+}
+
+/** A rule that was broken or restored, or an option with a new value. */
+export type OptionChange =
+  | { readonly type: 'rule'; readonly rule: RuleSwitch; readonly on: boolean }
+  | { readonly type: 'flag'; readonly flag: BooleanOption; readonly on: boolean }
+  | { readonly type: 'number'; readonly option: 'batchMax' | 'snapshotEvery'; readonly value: number }
+  | { readonly type: 'priorities'; readonly values: readonly number[] };
+
+export type BooleanOption = (typeof BOOLEAN_OPTIONS)[number];
+
+export const BOOLEAN_OPTIONS = [
+  'noop',
+  'conflictHint',
+  'pipeline',
+  'preVote',
+  'checkQuorum',
+  'stickyLeader',
+  'heartbeatsWait',
+  'followerReads',
+] as const;

@@ -1,0 +1,235 @@
+/** The topic of a transition: its most important rule, or an event outside the protocol. */
+import { type Command, entryAt, type ServerId } from '../../cluster-model';
+import type { RuleId } from '../../raft';
+import type { ActionType, Microseconds, Transition } from '../../sim';
+import { transitionsBetween } from '../trace-operations';
+import type { RaftTrace } from '../trace-types';
+import {
+  appendedIndexRange,
+  becameLeader,
+  clientRequestUpdate,
+  commitIndexAdvance,
+  hasNewSnapshot,
+  startedElection,
+  truncatedEntriesOf,
+} from './detect-server-changes';
+import { isManualRequest } from './protocol-rounds';
+import {
+  EXPLANATION_TOPIC_PRIORITY,
+  type ExplanationTopic,
+  type RecordingExplanationTopic,
+  TOPIC_HOLD_DURATIONS,
+} from './topic-priorities';
+
+export type { ExplanationTopic } from './topic-priorities';
+
+export function explanationTopicOf(transition: Transition): ExplanationTopic {
+  const { kind, action, rules, server } = transition;
+  if (action !== null) {
+    // An action on another group, or on a server that does not exist, changes nothing.
+    if (action.type === 'inGroup' || ('server' in action && server === null)) return 'quiet';
+    return transition.recorded && action.type === 'restart' ? 'sawRestart' : topicOfAction(action.type, rules);
+  }
+  if (transition.recorded && transition.client === null) return topicOfRecorded(transition);
+  if (kind === 'diskWrite' && rules.includes('overruled')) return 'overruled';
+  if (kind === 'lose' || kind === 'wait' || kind === 'diskWrite') return kind;
+  if (transition.client !== null) return topicOfClient(transition);
+  return mostImportant(rules) ?? topicWithoutRule(transition);
+}
+
+const RANK = new Map(EXPLANATION_TOPIC_PRIORITY.map((rule, rank) => [rule, rank]));
+
+/** Called for thousands of transitions several times a second, so rules are looked up by rank instead of searched. */
+function mostImportant(rules: readonly RuleId[]): RuleId | undefined {
+  let best: RuleId | undefined;
+  let least = Number.POSITIVE_INFINITY;
+  for (const rule of rules) {
+    const rank = RANK.get(rule);
+    if (rank === undefined || rank >= least) continue;
+    best = rule;
+    least = rank;
+  }
+  return best;
+}
+
+/** The rule that followed from a request describes it best, if there is one. */
+function topicOfAction(type: Exclude<ActionType, 'inGroup'>, rules: readonly RuleId[]): ExplanationTopic {
+  switch (type) {
+    case 'restart':
+      // Only a crashed server restarts.
+      return rules.includes('restartFromDisk') ? 'restartFromDisk' : 'quiet';
+    case 'changeMembers':
+    case 'transfer':
+    case 'compact':
+      return mostImportant(rules) ?? type;
+    default:
+      return type;
+  }
+}
+
+/** For a server that did something that only a broken rule allows. */
+function topicWithoutRule({ kind, flight, after }: Transition): ExplanationTopic {
+  if (kind !== 'deliver' || flight === null) return 'quiet';
+  const { packet } = flight;
+  if (packet.type === 'PreVote') return 'dropsPreVote';
+  const isRead = packet.type === 'ClientRequest' && packet.command.operation.type === 'read';
+  return isRead && after?.role === 'leader' ? 'answersUnchecked' : 'quiet';
+}
+
+function topicOfClient({ kind, events, flight }: Transition): ExplanationTopic {
+  const returned = events.find((event) => event.type === 'return');
+  if (returned?.status === 'unknown') return 'clientGivesUp';
+  if (returned !== undefined) return returned.status === 'fail' ? 'clientRefused' : 'clientDone';
+  if (kind === 'client') {
+    if (events.some((event) => event.type === 'invoke')) return 'clientAsks';
+    return events.some((event) => event.type === 'send') ? 'clientRetries' : 'quiet';
+  }
+  const redirects = flight?.packet.type === 'ClientResponse' && flight.packet.answer.type === 'redirect';
+  return redirects ? 'clientRedirected' : 'clientIgnores';
+}
+
+/** A topic held at least this long replaces the headline at once if it concerns the same server. */
+const DECISIVE: Microseconds = 100_000;
+/** The same for the user's actions, on any server. */
+const BY_HAND: Microseconds = 60_000;
+
+/**
+ * The transition that a reader would call "what just happened"; null if all are trivial.
+ *
+ * @param trace what became of a request that somebody sent from outside in it is news at once
+ */
+export function mostNotableTransition(
+  transitions: readonly Transition[],
+  trace: RaftTrace | null = null,
+): Transition | null {
+  let best: Transition | null = null;
+  let until = Number.NEGATIVE_INFINITY;
+  for (const transition of transitions) {
+    const topic = explanationTopicOf(transition);
+    const hold = TOPIC_HOLD_DURATIONS[topic];
+    if (hold === undefined) continue;
+    const own: Transition | null = transition.server === best?.server ? best : null;
+    // The headline is a failed consistency check, and this append repairs it.
+    const isFilled = own !== null && topic === 'appendEntries' && explanationTopicOf(own) === 'failConsistencyCheck';
+    const isTurn = transition.action !== null ? hold >= BY_HAND : isFilled || (own !== null && hold >= DECISIVE);
+    if (transition.at + hold < until && !isTurn && (trace === null || !concernsManualRequest(trace, transition)))
+      continue;
+    best = transition;
+    until = transition.at + hold;
+  }
+  return best;
+}
+
+/** How far to look back for the headline, in virtual time. In steps, because it is usually recent. */
+const FARTHEST: Microseconds = 20_000_000;
+const LOOKBACK: readonly Microseconds[] = [500_000, 4_000_000, FARTHEST];
+
+/** How long a server's own action remains its headline while others react, in virtual time. */
+const OWN_HOLD: Microseconds = 300_000;
+
+/**
+ * What just happened at an instant; after long quiet, what did before it. Null if nothing notable has happened yet.
+ *
+ * @param server only events that concern this server, its own actions first; null: all
+ */
+export function mostNotableTransitionAt(
+  trace: RaftTrace,
+  time: Microseconds,
+  server: ServerId | null = null,
+): Transition | null {
+  for (const length of LOOKBACK) {
+    const transitions = transitionsBetween(trace, time - length, time);
+    const own = server === null ? transitions : transitions.filter((transition) => concerns(transition, server));
+    // A user who steps to an event wants to read about it, whatever happened shortly before.
+    const here = own.findLast((one) => one.at === time);
+    const isNews =
+      here !== undefined &&
+      (TOPIC_HOLD_DURATIONS[explanationTopicOf(here)] !== undefined || concernsManualRequest(trace, here));
+    const found = isNews ? here : mostNotableTransition(own, trace);
+    if (found !== null && server !== null) return ownHeadline(trace, found, time, server) ?? found;
+    if (found !== null || length >= time) return found;
+  }
+  const before = trace.marks.findLast(({ at }) => at <= time - FARTHEST);
+  return before === undefined ? null : mostNotableTransitionAt(trace, before.at, server);
+}
+
+type ClientCommand = Extract<Command, { readonly type: 'client' }>;
+
+/** What happens to every request. */
+const ROUTINE: ReadonlySet<ExplanationTopic> = new Set<ExplanationTopic>([
+  'acceptCommand',
+  'commitByCounting',
+  'sawAppend',
+  'sawCommit',
+]);
+
+export const isRoutineTransition = (transition: Transition): boolean => ROUTINE.has(explanationTopicOf(transition));
+
+/** Whether it tells what became of a request that somebody sent from outside. */
+export function concernsManualRequest(trace: RaftTrace, transition: Transition): boolean {
+  const request =
+    clientRequestUpdate(transition) ?? (isRoutineTransition(transition) ? clientCommandIn(transition) : null);
+  return request !== null && isManualRequest(trace, request);
+}
+
+/** What a client asked for that a server took or committed in a step. */
+export function clientCommandIn(transition: Transition): ClientCommand | null {
+  const packet = transition.flight?.packet;
+  if (packet?.type === 'ClientRequest') return packet.command;
+  const committed = commitIndexAdvance(transition);
+  if (committed === null || transition.after === null) return null;
+  const command = entryAt(transition.after.log, committed.to)?.command;
+  return command?.type === 'client' ? command : null;
+}
+
+/** The server's own action shortly before or after `found`; null if it did nothing notable. */
+function ownHeadline(trace: RaftTrace, found: Transition, time: Microseconds, server: ServerId): Transition | null {
+  if (found.server === server) return found;
+  return mostNotableTransition(
+    transitionsBetween(trace, found.at - OWN_HOLD, time).filter((one) => one.server === server),
+  );
+}
+
+function concerns({ server, flight }: Transition, id: ServerId): boolean {
+  if (server === id || flight === null) return server === id;
+  const { packet } = flight;
+  return (
+    (packet.type !== 'ClientRequest' && packet.from === id) || (packet.type !== 'ClientResponse' && packet.to === id)
+  );
+}
+
+// Topics of recordings. They name changes, because a recording does not say which rules fired.
+
+function topicOfRecorded(transition: Transition): RecordingExplanationTopic | 'lose' | 'quiet' {
+  const { kind, before, after } = transition;
+  if (kind === 'lose') return 'lose';
+  if (before === null || after === null) return 'quiet';
+  if (becameLeader(transition)) return 'sawLeader';
+  if (truncatedEntriesOf(transition) !== null) return 'sawTruncate';
+  if (startedElection(transition)) return 'sawCandidate';
+  if (before.role === 'leader') return leaderTopic(transition);
+  if (before.role !== 'precandidate' && after.role === 'precandidate') return 'sawPreCandidate';
+  return changeOf(transition) ?? inputOf(transition);
+}
+
+function leaderTopic(transition: Transition): RecordingExplanationTopic | 'quiet' {
+  if (transition.after?.role !== 'leader') return 'sawStepDown';
+  return changeOf(transition) ?? inputOf(transition);
+}
+
+/** The input that changed nothing. */
+function inputOf({ kind, flight }: Transition): RecordingExplanationTopic | 'quiet' {
+  if (kind === 'heartbeatTimeout') return 'sawTick';
+  return kind === 'deliver' && flight !== null ? 'sawReceive' : 'quiet';
+}
+
+/** Changes that are possible in any role. */
+function changeOf(transition: Transition): RecordingExplanationTopic | null {
+  const { before, after } = transition;
+  if (before === null || after === null) return null;
+  if (hasNewSnapshot(transition)) return 'sawSnapshot';
+  if (after.votedFor !== null && after.votedFor !== before.votedFor) return 'sawVote';
+  if (commitIndexAdvance(transition) !== null) return 'sawCommit';
+  if (appendedIndexRange(transition) !== null) return 'sawAppend';
+  return after.currentTerm !== before.currentTerm ? 'sawTerm' : null;
+}

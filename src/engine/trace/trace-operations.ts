@@ -1,0 +1,410 @@
+/** Extends a trace, and reads its state at any time. */
+import { protocolKitOf } from '../protocols/kit-registry';
+import {
+  type AnyCluster,
+  type AnyProtocolTypes,
+  type AnyRun,
+  type AnyTransition,
+  earliestDivergenceTime,
+  type Microseconds,
+  type ProtocolRunOf,
+  type ProtocolTypes,
+  type RaftTypes,
+  type Run,
+  type SimulatedCluster,
+  SimulatedWorld,
+  type Transition,
+  type TransitionNumber,
+  type TransitionObserver,
+} from '../sim';
+import type { ProtocolKit } from './protocol-kit';
+import { initialRolePeriods, recordKeyMoments, recordRolePeriod } from './record-key-moments';
+import type { TraceObserver, TraceObserverFactory } from './trace-observer';
+import type { Trace, TraceCache, TraceObserverState, TraceSource } from './trace-types';
+
+/** Initial number of transitions between keyframes. Simulating that many takes a fraction of a frame. */
+const INTERVAL = 2000;
+/** Above this number, every other keyframe is dropped, so memory stays bounded however long a page runs. */
+const KEYFRAMES_MAX = 3000;
+/** An observer is copied with every fourth keyframe only, because it holds more state than a cluster. */
+const COPIES = 4;
+/** Beyond this many keyframes back, every other copy is dropped. An hour of history stays within 20 MB in a browser. */
+const FAR = 128;
+/** Maximum number of cached segments of past transitions. */
+const SEGMENTS_MAX = 6;
+
+/**
+ * A trace that has simulated nothing yet.
+ *
+ * @param createCompanion creates an observer from the cluster before its first transition
+ */
+export function createTrace(run: Run, createCompanion?: TraceObserverFactory<RaftTypes> | null): Trace<RaftTypes>;
+export function createTrace(run: AnyRun, createCompanion?: TraceObserverFactory | null): Trace;
+export function createTrace(run: AnyRun, createCompanion: TraceObserverFactory<never> | null = null): Trace<never> {
+  return createTraceFromSource(protocolKitOf(run) as ProtocolKit<never>, run as never, null, createCompanion);
+}
+
+/** @param recording where the transitions come from; null: the run is simulated */
+export function createTraceFromSource<P extends ProtocolTypes>(
+  kit: ProtocolKit<P>,
+  run: P['run'],
+  recording: TraceSource<P> | null = null,
+  createCompanion: TraceObserverFactory<P> | null = null,
+): Trace<P> {
+  const source = recording ?? simulationOf(kit, run);
+  const head = source.start();
+  // Sets the first timers at time 0, so that the start looks the same before and after more is simulated.
+  source.advance(head, 0);
+  const companion = createCompanion?.(head) ?? null;
+  return {
+    kit,
+    run,
+    source,
+    horizon: 0,
+    head,
+    keyframes: [kit.copy(head)],
+    interval: INTERVAL,
+    spans: initialRolePeriods(kit, head),
+    marks: [],
+    tail: [],
+    createCompanion,
+    companion,
+    companions: companion === null ? [] : [companion.clone()],
+    cache: emptyCache(),
+  };
+}
+
+function simulationOf<P extends ProtocolTypes>(kit: ProtocolKit<P>, run: P['run']): TraceSource<P> {
+  const worldOf = (cluster: SimulatedCluster<P>, observe: TransitionObserver<P> | null) =>
+    new SimulatedWorld<P>((world) => kit.create(world), cluster, run as ProtocolRunOf<P>, observe);
+  const known = () => kit.knownUntil?.(run) ?? Number.POSITIVE_INFINITY;
+  return {
+    origin: null,
+    end: Number.POSITIVE_INFINITY,
+    get known() {
+      return known();
+    },
+    start: () => kit.start(run),
+    advance: (cluster, until, observe = null) => void worldOf(cluster, observe).advance(Math.min(until, known()), null),
+    nextTime: (cluster) => worldOf(cluster, null).nextTime(),
+  };
+}
+
+/**
+ * Simulates a run without keeping its past.
+ *
+ * @param from what an earlier call has returned, to go on from there; by default the start of the run
+ */
+export function simulateRun(
+  run: AnyRun,
+  until: Microseconds,
+  observe: TransitionObserver<AnyProtocolTypes> | null = null,
+  from: AnyCluster | null = null,
+): AnyCluster {
+  const { start, advance } = simulationOf(protocolKitOf(run), run);
+  const cluster = from ?? start();
+  advance(cluster, until, observe);
+  return cluster;
+}
+
+/** Whether the trace is a recording of another Raft implementation, which can be viewed but not changed. */
+export function isImportedRecording({ source }: { readonly source: Pick<TraceSource, 'origin'> }): boolean {
+  return source.origin !== null;
+}
+
+/** Attaches an observer to an existing trace and replays the whole past to it. */
+export function attachTraceObserver<P extends ProtocolTypes>(
+  trace: Trace<P>,
+  begin: (start: SimulatedCluster<P>) => TraceObserver<P>,
+): void {
+  const { kit, source, keyframes, head } = trace;
+  const cluster = kit.copy(keyframes[0]);
+  const companion = begin(cluster);
+  const companions = keyframes.map(({ time }, k) => {
+    show(source, companion, cluster, time);
+    return k % COPIES === 0 ? companion.clone() : null;
+  });
+  show(source, companion, cluster, head.time);
+  Object.assign(trace, { createCompanion: begin, companion, companions });
+}
+
+/** Feeds an observer the transitions after the cluster that it saw last. */
+function show<P extends ProtocolTypes>(
+  source: TraceSource<P>,
+  companion: TraceObserver<P>,
+  cluster: SimulatedCluster<P>,
+  until: Microseconds,
+): void {
+  source.advance(cluster, until, (transition) => companion.observe(transition, cluster));
+}
+
+/** A copy of the observer at a keyframe; null if there is none. */
+function companionOf<P extends ProtocolTypes>(trace: Trace<P>, k: number): TraceObserverState<P> | null {
+  const { kit, source, keyframes, companions } = trace;
+  const copied = companions.findLastIndex((companion, i) => i <= k && companion !== null);
+  const companion = companions[copied]?.clone() ?? null;
+  if (companion === null) return null;
+  const cluster = kit.copy(keyframes[copied]);
+  show(source, companion, cluster, keyframes[k].time);
+  return { companion, cluster };
+}
+
+function emptyCache<P extends ProtocolTypes>(): TraceCache<P> {
+  return { segments: new Map(), partlyRead: new Set(), cursor: null, companion: null };
+}
+
+/** Frees the cache of re-simulated transitions. */
+export function clearTraceCache<P extends ProtocolTypes>({ cache }: Trace<P>): void {
+  cache.segments.clear();
+  cache.partlyRead.clear();
+  cache.cursor = null;
+  cache.companion = null;
+}
+
+/** Simulates up to a time, or to the end of a recording. Does nothing if that has been simulated already. */
+export function extendTrace<P extends ProtocolTypes>(trace: Trace<P>, upTo: Microseconds): void {
+  const until = Math.min(upTo, trace.source.end, trace.source.known);
+  if (until <= trace.horizon) return;
+  // Every kit's server summary has a role and a term, so the cast is safe.
+  const known = trace as unknown as Trace;
+  trace.source.advance(trace.head, until, (transition, cluster) => {
+    trace.tail.push(transition);
+    recordRolePeriod(known, transition as unknown as AnyTransition);
+    recordKeyMoments(known, transition as unknown as AnyTransition);
+    trace.companion?.observe(transition, cluster);
+    if (trace.tail.length >= trace.interval) addKeyframe(trace, cluster);
+  });
+  trace.horizon = until;
+}
+
+/** The trace of another run. Reuses the part that both runs share. */
+export function forkTrace<P extends ProtocolTypes>(trace: Trace<P>, run: P['run']): Trace<P> {
+  const { kit } = trace;
+  // Where nothing was simulated, there is nothing to reuse, and the start may not have been known.
+  if (isImportedRecording(trace) || trace.horizon === 0)
+    return createTraceFromSource(kit, run, null, trace.createCompanion);
+  const end = Math.min(trace.horizon, earliestDivergenceTime(trace.run, run) - 1);
+  if (end < 0) return createTraceFromSource(kit, run, null, trace.createCompanion);
+  const last = keyframeAt(trace, end);
+  const transitions = segmentOf(trace, last);
+  return {
+    kit,
+    run,
+    source: simulationOf(kit, run),
+    horizon: end,
+    head: kit.copy(clusterAt(trace, end)),
+    keyframes: trace.keyframes.slice(0, last + 1),
+    interval: trace.interval,
+    // Servers added later do not exist yet.
+    spans: trace.spans
+      .map((spans) =>
+        spans
+          .filter((span) => span.from <= end)
+          .map((span) => (span.to > end ? { ...span, to: Number.POSITIVE_INFINITY } : span)),
+      )
+      .filter((spans) => spans.length > 0),
+    marks: trace.marks.filter((mark) => mark.at <= end),
+    tail: transitions.slice(0, firstAfter(transitions, end)),
+    createCompanion: trace.createCompanion,
+    companion: traceObserverAt(trace, end)?.clone() ?? null,
+    companions: trace.companions.slice(0, last + 1),
+    cache: emptyCache(),
+  };
+}
+
+/** The cluster at a time. Read-only, and valid only until the next call. */
+export function clusterAt<P extends ProtocolTypes>(trace: Trace<P>, time: Microseconds): SimulatedCluster<P> {
+  extendTrace(trace, time);
+  if (time >= trace.head.time) return trace.head;
+  const keyframe = trace.keyframes[keyframeAt(trace, time)];
+  const { cache } = trace;
+  if (cache.cursor === null || cache.cursor.time > time || cache.cursor.transitions < keyframe.transitions) {
+    cache.cursor = trace.kit.copy(keyframe);
+  }
+  trace.source.advance(cache.cursor, time);
+  return cache.cursor;
+}
+
+/** The observer at a time. Read-only, and valid only until the next call. */
+export function traceObserverAt<P extends ProtocolTypes>(trace: Trace<P>, time: Microseconds): TraceObserver<P> | null {
+  extendTrace(trace, time);
+  if (time >= trace.head.time || trace.companion === null) return trace.companion;
+  const k = keyframeAt(trace, time);
+  const { cache, keyframes } = trace;
+  const known = cache.companion;
+  const isNear = known !== null && known.cluster.time <= time && known.cluster.transitions >= keyframes[k].transitions;
+  const here = isNear ? known : companionOf(trace, k);
+  cache.companion = here;
+  if (here !== null) show(trace.source, here.companion, here.cluster, time);
+  return here?.companion ?? null;
+}
+
+export const clusterHashAt = (trace: Trace, time: Microseconds): string => trace.kit.digest(clusterAt(trace, time));
+
+/** The transitions with after < at <= upTo, in order. Keep the interval short. */
+export function transitionsBetween<P extends ProtocolTypes>(
+  trace: Trace<P>,
+  after: Microseconds,
+  upTo: Microseconds,
+): readonly Transition<P>[] {
+  extendTrace(trace, upTo);
+  const found: Transition<P>[] = [];
+  const last = keyframeAt(trace, upTo);
+  for (let k = keyframeAt(trace, Math.max(0, after)); k <= last; k++) {
+    const segment = partOf(trace, k, after, upTo);
+    for (let i = firstAfter(segment, after); i < segment.length && segment[i].at <= upTo; i++) found.push(segment[i]);
+  }
+  return found;
+}
+
+/** The part of a segment between two times, or all of it when it is requested again. */
+function partOf<P extends ProtocolTypes>(
+  trace: Trace<P>,
+  k: number,
+  after: Microseconds,
+  upTo: Microseconds,
+): readonly Transition<P>[] {
+  const { kit, keyframes, source, cache } = trace;
+  const next = keyframes[k + 1]?.time ?? 0;
+  const isWhole = after <= keyframes[k].time && upTo >= next;
+  if (next === 0 || isWhole || cache.segments.has(k) || cache.partlyRead.has(k)) return segmentOf(trace, k);
+  if (cache.partlyRead.size >= SEGMENTS_MAX) cache.partlyRead.clear();
+  cache.partlyRead.add(k);
+  // A user who jumps around sees one instant per segment, and recording takes eight times as long as simulating.
+  const cluster = kit.copy(keyframes[k]);
+  if (after > cluster.time) source.advance(cluster, after);
+  const part: Transition<P>[] = [];
+  source.advance(cluster, Math.min(upTo, next), (transition) => part.push(transition));
+  return part;
+}
+
+/** The last transition at or before a time, or null. */
+export function transitionAt<P extends ProtocolTypes>(trace: Trace<P>, time: Microseconds): Transition<P> | null {
+  extendTrace(trace, time);
+  for (let k = keyframeAt(trace, time); k >= 0; k--) {
+    const segment = segmentOf(trace, k);
+    const i = firstAfter(segment, time);
+    if (i > 0) return segment[i - 1];
+  }
+  return null;
+}
+
+/** The last transition before a time, or null. */
+export function transitionBefore<P extends ProtocolTypes>(trace: Trace<P>, time: Microseconds): Transition<P> | null {
+  return transitionAt(trace, time - 1);
+}
+
+/** The first transition after a time, simulated if necessary; null if there will be none. */
+export function transitionAfter<P extends ProtocolTypes>(trace: Trace<P>, time: Microseconds): Transition<P> | null {
+  extendTrace(trace, time);
+  if (time >= trace.head.time) {
+    const next = trace.source.nextTime(trace.head);
+    if (next === Number.POSITIVE_INFINITY) return null;
+    extendTrace(trace, next);
+  }
+  for (let k = keyframeAt(trace, time); k < trace.keyframes.length; k++) {
+    const segment = segmentOf(trace, k);
+    const i = firstAfter(segment, time);
+    if (i < segment.length) return segment[i];
+  }
+  return null;
+}
+
+/** The transition with this number, or null. */
+export function transitionByNumber<P extends ProtocolTypes>(
+  trace: Trace<P>,
+  seq: TransitionNumber,
+): Transition<P> | null {
+  if (seq < 1 || seq > trace.head.transitions) return null;
+  let k = trace.keyframes.length - 1;
+  while (trace.keyframes[k].transitions >= seq) k--;
+  return segmentOf(trace, k)[seq - trace.keyframes[k].transitions - 1] ?? null;
+}
+
+/** A transition and its chain of causes, newest first. */
+export function causalChain<P extends ProtocolTypes>(
+  trace: Trace<P>,
+  seq: TransitionNumber,
+  most = 12,
+): readonly Transition<P>[] {
+  const chain: Transition<P>[] = [];
+  for (let next = transitionByNumber(trace, seq); next !== null && chain.length < most; ) {
+    chain.push(next);
+    next = transitionByNumber(trace, next.cause);
+  }
+  return chain;
+}
+
+function addKeyframe<P extends ProtocolTypes>(trace: Trace<P>, cluster: SimulatedCluster<P>): void {
+  const k = trace.keyframes.length - 1;
+  keepSegment(trace, k, trace.tail);
+  trace.keyframes.push(trace.kit.copy(cluster));
+  const isCopied = (trace.keyframes.length - 1) % COPIES === 0;
+  if (trace.companion !== null) {
+    trace.companions.push(isCopied ? trace.companion.clone() : null);
+    const far = trace.companions.length - 1 - FAR;
+    if (far > 0 && far % (2 * COPIES) === COPIES) trace.companions[far] = null;
+  }
+  trace.tail = [];
+  if (trace.keyframes.length <= KEYFRAMES_MAX) return;
+  // The number of keyframes is odd here, so those that remain have even indexes, like the copies.
+  const newest = trace.keyframes.length - 1;
+  const isKept = (_: unknown, i: number) => i === 0 || (newest - i) % 2 === 0;
+  trace.keyframes = trace.keyframes.filter(isKept);
+  trace.companions = trace.companions.filter(isKept);
+  trace.interval *= 2;
+  trace.cache.segments.clear();
+  trace.cache.partlyRead.clear();
+}
+
+/** The index of the last keyframe at or before a time. */
+function keyframeAt<P extends ProtocolTypes>(trace: Trace<P>, time: Microseconds): number {
+  const { keyframes } = trace;
+  let low = 0;
+  let high = keyframes.length - 1;
+  while (low < high) {
+    const middle = (low + high + 1) >> 1;
+    if (keyframes[middle].time <= time) low = middle;
+    else high = middle - 1;
+  }
+  return low;
+}
+
+/** The transitions after keyframe `k`, up to and including the next keyframe's. */
+function segmentOf<P extends ProtocolTypes>(trace: Trace<P>, k: number): readonly Transition<P>[] {
+  if (k === trace.keyframes.length - 1) return trace.tail;
+  const known = trace.cache.segments.get(k);
+  if (known !== undefined) {
+    keepSegment(trace, k, known);
+    return known;
+  }
+  const segment: Transition<P>[] = [];
+  const cluster = trace.kit.copy(trace.keyframes[k]);
+  trace.source.advance(cluster, trace.keyframes[k + 1].time, (transition) => segment.push(transition));
+  keepSegment(trace, k, segment);
+  return segment;
+}
+
+/** Caches the most recently used segments. */
+function keepSegment<P extends ProtocolTypes>(trace: Trace<P>, k: number, segment: readonly Transition<P>[]): void {
+  const { segments } = trace.cache;
+  segments.delete(k);
+  segments.set(k, segment);
+  if (segments.size <= SEGMENTS_MAX) return;
+  for (const oldest of segments.keys()) {
+    segments.delete(oldest);
+    return;
+  }
+}
+
+/** The index of the first transition after a time. */
+function firstAfter(segment: readonly { readonly at: Microseconds }[], time: Microseconds): number {
+  let low = 0;
+  let high = segment.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (segment[middle].at <= time) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}

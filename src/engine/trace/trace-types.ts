@@ -1,0 +1,182 @@
+/**
+ * A Trace is a run with its simulated past. It stores a copy of the cluster at regular intervals; any other instant is
+ * simulated from the copy before it. This keeps the whole history at little cost.
+ */
+
+import type { Role, ServerId, Term } from '../cluster-model';
+import type {
+  AnyProtocolTypes,
+  HostStatus,
+  Microseconds,
+  ProtocolTypes,
+  RaftTypes,
+  SimulatedCluster,
+  Transition,
+  TransitionNumber,
+  TransitionObserver,
+} from '../sim';
+import type { ProtocolKit } from './protocol-kit';
+import type { TraceObserver, TraceObserverFactory } from './trace-observer';
+
+export interface Trace<P extends ProtocolTypes = AnyProtocolTypes> {
+  /** The protocol of its servers. */
+  readonly kit: ProtocolKit<P>;
+  /** For a recording, only its servers and the actions from outside. */
+  readonly run: P['run'];
+  /** Produces the transitions. */
+  readonly source: TraceSource<P>;
+  /** Simulated up to this time. Increased by `extendTrace`. */
+  horizon: Microseconds;
+  /** The cluster at the horizon. Changes in place, so callers get copies. */
+  head: SimulatedCluster<P>;
+  /** Copies of the cluster in order of time, starting with the initial one. Never changed. */
+  keyframes: SimulatedCluster<P>[];
+  /** Number of transitions between keyframes. Doubled when there are too many keyframes. */
+  interval: number;
+  /** The status, role and term of each server over the whole past, in order of time; index 0 is S1. */
+  spans: ServerRolePeriod[][];
+  /** Key moments in order of time. Commits are too many to be included. */
+  marks: KeyMoment[];
+  /** The transitions since the last keyframe. */
+  tail: Transition<P>[];
+  /** Creates an observer from the cluster before its first transition. */
+  createCompanion: TraceObserverFactory<P> | null;
+  /** The observer at the horizon, or null. Changes in place. */
+  companion: TraceObserver<P> | null;
+  /**
+   * Copies of the observer for some keyframes, null for the others. The first keyframe always has one. Never changed.
+   */
+  companions: (TraceObserver<P> | null)[];
+  /** Recently re-simulated parts of the past. */
+  readonly cache: TraceCache<P>;
+}
+
+/** The past of a run of Raft, for what only Raft can tell. */
+export type RaftTrace = Trace<RaftTypes>;
+
+/** Where transitions come from: a simulated run, or a recording of another Raft implementation. */
+export interface TraceSource<P extends ProtocolTypes = AnyProtocolTypes> {
+  /** Describes a recording; null for a simulation. */
+  readonly origin: RecordingOrigin | null;
+  /** The end of a recording; Infinity for a simulation. */
+  readonly end: Microseconds;
+  /** How far it can be simulated now: Infinity, unless a worker is still recording user code. */
+  readonly known: Microseconds;
+  /** The cluster before its first transition. */
+  start(): SimulatedCluster<P>;
+  /** Like `advanceCluster` in sim. */
+  advance(cluster: SimulatedCluster<P>, until: Microseconds, observe?: TransitionObserver<P> | null): void;
+  /** The time of the next transition; Infinity if there is none. */
+  nextTime(cluster: SimulatedCluster<P>): Microseconds;
+}
+
+/** Describes a recording. */
+export interface RecordingOrigin {
+  readonly format: 'trace' | 'logs';
+  /** File name; null if it was pasted. */
+  readonly name: string | null;
+  /** The recording's names for the servers; index 0 is S1. */
+  readonly nodes: readonly string[];
+  readonly lines: number;
+  /** Gaps and contradictions in the recording. */
+  readonly remarks: readonly RecordingCaveat[];
+}
+
+/** A gap or contradiction: how often it occurs, and the first line where it does; 0 for the whole recording. */
+export interface RecordingCaveat {
+  readonly type: RecordingCaveatType;
+  readonly count: number;
+  readonly line: number;
+}
+
+export const RECORDING_CAVEAT_TYPES = [
+  /** A received message was never sent. */
+  'receivedUnsent',
+  /** A message was received more often than it was sent or duplicated. */
+  'receivedTwice',
+  /** What became of a message is missing. */
+  'fateUnknown',
+  /** Timestamps go back; the order of the lines counts. */
+  'timeGoesBack',
+  /** Lines of an unknown kind that name no server. */
+  'kindUnknown',
+  /** A crashed server acts. */
+  'actsCrashed',
+  /** Entries lack their commands. */
+  'noCommands',
+  /** Disk writes are missing. */
+  'noDisk',
+  /** Messages are missing. */
+  'noMessages',
+  /** Applied entries are missing. */
+  'noApplied',
+  /** Timers are missing. */
+  'noTimers',
+  /** A text log gives only the number of entries. */
+  'entriesGuessed',
+] as const;
+
+export type RecordingCaveatType = (typeof RECORDING_CAVEAT_TYPES)[number];
+
+export interface TraceCache<P extends ProtocolTypes = AnyProtocolTypes> {
+  /** Keyframes of whose segment only a part was requested so far. */
+  readonly partlyRead: Set<number>;
+  /** The transitions between a keyframe and the next, by the keyframe's index. */
+  readonly segments: Map<number, readonly Transition<P>[]>;
+  /** A cluster in the past that follows the playhead, or null. */
+  cursor: SimulatedCluster<P> | null;
+  /** An observer in the past with the cluster that it saw last, or null. */
+  companion: TraceObserverState<P> | null;
+}
+
+/** An observer with the cluster that it saw last. */
+export interface TraceObserverState<P extends ProtocolTypes = AnyProtocolTypes> {
+  readonly companion: TraceObserver<P>;
+  readonly cluster: SimulatedCluster<P>;
+}
+
+/** A period in which a server's status, role and term did not change. */
+export interface ServerRolePeriod {
+  readonly server: ServerId;
+  readonly status: HostStatus;
+  readonly role: Role;
+  readonly term: Term;
+  readonly from: Microseconds;
+  /** Infinity while it lasts. */
+  to: Microseconds;
+}
+
+export type KeyMomentType =
+  /** A quorum decided a value, in protocols where that is rare enough to be a key moment. */
+  | 'decision'
+  /** A transaction was aborted. */
+  | 'refusal'
+  /** A server started an election. */
+  | 'election'
+  | 'leader'
+  | 'crash'
+  | 'restart'
+  | 'pause'
+  | 'resume'
+  /** A link was cut, or the network was partitioned. */
+  | 'cut'
+  /** A link or the network was repaired. */
+  | 'heal'
+  /** The user dropped, duplicated or delivered a message. */
+  | 'message'
+  /** A write requested by the user. */
+  | 'request'
+  /** A host was added, or a leader appended a new configuration. */
+  | 'members'
+  /** A server took a snapshot on request, or installed its leader's. */
+  | 'snapshot'
+  /** Options or broken rules changed. */
+  | 'rules';
+
+export interface KeyMoment {
+  readonly type: KeyMomentType;
+  readonly at: Microseconds;
+  readonly seq: TransitionNumber;
+  readonly server: ServerId | null;
+  readonly term: Term | null;
+}

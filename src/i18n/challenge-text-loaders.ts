@@ -1,0 +1,38 @@
+/** The texts of the challenges. Questions are loaded by topic. */
+import type { challengeListTexts as english } from './en/challenges/contents';
+import type { Language } from './language';
+import { importLanguageFile, languageFilesNamed, lazyTextBundle } from './text-bundle-loader';
+
+export type ChallengeListTexts = typeof english;
+
+/** The texts of one challenge, with placeholders. The situation picks one of several wordings. */
+export interface ChallengeTexts {
+  readonly ask: Readonly<Record<string, string>>;
+  /** What each part asks for. */
+  readonly parts: Readonly<Record<string, string>>;
+  /** Choices in words, in addition to those that all challenges share. */
+  readonly words?: Readonly<Record<string, string>>;
+  readonly why: Readonly<Record<string, string>>;
+  /** The rule behind it. Challenges about Raft name one of its rules, which have their own texts. */
+  readonly rule?: string;
+  /** The one thing to change, by wording of the question or by outcome. */
+  readonly change: Readonly<Record<string, string>>;
+}
+
+/** The texts of the questions about a protocol other than Raft. */
+export type ProtocolChallengeTexts = Readonly<Record<string, ChallengeTexts & { readonly rule: string }>>;
+
+const WORDS = import.meta.glob<Readonly<Record<string, ChallengeTexts>>>('./*/challenges/*.ts', {
+  import: 'challengeTexts',
+});
+
+/** Titles and the texts around the questions. */
+export const CHALLENGE_LIST_TEXTS = lazyTextBundle(
+  import.meta.glob<ChallengeListTexts>('./*/challenges/contents.ts', { import: 'challengeListTexts' }),
+);
+
+/** The texts of all challenges of a topic, by id. Rejects if they cannot be fetched. */
+export const loadChallengeTexts = (
+  language: Language,
+  topic: string,
+): Promise<Readonly<Record<string, ChallengeTexts>>> => importLanguageFile(languageFilesNamed(WORDS, topic), language);

@@ -1,0 +1,108 @@
+/** The texts of the chapters, loaded one chapter at a time. */
+import type { Language } from './language';
+import { importLanguageFile, languageFilesNamed, lazyTextBundle } from './text-bundle-loader';
+
+interface ChapterTitle {
+  readonly title: string;
+  readonly about: string;
+}
+
+/** Titles by the ids of the chapters. */
+export type ChapterListTexts = Readonly<Record<string, ChapterTitle>>;
+
+/** A caption, and a suggestion of what to try. Both may contain placeholders. */
+interface CueText {
+  readonly say: string;
+  readonly tryIt?: string;
+  /** What the button to the next step says; "Next" by default. */
+  readonly next?: string;
+  /** What a lecturer can ask the audience here, before a later step answers it. Only the presenter sees it. */
+  readonly ask?: string;
+}
+
+export interface ChapterCaptions {
+  /** What to try: shown at the end, and when the reader takes over at a cue without its own suggestion. */
+  readonly tryIt: string;
+  /** Names of the parts. */
+  readonly parts: Readonly<Record<string, string>>;
+  readonly cues: Readonly<Record<string, CueText>>;
+  /** How the picture writes the words that the servers of this chapter remember. */
+  readonly words?: Readonly<Record<string, string>>;
+  /** For chapters that compare protocols: how each of them fares, by cue and protocol. */
+  readonly each?: Readonly<Record<string, Readonly<Record<string, string>>>>;
+  /** For chapters with drawings. */
+  readonly figures?: FigureTexts;
+}
+
+/** The texts in drawings of other protocols, and in the table that compares them. */
+export interface FigureTexts {
+  /** Titles of the drawings, by their ids. */
+  readonly titles: Readonly<Record<string, string>>;
+  /** Roles, states, messages. */
+  readonly words: Readonly<Record<string, string>>;
+  readonly table: {
+    readonly head: readonly string[];
+    readonly rows: readonly (readonly string[])[];
+  };
+}
+
+const CAPTIONS = import.meta.glob<ChapterCaptions>('./*/stories/*.ts', { import: 'chapterCaptions' });
+
+/** The titles of all chapters. */
+export const CHAPTER_LIST_TEXTS = lazyTextBundle(
+  import.meta.glob<ChapterListTexts>('./*/stories/contents.ts', { import: 'chapterTitles' }),
+);
+
+/** What to try at a cue: its own suggestion, or at the end that of the chapter. */
+export const tryItTextAtCue = ({ cues, tryIt }: ChapterCaptions, cue: string, isLast: boolean): string | null =>
+  cues[cue].tryIt ?? (isLast ? tryIt : null);
+
+/** The captions of an existing chapter. Rejects if they cannot be fetched. */
+export const loadChapterCaptions = (language: Language, chapter: string): Promise<ChapterCaptions> =>
+  importLanguageFile(languageFilesNamed(CAPTIONS, chapter), language);
+
+// How a caption is filled from the state.
+
+/** The value of a placeholder: servers, a number in digits, a small number in words, or text. */
+export type CaptionPlaceholderValue =
+  | { readonly servers: readonly number[] }
+  | { readonly number: number }
+  | { readonly count: number }
+  | { readonly text: string };
+
+interface CaptionWords {
+  servers(ids: readonly number[]): string;
+  number(count: number): string;
+  capital(text: string): string;
+}
+
+/**
+ * Fills the placeholders of a caption. Those without a value stay as they are, so that tests find them.
+ *
+ * @param words `texts.common`
+ */
+export function fillCaptionPlaceholders(
+  template: string,
+  facts: Readonly<Record<string, CaptionPlaceholderValue>>,
+  words: CaptionWords,
+): string {
+  const filled = template.replace(/\{(\w+)\}/g, (written, name: string, place: number) => {
+    const fact = facts[name];
+    if (fact === undefined) return written;
+    const text = wordsOfFact(fact, words);
+    return 'count' in fact && BEGINS.test(template.slice(0, place)) ? words.capital(text) : text;
+  });
+  return filled.replace(/ (?=\d)|(?<=\d) (?=ms|毫秒)/g, NO_BREAK);
+}
+
+/** Keeps a number on the same line as its unit or noun. */
+const NO_BREAK = '\u00a0';
+
+/** The end of a sentence, or the start of the text. */
+const BEGINS = /(^|[.!?] )$/;
+
+function wordsOfFact(fact: CaptionPlaceholderValue, words: CaptionWords): string {
+  if ('servers' in fact) return words.servers(fact.servers);
+  if ('count' in fact) return words.number(fact.count);
+  return 'number' in fact ? String(fact.number) : fact.text;
+}

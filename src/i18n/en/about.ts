@@ -1,9 +1,0 @@
-import type { LanguageInfo } from '../language';
-
-export const about: LanguageInfo = {
-  tag: 'en',
-  name: 'English',
-  switchTo: 'English interface',
-  locale: 'en_GB',
-  briefQuestion: 125,
-};

@@ -1,0 +1,37 @@
+import { serverName } from '../../server-display-names';
+import { messageNames } from './message-names';
+
+const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
+
+/** "S3". */
+const server = serverName;
+
+const list = (items: readonly string[]): string =>
+  items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items[items.length - 1]}`;
+
+const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+export const commonPhrases = {
+  server,
+  servers: (ids: readonly number[]): string => list(ids.map(server)),
+  list,
+  /** What belongs together, such as a name and its state. */
+  parts: (items: readonly string[]): string => items.join(', '),
+  /** A name and what it stands for. */
+  labelled: (label: string, value: string): string => `${label}: ${value}`,
+  /** What a question is about, and the answers to choose from. */
+  asked: (label: string, choices: readonly string[]): string => `${label}? ${choices.join(' · ')}`,
+  /** Small numbers in words, others in digits. */
+  number: (n: number): string => NUMBERS[n] ?? String(n),
+  term: (term: number): string => `term ${term}`,
+  client: (id: number): string => `client ${id}`,
+  /** "three of five". */
+  share: (count: number, all: number): string => `${NUMBERS[count] ?? count} of ${NUMBERS[all] ?? all}`,
+  /** "entry 5", "entries 5 to 7". */
+  entries: (from: number, to: number): string => (from === to ? `entry ${to}` : `entries ${from} to ${to}`),
+  capital,
+  role: { follower: 'follower', precandidate: 'pre-candidate', candidate: 'candidate', leader: 'leader' },
+  status: { up: 'running', paused: 'paused', crashed: 'crashed' },
+  message: messageNames,
+  heartbeat: 'heartbeat',
+};

@@ -1,0 +1,140 @@
+import { homePageTexts } from '../site/home';
+import { appTexts } from './app';
+import { homeScenarioNames } from './home-scenario-names';
+import { logAndTimelineTexts } from './log-and-timeline';
+import { startupTexts } from './startup-texts';
+import { formatShortcutKey, uiCommandGroupNames, uiCommandTexts } from './ui-commands';
+
+// Navigation, the home page, and the controls of chapters.
+
+export const pageTexts = {
+  nav: 'Sections',
+  home: 'Home',
+  learn: 'Learn',
+  play: 'Play',
+  lab: 'Lab',
+  questions: 'Questions',
+  embed: 'Embed',
+  challenges: 'Challenges',
+  practise: 'Practise',
+  levels: 'Be a server',
+  write: 'Write a rule',
+  teach: 'Teach',
+  lectures: 'Lectures and courses',
+  menu: 'Menu',
+  titles: {
+    home: 'Raftarium: Raft, running',
+    learn: 'Learn Raft, chapter by chapter · Raftarium',
+    lab: 'Lab: Raft in numbers · Raftarium',
+    embed: 'Embed: a cluster in your own page · Raftarium',
+    challenges: 'Challenges: predict, then watch · Raftarium',
+    story: (chapter: string) => `${chapter} · Raftarium`,
+  },
+  backToStory: 'Back to the chapter',
+  search: 'Search',
+  seeTerm: 'See it in a run',
+  backToQuestion: 'Back to the question',
+  backToClass: 'Back to the class',
+  backToChallenges: 'Back to the challenges',
+
+  hero: homePageTexts,
+
+  cards: {
+    label: 'Where to go',
+    learn: (chapters: number) => `${chapters} chapters, one idea at a time.`,
+    play: 'A full cluster. Crash, cut, delay, rewind.',
+    lab: 'Change one setting, and compare a thousand simulated clusters.',
+    challenges: (count: number) => `${count} paused clusters: predict, then watch.`,
+    levels: 'Vote, append and commit yourself, in ten levels.',
+    write: 'Write one function of Raft. A thousand clusters look for your mistake.',
+    teach: 'Do you teach? Lectures, handouts and courses to copy',
+    logs: 'Do you run a cluster? Open its logs, and see who led and why it stopped',
+    scenes: 'Scenarios',
+    scenesAbout: 'Runs worth seeing.',
+    scene: homeScenarioNames,
+  },
+
+  list: {
+    title: 'Raft, one idea at a time',
+    chapter: (number: number) => `Chapter ${number}`,
+    steps: (count: number, minutes: number) => `${count} steps, about ${minutes} min`,
+    core: 'Core',
+    coreAbout: (last: number, minutes: number) =>
+      `Chapters 1 to ${last} are the core of Raft, and take about ${minutes} minutes. Read the others when you need them.`,
+    practise: 'Now do it yourself',
+    start: 'Start here',
+    begin: 'Begin',
+    goOn: (step: number) => `Continue at step ${step}`,
+    read: 'Finished',
+    parts: {
+      idea: 'The idea',
+      works: 'How it works',
+      hard: 'Where it gets hard',
+      practice: 'Practice: running etcd, Consul, Kafka or ZooKeeper',
+      others: 'Beyond Raft',
+    },
+  },
+
+  story: {
+    chapter: (number: number, title: string) => `Chapter ${number}. ${title}`,
+    chapters: 'All chapters',
+    lecture: 'Present this chapter',
+    addToLecture: 'Add to a lecture…',
+    chooseChapter: 'Choose a chapter',
+    runs: 'Runs of this chapter',
+    run: (number: number, name: string) => `Run ${number}: ${name}`,
+    step: (number: number, count: number) => `${number} of ${count}`,
+    back: 'Back',
+    next: 'Next',
+    nextChapter: 'Next chapter',
+    finish: 'All chapters',
+    tryIt: 'Try it yourself',
+    challenge: 'Challenge',
+    challengeHint: 'The cluster is paused: predict what happens next.',
+    takeOver: 'Take over',
+    healFirst: 'Heal the network first.',
+    free: 'This cluster is yours now. Crash, cut and write as you like.',
+    takeOverHint: 'The cluster is yours from here; the chapter waits.',
+    narration: 'Narration',
+    controls: 'Steps',
+    progress: 'Step',
+    progressValue: (number: number, count: number, part: string) => `${number} of ${count}, ${part}`,
+    details: 'Details and sources',
+    noChapter: 'This link names a chapter that does not exist. Here are all of them.',
+    noCue: 'This chapter has no such step, so it starts from the beginning.',
+  },
+};
+
+/** The source of a rule: "Figure 2, Candidates; §5.2" → "Raft paper, Figure 2 (Candidates) and §5.2". */
+export const formatPaperCitation = (section: string): string => {
+  const places = section.split('; ').flatMap((place) => {
+    const [first, ...rest] = place.split(', ');
+    // What follows a figure is a part of it, unless it names another place.
+    return rest.every((part) => /^(§|D§|Figure)/.test(part)) ? [first, ...rest] : [`${first} (${rest.join(', ')})`];
+  });
+  const others = places.filter((place) => YEAR.test(place));
+  const paper = places.filter((place) => !place.startsWith('D§') && !YEAR.test(place));
+  const dissertation = places.filter((place) => place.startsWith('D§')).map((place) => place.slice(1));
+  return [
+    ...(paper.length > 0 ? [`Raft paper, ${join(paper)}`] : []),
+    ...(dissertation.length > 0 ? [`dissertation ${join(dissertation)}`] : []),
+    ...others,
+  ].join('; ');
+};
+
+/** Other papers are cited by authors and year. */
+const YEAR = /\(\d{4}\)/;
+
+const join = (places: readonly string[]): string =>
+  places.length < 2 ? places.join('') : `${places.slice(0, -1).join(', ')} and ${places[places.length - 1]}`;
+
+export const coreTexts = {
+  ...startupTexts,
+  actions: uiCommandTexts,
+  groups: uiCommandGroupNames,
+  keyName: formatShortcutKey,
+  citation: formatPaperCitation,
+  tables: logAndTimelineTexts,
+  app: appTexts,
+  pages: pageTexts,
+};

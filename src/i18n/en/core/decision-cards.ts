@@ -1,0 +1,167 @@
+/** What pictures say of a decision: a few words for what was decided, and a few for why. */
+import type {
+  DecisionEvidence,
+  DecisionView,
+  IndexAndTerm,
+  VoteTallyRow,
+} from '../../../engine/trace/decision-evidence';
+import { serverName as server } from '../../server-display-names';
+
+const granted = ({ votes }: VoteTallyRow): number => votes.filter((vote) => vote === 'granted').length;
+
+const entries = (from: number, to: number): string => (from === to ? `entry ${to}` : `entries ${from}–${to}`);
+
+function decided({ question, answer, asker }: DecisionView): string {
+  const isYes = answer === 'yes';
+  const other = server(asker ?? 0);
+  switch (question.type) {
+    case 'stand':
+      return question.isPreVote ? 'asks for pre-votes' : `asks for votes in term ${question.term}`;
+    case 'win':
+      return isYes ? `wins term ${question.term}` : 'has not won';
+    case 'vote':
+      if (question.isPreVote) return `${isYes ? 'would' : 'would not'} vote for ${other}`;
+      return isYes ? `votes for ${server(question.candidate)}` : `denies ${other} its vote`;
+    case 'append':
+      if (question.to < question.from) return `${isYes ? 'accepts' : 'refuses'} ${other}’s heartbeat`;
+      return `${isYes ? 'stores' : 'refuses'} ${entries(question.from, question.to)}`;
+    case 'overwrite':
+      return `deletes its ${entries(question.from, question.to)}`;
+    case 'commit':
+      if (isYes) return `has committed entry ${question.index}`;
+      return `cannot commit entry ${question.index}${answer === 'open' ? ' yet' : ''}`;
+    case 'choose':
+      return isYes ? `has chosen slot ${question.index}` : `cannot choose slot ${question.index}`;
+    case 'callView':
+      return `calls for view ${question.view}`;
+    case 'sendLog':
+      return `hands in its log for view ${question.view}`;
+    case 'startView':
+      return isYes ? `starts view ${question.view}` : `cannot start view ${question.view} yet`;
+    case 'enterView':
+      return `enters view ${question.view}`;
+    case 'lead':
+      return 'is elected';
+    case 'recover':
+      return isYes ? 'has recovered' : 'may not take part yet';
+    case 'stepBack':
+      return `steps back for ${server(question.follower)}`;
+    case 'redirect':
+      return question.leader === null ? 'turns the client away' : `sends the client to ${server(question.leader)}`;
+    case 'stepDown':
+      return 'steps down';
+    case 'promise':
+      return isYes ? `promises ${other}` : `refuses ${other}`;
+    case 'accept':
+      return `${isYes ? 'accepts' : 'refuses'} ${other}’s value`;
+    case 'propose':
+      return isYes ? 'may propose' : 'may not propose yet';
+    case 'prepare':
+      return isYes ? 'says yes' : 'says no';
+    case 'transaction':
+      return { yes: 'commits', no: 'calls it off', open: 'waits for votes' }[answer];
+  }
+}
+
+function lastEntries(other: string, theirs: IndexAndTerm, own: IndexAndTerm): string {
+  if (theirs.index === own.index && theirs.term === own.term) return 'my vote is free, our logs end alike';
+  if (theirs.index === 0) return `${other}’s log is empty, mine is not`;
+  if (own.index === 0) return 'my log is empty';
+  if (theirs.term !== own.term) return `${other}’s log ends in term ${theirs.term}, mine in ${own.term}`;
+  return `${other}’s log ends at ${theirs.index}, mine at ${own.index}`;
+}
+
+const UNITS = { term: 'term', ballot: 'no.', epoch: 'epoch', view: 'view', zxid: 'last', id: 'id' };
+const COUNTED = {
+  votes: 'votes',
+  prevotes: 'pre-votes',
+  copies: 'copies',
+  promises: 'promises',
+  calls: 'call for it',
+  logs: 'logs',
+  answers: 'answers',
+};
+
+function reason(evidence: DecisionEvidence, asker: number | null): string {
+  const other = server(asker ?? 0);
+  switch (evidence.type) {
+    case 'lastEntries':
+      return lastEntries(other, evidence.theirs, evidence.own);
+    case 'slot': {
+      const { theirs, found } = evidence;
+      if (theirs.index === 0) return 'nothing has to come before';
+      if (found === null) return `I have no entry ${theirs.index}`;
+      if (found === theirs.term) return `entry ${theirs.index} matches: term ${found}`;
+      return `at ${theirs.index}: my term ${found} ≠ ${other}’s term ${theirs.term}`;
+    }
+    case 'numbers': {
+      const { unit, theirs, relation, own, rival } = evidence;
+      return `${other}’s ${UNITS[unit]} ${theirs} ${relation} ${rival ? `${server(rival)}’s` : 'my'} ${own}`;
+    }
+    case 'voted':
+      return `already voted for ${server(evidence.candidate)} in term ${evidence.term}`;
+    case 'count': {
+      const { rows, terms, of } = evidence;
+      const shares = rows.map((row) => `${granted(row)} of ${row.voters.length}`).join(' and ');
+      if (terms !== undefined) return `${shares}, but term ${terms.entry} ≠ ${terms.leader}`;
+      if (rows.every((row) => granted(row) >= row.majority)) return `${shares} ${COUNTED[of]}`;
+      return `${shares}, needs ${rows.map(({ majority }) => majority).join(' and ')}`;
+    }
+    case 'committed':
+      return `${other} says: committed up to ${evidence.index}`;
+    case 'mismatch':
+      return `${other} has no match at entry ${evidence.index}`;
+    case 'leads':
+      return `${other} leads term ${evidence.term}`;
+    case 'leaderLacks':
+      return `not in ${other}’s log`;
+    case 'timeout':
+      return 'my timer ran out';
+    case 'hearsLeader':
+      return 'I still hear a leader';
+    case 'notLeader':
+      return 'I do not lead';
+    case 'noQuorum':
+      return 'no majority answers';
+    case 'locked':
+      return 'the key is locked';
+  }
+}
+
+const BROKEN: Readonly<Record<string, string>> = {
+  leaderAppendOnly: 'A leader has changed its own log',
+  logMatching: 'Same index and term, different logs',
+  leaderCompleteness: 'A leader lacks a committed entry',
+  stateMachineSafety: 'Different commands were applied',
+};
+
+export const decisionCardTexts = {
+  /** "S4 denies S5 its vote". */
+  decided: (decision: DecisionView): string => `${server(decision.server)} ${decided(decision)}`,
+  /** In the words of the server that decided. */
+  reason,
+  withReason: (decided: string, why: string): string => `${decided}: ${why}`,
+  twoLeaders: (term: number): string => `Two leaders in term ${term}`,
+  votedForBoth: (ids: readonly number[]): string => `${ids.map(server).join(', ')} voted for both`,
+  broken: (property: string): string => BROKEN[property] ?? 'A promise is broken here',
+  brokenEntry: (ids: readonly number[], index: number): string => `entry ${index} on ${ids.map(server).join(' and ')}`,
+  timeLeft: (milliseconds: number): string =>
+    milliseconds < 2000 ? `${milliseconds} ms` : `${(milliseconds / 1000).toFixed(1)} s`,
+  /** Beside a message: what it carries, and after which entry. */
+  carries: (commands: string, after: IndexAndTerm): string =>
+    after.index === 0 ? commands : `${commands}, after ${after.index} of term ${after.term}`,
+  entries,
+  heartbeat: (commit: number): string => `heartbeat: committed up to ${commit}`,
+  asksVote: (last: IndexAndTerm): string =>
+    last.index === 0 ? 'vote? my log is empty' : `vote? I end at ${last.index}, in term ${last.term}`,
+  next: (id: number): string => `next for ${server(id)}`,
+  unaware: 'does not know yet that it is committed',
+  onDisk: 'on disk',
+  writing: 'writing to disk',
+  noop: 'no-op',
+  client: 'Client',
+  clientDone: 'done',
+  clientRedirect: (id: number | null): string => (id === null ? 'no leader' : `ask ${server(id)}`),
+};
+
+export type DecisionCardTexts = typeof decisionCardTexts;

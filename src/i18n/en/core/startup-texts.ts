@@ -1,0 +1,108 @@
+/** The texts of a cluster before anything happens. Embeds begin with them, and load the others later. */
+import type { MessageSymbol } from '../../../engine/cluster-model';
+import type { AnyProtocolTypes } from '../../../engine/sim';
+import type { ServerStateLabel } from '../../../engine/trace/frame-types';
+import { serverName } from '../../server-display-names';
+import { commonPhrases } from './common-phrases';
+import { decisionCardTexts } from './decision-cards';
+import { messageSymbolNames } from './message-names';
+
+type Role = 'follower' | 'precandidate' | 'candidate' | 'leader';
+
+const server = serverName;
+const plural = (count: number, word: string): string => `${count} ${word}${count === 1 ? '' : 's'}`;
+
+const roles: Record<Role, string> = {
+  follower: 'Follower',
+  precandidate: 'Pre-candidate',
+  candidate: 'Candidate',
+  leader: 'Leader',
+};
+
+/** A message on its way, and what its mark shows of it. */
+type MarkedMessage = {
+  readonly kind: MessageSymbol;
+  readonly term: number;
+  readonly entries: number;
+  readonly isDoomed: boolean;
+  readonly message: AnyProtocolTypes['message'];
+};
+
+/** How many voters; while two configurations are joint, how many of each. */
+export type VoterCounts = readonly { readonly granted: number; readonly all: number }[];
+
+const ofEach = (shares: VoterCounts): string =>
+  shares.map(({ granted, all }) => granted + (shares.length > 1 ? '/' : ' of ') + all).join(' + ');
+
+/** The texts of the cluster picture. */
+const stage = {
+  /** The accessible name of the picture. */
+  name: 'The servers of the cluster and the messages between them',
+  server,
+  chip: (term: number): string => `term ${term}`,
+  role: roles,
+  /** In the marks of servers. */
+  letters: { follower: 'F', precandidate: 'P', candidate: 'C', leader: 'L' },
+  /** What a server does, or has promised. Empty while the words of its protocol still load. */
+  says: ({ state }: ServerStateLabel): string => roles[state as Role] ?? '',
+  /** All that it can be said to do: there has to be room for it. */
+  states: Object.values(roles),
+  usualStates: [roles.follower, roles.candidate, roles.leader],
+  crashed: 'Crashed',
+  paused: 'Paused',
+  pausedRole: (role: Role): string => `${roles[role]}, paused`,
+  voted: (id: number): string => `voted ${server(id)}`,
+  noVote: 'no vote',
+  commit: (index: number): string => `commit ${index}`,
+  votes: (shares: VoterCounts): string => `${ofEach(shares)} votes`,
+  copies: (shares: VoterCounts): string => `${ofEach(shares)} stored`,
+  /** The membership of a server. */
+  standing: { voter: 'Voter', learner: 'Learner', spare: 'Spare', leaving: 'leaving', removed: 'removed' },
+  /** While two configurations are joint. */
+  half: { old: 'in Cold', new: 'in Cnew', both: 'in both' },
+  inGroup: (group: string, role: string): string => `${role.toLowerCase()} in group ${group}`,
+  handsOver: (id: number): string => `→ ${server(id)}`,
+  waiting: (count: number): string => `${plural(count, 'message')} waiting`,
+  isolated: 'isolated',
+  /** The accessible name of a server: "S3, leader, term 4". */
+  describe: (id: number, state: string, term: number, rest: readonly string[]): string =>
+    [server(id), state.toLowerCase(), `term ${term}`, ...rest].join(', '),
+  message: messageSymbolNames,
+  verdicts: decisionCardTexts,
+  /** The accessible name of a message: "Vote granted from S2 to S3, term 4". */
+  describeMessage: ({ kind, term, entries, isDoomed, message: { from, to } }: MarkedMessage): string =>
+    `${messageSymbolNames[kind]} from ${server(from)} to ${server(to)}, term ${term}` +
+    `${entries > 0 ? `, ${plural(entries, 'entry').replace('entrys', 'entries')}` : ''}${isDoomed ? ', will be lost' : ''}`,
+  majoritySide: (shares: VoterCounts): string => `Majority side, ${ofEach(shares)}`,
+  minoritySide: (shares: VoterCounts): string => `Minority side, ${ofEach(shares)}`,
+  noMajority: (shares: VoterCounts): string => `${ofEach(shares)}, no majority`,
+  canCommit: 'can elect and commit',
+  /** For a side that has a majority, but too few servers of it are running. */
+  tooManyCrashed: 'cannot commit: too many crashed',
+  cannotCommit: 'cannot commit',
+};
+
+export const startupTexts = {
+  common: commonPhrases,
+  stage,
+  app: {
+    /** Landmarks, for screen readers only. */
+    regions: {
+      run: 'This run',
+      stage: 'Cluster',
+      client: 'Client',
+      inspector: 'Inspector',
+      why: 'Why',
+      time: 'Time',
+      describe: 'The cluster in words',
+    },
+    /** Before anything has happened. */
+    quiet: 'Every server waits for a leader. The first whose timer runs out asks the others for their votes.',
+    /** For parts of the page that load later. */
+    missing: {
+      loading: 'Loading…',
+      text: 'This part could not be loaded. Are you online?',
+      again: 'Try again',
+    },
+  },
+};

@@ -1,0 +1,9 @@
+import type { LanguageInfo } from '../language';
+
+export const languageMetadata: LanguageInfo = {
+  tag: 'en',
+  name: 'English',
+  switchTo: 'English interface',
+  locale: 'en_GB',
+  briefQuestion: 125,
+};

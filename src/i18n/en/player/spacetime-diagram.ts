@@ -1,0 +1,102 @@
+/** The space-time diagram. */
+
+import type { DiagramMessageTextParams } from '../../diagram-text-types';
+import { formatDuration, formatInstant, formatNumber } from '../../format-numbers';
+import { commonPhrases } from '../core/common-phrases';
+
+const { server, capital } = commonPhrases;
+
+const counted = (count: number, one: string, many: string): string =>
+  count === 1 ? `one ${one}` : `${formatNumber(count)} ${many}`;
+
+/** A place: a server by its id, a client by its number below zero. */
+const place = (id: number): string => (id > 0 ? server(id) : commonPhrases.client(-id));
+
+const fate = ({ fate: what, start, end, to }: DiagramMessageTextParams): string => {
+  switch (what) {
+    case 'flying':
+      return 'still in flight';
+    case 'arrived':
+      return `arrived after ${formatDuration(end - start)}`;
+    case 'waiting':
+      return `has waited at ${place(to)} since ${formatInstant(end)}`;
+    case 'cut':
+      return `lost at a cut link at ${formatInstant(end)}`;
+    case 'loss':
+      return `lost on the way at ${formatInstant(end)}`;
+    case 'dropped':
+      return `dropped by hand at ${formatInstant(end)}`;
+    case 'crashed':
+      return `lost at ${formatInstant(end)}: ${place(to)} is down`;
+  }
+};
+
+/** More links than this are counted, not listed. */
+const LISTED = 8;
+
+export const spacetimeDiagramTexts = {
+  title: 'Space-time diagram',
+  place: (id: number): string => (id > 0 ? server(id) : `C${-id}`),
+  tools: 'Diagram',
+  whole: 'Whole run',
+  here: 'Here',
+  zoomIn: 'Zoom in',
+  zoomOut: 'Zoom out',
+  fold: (count: number): string =>
+    count === 0 ? 'Fold quiet stretches' : `Fold ${counted(count, 'quiet stretch', 'quiet stretches')}`,
+  past: 'What led here',
+  future: 'What follows',
+  back: 'Back to the cluster',
+  quiet: (length: number): string => `quiet ${formatDuration(length)}`,
+  reading: 'Reading the run…',
+  /** For runs that are longer than what is kept in memory. */
+  elsewhere: 'Zoom in to see the messages of this stretch.',
+  hidden: (heartbeats: number, others: number): string => {
+    const parts = [
+      ...(heartbeats > 0 ? [counted(heartbeats, 'heartbeat', 'heartbeats')] : []),
+      ...(others > 0 ? [counted(others, 'other', 'others')] : []),
+    ];
+    return parts.length === 0 ? '' : `Not drawn: ${parts.join(', ')}`;
+  },
+  /** What clients and servers say to each other. */
+  client: ({ positive, from, to }: DiagramMessageTextParams): string =>
+    `${positive === null ? 'Client request' : positive ? 'Reply to a client' : 'Refusal to a client'}, ${place(from)} to ${place(to)}`,
+  fate,
+  /** Joins several facts about one message. */
+  facts: (parts: readonly string[]): string => parts.join('; '),
+  sentAt: (time: number): string => `sent at ${formatInstant(time)}`,
+  events: 'Events in view',
+  /** Links that lose messages, and links that hold them, each as a pair of servers. */
+  barred: (lost: readonly (readonly [number, number])[], waiting: readonly (readonly [number, number])[]): string => {
+    const list = (links: typeof lost) =>
+      links.length > LISTED
+        ? `${links.length} links`
+        : links.map(([from, to]) => `${server(from)}\u00a0→\u00a0${server(to)}`).join(', ');
+    const parts = [
+      ...(lost.length > 0 ? [`cut one way: ${list(lost)}`] : []),
+      ...(waiting.length > 0 ? [`held: ${list(waiting)}`] : []),
+    ];
+    return parts.length === 0 ? '' : `In view, some or all of the time: ${parts.join('; ')}.`;
+  },
+  noEvents: 'Nothing happened here.',
+  chosen: 'Selected event',
+  choose: 'Select a message or an event, here or in the list, to see its causes and messages.',
+  because: 'How this came about',
+  received: 'Received',
+  sent: 'Sent',
+  /**
+   * How many events could have influenced the selected one, and how many it could have influenced.
+   *
+   * @param isPart whether the counts are only lower bounds
+   */
+  counts: (past: number | null, future: number | null, isPart: boolean): string => {
+    const most = isPart ? 'at least ' : '';
+    const earlier = past === 0 ? 'nothing' : `${most}${counted(past ?? 0, 'earlier event', 'earlier events')}`;
+    const later = future === 0 ? 'nothing so far' : `${most}${counted(future ?? 0, 'later event', 'later events')}`;
+    const parts = [
+      ...(past === null ? [] : [`${earlier} could have influenced it`]),
+      ...(future === null ? [] : [`it could have influenced ${later}`]),
+    ];
+    return parts.length === 0 ? '' : `${capital(parts.join('; '))}.`;
+  },
+};

@@ -1,0 +1,50 @@
+/**
+ * The texts of the FAQ, the glossary and their search. Embeds need none of these, so the index does not export them.
+ */
+import type { faqListTexts } from './en/questions/contents';
+import type { glossaryTexts } from './en/questions/glossary';
+import type { Language } from './language';
+import { importLanguageFile, languageFilesNamed, lazyTextBundle } from './text-bundle-loader';
+
+export type FaqListTexts = typeof faqListTexts;
+
+export interface FaqTexts {
+  /** As people ask it. */
+  readonly ask: string;
+  /** In about three sentences. */
+  readonly answer: string;
+  /** The fields of a message, with what they say. */
+  readonly fields?: Readonly<Record<string, string>>;
+  /** What to do with the run. */
+  readonly tryIt: string;
+  /** Other search terms for it, separated by commas. */
+  readonly also: string;
+}
+
+const WORDS = import.meta.glob<Readonly<Record<string, FaqTexts>>>('./*/questions/*.ts', { import: 'faqTexts' });
+
+/** The texts of the FAQ page, apart from the questions and answers. */
+export const FAQ_LIST_TEXTS = lazyTextBundle(
+  import.meta.glob<FaqListTexts>('./*/questions/contents.ts', { import: 'faqListTexts' }),
+);
+
+/** The glossary terms, by id. */
+export type GlossaryTexts = typeof glossaryTexts;
+export type GlossaryTermId = keyof GlossaryTexts;
+
+export const GLOSSARY_TEXTS = lazyTextBundle(
+  import.meta.glob<GlossaryTexts>('./*/questions/glossary.ts', { import: 'glossaryTexts' }),
+);
+
+/** The texts of the questions about these topics, by id. Rejects if they cannot be fetched. */
+export async function loadFaqTexts(
+  language: Language,
+  topics: readonly string[],
+): Promise<Readonly<Record<string, FaqTexts>>> {
+  const files = await Promise.all(
+    topics.map((topic) =>
+      importLanguageFile<Readonly<Record<string, FaqTexts>>>(languageFilesNamed(WORDS, topic), language),
+    ),
+  );
+  return Object.assign({}, ...files);
+}

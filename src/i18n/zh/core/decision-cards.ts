@@ -1,0 +1,159 @@
+import type {
+  DecisionEvidence,
+  DecisionView,
+  IndexAndTerm,
+  VoteTallyRow,
+} from '../../../engine/trace/decision-evidence';
+import type { DecisionCardTexts } from '../../en/core/decision-cards';
+import { serverName as server } from '../../server-display-names';
+
+const granted = ({ votes }: VoteTallyRow): number => votes.filter((vote) => vote === 'granted').length;
+
+const entries = (from: number, to: number): string => (from === to ? `条目 ${to}` : `条目 ${from}–${to}`);
+
+function decided({ question, answer, asker }: DecisionView): string {
+  const isYes = answer === 'yes';
+  const other = server(asker ?? 0);
+  switch (question.type) {
+    case 'stand':
+      return question.isPreVote ? '发起预投票' : `参选任期 ${question.term}`;
+    case 'win':
+      return isYes ? `在任期 ${question.term} 当选` : '尚未当选';
+    case 'vote':
+      if (question.isPreVote) return `${isYes ? '愿意' : '不愿'}投给 ${other}`;
+      return isYes ? `投给 ${server(question.candidate)}` : `不投给 ${other}`;
+    case 'append':
+      if (question.to < question.from) return `${isYes ? '接受' : '拒绝'} ${other} 的心跳`;
+      return `${isYes ? '存下' : '拒绝'}${entries(question.from, question.to)}`;
+    case 'overwrite':
+      return `删除自己的${entries(question.from, question.to)}`;
+    case 'commit':
+      return `${{ yes: '已提交', open: '还不能提交', no: '不能提交' }[answer]}条目 ${question.index}`;
+    case 'choose':
+      return `${isYes ? '已选定' : '还不能选定'}位置 ${question.index}`;
+    case 'callView':
+      return `要求换到视图 ${question.view}`;
+    case 'sendLog':
+      return `为视图 ${question.view} 交出日志`;
+    case 'startView':
+      return `${isYes ? '开启' : '还不能开启'}视图 ${question.view}`;
+    case 'enterView':
+      return `进入视图 ${question.view}`;
+    case 'lead':
+      return '当选';
+    case 'recover':
+      return isYes ? '已恢复' : '还不能参与';
+    case 'stepBack':
+      return `为 ${server(question.follower)} 回退`;
+    case 'redirect':
+      return question.leader === null ? '回绝客户端' : `让客户端去找 ${server(question.leader)}`;
+    case 'stepDown':
+      return '退位';
+    case 'promise':
+      return isYes ? `向 ${other} 承诺` : `拒绝 ${other}`;
+    case 'accept':
+      return `${isYes ? '接受' : '拒绝'} ${other} 的值`;
+    case 'propose':
+      return isYes ? '可以提案' : '还不能提案';
+    case 'prepare':
+      return isYes ? '投赞成票' : '投反对票';
+    case 'transaction':
+      return { yes: '决定提交', no: '决定取消', open: '等待投票' }[answer];
+  }
+}
+
+function lastEntries(other: string, theirs: IndexAndTerm, own: IndexAndTerm): string {
+  if (theirs.index === own.index && theirs.term === own.term) return '我还没投票，日志一样新';
+  if (theirs.index === 0) return `${other} 的日志为空，我的不空`;
+  if (own.index === 0) return '我的日志是空的';
+  if (theirs.term !== own.term) return `末尾任期：${other} 是 ${theirs.term}，我是 ${own.term}`;
+  return `${other} 止于条目 ${theirs.index}，我到 ${own.index}`;
+}
+
+const UNITS = { term: '任期', ballot: '编号', epoch: '纪元', view: '视图', zxid: '末尾', id: '序号' };
+const COUNTED = {
+  votes: '票',
+  prevotes: '张预投票',
+  copies: '份副本',
+  promises: '个承诺',
+  calls: '个节点要换',
+  logs: '份日志',
+  answers: '个答复',
+};
+
+function reason(evidence: DecisionEvidence, asker: number | null): string {
+  const other = server(asker ?? 0);
+  switch (evidence.type) {
+    case 'lastEntries':
+      return lastEntries(other, evidence.theirs, evidence.own);
+    case 'slot': {
+      const { theirs, found } = evidence;
+      if (theirs.index === 0) return '前面不需要任何条目';
+      if (found === null) return `我没有条目 ${theirs.index}`;
+      if (found === theirs.term) return `条目 ${theirs.index} 一致：任期 ${found}`;
+      return `条目 ${theirs.index}：我的任期 ${found} ≠ ${other} 的 ${theirs.term}`;
+    }
+    case 'numbers': {
+      const { unit, theirs, relation, own, rival } = evidence;
+      return `${other} 的${UNITS[unit]} ${theirs} ${relation} ${rival ? `${server(rival)} 的` : '我的'} ${own}`;
+    }
+    case 'voted':
+      return `任期 ${evidence.term} 已投给 ${server(evidence.candidate)}`;
+    case 'count': {
+      const { rows, terms, of } = evidence;
+      const shares = rows.map((row) => `${granted(row)}/${row.voters.length}`).join(' 和 ');
+      if (terms !== undefined) return `${shares}，但任期 ${terms.entry} ≠ ${terms.leader}`;
+      if (rows.every((row) => granted(row) >= row.majority)) return `${shares} ${COUNTED[of]}`;
+      return `${shares}，需要 ${rows.map(({ majority }) => majority).join(' 和 ')}`;
+    }
+    case 'committed':
+      return `${other} 说已提交至 ${evidence.index}`;
+    case 'mismatch':
+      return `${other} 的条目 ${evidence.index} 对不上`;
+    case 'leads':
+      return `${other} 是任期 ${evidence.term} 的领导者`;
+    case 'leaderLacks':
+      return `${other} 的日志里没有`;
+    case 'timeout':
+      return '我的定时器到期了';
+    case 'hearsLeader':
+      return '我还能听到领导者';
+    case 'notLeader':
+      return '我不是领导者';
+    case 'noQuorum':
+      return '收不到多数派的回复';
+    case 'locked':
+      return '这个键已被锁住';
+  }
+}
+
+const BROKEN: Readonly<Record<string, string>> = {
+  leaderAppendOnly: '领导者改动了自己的日志',
+  logMatching: '索引和任期相同，日志却不同',
+  leaderCompleteness: '领导者缺少已提交的条目',
+  stateMachineSafety: '应用了不同的命令',
+};
+
+export const decisionCardTexts: DecisionCardTexts = {
+  decided: (decision) => `${server(decision.server)} ${decided(decision)}`,
+  reason,
+  withReason: (decided, why) => `${decided}：${why}`,
+  twoLeaders: (term) => `任期 ${term} 有两个领导者`,
+  votedForBoth: (ids) => `${ids.map(server).join('、')} 给两边都投了票`,
+  broken: (property) => BROKEN[property] ?? '保证在这里被打破',
+  brokenEntry: (ids, index) => `${ids.map(server).join(' 和 ')} 的条目 ${index}`,
+  timeLeft: (milliseconds) => (milliseconds < 2000 ? `${milliseconds} ms` : `${(milliseconds / 1000).toFixed(1)} s`),
+  carries: (commands, after) =>
+    after.index === 0 ? commands : `${commands}，接在任期 ${after.term} 的条目 ${after.index} 后`,
+  entries,
+  heartbeat: (commit) => `心跳：已提交至 ${commit}`,
+  asksVote: (last) => (last.index === 0 ? '求票：我的日志为空' : `求票：我止于条目 ${last.index}，任期 ${last.term}`),
+  next: (id) => `${server(id)} 的下一条`,
+  unaware: '还不知道它已提交',
+  onDisk: '已写盘',
+  writing: '正在写盘',
+  noop: '空',
+  client: '客户端',
+  clientDone: '完成',
+  clientRedirect: (id) => (id === null ? '没有领导者' : `去找 ${server(id)}`),
+};

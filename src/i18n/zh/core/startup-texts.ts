@@ -1,0 +1,77 @@
+import type { startupTexts as en, VoterCounts } from '../../en/core/startup-texts';
+import { serverName } from '../../server-display-names';
+import { commonPhrases } from './common-phrases';
+import { decisionCardTexts } from './decision-cards';
+import { messageSymbolNames } from './message-names';
+
+type Stage = (typeof en)['stage'];
+
+const server = serverName;
+
+const role: Stage['role'] = {
+  follower: '跟随者',
+  precandidate: '预候选人',
+  candidate: '候选人',
+  leader: '领导者',
+};
+
+const ofEach = (shares: VoterCounts): string => shares.map(({ granted, all }) => `${granted}/${all}`).join(' + ');
+
+const stage: Stage = {
+  name: '集群中的节点以及它们之间的消息',
+  server,
+  chip: (term) => `任期 ${term}`,
+  role,
+  letters: { follower: 'F', precandidate: 'P', candidate: 'C', leader: 'L' },
+  says: ({ state }) => role[state as keyof typeof role] ?? '',
+  states: Object.values(role),
+  usualStates: [role.follower, role.candidate, role.leader],
+  crashed: '已宕机',
+  paused: '已暂停',
+  pausedRole: (name) => `${role[name]}（已暂停）`,
+  voted: (id) => `投给 ${server(id)}`,
+  noVote: '未投票',
+  commit: (index) => `提交至 ${index}`,
+  votes: (shares) => `${ofEach(shares)} 票`,
+  copies: (shares) => `已存 ${ofEach(shares)}`,
+  standing: { voter: '投票成员', learner: '学习者', spare: '备用', leaving: '即将离开', removed: '已被移除' },
+  half: { old: '属 Cold', new: '属 Cnew', both: '两者皆属' },
+  inGroup: (group, name) => `在 ${group} 组为${name}`,
+  handsOver: (id) => `→ ${server(id)}`,
+  waiting: (count) => `${count} 条消息等待处理`,
+  isolated: '已隔离',
+  describe: (id, state, term, rest) => [server(id), state, `任期 ${term}`, ...rest].join('，'),
+  message: messageSymbolNames,
+  verdicts: decisionCardTexts,
+  describeMessage: ({ kind, term, entries, isDoomed, message: { from, to } }) =>
+    `${messageSymbolNames[kind]}，从 ${server(from)} 到 ${server(to)}，任期 ${term}` +
+    `${entries > 0 ? `，${entries} 个条目` : ''}${isDoomed ? '，将会丢失' : ''}`,
+  majoritySide: (shares) => `多数派一侧，${ofEach(shares)}`,
+  minoritySide: (shares) => `少数派一侧，${ofEach(shares)}`,
+  noMajority: (shares) => `${ofEach(shares)}，不足多数派`,
+  canCommit: '可以选举和提交',
+  tooManyCrashed: '宕机过多，无法提交',
+  cannotCommit: '无法提交',
+};
+
+export const startupTexts: typeof en = {
+  common: commonPhrases,
+  stage,
+  app: {
+    regions: {
+      run: '这次运行',
+      stage: '集群',
+      client: '客户端',
+      inspector: '节点详情',
+      why: '为什么',
+      time: '时间',
+      describe: '集群的文字说明',
+    },
+    quiet: '每个节点都在等待领导者。谁的定时器最先到期，谁就向其他节点请求投票。',
+    missing: {
+      loading: '正在加载…',
+      text: '这一部分未能加载，请检查网络连接。',
+      again: '重试',
+    },
+  },
+};

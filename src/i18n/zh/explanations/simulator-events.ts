@@ -1,0 +1,346 @@
+import type { TransitionFacts } from '../../../engine/trace/explain/transition-fact-types';
+import type { simulatorEventExplanations as en } from '../../en/explanations/simulator-events';
+import type { ExplanationTopicTexts } from '../../explanation-text-types';
+import { formatPercent } from '../../format-numbers';
+import { commonPhrases } from '../core/common-phrases';
+import { formatChineseDuration } from '../core/format-times';
+import { optionChangesSentence } from './option-changes';
+
+const { server, servers } = commonPhrases;
+
+const words = (
+  question: ExplanationTopicTexts['question'],
+  why: ExplanationTopicTexts['why'],
+  step: ExplanationTopicTexts['step'],
+): ExplanationTopicTexts => ({
+  question,
+  why,
+  step,
+});
+
+/** The other end may be a client: 0. */
+const party = (id: number): string => (id === 0 ? '客户端' : server(id));
+const me = (facts: TransitionFacts): string => party(facts.server);
+const you = (facts: TransitionFacts): string => party(facts.other);
+const message = (facts: TransitionFacts): string =>
+  facts.heartbeat ? commonPhrases.heartbeat : commonPhrases.message[facts.message];
+const way = (facts: TransitionFacts): string => `${me(facts)} 到 ${you(facts)} 的链路`;
+
+const REASONS = {
+  cut: '链路已切断',
+  loss: '网络把它丢失了',
+  dropped: '它被人为丢弃',
+  crashed: '接收方已经宕机',
+};
+
+/** A space separates Latin letters from Chinese characters. */
+const spaced = (text: string): string => (/^[!-~]/.test(text) ? ` ${text}` : text);
+
+const range = ({ min, max }: TransitionFacts['latency']): string =>
+  min === max ? formatChineseDuration(min) : `${formatChineseDuration(min)}到 ${formatChineseDuration(max)}`;
+
+/** How messages fare. */
+const travel = ({ quality: { latency, shape, loss, duplication } }: TransitionFacts): string =>
+  `现在需要 ${range(latency)}${shape === 'tail' ? '，少数要久得多' : ''}。丢失 ${formatPercent(loss)}，重复 ${formatPercent(duplication)}。`;
+
+const LOST = { cut: '链路切断', loss: '途中丢失', dropped: '人为丢弃', crashed: '接收方已宕机' };
+
+/** Who has what a client was told is done. A snapshot no longer shows it. */
+const storedBy = ({ members, servers: all }: TransitionFacts): string => {
+  if (members.length === 0) return '';
+  return members.length === all ? '每个节点都存有它。' : `${servers(members)} 存有它，已是多数派。`;
+};
+
+const sides = (facts: TransitionFacts): string => facts.groups.map((group) => servers(group)).join(' | ');
+
+/** Why a request to a server had no effect. */
+const nothing = (f: TransitionFacts): string => {
+  if (f.because === 'down') return '它没有运行，所以什么也没有发生。';
+  return f.because === 'notLeader'
+    ? '它不是领导者，所以什么也没有发生。'
+    : '它是领导者，但目前不能这样做，所以什么也没有发生。';
+};
+
+const TOO_FEW = '正在运行的选举定时器不到两个，什么都没有改变。';
+
+export const simulatorEventExplanations: typeof en = {
+  electionTimer: words(
+    (f) => `为什么 ${me(f)} 的定时器到期了？`,
+    (f) => `整个选举超时期间，${me(f)} 都没有收到领导者的消息。`,
+    (f) => `${me(f)} 的选举定时器到期`,
+  ),
+  crash: words(
+    (f) => `${me(f)} 失去了什么？`,
+    (f) =>
+      f.broken === ''
+        ? `${me(f)} 宕机了。已写入磁盘的${f.hasDecisions ? '内容' : '任期、投票和日志'}都还在，其余全部丢失。`
+        : `${me(f)} 宕机了。任期和日志在磁盘上，但这里不把投票写入磁盘：它忘记了自己在任期 ${f.term} 投给了 ${server(f.votedFor)}。`,
+    (f) => `${me(f)} 宕机${f.broken === '' ? '' : '，丢失了投票'}`,
+  ),
+  pause: words(
+    (f) => `${me(f)} 现在做什么？`,
+    (f) => `${me(f)} 已暂停。它保留状态但不处理任何事情，到达的消息排队等待。`,
+    (f) => `${me(f)} 被暂停`,
+  ),
+  resume: words(
+    (f) => `${me(f)} 现在做什么？`,
+    (f) => `${me(f)} 继续运行。它按顺序处理等待的消息，也许会发现情况早已变化。`,
+    (f) => `${me(f)} 继续运行`,
+  ),
+  expireTimer: words(
+    (f) => `${me(f)} 接下来会怎样？`,
+    (f) => `${me(f)} 的定时器被人为提前到期。`,
+    (f) => `${me(f)} 的定时器被人为提前到期`,
+  ),
+  alignTimers: words(
+    () => '大家同时超时会怎样？',
+    (f) =>
+      f.because === '' ? TOO_FEW : '所有选举定时器在此刻同时到期。候选人都先投自己一票，几乎没有谁能得到多数派。',
+    () => '所有选举定时器被人为同时到期',
+  ),
+  spreadTimers: words(
+    () => '现在谁来参选？',
+    (f) =>
+      f.because === '' ? TOO_FEW : `${me(f)} 现在超时，其余节点每隔 ${f.count} 毫秒才轮到一个，这段时间足够它当选。`,
+    () => '选举定时器被人为依次到期',
+  ),
+  setClock: words(
+    (f) => `${me(f)} 的时钟现在走得怎样？`,
+    (f) => `${me(f)} 的时钟现在以真实时间 ${formatPercent(f.rate)} 的速度走。它的定时器以自己的时钟为准。`,
+    (f) => `${me(f)} 的时钟改变`,
+  ),
+  setDisk: words(
+    (f) => `${me(f)} 的磁盘现在有多快？`,
+    (f) => `${me(f)} 的磁盘现在写一次需要 ${range(f.latency)}。写入完成之后它才会回复。`,
+    (f) => `${me(f)} 的磁盘速度改变`,
+  ),
+  partition: words(
+    () => '谁能与谁通信？',
+    (f) => `网络被分成 ${sides(f)}。只有拥有多数派的一侧才能选出领导者并提交。`,
+    () => '网络被分区',
+  ),
+  isolate: words(
+    (f) => `${me(f)} 能与谁通信？`,
+    (f) => `${me(f)} 被隔离。它和其他节点互相连不上。`,
+    (f) => `${me(f)} 被隔离`,
+  ),
+  rejoin: words(
+    (f) => `${me(f)} 能与谁通信？`,
+    (f) => `${me(f)} 重新接入网络。`,
+    (f) => `${me(f)} 重新接入网络`,
+  ),
+  cut: words(
+    (f) => `${me(f)} 能把消息送到 ${you(f)} 吗？`,
+    (f) => `${way(f)}被切断。相反方向是另一条链路。`,
+    (f) => `${way(f)}被切断`,
+  ),
+  repair: words(
+    (f) => `${me(f)} 能把消息送到 ${you(f)} 吗？`,
+    (f) => `${way(f)}恢复畅通。`,
+    (f) => `${way(f)}恢复畅通`,
+  ),
+  heal: words(
+    () => '谁能与谁通信？',
+    () => '网络已恢复：所有节点又能互相通信。',
+    () => '网络恢复',
+  ),
+  hold: words(
+    (f) => `从 ${me(f)} 到 ${you(f)} 的消息会怎样？`,
+    (f) => `${way(f)}被拦截。消息在末端等待，直到放行。`,
+    (f) => `${way(f)}被拦截`,
+  ),
+  release: words(
+    (f) => `从 ${me(f)} 到 ${you(f)} 的消息会怎样？`,
+    (f) => `${way(f)}已放行。在那里等待的消息现在到达。`,
+    (f) => `${way(f)}已放行`,
+  ),
+  setNetwork: words(
+    () => '网络现在状况如何？',
+    (f) => `节点之间的消息${travel(f)}`,
+    () => '网络状况改变',
+  ),
+  setLink: words(
+    (f) => `${way(f)}现在状况如何？`,
+    (f) => `从 ${me(f)} 到 ${you(f)} 的消息${travel(f)}`,
+    (f) => `${way(f)}状况改变`,
+  ),
+  drop: words(
+    () => '这条消息怎么了？',
+    () => '一条消息被丢弃。Raft 能应对：重要的内容会重新发送。',
+    () => '一条消息被丢弃',
+  ),
+  duplicate: words(
+    () => '这条消息怎么了？',
+    () => '一条消息被重复投递。Raft 能应对：重复的消息没有害处。',
+    () => '一条消息被重复投递',
+  ),
+  deliver: words(
+    () => '这条消息怎么了？',
+    () => '一条消息被立即送达。',
+    () => '一条消息被立即送达',
+  ),
+  clientRequest: words(
+    (f) => `客户端 ${f.client} 想要什么？`,
+    (f) => `客户端 ${f.client} 要把 ${f.command} 发给${f.other === 0 ? '它认为的领导者' : ` ${you(f)}`}。`,
+    (f) => `客户端 ${f.client} 要发送 ${f.command}`,
+  ),
+  setClients: words(
+    () => '客户端多久请求一次？',
+    (f) =>
+      f.interval === 0
+        ? '客户端现在不再自动发送请求。'
+        : `每个客户端现在约每 ${formatChineseDuration(f.interval)}自动发送一次请求，还在等回复时除外。`,
+    () => '客户端负载改变',
+  ),
+  setTiming: words(
+    () => '节点要等待多久？',
+    ({ timing: { electionMin: min, electionMax: max, heartbeat } }) =>
+      `选举超时现在是 ${range({ min, max })}，领导者每 ${formatChineseDuration(heartbeat)}发送一次心跳。已在运行的定时器不受影响。`,
+    () => '时间参数改变',
+  ),
+  setOptions: words(
+    () => '现在哪些规则有效？',
+    (f) => `${optionChangesSentence(f.changes)}所有节点立即照此运行。`,
+    (f) => optionChangesSentence(f.changes).replace(/。$/, ''),
+  ),
+  crashClient: words(
+    (f) => `客户端 ${f.client} 还记得什么？`,
+    (f) => `客户端 ${f.client} 崩溃了。未完成的请求已有记录，但现在它收不到任何回复。`,
+    (f) => `客户端 ${f.client} 崩溃`,
+  ),
+  restartClient: words(
+    (f) => `客户端 ${f.client} 现在做什么？`,
+    (f) =>
+      f.count === 0
+        ? `客户端 ${f.client} 回来了，没有未完成的请求。`
+        : `客户端 ${f.client} 回来了，用原来的序列号重试未完成的请求，所以什么都不会执行两次。`,
+    (f) => `客户端 ${f.client} 重启`,
+  ),
+  addServer: words(
+    (f) => `${me(f)} 可以做什么？`,
+    (f) => `${me(f)} 已启动，日志为空。它还不属于任何配置，等待领导者把它加入。`,
+    (f) => `增加 ${me(f)}`,
+  ),
+  changeMembers: words(
+    (f) => `为什么 ${me(f)} 没有任何变化？`,
+    (f) => `${me(f)} 被要求变更成员。${nothing(f)}`,
+    (f) => `${me(f)} 被要求变更成员`,
+  ),
+  transfer: words(
+    (f) => `为什么 ${me(f)} 没有移交领导权？`,
+    (f) => `${me(f)} 被要求把领导权移交给 ${server(f.target)}。${nothing(f)}`,
+    (f) => `${me(f)} 被要求把领导权移交给 ${server(f.target)}`,
+  ),
+  compact: words(
+    (f) => `为什么 ${me(f)} 没有生成快照？`,
+    (f) =>
+      f.because === 'down'
+        ? `${me(f)} 被要求生成快照，但它没有运行。`
+        : `${me(f)} 被要求生成快照，但上次快照之后它没有应用新的条目。`,
+    (f) => `${me(f)} 被要求生成快照`,
+  ),
+  decide: words(
+    (f) => `谁替 ${me(f)} 做决定？`,
+    (f) => `${me(f)} 的下一个决定，已经有人替它做好了。`,
+    (f) => `有人替 ${me(f)} 做了决定`,
+  ),
+
+  answersUnchecked: words(
+    (f) => `${me(f)} 怎么知道自己还是领导者？`,
+    (f) =>
+      `它不知道。这里关闭了先确认的规则：${me(f)} 直接把 ${f.key} 在条目 ${f.index} 之后的值告诉客户端 ${f.client}，哪怕新的领导者早已改过它。`,
+    (f) => `${me(f)} 未经确认就回复客户端 ${f.client}`,
+  ),
+  dropsPreVote: words(
+    (f) => `为什么 ${me(f)} 不回复 ${you(f)}？`,
+    (f) =>
+      `${you(f)} 处于任期 ${f.otherTerm}，${me(f)} 处于任期 ${f.term}。这里旧任期的预投票请求得不到回复，所以 ${you(f)} 无从得知更高的任期。`,
+    (f) => `${me(f)} 丢弃了 ${you(f)} 的预投票请求`,
+  ),
+  lastAnswer: words(
+    (f) => `${you(f)} 最后一次回复是什么时候？`,
+    (f) => `这是到达 ${me(f)} 的 ${you(f)} 的最后一条回复。`,
+    (f) => `${you(f)} 的最后一条回复到达 ${me(f)}`,
+  ),
+  lastHeard: words(
+    (f) => `${me(f)} 最后一次收到 ${you(f)} 的消息是什么时候？`,
+    (f) => `这是 ${me(f)} 的选举定时器到期之前，最后一次收到 ${you(f)} 的消息。`,
+    (f) => `${me(f)} 最后一次收到 ${you(f)} 的消息`,
+  ),
+  slowWrite: words(
+    (f) => `${me(f)} 为什么没有动静？`,
+    (f) => `${me(f)} 等磁盘等了 ${f.count} 毫秒，其间什么也发不出去，心跳也不例外。`,
+    (f) => `${me(f)} 开始写磁盘，用时 ${f.count} 毫秒，其间没有发出任何消息`,
+  ),
+  lose: words(
+    (f) => `为什么 ${me(f)} 的${message(f)}没有到达？`,
+    (f) => `从 ${me(f)} 到 ${you(f)} 的${message(f)}丢失了：${REASONS[f.reason]}。`,
+    (f) => `从 ${me(f)} 到 ${you(f)} 的${spaced(message(f))}未能到达（${LOST[f.reason]}）`,
+  ),
+  wait: words(
+    (f) => `为什么这条${message(f)}没有被处理？`,
+    (f) => `${me(f)} 的${message(f)}已在 ${you(f)} 处，但必须等待：${you(f)} 正忙于写磁盘、已暂停，或链路被拦截。`,
+    (f) => `${me(f)} 的${message(f)}在 ${you(f)} 处等待`,
+  ),
+  diskWrite: words(
+    (f) => `${me(f)} 刚才在等什么？`,
+    (f) => `${me(f)} 的任期、投票和日志已写入磁盘，依赖它们的消息可以发出了。`,
+    (f) => `${me(f)} 已写入磁盘`,
+  ),
+  clientAsks: words(
+    (f) => `客户端 ${f.client} 想要什么？`,
+    (f) => `客户端 ${f.client} 把 ${f.command} 发给 ${you(f)}。`,
+    (f) => `客户端 ${f.client} 发送 ${f.command}`,
+  ),
+  clientRetries: words(
+    (f) => `为什么客户端 ${f.client} 再次请求？`,
+    (f) =>
+      f.because === 'named'
+        ? `客户端 ${f.client} 没有及时得到回复，于是再次询问 ${you(f)}。这个请求当初指定了节点，所以客户端不会自己另找别的节点：${f.command} 只能等 ${you(f)}。`
+        : `客户端 ${f.client} 没有及时得到回复，于是把 ${f.command} 发给 ${you(f)}。序列号保证命令不会执行两次。`,
+    (f) => `客户端 ${f.client} 再次发送 ${f.command}`,
+  ),
+  clientGivesUp: words(
+    (f) => `客户端 ${f.client} 的请求结果如何？`,
+    (f) =>
+      f.key === ''
+        ? `客户端 ${f.client} 放弃了 ${f.command}。它无法知道命令是否会生效。`
+        : `客户端 ${f.client} 不再等 ${f.key} 的值。它没有得到回复，不过读请求什么都不改变，重新读一次就行。`,
+    (f) => `客户端 ${f.client} 放弃了 ${f.command}`,
+  ),
+  clientDone: words(
+    (f) => `客户端 ${f.client} 的请求结果如何？`,
+    (f) => {
+      if (f.other === 0) return `客户端 ${f.client} 收到了对 ${f.command} 的回复。`;
+      if (f.key !== '') return `${you(f)} 已把 ${f.key} 的值告诉客户端 ${f.client}。`;
+      const done = `客户端 ${f.client} 从 ${you(f)} 得到了回复：${f.command} 已完成`;
+      if (f.broken !== '') return `${done}，但仍可能丢失：这里有规则被关闭。`;
+      return `${done}${f.hasDecisions ? '' : '，不会再丢失'}。${storedBy(f)}`;
+    },
+    (f) => `客户端 ${f.client} 的 ${f.command} 已完成`,
+  ),
+  clientRefused: words(
+    (f) => `为什么 ${f.command} 没有改动任何值？`,
+    (f) =>
+      `只有旧值与 ${f.command} 写明的一致，它才生效。${f.other === 0 ? '集群中' : `${you(f)} 上`}的旧值不同，所以什么都没改。`,
+    (f) => `${f.command} 没有改动任何值`,
+  ),
+  clientRedirected: words(
+    (f) => `客户端 ${f.client} 转向哪里？`,
+    (f) =>
+      f.leader === 0
+        ? `${you(f)} 不是领导者，也不知道谁是，所以客户端 ${f.client} 会改问另一个节点。`
+        : `${you(f)} 不是领导者，所以客户端 ${f.client} 转向 ${server(f.leader)}。`,
+    (f) => `客户端 ${f.client} 转向${f.leader === 0 ? '另一个节点' : spaced(server(f.leader))}`,
+  ),
+  clientIgnores: words(
+    () => '为什么这条回复不起作用？',
+    (f) => `客户端 ${f.client} 已不再等待这条回复。`,
+    (f) => `客户端 ${f.client} 忽略了一条回复`,
+  ),
+  quiet: words(
+    () => '发生了什么？',
+    (f) => (f.server === 0 ? '没有任何变化。' : `${me(f)} 没有任何变化。`),
+    () => '没有变化',
+  ),
+};

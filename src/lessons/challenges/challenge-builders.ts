@@ -1,0 +1,232 @@
+/**
+ * A challenge as data: a run paused at a moment, questions about what happens next, and the answers, which come from
+ * the run itself. i18n has the texts, under the same ids.
+ */
+
+import type { LogIndex, ServerId, Term } from '../../engine/cluster-model';
+import type { RuleId } from '../../engine/raft';
+import type { AnyRun, Microseconds } from '../../engine/sim';
+import { seededRandom } from '../../engine/utils';
+import type { CueCaptionValues } from '../chapters';
+import { SeededRandom } from './seeded-random';
+
+export { MAX_CHALLENGE_VARIANTS } from './variant-numbers';
+
+export interface Challenge {
+  /** Identifies the challenge in links, texts and saved progress. */
+  readonly id: string;
+  /** Panels shown beside the cluster. */
+  readonly logs: boolean;
+  readonly client: boolean;
+  /** Creates a situation from random numbers, or returns null if they do not give a fair one. */
+  draw(random: SeededRandom): ChallengeInstance | null;
+}
+
+/** A paused run, the questions about it, and the values for its texts. */
+export type ChallengeInstance = PosedSituation & Source;
+
+/** The Raft rule that decides the outcome. Other protocols give only a section; their rule's text is in i18n. */
+type Source =
+  | { readonly rule: RuleId /** Where it is written, if not in its own section. */; readonly section?: string }
+  | { readonly rule?: undefined; readonly section: string };
+
+interface PosedSituation {
+  readonly parts: readonly ChallengeQuestionPart[];
+  /** Selects a variant of the question's text; omitted if there is only one. */
+  readonly ask?: string;
+  /** Values for the placeholders in all texts. */
+  readonly facts: CueCaptionValues;
+  /** Selects the sentence that explains the outcome. */
+  readonly outcome: string;
+  readonly run: AnyRun;
+  /** Where the run is paused. */
+  readonly moment: Microseconds;
+  /** The part of the run to play after the prediction. It ends when the answer is clear. */
+  readonly play: RunSegment;
+  /** The same situation with one change, to open in the sandbox. */
+  readonly change: RunInstant;
+  /** Shown beside the servers instead of their votes. */
+  readonly notes?: ChallengeServerAnnotation;
+  /** The selected server, whose view the log table shows. */
+  readonly select?: ServerId;
+}
+
+/** A run at an instant. */
+export interface RunInstant<R extends AnyRun = AnyRun> {
+  readonly run: R;
+  readonly time: Microseconds;
+}
+
+/** A part of a run to watch. */
+export interface RunSegment<R extends AnyRun = AnyRun> {
+  readonly run: R;
+  readonly from: Microseconds;
+  readonly until: Microseconds;
+}
+
+/** One question of a challenge. */
+export interface ChallengeQuestionPart {
+  readonly id: string;
+  /** Exactly one choice is right; any number of them; or each needs a yes or no. */
+  readonly form: 'one' | 'several' | 'each';
+  readonly choices: readonly AnswerChoice[];
+  /** Indexes of the right choices, in ascending order. */
+  readonly answer: ChosenAnswerIndexes;
+  /** The log along which something is dragged; the choices are its positions, in ascending order. */
+  readonly log?: DraggedLog;
+}
+
+/** A log as the terms of its entries, 0 for an empty slot. The user drags its end or its commit line. */
+interface DraggedLog {
+  readonly terms: readonly Term[];
+  readonly mark: 'end' | 'commit';
+}
+
+/** Indexes in a question's list of choices, in ascending order. */
+export type ChosenAnswerIndexes = readonly number[];
+
+export type AnswerChoice =
+  | { readonly type: 'server'; readonly id: ServerId }
+  /** A number in digits. */
+  | { readonly type: 'number'; readonly value: number }
+  /** A range of numbers; `to` is null for "or more". */
+  | { readonly type: 'range'; readonly from: number; readonly to: number | null }
+  /** A text from i18n. */
+  | { readonly type: 'word'; readonly id: string }
+  /** A command or a value. */
+  | { readonly type: 'text'; readonly text: string }
+  | { readonly type: 'entry'; readonly index: LogIndex; readonly term: Term }
+  /** A log as the terms of its entries (0: a hole), and the run that produces it, if there is one. */
+  | { readonly type: 'log'; readonly terms: readonly Term[]; readonly made: RunSegment | null };
+
+export type ChallengeServerAnnotation =
+  /** The time left on each election timer. */
+  | { readonly type: 'timers' }
+  /** Round-trip time to each server in milliseconds; index 0 is S1. Null: not shown. */
+  | { readonly type: 'roundTrips'; readonly values: readonly (number | null)[] };
+
+// Helpers for writing challenges.
+
+export const serverAnswerChoice = (id: ServerId): AnswerChoice => ({ type: 'server', id });
+export const numberAnswerChoice = (value: number): AnswerChoice => ({ type: 'number', value });
+export const wordAnswerChoice = (id: string): AnswerChoice => ({ type: 'word', id });
+const NOBODY = wordAnswerChoice('nobody');
+export const valueAnswerChoice = (text: string): AnswerChoice => ({ type: 'text', text });
+export const rangeAnswerChoice = (from: number, to: number | null): AnswerChoice => ({ type: 'range', from, to });
+
+/** The integers in [from, to]. */
+export const integersBetween = (from: number, to: number): number[] =>
+  Array.from({ length: to - from + 1 }, (_, i) => from + i);
+
+/** A question with exactly one right choice; null if that is not among the choices. */
+export function singleChoiceQuestion(
+  id: string,
+  choices: readonly AnswerChoice[],
+  right: (choice: AnswerChoice) => boolean,
+): ChallengeQuestionPart | null {
+  const place = choices.findIndex(right);
+  return place < 0 ? null : { id, form: 'one', choices, answer: [place] };
+}
+
+const isServer =
+  (id: ServerId | null) =>
+  (choice: AnswerChoice): boolean =>
+    id === null ? choice === NOBODY : choice.type === 'server' && choice.id === id;
+
+export const matchesNumberChoice =
+  (value: number) =>
+  (choice: AnswerChoice): boolean =>
+    choice.type === 'number'
+      ? choice.value === value
+      : choice.type === 'range' && value >= choice.from && (choice.to === null || value <= choice.to);
+
+export const matchesWordChoice =
+  (id: string) =>
+  (choice: AnswerChoice): boolean =>
+    choice.type === 'word' && choice.id === id;
+
+/** Asks for one of the servers. `right` is null if the answer is "none", which `orNobody` allows. */
+export const whichServerQuestion = (
+  id: string,
+  among: readonly ServerId[],
+  right: ServerId | null,
+  orNobody = false,
+): ChallengeQuestionPart | null =>
+  singleChoiceQuestion(id, [...among.map(serverAnswerChoice), ...(orNobody ? [NOBODY] : [])], isServer(right));
+
+export const howManyQuestion = (id: string, from: number, to: number, right: number): ChallengeQuestionPart | null =>
+  singleChoiceQuestion(id, integersBetween(from, to).map(numberAnswerChoice), matchesNumberChoice(right));
+
+/** Asks for a position along a log. */
+export function logPositionQuestion(
+  id: string,
+  terms: readonly Term[],
+  mark: DraggedLog['mark'],
+  from: number,
+  right: number,
+): ChallengeQuestionPart | null {
+  const part = howManyQuestion(id, from, terms.length, right);
+  return part === null ? null : { ...part, log: { terms, mark } };
+}
+
+export const yesOrNoQuestion = (id: string, right: boolean): ChallengeQuestionPart | null =>
+  singleChoiceQuestion(id, [wordAnswerChoice('yes'), wordAnswerChoice('no')], matchesWordChoice(right ? 'yes' : 'no'));
+
+/** A question with any number of right choices. */
+export function multipleChoiceQuestion(
+  id: string,
+  choices: readonly AnswerChoice[],
+  isRight: (choice: AnswerChoice, place: number) => boolean,
+  form: ChallengeQuestionPart['form'] = 'several',
+): ChallengeQuestionPart {
+  return { id, form, choices, answer: choices.flatMap((choice, place) => (isRight(choice, place) ? [place] : [])) };
+}
+
+/** All questions, or null if one of them is null. */
+export function questionPartsIfNoneMissing(
+  ...parts: readonly (ChallengeQuestionPart | null)[]
+): readonly ChallengeQuestionPart[] | null {
+  return parts.every((part) => part !== null) ? parts : null;
+}
+
+export function isSameAnswer(a: ChosenAnswerIndexes, b: ChosenAnswerIndexes): boolean {
+  return a.length === b.length && a.every((place, i) => place === b[i]);
+}
+
+// Variants of a challenge.
+
+const MAX_DRAWS = 2000;
+
+const posed = new Map<string, ChallengeInstance>();
+
+/**
+ * A variant of a challenge. The same number always gives the same variant.
+ *
+ * @param variant an integer in [1, MAX_CHALLENGE_VARIANTS]
+ */
+export function challengeInstanceOf(challenge: Pick<Challenge, 'id' | 'draw'>, variant: number): ChallengeInstance {
+  const name = `${challenge.id}.${variant}`;
+  // No two challenges have the same id.
+  const known = posed.get(name) ?? generateFairChallengeInstance(challenge, variant);
+  posed.set(name, known);
+  return known;
+}
+
+/** Draws a variant until its situation is fair. */
+export function generateFairChallengeInstance(
+  challenge: Pick<Challenge, 'id' | 'draw'>,
+  variant: number,
+): ChallengeInstance {
+  for (let attempt = 0; attempt < MAX_DRAWS; attempt++) {
+    const posed = challenge.draw(new SeededRandom(seededRandom(streamOf(challenge.id), variant, attempt), variant));
+    if (posed !== null) return posed;
+  }
+  throw new Error(`Challenge ${challenge.id}.${variant}: no fair situation found.`);
+}
+
+/** A number derived from the id, so that each challenge has its own random numbers. */
+function streamOf(id: string): number {
+  let number = 7;
+  for (const letter of id) number = (Math.imul(number, 31) + (letter.codePointAt(0) ?? 0)) >>> 0;
+  return number;
+}

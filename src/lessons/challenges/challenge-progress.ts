@@ -1,0 +1,100 @@
+/** The user's progress as plain data. Stored on the device and in files. */
+import { isRecord } from '../../engine/utils';
+
+export const ANSWER_CONFIDENCES = ['guess', 'fair', 'certain'] as const;
+export type AnswerConfidence = (typeof ANSWER_CONFIDENCES)[number];
+
+export interface ChallengeProgress {
+  /** Answered variants, by challenge and variant number: "first-candidate.2". */
+  readonly answers: Readonly<Record<string, SavedAnswer>>;
+  /** Completed tasks by id, each with the part of the link to the user's run after the `#`. */
+  readonly tasks: Readonly<Record<string, string>>;
+}
+
+interface SavedAnswer {
+  /** Whether the first prediction was right. Later ones do not count: the user has seen the answer. */
+  readonly right: boolean;
+  readonly confidence: AnswerConfidence;
+  readonly times: number;
+}
+
+export const EMPTY_CHALLENGE_PROGRESS: ChallengeProgress = { answers: {}, tasks: {} };
+
+export const CHALLENGE_PROGRESS_FORMAT_VERSION = 1;
+/** Longer texts cannot come from this program. */
+const MAX_PROGRESS_CHARS = 400_000;
+const NAME = /^[a-z0-9-]{1,40}(\.\d{1,2})?$/;
+
+/** Adds an answer. */
+export function progressWithAnswer(
+  progress: ChallengeProgress,
+  name: string,
+  right: boolean,
+  confidence: AnswerConfidence,
+): ChallengeProgress {
+  const known = progress.answers[name];
+  const answered = known === undefined ? { right, confidence, times: 1 } : { ...known, times: known.times + 1 };
+  return { ...progress, answers: { ...progress.answers, [name]: answered } };
+}
+
+/** Adds a completed task. The first link is kept. */
+export function progressWithCompletedTask(progress: ChallengeProgress, id: string, link: string): ChallengeProgress {
+  if (progress.tasks[id] !== undefined) return progress;
+  return { ...progress, tasks: { ...progress.tasks, [id]: link } };
+}
+
+export interface ChallengeScore {
+  /** Number of answered variants, and of those whose first prediction was right. */
+  readonly answered: number;
+  readonly right: number;
+  /** The same for answers that the user was certain of. */
+  readonly certain: number;
+  readonly certainRight: number;
+}
+
+/** The score of one challenge over its variants, or of all challenges without an id. */
+export function challengeScoreOf({ answers }: ChallengeProgress, id: string | null = null): ChallengeScore {
+  const own = Object.entries(answers).filter(([name]) => id === null || name.startsWith(`${id}.`));
+  const certain = own.filter(([, { confidence }]) => confidence === 'certain');
+  const right = (list: typeof own) => list.filter(([, answered]) => answered.right).length;
+  return { answered: own.length, right: right(own), certain: certain.length, certainRight: right(certain) };
+}
+
+export function serializeChallengeProgress(progress: ChallengeProgress): string {
+  return JSON.stringify({ version: CHALLENGE_PROGRESS_FORMAT_VERSION, ...progress });
+}
+
+/** Reads the valid parts of saved progress. Never throws. */
+export function parseChallengeProgress(text: string | null): ChallengeProgress {
+  if (text === null || text.length > MAX_PROGRESS_CHARS) return EMPTY_CHALLENGE_PROGRESS;
+  try {
+    const kept: unknown = JSON.parse(text);
+    if (!isRecord(kept) || kept.version !== CHALLENGE_PROGRESS_FORMAT_VERSION) return EMPTY_CHALLENGE_PROGRESS;
+    return { answers: pick(kept.answers, readAnswer), tasks: pick(kept.tasks, readLink) };
+  } catch {
+    return EMPTY_CHALLENGE_PROGRESS;
+  }
+}
+
+function pick<Value>(kept: unknown, read: (value: unknown) => Value | null): Record<string, Value> {
+  const found: Record<string, Value> = {};
+  if (!isRecord(kept)) return found;
+  for (const [name, value] of Object.entries(kept)) {
+    const one = NAME.test(name) ? read(value) : null;
+    if (one !== null) found[name] = one;
+  }
+  return found;
+}
+
+function readAnswer(value: unknown): SavedAnswer | null {
+  if (!isRecord(value)) return null;
+  const confidence = ANSWER_CONFIDENCES.find((one) => one === value.confidence);
+  const { right, times } = value;
+  if (confidence === undefined || typeof right !== 'boolean') return null;
+  if (typeof times !== 'number' || !Number.isInteger(times) || times < 1) return null;
+  return { right, confidence, times };
+}
+
+function readLink(value: unknown): string | null {
+  return typeof value === 'string' && value.startsWith('#run=') ? value : null;
+}

@@ -1,0 +1,64 @@
+/** Poses questions about a run that follows a plan; the answers come from what it does next. */
+
+import type { NonRaftRunConfig } from '../../engine/protocols/default-config';
+import { withRulesDisabled } from '../../engine/protocols/default-config';
+import type { NonRaftProtocolId } from '../../engine/protocols/protocol-definition';
+import { type AnyAction, type AnyRun, MILLISECOND, type Microseconds, withRecordedAction } from '../../engine/sim';
+import type { Trace } from '../../engine/trace/trace-types';
+import type { ClusterAtCue } from '../chapters';
+import { raftGroupClusterAt } from '../chapters/locate-cues';
+import {
+  initialRunOfPlan,
+  matchRuleFired,
+  nextMatchingTransition,
+  performPlanSteps,
+  type ScenarioPlan,
+} from '../protocols/scenario-plan';
+import type { ChallengeInstance } from './challenge-builders';
+
+export const ms = (time: number): Microseconds => time * MILLISECOND;
+
+interface Posed extends Pick<ScenarioPlan, 'steps' | 'config'> {
+  readonly protocol: NonRaftProtocolId;
+  readonly seed: number;
+  readonly servers?: number;
+}
+
+/** Clients that ask once and wait for their answer. */
+export const nonRetryingClientsConfig = (count: number): NonRaftRunConfig['clients'] => ({
+  count,
+  interval: 0,
+  timeout: ms(20_000),
+  patience: ms(60_000),
+});
+
+/** The run that comes of these steps, and when its last action happens; null if a step is never reached. */
+export function runFromPlanSteps({ protocol, seed, servers = 5, config, steps }: Posed) {
+  return performPlanSteps(initialRunOfPlan(protocol, { seed, config: { servers, ...config } }), steps);
+}
+
+/** A run that is paused at a moment, and then plays until the answer is clear. */
+export const challengeRunFromTrace = (
+  { run }: Trace,
+  moment: Microseconds,
+  until: Microseconds,
+): Pick<ChallengeInstance, 'run' | 'moment' | 'play'> => ({ run, moment, play: { run, from: moment, until } });
+
+export const traceStateAt = ({ run }: Trace, time: Microseconds): ClusterAtCue => raftGroupClusterAt(run, 1, time);
+
+/** The time `later` milliseconds after a rule first fires after `time`; counted from `time` if it never fires. */
+export const timeAfterRuleFires = (trace: Trace, time: Microseconds, id: string, later: number): Microseconds =>
+  (nextMatchingTransition(trace, time, matchRuleFired(id))?.at ?? time) + ms(later);
+
+/** The run with one more action at a time, and without any later ones. */
+export const runForkedWithAction = ({ run }: Trace, time: Microseconds, action: AnyAction): AnyRun =>
+  withRecordedAction(run, time + 1, action);
+
+/** The run without its actions from a time on. */
+export const withoutActionsFrom = ({ run }: Trace, time: Microseconds): AnyRun => ({
+  ...run,
+  actions: run.actions.filter((action) => action.at < time),
+});
+
+/** The run with a rule left out. */
+export const withRuleDisabled = ({ run }: Trace, rule: string): AnyRun => withRulesDisabled(run, [rule]);

@@ -1,0 +1,126 @@
+/**
+ * Which pairs of logs are possible for a leader and a follower, and a run that produces them. The run proves that a
+ * pair is possible; the Log Matching property (§5.3) says that no other pair is.
+ */
+import type { Term } from '../../engine/cluster-model';
+import { createRaftRun, type Run } from '../../engine/sim';
+import {
+  clientPutAction,
+  crashAction,
+  expireTimerAction,
+  isolateAction,
+  paperFigureConfig,
+  partitionAction,
+  restartAction,
+  type TimedAction,
+  toRecordedActions,
+} from '../scenarios';
+import type { RunSegment } from './challenge-builders';
+import { ms, runStateAt } from './run-queries';
+
+/** Whether terms never decrease and there are no holes (0). */
+export function isLegalLog(log: readonly Term[]): boolean {
+  return log.every((term, i) => term > 0 && (i === 0 || term >= log[i - 1]));
+}
+
+/**
+ * Whether a newly elected leader with the first log can have a follower with the second. One leader creates all entries
+ * of a term, in order and on top of its own log. So if both logs have entries of a term, these start at the same index,
+ * and everything before them is equal.
+ */
+export function isPossibleLogPair(leader: readonly Term[], follower: readonly Term[], term: Term): boolean {
+  if (!isLegalLog(leader) || !isLegalLog(follower)) return false;
+  if ([...leader, ...follower].some((one) => one >= term)) return false;
+  return [...new Set(leader)].every((one) => {
+    const [a, b] = [leader.indexOf(one), follower.indexOf(one)];
+    return b < 0 || (a === b && leader.slice(0, a).join() === follower.slice(0, a).join());
+  });
+}
+
+const VOTERS = [3, 4, 5];
+/** Time between two timeouts of one candidate: too short for any response, so it only raises its term. */
+const RETRY_TIMEOUT_MS = 2;
+/** Time until the votes have arrived. The leader is cut off before it sends anything. */
+const ELECTION_MS = 25;
+
+/**
+ * A run of five servers in which S1, with the first log, has just been elected for `term`, and S2 has the second log.
+ * S3 to S5 have empty logs, so they vote for anyone. Each leader is cut off from them before it can send entries.
+ */
+export function runProducingLogs(leader: readonly Term[], follower: readonly Term[], term: Term): RunSegment<Run> {
+  const story = new RunBuilder();
+  for (const one of [...new Set([...leader, ...follower])].sort((a, b) => a - b)) {
+    const counts = [leader, follower].map((log) => log.filter((other) => other === one).length);
+    const both = Math.min(...counts);
+    story.elect(counts[0] >= counts[1] ? 1 : 2, one);
+    story.write(both, Math.max(...counts));
+  }
+  story.elect(1, term);
+  return story.end();
+}
+
+class RunBuilder {
+  private readonly steps: TimedAction[] = [];
+  private time = 20;
+  private leader = 0;
+  private readonly terms = [0, 0, 0];
+
+  /** Lets the server time out until it wins this term, then cuts it off. */
+  elect(id: number, term: Term): void {
+    const { steps } = this;
+    if (this.leader !== 0) {
+      steps.push([this.time, crashAction(this.leader)], [this.time + 1, restartAction(this.leader)]);
+      this.time += 4;
+    }
+    steps.push([this.time, partitionAction([id, ...VOTERS], [3 - id])]);
+    for (let own = this.terms[id]; own < term; own++) {
+      this.time += RETRY_TIMEOUT_MS;
+      steps.push([this.time, expireTimerAction(id)]);
+    }
+    this.time += ELECTION_MS;
+    steps.push([this.time, partitionAction([1, 2], VOTERS)], [this.time, isolateAction(id)]);
+    this.time += 10;
+    this.leader = id;
+    this.terms[id] = term;
+  }
+
+  /** The leader appends entries; only the first ones reach both servers. */
+  write(both: number, all: number): void {
+    const { steps, leader } = this;
+    if (both > 0) {
+      steps.push([this.time, { type: 'rejoin', server: leader }]);
+      this.put(both);
+      this.terms[3 - leader] = this.terms[leader];
+      this.time += 130;
+      steps.push([this.time, isolateAction(leader)]);
+    }
+    this.put(all - both);
+    this.time += 30;
+    steps.push([this.time, { type: 'rejoin', server: leader }]);
+    this.time++;
+  }
+
+  end(): RunSegment<Run> {
+    const initial = [1, 2, ...VOTERS].map(() => ({ currentTerm: 0, votedFor: null, log: [] }));
+    const run: Run = {
+      ...createRaftRun(1, paperFigureConfig(initial, ms(50))),
+      actions: toRecordedActions(...this.steps),
+    };
+    return { run, from: 0, until: ms(this.time) };
+  }
+
+  private put(count: number): void {
+    for (let i = 0; i < count; i++) this.steps.push([this.time + i, clientPutAction('x', String(i + 1), this.leader)]);
+    this.time += count;
+  }
+}
+
+/** Whether a run produces the two logs. */
+export function runEndsWithLogs(
+  { run, until }: RunSegment<Run>,
+  leader: readonly Term[],
+  follower: readonly Term[],
+): boolean {
+  const end = runStateAt(run, until);
+  return end.leaders[0] === 1 && end.log(1).join() === leader.join() && end.log(2).join() === follower.join();
+}

@@ -1,0 +1,52 @@
+/** Worksheets: some challenges, each in one variant, and a second version for the student in the next seat. */
+import { findChallenge } from './catalogue';
+import {
+  type Challenge,
+  type ChallengeInstance,
+  challengeInstanceOf,
+  MAX_CHALLENGE_VARIANTS,
+} from './challenge-builders';
+
+export interface WorksheetItem {
+  /** Of a challenge. */
+  readonly id: string;
+  /** From 1. */
+  readonly variant: number;
+}
+
+/** Reads `near-tie.3,figure-8`. Leaves out what does not exist, and what occurs twice. */
+export function parseWorksheet(text: string): readonly WorksheetItem[] {
+  const items = new Map<string, WorksheetItem>();
+  for (const part of text.split(',')) {
+    const [id, variant = '1'] = part.split('.');
+    if (findChallenge(id) === null || items.has(id)) continue;
+    const number = /^\d{1,2}$/.test(variant) ? Number(variant) : 1;
+    items.set(id, { id, variant: Math.max(1, number) });
+  }
+  return [...items.values()];
+}
+
+/** Whether the text names a question that does not exist. */
+export const worksheetHasUnknownChallenge = (text: string): boolean =>
+  text.split(',').some((part) => parseWorksheet(part).length === 0);
+
+export const serializeWorksheet = (items: readonly WorksheetItem[]): string =>
+  items.map(({ id, variant }) => `${id}.${variant}`).join(',');
+
+/** The same questions online. */
+export const worksheetQuizAddress = (items: readonly WorksheetItem[]): string => `#quiz=${serializeWorksheet(items)}`;
+
+/** How many variants are searched for a different answer before the neighbour gets the same one. */
+const MAX_VARIANTS_TRIED = 12;
+
+/** The variant for the next seat: the same question about another run, with a different answer if possible. */
+export function variantForNeighbouringStudent(challenge: Challenge, variant: number): number {
+  const own = challengeInstanceOf(challenge, variant);
+  const others = Array.from({ length: MAX_VARIANTS_TRIED }, (_, i) => ((variant + i) % MAX_CHALLENGE_VARIANTS) + 1);
+  const same = (other: number) => challengeInstanceOf(challenge, other).ask === own.ask;
+  const unlike = (other: number) => same(other) && answersOf(challengeInstanceOf(challenge, other)) !== answersOf(own);
+  return others.find(unlike) ?? others.find(same) ?? others[0];
+}
+
+const answersOf = ({ parts }: ChallengeInstance): string =>
+  JSON.stringify(parts.map(({ choices, answer }) => answer.map((place) => choices[place])));

@@ -1,0 +1,221 @@
+/** The state at a cue, with the queries that captions need. */
+
+import type { Command } from '../../engine/cluster-model';
+import { entriesBetween, type ServerId, type Term } from '../../engine/cluster-model';
+import type { RaftServer } from '../../engine/raft';
+import {
+  type AnyCluster,
+  type AnyProtocolTypes,
+  allMessagesInFlight,
+  type Flight,
+  type Microseconds,
+  type ServerHost,
+  type SimulatedClient,
+  type SimulatedCluster,
+  type Transition,
+} from '../../engine/sim';
+import type { ProtocolServerView, ServerStateLabel, StoredStateView } from '../../engine/trace/frame-types';
+import type { ProtocolKit } from '../../engine/trace/protocol-kit';
+
+/** Access to the other groups and runs that are shown at the same time. */
+interface Surroundings {
+  /** The number of Raft groups in the run. */
+  readonly groups: number;
+  group(group: number): ClusterAtCue;
+  /** The run of another protocol beside this one. */
+  of(protocol: string): ClusterAtCue;
+}
+
+/** A value that a server has stored. */
+interface KeptValue extends StoredStateView {
+  readonly text: string;
+}
+
+export class ClusterAtCue {
+  readonly time: Microseconds;
+  /** The transition that the cue matched; before the first one, `EMPTY_TRANSITION`. */
+  readonly transition: Transition;
+  readonly cluster: SimulatedCluster;
+  private readonly kit: ProtocolKit;
+  private readonly around: Surroundings;
+
+  constructor(
+    time: Microseconds,
+    transition: Transition,
+    cluster: SimulatedCluster,
+    kit: ProtocolKit,
+    around: Surroundings,
+  ) {
+    this.time = time;
+    this.transition = transition;
+    this.cluster = cluster;
+    this.kit = kit;
+    this.around = around;
+  }
+
+  get groupCount(): number {
+    return this.around.groups;
+  }
+
+  /** Another group of the run at the same time, from 1. */
+  group(group: number): ClusterAtCue {
+    return this.around.group(group);
+  }
+
+  /** The state of another protocol's run with the same failure. */
+  of(protocol: string): ClusterAtCue {
+    return this.around.of(protocol);
+  }
+
+  // Queries for any protocol.
+
+  view(id: ServerId): ProtocolServerView {
+    const cluster = this.cluster as unknown as AnyCluster;
+    return this.kit.viewOf(cluster.hosts[id - 1], cluster, this.time);
+  }
+
+  /** A server's state label, as a key of the protocol's texts with its numbers. */
+  says(id: ServerId): ServerStateLabel {
+    return this.view(id).says;
+  }
+
+  /** The servers in one of these states. A server that is not running is in state `crashed` or `paused`. */
+  who(...states: readonly string[]): ServerId[] {
+    return this.cluster.hosts.flatMap(({ id, status }) =>
+      states.includes(status === 'up' ? this.says(id).state : status) ? [id] : [],
+    );
+  }
+
+  /** The client values that a server has stored. */
+  kept(id: ServerId): readonly KeptValue[] {
+    const { log, base, commitIndex, stored } = this.view(id);
+    return entriesBetween(log, base + 1, log.index).map((entry) => ({
+      text: textOf(entry.command),
+      ...(stored?.get(entry) ?? { note: String(entry.term), look: entry.index <= commitIndex ? 'sure' : 'open' }),
+    }));
+  }
+
+  /** The servers that have stored this value. */
+  keepers(text: string, look?: StoredStateView['look']): ServerId[] {
+    const isIt = (kept: KeptValue) => kept.text === text && (look === undefined || kept.look === look);
+    return this.ids.filter((id) => this.kept(id).some(isIt));
+  }
+
+  get ids(): ServerId[] {
+    return this.cluster.hosts.map(({ id }) => id);
+  }
+
+  /** Running servers that believe they lead, newest term first. */
+  get leaders(): ServerId[] {
+    return this.ids
+      .filter((id) => this.host(id).status === 'up' && this.view(id).role === 'leader')
+      .sort((a, b) => this.view(b).term - this.view(a).term);
+  }
+
+  get crashed(): ServerId[] {
+    return this.ids.filter((id) => this.host(id).status === 'crashed');
+  }
+
+  /** The highest term that any server knows. */
+  get term(): Term {
+    return Math.max(...this.ids.map((id) => this.view(id).term));
+  }
+
+  get majority(): number {
+    return this.view(1).majority;
+  }
+
+  host(id: ServerId): ServerHost {
+    return this.cluster.hosts[id - 1];
+  }
+
+  // Queries for Raft only.
+
+  server(id: ServerId): RaftServer {
+    return this.host(id).server;
+  }
+
+  get candidates(): ServerId[] {
+    return this.ids.filter((id) => this.host(id).status === 'up' && this.server(id).role === 'candidate');
+  }
+
+  /** The terms of a server's entries. */
+  log(id: ServerId): Term[] {
+    const { log } = this.view(id);
+    return entriesBetween(log, 1, log.index).map(({ term }) => term);
+  }
+
+  /** Servers that store an entry with this index and term. */
+  holders(index: number, term: Term): ServerId[] {
+    return this.ids.filter((id) => this.log(id)[index - 1] === term);
+  }
+
+  /** Servers that voted for this one in its term, according to their own state. */
+  voters(id: ServerId): ServerId[] {
+    const { currentTerm } = this.server(id);
+    return this.ids.filter((other) => {
+      const { votedFor, currentTerm: term } = this.server(other);
+      return votedFor === id && term === currentTerm;
+    });
+  }
+
+  /** Messages in transit between servers. */
+  flights(type: AnyProtocolTypes['message']['type'], ends: { from?: ServerId; to?: ServerId } = {}): Flight[] {
+    return allMessagesInFlight(this.cluster).filter(
+      ({ packet }) =>
+        packet.type === type &&
+        (ends.from === undefined || packet.from === ends.from) &&
+        (ends.to === undefined || packet.to === ends.to),
+    );
+  }
+
+  /** Messages in transit that carry entries. */
+  entryFlights(): Flight[] {
+    return this.flights('AppendEntries').filter(
+      ({ packet }) => packet.type === 'AppendEntries' && packet.entries.length > 0,
+    );
+  }
+
+  /** The value in the last reply to a client; empty if there is none. */
+  lastReply(client = 1): string {
+    return this.cluster.clients[client - 1].recent.at(-1)?.value ?? '';
+  }
+
+  /** The value of a key in a server's state machine. */
+  value(id: ServerId, key: string): string | null {
+    return this.host(id).store.values.get(key) ?? null;
+  }
+
+  get client(): SimulatedClient {
+    return this.cluster.clients[0];
+  }
+
+  /** Whether neither server can reach the other. */
+  isParted(one: ServerId, other: ServerId): boolean {
+    const { groups, isolated } = this.cluster.network;
+    return groups[one - 1] !== groups[other - 1] || isolated[one - 1] || isolated[other - 1];
+  }
+}
+
+function textOf(command: Command): string {
+  if (command.type === 'opaque') return command.text;
+  if (command.type !== 'client' || command.operation.type !== 'put') return '';
+  const { key, value } = command.operation;
+  return `${key}=${value}`;
+}
+
+/** Used before the first transition. */
+export const EMPTY_TRANSITION: Transition = {
+  seq: 0,
+  at: 0,
+  kind: 'action',
+  cause: 0,
+  server: null,
+  client: null,
+  flight: null,
+  action: null,
+  rules: [],
+  events: [],
+  before: null,
+  after: null,
+};

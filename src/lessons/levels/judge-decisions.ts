@@ -1,0 +1,143 @@
+/** Finds the decisions that are up to the reader, and judges them by what Raft itself would have answered. */
+import type { ServerId } from '../../engine/cluster-model';
+import type {
+  AnswerWithRule,
+  DecisionAnswer,
+  DecisionAnswerOf,
+  DecisionId,
+  DecisionMessage,
+  PersistentState,
+  RaftServer,
+  RuleId,
+} from '../../engine/raft';
+import { advanceCluster, createRaftCluster, type Microseconds, type RecordedAction, type Run } from '../../engine/sim';
+import { type BeAServerLevel, type LevelDecisionKind, USER_PLAYED_SERVER_ID } from './level-types';
+
+/** A decision that is due. */
+export type PendingLevelDecision = { readonly [D in LevelDecisionKind]: DueDecision<D> }[LevelDecisionKind];
+
+interface DueDecision<D extends DecisionId> {
+  readonly decision: D;
+  readonly at: Microseconds;
+  /** The server that decides. */
+  readonly by: ServerId;
+  /** What is on its disk. */
+  readonly disk: Readonly<PersistentState>;
+  /** The rest of what the reader knows. */
+  readonly server: Pick<RaftServer, 'role' | 'votesGranted' | 'matchIndex' | 'commitIndex' | 'configuration'>;
+  readonly message: DecisionMessage<D>;
+  /** What Raft answers, and why. */
+  readonly own: AnswerWithRule<DecisionAnswerOf<D>>;
+  /** What the reader can answer. */
+  readonly choices: readonly DecisionAnswerOf<D>[];
+}
+
+/** A decision that the reader has made. */
+export interface JudgedLevelDecision {
+  readonly due: PendingLevelDecision;
+  readonly answer: DecisionAnswer['answer'];
+  readonly isRight: boolean;
+}
+
+export type LevelAnswers = readonly RecordedAction[];
+
+/** A part of a run with decisions for readers. */
+export type LevelDefinition = Omit<BeAServerLevel, 'id'>;
+
+/** The run of a level with what the reader has decided. */
+export function levelRunWithAnswers({ run }: Pick<BeAServerLevel, 'run'>, answers: LevelAnswers): Run {
+  return { ...run, actions: [...run.actions, ...answers].sort((a, b) => a.at - b.at) };
+}
+
+/** The reader's answers with one more. */
+export function withLevelAnswer(
+  answers: LevelAnswers,
+  { decision, at, by }: PendingLevelDecision,
+  answer: DecisionAnswer['answer'],
+): LevelAnswers {
+  const made = { type: decision, answer } as DecisionAnswer;
+  return [...answers, { at, action: { type: 'decide', server: by, decision: made } }];
+}
+
+/**
+ * The next decision that is up to a reader; null if the level ends before.
+ *
+ * @param readers the servers for which readers decide
+ */
+export function nextPendingLevelDecision(
+  level: LevelDefinition,
+  answers: LevelAnswers,
+  readers: readonly ServerId[] = [USER_PLAYED_SERVER_ID],
+): PendingLevelDecision | null {
+  const run = levelRunWithAnswers(level, answers);
+  const cluster = createRaftCluster(run);
+  let due: PendingLevelDecision | null = null;
+  advanceCluster(
+    cluster,
+    run,
+    level.until,
+    () => due === null,
+    (decision, own, server, message) => {
+      const isDecided = (level.decides as readonly DecisionId[]).includes(decision);
+      if (due !== null || !readers.includes(server.id) || cluster.time < level.from || !isDecided) return own.answer;
+      const { role, votesGranted, matchIndex, commitIndex, configuration } = server;
+      const choices = choicesOf(decision, own, server, message);
+      if (choices.length < 2) return own.answer;
+      due = {
+        decision,
+        at: cluster.time,
+        by: server.id,
+        disk: cluster.hosts[server.id - 1].durable,
+        server: {
+          role,
+          votesGranted: [...votesGranted],
+          matchIndex: [...matchIndex],
+          commitIndex,
+          configuration,
+        },
+        message,
+        own,
+        choices,
+      } as PendingLevelDecision;
+      return own.answer;
+    },
+  );
+  return due;
+}
+
+/** Every decision of a level, as long as Raft makes them all. */
+export function allLevelDecisions(level: BeAServerLevel): readonly PendingLevelDecision[] {
+  const due = nextPendingLevelDecision(level, []);
+  return due === null ? [] : [due, ...allLevelDecisions({ ...level, from: due.at + 1 })];
+}
+
+/** The sensible answers, right and wrong; fewer than two if there is nothing to decide. */
+function choicesOf<D extends DecisionId>(
+  decision: D,
+  { answer, rule }: AnswerWithRule<DecisionAnswerOf<D>>,
+  { log, commitIndex, votesGranted }: Readonly<RaftServer>,
+  message: DecisionMessage<D>,
+): readonly DecisionAnswerOf<D>[] {
+  const upTo = (...indexes: readonly unknown[]) =>
+    [...new Set(indexes as number[])].sort((a, b) => a - b) as readonly DecisionAnswerOf<D>[];
+  // An accepted heartbeat needs no decision, and neither does counting only one's own vote.
+  if (rule === 'acceptHeartbeat' || (decision === 'countVotes' && votesGranted.length < 2)) return [];
+  if (decision === 'commitEntries') return upTo(commitIndex, answer, log.index);
+  if (decision === 'keepEntries')
+    return upTo((message as DecisionMessage<'keepEntries'>).prevLogIndex, answer, log.index);
+  return [true, false] as readonly unknown[] as readonly DecisionAnswerOf<D>[];
+}
+
+/** What the reader has decided, in order. */
+export function judgedLevelDecisions(level: BeAServerLevel, answers: LevelAnswers): readonly JudgedLevelDecision[] {
+  return answers.flatMap(({ action }, i) => {
+    const due = nextPendingLevelDecision(level, answers.slice(0, i));
+    if (due === null || action.type !== 'decide') return [];
+    const { answer } = action.decision;
+    return [{ due, answer, isRight: answer === due.own.answer }];
+  });
+}
+
+/** The rule that asks for Raft's answer. While the members change, two groups have to agree. */
+export const ruleBehindDecision = ({ own, server }: PendingLevelDecision): RuleId =>
+  own.rule === 'commitByCounting' && server.configuration.next !== null ? 'beginJoint' : own.rule;

@@ -1,8 +1,0 @@
-/** Passed levels are kept with the tasks of the challenges. */
-import type { ChallengeProgress } from '../challenges';
-import { levelChallengeId } from './catalogue';
-import type { LevelId } from './ids';
-import { LEVEL_IDS } from './ids';
-
-export const passedLevels = ({ tasks }: Pick<ChallengeProgress, 'tasks'>): ReadonlySet<LevelId> =>
-  new Set(LEVEL_IDS.filter((id) => tasks[levelChallengeId(id)] !== undefined));

@@ -1,0 +1,36 @@
+/** A question that people ask about Raft, as data. i18n has its words, under the same id. */
+export interface FaqQuestion {
+  /** Identifies the question in links and texts. */
+  readonly id: string;
+  /** The run and the instant that show the answer. */
+  readonly at: FaqIllustration;
+  /** Where to read on: addresses of the page, without `#`. */
+  readonly next: readonly string[];
+  /** Documentation that the answer relies on, besides the Raft paper. */
+  readonly sources?: readonly Reference[];
+}
+
+/** A cue of a chapter, on Raft or on another protocol. Its caption explains the picture. */
+export interface ChapterCueRef {
+  readonly chapter: string;
+  readonly cue: string;
+}
+
+export type FaqIllustration =
+  | ChapterCueRef
+  /** The moment that a scenario is about. */
+  | { readonly scenario: string };
+
+/** A page of other people's documentation. */
+interface Reference {
+  readonly title: string;
+  readonly url: string;
+}
+
+/** Questions under one heading. */
+export interface FaqTopic {
+  readonly id: string;
+  readonly questions: readonly FaqQuestion[];
+}
+
+export const chapterCueRef = (chapter: string, cue: string): ChapterCueRef => ({ chapter, cue });

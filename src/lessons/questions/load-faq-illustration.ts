@@ -1,0 +1,39 @@
+/** Opens the run of a question at its instant. */
+import { assert } from '../../engine/utils';
+import { type Chapter, type CuePosition, findChapter, findCuePositions } from '../chapters';
+import type { FaqIllustration } from './faq-types';
+
+/** A chapter of a single run, and its stop. */
+export interface LoadedFaqIllustration {
+  readonly chapter: Chapter;
+  readonly stop: CuePosition;
+}
+
+/** Rejects if the chapter or the scenarios cannot be fetched. */
+export async function loadFaqIllustration(at: FaqIllustration): Promise<LoadedFaqIllustration> {
+  if ('scenario' in at) {
+    const [{ findScenario }, { findScenarioClimaxTransition: findMoment }] = await Promise.all([
+      import('../scenarios'),
+      import('../scenarios/scenario-climaxes'),
+    ]);
+    const scenario = findScenario(at.scenario);
+    const found = scenario === null ? null : findMoment(scenario);
+    assert(scenario !== null && found !== null, `the scenario ${at.scenario} has a moment`);
+    const cue = { id: at.scenario, when: () => true, section: '', holds: () => true };
+    const chapter = { id: at.scenario, logs: true, client: false, acts: [{ scenario, cues: [cue] }] };
+    return { chapter, stop: { cue, index: 0, act: 0, time: found.at, since: found.at, seq: found.seq } };
+  }
+  const entry = findChapter(at.chapter, at.cue);
+  assert(entry !== null, `there is a chapter ${at.chapter}`);
+  const { chapter } = await entry.load();
+  const acts = chapter.acts.filter(({ cues }) => cues.some(({ id }) => id === at.cue));
+  // Cues depend only on those before them in the same run.
+  const before = acts.map((act) => ({
+    ...act,
+    cues: act.cues.slice(0, 1 + act.cues.findIndex(({ id }) => id === at.cue)),
+  }));
+  const stops = findCuePositions({ ...chapter, acts: before });
+  const stop = stops.ok ? stops.value.find(({ cue }) => cue.id === at.cue) : undefined;
+  assert(stop !== undefined, `the chapter ${at.chapter} has a moment for ${at.cue}`);
+  return { chapter: { ...chapter, acts }, stop: { ...stop, index: 0 } };
+}

@@ -1,0 +1,379 @@
+/** Scenarios about operating a cluster. */
+import { createRaftRun, defaultRunConfig, type LinkQuality, MILLISECOND, type Run } from '../../engine/sim';
+import {
+  changeMembersAction,
+  clientGetAction,
+  clientPutAction,
+  clientRequestAction,
+  crashAction,
+  cutOneWayAction,
+  expireTimerAction,
+  randomTimeoutConfig,
+  restartAction,
+  type Scenario,
+  setDiskLatencyAction,
+  toRecordedActions,
+  transferLeadershipAction,
+} from './scenario-builders';
+
+/** A dead server is replaced in the wrong order. */
+export const addBeforeRemoveScenario: Scenario = {
+  id: 'add-first',
+  topic: 'members',
+  about:
+    'S3 is dead, and S4 is added before S3 is removed: four members need three, so the next crash stops everything.',
+  run: {
+    ...createRaftRun(61, { ...randomTimeoutConfig(4), voters: 3 }),
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [120, clientPutAction('x', '1')],
+      [200, crashAction(3)],
+      [240, changeMembersAction(1, [1, 2, 3, 4])],
+      [420, crashAction(4)],
+      [460, clientPutAction('x', '2')],
+    ),
+  },
+  until: 800 * MILLISECOND,
+};
+
+/** One server of two. */
+export const twoServersScenario: Scenario = {
+  id: 'two-servers',
+  topic: 'elections',
+  about:
+    'Two servers are worse than one: when the leader crashes, the other asks for votes again and again and cannot win.',
+  run: {
+    ...createRaftRun(62, { ...randomTimeoutConfig(2), voters: 2 }),
+    actions: toRecordedActions([20, expireTimerAction(1)], [120, clientPutAction('x', '1')], [260, crashAction(1)]),
+  },
+  until: 1200 * MILLISECOND,
+};
+
+/** The survivor of three lacks what the other two had committed. */
+const quorumLost: Scenario = {
+  id: 'quorum-lost',
+  topic: 'elections',
+  about: 'S1 and S2 are gone for good. S3 alone cannot lead, and lacks a write that was committed without it.',
+  run: {
+    ...createRaftRun(63, randomTimeoutConfig(3)),
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [120, clientPutAction('x', '1')],
+      [240, crashAction(3)],
+      [260, clientPutAction('x', '2')],
+      [400, crashAction(1)],
+      [401, crashAction(2)],
+      [440, restartAction(3)],
+    ),
+  },
+  until: 1200 * MILLISECOND,
+};
+
+/** A slow disk delays heartbeats, as in etcd. */
+export const slowDiskScenario: Scenario = {
+  id: 'slow-disk',
+  topic: 'calm',
+  about: "The leader's disk needs 400 ms for a write, and heartbeats wait for it: the others elect somebody else.",
+  run: {
+    ...createRaftRun(64, randomTimeoutConfig(5, { heartbeatsWait: true })),
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [120, clientPutAction('x', '1')],
+      [240, setDiskLatencyAction(1, 400)],
+    ),
+  },
+  until: 1500 * MILLISECOND,
+};
+
+// For the chapters about practice.
+
+/** A follower's disk is equally slow, which does no harm. */
+export const slowFollowerScenario: Scenario = {
+  id: 'slow-follower',
+  about: "A follower's disk needs 400 ms for a write: the others are a majority without it, and nothing slows down.",
+  run: {
+    ...createRaftRun(65, randomTimeoutConfig(5, { heartbeatsWait: true })),
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [120, setDiskLatencyAction(5, 400)],
+      [240, clientPutAction('x', '1', 1)],
+      [500, clientPutAction('x', '2', 1)],
+    ),
+  },
+  until: 1000 * MILLISECOND,
+};
+
+/** Clients that wait longer than the slowest answer takes. */
+const PATIENT_CLIENTS = { ...defaultRunConfig().clients, timeout: 3000 * MILLISECOND, patience: 6000 * MILLISECOND };
+
+/** Timeouts that are longer than the slow disk needs. */
+export const slowDiskLongTimeoutsScenario: Scenario = {
+  id: 'patient-disk',
+  about: 'With timeouts far above 400 ms the leader keeps its office, but each write takes as long as its disk.',
+  run: {
+    ...createRaftRun(66, {
+      ...randomTimeoutConfig(5, { heartbeatsWait: true }),
+      timing: { electionMin: 3000 * MILLISECOND, electionMax: 6000 * MILLISECOND, heartbeat: 600 * MILLISECOND },
+      clients: PATIENT_CLIENTS,
+    }),
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [120, setDiskLatencyAction(1, 400)],
+      [160, clientPutAction('x', '1', 1)],
+      [760, transferLeadershipAction(1, 3)],
+      [1160, clientPutAction('x', '2', 3)],
+    ),
+  },
+  until: 1400 * MILLISECOND,
+};
+
+/** Messages between continents, of which some need much longer than others. */
+const worldwide: LinkQuality = {
+  ...defaultRunConfig().network,
+  latency: { min: 80 * MILLISECOND, max: 120 * MILLISECOND },
+  shape: 'tail',
+};
+
+export const highLatencyScenario: Scenario = {
+  id: 'far-apart',
+  about: 'Five servers far apart, with the timeouts of a single data centre: one election after the other.',
+  run: {
+    ...createRaftRun(2, { ...randomTimeoutConfig(), network: worldwide }),
+    actions: toRecordedActions([20, expireTimerAction(1)]),
+  },
+  until: 2200 * MILLISECOND,
+};
+
+export const highLatencyLongTimeoutsScenario: Scenario = {
+  id: 'far-patient',
+  about: 'The same distances with timeouts to match: one leader, until it crashes. Then the pause is longer, too.',
+  run: {
+    ...createRaftRun(2, {
+      ...randomTimeoutConfig(),
+      network: worldwide,
+      timing: { electionMin: 2000 * MILLISECOND, electionMax: 4000 * MILLISECOND, heartbeat: 200 * MILLISECOND },
+      clients: PATIENT_CLIENTS,
+    }),
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [1000, clientPutAction('x', '1', 1)],
+      [2200, crashAction(1)],
+    ),
+  },
+  until: 6000 * MILLISECOND,
+};
+
+/** Three servers that hold the same three entries. Leaders add none of their own, so that the logs stay short. */
+const settled = { currentTerm: 1, votedFor: null, log: [1, 1, 1] };
+const unsettled = { currentTerm: 0, votedFor: null, log: [] };
+
+export const quorumRestoredScenario: Scenario = {
+  id: 'one-comes-back',
+  about: 'Two of three servers are gone, and with them the last write; when one of them is repaired, it is back.',
+  run: {
+    ...createRaftRun(70, { ...randomTimeoutConfig(3, { noop: false }), initial: [settled, settled, settled] }),
+    actions: toRecordedActions(
+      [20, expireTimerAction(2)],
+      [100, crashAction(1)],
+      [120, clientPutAction('x', '2', 2)],
+      [260, crashAction(2)],
+      [261, crashAction(3)],
+      [300, restartAction(1)],
+      [900, restartAction(3)],
+      [1300, clientGetAction('x', 3)],
+    ),
+  },
+  until: 1500 * MILLISECOND,
+};
+
+export const rebuildFromSurvivorScenario: Scenario = {
+  id: 'from-survivor',
+  about:
+    'A new cluster is made of the only server that is left: it leads alone, takes in two others, and lacks a write.',
+  run: {
+    ...createRaftRun(71, {
+      ...randomTimeoutConfig(3, { noop: false }),
+      voters: 1,
+      initial: [{ ...settled, currentTerm: 2 }, unsettled, unsettled],
+    }),
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [120, clientPutAction('y', '3', 1)],
+      [260, changeMembersAction(1, [1, 2])],
+      [460, changeMembersAction(1, [1, 2, 3])],
+      [700, clientPutAction('x', '3', 1)],
+    ),
+  },
+  until: 900 * MILLISECOND,
+};
+
+/** The same dead server as in `addBeforeRemoveScenario`, replaced in the right order. */
+export const removeBeforeAddScenario: Scenario = {
+  id: 'remove-first',
+  about: 'S3 is dead and removed before S4 is added: when S4 fails as well, two of three are left, and writes go on.',
+  run: {
+    ...createRaftRun(61, { ...randomTimeoutConfig(4), voters: 3 }),
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [120, clientPutAction('x', '1')],
+      [200, crashAction(3)],
+      [240, changeMembersAction(1, [1, 2])],
+      [340, changeMembersAction(1, [1, 2, 4])],
+      [520, crashAction(4)],
+      [560, clientPutAction('x', '2')],
+    ),
+  },
+  until: 760 * MILLISECOND,
+};
+
+export const allMembersLeaveScenario: Scenario = {
+  id: 'all-leave',
+  about: 'Two of three servers leave one after the other: the last one commits alone, on a single disk.',
+  run: {
+    ...createRaftRun(72, randomTimeoutConfig(3)),
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [120, clientPutAction('x', '1', 1)],
+      [220, changeMembersAction(1, [1, 2])],
+      [320, crashAction(3)],
+      [360, changeMembersAction(1, [1])],
+      [460, crashAction(2)],
+      [500, clientPutAction('x', '2', 1)],
+      [640, crashAction(1)],
+      [700, restartAction(2)],
+      [701, restartAction(3)],
+    ),
+  },
+  until: 1400 * MILLISECOND,
+};
+
+/** A client that gives up after one try, and whose answer gets lost. */
+const impatient = (seed: number): Run =>
+  createRaftRun(seed, {
+    ...randomTimeoutConfig(3),
+    clients: { ...randomTimeoutConfig().clients, timeout: 200 * MILLISECOND, patience: 200 * MILLISECOND },
+  });
+
+/** The flight key of that answer. */
+const FIRST_ANSWER = 18;
+
+export const duplicatePaymentScenario: Scenario = {
+  id: 'pressed-twice',
+  about: 'The answer to a payment gets lost, and the customer presses the button again: a new command, paid twice.',
+  run: {
+    ...impatient(73),
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [120, clientRequestAction({ type: 'inc', key: 'x' }, 1)],
+      [165, { type: 'drop', message: FIRST_ANSWER }],
+      [400, clientRequestAction({ type: 'inc', key: 'x' }, 1)],
+    ),
+  },
+  until: 560 * MILLISECOND,
+};
+
+export const conditionalPaymentScenario: Scenario = {
+  id: 'on-condition',
+  about: 'The same with a condition: pay only if nothing has been paid. The second time changes nothing, and says why.',
+  run: {
+    ...impatient(73),
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [120, clientRequestAction({ type: 'cas', key: 'x', expected: null, value: '1' }, 1)],
+      [165, { type: 'drop', message: FIRST_ANSWER }],
+      [400, clientRequestAction({ type: 'cas', key: 'x', expected: null, value: '1' }, 1)],
+    ),
+  },
+  until: 560 * MILLISECOND,
+};
+
+export const sevenServersScenario: Scenario = {
+  id: 'seven-servers',
+  about: 'Seven servers: a write goes to six others and waits for three of them; three may crash.',
+  run: {
+    ...createRaftRun(74, randomTimeoutConfig(7)),
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [120, clientPutAction('x', '1', 1)],
+      [300, crashAction(5)],
+      [301, crashAction(6)],
+      [302, crashAction(7)],
+      [340, clientPutAction('x', '2', 1)],
+    ),
+  },
+  until: 500 * MILLISECOND,
+};
+
+// For questions.
+
+/** S3 stores and votes, but never leads. */
+const witness: Scenario = {
+  id: 'witness',
+  about: 'S3 is a witness, which never leads. It alone has the last write, so it refuses S2, and nobody leads.',
+  run: {
+    ...createRaftRun(75, randomTimeoutConfig(3, { priorities: [1, 1, 0] })),
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [120, clientPutAction('x', '1', 1)],
+      [240, crashAction(2)],
+      [260, clientPutAction('x', '2', 1)],
+      [400, crashAction(1)],
+      [440, restartAction(2)],
+    ),
+  },
+  until: 1200 * MILLISECOND,
+};
+
+/** As `check-quorum`, but in Raft as the paper has it. */
+const sendOnly: Scenario = {
+  id: 'send-only',
+  about: 'The leader can send but hears nobody: it commits nothing, and its heartbeats prevent an election.',
+  run: {
+    ...createRaftRun(76, randomTimeoutConfig(3)),
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [120, cutOneWayAction(2, 1)],
+      [121, cutOneWayAction(3, 1)],
+      [520, clientPutAction('x', '1', 1)],
+    ),
+  },
+  until: 900 * MILLISECOND,
+};
+
+/** For S5, matchIndex and nextIndex lie far apart. */
+const threeIndexes: Scenario = {
+  id: 'three-indexes',
+  about: 'S2 leads, and has never heard from S5: it guesses a nextIndex for it, and knows of no match.',
+  run: {
+    ...createRaftRun(77, randomTimeoutConfig(5)),
+    actions: toRecordedActions(
+      [20, expireTimerAction(1)],
+      [100, crashAction(5)],
+      [120, clientPutAction('x', '1', 1)],
+      [220, expireTimerAction(2)],
+      [340, clientPutAction('x', '2', 2)],
+    ),
+  },
+  until: 500 * MILLISECOND,
+};
+
+export const OPERATOR_SCENARIOS: readonly Scenario[] = [
+  addBeforeRemoveScenario,
+  twoServersScenario,
+  quorumLost,
+  slowDiskScenario,
+  slowFollowerScenario,
+  slowDiskLongTimeoutsScenario,
+  highLatencyScenario,
+  highLatencyLongTimeoutsScenario,
+  quorumRestoredScenario,
+  rebuildFromSurvivorScenario,
+  removeBeforeAddScenario,
+  allMembersLeaveScenario,
+  duplicatePaymentScenario,
+  conditionalPaymentScenario,
+  sevenServersScenario,
+  witness,
+  sendOnly,
+  threeIndexes,
+];

@@ -1,0 +1,252 @@
+/**
+ * The moment that each scenario is about. Its link plays into it and stops there. i18n has a sentence for it under the
+ * scenario's id; `holds` checks what that sentence claims.
+ */
+import { findViolations } from '../../engine/invariants/safety-monitor';
+import { type Microseconds, runOfRaftGroup, simulateRaftRun, type Transition } from '../../engine/sim';
+import type { CueMatcher } from '../chapters/chapter-types';
+import type { ClusterAtCue } from '../chapters/cluster-at-cue';
+import {
+  cueOnAction,
+  cueOnAllOf,
+  cueOnCommit,
+  cueOnCondition,
+  cueOnElected,
+  cueOnElectionStart,
+  cueOnReceive,
+  cueOnRule,
+} from '../chapters/cue-matchers';
+import type { Scenario } from './scenario-builders';
+
+interface Moment {
+  /** Matchers applied in sequence, each searching after the previous match. Empty: the first violation. */
+  readonly when: readonly CueMatcher[];
+  readonly holds: (at: ClusterAtCue) => boolean;
+}
+
+type Claim = Moment['holds'];
+
+const moment = (when: CueMatcher | readonly CueMatcher[], holds: Claim): Moment => ({
+  when: typeof when === 'function' ? [when] : when,
+  holds,
+});
+
+const BREAKS: readonly CueMatcher[] = [];
+
+/** Claims that exactly these running servers believe that they lead. */
+const led =
+  (...leaders: number[]): Claim =>
+  (at) =>
+    at.leaders.join() === leaders.join();
+
+/** What a server's log ends with, by term. */
+const logOf = (at: ClusterAtCue, id: number): string => at.log(id).join();
+
+const asksToRead: CueMatcher = ({ kind, flight }) =>
+  kind === 'deliver' && flight?.packet.type === 'ClientRequest' && flight.packet.command.operation.type === 'read';
+
+const MOMENTS: Readonly<Record<string, Moment>> = {
+  'first-election': moment(cueOnElected(4), (at) => led(4)(at) && at.server(4).votesGranted.length === 3),
+  'candidate-yields': moment(cueOnRule('yieldToLeader', 2), led(1)),
+  'split-vote': moment(
+    cueOnCondition(({ hosts }) =>
+      [1, 3].every((i) => hosts[i].server.votesRefused.length + hosts[i].server.votesGranted.length === 4),
+    ),
+    (at) => at.leaders.length === 0 && [2, 4].every((id) => at.server(id).votesGranted.length === 2),
+  ),
+  replication: moment(cueOnCommit(2, 1), (at) => at.holders(2, 1).length >= 3 && at.value(1, 'x') === '1'),
+  'writes-wait': moment(cueOnCommit(4, 1), (at) => at.crashed.join() === '4,5' && at.holders(4, 1).join() === '1,2,3'),
+  'leader-crash': moment(cueOnElected(1), (at) => led(1)(at) && at.crashed.join() === '2'),
+  'lagging-follower': moment(
+    [cueOnAction('restart', 5), cueOnCondition(({ hosts }) => hosts[4].server.log.index === hosts[0].server.log.index)],
+    (at) => logOf(at, 5) === logOf(at, 1) && at.leaders.join() === '1',
+  ),
+  'stale-append': moment(
+    cueOnAllOf(
+      cueOnReceive('AppendEntries', 2),
+      cueOnRule('keepEntries'),
+      cueOnCondition(({ hosts }) => hosts[1].server.log.index === 3),
+    ),
+    (at) => at.log(2).length === 3,
+  ),
+  repeats: moment(cueOnCommit(2, 1), (at) => at.server(1).matchIndex.length > 0),
+  'two-leaders': moment(cueOnElected(3), led(3, 1)),
+  'figure-7': moment(cueOnRule('truncateConflict', 7), led(1)),
+  'figure-7-hint': moment(cueOnRule('truncateConflict', 7), led(1)),
+  'figure-8': moment(
+    cueOnAllOf(
+      cueOnRule('holdBackOldTerm', 1),
+      cueOnCondition(({ hosts }) => hosts[2].server.log.index === 2),
+    ),
+    (at) => at.holders(2, 2).join() === '1,2,3' && at.server(1).commitIndex === 0,
+  ),
+  'figure-8-commit': moment(cueOnCommit(3, 1), (at) => logOf(at, 1) === '1,2,4' && at.holders(3, 4).join() === '1,2,3'),
+  'figure-8-unsafe': moment(BREAKS, (at) => at.server(5).role === 'leader' && at.holders(2, 2).length === 3),
+  'add-server': moment(cueOnRule('changeMember', 1), (at) => at.majority === 3 && at.log(4).length > 0),
+  'slow-newcomer': moment(
+    cueOnRule('giveUpCatchUp', 1),
+    (at) => at.log(4).length < at.log(1).length && at.majority === 2,
+  ),
+  'remove-leader': moment(cueOnRule('leaveCluster', 1), (at) => !at.leaders.includes(1)),
+  'joint-consensus': moment(cueOnRule('beginJoint', 1), led(1)),
+  'changes-wait': moment(cueOnRule('refuseSecondChange', 1), led(1)),
+  'change-rolled-back': moment(
+    cueOnRule('rollBackConfiguration', 1),
+    (at) => at.leaders.join() === '2' && at.majority === 3,
+  ),
+  snapshot: moment(cueOnRule('takeSnapshot', 1), (at) => at.server(1).snapshot !== null),
+  'install-snapshot': moment(cueOnRule('installSnapshot', 3), (at) => at.server(3).snapshot !== null),
+  'snapshot-keeps-tail': moment(cueOnRule('installSnapshot', 3), (at) => at.server(3).commitIndex === at.log(3).length),
+
+  'isolated-returns': moment(
+    cueOnRule('leaderStepsDown', 1),
+    (at) => at.leaders.length === 0 && at.server(5).role === 'candidate',
+  ),
+  prevote: moment(
+    [cueOnAction('rejoin', 5), cueOnRule('refusePreVote', 4)],
+    (at) => led(1)(at) && at.server(5).currentTerm === at.server(1).currentTerm,
+  ),
+  'removed-server': moment(cueOnRule('ignoreWhileLed', 3), (at) => led(1)(at) && at.server(4).role === 'candidate'),
+  'check-quorum': moment(cueOnRule('quorumLost', 1), (at) => at.leaders.length === 0),
+  transfer: moment(cueOnElected(3), (at) => at.leaders[0] === 3),
+  'transfer-fails': moment(cueOnRule('abandonTransfer', 1), led(1)),
+  priorities: moment(cueOnRule('yieldToPriority', 1), led(1)),
+  'read-index': moment(
+    [cueOnAction('partition'), cueOnRule('beginRead', 1)],
+    (at) => led(3, 1)(at) && at.value(3, 'x') === '2',
+  ),
+  'stale-read': moment(cueOnRule('readStale', 1), (at) => at.value(1, 'x') === '1' && at.value(3, 'x') === '2'),
+  'lease-read': moment([cueOnAction('partition'), cueOnRule('readByLease', 1)], led(1)),
+  'new-leader-read': moment(cueOnRule('readAwaitsOwnTerm', 2), (at) => at.leaders[0] === 2),
+  'exactly-once': moment(cueOnCommit(3, 1), (at) => at.log(1).length === 3 && at.value(1, 'x') === '1'),
+  'add-first': moment(
+    [cueOnAction('crash', 4), cueOnRule('acceptCommand', 1)],
+    (at) => led(1)(at) && at.crashed.join() === '3,4' && at.majority === 3,
+  ),
+  'two-servers': moment(cueOnRule('electAgain', 2), (at) => at.crashed.join() === '1' && at.majority === 2),
+  'quorum-lost': moment(
+    cueOnElectionStart(3),
+    (at) => at.crashed.join() === '1,2' && at.log(3).length < at.log(1).length,
+  ),
+  'slow-disk': moment(
+    [cueOnAction('setDisk'), cueOnElected()],
+    (at) => at.leaders.length === 2 && at.leaders.includes(1),
+  ),
+  witness: moment(cueOnRule('refuseStaleLog', 3), (at) => at.leaders.length === 0 && at.holders(3, 1).join() === '1,3'),
+  'send-only': moment(
+    cueOnAllOf(
+      cueOnRule('appendEntries'),
+      cueOnCondition(({ hosts }) => hosts.every(({ server }) => server.log.index === 2)),
+    ),
+    (at) => led(1)(at) && at.holders(2, 1).length === 3 && at.server(1).commitIndex === 1,
+  ),
+  'three-indexes': moment(cueOnRule('acceptCommand', 2), (at) => {
+    const { commitIndex, matchIndex, nextIndex } = at.server(2);
+    return [commitIndex, matchIndex[3], nextIndex[3], matchIndex[5], nextIndex[5]].join() === '3,3,4,0,3';
+  }),
+  'slow-follower': moment(cueOnCommit(2, 1), (at) => led(1)(at) && at.host(5).writeDoneAt > at.time),
+  'patient-disk': moment(cueOnCommit(2, 1), (at) => led(1)(at) && at.host(1).disk.max > at.host(2).disk.max),
+  'far-apart': moment(cueOnElected(3), (at) => at.leaders[0] === 3 && at.crashed.length === 0),
+  'far-patient': moment(cueOnElected(3), (at) => led(3)(at) && at.crashed.join() === '1'),
+  'one-comes-back': moment(cueOnElected(3), (at) => led(3)(at) && logOf(at, 3) === '1,1,1,2'),
+  'from-survivor': moment(
+    cueOnCommit(4, 1),
+    (at) => at.server(1).configuration.voters.join() === '1' && at.value(1, 'x') === '1',
+  ),
+  'remove-first': moment(cueOnCommit(5, 1), (at) => at.crashed.join() === '3,4' && at.majority === 2),
+  'all-leave': moment(
+    cueOnCondition(({ hosts }) => [1, 2].every((i) => hosts[i].server.role === 'candidate')),
+    (at) => at.crashed.join() === '1' && at.leaders.length === 0,
+  ),
+  'pressed-twice': moment(cueOnCommit(3, 1), (at) => at.value(1, 'x') === '2'),
+  'on-condition': moment(cueOnCommit(3, 1), (at) => at.value(1, 'x') === '1'),
+  'seven-servers': moment(cueOnCommit(3, 1), (at) => at.crashed.join() === '5,6,7' && at.majority === 4),
+  'follower-read': moment(cueOnRule('followerRead', 4), (at) => led(1)(at) && at.value(4, 'x') === '2'),
+  'multi-raft': moment(
+    cueOnAction('crash', 2),
+    (at) => at.leaders.join() === '1' && [2, 3].every((n) => at.group(n).leaders.length === 0),
+  ),
+  'many-groups': moment(cueOnAction('crash', 2), (at) => at.leaders.join() === '1' && at.group(2).leaders.length === 0),
+  'config-jump': moment(BREAKS, led(1)),
+  'early-change': moment(BREAKS, (at) => at.leaders.includes(1)),
+  'logs-grow': moment(cueOnRule('takeSnapshot', 1), (at) => at.server(1).snapshot !== null),
+  'tail-stays': moment(
+    cueOnRule('installSnapshot', 3),
+    (at) => at.server(3).snapshot?.last.index === 4 && at.log(3).length === 5,
+  ),
+
+  'one-server': moment(cueOnAction('crash', 1), (at) => at.holders(1, 1).join() === '1'),
+  'three-servers': moment(cueOnCommit(1, 1), (at) => at.holders(1, 1).join() === '1,2,3'),
+  'two-sides': moment(
+    cueOnCommit(4, 3),
+    (at) => led(3, 1)(at) && at.holders(4, 2).length === 3 && at.server(1).commitIndex === 2,
+  ),
+  'replicated-state': moment(cueOnElected(2), (at) => led(2)(at) && at.crashed.join() === '1' && at.log(2).length >= 4),
+  'cut-or-crash': moment(cueOnElectionStart(3), (at) => led(1)(at) && at.isParted(1, 3)),
+  'term-clock': moment(cueOnRule('leaderStepsDown', 2), led(3)),
+  election: moment(cueOnElected(1), (at) => led(1)(at) && at.crashed.join() === '4'),
+  'stale-candidate': moment(
+    cueOnRule('refuseStaleLog', 3),
+    (at) => at.leaders.length === 0 && at.server(5).role === 'candidate',
+  ),
+  'cut-writes': moment(
+    cueOnCommit(4, 4),
+    (at) => led(4, 1)(at) && at.value(4, 'x') === '9' && at.server(1).commitIndex === 2,
+  ),
+  'crash-before': moment(cueOnAction('crash', 1), (at) => at.ids.every((id) => at.log(id).length === 2)),
+  'crash-alone': moment(cueOnAction('crash', 1), (at) => at.holders(3, 1).join() === '1'),
+  'crash-some': moment(cueOnAction('crash', 1), (at) => at.holders(3, 1).join() === '1,2'),
+  'crash-all': moment(cueOnAction('crash', 1), (at) => at.holders(3, 1).join() === '1,2,4,5'),
+  'crash-committed': moment(cueOnAction('crash', 1), (at) =>
+    at.ids.slice(1).every((id) => at.server(id).commitIndex === 2),
+  ),
+  'crash-answer': moment(cueOnAction('drop'), (at) => at.server(1).commitIndex === 3),
+  'reads-compared': moment(cueOnRule('readStale', 4), (at) => at.value(1, 'x') === '2' && at.value(4, 'x') === '1'),
+  'read-alone': moment(
+    cueOnAllOf(cueOnReceive('ClientRequest', 1), asksToRead),
+    (at) => led(3, 1)(at) && at.value(1, 'x') === '1' && at.value(3, 'x') === '2',
+  ),
+  'leader-lost': moment(cueOnCommit(3, 2), (at) => at.leaders.join() === '2' && at.log(2).length === 3),
+  'leader-cut': moment(cueOnElected(2), led(2, 1)),
+  // The next answer to a client breaks linearizability.
+  'break-readLocal': moment([cueOnElected(2), cueOnAllOf(cueOnReceive('ClientRequest', 1), asksToRead)], led(2, 1)),
+  'break-readNoNoop': moment(cueOnRule('serveRead', 2), (at) => led(2)(at) && at.log(2).length === 1),
+  'break-leaseDrift': moment(cueOnRule('readByLease', 1), led(2, 1)),
+  'break-noDedup': moment(cueOnCommit(4, 2), led(2)),
+  // Without these rules only time or an election is lost.
+  'break-noPreVote': moment(cueOnRule('leaderStepsDown', 1), (at) => at.leaders.length === 0),
+  'break-preVoteIgnoresLowerTerm': moment(
+    [cueOnAction('crash', 2), cueOnReceive('PreVote', 1)],
+    (at) => at.leaders.length === 0,
+  ),
+  'break-timerOnAnyRpc': moment(cueOnRule('electAgain', 5), (at) => at.leaders.length === 0),
+  'break-removeSelfEarly': moment(cueOnRule('countRefusal', 2), (at) => at.leaders.length === 0),
+  'break-noCheckQuorum': moment([cueOnAction('cut'), cueOnRule('acceptCommand', 1)], led(1)),
+};
+
+const BROKEN = moment(BREAKS, () => true);
+
+/** Null for a scenario that has no such moment. */
+export const scenarioClimaxOf = ({ id, breaking }: Scenario): Moment | null =>
+  MOMENTS[id] ?? (breaking === undefined ? null : BROKEN);
+
+/** When the scenario makes its point; null if it has no such moment. */
+export function scenarioClimaxTime(scenario: Scenario): Microseconds | null {
+  return findScenarioClimaxTransition(scenario)?.at ?? null;
+}
+
+/** The transition with which the scenario makes its point. */
+export function findScenarioClimaxTransition(scenario: Scenario): Pick<Transition, 'at' | 'seq'> | null {
+  const { run, until } = scenario;
+  const when = scenarioClimaxOf(scenario)?.when;
+  if (when === undefined) return null;
+  if (when === BREAKS) return findViolations(run, until)[0] ?? null;
+  let matched = 0;
+  let found: Transition | null = null;
+  simulateRaftRun(runOfRaftGroup(run, 1), until, (transition, cluster) => {
+    if (matched === when.length || !when[matched](transition, cluster)) return;
+    found = transition;
+    matched++;
+  });
+  return matched === when.length ? found : null;
+}

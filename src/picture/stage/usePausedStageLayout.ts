@@ -1,0 +1,51 @@
+import { useSyncExternalStore } from 'react';
+import type { Violation } from '../../engine/invariants/safety-property';
+import { violationLocationOf } from '../scene/decision-to-show';
+import type { Box } from '../scene/geometry';
+import type { StageLinkGeometry } from '../scene/message-sprites';
+import { layoutPausedStage, type PausedStageLayout, type PausedStageOptions } from '../scene/paused-stage-layout';
+import type { StageLayout } from '../scene/stage-layout';
+import type { PartitionSideLabel } from './PartitionSideLabels';
+import { serverLabelBoxes } from './ServerNode';
+import type { FrameSource, StageTexts } from './stage-types';
+import type { StageServerState } from './useSlowChangingStageState';
+
+interface StageFacts extends Omit<PausedStageOptions, 'texts' | 'breach' | 'written'> {
+  readonly isResting: boolean;
+  readonly texts: StageTexts;
+  readonly broken: Violation<string> | null;
+  readonly servers: readonly StageServerState[];
+  readonly notes: readonly (string | null)[] | undefined;
+  readonly sides: readonly PartitionSideLabel[];
+  /** An overlay may name a server above its label: "You". */
+  readonly hasNames: boolean;
+}
+
+const NEVER = () => () => {};
+
+/** What the ring shows while paused, otherwise null. During playback no frames are built for it. */
+export function usePausedStageLayout(
+  source: FrameSource,
+  links: StageLinkGeometry,
+  facts: StageFacts,
+): PausedStageLayout | null {
+  const { isResting, texts, broken, servers, notes, sides, hasNames, ...options } = facts;
+  const snapshot = () => (isResting ? source.current() : null);
+  const frame = useSyncExternalStore(isResting ? source.subscribe : NEVER, snapshot, snapshot);
+  if (frame === null) return null;
+  const { layout } = links;
+  return layoutPausedStage(frame, links, {
+    ...options,
+    paused: true,
+    texts: texts.verdicts,
+    breach: violationLocationOf(broken, frame),
+    written: [
+      ...servers.flatMap((server) => serverLabelBoxes(server, layout, texts, notes?.[server.id - 1] ?? null)),
+      ...sides.map(({ box }) => box),
+      ...(hasNames ? nameBoxes(layout) : []),
+    ],
+  });
+}
+
+const nameBoxes = ({ places, font }: StageLayout): Box[] =>
+  places.map(({ label: { box } }) => ({ ...box, y: box.y - font.leading, height: font.leading }));

@@ -1,0 +1,63 @@
+import { useMemo } from 'react';
+import { NOTICE_TEXTS, useTexts } from '../../i18n';
+import type { TimeAxis } from '../scene/time/time-axis';
+import type { TimelineLayout } from '../scene/time/timeline-lanes';
+import { type ViolationProofEvent, violationProofLayout } from '../scene/time/violation-proof-layout';
+import './TimelineViolationProof.css';
+
+interface NamedPart extends ViolationProofEvent {
+  /** A description of this part. */
+  readonly text: string;
+}
+
+interface TimelineViolationProofProps {
+  /** The parts of a proof, in order of time. */
+  readonly parts: readonly NamedPart[];
+  readonly axis: TimeAxis;
+  readonly layout: TimelineLayout;
+}
+
+/** Numbered rings on the timeline, around the events that prove a violation. */
+export function TimelineViolationProof({ parts, axis, layout }: TimelineViolationProofProps) {
+  const texts = useTexts(NOTICE_TEXTS).safety;
+  const { labelled, parts: join } = useTexts().common;
+  const { marks, radius, path } = useMemo(() => violationProofLayout(parts, axis, layout), [parts, axis, layout]);
+  if (layout.lanes.length === 0 || marks.length === 0) return null;
+  return (
+    <svg
+      className="timeline-proof"
+      width={layout.width}
+      height={layout.height}
+      role="img"
+      aria-label={labelled(
+        texts.markTitle,
+        join(marks.flatMap(({ part, others }) => [part, ...others]).map(({ text }) => text)),
+      )}
+    >
+      <path className="timeline-proof__path" d={path} />
+      {marks.map(({ part, others, tag, x, y, isLast }) => (
+        <g
+          key={tag}
+          className={isLast ? 'timeline-proof-mark timeline-proof-mark--last' : 'timeline-proof-mark'}
+          transform={`translate(${x} ${y})`}
+        >
+          <title>{join([part, ...others].map(({ text }) => text))}</title>
+          <circle r={radius} />
+          <g transform={`translate(${radius} ${radius - 1})`}>
+            <rect
+              className="timeline-proof-mark__tag"
+              x="-7.5"
+              y="-7.5"
+              width={8 + 7 * tag.length}
+              height="15"
+              rx="7.5"
+            />
+            <text x={(7 * tag.length - 7) / 2} y="4">
+              {tag}
+            </text>
+          </g>
+        </g>
+      ))}
+    </svg>
+  );
+}

@@ -1,0 +1,203 @@
+/**
+ * Updates the timeline without React: moves the play head in each frame and repaints the rest occasionally. Once the
+ * drawing worker shows the picture, this only keeps track of what the pointer can hit.
+ */
+import type { Frame } from '../../engine/trace/frame-types';
+import { bitmapDrawingSurface, type DrawingSurface } from '../canvas/offscreen-canvas';
+import type { TimelineDrawOptions, TimelineView } from '../canvas/timeline-draw-options';
+import { TimelineMessageLines } from '../canvas/timeline-message-lines';
+import { TimelineOverviewPainter, TimelineOverviewScale } from '../canvas/timeline-overview-painter';
+import { TimelinePainter } from '../canvas/timeline-painter';
+import type { WorkerCanvas } from '../canvas/worker-canvas';
+import { timeToX } from '../scene/time/time-axis';
+import { type PlacedTimelineMarker, placeTimelineMarkers } from '../scene/time/timeline-lanes';
+
+/** The elements to update, and the canvases. */
+interface TimelineElements {
+  picture: HTMLCanvasElement | null;
+  overview: HTMLCanvasElement | null;
+  /** Covers the part after the play head that is already simulated. */
+  seen: HTMLElement | null;
+  /** Covers the part that is not simulated yet. */
+  blank: HTMLElement | null;
+  head: HTMLElement | null;
+  overviewWindow: HTMLElement | null;
+  overviewHead: HTMLElement | null;
+}
+
+/** During playback the play head moves in steps of this many pixels. */
+const PLAYHEAD_STEP_PX = 3;
+
+type Refs = { readonly [P in keyof TimelineElements]: (element: TimelineElements[P]) => void };
+
+export class TimelineController {
+  private view: TimelineView | null = null;
+  private readonly lines = new TimelineMessageLines();
+  private readonly painter = new TimelinePainter(this.lines);
+  private readonly scale = new TimelineOverviewScale();
+  private readonly overview = new TimelineOverviewPainter(this.scale);
+  private remote: WorkerCanvas | null = null;
+  /** The worker's picture is visible. */
+  private isSeen = false;
+  /** The page's own pictures, by canvas. */
+  private readonly surfaces = new WeakMap<HTMLCanvasElement, DrawingSurface>();
+  private readonly places = new Map<HTMLElement, number>();
+  private readonly listeners = new Set<() => void>();
+  private placed: readonly PlacedTimelineMarker[] = [];
+
+  private readonly parts: TimelineElements = {
+    picture: null,
+    overview: null,
+    seen: null,
+    blank: null,
+    head: null,
+    overviewWindow: null,
+    overviewHead: null,
+  };
+  /** React refs of the elements. Always the same functions. */
+  readonly refs: Refs = {
+    picture: (element) => this.set('picture', element),
+    overview: (element) => this.set('overview', element),
+    seen: (element) => this.set('seen', element),
+    blank: (element) => this.set('blank', element),
+    head: (element) => this.set('head', element),
+    overviewWindow: (element) => this.set('overviewWindow', element),
+    overviewHead: (element) => this.set('overviewHead', element),
+  };
+
+  /** Changes the view. Call `settle` to paint it. */
+  show(view: TimelineView): void {
+    this.view = view;
+    this.remote?.timeline(planOf(view));
+    if (this.isSeen) {
+      this.lines.show(view);
+      this.scale.show(view);
+    } else {
+      this.painter.show(view);
+      this.overview.show(view);
+    }
+  }
+
+  /** Sets a canvas that the drawing worker draws on, or null. Calls back when its picture is visible. */
+  connect(remote: WorkerCanvas | null, onSeen: () => void): void {
+    this.remote = remote;
+    this.isSeen = false;
+    if (remote === null) {
+      if (this.view !== null) this.show(this.view);
+      return;
+    }
+    if (this.view !== null) remote.timeline(planOf(this.view));
+    remote.whenSeen(() => {
+      this.isSeen = true;
+      onSeen();
+    });
+  }
+
+  /**
+   * Call it in each frame. Moves the covers and the play head, without painting.
+   *
+   * @param exact false during playback: the play head then moves in steps, because each move makes the browser repaint
+   * the page
+   */
+  move({ time }: Pick<Frame, 'time'>, exact: boolean): void {
+    if (this.view === null) return;
+    const { axis, trace } = this.view;
+    const { seen, blank, head, overviewHead } = this.parts;
+    const known = Math.max(time, trace.horizon);
+    const x = bounded(timeToX(axis, time), axis.left, axis.right);
+    // At the end of the simulated part, the other cover hides everything and this one need not move.
+    const grain = exact ? 0.25 : PLAYHEAD_STEP_PX;
+    this.shift(head, x, grain);
+    head?.toggleAttribute('data-away', time < axis.from || time > axis.to);
+    if (this.isSeen) return;
+    this.shift(seen, known > time ? x - axis.left : axis.right - axis.left, grain);
+    this.shift(blank, bounded(timeToX(axis, known), axis.left, axis.right) - axis.left, grain);
+    this.shift(overviewHead, this.scale.xOf(time), grain);
+  }
+
+  /** Call it after events. Paints them, and notifies if the markers have changed. */
+  settle({ time }: Frame): void {
+    if (this.view === null) return;
+    const { axis, layout, trace } = this.view;
+    const known = Math.max(time, trace.horizon);
+    if (this.isSeen) {
+      this.lines.read(known);
+      this.scale.reach(known);
+    } else {
+      this.paint(known);
+    }
+    this.parts.overview?.parentElement?.toggleAttribute('hidden', this.scale.hidden);
+    this.tellMarks(layout.marks === null ? [] : placeTimelineMarkers(this.lines.marks(known), axis));
+  }
+
+  private paint(known: number): void {
+    const { picture, overview, overviewWindow } = this.parts;
+    if (this.view === null) return;
+    if (picture !== null) this.painter.paint(known, this.surfaceOf(picture));
+    const strip = this.overview.paint(known);
+    if (overview !== null && strip !== null) {
+      this.surfaceOf(overview)({ width: strip.width, height: strip.height }, (pen) => pen.drawImage(strip, 0, 0));
+    }
+    if (overviewWindow === null) return;
+    const { from, width } = this.scale.window();
+    this.shift(overviewWindow, from, 0.25);
+    overviewWindow.style.width = `${width}px`;
+  }
+
+  private surfaceOf(canvas: HTMLCanvasElement): DrawingSurface {
+    const surface = this.surfaces.get(canvas) ?? bitmapDrawingSurface(canvas);
+    this.surfaces.set(canvas, surface);
+    return surface;
+  }
+
+  /** The markers as an external store for React. Returns the same array until one changes. */
+  readonly markers = {
+    current: (): readonly PlacedTimelineMarker[] => this.placed,
+    subscribe: (listener: () => void) => {
+      this.listeners.add(listener);
+      return () => this.listeners.delete(listener);
+    },
+  };
+
+  /** The line of a message at a point, or null. */
+  lineAt(point: { x: number; y: number }) {
+    return this.lines.lineAt(point);
+  }
+
+  overviewTimeAt(x: number): number {
+    return this.scale.timeAt(x);
+  }
+
+  /** Unchanged markers keep their identity, so that only the others render again. */
+  private tellMarks(placed: readonly PlacedTimelineMarker[]): void {
+    const known = new Map(this.placed.map((one) => [`${one.mark.kind} ${one.mark.at}`, one]));
+    const next = placed.map((one) => {
+      const before = known.get(`${one.mark.kind} ${one.mark.at}`);
+      return before !== undefined && before.x === one.x && before.others === one.others ? before : one;
+    });
+    if (next.length === this.placed.length && next.every((one, i) => one === this.placed[i])) return;
+    this.placed = next;
+    for (const listener of this.listeners) listener();
+  }
+
+  /** Skips moves of less than `grain` pixels. */
+  private shift(element: HTMLElement | null, x: number, grain: number): void {
+    const place = Math.round(x / grain) * grain;
+    if (element === null || this.places.get(element) === place) return;
+    this.places.set(element, place);
+    element.style.transform = `translateX(${place}px)`;
+  }
+
+  private set<P extends keyof TimelineElements>(part: P, element: TimelineElements[P]): void {
+    this.parts[part] = element;
+    this.places.clear();
+  }
+}
+
+function bounded(value: number, from: number, to: number): number {
+  return Math.min(to, Math.max(from, value));
+}
+
+function planOf({ axis, layout, palette, ratio }: TimelineView): TimelineDrawOptions {
+  return { axis, layout, palette, ratio };
+}

@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest';
+import { CHALLENGE_LIST_TEXTS, loadChallengeTexts } from '../../i18n';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { CHALLENGES, challengeInstanceOf } from '../../lessons/challenges';
+import { createChallengeTextFormatter } from './challenge-text-formatter';
+
+test.each([
+  ['all-at-once', 'en', /^Viewstamped Replication: All have/],
+  ['who-leads', 'zh-CN', /^ZAB：/],
+  ['short-log', 'en', /^S\d has crashed/],
+])('the question %s in %s names its protocol unless that is Raft', async (id, language, beginning) => {
+  const [entry] = CHALLENGES.filter((one) => one.id === id);
+  const situation = challengeInstanceOf(await entry.load(), 1);
+  const words = (await loadChallengeTexts(language, entry.topic))[id];
+  const contents = await CHALLENGE_LIST_TEXTS.load(language);
+  expect(createChallengeTextFormatter(situation, words, contents, loadAllTextsSync(language)).question).toMatch(
+    beginning,
+  );
+});

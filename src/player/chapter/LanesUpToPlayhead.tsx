@@ -1,0 +1,49 @@
+import { type ReactNode, useEffect, useRef } from 'react';
+import { type TimeAxis, timeToX } from '../../picture/scene/time/time-axis';
+import { useAppStore } from '../store';
+
+interface PastProps {
+  /** The centre of each lane, in pixels. */
+  readonly lanes: readonly number[];
+  readonly axis: TimeAxis;
+  readonly names: readonly string[];
+  readonly children: ReactNode;
+}
+
+/** Lanes with their names. What is in them is revealed up to the play head. */
+export function LanesUpToPlayhead({ names, lanes, axis, children }: PastProps) {
+  const past = useRef<SVGRectElement>(null);
+  usePlayheadPosition(axis, (x) => past.current?.setAttribute('width', String(x - axis.left)));
+  return (
+    <>
+      {lanes.map((y, i) => (
+        <g key={y}>
+          <text className="story-line__name" x={axis.left - 12} y={y + 4}>
+            {names[i]}
+          </text>
+          <path className="story-line__blank" d={`M${axis.left} ${y}H${axis.right}`} />
+        </g>
+      ))}
+      <clipPath id="story-past">
+        <rect ref={past} x={axis.left} y={-10} height={200} width={0} />
+      </clipPath>
+      <g clipPath="url(#story-past)">{children}</g>
+    </>
+  );
+}
+
+/**
+ * Calls back with the play head's position in pixels, now and in each frame; outside React because it changes
+ * constantly.
+ */
+export function usePlayheadPosition(axis: TimeAxis, move: (x: number) => void): void {
+  const store = useAppStore();
+  const latest = useRef(move);
+  latest.current = move;
+  useEffect(() => {
+    const show = (time: number) =>
+      latest.current(Math.round(Math.min(axis.right, Math.max(axis.left, timeToX(axis, time))) * 10) / 10);
+    show(store.time());
+    return store.subscribeFrame((frame) => show(frame.time));
+  }, [axis, store]);
+}

@@ -1,0 +1,131 @@
+/** Narrates a run round by round: each event in a sentence, with the events that led to it. */
+import type { AnyTransition } from '../../engine/sim';
+import { latestRoundEventAt, roundStartAt } from '../../engine/trace/explain/protocol-rounds';
+import { faultsBeforeTimeout, findRecoveryFromFault } from '../../engine/trace/explain/timeout-causes';
+import { isServerChosenByUser } from '../../engine/trace/explain/transition-fact-types';
+import { transitionsAroundCrashes } from '../../engine/trace/explain/transitions-around-crashes';
+import { findTransitionBefore, transitionThatSent } from '../../engine/trace/find-transitions';
+import { causalChain, clusterAt, transitionAt, transitionByNumber } from '../../engine/trace/trace-operations';
+import type { Trace } from '../../engine/trace/trace-types';
+import type { ProtocolTexts } from '../../i18n';
+import {
+  isNotableTransition,
+  messageReasonSentence,
+  messageSentence,
+  notableTransitionSentence,
+  transitionSentence,
+} from '../../picture/texts/protocol-sentences';
+import type { NarratedStep, Narrator } from './narrator-types';
+
+const tellers = new WeakMap<ProtocolTexts, Narrator>();
+
+/** The same object for the same texts. */
+export function protocolRoundNarrator(texts: ProtocolTexts): Narrator {
+  const known = tellers.get(texts) ?? createTeller(texts);
+  tellers.set(texts, known);
+  return known;
+}
+
+function createTeller(texts: ProtocolTexts): Narrator {
+  return {
+    headline: (trace, time, server) => {
+      if (server !== undefined) {
+        return findTransitionBefore(
+          trace,
+          time + 1,
+          (step) => isNotableTransition(texts, step) && step.server === server,
+        );
+      }
+      // A failed retry begins no round, but is still narrated when paused on it.
+      const here = transitionAt(trace, time);
+      if (here?.kind.endsWith('Timeout') && isNotableTransition(texts, here)) return here;
+      const latest = latestRoundEventAt(trace, time);
+      // The round's event is the end of a disk write; the step that caused the write explains more.
+      return latest && (causalChain(trace, latest.seq).find((step) => isNotableTransition(texts, step)) ?? latest);
+    },
+    news: roundStartAt,
+    step: ({ kit }, transition) => transitionSentence(texts, kit.id, transition).replace(/[.。]$/, ''),
+    message: (trace, { message, sentAt, lostIn }) => {
+      const says = messageSentence(texts, trace.kit.id, message);
+      const reason = lostIn === null ? transitionThatSent(trace, message, sentAt) : transitionByNumber(trace, lostIn);
+      const why = reason === null ? null : messageReasonSentence(texts, trace.kit.id, reason);
+      // Routine messages, such as heartbeats, get no reason.
+      return { question: says.replace(/[.。]$/, ''), why: why ?? '' };
+    },
+    explain: (trace, transition) => {
+      let steps: readonly NarratedStep[] | undefined;
+      return {
+        question: texts.why,
+        why:
+          interruptedWriteSentence(texts, trace, transition) ??
+          transitionSentence(
+            texts,
+            trace.kit.id,
+            transition,
+            isServerChosenByUser(clusterAt(trace, transition.at), transition),
+          ),
+        section: null,
+        // Computed lazily: most readers see only the sentence, and playback has no time to spare.
+        get steps() {
+          steps ??= stepsTo(texts, trace, transition);
+          return steps;
+        },
+      };
+    },
+  };
+}
+
+/** The sentence for a crash during a disk write, which readers might take for complete; otherwise null. */
+function interruptedWriteSentence(texts: ProtocolTexts, trace: Trace, { action, at }: AnyTransition): string | null {
+  if (action?.type !== 'crash' || at === 0) return null;
+  const { writeDoneAt } = clusterAt(trace, at - 1).hosts[action.server - 1];
+  return writeDoneAt > at && Number.isFinite(writeDoneAt) ? texts.crashWhileWriting(action.server) : null;
+}
+
+/** The transition in which the leader that took the request was elected; null if it led from the start. */
+function electionOfLeader(trace: Trace, chain: readonly AnyTransition[]): AnyTransition | null {
+  const taken = chain.find(({ flight, after }) => flight?.packet.type === 'ClientRequest' && after?.role === 'leader');
+  const mark =
+    taken &&
+    trace.marks.findLast(({ type, server, seq }) => type === 'leader' && server === taken.server && seq < taken.seq);
+  return mark ? transitionByNumber(trace, mark.seq) : null;
+}
+
+const STEPS_MAX = 10;
+/** How many steps may be added that are not causes but explain what servers knew. */
+const BACKGROUND_MAX = 5;
+/** The depth of the causal search: enough to reach the crash or request at its root. Most steps are skipped. */
+const LINKS_MAX = 200;
+
+/**
+ * The chain of causes; where it goes back to a timer, what silenced others and what ended that; how a leader came to
+ * lead; and what crashes have to do with it. What happened again and again is told once.
+ */
+function stepsTo(texts: ProtocolTexts, trace: Trace, { seq }: AnyTransition): readonly NarratedStep[] {
+  const steps = new Map<string, NarratedStep>();
+  const add = (step: AnyTransition | null, told?: string) => {
+    if (step === null) return;
+    const text = interruptedWriteSentence(texts, trace, step) ?? told ?? transitionSentence(texts, trace.kit.id, step);
+    if (!steps.has(text)) steps.set(text, { seq: step.seq, at: step.at, text });
+  };
+  const chain: AnyTransition[] = [];
+  for (const step of causalChain(trace, seq, LINKS_MAX)) {
+    // Automatic client requests are normally skipped, but this one is the root cause.
+    if (step.kind === 'client' && step.events.some(({ type }) => type === 'invoke')) {
+      add(step);
+      break;
+    }
+    const text = notableTransitionSentence(texts, trace.kit.id, step);
+    if (text === null || steps.has(text)) continue;
+    chain.push(step);
+    add(step, text);
+    for (const silence of faultsBeforeTimeout(trace, step)) {
+      add(silence);
+      add(findRecoveryFromFault(trace, silence, seq));
+    }
+    if (steps.size >= STEPS_MAX) break;
+  }
+  add(electionOfLeader(trace, chain));
+  for (const step of transitionsAroundCrashes(trace, chain, (step) => isNotableTransition(texts, step))) add(step);
+  return [...steps.values()].slice(0, STEPS_MAX + BACKGROUND_MAX).sort((a, b) => a.seq - b.seq);
+}

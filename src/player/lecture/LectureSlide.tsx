@@ -1,0 +1,332 @@
+import { type PointerEvent, type ReactNode, type RefObject, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { LECTURE_TEXTS, useTexts } from '../../i18n';
+import { polylinePath } from '../../picture/scene/polyline';
+import { Stage } from '../../picture/stage/Stage';
+import { Button, Icon, IconButton, useSize } from '../../ui';
+import { hiddenSymbolClasses, visibleStageParts } from '../chapter/hide-unintroduced-symbols';
+import {
+  LazyChapterFigures,
+  LazyChapterLogStage,
+  LazyProtocolComparison,
+  LazyProtocolComparisonResults,
+} from '../chapter/lazy-pictures';
+import { StoredValueLabels } from '../chapter/StoredValueLabels';
+import { lazyComponent } from '../loading/lazy-component';
+import { useStageProps } from '../store/playback/frame-source-hooks';
+import { mentionsInCaption } from '../texts/caption-mentions';
+import { DisabledRulesNote } from '../views/DisabledRulesNote';
+import { CurrentViolationBadge } from '../views/safety/CurrentViolationBadge';
+import { LazyExplanationPane } from '../views/why/LazyExplanationPane';
+import { AskClassButtons, ClassPoll } from './ClassPoll';
+import {
+  useCueOfShownCaption,
+  useCurrentCue,
+  useHighlightedSentence,
+  useIsQuestionOpenOnSlide,
+  useLectureSession,
+  useLectureState,
+  useSlideContent,
+} from './lecture-hooks';
+import { type PenStroke, type SlidePoint, slidePointUnderPointer } from './overlay-state';
+import { SlideFooter } from './SlideFooter';
+
+const SlideLogs = lazyComponent(async () => (await import('./SlideLogs')).SlideLogs);
+
+/** The slide is laid out at this size and then scaled to the screen. */
+const WIDTH = 1090;
+const HEIGHT = 613;
+/** Narrower windows use the phone layout: a single column. */
+const NARROW = 640;
+/** The smallest readable scale. Low but wide frames use their own size instead. */
+const ZOOM_LEAST = 0.47;
+/** The radius of a server, large enough for the back row. */
+const RADIUS = 44;
+
+/** The audience's view: stage, caption, logs and cues. The presenter view contains a smaller copy. */
+export function LectureSlide({ quiet = false }: { readonly quiet?: boolean }) {
+  const box = useRef<HTMLDivElement>(null);
+  const size = useSize(box);
+  const zoom = size === null ? 0 : Math.min(size.width / WIDTH, size.height / HEIGHT);
+  const words = useTexts(LECTURE_TEXTS);
+  const isNarrow = !quiet && size !== null && size.width < NARROW && zoom < ZOOM_LEAST;
+  return (
+    <div ref={box} className="lecture__box">
+      {zoom === 0 ? null : isNarrow ? (
+        <section className="slide slide--narrow" aria-label={words.picture}>
+          <Contents quiet={quiet} narrow />
+          <StepButtons />
+        </section>
+      ) : (
+        <>
+          <section className="slide" style={{ width: WIDTH, height: HEIGHT, zoom }} aria-label={words.picture}>
+            <Contents quiet={quiet} />
+          </section>
+          {quiet ? null : <EdgeStepButtons />}
+        </>
+      )}
+    </div>
+  );
+}
+
+/** Previous and next buttons for phones, which have no keyboard. */
+function StepButtons() {
+  const { controls } = useLectureSession();
+  const { actions } = useTexts(LECTURE_TEXTS);
+  return (
+    <div className="slide__steps">
+      <Button icon={<Icon name="previous" />} onClick={controls.back}>
+        {actions.cueBack.label}
+      </Button>
+      <Button variant="primary" icon={<Icon name="next" />} onClick={controls.next}>
+        {actions.cueNext.label}
+      </Button>
+    </div>
+  );
+}
+
+/** On phones held sideways and on tablets: a button at each edge, beside the slide. */
+function EdgeStepButtons() {
+  const { controls } = useLectureSession();
+  const { actions } = useTexts(LECTURE_TEXTS);
+  return (
+    <div className="lecture__thumbs">
+      <IconButton
+        label={actions.cueBack.label}
+        icon={<Icon name="previous" />}
+        variant="outline"
+        onClick={controls.back}
+      />
+      <IconButton label={actions.cueNext.label} icon={<Icon name="next" />} variant="primary" onClick={controls.next} />
+    </div>
+  );
+}
+
+function Contents({ quiet, narrow = false }: { readonly quiet: boolean; readonly narrow?: boolean }) {
+  const content = useSlideContent();
+  const { plan } = useLectureSession();
+  const { place } = useLectureState();
+  const { cue } = useCurrentCue();
+  const { together } = plan.cues[place.index];
+  const figure = cue?.figure ?? null;
+  const hasFigure = figure !== null && content.captions?.figures !== undefined;
+  const isLogs = content.stage !== undefined && !hasFigure;
+  const isWhole = hasFigure || isLogs || together !== undefined;
+  return (
+    <Overlays quiet={quiet}>
+      <div className={`slide__body${isWhole ? ' has-figure' : ''}${content.logs ? '' : ' has-no-logs'}`}>
+        {together !== undefined ? (
+          <div className="slide__figure">
+            {together.verdicts === null ? (
+              <LazyProtocolComparison {...together} abreast />
+            ) : (
+              <LazyProtocolComparisonResults {...together.verdicts} />
+            )}
+          </div>
+        ) : figure !== null && figure.type !== 'verdicts' && content.captions?.figures !== undefined ? (
+          <div className="slide__figure">
+            <LazyChapterFigures figure={figure} words={content.captions.figures} />
+          </div>
+        ) : (
+          <SlideStage narrow={narrow} />
+        )}
+        <Caption quiet={quiet} />
+        {content.logs && !isWhole ? <SlideLogs /> : null}
+      </div>
+      <SlideFooter quiet={quiet} />
+    </Overlays>
+  );
+}
+
+/** The caption of the current cue, dimmed once the run has moved on. Improvised runs get an automatic explanation. */
+function Caption({ quiet }: { readonly quiet: boolean }) {
+  const content = useSlideContent();
+  const { improvised } = useLectureState();
+  const { cue, isPast } = useCueOfShownCaption();
+  const caption = cue?.caption ?? '';
+  const isWhy = content.why || improvised;
+  return (
+    <div
+      className={`slide__caption${isPast && !isWhy ? ' is-past' : ''}`}
+      data-length={isWhy ? 'long' : lengthOf([caption, ...(cue?.lines ?? [])].join(' '))}
+      aria-live={quiet ? undefined : 'polite'}
+    >
+      {isWhy ? <LazyExplanationPane brief /> : <p>{caption}</p>}
+      {cue?.lines === undefined || improvised ? null : cue.poll !== undefined ? (
+        <>
+          <ClassPoll poll={cue.poll} lines={cue.lines} isTold={cue.asks !== true} />
+          {quiet || !cue.asks ? null : <AskClassButtons key={cue.id} poll={cue.poll} />}
+        </>
+      ) : (
+        <ul className="slide__lines">
+          {cue.lines.map((line) => (
+            <li key={line}>{line}</li>
+          ))}
+        </ul>
+      )}
+    </div>
+  );
+}
+
+/** The length of a caption; a CJK character counts as two letters. */
+function lengthOf(caption: string): 'usual' | 'long' | 'longest' {
+  const width = [...caption].reduce((sum, character) => sum + (character > '\u2e7f' ? 2 : 1), 0);
+  if (width > 190) return 'longest';
+  return width > 118 ? 'long' : 'usual';
+}
+
+function SlideStage({ narrow }: { readonly narrow: boolean }) {
+  const texts = useTexts();
+  const { stage } = useStageProps();
+  const box = useRef<HTMLDivElement>(null);
+  const { show, side, improvised } = useLectureState();
+  const { plan } = useLectureSession();
+  const content = useSlideContent();
+  const { cue } = useCurrentCue();
+  const said = useHighlightedSentence();
+  const named = useMemo(() => mentionsInCaption(said), [said]);
+  const words = content.captions?.words;
+  const unknown = improvised ? [] : (content.unknown ?? []);
+  const isAsking = useIsQuestionOpenOnSlide();
+  const transform = useFocusTransform(box, show.focus);
+  return (
+    <section
+      className={`slide__stage${words === undefined ? '' : ' has-words'}${hiddenSymbolClasses(unknown)}`}
+      aria-label={texts.app.regions.stage}
+    >
+      {content.faults ? (
+        <div className="slide__faults">
+          <DisabledRulesNote className="slide__off" />
+          <CurrentViolationBadge brief />
+        </div>
+      ) : null}
+      <div ref={box} className="slide__zoom" style={{ transform }}>
+        {content.stage === undefined || cue === null ? (
+          <Stage
+            {...stage}
+            radius={narrow ? undefined : RADIUS}
+            notes={side === 0 && !improvised ? cue?.beside : undefined}
+            showSides={!isAsking}
+            below
+            {...visibleStageParts(unknown)}
+            named={named}
+            overlay={words === undefined ? undefined : (...stage) => <StoredValueLabels stage={stage} words={words} />}
+          />
+        ) : (
+          <LazyChapterLogStage
+            run={cue.run}
+            until={plan.cues.findLast(({ run }) => run === cue.run)?.time ?? cue.time}
+            caption={said}
+            showsNext={content.stage === 'next'}
+          />
+        )}
+      </div>
+    </section>
+  );
+}
+
+// Zooms in on one server.
+
+const SCALE = 2.3;
+
+/** The transform that centres a server on the stage; null shows the whole stage. */
+function useFocusTransform(box: RefObject<HTMLElement | null>, server: number | null): string {
+  const [transform, setTransform] = useState('none');
+  useLayoutEffect(() => {
+    const stage = box.current;
+    const mark =
+      server === null
+        ? null
+        : (stage?.querySelector(`[data-server="${server}"] .body, [data-server="${server}"]`) ?? null);
+    if (stage === null || mark === null) {
+      setTransform('none');
+      return;
+    }
+    const before = stage.style.transform;
+    stage.style.transform = 'none';
+    const whole = stage.getBoundingClientRect();
+    const part = mark.getBoundingClientRect();
+    stage.style.transform = before;
+    const x = ((part.left + part.right) / 2 - whole.left) / whole.width;
+    const y = ((part.top + part.bottom) / 2 - whole.top) / whole.height;
+    setTransform(`translate(${percent(0.5 - x * SCALE)}, ${percent(0.5 - y * SCALE)}) scale(${SCALE})`);
+  }, [box, server]);
+  return transform;
+}
+
+const percent = (share: number) => `${Math.round(share * 10_000) / 100}%`;
+
+const LectureQrOverlay = lazyComponent(async () => (await import('./LectureQrOverlay')).LectureQrOverlay, undefined, [
+  LECTURE_TEXTS,
+]);
+
+/** The picture, with the laser pointer, drawings and overlays. */
+function Overlays({ quiet, children }: { readonly quiet: boolean; readonly children: ReactNode }) {
+  const { show, ink, laser, tool } = useLectureState();
+  const box = useRef<HTMLDivElement>(null);
+  return (
+    <div ref={box} className={`slide__over${tool === null ? '' : ` has-${tool}`}`}>
+      {children}
+      <svg className="slide__ink" viewBox="0 0 1000 562" aria-hidden="true">
+        {ink.map((stroke, i) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: strokes have no other identity.
+          <path key={i} d={polylinePath(stroke)} />
+        ))}
+        {laser === null ? null : <Dot at={laser} />}
+      </svg>
+      {tool === null ? null : <Pad tool={tool} />}
+      {show.qr ? <LectureQrOverlay /> : null}
+      {show.black ? <Black quiet={quiet} /> : null}
+    </div>
+  );
+}
+
+function Dot({ at: [x, y] }: { readonly at: SlidePoint }) {
+  return <circle className="slide__dot" cx={x} cy={y} r="9" />;
+}
+
+/** Captures the pointer while a tool is active. */
+function Pad({ tool }: { readonly tool: 'laser' | 'ink' }) {
+  const session = useLectureSession();
+  const stroke = useRef<PenStroke | null>(null);
+  const pointOf = (event: PointerEvent) =>
+    slidePointUnderPointer(event.currentTarget.getBoundingClientRect(), event.clientX, event.clientY);
+  const onMove = (event: PointerEvent) => {
+    if (tool === 'laser') session.point(pointOf(event));
+    if (stroke.current === null) return;
+    stroke.current = [...stroke.current, pointOf(event)];
+    session.draw(stroke.current, false);
+  };
+  return (
+    <div
+      className="slide__pad"
+      onPointerDown={(event) => {
+        if (tool !== 'ink') return;
+        event.currentTarget.setPointerCapture(event.pointerId);
+        stroke.current = [pointOf(event)];
+        session.draw(stroke.current, true);
+      }}
+      onPointerMove={onMove}
+      onPointerUp={() => {
+        stroke.current = null;
+      }}
+      onPointerCancel={() => {
+        stroke.current = null;
+      }}
+      onPointerLeave={() => {
+        if (tool === 'laser') session.point(null);
+      }}
+    />
+  );
+}
+
+/** The black screen, with a visible hint for the presenter only. */
+function Black({ quiet }: { readonly quiet: boolean }) {
+  const words = useTexts(LECTURE_TEXTS);
+  return (
+    <div className="slide__black" role="status">
+      <p className={quiet ? undefined : 'unseen'}>
+        {words.black} {words.blackHint}
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,74 @@
+/** Narrates each event of a run with the rule behind it. */
+import type { LogIndex } from '../../engine/cluster-model';
+import { type Message, responseSuccessOrNull } from '../../engine/raft';
+import { isCommitOfAutomaticRequests, latestNotableEventAt } from '../../engine/trace/automatic-request-narration';
+import {
+  explainTransition,
+  explanationStepOf,
+  type TransitionExplanation,
+} from '../../engine/trace/explain/explain-transition';
+import { mostNotableTransitionAt } from '../../engine/trace/explain/transition-topics';
+import { transitionThatSent } from '../../engine/trace/find-transitions';
+import { transitionByNumber } from '../../engine/trace/trace-operations';
+import type { RaftTrace } from '../../engine/trace/trace-types';
+import { type ExplanationTexts, type RaftMessageTextParams, topicTextsOf } from '../../i18n';
+import type { Narrator } from '../explain/narrator-types';
+
+function factsOfMessage(message: Message): RaftMessageTextParams {
+  const { from, to, term } = message;
+  const count = message.type === 'AppendEntries' ? message.entries.length : 0;
+  return {
+    from: `S${from}`,
+    to: `S${to}`,
+    term,
+    yes: responseSuccessOrNull(message) ?? true,
+    count,
+    index: lastIndexIn(message) + count,
+  };
+}
+
+function lastIndexIn(message: Message): LogIndex {
+  if ('matchIndex' in message) return message.matchIndex;
+  if ('lastIncludedIndex' in message) return message.lastIncludedIndex;
+  if ('readIndex' in message) return message.readIndex;
+  return 'prevLogIndex' in message ? message.prevLogIndex : 0;
+}
+
+const tellers = new WeakMap<ExplanationTexts, Narrator>();
+
+/** The same object for the same texts. */
+export function raftRuleNarrator(why: ExplanationTexts): Narrator {
+  const known = tellers.get(why) ?? createTeller(why);
+  tellers.set(why, known);
+  return known;
+}
+
+function createTeller(why: ExplanationTexts): Narrator {
+  const textOf = ({ topic, facts }: Pick<TransitionExplanation, 'topic' | 'facts'>) =>
+    topicTextsOf(why, topic).step(facts);
+  return {
+    headline: (trace, time, server) => mostNotableTransitionAt(trace as RaftTrace, time, server),
+    news: (trace, time) => latestNotableEventAt(trace as RaftTrace, time),
+    step: (trace, transition) => textOf(explanationStepOf(trace as RaftTrace, transition as never)),
+    message: (trace, { message, sentAt, lostIn }) => {
+      const sent = message as Message;
+      const reason = lostIn === null ? transitionThatSent(trace, message, sentAt) : transitionByNumber(trace, lostIn);
+      const told = reason === null ? null : explainTransition(trace as RaftTrace, reason as never);
+      return {
+        question: why.messages[sent.type](factsOfMessage(sent) as never),
+        why: told === null ? '' : topicTextsOf(why, told.topic).why(told.facts),
+      };
+    },
+    explain: (trace, transition, passing = false) => {
+      const { topic, facts, section, steps } = explainTransition(trace as RaftTrace, transition as never);
+      const about = topicTextsOf(why, topic);
+      const isMany = passing && isCommitOfAutomaticRequests(trace as RaftTrace, transition as never);
+      return {
+        question: isMany ? why.pane.quietQuestion : about.question(facts),
+        why: isMany ? why.pane.stream(facts) : about.why(facts),
+        section: isMany ? null : section,
+        steps: steps.map((step) => ({ seq: step.seq, at: step.at, text: textOf(step) })),
+      };
+    },
+  };
+}

@@ -1,0 +1,68 @@
+/** Everything the store needs from a browser, in one object, so that tests can supply time, storage and address. */
+
+import type { AnyRun, Microseconds } from '../../engine/sim';
+import type { ProtocolKit } from '../../engine/trace/protocol-kit';
+import type { TraceObserverFactory } from '../../engine/trace/trace-observer';
+import type { LinkCodec } from './link-codec-type';
+
+/** A prepared run. */
+export interface ResolvedScenario {
+  /** Its full id, if the address may use a shorter one. */
+  readonly id?: string;
+  readonly run: AnyRun;
+  /** The instant that it is about; null if it has none. */
+  readonly moment: Microseconds | null;
+  /** Where to begin to watch; by default shortly before the moment. */
+  readonly start?: Microseconds;
+}
+
+export interface StoreEnvironment {
+  /** Requests one animation frame. The callback receives real time in milliseconds, on the scale of `now`. */
+  requestFrame(callback: (now: number) => void): number;
+  cancelFrame(id: number): void;
+  /** Runs something in a task of its own, once the frame is painted. */
+  afterFrame(callback: () => void): void;
+  /** Real time in milliseconds. */
+  now(): number;
+  /** Null where storage is blocked. Methods may throw. */
+  readonly storage: Pick<Storage, 'getItem' | 'setItem'> | null;
+  readonly location: { readonly hash: string };
+  /** `replaceState` may throw: browsers limit its rate, and sandboxes forbid it. */
+  readonly history: { replaceState(data: unknown, unused: string, url: string): void };
+  isHidden(): boolean;
+  /** Each of these adds a listener and returns a function that removes it. */
+  onVisibility(listener: () => void): () => void;
+  onHashChange(listener: () => void): () => void;
+  onMotionPreference(listener: () => void): () => void;
+  prefersReducedMotion(): boolean;
+  /** A random integer in [0, 2^32). */
+  randomSeed(): number;
+  findScenario(id: string): ResolvedScenario | null;
+  /** The link codec once loaded; opening an address that names a run requires it. */
+  readonly links: LinkCodec | null;
+  /** Loads the link codec, which the first picture does not need. */
+  loadLinks(): Promise<LinkCodec>;
+  /** Resolves when code that the first picture does not need may be loaded. */
+  whenVisible(): Promise<unknown>;
+  /** Loads the safety monitor, which the first picture does not need. */
+  loadMonitor(kit: ProtocolKit): Promise<TraceObserverFactory>;
+}
+
+/** The browser's storage, or null where it is blocked: even reading the property may throw. */
+export function browserStorage(kind: 'localStorage' | 'sessionStorage'): Storage | null {
+  try {
+    return window[kind];
+  } catch {
+    return null;
+  }
+}
+
+/** Keeps a text for the next visit, or forgets it if it is null. Does nothing where storage is full or blocked. */
+export function saveToLocalStorage(kind: 'localStorage' | 'sessionStorage', key: string, text: string | null): void {
+  try {
+    if (text === null) browserStorage(kind)?.removeItem(key);
+    else browserStorage(kind)?.setItem(key, text);
+  } catch {
+    // It lasts as long as the page.
+  }
+}

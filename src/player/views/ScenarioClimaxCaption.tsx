@@ -1,0 +1,107 @@
+import { useEffect } from 'react';
+import { useScenarioClimaxTexts, useTexts } from '../../i18n';
+import { markOverflowingTextRef } from '../../ui';
+import { useSelectedMessage } from '../hooks/useSelectedMessage';
+import type { SandboxOrigin } from '../route';
+import { isClimaxTaskPending, useAppState, useAppStore } from '../store';
+import { MentionedPanelButtons } from './MentionedPanelButtons';
+import './moment-caption.css';
+
+interface MomentWords {
+  /** What the picture shows; null once playback has moved on. */
+  readonly sees: string | null;
+  /** What to do, until that has been answered. */
+  readonly tries: string;
+  /** The reader has begun to do it. */
+  readonly isTried: boolean;
+}
+
+/** The texts about a scenario's moment, while they still apply. */
+export function useCurrentClimaxTexts(): MomentWords | null {
+  const words = useScenarioClimaxTexts(useAppState((state) => state.session.scenario));
+  const shown = useAppState(({ playback: { moment, time }, session: { run } }) => {
+    // The caption shows only at the moment itself, until the task is done.
+    if (moment === null || !isClimaxTaskPending(moment, time)) return 'nothing';
+    // A bookmark has its own caption.
+    if (run.bookmarks?.some(({ at, caption }) => caption !== '' && (at === moment.at || at === time))) return 'nothing';
+    if (moment.followed) return 'tried';
+    return time > moment.at ? 'question' : 'all';
+  });
+  if (words === null || shown === 'nothing') return null;
+  return { sees: shown === 'all' ? words.sees : null, tries: words.tries, isTried: shown === 'tried' };
+}
+
+/** The scenario's suggestion, once there is something else to explain; null if it has none or has its own row. */
+export function useScenarioTryItText(): string | null {
+  const moment = useCurrentClimaxTexts();
+  const isAsked = useSelectedMessage() !== null;
+  const hasTask = useAppState((state) => state.view.task !== null);
+  return moment === null || hasTask || (moment.sees !== null && !isAsked) ? null : moment.tries;
+}
+
+/** Loads the task from the chapter, FAQ or challenge that the run was opened from. */
+function useTask(back: SandboxOrigin | null): void {
+  const store = useAppStore();
+  const texts = useTexts();
+  const { language } = texts;
+  const place = originHasTask(back) ? JSON.stringify(back) : null;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the texts of a language are always the same.
+  useEffect(() => {
+    if (place === null || back === null || 'chapter' in back) return;
+    let isWanted = true;
+    import('./load-sandbox-task-prompt')
+      .then(({ loadSandboxTaskPrompt: taskFrom }) => taskFrom(texts, back))
+      .then(
+        (task) => {
+          if (!isWanted || task === null) return;
+          store.setTask(task.text);
+          if (task.playsFrom === store.time() && !store.isMotionReduced()) store.play();
+        },
+        () => undefined,
+      );
+    return () => {
+      isWanted = false;
+      store.setTask(null);
+    };
+  }, [store, language, place]);
+}
+
+interface MomentCaptionProps {
+  /** Where the sandbox was opened from. */
+  readonly back: SandboxOrigin | null;
+}
+
+/** Chapters, questions and challenges tell the reader what to do. */
+export const originHasTask = (back: SandboxOrigin | null): boolean =>
+  back !== null && ('chapter' in back || 'question' in back || 'challenge' in back);
+
+/**
+ * What to try and what to see at a scenario's moment. It replaces the explanation, so that the stage keeps its size and
+ * position. A task from a chapter, FAQ or challenge stays visible, so in wide windows it has its own row.
+ */
+export function ScenarioClimaxCaption({ back }: MomentCaptionProps) {
+  const scenario = useAppState((state) => state.session.scenario);
+  const scene = useScenarioClimaxTexts(scenario);
+  const here = useCurrentClimaxTexts();
+  useTask(back);
+  const task = useAppState((state) => state.view.task);
+  // A selected message's explanation replaces the caption, but the suggestion stays.
+  const isAsked = useSelectedMessage() !== null;
+  if (scenario === null && !originHasTask(back)) return null;
+  const isHere = here !== null || task !== null;
+  const words = here ?? (task === null ? scene : { sees: null, tries: task });
+  const state = !isHere ? ' is-away' : isAsked ? ' is-beside' : '';
+  const saysAll = words?.sees != null && !isAsked;
+  const isTried = here?.isTried ? ' is-tried' : '';
+  return (
+    <div
+      ref={markOverflowingTextRef}
+      className={`moment${state}${saysAll ? ' says-all' : ''}${isTried}`}
+      aria-live="polite"
+    >
+      <p className="moment__tries">{words?.tries}</p>
+      {words?.sees == null ? null : <p className="moment__sees">{words.sees}</p>}
+      {words === null ? null : <MentionedPanelButtons task={words.tries} />}
+    </div>
+  );
+}

@@ -1,6 +1,0 @@
-/** What to do with a run in the sandbox. */
-export interface SandboxTask {
-  readonly text: string;
-  /** From this instant on the reader only watches; null if the reader has to act. */
-  readonly playsFrom: number | null;
-}

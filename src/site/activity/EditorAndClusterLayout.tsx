@@ -1,0 +1,61 @@
+import '../../player/layout/panes.css';
+import '../../player/code-editor/code-editor.css';
+import { type ComponentProps, type ReactNode, useEffect, useState } from 'react';
+import { usePageLayout } from '../../player/layout/layout-hooks';
+import { useAppStore } from '../../player/store';
+import { LazyLogPane } from '../../player/views/LazyLogPane';
+import { MobileToolbar } from '../../player/views/MobileToolbar';
+import { PlayerOverlays } from '../../player/views/PlayerOverlays';
+import type { StageContextMenuState } from '../../player/views/StageContextMenu';
+import { StagePane } from '../../player/views/StagePane';
+import { TimelinePane } from '../../player/views/TimelinePane';
+import { LazyExplanationPane } from '../../player/views/why/LazyExplanationPane';
+import { ActivityLayout } from './ActivityLayout';
+
+interface EditorAndClusterLayoutProps extends Pick<ComponentProps<typeof ActivityLayout>, 'className' | 'title'> {
+  readonly page?: 'write' | 'class';
+  /** What to read and to do. */
+  readonly children: ReactNode;
+}
+
+/** A two-pane layout: the editor or task on one side, the cluster that runs it on the other. */
+export function EditorAndClusterLayout({ className, page = 'write', title, children }: EditorAndClusterLayoutProps) {
+  const [cutting, setCutting] = useState(false);
+  const [menu, setMenu] = useState<StageContextMenuState | null>(null);
+  const store = useAppStore();
+  // A panel would stay open over the next editor.
+  useEffect(() => () => store.showPanel(null), [store]);
+  const narrow = usePageLayout().form === 'narrow';
+  // A class makes the servers' decisions itself, so the picture must not show them.
+  const showVerdicts = page !== 'class';
+  return (
+    <ActivityLayout
+      className={`${className} learn--logs write`}
+      page={page}
+      title={title}
+      sandbox
+      question={
+        <section id="question" className="narration write__column" aria-label={title} tabIndex={-1}>
+          {children}
+        </section>
+      }
+      pictures={
+        <>
+          <StagePane
+            cutting={cutting}
+            onCutting={setCutting}
+            onMenu={setMenu}
+            hasTools={false}
+            showVerdicts={showVerdicts}
+          />
+          <LazyExplanationPane brief />
+          <MobileToolbar cutting={cutting} onCutting={setCutting} />
+          <LazyLogPane showVerdicts={showVerdicts} />
+        </>
+      }
+      line={<TimelinePane low={!narrow} hasDiagram={false} />}
+    >
+      <PlayerOverlays menu={menu} onMenu={setMenu} onCutting={setCutting} />
+    </ActivityLayout>
+  );
+}

@@ -1,0 +1,100 @@
+/** Keyboard shortcuts and swipes of a chapter. */
+import { useLayoutEffect } from 'react';
+import type { SideBySideRun } from '../../lessons/chapters';
+
+interface StoryKeys {
+  next(): void;
+  back(): void;
+  first(): void;
+  last(): void;
+}
+
+const NEXT = [' ', 'Enter', 'ArrowRight', 'ArrowDown', 'PageDown'];
+const BACK = ['ArrowLeft', 'ArrowUp', 'PageUp', 'Backspace'];
+
+/** Elements that handle Space and Enter themselves. */
+const HANDLES_ACTIVATION_KEYS =
+  'a[href], button, summary, input, select, textarea, [role="menuitem"], [role="menuitemradio"]';
+/** Elements that handle the arrow keys themselves. */
+const HANDLES_ARROW_KEYS = 'input, select, textarea, [role="menu"], [role="group"][tabindex="0"]';
+
+/** The actions of a chapter. */
+export interface ChapterKeyHandlers extends StoryKeys {
+  /** @param beside the run of another protocol, where several are shown */
+  takeOver(beside?: SideBySideRun): void;
+  /** This is the last chapter. */
+  readonly isLast: boolean;
+}
+
+export function useChapterKeys(keys: StoryKeys): void {
+  useLayoutEffect(() => {
+    const onKeyDown = (event: KeyboardEvent) => {
+      const action = chapterActionForKey(event);
+      if (action === null || document.querySelector('dialog[open]') !== null) return;
+      event.preventDefault();
+      keys[action]();
+    };
+    document.addEventListener('keydown', onKeyDown);
+    return () => document.removeEventListener('keydown', onKeyDown);
+  }, [keys]);
+}
+
+type Press = Pick<
+  KeyboardEvent,
+  'key' | 'target' | 'defaultPrevented' | 'altKey' | 'ctrlKey' | 'metaKey' | 'isComposing' | 'repeat'
+>;
+
+/** The action for a key press, or null if it is not a shortcut. */
+export function chapterActionForKey(press: Press): keyof StoryKeys | null {
+  const { key, target, altKey, ctrlKey, metaKey } = press;
+  if (press.defaultPrevented || altKey || ctrlKey || metaKey || press.isComposing || press.repeat) return null;
+  const isIn = (selector: string) => target instanceof Element && target.closest(selector) !== null;
+  const isPress = key === ' ' || key === 'Enter';
+  if (isPress ? isIn(HANDLES_ACTIVATION_KEYS) : isIn(HANDLES_ARROW_KEYS)) return null;
+  if (NEXT.includes(key)) return 'next';
+  if (BACK.includes(key)) return 'back';
+  if (key === 'Home') return 'first';
+  return key === 'End' ? 'last' : null;
+}
+
+/** The shortest swipe in pixels, and the minimum ratio of horizontal to vertical movement. */
+const SWIPE = 56;
+const SIDEWAYS = 1.6;
+/** Elements that use horizontal swipes themselves. */
+const HANDLES_SWIPES = '.is-scrollable, [role="slider"]';
+
+/**
+ * Goes forward on a swipe to the left, and back on one to the right.
+ *
+ * @returns a function that removes the listeners
+ */
+export function listenToSwipes(element: HTMLElement, { next, back }: Pick<StoryKeys, 'next' | 'back'>): () => void {
+  let start: Touch | null = null;
+  /** The horizontal distance in pixels; 0 if the movement is mostly vertical. */
+  const sideways = ({ changedTouches: [touch] }: TouchEvent): number => {
+    if (start === null || touch === undefined) return 0;
+    const [dx, dy] = [touch.clientX - start.clientX, touch.clientY - start.clientY];
+    return Math.abs(dx) < SIDEWAYS * Math.abs(dy) ? 0 : dx;
+  };
+  const onStart = ({ touches, target }: TouchEvent) => {
+    const isTaken = target instanceof Element && target.closest(HANDLES_SWIPES) !== null;
+    start = touches.length === 1 && !isTaken ? touches[0] : null;
+  };
+  const onMove = (event: TouchEvent) => {
+    // Like `preventTouchScroll`, except where an inner element scrolls sideways.
+    if (event.cancelable && sideways(event) !== 0) event.preventDefault();
+  };
+  const onEnd = (event: TouchEvent) => {
+    const dx = sideways(event);
+    start = null;
+    if (Math.abs(dx) < SWIPE) return;
+    if (dx < 0) next();
+    else back();
+  };
+  const ending = new AbortController();
+  const { signal } = ending;
+  element.addEventListener('touchstart', onStart, { signal, passive: true });
+  element.addEventListener('touchmove', onMove, { signal, passive: false });
+  element.addEventListener('touchend', onEnd, { signal });
+  return () => ending.abort();
+}

@@ -1,0 +1,165 @@
+/** The projector of a class whose groups are the servers of one cluster. */
+import '../../player/chapter/chapter.css';
+import '../../player/challenge/challenges.css';
+import '../../player/level/level.css';
+import '../../player/lecture/class-poll.css';
+import { useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
+import { CLASS_POLL_TEXTS, LEVEL_TEXTS, useTexts } from '../../i18n';
+import { PageHeading } from '../../player/layout/PageHeading';
+import { ClassConnectionWarning } from '../../player/lecture/ClassConnectionWarning';
+import { mirrorToPhones, parseProjectedRunState } from '../../player/lecture/phone-mirroring';
+import { decisionAnswerText, decisionPromptContent } from '../../player/level/decision-texts';
+import { LastLevelDecision } from '../../player/level/LevelDecisionPanel';
+import { replaceAddressUnlessNavigated } from '../../player/route';
+import { type AppStore, useAppStore } from '../../player/store';
+import type { PhoneDisplayState } from '../../player/sync/class-messages';
+import {
+  displayUrl,
+  lecturerPageAddress,
+  saveLecturerKey,
+  sendPhoneDisplayState,
+  useLecturerState,
+} from '../../player/sync/lecturer-client';
+import { Button } from '../../ui';
+import { EditorAndClusterLayout } from '../activity/EditorAndClusterLayout';
+import { BackToListLink } from '../shell/BackToListLink';
+import { type ClassRolePlay, createClassRolePlay } from './class-role-play';
+
+const SERVERS = 5;
+
+export interface ClassRolePlayProjectorProps {
+  readonly className: string;
+  readonly code: string;
+  readonly desk: string;
+}
+
+export function ClassRolePlayProjector({ className, code, desk }: ClassRolePlayProjectorProps) {
+  const store = useAppStore();
+  const words = useTexts(CLASS_POLL_TEXTS);
+  const [council, setCouncil] = useState<ClassRolePlay | null>(null);
+  const found = useLecturerState();
+  const players = useRef<readonly number[]>([]);
+  players.current = (found?.groups ?? []).flatMap((size, i) => (size > 0 ? [i + 1] : []));
+  useEffect(() => {
+    saveLecturerKey(desk);
+    replaceAddressUnlessNavigated(lecturerPageAddress(code, desk, true));
+    document.title = `${words.groups.title} · Raftarium`;
+  }, [code, desk, words]);
+  /** The state of the class when the page opened, to resume after a reload. */
+  const first = useRef<PhoneDisplayState | null>(null);
+  first.current ??= found?.steering ?? null;
+  const hasClass = first.current !== null;
+  useEffect(() => {
+    if (!hasClass) return;
+    let own: ClassRolePlay | null = null;
+    let isOver = false;
+    const begin = async () => {
+      const { groups, look = null } = first.current ?? {};
+      const before = groups === undefined || look === null ? null : await parseProjectedRunState(look);
+      if (isOver) return;
+      store.setAuto(true);
+      own = createClassRolePlay(store, () => players.current, before);
+      setCouncil(own);
+    };
+    begin().catch(() => undefined);
+    return () => {
+      isOver = true;
+      own?.dispose();
+      sendPhoneDisplayState({ question: null, look: null }).catch(() => undefined);
+    };
+  }, [store, hasClass]);
+  return (
+    <EditorAndClusterLayout className={`${className} groups-desk`} page="class" title={words.groups.title}>
+      <p className="challenge__number">
+        <BackToListLink href={lecturerPageAddress(code, desk)}>{words.desk.title}</BackToListLink>
+      </p>
+      {council !== null ? (
+        <Turn council={council} store={store} />
+      ) : hasClass ? null : (
+        <p role="status">{words.desk.connecting}</p>
+      )}
+      <ClassConnectionWarning />
+    </EditorAndClusterLayout>
+  );
+}
+
+interface TurnProps {
+  readonly council: ClassRolePlay;
+  readonly store: AppStore;
+}
+
+/** Who is asked, how many have answered, and what was decided last. */
+function Turn({ council, store }: TurnProps) {
+  const texts = useTexts();
+  const words = useTexts(CLASS_POLL_TEXTS);
+  const levels = useTexts(LEVEL_TEXTS);
+  const desk = useLecturerState();
+  const { isStarted, due, last } = useSyncExternalStore(council.subscribe, council.state);
+  // The time makes the id unique, so that a decision that is asked again gets a new poll.
+  const id = useMemo(
+    () => (due === null ? null : `s${due.by}-${due.decision.toLowerCase()}-${due.at}-${Date.now()}.1`),
+    [due],
+  );
+  const isReachable = desk?.outage === null;
+  useEffect(() => {
+    if (!isReachable) return undefined;
+    const question =
+      due === null || id === null
+        ? null
+        : { id, parts: [due.choices.length], round: 1, isOpen: true, isShown: false, server: due.by };
+    return mirrorToPhones(store, { question, groups: SERVERS });
+  }, [due, id, store, isReachable]);
+  const size = due === null ? 0 : (desk?.groups[due.by - 1] ?? 0);
+  const { answered = 0, tally = [] } = desk?.votes[id ?? '']?.at(-1) ?? {};
+  const counts = tally[0] ?? [];
+  const chosen = counts.indexOf(Math.max(...counts));
+  const isDone = due !== null && answered > 0 && answered >= size;
+  useEffect(() => {
+    if (isDone) council.decide(chosen);
+  }, [isDone, chosen, council]);
+  const right = due === null ? 0 : (due.choices as readonly unknown[]).indexOf(due.own.answer);
+  if (!isStarted) {
+    const sizes = desk?.groups.slice(0, SERVERS) ?? [];
+    return (
+      <>
+        <PageHeading className="challenge__ask">{words.groups.title}</PageHeading>
+        <p>{words.groups.join}</p>
+        {desk === null ? null : <p className="class__address">{displayUrl(desk.address)}</p>}
+        <ul className="flow">
+          {sizes.map((count, i) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: servers keep their places.
+            <li key={i}>{texts.common.labelled(texts.common.server(i + 1), words.groups.size(count))}</li>
+          ))}
+        </ul>
+        <Button variant="primary" onClick={council.start}>
+          {words.groups.start}
+        </Button>
+      </>
+    );
+  }
+  return (
+    <>
+      <PageHeading className="challenge__ask" aria-live="polite">
+        {due === null
+          ? words.groups.playing
+          : texts.common.labelled(texts.common.server(due.by), decisionPromptContent(due, levels, texts).question)}
+      </PageHeading>
+      {due === null ? (
+        <p>{words.groups.playingAbout}</p>
+      ) : (
+        <div className="hall__acts wrap">
+          <output>{words.answered(answered, size)}</output>
+          <Button onClick={() => council.decide(answered > 0 ? chosen : right)}>
+            {answered > 0 ? words.groups.decide : words.groups.skip}
+          </Button>
+        </div>
+      )}
+      {last === null ? null : (
+        <LastLevelDecision
+          {...last}
+          said={words.groups.did(last.due.by, decisionAnswerText(last.due, last.answer, levels))}
+        />
+      )}
+    </>
+  );
+}

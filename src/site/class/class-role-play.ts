@@ -1,0 +1,122 @@
+/** Plays a cluster whose servers are groups of a class: it stops at each decision that is up to a group. */
+import type { ServerId } from '../../engine/cluster-model';
+import { createRaftRun, type Microseconds, type Run, SECOND } from '../../engine/sim';
+import {
+  type JudgedLevelDecision,
+  levelRunWithAnswers,
+  nextPendingLevelDecision,
+  type PendingLevelDecision,
+  withLevelAnswer,
+} from '../../lessons/levels/judge-decisions';
+import type { BeAServerLevel } from '../../lessons/levels/level-types';
+import { randomTimeoutConfig } from '../../lessons/scenarios';
+import type { ProjectedRunState } from '../../player/lecture/phone-mirroring';
+import type { AppStore } from '../../player/store';
+
+/** One server times out well before the others, so the first election is uncontested. */
+export const CLASS_ROLE_PLAY_RUN: Run = createRaftRun(3, randomTimeoutConfig());
+
+const DECIDES: BeAServerLevel['decides'] = [
+  'standForElection',
+  'grantVote',
+  'countVotes',
+  'acceptEntries',
+  'commitEntries',
+];
+
+/** How far to look for the next decision. */
+const AHEAD = 2 * SECOND;
+
+/** The next decision that is up to one of these servers. */
+export const nextDecisionForServers = (
+  run: Run,
+  from: Microseconds,
+  players: readonly ServerId[],
+): PendingLevelDecision | null =>
+  nextPendingLevelDecision({ run, from, until: from + AHEAD, decides: DECIDES }, [], players);
+
+export interface ClassRolePlayState {
+  readonly isStarted: boolean;
+  /** The decision that a group has to make now. */
+  readonly due: PendingLevelDecision | null;
+  readonly last: JudgedLevelDecision | null;
+}
+
+export interface ClassRolePlay {
+  state(): ClassRolePlayState;
+  subscribe(listener: () => void): () => void;
+  start(): void;
+  /** Continues with the option that the group chose, given by its index. */
+  decide(place: number): void;
+  dispose(): void;
+}
+
+/**
+ * @param players the servers that have a group now; Raft decides for the others
+ * @param before where the class has come to; null for a fresh cluster
+ */
+export function createClassRolePlay(
+  store: AppStore,
+  players: () => readonly ServerId[],
+  before: ProjectedRunState | null,
+): ClassRolePlay {
+  const listeners = new Set<() => void>();
+  let state: ClassRolePlayState = { isStarted: (before?.time ?? 0) > 0, due: null, last: null };
+  let planned: {
+    readonly run: unknown;
+    readonly next: PendingLevelDecision | null;
+    readonly until: number;
+    readonly by: string;
+  };
+  const set = (next: ClassRolePlayState) => {
+    state = next;
+    for (const listener of listeners) listener();
+  };
+  const plan = () => {
+    const run = store.getState().session.run as Run;
+    const from = store.time();
+    const by = players();
+    const next = nextDecisionForServers(run, from, by);
+    planned = { run, next, until: next === null ? from + AHEAD : next.at - 1, by: by.join() };
+    if (state.due !== null) set({ ...state, due: null });
+  };
+  const look = () => {
+    const time = store.time();
+    const { run, next, until } = planned;
+    const isElsewhere = state.due === null ? next === null && time > until : time !== until;
+    // The lecturer acted, sought back or continued without an answer, or a group joined or left.
+    if (run !== store.getState().session.run || isElsewhere || planned.by !== players().join()) plan();
+    else if (next !== null && state.due === null && time >= until) {
+      store.pause();
+      store.seek(until);
+      set({ ...state, due: next });
+    }
+  };
+  store.openRun(before?.run ?? CLASS_ROLE_PLAY_RUN, before?.time ?? 0);
+  plan();
+  const endings = [store.subscribeTime(look), store.subscribe(look)];
+  return {
+    state: () => state,
+    subscribe: (listener) => {
+      listeners.add(listener);
+      return () => listeners.delete(listener);
+    },
+    start: () => {
+      set({ ...state, isStarted: true });
+      store.play();
+    },
+    decide: (place) => {
+      const { due } = state;
+      if (due === null) return;
+      const answer = due.choices[place];
+      const run = levelRunWithAnswers({ run: planned.run as Run }, withLevelAnswer([], due, answer));
+      set({ ...state, due: null, last: { due, answer, isRight: answer === due.own.answer } });
+      store.amend(run);
+      store.play();
+    },
+    dispose: () => {
+      for (const end of endings) end();
+      store.pause();
+    },
+  };
+}

@@ -1,0 +1,15 @@
+import { encodeLecture, lectureFromJson } from '../../engine/share/lecture-file';
+import { NO_LECTURE_OVERLAYS } from '../../player/lecture/overlay-state';
+import { saveLectureFromLink } from '../../player/lecture/saved-lectures';
+import { loadLectureFile } from '../../player/sync/lecturer-client';
+
+/** Presents the lecture that `raftarium class` was started with, and adds it to those on this device. */
+export async function presentLectureFile(key: string): Promise<void> {
+  const lecture = lectureFromJson(await loadLectureFile(key));
+  if (!lecture.ok) throw new Error(lecture.fault.code);
+  const steps = encodeLecture(lecture.value);
+  saveLectureFromLink(steps);
+  window.location.replace(`#lecture=named&steps=${steps}`);
+  // It begins with the QR code, so that the class can join.
+  window.history.replaceState({ lecture: { show: { ...NO_LECTURE_OVERLAYS, qr: true } } }, '');
+}

@@ -1,0 +1,39 @@
+/** The home page's cluster: from its first frame on it has a leader and stores three words. */
+import {
+  type Action,
+  type AnyAction,
+  createRaftRun,
+  defaultRunConfig,
+  MILLISECOND,
+  type Microseconds,
+  type Run,
+} from '../../engine/sim';
+
+/** When the reader arrives: S4 leads, and every server has stored the three words. */
+export const HOME_PAGE_RUN_START_TIME: Microseconds = 700 * MILLISECOND;
+
+/** With this seed, a crash in the first minute leads to one candidate at a time. */
+const SEED = 146;
+const TOLD_AT = [300, 360, 420];
+
+/** The action that writes a word. Each has its own key, so that none replaces another. */
+export function storeWordAction(word: string, key: number): Action {
+  return { type: 'clientRequest', client: 1, operation: { type: 'put', key: String(key), value: word }, to: null };
+}
+
+/** The word that an action writes, or null. */
+export function wordWrittenByAction(action: AnyAction): string | null {
+  return action.type === 'clientRequest' && action.operation.type === 'put' ? action.operation.value : null;
+}
+
+export function createHomePageRun(words: readonly string[]): Run {
+  const config = defaultRunConfig();
+  // Clients retry a word until a leader accepts it.
+  const clients = { ...config.clients, timeout: 60 * MILLISECOND, patience: 600_000 * MILLISECOND };
+  const timing = { ...config.timing, electionMax: 600 * MILLISECOND };
+  const run = createRaftRun(SEED, { ...config, clients, timing });
+  return {
+    ...run,
+    actions: words.map((word, i) => ({ at: TOLD_AT[i] * MILLISECOND, action: storeWordAction(word, i + 1) })),
+  };
+}

@@ -1,0 +1,101 @@
+/** Drives the home page's cluster: opens its run, narrates it, and sets the speed. */
+import { type RefObject, useEffect, useMemo, useState } from 'react';
+import type { Run } from '../../engine/sim';
+import { loadedLinkCodec } from '../../player/loading/preload-for-address';
+import { type AppStore, useAppState, useAppStore } from '../../player/store';
+import { createHomeNarrator, type NarratedHomeEvent, type StoredWordEntry, storedWordsOf } from './home-narration';
+import { createHomePageRun, HOME_PAGE_RUN_START_TIME, wordWrittenByAction } from './home-page-run';
+import { createNarrationPacer, narrationIndexAt } from './narration-pacer';
+
+/** The playback speed (virtual per real time) while nothing is narrated. */
+const IDLE_RATE = 1 / 30;
+
+/** An election begins within this time after a crash, in virtual microseconds. */
+const AHEAD = 700_000;
+
+/** The link that each store has opened; null: the reader's own cluster. */
+const opened = new WeakMap<AppStore, string | null>();
+
+/**
+ * Opens the cluster of a link, or a new one that stores these words. An open run stays as it is.
+ *
+ * @param sent the run as links have it, or null
+ * @returns false if the link is damaged
+ */
+export function openHomePageRun(store: AppStore, words: readonly string[], sent: string | null): boolean {
+  if (opened.has(store) && (sent === null || sent === opened.get(store))) return true;
+  const read = sent === null ? null : loadedLinkCodec()?.decodeRun(sent);
+  opened.set(store, sent);
+  store.openRun(read?.ok ? read.value : createHomePageRun(words), HOME_PAGE_RUN_START_TIME);
+  if (!store.isMotionReduced()) store.play();
+  return read === null || read?.ok === true;
+}
+
+/** Gives an untouched cluster the words of another language. */
+export function translateHomePageRun(store: AppStore, words: readonly string[]): void {
+  const { run } = store.getState().session;
+  const known = run.actions.map(({ action }) => wordWrittenByAction(action));
+  if (opened.get(store) !== null || known.length !== words.length || known.join() === words.join()) return;
+  const { playing } = store.getState().playback;
+  store.openRun(createHomePageRun(words), store.time());
+  if (playing) store.play();
+}
+
+export interface HomeNarrationState {
+  /** Undefined until something happens, if a link's run begins without a leader. */
+  readonly told: NarratedHomeEvent | undefined;
+  /** What each server has stored; index 0 is S1. */
+  readonly words: readonly (readonly StoredWordEntry[])[];
+}
+
+/**
+ * The narration at the play head, and what the servers have stored.
+ *
+ * @param stays whether to play on until stopped, also with reduced motion, which otherwise stops after the last sentence
+ */
+export function useHomeNarration(stays: RefObject<boolean>): HomeNarrationState {
+  const store = useAppStore();
+  const run = useAppState((state) => state.session.run as Run);
+  const teller = useMemo(() => createHomeNarrator(run, HOME_PAGE_RUN_START_TIME), [run]);
+  const look = () => {
+    const time = store.time();
+    const all = teller.until(time + 1);
+    const servers = store.frame().servers;
+    return {
+      told: all.at(Math.max(0, narrationIndexAt(all, time))),
+      words: servers.map(({ log }) => storedWordsOf(log, teller.keptAt(time))),
+    };
+  };
+  const [shown, setShown] = useState(() => ({ teller, ...look() }));
+  const current = shown.teller === teller ? shown : { teller, ...look() };
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `look` reads the same store and teller.
+  useEffect(() => {
+    let last = '';
+    const update = () => {
+      const next = look();
+      const key = JSON.stringify([next.told?.at, next.words]);
+      if (key !== last) setShown({ teller, ...next });
+      last = key;
+    };
+    update();
+    return store.subscribeTime(update);
+  }, [store, teller]);
+  useEffect(() => {
+    const tempo = createNarrationPacer({
+      time: store.time,
+      scenes: () => {
+        const now = store.time();
+        const act = run.actions.find(({ at }) => at > now)?.at ?? 0;
+        return teller.until(Math.max(now + AHEAD, act));
+      },
+      usual: IDLE_RATE,
+      isStill: store.isMotionReduced,
+      onEnd: () => {
+        if (store.isMotionReduced() && !stays.current) queueMicrotask(store.pause);
+      },
+    });
+    store.setTempo(tempo);
+    return () => store.setTempo(null);
+  }, [store, run, teller, stays]);
+  return current;
+}

@@ -1,0 +1,27 @@
+/** The trials of a series: which are worth opening, and their runs. */
+import { type Experiment, runOfTrial, type SeriesResult, type TrialOutcome } from '../../lab';
+import { runAddress } from '../../player/challenge/run-address';
+
+/** Opens the run of a trial in the sandbox, at its most interesting instant. */
+export function openTrialInSandbox(experiment: Experiment, { line }: SeriesResult, { trial, at }: TrialOutcome): void {
+  window.location.hash = runAddress({ run: runOfTrial(experiment, line, trial), time: at });
+}
+
+/** The median trial; null if none has finished. */
+export const medianTrialOutcome = ({ outcomes, summary }: SeriesResult): TrialOutcome | null =>
+  outcomes.find(({ value }) => value === summary.median) ?? outcomes[0] ?? null;
+
+/** The trial that took longest, or never finished. */
+export function worstTrialOutcome({ outcomes }: SeriesResult): TrialOutcome | null {
+  const lasted = ({ value }: TrialOutcome) => value ?? Number.POSITIVE_INFINITY;
+  return outcomes.reduce<TrialOutcome | null>(
+    (worst, one) => (worst && lasted(worst) >= lasted(one) ? worst : one),
+    null,
+  );
+}
+
+/** The trials that finished, fastest first. */
+export const finishedTrials = ({ outcomes }: SeriesResult): readonly (TrialOutcome & { readonly value: number })[] =>
+  outcomes
+    .filter((outcome): outcome is TrialOutcome & { readonly value: number } => outcome.value !== null)
+    .sort((a, b) => a.value - b.value || a.trial - b.trial);

@@ -1,0 +1,34 @@
+import { useLocalizedResource } from '../../i18n';
+import '../../player/chapter/chapter.css';
+import './questions.css';
+import { useEffect } from 'react';
+import { PageLoadingFallback } from '../../player/loading/lazy-component';
+import { PageShell } from '../shell/PageShell';
+import { FaqAnswerPage } from './FaqAnswerPage';
+import { FaqList } from './FaqList';
+import { FAQ_PAGE_CACHE, faqPageKey, type LoadedFaq } from './load-faq-content';
+
+/** A question with its answer and the run that shows it, or the list of all. */
+export function FaqPage({ id }: { readonly id: string | null }) {
+  const known = faqPageKey(id);
+  const { here: book, failed, retry } = useLocalizedResource(FAQ_PAGE_CACHE, known);
+  useTitle(book);
+  return (
+    <PageShell className="questions" page="questions">
+      {book === undefined ? (
+        <PageLoadingFallback {...{ failed, retry }} />
+      ) : book.current === null ? (
+        <FaqList contents={book.contents} words={book.words} fault={id !== null} />
+      ) : (
+        <FaqAnswerPage key={known} contents={book.contents} {...book.current.answered} found={book.current.shown} />
+      )}
+    </PageShell>
+  );
+}
+
+function useTitle(book: LoadedFaq | undefined): void {
+  useEffect(() => {
+    if (book !== undefined)
+      document.title = book.contents.pageTitle(book.current?.answered.words.ask ?? book.contents.title);
+  }, [book]);
+}

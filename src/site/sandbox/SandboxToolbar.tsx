@@ -1,0 +1,36 @@
+/** Below the header of the sandbox: the protocols, one's own logs, and what belongs to this run. */
+import './sandbox-bar.css';
+import type { MouseEvent, ReactNode } from 'react';
+import { useTexts } from '../../i18n';
+import { protocolAddress } from '../../player/route';
+import { useAppState } from '../../player/store';
+import { useUiCommand } from '../../player/store/commands/command-hooks';
+
+/** The link would replace the reader's run with a new one. */
+const stay = (event: MouseEvent) => event.preventDefault();
+
+export function SandboxToolbar({ children }: { readonly children: ReactNode }) {
+  const texts = useTexts().app;
+  const shown = useAppState(({ session }) => session.trace.kit.id);
+  const open = useUiCommand('open');
+  return (
+    <section className="sandbox-bar" aria-label={texts.regions.run}>
+      <nav aria-label={texts.header.protocol}>
+        {Object.entries(texts.header.protocols).map(([id, name]) => (
+          <a
+            key={id}
+            href={protocolAddress(id)}
+            aria-current={id === shown ? 'true' : undefined}
+            onClick={id === shown ? stay : undefined}
+          >
+            {name}
+          </a>
+        ))}
+        <button type="button" aria-haspopup="dialog" onClick={open.run}>
+          {texts.header.ownLogs}
+        </button>
+      </nav>
+      {children}
+    </section>
+  );
+}

@@ -1,0 +1,37 @@
+import { useState } from 'react';
+import citation from '../../../CITATION.cff?raw';
+import type { TeachPageTexts } from '../../i18n';
+import { downloadBlob } from '../../player/files/download';
+import { Button, Icon } from '../../ui';
+
+interface CiteProps {
+  readonly texts: TeachPageTexts;
+  /** This page's URL, without `#`. */
+  readonly address: string;
+}
+
+/** A line to copy, and the file that reference managers read. */
+export function CiteThisProject({ texts, address }: CiteProps) {
+  const [isCopied, setCopied] = useState(false);
+  const line = texts.citation(2026, address);
+  const copy = () => {
+    navigator.clipboard?.writeText(line).then(
+      () => setCopied(true),
+      () => setCopied(false),
+    );
+  };
+  return (
+    <section>
+      <h2>{texts.cite}</h2>
+      <p className="teach__citation">{line}</p>
+      <div className="wrap">
+        <Button icon={<Icon name={isCopied ? 'check' : 'copy'} />} onClick={copy}>
+          {isCopied ? texts.copied : texts.copyLine}
+        </Button>
+        <Button icon={<Icon name="save" />} onClick={() => downloadBlob(new Blob([citation]), 'CITATION.cff')}>
+          CITATION.cff
+        </Button>
+      </div>
+    </section>
+  );
+}

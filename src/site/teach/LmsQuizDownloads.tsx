@@ -1,0 +1,89 @@
+/** Exports a worksheet's questions for learning management systems. */
+import { useRef, useState } from 'react';
+import { CHALLENGE_LIST_TEXTS, useTexts, type WorksheetTexts } from '../../i18n';
+import { downloadBlobWithSafeName } from '../../player/files/download';
+import { challengeCueTexts } from '../../player/lecture/plan/challenge-cue-texts';
+import { pngOfElement } from '../../player/lecture/slides/element-to-png';
+import { OnRendered } from '../../player/lecture/slides/SlidePicture';
+import { Button, Icon } from '../../ui';
+import { canvasQtiZip, type LmsQuizItem, moodleQuizXml } from './lms-quiz-export';
+import { WorksheetPictures } from './WorksheetPictures';
+import type { WorksheetQuestion } from './worksheet-questions';
+
+export interface LmsQuizDownloadsProps {
+  readonly texts: WorksheetTexts;
+  readonly questions: readonly WorksheetQuestion[];
+}
+
+/** Pixels of a picture for each pixel of the layout. */
+const SCALE = 2;
+
+interface Shot {
+  readonly question: WorksheetQuestion;
+  readonly done: () => void;
+}
+
+export function LmsQuizDownloads({ texts, questions }: LmsQuizDownloadsProps) {
+  const all = useTexts();
+  const contents = useTexts(CHALLENGE_LIST_TEXTS);
+  const studio = useRef<HTMLDivElement>(null);
+  const [shot, setShot] = useState<Shot | null>(null);
+  const [said, say] = useState('');
+  const itemOf = async (question: WorksheetQuestion): Promise<LmsQuizItem> => {
+    const { challenge, words, posed } = question;
+    await new Promise<void>((done) => setShot({ question, done }));
+    const box = studio.current;
+    const picture = box === null || box.offsetHeight === 0 ? null : await pngOfElement(box, SCALE);
+    const { question: asked, answer, parts } = challengeCueTexts(posed.a.situation, words, contents, all);
+    return {
+      title: contents.titles[challenge.id as keyof typeof contents.titles],
+      question: asked.caption,
+      picture,
+      parts: parts.map((part, i) => ({ ...part, isOne: posed.a.situation.parts[i].form === 'one' })),
+      why: answer.caption,
+    };
+  };
+  const make = async (platform: 'moodle' | 'canvas') => {
+    say(texts.files.making);
+    try {
+      const items: LmsQuizItem[] = [];
+      for (const question of questions) items.push(await itemOf(question));
+      const blob =
+        platform === 'moodle'
+          ? new Blob([moodleQuizXml(items, texts.files.none)], { type: 'application/xml' })
+          : new Blob([canvasQtiZip(texts.heading, items, texts.files.none) as BlobPart], { type: 'application/zip' });
+      downloadBlobWithSafeName(blob, texts.heading, platform === 'moodle' ? 'moodle.xml' : 'canvas.zip');
+      say(texts.files[platform]);
+    } catch {
+      say(texts.files.failed);
+    }
+    setShot(null);
+  };
+  return (
+    <>
+      <div className="wrap">
+        <Button icon={<Icon name="save" />} disabled={shot !== null} onClick={() => void make('moodle')}>
+          {texts.files.forMoodle}
+        </Button>
+        <Button icon={<Icon name="save" />} disabled={shot !== null} onClick={() => void make('canvas')}>
+          {texts.files.forCanvas}
+        </Button>
+      </div>
+      <p role="status">{said}</p>
+      {shot === null ? null : (
+        <div ref={studio} className="sheets__studio" aria-hidden="true" inert>
+          <WorksheetPictures
+            key={shot.question.challenge.id}
+            situation={shot.question.posed.a.situation}
+            logs={shot.question.challenge.logs}
+            clients={shot.question.challenge.client ? texts.clients : null}
+            name=""
+          >
+            {null}
+          </WorksheetPictures>
+          <OnRendered key={`${shot.question.challenge.id} drawn`} onDrawn={shot.done} />
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,112 @@
+/** What an exercise shows of the instant at which it is asked. */
+import { type ReactNode, useMemo } from 'react';
+import { protocolIdOf } from '../../engine/protocols/kit-registry';
+import { runOfRaftGroup } from '../../engine/sim';
+import { frameAt } from '../../engine/trace/frame-at';
+import type { Frame } from '../../engine/trace/frame-types';
+import { createTrace } from '../../engine/trace/trace-operations';
+import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
+import type { ChallengeInstance } from '../../lessons/challenges';
+import { LogTable } from '../../picture/logs/LogTable';
+import { Stage } from '../../picture/stage/Stage';
+import { staticFrameSource } from '../../picture/stage/stage-types';
+import { ServerNoteList, serverNotesAt, shortServerNotes } from '../../player/challenge/stage-overlay';
+import { MAX_LABELLED_SERVERS } from '../../player/lecture/PrintedCuePicture';
+import { ProtocolTextsProvider } from '../../player/texts/ProtocolTextsProvider';
+import { latestOperations } from '../../player/views/client/latest-operations';
+import { OperationList } from '../../player/views/client/RecentOperations';
+import { minReadableLogHeight } from '../../player/views/log-pane-height';
+
+const STAGE = { width: 352, height: 256 };
+/** The width of the paper between its margins. */
+const WIDTH = 696;
+/** So many of the clients' latest operations are shown. */
+const OPERATIONS = 2;
+
+interface RowProps {
+  readonly stage: ReactNode;
+  /** Beside the cluster. */
+  readonly children: ReactNode;
+}
+
+function Row({ stage, children }: RowProps) {
+  return (
+    <div className="exercise__row">
+      <div className="exercise__stage" style={STAGE} aria-hidden="true" inert>
+        {stage}
+      </div>
+      <div className="exercise__parts">{children}</div>
+    </div>
+  );
+}
+
+interface PicturesProps {
+  readonly situation: ChallengeInstance;
+  readonly logs: boolean;
+  /** The title of the clients, or null to leave them out. */
+  readonly clients: string | null;
+  /** The exercise's name, for its tables. */
+  readonly name: string;
+  /** Beside the cluster. */
+  readonly children: ReactNode;
+}
+
+/** The cluster, the logs and the clients, as far as there is something to see. */
+export const WorksheetPictures = (props: PicturesProps) => (
+  <ProtocolTextsProvider protocol={protocolIdOf(props.situation.run)}>
+    <Drawn {...props} />
+  </ProtocolTextsProvider>
+);
+
+function Drawn({ situation, logs, clients, name, children }: PicturesProps) {
+  const { stage } = useTexts();
+  const contents = useTexts(CHALLENGE_LIST_TEXTS);
+  const { frame, groups } = useMemo(() => stillOf(situation), [situation]);
+  if (frame.time === 0) return <div className="exercise__parts">{children}</div>;
+  const notes = shortServerNotes(situation) ?? serverNotesAt(situation.notes, frame, contents);
+  const operations = clients === null ? [] : latestOperations(frame, OPERATIONS);
+  const cluster = (
+    <Stage
+      source={staticFrameSource(frame)}
+      texts={stage}
+      size={STAGE}
+      notes={notes}
+      groups={groups}
+      showSides={false}
+      paused
+      brief
+      reducedMotion
+    />
+  );
+  return (
+    <>
+      <Row stage={cluster}>
+        {notes !== undefined && frame.servers.length > MAX_LABELLED_SERVERS ? <ServerNoteList notes={notes} /> : null}
+        {children}
+      </Row>
+      {logs ? (
+        <LogTable
+          frame={frame}
+          of={name}
+          selected={situation.select ?? null}
+          width={WIDTH}
+          height={minReadableLogHeight(frame.servers.length)}
+        />
+      ) : null}
+      {operations.length === 0 ? null : (
+        <div className="exercise__clients">
+          <strong>{clients}</strong>
+          <OperationList rows={operations} count={operations.length} />
+        </div>
+      )}
+    </>
+  );
+}
+
+function stillOf({ run, moment }: ChallengeInstance) {
+  const frames: readonly Frame[] = Array.from({ length: run.config.groups ?? 1 }, (_, i) =>
+    frameAt(createTrace(runOfRaftGroup(run, i + 1)), moment),
+  );
+  const groups = frames.length === 1 ? null : { shown: 1, states: frames.map(({ servers }) => ({ members: servers })) };
+  return { frame: frames[0], groups };
+}

@@ -1,0 +1,51 @@
+/** What one can do with a lecture beside editing it: copy its link, save it, download it. */
+import { useState } from 'react';
+import { encodeLecture, type Lecture, lectureToJson, withoutSpeakerNotes } from '../../engine/share/lecture-file';
+import { RUN_LIMITS } from '../../engine/share/run-limits';
+import { LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
+import { downloadBlobWithSafeName } from '../../player/files/download';
+import { getSavedLectureStore } from '../../player/lecture/saved-lectures';
+
+/** The lecture view of a lecture, from `#` on. */
+export const lectureAddress = (lecture: Lecture, step = 0): string =>
+  `#lecture=named&steps=${encodeLecture(lecture)}${step === 0 ? '' : `&cue=${step + 1}`}`;
+
+export interface LectureFileActions {
+  /** The status message of the latest action; empty: none. */
+  readonly said: string;
+  say(text: string): void;
+  copyLink(lecture: Lecture, withNotes: boolean): void;
+  save(lecture: Lecture): void;
+  /** Returns the id of the copy. */
+  duplicate(lecture: Lecture): string;
+}
+
+export function useLectureFileActions(): LectureFileActions {
+  const texts = useTexts(LECTURE_EDITOR_TEXTS);
+  const [said, say] = useState('');
+  return {
+    said,
+    say,
+    copyLink: (lecture, withNotes) => {
+      const link = lectureAddress(withNotes ? lecture : withoutSpeakerNotes(lecture));
+      if (link.length > RUN_LIMITS.link) {
+        say(texts.tooLong);
+        return;
+      }
+      const done = withNotes ? texts.copiedWithNotes : texts.copied;
+      const copying = navigator.clipboard?.writeText(`${window.location.href.split('#')[0]}${link}`);
+      if (copying === undefined) say(texts.notCopied);
+      copying?.then(
+        () => say(done),
+        () => say(texts.notCopied),
+      );
+    },
+    save: (lecture) =>
+      downloadBlobWithSafeName(
+        new Blob([lectureToJson(lecture)], { type: 'application/json' }),
+        lecture.name,
+        'lecture.json',
+      ),
+    duplicate: ({ name, steps }) => getSavedLectureStore().add({ name: texts.copyOf(name), steps }),
+  };
+}

@@ -1,0 +1,56 @@
+/** A class's server on a free port, and clients for it. Everything ends with the test. */
+import { once } from 'node:events';
+import { createServer, type RequestListener } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { expect, onTestFinished } from 'vitest';
+import type { ClassEventLog } from '../class-server/event-log';
+import { createClassRequestHandler } from '../class-server/request-handler';
+import { readServerSentEvents } from '../player/sync/server-sent-events';
+
+export const SAMPLE_POLL_QUESTION = { id: 'healing.2', parts: [3], round: 1, isOpen: true, isShown: false };
+
+export const testPhoneName = (name: string): string => `${name}-0123456789abcdef`;
+
+/** Returns the server's origin. */
+export async function startTestServer(listener: RequestListener): Promise<string> {
+  const server = createServer(listener).listen(0, '127.0.0.1');
+  onTestFinished(() => {
+    server.closeAllConnections();
+    server.close();
+  });
+  await once(server, 'listening');
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+}
+
+/** Requests that the room leaves to the page get 418. */
+export function startTestClassRoom(log: ClassEventLog): Promise<string> {
+  const { handler, setAddress } = createClassRequestHandler(log);
+  setAddress(`https://class.test/${log.code}`);
+  onTestFinished(log.close);
+  return startTestServer((request, response) => {
+    if (!handler(new URL(request.url ?? '', 'http://room').pathname, request, response)) response.writeHead(418).end();
+  });
+}
+
+/** Returns a function that waits for the next message that fits, and skips those before it. */
+export async function listenToEventStream<Message>(address: string) {
+  const response = await fetch(address);
+  expect(response.status).toBe(200);
+  const queue: Message[] = [];
+  let wake = () => {};
+  readServerSentEvents<Message>(response, (message) => {
+    queue.push(message);
+    wake();
+  }).catch(() => undefined);
+  return async (fits: (message: Message) => boolean = () => true): Promise<Message> => {
+    for (;;) {
+      const message = queue.shift();
+      if (message === undefined) await new Promise<void>((resolve) => (wake = resolve));
+      else if (fits(message)) return message;
+    }
+  };
+}
+
+/** Returns the status. */
+export const postJson = async (address: string, value: unknown, headers = {}): Promise<number> =>
+  (await fetch(address, { method: 'POST', body: JSON.stringify(value), headers })).status;

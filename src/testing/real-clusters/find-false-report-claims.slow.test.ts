@@ -1,0 +1,149 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { buildLogReport, LogFileReader, type LogReport } from '../../diagnose/logs';
+import { randomSample } from '../seeded-sample';
+import { findFalseReportClaims } from './find-false-report-claims';
+import type { RealClusterGroundTruth } from './ground-truth';
+
+const FOLDER = process.env.RAFTARIUM_CLUSTER_LOGS ?? 'src/testing/real-clusters/recorded';
+
+type Log = { readonly name: string; readonly lines: readonly string[] };
+
+function load(scenario: string): { truth: RealClusterGroundTruth; logs: Log[] } {
+  const read = (name: string) => readFileSync(join(FOLDER, scenario, name));
+  const logs = readdirSync(join(FOLDER, scenario))
+    .filter((name) => name.endsWith('.gz'))
+    .map((name) => ({ name: name.replace('.gz', ''), lines: gunzipSync(read(name)).toString().split('\n') }));
+  const truth: RealClusterGroundTruth = JSON.parse(read('truth.json').toString());
+  const brief = logs.flatMap(victoriesIn).filter(({ term }) => !truth.leaderships.some((one) => one.term === term));
+  return { truth: { ...truth, leaderships: [...truth.leaderships, ...brief].sort((a, b) => a.term - b.term) }, logs };
+}
+
+/** A leadership may be over before anybody asks. Then its leader's own word counts. */
+function victoriesIn({ name, lines }: Log): RealClusterGroundTruth['leaderships'] {
+  return lines.flatMap((line) => {
+    const [, date, time, term] = /(\d{4}.\d\d.\d\d).([\d:.]+).* became leader at term (\d+)/.exec(line) ?? [];
+    if (term === undefined) return [];
+    const at = Date.parse(`${date.replaceAll('/', '-')}T${time}Z`);
+    return [{ member: name.replace('.log', ''), term: Number(term), from: at, to: at }];
+  });
+}
+
+function reportOn(logs: readonly Log[]): LogReport {
+  const reader = new LogFileReader();
+  for (const { name, lines } of logs) {
+    reader.open(name);
+    reader.feed(lines.join('\n'));
+    reader.close();
+  }
+  return buildLogReport(reader);
+}
+
+/** What all logs together must show: how the first leadership ended, and findings. */
+const SHOWN: Readonly<Record<string, readonly [end: string, ...findings: string[]]>> = {
+  kill: ['outvoted'],
+  terminate: ['stopped'],
+  pause: ['outvoted'],
+  transfer: ['handedOver'],
+  'failed-transfer': ['outvoted', 'transfer'],
+  'lost-majority': ['lostQuorum', 'leaderless', 'searched'],
+  'restart-all': ['restarted'],
+  'removed-leader': ['removed'],
+  'removed-follower': ['open'],
+  learner: ['lostQuorum', 'searched'],
+  wiped: ['open', 'lostData'],
+  // With hashicorp/raft, a leader that wakes up first misses its majority.
+  'consul/pause': ['lostQuorum'],
+  'nomad/pause': ['lostQuorum'],
+  // At level info, Nomad logs no transfer that fails.
+  'nomad/failed-transfer-text': ['outvoted'],
+};
+
+const SCENARIOS = readdirSync(FOLDER).flatMap((program) =>
+  readdirSync(join(FOLDER, program)).map((one) => `${program}/${one}`),
+);
+
+describe.each(SCENARIOS)('%s', (scenario) => {
+  const { truth, logs } = load(scenario);
+
+  test('all logs together tell what happened', () => {
+    const report = reportOn(logs);
+    const [end, ...findings] =
+      SHOWN[scenario] ?? SHOWN[scenario.replace(/-\w+$/, '')] ?? SHOWN[scenario.replace(/^\w+\/|-\w+$/g, '')];
+    const { leaderships } = report.groups[0];
+    expect(findFalseReportClaims(report, truth)).toEqual([]);
+    expect(leaderships.map(({ server, term }) => [server, term])).toEqual(
+      truth.leaderships.map(({ member, term }) => [member, term]),
+    );
+    expect(leaderships[0].end).toBe(end);
+    expect(report.findings.map(({ type }) => type)).toEqual(expect.arrayContaining(findings));
+  });
+
+  test('no log alone says anything false, wherever it begins or ends', () => {
+    for (const { name, lines } of logs) {
+      const cuts = [...lines.keys()].filter(
+        (i) => i === 0 || /raft(?:\d|\/raft|\/node)|raft: (?!failed to [ah])|entering/.test(lines[i]),
+      );
+      for (const cut of randomSample(cuts)) {
+        expect(
+          findFalseReportClaims(reportOn([{ name, lines: lines.slice(cut) }]), truth),
+          `${name} from ${cut}`,
+        ).toEqual([]);
+        expect(
+          findFalseReportClaims(reportOn([{ name, lines: lines.slice(0, cut) }]), truth),
+          `${name} to ${cut}`,
+        ).toEqual([]);
+      }
+    }
+  });
+
+  test('logs with their newest line first tell the same', () => {
+    const endsOf = ({ groups }: LogReport) => groups[0].leaderships.map(({ term, end }) => [term, end]);
+    const reversed = reportOn(logs.map(({ name, lines }) => ({ name, lines: lines.toReversed() })));
+    expect(findFalseReportClaims(reversed, truth)).toEqual([]);
+    expect(endsOf(reversed)).toEqual(endsOf(reportOn(logs)));
+  });
+
+  test('warnings alone say nothing false', () => {
+    const isWarning = (line: string) => /warn|error| [WE] \|/i.test(line);
+    const warnings = logs.map(({ name, lines }) => ({ name, lines: lines.filter(isWarning) }));
+    expect(findFalseReportClaims(reportOn(warnings), truth)).toEqual([]);
+  });
+
+  test('no excerpts say anything false', () => {
+    const excerpts = logs.map(({ lines }) => fc.tuple(fc.nat(lines.length), fc.nat(lines.length)));
+    fc.assert(
+      fc.property(fc.tuple(...excerpts), (ranges) => {
+        const cut = logs.map(({ name, lines }, i) => ({
+          name,
+          lines: lines.slice(...ranges[i].toSorted((a, b) => a - b)),
+        }));
+        expect(findFalseReportClaims(reportOn(cut), truth)).toEqual([]);
+      }),
+      { numRuns: 40 },
+    );
+  });
+});
+
+test.each<readonly [string, string, (truth: RealClusterGroundTruth) => Partial<RealClusterGroundTruth>, RegExp]>([
+  ['another leader', 'etcd/kill-json', () => ({ leaderships: [] }), /did not lead/],
+  ['no transfer', 'etcd/transfer-json', () => ({ operations: [] }), /did not end as handedOver/],
+  [
+    'a shorter leadership',
+    'etcd/terminate-json',
+    ({ leaderships }) => ({ leaderships: leaderships.map((one) => ({ ...one, to: one.from })) }),
+    /did not last/,
+  ],
+  [
+    'members that ran',
+    'etcd/lost-majority-json',
+    ({ operations }) => ({ operations: operations.filter(({ type }) => type === 'start') }),
+    /false: .*searched/,
+  ],
+])('a report disagrees with %s', (_, scenario, change, fault) => {
+  const { truth, logs } = load(scenario);
+  expect(findFalseReportClaims(reportOn(logs), { ...truth, ...change(truth) }).join('\n')).toMatch(fault);
+});

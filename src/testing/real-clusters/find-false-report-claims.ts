@@ -1,0 +1,165 @@
+/** Compares a report with the ground truth. A report may leave things out, but must claim nothing false. */
+import type { LogReport, RaftGroupReport, ReportFinding } from '../../diagnose/logs';
+import type { RealClusterGroundTruth, RealClusterOperation } from './ground-truth';
+
+type Leadership = RaftGroupReport['leaderships'][number];
+
+/** Members are polled ten times a second, and some log lines have only whole seconds. */
+const TOLERANCE_MS = 1400;
+const LEARNER = 'm4';
+
+/** One sentence for each claim that is false. */
+export function findFalseReportClaims(
+  { groups, findings, silent, files }: LogReport,
+  truth: RealClusterGroundTruth,
+): string[] {
+  const past = new Past(truth);
+  const leaderships = groups.flatMap((group) => group.leaderships);
+  const servers = groups.flatMap((group) => group.servers.map((server) => past.member(server)));
+  const told = leaderships.flatMap(({ server, term }) => (term === null ? [] : `${past.member(server)} ${term}`));
+  return [
+    ...servers.filter((member) => !(member in truth.ids)).map((member) => `there is no ${member}`),
+    ...servers.filter((one, i) => servers.indexOf(one) !== i).map((one) => `${one} is named twice`),
+    ...silent
+      .filter((server) => files.some(({ name, raftLines }) => raftLines > 0 && name === `${past.member(server)}.log`))
+      .map((server) => `there is a log from ${server}`),
+    ...(groups.length > 1 ? ['there is only one cluster'] : []),
+    ...told.filter((one, i) => told.indexOf(one) !== i).map((one) => `told twice: ${one}`),
+    ...(groups.some(({ runs }) => runs > 1) ? ['the cluster was not created again'] : []),
+    ...leaderships.flatMap((one) =>
+      faultsOfLeadership(one, past).map((fault) => `${past.member(one.server)} in term ${one.term}: ${fault}`),
+    ),
+    ...findings
+      .filter((one) => !isTrue(one, past))
+      .map((one) => `false: ${JSON.stringify({ ...one, proof: undefined })}`),
+  ];
+}
+
+class Past {
+  readonly truth: RealClusterGroundTruth;
+
+  constructor(truth: RealClusterGroundTruth) {
+    this.truth = truth;
+  }
+
+  /** Reports call a member by its name, its id, its address, or its file. */
+  member(server: string | null): string {
+    const { ids, addresses = {} } = this.truth;
+    return [...Object.entries(ids), ...Object.entries(addresses)].find(([, id]) => id === server)?.[0] ?? server ?? '';
+  }
+
+  did(type: RealClusterOperation, member: string, from = 0, to = Number.POSITIVE_INFINITY): boolean {
+    return this.truth.operations.some(
+      (one) => one.type === type && one.member === member && one.at >= from && one.at <= to,
+    );
+  }
+
+  /** Whether a member did not run at some time in an interval. */
+  wasAway(member: string, from: number, to: number): boolean {
+    const own = this.truth.operations.filter((one) => one.member === member && one.type !== 'transferTo');
+    const relevant = [own.findLast(({ at }) => at <= from), ...own.filter(({ at }) => at > from && at <= to)];
+    return relevant.some((one) => one === undefined || (one.type !== 'start' && one.type !== 'resume'));
+  }
+
+  /** A paused leader leads until its pause, or until it is replaced: both views are right. */
+  get leaderships() {
+    return this.truth.leaderships.map((one, i, all) => {
+      const pause = this.truth.operations.find(
+        ({ type, member, at }) => type === 'pause' && member === one.member && at > one.from,
+      );
+      const next = all[i + 1];
+      const earliest = Math.min(one.to, pause?.at ?? one.to);
+      const isPaused = pause !== undefined && pause.at < one.to + TOLERANCE_MS;
+      return { ...one, next, earliest, latest: isPaused ? Math.max(one.to, next?.from ?? pause.at) : one.to };
+    });
+  }
+}
+
+function faultsOfLeadership(told: Leadership, past: Past): string[] {
+  const { term, at, lasted, end } = told;
+  const [member, next] = [past.member(told.server), past.member(told.next)];
+  const candidates = past.leaderships.filter((one) => one.member === member && (term === null || one.term === term));
+  if (candidates.length === 0) return ['it did not lead'];
+  const faults = candidates.map((real) => {
+    const around = [real.earliest - TOLERANCE_MS, real.latest + TOLERANCE_MS] as const;
+    const isOver =
+      real.next !== undefined || real.to < Math.max(...past.truth.operations.map((one) => one.at)) - TOLERANCE_MS;
+    const others = Object.keys(past.truth.ids).filter((one) => one !== member && one !== LEARNER);
+    const isEnd: Record<Leadership['end'], boolean> = {
+      open: true,
+      unsure: true,
+      challenged: isOver || past.did('remove', next),
+      anew: false,
+      resigned: false,
+      stopped: past.did('terminate', member, ...around),
+      restarted: past.did('start', member, real.from),
+      removed: past.did('remove', member, ...around),
+      lostQuorum: past.wasAway(member, ...around) || others.every((one) => past.wasAway(one, ...around)),
+      handedOver:
+        real.next?.member === next && (past.did('transferTo', next, ...around) || past.did('terminate', member)),
+      madeWay: past.did('transferTo', next, ...around) || past.did('terminate', member),
+      outvoted: isOver,
+      newerTerm: isOver,
+      unknown: isOver,
+    };
+    const [least, most] = around.map((time) => time - real.from);
+    const isTooShort = lasted !== null && lasted.bound !== 'atLeast' && lasted.ms < least;
+    const isTooLong = lasted !== null && lasted.bound !== 'atMost' && lasted.ms > most;
+    return [
+      ...(isEnd[end] ? [] : [`it did not end as ${end}`]),
+      ...(end !== 'open' && (isTooShort || isTooLong) ? [`it did not last ${lasted.bound} ${lasted.ms} ms`] : []),
+      ...(told.isElectionKnown && Math.abs((at ?? 0) - real.from) > 2 * TOLERANCE_MS
+        ? ['it began at another time']
+        : []),
+      ...(told.isRestartedLater && !past.did('start', member, real.from) ? ['it was not started again'] : []),
+    ];
+  });
+  return faults.sort((a, b) => a.length - b.length)[0];
+}
+
+function isTrue(finding: ReportFinding, past: Past): boolean {
+  const from = finding.at ?? 0;
+  const isLed = (since: number, until: number) =>
+    past.leaderships.some((one) => Math.min(one.earliest, until) - Math.max(one.from, since) > TOLERANCE_MS);
+  switch (finding.type) {
+    case 'leaderless':
+      return !isLed(from, from + finding.lasted.ms);
+    case 'searched': {
+      const { server, lasted, silent, returned, unreachable, refusals, voters, isRemoved } = finding;
+      const until = from + (lasted ?? 0);
+      const isAway = (one: string) => past.wasAway(past.member(one), from - TOLERANCE_MS, until + TOLERANCE_MS);
+      return (
+        (until - from < 2 * TOLERANCE_MS ||
+          past.did('remove', past.member(server)) ||
+          !past.wasAway(past.member(server), from + TOLERANCE_MS, until - TOLERANCE_MS)) &&
+        [...silent, ...returned, ...unreachable].every((one) => past.member(one) !== LEARNER && isAway(one)) &&
+        refusals.every(({ servers }) => servers.every((one) => past.member(one) in past.truth.ids)) &&
+        (voters === null || voters === 3 - past.truth.operations.filter(({ type }) => type === 'remove').length) &&
+        (!isRemoved || past.did('remove', past.member(server)))
+      );
+    }
+    case 'transfer':
+      return past.did('transferTo', past.member(finding.target)) || past.did('terminate', past.member(finding.server));
+    case 'removed':
+      return (
+        past.did('remove', past.member(finding.server)) ||
+        past.did('kill', past.member(finding.server), 0, from) ||
+        past.did('terminate', past.member(finding.server), 0, from)
+      );
+    case 'lostData':
+      return past.did('wipe', past.member(finding.server));
+    // All members share one clock, and none violates a safety property.
+    case 'clock':
+    case 'broken':
+    case 'mistake':
+      return false;
+    // These repeat or count lines, or say what is not known. Leaderships are compared above.
+    case 'ended':
+    case 'failed':
+    case 'unsteady':
+    case 'slow':
+    case 'drift':
+    case 'warning':
+      return true;
+  }
+}

@@ -1,2 +1,0 @@
-/** As a `ref`: scrolls an element into view when it appears. */
-export const bringIntoView = (element: HTMLElement | null) => element?.scrollIntoView({ block: 'center' });

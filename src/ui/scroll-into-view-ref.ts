@@ -1,0 +1,2 @@
+/** As a `ref`: scrolls an element into view when it appears. */
+export const scrollIntoViewRef = (element: HTMLElement | null) => element?.scrollIntoView({ block: 'center' });

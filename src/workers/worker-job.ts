@@ -1,0 +1,109 @@
+import type { WorkerTaskName, WorkerTaskOutput, WorkerTaskProgress } from './task-registry';
+
+export interface WorkerJobOptions<N extends WorkerTaskName> {
+  /** Receives the progress of each part, by the index of its input. */
+  readonly watch?: (progress: WorkerTaskProgress<N>, share: number) => void;
+  /** Receives the output of each finished part, in order of completion. */
+  readonly done?: (output: WorkerTaskOutput<N>, share: number) => void;
+  /** Whether the parts after this one are unnecessary. */
+  readonly enough?: (output: WorkerTaskOutput<N>) => boolean;
+}
+
+/** The job was cancelled by its owner. */
+export class JobCancelledError extends Error {
+  override readonly name = 'Cancelled';
+}
+
+/** Keeps track of a job's parts: waiting, in progress, finished. Knows nothing about workers. */
+export class WorkerJob {
+  paused = false;
+  ended = false;
+  readonly result: Promise<readonly unknown[]>;
+  readonly task: WorkerTaskName;
+  private readonly inputs: readonly unknown[];
+  private readonly options: WorkerJobOptions<WorkerTaskName>;
+  private readonly outputs: unknown[] = [];
+  private readonly isFinished: boolean[] = [];
+  private readonly attempts: number[] = [];
+  /** Indexes of parts that are not in progress, in order. */
+  private readonly waiting: number[];
+  /** The index of each part in progress. */
+  private readonly places = new Map<number, number>();
+  /** Number of parts needed; reduced once one of them is enough. */
+  private needed: number;
+  private resolve: (outputs: readonly unknown[]) => void = () => {};
+  private reject: (error: Error) => void = () => {};
+
+  constructor(task: WorkerTaskName, inputs: readonly unknown[], options: WorkerJobOptions<WorkerTaskName>) {
+    this.task = task;
+    this.inputs = inputs;
+    this.options = options;
+    this.waiting = inputs.map((_, place) => place);
+    this.needed = inputs.length;
+    this.result = new Promise((resolve, reject) => {
+      this.resolve = resolve;
+      this.reject = reject;
+    });
+    // If no one awaits the result, a failure must not count as an unhandled rejection.
+    this.result.catch(() => {});
+    this.endIfDone();
+  }
+
+  hasMore(): boolean {
+    return !this.ended && this.waiting.length > 0;
+  }
+
+  /** The input of the next part, which has this number from now on. */
+  take(share: number): unknown {
+    const place = this.waiting.shift() as number;
+    this.places.set(share, place);
+    this.attempts[place] = (this.attempts[place] ?? 0) + 1;
+    return this.inputs[place];
+  }
+
+  placeOf(share: number): number {
+    return this.places.get(share) ?? -1;
+  }
+
+  /** Whether this part is no longer needed: the job has ended, or an earlier part was enough. */
+  isDone(share: number): boolean {
+    return this.ended || this.placeOf(share) >= this.needed;
+  }
+
+  watch(progress: unknown, place: number): void {
+    this.options.watch?.(progress as never, place);
+  }
+
+  finish(share: number, output: unknown): void {
+    const place = this.placeOf(share);
+    if (this.isDone(share) || this.isFinished[place]) return;
+    this.outputs[place] = output;
+    this.isFinished[place] = true;
+    this.options.done?.(output as never, place);
+    if (this.options.enough?.(output as never)) this.needed = place + 1;
+    while (this.waiting.length > 0 && (this.waiting.at(-1) as number) >= this.needed) this.waiting.pop();
+    this.endIfDone();
+  }
+
+  /** Returns a part to the waiting ones. Returns how often it has been started. */
+  giveBack(share: number): number {
+    const place = this.placeOf(share);
+    if (!this.isDone(share)) this.waiting.unshift(place);
+    return this.attempts[place] ?? 0;
+  }
+
+  fail(error: Error): void {
+    this.ended = true;
+    this.reject(error);
+  }
+
+  cancel(): void {
+    this.fail(new JobCancelledError('cancelled'));
+  }
+
+  private endIfDone(): void {
+    for (let place = 0; place < this.needed; place++) if (!this.isFinished[place]) return;
+    this.ended = true;
+    this.resolve(this.outputs.slice(0, this.needed));
+  }
+}
