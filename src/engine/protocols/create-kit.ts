@@ -93,7 +93,7 @@ export function createProtocolKit<P extends NonRaftTypes>(definition: ProtocolDe
       const { role, currentTerm: term } = roleOf(host, cluster);
       const { state, numbers } = definition.factsOf(host, cluster);
       return {
-        ...NOTHING,
+        ...NON_RAFT_VIEW_DEFAULTS,
         ...electorate(cluster.hosts.length),
         ...displayLogView(definition.logOf(host)),
         role,
@@ -168,7 +168,7 @@ const electorate = (servers: number) => ({
   majority: Math.floor(servers / 2) + 1,
 });
 
-const NOTHING = {
+const NON_RAFT_VIEW_DEFAULTS = {
   votedFor: null,
   leader: null,
   lastApplied: 0,

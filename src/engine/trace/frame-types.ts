@@ -62,7 +62,7 @@ export interface ServerView extends ProtocolServerView {
   readonly clockOffset: Microseconds;
 }
 
-/** What a protocol shows of a server. Raft has all of it; the others leave out what they don't have. */
+/** What a protocol shows of a server. Raft has all of it; the others use defaults for what they lack. */
 export interface ProtocolServerView {
   readonly role: Role;
   /** Its number: a term, a ballot or an epoch; 0 if it has none. */

@@ -25,7 +25,7 @@ test('no two entries share an id or a key', () => {
   const ids = UI_COMMAND_REGISTRY.map(({ id }) => id);
   expect(new Set(ids).size).toBe(ids.length);
   const keys = UI_COMMAND_REGISTRY.flatMap((entry) => entry.keys);
-  expect(new Set(keys).size).toBe(keys.length);
+  expect(keys.filter((key, i) => keys.indexOf(key) !== i)).toEqual([]);
 });
 
 test('every key of the registry finds its entry', () => {
@@ -42,7 +42,7 @@ test('in a lecture a remote works without single-key shortcuts, and panels stay 
   expect(inLecture('F5', true)).toBeUndefined();
   expect(['m', 'p', '?', 'g'].map((key) => inLecture(key, true))).toEqual([undefined, undefined, undefined, undefined]);
   const keys = LECTURE_COMMANDS.flatMap((entry) => entry.keys);
-  expect(new Set(keys).size).toBe(keys.length);
+  expect(keys.filter((key, i) => keys.indexOf(key) !== i)).toEqual([]);
   for (const entry of LECTURE_COMMANDS) {
     for (const key of entry.keys) expect(lectureCommandForKey(press(key), true)?.entry, key).toBe(entry);
   }
