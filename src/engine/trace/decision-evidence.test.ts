@@ -21,7 +21,7 @@ const inWords = (decision: DecisionView): string =>
 describe('Raft', () => {
   test.each([
     ['election', 'S3 denies S2 its vote: already voted for S1 in term 2'],
-    ['stale-candidate', 'S4 denies S5 its vote: S5’s log ends at 1, mine at 3'],
+    ['stale-candidate', 'S4 denies S5 its vote: S5’s log ends at entry 1, mine at 3'],
     ['figure-7', 'S7 votes for S1: S1’s log ends in term 6, mine in 3'],
     ['figure-7', 'S7 refuses S1’s heartbeat: at 10: my term 3 ≠ S1’s term 6'],
     ['figure-7', 'S7 deletes its entries 4–11: at 4: my term 2 ≠ S1’s term 4'],
@@ -29,7 +29,7 @@ describe('Raft', () => {
     ['lagging-follower', 'S5 stores entries 2–7: entry 1 matches: term 1'],
     ['replication', 'S5 sends the client to S1: I do not lead'],
     ['figure-8', 'S1 cannot commit entry 2: 3 of 5, but term 2 ≠ 4'],
-    ['figure-8-unsafe', 'S1 has committed entry 2: 3 of 5 copies'],
+    ['figure-8-unsafe', 'S1 has committed entry 2: 3 of 5 confirmed'],
   ])('%s: %s', (scenario, said) => {
     expect(decisionsIn(runOfScenario(scenario), 1200).map(inWords)).toContain(said);
   });
@@ -64,10 +64,10 @@ describe('Raft', () => {
 describe('other protocols', () => {
   test.each([
     ['paxos', /^S\d promises S\d: S\d’s no\. \d+ > my \d+$/],
-    ['paxos', /^S\d has chosen slot 1: (2 of 3|3 of 5) copies$/],
+    ['paxos', /^S\d has chosen slot 1: (2 of 3|3 of 5) confirmed$/],
     ['two-phase-commit', /^S1 commits: (\d) of \1 votes$/],
     ['zab', /^S\d promises S\d: S\d’s epoch 1 > my 0$/],
-    ['viewstamped-replication', /^S\d has committed entry 1: (2 of 3|3 of 5) copies$/],
+    ['viewstamped-replication', /^S\d has committed entry 1: (2 of 3|3 of 5) confirmed$/],
   ] as const)('%s: %s', (protocol, said) => {
     const { run, moment } = nonRaftScenarioById(protocol, scenarioPlansOf(protocol)[0].id);
     expect(decisionsIn(run, moment / 1000 + 300).map(inWords)).toContainEqual(expect.stringMatching(said));

@@ -124,3 +124,14 @@ test('servers and messages can be selected', () => {
     { type: 'message', key: Number(message?.getAttribute('data-message')) },
   ]);
 });
+
+test('the tick of a reply stays upright, so that it is not taken for another sign', () => {
+  const rotationOf = (element: Element | null): number =>
+    element === null
+      ? 0
+      : Number(/rotate\((.*?)\)/.exec(element.getAttribute('transform') ?? '')?.[1] ?? 0) +
+        rotationOf(element.parentElement);
+  const ticks = [...show('replication', 228).querySelectorAll('[data-message] .glyph-mark')];
+  expect(ticks.length).toBeGreaterThan(0);
+  expect(ticks.map(rotationOf)).toEqual(ticks.map(() => 0));
+});

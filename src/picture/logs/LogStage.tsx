@@ -490,14 +490,12 @@ function IncomingEntries({ layout, flight: { view, head, cross }, frame }: Fligh
 
 /** A message on its way beside the servers. */
 function Glyph({ layout, flight: { view, at, curve, head, cross } }: FlightProps) {
+  const degrees = Math.round((angleOnCurve(curve, head) * 180) / Math.PI);
   return (
     <>
       <path className={`wake hue-${MESSAGE_COLOR_BY_SYMBOL[view.mark]}`} d={messageTrailPath(curve, 0, head, 2.6)} />
-      <g
-        data-message={view.key}
-        transform={`translate(${at.x} ${at.y}) rotate(${Math.round((angleOnCurve(curve, head) * 180) / Math.PI)})`}
-      >
-        <MessageGlyph kind={view.mark} scale={logStageGlyphScale(layout)} />
+      <g data-message={view.key} transform={`translate(${at.x} ${at.y})`}>
+        <MessageGlyph kind={view.mark} scale={logStageGlyphScale(layout)} degrees={degrees} />
         <circle className="hit" r={14} />
         <path className="arcs" d={selectionArcsPath(14)} />
       </g>

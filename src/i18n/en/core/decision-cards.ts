@@ -64,18 +64,18 @@ function decided({ question, answer, asker }: DecisionView): string {
 }
 
 function lastEntries(other: string, theirs: IndexAndTerm, own: IndexAndTerm): string {
-  if (theirs.index === own.index && theirs.term === own.term) return 'my vote is free, our logs end alike';
+  if (theirs.index === own.index && theirs.term === own.term) return 'I have not voted, our logs end alike';
   if (theirs.index === 0) return `${other}’s log is empty, mine is not`;
   if (own.index === 0) return 'my log is empty';
   if (theirs.term !== own.term) return `${other}’s log ends in term ${theirs.term}, mine in ${own.term}`;
-  return `${other}’s log ends at ${theirs.index}, mine at ${own.index}`;
+  return `${other}’s log ends at entry ${theirs.index}, mine at ${own.index}`;
 }
 
 const UNITS = { term: 'term', ballot: 'no.', epoch: 'epoch', view: 'view', zxid: 'last', id: 'id' };
 const COUNTED = {
   votes: 'votes',
   prevotes: 'pre-votes',
-  copies: 'copies',
+  copies: 'confirmed',
   promises: 'promises',
   calls: 'call for it',
   logs: 'logs',

@@ -74,7 +74,7 @@ const UNITS = { term: '任期', ballot: '编号', epoch: '纪元', view: '视图
 const COUNTED = {
   votes: '票',
   prevotes: '张预投票',
-  copies: '份副本',
+  copies: '份已确认',
   promises: '个承诺',
   calls: '个节点要换',
   logs: '份日志',
