@@ -21,7 +21,7 @@ const CHUNK_GROUPS: Rolldown.CodeSplittingGroup[] = [
   { name: 'react', test: /node_modules.react(-dom)?[\\/]/ },
   { name: 'app', test: /src.site.(render-app|shell.PageShell)\.tsx/ },
   { name: 'stage', test: /src.picture.stage.Stage\.tsx/ },
-  { name: (id) => /src.i18n.(\w+).core.core-texts\.ts/.exec(id)?.[1] ?? null },
+  { debugName: 'language', name: (id) => /src.i18n.(\w+).core.core-texts\.ts/.exec(id)?.[1] ?? null },
 ];
 
 // Modes: `pages` adds what the published site needs; `package` leaves out what the npm package does not ship.
@@ -50,5 +50,6 @@ export default defineConfig(({ mode }) => ({
       output: { codeSplitting: { groups: CHUNK_GROUPS } },
     },
   },
-  worker: { format: 'es' },
+  // The lab's worker imports three protocols directly, so it does not matter that they stay in its chunk.
+  worker: { format: 'es', rolldownOptions: { checks: { ineffectiveDynamicImport: false } } },
 }));

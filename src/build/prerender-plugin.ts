@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import type { Plugin } from 'vite';
+import type { Plugin, Rolldown } from 'vite';
 import { prerenderedFileOf } from '../player/loading/prerendered.ts';
 import { LANGUAGE_FOLDERS } from './build-options.ts';
 import { bundleScript } from './bundle-script.ts';
@@ -15,6 +15,12 @@ import type { PrerenderedPages } from './prerender-child-process.ts';
 export const prerenderPlugin = ({ deepLinks }: { readonly deepLinks: boolean }): Plugin => ({
   name: 'raftarium:prerender',
   apply: 'build',
+  transformIndexHtml: (_, { bundle = {} }) =>
+    appChunks(bundle).map((file) => ({
+      tag: 'link',
+      attrs: { rel: 'modulepreload', crossorigin: true, href: `./${file}` },
+      injectTo: 'head',
+    })),
   writeBundle: {
     sequential: true,
     async handler({ dir = 'dist' }) {
@@ -29,6 +35,15 @@ export const prerenderPlugin = ({ deepLinks }: { readonly deepLinks: boolean }):
     },
   },
 });
+
+/** Every page needs these, but Vite does not preload them, because `src/main.tsx` imports them dynamically. */
+function appChunks(bundle: Rolldown.OutputBundle): string[] {
+  const chunks = Object.values(bundle).filter((file) => file.type === 'chunk');
+  const app = chunks.find(({ name }) => name === 'app');
+  const entry = chunks.find(({ isEntry }) => isEntry);
+  if (app === undefined || entry === undefined) throw new Error('The build has no chunk named "app".');
+  return [app.fileName, ...app.imports].filter((file) => file !== entry.fileName && !entry.imports.includes(file));
+}
 
 async function renderIn(languageFolder: string, deepLinks: boolean): Promise<PrerenderedPages> {
   // React's `act` exists only in development.
