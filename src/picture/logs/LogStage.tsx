@@ -8,7 +8,7 @@ import { useTexts } from '../../i18n';
 import { termColorClassName } from '../canvas/canvas-styles';
 import { useStageEvents } from '../input/useStageEvents';
 import { decisionToShow, violationLocationOf } from '../scene/decision-to-show';
-import { angleOnCurve, estimateTextWidth, leaderWhoseIndexesAreShown, type Size } from '../scene/geometry';
+import { degreesOnCurve, estimateTextWidth, leaderWhoseIndexesAreShown, type Size } from '../scene/geometry';
 import { centerOf } from '../scene/label-placer';
 import { latestClientExchange } from '../scene/latest-client-exchange';
 import { configurationEntryLabel, logCommandLabel } from '../scene/logs/entry-labels';
@@ -490,7 +490,7 @@ function IncomingEntries({ layout, flight: { view, head, cross }, frame }: Fligh
 
 /** A message on its way beside the servers. */
 function Glyph({ layout, flight: { view, at, curve, head, cross } }: FlightProps) {
-  const degrees = Math.round((angleOnCurve(curve, head) * 180) / Math.PI);
+  const degrees = degreesOnCurve(curve, head);
   return (
     <>
       <path className={`wake hue-${MESSAGE_COLOR_BY_SYMBOL[view.mark]}`} d={messageTrailPath(curve, 0, head, 2.6)} />

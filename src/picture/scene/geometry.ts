@@ -138,3 +138,7 @@ export function leaderWhoseIndexesAreShown(servers: readonly ServerView[], chose
   const own = leaders.find((server) => server.id === chosen);
   return own ?? leaders.reduce<ServerView | null>((best, one) => (best && best.term >= one.term ? best : one), null);
 }
+
+/** The direction of a curve at `t`, in whole degrees, for SVG's `rotate`. */
+export const degreesOnCurve = (curve: QuadraticCurve, t: number): number =>
+  Math.round((angleOnCurve(curve, t) * 180) / Math.PI);

@@ -1,6 +1,6 @@
 /** The messages of a frame as they appear on the stage: position, glyph, wake, and the path ahead. */
 import type { EventHighlight, Frame, MessageView } from '../../engine/trace/frame-types';
-import { angleOnCurve, distance, type Point, pointOnCurve, type QuadraticCurve, roundToTenth } from './geometry';
+import { degreesOnCurve, distance, type Point, pointOnCurve, type QuadraticCurve, roundToTenth } from './geometry';
 import type { LabelPlacer, MessagePlacement } from './label-placer';
 import {
   isResponseMessage,
@@ -232,7 +232,7 @@ function markOf(
     state: quiet ? 'wake' : state,
     glyph,
     ...roundPoint(at),
-    degrees: degreesAt(curve, head),
+    degrees: degreesOnCurve(curve, head),
     wake: crowd > MAX_MESSAGES_WITH_WAKE ? '' : messageTrailPath(curve, 0, head, wakeWidth(view, links)),
     ahead:
       crowd > MAX_MESSAGES_WITH_PATH || quiet || head >= end || view.minor ? '' : remainingRoutePath(curve, head, end),
@@ -255,7 +255,7 @@ function stillMark(
     state,
     glyph,
     ...roundPoint(at),
-    degrees: degreesAt(curve, head),
+    degrees: degreesOnCurve(curve, head),
     wake: '',
     ahead: `${remainingRoutePath(curve, 0, end)}${directionArrowsPath(curve, ticks, 7)}`,
     cross,
@@ -279,7 +279,7 @@ function lostMark(
     state,
     glyph: glyphFor(view, links, options),
     ...point,
-    degrees: degreesAt(curve, head),
+    degrees: degreesOnCurve(curve, head),
     wake,
     ahead: '',
     cross: point,
@@ -317,7 +317,7 @@ function settlingMark(
     state: 'wake',
     glyph: glyphFor(view, links, options),
     ...roundPoint(curve.b),
-    degrees: degreesAt(curve, 1),
+    degrees: degreesOnCurve(curve, 1),
     wake: messageTrailPath(curve, age, 1, wakeWidth(view, links)),
     ahead: '',
     cross: null,
@@ -327,10 +327,6 @@ function settlingMark(
 function wakeWidth(view: MessageView, links: StageLinkGeometry): number {
   const width = Math.max(2.4, links.layout.r * 0.075);
   return view.heartbeat || view.minor ? width * 0.62 : width;
-}
-
-function degreesAt(curve: QuadraticCurve, t: number): number {
-  return Math.round((angleOnCurve(curve, t) * 180) / Math.PI);
 }
 
 function roundPoint({ x, y }: { x: number; y: number }): { x: number; y: number } {

@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import { angleOnCurve, distance, interpolatePoint, type Point, pointOnCurve, subCurve } from '../scene/geometry';
+import { degreesOnCurve, distance, interpolatePoint, type Point, pointOnCurve, subCurve } from '../scene/geometry';
 import {
   type BlockedLinkMark,
   isolationWallRadius,
@@ -49,7 +49,10 @@ export function PartitionWall({ d }: { d: string }) {
   );
 }
 
-/** The first segment has no length, so that round line caps show a single point as a dot. */
+/**
+ * Not `polylinePath`, which would add 5 kB of d3 to every first picture. The first segment has no length, so that round
+ * line caps show a single point as a dot.
+ */
 const wayPath = (way: readonly Point[]): string => `M${[way[0], ...way].map(formatSvgPoint).join('L')}`;
 
 /** A closed wall around servers that are not neighbours: the outline of a thick path through them. */
@@ -96,7 +99,7 @@ export function HeldLinkGate({ mark: { curve, at } }: { mark: BlockedLinkMark })
 }
 
 function acrossAt(curve: BlockedLinkMark['curve'], at: number): string {
-  return `translate(${formatSvgPoint(pointOnCurve(curve, at))}) rotate(${Math.round((angleOnCurve(curve, at) * 180) / Math.PI)})`;
+  return `translate(${formatSvgPoint(pointOnCurve(curve, at))}) rotate(${degreesOnCurve(curve, at)})`;
 }
 
 /** The handles at the ends of a straight wall. */
