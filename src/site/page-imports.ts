@@ -3,7 +3,7 @@ import { type Language, loadTexts, negotiateLanguage, preferredLanguages } from 
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../picture/texts/protocol-text-adapter';
 import { NON_RAFT_ADDRESS_PATTERN, preloadForAddress } from '../player/loading/preload-for-address';
 import { type PageId, parseRoute, type Route } from '../player/route';
-import { browserStorage } from '../player/store/environment-types';
+import { browserStorage } from '../player/store/browser-storage';
 import { loadSettings } from '../player/store/settings-storage';
 
 export const PAGE_IMPORTS = {

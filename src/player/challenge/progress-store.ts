@@ -8,7 +8,7 @@ import {
 } from '../../lessons/challenges';
 import { CHALLENGE_PROGRESS_FORMAT_VERSION } from '../../lessons/challenges/challenge-progress';
 import { useStoreSelector } from '../../ui/useStoreSelector';
-import { browserStorage } from '../store/environment-types';
+import { browserStorage } from '../store/browser-storage';
 import { isSavedByNewerVersion } from '../store/storage-version';
 
 const KEY = 'raftarium.challenges';

@@ -10,7 +10,7 @@ import {
   lectureToJson,
 } from '../../engine/share/lecture-file';
 import { isRecord } from '../../engine/utils';
-import { browserStorage } from '../store/environment-types';
+import { browserStorage } from '../store/browser-storage';
 import { randomWindowId } from '../sync/window-id';
 
 const KEY = 'raftarium.lectures';

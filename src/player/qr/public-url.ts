@@ -1,5 +1,5 @@
 /** The public address of the page: other devices cannot open local files or localhost. */
-import { browserStorage, saveToLocalStorage } from '../store/environment-types';
+import { browserStorage, saveToStorage } from '../store/browser-storage';
 
 const KEY = 'raftarium.public-page';
 
@@ -27,6 +27,6 @@ export function setPublicPageUrl(typed: string): boolean {
   const text = typed.trim();
   const page = toPublicUrl(/^[a-z]+:\/\//i.test(text) ? text : `https://${text}`);
   if (page === null) return false;
-  saveToLocalStorage('localStorage', KEY, page);
+  saveToStorage('localStorage', KEY, page);
   return true;
 }

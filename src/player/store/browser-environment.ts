@@ -1,3 +1,4 @@
+import { browserStorage } from './browser-storage';
 import type { StoreEnvironment } from './environment-types';
 import type { LinkCodec } from './link-codec-type';
 import { browserAnimationFrames } from './playback/animation-clock';
@@ -7,7 +8,7 @@ export function browserEnvironment(
   findScenario: StoreEnvironment['findScenario'] = () => null,
   links: LinkCodec | null = null,
   // The first access to storage takes milliseconds, so it is optional.
-  storage: StoreEnvironment['storage'] = browserStorage(),
+  storage: StoreEnvironment['storage'] = browserStorage('localStorage'),
 ): StoreEnvironment {
   const motion = window.matchMedia('(prefers-reduced-motion: reduce)');
   // Read in every frame; a media query each time would recalculate styles.
@@ -31,15 +32,6 @@ export function browserEnvironment(
     whenVisible: () => Promise.resolve(),
     loadMonitor: (kit) => kit.loadMonitor(),
   };
-}
-
-/** In an opaque origin even reading `localStorage` throws. */
-function browserStorage(): StoreEnvironment['storage'] {
-  try {
-    return window.localStorage;
-  } catch {
-    return null;
-  }
 }
 
 function listen(target: EventTarget, type: string, listener: () => void): () => void {

@@ -1,6 +1,6 @@
 /** The lecturer's side of a class: what is asked, and how many have answered. Without a class it is never connected. */
 import { useSyncExternalStore } from 'react';
-import { browserStorage, saveToLocalStorage } from '../store/environment-types';
+import { browserStorage, saveToStorage } from '../store/browser-storage';
 import type { PhoneDisplayState, ServerToLecturerMessage } from './class-messages';
 import { type DisconnectReason, type EventStream, subscribeToEventStream } from './server-sent-events';
 
@@ -27,7 +27,7 @@ const set = (next: LecturerState | null) => {
 
 /** Remembers the lecturer's key, so that lectures in this browser ask the class. */
 export function saveLecturerKey(key: string): void {
-  saveToLocalStorage('localStorage', KEY, key);
+  saveToStorage('localStorage', KEY, key);
   connect(key);
 }
 

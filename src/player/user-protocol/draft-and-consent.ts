@@ -2,7 +2,7 @@
 import { createStore } from 'zustand/vanilla';
 import { compressUserCode, decompressUserCode } from '../../engine/share/compress-text';
 import type { UserCodeError } from '../../user-code/rules';
-import { browserStorage, saveToLocalStorage } from '../store/environment-types';
+import { browserStorage, saveToStorage } from '../store/browser-storage';
 
 const KEY = 'raftarium.protocol';
 
@@ -14,7 +14,7 @@ export function loadProtocolDraft(): string | null {
   }
 }
 
-export const saveProtocolDraft = (source: string): void => saveToLocalStorage('localStorage', KEY, source);
+export const saveProtocolDraft = (source: string): void => saveToStorage('localStorage', KEY, source);
 
 /** What is wrong with the code; `lost`: it did not answer. */
 export type UserProtocolFault = UserCodeError | 'lost';

@@ -1,6 +1,6 @@
 /** Where the reader stopped in each chapter, kept in localStorage if available. Never throws. */
 import { CHAPTERS } from '../../lessons/chapters/catalogue';
-import { browserStorage } from '../../player/store/environment-types';
+import { browserStorage } from '../../player/store/browser-storage';
 
 const KEY = 'raftarium.reading';
 

@@ -1,7 +1,7 @@
 /** A phone's saved state for its class. All its tabs share it, so they have one vote. */
 import { useCallback, useEffect, useMemo } from 'react';
 import { createStore } from 'zustand/vanilla';
-import { browserStorage, saveToLocalStorage } from '../../player/store/environment-types';
+import { browserStorage, saveToStorage } from '../../player/store/browser-storage';
 import { isPhoneName, type PollBallot } from '../../player/sync/class-messages';
 import { useStoreSelector } from '../../ui';
 
@@ -32,7 +32,7 @@ function create(code: string): PhoneMemory {
   return { code, name: bytes.map((byte) => byte.toString(16).padStart(2, '0')).join(''), server: 0, answer: null };
 }
 
-const save = (memory: PhoneMemory) => saveToLocalStorage('localStorage', KEY, JSON.stringify(memory));
+const save = (memory: PhoneMemory) => saveToStorage('localStorage', KEY, JSON.stringify(memory));
 
 export function usePhoneStorage(code: string): readonly [PhoneMemory, Remember] {
   const store = useMemo(() => createStore(() => load(code) ?? create(code)), [code]);

@@ -7,7 +7,7 @@ import { bufferEarlyDrops } from '../../player/files/buffer-early-drops';
 import { layoutClassNames, pageLayoutFor } from '../../player/layout/window-layout';
 import { type HtmlRootAttributes, prerenderedFileOf, showPrerendered } from '../../player/loading/prerendered';
 import { parseRoute } from '../../player/route';
-import { browserStorage } from '../../player/store/environment-types';
+import { browserStorage } from '../../player/store/browser-storage';
 import { loadSettings } from '../../player/store/settings-storage';
 
 /** Inserted by the build: the first words of the addresses that it has prerendered, such as `play`. */

@@ -1,7 +1,7 @@
 /** Restores the scroll position when going back. The browser cannot: all pages share one document. */
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import type { Route } from '../../player/route';
-import { browserStorage } from '../../player/store/environment-types';
+import { browserStorage } from '../../player/store/browser-storage';
 
 const KEY = 'raftarium.places';
 

@@ -1,6 +1,6 @@
 /** Drafts of user code, saved on this device. */
 
-import { browserStorage, saveToLocalStorage } from '../../player/store/environment-types';
+import { browserStorage, saveToStorage } from '../../player/store/browser-storage';
 import { USER_FUNCTION_IDS, type UserFunctionId } from '../../user-code/rules';
 
 const KEY = 'raftarium.written';
@@ -30,5 +30,5 @@ export function loadCodeDrafts(): CodeDrafts {
 }
 
 export function saveCodeDraft(id: UserFunctionId, draft: CodeDraft): void {
-  saveToLocalStorage('localStorage', KEY, JSON.stringify({ ...loadCodeDrafts(), [id]: draft }));
+  saveToStorage('localStorage', KEY, JSON.stringify({ ...loadCodeDrafts(), [id]: draft }));
 }

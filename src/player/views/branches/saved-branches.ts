@@ -5,7 +5,7 @@ import { RUN_LIMITS } from '../../../engine/share/run-limits';
 import { isImportedRecording } from '../../../engine/trace/trace-operations';
 import { isRecord } from '../../../engine/utils';
 import type { AppStore, BranchName, RunBranch, SavedBranches } from '../../store';
-import { browserStorage } from '../../store/environment-types';
+import { browserStorage } from '../../store/browser-storage';
 
 const KEY = 'raftarium.branches';
 const VERSION = 1;
