@@ -36,7 +36,10 @@ export function LevelsPage() {
               <li key={id}>
                 <a className="challenges__row" href={levelAddress(id)}>
                   <span>
-                    <span className="quiet">{i + 1}</span> {words.titles[id]}
+                    <span className="quiet" aria-hidden="true">
+                      {i + 1}
+                    </span>{' '}
+                    {words.titles[id]}
                   </span>
                   {done.has(id) ? (
                     <span className="challenges__score">
