@@ -209,11 +209,12 @@ test('in lecture view it is large and dark, reacts to a remote, advances the dec
   await embed.locator('.embed__track').focus();
   const slide = embed.getByRole('region', { name: 'What the audience sees' });
   // Loaded on demand.
-  expect(
-    await embed.evaluate("performance.getEntriesByType('resource').filter(({ name }) => name.includes('hall'))"),
-  ).toEqual([]);
+  const lectureFiles = () =>
+    embed.evaluate("performance.getEntriesByType('resource').filter(({ name }) => name.includes('/lecture-view-'))");
+  expect(await lectureFiles()).toEqual([]);
   await page.keyboard.press('s');
   await expect(slide).toBeVisible();
+  expect(await lectureFiles()).not.toEqual([]);
   await expect(embed.locator('html')).toHaveAttribute('data-theme', 'projector');
   const step = slide.locator('.slide__step strong');
   const [at, count] = ((await step.textContent()) ?? '').split(' of ').map(Number);
