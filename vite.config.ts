@@ -8,19 +8,31 @@ import { serviceWorkerPlugin } from './src/build/service-worker-plugin.ts';
 import { singleFilePlugin } from './src/build/single-file-plugin.ts';
 import { userCodeFramePlugin } from './src/build/user-code-frame-plugin.ts';
 
-// What nearly every page needs, in a few large chunks. A group also takes the imports of its modules, unless an
-// earlier group has them.
+// Left alone, Vite makes a chunk for each set of importers, most of them under 1 kB, and a slow phone pays for each
+// request. A group also takes the imports of its modules, unless an earlier group has them.
 const CHUNK_GROUPS: Rolldown.CodeSplittingGroup[] = [
   { name: 'entry', tags: ['$initial'] },
-  // These two arrive before React, and let a page fetch its content meanwhile.
+  // These three do without React, so a page fetches its content while React downloads.
   {
     name: 'i18n',
-    test: /src.i18n.(text-bundles|chapter-text-loaders|server-display-names|format-numbers|oldest-browser-versions)\.ts/,
+    test: /src.i18n.(text-bundles|(chapter|faq)-text-loaders|server-display-names|format-numbers|oldest-browser-versions)\.ts/,
   },
-  { name: 'engine', test: /src.engine.(sim.|trace.(trace-operations|frame-at|find-transitions))/ },
+  {
+    name: 'engine',
+    test: /src.engine.(sim.|trace.(trace-operations|frame-at|find-transitions|explain.protocol-rounds))/,
+  },
+  { name: 'lessons', test: /src.lessons.(chapters.[\w-]+|scenarios.chapter-scenarios|questions.faq-types)\.ts/ },
   { name: 'react', test: /node_modules.react(-dom)?[\\/]/ },
-  { name: 'app', test: /src.site.(render-app|shell.PageShell)\.tsx/ },
-  { name: 'stage', test: /src.picture.stage.Stage\.tsx/ },
+  { name: 'app', test: /src.site.(render-app|shell.(PageShell|usePageShortcuts))\.ts/ },
+  // The stage, and the placeholders of the views that load after it.
+  {
+    name: 'stage',
+    test: /[\\/](Stage|RaftGroupChooser|ScreenReaderText|LazyLogPane|LazyRecentOperations|frame-source-hooks)\.ts/,
+  },
+  { name: 'timeline-lanes', test: /[\\/](timeline-lanes|message-lines)\.ts/ },
+  { name: 'logs', test: /[\\/]LogPane\.tsx/ },
+  { name: 'links', test: /[\\/]link-codec\.ts/ },
+  { name: 'store-actions', test: /[\\/]lazy-store-actions\.ts/ },
   { debugName: 'language', name: (id) => /src.i18n.(\w+).core.core-texts\.ts/.exec(id)?.[1] ?? null },
 ];
 

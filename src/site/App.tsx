@@ -22,6 +22,7 @@ import { SandboxProvider } from '../player/hooks/useSandboxContext';
 import { ThemeOverrideProvider, useDocumentSettings } from '../player/layout/document-hooks';
 import { usePageZoom } from '../player/layout/layout-hooks';
 import { HasNavigatedProvider } from '../player/layout/PageHeading';
+import { listenToPrinting } from '../player/layout/print-listener';
 import { bufferKeyPresses, KeyPressBuffer } from '../player/loading/KeyPressBuffer';
 import { lazyComponent, PageLoadingFallback } from '../player/loading/lazy-component';
 import { preloadForAddress } from '../player/loading/preload-for-address';
@@ -32,7 +33,7 @@ import { CurrentProtocolTextsProvider } from '../player/texts/ProtocolTextsProvi
 import { usePreferredTexts } from '../player/texts/usePreferredTexts';
 import { loadPageContent, PAGE_IMPORTS } from './page-imports';
 import { createPageStores, type PageStores } from './page-stores';
-import type { DropZoneProps } from './shell/DropZone';
+import { DropZone } from './shell/DropZone';
 import { ErrorBoundary } from './shell/ErrorBoundary';
 import { PreloadSandboxContext } from './shell/sandbox-preload';
 import { useScrollRestoration } from './shell/useScrollRestoration';
@@ -93,9 +94,10 @@ const PAGES: Readonly<Record<Route['page'], Pick<typeof HomePage, 'load' | 'here
   play: SandboxPage,
 };
 
-/** Accepts dropped files anywhere. */
-const DropZone = lazyComponent<DropZoneProps>(
-  async () => (await import('./shell/DropZone')).DropZone,
+const HAS_SERVICE_WORKER = import.meta.env.PROD && import.meta.env.MODE !== 'single';
+
+const NewVersionPrompt = lazyComponent<object>(
+  async () => (await import('./shell/NewVersionPrompt')).NewVersionPrompt,
   () => null,
 );
 
@@ -155,12 +157,7 @@ export function App({ stores, texts, isReadable }: AppProps) {
   const sandbox = useCallback(() => stores.storeOf(SANDBOX), [stores]);
   useEffect(() => stores.settle(route), [stores, route]);
   useScrollRestoration(route);
-  useEffect(() => {
-    import('../player/layout/print-listener').then(
-      ({ listenToPrinting }) => listenToPrinting(),
-      () => undefined,
-    );
-  }, []);
+  useEffect(listenToPrinting, []);
   return (
     <StoreProvider value={store}>
       <HasNavigatedProvider value={route !== first}>
@@ -220,7 +217,7 @@ function Page({ initial, route, isMissing }: PageProps) {
       <ThemeOverrideProvider value={themeFor(route)}>
         <ErrorBoundary>
           <DocumentSettings route={route} />
-          <LazyNewVersionPrompt />
+          {HAS_SERVICE_WORKER ? <NewVersionPrompt /> : null}
           <CurrentProtocolTextsProvider>
             {isMissing ? <PageLoadingFallback failed retry={reload} /> : <PageOf route={route} />}
           </CurrentProtocolTextsProvider>
@@ -318,17 +315,4 @@ function DocumentSettings({ route }: { readonly route: Route }) {
   };
   useDocumentSettings(language, titles[route.page], usePageZoom());
   return null;
-}
-
-/** Registers the service worker for offline use. Optional: nothing waits for it. */
-function LazyNewVersionPrompt() {
-  const [Found, setFound] = useState<ComponentType | null>(null);
-  useEffect(() => {
-    if (!import.meta.env.PROD || import.meta.env.MODE === 'single') return;
-    import('./shell/NewVersionPrompt').then(
-      ({ NewVersionPrompt }) => setFound(() => NewVersionPrompt),
-      () => undefined,
-    );
-  }, []);
-  return Found && <Found />;
 }

@@ -1,7 +1,6 @@
 /** The steps of a chapter: back, next, and its runs. */
 import { useTexts } from '../../i18n';
 import type { CuePosition } from '../../lessons/chapters';
-import { lazyComponent } from '../../player/loading/lazy-component';
 import { Icon, UnstyledButton } from '../../ui';
 import type { ChapterKeyHandlers } from './chapter-keys-and-swipes';
 
@@ -74,9 +73,3 @@ export function ChapterRunLinks({ stops, act, parts, onGo }: RunsProps) {
     </nav>
   );
 }
-
-/** The chapter's shortcuts other than Back and Next. */
-export const LazyChapterShortcuts = lazyComponent<{ readonly lecture: string }>(
-  async () => (await import('./ChapterShortcuts')).ChapterShortcuts,
-  () => null,
-);

@@ -53,9 +53,10 @@ import { LazyRecentOperations } from '../../player/views/client/LazyRecentOperat
 import { LazyLogPane } from '../../player/views/LazyLogPane';
 import { PageHeader } from '../shell/PageHeader';
 import { PreloadSandboxContext } from '../shell/sandbox-preload';
-import { ChapterControls, ChapterRunLinks, LazyChapterShortcuts } from './ChapterControls';
+import { ChapterControls, ChapterRunLinks } from './ChapterControls';
 import { ChapterMenu } from './ChapterHeader';
 import { ChapterNarration, type CueTexts, TryItSuggestion } from './ChapterNarration';
+import { ChapterShortcuts } from './ChapterShortcuts';
 import { type ChapterKeyHandlers, listenToSwipes, useChapterKeys } from './chapter-keys-and-swipes';
 import { localizeRunValues } from './localize-run';
 import type { OpenAsLectureLinkProps } from './OpenAsLectureLink';
@@ -168,7 +169,7 @@ export function ChapterReader({ className, chapter, cue, captions, contents }: C
         {narrow ? <ChapterControls index={saidAt.index} count={stops.length} keys={keys} label={next} narrow /> : null}
       </footer>
       <ScreenReaderText announces={false} />
-      <LazyChapterShortcuts lecture={lecture} />
+      <ChapterShortcuts lecture={lecture} />
     </div>
   );
 }

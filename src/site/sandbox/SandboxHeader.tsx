@@ -20,18 +20,8 @@ import { PageHeader } from '../shell/PageHeader';
 import { protocolMenuItems } from './protocol-menu-items';
 import { SandboxBackLink } from './SandboxBackLink';
 import { SandboxModeToggle } from './SandboxModeToggle';
+import { SandboxOverflowMenu } from './SandboxOverflowMenu';
 import { SandboxToolbar } from './SandboxToolbar';
-
-/** The menu of everything without a button of its own, loaded after the first picture. */
-const SandboxOverflowMenu = lazyComponent<object>(
-  async () => (await import('./SandboxOverflowMenu')).SandboxOverflowMenu,
-  ({ children }) =>
-    children ?? (
-      <span className="button button--plain button--icon">
-        <Icon name="menu" size={18} />
-      </span>
-    ),
-);
 
 /** The header of the sandbox, with a row for what belongs to this run. */
 export function SandboxHeader({ back, hasFew, isTaken }: HeaderProps) {

@@ -6,7 +6,7 @@ import { droppedFiles, openFiles, openPastedText } from '../../player/files/open
 import { useSandboxContext } from '../../player/hooks/useSandboxContext';
 import { useAppStore } from '../../player/store';
 
-export interface DropZoneProps {
+interface DropZoneProps {
   /** Other pages open the sandbox for dropped files, and ignore links, because their own links can be dragged. */
   readonly isSandbox: boolean;
 }
