@@ -4,6 +4,7 @@
  */
 import type { ServerId } from '../../engine/cluster-model';
 import type { AnyRun, Microseconds, SimulatedCluster, Transition } from '../../engine/sim';
+import type { StepSubject } from '../../engine/trace/step-subject';
 import type { ClusterAtCue } from './cluster-at-cue';
 import type { ProtocolDiagram } from './protocol-diagram';
 
@@ -87,7 +88,9 @@ export interface ChapterCue {
   readonly stage?: 'logs';
   /** Shows the outcome for each protocol at this cue. */
   readonly verdict?: true;
-  /** What to highlight. */
+  /** What the caption is about, in any language; the whole cluster if omitted. */
+  readonly about?: StepSubject;
+  /** What to select. */
   readonly point?: (at: ClusterAtCue) => CueHighlightTarget | null;
   /** Shown instead of the cluster. */
   readonly figure?: CueFigure;

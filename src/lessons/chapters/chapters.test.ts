@@ -95,6 +95,22 @@ for (const chapter of chapters) {
       });
     }
 
+    test('the servers and cells that a step names are in its picture', () => {
+      for (const {
+        stop: { cue },
+        at,
+      } of cues) {
+        expect(at.ids, cue.id).toEqual(expect.arrayContaining([...(cue.about?.servers ?? [])]));
+        for (const { servers, to } of cue.about?.cells ?? []) {
+          expect(cue.stage ?? chapter.stage, cue.id).toBeDefined();
+          expect(
+            servers.filter((id) => at.view(id).log.index < to),
+            cue.id,
+          ).toEqual([]);
+        }
+      }
+    });
+
     for (const language of LANGUAGES) {
       const words = await loadChapterCaptions(language, chapterTextsId(chapter));
       const { common, citation } = loadAllTextsSync(language);
@@ -134,6 +150,16 @@ for (const chapter of chapters) {
         expect(Object.keys(words.figures?.words ?? {}).sort()).toEqual([...used].sort());
         const table = words.figures?.table;
         for (const row of table?.rows ?? []) expect(row.length).toBe(table?.head.length);
+      });
+
+      test(`${language}: no server that a caption names is dimmed`, () => {
+        const dimmed = cues.flatMap(({ stop: { cue, act }, at }) => {
+          if (cue.figure !== undefined || chapter.acts[act].beside !== undefined) return [];
+          const said = fillCaptionPlaceholders(words.cues[cue.id].say, captionValuesAt(cue, at), common);
+          const missing = at.ids.filter((id) => said.includes(`S${id}`) && !cue.about?.servers?.includes(id));
+          return missing.map((id) => `${cue.id}: S${id}`);
+        });
+        expect(dimmed).toEqual([]);
       });
 
       test(`${language}: what it counts is what one sees`, () => {

@@ -2,6 +2,7 @@
 import type { LogIndex, ServerId } from '../../engine/cluster-model';
 import type { MessageType, RuleId } from '../../engine/raft';
 import { type ActionType, MILLISECOND, type Microseconds } from '../../engine/sim';
+import type { LogCellRange } from '../../engine/trace/step-subject';
 import type { ChapterCue, CueCaptionValues, CueHighlightTarget, CueMatcher } from './chapter-types';
 import type { ProtocolDiagram } from './protocol-diagram';
 
@@ -90,6 +91,12 @@ export const ms = (milliseconds: number): Microseconds => Math.round(millisecond
 
 /** What a cue points at. */
 export const serverHighlightTarget = (id: ServerId) => (): CueHighlightTarget => ({ type: 'server', id });
+
+export const logCells = (servers: readonly ServerId[], from: LogIndex, to = from): LogCellRange => ({
+  servers,
+  from,
+  to,
+});
 
 type CueFields = Omit<ChapterCue, 'id' | 'when' | 'section'>;
 

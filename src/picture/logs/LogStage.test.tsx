@@ -3,12 +3,12 @@ import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { afterEach, expect, test } from 'vitest';
 import { frameAt } from '../../engine/trace/frame-at';
+import type { StepSubject } from '../../engine/trace/step-subject';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { TextsProvider } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { enableReactAct } from '../../testing/react-act';
 import { runOfScenario } from '../../testing/simulator-test-helpers';
-import type { CaptionMentions } from '../scene/logs/log-highlights';
 import { layoutLogStage, logStageMessages } from '../scene/logs/log-stage-layout';
 import { type StageSelectionTarget, staticFrameSource } from '../stage/stage-types';
 import { LogStage } from './LogStage';
@@ -21,7 +21,7 @@ let unmount = () => {};
 function show(
   id: string,
   ms: number,
-  named: Partial<CaptionMentions> = {},
+  named: StepSubject = {},
   selected: (StageSelectionTarget | null)[] = [],
 ): HTMLElement {
   const page = document.createElement('div');
@@ -34,7 +34,7 @@ function show(
           source={staticFrameSource(frameAt(createTrace(runOfScenario(id)), ms * 1000))}
           size={{ width: 784, height: 518 }}
           to={4}
-          named={{ servers: [], entries: [], commands: [], ...named }}
+          named={named}
           selection={null}
           onSelect={(target) => selected.push(target)}
           reducedMotion={false}
@@ -58,15 +58,17 @@ const rowsWith = (page: HTMLElement, selector: string) =>
 
 const verdictIn = (page: HTMLElement) => page.querySelector('[role="img"]')?.getAttribute('aria-label');
 
-test('copies that the leader does not know of keep their colour, but are neither lit nor counted', () => {
-  const page = show('replication', 225, { servers: [1], entries: [2] });
+test('exactly the named cells are lit, the evidence is not dimmed, and unknown copies are not counted', () => {
+  const page = show('replication', 225, { servers: [1], cells: [{ servers: [1, 3], from: 1, to: 1 }] });
   expect(verdictIn(page)).toBe('S1 cannot commit entry 2 yet: 1 of 5, needs 3');
-  expect(rowsWith(page, '.is-named')).toEqual([1]);
-  expect(page.querySelectorAll('.log-stage__cell:not(.is-dim)')).toHaveLength(5);
+  expect(rowsWith(page, '.is-named')).toEqual([1, 3]);
+  expect(page.querySelectorAll('.is-named')).toHaveLength(2);
+  expect(rowsWith(page, '.is-open:not(.is-dim, .is-named)')).toEqual([1]);
+  expect(page.querySelectorAll('.log-stage__cell:not(.is-dim)')).toHaveLength(3);
 });
 
-test('without a decision, an entry that is named is lit wherever it is stored, and nothing is counted', () => {
-  const page = show('leader-crash', 330, { entries: [1] });
+test('without a decision, the named cells are lit, and nothing is counted', () => {
+  const page = show('leader-crash', 330, { cells: [{ servers: [1, 2, 3, 4, 5], from: 1, to: 1 }] });
   expect(rowsWith(page, '.is-named')).toEqual([1, 2, 3, 4, 5]);
   expect(page.querySelector('.ballot')).toBeNull();
 });

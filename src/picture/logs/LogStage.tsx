@@ -4,6 +4,7 @@ import type { Entry, LogIndex, ServerId } from '../../engine/cluster-model';
 import type { Violation } from '../../engine/invariants/safety-property';
 import type { AppendEntries } from '../../engine/raft';
 import type { Frame, MessageView, ServerView } from '../../engine/trace/frame-types';
+import type { StepSubject } from '../../engine/trace/step-subject';
 import { useTexts } from '../../i18n';
 import { termColorClassName } from '../canvas/canvas-styles';
 import { useStageEvents } from '../input/useStageEvents';
@@ -12,7 +13,7 @@ import { degreesOnCurve, estimateTextWidth, leaderWhoseIndexesAreShown, type Siz
 import { centerOf } from '../scene/label-placer';
 import { latestClientExchange } from '../scene/latest-client-exchange';
 import { configurationEntryLabel, logCommandLabel } from '../scene/logs/entry-labels';
-import { type CaptionMentions, type LogHighlights, logHighlightsOf } from '../scene/logs/log-highlights';
+import { type LogHighlights, logHighlightsOf } from '../scene/logs/log-highlights';
 import {
   type LogStageLayout,
   type LogStageMessage,
@@ -58,7 +59,7 @@ interface LogStageProps {
   readonly size: Size;
   /** The last column of the run. */
   readonly to: LogIndex;
-  readonly named: CaptionMentions;
+  readonly named: StepSubject;
   readonly selection: StageSelectionTarget | null;
   readonly onSelect: (target: StageSelectionTarget | null) => void;
   readonly onMenu?: (target: StageSelectionTarget, anchor: DOMRect) => void;
@@ -105,8 +106,8 @@ export function LogStage(props: LogStageProps) {
   const layout = layoutLogStage(size, frame.servers.length, Math.max(1, end - MAX_COLUMNS + 1), end, least);
   const explains = paused && words === undefined;
   const breach = explains ? violationLocationOf(broken, frame) : null;
-  const decision = explains && breach === null ? decisionToShow(frame, selection, named.servers) : null;
-  const lighting = logHighlightsOf(frame, named, decision, texts.tables.log.noop);
+  const decision = explains && breach === null ? decisionToShow(frame, selection, named.servers ?? []) : null;
+  const lighting = logHighlightsOf(frame, named, decision);
   const leader = showsNext ? leaderWhoseIndexesAreShown(frame.servers, null) : null;
   // The decision card already shows the ballot strip of its server.
   const counter = decision?.evidence?.type === 'count' ? decision.server : 0;
@@ -116,7 +117,7 @@ export function LogStage(props: LogStageProps) {
   });
   const traffic = words === undefined && named.client ? latestClientExchange(frame, texts.stage.verdicts) : null;
   const client = traffic && placeClientBelowLogs(layout, traffic);
-  const told = {
+  const options = {
     texts: texts.stage.verdicts,
     client,
     named,
@@ -127,7 +128,7 @@ export function LogStage(props: LogStageProps) {
     leader,
     reducedMotion,
   };
-  const rest = paused ? layoutPausedLogStage(frame, layout, told) : null;
+  const rest = paused ? layoutPausedLogStage(frame, layout, options) : null;
   const flying = rest?.flights ?? logStageMessages(layout, frame, reducedMotion);
   const flights = (Part: typeof IncomingEntries | typeof Glyph) => (
     <g className="log-stage__flights">
@@ -184,7 +185,7 @@ export function LogStage(props: LogStageProps) {
                 lighting.servers.includes(server.id) ||
                 flying.some(({ view }) => view.to === server.id && isFlightLit(view, named) && entriesOf(view)?.length)
               }
-              showsDisk={explains && named.disk === true && named.servers.includes(server.id)}
+              showsDisk={explains && named.disk === true && named.servers?.includes(server.id) === true}
             />
             <Row
               layout={layout}
@@ -239,7 +240,7 @@ const entriesOf = ({ message }: MessageView): readonly Entry[] | null =>
   message.type === 'AppendEntries' ? (message as AppendEntries).entries : null;
 
 /** A message is highlighted if it runs between named servers, or to or from the only one named. */
-function isFlightLit(view: MessageView, { servers }: CaptionMentions): boolean {
+function isFlightLit(view: MessageView, { servers = [] }: StepSubject): boolean {
   const ends = [view.from, view.to].filter((id) => servers.includes(id)).length;
   return ends === 2 || (ends === 1 && servers.length === 1);
 }

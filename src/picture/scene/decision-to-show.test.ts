@@ -30,16 +30,16 @@ test('beside a sentence, only a recent decision of a server that it names is sho
   expect(decisionToShow(after('stale-candidate', 'refuseStaleLog', 30_000), null, [4])).toBeNull();
 });
 
-test('a refused vote lights the two last entries, and nothing else', () => {
+test('the two last entries of a refused vote are not dimmed, whichever cells a step lights', () => {
   const frame = after('stale-candidate', 'refuseStaleLog');
-  const named = { servers: [4, 5], entries: [3, 1], commands: [] };
-  expect(logHighlightsOf(frame, named, decisionToShow(frame, null), 'no-op')).toEqual({
+  const named = { cells: [{ servers: [4], from: 2, to: 2 }] };
+  expect(logHighlightsOf(frame, named, decisionToShow(frame, null))).toEqual({
     servers: [4, 5],
-    lit: [
+    lit: [{ server: 4, index: 2 }],
+    plain: [
       { server: 5, index: 1 },
       { server: 4, index: 3 },
     ],
-    plain: [],
   });
 });
 

@@ -2,6 +2,7 @@
 import type { ServerId } from '../../engine/cluster-model';
 import { type DecisionView, grantedVotersIn } from '../../engine/trace/decision-evidence';
 import type { Frame } from '../../engine/trace/frame-types';
+import type { StepSubject } from '../../engine/trace/step-subject';
 import type { DecisionCardTexts } from '../../i18n/en/core/decision-cards';
 import {
   type DecisionCardLayout,
@@ -18,7 +19,6 @@ import {
   latestClientExchange,
   type PlacedClient,
 } from './latest-client-exchange';
-import type { CaptionMentions } from './logs/log-highlights';
 import {
   type MessageSprite,
   type MessageSpriteOptions,
@@ -35,7 +35,7 @@ export interface PausedStageOptions extends MessageSpriteOptions {
   readonly texts: DecisionCardTexts;
   readonly selection: StageSelectionTarget | null;
   /** What the sentence names; null if there is no sentence. */
-  readonly named: CaptionMentions | null;
+  readonly named: StepSubject | null;
   readonly breach: ViolationLocation | null;
   /** False for beginners who have not met Raft's terms yet. */
   readonly showsVerdicts: boolean;
@@ -84,7 +84,8 @@ export function layoutPausedStage(
     if (breach?.servers.includes(i + 1))
       space.avoid(...boxesApproximatingCircle(place, layout.r * ISOLATION_RING_RADIUS_RATIO));
   }
-  const decision = showsVerdicts && breach === null ? decisionToShow(frame, selection, named?.servers) : null;
+  const decision =
+    showsVerdicts && breach === null ? decisionToShow(frame, selection, named && (named.servers ?? [])) : null;
   const verdict = breach ? violationSummaryOf(breach, texts) : decision && decisionSummaryOf(decision, texts);
   const subject = breach?.election?.voters[0] ?? breach?.servers[0] ?? decision?.server ?? 0;
   const anchor = layout.places[subject - 1];
@@ -122,7 +123,7 @@ export function layoutPausedStage(
   return { frame, decision, breach, card, subject, client, notes, marks };
 }
 
-function serverBoxes({ servers }: Frame, { layout }: StageLinkGeometry, named: CaptionMentions | null): Box[] {
+function serverBoxes({ servers }: Frame, { layout }: StageLinkGeometry, named: StepSubject | null): Box[] {
   const { r, places } = layout;
   return places.flatMap((place, i) => {
     const server = servers[i];
@@ -134,7 +135,7 @@ function serverBoxes({ servers }: Frame, { layout }: StageLinkGeometry, named: C
       const badge = roleBadgePosition(r, server.role !== 'leader' && server.status !== 'crashed');
       boxes.push(boxAround({ x: place.x + badge.x, y: place.y + badge.y }, 2 * badge.r));
     }
-    if (server !== undefined && (server.writing !== null || (named?.disk && named.servers.includes(server.id)))) {
+    if (server !== undefined && (server.writing !== null || (named?.disk && named.servers?.includes(server.id)))) {
       const disk = diskIconPosition(r);
       boxes.push(boxAround({ x: place.x + disk.x, y: place.y + disk.y }, 2 * disk.size));
     }
@@ -145,7 +146,7 @@ function serverBoxes({ servers }: Frame, { layout }: StageLinkGeometry, named: C
 /** The room for the arrow between a client and a timer, in pixels. */
 const CLIENT_ARROW = 24;
 
-/** An older request, or a reply, is shown only if the caption mentions the client. */
+/** An older request, or a reply, is shown only in a step about the client. */
 const MAX_REQUEST_AGE_US = 15_000;
 
 function shownClientTraffic(frame: Frame, decision: DecisionView | null, { named, texts }: PausedStageOptions) {

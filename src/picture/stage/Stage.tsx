@@ -12,13 +12,13 @@ import {
 import type { ServerId } from '../../engine/cluster-model';
 import type { Violation } from '../../engine/invariants/safety-property';
 import { DEFAULT_PLAYBACK_RATE } from '../../engine/trace/frame-types';
+import type { StepSubject } from '../../engine/trace/step-subject';
 import { useSize } from '../../ui/useSize';
 import { preventTouchScroll } from '../input/prevent-touch-scroll';
 import { usePartitionGesture } from '../input/usePartitionGesture';
 import { useStageEvents } from '../input/useStageEvents';
 import { DIMMED_SERVER_OPACITY } from '../scene/dimming';
 import type { Size } from '../scene/geometry';
-import type { CaptionMentions } from '../scene/logs/log-highlights';
 import { stageLinkGeometry } from '../scene/message-sprites';
 import { partitionWallsOf } from '../scene/partition-walls';
 import { layoutStage, NARROW_STAGE_WIDTH, type StageLayout } from '../scene/stage-layout';
@@ -85,7 +85,7 @@ export interface StageProps {
   /** No disks, and no numbers on messages, for readers who know nothing of them yet. */
   plain?: boolean;
   /** What the caption is about. Other servers are dimmed until the reader hovers or focuses the stage. */
-  named?: CaptionMentions;
+  named?: StepSubject;
   /** Drawn behind the servers, in stage coordinates. */
   underlay?: (layout: StageLayout) => ReactNode;
   /** Drawn above all that moves, in stage coordinates. */
@@ -104,8 +104,8 @@ export function Stage(props: StageProps) {
   const { paused = false, reducedMotion = false, showSides = true, brief = false, plain = false } = props;
   const { radius, below, wordless, named, showVerdicts = showSides } = props;
   const [isWatched, setWatched] = useState(false);
-  const isLooked = isWatched || named === undefined || named.servers.length === 0;
-  const lit = isLooked || globalThis.matchMedia?.(HIGH_CONTRAST_QUERY).matches ? null : named.servers;
+  const dims = !isWatched && named?.servers?.length && !globalThis.matchMedia?.(HIGH_CONTRAST_QUERY).matches;
+  const lit = dims ? named.servers : null;
   const watch = ({ currentTarget }: SyntheticEvent) => setWatched(currentTarget.matches(':hover, :focus-within'));
   const isAway = (id: ServerId) => lit?.includes(id) === false;
   const box = useRef<HTMLDivElement>(null);

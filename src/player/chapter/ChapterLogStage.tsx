@@ -1,6 +1,7 @@
 import { useMemo, useRef } from 'react';
 import { protocolKitOf } from '../../engine/protocols/kit-registry';
 import { type AnyRun, type Microseconds, type RunConfig, runOfRaftGroup } from '../../engine/sim';
+import type { StepSubject } from '../../engine/trace/step-subject';
 import { simulateRun } from '../../engine/trace/trace-operations';
 import { LogStage } from '../../picture/logs/LogStage';
 import type { StageProps } from '../../picture/stage/Stage';
@@ -13,22 +14,23 @@ interface LogPictureProps extends Pick<StageProps, 'onMenu'> {
   /** The run, and the time of its last cue. */
   readonly run: AnyRun;
   readonly until: Microseconds;
-  /** The caption beside the picture: what it names is highlighted. */
-  readonly caption: string;
+  /** What to highlight; by default what the caption names. */
+  readonly about?: StepSubject;
+  readonly caption?: string;
   readonly showsNext: boolean;
   /** Display text for entry values, in chapters whose entries are plain words. */
   readonly words?: Readonly<Record<string, string>>;
 }
 
 /** The logs of a chapter as its stage, with the columns that its run uses and one more. */
-export function ChapterLogStage({ run, until, caption, showsNext, words, onMenu }: LogPictureProps) {
+export function ChapterLogStage({ run, until, about, caption = '', showsNext, words, onMenu }: LogPictureProps) {
   const store = useAppStore();
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const { stage } = useStageProps();
   const group = useAppState((state) => state.session.group);
   const columns = useMemo(() => logColumnsUsed(run, group, until), [run, group, until]);
-  const named = useMemo(() => mentionsInCaption(caption), [caption]);
+  const named = useMemo(() => about ?? mentionsInCaption(caption), [about, caption]);
   return (
     <div ref={box} className="log-stage-box">
       {size === null || size.width === 0 || size.height === 0 ? null : (

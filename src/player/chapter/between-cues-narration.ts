@@ -6,6 +6,7 @@ import { type AnyRun, type Microseconds, runOfRaftGroup } from '../../engine/sim
 import { isNarratedInRounds } from '../../engine/trace/explain/protocol-rounds';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { Frame, MessageView } from '../../engine/trace/frame-types';
+import type { StepSubject } from '../../engine/trace/step-subject';
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import type { ChapterReaderTexts } from '../../i18n';
 import type { PacingSegment } from './chapter-step-pacer';
@@ -29,6 +30,10 @@ export function betweenCuesText(event: BetweenCuesEvent, words: ChapterReaderTex
       return words[event.type](event.server);
   }
 }
+
+export const betweenCuesSubject = (event: BetweenCuesEvent): StepSubject => ({
+  servers: 'server' in event ? [event.server] : 'servers' in event ? event.servers : [],
+});
 
 /** The event to narrate in a frame, or null. */
 export function betweenCuesEventAt(frame: Frame): BetweenCuesEvent | null {

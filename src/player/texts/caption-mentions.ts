@@ -1,5 +1,5 @@
-/** Finds what a caption names: servers, entries, commands, disks and clients. The picture highlights them. */
-import type { CaptionMentions } from '../../picture/scene/logs/log-highlights';
+/** Finds the names of servers, entries and commands in a caption. */
+import type { StepSubject } from '../../engine/trace/step-subject';
 
 type CaptionPart =
   | { readonly type: 'text'; readonly text: string }
@@ -18,22 +18,12 @@ export function splitCaption(caption: string): readonly CaptionPart[] {
   });
 }
 
-export function mentionsInCaption(caption: string): CaptionMentions {
-  const parts = splitCaption(caption);
-  const entries = parts.filter(({ type }) => type === 'entry').map(({ text }) => text);
+/** The subject of a text that comes without one, such as a lecturer's own caption. Steps of chapters state theirs. */
+export function mentionsInCaption(caption: string): StepSubject {
   return {
-    servers: [...new Set(parts.flatMap((part) => (part.type === 'server' ? part.id : [])))],
-    entries: [...new Set(entries.filter((text) => !/←|\+=/.test(text)).flatMap(indexesIn))],
-    commands: [...new Set(entries.filter((text) => /←|\+=/.test(text)))],
+    servers: [...new Set(splitCaption(caption).flatMap((part) => (part.type === 'server' ? part.id : [])))],
     // Sentences about Raft in general are ignored: the picture may show a protocol without disks.
     disk: /\bdisks?\b|磁盘|写盘|落盘/.test(caption.replace(/Raft[^.。]*/g, '')),
-    allLogs: /\bevery log\b|\ball (?:\w+ )?logs\b|(?:所有|每份)日志|份日志都/i.test(caption),
     client: /\bclients?\b|客户端/i.test(caption),
   };
-}
-
-function indexesIn(text: string): number[] {
-  const [from, to = from] = (text.match(/\d+/g) ?? []).map(Number);
-  if (!/\sto\s|到|至/.test(text)) return [...new Set([from, to])];
-  return Array.from({ length: Math.max(0, to - from + 1) }, (_, i) => from + i);
 }

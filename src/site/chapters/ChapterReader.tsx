@@ -1,4 +1,5 @@
 import { use, useCallback, useEffect, useMemo, useState, useSyncExternalStore } from 'react';
+import type { StepSubject } from '../../engine/trace/step-subject';
 import {
   CHAPTER_READER_TEXTS,
   type ChapterCaptions,
@@ -25,7 +26,11 @@ import {
   tryItValuesAt,
 } from '../../lessons/chapters';
 import { Stage } from '../../picture/stage/Stage';
-import { type BetweenCuesEvent, betweenCuesText } from '../../player/chapter/between-cues-narration';
+import {
+  type BetweenCuesEvent,
+  betweenCuesSubject,
+  betweenCuesText,
+} from '../../player/chapter/between-cues-narration';
 import { ChapterTimeline } from '../../player/chapter/ChapterTimeline';
 import { chapterNeedsCompactLayout } from '../../player/chapter/chapter-cache';
 import { type ChapterPlayer, type ChapterPlayerState, createChapterPlayer } from '../../player/chapter/chapter-player';
@@ -47,7 +52,6 @@ import { ScreenReaderText } from '../../player/screen-reader/ScreenReaderText';
 import { useAppStore } from '../../player/store';
 import { continueInSandbox } from '../../player/store/address/continue-in-sandbox';
 import { useStageProps } from '../../player/store/playback/frame-source-hooks';
-import { mentionsInCaption } from '../../player/texts/caption-mentions';
 import { nextChapterOf } from '../../player/texts/syllabus';
 import { LazyRecentOperations } from '../../player/views/client/LazyRecentOperations';
 import { LazyLogPane } from '../../player/views/LazyLogPane';
@@ -84,6 +88,10 @@ export function ChapterReader({ className, chapter, cue, captions, contents }: C
   const stop = stops[state.index];
   const saidAt = stops[due ?? state.index];
   const stopTexts = useSentence(useStopTexts(chapter, stops, saidAt, captions), between);
+  const about = useMemo(
+    () => (between === null ? (saidAt.cue.about ?? {}) : betweenCuesSubject(between)),
+    [between, saidAt],
+  );
   const keys = useStoryActions(chapter, captions.words, player, stop, stops);
   useChapterKeys(keys);
   usePageTitle(texts.pages.titles.story(title));
@@ -137,7 +145,7 @@ export function ChapterReader({ className, chapter, cue, captions, contents }: C
             stop={stop}
             captions={captions}
             // A past cue's caption no longer highlights anything.
-            caption={due === null && between === null ? '' : stopTexts.caption}
+            about={due === null && between === null ? {} : about}
             unknown={unknown}
             onOpen={keys.takeOver}
           />
@@ -146,7 +154,7 @@ export function ChapterReader({ className, chapter, cue, captions, contents }: C
           !isTogether &&
           (stop.cue.stage ?? chapter.stage) === undefined &&
           stop.cue.figure === undefined ? (
-            <LazyLogPane named={mentionsInCaption(stopTexts.caption).servers} />
+            <LazyLogPane named={about.servers ?? []} />
           ) : null}
           {chapter.client ? (
             <section className="story__client" aria-label={texts.app.regions.client}>
@@ -285,13 +293,13 @@ interface PictureProps {
   readonly stops: readonly CuePosition[];
   readonly stop: CuePosition;
   readonly captions: ChapterCaptions;
-  readonly caption: string;
+  readonly about: StepSubject;
   readonly unknown: readonly TeachablePictureSymbol[];
   readonly onOpen: (run: SideBySideRun) => void;
 }
 
 /** The cluster at the cue, its logs if the cue is about them, or the figure that replaces it. */
-function Picture({ chapter, stops, stop, captions, caption, unknown, onOpen }: PictureProps) {
+function Picture({ chapter, stops, stop, captions, about, unknown, onOpen }: PictureProps) {
   const texts = useTexts();
   const { figure } = stop.cue;
   const { run } = runOfChapterAct(chapter, stop.act);
@@ -311,37 +319,30 @@ function Picture({ chapter, stops, stop, captions, caption, unknown, onOpen }: P
     const until = stops.findLast(({ act }) => act === stop.act)?.time ?? stop.time;
     return (
       <section className="story__stage" aria-label={texts.app.regions.stage}>
-        <LazyChapterLogStage
-          run={run}
-          until={until}
-          caption={caption}
-          showsNext={view === 'next'}
-          words={captions.words}
-        />
+        <LazyChapterLogStage run={run} until={until} about={about} showsNext={view === 'next'} words={captions.words} />
       </section>
     );
   }
   if (figure === undefined || figure.type === 'verdicts' || captions.figures === undefined) {
-    return <StoryStage caption={caption} words={chapter.words ? captions.words : undefined} unknown={unknown} />;
+    return <StoryStage about={about} words={chapter.words ? captions.words : undefined} unknown={unknown} />;
   }
   return <LazyChapterFigures figure={figure} words={captions.figures} />;
 }
 
 interface StoryStageProps {
-  readonly caption: string;
+  readonly about: StepSubject;
   /** The labels of the values that the servers store; undefined: they show none. */
   readonly words: ChapterCaptions['words'];
   readonly unknown: readonly TeachablePictureSymbol[];
 }
 
-function StoryStage({ caption, words, unknown }: StoryStageProps) {
+function StoryStage({ about, words, unknown }: StoryStageProps) {
   const texts = useTexts();
   const { states, stage } = useStageProps();
-  const named = useMemo(() => mentionsInCaption(caption), [caption]);
   return (
     <section className={`story__stage${states.length === 0 ? '' : ' has-groups'}`} aria-label={texts.app.regions.stage}>
       <RaftGroupChooser groups={states} />
-      <Stage {...stage} {...chapterStageProps(unknown, words)} named={named} />
+      <Stage {...stage} {...chapterStageProps(unknown, words)} named={about} />
     </section>
   );
 }

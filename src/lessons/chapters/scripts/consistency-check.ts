@@ -12,6 +12,7 @@ import {
   cueOnRule,
   cueOnSend,
   defineCue,
+  logCells,
   serverHighlightTarget,
 } from '../cue-matchers';
 
@@ -40,11 +41,13 @@ export const chapter: Chapter = {
         defineCue('crash', cueOnAction('crash', 5), '§5.3', {
           part: 'missing',
           facts: (at) => ({ dead: serversCaptionValue(5), last: numberCaptionValue(at.log(5).length) }),
+          about: { servers: [5], cells: [logCells([5], 1)], disk: true },
           holds: (at) => at.log(5).length === 1 && at.crashed.join() === '5',
           point: serverHighlightTarget(5),
         }),
         defineCue('without', cueOnCommit(6, 3), '§5.3', {
           facts: () => ({ away: serversCaptionValue(5) }),
+          about: { servers: [5], cells: [logCells([1, 2, 3, 4], 6)] },
           holds: (at) => at.log(3).length === 6 && at.log(5).length === 1,
           point: serverHighlightTarget(3),
         }),
@@ -54,6 +57,7 @@ export const chapter: Chapter = {
             dead: serversCaptionValue(3),
             away: serversCaptionValue(5),
           }),
+          about: { servers: [3, 1, 5], cells: [logCells([1], 7)] },
           holds: (at) =>
             at
               .server(1)
@@ -64,6 +68,7 @@ export const chapter: Chapter = {
         defineCue('restart', cueOnAction('restart', 5), '§5.3', {
           part: 'back',
           facts: (at) => ({ own: numberCaptionValue(at.log(5).length) }),
+          about: { servers: [5, 1], cells: [logCells([1], 7), logCells([5], 1)] },
           holds: (at) => at.log(5).join() === '1' && at.log(1).length === 7,
           point: serverHighlightTarget(5),
         }),
@@ -75,11 +80,13 @@ export const chapter: Chapter = {
             prevTerm: numberCaptionValue(probe(at)?.prevLogTerm ?? 0),
             to: serversCaptionValue(5),
           }),
+          about: { servers: [1, 5], cells: [logCells([1], 6, 7)] },
           holds: (at) => probe(at)?.entries[0]?.index === 7 && probe(at)?.prevLogIndex === 6,
           point: toS5,
         }),
         defineCue('refuse', cueOnRule('failConsistencyCheck', 5), '§5.3', {
           facts: (at) => ({ prev: numberCaptionValue(refused(at)) }),
+          about: { servers: [5], cells: [logCells([1], 6)] },
           holds: (at) => refused(at) === 6 && at.log(5).length === 1,
           point: serverHighlightTarget(5),
         }),
@@ -89,11 +96,13 @@ export const chapter: Chapter = {
             next: numberCaptionValue(next(at)),
             was: numberCaptionValue(next(at) + 1),
           }),
+          about: { servers: [1, 5], cells: [logCells([1], 6)] },
           holds: (at) => next(at) === 6 && probe(at)?.entries.length === 2,
           point: serverHighlightTarget(1),
         }),
         defineCue('again', cueOnRule('failConsistencyCheck', 5), '§5.3', {
           facts: (at) => ({ prev: numberCaptionValue(refused(at)) }),
+          about: { servers: [5], cells: [logCells([1], 5)] },
           holds: (at) => refused(at) === 5 && at.log(5).length === 1,
           point: serverHighlightTarget(5),
         }),
@@ -109,6 +118,7 @@ export const chapter: Chapter = {
               count: countCaptionValue(7 - next(at)),
               prev: numberCaptionValue(probe(at)?.prevLogIndex ?? 0),
             }),
+            about: { servers: [1], cells: [logCells([1, 5], 1)] },
             holds: (at) => next(at) === 2 && probe(at)?.prevLogIndex === 1,
             point: serverHighlightTarget(1),
           },
@@ -116,6 +126,7 @@ export const chapter: Chapter = {
         defineCue('meet', cueOnEntryAppended(7, 5), '§5.3', {
           part: 'forward',
           facts: (at) => ({ prev: numberCaptionValue(refused(at)), count: countCaptionValue(at.log(5).length - 1) }),
+          about: { servers: [5], cells: [logCells([1], 1), logCells([5], 1, 7)] },
           holds: (at) => refused(at) === 1 && at.log(5).join() === at.log(1).join(),
           point: serverHighlightTarget(5),
         }),
@@ -125,6 +136,7 @@ export const chapter: Chapter = {
           '§5.3',
           {
             facts: (at) => ({ to: serversCaptionValue(5), match: numberCaptionValue(at.server(1).matchIndex[5]) }),
+            about: { servers: [1, 5], cells: [logCells([1, 5], 1, 7)] },
             holds: (at) => at.server(1).matchIndex[5] === 7 && next(at) === 8,
             point: serverHighlightTarget(1),
           },

@@ -29,15 +29,18 @@ export const chapter: Chapter = {
         defineCue('far', cueOnElected(1), '§5.6', {
           part: 'short',
           facts: (at) => ({ trip: inMs(latency(at)), wait: inMs(at.cluster.timing.electionMax) }),
+          about: { servers: [1] },
           holds: (at) => isFar(at) && at.leaders.join() === '1' && at.term === 1,
           point: serverHighlightTarget(1),
         }),
         defineCue('impatient', cueOnElectionStart(2), '§5.6', {
+          about: { servers: [1, 2] },
           holds: (at) => at.leaders.join() === '1' && at.flights('AppendEntries', { from: 1, to: 2 }).length > 0,
           point: serverHighlightTarget(2),
         }),
         defineCue('next', cueOnElected(3), '§5.2', {
           facts: () => ({ old: serversCaptionValue(1) }),
+          about: { servers: [3, 1] },
           holds: (at) => at.leaders[0] === 3 && at.crashed.length === 0 && at.term === 3,
           point: serverHighlightTarget(3),
         }),
@@ -72,12 +75,14 @@ export const chapter: Chapter = {
         }),
         defineCue('pause', cueOnElectionStart(3), '§5.6', {
           facts: (at) => ({ dead: serversCaptionValue(1), pause: inMs(at.time - CRASH_AT) }),
+          about: { servers: [1, 3] },
           holds: (at) => at.crashed.join() === '1' && at.leaders.length === 0,
           point: serverHighlightTarget(3),
         }),
         defineCue('defaults', cueOnElected(3), '§5.6', {
           question: 'timeouts-across-sites',
           facts: () => ({ etcd: numberCaptionValue(1), kafka: numberCaptionValue(2), consul: numberCaptionValue(5) }),
+          about: { servers: [3] },
           holds: (at) => at.leaders.join() === '3' && at.crashed.join() === '1' && at.term === 2,
           point: serverHighlightTarget(3),
         }),

@@ -50,16 +50,19 @@ const before: ChapterAct = {
     defineCue('before-crash', cueOnAction('crash', 1), '§8', {
       part: 'before',
       facts: () => ({ dead: serversCaptionValue(1), command }),
+      about: { servers: [1] },
       holds: (at) => flying(at, 'ClientRequest') === 1 && at.ids.every((id) => times(at, id) === 0),
       point: serverHighlightTarget(1),
     }),
     defineCue('before-lead', cueOnElected(2), '§5.2', {
+      about: { servers: [2], client: true },
       holds: (at) => isWaiting(at) && at.client.pending[0].target === 1 && times(at, 2) === 0,
       point: serverHighlightTarget(2),
     }),
     defineCue('before-retry', cueOnSend('ClientRequest', 1), '§8', {
       pause: 'midway',
       facts: (at) => ({ target: serversCaptionValue(at.client.pending[0].target) }),
+      about: { servers: [4], client: true },
       holds: (at) => at.client.pending[0].attempts === 2,
     }),
     defineCue('before-done', cueOnClientResponse(), '§8', {
@@ -75,25 +78,30 @@ const alone: ChapterAct = {
     defineCue('alone-append', cueOnEntryAppended(3, 1), '§5.3', {
       part: 'alone',
       facts: () => ({ entry: numberCaptionValue(3) }),
+      about: { servers: [1] },
       holds: (at) => times(at, 1) === 1 && at.ids.every((id) => id === 1 || at.isParted(1, id)),
       point: serverHighlightTarget(1),
     }),
     defineCue('alone-crash', cueOnAction('crash', 1), '§5.3', {
       facts: () => ({ dead: serversCaptionValue(1) }),
+      about: { servers: [1], disk: true, client: true },
       holds: (at) => [2, 3, 4, 5].every((id) => times(at, id) === 0) && times(at, 1) === 1 && isWaiting(at),
       point: serverHighlightTarget(1),
     }),
     defineCue('alone-lead', cueOnElected(2), '§5.3', {
       facts: () => ({ entry: numberCaptionValue(3) }),
+      about: { servers: [2] },
       holds: (at) => at.log(2)[2] === 2 && at.log(1)[2] === 1,
       point: serverHighlightTarget(2),
     }),
     defineCue('alone-done', cueOnClientResponse(), '§8', {
       facts: (at) => ({ value: x(at), entry: numberCaptionValue(at.client.recent.at(-1)?.index ?? 0) }),
+      about: { client: true },
       holds: (at) => isDoneOnce(at) && times(at, 2) === 1,
     }),
     defineCue('alone-gone', cueOnRule('truncateConflict', 1), '§5.3', {
       facts: () => ({ entry: numberCaptionValue(3) }),
+      about: { servers: [1] },
       holds: (at) => times(at, 1) === 1 && at.log(1)[2] === 2 && at.transition.before?.log.term === 1,
       point: serverHighlightTarget(1),
     }),
@@ -106,6 +114,7 @@ const some: ChapterAct = {
     defineCue('some-store', cueOnEntryAppended(3, 2), '§5.3', {
       part: 'some',
       facts: () => ({ entry: numberCaptionValue(3), holder: serversCaptionValue(2) }),
+      about: { servers: [2] },
       holds: (at) => at.holders(3, 1).join() === '1,2' && at.isParted(2, 3),
       point: serverHighlightTarget(2),
     }),
@@ -116,22 +125,26 @@ const some: ChapterAct = {
         holder: serversCaptionValue(2),
         others: serversCaptionValue(3, 4, 5),
       }),
+      about: { servers: [1, 2, 3, 4, 5] },
       holds: (at) => at.holders(3, 1).join() === '1,2' && [3, 4, 5].every((id) => at.log(id).length === 2),
       point: serverHighlightTarget(1),
     }),
     defineCue('some-lead', cueOnElected(2), '§5.4.1', {
       tryAt: 'some-crash',
       facts: () => ({ entry: numberCaptionValue(3) }),
+      about: { servers: [2] },
       holds: (at) => at.log(2).join() === '1,1,1,2' && at.server(2).commitIndex === 2,
       point: serverHighlightTarget(2),
     }),
     defineCue('some-commit', cueOnCommit(4, 2), '§5.4.2', {
       facts: () => ({ entry: numberCaptionValue(3), own: numberCaptionValue(4), value: textCaptionValue('a') }),
+      about: { servers: [2], client: true },
       holds: (at) => at.value(2, 'x') === 'a' && isWaiting(at),
       point: serverHighlightTarget(2),
     }),
     defineCue('some-twice', cueOnEntryAppended(5, 2), '§8', {
       facts: (at) => ({ times: countCaptionValue(times(at, 2)), command }),
+      about: { servers: [2], client: true },
       holds: (at) => times(at, 2) === 2 && isWaiting(at),
       point: serverHighlightTarget(2),
     }),
@@ -152,20 +165,24 @@ const all: ChapterAct = {
         holders: serversCaptionValue(2, 3, 4, 5),
         dead: serversCaptionValue(1),
       }),
+      about: { servers: [2, 3, 4, 5, 1] },
       holds: (at) => at.holders(3, 1).length === 5 && at.crashed.join() === '1' && isWaiting(at),
     }),
     defineCue('all-lead', cueOnElected(2), '§5.4.2', {
       facts: () => ({ entry: numberCaptionValue(3), old: numberCaptionValue(1) }),
+      about: { servers: [2] },
       holds: (at) => at.server(2).commitIndex === 2 && at.holders(3, 1).length === 5,
       point: serverHighlightTarget(2),
     }),
     defineCue('all-commit', cueOnCommit(4, 2), '§5.4.2', {
       facts: () => ({ own: numberCaptionValue(4), entry: numberCaptionValue(3) }),
+      about: { servers: [2] },
       holds: (at) => at.value(2, 'x') === 'a' && isWaiting(at),
       point: serverHighlightTarget(2),
     }),
     defineCue('all-once', cueOnClientResponse(), '§8', {
       facts: (at) => ({ value: x(at), times: countCaptionValue(times(at, 2)) }),
+      about: { client: true },
       holds: (at) => isDoneOnce(at) && times(at, 2) === 2,
     }),
   ],
@@ -177,26 +194,31 @@ const committed: ChapterAct = {
     defineCue('committed', cueOnCommit(3, 1), '§5.3', {
       part: 'committed',
       facts: () => ({ entry: numberCaptionValue(3) }),
+      about: { servers: [1], client: true },
       holds: (at) => at.value(1, 'x') === 'a' && [2, 3, 4, 5].every((id) => at.server(id).commitIndex === 2),
       point: serverHighlightTarget(1),
     }),
     defineCue('committed-crash', cueOnAction('crash', 1), '§5.3', {
       facts: () => ({ dead: serversCaptionValue(1) }),
+      about: { servers: [1], client: true },
       holds: (at) => flying(at, 'ClientResponse') === 1 && [2, 3, 4, 5].every((id) => at.server(id).commitIndex === 2),
       point: serverHighlightTarget(1),
     }),
     defineCue('committed-told', cueOnClientResponse(), '§5.3', {
       facts: () => ({ holders: serversCaptionValue(2, 3, 4, 5) }),
+      about: { servers: [2, 3, 4, 5], client: true },
       holds: (at) =>
         at.client.pending.length === 0 && at.crashed.join() === '1' && at.holders(3, 1).join() === '1,2,3,4,5',
     }),
     defineCue('committed-lead', cueOnElected(2), '§5.4.3', {
       facts: () => ({ entry: numberCaptionValue(3) }),
+      about: { servers: [2] },
       holds: (at) => at.log(2)[2] === 1 && at.leaders.join() === '2',
       point: serverHighlightTarget(2),
     }),
     defineCue('committed-kept', cueOnCommit(3, 2), '§5.4.2', {
       facts: (at) => ({ value: x(at) }),
+      about: { servers: [2], client: true },
       holds: (at) => at.value(2, 'x') === 'a' && at.server(2).commitIndex >= 3,
       point: serverHighlightTarget(2),
     }),
@@ -209,21 +231,25 @@ const answer: ChapterAct = {
     defineCue('answer-lost', cueOnAction('drop'), '§8', {
       part: 'answer',
       facts: (at) => ({ value: x(at, 1) }),
+      about: { client: true },
       holds: (at) => flying(at, 'ClientResponse') === 0 && at.value(1, 'x') === 'a' && isWaiting(at),
       point: serverHighlightTarget(1),
     }),
     defineCue('answer-all', cueOnCommit(3, 5), '§8', {
       facts: (at) => ({ value: x(at, 5) }),
+      about: { client: true },
       holds: (at) => at.ids.every((id) => at.value(id, 'x') === 'a') && isWaiting(at),
     }),
     defineCue('answer-crash', cueOnAction('crash', 1), '§8', {
       facts: () => ({ dead: serversCaptionValue(1) }),
+      about: { servers: [1] },
       holds: (at) =>
         at.crashed.join() === '1' && [2, 3, 4, 5].every((id) => at.value(id, 'x') === 'a') && isWaiting(at),
       point: serverHighlightTarget(1),
     }),
     defineCue('answer-retry', cueOnReceive('ClientRequest', 2), '§8', {
       facts: (at) => ({ command, times: countCaptionValue(times(at, 2)) }),
+      about: { servers: [2], client: true },
       holds: (at) => times(at, 2) === 2 && at.client.pending[0].attempts > 1,
       point: serverHighlightTarget(2),
     }),

@@ -41,10 +41,12 @@ export const chapter: Chapter = {
             first: serversCaptionValue(byTimer(at)[0]),
             left: numberCaptionValue(left(at, byTimer(at)[0])),
           }),
+          about: { servers: [4] },
           holds: (at) => at.leaders.length === 0 && new Set(at.ids.map((id) => at.host(id).electionAt)).size === 5,
           point: (at) => ({ type: 'server', id: byTimer(at)[0] }),
         }),
         defineCue('timeout', cueOnElectionStart(4), '§5.2', {
+          about: { servers: [4] },
           holds: (at) => at.server(4).votedFor === 4 && at.server(4).leader === null,
           point: serverHighlightTarget(4),
         }),
@@ -56,15 +58,18 @@ export const chapter: Chapter = {
             count: countCaptionValue(at.flights('RequestVote').length),
             votes: countCaptionValue(votes(at, 4)),
           }),
+          about: { servers: [4] },
           holds: (at) => at.flights('RequestVote').length === 4 && at.candidates.join() === '4' && votes(at, 4) === 1,
         }),
         defineCue('vote', cueOnRule('grantVote'), '§5.2', {
           facts: () => ({ candidate: serversCaptionValue(4) }),
+          about: { servers: [5, 4] },
           holds: (at) => at.transition.before?.votedFor === null && at.voters(4).length === 2,
           point: (at) => ({ type: 'server', id: at.transition.server ?? 1 }),
         }),
         defineCue('disk', cueOnSend('RequestVoteResponse'), 'Figure 2, State; §5.2', {
           pause: 'midway',
+          about: { servers: [5], disk: true },
           holds: (at) => {
             const voter = at.transition.server ?? 0;
             return at.transition.kind === 'diskWrite' && at.host(voter).durable.votedFor === 4;
@@ -76,26 +81,31 @@ export const chapter: Chapter = {
             votes: countCaptionValue(votes(at, 4)),
             flying: countCaptionValue(at.flights('RequestVoteResponse', { to: 4 }).length),
           }),
+          about: { servers: [4] },
           holds: (at) => votes(at, 4) === 2 && at.majority === 3 && at.server(4).role === 'candidate',
           point: serverHighlightTarget(4),
         }),
         defineCue('wins', cueOnElected(4), '§5.2', {
           facts: (at) => ({ votes: countCaptionValue(votes(at, 4)) }),
+          about: { servers: [4] },
           holds: (at) => votes(at, 4) === at.majority && at.flights('RequestVoteResponse', { to: 4 }).length === 2,
           point: serverHighlightTarget(4),
         }),
         defineCue('announce', cueOnSend('AppendEntries', 4), '§5.2, §8', {
           part: 'leader',
           pause: 'midway',
+          about: { servers: [4] },
           holds: (at) => at.flights('AppendEntries', { from: 4 }).length === 4 && at.log(4).join() === '1',
         }),
         defineCue('reset', cueOnReceive('AppendEntries'), '§5.2', {
+          about: { servers: [1] },
           holds: (at) => at.host(at.transition.server ?? 0).electionSetAt === at.time && at.leaders.join() === '4',
           point: (at) => ({ type: 'server', id: at.transition.server ?? 1 }),
         }),
         defineCue('heartbeat', cueOnAllOf(cueOnSend('AppendEntries', 4), cueOnRule('heartbeat')), '§5.2', {
           pause: 'midway',
           facts: (at) => ({ interval: numberCaptionValue(at.cluster.timing.heartbeat / MILLISECOND) }),
+          about: { servers: [4] },
           holds: (at) =>
             at.cluster.timing.heartbeat < at.cluster.timing.electionMin &&
             at
@@ -105,6 +115,7 @@ export const chapter: Chapter = {
         defineCue('crash', cueOnAction('crash', 4), '§5.2', {
           part: 'crash',
           facts: () => ({ dead: serversCaptionValue(4) }),
+          about: { servers: [4] },
           holds: (at) => at.crashed.join() === '4' && at.leaders.length === 0 && at.candidates.length === 0,
           point: serverHighlightTarget(4),
         }),
@@ -119,11 +130,13 @@ export const chapter: Chapter = {
               more: numberCaptionValue(left(at, second) - left(at, first)),
             };
           },
+          about: { servers: [1, 2] },
           holds: (at) => at.leaders.length + at.candidates.length === 0 && at.flights('AppendEntries').length === 0,
           point: (at) => ({ type: 'server', id: byTimer(at)[0] }),
         }),
         defineCue('both', cueOnElectionStart(2), '§5.2', {
           facts: () => ({ first: serversCaptionValue(1) }),
+          about: { servers: [1, 2] },
           holds: (at) =>
             at.candidates.join() === '1,2' &&
             at.server(1).currentTerm === at.server(2).currentTerm &&
@@ -132,6 +145,7 @@ export const chapter: Chapter = {
         }),
         defineCue('second', cueOnRule('refuseSecondVote', 3), '§5.2', {
           facts: (at) => ({ chosen: serversCaptionValue(at.server(3).votedFor ?? 0), late: serversCaptionValue(2) }),
+          about: { servers: [2, 3, 1] },
           holds: (at) => at.server(3).votedFor === 1 && at.transition.flight?.packet.from === 2,
           point: serverHighlightTarget(3),
         }),
@@ -141,10 +155,12 @@ export const chapter: Chapter = {
             other: serversCaptionValue(2),
             own: countCaptionValue(votes(at, 2)),
           }),
+          about: { servers: [1, 2] },
           holds: (at) => votes(at, 1) === 3 && votes(at, 2) === 1,
           point: serverHighlightTarget(1),
         }),
         defineCue('yields', cueOnRule('yieldToLeader', 2), '§5.2', {
+          about: { servers: [2, 1] },
           holds: (at) => at.server(2).role === 'follower' && at.leaders.join() === '1' && at.candidates.length === 0,
           point: serverHighlightTarget(2),
         }),

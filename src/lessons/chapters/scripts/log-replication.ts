@@ -19,6 +19,7 @@ import {
   cueOnRule,
   cueOnSend,
   defineCue,
+  logCells,
   ms,
   serverHighlightTarget,
 } from '../cue-matchers';
@@ -40,6 +41,7 @@ export const chapter: Chapter = {
         defineCue('quiet', cueOnAction('clientRequest'), '§5.3', {
           part: 'ask',
           pause: ms(-8),
+          about: { servers: [1], cells: [logCells([1, 2, 3, 4, 5], 1)] },
           holds: (at) => at.leaders.join() === '1' && at.ids.every((id) => at.log(id).join() === '1'),
         }),
         defineCue('asks', cueOnAction('clientRequest'), '§5.3, §8', {
@@ -48,17 +50,20 @@ export const chapter: Chapter = {
             command: textCaptionValue('x←1'),
             target: serversCaptionValue(at.client.pending[0].target),
           }),
+          about: { servers: [5], client: true },
           holds: (at) => at.client.pending.length === 1 && at.server(at.client.pending[0].target).role === 'follower',
           point: (at) => ({ type: 'server', id: at.client.pending[0].target }),
         }),
         defineCue('redirect', cueOnReceive('ClientRequest', 5), '§8', {
           pause: 'midway',
           facts: () => ({ target: serversCaptionValue(5) }),
+          about: { servers: [5, 1], client: true },
           holds: (at) => at.server(5).leader === 1 && at.ids.every((id) => at.log(id).length === 1),
           point: serverHighlightTarget(5),
         }),
         defineCue('append', cueOnEntryAppended(2, 1), '§5.3', {
           part: 'copy',
+          about: { servers: [1], cells: [logCells([1], 2)] },
           holds: (at) =>
             at.log(1).length === 2 && [2, 3, 4, 5].every((id) => at.log(id).length === 1) && commit(at, 1) === 1,
           point: serverHighlightTarget(1),
@@ -66,15 +71,18 @@ export const chapter: Chapter = {
         defineCue('send', cueOnSend('AppendEntries', 1), '§5.3', {
           pause: 'midway',
           facts: (at) => ({ count: countCaptionValue(at.entryFlights().length) }),
+          about: { servers: [1], cells: [logCells([1], 1, 2)] },
           holds: (at) => at.entryFlights().length === 4,
           point: (at) => ({ type: 'message', key: at.entryFlights()[0].key }),
         }),
         defineCue('check', cueOnEntryAppended(2, 2), '§5.3', {
+          about: { servers: [2], cells: [logCells([2], 1, 2)], disk: true },
           holds: (at) => at.log(2).length === 2 && at.host(2).durable.log.index === 1,
           point: serverHighlightTarget(2),
         }),
         defineCue('disk', cueOnSend('AppendEntriesResponse', 2), 'Figure 2, State; §5.3', {
           pause: ms(2),
+          about: { servers: [2], cells: [logCells([2], 2)], disk: true },
           holds: (at) => at.host(2).durable.log.index === 2 && at.transition.kind === 'diskWrite',
           point: (at) => ({
             type: 'message',
@@ -86,6 +94,7 @@ export const chapter: Chapter = {
           cueOnCondition(({ hosts }) => hosts.every(({ server }) => server.log.index >= 2)),
           '§5.3',
           {
+            about: { servers: [1], cells: [logCells([1, 2, 3, 4, 5], 2)] },
             holds: (at) => known(at, 2).join() === '1' && commit(at, 1) === 1,
             point: serverHighlightTarget(1),
           },
@@ -96,6 +105,7 @@ export const chapter: Chapter = {
             other: serversCaptionValue(at.transition.flight?.packet.from ?? 0),
             copies: countCaptionValue(known(at, 2).length),
           }),
+          about: { servers: [2, 1], cells: [logCells([1, 2], 2)] },
           holds: (at) => known(at, 2).length === 2 && commit(at, 1) === 1,
           point: serverHighlightTarget(1),
         }),
@@ -104,16 +114,19 @@ export const chapter: Chapter = {
             other: serversCaptionValue(at.transition.flight?.packet.from ?? 0),
             copies: countCaptionValue(known(at, 2).length),
           }),
+          about: { servers: [4, 1], cells: [logCells([1, 2, 4], 2)] },
           holds: (at) => known(at, 2).length === at.majority && commit(at, 1) === 2 && at.value(1, 'x') === '1',
           point: serverHighlightTarget(1),
         }),
         defineCue('answer', cueOnClientResponse(), '§5.3', {
           facts: (at) => ({ value: textCaptionValue(at.value(1, 'x') ?? '') }),
+          about: { cells: [logCells([1, 2, 3, 4, 5], 2)], client: true },
           holds: (at) => at.client.pending.length === 0 && [2, 3, 4, 5].every((id) => commit(at, id) === 1),
         }),
         defineCue('tell', cueOnAllOf(cueOnSend('AppendEntries', 1), cueOnRule('heartbeat')), '§5.3', {
           part: 'follow',
           pause: 'midway',
+          about: { servers: [1], cells: [logCells([1], 2)] },
           holds: (at) =>
             at
               .flights('AppendEntries', { from: 1 })
@@ -123,6 +136,7 @@ export const chapter: Chapter = {
         }),
         defineCue('learn', cueOnCommit(2), '§5.3', {
           facts: (at) => ({ index: numberCaptionValue(commit(at, at.transition.server ?? 0)) }),
+          about: { servers: [3], cells: [logCells([3], 2)] },
           holds: (at) => at.value(at.transition.server ?? 0, 'x') === '1' && at.transition.server !== 1,
           point: (at) => ({ type: 'server', id: at.transition.server ?? 0 }),
         }),
@@ -132,6 +146,7 @@ export const chapter: Chapter = {
           '§5.3',
           {
             facts: (at) => ({ value: textCaptionValue(at.value(2, 'x') ?? '') }),
+            about: { cells: [logCells([1, 2, 3, 4, 5], 2)] },
             holds: (at) => at.ids.every((id) => at.value(id, 'x') === '1' && at.log(id).join() === '1,1'),
           },
         ),
@@ -139,6 +154,7 @@ export const chapter: Chapter = {
           part: 'round',
           pause: 'midway',
           facts: () => ({ command: textCaptionValue('y←4') }),
+          about: { servers: [1], client: true },
           holds: (at) => at.client.pending[0]?.target === 1 && at.client.pending[0].attempts === 1,
         }),
         defineCue('round', cueOnClientResponse(), '§5.3', {
@@ -148,6 +164,7 @@ export const chapter: Chapter = {
               took: numberCaptionValue(Math.round(((last?.finishedAt ?? 0) - (last?.invokedAt ?? 0)) / MILLISECOND)),
             };
           },
+          about: { cells: [logCells([1, 2, 3, 4, 5], 3)], client: true },
           holds: (at) => at.value(1, 'y') === '4' && commit(at, 1) === 3,
         }),
       ],

@@ -29,23 +29,28 @@ export const chapter: Chapter = {
             holders: serversCaptionValue(2, 3),
             away: serversCaptionValue(1),
           }),
+          about: { servers: [2, 3, 1], client: true },
           holds: (at) => at.holders(4, 2).join() === '2,3' && at.crashed.join() === '1',
         }),
         defineCue('gone', cueOnAction('crash', 3), '§5.4', {
           facts: () => ({ dead: serversCaptionValue(2, 3), back: serversCaptionValue(1) }),
+          about: { servers: [2, 3, 1] },
           holds: (at) => at.crashed.join() === '1,2,3',
         }),
         defineCue('alone', cueOnElectionStart(1), '§5.2', {
           question: 'quorum-lost',
+          about: { servers: [1] },
           holds: (at) => at.crashed.join() === '2,3' && at.log(1).length === 3 && at.majority === 2,
           point: serverHighlightTarget(1),
         }),
         defineCue('repaired', cueOnElected(3), '§5.4.1', {
+          about: { servers: [3], disk: true },
           holds: (at) => at.leaders.join() === '3' && at.log(3).join() === '1,1,1,2' && at.crashed.join() === '2',
           point: serverHighlightTarget(3),
         }),
         defineCue('kept', cueOnClientResponse(), '§5.4', {
           facts: (at) => ({ value: textCaptionValue(at.lastReply()) }),
+          about: { client: true },
           holds: (at) => at.client.recent.at(-1)?.value === '2' && at.leaders.join() === '3',
         }),
       ],
@@ -56,11 +61,13 @@ export const chapter: Chapter = {
         defineCue('survivor', cueOnElected(1), '§5.2', {
           part: 'survivor',
           question: 'quorum-lost',
+          about: { servers: [1], disk: true },
           holds: (at) => members(at, 1).join() === '1' && at.log(1).join() === '1,1,1' && at.leaders.join() === '1',
           point: serverHighlightTarget(1),
         }),
         defineCue('lacks', cueOnCommit(4, 1), '§5.4', {
           facts: (at) => ({ value: textCaptionValue(at.value(1, 'x') ?? '') }),
+          about: { client: true },
           holds: (at) => at.value(1, 'x') === '1' && members(at, 1).length === 1,
         }),
         defineCue(
@@ -70,6 +77,7 @@ export const chapter: Chapter = {
           {
             question: 'quorum-lost',
             facts: (at) => ({ fresh: serversCaptionValue(2, 3), count: countCaptionValue(members(at, 1).length) }),
+            about: { servers: [2, 3] },
             holds: (at) => members(at, 1).length === 3 && at.value(2, 'x') === '1',
             point: serverHighlightTarget(1),
           },

@@ -42,12 +42,14 @@ export const chapter: Chapter = {
         defineCue('alpha', cueOnCommit(2, 1), 'D§2.2', {
           group: ALPHA,
           facts: (at) => ({ value: x(at, 1) }),
+          about: { servers: [1] },
           holds: (at) => at.value(1, 'x') === '1' && [BETA, GAMMA].every((g) => at.group(g).log(1).length === 1),
           point: serverHighlightTarget(1),
         }),
         defineCue('beta', cueOnCommit(2, 2), 'D§2.2', {
           group: BETA,
           facts: (at) => ({ value: x(at, 2), other: x(at.group(ALPHA), 1) }),
+          about: { servers: [2] },
           holds: (at) => at.value(2, 'x') === '7' && at.group(ALPHA).value(1, 'x') === '1' && at.leaders.join() === '2',
           point: serverHighlightTarget(2),
         }),
@@ -56,6 +58,7 @@ export const chapter: Chapter = {
           group: GAMMA,
           pause: 'midway',
           facts: () => ({ heir: serversCaptionValue(4) }),
+          about: { servers: [2, 4] },
           holds: (at) =>
             at.server(2).transfer?.to === 4 && leads(at, BETA) === '2' && at.flights('TimeoutNow').length === 1,
           point: (at) => ({ type: 'message', key: at.flights('TimeoutNow')[0].key }),
@@ -67,6 +70,7 @@ export const chapter: Chapter = {
             beta: serversCaptionValue(...at.group(BETA).leaders),
             betaTerm: numberCaptionValue(at.group(BETA).term),
           }),
+          about: { servers: [4, 2, 1] },
           holds: (at) =>
             leads(at, ALPHA) === '1' && leads(at, BETA) === '2' && at.leaders.join() === '4' && at.term === 2,
           point: serverHighlightTarget(4),
@@ -75,6 +79,7 @@ export const chapter: Chapter = {
           part: 'crash',
           group: BETA,
           facts: () => ({ dead: serversCaptionValue(2) }),
+          about: { servers: [2] },
           holds: (at) =>
             [ALPHA, BETA, GAMMA].every((g) => at.group(g).crashed.join() === '2') && at.leaders.length === 0,
           point: serverHighlightTarget(2),
@@ -82,6 +87,7 @@ export const chapter: Chapter = {
         defineCue('on', cueOnCommit(3, 1), '§5.3', {
           group: ALPHA,
           facts: (at) => ({ count: countCaptionValue(running(at).length) }),
+          about: { servers: [1] },
           holds: (at) => at.crashed.join() === '2' && at.leaders.join() === '1' && at.server(1).commitIndex === 3,
           point: serverHighlightTarget(1),
         }),
@@ -91,6 +97,7 @@ export const chapter: Chapter = {
             gamma: serversCaptionValue(...at.group(GAMMA).leaders),
             gammaTerm: numberCaptionValue(at.group(GAMMA).term),
           }),
+          about: { servers: [3, 4] },
           holds: (at) =>
             at.leaders.length === 0 &&
             at.server(3).currentTerm === 2 &&
@@ -101,6 +108,7 @@ export const chapter: Chapter = {
         defineCue('won', cueOnElected(3), '§5.2', {
           group: BETA,
           facts: () => ({ alpha: serversCaptionValue(1), gamma: serversCaptionValue(4) }),
+          about: { servers: [3, 1, 4] },
           holds: (at) =>
             at.leaders.join() === '3' &&
             at.group(ALPHA).term === 1 &&
@@ -111,6 +119,7 @@ export const chapter: Chapter = {
           part: 'back',
           group: BETA,
           facts: (at) => ({ back: serversCaptionValue(2), has: numberCaptionValue(at.server(2).log.index) }),
+          about: { servers: [2, 3] },
           holds: (at) =>
             [ALPHA, BETA, GAMMA].every((group) => at.group(group).server(2).role === 'follower') &&
             at.leaders.join() === '3' &&
@@ -120,6 +129,7 @@ export const chapter: Chapter = {
         defineCue('same', cueOnCommit(3, 2), 'D§2.2', {
           group: BETA,
           facts: () => ({ back: serversCaptionValue(2) }),
+          about: { servers: [2] },
           holds: (at) => at.ids.every((id) => at.log(id).join() === '1,1,2') && running(at).length === 5,
           point: serverHighlightTarget(2),
         }),

@@ -52,22 +52,26 @@ export const chapter: Chapter = {
         defineCue('jump-ask', cueOnAction('changeMembers'), '§6, Figure 10', {
           part: 'jump',
           facts: (at) => ({ old: serversCaptionValue(...voters(at, 3)), fresh: serversCaptionValue(4, 5) }),
+          about: { servers: [1, 2, 3, 4, 5] },
           holds: (at) => isOff(at, 'configJump') && voters(at, 3).join() === '1,2,3' && at.leaders.join() === '3',
           point: serverHighlightTarget(3),
         }),
         defineCue('jump-entry', cueOnRule('changeMember', 3), '§6, Figure 10', {
           facts: () => ({ rest: serversCaptionValue(1, 2) }),
+          about: { servers: [3, 1, 2] },
           holds: (at) =>
             voters(at, 3).length === 5 && [1, 2].every((id) => voters(at, id).length === 3 && at.isParted(3, id)),
           point: serverHighlightTarget(3),
         }),
         defineCue('jump-old', cueOnElected(1), '§6, Figure 10', {
           facts: (at) => election(at, 1),
+          about: { servers: [1, 2] },
           holds: (at) => voters(at, 1).join() === '1,2,3' && votes(at, 1).join() === '1,2',
           point: serverHighlightTarget(1),
         }),
         defineCue('jump-both', cueOnElected(4), '§6, Figure 10', {
           facts: (at) => election(at, 4),
+          about: { servers: [4, 3, 5] },
           holds: (at) =>
             voters(at, 4).length === 5 &&
             votes(at, 4).join() === '3,4,5' &&
@@ -86,6 +90,7 @@ export const chapter: Chapter = {
               other: textCaptionValue(at.lastReply(2)),
               both: serversCaptionValue(1, 4),
             }),
+            about: { servers: [1, 4], client: true },
             holds: (at) => at.value(1, 'x') === '1' && at.value(4, 'x') === '2' && isOff(at, 'configJump'),
           },
         ),
@@ -101,11 +106,13 @@ export const chapter: Chapter = {
             old: serversCaptionValue(...voters(at, 1)),
             fresh: serversCaptionValue(...(at.server(1).catchUp?.newcomers ?? [])),
           }),
+          about: { servers: [1, 2, 3, 4, 5] },
           holds: (at) => voters(at, 1).join() === '1,2,3' && at.server(1).catchUp?.newcomers.join() === '4,5',
           point: serverHighlightTarget(1),
         }),
         defineCue('joint-begin', cueOnRule('beginJoint', 1), '§6', {
           facts: (at) => ({ old: serversCaptionValue(...voters(at, 1)), fresh: serversCaptionValue(...next(at, 1)) }),
+          about: { servers: [1, 2, 3, 4, 5] },
           holds: (at) => voters(at, 1).join() === '1,2,3' && next(at, 1).join() === '3,4,5' && at.log(1).length === 3,
           point: serverHighlightTarget(1),
         }),
@@ -120,6 +127,7 @@ export const chapter: Chapter = {
               old: serversCaptionValue(...voters(at, 1)),
               entry: numberCaptionValue(3),
             }),
+            about: { servers: [1, 4, 5, 3, 2] },
             holds: (at) =>
               known(at, 1, 3).filter((id) => next(at, 1).includes(id)).length >= 2 &&
               known(at, 1, 3).filter((id) => voters(at, 1).includes(id)).length < 2 &&
@@ -133,6 +141,7 @@ export const chapter: Chapter = {
             fresh: serversCaptionValue(...voters(at, 1)),
             entry: numberCaptionValue(3),
           }),
+          about: { servers: [1, 2, 4, 5, 3] },
           holds: (at) =>
             at.server(1).commitIndex === 3 &&
             known(at, 1, 3).join() === '1,2,4,5' &&
@@ -145,12 +154,14 @@ export const chapter: Chapter = {
             fresh: serversCaptionValue(...voters(at, 1)),
             entry: numberCaptionValue(at.server(1).commitIndex),
           }),
+          about: { servers: [3, 4, 5, 1] },
           holds: (at) =>
             at.server(1).commitIndex === 4 && at.server(1).role === 'follower' && !voters(at, 1).includes(1),
           point: serverHighlightTarget(1),
         }),
         defineCue('joint-lead', cueOnElected(3), '§6', {
           facts: (at) => ({ fresh: serversCaptionValue(...voters(at, 3)) }),
+          about: { servers: [3, 4, 5] },
           holds: (at) => at.leaders.join() === '3' && voters(at, 3).join() === '3,4,5',
           point: serverHighlightTarget(3),
         }),
@@ -163,6 +174,7 @@ export const chapter: Chapter = {
           part: 'one',
           pause: 'midway',
           facts: () => ({ fresh: serversCaptionValue(4) }),
+          about: { servers: [4] },
           holds: (at) => at.server(4).log.index === 0 && voters(at, 1).length === 3 && at.server(1).catchUp !== null,
           point: serverHighlightTarget(4),
         }),
@@ -172,6 +184,7 @@ export const chapter: Chapter = {
             before: countCaptionValue(at.server(1).initial.voters.length),
             after: countCaptionValue(voters(at, 1).length),
           }),
+          about: { servers: [4] },
           holds: (at) => at.server(1).matchIndex[4] === 3 && voters(at, 1).length === 4 && at.log(1).length === 4,
           point: serverHighlightTarget(1),
         }),
@@ -202,6 +215,7 @@ export const chapter: Chapter = {
               target: numberCaptionValue(at.server(1).catchUp?.target ?? 0),
               has: numberCaptionValue(at.server(1).matchIndex[4]),
             }),
+            about: { servers: [4] },
             holds: (at) =>
               at.server(1).matchIndex[4] < (at.server(1).catchUp?.target ?? 0) && !voters(at, 1).includes(4),
             point: serverHighlightTarget(4),
@@ -209,6 +223,7 @@ export const chapter: Chapter = {
         ),
         defineCue('slow', cueOnRule('giveUpCatchUp', 1), 'D§4.2.1', {
           facts: () => ({ slow: serversCaptionValue(4) }),
+          about: { servers: [1, 4] },
           holds: (at) => at.server(1).catchUp === null && voters(at, 1).join() === '1,2,3' && at.ids.length === 4,
           point: serverHighlightTarget(1),
         }),
@@ -219,11 +234,13 @@ export const chapter: Chapter = {
       cues: [
         defineCue('wait-early', cueOnRule('refuseEarlyChange', 1), 'D§4.1', {
           part: 'wait',
+          about: { servers: [1] },
           holds: (at) => at.server(1).commitIndex === 0 && at.log(1).join() === '1' && voters(at, 1).length === 4,
           point: serverHighlightTarget(1),
         }),
         defineCue('wait-second', cueOnRule('refuseSecondChange', 1), 'D§4.1', {
           facts: () => ({ gone: serversCaptionValue(4), fresh: serversCaptionValue(5) }),
+          about: { servers: [4, 1, 5] },
           holds: (at) => at.server(1).configurationIndex > at.server(1).commitIndex && voters(at, 1).join() === '1,2,3',
           point: serverHighlightTarget(1),
         }),
@@ -235,17 +252,20 @@ export const chapter: Chapter = {
         defineCue('early-add', cueOnEntryAppended(2, 5), 'D§4.1', {
           part: 'early',
           facts: (at) => ({ holders: serversCaptionValue(...at.holders(2, 1)), fresh: serversCaptionValue(5) }),
+          about: { servers: [1, 5] },
           holds: (at) =>
             isOff(at, 'configBeforeNoop') && voters(at, 1).length === 5 && at.holders(2, 1).join() === '1,5',
           point: serverHighlightTarget(1),
         }),
         defineCue('early-next', cueOnElected(2), 'D§4.1', {
           facts: (at) => election(at, 2),
+          about: { servers: [2, 3, 4] },
           holds: (at) => voters(at, 2).length === 4 && votes(at, 2).join() === '2,3,4' && at.log(2).join() === '1,2',
           point: serverHighlightTarget(2),
         }),
         defineCue('early-remove', cueOnRule('changeMember', 2), 'D§4.1', {
           facts: () => ({ gone: serversCaptionValue(1) }),
+          about: { servers: [2, 1] },
           holds: (at) =>
             at.server(2).commitIndex < 2 && voters(at, 2).join() === '2,3,4' && isOff(at, 'configBeforeNoop'),
           point: serverHighlightTarget(2),
@@ -256,16 +276,19 @@ export const chapter: Chapter = {
             count: countCaptionValue(known(at, 2, 3).length),
             of: countCaptionValue(voters(at, 2).length),
           }),
+          about: { servers: [2, 3] },
           holds: (at) => known(at, 2, 3).join() === '2,3' && at.server(2).commitIndex === 3,
           point: serverHighlightTarget(2),
         }),
         defineCue('early-back', cueOnElected(1), 'D§4.1', {
           facts: (at) => election(at, 1),
+          about: { servers: [1, 4, 5] },
           holds: (at) => votes(at, 1).join() === '1,4,5' && voters(at, 1).length === 5 && at.log(1).join() === '1,1,3',
           point: serverHighlightTarget(1),
         }),
         defineCue('early-lost', cueOnRule('truncateConflict', 3), 'D§4.1', {
           facts: () => ({ entry: numberCaptionValue(3), was: serversCaptionValue(2) }),
+          about: { servers: [3, 1, 2] },
           holds: (at) => at.log(3).join() === '1,1,3' && (at.transition.before?.commitIndex ?? 0) === 3,
           point: serverHighlightTarget(3),
         }),
@@ -276,6 +299,7 @@ export const chapter: Chapter = {
           {
             tryAt: 'one-commit',
             facts: () => ({ other: serversCaptionValue(2) }),
+            about: { servers: [2] },
             holds: (at) => at.ids.every((id) => voters(at, id).length === 5) && isOff(at, 'configBeforeNoop'),
           },
         ),

@@ -9,6 +9,7 @@ import {
   cueOnReceive,
   cueOnSend,
   defineCue,
+  logCells,
   ms,
   serverHighlightTarget,
 } from '../cue-matchers';
@@ -52,6 +53,7 @@ export const chapter: Chapter = {
         ),
         defineCue('still', cueOnAction('crash', 3), '§2', {
           facts: () => ({ dead: serversCaptionValue(3), rest: serversCaptionValue(1, 2) }),
+          about: { servers: [3, 1, 2] },
           holds: (at) => at.crashed.join() === '3' && [1, 2].every((id) => at.value(id, 'x') === 'tea'),
         }),
         defineCue('charge', cueOnAction('clientRequest'), '§5.3', {
@@ -59,10 +61,12 @@ export const chapter: Chapter = {
           pause: ms(-30),
           brings: ['role'],
           facts: () => ({ dead: serversCaptionValue(3) }),
+          about: { servers: [3, 1] },
           holds: (at) => at.leaders.join() === '1' && at.crashed.length === 0 && everybody(at, 'tea'),
           point: serverHighlightTarget(1),
         }),
         defineCue('noted', cueOnEntryAppended(2, 1), '§5.3', {
+          about: { servers: [1] },
           holds: (at) => at.log(1).length === 2 && at.log(2).length === 1 && at.value(1, 'x') === 'tea',
           point: serverHighlightTarget(1),
         }),
@@ -70,9 +74,11 @@ export const chapter: Chapter = {
           pause: 'midway',
           brings: ['message'],
           facts: () => ({ others: serversCaptionValue(2, 3) }),
+          about: { servers: [1, 2, 3] },
           holds: (at) => at.flights('AppendEntries', { from: 1 }).length === 2 && at.log(1).length === 2,
         }),
         defineCue('promise', cueOnCommit(2, 1), '§5.3', {
+          about: { servers: [1] },
           holds: (at) => at.value(1, 'x') === 'bread' && at.value(2, 'x') === 'tea',
           point: serverHighlightTarget(1),
         }),
@@ -88,6 +94,7 @@ export const chapter: Chapter = {
         ),
         defineCue('race', cueOnEntryAppended(4, 1), '§2', {
           stage: 'logs',
+          about: { servers: [1], cells: [logCells([1], 3, 4)] },
           holds: (at) => at.log(1).length === 4 && at.client.pending.length === 2,
           point: serverHighlightTarget(1),
         }),
@@ -99,6 +106,7 @@ export const chapter: Chapter = {
         ),
         defineCue('enough', cueOnReceive('AppendEntries', 2), '§5.2', {
           stage: 'logs',
+          about: { servers: [1] },
           holds: (at) => everybody(at, 'plums') && at.transition.server === 2,
         }),
       ],

@@ -53,6 +53,7 @@ export const chapter: Chapter = {
           pause: 9000,
           section: PAPER,
           facts: (at) => ({ asks: serversCaptionValue(1), number: numberOf(at, 1) }),
+          about: { servers: [1] },
           holds: (at) => at.flights('Prepare').length === 4,
         },
         {
@@ -70,12 +71,14 @@ export const chapter: Chapter = {
           pause: 9000,
           section: PAPER,
           facts: () => ({ asks: serversCaptionValue(1) }),
+          about: { servers: [1] },
           holds: (at) => at.flights('Accept').length === 4,
         },
         {
           id: 'chosen',
           when: matchRuleFired('choose'),
           section: PAPER,
+          about: { servers: [1] },
           holds: (at) => at.keepers('x=5').length >= 3,
         },
       ],
@@ -100,6 +103,7 @@ export const chapter: Chapter = {
             dead: serversCaptionValue(...at.who('crashed')),
             holders: countCaptionValue(at.keepers('x=5').length),
           }),
+          about: { servers: [1] },
           holds: (at) => at.who('crashed').join() === '1' && at.keepers('x=5', 'sure').length === 0,
         },
         {
@@ -108,6 +112,7 @@ export const chapter: Chapter = {
           pause: 9000,
           section: PAPER,
           facts: (at) => ({ late: serversCaptionValue(5), number: numberOf(at, 5) }),
+          about: { servers: [5], client: true },
           holds: (at) => at.who('preparing').join() === '5',
         },
         {
@@ -116,6 +121,7 @@ export const chapter: Chapter = {
           pause: 6000,
           section: PAPER,
           facts: () => ({ late: serversCaptionValue(5) }),
+          about: { servers: [5], client: true },
           holds: (at) => at.flights('Accept').length > 0 && at.who('proposing').join() === '5',
         },
         {
@@ -135,6 +141,7 @@ export const chapter: Chapter = {
           when: matchRuleFired('refuse'),
           pause: 8000,
           section: PAPER,
+          about: { servers: [1, 5] },
           holds: (at) => at.flights('Refuse').length > 0,
         },
         {
@@ -155,6 +162,7 @@ export const chapter: Chapter = {
           when: matchRuleFired('choose'),
           section: PAPER,
           facts: (at) => ({ winner: serversCaptionValue(at.transition.server ?? 0) }),
+          about: { servers: [5] },
           holds: (at) => at.keepers('x=5', 'sure').length + at.keepers('x=7', 'sure').length > 0,
         },
       ],
@@ -175,6 +183,7 @@ export const chapter: Chapter = {
           when: matchRuleFired('lead'),
           section: PAPER,
           facts: (at) => ({ leader: serversCaptionValue(...at.who('leading')) }),
+          about: { servers: [4] },
           holds: (at) => at.who('leading').length === 1 && at.keepers('x=1').length === 0,
         },
         {

@@ -74,10 +74,12 @@ export const chapter: Chapter = {
             part: 'log',
             pause: 'midway',
             facts: () => ({ client: numberCaptionValue(1) }),
+            about: { servers: [1], client: true },
             holds: (at) => waiting(at)?.type === 'get' && at.client.pending[0].target === 1 && at.value(1, 'x') === '1',
           },
         ),
         defineCue('log-append', cueOnEntryAppended(3, 1), '§8; D§6.4', {
+          about: { servers: [1] },
           holds: (at) => at.log(1).length === 3 && [2, 3, 4, 5].every((id) => at.log(id).length === 2),
           point: serverHighlightTarget(1),
         }),
@@ -89,6 +91,7 @@ export const chapter: Chapter = {
         defineCue('index-note', cueOnRule('beginRead', 1), '§8; D§6.4', {
           part: 'index',
           pause: 'midway',
+          about: { servers: [1] },
           holds: (at) =>
             at.server(1).reads[0]?.index === 3 &&
             at.log(1).length === 3 &&
@@ -101,6 +104,7 @@ export const chapter: Chapter = {
             count: countCaptionValue(confirmed(at, 1).length),
             value: x(at, 1),
           }),
+          about: { servers: [4, 1] },
           holds: (at) =>
             confirmed(at, 1).length === at.majority && at.server(1).reads.length === 0 && at.log(1).length === 3,
           point: serverHighlightTarget(1),
@@ -108,6 +112,7 @@ export const chapter: Chapter = {
         defineCue('lease', cueOnRule('readByLease', 1), 'D§6.4.1', {
           part: 'lease',
           facts: (at) => ({ value: x(at, 1) }),
+          about: { servers: [1] },
           holds: (at) =>
             isLeased(at, 1) && at.server(2).options.stickyLeader && at.flights('AppendEntries').length === 0,
           point: serverHighlightTarget(1),
@@ -115,6 +120,7 @@ export const chapter: Chapter = {
         defineCue('stale', cueOnRule('readStale', 4), 'D§6.4', {
           part: 'stale',
           facts: (at) => ({ own: numberCaptionValue(at.server(4).lastApplied), value: x(at, 4), newer: x(at, 1) }),
+          about: { servers: [4, 1] },
           holds: (at) => at.value(4, 'x') === '1' && at.value(1, 'x') === '2' && at.server(1).lastApplied === 4,
           point: serverHighlightTarget(4),
         }),
@@ -132,20 +138,24 @@ export const chapter: Chapter = {
             oldTerm: numberCaptionValue(at.server(1).currentTerm),
             client: numberCaptionValue(1),
           }),
+          about: { servers: [3, 1], client: true },
           holds: (at) => isTwoSided(at) && at.value(3, 'x') === '2' && at.value(1, 'x') === '1',
         }),
         defineCue('cut-waits', cueOnAllOf(cueOnRule('beginRead', 1), isCut), 'D§6.4', {
           facts: () => ({ old: serversCaptionValue(1), reached: serversCaptionValue(2), few: countCaptionValue(2) }),
+          about: { servers: [1, 2] },
           holds: (at) => isTwoSided(at) && at.server(1).reads.length === 1 && at.isParted(1, 4) && at.isParted(1, 5),
           point: serverHighlightTarget(1),
         }),
         defineCue('cut-down', cueOnRule('leaderStepsDown', 1), '§5.1; D§6.4', {
           facts: () => ({ client: numberCaptionValue(1) }),
+          about: { servers: [1], client: true },
           holds: (at) => at.server(1).reads.length === 0 && !at.isParted(1, 3) && waiting(at)?.type === 'read',
           point: serverHighlightTarget(1),
         }),
         defineCue('cut-done', cueOnClientResponse(), 'D§6.4', {
           facts: (at) => ({ client: numberCaptionValue(1), value: textCaptionValue(at.lastReply()) }),
+          about: { servers: [3], client: true },
           holds: (at) => at.leaders.join() === '3' && at.client.recent.at(-1)?.value === at.value(3, 'x'),
         }),
       ],
@@ -156,11 +166,13 @@ export const chapter: Chapter = {
         defineCue('old', cueOnRule('readStale', 1), 'D§6.4', {
           part: 'old',
           facts: (at) => ({ value: x(at, 1), newer: x(at, 3) }),
+          about: { servers: [1, 3] },
           holds: (at) => isTwoSided(at) && at.value(3, 'x') === '2' && at.value(1, 'x') === '1',
           point: serverHighlightTarget(1),
         }),
         defineCue('old-told', cueOnClientResponse(), 'D§6.4', {
           facts: (at) => ({ client: numberCaptionValue(1), value: textCaptionValue(at.lastReply()) }),
+          about: { client: true },
           holds: (at) => isTwoSided(at) && at.client.recent.at(-1)?.value === '1',
         }),
       ],
@@ -171,16 +183,19 @@ export const chapter: Chapter = {
         defineCue('leased', cueOnAllOf(cueOnRule('readByLease', 1), isCut), 'D§6.4.1', {
           part: 'leased',
           facts: (at) => ({ value: x(at, 1) }),
+          about: { servers: [1] },
           holds: (at) => isLeased(at, 1) && at.isParted(1, 3) && at.leaders.join() === '1' && at.term === 1,
           point: serverHighlightTarget(1),
         }),
         defineCue('lease-over', cueOnElected(3), 'D§6.4.1', {
           facts: () => ({ old: serversCaptionValue(1) }),
+          about: { servers: [3, 1] },
           holds: (at) => !isLeased(at, 1) && isTwoSided(at) && at.server(3).options.stickyLeader,
           point: serverHighlightTarget(3),
         }),
         defineCue('lease-asks', cueOnRule('beginRead', 1), 'D§6.4.1', {
           facts: () => ({ old: serversCaptionValue(1) }),
+          about: { servers: [1] },
           holds: (at) => !isLeased(at, 1) && isTwoSided(at) && at.server(1).reads.length === 1,
           point: serverHighlightTarget(1),
         }),
@@ -192,6 +207,7 @@ export const chapter: Chapter = {
         defineCue('new-waits', cueOnRule('readAwaitsOwnTerm', 2), '§8; D§6.4', {
           part: 'new',
           facts: () => ({ old: serversCaptionValue(1), entry: numberCaptionValue(2) }),
+          about: { servers: [2, 1] },
           holds: (at) => at.server(2).commitIndex === 1 && at.server(1).commitIndex === 2 && at.log(2).length === 3,
           point: serverHighlightTarget(2),
         }),
@@ -201,6 +217,7 @@ export const chapter: Chapter = {
         }),
         defineCue('new-done', cueOnRule('serveRead', 2), '§8; D§6.4', {
           facts: (at) => ({ other: serversCaptionValue(at.transition.flight?.packet.from ?? 0), value: x(at, 2) }),
+          about: { servers: [1, 2] },
           holds: (at) => confirmed(at, 2).length >= at.majority && at.value(2, 'x') === '1',
           point: serverHighlightTarget(2),
         }),
@@ -213,6 +230,7 @@ export const chapter: Chapter = {
           part: 'follower',
           pause: 'midway',
           facts: () => ({ client: numberCaptionValue(2) }),
+          about: { servers: [4, 1], client: true },
           holds: (at) =>
             at.server(4).role === 'follower' &&
             at.flights('ReadIndex', { from: 4, to: 1 }).length === 1 &&
@@ -222,12 +240,14 @@ export const chapter: Chapter = {
         }),
         defineCue('follower-index', cueOnRule('sendReadIndex', 1), 'D§6.4', {
           facts: () => ({ reader: serversCaptionValue(4) }),
+          about: { servers: [1, 4] },
           holds: (at) => at.server(1).commitIndex === 3 && confirmed(at, 1).length >= at.majority,
           point: serverHighlightTarget(1),
         }),
         defineCue('follower-answers', cueOnRule('followerRead', 4), 'D§6.4', {
           question: 'follower-reads',
           facts: (at) => ({ value: x(at, 4), entry: numberCaptionValue(at.server(4).lastApplied) }),
+          about: { servers: [4] },
           holds: (at) => at.value(4, 'x') === '2' && at.server(4).lastApplied === 3 && at.server(4).role === 'follower',
           point: serverHighlightTarget(4),
         }),
@@ -239,6 +259,7 @@ export const chapter: Chapter = {
         defineCue('off', cueOnAllOf(cueOnReceive('ClientRequest', 1), isCut), 'D§6.4', {
           part: 'off',
           facts: (at) => ({ old: serversCaptionValue(1), value: x(at, 1) }),
+          about: { servers: [1, 3] },
           holds: (at) =>
             isTwoSided(at) && at.server(1).options.off.join() === 'readLocal' && at.server(1).reads.length === 0,
           point: serverHighlightTarget(1),
@@ -256,6 +277,7 @@ export const chapter: Chapter = {
               reader: numberCaptionValue(1),
               value: textCaptionValue(at.lastReply(1)),
             }),
+            about: { client: true },
             holds: (at) =>
               at.client.recent.at(-1)?.value === '1' &&
               (at.cluster.clients[1].recent.at(-1)?.finishedAt ?? 0) < (at.client.recent.at(-1)?.invokedAt ?? 0),

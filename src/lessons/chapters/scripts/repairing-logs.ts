@@ -16,6 +16,7 @@ import {
   cueOnReceive,
   cueOnRule,
   defineCue,
+  logCells,
   ms,
   serverHighlightTarget,
 } from '../cue-matchers';
@@ -43,6 +44,7 @@ export const chapter: Chapter = {
             long: serversCaptionValue(4, 5),
             other: serversCaptionValue(6, 7),
           }),
+          about: { servers: [1, 2, 3, 4, 5, 6, 7] },
           holds: (at) =>
             [2, 3].every((id) => at.log(1).join().startsWith(at.log(id).join()) && at.log(id).length < 10) &&
             [4, 5].every((id) => at.log(id).join().startsWith(at.log(1).join()) && at.log(id).length > 10) &&
@@ -50,6 +52,7 @@ export const chapter: Chapter = {
         }),
         defineCue('leader', cueOnElected(1), '§5.3', {
           facts: (at) => ({ next: numberCaptionValue(at.server(1).nextIndex[2]) }),
+          about: { servers: [1] },
           holds: (at) =>
             at
               .server(1)
@@ -63,6 +66,7 @@ export const chapter: Chapter = {
             prev: numberCaptionValue(probe(at)?.prevLogIndex ?? 0),
             prevTerm: numberCaptionValue(probe(at)?.prevLogTerm ?? 0),
           }),
+          about: { servers: [1], cells: [logCells([1], 10)] },
           holds: (at) => at.flights('AppendEntries').length === 6 && probe(at)?.prevLogIndex === 10,
         }),
         defineCue('refused', cueOnRule('failConsistencyCheck', 7), '§5.3', {
@@ -71,6 +75,7 @@ export const chapter: Chapter = {
             prev: numberCaptionValue(10),
             own: numberCaptionValue(at.log(7)[9]),
           }),
+          about: { servers: [2, 3, 6, 7], cells: [logCells([1, 7], 10)] },
           holds: (at) => [2, 3, 6].every((id) => at.log(id).length < 10) && at.log(7)[9] === 3,
           point: serverHighlightTarget(7),
         }),
@@ -80,6 +85,7 @@ export const chapter: Chapter = {
           '§5.3',
           {
             facts: () => ({ both: serversCaptionValue(4, 5), prev: numberCaptionValue(10) }),
+            about: { servers: [4, 5], cells: [logCells([1, 4, 5], 10)] },
             holds: (at) => [4, 5].every((id) => at.server(1).matchIndex[id] === 10 && at.log(id).length > 10),
             point: serverHighlightTarget(5),
           },
@@ -87,6 +93,7 @@ export const chapter: Chapter = {
         defineCue('a', cueOnEntryAppended(10, 2), '§5.3', {
           part: 'repair',
           facts: () => ({ entry: numberCaptionValue(10) }),
+          about: { servers: [2], cells: [logCells([1, 2], 10)] },
           holds: (at) => isLeaders(at, 2) && at.server(1).nextIndex[7] === 10,
           point: serverHighlightTarget(2),
         }),
@@ -96,6 +103,7 @@ export const chapter: Chapter = {
             mine: numberCaptionValue(4),
             leaders: numberCaptionValue(at.log(1)[5]),
           }),
+          about: { servers: [6], cells: [logCells([1], 6), logCells([6], 6, 10)] },
           holds: (at) => isLeaders(at, 6) && at.transition.before?.log.term === 4 && at.log(1)[5] === 5,
           point: serverHighlightTarget(6),
         }),
@@ -105,6 +113,7 @@ export const chapter: Chapter = {
             term: numberCaptionValue(at.log(3)[3]),
             count: countCaptionValue(6),
           }),
+          about: { servers: [3], cells: [logCells([1], 4), logCells([3], 4, 10)] },
           holds: (at) => isLeaders(at, 3) && at.transition.before?.log.index === 4,
           point: serverHighlightTarget(3),
         }),
@@ -113,6 +122,7 @@ export const chapter: Chapter = {
             kept: numberCaptionValue(3),
             lost: countCaptionValue((at.transition.before?.log.index ?? 0) - 3),
           }),
+          about: { servers: [7], cells: [logCells([1, 7], 3)] },
           holds: (at) => isLeaders(at, 7) && at.transition.before?.log.index === 11 && at.log(7)[2] === 1,
           point: serverHighlightTarget(7),
         }),
@@ -121,6 +131,7 @@ export const chapter: Chapter = {
             match: numberCaptionValue(Math.min(...at.server(1).matchIndex.slice(2))),
             longer: serversCaptionValue(4, 5),
           }),
+          about: { servers: [1, 4, 5], cells: [logCells([4], 11), logCells([5], 11, 12)], allLogs: true },
           holds: (at) =>
             at
               .server(1)
@@ -131,6 +142,7 @@ export const chapter: Chapter = {
         defineCue('own', cueOnEntryAppended(11, 1), '§5.3, §5.4.2', {
           part: 'commit',
           facts: () => ({ command: textCaptionValue('x←8'), both: serversCaptionValue(4, 5) }),
+          about: { servers: [4, 5], cells: [logCells([1, 4, 5], 11)], client: true },
           holds: (at) => at.log(1).at(-1) === 8 && at.log(4).at(-1) === 6 && at.log(5).at(-1) === 7,
           point: serverHighlightTarget(1),
         }),
@@ -141,11 +153,13 @@ export const chapter: Chapter = {
             gone: numberCaptionValue(7),
             old: numberCaptionValue(6),
           }),
+          about: { servers: [4, 5], cells: [logCells([1, 4, 5], 11)] },
           holds: (at) => [4, 5].every((id) => isLeaders(at, id)) && at.transition.before?.log.term === 7,
           point: serverHighlightTarget(5),
         }),
         defineCue('commit', cueOnCommit(11, 1), '§5.3, §5.4.2', {
           tryAt: 'leader',
+          about: { cells: [logCells([1, 2, 3, 4, 5, 6, 7], 11)], allLogs: true },
           holds: (at) => at.ids.every((id) => isLeaders(at, id)) && at.server(1).commitIndex === 11,
           point: serverHighlightTarget(1),
         }),

@@ -32,15 +32,18 @@ export const chapter: Chapter = {
         defineCue('asks', cueOnAction('clientRequest'), '§2, §5.3', {
           pause: 'midway',
           facts: () => ({ command: textCaptionValue('x←1') }),
+          about: { servers: [1], client: true },
           holds: (at) => at.leaders.join() === '1' && at.client.pending[0].target === 1,
         }),
         defineCue('log', cueOnEntryAppended(2, 1), '§2, §5.3', {
+          about: { servers: [1] },
           holds: (at) => at.value(1, 'x') === null && at.log(1).length === 2 && at.log(2).length === 1,
           point: serverHighlightTarget(1),
         }),
         defineCue('send', cueOnSend('AppendEntries', 1), '§5.3', {
           pause: 'midway',
           facts: (at) => ({ others: serversCaptionValue(...at.entryFlights().map(({ packet }) => packet.to)) }),
+          about: { servers: [2, 3] },
           holds: (at) => at.entryFlights().length === 2,
           point: (at) => ({ type: 'message', key: at.entryFlights()[0].key }),
         }),
@@ -49,6 +52,7 @@ export const chapter: Chapter = {
             copies: countCaptionValue(at.ids.filter((id) => at.server(1).matchIndex[id] >= 2).length),
             value: textCaptionValue(at.value(1, 'x') ?? ''),
           }),
+          about: { servers: [1] },
           holds: (at) => at.server(1).matchIndex.filter((index) => index >= 2).length === 2 && !same(at, 'x', '1'),
           point: serverHighlightTarget(1),
         }),
@@ -82,16 +86,19 @@ export const chapter: Chapter = {
         defineCue('crash', cueOnAction('crash', 1), '§2, §5.2', {
           part: 'crash',
           facts: () => ({ dead: serversCaptionValue(1), rest: serversCaptionValue(2, 3) }),
+          about: { servers: [1, 2, 3] },
           holds: (at) => at.crashed.join() === '1' && [2, 3].every((id) => at.value(id, 'x') === '3'),
           point: serverHighlightTarget(1),
         }),
         defineCue('lead', cueOnElected(2), '§5.2', {
+          about: { servers: [2] },
           holds: (at) => at.leaders.join() === '2' && at.server(2).votesGranted.length === 2,
           point: serverHighlightTarget(2),
         }),
         defineCue('read', cueOnAction('clientRequest'), '§8', {
           pause: ms(6),
           facts: (at) => ({ target: serversCaptionValue(at.client.pending[0].target) }),
+          about: { servers: [2], client: true },
           holds: (at) => at.client.pending[0].operation.type === 'get' && at.client.pending[0].target === 2,
         }),
         defineCue('answer', cueOnClientResponse(), '§2, §8', {

@@ -34,6 +34,7 @@ export const chapter: Chapter = {
         defineCue('slow', cueOnAction('setDisk', 1), '§5.6', {
           part: 'leader',
           facts: (at) => ({ ms: numberCaptionValue(diskOf(at, 1)) }),
+          about: { servers: [1], disk: true },
           holds: (at) => at.leaders.join() === '1' && isSlow(at, 1) && at.term === 1,
           point: serverHighlightTarget(1),
         }),
@@ -46,28 +47,33 @@ export const chapter: Chapter = {
           'D§10.2.1',
           {
             question: 'etcd-slow-disk',
+            about: { servers: [1], disk: true },
             holds: (at) => at.host(1).writeDoneAt > at.time && at.flights('AppendEntries', { from: 1 }).length === 0,
             point: serverHighlightTarget(1),
           },
         ),
         defineCue('stands', cueOnElectionStart(4), '§5.2', {
           facts: () => ({ old: serversCaptionValue(1) }),
+          about: { servers: [4, 1] },
           holds: (at) => at.leaders.join() === '1' && at.candidates.join() === '4' && at.host(1).writeDoneAt > at.time,
           point: serverHighlightTarget(4),
         }),
         defineCue('replaced', cueOnElected(4), '§5.2', {
           question: 'etcd-slow-disk',
           facts: () => ({ old: serversCaptionValue(1) }),
+          about: { servers: [4, 1] },
           holds: (at) => at.leaders.join() === '4,1' && at.crashed.length === 0,
           point: serverHighlightTarget(4),
         }),
         defineCue('late', cueOnRule('refuseOlderTerm', 4), '§5.1', {
           question: 'late-heartbeat',
           facts: () => ({ old: serversCaptionValue(1) }),
+          about: { servers: [1, 4] },
           holds: (at) => at.transition.flight?.packet.from === 1 && at.leaders.join() === '4,1',
           point: serverHighlightTarget(4),
         }),
         defineCue('down', cueOnRule('leaderStepsDown', 1), '§5.1', {
+          about: { servers: [1], disk: true },
           holds: (at) => at.leaders.join() === '4' && isSlow(at, 1),
           point: serverHighlightTarget(1),
         }),
@@ -79,12 +85,14 @@ export const chapter: Chapter = {
         defineCue('follower', cueOnCommit(2, 1), '§5.3', {
           part: 'follower',
           facts: (at) => ({ slow: serversCaptionValue(5), known: serversCaptionValue(...known(at, 1, 2)) }),
+          about: { servers: [5, 1, 3, 4], disk: true, client: true },
           holds: (at) => isSlow(at, 5) && known(at, 1, 2).length >= at.majority && at.host(5).writeDoneAt > at.time,
           point: serverHighlightTarget(5),
         }),
         defineCue('blame', cueOnCommit(3, 1), '§5.3', {
           question: 'late-heartbeat',
           facts: () => ({ slow: serversCaptionValue(5) }),
+          about: { servers: [5, 1], disk: true },
           holds: (at) => isSlow(at, 5) && at.leaders.join() === '1' && at.term === 1 && at.server(1).matchIndex[5] < 2,
           point: serverHighlightTarget(1),
         }),
@@ -96,12 +104,14 @@ export const chapter: Chapter = {
         defineCue('patient', cueOnCommit(2, 1), '§5.6', {
           part: 'cure',
           facts: (at) => ({ ms: waited(at) }),
+          about: { servers: [1], disk: true },
           holds: (at) =>
             isSlow(at, 1) && at.leaders.join() === '1' && at.cluster.timing.electionMin > 5 * at.host(1).disk.max,
           point: serverHighlightTarget(1),
         }),
         defineCue('hand-over', cueOnElected(3), 'D§3.10', {
           facts: () => ({ old: serversCaptionValue(1) }),
+          about: { servers: [3, 1], disk: true },
           holds: (at) => at.leaders.join() === '3' && isSlow(at, 1) && !isSlow(at, 3),
           point: serverHighlightTarget(3),
         }),

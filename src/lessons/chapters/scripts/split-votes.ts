@@ -36,11 +36,13 @@ export const chapter: Chapter = {
         defineCue('crash', cueOnAction('crash', 1), '§5.2', {
           part: 'tie',
           facts: (at) => ({ dead: serversCaptionValue(1), left: countCaptionValue(at.ids.length - at.crashed.length) }),
+          about: { servers: [1] },
           holds: (at) => at.crashed.join() === '1' && at.candidates.length + at.leaders.length === 0 && at.term === 1,
           point: serverHighlightTarget(1),
         }),
         defineCue('both', cueOnElectionStart(4), '§5.2', {
           facts: (at) => ({ both: serversCaptionValue(...at.candidates) }),
+          about: { servers: [2, 4] },
           holds: (at) => at.candidates.join() === '2,4' && at.candidates.every((id) => at.server(id).votedFor === id),
         }),
         defineCue('crossing', cueOnSend('RequestVote', 4), '§5.2', {
@@ -51,6 +53,7 @@ export const chapter: Chapter = {
             b: serversCaptionValue(5),
             forB: serversCaptionValue(4),
           }),
+          about: { servers: [3, 2, 5, 4] },
           holds: (at) => at.flights('RequestVote').length === 8 && at.voters(2).length + at.voters(4).length === 2,
         }),
         defineCue('given', cueOnRule('grantVote', 5), '§5.2', {
@@ -60,21 +63,25 @@ export const chapter: Chapter = {
             b: serversCaptionValue(5),
             forB: serversCaptionValue(4),
           }),
+          about: { servers: [3, 2, 5, 4] },
           holds: (at) => at.voters(2).join() === '2,3' && at.voters(4).join() === '4,5',
         }),
         defineCue('late', cueOnRule('refuseSecondVote', 5), '§5.2', {
           facts: (at) => ({ late: serversCaptionValue(2), chosen: serversCaptionValue(at.server(5).votedFor ?? 0) }),
+          about: { servers: [2, 5, 4] },
           holds: (at) => at.server(5).votedFor === 4 && at.transition.flight?.packet.from === 2,
           point: serverHighlightTarget(5),
         }),
         defineCue('tie', answered(2), '§5.2', {
           facts: () => ({ both: serversCaptionValue(2, 4), votes: countCaptionValue(2), dead: serversCaptionValue(1) }),
+          about: { servers: [2, 4, 1] },
           holds: (at) => tie(at) && at.crashed.join() === '1' && at.flights('RequestVoteResponse').length === 0,
         }),
         defineCue('wait', cueOnElectionStart(4), '§5.2', {
           part: 'again',
           pause: ms(-90),
           facts: () => ({ both: serversCaptionValue(2, 4) }),
+          about: { servers: [2, 4] },
           holds: (at) => tie(at) && at.term === 2 && at.host(2).electionAt !== at.host(4).electionAt,
         }),
         defineCue('again', cueOnElectionStart(2), '§5.2', {
@@ -82,6 +89,7 @@ export const chapter: Chapter = {
             first: serversCaptionValue(4),
             gap: numberCaptionValue(Math.round((at.host(2).electionSetAt - at.host(4).electionSetAt) / MILLISECOND)),
           }),
+          about: { servers: [2, 4] },
           holds: (at) =>
             at.candidates.join() === '2,4' && at.server(2).currentTerm === 3 && at.server(4).currentTerm === 3,
           point: serverHighlightTarget(2),
@@ -96,26 +104,31 @@ export const chapter: Chapter = {
             const next = Math.min(...[2, 4, 5].map((id) => at.host(id).electionAt));
             return { lead: numberCaptionValue(Math.round((next - at.time) / MILLISECOND)) };
           },
+          about: { servers: [3] },
           holds: (at) => at.server(3).currentTerm === 4 && [2, 4, 5].every((id) => at.server(id).currentTerm === 3),
           point: serverHighlightTarget(3),
         }),
         defineCue('votes', cueOnRule('grantVote', 4), '§5.1, §5.2', {
           facts: () => ({ both: serversCaptionValue(2, 4), candidate: serversCaptionValue(3) }),
+          about: { servers: [3, 2, 4] },
           holds: (at) => at.voters(3).join() === '2,3,4' && at.candidates.join() === '3',
           point: serverHighlightTarget(3),
         }),
         defineCue('too-late', cueOnElectionStart(5), '§5.2', {
           facts: () => ({ voters: serversCaptionValue(2, 4) }),
+          about: { servers: [5, 2, 4] },
           holds: (at) =>
             at.server(5).currentTerm === 4 && [2, 4].every((id) => at.server(id).votedFor === 3) && at.term === 4,
           point: serverHighlightTarget(5),
         }),
         defineCue('wins', cueOnElected(3), '§5.2', {
           facts: (at) => ({ votes: countCaptionValue(votes(at, 3)) }),
+          about: { servers: [3] },
           holds: (at) => at.leaders.join() === '3' && votes(at, 3) === 3,
           point: serverHighlightTarget(3),
         }),
         defineCue('end', cueOnRule('yieldToLeader', 5), '§5.2, §9.3', {
+          about: { servers: [5, 3] },
           holds: (at) => at.server(5).role === 'follower' && at.leaders.join() === '3' && at.candidates.length === 0,
         }),
       ],

@@ -35,6 +35,7 @@ export const chapter: Chapter = {
             away: serversCaptionValue(5),
             others: countCaptionValue(at.ids.filter((id) => !at.isParted(1, id)).length),
           }),
+          about: { servers: [5, 1] },
           holds: (at) => at.isParted(5, 1) && at.leaders.join() === '1' && !at.isParted(1, 4),
           point: serverHighlightTarget(5),
         }),
@@ -46,6 +47,7 @@ export const chapter: Chapter = {
           ),
           '§5.2; D§9.6',
           {
+            about: { servers: [5, 1] },
             holds: (at) =>
               at.server(5).currentTerm === 5 && at.server(1).currentTerm === 1 && at.leaders.join() === '1',
             point: serverHighlightTarget(5),
@@ -64,16 +66,19 @@ export const chapter: Chapter = {
               own: numberCaptionValue(at.server(5).log.index),
               theirs: numberCaptionValue(at.server(1).log.index),
             }),
+            about: { servers: [5] },
             holds: (at) => at.server(5).log.index === 1 && at.log(1).length === 2 && !at.isParted(5, 1),
             point: serverHighlightTarget(5),
           },
         ),
         defineCue('deposed', cueOnRule('leaderStepsDown', 1), '§5.1; D§9.6', {
+          about: { servers: [1] },
           holds: (at) => at.leaders.length === 0 && at.server(1).currentTerm === 6 && at.server(1).role === 'follower',
           point: serverHighlightTarget(1),
         }),
         defineCue('again', cueOnElected(3), '§5.2; D§9.6', {
           tryAt: 'cut',
+          about: { servers: [3] },
           holds: (at) => at.leaders.join() === '3' && at.server(3).currentTerm === 7,
           point: serverHighlightTarget(3),
         }),
@@ -84,16 +89,19 @@ export const chapter: Chapter = {
       cues: [
         defineCue('ask', cueOnRule('askPreVote', 5), 'D§9.6', {
           part: 'prevote',
+          about: { servers: [5] },
           holds: (at) =>
             at.server(5).role === 'precandidate' && at.server(5).currentTerm === 1 && at.server(5).options.preVote,
           point: serverHighlightTarget(5),
         }),
         defineCue('refuse', cueOnRule('refusePreVote', 3), 'D§9.6', {
           facts: () => ({ away: serversCaptionValue(5) }),
+          about: { servers: [5, 3] },
           holds: (at) => at.term === 1 && at.server(3).leader === 1 && at.server(3).log.index > at.server(5).log.index,
           point: serverHighlightTarget(3),
         }),
         defineCue('calm', cueOnRule('yieldToLeader', 5), 'D§9.6', {
+          about: { servers: [5, 1] },
           holds: (at) => at.server(5).role === 'follower' && at.leaders.join() === '1' && at.term === 1,
           point: serverHighlightTarget(5),
         }),
@@ -105,12 +113,14 @@ export const chapter: Chapter = {
         defineCue('removed', cueOnCommit(2, 1), 'D§4.2.3', {
           part: 'removed',
           facts: () => ({ gone: serversCaptionValue(4) }),
+          about: { servers: [4, 1] },
           holds: (at) =>
             at.server(1).configuration.voters.length === 3 && at.server(4).configuration.voters.length === 4,
           point: serverHighlightTarget(4),
         }),
         defineCue('ignore', cueOnRule('ignoreWhileLed', 1), '§6; D§4.2.3', {
           facts: (at) => ({ gone: serversCaptionValue(4), raised: numberCaptionValue(at.server(4).currentTerm) }),
+          about: { servers: [4, 1] },
           holds: (at) =>
             at.server(1).role === 'leader' && at.server(1).currentTerm === 1 && at.server(4).currentTerm === 2,
           point: serverHighlightTarget(4),
@@ -123,15 +133,18 @@ export const chapter: Chapter = {
         defineCue('deaf', ({ action }) => action?.type === 'cut' && action.from === 3, 'D§6.2', {
           part: 'quorum',
           facts: () => ({ others: serversCaptionValue(2, 3) }),
+          about: { servers: [2, 3, 1] },
           holds: (at) => at.cluster.network.cuts.filter((cut) => cut).length === 2 && at.leaders.join() === '1',
           point: serverHighlightTarget(1),
         }),
         defineCue('lost', cueOnRule('quorumLost', 1), 'D§6.2', {
+          about: { servers: [1] },
           holds: (at) => at.leaders.length === 0 && at.server(1).currentTerm === 1 && at.server(1).options.checkQuorum,
           point: serverHighlightTarget(1),
         }),
         defineCue('heard', cueOnElected(3), 'D§6.2', {
           facts: () => ({ other: serversCaptionValue(2), old: serversCaptionValue(1) }),
+          about: { servers: [3, 2, 1] },
           holds: (at) => at.leaders.join() === '3' && at.server(3).votesGranted.toSorted().join() === '2,3',
           point: serverHighlightTarget(3),
         }),
@@ -144,21 +157,25 @@ export const chapter: Chapter = {
           part: 'transfer',
           pause: 'midway',
           facts: () => ({ heir: serversCaptionValue(3) }),
+          about: { servers: [1, 3] },
           holds: (at) => at.server(1).transfer?.to === 3 && at.server(1).matchIndex[3] === at.server(1).log.index,
           point: (at) => ({ type: 'message', key: at.flights('TimeoutNow')[0].key }),
         }),
         defineCue('hold', cueOnRule('holdForTransfer', 1), 'D§3.10', {
           facts: () => ({ heir: serversCaptionValue(3) }),
+          about: { servers: [1, 3], client: true },
           holds: (at) =>
             at.server(1).transfer?.sent === true && at.server(1).log.index === 2 && at.client.pending.length > 0,
           point: serverHighlightTarget(1),
         }),
         defineCue('stand', cueOnRule('electAtOnce', 3), 'D§3.10', {
+          about: { servers: [3] },
           holds: (at) => at.server(3).role === 'candidate' && at.server(1).role === 'leader' && at.term === 2,
           point: serverHighlightTarget(3),
         }),
         defineCue('handed', cueOnElected(3), 'D§3.10', {
           facts: () => ({ old: serversCaptionValue(1) }),
+          about: { servers: [3, 1] },
           holds: (at) => at.leaders.join() === '3' && at.server(1).votedFor === 3,
           point: serverHighlightTarget(3),
         }),
@@ -171,10 +188,12 @@ export const chapter: Chapter = {
           part: 'fails',
           pause: ms(18),
           facts: () => ({ heir: serversCaptionValue(3) }),
+          about: { servers: [3, 1] },
           holds: (at) => at.server(1).transfer?.to === 3 && at.isParted(1, 3) && at.flights('TimeoutNow').length === 0,
           point: serverHighlightTarget(1),
         }),
         defineCue('abandon', cueOnRule('abandonTransfer', 1), 'D§3.10', {
+          about: { servers: [1] },
           holds: (at) => at.server(1).transfer === null && at.server(1).role === 'leader' && at.isParted(1, 3),
           point: serverHighlightTarget(1),
         }),
@@ -186,6 +205,7 @@ export const chapter: Chapter = {
         defineCue('wanted', cueOnRule('yieldToPriority', 1), 'D§3.10', {
           part: 'wanted',
           facts: () => ({ heir: serversCaptionValue(3) }),
+          about: { servers: [3, 1] },
           holds: (at) => {
             const { priorities } = at.server(1).options;
             return priorities[2] > priorities[0] && at.server(1).transfer?.to === 3;
@@ -194,6 +214,7 @@ export const chapter: Chapter = {
         }),
         defineCue('never', cueOnRule('stayQuiet', 5), 'D§3.10', {
           tryAt: 'again',
+          about: { servers: [5] },
           holds: (at) =>
             at.leaders.join() === '3' &&
             at.server(5).options.priorities[4] === 0 &&

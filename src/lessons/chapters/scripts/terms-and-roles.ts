@@ -33,33 +33,39 @@ export const chapter: Chapter = {
         }),
         defineCue('candidate', cueOnElectionStart(2), '§5.2', {
           brings: ['term'],
+          about: { servers: [2] },
           holds: (at) => at.candidates.join() === '2' && at.server(2).votedFor === 2 && at.leaders.length === 0,
           point: serverHighlightTarget(2),
         }),
         defineCue('requests', cueOnSend('RequestVote', 2), '§5.1', {
           pause: 'midway',
           facts: (at) => ({ count: countCaptionValue(at.flights('RequestVote').length) }),
+          about: { servers: [2] },
           holds: (at) =>
             at.flights('RequestVote').length === 4 &&
             at.flights('RequestVote').every(({ packet }) => 'term' in packet && packet.term === at.term),
         }),
         defineCue('adopts', cueOnRule('adoptNewerTerm'), '§5.1', {
           facts: (at) => ({ old: numberCaptionValue(at.transition.before?.currentTerm ?? -1) }),
+          about: { servers: [1] },
           holds: (at) => at.transition.after?.currentTerm === 1 && at.transition.before?.currentTerm === 0,
           point: (at) => ({ type: 'server', id: at.transition.server ?? 1 }),
         }),
         defineCue('leader', cueOnElected(2), '§5.2', {
           facts: (at) => ({ votes: countCaptionValue(at.server(2).votesGranted.length) }),
+          about: { servers: [2] },
           holds: (at) => at.leaders.join() === '2' && at.server(2).votesGranted.length === at.majority,
           point: serverHighlightTarget(2),
         }),
         defineCue('cut', cueOnAction('isolate', 2), '§5.2', {
           part: 'clock',
           brings: ['lanes'],
+          about: { servers: [2] },
           holds: (at) => at.leaders.join() === '2' && at.ids.every((id) => id === 2 || at.isParted(2, id)),
           point: serverHighlightTarget(2),
         }),
         defineCue('next', cueOnElectionStart(3), '§5.1, §5.2', {
+          about: { servers: [3] },
           holds: (at) => at.server(3).currentTerm === 2 && at.server(2).currentTerm === 1,
           point: serverHighlightTarget(3),
         }),
@@ -68,6 +74,7 @@ export const chapter: Chapter = {
             old: serversCaptionValue(at.leaders[1]),
             oldTerm: numberCaptionValue(at.server(at.leaders[1]).currentTerm),
           }),
+          about: { servers: [3, 2] },
           holds: (at) => at.leaders.join() === '3,2' && at.server(3).currentTerm === 2,
           point: serverHighlightTarget(3),
         }),
@@ -75,6 +82,7 @@ export const chapter: Chapter = {
           part: 'yield',
           pause: 'midway',
           facts: (at) => ({ old: serversCaptionValue(2), oldTerm: numberCaptionValue(at.server(2).currentTerm) }),
+          about: { servers: [2] },
           holds: (at) =>
             !at.isParted(2, 3) &&
             at.flights('AppendEntries', { from: 2 }).length === 4 &&
@@ -83,10 +91,12 @@ export const chapter: Chapter = {
         }),
         defineCue('refuse', cueOnRule('refuseOlderTerm'), '§5.1', {
           facts: (at) => ({ oldTerm: numberCaptionValue(at.server(2).currentTerm) }),
+          about: { servers: [4] },
           holds: (at) => at.flights('AppendEntriesResponse', { to: 2 }).length > 0 && at.server(2).role === 'leader',
           point: (at) => ({ type: 'server', id: at.transition.server ?? 1 }),
         }),
         defineCue('down', cueOnRule('leaderStepsDown', 2), '§5.1', {
+          about: { servers: [2] },
           holds: (at) =>
             at.transition.before?.role === 'leader' &&
             at.server(2).role === 'follower' &&
@@ -94,6 +104,7 @@ export const chapter: Chapter = {
           point: serverHighlightTarget(2),
         }),
         defineCue('end', cueOnReceive('AppendEntries', 2, 3), '§5.1', {
+          about: { servers: [3] },
           holds: (at) => at.leaders.join() === '3' && at.ids.every((id) => at.server(id).currentTerm === 2),
         }),
       ],

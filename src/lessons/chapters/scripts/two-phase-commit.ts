@@ -43,6 +43,7 @@ export const chapter: Chapter = {
           pause: 8000,
           section: GRAY,
           facts: () => ({ asks: serversCaptionValue(1) }),
+          about: { servers: [1] },
           holds: (at) => at.flights('Prepare').length === 4,
         },
         {
@@ -51,6 +52,7 @@ export const chapter: Chapter = {
           pause: 4000,
           section: GRAY,
           facts: (at) => ({ first: serversCaptionValue(at.who('inDoubt')[0]) }),
+          about: { servers: [2], disk: true },
           holds: (at) => at.who('inDoubt').length > 0 && at.flights('Vote').length > 0,
         },
         {
@@ -58,6 +60,7 @@ export const chapter: Chapter = {
           when: matchRuleFired('commitWhenAll'),
           section: GRAY,
           facts: (at) => ({ all: countCaptionValue(at.who('inDoubt').length) }),
+          about: { servers: [1], disk: true },
           holds: (at) => at.who('inDoubt').length === 4 && at.who('writingCommit').join() === '1',
         },
         {
@@ -83,6 +86,7 @@ export const chapter: Chapter = {
           pause: 6000,
           section: GRAY,
           facts: (at) => ({ says: serversCaptionValue(...at.who('refuses')) }),
+          about: { servers: [4], disk: true },
           holds: (at) => at.who('refuses').join() === '4',
         },
         {
@@ -107,6 +111,7 @@ export const chapter: Chapter = {
           part: 'stuck',
           when: matchActionApplied('crash'),
           section: GRAY,
+          about: { servers: [1, 2] },
           holds: (at) => at.who('inDoubt').length === 4 && at.who('crashed').join() === '1',
         },
         {
@@ -115,6 +120,7 @@ export const chapter: Chapter = {
           pause: 8000,
           section: TERMINATION,
           facts: () => ({ asks: serversCaptionValue(2) }),
+          about: { servers: [1, 2] },
           holds: (at) =>
             at.flights('Inquiry').some(({ packet }) => packet.from === 2) && at.who('inDoubt').length === 4,
         },
@@ -131,6 +137,7 @@ export const chapter: Chapter = {
           when: matchRuleFired('recover'),
           pause: 6000,
           section: MOHAN,
+          about: { servers: [1] },
           holds: (at) => at.who('tellingAbort').join() === '1',
         },
         {
@@ -161,6 +168,7 @@ export const chapter: Chapter = {
           pause: 5000,
           section: MOHAN,
           facts: (at) => ({ knows: serversCaptionValue(2), others: countCaptionValue(at.who('inDoubt').length) }),
+          about: { servers: [2, 1] },
           holds: (at) => at.keepers('x=5', 'sure').join() === '1,2' && at.who('inDoubt').join() === '3,4,5',
         },
         {
@@ -170,6 +178,7 @@ export const chapter: Chapter = {
           pause: 1500,
           section: MOHAN,
           facts: (at) => ({ has: serversCaptionValue(2), gave: serversCaptionValue(at.keepers('x=5', 'void')[0]) }),
+          about: { servers: [4, 2] },
           holds: (at) => at.keepers('x=5', 'void').length > 0 && at.keepers('x=5', 'sure').includes(2),
         },
       ],

@@ -31,10 +31,12 @@ export const chapter: Chapter = {
           part: 'majority',
           pause: 'midway',
           brings: ['vote'],
+          about: { servers: [1] },
           holds: (at) => at.candidates.join() === '1' && at.leaders.length === 0,
         }),
         defineCue('elected', cueOnElected(1), '§5.2', {
           facts: (at) => ({ votes: countCaptionValue(voters(at, 1).length) }),
+          about: { servers: [1] },
           holds: (at) => at.leaders.join() === '1' && voters(at, 1).length === at.majority,
           point: serverHighlightTarget(1),
         }),
@@ -48,16 +50,19 @@ export const chapter: Chapter = {
         defineCue('apart', cueOnAction('partition'), '§5.2', {
           part: 'cut',
           facts: () => ({ many: serversCaptionValue(3, 4, 5) }),
+          about: { servers: [3, 4, 5, 1] },
           holds: (at) => at.isParted(1, 3) && !at.isParted(1, 2) && at.crashed.length === 0,
         }),
         defineCue('both-lead', cueOnElected(3), '§5.2', {
           facts: (at) => ({ old: serversCaptionValue(at.leaders[1]) }),
+          about: { servers: [3, 1] },
           holds: (at) => at.leaders.join() === '3,1',
           point: serverHighlightTarget(3),
         }),
         defineCue('one-vote', cueOnSend('AppendEntries', 3), '§5.2', {
           pause: ms(3),
           facts: (at) => ({ both: serversCaptionValue(...voters(at, 1).filter((id) => voters(at, 3).includes(id))) }),
+          about: { servers: [3] },
           holds: (at) => [1, 3].every((id) => voters(at, id).length === at.majority),
         }),
         defineCue('bread', cueOnEntryAppended(3, 2), '§5.3', {
@@ -67,26 +72,31 @@ export const chapter: Chapter = {
             other: serversCaptionValue(2),
             copies: countCaptionValue(at.holders(3, 1).length),
           }),
+          about: { servers: [1, 2] },
           holds: (at) => at.holders(3, 1).join() === '1,2' && at.server(1).commitIndex === 2,
         }),
         defineCue('plums', cueOnCommit(4, 3), '§5.3', {
           facts: (at) => ({ copies: countCaptionValue(at.holders(4, 2).length) }),
+          about: { servers: [3] },
           holds: (at) => at.value(3, 'x') === 'plums' && at.server(1).commitIndex === 2,
           point: serverHighlightTarget(3),
         }),
         defineCue('neither', cueOnAction('crash', 4), '§5.2', {
           part: 'stop',
           facts: () => ({ dead: serversCaptionValue(4) }),
+          about: { servers: [4] },
           holds: (at) =>
             at.crashed.join() === '4' &&
             at.ids.filter((id) => !at.isParted(3, id) && !at.crashed.includes(id)).length === 2,
           point: serverHighlightTarget(4),
         }),
         defineCue('silent', cueOnEntryAppended(5, 5), '§5.3', {
+          about: { servers: [3] },
           holds: (at) => at.holders(5, 2).join() === '3,5' && at.server(3).commitIndex === 4,
         }),
         defineCue('milk', cueOnCommit(5, 3), '§5.3', {
           facts: (at) => ({ back: serversCaptionValue(4), copies: countCaptionValue(at.holders(5, 2).length) }),
+          about: { servers: [4, 3], disk: true },
           holds: (at) => at.value(3, 'x') === 'milk' && at.crashed.length === 0,
           point: serverHighlightTarget(3),
         }),
@@ -100,6 +110,7 @@ export const chapter: Chapter = {
         }),
         defineCue('meet', cueOnReceive('AppendEntries', 4, 3), '§5.1', {
           facts: (at) => ({ one: serversCaptionValue(at.leaders[1]), other: serversCaptionValue(at.leaders[0]) }),
+          about: { servers: [1, 3] },
           holds: (at) => at.leaders.join() === '3,1' && at.value(4, 'x') === 'milk',
         }),
       ],

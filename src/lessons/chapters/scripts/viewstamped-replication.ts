@@ -45,6 +45,7 @@ export const chapter: Chapter = {
           pause: 7000,
           section: PAPER,
           facts: (at) => ({ primary: serversCaptionValue(...at.who('leadsView')) }),
+          about: { servers: [1] },
           holds: (at) => at.flights('Prepare').length > 0 && at.keepers('x=5').join() === '1',
         },
         {
@@ -53,6 +54,7 @@ export const chapter: Chapter = {
           pause: 1000,
           section: PAPER,
           facts: (at) => ({ backup: serversCaptionValue(at.transition.server ?? 0) }),
+          about: { servers: [4] },
           holds: (at) => at.flights('PrepareOk', { from: at.transition.server ?? 0 }).length === 1,
         },
         {
@@ -60,6 +62,7 @@ export const chapter: Chapter = {
           when: matchRuleFired('commit', 1),
           section: PAPER,
           facts: (at) => ({ primary: serversCaptionValue(...at.who('leadsView')), missed: serversCaptionValue(2) }),
+          about: { servers: [1, 2], client: true },
           holds: (at) => at.keepers('x=5', 'sure').join() === '1' && at.keepers('x=5').join() === '1,3,4,5',
         },
         {
@@ -68,6 +71,7 @@ export const chapter: Chapter = {
           when: matchActionApplied('crash'),
           section: PAPER,
           facts: (at) => ({ dead: serversCaptionValue(...at.crashed), next: serversCaptionValue(2) }),
+          about: { servers: [1, 2] },
           holds: (at) => at.crashed.join() === '1' && at.who('backsUp').length === 4,
         },
         {
@@ -76,6 +80,7 @@ export const chapter: Chapter = {
           pause: 6000,
           section: PAPER,
           facts: (at) => ({ caller: serversCaptionValue(...at.who('changingView')), next: serversCaptionValue(2) }),
+          about: { servers: [3, 2] },
           holds: (at) => at.flights('StartViewChange').length > 0 && at.who('changingView').length === 1,
         },
         {
@@ -84,6 +89,7 @@ export const chapter: Chapter = {
           pause: 6000,
           section: PAPER,
           facts: (at) => ({ view: numberCaptionValue(Number(at.says(3).numbers[0])), next: serversCaptionValue(2) }),
+          about: { servers: [2] },
           holds: (at) => at.flights('DoViewChange', { to: 2 }).length > 0 && at.says(3).numbers[0] === 1,
         },
         {
@@ -91,6 +97,7 @@ export const chapter: Chapter = {
           when: matchRuleFired('bestLog'),
           section: PAPER,
           facts: (at) => ({ next: serversCaptionValue(...at.who('leadsView')) }),
+          about: { servers: [2] },
           holds: (at) => at.who('leadsView').join() === '2' && at.keepers('x=5').includes(2),
         },
         {
@@ -98,6 +105,7 @@ export const chapter: Chapter = {
           when: matchRuleFired('commit', 2),
           section: PAPER,
           facts: (at) => ({ next: serversCaptionValue(...at.who('leadsView')) }),
+          about: { servers: [2] },
           holds: (at) => at.keepers('x=5', 'sure').includes(2),
         },
         {
@@ -107,6 +115,7 @@ export const chapter: Chapter = {
           pause: 6000,
           section: PAPER,
           facts: (at) => ({ back: serversCaptionValue(...at.who('recovering')) }),
+          about: { servers: [1] },
           holds: (at) => at.flights('Recovery').length === 4 && at.kept(1).length === 0,
         },
         {
@@ -114,6 +123,7 @@ export const chapter: Chapter = {
           when: matchRuleFired('recovered', 1),
           section: PAPER,
           facts: (at) => ({ back: serversCaptionValue(1), next: serversCaptionValue(...at.who('leadsView')) }),
+          about: { servers: [2, 1] },
           holds: (at) => at.who('backsUp').includes(1) && at.keepers('x=5').length === 5,
         },
       ],

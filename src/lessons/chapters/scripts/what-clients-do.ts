@@ -55,6 +55,7 @@ export const chapter: Chapter = {
         ),
         defineCue('unknown', cueOnClientResponse('unknown'), '§8', {
           question: 'client-retries',
+          about: { client: true },
           holds: (at) => status(at) === 'unknown' && everywhere(at, '1'),
         }),
         defineCue('twice', cueOnClientResponse(), '§8', {
@@ -69,6 +70,7 @@ export const chapter: Chapter = {
         defineCue('numbered', cueOnEntryAppended(3, 1), '§8; D§6.3', {
           part: 'number',
           facts: (at) => ({ client: numberCaptionValue(1), times: countCaptionValue(times(at)) }),
+          about: { client: true },
           holds: (at) => times(at) === 2 && at.value(1, 'x') === '1' && at.client.serial === 1,
         }),
         defineCue('once', cueOnClientResponse(), '§8; D§6.3', {
@@ -83,6 +85,7 @@ export const chapter: Chapter = {
       cues: [
         defineCue('if', cueOnClientResponse('unknown'), '§8', {
           part: 'condition',
+          about: { client: true },
           holds: (at) => at.client.recent[0].operation.type === 'cas' && everywhere(at, '1'),
         }),
         defineCue('refused', hasRefused, '§8', {
@@ -94,6 +97,7 @@ export const chapter: Chapter = {
           tryAt: 'unknown',
           question: 'charged-once',
           facts: () => ({ servers: serversCaptionValue(1, 2, 3) }),
+          about: { servers: [1, 2, 3] },
           holds: (at) => at.server(3).lastApplied === 3 && everywhere(at, '1') && status(at) === 'fail',
         }),
       ],

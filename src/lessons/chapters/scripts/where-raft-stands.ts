@@ -45,6 +45,7 @@ export const chapter: Chapter = {
         defineCue('asked', cueOnAction('clientRequest'), '§10', {
           part: 'lost',
           facts: () => ({ client: numberCaptionValue(1) }),
+          about: { servers: [1], client: true },
           holds: (at) => at.leaders.join() === '1' && at.client.pending.length === 1 && at.log(1).length === 1,
           point: serverHighlightTarget(1),
         }),
@@ -88,6 +89,7 @@ export const chapter: Chapter = {
             entry: numberCaptionValue(2),
             holders: serversCaptionValue(...at.holders(2, 1).filter((id) => id !== 1)),
           }),
+          about: { servers: [1, 2, 3] },
           holds: (at) =>
             at.crashed.join() === '1' &&
             at.holders(2, 1).join() === '1,2,3' &&
@@ -96,11 +98,13 @@ export const chapter: Chapter = {
         }),
         defineCue('raft-elects', cueOnElected(2), '§5.2, §5.4.1', {
           facts: (at) => ({ count: countCaptionValue(at.server(2).votesGranted.length), entry: numberCaptionValue(2) }),
+          about: { servers: [2] },
           holds: (at) => at.leaders.join() === '2' && at.log(2).join() === '1,1,2' && at.holders(2, 1).length === 3,
           point: serverHighlightTarget(2),
         }),
         defineCue('raft-goes-on', cueOnCommit(3, 2), '§5.4.2', {
           facts: (at) => ({ old: numberCaptionValue(2), value: x(at, 2) }),
+          about: { servers: [2] },
           holds: (at) => at.server(2).commitIndex === 3 && at.value(2, 'x') === '1' && at.crashed.join() === '1',
           point: serverHighlightTarget(2),
         }),
@@ -112,6 +116,7 @@ export const chapter: Chapter = {
         defineCue('parted', cueOnAction('partition'), '§5.2', {
           part: 'cut',
           facts: () => ({ old: serversCaptionValue(1), many: serversCaptionValue(2, 3) }),
+          about: { servers: [1, 2, 3] },
           holds: (at) => at.leaders.join() === '1' && at.isParted(1, 2) && !at.isParted(2, 3),
         }),
         defineDiagramCue('commit-cut', twoPhasePartitionDiagram, 'Gray & Lamport (2006) §3', {
@@ -147,6 +152,7 @@ export const chapter: Chapter = {
             oldTerm: numberCaptionValue(at.server(1).currentTerm),
             count: countCaptionValue(at.server(2).votesGranted.length),
           }),
+          about: { servers: [2, 1] },
           holds: (at) => at.leaders.join() === '2,1' && at.server(1).commitIndex === 1 && at.log(1).length === 2,
           point: serverHighlightTarget(2),
         }),
@@ -157,11 +163,13 @@ export const chapter: Chapter = {
             value: x(at, 2),
             old: serversCaptionValue(1),
           }),
+          about: { servers: [1], client: true },
           holds: (at) => at.client.pending.length === 1 && at.value(2, 'x') === '2' && at.isParted(1, 2),
           point: serverHighlightTarget(2),
         }),
         defineCue('raft-heals', cueOnRule('truncateConflict', 1), '§5.1, §5.3', {
           facts: () => ({ entry: numberCaptionValue(2) }),
+          about: { servers: [1] },
           holds: (at) => at.server(1).role === 'follower' && at.log(1).join() === '1,2,2' && at.leaders.join() === '2',
           point: serverHighlightTarget(1),
         }),

@@ -40,6 +40,7 @@ export const chapter: Chapter = {
           pause: 6000,
           section: PAPER,
           facts: (at) => ({ asked: serversCaptionValue(2), leader: serversCaptionValue(...at.who('leads')) }),
+          about: { servers: [2, 5] },
           holds: (at) => at.flights('Request').length === 1,
         },
         {
@@ -51,6 +52,7 @@ export const chapter: Chapter = {
             leader: serversCaptionValue(...at.who('leads')),
             number: textCaptionValue(at.kept(5)[0]?.note ?? ''),
           }),
+          about: { servers: [5] },
           holds: (at) => at.flights('Proposal').length > 0,
         },
         {
@@ -59,6 +61,7 @@ export const chapter: Chapter = {
           pause: 6000,
           section: PAPER,
           facts: (at) => ({ leader: serversCaptionValue(...at.who('leads')) }),
+          about: { servers: [5], disk: true },
           holds: (at) => at.keepers('x=5').length >= 3 && at.flights('Commit').length > 0,
         },
         {
@@ -67,6 +70,7 @@ export const chapter: Chapter = {
           when: ({ action }) => action?.type === 'crash' && 'server' in action && action.server === 5,
           section: PAPER,
           facts: () => ({ dead: serversCaptionValue(5), missed: serversCaptionValue(4) }),
+          about: { servers: [5, 4] },
           holds: (at) => at.who('crashed').join() === '4,5' && !at.keepers('x=5').includes(4),
         },
         {
@@ -84,6 +88,7 @@ export const chapter: Chapter = {
             changes: serversCaptionValue(4),
             best: serversCaptionValue(Number(at.says(4).numbers[0])),
           }),
+          about: { servers: [4, 3] },
           holds: (at) => at.says(4).numbers[0] === 3 && at.keepers('x=5').includes(3),
         },
         {
@@ -91,6 +96,7 @@ export const chapter: Chapter = {
           when: matchRuleFired('elected'),
           section: THESIS,
           facts: (at) => ({ leader: serversCaptionValue(at.transition.server ?? 0) }),
+          about: { servers: [3] },
           holds: (at) => at.who('gathering').join() === '3',
         },
         {
@@ -102,6 +108,7 @@ export const chapter: Chapter = {
             leader: serversCaptionValue(...at.who('gathering')),
             epoch: numberCaptionValue(Number(at.says(3).numbers[0])),
           }),
+          about: { servers: [3] },
           holds: (at) => at.who('gathering').join() === '3' && at.says(3).numbers[0] === 2,
         },
         {
@@ -109,6 +116,7 @@ export const chapter: Chapter = {
           when: matchRuleFired('takeHistory', 4),
           section: PAPER,
           facts: () => ({ missed: serversCaptionValue(4) }),
+          about: { servers: [4] },
           holds: (at) => at.keepers('x=5').includes(4),
         },
       ],
@@ -133,6 +141,7 @@ export const chapter: Chapter = {
           pause: 4000,
           section: PAPER,
           facts: () => ({ old: serversCaptionValue(5) }),
+          about: { servers: [5] },
           holds: (at) => at.keepers('x=5').join() === '5' && at.who('leads').join() === '5',
         },
         {
@@ -140,6 +149,7 @@ export const chapter: Chapter = {
           when: matchRuleFired('deliver', 3),
           section: PAPER,
           facts: (at) => ({ leader: serversCaptionValue(...at.who('leads')) }),
+          about: { servers: [4] },
           holds: (at) => at.keepers('x=7').length >= 3 && at.who('leads').join() === '4',
         },
         {
@@ -147,6 +157,7 @@ export const chapter: Chapter = {
           when: matchRuleFired('cutExtra', 5),
           section: PAPER,
           facts: () => ({ old: serversCaptionValue(5) }),
+          about: { servers: [5] },
           holds: (at) => at.keepers('x=5').length === 0,
         },
         {

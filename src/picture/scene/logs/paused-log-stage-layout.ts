@@ -2,6 +2,7 @@
 import type { ServerId } from '../../../engine/cluster-model';
 import type { DecisionView } from '../../../engine/trace/decision-evidence';
 import type { Frame, ServerView } from '../../../engine/trace/frame-types';
+import type { StepSubject } from '../../../engine/trace/step-subject';
 import type { DecisionCardTexts } from '../../../i18n/en/core/decision-cards';
 import {
   type DecisionCardLayout,
@@ -21,7 +22,6 @@ import type { PlacedClient } from '../latest-client-exchange';
 import { placeStageNote, requestNoteText, type StageNote } from '../stage-notes';
 import type { PlacedVoteTally } from '../vote-tally-layout';
 import { deletedEntryCells } from './log-grid';
-import type { CaptionMentions } from './log-highlights';
 import {
   type LogStageLayout,
   type LogStageMessage,
@@ -36,7 +36,7 @@ import { entryAtIndex, lastMatchingIndex } from './log-table-layout';
 
 export interface PausedLogStageOptions {
   readonly texts: DecisionCardTexts;
-  readonly named: CaptionMentions;
+  readonly named: StepSubject;
   readonly selection: StageSelectionTarget | null;
   readonly decision: DecisionView | null;
   readonly breach: ViolationLocation | null;
@@ -153,11 +153,11 @@ function serverNotes(
 ): StageNote[] {
   const { texts, named, leader, selection } = options;
   const plain = (text: string) => ({ text, look: 'plain', font: Math.max(12, layout.font - 2) }) as const;
-  const told = selection?.type === 'server' ? [selection.id, ...named.servers] : named.servers;
+  const subjects = [...(selection?.type === 'server' ? [selection.id] : []), ...(named.servers ?? [])];
   const notes = frame.servers.flatMap((server) => {
     const { id, status, commitIndex, base, log, writing } = server;
     const end = logStageGrid(layout).cell(id, log.index);
-    if (end === null || status !== 'up' || !told.includes(id)) return [];
+    if (end === null || status !== 'up' || !subjects.includes(id)) return [];
     const beside = { x: end.x + end.width, y: centerOf(end).y };
     if (named.disk) return placeStageNote(space, plain(writing === null ? texts.onDisk : texts.writing), beside, 30);
     // A restart resets commitIndex, so entries that are committed are drawn as uncommitted again.
@@ -169,7 +169,7 @@ function serverNotes(
     return isUnaware ? placeStageNote(space, plain(texts.unaware), beside, 30) : [];
   });
   const followers = frame.servers.map(({ id }) => id).filter((id) => id !== leader?.id);
-  const labelled = told.find((id) => followers.includes(id)) ?? followers.at(-1) ?? 0;
+  const labelled = subjects.find((id) => followers.includes(id)) ?? followers.at(-1) ?? 0;
   const next = leader?.nextIndex?.[labelled];
   if (next === undefined) return notes;
   return [
