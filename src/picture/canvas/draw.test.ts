@@ -81,7 +81,7 @@ function startThread() {
   const delayed: (() => void)[] = [];
   const drawing = new DrawingWorkerRenderer({
     post: (message) => posted.push(message),
-    later: (callback, delay) => (delay === 0 ? due : delayed).push(callback),
+    schedule: (callback, delay) => (delay === 0 ? due : delayed).push(callback),
     loadFonts: async () => {},
   });
   const send = (...messages: DrawingWorkerRequest[]) => {

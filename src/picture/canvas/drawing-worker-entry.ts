@@ -8,8 +8,9 @@ const scope = self as unknown as DedicatedWorkerGlobalScope;
 
 const drawing = new DrawingWorkerRenderer({
   post: (message) => scope.postMessage(message),
-  later: (callback, delay) => setTimeout(callback, delay),
+  schedule: (callback, delay) => setTimeout(callback, delay),
   loadFonts: (fonts) => loadWorkerFonts(scope, fonts),
 });
 
-scope.onmessage = ({ data }: MessageEvent<DrawingWorkerRequest>) => drawing.receive(data);
+// Safari may run this module again when the chunk of a protocol imports it.
+scope.onmessage ??= ({ data }: MessageEvent<DrawingWorkerRequest>) => drawing.receive(data);

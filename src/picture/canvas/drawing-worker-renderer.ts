@@ -1,4 +1,5 @@
 /** The drawing worker. It simulates the page's run itself and draws the instant that the page asks for. */
+import { findProtocolKit, loadProtocol, protocolIdOf } from '../../engine/protocols/kit-registry';
 import type { AnyRun } from '../../engine/sim';
 import { createTrace, extendTrace, forkTrace } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
@@ -16,7 +17,7 @@ import { StageWorkerPicture, TimelineWorkerPicture, type WorkerPicture } from '.
 interface WorkerSide {
   post(message: DrawingWorkerResponse): void;
   /** Calls back after all messages received so far, and after so many milliseconds. */
-  later(callback: () => void, delay: number): void;
+  schedule(callback: () => void, delay: number): void;
   /** Resolves when the fonts are loaded or have failed. */
   loadFonts(fonts: readonly FontSource[]): Promise<unknown>;
 }
@@ -31,6 +32,7 @@ export class DrawingWorkerRenderer {
   private readonly thread: WorkerSide;
   private readonly looks = new ReceivedCanvasStyles();
   private readonly pictures = new Map<number, WorkerPicture>();
+  private run: AnyRun | null = null;
   private trace: Trace | null = null;
   private at: InstantToDraw | null = null;
   private isReplyWanted = false;
@@ -78,14 +80,29 @@ export class DrawingWorkerRenderer {
   }
 
   private changeRun(run: AnyRun): void {
-    this.trace = this.trace === null ? createTrace(run) : forkTrace(this.trace, run);
+    this.run = run;
+    const protocol = protocolIdOf(run);
+    if (findProtocolKit(protocol) !== null) {
+      this.trace = this.trace?.kit.id === protocol ? forkTrace(this.trace, run) : createTrace(run);
+      return;
+    }
+    if (protocol === 'own') throw new Error('Only the page can replay a reader’s protocol.');
+    this.trace = null;
+    // Outside of the promise, so that a protocol that failed to load is an error that the page hears of.
+    const start = () =>
+      this.thread.schedule(() => {
+        if (this.run !== run) return;
+        this.trace = createTrace(run);
+        this.draw('all');
+      }, 0);
+    loadProtocol(protocol).then(start, start);
   }
 
   /** Skips instants that arrive faster than they can be drawn, so that the picture never lags behind. */
   private drawLater(which: WorkerPictureKind | 'all', delay: number): void {
     if (this.due.has(which)) return;
     this.due.add(which);
-    this.thread.later(() => {
+    this.thread.schedule(() => {
       this.due.delete(which);
       this.draw(which);
     }, delay);
