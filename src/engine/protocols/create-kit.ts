@@ -114,8 +114,9 @@ export function createProtocolKit<P extends NonRaftTypes>(definition: ProtocolDe
     decisionOf: (transition, view) => {
       const deleted = deletedIn(transition) ?? [];
       const decision = definition.decisionOf?.(transition, view) ?? null;
-      // If a new leader both counts replies and replaces its log, the count is the decision shown.
-      if (deleted.length === 0 || decision?.evidence?.type === 'count') return decision;
+      // A count, or the acceptance of a higher ballot, says more than the deletion that follows from it.
+      if (deleted.length === 0 || decision?.evidence?.type === 'count' || decision?.question.type === 'accept')
+        return decision;
       const question = { type: 'overwrite', from: deleted[0].index, to: deleted[deleted.length - 1].index } as const;
       return { question, answer: 'yes', evidence: { type: 'leaderLacks' } };
     },

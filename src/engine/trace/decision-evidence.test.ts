@@ -73,7 +73,7 @@ describe('other protocols', () => {
     expect(decisionsIn(run, moment / 1000 + 300).map(inWords)).toContainEqual(expect.stringMatching(said));
   });
 
-  const runsOf = (protocol: 'zab' | 'viewstamped-replication') =>
+  const runsOf = (protocol: 'zab' | 'viewstamped-replication' | 'paxos') =>
     scenarioPlansOf(protocol).map(({ id }) => nonRaftScenarioById(protocol, id));
 
   test('Viewstamped Replication shows each step of a view change and of a recovery', () => {
@@ -97,6 +97,24 @@ describe('other protocols', () => {
     const elections = all.filter(({ question }) => question.type === 'lead').map(inWords);
     expect(elections).not.toEqual([]);
     for (const said of elections) expect(said).toMatch(/^S\d is elected: ([23] of 3|[345] of 5) votes$/);
+  });
+
+  test('Paxos shows a loss exactly where another value takes the slot of an accepted one', () => {
+    let losses = 0;
+    for (const { run, moment } of runsOf('paxos')) {
+      const trace = createTrace(run);
+      for (const { at, seq, server, flight } of transitionsBetween(trace, 1, moment + 300_000)) {
+        if (server === null || flight === null) continue;
+        const [before, after] = [at - 1, at].map((time) => frameAt(trace, time));
+        const [old, now] = [before, after].map(({ servers }) => servers[server - 1].log);
+        if (old.index !== 1 || now.index !== 1) continue;
+        const lost = after.echoes.flatMap((echo) => (echo.type === 'truncate' && echo.seq === seq ? echo.entries : []));
+        const isKept = JSON.stringify(old.command) === JSON.stringify(now.command);
+        expect(lost.map(({ command }) => command)).toEqual(isKept ? [] : [old.command]);
+        losses += lost.length;
+      }
+    }
+    expect(losses).toBeGreaterThan(0);
   });
 
   test.each(['zab', 'viewstamped-replication'] as const)('%s shows the entries that a server gives up', (protocol) => {

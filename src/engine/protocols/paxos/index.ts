@@ -1,4 +1,4 @@
-import type { Log, ServerId } from '../../cluster-model';
+import { EMPTY_LOG, type Entry, type Log, type ServerId } from '../../cluster-model';
 import type { ServerHost, SimulatedCluster } from '../../sim';
 import { createProtocolKit } from '../create-kit';
 import type { ProtocolDefinition, ServerAppearance } from '../protocol-definition';
@@ -17,6 +17,7 @@ import {
   PAXOS_RULE_SWITCHES,
   type PaxosProposal,
   type PaxosServer,
+  type PaxosServerSummary,
   type PaxosTypes,
   proposerOf,
 } from './server';
@@ -43,6 +44,7 @@ export const PAXOS_DEFINITION: ProtocolDefinition<PaxosTypes> = {
   ],
   createChecks: createPaxosChecks,
   decisionOf: paxosDecisionOf,
+  deletedIn: overwrittenValues,
   looks: ['plain', 'asks', 'leads'],
   factsOf: ({ server }, { hosts }) => factsOf(server, hosts.length),
   numberOf: ({ server }) => Math.max(server.ballot, server.promised),
@@ -106,5 +108,18 @@ const chosenLog = createDisplayLogConverter<ChosenValue>(chosenCell);
 /** The slots: chosen as far as the server knows, or accepted. */
 const logOf = ({ chosen, early, accepted }: PaxosServer): Log =>
   [...accepted.map(acceptedCell), ...early.map(chosenCell)].reduce(withLogCell, chosenLog(chosen));
+
+/** The accepted values in whose slots another value was accepted or chosen. */
+function overwrittenValues(before: PaxosServerSummary, after: PaxosServerSummary): readonly Entry[] {
+  if (before.accepted === after.accepted) return [];
+  return before.accepted.flatMap((old) => {
+    let { chosen } = after;
+    while (chosen !== null && chosen.slot > old.slot) chosen = chosen.previous;
+    const successor = after.accepted.find(({ slot }) => slot === old.slot) ?? chosen;
+    const isOverwritten =
+      successor?.slot === old.slot && formatSlotValue(successor.value) !== formatSlotValue(old.value);
+    return isOverwritten ? withLogCell(EMPTY_LOG, acceptedCell(old)) : [];
+  });
+}
 
 export const PROTOCOL_KIT = createProtocolKit(PAXOS_DEFINITION);
