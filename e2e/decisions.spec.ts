@@ -1,8 +1,23 @@
-/** At every step of every chapter, the picture counts what the sentence counts, and no mark covers another. */
+/** A step's picture counts what its sentence counts. At rest no mark covers another, in chapters, levels and random runs. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { frameAt } from '../src/engine/trace/frame-at';
+import { createTrace } from '../src/engine/trace/trace-operations';
+import { chaosRun } from '../src/lab/raft/chaos-runs';
 import { CHAPTERS } from '../src/lessons/chapters';
-import { expect, goTo, openPage, presetSettings, runPaletteCommand, test, waitForPaint } from './helpers.ts';
+import { LEVEL_IDS } from '../src/lessons/levels/level-ids';
+import { randomSample, TEST_SEED } from '../src/testing/seeded-sample';
+import {
+  expect,
+  goTo,
+  linkTo,
+  openAt,
+  openPage,
+  presetSettings,
+  runPaletteCommand,
+  test,
+  waitForPaint,
+} from './helpers.ts';
 
 test.describe.configure({ mode: 'parallel' });
 
@@ -81,6 +96,7 @@ function overlapsIn(page: Page): Promise<string[]> {
       '.mark-note__text': 0.1,
       '.ballot-box': 0.05,
       '.client-mark rect': 0,
+      '.pick': 0.15,
       '.drawing text, .beside :is(th, td)': 0.15,
       '[data-message]:not(.is-lost) :is(.glyph-solid, .glyph-hollow, .glyph-dashed)': 0.2,
     };
@@ -88,7 +104,7 @@ function overlapsIn(page: Page): Promise<string[]> {
       '.server-body': 0.15,
       '.chip rect': 0,
       '.stage-words :is(.label-role, .label-line)': 0.15,
-      '.side-name, .side-note': 0.1,
+      '.side-name, .side-note, .broken-mark span': 0.1,
       '.log-stage__cell > rect:first-child, .log-evidence__lost rect': 0.03,
     };
     const marksOf = (kinds: Record<string, number>) =>
@@ -127,15 +143,53 @@ async function showStep(page: Page, chapter: string, cue: string, step: number, 
   await waitForPaint(page);
 }
 
+/** A verdict that only screen readers get. */
+const VERDICT_WITHOUT_CARD = 'main .stage:has(> .unseen):not(:has(.decision)), .log-stage [role="img"]:empty';
+
 const VIEWPORTS = [
   { width: 1366, height: 768 },
   { width: 390, height: 844 },
 ];
 
+/** Instants of a run with random failures, in milliseconds: its busiest, and some at which a candidate or a message is seen. */
+function randomInstants(servers: number) {
+  const run = chaosRun(TEST_SEED + servers, servers, 4_000_000);
+  const trace = createTrace(run);
+  const frames = Array.from({ length: 800 }, (_, i) => frameAt(trace, i * 5000));
+  const busy = frames
+    .filter(({ messages }) => messages.length > 0)
+    .sort((a, b) => b.messages.length - a.messages.length);
+  const electing = frames.filter((frame) => frame.servers.some(({ role }) => role === 'candidate'));
+  const chosen = [busy[0], ...randomSample(busy, 4), ...randomSample(electing, Math.min(3, electing.length))];
+  return { run, instants: chosen.map(({ time }) => time / 1000) };
+}
+
 for (const language of Object.keys(LANGUAGES) as Language[]) {
   for (const viewport of VIEWPORTS) {
     test.describe(`${language} ${viewport.width} × ${viewport.height}`, () => {
       test.use({ viewport });
+
+      for (const servers of [3, 5, 7, 9]) {
+        test(`random instants of ${servers} servers`, async ({ page }) => {
+          await presetSettings(page, { language });
+          const { run, instants } = randomInstants(servers);
+          for (const instant of instants) {
+            await openAt(page, run, instant);
+            await waitForPaint(page);
+            expect.soft(await overlapsIn(page), linkTo(run, instant)).toEqual([]);
+          }
+        });
+      }
+
+      test('the first question of each level', async ({ page }) => {
+        await presetSettings(page, { language });
+        for (const id of LEVEL_IDS) {
+          await openPage(page, `#server=${id}`);
+          await expect(page.locator('.server--asked .pick')).toBeVisible();
+          await waitForPaint(page);
+          expect.soft(await overlapsIn(page), id).toEqual([]);
+        }
+      });
 
       for (const { id, load } of CHAPTERS) {
         test(id, async ({ page }) => {
@@ -152,6 +206,7 @@ for (const language of Object.keys(LANGUAGES) as Language[]) {
             );
             const sentence = await page.locator('.narration__caption').innerText();
             const found = [...miscounted(sentence, language, await stripsIn(page)), ...(await overlapsIn(page))];
+            if ((await page.locator(VERDICT_WITHOUT_CARD).count()) > 0) found.push('no room for the verdict');
             faults.push(...new Set(found.map((fault) => `${id}/${cue.id}: ${fault}`)));
           }
           await expect(page.locator('html')).toHaveAttribute('lang', language);
@@ -177,6 +232,20 @@ test('the checks notice a wrong count, a covered mark and a covered timer', asyn
   expect(await overlapsIn(page)).toContainEqual(expect.stringMatching(/^ballot-box.* on a timer$/));
 });
 
+test('on a phone, a verdict stands beside its cell', async ({ page }) => {
+  await page.setViewportSize(VIEWPORTS[1]);
+  await showStep(page, 'log-replication', 'commit', 10, '.decision__card');
+  const length = await page
+    .locator('.decision__pointer path')
+    .evaluate((line: SVGPathElement) => line.getTotalLength());
+  expect(length).toBeLessThan(20);
+});
+
+test('a step about the answer to a client draws that client', async ({ page }) => {
+  await showStep(page, 'log-replication', 'answer', 11, '.client-mark');
+  await expect(page.locator('.client-mark')).toHaveText('Client: done');
+});
+
 test('a level shows no verdict while its question is open', async ({ page }) => {
   await goTo(page, '#server=second-candidate');
   await expect(page.locator('.server--asked [data-message]').first()).toBeVisible();
@@ -197,6 +266,12 @@ test('a paused picture keeps its messages and timers when the drawing worker fai
   await expect(page.locator('[data-live="timer"][d^="M"]')).toHaveCount(5);
 });
 
+test('the drawing worker loads another protocol, and draws it', async ({ page }) => {
+  await openPage(page, '#protocol=paxos&scenario=late-proposer&t=0');
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await expect(page.locator('.stage-elsewhere.is-drawing canvas')).toBeAttached();
+});
+
 for (const [address, verdict] of [
   ['#scenario=figure-8&t=395', 'S1 cannot commit entry 2'],
   ['#scenario=figure-8-unsafe&t=600', 'Different commands were applied'],
@@ -204,6 +279,7 @@ for (const [address, verdict] of [
   test(`an exported picture says “${verdict}”`, async ({ page }) => {
     await openPage(page, address);
     await expect(page.locator('.decision__title')).toHaveText(verdict);
+    expect(await overlapsIn(page)).toEqual([]);
     await runPaletteCommand(page, 'Share and save');
     const saved = page.waitForEvent('download');
     await page.getByRole('button', { name: 'SVG', exact: true }).click();

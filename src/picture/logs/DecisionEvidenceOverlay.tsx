@@ -73,7 +73,13 @@ function DeletedEntries({ frame, grid, isResting, isShown }: Omit<DecisionEviden
     const command = logCommandLabel(entry.command, tables.log.noop);
     const texts = [`${term}, ${command}`, term, note];
     return (
-      <DeletedEntryGhost key={`${server} ${entry.index}`} term={entry.term} texts={texts} box={box} opacity={opacity} />
+      <DeletedEntryGhost
+        key={`${server} ${entry.index}`}
+        term={Number.parseInt(note, 10)}
+        texts={texts}
+        box={box}
+        opacity={opacity}
+      />
     );
   });
 }
@@ -92,12 +98,12 @@ export function DeletedEntryGhost({ term, texts, box, opacity }: DeletedEntryGho
   return (
     <g className={`log-evidence__lost ${termColorClassName(term)}`} opacity={opacity}>
       <rect {...box} rx={3} />
-      <text x={formatSvgNumber(x)} y={formatSvgNumber(y + font * 0.35)} fontSize={font}>
-        {firstFitting(texts, box.width - 4, font)}
-      </text>
       <path
         d={`M${formatSvgNumber(box.x - 1)} ${formatSvgNumber(box.y + box.height - 2)}l${formatSvgNumber(box.width + 2)} ${formatSvgNumber(4 - box.height)}`}
       />
+      <text x={formatSvgNumber(x)} y={formatSvgNumber(y + font * 0.35)} fontSize={font}>
+        {firstFitting(texts, box.width - 4, font)}
+      </text>
     </g>
   );
 }

@@ -217,10 +217,10 @@ export function LogStage(props: LogStageProps) {
         />
         {flights(Glyph)}
         {rest && explains && <StageNotes notes={rest.notes} />}
-        {rest?.card && rest.pointsAt && (
+        {rest?.verdict && (
           // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a group of shapes is not interactive.
-          <g role="img" aria-label={decisionCardText(rest.card, texts.stage.verdicts.withReason)}>
-            <DecisionCard card={rest.card} subject={{ ...rest.pointsAt, r: 0 }} />
+          <g role="img" aria-label={decisionCardText(rest.verdict, texts.stage.verdicts.withReason)}>
+            {rest.card && rest.pointsAt && <DecisionCard card={rest.card} subject={{ ...rest.pointsAt, r: 0 }} />}
           </g>
         )}
       </svg>
@@ -242,7 +242,7 @@ const entriesOf = ({ message }: MessageView): readonly Entry[] | null =>
 /** A message is highlighted if it runs between named servers, or to or from the only one named. */
 function isFlightLit(view: MessageView, { servers = [] }: StepSubject): boolean {
   const ends = [view.from, view.to].filter((id) => servers.includes(id)).length;
-  return ends === 2 || (ends === 1 && servers.length === 1);
+  return ends >= Math.min(2, servers.length);
 }
 
 /** The hatch pattern of provisional entries. */

@@ -19,10 +19,7 @@ export interface DecisionSummary {
   readonly count: QuorumCount | null;
 }
 
-/** A title, and a reason of two clauses, can stand on two lines. */
-type Part = 'title' | 'titleStart' | 'titleEnd' | 'strip' | 'reason' | 'firstClause' | 'secondClause';
-
-export const isDecisionCardTitlePart = (part: Part): boolean => part.startsWith('title');
+type Part = 'title' | 'strip' | 'reason';
 
 export interface DecisionCardLayout extends DecisionSummary {
   readonly box: Box;
@@ -56,47 +53,81 @@ export function violationSummaryOf(
   return { ...shared, title: texts.twoLeaders(election.term), reason };
 }
 
-type Lines = readonly (readonly Part[])[];
+interface CardShape {
+  readonly lines: readonly (readonly Part[])[];
+  /** Longer texts wrap, in font sizes. */
+  readonly width?: number;
+  /** A penalty in pixels, added to the distance from the anchor. */
+  readonly cost: number;
+}
 
-/** The line layouts of a card. `cost` is a penalty in pixels, added to the distance from the anchor. */
-const SHAPES: readonly { readonly lines: Lines; readonly cost: number }[] = [
+const STACKED: CardShape['lines'] = [['title'], ['strip'], ['reason']];
+
+const SHAPES: readonly CardShape[] = [
   { lines: [['title'], ['strip', 'reason']], cost: 0 },
   { lines: [['title', 'strip', 'reason']], cost: 45 },
-  { lines: [['title'], ['strip'], ['reason']], cost: 90 },
-  { lines: [['title'], ['strip'], ['firstClause'], ['secondClause']], cost: 110 },
+  { lines: STACKED, cost: 90 },
+  { lines: STACKED, width: 13, cost: 110 },
+  { lines: STACKED, width: 10, cost: 170 },
+  { lines: STACKED, width: 7.6, cost: 240 },
   // Only where anything larger would cover other marks.
   { lines: [['title'], ['reason']], cost: 600 },
+  { lines: [['title'], ['reason']], width: 9, cost: 700 },
   { lines: [['title']], cost: 1200 },
-  { lines: [['titleStart'], ['titleEnd']], cost: 1300 },
+  { lines: [['title']], width: 9.5, cost: 1300 },
+  { lines: [['title']], width: 7.6, cost: 1400 },
 ];
 
 /** The layout penalty for using the smallest font, in pixels of distance. */
 const SMALLEST_FONT_PENALTY = 150;
 
+/** What the box of a card may cover without hiding it, in square pixels. */
+const ROUND_CORNER_AREA = 12;
+
 /** The width of the check or cross before the title, in font sizes. */
 export const DECISION_ICON_WIDTH_EM = 1.1;
 
-/** Takes the free place nearest to `anchor`, in the shape that fits best there, with no text smaller than `least`. */
+/**
+ * Takes the free place nearest to `anchor`, in the shape that fits best there, with no text smaller than `least`.
+ * Null if the picture is too small for any.
+ */
 export function placeDecisionCard(
   verdict: DecisionSummary,
   space: LabelPlacer,
   anchor: Point,
   font: number,
   least = 12,
-): DecisionCardLayout {
-  const tried = [...new Set([font, Math.max(least, Math.floor(font * 0.8))])].flatMap((size, smaller) =>
-    SHAPES.map((shape) => {
-      const { width, height, ...card } = layoutCard(verdict, shape.lines, size, least);
+): DecisionCardLayout | null {
+  let best: { card: DecisionCardLayout; cost: number } | null = null;
+  for (const size of new Set([font, Math.max(least, Math.floor(font * 0.8))])) {
+    for (const shape of SHAPES) {
+      const penalty = shape.cost + (size === font ? 0 : SMALLEST_FONT_PENALTY);
+      if (best !== null && penalty >= best.cost) break;
+      const { width, height, ...card } = layoutCard(verdict, shape, size, least);
       const { box, cost } = space.near({ width, height }, anchor);
-      return { card: { ...verdict, ...card, box }, cost: cost + shape.cost + smaller * SMALLEST_FONT_PENALTY };
-    }),
-  );
-  const { card } = tried.reduce((best, one) => (one.cost < best.cost ? one : best));
-  space.take(card.box);
-  return card;
+      if (space.coveredBy(box) <= ROUND_CORNER_AREA && (best === null || cost + penalty < best.cost))
+        best = { card: { ...verdict, ...card, box }, cost: cost + penalty };
+    }
+  }
+  if (best !== null) space.take(best.card.box);
+  return best?.card ?? null;
 }
 
-function layoutCard({ title, reason, count, look }: DecisionSummary, lines: Lines, font: number, least: number) {
+/** Breaks a text between its clauses, and then between its words. A number stays with the word before it. */
+function wrapText(text: string, width: number, font: number): string[] {
+  const fits = (line: string) => estimateTextWidth(line.trim(), font) <= width;
+  if (fits(text)) return [text];
+  return (text.match(/[^,:，：]+.?/g) ?? []).flatMap((clause) => {
+    const lines: string[] = [];
+    for (const word of clause.match(/\S+(?: \d\S*)? ?/g) ?? []) {
+      if (lines.length > 0 && fits(lines.at(-1) + word)) lines[lines.length - 1] += word;
+      else lines.push(word);
+    }
+    return lines.map((line) => line.trim());
+  });
+}
+
+function layoutCard({ title, reason, count, look }: DecisionSummary, shape: CardShape, font: number, least: number) {
   const strip =
     count &&
     voteTallyShape(
@@ -105,16 +136,17 @@ function layoutCard({ title, reason, count, look }: DecisionSummary, lines: Line
       least,
     );
   const sign = look === 'open' ? 0 : font * DECISION_ICON_WIDTH_EM;
-  const [, firstClause = reason, secondClause = ''] = /^(.+?(?:[,:] |[，：]))(.+)$/.exec(reason) ?? [];
-  const half = Math.max(0, title.lastIndexOf(' ', title.length * 0.6)) || Math.ceil(title.length / 2);
-  const [titleStart, titleEnd] = [title.slice(0, half), title.slice(half).trim()];
-  const texts: Record<Part, string> = { title, titleStart, titleEnd, strip: '', reason, firstClause, secondClause };
-  const sizeOf = (part: Part): Size | null => {
+  const texts: Record<Part, string> = { title, strip: '', reason };
+  const lines = shape.lines.flatMap((line) => {
+    if (shape.width === undefined) return [line.map((part) => ({ part, text: texts[part] }))];
+    const [part] = line;
+    const room = shape.width * font - (part === 'title' ? sign : 0);
+    return wrapText(texts[part], room, font).map((text) => [{ part, text }]);
+  });
+  const sizeOf = ({ part, text }: { part: Part; text: string }): Size | null => {
     if (part === 'strip') return strip && { width: strip.width, height: strip.height + 4 };
-    const width = isDecisionCardTitlePart(part)
-      ? sign + estimateTextWidth(texts[part], font) * 1.02
-      : estimateTextWidth(texts[part], font);
-    return texts[part] === '' ? null : { width, height: font * 1.25 };
+    const width = estimateTextWidth(text, font);
+    return text === '' ? null : { width: part === 'title' ? sign + width * 1.02 : width, height: font * 1.25 };
   };
   const pad = { x: font * 0.55, y: font * 0.24 };
   const parts: DecisionCardLayout['parts'][number][] = [];
@@ -125,7 +157,7 @@ function layoutCard({ title, reason, count, look }: DecisionSummary, lines: Line
     for (const part of line) {
       const size = sizeOf(part);
       if (size === null) continue;
-      parts.push({ part, text: texts[part], x, y: top + height / 2 });
+      parts.push({ ...part, x, y: top + height / 2 });
       x += size.width + pad.x;
     }
     right = Math.max(right, x);

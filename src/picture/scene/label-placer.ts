@@ -2,6 +2,7 @@
 import {
   angleOnCurve,
   type Box,
+  boxesOverlap,
   distance,
   isBoxInside,
   type Point,
@@ -124,6 +125,11 @@ export class LabelPlacer {
     return best;
   }
 
+  /** How much a box covers of what must stay visible, in square pixels. */
+  coveredBy(box: Box): number {
+    return coveredArea(box, this.taken, 0);
+  }
+
   /** Reserves a place for an optional note, which must cover nothing; null if there is none within reach. */
   takeNear(size: Size, anchor: Point, reach: number): Box | null {
     const { box, isFree } = this.near(size, anchor, reach);
@@ -134,13 +140,13 @@ export class LabelPlacer {
 
   /**
    * Takes the free place on a message's way that is nearest to where it is. If the way is full, it bends to a free
-   * place, so that no message stands beside its own line.
+   * place, so that no message stands beside its own line. Null if there is none close by.
    *
    * @param head how far it has come, 0 to 1
    * @param end how far it can come
    * @param mark its length along the way, and its height
    */
-  takeOnWay(curve: QuadraticCurve, head: number, end: number, mark: Size): MessagePlacement {
+  takeOnWay(curve: QuadraticCurve, head: number, end: number, mark: Size): MessagePlacement | null {
     const way = Array.from({ length: 41 }, (_, i) => (end * i) / 40).sort(
       (a, b) => Math.abs(a - head) - Math.abs(b - head),
     );
@@ -152,14 +158,19 @@ export class LabelPlacer {
         const place = aside === 0 ? { curve, head: t, end, at } : bentTo(at, subCurve(curve, 0, end), t / end);
         const { width, height } = rotatedSize(mark, angleOnCurve(place.curve, place.head));
         const box = boxAround(at, width, height);
-        if (coveredArea(box, this.taken, 0) > 0 || (aside !== 0 && !isBoxInside(box, this.size))) continue;
+        if (this.taken.some((other) => boxesOverlap(box, other)) || (aside !== 0 && !isBoxInside(box, this.size)))
+          continue;
         this.take(box);
         return place;
       }
     }
-    const { box } = this.near(rotatedSize(mark, angleOnCurve(curve, end / 2)), pointOnCurve(curve, end / 2));
-    this.take(box);
-    return bentTo(centerOf(box), subCurve(curve, 0, end), 0.5);
+    return null;
+  }
+
+  /** For a message whose way is full: takes a free place within reach of its middle, and bends the way there. */
+  takeBesideWay(curve: QuadraticCurve, end: number, mark: Size, reach: number): MessagePlacement | null {
+    const box = this.takeNear(rotatedSize(mark, angleOnCurve(curve, end / 2)), pointOnCurve(curve, end / 2), reach);
+    return box && bentTo(centerOf(box), subCurve(curve, 0, end), 0.5);
   }
 }
 

@@ -27,9 +27,12 @@ interface ClientTrafficFilter {
   readonly since?: Microseconds;
 }
 
-/** The latest reply on its way to a client, else the latest request that waits for one; null if there is neither. */
+/** How long a client still shows the answer that it got. */
+const ANSWER_SHOWN_US = 15_000;
+
+/** The latest reply on its way to a client, else the latest request that waits for one, else a fresh answer, or null. */
 export function latestClientExchange(
-  { replies, clients }: Frame,
+  { replies, clients, time }: Frame,
   texts: DecisionCardTexts,
   { server, since }: ClientTrafficFilter = {},
 ): LatestClientExchange | null {
@@ -44,7 +47,15 @@ export function latestClientExchange(
     .flatMap(({ id, pending }) => pending.map((one) => ({ ...one, client: id })))
     .filter(({ target, invokedAt }) => isMeant(target) && invokedAt >= (since ?? 0))
     .sort((a, b) => b.invokedAt - a.invokedAt);
-  if (latest === undefined) return null;
+  if (latest === undefined) {
+    const done = clients
+      .flatMap(({ recent }) => recent.at(-1) ?? [])
+      .find(
+        ({ target, status, finishedAt }) => isMeant(target) && status === 'ok' && time - finishedAt <= ANSWER_SHOWN_US,
+      );
+    if (done === undefined || since !== undefined) return null;
+    return { server: done.target, text: texts.withReason(texts.client, texts.clientDone), isReply: true };
+  }
   const { target, client, serial, operation } = latest;
   const asked = logCommandLabel({ type: 'client', client, serial, oldest: serial, operation }, texts.noop);
   return { server: target, text: texts.withReason(texts.client, asked), isReply: false };

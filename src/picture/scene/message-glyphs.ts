@@ -84,7 +84,7 @@ export const MIN_SERVER_RADIUS_FOR_MESSAGE_NUMBERS = 22;
 
 /** The size of glyphs next to servers of radius `r`; 1 is that of the legend. Numbers stay readable. */
 export function messageGlyphScale(r: number): number {
-  return r < MIN_SERVER_RADIUS_FOR_MESSAGE_NUMBERS ? Math.max(0.5, r / 30) : Math.max(0.86, r / 38);
+  return r < MIN_SERVER_RADIUS_FOR_MESSAGE_NUMBERS ? Math.max(0.4, r / 30) : Math.max(0.86, r / 38);
 }
 
 const cache = new Map<string, MessageGlyphShape>();

@@ -1,7 +1,7 @@
 /** The messages of a frame as they appear on the stage: position, glyph, wake, and the path ahead. */
 import type { EventHighlight, Frame, MessageView } from '../../engine/trace/frame-types';
 import { degreesOnCurve, distance, type Point, pointOnCurve, type QuadraticCurve, roundToTenth } from './geometry';
-import type { LabelPlacer, MessagePlacement } from './label-placer';
+import type { MessagePlacement } from './label-placer';
 import {
   isResponseMessage,
   type MessageGlyphShape,
@@ -17,7 +17,7 @@ import {
   type PartitionWallGeometry,
   pathFractionAtWall,
 } from './partition-walls';
-import type { StageLayout } from './stage-layout';
+import { ringHeight, ringRoominess, type StageLayout } from './stage-layout';
 import { directionArrowsPath, messageTrailPath, remainingRoutePath } from './svg-paths';
 
 type MessageState =
@@ -59,8 +59,11 @@ export interface MessageSpriteOptions {
   readonly paused?: boolean;
   /** Messages have no numbers. */
   readonly plain?: boolean;
-  /** While paused: messages move aside into this free space. */
-  readonly space?: LabelPlacer;
+  /** While paused: moves a message aside, and may shrink it. If there is no room, only its wake is drawn. */
+  readonly moveAside?: (
+    place: MessagePlacement,
+    glyphAt: (radius: number) => MessageGlyphShape,
+  ) => (MessagePlacement & { readonly glyph: MessageGlyphShape }) | null;
 }
 
 /** From this rate on, heartbeats and responses to AppendEntries are only wakes. */
@@ -85,25 +88,23 @@ const WAKE_TIME_QUIET = 20_000;
 export interface StageLinkGeometry {
   readonly layout: StageLayout;
   readonly walls: PartitionWallGeometry;
-  /** Messages are as large as between servers of this radius: smaller than the servers' own on a tight ring. */
+  /** Messages are as large as between servers of this radius: smaller than the servers' own on a tight or low ring. */
   readonly messageRadius: number;
   curve(from: number, to: number): QuadraticCurve;
   /** Where a wall stops messages on this link, 0 to 1; null if none does. */
   wall(from: number, to: number): number | null;
 }
 
-/** Neighbours that are this many radii apart have room for messages of full size. */
-const ROOMY_RING = 4.4;
+/** A ring that is this many radii high has room for messages of full size. */
+const HIGH_RING = 6;
 
 export function stageLinkGeometry(layout: StageLayout, walls: PartitionWallGeometry): StageLinkGeometry {
   const curves: QuadraticCurve[] = [];
   const stops: (number | null)[] = [];
-  const { places, r } = layout;
-  const apart = places.length < 2 ? Number.POSITIVE_INFINITY : distance(places[0], places[1]);
   return {
     layout,
     walls,
-    messageRadius: Math.min(r, apart / ROOMY_RING),
+    messageRadius: Math.min(layout.r * ringRoominess(layout), ringHeight(layout) / HIGH_RING),
     curve: (from, to) => (curves[linkIndex(from, to)] ??= linkCurve(layout, from, to)),
     wall(from, to) {
       const index = linkIndex(from, to);
@@ -171,9 +172,13 @@ function addEcho(
   }
 }
 
-function glyphFor(view: MessageView, links: StageLinkGeometry, { plain }: MessageSpriteOptions): MessageGlyphShape {
+function glyphFor(
+  view: MessageView,
+  links: StageLinkGeometry,
+  { plain }: MessageSpriteOptions,
+  r = links.messageRadius,
+): MessageGlyphShape {
   const { places } = links.layout;
-  const r = links.messageRadius;
   const backwards = places[view.to - 1].x < places[view.from - 1].x;
   return messageGlyphShapeOf(view, messageGlyphScale(r), backwards, plain || r < MIN_SERVER_RADIUS_FOR_MESSAGE_NUMBERS);
 }
@@ -210,18 +215,15 @@ function markOf(
   queue: Map<number, number>,
 ): MessageSprite {
   const link = links.curve(view.from, view.to);
-  const glyph = glyphFor(view, links, options);
   const stop = view.doom === 'cut' ? view.end * stretch(view, links) : 1;
-  const state = view.doom === 'cut' ? 'doomed' : view.phase === 'held' ? 'held' : 'flying';
   const cross = view.doom === 'cut' ? roundPoint(pointOnCurve(link, stop)) : null;
   const reached = options.reducedMotion ? stop / 2 : drawnProgress(view, links, queue);
   const really = pointOnCurve(link, reached);
-  const place = options.space?.takeOnWay(link, reached, stop, { width: glyph.length, height: glyph.height }) ?? {
-    curve: link,
-    head: reached,
-    end: stop,
-    at: really,
-  };
+  const truePlace = { curve: link, head: reached, end: stop, at: really };
+  const moved = options.moveAside?.(truePlace, (radius) => glyphFor(view, links, options, radius));
+  const place = moved ?? truePlace;
+  const glyph = moved?.glyph ?? glyphFor(view, links, options);
+  const state = moved === null ? 'wake' : view.doom === 'cut' ? 'doomed' : view.phase === 'held' ? 'held' : 'flying';
   if (options.reducedMotion) return stillMark(view, place, glyph, state, cross);
   const { curve, head, end, at } = place;
   const quiet = isQuiet(view, options);

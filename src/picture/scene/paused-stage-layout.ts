@@ -6,6 +6,7 @@ import type { StepSubject } from '../../engine/trace/step-subject';
 import type { DecisionCardTexts } from '../../i18n/en/core/decision-cards';
 import {
   type DecisionCardLayout,
+  type DecisionSummary,
   decisionSummaryOf,
   placeDecisionCard,
   violationSummaryOf,
@@ -25,6 +26,7 @@ import {
   messageSprites,
   type StageLinkGeometry,
 } from './message-sprites';
+import { spreadMessages } from './spread-messages';
 import type { StageLayout } from './stage-layout';
 import { placeStageNote, requestNoteText, type StageNote } from './stage-notes';
 import { ISOLATION_RING_RADIUS_RATIO, roleBadgePosition } from './svg-paths';
@@ -50,6 +52,7 @@ export interface PausedStageLayout {
   readonly frame: Frame;
   readonly decision: DecisionView | null;
   readonly breach: ViolationLocation | null;
+  readonly verdict: DecisionSummary | null;
   readonly card: DecisionCardLayout | null;
   /** The server that the card points at; 0 if there is none. */
   readonly subject: ServerId;
@@ -57,9 +60,6 @@ export interface PausedStageLayout {
   readonly notes: readonly StageNote[];
   readonly marks: readonly MessageSprite[];
 }
-
-/** With more messages, none is moved aside: there would be no room anyway. */
-const MAX_SPREAD_MESSAGES = 40;
 
 export function layoutPausedStage(
   frame: Frame,
@@ -78,7 +78,7 @@ export function layoutPausedStage(
   for (const { from, to } of links.walls.rails) space.avoidLine(from, to, 14);
   for (const { cross, state, glyph, x, y } of messageSprites(frame, links, options)) {
     if (state !== 'wake') space.avoid(boxAround({ x, y }, glyph.length * 1.5));
-    if (cross !== null) space.take(boxAround(cross, state === 'lost' ? glyph.length : 16));
+    if (cross !== null) space.take(boxAround(cross, state === 'lost' ? glyph.height : 16));
   }
   for (const [i, place] of layout.places.entries()) {
     if (breach?.servers.includes(i + 1))
@@ -108,11 +108,7 @@ export function layoutPausedStage(
       : null;
   const traffic = showsVerdicts ? shownClientTraffic(frame, decision, options) : null;
   const client = traffic && placeClient(traffic, layout, space);
-  const marks = messageSprites(
-    frame,
-    links,
-    frame.messages.length > MAX_SPREAD_MESSAGES ? options : { ...options, space },
-  );
+  const marks = spreadMessages(frame, links, options, space);
   const notes = showsVerdicts && showsTimers ? timerNotes(frame, links, space, texts) : [];
   const selected = selection?.type === 'message' ? marks.find(({ key }) => key === selection.key) : undefined;
   if (showsVerdicts && selected !== undefined) {
@@ -120,7 +116,7 @@ export function layoutPausedStage(
     const note = { text, look: 'message', font: layout.font.line, pointsAt: selected } as const;
     notes.push(...placeStageNote(space, note, selected, 160));
   }
-  return { frame, decision, breach, card, subject, client, notes, marks };
+  return { frame, decision, breach, verdict, card, subject, client, notes, marks };
 }
 
 function serverBoxes({ servers }: Frame, { layout }: StageLinkGeometry, named: StepSubject | null): Box[] {

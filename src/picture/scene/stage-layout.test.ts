@@ -174,3 +174,14 @@ test('a low picture with long words keeps its ring wide', () => {
   expect(lines).toBe(1);
   expect(Math.max(...across) - Math.min(...across)).toBeGreaterThan(195);
 });
+
+test('a small ring leaves room between its servers', () => {
+  for (const size of [
+    { width: 390, height: 245 },
+    { width: 560, height: 195 },
+  ]) {
+    const { places, r, lines } = layoutStage(5, size);
+    expect(lines).toBeGreaterThan(0);
+    expect(distance(places[0], places[1])).toBeGreaterThan(4 * r);
+  }
+});

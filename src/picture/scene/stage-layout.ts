@@ -6,6 +6,7 @@ import {
   type Box,
   boxesOverlap,
   boxTouchesCircle,
+  distance,
   estimateTextWidth,
   isBoxInside,
   type Point,
@@ -109,14 +110,17 @@ type Mode = 'beside' | 'around' | 'below' | 'low';
 interface Attempt {
   readonly r: number;
   readonly lines: number;
+  readonly cost: number;
 }
 
 /** Sizes and numbers of lines to try, best first. Lines are dropped before the marks become unreadable. */
 function trialsFor(full: number, { beside, needsWords }: LayoutOptions): Attempt[] {
   const ofLines = [needsWords ? 8.5 : 5, beside ? 2.6 : 1.1, 0.6, 0];
-  const trials = SHRINK.flatMap((scale) => [3, 2, 1, 0].map((lines) => ({ r: full * scale, lines })));
-  const cost = ({ r, lines }: Attempt) => (1 - r / full) * 4 + Math.max(0, 30 - r) * 0.35 + ofLines[lines];
-  return trials.filter(({ r }) => r >= RADIUS_MIN).sort((a, b) => cost(a) - cost(b));
+  const costOf = (r: number) => (1 - r / full) * 4 + Math.max(0, 30 - r) * 0.35;
+  return SHRINK.map((scale) => full * scale)
+    .filter((r) => r >= RADIUS_MIN)
+    .flatMap((r) => [3, 2, 1, 0].map((lines) => ({ r, lines, cost: costOf(r) + ofLines[lines] })))
+    .sort((a, b) => a.cost - b.cost);
 }
 
 /** Narrower stages are phones: labels have only role names, above or below the servers. */
@@ -124,6 +128,19 @@ export const NARROW_STAGE_WIDTH = 480;
 
 /** The least width for labels next to the servers. */
 const MIN_WIDTH_FOR_SIDE_LABELS = 360;
+
+/** Neighbours that are this many radii apart have room for messages of full size. */
+const ROOMY_RING = 4.4;
+
+/** The weight of a lack of room between the servers, against their size and their labels. */
+const TIGHT_RING_COST = 9;
+
+/** 1 if messages have room between the servers, and less on a tight ring. */
+export const ringRoominess = ({ places: [first, second], r }: StageLayout): number =>
+  second === undefined ? 1 : Math.min(1, distance(first, second) / r / ROOMY_RING);
+
+/** The distance from the highest server to the lowest. */
+export const ringHeight = ({ places }: StageLayout): number => Math.max(...places.map(({ y }) => y - places[0].y));
 
 /** Lays out up to 9 servers in a box of any shape. */
 export function layoutStage(servers: number, size: Size, options: LayoutOptions = {}): StageLayout {
@@ -135,17 +152,22 @@ export function layoutStage(servers: number, size: Size, options: LayoutOptions 
   const isWordy =
     options.beside === true && labelSize(stageFontSizes(full, options.least), 1, options).width > size.width / 5;
   const usual: readonly Mode[] = isWordy ? ['below', 'low', 'around', 'beside'] : ['beside', 'around'];
-  const modes: readonly Mode[] = narrow || options.below ? ['below', 'around', 'beside'] : usual;
+  const modes: readonly Mode[] = narrow || options.below ? ['below', 'around', 'beside', 'low'] : usual;
   const { details = DETAILS, notes = [] } = options;
   const isOneLine = narrow || [...details, ...notes].every((text) => text === '');
   const most = options.wordless ? 0 : isOneLine ? 1 : options.beside || options.below ? 2 : 3;
-  for (const { r, lines } of trialsFor(full, options)) {
-    if (lines > most) continue;
+  let best: StageLayout | null = null;
+  let lowest = Number.POSITIVE_INFINITY;
+  for (const { r, lines, cost } of trialsFor(full, options)) {
     for (const mode of modes) {
+      if (lines > most || cost >= lowest || (lines === 0 && best?.lines)) break;
       const layout = tryLayout(servers, size, r, lines, mode, options);
-      if (layout !== null) return layout;
+      if (layout === null) continue;
+      const total = cost + (1 - ringRoominess(layout)) * TIGHT_RING_COST;
+      if (total < lowest) [best, lowest] = [layout, total];
     }
   }
+  if (best !== null) return best;
   for (const r of FLAT_LAYOUT_RADII) {
     const layout = flatLayout(servers, size, Math.min(full, r), options);
     if (layout !== null) return layout;
@@ -247,7 +269,9 @@ function ringPlaces(
 ): Spot[] | null {
   if (roomX < r || roomY < r * 0.8) return null;
   if (servers === 1) return [{ ...center, angle: 0 }];
-  const rx = Math.min(roomX, roomY * (servers > 5 ? 2.2 : 1.75), Math.max(r * 5.2, size.width * 0.4));
+  // A low ring is flatter, to make up for the room that it lacks.
+  const widest = Math.max(roomY * (servers > 5 ? 2.2 : 1.75), Math.min(roomY * 3, r * (servers + 1)));
+  const rx = Math.min(roomX, widest, Math.max(r * 5.2, size.width * 0.4));
   const ry = Math.min(roomY, roomX * 1.25, Math.max(r * 5, size.height * 0.4));
   const spots = ringAngles(servers, rx, ry).map((angle) => placeAt(center, rx, ry, angle));
   const apart = 2 * ISOLATION_RING_RADIUS_RATIO * r + 2;
@@ -371,4 +395,23 @@ function labelPlace(
   const shift = anchor === 'start' ? 0 : anchor === 'end' ? label.width : label.width / 2;
   const box = { x: spot.x + x - shift, y: spot.y + y - font.role * ASCENT, width: label.width, height: label.height };
   return { x: roundToTenth(x), y: roundToTenth(y), anchor, box };
+}
+
+/** Where an overlay may give a server a short name, such as "You": at its label, or else on its outer side. */
+export function serverNameBox({ places, size, r, font, lines }: StageLayout, place: ServerPlace): Box {
+  const [width, height] = [font.role * 2, font.leading];
+  const { anchor, box: label } = place.label;
+  const above = { x: anchor === 'end' ? label.x + label.width - width : label.x, y: label.y - height, width, height };
+  const next = { x: place.x < size.width / 2 ? label.x - width : label.x + label.width, y: label.y, width, height };
+  const around = [0, 0.5, -0.5, 1, -1, 1.5, -1.5].map((turn) => {
+    const { x, y } = polarPoint(place, r * ISOLATION_RING_RADIUS_RATIO + width * 0.6, place.angle + turn);
+    return { x: x - width / 2, y: y - height / 2, width, height };
+  });
+  const isClear = (box: Box) =>
+    isBoxInside(box, size) &&
+    places.every(
+      (other) =>
+        !boxTouchesCircle(box, other, r * ISOLATION_RING_RADIUS_RATIO) && !boxesOverlap(box, other.label.box, -1),
+    );
+  return (lines === 0 ? around : [anchor === 'middle' ? next : above, ...around]).find(isClear) ?? around[0];
 }

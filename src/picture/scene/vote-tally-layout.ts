@@ -1,7 +1,8 @@
 /** The measures of a ballot strip: a pip for each voter, and a notch at the majority. */
 import type { VoteTallyRow } from '../../engine/trace/decision-evidence';
-import { type Box, boxesOverlap, boxTouchesCircle, isBoxInside, type Point, type Size } from './geometry';
-import type { StageLayout } from './stage-layout';
+import { type Box, boxesOverlap, boxTouchesCircle, distance, isBoxInside, type Point, type Size } from './geometry';
+import { centerOf } from './label-placer';
+import { ringHeight, type StageLayout } from './stage-layout';
 import { ISOLATION_RING_RADIUS_RATIO, roleBadgePosition } from './svg-paths';
 import { timerOuterRadius } from './timer-rings';
 
@@ -70,6 +71,9 @@ export function serverVoteTallyLayout(
   };
 }
 
+/** The height below which a ring is low, in radii. */
+const LOW_RING = 5.5;
+
 /** Between a timer and a strip. */
 const TIMER_GAP_PX = 2;
 
@@ -81,10 +85,12 @@ const TIMER_GAP_PX = 2;
  * @param written other texts on the stage
  */
 export function placeVoteTallies(
-  { places, r, size, lines, font }: StageLayout,
+  layout: StageLayout,
   ballots: readonly (readonly VoteTallyRow[] | null)[],
   written: readonly Box[],
 ): (PlacedVoteTally | null)[] {
+  const { places, r, size, lines, font, center } = layout;
+  const isLow = ringHeight(layout) < LOW_RING * r;
   const badge = roleBadgePosition(r, true);
   const taken = [...written, ...(lines === 0 ? [] : places.map(({ label }) => label.box))];
   const isFree = (box: Box) =>
@@ -100,8 +106,12 @@ export function placeVoteTallies(
     if (rows === null || place === undefined) return null;
     const full = serverVoteTallyLayout(rows, place, r, font.least);
     const small = voteTallyShape(rows, MIN_VOTE_DOT_RADIUS, font.least);
+    // A low ring needs its inside for the messages.
+    const isInTheWay = (box: Box) => Number(isLow && distance(centerOf(box), center) < distance(place, center));
     const choices = [full.shape, small].flatMap((shape) =>
-      placesAround(place, timerOuterRadius(r) + TIMER_GAP_PX, shape).map((box) => ({ rows, shape, box })),
+      placesAround(place, timerOuterRadius(r) + TIMER_GAP_PX, shape)
+        .sort((a, b) => isInTheWay(a) - isInTheWay(b))
+        .map((box) => ({ rows, shape, box })),
     );
     const onRim = { ...full, box: { ...full.box, y: place.y + r * ISOLATION_RING_RADIUS_RATIO - full.shape.line } };
     const ballot = choices.find(({ box }) => isFree(box)) ?? onRim;

@@ -1,11 +1,6 @@
 /** The verdict of a decision, and the short notes beside other marks. The ring and the logs draw them alike. */
 import './decision.css';
-import {
-  DECISION_ICON_WIDTH_EM,
-  type DecisionCardLayout,
-  type DecisionSummary,
-  isDecisionCardTitlePart,
-} from '../scene/decision-card-layout';
+import { DECISION_ICON_WIDTH_EM, type DecisionCardLayout, type DecisionSummary } from '../scene/decision-card-layout';
 import { type Box, distance, interpolatePoint, type Point } from '../scene/geometry';
 import { centerOf, nearestPointInBox } from '../scene/label-placer';
 import type { StageNote } from '../scene/stage-notes';
@@ -31,7 +26,7 @@ export function DecisionCard({ card, subject }: VerdictMarkProps) {
     <g className={`decision is-${look}`}>
       <g transform={`translate(${formatSvgPoint(box)})`}>
         <rect className="decision__card" width={box.width} height={box.height} rx={font * 0.55} />
-        {parts.map(({ part, text, x, y }) => {
+        {parts.map(({ part, text, x, y }, i) => {
           if (part === 'strip') {
             return (
               strip &&
@@ -40,10 +35,10 @@ export function DecisionCard({ card, subject }: VerdictMarkProps) {
               )
             );
           }
-          const isTitle = isDecisionCardTitlePart(part);
+          const isTitle = part === 'title';
           return (
-            <g key={part} transform={`translate(${formatSvgNumber(x)} ${formatSvgNumber(y)})`}>
-              {part === parts[0].part && sign > 0 && (
+            <g key={`${part} ${y}`} transform={`translate(${formatSvgNumber(x)} ${formatSvgNumber(y)})`}>
+              {i === 0 && sign > 0 && (
                 <path
                   className="decision__sign"
                   transform={`translate(${formatSvgNumber(font * 0.38)} 0)`}

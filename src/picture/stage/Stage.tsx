@@ -21,7 +21,7 @@ import { DIMMED_SERVER_OPACITY } from '../scene/dimming';
 import type { Size } from '../scene/geometry';
 import { stageLinkGeometry } from '../scene/message-sprites';
 import { partitionWallsOf } from '../scene/partition-walls';
-import { layoutStage, NARROW_STAGE_WIDTH, type StageLayout } from '../scene/stage-layout';
+import { layoutStage, NARROW_STAGE_WIDTH, type StageLayout, serverNameBox } from '../scene/stage-layout';
 import { TIMER_RING_RADIUS_RATIO } from '../scene/svg-paths';
 import { placeVoteTallies } from '../scene/vote-tally-layout';
 import { longestServerLabels, typicalLongestServerLabels } from '../texts/server-labels';
@@ -107,7 +107,6 @@ export function Stage(props: StageProps) {
   const dims = !isWatched && named?.servers?.length && !globalThis.matchMedia?.(HIGH_CONTRAST_QUERY).matches;
   const lit = dims ? named.servers : null;
   const watch = ({ currentTarget }: SyntheticEvent) => setWatched(currentTarget.matches(':hover, :focus-within'));
-  const isAway = (id: ServerId) => lit?.includes(id) === false;
   const box = useRef<HTMLDivElement>(null);
   const svg = useRef<SVGSVGElement>(null);
   const words = useRef<SVGSVGElement>(null);
@@ -141,11 +140,20 @@ export function Stage(props: StageProps) {
     () => (showSides ? partitionSideLabels({ walls, layout, network, servers, electorates, texts, corner }) : []),
     [showSides, walls, layout, network, servers, electorates, texts, corner],
   );
+  const hasNames = !plain && props.overlay !== undefined;
+  const hasViolationBadge = props.broken != null && size.width >= NARROW_STAGE_WIDTH;
+  const reserved = useMemo(
+    () => [
+      ...sides.map((side) => side.box),
+      ...(hasNames ? layout.places.map((place) => serverNameBox(layout, place)) : []),
+      ...(hasViolationBadge ? [{ x: 0, y: 0, width: 14 * layout.font.least, height: 5.5 * layout.font.least }] : []),
+    ],
+    [sides, layout, hasNames, hasViolationBadge],
+  );
   const ballots = useMemo(() => {
     const counts = servers.map((server) => server.ballots);
-    const written = sides.map((side) => side.box);
-    return placeVoteTallies(layout, counts, written);
-  }, [layout, servers, sides]);
+    return placeVoteTallies(layout, counts, reserved);
+  }, [layout, servers, reserved]);
   const explains = showVerdicts && !plain;
   // Effects that linger to be visible at high speed would be stale in a still picture.
   const motion = { paused, rate: paused ? Math.min(rate, DEFAULT_PLAYBACK_RATE) : rate, reducedMotion };
@@ -160,12 +168,13 @@ export function Stage(props: StageProps) {
     broken: props.broken ?? null,
     showsVerdicts: explains,
     showsTimers: props.timers !== false && props.notes === undefined,
-    hasNames: !plain && props.overlay !== undefined,
     servers,
     ballots,
     notes: props.notes,
-    sides,
+    reserved,
   });
+  const involved = [rest?.subject, rest?.decision?.asker, ...(rest?.breach?.servers ?? [])];
+  const isAway = (id: ServerId) => lit?.includes(id) === false && !involved.includes(id);
   const subject = layout.places[(rest?.subject ?? 0) - 1];
   const hasRoom = size.width > 0 && size.height > 0;
   const thread = useDrawingWorker({ source, host, painter: painter.current, active: hasRoom });
@@ -176,7 +185,7 @@ export function Stage(props: StageProps) {
       links,
       texts,
       selection,
-      lit,
+      lit: lit ?? rest?.breach?.servers ?? null,
       plain,
       rest,
       disks: paused && named?.disk ? named.servers : undefined,
@@ -302,7 +311,7 @@ export function Stage(props: StageProps) {
           ))}
         </svg>
       )}
-      {rest?.card && <p className="unseen">{decisionCardText(rest.card, texts.verdicts.withReason)}</p>}
+      {rest?.verdict && <p className="unseen">{decisionCardText(rest.verdict, texts.verdicts.withReason)}</p>}
     </div>
   );
 }

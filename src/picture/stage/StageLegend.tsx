@@ -240,9 +240,7 @@ function DecisionItems({ texts: { legend, verdicts } }: { texts: LegendTexts }) 
   return (
     <>
       <Item text={legend.verdict} {...CARD_ROOM}>
-        <g transform="translate(-60 -22)">
-          <DecisionCard card={card} />
-        </g>
+        <g transform="translate(-60 -22)">{card && <DecisionCard card={card} />}</g>
       </Item>
       <Item text={legend.compared} height={44}>
         <g className={`log-evidence ${termColorClassName(4)}`}>

@@ -4,8 +4,6 @@ import { violationLocationOf } from '../scene/decision-to-show';
 import type { Box } from '../scene/geometry';
 import type { StageLinkGeometry } from '../scene/message-sprites';
 import { layoutPausedStage, type PausedStageLayout, type PausedStageOptions } from '../scene/paused-stage-layout';
-import type { StageLayout } from '../scene/stage-layout';
-import type { PartitionSideLabel } from './PartitionSideLabels';
 import { serverLabelBoxes } from './ServerNode';
 import type { FrameSource, StageTexts } from './stage-types';
 import type { StageServerState } from './useSlowChangingStageState';
@@ -16,9 +14,8 @@ interface StageFacts extends Omit<PausedStageOptions, 'texts' | 'breach' | 'writ
   readonly broken: Violation<string> | null;
   readonly servers: readonly StageServerState[];
   readonly notes: readonly (string | null)[] | undefined;
-  readonly sides: readonly PartitionSideLabel[];
-  /** An overlay may name a server above its label: "You". */
-  readonly hasNames: boolean;
+  /** The places of texts other than the servers' labels. */
+  readonly reserved: readonly Box[];
 }
 
 const NEVER = () => () => {};
@@ -29,7 +26,7 @@ export function usePausedStageLayout(
   links: StageLinkGeometry,
   facts: StageFacts,
 ): PausedStageLayout | null {
-  const { isResting, texts, broken, servers, notes, sides, hasNames, ...options } = facts;
+  const { isResting, texts, broken, servers, notes, reserved, ...options } = facts;
   const snapshot = () => (isResting ? source.current() : null);
   const frame = useSyncExternalStore(isResting ? source.subscribe : NEVER, snapshot, snapshot);
   if (frame === null) return null;
@@ -41,11 +38,7 @@ export function usePausedStageLayout(
     breach: violationLocationOf(broken, frame),
     written: [
       ...servers.flatMap((server) => serverLabelBoxes(server, layout, texts, notes?.[server.id - 1] ?? null)),
-      ...sides.map(({ box }) => box),
-      ...(hasNames ? nameBoxes(layout) : []),
+      ...reserved,
     ],
   });
 }
-
-const nameBoxes = ({ places, font }: StageLayout): Box[] =>
-  places.map(({ label: { box } }) => ({ ...box, y: box.y - font.leading, height: font.leading }));

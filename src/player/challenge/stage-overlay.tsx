@@ -4,7 +4,8 @@ import { MILLISECOND } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { CHALLENGE_LIST_TEXTS, type ChallengeListTexts, formatInstant, useTexts } from '../../i18n';
 import type { ChallengeInstance, ChallengeQuestionPart, ChallengeServerAnnotation } from '../../lessons/challenges';
-import type { StageLayout } from '../../picture/scene/stage-layout';
+import { centerOf } from '../../picture/scene/label-placer';
+import { type StageLayout, serverNameBox } from '../../picture/scene/stage-layout';
 import type { StageSelectionTarget } from '../../picture/stage/stage-types';
 import { useFrameSelector } from '../store';
 import type { ChallengePhase } from './challenge-player';
@@ -95,27 +96,23 @@ export function ChosenServerRing({ layout, id, isTrue = false }: PickRingProps) 
 
 interface PickProps extends Omit<PickRingProps, 'isTrue'> {
   readonly label: string;
-  /** Joins the server's own label, which messages do not cover. */
+  /** It is a short name, for which the stage keeps a place free. */
   readonly isName?: boolean;
 }
 
 /** What the ring around a server means. */
 export function ChosenServerRingLabel({ layout, id, label, isName = false }: PickProps) {
   const place = layout.places[id - 1];
-  if (place === undefined || place.label.anchor === 'middle') return null;
+  if (place === undefined || (!isName && place.label.anchor === 'middle')) return null;
+  const { font, size } = layout;
   const r = layout.r * CHOICE_RING_RATIO;
-  const middle = layout.places.reduce((sum, { y }) => sum + y, 0) / layout.places.length;
-  const { label: own } = place;
-  const isLow = place.y > middle;
-  // In the lower half, the space above a server holds its neighbour's votes.
-  const below = place.y + r + layout.font.line + 6;
-  const y = below > layout.size.height - 4 ? place.y - r - 9 : below;
-  const at =
-    isLow && isName
-      ? { x: place.x + own.x, y: place.y + own.y - layout.font.leading, textAnchor: own.anchor }
-      : { x: place.x, y, textAnchor: 'middle' as const };
+  const below = place.y + r + font.line + 6;
+  const name = centerOf(serverNameBox(layout, place));
+  const at = isName
+    ? { x: name.x, y: name.y + font.role * 0.3 }
+    : { x: place.x, y: below > size.height - 4 ? place.y - r - 9 : below };
   return (
-    <text className="pick" {...at} fontSize={layout.font.role}>
+    <text className="pick" {...at} textAnchor="middle" fontSize={font.role}>
       {label}
     </text>
   );

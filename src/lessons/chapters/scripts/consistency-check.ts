@@ -57,7 +57,7 @@ export const chapter: Chapter = {
             dead: serversCaptionValue(3),
             away: serversCaptionValue(5),
           }),
-          about: { servers: [3, 1, 5], cells: [logCells([1], 7)] },
+          about: { servers: [1, 5, 3], cells: [logCells([1], 7)] },
           holds: (at) =>
             at
               .server(1)

@@ -129,7 +129,7 @@ export const chapter: Chapter = {
           part: 'compare',
           pause: ms(5),
           facts: (at) => ({ candidate: serversCaptionValue(1), last: last(at, 1), lastTerm: lastTerm(at, 1) }),
-          about: { servers: [1], cells: [logCells([1], 10)] },
+          about: { servers: [1], cells: [logCells([1], 10)], allLogs: true },
           holds: (at) => at.flights('RequestVote').length === 6 && at.log(1).length === 10,
         }),
         defineCue('longer', cueOnRule('refuseStaleLog', 4), '§5.4.1', {

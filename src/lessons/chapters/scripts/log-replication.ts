@@ -164,7 +164,7 @@ export const chapter: Chapter = {
               took: numberCaptionValue(Math.round(((last?.finishedAt ?? 0) - (last?.invokedAt ?? 0)) / MILLISECOND)),
             };
           },
-          about: { cells: [logCells([1, 2, 3, 4, 5], 3)], client: true },
+          about: { servers: [1], cells: [logCells([1, 2, 3, 4, 5], 3)], client: true },
           holds: (at) => at.value(1, 'y') === '4' && commit(at, 1) === 3,
         }),
       ],

@@ -52,7 +52,7 @@ export const chapter: Chapter = {
         }),
         defineCue('leader', cueOnElected(1), '§5.3', {
           facts: (at) => ({ next: numberCaptionValue(at.server(1).nextIndex[2]) }),
-          about: { servers: [1] },
+          about: { servers: [1], allLogs: true },
           holds: (at) =>
             at
               .server(1)
@@ -66,7 +66,7 @@ export const chapter: Chapter = {
             prev: numberCaptionValue(probe(at)?.prevLogIndex ?? 0),
             prevTerm: numberCaptionValue(probe(at)?.prevLogTerm ?? 0),
           }),
-          about: { servers: [1], cells: [logCells([1], 10)] },
+          about: { cells: [logCells([1], 10)], allLogs: true },
           holds: (at) => at.flights('AppendEntries').length === 6 && probe(at)?.prevLogIndex === 10,
         }),
         defineCue('refused', cueOnRule('failConsistencyCheck', 7), '§5.3', {
@@ -159,7 +159,7 @@ export const chapter: Chapter = {
         }),
         defineCue('commit', cueOnCommit(11, 1), '§5.3, §5.4.2', {
           tryAt: 'leader',
-          about: { cells: [logCells([1, 2, 3, 4, 5, 6, 7], 11)], allLogs: true },
+          about: { servers: [1], cells: [logCells([1, 2, 3, 4, 5, 6, 7], 11)], allLogs: true },
           holds: (at) => at.ids.every((id) => isLeaders(at, id)) && at.server(1).commitIndex === 11,
           point: serverHighlightTarget(1),
         }),

@@ -104,7 +104,7 @@ export const chapter: Chapter = {
             const next = Math.min(...[2, 4, 5].map((id) => at.host(id).electionAt));
             return { lead: numberCaptionValue(Math.round((next - at.time) / MILLISECOND)) };
           },
-          about: { servers: [3] },
+          about: { servers: [3, 5] },
           holds: (at) => at.server(3).currentTerm === 4 && [2, 4, 5].every((id) => at.server(id).currentTerm === 3),
           point: serverHighlightTarget(3),
         }),
@@ -112,7 +112,7 @@ export const chapter: Chapter = {
           facts: () => ({ both: serversCaptionValue(2, 4), candidate: serversCaptionValue(3) }),
           about: { servers: [3, 2, 4] },
           holds: (at) => at.voters(3).join() === '2,3,4' && at.candidates.join() === '3',
-          point: serverHighlightTarget(3),
+          point: serverHighlightTarget(4),
         }),
         defineCue('too-late', cueOnElectionStart(5), '§5.2', {
           facts: () => ({ voters: serversCaptionValue(2, 4) }),

@@ -112,6 +112,7 @@ export function logStageGrid(layout: LogStageLayout): LogGrid {
   const { from, to, cell, rowPitch } = layout;
   return {
     lane: rowPitch - cell.height,
+    laneRoom: rowPitch - cell.height - 2,
     cell: (id, index) =>
       index < from || index > to ? null : { x: logStageCellX(layout, index), y: logStageRowTop(layout, id), ...cell },
   };
@@ -239,6 +240,7 @@ export function logStageMessages(
   space.take(...flights.flatMap(({ cross }) => (cross === null ? [] : boxAround(cross, 14))));
   return flights.map((flight) => ({
     ...flight,
-    ...space.takeOnWay(flight.curve, flight.head, flight.end, flightSize(layout)),
+    ...(space.takeOnWay(flight.curve, flight.head, flight.end, flightSize(layout)) ??
+      space.takeBesideWay(flight.curve, flight.end, flightSize(layout), layout.size.width)),
   }));
 }

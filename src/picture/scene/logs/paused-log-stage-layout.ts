@@ -6,6 +6,7 @@ import type { StepSubject } from '../../../engine/trace/step-subject';
 import type { DecisionCardTexts } from '../../../i18n/en/core/decision-cards';
 import {
   type DecisionCardLayout,
+  type DecisionSummary,
   decisionSummaryOf,
   placeDecisionCard,
   violationSummaryOf,
@@ -49,6 +50,7 @@ export interface PausedLogStageOptions {
 }
 
 export interface PausedLogStageLayout {
+  readonly verdict: DecisionSummary | null;
   readonly card: DecisionCardLayout | null;
   /** Where the card points: at a cell or a server. */
   readonly pointsAt: Point | null;
@@ -81,7 +83,7 @@ export function layoutPausedLogStage(
     const note = { text, look: 'message', font: layout.font - 1, pointsAt: selected.at } as const;
     notes.push(...placeStageNote(space, note, selected.at, layout.size.height));
   }
-  return { card, pointsAt: card && subject && pointerEnd(layout, card.box, subject), notes, flights };
+  return { verdict, card, pointsAt: card && subject && pointerEnd(layout, card.box, subject), notes, flights };
 }
 
 /** Where the card's connector ends. From another row it aims at the right side, so that it runs between columns. */
@@ -105,7 +107,7 @@ function subjectOf(layout: LogStageLayout, { decision, breach }: PausedLogStageO
 function fixedBoxes(
   frame: Frame,
   layout: LogStageLayout,
-  { decision, ballots, leader, client }: PausedLogStageOptions,
+  { decision, ballots, leader, client, named }: PausedLogStageOptions,
 ): Box[] {
   const grid = logStageGrid(layout);
   const { from, to, r, chips, left, size, top } = layout;
@@ -117,6 +119,7 @@ function fixedBoxes(
     return [
       ...boxesApproximatingCircle(head, r),
       ...(chips === null ? [] : [boxAround({ x: chips, y: head.y }, 60, 20)]),
+      ...(named.disk && named.servers?.includes(id) ? [{ ...head, width: 1.2 * r, height: 1.2 * r }] : []),
       ...(ballot ? [ballot.box] : []),
       ...(next > 0 ? [nextIndexMarkerBox(layout, id, next)] : []),
       ...columns.flatMap((index) => (entryAtIndex(log, index) && grid.cell(id, index)) ?? []),
