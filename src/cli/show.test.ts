@@ -1,4 +1,7 @@
-import { afterEach, expect, test, vi } from 'vitest';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { compressUserCode } from '../engine/share/compress-text';
 import { main } from './show';
 
@@ -17,4 +20,13 @@ test('a link to a reader’s code gives the code', async () => {
   const source = '// 协议\nfunction start(me) {}\n';
   expect(await show(`https://example.org/#write=own&code=${compressUserCode(source)}`)).toEqual([0, source]);
   expect(await show('https://example.org/#write=own&code=AAAA')).toEqual([2, expect.stringContaining('damaged')]);
+});
+
+test('so does a file with such a link', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'raftarium-show-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const source = 'function start(me) {}';
+  const file = join(folder, 'link.txt');
+  writeFileSync(file, `https://example.org/#write=own&code=${compressUserCode(source)}\r\n`);
+  expect(await show(file)).toEqual([0, source]);
 });

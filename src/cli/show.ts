@@ -3,10 +3,10 @@
 import { loadAllProtocols } from '../engine/protocols/kit-registry';
 import { serializeAnyRun } from '../engine/protocols/serialize-any-run';
 import { decompressUserCode } from '../engine/share/compress-text';
-import { linkFragmentOf } from '../engine/share/parse-run-text';
+import { linkFragmentOf, runFromText } from '../engine/share/parse-run-text';
 import { parseCommandLine, printHelpIfAsked, printUsageError } from './arguments';
 import { BufferedStdout } from './buffered-stdout';
-import { readRunFromLinkOrFile } from './trace';
+import { readLinkOrFile } from './trace';
 
 const HELP = `
 Prints the run in a link as JSON. The page, trace --run and the package read it again.
@@ -22,20 +22,23 @@ export async function main(argv: string[]): Promise<number> {
   if (!read.ok) return printUsageError('show', read.error);
   const { positionals } = read.value;
   if (positionals.length !== 1) return printUsageError('show', 'name one link, or one file with a link or a run');
-  const fields = new URLSearchParams(linkFragmentOf(positionals[0]) ?? '');
+  const input = readLinkOrFile(positionals[0], 'the link');
+  if (!input.ok) return printUsageError('show', input.error);
+  const { text, name } = input.value;
+  const fields = new URLSearchParams(linkFragmentOf(text) ?? '');
   const packed = fields.has('run') ? null : fields.get('code');
-  if (packed !== null) return showCode(packed);
-  const found = readRunFromLinkOrFile(positionals[0], 'the link');
-  if (!found.ok) return printUsageError('show', found.error);
+  if (packed !== null) return showCode(packed, name);
+  const found = runFromText(text);
+  if (!found.ok) return printUsageError('show', `${name}: ${found.error}`);
   const output = new BufferedStdout();
   output.line(JSON.stringify(JSON.parse(serializeAnyRun(found.value.run)), null, 2));
   output.flush();
   return 0;
 }
 
-function showCode(packed: string): number {
+function showCode(packed: string, name: string): number {
   const source = decompressUserCode(packed);
-  if (source === null) return printUsageError('show', 'the link: its code is damaged or cut off');
+  if (source === null) return printUsageError('show', `${name}: its code is damaged or cut off`);
   process.stdout.write(source);
   return 0;
 }

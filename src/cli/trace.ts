@@ -171,12 +171,18 @@ function chooseGiven(given: string, protocol: CliFlags[string]): Result<ChosenRu
 /**
  * The run in a link, or in a file with a link or a run in JSON.
  *
- * @param name what errors call the link
+ * @param linkName what errors call the link
  */
-export function readRunFromLinkOrFile(given: string, name: string): Result<ParsedRunText> {
-  const isLink = linkFragmentOf(given) !== null && !existsSync(given);
-  const text = isLink ? okResult(given) : readTextFile(given);
-  if (!text.ok) return text;
-  const found = runFromText(text.value);
-  return found.ok ? found : errorResult(`${isLink ? name : given}: ${found.error}`);
+function readRunFromLinkOrFile(given: string, linkName: string): Result<ParsedRunText> {
+  const input = readLinkOrFile(given, linkName);
+  if (!input.ok) return input;
+  const found = runFromText(input.value.text);
+  return found.ok ? found : errorResult(`${input.value.name}: ${found.error}`);
+}
+
+/** The link itself or the content of the file, and what errors call it. */
+export function readLinkOrFile(given: string, linkName: string): Result<{ text: string; name: string }> {
+  if (linkFragmentOf(given) !== null && !existsSync(given)) return okResult({ text: given, name: linkName });
+  const file = readTextFile(given);
+  return file.ok ? okResult({ text: file.value, name: given }) : file;
 }
