@@ -98,7 +98,6 @@ function* search(
     if (because !== undefined && isBetter) differs = { played, because };
     yield i + 1;
   }
-  if (findings.some(isSmall)) findings = findings.filter(isSmall);
   if (differs === null) return { type: 'right', clusters: runs, decisions };
   if (findings.length === 0) {
     const late = stuckIn(splitVoteRun(calm), hunt) ?? stuckIn(bareMajorityRun(calm), hunt);
@@ -106,7 +105,7 @@ function* search(
   }
   const judge = (run: Run, until: Microseconds) => judgeWritten(run, until, hunt).broken;
   // Random runs rarely reach corner cases, so the guided search looks for one where the deviation does harm.
-  for (let round = 0; round < corners && findings.length === 0; round++) {
+  for (let round = 0; round < corners && !findings.some(isSmall); round++) {
     const corners = { seed: GUIDED_SEARCH_SEED, off: [], like: SEARCH_RULES[hunt.id], round };
     const steps = exploreSearchSpace(
       raftCornerCaseSpace(corners, { decide: userFunctionDecisionOverride(hunt), judge }),
@@ -115,8 +114,9 @@ function* search(
         moves: 20_000,
       },
     );
-    findings = [...(yield* runNestedGeneratorTask(steps, runs)).findings];
+    findings.push(...(yield* runNestedGeneratorTask(steps, runs)).findings);
   }
+  if (findings.some(isSmall)) findings = findings.filter(isSmall);
   if (findings.length === 0)
     return { type: 'differs', run: differs.played.run, because: differs.because, clusters: runs };
   return explainViolation((yield* runNestedGeneratorTask(shrinkCounterexamples(findings, judge), runs)).best, hunt);

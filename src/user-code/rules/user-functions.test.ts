@@ -213,3 +213,8 @@ test('random numbers and dates repeat with the run', () => {
   expect(ask()).toEqual(ask());
   expect(ask()).toEqual([expect.any(Number), 1, 25, 25, 25]);
 });
+
+test('a mistake that random runs find only among nine servers is shown with three', () => {
+  const byLength = REFERENCE_USER_FUNCTIONS.grantVote.replace(/if \(request\.lastLogTerm.*/, '');
+  expect(hunt('grantVote', byLength, 300)).toMatchObject({ type: 'broken', run: { config: { servers: 3 } } });
+});

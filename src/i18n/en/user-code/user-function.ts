@@ -52,7 +52,7 @@ const did = ({ server: id, decision: { type, answer }, about, term, voted }: Ans
     case 'takeSnapshot':
       return answer === 0 ? 'kept its whole log' : `replaced its log up to entry ${answer} by a snapshot`;
     default:
-      return answer === 0 ? 'counted nothing as committed' : `counted entry ${answer} as committed`;
+      return answer === 0 ? 'counted nothing as committed' : `took entry ${answer} for the last committed one`;
   }
 };
 

@@ -37,7 +37,7 @@ const did = ({ server: id, decision: { type, answer }, about, term, voted }: Ans
     case 'takeSnapshot':
       return answer === 0 ? '保留了整个日志' : `用快照替换了条目 ${answer} 为止的日志`;
     default:
-      return answer === 0 ? '认为什么都没有提交' : `认为条目 ${answer} 已经提交`;
+      return answer === 0 ? '认为什么都没有提交' : `认为日志提交到条目 ${answer} 为止`;
   }
 };
 
