@@ -134,6 +134,20 @@ test('for an audience, the logs of nine servers fit on any screen', async ({ pag
   }
 });
 
+test('for an audience, the logs take more than half of the height', async ({ page }) => {
+  await presetSettings(page, { theme: 'projector' });
+  await openPage(page, '#scenario=figure-8');
+  for (const [width, height] of [
+    [1280, 720],
+    [1366, 768],
+    [1920, 1080],
+  ]) {
+    await page.setViewportSize({ width, height });
+    await waitForPaint(page);
+    expect((await page.locator('.log-pane__box').boundingBox())?.height).toBeGreaterThan(height / 2);
+  }
+});
+
 test('for an audience, the logs keep their size, however long the sentence below them is', async ({ page }) => {
   await presetSettings(page, { theme: 'projector' });
   await openPage(page);

@@ -114,3 +114,11 @@ test('an embed begins with the code of its author, and finds the mistake after a
   await find(page);
   await expect(outcome(page)).toContainText('were both elected in term', { timeout: 60_000 });
 });
+
+test('on a small laptop the ring has room, above all logs', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto('./#write=commitEntries');
+  await expect(outcome(page)).toContainText('The servers decide by your function.', { timeout: 30_000 });
+  expect((await page.locator('#stage').boundingBox())?.height).toBeGreaterThan(330);
+  await expect(page.locator('.log-pane__box')).toBeInViewport({ ratio: 1 });
+});

@@ -24,6 +24,10 @@ const MEDIUM_HEIGHT = 640;
 const LOW = 400;
 /** Flat windows with at least this width have two columns, like those that are only too low for the medium layout. */
 const FLAT_WIDTH = 640;
+/** From this width, the playback controls fit under one of two columns, so that the other can have the full height. */
+const SPLIT_WIDTH = 1000;
+/** The same in lectures, whose logs need a wider column. */
+const LECTURE_SPLIT_WIDTH = 1080;
 
 /** The layout for a window of this size, in pixels of the scaled page. */
 export function pageLayoutFor(width: number, height: number, isProjected = false): PageLayout {
@@ -44,7 +48,9 @@ export function layoutClassNames({ form, width, height, lecture }: PageLayout, p
   const flat = form === 'narrow' && width >= (height < FLAT ? FLAT_WIDTH : MEDIUM) ? `${page}--flat` : '';
   const low = width < FLAT_WIDTH && height < LOW ? `${page}--low` : '';
   const tight = width < TIGHT ? `${page}--tight` : '';
-  return [page, `${page}--${form}`, short, tall, flat, low, tight, lecture ? `${page}--lecture` : '']
+  const splitWidth = lecture ? LECTURE_SPLIT_WIDTH : SPLIT_WIDTH;
+  const split = form !== 'narrow' && width >= splitWidth && height < TALL ? `${page}--split` : '';
+  return [page, `${page}--${form}`, short, tall, flat, low, tight, split, lecture ? `${page}--lecture` : '']
     .filter(Boolean)
     .join(' ');
 }

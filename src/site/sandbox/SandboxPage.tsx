@@ -1,5 +1,6 @@
 import '../../player/layout/panes.css';
 import './narrow.css';
+import './projector.css';
 import './task-bar.css';
 import '../../player/views/client/operations.css';
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
