@@ -55,9 +55,11 @@ test('a lecture asks the class, and a phone plays a server of the cluster on the
     await expect(phone.getByRole('heading', { name: 'Your election timer has run out.' })).toBeVisible();
     await phone.getByRole('button', { name: 'Start an election' }).click();
     // The others follow Raft, so S4 is asked next what its votes are worth.
-    await expect(projector.getByText('S4: “Start an election”. Right.')).toBeVisible();
-    await phone.getByRole('button', { name: 'Wait for more' }).click();
-    await expect(projector.getByText('S4: “Wait for more”. Right.')).toBeVisible();
+    await expect(projector.getByText('Before this, S4 was right.')).toBeVisible();
+    // While a question is open, neither an earlier answer nor the explanation gives it away.
+    await expect(projector.locator('.server__last, .why__sentence')).toHaveCount(0);
+    await phone.getByRole('button', { name: 'I lead' }).click();
+    await expect(projector.getByText(/S4: “I lead”|Before this, S4 made a mistake/)).toBeVisible();
     server.kill('SIGKILL');
     for (const page of [projector, phone]) await expect(page.getByText('The class’s server is away.')).toBeVisible();
     await context.close();

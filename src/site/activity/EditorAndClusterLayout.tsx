@@ -14,12 +14,20 @@ import { ActivityLayout } from './ActivityLayout';
 
 interface EditorAndClusterLayoutProps extends Pick<ComponentProps<typeof ActivityLayout>, 'className' | 'title'> {
   readonly page?: 'write' | 'class';
+  /** The reader has a question to answer, which the explanation of the last event could give away. */
+  readonly isAsking?: boolean;
   /** What to read and to do. */
   readonly children: ReactNode;
 }
 
 /** A two-pane layout: the editor or task on one side, the cluster that runs it on the other. */
-export function EditorAndClusterLayout({ className, page = 'write', title, children }: EditorAndClusterLayoutProps) {
+export function EditorAndClusterLayout({
+  className,
+  page = 'write',
+  title,
+  isAsking = false,
+  children,
+}: EditorAndClusterLayoutProps) {
   const [cutting, setCutting] = useState(false);
   const [menu, setMenu] = useState<StageContextMenuState | null>(null);
   const store = useAppStore();
@@ -48,7 +56,7 @@ export function EditorAndClusterLayout({ className, page = 'write', title, child
             hasTools={false}
             showVerdicts={showVerdicts}
           />
-          <LazyExplanationPane brief />
+          {isAsking ? <div className="why" /> : <LazyExplanationPane brief />}
           <MobileToolbar cutting={cutting} onCutting={setCutting} />
           <LazyLogPane showVerdicts={showVerdicts} />
         </>

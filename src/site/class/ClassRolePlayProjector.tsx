@@ -27,6 +27,8 @@ import { type ClassRolePlay, createClassRolePlay } from './class-role-play';
 
 const SERVERS = 5;
 
+const subscribeToNothing = () => () => undefined;
+
 export interface ClassRolePlayProjectorProps {
   readonly className: string;
   readonly code: string;
@@ -36,7 +38,7 @@ export interface ClassRolePlayProjectorProps {
 export function ClassRolePlayProjector({ className, code, desk }: ClassRolePlayProjectorProps) {
   const store = useAppStore();
   const words = useTexts(CLASS_POLL_TEXTS);
-  const [council, setCouncil] = useState<ClassRolePlay | null>(null);
+  const [rolePlay, setRolePlay] = useState<ClassRolePlay | null>(null);
   const found = useLecturerState();
   const players = useRef<readonly number[]>([]);
   players.current = (found?.groups ?? []).flatMap((size, i) => (size > 0 ? [i + 1] : []));
@@ -51,30 +53,36 @@ export function ClassRolePlayProjector({ className, code, desk }: ClassRolePlayP
   const hasClass = first.current !== null;
   useEffect(() => {
     if (!hasClass) return;
-    let own: ClassRolePlay | null = null;
+    let created: ClassRolePlay | null = null;
     let isOver = false;
     const begin = async () => {
       const { groups, look = null } = first.current ?? {};
       const before = groups === undefined || look === null ? null : await parseProjectedRunState(look);
       if (isOver) return;
       store.setAuto(true);
-      own = createClassRolePlay(store, () => players.current, before);
-      setCouncil(own);
+      created = createClassRolePlay(store, () => players.current, before);
+      setRolePlay(created);
     };
     begin().catch(() => undefined);
     return () => {
       isOver = true;
-      own?.dispose();
+      created?.dispose();
       sendPhoneDisplayState({ question: null, look: null }).catch(() => undefined);
     };
   }, [store, hasClass]);
+  const isAsking = useSyncExternalStore(rolePlay?.subscribe ?? subscribeToNothing, () => rolePlay?.state().due != null);
   return (
-    <EditorAndClusterLayout className={`${className} groups-desk`} page="class" title={words.groups.title}>
+    <EditorAndClusterLayout
+      className={`${className} groups-desk`}
+      page="class"
+      title={words.groups.title}
+      isAsking={isAsking}
+    >
       <p className="challenge__number">
         <BackToListLink href={lecturerPageAddress(code, desk)}>{words.desk.title}</BackToListLink>
       </p>
-      {council !== null ? (
-        <Turn council={council} store={store} />
+      {rolePlay !== null ? (
+        <Turn rolePlay={rolePlay} store={store} />
       ) : hasClass ? null : (
         <p role="status">{words.desk.connecting}</p>
       )}
@@ -84,17 +92,17 @@ export function ClassRolePlayProjector({ className, code, desk }: ClassRolePlayP
 }
 
 interface TurnProps {
-  readonly council: ClassRolePlay;
+  readonly rolePlay: ClassRolePlay;
   readonly store: AppStore;
 }
 
 /** Who is asked, how many have answered, and what was decided last. */
-function Turn({ council, store }: TurnProps) {
+function Turn({ rolePlay, store }: TurnProps) {
   const texts = useTexts();
   const words = useTexts(CLASS_POLL_TEXTS);
   const levels = useTexts(LEVEL_TEXTS);
   const desk = useLecturerState();
-  const { isStarted, due, last } = useSyncExternalStore(council.subscribe, council.state);
+  const { isStarted, due, last } = useSyncExternalStore(rolePlay.subscribe, rolePlay.state);
   // The time makes the id unique, so that a decision that is asked again gets a new poll.
   const id = useMemo(
     () => (due === null ? null : `s${due.by}-${due.decision.toLowerCase()}-${due.at}-${Date.now()}.1`),
@@ -115,8 +123,8 @@ function Turn({ council, store }: TurnProps) {
   const chosen = counts.indexOf(Math.max(...counts));
   const isDone = due !== null && answered > 0 && answered >= size;
   useEffect(() => {
-    if (isDone) council.decide(chosen);
-  }, [isDone, chosen, council]);
+    if (isDone) rolePlay.decide(chosen);
+  }, [isDone, chosen, rolePlay]);
   const right = due === null ? 0 : (due.choices as readonly unknown[]).indexOf(due.own.answer);
   if (!isStarted) {
     const sizes = desk?.groups.slice(0, SERVERS) ?? [];
@@ -131,7 +139,7 @@ function Turn({ council, store }: TurnProps) {
             <li key={i}>{texts.common.labelled(texts.common.server(i + 1), words.groups.size(count))}</li>
           ))}
         </ul>
-        <Button variant="primary" onClick={council.start}>
+        <Button variant="primary" onClick={rolePlay.start}>
           {words.groups.start}
         </Button>
       </>
@@ -149,12 +157,15 @@ function Turn({ council, store }: TurnProps) {
       ) : (
         <div className="hall__acts wrap">
           <output>{words.answered(answered, size)}</output>
-          <Button onClick={() => council.decide(answered > 0 ? chosen : right)}>
+          <Button onClick={() => rolePlay.decide(answered > 0 ? chosen : right)}>
             {answered > 0 ? words.groups.decide : words.groups.skip}
           </Button>
         </div>
       )}
-      {last === null ? null : (
+      {last === null ? null : due !== null ? (
+        // The next group often has the same question. The last one reads the reason on its phones.
+        <p role="status">{words.groups.earlier(last.due.by, last.isRight)}</p>
+      ) : (
         <LastLevelDecision
           {...last}
           said={words.groups.did(last.due.by, decisionAnswerText(last.due, last.answer, levels))}

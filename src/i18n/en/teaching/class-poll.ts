@@ -75,6 +75,8 @@ export const classPollTexts = {
     playingAbout: 'Crash a leader, cut the network or write a value: the groups have to cope with it.',
     decide: 'Go on with their answer',
     skip: 'Go on without them',
+    earlier: (id: number, isRight: boolean): string =>
+      `Before this, ${server(id)} ${isRight ? 'was right' : 'made a mistake'}.`,
     did: (id: number, answer: string): string => `${server(id)}: “${answer}”.`,
   },
 };

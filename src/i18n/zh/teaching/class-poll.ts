@@ -66,6 +66,7 @@ export const classPollTexts: typeof en = {
     playingAbout: '让领导者宕机、切断网络或者写入一个值，看各组怎么应对。',
     decide: '按他们的答案继续',
     skip: '不等了，继续',
+    earlier: (id, isRight) => `上一题 ${server(id)} ${isRight ? '答对了' : '答错了'}。`,
     did: (id, answer) => `${server(id)}：“${answer}”。`,
   },
 };
