@@ -78,16 +78,18 @@ function PlayedLevel(props: LevelProps) {
   useEffect(() => {
     if (pace === null) store.setAuto(true);
     else store.setRate(pace);
-    const own = createLevelPlayer(store, level);
-    setPlayer(own);
+    const created = createLevelPlayer(store, level);
+    setPlayer(created);
     return () => {
       const { auto, rate } = store.getState().playback;
       pace = auto ? null : rate;
-      own.dispose();
+      created.dispose();
     };
   }, [store, level]);
   return player === null ? null : <LevelPage {...props} player={player} />;
 }
+
+const LOG_DECISIONS: BeAServerLevel['decides'] = ['acceptEntries', 'keepEntries', 'commitEntries'];
 
 function LevelPage({ className, level, isLost, player }: LevelProps & { readonly player: LevelPlayer }) {
   const words = useTexts(LEVEL_TEXTS);
@@ -97,6 +99,9 @@ function LevelPage({ className, level, isLost, player }: LevelProps & { readonly
   usePageTitle(`${title} · ${words.title}`);
   const number = LEVELS.indexOf(level);
   const isOver = turn.phase === 'over';
+  // A phone has room for the ring and one more part. In an election that is the question.
+  const isAboutLogs = level.decides.some((decision) => LOG_DECISIONS.includes(decision));
+  const logs = <LazyLogPane showVerdicts={isOver} />;
   const question = (
     <LevelDecisionPanel
       level={level}
@@ -120,15 +125,16 @@ function LevelPage({ className, level, isLost, player }: LevelProps & { readonly
   );
   return (
     <ActivityLayout
-      className={`${className} challenge server server--${turn.phase} learn--logs`}
+      className={`${className} challenge server server--${turn.phase} ${narrow && !isAboutLogs ? '' : 'learn--logs'}`}
       page="server"
       title={title}
       question={narrow ? null : question}
       pictures={
         <>
           <YourStage showVerdicts={isOver} />
-          <LazyLogPane showVerdicts={isOver} />
+          {isAboutLogs ? logs : null}
           {narrow ? question : null}
+          {isAboutLogs ? null : logs}
         </>
       }
       line={<LevelTimeline level={level} turn={turn} player={player} compact={narrow} />}
