@@ -53,7 +53,7 @@ export const embedBuilderTexts = {
   controlsOf: { full: 'All', min: 'Play and time', none: 'None' },
   theme: 'Theme',
   themes: { auto: 'Same as the page', light: 'Light', dark: 'Dark', projector: 'Projector' },
-  systemTheme: 'The reader’s system',
+  systemTheme: 'The reader’s',
   frameTheme:
     'An iframe cannot see the colours of your page, so it may be dark on white. Choose a theme, or the custom element, which follows your page.',
   slideTheme: 'Same as the slide',
