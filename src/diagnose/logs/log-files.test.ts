@@ -348,7 +348,7 @@ describe('an outage is told', () => {
 
   test('also if the member finds its old leader again', () => {
     const led: Said = [0, A, `raft.node: ${A} elected leader ${B} at term 4`];
-    const lines = [led, ...seeks(10_000), ...seeks(60_000), [70_000, led[1], led[2]] as const];
+    const lines = [led, ...[10_000, 30_000, 45_000, 60_000].flatMap(seeks), [70_000, led[1], led[2]] as const];
     expect(read(lines.map(zap)).findings).toMatchObject([{ type: 'searched', lasted: 60_000, isOpen: false }]);
   });
 
@@ -413,7 +413,7 @@ describe('a few lines from the middle of a log tell what they prove', () => {
         raft(1, 'entering candidate state: node="Node at a:1 [Candidate]" term=8'),
         raft(3, 'entering follower state: follower="Node at a:1 [Follower]" leader-address=c:1 leader-id=c'),
       ],
-      ['7 b outvoted', '? c open'],
+      ['7 b replaced', '? c open'],
     ],
     [
       'only a leader replicates, in an unknown term',
@@ -421,7 +421,7 @@ describe('a few lines from the middle of a log tell what they prove', () => {
         raft(1, 'Heartbeat timeout from "b:1" reached, starting election'),
         raft(2, 'pipelining replication to peer {Voter c c:1}'),
       ],
-      ['? b:1 outvoted', '? 1 open'],
+      ['? b:1 replaced', '? 1 open'],
     ],
     [
       'etcd loses a leader with the next term',

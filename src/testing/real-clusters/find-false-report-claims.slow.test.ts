@@ -1,46 +1,11 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { buildLogReport, LogFileReader, type LogReport } from '../../diagnose/logs';
+import type { LogReport } from '../../diagnose/logs';
 import { randomSample } from '../seeded-sample';
+import { DISTORTIONS } from './distorted-logs';
 import { findFalseReportClaims } from './find-false-report-claims';
 import type { RealClusterGroundTruth } from './ground-truth';
-
-const FOLDER = process.env.RAFTARIUM_CLUSTER_LOGS ?? 'src/testing/real-clusters/recorded';
-
-type Log = { readonly name: string; readonly lines: readonly string[] };
-
-function load(scenario: string): { truth: RealClusterGroundTruth; logs: Log[] } {
-  const read = (name: string) => readFileSync(join(FOLDER, scenario, name));
-  const logs = readdirSync(join(FOLDER, scenario))
-    .filter((name) => name.endsWith('.gz'))
-    .map((name) => ({ name: name.replace('.gz', ''), lines: gunzipSync(read(name)).toString().split('\n') }));
-  const truth: RealClusterGroundTruth = JSON.parse(read('truth.json').toString());
-  const brief = logs.flatMap(victoriesIn).filter(({ term }) => !truth.leaderships.some((one) => one.term === term));
-  return { truth: { ...truth, leaderships: [...truth.leaderships, ...brief].sort((a, b) => a.term - b.term) }, logs };
-}
-
-/** A leadership may be over before anybody asks. Then its leader's own word counts. */
-function victoriesIn({ name, lines }: Log): RealClusterGroundTruth['leaderships'] {
-  return lines.flatMap((line) => {
-    const [, date, time, term] = /(\d{4}.\d\d.\d\d).([\d:.]+).* became leader at term (\d+)/.exec(line) ?? [];
-    if (term === undefined) return [];
-    const at = Date.parse(`${date.replaceAll('/', '-')}T${time}Z`);
-    return [{ member: name.replace('.log', ''), term: Number(term), from: at, to: at }];
-  });
-}
-
-function reportOn(logs: readonly Log[]): LogReport {
-  const reader = new LogFileReader();
-  for (const { name, lines } of logs) {
-    reader.open(name);
-    reader.feed(lines.join('\n'));
-    reader.close();
-  }
-  return buildLogReport(reader);
-}
+import { loadScenario, reportOn, SCENARIOS } from './recorded-logs';
 
 /** What all logs together must show: how the first leadership ended, and findings. */
 const SHOWN: Readonly<Record<string, readonly [end: string, ...findings: string[]]>> = {
@@ -62,12 +27,8 @@ const SHOWN: Readonly<Record<string, readonly [end: string, ...findings: string[
   'nomad/failed-transfer-text': ['outvoted'],
 };
 
-const SCENARIOS = readdirSync(FOLDER).flatMap((program) =>
-  readdirSync(join(FOLDER, program)).map((one) => `${program}/${one}`),
-);
-
 describe.each(SCENARIOS)('%s', (scenario) => {
-  const { truth, logs } = load(scenario);
+  const { truth, logs } = loadScenario(scenario);
 
   test('all logs together tell what happened', () => {
     const report = reportOn(logs);
@@ -113,17 +74,12 @@ describe.each(SCENARIOS)('%s', (scenario) => {
     expect(findFalseReportClaims(reportOn(warnings), truth)).toEqual([]);
   });
 
-  test('no excerpts say anything false', () => {
-    const excerpts = logs.map(({ lines }) => fc.tuple(fc.nat(lines.length), fc.nat(lines.length)));
+  test.each(DISTORTIONS)('%s say nothing false', (_, distortions, allowed) => {
     fc.assert(
-      fc.property(fc.tuple(...excerpts), (ranges) => {
-        const cut = logs.map(({ name, lines }, i) => ({
-          name,
-          lines: lines.slice(...ranges[i].toSorted((a, b) => a - b)),
-        }));
-        expect(findFalseReportClaims(reportOn(cut), truth)).toEqual([]);
+      fc.property(distortions, (distort) => {
+        expect(findFalseReportClaims(reportOn(distort(logs)), truth, allowed)).toEqual([]);
       }),
-      { numRuns: 40 },
+      { numRuns: 15 },
     );
   });
 });
@@ -144,6 +100,6 @@ test.each<readonly [string, string, (truth: RealClusterGroundTruth) => Partial<R
     /false: .*searched/,
   ],
 ])('a report disagrees with %s', (_, scenario, change, fault) => {
-  const { truth, logs } = load(scenario);
+  const { truth, logs } = loadScenario(scenario);
   expect(findFalseReportClaims(reportOn(logs), { ...truth, ...change(truth) }).join('\n')).toMatch(fault);
 });

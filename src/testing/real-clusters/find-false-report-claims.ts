@@ -8,15 +8,25 @@ type Leadership = RaftGroupReport['leaderships'][number];
 const TOLERANCE_MS = 1400;
 const LEARNER = 'm4';
 
+/** What was done to the logs. A claim that states the opposite as its condition is not judged. */
+export interface LogDistortion {
+  readonly lacksLines?: boolean;
+  readonly isSkewed?: boolean;
+}
+
 /** One sentence for each claim that is false. */
 export function findFalseReportClaims(
   { groups, findings, silent, files }: LogReport,
   truth: RealClusterGroundTruth,
+  distortion: LogDistortion = {},
 ): string[] {
   const past = new Past(truth);
   const leaderships = groups.flatMap((group) => group.leaderships);
   const servers = groups.flatMap((group) => group.servers.map((server) => past.member(server)));
-  const told = leaderships.flatMap(({ server, term }) => (term === null ? [] : `${past.member(server)} ${term}`));
+  const terms = leaderships.flatMap(({ server, term }) => (term === null ? [] : `${past.member(server)} ${term}`));
+  const isToldTooOften = (name: string) =>
+    leaderships.filter(({ server }) => server === name).length >
+    truth.leaderships.filter(({ member }) => member === past.member(name)).length;
   return [
     ...servers.filter((member) => !(member in truth.ids)).map((member) => `there is no ${member}`),
     ...servers.filter((one, i) => servers.indexOf(one) !== i).map((one) => `${one} is named twice`),
@@ -24,13 +34,18 @@ export function findFalseReportClaims(
       .filter((server) => files.some(({ name, raftLines }) => raftLines > 0 && name === `${past.member(server)}.log`))
       .map((server) => `there is a log from ${server}`),
     ...(groups.length > 1 ? ['there is only one cluster'] : []),
-    ...told.filter((one, i) => told.indexOf(one) !== i).map((one) => `told twice: ${one}`),
+    ...[...new Set(leaderships.map(({ server }) => server))]
+      .filter(isToldTooOften)
+      .map((one) => `${past.member(one)} is told too often`),
+    ...terms.filter((one, i) => terms.indexOf(one) !== i).map((one) => `told twice: ${one}`),
     ...(groups.some(({ runs }) => runs > 1) ? ['the cluster was not created again'] : []),
     ...leaderships.flatMap((one) =>
-      faultsOfLeadership(one, past).map((fault) => `${past.member(one.server)} in term ${one.term}: ${fault}`),
+      faultsOfLeadership(one, past, distortion).map(
+        (fault) => `${past.member(one.server)} in term ${one.term}: ${fault}`,
+      ),
     ),
     ...findings
-      .filter((one) => !isTrue(one, past))
+      .filter((one) => !isTrue(one, past, distortion))
       .map((one) => `false: ${JSON.stringify({ ...one, proof: undefined })}`),
   ];
 }
@@ -61,6 +76,10 @@ class Past {
     return relevant.some((one) => one === undefined || (one.type !== 'start' && one.type !== 'resume'));
   }
 
+  get end(): number {
+    return Math.max(...this.truth.operations.map(({ at }) => at));
+  }
+
   /** A paused leader leads until its pause, or until it is replaced: both views are right. */
   get leaderships() {
     return this.truth.leaderships.map((one, i, all) => {
@@ -75,30 +94,34 @@ class Past {
   }
 }
 
-function faultsOfLeadership(told: Leadership, past: Past): string[] {
-  const { term, at, lasted, end } = told;
-  const [member, next] = [past.member(told.server), past.member(told.next)];
-  const candidates = past.leaderships.filter((one) => one.member === member && (term === null || one.term === term));
+function faultsOfLeadership(claim: Leadership, past: Past, { lacksLines, isSkewed }: LogDistortion): string[] {
+  const { term, at, lasted, end, leftAfter, lostBy } = claim;
+  const [member, next] = [past.member(claim.server), past.member(claim.next)];
+  const candidates = past.leaderships.filter(
+    (one) => one.member === member && (term === null || one.term === term || (claim.isTermGuessed && lacksLines)),
+  );
   if (candidates.length === 0) return ['it did not lead'];
+  if (isSkewed && claim.comparesClocks) return [];
   const faults = candidates.map((real) => {
     const around = [real.earliest - TOLERANCE_MS, real.latest + TOLERANCE_MS] as const;
-    const isOver =
-      real.next !== undefined || real.to < Math.max(...past.truth.operations.map((one) => one.at)) - TOLERANCE_MS;
+    const isOver = real.next !== undefined || real.to < past.end - TOLERANCE_MS;
     const others = Object.keys(past.truth.ids).filter((one) => one !== member && one !== LEARNER);
+    const when = claim.isEndDirect ? around : ([around[0], Number.POSITIVE_INFINITY] as const);
     const isEnd: Record<Leadership['end'], boolean> = {
       open: true,
       unsure: true,
       challenged: isOver || past.did('remove', next),
       anew: false,
       resigned: false,
-      stopped: past.did('terminate', member, ...around),
+      stopped: past.did('terminate', member, ...when),
       restarted: past.did('start', member, real.from),
-      removed: past.did('remove', member, ...around),
-      lostQuorum: past.wasAway(member, ...around) || others.every((one) => past.wasAway(one, ...around)),
+      removed: past.did('remove', member, ...when),
+      lostQuorum: past.wasAway(member, ...when) || others.every((one) => past.wasAway(one, ...when)),
       handedOver:
-        real.next?.member === next && (past.did('transferTo', next, ...around) || past.did('terminate', member)),
-      madeWay: past.did('transferTo', next, ...around) || past.did('terminate', member),
+        real.next?.member === next && (past.did('transferTo', next, ...when) || past.did('terminate', member)),
+      madeWay: past.did('transferTo', next, ...when) || past.did('terminate', member),
       outvoted: isOver,
+      replaced: past.leaderships.some((one) => one.member === next && one.term > real.term),
       newerTerm: isOver,
       unknown: isOver,
     };
@@ -108,33 +131,63 @@ function faultsOfLeadership(told: Leadership, past: Past): string[] {
     return [
       ...(isEnd[end] ? [] : [`it did not end as ${end}`]),
       ...(end !== 'open' && (isTooShort || isTooLong) ? [`it did not last ${lasted.bound} ${lasted.ms} ms`] : []),
-      ...(told.isElectionKnown && Math.abs((at ?? 0) - real.from) > 2 * TOLERANCE_MS
+      ...(!isSkewed && claim.isElectionKnown && Math.abs((at ?? 0) - real.from) > 2 * TOLERANCE_MS
         ? ['it began at another time']
         : []),
-      ...(told.isRestartedLater && !past.did('start', member, real.from) ? ['it was not started again'] : []),
+      ...(leftAfter !== null &&
+      !past.did(
+        end === 'stopped' ? 'terminate' : 'remove',
+        member,
+        real.from + leftAfter - 2 * TOLERANCE_MS,
+        real.from + leftAfter + TOLERANCE_MS,
+      )
+        ? [`it did not leave after ${leftAfter} ms`]
+        : []),
+      ...(lostBy !== null && lostBy.after < least ? [`it was not lost after ${lostBy.after} ms`] : []),
+      ...(claim.isRestartedLater && !past.did('start', member, real.from) ? ['it was not started again'] : []),
     ];
   });
   return faults.sort((a, b) => a.length - b.length)[0];
 }
 
-function isTrue(finding: ReportFinding, past: Past): boolean {
+function isTrue(finding: ReportFinding, past: Past, { lacksLines, isSkewed }: LogDistortion): boolean {
   const from = finding.at ?? 0;
   const isLed = (since: number, until: number) =>
     past.leaderships.some((one) => Math.min(one.earliest, until) - Math.max(one.from, since) > TOLERANCE_MS);
   switch (finding.type) {
     case 'leaderless':
-      return !isLed(from, from + finding.lasted.ms);
+      if (lacksLines && finding.mayHaveHadLeader) return true;
+      if (!isSkewed) return !isLed(from, from + finding.lasted.ms);
+      return (
+        finding.comparesClocks ||
+        past.leaderships.some(
+          (one) => one.term === (finding.term ?? one.term) && !isLed(one.from - finding.lasted.ms, one.from),
+        )
+      );
     case 'searched': {
       const { server, lasted, silent, returned, unreachable, refusals, voters, isRemoved } = finding;
       const until = from + (lasted ?? 0);
-      const isAway = (one: string) => past.wasAway(past.member(one), from - TOLERANCE_MS, until + TOLERANCE_MS);
+      const isAway = (one: string) =>
+        isSkewed
+          ? past.truth.operations.some(({ type, member }) => type !== 'start' && member === past.member(one))
+          : past.wasAway(past.member(one), from - TOLERANCE_MS, until + TOLERANCE_MS);
+      const wasRunning =
+        until - from < 2 * TOLERANCE_MS ||
+        past.did('remove', past.member(server)) ||
+        (isSkewed
+          ? past.leaderships.some(
+              ({ earliest, next }) => (next?.from ?? past.end) - earliest + 2 * TOLERANCE_MS >= until - from,
+            )
+          : !past.wasAway(past.member(server), from + TOLERANCE_MS, until - TOLERANCE_MS));
       return (
-        (until - from < 2 * TOLERANCE_MS ||
-          past.did('remove', past.member(server)) ||
-          !past.wasAway(past.member(server), from + TOLERANCE_MS, until - TOLERANCE_MS)) &&
-        [...silent, ...returned, ...unreachable].every((one) => past.member(one) !== LEARNER && isAway(one)) &&
+        (lacksLines || wasRunning) &&
+        [...(lacksLines ? [] : [...silent, ...returned]), ...unreachable].every(
+          (one) => past.member(one) !== LEARNER && isAway(one),
+        ) &&
         refusals.every(({ servers }) => servers.every((one) => past.member(one) in past.truth.ids)) &&
-        (voters === null || voters === 3 - past.truth.operations.filter(({ type }) => type === 'remove').length) &&
+        (voters === null ||
+          lacksLines ||
+          voters === 3 - past.truth.operations.filter(({ type }) => type === 'remove').length) &&
         (!isRemoved || past.did('remove', past.member(server)))
       );
     }
@@ -143,13 +196,13 @@ function isTrue(finding: ReportFinding, past: Past): boolean {
     case 'removed':
       return (
         past.did('remove', past.member(finding.server)) ||
-        past.did('kill', past.member(finding.server), 0, from) ||
-        past.did('terminate', past.member(finding.server), 0, from)
+        past.did('kill', past.member(finding.server), 0, isSkewed ? past.end : from) ||
+        past.did('terminate', past.member(finding.server), 0, isSkewed ? past.end : from)
       );
     case 'lostData':
       return past.did('wipe', past.member(finding.server));
-    // All members share one clock, and none violates a safety property.
     case 'clock':
+      return isSkewed === true;
     case 'broken':
     case 'mistake':
       return false;

@@ -11,7 +11,7 @@ import { findImplementationMistakes } from '../../causes';
 import { type Recording, traceOfRecording } from '../../recordings';
 import { type LogLineReference, toEvidenceLines } from '../report/evidence-lines';
 import type { HandledMessageRef, ReportedMistake, ReportedViolation } from '../report/group-report';
-import type { LoggedEvent } from './order-logged-events';
+import type { LoggedEvent } from './logged-event';
 import type { LoggedRaftGroup } from './split-raft-groups';
 
 export interface CheckedRecordedRuns {
@@ -132,6 +132,8 @@ function loggedEventsOf(
       times: 1,
       log: '',
       isOwn: true,
+      writer: 'recording',
+      clock: 'recording',
       section: null,
       ...place(span.from),
     }));

@@ -1,5 +1,11 @@
-/** Servers that looked for a leader in vain, and what the others answered. */
-import { groupBy } from '../../../engine/utils';
+/**
+ * Servers that looked for a leader in vain, and what the others answered.
+ *
+ * 1. A search is a row of requests in one log, so one clock measures it. The server's own log is preferred.
+ * 2. It ends at any sign that the server had a leader or was down, and at a pause that nothing explains.
+ * 3. Its outcomes are the lines about its requests in that time. Each says what happened at least once.
+ */
+import { countLeadingMatches, groupBy } from '../../../engine/utils';
 import {
   type LogFactKind,
   type LoggingProgram,
@@ -8,13 +14,15 @@ import {
 } from '../parse/log-facts';
 import { type EvidenceLines, type LogFilePosition, logFilePositionOf, toEvidenceLines } from '../report/evidence-lines';
 import type { LeadershipContext } from './leadership-periods';
-import { type LoggedEvent, UNKNOWN_LOG_WRITER } from './order-logged-events';
+import { isSameStep, type LoggedEvent, UNKNOWN_LOG_WRITER } from './logged-event';
 
 export interface VoteRefusalGroup {
   /** Empty if the lines name nobody. */
   readonly servers: readonly string[];
   readonly isMajority: boolean;
   readonly reason: VoteRefusalReason | null;
+  /** Whether the program logs a request that failed with the same words. */
+  readonly mayHaveFailed: boolean;
 }
 
 export interface FailedElections extends LogFilePosition {
@@ -38,250 +46,250 @@ export interface FailedElections extends LogFilePosition {
   readonly learners: readonly string[];
   /** Servers that it asked, and of which no answer is logged. */
   readonly silent: readonly string[];
-  /** Itself and all that it asked; null if the lines do not list them. Learners and former members are not asked. */
+  /** Itself and all that it is known to have asked; null if the program does not log that. */
   readonly voters: number | null;
   readonly proof: EvidenceLines;
 }
 
 interface Search {
-  readonly first: LoggedEvent;
-  /** The last request, or the line that ended the search. */
+  readonly requests: LoggedEvent[];
+  /** The line of the last request. */
   last: LogFilePosition;
-  /** Its requests as its own log has them. */
-  own: { readonly first: LoggedEvent; last: LogFilePosition } | null;
-  isEndExact: boolean;
-  isOpen: boolean;
-  isWon: boolean;
-  readonly asked: Map<string, LoggedEvent>;
-  /** What became of the latest request to each server. */
-  readonly outcomes: Map<string, LoggedEvent>;
-  readonly firstAnswers: Map<string, LoggedEvent>;
-  /** The latest request to each server that was refused or could not be sent. */
-  readonly setbacks: Map<string, LoggedEvent>;
-  /** Servers that could not be reached in the current round of requests. */
-  readonly failed: Set<string>;
-  /** Servers that sent it some other message, so they do not count as silent. */
-  readonly rivals: Set<string>;
-  outnumbered: LoggedEvent | null;
+  end: LoggedEvent | null;
+  /** Whether its log shows that it had no leader after the last request. */
+  isWaiting: boolean;
 }
 
 /** Programs that log each request and each answer. */
 const LOG_ANSWERS: ReadonlySet<LoggingProgram> = new Set(['etcd', 'cockroach', 'fabric', 'tikv', 'kafka']);
-const REQUEST_FACTS: ReadonlySet<LogFactKind> = new Set(['timedOut', 'probed', 'stood']);
+const REQUEST_FACTS: ReadonlySet<LogFactKind> = new Set(['timedOut', 'probed', 'stood', 'outnumbered']);
 const RESPONSE_FACTS: ReadonlySet<LogFactKind> = new Set(['voted', 'refused', 'agreed', 'declined', 'answeredLate']);
 const ENDS_PROCESS: ReadonlySet<LogFactKind> = new Set(['stopped', 'began', 'lostData']);
 
 /** A reachable server responds within this time. */
 const MAX_RESPONSE_MS = 1000;
 const NEXT_ROUND_MS = 3000;
-/** A server that has sent no request for this long may have stopped asking. */
-export const CANDIDATE_SILENCE_LIMIT_MS = 20_000;
+/** An older removal may have been undone. */
+const RECENT_REMOVAL_MS = 60_000;
 
 export function findFailedElections(run: readonly LoggedEvent[], context: LeadershipContext): FailedElections[] {
-  const searches: Search[] = [];
-  const open = new Map<string, Search>();
-  const known = new Set<string>();
-  /** Repeated lines that began before a search did, by the server that they are about. */
-  const early = new Map<string, LoggedEvent[]>();
-  let news: LoggedEvent | null = null;
-  const abandon = (server: string) => {
-    const search = open.get(server);
-    if (search !== undefined) search.isOpen = false;
-    open.delete(server);
-  };
-  for (const one of run) {
-    const { kind, server, other, term, isOwn } = one;
-    if (kind === 'led' || (kind === 'heard' && other !== null)) {
-      const election = `${term} ${other ?? server}`;
-      const isNews = term === null || !known.has(election);
-      known.add(election);
-      if (isNews) news = one;
-      for (const [seeker, search] of open) {
-        if (seeker !== server && !(isNews && (search.last.at ?? 0) <= (one.at ?? 0) + MAX_RESPONSE_MS)) continue;
-        close(search, one);
-        open.delete(seeker);
-      }
-    } else if (REQUEST_FACTS.has(kind) || (kind === 'outnumbered' && !open.has(server))) {
-      // The requests of the winner may arrive after its first heartbeat.
-      const isStale =
-        !isOwn && news !== null && (news.other ?? news.server) === server && (term ?? 0) <= (news.term ?? 0);
-      if (isStale && (one.at ?? 0) - (news?.at ?? 0) <= NEXT_ROUND_MS) continue;
-      let search = open.get(server);
-      if (search === undefined || !continues(search, one)) {
-        if (search !== undefined) search.isOpen = false;
-        search = begin(one);
-        open.set(server, search);
-        searches.push(search);
-        for (const line of early.get(server) ?? []) if ((line.until ?? 0) > (one.at ?? 0)) note(search, line);
-        early.delete(server);
-      }
-      ask(search, one);
-    } else if (isOwn && ENDS_PROCESS.has(kind)) abandon(server);
-    else if (kind === 'lostLeader' && other !== null) {
-      // Another server lost it as leader, so it had won, unless that loss is from the start of this search.
-      if ((one.at ?? 0) - (open.get(other)?.first.at ?? 0) > NEXT_ROUND_MS) abandon(other);
-    }
-    const seeker = RESPONSE_FACTS.has(kind) ? (other ?? UNKNOWN_LOG_WRITER) : server;
-    const search = open.get(seeker);
-    if (search !== undefined) note(search, one);
-    else if (one.times > 1)
-      early.set(seeker, [...(early.get(seeker) ?? []).filter(({ until }) => (until ?? 0) >= (one.at ?? 0)), one]);
-    if (other !== null && isOwn && (RESPONSE_FACTS.has(kind) || kind === 'follows'))
-      open.get(server)?.rivals.add(other);
-    if (other !== null && !isOwn && (REQUEST_FACTS.has(kind) || kind === 'leads')) open.get(other)?.rivals.add(server);
-  }
-  const changes = groupBy(
-    run.filter(({ kind }) => kind === 'removed' || kind === 'added'),
-    ({ server }) => server,
-  );
   const learners = [
     ...new Map(run.flatMap((one) => (one.kind === 'learner' ? [[one.server, one] as const] : []))).values(),
   ];
-  return searches.map((search) => summaryOf(search, changes.get(search.first.server) ?? [], learners, context));
+  const wins = run.filter(({ kind, term }) => kind === 'led' || (kind === 'heard' && term !== null));
+  const news = new Set([...groupBy(wins, ({ term, place }) => term ?? -place).values()].map(([first]) => first));
+  const seekers = new Set(run.flatMap(({ kind, server }) => (REQUEST_FACTS.has(kind) ? server : [])));
+  return [...seekers]
+    .flatMap((seeker) => {
+      const events = run.filter((one) => one.server === seeker || one.other === seeker || news.has(one));
+      const changes = events.filter(
+        ({ kind, server }) => server === seeker && (kind === 'removed' || kind === 'added'),
+      );
+      const during = eventsDuringSearch(events);
+      return withoutOverlaps(searchesOf(seeker, events, news)).map((search) =>
+        summaryOf(search, during(search), changes, learners, context),
+      );
+    })
+    .sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
 }
 
-const lastOf = ({ file, lastLine, until }: LoggedEvent): LogFilePosition => ({ file, line: lastLine, at: until });
-
-function begin(first: LoggedEvent): Search {
-  const empty = {
-    asked: new Map(),
-    outcomes: new Map(),
-    firstAnswers: new Map(),
-    setbacks: new Map(),
-    failed: new Set<string>(),
-    rivals: new Set<string>(),
-    outnumbered: null,
-  };
-  return { first, last: first, own: null, isEndExact: false, isOpen: false, isWon: false, ...empty };
-}
-
-/** Between two requests a server may have won or followed a leader. Its own log or a refusal must rule that out. */
-function continues({ last, own, isOpen, outcomes }: Search, request: LoggedEvent): boolean {
-  const pause = (request.at ?? 0) - (last.at ?? 0);
-  const isRefused = [...outcomes.values()].some(isRefusal);
-  const isAccountedFor = request.isOwn ? own?.last.file === request.file && (isOpen || isRefused) : isRefused;
-  return pause <= (isAccountedFor ? REQUEST_RETRY_WINDOW_MS : NEXT_ROUND_MS);
-}
-
-function ask(search: Search, one: LoggedEvent): void {
-  if ((one.until ?? 0) >= (search.last.at ?? 0)) search.last = lastOf(one);
-  if (!one.isOwn) return;
-  search.own = { first: search.own?.first ?? one, last: lastOf(one) };
-  search.isOpen = true;
-  search.failed.clear();
-}
-
-function close(search: Search, leader: LoggedEvent): void {
-  const pause = (leader.at ?? 0) - (search.last.at ?? 0);
-  // The end is exact only by the server's own log: those of the others do not show whether it was still running.
-  search.isEndExact =
-    pause >= 0 &&
-    // A win is logged right after the last request; another leader may appear later.
-    pause <= (leader.kind === 'led' ? NEXT_ROUND_MS : CANDIDATE_SILENCE_LIMIT_MS) &&
-    leader.isOwn &&
-    leader.server === search.first.server &&
-    search.own?.last.file === leader.file;
-  if (search.isEndExact) search.last = leader;
-  search.isOpen = false;
-  search.isWon = (leader.other ?? leader.server) === search.first.server;
-}
-
-function note(search: Search, one: LoggedEvent): void {
-  const { kind, server, other, isOwn, reason } = one;
-  // Some programs do not say whether a follower has a leader.
-  if (kind === 'follows' && isOwn) search.isOpen = false;
-  else if ((kind === 'asked' || kind === 'askedBefore') && other !== null) search.asked.set(other, one);
-  else if (kind === 'unreachable' && other !== null) {
-    search.failed.add(other);
-    search.outcomes.set(other, one);
-    search.setbacks.set(other, one);
-  }
-  // hashicorp/raft counts a failed request as a refusal, so this counts only in a complete round without failures.
-  else if (kind === 'outnumbered' && (reason !== null || (search.failed.size === 0 && search.first.kind !== kind)))
-    search.outnumbered = one;
-  else if (RESPONSE_FACTS.has(kind) && server !== other && (isOwn || !search.failed.has(server))) {
-    const before = search.outcomes.get(server);
-    if (before === undefined) search.firstAnswers.set(server, one);
-    // Both sides log a refusal, but only the voter knows why.
-    const isExplained =
-      before !== undefined &&
-      (kind === 'answeredLate' ? isRefusal(before) : before.reason !== null && reason === null && isRefusal(one));
-    if (!isExplained && (before?.until ?? 0) <= (one.until ?? 0) + MAX_RESPONSE_MS) search.outcomes.set(server, one);
-    if (isRefusal(one) && search.outcomes.get(server) === one) search.setbacks.set(server, one);
-  }
-}
+const lastLineOf = ({ file, lastLine, until }: LoggedEvent): LogFilePosition => ({ file, line: lastLine, at: until });
 
 const isRefusal = ({ kind }: LoggedEvent): boolean => kind === 'refused' || kind === 'declined';
 
+/** @param news the first line about each new leader */
+function searchesOf(seeker: string, events: readonly LoggedEvent[], news: ReadonlySet<LoggedEvent>): Search[] {
+  const searches: Search[] = [];
+  const openByWriter = new Map<string, Search>();
+  for (const event of events) {
+    const { kind, server, writer, isOwn, at } = event;
+    let search = openByWriter.get(writer);
+    if (server === seeker && REQUEST_FACTS.has(kind)) {
+      const pause = (at ?? 0) - (search?.last.at ?? 0);
+      if (search === undefined || pause > (search.isWaiting ? REQUEST_RETRY_WINDOW_MS : NEXT_ROUND_MS)) {
+        if (search !== undefined) search.isWaiting = false;
+        search = { requests: [], last: event, end: null, isWaiting: false };
+        openByWriter.set(writer, search);
+        searches.push(search);
+      }
+      search.requests.push(event);
+      search.isWaiting = isOwn;
+      if ((event.until ?? 0) >= (search.last.at ?? 0)) search.last = lastLineOf(event);
+    } else if (news.has(event) || endsSearch(event, seeker)) {
+      for (const [witness, open] of openByWriter) {
+        // etcd logs the loss of a leader after the first request, and repeated requests outlast the lines between them.
+        if (
+          kind === 'lostLeader'
+            ? isSameStep(open.requests[0], event)
+            : (open.last.at ?? 0) > (at ?? 0) + MAX_RESPONSE_MS
+        )
+          continue;
+        if (kind === 'lostLeader') dropLastRound(open, event);
+        open.end = event;
+        openByWriter.delete(witness);
+      }
+    } else if (search !== undefined && isOwn) {
+      // Some programs do not say whether a follower has a leader.
+      if (server === seeker && kind === 'follows') search.isWaiting = false;
+      if (server !== seeker && isRefusal(event)) search.isWaiting = true;
+    }
+  }
+  return searches;
+}
+
+function endsSearch({ kind, server, writer, isOwn }: LoggedEvent, seeker: string): boolean {
+  if (kind === 'lostLeader' || kind === 'leads')
+    return writer === seeker ? server !== seeker : server === seeker && kind === 'leads';
+  return (
+    server === seeker &&
+    isOwn &&
+    (kind === 'led' || kind === 'heard' || kind === 'lostQuorum' || ENDS_PROCESS.has(kind))
+  );
+}
+
+/** Takes back the requests that the loss of a leader caused. */
+function dropLastRound(search: Search, loss: LoggedEvent): void {
+  search.last = lastLineOf(search.requests.findLast((request) => !isSameStep(request, loss)) ?? search.requests[0]);
+}
+
+const startOf = ({ requests }: Search): number => requests[0].at ?? 0;
+
+/** Of several logs' views of one search, keeps the server's own, or else the longest. */
+function withoutOverlaps(searches: readonly Search[]): Search[] {
+  const lengthOf = (search: Search) => (search.last.at ?? 0) - startOf(search);
+  const kept: Search[] = [];
+  for (const search of searches) {
+    const previous = kept.at(-1);
+    const [view, previousView] = [search, previous ?? search].map(({ requests }) => requests[0]);
+    if (
+      previous === undefined ||
+      view.writer === previousView.writer ||
+      startOf(search) > (previous.last.at ?? 0) + NEXT_ROUND_MS
+    )
+      kept.push(search);
+    else if (view.isOwn || (!previousView.isOwn && lengthOf(search) > lengthOf(previous)))
+      kept[kept.length - 1] = search;
+  }
+  return kept;
+}
+
+/** Finds the events from the first request of a search until the answers to its last. */
+function eventsDuringSearch(events: readonly LoggedEvent[]): (search: Search) => LoggedEvent[] {
+  const repeated = events.filter(({ times }) => times > 1);
+  return ({ requests: [first], last, end }) => {
+    let from = countLeadingMatches(events, ({ place }) => place < first.place);
+    while (from > 0 && first.at !== null && isSameStep(events[from - 1], first)) from--;
+    const found = repeated.filter(({ place, until }) => place < events[from].place && (until ?? 0) > (first.at ?? 0));
+    for (let i = from; i < events.length; i++) {
+      const event = events[i];
+      const isOver = end !== null && event.place > end.place && (end.at === null || !isSameStep(event, end));
+      if (isOver || (event.at ?? 0) > (last.at ?? 0) + REQUEST_RETRY_WINDOW_MS) break;
+      found.push(event);
+    }
+    return found;
+  };
+}
+
+/** hashicorp/raft counts a request that failed as a refusal, and logs an error beside it. */
+const mayBeFailure = ({ program, reason }: LoggedEvent): boolean => program === 'hashicorp' && reason === null;
+
+/** What became of the requests: for each outcome the other servers, each with a line that shows it. */
+function outcomesOf(seeker: string, events: readonly LoggedEvent[]) {
+  const sent = (...kinds: LogFactKind[]) =>
+    new Map(
+      events.flatMap((one) =>
+        one.server === seeker && kinds.includes(one.kind) ? [[one.other ?? UNKNOWN_LOG_WRITER, one] as const] : [],
+      ),
+    );
+  const unreachable = sent('unreachable');
+  const answers = groupBy(
+    events.filter((one) => RESPONSE_FACTS.has(one.kind) && one.server !== seeker),
+    ({ server }) => server,
+  );
+  const refused = [...answers].flatMap(([voter, all]) => {
+    const refusals = all.filter((one) => isRefusal(one) && !(mayBeFailure(one) && unreachable.has(voter)));
+    // Both sides log a refusal, but only the voter knows why.
+    return refusals.findLast(({ reason }) => reason !== null) ?? refusals.at(-1) ?? [];
+  });
+  const [outnumbered] = [...sent('outnumbered').values()].filter((one) => !(mayBeFailure(one) && unreachable.size > 0));
+  const late = [...answers.values()].flatMap((all) => (all.every(({ kind }) => kind === 'answeredLate') ? all[0] : []));
+  // Any message of a server shows that it was not silent.
+  const senders = new Set(
+    events.flatMap(({ kind, server, other, writer }) => {
+      if (writer !== seeker) return [];
+      if (server === seeker) return RESPONSE_FACTS.has(kind) || kind === 'follows' ? [other] : [];
+      return REQUEST_FACTS.has(kind) || kind === 'leads' ? [server] : [];
+    }),
+  );
+  const asked = sent('asked', 'askedBefore');
+  asked.delete(UNKNOWN_LOG_WRITER);
+  const silent = new Map([...asked].filter(([voter]) => !answers.has(voter) && !senders.has(voter)));
+  return { asked, answers, refused, outnumbered, unreachable, late, silent };
+}
+
 function summaryOf(
   search: Search,
-  changes: readonly LoggedEvent[],
+  events: readonly LoggedEvent[],
+  membershipChanges: readonly LoggedEvent[],
   allLearners: readonly LoggedEvent[],
   { nameOf, logsEnd }: LeadershipContext,
 ): FailedElections {
-  const { first, last, own, asked, outnumbered } = search;
-  const lasted =
-    first.at === null || last.at === null || last.at - first.at < MAX_RESPONSE_MS ? null : last.at - first.at;
-  // For a long search that succeeds in the end, report the failures of its second half, not just the last answers.
-  const middle = (first.at ?? 0) + Math.max((lasted ?? 0) / 2, NEXT_ROUND_MS);
-  const outcomes = new Map([
-    ...search.outcomes,
-    ...[...search.setbacks].filter(([, { until }]) => (until ?? 0) > middle),
-  ]);
-  const namesOf = (servers: readonly string[]) =>
-    servers
+  const {
+    requests: [first],
+    end,
+    isWaiting,
+  } = search;
+  const [start, lastRequestAt] = [startOf(search), search.last.at ?? 0];
+  const found = end?.kind === 'led' || end?.kind === 'heard' ? end : null;
+  // A win is logged right after the last request; another leader may appear later.
+  const isEndExact =
+    first.isOwn &&
+    found?.server === first.server &&
+    (found.at ?? 0) - lastRequestAt <= (found.kind === 'led' ? NEXT_ROUND_MS : REQUEST_RETRY_WINDOW_MS);
+  const last = isEndExact ? found : search.last;
+  // Whole seconds are rounded down.
+  const length = (last.at ?? 0) - start - (first.isCoarse && !isEndExact ? 1000 : 0);
+  const { asked, answers, refused, outnumbered, unreachable, late, silent } = outcomesOf(first.server, events);
+  const listsVoters =
+    LOG_ANSWERS.has(first.program) && first.isOwn && asked.size > 0 && lastRequestAt - start >= MAX_RESPONSE_MS;
+  if (!listsVoters) silent.clear();
+  const finalRound = Math.max(start + NEXT_ROUND_MS, (last.at ?? 0) - NEXT_ROUND_MS);
+  const returned = [...answers.values()].flatMap((all) => (listsVoters && (all[0].at ?? 0) > finalRound ? all[0] : []));
+  const learners = allLearners.filter(
+    ({ server, at }) => listsVoters && server !== first.server && !asked.has(server) && (at ?? 0) <= lastRequestAt,
+  );
+  const change = membershipChanges.findLast(({ at }) => (at ?? 0) <= lastRequestAt);
+  const removal = change?.kind === 'removed' && (change.at ?? 0) >= start - RECENT_REMOVAL_MS ? change : null;
+  const namesOf = (servers: Iterable<string>) =>
+    [...servers]
       .filter((one) => one !== UNKNOWN_LOG_WRITER)
       .map(nameOf)
       .sort();
-  const refused = [...outcomes.values()].filter(isRefusal);
-  const refusals = [...groupBy(refused, ({ reason }) => reason)].map(
-    ([reason, all]): VoteRefusalGroup => ({
-      servers: namesOf(all.map(({ server }) => server)),
-      isMajority: false,
-      reason,
-    }),
-  );
-  const unreachable = [...outcomes].filter(([, { kind }]) => kind === 'unreachable');
-  const listsVoters =
-    LOG_ANSWERS.has(first.program) && asked.size > 0 && (own?.last.at ?? 0) - (own?.first.at ?? 0) >= MAX_RESPONSE_MS;
-  const silent = listsVoters
-    ? [...asked].filter(([server]) => !outcomes.has(server) && !search.rivals.has(server))
-    : [];
-  const returned = listsVoters
-    ? [...search.firstAnswers].filter(
-        ([server, { at }]) =>
-          asked.has(server) &&
-          !isRefusal(outcomes.get(server) ?? first) &&
-          (at ?? 0) > Math.max(middle, (last.at ?? 0) - NEXT_ROUND_MS),
-      )
-    : [];
-  const late = [...outcomes].filter(([, { kind }]) => kind === 'answeredLate');
-  const learners = listsVoters
-    ? allLearners.filter(
-        ({ server, at }) => server !== first.server && !asked.has(server) && (at ?? 0) <= (last.at ?? 0),
-      )
-    : [];
-  const change = changes.findLast(({ at }) => (at ?? 0) <= (last.at ?? 0));
-  const removal =
-    change?.kind === 'removed' && (change.at ?? 0) >= (first.at ?? 0) - REQUEST_RETRY_WINDOW_MS ? change : undefined;
-  const end = logsEnd([search.own?.first ?? first])?.at ?? null;
+  const serversOf = (all: readonly LoggedEvent[]) => namesOf(all.map(({ server }) => server));
+  const isMajority = refused.length === 0 && outnumbered !== undefined;
   return {
     ...logFilePositionOf(first),
     server: nameOf(first.server),
-    lasted,
-    isEndExact: search.isEndExact,
-    isOpen: search.isOpen && (end ?? 0) - (own?.last.at ?? 0) <= CANDIDATE_SILENCE_LIMIT_MS,
-    isWon: search.isWon,
-    isRemoved: removal !== undefined,
-    refusals:
-      refusals.length > 0 || outnumbered === null
-        ? refusals
-        : [{ servers: [], isMajority: true, reason: outnumbered.reason }],
-    unreachable: namesOf(unreachable.map(([server]) => server)),
-    late: namesOf(late.map(([server]) => server)),
-    returned: namesOf(returned.map(([server]) => server)),
-    learners: namesOf(learners.map(({ server }) => server)),
-    silent: namesOf(silent.map(([server]) => server)),
+    lasted: first.at === null || length < MAX_RESPONSE_MS ? null : length,
+    isEndExact,
+    isOpen:
+      first.isOwn &&
+      isWaiting &&
+      end === null &&
+      (logsEnd([first])?.at ?? 0) - lastRequestAt <= REQUEST_RETRY_WINDOW_MS,
+    isWon: (found?.other ?? found?.server) === first.server,
+    isRemoved: removal !== null,
+    refusals: [...groupBy(isMajority ? [outnumbered] : refused, ({ reason }) => reason)].map(([reason, all]) => ({
+      servers: isMajority ? [] : serversOf(all),
+      isMajority,
+      reason,
+      mayHaveFailed: mayBeFailure(all[0]),
+    })),
+    unreachable: namesOf(unreachable.keys()),
+    late: serversOf(late),
+    returned: serversOf(returned),
+    learners: serversOf(learners),
+    silent: namesOf(silent.keys()),
     voters: listsVoters ? asked.size + 1 : null,
     proof: toEvidenceLines(
       first,
@@ -289,7 +297,10 @@ function summaryOf(
       removal,
       outnumbered,
       ...refused,
-      ...[...unreachable, ...late, ...returned, ...silent].map(([, one]) => one),
+      ...unreachable.values(),
+      ...late,
+      ...returned,
+      ...silent.values(),
       ...learners,
     ),
   };

@@ -1,12 +1,27 @@
 /**
- * How a leadership ended. Only the leader's own lines give a reason and an exact time. The election of a successor gives
- * a latest time. A candidacy alone ends nothing: the candidate may be the one that is cut off.
+ * How a leadership ended.
+ *
+ * 1. It is over by the first line in which its leader is something else, or by the election of a successor. A candidacy
+ *    or a lost contact ends nothing: the other server may be the one that is cut off.
+ * 2. Only the leader's own lines give a reason.
+ * 3. A line tells what came next only if terms tie it to this leadership. Otherwise it tells what came later.
  */
 import type { LogFactKind } from '../parse/log-facts';
-import type { LogFilePosition } from '../report/evidence-lines';
-import { CLOCK_SKEW_TOLERANCE_MS, type LoggedEvent } from './order-logged-events';
-import { isUnknownWriterId } from './server-identities';
-import type { AnalyzedTerm, LoggedLeader } from './term-leaders';
+import {
+  CLOCK_SKEW_TOLERANCE_MS,
+  isSameClock,
+  type LoggedEvent,
+  possibleTermsOf,
+  UNKNOWN_LOG_WRITER,
+} from './logged-event';
+import {
+  type AnalyzedTerm,
+  hasExactTerm,
+  isProvenEarlier,
+  LEADER_ONLY_LOG_FACTS,
+  type LoggedLeader,
+  mayBeSameServer,
+} from './term-leaders';
 
 export type LeadershipEndReason =
   /** The logs end. */
@@ -26,50 +41,56 @@ export type LeadershipEndReason =
   | 'madeWay'
   /** Another server stood for election, and won or made the leader step down. */
   | 'outvoted'
+  /** Another server led later. What happened in between is not known. */
+  | 'replaced'
   /** A server that did not lead showed the leader a newer term. */
   | 'newerTerm'
   /** The next leader may be the same server under another name, or may have led before. */
   | 'unsure'
   | 'unknown';
 
-type Moment = LogFilePosition & { readonly isCoarse: boolean };
-
-/** A leader with its term. */
-export interface LeaderAndTerm extends LoggedLeader {
-  readonly term: number;
+export interface ElectedLeader extends LoggedLeader {
   /** A line of its election, close to its first line as leader. Without one it may have led for long by then. */
-  readonly election: LoggedLeader | null;
+  readonly election: LoggedEvent | null;
 }
 
 export interface LeadershipEndContext {
-  readonly reign: LeaderAndTerm;
-  readonly successor: LeaderAndTerm | null;
+  readonly leader: ElectedLeader;
+  readonly successor: ElectedLeader | null;
   /** What the logs say about the leader, up to its next leadership. */
-  readonly own: readonly LoggedEvent[];
+  readonly aboutLeader: readonly LoggedEvent[];
   /** Everything that happened up to the successor. */
   readonly meanwhile: readonly LoggedEvent[];
   readonly terms: ReadonlyMap<number, AnalyzedTerm>;
-  readonly members: number;
 }
 
 export interface LeadershipEnding {
   readonly end: LeadershipEndReason;
   /** The other server involved in the end: a successor, a candidate, or one with a newer term. */
   readonly next: string | null;
-  /** The line by which the leadership had certainly ended. */
-  readonly moment: Moment | null;
+  /** The line that tells this. */
+  readonly reason: LoggedEvent | null;
+  /** The line by which the leadership was over, or its leader began to leave. */
+  readonly moment: LoggedEvent | null;
+  /** Whether no other term can lie between the leadership and its reason. */
+  readonly isDirect: boolean;
+  /** Whether it is shown to have led until that moment. */
   readonly isExact: boolean;
-  /** The last line that the server wrote as leader. */
-  readonly lastSign: Moment | null;
+  /** Whether only the times of two servers link a transfer to the election. */
+  readonly comparesClocks: boolean;
+  /** The first line by which another server gave it up, after the last sign of it. */
+  readonly doubt: LoggedEvent | null;
   /** The restart of a leader that was replaced without logging it. */
   readonly restart: LoggedEvent | null;
-  /** Transfers that no line shows to have succeeded. */
+  /** Transfers that are not known to have succeeded. */
   readonly transfers: readonly LoggedEvent[];
-  readonly lines: readonly (LogFilePosition | null | undefined)[];
+  readonly lines: readonly (LoggedEvent | null)[];
 }
 
 /** The target of a leadership transfer starts its election within this time. */
 const MAX_TRANSFER_MS = 2500;
+/** A leader that steps down logs all of that within this time. */
+const SAME_EXIT_MS = 1000;
 
 /** The reasons for stepping down that a leader logs itself. */
 const STATED_END_REASONS: Partial<Record<LogFactKind, LeadershipEndReason>> = {
@@ -90,191 +111,187 @@ const NOT_LEADING: ReadonlySet<LogFactKind> = new Set([
   'asked',
 ]);
 
-export function findLeadershipEnding(circumstances: LeadershipEndContext): LeadershipEnding {
-  const { reign, successor, own, meanwhile } = circumstances;
-  const { last, lastSign } = ownEndOf(circumstances);
-  const doubts = doubtsOf(reign, meanwhile, lastSign);
-  const rival = rivalOf(circumstances, last);
+export function findLeadershipEnding(context: LeadershipEndContext): LeadershipEnding {
+  const { leader, successor, aboutLeader, meanwhile, terms } = context;
+  const exit = exitOf(context);
+  const doubts = doubtsOf(leader, meanwhile);
+  const replaced = successor?.election ?? successor;
+  const rival = rivalOf(context, exit);
   const attempts = new Map(
-    own
-      .filter((one) => one.kind === 'transferBegan' && one.other !== null && isOfTerm(one, reign))
+    aboutLeader
+      .filter((one) => one.kind === 'transferBegan' && one.other !== null && mayBeOfTerm(one, leader))
       .map((one) => [one.other, one]),
   );
   const attempt = attempts.get(rival?.server ?? null);
-  const transfer = attempt && rival && isTransfer(attempt, rival, circumstances) ? attempt : null;
+  const transfer = attempt && rival && isTransfer(attempt, rival, context) ? attempt : null;
+  // An isolated leader goes on for a while after the others have elected a new one.
+  const isLate = exit !== null && successor !== null && isAfter(exit, successor, CLOCK_SKEW_TOLERANCE_MS);
+  const linesAtExit = aboutLeader.filter((one) => exit !== null && one.writer === exit.writer && isNear(one, exit));
+  const sign = linesAtExit.find((one) => LEADER_ONLY_LOG_FACTS.has(one.kind) && isOfTerm(one, leader)) ?? null;
+  // A recording has no gaps.
+  const ledUntilExit = sign !== null || leader.program === 'trace';
+  const isExitDirect =
+    ledUntilExit ||
+    !Number.isInteger(leader.term) ||
+    (exit !== null && (exit.formerTerm ?? possibleTermsOf(exit).max) <= leader.term);
   const ending = (
     end: LeadershipEndReason,
-    next: string | null,
-    moment: Moment | null,
-    ...lines: LeadershipEnding['lines']
+    reason: LoggedEvent | null,
+    fields: Partial<LeadershipEnding> = {},
   ): LeadershipEnding => ({
     end,
-    next,
-    moment,
+    reason,
+    next: null,
+    moment: isLate ? replaced : (exit ?? replaced),
+    isDirect: isExitDirect,
     isExact: false,
-    lastSign,
+    comparesClocks: transfer !== null && rival !== null && !isSameClock(transfer, rival),
+    doubt: doubts.find(({ kind }) => kind === 'lostLeader') ?? null,
     restart: null,
     transfers: [...attempts.values()].filter((one) => one !== transfer),
-    lines: [moment, ...lines],
+    lines: [],
+    ...fields,
   });
-  const replaced = successor === null ? null : (successor.election ?? successor);
-  // An isolated leader goes on for a while after the others have elected a new one.
-  const isLate = last !== null && successor !== null && isAfter(last, successor, CLOCK_SKEW_TOLERANCE_MS);
-  const stated = last === null || (isLate && last.kind !== 'lostQuorum') ? undefined : STATED_END_REASONS[last.kind];
-  if (transfer !== null && stated !== 'stopped')
-    return {
-      ...ending(
-        successor === null ? 'madeWay' : 'handedOver',
-        transfer.other,
-        earliest(last, rival),
-        transfer,
-        successor,
-      ),
-      isExact: true,
-    };
-  if (last !== null && stated !== undefined) {
-    const moment = isLate ? replaced : last;
-    return {
-      ...ending(stated, successor && (transfer?.other ?? null), moment, last, transfer, transfer && rival),
-      // A leader that was frozen notices the loss of its majority only when it runs again.
-      isExact: !isLate && stated !== 'lostQuorum' && own.some(({ kind, isOwn }) => isOwn && kind === last.kind),
-    };
+
+  const stated = exit === null || (isLate && exit.kind !== 'lostQuorum') ? undefined : STATED_END_REASONS[exit.kind];
+  if (transfer !== null && stated !== 'stopped') {
+    const isDirect = isOfTerm(transfer, leader) || isExitDirect || successor?.term === leader.term + 1;
+    const moment = exit !== null && isNear(exit, transfer) ? exit : rival;
+    const fields = { next: transfer.other, moment, isDirect, isExact: isDirect, lines: [successor] };
+    return ending(successor === null ? 'madeWay' : 'handedOver', transfer, fields);
   }
-  if (last?.kind === 'began' && !isLate) {
-    // It died without a line. The end is the first time that a peer gave it up, or else its restart.
-    const before = meanwhile.filter(({ place }) => place < last.place);
-    const [doubt] = doubtsOf(reign, before, lastSign);
-    return ending('restarted', null, earliest(doubt, last), last);
+  // A leader that was frozen notices the loss of its majority only when it runs again.
+  if (stated === 'lostQuorum') return ending(stated, exit, { lines: [sign] });
+  if (stated !== undefined) {
+    const next = successor && (transfer?.other ?? null);
+    // A leader that is told to go may lead on for a while.
+    const hasLeft =
+      leader.program === 'trace' || linesAtExit.some(({ kind }) => kind === 'resigned' || NOT_LEADING.has(kind));
+    const isExact = ledUntilExit && hasLeft;
+    return ending(stated, exit, { next, isDirect: isExact, isExact, lines: [sign, transfer, transfer && rival] });
   }
-  const abandoned = majorityOf(doubts, circumstances.members);
-  if (last !== null && !isLate && !(rival !== null && rival === replaced)) {
-    const moment = earliest(abandoned, last);
-    if (last.other !== null && last.kind === 'follows') return ending('newerTerm', last.other, moment, last);
-    if (rival !== null) return ending('outvoted', rival.server, moment, last, rival);
-    return ending((last.term ?? 0) > reign.term ? 'newerTerm' : 'unknown', null, moment, last);
+  if (exit?.kind === 'began' && !isLate) return ending('restarted', exit, { isDirect: false });
+  const stoodNext = ({ server }: LoggedEvent) =>
+    hasExactTerm(leader) &&
+    [...(terms.get(leader.term + 1)?.leaders ?? []), ...(terms.get(leader.term + 1)?.stood ?? [])].some(
+      (one) => one.server === server,
+    );
+  if (exit !== null && !isLate && (rival === null || rival !== replaced)) {
+    if (exit.kind === 'follows' && exit.other !== null) return ending('newerTerm', exit, { next: exit.other });
+    if (rival !== null)
+      return ending('outvoted', rival, { next: rival.server, isDirect: isExitDirect || stoodNext(rival) });
+    const learnedOfTerm = exit.kind === 'follows' && (exit.term ?? 0) > leader.term && sign !== null;
+    return ending(learnedOfTerm ? 'newerTerm' : 'unknown', exit, { lines: [sign] });
   }
-  if (successor !== null) {
-    if (last === null && isSuccessionUnsure(reign, successor))
-      return ending('unsure', successor.server, null, successor);
-    const end = successor.server === reign.server ? 'unknown' : 'outvoted';
-    const restart = last?.kind === 'began' ? last : null;
-    const moment = earliest(abandoned, last, replaced);
-    return { ...ending(end, successor.server, moment, successor, replaced, restart), restart };
+  if (successor === null) {
+    const challenge = doubts.find(({ kind }) => kind !== 'lostLeader');
+    if (challenge === undefined) return ending('open', null);
+    return ending('challenged', challenge, { next: challenge.server, moment: challenge, isDirect: false });
   }
-  const challenge = doubts.find(({ kind }) => kind === 'stood' || kind === 'probed');
-  return challenge === undefined ? ending('open', null, null) : ending('challenged', challenge.server, challenge);
+  if (isSuccessionUnsure(leader, successor))
+    return ending('unsure', successor, { next: successor.server, moment: exit });
+  const isOutvoted = stoodNext(successor) || (exit?.term === successor.term && isExitDirect);
+  return ending(successor.server === leader.server ? 'unknown' : isOutvoted ? 'outvoted' : 'replaced', successor, {
+    next: successor.server,
+    isDirect: isOutvoted,
+    restart: exit?.kind === 'began' ? exit : null,
+    lines: [replaced],
+  });
 }
 
-function isSuccessionUnsure(earlier: LeaderAndTerm, later: LeaderAndTerm): boolean {
-  if (earlier.server === later.server || (Number.isInteger(earlier.term) && Number.isInteger(later.term))) return false;
-  // A log that does not name its writer may be that of a server that other logs name.
-  if (isUnknownWriterId(earlier.server)) return true;
-  // A deposed leader may keep logging as leader until after its successor's leadership has ended.
-  const mayBeDeposed = later.isOwn && later.at === null && !Number.isInteger(later.term);
-  return earlier.log !== later.log && (isUnknownWriterId(later.server) || mayBeDeposed);
+function isSuccessionUnsure(earlier: ElectedLeader, later: ElectedLeader): boolean {
+  if (earlier.server === later.server || (hasExactTerm(earlier) && hasExactTerm(later))) return false;
+  if (mayBeSameServer(earlier, later)) return true;
+  return !isProvenEarlier(earlier, later) && (later.election === null || later.place <= earlier.place);
 }
 
-const isOfTerm = ({ term }: LoggedEvent, reign: LeaderAndTerm): boolean =>
-  term === null || term === reign.term || !Number.isInteger(reign.term);
+const isOfTerm = (event: LoggedEvent, { term }: ElectedLeader): boolean =>
+  hasExactTerm(event) && possibleTermsOf(event).min === term;
 
-const isAfter = (one: LogFilePosition, other: LogFilePosition, slack: number): boolean =>
+const mayBeOfTerm = ({ term }: LoggedEvent, leader: ElectedLeader): boolean =>
+  term === null || term === leader.term || !Number.isInteger(leader.term);
+
+const isAfter = (one: LoggedEvent, other: LoggedEvent, slack: number): boolean =>
   one.at !== null && other.at !== null && one.at > other.at + slack;
 
-function earliest(...moments: readonly (Moment | null | undefined)[]): Moment | null {
-  const known = moments.flatMap((one) => one ?? []);
-  return known.filter(({ at }) => at !== null).sort((a, b) => (a.at ?? 0) - (b.at ?? 0))[0] ?? null;
-}
+const isNear = (a: LoggedEvent, b: LoggedEvent): boolean =>
+  !isAfter(a, b, SAME_EXIT_MS) && !isAfter(b, a, SAME_EXIT_MS);
 
-/** The first line by which the server no longer leads, and the last one before it. */
-function ownEndOf({ reign, successor, own }: LeadershipEndContext): {
-  last: LoggedEvent | null;
-  lastSign: Moment | null;
-} {
-  let lastSign: Moment | null = null;
-  for (const [i, one] of own.entries()) {
-    const { kind, isOwn, term, file, until, lastLine, isCoarse } = one;
+/** The first line by which the server no longer leads, or begins to leave. */
+function exitOf({ leader, successor, aboutLeader }: LeadershipEndContext): LoggedEvent | null {
+  const { min, max } = possibleTermsOf(leader);
+  const index = aboutLeader.findIndex((event) => {
+    const { kind, isOwn, term, place } = event;
     // A successor may remove a leader that has long been down.
-    if (kind === 'removed' && (isOwn || one.place < (successor?.place ?? Number.POSITIVE_INFINITY)))
-      return { last: one, lastSign };
-    if (!isOwn || (term !== null && term < Math.floor(reign.term) && kind !== 'began')) continue;
-    // With clock skew, a start just before the election may appear just after it.
-    if (kind === 'began' && !reign.isOwn && reign.at !== null && !isAfter(one, reign, CLOCK_SKEW_TOLERANCE_MS))
-      continue;
-    if (kind in STATED_END_REASONS || kind === 'began') {
-      // A line without a time may be followed by one that has it.
-      const next = own[i + 1];
-      return { last: one.at === null && next?.kind === kind ? next : one, lastSign };
-    }
-    // Its own election, logged late or in an unknown term.
-    if ((kind === 'stood' || kind === 'asked') && term === Math.floor(reign.term)) continue;
-    if (NOT_LEADING.has(kind) || (kind !== 'lostLeader' && Number.isInteger(reign.term) && (term ?? 0) > reign.term)) {
-      // A starting server logs "became follower" before its start line, so look for that line next.
-      const next = own
-        .slice(i + 1, i + 2)
-        .find((later) => later.kind === 'began' && !isAfter(later, one, CLOCK_SKEW_TOLERANCE_MS));
-      return { last: next ?? one, lastSign };
-    }
-    if (kind !== 'lostLeader' && (until ?? 0) >= (lastSign?.at ?? 0))
-      lastSign = { file, line: lastLine, at: until, isCoarse };
-  }
-  return { last: null, lastSign };
+    if (kind === 'removed') return isOwn || place < (successor?.place ?? Number.POSITIVE_INFINITY);
+    if (!isOwn || kind === 'lostLeader') return false;
+    // By the times of another log, what preceded the election may seem to follow it.
+    if (kind === 'began')
+      return leader.section === event.section || leader.at === null || isAfter(event, leader, CLOCK_SKEW_TOLERANCE_MS);
+    if (term !== null && (kind === 'stood' || kind === 'asked' ? term <= min : term < min)) return false;
+    return kind in STATED_END_REASONS || NOT_LEADING.has(kind) || (term ?? 0) > max;
+  });
+  if (index < 0) return null;
+  const [exit, next] = [aboutLeader[index], aboutLeader.at(index + 1)];
+  // A line without a time may be followed by one that has it.
+  if (exit.at === null && next?.kind === exit.kind) return next;
+  // A starting server logs "became follower" before its start line.
+  return NOT_LEADING.has(exit.kind) && next?.kind === 'began' && isNear(exit, next) ? next : exit;
 }
 
 /** The lines by which others gave up the leader, after the last sign that anybody had of it. */
-function doubtsOf(reign: LeaderAndTerm, meanwhile: readonly LoggedEvent[], lastSign: Moment | null): LoggedEvent[] {
-  const { server: leader, term: led } = reign;
-  let signAt = lastSign?.at ?? Number.NEGATIVE_INFINITY;
+function doubtsOf(leader: ElectedLeader, meanwhile: readonly LoggedEvent[]): LoggedEvent[] {
+  let signAt = Number.NEGATIVE_INFINITY;
   let doubts: LoggedEvent[] = [];
   for (const one of meanwhile) {
     const { kind, server, other, term, reason, at, until } = one;
-    const isNamed = kind === 'heard' ? other === leader : kind === 'leads' && server === leader;
-    if ((isNamed && isOfTerm(one, reign)) || (kind === 'declined' && (reason === 'lease' || reason === 'hasLeader'))) {
+    const isNamed = kind === 'heard' ? other === leader.server : kind === 'leads' && server === leader.server;
+    if (
+      (isNamed && mayBeOfTerm(one, leader)) ||
+      (kind === 'declined' && (server === leader.server || reason === 'lease' || reason === 'hasLeader'))
+    ) {
       signAt = Math.max(signAt, until ?? signAt);
       doubts = [];
     } else if ((at ?? signAt) < signAt) continue;
     // A server that gives up its candidacy within the term may have heard the leader again.
-    else if (kind === 'follows' && one.isOwn && (term ?? led) <= Math.ceil(led))
+    else if (kind === 'follows' && one.isOwn && (term ?? 0) <= Math.ceil(leader.term))
       doubts = doubts.filter((doubt) => doubt.server !== server);
-    else if (kind === 'lostLeader' && server === leader && other !== null) doubts.push({ ...one, server: other });
-    else if (
-      server !== leader &&
-      ((kind === 'probed' && (term ?? led) >= led) ||
-        ((kind === 'stood' || kind === 'voted') && (term ?? led + 1) > led))
+    else if (server === leader.server) {
+      if (kind === 'lostLeader' && other !== null && other !== UNKNOWN_LOG_WRITER)
+        doubts.push({ ...one, server: other });
+    } else if (
+      kind === 'probed' ? possibleTermsOf(one).max >= leader.term : kind === 'stood' && (term ?? 0) > leader.term
     )
       doubts.push(one);
   }
   return doubts;
 }
 
-/** The line by which a majority had given up the leader. */
-function majorityOf(doubts: readonly LoggedEvent[], members: number): LoggedEvent | undefined {
-  const servers = new Set<string>();
-  return doubts.find(({ server }) => servers.add(server).size * 2 > Math.max(members, 3));
-}
-
 /** The candidacy that ended the leadership: the successor's, or the one for which the leader stepped down. */
-function rivalOf({ reign, successor, terms }: LeadershipEndContext, last: LoggedEvent | null): LoggedLeader | null {
-  const replaced = successor === null ? null : (successor.election ?? successor);
-  if (last === null || !NOT_LEADING.has(last.kind)) return replaced;
-  if (last.term === null || last.term <= reign.term) {
-    const slack = successor?.election && last.other !== null ? 0 : CLOCK_SKEW_TOLERANCE_MS;
-    return replaced !== null && replaced.server !== reign.server && !isAfter(replaced, last, slack) ? replaced : null;
+function rivalOf({ leader, successor, terms }: LeadershipEndContext, exit: LoggedEvent | null): LoggedEvent | null {
+  const replaced = successor?.election ?? successor;
+  if (exit === null || !NOT_LEADING.has(exit.kind)) return replaced;
+  if (exit.term === null || exit.term <= leader.term) {
+    if (exit.other !== null && replaced?.at === null) return null;
+    const slack = successor?.election && exit.other !== null ? 0 : CLOCK_SKEW_TOLERANCE_MS;
+    return replaced !== null && replaced.server !== leader.server && !isAfter(replaced, exit, slack) ? replaced : null;
   }
-  if (successor !== null && successor.term <= last.term) return replaced;
-  const candidates = terms.get(last.term)?.stood ?? [];
-  return candidates.find((one) => one.server !== reign.server && !isAfter(one, last, CLOCK_SKEW_TOLERANCE_MS)) ?? null;
+  if (successor !== null && successor.term <= exit.term) return replaced;
+  const candidates = terms.get(exit.term)?.stood ?? [];
+  return candidates.find((one) => one.server !== leader.server && !isAfter(one, exit, CLOCK_SKEW_TOLERANCE_MS)) ?? null;
 }
 
 function isTransfer(
   attempt: LoggedEvent,
-  rival: LoggedLeader,
-  { reign, successor, terms }: LeadershipEndContext,
+  rival: LoggedEvent,
+  { leader, successor, terms }: LeadershipEndContext,
 ): boolean {
-  const isPrompt = Math.abs((rival.at ?? 0) - (attempt.until ?? rival.at ?? 0)) <= MAX_TRANSFER_MS;
-  if (successor === null) return isPrompt && !terms.has(reign.term + 2);
+  const isPrompt =
+    attempt.until === null || (rival.at !== null && Math.abs(rival.at - attempt.until) <= MAX_TRANSFER_MS);
+  if (successor === null) return isPrompt && !terms.has(leader.term + 2);
   return (
     isPrompt &&
     successor.server === rival.server &&
-    (successor.term <= reign.term + 1.5 || !Number.isInteger(reign.term))
+    (successor.term < leader.term + 2 || !Number.isInteger(leader.term))
   );
 }

@@ -2,14 +2,14 @@
 import { countLeadingMatches, groupBy } from '../../../engine/utils';
 import { type EvidenceLines, type LogFilePosition, logFilePositionOf, toEvidenceLines } from '../report/evidence-lines';
 import {
+  type ElectedLeader,
   findLeadershipEnding,
-  type LeaderAndTerm,
   type LeadershipEnding,
   type LeadershipEndReason,
 } from './leadership-endings';
-import { CLOCK_SKEW_TOLERANCE_MS, type LoggedEvent } from './order-logged-events';
+import { CLOCK_SKEW_TOLERANCE_MS, isSameClock, isSameStep, type LoggedEvent, possibleTermsOf } from './logged-event';
 import { type TroubleOccurrence, type TroublesByServer, worstTroublesBefore } from './server-troubles';
-import { type AnalyzedTerm, LEADER_ONLY_LOG_FACTS, type LoggedLeader } from './term-leaders';
+import { type AnalyzedTerm, hasExactTerm, LEADER_ONLY_LOG_FACTS, type LoggedLeader } from './term-leaders';
 
 /** A duration: exact, or only a bound if a line is missing. */
 export interface BoundedDuration {
@@ -28,6 +28,21 @@ export interface LeadershipPeriod extends LogFilePosition {
   /** When it had ended at the latest. If it has not ended: until when the logs show no change. */
   readonly until: number | null;
   readonly isEndExact: boolean;
+  /** Whether the term is right only if no election is missing from the lines. */
+  readonly isTermGuessed: boolean;
+  /** Whether `end` is what came next. If not, it came at some later time. */
+  readonly isEndDirect: boolean;
+  /** The time from its election until it was stopped or removed, if it is not shown to have led until then. */
+  readonly leftAfter: number | null;
+  /** A server that lost it long before it is known to have ended, and how long after its election. */
+  readonly lostBy: { readonly server: string; readonly after: number } | null;
+  /** Whether its times or its end hold only if the clocks of several servers agree. */
+  readonly comparesClocks: boolean;
+  /** Whether lines follow that were not understood, and may name a later leader. */
+  readonly hasLaterLines: boolean;
+  readonly clock: string;
+  /** From when on no line shows it as leader, and whether it is known to be none by then. */
+  readonly vacancy: { readonly at: number; readonly clock: string; readonly isCertain: boolean } | null;
   /** Of an open leadership: for how long the logs go on. */
   readonly lasted: BoundedDuration | null;
   readonly end: LeadershipEndReason;
@@ -45,13 +60,14 @@ export interface LeadershipPeriod extends LogFilePosition {
 export interface LeadershipContext {
   readonly run: number;
   readonly isLast: boolean;
-  readonly members: number;
   readonly troubles: TroublesByServer;
   nameOf(server: string): string;
   /** The last line of the logs with these events. */
   logsEnd(known: readonly LoggedEvent[]): LogFilePosition | null;
 }
 
+/** The shortest time without a leader that people notice, in milliseconds. */
+export const NOTICEABLE_OUTAGE_MS = 5000;
 /** Other servers learn of a winner within this time after its election. */
 const MAX_ELECTION_NEWS_DELAY_MS = 5000;
 /** If the election is not logged, the leader's lines are included from this long before its first mention. */
@@ -66,68 +82,89 @@ export function findLeadershipPeriods(
   judged: readonly AnalyzedTerm[],
   context: LeadershipContext,
 ): LeadershipPeriod[] {
-  const { run, isLast, members, troubles, nameOf } = context;
-  const reigns = judged.flatMap((term) =>
-    term.leaders.map((leader): LeaderAndTerm => ({ ...leader, term: term.term, election: electionOf(leader, term) })),
+  const { run, isLast, troubles, nameOf } = context;
+  const leaders = judged.flatMap((term) =>
+    term.leaders.map((leader): ElectedLeader => ({ ...leader, election: electionOf(leader, term) })),
   );
   const terms = new Map(judged.map((term) => [term.term, term]));
   const byServer = groupBy(all, ({ server }) => server);
-  const reignsBy = groupBy(reigns, ({ server }) => server);
-  let previousEnd: LeadershipEndReason | null = null;
-  return reigns.map((reign, i) => {
-    const successor = firstNewer(reigns, reign);
-    const again = firstNewer(reignsBy.get(reign.server) ?? [], reign);
+  const leadersByServer = groupBy(leaders, ({ server }) => server);
+  let wasHandedOver = false;
+  return leaders.map((leader, i) => {
+    const successor = firstNewer(leaders, leader);
+    const again = firstNewer(leadersByServer.get(leader.server) ?? [], leader);
     const ending = findLeadershipEnding({
-      reign,
+      leader,
       successor,
-      own: ownLinesOf(reign, byServer.get(reign.server) ?? [], reigns[i - 1], again),
-      meanwhile: between(all, reign.at === null ? justBefore(all, reign.place) : reign.place, successor?.place),
+      aboutLeader: linesAboutLeader(leader, byServer.get(leader.server) ?? [], leaders[i - 1], again),
+      meanwhile: between(all, leader.at === null ? justBefore(all, leader.place) : leader.place, successor?.place),
       terms,
-      members,
     });
     const end = (ending.end === 'open' || ending.end === 'challenged') && !isLast ? 'anew' : ending.end;
-    const logsEnd = end === 'open' ? unchangedUntil(reign, all, context) : null;
+    const logsEnd = end === 'open' ? unchangedUntil(leader, all, context) : null;
+    const { reason, moment, restart } = ending;
     // A leader that was paused reads of its successor's election long after it.
-    const isLate =
-      previousEnd === 'outvoted' && reigns[i - 1].isOwn && !reign.isOwn && reign.election?.log === reigns[i - 1].log;
-    const isElectionKnown = reign.election !== null && !isLate;
-    previousEnd = end;
+    const isElectionKnown =
+      leader.election !== null &&
+      (leader.election.isOwn || leader.election.writer !== leaders[i - 1]?.server || wasHandedOver);
+    wasHandedOver = ending.isExact;
     const until = (logsEnd ?? ending.moment)?.at ?? null;
-    const server = nameOf(reign.server);
+    const server = nameOf(leader.server);
     const causes = (
       until === null || end === 'open' || REQUESTED_ENDS.has(end)
         ? []
-        : worstTroublesBefore(troubles.get(server) ?? [], reign.at, until)
+        : worstTroublesBefore(troubles.get(server) ?? [], leader.at, until)
     ).filter(({ kind }) => kind !== 'lostPeer' || end !== 'restarted');
-    const lasted =
-      logsEnd === null ? durationOf(reign, isElectionKnown, ending) : boundOf(reign.at, logsEnd.at, 'exact');
+    const isLeaving = (end === 'stopped' || end === 'removed') && !ending.isExact;
+    // Downtime is no leading: a bound that may include much of it would mislead.
+    const doubt = mayIncludeDowntime(ending) ? ending.doubt : null;
+    const hasBound = !isLeaving && doubt === null && end !== 'restarted' && ending.end !== 'challenged';
+    const sinceElection = (event: LoggedEvent | null) => (isElectionKnown && event ? timeBetween(leader, event) : null);
+    const duration = hasBound ? durationOf(leader, isElectionKnown, ending) : null;
+    const [leftAfter, lostAfter] = [isLeaving ? moment : null, doubt].map(sinceElection);
+    const isOrderedByTerms = (event: LoggedEvent) => possibleTermsOf(event).min >= possibleTermsOf(leader).max;
+    const timed = [
+      (duration ?? leftAfter) === null ? null : moment,
+      lostAfter === null ? null : doubt,
+      ...[end === 'unsure' ? null : reason, restart].filter((event) => event !== null && !isOrderedByTerms(event)),
+    ];
+    const comparesClocks =
+      timed.some((event) => event?.at != null && !isSameClock(leader, event)) ||
+      (moment !== null && causes.length > 0 && !isSameClock(moment, causes[0])) ||
+      ending.comparesClocks;
+    const lastSeen = doubt ?? moment;
     return {
-      ...logFilePositionOf(reign),
+      ...logFilePositionOf(leader),
       server,
-      term: reign.term,
+      term: leader.term,
       run,
       isElectionKnown,
       until,
       isEndExact: ending.isExact,
-      lasted,
+      isTermGuessed: !hasExactTerm(leader),
+      isEndDirect: ending.isDirect,
+      leftAfter,
+      lostBy: doubt === null || lostAfter === null ? null : { server: nameOf(doubt.server), after: lostAfter },
+      comparesClocks,
+      hasLaterLines: end === 'open' && (context.logsEnd(all)?.at ?? 0) - (leader.at ?? 0) >= SECOND,
+      clock: leader.clock,
+      vacancy:
+        lastSeen?.at == null
+          ? null
+          : { at: lastSeen.at, clock: lastSeen.clock, isCertain: doubt === null && !isLeaving },
+      lasted: logsEnd === null ? duration : boundOf(leader.at, logsEnd.at, 'exact'),
       end,
       next: ending.next === null ? null : nameOf(ending.next),
       isRestartedLater: ending.restart !== null,
       causes,
       transfers: ending.transfers.map((one) => ({ ...logFilePositionOf(one), target: nameOf(one.other ?? '') })),
-      proof: toEvidenceLines(
-        reign,
-        ...ending.lines,
-        logsEnd,
-        causes[0],
-        lasted?.bound === 'atLeast' ? ending.lastSign : null,
-      ),
+      proof: toEvidenceLines(leader, reason, moment, restart, doubt, ...ending.lines, logsEnd, causes[0]),
     };
   });
 }
 
-const firstNewer = (reigns: readonly LeaderAndTerm[], { term }: LeaderAndTerm): LeaderAndTerm | null =>
-  reigns[countLeadingMatches(reigns, (one) => one.term <= term)] ?? null;
+const firstNewer = (leaders: readonly ElectedLeader[], { term }: ElectedLeader): ElectedLeader | null =>
+  leaders[countLeadingMatches(leaders, (one) => one.term <= term)] ?? null;
 
 /** The events after one place and before another. */
 function between(
@@ -149,35 +186,40 @@ function justBefore(all: readonly LoggedEvent[], place: number): number {
   return (all[i]?.place ?? place) - 1;
 }
 
-function ownLinesOf(
-  reign: LeaderAndTerm,
-  own: readonly LoggedEvent[],
-  previous: LeaderAndTerm | undefined,
-  again: LeaderAndTerm | null,
+function linesAboutLeader(
+  leader: ElectedLeader,
+  events: readonly LoggedEvent[],
+  previous: ElectedLeader | undefined,
+  again: ElectedLeader | null,
 ) {
-  const lines = between(own, reign.place, again?.place);
-  if (reign.at !== null || lines.length === 0) return lines;
+  const lines = between(events, leader.place, again?.place);
+  if (leader.at !== null || lines.length === 0) return lines;
   // The reason for stepping down may be logged before the first line that shows that it led.
-  const since = (lines[0].at ?? 0) - (reign.isOwn ? CLOCK_SKEW_TOLERANCE_MS : LOOK_BACK_MS);
-  const earlier = between(own, previous?.place ?? -1, reign.place + 1).filter(({ at }) => at !== null && at >= since);
+  const since = (lines[0].at ?? 0) - (leader.isOwn ? CLOCK_SKEW_TOLERANCE_MS : LOOK_BACK_MS);
+  const earlier = between(events, previous?.place ?? -1, leader.place + 1).filter(
+    ({ at }) => at !== null && at >= since,
+  );
   const ofProcess = earlier.slice(earlier.findLastIndex(({ kind }) => kind === 'began') + 1);
   // Skip its earlier lines as follower or candidate, which may predate its election.
   const first = ofProcess.findIndex(
-    ({ kind, term }) =>
+    ({ kind, term }, i) =>
       LEADER_ONLY_LOG_FACTS.has(kind) ||
       kind === 'stopped' ||
       kind === 'removed' ||
-      (kind === 'follows' && reign.isOwn && ofProcess.length === earlier.length) ||
-      (Number.isInteger(reign.term) && (term ?? 0) > reign.term),
+      (kind === 'follows' &&
+        leader.isOwn &&
+        isSameStep(ofProcess[i], lines[0]) &&
+        ofProcess.length === earlier.length) ||
+      (Number.isInteger(leader.term) && (term ?? 0) > leader.term),
   );
   return first < 0 ? lines : [...ofProcess.slice(first), ...lines];
 }
 
 /** The winner's candidacy, or its own word that it won. */
-function electionOf(leader: LoggedLeader, { stood }: AnalyzedTerm): LoggedLeader | null {
+function electionOf(leader: LoggedLeader, { stood }: AnalyzedTerm): LoggedEvent | null {
   const { server, at, isOwn } = leader;
   if (at === null) return null;
-  const isNear = (one: LoggedLeader) =>
+  const isNear = (one: LoggedEvent) =>
     one.at !== null && Math.abs(at - one.at) <= (isOwn ? CLOCK_SKEW_TOLERANCE_MS : MAX_ELECTION_NEWS_DELAY_MS);
   return (
     stood.find((one) => one.server === server && isNear(one) && (one.isOwn || one.place < leader.place)) ??
@@ -185,22 +227,37 @@ function electionOf(leader: LoggedLeader, { stood }: AnalyzedTerm): LoggedLeader
   );
 }
 
+function mayIncludeDowntime({ end, doubt, moment }: LeadershipEnding): boolean {
+  if (doubt?.at == null || moment?.at == null || doubt.at > moment.at) return false;
+  return (
+    end === 'restarted' ||
+    ((end === 'outvoted' || end === 'replaced' || end === 'unknown') && moment.at - doubt.at >= NOTICEABLE_OUTAGE_MS)
+  );
+}
+
+/** No more precise than the lines. */
+function timeBetween(from: LoggedEvent, to: LoggedEvent): number | null {
+  if (from.at === null || to.at === null) return null;
+  const ms =
+    from.isCoarse || to.isCoarse
+      ? (Math.floor(to.at / SECOND) - Math.floor(from.at / SECOND)) * SECOND
+      : to.at - from.at;
+  return ms >= 1 ? ms : null;
+}
+
 function durationOf(
-  { at, isCoarse, isOwn, file }: LeaderAndTerm,
+  leader: ElectedLeader,
   isElectionKnown: boolean,
-  { end, moment, isExact, lastSign }: LeadershipEnding,
+  { moment, isExact }: LeadershipEnding,
 ): BoundedDuration | null {
-  if (at === null) return null;
+  if (leader.at === null || moment?.at == null) return null;
   // Whole seconds are rounded down.
-  const atLeast = (sign: LogFilePosition | null) => boundOf(at + (isCoarse ? SECOND : 0), sign?.at ?? null, 'atLeast');
-  if (isExact) return isElectionKnown ? boundOf(at, moment?.at ?? null, 'exact') : atLeast(moment);
-  // A restart line gives no useful bound: the server was down for an unknown time before it.
-  const isVague = end === 'restarted' && moment !== null && 'kind' in moment && moment.kind === 'began';
-  if (!isElectionKnown || moment?.at == null || end === 'challenged' || isVague) {
-    // In another file, lines may be missing in between.
-    return isOwn && lastSign?.file === file ? atLeast(lastSign) : null;
-  }
-  return boundOf(at, moment.at + (moment.isCoarse ? SECOND : 0), 'atMost');
+  if (!isElectionKnown)
+    return isExact ? boundOf(leader.at + (leader.isCoarse ? SECOND : 0), moment.at, 'atLeast') : null;
+  if (isExact) return boundOf(0, timeBetween(leader, moment), 'exact');
+  // Others hear of a leader only after it has won.
+  const start = leader.isOwn ? leader.at : Math.min(leader.at, leader.election?.at ?? leader.at);
+  return boundOf(start, moment.at + (moment.isCoarse ? SECOND : 0), 'atMost');
 }
 
 function boundOf(from: number | null, to: number | null, bound: BoundedDuration['bound']): BoundedDuration | null {
@@ -220,12 +277,15 @@ const LEADER_LOST_FACTS: ReadonlySet<string> = new Set([
 
 /** The end of the logs, if they show this leader still in office then. Null if in doubt, or under a second later. */
 function unchangedUntil(
-  { at, place }: LoggedLeader,
+  { at, place, clock }: LoggedLeader,
   all: readonly LoggedEvent[],
   { logsEnd }: LeadershipContext,
 ): LogFilePosition | null {
   const later = between(all, place - 1);
   const latest = later.findLast(({ kind }) => LEADER_FOUND_FACTS.has(kind) || LEADER_LOST_FACTS.has(kind));
-  const end = latest !== undefined && LEADER_LOST_FACTS.has(latest.kind) ? null : logsEnd(later);
+  const end =
+    latest !== undefined && LEADER_LOST_FACTS.has(latest.kind)
+      ? null
+      : logsEnd(later.filter((one) => one.clock === clock));
   return end?.at == null || at === null || end.at - at < SECOND ? null : end;
 }

@@ -2,62 +2,27 @@
  * Puts events in order, by their times if the servers' clocks agree. Where times are whole seconds or clocks differ,
  * causes come before effects, such as a candidacy before its votes.
  */
-import type {
-  LogFactCollector,
-  LogFactKind,
-  LogFileSection,
-  LoggedLastEntry,
-  LoggingProgram,
-  ParsedLogFact,
-  VoteRefusalReason,
-} from '../parse/log-facts';
+import type { LogFactCollector, LogFactKind, LogFileSection, ParsedLogFact } from '../parse/log-facts';
 import { calendarDateOf, DAY_MS, withYear } from '../parse/timestamps';
+import { inferTerms } from './infer-terms';
+import { CLOCK_SKEW_TOLERANCE_MS, type LoggedEvent, UNKNOWN_LOG_WRITER } from './logged-event';
 import { logStreamKey, type ServerIdentities } from './server-identities';
-
-export interface LoggedEvent {
-  /** Its position in the order of events. */
-  place: number;
-  readonly kind: LogFactKind;
-  readonly program: LoggingProgram;
-  readonly group: string | null;
-  readonly server: string;
-  readonly other: string | null;
-  readonly term: number | null;
-  readonly last: LoggedLastEntry | null;
-  /** Null if the lines have no times. */
-  readonly at: number | null;
-  readonly until: number | null;
-  readonly isCoarse: boolean;
-  readonly formerTerm: number | null;
-  readonly reason: VoteRefusalReason | null;
-  readonly times: number;
-  readonly lastLine: number;
-  readonly file: number;
-  readonly line: number;
-  /** The file and the writer. */
-  readonly log: string;
-  /** Whether the event comes from the log of the server that it is about. */
-  readonly isOwn: boolean;
-  /** Who wrote it and when; null for a recording. */
-  readonly section: LogFileSection | null;
-}
 
 interface WrongClock {
   readonly server: string;
-  /** How far it is ahead, in milliseconds. */
+  readonly other: string;
+  /** How far it is ahead of the other one at least, in milliseconds. */
   readonly by: number;
   /** What shows it: an effect that seems to precede its cause. */
   readonly effect: LoggedEvent;
   readonly cause: LoggedEvent;
 }
 
-/** Smaller differences between clocks go unnoticed, in milliseconds. */
-export const CLOCK_SKEW_TOLERANCE_MS = 1500;
-
 export interface LoggedEventOrder {
   readonly happenings: readonly LoggedEvent[];
   /** The clocks that differ from most others. */
   readonly clocks: readonly WrongClock[];
+  clockOf(writer: string): string;
   /** The time of a line, corrected for its clock. */
   timeOf(section: LogFileSection, at: number): number;
 }
@@ -69,12 +34,16 @@ export function orderLoggedEvents(evidence: LogFactCollector, servers: ServerIde
     .map((fact) => ({ fact, place: fact.record * (directions.get(fact.section) ?? 1) }))
     .sort((a, b) => a.fact.section.index - b.fact.section.index || a.place - b.place)
     .flatMap(({ fact }) => loggedEventOf(fact, servers, shifts.get(fact.section) ?? 0));
-  const complete = withTerms(withoutCopies(known));
-  const { clocks, sections } = clocksAhead(complete);
+  const complete = inferTerms(withoutCopies(known));
+  const gaps = causeEffectGaps(complete);
+  const { clocks, sections, ahead } = clocksOf(complete, gaps);
+  const clockOf = agreeingClocks(gaps.filter(({ from, to }) => ahead.get(from) === ahead.get(to)));
+  for (const event of complete) event.clock = clockOf(event.writer);
   const corrected = (one: LoggedEvent) => moved(one, -(one.section === null ? 0 : (sections.get(one.section) ?? 0)));
   return {
     happenings: sortByTime(complete.map(corrected)),
     clocks: clocks.map((clock) => ({ ...clock, effect: corrected(clock.effect) })),
+    clockOf,
     timeOf: (section, at) => at + (shifts.get(section) ?? 0) - (sections.get(section) ?? 0),
   };
 }
@@ -121,6 +90,8 @@ function directionsOf(sections: readonly LogFileSection[]): ReadonlyMap<LogFileS
   return new Map(
     sections.map((section) => {
       const { direction, file, trend } = section;
+      // One jump back, as to the log of another server, does not outweigh many steps forward.
+      if (direction < 0 && trend > 0) return [section, 1];
       return [section, (direction || files.get(file) || trend) < 0 ? -1 : 1];
     }),
   );
@@ -144,9 +115,6 @@ function shiftsOf(sections: readonly LogFileSection[]): Map<LogFileSection, numb
   }
   return shifts;
 }
-
-/** Stands for the writer of a line that may be any of several servers. */
-export const UNKNOWN_LOG_WRITER = '';
 
 /** Maps a fact that the writer logs about another server to what that server must have done. */
 const IMPLIED_PEER_FACTS: Partial<Record<LogFactKind, LogFactKind>> = {
@@ -184,7 +152,7 @@ function loggedEventOf(fact: ParsedLogFact, servers: ServerIdentities, shift: nu
   // A line of an unknown writer still counts if it names another server, such as its leader.
   const subject = named ?? writer ?? (other === null ? null : UNKNOWN_LOG_WRITER);
   if (subject === null) return [];
-  const own: LoggedEvent = {
+  const stated: LoggedEvent = {
     place: 0,
     kind,
     program,
@@ -204,75 +172,23 @@ function loggedEventOf(fact: ParsedLogFact, servers: ServerIdentities, shift: nu
     until: until === null ? null : until + shift,
     file: section.file,
     log: logStreamKey(section),
+    writer: writer ?? subject,
+    clock: UNKNOWN_LOG_WRITER,
     isOwn: subject === (writer ?? named) && subject !== UNKNOWN_LOG_WRITER,
   };
   const [deed, reply] = [IMPLIED_PEER_FACTS[kind], REPLIES[kind]];
-  if (deed === undefined || (REFLEXIVE.has(kind) && own.other === null)) return [own];
+  if (deed === undefined || (REFLEXIVE.has(kind) && stated.other === null)) return [stated];
   if (other === null || other === subject) return [];
-  const told: LoggedEvent = { ...own, kind: deed, server: other, other: subject, isOwn: false };
-  if (reply !== undefined) return [told, { ...own, kind: reply }].map((one) => ({ ...one, term: null }));
-  return subject === UNKNOWN_LOG_WRITER && !REFLEXIVE.has(kind) ? [] : [told];
-}
-
-/** A server may log the loss of its leader only after it has started this many elections. */
-const MAX_LATE_TERMS = 2;
-
-/**
- * Some programs log the term of a candidate, but not the term of the leader that it becomes. Others log the loss of a
- * leader with the term that follows.
- */
-function withTerms(happenings: readonly LoggedEvent[]): LoggedEvent[] {
-  const stood = new Map<string, number>();
-  /** The terms in which servers last had a leader. */
-  const before = new Map<string, number>();
-  /** The leader that each server named last. */
-  const followed = new Map<string, { readonly leader: string; readonly term: number }>();
-  const keyOf = ({ section, group }: LoggedEvent, writer: string) => `${section?.index} ${group} ${writer}`;
-  const upcoming = new Map<string, LoggedEvent>();
-  /** For each event, the next change of its writer's role. */
-  const changes = happenings
-    .toReversed()
-    .map((one) => {
-      const next = upcoming.get(keyOf(one, one.isOwn ? one.server : (one.other ?? one.server)));
-      if (one.isOwn && (one.kind === 'stood' || one.kind === 'follows')) upcoming.set(keyOf(one, one.server), one);
-      return next;
-    })
-    .reverse();
-  return happenings.map((one, i) => {
-    const { kind, term, formerTerm, isOwn, server, other } = one;
-    const key = keyOf(one, isOwn ? server : (other ?? server));
-    const next = changes[i];
-    if (kind === 'lostLeader') {
-      if (formerTerm !== null) return { ...one, term: formerTerm };
-      if (term === null) return { ...one, term: next?.kind === 'stood' && next.term ? next.term - 1 : null };
-      const [lost, known] = [before.get(key), followed.get(key)];
-      before.delete(key);
-      const isKnown = known?.leader === server && known.term <= term && known.term >= (lost ?? term) - MAX_LATE_TERMS;
-      return { ...one, term: isKnown ? known.term : (lost ?? term - 0.5) };
-    }
-    if (kind === 'led' && term === null) return { ...one, term: stood.get(key) ?? null };
-    // A leader that lacks its majority becomes a follower in the same term.
-    if (kind === 'lostQuorum' && next?.kind === 'follows' && next.term !== null && next.other === null) {
-      if (Math.abs((next.at ?? 0) - (one.at ?? 0)) > CLOCK_SKEW_TOLERANCE_MS || one.program === 'kafka') return one;
-      before.set(key, next.term);
-      return { ...one, term: next.term };
-    }
-    if (term === null) return one;
-    if (kind === (isOwn ? 'stood' : 'voted')) stood.set(key, term);
-    if (isOwn && (kind === 'heard' || kind === 'led')) followed.set(key, { leader: other ?? server, term });
-    const isCandidate = kind === 'stood' || kind === 'asked';
-    if (formerTerm !== null) before.set(key, formerTerm);
-    else if (isOwn && (isCandidate || kind === 'probed' || kind === 'askedBefore'))
-      before.set(key, isCandidate ? term - 1 : term);
-    return one;
-  });
+  const implied: LoggedEvent = { ...stated, kind: deed, server: other, other: subject, isOwn: false };
+  if (reply !== undefined) return [implied, { ...stated, kind: reply }].map((one) => ({ ...one, term: null }));
+  return subject === UNKNOWN_LOG_WRITER && !REFLEXIVE.has(kind) ? [] : [implied];
 }
 
 /**
  * Finds differences between clocks from effects that seem to precede their causes. A late effect proves nothing: its
  * server may have been paused.
  */
-function clocksAhead(happenings: readonly LoggedEvent[]): Clocks {
+function causeEffectGaps(happenings: readonly LoggedEvent[]): CauseEffectGap[] {
   const causes = new Map<string, LoggedEvent[]>();
   const keyOf = ({ program, group, term }: LoggedEvent, kind: LogFactKind, server: string | null) =>
     `${program} ${group} ${term} ${kind} ${server}`;
@@ -286,7 +202,8 @@ function clocksAhead(happenings: readonly LoggedEvent[]): Clocks {
   const gaps = new Map<string, CauseEffectGap>();
   for (const effect of happenings) {
     const { kind, isOwn, server, other, at } = effect;
-    if (at === null || other === null || (kind !== 'voted' && (kind !== 'heard' || !isOwn))) continue;
+    if (at === null || other === null || effect.term === null || (kind !== 'voted' && (kind !== 'heard' || !isOwn)))
+      continue;
     // A candidacy causes a vote, a vote its receipt, and a victory the news of it.
     const [from, to] = isOwn ? [other, server] : [server, other];
     const cause = nearestCause(
@@ -298,7 +215,23 @@ function clocksAhead(happenings: readonly LoggedEvent[]): Clocks {
     const key = `${from}\n${to}`;
     if (by < (gaps.get(key)?.by ?? Number.POSITIVE_INFINITY)) gaps.set(key, { from, to, by, cause, effect });
   }
-  return clocksOf(happenings, [...gaps.values()]);
+  return [...gaps.values()];
+}
+
+const MAX_AGREEING_GAP_MS = 100;
+
+/** Two clocks agree if a message in each direction took hardly any time by them. */
+function agreeingClocks(gaps: readonly CauseEffectGap[]): (writer: string) => string {
+  const prompt = gaps.filter(({ by }) => Math.abs(by) <= MAX_AGREEING_GAP_MS);
+  const directions = new Set(prompt.map(({ from, to }) => `${from} ${to}`));
+  const links = new Map<string, string>();
+  const clockOf = (writer: string): string => {
+    const next = links.get(writer);
+    return next === undefined ? writer : clockOf(next);
+  };
+  for (const { from, to } of prompt)
+    if (directions.has(`${to} ${from}`) && clockOf(from) !== clockOf(to)) links.set(clockOf(from), clockOf(to));
+  return clockOf;
 }
 
 /** The shortest time from a cause on one clock to its effect on another. */
@@ -350,21 +283,27 @@ function offsetsOf(gaps: readonly CauseEffectGap[]): ReadonlyMap<string, number>
 
 interface Clocks {
   readonly clocks: readonly WrongClock[];
+  /** The correction for each server. */
+  readonly ahead: ReadonlyMap<string, number>;
   /** How far the clock behind each section is ahead. */
   readonly sections: ReadonlyMap<LogFileSection, number>;
 }
 
 function clocksOf(happenings: readonly LoggedEvent[], gaps: readonly CauseEffectGap[]): Clocks {
   const wrong = gaps.filter(isWrong).sort((a, b) => Math.abs(b.by) - Math.abs(a.by));
-  const clocks = [...offsetsOf(gaps)].flatMap(([server, by]) => {
-    const shown = wrong.find(({ from, to }) => from === server || to === server) ?? wrong[0];
-    return Math.abs(by) > CLOCK_SKEW_TOLERANCE_MS ? [{ server, by, effect: shown.effect, cause: shown.cause }] : [];
+  const ahead = new Map([...offsetsOf(gaps)].filter(([, offset]) => Math.abs(offset) > CLOCK_SKEW_TOLERANCE_MS));
+  const proofs = new Set(
+    [...ahead.keys()].map((server) => wrong.find(({ from, to }) => from === server || to === server) ?? wrong[0]),
+  );
+  const clocks = [...proofs].map(({ from, to, by, cause, effect }): WrongClock => {
+    const least = -by - (effect.isCoarse ? 1000 : 0);
+    return ahead.has(from)
+      ? { server: from, other: to, by: least, effect, cause }
+      : { server: to, other: from, by: -least, effect, cause };
   });
-  const ahead = new Map(clocks.map(({ server, by }) => [server, by]));
   const sections = new Map<LogFileSection, number>();
   if (clocks.length > 0) {
-    for (const { section, server, isOwn } of happenings)
-      if (isOwn && section !== null) sections.set(section, ahead.get(server) ?? 0);
+    for (const { section, writer } of happenings) if (section !== null) sections.set(section, ahead.get(writer) ?? 0);
   }
-  return { clocks, sections };
+  return { clocks, sections, ahead };
 }

@@ -104,6 +104,11 @@ export class ServerIdentities {
     const own = this.claimed([section], program, group);
     if (own.size > 0) return own.size === 1 ? [...own][0] : null;
     const stream = logStreamKey(section);
+    // Two parts of a file about the same time may be the logs of two servers.
+    const overlaps = (other: LogFileSection) =>
+      other !== section && logStreamKey(other) === stream && !isBefore(section, other) && !isBefore(other, section);
+    if (section.from === null && this.evidence.sections.some(overlaps))
+      return this.byName(this.membersOf(program, group), this.files[section.file] ?? '');
     const key = `${program} ${group ?? ''}`;
     let found = this.streams.get(key);
     if (found === undefined) {
@@ -113,12 +118,14 @@ export class ServerIdentities {
     return found.get(stream) ?? null;
   }
 
+  private membersOf(program: LoggingProgram, group: string | null): Set<string> {
+    return new Set([...(this.evidence.members.get(`${program} ${group ?? ''}`) ?? [])].map((id) => this.root(id)));
+  }
+
   /** Finds the server behind each source: it names itself, its name matches, or all other servers are ruled out. */
   private assign(program: LoggingProgram, group: string | null): Map<string, string | null> {
     const streams = groupBy(this.evidence.sections, logStreamKey);
-    const members = new Set(
-      [...(this.evidence.members.get(`${program} ${group ?? ''}`) ?? [])].map((id) => this.root(id)),
-    );
+    const members = this.membersOf(program, group);
     const found = new Map<string, string | null>();
     for (const [stream, sections] of streams) {
       const ids = this.claimed(sections, program, group);
@@ -131,15 +138,17 @@ export class ServerIdentities {
       const id =
         onlyOne([...new Set(siblings.flatMap(([, one]) => one ?? []))]) ??
         this.byName(members, sections[0].from ?? this.files[sections[0].file] ?? '') ??
-        onlyOne(this.notOthers(sections, members));
+        onlyOne(
+          this.notOthers(sections, new Set(sections.flatMap(({ listed }) => [...listed].map((one) => this.root(one))))),
+        );
       if (id !== null) found.set(stream, id);
     }
     for (const [stream, sections] of streams) {
       if (found.has(stream)) continue;
       const taken = new Set(found.values());
-      // Infer the writer by elimination only if the log mentions some server of this group.
-      const isOfGroup = sections.some(({ mentioned, others }) => mentioned.size + others.size > 0);
-      const left = isOfGroup ? onlyOne(this.notOthers(sections, members).filter((id) => !taken.has(id))) : null;
+      // Infer the writer by elimination only if there is a log for each member, and this one mentions the others.
+      const remaining = streams.size === members.size ? onlyOne(this.notOthers(sections, members)) : null;
+      const left = taken.has(remaining) ? null : remaining;
       found.set(stream, left ?? `?${sections[0].from ?? logFileStem(this.files[sections[0].file] ?? '', true)}`);
     }
     return found;

@@ -2,6 +2,7 @@
 import { countLeadingMatches, groupBy } from '../../../engine/utils';
 import type { LogFactCollector, TroubleKind } from '../parse/log-facts';
 import { type EvidenceLines, type LogFilePosition, toEvidenceLines } from '../report/evidence-lines';
+import { UNKNOWN_LOG_WRITER } from './logged-event';
 import type { LoggedEventOrder } from './order-logged-events';
 import type { ServerIdentities } from './server-identities';
 
@@ -9,13 +10,14 @@ export interface TroubleOccurrence extends LogFilePosition {
   readonly kind: TroubleKind;
   readonly server: string;
   readonly worst: number;
+  readonly clock: string;
 }
 
 /** By server, in order of time. */
 export type TroublesByServer = ReadonlyMap<string, readonly TroubleOccurrence[]>;
 
 /** All trouble of one kind that a server had. */
-export interface TroubleSummary extends TroubleOccurrence {
+export interface TroubleSummary extends Omit<TroubleOccurrence, 'clock'> {
   readonly times: number;
   readonly proof: EvidenceLines;
 }
@@ -36,9 +38,13 @@ export function troublesByServer(
   order: LoggedEventOrder,
 ): TroublesByServer {
   const causes = troubles.flatMap(({ kind, program, section, server, other, to, worst, line }) => {
-    const subject = kind === 'lostPeer' ? other : (server ?? servers.writer(section, program, null));
+    const writer = server ?? servers.writer(section, program, null);
+    const subject = kind === 'lostPeer' ? other : writer;
     if (subject === null) return [];
-    return [{ kind, server: servers.name(subject), worst, file: section.file, line, at: order.timeOf(section, to) }];
+    const clock = order.clockOf(writer ?? UNKNOWN_LOG_WRITER);
+    return [
+      { kind, server: servers.name(subject), worst, clock, file: section.file, line, at: order.timeOf(section, to) },
+    ];
   });
   return groupBy(
     causes.sort((a, b) => a.at - b.at),

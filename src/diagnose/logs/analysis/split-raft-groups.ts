@@ -5,7 +5,7 @@
 import { groupBy } from '../../../engine/utils';
 import type { LogFactCollector, LoggingProgram } from '../parse/log-facts';
 import { isHostAndPort } from '../parse/parse-line-fields';
-import { type LoggedEvent, UNKNOWN_LOG_WRITER } from './order-logged-events';
+import { type LoggedEvent, possibleTermsOf, UNKNOWN_LOG_WRITER } from './logged-event';
 import { isUnknownWriterId, type ServerIdentities } from './server-identities';
 
 export interface LoggedRaftGroup {
@@ -71,7 +71,7 @@ const byPlace = (a: LoggedEvent, b: LoggedEvent): number => a.place - b.place;
 
 /** A process starts and stops for all groups of its program. */
 const isOfProcess = ({ kind, group, term }: LoggedEvent): boolean =>
-  group === null && term === null && (kind === 'began' || kind === 'running' || kind === 'stopped');
+  group === null && term === null && (kind === 'began' || kind === 'stopped');
 
 const SAYS_RAFT: ReadonlySet<string> = new Set([
   'stood',
@@ -99,11 +99,11 @@ function numberElections(all: readonly LoggedEvent[]): readonly LoggedEvent[] {
   let term = 0;
   return all.map((one) => {
     if (one.kind === 'stood') stood.set(one.server, ++term);
-    if (one.kind === 'voted' || one.kind === 'refused') return { ...one, term: null };
-    if (one.kind !== 'stood' && one.kind !== 'led') return one;
-    const own = stood.get(one.server) ?? ++term;
+    if (one.kind === 'follows' || one.kind === 'heard') stood.delete(one.server);
+    if (one.kind !== 'stood' && one.kind !== 'led') return { ...one, term: null };
+    const number = stood.get(one.server) ?? ++term;
     if (one.kind === 'led') stood.delete(one.server);
-    return { ...one, term: own };
+    return { ...one, term: number, termRange: possibleTermsOf(one) };
   });
 }
 

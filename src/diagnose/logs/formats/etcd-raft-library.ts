@@ -9,7 +9,12 @@ export const ETCD_RAFT_LINE_PATTERNS = compileLinePatterns('[0-9a-f]{1,16}', [
   ['follows', '$me became follower at term $term'],
   ['probed', '$me became pre-candidate at term $term'],
   ['stood', '$me became candidate at term $term'],
-  ['led', '$me became leader at term $term'],
+  [
+    'led',
+    '$me became leader at term $term',
+    'raft.node: $me elected leader $self at term $term',
+    'raft.node: $me changed leader from $lost to $self at term $term',
+  ],
   [
     'heard',
     'raft.node: $me elected leader $other at term $term',

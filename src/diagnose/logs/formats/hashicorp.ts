@@ -25,6 +25,7 @@ function readServers(text: string, evidence: LogFactCollector): void {
   const pairs = [...text.matchAll(PEER)].map(([, id, address]) => [address, id] as const);
   // A single server outside a list is a peer. A list of one may hold just the writer.
   if (pairs.length === 1 && !text.includes('[{')) evidence.isOther(pairs[0][0]);
+  else evidence.listsMembers(pairs.map(([address]) => address));
   const named = PAIRS.map(([address, id]) => [parseLogField(text, address), parseLogField(text, id)] as const);
   for (const [address, id] of [...pairs, ...named]) {
     if (!isHostAndPort(address)) continue;
@@ -164,6 +165,8 @@ export const hashicorpLogFormat: ServerLogFormat = {
       : (parseLogField(text, 'term') ?? /in term (\d+)/.exec(text)?.[1] ?? null);
     joinOwnId(text, term, evidence);
     if (AS_LEADER.test(text)) evidence.tell('leads', {});
+    // Old versions do not say whether a follower that times out had a leader.
+    if (text.trimEnd().endsWith('Heartbeat timeout reached, starting election')) evidence.tell('follows', {});
     return { me, term };
   },
 };

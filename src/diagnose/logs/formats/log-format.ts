@@ -4,7 +4,7 @@
  *
  * - `$me`: the id of its writer; `$other`: of another server, which the sentence is about; `$peer`: of one that it names
  * - `$others`: several such ids, each with a fact of its own; `$leader`: the leader that the writer believes in
- * - `$lost`: the leader that it had until now
+ * - `$self`: the writer's id once more; `$lost`: the leader that it had until now
  * - `$members`: the ids of all servers; `$voters`: likewise, in decimals
  * - `$learners`: the ids of members without a vote; `$decimalLearners`: likewise, in decimals
  * - `$term`; `$former`: the writer's term before; `$vote`: whom it has voted for
@@ -68,6 +68,7 @@ const escaped = (text: string): string =>
 export function compileLinePatterns(id: string, table: readonly Row[]): CompiledPattern[] {
   const slots: Readonly<Record<string, string>> = {
     $me: String.raw`(?<![\w.-])(?<me>${id})`,
+    $self: String.raw`\k<me>`,
     $other: `(?<other>${id})`,
     $peer: `(?<peer>${id})`,
     $others: String.raw`(?<others>[^\]]*)`,
@@ -175,8 +176,8 @@ function recordFacts(
         index && logterm ? { index: Number(index), term: Number(logterm), commit: Number(slots.commit ?? 0) } : null,
     };
     if (isTrouble(says)) evidence.trouble(says, parseGoDuration(slots.took ?? null), fields);
-    // A leader may name itself.
-    else if (says !== 'names') evidence.tell(says === 'heard' && named === me ? 'led' : says, fields);
+    // A leader may name itself, long after its election.
+    else if (says !== 'names') evidence.tell(says === 'heard' && named === me ? 'leads' : says, fields);
     else if (fields.other !== null) evidence.isOther(fields.other);
   }
 }

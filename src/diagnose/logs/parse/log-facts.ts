@@ -9,8 +9,6 @@ export type LogFactKind =
   /** A process started. With term 0, the server had no state. */
   | 'began'
   | 'stopped'
-  /** The last line that was read of a process, before the next one started. */
-  | 'running'
   /** The server became a follower. The other one, if named, showed it a newer term. */
   | 'follows'
   /** The server started a pre-vote. */
@@ -158,13 +156,13 @@ export interface LogFileSection {
   /** Servers that the writer mentions as others, and all that it mentions. */
   readonly others: Set<string>;
   readonly mentioned: Set<string>;
+  /** The servers in its lists of all members. */
+  readonly listed: Set<string>;
   readonly totals: Map<TroubleKind, Total>;
   /** The latest pre-votes and their answers, or the latest leader. Servers repeat them endlessly. */
   readonly repeated: Map<string, ParsedLogFact>;
   /** What a format has to remember, where it takes two lines to state a fact. */
   readonly notes: Map<string, string>;
-  /** The latest trouble, unless a fact followed it. */
-  lastTrouble: { readonly line: number; readonly at: number } | null;
 }
 
 /** How often there was trouble, and the worst case. */
@@ -213,8 +211,8 @@ const REPEATING_FACTS: ReadonlySet<LogFactKind> = new Set([
 /** The server that these name may be the writer. A candidate may log its own vote. */
 const MAY_NAME_WRITER: ReadonlySet<LogFactKind> = new Set(['leads', 'removed', 'learner', 'granted', 'agreed']);
 
-/** Servers repeat a request within this time, in milliseconds. After a longer pause it is a new one. */
-export const REQUEST_RETRY_WINDOW_MS = 60_000;
+/** Just above the longest usual election timeout. A server that pauses for longer has stopped asking. */
+export const REQUEST_RETRY_WINDOW_MS = 21_000;
 const MAX_REPEATED_FACTS = 500;
 const MAX_COUNTED_LINES = 20;
 
@@ -276,10 +274,10 @@ export class LogFactCollector {
         names: new Set(),
         others: new Set(),
         mentioned: new Set(),
+        listed: new Set(),
         totals: new Map(),
         repeated: new Map(),
         notes: new Map(),
-        lastTrouble: null,
       };
       this.open.set(key, section);
       this.sections.push(section);
@@ -327,10 +325,7 @@ export class LogFactCollector {
       Object.assign(same, { until: at, lastLine: line, times: same.times + 1 });
       return;
     }
-    if (kind === 'began' && section.lastTrouble !== null && section.direction >= 0)
-      this.facts.push(this.factOf('running', section, section.lastTrouble, {}));
-    section.lastTrouble = null;
-    const fact = this.factOf(kind, section, { line, at }, fields);
+    const fact = this.factOf(kind, section, fields);
     const repeats = REPEATING_FACTS.has(kind);
     const known = [...section.repeated.values()];
     // The first pre-vote starts a new round, so later facts must not be merged with earlier ones.
@@ -347,13 +342,8 @@ export class LogFactCollector {
     this.recent = this.recent.filter((one) => one.section !== section);
   }
 
-  private factOf(
-    kind: LogFactKind,
-    section: LogFileSection,
-    { line, at }: Pick<ParsedLogFact, 'line' | 'at'>,
-    fields: FactFields,
-  ): ParsedLogFact {
-    const { program, isCoarse, record } = this;
+  private factOf(kind: LogFactKind, section: LogFileSection, fields: FactFields): ParsedLogFact {
+    const { program, isCoarse, record, line, at } = this;
     const { group = null, server = null, other = null, term = null } = fields;
     const { last = null, formerTerm = null, reason = null } = fields;
     return {
@@ -384,7 +374,6 @@ export class LogFactCollector {
     if (total === undefined)
       section.totals.set(kind, { program: this.program, times: 1, worst: lasted ?? 0, at, line, lines: [line] });
     else count(total, lasted ?? 0, at, line);
-    section.lastTrouble = { line, at };
     const anchor = this.anchors.get(section);
     const isNear = anchor !== undefined && Math.abs(at - anchor) <= TROUBLE_WINDOW_MS;
     const list = isNear ? this.troubles : this.recent;
@@ -435,6 +424,11 @@ export class LogFactCollector {
     this.join(id);
   }
 
+  /** Notes a list of all members. */
+  listsMembers(ids: readonly string[]): void {
+    for (const id of ids) this.section?.listed.add(id);
+  }
+
   private join(id: string): void {
     const root = (one: string): string => {
       const next = this.together.get(one);
@@ -471,6 +465,7 @@ export function addToSetMap(sets: Map<string, Set<string>>, key: string, value: 
 }
 
 /** Whether a line continues the section's direction of time. */
-function fits({ direction, last }: LogFileSection, at: number | null): boolean {
-  return at === null || last === null || direction === 0 || (at - last) * direction > -CLOCK_JITTER_MS;
+function fits({ direction, trend, last }: LogFileSection, at: number | null): boolean {
+  if (at === null || last === null) return true;
+  return (at - last) * (direction || Math.sign(trend)) > -CLOCK_JITTER_MS;
 }

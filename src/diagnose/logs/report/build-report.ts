@@ -2,13 +2,10 @@
 
 import { type CheckedRecordedRuns, checkRecordedRuns } from '../analysis/check-recorded-runs';
 import { separateDuplicateServerIds } from '../analysis/duplicate-server-ids';
-import {
-  type LoggedEvent,
-  type LoggedEventOrder,
-  orderLoggedEvents,
-  UNKNOWN_LOG_WRITER,
-} from '../analysis/order-logged-events';
-import { isUnknownWriterId, ServerIdentities } from '../analysis/server-identities';
+import { NOTICEABLE_OUTAGE_MS } from '../analysis/leadership-periods';
+import { type LoggedEvent, UNKNOWN_LOG_WRITER } from '../analysis/logged-event';
+import { type LoggedEventOrder, orderLoggedEvents } from '../analysis/order-logged-events';
+import { isUnknownWriterId, logStreamKey, ServerIdentities } from '../analysis/server-identities';
 import { summarizeTroubles, troublesByServer } from '../analysis/server-troubles';
 import { type LoggedRaftGroup, splitIntoRaftGroups } from '../analysis/split-raft-groups';
 import type { LogFactCollector } from '../parse/log-facts';
@@ -16,7 +13,7 @@ import type { LogFileReader, ParsedLogFile } from '../parse/log-reader';
 import type { LogTimestamp } from '../parse/timestamps';
 import { warningsNearLeaderChanges } from '../parse/warning-collector';
 import { type LogFilePosition, logFilePositionOf, toEvidenceLines } from './evidence-lines';
-import { NOTICEABLE_OUTAGE_MS, type ReportFinding, reportFindings } from './findings';
+import { type ReportFinding, reportFindings } from './findings';
 import { buildRaftGroupReport, logTimeSpan, type RaftGroupReport, raftGroupSafetyVerdicts } from './group-report';
 
 export interface LogReport {
@@ -73,7 +70,17 @@ export function buildLogReport({ evidence, files }: LogFileReader): LogReport {
   const written = new Set(writers.map((server) => servers.name(server)));
   const unnamed = [...new Set(writers.filter(isUnknownWriterId).map((server) => servers.name(server)))];
   const zones = new Set(evidence.sections.filter(({ first }) => first !== null).map(({ zone }) => zone));
-  const isMixed = order.happenings.some(({ server }) => server === UNKNOWN_LOG_WRITER);
+  const isMixed = order.happenings.some(({ writer }) => writer === UNKNOWN_LOG_WRITER);
+  // A log in which nothing was recognised may be anybody's.
+  const recognised = new Set(evidence.facts.map(({ section }) => logStreamKey(section)));
+  const areWritersKnown =
+    !isMixed &&
+    unnamed.length === 0 &&
+    files.every(({ raftLines }) => raftLines > 0) &&
+    evidence.facts.every(
+      ({ server, section, program, group }) => (server ?? servers.writer(section, program, group)) !== null,
+    ) &&
+    evidence.sections.every((section) => section.from === null || recognised.has(logStreamKey(section)));
   const lacks = evidence.sections.some((one) => one.lacks === 'nothing')
     ? 'nothing'
     : (evidence.sections[0]?.lacks ?? (times.every((time) => time < YEAR_MS) ? 'date' : 'nothing'));
@@ -90,7 +97,7 @@ export function buildLogReport({ evidence, files }: LogFileReader): LogReport {
     lacks,
     isInOrder: evidence.isInOrder,
     silent: [...new Set(groups.flatMap(({ program, servers: all }) => (program === 'trace' ? [] : all)))].filter(
-      (name) => !written.has(name) && !isMixed && unnamed.length === 0,
+      (name) => areWritersKnown && !written.has(name),
     ),
     unnamed,
     isMixed,
@@ -158,23 +165,24 @@ function clocksOf(
   { drifts }: LogFactCollector,
 ): Extract<ReportFinding, { type: 'clock' | 'drift' }>[] {
   const wrong = clocks.map(
-    ({ server, by, effect, cause }) =>
+    ({ server, other, by, effect, cause }) =>
       ({
         type: 'clock',
         server: servers.name(server),
+        other: servers.name(other),
         by,
         group: null,
         ...logFilePositionOf(effect),
         proof: toEvidenceLines(effect, cause),
       }) as const,
   );
-  const told = new Set(wrong.map(({ server }) => server));
+  const reported = new Set(wrong.map(({ server }) => server));
   const pairs = new Map<string, Extract<ReportFinding, { type: 'drift' }>>();
   for (const { program, section, other, times, worst, line, lines, at } of drifts.values()) {
     const writer = servers.writer(section, program, null);
     if (writer === null) continue;
     const pair = [servers.name(writer), servers.name(other)] as const;
-    if (pair.some((name) => told.has(name))) continue;
+    if (pair.some((name) => reported.has(name))) continue;
     const key = [...pair].sort().join('\n');
     const known = pairs.get(key);
     const place = { group: null, file: section.file, line, at: timeOf(section, at) };

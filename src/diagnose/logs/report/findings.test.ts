@@ -70,13 +70,15 @@ describe('a server without a leader', () => {
       'b [logterm: 4, index: 9, vote: 0] ignored MsgPreVote from a [logterm: 4, index: 9] at term 4',
     ];
     expect(sentences(every(0, 8, asks), every(0, 8, ignores))).toEqual([
-      'a found no leader for at least 8 s, until its log ends. b ignored its requests for votes, because that server still had a leader. No answer is logged from 1 of 3 voting members: c.',
+      'As far as the lines show, a found no leader for at least 8 s, until its log ends. b ignored a request for a vote, because that server still had a leader. In that time no answer is logged from c.',
     ]);
   });
 
   test('does not call a rival silent', () => {
     const refuses: Line = [1, 'a [logterm: 4, index: 9, vote: a] rejected MsgPreVote from b [logterm: 4, index: 9]'];
-    expect(sentences([...every(0, 0, asks), refuses, ...every(2, 8, asks)])[0]).toMatch(/1 of 3 voting members: c\.$/);
+    expect(sentences([...every(0, 0, asks), refuses, ...every(2, 8, asks)])[0]).toMatch(
+      /no answer is logged from c\.$/,
+    );
   });
 
   test('does not wait for a learner', () => {
@@ -87,13 +89,14 @@ describe('a server without a leader', () => {
       ],
       every(0, 8, asks),
     );
-    expect(sentence).toContain('2 of 3 voting members: b and c.');
+    expect(sentence).toContain('no answer is logged from b and c.');
+    expect(sentence).toContain('If the cluster has 3 voters');
   });
 
   test('names a server that answers only at the end', () => {
     const answer: Line = [8, 'a received MsgPreVoteResp from b at term 4'];
     expect(sentences([...every(0, 8, asks), answer])[0]).toMatch(
-      /members: c\. Answers of b are logged only at the end\.$/,
+      /logged from c\. Answers of b are logged only at the end\.$/,
     );
   });
 
@@ -103,16 +106,16 @@ describe('a server without a leader', () => {
   });
 
   test.each([
-    ['too late', 'a [term: 4] ignored a MsgVoteResp message with lower term from b [term: 3]', /b answered only after/],
+    ['too late', 'a [term: 4] ignored a MsgVoteResp message with lower term from b [term: 3]', /b answered after/],
     [
       'with a newer term',
       'a [term: 4] received a MsgPreVoteResp message with higher term from b [term: 9]',
-      /^a found/,
+      /^As far as the lines show, a found/,
     ],
-  ])('does not call a server silent that answers %s', (_, answer, told) => {
+  ])('does not call a server silent that answers %s', (_, answer, expected) => {
     const [sentence] = sentences([...every(0, 8, asks), [8, answer]]);
-    expect(sentence).toMatch(told);
-    expect(sentence).toContain('1 of 3 voting members: c.');
+    expect(sentence).toMatch(expected);
+    expect(sentence).toContain('no answer is logged from c.');
   });
 
   test('goes on searching where Kafka returns to the leader that it remembers', () => {
@@ -122,7 +125,7 @@ describe('a server without a leader', () => {
       [`${asking} from ${following}`, `${following} from ${asking}`].map(
         (change) => `[RaftManager id=1] Completed transition to ${change}`,
       );
-    expect(sentences(every(0, 8, round))).toContain('1 found no leader for at least 8 s.');
+    expect(sentences(every(0, 8, round))).toContain('As far as the lines show, 1 found no leader for at least 8 s.');
   });
 
   test('was not refused where hashicorp/raft counts failed requests as refusals', () => {
@@ -136,7 +139,7 @@ describe('a server without a leader', () => {
       'raft: pre-vote campaign failed, waiting for election timeout: term=7 tally=1 refused=2',
     ];
     expect(sentences(every(0, 6, round))[0]).toBe(
-      'a found no leader for at least 6 s, until its log ends. b and c could not be reached.',
+      'As far as the lines show, a found no leader for at least 6 s, until its log ends. b and c could not be reached at least once.',
     );
   });
 
@@ -151,25 +154,29 @@ describe('a server without a leader', () => {
   test('has not searched while it followed a leader that no line names', () => {
     const stands = (second: number): Line => [second, enters('a:1', 'Candidate', 5 + second)];
     const lines: Line[] = [stands(0), stands(2), [3, enters('a:1', 'Follower')], stands(40)];
-    expect(sentences(lines)[0]).toBe('a:1 found no leader for at least 2 s.');
+    expect(sentences(lines)[0]).toBe('As far as the lines show, a:1 found no leader for at least 2 s.');
   });
 
   test('has searched for an exact time only if its own log shows the end', () => {
     const finds = (server: string): Line => [9, `raft.node: ${server} elected leader c at term 5`];
-    expect(sentences([...every(0, 8, asks), finds('a')])[1]).toMatch(/^a found no leader for 9 s\./);
-    expect(sentences(every(0, 8, asks), [finds('b')])[1]).toMatch(/^a found no leader for at least 8 s\./);
+    expect(sentences([...every(0, 8, asks), finds('a')])[1]).toMatch(
+      /^As far as the lines show, a found no leader for 9 s\./,
+    );
+    expect(sentences(every(0, 8, asks), [finds('b')])[1]).toMatch(
+      /^As far as the lines show, a found no leader for at least 8 s\./,
+    );
   });
 
   test('is said to be refused by several, though it soon finds a leader', () => {
     const refusals = ['b', 'c'].map((peer): Line => [0, `a received MsgPreVoteResp rejection from ${peer} at term 4`]);
     expect(sentences([...every(0, 0, asks), ...refusals, [2, 'raft.node: a elected leader c at term 5']])).toContain(
-      'a found no leader for 2 s. b and c refused its requests for votes.',
+      'As far as the lines show, a found no leader for 2 s. b and c refused a request for a vote.',
     );
   });
 
   test('has not searched between two requests that are far apart', () => {
     expect(sentences([...every(0, 6, asks), ...every(600, 602, asks)])[0]).toMatch(
-      /^a found no leader for at least 6 s\. /,
+      /^As far as the lines show, a found no leader for at least 6 s\. /,
     );
   });
 });
@@ -191,7 +198,7 @@ describe('a leadership', () => {
         ],
         [[10, 'b became candidate at term 3']],
       ],
-      'a led term 2; the logs go on for 20 s and tell of no later leader.',
+      'a led term 2; no later leader is known.',
     ],
     [
       'is not ended by a candidacy alone',
@@ -201,32 +208,32 @@ describe('a leadership', () => {
           [10, 'b became candidate at term 3'],
         ],
       ],
-      'a led term 2; later b asked for votes, but no line shows a new leader or that a stepped down.',
+      'a led term 2; later b started an election; whether a still led is not known.',
     ],
     [
       'is handed over when the target leads',
       [[...elected(0, 'a', 2), transfers, ...yields], elected(5, 'b', 3)],
-      'a led term 2 for 5 s; then it handed over to b.',
+      'a led term 2 for 5 s; then it handed over to b. This assumes that the clocks agree.',
     ],
     [
       'is not known to be handed over without that',
       [[...elected(0, 'a', 2), transfers, ...yields]],
-      'a led term 2 for 5 s; then it began a transfer to b and stepped down for it; no line shows who won.',
+      'a led term 2 for 5 s; then it began a transfer to b and stepped down for it; who won is not known.',
     ],
     [
       'is not handed over if the target wins much later',
       [[...elected(0, 'a', 2), transfers], elected(30, 'b', 3)],
-      'a led term 2 for at most 30 s; then b started an election.',
+      'a led term 2 for at most 30 s; then b started an election. This assumes that the clocks agree.',
     ],
     [
       'has an upper bound that is rounded up',
       [elected(0, 'a', 2), elected(625, 'b', 3)],
-      'a led term 2 for at most 11 minutes; then b started an election.',
+      'a led term 2 for at most 11 minutes; then b started an election. This assumes that the clocks agree.',
     ],
     [
       'has one in seconds, too',
       [elected(0, 'a', 2), elected(12.31, 'b', 3)],
-      'a led term 2 for at most 12.4 s; then b started an election.',
+      'a led term 2 for at most 12.4 s; then b started an election. This assumes that the clocks agree.',
     ],
     [
       'names the server with the newer term',
@@ -239,9 +246,9 @@ describe('a leadership', () => {
       'a led term 2; later it was started again.',
     ],
     [
-      'ends by the time a follower lost a leader that restarts later',
+      'says when a follower lost a leader that restarts later',
       [[...elected(0, 'a', 2), ...starts(60, 'a', 2)], [[7, 'raft.node: b lost leader a at term 3']]],
-      'a led term 2 for at most 7 s; later it was started again.',
+      'a led term 2; later it was started again. b lost a as its leader after 7 s. This assumes that the clocks agree.',
     ],
     [
       'has no upper bound if it was first heard of without an election',
@@ -262,7 +269,7 @@ describe('a leadership', () => {
           [9, 'agent: Caught signal: hangup'],
         ],
       ],
-      'a:1 led term 2; the logs go on for 9 s and tell of no later leader.',
+      'a:1 led term 2; no later leader is known in the next 9 s of the logs.',
     ],
     [
       'that a voter still believes in came before the candidate',
@@ -273,11 +280,90 @@ describe('a leadership', () => {
         ],
         [[0.05, 'raft: rejecting vote request since we have a leader: from=b:1 leader=a:1']],
       ],
-      'a:1 led; then b:1 started an election.',
+      'a:1 led; the next known leader is b:1. This assumes that the clocks agree.',
     ],
   ])('%s', (_, files, sentence) => {
     expect(sentences(...files)[0]).toBe(sentence);
   });
+});
+
+describe('lines may be missing', () => {
+  const stops: Line = [60, 'received terminated signal, shutting down...'];
+  const timeout = (second: number, leader: string): Line => [
+    second,
+    `raft: heartbeat timeout reached, starting election: last-leader=${leader}`,
+  ];
+
+  test.each<readonly [string, readonly Line[], readonly string[]]>([
+    [
+      'a server that stops may have stepped down long before',
+      [...elected(0, 'a', 2), stops],
+      ['a led term 2; 60 s after that election it was stopped.'],
+    ],
+    [
+      'a leader that is told to stop leads on while its transfer hangs',
+      [...elected(0, 'a', 2), stops, [60, 'a [term 2] starts to transfer leadership to b']],
+      [
+        'a led term 2; 60 s after that election it was stopped.',
+        'a began to transfer its leadership to b; whether that succeeded is not known.',
+      ],
+    ],
+    [
+      'the leader of a much later term is no culprit',
+      [
+        [0, 'raft.node: c elected leader a at term 2'],
+        [60, 'raft.node: c elected leader b at term 9'],
+      ],
+      ['a led term 2; the next known leader is b.', 'b led term 9; the logs tell of no later leader.'],
+    ],
+    [
+      'a slow win may be that of the next election',
+      [
+        [0, enters('a:1', 'Candidate', 2)],
+        [3, enters('a:1', 'Leader')],
+      ],
+      ['a:1 led term 2 (probably); the logs tell of no later leader.'],
+    ],
+    [
+      'a leader that is lost twice may have led throughout',
+      [timeout(0, 'b:1'), timeout(60, 'b:1')],
+      ['b:1 led; no later leader is known.'],
+    ],
+    [
+      'a log without a name may name its own writer',
+      [
+        [0, 'raft: pipelining replication'],
+        [0, 'raft: rejecting vote request since we have a leader: from=c:1 leader=a:1'],
+      ],
+      [
+        '0 led; no later leader is known.',
+        'c:1 started an election. 0 refused a request for a vote, because that server still had a leader.',
+      ],
+    ],
+    [
+      'timeouts that are far apart are no outage',
+      [0, 45, 90].map((second) => [second, 'RaftInstance: Election timeout, initiate leader election']),
+      ['0 started an election, and no leader is known after that.'],
+    ],
+    [
+      'a leader that names itself was elected some time before',
+      [
+        [0, 'RaftInstance: my id: 1, leader: 1, term: 6'],
+        [9, 'RaftInstance: will yield the leadership of this node'],
+      ],
+      ['1 led term 6; later it heard from too few of the others and stepped down.'],
+    ],
+  ])('%s', (_, lines, expected) => {
+    expect(sentences(lines)).toEqual(expected);
+  });
+});
+
+test('a vote and its receipt show that two clocks agree', () => {
+  const vote: Line = [0, 'b [logterm: 1, index: 3, vote: 0] cast MsgVote for a [logterm: 1, index: 3] at term 2'];
+  const leader = elected(0, 'a', 2).toSpliced(1, 0, [0, 'a received MsgVoteResp from b at term 2']);
+  expect(sentences(leader, [vote, ...elected(30, 'b', 3)])[0]).toBe(
+    'a led term 2 for at most 30 s; then b started an election.',
+  );
 });
 
 test('a long time between two leaders is no outage if terms lie between them and nobody asks', () => {
@@ -287,7 +373,7 @@ test('a long time between two leaders is no outage if terms lie between them and
   expect(outages(3)).toEqual(['The logs show no leader for at least 60 minutes before term 3.']);
   expect(outages(7)).toEqual([]);
   expect(sentences([...elected(0, 'a', 2), resigns], elected(69, 'b', 3))).toContain(
-    'The logs show no leader for at least 60 s before term 3, if their clocks agree.',
+    'The logs show no leader for at least 60 s before term 3, if the clocks agree.',
   );
 });
 
@@ -367,7 +453,7 @@ test('a crash on lost data is counted once, though two lines tell it', () => {
   const panic = 'tocommit(9) is out of range [lastIndex(0)].';
   const life = (second: number): Line[] => [...starts(second, 'a', 0), [second, panic], [second, `panic: ${panic}`]];
   expect(sentences([...life(0), ...life(10)])).toEqual([
-    expect.stringMatching(/^a has lost data that it had stored, and crashed on that 2 times\. .*remove it/),
+    expect.stringMatching(/^a has lost data that it had stored, .* crashed on that at least 2 times\. .*remove it/),
   ]);
 });
 

@@ -1,10 +1,11 @@
 /** The most important findings in logs, as facts. The page turns them into sentences. */
 import { groupBy } from '../../../engine/utils';
-import { CANDIDATE_SILENCE_LIMIT_MS, type FailedElections } from '../analysis/failed-elections';
-import type { BoundedDuration, LeadershipPeriod } from '../analysis/leadership-periods';
+import type { FailedElections } from '../analysis/failed-elections';
+import { type BoundedDuration, type LeadershipPeriod, NOTICEABLE_OUTAGE_MS } from '../analysis/leadership-periods';
+import { isSameClock } from '../analysis/logged-event';
 import type { MemberRemoval } from '../analysis/member-removals';
 import type { TroubleOccurrence, TroubleSummary } from '../analysis/server-troubles';
-import type { TroubleKind } from '../parse/log-facts';
+import { REQUEST_RETRY_WINDOW_MS, type TroubleKind } from '../parse/log-facts';
 import type { ReportedWarning } from '../parse/warning-collector';
 import {
   type EvidenceLines,
@@ -43,14 +44,11 @@ export type ReportFinding = LogFilePosition & {
         readonly term: number | null;
         /** Whether a term in between may have had a leader of which no line tells. */
         readonly mayHaveHadLeader: boolean;
-        /** Whether its times come from several files. Not every wrong clock shows. */
+        /** Whether its times come from several clocks. Not every wrong clock shows. */
         readonly comparesClocks: boolean;
       }
     | ({ readonly type: 'searched' } & FailedElections)
-    | ({ readonly type: 'ended'; readonly cause: TroubleKind | null; readonly worst: number } & Pick<
-        LeadershipPeriod,
-        'server' | 'term' | 'lasted' | 'end' | 'next' | 'isRestartedLater'
-      >)
+    | ({ readonly type: 'ended'; readonly cause: TroubleKind | null; readonly worst: number } & LeadershipPeriod)
     /** A transfer of leadership that no line shows to have succeeded. */
     | { readonly type: 'transfer'; readonly server: string; readonly target: string }
     /** Consecutive terms without an elected leader. */
@@ -68,8 +66,8 @@ export type ReportFinding = LogFilePosition & {
         readonly times: number;
         readonly worst: number;
       }
-    /** The clock of a server is ahead of the others, or behind. In milliseconds. */
-    | { readonly type: 'clock'; readonly server: string; readonly by: number }
+    /** The clock of a server is ahead of another one, or behind, by at least so many milliseconds. */
+    | { readonly type: 'clock'; readonly server: string; readonly other: string; readonly by: number }
     /** A server measured that its clock and that of another one differ. */
     | {
         readonly type: 'drift';
@@ -83,8 +81,6 @@ export type ReportFinding = LogFilePosition & {
 /** A finding before its group is known. */
 type Ungrouped<T = ReportFinding> = T extends unknown ? Omit<T, 'group'> : never;
 
-/** The shortest time without a leader that people notice, in milliseconds. */
-export const NOTICEABLE_OUTAGE_MS = 5000;
 /** More changes of leader than this are not listed one by one. */
 const MAX_LISTED_ENDINGS = 200;
 
@@ -126,6 +122,7 @@ export function groupFindingsByHeading(
 const UNREQUESTED_ENDS: ReadonlySet<LeadershipPeriod['end']> = new Set([
   'lostQuorum',
   'outvoted',
+  'replaced',
   'newerTerm',
   'restarted',
 ]);
@@ -160,22 +157,23 @@ function mostFrequent(causes: readonly TroubleOccurrence[]): readonly TroubleOcc
 /** The longest time between two leaders, if people notice it. */
 function leaderlessFindings({ leaderships, searches }: RaftGroupReport): Extract<Ungrouped, { type: 'leaderless' }>[] {
   let longest: Extract<Ungrouped, { type: 'leaderless' }> | null = null;
-  for (const [i, { until, isEndExact, run, term, file, line, proof }] of leaderships.entries()) {
+  for (const [i, { vacancy, isEndExact, isTermGuessed, run, term, file, line, proof }] of leaderships.entries()) {
     const next = leaderships[i + 1];
-    if (next?.run !== run || until === null || next.at === null || !next.isElectionKnown) continue;
-    const ms = next.at - until;
+    if (next?.run !== run || vacancy === null || next.at === null || !next.isElectionKnown) continue;
+    const ms = next.at - vacancy.at;
     if (ms < NOTICEABLE_OUTAGE_MS || ms <= (longest?.lasted.ms ?? 0)) continue;
-    const mayHaveHadLeader = term === null || next.term !== term + 1;
-    if (mayHaveHadLeader && !isSpentSearching(searches, until, next.at)) continue;
+    const mayHaveHadLeader =
+      !vacancy.isCertain || term === null || next.term !== term + 1 || isTermGuessed || next.isTermGuessed;
+    if (mayHaveHadLeader && !isSpentSearching(searches, vacancy.at, next.at)) continue;
     longest = {
       type: 'leaderless',
       lasted: { ms, bound: isEndExact ? 'exact' : 'atLeast' },
-      term: next.term,
+      term: next.isTermGuessed ? null : next.term,
       mayHaveHadLeader,
-      comparesClocks: proof.some((one) => one.file !== next.file),
+      comparesClocks: !isSameClock(vacancy, next),
       file,
       line,
-      at: until,
+      at: vacancy.at,
       proof: toEvidenceLines(next, ...proof),
     };
   }
@@ -186,8 +184,8 @@ function leaderlessFindings({ leaderships, searches }: RaftGroupReport): Extract
 function isSpentSearching(searches: readonly FailedElections[], from: number, to: number): boolean {
   let reached = from;
   for (const { at, lasted } of searches)
-    if (at !== null && at <= reached + CANDIDATE_SILENCE_LIMIT_MS) reached = Math.max(reached, at + (lasted ?? 0));
-  return to <= reached + CANDIDATE_SILENCE_LIMIT_MS;
+    if (at !== null && at <= reached + REQUEST_RETRY_WINDOW_MS) reached = Math.max(reached, at + (lasted ?? 0));
+  return to <= reached + REQUEST_RETRY_WINDOW_MS;
 }
 
 /** Refusals that an ordinary election has, too. Several without a reason may be anything. */
@@ -241,11 +239,11 @@ function transferFindings({ leaderships }: RaftGroupReport): Ungrouped[] {
 
 /** Removals that no other finding mentions. */
 function removalFindings(group: RaftGroupReport): Ungrouped[] {
-  const told = new Set([
+  const mentioned = new Set([
     ...group.leaderships.flatMap(({ server, end }) => (end === 'removed' ? server : [])),
     ...searchFindings(group).flatMap((one) => (one.isRemoved ? one.server : [])),
   ]);
-  return group.removals.filter(({ server }) => !told.has(server)).map((one) => ({ type: 'removed', ...one }));
+  return group.removals.filter(({ server }) => !mentioned.has(server)).map((one) => ({ type: 'removed', ...one }));
 }
 
 function endingFindings({ leaderships }: RaftGroupReport): Ungrouped[] {
@@ -254,21 +252,13 @@ function endingFindings({ leaderships }: RaftGroupReport): Ungrouped[] {
 
 /** A leadership as a finding, placed where it ended, or else where it began. */
 export function leadershipAsFinding(leadership: LeadershipPeriod): Extract<ReportFinding, { type: 'ended' }> {
-  const { server, term, at, until, lasted, end, next, isRestartedLater, causes, file, line, proof } = leadership;
+  const { at, until, end, causes } = leadership;
   return {
+    ...leadership,
     type: 'ended',
     group: null,
-    server,
-    term,
-    lasted,
-    end,
-    next,
-    isRestartedLater,
     cause: causes[0]?.kind ?? null,
     worst: causes[0]?.worst ?? 0,
-    file,
-    line,
     at: end === 'open' ? at : until,
-    proof,
   };
 }

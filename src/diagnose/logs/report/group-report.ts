@@ -3,13 +3,14 @@
 import type { PropertyId } from '../../../engine/invariants/safety-property';
 import type { MessageType } from '../../../engine/raft';
 import type { ImplementationMistake } from '../../causes';
+import { termsWithTwoLeaders } from '../analysis/double-leaders';
 import { type FailedElections, findFailedElections } from '../analysis/failed-elections';
 import { findLeadershipPeriods, type LeadershipContext, type LeadershipPeriod } from '../analysis/leadership-periods';
+import type { LoggedEvent } from '../analysis/logged-event';
 import { findMemberRemovals, type MemberRemoval } from '../analysis/member-removals';
-import type { LoggedEvent } from '../analysis/order-logged-events';
 import type { ServerIdentities } from '../analysis/server-identities';
 import type { LoggedRaftGroup } from '../analysis/split-raft-groups';
-import { type AnalyzedTerm, analyzeTerms, LEADER_ONLY_LOG_FACTS, termsWithTwoLeaders } from '../analysis/term-leaders';
+import { type AnalyzedTerm, analyzeTerms, LEADER_ONLY_LOG_FACTS } from '../analysis/term-leaders';
 import type { LoggingProgram } from '../parse/log-facts';
 import { type EvidenceLines, type LogFilePosition, logFilePositionOf, toEvidenceLines } from './evidence-lines';
 
@@ -125,7 +126,6 @@ export function buildRaftGroupReport(
     (_, run): LeadershipContext => ({
       run,
       isLast: run === runs.length - 1,
-      members: names.length,
       troubles,
       nameOf,
       logsEnd,
@@ -154,17 +154,22 @@ export function buildRaftGroupReport(
 }
 
 /** Whether the logs tell of the election, not only of its winner. */
-const isElection = ({ term, stood, leaders, refused, first }: AnalyzedTerm): boolean =>
+const isElection = ({ term, stood, leaders, refused }: AnalyzedTerm): boolean =>
   Number.isInteger(term) &&
-  (stood.length + refused.length > 0 || (leaders.length > 0 && !LEADER_ONLY_LOG_FACTS.has(first.kind)));
+  (stood.length + refused.length > 0 || leaders.some(({ kind }) => !LEADER_ONLY_LOG_FACTS.has(kind)));
 
 function failedOf(terms: readonly AnalyzedTerm[], { run, nameOf }: LeadershipContext): FailedElection[] {
-  // A leader of an unknown term may have led the term before.
-  const mayBeLed = ({ term, stood }: AnalyzedTerm, next: AnalyzedTerm | undefined) =>
-    next?.term === term + 0.5 &&
-    next.leaders.some(({ server, at }) => at !== null || stood.some((one) => one.server === server));
+  // A leader of an unknown term may have won the last election before it was named.
+  const mayBeLed = new Set(
+    terms
+      .flatMap(({ term, leaders }) => (Number.isInteger(term) ? [] : leaders))
+      .flatMap(({ server, at, place }) => {
+        const election = terms.findLast(({ stood }) => stood.some((one) => one.place <= place));
+        return at !== null || election?.stood.some((one) => one.server === server) ? [election] : [];
+      }),
+  );
   return terms
-    .filter((one, i) => one.leaders.length === 0 && one.stood.length > 0 && !mayBeLed(one, terms[i + 1]))
+    .filter((one) => one.leaders.length === 0 && !mayBeLed.has(one))
     .map(({ term, stood }) => ({
       ...logFilePositionOf(stood[0]),
       term,
@@ -176,13 +181,14 @@ function failedOf(terms: readonly AnalyzedTerm[], { run, nameOf }: LeadershipCon
 
 function lossesOf(all: readonly LoggedEvent[], nameOf: LeadershipContext['nameOf']): ReportedDataLoss[] {
   const losses = new Map<string, ReportedDataLoss>();
-  const down = new Set<string>();
+  const crashes = new Map<string, LoggedEvent>();
   for (const one of all) {
     const { kind, server, isOwn } = one;
-    if (isOwn && kind !== 'lostData') down.delete(server);
+    if (isOwn && kind !== 'lostData') crashes.delete(server);
+    const crash = crashes.get(server);
     // One crash is logged twice: by the logger, and by the runtime.
-    if (kind !== 'lostData' || down.has(server)) continue;
-    down.add(server);
+    if (kind !== 'lostData' || (crash !== undefined && (one.at ?? 0) - (crash.at ?? one.at ?? 0) <= 1000)) continue;
+    crashes.set(server, one);
     const known = losses.get(server) ?? {
       ...logFilePositionOf(one),
       server: nameOf(server),

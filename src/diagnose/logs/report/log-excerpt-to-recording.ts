@@ -2,7 +2,7 @@
 import { countLeadingMatches, groupBy } from '../../../engine/utils';
 import { createRecordingDecoder, type RecordingDecodeResult } from '../../recordings';
 import type { LeadershipPeriod } from '../analysis/leadership-periods';
-import type { LoggedEvent } from '../analysis/order-logged-events';
+import type { LoggedEvent } from '../analysis/logged-event';
 import type { LogFactKind, LoggedLastEntry } from '../parse/log-facts';
 import type { LogFilePosition } from './evidence-lines';
 import type { RaftGroupReport } from './group-report';

@@ -1,4 +1,7 @@
-/** The report on the logs of a cluster, in sentences. */
+/**
+ * The report on the logs of a cluster, in sentences. Each must hold although lines are missing, repeated or not
+ * understood: it says what is not known, never that something did not happen.
+ */
 import type {
   BoundedDuration,
   ReportCaveat,
@@ -83,38 +86,56 @@ const BOUNDS = { exact: '', atMost: 'at most ', atLeast: 'at least ' } as const;
 const bounded = ({ ms, bound }: BoundedDuration): string =>
   `${BOUNDS[bound]}${span(ms, ROUNDING_FUNCTION_BY_BOUND_KIND[bound])}`;
 
+type Leadership = Extract<ReportFinding, { type: 'ended' }>;
+
 /** How a leadership ended. */
-function ended({ end, next, server }: Extract<ReportFinding, { type: 'ended' }>): string {
+function ended({ end, next, server, isEndDirect, leftAfter, hasLaterLines }: Leadership): string {
+  const when = isEndDirect ? 'then' : leftAfter === null ? 'later' : `${span(leftAfter)} after that election`;
   switch (end) {
     case 'stopped':
-      return next === null ? 'then it was stopped' : `then it was stopped, and handed over to ${next}`;
+      return `${when} it was stopped${next === null ? '' : `, and handed over to ${next}`}`;
     case 'restarted':
       return 'later it was started again';
     case 'removed':
-      return 'then it was removed from the cluster';
+      return `${when} it was removed from the cluster`;
     case 'lostQuorum':
-      return 'then it heard from too few of the others and stepped down';
+      return `${when} it heard from too few of the others and stepped down`;
     case 'resigned':
-      return 'then it resigned';
+      return `${when} it resigned`;
     case 'handedOver':
-      return `then it handed over to ${next}`;
+      return `${when} it handed over to ${next}`;
     case 'madeWay':
-      return `then it began a transfer to ${next} and stepped down for it; no line shows who won`;
+      return `${when} it began a transfer to ${next} and stepped down for it; who won is not known`;
     case 'outvoted':
-      return `then ${next} started an election`;
+      return `${when} ${next} started an election`;
+    case 'replaced':
+      return `the next known leader is ${next}`;
     case 'newerTerm':
-      return `then it ${next === null ? 'learned of a newer term' : `learned that ${next} was in a newer term,`} and stepped down`;
+      return `${when} it ${next === null ? 'learned of a newer term' : `learned that ${next} was in a newer term`}${isEndDirect ? `${next === null ? '' : ','} and stepped down` : ''}`;
     case 'challenged':
-      return `later ${next} asked for votes, but no line shows a new leader or that ${server} stepped down`;
+      return `later ${next} started an election; whether ${server} still led is not known`;
     case 'anew':
       return 'then a new run began';
     case 'open':
-      return 'the logs tell of no later leader';
+      return hasLaterLines ? 'no later leader is known' : 'the logs tell of no later leader';
     case 'unsure':
-      return `other lines show ${next} leading, but none shows a change of leader`;
+      return `other lines show ${next} leading, at a time that may be earlier or later`;
     case 'unknown':
-      return 'the files do not say why it ended';
+      return 'why it ended is not known';
   }
+}
+
+function leadership(f: Leadership): string {
+  const led = `${f.server} led${f.term === null ? '' : ` term ${f.term}${f.isTermGuessed ? ' (probably)' : ''}`}`;
+  if (f.end === 'open' && f.lasted !== null)
+    return `${led}; no later leader is known in the next ${span(f.lasted.ms)} of the logs.`;
+  return [
+    `${led}${f.lasted === null ? '' : ` for ${bounded(f.lasted)}`}; ${ended(f)}.`,
+    ...(f.lostBy === null ? [] : [`${f.lostBy.server} lost ${f.server} as its leader after ${span(f.lostBy.after)}.`]),
+    ...(f.cause === null ? [] : [`Around that time, ${before(f.cause, f.server, f.worst)}.`]),
+    ...(f.isRestartedLater ? [`The log of ${f.server} shows a later restart.`] : []),
+    ...(f.comparesClocks ? ['This assumes that the clocks agree.'] : []),
+  ].join(' ');
 }
 
 /** Why one server or several gave no vote. */
@@ -140,19 +161,23 @@ function outcomes({
   learners,
   voters,
 }: Extract<ReportFinding, { type: 'searched' }>): string[] {
-  const among = voters === null ? '' : `${silent.length} of ${voters} voting members: `;
-  const isAlone = voters !== null && (silent.length + unreachable.length) * 2 >= voters;
+  const isAlone = silent.length > 0 && voters !== null && (silent.length + unreachable.length) * 2 >= voters;
   return [
     ...(isRemoved ? ['It was removed from the cluster.'] : []),
-    ...refusals.map(({ servers, isMajority, reason }) => {
+    ...refusals.map(({ servers, isMajority, reason, mayHaveFailed }) => {
       const who = isMajority ? 'A majority' : list(servers) || 'Another server';
       const why = reason === null ? '' : `, because ${REASONS[reason][isMajority || servers.length > 1 ? 1 : 0]}`;
-      return `${who} ${reason === 'lease' ? 'ignored' : 'refused'} its requests for votes${why}.`;
+      const unless = mayHaveFailed ? ', unless lines about failed requests are missing' : '';
+      return `${who} ${reason === 'lease' ? 'ignored' : 'refused'} a request for a vote${why}${unless}.`;
     }),
-    ...(unreachable.length > 0 ? [`${list(unreachable)} could not be reached.`] : []),
-    ...(late.length > 0 ? [`${list(late)} answered only after the next election had begun.`] : []),
-    ...(silent.length > 0 ? [`No answer is logged from ${among}${list(silent)}.`] : []),
-    ...(isAlone ? ['They may have been down, cut off, or following a leader; without them it had no majority.'] : []),
+    ...(unreachable.length > 0 ? [`${list(unreachable)} could not be reached at least once.`] : []),
+    ...(late.length > 0 ? [`${list(late)} answered after the next election had begun.`] : []),
+    ...(silent.length > 0 ? [`In that time no answer is logged from ${list(silent)}.`] : []),
+    ...(isAlone
+      ? [
+          `They may have been down, cut off, or following a leader. If the cluster has ${voters} voters, it had no majority without them.`,
+        ]
+      : []),
     ...(returned.length > 0 ? [`Answers of ${list(returned)} are logged only at the end.`] : []),
     ...(learners.length > 0
       ? [`${list(learners)} joined as ${learners.length > 1 ? 'learners' : 'a learner'}, without a vote.`]
@@ -175,46 +200,45 @@ function finding(f: ReportFinding): string {
         f.twice.length === 0 ? '' : ` ${list(f.twice)} voted for both.`
       }${handling(f.message)}`;
     case 'unsteady': {
-      const lost = `In ${span(f.over)} ${f.server} lost its leadership ${times(f.times)}`;
+      const lost = `In ${span(f.over)} ${f.server} lost its leadership at least ${times(f.times)}`;
       if (f.trouble === null) return `${lost}.`;
       const cases = f.withTrouble === f.times ? 'each time' : `in ${f.withTrouble} of them`;
       return `${lost}; ${cases} ${EACH[f.trouble](f.server, span(f.least))}.${ADVICE[f.trouble](f.server)}`;
     }
     case 'leaderless': {
-      const lasted = `for ${bounded(f.lasted)}${f.term === null ? '' : ` before term ${f.term}`}`;
-      return `The logs show no leader ${lasted}${f.comparesClocks ? ', if their clocks agree' : ''}.${f.mayHaveHadLeader ? ' One may be missing from them.' : ''}`;
+      const when = `${f.term === null ? '' : ` before term ${f.term}`}${f.comparesClocks ? ', if the clocks agree' : ''}`;
+      return f.mayHaveHadLeader
+        ? `No leader is known for ${span(f.lasted.ms)}${when}. There may have been one.`
+        : `The logs show no leader for ${bounded(f.lasted)}${when}.`;
     }
     case 'searched': {
-      const lasted = `${f.lasted === null ? '' : ` for ${bounded({ ms: f.lasted, bound: f.isEndExact ? 'exact' : 'atLeast' })}`}${f.isOpen ? ', until its log ends' : ''}`;
-      return [`${f.server} found no leader${lasted}.`, ...outcomes(f)].join(' ');
+      const search =
+        f.lasted === null
+          ? `${f.server} started an election${f.isOpen ? ', and no leader is known after that' : ''}.`
+          : `As far as the lines show, ${f.server} found no leader for ${bounded({ ms: f.lasted, bound: f.isEndExact ? 'exact' : 'atLeast' })}${f.isOpen ? ', until its log ends' : ''}.`;
+      return [search, ...outcomes(f)].join(' ');
     }
     case 'failed': {
       if (f.from === null) return `${list(f.stood)} ran for election, and nobody is known to have won.`;
       const terms = f.from === f.to ? `term ${f.from}` : `terms ${f.from} to ${f.to}`;
       return `No leader is known for ${terms}: ${list(f.stood)} ran for election.`;
     }
-    case 'ended': {
-      const led = `${f.server} led${f.term === null ? '' : ` term ${f.term}`}`;
-      if (f.end === 'open' && f.lasted !== null)
-        return `${led}; the logs go on for ${span(f.lasted.ms)} and tell of no later leader.`;
-      const cause = f.cause === null ? '' : ` Just before, ${before(f.cause, f.server, f.worst)}.`;
-      const restart = f.isRestartedLater ? ` The log of ${f.server} shows a later restart.` : '';
-      return `${led}${f.lasted === null ? '' : ` for ${bounded(f.lasted)}`}; ${ended(f)}.${cause}${restart}`;
-    }
+    case 'ended':
+      return leadership(f);
     case 'transfer':
-      return `${f.server} began to transfer its leadership to ${f.target}; no line shows that this succeeded.`;
+      return `${f.server} began to transfer its leadership to ${f.target}; whether that succeeded is not known.`;
     case 'removed':
       return `${f.server} was removed from the cluster${f.isAddedAgain ? ', and later added again' : ''}.`;
     case 'lostData':
-      return `${f.server} has lost data that it had stored, and crashed on that ${times(f.times)}. A restart does not help: remove it from the cluster, empty its data directory and add it as a new member.`;
+      return `${f.server} has lost data that it had stored, or runs on the wrong data directory. It crashed on that at least ${times(f.times)}. A restart does not help. If the data is gone and the others have a leader, remove it from the cluster, empty its data directory and add it as a new member.`;
     case 'warning':
       return `${SEVERITIES[f.severity]}${f.times === 1 ? '' : `, ${times(f.times)}`}: ${f.text}`;
     case 'slow':
-      return `${SLOW[f.trouble](f.server)} ${times(f.times)}${f.worst === 0 ? '' : `, up to ${span(f.worst)}`}.`;
+      return `${SLOW[f.trouble](f.server)}${f.worst === 0 ? '' : `, up to ${span(f.worst)}`}, as ${count(f.times, 'line says', 'lines say')}.`;
     case 'clock':
-      return `The clock of ${f.server} is ${span(Math.abs(f.by))} ${f.by > 0 ? 'ahead of' : 'behind'} the others. Times are corrected here.`;
+      return `The times of ${f.server} are at least ${span(Math.abs(f.by), Math.floor)} ${f.by > 0 ? 'ahead of' : 'behind'} those of ${f.other}: their clocks or time zones differ. They are corrected here.`;
     case 'drift':
-      return `${f.server} measured ${times(f.times)} that its clock and that of ${f.other} differ, by up to ${span(f.worst)}. Elections do not depend on it.`;
+      return `${count(f.times, 'line says', 'lines say')} that the clocks of ${f.server} and ${f.other} differ, by up to ${span(f.worst)}. Elections do not depend on it.`;
   }
 }
 
@@ -249,11 +273,11 @@ function refusal(file: string, f: UnreadableFileCause): string {
     case 'program':
       return `${name} is a log of ${f.program.name}. ${aboutProgram(f.program)}`;
     case 'quiet':
-      return `${name} is about Raft, but tells of no leader and no candidate. Save more lines, from before the trouble on.`;
+      return `${name} is about Raft, but no leader and no candidate was recognised in it. Save more lines, from before the trouble on.`;
     case 'ownWords':
-      return `${name} describes elections in its own words, which cannot be read. What can be read: ${READABLE}. A few lines of code make your own program write such recordings: see docs/trace.md.`;
+      return `${name} speaks of leaders or elections in words that cannot be read. What can be read: ${READABLE}. A few lines of code make your own program write such recordings: see docs/trace.md.`;
     case 'noRaft':
-      return `No line of ${name} is about Raft. What can be read: ${READABLE}.`;
+      return `No line about Raft was recognised in ${name}. What can be read: ${READABLE}.`;
     case 'packed':
       return `${name} is compressed in a way that cannot be read here. Unpack it first; gzip, zip and tar need no unpacking.`;
     case 'binary':
@@ -272,39 +296,39 @@ function open(f: ReportCaveat): string {
     case 'runs':
       return f.isRecording
         ? `The file has ${f.count} runs, one after the other, each with its own terms.`
-        : `The cluster was created again: the files have ${f.count} runs, each with its own terms.`;
+        : `Terms start over, as if the cluster was created again or restored: the files are read as ${f.count} runs, each with its own terms.`;
     case 'mixed':
       return `Several servers say that they led term ${f.term}. Lines of several Raft groups may be mixed here, so this proves nothing.`;
     case 'groups':
-      return `There are ${f.names.length} Raft groups, each with its own terms and leaders: ${f.names.join(', ')}.`;
+      return `The lines are read as ${f.names.length} Raft groups, each with its own terms and leaders: ${f.names.join(', ')}.`;
     case 'silent':
       return `There is no log from ${list(f.servers)}, so anything seen only there is missing.`;
     case 'unnamed':
-      return `No line tells which server wrote ${list(f.servers)}, so the name of the log stands for it. Other lines may call it by its id or address.`;
+      return `It is not known which server wrote ${list(f.servers)}, so the name of the log stands for it. Other lines may call it by its id or address.`;
     case 'mixedLines':
-      return 'Lines of several servers are mixed here, and not all tell which server wrote them. Open the log of each server as its own file to learn more.';
+      return 'Lines of several servers seem to be mixed here, and not all tell which server wrote them. Open the log of each server as its own file to learn more.';
     case 'noYear':
       return 'The times have no year.';
     case 'noDate':
       return 'The times have no date.';
     case 'noTerms':
-      return 'The lines tell no terms, so elections are told apart by their order.';
+      return 'The terms of the elections are not known, so they are told apart by their order.';
     case 'noTimes':
-      return 'The lines have no times, so they are read in order.';
+      return 'No times were recognised, so the lines are read in order.';
     case 'electionsOnly':
       return 'Such logs record elections but not entries, so only Election Safety can be checked.';
     case 'noEntries':
       return `No log ever has an entry, so only elections were judged.${f.isLab ? ' If the test called Start, the command was not appended.' : ''}`;
     case 'noLeader':
-      return 'No server ever led.';
+      return 'No server leads in the recording.';
     case 'lacksLines':
       return 'Lines are missing, so nobody is blamed for what is not there.';
     case 'passedOver':
       return `${count(f.lines, 'line is', 'lines are')} not part of the recording.`;
     case 'noRaft':
       return f.files.length > 3
-        ? `${formatNumber(f.files.length)} other files have nothing to do with Raft.`
-        : `${list(f.files)}: no line is about Raft.`;
+        ? `${formatNumber(f.files.length)} other files have no line that was recognised as Raft’s.`
+        : `${list(f.files)}: no line about Raft was recognised.`;
     case 'unread':
       return refusal(f.file, f.why.type === 'recording' ? { type: 'broken' } : f.why);
   }

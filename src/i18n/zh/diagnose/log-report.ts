@@ -27,12 +27,13 @@ function span(ms: number, round = Math.round): string {
 }
 
 /** 失去领导权之前，这个节点出了什么问题。 */
-const TROUBLE: Readonly<Record<Trouble, (took: string) => string>> = {
-  slowDisk: (took) => `它的磁盘写入一次用了 ${took}`,
-  lateHeartbeat: (took) => (took.startsWith(span(0)) ? '它的心跳迟发了' : `它的心跳迟发了 ${took}`),
-  slowApply: (took) => `它应用一个请求用了 ${took}`,
-  slowWork: (took) => `它忙于一项工作达 ${took}`,
-  lostPeer: () => '有节点与它断开了连接',
+const TROUBLE: Readonly<Record<Trouble, (server: string, took: string) => string>> = {
+  slowDisk: (server, took) => `${server} 的磁盘写入一次用了 ${took}`,
+  lateHeartbeat: (server, took) =>
+    took.startsWith(span(0)) ? `${server} 的心跳迟发了` : `${server} 的心跳迟发了 ${took}`,
+  slowApply: (server, took) => `${server} 应用一个请求用了 ${took}`,
+  slowWork: (server, took) => `${server} 忙于一项工作达 ${took}`,
+  lostPeer: (server) => `有节点与 ${server} 断开了连接`,
 };
 
 const ADVICE: Readonly<Record<Trouble, (server: string) => string>> = {
@@ -48,37 +49,53 @@ const BOUNDS = { exact: ' ', atMost: '至多 ', atLeast: '至少 ' } as const;
 const bounded = ({ ms, bound }: BoundedDuration): string =>
   `${BOUNDS[bound]}${span(ms, ROUNDING_FUNCTION_BY_BOUND_KIND[bound])}`;
 
-function ended({ end, next, server }: Ended): string {
+function ended({ end, next, server, isEndDirect, leftAfter, hasLaterLines }: Ended): string {
+  const when = isEndDirect ? '随后' : leftAfter === null ? '后来' : `当选 ${span(leftAfter)}后`;
   switch (end) {
     case 'stopped':
-      return next === null ? '之后进程停止' : `之后进程停止，领导权移交给 ${next}`;
+      return `${when}进程停止${next === null ? '' : `，领导权移交给 ${next}`}`;
     case 'restarted':
       return '后来进程重新启动';
     case 'removed':
-      return '之后被移出集群';
+      return `${when}被移出集群`;
     case 'lostQuorum':
-      return '之后收不到多数节点的回复，主动退位';
+      return `${when}收不到多数节点的回复，主动退位`;
     case 'resigned':
-      return '之后主动退位';
+      return `${when}主动退位`;
     case 'handedOver':
-      return `之后把领导权移交给 ${next}`;
+      return `${when}把领导权移交给 ${next}`;
     case 'madeWay':
-      return `之后开始向 ${next} 移交并为它退位，但没有一行表明谁当选`;
+      return `${when}开始向 ${next} 移交并为它退位，谁当选不得而知`;
     case 'outvoted':
-      return `之后 ${next} 发起了选举`;
+      return `${when} ${next} 发起了选举`;
+    case 'replaced':
+      return `下一个已知的领导者是 ${next}`;
     case 'newerTerm':
-      return `之后得知${next === null ? '有了更高的任期' : ` ${next} 的任期更高`}，于是退位`;
+      return `${when}得知${next === null ? '有了更高的任期' : ` ${next} 的任期更高`}${isEndDirect ? '，于是退位' : ''}`;
     case 'challenged':
-      return `后来 ${next} 请求投票，但没有一行表明有了新的领导者，或者 ${server} 已经退位`;
+      return `后来 ${next} 发起了选举，看不出 ${server} 当时是否还在领导`;
     case 'open':
-      return '日志里没有之后的领导者';
+      return hasLaterLines ? '此后没有已知的领导者' : '日志里没有之后的领导者';
     case 'anew':
       return '之后开始了新的运行';
     case 'unsure':
-      return `另有几行表明 ${next} 是领导者，但没有一行表明领导者换过`;
+      return `另有几行表明 ${next} 当过领导者，先后不明`;
     case 'unknown':
-      return '文件没有说明它为何不再领导';
+      return '结束的原因不明';
   }
+}
+
+function leadership(f: Ended): string {
+  const who = `${f.server} ${f.term === null ? '' : `在任期 ${f.term}${f.isTermGuessed ? '（推测）' : ' '}`}`;
+  if (f.end === 'open' && f.lasted !== null)
+    return `${who}担任领导者，此后 ${span(f.lasted.ms)}的日志里未发现新的领导者。`;
+  return [
+    `${who}${f.lasted === null ? '担任领导者' : `领导了${bounded(f.lasted)}`}，${ended(f)}。`,
+    f.lostBy === null ? '' : `${f.server} 当选 ${span(f.lostBy.after)}后，${f.lostBy.server} 不再认它为领导者。`,
+    f.cause === null ? '' : `那段时间，${TROUBLE[f.cause](f.server, span(f.worst))}。`,
+    f.isRestartedLater ? `${f.server} 的日志显示它后来重启过。` : '',
+    f.comparesClocks ? '这里假定各节点的时钟一致。' : '',
+  ].join('');
 }
 
 const REASONS: Readonly<Record<VoteRefusalReason, string>> = {
@@ -103,17 +120,19 @@ function outcomes({
   learners,
   voters,
 }: Extract<ReportFinding, { type: 'searched' }>): string[] {
-  const isAlone = voters !== null && (silent.length + unreachable.length) * 2 >= voters;
+  const isAlone = silent.length > 0 && voters !== null && (silent.length + unreachable.length) * 2 >= voters;
   return [
     ...(isRemoved ? ['它已被移出集群。'] : []),
-    ...refusals.map(({ servers, isMajority, reason }) => {
+    ...refusals.map(({ servers, isMajority, reason, mayHaveFailed }) => {
       const who = isMajority ? '多数节点' : servers.length === 0 ? '有节点' : `${list(servers)} `;
-      return `${who}${reason === 'lease' ? '忽略' : '拒绝'}了它的投票请求${reason === null ? '' : `，因为${REASONS[reason]}`}。`;
+      return `${who}${reason === 'lease' ? '忽略' : '拒绝'}过它的投票请求${mayHaveFailed ? '（除非日志漏掉了请求失败的记录）' : ''}${reason === null ? '' : `，因为${REASONS[reason]}`}。`;
     }),
-    ...(unreachable.length > 0 ? [`它联系不上 ${list(unreachable)}。`] : []),
+    ...(unreachable.length > 0 ? [`它至少有一次联系不上 ${list(unreachable)}。`] : []),
     ...(late.length > 0 ? [`${list(late)} 的回复到达时，下一轮选举已经开始。`] : []),
-    ...(silent.length > 0 ? [`${voters} 个投票成员中，日志里没有 ${list(silent)} 的回复。`] : []),
-    ...(isAlone ? ['它们可能已经停止、网络不通，或者仍在跟随领导者；缺了它们就凑不够多数。'] : []),
+    ...(silent.length > 0 ? [`这段时间的日志里没有 ${list(silent)} 的回复。`] : []),
+    ...(isAlone
+      ? [`它们可能已经停止、网络不通，或者仍在跟随领导者。如果集群有 ${voters} 个投票成员，缺了它们就凑不够多数。`]
+      : []),
     ...(returned.length > 0 ? [`直到最后，日志里才有 ${list(returned)} 的回复。`] : []),
     ...(learners.length > 0 ? [`${list(learners)} 以学习者身份加入，没有投票权。`] : []),
   ];
@@ -134,47 +153,46 @@ function finding(f: ReportFinding): string {
         f.twice.length === 0 ? '' : `${list(f.twice)} 两边都投了票。`
       }${handling(f.message)}`;
     case 'unsteady': {
-      const lost = `${span(f.over)}内，${f.server} 失去领导权 ${f.times} 次`;
+      const lost = `${span(f.over)}内，${f.server} 失去领导权至少 ${f.times} 次`;
       if (f.trouble === null) return `${lost}。`;
-      const cases = f.withTrouble === f.times ? '每次之前' : `其中 ${f.withTrouble} 次之前`;
-      return `${lost}；${cases}，${TROUBLE[f.trouble](`${span(f.least)}以上`)}。${ADVICE[f.trouble](f.server)}`;
+      const cases = f.withTrouble === f.times ? '每次前后' : `其中 ${f.withTrouble} 次前后`;
+      return `${lost}；${cases}，${TROUBLE[f.trouble](f.server, `${span(f.least)}以上`)}。${ADVICE[f.trouble](f.server)}`;
     }
     case 'leaderless': {
       const before = f.term === null ? '' : `任期 ${f.term} 的领导者产生之前，`;
-      return `${before}从日志来看有${bounded(f.lasted)}没有领导者${f.comparesClocks ? '（假定各节点的时钟一致）' : ''}。${f.mayHaveHadLeader ? '其间也可能有过领导者，只是日志没有记下。' : ''}`;
+      const clocks = f.comparesClocks ? '（假定各节点的时钟一致）' : '';
+      return f.mayHaveHadLeader
+        ? `${before}有 ${span(f.lasted.ms)}没有已知的领导者${clocks}。其间也可能有过领导者。`
+        : `${before}从日志来看有${bounded(f.lasted)}没有领导者${clocks}。`;
     }
     case 'searched': {
-      const lasted =
-        f.lasted === null ? '' : `有${bounded({ ms: f.lasted, bound: f.isEndExact ? 'exact' : 'atLeast' })}`;
-      return `${f.server} ${lasted}找不到领导者${f.isOpen ? '，直到它的日志结束' : ''}。${outcomes(f).join('')}`;
+      const search =
+        f.lasted === null
+          ? `${f.server} 发起过选举${f.isOpen ? '，此后没有已知的领导者' : ''}。`
+          : `就现有的日志看，${f.server} 有${bounded({ ms: f.lasted, bound: f.isEndExact ? 'exact' : 'atLeast' })}找不到领导者${f.isOpen ? '，直到它的日志结束' : ''}。`;
+      return [search, ...outcomes(f)].join('');
     }
     case 'failed': {
       if (f.from === null) return `${list(f.stood)} 发起了选举，没有已知的胜者。`;
       const terms = f.from === f.to ? `任期 ${f.from}` : `任期 ${f.from} 到 ${f.to}`;
       return `${terms} 没有已知的领导者：${list(f.stood)} 发起了选举。`;
     }
-    case 'ended': {
-      const who = `${f.server} ${f.term === null ? '' : `在任期 ${f.term} `}`;
-      if (f.end === 'open' && f.lasted !== null)
-        return `${who}担任领导者，此后 ${span(f.lasted.ms)}的日志里没有新的领导者。`;
-      const cause = f.cause === null ? '' : `在此之前，${TROUBLE[f.cause](span(f.worst))}。`;
-      const restart = f.isRestartedLater ? `${f.server} 的日志显示它后来重启过。` : '';
-      return `${who}${f.lasted === null ? '担任领导者' : `领导了${bounded(f.lasted)}`}，${ended(f)}。${cause}${restart}`;
-    }
+    case 'ended':
+      return leadership(f);
     case 'transfer':
-      return `${f.server} 开始向 ${f.target} 移交领导权，但没有一行表明移交成功。`;
+      return `${f.server} 开始向 ${f.target} 移交领导权，是否成功不得而知。`;
     case 'removed':
       return `${f.server} 被移出集群${f.isAddedAgain ? '，后来又重新加入' : ''}。`;
     case 'lostData':
-      return `${f.server} 丢失了已经保存的数据，因此崩溃了 ${f.times} 次。重启没有用：请把它移出集群，清空数据目录，再作为新成员加入。`;
+      return `${f.server} 丢失了已经保存的数据，或者用错了数据目录，因此至少崩溃了 ${f.times} 次。重启没有用。如果数据确已丢失，而其余节点仍有领导者，请把它移出集群，清空数据目录，再作为新成员加入。`;
     case 'warning':
       return `${SEVERITIES[f.severity]}${f.times === 1 ? '' : `（${formatNumber(f.times)} 次）`}：${f.text}`;
     case 'slow':
-      return `${f.server}：${SLOW[f.trouble]} ${formatNumber(f.times)} 次${f.worst === 0 ? '' : `，最长 ${span(f.worst)}`}。`;
+      return `${f.server}：有 ${formatNumber(f.times)} 行提到${SLOW[f.trouble]}${f.worst === 0 ? '' : `，最长 ${span(f.worst)}`}。`;
     case 'clock':
-      return `${f.server} 的时钟比其他节点${f.by > 0 ? '快' : '慢'} ${span(Math.abs(f.by))}，这里的时间已经校正。`;
+      return `${f.server} 的时间比 ${f.other} 至少${f.by > 0 ? '快' : '慢'} ${span(Math.abs(f.by), Math.floor)}，两者的时钟或时区不同。这里的时间已经校正。`;
     case 'drift':
-      return `${f.server} ${f.times} 次测到自己与 ${f.other} 的时钟不一致，最多相差 ${span(f.worst)}。选举不受影响。`;
+      return `有 ${f.times} 行提到 ${f.server} 与 ${f.other} 的时钟不一致，最多相差 ${span(f.worst)}。选举不受影响。`;
   }
 }
 
@@ -209,11 +227,11 @@ function refusal(file: string, f: UnreadableFileCause): string {
     case 'program':
       return `${name} 是 ${f.program.name} 的日志。${aboutProgram(f.program)}`;
     case 'quiet':
-      return `${name} 与 Raft 有关，但没有提到领导者或候选人。请多保存一些内容，从出问题之前开始。`;
+      return `${name} 与 Raft 有关，但没有识别出领导者或候选人。请多保存一些内容，从出问题之前开始。`;
     case 'ownWords':
-      return `${name} 用自己的措辞记录选举，无法读取。${READABLE}。自己的程序只需几行代码就能写出这种记录，见 docs/trace.md。`;
+      return `${name} 提到了领导者或选举，但措辞无法识别。${READABLE}。自己的程序只需几行代码就能写出这种记录，见 docs/trace.md。`;
     case 'noRaft':
-      return `${name} 没有一行与 Raft 有关。${READABLE}。`;
+      return `${name} 里没有识别出与 Raft 有关的行。${READABLE}。`;
     case 'packed':
       return `无法解压 ${name}，请先自行解压。gzip、zip 和 tar 可以直接读取。`;
     case 'binary':
@@ -232,39 +250,39 @@ function open(f: ReportCaveat): string {
     case 'runs':
       return f.isRecording
         ? `文件里先后有 ${f.count} 次运行，任期各自计数。`
-        : `集群曾经重建：文件里有 ${f.count} 次运行，任期各自计数。`;
+        : `任期出现回退，集群可能重建或恢复过：这里按 ${f.count} 次运行读取，任期各自计数。`;
     case 'mixed':
       return `多个节点都说自己在任期 ${f.term} 当选。这里可能混有几个 Raft 组的日志，因此不作判断。`;
     case 'groups':
-      return `共有 ${f.names.length} 个 Raft 组，任期和领导者各自独立：${list(f.names)}。`;
+      return `这里按 ${f.names.length} 个 Raft 组读取，任期和领导者各自独立：${list(f.names)}。`;
     case 'silent':
       return `没有 ${list(f.servers)} 的日志，只有它们知道的事情无从得知。`;
     case 'unnamed':
       return `看不出 ${list(f.servers)} 是哪个节点写的，所以这里用日志的名字称呼它。别的行可能用它的 ID 或地址。`;
     case 'mixedLines':
-      return '几个节点的日志混在一起，有些行没有说明出自哪个节点。把每个节点的日志各存为一个文件再打开，可以知道得更多。';
+      return '几个节点的日志似乎混在一起，有些行没有说明出自哪个节点。把每个节点的日志各存为一个文件再打开，可以知道得更多。';
     case 'noYear':
       return '时间里没有年份。';
     case 'noDate':
       return '时间里没有日期。';
     case 'noTerms':
-      return '各行没有写明任期，各次选举按先后顺序区分。';
+      return '各次选举的任期不明，按先后顺序区分。';
     case 'noTimes':
-      return '各行没有时间，按先后顺序读取。';
+      return '没有识别出时间，各行按先后顺序读取。';
     case 'electionsOnly':
       return '这类日志只记录选举，不记录条目，所以只能判断选举安全性。';
     case 'noEntries':
       return `日志里从来没有条目，所以只判断了选举。${f.isLab ? '如果测试调用过 Start，那么命令没有被追加。' : ''}`;
     case 'noLeader':
-      return '始终没有节点当选领导者。';
+      return '记录里没有节点当选领导者。';
     case 'lacksLines':
       return '记录缺了一些行，所以不会因为没有记下的事责怪任何节点。';
     case 'passedOver':
       return `${formatNumber(f.lines)} 行不属于记录。`;
     case 'noRaft':
       return f.files.length > 3
-        ? `另有 ${formatNumber(f.files.length)} 个文件与 Raft 无关。`
-        : `${list(f.files)} 没有一行与 Raft 有关。`;
+        ? `另有 ${formatNumber(f.files.length)} 个文件没有识别出 Raft 的内容。`
+        : `${list(f.files)} 里没有识别出与 Raft 有关的行。`;
     case 'unread':
       return refusal(f.file, f.why.type === 'recording' ? { type: 'broken' } : f.why);
   }

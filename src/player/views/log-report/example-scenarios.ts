@@ -50,6 +50,7 @@ export const SCENARIO_BY_LEADERSHIP_END: Readonly<
   madeWay: 'transfer',
   outvoted: 'isolated-returns',
   newerTerm: 'isolated-returns',
+  replaced: null,
   challenged: null,
   removed: null,
   resigned: null,

@@ -20,7 +20,7 @@ test.each([
     'zh-CN',
     [
       '### 谁曾领导，为何结束',
-      '- 2027-01-09 03:00:00.200 1 在任期 4 领导了至多 5 分钟，之后 2 发起了选举。 (server.log 第 2 行; server.log 第 3 行)',
+      '- 2027-01-09 03:00:00.200 1 在任期 4 领导了至多 5 分钟，随后 2 发起了选举。 (server.log 第 2 行; server.log 第 3 行)',
     ],
   ],
 ])('the report is Markdown: %s', async (language, lines) => {

@@ -1,0 +1,68 @@
+/** Finds terms in which Election Safety may be broken. */
+import type { LoggedEvent } from './logged-event';
+import { type AnalyzedTerm, analyzeTerms } from './term-leaders';
+
+/** A term with two leaders. */
+interface DoubleLeaderTerm {
+  readonly term: AnalyzedTerm;
+  /** Servers known to have voted for both. */
+  readonly twice: readonly string[];
+  /** No other explanation is left, such as a mix of clusters. */
+  readonly isCertain: boolean;
+}
+
+/** Ids that are unique across clusters. */
+const GLOBALLY_UNIQUE_ID = /^[0-9a-f]{14,16}$|^[0-9a-f]{8}-[0-9a-f-]{27}$/;
+
+/**
+ * Terms with two leaders. Election Safety is certainly broken if each says that it stood and won, neither is in doubt,
+ * and both belong to one cluster: by their ids, by a log that both wrote, or by a common voter.
+ */
+export function termsWithTwoLeaders(
+  run: readonly LoggedEvent[],
+  idsOf: (server: string) => readonly string[],
+): DoubleLeaderTerm[] {
+  const doubles = analyzeTerms(run).filter(({ leaders, term }) => leaders.length > 1 && Number.isInteger(term));
+  if (doubles.length === 0) return [];
+  const doubtful = doubtfulServers(run);
+  return doubles.map((term) => {
+    const { leaders, stood } = term;
+    const votes = run.filter((one) => one.kind === 'voted' && one.isOwn && one.term === term.term);
+    const voters = new Set(votes.map(({ server }) => server));
+    const twice = [...voters].filter((voter) =>
+      leaders.every((leader) => votes.some((vote) => vote.server === voter && vote.other === leader.server)),
+    );
+    const isSound = leaders.every(
+      ({ server, isOwn, termRange }) =>
+        isOwn &&
+        termRange === undefined &&
+        !doubtful.has(server) &&
+        stood.some((one) => one.server === server && one.isOwn),
+    );
+    const isOneLog = new Set(leaders.map(({ log }) => log)).size === 1;
+    const isOne = isOneLog || leaders.every(({ server }) => idsOf(server).some((id) => GLOBALLY_UNIQUE_ID.test(id)));
+    return { term, twice, isCertain: isSound && (isOne || twice.length > 0) };
+  });
+}
+
+/** Servers that return to older terms, or that write two logs at once: each may be several servers. */
+function doubtfulServers(run: readonly LoggedEvent[]): Set<string> {
+  const terms = new Map<string, number>();
+  const logs = new Map<string, { open: string; readonly ended: Set<string> }>();
+  const doubtful = new Set<string>();
+  for (const { server, term, isOwn, log } of run) {
+    if (!isOwn) continue;
+    if (term !== null) {
+      if (term < (terms.get(server) ?? 0)) doubtful.add(server);
+      terms.set(server, term);
+    }
+    const own = logs.get(server);
+    if (own === undefined) logs.set(server, { open: log, ended: new Set() });
+    else if (own.open !== log) {
+      if (own.ended.has(log)) doubtful.add(server);
+      own.ended.add(own.open);
+      own.open = log;
+    }
+  }
+  return doubtful;
+}

@@ -1,0 +1,90 @@
+/**
+ * Terms for lines that name a leader but not its term. Only the writer's own log is used, so clocks do not matter. Its
+ * term never falls: lines before and after give a range, whatever is missing in between. Only a line of the same step
+ * gives an exact term.
+ */
+import { groupBy } from '../../../engine/utils';
+import { type LogFactKind, REQUEST_RETRY_WINDOW_MS } from '../parse/log-facts';
+import { isSameStep, type LoggedEvent, type TermRange, UNKNOWN_LOG_WRITER } from './logged-event';
+
+const ROLE_FACTS: ReadonlySet<LogFactKind> = new Set([
+  'began',
+  'follows',
+  'heard',
+  'timedOut',
+  'probed',
+  'stood',
+  'led',
+]);
+
+export function inferTerms(events: readonly LoggedEvent[]): LoggedEvent[] {
+  const inferred = new Map<LoggedEvent, LoggedEvent>();
+  const known = events.filter(({ writer }) => writer !== UNKNOWN_LOG_WRITER);
+  for (const log of groupBy(known, ({ section, group, writer }) => `${section?.index} ${group} ${writer}`).values())
+    for (const [i, event] of inferTermsInLog(log).entries()) inferred.set(log[i], event);
+  return events.map((event) => inferred.get(event) ?? event);
+}
+
+const isRoleChange = ({ kind, isOwn }: LoggedEvent): boolean => isOwn && ROLE_FACTS.has(kind);
+
+/** The term in which the writer was when it gave up whatever leader it had. */
+function termLeftBy({ kind, term, formerTerm, isOwn }: LoggedEvent): number | null {
+  if (formerTerm !== null || term === null || !isOwn) return formerTerm;
+  if (kind === 'stood' || kind === 'asked') return term - 1;
+  return kind === 'probed' || kind === 'askedBefore' || kind === 'lostQuorum' ? term : null;
+}
+
+function inferTermsInLog(log: readonly LoggedEvent[]): LoggedEvent[] {
+  const ahead: { readonly next: LoggedEvent | null; readonly max: number }[] = [];
+  let upcoming: (typeof ahead)[number] = { next: null, max: Number.POSITIVE_INFINITY };
+  for (const event of log.toReversed()) {
+    ahead.push(upcoming);
+    if (isRoleChange(event)) upcoming = { next: event, max: termLeftBy(event) ?? event.term ?? upcoming.max };
+  }
+  ahead.reverse();
+
+  let min = 0;
+  let candidacy: LoggedEvent | null = null;
+  /** The lines by which the writer left a term since it last named a leader. */
+  let departures: LoggedEvent[] = [];
+  return log.map((logged, i) => {
+    const { kind, term, formerTerm, isOwn } = logged;
+    const { next, max } = ahead[i];
+    const step = next !== null && isSameStep(logged, next) ? next : null;
+    let event = logged;
+    if (kind === 'lostLeader' && formerTerm !== null) event = { ...logged, term: formerTerm };
+    else if (kind === 'lostLeader' && term !== null)
+      event = { ...logged, term: null, termRange: termsOfLostLeader(logged, term, departures) };
+    else if (kind === 'lostLeader' && step?.kind === 'stood' && step.term !== null)
+      event = { ...logged, termRange: { min: max, max } };
+    else if (kind === 'led' && term === null && candidacy?.term) event = winAfter(candidacy, logged, max);
+    else if (kind === 'lostQuorum' && step?.kind === 'follows' && step.term !== null && logged.program !== 'kafka')
+      event = { ...logged, term: termLeftBy(step) ?? step.term };
+    // A lower term ahead belongs to a server that has lost its state.
+    else if (term === null) event = { ...logged, termRange: { min, max: max < min ? Number.POSITIVE_INFINITY : max } };
+
+    if (kind === 'lostLeader' || kind === 'led' || kind === 'heard' || kind === 'began') departures = [];
+    if (kind !== 'lostLeader' && termLeftBy(event) !== null) departures.push(event);
+    if (kind === (isOwn ? 'stood' : 'voted')) candidacy = event;
+    else if (isRoleChange(event)) candidacy = null;
+    // hashicorp/raft logs a candidate's term before the pre-vote, so the server may never enter it.
+    if (isRoleChange(event) && event.term !== null) min = kind === 'stood' ? event.term - 1 : event.term;
+    return event;
+  });
+}
+
+/** etcd logs the loss of a leader afterwards, with the term that the writer has reached by then. */
+function termsOfLostLeader(loss: LoggedEvent, reached: number, departures: readonly LoggedEvent[]): TermRange {
+  const last = departures.at(-1);
+  if (last?.term !== reached) return { min: 0, max: reached };
+  // Given time, the writer may have had a leader in the term that it entered.
+  const max = isSameStep(last, loss) ? (termLeftBy(last) ?? reached) : reached;
+  return { min: termLeftBy(departures[0]) ?? 0, max };
+}
+
+function winAfter(candidacy: LoggedEvent, win: LoggedEvent, max: number): LoggedEvent {
+  const min = candidacy.term ?? 0;
+  if (isSameStep(candidacy, win) || max === min) return { ...win, term: min };
+  const term = (win.at ?? 0) - (candidacy.at ?? 0) <= REQUEST_RETRY_WINDOW_MS ? min : null;
+  return { ...win, term, termRange: { min, max: Math.max(min, max) } };
+}

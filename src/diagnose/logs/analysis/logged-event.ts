@@ -1,0 +1,66 @@
+/** What a line says that a server did. */
+import type {
+  LogFactKind,
+  LogFileSection,
+  LoggedLastEntry,
+  LoggingProgram,
+  VoteRefusalReason,
+} from '../parse/log-facts';
+
+export interface TermRange {
+  readonly min: number;
+  readonly max: number;
+}
+
+export interface LoggedEvent {
+  /** Its position in the order of events. */
+  place: number;
+  readonly kind: LogFactKind;
+  readonly program: LoggingProgram;
+  readonly group: string | null;
+  readonly server: string;
+  readonly other: string | null;
+  readonly term: number | null;
+  /** The terms that are possible, if the line states none. */
+  readonly termRange?: TermRange;
+  readonly last: LoggedLastEntry | null;
+  /** Null if the lines have no times. */
+  readonly at: number | null;
+  readonly until: number | null;
+  readonly isCoarse: boolean;
+  readonly formerTerm: number | null;
+  readonly reason: VoteRefusalReason | null;
+  readonly times: number;
+  readonly lastLine: number;
+  readonly file: number;
+  readonly line: number;
+  /** The file and the writer. */
+  readonly log: string;
+  readonly writer: string;
+  /** The same for writers whose clocks are shown to agree. */
+  clock: string;
+  /** Whether the event comes from the log of the server that it is about. */
+  readonly isOwn: boolean;
+  /** Who wrote it and when; null for a recording. */
+  readonly section: LogFileSection | null;
+}
+
+/** Stands for the writer of a line that may be any of several servers. */
+export const UNKNOWN_LOG_WRITER = '';
+
+/** Smaller differences between clocks go unnoticed, in milliseconds. */
+export const CLOCK_SKEW_TOLERANCE_MS = 1500;
+
+/** Shorter than an election timeout. */
+const MAX_STEP_MS = 500;
+
+/** Whether two lines are too close for another election to lie between them. */
+export const isSameStep = (a: LoggedEvent, b: LoggedEvent): boolean =>
+  a.at === null || b.at === null || Math.abs(a.at - b.at) <= (a.isCoarse === b.isCoarse ? MAX_STEP_MS : 1000);
+
+/** Whether the times of two lines can be compared without trusting that clocks agree. */
+export const isSameClock = (a: Pick<LoggedEvent, 'clock'>, b: Pick<LoggedEvent, 'clock'>): boolean =>
+  a.clock === b.clock && a.clock !== UNKNOWN_LOG_WRITER;
+
+export const possibleTermsOf = ({ term, termRange }: LoggedEvent): TermRange =>
+  termRange ?? { min: term ?? 0, max: term ?? Number.POSITIVE_INFINITY };
