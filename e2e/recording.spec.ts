@@ -194,7 +194,7 @@ test('the logs of a cluster open as a report, with links to lines and to the clu
   const report = page.getByRole('dialog', { name: 'What the logs say' });
   const row = report
     .getByRole('listitem')
-    .filter({ hasText: 'server-1 led term 2 for at most 60 s; then it heard from too few' });
+    .filter({ hasText: 'server-1 led term 2 for at most 60 s; later it heard from too few' });
   await expect(row).toContainText('2027-02-03 02:00:01.020');
   await expect(report).toContainText('never left it.');
   await row.getByRole('button', { name: 'Show the 2 lines' }).click();

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { createSafetyMonitor, type SafetyMonitor } from '../../engine/invariants/safety-monitor';
 import { defaultRaftOptions, type RuleSwitch } from '../../engine/raft';
-import { MILLISECOND, SECOND } from '../../engine/sim';
+import { MILLISECOND, type Run, SECOND } from '../../engine/sim';
 import { exportTrace } from '../../engine/trace/export/export-trace';
 import { extendTrace } from '../../engine/trace/trace-operations';
 import { chaosRun } from '../../lab';
@@ -18,9 +18,13 @@ function record(seed: number, servers: number, off: readonly RuleSwitch[] = []):
   const run = chaosRun(seed, servers, LENGTH, { ...defaultRaftOptions(), noop: false, pipeline: true, off });
   const latency = { min: 0, max: (seed % 2 === 0 ? 400 : 27) * MILLISECOND };
   const network = { latency, shape: 'uniform', loss: 100_000, duplication: 0 } as const;
+  return recordRun({ ...run, config: { ...run.config, network } });
+}
+
+function recordRun(run: Run): string[] {
   const lines: string[] = [];
   const logs = new Map<string, readonly [readonly number[], readonly unknown[]]>();
-  exportTrace({ ...run, config: { ...run.config, network, disk: { min: 0, max: 0 } } }, LENGTH, (text) => {
+  exportTrace({ ...run, config: { ...run.config, disk: { min: 0, max: 0 } } }, LENGTH, (text) => {
     const { features: _, electionTimeout, state, ...line } = JSON.parse(text);
     const seen = Object.entries(state ?? {}).filter(([name]) => !UNSEEN.has(name));
     const { logDelta: delta } = state ?? {};
@@ -77,4 +81,27 @@ test.each<[RuleSwitch, ImplementationMistake['type']]>([
   let found: readonly string[] = [];
   for (let seed = 1; seed <= 12 && found.length === 0; seed++) found = judge(record(seed, 5, [off]));
   expect(found[0]).toBe(type);
+});
+
+/** Three servers that nothing disturbs. */
+function calmRun(seed: number, config: Partial<Run['config']>): Run {
+  const run = chaosRun(seed, 3, LENGTH, { ...defaultRaftOptions(), noop: false });
+  const network = { latency: { min: 0, max: 5 * MILLISECOND }, shape: 'uniform', loss: 0, duplication: 0 } as const;
+  return {
+    ...run,
+    actions: [],
+    config: { ...run.config, network, clients: { ...run.config.clients, count: 0 }, ...config },
+  };
+}
+
+test.each([
+  [10, 20],
+  [30, 60],
+  [50, 100],
+  [70, 110],
+  [90, 150],
+])('timeouts of %i to %i ms are named as too short for a heartbeat every 100 ms', (min, max) => {
+  const timing = { electionMin: min * MILLISECOND, electionMax: max * MILLISECOND, heartbeat: 100 * MILLISECOND };
+  for (let seed = 1; seed <= 4; seed++)
+    expect([seed, judge(recordRun(calmRun(seed, { timing })))]).toEqual([seed, ['impatient']]);
 });

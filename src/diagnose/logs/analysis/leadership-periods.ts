@@ -223,7 +223,7 @@ function electionOf(leader: LoggedLeader, { stood }: AnalyzedTerm): LoggedEvent 
     one.at !== null && Math.abs(at - one.at) <= (isOwn ? CLOCK_SKEW_TOLERANCE_MS : MAX_ELECTION_NEWS_DELAY_MS);
   return (
     stood.find((one) => one.server === server && isNear(one) && (one.isOwn || one.place < leader.place)) ??
-    (isOwn ? leader : null)
+    (leader.kind === 'led' ? leader : null)
   );
 }
 

@@ -75,8 +75,12 @@ const isInOffice = ({ kind, server }: LoggedEvent): boolean =>
   LEADER_ONLY_LOG_FACTS.has(kind) && server !== UNKNOWN_LOG_WRITER;
 
 /** A line about a leader in office may also tell why that ended, so the leadership begins just before it. */
-const leaderOf = (mention: LoggedEvent, term: number): LoggedLeader =>
-  isInOffice(mention) ? { ...mention, term, at: null, place: mention.place - 1 } : { ...mention, term };
+function leaderOf(mention: LoggedEvent, term: number): LoggedLeader {
+  const statesItsTerm = mention.kind === 'leads' && mention.isOwn && mention.term !== null;
+  return isInOffice(mention) && !statesItsTerm
+    ? { ...mention, term, at: null, place: mention.place - 1 }
+    : { ...mention, term };
+}
 
 function statedLeaders(events: readonly LoggedEvent[], previous: LoggedLeader | undefined): LoggedEvent[] {
   const wins = firstOfEachServer(events.filter(({ kind }) => kind === 'led'));

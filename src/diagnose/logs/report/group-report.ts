@@ -156,7 +156,8 @@ export function buildRaftGroupReport(
 /** Whether the logs tell of the election, not only of its winner. */
 const isElection = ({ term, stood, leaders, refused }: AnalyzedTerm): boolean =>
   Number.isInteger(term) &&
-  (stood.length + refused.length > 0 || leaders.some(({ kind }) => !LEADER_ONLY_LOG_FACTS.has(kind)));
+  (stood.length + refused.length > 0 ||
+    leaders.some(({ kind, at }) => at !== null || !LEADER_ONLY_LOG_FACTS.has(kind)));
 
 function failedOf(terms: readonly AnalyzedTerm[], { run, nameOf }: LeadershipContext): FailedElection[] {
   // A leader of an unknown term may have won the last election before it was named.
