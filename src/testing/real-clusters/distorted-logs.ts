@@ -26,9 +26,11 @@ const both = (first: fc.Arbitrary<Distort>, second: fc.Arbitrary<Distort>) =>
         b(a(logs)),
   );
 
-const range = fc.noBias(fc.tuple(fc.nat(1000), fc.nat(1000)));
-const boundsIn = (lines: readonly string[], thousandths: readonly number[]) =>
-  thousandths.map((part) => Math.round((lines.length * part) / 1000)).sort((a, b) => a - b);
+/** Thousandths of a log, and some lines more or less. Its first and last lines come up often. */
+const position = fc.tuple(fc.oneof(fc.noBias(fc.nat(1000)), fc.constantFrom(0, 1000)), fc.integer({ min: -9, max: 9 }));
+const range = fc.tuple(position, position);
+const boundsIn = (lines: readonly string[], positions: readonly (readonly [number, number])[]) =>
+  positions.map(([part, offset]) => Math.abs(Math.round((lines.length * part) / 1000) + offset)).sort((a, b) => a - b);
 
 const excerpts = eachLog(range, (lines, part) => lines.slice(...boundsIn(lines, part)));
 

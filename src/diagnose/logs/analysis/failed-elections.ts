@@ -173,13 +173,19 @@ function withoutOverlaps(searches: readonly Search[]): Search[] {
   return kept;
 }
 
-/** Finds the events from the first request of a search until the answers to its last. */
+/** Finds the events from the first request of a search until the answers to its last. Call it in order of time. */
 function eventsDuringSearch(events: readonly LoggedEvent[]): (search: Search) => LoggedEvent[] {
-  const repeated = events.filter(({ times }) => times > 1);
+  /** Lines that began earlier and are still repeated. */
+  let repeated: LoggedEvent[] = [];
+  let passed = 0;
   return ({ requests: [first], last, end }) => {
     let from = countLeadingMatches(events, ({ place }) => place < first.place);
     while (from > 0 && first.at !== null && isSameStep(events[from - 1], first)) from--;
-    const found = repeated.filter(({ place, until }) => place < events[from].place && (until ?? 0) > (first.at ?? 0));
+    repeated = repeated
+      .concat(events.slice(passed, from))
+      .filter(({ times, until }) => times > 1 && (until ?? 0) > (first.at ?? 0));
+    passed = Math.max(passed, from);
+    const found = [...repeated];
     for (let i = from; i < events.length; i++) {
       const event = events[i];
       const isOver = end !== null && event.place > end.place && (end.at === null || !isSameStep(event, end));

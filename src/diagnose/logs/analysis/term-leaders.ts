@@ -37,6 +37,7 @@ export const LEADER_ONLY_LOG_FACTS: ReadonlySet<LogFactKind> = new Set([
 
 /** A leader may log as one, and be taken for one, this long after it was replaced. */
 const DEPOSED_MS = 60_000;
+const MAX_NEIGHBOURS = 50;
 const UNKNOWN_TERM_STEP = 2 ** -16;
 
 /** The terms of a run in which somebody stood for election or led, in order. */
@@ -107,7 +108,7 @@ function addUnstatedLeaders(run: readonly LoggedEvent[], leaders: LoggedLeader[]
   const events = run.filter(({ term }) => term === null);
   const mentions = [...aboutOthers(events, 'heard'), ...events.filter(isInOffice)].sort((a, b) => a.place - b.place);
   const isDated = (mention: LoggedEvent) => mention.kind === 'lostLeader' && hasExactTerm(mention);
-  const add = (mention: LoggedEvent, term = placeholderTerm(mention, leaders)) => {
+  const add = (mention: LoggedEvent, term = placeholderTerm(mention, leadersNear(mention, leaders))) => {
     const leader = leaderOf({ ...mention, termRange: possibleTermsOf(mention) }, term);
     leaders.splice(
       countLeadingMatches(leaders, (one) => one.term <= term),
@@ -118,8 +119,8 @@ function addUnstatedLeaders(run: readonly LoggedEvent[], leaders: LoggedLeader[]
   for (const win of events) if (win.kind === 'led') add(win);
   for (const mention of mentions.filter(isDated)) {
     const term = possibleTermsOf(mention).min;
-    if (leaders.some((one) => one.term === term)) continue;
-    const known = knownLeadership(mention, leaders);
+    if (leadersNear(mention, leaders).some((one) => one.term === term)) continue;
+    const known = knownLeadership(mention, leadersNear(mention, leaders));
     if (known === undefined) add(mention, term);
     // A win without a term takes this one as a guess. Its possible terms stay as they are.
     else if (
@@ -131,7 +132,14 @@ function addUnstatedLeaders(run: readonly LoggedEvent[], leaders: LoggedLeader[]
       add(leaders.splice(leaders.indexOf(known), 1)[0], term);
   }
   for (const mention of mentions)
-    if (!isDated(mention) && knownLeadership(mention, leaders) === undefined) add(mention);
+    if (!isDated(mention) && knownLeadership(mention, leadersNear(mention, leaders)) === undefined) add(mention);
+}
+
+/** The leaderships around a line. Comparing it with all would take minutes for a cluster that flapped for weeks. */
+function leadersNear(mention: LoggedEvent, leaders: readonly LoggedLeader[]): LoggedLeader[] {
+  const { min, max } = possibleTermsOf(mention);
+  const index = countLeadingMatches(leaders, ({ term, place }) => term < min || (term <= max && place < mention.place));
+  return leaders.slice(Math.max(0, index - MAX_NEIGHBOURS), index + MAX_NEIGHBOURS);
 }
 
 /** Whether one line is about an earlier leadership than another, whatever the clocks say. Their leaders differ. */

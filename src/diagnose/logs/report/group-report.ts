@@ -2,6 +2,7 @@
 
 import type { PropertyId } from '../../../engine/invariants/safety-property';
 import type { MessageType } from '../../../engine/raft';
+import { countLeadingMatches } from '../../../engine/utils';
 import type { ImplementationMistake } from '../../causes';
 import { termsWithTwoLeaders } from '../analysis/double-leaders';
 import { type FailedElections, findFailedElections } from '../analysis/failed-elections';
@@ -160,12 +161,14 @@ const isElection = ({ term, stood, leaders, refused }: AnalyzedTerm): boolean =>
     leaders.some(({ kind, at }) => at !== null || !LEADER_ONLY_LOG_FACTS.has(kind)));
 
 function failedOf(terms: readonly AnalyzedTerm[], { run, nameOf }: LeadershipContext): FailedElection[] {
+  const elections = terms.filter(({ stood }) => stood.length > 0);
   // A leader of an unknown term may have won the last election before it was named.
   const mayBeLed = new Set(
     terms
       .flatMap(({ term, leaders }) => (Number.isInteger(term) ? [] : leaders))
       .flatMap(({ server, at, place }) => {
-        const election = terms.findLast(({ stood }) => stood.some((one) => one.place <= place));
+        const election =
+          elections[countLeadingMatches(elections, ({ stood }) => stood.some((one) => one.place <= place)) - 1];
         return at !== null || election?.stood.some((one) => one.server === server) ? [election] : [];
       }),
   );
