@@ -73,6 +73,7 @@ export const DISTORTIONS: readonly (readonly [name: string, fc.Arbitrary<Distort
   ['excerpts', excerpts, {}],
   ['logs in one file', both(someMembers, oneFile), {}],
   ['logs with repeated parts', repeats, {}],
+  ['excerpts with skewed clocks', both(excerpts, skew), { isSkewed: true }],
   ['logs with gaps', both(someMembers, gaps), { lacksLines: true }],
   ['filtered logs', both(someMembers, grep), { lacksLines: true }],
   ['logs with skewed clocks', both(someMembers, skew), { isSkewed: true }],
