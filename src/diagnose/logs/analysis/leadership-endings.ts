@@ -222,6 +222,7 @@ function exitOf({ leader, successor, aboutLeader }: LeadershipEndContext): Logge
   const { min, max } = possibleTermsOf(leader);
   const index = aboutLeader.findIndex((event) => {
     const { kind, isOwn, term, place } = event;
+    if (isAfter(leader, event, event.isCoarse ? SAME_EXIT_MS : 0)) return false;
     // A successor may remove a leader that has long been down.
     if (kind === 'removed') return isOwn || place < (successor?.place ?? Number.POSITIVE_INFINITY);
     if (!isOwn || kind === 'lostLeader') return false;

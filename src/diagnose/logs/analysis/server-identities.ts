@@ -101,13 +101,18 @@ export class ServerIdentities {
   }
 
   private find(section: LogFileSection, program: LoggingProgram, group: string | null): string | null {
-    const own = this.claimed([section], program, group);
-    if (own.size > 0) return own.size === 1 ? [...own][0] : null;
+    const [claimed, ...rivals] = this.claimed([section], program, group);
+    if (claimed !== undefined) {
+      // Few lines of hashicorp/raft name their writer. If others name it as their peer, several servers wrote them.
+      const isPeer =
+        program === 'hashicorp' && section.from === null && this.idsOf(claimed).some((id) => section.others.has(id));
+      return rivals.length > 0 || isPeer ? null : claimed;
+    }
     const stream = logStreamKey(section);
-    // Two parts of a file about the same time may be the logs of two servers.
-    const overlaps = (other: LogFileSection) =>
-      other !== section && logStreamKey(other) === stream && !isBefore(section, other) && !isBefore(other, section);
-    if (section.from === null && this.evidence.sections.some(overlaps))
+    // Where time jumps back in a file, the log of another server may begin.
+    const isOtherPart = (other: LogFileSection) =>
+      other !== section && other.lacks === section.lacks && logStreamKey(other) === stream;
+    if (section.from === null && this.evidence.sections.some(isOtherPart))
       return this.byName(this.membersOf(program, group), this.files[section.file] ?? '');
     const key = `${program} ${group ?? ''}`;
     let found = this.streams.get(key);

@@ -358,6 +358,14 @@ describe('lines may be missing', () => {
   });
 });
 
+test.each<readonly [string, Line]>([
+  ['time jumps back', [0, 'raft: failed to contact quorum of nodes, stepping down']],
+  ['the writer is named as a peer', [70, 'raft: pipelining replication: peer="{Voter a a:1}"']],
+])('a line may be that of another server where %s', (_, line) => {
+  const { groups } = read(logOf([[50, enters('a:1', 'Follower')], [60, enters('a:1', 'Candidate', 3)], line]));
+  expect(groups[0].leaderships).toEqual([]);
+});
+
 test('a vote and its receipt show that two clocks agree', () => {
   const vote: Line = [0, 'b [logterm: 1, index: 3, vote: 0] cast MsgVote for a [logterm: 1, index: 3] at term 2'];
   const leader = elected(0, 'a', 2).toSpliced(1, 0, [0, 'a received MsgVoteResp from b at term 2']);
