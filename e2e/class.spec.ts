@@ -26,7 +26,7 @@ test('a lecture asks the class, and a phone plays a server of the cluster on the
     await projector.goto(new URL(`#lecture=named&steps=${steps}`, forYou).href);
     await projector.reload();
     await expect(projector.getByRole('button', { name: 'Ask the class' })).toBeVisible();
-    const phone = await context.newPage();
+    const phone = await browser.newPage({ serviceWorkers: 'block' });
     await phone.goto(forPhones);
     await projector.keyboard.press('PageDown');
     await phone.getByRole('radio').first().check({ force: true });
@@ -62,6 +62,7 @@ test('a lecture asks the class, and a phone plays a server of the cluster on the
     await expect(projector.getByText(/S4: “I lead”|Before this, S4 made a mistake/)).toBeVisible();
     server.kill('SIGKILL');
     for (const page of [projector, phone]) await expect(page.getByText('The class’s server is away.')).toBeVisible();
+    await phone.close();
     await context.close();
   } finally {
     server.kill('SIGKILL');
