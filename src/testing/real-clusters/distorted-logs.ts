@@ -72,6 +72,7 @@ const oneFile = fc.constant<Distort>((logs) =>
 export const DISTORTIONS: readonly (readonly [name: string, fc.Arbitrary<Distort>, LogDistortion])[] = [
   ['excerpts', excerpts, {}],
   ['logs in one file', both(someMembers, oneFile), {}],
+  ['excerpts in one file', both(excerpts, oneFile), { isPasted: true }],
   ['logs with repeated parts', repeats, {}],
   ['excerpts with skewed clocks', both(excerpts, skew), { isSkewed: true }],
   ['logs with gaps', both(someMembers, gaps), { lacksLines: true }],

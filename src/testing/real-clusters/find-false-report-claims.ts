@@ -12,24 +12,30 @@ const LEARNER = 'm4';
 export interface LogDistortion {
   readonly lacksLines?: boolean;
   readonly isSkewed?: boolean;
+  readonly isPasted?: boolean;
 }
 
 /** One sentence for each claim that is false. */
 export function findFalseReportClaims(
-  { groups, findings, silent, files }: LogReport,
+  { groups, findings, silent, files, assumesOneWriter }: LogReport,
   truth: RealClusterGroundTruth,
   distortion: LogDistortion = {},
 ): string[] {
+  if (distortion.isPasted && assumesOneWriter) return [];
   const past = new Past(truth);
   const leaderships = groups.flatMap((group) => group.leaderships);
   const servers = groups.flatMap((group) => group.servers.map((server) => past.member(server)));
   const terms = leaderships.flatMap(({ server, term }) => (term === null ? [] : `${past.member(server)} ${term}`));
+  const removed = findings.flatMap((one) =>
+    one.type === 'removed' || (one.type === 'ended' && one.end === 'removed') ? past.member(one.server) : [],
+  );
   const isToldTooOften = (name: string) =>
     leaderships.filter(({ server }) => server === name).length >
     truth.leaderships.filter(({ member }) => member === past.member(name)).length;
   return [
     ...servers.filter((member) => !(member in truth.ids)).map((member) => `there is no ${member}`),
     ...servers.filter((one, i) => servers.indexOf(one) !== i).map((one) => `${one} is named twice`),
+    ...removed.filter((one, i) => removed.indexOf(one) !== i).map((one) => `${one} is removed twice`),
     ...silent
       .filter((server) => files.some(({ name, raftLines }) => raftLines > 0 && name === `${past.member(server)}.log`))
       .map((server) => `there is a log from ${server}`),
@@ -200,7 +206,9 @@ function isTrue(finding: ReportFinding, past: Past, { lacksLines, isSkewed }: Lo
         past.did('terminate', past.member(finding.server), 0, isSkewed ? past.end : from)
       );
     case 'lostData':
-      return past.did('wipe', past.member(finding.server));
+      return (finding.server === '' ? Object.keys(past.truth.ids) : [past.member(finding.server)]).some((one) =>
+        past.did('wipe', one),
+      );
     case 'clock':
       return isSkewed === true;
     case 'broken':

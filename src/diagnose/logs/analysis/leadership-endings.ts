@@ -228,7 +228,11 @@ function exitOf({ leader, successor, aboutLeader }: LeadershipEndContext): Logge
     if (!isOwn || kind === 'lostLeader') return false;
     // By the times of another log, what preceded the election may seem to follow it.
     if (kind === 'began')
-      return leader.section === event.section || leader.at === null || isAfter(event, leader, CLOCK_SKEW_TOLERANCE_MS);
+      return (
+        (leader.section === event.section && leader.writer === event.writer) ||
+        leader.at === null ||
+        isAfter(event, leader, CLOCK_SKEW_TOLERANCE_MS)
+      );
     if (term !== null && (kind === 'stood' || kind === 'asked' ? term <= min : term < min)) return false;
     return kind in STATED_END_REASONS || NOT_LEADING.has(kind) || (term ?? 0) > max;
   });

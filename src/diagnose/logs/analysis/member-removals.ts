@@ -1,9 +1,12 @@
 /** Servers that were removed from the cluster. */
 import { type EvidenceLines, type LogFilePosition, logFilePositionOf, toEvidenceLines } from '../report/evidence-lines';
-import type { LoggedEvent } from './logged-event';
+import { isSameStep, type LoggedEvent } from './logged-event';
+import type { ServerIdentities } from './server-identities';
 
 export interface MemberRemoval extends LogFilePosition {
   readonly server: string;
+  /** The name under which other lines may report the same removal. */
+  readonly alias: string;
   readonly isAddedAgain: boolean;
   readonly proof: EvidenceLines;
 }
@@ -11,12 +14,29 @@ export interface MemberRemoval extends LogFilePosition {
 /** A starting server logs old removals again, within this time. */
 const STARTUP_REPLAY_MS = 5000;
 
+/** For each server that logs its own removal, the id of the nearest removal that may be the same one. */
+function possibleAliases(all: readonly LoggedEvent[], servers: ServerIdentities): Map<string, string> {
+  const removals = all.filter(({ kind }) => kind === 'removed');
+  const selfReports = new Map(removals.filter(({ isOwn }) => isOwn).map((one) => [one.server, one]));
+  const aliases = new Map<string, string>();
+  for (const [server, report] of selfReports) {
+    const distance = ({ place }: LoggedEvent) => Math.abs(place - report.place);
+    const [nearest] = removals
+      .filter((one) => !selfReports.has(one.server) && servers.mayBeAliases(server, one.server))
+      .filter((one) => one.writer !== report.writer || isSameStep(one, report))
+      .sort((a, b) => distance(a) - distance(b));
+    if (nearest !== undefined) aliases.set(server, nearest.server);
+  }
+  return aliases;
+}
+
 /** The latest removal of each server. */
-export function findMemberRemovals(all: readonly LoggedEvent[], nameOf: (server: string) => string): MemberRemoval[] {
+export function findMemberRemovals(all: readonly LoggedEvent[], servers: ServerIdentities): MemberRemoval[] {
   const removals = new Map<string, MemberRemoval>();
   const starts = new Map<string, number>();
   /** Only on one clock is an addition known to follow the removal. */
   const witnesses = new Set<string>();
+  const aliases = possibleAliases(all, servers);
   for (const one of all) {
     const { kind, server, log, at, clock } = one;
     if (kind === 'removed') witnesses.add(`${server} ${clock}`);
@@ -28,11 +48,12 @@ export function findMemberRemovals(all: readonly LoggedEvent[], nameOf: (server:
       const isReplayed = at !== null && at - (starts.get(log) ?? Number.NEGATIVE_INFINITY) <= STARTUP_REPLAY_MS;
       const removal = {
         ...logFilePositionOf(one),
-        server: nameOf(server),
+        server: servers.name(server),
+        alias: servers.name(aliases.get(server) ?? server),
         isAddedAgain: false,
         proof: toEvidenceLines(one),
       };
-      if (!isReplayed) removals.set(server, removal);
+      if (!isReplayed && ![...aliases.values()].includes(server)) removals.set(server, removal);
     }
   }
   return [...removals.values()];

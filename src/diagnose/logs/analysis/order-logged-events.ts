@@ -2,6 +2,7 @@
  * Puts events in order, by their times if the servers' clocks agree. Where times are whole seconds or clocks differ,
  * causes come before effects, such as a candidacy before its votes.
  */
+import { groupBy } from '../../../engine/utils';
 import type { LogFactCollector, LogFactKind, LogFileSection, ParsedLogFact } from '../parse/log-facts';
 import { calendarDateOf, DAY_MS, withYear } from '../parse/timestamps';
 import { inferTerms } from './infer-terms';
@@ -30,7 +31,7 @@ export interface LoggedEventOrder {
 export function orderLoggedEvents(evidence: LogFactCollector, servers: ServerIdentities): LoggedEventOrder {
   const shifts = shiftsOf(evidence.sections);
   const directions = directionsOf(evidence.sections);
-  const known = evidence.facts
+  const known = withoutNamelessCopies(evidence.facts, servers)
     .map((fact) => ({ fact, place: fact.record * (directions.get(fact.section) ?? 1) }))
     .sort((a, b) => a.fact.section.index - b.fact.section.index || a.place - b.place)
     .flatMap(({ fact }) => loggedEventOf(fact, servers, shifts.get(fact.section) ?? 0));
@@ -46,6 +47,16 @@ export function orderLoggedEvents(evidence: LogFactCollector, servers: ServerIde
     clockOf,
     timeOf: (section, at) => at + (shifts.get(section) ?? 0) - (sections.get(section) ?? 0),
   };
+}
+
+/** In a pasted file only one copy of a nameless line may get a writer, so the copies would differ as events. */
+function withoutNamelessCopies(facts: readonly ParsedLogFact[], { pasted }: ServerIdentities): ParsedLogFact[] {
+  const seen = new Set<string>();
+  return facts.filter(({ section, server, at, isCoarse, group, kind, other, term }) => {
+    if (server !== null || at === null || isCoarse || !pasted.has(section)) return true;
+    const key = `${section.file} ${at} ${group} ${kind} ${other} ${term}`;
+    return !seen.has(key) && seen.add(key);
+  });
 }
 
 /** Drops what was read twice: a file that was saved again, or two parts that overlap. */
@@ -68,13 +79,18 @@ function withoutCopies(happenings: readonly LoggedEvent[]): readonly LoggedEvent
 /** Sorts by time. Lines of one writer keep their order, even if its threads mixed up the times. */
 function sortByTime(happenings: readonly LoggedEvent[]): LoggedEvent[] {
   let section: LogFileSection | null = null;
-  let latest = 0;
+  let previous = 0;
+  const latestByWriter = new Map<string, number>();
   return happenings
     .map((one) => {
-      if (one.section !== section) latest = Number.NEGATIVE_INFINITY;
+      if (one.section !== section) {
+        latestByWriter.clear();
+        previous = Number.NEGATIVE_INFINITY;
+      }
       section = one.section;
-      latest = Math.max(latest, one.at ?? latest);
-      return { one, at: latest };
+      previous = Math.max(latestByWriter.get(one.writer) ?? Number.NEGATIVE_INFINITY, one.at ?? previous);
+      if (one.writer !== UNKNOWN_LOG_WRITER) latestByWriter.set(one.writer, previous);
+      return { one, at: previous };
     })
     .sort((a, b) => (a.at === b.at ? 0 : a.at - b.at))
     .map(({ one }, place) => Object.assign(one, { place }));
@@ -85,16 +101,17 @@ const moved = (one: LoggedEvent, by: number): LoggedEvent =>
 
 /** 1 if later lines are newer. A section too short to tell is like the rest of its file. */
 function directionsOf(sections: readonly LogFileSection[]): ReadonlyMap<LogFileSection, 1 | -1> {
-  const files = new Map<number, number>();
-  for (const { file, direction } of sections) files.set(file, (files.get(file) ?? 0) + direction);
-  return new Map(
-    sections.map((section) => {
-      const { direction, file, trend } = section;
-      // One jump back, as to the log of another server, does not outweigh many steps forward.
-      if (direction < 0 && trend > 0) return [section, 1];
-      return [section, (direction || files.get(file) || trend) < 0 ? -1 : 1];
-    }),
-  );
+  const directions = new Map<LogFileSection, 1 | -1>();
+  for (const file of groupBy(sections, (section) => section.file).values()) {
+    const fileTrend = file.reduce((sum, { trend }) => sum + trend, 0);
+    // A jump back, as to the log of another server, does not outweigh steps forward.
+    const directionOf = ({ direction, trend }: LogFileSection) =>
+      direction < 0 && (trend || fileTrend) > 0 ? 1 : direction;
+    const fileDirection = file.reduce((sum, section) => sum + directionOf(section), 0);
+    for (const section of file)
+      directions.set(section, (directionOf(section) || fileDirection || section.trend) < 0 ? -1 : 1);
+  }
+  return directions;
 }
 
 /** Moves sections without a year or a date next to those that have one. */
@@ -146,11 +163,11 @@ function loggedEventOf(fact: ParsedLogFact, servers: ServerIdentities, shift: nu
   const isReversed = (fact.until ?? 0) < (fact.at ?? 0);
   const [at, until] = isReversed ? [fact.until, fact.at] : [fact.at, fact.until];
   const [line, lastLine] = isReversed ? [fact.lastLine, fact.line] : [fact.line, fact.lastLine];
-  const writer = servers.writer(section, program, group);
+  const writer = servers.writer(section, program, group, fact);
   const named = fact.server === null ? null : servers.root(fact.server);
   const other = fact.other === null ? null : servers.root(fact.other);
-  // A line of an unknown writer still counts if it names another server, such as its leader.
-  const subject = named ?? writer ?? (other === null ? null : UNKNOWN_LOG_WRITER);
+  // A line of an unknown writer still counts if it names another server, such as its leader, or reports lost data.
+  const subject = named ?? writer ?? (other === null && kind !== 'lostData' ? null : UNKNOWN_LOG_WRITER);
   if (subject === null) return [];
   const stated: LoggedEvent = {
     place: 0,

@@ -1,7 +1,14 @@
 /** Identifies servers. Each has an id, an address and names, and many lines do not say who wrote them. */
 
 import { groupBy } from '../../../engine/utils';
-import { addToSetMap, type LogFactCollector, type LogFileSection, type LoggingProgram } from '../parse/log-facts';
+import {
+  addToSetMap,
+  type LogFactCollector,
+  type LogFileSection,
+  type LoggingProgram,
+  type LogLineRange,
+  type ParsedLogFact,
+} from '../parse/log-facts';
 import { isHostAndPort } from '../parse/parse-line-fields';
 import { logFileStem } from '../parse/unwrap-log-lines';
 
@@ -18,12 +25,28 @@ export class ServerIdentities {
   private readonly found = new Map<string, string>();
   private readonly called = new Map<string, Set<string>>();
   private readonly hosts = new Map<string, Set<string>>();
+  /** The sections of files in which the logs of several servers may be pasted together. */
+  readonly pasted: ReadonlySet<LogFileSection>;
 
   /** @param files names of the files */
   constructor(evidence: LogFactCollector, files: readonly string[]) {
     this.evidence = evidence;
     this.files = files;
     for (const [id, other] of evidence.same) this.roots.set(this.root(id), this.root(other));
+    const unprefixed = groupBy(
+      evidence.sections.filter(({ from }) => from === null),
+      logStreamKey,
+    );
+    const facts = groupBy(evidence.facts, ({ section }) => section);
+    this.pasted = new Set(
+      [...unprefixed.values()]
+        .filter(
+          (sections) =>
+            this.showsSeveralWriters(sections) ||
+            sections.some((one) => one.namedRange !== null && leadsUnelected(facts.get(one) ?? [])),
+        )
+        .flat(),
+    );
     this.call();
   }
 
@@ -36,12 +59,13 @@ export class ServerIdentities {
     return root;
   }
 
-  /** The server that wrote a section's lines about a group. Null if several did and cannot be separated. */
-  writer(section: LogFileSection, program: LoggingProgram, group: string | null): string | null {
-    const key = `${section.index} ${program} ${group ?? ''}`;
+  /** The server that wrote these lines about a group. Null if it may be any of several. */
+  writer(section: LogFileSection, program: LoggingProgram, group: string | null, lines: LogLineRange): string | null {
+    const isAttributable = this.isAttributable(section, lines);
+    const key = `${section.index} ${program} ${group ?? ''} ${isAttributable}`;
     let writer = this.writers.get(key);
     if (writer === undefined) {
-      writer = this.find(section, program, group);
+      writer = isAttributable ? this.find(section, program, group) : this.ownerOfFile(section, program, group);
       this.writers.set(key, writer);
     }
     return writer;
@@ -56,6 +80,34 @@ export class ServerIdentities {
       this.found.set(root, name);
     }
     return name;
+  }
+
+  /** Whether time turns around in a file, or its lines contradict each other about their writer. */
+  private showsSeveralWriters(sections: readonly LogFileSection[]): boolean {
+    const isSplit = new Set(sections.map(({ lacks }) => lacks)).size < sections.length;
+    return (
+      isSplit ||
+      sections.some(
+        (section) =>
+          turnsBack(section) ||
+          [...section.writers.values()].some((ids) => new Set([...ids].map((id) => this.root(id))).size > 1) ||
+          this.namesWriterAsPeer(section),
+      )
+    );
+  }
+
+  /** Few lines of hashicorp/raft name their writer, but many name a peer. */
+  private namesWriterAsPeer(section: LogFileSection): boolean {
+    const ids = [...this.claimed([section], 'hashicorp', null)].flatMap((id) => this.idsOf(id));
+    return section.from === null && ids.some((id) => section.others.has(id));
+  }
+
+  /** A pasted excerpt may begin or end at any line. Only lines between two that name the writer are surely in it. */
+  private isAttributable(section: LogFileSection, { line, lastLine }: LogLineRange): boolean {
+    const { namedRange } = section;
+    return (
+      !this.pasted.has(section) || (namedRange !== null && namedRange.line <= line && lastLine <= namedRange.lastLine)
+    );
   }
 
   private nameOf(id: string): string {
@@ -82,13 +134,22 @@ export class ServerIdentities {
     return [root, ...[...this.roots.keys()].filter((one) => one !== root && this.root(one) === root)];
   }
 
+  /** Whether two servers may be one: known by an id and by an address, or one of them only by its file. */
+  mayBeAliases(a: string, b: string): boolean {
+    if (isUnknownWriterId(a) !== isUnknownWriterId(b)) return true;
+    const [forms, others] = [a, b].map((id) => this.idsOf(id).map(isHostAndPort));
+    return !forms.some((form) => others.includes(form));
+  }
+
   /** Collects the names that writers use for themselves, and hosts that run only one server. */
   private call(): void {
     const hosts = new Map<string, Set<string>>();
-    for (const { writers, names, from } of this.evidence.sections) {
+    for (const section of this.evidence.sections) {
+      const { writers, from } = section;
+      const names = [...section.names].filter(([, line]) => this.isAttributable(section, { line, lastLine: line }));
       const ids = new Set([...writers.values()].flatMap((set) => [...set].map((id) => this.root(id))));
       for (const id of ids) {
-        if (ids.size === 1) for (const name of names) addToSetMap(this.called, id, name);
+        if (ids.size === 1) for (const [name] of names) addToSetMap(this.called, id, name);
         if (from !== null) addToSetMap(hosts, from, id);
       }
     }
@@ -102,25 +163,27 @@ export class ServerIdentities {
 
   private find(section: LogFileSection, program: LoggingProgram, group: string | null): string | null {
     const [claimed, ...rivals] = this.claimed([section], program, group);
-    if (claimed !== undefined) {
-      // Few lines of hashicorp/raft name their writer. If others name it as their peer, several servers wrote them.
-      const isPeer =
-        program === 'hashicorp' && section.from === null && this.idsOf(claimed).some((id) => section.others.has(id));
-      return rivals.length > 0 || isPeer ? null : claimed;
-    }
-    const stream = logStreamKey(section);
-    // Where time jumps back in a file, the log of another server may begin.
-    const isOtherPart = (other: LogFileSection) =>
-      other !== section && other.lacks === section.lacks && logStreamKey(other) === stream;
-    if (section.from === null && this.evidence.sections.some(isOtherPart))
-      return this.byName(this.membersOf(program, group), this.files[section.file] ?? '');
+    if (claimed !== undefined) return rivals.length > 0 || this.namesWriterAsPeer(section) ? null : claimed;
+    if (this.pasted.has(section)) return null;
     const key = `${program} ${group ?? ''}`;
     let found = this.streams.get(key);
     if (found === undefined) {
       found = this.assign(program, group);
       this.streams.set(key, found);
     }
-    return found.get(stream) ?? null;
+    return found.get(logStreamKey(section)) ?? null;
+  }
+
+  /** The server after which a file is named, unless a line in it names another writer. */
+  private ownerOfFile({ file }: LogFileSection, program: LoggingProgram, group: string | null): string | null {
+    const owner = this.byName(this.membersOf(program, group), this.files[file] ?? '');
+    if (owner === null) return null;
+    const writers = this.claimed(
+      this.evidence.sections.filter((one) => one.file === file),
+      program,
+      group,
+    );
+    return [...writers].every((id) => id === owner) ? owner : null;
   }
 
   private membersOf(program: LoggingProgram, group: string | null): Set<string> {
@@ -201,6 +264,24 @@ export class ServerIdentities {
     const most = Math.max(0, ...within.map(({ size }) => size));
     return most === 0 ? null : onlyOne(within.filter(({ size }) => size === most).map(({ id }) => id));
   }
+}
+
+/** In a longer log, a small step back is more likely a stalled thread than the start of another excerpt. */
+const MAX_EXCERPT_MS = 300_000;
+
+const turnsBack = ({ first, last, steps, trend }: LogFileSection): boolean =>
+  Math.abs((last ?? 0) - (first ?? 0)) <= MAX_EXCERPT_MS && (steps.size > 1 || steps.has(-Math.sign(trend)));
+
+/** A leader's threads log for a moment after it has stepped down. */
+const STEP_DOWN_MS = 1000;
+
+/** Whether a nameless line is a leader's, among those of a server that neither wins an election nor steps down. */
+function leadsUnelected(facts: readonly ParsedLogFact[]): boolean {
+  const sign = facts.find(({ kind, server, other }) => kind === 'leads' && server === null && other === null);
+  if (sign?.program !== 'hashicorp') return false;
+  const isStepDown = ({ kind, at }: ParsedLogFact) =>
+    (kind === 'follows' || kind === 'heard') && (at ?? 0) >= (sign.at ?? 0) - STEP_DOWN_MS;
+  return !facts.some((fact) => fact.kind === 'led' || isStepDown(fact));
 }
 
 /** Whether a section ends before another one begins. */

@@ -38,7 +38,7 @@ export function troublesByServer(
   order: LoggedEventOrder,
 ): TroublesByServer {
   const causes = troubles.flatMap(({ kind, program, section, server, other, to, worst, line }) => {
-    const writer = server ?? servers.writer(section, program, null);
+    const writer = server ?? servers.writer(section, program, null, { line, lastLine: line });
     const subject = kind === 'lostPeer' ? other : writer;
     if (subject === null) return [];
     const clock = order.clockOf(writer ?? UNKNOWN_LOG_WRITER);
@@ -78,11 +78,11 @@ export function summarizeTroubles(
 ): TroubleSummary[] {
   const sums = new Map<string, TroubleSummary>();
   for (const section of sections) {
-    for (const [kind, { program, times, worst, at, line, lines }] of section.totals) {
-      const writer = servers.writer(section, program, null);
-      if (kind === 'lostPeer' || writer === null) continue;
+    for (const [kind, { program, times, worst, at, line, lines, lastLine }] of section.totals) {
+      const writer = servers.writer(section, program, null, { line: lines[0], lastLine });
+      if (kind === 'lostPeer') continue;
       const { file } = section;
-      const server = servers.name(writer);
+      const server = servers.name(writer ?? UNKNOWN_LOG_WRITER);
       const known = sums.get(`${kind} ${server}`);
       const own = { kind, server, worst, file, line, at: order.timeOf(section, at) };
       const greater = known !== undefined && known.worst > worst ? known : own;

@@ -140,12 +140,16 @@ function withoutAliases(all: readonly LoggedEvent[], ids: ReadonlySet<string>, s
     ({ server }) => server,
   );
   const callsOther = (writer: string, id: string) =>
-    logs.get(writer)?.some(({ section }) => servers.idsOf(id).some((one) => section?.others.has(one))) ?? false;
+    logs
+      .get(writer)
+      ?.some(
+        ({ section }) =>
+          section !== null && !servers.pasted.has(section) && servers.idsOf(id).some((one) => section.others.has(one)),
+      ) ?? false;
   const isAliasOf = (id: string, other: string): boolean => {
     if (logs.has(id)) return isUnknownWriterId(id) && !logs.has(other) && !callsOther(id, other);
-    const [addresses, others] = [id, other].map((one) => servers.idsOf(one).map(isHostAndPort));
-    if (isUnknownWriterId(other) || addresses.some((one) => others.includes(one))) return false;
-    return logs.has(other) ? !callsOther(other, id) : !addresses[0];
+    if (isUnknownWriterId(other) || !servers.mayBeAliases(id, other)) return false;
+    return logs.has(other) ? !callsOther(other, id) : !isHostAndPort(id);
   };
   return [...ids].filter((id) => ![...ids].some((other) => isAliasOf(id, other)));
 }

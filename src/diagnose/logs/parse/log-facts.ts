@@ -136,6 +136,11 @@ export type LoggingProgram =
   | 'rabbitmq'
   | 'keeper';
 
+export interface LogLineRange {
+  readonly line: number;
+  readonly lastLine: number;
+}
+
 /** Consecutive lines of one writer in one file, while time runs in one direction. */
 export interface LogFileSection {
   readonly index: number;
@@ -145,14 +150,20 @@ export interface LogFileSection {
   direction: 1 | -1 | 0;
   /** How many more lines are newer than the line before than older. */
   trend: number;
+  /** The directions in which time moves from line to line, by more than threads explain. */
+  readonly steps: Set<number>;
   lacks: LogTimestamp['lacks'];
   readonly zone: number;
   first: number | null;
   last: number | null;
+  /** A time in whole seconds only seems older than a precise one, so each is compared with its like. */
+  readonly lastByPrecision: { coarse?: number; precise?: number };
   /** The servers that wrote its lines, by program and group. */
   readonly writers: Map<string, Set<string>>;
-  /** Names that the writer uses for itself. */
-  readonly names: Set<string>;
+  /** From the first to the last line that names its writer. */
+  namedRange: LogLineRange | null;
+  /** Names that the writer uses for itself, each with its last line. */
+  readonly names: Map<string, number>;
   /** Servers that the writer mentions as others, and all that it mentions. */
   readonly others: Set<string>;
   readonly mentioned: Set<string>;
@@ -174,6 +185,7 @@ interface Total {
   line: number;
   /** The first lines that were counted. */
   readonly lines: number[];
+  lastLine: number;
 }
 
 /** How far the clock of another server differs from the writer's, as the writer measured it. */
@@ -218,6 +230,8 @@ const MAX_COUNTED_LINES = 20;
 
 /** The largest difference between the clocks of threads or log collectors. */
 const CLOCK_JITTER_MS = 5000;
+/** Threads of one process rarely write their lines further out of order. */
+const THREAD_JITTER_MS = 50;
 /** Trouble is kept only if it is this close to a Raft event. */
 const TROUBLE_WINDOW_MS = 60_000;
 const TROUBLE_MERGE_MS = 5000;
@@ -266,12 +280,15 @@ export class LogFactCollector {
         from,
         direction: 0,
         trend: 0,
+        lastByPrecision: {},
+        steps: new Set(),
         lacks: stamp?.lacks ?? 'nothing',
         zone: stamp?.zone ?? 0,
         first: at,
         last: at,
         writers: new Map(),
-        names: new Set(),
+        namedRange: null,
+        names: new Map(),
         others: new Set(),
         mentioned: new Set(),
         listed: new Set(),
@@ -285,13 +302,7 @@ export class LogFactCollector {
     if (at !== null) {
       if (at < this.latest - CLOCK_JITTER_MS) this.isInOrder = false;
       this.latest = Math.max(this.latest, at);
-      if (section.direction === 0 && section.first !== null && Math.abs(at - section.first) > CLOCK_JITTER_MS) {
-        section.direction = at > section.first ? 1 : -1;
-      }
-      // A time in whole seconds only seems older than a precise one.
-      if (stamp?.isCoarse === this.isCoarse) section.trend += Math.sign(at - (section.last ?? at));
-      section.first ??= at;
-      section.last = at;
+      advance(section, at, stamp?.isCoarse ?? false);
     }
     this.section = section;
     this.line = line;
@@ -372,7 +383,15 @@ export class LogFactCollector {
     if (section === null || at === null) return;
     const total = section.totals.get(kind);
     if (total === undefined)
-      section.totals.set(kind, { program: this.program, times: 1, worst: lasted ?? 0, at, line, lines: [line] });
+      section.totals.set(kind, {
+        program: this.program,
+        times: 1,
+        worst: lasted ?? 0,
+        at,
+        line,
+        lines: [line],
+        lastLine: line,
+      });
     else count(total, lasted ?? 0, at, line);
     const anchor = this.anchors.get(section);
     const isNear = anchor !== undefined && Math.abs(at - anchor) <= TROUBLE_WINDOW_MS;
@@ -398,19 +417,31 @@ export class LogFactCollector {
     const key = `${section.index} ${other}`;
     const known = this.drifts.get(key);
     if (known !== undefined) count(known, apart, at, line);
-    else this.drifts.set(key, { program, section, other, times: 1, worst: apart, at, line, lines: [line] });
+    else
+      this.drifts.set(key, {
+        program,
+        section,
+        other,
+        times: 1,
+        worst: apart,
+        at,
+        line,
+        lines: [line],
+        lastLine: line,
+      });
   }
 
   /** Sets the writer's id, for one group or for the whole program. */
   isMe(id: string, group: string | null = null): void {
     if (this.section === null) return;
+    this.section.namedRange = { line: this.section.namedRange?.line ?? this.line, lastLine: this.line };
     addToSetMap(this.section.writers, `${this.program} ${group ?? ''}`, id);
     this.join(id);
   }
 
   /** Adds a name that the writer uses for itself. */
   isCalled(name: string): void {
-    this.section?.names.add(name);
+    this.section?.names.set(name, this.line);
   }
 
   /** Notes that the writer mentions a server as another one. */
@@ -454,6 +485,7 @@ export class LogFactCollector {
 
 function count(total: Total, worst: number, at: number, line: number): void {
   total.times++;
+  total.lastLine = line;
   if (total.lines.length < MAX_COUNTED_LINES) total.lines.push(line);
   if (worst > total.worst) Object.assign(total, { worst, at, line });
 }
@@ -462,6 +494,20 @@ export function addToSetMap(sets: Map<string, Set<string>>, key: string, value: 
   const set = sets.get(key);
   if (set === undefined) sets.set(key, new Set([value]));
   else set.add(value);
+}
+
+/** Notes the time of a section's next line. */
+function advance(section: LogFileSection, at: number, isCoarse: boolean): void {
+  section.first ??= at;
+  if (section.direction === 0 && Math.abs(at - section.first) > CLOCK_JITTER_MS)
+    section.direction = at > section.first ? 1 : -1;
+  const precision = isCoarse ? 'coarse' : 'precise';
+  const step = at - (section.lastByPrecision[precision] ?? at);
+  // A jump back may lead to the log of another server.
+  if (step >= -CLOCK_JITTER_MS) section.trend += Math.sign(step);
+  if (Math.abs(step) > (isCoarse ? 1000 : THREAD_JITTER_MS)) section.steps.add(Math.sign(step));
+  section.lastByPrecision[precision] = at;
+  section.last = at;
 }
 
 /** Whether a line continues the section's direction of time. */

@@ -34,6 +34,8 @@ export interface LogReport {
   readonly unnamed: readonly string[];
   /** Whether lines of several servers are mixed, and some do not tell which one wrote them. */
   readonly isMixed: boolean;
+  /** Whether nameless lines of the only log count as one server's. Excerpts pasted in order of time may look the same. */
+  readonly assumesOneWriter: boolean;
 }
 
 /** Smaller timestamps are relative to the start of a recording, not dates. */
@@ -62,24 +64,21 @@ export function buildLogReport({ evidence, files }: LogFileReader): LogReport {
     .sort((a, b) => b.leaderships.length - a.leaderships.length);
   const times = groups.flatMap(({ first, last }) => (first === null || last === null ? [] : [first, last]));
   const writers = [
-    ...order.happenings.flatMap(({ isOwn, server, section, program, group }) =>
-      isOwn ? server : ((section && servers.writer(section, program, group)) ?? []),
-    ),
+    ...order.happenings.flatMap(({ writer }) => (writer === UNKNOWN_LOG_WRITER ? [] : writer)),
     ...evidence.sections.flatMap((section) => [...section.writers.values()].flatMap((ids) => [...ids])),
   ];
   const written = new Set(writers.map((server) => servers.name(server)));
   const unnamed = [...new Set(writers.filter(isUnknownWriterId).map((server) => servers.name(server)))];
   const zones = new Set(evidence.sections.filter(({ first }) => first !== null).map(({ zone }) => zone));
-  const isMixed = order.happenings.some(({ writer }) => writer === UNKNOWN_LOG_WRITER);
+  const isMixed = evidence.facts.some(
+    (fact) => (fact.server ?? servers.writer(fact.section, fact.program, fact.group, fact)) === null,
+  );
   // A log in which nothing was recognised may be anybody's.
   const recognised = new Set(evidence.facts.map(({ section }) => logStreamKey(section)));
   const areWritersKnown =
     !isMixed &&
     unnamed.length === 0 &&
     files.every(({ raftLines }) => raftLines > 0) &&
-    evidence.facts.every(
-      ({ server, section, program, group }) => (server ?? servers.writer(section, program, group)) !== null,
-    ) &&
     evidence.sections.every((section) => section.from === null || recognised.has(logStreamKey(section)));
   const lacks = evidence.sections.some((one) => one.lacks === 'nothing')
     ? 'nothing'
@@ -101,6 +100,11 @@ export function buildLogReport({ evidence, files }: LogFileReader): LogReport {
     ),
     unnamed,
     isMixed,
+    assumesOneWriter:
+      recognised.size === 1 &&
+      evidence.sections.every((section) => section.from === null && !servers.pasted.has(section)) &&
+      (evidence.facts.some(({ server }) => server === null) ||
+        evidence.sections.some((section) => section.names.size + section.totals.size > 0)),
   };
 }
 
@@ -178,8 +182,8 @@ function clocksOf(
   );
   const reported = new Set(wrong.map(({ server }) => server));
   const pairs = new Map<string, Extract<ReportFinding, { type: 'drift' }>>();
-  for (const { program, section, other, times, worst, line, lines, at } of drifts.values()) {
-    const writer = servers.writer(section, program, null);
+  for (const { program, section, other, times, worst, line, lines, lastLine, at } of drifts.values()) {
+    const writer = servers.writer(section, program, null, { line: lines[0], lastLine });
     if (writer === null) continue;
     const pair = [servers.name(writer), servers.name(other)] as const;
     if (pair.some((name) => reported.has(name))) continue;

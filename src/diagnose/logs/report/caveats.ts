@@ -12,6 +12,7 @@ export type ReportCaveat =
   | {
       readonly type:
         | 'mixedLines'
+        | 'oneWriter'
         | 'noYear'
         | 'noDate'
         | 'noTimes'
@@ -40,7 +41,7 @@ function holdsEntries(run: RecordingDecodeResult): boolean {
 }
 
 export function reportCaveats(report: LogReport): ReportCaveat[] {
-  const { groups, files, silent, unnamed, isMixed, lacks, first } = report;
+  const { groups, files, silent, unnamed, isMixed, assumesOneWriter, lacks, first } = report;
   const remarks: ReportCaveat[] = [];
   for (const { runs, program, unclear } of groups) {
     if (unclear.length > 0) remarks.push({ type: 'mixed', term: unclear[0] });
@@ -50,6 +51,7 @@ export function reportCaveats(report: LogReport): ReportCaveat[] {
   if (silent.length > 0) remarks.push({ type: 'silent', servers: silent });
   if (unnamed.length > 0) remarks.push({ type: 'unnamed', servers: unnamed });
   if (isMixed) remarks.push({ type: 'mixedLines' });
+  if (assumesOneWriter) remarks.push({ type: 'oneWriter' });
   const isRecorded = files.some(({ recorded }) => recorded !== null);
   if (!isRecorded) {
     if (first === null) remarks.push({ type: 'noTimes' });

@@ -9,6 +9,7 @@ import {
   type LogReport,
   leadershipAsFinding,
   QuotedLogLineReader,
+  reportCaveats,
   type UnpackedTextSink,
 } from '..';
 
@@ -360,10 +361,75 @@ describe('lines may be missing', () => {
 
 test.each<readonly [string, Line]>([
   ['time jumps back', [0, 'raft: failed to contact quorum of nodes, stepping down']],
+  ['time steps back a little', [59, 'raft: failed to contact quorum of nodes, stepping down']],
+  ['the writer never won', [70, 'raft: pipelining replication: peer="{Voter c c:1}"']],
   ['the writer is named as a peer', [70, 'raft: pipelining replication: peer="{Voter a a:1}"']],
 ])('a line may be that of another server where %s', (_, line) => {
   const { groups } = read(logOf([[50, enters('a:1', 'Follower')], [60, enters('a:1', 'Candidate', 3)], line]));
   expect(groups[0].leaderships).toEqual([]);
+});
+
+describe('pasted excerpts', () => {
+  const wins: Line[] = [
+    [50, enters('a:1', 'Candidate', 3)],
+    [50, enters('a:1', 'Leader')],
+  ];
+  const losesQuorum: Line = [60, 'raft: failed to contact quorum of nodes, stepping down'];
+  const otherLog: Line = [0, enters('b:1', 'Follower')];
+
+  test('a nameless line has a writer only between two lines that name it', () => {
+    const endOf = (...lines: Line[]) => read(logOf([...wins, ...lines])).groups[0].leaderships[0].end;
+    expect(endOf(losesQuorum, otherLog)).toBe('open');
+    expect(endOf(losesQuorum, [60, enters('a:1', 'Follower')], otherLog)).toBe('lostQuorum');
+  });
+
+  test('one late line does not make a long log a pasted one', () => {
+    const log: Line[] = [...wins, [900, 'raft: pipelining replication'], [899, losesQuorum[1]]];
+    expect(read(logOf(log)).groups[0].leaderships[0].end).toBe('lostQuorum');
+  });
+
+  test('the report says how it read the file', () => {
+    const caveatsOf = (...lines: Line[]) => reportCaveats(read(logOf([...wins, ...lines]))).map(({ type }) => type);
+    expect(caveatsOf(losesQuorum)).toEqual(['oneWriter', 'electionsOnly']);
+    expect(caveatsOf(losesQuorum, otherLog)).toEqual(['mixedLines', 'electionsOnly']);
+  });
+
+  test.each([
+    ['tocommit(9) is out of range [lastIndex(0)]', /^A server has lost data/],
+    ['sync duration of 2s, expected less than 1s', /^The disk of a server was slow/],
+  ])('"%s" is reported without a name', (text, sentence) => {
+    expect(sentences([...elected(50, 'a', 2), [51, 'b became follower at term 2'], [52, text]])).toContainEqual(
+      expect.stringMatching(sentence),
+    );
+  });
+
+  test('a jump back after the first line does not reverse the rest', () => {
+    const log: Line[] = [[50, 'b became follower at term 2'], ...starts(0, 'a', 1), ...elected(1, 'a', 2)];
+    expect(read(logOf(log)).groups[0].leaderships).toMatchObject([{ server: 'a', end: 'open' }]);
+  });
+});
+
+test('a removal under an id and an address is reported once, beside that of another server', () => {
+  const removes = (id: string) => `raft: updating configuration: command=RemoveServer server-id=${id}`;
+  const all = sentences([
+    [0, enters('a:1', 'Leader')],
+    [10, removes('bravo')],
+    [20, removes('alpha')],
+    [20, 'raft: removed ourself, transitioning to follower'],
+  ]);
+  expect(all.filter((one) => one.includes('removed')).map((one) => one.split(' ')[0])).toEqual(['a:1', 'bravo']);
+});
+
+test.each([
+  ['our last term is greater', 'the candidate’s log is behind'],
+  ['node is not a voter', 'the candidate is no voter there'],
+  ['node is not in configuration', 'the candidate is not in the configuration there'],
+])('a refusal since %s blames the candidate, not the voter', (since, reason) => {
+  const all = sentences([
+    [0, enters('a:1', 'Follower')],
+    [9, `raft: rejecting vote request since ${since}: candidate=b:1`],
+  ]);
+  expect(all.join(' ')).toContain(`a:1 refused a request for a vote, because ${reason}.`);
 });
 
 test('a vote and its receipt show that two clocks agree', () => {

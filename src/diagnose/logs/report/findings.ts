@@ -243,7 +243,9 @@ function removalFindings(group: RaftGroupReport): Ungrouped[] {
     ...group.leaderships.flatMap(({ server, end }) => (end === 'removed' ? server : [])),
     ...searchFindings(group).flatMap((one) => (one.isRemoved ? one.server : [])),
   ]);
-  return group.removals.filter(({ server }) => !mentioned.has(server)).map((one) => ({ type: 'removed', ...one }));
+  return group.removals
+    .filter(({ server, alias }) => !mentioned.has(server) && !mentioned.has(alias))
+    .map((one) => ({ type: 'removed', ...one }));
 }
 
 function endingFindings({ leaderships }: RaftGroupReport): Ungrouped[] {

@@ -142,7 +142,7 @@ export function buildRaftGroupReport(
       .flatMap((all, run) => findLeadershipPeriods(all, terms[run], contexts[run]))
       .map((one) => (isCounted || !Number.isInteger(one.term) ? { ...one, term: null } : one)),
     searches: runs.flatMap((all, run) => findFailedElections(all, contexts[run])),
-    removals: findMemberRemovals(known, nameOf),
+    removals: findMemberRemovals(known, servers),
     losses: lossesOf(known, nameOf),
     elections: terms.flat().filter(isElection).length,
     failed: terms.flatMap((all, run) => failedOf(all, contexts[run])),

@@ -142,12 +142,12 @@ function leadership(f: Leadership): string {
 const REASONS: Readonly<Record<VoteRefusalReason, readonly [one: string, several: string]>> = {
   lease: ['that server still had a leader', 'they still had a leader'],
   hasLeader: ['that server still had a leader', 'they still had a leader'],
-  logBehind: ['its log is behind', 'its log is behind theirs'],
+  logBehind: ['the candidate’s log is behind', 'the candidate’s log is behind theirs'],
   votedOther: ['that vote was already given', 'they had already voted'],
   newerTerm: ['that server was in a newer term', 'they were in a newer term'],
-  notMember: ['it is not in the configuration there', 'it is not in their configuration'],
-  notVoter: ['it is no voter there', 'it is no voter in their configuration'],
-  priority: ['its priority is too low', 'its priority is too low'],
+  notMember: ['the candidate is not in the configuration there', 'the candidate is not in their configuration'],
+  notVoter: ['the candidate is no voter there', 'the candidate is no voter in their configuration'],
+  priority: ['the candidate’s priority is too low', 'the candidate’s priority is too low'],
 };
 
 /** What became of a server's requests for votes. */
@@ -230,11 +230,11 @@ function finding(f: ReportFinding): string {
     case 'removed':
       return `${f.server} was removed from the cluster${f.isAddedAgain ? ', and later added again' : ''}.`;
     case 'lostData':
-      return `${f.server} has lost data that it had stored, or runs on the wrong data directory. It crashed on that at least ${times(f.times)}. A restart does not help. If the data is gone and the others have a leader, remove it from the cluster, empty its data directory and add it as a new member.`;
+      return `${f.server || 'A server'} has lost data that it had stored, or runs on the wrong data directory. It crashed on that at least ${times(f.times)}. A restart does not help. If the data is gone and the others have a leader, remove it from the cluster, empty its data directory and add it as a new member.`;
     case 'warning':
       return `${SEVERITIES[f.severity]}${f.times === 1 ? '' : `, ${times(f.times)}`}: ${f.text}`;
     case 'slow':
-      return `${SLOW[f.trouble](f.server)}${f.worst === 0 ? '' : `, up to ${span(f.worst)}`}, as ${count(f.times, 'line says', 'lines say')}.`;
+      return `${SLOW[f.trouble](f.server || 'a server').replace(/^a server/, 'A server')}${f.worst === 0 ? '' : `, up to ${span(f.worst)}`}, as ${count(f.times, 'line says', 'lines say')}.`;
     case 'clock':
       return `The times of ${f.server} are at least ${span(Math.abs(f.by), Math.floor)} ${f.by > 0 ? 'ahead of' : 'behind'} those of ${f.other}: their clocks or time zones differ. They are corrected here.`;
     case 'drift':
@@ -307,6 +307,8 @@ function open(f: ReportCaveat): string {
       return `It is not known which server wrote ${list(f.servers)}, so the name of the log stands for it. Other lines may call it by its id or address.`;
     case 'mixedLines':
       return 'Lines of several servers seem to be mixed here, and not all tell which server wrote them. Open the log of each server as its own file to learn more.';
+    case 'oneWriter':
+      return 'All lines are read as the log of one server. If they come from several, open each part as its own file.';
     case 'noYear':
       return 'The times have no year.';
     case 'noDate':

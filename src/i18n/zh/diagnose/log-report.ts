@@ -101,12 +101,12 @@ function leadership(f: Ended): string {
 const REASONS: Readonly<Record<VoteRefusalReason, string>> = {
   lease: '对方仍有领导者',
   hasLeader: '对方仍有领导者',
-  logBehind: '它的日志落后',
+  logBehind: '候选人的日志落后',
   votedOther: '对方已经投过票',
   newerTerm: '对方的任期更高',
-  notMember: '对方的配置里没有它',
-  notVoter: '它在对方的配置里没有投票权',
-  priority: '它的优先级太低',
+  notMember: '对方的配置里没有这个候选人',
+  notVoter: '候选人在对方的配置里没有投票权',
+  priority: '候选人的优先级太低',
 };
 
 /** 投票请求的结果。 */
@@ -184,11 +184,11 @@ function finding(f: ReportFinding): string {
     case 'removed':
       return `${f.server} 被移出集群${f.isAddedAgain ? '，后来又重新加入' : ''}。`;
     case 'lostData':
-      return `${f.server} 丢失了已经保存的数据，或者用错了数据目录，因此至少崩溃了 ${f.times} 次。重启没有用。如果数据确已丢失，而其余节点仍有领导者，请把它移出集群，清空数据目录，再作为新成员加入。`;
+      return `${f.server ? `${f.server} ` : '某个节点'}丢失了已经保存的数据，或者用错了数据目录，因此至少崩溃了 ${f.times} 次。重启没有用。如果数据确已丢失，而其余节点仍有领导者，请把它移出集群，清空数据目录，再作为新成员加入。`;
     case 'warning':
       return `${SEVERITIES[f.severity]}${f.times === 1 ? '' : `（${formatNumber(f.times)} 次）`}：${f.text}`;
     case 'slow':
-      return `${f.server}：有 ${formatNumber(f.times)} 行提到${SLOW[f.trouble]}${f.worst === 0 ? '' : `，最长 ${span(f.worst)}`}。`;
+      return `${f.server || '某个节点'}：有 ${formatNumber(f.times)} 行提到${SLOW[f.trouble]}${f.worst === 0 ? '' : `，最长 ${span(f.worst)}`}。`;
     case 'clock':
       return `${f.server} 的时间比 ${f.other} 至少${f.by > 0 ? '快' : '慢'} ${span(Math.abs(f.by), Math.floor)}，两者的时钟或时区不同。这里的时间已经校正。`;
     case 'drift':
@@ -261,6 +261,8 @@ function open(f: ReportCaveat): string {
       return `看不出 ${list(f.servers)} 是哪个节点写的，所以这里用日志的名字称呼它。别的行可能用它的 ID 或地址。`;
     case 'mixedLines':
       return '几个节点的日志似乎混在一起，有些行没有说明出自哪个节点。把每个节点的日志各存为一个文件再打开，可以知道得更多。';
+    case 'oneWriter':
+      return '这里把所有行当作同一个节点的日志。如果它们来自多个节点，请分成多个文件再打开。';
     case 'noYear':
       return '时间里没有年份。';
     case 'noDate':
