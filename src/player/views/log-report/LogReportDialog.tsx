@@ -138,7 +138,7 @@ function Row({ finding, began, opened, group, words }: RowProps) {
   };
   return (
     <li>
-      <p className={finding.type === 'warning' ? 'report__warning' : undefined}>
+      <p className={finding.type === 'warning' && finding.severity !== 'fatal' ? 'report__warning' : undefined}>
         {time === '' ? null : <time>{time}</time>} {words.finding(finding)}
       </p>
       <div className="report__ways">
