@@ -30,7 +30,7 @@ export interface LoggedEventOrder {
 
 export function orderLoggedEvents(evidence: LogFactCollector, servers: ServerIdentities): LoggedEventOrder {
   const shifts = shiftsOf(evidence.sections);
-  const directions = directionsOf(evidence.sections);
+  const directions = directionsOf(evidence);
   const known = withoutNamelessCopies(evidence.facts, servers)
     .map((fact) => ({ fact, place: fact.record * (directions.get(fact.section) ?? 1) }))
     .sort((a, b) => a.fact.section.index - b.fact.section.index || a.place - b.place)
@@ -100,10 +100,12 @@ const moved = (one: LoggedEvent, by: number): LoggedEvent =>
   by === 0 || one.at === null ? one : { ...one, at: one.at + by, until: (one.until ?? one.at) + by };
 
 /** 1 if later lines are newer. A section too short to tell is like the rest of its file. */
-function directionsOf(sections: readonly LogFileSection[]): ReadonlyMap<LogFileSection, 1 | -1> {
+function directionsOf({ sections, facts }: LogFactCollector): ReadonlyMap<LogFileSection, 1 | -1> {
   const directions = new Map<LogFileSection, 1 | -1>();
   for (const file of groupBy(sections, (section) => section.file).values()) {
-    const fileTrend = file.reduce((sum, { trend }) => sum + trend, 0);
+    const fileTrend =
+      file.reduce((sum, { trend }) => sum + trend, 0) ||
+      termTrend(facts.filter(({ section }) => section.file === file[0].file));
     // A jump back, as to the log of another server, does not outweigh steps forward.
     const directionOf = ({ direction, trend }: LogFileSection) =>
       direction < 0 && (trend || fileTrend) > 0 ? 1 : direction;
@@ -112,6 +114,17 @@ function directionsOf(sections: readonly LogFileSection[]): ReadonlyMap<LogFileS
       directions.set(section, (directionOf(section) || fileDirection || section.trend) < 0 ? -1 : 1);
   }
   return directions;
+}
+
+/** How much more often a server's term rises than falls from one line to the next. */
+function termTrend(facts: readonly ParsedLogFact[]): number {
+  const stated = facts.filter(({ server, term }) => server !== null && term !== null);
+  return stated.slice(1).reduce((sum, { server, group, term }, i) => {
+    const previous = stated[i];
+    return server === previous.server && group === previous.group
+      ? sum + Math.sign((term ?? 0) - (previous.term ?? 0))
+      : sum;
+  }, 0);
 }
 
 /** Moves sections without a year or a date next to those that have one. */

@@ -403,8 +403,8 @@ describe('pasted excerpts', () => {
     );
   });
 
-  test('a jump back after the first line does not reverse the rest', () => {
-    const log: Line[] = [[50, 'b became follower at term 2'], ...starts(0, 'a', 1), ...elected(1, 'a', 2)];
+  test.each([0, 1])('a jump back after the first line does not reverse the next %i s', (second) => {
+    const log: Line[] = [[50, 'b became follower at term 2'], ...starts(0, 'a', 1), ...elected(second, 'a', 2)];
     expect(read(logOf(log)).groups[0].leaderships).toMatchObject([{ server: 'a', end: 'open' }]);
   });
 });
