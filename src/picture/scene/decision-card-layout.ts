@@ -73,6 +73,7 @@ const SHAPES: readonly CardShape[] = [
   // Only where anything larger would cover other marks.
   { lines: [['title'], ['reason']], cost: 600 },
   { lines: [['title'], ['reason']], width: 9, cost: 700 },
+  { lines: [['title'], ['strip']], width: 7.6, cost: 1100 },
   { lines: [['title']], cost: 1200 },
   { lines: [['title']], width: 9.5, cost: 1300 },
   { lines: [['title']], width: 7.6, cost: 1400 },

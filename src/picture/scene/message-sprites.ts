@@ -95,7 +95,7 @@ export interface StageLinkGeometry {
   wall(from: number, to: number): number | null;
 }
 
-/** A ring that is this many radii high has room for messages of full size. */
+/** A ring that is this many radii high has room for messages of full size; few servers need less. */
 const HIGH_RING = 6;
 
 export function stageLinkGeometry(layout: StageLayout, walls: PartitionWallGeometry): StageLinkGeometry {
@@ -104,7 +104,10 @@ export function stageLinkGeometry(layout: StageLayout, walls: PartitionWallGeome
   return {
     layout,
     walls,
-    messageRadius: Math.min(layout.r * ringRoominess(layout), ringHeight(layout) / HIGH_RING),
+    messageRadius: Math.min(
+      layout.r * ringRoominess(layout),
+      ringHeight(layout) / Math.min(HIGH_RING, layout.places.length + 1),
+    ),
     curve: (from, to) => (curves[linkIndex(from, to)] ??= linkCurve(layout, from, to)),
     wall(from, to) {
       const index = linkIndex(from, to);

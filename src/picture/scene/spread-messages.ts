@@ -27,7 +27,7 @@ export function spreadMessages(
   const radii = [links.messageRadius, ...SMALLER_RADII.filter((radius) => radius < links.messageRadius)];
   const areaAt = (messageRadius: number) =>
     messageSprites(frame, { ...links, messageRadius }, options).reduce(
-      (sum, { glyph, state }) => sum + (state === 'wake' ? 0 : glyph.length * glyph.height),
+      (sum, { glyph, state }) => sum + (state === 'wake' ? 0 : weightedArea(glyph)),
       0,
     );
   while (radii.length > 1 && areaAt(radii[0]) > MAX_FILL * insideArea(links)) radii.shift();
@@ -44,6 +44,10 @@ export function spreadMessages(
   };
   return messageSprites(frame, { ...links, messageRadius: radii[0] }, { ...options, moveAside });
 }
+
+/** A glyph with a number counts half, because it loses that number when it shrinks. */
+const weightedArea = ({ length, height, parts }: MessageSprite['glyph']): number =>
+  (length * height) / (parts.some(({ part }) => part === 'number') ? 2 : 1);
 
 /** The ellipse on which the servers stand, without their inner halves. */
 function insideArea({ layout: { places, r } }: StageLinkGeometry): number {

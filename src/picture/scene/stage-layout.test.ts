@@ -185,3 +185,12 @@ test('a small ring leaves room between its servers', () => {
     expect(distance(places[0], places[1])).toBeGreaterThan(4 * r);
   }
 });
+
+test('in embeds, servers stay large enough to say "term"', () => {
+  for (const size of [
+    { width: 390, height: 132 },
+    { width: 365, height: 325 },
+  ]) {
+    expect(layoutStage(5, size, { r: 30, beside: true }).r).toBeGreaterThanOrEqual(23);
+  }
+});

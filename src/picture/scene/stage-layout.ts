@@ -101,6 +101,9 @@ const ASCENT = 0.92;
 /** With a smaller radius, the letters in badges would be too small. */
 const RADIUS_MIN = 17;
 
+/** A smaller server shows its term as a bare number. */
+const RADIUS_FOR_WORDS = 22;
+
 /**
  * Where labels go: next to all servers; above the top and below the bottom ones; below, except high on the ring; or, where
  * that is too high, the same with those of the lowest servers next to them.
@@ -151,7 +154,9 @@ export function layoutStage(servers: number, size: Size, options: LayoutOptions 
   // Long labels beside the servers would take too much of a small stage's width, so prefer other positions.
   const isWordy =
     options.beside === true && labelSize(stageFontSizes(full, options.least), 1, options).width > size.width / 5;
-  const usual: readonly Mode[] = isWordy ? ['below', 'low', 'around', 'beside'] : ['beside', 'around'];
+  const usual: readonly Mode[] = isWordy
+    ? ['below', 'low', 'around', 'beside']
+    : ['beside', 'around', ...(options.beside ? (['below'] as const) : [])];
   const modes: readonly Mode[] = narrow || options.below ? ['below', 'around', 'beside', 'low'] : usual;
   const { details = DETAILS, notes = [] } = options;
   const isOneLine = narrow || [...details, ...notes].every((text) => text === '');
@@ -160,7 +165,9 @@ export function layoutStage(servers: number, size: Size, options: LayoutOptions 
   let lowest = Number.POSITIVE_INFINITY;
   for (const { r, lines, cost } of trialsFor(full, options)) {
     for (const mode of modes) {
-      if (lines > most || cost >= lowest || (lines === 0 && best?.lines)) break;
+      // More room between the servers is not worth their labels, or the word "term".
+      const saysLess = best !== null && ((lines === 0 && best.lines > 0) || r < Math.min(best.r, RADIUS_FOR_WORDS));
+      if (lines > most || cost >= lowest || saysLess) break;
       const layout = tryLayout(servers, size, r, lines, mode, options);
       if (layout === null) continue;
       const total = cost + (1 - ringRoominess(layout)) * TIGHT_RING_COST;
@@ -270,7 +277,8 @@ function ringPlaces(
   if (roomX < r || roomY < r * 0.8) return null;
   if (servers === 1) return [{ ...center, angle: 0 }];
   // A low ring is flatter, to make up for the room that it lacks.
-  const widest = Math.max(roomY * (servers > 5 ? 2.2 : 1.75), Math.min(roomY * 3, r * (servers + 1)));
+  const flat = r < RADIUS_FOR_WORDS ? 0 : Math.min(roomY * 3, r * (servers + 1));
+  const widest = Math.max(roomY * (servers > 5 ? 2.2 : 1.75), flat);
   const rx = Math.min(roomX, widest, Math.max(r * 5.2, size.width * 0.4));
   const ry = Math.min(roomY, roomX * 1.25, Math.max(r * 5, size.height * 0.4));
   const spots = ringAngles(servers, rx, ry).map((angle) => placeAt(center, rx, ry, angle));

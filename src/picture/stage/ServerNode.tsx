@@ -207,10 +207,10 @@ function Disk({ r }: { r: number }) {
 }
 
 /** The position of a label's text, relative to the server's centre. Moved inwards if the stage would clip it. */
-function labelX({ places, size, r }: StageLayout, id: number, text: string | null, fontSize: number): number {
+function labelX({ places, size, r }: StageLayout, id: number, text: string, fontSize: number): number {
   const place = places[id - 1];
   const { anchor, box } = place.label;
-  const width = estimateTextWidth(text ?? '', fontSize) * 1.05;
+  const width = estimateTextWidth(text, fontSize) * 1.05;
   // Above or below a server at the side, the text keeps outwards: messages pass on the inside.
   const side = anchor === 'middle' ? Math.trunc(Math.cos(place.angle) / 0.8) : 0;
   const x = place.label.x + side * Math.round(Math.min(r, Math.max(0, box.width - width) / 2));
@@ -271,7 +271,9 @@ export function serverLabelBoxes(
   return shownLines(server, layout, texts, note).map((text, i) => {
     const size = i === 0 ? font.role : font.line;
     const width = estimateTextWidth(text ?? texts.commit(99), size) * 1.05;
-    const left = labelX(layout, server.id, text, size) - width * { start: 0, middle: 0.5, end: 1 }[label.anchor];
+    const left =
+      labelX(layout, server.id, text ?? texts.commit(99), size) -
+      width * { start: 0, middle: 0.5, end: 1 }[label.anchor];
     return { x: x + left, y: y + label.y + font.leading * i - size * 0.85, width, height: size * 1.1 };
   });
 }
@@ -286,7 +288,7 @@ function LabelLines({ server, layout, texts, note = null }: Omit<LabelProps, 'fa
     <>
       <text
         className="label-role"
-        x={labelX(layout, server.id, role, font.role)}
+        x={labelX(layout, server.id, role ?? '', font.role)}
         y={y}
         fontSize={font.role}
         textAnchor={anchor}
@@ -299,7 +301,7 @@ function LabelLines({ server, layout, texts, note = null }: Omit<LabelProps, 'fa
           key={i + (text === null ? '-live' : '')}
           className="label-line"
           data-live={text === null ? 'commit' : undefined}
-          x={labelX(layout, server.id, text, font.line)}
+          x={labelX(layout, server.id, text ?? texts.commit(99), font.line)}
           y={y + font.leading * (i + 1)}
           fontSize={font.line}
           textAnchor={anchor}
