@@ -57,6 +57,8 @@ interface CardShape {
   readonly lines: readonly (readonly Part[])[];
   /** Longer texts wrap, in font sizes. */
   readonly width?: number;
+  /** The radius of pips that are too small for names. */
+  readonly pip?: number;
   /** A penalty in pixels, added to the distance from the anchor. */
   readonly cost: number;
 }
@@ -73,7 +75,8 @@ const SHAPES: readonly CardShape[] = [
   // Only where anything larger would cover other marks.
   { lines: [['title'], ['reason']], cost: 600 },
   { lines: [['title'], ['reason']], width: 9, cost: 700 },
-  { lines: [['title'], ['strip']], width: 7.6, cost: 1100 },
+  { lines: [['title'], ['strip']], width: 7.6, cost: 1000 },
+  { lines: [['title'], ['strip']], width: 7, pip: 4.5, cost: 1100 },
   { lines: [['title']], cost: 1200 },
   { lines: [['title']], width: 9.5, cost: 1300 },
   { lines: [['title']], width: 7.6, cost: 1400 },
@@ -133,7 +136,7 @@ function layoutCard({ title, reason, count, look }: DecisionSummary, shape: Card
     count &&
     voteTallyShape(
       count.rows,
-      ((font > least + 1 ? MIN_VOTE_DOT_RADIUS_FOR_NAME : MIN_VOTE_DOT_RADIUS_FOR_DIGIT) * least) / 12,
+      shape.pip ?? ((font > least + 1 ? MIN_VOTE_DOT_RADIUS_FOR_NAME : MIN_VOTE_DOT_RADIUS_FOR_DIGIT) * least) / 12,
       least,
     );
   const sign = look === 'open' ? 0 : font * DECISION_ICON_WIDTH_EM;
