@@ -1,7 +1,17 @@
 /** The measures of a ballot strip: a pip for each voter, and a notch at the majority. */
 import type { VoteTallyRow } from '../../engine/trace/decision-evidence';
-import { type Box, boxesOverlap, boxTouchesCircle, distance, isBoxInside, type Point, type Size } from './geometry';
-import { centerOf } from './label-placer';
+import {
+  type Box,
+  boxesOverlap,
+  boxTouchesCircle,
+  distance,
+  isBoxInside,
+  type Point,
+  polarPoint,
+  type Size,
+  TAU,
+} from './geometry';
+import { boxAround, centerOf } from './label-placer';
 import { ringHeight, type StageLayout } from './stage-layout';
 import { ISOLATION_RING_RADIUS_RATIO, roleBadgePosition } from './svg-paths';
 import { timerOuterRadius } from './timer-rings';
@@ -114,7 +124,11 @@ export function placeVoteTallies(
         .map((box) => ({ rows, shape, box })),
     );
     const onRim = { ...full, box: { ...full.box, y: place.y + r * ISOLATION_RING_RADIUS_RATIO - full.shape.line } };
-    const ballot = choices.find(({ box }) => isFree(box)) ?? onRim;
+    const furtherOut = () => {
+      const box = placesOnOrbits(place, timerOuterRadius(r) + TIMER_GAP_PX, small).find(isFree);
+      return box && { rows, shape: small, box };
+    };
+    const ballot = choices.find(({ box }) => isFree(box)) ?? furtherOut() ?? onRim;
     taken.push(ballot.box);
     return ballot;
   });
@@ -129,4 +143,15 @@ function placesAround({ x, y }: Point, reach: number, { width, height }: Size): 
     [x - reach - width, x + reach].map((left) => ({ x: left, y: top })),
   );
   return [...stacked, ...beside].map((corner) => ({ ...corner, width, height }));
+}
+
+/** All around a disc, nearest first. */
+function placesOnOrbits(center: Point, reach: number, { width, height }: Size): Box[] {
+  return [0, 6, 12, 20, 30].flatMap((gap) =>
+    Array.from({ length: 32 }, (_, i) => {
+      const { x, y } = polarPoint({ x: 0, y: 0 }, 1, (i / 32) * TAU);
+      const at = { x: center.x + x * (reach + gap + width / 2), y: center.y + y * (reach + gap + height / 2) };
+      return boxAround(at, width, height);
+    }),
+  );
 }
