@@ -170,6 +170,7 @@ const HASHICORP: readonly Statement[] = [
   ['new leader elected, stepping down', ['leads', 'follows']],
   ['failed to contact: server-id=b time=2.5s', ['lostPeer']],
   ['failed to contact quorum of nodes, stepping down', ['lostQuorum']],
+  ['failed to commit logs: error="no space left on device"', IGNORED.shown],
   ['starting leadership transfer: id=b address=b:1', ['transferBegan b']],
   ['lost leadership during transfer (expected)', IGNORED.followed],
   ['added peer, starting replication: peer=b', ['leads', 'added b']],

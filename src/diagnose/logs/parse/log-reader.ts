@@ -45,8 +45,6 @@ const LEADER_CHANGE_FACTS: ReadonlySet<LogFactKind> = new Set([
   'began',
   'stopped',
 ]);
-/** Such lines are only partly parsed. Those logged as errors are kept too: an expired certificate may be the cause. */
-const PARTLY_READ: ReadonlySet<LinePatternMeaning> = new Set(['leads', 'unreachable', 'names']);
 
 export interface ParsedLogFile {
   readonly name: string;
@@ -177,7 +175,8 @@ export class LogFileReader implements UnpackedTextSink {
         this.lastAt = at ?? this.lastAt;
         if (at !== null && (hasSign || one.stamp?.lacks !== 'date')) noteTime(file, number, at);
         const says = hasSign ? this.sentence(one, at, file, number) : null;
-        const severity = says === null || PARTLY_READ.has(says) ? logSeverityOf(one.text) : null;
+        const severity = logSeverityOf(one.text);
+        // Recognised errors are kept too: their details may name the cause, or their writer may stay unknown.
         if (severity !== null && (says === null || severity !== 'warning'))
           file.warnings.add(severity, one.json || one.text, number, severity === 'fatal' ? this.lastAt : at);
       }

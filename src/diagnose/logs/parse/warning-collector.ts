@@ -1,4 +1,4 @@
-/** Warnings and errors that no format understands. Those near a change of leader or the end of a log are shown. */
+/** Errors, and warnings that no format understands. Those near a change of leader or the end of a log are shown. */
 import { countLeadingMatches, groupBy } from '../../../engine/utils';
 import {
   type EvidenceLines,

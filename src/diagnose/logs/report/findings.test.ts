@@ -383,6 +383,12 @@ describe('pasted excerpts', () => {
     expect(endOf(losesQuorum, [60, enters('a:1', 'Follower')], otherLog)).toBe('lostQuorum');
   });
 
+  test('an error whose writer is not known is shown as it is', () => {
+    const error = '2024-01-01T00:01:00.000Z [ERROR] raft: peer has newer term, stopping replication';
+    const { findings } = read([logOf(wins), error, logOf([otherLog])].join('\n'));
+    expect(findings).toContainEqual(expect.objectContaining({ type: 'warning', text: error }));
+  });
+
   test('one late line does not make a long log a pasted one', () => {
     const log: Line[] = [...wins, [900, 'raft: pipelining replication'], [899, losesQuorum[1]]];
     expect(read(logOf(log)).groups[0].leaderships[0].end).toBe('lostQuorum');
