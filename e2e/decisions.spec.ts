@@ -246,6 +246,11 @@ test('a step about the answer to a client draws that client', async ({ page }) =
   await expect(page.locator('.client-mark')).toHaveText('Client: done');
 });
 
+test('a lecture lights the cells that its step names', async ({ page }) => {
+  await openPage(page, '#lecture=log-replication&cue=commit');
+  await expect(page.locator('[data-server]:has(.is-named) .server-name')).toHaveText(['S1', 'S2', 'S4']);
+});
+
 test('a level shows no verdict while its question is open', async ({ page }) => {
   await goTo(page, '#server=second-candidate');
   await expect(page.locator('.server--asked [data-message]').first()).toBeVisible();

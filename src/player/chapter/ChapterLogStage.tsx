@@ -8,29 +8,26 @@ import type { StageProps } from '../../picture/stage/Stage';
 import { useSize } from '../../ui';
 import { useAppState, useAppStore } from '../store';
 import { useStageProps } from '../store/playback/frame-source-hooks';
-import { mentionsInCaption } from '../texts/caption-mentions';
 
 interface LogPictureProps extends Pick<StageProps, 'onMenu'> {
   /** The run, and the time of its last cue. */
   readonly run: AnyRun;
   readonly until: Microseconds;
-  /** What to highlight; by default what the caption names. */
-  readonly about?: StepSubject;
-  readonly caption?: string;
+  /** What to highlight. */
+  readonly about: StepSubject;
   readonly showsNext: boolean;
   /** Display text for entry values, in chapters whose entries are plain words. */
   readonly words?: Readonly<Record<string, string>>;
 }
 
 /** The logs of a chapter as its stage, with the columns that its run uses and one more. */
-export function ChapterLogStage({ run, until, about, caption = '', showsNext, words, onMenu }: LogPictureProps) {
+export function ChapterLogStage({ run, until, about, showsNext, words, onMenu }: LogPictureProps) {
   const store = useAppStore();
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const { stage } = useStageProps();
   const group = useAppState((state) => state.session.group);
   const columns = useMemo(() => logColumnsUsed(run, group, until), [run, group, until]);
-  const named = useMemo(() => about ?? mentionsInCaption(caption), [about, caption]);
   return (
     <div ref={box} className="log-stage-box">
       {size === null || size.width === 0 || size.height === 0 ? null : (
@@ -38,7 +35,7 @@ export function ChapterLogStage({ run, until, about, caption = '', showsNext, wo
           source={stage.source}
           size={size}
           to={columns}
-          named={named}
+          named={about}
           paused={stage.paused}
           broken={stage.broken}
           selection={stage.selection}

@@ -12,6 +12,7 @@ import {
 } from '../../lessons/chapters';
 import type { ChapterLink } from '../route';
 import { hasRunningLeader, useAppState, useAppStore, useFrameSelector } from '../store';
+import { mentionsInCaption } from '../texts/caption-mentions';
 import type { ChapterSandboxSettings } from '../views/chapter-sandbox-settings';
 import { CHAPTER_CACHE, chapterNeedsCompactLayout, type LoadedChapter } from './chapter-cache';
 import { hiddenSymbolClasses, unintroducedSymbolsAt } from './hide-unintroduced-symbols';
@@ -64,7 +65,13 @@ function TakenChapter({ back, chapter, captions, children }: ChapterSandboxProps
       stage === undefined
         ? null
         : (onMenu) => (
-            <LazyChapterLogStage run={run} until={until} caption={task} showsNext={stage === 'next'} onMenu={onMenu} />
+            <LazyChapterLogStage
+              run={run}
+              until={until}
+              about={mentionsInCaption(task)}
+              showsNext={stage === 'next'}
+              onMenu={onMenu}
+            />
           ),
     opens,
     showsWrites: words === true || stage !== undefined,

@@ -1,4 +1,4 @@
-import { type PointerEvent, type ReactNode, type RefObject, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { type PointerEvent, type ReactNode, type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import { LECTURE_TEXTS, useTexts } from '../../i18n';
 import { polylinePath } from '../../picture/scene/polyline';
 import { Stage } from '../../picture/stage/Stage';
@@ -13,7 +13,6 @@ import {
 import { StoredValueLabels } from '../chapter/StoredValueLabels';
 import { lazyComponent } from '../loading/lazy-component';
 import { useStageProps } from '../store/playback/frame-source-hooks';
-import { mentionsInCaption } from '../texts/caption-mentions';
 import { DisabledRulesNote } from '../views/DisabledRulesNote';
 import { CurrentViolationBadge } from '../views/safety/CurrentViolationBadge';
 import { LazyExplanationPane } from '../views/why/LazyExplanationPane';
@@ -21,11 +20,11 @@ import { AskClassButtons, ClassPoll } from './ClassPoll';
 import {
   useCueOfShownCaption,
   useCurrentCue,
-  useHighlightedSentence,
   useIsQuestionOpenOnSlide,
   useLectureSession,
   useLectureState,
   useSlideContent,
+  useSlideSubject,
 } from './lecture-hooks';
 import { type PenStroke, type SlidePoint, slidePointUnderPointer } from './overlay-state';
 import { SlideFooter } from './SlideFooter';
@@ -182,8 +181,7 @@ function SlideStage({ narrow }: { readonly narrow: boolean }) {
   const { plan } = useLectureSession();
   const content = useSlideContent();
   const { cue } = useCurrentCue();
-  const said = useHighlightedSentence();
-  const named = useMemo(() => mentionsInCaption(said), [said]);
+  const named = useSlideSubject();
   const words = content.captions?.words;
   const unknown = improvised ? [] : (content.unknown ?? []);
   const isAsking = useIsQuestionOpenOnSlide();
@@ -215,7 +213,7 @@ function SlideStage({ narrow }: { readonly narrow: boolean }) {
           <LazyChapterLogStage
             run={cue.run}
             until={plan.cues.findLast(({ run }) => run === cue.run)?.time ?? cue.time}
-            caption={said}
+            about={named}
             showsNext={content.stage === 'next'}
           />
         )}

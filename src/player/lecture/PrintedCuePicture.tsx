@@ -98,7 +98,7 @@ function Picture({ cue, still: { frame, columns }, width = WIDTH }: PrintedCuePi
             source={source}
             size={size}
             to={columns}
-            named={mentionsInCaption(caption)}
+            named={cue.about ?? mentionsInCaption(caption)}
             selection={null}
             onSelect={() => undefined}
             reducedMotion

@@ -4,9 +4,8 @@ import { LogTable } from '../../picture/logs/LogTable';
 import { useSize } from '../../ui';
 import { useDecisionToShow } from '../hooks/useDecisionToShow';
 import { useAppState, useAppStore, useFrameSelector } from '../store';
-import { mentionsInCaption } from '../texts/caption-mentions';
 import { minReadableLogHeight } from '../views/log-pane-height';
-import { useHighlightedSentence, useIsQuestionOpenOnSlide } from './lecture-hooks';
+import { useIsQuestionOpenOnSlide, useSlideSubject } from './lecture-hooks';
 
 const wholeFrame = (frame: Frame): Frame => frame;
 
@@ -18,7 +17,7 @@ export function SlideLogs() {
   const frame = useFrameSelector(wholeFrame);
   const selected = useAppState(({ view }) => (view.selection?.type === 'server' ? view.selection.id : null));
   const isAsking = useIsQuestionOpenOnSlide();
-  const decision = useDecisionToShow(frame, mentionsInCaption(useHighlightedSentence()).servers);
+  const decision = useDecisionToShow(frame, useSlideSubject().servers ?? []);
   return (
     <div ref={box} className="slide__logs">
       {/* Cut off, they would tell something else. */}

@@ -1,8 +1,10 @@
 /** React hooks for lectures: session, shortcuts, idle pointer, wake lock and title. */
-import { createContext, useContext, useEffect, useLayoutEffect, useSyncExternalStore } from 'react';
+import { createContext, useContext, useEffect, useLayoutEffect, useMemo, useSyncExternalStore } from 'react';
+import type { StepSubject } from '../../engine/trace/step-subject';
 import { toggleFullScreen } from '../layout/full-screen';
 import { lectureCommandForKey, useAppStore } from '../store';
 import { uiCommandContextOf } from '../store/commands/command-hooks';
+import { mentionsInCaption } from '../texts/caption-mentions';
 import type { LectureSession, LectureState } from './lecture-session';
 import type { LectureCue, SlideContent } from './plan/lecture-plan';
 
@@ -46,13 +48,14 @@ export function useCueOfShownCaption(): Pick<CurrentCue, 'cue' | 'isPast'> {
   return isTold && place.goal !== null ? { cue: plan.cues[place.goal], isPast: false } : current;
 }
 
-/** The sentence whose servers are highlighted; empty while there is none. */
-export function useHighlightedSentence(): string {
+/** What the slide highlights. */
+export function useSlideSubject(): StepSubject {
   const { improvised } = useLectureState();
   const { cue, isPast } = useCueOfShownCaption();
   // A question is about all servers, whichever it names, and so is its answer.
   const isQuestion = cue?.lines !== undefined;
-  return improvised || isPast || isQuestion ? '' : (cue?.caption ?? '');
+  const shown = improvised || isPast || isQuestion ? null : cue;
+  return useMemo(() => shown?.about ?? mentionsInCaption(shown?.caption ?? ''), [shown]);
 }
 
 /** What the slide shows beside the caption. */

@@ -72,6 +72,7 @@ function planOfChapter(
         since: stop.since,
         group: raftGroupOfCue(stop.cue),
         caption,
+        about: stop.cue.about ?? {},
         source,
         notes: [source, words.ask, tryIt && fillCaptionPlaceholders(tryIt, tryItValuesAt(chapter, stops, stop), common)]
           .filter(Boolean)

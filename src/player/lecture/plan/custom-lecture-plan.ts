@@ -111,7 +111,7 @@ function withWords(cue: LectureCue, step: LectureStep): LectureCue {
     name,
     minutes,
     notes: [notes, cue.notes].filter((text) => text !== '').join('\n\n'),
-    ...(caption === '' ? {} : { caption, content: { ...cue.content, why: false } }),
+    ...(caption === '' ? {} : { caption, about: undefined, content: { ...cue.content, why: false } }),
   };
 }
 

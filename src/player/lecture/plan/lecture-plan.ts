@@ -1,6 +1,7 @@
 /** The plan of a lecture: an ordered list of cues, each an instant of a run with its texts. */
 
 import { type AnyRun, type Microseconds, SECOND } from '../../../engine/sim';
+import type { StepSubject } from '../../../engine/trace/step-subject';
 import { type ChapterCaptions, formatInstant } from '../../../i18n';
 import type { Chapter, CueFigure, SideBySideRun, TeachablePictureSymbol } from '../../../lessons/chapters';
 import type { ProtocolComparisonResultsProps } from '../../chapter/side-by-side/ProtocolComparisonResults';
@@ -20,6 +21,8 @@ export interface LectureCue {
   readonly group: number;
   /** The text for the audience; may be empty. Defaults to the name of the bookmark. */
   readonly caption: string;
+  /** What to highlight; by default the servers that the caption names. */
+  readonly about?: StepSubject;
   /** Where the paper says it; the notes begin with it. */
   readonly source?: string;
   /** The presenter's notes; may be empty. */
