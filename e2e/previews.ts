@@ -104,7 +104,7 @@ async function chapters(): Promise<Subject[]> {
   return Promise.all(
     CHAPTERS.map(async ({ id, load }) => {
       const { chapter } = await load();
-      if (chapter.still !== undefined) return at(id, chapter.still);
+      if (chapter.thumbnailCue !== undefined) return at(id, chapter.thumbnailCue);
       const stops = findCuePositions(chapter);
       if (!stops.ok) throw new Error(stops.error);
       const worths = stops.value.map((stop) => worthOf(clusterAtCue(chapter, stop).cluster));

@@ -9,13 +9,13 @@ const NOT_CACHED =
   /^\.vite\/|^sw\.js$|^raftarium\.html$|^(?:old-browser|redirect)\.js$|^(?:[cqs]|first|oembed|preview)\/|^(?:pages\.css|sitemap\.xml)$|\.png$|\.map$/;
 
 /** A file of the page and its digest. */
-type Kept = readonly [path: string, digest: string];
+type PrecacheEntry = readonly [path: string, digest: string];
 
 /** A SHA-256 cut to 64 bits, which keeps the list of several hundred files short. */
 const digestOf = (bytes: Uint8Array | string) => createHash('sha256').update(bytes).digest('hex').slice(0, 16);
 
 /** All files that the page may need offline, sorted, with forward slashes. */
-function filesToKeep(folder: string): Kept[] {
+function filesToKeep(folder: string): PrecacheEntry[] {
   return readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((item) => item.isFile())
     .map((item) => relative(folder, join(item.parentPath, item.name)).replaceAll('\\', '/'))

@@ -95,14 +95,14 @@ const homeOf = (language: Language) => (languageSuffix(language) === '' ? '' : `
 const listOfLinks = (links: readonly (readonly [address: string, title: string])[]) =>
   `<ul>\n${links.map(([address, title]) => `<li><a href="${escapeHtml(address)}">${escapeHtml(title)}</a></li>`).join('\n')}\n</ul>`;
 
-interface Described {
+interface PageMetadata {
   readonly id: string;
   readonly title: string;
   readonly about: string;
   readonly picture: string;
 }
 
-function htmlOf({ id, title, about, picture }: Described, texts: Texts, root: string | null, body: string): string {
+function htmlOf({ id, title, about, picture }: PageMetadata, texts: Texts, root: string | null, body: string): string {
   const { language, contents } = texts;
   const others = LANGUAGES.filter((one) => one !== language).map((one) => {
     const { name } = languageInfo(one);

@@ -17,7 +17,7 @@ const newFile = (path: string, code = 'code'): ClassLogFile => ({ path, code, ke
 function open(file: ClassLogFile, warn = vi.fn()) {
   const room = new ClassRoomModel();
   const log = createFileClassLog(file, warn);
-  log.follow((event) => room.hear(event), vi.fn());
+  log.follow((event) => room.applyEvent(event), vi.fn());
   const vote = async (phone: string, place: number) => {
     await log.append({ type: 'join', phone, connection: 'a', server: 0 });
     return log.append({ type: 'vote', phone, ballot: [[place]] });

@@ -59,7 +59,7 @@ export function createClassRequestHandler({ code, key, follow, append }: ClassEv
   };
 
   const onEvent = (event: ClassRoomEvent) => {
-    const counts = room.hear(event);
+    const counts = room.applyEvent(event);
     if (event.type === 'vote' && counts) isSaved = false;
     if (event.type === 'steer' && counts) {
       const text = messageOf(room.steering);

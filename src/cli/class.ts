@@ -95,7 +95,7 @@ export async function main(argv: string[]): Promise<number> {
     return {
       hash,
       handler: room.handler,
-      atStake: () => (room.hasUnsaved() && !log.isDurable() && phones.value === 0 ? UNSAVED : null),
+      exitWarning: () => (room.hasUnsaved() && !log.isDurable() && phones.value === 0 ? UNSAVED : null),
       announcement: [
         invite(host === '0.0.0.0' ? lanAddresses() : [host]),
         `For you alone: ${new URL(desk, address ?? own).href}`,

@@ -48,7 +48,7 @@ export interface ServeSiteHooks {
   /** Printed instead of the URL. */
   readonly announcement?: string;
   /** A warning about what would be lost on exit, or null. It is printed once; the next Ctrl+C exits. */
-  readonly atStake?: () => string | null;
+  readonly exitWarning?: () => string | null;
 }
 
 /**
@@ -69,14 +69,14 @@ export async function serveSite(
   }
   const { port: found } = server.address() as AddressInfo;
   if (port !== 0 && found !== port) process.stderr.write(`Port ${port} is in use, so this is ${found}.\n`);
-  const { hash, handler, announcement, atStake } = siteAt(found);
+  const { hash, handler, announcement, exitWarning } = siteAt(found);
   const sendFile = createStaticFileHandler(join(PACKAGE_ROOT, 'dist'));
   server.on('request', (request, response) => {
     const path = pathOf(request.url ?? '/');
     if (path === null || !handler?.(path, request, response)) sendFile(path, request, response);
   });
   const address = `http://${browserHostName(host)}:${found}/${hash}`;
-  const ended = interruption(atStake);
+  const ended = interruption(exitWarning);
   process.stdout.write(`${announcement ?? `Raftarium is at ${address}`}\nCtrl+C ends it.\n`);
   if (opensBrowser) openBrowser(address);
   await ended;
@@ -85,7 +85,7 @@ export async function serveSite(
   return 0;
 }
 
-const interruption = (atStake: ServeSiteHooks['atStake']): Promise<unknown> =>
+const interruption = (atStake: ServeSiteHooks['exitWarning']): Promise<unknown> =>
   new Promise((end) => {
     process.once('SIGTERM', end).once('SIGINT', () => {
       const warning = atStake?.() ?? null;

@@ -1,26 +1,26 @@
 /** A cache for what is loaded on first use: texts, lessons, code. */
 
-export interface LazyCache<What> {
+export interface LazyCache<Value> {
   /** Returns the same promise each time. After a failure, the next call tries again. */
-  load(...of: string[]): Promise<What>;
+  load(...of: string[]): Promise<Value>;
   /** What was loaded; undefined until then. */
-  here(...of: string[]): What | undefined;
+  peek(...of: string[]): Value | undefined;
   /** For React's `use`: returns a recent failure again, because a suspended component would ask forever. */
-  wait(...of: string[]): Promise<What>;
+  wait(...of: string[]): Promise<Value>;
 }
 
 /** With the fields by which React reads a promise without suspending. */
-type Asked<What> = Promise<What> & { readonly status?: 'fulfilled' | 'rejected'; readonly value?: What };
+type TrackedPromise<Value> = Promise<Value> & { readonly status?: 'fulfilled' | 'rejected'; readonly value?: Value };
 
 /** How long a failure is remembered, in ms. */
 const FAILED = 1000;
 
 /** Caches what `fetch` has loaded. */
-export function createLazyCache<What>(fetch: (...of: string[]) => Promise<What>): LazyCache<What> {
-  const all = new Map<string, Asked<What>>();
+export function createLazyCache<Value>(fetch: (...of: string[]) => Promise<Value>): LazyCache<Value> {
+  const all = new Map<string, TrackedPromise<Value>>();
   const keyOf = (of: string[]) => of.filter(Boolean).join(' ');
   const known = (of: string[]) => all.get(keyOf(of));
-  const ask = (of: string[]): Promise<What> => {
+  const ask = (of: string[]): Promise<Value> => {
     const key = keyOf(of);
     const asked = fetch(...of);
     all.set(key, asked);
@@ -38,7 +38,7 @@ export function createLazyCache<What>(fetch: (...of: string[]) => Promise<What>)
       const asked = known(of);
       return asked === undefined || asked.status === 'rejected' ? ask(of) : asked;
     },
-    here: (...of) => known(of)?.value,
+    peek: (...of) => known(of)?.value,
     wait: (...of) => known(of) ?? ask(of),
   };
 }

@@ -14,7 +14,7 @@ export interface ProtocolStepTextParams {
   /** The number of a proposal, an epoch, a view or a transaction. */
   readonly n: string;
   /** A user protocol's own description of the step, or the state that it changed. */
-  readonly told: string;
+  readonly description: string;
   /** Whether the server will say yes, if somebody has just told it what to say. */
   readonly yes: boolean;
   /** What the coordinator had decided about the transaction before this step: commit, abort, or nothing. */

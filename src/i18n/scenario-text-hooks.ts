@@ -4,7 +4,7 @@ import { useLocalizedResource } from './useLocalizedResource';
 /** Null while the texts load, or if the scenario has none. */
 export function useScenarioClimaxTexts(id: string | null): { readonly sees: string; readonly tries: string } | null {
   const all: Readonly<Record<string, { sees: string; tries: string }>> =
-    useLocalizedResource(id === null ? null : SCENARIO_CLIMAX_TEXTS).here ?? {};
+    useLocalizedResource(id === null ? null : SCENARIO_CLIMAX_TEXTS).data ?? {};
   return id === null ? null : (all[id] ?? null);
 }
 
@@ -12,6 +12,6 @@ export function useScenarioClimaxTexts(id: string | null): { readonly sees: stri
 export function useScenarioName(id: string | null): string | null {
   const names: Readonly<Record<string, string>> | undefined = useLocalizedResource(
     id === null ? null : SCENARIO_TEXTS,
-  ).here;
+  ).data;
   return id === null || names === undefined ? null : (names[id] ?? id);
 }

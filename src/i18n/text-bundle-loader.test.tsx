@@ -39,7 +39,7 @@ test('texts that cannot be fetched are asked for once by what shows them, and an
   expect(fetch).toHaveBeenCalledTimes(1);
   fetch.mockResolvedValue('words');
   expect(await part.load('en')).toBe('words');
-  expect(part.here('en')).toBe('words');
+  expect(part.peek('en')).toBe('words');
   page.unmount();
   silent.mockRestore();
 });

@@ -35,8 +35,8 @@ export function useTexts(part?: LazyCache<unknown>) {
 const replaced = new WeakMap<object, unknown>();
 
 /** A bundle with the current protocol's overrides applied. Returns the same object each time. */
-export function withProtocolTextOverrides<Words>({ own }: Texts, part: unknown, words: Words): Words {
-  const instead = own?.instead?.get(part);
+export function withProtocolTextOverrides<Words>({ protocolOverrides }: Texts, part: unknown, words: Words): Words {
+  const instead = protocolOverrides?.bundles?.get(part);
   if (instead === undefined) return words;
   const known = replaced.get(instead) ?? replace(words, instead);
   replaced.set(instead, known);
@@ -60,7 +60,7 @@ function replace(words: unknown, instead: unknown): unknown {
 export type Texts = typeof english & {
   readonly language: Language;
   /** A non-Raft protocol's own wording; absent for Raft. */
-  readonly own?: ProtocolTextOverrides;
+  readonly protocolOverrides?: ProtocolTextOverrides;
 };
 
 export interface ProtocolTextOverrides {
@@ -68,10 +68,10 @@ export interface ProtocolTextOverrides {
   /** The head of the column for what servers have promised; empty: there is none. */
   readonly pledge: string;
   /** What a message says. */
-  readonly tells: (message: AnyProtocolTypes['message']) => string;
+  readonly describeMessage: (message: AnyProtocolTypes['message']) => string;
   readonly examples?: (kit: ProtocolKit) => readonly LegendMessageExample[];
   /** Overrides of Raft's texts, by bundle; null while only the stage texts are loaded. */
-  readonly instead: ReadonlyMap<unknown, object> | null;
+  readonly bundles: ReadonlyMap<unknown, object> | null;
   /** The texts for all else. */
   readonly others: Texts;
 }

@@ -7,16 +7,16 @@ import { useTexts, withProtocolTextOverrides } from './texts-context';
  *
  * @param source must be the same in each render. A function is called anew each time; null: nothing yet
  */
-export function useLocalizedResource<What>(
-  source: LazyCache<What> | ((language: string, id: string) => Promise<What>) | null,
+export function useLocalizedResource<Value>(
+  source: LazyCache<Value> | ((language: string, id: string) => Promise<Value>) | null,
   id = '',
 ) {
   const texts = useTexts();
   const { language } = texts;
   const [{ tries, failed }, setState] = useState({ tries: 0, failed: false });
-  const last = useRef<{ readonly source: unknown; readonly id: string; readonly here: What }>(undefined);
-  const now = typeof source === 'function' ? undefined : source?.here(language, id);
-  if (now !== undefined) last.current = { source, id, here: now };
+  const last = useRef<{ readonly source: unknown; readonly id: string; readonly data: Value }>(undefined);
+  const now = typeof source === 'function' ? undefined : source?.peek(language, id);
+  if (now !== undefined) last.current = { source, id, data: now };
   const isHere = now !== undefined;
   useEffect(() => {
     if (source === null || isHere) return;
@@ -25,7 +25,7 @@ export function useLocalizedResource<What>(
     asked.then(
       (here) => {
         if (!isWanted) return;
-        last.current = { source, id, here };
+        last.current = { source, id, data: here };
         setState({ tries, failed: false });
       },
       () => {
@@ -38,7 +38,7 @@ export function useLocalizedResource<What>(
   }, [source, language, id, tries, isHere]);
   const isAsked = last.current?.source === source && last.current.id === id;
   return {
-    here: isAsked ? withProtocolTextOverrides(texts, source, last.current?.here) : undefined,
+    data: isAsked ? withProtocolTextOverrides(texts, source, last.current?.data) : undefined,
     failed,
     retry: () => setState({ tries: tries + 1, failed: false }),
   };

@@ -71,8 +71,8 @@ export function* exploreSearchSpace<P extends SearchCheckpoint>(
 ): Generator<GuidedSearchProgress, GuidedSearchProgress, void> {
   let draws = 0;
   const search = new GuidedSearch(terrain, (n) => seededRandom(seed, STREAM + round, draws++) % n, moves);
-  for (let next = BREATH; search.goesOn(); next += BREATH) {
-    while (search.moves < next && search.goesOn()) search.wander();
+  for (let next = BREATH; search.shouldContinue(); next += BREATH) {
+    while (search.moves < next && search.shouldContinue()) search.explore();
     yield search.outcome();
   }
   return search.outcome();
@@ -80,7 +80,7 @@ export function* exploreSearchSpace<P extends SearchCheckpoint>(
 
 class GuidedSearch<P extends SearchCheckpoint> {
   moves = 0;
-  private readonly terrain: SearchSpace<P>;
+  private readonly searchSpace: SearchSpace<P>;
   private readonly atlas: SearchFrontier<P>;
   private readonly findings: ViolatingRun[] = [];
   private readonly pick: (n: number) => number;
@@ -91,7 +91,7 @@ class GuidedSearch<P extends SearchCheckpoint> {
   private depth: number;
 
   constructor(terrain: SearchSpace<P>, pick: (n: number) => number, moves: number) {
-    this.terrain = terrain;
+    this.searchSpace = terrain;
     this.pick = pick;
     this.end = moves;
     this.encore = ENCORE * moves;
@@ -100,7 +100,7 @@ class GuidedSearch<P extends SearchCheckpoint> {
     for (const [situation, place] of terrain.start) this.atlas.add(situation, place);
   }
 
-  goesOn(): boolean {
+  shouldContinue(): boolean {
     return this.moves < this.end && this.depth > 0;
   }
 
@@ -109,11 +109,11 @@ class GuidedSearch<P extends SearchCheckpoint> {
   }
 
   /** Makes a few moves from a promising situation. */
-  wander(): void {
+  explore(): void {
     let place = this.atlas.choose();
-    for (let steps = 1 + this.pick(this.terrain.stride); steps > 0; steps--) {
+    for (let steps = 1 + this.pick(this.searchSpace.stride); steps > 0; steps--) {
       this.moves++;
-      const done = place.depth < this.depth ? this.terrain.act(place, this.pick) : null;
+      const done = place.depth < this.depth ? this.searchSpace.act(place, this.pick) : null;
       if (done === null) return;
       if (done.broken !== null) {
         this.keep(done.broken);

@@ -27,7 +27,7 @@ interface Moment extends SearchCheckpoint {
   readonly at: Microseconds;
 }
 
-type Reached = readonly [SearchStateKey, Moment];
+type ReachedState = readonly [SearchStateKey, Moment];
 
 /** How long the last action may take effect: about two timeouts. */
 const HORIZON = 700 * MILLISECOND;
@@ -58,7 +58,7 @@ export function searchSpaceOf(
       depth: playing.run.actions.length,
       visits: DETOUR * playing.run.actions.length,
     };
-    const reached = situations.found.map((one): Reached => [one.situation, { ...next, at: one.at }]);
+    const reached = situations.found.map((one): ReachedState => [one.situation, { ...next, at: one.at }]);
     return { broken, reached };
   };
   return {

@@ -48,7 +48,7 @@ function roundBetween(from: Microseconds, to: Microseconds): Microseconds | null
 
 /** What a server does and has stored. */
 function stateOf(kit: ProtocolKit, cluster: AnyCluster, host: AnyCluster['hosts'][number]): SearchStateKey {
-  const { role, term, commitIndex, says, log, stored } = kit.viewOf(host, cluster, cluster.time);
+  const { role, term, commitIndex, stateLabel, log, stored } = kit.viewOf(host, cluster, cluster.time);
   let entries = '';
   for (let entry = log; entry.previous !== null; entry = entry.previous) {
     const { note = entry.term, look = '' } = stored?.get(entry) ?? {};
@@ -56,7 +56,7 @@ function stateOf(kit: ProtocolKit, cluster: AnyCluster, host: AnyCluster['hosts'
   }
   const region = `${role === 'leader' ? 'L' : ''}${entries}${commitIndex}`;
   const isWriting = host.writeDoneAt < Number.POSITIVE_INFINITY;
-  return { cell: `${host.status}${isWriting}${role}${term}${says?.state}${region}`, region };
+  return { cell: `${host.status}${isWriting}${role}${term}${stateLabel?.state}${region}`, region };
 }
 
 function situationOf({ hosts, network, clients }: AnyCluster, servers: readonly SearchStateKey[]): SearchStateKey {

@@ -32,7 +32,7 @@ export interface CounterexampleShrinkProgress {
 export function* shrinkCounterexamples(
   findings: readonly ViolatingRun[],
   judgeOwn: typeof findFirstViolation | null = null,
-  usual: Usual = usualFor(findings[0].run),
+  usual: DefaultConfigFactory = usualFor(findings[0].run),
 ): Generator<CounterexampleShrinkProgress, CounterexampleShrinkProgress, void> {
   let tried = 0;
   let best: ViolatingRun | null = null;
@@ -59,28 +59,28 @@ class Shrinker {
   best: ViolatingRun;
 
   private readonly judge: typeof findFirstViolation;
-  private readonly usual: Usual;
+  private readonly defaultConfig: DefaultConfigFactory;
 
-  constructor(finding: ViolatingRun, judgeRun: typeof findFirstViolation, usual: Usual) {
+  constructor(finding: ViolatingRun, judgeRun: typeof findFirstViolation, usual: DefaultConfigFactory) {
     this.best = finding;
     this.judge = judgeRun;
-    this.usual = usual;
+    this.defaultConfig = usual;
   }
 
   *shrink(): Generator<void, void, void> {
     this.trim();
     for (let length = Number.POSITIVE_INFINITY; counterexampleLength(this.best) < length; ) {
       length = counterexampleLength(this.best);
-      yield* this.leaveOut();
-      yield* this.leaveOutPairs();
-      yield* this.makePlainer();
+      yield* this.removeBlocks();
+      yield* this.removePairs();
+      yield* this.simplifyConfig();
     }
-    if (this.best.run.config.timing.electionMin >= SECOND) yield* this.evenOut();
-    else yield* this.hurry();
+    if (this.best.run.config.timing.electionMin >= SECOND) yield* this.equalizeIntervals();
+    else yield* this.moveActionsEarlier();
   }
 
   /** Removes blocks of consecutive actions, from large to small. */
-  private *leaveOut(): Generator<void, void, void> {
+  private *removeBlocks(): Generator<void, void, void> {
     for (let size = counterexampleLength(this.best); size >= 1; size = size > 1 ? Math.ceil(size / 2) : 0) {
       for (let start = 0; start < counterexampleLength(this.best); ) {
         const { actions } = this.best.run;
@@ -91,7 +91,7 @@ class Shrinker {
   }
 
   /** Removes pairs of actions that depend on each other, such as a cut and its repair. */
-  private *leaveOutPairs(): Generator<void, void, void> {
+  private *removePairs(): Generator<void, void, void> {
     for (let i = 0; i < counterexampleLength(this.best); i++) {
       for (let j = i + 1; j < counterexampleLength(this.best) && counterexampleLength(this.best) <= PAIRS_MOST; j++) {
         const actions = this.best.run.actions.filter((_, at) => at !== i && at !== j);
@@ -101,7 +101,7 @@ class Shrinker {
   }
 
   /** Makes the intervals between actions equal, if the violation does not depend on them, and in any case shorter. */
-  private *evenOut(): Generator<void, void, void> {
+  private *equalizeIntervals(): Generator<void, void, void> {
     for (let i = 0; i < counterexampleLength(this.best); i++) {
       const { actions } = this.best.run;
       const gap = actions[i].at - (actions[i - 1]?.at ?? 0);
@@ -110,7 +110,7 @@ class Shrinker {
   }
 
   /** Moves each action earlier, as long as the violation comes earlier too. */
-  private *hurry(): Generator<void, void, void> {
+  private *moveActionsEarlier(): Generator<void, void, void> {
     for (let i = 0; i < counterexampleLength(this.best); i++) {
       for (let by = LEAP; by >= GRID; by = Math.floor(by / 2 / GRID) * GRID) {
         const { actions } = this.best.run;
@@ -129,10 +129,10 @@ class Shrinker {
   }
 
   /** Tries the same run with fewer servers and with default settings. */
-  private *makePlainer(): Generator<void, void, void> {
+  private *simplifyConfig(): Generator<void, void, void> {
     for (const run of fewerServers(this.best.run)) yield* this.try(run);
     const { seed, config } = this.best.run;
-    const usual = this.usual(seed, config.servers);
+    const usual = this.defaultConfig(seed, config.servers);
     for (const [name, value] of Object.entries(usual.options)) {
       if (name !== 'off') yield* this.tryWith({ options: { ...this.best.run.config.options, [name]: value } });
     }
@@ -184,10 +184,10 @@ function moved(actions: readonly RecordedAction[], from: number, by: number): Re
 }
 
 /** How the cluster of a run is set up if nothing special is needed. Clients that wait patiently make it clearer. */
-type Usual = (seed: number, servers: number) => AnyRun['config'];
+type DefaultConfigFactory = (seed: number, servers: number) => AnyRun['config'];
 
 const usualFor =
-  (run: Run): Usual =>
+  (run: Run): DefaultConfigFactory =>
   (seed, servers) => ({
     ...emptyRun(protocolIdOf(run as AnyRun), seed, servers).config,
     clients: run.config.clients,

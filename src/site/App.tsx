@@ -72,7 +72,7 @@ const ClassPage = lazyPage(async () => (await PAGE_IMPORTS.class()).ClassPage);
 const WriteCodePage = lazyPage(async () => (await PAGE_IMPORTS.write()).WriteCodePage);
 const LecturePage = lazyPage(async () => (await PAGE_IMPORTS.lecture()).LecturePage);
 
-const PAGES: Readonly<Record<Route['page'], Pick<typeof HomePage, 'load' | 'here'>>> = {
+const PAGES: Readonly<Record<Route['page'], Pick<typeof HomePage, 'load' | 'peek'>>> = {
   home: HomePage,
   learn: ChaptersPage,
   story: ChaptersPage,
@@ -192,7 +192,7 @@ function useRoute(language: Language, isReadable: boolean): Route | null {
       const late = new Promise((done) => setTimeout(done, OLD_PAGE_STAYS_MS));
       const ready = Promise.race([loadPage(next, hash, language), late]);
       // Key presses are meant for the page that is loading, not for the one that is still visible.
-      if (PAGES[next.page].here(language) === undefined) void ready.then(bufferKeyPresses());
+      if (PAGES[next.page].peek(language) === undefined) void ready.then(bufferKeyPresses());
       void Promise.all([preloadForAddress(hash), ready]).then(([isRead]) => enter(isRead ? next : null));
     };
     window.addEventListener('hashchange', onHashChange);
@@ -228,7 +228,7 @@ function Page({ initial, route, isMissing }: PageProps) {
   );
 }
 
-/** Printed pages and lectures need a light theme. */
+/** Paper and projectors have their own themes, whatever the reader chose. */
 function themeFor(route: Route): 'projector' | 'light' | null {
   if (route.page === 'handout' || route.page === 'sheet') return 'light';
   const isProjected = route.page === 'lecture' || (route.page === 'class' && route.groups && route.desk !== null);

@@ -10,7 +10,7 @@ interface MenuButtonProps {
   readonly children: ReactNode;
   readonly items: () => readonly MenuItem[];
   /** Hides the arrow. */
-  readonly bare?: boolean;
+  readonly hideArrow?: boolean;
   readonly className?: string;
 }
 
@@ -19,7 +19,7 @@ export function MenuButton({
   label,
   children,
   items,
-  bare = false,
+  hideArrow = false,
   className = 'button button--outline',
 }: MenuButtonProps) {
   const ref = useRef<HTMLButtonElement>(null);
@@ -42,7 +42,7 @@ export function MenuButton({
         }}
       >
         {children}
-        {bare ? null : <Icon name="chevron" size={12} />}
+        {hideArrow ? null : <Icon name="chevron" size={12} />}
       </button>
       {anchor === null ? null : <Menu label={label} items={items()} anchor={anchor} onClose={() => setAnchor(null)} />}
     </>

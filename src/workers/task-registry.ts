@@ -19,10 +19,10 @@ export const WORKER_TASKS = {
 
 /** User code runs in separate workers. */
 export interface UserCodeTasks {
-  readonly huntWritten: typeof fuzzUserFunction;
-  readonly tellWritten: typeof recordUserFunction;
-  readonly huntOwn: typeof fuzzUserProtocol;
-  readonly tellOwn: typeof recordUserProtocol;
+  readonly fuzzUserFunction: typeof fuzzUserFunction;
+  readonly recordUserFunction: typeof recordUserFunction;
+  readonly fuzzUserProtocol: typeof fuzzUserProtocol;
+  readonly recordUserProtocol: typeof recordUserProtocol;
 }
 
 type WorkerTasks = typeof WORKER_TASKS & UserCodeTasks;

@@ -8,10 +8,10 @@ import { recordUserFunction } from '../user-code/rules/record-user-function-run'
 import { createWorkerHandler } from './message-handler';
 
 const handle = createWorkerHandler((message) => self.postMessage(message), {
-  huntWritten: fuzzUserFunction,
-  tellWritten: recordUserFunction,
-  huntOwn: fuzzUserProtocol,
-  tellOwn: recordUserProtocol,
+  fuzzUserFunction,
+  recordUserFunction,
+  fuzzUserProtocol,
+  recordUserProtocol,
 });
 sendWatchdogPingsDuringCalls(() => self.postMessage({ type: 'alive' }));
 self.onmessage = ({ data }) => handle(data);

@@ -86,7 +86,7 @@ export class WorkerJob {
   }
 
   /** Returns a part to the waiting ones. Returns how often it has been started. */
-  giveBack(share: number): number {
+  requeue(share: number): number {
     const place = this.placeOf(share);
     if (!this.isDone(share)) this.waiting.unshift(place);
     return this.attempts[place] ?? 0;

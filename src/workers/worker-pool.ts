@@ -94,7 +94,7 @@ export function createWorkerPool(size: number, spawn: () => WorkerPort, attempts
   const bury = (worker: Worker, reason: string): void => {
     const { job, share } = worker;
     drop(worker);
-    if (job !== null && job.giveBack(share) >= attempts) job.fail(new Error(reason));
+    if (job !== null && job.requeue(share) >= attempts) job.fail(new Error(reason));
     work();
   };
 

@@ -7,15 +7,15 @@ import type { FoundMistake, MistakeDetector, MistakeDetectorContext } from './mi
 export class FollowerCommitMistakeDetector implements MistakeDetector {
   private readonly notes: MistakeDetectorContext;
   /** The highest leaderCommit that each server received; null if messages from before the recording arrive. */
-  private readonly told: Map<ServerId, LogIndex> | null;
+  private readonly leaderCommits: Map<ServerId, LogIndex> | null;
 
   /** The highest entry that a message has offered to each server. */
   private readonly offered = new Map<ServerId, LogIndex>();
-  private readonly untold: FoundMistake[] = [];
+  private readonly pendingMistakes: FoundMistake[] = [];
 
   constructor(notes: MistakeDetectorContext, startsEarly: boolean) {
     this.notes = notes;
-    this.told = startsEarly ? new Map() : null;
+    this.leaderCommits = startsEarly ? new Map() : null;
   }
 
   see({ server, before, after, at, action }: Transition, cluster: SimulatedCluster): void {
@@ -30,7 +30,7 @@ export class FollowerCommitMistakeDetector implements MistakeDetector {
         const last = packet.type === 'AppendEntries' ? (packet.entries.at(-1)?.index ?? 0) : packet.lastIncludedIndex;
         this.offered.set(packet.to, Math.max(last, this.offered.get(packet.to) ?? 0));
       }
-      if (sent > 0) this.told?.set(packet.to, Math.max(sent, this.told.get(packet.to) ?? 0));
+      if (sent > 0) this.leaderCommits?.set(packet.to, Math.max(sent, this.leaderCommits.get(packet.to) ?? 0));
     }
     if (server === null || before === null || after === null || action !== null) return;
     if (this.notes.tellsHeard(server, after.currentTerm, 'entries', cluster)) this.grown(server, before, after, at);
@@ -45,7 +45,7 @@ export class FollowerCommitMistakeDetector implements MistakeDetector {
     const { name } = this.notes;
     const isKnown = own?.index === index && others?.index === index && own.term > 0 && others.term > 0;
     if (leader === undefined || !isKnown || own.term === others.term) {
-      const told = Math.max(this.told?.get(server) ?? 0, after.snapshot?.last.index ?? 0);
+      const told = Math.max(this.leaderCommits?.get(server) ?? 0, after.snapshot?.last.index ?? 0);
       // A leader commits by itself, and this one may have led before the recording or before its role was recorded.
       const hasLed = [before, after].some(
         (state) => state.currentTerm === 0 || this.notes.mayHaveLed(server, state.currentTerm),
@@ -54,10 +54,10 @@ export class FollowerCommitMistakeDetector implements MistakeDetector {
         this.notes.tellsHeard(server, term, kind, cluster),
       );
       if (isTold && !hasLed && index > told)
-        this.untold.push({ type: 'committedUntold', server: name(server), index, told, at });
+        this.pendingMistakes.push({ type: 'committedUntold', server: name(server), index, told, at });
       return;
     }
-    this.notes.tell(at, {
+    this.notes.reportMistake(at, {
       type: 'committedOther',
       server: name(server),
       leader: name(leader.id),
@@ -72,14 +72,21 @@ export class FollowerCommitMistakeDetector implements MistakeDetector {
     const { index, term: entryTerm } = after.log;
     const isOffered = index <= (this.offered.get(server) ?? 0);
     const isOwn = this.notes.mayHaveLed(server, entryTerm) || !this.notes.stood.has(entryTerm);
-    if (this.told === null || index <= before.log.index || after.snapshot !== before.snapshot || isOffered || isOwn)
+    if (
+      this.leaderCommits === null ||
+      index <= before.log.index ||
+      after.snapshot !== before.snapshot ||
+      isOffered ||
+      isOwn
+    )
       return;
-    this.notes.tell(at, { type: 'appendedAlone', server: this.notes.name(server), index, entryTerm });
+    this.notes.reportMistake(at, { type: 'appendedAlone', server: this.notes.name(server), index, entryTerm });
   }
 
   end(): void {
     // Not every recording includes leaderCommit.
-    if ((this.told?.size ?? 0) > 0) for (const one of this.untold) this.notes.tell(one.at, one);
+    if ((this.leaderCommits?.size ?? 0) > 0)
+      for (const one of this.pendingMistakes) this.notes.reportMistake(one.at, one);
   }
 }
 
@@ -115,7 +122,7 @@ export class ApplyOrderMistakeDetector implements MistakeDetector {
     const base = after.snapshot?.last.index ?? 0;
     const applied = Math.max(this.last.get(server) ?? base, after.lastApplied, ...indexes);
     if (action === null && after.snapshot !== before?.snapshot && base > applied && !bases.has(base)) {
-      this.notes.tell(at, { type: 'snapshotAhead', server: this.notes.name(server), index: base, applied });
+      this.notes.reportMistake(at, { type: 'snapshotAhead', server: this.notes.name(server), index: base, applied });
     }
     if (base > 0) bases.add(base);
     for (const index of indexes) {
@@ -133,13 +140,13 @@ export class ApplyOrderMistakeDetector implements MistakeDetector {
       }
       const name = this.notes.name(server);
       const mistake = { type: 'appliedOutOfOrder', server: name, before: previous, index } as const;
-      if (index <= previous || this.skipped.has(server)) this.notes.tell(at, mistake);
+      if (index <= previous || this.skipped.has(server)) this.notes.reportMistake(at, mistake);
       else this.skipped.set(server, { ...mistake, at });
     }
   }
 
   end(): void {
-    for (const skipped of this.skipped.values()) if (skipped !== null) this.notes.tell(skipped.at, skipped);
+    for (const skipped of this.skipped.values()) if (skipped !== null) this.notes.reportMistake(skipped.at, skipped);
   }
 
   private basesOf(server: ServerId): Set<LogIndex> {

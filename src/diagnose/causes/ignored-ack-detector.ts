@@ -12,7 +12,7 @@ interface Refusal {
   readonly times: number;
 }
 
-interface Waiting {
+interface PendingCommit {
   readonly index: LogIndex;
   readonly since: Microseconds;
 }
@@ -27,8 +27,8 @@ export class IgnoredAckDetector {
   private matches = new Map<string, Map<ServerId, LogIndex>>();
   private readonly refusals = new Map<string, Refusal>();
   /** Entries that a majority stores but the leader does not commit, and committed entries that are not applied. */
-  private readonly uncommitted = new Map<ServerId, Waiting>();
-  private readonly unapplied = new Map<ServerId, Waiting>();
+  private readonly uncommitted = new Map<ServerId, PendingCommit>();
+  private readonly unapplied = new Map<ServerId, PendingCommit>();
   /** Servers whose applied entries are recorded. */
   private readonly applying = new Set<ServerId>();
 
@@ -85,7 +85,7 @@ export class IgnoredAckDetector {
     if (known?.index === index) return;
     if (known !== undefined && at - known.since >= this.patience) {
       const lasted = (at - known.since) / 1000;
-      this.notes.tell(known.since, { type, server: this.notes.name(server), index: known.index, lasted });
+      this.notes.reportMistake(known.since, { type, server: this.notes.name(server), index: known.index, lasted });
     }
     if (index === null) all.delete(server);
     else all.set(server, { index, since: at });
@@ -143,7 +143,7 @@ export class IgnoredAckDetector {
     const { leader, follower, index, times, since } = known;
     const { name } = this.notes;
     const lasted = (at - since) / 1000;
-    this.notes.tell(since, {
+    this.notes.reportMistake(since, {
       type: 'neverGoesBack',
       server: name(leader),
       follower: name(follower),

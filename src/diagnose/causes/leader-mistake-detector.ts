@@ -30,7 +30,7 @@ export class LeaderMistakeDetector implements MistakeDetector {
   /** Leaders that took the next term and voted for themselves, and that term. */
   private readonly left = new Map<ServerId, Term>();
   /** Leaders that received a newer term, and when. */
-  private readonly heard = new Map<
+  private readonly newerTerms = new Map<
     ServerId,
     { readonly term: Term; readonly newer: Term; readonly at: Microseconds }
   >();
@@ -66,7 +66,7 @@ export class LeaderMistakeDetector implements MistakeDetector {
     if (before.role === 'leader' && after.currentTerm === next && after.votedFor === server)
       this.left.set(server, next);
     if (after.role !== 'leader' || after.status === 'crashed') {
-      this.heard.delete(server);
+      this.newerTerms.delete(server);
       return;
     }
     if (before.role !== 'leader') this.elected(server, after.currentTerm, transition, cluster);
@@ -79,8 +79,8 @@ export class LeaderMistakeDetector implements MistakeDetector {
     }
     // A leader may ignore a vote request, for example from a removed server (§6).
     const isSaid = packet !== null && 'term' in packet && /^Append|VoteResponse$/.test(packet.type);
-    if (isSaid && packet.term > after.currentTerm && !this.heard.has(server)) {
-      this.heard.set(server, { term: after.currentTerm, newer: packet.term, at });
+    if (isSaid && packet.term > after.currentTerm && !this.newerTerms.has(server)) {
+      this.newerTerms.set(server, { term: after.currentTerm, newer: packet.term, at });
     }
   }
 
@@ -99,7 +99,7 @@ export class LeaderMistakeDetector implements MistakeDetector {
     const refusals = [...setOf(this.refusals, key)].filter((voter) => !votes.includes(voter));
     const isExplained = (more: Iterable<ServerId>) => isQuorum(configuration, [...votes, ...more]);
     const [isKept, isCounted] = [isExplained(setOf(this.voters, `${server} ${term - 1}`)), isExplained(refusals)];
-    this.notes.tell(at, {
+    this.notes.reportMistake(at, {
       type: 'tooFewVotes',
       server: this.notes.name(server),
       term,
@@ -119,14 +119,14 @@ export class LeaderMistakeDetector implements MistakeDetector {
     const isAlone = isQuorum(hosts[server - 1].server.configuration, [server]);
     const isElected = notes.stood.size === 0 || !notes.hasNotStood(server, term) || isAlone;
     if (known !== undefined && known < term && !isElected) {
-      notes.tell(at, { type: 'keptLeading', server: notes.name(server), term: known, newer: term, leader });
+      notes.reportMistake(at, { type: 'keptLeading', server: notes.name(server), term: known, newer: term, leader });
       return;
     }
     led.set(server, Math.max(term, known ?? 0));
-    const heard = this.heard.get(server);
+    const heard = this.newerTerms.get(server);
     if (heard?.term === term && at - heard.at > MAX_STEP_DOWN_DELAY) {
       const { newer } = heard;
-      notes.tell(heard.at, { type: 'ignoredTerm', server: notes.name(server), term, newer, leader: null });
+      notes.reportMistake(heard.at, { type: 'ignoredTerm', server: notes.name(server), term, newer, leader: null });
     }
   }
 
@@ -135,7 +135,7 @@ export class LeaderMistakeDetector implements MistakeDetector {
     const hasLed = this.left.get(server) === term || (role === 'leader' && currentTerm === term - 1);
     // If the recording lacks role changes, the leader may have stepped down in between.
     if (hasLed && this.notes.coverage.has(server, 'role'))
-      this.notes.tell(at, { type: 'stoodAgainstItself', server: this.notes.name(server), term: term - 1 });
+      this.notes.reportMistake(at, { type: 'stoodAgainstItself', server: this.notes.name(server), term: term - 1 });
   }
 
   private confirm({ from, to, term, re, matchIndex }: AppendEntriesResponse): void {
@@ -179,7 +179,7 @@ export class LeaderMistakeDetector implements MistakeDetector {
     if (entryTerm < term) {
       const own = firstOfTerm(log, term);
       if (own !== null && isQuorum(configuration, holders(own))) return;
-      notes.tell(at, { type: 'committedOldTerm', server: name, index, entryTerm, term });
+      notes.reportMistake(at, { type: 'committedOldTerm', server: name, index, entryTerm, term });
       return;
     }
     const copies = holders(entry);
@@ -188,7 +188,7 @@ export class LeaderMistakeDetector implements MistakeDetector {
     const [follower, last] = [...(confirmed ?? [])]
       .filter(([id]) => !copies.includes(id))
       .reduce((most, one) => (one[1] > most[1] ? one : most), [0, 0]);
-    notes.tell(at, {
+    notes.reportMistake(at, {
       type: 'committedTooEarly',
       server: name,
       index,

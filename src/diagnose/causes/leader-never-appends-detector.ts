@@ -40,6 +40,12 @@ export class LeaderNeverAppendsDetector implements MistakeDetector {
     const { server, term, since, askedAt } = leader;
     const isAsked = askedAt !== null && at - askedAt >= this.patience && notes.coverage.has(server, 'log');
     if (!isAsked && !(this.isLab && at - since >= MIN_EMPTY_LEADERSHIP)) return;
-    notes.tell(since, { type: 'neverAppends', server: notes.name(server), term, isAsked, lasted: (at - since) / 1000 });
+    notes.reportMistake(since, {
+      type: 'neverAppends',
+      server: notes.name(server),
+      term,
+      isAsked,
+      lasted: (at - since) / 1000,
+    });
   }
 }

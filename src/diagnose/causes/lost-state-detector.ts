@@ -7,7 +7,7 @@ import type { MistakeDetector, MistakeDetectorContext } from './mistake-types';
 interface Vote {
   readonly candidate: ServerId;
   /** The voter's restart count when it voted. */
-  readonly life: number;
+  readonly restartCount: number;
 }
 
 /** A snapshot at a crash: the server's state, the log on its disk, and the messages in transit to it. */
@@ -22,7 +22,7 @@ export class LostStateDetector implements MistakeDetector {
   private readonly hasDisk: boolean;
   /** By voter and term. */
   private readonly votes = new Map<string, Vote>();
-  private readonly lives = new Map<ServerId, number>();
+  private readonly restartCounts = new Map<ServerId, number>();
   private readonly ends = new Map<ServerId, CrashSnapshot>();
   /** The newest term in which a server sent a message. */
   private readonly terms = new Map<ServerId, Term>();
@@ -48,7 +48,7 @@ export class LostStateDetector implements MistakeDetector {
       const saved = this.hasDisk ? cluster.hosts[server - 1].durable.log : null;
       this.ends.set(server, { state: before, saved, messages });
     } else if (action?.type === 'restart') {
-      this.lives.set(server, (this.lives.get(server) ?? 0) + 1);
+      this.restartCounts.set(server, (this.restartCounts.get(server) ?? 0) + 1);
       this.restart(server, this.ends.get(server) ?? { state: before, saved: null, messages }, transition, cluster);
     } else if (action === null) this.live([server, before, after], messages, transition, cluster);
     for (const packet of this.notes.sent) this.speak(packet, after, transition);
@@ -72,19 +72,19 @@ export class LostStateDetector implements MistakeDetector {
 
   private vote(server: ServerId, candidate: ServerId, term: Term, at: number): void {
     const key = `${server} ${term}`;
-    const life = this.lives.get(server) ?? 0;
+    const restartCount = this.restartCounts.get(server) ?? 0;
     const known = this.votes.get(key);
-    if (known === undefined) this.votes.set(key, { candidate, life });
+    if (known === undefined) this.votes.set(key, { candidate, restartCount });
     if (known === undefined || known.candidate === candidate) return;
     const { name } = this.notes;
     const [first, second] = [name(known.candidate), name(candidate)];
-    this.notes.tell(at, {
+    this.notes.reportMistake(at, {
       type: 'votedTwice',
       server: name(server),
       first,
       second,
       term,
-      isRestarted: known.life < life,
+      isRestarted: known.restartCount < restartCount,
     });
   }
 
@@ -105,7 +105,13 @@ export class LostStateDetector implements MistakeDetector {
     const name = notes.name(server);
     const { currentTerm: term } = after;
     if (term < before.currentTerm) {
-      notes.tell(at, { type: 'forgotTerm', server: name, term: before.currentTerm, now: term, isRestarted: false });
+      notes.reportMistake(at, {
+        type: 'forgotTerm',
+        server: name,
+        term: before.currentTerm,
+        now: term,
+        isRestarted: false,
+      });
     }
     const candidate = before.votedFor;
     const isCleared = term === before.currentTerm && candidate !== null && after.votedFor === null;
@@ -113,7 +119,13 @@ export class LostStateDetector implements MistakeDetector {
     // The next line may record a newer term.
     if (isCleared && isGiven && candidate !== server && messages.every((message) => message.term <= term)) {
       const { type = null } = messages.find((message) => message.term === term) ?? {};
-      notes.tell(at, { type: 'clearedVote', server: name, term, candidate: notes.name(candidate), message: type });
+      notes.reportMistake(at, {
+        type: 'clearedVote',
+        server: name,
+        term,
+        candidate: notes.name(candidate),
+        message: type,
+      });
     }
     if (after.log === before.log || events.some(({ type }) => type === 'restore')) return;
     const sender = flight?.packet ?? messages.find(({ type }) => type === 'AppendEntries');
@@ -123,7 +135,7 @@ export class LostStateDetector implements MistakeDetector {
       const from = last === undefined ? null : lostFrom(before.log, after.log, last, messages);
       if (from === null || last === undefined) continue;
       const lost = { server: name, from, to: last.index };
-      notes.tell(
+      notes.reportMistake(
         at,
         isTold ? { type: 'cutAcknowledged', leader: notes.name(sender.from), ...lost } : { type: 'cutOwn', ...lost },
       );
@@ -145,9 +157,9 @@ export class LostStateDetector implements MistakeDetector {
     const term = this.terms.get(server) ?? 0;
     const vote = this.votes.get(`${server} ${now}`)?.candidate ?? null;
     if (now < term && notes.coverage.has(server, 'currentTerm'))
-      notes.tell(at, { type: 'forgotTerm', server: name, term, now, isRestarted: true });
+      notes.reportMistake(at, { type: 'forgotTerm', server: name, term, now, isRestarted: true });
     else if (vote !== null && votedFor !== vote && state.votedFor === vote && state.currentTerm === now) {
-      notes.tell(at, { type: 'forgotVote', server: name, term: now, candidate: notes.name(vote) });
+      notes.reportMistake(at, { type: 'forgotVote', server: name, term: now, candidate: notes.name(vote) });
     }
     if (!this.tellsReasons(server, state, cluster)) return;
     const sent = this.sent.get(server);
@@ -155,7 +167,7 @@ export class LostStateDetector implements MistakeDetector {
     for (const last of [this.confirmed.get(server), isSaved ? sent : undefined]) {
       const from = last === undefined ? null : lostFrom(state.log, log, last, messages);
       if (from !== null && last !== undefined) {
-        notes.tell(at, { type: 'forgotEntries', server: name, from, to: last.index });
+        notes.reportMistake(at, { type: 'forgotEntries', server: name, from, to: last.index });
       }
     }
   }

@@ -124,7 +124,7 @@ export class MistakeDetectorContext {
   }
 
   /** Records a mistake, but only the first of its kind for each server. */
-  tell(at: Microseconds, mistake: ImplementationMistake): void {
+  reportMistake(at: Microseconds, mistake: ImplementationMistake): void {
     const key = `${mistake.type} ${'server' in mistake ? mistake.server : ''}`;
     if (this.known.has(key)) return;
     this.known.add(key);

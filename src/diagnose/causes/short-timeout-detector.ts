@@ -22,7 +22,7 @@ interface Wait {
 export class ShortTimeoutDetector implements MistakeDetector {
   private readonly notes: MistakeDetectorContext;
   /** When each server last accepted a message of its leader. */
-  private readonly heard = new Map<
+  private readonly lastLeaderContact = new Map<
     ServerId,
     { readonly term: Term; readonly at: Microseconds; readonly request: Message | undefined }
   >();
@@ -53,13 +53,13 @@ export class ShortTimeoutDetector implements MistakeDetector {
       if (packet.type === 'AppendEntriesResponse') this.ignored.delete(server);
       if (packet.type === 'RequestVote') this.stand(server, packet.term, at);
       if (packet.type === 'AppendEntriesResponse' && packet.success)
-        this.heard.set(server, { term: packet.term, at, request: this.notes.messages.get(packet.re) });
+        this.lastLeaderContact.set(server, { term: packet.term, at, request: this.notes.messages.get(packet.re) });
       if (packet.type === 'RequestVote') {
-        const heard = this.heard.get(server);
+        const heard = this.lastLeaderContact.get(server);
         // The target of a leadership transfer does not wait for a timeout.
         if (heard?.term === packet.term - 1 && !packet.transfer)
           this.waits.push({ server, waited: at - heard.at, at, isUnprovoked: this.isLatest(heard.request, hosts) });
-        this.heard.delete(server);
+        this.lastLeaderContact.delete(server);
       }
       if (packet.type !== 'AppendEntries') continue;
       const key = `${server} ${packet.to} ${packet.term}`;
@@ -88,7 +88,7 @@ export class ShortTimeoutDetector implements MistakeDetector {
     if (!this.notes.coverage.sends(server, 'AppendEntriesResponse')) return;
     if (times < 2 || term !== next - 1 || at - since < MAX_HANDLER_TIME || leader === server) return;
     const { name } = this.notes;
-    this.notes.tell(since, { type: 'ignoredLeader', server: name(server), leader: name(leader), term });
+    this.notes.reportMistake(since, { type: 'ignoredLeader', server: name(server), leader: name(leader), term });
   }
 
   end(): void {
@@ -102,7 +102,7 @@ export class ShortTimeoutDetector implements MistakeDetector {
     if (short.length < 2 && !isRule) return;
     const { server, waited, at } = short[0] ?? barely[0] ?? unprovoked[0];
     const name = this.notes.name(server);
-    this.notes.tell(at, {
+    this.notes.reportMistake(at, {
       type: 'impatient',
       server: name,
       waited: waited / 1000,

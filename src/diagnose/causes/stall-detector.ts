@@ -96,7 +96,7 @@ export class StallDetector implements MistakeDetector {
     this.close(at, cluster);
     this.confirmations.clear(at);
     const silent = [...this.waiting].filter(([server, since]) => this.isStuck(server, since, at, cluster));
-    this.tellSilent(silent, at);
+    this.reportSilentServers(silent, at);
   }
 
   private elections(gap: LeaderlessPeriod, { events, flight, kind, at }: Transition, cluster: SimulatedCluster): void {
@@ -155,7 +155,7 @@ export class StallDetector implements MistakeDetector {
       .map(({ id }) => id);
     if (stood.length === 0) {
       const isKnown = up.length > 0 && up.every((id) => notes.coverage.has(id, 'role'));
-      if (isKnown && this.alive.size > 0) notes.tell(since, { type: 'nobodyStands', lasted });
+      if (isKnown && this.alive.size > 0) notes.reportMistake(since, { type: 'nobodyStands', lasted });
       return;
     }
     const groundless = refusals.filter(
@@ -167,19 +167,19 @@ export class StallDetector implements MistakeDetector {
     if (groundless.length >= MIN_FAILED_ELECTIONS) {
       const candidates = namesOf(groundless.map(({ server }) => server));
       const servers = namesOf(groundless.map(({ voter }) => voter));
-      notes.tell(groundless[0].at, { type: 'refusedVotes', lasted, servers, candidates });
+      notes.reportMistake(groundless[0].at, { type: 'refusedVotes', lasted, servers, candidates });
       return;
     }
     const kept = up.find((id) => heldBack.has(id));
     if (kept !== undefined) {
       const candidates = namesOf(refusals.flatMap((one) => (one.voter === kept && one.isBehind ? [one.server] : [])));
-      notes.tell(since, { type: 'timerReset', lasted, server: notes.name(kept), candidates });
+      notes.reportMistake(since, { type: 'timerReset', lasted, server: notes.name(kept), candidates });
       return;
     }
     const terms = [...new Set(candidacies.map(({ term }) => term))];
     const split = terms.filter((term) => candidacies.filter((one) => one.term === term).length > 1);
     if (!isDisturbed && split.length >= MIN_FAILED_ELECTIONS && split.length * 2 > terms.length) {
-      notes.tell(since, { type: 'splitVotes', lasted, terms: split.length, candidates: namesOf(stood) });
+      notes.reportMistake(since, { type: 'splitVotes', lasted, terms: split.length, candidates: namesOf(stood) });
     }
   }
 
@@ -191,7 +191,12 @@ export class StallDetector implements MistakeDetector {
     } else if (victory !== undefined && at - victory.at > this.patience / 2) {
       const lasted = (at - victory.at) / 1000;
       const { name } = this.notes;
-      this.notes.tell(victory.at, { type: 'unawareOfVictory', server: name(server), term: victory.term, lasted });
+      this.notes.reportMistake(victory.at, {
+        type: 'unawareOfVictory',
+        server: name(server),
+        term: victory.term,
+        lasted,
+      });
     }
     const packet = kind === 'deliver' ? (flight?.packet ?? null) : null;
     if (packet?.type !== 'RequestVoteResponse' || !packet.voteGranted || packet.term !== after.currentTerm) return;
@@ -207,7 +212,7 @@ export class StallDetector implements MistakeDetector {
   private silence({ server, events, action, at }: Transition, cluster: SimulatedCluster): void {
     if (action !== null) {
       const silent = [...this.waiting].filter(([id, since]) => this.isStuck(id, since, at, cluster));
-      this.tellSilent(silent, at);
+      this.reportSilentServers(silent, at);
       this.waiting.clear();
       return;
     }
@@ -215,7 +220,8 @@ export class StallDetector implements MistakeDetector {
       const since = this.waiting.get(server);
       this.waiting.delete(server);
       this.alive.add(server);
-      if (since !== undefined && this.isStuck(server, since, at, cluster)) this.tellSilent([[server, since]], at);
+      if (since !== undefined && this.isStuck(server, since, at, cluster))
+        this.reportSilentServers([[server, since]], at);
     }
     for (const event of events) {
       if (event.type === 'lose' && event.reason !== 'loss') this.waiting.delete(event.flight.packet.to);
@@ -232,11 +238,11 @@ export class StallDetector implements MistakeDetector {
     return reacts && at - since > this.patience && hosts[server - 1]?.status === 'up' && this.alive.has(server);
   }
 
-  private tellSilent(silent: readonly (readonly [ServerId, Microseconds])[], at: Microseconds): void {
+  private reportSilentServers(silent: readonly (readonly [ServerId, Microseconds])[], at: Microseconds): void {
     if (silent.length === 0) return;
     const since = Math.min(...silent.map(([, one]) => one));
     const servers = silent.map(([server]) => this.notes.name(server)).sort();
-    this.notes.tell(since, { type: 'silent', servers, lasted: (at - since) / 1000 });
+    this.notes.reportMistake(since, { type: 'silent', servers, lasted: (at - since) / 1000 });
   }
 }
 

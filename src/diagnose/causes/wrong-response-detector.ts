@@ -48,7 +48,7 @@ export class WrongResponseDetector implements MistakeDetector {
     const doubt = this.doubts.get(server);
     if (doubt !== undefined && (before.log !== after.log || after.status === 'crashed')) this.doubts.delete(server);
     else if (doubt !== undefined && (hasNews(transition) || at - doubt.at > SETTLED))
-      this.notes.tell(doubt.at, doubt.mistake);
+      this.notes.reportMistake(doubt.at, doubt.mistake);
     for (const packet of this.notes.sent) {
       if (packet.type === 'AppendEntries' || packet.type === 'RequestVote') this.asked(packet, after.log, at);
       else if (packet.type === 'RequestVoteResponse' && packet.voteGranted) this.granted(packet, hosts, at);
@@ -58,9 +58,10 @@ export class WrongResponseDetector implements MistakeDetector {
   }
 
   end(at: Microseconds): void {
-    for (const doubt of this.doubts.values()) if (at - doubt.at > SETTLED) this.notes.tell(doubt.at, doubt.mistake);
+    for (const doubt of this.doubts.values())
+      if (at - doubt.at > SETTLED) this.notes.reportMistake(doubt.at, doubt.mistake);
     for (const { at: refusedAt, term, votedFor, mistake } of this.refusals)
-      if (this.notes.hasNotStood(votedFor, term)) this.notes.tell(refusedAt, mistake);
+      if (this.notes.hasNotStood(votedFor, term)) this.notes.reportMistake(refusedAt, mistake);
   }
 
   private asked(request: AppendEntries | RequestVote, log: Log, at: Microseconds): void {
@@ -74,7 +75,14 @@ export class WrongResponseDetector implements MistakeDetector {
     const isCounted = isVote ? log.index === index : next && isKnown(next.command) && entryAt(log, index + 1) === next;
     if (!isCounted || own?.index !== index || own.term === 0 || own.term === entryTerm) return;
     const server = this.notes.name(request.from);
-    this.notes.tell(at, { type: 'namedOther', server, message: request.type, index, entryTerm, ownTerm: own.term });
+    this.notes.reportMistake(at, {
+      type: 'namedOther',
+      server,
+      message: request.type,
+      index,
+      entryTerm,
+      ownTerm: own.term,
+    });
   }
 
   private refused({ from, to, re, term }: RequestVoteResponse, hosts: readonly ServerHost[], at: Microseconds): void {
@@ -99,7 +107,7 @@ export class WrongResponseDetector implements MistakeDetector {
     const [server, candidate] = [notes.name(from), notes.name(to)];
     const { before, after } = notes.receipts.get(re) ?? {};
     if (term > request.term) {
-      notes.tell(at, { type: 'votedLate', server, other: candidate, term: request.term, ownTerm: term });
+      notes.reportMistake(at, { type: 'votedLate', server, other: candidate, term: request.term, ownTerm: term });
     }
     // A log with entries of the new term was recorded after the vote, so it proves nothing.
     const isRefused = [before, after].every(
@@ -109,14 +117,23 @@ export class WrongResponseDetector implements MistakeDetector {
         applicableVoteRules(hosts[from - 1], state, request).includes('refuseStaleLog'),
     );
     const isTold = after?.votedFor === to && after.currentTerm === request.term;
-    if (!isRefused || !isTold || !this.isMeant(request, hosts[to - 1])) return;
+    if (!isRefused || !isTold || !this.matchesCandidateLog(request, hosts[to - 1])) return;
     const { lastLogIndex: index, lastLogTerm: entryTerm } = request;
     const { index: ownIndex, term: ownTerm } = after.log;
-    notes.tell(at, { type: 'votedBehind', server, candidate, term: request.term, index, entryTerm, ownIndex, ownTerm });
+    notes.reportMistake(at, {
+      type: 'votedBehind',
+      server,
+      candidate,
+      term: request.term,
+      index,
+      entryTerm,
+      ownIndex,
+      ownTerm,
+    });
   }
 
   /** Whether the request matches the candidate's recorded log. If not, indexes may start at 0 or be misread. */
-  private isMeant({ lastLogIndex, lastLogTerm }: RequestVote, { server: { log } }: ServerHost): boolean {
+  private matchesCandidateLog({ lastLogIndex, lastLogTerm }: RequestVote, { server: { log } }: ServerHost): boolean {
     return log.index === lastLogIndex && log.term === lastLogTerm;
   }
 
@@ -133,13 +150,13 @@ export class WrongResponseDetector implements MistakeDetector {
     const isLate = Math.min(before.currentTerm, after.currentTerm) > request.term;
     if (isLate && request.entries.length > 0 && before.log !== after.log && !this.isStored(request, before.log)) {
       const ownTerm = before.currentTerm;
-      notes.tell(at, { type: 'acceptedLate', server, other: leader, term: request.term, ownTerm });
+      notes.reportMistake(at, { type: 'acceptedLate', server, other: leader, term: request.term, ownTerm });
     }
     if (after.currentTerm !== request.term || term !== request.term) return;
     const { prevLogIndex: index, prevLogTerm: entryTerm, entries } = request;
     const checked = index + entries.length;
     if (matchIndex > checked && notes.coverage.sends(to, 'entries'))
-      notes.tell(at, { type: 'confirmedMore', server, leader, index: matchIndex, checked });
+      notes.reportMistake(at, { type: 'confirmedMore', server, leader, index: matchIndex, checked });
     const previous = { index, term: entryTerm };
     const known = index === 0 || entryTerm === 0 ? null : entryAt(hosts[to - 1].server.log, index);
     if ((index > 0 && known?.term !== entryTerm) || !notes.coverage.hasLog(from)) return;
@@ -149,7 +166,7 @@ export class WrongResponseDetector implements MistakeDetector {
       index > 0 && lacksEntry(before.log, previous)
         ? ({ type: 'acceptedGap', server, leader, index, entryTerm, isHeartbeat: entries.length === 0 } as const)
         : classifyMisplacedEntry([before.log, after.log], missing, { server, leader });
-    if (statesDiffer(before, after)) notes.tell(at, mistake);
+    if (statesDiffer(before, after)) notes.reportMistake(at, mistake);
     else if (!this.doubts.has(from)) this.doubts.set(from, { at, mistake });
   }
 

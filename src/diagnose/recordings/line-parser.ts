@@ -96,7 +96,7 @@ export class RecordingLineParser {
         this.restart(line, t, node);
         return;
       default:
-        this.goOn(kind, line, t, node);
+        this.continueHandler(kind, line, t, node);
     }
   }
 
@@ -130,7 +130,7 @@ export class RecordingLineParser {
     const flight = traffic.receive(message.id, at);
     if (flight === null) remarks.note(known ? 'receivedTwice' : 'receivedUnsent', reader.line);
     if (!known) traffic.miss(message.id);
-    const here = flight ?? traffic.sudden(message, at);
+    const here = flight ?? traffic.instantFlight(message, at);
     const step = steps.begin(t, { kind: 'deliver', server: node, cause: here.cause, flight: here });
     this.state(step, line, node);
   }
@@ -171,7 +171,7 @@ export class RecordingLineParser {
   }
 
   /** A line that belongs to the same handler as the server's last input. */
-  private goOn(kind: string, line: JsonObject, t: Microseconds, node: ServerId): void {
+  private continueHandler(kind: string, line: JsonObject, t: Microseconds, node: ServerId): void {
     const { steps } = this.parts;
     const step =
       steps.open(t, (open) => open.server === node && !(changesRole(kind, line) && hasRole(open))) ??

@@ -98,8 +98,8 @@ export class RecordedMessageParser {
       }
       case 'AppendEntries': {
         const [prevLogIndex, prevLogTerm] = [integer('prevLogIndex'), integer('prevLogTerm')];
-        const own = this.parts.states.of(envelope.from).log;
-        const entries = this.entries(msg.entries, `${field}.entries`, { prevLogIndex, prevLogTerm, own });
+        const ownLog = this.parts.states.of(envelope.from).log;
+        const entries = this.entries(msg.entries, `${field}.entries`, { prevLogIndex, prevLogTerm, ownLog });
         const leaderCommit = msg.leaderCommit === undefined ? 0 : integer('leaderCommit');
         return { type, ...envelope, stamp: 0, prevLogIndex, prevLogTerm, entries, leaderCommit };
       }
@@ -147,8 +147,8 @@ export class RecordedMessageParser {
     {
       prevLogIndex,
       prevLogTerm,
-      own,
-    }: { readonly prevLogIndex: number; readonly prevLogTerm: Term; readonly own: Log },
+      ownLog,
+    }: { readonly prevLogIndex: number; readonly prevLogTerm: Term; readonly ownLog: Log },
   ): Entry[] {
     const { reader, commands } = this.parts;
     const root: Entry = {
@@ -163,7 +163,7 @@ export class RecordedMessageParser {
       const [term, cmd] = Array.isArray(one) ? one : isRecord(one) ? [one.term, one.cmd] : [one, undefined];
       const command = commands.command(cmd, `${field}[${i}]`);
       const sent = { index: prevLogIndex + 1 + i, term: reader.integer(term, `${field}[${i}]`), command };
-      const held = entryAt(own, sent.index);
+      const held = entryAt(ownLog, sent.index);
       const isHeld = held?.term === sent.term && (held.command === command || command === UNKNOWN_COMMAND);
       last = isHeld && held !== null ? held : appendToLog(last, sent.term, command);
       return last;

@@ -84,7 +84,7 @@ export class RecordedMessagesInFlight {
     copy.state = 'lost';
     flight.due = at;
     flight.arrivesAt = flight.sentAt + Math.ceil((at - flight.sentAt) / LOST_MESSAGE_PATH_FRACTION);
-    if (reason === 'cut' || reason === 'loss') flight.doom = reason;
+    if (reason === 'cut' || reason === 'loss') flight.dropReason = reason;
     return flight;
   }
 
@@ -108,7 +108,7 @@ export class RecordedMessagesInFlight {
   }
 
   /** A flight of zero duration, for a message whose receipt is recorded but whose sending is not. */
-  sudden(message: Message, at: Microseconds): Flight {
+  instantFlight(message: Message, at: Microseconds): Flight {
     return { ...this.add(message, at, 0, false).flight, arrivesAt: at, due: at };
   }
 
@@ -129,7 +129,7 @@ export class RecordedMessagesInFlight {
       if (flight.arrivesAt > end) continue;
       const wanted = messageLossTime(flight.sentAt, flight.arrivesAt);
       while (steps[next].at < wanted) next++;
-      flight.doom = 'loss';
+      flight.dropReason = 'loss';
       flight.due = steps[next].at;
       const item: RecordedStepItem = { type: 'lose', flight, reason: 'loss' };
       steps[next].items.push(item);
@@ -141,7 +141,7 @@ export class RecordedMessagesInFlight {
   private add(packet: Message, sentAt: Microseconds, cause: TransitionNumber, isKept = true): Copy {
     const key = ++this.keys;
     const copy: Copy = {
-      flight: { key, packet, sentAt, arrivesAt: NEVER, due: NEVER, doom: null, cause },
+      flight: { key, packet, sentAt, arrivesAt: NEVER, due: NEVER, dropReason: null, cause },
       state: 'open',
     };
     if (isKept) this.all.push(copy);

@@ -4,7 +4,7 @@ import type { Message, MessageType } from '../../engine/raft';
 import { isServerToServerPacket } from '../../engine/sim';
 import type { RecordedStep, RecordedStepItem, ServerStatePatch } from './recorded-step';
 
-type Asked = Extract<RecordedStepItem, { type: 'invoke' }>;
+type Invocation = Extract<RecordedStepItem, { type: 'invoke' }>;
 
 /** Kinds of messages and fields that a recorder may include or omit independently. */
 type Kind = MessageType | 'entries' | 'leaderCommit' | 'confirmation';
@@ -105,9 +105,9 @@ export class RecordingCoverage {
 }
 
 /** Keys that match an operation to a log entry: its client and serial, if it has one, and its content. */
-function namesOf({ client, serial, operation }: Pick<Asked, 'client' | 'serial' | 'operation'>): string[] {
-  const deed = JSON.stringify(operation);
-  return serial > 0 ? [`${client} ${serial}`, deed] : [deed];
+function namesOf({ client, serial, operation }: Pick<Invocation, 'client' | 'serial' | 'operation'>): string[] {
+  const stepResult = JSON.stringify(operation);
+  return serial > 0 ? [`${client} ${serial}`, stepResult] : [stepResult];
 }
 
 /** The last entry that the sender has, as far as a message says it. */

@@ -8,7 +8,7 @@ export type UnfinishedRecordedStep = { -readonly [Name in keyof RecordedStep]: R
   items: RecordedStepItem[];
 };
 
-interface Beginning {
+interface StepHeader {
   readonly kind: TransitionKind;
   readonly server?: ServerId | null;
   readonly client?: number | null;
@@ -37,7 +37,7 @@ export class RecordedStepBuilder {
     return this.all.length;
   }
 
-  begin(time: Microseconds, { kind, server, client, cause, flight, action }: Beginning): UnfinishedRecordedStep {
+  begin(time: Microseconds, { kind, server, client, cause, flight, action }: StepHeader): UnfinishedRecordedStep {
     const step: UnfinishedRecordedStep = {
       at: this.timeOf(time),
       line: this.line,

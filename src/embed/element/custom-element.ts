@@ -105,7 +105,7 @@ class RaftariumEmbed extends Element {
   #hear({ source, data }: MessageEvent): void {
     const remote = this.#remote;
     if (remote === null || data?.raftarium !== 1 || source !== remote.frame.contentWindow) return;
-    if (remote.hear(data) === null) return;
+    if (remote.handleMessage(data) === null) return;
     const { type } = data;
     if (type === 'ready') this.#box.className = 'ready';
     if (type === 'resize' && this.getAttribute('height') === 'auto') {

@@ -16,7 +16,7 @@ export function createEmbedModel(
   content: EmbedContent,
 ): EmbedModel {
   const store = createEmbedStore(visibility, options, content);
-  const leads = () => embed.copies?.leads() ?? true;
+  const leads = () => embed.copies?.drivesPlayback() ?? true;
   const {
     getState: state,
     setState: set,
@@ -30,7 +30,7 @@ export function createEmbedModel(
     missing: false,
     misspelt: [],
   }));
-  let teller: EmbedModel['tell'] = () => undefined;
+  let teller: EmbedModel['emit'] = () => undefined;
   const failed = new Set<string>();
   let shown = store.getState().session.run;
   /** A chapter switches runs by itself, which does not count as a change. */
@@ -42,15 +42,15 @@ export function createEmbedModel(
   const embed: EmbedModel = {
     store,
     visibility,
-    tell: (event, fields) => teller(event, fields),
+    emit: (event, fields) => teller(event, fields),
     fail: (error) => {
       const sentence = embedErrorMessage(error);
       // Several components may report the same failed download.
       if (typeof error === 'object' && failed.has(sentence)) return;
       failed.add(sentence);
-      embed.tell('error', { error: sentence });
+      embed.emit('error', { error: sentence });
     },
-    tellWith: (next) => {
+    setEmitter: (next) => {
       teller = next;
     },
     copies: null,
@@ -66,7 +66,8 @@ export function createEmbedModel(
       shown = store.getState().session.run;
       set({ content: next, resting: false, player, quiz: ask(store, next) });
     },
-    bring: async (challenge, seed) => embed.show(await fetchEmbedContent({ ...EMBED_DEFAULTS, challenge, seed })),
+    loadChallenge: async (challenge, seed) =>
+      embed.show(await fetchEmbedContent({ ...EMBED_DEFAULTS, challenge, seed })),
     step: (direction) => {
       const { player, quiz } = state();
       // Looking ahead would reveal the answer.

@@ -25,17 +25,17 @@ export interface EmbedState {
 export interface EmbedModel {
   readonly store: AppStore;
   /** Sends an event to the host page, once it can be sent. */
-  tell(event: string, fields?: object): void;
+  emit(event: string, fields?: object): void;
   /** Reports an error or a message to the host page. */
   fail(error: unknown): void;
   /** Sets the function that sends events. */
-  tellWith(tell: EmbedModel['tell']): void;
+  setEmitter(tell: EmbedModel['emit']): void;
   readonly visibility: EmbedVisibility;
   state(): EmbedState;
   readonly subscribe: StoreApi<EmbedState>['subscribe'];
   set(fields: Partial<EmbedState>): void;
   /** Loads a variant of a challenge and shows it. Rejects if it cannot be loaded. */
-  bring(challenge: string, seed: number): Promise<void>;
+  loadChallenge(challenge: string, seed: number): Promise<void>;
   /** Shows other content, paused at its instant. */
   show(content: EmbedContent): void;
   /** Goes to the next or previous cue, or key moment if there are no cues. Returns false if there is none. */
@@ -58,7 +58,7 @@ export interface EmbedModel {
 /** The other embeds with the same `sync` value. */
 export interface SyncedEmbeds {
   /** Whether this embed decides how time passes for the others. */
-  leads(): boolean;
+  drivesPlayback(): boolean;
   /** Whether there are others. */
   hasOthers(): boolean;
   /** Whether this embed has joined others and shows their state. */
@@ -70,5 +70,5 @@ export interface SyncedEmbeds {
   /** Moves all copies into a lecture, or out of it (null). */
   sendLecture(address: string | null): void;
   /** Called when the position of the others arrives. */
-  readonly onHeard: Set<() => void>;
+  readonly positionListeners: Set<() => void>;
 }

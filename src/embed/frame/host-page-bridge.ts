@@ -20,7 +20,7 @@ interface Listener {
 
 export interface HostPageBridge {
   /** Sends an event to the host, and to others that have subscribed. */
-  tell(event: string, fields?: object): void;
+  emit(event: string, fields?: object): void;
   /** Sends a raw message to the host, such as a command for reveal.js. */
   post(message: unknown): void;
   end(): void;
@@ -38,7 +38,7 @@ export function openHostPageBridge({ embed, root, destroy }: BridgeParts, inbox:
   const outside = window.parent === window ? null : window.parent;
   if (outside !== null) listeners.push({ to: outside, origin: origin ?? '*', events: new Set(DEFAULT_EVENTS) });
 
-  const tell = (event: string, fields: object = {}) => {
+  const emit = (event: string, fields: object = {}) => {
     for (const { to, origin: where, events } of listeners) {
       if (isWanted(events, event)) to.postMessage({ raftarium: 1, type: event, ...fields }, where);
     }
@@ -64,11 +64,11 @@ export function openHostPageBridge({ embed, root, destroy }: BridgeParts, inbox:
     );
   };
 
-  const ends = [watchStore(embed, tell), announceHeight(root, post)];
-  tell('ready', { version: 1 });
+  const ends = [watchStore(embed, emit), announceHeight(root, post)];
+  emit('ready', { version: 1 });
   ends.push(inbox.open(onMessage));
   return {
-    tell,
+    emit,
     post,
     end: () => {
       for (const end of ends) end();
@@ -84,7 +84,7 @@ function isWanted(events: ReadonlySet<string>, event: string): boolean {
 }
 
 /** Sends the changes of the store as events. */
-function watchStore(embed: EmbedModel, tell: HostPageBridge['tell']): () => void {
+function watchStore(embed: EmbedModel, tell: HostPageBridge['emit']): () => void {
   const { store } = embed;
   let sentAt = Number.NEGATIVE_INFINITY;
   const now = () => ({ t: Number(formatLinkTime(store.time())) });

@@ -38,7 +38,7 @@ export function listenToEmbedShortcuts(embed: EmbedModel, bridge: HostPageBridge
       return;
     }
     if (found === null || !isCommandPermitted(found.entry.id, allow)) {
-      if (!isTyping(event.target)) bridge.tell('key', { code: event.code });
+      if (!isTyping(event.target)) bridge.emit('key', { code: event.code });
       return;
     }
     event.preventDefault();

@@ -50,7 +50,7 @@ export function embedLectureEnvironment(
   let last = '';
   return {
     address: () => last,
-    leads: () => embed.copies?.leads() ?? true,
+    drivesPlayback: () => embed.copies?.drivesPlayback() ?? true,
     hidden: () => document.hidden,
     clock: () => Date.now(),
     token: randomWindowId,
@@ -82,10 +82,10 @@ export function embedLectureEnvironment(
 }
 
 /** The host page as a slide deck. */
-function hostDeck({ tell, state }: EmbedModel): SlideDeckBridge {
+function hostDeck({ emit, state }: EmbedModel): SlideDeckBridge {
   const { origin } = state().options;
   return {
-    tell,
+    emit,
     post: (message) => {
       if (window.parent !== window) window.parent.postMessage(message, origin ?? '*');
     },

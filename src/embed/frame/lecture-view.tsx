@@ -26,14 +26,14 @@ import { keyMomentsUntil, seekBarEndTime } from './views/seek-bar-range';
 /** How long to wait for the state of synced embeds, in real milliseconds. */
 const JOIN_TIMEOUT_MS = 500;
 
-interface Opening {
+interface OpenLectureOptions {
   /** The page was reloaded during the lecture. */
   readonly again?: boolean;
   /** The address of a lecture that other embeds are already in. */
   readonly along?: string;
 }
 
-export async function mountLectureView(embed: EmbedModel, { again = false, along }: Opening): Promise<void> {
+export async function mountLectureView(embed: EmbedModel, { again = false, along }: OpenLectureOptions): Promise<void> {
   if (embed.inLecture) return;
   const { store } = embed;
   embed.inLecture = true;
@@ -88,7 +88,7 @@ function show(embed: EmbedModel, session: LectureSession, within: (view: React.R
   const page = createRoot(place);
   store.setSettings({ theme: 'projector' });
   const onHeard = () => session.look();
-  if (role !== 'audience') copies?.onHeard.add(onHeard);
+  if (role !== 'audience') copies?.positionListeners.add(onHeard);
   const stops = [
     tellsStory(embed, session) ? keepInStep(embed, session) : () => undefined,
     syncOverlays(embed, session, !tellsStory(embed, session)),
@@ -100,7 +100,7 @@ function show(embed: EmbedModel, session: LectureSession, within: (view: React.R
   ];
   const end = () => {
     for (const stop of stops) stop();
-    copies?.onHeard.delete(onHeard);
+    copies?.positionListeners.delete(onHeard);
     page.unmount();
     place.remove();
     session.dispose();

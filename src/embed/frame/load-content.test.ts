@@ -20,7 +20,7 @@ async function shown(options: Partial<EmbedOptions>) {
     store,
     state: () => state,
     isUntouched: () => true,
-    tell: sent.push.bind(sent),
+    emit: sent.push.bind(sent),
   } as unknown as EmbedModel);
   showEmbedContent(store, whole, content);
   // At once: a short scenario may be over before anything else has loaded.

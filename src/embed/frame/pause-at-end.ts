@@ -4,7 +4,7 @@ import type { EmbedModel } from './embed-state-types';
 export function pauseAtEnd(embed: EmbedModel): () => void {
   return embed.store.subscribeTime(() => {
     // Among synced embeds, only the one that drives playback decides when to pause.
-    if (embed.copies?.leads() === false) return;
+    if (embed.copies?.drivesPlayback() === false) return;
     pauseIfPastEnd(embed);
     keepWithinTrim(embed);
   });
@@ -18,7 +18,7 @@ function keepWithinTrim({ store, state, isUntouched, inLecture }: EmbedModel): v
   else if (what.to !== null && until === what.to && store.time() > until && isUntouched()) store.seek(until);
 }
 
-export function pauseIfPastEnd({ store, state, isUntouched, tell, inLecture }: EmbedModel): void {
+export function pauseIfPastEnd({ store, state, isUntouched, emit, inLecture }: EmbedModel): void {
   const { playing, loop } = store.getState().playback;
   const { content, player } = state();
   const { until } = content;
@@ -27,5 +27,5 @@ export function pauseIfPastEnd({ store, state, isUntouched, tell, inLecture }: E
   if (!isUntouched()) return;
   store.pause();
   store.seek(until);
-  tell('ended');
+  emit('ended');
 }

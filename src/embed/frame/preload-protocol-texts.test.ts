@@ -18,7 +18,7 @@ test('the first words of another protocol need few texts, and none of them chang
       expect(load).not.toHaveBeenCalled();
       const first = speak?.(texts, protocol);
       const all = (await LAZY_PROTOCOL_TEXT_ADAPTER.load(language))(texts, protocol);
-      expect(first?.own?.name).toBe(all.own?.name);
+      expect(first?.protocolOverrides?.name).toBe(all.protocolOverrides?.name);
       expect(first?.app.quiet).toBe(all.app.quiet);
       expect(first?.stage.states).toEqual(all.stage.states);
       expect(speak?.(texts, 'raft')).toBe(texts);

@@ -58,7 +58,7 @@ export async function startEmbed(root: HTMLElement): Promise<void> {
   };
   const leave = follow?.joinSyncGroup(embed, inbox);
   const bridge = openHostPageBridge({ embed, root, destroy }, inbox);
-  embed.tellWith(bridge.tell);
+  embed.setEmitter(bridge.emit);
   askDeck(embed, bridge);
   if (content.fault !== null) embed.fail(FAULTS[content.fault]);
   unfetched.forEach(embed.fail);

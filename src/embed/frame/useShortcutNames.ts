@@ -16,7 +16,7 @@ const KEYS = createLazyCache(async (language) => {
 
 /** The name of the key for a command; undefined if there is none, or if the author has switched keys off. */
 export function useShortcutNames(): (id: UiCommandId) => string | undefined {
-  const nameOf = useLocalizedResource(KEYS).here;
+  const nameOf = useLocalizedResource(KEYS).data;
   const hasKeys = useEmbedState(({ options }) => options.hotkeys === 'focus');
   return (id) => (hasKeys ? nameOf?.(id) : undefined);
 }

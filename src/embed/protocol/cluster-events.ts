@@ -94,7 +94,7 @@ export function emitClusterEvents(embed: EmbedModel): void {
     for (const transition of transitionsBetween(trace, revision === seen.revision ? seen.time : time - 1, time)) {
       const { at, server, after } = transition;
       const fields = { t: Number(formatLinkTime(at)), server, term: after?.currentTerm ?? null };
-      for (const kind of clusterEventKinds(transition)) embed.tell(`raft:${kind}`, fields);
+      for (const kind of clusterEventKinds(transition)) embed.emit(`raft:${kind}`, fields);
     }
   });
 }

@@ -43,7 +43,7 @@ const MUTATING_COMMANDS: readonly EmbedCommandType[] = ['act', 'load', 'reset', 
 
 export const commandChangesRun = ({ type }: EmbedCommand): boolean => MUTATING_COMMANDS.includes(type);
 
-interface Heard {
+interface ParsedCommand {
   /** Repeated in the reply; undefined if no reply is wanted. */
   readonly id: string | number | undefined;
   readonly command: Result<EmbedCommand>;
@@ -58,7 +58,7 @@ const isFields = (value: unknown): value is Fields =>
 const SLIDES: Readonly<Record<string, 'play' | 'pause'>> = { 'slide:start': 'play', 'slide:stop': 'pause' };
 
 /** Parses a message. Null if it is not for an embed. */
-export function parseHostMessage(data: unknown): Heard | null {
+export function parseHostMessage(data: unknown): ParsedCommand | null {
   if (typeof data === 'string') {
     return Object.hasOwn(SLIDES, data) ? { id: undefined, command: okResult({ type: SLIDES[data] }) } : null;
   }

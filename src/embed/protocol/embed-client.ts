@@ -81,7 +81,7 @@ export function embedCommandPayload(type: string, argument: unknown): object {
 
 export type EmbedClientMessage = Readonly<Record<string, unknown>>;
 
-interface Waiting {
+interface PendingRequest {
   readonly resolve: (value: unknown) => void;
   readonly reject: (error: Error) => void;
 }
@@ -96,7 +96,7 @@ export class EmbedClient {
   readonly #origin: string;
   #queue: EmbedClientMessage[] = [];
   #count = 0;
-  readonly #waiting = new Map<unknown, Waiting>();
+  readonly #waiting = new Map<unknown, PendingRequest>();
 
   /** @param onSilence receives the address of the page in the frame, if that does not answer */
   constructor(frame: HTMLIFrameElement, address: string, onSilence: (page: string) => void) {
@@ -126,7 +126,7 @@ export class EmbedClient {
   }
 
   /** Handles a message from the frame. Returns it if it is an event. */
-  hear(message: EmbedClientMessage): EmbedClientMessage | null {
+  handleMessage(message: EmbedClientMessage): EmbedClientMessage | null {
     const { type, id, ok, value, error } = message;
     if (type === 'reply') {
       const waiting = this.#waiting.get(id);

@@ -142,7 +142,7 @@ export const Raftarium: ForwardRefExoticComponent<RaftariumProps & RefAttributes
       // On a server-rendered page the embed may have been ready before this listener. Then only the greeting gets a
       // reply.
       const isGreeting = data.type === 'reply' && data.id === GREETING;
-      const event = here.hear(isGreeting && !here.ready ? { raftarium: 1, type: 'ready' } : data);
+      const event = here.handleMessage(isGreeting && !here.ready ? { raftarium: 1, type: 'ready' } : data);
       if (event !== null) tell(latest.current, event);
     };
     window.addEventListener('message', listen);

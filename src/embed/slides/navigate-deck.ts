@@ -1,6 +1,6 @@
 import type { HostPageBridge } from '../frame/host-page-bridge';
 
-export type SlideDeckBridge = Pick<HostPageBridge, 'tell' | 'post'>;
+export type SlideDeckBridge = Pick<HostPageBridge, 'emit' | 'post'>;
 
 /** Goes to the next or previous slide of the surrounding deck. */
 export function navigateSlideDeck(bridge: SlideDeckBridge, direction: -1 | 1, code: string): void {
@@ -8,5 +8,5 @@ export function navigateSlideDeck(bridge: SlideDeckBridge, direction: -1 | 1, co
   bridge.post(turn);
   // reveal.js accepts text only.
   bridge.post(JSON.stringify(turn));
-  bridge.tell('key', { code });
+  bridge.emit('key', { code });
 }

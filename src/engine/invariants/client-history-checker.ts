@@ -56,7 +56,7 @@ export function checkLinearizability(events: readonly ClientHistoryEvent[]): {
 class Checker implements ClientHistoryChecker {
   private keys = new Map<string, KeyLinearizabilityChecker>();
   /** The keys whose histories are not shared with a copy. */
-  private own = new Set<string>();
+  private unsharedKeys = new Set<string>();
   private pending = new Map<string, ClientOperation>();
   private tick = 0;
   private begun = 0;
@@ -120,17 +120,17 @@ class Checker implements ClientHistoryChecker {
     copy.tick = this.tick;
     copy.begun = this.begun;
     copy.answered = this.answered;
-    this.own = new Set();
+    this.unsharedKeys = new Set();
     return copy;
   }
 
   /** The history of a key, ready to be changed. */
   private history(key: string): KeyLinearizabilityChecker {
     let history = this.keys.get(key);
-    if (history !== undefined && this.own.has(key)) return history;
+    if (history !== undefined && this.unsharedKeys.has(key)) return history;
     history = history?.clone() ?? new KeyLinearizabilityChecker();
     this.keys.set(key, history);
-    this.own.add(key);
+    this.unsharedKeys.add(key);
     return history;
   }
 }

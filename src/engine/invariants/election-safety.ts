@@ -45,7 +45,7 @@ export class ElectionSafetyCheck implements SafetyPropertyCheck {
   /** The highest term with a leader so far. */
   private highest: Term = 0;
   /** Leaders that adopted a newer term. They may still step down: a recording may report term and role separately. */
-  private taken: readonly Win[] = [];
+  private adoptedTerms: readonly Win[] = [];
 
   clone(): ElectionSafetyCheck {
     return Object.assign(new ElectionSafetyCheck(), this);
@@ -59,7 +59,7 @@ export class ElectionSafetyCheck implements SafetyPropertyCheck {
       this.votes = addRecentItem(this.votes, createProofStep('voted', transition, { server, other, term }), VOTES);
     }
     if (after.role !== 'leader') {
-      if (this.taken.length > 0) this.taken = this.taken.filter((one) => one.server !== server);
+      if (this.adoptedTerms.length > 0) this.adoptedTerms = this.adoptedTerms.filter((one) => one.server !== server);
       return null;
     }
     if (before.role === 'leader') return this.leadOn(transition, server, before.currentTerm, term);
@@ -75,11 +75,14 @@ export class ElectionSafetyCheck implements SafetyPropertyCheck {
   private leadOn(transition: Transition, server: ServerId, before: Term, term: Term): Violation | null {
     if (term > before) {
       const step = createProofStep('ledOn', transition, { server, term });
-      this.taken = [...this.taken.filter((one) => one.server !== server), { term, server, voters: [], step }];
+      this.adoptedTerms = [
+        ...this.adoptedTerms.filter((one) => one.server !== server),
+        { term, server, voters: [], step },
+      ];
     }
-    const one = this.taken.find((win) => win.server === server && win.term === term);
+    const one = this.adoptedTerms.find((win) => win.server === server && win.term === term);
     if (one === undefined || !leads(transition, term)) return null;
-    this.taken = this.taken.filter((win) => win !== one);
+    this.adoptedTerms = this.adoptedTerms.filter((win) => win !== one);
     return this.win(transition, one);
   }
 

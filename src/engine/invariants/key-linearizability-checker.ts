@@ -43,8 +43,8 @@ export type LinearizedOperationsListener = (placed: LinearizedOperation) => void
 /** How a stretch started and what happened in it. Kept for a while to explain a later contradiction. */
 interface StretchRecord {
   readonly starts: readonly LinearizationStart[];
-  readonly carried: readonly Doubtful[];
-  readonly stretch: readonly Tracked[];
+  readonly carried: readonly IndeterminateWrites[];
+  readonly stretch: readonly TrackedOperation[];
 }
 
 /** A longer stretch is forgotten, and any current value of the key is accepted. */
@@ -56,13 +56,13 @@ const PAST_MAX = 12;
 export class KeyLinearizabilityChecker {
   private starts: readonly LinearizationStart[] = [{ value: null, used: [] }];
   private links: readonly (EarlierOrders | null)[] = [null];
-  private carried: readonly Doubtful[] = [];
-  private stretch: readonly Tracked[] = [];
+  private carried: readonly IndeterminateWrites[] = [];
+  private stretch: readonly TrackedOperation[] = [];
   private past: readonly StretchRecord[] = [];
   private live = 0;
   private path: Path | null = null;
   /** Operations that were in progress when a stretch was dropped. Their answers are not checked. */
-  private excused: ReadonlySet<string> = new Set();
+  private uncheckedOperations: ReadonlySet<string> = new Set();
   /** The end of the previous stretch. */
   private since: Microseconds = 0;
   contradiction: NonLinearizableHistory | null = null;
@@ -82,13 +82,13 @@ export class KeyLinearizabilityChecker {
     if (this.contradiction !== null) return true;
     const i = this.stretch.findLastIndex(({ operation }) => operationKey(operation) === operationKey(ended));
     if (i < 0) return true;
-    const isProof = ended.status === 'ok' && !this.excused.has(operationKey(ended));
+    const isProof = ended.status === 'ok' && !this.uncheckedOperations.has(operationKey(ended));
     const operation: ClientOperation = isProof ? ended : { ...ended, status: 'unknown' };
     const returned = isProof ? tick : Number.POSITIVE_INFINITY;
     this.stretch = this.stretch.with(i, { operation, invoked: this.stretch[i].invoked, returned });
     this.live--;
     if (isProof && !this.follows(operation) && !this.findPath(operation)) return false;
-    if (!isProof && ended.failed !== undefined && !this.doesWithout(ended.failed)) return false;
+    if (!isProof && ended.failed !== undefined && !this.isLinearizableWithout(ended.failed)) return false;
     if (this.live === 0) this.cut(ended.returned?.at ?? 0, finished);
     else if (this.stretch.length > STRETCH_MAX) this.forget(finished);
     return true;
@@ -119,7 +119,7 @@ export class KeyLinearizabilityChecker {
    * Whether a valid order remains once a write is known to have had no effect. If not, the operation that saw it is
    * blamed.
    */
-  private doesWithout(refused: Operation): boolean {
+  private isLinearizableWithout(refused: Operation): boolean {
     if (!this.path?.doubted.has(operationEffectKey(refused))) return true;
     const answered = settledOf(this.stretch).map(({ operation }) => operation);
     const saw = answered.findLast(({ answer }) => refused.type === 'put' && answer === refused.value);
@@ -140,16 +140,16 @@ export class KeyLinearizabilityChecker {
     return end !== undefined;
   }
 
-  private search(doubts: readonly Doubtful[], all: boolean): LinearizationResult {
+  private search(doubts: readonly IndeterminateWrites[], all: boolean): LinearizationResult {
     return findLinearizations(answeredOf(settledOf(this.stretch), doubts), doubts, startsFor(this.starts, doubts), all);
   }
 
   /** Unanswered writes, here called doubts. Those of earlier stretches come first, in the order that the starts index. */
-  private doubts(): Doubtful[] {
+  private doubts(): IndeterminateWrites[] {
     return doubtsOf(this.carried, this.stretch);
   }
 
-  private pathOf(end: LinearizationEnd, doubts: readonly Doubtful[]): Path {
+  private pathOf(end: LinearizationEnd, doubts: readonly IndeterminateWrites[]): Path {
     const settled = settledOf(this.stretch);
     const used = [...startsFor(this.starts, doubts)[end.start].used];
     const doubted = new Set<string>();
@@ -163,7 +163,7 @@ export class KeyLinearizabilityChecker {
   }
 
   /** The operations of the stretch and its doubtful writes, with their points in an order. */
-  private place(placed: readonly string[], doubts: readonly Doubtful[]): LinearizedOperation[] {
+  private place(placed: readonly string[], doubts: readonly IndeterminateWrites[]): LinearizedOperation[] {
     const all = [...doubts.flatMap(({ members }) => members), ...this.stretch].map(({ operation }) => operation);
     const byName = new Map(all.map((operation) => [operationKey(operation), operation]));
     const order = placed.flatMap((name) => byName.get(name) ?? []);
@@ -214,7 +214,7 @@ export class KeyLinearizabilityChecker {
   /** Reports the operations whose order is final, and links the others to the starts. */
   private settle(
     ends: readonly LinearizationEnd[],
-    doubts: readonly Doubtful[],
+    doubts: readonly IndeterminateWrites[],
     finished: LinearizedOperationsListener,
   ): void {
     const links = ends.map((end): EarlierOrders => {
@@ -231,7 +231,7 @@ export class KeyLinearizabilityChecker {
 
   /** Forgets everything about the key. This may miss a violation, but never reports a false one. */
   private forget(finished: LinearizedOperationsListener | null): void {
-    const isPending = ({ operation }: Tracked) => operation.status === 'pending';
+    const isPending = ({ operation }: TrackedOperation) => operation.status === 'pending';
     if (finished !== null) for (const placed of this.open()) if (placed.status !== 'pending') finished(placed);
     this.carried = doubtsOf(
       this.carried,
@@ -241,15 +241,15 @@ export class KeyLinearizabilityChecker {
     this.links = [null];
     this.past = [];
     const pending = this.stretch.filter(isPending);
-    this.excused = new Set(pending.map(({ operation }) => operationKey(operation)));
+    this.uncheckedOperations = new Set(pending.map(({ operation }) => operationKey(operation)));
     this.begin(this.since, pending);
   }
 
-  private begin(since: Microseconds, stretch: readonly Tracked[]): void {
+  private begin(since: Microseconds, stretch: readonly TrackedOperation[]): void {
     this.since = since;
     this.stretch = stretch;
     this.path = null;
-    if (stretch.length === 0) this.excused = new Set();
+    if (stretch.length === 0) this.uncheckedOperations = new Set();
   }
 
   private present(): StretchRecord {
@@ -283,11 +283,11 @@ function contradicted({ starts, carried, stretch }: StretchRecord, newest: Clien
   return against.map((i) => settled[i].operation);
 }
 
-function settledOf(stretch: readonly Tracked[]): Tracked[] {
+function settledOf(stretch: readonly TrackedOperation[]): TrackedOperation[] {
   return stretch.filter(({ operation }) => operation.status === 'ok');
 }
 
-function answeredOf(settled: readonly Tracked[], doubts: readonly Doubtful[]): Removable[] {
+function answeredOf(settled: readonly TrackedOperation[], doubts: readonly IndeterminateWrites[]): Removable[] {
   const index = new Map(doubts.map(({ name }, d) => [name, d]));
   return settled.map(({ operation: { operation, answer }, invoked, returned }) => {
     const doubt = isWriteOperation(operation) ? (index.get(operationEffectKey(operation)) ?? null) : null;
@@ -295,7 +295,10 @@ function answeredOf(settled: readonly Tracked[], doubts: readonly Doubtful[]): R
   });
 }
 
-function startsFor(starts: readonly LinearizationStart[], doubts: readonly Doubtful[]): LinearizationStart[] {
+function startsFor(
+  starts: readonly LinearizationStart[],
+  doubts: readonly IndeterminateWrites[],
+): LinearizationStart[] {
   return starts.map(({ value, used }) => ({ value, used: doubts.map((_, d) => used[d] ?? 0) }));
 }
 
@@ -339,7 +342,7 @@ function latest(order: readonly ClientOperation[]): number[] {
 // Writes without an answer. They may take effect at any time after their invocation, or never.
 
 /** An operation with its positions in the order of all invocations and returns. */
-interface Tracked {
+interface TrackedOperation {
   readonly operation: ClientOperation;
   readonly invoked: number;
   /** Infinity without an answer. */
@@ -347,9 +350,9 @@ interface Tracked {
 }
 
 /** Doubtful writes with the same effect. It does not matter which of them took effect. */
-interface Doubtful extends UnansweredOperations {
+interface IndeterminateWrites extends UnansweredOperations {
   readonly name: string;
-  readonly members: readonly Tracked[];
+  readonly members: readonly TrackedOperation[];
 }
 
 /**
@@ -359,7 +362,7 @@ interface Doubtful extends UnansweredOperations {
 const MEMBERS_MAX = 8;
 
 /** The doubtful writes of a stretch, after the earlier ones, which keep their positions. */
-function doubtsOf(before: readonly Doubtful[], stretch: readonly Tracked[]): Doubtful[] {
+function doubtsOf(before: readonly IndeterminateWrites[], stretch: readonly TrackedOperation[]): IndeterminateWrites[] {
   let doubts = before.slice();
   for (const one of stretch) {
     const { operation, status } = one.operation;
@@ -368,7 +371,11 @@ function doubtsOf(before: readonly Doubtful[], stretch: readonly Tracked[]): Dou
   return doubts;
 }
 
-function withDoubt(doubts: readonly Doubtful[], operation: Operation, more: readonly Tracked[]): Doubtful[] {
+function withDoubt(
+  doubts: readonly IndeterminateWrites[],
+  operation: Operation,
+  more: readonly TrackedOperation[],
+): IndeterminateWrites[] {
   const name = operationEffectKey(operation);
   const i = doubts.findIndex((doubt) => doubt.name === name);
   const known = i < 0 ? { name, operation, members: [], endless: false } : doubts[i];
@@ -377,11 +384,11 @@ function withDoubt(doubts: readonly Doubtful[], operation: Operation, more: read
 }
 
 /** The same doubtful writes for a later stretch. They may take effect from its start on. */
-function carryOver({ members, ...doubt }: Omit<Doubtful, 'invoked'>): Doubtful {
+function carryOver({ members, ...doubt }: Omit<IndeterminateWrites, 'invoked'>): IndeterminateWrites {
   return counted({ ...doubt, members: members.map((one) => ({ ...one, invoked: -1 })) });
 }
 
-function counted({ members, endless, ...doubt }: Omit<Doubtful, 'invoked'>): Doubtful {
+function counted({ members, endless, ...doubt }: Omit<IndeterminateWrites, 'invoked'>): IndeterminateWrites {
   const kept = members.slice(0, MEMBERS_MAX);
   return {
     ...doubt,

@@ -92,7 +92,7 @@ class PropertyMonitor implements SafetyMonitor {
     }
     if (transition.client !== null || transition.action !== null) {
       const violation = this.clients.check(transition);
-      if (violation !== null && this.isNews(violation)) broken = [...broken, violation];
+      if (violation !== null && this.isFirstViolation(violation)) broken = [...broken, violation];
     }
     if (broken.length > 0) this.found = [...this.found, ...broken];
     return broken;
@@ -102,14 +102,14 @@ class PropertyMonitor implements SafetyMonitor {
     let broken = NOTHING;
     for (const check of this.checks) {
       const violation = check.check(transition, cluster);
-      if (violation === null || !this.isNews(violation)) continue;
+      if (violation === null || !this.isFirstViolation(violation)) continue;
       broken = [...broken, violation];
       this.checks = this.checks.filter((other) => other !== check);
     }
     return broken;
   }
 
-  private isNews({ property }: Violation): boolean {
+  private isFirstViolation({ property }: Violation): boolean {
     return !this.unproven.includes(property) && !this.found.some((violation) => violation.property === property);
   }
 

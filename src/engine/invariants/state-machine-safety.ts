@@ -14,7 +14,7 @@ import {
 } from './safety-property';
 
 /** The first application of an entry. Created for every entry, so it is small. */
-interface Applied {
+interface AppliedEntry {
   readonly entry: Entry;
   readonly server: ServerId;
   readonly term: Term;
@@ -27,7 +27,7 @@ const MOST = 40;
 
 /** State Machine Safety (Figure 3, §5.4.3): no two servers apply different commands at the same index. */
 export class StateMachineSafetyCheck implements SafetyPropertyCheck {
-  private applied: RecentItems<Applied> = NO_RECENT_ITEMS;
+  private applied: RecentItems<AppliedEntry> = NO_RECENT_ITEMS;
   /** The applied entry with the highest index. */
   private last: Entry | null = null;
   /** From this index to `last`, the log is exactly what was applied. */
@@ -62,7 +62,7 @@ export class StateMachineSafetyCheck implements SafetyPropertyCheck {
   /**
    * Records an applied entry. Returns the first application at its index if it contradicts this one, otherwise null.
    */
-  private apply(entry: Entry, server: ServerId, transition: Transition): Applied | 'forgotten' | null {
+  private apply(entry: Entry, server: ServerId, transition: Transition): AppliedEntry | 'forgotten' | null {
     const { last, from } = this;
     if (last === null || entry.index > last.index) {
       if (last !== null && entry.previous !== last) this.from = entry.index;
@@ -78,11 +78,11 @@ export class StateMachineSafetyCheck implements SafetyPropertyCheck {
   }
 }
 
-function appliedIn({ at, seq, after }: Transition, entry: Entry, server: ServerId): Applied {
+function appliedIn({ at, seq, after }: Transition, entry: Entry, server: ServerId): AppliedEntry {
   return { entry, server, term: after?.currentTerm ?? 0, at, seq };
 }
 
-function applied(role: 'applied' | 'appliedOther', one: Applied): ProofStep {
+function applied(role: 'applied' | 'appliedOther', one: AppliedEntry): ProofStep {
   const { entry, server, term } = one;
   return createProofStep(role, one, { server, term, index: entry.index, entryTerm: entry.term });
 }

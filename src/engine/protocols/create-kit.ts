@@ -56,7 +56,7 @@ export function createProtocolKit<P extends NonRaftTypes>(definition: ProtocolDe
     flight && before && after ? definition.deletedIn?.(before, after) : undefined;
   return {
     id,
-    promisesOf: ({ config }) => definition.createChecks(config.servers).map((check) => check.id),
+    safetyPropertiesOf: ({ config }) => definition.createChecks(config.servers).map((check) => check.id),
     actions,
     refuse: definition.refuse,
     refusal: definition.refusal,
@@ -98,12 +98,12 @@ export function createProtocolKit<P extends NonRaftTypes>(definition: ProtocolDe
         ...displayLogView(definition.logOf(host)),
         role,
         term,
-        says: { state, numbers },
-        pledge: definition.pledgeOf?.(host) ?? null,
+        stateLabel: { state, numbers },
+        promisedNumber: definition.promisedNumberOf?.(host) ?? null,
       };
     },
     stateOf: (host) => definition.stateOf(host),
-    lookOf: (message) => {
+    appearanceOf: (message) => {
       const look = marks[message.type];
       const mark = typeof look === 'function' ? look(message) : look;
       // Messages that carry something are drawn with a cell, which has no term.
@@ -177,7 +177,7 @@ const NON_RAFT_VIEW_DEFAULTS = {
   votes: null,
   configurationIndex: 0,
   membership: 'voter',
-  duties: null,
+  leaderActivity: null,
   nextIndex: null,
   matchIndex: null,
   values: new Map<string, string>(),

@@ -66,7 +66,7 @@ export interface ProtocolDefinition<P extends NonRaftTypes> {
   /** What a server has stored. */
   logOf(host: ServerHost<P>): Log;
   /** The number below which it has promised to ignore others; 0 before its first promise. */
-  pledgeOf?(host: ServerHost<P>): number;
+  promisedNumberOf?(host: ServerHost<P>): number;
   /** The Raft message symbol that each message type is drawn with. */
   readonly marks: {
     readonly [Type in P['message']['type']]:

@@ -158,7 +158,7 @@ describe('two-phase commit', () => {
     });
     const says = (time: number) => {
       const cluster = simulateRun(run, time);
-      return protocolKitOf(run).viewOf(cluster.hosts[3], cluster, time).says;
+      return protocolKitOf(run).viewOf(cluster.hosts[3], cluster, time).stateLabel;
     };
     expect(says(290 * MILLISECOND)).toMatchObject({ state: 'committed', numbers: [] });
     expect(says(350 * MILLISECOND)).toMatchObject({ state: 'committed', numbers: [1] });
@@ -209,10 +209,10 @@ test('paxos: the table of what is stored names the same promise as the picture, 
   let promises = 0;
   simulateRun(run, SECOND, ({ at }, cluster) => {
     for (const host of cluster.hosts) {
-      const { says, pledge } = protocolKitOf(run).viewOf(host, cluster, at);
-      if (says?.state !== 'promised') continue;
+      const { stateLabel, promisedNumber } = protocolKitOf(run).viewOf(host, cluster, at);
+      if (stateLabel?.state !== 'promised') continue;
       promises++;
-      expect(pledge).toBe(says.numbers[0]);
+      expect(promisedNumber).toBe(stateLabel.numbers[0]);
     }
   });
   expect(promises).toBeGreaterThan(0);

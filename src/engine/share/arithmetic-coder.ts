@@ -143,7 +143,7 @@ export class ArithmeticDecoder extends BitReader {
   private low = 0;
   private high = TOP - 1;
   private value = 0;
-  private taken = 0;
+  private consumed = 0;
   private readonly text: readonly number[];
 
   constructor(bytes: readonly number[]) {
@@ -183,12 +183,12 @@ export class ArithmeticDecoder extends BitReader {
 
   /** Checks that nothing follows. */
   override end(): void {
-    if (this.taken < this.text.length) this.fail('damaged');
+    if (this.consumed < this.text.length) this.fail('damaged');
   }
 
   private take(): void {
-    if (this.taken >= this.text.length + AHEAD) this.fail('damaged');
-    this.value = withoutFirst(this.value) + (this.text[this.taken++] ?? 0);
+    if (this.consumed >= this.text.length + AHEAD) this.fail('damaged');
+    this.value = withoutFirst(this.value) + (this.text[this.consumed++] ?? 0);
   }
 }
 

@@ -239,7 +239,7 @@ function duplicateFlight<P extends ProtocolTypes>(world: WorldContext<P>, key: n
   if (flight === null || !isServerToServerPacket(flight.packet)) return;
   const lag = Math.max(1000, Math.floor((flight.arrivesAt - flight.sentAt) / 4));
   const arrivesAt = Math.max(now, flight.arrivesAt) + lag;
-  const due = flight.doom === null ? arrivesAt : flight.due + lag;
+  const due = flight.dropReason === null ? arrivesAt : flight.due + lag;
   const copy: Flight<P> = { ...flight, key: ++cluster.flightCount, arrivesAt, due };
   pushFlight(cluster.flights, copy);
   world.emit({ type: 'duplicate', flight: copy });
@@ -254,7 +254,7 @@ function deliverFlight<P extends ProtocolTypes>(world: WorldContext<P>, key: num
   if (isServerToServerPacket(packet) && isLinkCut(cluster.network, packet.from, packet.to)) return;
   takeFlight(cluster, key);
   const arrivesAt = Math.min(now, flight.arrivesAt);
-  pushFlight(cluster.flights, { ...flight, doom: null, arrivesAt, due: now, forced: true });
+  pushFlight(cluster.flights, { ...flight, dropReason: null, arrivesAt, due: now, forced: true });
 }
 
 /** All messages in transit: in flight, held, or waiting at a server. */

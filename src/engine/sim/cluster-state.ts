@@ -124,7 +124,7 @@ export interface Flight<P extends ProtocolTypes = RaftTypes> {
   /** When something happens to it next: it arrives or is lost. */
   readonly due: Microseconds;
   /** Why it will be lost in transit, or null. Known in advance, so that it can be drawn. */
-  readonly doom: 'cut' | 'loss' | null;
+  readonly dropReason: 'cut' | 'loss' | null;
   /** The transition that sent it. */
   readonly cause: TransitionNumber;
   /** Delivered by hand, so held links let it through. */

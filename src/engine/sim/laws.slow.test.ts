@@ -257,10 +257,10 @@ describe('random draws', () => {
     simulateRaftRun(run, ms(1500), ({ events }, { hosts }) => {
       for (const event of events) {
         if (event.type !== 'send' || !isServerToServerPacket(event.flight.packet)) continue;
-        const { packet, sentAt, arrivesAt, doom } = event.flight;
+        const { packet, sentAt, arrivesAt, dropReason } = event.flight;
         const at = directedLinkIndex(packet.from, packet.to);
         sent[at] = (sent[at] ?? 0) + 1;
-        found.set(`link ${at}, ${sent[at]}`, `${arrivesAt - sentAt} ${doom}`);
+        found.set(`link ${at}, ${sent[at]}`, `${arrivesAt - sentAt} ${dropReason}`);
       }
       for (const { id, electionDraws, electionAt, electionSetAt } of hosts) {
         const wait = electionAt - electionSetAt;

@@ -118,7 +118,7 @@ describe('a partition', () => {
     const played = calm([[0.5, { type: 'partition', groups: [[1, 2]] }]], 40);
 
     const [flight] = flightsOf(played, 'RequestVote', 1, 3);
-    expect(flight.doom).toBe('cut');
+    expect(flight.dropReason).toBe('cut');
     expect(flight.due).toBe(flight.sentAt + ms(10) * LOST_MESSAGE_PATH_FRACTION);
     expect(lostMessages(played, 'RequestVote', 1, 3)).toMatchObject([{ at: flight.due, reason: 'cut' }]);
   });

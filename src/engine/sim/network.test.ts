@@ -95,7 +95,7 @@ describe('latency', () => {
 describe('loss', () => {
   test.each([0, 50_000, 500_000, 1_000_000])('at a rate of %i millionths', (loss) => {
     const flights = sendMany(clusterWith({ loss }), vote(1, 2));
-    const lost = flights.filter(([{ doom }]) => doom === 'loss').length / COUNT;
+    const lost = flights.filter(([{ dropReason }]) => dropReason === 'loss').length / COUNT;
 
     // Four standard deviations are less than 0.032.
     expect(Math.abs(lost - loss / 1_000_000)).toBeLessThan(loss % 1_000_000 === 0 ? 1e-9 : 0.032);
@@ -167,6 +167,6 @@ describe('links', () => {
   test('between clients and servers neither lose nor duplicate messages', () => {
     const flights = sendMany(clusterWith({ loss: 1_000_000, duplication: 1_000_000 }), request, 50);
 
-    expect(flights.every(([{ doom }, copy]) => doom === null && copy === null)).toBe(true);
+    expect(flights.every(([{ dropReason }, copy]) => dropReason === null && copy === null)).toBe(true);
   });
 });

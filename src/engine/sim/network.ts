@@ -43,15 +43,15 @@ export function transmitPacket<P extends ProtocolTypes>(
   const at = between ? directedLinkIndex(packet.from, packet.to) : clientLink(packet);
   const n = network.sent[at]++;
   const quality = (between ? network.links[at] : undefined) ?? network.quality;
-  const doom = between ? doomOf(network, quality, seed, at, n, packet.from, packet.to) : null;
-  return launch(cluster, packet, now, latencyOf(quality, seed, latencyRandomStream(at), at, n), doom, cause);
+  const dropReason = between ? doomOf(network, quality, seed, at, n, packet.from, packet.to) : null;
+  return launch(cluster, packet, now, latencyOf(quality, seed, latencyRandomStream(at), at, n), dropReason, cause);
 }
 
 /** Returns the second flight if the network duplicates the message that `transmitPacket` has just sent, otherwise null. */
 export function maybeDuplicateFlight<P extends ProtocolTypes>(
   cluster: SimulatedCluster<P>,
   seed: number,
-  { packet, sentAt, doom, cause }: Flight<P>,
+  { packet, sentAt, dropReason, cause }: Flight<P>,
 ): Flight<P> | null {
   if (!isServerToServerPacket(packet)) return null;
   const { network } = cluster;
@@ -65,7 +65,7 @@ export function maybeDuplicateFlight<P extends ProtocolTypes>(
     packet,
     sentAt,
     latencyOf(quality, seed, duplicateLatencyRandomStream(at), at, n),
-    doom,
+    dropReason,
     cause,
   );
 }
@@ -73,17 +73,17 @@ export function maybeDuplicateFlight<P extends ProtocolTypes>(
 /** Called when links were cut. Messages on them are lost at the cut, or at once if they are beyond it. */
 export function dropFlightsOnCutLinks<P extends ProtocolTypes>(cluster: SimulatedCluster<P>, now: Microseconds): void {
   const { network, flights, held } = cluster;
-  const doom = (flight: Flight<P>): Flight<P> => {
+  const dropReason = (flight: Flight<P>): Flight<P> => {
     const { packet, sentAt, arrivesAt } = flight;
-    if (flight.doom === 'cut' || !isServerToServerPacket(packet) || !isLinkCut(network, packet.from, packet.to))
+    if (flight.dropReason === 'cut' || !isServerToServerPacket(packet) || !isLinkCut(network, packet.from, packet.to))
       return flight;
-    return { ...flight, doom: 'cut', due: Math.max(now, messageLossTime(sentAt, arrivesAt)) };
+    return { ...flight, dropReason: 'cut', due: Math.max(now, messageLossTime(sentAt, arrivesAt)) };
   };
-  updateFlightsInHeap(flights, doom);
+  updateFlightsInHeap(flights, dropReason);
   // Messages at a held link or at a stopped process have not been received either.
   for (const waiting of [held, ...cluster.hosts.map((host) => host.inbox)]) {
     for (const flight of waiting.splice(0)) {
-      const changed = doom(flight);
+      const changed = dropReason(flight);
       if (changed === flight) waiting.push(flight);
       else pushFlight(flights, { ...changed, due: now });
     }
@@ -100,12 +100,12 @@ function launch<P extends ProtocolTypes>(
   packet: Packet<P>,
   now: Microseconds,
   latency: Microseconds,
-  doom: 'cut' | 'loss' | null,
+  dropReason: 'cut' | 'loss' | null,
   cause: TransitionNumber,
 ): Flight<P> {
   const arrivesAt = now + latency;
-  const due = doom === null ? arrivesAt : messageLossTime(now, arrivesAt);
-  const flight: Flight<P> = { key: ++cluster.flightCount, packet, sentAt: now, arrivesAt, due, doom, cause };
+  const due = dropReason === null ? arrivesAt : messageLossTime(now, arrivesAt);
+  const flight: Flight<P> = { key: ++cluster.flightCount, packet, sentAt: now, arrivesAt, due, dropReason, cause };
   pushFlight(cluster.flights, flight);
   return flight;
 }

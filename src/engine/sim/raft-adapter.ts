@@ -322,10 +322,10 @@ class RaftProtocol implements Protocol<RaftTypes>, EffectSink {
   }
 
   private whoDecides(): DecisionOverride | undefined {
-    return this.others === null && this.world.cluster.decided === undefined ? undefined : this.inItsPlace;
+    return this.others === null && this.world.cluster.decided === undefined ? undefined : this.overrideDecision;
   }
 
-  private inItsPlace<D extends DecisionId>(
+  private overrideDecision<D extends DecisionId>(
     decision: D,
     own: AnswerWithRule<DecisionAnswerOf<D>>,
     server: Readonly<RaftServer>,

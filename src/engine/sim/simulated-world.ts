@@ -246,8 +246,8 @@ export class SimulatedWorld<P extends ProtocolTypes> implements WorldContext<P> 
   private arrive(flight: Flight<P>): void {
     const { cluster } = this;
     const { packet } = flight;
-    if (flight.doom !== null) {
-      this.lose(flight, flight.doom);
+    if (flight.dropReason !== null) {
+      this.lose(flight, flight.dropReason);
     } else if (packet.type === 'ClientResponse') {
       this.deliverAnswer(flight, packet as ClientResponse);
     } else if (

@@ -37,7 +37,8 @@ function whatHappens(run: AnyRun, until: Microseconds) {
     const { at } = transition;
     const isBusy = flights.some(
       ({ packet }) =>
-        !isServerToServerPacket(packet) || !['heartbeat', 'success', 'rejected'].includes(kit.lookOf(packet).mark),
+        !isServerToServerPacket(packet) ||
+        !['heartbeat', 'success', 'rejected'].includes(kit.appearanceOf(packet).mark),
     );
     if (isBusy) since ??= at;
     else if (since !== null || autoSpeedSlowdownWeight(kit, transition) > 0) {
@@ -136,7 +137,7 @@ describe.each(CHAPTERS)('chapter $id', (entry) => {
       expect(clock(time), `the way to ${cue.id}`).toBeLessThanOrEqual(STEP_MOST);
       const { busy, elections } = whatHappens(runOfRaftGroup(run, group), time);
       // Where several protocols are shown, another one is busy meanwhile.
-      if (chapter.acts[act].beside !== undefined) continue;
+      if (chapter.acts[act].sideBySide !== undefined) continue;
       const shown = [...busy.filter(({ to }) => to > before.time), { from: time, to: time }];
       expect(longestSilence(shown, before.time, clock), `the way to ${cue.id}`).toBeLessThanOrEqual(SILENCE_MOST);
       const own = elections.filter(({ from }) => from > before.time);

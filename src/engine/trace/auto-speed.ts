@@ -14,7 +14,7 @@ import { transitionsBetween } from './trace-operations';
 import type { KeyMomentType, Trace } from './trace-types';
 
 /** A moment worth slowing down for. */
-interface Decisive {
+interface DecisiveMoment {
   readonly at: Microseconds;
   /** How decisive it is, up to 1; 0: only part of an election or a round. */
   readonly weight: number;
@@ -86,7 +86,7 @@ export function autoSpeedSlowdownWeight(kit: ProtocolKit, transition: AnyTransit
     (event) =>
       event.type === 'send' &&
       isServerToServerPacket(event.flight.packet) &&
-      kit.lookOf(event.flight.packet).mark === 'rejected',
+      kit.appearanceOf(event.flight.packet).mark === 'rejected',
   );
   return refuses ? REFUSAL : 0;
 }
@@ -122,7 +122,7 @@ function reachOf(trace: Trace): { readonly before: Microseconds; readonly after:
 }
 
 /** Virtual time per real time at an instant, at most 10, given the moments around it. */
-function paceOf(moments: readonly Decisive[], time: Microseconds, trace: Trace, isLed: boolean): number {
+function paceOf(moments: readonly DecisiveMoment[], time: Microseconds, trace: Trace, isLed: boolean): number {
   const grain = grainOf(trace);
   const fast = clamp(FAST * tempoOf(trace, isLed), LEAST, MOST);
   let pace = fast;
@@ -138,7 +138,7 @@ function paceOf(moments: readonly Decisive[], time: Microseconds, trace: Trace, 
 }
 
 /** The speed at which the sentence about a round can be read before the next one. */
-function readingPace(moments: readonly Decisive[], time: Microseconds, trace: Trace): number {
+function readingPace(moments: readonly DecisiveMoment[], time: Microseconds, trace: Trace): number {
   let begun: Microseconds | null = null;
   let last: AnyTransition | null = null;
   for (const { round } of moments) {
@@ -157,7 +157,7 @@ function readingPace(moments: readonly Decisive[], time: Microseconds, trace: Tr
 }
 
 /** When the election or request that starts at this moment ends, and the speed until then. */
-function watchOf({ at, mark, weight }: Decisive, moments: readonly Decisive[], grain: number) {
+function watchOf({ at, mark, weight }: DecisiveMoment, moments: readonly DecisiveMoment[], grain: number) {
   if (mark === 'request') {
     const done = moments.find(
       (other) => other.mark === 'commit' && other.at > at && other.at <= at + MAX_ELECTION_ROUND * grain,
@@ -187,13 +187,13 @@ function falloff(distance: number, near: number, far: number): number {
 /** Finds the decisive moments around an instant, including those not simulated yet. */
 export interface AutoSpeedLookahead {
   /** The moments with after < at <= upTo, in order. */
-  between(after: Microseconds, upTo: Microseconds): readonly Decisive[];
+  between(after: Microseconds, upTo: Microseconds): readonly DecisiveMoment[];
 }
 
 /** Does not extend the trace: simulates beyond its horizon on a copy of the cluster. */
 export function createAutoSpeedLookahead(trace: Trace): AutoSpeedLookahead {
-  let ahead: { readonly cluster: AnyCluster; readonly moments: Decisive[] } | null = null;
-  const beyond = (upTo: Microseconds): readonly Decisive[] => {
+  let ahead: { readonly cluster: AnyCluster; readonly moments: DecisiveMoment[] } | null = null;
+  const beyond = (upTo: Microseconds): readonly DecisiveMoment[] => {
     if (ahead === null || ahead.cluster.time < trace.head.time) {
       ahead = { cluster: trace.kit.copy(trace.head), moments: [] };
     }
@@ -203,8 +203,8 @@ export function createAutoSpeedLookahead(trace: Trace): AutoSpeedLookahead {
     return moments;
   };
   // Each frame asks for nearly the same period as the one before.
-  let last = { after: 0, upTo: 0, moments: [] as readonly Decisive[] };
-  const recorded = (after: Microseconds, upTo: Microseconds): readonly Decisive[] => {
+  let last = { after: 0, upTo: 0, moments: [] as readonly DecisiveMoment[] };
+  const recorded = (after: Microseconds, upTo: Microseconds): readonly DecisiveMoment[] => {
     const goesOn = after >= last.after && after <= last.upTo && upTo >= last.upTo;
     const moments = goesOn ? last.moments.filter(({ at }) => at > after) : [];
     const from = goesOn ? last.upTo : after;
@@ -221,14 +221,14 @@ export function createAutoSpeedLookahead(trace: Trace): AutoSpeedLookahead {
   };
 }
 
-function note(trace: Trace, moments: Decisive[], transition: AnyTransition): void {
+function note(trace: Trace, moments: DecisiveMoment[], transition: AnyTransition): void {
   const { kit } = trace;
   const { at, flight } = transition;
   const weight = autoSpeedSlowdownWeight(kit, transition);
   const round = isNarratedInRounds(kit) && roundEventIdOf(trace, transition) !== null ? transition : null;
   const mark = keyMomentOf(kit, transition) ?? (weight === COMMIT ? 'commit' : null);
   if (weight > 0 || round !== null) moments.push({ at, weight, mark, round });
-  else if (flight !== null && isServerToServerPacket(flight.packet) && isVote(kit.lookOf(flight.packet).mark)) {
+  else if (flight !== null && isServerToServerPacket(flight.packet) && isVote(kit.appearanceOf(flight.packet).mark)) {
     moments.push({ at, weight, mark: 'vote', round });
   }
 }

@@ -118,7 +118,7 @@ function entriesOf(a: ServerView, b: ServerView, from: LogIndex): readonly [LogI
 function facetsOf(a: ServerView, b: ServerView, logDiffers: boolean): DifferingServerField[] {
   const differs: Record<DifferingServerField, boolean> = {
     status: a.status !== b.status,
-    role: a.role !== b.role || (a.stored !== null && !isSame(a.says, b.says)),
+    role: a.role !== b.role || (a.stored !== null && !isSame(a.stateLabel, b.stateLabel)),
     term: a.term !== b.term,
     vote: a.votedFor !== b.votedFor,
     // Only Raft has a commitIndex; other protocols set `stored`.

@@ -108,7 +108,9 @@ describe('other protocols', () => {
         const [before, after] = [at - 1, at].map((time) => frameAt(trace, time));
         const [old, now] = [before, after].map(({ servers }) => servers[server - 1].log);
         if (old.index !== 1 || now.index !== 1) continue;
-        const lost = after.echoes.flatMap((echo) => (echo.type === 'truncate' && echo.seq === seq ? echo.entries : []));
+        const lost = after.eventHighlights.flatMap((echo) =>
+          echo.type === 'truncate' && echo.seq === seq ? echo.entries : [],
+        );
         const isKept = JSON.stringify(old.command) === JSON.stringify(now.command);
         expect(lost.map(({ command }) => command)).toEqual(isKept ? [] : [old.command]);
         losses += lost.length;
@@ -127,7 +129,9 @@ describe('other protocols', () => {
     for (const { decision, trace } of losses) {
       const { server, at } = decision;
       expect(inWords(decision)).toMatch(/^S\d deletes its entr.*: not in S\d’s log$/);
-      const echo = frameAt(trace, at).echoes.findLast((one) => one.type === 'truncate' && one.server === server);
+      const echo = frameAt(trace, at).eventHighlights.findLast(
+        (one) => one.type === 'truncate' && one.server === server,
+      );
       const { command } = frameAt(trace, at - 1).servers[server - 1].log;
       expect(echo?.type === 'truncate' && echo.entries.at(-1)?.command).toEqual(command);
     }

@@ -48,7 +48,7 @@ export interface QuorumCount {
 
 export type DecisionEvidence =
   /** The ends of the asker's log and of its own. */
-  | { readonly type: 'lastEntries'; readonly theirs: IndexAndTerm; readonly own: IndexAndTerm }
+  | { readonly type: 'lastEntries'; readonly theirs: IndexAndTerm; readonly local: IndexAndTerm }
   /** The entry that the asker named, and the term of its own entry there; null if it had none. */
   | { readonly type: 'slot'; readonly theirs: IndexAndTerm; readonly found: Term | null }
   | {
@@ -56,8 +56,8 @@ export type DecisionEvidence =
       readonly unit: 'term' | 'ballot' | 'epoch' | 'view' | 'zxid' | 'id';
       readonly theirs: number | string;
       readonly relation: '<' | '=' | '>';
-      readonly own: number | string;
-      /** The server that `own` belongs to, if not the one that decides. */
+      readonly local: number | string;
+      /** The server that `local` belongs to, if not the one that decides. */
       readonly rival?: ServerId;
     }
   | { readonly type: 'voted'; readonly candidate: ServerId; readonly term: Term }
@@ -92,7 +92,7 @@ export function numberComparisonEvidence(
   print: (number: number) => number | string = (number) => number,
 ): Extract<DecisionEvidence, { type: 'numbers' }> {
   const relation = theirs < own ? '<' : theirs > own ? '>' : '=';
-  return { type: 'numbers', unit, theirs: print(theirs), relation, own: print(own) };
+  return { type: 'numbers', unit, theirs: print(theirs), relation, local: print(own) };
 }
 
 /** A row for each half of a configuration. */

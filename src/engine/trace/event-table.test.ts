@@ -21,9 +21,9 @@ const UNTIL = ARBITRARY_RUN_ACTIVE_DURATION + ms(300);
 function readAll(run: Run, until = UNTIL): EventTable {
   const trace = createTrace(run);
   extendTrace(trace, until);
-  const chronicle = new EventTable(trace);
-  while (chronicle.isBehind) chronicle.read();
-  return chronicle;
+  const eventTable = new EventTable(trace);
+  while (eventTable.isBehind) eventTable.read();
+  return eventTable;
 }
 
 function transitionsOf(run: Run, until = UNTIL): Transition[] {
@@ -94,14 +94,14 @@ describe('the causal order of any run', () => {
   it('respects each server, each message and each timer', () => {
     fc.assert(
       fc.property(runArbitrary, (run) => {
-        const chronicle = readAll(run);
-        const { prior, cause } = chronicle.order;
+        const eventTable = readAll(run);
+        const { prior, cause } = eventTable.order;
         const last = new Map<number, number>();
         transitionsOf(run).forEach(({ kind, server, flight, seq, cause: by, action }, row) => {
-          expect(chronicle.rowOf(seq)).toBe(row);
+          expect(eventTable.rowOf(seq)).toBe(row);
           expect(cause[row]).toBe(by - 1);
           if (kind === 'deliver' && flight !== null) {
-            const [from, to] = chronicle.sentBy(flight.cause - 1);
+            const [from, to] = eventTable.sentBy(flight.cause - 1);
             expect(to).toBeGreaterThan(from);
           }
           if (server === null || action?.type === 'isolate' || action?.type === 'rejoin') return;
@@ -145,7 +145,7 @@ describe('the cause of a transition', () => {
   });
 });
 
-describe('a chronicle', () => {
+describe('an event table', () => {
   it('contains every message once, with its fate', () => {
     fc.assert(
       fc.property(runArbitrary, (run) => {
@@ -185,16 +185,16 @@ describe('a chronicle', () => {
         // A short interval gives short runs many keyframes.
         trace.interval = 50;
         extendTrace(trace, UNTIL);
-        const chronicle = new EventTable(trace);
-        while (chronicle.isBehind) chronicle.read();
+        const eventTable = new EventTable(trace);
+        while (eventTable.isBehind) eventTable.read();
         const { actions } = run;
         const time = Math.max(at, (actions.at(-1)?.at ?? 0) + 1);
         const other = forkTrace(trace, withRecordedAction(run, time, { type: 'crash', server: 1 }));
         extendTrace(other, UNTIL + ms(100));
-        expect(chronicle.follow(other)).toBe(true);
-        while (chronicle.isBehind) chronicle.read();
+        expect(eventTable.follow(other)).toBe(true);
+        while (eventTable.isBehind) eventTable.read();
         const fresh = readAll(other.run, UNTIL + ms(100));
-        expect(short(chronicle)).toEqual(short(fresh));
+        expect(short(eventTable)).toEqual(short(fresh));
       }),
       { numRuns: 7 },
     );
@@ -216,7 +216,7 @@ describe('a chronicle', () => {
   });
 });
 
-/** The content of a chronicle as text, for comparison. */
+/** The content of an event table as text, for comparison. */
 function short({ events, messages, long, until }: EventTable): string {
   const rows = Array.from({ length: events.count }, (_, i) =>
     [

@@ -335,7 +335,7 @@ function isNotable(kit: ProtocolKit, transition: AnyTransition): boolean {
   if (client !== null) return transition.events.length > 0;
   if (isChanged(before, after)) return true;
   if (flight === null) return false;
-  const mark = isServerToServerPacket(flight.packet) ? kit.lookOf(flight.packet).mark : null;
+  const mark = isServerToServerPacket(flight.packet) ? kit.appearanceOf(flight.packet).mark : null;
   if (mark === 'rejected') return kind === 'deliver';
   return kind !== 'wait' && mark !== 'heartbeat' && mark !== 'success';
 }

@@ -37,7 +37,7 @@ export function rpcExchangeOfMessage({
 
 /** A message between servers with what it looks like; null for the messages of clients. */
 function seen(kit: ProtocolKit, { packet }: Flight<AnyProtocolTypes>): (RpcExchange & MessageAppearance) | null {
-  return isServerToServerPacket(packet) ? { ...kit.lookOf(packet), from: packet.from, to: packet.to } : null;
+  return isServerToServerPacket(packet) ? { ...kit.appearanceOf(packet), from: packet.from, to: packet.to } : null;
 }
 
 /** The phase of an exchange that a transition represents, or null. */

@@ -18,7 +18,8 @@ import { createTrace, extendTrace } from './trace-operations';
 const calm = (at: number, actions: TimedTestActions = [], words: TestRunOptions = {}): Frame =>
   frameAt(createTrace(quietTestRun({ actions, ...words })), ms(at));
 const write: Action = { type: 'clientRequest', client: 1, operation: { type: 'put', key: 'x', value: 'a' }, to: 1 };
-const echoes = (frame: Frame, type: EventHighlight['type']) => frame.echoes.filter((echo) => echo.type === type);
+const echoes = (frame: Frame, type: EventHighlight['type']) =>
+  frame.eventHighlights.filter((echo) => echo.type === type);
 
 describe('a frame', () => {
   test('is a pure function of run and time: repeatedly, in any order, before and after extending', () => {
@@ -64,7 +65,7 @@ describe('a frame', () => {
   test('has fractions from 0 to 1, messages in sending order, and ages within limits', () => {
     fc.assert(
       fc.property(runArbitrary, timeArbitrary, (run, time) => {
-        const { servers, messages, echoes: all } = frameAt(createTrace(run), time);
+        const { servers, messages, eventHighlights: all } = frameAt(createTrace(run), time);
         const fractions = [
           ...servers.flatMap(({ timer, writing }) => [timer?.fraction ?? 0, writing ?? 0]),
           ...messages.flatMap(({ progress, end }) => [progress, end]),
@@ -110,14 +111,14 @@ describe('a message', () => {
   test('that will reach a cut shows this, and where', () => {
     const [message] = calm(2, [[0.5, { type: 'isolate', server: 2 }]]).messages;
 
-    expect(message).toMatchObject({ doom: 'cut', to: 2 });
+    expect(message).toMatchObject({ dropReason: 'cut', to: 2 });
     expect(message.end).toBeCloseTo(0.38);
   });
 
   test('that will be lost by chance does not show this', () => {
     const [message] = calm(2, [], { network: { loss: 1_000_000 } }).messages;
 
-    expect(message).toMatchObject({ doom: null, end: 1 });
+    expect(message).toMatchObject({ dropReason: null, end: 1 });
   });
 
   test('waits at the end of a held link, and at a paused server', () => {

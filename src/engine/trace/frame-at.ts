@@ -39,7 +39,7 @@ export function frameAt(trace: Trace, time: Microseconds): Frame {
     transitions: cluster.transitions,
     servers,
     messages: viewMessages(kit, cluster, time),
-    echoes: echoesOf(kit, cluster, recent, time),
+    eventHighlights: echoesOf(kit, cluster, recent, time),
     // Lazy: only paused pictures read them, so playback does not pay for them.
     get decisions() {
       decisions ??= decisionsIn(kit, recent, servers);
@@ -161,11 +161,11 @@ function viewMessage(
   phase: MessageView['phase'],
   time: Microseconds,
 ): MessageView | null {
-  const { key, packet: message, sentAt, arrivesAt, due, doom } = flight;
+  const { key, packet: message, sentAt, arrivesAt, due, dropReason } = flight;
   if (!isServerToServerPacket<AnyProtocolTypes>(message)) return null;
-  const { mark, positive, terms, candidate } = kit.lookOf(message);
+  const { mark, positive, terms, candidate } = kit.appearanceOf(message);
   const receiver = cluster.hosts[message.to - 1];
-  const cut = doom === 'cut';
+  const cut = dropReason === 'cut';
   return {
     key,
     message,
@@ -173,7 +173,7 @@ function viewMessage(
     to: message.to,
     progress: phase === 'flying' ? portion(sentAt, arrivesAt, time) : 1,
     phase,
-    doom: cut ? 'cut' : null,
+    dropReason: cut ? 'cut' : null,
     end: cut ? portion(sentAt, arrivesAt, due) : 1,
     sentAt,
     arrivesAt,

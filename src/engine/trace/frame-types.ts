@@ -26,7 +26,7 @@ export interface Frame {
   /** Messages between servers, in the order they were sent. */
   readonly messages: readonly MessageView[];
   /** Events of the last EVENT_HIGHLIGHT_DURATION, oldest first. */
-  readonly echoes: readonly EventHighlight[];
+  readonly eventHighlights: readonly EventHighlight[];
   /** What running servers decided in that time, since the last action from outside; oldest first. */
   readonly decisions: readonly DecisionView[];
   readonly network: Readonly<NetworkState>;
@@ -88,16 +88,16 @@ export interface ProtocolServerView {
   /** The last index covered by its snapshot, after which the log starts. 0: no snapshot. */
   readonly base: LogIndex;
   /** For leaders: the target of a transfer, servers catching up, and the number of waiting reads. Otherwise null. */
-  readonly duties: LeaderActivityView | null;
+  readonly leaderActivity: LeaderActivityView | null;
   /** For leaders, indexed by ServerId; otherwise null. */
   readonly nextIndex: readonly LogIndex[] | null;
   readonly matchIndex: readonly LogIndex[] | null;
   /** The contents of the state machine. */
   readonly values: ReadonlyMap<string, string>;
   /** The label of its state, such as "preparing". */
-  readonly says: ServerStateLabel;
+  readonly stateLabel: ServerStateLabel;
   /** The number that it has promised to respect, 0 before the first; null if its protocol has none. */
-  readonly pledge: number | null;
+  readonly promisedNumber: number | null;
   /** What the entries of its log are, where that is not a matter of term and commitIndex; null for Raft. */
   readonly stored: { get(entry: Entry): StoredStateView | undefined } | null;
 }
@@ -147,7 +147,7 @@ export interface MessageView extends MessageAppearance {
   /** `held`: at the end of a blocked link. `waiting`: arrived but not handled yet. */
   readonly phase: 'flying' | 'held' | 'waiting';
   /** Why it will be lost, if a reader may know in advance: only cuts show. */
-  readonly doom: 'cut' | null;
+  readonly dropReason: 'cut' | null;
   /** Where a cut will stop it, 0 to 1; 1 if nothing will. */
   readonly end: number;
   readonly sentAt: Microseconds;

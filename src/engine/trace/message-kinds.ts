@@ -47,7 +47,7 @@ export function flightAppearance(
     const positive = answer === undefined ? null : answer.type === 'done' && answer.ok;
     return { kind: 'client', positive, entries: 0 };
   }
-  const { mark, positive, terms } = kit.lookOf(packet);
+  const { mark, positive, terms } = kit.appearanceOf(packet);
   const { re } = packet as { readonly re?: number };
   const kind = re !== undefined && heartbeats.has(re) ? 'heartbeat' : KINDS[mark];
   return { kind, positive, entries: terms.length };

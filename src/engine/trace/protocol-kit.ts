@@ -42,10 +42,10 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   /** Whether clients write by themselves in a new cluster. Otherwise it rests until somebody writes. */
   readonly clientsWrite?: boolean;
   /** Whether a new cluster starts in a way that is easy to follow. Default: always. */
-  isPleasant?(run: P['run']): boolean;
+  hasCleanStart?(run: P['run']): boolean;
   /** The servers that vote at first, in ascending order. */
   firstVoters(run: P['run']): readonly ServerId[];
-  lookOf(message: P['message']): MessageAppearance;
+  appearanceOf(message: P['message']): MessageAppearance;
   /** The servers that it must hear from before its timeout. Default: the sender of the message that set its timer. */
   awaits?(host: ServerHost<P>, cluster: SimulatedCluster<P>): readonly ServerId[];
   /** What a message says field by field, if its sentence leaves anything out. */
@@ -59,7 +59,7 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   /** For user protocols: the time up to which the run has been recorded. */
   knownUntil?(run: P['run']): Microseconds;
   /** The ids of the safety properties that apply to a run. */
-  promisesOf(run: P['run']): readonly string[];
+  safetyPropertiesOf(run: P['run']): readonly string[];
   /** The actions that only this protocol has. */
   readonly actions: readonly string[];
   /** Generic actions that have no effect in this protocol. */

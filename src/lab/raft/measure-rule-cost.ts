@@ -55,7 +55,7 @@ const PATIENCE = 60 * SECOND;
 /** A leader that has led for this long counts as stable. */
 const SETTLED = SECOND;
 
-interface Comparing {
+interface RuleCostOptions {
   readonly rule: LivenessRule;
   /** Number of seeds, starting at 1. Default: as many as the rule needs. */
   readonly runs?: number;
@@ -71,7 +71,7 @@ export interface RuleCostProgress {
 export function* measureRuleCost({
   rule,
   runs = RULE_COST_SETUPS[rule].runs,
-}: Comparing): Generator<RuleCostProgress, RuleCostComparison, void> {
+}: RuleCostOptions): Generator<RuleCostProgress, RuleCostComparison, void> {
   const { run } = counterexampleScenarioFor(rule);
   const outcomes = RULE_COST_SETUPS[rule].measures.map((measure) => ({
     measure,

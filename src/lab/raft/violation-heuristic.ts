@@ -25,7 +25,7 @@ export class ViolationHeuristic {
 
   /** Whether a property may have been violated. */
   look(cluster: SimulatedCluster): boolean {
-    for (const host of cluster.hosts) if (host.status !== 'crashed') this.lookAt(host, cluster);
+    for (const host of cluster.hosts) if (host.status !== 'crashed') this.inspectServer(host, cluster);
     for (const client of cluster.clients) if (client.recent !== this.recent) this.lookAtAnswers(client);
     return this.suspicious;
   }
@@ -44,7 +44,7 @@ export class ViolationHeuristic {
     }
   }
 
-  private lookAt({ id, server }: ServerHost, cluster: SimulatedCluster): void {
+  private inspectServer({ id, server }: ServerHost, cluster: SimulatedCluster): void {
     const { past } = this;
     if (server.role === 'leader') this.lookAtLeader(id, server.currentTerm, server.log);
     if (server.commitIndex > 0) {

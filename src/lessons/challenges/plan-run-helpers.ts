@@ -18,7 +18,7 @@ import type { ChallengeInstance } from './challenge-builders';
 
 export const ms = (time: number): Microseconds => time * MILLISECOND;
 
-interface Posed extends Pick<ScenarioPlan, 'steps' | 'config'> {
+interface ChallengePlan extends Pick<ScenarioPlan, 'steps' | 'config'> {
   readonly protocol: NonRaftProtocolId;
   readonly seed: number;
   readonly servers?: number;
@@ -33,7 +33,7 @@ export const nonRetryingClientsConfig = (count: number): NonRaftRunConfig['clien
 });
 
 /** The run that comes of these steps, and when its last action happens; null if a step is never reached. */
-export function runFromPlanSteps({ protocol, seed, servers = 5, config, steps }: Posed) {
+export function runFromPlanSteps({ protocol, seed, servers = 5, config, steps }: ChallengePlan) {
   return performPlanSteps(initialRunOfPlan(protocol, { seed, config: { servers, ...config } }), steps);
 }
 

@@ -137,7 +137,7 @@ export function snapshotGoal(): SandboxGoalChecker {
   };
 }
 
-interface Written {
+interface CompletedWrite {
   readonly value: string;
   readonly begun: Microseconds;
   readonly ended: Microseconds;
@@ -146,7 +146,7 @@ interface Written {
 /** A read returns a value that was overwritten before the read started. */
 export function staleReadGoal(): SandboxGoalChecker {
   const begun = new Map<string, Microseconds>();
-  const written = new Map<string, Written[]>();
+  const written = new Map<string, CompletedWrite[]>();
   let done = false;
   const note = (transition: Transition) => {
     for (const event of transition.events) {
@@ -172,7 +172,7 @@ export function staleReadGoal(): SandboxGoalChecker {
 }
 
 /** Whether all writes of this value ended before another write started that ended before the read. */
-function isOld(writes: readonly Written[], value: string | null, readAt: Microseconds): boolean {
+function isOld(writes: readonly CompletedWrite[], value: string | null, readAt: Microseconds): boolean {
   const same = writes.filter((one) => one.value === value);
   if (value !== null && same.length === 0) return false;
   return writes.some(

@@ -15,10 +15,10 @@ export interface ChapterCatalogueEntry {
   /** It shows several clusters at once, which embeds cannot. */
   readonly together?: true;
   /** The chapter as it was released, for embeds, and for addresses that name one of its steps. */
-  readonly released?: Released;
+  readonly released?: ReleasedChapter;
 }
 
-interface Released {
+interface ReleasedChapter {
   /** The ids of its cues, separated by spaces. */
   readonly cues: string;
   load(): Promise<{ readonly chapter: Chapter }>;

@@ -27,7 +27,7 @@ export interface Chapter {
   /** The symbols that readers know from earlier chapters; all by default. Others are not drawn before their cue. */
   readonly knows?: readonly TeachablePictureSymbol[];
   /** The id of the cue used as the chapter's thumbnail; by default a busy moment is chosen. */
-  readonly still?: string;
+  readonly thumbnailCue?: string;
   /** The runs of the chapter in order; most chapters have one. */
   readonly acts: readonly ChapterAct[];
 }
@@ -36,7 +36,7 @@ export interface ChapterAct {
   /** The run to show. If its id is null, it is not a listed scenario. */
   readonly scenario: ActRun;
   /** Runs of other protocols with the same failure, shown side by side. */
-  readonly beside?: readonly SideBySideRun[];
+  readonly sideBySide?: readonly SideBySideRun[];
   readonly cues: readonly ChapterCue[];
 }
 
@@ -83,7 +83,7 @@ export interface ChapterCue {
    */
   readonly tryAt?: string;
   /** The symbols that it introduces. */
-  readonly brings?: readonly TeachablePictureSymbol[];
+  readonly introduces?: readonly TeachablePictureSymbol[];
   /** Shows the logs as the stage in this step. */
   readonly stage?: 'logs';
   /** Shows the outcome for each protocol at this cue. */

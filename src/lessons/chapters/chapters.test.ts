@@ -154,7 +154,7 @@ for (const chapter of chapters) {
 
       test(`${language}: no server that a caption names is dimmed`, () => {
         const dimmed = cues.flatMap(({ stop: { cue, act }, at }) => {
-          if (cue.figure !== undefined || chapter.acts[act].beside !== undefined) return [];
+          if (cue.figure !== undefined || chapter.acts[act].sideBySide !== undefined) return [];
           const said = fillCaptionPlaceholders(words.cues[cue.id].say, captionValuesAt(cue, at), common);
           const missing = at.ids.filter((id) => said.includes(`S${id}`) && !cue.about?.servers?.includes(id));
           return missing.map((id) => `${cue.id}: S${id}`);
@@ -203,7 +203,8 @@ for (const chapter of chapters) {
         .map(({ key, value }) => `${key}=${value}`);
       const shown = cues.filter(({ stop }) => stop.act === taken.act && stop.time <= taken.time);
       const isLost = (text: string) =>
-        shown.some(({ at }) => at.keepers(text).length > 0) && clusterAtCue(chapter, taken).keepers(text).length === 0;
+        shown.some(({ at }) => at.serversStoring(text).length > 0) &&
+        clusterAtCue(chapter, taken).serversStoring(text).length === 0;
       expect(again.filter(isLost)).toEqual([]);
     });
 

@@ -18,7 +18,7 @@ import type { ProtocolServerView, ServerStateLabel, StoredStateView } from '../.
 import type { ProtocolKit } from '../../engine/trace/protocol-kit';
 
 /** Access to the other groups and runs that are shown at the same time. */
-interface Surroundings {
+interface SiblingClusters {
   /** The number of Raft groups in the run. */
   readonly groups: number;
   group(group: number): ClusterAtCue;
@@ -37,14 +37,14 @@ export class ClusterAtCue {
   readonly transition: Transition;
   readonly cluster: SimulatedCluster;
   private readonly kit: ProtocolKit;
-  private readonly around: Surroundings;
+  private readonly around: SiblingClusters;
 
   constructor(
     time: Microseconds,
     transition: Transition,
     cluster: SimulatedCluster,
     kit: ProtocolKit,
-    around: Surroundings,
+    around: SiblingClusters,
   ) {
     this.time = time;
     this.transition = transition;
@@ -75,14 +75,14 @@ export class ClusterAtCue {
   }
 
   /** A server's state label, as a key of the protocol's texts with its numbers. */
-  says(id: ServerId): ServerStateLabel {
-    return this.view(id).says;
+  stateLabel(id: ServerId): ServerStateLabel {
+    return this.view(id).stateLabel;
   }
 
   /** The servers in one of these states. A server that is not running is in state `crashed` or `paused`. */
   who(...states: readonly string[]): ServerId[] {
     return this.cluster.hosts.flatMap(({ id, status }) =>
-      states.includes(status === 'up' ? this.says(id).state : status) ? [id] : [],
+      states.includes(status === 'up' ? this.stateLabel(id).state : status) ? [id] : [],
     );
   }
 
@@ -96,7 +96,7 @@ export class ClusterAtCue {
   }
 
   /** The servers that have stored this value. */
-  keepers(text: string, look?: StoredStateView['look']): ServerId[] {
+  serversStoring(text: string, look?: StoredStateView['look']): ServerId[] {
     const isIt = (kept: KeptValue) => kept.text === text && (look === undefined || kept.look === look);
     return this.ids.filter((id) => this.kept(id).some(isIt));
   }
@@ -191,7 +191,7 @@ export class ClusterAtCue {
   }
 
   /** Whether neither server can reach the other. */
-  isParted(one: ServerId, other: ServerId): boolean {
+  isPartitioned(one: ServerId, other: ServerId): boolean {
     const { groups, isolated } = this.cluster.network;
     return groups[one - 1] !== groups[other - 1] || isolated[one - 1] || isolated[other - 1];
   }

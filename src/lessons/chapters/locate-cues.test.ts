@@ -105,7 +105,7 @@ describe('an instant', () => {
     expect(instant.holders(2, 2)).toEqual([]);
     expect([instant.value(1, 'x'), instant.value(2, 'x')]).toEqual(['1', null]);
     expect(instant.client.pending).toHaveLength(1);
-    expect(instant.isParted(1, 2)).toBe(false);
+    expect(instant.isPartitioned(1, 2)).toBe(false);
   });
 
   it('gives every caption facts about its leader and its acting server', () => {

@@ -50,8 +50,8 @@ export function runOfChapterAct(chapter: Chapter, act: number): ChapterAct['scen
 }
 
 /** The runs that an act shows at once, its own first. */
-export function sideBySideRunsOfAct({ scenario: { run }, beside = [] }: ChapterAct): readonly SideBySideRun[] {
-  return [{ run, shift: 0 }, ...beside];
+export function sideBySideRunsOfAct({ scenario: { run }, sideBySide = [] }: ChapterAct): readonly SideBySideRun[] {
+  return [{ run, shift: 0 }, ...sideBySide];
 }
 
 /** The positions of all cues in order; fails with the id of the first cue that has none. */
@@ -61,7 +61,9 @@ export function findCuePositions(chapter: Chapter): Result<readonly CuePosition[
     let after = (act.scenario.from ?? 0) - 1;
     const search = searchIn(act.scenario.run);
     const find =
-      act.beside === undefined ? (cue: ChapterCue) => findCue(cue, act.scenario.until, after, search) : finderIn(act);
+      act.sideBySide === undefined
+        ? (cue: ChapterCue) => findCue(cue, act.scenario.until, after, search)
+        : finderIn(act);
     for (const cue of act.cues) {
       const found = find(cue);
       if (found === null || found.time <= after) return errorResult(`${chapter.id}/${cue.id}`);
@@ -75,9 +77,9 @@ export function findCuePositions(chapter: Chapter): Result<readonly CuePosition[
 /** A diagram comes this long after the previous cue. */
 const DIAGRAM_DELAY = 5 * MILLISECOND;
 
-type Found = Pick<CuePosition, 'time' | 'since' | 'seq'>;
+type CueMatch = Pick<CuePosition, 'time' | 'since' | 'seq'>;
 
-function findCue(cue: ChapterCue, until: Microseconds, after: Microseconds, search: Search): Found | null {
+function findCue(cue: ChapterCue, until: Microseconds, after: Microseconds, search: Search): CueMatch | null {
   if (cue.figure?.type === 'diagram') return placeAt(Math.max(0, after + DIAGRAM_DELAY), 0);
   if (cue.when === cueAtRunStart) return placeAt(0, 0);
   const found = search(raftGroupOfCue(cue), until, after, cue.when as CueMatcher);
@@ -107,7 +109,7 @@ function searchIn(run: AnyRun): Search {
 }
 
 /** Finds cues in an act with several runs. A cue is at the latest of its matches in these runs. */
-function finderIn(act: ChapterAct): (cue: ChapterCue) => Found | null {
+function finderIn(act: ChapterAct): (cue: ChapterCue) => CueMatch | null {
   /** The time up to which each run has been searched, by its protocol. */
   const searched = new Map<string, Microseconds>();
   const { from = 0, until } = act.scenario;
@@ -127,9 +129,13 @@ function finderIn(act: ChapterAct): (cue: ChapterCue) => Found | null {
   };
 }
 
-const placeAt = (time: Microseconds, seq: number, since = time): Found => ({ time, since: Math.min(since, time), seq });
+const placeAt = (time: Microseconds, seq: number, since = time): CueMatch => ({
+  time,
+  since: Math.min(since, time),
+  seq,
+});
 
-function stopAt(transition: Transition, { pause = 0 }: ChapterCue): Found {
+function stopAt(transition: Transition, { pause = 0 }: ChapterCue): CueMatch {
   const { at, seq, events } = transition;
   if (pause !== 'midway') return placeAt(at + pause, seq, at);
   const sent = events.find((event) => event.type === 'send');

@@ -27,7 +27,7 @@ interface DueDecision<D extends DecisionId> {
   readonly server: Pick<RaftServer, 'role' | 'votesGranted' | 'matchIndex' | 'commitIndex' | 'configuration'>;
   readonly message: DecisionMessage<D>;
   /** What Raft answers, and why. */
-  readonly own: AnswerWithRule<DecisionAnswerOf<D>>;
+  readonly raftAnswer: AnswerWithRule<DecisionAnswerOf<D>>;
   /** What the reader can answer. */
   readonly choices: readonly DecisionAnswerOf<D>[];
 }
@@ -77,12 +77,13 @@ export function nextPendingLevelDecision(
     run,
     level.until,
     () => due === null,
-    (decision, own, server, message) => {
+    (decision, raftAnswer, server, message) => {
       const isDecided = (level.decides as readonly DecisionId[]).includes(decision);
-      if (due !== null || !readers.includes(server.id) || cluster.time < level.from || !isDecided) return own.answer;
+      if (due !== null || !readers.includes(server.id) || cluster.time < level.from || !isDecided)
+        return raftAnswer.answer;
       const { role, votesGranted, matchIndex, commitIndex, configuration } = server;
-      const choices = choicesOf(decision, own, server, message);
-      if (choices.length < 2) return own.answer;
+      const choices = choicesOf(decision, raftAnswer, server, message);
+      if (choices.length < 2) return raftAnswer.answer;
       due = {
         decision,
         at: cluster.time,
@@ -96,10 +97,10 @@ export function nextPendingLevelDecision(
           configuration,
         },
         message,
-        own,
+        raftAnswer,
         choices,
       } as PendingLevelDecision;
-      return own.answer;
+      return raftAnswer.answer;
     },
   );
   return due;
@@ -134,10 +135,10 @@ export function judgedLevelDecisions(level: BeAServerLevel, answers: LevelAnswer
     const due = nextPendingLevelDecision(level, answers.slice(0, i));
     if (due === null || action.type !== 'decide') return [];
     const { answer } = action.decision;
-    return [{ due, answer, isRight: answer === due.own.answer }];
+    return [{ due, answer, isRight: answer === due.raftAnswer.answer }];
   });
 }
 
 /** The rule that asks for Raft's answer. While the members change, two groups have to agree. */
-export const ruleBehindDecision = ({ own, server }: PendingLevelDecision): RuleId =>
-  own.rule === 'commitByCounting' && server.configuration.next !== null ? 'beginJoint' : own.rule;
+export const ruleBehindDecision = ({ raftAnswer, server }: PendingLevelDecision): RuleId =>
+  raftAnswer.rule === 'commitByCounting' && server.configuration.next !== null ? 'beginJoint' : raftAnswer.rule;

@@ -24,15 +24,19 @@ function decisionsOf(
     const due = nextPendingLevelDecision(level, before);
     if (due === null) return found;
     found.push({ due, before });
-    before = withLevelAnswer(before, due, due.own.answer);
+    before = withLevelAnswer(before, due, due.raftAnswer.answer);
   }
 }
 
-const wrongAnswers = ({ choices, own }: PendingLevelDecision) => choices.filter((choice) => choice !== own.answer);
+const wrongAnswers = ({ choices, raftAnswer }: PendingLevelDecision) =>
+  choices.filter((choice) => choice !== raftAnswer.answer);
 
 describe.each(LEVELS)('$id', (level) => {
   const decisions = decisionsOf(level);
-  const all = decisions.reduce((answers, { due }) => withLevelAnswer(answers, due, due.own.answer), [] as LevelAnswers);
+  const all = decisions.reduce(
+    (answers, { due }) => withLevelAnswer(answers, due, due.raftAnswer.answer),
+    [] as LevelAnswers,
+  );
 
   test('asks one to five questions, and breaks nothing if they are answered as Raft does', () => {
     expect(decisions.length).toBeGreaterThanOrEqual(1);
@@ -42,9 +46,16 @@ describe.each(LEVELS)('$id', (level) => {
 
   test('a decision that agrees with Raft leaves the rest of the run as it was', () => {
     const [{ due }] = decisions;
-    const rules = ({ at, decision, own }: PendingLevelDecision) => [Math.round(at / 1000), decision, own.rule];
+    const rules = ({ at, decision, raftAnswer }: PendingLevelDecision) => [
+      Math.round(at / 1000),
+      decision,
+      raftAnswer.rule,
+    ];
     const untouched = decisions.slice(1).map(({ due: next }) => rules(next));
-    const later = decisionsOf({ ...level, run: levelRunWithAnswers(level, withLevelAnswer([], due, due.own.answer)) });
+    const later = decisionsOf({
+      ...level,
+      run: levelRunWithAnswers(level, withLevelAnswer([], due, due.raftAnswer.answer)),
+    });
     expect(later.map(({ due: next }) => rules(next))).toEqual(untouched);
   });
 

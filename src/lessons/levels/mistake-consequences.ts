@@ -7,7 +7,7 @@ import { MILLISECOND, type Microseconds, type Run, SECOND, simulateRaftRun } fro
 import { type LevelAnswers, levelRunWithAnswers } from './judge-decisions';
 import { type BeAServerLevel, USER_PLAYED_SERVER_ID } from './level-types';
 
-interface Late {
+interface Delay {
   /** When it happens after the mistake (null: not within a second), and when it would have happened without. */
   readonly late: Microseconds | null;
   readonly usual: Microseconds;
@@ -19,9 +19,9 @@ export type MistakeConsequence = {
 } & (
   | { readonly type: 'broken'; readonly violation: Violation }
   /** The next leader comes later. `server` would have led. */
-  | ({ readonly type: 'leader'; readonly server: ServerId } & Late)
+  | ({ readonly type: 'leader'; readonly server: ServerId } & Delay)
   /** The entry is committed later, by anybody or at least by the reader. */
-  | ({ readonly type: 'commit' | 'behind'; readonly index: LogIndex } & Late)
+  | ({ readonly type: 'commit' | 'behind'; readonly index: LogIndex } & Delay)
   /** The mistake had no consequence in this run. */
   | { readonly type: 'none' }
 );

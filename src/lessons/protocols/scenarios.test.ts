@@ -39,7 +39,7 @@ describe.each(ids)('%s', (id) => {
         const { run, moment } = nonRaftScenarioById(id, scenario);
         const at = raftGroupClusterAt(run, 1, moment);
         for (const server of at.ids) {
-          const { state, numbers } = at.says(server);
+          const { state, numbers } = at.stateLabel(server);
           expect(states[state](numbers)).not.toContain('undefined');
         }
       }

@@ -41,10 +41,11 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtCue) => boolean>> = {
   'odd-number': (at) => at.ids.length === 5 && at.majority === 3,
   'one-of-five-down': (at) => at.crashed.join() === '5' && at.majority === 3 && at.server(3).commitIndex === 6,
   'majority-of-all': (at) => running(at).length === 4 && at.majority === 3,
-  'half-down': (at) => at.holders(open(at, 3), 2).length < at.majority && at.crashed.length === 1 && at.isParted(1, 3),
+  'half-down': (at) =>
+    at.holders(open(at, 3), 2).length < at.majority && at.crashed.length === 1 && at.isPartitioned(1, 3),
   'minority-writes': (at) => at.log(1).join() === at.log(4).join() && at.cluster.clients[0].pending.length === 1,
   'old-leader-stops': (at) => at.holders(open(at, 1), 1).length === 2 && at.majority === 3,
-  'two-sites': (at) => at.ids.filter((id) => !at.isParted(id, 5)).length === 3 && at.isParted(1, 3),
+  'two-sites': (at) => at.ids.filter((id) => !at.isPartitioned(id, 5)).length === 3 && at.isPartitioned(1, 3),
   // Entry 3 is committed, and of those that run only the witness has it.
   witness: (at) =>
     at.server(3).options.priorities[2] === 0 &&
@@ -65,9 +66,9 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtCue) => boolean>> = {
   // The leader is fine, and its first message still on the way.
   'short-timeouts': (at) => at.leaders.join() === '1' && at.flights('AppendEntries', { from: 1, to: 2 }).length > 0,
   'election-pause': (at) => at.leaders.length === 0 && at.candidates.length === 0,
-  'terms-differ': (at) => new Set(at.ids.map((id) => termOf(at, id))).size === 2 && at.isParted(1, 2),
+  'terms-differ': (at) => new Set(at.ids.map((id) => termOf(at, id))).size === 2 && at.isPartitioned(1, 2),
   'returning-server': (at) => termOf(at, 5) > termOf(at, 1) && at.leaders.join() === '1' && at.log(5).length === 1,
-  'sticky-voters': (at) => at.leaders[0] === 3 && at.server(4).options.stickyLeader && at.isParted(1, 4),
+  'sticky-voters': (at) => at.leaders[0] === 3 && at.server(4).options.stickyLeader && at.isPartitioned(1, 4),
 
   // S5 stands, and S2 has an entry of the old leader's last term on a majority.
   'figure-8': (at) => at.holders(3, 4).length >= at.majority && at.server(2).votedFor !== 5 && votes(at, 5) === 1,
@@ -94,7 +95,7 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtCue) => boolean>> = {
   'read-from-leader': (at) => isTwoSided(at) && at.client.recent.at(-1)?.value === '1' && at.value(3, 'x') === '2',
   'read-index': (at) => at.log(1).length === 3 && at.server(1).commitIndex === 3 && at.server(1).reads.length === 0,
   'follower-reads': (at) => at.server(4).role === 'follower' && at.value(4, 'x') === at.value(1, 'x'),
-  'lease-clocks': (at) => at.leaders.join() === '1' && at.isParted(1, 3),
+  'lease-clocks': (at) => at.leaders.join() === '1' && at.isPartitioned(1, 3),
   // Twice in the log, once in the state.
   'charged-once': (at) =>
     commandsOf(at, 1).filter(({ serial }) => serial === 1).length === 2 && at.value(1, 'x') === '1',
@@ -139,7 +140,7 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtCue) => boolean>> = {
   'cluster-size': (at) => at.ids.length === 7 && at.majority === 4 && at.flights('AppendEntries').length >= 6,
   'client-retries': (at) => at.client.recent.at(-1)?.status === 'unknown' && at.value(1, 'x') === '1',
   // One value, and nobody has accepted it yet.
-  paxos: (at) => at.flights('Accept').length === 4 && at.keepers('x=5').length < 3,
+  paxos: (at) => at.flights('Accept').length === 4 && at.serversStoring('x=5').length < 3,
   // A committed entry is gone from the disk that had confirmed it.
   'lying-disk': (at) => at.server(1).commitIndex === 1 && at.log(3).length === 0 && at.log(2).length === 0,
 };

@@ -36,11 +36,11 @@ export interface Scenario {
   readonly run: Run;
   readonly until: Microseconds;
   /** Set if the scenario shows a rule by breaking it. */
-  readonly breaking?: Breaking;
+  readonly breaking?: BrokenRule;
 }
 
 /** The broken rule and its consequence. */
-interface Breaking {
+interface BrokenRule {
   readonly rule: RuleSwitch;
   /** The property that is violated in the end; null if only time or an election is lost. */
   readonly property: PropertyId | null;

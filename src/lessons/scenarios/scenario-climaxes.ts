@@ -182,7 +182,7 @@ const MOMENTS: Readonly<Record<string, Moment>> = {
     (at) => led(3, 1)(at) && at.holders(4, 2).length === 3 && at.server(1).commitIndex === 2,
   ),
   'replicated-state': moment(cueOnElected(2), (at) => led(2)(at) && at.crashed.join() === '1' && at.log(2).length >= 4),
-  'cut-or-crash': moment(cueOnElectionStart(3), (at) => led(1)(at) && at.isParted(1, 3)),
+  'cut-or-crash': moment(cueOnElectionStart(3), (at) => led(1)(at) && at.isPartitioned(1, 3)),
   'term-clock': moment(cueOnRule('leaderStepsDown', 2), led(3)),
   election: moment(cueOnElected(1), (at) => led(1)(at) && at.crashed.join() === '4'),
   'stale-candidate': moment(

@@ -12,13 +12,13 @@ export class AnimatedStageCanvas {
   /** The opacity of what is drawn next. */
   alpha = 1;
   private readonly context: Context2D;
-  private readonly looks: CanvasStyles;
+  private readonly styles: CanvasStyles;
   private readonly paths = new Map<string, Path2D>();
   private empty = true;
 
   constructor(context: Context2D, looks: CanvasStyles) {
     this.context = context;
-    this.looks = looks;
+    this.styles = looks;
   }
 
   /** Clears the canvas for a new frame. `scale` is canvas pixels per stage pixel. */
@@ -39,13 +39,13 @@ export class AnimatedStageCanvas {
   /** Draws a path in stage coordinates, in the style of an SVG path with this class. */
   path(look: string, d: string): void {
     // These paths are different in each frame, so caching them would waste memory.
-    if (d !== '') this.draw(new Path2D(d), this.looks.of('', look));
+    if (d !== '') this.draw(new Path2D(d), this.styles.of('', look));
   }
 
   /** The remaining part of a server's timer. */
   timer(x: number, y: number, d: string, look: string, width: number, dash: readonly number[], inner: string): void {
     const { context } = this;
-    const style = this.looks.of(look, inner);
+    const style = this.styles.of(look, inner);
     if (style === null) return;
     context.save();
     context.translate(x, y);
@@ -58,10 +58,10 @@ export class AnimatedStageCanvas {
     const { context } = this;
     context.save();
     context.translate(x, y);
-    this.draw(this.circle(w * 1.4), this.looks.of('', 'badge-halo'));
-    this.draw(this.known(diskPath(w)), this.looks.of('', 'disk-body'));
-    this.draw(new Path2D(fill), this.looks.of('', 'disk-fill'));
-    this.draw(this.known(diskTopPath(w)), this.looks.of('', 'disk-body'));
+    this.draw(this.circle(w * 1.4), this.styles.of('', 'badge-halo'));
+    this.draw(this.known(diskPath(w)), this.styles.of('', 'disk-body'));
+    this.draw(new Path2D(fill), this.styles.of('', 'disk-fill'));
+    this.draw(this.known(diskTopPath(w)), this.styles.of('', 'disk-body'));
     context.restore();
   }
 
@@ -84,7 +84,7 @@ export class AnimatedStageCanvas {
       context.save();
       context.translate(mark.x, mark.y);
       if (selected)
-        this.draw(this.known(selectionArcsPath(Math.max(19, glyph.length * 0.62))), this.looks.of(group, 'arcs'));
+        this.draw(this.known(selectionArcsPath(Math.max(19, glyph.length * 0.62))), this.styles.of(group, 'arcs'));
       context.rotate(turn);
       for (const part of glyph.parts) this.part(part, group, turn);
       context.restore();
@@ -97,7 +97,7 @@ export class AnimatedStageCanvas {
     const { context } = this;
     context.save();
     context.translate(x, y);
-    for (const inner of ['cross-halo', 'cross']) this.draw(this.known(CROSS), this.looks.of(group, inner));
+    for (const inner of ['cross-halo', 'cross']) this.draw(this.known(CROSS), this.styles.of(group, inner));
     context.restore();
   }
 
@@ -105,7 +105,7 @@ export class AnimatedStageCanvas {
     const { context } = this;
     context.save();
     context.translate(part.x, part.y);
-    const style = this.looks.of(group, classOf(part));
+    const style = this.styles.of(group, classOf(part));
     switch (part.shape) {
       case 'path':
         if (part.upright) context.rotate(-turn);

@@ -36,7 +36,7 @@ export class ReceivedCanvasStyles implements CanvasStyles {
     return style ?? null;
   }
 
-  tell(looks: NamedCanvasStyles): void {
+  addStyles(looks: NamedCanvasStyles): void {
     for (const [name, style] of looks) this.known.set(name, style);
   }
 

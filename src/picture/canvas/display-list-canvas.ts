@@ -30,14 +30,14 @@ export class DisplayListCanvas {
   /** @param open starts the worker; returns null if that is not possible */
   constructor(host: HTMLElement, open: () => DisplayListWorkerHandle | null = openSketcher) {
     this.host = host;
-    this.drawAlone();
+    this.drawOnMainThread();
     this.thread = open();
     if (this.thread === null) return;
-    this.thread.onmessage = ({ data }) => (data === 'ready' ? this.handOver() : this.drew(data));
+    this.thread.onmessage = ({ data }) => (data === 'ready' ? this.handOver() : this.handleFrameDrawn(data));
     this.thread.onerror = (event) => {
       event.preventDefault();
       this.end();
-      this.drawAlone();
+      this.drawOnMainThread();
     };
     this.thread.postMessage({ type: 'fonts', fonts: pageFontSources(document) });
   }
@@ -59,7 +59,7 @@ export class DisplayListCanvas {
     this.thread = null;
   }
 
-  private drawAlone(): void {
+  private drawOnMainThread(): void {
     this.far = null;
     this.waiting = [];
     this.near = document.createElement('canvas');
@@ -77,7 +77,7 @@ export class DisplayListCanvas {
     this.ask();
   }
 
-  private drew(id: number): void {
+  private handleFrameDrawn(id: number): void {
     this.waiting.find((one) => one.id === id)?.seen();
     this.waiting = this.waiting.filter((one) => one.id > id);
     if (this.near === null || this.far === null) return;

@@ -46,11 +46,11 @@ function busyScene(): SpacetimeScene {
   );
   const trace = createTrace(run);
   extendTrace(trace, SECOND);
-  const chronicle = new EventTable(trace);
-  while (chronicle.isBehind) chronicle.read();
+  const eventTable = new EventTable(trace);
+  while (eventTable.isBehind) eventTable.read();
   const layout = spacetimeLayout(1200, 640, 5, [1]);
   const view = viewportOfRange({ from: 0, to: SECOND }, [], layout.right - layout.left);
-  return spacetimeScene({ trace, chronicle, view, layout, quiet: [], everything: true });
+  return spacetimeScene({ trace, eventTable, view, layout, quiet: [], everything: true });
 }
 
 function draw(pen: DrawingContext, scene: SpacetimeScene, lit: SpacetimeHighlights | null): void {

@@ -96,7 +96,7 @@ function startThread() {
     for (let wanted = posted.splice(0); wanted.length > 0; wanted = posted.splice(0)) {
       for (const message of wanted) {
         if (message.type === 'wanted') {
-          send({ type: 'looks', looks: message.names.map((name) => [name, style(name)]) });
+          send({ type: 'looks', styles: message.names.map((name) => [name, style(name)]) });
         }
       }
       turn();
@@ -145,16 +145,16 @@ test('the worker draws exactly what the page would: while playing, after rewindi
     send({ type: 'run', run: current }, at(milliseconds));
     settle();
     // Draws again, with all styles known and the canvas as the last frame left it.
-    canvas.taken();
+    canvas.takeCalls();
     send(at(milliseconds));
     settle();
     const frame = frameAt(createTrace(current), milliseconds * MILLISECOND);
     for (let i = 0; i < 2; i++) {
-      own.taken();
+      own.takeCalls();
       drawAnimatedStageLayer(motion, frame, links, plan);
     }
-    const expected = own.taken();
-    expect(canvas.taken()).toEqual(expected);
+    const expected = own.takeCalls();
+    expect(canvas.takeCalls()).toEqual(expected);
     drawn += expected.length;
   }
   expect(drawn).toBeGreaterThan(500);
@@ -177,10 +177,10 @@ test('skips instants that arrive faster than they can be drawn', () => {
   const canvas = attachStage(send, planFor(busyRun()));
   send({ type: 'run', run: busyRun() }, at(400));
   settle();
-  canvas.taken();
+  canvas.takeCalls();
   send(at(401), at(402), at(403), at(404));
   turn();
-  expect(canvas.taken().filter((line) => line.startsWith('clearRect'))).toHaveLength(1);
+  expect(canvas.takeCalls().filter((line) => line.startsWith('clearRect'))).toHaveLength(1);
 });
 
 test('draws nothing on the stage while nothing moves', () => {
@@ -189,10 +189,10 @@ test('draws nothing on the stage while nothing moves', () => {
   send({ type: 'run', run: busyRun() }, at(400));
   settle();
   send({ type: 'motion', id: 1, plan: null });
-  canvas.taken();
+  canvas.takeCalls();
   send(at(420));
   settle();
-  expect(canvas.taken()).toEqual([]);
+  expect(canvas.takeCalls()).toEqual([]);
 });
 
 function timelinePlan(): TimelineDrawOptions {
@@ -213,7 +213,7 @@ test('on a slow device the stage follows each instant, and the timeline comes af
     send(at(milliseconds));
     settle();
   }
-  const drawn = () => [stage, timeline].map((canvas) => canvas.taken().length > 0);
+  const drawn = () => [stage, timeline].map((canvas) => canvas.takeCalls().length > 0);
   expect(drawn()).toEqual([true, true]);
   for (const milliseconds of [404, 408, 412]) {
     send(at(milliseconds, false, true));
@@ -239,9 +239,9 @@ test('draws the timeline only when the play head has moved by a pixel', () => {
   const trace = createTrace(busyRun());
   const draw = (time: number) => {
     extendTrace(trace, time);
-    canvas.taken();
+    canvas.takeCalls();
     picture.draw(trace, { time, known: time });
-    return canvas.taken().length;
+    return canvas.takeCalls().length;
   };
   expect(draw(400_000)).toBeGreaterThan(20);
   expect(draw(400_100)).toBe(0);
@@ -255,7 +255,7 @@ test('requests each missing style once', () => {
   expect(looks.of('a', 'b')).toBeNull();
   expect(looks.missing()).toEqual(['a|b']);
   expect(looks.missing()).toEqual([]);
-  looks.tell([['a|b', style('a|b')]]);
+  looks.addStyles([['a|b', style('a|b')]]);
   expect(looks.of('a', 'b')?.fill).toBe('fill of a|b');
 });
 
@@ -318,7 +318,7 @@ test('a canvas is shown once the frame after its first is drawn, unless it is no
   say({ type: 'ready' });
   const picture = remote.attach('stage', host);
   const seen = vi.fn();
-  picture?.whenSeen(seen);
+  picture?.whenPainted(seen);
   await play(1);
   expect(sent.at(-1)).toMatchObject({ type: 'at', reply: true });
   say({ type: 'drew' });
@@ -327,8 +327,8 @@ test('a canvas is shown once the frame after its first is drawn, unless it is no
   expect(seen).toHaveBeenCalledTimes(1);
   await play(1);
   expect(sent.at(-1)).toMatchObject({ type: 'at', reply: false });
-  picture?.whenSeen(seen);
-  picture?.whenSeen(null);
+  picture?.whenPainted(seen);
+  picture?.whenPainted(null);
   say({ type: 'drew' });
   say({ type: 'drew' });
   expect(seen).toHaveBeenCalledTimes(1);

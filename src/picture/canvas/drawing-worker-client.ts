@@ -40,7 +40,7 @@ export class DrawingWorkerClient {
   rest(resting: boolean): void {
     if (resting === this.resting) return;
     this.resting = resting;
-    this.tellAll();
+    this.notifyListeners();
   }
 
   /** Call it for each frame with a new time or run. */
@@ -70,10 +70,10 @@ export class DrawingWorkerClient {
     if (this.known === state) return;
     if (state === 'failed') this.thread = null;
     this.known = state;
-    this.tellAll();
+    this.notifyListeners();
   }
 
-  private tellAll(): void {
+  private notifyListeners(): void {
     for (const listener of [...this.listeners]) listener();
   }
 }

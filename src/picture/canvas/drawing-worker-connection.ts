@@ -94,16 +94,16 @@ export class DrawingWorkerConnection {
   private receive(message: DrawingWorkerResponse): void {
     this.answered = this.frames;
     if (message.type === 'ready') this.listener('ready');
-    else if (message.type === 'drew') for (const picture of this.pictures.values()) picture.drew();
-    else this.tell(message.names);
+    else if (message.type === 'drew') for (const picture of this.pictures.values()) picture.handleFrameDrawn();
+    else this.sendStyles(message.names);
   }
 
   /** Sends the styles that the worker asks for. */
-  private tell(names: readonly string[]): void {
+  private sendStyles(names: readonly string[]): void {
     for (const picture of this.pictures.values()) {
-      const looks: NamedCanvasStyles | null = picture.tellLooks?.(names) ?? null;
-      if (looks === null) continue;
-      this.handle.postMessage({ type: 'looks', looks });
+      const styles: NamedCanvasStyles | null = picture.resolveStyles?.(names) ?? null;
+      if (styles === null) continue;
+      this.handle.postMessage({ type: 'looks', styles });
       return;
     }
   }

@@ -35,7 +35,7 @@ export type DrawingWorkerRequest =
   /** Null while nothing moves and SVG shows the marks. */
   | { readonly type: 'motion'; readonly id: number; readonly plan: StageDrawOptions | null }
   | { readonly type: 'timeline'; readonly id: number; readonly plan: TimelineDrawOptions }
-  | { readonly type: 'looks'; readonly looks: NamedCanvasStyles }
+  | { readonly type: 'looks'; readonly styles: NamedCanvasStyles }
   | { readonly type: 'run'; readonly run: AnyRun }
   /** `reply`: confirm when it is drawn. */
   | ({ readonly type: 'at'; readonly reply: boolean } & InstantToDraw);

@@ -30,7 +30,7 @@ const TIMELINE_DELAY = 80;
 
 export class DrawingWorkerRenderer {
   private readonly thread: WorkerSide;
-  private readonly looks = new ReceivedCanvasStyles();
+  private readonly styles = new ReceivedCanvasStyles();
   private readonly pictures = new Map<number, WorkerPicture>();
   private run: AnyRun | null = null;
   private trace: Trace | null = null;
@@ -60,7 +60,7 @@ export class DrawingWorkerRenderer {
         (this.pictures.get(message.id) as TimelineWorkerPicture | undefined)?.show(message.plan);
         break;
       case 'looks':
-        this.looks.tell(message.looks);
+        this.styles.addStyles(message.styles);
         break;
       case 'run':
         this.changeRun(message.run);
@@ -70,13 +70,13 @@ export class DrawingWorkerRenderer {
         this.isReplyWanted ||= message.reply;
     }
     if (message.type === 'at' && message.isSlow && !message.reply) {
-      this.drawLater('stage', 0);
-      this.drawLater('timeline', TIMELINE_DELAY);
-    } else this.drawLater('all', 0);
+      this.scheduleDraw('stage', 0);
+      this.scheduleDraw('timeline', TIMELINE_DELAY);
+    } else this.scheduleDraw('all', 0);
   }
 
   private pictureOf({ picture, canvas }: Extract<DrawingWorkerRequest, { type: 'attach' }>): WorkerPicture {
-    return picture === 'stage' ? new StageWorkerPicture(canvas, this.looks) : new TimelineWorkerPicture(canvas);
+    return picture === 'stage' ? new StageWorkerPicture(canvas, this.styles) : new TimelineWorkerPicture(canvas);
   }
 
   private changeRun(run: AnyRun): void {
@@ -99,7 +99,7 @@ export class DrawingWorkerRenderer {
   }
 
   /** Skips instants that arrive faster than they can be drawn, so that the picture never lags behind. */
-  private drawLater(which: WorkerPictureKind | 'all', delay: number): void {
+  private scheduleDraw(which: WorkerPictureKind | 'all', delay: number): void {
     if (this.due.has(which)) return;
     this.due.add(which);
     this.thread.schedule(() => {
@@ -114,7 +114,7 @@ export class DrawingWorkerRenderer {
     extendTrace(trace, at.known);
     for (const picture of this.pictures.values())
       if (which === 'all' || which === picture.kind) picture.draw(trace, at);
-    const names = this.looks.missing();
+    const names = this.styles.missing();
     if (names.length > 0) {
       thread.post({ type: 'wanted', names });
     } else if (this.isReplyWanted && which === 'all') {

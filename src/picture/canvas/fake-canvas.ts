@@ -44,7 +44,7 @@ export class FakeCanvas {
   }
 
   /** The calls since the last time this was called. */
-  taken(): string[] {
+  takeCalls(): string[] {
     return this.log.splice(0);
   }
 

@@ -35,7 +35,7 @@ export class TimelineMessageLines {
   /** Lines per transition, from the last count. */
   private share = 0;
   private view: TimelineView | null = null;
-  private book: MessageLineTracker = createMessageLineTracker();
+  private tracker: MessageLineTracker = createMessageLineTracker();
   private readUpTo = 0;
   /** Messages that ended in the window. */
   private ended: MessageLine[] = [];
@@ -66,7 +66,7 @@ export class TimelineMessageLines {
     if (end <= this.readUpTo) return;
     for (const transition of transitionsForMessageLines(trace, this.readUpTo, end)) {
       this.count++;
-      trackMessageLines(this.book, trace, transition, (line) => {
+      trackMessageLines(this.tracker, trace, transition, (line) => {
         this.ended.push(line);
         if (!this.shows(line)) return;
         this.lines++;
@@ -83,7 +83,7 @@ export class TimelineMessageLines {
 
   /** The visible messages in transit. */
   flying(): MessageLine[] {
-    return this.dense ? [] : [...this.book.flying.values()].filter((line) => this.shows(line));
+    return this.dense ? [] : [...this.tracker.flying.values()].filter((line) => this.shows(line));
   }
 
   /** The key moments in the window, unsorted. */
@@ -111,7 +111,7 @@ export class TimelineMessageLines {
   }
 
   private forget(): void {
-    this.book = createMessageLineTracker();
+    this.tracker = createMessageLineTracker();
     this.ended = [];
     this.commits = [];
     this.count = 0;

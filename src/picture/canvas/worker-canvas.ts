@@ -14,7 +14,7 @@ const REPLIES_UNTIL_VISIBLE = 2;
 /** A canvas of the page that the drawing worker draws on. */
 export class WorkerCanvas {
   /** Returns the page's styles by name, for marks that are new to the worker. */
-  tellLooks: ((names: readonly string[]) => NamedCanvasStyles | null) | null = null;
+  resolveStyles: ((names: readonly string[]) => NamedCanvasStyles | null) | null = null;
   private readonly id: number;
   private readonly port: WorkerPort;
   private missing = 0;
@@ -25,7 +25,7 @@ export class WorkerCanvas {
     this.port = port;
   }
 
-  /** Whether a `whenSeen` callback is pending. */
+  /** Whether a `whenPainted` callback is pending. */
   get waits(): boolean {
     return this.done !== null;
   }
@@ -38,18 +38,18 @@ export class WorkerCanvas {
     this.port.post({ type: 'timeline', id: this.id, plan });
   }
 
-  looks(looks: NamedCanvasStyles): void {
-    this.port.post({ type: 'looks', looks });
+  sendStyles(styles: NamedCanvasStyles): void {
+    this.port.post({ type: 'looks', styles });
   }
 
   /** Calls back once the canvas shows these frames; null cancels. */
-  whenSeen(done: (() => void) | null): void {
+  whenPainted(done: (() => void) | null): void {
     this.done = done;
     this.missing = REPLIES_UNTIL_VISIBLE;
   }
 
   /** Handles an answer of the worker. */
-  drew(): void {
+  handleFrameDrawn(): void {
     const { done } = this;
     if (done === null || --this.missing > 0) return;
     this.done = null;

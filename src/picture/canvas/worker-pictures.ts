@@ -59,7 +59,7 @@ export class TimelineWorkerPicture implements WorkerPicture {
   private readonly overview = new TimelineOverviewPainter(this.scale);
   private plan: TimelineDrawOptions | null = null;
   private trace: Trace | null = null;
-  private drawn = '';
+  private lastDrawKey = '';
 
   constructor(canvas: OffscreenCanvas) {
     this.surface = directDrawingSurface(canvas);
@@ -78,12 +78,12 @@ export class TimelineWorkerPicture implements WorkerPicture {
       this.trace = trace;
       this.painter.show({ ...plan, trace });
       this.overview.show({ ...plan, trace });
-      this.drawn = '';
+      this.lastDrawKey = '';
     }
     const place = (at: number) => Math.round(timeToX(plan.axis, at) * plan.ratio);
     const state = `${place(time)} ${place(known)} ${trace.marks.length}`;
-    if (state === this.drawn) return;
-    this.drawn = state;
+    if (state === this.lastDrawKey) return;
+    this.lastDrawKey = state;
     const strip = this.overview.paint(known);
     this.painter.paint(known, this.surface, (pen) => {
       drawProgress(pen, plan, time, known);

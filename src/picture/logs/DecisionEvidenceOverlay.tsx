@@ -20,8 +20,8 @@ interface DecisionEvidenceOverlayProps {
   readonly grid: LogGrid;
   /** Null while it plays, or if nothing was decided. */
   readonly decision: DecisionView | null;
-  readonly breach?: ViolationLocation | null;
-  readonly isResting: boolean;
+  readonly violation?: ViolationLocation | null;
+  readonly isPaused: boolean;
   /** The servers that the caption names. If there are any, deletions and rejections of others are not shown. */
   readonly named?: readonly ServerId[];
 }
@@ -30,19 +30,19 @@ export function DecisionEvidenceOverlay({
   frame,
   grid,
   decision,
-  breach = null,
-  isResting,
+  violation = null,
+  isPaused,
   named = [],
 }: DecisionEvidenceOverlayProps) {
   const subjects = [...named, ...(decision === null ? [] : serversInDecision(decision))];
-  const isShown = (id: ServerId) => !isResting || named.length === 0 || subjects.includes(id);
+  const isShown = (id: ServerId) => !isPaused || named.length === 0 || subjects.includes(id);
   return (
     <g className="log-evidence">
-      <DeletedEntries frame={frame} grid={grid} isResting={isResting} isShown={isShown} />
-      {isResting && <RejectionMarks frame={frame} grid={grid} decision={decision} isShown={isShown} />}
+      <DeletedEntries frame={frame} grid={grid} isPaused={isPaused} isShown={isShown} />
+      {isPaused && <RejectionMarks frame={frame} grid={grid} decision={decision} isShown={isShown} />}
       {decision && <Comparison frame={frame} grid={grid} decision={decision} />}
-      {breach?.servers.map((id) => (
-        <Outline key={id} className="breach" box={grid.cell(id, breach.index)} />
+      {violation?.servers.map((id) => (
+        <Outline key={id} className="breach" box={grid.cell(id, violation.index)} />
       ))}
     </g>
   );
@@ -64,9 +64,9 @@ const firstFitting = (texts: readonly string[], width: number, font: number): st
   texts.find((text) => estimateTextWidth(text, font) <= width) ?? '';
 
 /** Deleted entries, dropped below their places and struck through. */
-function DeletedEntries({ frame, grid, isResting, isShown }: Omit<DecisionEvidenceOverlayProps, 'decision'> & Filter) {
+function DeletedEntries({ frame, grid, isPaused, isShown }: Omit<DecisionEvidenceOverlayProps, 'decision'> & Filter) {
   const { stage, tables } = useTexts();
-  return deletedEntryCells(frame, grid, isResting).map(({ server, entry, box, opacity }) => {
+  return deletedEntryCells(frame, grid, isPaused).map(({ server, entry, box, opacity }) => {
     if (!isShown(server)) return null;
     const { note } = entryStorageStatus(frame.servers[server - 1], entry);
     const term = note === String(entry.term) ? stage.chip(entry.term) : note;
@@ -112,7 +112,7 @@ const hasEntry = ({ servers }: Frame, id: ServerId, index: LogIndex) =>
   entryAtIndex(servers[id - 1].log, index) !== null;
 
 /** A small cross for each index at which a follower rejected AppendEntries; on the corner, if it has an entry. */
-function RejectionMarks({ frame, grid, decision, isShown }: Omit<DecisionEvidenceOverlayProps, 'isResting'> & Filter) {
+function RejectionMarks({ frame, grid, decision, isShown }: Omit<DecisionEvidenceOverlayProps, 'isPaused'> & Filter) {
   const compared = decision?.evidence?.type === 'slot' ? decision.evidence.theirs.index : 0;
   return rejectedAppendCells(frame).map(({ server, index }) => {
     const box = grid.cell(server, index);

@@ -32,7 +32,7 @@ interface LogRowProps {
   /** The status of each entry, for protocols where term and commitIndex do not determine it. */
   stored: ServerView['stored'];
   /** The highest proposal number that it has promised, 0 before the first; null if its protocol has no promises. */
-  pledge: number | null;
+  promisedNumber: number | null;
   /** The last index in its snapshot; 0 if there is none. */
   base: number;
   firstVoters: readonly ServerId[];
@@ -63,7 +63,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
       style={{ top: logRowY(layout, id - 1), height: layout.cellHeight, paddingLeft: logColumnX(layout, 0) }}
     >
       <ServerName {...props} />
-      {layout.aside === 0 ? null : <td className="log-pledge">{props.pledge || '–'}</td>}
+      {layout.aside === 0 ? null : <td className="log-pledge">{props.promisedNumber || '–'}</td>}
       {snapshot === null ? null : (
         <LogSnapshot
           last={snapshot}
@@ -86,7 +86,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
             note={stored?.note ?? ''}
             look={stored?.look ?? 'open'}
             durable={entry === null || index <= durable}
-            unlike={entry !== null && index >= props.unlikeFrom && index <= props.unlikeTo}
+            isDifferent={entry !== null && index >= props.unlikeFrom && index <= props.unlikeTo}
           />
         );
       })}
@@ -145,7 +145,7 @@ interface LogCellProps extends StoredStateView {
   entry: LogEnd | null;
   durable: boolean;
   /** It differs from the compared log. */
-  unlike: boolean;
+  isDifferent: boolean;
   layout: LogTableLayout;
   firstVoters: readonly ServerId[];
 }
@@ -155,7 +155,7 @@ export const numericCellNoteOf = ({ note }: Pick<StoredStateView, 'note'>): stri
 
 /** An entry: its term, and its command if there is room; or its empty place. Memoised, because there are many. */
 const LogCell = memo(function LogCell(props: LogCellProps) {
-  const { entry, note, look, durable, unlike, layout, firstVoters } = props;
+  const { entry, note, look, durable, isDifferent, layout, firstVoters } = props;
   const texts = useTexts().tables.log;
   if (entry === null) return <td className="log-empty" aria-label={texts.empty} />;
   const { index, term } = entry;
@@ -177,7 +177,7 @@ const LogCell = memo(function LogCell(props: LogCellProps) {
   const kind = members === null ? '' : members.next === null ? 'is-members' : 'is-members is-joint';
   const committed = look === 'sure';
   const state = `${committed ? '' : 'is-open'} ${durable ? '' : 'is-volatile'} ${look === 'void' ? 'is-void' : ''}`;
-  const classes = `${termColorClassName(Number.parseInt(note, 10))} ${kind} ${state} ${unlike ? 'is-unlike' : ''} ${isLong ? 'is-long' : ''}`;
+  const classes = `${termColorClassName(Number.parseInt(note, 10))} ${kind} ${state} ${isDifferent ? 'is-unlike' : ''} ${isLong ? 'is-long' : ''}`;
   const above = layout.style === 'number' ? texts.narrowCell(note, shown) : numericCellNoteOf({ note });
   const label = texts.cell({ index, term, command, note, committed, durable });
   return (

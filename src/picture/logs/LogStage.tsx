@@ -105,8 +105,8 @@ export function LogStage(props: LogStageProps) {
   const end = Math.max(to, longestLogIndex(frame) + 1);
   const layout = layoutLogStage(size, frame.servers.length, Math.max(1, end - MAX_COLUMNS + 1), end, least);
   const explains = paused && words === undefined;
-  const breach = explains ? violationLocationOf(broken, frame) : null;
-  const decision = explains && breach === null ? decisionToShow(frame, selection, named.servers ?? []) : null;
+  const violation = explains ? violationLocationOf(broken, frame) : null;
+  const decision = explains && violation === null ? decisionToShow(frame, selection, named.servers ?? []) : null;
   const lighting = logHighlightsOf(frame, named, decision);
   const leader = showsNext ? leaderWhoseIndexesAreShown(frame.servers, null) : null;
   // The decision card already shows the ballot strip of its server.
@@ -123,7 +123,7 @@ export function LogStage(props: LogStageProps) {
     named,
     selection,
     decision,
-    breach,
+    violation,
     ballots,
     leader,
     reducedMotion,
@@ -211,8 +211,8 @@ export function LogStage(props: LogStageProps) {
           frame={frame}
           grid={logStageGrid(layout)}
           decision={decision}
-          breach={breach}
-          isResting={explains}
+          violation={violation}
+          isPaused={explains}
           named={named.servers}
         />
         {flights(Glyph)}

@@ -43,7 +43,7 @@ export interface LogTableProps {
   /** In CSS pixels, including the title. 9 servers need 210. */
   height: number;
   /** For each server the first and last index to mark as different from another table. */
-  unlike?: readonly (readonly [number, number] | null)[];
+  differingRanges?: readonly (readonly [number, number] | null)[];
   /** The name of the table, if there are several. */
   of?: string;
   /** Initial columns for tables side by side: the first index, and the last index of all. */
@@ -63,7 +63,7 @@ export function LogTable({
   frame,
   selected,
   onSelect,
-  unlike,
+  differingRanges,
   of,
   together,
   compact = false,
@@ -71,7 +71,7 @@ export function LogTable({
   decision,
   ...size
 }: LogTableProps) {
-  const { common, tables, own } = useTexts();
+  const { common, tables, protocolOverrides } = useTexts();
   const texts = tables.log;
   const table = useRef<HTMLDivElement>(null);
   const count = frame.servers.length;
@@ -84,12 +84,12 @@ export function LogTable({
   const floor = firstShownIndex(frame.servers);
   const [wanted] = useState(whole ? last + 2 - floor : undefined);
   const longNumbers = frame.servers[0].stored !== null;
-  const pledged = own?.pledge ?? '';
+  const promiseHeading = protocolOverrides?.pledge ?? '';
   const isShort = last + 2 - floor <= MAX_COLUMNS_FOR_WIDE_CELLS;
   const layout = useMemo(() => {
-    const usual = logTableLayout(width, room, count, compact, wanted, longNumbers, pledged);
+    const usual = logTableLayout(width, room, count, compact, wanted, longNumbers, promiseHeading);
     return isShort ? widenLogTableLayout(usual) : usual;
-  }, [width, room, count, compact, wanted, longNumbers, pledged, isShort]);
+  }, [width, room, count, compact, wanted, longNumbers, promiseHeading, isShort]);
   const scroll = useLogScroll(table, layout, last, floor);
   const columns = useColumns(frame, layout, last, floor, scroll.start ?? together?.from ?? null);
   const seen = leaderWhoseIndexesAreShown(frame.servers, selected);
@@ -127,7 +127,7 @@ export function LogTable({
             } as CSSProperties
           }
         >
-          <ColumnNumbers layout={layout} columns={columns} pledged={pledged} />
+          <ColumnNumbers layout={layout} columns={columns} promiseHeading={promiseHeading} />
           <tbody>
             {frame.servers.map((server) => (
               <LogRow
@@ -140,15 +140,15 @@ export function LogTable({
                 apart={apartOf(membershipStatusOf(server, reigning))}
                 log={server.log}
                 stored={server.stored}
-                pledge={server.pledge}
+                promisedNumber={server.promisedNumber}
                 base={server.base}
                 firstVoters={frame.firstVoters}
                 commitIndex={server.commitIndex}
                 durable={durableIndex(server)}
                 match={leader !== null && leader.id !== server.id ? (leader.matchIndex?.[server.id] ?? null) : null}
                 next={leader !== null && leader.id !== server.id ? (leader.nextIndex?.[server.id] ?? null) : null}
-                unlikeFrom={unlike?.[server.id - 1]?.[0] ?? 0}
-                unlikeTo={unlike?.[server.id - 1]?.[1] ?? -1}
+                unlikeFrom={differingRanges?.[server.id - 1]?.[0] ?? 0}
+                unlikeTo={differingRanges?.[server.id - 1]?.[1] ?? -1}
                 selected={server.id === selected}
                 onSelect={onSelect}
               />
@@ -160,7 +160,7 @@ export function LogTable({
             frame={frame}
             grid={logTableGrid(layout, columns)}
             decision={decision ?? null}
-            isResting={decision !== undefined}
+            isPaused={decision !== undefined}
           />
         </LogOverlay>
       </div>
@@ -191,12 +191,12 @@ function useColumns(
 }
 
 interface ColumnNumbersProps {
-  pledged: string;
+  promiseHeading: string;
   layout: LogTableLayout;
   columns: readonly LogColumn[];
 }
 
-const ColumnNumbers = memo(function ColumnNumbers({ layout, columns, pledged }: ColumnNumbersProps) {
+const ColumnNumbers = memo(function ColumnNumbers({ layout, columns, promiseHeading }: ColumnNumbersProps) {
   const texts = useTexts().tables.log;
   return (
     <thead className="log-columns">
@@ -204,9 +204,9 @@ const ColumnNumbers = memo(function ColumnNumbers({ layout, columns, pledged }: 
         <th scope="col" className="logs-hidden">
           {texts.serverColumn}
         </th>
-        {pledged === '' ? null : (
+        {promiseHeading === '' ? null : (
           <th scope="col" className="log-pledge">
-            {pledged}
+            {promiseHeading}
           </th>
         )}
         {columns.map((column, i) => (

@@ -66,10 +66,10 @@ export function useLogScroll(
   };
 }
 
-type Latest = RefObject<{ move: (columns: number) => void; page: number; pitch: number }>;
+type ScrollControlsRef = RefObject<{ move: (columns: number) => void; page: number; pitch: number }>;
 
 /** React's wheel listeners are passive, so they could not stop the page from scrolling. */
-function listen(element: HTMLElement | null, latest: Latest): (() => void) | undefined {
+function listen(element: HTMLElement | null, latest: ScrollControlsRef): (() => void) | undefined {
   if (element === null) return undefined;
   let rest = 0;
   let pressed = 0;

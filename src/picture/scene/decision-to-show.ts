@@ -52,7 +52,7 @@ export function decisionEvidenceCells({ server, asker, question, evidence }: Dec
   const of = (id: ServerId | null, index: LogIndex) => (id === null || index === 0 ? [] : [{ server: id, index }]);
   switch (evidence?.type) {
     case 'lastEntries':
-      return [...of(asker, evidence.theirs.index), ...of(server, evidence.own.index)];
+      return [...of(asker, evidence.theirs.index), ...of(server, evidence.local.index)];
     case 'slot':
       return [...of(asker, evidence.theirs.index), ...of(server, evidence.theirs.index)];
     case 'mismatch':

@@ -10,7 +10,7 @@ export const DIMMED_MESSAGE_OPACITY = 0.3;
 /** The opacity of dimmed servers. High enough that they do not look crashed. */
 export const DIMMED_SERVER_OPACITY = 0.75;
 
-interface Sent {
+interface SentMessage {
   readonly key: number;
   readonly message: { readonly from: ServerId; readonly to: ServerId };
 }
@@ -20,7 +20,7 @@ interface Sent {
  * highlighted server are, or those between several.
  */
 export function isMessageDimmed(
-  { key, message: { from, to } }: Sent,
+  { key, message: { from, to } }: SentMessage,
   lit: HighlightedServers,
   selected: number,
 ): boolean {

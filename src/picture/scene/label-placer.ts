@@ -68,7 +68,7 @@ function coveredArea(box: Box, others: readonly Box[], margin: number): number {
 
 export class LabelPlacer {
   /** What must stay visible. */
-  private readonly taken: Box[] = [];
+  private readonly occupied: Box[] = [];
   private readonly avoided: Box[] = [];
   private readonly size: Size;
 
@@ -77,13 +77,13 @@ export class LabelPlacer {
   }
 
   take(...boxes: readonly Box[]): void {
-    this.taken.push(...boxes);
+    this.occupied.push(...boxes);
   }
 
   /** A copy in which these boxes are taken, too. */
   without(...boxes: readonly Box[]): LabelPlacer {
     const copy = new LabelPlacer(this.size);
-    copy.take(...this.taken, ...boxes);
+    copy.take(...this.occupied, ...boxes);
     copy.avoid(...this.avoided);
     return copy;
   }
@@ -117,9 +117,9 @@ export class LabelPlacer {
         const gap = distance(nearestPointInBox(box, anchor), anchor);
         const away = gap + 2 * Math.max(0, gap - FAR_DISTANCE_PX) + 0.15 * distance(centerOf(box), anchor);
         if (away >= best.cost) continue;
-        const covered = coveredArea(box, this.taken, MARGIN);
+        const covered = coveredArea(box, this.occupied, MARGIN);
         const cost = away + covered * OVERLAP_COST + coveredArea(box, this.avoided, 0) * SOFT_OVERLAP_COST;
-        if (cost < best.cost) best = { box, cost, isFree: coveredArea(box, this.taken, MARGIN / 2) === 0 };
+        if (cost < best.cost) best = { box, cost, isFree: coveredArea(box, this.occupied, MARGIN / 2) === 0 };
       }
     }
     return best;
@@ -127,7 +127,7 @@ export class LabelPlacer {
 
   /** How much a box covers of what must stay visible, in square pixels. */
   coveredBy(box: Box): number {
-    return coveredArea(box, this.taken, 0);
+    return coveredArea(box, this.occupied, 0);
   }
 
   /** Reserves a place for an optional note, which must cover nothing; null if there is none within reach. */
@@ -158,7 +158,7 @@ export class LabelPlacer {
         const place = aside === 0 ? { curve, head: t, end, at } : bentTo(at, subCurve(curve, 0, end), t / end);
         const { width, height } = rotatedSize(mark, angleOnCurve(place.curve, place.head));
         const box = boxAround(at, width, height);
-        if (this.taken.some((other) => boxesOverlap(box, other)) || (aside !== 0 && !isBoxInside(box, this.size)))
+        if (this.occupied.some((other) => boxesOverlap(box, other)) || (aside !== 0 && !isBoxInside(box, this.size)))
           continue;
         this.take(box);
         return place;

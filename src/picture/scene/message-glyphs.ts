@@ -90,13 +90,18 @@ export function messageGlyphScale(r: number): number {
 const cache = new Map<string, MessageGlyphShape>();
 
 /** What tells the glyphs of messages apart. */
-type Look = Pick<MessageAppearance, 'mark' | 'terms' | 'candidate'> & { readonly minor?: boolean };
+type GlyphAppearance = Pick<MessageAppearance, 'mark' | 'terms' | 'candidate'> & { readonly minor?: boolean };
 
 /**
  * The glyph of a message. `backwards` means that it travels to the left: its cells still read from left to right.
  * `plain` means without numbers, for readers who know nothing of terms yet.
  */
-export function messageGlyphShapeOf(look: Look, scale: number, backwards = false, plain = false): MessageGlyphShape {
+export function messageGlyphShapeOf(
+  look: GlyphAppearance,
+  scale: number,
+  backwards = false,
+  plain = false,
+): MessageGlyphShape {
   const { mark: kind, terms, candidate = 0, minor = false } = look;
   const size = `${formatSvgNumber(scale * 10)} ${backwards ? 'b' : 'f'}${plain ? 'p' : ''}${minor ? 'm' : ''}`;
   const id = `${kind} ${terms.slice(0, CELLS_MAX).join(',')} ${terms.length} ${candidate} ${size}`;
@@ -118,7 +123,7 @@ export function messageGlyphShapeOf(look: Look, scale: number, backwards = false
 
 type Shape = Pick<MessageGlyphShape, 'length' | 'height' | 'parts'>;
 
-function shapeOf({ mark, terms, candidate }: Look, k: number, backwards: boolean): Shape {
+function shapeOf({ mark, terms, candidate }: GlyphAppearance, k: number, backwards: boolean): Shape {
   switch (mark) {
     case 'vote':
       return candidate === undefined ? voteRequest(k) : textGlyph(k, `S${candidate}`);

@@ -122,7 +122,7 @@ export function messageSprites(frame: Frame, links: StageLinkGeometry, options: 
   const marks: MessageSprite[] = [];
   const crowd = frame.messages.length;
   const queue = new Map<number, number>();
-  for (const echo of frame.echoes) addEcho(marks, echo, links, options, crowd);
+  for (const echo of frame.eventHighlights) addEcho(marks, echo, links, options, crowd);
   clearHeaps(marks);
   for (const view of frame.messages) {
     if (view.phase === 'waiting' || !isPlaced(view, links)) continue;
@@ -192,7 +192,7 @@ function isQuiet(view: MessageView, { rate }: MessageSpriteOptions): boolean {
 
 /** The position of a message on its path, as limited by walls and gates. */
 function drawnProgress(view: MessageView, links: StageLinkGeometry, queue: Map<number, number>): number {
-  if (view.doom === 'cut') return view.progress * stretch(view, links);
+  if (view.dropReason === 'cut') return view.progress * stretch(view, links);
   const index = linkIndex(view.from, view.to);
   if (!links.walls.holds.some((hold) => hold.from === view.from && hold.to === view.to)) return view.progress;
   const before = queue.get(index) ?? 0;
@@ -218,15 +218,16 @@ function markOf(
   queue: Map<number, number>,
 ): MessageSprite {
   const link = links.curve(view.from, view.to);
-  const stop = view.doom === 'cut' ? view.end * stretch(view, links) : 1;
-  const cross = view.doom === 'cut' ? roundPoint(pointOnCurve(link, stop)) : null;
+  const stop = view.dropReason === 'cut' ? view.end * stretch(view, links) : 1;
+  const cross = view.dropReason === 'cut' ? roundPoint(pointOnCurve(link, stop)) : null;
   const reached = options.reducedMotion ? stop / 2 : drawnProgress(view, links, queue);
   const really = pointOnCurve(link, reached);
   const truePlace = { curve: link, head: reached, end: stop, at: really };
   const moved = options.moveAside?.(truePlace, (radius) => glyphFor(view, links, options, radius));
   const place = moved ?? truePlace;
   const glyph = moved?.glyph ?? glyphFor(view, links, options);
-  const state = moved === null ? 'wake' : view.doom === 'cut' ? 'doomed' : view.phase === 'held' ? 'held' : 'flying';
+  const state =
+    moved === null ? 'wake' : view.dropReason === 'cut' ? 'doomed' : view.phase === 'held' ? 'held' : 'flying';
   if (options.reducedMotion) return stillMark(view, place, glyph, state, cross);
   const { curve, head, end, at } = place;
   const quiet = isQuiet(view, options);
@@ -274,7 +275,7 @@ function lostMark(
   atServer: boolean,
 ): MessageSprite {
   const curve = links.curve(view.from, view.to);
-  const head = atServer ? 1 : Math.min(1, view.doom === 'cut' ? view.end * stretch(view, links) : view.progress);
+  const head = atServer ? 1 : Math.min(1, view.dropReason === 'cut' ? view.end * stretch(view, links) : view.progress);
   const point = roundPoint(pointOnCurve(curve, head));
   const state = isQuiet(view, options) ? 'wake' : 'lost';
   const wake = options.reducedMotion ? '' : messageTrailPath(curve, 0, head, wakeWidth(view, links));

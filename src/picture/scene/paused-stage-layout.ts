@@ -38,7 +38,7 @@ export interface PausedStageOptions extends MessageSpriteOptions {
   readonly selection: StageSelectionTarget | null;
   /** What the sentence names; null if there is no sentence. */
   readonly named: StepSubject | null;
-  readonly breach: ViolationLocation | null;
+  readonly violation: ViolationLocation | null;
   /** False for beginners who have not met Raft's terms yet. */
   readonly showsVerdicts: boolean;
   readonly showsTimers: boolean;
@@ -51,7 +51,7 @@ export interface PausedStageOptions extends MessageSpriteOptions {
 export interface PausedStageLayout {
   readonly frame: Frame;
   readonly decision: DecisionView | null;
-  readonly breach: ViolationLocation | null;
+  readonly violation: ViolationLocation | null;
   readonly verdict: DecisionSummary | null;
   readonly card: DecisionCardLayout | null;
   /** The server that the card points at; 0 if there is none. */
@@ -68,7 +68,7 @@ export function layoutPausedStage(
 ): PausedStageLayout {
   const { layout } = links;
   const { texts, selection, ballots, named, showsVerdicts, showsTimers } = options;
-  const breach = showsVerdicts ? options.breach : null;
+  const violation = showsVerdicts ? options.violation : null;
   const space = new LabelPlacer(layout.size);
   space.take(
     ...serverBoxes(frame, links, named),
@@ -81,18 +81,18 @@ export function layoutPausedStage(
     if (cross !== null) space.take(boxAround(cross, state === 'lost' ? glyph.height : 16));
   }
   for (const [i, place] of layout.places.entries()) {
-    if (breach?.servers.includes(i + 1))
+    if (violation?.servers.includes(i + 1))
       space.avoid(...boxesApproximatingCircle(place, layout.r * ISOLATION_RING_RADIUS_RATIO));
   }
   const decision =
-    showsVerdicts && breach === null ? decisionToShow(frame, selection, named && (named.servers ?? [])) : null;
-  const verdict = breach ? violationSummaryOf(breach, texts) : decision && decisionSummaryOf(decision, texts);
-  const subject = breach?.election?.voters[0] ?? breach?.servers[0] ?? decision?.server ?? 0;
+    showsVerdicts && violation === null ? decisionToShow(frame, selection, named && (named.servers ?? [])) : null;
+  const verdict = violation ? violationSummaryOf(violation, texts) : decision && decisionSummaryOf(decision, texts);
+  const subject = violation?.election?.voters[0] ?? violation?.servers[0] ?? decision?.server ?? 0;
   const anchor = layout.places[subject - 1];
   const joined = frame.servers.flatMap(({ id, votedFor }) =>
     votedFor !== null && ballots[votedFor - 1] ? [[id, votedFor]] : [],
   );
-  const doubled = breach?.election?.voters.flatMap((voter) => breach.servers.map((id) => [voter, id])) ?? [];
+  const doubled = violation?.election?.voters.flatMap((voter) => violation.servers.map((id) => [voter, id])) ?? [];
   for (const ends of [...joined, ...doubled, [subject, decision?.asker ?? 0]]) {
     const [from, to] = ends.map((id) => layout.places[id - 1]);
     if (from && to) space.avoidLine(from, to, 20);
@@ -116,7 +116,7 @@ export function layoutPausedStage(
     const note = { text, look: 'message', font: layout.font.line, pointsAt: selected } as const;
     notes.push(...placeStageNote(space, note, selected, 160));
   }
-  return { frame, decision, breach, verdict, card, subject, client, notes, marks };
+  return { frame, decision, violation, verdict, card, subject, client, notes, marks };
 }
 
 function serverBoxes({ servers }: Frame, { layout }: StageLinkGeometry, named: StepSubject | null): Box[] {

@@ -53,7 +53,7 @@ describe('stage layout', () => {
       [236, 280],
       [165, 170],
     ]) {
-      const { places, r, lines } = layoutStage(5, { width, height }, { beside: true, wordless: true });
+      const { places, r, lines } = layoutStage(5, { width, height }, { beside: true, hideLabels: true });
       const [first, second] = places;
       const request = messageGlyphShapeOf({ mark: 'vote', terms: [] }, messageGlyphScale(r)).length;
       expect(distance(first, second) - 2 * r * TIMER_RING_RADIUS_RATIO).toBeGreaterThan(request * 0.6);

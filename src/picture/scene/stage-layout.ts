@@ -71,7 +71,7 @@ interface LayoutOptions {
   /** Badges have no letters, so only words tell what a server does. */
   readonly needsWords?: boolean;
   /** No words next to the servers. */
-  readonly wordless?: boolean;
+  readonly hideLabels?: boolean;
   /** At most two lines, below the servers if possible. For lectures, where servers are large. */
   readonly below?: boolean;
   /** An empty margin, in pixels. */
@@ -160,7 +160,7 @@ export function layoutStage(servers: number, size: Size, options: LayoutOptions 
   const modes: readonly Mode[] = narrow || options.below ? ['below', 'around', 'beside', 'low'] : usual;
   const { details = DETAILS, notes = [] } = options;
   const isOneLine = narrow || [...details, ...notes].every((text) => text === '');
-  const most = options.wordless ? 0 : isOneLine ? 1 : options.beside || options.below ? 2 : 3;
+  const most = options.hideLabels ? 0 : isOneLine ? 1 : options.beside || options.below ? 2 : 3;
   let best: StageLayout | null = null;
   let lowest = Number.POSITIVE_INFINITY;
   for (const { r, lines, cost } of trialsFor(full, options)) {
@@ -312,7 +312,7 @@ function ringAngles(servers: number, rx: number, ry: number): number[] {
   });
 }
 
-interface Labelling {
+interface LabelMetrics {
   readonly size: Size;
   readonly r: number;
   readonly font: StageFontSizes;
@@ -321,7 +321,7 @@ interface Labelling {
   readonly mode: Mode;
 }
 
-function placeLabels(spots: readonly Spot[], labelling: Labelling): ServerPlace[] | null {
+function placeLabels(spots: readonly Spot[], labelling: LabelMetrics): ServerPlace[] | null {
   const taken: Box[] = [];
   const places: ServerPlace[] = [];
   for (const spot of spots) {
@@ -336,7 +336,7 @@ function placeLabels(spots: readonly Spot[], labelling: Labelling): ServerPlace[
   return places;
 }
 
-function isFree(box: Box, own: Spot, spots: readonly Spot[], taken: readonly Box[], { size, r, lines }: Labelling) {
+function isFree(box: Box, own: Spot, spots: readonly Spot[], taken: readonly Box[], { size, r, lines }: LabelMetrics) {
   if (lines === 0) return true;
   if (!isBoxInside(box, size) || taken.some((other) => boxesOverlap(other, box, 4))) return false;
   if (isAmid(box, spots)) return false;
@@ -367,7 +367,7 @@ function isAmid({ x, y, width, height }: Box, spots: readonly Spot[]): boolean {
 }
 
 /** Possible positions of a label, best first. Outside of the ring, messages do not cross it. */
-function labelChoices(spot: Spot, { size, r, font, lines, label, mode }: Labelling): LabelPlace[] {
+function labelChoices(spot: Spot, { size, r, font, lines, label, mode }: LabelMetrics): LabelPlace[] {
   const right = Math.cos(spot.angle) > -0.15;
   // Raised next to the topmost server and lowered next to the lowest, so that their messages don't cross the label.
   const side = Math.abs(Math.sin(spot.angle)) > 0.9 ? Math.sign(spot.angle) : 0;

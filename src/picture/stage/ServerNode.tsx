@@ -82,8 +82,8 @@ export const ServerNode = memo(function Server({
 });
 
 /** Whether it is a learner or a spare, not a voter. */
-function apartOf({ standing }: StageServerState): 'learner' | 'spare' | null {
-  return standing === 'learner' || standing === 'spare' ? standing : null;
+function apartOf({ membership }: StageServerState): 'learner' | 'spare' | null {
+  return membership === 'learner' || membership === 'spare' ? membership : null;
 }
 
 /** The relative size of servers that do not vote. */
@@ -144,7 +144,7 @@ function Ring({ server, r, timer }: { server: StageServerState; r: number; timer
   const radius = r * TIMER_RING_RADIUS_RATIO;
   const striped = server.status === 'paused' ? '3 2.6' : undefined;
   if (server.role === 'leader') {
-    const leaves = server.handsOverTo !== null || server.standing === 'leaving';
+    const leaves = server.handsOverTo !== null || server.membership === 'leaving';
     return <circle className={`leader-ring ${leaves ? 'is-leaving' : ''}`} r={radius} strokeDasharray={striped} />;
   }
   // Servers that may not become candidates have no election timer.

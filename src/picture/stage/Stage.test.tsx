@@ -269,7 +269,7 @@ describe('Stage', () => {
       { at: 560_000, action: { type: 'heal' } },
     ] as const;
     const frame = frameAt(createTrace({ ...createRaftRun(3, defaultRunConfig(5)), actions }), 660_000);
-    expect(frame.echoes.some(({ type }) => type === 'lost')).toBe(true);
+    expect(frame.eventHighlights.some(({ type }) => type === 'lost')).toBe(true);
     const [usual, quick] = [1 / 20, 1].map((rate) => {
       const count = show(movable(frame), { paused: true, rate }).querySelectorAll('path').length;
       unmount();
@@ -296,7 +296,11 @@ describe('Stage', () => {
   test('only elections of Raft have ballots', () => {
     const trace = createTrace(faultFreeProtocolRun('two-phase-commit', 1, 3));
     const frames = Array.from({ length: 200 }, (_, i) => frameAt(trace, i * 5000));
-    expect(frames.some(({ echoes }) => echoes.some((echo) => echo.type === 'role' && echo.to === 'leader'))).toBe(true);
+    expect(
+      frames.some(({ eventHighlights }) =>
+        eventHighlights.some((echo) => echo.type === 'role' && echo.to === 'leader'),
+      ),
+    ).toBe(true);
     expect(
       frames.flatMap((frame) => frame.servers.map((server) => voteTallyRowsOf(server, frame))).filter(Boolean),
     ).toEqual([]);

@@ -71,7 +71,7 @@ export interface StageProps {
   /** The height of an overlay that covers the lower right corner, in pixels. */
   corner?: number;
   /** Hides the labels, so that clusters of different protocols look alike side by side. */
-  wordless?: boolean;
+  hideLabels?: boolean;
   /** Reserves less space for labels, and places them next to the servers even on narrow stages. */
   brief?: boolean;
   /** The roles of the servers in several Raft groups. */
@@ -102,7 +102,7 @@ const HIGH_CONTRAST_QUERY = '(forced-colors: active), (prefers-contrast: more)';
 export function Stage(props: StageProps) {
   const { source, texts, selection = null, mode = 'select', onCut, rate = DEFAULT_PLAYBACK_RATE } = props;
   const { paused = false, reducedMotion = false, showSides = true, brief = false, plain = false } = props;
-  const { radius, below, wordless, named, showVerdicts = showSides } = props;
+  const { radius, below, hideLabels, named, showVerdicts = showSides } = props;
   const [isWatched, setWatched] = useState(false);
   const dims = !isWatched && named?.servers?.length && !globalThis.matchMedia?.(HIGH_CONTRAST_QUERY).matches;
   const lit = dims ? named.servers : null;
@@ -128,8 +128,17 @@ export function Stage(props: StageProps) {
         : longestServerLabels(texts, count);
     const notes = noteRoom === '' ? [] : noteRoom.split('\n');
     const needsWords = texts.letters.leader === '';
-    return layoutStage(count, size, { r: radius, below, wordless, needsWords, least, beside: brief, ...labels, notes });
-  }, [count, size, radius, below, wordless, least, texts, brief, noteRoom]);
+    return layoutStage(count, size, {
+      r: radius,
+      below,
+      hideLabels,
+      needsWords,
+      least,
+      beside: brief,
+      ...labels,
+      notes,
+    });
+  }, [count, size, radius, below, hideLabels, least, texts, brief, noteRoom]);
   const areLabelsShown = layout.lines > 0;
   const { onLabels } = props;
   useEffect(() => onLabels?.(areLabelsShown), [onLabels, areLabelsShown]);
@@ -159,7 +168,7 @@ export function Stage(props: StageProps) {
   const motion = { paused, rate: paused ? Math.min(rate, DEFAULT_PLAYBACK_RATE) : rate, reducedMotion };
   const rest = usePausedStageLayout(source, links, {
     // Challenges may ask where messages are, so there they must not be moved aside.
-    isResting: paused && (showSides || plain || wordless === true) && size.width > 0,
+    isPaused: paused && (showSides || plain || hideLabels === true) && size.width > 0,
     rate: motion.rate,
     reducedMotion,
     texts,
@@ -173,7 +182,7 @@ export function Stage(props: StageProps) {
     notes: props.notes,
     reserved,
   });
-  const involved = [rest?.subject, rest?.decision?.asker, ...(rest?.breach?.servers ?? [])];
+  const involved = [rest?.subject, rest?.decision?.asker, ...(rest?.violation?.servers ?? [])];
   const isAway = (id: ServerId) => lit?.includes(id) === false && !involved.includes(id);
   const subject = layout.places[(rest?.subject ?? 0) - 1];
   const hasRoom = size.width > 0 && size.height > 0;
@@ -185,7 +194,7 @@ export function Stage(props: StageProps) {
       links,
       texts,
       selection,
-      lit: lit ?? rest?.breach?.servers ?? null,
+      lit: lit ?? rest?.violation?.servers ?? null,
       plain,
       rest,
       disks: paused && named?.disk ? named.servers : undefined,
@@ -306,7 +315,7 @@ export function Stage(props: StageProps) {
               server={server}
               ballot={ballots[i]}
               faint={isAway(server.id)}
-              doubled={rest?.breach?.election?.voters}
+              doubled={rest?.violation?.election?.voters}
             />
           ))}
         </svg>

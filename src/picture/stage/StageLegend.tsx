@@ -115,10 +115,10 @@ const SERVER: StageServerState = {
   status: 'up',
   term: 3,
   votedFor: 4,
-  standing: 'voter',
+  membership: 'voter',
   half: null,
   ballots: null,
-  says: { state: 'follower', numbers: [] },
+  stateLabel: { state: 'follower', numbers: [] },
   handsOverTo: null,
   isolated: false,
   waiting: 0,
@@ -148,8 +148,8 @@ function ServerItems({ texts }: { texts: LegendTexts }) {
     { text: legend.leader, server: { id: 4, role: 'leader', term: 4 }, timer: 1 },
     { text: legend.handover, server: { id: 4, role: 'leader', term: 4, handsOverTo: 2 }, timer: 1 },
     { text: legend.joint, server: { id: 1, role: 'leader', term: 4, ballots: JOINT }, timer: 1 },
-    { text: legend.learner, server: { id: 6, standing: 'learner' }, timer: 0 },
-    { text: legend.spare, server: { id: 7, standing: 'spare', term: 0 }, timer: 0 },
+    { text: legend.learner, server: { id: 6, membership: 'learner' }, timer: 0 },
+    { text: legend.spare, server: { id: 7, membership: 'spare', term: 0 }, timer: 0 },
     { text: legend.crashed, server: { id: 1, status: 'crashed' }, timer: 0 },
     { text: legend.paused, server: { id: 1, status: 'paused', waiting: 2 }, timer: 0.4 },
     { text: legend.isolated, server: { id: 5, isolated: true }, timer: 0.55 },
@@ -189,8 +189,8 @@ interface ServerPictureProps {
 const ballotOf = (votes: readonly VoteState[]) => [{ voters: [3, 1, 2, 4, 5], votes, majority: 3 }];
 
 function ServerPicture({ server, timer, selected, texts }: ServerPictureProps) {
-  const { standing } = server;
-  const apart = standing === 'learner' || standing === 'spare' ? standing : null;
+  const { membership } = server;
+  const apart = membership === 'learner' || membership === 'spare' ? membership : null;
   const look = serverBadgeStyleOf(server.role, server.status, apart);
   return (
     <g className={`look-${look} server${selected ? ' is-selected' : ''}`}>

@@ -30,21 +30,21 @@ export function VoteLines({ servers, layout }: { servers: readonly StageServerSt
 
 /** Joins a server to the one whose message it has compared, or marks the servers involved in a violation. */
 export function DecisionLines({
-  rest: { decision, breach },
+  rest: { decision, violation },
   layout,
 }: {
   rest: PausedStageLayout;
   layout: StageLayout;
 }) {
-  if (breach !== null) {
-    return breach.servers.map((id) => (
+  if (violation !== null) {
+    return violation.servers.map((id) => (
       <g key={id} className="breach">
         <circle
           cx={layout.places[id - 1]?.x}
           cy={layout.places[id - 1]?.y}
           r={layout.r * ISOLATION_RING_RADIUS_RATIO}
         />
-        <path d={breach.election?.voters.map((voter) => linePath(layout, voter, id)).join('')} />
+        <path d={violation.election?.voters.map((voter) => linePath(layout, voter, id)).join('')} />
       </g>
     ));
   }

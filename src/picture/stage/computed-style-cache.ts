@@ -35,17 +35,17 @@ export class ComputedStyleCache implements CanvasStyles {
   }
 
   /** The styles with these names, for the drawing worker. */
-  tell(names: readonly string[]): NamedCanvasStyles {
+  stylesNamed(names: readonly string[]): NamedCanvasStyles {
     this.refresh();
     this.ask(names.filter((name) => !this.known.has(name)));
     return names.map((name) => [name, this.known.get(name) as CanvasStyle]);
   }
 
   /** All styles requested so far, in the current theme. */
-  tellAll(): NamedCanvasStyles {
+  requestedStyles(): NamedCanvasStyles {
     const names = [...this.known.keys()];
     this.known.clear();
-    return this.tell(names);
+    return this.stylesNamed(names);
   }
 
   /** Reads all styles at once, so that the browser computes styles only once. */

@@ -65,7 +65,7 @@ function electorateOf(servers: readonly ServerView[]): ShownConfiguration {
 const WINNING_VOTES_SHOWN_US = 20_000;
 
 /** The votes that a server collects. For a leader in a joint configuration, the copies of the entry that joins them. */
-export function voteTallyRowsOf(view: ServerView, { servers, echoes }: Frame): readonly VoteTallyRow[] | null {
+export function voteTallyRowsOf(view: ServerView, { servers, eventHighlights }: Frame): readonly VoteTallyRow[] | null {
   const { id, votes, configuration, status, role, term } = view;
   // Other protocols than Raft have leaders without votes.
   if (status === 'crashed' || votes === null) return null;
@@ -76,7 +76,7 @@ export function voteTallyRowsOf(view: ServerView, { servers, echoes }: Frame): r
         (matchIndex?.[other] ?? 0) >= configurationIndex ? 'granted' : 'unknown',
       );
     }
-    const isNew = echoes.some(
+    const isNew = eventHighlights.some(
       (echo) => echo.type === 'role' && echo.server === id && echo.to === role && echo.age < WINNING_VOTES_SHOWN_US,
     );
     // Two leaders of one term keep showing their votes, which explain the violation.

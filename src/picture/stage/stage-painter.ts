@@ -53,9 +53,9 @@ export class StagePainter {
   private commits: (readonly Element[])[] = [];
   private messages: SvgMessagePool | null = null;
   private trails: MergedPaths | null = null;
-  private crowd: MergedPaths | null = null;
+  private mergedPaths: MergedPaths | null = null;
   private svg: SVGSVGElement | null = null;
-  private looks: ComputedStyleCache | null = null;
+  private styles: ComputedStyleCache | null = null;
   private canvas: Canvas | null = null;
   private remote: WorkerCanvas | null = null;
   private means: MotionRenderer = 'svg';
@@ -75,11 +75,11 @@ export class StagePainter {
   ): void {
     if (this.svg !== svg) {
       this.svg = svg;
-      this.looks = new ComputedStyleCache(svg);
+      this.styles = new ComputedStyleCache(svg);
       this.canvas = null;
     }
     this.settings = settings;
-    if (this.canvas?.element !== canvas) this.canvas = canvasOf(canvas, this.looks);
+    if (this.canvas?.element !== canvas) this.canvas = canvasOf(canvas, this.styles);
     this.servers = [...svg.querySelectorAll('[data-server]')].map(liveServer);
     const labels = words?.querySelectorAll('[data-label]');
     this.commits = [...svg.querySelectorAll('[data-server]')].map((server, i) =>
@@ -92,7 +92,7 @@ export class StagePainter {
     if (this.messages?.isIn(glyphs) !== true) {
       this.messages = new SvgMessagePool(glyphs);
       this.trails = new MergedPaths(trails);
-      this.crowd = new MergedPaths(crowd);
+      this.mergedPaths = new MergedPaths(crowd);
     }
     this.writer.attribute(trails, 'class', settings.reducedMotion ? 'is-still' : null);
     this.messages.configure(settings);
@@ -103,14 +103,14 @@ export class StagePainter {
   /** Sets a canvas that the drawing worker draws on; null removes it. */
   connect(remote: WorkerCanvas | null): void {
     this.remote = remote;
-    if (remote !== null) remote.tellLooks = (names) => this.looks?.tell(names) ?? null;
+    if (remote !== null) remote.resolveStyles = (names) => this.styles?.stylesNamed(names) ?? null;
     if (this.settings !== null) this.plan = planOf(this.servers, this.settings);
     this.chooseMeans();
   }
 
   /** Call it when the theme changes. */
   restyle(): void {
-    if (this.looks !== null) this.remote?.looks(this.looks.tellAll());
+    if (this.styles !== null) this.remote?.sendStyles(this.styles.requestedStyles());
   }
 
   /** Writes the numbers that change too often for React. */
@@ -143,7 +143,7 @@ export class StagePainter {
         settings.rest?.frame === frame ? settings.rest.marks : messageSprites(frame, settings.links, settings);
       this.paintMessages(this.marks, settings);
     } else if (!still && means === 'canvas' && this.canvas !== null && this.plan !== null) {
-      this.looks?.refresh();
+      this.styles?.refresh();
       this.marks = drawAnimatedStageLayer(this.canvas.motion, frame, settings.links, this.plan);
     }
   }
@@ -159,10 +159,10 @@ export class StagePainter {
     }
     remote.motion(moves ? this.plan : null);
     if (!moves) {
-      remote.whenSeen(null);
+      remote.whenPainted(null);
       this.change('svg');
     } else if (means !== 'thread' && !remote.waits) {
-      remote.whenSeen(() => this.change('thread'));
+      remote.whenPainted(() => this.change('thread'));
       // Until then the page's canvas keeps drawing. Without one, the SVG marks freeze for these two frames.
       if (canvas !== null) this.change('canvas');
       else this.change('nobody');
@@ -181,7 +181,7 @@ export class StagePainter {
   /** Removes the moving marks from the SVG. */
   private clearMotion(): void {
     this.trails?.draw();
-    this.crowd?.draw();
+    this.mergedPaths?.draw();
     this.messages?.paint([]);
     for (const { timer, disk } of this.servers) {
       if (timer !== null) this.writer.attribute(timer, 'd', '');
@@ -220,10 +220,10 @@ export class StagePainter {
       if (wake !== '') this.trails?.add(`wake hue-${glyph.hue}${state === 'doomed' ? ' is-doomed' : ''}${faint}`, wake);
       if (!crowded || cross !== null || key === chosen) single.push(mark);
       else if (state !== 'wake')
-        this.crowd?.add(`glyph-${glyph.parts[0].part} hue-${glyph.hue}`, batchedMessagePath(mark));
+        this.mergedPaths?.add(`glyph-${glyph.parts[0].part} hue-${glyph.hue}`, batchedMessagePath(mark));
     }
     this.trails?.draw();
-    this.crowd?.draw();
+    this.mergedPaths?.draw();
     this.messages?.paint(single);
   }
 

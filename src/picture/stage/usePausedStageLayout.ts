@@ -8,8 +8,8 @@ import { serverLabelBoxes } from './ServerNode';
 import type { FrameSource, StageTexts } from './stage-types';
 import type { StageServerState } from './useSlowChangingStageState';
 
-interface StageFacts extends Omit<PausedStageOptions, 'texts' | 'breach' | 'written'> {
-  readonly isResting: boolean;
+interface StageFacts extends Omit<PausedStageOptions, 'texts' | 'violation' | 'written'> {
+  readonly isPaused: boolean;
   readonly texts: StageTexts;
   readonly broken: Violation<string> | null;
   readonly servers: readonly StageServerState[];
@@ -26,16 +26,16 @@ export function usePausedStageLayout(
   links: StageLinkGeometry,
   facts: StageFacts,
 ): PausedStageLayout | null {
-  const { isResting, texts, broken, servers, notes, reserved, ...options } = facts;
-  const snapshot = () => (isResting ? source.current() : null);
-  const frame = useSyncExternalStore(isResting ? source.subscribe : NEVER, snapshot, snapshot);
+  const { isPaused, texts, broken, servers, notes, reserved, ...options } = facts;
+  const snapshot = () => (isPaused ? source.current() : null);
+  const frame = useSyncExternalStore(isPaused ? source.subscribe : NEVER, snapshot, snapshot);
   if (frame === null) return null;
   const { layout } = links;
   return layoutPausedStage(frame, links, {
     ...options,
     paused: true,
     texts: texts.verdicts,
-    breach: violationLocationOf(broken, frame),
+    violation: violationLocationOf(broken, frame),
     written: [
       ...servers.flatMap((server) => serverLabelBoxes(server, layout, texts, notes?.[server.id - 1] ?? null)),
       ...reserved,

@@ -29,7 +29,7 @@ export interface StageServerState {
   readonly status: ServerView['status'];
   readonly term: Term;
   readonly votedFor: ServerId | null;
-  readonly standing: MembershipStatus;
+  readonly membership: MembershipStatus;
   /** The halves of a joint configuration in which the leader has it. */
   readonly half: JointConfigurationHalf;
   /** The votes that it collects, a row for each deciding configuration; null if none. */
@@ -40,7 +40,7 @@ export interface StageServerState {
   /** Messages that a paused server has not handled yet. */
   readonly waiting: number;
   /** The label for its current state. */
-  readonly says: ServerStateLabel;
+  readonly stateLabel: ServerStateLabel;
 }
 
 export type StageNetworkState = Frame['network'];
@@ -86,13 +86,13 @@ function modelOf(view: ServerView, leader: ServerView | null, frame: Frame): Sta
     status,
     term,
     votedFor,
-    standing: membershipStatusOf(view, leader),
+    membership: membershipStatusOf(view, leader),
     half: leader === null ? null : jointConfigurationHalfOf(leader.configuration, view.id),
     ballots: voteTallyRowsOf(view, frame),
-    handsOverTo: view.duties?.transferTo ?? null,
+    handsOverTo: view.leaderActivity?.transferTo ?? null,
     isolated,
     waiting: waitingAt(view),
-    says: view.says,
+    stateLabel: view.stateLabel,
   };
 }
 
@@ -106,12 +106,12 @@ function isSameServer(model: StageServerState, view: ServerView, leader: ServerV
     model.status === view.status &&
     model.term === view.term &&
     model.votedFor === view.votedFor &&
-    model.standing === membershipStatusOf(view, leader) &&
+    model.membership === membershipStatusOf(view, leader) &&
     model.half === (leader === null ? null : jointConfigurationHalfOf(leader.configuration, view.id)) &&
-    model.handsOverTo === (view.duties?.transferTo ?? null) &&
+    model.handsOverTo === (view.leaderActivity?.transferTo ?? null) &&
     model.isolated === view.isolated &&
     model.waiting === waitingAt(view) &&
-    isSameSaying(model.says, view.says) &&
+    isSameSaying(model.stateLabel, view.stateLabel) &&
     isSameVoteTally(model.ballots, voteTallyRowsOf(view, frame))
   );
 }

@@ -20,5 +20,5 @@ const termOf = (message: object): number => ('term' in message ? Number(message.
 /** Describes the message sent at `at`, without a full stop; null unless one server sent it to another. */
 export function sentMessageText(texts: StageTexts, trace: Trace, key: number, at: Microseconds): string | null {
   const message = findSentMessage(trace, key, at);
-  return message === null ? null : messageText(texts, message, trace.kit.lookOf(message)).replace(/[.。]$/, '');
+  return message === null ? null : messageText(texts, message, trace.kit.appearanceOf(message)).replace(/[.。]$/, '');
 }

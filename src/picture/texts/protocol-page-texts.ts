@@ -60,32 +60,33 @@ function insteadOf(words: ProtocolTexts, protocol: string, describe: object): Re
 }
 
 export function protocolPageTexts(texts: Texts, words: ProtocolTexts, protocol: string): Texts {
-  const tells: ProtocolTextOverrides['tells'] = (message) => messageSentence(words, protocol, message);
-  const first = protocolStageTexts(texts, words, protocol, tells);
+  const describeMessage: ProtocolTextOverrides['describeMessage'] = (message) =>
+    messageSentence(words, protocol, message);
+  const first = protocolStageTexts(texts, words, protocol, describeMessage);
   const { app, common, tables } = texts;
   const describe: Partial<FrameDescriptionTexts> = {
     leaders: () => '',
-    server: ({ server, status, says: state }) =>
+    server: ({ server, status, stateLabel: state }) =>
       common.labelled(
         common.server(server),
         status === 'up' ? first.stage.says(state) || words.roles.follower : words.status[status],
       ),
     options: ({ broken }) => app.header.rulesOffHint(broken.map((rule) => words.switches[rule].name)),
-    messages: (_, messages) => messages.map(({ message }) => tells(message)),
+    messages: (_, messages) => messages.map(({ message }) => describeMessage(message)),
   };
   return {
     ...first,
-    own: {
-      ...first.own,
+    protocolOverrides: {
+      ...first.protocolOverrides,
       examples: (kit) => legendMessageExamples(words, kit),
-      instead: insteadOf(words, protocol, describe),
+      bundles: insteadOf(words, protocol, describe),
     },
     actions: { ...texts.actions, compose: { label: words.writing.open } },
     app: {
       ...first.app,
       header: {
         ...app.header,
-        run: (scenario, seed) => `${first.own.name} · ${app.header.run(scenario, seed)}`,
+        run: (scenario, seed) => `${first.protocolOverrides.name} · ${app.header.run(scenario, seed)}`,
       },
     },
     tables: {

@@ -51,7 +51,7 @@ test.each(NON_RAFT_PROTOCOL_IDS)('%s: the legend has each message with each mark
   const kit = protocolKitOf(run);
   const seen = transitionsOf(run, 20 * SECOND).flatMap(({ flight }) =>
     flight !== null && isServerToServerPacket(flight.packet)
-      ? `${flight.packet.type} ${kit.lookOf(flight.packet).mark}`
+      ? `${flight.packet.type} ${kit.appearanceOf(flight.packet).mark}`
       : [],
   );
   for (const texts of [en, zh]) {
@@ -173,8 +173,8 @@ test('in two-phase commit, a decision is not shown as made before it is on disk'
   const { run } = nonRaftScenarioById('two-phase-commit', 'all-say-yes');
   const at = transitionsOf(run, SECOND).find(({ rules }) => rules.includes('commitWhenAll'))?.at ?? 0;
   const shown = (time: number) => {
-    const [{ says, commitIndex }] = frameAt(createTrace(run), time).servers;
-    return [says?.state, commitIndex];
+    const [{ stateLabel, commitIndex }] = frameAt(createTrace(run), time).servers;
+    return [stateLabel?.state, commitIndex];
   };
   expect(shown(at)).toEqual(['writingCommit', 0]);
   expect(shown(at + 5 * MILLISECOND)).toEqual(['tellingCommit', 1]);

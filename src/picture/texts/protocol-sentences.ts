@@ -141,7 +141,7 @@ function factsOf(
     value: stated,
     carried: value,
     n: String(numbers[0] ?? ''),
-    told: events.find((event) => event.type === 'own')?.text ?? news?.value ?? '',
+    description: events.find((event) => event.type === 'own')?.text ?? news?.value ?? '',
     yes: action !== null && 'refuses' in action && action.refuses === false,
     rules: step.rules,
     decision: known?.asked?.find(({ transaction }) => transaction === numbers[0])?.decision ?? '',
@@ -185,7 +185,7 @@ export function messageSentence(
 /** A sample message of each type, for the legend; none for user protocols, which define their own types. */
 export function legendMessageExamples(
   texts: ProtocolTexts,
-  { id, messages, lookOf }: ProtocolKit,
+  { id, messages, appearanceOf }: ProtocolKit,
 ): readonly LegendMessageExample[] {
   if (!Object.hasOwn(texts.messages, id)) return [];
   // Letters instead of S1, S2, …: on the stage, S1 has a role and sends only some of these messages.
@@ -194,7 +194,7 @@ export function legendMessageExamples(
   return messages.flatMap((type) =>
     [true, false]
       .map((yes) => ({ ...fields, type, yes }) as AnyProtocolTypes['message'])
-      .map((message) => ({ type, mark: lookOf(message).mark, says: messageSentence(texts, id, message, letter) }))
+      .map((message) => ({ type, mark: appearanceOf(message).mark, says: messageSentence(texts, id, message, letter) }))
       .filter(({ mark }, i, [first]) => i === 0 || mark !== first.mark),
   );
 }

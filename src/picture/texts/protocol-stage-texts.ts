@@ -3,24 +3,24 @@ import type { ProtocolId } from '../../engine/protocols/protocol-registry';
 import type { ProtocolStageTexts, ProtocolTextOverrides, Texts } from '../../i18n';
 import { EMPTY_SERVER_DETAIL_LABELS } from './server-labels';
 
-/** @param tells describes a message; empty until its texts are loaded */
+/** @param describeMessage describes a message; empty until its texts are loaded */
 export function protocolStageTexts(
   texts: Texts,
   words: ProtocolStageTexts,
   protocol: string,
-  tells: ProtocolTextOverrides['tells'] = () => '',
+  describeMessage: ProtocolTextOverrides['describeMessage'] = () => '',
 ) {
   const says: Texts['stage']['says'] = ({ state, numbers }) => words.states[state]?.(numbers) ?? '';
   const statesWith = (number: number) => Object.values(words.states).map((say) => say([number, 5, 3]));
   const { app, common, stage } = texts;
   return {
     ...texts,
-    own: {
+    protocolOverrides: {
       others: texts,
       name: words.names[protocol as ProtocolId],
       pledge: words.pledges[protocol] ?? '',
-      tells,
-      instead: null,
+      describeMessage,
+      bundles: null,
     },
     app: { ...app, quiet: words.start },
     stage: {
@@ -37,7 +37,7 @@ export function protocolStageTexts(
       describe: (id: number, state: string, _: number, rest: readonly string[]) =>
         common.parts([common.server(id), state, ...rest]),
       message: words.messageMarks,
-      describeMessage: ({ message }) => tells(message),
+      describeMessage: ({ message }) => describeMessage(message),
       chip: (number: number) => (number === 0 ? '' : (words.numbers[protocol]?.(number) ?? '')),
     } satisfies Texts['stage'],
   };

@@ -7,6 +7,6 @@ test('the words of another protocol are there before it is shown, and only then'
   await preloadProtocolPageTexts('en', 'split-votes');
   expect(load).not.toHaveBeenCalled();
   await preloadProtocolPageTexts('en', 'paxos');
-  expect(PROTOCOL_TEXTS.here('en')?.states.acceptor([])).toBe('ready');
+  expect(PROTOCOL_TEXTS.peek('en')?.states.acceptor([])).toBe('ready');
   load.mockRestore();
 });

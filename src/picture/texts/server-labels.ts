@@ -9,10 +9,10 @@ export function serverLabelLines(server: StageServerState, texts: StageTexts): (
 }
 
 /** The server's special status, or else its vote. */
-function secondLine({ votedFor, standing, half, handsOverTo }: StageServerState, texts: StageTexts): string {
+function secondLine({ votedFor, membership, half, handsOverTo }: StageServerState, texts: StageTexts): string {
   if (handsOverTo !== null) return texts.handsOver(handsOverTo);
   if (half !== null) return texts.half[half];
-  if (standing === 'leaving' || standing === 'removed') return texts.standing[standing];
+  if (membership === 'leaving' || membership === 'removed') return texts.standing[membership];
   return votedFor === null ? texts.noVote : texts.voted(votedFor);
 }
 
@@ -29,12 +29,12 @@ function tally({ ballots, role, half }: StageServerState, texts: StageTexts): st
 
 /** The role, or "crashed" or "paused". */
 export function serverStateText(
-  { status, standing, says }: Pick<StageServerState, 'status' | 'standing' | 'says'>,
+  { status, membership, stateLabel }: Pick<StageServerState, 'status' | 'membership' | 'stateLabel'>,
   texts: StageTexts,
 ): string {
   if (status === 'crashed') return texts.crashed;
   if (status === 'paused') return texts.paused;
-  return standing === 'learner' || standing === 'spare' ? texts.standing[standing] : texts.says(says);
+  return membership === 'learner' || membership === 'spare' ? texts.standing[membership] : texts.says(stateLabel);
 }
 
 /** The description for screen readers. */
@@ -44,13 +44,13 @@ export function describeServer(
   groups: RaftGroupRoles | null = null,
   note: string | null = null,
 ): string {
-  const { id, term, isolated, waiting, status, role, standing, half, handsOverTo } = server;
+  const { id, term, isolated, waiting, status, role, membership, half, handsOverTo } = server;
   const state = status === 'paused' ? texts.pausedRole(role) : serverStateText(server, texts);
   const rest: string[] = [];
   const counted = tally(server, texts);
   if (counted !== null) rest.push(counted);
-  if (standing !== 'voter' && (status !== 'up' || !state.includes(texts.standing[standing]))) {
-    rest.push(texts.standing[standing]);
+  if (membership !== 'voter' && (status !== 'up' || !state.includes(texts.standing[membership]))) {
+    rest.push(texts.standing[membership]);
   }
   if (half !== null) rest.push(texts.half[half]);
   if (handsOverTo !== null) rest.push(texts.handsOver(handsOverTo));

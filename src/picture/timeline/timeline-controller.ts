@@ -87,7 +87,7 @@ export class TimelineController {
       return;
     }
     if (this.view !== null) remote.timeline(planOf(this.view));
-    remote.whenSeen(() => {
+    remote.whenPainted(() => {
       this.isSeen = true;
       onSeen();
     });
@@ -127,7 +127,7 @@ export class TimelineController {
       this.paint(known);
     }
     this.parts.overview?.parentElement?.toggleAttribute('hidden', this.scale.hidden);
-    this.tellMarks(layout.marks === null ? [] : placeTimelineMarkers(this.lines.marks(known), axis));
+    this.publishMarkers(layout.marks === null ? [] : placeTimelineMarkers(this.lines.marks(known), axis));
   }
 
   private paint(known: number): void {
@@ -169,7 +169,7 @@ export class TimelineController {
   }
 
   /** Unchanged markers keep their identity, so that only the others render again. */
-  private tellMarks(placed: readonly PlacedTimelineMarker[]): void {
+  private publishMarkers(placed: readonly PlacedTimelineMarker[]): void {
     const known = new Map(this.placed.map((one) => [`${one.mark.kind} ${one.mark.at}`, one]));
     const next = placed.map((one) => {
       const before = known.get(`${one.mark.kind} ${one.mark.at}`);

@@ -22,8 +22,8 @@ interface QuestionProps {
   readonly onLock: () => void;
   readonly onUnlock: () => void;
   readonly onRun: () => void;
-  /** Set in a class poll, which the lecturer runs; `told` is the status text. */
-  readonly vote?: { readonly isOpen: boolean; readonly told: string };
+  /** Set in a class poll, which the lecturer runs; `message` is the status text. */
+  readonly vote?: { readonly isOpen: boolean; readonly message: string };
 }
 
 /** The parts of the question, the confidence, and the buttons to lock the answer and run. */
@@ -106,7 +106,7 @@ function LockedAnswer({ situation, wording, prediction, phase, onUnlock, vote }:
           <strong>{said.length === 0 ? contents.lockedAll : contents.locked(said.join(' · '))}</strong>
         ) : null}
         <p>
-          {vote?.told ?? contents.nowWatch}{' '}
+          {vote?.message ?? contents.nowWatch}{' '}
           {phase === 'locked' && vote?.isOpen !== false ? (
             <button type="button" className="commit__change" onClick={onUnlock}>
               {contents.change}

@@ -61,7 +61,7 @@ export function ChallengeResult(props: ChallengeResultProps) {
       <details className="verdict__more">
         <summary>{contents.more}</summary>
         <div className="verdict__rule">
-          <Reason situation={situation} said={words.rule} />
+          <Reason situation={situation} text={words.rule} />
         </div>
       </details>
       {nextSteps}
@@ -70,16 +70,16 @@ export function ChallengeResult(props: ChallengeResultProps) {
 }
 
 /** The rule that decides, and where it is written. */
-function Reason({ situation, said }: { readonly situation: ChallengeInstance; readonly said: string | undefined }) {
+function Reason({ situation, text }: { readonly situation: ChallengeInstance; readonly text: string | undefined }) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const { citation, common } = useTexts();
-  const why = useLocalizedResource(EXPLANATION_TEXTS).here;
+  const why = useLocalizedResource(EXPLANATION_TEXTS).data;
   const { rule, section = rule && RAFT_RULES[rule].section } = situation;
   const source = section && common.capital(citation(section));
   if (rule === undefined) {
     return (
       <>
-        <p>{said}</p>
+        <p>{text}</p>
         <p>{source}</p>
       </>
     );

@@ -28,14 +28,14 @@ export interface ChapterSandboxProps {
 /** A taken-over chapter: the sandbox with its cluster and its task. */
 export function ChapterSandbox({ back, children }: ChapterSandboxProps) {
   const entry = findChapter(back.chapter, back.cue);
-  const { here, failed } = useLocalizedResource(
+  const { data, failed } = useLocalizedResource(
     entry === null ? null : CHAPTER_CACHE,
     entry === null ? '' : chapterTextsId(entry),
   );
   if (entry === null || failed) return children(null);
-  if (here == null) return null;
+  if (data == null) return null;
   return (
-    <TakenChapter back={back} {...here}>
+    <TakenChapter back={back} {...data}>
       {children}
     </TakenChapter>
   );

@@ -49,7 +49,7 @@ export function createChapterPlayer(
     if (next.goal === null) {
       due = next.index;
       between = null;
-      store.setTempo(null);
+      store.setPacer(null);
     }
     store.passViolations(next.goal !== null);
     for (const listener of listeners) listener();
@@ -86,7 +86,7 @@ export function createChapterPlayer(
     store.select(null);
     store.showGroup(raftGroupOfCue(cue));
     store.setRate((time - from) / MILLISECOND / stretches.reduce((sum, { lasts }) => sum + lasts, 0));
-    store.setTempo((elapsed) => {
+    store.setPacer((elapsed) => {
       const length = advance(elapsed);
       if (look()) for (const listener of listeners) listener();
       return length;
@@ -121,7 +121,7 @@ export function createChapterPlayer(
     dispose: () => {
       stopFrames();
       store.passViolations(false);
-      store.setTempo(null);
+      store.setPacer(null);
       store.pause();
     },
   };

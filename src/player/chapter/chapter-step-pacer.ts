@@ -54,7 +54,7 @@ const ROUTINE: readonly MessageSymbol[] = ['heartbeat', 'success', 'rejected'];
 /** Whether a candidate waits for votes that are on their way, or on disk first. */
 function isElection(kit: ProtocolKit, cluster: AnyCluster): boolean {
   const isVote = (packet: Packet<AnyProtocolTypes>) =>
-    isServerToServerPacket(packet) && VOTES.includes(kit.lookOf(packet).mark);
+    isServerToServerPacket(packet) && VOTES.includes(kit.appearanceOf(packet).mark);
   const { hosts, flights } = cluster;
   return (
     hosts.some((host) => host.status === 'up' && /candidate/.test(kit.viewOf(host, cluster, cluster.time).role)) &&
@@ -70,7 +70,7 @@ function partsOf(whole: AnyRun, group: number, from: Microseconds, to: Microseco
   simulateRun(run, to, (transition, cluster) => {
     const { at } = transition;
     const isBusy = cluster.flights.some(
-      ({ packet }) => !isServerToServerPacket(packet) || !ROUTINE.includes(kit.lookOf(packet).mark),
+      ({ packet }) => !isServerToServerPacket(packet) || !ROUTINE.includes(kit.appearanceOf(packet).mark),
     );
     const activity = isElection(kit, cluster) ? 'election' : isBusy ? 'messages' : 'quiet';
     const last = parts[parts.length - 1];
@@ -112,7 +112,7 @@ export function pacingSegmentsOf(
 }
 
 export interface ChapterStepPacer {
-  /** For `AppStore.setTempo`. */
+  /** For `AppStore.setPacer`. */
   advance(elapsed: number): number;
   /** Whether the next cue's caption is due: just before its event. */
   isDue(): boolean;

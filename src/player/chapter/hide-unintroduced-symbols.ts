@@ -13,7 +13,7 @@ export function unintroducedSymbolsAt(
   stops: readonly CuePosition[],
   index: number,
 ): readonly TeachablePictureSymbol[] {
-  const brought = stops.slice(0, index + 1).flatMap(({ cue: { brings = [] } }) => brings);
+  const brought = stops.slice(0, index + 1).flatMap(({ cue: { introduces = [] } }) => introduces);
   return TEACHABLE_PICTURE_SYMBOLS.filter((mark) => !knows.includes(mark) && !brought.includes(mark));
 }
 

@@ -66,7 +66,7 @@ export function useUserFunction(written: UserFunctionSource, isTrusted: boolean,
   const hunt = () => {
     cluster.reset(written);
     setResult({ type: 'searching', done: 0, all: RUNS });
-    const search = thread.start('huntWritten', [{ ...written, seed: 1, runs: RUNS }], {
+    const search = thread.start('fuzzUserFunction', [{ ...written, seed: 1, runs: RUNS }], {
       watch: (done) => setResult({ type: 'searching', done, all: RUNS }),
     });
     setJob(search);

@@ -67,7 +67,7 @@ export function createUserFunctionCluster(
     const until = from + LOOKAHEAD;
     const input = { ...(written as UserFunctionSource), run: withoutAnswers(run), until };
     try {
-      const [found] = await thread.start('tellWritten', [input]).result;
+      const [found] = await thread.start('recordUserFunction', [input]).result;
       if (mine !== turn) return null;
       if (found.type === 'played') {
         const checked = validateRunFromWorker(found.run);

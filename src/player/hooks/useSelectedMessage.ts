@@ -17,10 +17,10 @@ export function useSelectedMessage(): SelectedMessage | null {
   );
 }
 
-function findMessage({ messages, echoes }: Frame, key: number): SelectedMessage | null {
+function findMessage({ messages, eventHighlights }: Frame, key: number): SelectedMessage | null {
   const flying = messages.find((one) => one.key === key);
   if (flying !== undefined) return { ...flying, lostIn: null };
-  const lost = echoes.find((echo) => echo.type === 'lost' && echo.message.key === key);
+  const lost = eventHighlights.find((echo) => echo.type === 'lost' && echo.message.key === key);
   return lost?.type === 'lost' ? { ...lost.message, lostIn: lost.seq } : null;
 }
 

@@ -15,7 +15,7 @@ interface HallProps {
   /** The slide's default lines, shown while there are no votes. */
   readonly lines: readonly string[];
   /** The answer is revealed: bars mark it, and phones show the run. */
-  readonly isTold: boolean;
+  readonly isRevealed: boolean;
 }
 
 const Lines = ({ lines }: Pick<HallProps, 'lines'>) => (
@@ -38,16 +38,16 @@ function useVotes(poll: ClassPollQuestion) {
   return { desk, isReachable: desk?.outage === null, ...classPollStateOf(poll, desk, useLectureState().show.hands) };
 }
 
-function HallContent({ poll, lines, isTold }: HallProps) {
+function HallContent({ poll, lines, isRevealed }: HallProps) {
   const words = useTexts(CLASS_POLL_TEXTS);
   const { isReachable, asked, close, rounds } = useVotes(poll);
-  const mustShow = isReachable && isTold && asked !== null && !asked.isShown;
+  const mustShow = isReachable && isRevealed && asked !== null && !asked.isShown;
   // biome-ignore lint/correctness/useExhaustiveDependencies: once, when the answer is told.
   useEffect(() => {
     if (mustShow) close(true);
   }, [mustShow]);
-  if (rounds.length === 0 || (asked?.isOpen && !isTold)) return <Lines lines={lines} />;
-  return <Bars poll={poll} rounds={rounds} isTold={isTold} words={words} />;
+  if (rounds.length === 0 || (asked?.isOpen && !isRevealed)) return <Lines lines={lines} />;
+  return <Bars poll={poll} rounds={rounds} isRevealed={isRevealed} words={words} />;
 }
 
 /** The buttons to ask the class, on the slide or in the presenter window. */
@@ -96,13 +96,13 @@ const CHOICES_MOST = 7;
 const longOf = ({ parts }: ClassPollQuestion): string =>
   parts.flatMap(({ choices }) => choices).length > CHOICES_MOST ? ' is-long' : '';
 
-interface BarsProps extends Pick<HallProps, 'poll' | 'isTold'> {
+interface BarsProps extends Pick<HallProps, 'poll' | 'isRevealed'> {
   readonly rounds: readonly PollTally[];
   readonly words: ClassPollTexts;
 }
 
 /** How many chose what; two votes side by side. */
-function Bars({ poll, rounds, isTold, words }: BarsProps) {
+function Bars({ poll, rounds, isRevealed, words }: BarsProps) {
   const shown = rounds.slice(-2);
   return (
     <div className={`hall__bars${longOf(poll)}`}>
@@ -126,10 +126,10 @@ function Bars({ poll, rounds, isTold, words }: BarsProps) {
           )}
           <tbody>
             {choices.map((choice, place) => (
-              <tr key={choice} className={isTold && answer.includes(place) ? 'is-right' : undefined}>
+              <tr key={choice} className={isRevealed && answer.includes(place) ? 'is-right' : undefined}>
                 <th scope="row">
                   {choice}
-                  {isTold && answer.includes(place) ? <span className="unseen"> {words.right}</span> : null}
+                  {isRevealed && answer.includes(place) ? <span className="unseen"> {words.right}</span> : null}
                 </th>
                 {pollBarLengths(shown.map((tally) => tally[part])).map((bars, round) => (
                   // biome-ignore lint/suspicious/noArrayIndexKey: rounds keep their order.

@@ -116,7 +116,7 @@ function Contents({ quiet, narrow = false }: { readonly quiet: boolean; readonly
         {together !== undefined ? (
           <div className="slide__figure">
             {together.verdicts === null ? (
-              <LazyProtocolComparison {...together} abreast />
+              <LazyProtocolComparison {...together} singleRow />
             ) : (
               <LazyProtocolComparisonResults {...together.verdicts} />
             )}
@@ -152,8 +152,8 @@ function Caption({ quiet }: { readonly quiet: boolean }) {
       {isWhy ? <LazyExplanationPane brief /> : <p>{caption}</p>}
       {cue?.lines === undefined || improvised ? null : cue.poll !== undefined ? (
         <>
-          <ClassPoll poll={cue.poll} lines={cue.lines} isTold={cue.asks !== true} />
-          {quiet || !cue.asks ? null : <AskClassButtons key={cue.id} poll={cue.poll} />}
+          <ClassPoll poll={cue.poll} lines={cue.lines} isRevealed={cue.isQuestion !== true} />
+          {quiet || !cue.isQuestion ? null : <AskClassButtons key={cue.id} poll={cue.poll} />}
         </>
       ) : (
         <ul className="slide__lines">
@@ -202,7 +202,7 @@ function SlideStage({ narrow }: { readonly narrow: boolean }) {
           <Stage
             {...stage}
             radius={narrow ? undefined : RADIUS}
-            notes={side === 0 && !improvised ? cue?.beside : undefined}
+            notes={side === 0 && !improvised ? cue?.serverNotes : undefined}
             showSides={!isAsking}
             below
             {...visibleStageParts(unknown)}

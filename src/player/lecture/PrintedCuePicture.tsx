@@ -64,14 +64,14 @@ export const PrintedCuePicture = (props: PrintedCuePictureProps) => (
 function Picture({ cue, still: { frame, columns }, width = WIDTH }: PrintedCuePictureProps) {
   const { stage } = useTexts();
   const source = useMemo(() => staticFrameSource(frame), [frame]);
-  const { content, figure, caption, beside, together } = cue;
+  const { content, figure, caption, serverNotes, together } = cue;
   const { captions, unknown = [], logs } = content;
   const words = captions?.words;
   if (together !== undefined) {
     return (
       <div className="handout__figure" inert>
         {together.verdicts === null ? (
-          <Together {...together} abreast at={cue.time} />
+          <Together {...together} singleRow at={cue.time} />
         ) : (
           <Verdicts {...together.verdicts} />
         )}
@@ -116,8 +116,8 @@ function Picture({ cue, still: { frame, columns }, width = WIDTH }: PrintedCuePi
           source={source}
           texts={stage}
           size={{ width: width / zoom, height: height / zoom }}
-          notes={beside}
-          showSides={cue.asks !== true}
+          notes={serverNotes}
+          showSides={cue.isQuestion !== true}
           {...visibleStageParts(unknown)}
           overlay={
             words === undefined ? undefined : (...at) => <StoredValueLabelsAt stage={at} words={words} frame={frame} />
@@ -127,7 +127,7 @@ function Picture({ cue, still: { frame, columns }, width = WIDTH }: PrintedCuePi
           reducedMotion
         />
       </div>
-      {beside !== undefined && count > MAX_LABELLED_SERVERS ? <ServerNoteList notes={beside} /> : null}
+      {serverNotes !== undefined && count > MAX_LABELLED_SERVERS ? <ServerNoteList notes={serverNotes} /> : null}
       {logs ? (
         <div style={{ zoom: ZOOM, paddingLeft: MARGIN }}>
           <LogTable

@@ -43,8 +43,8 @@ export function usePollRemoteControl(session: LectureSession): void {
         session.controls.qr();
         return true;
       }
-      const { poll, asks } = session.plan.cues[place.index];
-      if (poll === undefined || !asks) return false;
+      const { poll, isQuestion } = session.plan.cues[place.index];
+      if (poll === undefined || !isQuestion) return false;
       const { asked, rounds, ask, close } = classPollStateOf(poll, desk, show.hands);
       const isAtQuestion = side === 0 && place.goal === null && !improvised;
       if (asked?.isOpen) close(false);

@@ -43,9 +43,9 @@ export function useCurrentCue(): CurrentCue {
 /** The cue whose caption is on the slide: a caption appears before its motion. */
 export function useCueOfShownCaption(): Pick<CurrentCue, 'cue' | 'isPast'> {
   const { plan } = useLectureSession();
-  const { place, isTold } = useLectureState();
+  const { place, isCaptionDue } = useLectureState();
   const current = useCurrentCue();
-  return isTold && place.goal !== null ? { cue: plan.cues[place.goal], isPast: false } : current;
+  return isCaptionDue && place.goal !== null ? { cue: plan.cues[place.goal], isPast: false } : current;
 }
 
 /** What the slide highlights. */
@@ -61,8 +61,8 @@ export function useSlideSubject(): StepSubject {
 /** What the slide shows beside the caption. */
 export function useSlideContent(): SlideContent {
   const { plan } = useLectureSession();
-  const { place, isTold } = useLectureState();
-  return plan.cues[(isTold ? place.goal : null) ?? place.index].content;
+  const { place, isCaptionDue } = useLectureState();
+  return plan.cues[(isCaptionDue ? place.goal : null) ?? place.index].content;
 }
 
 const always = () => true;
@@ -122,5 +122,5 @@ export function useDocumentTitle(title: string): void {
 export function useIsQuestionOpenOnSlide(): boolean {
   const { side, improvised } = useLectureState();
   const { cue } = useCurrentCue();
-  return cue?.asks === true && side === 0 && !improvised;
+  return cue?.isQuestion === true && side === 0 && !improvised;
 }

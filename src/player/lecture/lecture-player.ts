@@ -19,7 +19,7 @@ export interface LecturePosition {
 export interface LecturePlayer {
   place(): LecturePosition;
   /** Whether playback is close enough to the next cue to show its caption. */
-  isTold(): boolean;
+  isCaptionDue(): boolean;
   /** Called on each change. `own`: the change was made in this window. */
   subscribe(listener: (own: boolean) => void): () => void;
   /** Plays to the next cue, or jumps there if already playing. Returns false at the end. */
@@ -53,11 +53,11 @@ interface PlayerOptions {
   readonly first: InitialLecturePosition;
   readonly isSame: (a: AnyRun, b: AnyRun) => boolean;
   /** Whether this window decides when a cue is reached, or follows another one. */
-  readonly leads: () => boolean;
+  readonly drivesPlayback: () => boolean;
 }
 
 export function createLecturePlayer(store: AppStore, options: PlayerOptions): LecturePlayer {
-  const { cues, first, isSame, leads } = options;
+  const { cues, first, isSame, drivesPlayback } = options;
   const listeners = new Set<(own: boolean) => void>();
   let place: LecturePosition = { index: first.index, goal: null };
   let tempo: ChapterStepPacer | null = null;
@@ -65,7 +65,7 @@ export function createLecturePlayer(store: AppStore, options: PlayerOptions): Le
     place = next;
     if (next.goal === null) {
       tempo = null;
-      store.setTempo(null);
+      store.setPacer(null);
     }
     store.passViolations(next.goal !== null);
     for (const listener of listeners) listener(own);
@@ -95,7 +95,7 @@ export function createLecturePlayer(store: AppStore, options: PlayerOptions): Le
     store.select(null);
     store.showGroup(group);
     store.setRate((time - store.time()) / MILLISECOND / stretches.reduce((sum, { lasts }) => sum + lasts, 0));
-    store.setTempo(tempo?.advance ?? null);
+    store.setPacer(tempo?.advance ?? null);
     set({ ...place, goal });
     store.play();
   };
@@ -114,14 +114,15 @@ export function createLecturePlayer(store: AppStore, options: PlayerOptions): Le
   /** Whether the play head is before the current cue, in the same run. */
   const isAhead = () => isOnStage(cues[place.index].run) && store.time() < cues[place.index].time;
   const stop = store.subscribeTime(() => {
-    if (leads()) look();
+    if (drivesPlayback()) look();
   });
   arrive(first.index);
   if (first.now !== null) store.openRun(first.now, 0);
   if (first.time !== null) seekSynchronously(store, first.time);
   return {
     place: () => place,
-    isTold: () => place.goal !== null && (tempo?.isDue() === true || store.time() >= sinceOf(cues[place.goal]) - 1),
+    isCaptionDue: () =>
+      place.goal !== null && (tempo?.isDue() === true || store.time() >= sinceOf(cues[place.goal]) - 1),
     subscribe: (listener) => {
       listeners.add(listener);
       return () => listeners.delete(listener);
@@ -151,7 +152,7 @@ export function createLecturePlayer(store: AppStore, options: PlayerOptions): Le
     isImprovised: () => !isOnStage(cues[place.index].run),
     dispose: () => {
       stop();
-      store.setTempo(null);
+      store.setPacer(null);
       store.passViolations(false);
       store.pause();
     },

@@ -198,14 +198,14 @@ describe('the current cue follows the play head', () => {
 
   test('what is said of an instant comes with it', () => {
     const { session, store, page } = begin(plan, address);
-    expect([store.time(), session.state().isTold]).toEqual([200_000, false]);
+    expect([store.time(), session.state().isCaptionDue]).toEqual([200_000, false]);
     session.controls.next();
-    expect(session.state()).toMatchObject({ place: { index: 0, goal: 1 }, isTold: false });
+    expect(session.state()).toMatchObject({ place: { index: 0, goal: 1 }, isCaptionDue: false });
     page.pass(100);
     expect(store.time()).toBeGreaterThan(200_000);
-    expect(session.state().isTold).toBe(false);
+    expect(session.state().isCaptionDue).toBe(false);
     session.controls.next();
-    expect(session.state()).toMatchObject({ place: { index: 1, goal: null }, isTold: false });
+    expect(session.state()).toMatchObject({ place: { index: 1, goal: null }, isCaptionDue: false });
   });
 
   test('when the lecture starts in the middle of the run', () => {

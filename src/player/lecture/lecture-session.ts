@@ -41,7 +41,7 @@ export interface LectureState extends LectureOverlays {
   /** Whether the play head is before the cue, at it, or after it. */
   readonly side: -1 | 0 | 1;
   /** The caption of the cue that is being played to is due. */
-  readonly isTold: boolean;
+  readonly isCaptionDue: boolean;
   /** The active pointer tool of this window. */
   readonly tool: 'laser' | 'ink' | null;
   /** The run on stage differs from the plan. */
@@ -65,7 +65,7 @@ export interface LectureEnvironment {
   readonly kept: unknown;
   readonly openWindow: (address: string, name: string) => void;
   /** Whether this window decides when a cue is reached, if windows outside the lecture follow it too. */
-  readonly leads?: () => boolean;
+  readonly drivesPlayback?: () => boolean;
   /** Called when there is no further cue in that direction. */
   readonly onEnd?: (direction: -1 | 1) => void;
   /** Opens the next chapter in this window, with the history state that goes on there. */
@@ -112,7 +112,7 @@ export class LectureSession {
       cues: plan.cues,
       first: firstPlace(plan, address, links),
       isSame: this.runs.isSame,
-      leads: () => (this.following?.leads() ?? true) && (environment.leads?.() ?? true),
+      drivesPlayback: () => (this.following?.drivesPlayback() ?? true) && (environment.drivesPlayback?.() ?? true),
     });
     const saved = readSaved(environment.kept);
     this.current = { ...saved, ...this.position(), ink: [], laser: null, tool: null, others: 'none' };
@@ -136,12 +136,12 @@ export class LectureSession {
     return () => this.listeners.delete(listener);
   };
 
-  private position(): Pick<LectureState, 'place' | 'side' | 'isTold' | 'improvised'> {
+  private position(): Pick<LectureState, 'place' | 'side' | 'isCaptionDue' | 'improvised'> {
     const place = this.player.place();
     return {
       place,
       side: Math.sign(this.store.time() - this.plan.cues[place.index].time) as LectureState['side'],
-      isTold: this.player.isTold(),
+      isCaptionDue: this.player.isCaptionDue(),
       improvised: this.player.isImprovised(),
     };
   }
@@ -219,11 +219,11 @@ export class LectureSession {
     // Shares overlays and timer with a window that joins a lecture in progress.
     const { show, timer, ink } = this.current;
     if (timer.since !== null) sync.offer({ show, timer, ink });
-    sync.subscribe((changed) => this.heard(sync, changed, digestOf(store)));
+    sync.subscribe((changed) => this.handleRemoteChange(sync, changed, digestOf(store)));
     this.following = followStore(store, sync, environment.hidden);
   }
 
-  private heard(sync: WindowSync, changed: readonly string[], digest: string): void {
+  private handleRemoteChange(sync: WindowSync, changed: readonly string[], digest: string): void {
     const overlays = changed.filter((name) => name !== 'place' && name in LECTURE_SYNC_PARSERS);
     this.put({
       ...Object.fromEntries(overlays.map((name) => [name, sync.value(name)])),

@@ -60,16 +60,16 @@ export function mirrorToPhones(store: AppStore, steering: Omit<PhoneDisplayState
  *
  * @param leads whether they follow this window; the presenter's shows the same
  */
-export function usePhoneMirroring({ poll, asks }: LectureCue, leads: boolean): void {
+export function usePhoneMirroring({ poll, isQuestion }: LectureCue, leads: boolean): void {
   const store = useAppStore();
   const desk = useLecturerState();
   const hasClass = leads && desk?.outage === null;
   const isAsked = poll !== undefined && desk?.steering.question?.id === poll.question;
   useEffect(() => {
     if (!hasClass || isAsked) return undefined;
-    if (!asks) return mirrorToPhones(store, { question: null });
+    if (!isQuestion) return mirrorToPhones(store, { question: null });
     // The run would give the answer away.
     sendPhoneDisplayState({ question: null, look: null }).catch(() => undefined);
     return undefined;
-  }, [store, hasClass, isAsked, asks]);
+  }, [store, hasClass, isAsked, isQuestion]);
 }

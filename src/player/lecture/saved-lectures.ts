@@ -35,7 +35,7 @@ interface LectureShelf extends Pick<StoreApi<readonly SavedLecture[]>, 'getState
 
 /** @param storage null where it is blocked; methods may throw */
 export function createSavedLectureStore(storage: Pick<Storage, 'getItem' | 'setItem'> | null): LectureShelf {
-  const load = (): Shelf | null => {
+  const load = (): StoredLectures | null => {
     try {
       return storage && readShelf(storage.getItem(KEY));
     } catch {
@@ -94,17 +94,17 @@ export function createSavedLectureStore(storage: Pick<Storage, 'getItem' | 'setI
   };
 }
 
-interface Shelf {
+interface StoredLectures {
   readonly lectures: readonly SavedLecture[];
   /** What only a newer version can read, as it was saved. */
   readonly others: readonly unknown[];
 }
 
-const writeShelf = ({ lectures, others }: Shelf): string =>
+const writeShelf = ({ lectures, others }: StoredLectures): string =>
   JSON.stringify([...lectures.map(({ id, lecture }) => ({ id, file: lectureToJson(lecture) })), ...others]);
 
 /** Throws if the text is no list. */
-function readShelf(text: string | null): Shelf {
+function readShelf(text: string | null): StoredLectures {
   const all: unknown = JSON.parse(text ?? '[]');
   if (!Array.isArray(all)) throw new Error('not a list');
   const read = all.map((item: unknown) => readKept(item) ?? { other: item });

@@ -39,10 +39,10 @@ interface DecisionsProps {
 export function LevelDecisionPanel({ level, turn, player, head, foot = null, after }: DecisionsProps) {
   const words = useTexts(LEVEL_TEXTS);
   const texts = useTexts();
-  const { phase, due, made, harm } = turn;
+  const { phase, due, made, consequence } = turn;
   const asked = phase === 'asked' && due !== null ? decisionPromptContent(due, words, texts) : null;
   const last = made.at(-1);
-  const waiting = harm === null ? words.watching : words.harming;
+  const waiting = consequence === null ? words.watching : words.harming;
   const column = useRef<HTMLElement>(null);
   // The button that had the focus is gone.
   // biome-ignore lint/correctness/useExhaustiveDependencies: each turn may remove it.
@@ -66,7 +66,7 @@ export function LevelDecisionPanel({ level, turn, player, head, foot = null, aft
       <PageHeading className="challenge__ask" aria-live={asked === null ? 'polite' : 'off'}>
         {asked?.question ??
           (phase === 'over' ? (
-            <Result level={level} harm={harm} last={last} />
+            <Result level={level} consequence={consequence} last={last} />
           ) : last === undefined ? (
             words.goals[level.id]
           ) : (
@@ -76,7 +76,7 @@ export function LevelDecisionPanel({ level, turn, player, head, foot = null, aft
       </PageHeading>
       {asked === null || due === null ? null : <LevelDecisionPrompt key={due.at} due={due} onDecide={player.decide} />}
       {last === undefined || asked !== null ? null : (
-        <LastLevelDecision {...last} isTold={phase === 'over' && harm !== null} />
+        <LastLevelDecision {...last} hideMistake={phase === 'over' && consequence !== null} />
       )}
       {phase === 'watching' && last === undefined ? <p className="quiet">{waiting}</p> : null}
       <div className="verdict__buttons wrap server__buttons">
@@ -87,7 +87,7 @@ export function LevelDecisionPanel({ level, turn, player, head, foot = null, aft
         ) : null}
         {made.length === 0 ? null : (
           <Button
-            variant={harm !== null && phase === 'over' ? 'primary' : undefined}
+            variant={consequence !== null && phase === 'over' ? 'primary' : undefined}
             icon={<Icon name="undo" />}
             onClick={() => player.takeBack()}
           >
@@ -173,25 +173,25 @@ export function LevelDecisionPrompt({ due, given, onDecide }: AskProps) {
 }
 
 interface LastLevelDecisionProps extends JudgedLevelDecision {
-  readonly said?: string;
+  readonly text?: string;
   /** Leaves out the mistake, because the result above already names it. */
-  readonly isTold?: boolean;
+  readonly hideMistake?: boolean;
 }
 
 /** The last decision, followed by its mistake, or by the rule that makes it right. */
-export function LastLevelDecision({ said, isTold = false, ...made }: LastLevelDecisionProps) {
+export function LastLevelDecision({ text, hideMistake = false, ...made }: LastLevelDecisionProps) {
   const { due, isRight } = made;
   const words = useTexts(LEVEL_TEXTS);
   const { citation, common } = useTexts();
-  const why = useLocalizedResource(EXPLANATION_TEXTS).here;
+  const why = useLocalizedResource(EXPLANATION_TEXTS).data;
   return (
     <div className="server__last" role="status">
       <p>
-        <Icon name={isRight ? 'check' : 'close'} size={16} /> {said ?? judgedDecisionText(made, words)}{' '}
+        <Icon name={isRight ? 'check' : 'close'} size={16} /> {text ?? judgedDecisionText(made, words)}{' '}
         <strong>{isRight ? words.right : words.wrong}</strong>
       </p>
       <p className="verdict__rule">
-        {why === undefined ? null : decisionReasonText({ ...made, isRight: isRight || isTold }, words, why)}{' '}
+        {why === undefined ? null : decisionReasonText({ ...made, isRight: isRight || hideMistake }, words, why)}{' '}
         <span>{common.capital(citation(RAFT_RULES[ruleBehindDecision(due)].section))}</span>
       </p>
     </div>
@@ -200,13 +200,13 @@ export function LastLevelDecision({ said, isTold = false, ...made }: LastLevelDe
 
 interface ResultProps {
   readonly level: BeAServerLevel;
-  readonly harm: MistakeConsequence | null;
+  readonly consequence: MistakeConsequence | null;
   readonly last: JudgedLevelDecision | undefined;
 }
 
 /** The lesson of the level, or the consequence of a mistake. */
-function Result({ level, harm, last }: ResultProps) {
+function Result({ level, consequence, last }: ResultProps) {
   const words = useTexts(LEVEL_TEXTS);
-  if (harm !== null && last !== undefined) return mistakeConsequenceText(harm, last, words);
+  if (consequence !== null && last !== undefined) return mistakeConsequenceText(consequence, last, words);
   return words.passed(words.learnt[level.id]);
 }

@@ -41,7 +41,7 @@ describe.each(LANGUAGES)('%s', (language) => {
         said.push(judgedDecisionText(made, words), decisionReasonText(made, words, why));
         if (!made.isRight) said.push(mistakeConsequenceText(consequenceOfMistake(level, after), made, words));
       }
-      answers = withLevelAnswer(answers, due, due.own.answer);
+      answers = withLevelAnswer(answers, due, due.raftAnswer.answer);
     }
     for (const text of said) {
       expect(text).toBeTruthy();
@@ -58,7 +58,7 @@ describe.each(LANGUAGES)('%s', (language) => {
   });
 
   test('whoever waits after a split vote hears why not', async () => {
-    const due = { own: { rule: 'electAgain' }, server: { configuration: { next: null } } };
+    const due = { raftAnswer: { rule: 'electAgain' }, server: { configuration: { next: null } } };
     const made = { due, answer: false, isRight: false } as unknown as JudgedLevelDecision;
     const why = await EXPLANATION_TEXTS.load(language);
     expect(decisionReasonText(made, await LEVEL_TEXTS.load(language), why)).toBe(why.rules.electAgain.neutral);

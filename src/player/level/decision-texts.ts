@@ -140,7 +140,7 @@ export function judgedDecisionText({ due, answer }: JudgedLevelDecision, { did }
 
 /** The mistake in a wrong answer; undefined if there are no words for it. */
 function mistakeIn({ due, answer }: JudgedLevelDecision, { because }: LevelTexts): string | undefined {
-  if (due.decision === 'commitEntries' && Number(answer) < due.own.answer) return because.notCommitted;
+  if (due.decision === 'commitEntries' && Number(answer) < due.raftAnswer.answer) return because.notCommitted;
   return because[ruleBehindDecision(due) as keyof LevelTexts['because']];
 }
 

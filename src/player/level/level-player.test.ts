@@ -39,7 +39,7 @@ test('the play stops at each decision, and after a mistake where the harm is', a
   expect(player.turn()).toMatchObject({ phase: 'asked', made: [{ isRight: true }] });
   player.decide(true);
   pass(3000);
-  expect(player.turn()).toMatchObject({ phase: 'over', harm: { type: 'broken' } });
+  expect(player.turn()).toMatchObject({ phase: 'over', consequence: { type: 'broken' } });
   expect([leaders(), store.getState().playback.playing]).toEqual([2, false]);
 });
 
@@ -51,7 +51,7 @@ test('a decision taken back is due again, and the run is the one from before', a
   player.takeBack();
   expect(player.turn()).toMatchObject({ phase: 'asked', due: { decision: 'grantVote' }, made: [{ answer: true }] });
   player.decide(false);
-  expect(player.turn()).toMatchObject({ phase: 'over', harm: null });
+  expect(player.turn()).toMatchObject({ phase: 'over', consequence: null });
   expect(leaders()).toBe(1);
   player.takeBack();
   player.takeBack();

@@ -24,7 +24,7 @@ export interface LevelPlayerState {
   /** The decision that comes next, or null. */
   readonly due: PendingLevelDecision | null;
   /** The consequence of the last decision, if it was wrong. */
-  readonly harm: MistakeConsequence | null;
+  readonly consequence: MistakeConsequence | null;
   /** The part of the run on stage. */
   readonly stretch: RunSegment;
 }
@@ -57,14 +57,15 @@ export function createLevelPlayer(store: AppStore, level: BeAServerLevel): Level
     const made = judgedLevelDecisions(level, answers);
     const isWrong = made.at(-1)?.isRight === false;
     const due = isWrong ? null : nextPendingLevelDecision(level, answers);
-    const harm = isWrong ? consequenceOfMistake(level, answers) : null;
-    const until = harm === null ? (due === null ? level.until : due.at - 1) : harm.at + CONSEQUENCE_MARGIN;
+    const consequence = isWrong ? consequenceOfMistake(level, answers) : null;
+    const until =
+      consequence === null ? (due === null ? level.until : due.at - 1) : consequence.at + CONSEQUENCE_MARGIN;
     return {
       phase: 'watching',
       answers,
       made,
       due,
-      harm,
+      consequence,
       stretch: { run: levelRunWithAnswers(level, answers), from, until },
     };
   };

@@ -18,7 +18,7 @@ interface LazyComponent<Props> {
   /** Preloads it, so that it is rendered without a fallback. */
   load(language: Language): Promise<unknown>;
   /** Undefined until it is loaded. */
-  here(language: Language): unknown;
+  peek(language: Language): unknown;
 }
 
 /**
@@ -37,10 +37,10 @@ export function lazyComponent<Props extends object>(
   });
 
   function Lazy(props: Props) {
-    const { language, own } = useTexts();
+    const { language, protocolOverrides } = useTexts();
     // `lazy` remembers a failure for ever, so each attempt gets a new one.
     const attempt = (): ComponentType<Props> =>
-      resource.here(language) ?? lazy(async () => ({ default: await resource.load(language).catch(() => Failed) }));
+      resource.peek(language) ?? lazy(async () => ({ default: await resource.load(language).catch(() => Failed) }));
     const Failed = (latest: Props) => (
       <Fallback {...latest}>
         <LoadErrorFallback onRetry={() => setComponent(attempt)} />
@@ -49,7 +49,7 @@ export function lazyComponent<Props extends object>(
     const [Component, setComponent] = useState(attempt);
     const fallback = <Fallback {...props}>{null}</Fallback>;
     // Waits for a non-Raft protocol's texts, or the component would show Raft's.
-    if (own?.instead === null) return fallback;
+    if (protocolOverrides?.bundles === null) return fallback;
     return (
       <Suspense fallback={fallback}>
         <Component {...props} />
@@ -57,11 +57,11 @@ export function lazyComponent<Props extends object>(
     );
   }
 
-  return Object.assign(Lazy, { load: resource.load, here: resource.here });
+  return Object.assign(Lazy, { load: resource.load, peek: resource.peek });
 }
 
 /** The fallback for a page while its content loads. */
-export function PageLoadingFallback({ failed, retry }: Omit<ReturnType<typeof useLocalizedResource>, 'here'>) {
+export function PageLoadingFallback({ failed, retry }: Omit<ReturnType<typeof useLocalizedResource>, 'data'>) {
   const { loading } = useTexts().app.missing;
   return (
     <main className="loading" aria-busy={!failed}>

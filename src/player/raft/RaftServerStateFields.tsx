@@ -68,11 +68,11 @@ function Membership({ state }: RaftServerStateFieldsProps) {
   );
 }
 
-function LeaderTasks({ state: { duties, leases } }: RaftServerStateFieldsProps) {
+function LeaderTasks({ state: { leaderActivity, leases } }: RaftServerStateFieldsProps) {
   const texts = useTexts();
   const words = useTexts(INSPECTOR_TEXTS).app.server;
-  if (duties === null) return null;
-  const { transferTo, catchUp, readsWaiting, hasLease } = duties;
+  if (leaderActivity === null) return null;
+  const { transferTo, catchUp, readsWaiting, hasLease } = leaderActivity;
   return (
     <>
       <InspectorField name={words.lease}>
@@ -169,8 +169,8 @@ function Peers({ state }: RaftServerStateFieldsProps) {
 function Progress({ state }: RaftServerStateFieldsProps) {
   const texts = useTexts();
   const words = useTexts(INSPECTOR_TEXTS).app.server;
-  const { id, nextIndex, matchIndex, configuration, duties } = state;
-  const newcomers = duties?.catchUp?.newcomers ?? [];
+  const { id, nextIndex, matchIndex, configuration, leaderActivity } = state;
+  const newcomers = leaderActivity?.catchUp?.newcomers ?? [];
   const others = (nextIndex ?? [])
     .map((_, other) => other)
     .filter((other) => other !== id && (isMember(configuration, other) || newcomers.includes(other)));

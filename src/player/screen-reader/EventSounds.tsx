@@ -18,7 +18,7 @@ export function EventSounds() {
         played = initialToneState(frame);
         return;
       }
-      const found = newTonesAt(frame.echoes, played);
+      const found = newTonesAt(frame.eventHighlights, played);
       played = found.played;
       speaker.play(found.tones);
     };

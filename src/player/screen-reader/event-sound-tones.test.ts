@@ -42,6 +42,6 @@ test('few tones play at once, and none for the past', () => {
   expect(newTonesAt(many, NOTHING).tones.length).toBeLessThanOrEqual(4);
   const trace = createTrace(createRaftRun(3, defaultRunConfig(5)));
   const frame = frameAt(trace, 300 * MILLISECOND);
-  expect(newTonesAt(frame.echoes, NOTHING).tones.length).toBeGreaterThan(0);
-  expect(newTonesAt(frame.echoes, initialToneState(frame)).tones).toEqual([]);
+  expect(newTonesAt(frame.eventHighlights, NOTHING).tones.length).toBeGreaterThan(0);
+  expect(newTonesAt(frame.eventHighlights, initialToneState(frame)).tones).toEqual([]);
 });

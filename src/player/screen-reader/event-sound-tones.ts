@@ -9,7 +9,7 @@ export interface EventSoundTone {
 }
 
 /** What has already been played. */
-interface Played {
+interface SoundCursor {
   readonly seq: number;
   /** The commit index already played: each entry plays once, however many servers learn of it. */
   readonly commit: number;
@@ -25,9 +25,9 @@ const UP = 247;
 const MAX_TONES = 4;
 
 /** The state when sound starts at this frame, so that the past stays silent. */
-export function initialToneState({ echoes, servers }: Frame): Played {
+export function initialToneState({ eventHighlights, servers }: Frame): SoundCursor {
   return {
-    seq: Math.max(0, ...echoes.map(({ seq }) => seq)),
+    seq: Math.max(0, ...eventHighlights.map(({ seq }) => seq)),
     commit: Math.max(0, ...servers.map(({ commitIndex }) => commitIndex)),
   };
 }
@@ -35,8 +35,8 @@ export function initialToneState({ echoes, servers }: Frame): Played {
 /** The new tones, oldest first, and the updated state. */
 export function newTonesAt(
   echoes: readonly EventHighlight[],
-  played: Played,
-): { readonly tones: readonly EventSoundTone[]; readonly played: Played } {
+  played: SoundCursor,
+): { readonly tones: readonly EventSoundTone[]; readonly played: SoundCursor } {
   let { seq, commit } = played;
   const tones: EventSoundTone[] = [];
   for (const echo of echoes) {

@@ -18,12 +18,12 @@ import type { ProtocolKit } from '../../engine/trace/protocol-kit';
 import { assertNever } from '../../engine/utils';
 import type { LinkCodec } from './link-codec-type';
 
-type Checked = Pick<ProtocolKit, 'actions' | 'idle' | 'operations' | 'refuse'>;
-type OfWorld = WorldAction<AnyProtocolTypes['operation']>;
-type ServerAction = Extract<OfWorld, { server: ServerId }>;
-type LinkAction = Extract<OfWorld, { from: ServerId }>;
+type KitActionRules = Pick<ProtocolKit, 'actions' | 'idle' | 'operations' | 'refuse'>;
+type AnyWorldAction = WorldAction<AnyProtocolTypes['operation']>;
+type ServerAction = Extract<AnyWorldAction, { server: ServerId }>;
+type LinkAction = Extract<AnyWorldAction, { from: ServerId }>;
 
-const isOfWorld = (action: AnyAction): action is OfWorld => WORLD_ACTION_TYPES.includes(action.type);
+const isOfWorld = (action: AnyAction): action is AnyWorldAction => WORLD_ACTION_TYPES.includes(action.type);
 
 /** Whether there is such an action in runs of a protocol. */
 export const protocolSupportsAction = (
@@ -38,7 +38,7 @@ export const protocolSupportsAction = (
  * loading
  */
 export function actionRefusalReason(
-  kit: Checked,
+  kit: KitActionRules,
   cluster: AnyCluster,
   action: AnyAction,
   links: Pick<LinkCodec, 'validateAction'> | null,
@@ -51,12 +51,16 @@ export function actionRefusalReason(
 }
 
 /** Only the protocol knows whether its own actions make sense. */
-function refuseOwn(kit: Checked, cluster: AnyCluster, action: AnyProtocolTypes['action']): ActionRefusalReason | null {
+function refuseOwn(
+  kit: KitActionRules,
+  cluster: AnyCluster,
+  action: AnyProtocolTypes['action'],
+): ActionRefusalReason | null {
   if ('server' in action && cluster.hosts[action.server - 1] === undefined) return 'noServer';
   return kit.refuse?.(cluster, action) ?? null;
 }
 
-function reasonAgainst(cluster: AnyCluster, action: OfWorld): ActionRefusalReason | null {
+function reasonAgainst(cluster: AnyCluster, action: AnyWorldAction): ActionRefusalReason | null {
   if ('server' in action) {
     const host = cluster.hosts[action.server - 1];
     return host === undefined ? 'noServer' : refuseServer(cluster, host, action);
@@ -177,7 +181,7 @@ function refuseMessage(
 
 function refuseRequest(
   { clients, hosts }: AnyCluster,
-  { client, to }: Extract<OfWorld, { type: 'clientRequest' }>,
+  { client, to }: Extract<AnyWorldAction, { type: 'clientRequest' }>,
 ): ActionRefusalReason | null {
   if (clients[client - 1] === undefined) return 'noClient';
   if (clients[client - 1].crashed) return 'clientCrashed';

@@ -73,7 +73,7 @@ export interface ScenarioClimaxState {
   /** Until when the suggestion of what to try is shown. */
   readonly until: Microseconds;
   /** The reader has acted on the suggestion. */
-  readonly followed: boolean;
+  readonly hasTriedSuggestion: boolean;
   /** Whether the reader had reached the moment's task. */
   readonly isAsked: boolean;
 }

@@ -442,7 +442,7 @@ test('what a scenario invites to plays on up to its answer, and undoing it invit
   store.setSettings({ motion: 'full' });
   store.act({ type: 'expireTimer', server: 2 });
   const { playing, moment } = store.getState().playback;
-  expect([playing, moment?.followed]).toEqual([true, true]);
+  expect([playing, moment?.hasTriedSuggestion]).toEqual([true, true]);
   for (let i = 0; i < 400 && store.getState().playback.playing; i++) page.pass(50);
   expect(store.time()).toBe(moment?.at);
   expect(

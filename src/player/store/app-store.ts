@@ -69,12 +69,12 @@ const COMMANDS = {
   /** The next slower or faster speed. */
   changeRate: playback.stepPlaybackRate,
   /** Lets a narrated page decide how far each frame advances; null restores the chosen speed. */
-  setTempo: (core: StoreInternals, tempo: PlaybackPacer | null) => {
-    core.tempo = tempo;
+  setPacer: (core: StoreInternals, tempo: PlaybackPacer | null) => {
+    core.pacer = tempo;
   },
   /** Whether playback continues past violations. Scripts with a fixed end need this. */
   passViolations: (core: StoreInternals, passes: boolean) => {
-    core.passes = passes;
+    core.continuesPastViolations = passes;
   },
   /** Whether an action on a paused run plays it up to what follows. */
   showOutcomes: (core: StoreInternals, shows: boolean) => {
@@ -90,7 +90,7 @@ const COMMANDS = {
   replaceRun: session.replaceRun,
   amend: session.replaceRunKeepingPast,
   newCluster: session.openNewCluster,
-  leaveOut: session.setDisabledRules,
+  setDisabledRules: session.setDisabledRules,
   showGroup: showRaftGroup,
   importRun,
   openRecording: session.openRecording,

@@ -103,13 +103,13 @@ function restoreStops(core: StoreInternals): void {
 // Steps
 
 /** The message exchange followed by the last step, and the instant where it ended. */
-interface Followed {
+interface SteppedExchange {
   readonly trace: Trace;
   readonly time: Microseconds;
   readonly exchange: RpcExchange;
 }
 
-const followed = new WeakMap<StoreInternals, Followed>();
+const followed = new WeakMap<StoreInternals, SteppedExchange>();
 
 /** Moves to the next or previous event of the selected server and pauses. */
 function stepOfServer(core: StoreInternals, direction: TimeDirection): void {
@@ -155,7 +155,11 @@ function showMessage(core: StoreInternals, { events }: AnyTransition, exchange: 
     if (event.type !== 'send') continue;
     const { key, packet } = event.flight;
     if (!isServerToServerPacket(packet)) continue;
-    const of = rpcExchangeOfMessage({ ...core.playhead.trace.kit.lookOf(packet), from: packet.from, to: packet.to });
+    const of = rpcExchangeOfMessage({
+      ...core.playhead.trace.kit.appearanceOf(packet),
+      from: packet.from,
+      to: packet.to,
+    });
     if (of.from !== exchange.from || of.to !== exchange.to) continue;
     patchAppState(core, 'view', { selection: { type: 'message', key } });
     return;
@@ -180,7 +184,7 @@ function playToAnswer(core: StoreInternals, waits: boolean): void {
   const at = outcome < Number.POSITIVE_INFINITY ? outcome : actionOutcomeDeadline(trace, time);
   const before = core.state.getState().playback.moment;
   const isAsked = before !== null && isClimaxTaskPending(before, time);
-  patchAppState(core, 'playback', { moment: { from: time, at, until: at, followed: true, isAsked } });
+  patchAppState(core, 'playback', { moment: { from: time, at, until: at, hasTriedSuggestion: true, isAsked } });
   if (waits) return;
   if (!isMotionReduced(core)) play(core);
   else if (outcome < Number.POSITIVE_INFINITY) seek(core, outcome);

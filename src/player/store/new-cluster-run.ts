@@ -29,7 +29,7 @@ export function createNewClusterRun(
   randomSeed: () => number,
   { protocol = DEFAULT_PROTOCOL, code, clients, ...setup }: NewClusterOptions = {},
 ): AnyRun {
-  const { clientsWrite, isPleasant } = protocolKitOf({ protocol });
+  const { clientsWrite, hasCleanStart } = protocolKitOf({ protocol });
   const create = (from: number): AnyRun => {
     const run = emptyRun(
       protocol,
@@ -45,9 +45,9 @@ export function createNewClusterRun(
     };
     return { ...run, config: own };
   };
-  if (seed !== null || isPleasant === undefined) return create(seed ?? 1);
+  if (seed !== null || hasCleanStart === undefined) return create(seed ?? 1);
   let run = create(randomSeed());
-  for (let tries = 1; tries < SEEDS_TRIED && !isPleasant(run); tries++) run = create(randomSeed());
+  for (let tries = 1; tries < SEEDS_TRIED && !hasCleanStart(run); tries++) run = create(randomSeed());
   return run;
 }
 

@@ -54,7 +54,7 @@ const THROUGHOUT: ScenarioClimaxState = {
   from: 0,
   at: 0,
   until: Number.POSITIVE_INFINITY,
-  followed: true,
+  hasTriedSuggestion: true,
   isAsked: true,
 };
 
@@ -81,7 +81,7 @@ export function performAction(core: StoreInternals, action: AnyAction, continued
   const time = timeToAct(core, session.run);
   const run = withRecordedAction(session.run, time, toRaftGroupAction(action, session.group));
   // A future that contains the scenario's moment is kept, however short it is.
-  const hasPoint = moment?.followed === false && time < moment.at && moment.at <= horizon;
+  const hasPoint = moment?.hasTriedSuggestion === false && time < moment.at && moment.at <= horizon;
   const isWorthKeeping = hasPoint || isFutureWorthSaving(session.run, horizon, time);
   const kept = isWorthKeeping ? sessionWithRunAsBranch(core) : session;
   const trace = forkTrace(playhead.trace, runOfRaftGroup(run, session.group));
@@ -95,7 +95,7 @@ export function performAction(core: StoreInternals, action: AnyAction, continued
   else if (!continued) patchAppState(core, 'view', { notice: null });
   syncAfterSeek(core);
   // The next frame only shows the action: advancing in it too would slow the response by half.
-  if (playback.playing && core.publisher.isWatched()) core.still ||= 1;
+  if (playback.playing && core.publisher.isWatched()) core.startDelayMs ||= 1;
   // Stays paused after an action on a message: the user may want to act on the next one too.
   const waits = !playback.playing && ['drop', 'deliver', 'duplicate'].includes(action.type);
   const hasTask = core.state.getState().view.task !== null;
@@ -138,7 +138,7 @@ function restore(core: StoreInternals, last: UndoRecord): void {
   core.past.pop();
   core.opened = last.opened;
   // Playback that the action started stops when it is undone.
-  if (core.state.getState().playback.moment?.followed) pause(core);
+  if (core.state.getState().playback.moment?.hasTriedSuggestion) pause(core);
   replaceSession(core, { ...last, ...saved }, last.time);
   patchAppState(core, 'playback', { moment: last.moment });
   showNotice(core, { type: 'undone', at: last.time, kept: saved.kept });

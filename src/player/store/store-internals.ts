@@ -45,20 +45,20 @@ export interface StoreInternals {
   /** Creates the safety monitor of each protocol, once loaded. */
   readonly monitors: Map<ProtocolKit, TraceObserverFactory>;
   /** Stepping, breakpoints and other speeds; null until loaded. */
-  tools: PlaybackTools | null;
-  readonly loadTools: () => Promise<PlaybackTools>;
-  /** Replaces the speed during playback; see `AppStore.setTempo`. */
-  tempo: PlaybackPacer | null;
+  lazyActions: PlaybackTools | null;
+  readonly loadLazyActions: () => Promise<PlaybackTools>;
+  /** Replaces the speed during playback; see `AppStore.setPacer`. */
+  pacer: PlaybackPacer | null;
   notices: number;
   branches: number;
   /** The user moved the play head since the last frame. */
   hasJumped: boolean;
   /** Playback continues past a violation. */
-  passes: boolean;
+  continuesPastViolations: boolean;
   /** Whether an action on a paused run plays it up to what follows. */
   showsOutcomes: boolean;
   /** How long playback still waits, in real milliseconds, so that the reader can read first. */
-  still: number;
+  startDelayMs: number;
   /** When the address was last written, in real milliseconds, and its text. */
   addressedAt: number;
   address: string;
@@ -91,14 +91,14 @@ export function createStoreInternals(
   environment: StoreEnvironment,
   run: AnyRun,
   onFrame: (elapsed: number) => void,
-  loadTools: StoreInternals['loadTools'],
+  loadLazyActions: StoreInternals['loadLazyActions'],
 ): StoreInternals {
   const trace = createTrace(run);
   const playhead: Playhead = { trace, time: 0, carry: 0, goal: null };
   const never = Number.NEGATIVE_INFINITY;
   return {
     environment,
-    loadTools,
+    loadLazyActions,
     state: createStore<AppState>(() => ({
       session: {
         run,
@@ -144,14 +144,14 @@ export function createStoreInternals(
     others: new Map(),
     links: environment.links,
     monitors: new Map(),
-    tools: null,
-    tempo: null,
+    lazyActions: null,
+    pacer: null,
     notices: 0,
     branches: 0,
     hasJumped: false,
-    passes: false,
+    continuesPastViolations: false,
     showsOutcomes: false,
-    still: 0,
+    startDelayMs: 0,
     addressedAt: never,
     address: '',
   };
@@ -275,11 +275,11 @@ export function replaceSession(
 
 /** Loads the tools on first use and calls them synchronously afterwards. Does nothing when loading fails. */
 export function withLazyStoreActions(core: StoreInternals, use: (tools: PlaybackTools) => void): void {
-  if (core.tools !== null) use(core.tools);
+  if (core.lazyActions !== null) use(core.lazyActions);
   else
-    core.loadTools().then(
+    core.loadLazyActions().then(
       (tools) => {
-        core.tools = tools;
+        core.lazyActions = tools;
         use(tools);
       },
       () => {},

@@ -173,7 +173,7 @@ test('branches stay when a run begins anew without a rule', async () => {
   store.branchHere();
   await vi.waitFor(() => expect(store.getState().session.branches).toHaveLength(1), 20_000);
   const { branches } = store.getState().session;
-  store.leaveOut(['randomWait']);
+  store.setDisabledRules(['randomWait']);
   expect(store.getState().session).toMatchObject({ branches, run: { config: { options: { off: ['randomWait'] } } } });
 });
 

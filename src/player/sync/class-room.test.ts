@@ -5,11 +5,12 @@ const question = { id: 'healing.2', parts: [3, 5], round: 1, isOpen: true, isSho
 const phone = (n: number) => `phone-${String(n).padStart(12, '0')}`;
 
 const join = (room: ClassRoomModel, n: number, connection = 'a', server = 0) =>
-  room.hear({ type: 'join', phone: phone(n), connection, server });
+  room.applyEvent({ type: 'join', phone: phone(n), connection, server });
 const leave = (room: ClassRoomModel, n: number, connection = 'a') =>
-  room.hear({ type: 'leave', phone: phone(n), connection });
-const vote = (room: ClassRoomModel, n: number, ballot: unknown) => room.hear({ type: 'vote', phone: phone(n), ballot });
-const steer = (room: ClassRoomModel, steering: unknown) => room.hear({ type: 'steer', steering });
+  room.applyEvent({ type: 'leave', phone: phone(n), connection });
+const vote = (room: ClassRoomModel, n: number, ballot: unknown) =>
+  room.applyEvent({ type: 'vote', phone: phone(n), ballot });
+const steer = (room: ClassRoomModel, steering: unknown) => room.applyEvent({ type: 'steer', steering });
 
 function roomWith(phones: number): ClassRoomModel {
   const room = new ClassRoomModel();

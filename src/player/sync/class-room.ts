@@ -38,7 +38,7 @@ export class ClassRoomModel {
   private readonly polls = new Map<string, Poll>();
 
   /** Applies an event, and returns whether it was accepted. The same events in the same order give equal rooms. */
-  hear(event: ClassRoomEvent): boolean {
+  applyEvent(event: ClassRoomEvent): boolean {
     switch (event.type) {
       case 'join':
         return this.join(event);
@@ -47,7 +47,7 @@ export class ClassRoomModel {
       case 'vote':
         return this.vote(event.phone, event.ballot);
       case 'steer':
-        return this.steer(event.steering);
+        return this.applyInstruction(event.steering);
       case 'restart':
         this.open.clear();
         return true;
@@ -86,7 +86,7 @@ export class ClassRoomModel {
   }
 
   /** Applies the lecturer's instruction; returns whether it was valid. */
-  private steer(value: unknown): boolean {
+  private applyInstruction(value: unknown): boolean {
     const next = parsePhoneDisplayState(value);
     if (next === null) return false;
     this.steering = next;

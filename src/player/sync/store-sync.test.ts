@@ -144,7 +144,7 @@ describe('two windows', () => {
       a.page.now += 16;
       wire.flow();
     }
-    expect(b.following.leads()).toBe(true);
+    expect(b.following.drivesPlayback()).toBe(true);
     expect(a.store.time()).toBeGreaterThan(before);
     b.store.pause();
     wire.flow();

@@ -68,7 +68,7 @@ const TOLERANCE = 40;
 const TAKEOVER_TIMEOUT_MS = 300;
 export interface StoreSync {
   /** Whether this window leads playback; otherwise it follows. */
-  leads(): boolean;
+  drivesPlayback(): boolean;
   /** Everything shown here, as sent to other windows. */
   shown(): Readonly<Record<'run' | 'time' | 'selection', unknown>>;
   /** Runs a function whose changes are not sent. Afterwards the store returns to the shared state. */
@@ -97,7 +97,7 @@ export function syncStoreAcrossWindows(
   let isApplying = false;
   let receivedAt = Number.NEGATIVE_INFINITY;
   let sentAt = Number.NEGATIVE_INFINITY;
-  const leads = () => store.now() - receivedAt >= TAKEOVER_TIMEOUT_MS;
+  const drivesPlayback = () => store.now() - receivedAt >= TAKEOVER_TIMEOUT_MS;
 
   const textOf = (run: AnyRun) => {
     const text = texts.get(run) ?? encodeAnyRun(run);
@@ -132,7 +132,7 @@ export function syncStoreAcrossWindows(
   };
   const onTime = () => {
     const now = store.now();
-    if (isApplying || !store.getState().playback.playing || !leads() || now - sentAt < INTERVAL) return;
+    if (isApplying || !store.getState().playback.playing || !drivesPlayback() || now - sentAt < INTERVAL) return;
     sentAt = now;
     sync.update({ time: timeNow() });
   };
@@ -153,7 +153,7 @@ export function syncStoreAcrossWindows(
   };
   const endings = [store.subscribe(onState), store.subscribeTime(onTime), sync.subscribe(apply)];
   return {
-    leads,
+    drivesPlayback,
     shown: () => ({ run: runNow(), time: timeNow(), selection: store.getState().view.selection }),
     quietly: (work) => {
       isApplying = true;

@@ -27,8 +27,8 @@ export function CurrentProtocolTextsProvider({ children, first }: OwnTextsProps)
 /** Provides texts in the wording of the given protocol. */
 export function ProtocolTextsProvider({ protocol, children, first }: OwnTextsProps & { readonly protocol: string }) {
   const here = useTexts();
-  const texts = here.own?.others ?? here;
-  const { here: all, failed } = useLocalizedResource(protocolTextAdapterOf(protocol));
+  const texts = here.protocolOverrides?.others ?? here;
+  const { data: all, failed } = useLocalizedResource(protocolTextAdapterOf(protocol));
   const speak = all ?? (failed ? undefined : first);
   const own = useMemo(() => speak?.(texts, protocol) ?? texts, [texts, speak, protocol]);
   return <TextsProvider value={own}>{children}</TextsProvider>;

@@ -19,14 +19,14 @@ export const saveProtocolDraft = (source: string): void => saveToStorage('localS
 /** What is wrong with the code; `lost`: it did not answer. */
 export type UserProtocolFault = UserCodeError | 'lost';
 
-interface Running {
+interface ConsentState {
   /** The compressed sources that the reader has allowed to run, until the tab closes. */
   readonly allowed: readonly string[];
   /** Why the current run cannot continue. */
   readonly fault: UserProtocolFault | null;
 }
 
-export const userProtocolStore = createStore<Running>(() => ({ allowed: [], fault: null }));
+export const userProtocolStore = createStore<ConsentState>(() => ({ allowed: [], fault: null }));
 
 /** Allows a source to run, and returns it compressed. */
 export function allowUserCode(source: string): string {
@@ -35,5 +35,5 @@ export function allowUserCode(source: string): string {
   return code;
 }
 
-export const isUserCodeAllowed = (code: string, { allowed }: Pick<Running, 'allowed'>): boolean =>
+export const isUserCodeAllowed = (code: string, { allowed }: Pick<ConsentState, 'allowed'>): boolean =>
   allowed.includes(code) || decompressUserCode(code) === loadProtocolDraft();

@@ -27,7 +27,7 @@ export function runUserProtocolInStore(
   const tell = async (run: AnyRun, until: Microseconds): Promise<UserProtocolFault | null> => {
     const since = recordedCallsOf(run).until;
     const source = decompressUserCode(run.config.code ?? '') ?? '';
-    const [told] = await thread.start('tellOwn', [{ run, source, since, until }]).result;
+    const [told] = await thread.start('recordUserProtocol', [{ run, source, since, until }]).result;
     const { error, ...known } = validateUserProtocolWorkerOutput(run, told);
     cacheRecordedCalls(known, since);
     return error;

@@ -31,7 +31,7 @@ test.each(Object.keys(en.names) as ExampleProtocolId[])('%s runs in both languag
     const { run, told } = tell(exampleProtocolSource(texts, id));
     expect(told.error).toBeNull();
     expect(told.promises).toEqual([texts.notes[id].promise]);
-    expect(validateUserProtocolWorkerOutput(run, told).deeds.size).toBeGreaterThan(10);
+    expect(validateUserProtocolWorkerOutput(run, told).stepResults.size).toBeGreaterThan(10);
   }
 });
 
@@ -82,18 +82,18 @@ test('a branch beside the run is told as far as the run', async () => {
 
 test('what the code could say in place of the truth is refused', () => {
   const { run, told } = tell(exampleProtocolSource(en, 'copying'));
-  const [place, deed] = told.deeds[0];
+  const [place, stepResult] = told.stepResults[0];
   const loop: Record<string, unknown> = {};
   loop.self = loop;
   const faulty: readonly object[] = [
     { until: 'soon' },
     { promises: [7] },
     { error: { type: 'odd' } },
-    { deeds: [[place, { ...deed, wait: 0 }]] },
-    { deeds: [[place, { ...deed, sent: [{ to: 77, content: {} }] }]] },
-    { deeds: [[place, { ...deed, memory: { ...deed.memory, me: loop } }]] },
-    { deeds: [[place, { ...deed, memory: { ...deed.memory, me: new Map() } }]] },
-    { deeds: [[place, {}]] },
+    { stepResults: [[place, { ...stepResult, wait: 0 }]] },
+    { stepResults: [[place, { ...stepResult, sent: [{ to: 77, content: {} }] }]] },
+    { stepResults: [[place, { ...stepResult, memory: { ...stepResult.memory, me: loop } }]] },
+    { stepResults: [[place, { ...stepResult, memory: { ...stepResult.memory, me: new Map() } }]] },
+    { stepResults: [[place, {}]] },
     { broken: [[place, [{ promise: 'x' }]]] },
   ];
   for (const part of faulty)

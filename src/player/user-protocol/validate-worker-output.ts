@@ -47,7 +47,7 @@ const isLook = (look: UserServerAppearance): boolean =>
   Array.isArray(look.log) &&
   look.log.every((text) => typeof text === 'string');
 
-const isDeed = ({ memory, sent, answers, wait, said }: UserProtocolStepResult, servers: number): boolean =>
+const isDeed = ({ memory, sent, answers, wait, consoleOutput }: UserProtocolStepResult, servers: number): boolean =>
   isObject(memory.me) &&
   isObject(memory.disk.fields) &&
   isLook(memory.look) &&
@@ -60,27 +60,27 @@ const isDeed = ({ memory, sent, answers, wait, said }: UserProtocolStepResult, s
       (answer === 'done' || answer === null || isCount(answer, 1, servers)),
   ) &&
   (wait === null || isCount(wait, 1000, 3_600_000_000)) &&
-  typeof said === 'string';
+  typeof consoleOutput === 'string';
 
 /** Validates the recording of a run; throws if it is malformed. */
 export function validateUserProtocolWorkerOutput(
   run: AnyRun,
   told: ProtocolRecording,
 ): RecordedProtocolCalls & { readonly error: UserCodeError | null } {
-  const { until, deeds, broken, promises, error } = told;
+  const { until, stepResults, broken, promises, error } = told;
   const isPlain = plainChecker();
   const areTexts = (all: readonly unknown[]) => all.every((text) => typeof text === 'string' && text.length < 1000);
   const isRight =
     isPlain(told) &&
     isCount(until, -1) &&
-    deeds.every(([place, deed]) => isCount(place) && isDeed(deed, run.config.servers)) &&
+    stepResults.every(([place, stepResult]) => isCount(place) && isDeed(stepResult, run.config.servers)) &&
     broken.every(
       ([place, breaches]) => isCount(place) && breaches.every(({ promise, text }) => areTexts([promise, text])),
     ) &&
     areTexts(promises) &&
     (error === null || isUserCodeError(error));
   if (!isRight) throw new Error('The thread said something else.');
-  return { run, until, deeds: new Map(deeds), broken: new Map(broken), promises, error };
+  return { run, until, stepResults: new Map(stepResults), broken: new Map(broken), promises, error };
 }
 
 /** Validates a fuzz result; throws if it is malformed. The run itself is recorded again before it is shown. */

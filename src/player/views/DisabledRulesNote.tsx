@@ -3,7 +3,7 @@ import { useAppState } from '../store';
 
 /** The names of rules, such as the disabled ones; null while they load. */
 export function useRuleNames(rules: readonly string[]): readonly string[] | null {
-  const switches = useLocalizedResource(rules.length === 0 ? null : DIALOG_TEXTS).here?.switches;
+  const switches = useLocalizedResource(rules.length === 0 ? null : DIALOG_TEXTS).data?.switches;
   return switches === undefined ? null : rules.map((id) => switches[id]?.name ?? id);
 }
 
@@ -11,7 +11,7 @@ export function useRuleNames(rules: readonly string[]): readonly string[] | null
 export function DisabledRulesNote({ className }: { readonly className: string }) {
   const off = useAppState(({ session }) => session.run.config.options.off);
   const names = useRuleNames(off);
-  const words = useLocalizedResource(off.length === 0 ? null : DIALOG_TEXTS).here;
+  const words = useLocalizedResource(off.length === 0 ? null : DIALOG_TEXTS).data;
   if (off.length === 0) return null;
   // Reserves its line while the texts load.
   return <p className={className}>{names === null ? '\u00a0' : words?.rulesOff(names)}</p>;

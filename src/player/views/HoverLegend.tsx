@@ -5,7 +5,7 @@ import { useFrameSelector } from '../store';
 import './hover-legend.css';
 
 /** The server or message on the stage that is hovered or focused. */
-interface Pointed {
+interface HoverTarget {
   /** The server's id; 0 for a message. */
   readonly server: number;
   readonly name: string;
@@ -32,8 +32,8 @@ function lookAt({ servers }: Frame, id: number) {
   return server.status === 'up' ? server.role : server.status;
 }
 
-function usePointed(): Pointed | null {
-  const [pointed, setPointed] = useState<Pointed | null>(null);
+function usePointed(): HoverTarget | null {
+  const [pointed, setPointed] = useState<HoverTarget | null>(null);
   useEffect(() => {
     const picture = document.querySelector('.stage-pane__picture');
     const ending = new AbortController();

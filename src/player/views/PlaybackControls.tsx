@@ -106,7 +106,7 @@ function SpeedMenu({ children }: { readonly children?: string }) {
     );
   return (
     <MenuButton
-      bare={children === undefined}
+      hideArrow={children === undefined}
       className={children === undefined ? 'button button--plain button--icon' : 'button button--outline'}
       label={children === undefined ? texts.moreSpeeds : `${texts.speed} ${children}`}
       items={items}

@@ -59,7 +59,7 @@ export function useCrashButton() {
   const state = useCallback(
     ({ servers }: Frame) => {
       const server = servers[id - 1];
-      return server === undefined ? '' : serverStateText({ ...server, standing: 'voter' }, stage);
+      return server === undefined ? '' : serverStateText({ ...server, membership: 'voter' }, stage);
     },
     [id, stage],
   );
@@ -111,7 +111,7 @@ export function usePartitionButton({ cutting, onCutting }: PartitionDrawMode) {
 
 /** The message that was sent last and can still be lost; -1 if there is none. */
 const lastMessage = ({ messages }: Frame): number =>
-  messages.findLast(({ phase, doom }) => phase === 'flying' && doom === null)?.key ?? -1;
+  messages.findLast(({ phase, dropReason }) => phase === 'flying' && dropReason === null)?.key ?? -1;
 
 /** Loses the selected message, or else the last one that was sent; if there is none, the next. */
 export function useLoseMessageButton() {

@@ -24,7 +24,7 @@ export function useCurrentClimaxTexts(): MomentWords | null {
     if (moment === null || !isClimaxTaskPending(moment, time)) return 'nothing';
     // A bookmark has its own caption.
     if (run.bookmarks?.some(({ at, caption }) => caption !== '' && (at === moment.at || at === time))) return 'nothing';
-    if (moment.followed) return 'tried';
+    if (moment.hasTriedSuggestion) return 'tried';
     return time > moment.at ? 'question' : 'all';
   });
   if (words === null || shown === 'nothing') return null;

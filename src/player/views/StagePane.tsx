@@ -27,11 +27,18 @@ export interface StagePaneProps extends PartitionDrawMode, Pick<StageProps, 'sho
   /** Lectures have the tools above the stage. */
   readonly hasTools?: boolean;
   /** The picture of the chapter that the reader has taken over. */
-  readonly taken?: ChapterSandboxSettings | null;
+  readonly chapterSettings?: ChapterSandboxSettings | null;
 }
 
 /** The ring of servers, with the network tools above it. */
-export function StagePane({ cutting, onCutting, onMenu, hasTools = true, taken = null, showVerdicts }: StagePaneProps) {
+export function StagePane({
+  cutting,
+  onCutting,
+  onMenu,
+  hasTools = true,
+  chapterSettings = null,
+  showVerdicts,
+}: StagePaneProps) {
   const store = useAppStore();
   const texts = useTexts();
   const { lecture } = usePageLayout();
@@ -62,7 +69,7 @@ export function StagePane({ cutting, onCutting, onMenu, hasTools = true, taken =
       <RaftGroupChooser groups={states} />
       <div className="stage-pane__picture">
         <CurrentViolationBadge />
-        {taken?.logs?.(openMenu) ?? (
+        {chapterSettings?.logs?.(openMenu) ?? (
           <Stage
             {...stage}
             named={named}
@@ -73,7 +80,7 @@ export function StagePane({ cutting, onCutting, onMenu, hasTools = true, taken =
               onCutting(false);
               store.act({ type: 'partition', groups });
             }}
-            {...taken?.stage}
+            {...chapterSettings?.stage}
           />
         )}
       </div>

@@ -116,7 +116,7 @@ function useAnswerWords(): ReactNode {
       const news = rows.filter((row) => DECIDED.includes(row.outcome) && known.get(row.key) !== row.outcome);
       known = new Map(rows.map(({ key, outcome: now }) => [key, now]));
       const { playing, moment } = playback;
-      const isWatched = playing || (moment?.followed && moment.at === frame.time);
+      const isWatched = playing || (moment?.hasTriedSuggestion && moment.at === frame.time);
       if (!isWatched || news.length === 0) return false;
       announce(news.map((row) => latest.current.answered(row.command, latest.current.outcome(row))).join(' '));
       return true;

@@ -3,18 +3,18 @@ import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
 import { LazyAddChallengeToLecture } from '../../player/lecture/lazy-lecture-components';
 import { usePageShortcuts } from '../shell/usePageShortcuts';
 
-interface Posed {
+interface ChallengeVariant {
   readonly challenge: string;
   readonly variant: number;
 }
 
-async function presentChallenge(place: Posed): Promise<void> {
+async function presentChallenge(place: ChallengeVariant): Promise<void> {
   const { encodeLecture } = await import('../../engine/share/lecture-file');
   window.location.hash = `#lecture=named&steps=${encodeLecture({ name: '', steps: [{ type: 'challenge', ...place }] })}`;
 }
 
 /** The S key presents the question as a lecture. */
-export function usePresentAsLectureShortcut(place: Posed): void {
+export function usePresentAsLectureShortcut(place: ChallengeVariant): void {
   usePageShortcuts({
     lecture: () => {
       presentChallenge(place).catch(() => undefined);
@@ -23,7 +23,7 @@ export function usePresentAsLectureShortcut(place: Posed): void {
 }
 
 /** Puts the question into a lecture, before or after it is answered. */
-export function AddQuestionToLecture(place: Posed) {
+export function AddQuestionToLecture(place: ChallengeVariant) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const [isOpen, setOpen] = useState(false);
   usePresentAsLectureShortcut(place);

@@ -117,7 +117,7 @@ interface AskedByLecturer {
   readonly isShown: boolean;
   readonly round: number;
   /** The text shown once the answer has been sent. */
-  readonly told: string;
+  readonly message: string;
   /** What this phone answered before a reload. */
   readonly given: readonly ChosenAnswerIndexes[] | null;
   /** Receives the indexes of the chosen options of each part. */

@@ -19,9 +19,9 @@ export interface LevelEndActionsProps {
 /** Links to the run in the sandbox and to the next level. Saves a passed level with the reader's run. */
 export function LevelEndActions({ level, turn, next }: LevelEndActionsProps) {
   const words = useTexts(LEVEL_TEXTS);
-  const { harm, stretch } = turn;
+  const { consequence, stretch } = turn;
   const link = runAddress({ run: stretch.run, time: level.from });
-  const isPassed = harm === null;
+  const isPassed = consequence === null;
   useEffect(() => {
     if (isPassed)
       getChallengeProgressStore().change((progress) =>

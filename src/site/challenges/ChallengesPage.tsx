@@ -34,7 +34,7 @@ interface ChallengesPageProps {
 export function ChallengesPage({ place, assignedVariant = null }: ChallengesPageProps) {
   const layout = useMeasuredPageLayout();
   const id = place !== null && CHALLENGE_IDS.includes(place.challenge) ? place.challenge : '';
-  const { here: book, failed, retry } = useLocalizedResource(loadContent, id);
+  const { data: book, failed, retry } = useLocalizedResource(loadContent, id);
   const { challenges } = useTexts().pages.titles;
   usePageTitle(book !== undefined && 'List' in book ? challenges : null);
   const className = layoutClassNames(layout, 'learn');

@@ -97,7 +97,7 @@ export function ChapterReader({ className, chapter, cue, captions, contents }: C
   usePageTitle(texts.pages.titles.story(title));
   const swipes = useCallback((story: HTMLElement) => listenToSwipes(story, keys), [keys]);
   const narrow = form === 'narrow';
-  const isTogether = chapter.acts[stop.act].beside !== undefined;
+  const isTogether = chapter.acts[stop.act].sideBySide !== undefined;
   const isTable = stop.cue.figure !== undefined && stop.cue.figure.type !== 'diagram';
   // On phones, high pictures would push the sentence out of sight.
   const isSaidFirst = isTable || isTogether;
@@ -171,7 +171,7 @@ export function ChapterReader({ className, chapter, cue, captions, contents }: C
           stops={stops}
           index={state.index}
           parts={captions.parts}
-          compact={narrow && !stops.slice(0, state.index + 1).some(({ cue }) => cue.brings?.includes('lanes'))}
+          compact={narrow && !stops.slice(0, state.index + 1).some(({ cue }) => cue.introduces?.includes('lanes'))}
           onGo={player.goTo}
         />
         {narrow ? <ChapterControls index={saidAt.index} count={stops.length} keys={keys} label={next} narrow /> : null}
@@ -239,7 +239,7 @@ function useStopTexts(
 
 /** While playing towards the next cue, the sentence narrates the current event. */
 function useSentence(texts: CueTexts, between: BetweenCuesEvent | null): CueTexts {
-  const words = useLocalizedResource(CHAPTER_READER_TEXTS).here;
+  const words = useLocalizedResource(CHAPTER_READER_TEXTS).data;
   return useMemo(
     () =>
       between === null || words === undefined
@@ -303,7 +303,7 @@ function Picture({ chapter, stops, stop, captions, about, unknown, onOpen }: Pic
   const texts = useTexts();
   const { figure } = stop.cue;
   const { run } = runOfChapterAct(chapter, stop.act);
-  if (chapter.acts[stop.act].beside !== undefined) {
+  if (chapter.acts[stop.act].sideBySide !== undefined) {
     return figure?.type === 'verdicts' ? (
       <LazyProtocolComparisonResults {...{ chapter, stops, captions, onOpen }} />
     ) : (

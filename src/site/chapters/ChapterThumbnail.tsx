@@ -58,12 +58,12 @@ export function ChapterThumbnail({ id }: { readonly id: string }) {
 }
 
 function sceneOf(chapter: Chapter): Scene {
-  const { acts, stage, still } = chapter;
-  if (still !== undefined) {
+  const { acts, stage, thumbnailCue } = chapter;
+  if (thumbnailCue !== undefined) {
     // Cues depend only on those before them in the same act.
-    const act = acts.find(({ cues }) => cues.some(({ id }) => id === still)) ?? acts[0];
+    const act = acts.find(({ cues }) => cues.some(({ id }) => id === thumbnailCue)) ?? acts[0];
     const stops = findCuePositions({ ...chapter, acts: [act] });
-    const time = stops.ok ? (stops.value.find(({ cue }) => cue.id === still)?.time ?? 0) : 0;
+    const time = stops.ok ? (stops.value.find(({ cue }) => cue.id === thumbnailCue)?.time ?? 0) : 0;
     return {
       frames: sideBySideRunsOfAct(act).map(({ run, shift }) => frameAt(createTrace(run), time + shift)),
       hasLogs: false,

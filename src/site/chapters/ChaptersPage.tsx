@@ -16,7 +16,7 @@ interface LearnPageProps {
 /** A chapter, or the list of all. */
 export function ChaptersPage({ place }: LearnPageProps) {
   const layout = useMeasuredPageLayout();
-  const { here: book, failed, retry } = useLocalizedResource(CHAPTERS_PAGE_CACHE, chaptersPageKey(place));
+  const { data: book, failed, retry } = useLocalizedResource(CHAPTERS_PAGE_CACHE, chaptersPageKey(place));
   const { learn } = useTexts().pages.titles;
   usePageTitle(book !== undefined && book.current === null ? learn : null);
   if (book !== undefined && book.current !== null) {

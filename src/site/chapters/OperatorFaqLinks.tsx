@@ -4,7 +4,7 @@ import { operatorFaq } from '../../lessons/questions/practice';
 
 /** The FAQ for cluster operators, below the chapters for them. Loads after the chapters. */
 export function OperatorFaqLinks() {
-  const { here: book } = useLocalizedResource(load);
+  const { data: book } = useLocalizedResource(load);
   if (book === undefined) return null;
   const { contents, words } = book;
   return (

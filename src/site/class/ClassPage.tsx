@@ -132,11 +132,11 @@ async function loadQuestion(language: Language, id: string): Promise<InlineChall
 }
 
 function Asked({ question, words, undelivered, given, onAnswer }: AskedProps) {
-  const { here: asked } = useLocalizedResource(loadQuestion, question.id);
+  const { data: asked } = useLocalizedResource(loadQuestion, question.id);
   if (!asked) return null;
   const { isOpen, isShown, round } = question;
-  const told = undelivered ?? (isOpen ? words.sent : words.closed);
-  return <InlineChallenge {...asked} nextSteps={null} asked={{ isOpen, isShown, round, told, given, onAnswer }} />;
+  const message = undelivered ?? (isOpen ? words.sent : words.closed);
+  return <InlineChallenge {...asked} nextSteps={null} asked={{ isOpen, isShown, round, message, given, onAnswer }} />;
 }
 
 interface LookProps {

@@ -125,7 +125,7 @@ function Turn({ rolePlay, store }: TurnProps) {
   useEffect(() => {
     if (isDone) rolePlay.decide(chosen);
   }, [isDone, chosen, rolePlay]);
-  const right = due === null ? 0 : (due.choices as readonly unknown[]).indexOf(due.own.answer);
+  const right = due === null ? 0 : (due.choices as readonly unknown[]).indexOf(due.raftAnswer.answer);
   if (!isStarted) {
     const sizes = desk?.groups.slice(0, SERVERS) ?? [];
     return (
@@ -168,7 +168,7 @@ function Turn({ rolePlay, store }: TurnProps) {
       ) : (
         <LastLevelDecision
           {...last}
-          said={words.groups.did(last.due.by, decisionAnswerText(last.due, last.answer, levels))}
+          text={words.groups.did(last.due.by, decisionAnswerText(last.due, last.answer, levels))}
         />
       )}
     </>

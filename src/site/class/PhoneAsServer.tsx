@@ -94,7 +94,7 @@ function Decision({ question: { server = 0, parts }, shown, undelivered, before,
         onDecide={(choice) => {
           const place = (due.choices as readonly unknown[]).indexOf(choice);
           setGiven(place);
-          onDecide({ due, answer: choice, isRight: choice === due.own.answer }, place);
+          onDecide({ due, answer: choice, isRight: choice === due.raftAnswer.answer }, place);
         }}
       />
       <p role="status">{given === null ? null : (undelivered ?? groups.sent)}</p>

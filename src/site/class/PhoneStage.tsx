@@ -13,7 +13,7 @@ import { useAppStore } from '../../player/store';
 import { useStageProps } from '../../player/store/playback/frame-source-hooks';
 import { LazyLogPane } from '../../player/views/LazyLogPane';
 
-interface Shown extends ProjectedRunState {
+interface DisplayedRun extends ProjectedRunState {
   readonly address: string;
 }
 
@@ -21,10 +21,10 @@ interface Shown extends ProjectedRunState {
 const MAX_LAG = 5 * SECOND;
 
 /** Mirrors the run on the projector. Returns the latest instant that has loaded, or null. */
-export function useProjectedRunState(address: string | null): Shown | null {
+export function useProjectedRunState(address: string | null): DisplayedRun | null {
   const store = useAppStore();
-  const [shown, setShown] = useState<Shown | null>(null);
-  const latest = useRef<Shown | null>(null);
+  const [shown, setShown] = useState<DisplayedRun | null>(null);
+  const latest = useRef<DisplayedRun | null>(null);
   const player = useMemo(() => createRunSegmentPlayer(store, () => undefined), [store]);
   useEffect(() => player.dispose, [player]);
   useEffect(() => {

@@ -7,26 +7,26 @@ async function begin(players: readonly number[]) {
   // The monitor loads asynchronously.
   await new Promise((done) => setTimeout(done));
   store.setRate(1 / 10);
-  const council = createClassRolePlay(store, () => players, null);
-  council.start();
+  const rolePlay = createClassRolePlay(store, () => players, null);
+  rolePlay.start();
   /** Passes time until a group is asked. */
   const untilAsked = () => {
-    for (let i = 0; i < 3000 && council.state().due === null; i++) page.pass(1000 / 60);
-    return council.state().due;
+    for (let i = 0; i < 3000 && rolePlay.state().due === null; i++) page.pass(1000 / 60);
+    return rolePlay.state().due;
   };
   /** The asked group answers as Raft does. */
   const decideRightly = () => {
-    const { due } = council.state();
-    if (due !== null) council.decide((due.choices as readonly unknown[]).indexOf(due.own.answer));
+    const { due } = rolePlay.state();
+    if (due !== null) rolePlay.decide((due.choices as readonly unknown[]).indexOf(due.raftAnswer.answer));
   };
-  return { store, council, untilAsked, decideRightly };
+  return { store, rolePlay, untilAsked, decideRightly };
 }
 
 const leaders = ({ getState }: Awaited<ReturnType<typeof begin>>['store']) =>
   getState().session.trace.marks.filter(({ type }) => type === 'leader').length;
 
 test('groups elect a leader, and the run is as they decided', async () => {
-  const { store, council, untilAsked, decideRightly } = await begin([1, 2, 3, 4, 5]);
+  const { store, rolePlay, untilAsked, decideRightly } = await begin([1, 2, 3, 4, 5]);
   const first = untilAsked();
   expect(first?.decision).toBe('standForElection');
   expect(store.time()).toBe((first?.at ?? 0) - 1);
@@ -38,22 +38,22 @@ test('groups elect a leader, and the run is as they decided', async () => {
     decideRightly();
   }
   expect(voters.size).toBe(4);
-  while (council.state().due?.decision === 'countVotes') {
-    expect(council.state().due?.by).toBe(first?.by);
+  while (rolePlay.state().due?.decision === 'countVotes') {
+    expect(rolePlay.state().due?.by).toBe(first?.by);
     decideRightly();
     untilAsked();
   }
-  expect(council.state().last).toMatchObject({ isRight: true });
+  expect(rolePlay.state().last).toMatchObject({ isRight: true });
   expect(leaders(store)).toBe(1);
 });
 
 test('whoever is asked while the lecturer looks back is asked again', async () => {
-  const { store, council, untilAsked, decideRightly } = await begin([1, 2, 3, 4, 5]);
+  const { store, rolePlay, untilAsked, decideRightly } = await begin([1, 2, 3, 4, 5]);
   untilAsked();
   decideRightly();
   const due = untilAsked();
   store.seek(0);
-  expect(council.state().due).toBeNull();
+  expect(rolePlay.state().due).toBeNull();
   store.play();
   expect(untilAsked()).toEqual(due);
 });
@@ -65,28 +65,28 @@ test('a class goes on where it was before the page was loaded anew', async () =>
   const due = untilAsked();
   const { run } = store.getState().session;
   const other = createFakeEnvironment({ hash: '#servers=3&seed=1&t=1' });
-  const council = createClassRolePlay(other.store, () => [1, 2, 3, 4, 5], { run, time: store.time() });
+  const rolePlay = createClassRolePlay(other.store, () => [1, 2, 3, 4, 5], { run, time: store.time() });
   other.page.pass(16);
-  expect(council.state()).toMatchObject({ isStarted: true, due });
+  expect(rolePlay.state()).toMatchObject({ isStarted: true, due });
 });
 
 test('a group that says no is heard, and servers without a group follow Raft', async () => {
-  const { store, council, untilAsked } = await begin([2]);
+  const { store, rolePlay, untilAsked } = await begin([2]);
   const due = untilAsked();
   expect(due?.by).toBe(2);
-  const wrong = due?.choices.findIndex((choice) => choice !== due.own.answer) ?? 0;
-  council.decide(wrong);
-  expect(council.state().last?.isRight).toBe(false);
+  const wrong = due?.choices.findIndex((choice) => choice !== due.raftAnswer.answer) ?? 0;
+  rolePlay.decide(wrong);
+  expect(rolePlay.state().last?.isRight).toBe(false);
   expect(store.getState().session.run).toMatchObject({
     actions: [{ action: { type: 'decide', server: 2 } }],
   });
 });
 
 test('what the lecturer does changes who is asked next', async () => {
-  const { store, council, untilAsked } = await begin([1, 2, 3, 4, 5]);
+  const { store, rolePlay, untilAsked } = await begin([1, 2, 3, 4, 5]);
   const first = untilAsked()?.by ?? 0;
   store.act({ type: 'crash', server: first });
   const next = untilAsked();
   expect(next?.by).not.toBe(first);
-  council.decide(0);
+  rolePlay.decide(0);
 });

@@ -110,7 +110,7 @@ export function createClassRolePlay(
       if (due === null) return;
       const answer = due.choices[place];
       const run = levelRunWithAnswers({ run: planned.run as Run }, withLevelAnswer([], due, answer));
-      set({ ...state, due: null, last: { due, answer, isRight: answer === due.own.answer } });
+      set({ ...state, due: null, last: { due, answer, isRight: answer === due.raftAnswer.answer } });
       store.amend(run);
       store.play();
     },

@@ -16,7 +16,7 @@ interface PhoneMemory {
   readonly answer: { readonly round: string; readonly ballot: PollBallot; readonly isDelivered: boolean } | null;
 }
 
-type Remember = (change: (memory: PhoneMemory) => Partial<PhoneMemory>) => void;
+type UpdatePhoneMemory = (change: (memory: PhoneMemory) => Partial<PhoneMemory>) => void;
 
 function load(code: string): PhoneMemory | null {
   try {
@@ -34,7 +34,7 @@ function create(code: string): PhoneMemory {
 
 const save = (memory: PhoneMemory) => saveToStorage('localStorage', KEY, JSON.stringify(memory));
 
-export function usePhoneStorage(code: string): readonly [PhoneMemory, Remember] {
+export function usePhoneStorage(code: string): readonly [PhoneMemory, UpdatePhoneMemory] {
   const store = useMemo(() => createStore(() => load(code) ?? create(code)), [code]);
   useEffect(() => {
     const reload = () => store.setState(load(code) ?? store.getState());
@@ -46,7 +46,7 @@ export function usePhoneStorage(code: string): readonly [PhoneMemory, Remember] 
     window.addEventListener('storage', onStorage);
     return () => window.removeEventListener('storage', onStorage);
   }, [store, code]);
-  const remember: Remember = useCallback(
+  const remember: UpdatePhoneMemory = useCallback(
     (change) => {
       store.setState(change);
       save(store.getState());

@@ -66,7 +66,7 @@ export function EmbedBuilder({ link }: { readonly link: string | null }) {
     if (named === undefined || (await preloadForAddress(named))) apply();
   };
   const story = draft.content === 'story' ? `${draft.story} ${draft.instant}`.trim() : null;
-  const { here: needed } = useLocalizedResource(story === null ? null : embedViewsForChapter, story ?? '');
+  const { data: needed } = useLocalizedResource(story === null ? null : embedViewsForChapter, story ?? '');
   const { options, faults } = useMemo(() => draftToEmbedOptions(draft, needed), [draft, needed]);
   const { views } = options;
   const slide = SLIDE_IFRAME_SIZES[draft.kind];
@@ -77,7 +77,7 @@ export function EmbedBuilder({ link }: { readonly link: string | null }) {
   // A synced preview would move slides that are open elsewhere, and one restricted to an origin would not respond.
   const previewed = { ...options, sync: null, origin: null, scale: options.scale ?? slide?.scale };
   const address = embedRelativeUrl(previewed, './embed.html');
-  const [shown, setShown] = useState<Shown | null>(null);
+  const [shown, setShown] = useState<LoadedPreview | null>(null);
   const onRoom = useCallback((now: EmbedPreviewHeight) => setRoom((before) => growEmbedPreviewHeight(before, now)), []);
   const isLow = slide === undefined && room !== null && height < room.height;
   return (
@@ -124,7 +124,7 @@ export function EmbedBuilder({ link }: { readonly link: string | null }) {
 }
 
 /** A preview that has loaded: a new object each time. */
-interface Shown {
+interface LoadedPreview {
   readonly address: string;
 }
 
@@ -135,7 +135,7 @@ interface CodeProps {
   readonly height: number;
   readonly preview: RefObject<PreviewHandle | null>;
   /** Null while the preview does not show these options yet. */
-  readonly shown: Shown | null;
+  readonly shown: LoadedPreview | null;
   readonly onChange: (fields: Partial<EmbedDraft>) => void;
 }
 
@@ -148,7 +148,7 @@ function Code({ draft, options, width, height, preview, shown, onChange }: CodeP
   const address = `${base}${embedRelativeUrl(options)}`;
   const isChallenge = draft.content === 'challenge';
   const protocol = names[protocolOfEmbedOptions(options)];
-  const scenario = useLocalizedResource(draft.content === 'scenario' ? SCENARIO_CHOICES : null).here?.find(
+  const scenario = useLocalizedResource(draft.content === 'scenario' ? SCENARIO_CHOICES : null).data?.find(
     ({ value }) => value === draft.scenario,
   );
   const about = scenario === undefined ? texts.captionOf(protocol) : common.labelled(protocol, scenario.label);
@@ -217,8 +217,8 @@ function Code({ draft, options, width, height, preview, shown, onChange }: CodeP
 }
 
 /** The preview as an SVG; null while it still shows an earlier run. */
-function usePreviewPicture(preview: CodeProps['preview'], shown: Shown | null, wanted: boolean): string | null {
-  const [still, setStill] = useState<{ readonly of: Shown; readonly picture: string } | null>(null);
+function usePreviewPicture(preview: CodeProps['preview'], shown: LoadedPreview | null, wanted: boolean): string | null {
+  const [still, setStill] = useState<{ readonly of: LoadedPreview; readonly picture: string } | null>(null);
   useEffect(() => {
     const handle = preview.current;
     if (shown === null || handle === null || !wanted) return;
@@ -278,7 +278,7 @@ interface PreviewProps {
   /** Called when the frame says which height it needs. */
   readonly onRoom: (room: EmbedPreviewHeight) => void;
   /** Called when the frame has loaded and accepts requests. */
-  readonly onReady: (shown: Shown) => void;
+  readonly onReady: (shown: LoadedPreview) => void;
 }
 
 /** How long to wait for the author to stop typing. */

@@ -181,7 +181,7 @@ function Scenario({ draft, onChange }: Pick<ChoicesProps, 'draft' | 'onChange'>)
     <SelectField
       label={texts.scenario}
       value={draft.scenario}
-      choices={useLocalizedResource(SCENARIO_CHOICES).here ?? []}
+      choices={useLocalizedResource(SCENARIO_CHOICES).data ?? []}
       onChange={(scenario) => onChange({ scenario })}
     />
   );
@@ -210,9 +210,9 @@ function Story({ draft, onChange }: Pick<ChoicesProps, 'draft' | 'onChange'>) {
 function Challenge({ draft, faults, onChange }: Pick<ChoicesProps, 'draft' | 'faults' | 'onChange'>) {
   const texts = useTexts(EMBED_BUILDER_TEXTS);
   const { common } = useTexts();
-  const titles = useLocalizedResource(CHALLENGE_LIST_TEXTS).here?.titles;
-  const levels = useLocalizedResource(LEVEL_TEXTS).here;
-  const written = useLocalizedResource(USER_FUNCTION_TEXTS).here;
+  const titles = useLocalizedResource(CHALLENGE_LIST_TEXTS).data?.titles;
+  const levels = useLocalizedResource(LEVEL_TEXTS).data;
+  const written = useLocalizedResource(USER_FUNCTION_TEXTS).data;
   const choices =
     titles === undefined || levels === undefined || written === undefined
       ? [{ value: draft.challenge, label: '…' }]

@@ -36,7 +36,7 @@ export function Hero({ isLost }: { readonly isLost: boolean }) {
       <div className="hero__text">
         <PageHeading className="hero__title">{texts.title}</PageHeading>
         <p className="hero__about">{isLost ? texts.noLink : texts.about}</p>
-        <WordField onTell={(word, key) => act(storeWordAction(word, key))} />
+        <WordField onExplain={(word, key) => act(storeWordAction(word, key))} />
         <SectionButtons />
       </div>
       <Cluster stays={stays} onAct={act} />
@@ -45,7 +45,7 @@ export function Hero({ isLost }: { readonly isLost: boolean }) {
 }
 
 /** The field for a word. */
-function WordField({ onTell }: { readonly onTell: (word: string, key: number) => void }) {
+function WordField({ onExplain }: { readonly onExplain: (word: string, key: number) => void }) {
   const store = useAppStore();
   const texts = useTexts().pages.hero;
   const isStill = useReducedMotion();
@@ -61,7 +61,7 @@ function WordField({ onTell }: { readonly onTell: (word: string, key: number) =>
       return;
     }
     const keys = store.getState().session.run.actions.filter(({ action }) => action.type === 'clientRequest').length;
-    onTell(said, keys + 1);
+    onExplain(said, keys + 1);
     setTold(told + 1);
     setWord(null);
     if (!matchMedia('(pointer: coarse)').matches) return;
@@ -121,14 +121,14 @@ function SectionButtons() {
 }
 
 /** What the sentence invites the reader to do next. */
-interface Next {
+interface SuggestedAction {
   readonly type: 'crash' | 'restart';
   readonly server: number;
   /** A secondary action: entering a word is the primary one. */
   readonly isSecond?: true;
 }
 
-function nextOf(saying: HomeNarrationEvent, { servers }: Frame): Next | null {
+function nextOf(saying: HomeNarrationEvent, { servers }: Frame): SuggestedAction | null {
   const ids = (isDown: boolean) =>
     servers.filter(({ status }) => (status === 'crashed') === isDown).map(({ id }) => id);
   if (saying.type === 'leads') return { type: 'crash', server: saying.server, isSecond: true };
@@ -145,12 +145,12 @@ function nextOf(saying: HomeNarrationEvent, { servers }: Frame): Next | null {
 
 interface ClusterProps {
   readonly stays: RefObject<boolean>;
-  readonly onAct: (action: Pick<Next, 'type' | 'server'>) => void;
+  readonly onAct: (action: Pick<SuggestedAction, 'type' | 'server'>) => void;
 }
 
 function Cluster({ stays, onAct }: ClusterProps) {
   const store = useAppStore();
-  const { told, words } = useHomeNarration(stays);
+  const { narration, words } = useHomeNarration(stays);
   const texts = useTexts();
   const { hero } = texts.pages;
   const source = useFrameSource();
@@ -160,7 +160,7 @@ function Cluster({ stays, onAct }: ClusterProps) {
     useCallback((frame: Frame) => frame.servers.filter(({ status }) => status === 'crashed').map(({ id }) => id), []),
     isSameList,
   );
-  const saying = told?.saying;
+  const saying = narration?.event;
   const next = saying === undefined ? null : nextOf(saying, store.frame());
   // Each event type has its own text function; their types match by name.
   const sentence =

@@ -24,7 +24,7 @@ const say = (saying: HomeNarrationEvent): string =>
 const sentences = (run: Run, until: number): string[] =>
   createHomeNarrator(run, HOME_PAGE_RUN_START_TIME)
     .until(HOME_PAGE_RUN_START_TIME + until * 1000)
-    .map(({ saying }) => say(saying));
+    .map(({ event }) => say(event));
 
 test('a word survives the crash of the leader, and of two more', () => {
   const told = runWith(
@@ -69,8 +69,8 @@ test('whenever the leader crashes in the first minute, somebody is elected and k
     const told = createHomeNarrator(runWith([at, crash(4)]), HOME_PAGE_RUN_START_TIME).until(
       HOME_PAGE_RUN_START_TIME + (at + 900) * 1000,
     );
-    expect(told.map(({ saying }) => saying.type)).toEqual(['leads', 'leaderDown', 'asks', 'vote', 'elected']);
-    expect(told[4].saying).toMatchObject({ word: 'milk', knows: true });
+    expect(told.map(({ event }) => event.type)).toEqual(['leads', 'leaderDown', 'asks', 'vote', 'elected']);
+    expect(told[4].event).toMatchObject({ word: 'milk', knows: true });
   }
 });
 
@@ -85,9 +85,9 @@ test('each sentence comes before its motion, silence is short, and one can count
   const moved: Record<string, number> = {};
   for (let now = 0; now < 8000; now += 10) {
     const told = teller.until(time + 1);
-    const { at, saying } = told[narrationIndexAt(told, time)];
-    shown[saying.type] ??= now;
-    if (time >= at) moved[saying.type] ??= now;
+    const { at, event } = told[narrationIndexAt(told, time)];
+    shown[event.type] ??= now;
+    if (time >= at) moved[event.type] ??= now;
     time += Math.floor(tempo(10));
   }
   for (const type of ['asks', 'vote', 'elected']) expect(moved[type] - shown[type]).toBeGreaterThanOrEqual(290);
@@ -130,16 +130,16 @@ test('whatever the reader does, in whatever order, the last sentence is true', (
     }
     const run = runWith(...acts);
     const until = HOME_PAGE_RUN_START_TIME + 4_000_000;
-    const { saying } = createHomeNarrator(run, HOME_PAGE_RUN_START_TIME).until(until).at(-1) ?? expect.fail();
+    const { event } = createHomeNarrator(run, HOME_PAGE_RUN_START_TIME).until(until).at(-1) ?? expect.fail();
     const { hosts } = simulateRaftRun(run, until);
     const up = hosts.filter(({ status }) => status === 'up');
-    expect(saying).toMatchObject({ up: 5 - down.size, all: 5 });
-    expect(say(saying)).not.toMatch(/undefined|NaN|\bno\b/);
+    expect(event).toMatchObject({ up: 5 - down.size, all: 5 });
+    expect(say(event)).not.toMatch(/undefined|NaN|\bno\b/);
     const leaders = up.filter(({ server }) => server.role === 'leader').map(({ id }) => id);
-    if (saying.type === 'elected') expect(leaders).toContain(saying.server);
-    if (saying.type === 'kept') {
+    if (event.type === 'elected') expect(leaders).toContain(event.server);
+    if (event.type === 'kept') {
       const holders = hosts.filter(({ server }) =>
-        storedWordsOf(server.log, EMPTY_LOG).some(({ text }) => text === saying.word),
+        storedWordsOf(server.log, EMPTY_LOG).some(({ text }) => text === event.word),
       );
       expect(holders.length).toBeGreaterThanOrEqual(3);
     }
@@ -150,7 +150,7 @@ test('a confirmation that was under way does not hide that too few are left', ()
   const word = [200, storeWordAction('plums', 4)] as const;
   const kept = createHomeNarrator(runWith(word), HOME_PAGE_RUN_START_TIME)
     .until(HOME_PAGE_RUN_START_TIME + 400_000)
-    .find(({ saying }) => saying.type === 'kept');
+    .find(({ event }) => event.type === 'kept');
   const before = Math.floor(((kept?.at ?? 0) - HOME_PAGE_RUN_START_TIME) / 1000) - 4;
   const told = runWith(word, [before, crash(1)], [before + 1, crash(2)], [before + 2, crash(3)]);
   expect(sentences(told, 2000).at(-1)).toMatch(/^Two of five cannot decide anything/);

@@ -48,10 +48,10 @@ export type HomeNarrationEvent = { readonly up: number; readonly all: number } &
 );
 
 export interface NarratedHomeEvent extends PacedNarrationEvent {
-  readonly saying: HomeNarrationEvent;
+  readonly event: HomeNarrationEvent;
 }
 
-interface SceneTeller {
+interface HomeNarrator {
   /** What happens up to an instant, in order. */
   until(time: Microseconds): readonly NarratedHomeEvent[];
   /** The committed log at an instant that has been reached. */
@@ -82,27 +82,27 @@ function putsIn(log: Log) {
 }
 
 /** Narrates a run. @param from the instant at which the reader arrives; earlier events are not narrated */
-export function createHomeNarrator(run: Run, from: Microseconds): SceneTeller {
+export function createHomeNarrator(run: Run, from: Microseconds): HomeNarrator {
   const cluster = createRaftCluster(run);
   const told: (NarratedHomeEvent & { seenAt?: Microseconds })[] = [];
   const memory: Memory = { word: null, crashed: false, asked: null, kept: [{ at: 0, log: EMPTY_LOG }] };
   const note = (transition: Transition, after: SimulatedCluster) => {
     const last = told[told.length - 1];
-    if (last !== undefined && isWrittenDown(last.saying, transition)) last.seenAt ??= transition.at;
+    if (last !== undefined && isWrittenDown(last.event, transition)) last.seenAt ??= transition.at;
     const saying = sayingOf(transition, after, memory);
     if (saying === null || transition.at < from) return;
     // While there is no majority, that remains the narration, whatever is in flight or retried.
     if (transition.action === null && !hasMajority(after)) return;
     // Of two events at almost the same instant, the later one is the outcome.
     if (told.length > 0 && transition.at - told[told.length - 1].at < SIMULTANEITY_WINDOW) told.pop();
-    told.push({ at: transition.at, saying: { ...saying, ...strengthOf(after) }, ...SCENE_DURATION_MS[saying.type] });
+    told.push({ at: transition.at, event: { ...saying, ...strengthOf(after) }, ...SCENE_DURATION_MS[saying.type] });
   };
   // A reader who acts before the first frame acts at `from` itself.
   advanceCluster(cluster, run, from - 1, note);
   const leader = cluster.hosts.find(isLeading);
   if (leader !== undefined) {
-    const saying: HomeNarrationEvent = { type: 'leads', server: leader.id, ...strengthOf(cluster) };
-    told.push({ at: from - 1, saying, ...SCENE_DURATION_MS.leads });
+    const event: HomeNarrationEvent = { type: 'leads', server: leader.id, ...strengthOf(cluster) };
+    told.push({ at: from - 1, event, ...SCENE_DURATION_MS.leads });
   }
   return {
     until: (time) => {

@@ -35,7 +35,7 @@ interface TempoOptions {
   onEnd?(): void;
 }
 
-/** For `AppStore.setTempo`. */
+/** For `AppStore.setPacer`. */
 export function createNarrationPacer({
   time,
   scenes,

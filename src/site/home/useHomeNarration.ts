@@ -43,7 +43,7 @@ export function translateHomePageRun(store: AppStore, words: readonly string[]):
 
 export interface HomeNarrationState {
   /** Undefined until something happens, if a link's run begins without a leader. */
-  readonly told: NarratedHomeEvent | undefined;
+  readonly narration: NarratedHomeEvent | undefined;
   /** What each server has stored; index 0 is S1. */
   readonly words: readonly (readonly StoredWordEntry[])[];
 }
@@ -62,7 +62,7 @@ export function useHomeNarration(stays: RefObject<boolean>): HomeNarrationState 
     const all = teller.until(time + 1);
     const servers = store.frame().servers;
     return {
-      told: all.at(Math.max(0, narrationIndexAt(all, time))),
+      narration: all.at(Math.max(0, narrationIndexAt(all, time))),
       words: servers.map(({ log }) => storedWordsOf(log, teller.keptAt(time))),
     };
   };
@@ -73,7 +73,7 @@ export function useHomeNarration(stays: RefObject<boolean>): HomeNarrationState 
     let last = '';
     const update = () => {
       const next = look();
-      const key = JSON.stringify([next.told?.at, next.words]);
+      const key = JSON.stringify([next.narration?.at, next.words]);
       if (key !== last) setShown({ teller, ...next });
       last = key;
     };
@@ -94,8 +94,8 @@ export function useHomeNarration(stays: RefObject<boolean>): HomeNarrationState 
         if (store.isMotionReduced() && !stays.current) queueMicrotask(store.pause);
       },
     });
-    store.setTempo(tempo);
-    return () => store.setTempo(null);
+    store.setPacer(tempo);
+    return () => store.setPacer(null);
   }, [store, run, teller, stays]);
   return current;
 }

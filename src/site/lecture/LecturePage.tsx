@@ -47,7 +47,7 @@ type LoadState =
 export function LecturePage({ address }: { readonly address: string }) {
   // The page's texts, not the protocol's: those change with the run, which must not reopen the lecture.
   const here = useTexts();
-  const texts = here.own?.others ?? here;
+  const texts = here.protocolOverrides?.others ?? here;
   const store = useAppStore();
   const [tries, setTries] = useState(0);
   const [found, setFound] = useState<LoadState>({ type: 'loading' });
@@ -76,7 +76,7 @@ export function LecturePage({ address }: { readonly address: string }) {
       session?.dispose();
     };
   }, [opening]);
-  const words = LECTURE_TEXTS.here(texts.language);
+  const words = LECTURE_TEXTS.peek(texts.language);
   if (found.type === 'lecture') {
     return (
       <LectureSessionProvider value={found.session}>

@@ -116,7 +116,7 @@ function Notes() {
 /** Starts a class poll without switching to the audience window. */
 function Question() {
   const { cue } = useCurrentCue();
-  return cue?.poll === undefined || !cue.asks ? null : <AskClassButtons key={cue.id} poll={cue.poll} />;
+  return cue?.poll === undefined || !cue.isQuestion ? null : <AskClassButtons key={cue.id} poll={cue.poll} />;
 }
 
 function Tools() {

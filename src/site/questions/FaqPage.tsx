@@ -11,7 +11,7 @@ import { FAQ_PAGE_CACHE, faqPageKey, type LoadedFaq } from './load-faq-content';
 /** A question with its answer and the run that shows it, or the list of all. */
 export function FaqPage({ id }: { readonly id: string | null }) {
   const known = faqPageKey(id);
-  const { here: book, failed, retry } = useLocalizedResource(FAQ_PAGE_CACHE, known);
+  const { data: book, failed, retry } = useLocalizedResource(FAQ_PAGE_CACHE, known);
   useTitle(book);
   return (
     <PageShell className="questions" page="questions">

@@ -8,7 +8,7 @@ const loadPlaces = (language: Language, id: string) => loadLinkTitles(language, 
 
 /** Further reading. The titles are in other pages' text bundles, for which the answer does not wait. */
 export function FurtherReading({ question: { id, next } }: { readonly question: FaqQuestion }) {
-  const { here: places, failed, retry } = useLocalizedResource(loadPlaces, id);
+  const { data: places, failed, retry } = useLocalizedResource(loadPlaces, id);
   if (places === undefined)
     return failed ? <LoadErrorFallback onRetry={retry} /> : <div style={{ height: `${next.length}lh` }} />;
   return (

@@ -24,7 +24,7 @@ import { SandboxOverflowMenu } from './SandboxOverflowMenu';
 import { SandboxToolbar } from './SandboxToolbar';
 
 /** The header of the sandbox, with a row for what belongs to this run. */
-export function SandboxHeader({ back, hasFew, isTaken }: HeaderProps) {
+export function SandboxHeader({ back, hasSimpleMode, isFromChapter }: HeaderProps) {
   const { form, lecture } = usePageLayout();
   const title = back === null ? <ProtocolButton /> : <SandboxBackLink back={back} />;
   const menu = (
@@ -35,7 +35,7 @@ export function SandboxHeader({ back, hasFew, isTaken }: HeaderProps) {
   );
   if (form === 'narrow') return <PageHeader page="play" content="stage" title={title} menu={menu} />;
   // A cluster taken over from a chapter must keep its position on the page.
-  if (isTaken) return <PageHeader page="play" content="stage" tools={<RulesOff />} />;
+  if (isFromChapter) return <PageHeader page="play" content="stage" tools={<RulesOff />} />;
   const own = (
     <>
       {lecture || back !== null ? title : null}
@@ -43,7 +43,7 @@ export function SandboxHeader({ back, hasFew, isTaken }: HeaderProps) {
       {lecture && back !== null ? <RunName /> : null}
       {lecture && back !== null ? null : <ServersButton />}
       {lecture ? null : <CopyLink />}
-      {hasFew ? <SandboxModeToggle /> : null}
+      {hasSimpleMode ? <SandboxModeToggle /> : null}
       <HelpButton />
       <SandboxOverflowMenu />
     </>
@@ -63,9 +63,9 @@ interface HeaderProps {
   /** The place to go back to; null if there is none, or if the page has the link. */
   readonly back: SandboxOrigin | null;
   /** The simple sandbox is available here. */
-  readonly hasFew: boolean;
+  readonly hasSimpleMode: boolean;
   /** The cluster was taken over from a chapter. */
-  readonly isTaken: boolean;
+  readonly isFromChapter: boolean;
 }
 
 /** Warns that rules are switched off, and names them; links to the rules. */
@@ -94,12 +94,12 @@ function RunName() {
   const name = useScenarioName(useAppState((state) => state.session.scenario));
   const code = useAppState(({ session }) => session.run.config.code);
   const isChanged = useIsScenarioModified();
-  const { own, app } = useTexts();
+  const { protocolOverrides, app } = useTexts();
   if (recorded) return <RecordingBadge />;
   if (code !== undefined) {
     return (
       <a className="head__run" href={`#write=own&code=${code}`}>
-        {own?.name}
+        {protocolOverrides?.name}
       </a>
     );
   }
@@ -108,16 +108,16 @@ function RunName() {
 
 /** On phones and projectors, replaces the row of protocols. Recordings and user protocols are not listed. */
 function ProtocolButton() {
-  const { app, common, own } = useTexts();
+  const { app, common, protocolOverrides } = useTexts();
   const { id } = useAppState(({ session }) => session.trace.kit);
   const names: Readonly<Record<string, string | undefined>> = app.header.protocols;
   const recorded = useIsViewingRecording();
   const hasCode = useAppState(({ session }) => session.run.config.code !== undefined);
   if (recorded || hasCode) return <RunName />;
-  const name = names[id] ?? own?.name ?? '';
+  const name = names[id] ?? protocolOverrides?.name ?? '';
   return (
     <MenuButton
-      bare
+      hideArrow
       className="head__protocol"
       label={common.labelled(app.header.protocol, name)}
       items={() => protocolMenuItems(app.header.protocols, id)}

@@ -13,15 +13,15 @@ const ToolsContext = createContext<Tools>({ all: false, toggle: () => undefined 
 
 interface ToolsProviderProps {
   /** The cluster was taken over from a chapter: it keeps its position until the reader asks for all tools. */
-  readonly isTaken: boolean;
+  readonly isFromChapter: boolean;
   readonly children: ReactNode;
 }
 
-export function SandboxModeProvider({ isTaken, children }: ToolsProviderProps) {
+export function SandboxModeProvider({ isFromChapter, children }: ToolsProviderProps) {
   const store = useAppStore();
   const wanted = useAppState((state) => state.settings.allTools);
   const [hasAsked, setAsked] = useState(false);
-  const all = wanted && (hasAsked || !isTaken);
+  const all = wanted && (hasAsked || !isFromChapter);
   const value = useMemo(
     () => ({
       all,

@@ -119,7 +119,7 @@ export function SandboxOverflowMenu() {
     ];
   };
   return (
-    <MenuButton bare className="button button--plain button--icon" label={texts.app.header.menu} items={items}>
+    <MenuButton hideArrow className="button button--plain button--icon" label={texts.app.header.menu} items={items}>
       <Icon name="menu" size={18} />
     </MenuButton>
   );

@@ -63,7 +63,7 @@ export function SandboxPage({ back }: { readonly back: SandboxOrigin | null }) {
     return () => void keeping.then((end) => end?.());
   }, [store]);
   return (
-    <SandboxModeProvider isTaken={isOfChapter(back)}>
+    <SandboxModeProvider isFromChapter={isOfChapter(back)}>
       <Workbench back={back} />
     </SandboxModeProvider>
   );
@@ -82,8 +82,8 @@ function Workbench({ back }: { readonly back: SandboxOrigin | null }) {
   const isComparing = useAppState(isComparingBranches);
   const recorded = useIsViewingRecording();
   // A recording has tools of its own, and a comparison needs the whole page.
-  const canBeCalm = !layout.lecture && !isDiagram && !isComparing && !recorded;
-  const hasFew = canBeCalm && (layout.form === 'narrow' || !all);
+  const hasSimpleMode = !layout.lecture && !isDiagram && !isComparing && !recorded;
+  const hasFew = hasSimpleMode && (layout.form === 'narrow' || !all);
   const store = useAppStore();
   // With all tools, the run stays paused after an action, so that several can share an instant.
   useEffect(() => {
@@ -93,7 +93,7 @@ function Workbench({ back }: { readonly back: SandboxOrigin | null }) {
   useCommandShortcuts();
   useInspectorSoon();
   const panes = (taken: ChapterSandboxSettings | null) => (
-    <Panes back={back} canBeCalm={canBeCalm} taken={hasFew ? taken : null} />
+    <Panes back={back} hasSimpleMode={hasSimpleMode} chapterSettings={hasFew ? taken : null} />
   );
   return (
     <PageLayoutProvider value={layout}>
@@ -105,11 +105,11 @@ function Workbench({ back }: { readonly back: SandboxOrigin | null }) {
 interface PanesProps {
   readonly back: SandboxOrigin | null;
   /** The simple sandbox is available here. */
-  readonly canBeCalm: boolean;
-  readonly taken: ChapterSandboxSettings | null;
+  readonly hasSimpleMode: boolean;
+  readonly chapterSettings: ChapterSandboxSettings | null;
 }
 
-function Panes({ back, canBeCalm, taken }: PanesProps) {
+function Panes({ back, hasSimpleMode, chapterSettings }: PanesProps) {
   const store = useAppStore();
   const layout = usePageLayout();
   const [menu, setMenu] = useState<StageContextMenuState | null>(null);
@@ -126,12 +126,12 @@ function Panes({ back, canBeCalm, taken }: PanesProps) {
   const narrow = form === 'narrow';
   const hasTools = narrow && !isDiagram && !isComparing && !recorded;
   const task = back !== null && 'task' in back ? back.task : null;
-  const isCalm = canBeCalm && !narrow && !all;
+  const isCalm = hasSimpleMode && !narrow && !all;
   const isAsked = originHasTask(back);
   // The task is permanent, so it gets its own row.
   const hasRow = isAsked && !narrow;
   const parts = {
-    'page--taken': taken !== null,
+    'page--taken': chapterSettings !== null,
     'page--task': task !== null,
     'page--diagram': isDiagram,
     'page--beside': isComparing,
@@ -144,13 +144,17 @@ function Panes({ back, canBeCalm, taken }: PanesProps) {
   const stage: StagePaneProps = {
     cutting,
     // Partitions are drawn on the stage, not on the logs.
-    onCutting: (cuts) => (cuts && taken?.logs ? store.showPanel('partition') : setCutting(cuts)),
+    onCutting: (cuts) => (cuts && chapterSettings?.logs ? store.showPanel('partition') : setCutting(cuts)),
     onMenu: setMenu,
-    taken,
+    chapterSettings,
   };
   return (
-    <PageBox parts={parts} className={taken?.className}>
-      <SandboxHeader back={isCalm ? null : back} hasFew={canBeCalm} isTaken={taken !== null} />
+    <PageBox parts={parts} className={chapterSettings?.className}>
+      <SandboxHeader
+        back={isCalm ? null : back}
+        hasSimpleMode={hasSimpleMode}
+        isFromChapter={chapterSettings !== null}
+      />
       {task === null ? null : <LazySandboxTaskBanner id={task} />}
       {isDiagram ? (
         <main className="page__main" id="stage" tabIndex={-1}>
@@ -169,7 +173,7 @@ function Panes({ back, canBeCalm, taken }: PanesProps) {
           <div className="why-cell">
             <LazyBookmarkCaption />
             {hasRow ? null : <ScenarioClimaxCaption back={back} />}
-            {narrow ? <LazyExplanationPane brief leads /> : <Explanation asks={!layout.lecture} />}
+            {narrow ? <LazyExplanationPane brief linksToSteps /> : <Explanation showsQuestion={!layout.lecture} />}
             {narrow ? null : form === 'medium' ? (
               <Selected otherwise={tools}>
                 <LazySelectionActionBar />
@@ -178,7 +182,7 @@ function Panes({ back, canBeCalm, taken }: PanesProps) {
               tools
             )}
           </div>
-          {taken?.logs ? null : <LazyLogPane />}
+          {chapterSettings?.logs ? null : <LazyLogPane />}
           {layout.lecture ? null : recorded ? <Recording /> : <Client />}
           {form === 'wide' ? (
             <Selected>
@@ -190,7 +194,7 @@ function Panes({ back, canBeCalm, taken }: PanesProps) {
       <footer ref={foot} className="page__foot">
         {hasTools ? <Selected otherwise={<MobileToolbar cutting={cutting} onCutting={stage.onCutting} />} /> : null}
         {narrow && !isDiagram ? <LazySelectionActionBar /> : null}
-        <TimelinePane low={taken !== null} />
+        <TimelinePane low={chapterSettings !== null} />
       </footer>
       <PlayerOverlays menu={menu} onMenu={setMenu} onCutting={setCutting} />
       <LogReport />
@@ -230,8 +234,8 @@ function Selected({ children, otherwise }: { readonly children?: ReactNode; read
 }
 
 /** The explanation of the last event, below the scenario's suggestion. */
-function Explanation({ asks }: { readonly asks: boolean }) {
-  return <LazyExplanationPane brief leads asks={asks} invites={useScenarioTryItText()} />;
+function Explanation({ showsQuestion }: { readonly showsQuestion: boolean }) {
+  return <LazyExplanationPane brief linksToSteps showsQuestion={showsQuestion} task={useScenarioTryItText()} />;
 }
 
 /** Two branches side by side. */

@@ -21,7 +21,7 @@ export interface SandboxTaskBannerProps {
 /** Above the sandbox: the task, the progress of the run, and the link to the solution. */
 export function SandboxTaskBanner({ id }: SandboxTaskBannerProps) {
   const tasks = useTasks();
-  const contents = useLocalizedResource(CHALLENGE_LIST_TEXTS).here;
+  const contents = useLocalizedResource(CHALLENGE_LIST_TEXTS).data;
   const task = tasks?.findSandboxGoalTask(id) ?? null;
   if (tasks === null || task === null || contents === undefined) return <div className="task-bar" />;
   return <Bar key={id} task={task} createWatcher={tasks.createSandboxGoalTracker} contents={contents} />;

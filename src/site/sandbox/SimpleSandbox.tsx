@@ -23,15 +23,15 @@ interface CalmProps extends StagePaneProps {
   readonly back: SandboxOrigin | null;
 }
 
-export function SimpleSandbox({ back, taken = null, ...stage }: CalmProps) {
+export function SimpleSandbox({ back, chapterSettings = null, ...stage }: CalmProps) {
   return (
     <main className="calm">
       <div ref={markOverflowingTextRef} className="calm__said">
         <LazyBookmarkCaption />
         <ScenarioClimaxCaption back={back} />
-        <LazyExplanationPane brief asks />
+        <LazyExplanationPane brief showsQuestion />
       </div>
-      <StagePane {...stage} taken={taken} />
+      <StagePane {...stage} chapterSettings={chapterSettings} />
       <div className="calm__acts">
         <QuickActions {...stage} />
         {back === null ? (
@@ -41,12 +41,12 @@ export function SimpleSandbox({ back, taken = null, ...stage }: CalmProps) {
         ) : (
           <div className="calm__ways">
             <SandboxBackLink back={back} />
-            {taken === null ? null : <SandboxModeToggle />}
+            {chapterSettings === null ? null : <SandboxModeToggle />}
             <RestartButton />
           </div>
         )}
       </div>
-      <SidePanel taken={taken} />
+      <SidePanel chapterSettings={chapterSettings} />
     </main>
   );
 }
@@ -72,13 +72,13 @@ function StartLinks() {
   const names: Readonly<Record<string, string>> = useTexts(SCENARIO_TEXTS);
   const protocol = useAppState(({ session }) => session.trace.kit.id);
   const scenario = useAppState(({ session }) => session.scenario);
-  const plans = useLocalizedResource(STARTS[protocol] === undefined ? PLANS : null).here?.[protocol] ?? [];
+  const plans = useLocalizedResource(STARTS[protocol] === undefined ? PLANS : null).data?.[protocol] ?? [];
   const all = plans.map(({ id }) => `${protocol}/${id}`);
   // Choosing one of these protocols opens its first scenario.
   const hasArrived = scenario === null || scenario === all[0];
   // A cluster that decides only one value needs a link to another.
   const mode = useFrameSelector(modeOf);
-  const words = useLocalizedResource(mode === '' ? null : DIALOG_TEXTS).here?.app.clients;
+  const words = useLocalizedResource(mode === '' ? null : DIALOG_TEXTS).data?.app.clients;
   const usual = words?.inVain[mode] === undefined ? null : words.usual;
   const starts = STARTS[protocol] ?? all.filter((id) => id !== scenario).slice(0, usual === null ? 2 : 1);
   if (!hasArrived || starts.length === 0) return null;
@@ -101,13 +101,13 @@ type PanelName = 'logs' | 'client' | 'server';
  * One panel is open, the others are tabs. A server opens its own when it is selected, but not in a chapter, where that
  * would hide the logs or move the cluster.
  */
-function SidePanel({ taken }: Pick<StagePaneProps, 'taken'>) {
+function SidePanel({ chapterSettings }: Pick<StagePaneProps, 'chapterSettings'>) {
   const { few, client } = useTexts().app;
   const { tables, common } = useTexts();
   const selected = useSelectedId('server');
-  const first = taken == null ? 'logs' : taken.opens;
+  const first = chapterSettings == null ? 'logs' : chapterSettings.opens;
   const [open, setOpen] = useState<PanelName | null>(first);
-  const follows = taken == null;
+  const follows = chapterSettings == null;
   useEffect(() => {
     setOpen((now) => (selected > 0 ? (follows ? 'server' : now) : now === 'server' ? first : now));
   }, [selected, follows, first]);
@@ -116,7 +116,7 @@ function SidePanel({ taken }: Pick<StagePaneProps, 'taken'>) {
   );
   const [before] = useState(writes);
   // After a write, the user wants to see the logs.
-  const isUnseen = taken?.showsWrites === false && writes > before;
+  const isUnseen = chapterSettings?.showsWrites === false && writes > before;
   useEffect(() => {
     if (isUnseen) setOpen((now) => now ?? 'logs');
   }, [isUnseen]);

@@ -8,7 +8,7 @@ import { Button, Icon, IconButton } from '../../ui';
 /** Offers to switch to a new version of the page. */
 export function NewVersionPrompt() {
   const [switchVersion, setSwitchVersion] = useState<SwitchVersion | null>(null);
-  const texts = useLocalizedResource(switchVersion !== null ? NEW_VERSION_TEXTS : null).here;
+  const texts = useLocalizedResource(switchVersion !== null ? NEW_VERSION_TEXTS : null).data;
   useEffect(() => {
     let shown = true;
     void watchVersion((newer) => {

@@ -132,7 +132,7 @@ function PageMenu() {
     ),
   ];
   return (
-    <MenuButton bare className="button button--plain button--icon" label={texts.pages.menu} items={items}>
+    <MenuButton hideArrow className="button button--plain button--icon" label={texts.pages.menu} items={items}>
       <Icon name="menu" size={18} />
     </MenuButton>
   );

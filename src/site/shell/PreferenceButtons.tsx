@@ -40,7 +40,7 @@ export function ThemeButton() {
     );
   return (
     <MenuButton
-      bare
+      hideArrow
       className="button button--plain button--icon"
       label={common.labelled(texts.theme, texts.themes[theme])}
       items={items}

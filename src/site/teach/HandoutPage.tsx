@@ -27,7 +27,7 @@ import { PageLoadingFallback } from '../../player/loading/lazy-component';
 import { importLinkCodec } from '../../player/store';
 import { Button, Checkbox } from '../../ui';
 
-interface Book {
+interface HandoutContent {
   readonly texts: TeachPageTexts;
   readonly lecture: LectureTexts;
   readonly source: LectureAddress['source'] | null;
@@ -35,7 +35,7 @@ interface Book {
   readonly plan: LecturePlan | null;
 }
 
-async function loadBook(language: Language, address: string): Promise<Book> {
+async function loadBook(language: Language, address: string): Promise<HandoutContent> {
   const found = parseLectureAddress(address);
   const [texts, lecture, all, links] = await Promise.all([
     TEACH_PAGE_TEXTS.load(language),
@@ -57,13 +57,13 @@ interface HandoutPageProps {
 
 /** A chapter or a lecture on paper: every step with its picture and its caption. */
 export function HandoutPage({ lecture, notes, slides }: HandoutPageProps) {
-  const { here: book, failed, retry } = useLocalizedResource(loadBook, lecture);
+  const { data: book, failed, retry } = useLocalizedResource(loadBook, lecture);
   const solutions = new URLSearchParams(lecture).get('solutions') !== '0';
   if (book !== undefined) return <Handout {...book} notes={notes} slides={slides} solutions={solutions} />;
   return <PageLoadingFallback {...{ failed, retry }} />;
 }
 
-interface HandoutProps extends Book, Omit<HandoutPageProps, 'lecture'> {
+interface HandoutProps extends HandoutContent, Omit<HandoutPageProps, 'lecture'> {
   readonly solutions: boolean;
 }
 
@@ -92,7 +92,7 @@ function Handout({ texts, lecture, source, plan, notes, slides, solutions }: Han
             {slides ? null : (
               <Checkbox label={texts.withNotes} checked={notes} onChange={(shown) => setField('notes=1', shown)} />
             )}
-            {plan.cues.some(({ asks }) => asks) ? (
+            {plan.cues.some(({ isQuestion }) => isQuestion) ? (
               <Checkbox
                 label={texts.withSolutions}
                 checked={solutions}

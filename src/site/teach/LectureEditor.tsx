@@ -86,7 +86,7 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
       <Name lecture={lecture} onChange={(name) => change((one) => ({ ...one, name }))} />
       {lecture.steps.length === 0 ? null : <ToTakeAway lecture={lecture} tools={tools} />}
       <div className="lectures__said" role="status">
-        {tools.said}
+        {tools.statusMessage}
         {before === null ? null : (
           <Button
             icon={<Icon name="undo" />}

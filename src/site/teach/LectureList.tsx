@@ -50,8 +50,8 @@ export function LectureList() {
         </ul>
       )}
       <div className="lectures__said" role="status">
-        {tools.said}
-        {removed && tools.said !== '' ? (
+        {tools.statusMessage}
+        {removed && tools.statusMessage !== '' ? (
           <Button
             icon={<Icon name="undo" />}
             onClick={() => {
@@ -150,7 +150,7 @@ function Row({ kept: { id, lecture }, tools, onRemove }: RowProps) {
           {texts.present}
         </a>
       )}
-      <MenuButton bare className="button button--plain button--icon" label={texts.more(name)} items={items}>
+      <MenuButton hideArrow className="button button--plain button--icon" label={texts.more(name)} items={items}>
         <Icon name="more" />
       </MenuButton>
     </div>

@@ -73,11 +73,11 @@ const loadSheet = (language: Language, sheet: string) => loadWorksheetQuestions(
 function Sheets({ lacks, chosen, shown, onChoose }: SheetsProps) {
   const texts = useTexts(WORKSHEET_TEXTS);
   const [site, setSite] = useState(() => publicPageUrl());
-  const { here, failed, retry } = useLocalizedResource(loadSheet, serializeWorksheet(chosen));
-  const isReady = here !== undefined;
+  const { data, failed, retry } = useLocalizedResource(loadSheet, serializeWorksheet(chosen));
+  const isReady = data !== undefined;
   // While others load, the previous ones stay.
   const last = useRef<readonly WorksheetQuestion[]>([]);
-  if (isReady) last.current = here;
+  if (isReady) last.current = data;
   const questions = last.current;
   return (
     <main className="handout sheets">

@@ -29,7 +29,7 @@ const loadQuestions = async (language: Language, items: string): Promise<readonl
 
 /** Challenges one after the other, and how many were right. */
 export function WorksheetQuizPage({ items }: { readonly items: string }) {
-  const { here: questions, failed, retry } = useLocalizedResource(loadQuestions, items);
+  const { data: questions, failed, retry } = useLocalizedResource(loadQuestions, items);
   usePageTitle(useTexts(WORKSHEET_TEXTS).quiz.pageTitle);
   return (
     <PageShell page="quiz">

@@ -180,7 +180,7 @@ function Solution({ texts, question, sheet, number, site }: ExerciseProps & Pick
         </dl>
         <p>{wording.fill(words.why[outcome])}</p>
         <p className="solution__rule">
-          <Source situation={situation} said={words.rule} />
+          <Source situation={situation} text={words.rule} />
         </p>
         <p className="solution__watch">
           <a href={letters}>{letters.replace(/^https?:\/\//, '')}</a>
@@ -200,12 +200,12 @@ function Solution({ texts, question, sheet, number, site }: ExerciseProps & Pick
 /** The rule behind the answer, and where it is written. */
 function Source({
   situation,
-  said,
-}: Pick<WorksheetQuestionVariant, 'situation'> & { readonly said: string | undefined }) {
+  text,
+}: Pick<WorksheetQuestionVariant, 'situation'> & { readonly text: string | undefined }) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const { citation, common } = useTexts();
   const { rule, section = rule && RAFT_RULES[rule].section } = situation;
-  const name = rule === undefined ? said : contents.rule(contents.ruleNames[rule as keyof typeof contents.ruleNames]);
+  const name = rule === undefined ? text : contents.rule(contents.ruleNames[rule as keyof typeof contents.ruleNames]);
   return `${name} ${section === undefined ? '' : common.capital(citation(section))}`.trim();
 }
 

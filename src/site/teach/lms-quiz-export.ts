@@ -21,7 +21,7 @@ interface QuizPart {
 }
 
 /** One question of a learning platform, which has no parts. */
-interface Asked extends QuizPart {
+interface LmsQuestion extends QuizPart {
   readonly id: string;
   readonly title: string;
   readonly html: string;
@@ -36,11 +36,15 @@ const escaped = (text: string): string =>
  * @param none the choice that no other one is right
  * @param addressOf where a platform keeps a picture with this name
  */
-function askedOf(items: readonly LmsQuizItem[], none: string, addressOf: (name: string) => string): readonly Asked[] {
+function askedOf(
+  items: readonly LmsQuizItem[],
+  none: string,
+  addressOf: (name: string) => string,
+): readonly LmsQuestion[] {
   return items.flatMap(({ title, question, picture, parts, why }, i) => {
     const name = `cluster-${i + 1}.png`;
     const image = picture === null ? '' : `<p><img src="${addressOf(name)}" alt="" /></p>`;
-    return parts.map((part, j): Asked => {
+    return parts.map((part, j): LmsQuestion => {
       // Platforms require at least one right choice.
       const all = part.isOne ? part : { ...part, choices: [...part.choices, none] };
       const answer = part.answer.length === 0 ? [part.choices.length] : part.answer;
@@ -133,7 +137,7 @@ export function canvasQtiZip(title: string, items: readonly LmsQuizItem[], none:
   return zipFiles([['imsmanifest.xml', manifest], ['quiz.xml', assessment], ...images]);
 }
 
-function qtiItem({ id, title, html, why, choices, answer, isOne }: Asked): string {
+function qtiItem({ id, title, html, why, choices, answer, isOne }: LmsQuestion): string {
   const type = isOne ? 'multiple_choice_question' : 'multiple_answers_question';
   const field = (label: string, entry: string) =>
     `<qtimetadatafield><fieldlabel>${label}</fieldlabel><fieldentry>${entry}</fieldentry></qtimetadatafield>`;

@@ -12,7 +12,7 @@ export const lectureAddress = (lecture: Lecture, step = 0): string =>
 
 export interface LectureFileActions {
   /** The status message of the latest action; empty: none. */
-  readonly said: string;
+  readonly statusMessage: string;
   say(text: string): void;
   copyLink(lecture: Lecture, withNotes: boolean): void;
   save(lecture: Lecture): void;
@@ -24,7 +24,7 @@ export function useLectureFileActions(): LectureFileActions {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const [said, say] = useState('');
   return {
-    said,
+    statusMessage: said,
     say,
     copyLink: (lecture, withNotes) => {
       const link = lectureAddress(withNotes ? lecture : withoutSpeakerNotes(lecture));

@@ -165,7 +165,7 @@ function useOwnCode(source: string, isTrusted: boolean) {
     store.showPanel(null);
     store.openRun(createUserProtocolRun({ source, code }, SEED, SERVERS), 0);
     setResult({ type: 'searching', done: 0 });
-    const search = thread.start('huntOwn', [{ source, code, seed: 1, runs: RUNS }], {
+    const search = thread.start('fuzzUserProtocol', [{ source, code, seed: 1, runs: RUNS }], {
       watch: (done) => setResult({ type: 'searching', done }),
     });
     setJob(search);
@@ -234,7 +234,7 @@ function Outcome({ result, onWatch }: { readonly result: Result | null; readonly
 
 function OwnConsole() {
   const texts = useTexts(USER_PROTOCOL_TEXTS);
-  const told = useAppState(({ session }) => recordedCallsOf(session.run).told);
+  const told = useAppState(({ session }) => recordedCallsOf(session.run).recording);
   const lines = useMemo(() => consoleOutputIn(told), [told]);
   return <UserCodeConsole label={texts.console} lines={lines} />;
 }

@@ -50,7 +50,7 @@ export function simulateUserProtocol(
   { run, source }: UserProtocolRun,
   until: Microseconds,
   observe: TransitionObserver<UserProtocolTypes> | null,
-  hear?: Hear,
+  hear?: ProtocolRunListener,
 ): void {
   const script = cachedUserProtocolProgram(source).script(run.seed, run.config.servers, hear !== undefined);
   const kit = createUserProtocolKit(() => (hear === undefined ? script : heard(script, hear)));
@@ -61,16 +61,16 @@ export function simulateUserProtocol(
   );
 }
 
-interface Hear {
-  deed(place: number, deed: UserProtocolStepResult): void;
+interface ProtocolRunListener {
+  onStep(place: number, stepResult: UserProtocolStepResult): void;
   broken(place: number, broken: readonly UserProtocolViolation[]): void;
 }
 
-const heard = (script: UserProtocolBehavior, hear: Hear): UserProtocolBehavior => ({
+const heard = (script: UserProtocolBehavior, hear: ProtocolRunListener): UserProtocolBehavior => ({
   carryOut: (host, occasion, now) => {
-    const deed = script.carryOut(host, occasion, now);
-    if (deed !== null) hear.deed(recordedCallSortKey(host.id, now), deed);
-    return deed;
+    const stepResult = script.carryOut(host, occasion, now);
+    if (stepResult !== null) hear.onStep(recordedCallSortKey(host.id, now), stepResult);
+    return stepResult;
   },
   judge: (host, told, now) => {
     const broken = script.judge(host, told, now);
@@ -89,7 +89,7 @@ export interface ProtocolRecordingInput extends UserProtocolRun {
 export interface ProtocolRecording {
   /** Up to an error, if there is one. */
   readonly until: Microseconds;
-  readonly deeds: readonly (readonly [place: number, deed: UserProtocolStepResult])[];
+  readonly stepResults: readonly (readonly [place: number, stepResult: UserProtocolStepResult])[];
   readonly broken: readonly (readonly [place: number, broken: readonly UserProtocolViolation[]])[];
   readonly promises: readonly string[];
   readonly error: UserCodeError | null;
@@ -105,16 +105,16 @@ export function* recordUserProtocol({
   since,
   until,
 }: ProtocolRecordingInput): Generator<never, ProtocolRecording, void> {
-  const deeds: (readonly [number, UserProtocolStepResult])[] = [];
+  const stepResults: (readonly [number, UserProtocolStepResult])[] = [];
   const broken: (readonly [number, readonly UserProtocolViolation[]])[] = [];
   let at = -1;
   const observe = (transition: { readonly at: Microseconds }) => {
     at = transition.at;
-    return deeds.length < MAX_RECORDED_CALLS;
+    return stepResults.length < MAX_RECORDED_CALLS;
   };
   const first = recordedCallSortKey(0, since + 1);
-  const hear: Hear = {
-    deed: (place, deed) => void (place >= first && deeds.push([place, deed])),
+  const hear: ProtocolRunListener = {
+    onStep: (place, stepResult) => void (place >= first && stepResults.push([place, stepResult])),
     broken: (place, breaches) => void (place >= first && broken.push([place, breaches])),
   };
   let error: UserCodeError | null = null;
@@ -124,7 +124,7 @@ export function* recordUserProtocol({
     if (!(thrown instanceof UserCodeException)) throw thrown;
     error = thrown.fault;
   }
-  const isWhole = error === null && deeds.length < MAX_RECORDED_CALLS;
+  const isWhole = error === null && stepResults.length < MAX_RECORDED_CALLS;
   const promises = at < 0 && error !== null ? [] : cachedUserProtocolProgram(source).promises.map(([name]) => name);
-  return { until: isWhole ? until : at, deeds, broken, promises, error };
+  return { until: isWhole ? until : at, stepResults, broken, promises, error };
 }

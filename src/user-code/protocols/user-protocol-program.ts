@@ -27,7 +27,7 @@ interface Effects {
   readonly sent: { readonly to: number; readonly content: JsonLikeFields }[];
   readonly answers: UserProtocolReply[];
   wait: Microseconds | null;
-  readonly said: string[];
+  readonly consoleOutput: string[];
 }
 
 type UserCallback = (...values: unknown[]) => unknown;
@@ -86,9 +86,9 @@ export class UserProtocolProgram {
       const { servers: _, others: __, ...rest } = me;
       const after = freezeJsonLikeValue({ ...rest, id: host.id }, before.me, 'me') as JsonLikeFields;
       const disk = this.diskOf(after, before.disk);
-      const { sent, answers, wait, said } = this.effects;
+      const { sent, answers, wait, consoleOutput } = this.effects;
       const look = after === before.me ? before.look : this.look(after);
-      return { memory: { me: after, disk, look }, sent, answers, wait, said: said.join(' ') };
+      return { memory: { me: after, disk, look }, sent, answers, wait, consoleOutput: consoleOutput.join(' ') };
     });
   }
 
@@ -155,7 +155,7 @@ export class UserProtocolProgram {
     };
     const log = (...values: unknown[]) => {
       const text = values.map((value) => formatJsonLikeValue(freezeJsonLikeValue(value, undefined, 'console.log')));
-      this.effects.said.push(text.join(' ').slice(0, 200));
+      this.effects.consoleOutput.push(text.join(' ').slice(0, 200));
     };
     return {
       send,
@@ -173,7 +173,7 @@ const BLANK_APPEARANCE: UserServerAppearance = { leads: false, says: '', term: 0
 
 const REST: UserCodeCallContext = { seed: 0, now: 0 };
 
-const noEffects = (): Effects => ({ sent: [], answers: [], wait: null, said: [] });
+const noEffects = (): Effects => ({ sent: [], answers: [], wait: null, consoleOutput: [] });
 
 function argumentsOf(occasion: UserProtocolInput): readonly unknown[] {
   if (occasion.type === 'request') return [mutableCopy(occasion.write)];
@@ -190,7 +190,7 @@ class ProtocolRunner implements UserProtocolBehavior {
   private readonly answers = new Map<string, JsonLikeFields>();
   private was: JsonLikeFields = {};
   /** Whether a server started or changed state since the properties were last checked. */
-  private isNews = true;
+  private hasUncheckedChanges = true;
   private readonly disks: UserServerDisk[] = [];
   private readonly broken = new Set<string>();
 
@@ -207,10 +207,10 @@ class ProtocolRunner implements UserProtocolBehavior {
   ): UserProtocolStepResult {
     this.hosts[host.id - 1] = host;
     this.was = host.server.me;
-    const deed = this.program.act(host, occasion, this.callOf(host, now));
-    this.isNews = occasion.type === 'start' || deed.memory.me !== this.was;
-    for (const { client, serial, write } of deed.answers) this.answers.set(`C${client}-${serial}`, write);
-    return deed;
+    const stepResult = this.program.act(host, occasion, this.callOf(host, now));
+    this.hasUncheckedChanges = occasion.type === 'start' || stepResult.memory.me !== this.was;
+    for (const { client, serial, write } of stepResult.answers) this.answers.set(`C${client}-${serial}`, write);
+    return stepResult;
   }
 
   judge(
@@ -221,7 +221,7 @@ class ProtocolRunner implements UserProtocolBehavior {
     const isStored = this.disks[host.id] !== host.durable;
     this.disks[host.id] = host.durable;
     // Skip the checks if nothing changed, as after most heartbeats.
-    if (!this.isNews && !isStored && told.length === 0) return [];
+    if (!this.hasUncheckedChanges && !isStored && told.length === 0) return [];
     for (const { to, serial } of told) {
       const write = this.answers.get(`C${to}-${serial}`);
       if (write !== undefined && !this.answered.includes(write)) this.answered = [...this.answered, write];

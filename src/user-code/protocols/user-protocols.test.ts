@@ -43,7 +43,7 @@ describe('a search', () => {
 
 const tell = (source: string, run: AnyRun, until: number, since = -1): ProtocolRecording => {
   const told = runGeneratorToEnd(recordUserProtocol, { run, source, since, until });
-  cacheRecordedCalls({ ...told, run, deeds: new Map(told.deeds), broken: new Map(told.broken) }, since);
+  cacheRecordedCalls({ ...told, run, stepResults: new Map(told.stepResults), broken: new Map(told.broken) }, since);
   return told;
 };
 
@@ -64,8 +64,8 @@ test('a page replays a run from what it was told, and knows no more than that', 
   const crashed = withRecordedAction(run, SECOND / 2, { type: 'crash', server: 1 });
   const branch = forkTrace(trace, crashed);
   expect(statesAt(branch, SECOND)).toEqual(statesAt(trace, SECOND / 2 - 1));
-  const { deeds } = tell(source, crashed, 2 * SECOND, SECOND / 2 - 1);
-  expect(Math.min(...deeds.map(([place]) => place))).toBeGreaterThan((SECOND / 2) * 10);
+  const { stepResults } = tell(source, crashed, 2 * SECOND, SECOND / 2 - 1);
+  expect(Math.min(...stepResults.map(([place]) => place))).toBeGreaterThan((SECOND / 2) * 10);
   expect(statesAt(branch, 2 * SECOND)[0]).toMatchObject({ status: 'crashed' });
   expect(statesAt(branch, 2 * SECOND)[1]).not.toMatchObject({ leader: 1 });
   expect(statesAt(branch, 2 * SECOND)).toEqual(statesAt(createTrace(crashed), 2 * SECOND));
@@ -121,6 +121,6 @@ describe('an error names its line and its cause', () => {
 
 test('what the code prints is told at its moment', () => {
   const source = "function start() { wait(20); }\nfunction timeout(me) { console.log('I am', me.id, { at: [1] }); }";
-  const { deeds } = tell(source, fresh(source), SECOND);
-  expect(deeds.map(([, { said }]) => said).filter(Boolean)).toContain('I am 2 {at: 1}');
+  const { stepResults } = tell(source, fresh(source), SECOND);
+  expect(stepResults.map(([, { consoleOutput }]) => consoleOutput).filter(Boolean)).toContain('I am 2 {at: 1}');
 });

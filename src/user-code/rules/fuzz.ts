@@ -46,14 +46,17 @@ type Finding = { readonly run: Run; readonly because: DeviationFromRaft } /** A 
   | { readonly type: 'differs'; readonly clusters: number }
 );
 
-interface Right {
+interface PassedVerdict {
   readonly type: 'right';
   readonly clusters: number;
   readonly decisions: number;
 }
 
 /** The outcome of fuzzing a function. */
-export type FunctionFuzzResult = (Finding & { readonly call: UserFunctionCallReport }) | Right | UserCodeFailedResult;
+export type FunctionFuzzResult =
+  | (Finding & { readonly call: UserFunctionCallReport })
+  | PassedVerdict
+  | UserCodeFailedResult;
 
 /** Fuzzing continues after the first finding, because a later one may be shorter. */
 const MAX_FINDINGS = 4;
@@ -77,7 +80,7 @@ function* searchAndInspect(hunt: FunctionFuzzInput): Generator<number, FunctionF
 function* search(
   hunt: FunctionFuzzInput,
   samples: Map<RuleId, RecordedUserFunctionCall>,
-): Generator<number, Finding | Right, void> {
+): Generator<number, Finding | PassedVerdict, void> {
   const { seed, runs, corners = 9 } = hunt;
   const calm = faultFreeRun(seed, 5, raftOptionsForExercise(hunt.id));
   const stuck = stuckIn(calm, hunt);

@@ -47,21 +47,21 @@ export interface EmbedChallengeProps {
   /** The player that the challenge created. */
   readonly quiz: ExercisePlayer;
   /** Shown until the texts are loaded. */
-  readonly still: ReactNode;
+  readonly fallback: ReactNode;
 }
 
 /** A challenge: the run is paused, the reader predicts, then the run plays and the prediction is compared with it. */
 export function EmbedChallenge(props: EmbedChallengeProps) {
-  const { embed, challenge, still } = props;
+  const { embed, challenge, fallback } = props;
   const texts = useTexts(EMBED_TEXTS);
-  const { here: words, failed, retry } = useLocalizedResource(loadTextsOfChallenge, challenge.id);
+  const { data: words, failed, retry } = useLocalizedResource(loadTextsOfChallenge, challenge.id);
   useEffect(() => {
     if (failed) embed.fail('The texts of the challenge could not be loaded.');
   }, [embed, failed]);
   if (failed) {
     return (
       <>
-        {still}
+        {fallback}
         <div className="embed__fault" role="alert">
           <p>{texts.missing}</p>
           <Button onClick={retry}>{texts.retry}</Button>
@@ -69,7 +69,7 @@ export function EmbedChallenge(props: EmbedChallengeProps) {
       </>
     );
   }
-  if (words === undefined) return still;
+  if (words === undefined) return fallback;
   if ('level' in challenge) {
     return <Level embed={embed} level={challenge.level} player={props.quiz as LevelPlayer} />;
   }
@@ -212,7 +212,7 @@ function NextSteps({ embed, challenge, quiz, words, wording }: NextStepsProps) {
     setComing(true);
     const seed = variant < MAX_CHALLENGE_VARIANTS ? variant + 1 : 1;
     embed
-      .bring(id, seed)
+      .loadChallenge(id, seed)
       .catch(embed.fail)
       .finally(() => setComing(false));
   };
@@ -243,7 +243,7 @@ function NextSteps({ embed, challenge, quiz, words, wording }: NextStepsProps) {
 
 // Reports the prediction and its result to the host page.
 
-interface Reported {
+interface ReportedChallengeState {
   readonly challenge: EmbedChallengeContent;
   readonly quiz: ChallengePlayer;
   readonly phase: ChallengePhase;
@@ -259,7 +259,7 @@ interface Reported {
  *
  * @param base the folder of the page, with a trailing slash
  */
-function useReport(embed: EmbedModel, base: string, reported: Reported): () => void {
+function useReport(embed: EmbedModel, base: string, reported: ReportedChallengeState): () => void {
   const { language } = useTexts();
   const { quiz, phase } = reported;
   const shown = useRef({ quiz, at: performance.now(), thought: 0, isReported: false });
@@ -268,7 +268,7 @@ function useReport(embed: EmbedModel, base: string, reported: Reported): () => v
     ...answersOf(reported),
     base,
     language,
-    thought: shown.current.thought,
+    responseTimeMs: shown.current.thought,
     now: Date.now(),
     // Available in secure contexts only.
     uuid: globalThis.crypto?.randomUUID?.(),
@@ -276,15 +276,15 @@ function useReport(embed: EmbedModel, base: string, reported: Reported): () => v
   useEffect(() => {
     if (phase !== 'revealed' || shown.current.isReported) return;
     shown.current.isReported = true;
-    embed.tell('challenge:answer', challengeAnswerEventPayload(predicted()));
+    embed.emit('challenge:answer', challengeAnswerEventPayload(predicted()));
   });
   return () => {
     shown.current.thought = performance.now() - shown.current.at;
-    embed.tell('challenge:predict', challengePredictEventPayload(predicted()));
+    embed.emit('challenge:predict', challengePredictEventPayload(predicted()));
   };
 }
 
-function answersOf({ challenge, prediction, words, wording, title, question }: Reported) {
+function answersOf({ challenge, prediction, words, wording, title, question }: ReportedChallengeState) {
   const { id, variant, situation } = challenge;
   const parts = situation.parts.map((part) => ({
     part,

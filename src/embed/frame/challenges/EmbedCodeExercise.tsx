@@ -17,7 +17,7 @@ export interface EmbedCodeExerciseProps {
   readonly embed: EmbedModel;
   readonly challenge: EmbedCodeExerciseContent;
   /** Shown until the texts are loaded. */
-  readonly still: ReactNode;
+  readonly fallback: ReactNode;
 }
 
 /** A user function exercise: the editor beside the cluster that runs the function. */
@@ -57,7 +57,7 @@ export function EmbedCodeExercise({ embed, challenge }: EmbedCodeExerciseProps) 
                 next === undefined ? null : (
                   <Button
                     variant="primary"
-                    onClick={() => embed.bring(exerciseChallengeId(next.id), 1).catch(embed.fail)}
+                    onClick={() => embed.loadChallenge(exerciseChallengeId(next.id), 1).catch(embed.fail)}
                   >
                     {texts.next(texts.exercises[next.id].title)}
                   </Button>

@@ -49,8 +49,11 @@ export function EmbedLevel({ embed, level, player }: LevelProps) {
                 </>
               }
               after={
-                next === undefined || turn.harm !== null ? null : (
-                  <Button variant="primary" onClick={() => embed.bring(levelChallengeId(next.id), 1).catch(embed.fail)}>
+                next === undefined || turn.consequence !== null ? null : (
+                  <Button
+                    variant="primary"
+                    onClick={() => embed.loadChallenge(levelChallengeId(next.id), 1).catch(embed.fail)}
+                  >
                     {words.next}
                   </Button>
                 )

@@ -26,7 +26,7 @@ function predicted({ parts }: ChallengeInstance, right: readonly boolean[]): Rep
     })),
     base: BASE,
     language: 'en',
-    thought: 12_340,
+    responseTimeMs: 12_340,
     now: Date.UTC(2026, 0, 2, 3, 4, 5),
     uuid: '6690e6c9-3ef0-4ed3-8b37-7f3964730bee',
   };

@@ -24,7 +24,7 @@ export interface ReportedPrediction {
   readonly base: string;
   readonly language: Language;
   /** Time from showing the question to locking the answer, in real milliseconds. */
-  readonly thought: number;
+  readonly responseTimeMs: number;
   /** The current time, in milliseconds since 1970. */
   readonly now: number;
   /** The id of the statement. If undefined, the server that stores it assigns one. */
@@ -63,7 +63,7 @@ export function challengeAnswerEventPayload(predicted: ReportedPrediction): obje
 
 /** The reader is an anonymous account, which the host page replaces. */
 function statement(event: StatementKind, predicted: ReportedPrediction): object {
-  const { base, language, parts, thought, now, uuid } = predicted;
+  const { base, language, parts, responseTimeMs, now, uuid } = predicted;
   const right = parts.filter(({ isRight }) => isRight).length;
   const outcome = {
     success: right === parts.length,
@@ -79,7 +79,7 @@ function statement(event: StatementKind, predicted: ReportedPrediction): object 
     result: {
       ...(event === 'answer' ? outcome : {}),
       response: parts.map(({ yours }) => yours).join('[,]'),
-      duration: `PT${(thought / 1000).toFixed(2)}S`,
+      duration: `PT${(responseTimeMs / 1000).toFixed(2)}S`,
       extensions: { [`${base}xapi/confidence`]: predicted.confidence, [`${base}xapi/variant`]: predicted.variant },
     },
     context: { platform: 'Raftarium', language },

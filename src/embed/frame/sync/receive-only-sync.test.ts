@@ -34,7 +34,7 @@ function window(id: string, role: SyncRole, wire: ReturnType<typeof createFakeCh
   const audience = role === 'audience' ? createAudienceSync(all, () => page.now) : null;
   const following = syncStoreAcrossWindows(store, audience?.sync ?? all, () => page.hidden);
   if (audience === null) all.set(following.shown());
-  return { store, page, strays: () => audience?.hasStrayed() };
+  return { store, page, strays: () => audience?.hasLocalChanges() };
 }
 
 function setUp() {

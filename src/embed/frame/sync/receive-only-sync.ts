@@ -9,7 +9,7 @@ const SLACK = 200;
 interface Audience {
   readonly sync: WindowSync;
   /** The reader has changed something here, and nothing has arrived since. */
-  hasStrayed(): boolean;
+  hasLocalChanges(): boolean;
 }
 
 /**
@@ -22,7 +22,7 @@ export function createAudienceSync(sync: WindowSync, now: () => number): Audienc
   let heardAt = now();
   const known = () => sync.value('time') as SyncedPlayhead | undefined;
   return {
-    hasStrayed: () => strayed,
+    hasLocalChanges: () => strayed,
     sync: {
       ...sync,
       set: (values) => {

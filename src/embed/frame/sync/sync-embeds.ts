@@ -99,10 +99,10 @@ function keepWith(embed: EmbedModel, all: WindowSync, isEcho: boolean, inbox: Ho
   const copies = createCopies(all, following);
   // An audience embed keeps playing by itself, but only the lecturer's embed decides where to pause.
   const isLed = () =>
-    audience?.hasStrayed() === false && [...all.peers().values()].some(({ role }) => role !== 'audience');
+    audience?.hasLocalChanges() === false && [...all.peers().values()].some(({ role }) => role !== 'audience');
   embed.copies = {
     ...copies,
-    leads: () => following.leads() && !isLed(),
+    drivesPlayback: () => following.drivesPlayback() && !isLed(),
     sendLecture: audience === null ? copies.sendLecture : () => undefined,
     hasJoined: () => joined,
   };
@@ -126,7 +126,7 @@ function keepWith(embed: EmbedModel, all: WindowSync, isEcho: boolean, inbox: Ho
     if (changed.includes('place')) place.follow(sync.value('place') as SyncedPosition);
     if (!changed.includes('time') || audience !== null || visibility.isVisible()) return;
     look(embed);
-    for (const listener of copies.onHeard) listener();
+    for (const listener of copies.positionListeners) listener();
   });
   return () => {
     for (const timer of timers) clearTimeout(timer);
@@ -134,14 +134,17 @@ function keepWith(embed: EmbedModel, all: WindowSync, isEcho: boolean, inbox: Ho
   };
 }
 
-const createCopies = (sync: WindowSync, { quietly }: StoreSync): Omit<SyncedEmbeds, 'leads' | 'hasJoined'> => ({
+const createCopies = (
+  sync: WindowSync,
+  { quietly }: StoreSync,
+): Omit<SyncedEmbeds, 'drivesPlayback' | 'hasJoined'> => ({
   hasOthers: () => sync.peers().size > 0,
   quietly,
   lecture: () => sync.value('hall') as string | null | undefined,
   sendLecture: (address) => {
     if (address !== (sync.value('hall') ?? null)) sync.set({ hall: address });
   },
-  onHeard: new Set(),
+  positionListeners: new Set(),
 });
 
 /** A hidden embed gets no animation frames, so it checks on each message whether a cue or the run has ended. */

@@ -11,7 +11,7 @@ export interface EmbedChapterCaptionProps {
 export function EmbedChapterCaption({ story }: EmbedChapterCaptionProps) {
   const { common, citation } = useTexts();
   const { index } = useChapterPosition();
-  const captions = useLocalizedResource(loadChapterCaptions, story.chapter.captions ?? story.chapter.id).here;
+  const captions = useLocalizedResource(loadChapterCaptions, story.chapter.captions ?? story.chapter.id).data;
   const stop = story.stops[index];
   const facts = useMemo(() => story.factsAt(stop), [story, stop]);
   if (captions === undefined) return null;

@@ -90,7 +90,7 @@ function Actions() {
   const texts = useTexts();
   const options = useEmbedState((state) => state.options);
   const { allow } = options;
-  const names: Readonly<Record<string, string>> = useLocalizedResource(SCENARIO_TEXTS).here ?? {};
+  const names: Readonly<Record<string, string>> = useLocalizedResource(SCENARIO_TEXTS).data ?? {};
   const nameOf = useShortcutNames();
   const itemOf = (id: UiCommandId): MenuItem => {
     const context = uiCommandContextOf(store);

@@ -30,20 +30,20 @@ const Broken = lazyComponent<EmbedViolationBannerProps>(
 );
 const Challenge = lazyComponent<EmbedChallengeProps>(
   async () => (await import('../challenges/EmbedChallenge')).EmbedChallenge,
-  ({ still, children }) => children ?? still,
+  ({ fallback, children }) => children ?? fallback,
 );
 const Exercise = lazyComponent<EmbedCodeExerciseProps>(
   async () => (await import('../challenges/EmbedCodeExercise')).EmbedCodeExercise,
-  ({ still, children }) => children ?? still,
+  ({ fallback, children }) => children ?? fallback,
   [USER_FUNCTION_TEXTS, NOTICE_TEXTS, EXPLANATION_TEXTS],
 );
 
 /** The whole embed: a challenge, or a run to play. */
 export function EmbedPlayer() {
-  const { language, own } = useTexts();
+  const { language, protocolOverrides } = useTexts();
   const texts = useTexts(EMBED_TEXTS);
   const scale = useAppState((state) => state.settings.scale);
-  useDocumentSettings(language, own?.name ?? texts.title, scale);
+  useDocumentSettings(language, protocolOverrides?.name ?? texts.title, scale);
   const embed = useEmbedModel();
   const challenge = useEmbedState((state) => state.content.challenge);
   const quiz = useEmbedState((state) => state.quiz);
@@ -51,13 +51,13 @@ export function EmbedPlayer() {
   if (challenge === null) return <RunView scale={scale} />;
   return (
     <ChallengeView controls={controls}>
-      {(still) =>
+      {(fallback) =>
         'exercise' in challenge ? (
-          <Exercise key={challenge.id} embed={embed} challenge={challenge} still={still} />
+          <Exercise key={challenge.id} embed={embed} challenge={challenge} fallback={fallback} />
         ) : quiz === null ? (
-          still
+          fallback
         ) : (
-          <Challenge embed={embed} challenge={challenge} quiz={quiz} still={still} />
+          <Challenge embed={embed} challenge={challenge} quiz={quiz} fallback={fallback} />
         )
       }
     </ChallengeView>
@@ -106,7 +106,7 @@ interface ChallengeViewProps {
 
 /** A challenge. Shows the paused cluster until the question is loaded. */
 function ChallengeView({ controls, children }: ChallengeViewProps) {
-  const still = (
+  const fallback = (
     <>
       <div className="embed__top">
         <section className="embed__stage">
@@ -119,7 +119,7 @@ function ChallengeView({ controls, children }: ChallengeViewProps) {
   return (
     <main className={`embed embed--asked embed--${controls}`}>
       <EmbedErrorBoundary>
-        <Suspense fallback={still}>{children(still)}</Suspense>
+        <Suspense fallback={fallback}>{children(fallback)}</Suspense>
       </EmbedErrorBoundary>
       <LectureButton />
     </main>

@@ -58,7 +58,7 @@ const onResize = (listener: () => void) => {
   return () => window.removeEventListener('resize', listener);
 };
 
-interface Folded {
+interface FoldedLayout {
   /** The height at which all views fit below one another, in pixels. */
   readonly wanted: number;
   /** The views do not fit beside the cluster either. */
@@ -78,7 +78,7 @@ export function useViewArrangement(
   servers: number,
   scale: number,
   hasBar: boolean,
-): Folded | null {
+): FoldedLayout | null {
   const width = useSyncExternalStore(onResize, () => Math.round(window.innerWidth / scale));
   const height = useSyncExternalStore(onResize, () => Math.round(window.innerHeight / scale));
   const key = `${views.join()} ${width}`;

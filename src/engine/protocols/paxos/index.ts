@@ -49,7 +49,7 @@ export const PAXOS_DEFINITION: ProtocolDefinition<PaxosTypes> = {
   factsOf: ({ server }, { hosts }) => factsOf(server, hosts.length),
   numberOf: ({ server }) => Math.max(server.ballot, server.promised),
   logOf: ({ server }) => logOf(server),
-  pledgeOf: ({ server }) => server.promised,
+  promisedNumberOf: ({ server }) => server.promised,
   marks: {
     Prepare: 'vote',
     Promise: 'granted',

@@ -155,10 +155,10 @@ export interface PaxosDisk {
   readonly early: readonly PaxosProposal[];
   readonly values: Readonly<Record<string, string>>;
   /** Requests that took effect, until their clients have all answers. */
-  readonly done: readonly Done[];
+  readonly done: readonly CompletedRequest[];
 }
 
-interface Done extends Pick<PaxosCommand, 'client' | 'serial' | 'oldest'> {
+interface CompletedRequest extends Pick<PaxosCommand, 'client' | 'serial' | 'oldest'> {
   readonly slot: number;
 }
 
@@ -177,7 +177,7 @@ export interface PaxosServer {
   chosen: ChosenValue | null;
   early: readonly PaxosProposal[];
   values: Readonly<Record<string, string>>;
-  done: readonly Done[];
+  done: readonly CompletedRequest[];
   // The proposer, which forgets everything in a crash.
   phase: ProposerPhase;
   ballot: BallotNumber;

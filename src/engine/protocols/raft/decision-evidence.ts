@@ -70,7 +70,7 @@ function vote({ before, fired }: Step, request: RequestVote | PreVote): Protocol
 function voteEvidence(voter: ServerSummary, request: RequestVote | PreVote, isGranted: boolean): DecisionEvidence {
   const { currentTerm, votedFor, log } = voter;
   const theirs = { index: request.lastLogIndex, term: request.lastLogTerm };
-  const logs = { type: 'lastEntries', theirs, own: { index: log.index, term: log.term } } as const;
+  const logs = { type: 'lastEntries', theirs, local: { index: log.index, term: log.term } } as const;
   if (request.type === 'PreVote') {
     if (request.nextTerm <= currentTerm) return numberComparisonEvidence('term', request.term, currentTerm);
     const isBehind = theirs.term < log.term || (theirs.term === log.term && theirs.index < log.index);

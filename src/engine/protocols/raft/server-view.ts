@@ -41,12 +41,12 @@ export function raftServerView(
     configurationIndex: server.configurationIndex,
     membership: membershipOf(cluster, host),
     base: snapshotLastIndex(server),
-    duties: leads ? viewDuties(host, time) : null,
+    leaderActivity: leads ? viewDuties(host, time) : null,
     nextIndex: leads ? server.nextIndex.slice() : null,
     matchIndex: leads ? server.matchIndex.slice() : null,
     values: keyValueContents(host.store),
-    says: { state: server.role, numbers: [server.currentTerm] },
-    pledge: null,
+    stateLabel: { state: server.role, numbers: [server.currentTerm] },
+    promisedNumber: null,
     stored: null,
   };
 }

@@ -126,7 +126,7 @@ interface InDoubt {
 }
 
 /** The outcome of a client's request, for a client that asks again. */
-interface Answered extends Pick<ClientCommandOf<TwoPhaseCommitTypes>, 'client' | 'serial' | 'oldest'> {
+interface CompletedRequest extends Pick<ClientCommandOf<TwoPhaseCommitTypes>, 'client' | 'serial' | 'oldest'> {
   readonly transaction: TransactionId;
   readonly decision: CommitOrAbort;
 }
@@ -136,7 +136,7 @@ export interface TwoPhaseDisk {
   /** The number of the last transaction. */
   readonly last: TransactionId;
   readonly asked: readonly OpenTransaction[];
-  readonly answered: readonly Answered[];
+  readonly answered: readonly CompletedRequest[];
   readonly promised: readonly InDoubt[];
   readonly values: Readonly<Record<string, string>>;
   /** Transactions that the participant knows to be over; those before `oldest` are not listed. */
@@ -150,7 +150,7 @@ export interface TwoPhaseServer extends TwoPhaseDisk {
   log: TwoPhaseLogRecord | null;
   last: TransactionId;
   asked: readonly OpenTransaction[];
-  answered: readonly Answered[];
+  answered: readonly CompletedRequest[];
   promised: readonly InDoubt[];
   values: Readonly<Record<string, string>>;
   over: readonly TransactionId[];

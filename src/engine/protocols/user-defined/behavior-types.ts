@@ -48,7 +48,7 @@ export interface UserProtocolStepResult {
   /** When the server wants to be called again; null: as before. */
   readonly wait: Microseconds | null;
   /** What the code printed. */
-  readonly said: string;
+  readonly consoleOutput: string;
 }
 
 export interface UserProtocolReply {

@@ -9,5 +9,5 @@ export const PROTOCOL_KIT = {
   // User code sets its own timeouts, so this action has no effect.
   idle: ['setTiming'],
   knownUntil: (run) => Math.max(0, recordedCallsOf(run).until),
-  promisesOf: (run) => recordedCallsOf(run).told?.promises ?? [],
+  safetyPropertiesOf: (run) => recordedCallsOf(run).recording?.promises ?? [],
 } as ProtocolKit<UserProtocolTypes>;

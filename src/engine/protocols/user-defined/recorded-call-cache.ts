@@ -6,7 +6,7 @@ import type { UserProtocolBehavior, UserProtocolStepResult, UserProtocolViolatio
 export interface RecordedProtocolCalls {
   readonly run: AnyRun;
   readonly until: Microseconds;
-  readonly deeds: ReadonlyMap<number, UserProtocolStepResult>;
+  readonly stepResults: ReadonlyMap<number, UserProtocolStepResult>;
   readonly broken: ReadonlyMap<number, readonly UserProtocolViolation[]>;
   /** The protocol's safety properties. */
   readonly promises: readonly string[];
@@ -18,12 +18,12 @@ export const recordedCallSortKey = (server: number, at: Microseconds): number =>
 
 /** What the servers wrote to the console, in order of time. */
 export const consoleOutputIn = (told: RecordedProtocolCalls | null) =>
-  [...(told?.deeds ?? [])]
-    .filter(([, { said }]) => said !== '')
-    .map(([place, { said }]) => ({
+  [...(told?.stepResults ?? [])]
+    .filter(([, { consoleOutput }]) => consoleOutput !== '')
+    .map(([place, { consoleOutput }]) => ({
       at: Math.floor(place / DIRECTED_LINK_INDEX_STRIDE),
       server: place % DIRECTED_LINK_INDEX_STRIDE,
-      text: said,
+      text: consoleOutput,
     }));
 
 /** Most recent first. The cache is large enough for branches and undone actions. */
@@ -31,43 +31,43 @@ let known: readonly RecordedProtocolCalls[] = [];
 const MOST = 12;
 
 /** The cached recording that covers most of a run. */
-interface Best {
+interface BestRecording {
   readonly from: typeof known;
-  readonly told: RecordedProtocolCalls | null;
+  readonly recording: RecordedProtocolCalls | null;
   readonly until: Microseconds;
 }
-const best = new WeakMap<object, Best>();
+const best = new WeakMap<object, BestRecording>();
 
 /** @param since the time up to which the run was already recorded */
 export function cacheRecordedCalls(told: RecordedProtocolCalls, since: Microseconds): void {
-  const before = recordedCallsOf(told.run).told;
+  const before = recordedCallsOf(told.run).recording;
   const past = <T>(places: ReadonlyMap<number, T> | undefined) =>
     [...(places ?? [])].filter(([place]) => place < recordedCallSortKey(0, since + 1));
   const whole = {
     ...told,
-    deeds: new Map([...past(before?.deeds), ...told.deeds]),
+    stepResults: new Map([...past(before?.stepResults), ...told.stepResults]),
     broken: new Map([...past(before?.broken), ...told.broken]),
   };
   known = [whole, ...known.filter(({ run }) => run !== told.run)].slice(0, MOST);
 }
 
 /** What is known of a run. Runs with the same past share it. */
-export function recordedCallsOf(run: Pick<AnyRun, 'seed' | 'config' | 'actions'>): Omit<Best, 'from'> {
+export function recordedCallsOf(run: Pick<AnyRun, 'seed' | 'config' | 'actions'>): Omit<BestRecording, 'from'> {
   const found = best.get(run);
   if (found?.from === known) return found;
-  let now: Best = { from: known, told: null, until: -1 };
-  for (const told of known) {
-    const until = Math.min(told.until, earliestDivergenceTime(told.run, run) - 1);
-    if (until > now.until) now = { from: known, told, until };
+  let now: BestRecording = { from: known, recording: null, until: -1 };
+  for (const recording of known) {
+    const until = Math.min(recording.until, earliestDivergenceTime(recording.run, run) - 1);
+    if (until > now.until) now = { from: known, recording, until };
   }
   best.set(run, now);
   return now;
 }
 
 export function behaviorFromRecordedCalls(run: Pick<AnyRun, 'seed' | 'config' | 'actions'>): UserProtocolBehavior {
-  const { told } = recordedCallsOf(run);
+  const { recording } = recordedCallsOf(run);
   return {
-    carryOut: ({ id }, _, now) => told?.deeds.get(recordedCallSortKey(id, now)) ?? null,
-    judge: ({ id }, _, now) => told?.broken.get(recordedCallSortKey(id, now)) ?? [],
+    carryOut: ({ id }, _, now) => recording?.stepResults.get(recordedCallSortKey(id, now)) ?? null,
+    judge: ({ id }, _, now) => recording?.broken.get(recordedCallSortKey(id, now)) ?? [],
   };
 }

@@ -64,19 +64,19 @@ class OwnProtocol extends NonRaftProtocolBase<UserProtocolTypes> implements Prot
   begin(host: ServerHost<UserProtocolTypes>, isRestart: boolean): void {
     // The simulator calls this again for servers without a timer.
     if (!isRestart && hasServerStarted(host)) return;
-    const deed = this.script.carryOut(host, { type: 'start' }, this.world.now);
-    if (deed === null) return;
+    const stepResult = this.script.carryOut(host, { type: 'start' }, this.world.now);
+    if (stepResult === null) return;
     if (isRestart) {
       this.world.rule('ownStart');
-      this.follow(host, deed);
+      this.follow(host, stepResult);
       return;
     }
     // At the start of a run, the initial state is on disk at once, without a write.
-    host.durable = deed.memory.disk;
-    host.server = { clock: host.server.clock, ...deed.memory };
-    if (deed.wait !== null) this.world.setTimer('election', deed.wait);
-    if (deed.sent.length === 0) return;
-    host.outbox = deed.sent.map(({ to, content }) => ({
+    host.durable = stepResult.memory.disk;
+    host.server = { clock: host.server.clock, ...stepResult.memory };
+    if (stepResult.wait !== null) this.world.setTimer('election', stepResult.wait);
+    if (stepResult.sent.length === 0) return;
+    host.outbox = stepResult.sent.map(({ to, content }) => ({
       ...messageOf(host, to, content),
       id: ++this.world.cluster.messageCount,
     }));
@@ -84,13 +84,13 @@ class OwnProtocol extends NonRaftProtocolBase<UserProtocolTypes> implements Prot
   }
 
   private carryOut(host: ServerHost<UserProtocolTypes>, occasion: UserProtocolInput): void {
-    const deed = this.script.carryOut(host, occasion, this.world.now);
-    if (deed !== null) this.follow(host, deed);
+    const stepResult = this.script.carryOut(host, occasion, this.world.now);
+    if (stepResult !== null) this.follow(host, stepResult);
   }
 
   private follow(
     host: ServerHost<UserProtocolTypes>,
-    { memory, sent, answers, wait, said }: UserProtocolStepResult,
+    { memory, sent, answers, wait, consoleOutput }: UserProtocolStepResult,
   ): void {
     const { world } = this;
     const before = host.server;
@@ -105,11 +105,11 @@ class OwnProtocol extends NonRaftProtocolBase<UserProtocolTypes> implements Prot
       );
     }
     if (wait !== null) world.setTimer('election', wait);
-    if (said !== '') world.rule('ownSays');
+    if (consoleOutput !== '') world.rule('ownSays');
     const told = answers.filter(({ answer }) => answer === 'done').map((one) => responseTo(host, one));
     // Answers that wait for a disk write are checked when they are sent.
     const isWaiting = memory.disk !== before.disk && host.disk.max > 0;
-    this.report(host, isWaiting ? [] : told, said || formatChangedFields(before.me, memory.me));
+    this.report(host, isWaiting ? [] : told, consoleOutput || formatChangedFields(before.me, memory.me));
   }
 
   stored(host: ServerHost<UserProtocolTypes>): void {
@@ -213,7 +213,7 @@ export function createUserProtocolKit(createScript: UserProtocolBehaviorFactory)
   };
 }
 
-interface Broken {
+interface BrokenProperty {
   readonly property: string;
   readonly at: number;
   readonly seq: number;
@@ -224,8 +224,8 @@ interface Broken {
 
 /** Keeps the first violation of each property. */
 function watchPromises(
-  broken: Map<string, Broken>,
-): TraceObserver<UserProtocolTypes> & { violations(): readonly Broken[] } {
+  broken: Map<string, BrokenProperty>,
+): TraceObserver<UserProtocolTypes> & { violations(): readonly BrokenProperty[] } {
   return {
     observe: ({ events, at, seq, server }) => {
       for (const { promise, text } of userViolationsIn(events)) {

@@ -54,7 +54,7 @@ export const ZAB_DEFINITION: ProtocolDefinition<ZabTypes> = {
     state === 'leading' && phase !== 'broadcast' ? 0 : acceptedEpoch,
   logOf: ({ server: { history, delivered } }) => logOf(history, ({ zxid }) => zxid > lastZxidOf(delivered)),
   deletedIn: (before, after) => droppedEntries(logOf, before.history, after.history),
-  pledgeOf: ({ server }) => server.acceptedEpoch,
+  promisedNumberOf: ({ server }) => server.acceptedEpoch,
   marks: {
     Notification: 'vote',
     FollowerInfo: 'prevote',

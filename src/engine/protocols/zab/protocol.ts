@@ -44,7 +44,7 @@ class ZabProtocol extends NonRaftProtocolBase<ZabTypes> implements Protocol<ZabT
     const { server } = host;
     switch (message.type) {
       case 'Notification':
-        this.hear(host, message);
+        this.handleNotification(host, message);
         return;
       case 'Request':
         if (server.state === 'leading') this.propose(host, message.command);
@@ -129,7 +129,7 @@ class ZabProtocol extends NonRaftProtocolBase<ZabTypes> implements Protocol<ZabT
     this.world.send({ type: 'Notification', id: 0, from: id, to, state, round, ...vote });
   }
 
-  private hear(host: Node, { from, state, round, leader, epoch, zxid }: ZabVoteNotification): void {
+  private handleNotification(host: Node, { from, state, round, leader, epoch, zxid }: ZabVoteNotification): void {
     const { server } = host;
     if (server.state !== 'looking') {
       // Tells the newcomer who leads.

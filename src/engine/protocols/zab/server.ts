@@ -40,7 +40,7 @@ export interface ZabTransaction {
 }
 
 /** Without its place, as messages carry it. */
-type Sent = Pick<ZabTransaction, 'zxid' | 'command'>;
+type WireTransaction = Pick<ZabTransaction, 'zxid' | 'command'>;
 
 /** Who should lead, and how recent its history is. */
 export interface ZabVote {
@@ -102,10 +102,10 @@ export interface NewLeader extends InSession {
   readonly type: 'NewLeader';
   readonly epoch: number;
   readonly after: Zxid;
-  readonly history: readonly Sent[];
+  readonly history: readonly WireTransaction[];
 }
 
-export interface ZabProposal extends InSession, Sent {
+export interface ZabProposal extends InSession, WireTransaction {
   readonly type: 'Proposal';
   /** The transaction before it. */
   readonly after: Zxid;
@@ -288,7 +288,10 @@ export const bootZabServer = (id: ServerId, durable: ZabDisk, clock: number): Za
 
 export const lastZxidOf = (history: ZabTransaction | null): Zxid => history?.zxid ?? 0;
 
-export const appendTransaction = (history: ZabTransaction | null, { zxid, command }: Sent): ZabTransaction => ({
+export const appendTransaction = (
+  history: ZabTransaction | null,
+  { zxid, command }: WireTransaction,
+): ZabTransaction => ({
   zxid,
   command,
   index: (history?.index ?? 0) + 1,

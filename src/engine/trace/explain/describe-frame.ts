@@ -53,7 +53,7 @@ export interface ServerFacts {
   /** The last index covered by its snapshot; 0 if it has none. */
   readonly base: number;
   /** What it does, in words of its own protocol; null for Raft. */
-  readonly says: ServerStateLabel;
+  readonly stateLabel: ServerStateLabel;
 }
 
 /** 0 and empty: not applicable. */
@@ -114,7 +114,7 @@ function factsOfServer(view: ServerView): ServerFacts {
     joint: configuration.next !== null,
     membership: view.membership,
     base: view.base,
-    says: view.says,
+    stateLabel: view.stateLabel,
   };
 }
 
@@ -136,9 +136,9 @@ function describeMembers({ servers }: Frame, words: FrameDescriptionTexts): stri
   return [...(isEverybody ? [] : [words.members({ voters, next: next ?? [] })]), ...describeDuties(leader, words)];
 }
 
-function describeDuties({ id, duties }: ServerView, words: FrameDescriptionTexts): string[] {
-  if (duties === null) return [];
-  const { transferTo, catchUp, readsWaiting: reads, hasLease: lease } = duties;
+function describeDuties({ id, leaderActivity }: ServerView, words: FrameDescriptionTexts): string[] {
+  if (leaderActivity === null) return [];
+  const { transferTo, catchUp, readsWaiting: reads, hasLease: lease } = leaderActivity;
   if (transferTo === null && catchUp === null && reads === 0 && !lease) return [];
   const [newcomers, round] = catchUp === null ? [[], 0] : [catchUp.newcomers, catchUp.round];
   return [words.duties({ server: id, target: transferTo ?? 0, newcomers, round, reads, lease })];

@@ -18,7 +18,7 @@ import { leaderSteppedDown } from './detect-server-changes';
 export const TIMEOUT_CAUSE_LOOKBACK: Microseconds = 2_000_000;
 
 /** What was known when a timer ran out: the state of all servers, the key moments, and every step of the last seconds. */
-interface Past {
+interface TimeoutContext {
   readonly trace: Trace;
   readonly cluster: AnyCluster;
   readonly marks: readonly KeyMoment[];
@@ -59,7 +59,7 @@ export function findRecoveryFromFault(
 }
 
 /** @param asked the servers already visited, so that the recursion ends */
-function silencesFor(past: Past, server: ServerId, asked: Set<ServerId>): readonly AnyTransition[] {
+function silencesFor(past: TimeoutContext, server: ServerId, asked: Set<ServerId>): readonly AnyTransition[] {
   asked.add(server);
   const others = awaitedBy(past, server).filter((other) => other !== server);
   const stops = others.flatMap((other) => stopOf(past, other, server) ?? []);
@@ -72,7 +72,7 @@ function silencesFor(past: Past, server: ServerId, asked: Set<ServerId>): readon
 }
 
 /** One-way cuts that block this server's requests to the servers that it waits for. */
-function unheard(past: Past, server: ServerId): readonly AnyTransition[] {
+function unheard(past: TimeoutContext, server: ServerId): readonly AnyTransition[] {
   const others = awaitedBy(past, server).filter((other) => other !== server);
   const standing = past.marks.slice(past.marks.findLastIndex(({ type }) => type === 'heal') + 1);
   return standing
@@ -81,7 +81,7 @@ function unheard(past: Past, server: ServerId): readonly AnyTransition[] {
 }
 
 /** If the kit has no `awaits`, a server waits for the sender of the message that set its timer. */
-function awaitedBy({ trace, cluster }: Past, server: ServerId): readonly ServerId[] {
+function awaitedBy({ trace, cluster }: TimeoutContext, server: ServerId): readonly ServerId[] {
   const host = cluster.hosts[server - 1];
   if (trace.kit.awaits !== undefined) return trace.kit.awaits(host, cluster);
   const packet = transitionByNumber(trace, host.electionCause)?.flight?.packet;
@@ -89,7 +89,7 @@ function awaitedBy({ trace, cluster }: Past, server: ServerId): readonly ServerI
 }
 
 /** When a server sent the last message that reached the other, or at least could do so again. */
-function lastContact({ marks, recent }: Past, from: ServerId, to: ServerId): Microseconds {
+function lastContact({ marks, recent }: TimeoutContext, from: ServerId, to: ServerId): Microseconds {
   const heard = recent.findLast(
     ({ kind, flight }) => kind === 'deliver' && flight !== null && isOnWay(flight, from, to),
   );
@@ -100,7 +100,7 @@ function lastContact({ marks, recent }: Past, from: ServerId, to: ServerId): Mic
 }
 
 /** The crash, cut or step-down that has silenced `from` for `to` since their last contact. */
-function stopOf(past: Past, from: ServerId, to: ServerId): AnyTransition | undefined {
+function stopOf(past: TimeoutContext, from: ServerId, to: ServerId): AnyTransition | undefined {
   const since = lastContact(past, from, to);
   for (const { at, type, server, seq } of past.marks.toReversed()) {
     if (at < since) break;
@@ -111,7 +111,7 @@ function stopOf(past: Past, from: ServerId, to: ServerId): AnyTransition | undef
 }
 
 /** How a message was lost between two servers since; rather one to the server that waits. */
-function lossBetween(past: Past, from: ServerId, to: ServerId): AnyTransition | undefined {
+function lossBetween(past: TimeoutContext, from: ServerId, to: ServerId): AnyTransition | undefined {
   const since = lastContact(past, from, to);
   const lost = (a: ServerId, b: ServerId) =>
     past.recent.findLast(

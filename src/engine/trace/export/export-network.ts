@@ -3,7 +3,7 @@ import type { ServerId } from '../../cluster-model';
 import { isLinkCut, type NetworkState, type ServerHost } from '../../sim';
 import { exportedServerId, type JsonFields } from './export-state';
 
-interface Connected {
+interface NetworkedCluster {
   readonly network: NetworkState;
   readonly hosts: readonly Pick<ServerHost, 'id'>[];
 }
@@ -14,7 +14,7 @@ export class PartitionTraceWriter {
   private cuts: readonly string[] = [];
 
   /** The lines that lead from the network written last to this one. */
-  changes(cluster: Connected): JsonFields[] {
+  changes(cluster: NetworkedCluster): JsonFields[] {
     const { network, hosts } = cluster;
     const groups = effectiveGroups(cluster);
     const partition = groups.length > 1 ? JSON.stringify(groups) : null;
@@ -36,7 +36,7 @@ export class PartitionTraceWriter {
 }
 
 /** The groups that result from partitions and isolation together. */
-function effectiveGroups({ hosts, network }: Connected): ServerId[][] {
+function effectiveGroups({ hosts, network }: NetworkedCluster): ServerId[][] {
   const groups = new Map<string, ServerId[]>();
   for (const { id } of hosts) {
     const key = network.isolated[id - 1] ? `alone ${id}` : `group ${network.groups[id - 1]}`;

@@ -86,7 +86,7 @@ function reason(evidence: DecisionEvidence, asker: number | null): string {
   const other = server(asker ?? 0);
   switch (evidence.type) {
     case 'lastEntries':
-      return lastEntries(other, evidence.theirs, evidence.own);
+      return lastEntries(other, evidence.theirs, evidence.local);
     case 'slot': {
       const { theirs, found } = evidence;
       if (theirs.index === 0) return 'nothing has to come before';
@@ -95,8 +95,8 @@ function reason(evidence: DecisionEvidence, asker: number | null): string {
       return `at ${theirs.index}: my term ${found} ≠ ${other}’s term ${theirs.term}`;
     }
     case 'numbers': {
-      const { unit, theirs, relation, own, rival } = evidence;
-      return `${other}’s ${UNITS[unit]} ${theirs} ${relation} ${rival ? `${server(rival)}’s` : 'my'} ${own}`;
+      const { unit, theirs, relation, local, rival } = evidence;
+      return `${other}’s ${UNITS[unit]} ${theirs} ${relation} ${rival ? `${server(rival)}’s` : 'my'} ${local}`;
     }
     case 'voted':
       return `already voted for ${server(evidence.candidate)} in term ${evidence.term}`;

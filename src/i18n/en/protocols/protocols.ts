@@ -285,10 +285,10 @@ export const nonRaftProtocolTexts = {
   requestNews: {
     ok: ({ value }: ProtocolStepTextParams) => `The client hears that ${value} is stored.`,
     /** `told`: what was chosen instead, if that is why. */
-    fail: ({ value, told }: ProtocolStepTextParams) =>
-      told === ''
+    fail: ({ value, description }: ProtocolStepTextParams) =>
+      description === ''
         ? `The client hears “no”: ${value} will not be stored.`
-        : `The client hears that ${value} comes too late: only one request is chosen here, and that was another, with the value ${told}.`,
+        : `The client hears that ${value} comes too late: only one request is chosen here, and that was another, with the value ${description}.`,
     unknown: ({ value }: ProtocolStepTextParams) =>
       `The client has waited long enough and gives up. It can’t know whether ${value} will still be stored.`,
     /** Somebody named the server, or the one that sent the client on. */
@@ -301,9 +301,9 @@ export const nonRaftProtocolTexts = {
   /** They say what a server has heard, not how things are elsewhere: without a rule, or after a crash, the two differ. */
   rules: {
     // What readers wrote, and what no rule is about.
-    ownSays: ({ s, told }) => `${s} says: ${told}.`,
+    ownSays: ({ s, description }) => `${s} says: ${description}.`,
     ownRequest: ({ s, value }) => `A client asks ${s} to store ${value}.`,
-    ownTimeout: ({ s, told }) => `${s} has waited long enough. ${told}.`,
+    ownTimeout: ({ s, description }) => `${s} has waited long enough. ${description}.`,
     ownStart: ({ s }) => `${s} is back. Only what was on its disk is left.`,
     // Just copying.
     answerAtOnce: ({ s, value }) => `${s} stores ${value} and says “done” at once. The copies are still on their way.`,

@@ -85,7 +85,7 @@ function reason(evidence: DecisionEvidence, asker: number | null): string {
   const other = server(asker ?? 0);
   switch (evidence.type) {
     case 'lastEntries':
-      return lastEntries(other, evidence.theirs, evidence.own);
+      return lastEntries(other, evidence.theirs, evidence.local);
     case 'slot': {
       const { theirs, found } = evidence;
       if (theirs.index === 0) return '前面不需要任何条目';
@@ -94,8 +94,8 @@ function reason(evidence: DecisionEvidence, asker: number | null): string {
       return `条目 ${theirs.index}：我的任期 ${found} ≠ ${other} 的 ${theirs.term}`;
     }
     case 'numbers': {
-      const { unit, theirs, relation, own, rival } = evidence;
-      return `${other} 的${UNITS[unit]} ${theirs} ${relation} ${rival ? `${server(rival)} 的` : '我的'} ${own}`;
+      const { unit, theirs, relation, local, rival } = evidence;
+      return `${other} 的${UNITS[unit]} ${theirs} ${relation} ${rival ? `${server(rival)} 的` : '我的'} ${local}`;
     }
     case 'voted':
       return `任期 ${evidence.term} 已投给 ${server(evidence.candidate)}`;

@@ -218,10 +218,10 @@ export const nonRaftProtocolTexts: typeof english = {
   unheard: ({ to }) => `${to} 宕机了，没人理会客户端。它过一会儿再来问。`,
   requestNews: {
     ok: ({ value }) => `客户端得到答复：${value} 已经保存。`,
-    fail: ({ value, told }) =>
-      told === ''
+    fail: ({ value, description }) =>
+      description === ''
         ? `客户端被告知“不行”：${value} 不会保存。`
-        : `客户端被告知 ${value} 来晚了：这里只选定一个请求，选中的是另一个，值是 ${told}。`,
+        : `客户端被告知 ${value} 来晚了：这里只选定一个请求，选中的是另一个，值是 ${description}。`,
     unknown: ({ value }) => `客户端等得太久，放弃了。它无法知道 ${value} 以后会不会被保存。`,
     waits: ({ value, to }) =>
       `客户端一直没有等到答复，再把 ${value} 发给 ${to}。这个请求当初指定了节点，所以它不会另找别的节点。`,
@@ -229,9 +229,9 @@ export const nonRaftProtocolTexts: typeof english = {
   },
   sends: ({ from, to, value }) => `${from} 发给 ${to}：${value}。`,
   rules: {
-    ownSays: ({ s, told }) => `${s} 说：${told}。`,
+    ownSays: ({ s, description }) => `${s} 说：${description}。`,
     ownRequest: ({ s, value }) => `客户端请 ${s} 写入 ${value}。`,
-    ownTimeout: ({ s, told }) => `${s} 等够了。${told}。`,
+    ownTimeout: ({ s, description }) => `${s} 等够了。${description}。`,
     ownStart: ({ s }) => `${s} 回来了，只剩磁盘上的数据。`,
     answerAtOnce: ({ s, value }) => `${s} 存下 ${value}，马上回复“好了”。这时副本还在路上。`,
     takeCopy: ({ s }) => `${s} 存下副本。`,

@@ -8,18 +8,18 @@ import { diskWritesPerDecision, downtimeAfterCrash, messagesPerDecision } from '
 
 export type MeasureUnit = 'ms' | 'percent' | 'perSecond' | 'perMinute' | 'perHour' | 'terms' | 'count';
 
-interface Summarised {
+interface MeasureSummary {
   readonly unit: MeasureUnit;
   /** How to summarize the trials of a series: by median, by mean, or by the percentage that is not zero. */
   readonly summary: 'median' | 'mean' | 'share';
 }
 
-interface Measure extends Summarised {
+interface Measure extends MeasureSummary {
   readonly read: (trial: ExperimentTrial) => TrialMeasurement;
 }
 
 /** For runs of the four protocols. */
-interface ProtocolMeasure extends Summarised {
+interface ProtocolMeasure extends MeasureSummary {
   readonly compare: (trial: LeaderCrashRun) => TrialMeasurement;
 }
 

@@ -15,8 +15,8 @@ function learnt({ run, moment, play }: ChallengeInstance) {
   for (const { at: time, events } of transitionsBetween(trace, 0, play.until)) {
     for (const event of events) {
       if (event.type !== 'send') continue;
-      const { packet, arrivesAt, doom } = event.flight;
-      if (packet.type !== 'Promise' || arrivesAt <= moment || doom !== null) continue;
+      const { packet, arrivesAt, dropReason } = event.flight;
+      if (packet.type !== 'Promise' || arrivesAt <= moment || dropReason !== null) continue;
       const promise = packet as unknown as PromiseResponse;
       const { ballot, to, accepted } = promise;
       const own = (traceStateAt(trace, time).cluster.hosts[to - 1].server as unknown as PaxosServer).found;

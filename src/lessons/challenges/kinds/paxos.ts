@@ -135,7 +135,7 @@ export const paxosChosenValueChallenge: Challenge = {
     const until = (chosen?.at ?? moment + ms(500)) + ms(18);
     const end = traceStateAt(trace, until);
     const texts = [`x=${old}`, `x=${wanted}`];
-    const winner = texts.find((text) => end.keepers(text, 'sure').length > 0) ?? null;
+    const winner = texts.find((text) => end.serversStoring(text, 'sure').length > 0) ?? null;
     if (winner !== { seen: texts[0], unseen: texts[1], few: null }[kind]) return null;
     const part = singleChoiceQuestion(
       'chosen',
@@ -227,8 +227,8 @@ export const paxosSurvivingWritesChallenge: Challenge = {
     if (leads === null) return null;
     const until: Microseconds = leads.at + ms(70);
     const [now, end] = [traceStateAt(trace, moment), traceStateAt(trace, until)];
-    const isSet = kind === 'reached' || now.keepers(texts[1]).length <= 1;
-    const isKept = texts.map((text) => end.keepers(text, 'sure').filter((id) => id !== leader).length > 2);
+    const isSet = kind === 'reached' || now.serversStoring(texts[1]).length <= 1;
+    const isKept = texts.map((text) => end.serversStoring(text, 'sure').filter((id) => id !== leader).length > 2);
     if (!isSet || isKept.some((each, i) => each !== kept.includes(i))) return null;
     return {
       ...challengeRunFromTrace(trace, moment, until),
@@ -277,7 +277,7 @@ export const paxosDuelingProposersChallenge: Challenge = {
     const until = chosen.at + ms(18);
     const end = traceStateAt(trace, until);
     const texts = [`x=${a}`, `x=${b}`];
-    const isFirst = end.keepers(texts[0], 'sure').length > 0;
+    const isFirst = end.serversStoring(texts[0], 'sure').length > 0;
     // Skip runs that need a second attempt: their outcome depends on luck.
     if (isFirst !== (kind === 'first') || until > moment + ms(100)) return null;
     const part = singleChoiceQuestion(

@@ -122,7 +122,7 @@ export const viewstampedPartlySentRequestChallenge: Challenge = {
     const begun = nextMatchingTransition(trace, moment, matchRuleFired('startView', 2));
     const until = (committed ?? begun)?.at;
     if (until === undefined) return null;
-    const survives = traceStateAt(trace, until + ms(100)).keepers(text, 'sure').length === 3;
+    const survives = traceStateAt(trace, until + ms(100)).serversStoring(text, 'sure').length === 3;
     const part = yesOrNoQuestion('survives', survives);
     if (part === null || survives !== isKept) return null;
     return {

@@ -129,7 +129,7 @@ export const zabTruncationChallenge: Challenge = {
     const [now, end] = [traceStateAt(trace, moment), traceStateAt(trace, until)];
     if (quartersOf(now) === quartersOf(end)) return null;
     const isGone = (text: string) =>
-      now.keepers(text).includes(FIRST_LEADER) && !end.keepers(text).includes(FIRST_LEADER);
+      now.serversStoring(text).includes(FIRST_LEADER) && !end.serversStoring(text).includes(FIRST_LEADER);
     if (asked.some((text, i) => isGone(text) !== (i > 0 && i <= count))) return null;
     const choices = random.shuffle(asked);
     return {
@@ -257,7 +257,7 @@ export const zabCrashDuringWriteChallenge: Challenge = {
     if (active?.server !== best) return null;
     const until = active.at + ms(60);
     const text = `x=${value}`;
-    const survives = traceStateAt(trace, until).keepers(text, 'sure').length > 2;
+    const survives = traceStateAt(trace, until).serversStoring(text, 'sure').length > 2;
     const live = serversExcept(4, ...dead);
     const parts = questionPartsIfNoneMissing(
       yesOrNoQuestion('survives', survives),

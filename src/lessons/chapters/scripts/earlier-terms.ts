@@ -88,7 +88,7 @@ export const chapter: Chapter = {
         defineCue('c-own', cueOnEntryAppended(3, 1), '§5.4.2, Figure 8', {
           facts: () => ({ entry: numberCaptionValue(3) }),
           about: { servers: [1], cells: [logCells([1], 3)] },
-          holds: (at) => at.log(1).join() === '1,2,4' && at.ids.every((id) => id === 1 || at.isParted(1, id)),
+          holds: (at) => at.log(1).join() === '1,2,4' && at.ids.every((id) => id === 1 || at.isPartitioned(1, id)),
           point: serverHighlightTarget(1),
         }),
         defineCue('d-crash', cueOnAction('crash', 1), '§5.4.2, Figure 8', {

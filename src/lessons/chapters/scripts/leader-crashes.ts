@@ -79,7 +79,7 @@ const alone: ChapterAct = {
       part: 'alone',
       facts: () => ({ entry: numberCaptionValue(3) }),
       about: { servers: [1] },
-      holds: (at) => times(at, 1) === 1 && at.ids.every((id) => id === 1 || at.isParted(1, id)),
+      holds: (at) => times(at, 1) === 1 && at.ids.every((id) => id === 1 || at.isPartitioned(1, id)),
       point: serverHighlightTarget(1),
     }),
     defineCue('alone-crash', cueOnAction('crash', 1), '§5.3', {
@@ -115,7 +115,7 @@ const some: ChapterAct = {
       part: 'some',
       facts: () => ({ entry: numberCaptionValue(3), holder: serversCaptionValue(2) }),
       about: { servers: [2] },
-      holds: (at) => at.holders(3, 1).join() === '1,2' && at.isParted(2, 3),
+      holds: (at) => at.holders(3, 1).join() === '1,2' && at.isPartitioned(2, 3),
       point: serverHighlightTarget(2),
     }),
     defineCue('some-crash', cueOnAction('crash', 1), '§5.4.1', {

@@ -39,7 +39,7 @@ export const chapter: Chapter = {
           part: 'cut',
           facts: () => ({ few: serversCaptionValue(1, 2), many: serversCaptionValue(3, 4, 5) }),
           about: { servers: [1, 2, 3, 4, 5] },
-          holds: (at) => at.isParted(1, 3) && !at.isParted(1, 2) && at.crashed.length === 0,
+          holds: (at) => at.isPartitioned(1, 3) && !at.isPartitioned(1, 2) && at.crashed.length === 0,
         }),
         defineCue('two', cueOnElected(3), '§5.2', {
           facts: (at) => ({ old: serversCaptionValue(at.leaders[1]) }),
@@ -93,7 +93,7 @@ export const chapter: Chapter = {
           about: { servers: [4, 3, 5] },
           holds: (at) =>
             at.crashed.join() === '4' &&
-            at.ids.filter((id) => !at.isParted(3, id) && !at.crashed.includes(id)).length === 2,
+            at.ids.filter((id) => !at.isPartitioned(3, id) && !at.crashed.includes(id)).length === 2,
           point: serverHighlightTarget(4),
         }),
         defineCue('stuck', cueOnEntryAppended(5, 5), '§5.3', {

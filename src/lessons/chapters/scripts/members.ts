@@ -60,7 +60,7 @@ export const chapter: Chapter = {
           facts: () => ({ rest: serversCaptionValue(1, 2) }),
           about: { servers: [3, 1, 2] },
           holds: (at) =>
-            voters(at, 3).length === 5 && [1, 2].every((id) => voters(at, id).length === 3 && at.isParted(3, id)),
+            voters(at, 3).length === 5 && [1, 2].every((id) => voters(at, id).length === 3 && at.isPartitioned(3, id)),
           point: serverHighlightTarget(3),
         }),
         defineCue('jump-old', cueOnElected(1), '§6, Figure 10', {

@@ -23,7 +23,7 @@ export const chapter: Chapter = {
   client: false,
   words: true,
   knows: [],
-  still: 'still',
+  thumbnailCue: 'still',
   acts: [
     {
       scenario: oneServerScenario,
@@ -59,7 +59,7 @@ export const chapter: Chapter = {
         defineCue('charge', cueOnAction('clientRequest'), '§5.3', {
           part: 'leader',
           pause: ms(-30),
-          brings: ['role'],
+          introduces: ['role'],
           facts: () => ({ dead: serversCaptionValue(3) }),
           about: { servers: [3, 1] },
           holds: (at) => at.leaders.join() === '1' && at.crashed.length === 0 && everybody(at, 'tea'),
@@ -72,7 +72,7 @@ export const chapter: Chapter = {
         }),
         defineCue('copies', cueOnSend('AppendEntries', 1), '§5.3', {
           pause: 'midway',
-          brings: ['message'],
+          introduces: ['message'],
           facts: () => ({ others: serversCaptionValue(2, 3) }),
           about: { servers: [1, 2, 3] },
           holds: (at) => at.flights('AppendEntries', { from: 1 }).length === 2 && at.log(1).length === 2,

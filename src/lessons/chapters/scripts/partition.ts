@@ -36,7 +36,8 @@ export const chapter: Chapter = {
           part: 'cut',
           facts: () => ({ few: serversCaptionValue(1, 2), many: serversCaptionValue(3, 4, 5) }),
           about: { servers: [1, 2, 3, 4, 5] },
-          holds: (at) => at.leaders.join() === '1' && at.isParted(1, 3) && at.isParted(2, 5) && !at.isParted(1, 2),
+          holds: (at) =>
+            at.leaders.join() === '1' && at.isPartitioned(1, 3) && at.isPartitioned(2, 5) && !at.isPartitioned(1, 2),
         }),
         defineCue('asks', cueOnAction('clientRequest'), '§8', {
           pause: 'midway',
@@ -91,7 +92,7 @@ export const chapter: Chapter = {
           part: 'heal',
           facts: (at) => ({ old: serversCaptionValue(1), oldTerm: numberCaptionValue(at.server(1).currentTerm) }),
           about: { servers: [1] },
-          holds: (at) => !at.isParted(1, 3) && at.leaders.join() === '4,1',
+          holds: (at) => !at.isPartitioned(1, 3) && at.leaders.join() === '4,1',
         }),
         defineCue('refuse', cueOnRule('refuseOlderTerm'), '§5.1', {
           facts: (at) => ({ old: serversCaptionValue(1), oldTerm: numberCaptionValue(at.server(1).currentTerm) }),

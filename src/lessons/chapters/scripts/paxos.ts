@@ -24,7 +24,7 @@ const one = (off: readonly string[] = []) => ({
 });
 
 /** The proposal number that a server uses. */
-const numberOf = (at: ClusterAtCue, id: number) => numberCaptionValue(Number(at.says(id).numbers[0]));
+const numberOf = (at: ClusterAtCue, id: number) => numberCaptionValue(Number(at.stateLabel(id).numbers[0]));
 
 const RIVALS = [
   { when: 30, act: putKeyXAction('5', 1, 1) },
@@ -35,7 +35,7 @@ export const chapter: Chapter = {
   id: 'paxos',
   logs: true,
   client: false,
-  still: 'adopt',
+  thumbnailCue: 'adopt',
   acts: [
     {
       scenario: chapterActRunOfPlan('paxos', { config: one(), steps: [{ when: 30, act: putKeyXAction('5', 1, 1) }] }),
@@ -45,7 +45,7 @@ export const chapter: Chapter = {
           part: 'choose',
           when: matchActionApplied('clientRequest'),
           section: PAPER,
-          holds: (at) => at.keepers('x=5').length === 0,
+          holds: (at) => at.serversStoring('x=5').length === 0,
         },
         {
           id: 'prepare',
@@ -61,7 +61,7 @@ export const chapter: Chapter = {
           when: matchRuleFired('promise'),
           pause: 8000,
           section: PAPER,
-          facts: (at) => ({ number: numberCaptionValue(Number(at.says(2).numbers[0])) }),
+          facts: (at) => ({ number: numberCaptionValue(Number(at.stateLabel(2).numbers[0])) }),
           holds: (at) => at.who('promised').length === 4 && at.flights('Promise').length === 4,
           point: (at) => ({ type: 'message', key: at.flights('Promise')[0].key }),
         },
@@ -79,7 +79,7 @@ export const chapter: Chapter = {
           when: matchRuleFired('choose'),
           section: PAPER,
           about: { servers: [1] },
-          holds: (at) => at.keepers('x=5').length >= 3,
+          holds: (at) => at.serversStoring('x=5').length >= 3,
         },
       ],
     },
@@ -101,10 +101,10 @@ export const chapter: Chapter = {
           section: PAPER,
           facts: (at) => ({
             dead: serversCaptionValue(...at.who('crashed')),
-            holders: countCaptionValue(at.keepers('x=5').length),
+            holders: countCaptionValue(at.serversStoring('x=5').length),
           }),
           about: { servers: [1] },
-          holds: (at) => at.who('crashed').join() === '1' && at.keepers('x=5', 'sure').length === 0,
+          holds: (at) => at.who('crashed').join() === '1' && at.serversStoring('x=5', 'sure').length === 0,
         },
         {
           id: 'late',
@@ -128,7 +128,7 @@ export const chapter: Chapter = {
           id: 'again',
           when: matchRuleFired('choose', 5),
           section: PAPER,
-          holds: (at) => at.keepers('x=7').length === 0 && at.keepers('x=5', 'sure').join() === '5',
+          holds: (at) => at.serversStoring('x=7').length === 0 && at.serversStoring('x=5', 'sure').join() === '5',
         },
       ],
     },
@@ -149,7 +149,7 @@ export const chapter: Chapter = {
           when: (({ at, rules }) => at > 700_000 && rules.includes('tryAgain')) satisfies TransitionMatcher,
           section: PAPER,
           facts: (at) => ({ number: numberOf(at, 5) }),
-          holds: (at) => at.keepers('x=5', 'sure').length + at.keepers('x=7', 'sure').length === 0,
+          holds: (at) => at.serversStoring('x=5', 'sure').length + at.serversStoring('x=7', 'sure').length === 0,
         },
       ],
     },
@@ -163,7 +163,7 @@ export const chapter: Chapter = {
           section: PAPER,
           facts: (at) => ({ winner: serversCaptionValue(at.transition.server ?? 0) }),
           about: { servers: [5] },
-          holds: (at) => at.keepers('x=5', 'sure').length + at.keepers('x=7', 'sure').length > 0,
+          holds: (at) => at.serversStoring('x=5', 'sure').length + at.serversStoring('x=7', 'sure').length > 0,
         },
       ],
     },
@@ -184,7 +184,7 @@ export const chapter: Chapter = {
           section: PAPER,
           facts: (at) => ({ leader: serversCaptionValue(...at.who('leading')) }),
           about: { servers: [4] },
-          holds: (at) => at.who('leading').length === 1 && at.keepers('x=1').length === 0,
+          holds: (at) => at.who('leading').length === 1 && at.serversStoring('x=1').length === 0,
         },
         {
           id: 'slots',
@@ -193,7 +193,7 @@ export const chapter: Chapter = {
             step.rules.includes('choose') &&
             decideEventsOf(step).some(({ id }) => id === '3')) satisfies TransitionMatcher,
           section: PAPER,
-          holds: (at) => ['x=1', 'x=2', 'x=3'].every((text) => at.keepers(text, 'sure').length > 0),
+          holds: (at) => ['x=1', 'x=2', 'x=3'].every((text) => at.serversStoring(text, 'sure').length > 0),
         },
       ],
     },

@@ -53,7 +53,8 @@ const asks =
     action.to === to;
 
 const isCut = cueOnCondition(({ network: { groups } }) => groups[0] !== groups[2]);
-const isTwoSided = (at: ClusterAtCue) => at.leaders.join() === '3,1' && at.isParted(1, 3) && !at.isParted(1, 2);
+const isTwoSided = (at: ClusterAtCue) =>
+  at.leaders.join() === '3,1' && at.isPartitioned(1, 3) && !at.isPartitioned(1, 2);
 
 export const chapter: Chapter = {
   id: 'reads',
@@ -144,13 +145,14 @@ export const chapter: Chapter = {
         defineCue('cut-waits', cueOnAllOf(cueOnRule('beginRead', 1), isCut), 'D§6.4', {
           facts: () => ({ old: serversCaptionValue(1), reached: serversCaptionValue(2), few: countCaptionValue(2) }),
           about: { servers: [1, 2] },
-          holds: (at) => isTwoSided(at) && at.server(1).reads.length === 1 && at.isParted(1, 4) && at.isParted(1, 5),
+          holds: (at) =>
+            isTwoSided(at) && at.server(1).reads.length === 1 && at.isPartitioned(1, 4) && at.isPartitioned(1, 5),
           point: serverHighlightTarget(1),
         }),
         defineCue('cut-down', cueOnRule('leaderStepsDown', 1), '§5.1; D§6.4', {
           facts: () => ({ client: numberCaptionValue(1) }),
           about: { servers: [1], client: true },
-          holds: (at) => at.server(1).reads.length === 0 && !at.isParted(1, 3) && waiting(at)?.type === 'read',
+          holds: (at) => at.server(1).reads.length === 0 && !at.isPartitioned(1, 3) && waiting(at)?.type === 'read',
           point: serverHighlightTarget(1),
         }),
         defineCue('cut-done', cueOnClientResponse(), 'D§6.4', {
@@ -184,7 +186,7 @@ export const chapter: Chapter = {
           part: 'leased',
           facts: (at) => ({ value: x(at, 1) }),
           about: { servers: [1] },
-          holds: (at) => isLeased(at, 1) && at.isParted(1, 3) && at.leaders.join() === '1' && at.term === 1,
+          holds: (at) => isLeased(at, 1) && at.isPartitioned(1, 3) && at.leaders.join() === '1' && at.term === 1,
           point: serverHighlightTarget(1),
         }),
         defineCue('lease-over', cueOnElected(3), 'D§6.4.1', {
@@ -285,7 +287,8 @@ export const chapter: Chapter = {
         ),
         defineCue('off-consul', cueOnAction('heal'), 'D§6.4.1', {
           tryAt: 'stale',
-          holds: (at) => at.leaders.join() === '3,1' && !at.isParted(1, 3) && at.server(1).options.off.length === 1,
+          holds: (at) =>
+            at.leaders.join() === '3,1' && !at.isPartitioned(1, 3) && at.server(1).options.off.length === 1,
         }),
       ],
     },

@@ -20,11 +20,11 @@ import type { ClusterAtCue } from '../cluster-at-cue';
 const ACT_LENGTH = 3_000_000;
 
 /** The runs of all compared protocols with the same failure. */
-function together(trouble: ComparedFailure): Pick<ChapterAct, 'scenario' | 'beside'> {
+function together(trouble: ComparedFailure): Pick<ChapterAct, 'scenario' | 'sideBySide'> {
   const [own, ...others] = COMPARED_PROTOCOLS.map((id) => protocolComparisonRun(id, trouble));
   return {
     scenario: { id: null, run: own.run, from: own.since, until: own.since + ACT_LENGTH },
-    beside: others.map(({ run, since }) => ({ run, shift: since - own.since })),
+    sideBySide: others.map(({ run, since }) => ({ run, shift: since - own.since })),
   };
 }
 
@@ -55,7 +55,8 @@ const waitedIn = (at: ClusterAtCue, id: ComparedProtocol): number => Math.round(
 const longest = (at: ClusterAtCue) => numberCaptionValue(Math.max(...MAJORITIES.map((id) => waitedIn(at, id))));
 
 /** Whether all five servers of every protocol still have the first write. */
-const keepsAll = (at: ClusterAtCue): boolean => COMPARED_PROTOCOLS.every((id) => at.of(id).keepers('x=1').length === 5);
+const keepsAll = (at: ClusterAtCue): boolean =>
+  COMPARED_PROTOCOLS.every((id) => at.of(id).serversStoring('x=1').length === 5);
 
 const SOURCE = 'Gray & Lamport (2006)';
 
@@ -63,7 +64,7 @@ export const chapter: Chapter = {
   id: 'same-trouble',
   logs: true,
   client: false,
-  still: 'taken-over',
+  thumbnailCue: 'taken-over',
   acts: [
     {
       ...together('leader-dies'),
@@ -75,7 +76,7 @@ export const chapter: Chapter = {
           section: SOURCE,
           holds: (at) =>
             COMPARED_PROTOCOLS.every(
-              (id) => at.of(id).who('crashed').length === 1 && at.of(id).keepers('x=2').length === 5,
+              (id) => at.of(id).who('crashed').length === 1 && at.of(id).serversStoring('x=2').length === 5,
             ) && statuses(at) === 'waits waits waits waits',
         },
         {
@@ -103,7 +104,7 @@ export const chapter: Chapter = {
           section: SOURCE,
           holds: (at) =>
             statuses(at) === 'refused done done done' &&
-            at.of('two-phase-commit').keepers('x=2', 'void').length === 5 &&
+            at.of('two-phase-commit').serversStoring('x=2', 'void').length === 5 &&
             keepsAll(at),
         },
       ],
@@ -142,7 +143,7 @@ export const chapter: Chapter = {
           section: SOURCE,
           holds: (at) =>
             keepsAll(at) &&
-            MAJORITIES.every((id) => at.of(id).keepers('x=2').length === 5) &&
+            MAJORITIES.every((id) => at.of(id).serversStoring('x=2').length === 5) &&
             at.of('raft').who('leader').length === 1,
         },
       ],

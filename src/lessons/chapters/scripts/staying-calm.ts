@@ -33,10 +33,10 @@ export const chapter: Chapter = {
           part: 'returns',
           facts: (at) => ({
             away: serversCaptionValue(5),
-            others: countCaptionValue(at.ids.filter((id) => !at.isParted(1, id)).length),
+            others: countCaptionValue(at.ids.filter((id) => !at.isPartitioned(1, id)).length),
           }),
           about: { servers: [5, 1] },
-          holds: (at) => at.isParted(5, 1) && at.leaders.join() === '1' && !at.isParted(1, 4),
+          holds: (at) => at.isPartitioned(5, 1) && at.leaders.join() === '1' && !at.isPartitioned(1, 4),
           point: serverHighlightTarget(5),
         }),
         defineCue(
@@ -67,7 +67,7 @@ export const chapter: Chapter = {
               theirs: numberCaptionValue(at.server(1).log.index),
             }),
             about: { servers: [5] },
-            holds: (at) => at.server(5).log.index === 1 && at.log(1).length === 2 && !at.isParted(5, 1),
+            holds: (at) => at.server(5).log.index === 1 && at.log(1).length === 2 && !at.isPartitioned(5, 1),
             point: serverHighlightTarget(5),
           },
         ),
@@ -189,12 +189,13 @@ export const chapter: Chapter = {
           pause: ms(18),
           facts: () => ({ heir: serversCaptionValue(3) }),
           about: { servers: [3, 1] },
-          holds: (at) => at.server(1).transfer?.to === 3 && at.isParted(1, 3) && at.flights('TimeoutNow').length === 0,
+          holds: (at) =>
+            at.server(1).transfer?.to === 3 && at.isPartitioned(1, 3) && at.flights('TimeoutNow').length === 0,
           point: serverHighlightTarget(1),
         }),
         defineCue('abandon', cueOnRule('abandonTransfer', 1), 'D§3.10', {
           about: { servers: [1] },
-          holds: (at) => at.server(1).transfer === null && at.server(1).role === 'leader' && at.isParted(1, 3),
+          holds: (at) => at.server(1).transfer === null && at.server(1).role === 'leader' && at.isPartitioned(1, 3),
           point: serverHighlightTarget(1),
         }),
       ],

@@ -28,11 +28,11 @@ export const chapter: Chapter = {
       cues: [
         defineCue('quiet', cueAtRunStart, '§5.1, §5.2', {
           part: 'roles',
-          brings: ['timer'],
+          introduces: ['timer'],
           holds: (at) => at.term === 0 && at.ids.every((id) => at.server(id).role === 'follower'),
         }),
         defineCue('candidate', cueOnElectionStart(2), '§5.2', {
-          brings: ['term'],
+          introduces: ['term'],
           about: { servers: [2] },
           holds: (at) => at.candidates.join() === '2' && at.server(2).votedFor === 2 && at.leaders.length === 0,
           point: serverHighlightTarget(2),
@@ -59,9 +59,9 @@ export const chapter: Chapter = {
         }),
         defineCue('cut', cueOnAction('isolate', 2), '§5.2', {
           part: 'clock',
-          brings: ['lanes'],
+          introduces: ['lanes'],
           about: { servers: [2] },
-          holds: (at) => at.leaders.join() === '2' && at.ids.every((id) => id === 2 || at.isParted(2, id)),
+          holds: (at) => at.leaders.join() === '2' && at.ids.every((id) => id === 2 || at.isPartitioned(2, id)),
           point: serverHighlightTarget(2),
         }),
         defineCue('next', cueOnElectionStart(3), '§5.1, §5.2', {
@@ -84,7 +84,7 @@ export const chapter: Chapter = {
           facts: (at) => ({ old: serversCaptionValue(2), oldTerm: numberCaptionValue(at.server(2).currentTerm) }),
           about: { servers: [2] },
           holds: (at) =>
-            !at.isParted(2, 3) &&
+            !at.isPartitioned(2, 3) &&
             at.flights('AppendEntries', { from: 2 }).length === 4 &&
             at.server(2).role === 'leader',
           point: (at) => ({ type: 'message', key: at.flights('AppendEntries', { from: 2 })[0].key }),

@@ -30,7 +30,7 @@ export const chapter: Chapter = {
         defineCue('asking', cueOnSend('RequestVote', 1), '§5.2', {
           part: 'majority',
           pause: 'midway',
-          brings: ['vote'],
+          introduces: ['vote'],
           about: { servers: [1] },
           holds: (at) => at.candidates.join() === '1' && at.leaders.length === 0,
         }),
@@ -51,7 +51,7 @@ export const chapter: Chapter = {
           part: 'cut',
           facts: () => ({ many: serversCaptionValue(3, 4, 5) }),
           about: { servers: [3, 4, 5, 1] },
-          holds: (at) => at.isParted(1, 3) && !at.isParted(1, 2) && at.crashed.length === 0,
+          holds: (at) => at.isPartitioned(1, 3) && !at.isPartitioned(1, 2) && at.crashed.length === 0,
         }),
         defineCue('both-lead', cueOnElected(3), '§5.2', {
           facts: (at) => ({ old: serversCaptionValue(at.leaders[1]) }),
@@ -87,7 +87,7 @@ export const chapter: Chapter = {
           about: { servers: [4] },
           holds: (at) =>
             at.crashed.join() === '4' &&
-            at.ids.filter((id) => !at.isParted(3, id) && !at.crashed.includes(id)).length === 2,
+            at.ids.filter((id) => !at.isPartitioned(3, id) && !at.crashed.includes(id)).length === 2,
           point: serverHighlightTarget(4),
         }),
         defineCue('silent', cueOnEntryAppended(5, 5), '§5.3', {

@@ -21,7 +21,7 @@ export const chapter: Chapter = {
   id: 'viewstamped-replication',
   logs: true,
   client: false,
-  still: 'best',
+  thumbnailCue: 'best',
   acts: [
     {
       scenario: chapterActRunOfPlan('viewstamped-replication', {
@@ -46,7 +46,7 @@ export const chapter: Chapter = {
           section: PAPER,
           facts: (at) => ({ primary: serversCaptionValue(...at.who('leadsView')) }),
           about: { servers: [1] },
-          holds: (at) => at.flights('Prepare').length > 0 && at.keepers('x=5').join() === '1',
+          holds: (at) => at.flights('Prepare').length > 0 && at.serversStoring('x=5').join() === '1',
         },
         {
           id: 'in-memory',
@@ -63,7 +63,8 @@ export const chapter: Chapter = {
           section: PAPER,
           facts: (at) => ({ primary: serversCaptionValue(...at.who('leadsView')), missed: serversCaptionValue(2) }),
           about: { servers: [1, 2], client: true },
-          holds: (at) => at.keepers('x=5', 'sure').join() === '1' && at.keepers('x=5').join() === '1,3,4,5',
+          holds: (at) =>
+            at.serversStoring('x=5', 'sure').join() === '1' && at.serversStoring('x=5').join() === '1,3,4,5',
         },
         {
           id: 'crash',
@@ -88,9 +89,12 @@ export const chapter: Chapter = {
           when: matchRuleFired('doViewChange'),
           pause: 6000,
           section: PAPER,
-          facts: (at) => ({ view: numberCaptionValue(Number(at.says(3).numbers[0])), next: serversCaptionValue(2) }),
+          facts: (at) => ({
+            view: numberCaptionValue(Number(at.stateLabel(3).numbers[0])),
+            next: serversCaptionValue(2),
+          }),
           about: { servers: [2] },
-          holds: (at) => at.flights('DoViewChange', { to: 2 }).length > 0 && at.says(3).numbers[0] === 1,
+          holds: (at) => at.flights('DoViewChange', { to: 2 }).length > 0 && at.stateLabel(3).numbers[0] === 1,
         },
         {
           id: 'best',
@@ -98,7 +102,7 @@ export const chapter: Chapter = {
           section: PAPER,
           facts: (at) => ({ next: serversCaptionValue(...at.who('leadsView')) }),
           about: { servers: [2] },
-          holds: (at) => at.who('leadsView').join() === '2' && at.keepers('x=5').includes(2),
+          holds: (at) => at.who('leadsView').join() === '2' && at.serversStoring('x=5').includes(2),
         },
         {
           id: 'kept',
@@ -106,7 +110,7 @@ export const chapter: Chapter = {
           section: PAPER,
           facts: (at) => ({ next: serversCaptionValue(...at.who('leadsView')) }),
           about: { servers: [2] },
-          holds: (at) => at.keepers('x=5', 'sure').includes(2),
+          holds: (at) => at.serversStoring('x=5', 'sure').includes(2),
         },
         {
           id: 'blank',
@@ -124,7 +128,7 @@ export const chapter: Chapter = {
           section: PAPER,
           facts: (at) => ({ back: serversCaptionValue(1), next: serversCaptionValue(...at.who('leadsView')) }),
           about: { servers: [2, 1] },
-          holds: (at) => at.who('backsUp').includes(1) && at.keepers('x=5').length === 5,
+          holds: (at) => at.who('backsUp').includes(1) && at.serversStoring('x=5').length === 5,
         },
       ],
     },
@@ -145,7 +149,7 @@ export const chapter: Chapter = {
           pause: 6000,
           section: PAPER,
           facts: (at) => ({ count: countCaptionValue(at.who('recovering').length) }),
-          holds: (at) => at.who('recovering').length === 5 && at.keepers('x=5').length === 0,
+          holds: (at) => at.who('recovering').length === 5 && at.serversStoring('x=5').length === 0,
         },
         {
           id: 'like-raft',

@@ -117,7 +117,7 @@ export const chapter: Chapter = {
           part: 'cut',
           facts: () => ({ old: serversCaptionValue(1), many: serversCaptionValue(2, 3) }),
           about: { servers: [1, 2, 3] },
-          holds: (at) => at.leaders.join() === '1' && at.isParted(1, 2) && !at.isParted(2, 3),
+          holds: (at) => at.leaders.join() === '1' && at.isPartitioned(1, 2) && !at.isPartitioned(2, 3),
         }),
         defineDiagramCue('commit-cut', twoPhasePartitionDiagram, 'Gray & Lamport (2006) §3', {
           facts: () => ({ one: textCaptionValue('A'), other: textCaptionValue('B') }),
@@ -164,7 +164,7 @@ export const chapter: Chapter = {
             old: serversCaptionValue(1),
           }),
           about: { servers: [1], client: true },
-          holds: (at) => at.client.pending.length === 1 && at.value(2, 'x') === '2' && at.isParted(1, 2),
+          holds: (at) => at.client.pending.length === 1 && at.value(2, 'x') === '2' && at.isPartitioned(1, 2),
           point: serverHighlightTarget(2),
         }),
         defineCue('raft-heals', cueOnRule('truncateConflict', 1), '§5.1, §5.3', {

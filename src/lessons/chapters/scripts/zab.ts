@@ -20,7 +20,7 @@ export const chapter: Chapter = {
   id: 'zab',
   logs: true,
   client: false,
-  still: 'better',
+  thumbnailCue: 'better',
   acts: [
     {
       scenario: chapterActRunOfPlan('zab', {
@@ -62,7 +62,7 @@ export const chapter: Chapter = {
           section: PAPER,
           facts: (at) => ({ leader: serversCaptionValue(...at.who('leads')) }),
           about: { servers: [5], disk: true },
-          holds: (at) => at.keepers('x=5').length >= 3 && at.flights('Commit').length > 0,
+          holds: (at) => at.serversStoring('x=5').length >= 3 && at.flights('Commit').length > 0,
         },
         {
           id: 'crash',
@@ -71,14 +71,14 @@ export const chapter: Chapter = {
           section: PAPER,
           facts: () => ({ dead: serversCaptionValue(5), missed: serversCaptionValue(4) }),
           about: { servers: [5, 4] },
-          holds: (at) => at.who('crashed').join() === '4,5' && !at.keepers('x=5').includes(4),
+          holds: (at) => at.who('crashed').join() === '4,5' && !at.serversStoring('x=5').includes(4),
         },
         {
           id: 'vote',
           when: matchRuleFired('look', 4),
           pause: 9000,
           section: THESIS,
-          holds: (at) => at.flights('Notification').length > 0 && at.says(4).numbers[0] === 4,
+          holds: (at) => at.flights('Notification').length > 0 && at.stateLabel(4).numbers[0] === 4,
         },
         {
           id: 'better',
@@ -86,10 +86,10 @@ export const chapter: Chapter = {
           section: THESIS,
           facts: (at) => ({
             changes: serversCaptionValue(4),
-            best: serversCaptionValue(Number(at.says(4).numbers[0])),
+            best: serversCaptionValue(Number(at.stateLabel(4).numbers[0])),
           }),
           about: { servers: [4, 3] },
-          holds: (at) => at.says(4).numbers[0] === 3 && at.keepers('x=5').includes(3),
+          holds: (at) => at.stateLabel(4).numbers[0] === 3 && at.serversStoring('x=5').includes(3),
         },
         {
           id: 'elected',
@@ -106,10 +106,10 @@ export const chapter: Chapter = {
           section: PAPER,
           facts: (at) => ({
             leader: serversCaptionValue(...at.who('gathering')),
-            epoch: numberCaptionValue(Number(at.says(3).numbers[0])),
+            epoch: numberCaptionValue(Number(at.stateLabel(3).numbers[0])),
           }),
           about: { servers: [3] },
-          holds: (at) => at.who('gathering').join() === '3' && at.says(3).numbers[0] === 2,
+          holds: (at) => at.who('gathering').join() === '3' && at.stateLabel(3).numbers[0] === 2,
         },
         {
           id: 'history',
@@ -117,7 +117,7 @@ export const chapter: Chapter = {
           section: PAPER,
           facts: () => ({ missed: serversCaptionValue(4) }),
           about: { servers: [4] },
-          holds: (at) => at.keepers('x=5').includes(4),
+          holds: (at) => at.serversStoring('x=5').includes(4),
         },
       ],
     },
@@ -142,7 +142,7 @@ export const chapter: Chapter = {
           section: PAPER,
           facts: () => ({ old: serversCaptionValue(5) }),
           about: { servers: [5] },
-          holds: (at) => at.keepers('x=5').join() === '5' && at.who('leads').join() === '5',
+          holds: (at) => at.serversStoring('x=5').join() === '5' && at.who('leads').join() === '5',
         },
         {
           id: 'meanwhile',
@@ -150,7 +150,7 @@ export const chapter: Chapter = {
           section: PAPER,
           facts: (at) => ({ leader: serversCaptionValue(...at.who('leads')) }),
           about: { servers: [4] },
-          holds: (at) => at.keepers('x=7').length >= 3 && at.who('leads').join() === '4',
+          holds: (at) => at.serversStoring('x=7').length >= 3 && at.who('leads').join() === '4',
         },
         {
           id: 'cut',
@@ -158,13 +158,13 @@ export const chapter: Chapter = {
           section: PAPER,
           facts: () => ({ old: serversCaptionValue(5) }),
           about: { servers: [5] },
-          holds: (at) => at.keepers('x=5').length === 0,
+          holds: (at) => at.serversStoring('x=5').length === 0,
         },
         {
           id: 'like-raft',
           when: matchRuleFired('deliver', 5),
           section: PAPER,
-          holds: (at) => at.keepers('x=7', 'sure').length === 5,
+          holds: (at) => at.serversStoring('x=7', 'sure').length === 5,
         },
       ],
     },

@@ -48,13 +48,13 @@ const MAX_DELETION_AGE_US = 40_000;
 
 /** The entries that each server deleted last, between its row and the next. They fade only while it plays. */
 export function deletedEntryCells(
-  { servers, echoes }: Frame,
+  { servers, eventHighlights }: Frame,
   { cell, lane, laneRoom }: LogGrid,
   isResting: boolean,
 ): DeletedEntryCell[] {
   const height = Math.max(LOST_HEIGHT, Math.min(30, laneRoom));
   return servers.flatMap(({ id: server, log }) => {
-    const echo = echoes.findLast((one) => one.type === 'truncate' && one.server === server);
+    const echo = eventHighlights.findLast((one) => one.type === 'truncate' && one.server === server);
     if (echo?.type !== 'truncate' || (isResting && echo.age > MAX_DELETION_AGE_US)) return [];
     const opacity = isResting ? 1 : deletedEntryOpacity(echo.age);
     return echo.entries.flatMap((entry) => {

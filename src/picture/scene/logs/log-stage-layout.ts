@@ -174,9 +174,9 @@ export function partitionLineStartX(
 
 /** How far a message has come, 0 to 1, and where a cut stops it. */
 function wayOf(layout: LogStageLayout, view: MessageView, rails: readonly ServerId[], isStill: boolean) {
-  const { from, to, doom, end, progress } = view;
+  const { from, to, dropReason, end, progress } = view;
   const head = isStill ? end / 2 : progress;
-  if (doom !== 'cut') return { head, end: 1 };
+  if (dropReason !== 'cut') return { head, end: 1 };
   const step = to > from ? 1 : -1;
   const rail = [...rails].sort((a, b) => step * (a - b)).find((after) => (after + 0.5 - from) * (after + 0.5 - to) < 0);
   const [start, goal] = [logStageRowMiddle(layout, from), logStageRowMiddle(layout, to)];
@@ -233,7 +233,7 @@ export function logStageMessages(
     .map((view) => {
       const { head, end } = wayOf(layout, view, rails, isStill);
       const curve = curveOf(layout, view, [logStageRowMiddle(layout, view.from), logStageRowMiddle(layout, view.to)]);
-      const isLost = view.doom === 'cut' || frame.servers[view.to - 1].status === 'crashed';
+      const isLost = view.dropReason === 'cut' || frame.servers[view.to - 1].status === 'crashed';
       return { view, curve, head, end, at: pointOnCurve(curve, head), cross: isLost ? pointOnCurve(curve, end) : null };
     });
   if (space === undefined) return flights;

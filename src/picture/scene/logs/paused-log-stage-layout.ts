@@ -40,7 +40,7 @@ export interface PausedLogStageOptions {
   readonly named: StepSubject;
   readonly selection: StageSelectionTarget | null;
   readonly decision: DecisionView | null;
-  readonly breach: ViolationLocation | null;
+  readonly violation: ViolationLocation | null;
   /** The ballot strip of each server; index 0 is S1. */
   readonly ballots: readonly (PlacedVoteTally | null)[];
   readonly client: PlacedClient | null;
@@ -63,7 +63,7 @@ export function layoutPausedLogStage(
   layout: LogStageLayout,
   options: PausedLogStageOptions,
 ): PausedLogStageLayout {
-  const { texts, decision, breach, selection } = options;
+  const { texts, decision, violation, selection } = options;
   const space = new LabelPlacer(layout.size);
   space.take(...fixedBoxes(frame, layout, options));
   for (const after of rowsBeforePartitionLines(frame)) {
@@ -72,7 +72,7 @@ export function layoutPausedLogStage(
   }
   // Keep notes out of the gutter, where the messages travel.
   space.avoid({ x: 0, y: 0, width: layout.heads, height: logStageRowMiddle(layout, frame.servers.length) });
-  const verdict = breach ? violationSummaryOf(breach, texts) : decision && decisionSummaryOf(decision, texts);
+  const verdict = violation ? violationSummaryOf(violation, texts) : decision && decisionSummaryOf(decision, texts);
   const subject = subjectOf(layout, options);
   const card = verdict && subject && placeDecisionCard(verdict, space, centerOf(subject), layout.font);
   const flights = logStageMessages(layout, frame, options.reducedMotion, space);
@@ -96,11 +96,11 @@ function pointerEnd({ cell }: LogStageLayout, card: Box, subject: Box): Point {
 const headOf = (layout: LogStageLayout, id: ServerId): Point => ({ x: layout.heads, y: logStageRowMiddle(layout, id) });
 
 /** The decider's part of the evidence, or else the decider itself. */
-function subjectOf(layout: LogStageLayout, { decision, breach }: PausedLogStageOptions): Box | null {
-  const server = breach?.servers.at(-1) ?? decision?.server;
+function subjectOf(layout: LogStageLayout, { decision, violation }: PausedLogStageOptions): Box | null {
+  const server = violation?.servers.at(-1) ?? decision?.server;
   if (server === undefined) return null;
   const index =
-    breach?.index ?? (decision && decisionEvidenceCells(decision).find((cell) => cell.server === server)?.index);
+    violation?.index ?? (decision && decisionEvidenceCells(decision).find((cell) => cell.server === server)?.index);
   return logStageGrid(layout).cell(server, index ?? 0) ?? boxAround(headOf(layout, server), 2 * layout.r);
 }
 
@@ -166,7 +166,7 @@ function serverNotes(
     // A restart resets commitIndex, so entries that are committed are drawn as uncommitted again.
     const isUnaware =
       options.decision === null &&
-      options.breach === null &&
+      options.violation === null &&
       commitIndex === base &&
       committableIndex(frame, server) > base;
     return isUnaware ? placeStageNote(space, plain(texts.unaware), beside, 30) : [];

@@ -26,9 +26,13 @@ const THINNING_THRESHOLD = 400;
 const DOTS_MAX = 500;
 
 /** The key moments of the window with their positions. Of those that would overlap, the most important one stays. */
-export function spacetimeKeyMomentMarkers(trace: Trace, chronicle: EventTable, axis: TimeAxis): PlacedTimelineMarker[] {
-  const to = Math.min(axis.to, chronicle.until);
-  const moments = [...timelineMarkersWithin(trace, { from: axis.from, to }), ...commitsWithin(chronicle, axis)];
+export function spacetimeKeyMomentMarkers(
+  trace: Trace,
+  eventTable: EventTable,
+  axis: TimeAxis,
+): PlacedTimelineMarker[] {
+  const to = Math.min(axis.to, eventTable.until);
+  const moments = [...timelineMarkersWithin(trace, { from: axis.from, to }), ...commitsWithin(eventTable, axis)];
   if (moments.length <= THINNING_THRESHOLD) return placeTimelineMarkers(moments, axis);
   const columns = new Map<number, TimelineMarker[]>();
   for (const mark of moments) {

@@ -77,10 +77,20 @@ export function rolePeriodsWorthLabelling(
 
 // The layout of the space-time diagram. All lengths are CSS pixels.
 
-type Shared = 'width' | 'height' | 'left' | 'right' | 'lanes' | 'pitch' | 'badge' | 'chip' | 'scrubber' | 'ticks';
+type LaneLayoutKey =
+  | 'width'
+  | 'height'
+  | 'left'
+  | 'right'
+  | 'lanes'
+  | 'pitch'
+  | 'badge'
+  | 'chip'
+  | 'scrubber'
+  | 'ticks';
 
 /** The lanes of servers come first, then those of clients. */
-export interface SpacetimeLayout extends Pick<TimelineLayout, Shared> {
+export interface SpacetimeLayout extends Pick<TimelineLayout, LaneLayoutKey> {
   readonly servers: number;
   /** The numbers of the clients that have a lane. */
   readonly clients: readonly number[];

@@ -56,7 +56,7 @@ const HEARTBEAT = FLIGHT_KINDS.indexOf('heartbeat');
 const APPEND = FLIGHT_KINDS.indexOf('append');
 const CLIENT = FLIGHT_KINDS.indexOf('client');
 
-interface LineWish {
+interface LineOptions {
   /** Pixels per millisecond outside of folds. */
   readonly perMillisecond: number;
   /** The folds in the window, in order. Heartbeats in them are neither drawn nor counted. */
@@ -68,13 +68,13 @@ interface LineWish {
 /** The messages of the window, without duplicates. */
 export function spacetimeLines(
   run: Trace['run'],
-  chronicle: EventTable,
+  eventTable: EventTable,
   axis: TimeAxis,
   layout: SpacetimeLayout,
-  { perMillisecond, folds, everything = false }: LineWish,
+  { perMillisecond, folds, everything = false }: LineOptions,
 ): VisibleMessageLines {
-  const found = candidates(chronicle, axis);
-  const { messages } = chronicle;
+  const found = candidates(eventTable, axis);
+  const { messages } = eventTable;
   const isFolded = folded(folds);
   const counts = new Int32Array(RANKS);
   for (let i = 0; i < found.count; i++) {
@@ -93,7 +93,7 @@ export function spacetimeLines(
     if (isFolded(messages, m)) continue;
     const rank = rankOf(messages, m);
     if (rank < admitted.sampled) {
-      const line = lineOf(chronicle, run, layout, m);
+      const line = lineOf(eventTable, run, layout, m);
       if (line === null) continue;
       if (rank < admitted.whole || isFirst(taken, axis, line)) {
         lines.push(line);
@@ -143,17 +143,17 @@ interface Candidates {
   at(i: number): number;
 }
 
-function candidates(chronicle: EventTable, { from, to }: TimeAxis): Candidates {
-  const { events, messages, long, until } = chronicle;
+function candidates(eventTable: EventTable, { from, to }: TimeAxis): Candidates {
+  const { events, messages, long, until } = eventTable;
   const row = lowerBound(events.at, events.count, from - LONG_FLIGHT_THRESHOLD);
   const next = lowerBound(events.at, events.count, to + 1);
   const start = row === 0 ? 0 : row < events.count ? events.sent[row] : messages.count;
   const end = next < events.count ? events.sent[next] : messages.count;
   const overlaps = (m: number) => messages.start[m] <= to && Math.min(messages.end[m], until) >= from;
   const earlier = new Set<number>();
-  for (const m of [...long, ...chronicle.underWay()]) if (m < start && overlaps(m)) earlier.add(m);
+  for (const m of [...long, ...eventTable.underWay()]) if (m < start && overlaps(m)) earlier.add(m);
   // Only messages near the edges may lie outside of the window, so the others need no check.
-  const inside = sentFrom(chronicle, from);
+  const inside = sentFrom(eventTable, from);
   for (let m = start; m < Math.min(inside, end); m++) if (overlaps(m)) earlier.add(m);
   const before = [...earlier].sort((a, b) => a - b);
   const first = Math.max(start, Math.min(inside, end));

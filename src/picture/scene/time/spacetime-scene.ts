@@ -56,7 +56,7 @@ export interface SpacetimeScene extends VisibleMessageLines {
 
 export interface SpacetimeSceneOptions {
   readonly trace: Trace;
-  readonly chronicle: EventTable;
+  readonly eventTable: EventTable;
   readonly view: TimeViewport;
   readonly layout: SpacetimeLayout;
   /** The periods to fold. */
@@ -69,7 +69,7 @@ export interface SpacetimeSceneOptions {
 const MIN_GATE_WIDTH_PX = 6;
 
 export function spacetimeScene(wish: SpacetimeSceneOptions): SpacetimeScene {
-  const { trace, chronicle, view, layout, quiet } = wish;
+  const { trace, eventTable, view, layout, quiet } = wish;
   const axis = foldedTimeAxis(view, quiet, layout.left, layout.right);
   const known = trace.horizon;
   const perPixel = view.span / (axis.right - axis.left);
@@ -77,7 +77,7 @@ export function spacetimeScene(wish: SpacetimeSceneOptions): SpacetimeScene {
   const seen = { from: axis.from, to: Math.min(known, axis.to) };
   const lines = { perMillisecond: 1000 / perPixel, folds: near, everything: wish.everything };
   return {
-    ...spacetimeLines(trace.run, chronicle, axis, layout, lines),
+    ...spacetimeLines(trace.run, eventTable, axis, layout, lines),
     axis,
     layout,
     lanes: layout.lanes.map((y, i) => laneOf(trace, i, y, axis, layout, known)),
@@ -85,8 +85,8 @@ export function spacetimeScene(wish: SpacetimeSceneOptions): SpacetimeScene {
     barred: blockedLinkPeriods(trace.run, seen),
     gates: blockedLinkLaneMarkers(trace.run, layout.servers, seen, MIN_GATE_WIDTH_PX * perPixel),
     folds: near.map(({ from, to }) => ({ x: timeToX(axis, from), width: AXIS_FOLD_WIDTH_PX, from, to })),
-    dots: laneEventDots(chronicle, axis, layout),
-    marks: spacetimeKeyMomentMarkers(trace, chronicle, axis),
+    dots: laneEventDots(eventTable, axis, layout),
+    marks: spacetimeKeyMomentMarkers(trace, eventTable, axis),
     ticks: ticksOf(axis, near),
     known,
     hasLetters: trace.kit.hasRoles,

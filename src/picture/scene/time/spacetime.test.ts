@@ -40,14 +40,14 @@ interface Shown {
 function sceneOf(run: Run, until: number, { folded = false, everything = false, from = 0, to = until }: Shown = {}) {
   const trace = createTrace(run);
   extendTrace(trace, until);
-  const chronicle = new EventTable(trace);
-  while (chronicle.isBehind) chronicle.read();
-  const quiet = folded ? heartbeatOnlyPeriods(chronicle) : [];
+  const eventTable = new EventTable(trace);
+  while (eventTable.isBehind) eventTable.read();
+  const quiet = folded ? heartbeatOnlyPeriods(eventTable) : [];
   const clients = Array.from({ length: run.config.clients.count }, (_, i) => i + 1);
   const layout = spacetimeLayout(WIDTH, HEIGHT, run.config.servers, clients);
   const view = viewportOfRange({ from, to }, quiet, layout.right - layout.left);
-  const wish: SpacetimeSceneOptions = { trace, chronicle, view, layout, quiet, everything };
-  return { scene: spacetimeScene(wish), chronicle, quiet };
+  const wish: SpacetimeSceneOptions = { trace, eventTable, view, layout, quiet, everything };
+  return { scene: spacetimeScene(wish), eventTable, quiet };
 }
 
 /** The fate of each message in the simulation. */
@@ -70,8 +70,8 @@ describe('a run with many failures', () => {
   const fates = fatesOf(run, until);
 
   it('shows each message exactly once, with its fate', () => {
-    const { scene, chronicle } = sceneOf(run, until, { everything: true });
-    const shown = scene.lines.map(({ message, fate }) => [chronicle.messages.key[message], fate] as const);
+    const { scene, eventTable } = sceneOf(run, until, { everything: true });
+    const shown = scene.lines.map(({ message, fate }) => [eventTable.messages.key[message], fate] as const);
     expect(new Set(shown.map(([key]) => key)).size).toBe(shown.length);
     const wrong = shown.filter(([key, fate]) => fates.get(key) !== fate);
     expect(wrong).toEqual([]);
@@ -89,7 +89,7 @@ describe('a run with many failures', () => {
       const { scene } = sceneOf(run, until, { from, to });
       const whole = sceneOf(run, until, { from, to, everything: true }).scene;
       expect(scene.lines.length + scene.hiddenHeartbeats + scene.hiddenOthers).toBe(whole.lines.length);
-      const { messages } = sceneOf(run, until).chronicle;
+      const { messages } = sceneOf(run, until).eventTable;
       let expected = 0;
       for (let m = 0; m < messages.count; m++) {
         if (messages.start[m] <= whole.axis.to && Math.min(messages.end[m], until) >= from) expected++;
@@ -119,9 +119,9 @@ describe('folded periods', () => {
   };
 
   it('contain only heartbeats', () => {
-    const { quiet, chronicle, scene } = sceneOf(run, 10 * SECOND, { folded: true });
+    const { quiet, eventTable, scene } = sceneOf(run, 10 * SECOND, { folded: true });
     expect(quiet.length).toBeGreaterThan(1);
-    const { at, notable, count } = chronicle.events;
+    const { at, notable, count } = eventTable.events;
     const within = (time: number) => quiet.some(({ from, to }) => time > from && time < to);
     for (let row = 0; row < count; row++) expect(notable[row] === 1 && within(at[row])).toBe(false);
     expect(scene.folds.length).toBeGreaterThan(1);

@@ -21,22 +21,22 @@ export interface ProtocolComparisonProps {
   /** The instant to show; by default the play head's. */
   readonly at?: Microseconds;
   /** Puts all runs in one row. */
-  readonly abreast?: boolean;
+  readonly singleRow?: boolean;
   /** Opens a run in the sandbox. Without it, the names are plain text. */
   readonly onOpen?: (run: SideBySideRun) => void;
 }
 
 /** Several protocols under the same fault, each with the reply that its client got. */
-export function ProtocolComparison({ runs, each, at, abreast = false, onOpen }: ProtocolComparisonProps) {
+export function ProtocolComparison({ runs, each, at, singleRow = false, onOpen }: ProtocolComparisonProps) {
   const words = useTexts(PROTOCOL_TEXTS);
   return (
-    <div className={`together${abreast ? ' together--abreast' : ''}`}>
+    <div className={`together${singleRow ? ' together--abreast' : ''}`}>
       {runs.map((run) => {
         const protocol = protocolIdOf(run.run);
         const name = words.names[protocol as keyof typeof words.names];
         return (
           <ProtocolTextsProvider key={protocol} protocol={protocol}>
-            <ComparedRun run={run} at={at} words={words} name={name} said={each[protocol] ?? ''}>
+            <ComparedRun run={run} at={at} words={words} name={name} caption={each[protocol] ?? ''}>
               <ComparedProtocolName run={run} onOpen={onOpen} />
             </ComparedRun>
           </ProtocolTextsProvider>
@@ -64,12 +64,12 @@ interface OneProps extends Pick<ProtocolComparisonProps, 'at'> {
   readonly run: SideBySideRun;
   readonly words: ProtocolTexts;
   readonly name: string;
-  readonly said: string;
+  readonly caption: string;
   /** The heading of the run. */
   readonly children: ReactNode;
 }
 
-function ComparedRun({ run: { run, shift }, at, words, name, said, children }: OneProps) {
+function ComparedRun({ run: { run, shift }, at, words, name, caption, children }: OneProps) {
   const store = useAppStore();
   const texts = useTexts();
   const playing = useAppState((state) => state.playback.playing);
@@ -91,13 +91,13 @@ function ComparedRun({ run: { run, shift }, at, words, name, said, children }: O
           texts={texts.stage}
           showSides={false}
           brief
-          wordless
+          hideLabels
           rate={rate}
           paused={!playing}
           reducedMotion={reducedMotion}
         />
       </div>
-      <p className="together__verdict">{said}</p>
+      <p className="together__verdict">{caption}</p>
     </section>
   );
 }

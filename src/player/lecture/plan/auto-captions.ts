@@ -22,10 +22,10 @@ import { violationSentence } from '../../texts/violation-text';
 import { distinctNamedInstants, type NamedInstant } from './lecture-plan';
 
 /** For an instant of a run: a sentence such as why an entry is committed; empty if nothing notable has happened. */
-type SayWhatHappened = (time: Microseconds) => string;
+type DescribeInstant = (time: Microseconds) => string;
 
 /** Rejects when loading the texts fails. */
-export async function loadAutoCaptioner(run: AnyRun, language: Language): Promise<SayWhatHappened> {
+export async function loadAutoCaptioner(run: AnyRun, language: Language): Promise<DescribeInstant> {
   const trace = createTrace(run);
   const [teller, words] = await Promise.all([loadNarrator(trace, language), LECTURE_TEXTS.load(language)]);
   return (time) => {

@@ -80,7 +80,7 @@ function planOfChapter(
         name: caption,
         point: () => stop.cue.point?.(at) ?? null,
         figure: stop.cue.figure ?? null,
-        ...(chapter.acts[stop.act].beside === undefined
+        ...(chapter.acts[stop.act].sideBySide === undefined
           ? {}
           : {
               together: {

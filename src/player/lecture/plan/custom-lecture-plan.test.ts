@@ -73,7 +73,7 @@ describe('a lecture with a name', () => {
     const cues = withoutSolutions((await planIn('en', { name: '', steps })).cues);
     expect(countLectureSteps(cues)).toBe(steps.length);
     expect(cues.filter(({ id }) => id.endsWith('-answer'))).toEqual([]);
-    expect(new Set(cues.filter(({ asks }) => asks).map(({ notes }) => notes))).toEqual(new Set(['']));
+    expect(new Set(cues.filter(({ isQuestion }) => isQuestion).map(({ notes }) => notes))).toEqual(new Set(['']));
   });
 
   test('asks a challenge first and answers it in the next cue; the answer is in the notes from the start', async () => {
@@ -84,7 +84,7 @@ describe('a lecture with a name', () => {
     const [question, answer] = cues;
     expect(question.caption).toMatch(/\?$/);
     expect(question.lines?.join()).toContain('Yes · No');
-    expect(question.beside?.join()).toMatch(/ms left/);
+    expect(question.serverNotes?.join()).toMatch(/ms left/);
     expect(question.notes).toContain(answer.caption);
     expect(answer.time).toBeGreaterThan(question.time);
     expect([question.minutes, answer.minutes]).toEqual([3, undefined]);
@@ -172,7 +172,7 @@ test('a level asks the class for each decision, and says what Raft does', async 
     for (const language of LANGUAGES) {
       const { cues } = await planIn(language, { name: '', steps });
       expect(cues.length).toBeGreaterThanOrEqual(2);
-      expect(cues.filter(({ asks }) => asks)).toHaveLength(cues.length / 2);
+      expect(cues.filter(({ isQuestion }) => isQuestion)).toHaveLength(cues.length / 2);
       expect(cues.map(({ time }) => time)).toEqual(cues.map(({ time }) => time).toSorted((a, b) => a - b));
       for (const { caption, lines = [] } of cues) expect(`${caption}${lines.join()}`).not.toMatch(/undefined|null/);
     }
@@ -199,7 +199,10 @@ test.each(Object.entries(RELEASED_QUESTIONS))('released links to the questions o
   const opened = (cue: string, at: number) => {
     const now = upgradeCueAddress(cues, { cue, time: at - 1 });
     const found = cues.find((one) => one.id === now.cue);
-    return { asks: found?.asks === true, isAtCue: found !== undefined && (now.time ?? found.time) === found.time };
+    return {
+      asks: found?.isQuestion === true,
+      isAtCue: found !== undefined && (now.time ?? found.time) === found.time,
+    };
   };
   for (const [i, at] of times.entries()) {
     const name = i === 0 ? '2' : `2-${i + 1}`;
@@ -215,7 +218,7 @@ test('a function to write shows its start to the class, then what goes wrong', a
     const steps = await lectureStepsOfLinkOrText(`https://raft.example/#write=${id}`);
     if (!steps.ok) throw new Error(id);
     const { cues } = await planIn('en', { name: '', steps: steps.steps });
-    expect(cues.map(({ asks = false }) => asks)).toEqual([true, false]);
+    expect(cues.map(({ isQuestion = false }) => isQuestion)).toEqual([true, false]);
     expect(cues[0].lines?.join('\n')).toBe(start.trim());
     expect(cues[0].time).toBeLessThan(cues[1].time);
     expect(cues[1].caption).toMatch(/ is broken: S\d/);

@@ -137,9 +137,9 @@ async function cuesOfChallenge(
   const content = { logs: challenge.logs, captions: null };
   const poll = { question: `${entry.id}.${variant}`, parts };
   const base = { scenario: null, group: 1, point: () => null, figure: null, content, poll };
-  const beside = besideServers(situation, notes?.type === 'timers' ? contents.timeLeft : contents.roundTrip);
+  const serverNotes = besideServers(situation, notes?.type === 'timers' ? contents.timeLeft : contents.roundTrip);
   return [
-    { ...base, ...question, id, run, time: moment, beside, asks: true },
+    { ...base, ...question, id, run, time: moment, serverNotes, isQuestion: true },
     { ...base, ...answer, id: `${id}-answer`, run: play.run, time: play.until },
   ];
 }
@@ -147,7 +147,7 @@ async function cuesOfChallenge(
 function besideServers(
   { run, moment, notes }: ChallengeInstance,
   word: (value: number) => string,
-): LectureCue['beside'] {
+): LectureCue['serverNotes'] {
   if (notes === undefined) return undefined;
   const values = serverNoteValues(notes, frameAt(createTrace(run), moment));
   return values.map((value) => (value === null ? null : word(value)));

@@ -39,7 +39,7 @@ export async function lectureCuesOfExercise(
       lines: exercise.start.trim().split('\n'),
       notes: `${answer} ${paper} ${exercise.section}`,
       name: title,
-      asks: true,
+      isQuestion: true,
     },
     { ...base, id: `${id}-answer`, time: violation.at, caption: what, lines: [paper], notes: '', name: what },
   ];

@@ -37,9 +37,9 @@ export interface LectureCue {
   /** What the class can vote on. */
   readonly poll?: ClassPollQuestion;
   /** A note for each server, shown while paused at this cue. */
-  readonly beside?: readonly (string | null)[];
+  readonly serverNotes?: readonly (string | null)[];
   /** The cue asks what will happen, so the picture must not give it away. */
-  readonly asks?: true;
+  readonly isQuestion?: true;
   /** The cue shares a lecture step with the previous one, as an answer does with its question. */
   readonly continues?: true;
   /** The cues of released links that now mean this one. */
@@ -47,12 +47,12 @@ export interface LectureCue {
   /** The planned time. */
   readonly minutes?: number;
   /** Runs of several protocols, shown side by side instead of `run`. */
-  readonly together?: Together;
+  readonly together?: SideBySideCue;
 }
 
 type CueAddress = Pick<LectureAddress, 'cue' | 'time'>;
 
-interface Together {
+interface SideBySideCue {
   readonly runs: readonly SideBySideRun[];
   /** A caption for each protocol, by its id. */
   readonly each: Readonly<Record<string, string>>;
@@ -66,7 +66,7 @@ export const countLectureSteps = (cues: readonly LectureCue[]): number =>
 
 /** Leaves out the cue that answers each question, and the question's notes, which may tell the answer, too. */
 export const withoutSolutions = (cues: readonly LectureCue[]): readonly LectureCue[] =>
-  cues.filter((_, i) => !cues[i - 1]?.asks).map((cue) => (cue.asks ? { ...cue, notes: '' } : cue));
+  cues.filter((_, i) => !cues[i - 1]?.isQuestion).map((cue) => (cue.isQuestion ? { ...cue, notes: '' } : cue));
 
 /** Whether its picture is too wide to have words beside it. */
 export const cueNeedsFullWidth = ({ figure, together }: LectureCue): boolean =>

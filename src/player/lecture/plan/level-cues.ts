@@ -14,7 +14,7 @@ export async function lectureCuesOfLevel(
   const { run, until } = level;
   const content = { logs: true, captions: null };
   const base = { run, scenario: null, group: 1, point: () => null, figure: null, content, notes: '' };
-  const beside = Array.from({ length: run.config.servers }, (_, i) =>
+  const serverNotes = Array.from({ length: run.config.servers }, (_, i) =>
     i + 1 === USER_PLAYED_SERVER_ID ? words.you : null,
   );
   const all = allLevelDecisions(level);
@@ -22,7 +22,7 @@ export async function lectureCuesOfLevel(
     const asked = decisionPromptContent(due, words, texts);
     const { question } = asked;
     const choices = due.choices.map((choice) => decisionAnswerText(due, choice, words));
-    const answer = decisionAnswerText(due, due.own.answer, words);
+    const answer = decisionAnswerText(due, due.raftAnswer.answer, words);
     const rule = why.rules[ruleBehindDecision(due)].neutral;
     const name = i === 0 ? id : `${id}-${i + 1}`;
     return [
@@ -34,8 +34,8 @@ export async function lectureCuesOfLevel(
         lines: [...decisionPromptLines(asked, texts), choices.join(' · ')],
         notes: `${answer}. ${rule}`,
         name: question,
-        beside,
-        asks: true,
+        serverNotes,
+        isQuestion: true,
       },
       {
         ...base,

@@ -42,7 +42,7 @@ function wayTo(next: LectureCue, cue: LectureCue): readonly LectureVideoClip[] {
   while (time < next.time) {
     const said = tempo.isDue() ? next : cue;
     // The notes beside the servers apply only at the cue, not on the way to the next.
-    shots.push({ cue: { ...said, time, beside: undefined }, frames: 1 });
+    shots.push({ cue: { ...said, time, serverNotes: undefined }, frames: 1 });
     time = Math.min(next.time, time + tempo.advance(VIDEO_FRAME_MS));
   }
   return shots;

@@ -34,11 +34,11 @@ export function revealDeckHtml(
 }
 
 function slideOf(cue: LectureCue, place: number, language: Language, isLive: boolean): string {
-  const { caption, name, lines = [], notes, source, beside } = cue;
+  const { caption, name, lines = [], notes, source, serverNotes } = cue;
   const said = caption || name;
   const isWhole = cueNeedsFullWidth(cue);
   // Notes beside the servers exist only in the still picture, so such slides get no live embed.
-  const canRun = !isWhole && beside === undefined;
+  const canRun = !isWhole && serverNotes === undefined;
   const live = isLive && canRun ? ` data-live="${escapeHtml(liveAddress(cue, language))}"` : '';
   return [
     '        <section>',

@@ -134,7 +134,7 @@ function close({ store, lecture }: UiCommandContext): void {
   else store.select(null);
 }
 
-const canLight = ({ diagram }: UiCommandContext): boolean => diagram?.canLight === true;
+const canLight = ({ diagram }: UiCommandContext): boolean => diagram?.canHighlight === true;
 
 export const viewUiCommands = [
   definePanelCommand('view', 'why', 'why', [], ['e']),

@@ -50,7 +50,7 @@ export interface DiagramControl {
   showAll(): void;
   fold(): void;
   light(side: 'past' | 'future'): void;
-  readonly canLight: boolean;
+  readonly canHighlight: boolean;
 }
 
 /** The texts of one command. `states`: labels for the two directions of a toggle. `also`: synonyms for the search. */

@@ -61,7 +61,7 @@ export interface FramePublisher {
 }
 
 /** What a group of listeners received last. */
-interface Published {
+interface PublishedFrame {
   readonly trace: Trace;
   readonly time: Microseconds;
   /** The number of the last transition. */
@@ -88,7 +88,7 @@ export function createFramePublisher(playhead: Playhead): FramePublisher {
     current();
     settled = latest;
   };
-  const present = (at: number): Published => {
+  const present = (at: number): PublishedFrame => {
     const { trace, time } = playhead;
     return { trace, time, transitions: clusterAt(trace, time).transitions, at };
   };
@@ -99,14 +99,14 @@ export function createFramePublisher(playhead: Playhead): FramePublisher {
   /** The number of consecutive very late ticks. A single one does not mean a slow device. */
   let late = 0;
 
-  const isDue = ({ trace, at, time }: Published, now: Published, playing: boolean) => {
+  const isDue = ({ trace, at, time }: PublishedFrame, now: PublishedFrame, playing: boolean) => {
     if (!playing || trace !== now.trace || now.at - at >= interval) return true;
     return now.at - at >= READING_INTERVAL && hasNewRole(trace, time, now.time);
   };
-  const isNews = (now: Published, playing: boolean) =>
+  const isNews = (now: PublishedFrame, playing: boolean) =>
     isDue(published.settled, now, playing) && happened(published.settled, now, playing);
 
-  const notifyFrame = (now: Published, playing: boolean) => {
+  const notifyFrame = (now: PublishedFrame, playing: boolean) => {
     if (onFrame.size === 0 || !isOther(published.frame, now)) return;
     const frame = current();
     const canWait = playing && !happened(published.frame, now, true) && now.at - published.frame.at < CALM_INTERVAL;
@@ -159,12 +159,12 @@ export function createFramePublisher(playhead: Playhead): FramePublisher {
   };
 }
 
-function isOther(published: Published, now: Published): boolean {
+function isOther(published: PublishedFrame, now: PublishedFrame): boolean {
   return published.trace !== now.trace || published.time !== now.time;
 }
 
 /** During playback, the mere passing of time does not count. */
-function happened(published: Published, now: Published, playing: boolean): boolean {
+function happened(published: PublishedFrame, now: PublishedFrame, playing: boolean): boolean {
   return playing ? published.trace !== now.trace || published.transitions !== now.transitions : isOther(published, now);
 }
 
@@ -174,10 +174,10 @@ function hasNewRole({ spans }: Trace, after: Microseconds, upTo: Microseconds): 
 }
 
 /** No message is in flight or has just arrived. */
-function isCalm({ messages, echoes }: Frame): boolean {
+function isCalm({ messages, eventHighlights }: Frame): boolean {
   return (
     messages.every(({ phase }) => phase !== 'flying') &&
-    echoes.every(({ type, age }) => type !== 'delivered' || age > ARRIVAL)
+    eventHighlights.every(({ type, age }) => type !== 'delivered' || age > ARRIVAL)
   );
 }
 

@@ -33,8 +33,8 @@ export function onAnimationFrame(core: StoreInternals, elapsed: number): void {
     // The seek waits here while user code has not been simulated that far; the worker's reply resumes it.
     if (playhead.goal === null) syncAfterSeek(core);
     else if (playhead.trace.horizon < playhead.trace.source.known) core.clock.request();
-  } else if (playing && core.still > 0) {
-    if (core.publisher.isWatched()) core.still -= elapsed;
+  } else if (playing && core.startDelayMs > 0) {
+    if (core.publisher.isWatched()) core.startDelayMs -= elapsed;
   } else if (playing && elapsed > 0) {
     advance(core, elapsed, elapsed * rate * MILLISECOND);
   }
@@ -53,7 +53,7 @@ export function onAnimationFrame(core: StoreInternals, elapsed: number): void {
 
 /** Advances playback by one frame, and stops early at a breakpoint. */
 function advance(core: StoreInternals, elapsed: number, usual: number): void {
-  const { playhead, tools, state } = core;
+  const { playhead, lazyActions, state } = core;
   keepPlayheadInLoop(core);
   const before = playhead.time;
   const { auto, loop, moment: expected } = state.getState().playback;
@@ -62,7 +62,7 @@ function advance(core: StoreInternals, elapsed: number, usual: number): void {
   const isNear = moment !== null && before >= moment.at - LEAD && before < moment.at;
   const most = isNear && auto ? elapsed * INTO_MOMENT * MILLISECOND : Number.POSITIVE_INFINITY;
   const left = Math.max(0, (loop?.to ?? Number.POSITIVE_INFINITY) - before - playhead.carry);
-  const length = core.tempo?.(elapsed) ?? Math.min(most, left, tools?.lengthOf(core, elapsed, usual) ?? usual);
+  const length = core.pacer?.(elapsed) ?? Math.min(most, left, lazyActions?.lengthOf(core, elapsed, usual) ?? usual);
   advancePlayhead(playhead, length, isMotionReduced(core));
   const hasArrived = moment !== null && before < moment.at && playhead.time >= moment.at;
   if (hasArrived) movePlayheadTo(playhead, moment.at);
@@ -70,10 +70,11 @@ function advance(core: StoreInternals, elapsed: number, usual: number): void {
   const isWatched = state.getState().playback.stops.some(({ type }) => type === 'violation');
   const found = isWatched ? violationBetween(playhead.trace, before, playhead.time) : null;
   // Nor does playing into a scenario's moment, whose caption explains the violation.
-  const passes = core.passes || (found !== null && moment?.followed === false && found.at < moment.at);
+  const passes =
+    core.continuesPastViolations || (found !== null && moment?.hasTriedSuggestion === false && found.at < moment.at);
   if (found !== null && passes) showNotice(core, { type: 'broken', violation: found });
   const violation = passes ? null : found;
-  const stop = tools?.stopBetween(core, before, violation?.at ?? playhead.time) ?? null;
+  const stop = lazyActions?.stopBetween(core, before, violation?.at ?? playhead.time) ?? null;
   // A violation takes precedence over other stops.
   if (stop !== null && stop.at !== violation?.at) stopAt(core, stop.at, { type: 'stopped', stop });
   else if (violation !== null) stopAt(core, violation.at, { type: 'broken', violation });
@@ -104,7 +105,7 @@ export function play(core: StoreInternals): void {
 }
 
 export function pause(core: StoreInternals): void {
-  core.still = 0;
+  core.startDelayMs = 0;
   const { playback } = core.state.getState();
   if (!playback.playing && core.playhead.goal === null) return;
   core.playhead.goal = null;
@@ -132,15 +133,15 @@ export function pauseAtScenarioClimax(core: StoreInternals, at: Microseconds, st
   // The scenario's next action would do the reader's task, so the task ends there.
   const next = core.playhead.trace.run.actions.find((action) => action.at > at);
   const until = next?.at ?? Number.POSITIVE_INFINITY;
-  patchAppState(core, 'playback', { moment: { from, at, until, followed: false, isAsked: true } });
+  patchAppState(core, 'playback', { moment: { from, at, until, hasTriedSuggestion: false, isAsked: true } });
   return from;
 }
 
 /** Whether a moment's task is pending: the reader has reached it, and has not seen the answer. */
 export const isClimaxTaskPending = (
-  { from, at, until, followed, isAsked }: ScenarioClimaxState,
+  { from, at, until, hasTriedSuggestion, isAsked }: ScenarioClimaxState,
   time: Microseconds,
-): boolean => isAsked && time >= (followed ? from : at) && time < until;
+): boolean => isAsked && time >= (hasTriedSuggestion ? from : at) && time < until;
 
 /**
  * Plays into an instant, and stops there. Jumps to it if motion is reduced.
@@ -155,7 +156,7 @@ export function playUntil(core: StoreInternals, at: Microseconds, start?: Micros
     return;
   }
   seek(core, from);
-  core.still = CAPTION_LEAD_MS;
+  core.startDelayMs = CAPTION_LEAD_MS;
   play(core);
 }
 
@@ -192,7 +193,7 @@ export function seekToAdjacentKeyMoment(core: StoreInternals, direction: TimeDir
 
 /** @param rate virtual time per real time, limited to the range of RATES */
 export function setPlaybackRate(core: StoreInternals, rate: number): void {
-  core.tempo = null;
+  core.pacer = null;
   patchAppState(core, 'playback', {
     rate: clamp(rate, PLAYBACK_RATES[0], PLAYBACK_RATES[PLAYBACK_RATES.length - 1]),
     auto: false,

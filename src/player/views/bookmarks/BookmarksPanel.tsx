@@ -95,7 +95,7 @@ export function BookmarksPanel() {
               bookmark={bookmark}
               place={i}
               count={all.length}
-              isHere={i === here}
+              isCurrent={i === here}
               isOpen={i === open}
               onGo={() => {
                 store.pause();
@@ -133,7 +133,7 @@ interface RowProps {
   /** From 0. */
   readonly place: number;
   readonly count: number;
-  readonly isHere: boolean;
+  readonly isCurrent: boolean;
   readonly isOpen: boolean;
   readonly onGo: () => void;
   readonly onOpen: () => void;
@@ -141,7 +141,7 @@ interface RowProps {
   readonly onRemove: () => void;
 }
 
-function Row({ bookmark, place, count, isHere, isOpen, onGo, onOpen, onMove, onRemove }: RowProps) {
+function Row({ bookmark, place, count, isCurrent, isOpen, onGo, onOpen, onMove, onRemove }: RowProps) {
   const words = useTexts(BOOKMARK_TEXTS);
   const name = words.name(bookmark.name, place + 1);
   return (
@@ -149,7 +149,7 @@ function Row({ bookmark, place, count, isHere, isOpen, onGo, onOpen, onMove, onR
       <button
         type="button"
         className="bookmark__go"
-        aria-current={isHere ? 'true' : undefined}
+        aria-current={isCurrent ? 'true' : undefined}
         aria-label={words.go(name, bookmark.at)}
         onClick={onGo}
       >

@@ -126,7 +126,7 @@ function Logs({ frame, differences, name, together }: Omit<HalfProps, 'trace' | 
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const selected = useAppState(({ view }) => (view.selection?.type === 'server' ? view.selection.id : null));
-  const unlike = useMemo(
+  const differingRanges = useMemo(
     () => frame.servers.map(({ id }) => differences.find(({ server }) => server === id)?.entries ?? null),
     [frame, differences],
   );
@@ -139,7 +139,7 @@ function Logs({ frame, differences, name, together }: Omit<HalfProps, 'trace' | 
           onSelect={(id) => store.select({ type: 'server', id })}
           width={size.width}
           height={size.height}
-          unlike={unlike}
+          differingRanges={differingRanges}
           of={name}
           together={together}
           compact
@@ -168,8 +168,8 @@ function Difference({ compared, differences }: DifferenceProps) {
     transition === null ? texts.nothing : teller.step(of, transition);
   const [here, there] = [say(trace, found?.a), say(compared.trace, found?.b)];
   const [first, second] = useBranchOrder()(
-    <What name={nameOf(current)} said={here} />,
-    <What name={nameOf(compared.branch)} said={there} />,
+    <What name={nameOf(current)} text={here} />,
+    <What name={nameOf(compared.branch)} text={there} />,
   );
   return (
     <div className="beside-words">
@@ -225,12 +225,12 @@ function byFacet(differences: readonly ServerDifference[]) {
   })).filter(({ servers }) => servers.length > 0);
 }
 
-function What({ name, said }: { readonly name: string; readonly said: string }) {
+function What({ name, text }: { readonly name: string; readonly text: string }) {
   const { labelled } = useTexts().common;
   return (
     <li>
       <em>{labelled(name, '')}</em>
-      {said}
+      {text}
     </li>
   );
 }

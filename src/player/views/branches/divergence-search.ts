@@ -35,7 +35,7 @@ export class BackgroundDivergenceSearch {
 
   readonly subscribe = (listener: () => void): (() => void) => {
     this.listeners.add(listener);
-    this.goOn();
+    this.resume();
     return () => {
       this.listeners.delete(listener);
       if (this.listeners.size > 0) return;
@@ -52,10 +52,10 @@ export class BackgroundDivergenceSearch {
     search.searchTo(goal, () => performance.now() >= end);
     const { found, until } = search;
     this.state = { found, until: Math.min(until, goal), isLooking: found === null && until < goal };
-    this.goOn();
+    this.resume();
   }
 
-  private goOn(): void {
+  private resume(): void {
     if (!this.state.isLooking || this.timer !== undefined || this.listeners.size === 0) return;
     this.timer = setTimeout(() => {
       this.timer = undefined;

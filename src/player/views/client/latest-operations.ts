@@ -107,7 +107,7 @@ function pendingOutcome(
     // If the entry survives its leader, the next leader decides.
     if (server.role === 'leader') return 'stuck';
   }
-  if (operation.type === 'read' && (server?.duties?.readsWaiting ?? 0) > 0) return 'reading';
+  if (operation.type === 'read' && (server?.leaderActivity?.readsWaiting ?? 0) > 0) return 'reading';
   return attempts > 1 ? 'asked' : 'sent';
 }
 

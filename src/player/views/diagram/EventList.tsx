@@ -33,7 +33,7 @@ export function EventList({ driver, state }: EventListProps) {
   const rows = useMemo(() => rowsOf(driver, state), [driver, state]);
   const current = rows.indexOf(driver.row);
   const time = useAppState(({ playback }) => (playback.playing ? -1 : playback.time));
-  const followed = current >= 0 ? current : rows.findLastIndex((row) => driver.chronicle.events.at[row] <= time);
+  const followed = current >= 0 ? current : rows.findLastIndex((row) => driver.eventTable.events.at[row] <= time);
   useEffect(() => {
     const { current: list } = box;
     if (list === null || followed < 0) return;
@@ -59,7 +59,7 @@ export function EventList({ driver, state }: EventListProps) {
     const goal = goals[event.key];
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     if (goal !== undefined) choose(goal);
-    else if (event.key === 'Enter' && current >= 0) driver.goTo(driver.chronicle.events.at[rows[current]]);
+    else if (event.key === 'Enter' && current >= 0) driver.goTo(driver.eventTable.events.at[rows[current]]);
     else return;
     event.preventDefault();
     event.stopPropagation();
@@ -92,8 +92,8 @@ export function EventList({ driver, state }: EventListProps) {
         <div style={{ height: rows.length * ROW }}>
           {shown.map((i) => {
             const row = rows[i];
-            const at = driver.chronicle.events.at[row];
-            const text = diagramEventText(trace, driver.chronicle.seqOf(row), teller);
+            const at = driver.eventTable.events.at[row];
+            const text = diagramEventText(trace, driver.eventTable.seqOf(row), teller);
             return (
               // biome-ignore lint/a11y/useKeyWithClickEvents: the listbox handles the keys of its options.
               <div
@@ -133,10 +133,10 @@ function uniqueLinks(barred: readonly BlockedLinkPeriod[]): BlockedLinkPeriod[] 
 
 /** The rows in view. Events without effect are listed only if they are drawn. */
 function rowsOf(
-  { chronicle }: SpacetimeDiagramController,
+  { eventTable }: SpacetimeDiagramController,
   { rows: [from, to], showsHeartbeats }: DiagramState,
 ): readonly number[] {
-  const { notable } = chronicle.events;
+  const { notable } = eventTable.events;
   const rows: number[] = [];
   for (let row = from; row < to; row++) if (showsHeartbeats || notable[row] === 1) rows.push(row);
   return rows;

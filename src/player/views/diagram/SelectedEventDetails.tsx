@@ -30,7 +30,7 @@ export function SelectedEventDetails({ driver, state }: ChosenEventProps) {
       </section>
     );
   }
-  const { events } = driver.chronicle;
+  const { events } = driver.eventTable;
   const counts = texts.counts(state.past, state.future, state.isPart);
   return (
     <section className="diagram__chosen" aria-label={texts.chosen}>
@@ -53,7 +53,7 @@ export function SelectedEventDetails({ driver, state }: ChosenEventProps) {
                   className="step"
                   aria-current={step.seq === seq ? 'step' : undefined}
                   onClick={() => {
-                    driver.choose(driver.chronicle.rowOf(step.seq));
+                    driver.choose(driver.eventTable.rowOf(step.seq));
                     driver.goTo(step.at);
                   }}
                 >
@@ -80,13 +80,13 @@ function Messages({ driver, row }: { readonly driver: SpacetimeDiagramController
   const texts = useTexts(DIAGRAM_TEXTS);
   const { stage } = useTexts();
   const trace = useAppState(({ session }) => session.trace);
-  const { chronicle } = driver;
-  const { messages, events } = chronicle;
-  const [from, to] = chronicle.sentBy(row);
+  const { eventTable } = driver;
+  const { messages, events } = eventTable;
+  const [from, to] = eventTable.sentBy(row);
   const received = events.message[row];
   const sent = Array.from({ length: to - from }, (_, i) => from + i);
   const textOf = (m: number, ...more: readonly string[]) => {
-    return texts.facts([...messageLineTexts(trace, chronicle, m, texts, stage), ...more]);
+    return texts.facts([...messageLineTexts(trace, eventTable, m, texts, stage), ...more]);
   };
   const go = (target: number, m: number) => {
     if (target < 0) return;

@@ -74,7 +74,7 @@ function Picture({ driver, state }: PictureProps) {
         ? null
         : {
             ...point,
-            text: texts.facts(messageLineTexts(trace, driver.chronicle, message, texts, page.stage)),
+            text: texts.facts(messageLineTexts(trace, driver.eventTable, message, texts, page.stage)),
           },
     ),
   );
@@ -239,7 +239,7 @@ function DiagramTools({ driver, state }: DiagramToolsProps) {
         <Button onClick={() => driver.showAll()} title={keyName('0')}>
           {texts.whole}
         </Button>
-        <Button onClick={() => driver.here()}>{texts.here}</Button>
+        <Button onClick={() => driver.centerPlayhead()}>{texts.here}</Button>
       </span>
       <Button
         aria-pressed={isFolded}

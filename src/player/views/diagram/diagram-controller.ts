@@ -60,7 +60,7 @@ export class SpacetimeDiagramController {
   private cone: CausalCone | null = null;
   private coneCount = -1;
   private hovered = -1;
-  private followed: Trace;
+  private observedTrace: Trace;
   private time: number;
   /** The end of the visible picture, as an instant. */
   private seen = 0;
@@ -74,8 +74,8 @@ export class SpacetimeDiagramController {
   constructor(store: AppStore) {
     this.store = store;
     this.time = store.time();
-    this.followed = store.getState().session.trace;
-    this.reader = new EventTableLoader(this.followed, () => this.refresh());
+    this.observedTrace = store.getState().session.trace;
+    this.reader = new EventTableLoader(this.observedTrace, () => this.refresh());
   }
 
   /** Starts the driver; returns a function that stops it. */
@@ -125,8 +125,8 @@ export class SpacetimeDiagramController {
     },
   };
 
-  get chronicle(): EventTable {
-    return this.reader.chronicle;
+  get eventTable(): EventTable {
+    return this.reader.eventTable;
   }
 
   show(screen: DiagramViewport): void {
@@ -145,7 +145,7 @@ export class SpacetimeDiagramController {
       showAll: () => this.showAll(),
       fold: () => this.fold(),
       light: (side) => this.light(side),
-      get canLight() {
+      get canHighlight() {
         return driver.state.chosen !== null;
       },
     };
@@ -177,7 +177,7 @@ export class SpacetimeDiagramController {
   }
 
   /** Centers the play head. */
-  here(): void {
+  centerPlayhead(): void {
     this.moveTo(0.5);
   }
 
@@ -215,7 +215,7 @@ export class SpacetimeDiagramController {
 
   /** Selects the event of a row; -1 clears the selection. `key`: the message that was clicked. */
   choose(row: number, key: number | null = null): void {
-    const chosen = row < 0 ? null : { seq: this.chronicle.seqOf(row), key };
+    const chosen = row < 0 ? null : { seq: this.eventTable.seqOf(row), key };
     const light = chosen === null ? NO_CAUSAL_HIGHLIGHT : this.state.light;
     this.state = { ...this.state, chosen, light };
     this.coneCount = -1;
@@ -234,19 +234,19 @@ export class SpacetimeDiagramController {
   }
 
   get row(): number {
-    return this.state.chosen === null ? -1 : this.chronicle.rowOf(this.state.chosen.seq);
+    return this.state.chosen === null ? -1 : this.eventTable.rowOf(this.state.chosen.seq);
   }
 
   /** The event or message at a point. */
   at(point: Point): DiagramHit {
-    return this.scene === null ? NO_DIAGRAM_HIT : hitTestDiagram(this.chronicle, this.scene, point);
+    return this.scene === null ? NO_DIAGRAM_HIT : hitTestDiagram(this.eventTable, this.scene, point);
   }
 
   /** A click: seeks to the event and selects it. */
   press(point: Point): void {
     if (this.scene === null) return;
     const { message, row } = this.at(point);
-    const { events, messages } = this.chronicle;
+    const { events, messages } = this.eventTable;
     if (row >= 0) {
       this.choose(row);
       this.goTo(events.at[row]);
@@ -288,8 +288,8 @@ export class SpacetimeDiagramController {
   private catchUp(): void {
     const before = this.state.chosen;
     const { trace } = this;
-    if (trace !== this.followed) {
-      this.followed = trace;
+    if (trace !== this.observedTrace) {
+      this.observedTrace = trace;
       const isValid = this.reader.follow(trace);
       // After a change of the run the selected event may no longer exist.
       if (before !== null && (!isValid || this.row < 0)) {
@@ -358,13 +358,13 @@ export class SpacetimeDiagramController {
 
   /** After a change of the event table or the options: recomputes everything. */
   private refresh(): void {
-    const { events, until } = this.chronicle;
+    const { events, until } = this.eventTable;
     const { playing } = this.store.getState().playback;
     const state = `${events.count} ${until} ${playing}`;
     if (this.quietState !== state) {
       this.quietState = state;
-      this.quiet = heartbeatOnlyPeriods(this.chronicle, !playing);
-      this.clients = clientIdsIn(this.chronicle);
+      this.quiet = heartbeatOnlyPeriods(this.eventTable, !playing);
+      this.clients = clientIdsIn(this.eventTable);
     }
     this.paint();
   }
@@ -376,13 +376,13 @@ export class SpacetimeDiagramController {
     const layout = spacetimeLayout(screen.width, screen.height, laneCount(trace.run), this.clients);
     const quiet = this.folded();
     this.isCovered = this.reader.cover(foldedTimeAxis(view, quiet, layout.left, layout.right));
-    const { chronicle } = this;
-    const scene = spacetimeScene({ trace, chronicle, view, layout, quiet });
+    const { eventTable } = this;
+    const scene = spacetimeScene({ trace, eventTable, view, layout, quiet });
     this.scene = scene;
     this.paintedAt = performance.now();
     const { row } = this;
     this.findCone(row);
-    const strong = messagesOfEvent(chronicle, row, this.state.chosen?.key ?? null);
+    const strong = messagesOfEvent(eventTable, row, this.state.chosen?.key ?? null);
     if (this.hovered >= 0) strong.add(this.hovered);
     const pen = new DisplayListRecorder();
     drawSpacetime(pen, scene, {
@@ -390,9 +390,9 @@ export class SpacetimeDiagramController {
       ratio: screen.ratio,
       foldText: screen.foldText,
       tickText: screen.tickText,
-      chosen: diagramEventPosition(chronicle, scene, row),
+      chosen: diagramEventPosition(eventTable, scene, row),
       strong,
-      lit: this.cone === null ? null : highlightsOfCausalCone(chronicle, scene, this.cone),
+      lit: this.cone === null ? null : highlightsOfCausalCone(eventTable, scene, this.cone),
     });
     const [width, height] = [Math.round(screen.width * screen.ratio), Math.round(screen.height * screen.ratio)];
     sheet.show(pen.sketch(width, height), () => {
@@ -418,10 +418,10 @@ export class SpacetimeDiagramController {
   }
 
   private findCone(row: number): void {
-    const { count } = this.chronicle.events;
+    const { count } = this.eventTable.events;
     if (this.coneCount === count) return;
     this.coneCount = count;
-    this.cone = causalConeOf(this.chronicle, row, this.state.light);
+    this.cone = causalConeOf(this.eventTable, row, this.state.light);
   }
 
   private notifyMarks(marks: readonly PlacedTimelineMarker[]): void {
@@ -430,9 +430,9 @@ export class SpacetimeDiagramController {
   }
 
   private settle(): void {
-    const { scene, cone, chronicle } = this;
+    const { scene, cone, eventTable } = this;
     if (scene === null) return;
-    const { at, count } = chronicle.events;
+    const { at, count } = eventTable.events;
     const rows = [lowerBound(at, count, scene.axis.from), lowerBound(at, count, scene.axis.to + 1)] as const;
     this.state = {
       ...this.state,
@@ -444,7 +444,7 @@ export class SpacetimeDiagramController {
       isReading: this.reader.isReading,
       known: count,
       isCovered: this.isCovered,
-      isPart: chronicle.since > 0 || chronicle.until < this.trace.horizon,
+      isPart: eventTable.since > 0 || eventTable.until < this.trace.horizon,
       rows,
       showsHeartbeats: scene.hiddenHeartbeats === 0 && scene.folds.length === 0,
       scene,

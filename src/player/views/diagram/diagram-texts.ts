@@ -10,13 +10,13 @@ import type { Narrator } from '../../explain/narrator-types';
 /** What a message says, and what became of it. */
 export function messageLineTexts(
   trace: Trace,
-  chronicle: EventTable,
+  eventTable: EventTable,
   m: number,
   texts: DiagramTexts,
   stage: Texts['stage'],
 ): readonly string[] {
-  const facts = lineFacts(chronicle, m);
-  const { key, start } = chronicle.messages;
+  const facts = lineFacts(eventTable, m);
+  const { key, start } = eventTable.messages;
   return [sentMessageText(stage, trace, key[m], start[m]) ?? texts.client(facts), texts.fate(facts)];
 }
 

@@ -22,7 +22,7 @@ it('reads the whole run in slices', () => {
   reader.read();
   vi.runAllTimers();
   expect(reader.isReading).toBe(false);
-  expect(reader.chronicle.events.count).toBe(trace.head.transitions);
+  expect(reader.eventTable.events.count).toBe(trace.head.transitions);
   expect(reader.cover({ from: 0, to: 30 * SECOND })).toBe(true);
   expect(slices).toBeLessThan(100);
 });
@@ -33,19 +33,19 @@ it('limits its memory, and reads another part when the view moves there', () => 
   const reader = new EventTableLoader(trace, () => {}, 500);
   reader.read();
   vi.runAllTimers();
-  const { events, until } = reader.chronicle;
+  const { events, until } = reader.eventTable;
   expect(events.count).toBeGreaterThanOrEqual(500);
   expect(events.count).toBeLessThan(700);
   expect(until).toBeLessThan(20 * SECOND);
   expect(reader.cover({ from: 0, to: 30 * SECOND })).toBe(false);
   expect(reader.cover({ from: 25 * SECOND, to: 25.5 * SECOND })).toBe(true);
   vi.runAllTimers();
-  const later = reader.chronicle;
+  const later = reader.eventTable;
   expect(later.since).toBeLessThanOrEqual(24 * SECOND);
   expect(later.until).toBeGreaterThan(25.5 * SECOND);
   expect(later.events.count).toBeLessThan(700);
   expect(reader.cover({ from: 0, to: SECOND })).toBe(true);
-  expect(reader.chronicle.since).toBe(0);
+  expect(reader.eventTable.since).toBe(0);
 });
 
 it('continues when an action extends the run, and restarts with a different run', () => {
@@ -56,9 +56,9 @@ it('continues when an action extends the run, and restarts with a different run'
   vi.runAllTimers();
   const forked = forkTrace(trace, withRecordedAction(run, 20 * SECOND, { type: 'crash', server: 1 }));
   expect(reader.follow(forked)).toBe(true);
-  expect(reader.chronicle.until).toBeGreaterThan(15 * SECOND);
+  expect(reader.eventTable.until).toBeGreaterThan(15 * SECOND);
   const other = createTrace(createRaftRun(4, defaultRunConfig(3)));
   expect(reader.follow(other)).toBe(false);
-  expect(reader.chronicle.until).toBe(0);
+  expect(reader.eventTable.until).toBe(0);
   reader.end();
 });

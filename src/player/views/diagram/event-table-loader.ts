@@ -28,7 +28,7 @@ export class EventTableLoader {
     this.onRead = onRead;
   }
 
-  get chronicle(): EventTable {
+  get eventTable(): EventTable {
     return this.current;
   }
 

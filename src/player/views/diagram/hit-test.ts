@@ -22,10 +22,10 @@ const HIT_RADIUS_PX = 9;
 const NO_EFFECT_PENALTY_PX = 3;
 
 /** Events take precedence, because every message ends at one. */
-export function hitTestDiagram(chronicle: EventTable, scene: SpacetimeScene, point: Point): DiagramHit {
+export function hitTestDiagram(eventTable: EventTable, scene: SpacetimeScene, point: Point): DiagramHit {
   const { axis, layout, lines } = scene;
   if (point.x < axis.left || point.x > axis.right) return NO_DIAGRAM_HIT;
-  const row = eventAt(chronicle, scene, point);
+  const row = eventAt(eventTable, scene, point);
   if (row >= 0) return { message: -1, row };
   const line = nearestMessageLine(lines, axis, layout.lanes, point);
   return line === null ? NO_DIAGRAM_HIT : { message: line.message, row: -1 };

@@ -78,20 +78,20 @@ export function highlightsOfCausalCone(
 }
 
 /** The messages received and sent by an event; only the clicked one if there is one. */
-export function messagesOfEvent(chronicle: EventTable, row: number, key: number | null): Set<number> {
+export function messagesOfEvent(eventTable: EventTable, row: number, key: number | null): Set<number> {
   if (row < 0) return new Set();
-  const { events, messages } = chronicle;
-  const [from, to] = chronicle.sentBy(row);
+  const { events, messages } = eventTable;
+  const [from, to] = eventTable.sentBy(row);
   const all = [events.message[row], ...Array.from({ length: to - from }, (_, i) => from + i)].filter((m) => m >= 0);
   const meant = all.filter((m) => messages.key[m] === key);
   return new Set(meant.length > 0 ? meant : all);
 }
 
 /** Where an event is drawn: on its lane or at the end of its message; null if it is not drawn. */
-export function diagramEventPosition(chronicle: EventTable, scene: SpacetimeScene, row: number): Point | null {
+export function diagramEventPosition(eventTable: EventTable, scene: SpacetimeScene, row: number): Point | null {
   if (row < 0) return null;
   const { axis, layout, lines } = scene;
-  const { at, place, message } = chronicle.events;
+  const { at, place, message } = eventTable.events;
   const lane = laneOfServerOrClient(layout, place[row]);
   if (lane > 0) return { x: timeToX(axis, at[row]), y: layout.lanes[lane - 1] };
   const line = lines.find((other) => other.message === message[row]);

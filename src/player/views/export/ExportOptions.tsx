@@ -46,26 +46,28 @@ export interface ExportOptionsProps {
 
 /** Exports the instant as text, embed, Markdown, picture or video. */
 export function ExportOptions({ address }: ExportOptionsProps) {
-  const studio = useRef<OffscreenRendererHandle>(null);
+  const renderer = useRef<OffscreenRendererHandle>(null);
   return (
     <>
       <TextCopies address={address} />
-      <Pictures studio={studio} address={address} />
-      <OffscreenRenderer ref={studio} />
+      <Pictures renderer={renderer} address={address} />
+      <OffscreenRenderer ref={renderer} />
     </>
   );
 }
 
 /** For example "Figure 8, seed 8, at 600 ms". */
 function useTitle(): (time: number) => string {
-  const { app, own } = useTexts();
+  const { app, protocolOverrides } = useTexts();
   const { header } = app;
   const { at } = useTexts(PLAYBACK_TOOL_TEXTS).share;
   const name = useScenarioName(useAppState((state) => state.session.scenario));
   const seed = useAppState((state) => state.session.run.seed);
   const isChanged = useIsScenarioModified();
   const run =
-    isChanged && name !== null ? [own?.name, header.changed(name)].filter(Boolean).join(' · ') : header.run(name, seed);
+    isChanged && name !== null
+      ? [protocolOverrides?.name, header.changed(name)].filter(Boolean).join(' · ')
+      : header.run(name, seed);
   return (time) => at(run, formatInstant(time));
 }
 
@@ -95,7 +97,7 @@ function TextCopies({ address }: ExportOptionsProps) {
       address,
       title: title(time),
       sentence: sentence(trace, time),
-      described: describeFrameForScreenReader(store.frame(), words.describe),
+      description: describeFrameForScreenReader(store.frame(), words.describe),
     }),
     [store, address, trace, time],
   );
@@ -136,10 +138,10 @@ function TextCopies({ address }: ExportOptionsProps) {
 }
 
 interface PicturesProps extends ExportOptionsProps {
-  readonly studio: RefObject<OffscreenRendererHandle | null>;
+  readonly renderer: RefObject<OffscreenRendererHandle | null>;
 }
 
-function Pictures({ studio, address }: PicturesProps) {
+function Pictures({ renderer, address }: PicturesProps) {
   const store = useAppStore();
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).share;
   const title = useTitle();
@@ -163,7 +165,7 @@ function Pictures({ studio, address }: PicturesProps) {
         broken: broken === null ? '' : violationSentence(broken, notes),
         foot: place === '' ? shown : `${shown}&t=${formatLinkTime(time)}`,
       };
-      return studio.current?.draw(frame, broken, caption) ?? Promise.resolve('');
+      return renderer.current?.draw(frame, broken, caption) ?? Promise.resolve('');
     };
   };
   const draw = async () => {

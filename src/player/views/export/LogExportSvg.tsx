@@ -35,13 +35,13 @@ interface LogPictureProps {
 /** The logs as a standalone drawing. Committed entries are solid, others dashed, and struck out if aborted. */
 export function LogExportSvg({ frame, broken = null, width, height }: LogPictureProps) {
   const { servers } = frame;
-  const pledged = useTexts().own?.pledge ?? '';
+  const pledged = useTexts().protocolOverrides?.pledge ?? '';
   const layout = logTableLayout(width, height, servers.length, false, 0, false, pledged);
   const last = longestLogIndex(frame);
   const keep = Math.min(logIndexToKeepVisible(servers, layout.room), maxLogScrollIndex(last, layout.room));
   const columns = logColumns({ last, room: layout.room, start: null, keep, focus: null });
-  const breach = violationLocationOf(broken, frame);
-  const decision = breach === null ? decisionToShow(frame, null) : null;
+  const violation = violationLocationOf(broken, frame);
+  const decision = violation === null ? decisionToShow(frame, null) : null;
   return (
     <svg className="log-picture" width={width} height={height} aria-hidden="true">
       {pledged === '' ? null : (
@@ -66,8 +66,8 @@ export function LogExportSvg({ frame, broken = null, width, height }: LogPicture
         frame={frame}
         grid={logTableGrid(layout, columns)}
         decision={decision}
-        breach={breach}
-        isResting
+        violation={violation}
+        isPaused
       />
     </svg>
   );
@@ -99,7 +99,7 @@ function Row({ server, layout, columns, frame }: RowProps) {
       </text>
       {layout.aside === 0 ? null : (
         <text className="log-picture__index" x={pledgeX(layout)} y={cellHeight / 2 + 5}>
-          {server.pledge || '–'}
+          {server.promisedNumber || '–'}
         </text>
       )}
       {columnEntries(server.log, columns).map((entry, i) => {

@@ -7,7 +7,7 @@ const parts = {
   address: 'https://host/raft/#run=AQHQ-_Bj&t=600.5',
   title: 'Figure 8 "unsafe" <b>, at 600 ms',
   sentence: 'S1 holds [three] votes.',
-  described: ['S1 leads term 4.'],
+  description: ['S1 leads term 4.'],
 };
 
 test('every kind of copy leads to the same run and instant', () => {

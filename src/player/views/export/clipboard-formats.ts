@@ -12,18 +12,18 @@ export interface ClipboardContent {
   /** The latest notable event, if any. */
   readonly sentence: string;
   /** The state of the cluster in words. */
-  readonly described: readonly string[];
+  readonly description: readonly string[];
 }
 
 export function formatForClipboard(
   kind: ClipboardFormat,
-  { address, title, sentence, described }: ClipboardContent,
+  { address, title, sentence, description }: ClipboardContent,
 ): string {
   switch (kind) {
     case 'link':
       return address;
     case 'text':
-      return [title, sentence, ...described, address].filter((line) => line !== '').join('\n');
+      return [title, sentence, ...description, address].filter((line) => line !== '').join('\n');
     case 'iframe':
       return iframeSnippet(embedAddress(address), { options: {}, title, width: 800, height: 500 });
     case 'markdown':

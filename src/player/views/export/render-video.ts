@@ -11,7 +11,7 @@ export interface RenderedVideo {
 /** An SVG file, or a PNG. */
 type Picture = string | Uint8Array;
 
-interface Filming {
+interface VideoJob {
   readonly count: number;
   readonly width: number;
   readonly height: number;
@@ -31,7 +31,7 @@ const BYTES_LEAST = 1000;
 const TYPES = ['video/webm;codecs=vp9', 'video/webm;codecs=vp8', 'video/webm'];
 
 /** Null if cancelled. */
-export async function renderVideo(filming: Filming): Promise<RenderedVideo | null> {
+export async function renderVideo(filming: VideoJob): Promise<RenderedVideo | null> {
   const frames: Picture[] = [];
   const type = recordedType();
   // MediaRecorder works in real time.
@@ -57,7 +57,7 @@ function recordedType(): string | null {
   return TYPES.find((type) => MediaRecorder.isTypeSupported(type)) ?? null;
 }
 
-async function record(frames: readonly Picture[], type: string, filming: Filming): Promise<Blob | null> {
+async function record(frames: readonly Picture[], type: string, filming: VideoJob): Promise<Blob | null> {
   const canvas = document.createElement('canvas');
   canvas.width = Math.round(filming.width * SCALE);
   canvas.height = Math.round(filming.height * SCALE);

@@ -9,7 +9,7 @@ import { useUiCommand } from '../../store/commands/command-hooks';
 import { shallowEqual } from '../../store/shallow-equal';
 import { InspectorField } from './InspectorField';
 
-type InspectedMessage = Pick<MessageView, 'message' | 'phase' | 'doom' | 'sentAt' | 'arrivesAt'>;
+type InspectedMessage = Pick<MessageView, 'message' | 'phase' | 'dropReason' | 'sentAt' | 'arrivesAt'>;
 
 const isSameState = (a: InspectedMessage | null, b: InspectedMessage | null): boolean =>
   a === null || b === null ? a === b : shallowEqual(a, b);
@@ -34,7 +34,7 @@ export function MessageInspector({ id }: { readonly id: number }) {
         <MessageButton id="duplicate" icon="copy" word="duplicate" target={target} />
         <MessageButton id="deliver" icon="deliver" word="deliver" target={target} />
       </div>
-      <p>{messageText(texts.stage, message, kit.lookOf(message))}</p>
+      <p>{messageText(texts.stage, message, kit.appearanceOf(message))}</p>
       <dl className="computer">
         <InspectorField name={words.from}>{texts.common.server(message.from)}</InspectorField>
         <InspectorField name={words.to}>{texts.common.server(message.to)}</InspectorField>
@@ -53,20 +53,20 @@ export function MessageInspector({ id }: { readonly id: number }) {
 function messageStateOf(frame: Frame, id: number): InspectedMessage | null {
   const view = frame.messages.find(({ key }) => key === id);
   if (view === undefined) return null;
-  const { message, phase, doom, sentAt, arrivesAt } = view;
-  return { message, phase, doom, sentAt, arrivesAt };
+  const { message, phase, dropReason, sentAt, arrivesAt } = view;
+  return { message, phase, dropReason, sentAt, arrivesAt };
 }
 
 function Arrival({ state }: { readonly state: InspectedMessage }) {
   const words = useTexts(INSPECTOR_TEXTS).app.message;
-  const { phase, doom, arrivesAt } = state;
+  const { phase, dropReason, arrivesAt } = state;
   const select = useCallback(
     (frame: Frame) => Math.ceil(Math.max(0, arrivesAt - frame.time) / 1000) * 1000,
     [arrivesAt],
   );
   const left = useFrameSelector(select);
   const value =
-    doom === 'cut'
+    dropReason === 'cut'
       ? words.doomed
       : phase === 'held'
         ? words.held

@@ -78,7 +78,7 @@ function Head({ state }: { readonly state: InspectorServerState }) {
   const shown = useMemo(() => ({ type: 'server', id }) as const, [id]);
   const { enabled: isChanged } = useUiCommand('machine', shown);
   const apart = state.membership === 'voter' || role !== 'follower' ? null : state.membership;
-  const does = apart === null ? texts.stage.says(state.says) : texts.stage.standing[apart];
+  const does = apart === null ? texts.stage.says(state.stateLabel) : texts.stage.standing[apart];
   const chip = texts.stage.chip(term);
   const name = status === 'crashed' ? words.crashed : status === 'paused' ? words.paused : does;
   return (

@@ -91,7 +91,7 @@ test('bookmarks are offered to a lecture as long as there are any', async () => 
 
 test('a search that finds nothing leads to the prepared run', async () => {
   const off = ['voteTwice'];
-  store.leaveOut(off);
+  store.setDisabledRules(off);
   const spies = [
     vi.spyOn(violationSearchStore, 'searched').mockReturnValue({ protocol: 'raft', off, seed: 1 }),
     vi.spyOn(violationSearchStore, 'state').mockReturnValue({ phase: 'none', moves: 10 }),

@@ -114,7 +114,7 @@ interface ContentProps extends ActivePanelProps {
 }
 
 function Content({ panel, onClose, onDrawCut }: ContentProps): ReactNode {
-  const { stage, own } = useTexts();
+  const { stage, protocolOverrides } = useTexts();
   const all = useTexts(DIALOG_TEXTS).legend;
   const kit = useAppState(({ session }) => session.trace.kit);
   const legend = {
@@ -137,7 +137,7 @@ function Content({ panel, onClose, onDrawCut }: ContentProps): ReactNode {
     case 'legend':
       return (
         <>
-          <StageLegend texts={{ ...stage, legend }} examples={own?.examples?.(kit)} />
+          <StageLegend texts={{ ...stage, legend }} examples={protocolOverrides?.examples?.(kit)} />
           <TimelineLegend />
         </>
       );

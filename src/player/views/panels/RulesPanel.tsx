@@ -38,7 +38,7 @@ export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
   const task = useAppState(({ view }) => view.task) ?? moment?.tries ?? '';
   const [first] = useState(() => all.find((id) => task.includes(switches[id].name)) ?? off[0]);
   const isInvited = panelsMentionedIn(moment?.tries ?? '', actions).includes('rules');
-  const leaveOut = (rules: readonly string[]) => store.leaveOut(rules, isInvited);
+  const leaveOut = (rules: readonly string[]) => store.setDisabledRules(rules, isInvited);
   const known = off.map((id) => {
     const scenario = counterexampleScenarioIdFor(protocol, id);
     return scenario === undefined ? null : (

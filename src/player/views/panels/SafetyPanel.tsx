@@ -23,7 +23,7 @@ export function SafetyPanel() {
       ) : (
         <>
           <ul className="sections">
-            {brokenFirst(kit.promisesOf(run), safety).map((id) => (
+            {brokenFirst(kit.safetyPropertiesOf(run), safety).map((id) => (
               <Property key={id} id={id} safety={safety} />
             ))}
           </ul>

@@ -22,7 +22,7 @@ import { protocolPageTexts } from '../../../picture/texts/protocol-page-texts';
 await loadAllProtocols();
 
 describe.each(['raft', ...NON_RAFT_PROTOCOL_IDS])('the panels of %s', (protocol) => {
-  const { switches, topics = { switches }, promisesOf } = findProtocolKit(protocol) as ProtocolKit;
+  const { switches, topics = { switches }, safetyPropertiesOf } = findProtocolKit(protocol) as ProtocolKit;
   const scenarios = listedScenariosOf(protocol);
 
   test('list each rule under one topic, and each scenario once', () => {
@@ -39,7 +39,7 @@ describe.each(['raft', ...NON_RAFT_PROTOCOL_IDS])('the panels of %s', (protocol)
     const { safety } = await words(NOTICE_TEXTS);
     const lacking = (ids: readonly string[], all: object) => ids.filter((id) => !Object.hasOwn(all, id));
     expect(lacking(switches, more.switches)).toEqual([]);
-    expect(lacking(promisesOf(emptyRun(protocol, 1, 5)), safety.properties)).toEqual([]);
+    expect(lacking(safetyPropertiesOf(emptyRun(protocol, 1, 5)), safety.properties)).toEqual([]);
     const ids = scenarios.map(({ id }) => id);
     expect(lacking(ids, await words(SCENARIO_TEXTS)), 'name them in `scenes`').toEqual([]);
     expect(lacking(ids, more.scenarios.notes), 'say what they show').toEqual([]);

@@ -20,7 +20,7 @@ const NONE: readonly ServerId[] = [];
 export function membersPanelStateOf(frame: Frame): MembersPanelState {
   const leader = runningLeaderOf(frame);
   const { voters, next } = leader?.configuration ?? newest(frame) ?? EMPTY_CONFIGURATION;
-  const catchUp = leader?.duties?.catchUp ?? null;
+  const catchUp = leader?.leaderActivity?.catchUp ?? null;
   return {
     count: frame.servers.length,
     leader: leader?.id ?? 0,

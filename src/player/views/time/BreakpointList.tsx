@@ -30,7 +30,8 @@ export function BreakpointList() {
   const toggle = (type: (typeof PLAIN)[number], on: boolean) =>
     store.setStops(on ? [...stops, { type }] : stops.filter((rule) => rule.type !== type));
   const playsOn = useAppState(
-    ({ playback, session }) => playback.moment?.followed === false && session.run.config.options.off.length > 0,
+    ({ playback, session }) =>
+      playback.moment?.hasTriedSuggestion === false && session.run.config.options.off.length > 0,
   );
   const isFull = stops.length >= MAX_BREAKPOINTS;
   return (

@@ -21,13 +21,13 @@ export type ViolationSearchState =
 const ROUNDS = 120;
 const MOVES = 20_000;
 
-type Searched = Omit<GuidedSearchInput, 'round' | 'moves'>;
+type SearchTarget = Omit<GuidedSearchInput, 'round' | 'moves'>;
 
-const roundsOf = (what: Searched): GuidedSearchInput[] =>
+const roundsOf = (what: SearchTarget): GuidedSearchInput[] =>
   Array.from({ length: ROUNDS }, (_, round) => ({ ...what, round, moves: MOVES }));
 
 /** How many moves a search makes if it finds nothing. */
-export const totalSearchMoves = (what: Searched): number =>
+export const totalSearchMoves = (what: SearchTarget): number =>
   roundsOf(what).reduce((sum, round) => sum + searchMovesPerRound(round), 0);
 
 const PROGRESS_INTERVAL_MS = 150;
@@ -35,13 +35,13 @@ const PROGRESS_INTERVAL_MS = 150;
 export interface ViolationSearchStore {
   state(): ViolationSearchState;
   subscribe(listener: () => void): () => void;
-  start(what: Searched): void;
+  start(what: SearchTarget): void;
   pause(): void;
   resume(): void;
   /** Cancels the search. */
   cancel(): void;
   /** What the latest search was about; null: there was none. */
-  searched(): Searched | null;
+  searched(): SearchTarget | null;
 }
 
 /** @param now real time in milliseconds */
@@ -51,12 +51,12 @@ export function createViolationSearchStore(
 ): ViolationSearchStore {
   const store = createStore<ViolationSearchState>(() => ({ phase: 'idle' }));
   let job: RunningJob<unknown> | null = null;
-  let searched: Searched | null = null;
+  let searched: SearchTarget | null = null;
   let tally = new Tally(now);
 
   const report = (next: ViolationSearchState): void => store.setState(next, true);
 
-  const hunt = async (what: Searched, pool: WorkerPool): Promise<ViolationSearchState> => {
+  const hunt = async (what: SearchTarget, pool: WorkerPool): Promise<ViolationSearchState> => {
     const count = tally;
     const search = pool.start('explore', roundsOf(what), {
       enough: ({ findings }) => findings.length > 0,
@@ -103,7 +103,7 @@ export function createViolationSearchStore(
     },
     resume() {
       if (store.getState().phase !== 'paused') return;
-      tally.goOn();
+      tally.resume();
       job?.resume();
       report({ phase: 'hunting', ...tally.sum() });
     },
@@ -152,7 +152,7 @@ class Tally {
     this.isRunning = false;
   }
 
-  goOn(): void {
+  resume(): void {
     this.since = this.now();
     this.isRunning = true;
   }

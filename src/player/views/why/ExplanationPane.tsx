@@ -13,11 +13,11 @@ export interface ExplanationPaneProps {
   /** Only the sentence and, if there is room, its reference to the paper. */
   readonly brief?: boolean;
   /** With `brief`: also shows the question, and a link to the steps. */
-  readonly asks?: boolean;
+  readonly showsQuestion?: boolean;
   /** With `brief`: the reader's task, shown instead of the question. */
-  readonly invites?: string | null;
+  readonly task?: string | null;
   /** With `brief` and no question: the link to the steps follows the sentence while paused. */
-  readonly leads?: boolean;
+  readonly linksToSteps?: boolean;
 }
 
 /** A recording's finding replaces the explanation at its instant. */
@@ -51,7 +51,12 @@ function useMessageTold(): Pick<NarratedEvent, 'question' | 'why'> | null {
 }
 
 /** Explains the latest event in one sentence, with the steps that led to it. */
-export function ExplanationPane({ brief = false, asks = false, invites = null, leads = false }: ExplanationPaneProps) {
+export function ExplanationPane({
+  brief = false,
+  showsQuestion = false,
+  task = null,
+  linksToSteps = false,
+}: ExplanationPaneProps) {
   const store = useAppStore();
   const texts = useTexts();
   const words = useTexts(EXPLANATION_TEXTS).pane;
@@ -63,9 +68,9 @@ export function ExplanationPane({ brief = false, asks = false, invites = null, l
   const { question, why: sentence } = (brief ? message : null) ??
     explanation ?? { question: words.quietQuestion, why: texts.app.quiet };
   const section = explanation?.section == null ? null : texts.citation(explanation.section);
-  const hasHead = asks || invites !== null;
-  const isAsking = asks && invites === null;
-  const trails = useAppState(({ playback }) => leads && !isAsking && !playback.playing);
+  const hasHead = showsQuestion || task !== null;
+  const isAsking = showsQuestion && task === null;
+  const trails = useAppState(({ playback }) => linksToSteps && !isAsking && !playback.playing);
   const more =
     explanation === null ? null : (
       <button type="button" className="why__more" aria-haspopup="dialog" onClick={() => store.showPanel('why')}>
@@ -79,7 +84,7 @@ export function ExplanationPane({ brief = false, asks = false, invites = null, l
       <section className="why why--brief" aria-label={texts.app.regions.why}>
         {hasHead ? (
           <div className="why__head">
-            <h2>{invites ?? question}</h2>
+            <h2>{task ?? question}</h2>
             {isAsking ? more : null}
           </div>
         ) : null}

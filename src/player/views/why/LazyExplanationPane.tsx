@@ -6,16 +6,16 @@ import { type LazyPlaceholder, lazyComponent } from '../../loading/lazy-componen
 import { useAppState, useFrameSelector } from '../../store';
 import type { ExplanationPaneProps } from './ExplanationPane';
 
-const Box: LazyPlaceholder<ExplanationPaneProps> = ({ brief = false, asks = false, children }) => {
+const Box: LazyPlaceholder<ExplanationPaneProps> = ({ brief = false, showsQuestion = false, children }) => {
   const texts = useTexts();
   const trace = useAppState(({ session }) => session.trace);
   // Before the first event, the text is fixed and the explanations need not be loaded.
   const isQuiet = useFrameSelector(
-    useCallback(({ time }: Frame) => !asks && transitionAt(trace, time) === null, [asks, trace]),
+    useCallback(({ time }: Frame) => !showsQuestion && transitionAt(trace, time) === null, [showsQuestion, trace]),
   );
   return (
     <section className={brief ? 'why why--brief' : 'why'} aria-label={brief ? texts.app.regions.why : undefined}>
-      {brief && asks ? <div className="why__head" /> : null}
+      {brief && showsQuestion ? <div className="why__head" /> : null}
       {brief && children === null ? (
         <p className="why__sentence" aria-busy={!isQuiet}>
           {isQuiet ? texts.app.quiet : null}

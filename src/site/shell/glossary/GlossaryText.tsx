@@ -18,7 +18,7 @@ export function GlossaryText({ children }: { readonly children: string }) {
  * them anew each time, and a screen reader would repeat the sentence.
  */
 export function useGlossaryTerms(pieces: readonly string[]): readonly ReactNode[] {
-  const terms = useLocalizedResource(GLOSSARY_TEXTS).here;
+  const terms = useLocalizedResource(GLOSSARY_TEXTS).data;
   if (terms === undefined) return pieces.map((piece) => piece || null);
   return markGlossaryTerms(pieces, terms).map((piece) =>
     piece.map((part, i) =>
@@ -40,17 +40,17 @@ function BoundTerm({ term, text, before, after }: GlossaryMatch) {
 }
 
 /** How the card was opened: one opened by hovering closes by itself. */
-type Opened = 'pointed' | 'pressed' | null;
+type OpenTrigger = 'pointed' | 'pressed' | null;
 
 /** In milliseconds. */
 const WAIT = { open: 350, close: 250 };
 
 function Term({ id, text }: { readonly id: GlossaryTermId; readonly text: string }) {
-  const [opened, setOpened] = useState<Opened>(null);
+  const [opened, setOpened] = useState<OpenTrigger>(null);
   const button = useRef<HTMLButtonElement>(null);
   const timer = useRef(0);
   useEffect(() => () => window.clearTimeout(timer.current), []);
-  const after = (wait: number, change: (opened: Opened) => Opened) => {
+  const after = (wait: number, change: (opened: OpenTrigger) => OpenTrigger) => {
     window.clearTimeout(timer.current);
     timer.current = window.setTimeout(() => setOpened(change), wait);
   };
@@ -105,7 +105,7 @@ interface CardProps {
 /** What the word means, with a link to the run that shows it. */
 function Card({ id, anchor, isPressed, onStay, onLeave, onClose }: CardProps) {
   const { pages } = useTexts();
-  const words = useLocalizedResource(GLOSSARY_TEXTS).here?.[id];
+  const words = useLocalizedResource(GLOSSARY_TEXTS).data?.[id];
   const card = useRef<HTMLDivElement>(null);
   const name = useId();
   useLayoutEffect(() => {

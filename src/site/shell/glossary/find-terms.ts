@@ -9,7 +9,7 @@ export interface GlossaryMatch {
   readonly after: string;
 }
 
-type Marked = string | GlossaryMatch;
+type TextSegment = string | GlossaryMatch;
 
 const BEFORE = /[\p{Ps}\p{Pi}\u00a0]$/u;
 const AFTER = /^[^\p{Script=Han}\p{Ps}\p{Pi} ]/u;
@@ -38,12 +38,15 @@ function finderOf(terms: GlossaryTexts): Finder {
 }
 
 /** Marks each term where it first occurs in these pieces of one text. */
-export function markGlossaryTerms(pieces: readonly string[], terms: GlossaryTexts): readonly (readonly Marked[])[] {
+export function markGlossaryTerms(
+  pieces: readonly string[],
+  terms: GlossaryTexts,
+): readonly (readonly TextSegment[])[] {
   const { pattern, ids } = finderOf(terms);
   const seen = new Set<GlossaryTermId>();
   return pieces.map((piece) => {
     const [first, ...rest] = piece.split(pattern);
-    const parts: Marked[] = [];
+    const parts: TextSegment[] = [];
     let between = first;
     // Each word is followed by the text up to the next.
     for (let i = 0; i < rest.length; i += 2) {

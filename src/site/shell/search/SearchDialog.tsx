@@ -57,7 +57,7 @@ export function SearchDialog({ page, onClose }: SearchDialogProps) {
   const [at, setAt] = useState(0);
   /** Enter was pressed before the texts had arrived. */
   const [isEntered, setEntered] = useState(false);
-  const { here: library, failed } = useLocalizedResource(LIBRARY);
+  const { data: library, failed } = useLocalizedResource(LIBRARY);
   const isSandbox = page === 'play';
   const found = library === undefined ? [] : resultsOf(library, query, isSandbox);
   const isEnabled = ({ kind, id }: SearchDocument) =>

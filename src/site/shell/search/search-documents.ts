@@ -49,7 +49,7 @@ export interface SearchDocument {
 }
 
 type Titles = Readonly<Record<string, string>>;
-type Described = Readonly<Record<string, { readonly title: string; readonly about: string }>>;
+type TitlesById = Readonly<Record<string, { readonly title: string; readonly about: string }>>;
 
 /** What chapters are called besides their titles, in any language. */
 const SHORT_NAMES: Readonly<Record<string, readonly string[]>> = {
@@ -132,7 +132,8 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
       const words = speak(texts, protocol);
       const titles: Titles = withProtocolTextOverrides(words, SCENARIO_TEXTS, names);
       const { scenarios, switches } = withProtocolTextOverrides(words, DIALOG_TEXTS, more);
-      const said = (text: string) => (words.own === undefined ? text : `${words.own.name} · ${text}`);
+      const said = (text: string) =>
+        words.protocolOverrides === undefined ? text : `${words.protocolOverrides.name} · ${text}`;
       return scenariosOf(protocol).map(({ id, rule }) => {
         const address = scenarioAddress(id);
         if (rule === undefined) return made('scenario', id, address, titles[id], said((scenarios.notes as Titles)[id]));
@@ -147,7 +148,7 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
     ...USER_FUNCTION_EXERCISES.map(({ id }) =>
       made('challenge', exerciseChallengeId(id), `#write=${id}`, written.exercises[id].title, written.title),
     ),
-    ...Object.entries(lab.experiments as Described).map(([id, { title, about }]) =>
+    ...Object.entries(lab.experiments as TitlesById).map(([id, { title, about }]) =>
       made('experiment', id, `#lab=${id}`, title, about),
     ),
     ...Object.entries(search.pages).map(([id, { title, text, also }]) =>

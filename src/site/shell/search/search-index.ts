@@ -6,7 +6,7 @@ import MiniSearch from 'minisearch';
 import type { SearchDocument, SearchDocumentKind } from './search-documents';
 
 /** A document with its words in the other languages. */
-interface Indexed extends SearchDocument {
+interface IndexedDocument extends SearchDocument {
   readonly also: string;
   readonly others: string;
 }
@@ -91,9 +91,10 @@ export function createSearchIndex(
   for (const document of [...documents, ...others]) {
     entries.get(keyOf(document))?.names.push(document.title, ...document.names);
   }
-  const index = new MiniSearch<Indexed>({
+  const index = new MiniSearch<IndexedDocument>({
     idField: 'key',
-    extractField: (document, field) => (field === 'key' ? keyOf(document) : String(document[field as keyof Indexed])),
+    extractField: (document, field) =>
+      field === 'key' ? keyOf(document) : String(document[field as keyof IndexedDocument]),
     fields: ['title', 'also', 'text', 'others'],
     tokenize: wordsOf,
     processTerm: (word) => word,
