@@ -108,7 +108,7 @@ export function placeDecisionCard(
       const penalty = shape.cost + (size === font ? 0 : SMALLEST_FONT_PENALTY);
       if (best !== null && penalty >= best.cost) break;
       const { width, height, ...card } = layoutCard(verdict, shape, size, least);
-      const { box, cost } = space.near({ width, height }, anchor);
+      const { box, cost } = space.near({ width, height }, anchor, Infinity, (best?.cost ?? Infinity) - penalty);
       if (space.coveredBy(box) <= ROUND_CORNER_AREA && (best === null || cost + penalty < best.cost))
         best = { card: { ...verdict, ...card, box }, cost: cost + penalty };
     }

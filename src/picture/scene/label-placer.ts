@@ -55,13 +55,21 @@ export const boxesApproximatingCircle = (center: Point, r: number): Box[] => [
   boxAround(center, 1.5 * r),
 ];
 
-function coveredArea(box: Box, others: readonly Box[], margin: number): number {
+/** The cost of a box whose centre is `dx` and `dy` away from its anchor. */
+function distanceCost(dx: number, dy: number, width: number, height: number): number {
+  const gap = Math.sqrt(Math.max(0, dx - width / 2) ** 2 + Math.max(0, dy - height / 2) ** 2);
+  return gap + 2 * Math.max(0, gap - FAR_DISTANCE_PX) + 0.15 * Math.sqrt(dx * dx + dy * dy);
+}
+
+/** Infinite as soon as it exceeds `limit`. */
+function coveredArea(box: Box, others: readonly Box[], margin: number, limit = Infinity): number {
   let area = 0;
   for (const other of others) {
     const width = Math.min(box.x + box.width + margin, other.x + other.width) - Math.max(box.x - margin, other.x);
     if (width <= 0) continue;
     const height = Math.min(box.y + box.height + margin, other.y + other.height) - Math.max(box.y - margin, other.y);
     if (height > 0) area += width * height;
+    if (area > limit) return Infinity;
   }
   return area;
 }
@@ -106,20 +114,30 @@ export class LabelPlacer {
    * The best place for a box near a point. It is not taken yet.
    *
    * @param reach how far from the point to look, in pixels
+   * @param maxCost places that cost this much or more are ignored; without any other, the cost is infinite
    */
-  near({ width, height }: Size, anchor: Point, reach = Number.POSITIVE_INFINITY): PlacedBox {
+  near({ width, height }: Size, anchor: Point, reach = Infinity, maxCost = Infinity): PlacedBox {
     const [right, bottom] = [this.size.width - width - 1, this.size.height - height - 1];
-    let best: PlacedBox = { box: { x: 1, y: 1, width, height }, cost: Number.POSITIVE_INFINITY, isFree: false };
+    let best: PlacedBox = { box: { x: 1, y: 1, width, height }, cost: Infinity, isFree: false };
+    let limit = maxCost;
     const ys = placesAlong(anchor.y - height / 2, bottom, reach + height / 2);
+    // Thousands of places are tried on each step, so each column looks only at the boxes that cross it.
     for (const x of placesAlong(anchor.x - width / 2, right, reach + width / 2)) {
+      const dx = Math.abs(x + width / 2 - anchor.x);
+      if (distanceCost(dx, 0, width, height) >= limit) continue;
+      const crossesColumn = (other: Box) => other.x < x + width + MARGIN && other.x + other.width > x - MARGIN;
+      const occupied = this.occupied.filter(crossesColumn);
+      const avoided = this.avoided.filter(crossesColumn);
       for (const y of ys) {
+        let cost = distanceCost(dx, Math.abs(y + height / 2 - anchor.y), width, height);
+        if (cost >= limit) continue;
         const box = { x, y, width, height };
-        const gap = distance(nearestPointInBox(box, anchor), anchor);
-        const away = gap + 2 * Math.max(0, gap - FAR_DISTANCE_PX) + 0.15 * distance(centerOf(box), anchor);
-        if (away >= best.cost) continue;
-        const covered = coveredArea(box, this.occupied, MARGIN);
-        const cost = away + covered * OVERLAP_COST + coveredArea(box, this.avoided, 0) * SOFT_OVERLAP_COST;
-        if (cost < best.cost) best = { box, cost, isFree: coveredArea(box, this.occupied, MARGIN / 2) === 0 };
+        cost += coveredArea(box, occupied, MARGIN, (limit - cost) / OVERLAP_COST) * OVERLAP_COST;
+        if (cost >= limit) continue;
+        cost += coveredArea(box, avoided, 0) * SOFT_OVERLAP_COST;
+        if (cost >= limit) continue;
+        best = { box, cost, isFree: coveredArea(box, occupied, MARGIN / 2) === 0 };
+        limit = cost;
       }
     }
     return best;
