@@ -155,6 +155,8 @@ function Comparison({ frame, grid, decision }: { frame: Frame; grid: LogGrid; de
     : [origin.y - 2, outline.y + outline.height + 3];
   const back = isBelow ? -6 : 6;
   const center = centerOf(outline);
+  // A leader asks for an entry; a candidate only states where its log ends.
+  const suffix = evidence.type === 'slot' ? '?' : '';
   return (
     <>
       {frames}
@@ -171,11 +173,11 @@ function Comparison({ frame, grid, decision }: { frame: Frame; grid: LogGrid; de
             y={formatSvgNumber(center.y + 4.5)}
             fontSize={13}
           >
-            {firstFitting([`${stage.chip(theirs.term)}?`, `${theirs.term}?`], outline.width, 13)}
+            {firstFitting([`${stage.chip(theirs.term)}${suffix}`, `${theirs.term}${suffix}`], outline.width, 13)}
           </text>
         )}
         {present !== null && present.term !== theirs.term && (
-          <TermChip term={theirs.term} text={`${theirs.term}?`} x={x} y={to + back * 2.4} fontSize={12} />
+          <TermChip term={theirs.term} text={`${theirs.term}${suffix}`} x={x} y={to + back * 2.4} fontSize={12} />
         )}
       </g>
     </>

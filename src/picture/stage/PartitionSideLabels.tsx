@@ -1,3 +1,4 @@
+import { isLinkCut } from '../../engine/sim/cluster-state';
 import { type Box, estimateTextWidth } from '../scene/geometry';
 import {
   holdsMajority,
@@ -42,7 +43,7 @@ export function partitionSideLabels({
 }: SidesFacts): PartitionSideLabel[] {
   if (walls.form !== 'line') return [];
   const groups = partitionGroups(network);
-  const words = wordsOf(groups, servers, electorates, texts);
+  const words = wordsOf(groups, network, servers, electorates, texts);
   const width = Math.max(...words.flat().map((text) => estimateTextWidth(text, 14))) + 4;
   return partitionLabelPositions(groups, walls, layout, width, 40, corner).map(({ box, anchor }, i) => {
     const [name, note] = words[i];
@@ -68,6 +69,7 @@ export function PartitionSideLabels({ labels }: { readonly labels: readonly Part
 
 function wordsOf(
   groups: readonly (readonly number[])[],
+  network: StageNetworkState,
   servers: readonly StageServerState[],
   electorates: readonly ShownConfiguration[],
   texts: StageTexts,
@@ -77,8 +79,12 @@ function wordsOf(
     const shares = partitionVoterCountsOf(electorates[i], group);
     if (decides[i]) {
       const running = group.filter((id) => servers[id - 1].status !== 'crashed');
-      const able = holdsMajority(electorates[i], running);
-      return [texts.majoritySide(shares), able ? texts.canCommit : texts.tooManyCrashed];
+      if (!holdsMajority(electorates[i], running)) return [texts.majoritySide(shares), texts.tooManyCrashed];
+      const awake = running.filter((id) => servers[id - 1].status === 'up');
+      const reachedBy = (leader: number) =>
+        awake.filter((id) => id === leader || !(isLinkCut(network, leader, id) || isLinkCut(network, id, leader)));
+      const canCommit = awake.some((leader) => holdsMajority(electorates[i], reachedBy(leader)));
+      return [texts.majoritySide(shares), canCommit ? texts.canCommit : texts.cannotCommit];
     }
     const name = decides.includes(true) ? texts.minoritySide(shares) : texts.noMajority(shares);
     return [name, texts.cannotCommit];

@@ -345,7 +345,7 @@ describe('Stage', () => {
     expect(names.sort()).toEqual(['Majority side, 2 of 3', 'Minority side, 1/3 + 3/3']);
   });
 
-  test('a side with the majority reports if too few of its servers run', () => {
+  test('a side with the majority reports if too few of its servers run or reach each other', () => {
     const sideNotes = (page: HTMLElement) => [...page.querySelectorAll('.side-note')].map((note) => note.textContent);
     const frame = scene('two-leaders', 700);
     const wide = { paused: true, size: { width: 900, height: 560 } };
@@ -360,6 +360,9 @@ describe('Stage', () => {
     expect(sideNotes(show(movable(crash(majority[0])), wide))).toContain('cannot commit: too many crashed');
     unmount();
     expect(sideNotes(show(movable(crash(...others)), wide))).toContain('can elect and commit');
+    unmount();
+    const network = { ...frame.network, isolated: frame.servers.map(({ id }) => id === majority[0]) };
+    expect(sideNotes(show(movable({ ...frame, network }), wide))).toEqual(['cannot commit', 'cannot commit']);
   });
 
   test('a verdict is drawn and spoken at rest, but not while it plays, nor where the reader is to find it out', () => {

@@ -45,7 +45,7 @@ function decided({ question, answer, asker }: DecisionView): string {
     case 'recover':
       return isYes ? 'has recovered' : 'may not take part yet';
     case 'stepBack':
-      return `steps back for ${server(question.follower)}`;
+      return `lowers nextIndex of ${server(question.follower)}`;
     case 'redirect':
       return question.leader === null ? 'turns the client away' : `sends the client to ${server(question.leader)}`;
     case 'stepDown':
@@ -144,7 +144,8 @@ export const decisionCardTexts = {
   twoLeaders: (term: number): string => `Two leaders in term ${term}`,
   votedForBoth: (ids: readonly number[]): string => `${ids.map(server).join(', ')} voted for both`,
   broken: (property: string): string => BROKEN[property] ?? 'A promise is broken here',
-  brokenEntry: (ids: readonly number[], index: number): string => `entry ${index} on ${ids.map(server).join(' and ')}`,
+  brokenEntry: (ids: readonly number[], index: number): string =>
+    `entry ${index}: see ${ids.map(server).join(' and ')}`,
   timeLeft: (milliseconds: number): string =>
     milliseconds < 2000 ? `${milliseconds} ms` : `${(milliseconds / 1000).toFixed(1)} s`,
   /** Beside a message: what it carries, and after which entry. */

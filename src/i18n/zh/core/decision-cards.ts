@@ -44,7 +44,7 @@ function decided({ question, answer, asker }: DecisionView): string {
     case 'recover':
       return isYes ? '已恢复' : '还不能参与';
     case 'stepBack':
-      return `为 ${server(question.follower)} 回退`;
+      return `调低 ${server(question.follower)} 的 nextIndex`;
     case 'redirect':
       return question.leader === null ? '回绝客户端' : `让客户端去找 ${server(question.leader)}`;
     case 'stepDown':
@@ -141,7 +141,7 @@ export const decisionCardTexts: DecisionCardTexts = {
   twoLeaders: (term) => `任期 ${term} 有两个领导者`,
   votedForBoth: (ids) => `${ids.map(server).join('、')} 给两边都投了票`,
   broken: (property) => BROKEN[property] ?? '保证在这里被打破',
-  brokenEntry: (ids, index) => `${ids.map(server).join(' 和 ')} 的条目 ${index}`,
+  brokenEntry: (ids, index) => `条目 ${index}：见 ${ids.map(server).join(' 和 ')}`,
   timeLeft: (milliseconds) => (milliseconds < 2000 ? `${milliseconds} ms` : `${(milliseconds / 1000).toFixed(1)} s`),
   carries: (commands, after) =>
     after.index === 0 ? commands : `${commands}，接在任期 ${after.term} 的条目 ${after.index} 后`,
