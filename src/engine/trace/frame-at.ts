@@ -39,7 +39,7 @@ export function frameAt(trace: Trace, time: Microseconds): Frame {
     transitions: cluster.transitions,
     servers,
     messages: viewMessages(kit, cluster, time),
-    eventHighlights: echoesOf(kit, cluster, recent, time),
+    eventHighlights: eventHighlightsOf(kit, cluster, recent, time),
     // Lazy: only paused pictures read them, so playback does not pay for them.
     get decisions() {
       decisions ??= decisionsIn(kit, recent, servers);
@@ -181,12 +181,13 @@ function viewMessage(
     positive,
     terms,
     candidate,
+    request: kit.summarizeRequest?.(message),
     heartbeat: mark === 'heartbeat',
     minor: receiver !== undefined && (kit.isMinor?.(message, receiver, cluster) ?? false),
   };
 }
 
-function echoesOf(
+function eventHighlightsOf(
   kit: ProtocolKit,
   cluster: AnyCluster,
   transitions: readonly AnyTransition[],

@@ -15,7 +15,7 @@ import type {
   Timing,
 } from '../sim';
 import type { DecisionView, VoteState } from './decision-evidence';
-import type { MessageAppearance } from './message-appearance';
+import type { MessageAppearance, RequestSummary } from './message-appearance';
 
 export interface Frame {
   readonly time: Microseconds;
@@ -137,6 +137,7 @@ export interface TimerView {
 }
 
 export interface MessageView extends MessageAppearance {
+  readonly request?: RequestSummary;
   /** Identifies the message in actions (drop, duplicate, deliver) and in the picture. */
   readonly key: number;
   readonly message: AnyProtocolTypes['message'];

@@ -1,5 +1,5 @@
 /** How a picture shows a message of any protocol. */
-import type { MessageSymbol, ServerId } from '../cluster-model';
+import type { Entry, LogIndex, MessageSymbol, ServerId, Term } from '../cluster-model';
 
 /** How a message looks. */
 export interface MessageAppearance {
@@ -11,3 +11,9 @@ export interface MessageAppearance {
   /** Whom a vote is for, if not its sender. */
   readonly candidate?: ServerId;
 }
+
+/** What a request says about its sender's log. `index` and `term` name the entry that the receiver will compare. */
+export type RequestSummary = { readonly index: LogIndex; readonly term: Term } & (
+  | { readonly type: 'vote' }
+  | { readonly type: 'append'; readonly entries: readonly Entry[]; readonly commitIndex: LogIndex }
+);

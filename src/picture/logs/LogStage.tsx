@@ -2,7 +2,6 @@ import './LogStage.css';
 import { createContext, memo, useContext, useSyncExternalStore } from 'react';
 import type { Entry, LogIndex, ServerId } from '../../engine/cluster-model';
 import type { Violation } from '../../engine/invariants/safety-property';
-import type { AppendEntries } from '../../engine/raft';
 import type { Frame, MessageView, ServerView } from '../../engine/trace/frame-types';
 import type { StepSubject } from '../../engine/trace/step-subject';
 import { useTexts } from '../../i18n';
@@ -235,9 +234,8 @@ const isSelected = (selection: StageSelectionTarget | null, type: StageSelection
 const indexesIn = (cells: LogHighlights['lit'], id: ServerId): string =>
   cells.flatMap(({ server, index }) => (server === id ? index : [])).join(' ');
 
-/** The entries that a Raft message carries; null for all other messages. */
-const entriesOf = ({ message }: MessageView): readonly Entry[] | null =>
-  message.type === 'AppendEntries' ? (message as AppendEntries).entries : null;
+const entriesOf = ({ request }: MessageView): readonly Entry[] | null =>
+  request?.type === 'append' ? request.entries : null;
 
 /** A message is highlighted if it runs between named servers, or to or from the only one named. */
 function isFlightLit(view: MessageView, { servers = [] }: StepSubject): boolean {

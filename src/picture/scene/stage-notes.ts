@@ -1,5 +1,4 @@
 /** Short notes beside the symbols of a paused picture. */
-import type { AppendEntries, PreVote, RequestVote } from '../../engine/raft/message';
 import type { MessageView } from '../../engine/trace/frame-types';
 import type { DecisionCardTexts } from '../../i18n/en/core/decision-cards';
 import { type Box, estimateTextWidth, type Point } from './geometry';
@@ -29,20 +28,15 @@ export function placeStageNote(
   return box === null ? [] : [{ ...note, box }];
 }
 
-/** What a request of Raft says; empty for other messages. */
-export function requestNoteText({ message }: MessageView, texts: DecisionCardTexts): string {
-  if (message.type === 'RequestVote' || message.type === 'PreVote') {
-    // A user protocol may use the same names for other messages.
-    if (!('lastLogTerm' in message)) return '';
-    const { lastLogIndex, lastLogTerm } = message as RequestVote | PreVote;
-    return texts.asksVote({ index: lastLogIndex, term: lastLogTerm });
-  }
-  if (message.type !== 'AppendEntries' || !('stamp' in message)) return '';
-  const { entries, prevLogIndex, prevLogTerm, leaderCommit } = message as AppendEntries;
-  if (entries.length === 0) return texts.heartbeat(leaderCommit);
+/** Empty for messages that the protocol's kit does not summarize. */
+export function requestNoteText({ request }: MessageView, texts: DecisionCardTexts): string {
+  if (request === undefined) return '';
+  if (request.type === 'vote') return texts.asksVote(request);
+  const { entries, index, commitIndex } = request;
+  if (entries.length === 0) return texts.heartbeat(commitIndex);
   const carried =
     entries.length === 1
       ? logCommandLabel(entries[0].command, texts.noop)
-      : texts.entries(prevLogIndex + 1, prevLogIndex + entries.length);
-  return texts.carries(carried, { index: prevLogIndex, term: prevLogTerm });
+      : texts.entries(index + 1, index + entries.length);
+  return texts.carries(carried, request);
 }

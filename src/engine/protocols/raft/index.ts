@@ -20,6 +20,7 @@ import {
 } from '../../sim';
 import { createRaftProtocol } from '../../sim/raft-adapter';
 import { BREAKPOINT_FIELDS } from '../../trace/breakpoint-fields';
+import type { RequestSummary } from '../../trace/message-appearance';
 import type { ProtocolKit } from '../../trace/protocol-kit';
 import { raftActionRefusalReason } from './action-refusals';
 import { raftDecisionOf } from './decision-evidence';
@@ -44,6 +45,7 @@ export const RAFT_KIT: ProtocolKit<RaftTypes> = {
     positive: responseSuccessOrNull(message),
     terms: message.type === 'AppendEntries' ? message.entries.map(({ term }) => term) : NO_TERMS,
   }),
+  summarizeRequest,
   fieldsOf: raftMessageFields,
   loadMonitor: async () => (await import('../../invariants')).createSafetyMonitor,
   safetyPropertiesOf: () => SAFETY_PROPERTY_IDS,
@@ -68,4 +70,12 @@ function markOf(message: Message): MessageSymbol {
   const { mark } = messageInfoOf(message);
   if (message.type === 'AppendEntries' && message.entries.length === 0) return 'heartbeat';
   return typeof mark === 'string' ? mark : mark[responseSuccessOrNull(message) === false ? 1 : 0];
+}
+
+function summarizeRequest(message: Message): RequestSummary | undefined {
+  if (message.type === 'RequestVote' || message.type === 'PreVote')
+    return { type: 'vote', index: message.lastLogIndex, term: message.lastLogTerm };
+  if (message.type !== 'AppendEntries') return undefined;
+  const { prevLogIndex, prevLogTerm, entries, leaderCommit } = message;
+  return { type: 'append', index: prevLogIndex, term: prevLogTerm, entries, commitIndex: leaderCommit };
 }
