@@ -107,7 +107,7 @@ const REMOVED_SELECTORS = [
   // Narrow frames have no room for these.
   '.embed__menus, .embed__open-text, .embed__address',
 ].join();
-const NEEDLESS = [
+const UNUSED_ATTRIBUTES = [
   'id',
   'role',
   'tabindex',
@@ -135,7 +135,7 @@ function simplify(drawn: HTMLElement): void {
   for (const element of drawn.querySelectorAll(REMOVED_SELECTORS)) element.remove();
   // Shapes refer to these by their id.
   for (const element of drawn.querySelectorAll(':not(clipPath)')) {
-    for (const name of NEEDLESS) element.removeAttribute(name);
+    for (const name of UNUSED_ATTRIBUTES) element.removeAttribute(name);
   }
   // The window may be larger or smaller than the one that this was drawn for.
   for (const stage of drawn.querySelectorAll('.stage-svg, .stage-words')) {

@@ -28,13 +28,13 @@ function filesToKeep(folder: string): PrecacheEntry[] {
  * Caching must not slow down the page: 480 files at once cost the first ten seconds of a visit 4 to 5 frames a second at
  * four-fold CPU throttling. In milliseconds.
  */
-const PATIENCE = { first: 15_000, between: 250 };
+const PRECACHE_DELAYS_MS = { first: 15_000, between: 250 };
 
 /**
  * Writes the service worker for the files in a folder. The name of the build depends on all of them and on the worker's
  * code.
  */
-export async function writeServiceWorker(folder: string, patience = PATIENCE): Promise<void> {
+export async function writeServiceWorker(folder: string, patience = PRECACHE_DELAYS_MS): Promise<void> {
   const files = filesToKeep(folder);
   const code = await bundleScript('src/build/service-worker.ts');
   const name = digestOf(`${JSON.stringify(files)}${code}`);

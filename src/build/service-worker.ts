@@ -118,14 +118,14 @@ function fileOf(address: string): string {
   return `${origin}${pathname}` === base ? addressOf('index.html') : `${origin}${pathname}`;
 }
 
-const OWN = new Set(FILES.map(([path]) => addressOf(path)));
+const BUILD_URLS = new Set(FILES.map(([path]) => addressOf(path)));
 /** Whether the name of the file contains a hash of its content. */
 const isPart = (file: string) => file.startsWith(addressOf('assets/')) || file.startsWith(addressOf('embed/'));
 
 worker.addEventListener('fetch', (event) => {
   const { request } = event;
   const file = fileOf(request.url);
-  if (request.method !== 'GET' || !(OWN.has(file) || isPart(file))) return;
+  if (request.method !== 'GET' || !(BUILD_URLS.has(file) || isPart(file))) return;
   event.respondWith(answer(request, file));
 });
 

@@ -44,11 +44,11 @@ export type AllTexts = Texts &
   ScreenReaderTexts &
   ExplanationTexts & { readonly client: ClientTexts; readonly scenes: ScenarioTexts };
 
-const made = new Map<Language, AllTexts>();
+const textsByLanguage = new Map<Language, AllTexts>();
 
 /** All other texts of a language. Returns the same object each time. */
 export function loadAllTextsSync(language: Language): AllTexts {
-  const known = made.get(language);
+  const known = textsByLanguage.get(language);
   if (known !== undefined) return known;
   const page = read<Omit<Texts, 'language'>>(language, 'core/core-texts', 'coreTexts');
   const inspector = read<InspectorTexts>(language, 'player/inspector', 'inspectorTexts');
@@ -65,6 +65,6 @@ export function loadAllTextsSync(language: Language): AllTexts {
     client: read(language, 'player/client', 'clientTexts'),
     scenes: read(language, 'core/scenarios', 'scenarioNames'),
   };
-  made.set(language, texts);
+  textsByLanguage.set(language, texts);
   return texts;
 }

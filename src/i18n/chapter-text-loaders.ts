@@ -90,7 +90,7 @@ export function fillCaptionPlaceholders(
     const fact = facts[name];
     if (fact === undefined) return written;
     const text = wordsOfFact(fact, words);
-    return 'count' in fact && BEGINS.test(template.slice(0, place)) ? words.capital(text) : text;
+    return 'count' in fact && SENTENCE_BOUNDARY.test(template.slice(0, place)) ? words.capital(text) : text;
   });
   return filled.replace(/ (?=\d)|(?<=\d) (?=ms|毫秒)/g, NO_BREAK);
 }
@@ -99,7 +99,7 @@ export function fillCaptionPlaceholders(
 const NO_BREAK = '\u00a0';
 
 /** The end of a sentence, or the start of the text. */
-const BEGINS = /(^|[.!?] )$/;
+const SENTENCE_BOUNDARY = /(^|[.!?] )$/;
 
 function wordsOfFact(fact: CaptionPlaceholderValue, words: CaptionWords): string {
   if ('servers' in fact) return words.servers(fact.servers);

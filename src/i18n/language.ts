@@ -16,10 +16,13 @@ export interface LanguageInfo {
   readonly briefQuestion: number;
 }
 
-const FOUND = import.meta.glob<LanguageInfo>('./*/language-metadata.ts', { eager: true, import: 'languageMetadata' });
+const METADATA_BY_PATH = import.meta.glob<LanguageInfo>('./*/language-metadata.ts', {
+  eager: true,
+  import: 'languageMetadata',
+});
 
 const FOLDERS: ReadonlyMap<Language, string> = new Map(
-  Object.entries(FOUND).map(([path, { tag }]) => [tag, path.split('/')[1]]),
+  Object.entries(METADATA_BY_PATH).map(([path, { tag }]) => [tag, path.split('/')[1]]),
 );
 
 export const LANGUAGES: readonly Language[] = [...FOLDERS.keys()];
@@ -31,7 +34,7 @@ export const languageFolder = (language: Language): string => FOLDERS.get(langua
 export const languageSuffix = (language: Language): string => (language === 'en' ? '' : `.${languageFolder(language)}`);
 
 export const languageInfo = (language: Language): LanguageInfo =>
-  FOUND[`./${languageFolder(language)}/language-metadata.ts`];
+  METADATA_BY_PATH[`./${languageFolder(language)}/language-metadata.ts`];
 
 /** The options of the language menu: automatic first, then each language by its own name. */
 export const languageChoices = (auto: string): readonly { readonly value: Language; readonly label: string }[] => [

@@ -17,12 +17,12 @@ export function importLanguageFile<Words>(files: Files<Words>, language: Languag
 }
 
 /** Bundles that have been used. They are loaded again when the reader changes the language. */
-const shown = new Set<LazyCache<unknown>>();
+const usedBundles = new Set<LazyCache<unknown>>();
 
 /** Defines a text bundle, loaded lazily per language. */
 export function lazyTextBundle<Words>(files: Files<Words>): LazyCache<Words> {
   const part = createLazyCache((language) => {
-    shown.add(part);
+    usedBundles.add(part);
     return importLanguageFile(files, language);
   });
   return part;
@@ -45,6 +45,6 @@ const TEXTS = createLazyCache(async (language) => {
 
 /** Loads the texts of a language, with all bundles used so far. Returns the same object each time. */
 export async function loadTexts(language: Language): Promise<Texts> {
-  const [texts] = await Promise.all([TEXTS.load(language), ...[...shown].map((part) => part.load(language))]);
+  const [texts] = await Promise.all([TEXTS.load(language), ...[...usedBundles].map((part) => part.load(language))]);
   return texts;
 }

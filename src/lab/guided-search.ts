@@ -38,10 +38,10 @@ export interface GuidedSearchProgress {
 const STREAM = 8000;
 
 /** After the first finding a round continues for this part of its moves, because the next one may be shorter. */
-const ENCORE = 0.3;
+const EXTRA_MOVES_SHARE = 0.3;
 
 /** Number of moves between progress reports. */
-const BREATH = 16;
+const MOVES_PER_REPORT = 16;
 
 export function* guidedViolationSearch(
   task: GuidedSearchInput,
@@ -71,7 +71,7 @@ export function* exploreSearchSpace<P extends SearchCheckpoint>(
 ): Generator<GuidedSearchProgress, GuidedSearchProgress, void> {
   let draws = 0;
   const search = new GuidedSearch(terrain, (n) => seededRandom(seed, STREAM + round, draws++) % n, moves);
-  for (let next = BREATH; search.shouldContinue(); next += BREATH) {
+  for (let next = MOVES_PER_REPORT; search.shouldContinue(); next += MOVES_PER_REPORT) {
     while (search.moves < next && search.shouldContinue()) search.explore();
     yield search.outcome();
   }
@@ -94,7 +94,7 @@ class GuidedSearch<P extends SearchCheckpoint> {
     this.searchSpace = terrain;
     this.pick = pick;
     this.end = moves;
-    this.encore = ENCORE * moves;
+    this.encore = EXTRA_MOVES_SHARE * moves;
     this.depth = terrain.depth;
     this.atlas = new SearchFrontier(pick);
     for (const [situation, place] of terrain.start) this.atlas.add(situation, place);

@@ -74,25 +74,25 @@ export class MonitoredRun {
   }
 }
 
-const KNOWN = new Map<string, MonitoredProtocol>([
+const PROTOCOLS_BY_ID = new Map<string, MonitoredProtocol>([
   [RAFT_KIT.id, { kit: RAFT_KIT as unknown as ProtocolKit, begin: createSafetyMonitor as never }],
 ]);
 
 /** Loads a protocol between two slices of a thread's work. */
 export function* loadMonitoredProtocol(protocol: string): Generator<void, MonitoredProtocol, void> {
   let isLost = false;
-  if (!KNOWN.has(protocol)) {
+  if (!PROTOCOLS_BY_ID.has(protocol)) {
     loadProtocol(protocol)
       .then(async () => {
         const kit = findProtocolKit(protocol) as ProtocolKit;
-        KNOWN.set(protocol, { kit, begin: await kit.loadMonitor() });
+        PROTOCOLS_BY_ID.set(protocol, { kit, begin: await kit.loadMonitor() });
       })
       .catch(() => {
         isLost = true;
       });
   }
   for (;;) {
-    const here = KNOWN.get(protocol);
+    const here = PROTOCOLS_BY_ID.get(protocol);
     if (here !== undefined) return here;
     if (isLost) throw new Error(`${protocol} could not be loaded`);
     yield;

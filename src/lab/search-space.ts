@@ -76,7 +76,10 @@ const DETOUR = 4;
 /** The run before any action. Two clients, so that they can believe in different leaders; both have long timeouts. */
 function firstRun({ id }: ProtocolKit, seed: number, { isEven }: Style, options: object): AnyRun {
   const { config } = emptyRun(id, seed, 3);
-  const even = { network: { ...config.network, latency: EVEN }, disk: { min: MILLISECOND, max: MILLISECOND } };
+  const even = {
+    network: { ...config.network, latency: CONSTANT_LATENCY },
+    disk: { min: MILLISECOND, max: MILLISECOND },
+  };
   return emptyRun(id, seed, 3, {
     clients: { ...config.clients, count: 2, timeout: 5 * SECOND, patience: 30 * SECOND },
     options: { ...config.options, ...options },
@@ -84,7 +87,7 @@ function firstRun({ id }: ProtocolKit, seed: number, { isEven }: Style, options:
   });
 }
 
-const EVEN = { min: 15 * MILLISECOND, max: 15 * MILLISECOND };
+const CONSTANT_LATENCY = { min: 15 * MILLISECOND, max: 15 * MILLISECOND };
 
 // What is done. Each move is one recorded action, and what follows goes on by itself.
 

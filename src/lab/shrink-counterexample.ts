@@ -112,7 +112,7 @@ class Shrinker {
   /** Moves each action earlier, as long as the violation comes earlier too. */
   private *moveActionsEarlier(): Generator<void, void, void> {
     for (let i = 0; i < counterexampleLength(this.best); i++) {
-      for (let by = LEAP; by >= GRID; by = Math.floor(by / 2 / GRID) * GRID) {
+      for (let by = MAX_TIME_SHIFT; by >= GRID; by = Math.floor(by / 2 / GRID) * GRID) {
         const { actions } = this.best.run;
         const isAfter = actions[i].at - by > (actions[i - 1]?.at ?? 0);
         if (isAfter) yield* this.trySooner({ ...this.best.run, actions: moved(actions, i, -by) });
@@ -173,7 +173,7 @@ class Shrinker {
 const STEP = 100 * MILLISECOND;
 
 /** How much sooner an action happens at most, and at least. */
-const LEAP = 320 * MILLISECOND;
+const MAX_TIME_SHIFT = 320 * MILLISECOND;
 const GRID = 5 * MILLISECOND;
 
 /** Maximum number of actions for which all pairs are tried. */

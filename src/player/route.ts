@@ -65,7 +65,7 @@ export type Route =
 
 export type PageId = Route['page'];
 
-const PLAYS = ['play', 'run', 'scenario', 'servers', 'seed', 't'];
+const SANDBOX_PARAMETERS = ['play', 'run', 'scenario', 'servers', 'seed', 't'];
 
 /** The page for an address, by default the first; null for an anchor within the page. */
 export function parseRoute(hash: string): Route | null {
@@ -104,7 +104,9 @@ export function parseRoute(hash: string): Route | null {
   if (fields.has('lab')) return { page: 'lab', address: `#${text}` };
   if (fields.has('lecture')) return { page: 'lecture', address: `#${text}` };
   if (chapter !== null) return { page: 'story', chapter, cue: fields.get('cue') };
-  return PLAYS.some((name) => fields.has(name)) ? { page: 'play', back: backOf(fields.get('back')) } : null;
+  return SANDBOX_PARAMETERS.some((name) => fields.has(name))
+    ? { page: 'play', back: backOf(fields.get('back')) }
+    : null;
 }
 
 /** The address of a cue, from `#` on. */

@@ -68,7 +68,7 @@ const ABOUT_NOW: readonly EmbedCommandType[] = [
   'describe',
   'screenshot',
 ];
-const GOING: readonly EmbedCommandType[] = ['seek', 'load', 'reset', 'branch'];
+const SEEKING_COMMANDS: readonly EmbedCommandType[] = ['seek', 'load', 'reset', 'branch'];
 
 export async function runEmbedCommand(
   embed: EmbedModel,
@@ -80,7 +80,7 @@ export async function runEmbedCommand(
   const refused = embed.state().quiz === null ? null : refusalOf(embed, command);
   if (refused !== null) throw new Error(refused);
   const value = await carryOut(embed, command, host);
-  if (GOING.includes(command.type)) await arrival(store);
+  if (SEEKING_COMMANDS.includes(command.type)) await arrival(store);
   return value;
 }
 

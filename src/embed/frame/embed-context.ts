@@ -18,10 +18,10 @@ export function useEmbedState<Part>(select: (state: EmbedState) => Part): Part {
 }
 
 const NONE = { index: 0, goal: null };
-const NEVER = () => () => undefined;
+const subscribeToNothing = () => () => undefined;
 
 /** The position in the chapter and its target; the start if there is no chapter. */
 export function useChapterPosition() {
   const player = useEmbedState((state) => state.player);
-  return useSyncExternalStore(player?.subscribe ?? NEVER, player?.state ?? (() => NONE));
+  return useSyncExternalStore(player?.subscribe ?? subscribeToNothing, player?.state ?? (() => NONE));
 }

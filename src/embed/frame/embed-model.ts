@@ -25,7 +25,7 @@ export function createEmbedModel(
     options,
     content,
     quiz: ask(store, content),
-    player: tell(store, content, leads),
+    player: startChapterPlayer(store, content, leads),
     resting: false,
     missing: false,
     misspelt: [],
@@ -62,7 +62,7 @@ export function createEmbedModel(
       state().player?.dispose();
       state().quiz?.dispose();
       showEmbedContent(store, state().options, next);
-      const player = tell(store, next, leads);
+      const player = startChapterPlayer(store, next, leads);
       shown = store.getState().session.run;
       set({ content: next, resting: false, player, quiz: ask(store, next) });
     },
@@ -116,7 +116,11 @@ export function createEmbedModel(
 }
 
 /** Starts the chapter at its cue, or at the instant that the options name. */
-function tell(store: AppStore, { story, time }: EmbedContent, leads: () => boolean): ChapterPlayer | null {
+function startChapterPlayer(
+  store: AppStore,
+  { story, time }: EmbedContent,
+  leads: () => boolean,
+): ChapterPlayer | null {
   if (story === null) return null;
   const player = story.createPlayer(store, story.chapter, story.stops, story.stop, leads);
   if (store.time() !== time) store.seek(time);

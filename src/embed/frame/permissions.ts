@@ -4,7 +4,7 @@ import type { AnyAction } from '../../engine/sim';
 import { type UiCommandId, uiCommandById } from '../../player/store';
 
 /** The permission that each action needs. */
-const NEEDED: Readonly<Record<Exclude<AnyAction['type'], 'inGroup'>, EmbedPermission>> = {
+const PERMISSION_BY_ACTION: Readonly<Record<Exclude<AnyAction['type'], 'inGroup'>, EmbedPermission>> = {
   crash: 'crash',
   restart: 'crash',
   pause: 'crash',
@@ -45,5 +45,5 @@ const NEEDED: Readonly<Record<Exclude<AnyAction['type'], 'inGroup'>, EmbedPermis
 export function isCommandPermitted(id: UiCommandId, allow: readonly EmbedPermission[]): boolean {
   const { acts, also } = uiCommandById(id);
   if (!also?.includes('embed') || (id === 'undo' && allow.length === 0)) return false;
-  return acts.every((type) => type !== 'inGroup' && allow.includes(NEEDED[type]));
+  return acts.every((type) => type !== 'inGroup' && allow.includes(PERMISSION_BY_ACTION[type]));
 }

@@ -60,14 +60,14 @@ export interface RaftariumParameters {
   readonly origin?: string;
 }
 
-type Happened = { readonly t: number };
+type TimedEvent = { readonly t: number };
 
 export interface RaftariumEvents {
   readonly onReady?: () => void;
-  readonly onPlay?: (event: Happened) => void;
-  readonly onPause?: (event: Happened) => void;
-  readonly onSeeked?: (event: Happened) => void;
-  readonly onCue?: (event: Happened & { readonly id: string; readonly index: number }) => void;
+  readonly onPlay?: (event: TimedEvent) => void;
+  readonly onPause?: (event: TimedEvent) => void;
+  readonly onSeeked?: (event: TimedEvent) => void;
+  readonly onCue?: (event: TimedEvent & { readonly id: string; readonly index: number }) => void;
   readonly onEnded?: (event: EmbedClientMessage) => void;
   /** The height at which nothing is folded. */
   readonly onResize?: (event: { readonly height: number }) => void;
@@ -76,11 +76,11 @@ export interface RaftariumEvents {
   readonly onChallengePredict?: (event: EmbedClientMessage) => void;
   readonly onChallengeAnswer?: (event: EmbedClientMessage) => void;
   /** At most four times a second. */
-  readonly onTime?: (event: Happened) => void;
-  readonly onLink?: (event: Happened & { readonly hash: string }) => void;
+  readonly onTime?: (event: TimedEvent) => void;
+  readonly onLink?: (event: TimedEvent & { readonly hash: string }) => void;
   /** What happens in the cluster; `type` is `raft:leader`, `raft:commit` and so on. */
   readonly onRaft?: (
-    event: Happened & { readonly type: string; readonly server?: number | null; readonly term?: number | null },
+    event: TimedEvent & { readonly type: string; readonly server?: number | null; readonly term?: number | null },
   ) => void;
 }
 
@@ -134,7 +134,7 @@ export const Raftarium: ForwardRefExoticComponent<RaftariumProps & RefAttributes
       if (remote.current !== here) return;
       const error = english.noAnswer(page);
       console.error(error);
-      tell(latest.current, { raftarium: 1, type: 'error', error });
+      callEventHandler(latest.current, { raftarium: 1, type: 'error', error });
     });
     remote.current = here;
     const listen = ({ source, data }: MessageEvent) => {
@@ -143,7 +143,7 @@ export const Raftarium: ForwardRefExoticComponent<RaftariumProps & RefAttributes
       // reply.
       const isGreeting = data.type === 'reply' && data.id === GREETING;
       const event = here.handleMessage(isGreeting && !here.ready ? { raftarium: 1, type: 'ready' } : data);
-      if (event !== null) tell(latest.current, event);
+      if (event !== null) callEventHandler(latest.current, event);
     };
     window.addEventListener('message', listen);
     element.contentWindow?.postMessage({ raftarium: 1, id: GREETING, type: 'getState' }, '*');
@@ -226,7 +226,7 @@ function textOf(value: unknown): string | undefined {
 }
 
 /** Calls the callback of an event: `onChallengeAnswer` for `challenge:answer`. */
-function tell(props: RaftariumProps, event: EmbedClientMessage): void {
+function callEventHandler(props: RaftariumProps, event: EmbedClientMessage): void {
   const type = String(event.type).replace(/^raft:.*/, 'raft');
   const name = `on${type.replace(/(?:^|:)(\w)/g, (_, letter: string) => letter.toUpperCase())}`;
   const callback = (props as unknown as Readonly<Record<string, unknown>>)[name];

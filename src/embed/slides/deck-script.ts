@@ -10,7 +10,7 @@ const CODES: Readonly<Record<string, number>> = { PageDown: 34, PageUp: 33 };
 /** How long to wait for an embed before the deck handles the key, in milliseconds. */
 const REPLY_TIMEOUT_MS = { unheard: 400, heard: 3000 };
 /** Embeds that have sent a message. */
-const heard = new WeakSet<object>();
+const connectedEmbeds = new WeakSet<object>();
 
 /** The cue that each chapter has reached. reveal.js unloads the frames of a slide that it leaves. */
 const cues = new WeakMap<HTMLIFrameElement, unknown>();
@@ -64,7 +64,10 @@ function press(key: string): boolean {
   if (embed === null) return false;
   const id = `key.${++count}`;
   embed.postMessage({ raftarium: 1, id, type: 'press', key }, '*');
-  const timer = setTimeout(() => turn(key), heard.has(embed) ? REPLY_TIMEOUT_MS.heard : REPLY_TIMEOUT_MS.unheard);
+  const timer = setTimeout(
+    () => turn(key),
+    connectedEmbeds.has(embed) ? REPLY_TIMEOUT_MS.heard : REPLY_TIMEOUT_MS.unheard,
+  );
   waiting.set(id, { timer, key });
   return true;
 }
@@ -112,7 +115,7 @@ window.addEventListener(
     if (key !== undefined && press(key)) event.stopImmediatePropagation();
     const frame = frames().find(({ contentWindow }) => contentWindow === source);
     if (frame === undefined || source === null) return;
-    heard.add(source);
+    connectedEmbeds.add(source);
     if (data?.type === 'cue') cues.set(frame, data.id);
     if (data?.type === 'ready') {
       light();

@@ -23,7 +23,7 @@ interface AppliedEntry {
 }
 
 /** Number of recently applied entries whose transition is remembered. */
-const MOST = 40;
+const MAX_REMEMBERED_ENTRIES = 40;
 
 /** State Machine Safety (Figure 3, §5.4.3): no two servers apply different commands at the same index. */
 export class StateMachineSafetyCheck implements SafetyPropertyCheck {
@@ -67,7 +67,7 @@ export class StateMachineSafetyCheck implements SafetyPropertyCheck {
     if (last === null || entry.index > last.index) {
       if (last !== null && entry.previous !== last) this.from = entry.index;
       this.last = entry;
-      this.applied = addRecentItem(this.applied, appliedIn(transition, entry, server), MOST);
+      this.applied = addRecentItem(this.applied, appliedIn(transition, entry, server), MAX_REMEMBERED_ENTRIES);
       return null;
     }
     const known = entry.index >= from ? entryAt(last, entry.index) : null;

@@ -30,7 +30,7 @@ const ROLES: Readonly<Record<ServerAppearance['look'], Role>> = {
 };
 
 /** Marks of answers, with what they mean. */
-const ANSWERS: { readonly [Mark in MessageSymbol]?: boolean } = {
+const IS_POSITIVE_REPLY: { readonly [Mark in MessageSymbol]?: boolean } = {
   granted: true,
   denied: false,
   success: true,
@@ -108,7 +108,7 @@ export function createProtocolKit<P extends NonRaftTypes>(definition: ProtocolDe
       const mark = typeof look === 'function' ? look(message) : look;
       // Messages that carry something are drawn with a cell, which has no term.
       const candidate = definition.candidateIn?.(message);
-      return { mark, positive: ANSWERS[mark] ?? null, terms: mark === 'append' ? ONE : NONE, candidate };
+      return { mark, positive: IS_POSITIVE_REPLY[mark] ?? null, terms: mark === 'append' ? ONE : NONE, candidate };
     },
     deletedIn,
     decisionOf: (transition, view) => {

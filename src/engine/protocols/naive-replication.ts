@@ -94,7 +94,7 @@ class CopyingProtocol extends NonRaftProtocolBase<Copying> implements Protocol<C
 }
 
 /** Checks that a new primary has every write that was confirmed to a client. */
-function kept(): ProtocolSafetyCheck<Copying> {
+function checkConfirmedWritesSurvive(): ProtocolSafetyCheck<Copying> {
   let confirmed: CopiedWrite | null = null;
   return {
     id: 'confirmed',
@@ -122,7 +122,7 @@ export const NAIVE_REPLICATION_DEFINITION: ProtocolDefinition<Copying> = {
   switches: [],
   modes: [],
   rounds: ['answerAtOnce', 'takeOver'],
-  createChecks: () => [kept()],
+  createChecks: () => [checkConfirmedWritesSurvive()],
   looks: ['plain', 'leads'],
   factsOf: ({ id, server: { primary } }) =>
     primary === id

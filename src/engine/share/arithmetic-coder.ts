@@ -10,7 +10,7 @@ const BYTE = 2 ** 24;
 /** Kinds of fields: first fields with a fixed number of bits, then the codes for numbers of any size. */
 const KINDS = 128;
 /** Number of bytes read in advance. */
-const AHEAD = 4;
+const LOOKAHEAD_BYTES = 4;
 /** Number of separate contexts. */
 const PLACES = 16;
 /** The bits since a context was entered, after a leading 1. Longer paths share one prediction. */
@@ -149,7 +149,7 @@ export class ArithmeticDecoder extends BitReader {
   constructor(bytes: readonly number[]) {
     super(bytes);
     this.text = bytes;
-    for (let i = 0; i < AHEAD; i++) this.take();
+    for (let i = 0; i < LOOKAHEAD_BYTES; i++) this.take();
   }
 
   enter(place: number): void {
@@ -187,7 +187,7 @@ export class ArithmeticDecoder extends BitReader {
   }
 
   private take(): void {
-    if (this.consumed >= this.text.length + AHEAD) this.fail('damaged');
+    if (this.consumed >= this.text.length + LOOKAHEAD_BYTES) this.fail('damaged');
     this.value = withoutFirst(this.value) + (this.text[this.consumed++] ?? 0);
   }
 }

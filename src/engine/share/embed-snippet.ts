@@ -106,13 +106,13 @@ export function iframeSnippet(source: string, parts: FrameParts): string {
 }
 
 function figure({ caption, link }: SnippetParts, frame: string): string {
-  const anchor = `<a href="${escapeHtml(link)}">${escapeHtml(shown(link))}</a>`;
+  const anchor = `<a href="${escapeHtml(link)}">${escapeHtml(displayUrl(link))}</a>`;
   // Browsers indent figures, which would make the frame narrower than the text.
   return `<figure style="margin:1em 0">\n  ${frame}\n  <figcaption>${escapeHtml(caption)} ${anchor}</figcaption>\n</figure>`;
 }
 
 /** The address without its parameters, for display. */
-const shown = (link: string): string => link.replace(/^https?:\/\//, '').replace(/[?#].*$/, '');
+const displayUrl = (link: string): string => link.replace(/^https?:\/\//, '').replace(/[?#].*$/, '');
 
 function element(parts: SnippetParts): string {
   const { options, width, height, title, caption, link, picture } = parts;

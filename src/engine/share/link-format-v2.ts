@@ -16,9 +16,9 @@ const length = naturalNumberCodec(5);
 const gap = signedCodec(durationCodec);
 
 const TEXTS = ['name', 'caption', 'notes'] as const;
-const MOST = [RUN_LIMITS.bookmarkName, RUN_LIMITS.bookmarkCaption, RUN_LIMITS.bookmarkNotes];
+const MAX_TEXT_LENGTHS = [RUN_LIMITS.bookmarkName, RUN_LIMITS.bookmarkCaption, RUN_LIMITS.bookmarkNotes];
 /** Maximum size of all texts together, in bytes. */
-const BYTES_MOST = 4 * RUN_LIMITS.bookmarks * MOST.reduce((sum, most) => sum + most, 0);
+const BYTES_MOST = 4 * RUN_LIMITS.bookmarks * MAX_TEXT_LENGTHS.reduce((sum, most) => sum + most, 0);
 
 /**
  * The number of bookmarks; the time since the previous one and the length of the texts in bytes for each; then all
@@ -41,7 +41,7 @@ export const bookmarksCodec: BitCodec<readonly Bookmark[]> = {
     const lengths: number[] = [];
     while (times.length < many && from.fault === null) times.push((times.at(-1) ?? 0) + gap.read(from));
     while (lengths.length < many * TEXTS.length && from.fault === null) lengths.push(length.read(from));
-    if (lengths.some((bytes, i) => bytes > 4 * MOST[i % TEXTS.length])) from.fail('damaged');
+    if (lengths.some((bytes, i) => bytes > 4 * MAX_TEXT_LENGTHS[i % TEXTS.length])) from.fail('damaged');
     if (from.fault !== null) return [];
     const texts = cut(readBlock(from, sum(lengths)), lengths);
     if (texts.includes(null)) from.fail('damaged');

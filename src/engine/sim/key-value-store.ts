@@ -52,7 +52,7 @@ export const EMPTY_KEY_VALUE_ANSWER: KeyValueAnswer = { value: null, ok: true };
 export function applyEntryToKeyValueStore(store: KeyValueStore, entry: Entry, repeatsCommands = false): KeyValueAnswer {
   const { command } = entry;
   if (command.type !== 'client') return EMPTY_KEY_VALUE_ANSWER;
-  own(store);
+  copyOnWrite(store);
   if (repeatsCommands) return execute(store, command);
   const session = sessionOf(store, command);
   if (command.serial < session.oldest) return EMPTY_KEY_VALUE_ANSWER;
@@ -109,7 +109,7 @@ function sessionOf(store: KeyValueStore, command: ClientCommand): Session {
   return session;
 }
 
-function own(store: KeyValueStore): void {
+function copyOnWrite(store: KeyValueStore): void {
   if (!store.shared) return;
   store.values = new Map(store.values);
   const copy = ({ oldest, answers }: Session): Session => ({ oldest, answers: new Map(answers) });

@@ -27,8 +27,8 @@ interface DecisiveMoment {
 /** Virtual time per real time, far from all events and at the most decisive moments, with the usual heartbeats. */
 const FAST = 3 / 5;
 const SLOW = 1 / 50;
-const LEAST = 1 / 200;
-const MOST = 10;
+const MIN_SPEED = 1 / 200;
+const MAX_SPEED = 10;
 
 /** An election is at least this slow, and takes at least so many real milliseconds, so that one can count the votes. */
 const VOTING = 1 / 75;
@@ -44,7 +44,7 @@ const ARRIVED: Microseconds = 2 * MILLISECOND;
 const LINGER: Microseconds = 4 * MILLISECOND;
 const LEFT: Microseconds = 16 * MILLISECOND;
 /** The heartbeat interval and latency for which all this is tuned. */
-const USUAL: Microseconds = 75 * MILLISECOND;
+const REFERENCE_INTERVAL: Microseconds = 75 * MILLISECOND;
 const LATENCY: Microseconds = 15 * MILLISECOND;
 
 /** Minimum display time of a round's caption, in real milliseconds. */
@@ -93,8 +93,8 @@ export function autoSpeedSlowdownWeight(kit: ProtocolKit, transition: AnyTransit
 
 /** The run's heartbeat interval relative to the default; without a leader, its election timeout if that is longer. */
 function tempoOf({ keyframes: [{ timing }] }: Trace, isLed: boolean): number {
-  const heartbeats = timing.heartbeat / USUAL;
-  return clamp(isLed ? heartbeats : Math.max(heartbeats, timing.electionMin / (2 * USUAL)), 1 / 100, 100);
+  const heartbeats = timing.heartbeat / REFERENCE_INTERVAL;
+  return clamp(isLed ? heartbeats : Math.max(heartbeats, timing.electionMin / (2 * REFERENCE_INTERVAL)), 1 / 100, 100);
 }
 
 /** Whether a running server believes at an instant that it leads. */
@@ -124,7 +124,7 @@ function reachOf(trace: Trace): { readonly before: Microseconds; readonly after:
 /** Virtual time per real time at an instant, at most 10, given the moments around it. */
 function paceOf(moments: readonly DecisiveMoment[], time: Microseconds, trace: Trace, isLed: boolean): number {
   const grain = grainOf(trace);
-  const fast = clamp(FAST * tempoOf(trace, isLed), LEAST, MOST);
+  const fast = clamp(FAST * tempoOf(trace, isLed), MIN_SPEED, MAX_SPEED);
   let pace = fast;
   for (const moment of moments) {
     if (moment.weight === 0) continue;
@@ -134,7 +134,7 @@ function paceOf(moments: readonly DecisiveMoment[], time: Microseconds, trace: T
     const closeness = ahead > 0 ? falloff(ahead, ARRIVED, APPROACH) : falloff(behind, LINGER, LEFT);
     if (closeness > 0) pace = Math.min(pace, fast * (slowest / fast) ** closeness);
   }
-  return Math.min(clamp(pace, leastOf(grain), MOST), readingPace(moments, time, trace));
+  return Math.min(clamp(pace, leastOf(grain), MAX_SPEED), readingPace(moments, time, trace));
 }
 
 /** The speed at which the sentence about a round can be read before the next one. */
@@ -153,7 +153,7 @@ function readingPace(moments: readonly DecisiveMoment[], time: Microseconds, tra
     }
     last = round;
   }
-  return MOST;
+  return MAX_SPEED;
 }
 
 /** When the election or request that starts at this moment ends, and the speed until then. */
@@ -176,7 +176,7 @@ function watchOf({ at, mark, weight }: DecisiveMoment, moments: readonly Decisiv
 }
 
 /** The lowest speed. On fast networks it is below any that the user can choose. */
-const leastOf = (grain: number): number => LEAST * Math.min(1, grain);
+const leastOf = (grain: number): number => MIN_SPEED * Math.min(1, grain);
 
 /** 1 up to `near`, 0 from `far` on, smooth in between. */
 function falloff(distance: number, near: number, far: number): number {

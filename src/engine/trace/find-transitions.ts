@@ -4,7 +4,7 @@ import { causalChain, extendTrace, forkTrace, isImportedRecording, transitionsBe
 import type { KeyMoment, Trace } from './trace-types';
 
 /** How far to search ahead. */
-const OUTLOOK: Microseconds = 10 * SECOND;
+const SEARCH_HORIZON: Microseconds = 10 * SECOND;
 /** Maximum number of transitions to search ahead, so that a step responds at once even in a busy run. */
 const OUTLOOK_MOST = 50_000;
 const SLICE: Microseconds = SECOND / 4;
@@ -26,7 +26,7 @@ export function searchBeyondHorizon<Found>(
   // A recording has no more to simulate.
   if (isImportedRecording(trace)) return null;
   const probe = createLookaheadTrace(trace);
-  const until = Math.max(time, trace.horizon) + OUTLOOK;
+  const until = Math.max(time, trace.horizon) + SEARCH_HORIZON;
   const most = probe.head.transitions + OUTLOOK_MOST;
   while (probe.horizon < until && probe.head.transitions < most) {
     extendTrace(probe, probe.horizon + SLICE);

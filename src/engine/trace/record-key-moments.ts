@@ -5,7 +5,7 @@ import type { ProtocolKit } from './protocol-kit';
 import type { KeyMoment, KeyMomentType, ServerRolePeriod, Trace } from './trace-types';
 
 /** Enough for days of stable leadership. With constant elections the oldest key moments and spans are dropped. */
-const MOST = 20_000;
+const MAX_KEY_MOMENTS = 20_000;
 
 export function initialRolePeriods<P extends ProtocolTypes>(
   kit: ProtocolKit<P>,
@@ -32,7 +32,7 @@ export function recordRolePeriod(trace: Trace, transition: AnyTransition): void 
   last.to = at;
   const { status, role, currentTerm: term } = after;
   spans.push({ server, status, role, term, from: at, to: Number.POSITIVE_INFINITY });
-  if (spans.length > MOST) spans.splice(0, MOST >> 1);
+  if (spans.length > MAX_KEY_MOMENTS) spans.splice(0, MAX_KEY_MOMENTS >> 1);
 }
 
 const newcomer = ({ spans }: Trace, at: number): ServerRolePeriod => ({
@@ -50,7 +50,7 @@ export function recordKeyMoments(trace: Trace, transition: AnyTransition): void 
   const { at, seq, server, after, client } = transition;
   const mark: KeyMoment = { type, at, seq, server: client === null ? server : null, term: after?.currentTerm ?? null };
   trace.marks.push(mark);
-  if (trace.marks.length > MOST) trace.marks.splice(0, MOST >> 1);
+  if (trace.marks.length > MAX_KEY_MOMENTS) trace.marks.splice(0, MAX_KEY_MOMENTS >> 1);
 }
 
 /** The key moment that a transition represents, or null. */

@@ -22,7 +22,7 @@ interface Parameter {
   readonly whole: boolean;
 }
 
-const whole = (unit: ParameterUnit, min: number, max: number, usual: number): Parameter => ({
+const integerParameter = (unit: ParameterUnit, min: number, max: number, usual: number): Parameter => ({
   min,
   max,
   usual,
@@ -33,7 +33,7 @@ const ms = (min: number, max: number, usual: number): Parameter => ({ min, max, 
 const onOff: Parameter = { min: 0, max: 1, usual: 0, unit: 'switch', whole: true };
 
 const PARAMETERS = {
-  servers: whole('count', 3, 9, 5),
+  servers: integerParameter('count', 3, 9, 5),
   /** Each election timeout is drawn from [electionMin, electionMax). */
   electionMin: ms(5, 10_000, 150),
   electionMax: ms(5, 20_000, 300),
@@ -55,27 +55,27 @@ const PARAMETERS = {
   conflictHint: onOff,
   snapshot: onOff,
   pipeline: onOff,
-  batch: whole('entries', 1, 64, 8),
-  writers: whole('count', 1, 9, 9),
+  batch: integerParameter('entries', 1, 64, 8),
+  writers: integerParameter('count', 1, 9, 9),
   /** Additional one-way latency to and from the slow followers. */
   slow: ms(0, 500, 0),
-  slowFollowers: whole('count', 0, 8, 1),
+  slowFollowers: integerParameter('count', 0, 8, 1),
   /** Entries that the follower lacks, and the number of its own that no other server has. */
-  lag: whole('entries', 1, 900, 50),
+  lag: integerParameter('entries', 1, 900, 50),
   /** Average time until a server fails, and until it is repaired, in seconds. */
   uptime: { min: 1, max: 3600, usual: 20, unit: 'seconds', whole: false },
   downtime: { min: 0.1, max: 600, usual: 5, unit: 'seconds', whole: false },
   /** Length of a run, in seconds. */
   length: { min: 1, max: 600, usual: 60, unit: 'seconds', whole: false },
   /** Index in READ_STRATEGIES. */
-  reads: whole('mode', 0, 3, 0),
+  reads: integerParameter('mode', 0, 3, 0),
   /** Region of the leader and of the client: index in AWS_REGIONS, from 1. */
-  leader: whole('place', 1, 5, 1),
-  client: whole('place', 1, 5, 1),
+  leader: integerParameter('place', 1, 5, 1),
+  client: integerParameter('place', 1, 5, 1),
   /** Heartbeats wait for the leader's disk, as in etcd. */
   heartbeatsWait: onOff,
   /** Index in COMPARED_PROTOCOLS, from 1. */
-  protocol: whole('protocol', 1, 4, 4),
+  protocol: integerParameter('protocol', 1, 4, 4),
 } as const satisfies Record<string, Parameter>;
 
 export type ExperimentParameterId = keyof typeof PARAMETERS;

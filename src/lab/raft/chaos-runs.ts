@@ -18,14 +18,14 @@ import { seededRandomBetween } from '../../engine/utils';
 const STREAM = 77;
 
 /** A network on which messages often overtake each other. */
-const RESTLESS: LinkQuality = {
+const REORDERING_LINK: LinkQuality = {
   latency: { min: 2 * MILLISECOND, max: 14 * MILLISECOND },
   shape: 'tail',
   loss: 10_000,
   duplication: 10_000,
 };
 
-const ROUGH: LinkQuality = { ...RESTLESS, loss: 150_000, duplication: 100_000 };
+const LOSSY_LINK: LinkQuality = { ...REORDERING_LINK, loss: 150_000, duplication: 100_000 };
 
 /**
  * A run under client load with a failure about every half second. The same seed gives the same run.
@@ -42,7 +42,7 @@ export function chaosRun(
 ): Run {
   const base = defaultRunConfig(servers);
   const clients = { ...base.clients, count: 2, interval: 80 * MILLISECOND };
-  const run = createRaftRun(seed, { ...base, options, network: RESTLESS, clients });
+  const run = createRaftRun(seed, { ...base, options, network: REORDERING_LINK, clients });
   return { ...run, actions: chaosActions(seed, servers, length, forced) };
 }
 
@@ -175,8 +175,8 @@ function chooseFault(pick: Pick, servers: number, forced: boolean): [Action, Act
       ];
     case 7:
       return [
-        { type: 'setNetwork', quality: ROUGH },
-        { type: 'setNetwork', quality: RESTLESS },
+        { type: 'setNetwork', quality: LOSSY_LINK },
+        { type: 'setNetwork', quality: REORDERING_LINK },
       ];
     case 8:
       return [

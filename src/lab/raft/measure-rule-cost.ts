@@ -50,7 +50,7 @@ export const RULE_COST_SETUPS: Record<
 };
 
 /** How long to wait for a leader or an answer. */
-const PATIENCE = 60 * SECOND;
+const MAX_WAIT = 60 * SECOND;
 
 /** A leader that has led for this long counts as stable. */
 const SETTLED = SECOND;
@@ -102,7 +102,7 @@ const METERS: Record<RuleCostMetric, (run: Run) => Median> = {
     const cluster = upToLastAction(run);
     const asked = cluster.time;
     const [client] = cluster.clients;
-    const isAnswered = advanceClusterUntil(cluster, run, asked + PATIENCE, () => client.pending.length === 0);
+    const isAnswered = advanceClusterUntil(cluster, run, asked + MAX_WAIT, () => client.pending.length === 0);
     return isAnswered ? cluster.time - asked : null;
   },
 };
@@ -114,7 +114,7 @@ function settle(run: Run): { readonly terms: Median; readonly leaderless: Median
   let leaderless = 0;
   let since = cluster.time;
   let isLed = hasLeader(cluster);
-  const isSettled = advanceClusterUntil(cluster, run, cluster.time + PATIENCE, () => {
+  const isSettled = advanceClusterUntil(cluster, run, cluster.time + MAX_WAIT, () => {
     if (isLed && cluster.time - since >= SETTLED) return true;
     if (isLed === hasLeader(cluster)) return false;
     if (!isLed) leaderless += cluster.time - since;

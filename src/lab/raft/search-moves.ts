@@ -178,7 +178,7 @@ const SIZES = [
 ];
 
 /** Styles for rules that the general ones reach late. */
-const SUITED: Partial<Record<RuleSwitch, readonly SearchRoundConfig[]>> = {
+const ROUNDS_BY_RULE: Partial<Record<RuleSwitch, readonly SearchRoundConfig[]>> = {
   quorumHalf: [FOUR],
   commitOldTerm: [PLAIN],
   commitNoMin: [SWAP],
@@ -199,7 +199,7 @@ const SUITED: Partial<Record<RuleSwitch, readonly SearchRoundConfig[]>> = {
 
 /** The style of a round: two of three rounds suit the broken rules, the third one cycles through all styles. */
 export function searchRoundConfigOf(off: readonly RuleSwitch[], round: number): SearchRoundConfig {
-  const suited = off.flatMap((rule) => SUITED[rule] ?? []);
+  const suited = off.flatMap((rule) => ROUNDS_BY_RULE[rule] ?? []);
   const third = Math.floor(round / 3);
   if (round % 3 === 2) return sized(ALL, third);
   return sized(suited.length > 0 ? suited : GENERAL, 2 * third + (round % 3));

@@ -197,7 +197,7 @@ export function isSameAnswer(a: ChosenAnswerIndexes, b: ChosenAnswerIndexes): bo
 
 const MAX_DRAWS = 2000;
 
-const posed = new Map<string, ChallengeInstance>();
+const instanceCache = new Map<string, ChallengeInstance>();
 
 /**
  * A variant of a challenge. The same number always gives the same variant.
@@ -207,8 +207,8 @@ const posed = new Map<string, ChallengeInstance>();
 export function challengeInstanceOf(challenge: Pick<Challenge, 'id' | 'draw'>, variant: number): ChallengeInstance {
   const name = `${challenge.id}.${variant}`;
   // No two challenges have the same id.
-  const known = posed.get(name) ?? generateFairChallengeInstance(challenge, variant);
-  posed.set(name, known);
+  const known = instanceCache.get(name) ?? generateFairChallengeInstance(challenge, variant);
+  instanceCache.set(name, known);
   return known;
 }
 

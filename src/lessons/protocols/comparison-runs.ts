@@ -35,8 +35,8 @@ registerProtocolKit(ZAB);
 export const COMPARED_PROTOCOLS = ['two-phase-commit', 'paxos', 'zab', 'raft'] as const satisfies readonly ProtocolId[];
 export type ComparedProtocol = (typeof COMPARED_PROTOCOLS)[number];
 
-const TROUBLES = ['leader-dies', 'split', 'majority-gone', 'slow-disk'] as const;
-export type ComparedFailure = (typeof TROUBLES)[number];
+const FAILURE_IDS = ['leader-dies', 'split', 'majority-gone', 'slow-disk'] as const;
+export type ComparedFailure = (typeof FAILURE_IDS)[number];
 
 /** The run of a protocol with one failure. */
 interface TroubledRun {

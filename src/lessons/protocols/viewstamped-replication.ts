@@ -10,7 +10,7 @@ import {
 const CLIENT = { count: 1, interval: 0, timeout: 1_000_000, patience: 30_000_000 };
 
 /** S2 is next in line, but the write does not reach it. */
-const MISSED: ScenarioPlan['steps'] = [
+const MISSED_WRITE_STEPS: ScenarioPlan['steps'] = [
   { when: 20, act: cutLinkAction(1, 2) },
   { when: 30, act: putKeyXAction('5', 1, 1) },
   { when: matchRuleFired('commit', 1), after: 20, act: crashServerAction(1) },
@@ -25,7 +25,7 @@ export const VIEWSTAMPED_SCENARIO_PLANS: readonly ScenarioPlan[] = [
     steps: [{ when: 30, act: putKeyXAction('5', 1, 1) }],
     moment: matchRuleFired('commit', 1),
   },
-  { id: 'next-view', config: { clients: CLIENT }, steps: MISSED, moment: matchRuleFired('startView', 2) },
+  { id: 'next-view', config: { clients: CLIENT }, steps: MISSED_WRITE_STEPS, moment: matchRuleFired('startView', 2) },
   {
     id: 'blank-memory',
     config: { clients: CLIENT },
@@ -60,7 +60,7 @@ export const VIEWSTAMPED_SCENARIO_PLANS: readonly ScenarioPlan[] = [
   {
     id: 'short-memory',
     config: { clients: CLIENT, options: { off: ['bestLog'], mode: null } },
-    steps: MISSED,
+    steps: MISSED_WRITE_STEPS,
     moment: matchRuleFired('startView', 2),
   },
 ];

@@ -31,7 +31,7 @@ const moment = (when: CueMatcher | readonly CueMatcher[], holds: Claim): Moment 
   holds,
 });
 
-const BREAKS: readonly CueMatcher[] = [];
+const AT_FIRST_VIOLATION: readonly CueMatcher[] = [];
 
 /** Claims that exactly these running servers believe that they lead. */
 const led =
@@ -81,7 +81,10 @@ const MOMENTS: Readonly<Record<string, Moment>> = {
     (at) => at.holders(2, 2).join() === '1,2,3' && at.server(1).commitIndex === 0,
   ),
   'figure-8-commit': moment(cueOnCommit(3, 1), (at) => logOf(at, 1) === '1,2,4' && at.holders(3, 4).join() === '1,2,3'),
-  'figure-8-unsafe': moment(BREAKS, (at) => at.server(5).role === 'leader' && at.holders(2, 2).length === 3),
+  'figure-8-unsafe': moment(
+    AT_FIRST_VIOLATION,
+    (at) => at.server(5).role === 'leader' && at.holders(2, 2).length === 3,
+  ),
   'add-server': moment(cueOnRule('changeMember', 1), (at) => at.majority === 3 && at.log(4).length > 0),
   'slow-newcomer': moment(
     cueOnRule('giveUpCatchUp', 1),
@@ -167,8 +170,8 @@ const MOMENTS: Readonly<Record<string, Moment>> = {
     (at) => at.leaders.join() === '1' && [2, 3].every((n) => at.group(n).leaders.length === 0),
   ),
   'many-groups': moment(cueOnAction('crash', 2), (at) => at.leaders.join() === '1' && at.group(2).leaders.length === 0),
-  'config-jump': moment(BREAKS, led(1)),
-  'early-change': moment(BREAKS, (at) => at.leaders.includes(1)),
+  'config-jump': moment(AT_FIRST_VIOLATION, led(1)),
+  'early-change': moment(AT_FIRST_VIOLATION, (at) => at.leaders.includes(1)),
   'logs-grow': moment(cueOnRule('takeSnapshot', 1), (at) => at.server(1).snapshot !== null),
   'tail-stays': moment(
     cueOnRule('installSnapshot', 3),
@@ -224,7 +227,7 @@ const MOMENTS: Readonly<Record<string, Moment>> = {
   'break-noCheckQuorum': moment([cueOnAction('cut'), cueOnRule('acceptCommand', 1)], led(1)),
 };
 
-const BROKEN = moment(BREAKS, () => true);
+const BROKEN = moment(AT_FIRST_VIOLATION, () => true);
 
 /** Null for a scenario that has no such moment. */
 export const scenarioClimaxOf = ({ id, breaking }: Scenario): Moment | null =>
@@ -240,7 +243,7 @@ export function findScenarioClimaxTransition(scenario: Scenario): Pick<Transitio
   const { run, until } = scenario;
   const when = scenarioClimaxOf(scenario)?.when;
   if (when === undefined) return null;
-  if (when === BREAKS) return findViolations(run, until)[0] ?? null;
+  if (when === AT_FIRST_VIOLATION) return findViolations(run, until)[0] ?? null;
   let matched = 0;
   let found: Transition | null = null;
   simulateRaftRun(runOfRaftGroup(run, 1), until, (transition, cluster) => {

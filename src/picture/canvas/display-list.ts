@@ -44,7 +44,7 @@ export interface DisplayList {
   readonly words: readonly string[];
 }
 
-const ASKED = {
+const OPCODES = {
   save: 0,
   restore: 1,
   scale: 2,
@@ -88,91 +88,91 @@ export class DisplayListRecorder implements DrawingContext {
 
   save(): void {
     this.alphas.push(this.alpha);
-    this.codes.push(ASKED.save);
+    this.codes.push(OPCODES.save);
   }
   restore(): void {
     this.alpha = this.alphas.pop() ?? this.alpha;
-    this.codes.push(ASKED.restore);
+    this.codes.push(OPCODES.restore);
   }
   scale(x: number, y: number): void {
-    this.codes.push(ASKED.scale, x, y);
+    this.codes.push(OPCODES.scale, x, y);
   }
   translate(x: number, y: number): void {
-    this.codes.push(ASKED.translate, x, y);
+    this.codes.push(OPCODES.translate, x, y);
   }
   rotate(angle: number): void {
-    this.codes.push(ASKED.rotate, angle);
+    this.codes.push(OPCODES.rotate, angle);
   }
   beginPath(): void {
-    this.codes.push(ASKED.beginPath);
+    this.codes.push(OPCODES.beginPath);
   }
   moveTo(x: number, y: number): void {
-    this.codes.push(ASKED.moveTo, x, y);
+    this.codes.push(OPCODES.moveTo, x, y);
   }
   lineTo(x: number, y: number): void {
-    this.codes.push(ASKED.lineTo, x, y);
+    this.codes.push(OPCODES.lineTo, x, y);
   }
   rect(x: number, y: number, width: number, height: number): void {
-    this.codes.push(ASKED.rect, x, y, width, height);
+    this.codes.push(OPCODES.rect, x, y, width, height);
   }
   /** @param radius the same for all corners */
   roundRect(x: number, y: number, width: number, height: number, radius: unknown = 0): void {
-    this.codes.push(ASKED.roundRect, x, y, width, height, Number(radius));
+    this.codes.push(OPCODES.roundRect, x, y, width, height, Number(radius));
   }
   arc(x: number, y: number, radius: number, from: number, to: number): void {
-    this.codes.push(ASKED.arc, x, y, radius, from, to);
+    this.codes.push(OPCODES.arc, x, y, radius, from, to);
   }
   clip(): void {
-    this.codes.push(ASKED.clip);
+    this.codes.push(OPCODES.clip);
   }
   /** @param path created by `cachedPath2D` */
   fill(path?: unknown): void {
-    if (path === undefined) this.codes.push(ASKED.fill);
-    else this.codes.push(ASKED.fillPath, this.place((path as CachedPath2D).d));
+    if (path === undefined) this.codes.push(OPCODES.fill);
+    else this.codes.push(OPCODES.fillPath, this.place((path as CachedPath2D).d));
   }
   /** @param path created by `cachedPath2D` */
   stroke(path?: Path2D): void {
-    if (path === undefined) this.codes.push(ASKED.stroke);
-    else this.codes.push(ASKED.strokePath, this.place((path as CachedPath2D).d));
+    if (path === undefined) this.codes.push(OPCODES.stroke);
+    else this.codes.push(OPCODES.strokePath, this.place((path as CachedPath2D).d));
   }
   fillRect(x: number, y: number, width: number, height: number): void {
-    this.codes.push(ASKED.fillRect, x, y, width, height);
+    this.codes.push(OPCODES.fillRect, x, y, width, height);
   }
   fillText(text: string, x: number, y: number): void {
-    this.codes.push(ASKED.fillText, this.place(text), x, y);
+    this.codes.push(OPCODES.fillText, this.place(text), x, y);
   }
   setLineDash(dash: Iterable<number>): void {
     const lengths = [...dash];
-    this.codes.push(ASKED.setLineDash, lengths.length, ...lengths);
+    this.codes.push(OPCODES.setLineDash, lengths.length, ...lengths);
   }
 
   set strokeStyle(color: string) {
-    this.codes.push(ASKED.strokeStyle, this.place(color));
+    this.codes.push(OPCODES.strokeStyle, this.place(color));
   }
   set fillStyle(color: string) {
-    this.codes.push(ASKED.fillStyle, this.place(color));
+    this.codes.push(OPCODES.fillStyle, this.place(color));
   }
   set lineWidth(width: number) {
-    this.codes.push(ASKED.lineWidth, width);
+    this.codes.push(OPCODES.lineWidth, width);
   }
   set lineDashOffset(offset: number) {
-    this.codes.push(ASKED.lineDashOffset, offset);
+    this.codes.push(OPCODES.lineDashOffset, offset);
   }
   get globalAlpha(): number {
     return this.alpha;
   }
   set globalAlpha(alpha: number) {
     this.alpha = alpha;
-    this.codes.push(ASKED.globalAlpha, alpha);
+    this.codes.push(OPCODES.globalAlpha, alpha);
   }
   set font(font: string) {
-    this.codes.push(ASKED.font, this.place(font));
+    this.codes.push(OPCODES.font, this.place(font));
   }
   set textAlign(align: CanvasTextAlign) {
-    this.codes.push(ASKED.textAlign, this.place(align));
+    this.codes.push(OPCODES.textAlign, this.place(align));
   }
   set textBaseline(baseline: CanvasTextBaseline) {
-    this.codes.push(ASKED.textBaseline, this.place(baseline));
+    this.codes.push(OPCODES.textBaseline, this.place(baseline));
   }
 
   private place(word: string): number {
@@ -195,85 +195,85 @@ function replay(pen: DrawingContext, { codes, words }: DisplayList): void {
   const word = () => words[codes[i++]];
   while (i < codes.length) {
     switch (next()) {
-      case ASKED.save:
+      case OPCODES.save:
         pen.save();
         break;
-      case ASKED.restore:
+      case OPCODES.restore:
         pen.restore();
         break;
-      case ASKED.scale:
+      case OPCODES.scale:
         pen.scale(next(), next());
         break;
-      case ASKED.translate:
+      case OPCODES.translate:
         pen.translate(next(), next());
         break;
-      case ASKED.rotate:
+      case OPCODES.rotate:
         pen.rotate(next());
         break;
-      case ASKED.beginPath:
+      case OPCODES.beginPath:
         pen.beginPath();
         break;
-      case ASKED.moveTo:
+      case OPCODES.moveTo:
         pen.moveTo(next(), next());
         break;
-      case ASKED.lineTo:
+      case OPCODES.lineTo:
         pen.lineTo(next(), next());
         break;
-      case ASKED.rect:
+      case OPCODES.rect:
         pen.rect(next(), next(), next(), next());
         break;
-      case ASKED.roundRect:
+      case OPCODES.roundRect:
         pen.roundRect(next(), next(), next(), next(), next());
         break;
-      case ASKED.arc:
+      case OPCODES.arc:
         pen.arc(next(), next(), next(), next(), next());
         break;
-      case ASKED.clip:
+      case OPCODES.clip:
         pen.clip();
         break;
-      case ASKED.fill:
+      case OPCODES.fill:
         pen.fill();
         break;
-      case ASKED.fillPath:
+      case OPCODES.fillPath:
         pen.fill(cachedPath2D(word()));
         break;
-      case ASKED.stroke:
+      case OPCODES.stroke:
         pen.stroke();
         break;
-      case ASKED.strokePath:
+      case OPCODES.strokePath:
         pen.stroke(cachedPath2D(word()));
         break;
-      case ASKED.fillRect:
+      case OPCODES.fillRect:
         pen.fillRect(next(), next(), next(), next());
         break;
-      case ASKED.fillText:
+      case OPCODES.fillText:
         pen.fillText(word(), next(), next());
         break;
-      case ASKED.setLineDash:
+      case OPCODES.setLineDash:
         pen.setLineDash(Array.from({ length: next() }, next));
         break;
-      case ASKED.strokeStyle:
+      case OPCODES.strokeStyle:
         pen.strokeStyle = word();
         break;
-      case ASKED.fillStyle:
+      case OPCODES.fillStyle:
         pen.fillStyle = word();
         break;
-      case ASKED.lineWidth:
+      case OPCODES.lineWidth:
         pen.lineWidth = next();
         break;
-      case ASKED.lineDashOffset:
+      case OPCODES.lineDashOffset:
         pen.lineDashOffset = next();
         break;
-      case ASKED.globalAlpha:
+      case OPCODES.globalAlpha:
         pen.globalAlpha = next();
         break;
-      case ASKED.font:
+      case OPCODES.font:
         pen.font = word();
         break;
-      case ASKED.textAlign:
+      case OPCODES.textAlign:
         pen.textAlign = word() as CanvasTextAlign;
         break;
-      case ASKED.textBaseline:
+      case OPCODES.textBaseline:
         pen.textBaseline = word() as CanvasTextBaseline;
         break;
     }

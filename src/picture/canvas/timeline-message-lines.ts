@@ -11,7 +11,7 @@ import {
   transitionsForMessageLines,
 } from '../scene/time/message-lines';
 import { timeToX } from '../scene/time/time-axis';
-import { commitMarker, type TimelineMarker, timelineMarkersWithin } from '../scene/time/timeline-lanes';
+import { type TimelineMarker, timelineCommitMarker, timelineMarkersWithin } from '../scene/time/timeline-lanes';
 import type { TimelineView } from './timeline-draw-options';
 
 /** Messages sent this long before the window may still end in it, in microseconds. */
@@ -72,7 +72,7 @@ export class TimelineMessageLines {
         this.lines++;
         if (!this.dense) done(line);
       });
-      const commit = commitMarker(transition);
+      const commit = timelineCommitMarker(transition);
       if (commit !== null && commit.at >= axis.from) this.commits.push(commit);
     }
     this.readUpTo = end;

@@ -351,11 +351,11 @@ function isCrossed(box: Box, own: Spot, spots: readonly Spot[], r: number): bool
   const at = spots.indexOf(own);
   return [spots.at(at - 1) ?? own, spots[(at + 1) % spots.length]].some((next) =>
     [messageCurve(own, next, r * TIMER_RING_RADIUS_RATIO), messageCurve(next, own, r * TIMER_RING_RADIUS_RATIO)].some(
-      (curve) => ALONG.some((t) => boxTouchesCircle(box, pointOnCurve(curve, t), r * 0.35)),
+      (curve) => CURVE_SAMPLES.some((t) => boxTouchesCircle(box, pointOnCurve(curve, t), r * 0.35)),
     ),
   );
 }
-const ALONG = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
+const CURVE_SAMPLES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
 
 /** Between the servers, where messages would cover a label, and nobody could tell whose it is. */
 function isAmid({ x, y, width, height }: Box, spots: readonly Spot[]): boolean {

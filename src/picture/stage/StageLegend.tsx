@@ -310,19 +310,19 @@ const exampleItem = ({ type, mark, says }: LegendMessageExample) => (
   </Item>
 );
 
-const WAY: QuadraticCurve = { a: { x: -58, y: 8 }, control: { x: 0, y: -12 }, b: { x: 58, y: 8 } };
+const SAMPLE_CURVE: QuadraticCurve = { a: { x: -58, y: 8 }, control: { x: 0, y: -12 }, b: { x: 58, y: 8 } };
 
 function FlightItem({ text, state, term }: { text: string; term: number; state: 'flying' | 'doomed' | 'lost' }) {
   const head = state === 'lost' ? 0.6 : 0.5;
-  const { x, y } = pointOnCurve(WAY, head);
-  const end = pointOnCurve(WAY, state === 'doomed' ? 0.85 : head);
+  const { x, y } = pointOnCurve(SAMPLE_CURVE, head);
+  const end = pointOnCurve(SAMPLE_CURVE, state === 'doomed' ? 0.85 : head);
   return (
     <Item text={text} height={36}>
       <g className="hue-append">
         {state !== 'lost' && (
-          <path className="ahead" d={remainingRoutePath(WAY, head, state === 'doomed' ? 0.85 : 1)} />
+          <path className="ahead" d={remainingRoutePath(SAMPLE_CURVE, head, state === 'doomed' ? 0.85 : 1)} />
         )}
-        <path className={`wake is-${state}`} d={messageTrailPath(WAY, 0, head, 2.8)} />
+        <path className={`wake is-${state}`} d={messageTrailPath(SAMPLE_CURVE, 0, head, 2.8)} />
       </g>
       <MessageGlyph kind="append" terms={[term]} x={x} y={y} scale={0.86} state={state} />
       {state !== 'flying' && <Cross x={end.x} y={end.y} thin={state === 'doomed'} />}

@@ -16,7 +16,7 @@ interface BallotProps {
   doubled?: readonly ServerId[];
 }
 
-const LOOKS: Record<QuorumCount['of'], string> = {
+const CLASS_BY_COUNT_KIND: Record<QuorumCount['of'], string> = {
   votes: '',
   promises: '',
   calls: '',
@@ -32,9 +32,12 @@ export function VoteTally({ rows, kind, shape, x = 0, y, doubled = [] }: BallotP
   // The notch reaches beyond a single row.
   const reach = line / 2 + (rows.length > 1 ? 0 : 2);
   return (
-    <g className={`ballot ${LOOKS[kind]}`} transform={`translate(${formatSvgNumber(x)} ${formatSvgNumber(y)})`}>
+    <g
+      className={`ballot ${CLASS_BY_COUNT_KIND[kind]}`}
+      transform={`translate(${formatSvgNumber(x)} ${formatSvgNumber(y)})`}
+    >
       <rect
-        className={`ballot-box ${LOOKS[kind]}`}
+        className={`ballot-box ${CLASS_BY_COUNT_KIND[kind]}`}
         x={-width / 2}
         y={-height / 2}
         width={width}

@@ -18,7 +18,7 @@ interface StageFacts extends Omit<PausedStageOptions, 'texts' | 'violation' | 'w
   readonly reserved: readonly Box[];
 }
 
-const NEVER = () => () => {};
+const subscribeToNothing = () => () => {};
 
 /** What the ring shows while paused, otherwise null. During playback no frames are built for it. */
 export function usePausedStageLayout(
@@ -28,7 +28,7 @@ export function usePausedStageLayout(
 ): PausedStageLayout | null {
   const { isPaused, texts, broken, servers, notes, reserved, ...options } = facts;
   const snapshot = () => (isPaused ? source.current() : null);
-  const frame = useSyncExternalStore(isPaused ? source.subscribe : NEVER, snapshot, snapshot);
+  const frame = useSyncExternalStore(isPaused ? source.subscribe : subscribeToNothing, snapshot, snapshot);
   if (frame === null) return null;
   const { layout } = links;
   return layoutPausedStage(frame, links, {

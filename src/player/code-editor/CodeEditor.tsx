@@ -23,7 +23,7 @@ export interface CodeEditorProps {
   readonly fault: { readonly line: number; readonly text: string } | null;
 }
 
-const LOOK = [
+const EDITOR_THEME = [
   EditorView.theme({
     '&': { color: 'var(--ink)', backgroundColor: 'var(--surface)', fontSize: '14px' },
     '.cm-content': { caretColor: 'var(--ink)', fontFamily: 'ui-monospace, Menlo, Consolas, monospace' },
@@ -76,7 +76,7 @@ export function CodeEditor({ label, hint, source, onChange, fields, syntaxError,
         // Without suggestions, Tab leaves the editor.
         keymap.of([{ key: 'Tab', run: acceptCompletion }]),
         check,
-        LOOK,
+        EDITOR_THEME,
         EditorView.lineWrapping,
         EditorView.contentAttributes.of({ 'aria-label': label, 'aria-describedby': hintId }),
         EditorView.updateListener.of(({ docChanged, state }) => {

@@ -12,7 +12,7 @@ interface ConsoleProps {
   readonly lines: readonly ConsoleLine[];
 }
 
-const SHOWN = 100;
+const MAX_VISIBLE_LINES = 100;
 
 export function UserCodeConsole({ label, lines }: ConsoleProps) {
   const { common } = useTexts();
@@ -25,7 +25,7 @@ export function UserCodeConsole({ label, lines }: ConsoleProps) {
   }, [count]);
   if (lines.length === 0) return null;
   const text = lines
-    .slice(Math.max(0, count - SHOWN), count)
+    .slice(Math.max(0, count - MAX_VISIBLE_LINES), count)
     .map(({ at, server, text }) => (server === 0 ? text : `${formatInstant(at)}  ${common.server(server)}  ${text}`))
     .join('\n');
   return (

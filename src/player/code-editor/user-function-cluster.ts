@@ -11,9 +11,9 @@ import type { WorkerPool } from '../../workers';
 import type { AppStore } from '../store';
 import { userCodeWorkerFaultOf } from './user-code-worker';
 import {
-  isConsoleLine,
   isUserCodeFailedResult,
   isUserFunctionCallReport,
+  isValidConsoleOutput,
   validateRunFromWorker,
 } from './validate-worker-output';
 
@@ -73,7 +73,7 @@ export function createUserFunctionCluster(
         const checked = validateRunFromWorker(found.run);
         if (checked === null) return null;
         told = { run: checked, until };
-        onPrinted([...found.printed].filter(isConsoleLine));
+        onPrinted([...found.printed].filter(isValidConsoleOutput));
         show(checked);
         return { call: found.call !== null && isUserFunctionCallReport(found.call) ? found.call : null };
       }

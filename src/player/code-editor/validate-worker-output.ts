@@ -47,7 +47,7 @@ export const isUserFunctionCallReport = (call: UserFunctionCallReport): boolean 
       isText(name) && [owner, nearest].every(isTextOrNull) && (line === null || Number.isInteger(line)),
   );
 
-export const isConsoleLine = ({ at, server, text }: ConsoleLine): boolean =>
+export const isValidConsoleOutput = ({ at, server, text }: ConsoleLine): boolean =>
   [at, server].every(Number.isInteger) && isText(text);
 
 export const isUserCodeError = ({ type, line, detail }: UserCodeError): boolean =>

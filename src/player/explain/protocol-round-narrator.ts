@@ -17,12 +17,12 @@ import {
 } from '../../picture/texts/protocol-sentences';
 import type { NarratedStep, Narrator } from './narrator-types';
 
-const tellers = new WeakMap<ProtocolTexts, Narrator>();
+const narratorCache = new WeakMap<ProtocolTexts, Narrator>();
 
 /** The same object for the same texts. */
 export function protocolRoundNarrator(texts: ProtocolTexts): Narrator {
-  const known = tellers.get(texts) ?? createTeller(texts);
-  tellers.set(texts, known);
+  const known = narratorCache.get(texts) ?? createTeller(texts);
+  narratorCache.set(texts, known);
   return known;
 }
 

@@ -20,7 +20,7 @@ const CHUNK_BYTES = 1 << 17;
 const SLICE_MS = 10;
 /** Longer imports show their progress with a cancel button; and how often it updates, in real milliseconds. */
 const PROGRESS_DELAY_MS = 400;
-const NEWS = 150;
+const PROGRESS_INTERVAL_MS = 150;
 /** The share of reading in the total progress; the rest is building the trace. */
 const READING_SHARE = 0.7;
 /** Steps between two checks of the clock. */
@@ -112,7 +112,7 @@ export class ImportProgressReporter {
     if (this.reportedAt > 0 && store.getState().view.reading === null) return false;
     const now = store.now();
     this.pieceStarted = now;
-    if (now - this.started < PROGRESS_DELAY_MS || now - this.reportedAt < NEWS) return true;
+    if (now - this.started < PROGRESS_DELAY_MS || now - this.reportedAt < PROGRESS_INTERVAL_MS) return true;
     this.reportedAt = now;
     store.setReading({ name, share });
     return true;

@@ -1,15 +1,15 @@
 import { type ComponentProps, createContext, useContext, useEffect, useRef, useState } from 'react';
 
-const Opened = createContext(false);
+const HasNavigatedContext = createContext(false);
 
 /** Whether the user has switched pages. Browsers announce the first page themselves. */
-export const HasNavigatedProvider = Opened.Provider;
+export const HasNavigatedProvider = HasNavigatedContext.Provider;
 
 /** The heading of a page. It takes the focus after a switch, because the link that had it is gone. */
 export function PageHeading({ className = 'title', ...props }: ComponentProps<'h1'>) {
   const ref = useRef<HTMLHeadingElement>(null);
   // Later changes of the address do not switch pages.
-  const [isOpened] = useState(useContext(Opened));
+  const [isOpened] = useState(useContext(HasNavigatedContext));
   useEffect(() => {
     const { activeElement, body } = document;
     if (isOpened && (activeElement === null || activeElement === body)) ref.current?.focus({ preventScroll: true });

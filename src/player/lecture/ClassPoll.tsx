@@ -65,7 +65,7 @@ function AskContent({ poll }: { readonly poll: ClassPollQuestion }) {
     session.count(poll.question, tally);
     setCounting(false);
   };
-  if (isCounting) return <Hands poll={poll} words={words} onDone={count} />;
+  if (isCounting) return <HandCountForm poll={poll} words={words} onDone={count} />;
   return (
     <div className="hall__acts wrap">
       {isOpen ? (
@@ -149,12 +149,12 @@ function Bars({ poll, rounds, isRevealed, words }: BarsProps) {
   );
 }
 
-interface HandsProps extends Pick<BarsProps, 'poll' | 'words'> {
+interface HandCountFormProps extends Pick<BarsProps, 'poll' | 'words'> {
   readonly onDone: (tally: PollTally) => void;
 }
 
 /** Without a network the lecturer types the hands that they counted. */
-function Hands({ poll, words, onDone }: HandsProps) {
+function HandCountForm({ poll, words, onDone }: HandCountFormProps) {
   return (
     <form
       className={`hall__hands${longOf(poll)}`}

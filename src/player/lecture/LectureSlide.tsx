@@ -273,7 +273,7 @@ function Overlays({ quiet, children }: { readonly quiet: boolean; readonly child
       </svg>
       {tool === null ? null : <Pad tool={tool} />}
       {show.qr ? <LectureQrOverlay /> : null}
-      {show.black ? <Black quiet={quiet} /> : null}
+      {show.black ? <BlackScreen quiet={quiet} /> : null}
     </div>
   );
 }
@@ -318,7 +318,7 @@ function Pad({ tool }: { readonly tool: 'laser' | 'ink' }) {
 }
 
 /** The black screen, with a visible hint for the presenter only. */
-function Black({ quiet }: { readonly quiet: boolean }) {
+function BlackScreen({ quiet }: { readonly quiet: boolean }) {
   const words = useTexts(LECTURE_TEXTS);
   return (
     <div className="slide__black" role="status">

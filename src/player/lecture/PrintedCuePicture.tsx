@@ -21,7 +21,7 @@ import { ProtocolTextsProvider } from '../texts/ProtocolTextsProvider';
 import { minReadableLogHeight } from '../views/log-pane-height';
 import type { LectureCue } from './plan/lecture-plan';
 
-const Together = lazy(async () => ({
+const LazyProtocolComparison = lazy(async () => ({
   default: (await import('../chapter/side-by-side/ProtocolComparison')).ProtocolComparison,
 }));
 const Verdicts = lazy(async () => ({
@@ -71,7 +71,7 @@ function Picture({ cue, still: { frame, columns }, width = WIDTH }: PrintedCuePi
     return (
       <div className="handout__figure" inert>
         {together.verdicts === null ? (
-          <Together {...together} singleRow at={cue.time} />
+          <LazyProtocolComparison {...together} singleRow at={cue.time} />
         ) : (
           <Verdicts {...together.verdicts} />
         )}

@@ -2,15 +2,19 @@ import type { ComponentType } from 'react';
 import { LECTURE_EDITOR_TEXTS } from '../../i18n';
 import { lazyComponent } from '../loading/lazy-component';
 
-const later = <Props extends object>(load: () => Promise<ComponentType<Props>>) =>
+const lazyLectureComponent = <Props extends object>(load: () => Promise<ComponentType<Props>>) =>
   lazyComponent<Props>(load, undefined, [LECTURE_EDITOR_TEXTS]);
 
 // The forms of “Add to a lecture”.
 const loadForms = () => import('./AddToLecture');
 
-export const LazyAddChapterStepToLecture = later(async () => (await loadForms()).AddChapterStepToLecture);
-export const LazyAddChallengeToLecture = later(async () => (await loadForms()).AddChallengeToLecture);
-export const LazyAddRunToLecture = later(async () => (await loadForms()).AddRunToLecture);
+export const LazyAddChapterStepToLecture = lazyLectureComponent(
+  async () => (await loadForms()).AddChapterStepToLecture,
+);
+export const LazyAddChallengeToLecture = lazyLectureComponent(async () => (await loadForms()).AddChallengeToLecture);
+export const LazyAddRunToLecture = lazyLectureComponent(async () => (await loadForms()).AddRunToLecture);
 
 /** Downloads of a lecture. */
-export const LazyLectureDownloads = later(async () => (await import('./slides/LectureDownloads')).LectureDownloads);
+export const LazyLectureDownloads = lazyLectureComponent(
+  async () => (await import('./slides/LectureDownloads')).LectureDownloads,
+);

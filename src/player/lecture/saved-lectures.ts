@@ -20,7 +20,7 @@ export interface SavedLecture {
   readonly lecture: Lecture;
 }
 
-interface LectureShelf extends Pick<StoreApi<readonly SavedLecture[]>, 'getState' | 'subscribe'> {
+interface SavedLectureStore extends Pick<StoreApi<readonly SavedLecture[]>, 'getState' | 'subscribe'> {
   /** Puts a new lecture first, and returns its id. */
   add(lecture: Lecture): string;
   change(id: string, change: (lecture: Lecture) => Lecture): void;
@@ -34,7 +34,7 @@ interface LectureShelf extends Pick<StoreApi<readonly SavedLecture[]>, 'getState
 }
 
 /** @param storage null where it is blocked; methods may throw */
-export function createSavedLectureStore(storage: Pick<Storage, 'getItem' | 'setItem'> | null): LectureShelf {
+export function createSavedLectureStore(storage: Pick<Storage, 'getItem' | 'setItem'> | null): SavedLectureStore {
   const load = (): StoredLectures | null => {
     try {
       return storage && readShelf(storage.getItem(KEY));
@@ -130,10 +130,10 @@ export function saveLectureFromLink(steps: string, shelf = getSavedLectureStore(
   return read.ok ? shelf.add(read.value) : null;
 }
 
-let shared: LectureShelf | null = null;
+let shared: SavedLectureStore | null = null;
 
 /** The store shared by the page. */
-export function getSavedLectureStore(): LectureShelf {
+export function getSavedLectureStore(): SavedLectureStore {
   shared ??= createSavedLectureStore(browserStorage('localStorage'));
   return shared;
 }

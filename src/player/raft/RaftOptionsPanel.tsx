@@ -7,7 +7,7 @@ import { useAppStore } from '../store';
 import { formatNumberInput, type ParsedNumberInput, parseNumberInput } from '../views/panels/number-input';
 
 const BATCH = { min: 1, max: RUN_LIMITS.batch, factor: 1 };
-const EVERY = { min: 0, max: RUN_LIMITS.snapshotEvery, factor: 1 };
+const SNAPSHOT_INTERVAL_RANGE = { min: 0, max: RUN_LIMITS.snapshotEvery, factor: 1 };
 const PRIORITY = { min: 0, max: RUN_LIMITS.priority, factor: 1 };
 
 const SWITCHES = ['preVote', 'checkQuorum', 'stickyLeader', 'noop', 'conflictHint', 'pipeline'] as const;
@@ -24,12 +24,12 @@ export function RaftOptionsPanel() {
   const [options] = useState(() => store.frame().options as RaftOptions);
   const [flags, setFlags] = useState(() => flagsOf(options));
   const [batch, setBatch] = useState(formatNumberInput(options.batchMax, BATCH));
-  const [every, setEvery] = useState(formatNumberInput(options.snapshotEvery, EVERY));
+  const [every, setEvery] = useState(formatNumberInput(options.snapshotEvery, SNAPSHOT_INTERVAL_RANGE));
   const [typed, setTyped] = useState<readonly string[]>([]);
   // Servers may join while the panel is open.
   const wanted = servers.map(({ id }, i) => typed[i] ?? String(priorityOf(options, id)));
   const batchMax = parseNumberInput(batch, BATCH, texts.faults);
-  const snapshotEvery = parseNumberInput(every, EVERY, texts.faults);
+  const snapshotEvery = parseNumberInput(every, SNAPSHOT_INTERVAL_RANGE, texts.faults);
   const priorities = wanted.map((text) => parseNumberInput(text, PRIORITY, texts.faults));
   const isFaulty = [batchMax, snapshotEvery, ...priorities].some(({ fault }) => fault !== null);
   const apply = (event: FormEvent) => {

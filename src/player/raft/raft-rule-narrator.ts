@@ -34,12 +34,12 @@ function lastIndexIn(message: Message): LogIndex {
   return 'prevLogIndex' in message ? message.prevLogIndex : 0;
 }
 
-const tellers = new WeakMap<ExplanationTexts, Narrator>();
+const narratorCache = new WeakMap<ExplanationTexts, Narrator>();
 
 /** The same object for the same texts. */
 export function raftRuleNarrator(why: ExplanationTexts): Narrator {
-  const known = tellers.get(why) ?? createTeller(why);
-  tellers.set(why, known);
+  const known = narratorCache.get(why) ?? createTeller(why);
+  narratorCache.set(why, known);
   return known;
 }
 

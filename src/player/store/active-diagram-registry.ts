@@ -1,12 +1,12 @@
 /** Gives shortcuts and buttons access to the visible space-time diagram. */
-import type { DiagramControl } from '.';
+import type { DiagramKeyboardActions } from '.';
 
-let shown: DiagramControl | null = null;
+let shown: DiagramKeyboardActions | null = null;
 
-export const activeDiagramControl = (): DiagramControl | null => shown;
+export const activeDiagramControl = (): DiagramKeyboardActions | null => shown;
 
 /** Registers the visible diagram; returns a function that removes it. */
-export function registerDiagramControl(control: DiagramControl): () => void {
+export function registerDiagramControl(control: DiagramKeyboardActions): () => void {
   shown = control;
   return () => {
     if (shown === control) shown = null;

@@ -6,7 +6,7 @@ import { linkCodec } from './address/link-codec';
 import type { AppStore } from './app-store';
 import type { StoreEnvironment } from './environment-types';
 
-const KNOWN = { run: createRaftRun(9), moment: 150_000 };
+const FAKE_SCENARIO = { run: createRaftRun(9), moment: 150_000 };
 
 /** A fake browser environment whose clock a test advances. */
 export function createFakeEnvironment({
@@ -76,7 +76,7 @@ export function createFakeEnvironment({
     loadLinks: () => Promise.resolve(linkCodec),
     whenVisible: () => Promise.resolve(),
     loadMonitor: (kit) => (kit.id === 'raft' ? Promise.resolve(createSafetyMonitor) : kit.loadMonitor()),
-    findScenario: (id) => (id === 'known' ? KNOWN : null),
+    findScenario: (id) => (id === 'known' ? FAKE_SCENARIO : null),
   };
   return { page, environment, store: createAppStore(environment) };
 }

@@ -20,7 +20,7 @@ export {
 } from './commands/registry';
 export { uiCommandForKey } from './commands/shortcuts';
 export {
-  type DiagramControl,
+  type DiagramKeyboardActions,
   type LectureControls,
   UI_COMMAND_GROUPS,
   type UiCommandContext,

@@ -109,7 +109,7 @@ interface SteppedExchange {
   readonly exchange: RpcExchange;
 }
 
-const followed = new WeakMap<StoreInternals, SteppedExchange>();
+const steppedExchanges = new WeakMap<StoreInternals, SteppedExchange>();
 
 /** Moves to the next or previous event of the selected server and pauses. */
 function stepOfServer(core: StoreInternals, direction: TimeDirection): void {
@@ -131,13 +131,13 @@ function stepOfRound(core: StoreInternals, direction: TimeDirection): void {
   const found = exchange === null ? null : findAdjacentRpcPhase(trace, time, direction, exchange);
   go(core, direction, found);
   if (exchange === null || found === null) return;
-  followed.set(core, { trace, time: found.at, exchange });
+  steppedExchanges.set(core, { trace, time: found.at, exchange });
   showMessage(core, found, exchange);
 }
 
 function exchangeFor(core: StoreInternals, direction: TimeDirection): RpcExchange | null {
   const { trace, time } = core.playhead;
-  const last = followed.get(core);
+  const last = steppedExchanges.get(core);
   if (last?.trace === trace && last.time === time) return last.exchange;
   const { selection } = core.state.getState().view;
   if (selection?.type === 'message') {

@@ -50,7 +50,7 @@ const FRAME: Microseconds = 16_667;
 const NEAR: Microseconds = 500;
 
 /** The moment of a task that has been started and applies at every instant. */
-const THROUGHOUT: ScenarioClimaxState = {
+const ALWAYS_ACTIVE_CLIMAX: ScenarioClimaxState = {
   from: 0,
   at: 0,
   until: Number.POSITIVE_INFINITY,
@@ -316,7 +316,7 @@ export function setDisabledRules(core: StoreInternals, off: readonly string[], i
     return;
   }
   replaceRun(core, withRulesDisabled(session.run, off), 0, isInvited ? session.scenario : null);
-  if (isInvited) patchAppState(core, 'playback', { moment: THROUGHOUT });
+  if (isInvited) patchAppState(core, 'playback', { moment: ALWAYS_ACTIVE_CLIMAX });
   patchAppState(core, 'session', { branches: session.branches, current: session.current });
   playUnlessStill(core);
 }

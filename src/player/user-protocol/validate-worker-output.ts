@@ -12,7 +12,7 @@ import type { ProtocolFuzzResult, ProtocolRecording } from '../../user-code/prot
 import type { UserCodeError } from '../../user-code/rules';
 import { isUserCodeError } from '../code-editor/validate-worker-output';
 
-const DEEPEST = 24;
+const MAX_DEPTH = 24;
 const LONGEST = 50_000;
 
 /** Whether a value consists of arrays, plain objects, strings and numbers. Each object is visited once. */
@@ -25,7 +25,7 @@ function plainChecker(): (value: unknown, depth?: number) => value is JsonLikeVa
     if (known.has(value)) return true;
     const prototype = Object.getPrototypeOf(value);
     const isKnownKind = Array.isArray(value) || prototype === Object.prototype || prototype === null;
-    if (!isKnownKind || depth > DEEPEST) return false;
+    if (!isKnownKind || depth > MAX_DEPTH) return false;
     if (!Object.values(value).every((one) => isPlain(one, depth + 1))) return false;
     known.add(value);
     return true;

@@ -3,7 +3,7 @@ import { formatInstant, formatPlaybackRate, useTexts } from '../../i18n';
 import { Icon, IconButton, MenuButton, type MenuItem, SegmentedControl } from '../../ui';
 import { PLAYBACK_RATES, useAppState, useAppStore } from '../store';
 
-const SHOWN: readonly number[] = [1 / 100, 1 / 20, 1 / 5, 1];
+const SPEED_PRESETS: readonly number[] = [1 / 100, 1 / 20, 1 / 5, 1];
 
 /** Playback controls: back, play or pause, forward, time, speed, and jumps between key moments. */
 export function PlaybackControls() {
@@ -73,8 +73,8 @@ export function SpeedControl() {
   const rate = useAppState((state) => state.playback.rate);
   const auto = useAppState((state) => state.playback.auto);
   // At automatic speed, the stored rate is not a choice of the user's.
-  const isShown = auto || SHOWN.includes(rate);
-  const rates = isShown ? SHOWN : [...SHOWN, rate].sort((a, b) => a - b);
+  const isShown = auto || SPEED_PRESETS.includes(rate);
+  const rates = isShown ? SPEED_PRESETS : [...SPEED_PRESETS, rate].sort((a, b) => a - b);
   const choices = rates.map((value) => ({ value, label: formatPlaybackRate(value) }));
   return (
     <span className="transport__speed">

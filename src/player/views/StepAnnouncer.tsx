@@ -11,8 +11,8 @@ import { userOperations } from './client/user-operations';
 const DEBOUNCE_MS = 200;
 /** How many recent operations are searched for those that the user requested. */
 const OPERATIONS = 8;
-/** Changes only on jumps, not with the passing of time. */
-const DECIDED = ['ok', 'fail', 'read', 'unknown', 'unread', 'stuck', 'down', 'awaits'];
+/** The outcomes of an operation that a screen reader announces. */
+const ANNOUNCED_OUTCOMES = ['ok', 'fail', 'read', 'unknown', 'unread', 'stuck', 'down', 'awaits'];
 
 /** Announces where steps lead, and the results of operations that the user requested. */
 export function StepAnnouncer() {
@@ -113,7 +113,7 @@ function useAnswerWords(): ReactNode {
       const rows = userOperations(session.trace, frame, OPERATIONS).map((row) =>
         operationRowForDisplay(row, session.trace.kit),
       );
-      const news = rows.filter((row) => DECIDED.includes(row.outcome) && known.get(row.key) !== row.outcome);
+      const news = rows.filter((row) => ANNOUNCED_OUTCOMES.includes(row.outcome) && known.get(row.key) !== row.outcome);
       known = new Map(rows.map(({ key, outcome: now }) => [key, now]));
       const { playing, moment } = playback;
       const isWatched = playing || (moment?.hasTriedSuggestion && moment.at === frame.time);

@@ -2,13 +2,13 @@
 const COMPACT = { row: 30, head: 26 };
 
 /** The smallest readable sizes. */
-const LEAST = { row: 20, head: 52 };
+const MIN_HEIGHTS = { row: 20, head: 52 };
 
 /** The height at which every server's log is just readable, in pixels. */
-export const minReadableLogHeight = (servers: number): number => LEAST.head + LEAST.row * servers;
+export const minReadableLogHeight = (servers: number): number => MIN_HEIGHTS.head + MIN_HEIGHTS.row * servers;
 
 /** The height of the logs on phones at which every server is in sight, in pixels. */
-export const minMobileLogHeight = (servers: number): number => COMPACT.head + LEAST.row * servers;
+export const minMobileLogHeight = (servers: number): number => COMPACT.head + MIN_HEIGHTS.row * servers;
 
 /** The usual height of the logs on phones, in pixels. */
 export const mobileLogHeight = (servers: number): number => COMPACT.head + COMPACT.row * servers;

@@ -75,7 +75,7 @@ function sceneOf(chapter: Chapter): Scene {
   return { frames: [frameAt(trace, time)], hasLogs: stage !== undefined };
 }
 
-const LOOKS = 40;
+const SAMPLE_COUNT = 40;
 /** The most entries of a log that are drawn. */
 const COLUMNS = 8;
 
@@ -83,8 +83,8 @@ const COLUMNS = 8;
 function bestMoment(run: Run, until: Microseconds, hasLogs: boolean): Microseconds {
   const cluster = createRaftCluster(run);
   let best = { time: until, worth: 0 };
-  for (let i = 1; i <= LOOKS; i++) {
-    const time = Math.round((until * i) / LOOKS);
+  for (let i = 1; i <= SAMPLE_COUNT; i++) {
+    const time = Math.round((until * i) / SAMPLE_COUNT);
     advanceCluster(cluster, run, time);
     const { hosts, flights, network } = cluster;
     const leaders = hosts.filter(({ status, server }) => status === 'up' && server.role === 'leader').length;

@@ -88,7 +88,7 @@ function PhoneContent({ code }: { readonly code: string }) {
         </p>
       )}
       {steering?.groups !== undefined ? (
-        <Played
+        <LazyPhoneAsServer
           steering={steering}
           server={server}
           undelivered={undelivered}
@@ -97,7 +97,7 @@ function PhoneContent({ code }: { readonly code: string }) {
           onAnswer={answer}
         />
       ) : question !== null ? (
-        <Asked
+        <PollQuestionForm
           key={question.id}
           question={question}
           words={words}
@@ -114,7 +114,7 @@ function PhoneContent({ code }: { readonly code: string }) {
   );
 }
 
-interface AskedProps {
+interface PollQuestionFormProps {
   readonly question: ActivePollQuestion;
   readonly words: ClassPollTexts;
   /** The text shown while the answer is undelivered; null once it has arrived. */
@@ -131,7 +131,7 @@ async function loadQuestion(language: Language, id: string): Promise<InlineChall
   return { ...found, variant: Number(variant) };
 }
 
-function Asked({ question, words, undelivered, given, onAnswer }: AskedProps) {
+function PollQuestionForm({ question, words, undelivered, given, onAnswer }: PollQuestionFormProps) {
   const { data: asked } = useLocalizedResource(loadQuestion, question.id);
   if (!asked) return null;
   const { isOpen, isShown, round } = question;
@@ -160,7 +160,7 @@ function ProjectorMirror({ code, address, words }: LookProps) {
   );
 }
 
-const Played = lazyComponent<PhoneAsServerProps>(
+const LazyPhoneAsServer = lazyComponent<PhoneAsServerProps>(
   async () => (await import('./PhoneAsServer')).PhoneAsServer,
   undefined,
   [LEVEL_TEXTS],

@@ -16,7 +16,7 @@ import type { AppStore } from '../../player/store';
 /** One server times out well before the others, so the first election is uncontested. */
 export const CLASS_ROLE_PLAY_RUN: Run = createRaftRun(3, randomTimeoutConfig());
 
-const DECIDES: BeAServerLevel['decides'] = [
+const STUDENT_DECISIONS: BeAServerLevel['decides'] = [
   'standForElection',
   'grantVote',
   'countVotes',
@@ -25,7 +25,7 @@ const DECIDES: BeAServerLevel['decides'] = [
 ];
 
 /** How far to look for the next decision. */
-const AHEAD = 2 * SECOND;
+const DECISION_HORIZON = 2 * SECOND;
 
 /** The next decision that is up to one of these servers. */
 export const nextDecisionForServers = (
@@ -33,7 +33,7 @@ export const nextDecisionForServers = (
   from: Microseconds,
   players: readonly ServerId[],
 ): PendingLevelDecision | null =>
-  nextPendingLevelDecision({ run, from, until: from + AHEAD, decides: DECIDES }, [], players);
+  nextPendingLevelDecision({ run, from, until: from + DECISION_HORIZON, decides: STUDENT_DECISIONS }, [], players);
 
 export interface ClassRolePlayState {
   readonly isStarted: boolean;
@@ -77,7 +77,7 @@ export function createClassRolePlay(
     const from = store.time();
     const by = players();
     const next = nextDecisionForServers(run, from, by);
-    planned = { run, next, until: next === null ? from + AHEAD : next.at - 1, by: by.join() };
+    planned = { run, next, until: next === null ? from + DECISION_HORIZON : next.at - 1, by: by.join() };
     if (state.due !== null) set({ ...state, due: null });
   };
   const look = () => {

@@ -54,7 +54,7 @@ interface ChoicesProps {
 export function EmbedOptionsForm(props: ChoicesProps) {
   return (
     <form className="builder__choices" onSubmit={(event) => event.preventDefault()}>
-      <What {...props} />
+      <ContentFields {...props} />
       <Look {...props} />
       <BehaviourOptions {...props} />
     </form>
@@ -63,7 +63,7 @@ export function EmbedOptionsForm(props: ChoicesProps) {
 
 const KINDS: readonly EmbedContentKind[] = ['scenario', 'story', 'challenge', 'fresh', 'link'];
 
-function What({ draft, faults, onChange, onTake }: ChoicesProps) {
+function ContentFields({ draft, faults, onChange, onTake }: ChoicesProps) {
   const texts = useTexts(EMBED_BUILDER_TEXTS);
   const { header } = useTexts().app;
   const faultOf = (name: keyof EmbedDraft, text: string) => (faults.includes(name) ? text : null);

@@ -5,21 +5,21 @@ import {
   SELECTION_ARC_RADIUS_RATIO,
   selectionArcsPath,
 } from '../../picture/scene/svg-paths';
-import type { StoredWordEntry } from './home-narration';
+import type { HomeWordLogEntry } from './home-narration';
 
 /** More words are counted only. */
-const SHOWN = 4;
+const MAX_VISIBLE_WORDS = 4;
 
 /** Smaller stages show one word less, which would cover a neighbour. */
 const SMALL = { width: 340, height: 240 };
 
 /** The minimum width of a word, in pixels. */
-const LEAST = 44;
+const MIN_WORD_WIDTH = 44;
 
 interface WordsProps {
   readonly layout: StageLayout;
   /** Index 0 is S1. */
-  readonly words: readonly (readonly StoredWordEntry[])[];
+  readonly words: readonly (readonly HomeWordLogEntry[])[];
   /** The servers that are down. */
   readonly down: readonly number[];
 }
@@ -30,17 +30,17 @@ export function StoredWordLabels({ layout, words, down }: WordsProps) {
   const font = Math.max(12, Math.min(15, r * 0.36));
   const height = font * 1.56;
   const step = height + 3;
-  const shown = size.width < SMALL.width || size.height < SMALL.height ? SHOWN - 1 : SHOWN;
+  const shown = size.width < SMALL.width || size.height < SMALL.height ? MAX_VISIBLE_WORDS - 1 : MAX_VISIBLE_WORDS;
   return words.map((all, i) => {
     const place = places[i];
     const gap = r * ISOLATION_RING_RADIUS_RATIO - 4;
     const roomOn = (right: boolean) => (right ? size.width - place.x : place.x) - gap - 2;
     const isOnRight = Math.cos(place.angle) > -0.15;
     // Flips to the inner side if the outer one has no room, as at 400 % zoom.
-    const isRight = roomOn(isOnRight) < LEAST ? !isOnRight : isOnRight;
+    const isRight = roomOn(isOnRight) < MIN_WORD_WIDTH ? !isOnRight : isOnRight;
     const room = roomOn(isRight);
     const hidden = all.length > shown ? all.length - shown + 1 : 0;
-    const cells: readonly StoredWordEntry[] = [
+    const cells: readonly HomeWordLogEntry[] = [
       ...(hidden === 0 ? [] : [{ text: `+${hidden}`, isKept: true }]),
       ...all.slice(hidden),
     ];

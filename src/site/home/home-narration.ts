@@ -58,14 +58,14 @@ interface HomeNarrator {
   keptAt(time: Microseconds): Log;
 }
 
-export interface StoredWordEntry {
+export interface HomeWordLogEntry {
   readonly text: string;
   /** Whether it is committed. */
   readonly isKept: boolean;
 }
 
 /** The words that a server has stored. Equal entries of two logs have the same index and term. */
-export function storedWordsOf(log: Log, kept: Log): readonly StoredWordEntry[] {
+export function storedWordsOf(log: Log, kept: Log): readonly HomeWordLogEntry[] {
   return putsIn(log).map(({ index, term, text }) => ({ text, isKept: entryAt(kept, index)?.term === term }));
 }
 

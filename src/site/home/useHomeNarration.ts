@@ -3,7 +3,7 @@ import { type RefObject, useEffect, useMemo, useState } from 'react';
 import type { Run } from '../../engine/sim';
 import { loadedLinkCodec } from '../../player/loading/preload-for-address';
 import { type AppStore, useAppState, useAppStore } from '../../player/store';
-import { createHomeNarrator, type NarratedHomeEvent, type StoredWordEntry, storedWordsOf } from './home-narration';
+import { createHomeNarrator, type HomeWordLogEntry, type NarratedHomeEvent, storedWordsOf } from './home-narration';
 import { createHomePageRun, HOME_PAGE_RUN_START_TIME, wordWrittenByAction } from './home-page-run';
 import { createNarrationPacer, narrationIndexAt } from './narration-pacer';
 
@@ -11,7 +11,7 @@ import { createNarrationPacer, narrationIndexAt } from './narration-pacer';
 const IDLE_RATE = 1 / 30;
 
 /** An election begins within this time after a crash, in virtual microseconds. */
-const AHEAD = 700_000;
+const ELECTION_HORIZON = 700_000;
 
 /** The link that each store has opened; null: the reader's own cluster. */
 const opened = new WeakMap<AppStore, string | null>();
@@ -45,7 +45,7 @@ export interface HomeNarrationState {
   /** Undefined until something happens, if a link's run begins without a leader. */
   readonly narration: NarratedHomeEvent | undefined;
   /** What each server has stored; index 0 is S1. */
-  readonly words: readonly (readonly StoredWordEntry[])[];
+  readonly words: readonly (readonly HomeWordLogEntry[])[];
 }
 
 /**
@@ -86,7 +86,7 @@ export function useHomeNarration(stays: RefObject<boolean>): HomeNarrationState 
       scenes: () => {
         const now = store.time();
         const act = run.actions.find(({ at }) => at > now)?.at ?? 0;
-        return teller.until(Math.max(now + AHEAD, act));
+        return teller.until(Math.max(now + ELECTION_HORIZON, act));
       },
       usual: IDLE_RATE,
       isStill: store.isMotionReduced,

@@ -54,11 +54,11 @@ interface PicturesProps {
 /** The cluster, the logs and the clients, as far as there is something to see. */
 export const WorksheetPictures = (props: PicturesProps) => (
   <ProtocolTextsProvider protocol={protocolIdOf(props.situation.run)}>
-    <Drawn {...props} />
+    <SituationPictures {...props} />
   </ProtocolTextsProvider>
 );
 
-function Drawn({ situation, logs, clients, name, children }: PicturesProps) {
+function SituationPictures({ situation, logs, clients, name, children }: PicturesProps) {
   const { stage } = useTexts();
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const { frame, groups } = useMemo(() => stillOf(situation), [situation]);

@@ -21,7 +21,7 @@ export function beginInputHandling(
   const message = kind === 'recv' ? network.receive(id, line) : null;
   const cmd = kind === 'clientRequest' ? canonicalJson(line.cmd ?? null) : null;
   server.input = { kind, message, cmd, time, before: state, answered: false };
-  if (message !== null) hear(server, message, network, time);
+  if (message !== null) recordDelivery(server, message, network, time);
   if (kind === 'tick') memory.round = time;
   if (kind === 'timeout' && state.deadline !== null && time < state.deadline) {
     report('timer', `${id}: its election timer fires before the deadline`);
@@ -31,7 +31,12 @@ export function beginInputHandling(
 }
 
 /** Records delivered votes, acknowledgements and signs of life of the current term. */
-function hear({ memory, state }: TracedServer, message: JsonLine, network: TracedNetwork, time: number): void {
+function recordDelivery(
+  { memory, state }: TracedServer,
+  message: JsonLine,
+  network: TracedNetwork,
+  time: number,
+): void {
   const from = stringField(message, 'from');
   const type = stringField(message, 'type');
   const term = intField(message, 'term');

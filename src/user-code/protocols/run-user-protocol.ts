@@ -53,7 +53,7 @@ export function simulateUserProtocol(
   hear?: ProtocolRunListener,
 ): void {
   const script = cachedUserProtocolProgram(source).script(run.seed, run.config.servers, hear !== undefined);
-  const kit = createUserProtocolKit(() => (hear === undefined ? script : heard(script, hear)));
+  const kit = createUserProtocolKit(() => (hear === undefined ? script : withListener(script, hear)));
   const cluster = kit.start(run as never);
   new SimulatedWorld<UserProtocolTypes>((world) => kit.create(world), cluster, run as never, observe).advance(
     until,
@@ -66,7 +66,7 @@ interface ProtocolRunListener {
   broken(place: number, broken: readonly UserProtocolViolation[]): void;
 }
 
-const heard = (script: UserProtocolBehavior, hear: ProtocolRunListener): UserProtocolBehavior => ({
+const withListener = (script: UserProtocolBehavior, hear: ProtocolRunListener): UserProtocolBehavior => ({
   carryOut: (host, occasion, now) => {
     const stepResult = script.carryOut(host, occasion, now);
     if (stepResult !== null) hear.onStep(recordedCallSortKey(host.id, now), stepResult);

@@ -112,7 +112,7 @@ export function simulateUserFunction(
         about: message?.from ?? null,
         term: server.currentTerm,
         voted: server.votedFor,
-        decision: told(decision, answer),
+        decision: toDecisionAnswer(decision, answer),
         rule: own.rule,
         call: call(),
       });
@@ -132,7 +132,7 @@ export function simulateUserFunction(
   return { run: { ...run, actions: all }, differences, samples, decisions };
 }
 
-const told = <D extends DecisionId>(type: D, answer: DecisionAnswerOf<D>) =>
+const toDecisionAnswer = <D extends DecisionId>(type: D, answer: DecisionAnswerOf<D>) =>
   ({ type, answer }) as unknown as DecisionAnswer;
 
 /** Schedules each deviation as an action at the last free instant before it, so that no other event moves. */

@@ -89,8 +89,8 @@ const SAYS_RAFT: ReadonlySet<string> = new Set([
   'lostData',
 ]);
 
-const TERMED: ReadonlySet<string> = new Set(['stood', 'led', 'heard', 'rumoured']);
-const tellsTerm = ({ kind, term }: LoggedEvent): boolean => TERMED.has(kind) && term !== null;
+const FACTS_WITH_TERM: ReadonlySet<string> = new Set(['stood', 'led', 'heard', 'rumoured']);
+const tellsTerm = ({ kind, term }: LoggedEvent): boolean => FACTS_WITH_TERM.has(kind) && term !== null;
 
 /** Numbers the elections in order of time if the lines tell no terms. */
 function numberElections(all: readonly LoggedEvent[]): readonly LoggedEvent[] {
@@ -228,7 +228,7 @@ function runsOf(all: readonly LoggedEvent[]): LoggedEvent[][] {
     }
     const back = returns.get(server);
     if (back === undefined) continue;
-    if (kind === 'heard' ? term < back.former : term <= back.former && ELECTS.has(kind)) back.isNew = true;
+    if (kind === 'heard' ? term < back.former : term <= back.former && ELECTION_FACTS.has(kind)) back.isNew = true;
     else if (term >= back.former && !back.isNew) returns.delete(server);
     const anew = new Map([...returns].filter(([, { isNew }]) => isNew));
     // A single server that lost its state stands in old terms, too, but nobody leads them.
@@ -243,6 +243,6 @@ function runsOf(all: readonly LoggedEvent[]): LoggedEvent[][] {
   return [...runs, rest.map((index) => all[index])];
 }
 
-const ELECTS: ReadonlySet<string> = new Set(['stood', 'voted', 'led']);
+const ELECTION_FACTS: ReadonlySet<string> = new Set(['stood', 'voted', 'led']);
 
 const writerOf = ({ isOwn, server, other }: LoggedEvent): string => (isOwn ? server : (other ?? server));

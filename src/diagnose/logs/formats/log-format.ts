@@ -193,5 +193,11 @@ function reasonIn({ index, logterm, theirIndex, theirTerm, vote, other }: Slots)
   return vote !== undefined && vote !== '0' && vote !== other ? 'votedOther' : null;
 }
 
-const TROUBLES: readonly LinePatternMeaning[] = ['slowDisk', 'slowApply', 'slowWork', 'lateHeartbeat', 'lostPeer'];
-const isTrouble = (says: LinePatternMeaning): says is TroubleKind => TROUBLES.includes(says);
+const WARNING_MEANINGS: readonly LinePatternMeaning[] = [
+  'slowDisk',
+  'slowApply',
+  'slowWork',
+  'lateHeartbeat',
+  'lostPeer',
+];
+const isTrouble = (says: LinePatternMeaning): says is TroubleKind => WARNING_MEANINGS.includes(says);

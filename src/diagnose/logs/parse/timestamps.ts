@@ -20,16 +20,19 @@ const PLACEHOLDER_YEAR = 2000;
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
 const CLOCK = String.raw`(\d\d):(\d\d):(\d\d)(?:[.,](\d{1,9}))?`;
-const DATED = new RegExp(String.raw`(\d{4})([-/.])(\d\d)\2(\d\d)[T ]${CLOCK}(?: ?(Z|UTC|GMT|[+-]\d\d:?\d\d))?`, 'g');
+const NUMERIC_DATE_TIME = new RegExp(
+  String.raw`(\d{4})([-/.])(\d\d)\2(\d\d)[T ]${CLOCK}(?: ?(Z|UTC|GMT|[+-]\d\d:?\d\d))?`,
+  'g',
+);
 /** CockroachDB writes two digits of the year, Kubernetes none. */
 const GLOG = /(?:^|\s)[IWEFD](\d\d)?(\d\d)(\d\d) (\d\d):(\d\d):(\d\d)\.(\d{6})/;
 /** Kibana writes March 10th 2021, 16:10:34 or Mar 10, 2021 @ 16:10:34. */
-const NAMED = new RegExp(
+const MONTH_NAME_DATE_TIME = new RegExp(
   String.raw`(?:^|[^A-Za-z])(${MONTHS.join('|')})[a-z]* {1,2}(\d{1,2})(?:[a-z]{2})?,? (?:(\d{4}),? (?:@ )?)?${CLOCK}`,
 );
 /** Redis writes the day first. */
 const DAY_FIRST = new RegExp(String.raw`(?:^|\s)(\d{1,2}) (${MONTHS.join('|')}) (?:(\d{4}) )?${CLOCK}`);
-const DAYTIME = new RegExp(`(?:^|[^\\d:])${CLOCK}`);
+const TIME_OF_DAY = new RegExp(`(?:^|[^\\d:])${CLOCK}`);
 /** Seconds from 1970, with any number of decimals. */
 const UNIX_TIME = /^(1\d{9})\.?(\d{0,9})(?![\d.:-])/;
 
@@ -40,8 +43,8 @@ const MAX_TIMESTAMP_OFFSET = 400;
 export function parseTimestamp(line: string): LogTimestamp | null {
   const text = line.length > MAX_TIMESTAMP_OFFSET ? line.slice(0, MAX_TIMESTAMP_OFFSET) : line;
   let best: LogTimestamp | null = null;
-  DATED.lastIndex = 0;
-  for (let found = DATED.exec(text); found !== null; found = DATED.exec(text)) {
+  NUMERIC_DATE_TIME.lastIndex = 0;
+  for (let found = NUMERIC_DATE_TIME.exec(text); found !== null; found = NUMERIC_DATE_TIME.exec(text)) {
     const [, year, , month, day, hours, minutes, seconds, fraction, zone] = found;
     const ms = dateOf(+year, +month, +day) + clockOf(hours, minutes, seconds, fraction);
     const ahead = zoneOf(zone);
@@ -66,14 +69,14 @@ function rareStamp(text: string): LogTimestamp | null {
     return { ms, lacks: year === undefined ? 'year' : 'nothing', zone: 0, isCoarse: false };
   }
   const [, first, ...others] = DAY_FIRST.exec(text) ?? [];
-  const named = first === undefined ? NAMED.exec(text) : ['', others[0], first, ...others.slice(1)];
+  const named = first === undefined ? MONTH_NAME_DATE_TIME.exec(text) : ['', others[0], first, ...others.slice(1)];
   if (named !== null) {
     const [, month, day, year, hours, minutes, seconds, fraction] = named;
     const date = dateOf(Number(year ?? PLACEHOLDER_YEAR), MONTHS.indexOf(month) + 1, +day);
     const ms = date + clockOf(hours, minutes, seconds, fraction);
     return { ms, lacks: year === undefined ? 'year' : 'nothing', zone: 0, isCoarse: fraction === undefined };
   }
-  const daytime = DAYTIME.exec(text);
+  const daytime = TIME_OF_DAY.exec(text);
   if (daytime === null) return null;
   const [, hours, minutes, seconds, fraction] = daytime;
   return {

@@ -160,7 +160,7 @@ class Writer {
       const memory = term === null ? {} : this.remember(node, term);
       const commitIndex = last?.commit ?? 0;
       this.line(t, node, 'restart', { state: { role: 'follower', commitIndex, ...memory, ...log } });
-    } else if (kind in REQUESTS || kind in ANSWERS) {
+    } else if (kind in REQUESTS || kind in VOTE_REPLIES) {
       if (Object.keys(log).length > 0) this.line(t, node, 'append', { state: log });
       if (kind in REQUESTS) this.ask(REQUESTS[kind] ?? '', node, one.other, term, t);
       else this.answer(one, t, node);
@@ -242,7 +242,7 @@ class Writer {
     if (other === null || term === null) return;
     const candidate = this.call(other);
     const asked = isOwn ? t : t - DEFAULT_FLIGHT_MS;
-    const [type, isGranted] = ANSWERS[kind] ?? ['', false];
+    const [type, isGranted] = VOTE_REPLIES[kind] ?? ['', false];
     this.ask(type, candidate, server, term, asked - DEFAULT_FLIGHT_MS);
     const request = this.requests.get(`${type} ${candidate} ${voter} ${term}`);
     // Both servers may have logged the vote.
@@ -293,7 +293,7 @@ class Writer {
 const REQUESTS: Partial<Record<LogFactKind, string>> = { asked: 'RequestVote', askedBefore: 'PreVote' };
 
 /** The request that was answered, and whether it was granted. */
-const ANSWERS: Partial<Record<LogFactKind, readonly [request: string, isGranted: boolean]>> = {
+const VOTE_REPLIES: Partial<Record<LogFactKind, readonly [request: string, isGranted: boolean]>> = {
   voted: ['RequestVote', true],
   refused: ['RequestVote', false],
   agreed: ['PreVote', true],

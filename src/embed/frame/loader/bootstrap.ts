@@ -3,7 +3,7 @@ import '../../../player/loading/old-browser-warning';
 import { negotiateLanguage } from '../../../i18n/language';
 import { type PrerenderedEmbeds, showPrerendered } from '../../../player/loading/prerendered';
 import { cspMetaTag, embedCsp } from './content-security-policy';
-import { loadEmbedChunk, runEmbedModule } from './module-loader';
+import { loadEmbedChunk, requireEmbedChunk } from './module-loader';
 
 /** Inserted by the build: the prerendered markup of new clusters. */
 declare const PRERENDERED: PrerenderedEmbeds | null;
@@ -57,5 +57,5 @@ else {
 const entry = document.querySelector('link[as=script]')?.getAttribute('href');
 if (typeof entry === 'string') {
   const parsed = new Promise((done) => document.addEventListener('DOMContentLoaded', done));
-  Promise.all([loadEmbedChunk(entry), parsed]).then(() => runEmbedModule(entry));
+  Promise.all([loadEmbedChunk(entry), parsed]).then(() => requireEmbedChunk(entry));
 }

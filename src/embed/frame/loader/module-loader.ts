@@ -14,7 +14,7 @@ interface Module {
 const modules = new Map<string, Module>();
 const added = new Map<string, Promise<unknown>>();
 /** The files that are loaded, with all their dependencies. */
-const here = new Set<string>();
+const loadedFiles = new Set<string>();
 
 /** Every script calls this with its module. */
 function embedModule(needs: Module['needs'], run: Module['run']): void {
@@ -31,7 +31,7 @@ export function loadEmbedChunk(file: string): Promise<void> {
     return add(one).then(() => Promise.all((modules.get(one)?.needs ?? []).map(follow)));
   };
   return follow(file).then(() => {
-    for (const one of found) here.add(one);
+    for (const one of found) loadedFiles.add(one);
   });
 }
 
@@ -57,7 +57,7 @@ function add(file: string): Promise<unknown> {
 }
 
 /** Runs a module when it is first needed. */
-export function runEmbedModule(file: string): object {
+export function requireEmbedChunk(file: string): object {
   const module = modules.get(file);
   if (module === undefined) throw new Error(`${file} is no module.`);
   if (module.exports === undefined) {
@@ -70,5 +70,5 @@ export function runEmbedModule(file: string): object {
 /** @param name as seen from another module, in the same folder */
 function require(name: string): unknown {
   const file = name.replace('./', 'embed/');
-  return here.has(file) ? runEmbedModule(file) : loadEmbedChunk(file).then(() => runEmbedModule(file));
+  return loadedFiles.has(file) ? requireEmbedChunk(file) : loadEmbedChunk(file).then(() => requireEmbedChunk(file));
 }

@@ -6,14 +6,14 @@ import { useAppState, useAppStore, useFrameSelector } from '../../../player/stor
 import { minMobileLogHeight, mobileLogHeight } from '../../../player/views/log-pane-height';
 import { useSize } from '../../../ui';
 
-const same = (frame: Frame): Frame => frame;
+const selectWholeFrame = (frame: Frame): Frame => frame;
 
 /** The logs of all servers, as wide as the embed. Rows are lower where views share a low frame. */
 export function EmbedLogs({ whole }: Pick<LogTableProps, 'whole'>) {
   const store = useAppStore();
   const box = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(box) ?? { width: 0, height: 0 };
-  const frame = useFrameSelector(same);
+  const frame = useFrameSelector(selectWholeFrame);
   const selected = useAppState(({ view }) => (view.selection?.type === 'server' ? view.selection.id : null));
   const decision = useDecisionToShow(frame);
   const servers = frame.servers.length;

@@ -6,7 +6,7 @@ import { type TimeAxis, timeToX } from '../../../picture/scene/time/time-axis';
 
 /** How much of an endless run to show after its last action. */
 const AFTER: Microseconds = 600 * MILLISECOND;
-const LEAST: Microseconds = SECOND;
+const MIN_DURATION: Microseconds = SECOND;
 
 /** Longer ranges are shown only as far as they are simulated, so that nobody has to wait. */
 const AHEAD_MOST: Microseconds = 60 * SECOND;
@@ -20,7 +20,7 @@ export function seekBarEndTime(
 ): Microseconds {
   if (until !== null) return until;
   const last = run.actions.at(-1)?.at ?? 0;
-  return Math.max(from + LEAST, last + AFTER, horizon);
+  return Math.max(from + MIN_DURATION, last + AFTER, horizon);
 }
 
 /** Key moments up to the end of the slider, including those that are not simulated yet. */
@@ -56,7 +56,7 @@ export function findKeyMomentsAhead(
 const isAhead = ({ horizon }: Trace, end: Microseconds) => horizon < end && end - horizon <= AHEAD_MOST;
 
 /** The types of key moment that get a marker, most important first. */
-const SHOWN: readonly KeyMomentType[] = [
+const MARKED_MOMENT_TYPES: readonly KeyMomentType[] = [
   'leader',
   'crash',
   'election',
@@ -74,7 +74,7 @@ export function nonOverlappingKeyMoments(
   apart: number,
 ): readonly { mark: KeyMoment; x: number }[] {
   const placed: { mark: KeyMoment; x: number }[] = [];
-  for (const type of SHOWN) {
+  for (const type of MARKED_MOMENT_TYPES) {
     for (const mark of marks) {
       if (mark.type !== type || mark.at < axis.from || mark.at > axis.to) continue;
       const x = timeToX(axis, mark.at);

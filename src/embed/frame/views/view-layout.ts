@@ -4,7 +4,7 @@ import type { EmbedView } from '../../../engine/share/embed-options';
 import { minMobileLogHeight, mobileLogHeight } from '../../../player/views/log-pane-height';
 
 /** The least useful height of each view, in pixels. */
-const LEAST: Readonly<Record<Exclude<EmbedView, 'log'>, number>> = {
+const MIN_VIEW_HEIGHTS: Readonly<Record<Exclude<EmbedView, 'log'>, number>> = {
   cluster: 180,
   spacetime: 200,
   inspector: 240,
@@ -14,7 +14,7 @@ const LEAST: Readonly<Record<Exclude<EmbedView, 'log'>, number>> = {
 };
 
 export const minViewHeight = (view: EmbedView, servers: number): number =>
-  view === 'log' ? mobileLogHeight(servers) + 5 : LEAST[view];
+  view === 'log' ? mobileLogHeight(servers) + 5 : MIN_VIEW_HEIGHTS[view];
 
 /** Preferred heights of the cluster, the controls, and the caption in narrow frames, in pixels. */
 export const PREFERRED_STAGE_HEIGHT = 256;
@@ -37,7 +37,10 @@ export function stackedViewsHeight(views: readonly EmbedView[], servers: number,
     others.reduce((sum, view) => sum + minViewHeight(view, servers), 0) +
     (hasBar ? BAR : 0) +
     (hasStage && width < NARROW_EMBED_WIDTH ? NARROW_CAPTION_HEIGHT_PX : 0);
-  return { least: rest + (hasStage ? LEAST.cluster : 0), wanted: rest + (hasStage ? PREFERRED_STAGE_HEIGHT : 0) };
+  return {
+    least: rest + (hasStage ? MIN_VIEW_HEIGHTS.cluster : 0),
+    wanted: rest + (hasStage ? PREFERRED_STAGE_HEIGHT : 0),
+  };
 }
 
 /** The least height of the views that share a narrow frame with the cluster, in pixels. */

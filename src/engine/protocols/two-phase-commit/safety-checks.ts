@@ -8,7 +8,7 @@ type Check = ProtocolSafetyCheck<TwoPhaseCommitTypes>;
 export const createTwoPhaseChecks = (servers: number): readonly Check[] => [
   createAgreementCheck((id) => `Transaction ${id}`),
   unanimity(servers),
-  kept(),
+  checkPreparedTransactionSurvives(),
 ];
 
 /** Nobody commits before all participants have said yes. */
@@ -35,7 +35,7 @@ function unanimity(servers: number): Check {
 }
 
 /** Checks that a participant that voted yes still has the transaction when the commit arrives. */
-function kept(): Check {
+function checkPreparedTransactionSurvives(): Check {
   return {
     id: 'kept',
     check(transition) {

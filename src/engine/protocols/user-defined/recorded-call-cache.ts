@@ -28,7 +28,7 @@ export const consoleOutputIn = (told: RecordedProtocolCalls | null) =>
 
 /** Most recent first. The cache is large enough for branches and undone actions. */
 let known: readonly RecordedProtocolCalls[] = [];
-const MOST = 12;
+const MAX_CACHE_SIZE = 12;
 
 /** The cached recording that covers most of a run. */
 interface BestRecording {
@@ -48,7 +48,7 @@ export function cacheRecordedCalls(told: RecordedProtocolCalls, since: Microseco
     stepResults: new Map([...past(before?.stepResults), ...told.stepResults]),
     broken: new Map([...past(before?.broken), ...told.broken]),
   };
-  known = [whole, ...known.filter(({ run }) => run !== told.run)].slice(0, MOST);
+  known = [whole, ...known.filter(({ run }) => run !== told.run)].slice(0, MAX_CACHE_SIZE);
 }
 
 /** What is known of a run. Runs with the same past share it. */

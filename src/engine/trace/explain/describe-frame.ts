@@ -68,13 +68,13 @@ export interface LeaderActivityFacts {
 
 export interface ActiveOptionFacts {
   readonly broken: readonly string[];
-  readonly on: readonly (typeof SPOKEN)[number][];
+  readonly on: readonly (typeof DESCRIBED_OPTIONS)[number][];
   readonly snapshotEvery: number;
   readonly priorities: readonly number[];
 }
 
 /** Options with a visible effect. */
-const SPOKEN = ['preVote', 'checkQuorum', 'stickyLeader', 'heartbeatsWait', 'followerReads'] as const;
+const DESCRIBED_OPTIONS = ['preVote', 'checkQuorum', 'stickyLeader', 'heartbeatsWait', 'followerReads'] as const;
 
 /** The whole frame in sentences: special options, leaders and members, each server, messages, network failures. */
 export function describeFrameForScreenReader(frame: Frame, words: FrameDescriptionTexts): string[] {
@@ -120,7 +120,7 @@ function factsOfServer(view: ServerView): ServerFacts {
 
 function describeOptions(options: AnyProtocolOptions, words: FrameDescriptionTexts): string[] {
   const { off, snapshotEvery = 0, priorities = [], ...flags } = options;
-  const on = SPOKEN.filter((flag) => flags[flag]);
+  const on = DESCRIBED_OPTIONS.filter((flag) => flags[flag]);
   if (off.length === 0 && on.length === 0 && snapshotEvery === 0 && priorities.length === 0) return [];
   return [words.options({ broken: off, on, snapshotEvery, priorities })];
 }

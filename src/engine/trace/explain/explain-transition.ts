@@ -38,7 +38,7 @@ interface ExplanationStep {
 const STEPS_MAX = 10;
 
 /** Topics whose texts contain numbers from the cluster at that time. */
-const COUNTED: ReadonlySet<ExplanationTopic> = new Set([
+const TOPICS_WITH_COUNTS: ReadonlySet<ExplanationTopic> = new Set([
   'winElection',
   'refusePreVote',
   'commitByCounting',
@@ -82,7 +82,7 @@ export function explainTransition(trace: RaftTrace, transition: Transition): Tra
 /** A single transition as a step. */
 export function explanationStepOf(trace: RaftTrace, transition: Transition): ExplanationStep {
   const topic = explanationTopicOf(transition);
-  const cluster = COUNTED.has(topic) ? clusterAt(trace, transition.at) : trace.head;
+  const cluster = TOPICS_WITH_COUNTS.has(topic) ? clusterAt(trace, transition.at) : trace.head;
   return {
     seq: transition.seq,
     at: transition.at,
@@ -98,7 +98,7 @@ function stepsOf(
   cluster: SimulatedCluster,
 ): ExplanationStep[] {
   const { seq, at, kind } = transition;
-  const then = COUNTED.has(topic) ? clusterAt(trace, at) : cluster;
+  const then = TOPICS_WITH_COUNTS.has(topic) ? clusterAt(trace, at) : cluster;
   const step = (about: ExplanationTopic): ExplanationStep => ({
     seq,
     at,

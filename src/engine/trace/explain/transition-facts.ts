@@ -27,7 +27,7 @@ import { userDecisionFacts } from './user-decision-facts';
 export type { TransitionFacts } from './transition-fact-types';
 
 /** Topics that promise a client a lasting result. Many broken rules make that untrue. */
-const ANSWERS: ReadonlySet<ExplanationTopic> = new Set(['clientDone', 'respondAfterApply']);
+const CLIENT_REPLY_TOPICS: ReadonlySet<ExplanationTopic> = new Set(['clientDone', 'respondAfterApply']);
 
 /**
  * The facts of a transition for a topic.
@@ -49,7 +49,7 @@ export function transitionFacts(
     ...packetFacts(transition),
     ...actionFacts(transition, cluster, run),
     ...clientFacts(transition, cluster),
-    ...(ANSWERS.has(topic) ? { broken: cluster.options.off.find(mayLoseWritesWithout) ?? '' } : {}),
+    ...(CLIENT_REPLY_TOPICS.has(topic) ? { broken: cluster.options.off.find(mayLoseWritesWithout) ?? '' } : {}),
     ...serverChangeFacts(transition, topic, cluster.options),
     ...(host === null ? {} : quorumFacts(transition, topic, host, cluster)),
     ...(run === null ? {} : userDecisionFacts(transition, topic, run)),

@@ -89,7 +89,7 @@ function topicOfClient({ kind, events, flight }: Transition): ExplanationTopic {
 }
 
 /** A topic held at least this long replaces the headline at once if it concerns the same server. */
-const DECISIVE: Microseconds = 100_000;
+const MIN_HOLD_TO_REPLACE: Microseconds = 100_000;
 /** The same for the user's actions, on any server. */
 const BY_HAND: Microseconds = 60_000;
 
@@ -111,7 +111,8 @@ export function mostNotableTransition(
     const own: Transition | null = transition.server === best?.server ? best : null;
     // The headline is a failed consistency check, and this append repairs it.
     const isFilled = own !== null && topic === 'appendEntries' && explanationTopicOf(own) === 'failConsistencyCheck';
-    const isTurn = transition.action !== null ? hold >= BY_HAND : isFilled || (own !== null && hold >= DECISIVE);
+    const isTurn =
+      transition.action !== null ? hold >= BY_HAND : isFilled || (own !== null && hold >= MIN_HOLD_TO_REPLACE);
     if (transition.at + hold < until && !isTurn && (trace === null || !concernsManualRequest(trace, transition)))
       continue;
     best = transition;

@@ -50,7 +50,7 @@ export function createRaftTraceExporter(run: Run, write: (line: string) => void)
 }
 
 /** One of these rules fires when a leader starts a membership change. */
-const BEGINNINGS: readonly RuleId[] = ['catchUp', 'beginJoint', 'changeMember'];
+const MEMBERSHIP_START_RULES: readonly RuleId[] = ['catchUp', 'beginJoint', 'changeMember'];
 
 /** The state last written for a server. The next line contains only the changes. */
 interface LastWritten {
@@ -177,7 +177,8 @@ class Exporter {
     host: ServerHost,
     { voters, joint }: Extract<Action, { type: 'changeMembers' }>,
   ): void {
-    if (transition.before?.role !== 'leader' || !transition.rules.some((rule) => BEGINNINGS.includes(rule))) return;
+    if (transition.before?.role !== 'leader' || !transition.rules.some((rule) => MEMBERSHIP_START_RULES.includes(rule)))
+      return;
     const old = transition.before.configuration.voters;
     const cmd = { cfg: configurationJson({ voters: joint ? old : voters, next: joint ? voters : null }) };
     this.line(transition, {

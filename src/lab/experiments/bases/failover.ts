@@ -30,13 +30,13 @@ import {
 const CRASH_STREAM = 81;
 
 /** One-way latency until the leader is elected. */
-const SWIFT = 50;
+const SETUP_LATENCY = 50;
 const QUIET_LINK = { shape: 'uniform', loss: 0, duplication: 0 } as const;
-const STAND: Microseconds = 1000;
+const FIRST_TIMEOUT_AT: Microseconds = 1000;
 /** Votes have been granted; the responses are in transit. */
-const VOTED = STAND + SWIFT + 20;
+const VOTED = FIRST_TIMEOUT_AT + SETUP_LATENCY + 20;
 /** Just before the responses arrive. */
-const PREPARED = STAND + 2 * SWIFT - 1;
+const PREPARED = FIRST_TIMEOUT_AT + 2 * SETUP_LATENCY - 1;
 /** The heartbeats are in transit. */
 const SENT = PREPARED + 30;
 
@@ -75,13 +75,13 @@ function runBefore(settings: ExperimentSettings): Run {
   const { servers } = settings;
   const config = trialConfig(settings);
   const others = Array.from({ length: servers - 1 }, (_, i) => i + 1);
-  const swift = { ...QUIET_LINK, latency: { min: SWIFT, max: SWIFT } };
+  const swift = { ...QUIET_LINK, latency: { min: SETUP_LATENCY, max: SETUP_LATENCY } };
   // The heartbeats are sent together and arrive slightly apart.
-  const last = { ...QUIET_LINK, latency: { min: SWIFT, max: SWIFT + msToMicroseconds(settings.skew) } };
+  const last = { ...QUIET_LINK, latency: { min: SETUP_LATENCY, max: SETUP_LATENCY + msToMicroseconds(settings.skew) } };
   const disk = durationRangeOf(settings.diskMin, settings.diskMax);
   const lengths = lengthsOf(settings);
   const actions: RecordedAction[] = [
-    { at: STAND, action: { type: 'expireTimer', server: servers } },
+    { at: FIRST_TIMEOUT_AT, action: { type: 'expireTimer', server: servers } },
     ...others.map((to, i) => ({
       at: VOTED + i,
       action: { type: 'setLink', from: servers, to, quality: last } as const,

@@ -4,7 +4,7 @@ import type { ExperimentSettings } from '../experiment-parameters';
 import { durationRangeOf, secondsToMicroseconds, type TrialSetup, trialConfig, trialLinkQuality } from '../trial-setup';
 
 /** About how long a client waits before its next write. */
-const THOUGHT = MILLISECOND;
+const THINK_TIME = MILLISECOND;
 
 export const writeLoadTrialSetup: TrialSetup = {
   parameters: [
@@ -26,7 +26,7 @@ export const writeLoadTrialSetup: TrialSetup = {
   ],
   prepare(settings) {
     const config = trialConfig(settings);
-    const clients = { ...config.clients, count: settings.writers, interval: THOUGHT };
+    const clients = { ...config.clients, count: settings.writers, interval: THINK_TIME };
     const actions = actionsOf(settings);
     return (seed) => {
       const run = { ...createRaftRun(seed, { ...config, clients }), actions };

@@ -367,7 +367,7 @@ export const whoseAckCommitsChallenge: Challenge = {
   },
 };
 
-const KEPT = ['term', 'vote', 'log', 'commitIndex', 'lastApplied', 'role'] as const;
+const STATE_FIELDS = ['term', 'vote', 'log', 'commitIndex', 'lastApplied', 'role'] as const;
 
 /** All servers crash and restart. */
 export const fullClusterRestartChallenge: Challenge = {
@@ -417,7 +417,7 @@ export const fullClusterRestartChallenge: Challenge = {
         ? 'election'
         : 'ownEntry';
     const parts = questionPartsIfNoneMissing(
-      multipleChoiceQuestion('kept', KEPT.map(wordAnswerChoice), (_, i) => isKept[KEPT[i]]),
+      multipleChoiceQuestion('kept', STATE_FIELDS.map(wordAnswerChoice), (_, i) => isKept[STATE_FIELDS[i]]),
       logPositionQuestion('commit', [...inSnapshot, ...terms], 'commit', 0, back.commitIndex),
       singleChoiceQuestion(
         'apply',

@@ -15,7 +15,8 @@ import {
   serverHighlightTarget,
 } from '../cue-matchers';
 
-const same = (at: ClusterAtCue, key: string, value: string) => at.ids.every((id) => at.value(id, key) === value);
+const allServersHave = (at: ClusterAtCue, key: string, value: string) =>
+  at.ids.every((id) => at.value(id, key) === value);
 
 export const chapter: Chapter = {
   id: 'replicated-state',
@@ -53,7 +54,8 @@ export const chapter: Chapter = {
             value: textCaptionValue(at.value(1, 'x') ?? ''),
           }),
           about: { servers: [1] },
-          holds: (at) => at.server(1).matchIndex.filter((index) => index >= 2).length === 2 && !same(at, 'x', '1'),
+          holds: (at) =>
+            at.server(1).matchIndex.filter((index) => index >= 2).length === 2 && !allServersHave(at, 'x', '1'),
           point: serverHighlightTarget(1),
         }),
         defineCue(
@@ -62,7 +64,7 @@ export const chapter: Chapter = {
           '§5.3',
           {
             facts: (at) => ({ value: textCaptionValue(at.value(3, 'x') ?? '') }),
-            holds: (at) => same(at, 'x', '1'),
+            holds: (at) => allServersHave(at, 'x', '1'),
           },
         ),
         defineCue('order', cueOnEntryAppended(4, 1), '§2', {
@@ -80,7 +82,7 @@ export const chapter: Chapter = {
               x: textCaptionValue(at.value(2, 'x') ?? ''),
               y: textCaptionValue(at.value(2, 'y') ?? ''),
             }),
-            holds: (at) => same(at, 'x', '3') && same(at, 'y', '2'),
+            holds: (at) => allServersHave(at, 'x', '3') && allServersHave(at, 'y', '2'),
           },
         ),
         defineCue('crash', cueOnAction('crash', 1), '§2, §5.2', {

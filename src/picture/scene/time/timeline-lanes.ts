@@ -433,7 +433,7 @@ const RANKS: Record<TimelineMarker['kind'], number> = {
 };
 
 /** The commit of a leader; null for followers, which only learn of it. */
-export function commitMarker(transition: Transition): TimelineMarker | null {
+export function timelineCommitMarker(transition: Transition): TimelineMarker | null {
   const { after, at, server } = transition;
   if (after === null || after.role !== 'leader') return null;
   const change = commitIndexAdvance(transition);

@@ -18,7 +18,6 @@ import {
 } from './message-lines';
 import { type TimeAxis, timeToX } from './time-axis';
 import {
-  commitMarker,
   initialTimeWindow,
   laneLabels,
   laneLabelWidth,
@@ -29,6 +28,7 @@ import {
   placeTimelineMarkers,
   rolePeriodsWithin,
   type TimelineMarker,
+  timelineCommitMarker,
   timelineEndTime,
   timelineLayout,
   timelineMarkersWithin,
@@ -450,7 +450,7 @@ test('golden: two leaders', () => {
     ),
   );
   const commits = transitionsForMessageLines(trace, 0, ms(1300))
-    .map(commitMarker)
+    .map(timelineCommitMarker)
     .filter((mark) => mark !== null);
   const marks = placeTimelineMarkers([...timelineMarkersWithin(trace, axis), ...commits], axis);
   text.push(

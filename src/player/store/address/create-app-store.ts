@@ -16,14 +16,14 @@ export const createAppStore = (environment: StoreEnvironment): AppStore =>
   createAppStoreWithEnvironment(environment, openAddress);
 
 /** Opening an address that names a run requires the link codec. */
-const UNREAD = { decodeRun: () => errorResult('What reads links is not loaded.') };
+const MISSING_LINK_CODEC = { decodeRun: () => errorResult('What reads links is not loaded.') };
 
 /** Opens what the address names. If it names nothing valid, opens a new cluster. */
 function openAddress(core: StoreInternals): void {
   const { hash } = core.environment.location;
   if (hash !== '' && hash === core.address) return;
   patchAppState(core, 'view', { diagram: addressOpensDiagram(hash) });
-  const address = parseAddress(hash, core.links ?? UNREAD);
+  const address = parseAddress(hash, core.links ?? MISSING_LINK_CODEC);
   switch (address.type) {
     case 'none':
       openNewCluster(core, 5, null, { protocol: DEFAULT_PROTOCOL });

@@ -13,7 +13,7 @@ export interface UiCommandContext {
   readonly target?: StageSelection | null;
   toggleFullScreen(): void;
   /** The space-time diagram, if shown. */
-  readonly diagram?: DiagramControl | null;
+  readonly diagram?: DiagramKeyboardActions | null;
   /** Downloads the run, or the trace simulated so far. */
   save(what: 'run' | 'trace'): void;
   /** Shows the run as a lecture. */
@@ -44,7 +44,7 @@ export interface LectureControls {
 }
 
 /** What the keys control in the space-time diagram. */
-export interface DiagramControl {
+export interface DiagramKeyboardActions {
   /** Zooms in or out at the play head. */
   zoom(direction: 1 | -1): void;
   showAll(): void;

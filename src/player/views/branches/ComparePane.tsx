@@ -168,8 +168,8 @@ function Difference({ compared, differences }: DifferenceProps) {
     transition === null ? texts.nothing : teller.step(of, transition);
   const [here, there] = [say(trace, found?.a), say(compared.trace, found?.b)];
   const [first, second] = useBranchOrder()(
-    <What name={nameOf(current)} text={here} />,
-    <What name={nameOf(compared.branch)} text={there} />,
+    <BranchEvent name={nameOf(current)} text={here} />,
+    <BranchEvent name={nameOf(compared.branch)} text={there} />,
   );
   return (
     <div className="beside-words">
@@ -225,7 +225,7 @@ function byFacet(differences: readonly ServerDifference[]) {
   })).filter(({ servers }) => servers.length > 0);
 }
 
-function What({ name, text }: { readonly name: string; readonly text: string }) {
+function BranchEvent({ name, text }: { readonly name: string; readonly text: string }) {
   const { labelled } = useTexts().common;
   return (
     <li>

@@ -15,7 +15,10 @@ export interface ComparedBranch {
 }
 
 /** One for each store, because several panes show the same comparison. */
-const made = new WeakMap<AppStore, ComparedBranch & { readonly group: number; readonly told: Trace | null }>();
+const comparisonCache = new WeakMap<
+  AppStore,
+  ComparedBranch & { readonly group: number; readonly told: Trace | null }
+>();
 
 /** The compared branch, or null. Simulates only from where it leaves the current run. */
 export function useComparedBranch(): ComparedBranch | null {
@@ -32,12 +35,12 @@ export function useComparedBranch(): ComparedBranch | null {
 }
 
 function comparedBranchOf(store: AppStore, branch: RunBranch, group: number, told: Trace | null): ComparedBranch {
-  const known = made.get(store);
+  const known = comparisonCache.get(store);
   if (known?.branch.run === branch.run && known.group === group && known.told === told) return { ...known, branch };
   const trace = forkTrace(store.getState().session.trace, runOfRaftGroup(branch.run, group));
   if (trace.companion === null && trace.createCompanion !== null) attachTraceObserver(trace, trace.createCompanion);
   const next = { branch, trace, source: frameSourceAtPlayhead(store, trace), group, told };
-  made.set(store, next);
+  comparisonCache.set(store, next);
   return next;
 }
 

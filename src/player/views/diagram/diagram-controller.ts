@@ -23,7 +23,7 @@ import { type SpacetimeScene, spacetimeScene } from '../../../picture/scene/time
 import { type TimeWindow, timeToX, xToTime } from '../../../picture/scene/time/time-axis';
 import type { PlacedTimelineMarker } from '../../../picture/scene/time/timeline-lanes';
 import { laneCount } from '../../../picture/scene/time/timeline-lanes';
-import type { AppStore, DiagramControl } from '../../store';
+import type { AppStore, DiagramKeyboardActions } from '../../store';
 import { type DiagramState, type DiagramViewport, EMPTY_DIAGRAM_STATE, NO_CAUSAL_HIGHLIGHT } from './diagram-state';
 import { EventTableLoader } from './event-table-loader';
 import { clientIdsIn, type DiagramHit, hitTestDiagram, NO_DIAGRAM_HIT } from './hit-test';
@@ -138,7 +138,7 @@ export class SpacetimeDiagramController {
   }
 
   /** The controls for shortcuts. */
-  control(): DiagramControl {
+  control(): DiagramKeyboardActions {
     const driver = this;
     return {
       zoom: (direction) => this.zoomAtHead(direction > 0 ? 0.5 : 2),

@@ -95,7 +95,7 @@ function AutoSpeed() {
 
 /** One day: milliseconds on the page, microseconds in the run. */
 const RANGE = { min: 0, max: 86_400_000, factor: 1000 };
-const LEAST = 1000;
+const MIN_RANGE_LENGTH = 1000;
 
 /** Sets the loop by numbers or from the play head. */
 function LoopFields() {
@@ -111,7 +111,8 @@ function LoopFields() {
   }, [loop, store]);
   const start = parseNumberInput(from, RANGE, faults);
   const end = parseNumberInput(to, RANGE, faults);
-  const order = start.fault === null && end.fault === null && end.value - start.value < LEAST ? texts.order : null;
+  const order =
+    start.fault === null && end.fault === null && end.value - start.value < MIN_RANGE_LENGTH ? texts.order : null;
   const isFaulty = start.fault !== null || end.fault !== null || order !== null;
   return (
     <form

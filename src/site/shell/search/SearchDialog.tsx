@@ -32,7 +32,7 @@ const OFTEN_ASKED = [
   'quorum-lost',
 ];
 
-const MOST = 40;
+const MAX_RESULTS = 40;
 
 interface Library {
   readonly documents: readonly SearchDocument[];
@@ -188,7 +188,7 @@ function Result({ document: { id, kind: type, title, text }, kind, context }: Re
 function resultsOf({ documents, index }: Library, query: string, isSandbox: boolean): readonly SearchDocument[] {
   if (query.trim() !== '') {
     const found = index.find(query);
-    return (isSandbox ? found : found.filter(isForAll)).slice(0, MOST);
+    return (isSandbox ? found : found.filter(isForAll)).slice(0, MAX_RESULTS);
   }
   if (isSandbox) return documents.filter(({ kind }) => kind === 'command');
   return OFTEN_ASKED.flatMap((wanted) => documents.find(({ kind, id }) => kind === 'question' && id === wanted) ?? []);
