@@ -144,7 +144,10 @@ test('for an audience, the logs take more than half of the height', async ({ pag
   ]) {
     await page.setViewportSize({ width, height });
     await waitForPaint(page);
-    expect((await page.locator('.log-pane__box').boundingBox())?.height).toBeGreaterThan(height / 2);
+    // The lazy pane may replace its placeholder during a measurement.
+    await expect
+      .poll(async () => (await page.locator('.log-pane__box').boundingBox())?.height ?? 0)
+      .toBeGreaterThan(height / 2);
   }
 });
 
@@ -155,6 +158,7 @@ test('for an audience, the logs keep their size, however long the sentence below
   await openPage(page, '#scenario=figure-8');
   // What the scenario is about takes no room from the servers.
   expect(await page.locator('.stage').boundingBox()).toEqual(stage);
+  await expect(page.locator('.log-pane__box')).toContainText('S1');
   const next = page.getByRole('button', { name: 'Next key moment' });
   const [heights, lengths] = [new Set<number>(), new Set<number>()];
   for (let i = 0; i < 12; i++) {
