@@ -23,7 +23,7 @@ export const chapter: Chapter = {
   client: false,
   words: true,
   knows: [],
-  thumbnailCue: 'still',
+  thumbnailCue: 'copies',
   acts: [
     {
       scenario: oneServerScenario,
