@@ -6,7 +6,7 @@ import { useSize } from '../../ui';
 import { LoadBoundary } from '../loading/LoadBoundary';
 import { useAppState } from '../store';
 import { ChapterPartLabels, ChapterStepSlider, chapterProgressBarPaths, keyMomentPaths } from './chapter-progress-bar';
-import { usePlayheadPosition } from './LanesUpToPlayhead';
+import { UpToPlayhead, usePlayheadPosition } from './LanesUpToPlayhead';
 import { ClientWaitLanes } from './side-by-side/ClientWaitLanes';
 import { chapterTimeAxis } from './timeline-segments';
 
@@ -94,23 +94,18 @@ function Bar({
   readonly axis: TimeAxis;
   readonly y: number;
 }) {
-  const seen = useRef<SVGRectElement>(null);
-  usePlayheadPosition(axis, (x) => seen.current?.setAttribute('width', String(Math.max(0, x))));
   const { bar, ticks } = useMemo(() => chapterProgressBarPaths(positions, axis, y), [positions, axis, y]);
   const moments = useMemo(() => run && keyMomentPaths(run, axis, y - 12), [run, axis, y]);
   return (
     <>
       <path className="story-line__bar" d={bar} />
       <path className="story-line__tick" d={ticks} />
-      <clipPath id="story-seen">
-        <rect ref={seen} x={0} y={y - 20} height={30} width={0} />
-      </clipPath>
-      <g clipPath="url(#story-seen)">
+      <UpToPlayhead axis={axis}>
         <path className="story-line__bar is-seen" d={bar} />
         <path className="story-line__tick is-seen" d={ticks} />
         <path className="story-line__elected" d={moments?.elected} />
         <path className="story-line__crash" d={moments?.faults} />
-      </g>
+      </UpToPlayhead>
     </>
   );
 }

@@ -12,8 +12,6 @@ interface PastProps {
 
 /** Lanes with their names. What is in them is revealed up to the play head. */
 export function LanesUpToPlayhead({ names, lanes, axis, children }: PastProps) {
-  const past = useRef<SVGRectElement>(null);
-  usePlayheadPosition(axis, (x) => past.current?.setAttribute('width', String(x - axis.left)));
   return (
     <>
       {lanes.map((y, i) => (
@@ -24,11 +22,25 @@ export function LanesUpToPlayhead({ names, lanes, axis, children }: PastProps) {
           <path className="story-line__blank" d={`M${axis.left} ${y}H${axis.right}`} />
         </g>
       ))}
-      <clipPath id="story-past">
-        <rect ref={past} x={axis.left} y={-10} height={200} width={0} />
-      </clipPath>
-      <g clipPath="url(#story-past)">{children}</g>
+      <UpToPlayhead axis={axis}>{children}</UpToPlayhead>
     </>
+  );
+}
+
+/** Hides what is right of the play head. A window slides, and its content slides back: that needs no repaint. */
+export function UpToPlayhead({ axis, children }: Pick<PastProps, 'axis' | 'children'>) {
+  const frame = useRef<SVGGElement>(null);
+  const content = useRef<SVGGElement>(null);
+  usePlayheadPosition(axis, (x) => {
+    frame.current?.setAttribute('transform', `translate(${x - axis.right} 0)`);
+    content.current?.setAttribute('transform', `translate(${axis.right - x} 0)`);
+  });
+  return (
+    <g ref={frame} transform={`translate(${-axis.right} 0)`}>
+      <svg width={axis.right} aria-hidden="true">
+        <g ref={content}>{children}</g>
+      </svg>
+    </g>
   );
 }
 
