@@ -2,7 +2,7 @@
 import { boxesOverlap, distance, estimateTextWidth, type Size } from '../picture/scene/geometry';
 import { boxAround } from '../picture/scene/label-placer';
 import { cellTexts } from '../picture/teaching/cell-texts';
-import type { EntryMark, Mark } from '../picture/teaching/marks';
+import type { EntryMark, EnvelopeMark, Mark } from '../picture/teaching/marks';
 
 /** The marks at some real milliseconds into a move, from the back to the front. */
 export type Film = (elapsed: number) => readonly Mark[];
@@ -54,7 +54,16 @@ function jumps(film: Film, [from, start]: readonly [number, Mark], [to, end]: re
 
 /** Copies of an entry leave on top of each other, so one of them has to be legible. */
 function unreadableCommands(marks: readonly Mark[], size: Size): string[] {
-  const entries = marks.filter((mark): mark is EntryMark => mark.type === 'entry' && mark.opacity > 0.5);
+  const entries = marks
+    .flatMap((mark): readonly (EntryMark | EnvelopeMark)[] => {
+      if (mark.type !== 'envelope') return mark.type === 'entry' ? [mark] : [];
+      const { x, y, opacity } = mark;
+      return [
+        mark,
+        ...mark.entries.map((entry) => ({ ...entry, x: x + entry.x, y, opacity: opacity * entry.opacity })),
+      ];
+    })
+    .filter(({ opacity }) => opacity > 0.5);
   const isLegible = (mark: EntryMark, i: number) => {
     const shown = cellTexts(mark).find(({ text, isTerm }) => !isTerm && text === mark.label);
     if (shown === undefined || shown.font < 12) return false;
@@ -65,10 +74,10 @@ function unreadableCommands(marks: readonly Mark[], size: Size): string[] {
       isInside && !entries.slice(i + 1).some((over) => boxesOverlap(box, boxAround(over, over.width, over.height)))
     );
   };
-  const travelling = entries.filter(
-    ({ look, label, opacity }) => look === 'travelling' && label !== '' && opacity > 0.9,
+  const travelling = entries.flatMap((mark) =>
+    mark.type === 'entry' && mark.look === 'travelling' && mark.label !== '' && mark.opacity > 0.9 ? mark.label : [],
   );
-  return [...new Set(travelling.map(({ label }) => label))].filter(
-    (label) => !entries.some((mark, i) => mark.label === label && isLegible(mark, i)),
+  return [...new Set(travelling)].filter(
+    (label) => !entries.some((mark, i) => mark.type === 'entry' && mark.label === label && isLegible(mark, i)),
   );
 }

@@ -105,6 +105,23 @@ export function serverViewsAt(
   });
 }
 
+/** The timers and disk writes of a frame, read at another time. Nothing else of its servers changes until the next transition. */
+export function serverClocksAt(trace: Trace, { time: at, servers }: Frame, time: Microseconds): ServerClocks[] {
+  const { hosts } = clusterAt(trace, at);
+  return servers.map((server) => ({
+    server,
+    timer: viewTimer(hosts[server.id - 1], server.role === 'leader', time, trace.run.config.timerStops),
+    writing: writingOf(hosts[server.id - 1], time),
+  }));
+}
+
+export interface ServerClocks extends Pick<ServerView, 'timer' | 'writing'> {
+  readonly server: ServerView;
+}
+
+const writingOf = ({ writeStartedAt, writeDoneAt }: ServerHost<AnyProtocolTypes>, time: Microseconds): number | null =>
+  writeDoneAt === NEVER ? null : portion(writeStartedAt, writeDoneAt, time);
+
 function viewServer(
   kit: ProtocolKit,
   { names, timerStops }: WorldConfig,
@@ -120,7 +137,7 @@ function viewServer(
     status: host.status,
     timer: viewTimer(host, own.role === 'leader', time, timerStops),
     isolated: cluster.network.isolated[host.id - 1],
-    writing: host.writeDoneAt === NEVER ? null : portion(host.writeStartedAt, host.writeDoneAt, time),
+    writing: writingOf(host, time),
     waiting: host.inbox.length,
     outgoing: host.outbox.length,
     clockRate: host.clockRate,

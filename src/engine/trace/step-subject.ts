@@ -21,6 +21,8 @@ export interface StepSubject {
   /** Timers and heartbeats recede unless a step is about them. */
   readonly timers?: boolean;
   readonly heartbeats?: boolean;
+  /** Says which servers do not know yet that their last entry is committed. */
+  readonly commitIndex?: boolean;
   /** Drawn in place of the latest verdict. */
   readonly claim?: StepClaim;
 }

@@ -67,6 +67,7 @@ function GlyphElement({ part, degrees }: { part: MessageGlyphPart; degrees: numb
           x={x}
           y={y + part.size * 0.345}
           fontSize={part.size}
+          transform={degrees === 0 ? undefined : `rotate(${-degrees} ${x} ${y})`}
         >
           {part.text}
         </text>

@@ -224,10 +224,11 @@ function TravelItems({ texts: { legend, verdicts, chip, server } }: { texts: Leg
     filled: 0,
   } as const;
   const entry = { ...cell, term: 4, termText: chip(4), termNumber: '4', label: 'x←1', look: 'travelling' } as const;
+  const envelope = { ...place, type: 'envelope', width: 60, height: 38, points: 'right', hue: 'hue-append' } as const;
   const items: readonly (readonly [string, Mark])[] = [
     [legend.client, { ...place, type: 'client', r: 15, isDown: false }],
     [legend.request, { ...entry, height: 30, term: 0, termText: '', termNumber: '' }],
-    [legend.copy, entry],
+    [legend.copy, { ...envelope, entries: [{ ...entry, width: 54, height: 32 }], lines: [] }],
     [legend.unaware, { ...entry, look: 'stored', solid: 1 }],
     [legend.probe, { ...entry, look: 'question', solid: 1, label: verdicts.asksEntry(6) }],
     [legend.counted, { ...place, type: 'pip', r: 10.5, name: server(3), isYes: true, isCopy: true }],

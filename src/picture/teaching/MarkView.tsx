@@ -21,7 +21,18 @@ import { NetworkWalls } from '../stage/NetworkWalls';
 import { IsolationRing, QueuedMessagesBadge, ServerBody } from '../stage/ServerParts';
 import { VoteTally } from '../stage/VoteTally';
 import { cellTexts, fitText } from './cell-texts';
-import type { EntryMark, Mark, MessageHandle, ServerMark } from './marks';
+import {
+  ENVELOPE_FONT,
+  type EntryMark,
+  type EnvelopeMark,
+  hasSamePlacement,
+  hasSameShape,
+  type Mark,
+  type MessageHandle,
+  placementOf,
+  type ServerMark,
+  type TimerMark,
+} from './marks';
 
 interface MarkViewProps {
   readonly mark: Mark;
@@ -30,31 +41,17 @@ interface MarkViewProps {
   readonly reach: 'none' | 'pointer' | 'keyboard';
 }
 
-/** The eye tells no finer steps of a fade, and each step costs a paint. */
-const OPACITY_STEPS = 25;
-const opacityOf = ({ opacity }: Mark) => Math.round(opacity * OPACITY_STEPS) / OPACITY_STEPS;
+type OfMark = Pick<MarkViewProps, 'mark'>;
 
 /** A mark that only moves or fades need not be drawn again. */
-function hasSameShape({ mark: a }: { readonly mark: Mark }, { mark: b }: { readonly mark: Mark }): boolean {
-  if (a === b) return true;
-  for (const field in b) {
-    const isPlacing = field === 'x' || field === 'y' || field === 'opacity';
-    if (!isPlacing && Reflect.get(a, field) !== Reflect.get(b, field)) return false;
-  }
-  return Object.keys(a).length === Object.keys(b).length;
-}
+const looksAlike = (a: OfMark, b: OfMark): boolean => hasSameShape(a.mark, b.mark);
 
 const isSame = (a: MarkViewProps, b: MarkViewProps): boolean =>
-  a.isSelected === b.isSelected &&
-  a.reach === b.reach &&
-  a.mark.x === b.mark.x &&
-  a.mark.y === b.mark.y &&
-  opacityOf(a.mark) === opacityOf(b.mark) &&
-  hasSameShape(a, b);
+  a.isSelected === b.isSelected && a.reach === b.reach && hasSamePlacement(a.mark, b.mark) && looksAlike(a, b);
 
+/** One `g` element, whatever the mark. */
 export const MarkView = memo(function MarkView({ mark, isSelected, reach }: MarkViewProps) {
-  const opacity = opacityOf(mark) < 1 ? opacityOf(mark) : undefined;
-  const shared = { transform: `translate(${tenth(mark.x)} ${tenth(mark.y)})`, opacity };
+  const shared = placementOf(mark);
   if (mark.type === 'server') {
     const { id, r, description } = mark;
     return (
@@ -68,6 +65,21 @@ export const MarkView = memo(function MarkView({ mark, isSelected, reach }: Mark
       </g>
     );
   }
+  if (mark.type === 'timer') {
+    const width = tenth(Math.max(2.4, mark.r * 0.06));
+    return (
+      // biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing in it can have the focus.
+      <g {...shared} aria-hidden="true">
+        <circle className="timer-track" r={tenth(mark.r)} strokeWidth={width} />
+        <path
+          className={`timer-left${mark.isFirst ? ' is-first' : ''}`}
+          d={timerArcPath(mark.r, mark.fraction)}
+          strokeWidth={width}
+          strokeDasharray={mark.isFrozen ? '3 2.6' : undefined}
+        />
+      </g>
+    );
+  }
   const { message, description } = mark as MessageHandle;
   if (message === undefined || reach === 'none') {
     return (
@@ -76,7 +88,7 @@ export const MarkView = memo(function MarkView({ mark, isSelected, reach }: Mark
       </g>
     );
   }
-  const r = mark.type === 'entry' ? Math.max(mark.width, mark.height) / 2 + 2 : 15;
+  const r = mark.type === 'envelope' ? Math.max(mark.width, mark.height) / 2 + 2 : 15;
   return (
     <g {...shared} data-message={message} className={isSelected ? 'is-selected' : undefined}>
       {/* biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing in it can have the focus. */}
@@ -116,30 +128,18 @@ function HitArea({ r, description, reach, isSelected }: HitAreaProps) {
   );
 }
 
-const Shape = memo(function Shape({ mark }: { readonly mark: Exclude<Mark, ServerMark> }) {
+const Shape = memo(function Shape({ mark }: { readonly mark: Exclude<Mark, ServerMark | TimerMark> }) {
   switch (mark.type) {
     case 'entry':
       return <Entry mark={mark} />;
+    case 'envelope':
+      return <Envelope mark={mark} />;
     case 'text':
       return (
         <text className={`stage-text is-${mark.look}`} fontSize={tenth(mark.font)} textAnchor={mark.anchor}>
           {mark.text}
         </text>
       );
-    case 'timer': {
-      const width = tenth(Math.max(2.4, mark.r * 0.06));
-      return (
-        <>
-          <circle className="timer-track" r={tenth(mark.r)} strokeWidth={width} />
-          <path
-            className={`timer-left${mark.isFirst ? ' is-first' : ''}`}
-            d={timerArcPath(mark.r, mark.fraction)}
-            strokeWidth={width}
-            strokeDasharray={mark.isFrozen ? '3 2.6' : undefined}
-          />
-        </>
-      );
-    }
     case 'disk':
       return (
         <>
@@ -198,7 +198,12 @@ const Shape = memo(function Shape({ mark }: { readonly mark: Exclude<Mark, Serve
       );
     }
     case 'path':
-      return <path className={`stage-line is-${mark.look}`} d={mark.d} />;
+      return (
+        <>
+          <path className={`stage-line is-${mark.look}`} d={mark.d} />
+          {mark.tip && <path className={`stage-line is-${mark.look} is-tip`} d={mark.tip} />}
+        </>
+      );
     case 'walls':
       return (
         <g className={mark.layout.center.x < mark.layout.size.width ? undefined : 'short-rail'}>
@@ -206,7 +211,7 @@ const Shape = memo(function Shape({ mark }: { readonly mark: Exclude<Mark, Serve
         </g>
       );
   }
-}, hasSameShape);
+}, looksAlike);
 
 const lookOf = ({ role, status, apart, showsRole }: ServerMark) =>
   serverBadgeStyleOf(showsRole ? role : 'follower', status, showsRole ? apart : null);
@@ -243,7 +248,35 @@ const Server = memo(function Server({ mark }: { readonly mark: ServerMark }) {
       {mark.waiting > 0 && <QueuedMessagesBadge count={mark.waiting} r={r} />}
     </g>
   );
-}, hasSameShape);
+}, looksAlike);
+
+/** The outline of a heartbeat, with room inside. */
+function Envelope({ mark: { width, height, points, hue, entries, lines } }: { readonly mark: EnvelopeMark }) {
+  const [x, y] = [tenth(width / 2), tenth(height / 2)];
+  const tip = (side: typeof points) => (side === points ? 8 : 0);
+  const corners = `${-x},${-y} 0,${-y - tip('up')} ${x},${-y} ${x + tip('right')},0 ${x},${y} 0,${y + tip('down')} ${-x},${y} ${-x - tip('left')},0`;
+  return (
+    <>
+      <polygon className={`glyph-hollow ${hue}`} points={corners} />
+      {entries.map((entry) => (
+        <g key={entry.key} {...placementOf(entry)}>
+          <Entry mark={entry} />
+        </g>
+      ))}
+      {lines.map((line, i) => (
+        <text
+          key={line}
+          className={`stage-text is-${i === 0 ? 'strong' : 'plain'}`}
+          y={(i - (lines.length - 1) / 2) * (ENVELOPE_FONT + 2) + 4}
+          fontSize={ENVELOPE_FONT}
+          textAnchor="middle"
+        >
+          {line}
+        </text>
+      ))}
+    </>
+  );
+}
 
 function Entry({ mark }: { readonly mark: EntryMark }) {
   const { look, solid, emphasis, degrees } = mark;
@@ -255,7 +288,7 @@ function Entry({ mark }: { readonly mark: EntryMark }) {
       className={`entry is-${look} ${termColorClassName(mark.term)}`}
       transform={degrees === 0 ? undefined : `rotate(${tenth(degrees)})`}
     >
-      {(look === 'travelling' || look === 'answer' || look === 'question') && (
+      {mark.term === 0 && (look === 'travelling' || look === 'answer') && (
         <rect className="entry__shadow" {...box} x={box.x + 2} y={box.y + 3} />
       )}
       <rect className="entry__paper" {...box} />
@@ -263,9 +296,12 @@ function Entry({ mark }: { readonly mark: EntryMark }) {
         className="entry__body"
         {...box}
         strokeWidth={strokeWidth}
-        fillOpacity={0.25 + 0.75 * mark.filled}
+        fillOpacity={0.2 + 0.8 * mark.filled}
         strokeDasharray={solid >= 1 ? undefined : `${tenth(5 + 4 * solid)} ${tenth(4 - 4 * solid)}`}
       />
+      {look === 'stored' && mark.filled > 0 && (
+        <rect className="entry__known" {...box} fillOpacity={0.14 * mark.filled} />
+      )}
       {cellTexts(mark).map(({ text, font, x, y, isTerm }) => (
         <text
           key={String(isTerm)}

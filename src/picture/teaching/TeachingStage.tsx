@@ -1,6 +1,6 @@
 import '../stage/stage.css';
 import './teaching.css';
-import { type PointerEvent, type ReactNode, useEffect, useRef } from 'react';
+import { type PointerEvent, type ReactNode, useEffect, useMemo, useRef } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
 import { useSize } from '../../ui/useSize';
 import { preventTouchScroll } from '../input/prevent-touch-scroll';
@@ -12,14 +12,11 @@ import { PartitionDragPreview } from '../stage/NetworkWalls';
 import { useTextScale } from '../stage/useTextScale';
 import { MarkView } from './MarkView';
 import type { Mark, MessageHandle } from './marks';
-import { stagePicture } from './stage-picture';
 import type { StageOptions } from './stage-scene';
-import type { StageMoment, StageMove } from './stage-view';
 import type { TeachingLayout } from './teaching-layout';
+import { type StagePictureProps, useStagePicture } from './useStagePicture';
 
-export interface TeachingStageProps extends StageMoment, Omit<StageOptions, 'size'> {
-  /** The step that is being played; null for a still. */
-  readonly move?: StageMove | null;
+export interface TeachingStageProps extends StagePictureProps, Omit<StageOptions, 'size'> {
   /** In pixels. By default the stage fills its parent. */
   readonly size?: Size;
   /** Without it, nothing on the stage can be chosen. */
@@ -62,12 +59,15 @@ interface StageDrawingProps extends TeachingStageProps {
 
 /** The stage as one SVG element. It measures nothing, so it also renders without a browser. */
 export function StageDrawing(props: StageDrawingProps) {
-  const { trace, time, view, move = null, size, scale = 1, texts, selection = null, onSelect, onMenu, onCut } = props;
+  const { view, move = null, size, scale = 1, texts, selection = null, onSelect, onMenu, onCut } = props;
   const { broken, isFast, reducedMotion } = props;
-  const inner = { width: Math.round(size.width / scale), height: Math.round(size.height / scale) };
-  const options = { size: inner, texts, selection, broken, isFast, reducedMotion };
-  const { marks, layout, walls, firstColumn } = stagePicture({ trace, time, view }, move, options);
+  const [width, height] = [Math.round(size.width / scale), Math.round(size.height / scale)];
+  const options = useMemo(
+    () => ({ size: { width, height }, texts, selection, broken, isFast, reducedMotion }),
+    [width, height, texts, selection, broken, isFast, reducedMotion],
+  );
   const svg = useRef<SVGSVGElement>(null);
+  const { marks, layout, walls, firstColumn } = useStagePicture(props, options, svg);
   const events = useStageEvents({ selection, onSelect, onMenu });
   const cutting = usePartitionGesture({ svg, layout, walls, active: onCut !== undefined, onCut });
   const isSelected = (mark: Mark) =>
@@ -82,7 +82,7 @@ export function StageDrawing(props: StageDrawingProps) {
       ref={svg}
       className={`stage-svg teaching-stage is-${view.arrangement}${view.subject ? ' is-telling' : ''}${onCut ? ' is-cutting' : ''}`}
       {...size}
-      viewBox={`0 0 ${inner.width} ${inner.height}`}
+      viewBox={`0 0 ${width} ${height}`}
       role="group"
       aria-label={texts.name}
       {...events}

@@ -1,120 +1,159 @@
-/** A request between servers, drawn as the entries that it carries or asks about. */
-import type { Entry } from '../../engine/cluster-model';
+/** A message between logs, drawn as an envelope with what it carries, asks or says. */
+import type { Entry, ServerId } from '../../engine/cluster-model';
 import type { AnyProtocolTypes } from '../../engine/sim';
+import type { RequestSummary } from '../../engine/trace/message-appearance';
+import { estimateTextWidth, type Point, type QuadraticCurve, type Size } from '../scene/geometry';
 import { entryAtIndex } from '../scene/logs/log-table-layout';
 import { entryMark, HOVER } from './log-marks';
-import type { EntryMark, Mark, MessageHandle } from './marks';
+import { ENVELOPE_FONT, type EntryMark, type EnvelopeMark, inSteps, LAYER } from './marks';
 import type { Journey } from './recent-history';
 import type { StageScene } from './stage-scene';
+import { asChip, hovering, type Parcel, wasRefused, wayBetweenSlots } from './travel';
 
-import { hovering, inFlight, ROUTINE, trailMarks, travel, wayBetweenSlots } from './travel';
+type Message = AnyProtocolTypes['message'];
+type Carried = Pick<Parcel, 'way' | 'bounces' | 'startsInSight'> & { readonly mark: EnvelopeMark };
 
 const MAX_COLUMNS_FOR_WORDS = 9;
+/** From the end of a log to the centre of an envelope with words: about half of one. */
+const WORDS_MARGIN = 66;
+/** Around the entries in an envelope, and between them. */
+const PADDING = 3;
 
-/** The entries that a request carries, and the one that it asks about. */
-export function carriedMarks(
+/**
+ * Null if a message has nothing to show but its kind.
+ *
+ * @param isRepeat another message shows the same, so this one is no more than a heartbeat
+ */
+export function carriedBy(
   scene: StageScene,
   journey: Journey,
-  message: AnyProtocolTypes['message'],
-  handle: MessageHandle,
-  light: number,
+  message: Message,
   hue: string,
-): Mark[] {
-  const request = scene.kit.summarizeRequest?.(message);
-  if (request === undefined) return [];
+  isRepeat: boolean,
+): Carried | null {
+  const { layout, view, texts, subject } = scene;
   const { from, to } = message;
-  const { frame, view, layout, texts } = scene;
-  const [sender, receiver] = [frame.servers[from - 1], frame.servers[to - 1]];
-  const { end, flight } = journey;
-  const isSelected = scene.selects(flight.key);
-  const chip = (entry: Entry, column: number, goal: number, look: EntryMark['look'], label?: string) => {
-    const way = wayBetweenSlots(scene, from, to, scene.slot(from, column), hovering(scene.slot(to, goal)));
-    const at = travel(scene, journey, way, request.type === 'append');
-    const mark = entryMark(scene, sender, entry, `${look} ${flight.key} ${entry.index}`, at);
-    const landed = end?.isLost === false && end.decision?.answer !== 'no' ? scene.effect(end.at) : 0;
-    const place = { ...at, x: at.x - HOVER.x * landed, y: at.y - HOVER.y * landed };
-    // Another copy has overtaken it.
-    const other = scene
-      .events('append', to)
-      .find(
-        (event) =>
-          event.at > flight.sentAt && event.at !== end?.at && event.from <= entry.index && entry.index <= event.to,
-      );
-    const needed = other === undefined || look === 'question' ? 1 : 1 - scene.effect(other.at);
-    const solid = look === 'question' ? 1 : mark.solid;
-    return {
-      at,
-      mark: inFlight(
-        scene,
-        { ...mark, look, solid, label: label ?? mark.label, opacity: (light > ROUTINE ? 1 : light) * needed },
-        place,
-      ),
-    };
+  const request = scene.kit.summarizeRequest?.(message);
+  const entries = request?.type === 'append' && !isRepeat ? entriesIn(scene, journey, message, request, hue) : null;
+  if (entries !== null || view.words !== undefined || !scene.shows('terms')) return entries;
+  const saying = (words: readonly string[], a: Point, b: Point): Carried => {
+    const lines = words.map((line) => scene.withNames(line));
+    const width = Math.max(...lines.map((line) => estimateTextWidth(line, ENVELOPE_FONT))) + 14;
+    const height = 8 + lines.length * (ENVELOPE_FONT + 2);
+    const way = wayBetweenSlots(scene, from, to, a, b);
+    return { way, mark: { ...envelope(journey, way, hue, { width, height }), lines } };
   };
-  const asked: Entry = {
-    index: request.index,
-    term: request.term,
-    command: { type: 'noop' },
-    previous: null,
-    jump: null,
-  };
-  const canAsk = view.words === undefined && request.index > 0 && scene.shows('terms');
-  const chips = [];
-  if (request.type === 'vote') {
-    // Among long logs the words would hide the very entries that are compared.
-    if (canAsk && layout.arrangement === 'rows' && layout.columns <= MAX_COLUMNS_FOR_WORDS) {
-      const { at, mark } = chip(
-        asked,
-        request.index,
-        scene.lengthOf(receiver) + 1.3,
-        'question',
-        texts.verdicts.asksVote,
-      );
-      const ends = { termText: texts.verdicts.endsIn(request.term), opacity: mark.opacity * light };
-      chips.push({ at, mark: inFlight(scene, { ...mark, ...ends }, { ...at, opacity: 1 }) });
-    }
-  } else {
-    const entries = request.entries.filter((entry) => (scene.columnOf(entry) ?? -1) > scene.firstColumn - 1);
-    const isDoubted = entryAtIndex(receiver.log, request.index)?.term !== request.term && request.index > receiver.base;
-    const arrives = receiver.status !== 'crashed' && flight.dropReason !== 'cut';
-    const isAsked =
-      arrives && (isDoubted || (view.showsNext === true && (entries.length > 0 || scene.subject.heartbeats === true)));
-    if (canAsk && (isAsked || (isSelected && entries.length > 0))) {
-      const probe = chip(asked, request.index, request.index, 'question', texts.verdicts.asksEntry(request.index));
-      chips.push(isAsked ? probe : { ...probe, mark: { ...probe.mark, opacity: scene.progress.settle } });
-    } else if (canAsk && entries.length === 0 && scene.subject.heartbeats && request.commitIndex > 0 && arrives) {
-      const told = Math.min(request.commitIndex, request.index);
-      const { at, mark } = chip(
-        { ...asked, index: told },
-        told + 0.5,
-        told + 0.5,
-        'question',
-        texts.commit(request.commitIndex),
-      );
-      chips.push({ at, mark: { ...mark, term: 0, termText: '', termNumber: '', height: 24 } });
-    }
-    for (const entry of entries) {
-      const column = scene.columnOf(entry) ?? 0;
-      chips.push(chip(entry, column, column, 'travelling'));
-    }
+  if (request?.type === 'append') {
+    if (subject.heartbeats !== true || !scene.kit.hasRoles) return null;
+    const commit = request.commitIndex > 0 ? [texts.commit(request.commitIndex)] : [];
+    return saying([texts.verdicts.isHeartbeat, ...commit], scene.slot(from, request.index + 0.5), pastEnd(scene, to));
   }
-  if (chips.length === 0) return [];
-  const marks = spreadApart(
-    chips.map(({ mark }) => mark),
-    layout.size.width,
+  // Among long logs the words would hide the very entries that are compared.
+  if (layout.arrangement === 'ring' || layout.columns > MAX_COLUMNS_FOR_WORDS || isRepeat) return null;
+  if (request?.type === 'vote') {
+    const isCompared = subject.cells?.some(({ servers }) => servers.includes(to)) === true;
+    const reason = isCompared || scene.selects(journey.flight.key) ? [texts.verdicts.endsAt(request)] : [];
+    return saying([texts.verdicts.asksVote(from), ...reason], scene.slot(from, request.index), pastEnd(scene, to));
+  }
+  const { origin } = journey;
+  const isOutdated = origin?.answer === 'no' && origin.asker === to && origin.evidence?.type === 'numbers';
+  if (!isOutdated || origin.question.type !== 'append' || !('term' in message)) return null;
+  const { way, mark } = saying(
+    [texts.verdicts.newerTerm(Number(message.term))],
+    pastEnd(scene, from),
+    pastEnd(scene, to),
   );
-  return [
-    ...marks.map((mark, i) => (i === 0 ? { ...mark, ...handle } : mark)),
-    ...trailMarks(scene, journey, chips[0].at, hue, light),
-  ];
+  return { way, mark: { ...mark, opacity: scene.clock.effect(journey.flight.sentAt) }, startsInSight: true };
 }
 
-/** Entries that travel together may be wider than their columns. They make room for each other. */
-function spreadApart(marks: readonly EntryMark[], right: number): EntryMark[] {
-  const xs = marks.map(({ x }) => x);
-  const gap = (i: number) => (marks[i - 1].width + marks[i].width) / 2 + 2;
-  for (let i = 1; i < xs.length; i++) xs[i] = Math.max(xs[i], xs[i - 1] + gap(i));
-  xs[xs.length - 1] = Math.min(xs[xs.length - 1], right - marks[xs.length - 1].width / 2 - 1);
-  for (let i = xs.length - 1; i > 0; i--) xs[i - 1] = Math.min(xs[i - 1], xs[i] - gap(i));
-  return marks.map((mark, i) => ({ ...mark, x: xs[i] }));
+/** Where an envelope stands clear of a server's log. */
+function pastEnd(scene: StageScene, id: ServerId): Point {
+  const { x, y } = scene.slot(id, scene.lengthOf(scene.frame.servers[id - 1]));
+  return { x: x + scene.layout.cell.width / 2 + WORDS_MARGIN, y };
+}
+
+const arrives = ({ frame }: StageScene, { flight }: Journey): boolean =>
+  frame.servers[flight.packet.to - 1].status !== 'crashed' && flight.dropReason !== 'cut';
+
+function envelope({ flight }: Journey, { a, b }: QuadraticCurve, hue: string, size: Size): EnvelopeMark {
+  const [dx, dy] = [b.x - a.x, b.y - a.y];
+  const points = Math.abs(dx) > 3 * Math.abs(dy) ? (dx > 0 ? 'right' : 'left') : dy > 0 ? 'down' : 'up';
+  const empty = { x: 0, y: 0, entries: [], lines: [], opacity: 1 };
+  return { type: 'envelope', key: `envelope ${flight.key}`, layer: LAYER.entries, ...size, points, hue, ...empty };
+}
+
+/** The entries that a request carries, after the one that it asks about if that is in doubt. */
+function entriesIn(
+  scene: StageScene,
+  journey: Journey,
+  message: Message,
+  request: Extract<RequestSummary, { type: 'append' }>,
+  hue: string,
+): Carried | null {
+  const { frame, view, texts } = scene;
+  const { end, flight } = journey;
+  const { from, to } = message;
+  const [sender, receiver] = [frame.servers[from - 1], frame.servers[to - 1]];
+  const chipOf = (entry: Entry, look: EntryMark['look'], changes?: Partial<EntryMark>) => ({
+    column: look === 'question' ? entry.index : (scene.columnOf(entry) ?? 0),
+    mark: asChip({
+      ...entryMark(scene, sender, entry, `${look} ${flight.key} ${entry.index}`, { x: 0, y: 0 }),
+      look,
+      ...changes,
+    }),
+  });
+  const entries = request.entries.filter((entry) => (scene.columnOf(entry) ?? -1) > scene.firstColumn - 1);
+  const { index, term } = request;
+  const asked: Entry = { index, term, command: { type: 'noop' }, previous: null, jump: null };
+  const canAsk = view.words === undefined && index > 0 && scene.shows('terms');
+  const isDoubted = entryAtIndex(receiver.log, index)?.term !== term && index > receiver.base;
+  const isWatched = view.showsNext === true && (entries.length > 0 || scene.subject.heartbeats === true);
+  const isAsked = canAsk && arrives(scene, journey) && (isDoubted || isWatched);
+  const chips = [
+    ...(isAsked ? [chipOf(asked, 'question', { label: texts.verdicts.asksEntry(index), solid: 1 })] : []),
+    ...entries.map((entry) => chipOf(entry, 'travelling')),
+  ];
+  if (chips.length === 0) return null;
+
+  const [first] = chips;
+  // What comes from an old term is turned away before it touches the log.
+  const isOutdated =
+    scene.kit.hasRoles && 'term' in message && Number(message.term) < scene.history.termAt(to, flight.sentAt);
+  const goal =
+    isOutdated && scene.layout.arrangement === 'rows' ? pastEnd(scene, to) : hovering(scene.slot(to, first.column));
+  const way = wayBetweenSlots(scene, from, to, scene.slot(from, first.column), goal);
+  let right = -first.mark.width / 2 - PADDING;
+  const inside = chips.map(({ mark }) => {
+    right += PADDING + mark.width;
+    return { ...mark, x: right - mark.width / 2 };
+  });
+  let left = -first.mark.width / 2;
+  const isChecked = scene.namesCell(to, index) && scene.subject.servers?.includes(to) === true && !view.showsNext;
+  if (canAsk && !isAsked && (isChecked || scene.selects(flight.key))) {
+    const { mark } = chipOf(asked, 'question', { label: texts.verdicts.afterEntry(index), solid: 1 });
+    const opened = isChecked ? 1 : inSteps(scene.clock.read('settle'));
+    inside.unshift({ ...mark, x: left - PADDING - mark.width / 2, opacity: opened * opened });
+    left -= (mark.width + PADDING) * opened;
+  }
+  const middle = (left + right) / 2;
+  const landed = end?.isLost === false && !wasRefused(journey) ? scene.clock.effect(end.at) : 0;
+  const mark: EnvelopeMark = {
+    ...envelope(journey, way, hue, { width: right - left + 2 * PADDING, height: first.mark.height + 2 * PADDING }),
+    x: middle - HOVER.x * landed,
+    y: -HOVER.y * landed,
+    entries: inside.map((entry) => ({ ...entry, x: entry.x - middle })),
+    opacity: 1 - overtaken(scene, journey, entries.at(-1)),
+  };
+  return { way, mark, bounces: true };
+}
+
+/** How far another message has brought the same entries first, 0 to 1. */
+function overtaken(scene: StageScene, { flight, end }: Journey, last: Entry | undefined): number {
+  if (last === undefined) return 0;
+  const { to } = flight.packet;
+  if (entryAtIndex(scene.frame.servers[to - 1].log, last.index)?.term !== last.term) return 0;
+  const landing = scene.events('append', to).findLast((event) => event.from <= last.index && last.index <= event.to);
+  return landing === undefined || landing.at === end?.at || landing.at <= flight.sentAt
+    ? 0
+    : scene.clock.effect(landing.at);
 }

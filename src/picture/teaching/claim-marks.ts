@@ -136,8 +136,9 @@ function drawClaim(scene: StageScene, claim: StepClaim): { marks: Mark[]; labels
   }
 }
 
-export function claimMarks(scene: StageScene, taken: readonly Box[], opacity: number): Mark[] {
+export function claimMarks(scene: StageScene, taken: readonly Box[]): Mark[] {
   const { claim } = scene.subject;
+  const opacity = scene.clock.read('claimed');
   if (claim === undefined || opacity === 0) return [];
   const { marks, labels } = drawClaim(scene, claim);
   const named = labels.map((label) => ({ ...label, lines: label.lines.map((line) => scene.withNames(line)) }));

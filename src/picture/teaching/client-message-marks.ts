@@ -1,15 +1,13 @@
 /** A client's request on its way into a log, and the answer. */
-import type { Operation, ServerId } from '../../engine/cluster-model';
+import type { Entry, Operation, ServerId } from '../../engine/cluster-model';
 import type { AnyProtocolTypes, ClientRequest, ClientResponse } from '../../engine/sim';
-import { clamp } from '../../engine/utils';
 import { interpolatePoint, type Point, polarPoint, type QuadraticCurve, subCurve } from '../scene/geometry';
 import { entryAtIndex } from '../scene/logs/log-table-layout';
 import { TIMER_RING_RADIUS_RATIO } from '../scene/svg-paths';
-import { type EntryMark, LAYER, type Mark, mix } from './marks';
+import { type EntryMark, LAYER, mix } from './marks';
 import type { Journey } from './recent-history';
 import type { StageScene } from './stage-scene';
-
-import { hovering, inFlight, type Travel, trailMarks, travel } from './travel';
+import { asChip, hovering, type Parcel } from './travel';
 
 /** The way from a client to a point. It arches over what lies between. */
 function wayFromClient(scene: StageScene, client: number, serial: number, goal: Point): QuadraticCurve | null {
@@ -25,7 +23,10 @@ function wayFromClient(scene: StageScene, client: number, serial: number, goal: 
   const start = { x: a.x + 34, y: a.y - 6 };
   return {
     a: start,
-    control: { x: mix(start.x, goal.x, goal.y < a.y ? 0.2 : 0.6), y: Math.min(a.y, goal.y) - lift + aside * 1.4 },
+    control: {
+      x: mix(start.x, goal.x, goal.y < a.y ? 0.2 : 0.6),
+      y: Math.min(a.y, goal.y) - lift + aside * Math.min(1.4, Math.abs(goal.x - start.x) / 200),
+    },
     b: goal,
   };
 }
@@ -37,24 +38,45 @@ function rimTowards(scene: StageScene, id: ServerId, client: number): Point {
   return polarPoint(seat, r * TIMER_RING_RADIUS_RATIO + 18, Math.atan2(other.y - seat.y, other.x - seat.x));
 }
 
-function clientChip(scene: StageScene, key: string, label: string, at: Travel, solid: number): EntryMark {
+function parcelWith(
+  scene: StageScene,
+  way: QuadraticCurve,
+  own: Pick<EntryMark, 'key' | 'layer' | 'label' | 'look'>,
+): Parcel {
   const { cell, columns } = scene.layout;
-  const size = { width: columns === 0 ? 0 : Math.min(cell.width, 64), height: clamp(cell.height, 26, 34) };
+  const size = { width: columns === 0 ? 0 : cell.width, height: Math.max(cell.height, 26) };
   const plain = { term: 0, termText: '', termNumber: '', filled: 0, emphasis: 0, degrees: 0, opacity: 1 };
-  return inFlight(
-    scene,
-    { type: 'entry', key, layer: 0, ...at, ...size, ...plain, label, solid, look: 'travelling' },
-    at,
-  );
+  const chip = asChip({ type: 'entry', x: 0, y: 0, ...size, ...plain, ...own, solid: own.look === 'answer' ? 1 : 0 });
+  return { way, mark: { ...chip, layer: own.layer }, hue: 'is-client', light: 1 };
 }
 
-export function requestMarks(
+/** Whether a request was sent again while its leader was still working on it. It then takes no second slot. */
+function isRepeated(scene: StageScene, { flight }: Journey, { to, command }: ClientRequest<AnyProtocolTypes>): boolean {
+  const { log, term, commitIndex } = scene.frame.servers[to - 1];
+  const isLater = ({ at }: { readonly at: number }) => at > flight.sentAt;
+  const committed = scene.events('commit', to).find(isLater)?.from ?? commitIndex;
+  const stored = (scene.events('append', to).find(isLater)?.from ?? Infinity) - 1;
+  for (let entry: Entry | null = log; entry?.term === term && entry.index > committed; entry = entry.previous) {
+    const held = entry.command;
+    if (
+      entry.index <= stored &&
+      held.type === 'client' &&
+      held.client === command.client &&
+      held.serial === command.serial
+    )
+      return true;
+  }
+  return false;
+}
+
+export function requestParcel(
   scene: StageScene,
   journey: Journey,
-  { from, to, command }: ClientRequest<AnyProtocolTypes>,
-): Mark[] {
+  request: ClientRequest<AnyProtocolTypes>,
+): Parcel | null {
+  const { from, to, command } = request;
   const server = scene.frame.servers[to - 1];
-  if (server === undefined) return [];
+  if (server === undefined) return null;
   const { end, flight } = journey;
   const operation = command.operation as Operation;
   const rim = rimTowards(scene, to, from);
@@ -67,8 +89,9 @@ export function requestMarks(
   const turned =
     change === undefined || (change.type === 'status' && server.role !== 'leader' && change.to !== 'crashed')
       ? 1
-      : scene.effect(change.at);
-  const isStored = scene.layout.columns > 0 && scene.kit.hasRoles && operation.type !== 'read';
+      : scene.clock.glide(change.at);
+  const isAgain = scene.kit.hasRoles && isRepeated(scene, journey, request);
+  const isStored = scene.layout.columns > 0 && scene.kit.hasRoles && operation.type !== 'read' && !isAgain;
   const landing = end?.isLost === false ? scene.events('append', to).find(({ at }) => at === end.at) : undefined;
   const landed = landing && entryAtIndex(server.log, landing.to);
   // Requests that will arrive before it take the slots before it.
@@ -80,7 +103,10 @@ export function requestMarks(
         other.dropReason === null &&
         other.arrivesAt < flight.arrivesAt,
     )
-    .reduce((sum, other) => sum + scene.during(other.flight.sentAt, other.end?.at ?? Infinity), 0);
+    .reduce(
+      (sum, other) => sum + scene.clock.glide(other.flight.sentAt) - scene.clock.glide(other.end?.at ?? Infinity),
+      0,
+    );
   const slot = hovering(scene.slot(to, (landed && scene.columnOf(landed)) ?? scene.lengthOf(server) + 1 + ahead));
   const way = wayFromClient(
     scene,
@@ -88,20 +114,24 @@ export function requestMarks(
     command.serial,
     interpolatePoint(rim, slot, isStored ? (leads ? turned : 1 - turned) : 0),
   );
-  if (way === null) return [];
-  const at = travel(scene, journey, way);
-  return [
-    {
-      ...clientChip(scene, `request on its way ${flight.key}`, scene.requestLabel(operation), at, 0),
-      layer: LAYER.requests,
-    },
-    ...trailMarks(scene, journey, at, 'is-client', 1),
-  ];
+  if (way === null) return null;
+  const asked = scene.requestLabel(operation);
+  const label = isAgain ? scene.texts.verdicts.again(asked) : asked;
+  return parcelWith(scene, way, {
+    key: `request on its way ${flight.key}`,
+    layer: LAYER.requests,
+    label,
+    look: 'travelling',
+  });
 }
 
-export function answerMarks(scene: StageScene, journey: Journey, { from, to, answer, serial }: ClientResponse): Mark[] {
+export function answerParcel(
+  scene: StageScene,
+  journey: Journey,
+  { from, to, answer, serial }: ClientResponse,
+): Parcel | null {
   const way = from > scene.frame.servers.length ? null : wayFromClient(scene, to, serial, rimTowards(scene, from, to));
-  if (way === null) return [];
+  if (way === null) return null;
   const { verdicts } = scene.texts;
   const { pending, recent } = scene.frame.clients[to - 1];
   const asked = [...pending, ...recent].find((one) => one.serial === serial)?.operation as Operation | undefined;
@@ -110,9 +140,10 @@ export function answerMarks(scene: StageScene, journey: Journey, { from, to, ans
     answer.type === 'redirect'
       ? verdicts.clientRedirect(answer.leader)
       : verdicts.clientResult(answer.ok ? 'ok' : 'fail', isRead ? (answer.value ?? '∅') : null);
-  const at = travel(scene, journey, subCurve(way, 1, 0));
-  return [
-    { ...clientChip(scene, `answer ${journey.flight.key}`, label, at, 1), look: 'answer', layer: LAYER.pips },
-    ...trailMarks(scene, journey, at, 'is-client', 1),
-  ];
+  return parcelWith(scene, subCurve(way, 1, 0), {
+    key: `answer ${journey.flight.key}`,
+    layer: LAYER.pips,
+    label,
+    look: 'answer',
+  });
 }

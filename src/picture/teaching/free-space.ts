@@ -10,9 +10,9 @@ import { CLIENT_RADIUS, LEADING, type TeachingLayout, type TextPlace } from './t
 
 export function boxOfText(place: TextPlace | null): Box[] {
   if (place === null || place.width === 0) return [];
-  const { x, y, width, lines, anchor } = place;
+  const { x, y, width, lines, anchor, leading = LEADING } = place;
   const left = x - width * { start: 0, middle: 0.5, end: 1 }[anchor];
-  return [{ x: left, y: y - 11, width, height: Math.min(lines, 3) * LEADING - 2 }];
+  return [{ x: left, y: y - 11, width, height: Math.min(lines, 3) * leading - 2 }];
 }
 
 function emptyStage(layout: TeachingLayout): LabelPlacer {

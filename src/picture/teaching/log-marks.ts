@@ -1,15 +1,19 @@
 /** The logs: entries that land, turn solid or are pushed out, and what each server knows to be committed. */
 import type { Entry, ServerId } from '../../engine/cluster-model';
 import type { ServerView } from '../../engine/trace/frame-types';
+import { clamp } from '../../engine/utils';
 import { rejectedAppendCells } from '../scene/decision-to-show';
 import { estimateTextWidth, leaderWhoseIndexesAreShown, type Point } from '../scene/geometry';
 import { entryAtIndex, entryStorageStatus } from '../scene/logs/log-table-layout';
 import { crossPath } from '../scene/svg-paths';
-import { type EntryMark, LAYER, type Mark, mix } from './marks';
+import { type EntryMark, inQuarters, LAYER, type Mark, mix } from './marks';
 import { LINGER, RECEDED, type StageScene } from './stage-scene';
 
 /** An entry arrives this far from its slot, and waits there until the server has taken it. */
 export const HOVER: Point = { x: 7, y: -7 };
+
+/** Paler cells would be taken for those that their server does not know to be committed. */
+const RECEDED_CELL = 0.82;
 
 const has = (log: Entry, { index, term }: Entry): boolean => entryAtIndex(log, index)?.term === term;
 
@@ -20,7 +24,7 @@ function commitmentOf(scene: StageScene, holder: ServerView, entry: Entry): Pick
     if (server.stored !== null) return entryStorageStatus(server, entry).look === 'open' ? 0 : 1;
     if (entry.index > server.commitIndex || !has(server.log, entry)) return 0;
     const event = scene.events('commit', server.id).findLast(({ from, to }) => from < entry.index && entry.index <= to);
-    return event === undefined ? 1 : scene.effect(event.at);
+    return event === undefined ? 1 : inQuarters(scene.clock.effect(event.at));
   };
   const filled = knows(holder);
   if (filled === 1 || holder.stored !== null || scene.view.isQuestion) return { solid: filled, filled };
@@ -53,12 +57,19 @@ export function entryMark(scene: StageScene, holder: ServerView, entry: Entry, k
 
 export function logMarks(scene: StageScene): Mark[] {
   if (scene.layout.columns === 0) return [];
-  const perServer = scene.frame.servers.flatMap((server) => [
-    ...cellMarks(scene, server),
-    ...deletedMarks(scene, server),
-    ...commitMarks(scene, server),
-  ]);
-  return [...gridMarks(scene), ...perServer, ...repairMarks(scene)];
+  const perServer = scene.frame.servers.flatMap((server) =>
+    scene.clock.remember(`log ${server.id}`, () => [
+      ...cellMarks(scene, server),
+      ...deletedMarks(scene, server),
+      ...commitMarks(scene, server),
+      ...unawareMarks(scene, server),
+    ]),
+  );
+  return [
+    ...scene.clock.remember('grid', () => gridMarks(scene)),
+    ...perServer,
+    ...scene.clock.remember('repair', () => repairMarks(scene)),
+  ];
 }
 
 function cellMarks(scene: StageScene, server: ServerView): Mark[] {
@@ -75,11 +86,11 @@ function cellMarks(scene: StageScene, server: ServerView): Mark[] {
     if (column === null) continue;
     if (column <= scene.firstColumn - 1) break;
     const landing = landings.findLast(({ from, to }) => from <= index && index <= to);
-    const landed = landing === undefined ? 1 : scene.effect(landing.at);
+    const landed = landing === undefined ? 1 : scene.clock.effect(landing.at);
     const { x, y } = scene.slot(id, column);
     const at = { x: x + HOVER.x * (1 - landed), y: y + HOVER.y * (1 - landed) };
     const isNamed = scene.namesCell(id, index);
-    const light = (isNamed || isWhole ? 1 : RECEDED) * (status === 'crashed' && !isNamed ? 0.85 : 1);
+    const light = (isNamed || isWhole ? 1 : RECEDED_CELL) * (status === 'crashed' && !isNamed ? 0.85 : 1);
     marks.push({
       ...entryMark(scene, server, entry, `cell ${id} ${index} ${entry.term}`, at),
       cell: `${id} ${index}`,
@@ -135,8 +146,8 @@ function deletedMarks(scene: StageScene, server: ServerView): Mark[] {
   const { id } = server;
   const { cell, pitch, size, arrangement } = scene.layout;
   return scene.events('truncate', id).flatMap(({ entries, at }) => {
-    const pushed = scene.effect(at);
-    const left = 1 - scene.effect(at + 2 * LINGER);
+    const pushed = scene.clock.glide(at);
+    const left = 1 - scene.clock.effect(at + 2 * LINGER);
     const shown = entries.filter((entry) => (scene.columnOf(entry) ?? 0) >= scene.firstColumn);
     const last = size.width - cell.width / 2 - 4;
     const end = scene.slot(id, scene.lengthOf(server) + 1);
@@ -154,17 +165,46 @@ function deletedMarks(scene: StageScene, server: ServerView): Mark[] {
   });
 }
 
-/** A bar at commitIndex: the server knows that everything left of it is committed. */
-function commitMarks(scene: StageScene, { id, commitIndex, status, stored }: ServerView): Mark[] {
+/** A server's commitIndex, with a fraction while it advances. */
+const commitColumn = (scene: StageScene, { id, commitIndex }: ServerView): number =>
+  scene
+    .events('commit', id)
+    .reduce((index, { from, to, at }) => index - (to - from) * (1 - scene.clock.glide(at)), commitIndex);
+
+/** A line under the entries up to commitIndex, and a bar there: the server knows that they are committed. */
+function commitMarks(scene: StageScene, server: ServerView): Mark[] {
+  const { id, status, stored } = server;
   if (!scene.shows('commit') || status === 'crashed' || stored !== null || scene.view.words !== undefined) return [];
-  const pending = scene.events('commit', id).map(({ from, to, at }) => (to - from) * (1 - scene.effect(at)));
-  const column = pending.reduce((index, count) => index - count, commitIndex);
-  const { cell, pitch } = scene.layout;
+  const { cell, pitch, seats } = scene.layout;
+  const column = commitColumn(scene, server);
   const { x, y } = scene.slot(id, column);
-  const reach = cell.height / 2 + 3;
-  const opacity = scene.visibility(column) * (scene.isNamed(id) ? 1 : RECEDED);
-  const d = `M0 ${-reach}V${reach}`;
-  return [{ type: 'path', key: `commit ${id}`, layer: LAYER.signals, x: x + pitch / 2, y, d, look: 'commit', opacity }];
+  const [reach, left] = [cell.height / 2 + 3, seats[id - 1].log.x];
+  const length = scene.slot(id, inQuarters(column)).x + pitch / 2 - left;
+  const opacity = scene.visibility(Math.min(column, scene.firstColumn)) * (scene.isNamed(id) ? 1 : RECEDED_CELL);
+  const shared = { type: 'path', layer: LAYER.signals, look: 'commit', opacity } as const;
+  return [
+    { ...shared, key: `commit ${id}`, x: x + pitch / 2, y, d: `M0 ${-reach}V${reach}` },
+    { ...shared, key: `committed ${id}`, x: left, y: y + reach, d: `M0 0H${Math.max(0, Math.round(length))}` },
+  ];
+}
+
+/** Says that a server's last entry is committed, and that it has not heard so: below the log, or after it in low rows. */
+function unawareMarks(scene: StageScene, server: ServerView): Mark[] {
+  const { layout, subject, texts } = scene;
+  if (subject.commitIndex !== true || layout.arrangement === 'ring' || server.status === 'crashed') return [];
+  const { cell, rowPitch, seats, size } = layout;
+  const { solid, filled } = commitmentOf(scene, server, server.log);
+  const last = scene.slot(server.id, scene.lengthOf(server));
+  const end = last.x + cell.width / 2;
+  const [place, room] =
+    rowPitch - cell.height >= 36
+      ? [{ x: end, y: last.y + cell.height / 2 + 18, anchor: 'end' } as const, end - seats[server.id - 1].log.x]
+      : [{ x: end + 12, y: last.y + 4.5, anchor: 'start' } as const, size.width - end - 12];
+  const text = texts.verdicts.unaware.find((one) => estimateTextWidth(one, 13) < room) ?? '';
+  const key = `unaware ${server.id}`;
+  return [
+    { type: 'text', key, layer: LAYER.lines, ...place, text, font: 13, look: 'plain', opacity: filled > 0 ? 0 : solid },
+  ];
 }
 
 /** The numbers of the columns, and a hairline under each slot. */
@@ -179,9 +219,12 @@ function gridMarks(scene: StageScene): Mark[] {
   });
   if (scene.view.words !== undefined || layout.arrangement === 'ring') return lines;
   const first = Math.floor(firstColumn);
+  const showsAll = scene.view.subject === undefined || scene.view.showsNext === true || scene.view.isQuestion === true;
   // Where there is room they say "entry", so that nobody takes them for terms.
   const hasWord =
     scene.kit.hasRoles && estimateTextWidth(texts.verdicts.entries(first + columns, first + columns), 13) < pitch - 10;
+  // Columns that no log has reached have no number, or what flies or falls there would seem to have it.
+  const longest = Math.max(firstColumn, ...scene.frame.servers.map((server) => scene.lengthOf(server)));
   const numbers = Array.from({ length: columns + 1 }, (_, i): Mark => {
     const index = first + i;
     const isNamed = scene.subject.cells?.some(({ from, to }) => from <= index && index <= to);
@@ -195,7 +238,7 @@ function gridMarks(scene: StageScene): Mark[] {
       font: 13,
       anchor: 'middle',
       look: isNamed ? 'strong' : 'quiet',
-      opacity: scene.visibility(index),
+      opacity: scene.visibility(index) * (isNamed || showsAll ? 1 : clamp(longest + 1 - index)),
     };
   });
   return [...lines, ...numbers];
@@ -211,7 +254,7 @@ function repairMarks(scene: StageScene): Mark[] {
     const { x, y } = scene.slot(server, index);
     const isEmpty = frame.servers[server - 1].log.index < index;
     const place = isEmpty ? { x, y } : { x: x + cell.width / 2 - 3, y: y - cell.height / 2 + 3 };
-    const opacity = scene.effect(at) * scene.visibility(index);
+    const opacity = scene.clock.effect(at) * scene.visibility(index);
     const d = crossPath(isEmpty ? Math.min(7, cell.width / 4) : 5);
     return {
       type: 'path',

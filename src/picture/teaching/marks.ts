@@ -6,7 +6,7 @@ import type { MessageSymbol, Role, ServerId } from '../../engine/cluster-model';
 import type { HostStatus } from '../../engine/sim';
 import type { QuorumCount, VoteTallyRow } from '../../engine/trace/decision-evidence';
 import type { DecisionCardLayout } from '../scene/decision-card-layout';
-import type { Point } from '../scene/geometry';
+import { type Point, roundToTenth } from '../scene/geometry';
 import type { PartitionWallGeometry } from '../scene/partition-walls';
 import type { StageLayout } from '../scene/stage-layout';
 import type { VoteTallyShape } from '../scene/vote-tally-layout';
@@ -74,7 +74,7 @@ export interface DiskMark extends MarkBase {
 }
 
 /** An entry in a log, on its way or pushed out; also a client's request and the answer to it. */
-export interface EntryMark extends MarkBase, MessageHandle {
+export interface EntryMark extends MarkBase {
   readonly type: 'entry';
   readonly width: number;
   readonly height: number;
@@ -95,6 +95,21 @@ export interface EntryMark extends MarkBase, MessageHandle {
   readonly look: 'stored' | 'travelling' | 'answer' | 'question' | 'deleted' | 'snapshot';
   /** Where it is stored. */
   readonly cell?: string;
+}
+
+export const ENVELOPE_FONT = 12;
+
+/** A message between logs. */
+export interface EnvelopeMark extends MarkBase, MessageHandle {
+  readonly type: 'envelope';
+  readonly width: number;
+  readonly height: number;
+  readonly points: 'up' | 'down' | 'left' | 'right';
+  readonly hue: string;
+  /** Their positions count from its centre. */
+  readonly entries: readonly EntryMark[];
+  /** What it says, if it carries no entries. */
+  readonly lines: readonly string[];
 }
 
 export interface GlyphMark extends MarkBase, MessageHandle {
@@ -158,6 +173,8 @@ export interface BoxMark extends MarkBase {
 export interface PathMark extends MarkBase {
   readonly type: 'path';
   readonly d: string;
+  /** The head of an arrow. */
+  readonly tip?: string;
   readonly look: string;
 }
 
@@ -172,6 +189,7 @@ export type Mark =
   | TimerMark
   | DiskMark
   | EntryMark
+  | EnvelopeMark
   | GlyphMark
   | PipMark
   | TallyMark
@@ -187,50 +205,80 @@ export const mix = (from: number, to: number, t: number): number => from + (to -
 /** Slow at both ends. */
 export const ease = (t: number): number => t * t * (3 - 2 * t);
 
-/** The fields that change gradually. All others change halfway. */
-const GLIDING = [
-  'x',
-  'y',
-  'opacity',
-  'r',
-  'width',
-  'height',
-  'font',
-  'solid',
-  'filled',
-  'emphasis',
-  'degrees',
-  'scale',
-];
+/** A fade is short, and the eye tells no finer steps in it. Each step costs a paint. */
+export const inSteps = (t: number): number => Math.round(t * 6) / 6;
 
-function blendMark(from: Mark, to: Mark, t: number): Mark {
-  const blended: Record<string, unknown> = { ...(t < 0.5 ? from : to) };
-  for (const field of GLIDING) {
-    const [a, b] = [Reflect.get(from, field), Reflect.get(to, field)];
-    if (typeof a === 'number' && typeof b === 'number') blended[field] = mix(a, b, t);
-  }
-  return blended as unknown as Mark;
+/** For what changes a shape, which costs more than a fade. */
+export const inQuarters = (t: number): number => Math.floor(t * 4) / 4;
+
+/** The fields that change gradually. All others change at once. */
+const GLIDING = ['x', 'y', 'r', 'width', 'height', 'font', 'degrees', 'scale'];
+const FADING = ['opacity', 'solid', 'filled'];
+
+function blendMark(from: Mark, to: Mark): (t: number) => Mark {
+  const differs = (field: string) => field in from && Reflect.get(from, field) !== Reflect.get(to, field);
+  const fields = [...GLIDING, ...FADING].filter(differs);
+  // What stays in its place changes with the first step of the fade, in which new marks are drawn anyway.
+  const turn = GLIDING.some(differs) ? 0.5 : 0.1;
+  return (t) => {
+    const nearer = inSteps(t) < turn ? from : to;
+    if (fields.length === 0) return nearer;
+    const blended = { ...nearer };
+    for (const field of fields)
+      Reflect.set(
+        blended,
+        field,
+        mix(Reflect.get(from, field), Reflect.get(to, field), FADING.includes(field) ? inSteps(t) : t),
+      );
+    return blended;
+  };
 }
 
 /**
- * The picture between two others: common marks glide, the others fade.
+ * The pictures between two others, from 0 to 1: common marks glide, the others fade.
  *
  * @param glides false for readers who want no motion: a mark that changes its place fades, too
  */
-export function blendMarks(from: readonly Mark[], to: readonly Mark[], t: number, glides = true): Mark[] {
+export function blendMarks(from: readonly Mark[], to: readonly Mark[], glides = true): (t: number) => Mark[] {
   const leaving = new Map(from.map((mark) => [mark.key, mark]));
-  const arriving = to.map((mark): Mark => {
+  const arriving = to.map((mark) => {
     const before = leaving.get(mark.key);
     if (before === undefined || !(glides || (before.x === mark.x && before.y === mark.y)))
-      return { ...mark, opacity: mark.opacity * t };
+      return blendMark({ ...mark, opacity: 0 }, mark);
     leaving.delete(mark.key);
-    return blendMark(before, mark, t);
+    return blendMark(before, mark);
   });
   const taken = new Set(to.map(({ key }) => key));
-  const fading = [...leaving.values()].map((mark) => ({
-    ...mark,
-    key: taken.has(mark.key) ? `${mark.key} before` : mark.key,
-    opacity: mark.opacity * (1 - t),
-  }));
-  return [...arriving, ...fading];
+  const fading = [...leaving.values()].map((mark) => {
+    const own = { ...mark, key: taken.has(mark.key) ? `${mark.key} before` : mark.key };
+    return blendMark(own, { ...own, opacity: 0 });
+  });
+  const all = [...arriving, ...fading];
+  return (t) => all.map((markAt) => markAt(t));
+}
+
+/** The attributes that put a mark on the stage. */
+export const placementOf = ({ x, y, opacity }: Mark) => ({
+  transform: x === 0 && y === 0 ? undefined : `translate(${roundToTenth(x)} ${roundToTenth(y)})`,
+  opacity: opacity < 1 ? Math.round(opacity * 100) / 100 : undefined,
+});
+
+/** The fields that are one attribute each, so that they can change without a render. */
+export const hasSamePlacement = (a: Mark, b: Mark): boolean =>
+  a.x === b.x && a.y === b.y && a.opacity === b.opacity && timeLeftOf(a) === timeLeftOf(b);
+
+export const timeLeftOf = (mark: Mark): number | null => (mark.type === 'timer' ? mark.fraction : null);
+
+const isEqual = (a: unknown, b: unknown): boolean =>
+  a === b || (typeof a === 'object' && JSON.stringify(a) === JSON.stringify(b));
+
+/** Whether two marks differ in their placement at most. */
+export function hasSameShape(a: Mark, b: Mark): boolean {
+  if (a === b) return true;
+  for (const field in b) {
+    const isPlacing =
+      field === 'x' || field === 'y' || field === 'opacity' || (field === 'fraction' && b.type === 'timer');
+    if (!isPlacing && !isEqual(Reflect.get(a, field), Reflect.get(b, field))) return false;
+  }
+  return Object.keys(a).length === Object.keys(b).length;
 }

@@ -1,169 +1,187 @@
+/** How each message looks: as what it carries, as a pip that flies into a tally, or as the sign of its kind. */
 import {
   type AnyProtocolTypes,
   type ClientRequest,
   type ClientResponse,
   isServerToServerPacket,
 } from '../../engine/sim';
-import { degreesOnCurve, type Point } from '../scene/geometry';
+import { degreesOnCurve, type Point, type QuadraticCurve } from '../scene/geometry';
 import { entryAtIndex } from '../scene/logs/log-table-layout';
 import { MESSAGE_COLOR_BY_SYMBOL, messageGlyphScale } from '../scene/message-glyphs';
-import { carriedMarks } from './carried-marks';
-import { answerMarks, requestMarks } from './client-message-marks';
+import { carriedBy } from './carried-marks';
+import { answerParcel, requestParcel } from './client-message-marks';
 import { LAYER, type Mark, type MessageHandle, mix } from './marks';
 import { linkBetween } from './network-marks';
 import type { Journey } from './recent-history';
 import { RECEDED, type StageScene } from './stage-scene';
-import { isCountedReply, nextPip, type Tallies } from './tallies';
-import { ROUTINE, STAYS, trailMarks, travel, wayBetweenSlots } from './travel';
+import { isCountedReply, pipAt, pipsBefore, type Tallies, type Tally } from './tallies';
+import { type Parcel, ROUTINE, STAYS, travel, wasRefused, wayBetweenSlots } from './travel';
 
 type Message = AnyProtocolTypes['message'];
 
-export function messageMarks(scene: StageScene, tallies: Tallies): Mark[] {
-  return scene.history.journeys.flatMap((journey) => {
-    const { flight, end } = journey;
-    const lingers = end?.isLost || end?.decision?.answer === 'no';
-    if (end !== undefined && scene.effect(end.at + (lingers ? STAYS : 0)) === 1) return [];
-    const { packet } = flight;
-    if (packet.type === 'ClientRequest') return requestMarks(scene, journey, packet as ClientRequest<AnyProtocolTypes>);
-    if (packet.type === 'ClientResponse') return answerMarks(scene, journey, packet as ClientResponse);
-    return scene.shows('messages') ? serverMessageMarks(scene, tallies, journey, packet) : [];
-  });
+/** @param talliesOf asked only for messages that are counted, so that the others do not depend on them */
+export function messageMarks(scene: StageScene, talliesOf: () => Tallies): Mark[] {
+  const travellers = scene.clock.remember('travellers', () =>
+    scene.history.journeys.flatMap((journey) => {
+      const { flight, end } = journey;
+      const lingers = end?.isLost || wasRefused(journey);
+      if (end !== undefined && scene.clock.effect(end.at + (lingers ? STAYS : 0)) === 1) return [];
+      return scene.clock.remember(`traveller ${flight.key} ${end?.at}`, () => {
+        const parcel = parcelOf(scene, journey, talliesOf);
+        return parcel === null ? [] : [travel(scene, journey, parcel)];
+      });
+    }),
+  );
+  return travellers.flatMap((marksAt) => marksAt(scene.clock.read('time')));
 }
 
-function serverMessageMarks(scene: StageScene, tallies: Tallies, journey: Journey, message: Message): Mark[] {
-  const { flight, origin } = journey;
-  const { from, to } = message;
-  const { kit, frame, subject, layout } = scene;
-  if (Math.max(from, to) > frame.servers.length) return [];
-  const { mark, positive, terms, candidate } = kit.appearanceOf(message);
-  const isDoomed = flight.dropReason === 'cut';
-  const description = scene.texts.describeMessage({
+function parcelOf(scene: StageScene, journey: Journey, talliesOf: () => Tallies): Parcel | null {
+  const { packet } = journey.flight;
+  if (packet.type === 'ClientRequest') return requestParcel(scene, journey, packet as ClientRequest<AnyProtocolTypes>);
+  if (packet.type === 'ClientResponse') return answerParcel(scene, journey, packet as ClientResponse);
+  if (!scene.shows('messages') || Math.max(packet.from, packet.to) > scene.frame.servers.length) return null;
+  const parcel = serverParcel(scene, journey, packet, talliesOf);
+  if (parcel === null || journey.end !== undefined) return parcel;
+  return { ...parcel, mark: { ...parcel.mark, ...handleOf(scene, journey, packet) } };
+}
+
+function handleOf({ kit, texts }: StageScene, { flight }: Journey, message: Message): MessageHandle {
+  const { mark, terms } = kit.appearanceOf(message);
+  const description = texts.describeMessage({
     kind: mark,
     term: 'term' in message ? Number(message.term) : 0,
     entries: terms.length,
-    isDoomed,
+    isDoomed: flight.dropReason === 'cut',
     message,
   });
-  const handle: MessageHandle = journey.end === undefined ? { message: flight.key, description } : {};
+  return { message: flight.key, description };
+}
+
+function serverParcel(scene: StageScene, journey: Journey, message: Message, talliesOf: () => Tallies): Parcel | null {
+  const { flight, origin, end } = journey;
+  const { from, to } = message;
+  const { kit, frame, subject, layout } = scene;
+  const hue = `hue-${MESSAGE_COLOR_BY_SYMBOL[kit.appearanceOf(message).mark]}`;
   const isSelected = scene.selects(flight.key);
   const named = subject.servers ?? [];
   const isLit = isSelected || [from, to].filter((id) => named.includes(id)).length >= Math.min(2, named.length);
-  const isFutile = isDoomed || journey.end?.isLost === true || frame.servers[to - 1].status === 'crashed';
+  const isFutile = flight.dropReason === 'cut' || end?.isLost === true || frame.servers[to - 1].status === 'crashed';
   const light = isLit ? 1 : isFutile ? ROUTINE : RECEDED;
-  const hue = `hue-${MESSAGE_COLOR_BY_SYMBOL[mark]}`;
-  const isRepeat =
-    !isSelected &&
-    scene.remember(
-      `repeat ${flight.key}`,
-      () => repeatsEarlier(scene, journey, isFutile) || burstsBesideAnother(scene, journey),
-    );
-  const carried = layout.columns > 0 && !isRepeat ? carriedMarks(scene, journey, message, handle, light, hue) : [];
-  if (carried.length > 0) return carried;
 
-  const tally = isCountedReply(scene, journey) ? tallies.get(to) : undefined;
-  const link = linkBetween(layout, from, to);
-  const start = replyStart(scene, journey) ?? link.a;
-  if (
-    tally !== undefined &&
-    (origin?.question.type === 'vote') ===
-      (tally.question.type === 'win' || (!kit.hasRoles && tally.count.of === 'votes'))
-  ) {
-    const isYes = positive === true;
-    const pip = nextPip(tally, isYes);
-    const way =
-      layout.arrangement === 'ring'
-        ? { ...link, a: start, b: pip }
-        : {
-            a: start,
-            control: { x: Math.max(start.x, pip.x) + (Math.abs(from - to) - 2) * 44, y: mix(start.y, pip.y, 0.25) },
-            b: pip,
-          };
-    const at = travel(scene, journey, way);
-    const isCounted = journey.end?.isLost === false;
-    const name = scene.nameOf(from);
-    const shown = {
-      x: at.x,
-      y: at.y,
-      r: Math.max(9.5, tally.shape.pip),
-      opacity: isCounted ? 0 : at.opacity * tally.opacity,
-    };
-    return [
-      {
-        type: 'pip',
-        key: `reply ${flight.key}`,
-        layer: LAYER.pips,
-        ...shown,
-        ...handle,
-        name,
-        isYes,
-        isCopy: tally.count.of === 'copies',
-      },
-      ...trailMarks(scene, journey, at, hue, light * tally.opacity),
-    ];
+  const isRepeat = !isSelected && repeatsEarlier(scene, journey, isFutile);
+  const carried = layout.columns > 0 ? carriedBy(scene, journey, message, hue, isRepeat) : null;
+  if (carried !== null) {
+    // Beside a sentence about two servers, what passes between others is pale.
+    const opacity = carried.mark.opacity * (isLit || (named.length < 2 && !isFutile) ? 1 : ROUTINE);
+    // Only the entries that a sentence is about pass over a verdict.
+    const layer = isLit && carried.mark.entries.length > 0 ? LAYER.entries : LAYER.signals;
+    return { ...carried, mark: { ...carried.mark, opacity, layer }, hue, light: Math.min(light, opacity) };
   }
+  const tally = isCountedReply(scene, journey) ? talliesOf().get(to) : undefined;
+  const countsVotes = tally?.question.type === 'win' || (!kit.hasRoles && tally?.count.of === 'votes');
+  if (tally !== undefined && (origin?.question.type === 'vote') === countsVotes)
+    return { ...pipParcel(scene, journey, message, tally), hue, light: light * tally.opacity };
+  const sign = signParcel(scene, journey, message, isRepeat, light);
+  return sign && { ...sign, hue };
+}
 
+function pipParcel(scene: StageScene, journey: Journey, message: Message, tally: Tally): Omit<Parcel, 'hue' | 'light'> {
+  const { from, to } = message;
+  const { layout } = scene;
+  const isYes = scene.kit.appearanceOf(message).positive === true;
+  const r = Math.max(9.5, tally.shape.pip);
+  const link = linkBetween(layout, from, to);
+  const slot = replyStart(scene, journey);
+  const wayTo = (b: Point): QuadraticCurve => {
+    if (layout.arrangement === 'ring') return { ...link, a: slot ?? link.a, b };
+    // It starts beside its entry, which it would hide.
+    const a = slot === null ? link.a : { x: slot.x + layout.cell.width / 2 + r, y: slot.y };
+    const lane = Math.min(56, (layout.size.width - Math.max(a.x, b.x)) / 3);
+    // A tally between two logs is entered from its side.
+    const [further, level] = layout.tallyWords === 'right' ? [0, 1] : [1, 0.6];
+    return {
+      a,
+      control: { x: Math.max(a.x, b.x) + (Math.abs(from - to) - further) * lane, y: mix(a.y, b.y, level) },
+      b,
+    };
+  };
+  const pip: Mark = {
+    ...{ type: 'pip', key: `reply ${journey.flight.key}`, layer: LAYER.pips, x: 0, y: 0, r, isYes },
+    name: scene.nameOf(from),
+    isCopy: tally.count.of === 'copies',
+    opacity: journey.end?.isLost === false ? 0 : tally.opacity,
+  };
+  const place = pipsBefore(scene, tally, journey, isYes);
+  return { way: wayTo(pipAt(tally, place)), trail: wayTo(pipAt(tally, Math.round(place))), mark: pip };
+}
+
+function signParcel(
+  scene: StageScene,
+  journey: Journey,
+  message: Message,
+  isRepeat: boolean,
+  light: number,
+): Omit<Parcel, 'hue'> | null {
+  const { kit, layout, subject, view } = scene;
+  const { flight, origin } = journey;
+  const { mark, terms, candidate } = kit.appearanceOf(message);
+  const start = replyStart(scene, journey);
   // Entries that are not drawn are no news: the message is only a sign of life.
   const symbol = mark === 'append' && kit.hasRoles && (isRepeat || layout.columns > 0) ? 'heartbeat' : mark;
   const isRoutine =
-    symbol === 'heartbeat' || (symbol === 'success' && (kit.hasRoles ? start === link.a : origin?.isRoutine !== false));
-  const isQuiet = isRoutine && !isSelected && subject.heartbeats !== true;
-  // Beside a sentence about the logs, the answer to a heartbeat would be taken for a confirmation.
-  if (isQuiet && symbol === 'success' && kit.hasRoles && layout.columns > 0 && scene.view.subject !== undefined)
-    return [];
+    symbol === 'heartbeat' || (symbol === 'success' && (kit.hasRoles ? start === null : origin?.isRoutine !== false));
+  const isQuiet = isRoutine && !scene.selects(flight.key) && subject.heartbeats !== true;
+  const isAmongLogs = kit.hasRoles && layout.columns > 0;
+  const isAboutWrite = subject.cells !== undefined || subject.client === true || subject.claim !== undefined;
+  // Beside a sentence, a heartbeat would be taken for a copy of the entry, and its answer for a confirmation.
+  const misleads =
+    symbol === 'success'
+      ? subject.commitIndex === true || (isQuiet && view.subject !== undefined)
+      : isQuiet && isAboutWrite;
+  if (isRoutine && isAmongLogs && misleads) return null;
   const opacity = isQuiet ? ROUTINE * (scene.shows('logs') ? 1 : 1.5) : light;
-  const isInColumn = start !== link.a && layout.arrangement === 'rows' && origin?.question.type !== 'vote';
-  const way = isInColumn
-    ? wayBetweenSlots(scene, from, to, start, { x: start.x, y: layout.seats[to - 1].y })
-    : { ...link, a: start };
-  const at = travel(scene, journey, way);
-  const scale = messageGlyphScale(layout.r) * (isQuiet ? 0.7 : 1);
-  const heading = degreesOnCurve(at.way, at.head);
-  const glyph = { x: at.x, y: at.y, symbol, terms, candidate, scale, heading, isPlain: !scene.shows('terms') };
-  return [
-    {
-      type: 'glyph',
-      key: `message ${flight.key}`,
-      layer: isQuiet ? LAYER.lines : LAYER.pips,
-      ...glyph,
-      ...handle,
-      opacity: opacity * at.opacity,
-    },
-    ...trailMarks(scene, journey, at, hue, isQuiet ? ROUTINE : opacity),
-  ];
+  const way = wayOfSign(scene, journey, start, isRoutine && isAmongLogs);
+  const glyph: Mark = {
+    ...{ type: 'glyph', key: `message ${flight.key}`, x: 0, y: 0, symbol, terms, candidate, opacity },
+    layer: isQuiet ? LAYER.lines : LAYER.pips,
+    scale: messageGlyphScale(layout.r) * (isQuiet && !isAmongLogs ? 0.7 : 1),
+    heading: Math.round(degreesOnCurve(way, 0.5)),
+    isPlain: !scene.shows('terms'),
+  };
+  return { way, mark: glyph, light: isQuiet ? ROUTINE : light };
 }
 
-/** Whether the same entries are on their way already, or were sent in vain just as these. */
-function repeatsEarlier({ kit, history }: StageScene, { flight }: Journey, isFutile: boolean): boolean {
-  const contentOf = ({ packet }: Journey['flight']) => {
-    const request = isServerToServerPacket<AnyProtocolTypes>(packet) ? kit.summarizeRequest?.(packet) : undefined;
-    return request?.type === 'append' && request.entries.length > 0
-      ? `${request.index} ${request.entries.length} ${request.entries.at(-1)?.term}`
-      : null;
-  };
-  const { from, to } = flight.packet;
-  const content = contentOf(flight);
+/** @param isHeartbeat or its answer: an AppendEntries without entries takes the way of those with entries */
+function wayOfSign(scene: StageScene, journey: Journey, start: Point | null, isHeartbeat: boolean): QuadraticCurve {
+  const { layout, frame } = scene;
+  const { from, to } = journey.flight.packet;
+  const link = linkBetween(layout, from, to);
+  if (layout.arrangement === 'ring' || journey.origin?.question.type === 'vote') return { ...link, a: start ?? link.a };
+  if (start !== null) return wayBetweenSlots(scene, from, to, start, { x: start.x, y: layout.seats[to - 1].y });
+  if (!isHeartbeat) return link;
+  const column = Math.max(...[from, to].map((id) => scene.lengthOf(frame.servers[id - 1]))) + 0.5;
+  return wayBetweenSlots(scene, from, to, scene.slot(from, column), scene.slot(to, column));
+}
+
+/** What a request asks for, as a text; null for heartbeats and answers. */
+function contentOf({ kit }: StageScene, { packet }: Journey['flight']): string | null {
+  const request = isServerToServerPacket<AnyProtocolTypes>(packet) ? kit.summarizeRequest?.(packet) : undefined;
+  if (request?.type === 'vote') return `vote ${Reflect.get(packet, 'term')}`;
+  const last = request?.entries.at(-1);
+  return last === undefined ? null : `${request?.index} ${last.index} ${last.term}`;
+}
+
+/** Whether the same request is on its way already, or was sent in vain just as this one. Those would pile up. */
+function repeatsEarlier(scene: StageScene, { flight }: Journey, isFutile: boolean): boolean {
+  const { packet, arrivesAt, dropReason } = flight;
+  const content = contentOf(scene, flight);
   const isEarlier = ({ flight: other, end }: Journey) =>
     other.key < flight.key &&
-    (isFutile || other.arrivesAt <= flight.arrivesAt) &&
-    other.packet.from === from &&
-    other.packet.to === to &&
-    (isFutile || (other.dropReason === null && end?.isLost !== true)) &&
-    contentOf(other) === content;
-  return content !== null && history.journeys.some(isEarlier);
-}
-
-/** Requests for votes that end at a cut would pile up there, so only the first is spelled out. */
-function burstsBesideAnother({ kit, history }: StageScene, { flight }: Journey): boolean {
-  const isDoomedVoteRequest = ({ packet, dropReason }: Journey['flight']) =>
-    dropReason === 'cut' &&
-    isServerToServerPacket<AnyProtocolTypes>(packet) &&
-    kit.summarizeRequest?.(packet)?.type === 'vote';
-  const isSibling = ({ flight: other }: Journey) =>
-    other.key < flight.key &&
-    other.sentAt === flight.sentAt &&
-    other.packet.from === flight.packet.from &&
-    isDoomedVoteRequest(other);
-  return isDoomedVoteRequest(flight) && history.journeys.some(isSibling);
+    other.packet.from === packet.from &&
+    (other.packet.to === packet.to || (dropReason === 'cut' && other.dropReason === 'cut')) &&
+    (isFutile || (other.arrivesAt <= arrivesAt && other.dropReason === null && end?.isLost !== true)) &&
+    contentOf(scene, other) === content;
+  return content !== null && scene.history.journeys.some(isEarlier);
 }
 
 /** The slot at which a follower found no match, if the message says so. */

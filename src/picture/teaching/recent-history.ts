@@ -1,5 +1,5 @@
 /** What has just happened in a run: the decisions, and the fate of each message. It changes only with a transition. */
-import { entryAt, type Log } from '../../engine/cluster-model';
+import { entryAt, type Log, type ServerId } from '../../engine/cluster-model';
 import {
   type AnyProtocolTypes,
   type Flight,
@@ -32,6 +32,8 @@ export type ServerEvent<Type = ServerHighlight['type']> = Extract<ServerHighligh
 };
 
 export interface RecentHistory {
+  /** At the last transition, so its time, timers and disk writes are not those of now. */
+  readonly frame: Frame;
   /** Of each server, oldest first; index 0 is S1. */
   readonly events: readonly (readonly ServerEvent[])[];
   /** Oldest first. */
@@ -40,24 +42,31 @@ export interface RecentHistory {
   readonly journeys: readonly Journey[];
   /** What earlier leaders had committed. A crash makes a server forget that, but it stays true. */
   readonly committed: readonly Log[];
+  /** The term of a Raft server at a recent instant. */
+  termAt(id: ServerId, at: Microseconds): number;
 }
 
 const WINDOW: Microseconds = 400 * MILLISECOND;
 
-const latest = new WeakMap<Trace, { readonly transitions: number; readonly history: RecentHistory }>();
+/** A step blends two pictures, and looks ahead to a third. */
+const KEPT_HISTORIES = 4;
 
-export function recentHistory(trace: Trace, frame: Frame): RecentHistory {
-  const known = latest.get(trace);
-  if (known?.transitions === frame.transitions) return known.history;
-  const history = readHistory(trace, frame);
-  latest.set(trace, { transitions: frame.transitions, history });
+const histories = new WeakMap<Trace, RecentHistory[]>();
+
+export function recentHistory(trace: Trace, time: Microseconds): RecentHistory {
+  const { transitions, time: latest } = clusterAt(trace, time);
+  const kept = histories.get(trace) ?? [];
+  const known = kept.find(({ frame }) => frame.transitions === transitions);
+  if (known !== undefined) return known;
+  const history = readHistory(trace, frameAt(trace, latest));
+  histories.set(trace, [history, ...kept].slice(0, KEPT_HISTORIES));
   return history;
 }
 
-function readHistory(trace: Trace, { time, servers, eventHighlights }: Frame): RecentHistory {
+function readHistory(trace: Trace, frame: Frame): RecentHistory {
+  const { time, servers, eventHighlights } = frame;
   const committed = committedByEarlierLeaders(trace, time);
-  // Counted from the last transition, so that the result is the same until the next one.
-  const recent = transitionsBetween(trace, clusterAt(trace, time).time - WINDOW, time);
+  const recent = transitionsBetween(trace, time - WINDOW, time);
   const networks = trace.marks
     .filter(({ type, at }) => (type === 'cut' || type === 'heal') && at <= time && at > Math.max(0, time - WINDOW))
     .map(({ at }) => ({ until: at, network: stillAt(trace, at - 1).network }));
@@ -97,9 +106,12 @@ function readHistory(trace: Trace, { time, servers, eventHighlights }: Frame): R
     ),
   );
   return {
+    frame,
     events,
     decisions,
     committed,
+    termAt: (id, instant) =>
+      recent.find(({ server, at }) => server === id && at > instant)?.before?.currentTerm ?? servers[id - 1].term,
     journeys: [...journeys, ...underWay.sort((a, b) => a.flight.key - b.flight.key)],
   };
 }

@@ -1,6 +1,7 @@
 /** The servers with their timers, states and applied values, and the clients. */
-import type { Operation } from '../../engine/cluster-model';
+import type { Operation, ServerId } from '../../engine/cluster-model';
 import { MILLISECOND } from '../../engine/sim';
+import type { ServerClocks } from '../../engine/trace/frame-at';
 import type { ServerView } from '../../engine/trace/frame-types';
 import { estimateTextWidth, polarPoint } from '../scene/geometry';
 import { TIMER_RING_RADIUS_RATIO } from '../scene/svg-paths';
@@ -8,9 +9,8 @@ import { currentLeader } from '../stage/membership-status';
 import { type StageServerState, stageServerStateOf } from '../stage/useSlowChangingStageState';
 import { describeServer, serverStateText, specialStandingText } from '../texts/server-labels';
 import { fitText } from './cell-texts';
-import { LAYER, type Mark, type TextMark } from './marks';
+import { inQuarters, LAYER, type Mark, type TextMark } from './marks';
 import { LINGER, RECEDED, type StageScene } from './stage-scene';
-import type { Tallies } from './tallies';
 import { CLIENT_RADIUS, LEADING, type TeachingLayout, type TextPlace } from './teaching-layout';
 
 interface Line extends Pick<TextMark, 'key' | 'text' | 'look'> {
@@ -27,7 +27,7 @@ function linesAt(place: TextPlace | null, lines: readonly Line[], opacity: numbe
         type: 'text',
         layer: LAYER.notes,
         x: place.x,
-        y: place.y + i * LEADING,
+        y: place.y + i * (place.leading ?? LEADING),
         anchor: place.anchor,
         text: fitText(text, place.width + 6, font),
         font,
@@ -37,50 +37,65 @@ function linesAt(place: TextPlace | null, lines: readonly Line[], opacity: numbe
     .filter(({ text }) => text !== '');
 }
 
-export function serverMarks(scene: StageScene, tallies: Tallies): Mark[] {
+/** @param counting the servers that show a tally */
+export const serverMarks = (scene: StageScene, counting: readonly ServerId[]): Mark[] =>
+  scene.frame.servers.flatMap((server) => {
+    const isCounting = counting.includes(server.id);
+    return scene.clock.remember(`server ${server.id} ${isCounting}`, () => marksOfServer(scene, server, isCounting));
+  });
+
+function marksOfServer(scene: StageScene, server: ServerView, isCounting: boolean): Mark[] {
   const { frame, layout, texts } = scene;
   const leader = currentLeader(frame.servers);
-  return frame.servers.flatMap((server): Mark[] => {
-    const { id, role, status, term } = server;
-    const state = stageServerStateOf(server, leader, frame);
-    const { x, y } = layout.seats[id - 1];
-    const opacity = scene.isNamed(id) ? 1 : RECEDED + 0.1;
-    const [changed] = [...scene.events('role', id), ...scene.events('status', id)].sort((a, b) => b.seq - a.seq);
-    const before = changed?.from === 'up' ? role : changed?.from;
-    const showsRole = scene.shows('roles');
-    const apart = state.membership === 'learner' || state.membership === 'spare' ? state.membership : null;
-    // Until readers know roles, a server that is no member is not there.
-    if (apart === 'spare' && !showsRole) return [];
-    const note = scene.view.notes?.[id - 1] ?? null;
-    const body: Mark = {
-      type: 'server',
-      key: `server ${id}`,
-      layer: LAYER.bodies,
-      ...{ id, x, y, r: layout.r, opacity, role, status, apart, showsRole, term },
-      name: scene.nameOf(id),
-      description: describeServer(state, texts, null, note ?? logDescription(scene, server)),
-      letter: texts.letters[role],
-      formerLook: showsRole || before === 'crashed' ? (before ?? '') : 'follower',
-      former: changed === undefined ? 0 : 1 - scene.effect(changed.at),
-      termText: scene.shows('terms') ? texts.chip(term) : '',
-      isolated: server.isolated,
-      waiting: state.waiting,
-    };
-    return [body, ...labelMarks(scene, server, state, opacity, tallies.has(id))];
-  });
+  const { id, role, status, term } = server;
+  const state = stageServerStateOf(server, leader, frame);
+  const { x, y } = layout.seats[id - 1];
+  const opacity = scene.isNamed(id) ? 1 : RECEDED + 0.1;
+  const [changed] = [...scene.events('role', id), ...scene.events('status', id)].sort((a, b) => b.seq - a.seq);
+  const before = changed?.from === 'up' ? role : changed?.from;
+  const showsRole = scene.shows('roles');
+  const apart = state.membership === 'learner' || state.membership === 'spare' ? state.membership : null;
+  // Until readers know roles, a server that is no member is not there.
+  if (apart === 'spare' && !showsRole) return [];
+  const note = scene.view.notes?.[id - 1] ?? null;
+  const body: Mark = {
+    type: 'server',
+    key: `server ${id}`,
+    layer: LAYER.bodies,
+    ...{ id, x, y, r: layout.r, opacity, role, status, apart, showsRole, term },
+    name: scene.nameOf(id),
+    description: describeServer(state, texts, null, note ?? logDescription(scene, server)),
+    letter: texts.letters[role],
+    formerLook: showsRole || before === 'crashed' ? (before ?? '') : 'follower',
+    former: changed === undefined ? 0 : 1 - scene.clock.effect(changed.at),
+    termText: scene.shows('terms') ? texts.chip(term) : '',
+    isolated: server.isolated,
+    waiting: state.waiting,
+  };
+  return [body, ...labelMarks(scene, server, state, opacity, isCounting)];
 }
 
 /** Timers and disks, which move between transitions. */
 export function clockMarks(scene: StageScene): Mark[] {
-  const { servers } = scene.frame;
-  const isLeaderless = currentLeader(servers) === null;
-  const waiting = servers.filter(
-    ({ role, membership }) => role !== 'leader' && (membership === 'voter' || role !== 'follower'),
-  );
-  return [
-    ...waiting.flatMap((server) => timerMarks(scene, server, isLeaderless)),
-    ...servers.flatMap((server) => diskMarks(scene, server)),
-  ];
+  const { frame, subject, view } = scene;
+  const isLeaderless = currentLeader(frame.servers) === null;
+  const isLoud = subject.timers === true || !scene.shows('logs') || (isLeaderless && view.subject === undefined);
+  const clocks = scene.timersAt(isLoud || subject.disk === true ? 'time' : 'tick');
+  const isRace =
+    (subject.timers === true ||
+      (view.subject === undefined && isLeaderless && frame.servers.every(({ votes }) => votes === null))) &&
+    !view.isQuestion &&
+    !scene.options.isFast;
+  const running = isRace
+    ? clocks.filter(({ server, timer }) => server.status === 'up' && timer?.kind === 'election')
+    : [];
+  const least = Math.min(...running.map(({ timer }) => timer?.remaining ?? 0));
+  // Among logs the ink would draw the eye from the server that the sentence is about.
+  const isFirst = (clock: ServerClocks) =>
+    running.includes(clock) &&
+    clock.timer?.remaining === least &&
+    (view.arrangement === 'ring' || scene.isNamed(clock.server.id));
+  return clocks.flatMap((clock) => [...timerMarks(scene, clock, isLoud, isFirst(clock)), ...diskMarks(scene, clock)]);
 }
 
 /** The log is drawn without words that a screen reader could read. */
@@ -95,32 +110,23 @@ function logDescription(scene: StageScene, { log, commitIndex }: ServerView): st
 /** About a pixel each. */
 const TIMER_STEPS = 200;
 
-function timerMarks(scene: StageScene, { id, timer, status }: ServerView, isLeaderless: boolean): Mark[] {
-  if (timer === null || !scene.shows('timers')) return [];
-  const { frame, layout, subject, texts } = scene;
+function timerMarks(scene: StageScene, { server, timer }: ServerClocks, isLoud: boolean, isFirst: boolean): Mark[] {
+  const { id, status, role, membership } = server;
+  const waits = role !== 'leader' && (membership === 'voter' || role !== 'follower');
+  if (timer === null || !waits || !scene.shows('timers')) return [];
+  const { layout, subject, texts } = scene;
   const { x, y } = layout.seats[id - 1];
   const r = layout.r * TIMER_RING_RADIUS_RATIO;
-  const isLoud = subject.timers === true || !scene.shows('logs') || (isLeaderless && scene.view.subject === undefined);
-  const running = frame.servers.filter((other) => other.status === 'up' && other.timer?.kind === 'election');
-  const isFirst =
-    (subject.timers === true ||
-      (scene.view.subject === undefined && isLeaderless && frame.servers.every(({ votes }) => votes === null))) &&
-    status === 'up' &&
-    !scene.view.isQuestion &&
-    !scene.options.isFast &&
-    running.every((other) => (other.timer?.remaining ?? 0) >= timer.remaining);
   const ring: Mark = {
     type: 'timer',
     key: `timer ${id}`,
     layer: LAYER.lines,
-    ...{
-      x,
-      y,
-      r,
-      isFirst,
-      fraction: Math.round(timer.fraction * TIMER_STEPS) / TIMER_STEPS,
-      isFrozen: status === 'paused',
-    },
+    x,
+    y,
+    r,
+    isFirst,
+    fraction: Math.round(timer.fraction * TIMER_STEPS) / TIMER_STEPS,
+    isFrozen: status === 'paused',
     opacity: isLoud ? 1 : 0.45,
   };
   if (subject.timers !== true || layout.arrangement === 'rows') return [ring];
@@ -147,12 +153,22 @@ export function countdownPlace(layout: TeachingLayout, id: number): Pick<TextPla
   return { x: x + (isLeft ? -r - 7 : r + 7), y: y + 4, anchor: isLeft ? 'end' : 'start' };
 }
 
-function diskMarks(scene: StageScene, { id, writing }: ServerView): Mark[] {
+function diskMarks(scene: StageScene, { server: { id }, writing }: ServerClocks): Mark[] {
   if (scene.subject.disk !== true || scene.subject.servers?.includes(id) === false) return [];
   const { r, seats } = scene.layout;
   const at = polarPoint(seats[id - 1], r * TIMER_RING_RADIUS_RATIO, 0.6);
   const size = Math.max(6, r * 0.26);
-  return [{ type: 'disk', key: `disk ${id}`, layer: LAYER.notes, ...at, r: size, fraction: writing ?? 1, opacity: 1 }];
+  return [
+    {
+      type: 'disk',
+      key: `disk ${id}`,
+      layer: LAYER.notes,
+      ...at,
+      r: size,
+      fraction: inQuarters(writing ?? 1),
+      opacity: 1,
+    },
+  ];
 }
 
 function labelMarks(
@@ -173,13 +189,16 @@ function labelMarks(
       : texts.voted(votedFor);
   const special = note ?? (hasRoles ? (specialStandingText(state, texts) ?? vote) : '');
   const isUsual = status === 'up' && role === 'follower' && scene.kit.hasRoles;
+  // Beside the logs, a follower's role goes without saying, but whom it follows does not.
+  const isPlain = isUsual && state.membership === 'voter' && scene.shows('logs');
+  const followed =
+    server.leader === null || scene.view.isQuestion || layout.isNarrow
+      ? ''
+      : scene.withNames(texts.verdicts.follows(server.leader));
   const words: Line[] = [
     {
       key: `state ${id}`,
-      text:
-        hasRoles && !(isUsual && state.membership === 'voter' && scene.shows('logs'))
-          ? serverStateText(state, texts)
-          : '',
+      text: !hasRoles ? '' : isPlain ? followed : serverStateText(state, texts),
       look: isUsual ? 'quiet' : 'plain',
     },
     { key: `standing ${id}`, text: special, look: note === null ? 'quiet' : 'plain' },
@@ -191,7 +210,7 @@ function labelMarks(
   const dropsRole =
     room === 1 &&
     rest.length > 0 &&
-    (note !== null || words[0].text === '' || (scene.kit.hasRoles && rest[0].text !== vote));
+    (note !== null || isPlain || words[0].text === '' || (scene.kit.hasRoles && rest[0].text !== vote));
   // The state keeps its line even while it is not said, so that no value moves.
   const lines = dropsRole ? rest : [words[0], ...rest];
   const isCovered = isCounting && seat.state?.anchor === 'middle' && seat.tally.y > seat.y;
@@ -206,7 +225,7 @@ function plateUnder({ key, x, y, text, font, anchor, look, opacity }: TextMark):
     x: x + width * { start: 0.5, middle: 0, end: -0.5 }[anchor],
     y: y - font * 0.32,
     width: width + 8,
-    height: LEADING - 1,
+    height: Math.max(LEADING - 1, font + 3),
     r: 4,
   };
   return {
@@ -223,7 +242,7 @@ function valueLines(scene: StageScene, { id, values, status, log }: ServerView):
   if (!scene.shows('values') || status === 'crashed' || scene.clients.length + values.size === 0) return [];
   const applied = scene.events('commit', id).at(-1);
   let changed: string | null = null;
-  if (applied !== undefined && scene.during(applied.at, applied.at + 2 * LINGER) > 0) {
+  if (applied !== undefined && scene.clock.during(applied.at, applied.at + 2 * LINGER) > 0) {
     let entry = log;
     while (entry.previous !== null && entry.index > applied.to) entry = entry.previous;
     changed = entry.command.type === 'client' ? entry.command.operation.key : null;
@@ -232,7 +251,7 @@ function valueLines(scene: StageScene, { id, values, status, log }: ServerView):
     key: `value ${id} ${key}`,
     text: scene.valueLabel(key, value),
     look: key === changed ? 'strong' : 'plain',
-    font: scene.layout.isNarrow ? 13 : 15,
+    font: scene.layout.valueFont,
   }));
 }
 

@@ -12,7 +12,7 @@ import { wallMarks, wallsOf } from './network-marks';
 import { clientMarks, clockMarks, countdownPlace, serverMarks } from './server-marks';
 import { type StageOptions, StageScene } from './stage-scene';
 import type { StageMoment, StageMove } from './stage-view';
-import { talliesOf, tallyBox, tallyMarks } from './tallies';
+import { type Tallies, talliesOf, tallyBox, tallyMarks } from './tallies';
 import type { TeachingLayout } from './teaching-layout';
 import { verdictMarks } from './verdict-marks';
 
@@ -28,33 +28,48 @@ export interface StagePicture {
 /** @param move the step that is being played; null for a still */
 export function stagePicture(moment: StageMoment, move: StageMove | null, options: StageOptions): StagePicture {
   const scene = move === null ? still(moment, options) : moving(moment, move, options);
-  // A claim is the consequence of a step, so it comes last; unless the step before has made it already.
-  const isClaimed =
-    move === null || JSON.stringify(move.from.view.subject?.claim) === JSON.stringify(moment.view.subject?.claim);
-  const goal = { ...moment, time: move?.until ?? move?.from.time ?? moment.time };
-  let marks = marksOf(scene, isClaimed ? 1 : ease(move.settle), () => messageBoxesAt(goal, options));
-  if (move !== null && move.lead < 1)
-    marks = blendMarks(
-      marksOf(still(move.from, options), 1, () => messageBoxesAt(move.from, options)),
-      marks,
-      ease(move.lead),
-      !options.reducedMotion,
-    );
-  const visible = marks.filter(({ opacity }) => opacity > 0.004).sort((a, b) => a.layer - b.layer);
+  const goal = move?.until ?? move?.from.time ?? moment.time;
+  let marks = marksOf(scene, () => messageBoxesAt({ ...moment, time: goal }, options));
+  if (move !== null && move.lead < 1) {
+    const before = marksOf(still(move.from, options), () => messageBoxesAt(move.from, options));
+    marks = stacked(blendOf(before, marks, !options.reducedMotion)(ease(move.lead)));
+  }
   return {
-    marks: visible,
+    marks,
     layout: scene.layout,
-    walls: scene.remember('walls', () => wallsOf(scene)),
+    walls: scene.clock.remember('walls', () => wallsOf(scene)),
     firstColumn: scene.firstColumn,
   };
 }
 
+const stacked = (marks: readonly Mark[]): Mark[] =>
+  marks.filter(({ opacity }) => opacity > 0.004).sort((a, b) => a.layer - b.layer);
+
+const blends = new WeakMap<readonly Mark[], { readonly to: readonly Mark[]; readonly blend: (t: number) => Mark[] }>();
+
+/** Each frame of a lead lies between the same two pictures. */
+function blendOf(from: readonly Mark[], to: readonly Mark[], glides: boolean) {
+  let known = blends.get(from);
+  if (known?.to !== to) {
+    known = { to, blend: blendMarks(from, to, glides) };
+    blends.set(from, known);
+  }
+  return known.blend;
+}
+
 const still = (moment: StageMoment, options: StageOptions): StageScene =>
-  new StageScene(moment, { since: moment.time, until: moment.time, settle: 1 }, options);
+  new StageScene(moment, { since: moment.time, until: moment.time, settle: 1, claimed: 1 }, options);
 
 function moving(moment: StageMoment, { from, until, settle }: StageMove, options: StageOptions): StageScene {
   const since = from.trace === moment.trace ? Math.min(from.time, until ?? from.time) : (until ?? from.time);
-  return new StageScene(moment, { since, until: until ?? null, settle }, options);
+  // A claim is the consequence of a step, so it comes last; unless the step before has made it already.
+  const claim = moment.view.subject?.claim;
+  const isClaimed = claim === undefined || JSON.stringify(claim) === JSON.stringify(from.view.subject?.claim);
+  return new StageScene(
+    moment,
+    { since, until: until ?? null, settle, claimed: isClaimed ? 1 : ease(settle) },
+    options,
+  );
 }
 
 const messageBoxes = new WeakMap<Trace, Map<string, readonly Box[]>>();
@@ -67,38 +82,48 @@ function messageBoxesAt(moment: StageMoment, options: StageOptions): readonly Bo
   const key = JSON.stringify([time, view, options.size]);
   if (!known.has(key)) {
     const scene = still(moment, { ...options, selection: null });
-    const boxes = messageMarks(scene, talliesOf(scene, 1))
-      .filter(({ layer, opacity, type }) => layer > LAYER.notes && opacity > 0.5 && type !== 'path')
-      .map((mark) => (mark.type === 'entry' ? boxAround(mark, mark.width, mark.height) : boxAround(mark, 26)));
+    const boxes = messageMarks(scene, () => talliesIn(scene))
+      .filter(({ layer, opacity, type }) => layer > LAYER.lines && opacity > 0.5 && type !== 'path')
+      .map((mark) => ('width' in mark ? boxAround(mark, mark.width, mark.height) : boxAround(mark, 26)));
     if (known.size > 100) known.clear();
     messageBoxes.set(trace, known.set(key, boxes));
   }
   return known.get(key) ?? [];
 }
 
-/** @param claimed how far the claim of the step has taken the place of tallies and verdicts, 0 to 1 */
-function marksOf(scene: StageScene, claimed: number, messages: () => readonly Box[]): Mark[] {
-  const rest = scene.subject.claim === undefined ? 1 : 1 - claimed;
-  const { tallies, counts } = scene.remember(`tallies ${rest}`, () => {
-    const all = talliesOf(scene, rest);
-    return { tallies: all, counts: tallyMarks(scene, all) };
-  });
-  const counting = [...tallies.keys()];
-  const standing = scene.remember(`servers ${counting}`, () => [
-    ...wallMarks(scene),
-    ...serverMarks(scene, tallies),
-    ...clientMarks(scene),
-  ]);
-  const { sides, walls, taken } = scene.remember(`room ${counting}`, () => roomOf(scene, counting));
+/** What is left of tallies and verdicts while a claim takes their place. */
+const unclaimed = (scene: StageScene): number =>
+  scene.subject.claim === undefined ? 1 : 1 - scene.clock.read('claimed');
+
+const talliesIn = (scene: StageScene): Tallies =>
+  scene.clock.remember('tallies', () => talliesOf(scene, unclaimed(scene)));
+
+function marksOf(scene: StageScene, messages: () => readonly Box[]): readonly Mark[] {
+  const { since, until } = scene.progress;
+  return scene.clock.remember(`marks ${since} ${until}`, () =>
+    stacked([
+      ...scene.clock.remember(`standing ${since} ${until}`, () => standingMarks(scene, messages)),
+      ...scene.clock.remember('timers', () => clockMarks(scene)),
+      ...messageMarks(scene, () => talliesIn(scene)),
+    ]),
+  );
+}
+
+/** All that changes only with effects. */
+function standingMarks(scene: StageScene, messages: () => readonly Box[]): Mark[] {
+  const { since, until } = scene.progress;
+  const counting = [...talliesIn(scene).keys()];
+  const { sides, walls, taken } = scene.clock.remember(`room ${counting}`, () => roomOf(scene, counting));
   return [
-    ...standing,
-    ...clockMarks(scene),
-    ...scene.remember(`logs ${scene.firstColumn}`, () => logMarks(scene)),
+    ...scene.clock.remember('network and clients', () => [...wallMarks(scene), ...clientMarks(scene)]),
+    ...serverMarks(scene, counting),
+    ...logMarks(scene),
     ...sides.marks,
-    ...counts,
-    ...claimMarks(scene, [...walls, ...sides.boxes], claimed),
-    ...verdictMarks(scene, { taken, messages }, rest),
-    ...messageMarks(scene, tallies),
+    ...scene.clock.remember('counts', () => tallyMarks(scene, talliesIn(scene))),
+    ...scene.clock.remember(`claim ${counting}`, () => claimMarks(scene, [...walls, ...sides.boxes])),
+    ...scene.clock.remember(`verdicts ${since} ${until} ${counting}`, () =>
+      verdictMarks(scene, { taken, messages }, unclaimed(scene)),
+    ),
   ];
 }
 

@@ -2,63 +2,61 @@
 import type { Command, Entry, LogIndex, Operation, ServerId } from '../../engine/cluster-model';
 import type { Violation } from '../../engine/invariants/safety-property';
 import { MILLISECOND, type Microseconds } from '../../engine/sim';
-import { frameAt } from '../../engine/trace/frame-at';
+import { type ServerClocks, serverClocksAt } from '../../engine/trace/frame-at';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import type { ProtocolKit } from '../../engine/trace/protocol-kit';
 import type { StepSubject } from '../../engine/trace/step-subject';
+import type { Trace } from '../../engine/trace/trace-types';
 import { clamp } from '../../engine/utils';
-import type { StageSelectionTarget } from '../scene/decision-to-show';
 import { estimateTextWidth, type Point, type Size } from '../scene/geometry';
 import { configurationEntryLabel, logCommandLabel } from '../scene/logs/entry-labels';
 import { votersBeforeEntry } from '../scene/logs/log-table-layout';
 import type { StageTexts } from '../stage/stage-types';
-import { ease } from './marks';
 import { type RecentHistory, recentHistory, type ServerEvent } from './recent-history';
+import { type ClockOptions, type Memory, type SceneProgress, StageClock } from './stage-clock';
 import type { StageMoment, StagePart, StageView } from './stage-view';
 import { type LayoutNeeds, MAX_COLUMNS, type TeachingLayout, teachingLayout } from './teaching-layout';
 
-export interface StageOptions {
+export interface StageOptions extends ClockOptions {
   readonly size: Size;
   readonly texts: StageTexts;
-  readonly selection?: StageSelectionTarget | null;
   /** The violation that the run has reached by now. */
   readonly broken?: Violation<string> | null;
   /** The run plays too fast for anybody to read a verdict. */
   readonly isFast?: boolean;
-  readonly reducedMotion?: boolean;
 }
 
-/** How far the picture is on its way to a still. */
-export interface SceneProgress {
-  /** What happened up to here has had its effect. */
-  readonly since: Microseconds;
-  /** The instant of the still; null if the run plays on. */
-  readonly until: Microseconds | null;
-  readonly settle: number;
-}
-
-/** How long an effect takes in virtual time: about a quarter of a second at the speed of a chapter. */
-export const EFFECT: Microseconds = 5 * MILLISECOND;
 /** How long a verdict, a refused entry or a lost message stays. */
 export const LINGER: Microseconds = 15 * MILLISECOND;
 /** The opacity of what the sentence is not about. It can still be read. */
 export const RECEDED = 0.66;
 
-interface Remembered {
-  readonly texts: StageTexts;
-  readonly effects: readonly (readonly [at: Microseconds, progress: number])[];
-  readonly value: unknown;
+type Memories = Map<string, { readonly texts: StageTexts; readonly memory: Memory }>;
+
+const memories = new WeakMap<RecentHistory, Memories>();
+
+/** What has been computed for a view of a history. */
+function memoryOf(history: RecentHistory, view: StageView, options: StageOptions): Memory {
+  const settings: Memories = memories.get(history) ?? new Map();
+  const setting = settingOf(view, options);
+  const known = settings.get(setting);
+  if (known?.texts === options.texts) return known.memory;
+  if (settings.size > 20) settings.clear();
+  const memory: Memory = new Map();
+  memories.set(history, settings.set(setting, { texts: options.texts, memory }));
+  return memory;
 }
 
-const memory = new WeakMap<RecentHistory, Map<string, Map<string, Remembered>>>();
+const lastSettings = new WeakMap<StageView, { readonly options: StageOptions; readonly setting: string }>();
 
-/** @param setting names all that marks depend on besides the history, the texts and the effects */
-function memoryOf(history: RecentHistory, setting: string): Map<string, Remembered> {
-  const settings = memory.get(history) ?? new Map<string, Map<string, Remembered>>();
-  const known = settings.get(setting) ?? new Map<string, Remembered>();
-  if (settings.size > 20) settings.clear();
-  memory.set(history, settings.set(setting, known));
-  return known;
+/** A view and its options as a text. The frames of a step share both objects. */
+function settingOf(view: StageView, options: StageOptions): string {
+  const last = lastSettings.get(view);
+  if (last?.options === options) return last.setting;
+  const { size, isFast, reducedMotion, broken } = options;
+  const setting = JSON.stringify([view, size, isFast, reducedMotion, broken?.at]);
+  lastSettings.set(view, { options, setting });
+  return setting;
 }
 
 export class StageScene {
@@ -70,45 +68,44 @@ export class StageScene {
   readonly subject: StepSubject;
   readonly options: StageOptions;
   readonly texts: StageTexts;
-  readonly progress: SceneProgress;
+  readonly progress: Pick<SceneProgress, 'since' | 'until'>;
   /** The clients that are drawn. */
   readonly clients: readonly number[];
-  /** The column at the left edge of the logs. It has a fraction while they slide. */
-  readonly firstColumn: number;
-  private readonly known: Map<string, Remembered>;
-  /** The effects that have been asked for, while something is computed to be remembered. */
-  private asked: Map<Microseconds, number> | null = null;
+  readonly clock: StageClock;
+  private readonly trace: Trace;
 
   constructor(moment: StageMoment, progress: SceneProgress, options: StageOptions) {
     const { trace, time, view } = moment;
-    this.frame = frameAt(trace, time);
+    this.trace = trace;
     this.kit = trace.kit;
-    this.history = recentHistory(trace, this.frame);
+    this.history = recentHistory(trace, time);
+    this.frame = this.history.frame;
     this.view = view;
     this.subject = view.subject ?? {};
     this.options = options;
     this.texts = options.texts;
     this.progress = progress;
-    const { size, selection, isFast, reducedMotion } = options;
-    const setting = JSON.stringify([view, size, selection, isFast, reducedMotion, this.texts.server(1)]);
-    this.known = memoryOf(this.history, setting);
-    [this.clients, this.layout] = this.remember('layout', () => {
+    const memory = memoryOf(this.history, view, options);
+    this.clock = new StageClock(time, this.frame.time, progress, options, memory);
+    [this.clients, this.layout] = this.clock.remember('layout', () => {
       const requests = trace.run.actions.flatMap(({ action }) => (action.type === 'clientRequest' ? action : []));
       const isActive = ({ id, interval, serial }: Frame['clients'][number]) =>
         interval > 0 || serial > 0 || requests.some(({ client }) => client === id) || (id === 1 && view.expectsClient);
       const clients = this.shows('client') ? this.frame.clients.filter(isActive).map(({ id }) => id) : [];
       const operations = requests.map(({ operation }) => operation) as Operation[];
-      return [clients, teachingLayout(this.needs(moment, clients.length, operations))] as const;
+      return [clients, teachingLayout(this.needs(clients.length, operations))] as const;
     });
-    const longest = Math.max(...this.frame.servers.map((server) => this.lengthOf(server)));
-    const willFit =
-      view.words !== undefined || (view.entries ?? Infinity) < this.frame.firstIndex + this.layout.columns;
-    const spare = this.layout.arrangement === 'rows' && this.layout.columns > 3 && !willFit ? 1 : 0;
-    this.firstColumn = Math.max(this.frame.firstIndex, longest + spare + 1 - this.layout.columns);
+    const { frame, layout } = this;
+    const longest = this.clock.remember('longest', () =>
+      Math.max(...frame.servers.map((server) => this.lengthOf(server))),
+    );
+    const willFit = view.words !== undefined || (view.entries ?? Infinity) < frame.firstIndex + layout.columns;
+    const spare = layout.arrangement === 'rows' && layout.columns > 3 && !willFit ? 1 : 0;
+    this.clock.setFirstColumn(Math.max(frame.firstIndex, longest + spare + 1 - layout.columns));
   }
 
-  private needs({ trace }: StageMoment, clients: number, operations: readonly Operation[]): LayoutNeeds {
-    const { view, texts, frame } = this;
+  private needs(clients: number, operations: readonly Operation[]): LayoutNeeds {
+    const { view, texts, frame, trace } = this;
     const widest = (all: readonly string[], font: number) =>
       Math.ceil(Math.max(0, ...all.map((text) => estimateTextWidth(text, font))));
     const given = trace.keyframes[0].hosts.flatMap((host) => {
@@ -122,7 +119,8 @@ export class StageScene {
     const values = operations.slice(-20).flatMap((one) => ('value' in one ? this.valueLabel(one.key, one.value) : []));
     const hasValues = this.shows('values') && (operations.length > 0 || hasLoad);
     const notes = view.notes?.map((note) => note?.replace(/\d+/g, '000') ?? '') ?? [];
-    const states = this.shows('roles') ? [...texts.usualStates, texts.voted(9)] : [];
+    const follows = this.shows('logs') ? texts.verdicts.follows(9) : '';
+    const states = this.shows('roles') ? [...texts.usualStates, texts.voted(9), follows] : [];
     const wanted = (view.entries ?? Infinity) + 2 - frame.firstIndex;
     return {
       ...this.options.size,
@@ -139,40 +137,18 @@ export class StageScene {
     };
   }
 
-  /**
-   * Most marks are the same from frame to frame. Computes them again only after a transition, or while an effect that
-   * they asked for goes on. So `compute` may know the time through `effect` alone.
-   */
-  remember<Value>(name: string, compute: () => Value): Value {
-    const { known } = this;
-    const last = known.get(name);
-    if (last?.texts === this.texts && last.effects.every(([at, progress]) => this.effect(at) === progress))
-      return last.value as Value;
-    this.asked = new Map();
-    const value = compute();
-    if (known.size > 300) known.clear();
-    known.set(name, { texts: this.texts, effects: [...this.asked], value });
-    this.asked = null;
-    return value;
+  /** The column at the left edge of the logs. It has a fraction while they slide. */
+  get firstColumn(): number {
+    return this.clock.read('firstColumn');
+  }
+
+  /** The timers and disks of the servers, now or at the last tick. */
+  timersAt(instant: 'time' | 'tick'): ServerClocks[] {
+    return serverClocksAt(this.trace, this.frame, this.clock.read(instant));
   }
 
   shows(part: StagePart): boolean {
     return this.view.without?.includes(part) !== true;
-  }
-
-  /** How far the effect of something that happened at an instant has come, 0 to 1. */
-  effect(at: Microseconds): number {
-    const { since, settle } = this.progress;
-    const { time } = this.frame;
-    const isOver = at <= since || this.options.reducedMotion;
-    const progress = at > time ? 0 : isOver ? 1 : ease(clamp((time - at) / EFFECT + settle));
-    this.asked?.set(at, progress);
-    return progress;
-  }
-
-  /** The opacity of a mark that appears at one instant and goes at another. */
-  during(from: Microseconds, to: Microseconds): number {
-    return Math.max(0, this.effect(from) - this.effect(to));
   }
 
   /** A server's recent events of one type, oldest first. */
@@ -193,8 +169,7 @@ export class StageScene {
   }
 
   selects(message: number): boolean {
-    const { selection } = this.options;
-    return selection?.type === 'message' && selection.key === message;
+    return this.clock.read('selectedMessage') === message;
   }
 
   nameOf(id: ServerId): string {
@@ -218,9 +193,9 @@ export class StageScene {
   lengthOf({ id, log }: ServerView): number {
     if (this.view.words !== undefined) {
       const landing = this.events('append', id).findLast(({ to }) => to === log.index);
-      return wordsUpTo(log) - (landing && wordOf(log.command) !== null ? 1 - this.effect(landing.at) : 0);
+      return wordsUpTo(log) - (landing && wordOf(log.command) !== null ? 1 - this.clock.glide(landing.at) : 0);
     }
-    const pending = (count: number, at: Microseconds) => count * (1 - this.effect(at));
+    const pending = (count: number, at: Microseconds) => count * (1 - this.clock.glide(at));
     const gained = this.events('append', id).reduce((sum, { from, to, at }) => sum + pending(to - from + 1, at), 0);
     const lost = this.events('truncate', id).reduce((sum, { entries, at }) => sum + pending(entries.length, at), 0);
     return log.index - gained + lost;

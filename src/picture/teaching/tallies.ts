@@ -1,6 +1,6 @@
 /** What each server is counting. A tally stays for as long as its count is open, and a while after. */
 import type { LogIndex, ServerId } from '../../engine/cluster-model';
-import { isServerToServerPacket, MILLISECOND } from '../../engine/sim';
+import { isServerToServerPacket, MILLISECOND, type Microseconds } from '../../engine/sim';
 import {
   commitDecisionOf,
   type DecisionView,
@@ -25,6 +25,8 @@ export interface Tally extends Omit<ProtocolDecision, 'evidence'> {
   readonly opacity: number;
   readonly shape: VoteTallyShape;
   readonly box: Box;
+  /** The decisions that it has come from. */
+  readonly counts: readonly DecisionView[];
   /** The pips that are taken from the left and from the right; with a fraction while one fills. */
   readonly taken: readonly [yes: number, no: number];
 }
@@ -80,7 +82,7 @@ function lastCount(scene: StageScene, counts: readonly DecisionView[]): Counted 
   if (decision === undefined) return null;
   return {
     decision,
-    opacity: scene.during(counts[0].at, decision.at + COUNT_STAYS * (decision.answer === 'open' ? 4 : 1)),
+    opacity: scene.clock.during(counts[0].at, decision.at + COUNT_STAYS * (decision.answer === 'open' ? 4 : 1)),
   };
 }
 
@@ -101,7 +103,7 @@ function raftCount(
   const roles = scene.events('role', id);
   if (role !== 'leader') {
     const stood = roles.findLast(({ from }) => from === 'follower');
-    return { decision: election, opacity: stood === undefined ? 1 : scene.effect(stood.at) };
+    return { decision: election, opacity: stood === undefined ? 1 : scene.clock.effect(stood.at) };
   }
   // Two leaders of one term keep showing their votes, which explain the violation.
   if (scene.frame.servers.some((other) => other.id !== id && other.role === role && other.term === term))
@@ -115,8 +117,8 @@ function raftCount(
   const commits = counts.filter(({ question }) => question.type === 'commit');
   if (won !== undefined) {
     const hasAcks = countsCopies && acks.some(({ flight }) => flight.sentAt > won.at);
-    const isOver = countsCopies && index > commitIndex && scene.effect(won.at + 2 * LINGER) > 0;
-    const opacity = 1 - scene.effect(won.at + COUNT_STAYS);
+    const isOver = countsCopies && index > commitIndex && scene.clock.effect(won.at + 2 * LINGER) > 0;
+    const opacity = 1 - scene.clock.effect(won.at + COUNT_STAYS);
     if (!hasAcks && !isOver && opacity > 0) return { decision: election, opacity };
   }
   if (!countsCopies || (scene.view.isQuestion && configuration.next === null)) return null;
@@ -128,9 +130,11 @@ function raftCount(
   if (!hasAsked) return null;
   const opened = scene.events('append', id).findLast(({ from, to }) => from <= commitIndex + 1 && commitIndex < to);
   const opacity = Math.max(
-    index > commitIndex ? (opened === undefined || opened.seq === won?.seq ? 1 : scene.effect(opened.at)) : 0,
-    ...commits.map(({ at, answer }) => (answer === 'yes' ? 1 : scene.effect(at)) - scene.effect(at + COUNT_STAYS)),
-    ...acks.map(({ flight, end }) => scene.during(flight.sentAt, (end?.at ?? Infinity) + COUNT_STAYS)),
+    index > commitIndex ? (opened === undefined || opened.seq === won?.seq ? 1 : scene.clock.effect(opened.at)) : 0,
+    ...commits.map(
+      ({ at, answer }) => (answer === 'yes' ? 1 : scene.clock.effect(at)) - scene.clock.effect(at + COUNT_STAYS),
+    ),
+    ...acks.map(({ flight, end }) => scene.clock.during(flight.sentAt, (end?.at ?? Infinity) + COUNT_STAYS)),
   );
   return { decision: commitDecisionOf(index, server), opacity };
 }
@@ -153,10 +157,9 @@ function placeTally(
   replies: readonly Journey[],
 ): Tally {
   const { question } = decision;
-  // A voter answers once. A follower answers for each entry, and the first answer that covers this one counts.
   const arrival = (voter: ServerId) =>
     (question.type === 'commit'
-      ? counts.find((one) => one.asker === voter && 'index' in one.question && one.question.index >= question.index)?.at
+      ? confirmedAt(counts, voter, question.index)
       : replies.findLast(({ flight, end }) => flight.packet.from === voter && end?.isLost === false)?.end?.at) ?? -1;
   const rows = count.rows.map(({ voters, votes, majority }) => {
     const order = (i: number) => (voters[i] === server ? -2 : arrival(voters[i])) * (votes[i] === 'refused' ? -1 : 1);
@@ -165,7 +168,7 @@ function placeTally(
   });
   const [{ voters, votes }] = rows;
   const taken = (vote: string) =>
-    voters.reduce((sum, id, i) => sum + (votes[i] === vote ? scene.effect(arrival(id)) : 0), 0);
+    voters.reduce((sum, id, i) => sum + (votes[i] === vote ? scene.clock.effect(arrival(id)) : 0), 0);
   const { seats, pip, arrangement, size } = scene.layout;
   // Between two logs there is room for one row, so those of a joint configuration stand side by side.
   const strips = scene.layout.tallyWords === 'right' ? rows.length : 1;
@@ -174,7 +177,11 @@ function placeTally(
     rows.length > 1 ? Math.min(pip, 7) : pip,
   );
   const { x, y } = seats[server - 1].tally;
-  const left = clamp(arrangement === 'ring' ? x - shape.width / 2 : x, 1, size.width - shape.width - 1);
+  const left = clamp(
+    arrangement === 'ring' ? x - shape.width / 2 : besideLog(scene, server),
+    1,
+    size.width - shape.width - 1,
+  );
   const box = { x: left, y: y - shape.line / 2, width: shape.width * strips, height: shape.height };
   return {
     ...decision,
@@ -182,9 +189,23 @@ function placeTally(
     opacity,
     shape,
     box,
+    counts,
     count: { ...count, rows },
     taken: [taken('granted'), taken('refused')],
   };
+}
+
+/** A follower answers for each entry. The first answer that covers one counts for it. */
+const confirmedAt = (counts: readonly DecisionView[], follower: ServerId, index: LogIndex): Microseconds | undefined =>
+  counts.find(({ asker, question }) => asker === follower && 'index' in question && question.index >= index)?.at;
+
+/** In wide rows a tally stands right after its server's last entry, which is mostly the one that it counts. */
+function besideLog(scene: StageScene, id: ServerId): number {
+  const { seats, tallyWords, pitch, cell } = scene.layout;
+  const { log, tally } = seats[id - 1];
+  if (tallyWords !== 'above') return tally.x;
+  const columns = Math.max(0, scene.lengthOf(scene.frame.servers[id - 1]) + 1 - scene.firstColumn);
+  return Math.min(tally.x, log.x + columns * pitch + cell.height / 3);
 }
 
 /** Up to where a follower's log equalled the leader's after it took entries. */
@@ -193,30 +214,50 @@ function copiedUpTo(scene: StageScene, { question, at }: DecisionView, follower:
   return appended?.to ?? ('to' in question ? question.to : 0);
 }
 
-/** The centre of the pip that the next answer fills. */
-export function nextPip({ box, shape, taken, count }: Tally, isYes: boolean): Point {
-  const last = count.rows[0].voters.length - 1;
-  const place = clamp(isYes ? taken[0] : last - taken[1], 0, last);
-  return { x: box.x + 2 + shape.step * (place + 0.5), y: box.y + shape.line / 2 };
+/** How many pips lie before the one that an answer fills, with a fraction while another fills. */
+export function pipsBefore(scene: StageScene, tally: Tally, { origin, flight }: Journey, isYes: boolean): number {
+  const { server, question, taken, counts } = tally;
+  const { voters } = tally.count.rows[0];
+  const { matchIndex } = scene.frame.servers[server - 1];
+  if (!isYes) return voters.length - 1 - taken[1];
+  if (question.type !== 'commit' || origin === null || matchIndex === null) return taken[0];
+  // The tally may still be counting an earlier entry.
+  const index = copiedUpTo(scene, origin, flight.packet.from);
+  const holders = voters.filter((id) => id === server || matchIndex[id] >= index);
+  return holders.reduce((sum, id) => sum + scene.clock.effect(confirmedAt(counts, id, index) ?? -1), 0);
 }
 
-function tallyText({ texts: { verdicts } }: StageScene, { question, answer, count }: Tally): string {
+/** The centre of a pip, from 0. */
+export function pipAt({ box, shape, count }: Tally, place: number): Point {
+  const within = clamp(place, 0, count.rows[0].voters.length - 1);
+  return { x: box.x + 2 + shape.step * (within + 0.5), y: box.y + shape.line / 2 };
+}
+
+/** A longer command would push the count out of sight. */
+const MAX_COMMAND_WIDTH = 48;
+
+function tallyText(scene: StageScene, { server, question, answer, count }: Tally): string {
+  const { verdicts } = scene.texts;
   const share = verdicts.reason(count, null);
   if (question.type !== 'commit' || count.rows.length > 1) return share;
+  const entry = entryAtIndex(scene.frame.servers[server - 1].log, question.index);
+  const command = entry === null ? '' : scene.labelOf(entry);
+  const isShort = command !== '' && estimateTextWidth(command, 13) <= MAX_COMMAND_WIDTH;
   return verdicts.withReason(
-    verdicts.entries(question.index, question.index),
+    isShort ? command : verdicts.entries(question.index, question.index),
     answer === 'yes' ? verdicts.committed : share,
   );
 }
 
 /** The room that a server's tally and its words may take. */
 export function tallyBox({ layout, frame }: StageScene, id: ServerId): Box {
-  const { x, y } = layout.seats[id - 1].tally;
+  const { log, tally } = layout.seats[id - 1];
+  const { x, y } = tally;
   const [width, height] = [frame.servers.length * (2 * layout.pip + 3) + 4, 2 * layout.pip + 5];
   const top = y - height / 2;
   if (layout.tallyWords === 'none') return { x: x - width / 2, y: top, width, height };
   return layout.tallyWords === 'above'
-    ? { x, y: top - 18, width: 180, height: height + 18 }
+    ? { x: log.x, y: top - 18, width: x - log.x + 180, height: height + 18 }
     : { x, y: top, width: width + 170, height };
 }
 

@@ -15,7 +15,7 @@ export interface LayoutNeeds extends Size {
   readonly columns: number | null;
   readonly hasIndexes: boolean;
   readonly hasTallies: boolean;
-  /** The widest command, state and applied value. */
+  /** The widest command, state and applied value; the value in a font of 15 pixels. */
   readonly command: number;
   readonly state: number;
   readonly value: number;
@@ -28,6 +28,8 @@ export interface TextPlace extends Point {
   readonly anchor: 'start' | 'middle' | 'end';
   readonly width: number;
   readonly lines: number;
+  /** By default `LEADING`. */
+  readonly leading?: number;
 }
 
 export interface Seat extends Point {
@@ -53,6 +55,7 @@ export interface TeachingLayout extends StageLayout {
   /** Where the words of a tally stand, and the radius of its pips. */
   readonly tallyWords: 'above' | 'right' | 'none';
   readonly pip: number;
+  readonly valueFont: number;
   readonly clients: readonly (Point & { readonly text: TextPlace })[];
 }
 
@@ -133,7 +136,10 @@ function rows(needs: LayoutNeeds): Arranged {
   const state = isStateBeside ? Math.min(needs.state, isNarrow ? Infinity : width / 4) : 0;
   // On a phone, long logs take the room of the values.
   const hasValues = !isNarrow || (needs.columns ?? 0) * MIN_PITCH + 120 < width;
-  const beside = Math.max(state, hasValues ? Math.min(needs.value, isNarrow ? 50 : 100) : 0);
+  const valueFont = isNarrow ? 13 : rowPitch >= 84 ? 20 : 15;
+  const leading = Math.max(LEADING, valueFont + 4);
+  const value = Math.min(needs.value * Math.max(1, valueFont / 15), isNarrow ? 50 : 100);
+  const beside = Math.max(state, hasValues ? value : 0);
   const margin =
     (band > 0 || clients === 0 ? 0 : CLIENT_COLUMN - (isNarrow ? 10 : 0)) + Math.max(beside + 8, isNarrow ? 12 : 36);
   const x = margin + r * RIM + 2;
@@ -156,13 +162,14 @@ function rows(needs: LayoutNeeds): Arranged {
   const seats = range(servers).map((i): Seat => {
     const y = top + rowPitch * i + Math.max(r * RIM, cellHeight / 2);
     const gap = y + cellHeight / 2 + Math.min(14, (rowPitch - cellHeight) / 2);
-    const lines = clamp(Math.floor(rowPitch / (LEADING + 1)), 1, 4);
+    const lines = clamp(Math.floor(rowPitch / (leading + 1)), 1, 4);
     const side = {
       x: x - r * RIM - 8,
-      y: y + (lines < 2 ? 4.5 : lines < 3 || !isStateBeside ? -3 : -13),
+      y: y + (lines < 2 ? 4.5 : lines < 3 || !isStateBeside ? -3 : 4 - leading),
       anchor: 'end',
       width: beside,
       lines,
+      leading,
     } as const;
     const below = { x: right - 4, y: gap + 3, anchor: 'end', width: right - left, lines: 1 } as const;
     return {
@@ -184,6 +191,7 @@ function rows(needs: LayoutNeeds): Arranged {
     rowPitch,
     cell: { width: pitch - (pitch < 40 ? 3 : 6), height: cellHeight },
     tallyWords: hasAside ? 'above' : 'right',
+    valueFont,
     pip: hasAside && servers <= 7 ? 10.5 : rowPitch - cellHeight >= 32 ? 9.5 : 7,
     clients: band > 0 ? clientBand(clients, needs) : clientColumn(clients, top, rowPitch * servers),
   };
@@ -260,6 +268,7 @@ function ring(needs: LayoutNeeds): Arranged {
     rowPitch: height / tiers,
     cell: { width: pitch - 4, height: cellHeight },
     tallyWords: 'none',
+    valueFont: 15,
     pip: servers > 7 ? 4.5 : r < 28 ? 7 : r < 40 ? 9.5 : 11,
     clients: isInCorner
       ? range(clients).map((i) => clientAt(CLIENT_COLUMN * (i + 0.5), 24, 3))
@@ -317,6 +326,7 @@ function ringWithLogsBelow(needs: LayoutNeeds, directions: readonly Point[], tie
     rowPitch: height / tiers,
     cell: { width: pitch - 3, height: cellHeight },
     tallyWords: 'none',
+    valueFont: isNarrow ? 13 : 15,
     pip: servers > 7 ? 4.5 : r < 30 ? 7 : 10,
     clients: isInCorners ? corners : clientColumn(clients, 0, height * 0.4),
   };

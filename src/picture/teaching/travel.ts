@@ -1,6 +1,6 @@
 /** How any message moves along its way: it leaves, arrives, bounces or is lost. */
 import type { ServerId } from '../../engine/cluster-model';
-import { type AnyProtocolTypes, isServerToServerPacket } from '../../engine/sim';
+import { type AnyProtocolTypes, isServerToServerPacket, type Microseconds } from '../../engine/sim';
 import { clamp } from '../../engine/utils';
 import {
   distance,
@@ -12,10 +12,10 @@ import {
   subCurve,
 } from '../scene/geometry';
 import { HELD_LINK_PATH_FRACTION } from '../scene/partition-walls';
-import { crossPath, curvePath } from '../scene/svg-paths';
+import { crossPath, curvePath, directionArrowsPath } from '../scene/svg-paths';
 import { fitText } from './cell-texts';
 import { HOVER } from './log-marks';
-import { type EntryMark, LAYER, type Mark, mix } from './marks';
+import { type EntryMark, inSteps, LAYER, type Mark, mix } from './marks';
 import { bowed, fractionAtWall } from './network-marks';
 import type { Journey } from './recent-history';
 import { LINGER, RECEDED, type StageScene } from './stage-scene';
@@ -29,78 +29,123 @@ const EMERGES = 0.05;
 /** How long a message that was lost or refused stays. */
 export const STAYS = LINGER * 0.7;
 const MAX_LABEL_WIDTH = 150;
-/** The dots ahead of a message go a few at a time, hidden by it, so most frames need not draw them again. */
-const TRAIL_STEPS = 12;
+/** An entry on its way is no larger, so that it hides little and is not taken for one that is stored. */
+const CHIP = { width: 54, height: 32 };
+/** Between the ways to neighbouring rows, if there is room: the width of one entry in its envelope. */
+const LANE = 70;
 
-/** Where a message is on its way, and how much of it is left to see. */
-export interface Travel extends Point {
+/** A message as it looks for now. */
+export interface Parcel {
   readonly way: QuadraticCurve;
-  readonly head: number;
-  readonly opacity: number;
+  /** Its position counts from the point that moves along the way. */
+  readonly mark: Mark;
+  /** The class of its trail, and how loud that is. */
+  readonly hue: string;
+  readonly light: number;
+  readonly bounces?: boolean;
+  /** It need not come out of anything. */
+  readonly startsInSight?: boolean;
+  /** Drawn in place of a way whose end still glides. */
+  readonly trail?: QuadraticCurve;
 }
 
-export function travel(scene: StageScene, journey: Journey, way: QuadraticCurve, bounces = false): Travel {
+/** The marks of a message at a time. It holds until an effect moves on, so most frames cost only this call. */
+export type Traveller = (time: Microseconds) => readonly Mark[];
+
+/** Whether its receiver did not take the entries that it carried. */
+export const wasRefused = ({ end }: Journey): boolean =>
+  end?.decision?.answer === 'no' && end.decision.question.type === 'append';
+
+export function travel(scene: StageScene, journey: Journey, parcel: Parcel): Traveller {
   const { flight, waits, end } = journey;
   const { sentAt, arrivesAt, due, dropReason, packet } = flight;
+  const { way, mark, bounces } = parcel;
   const share = (time: number) => (arrivesAt > sentAt ? clamp((time - sentAt) / (arrivesAt - sentAt)) : 1);
-  let head = waits === 'link' ? HELD_LINK_PATH_FRACTION : waits === 'server' ? 1 : share(end?.at ?? scene.frame.time);
   // The simulator loses messages at a fixed part of their way, but here they burst at the wall.
-  if (dropReason === 'cut' && share(due) > 0 && isServerToServerPacket<AnyProtocolTypes>(packet))
-    head *= (fractionAtWall(scene, journey, way) ?? share(due)) / share(due);
-  // It comes out of what it leaves, which a still would otherwise hide.
-  const out = scene.selects(flight.key) || packet.type === 'ClientRequest' ? 1 : clamp(head / EMERGES);
-  if (end === undefined) return { ...pointOnCurve(way, head), way, head, opacity: out };
-  const isRefused = bounces && end.decision?.answer === 'no';
-  const gone = scene.effect(end.at + (end.isLost || isRefused ? STAYS : 0));
-  if (isRefused) head -= scene.effect(end.at) * Math.min(0.5, BOUNCE / Math.max(1, distance(way.a, way.b)));
-  const faded = end.isLost || isRefused ? mix(1, end.isLost ? 0.45 : 0.6, scene.effect(end.at)) : 1;
-  return { ...pointOnCurve(way, head), way, head, opacity: faded * (1 - gone) };
-}
+  const isCut = dropReason === 'cut' && share(due) > 0 && isServerToServerPacket<AnyProtocolTypes>(packet);
+  const reach = isCut ? (fractionAtWall(scene, journey, way) ?? share(due)) / share(due) : 1;
+  const headAt = (time: number) =>
+    reach * (waits === 'link' ? HELD_LINK_PATH_FRACTION : waits === 'server' ? 1 : share(time));
+  const shown = isCut ? { ...parcel, trail: subCurve(way, 0, reach * share(due)) } : parcel;
+  const onStage = keepOnStage(scene, mark);
+  const markAt = ({ x, y }: Point, opacity: number): Mark => ({
+    ...mark,
+    x: x + mark.x,
+    y: y + mark.y,
+    opacity: mark.opacity * opacity,
+  });
 
-/** The dots that lead to its goal, or the cross where it was lost. */
-export function trailMarks(
-  scene: StageScene,
-  { flight, end }: Journey,
-  at: Travel,
-  look: string,
-  opacity: number,
-): Mark[] {
-  const key = `${flight.key} ${scene.layout.arrangement}`;
-  if (end?.isLost) {
-    const cross = {
-      x: at.x,
-      y: at.y,
-      d: crossPath(opacity < RECEDED ? 4 : 7),
-      opacity: scene.during(end.at, end.at + STAYS) * (opacity < RECEDED ? 0.4 : 1),
+  if (end === undefined) {
+    // It comes out of what it leaves, which a still would otherwise hide.
+    const isOut = parcel.startsInSight || scene.selects(flight.key) || packet.type === 'ClientRequest';
+    const trail = trailMarks(scene, journey, shown, 1);
+    return (time) => {
+      const head = headAt(time);
+      const out = isOut ? 1 : inSteps(clamp(head / EMERGES));
+      return out === 0 ? [] : [markAt(onStage(pointOnCurve(way, head)), out), ...trail];
     };
-    return [{ type: 'path', key: `lost ${flight.key}`, layer: LAYER.entries, look: 'lost', ...cross }];
   }
-  if (end !== undefined || opacity < RECEDED) return [];
-  const d = curvePath(subCurve(at.way, 1, Math.round(at.head * TRAIL_STEPS) / TRAIL_STEPS));
-  return [{ type: 'path', key: `way ${key}`, layer: LAYER.lines, x: 0, y: 0, d, look: `way ${look}`, opacity }];
+  const ended = scene.clock.effect(end.at);
+  const isRefused = bounces === true && wasRefused(journey);
+  const stays = end.isLost || isRefused;
+  const left = 1 - scene.clock.effect(end.at + (stays ? STAYS : 0));
+  const back = isRefused ? scene.clock.glide(end.at) * Math.min(0.5, BOUNCE / Math.max(1, distance(way.a, way.b))) : 0;
+  const at = onStage(pointOnCurve(way, headAt(end.at) - back));
+  const resting = [
+    markAt(at, (stays ? mix(1, end.isLost ? 0.45 : 0.6, ended) : 1) * left),
+    ...trailMarks(scene, journey, shown, 1 - ended),
+    ...(end.isLost ? [crossMark(journey, at, parcel.light, ended * left)] : []),
+  ];
+  return () => resting;
 }
 
-/** An entry on its way is wide enough for its command, and takes the size of its slot as it lands. */
-export function inFlight(scene: StageScene, mark: EntryMark, at: Travel): EntryMark {
+/** Moves a point so that its mark is not cut off. */
+function keepOnStage({ layout: { size } }: StageScene, mark: Mark): (point: Point) => Point {
+  if (!('width' in mark)) return (point) => point;
+  const [across, down] = [mark.width / 2 + 1, mark.height / 2 + 1];
+  return ({ x, y }) => ({
+    x: Math.min(size.width - across, Math.max(across, x + mark.x)) - mark.x,
+    y: clamp(y, down, size.height - down),
+  });
+}
+
+/** Dots from where it comes to where it goes. */
+function trailMarks(scene: StageScene, { flight }: Journey, parcel: Parcel, opacity: number): Mark[] {
+  const { hue, light, trail: way = parcel.way } = parcel;
+  if (light < RECEDED) return [];
+  const tip = directionArrowsPath(way, [1], 8);
+  const key = `way ${flight.key} ${scene.layout.arrangement}`;
+  const look = `way ${hue}`;
+  return [
+    { type: 'path', key, layer: LAYER.lines, x: 0, y: 0, d: curvePath(way), tip, look, opacity: light * opacity },
+  ];
+}
+
+/** Where it was lost. */
+function crossMark({ flight }: Journey, { x, y }: Point, light: number, shown: number): Mark {
+  const [d, opacity] = light < RECEDED ? [crossPath(4), shown * 0.4] : [crossPath(7), shown];
+  return { type: 'path', key: `lost ${flight.key}`, layer: LAYER.entries, look: 'lost', x, y, d, opacity };
+}
+
+/** An entry on its way is small, but wide enough for its command. */
+export function asChip(mark: EntryMark): EntryMark {
   const label = fitText(mark.label, MAX_LABEL_WIDTH, 13);
-  const term = mark.look === 'question' && mark.height >= 30 ? estimateTextWidth(mark.termText, 13) + 10 : 0;
-  const width = Math.max(
-    mark.width,
-    term,
-    estimateTextWidth(`${mark.height < 30 ? mark.termNumber : ''} ${label}`, 13) + 12,
-  );
-  const { size } = scene.layout;
-  const x = clamp(at.x, width / 2 + 1, size.width - width / 2 - 1);
-  const y = clamp(at.y, mark.height / 2 + 1, size.height - mark.height / 2 - 1);
-  return { ...mark, label, width, x, y, layer: LAYER.entries, opacity: mark.opacity * at.opacity };
+  const height = Math.min(mark.height, CHIP.height);
+  const text = estimateTextWidth(`${height < 30 ? mark.termNumber : ''} ${label}`, 13);
+  const width = Math.max(Math.min(mark.width, CHIP.width), text + 10);
+  return { ...mark, label, width, height, layer: LAYER.entries };
 }
 
 export const hovering = ({ x, y }: Point): Point => ({ x: x + HOVER.x, y: y + HOVER.y });
 
-/** From one log to another: down the column in rows, and through the middle of a ring. */
+/** From one log to another: through the middle of a ring, and in rows on a lane for each distance, right of both. */
 export function wayBetweenSlots(scene: StageScene, from: ServerId, to: ServerId, a: Point, b: Point): QuadraticCurve {
-  const { layout } = scene;
-  if (layout.arrangement === 'rows')
-    return bowed(a, b, Math.min(layout.cell.width, layout.isNarrow ? 36 : 84) * (0.62 + 0.22 * Math.abs(to - from)));
-  return { a, control: interpolatePoint(interpolatePoint(a, b), layout.center, 0.35), b };
+  const { arrangement, center, cell, size, seats } = scene.layout;
+  if (arrangement === 'ring') return { a, control: interpolatePoint(interpolatePoint(a, b), center, 0.35), b };
+  const first = (cell.width + LANE) * 0.4;
+  const further = Math.max(1, from - 2, seats.length - from - 1);
+  const lane = clamp((size.width - LANE / 2 - (a.x + b.x) / 2 - first) / further, 8, LANE);
+  const { control } = bowed(a, b, first + lane * (Math.abs(to - from) - 1));
+  // It leaves its row steeply, past the tally there, and enters the other log from its end.
+  return { a, control: { x: control.x, y: mix(a.y, b.y, 0.8) }, b };
 }

@@ -19,14 +19,14 @@ const LAST_EVENT: Microseconds = MILLISECOND;
 
 /** The decisions worth telling, oldest first. Each takes the place of the one before; a count is told by its tally. */
 function decisionsToTell(scene: StageScene): DecisionView[] {
-  const { history, subject, progress, options, view, frame } = scene;
-  const { selection } = options;
+  const { history, subject, progress, view } = scene;
   const chosen = history.journeys.find(({ flight }) => scene.selects(flight.key));
-  if (chosen !== undefined && progress.until === frame.time)
+  if (chosen !== undefined && progress.until === scene.clock.read('time'))
     return chosen.origin?.asker === chosen.flight.packet.to && chosen.origin.evidence?.type !== 'count'
       ? [chosen.origin]
       : [];
-  const named = selection?.type === 'server' && view.subject === undefined ? [selection.id] : (subject.servers ?? []);
+  const selected = view.subject === undefined ? scene.clock.read('selectedServer') : -1;
+  const named = selected === -1 ? (subject.servers ?? []) : [selected];
   const recent = named.length === 0 && view.subject !== undefined ? LAST_EVENT : LINGER;
   return history.decisions.filter(({ server, at, question, answer, evidence, isRoutine }) => {
     if (isRoutine || (named.length > 0 && !named.includes(server))) return false;
@@ -54,7 +54,9 @@ interface Obstacles {
 export function verdictMarks(scene: StageScene, obstacles: Obstacles, opacity: number): Mark[] {
   const { frame, options, view, texts } = scene;
   if (!scene.shows('verdicts') || view.isQuestion || options.isFast) return [];
-  const violation = violationLocationOf(options.broken ?? null, frame);
+  const violation = options.broken
+    ? violationLocationOf(options.broken, { ...frame, time: scene.clock.read('time') })
+    : null;
   if (violation !== null) {
     const { servers, index } = violation;
     const cells = index === 0 ? [] : servers.map((server) => ({ server, index }));
@@ -66,7 +68,7 @@ export function verdictMarks(scene: StageScene, obstacles: Obstacles, opacity: n
   const decisions = decisionsToTell(scene);
   return decisions.flatMap((decision, i) => {
     const { at, server, question } = decision;
-    const shown = opacity * scene.during(at, Math.min(at + LINGER + 1, decisions[i + 1]?.at ?? Infinity));
+    const shown = opacity * scene.clock.during(at, Math.min(at + LINGER + 1, decisions[i + 1]?.at ?? Infinity));
     if (shown === 0 || decision.evidence?.type === 'count') return [];
     const key = `verdict ${server} ${at}`;
     const summary = decisionSummaryOf(decision, texts.verdicts);

@@ -54,6 +54,8 @@ function boxesOf(mark: Mark): Box[] {
     case 'entry':
     case 'box':
       return [boxAround(mark, mark.width + 4, mark.height + 4)];
+    case 'envelope':
+      return [boxAround(mark, mark.width + 18, mark.height + 18)];
     case 'tally':
       return [boxAround(mark, mark.shape.width, mark.shape.height + 4)];
     case 'card':

@@ -1,9 +1,10 @@
-import { useEffect, useState, useSyncExternalStore } from 'react';
+import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { DEFAULT_PLAYBACK_RATE } from '../../engine/trace/frame-types';
 import { useTexts } from '../../i18n';
 import { RaftGroupBadges } from '../../picture/stage/RaftGroupBadges';
 import type { Arrangement, StageMove, StageView } from '../../picture/teaching/stage-view';
 import { TeachingStage, type TeachingStageProps } from '../../picture/teaching/TeachingStage';
+import type { StageHandle } from '../../picture/teaching/useStagePicture';
 import { subscribeToNothing } from '../../ui/useStoreSelector';
 import { useReducedMotion } from '../layout/document-hooks';
 import { useRaftGroups } from '../raft/useRaftGroups';
@@ -11,6 +12,7 @@ import type { Step } from '../steps/step';
 import { type StepPlayer, toldStepIndex } from '../steps/step-player';
 import { pictureOfRun, stageMoveOf, viewOfStep } from '../steps/step-stage';
 import { useAppState, useAppStore, useLatestViolation } from '../store';
+import { useStagePlayhead } from './useStagePlayhead';
 
 export interface LiveStageProps<S extends Step = Step>
   extends Partial<Pick<TeachingStageProps, 'onSelect' | 'onMenu' | 'onCut' | 'overlay' | 'selection' | 'isFast'>> {
@@ -35,10 +37,8 @@ export function LiveStage<S extends Step>({ player, view: changes, overlay, ...h
   const reducedMotion = useReducedMotion();
   const broken = useLatestViolation();
   const groups = { states: useRaftGroups(), shown: useAppState(({ session }) => session.group) };
-  const trace = useAppState(({ session }) => session.trace);
-  const time = useSyncExternalStore(store.subscribeTime, store.time, store.time);
-  const readMotion = () => player?.progress.getSnapshot().motion ?? null;
-  const motion = useSyncExternalStore(player?.progress.subscribe ?? subscribeToNothing, readMotion, readMotion);
+  const handle = useRef<StageHandle>(null);
+  const { trace, time, motion } = useStagePlayhead(player, handle);
   const readStep = () => player?.steps[toldStepIndex(player.position())];
   const told = useSyncExternalStore(player?.subscribe ?? subscribeToNothing, readStep, readStep);
   const [restedAt, setRestedAt] = useState(time);
@@ -67,7 +67,7 @@ export function LiveStage<S extends Step>({ player, view: changes, overlay, ...h
     <TeachingStage
       isFast={isFast && motion === null}
       onSelect={store.select}
-      {...{ trace, time, view, move, texts, selection, reducedMotion, broken, ...handlers }}
+      {...{ trace, time, view, move, handle, texts, selection, reducedMotion, broken, ...handlers }}
       overlay={(layout, firstColumn) => (
         <>
           {groups.states.length > 0 &&

@@ -156,12 +156,19 @@ export const decisionCardTexts = {
   votesFrom: (last: IndexAndTerm): string =>
     last.index === 0 ? 'vote? my log is empty' : `vote? I end at ${last.index}, in term ${last.term}`,
   next: (id: number): string => `next for ${server(id)}`,
-  unaware: 'does not know yet that it is committed',
+  /** The first that has room is used. */
+  unaware: ['doesn’t know it’s committed', 'doesn’t know yet'],
   onDisk: 'on disk',
   writing: 'writing to disk',
-  /** On an entry that a request names. */
-  asksVote: 'vote?',
-  endsIn: (term: number): string => `I end in term ${term}`,
+  /** On an envelope. */
+  asksVote: (id: number): string => `vote for ${server(id)}?`,
+  endsAt: ({ index, term }: IndexAndTerm): string =>
+    index === 0 ? 'its log is empty' : `last: entry ${index}, term ${term}`,
+  isHeartbeat: 'heartbeat',
+  newerTerm: (term: number): string => `no: term ${term}`,
+  afterEntry: (index: number): string => `after entry ${index}`,
+  again: (request: string): string => `${request} again`,
+  follows: (id: number): string => `follows ${server(id)}`,
   nextSlot: 'next',
   asksEntry: (index: number): string => `entry ${index}?`,
   committed: 'committed',
