@@ -32,7 +32,9 @@ export function compileScenario(typed: string): ScenarioResult<CompiledScenario>
     const start = play(setup);
     const steps = parsed.map(({ instructions, ...step }) => {
       const from = recorder.now;
-      return { ...step, from, at: play(instructions), subject: subjectOf(step.sentence.text, names) };
+      const heartbeats = instructions.some(({ instruction }) => instruction.type === 'heartbeats');
+      const subject = { ...subjectOf(step.sentence.text, names), ...(heartbeats && { heartbeats }) };
+      return { ...step, from, at: play(instructions), subject };
     });
     const run = { ...recorder.finish(), text };
     return { title, table, buttons, figure, run, start, end: recorder.now, steps };

@@ -50,7 +50,7 @@ export const CHAPTERS: readonly ChapterCatalogueEntry[] = [
   { id: 'terms-and-roles', steps: 12, challenge: 'rocket-term', load: () => import('./scripts/terms-and-roles') },
   { id: 'leader-election', steps: 16, challenge: 'first-candidate', load: () => import('./scripts/leader-election') },
   { id: 'split-votes', steps: 14, challenge: 'near-tie', load: () => import('./scripts/split-votes') },
-  { id: 'log-replication', steps: 16, challenge: 'whose-answer', load: () => import('./scripts/log-replication') },
+  { id: 'log-replication', steps: 20, challenge: 'whose-answer', load: () => import('./scripts/log-replication') },
   {
     id: 'consistency-check',
     steps: 12,
@@ -65,7 +65,7 @@ export const CHAPTERS: readonly ChapterCatalogueEntry[] = [
     load: () => import('./scripts/election-restriction'),
   },
   { id: 'earlier-terms', steps: 22, challenge: 'figure-8', load: () => import('./scripts/earlier-terms') },
-  { id: 'partition', steps: 14, challenge: 'healing', load: () => import('./scripts/partition') },
+  { id: 'partition', steps: 15, challenge: 'healing', load: () => import('./scripts/partition') },
   { id: 'leader-crashes', steps: 29, challenge: 'twice', load: () => import('./scripts/leader-crashes') },
   { id: 'reads', steps: 25, challenge: 'stale-read', load: () => import('./scripts/reads') },
   { id: 'snapshots', steps: 16, challenge: 'snapshot-gap', load: () => import('./scripts/snapshots') },

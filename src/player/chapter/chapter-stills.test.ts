@@ -29,6 +29,39 @@ test('a step draws its claim in place of the latest verdict', async () => {
   expect(few).not.toMatch(/stores/);
 });
 
+test('followers name their leader, and say what they do not know yet', async () => {
+  const words = await wordsAt('log-replication', 'learn');
+  expect(words.filter((text) => text === 'follows S1')).toHaveLength(4);
+  expect(words.filter((text) => text === 'doesn’t know it’s committed')).toHaveLength(3);
+  expect(await wordsAt('log-replication', 'same')).not.toContain('doesn’t know it’s committed');
+});
+
+async function envelopesAt(chapter: string, cue: string): Promise<string[]> {
+  const still = (await stillsOfChapter(chapter, 'en')).find(({ id }) => id === cue);
+  return (still?.marks ?? []).flatMap((mark) =>
+    mark.type === 'envelope' ? [...mark.lines, ...mark.entries.map(({ label }) => label)].join(', ') : [],
+  );
+}
+
+test('entries and heartbeats travel in the same envelope', async () => {
+  expect(await envelopesAt('log-replication', 'send')).toEqual(['after entry 1, x←1', 'x←1', 'x←1', 'x←1']);
+  expect(await envelopesAt('log-replication', 'tell')).toEqual(Array(4).fill('heartbeat, commit 2'));
+});
+
+test('entries that depose a leader do not bounce off it', async () => {
+  expect(await envelopesAt('partition', 'refuse')).toContain('no: term 2');
+  expect(await envelopesAt('partition', 'gone')).not.toContain('no-op, x←9');
+});
+
+test('a request that its leader is still working on takes no second slot', async () => {
+  const still = (await stillsOfChapter('partition', 'en')).find(({ id }) => id === 'many');
+  const [again, leader] = [/^request on its way/, /^server 1$/].map((key) =>
+    still?.marks.find((mark) => key.test(mark.key)),
+  );
+  expect(again).toMatchObject({ label: 'x←7 again' });
+  expect(again?.x).toBeLessThan(leader?.x ?? 0);
+});
+
 test('what a crashed leader had committed stays solid', async () => {
   const still = (await stillsOfChapter('earlier-terms', 'en')).find(({ id }) => id === 'e-safe');
   const solid = still?.marks.flatMap((mark) =>

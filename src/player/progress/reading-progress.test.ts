@@ -26,6 +26,8 @@ test('remembers the step in each chapter, and the chapter read last', () => {
 test('a chapter that was read stays read, whichever version of it that was', () => {
   const ends = {
     'replicated-state': { cue: 'answer', step: 11 },
+    'log-replication': { cue: 'round', step: 16 },
+    partition: { cue: 'end', step: 14 },
     reads: { cue: 'off-consul', step: 22 },
     paxos: { cue: 'end', step: 14 },
   };

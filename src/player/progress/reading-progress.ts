@@ -38,6 +38,8 @@ function isPlace(place: unknown): place is ReadingPosition {
 const EARLIER_ENDS: Readonly<Record<string, string>> = {
   'replicated-state': 'answer',
   majorities: 'odd',
+  'log-replication': 'round',
+  partition: 'end',
   reads: 'off-consul',
 };
 

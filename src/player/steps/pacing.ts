@@ -29,7 +29,7 @@ const REAL_MS_PER_VIRTUAL_MS: Readonly<Record<Activity, number>> = { election: 9
 /** The longest playback of a part in which nothing happens, in real milliseconds. */
 const MAX_QUIET_MS = 850;
 /** The minimum duration of a step, and the maximum for its parts outside elections. */
-const STEP_MIN = 850;
+const STEP_MIN = 600;
 const STEP_MAX = 4000;
 /** An election, from the first request to the new leader, in real milliseconds. */
 const ELECTION_MIN = 3400;
@@ -46,7 +46,7 @@ interface Part {
 }
 
 const VOTES: readonly MessageSymbol[] = ['vote', 'granted', 'denied', 'prevote', 'pregranted', 'predenied'];
-/** Routine messages do not slow playback down. */
+/** Routine messages do not slow playback down, unless the step is about them. */
 const ROUTINE: readonly MessageSymbol[] = ['heartbeat', 'success', 'rejected'];
 
 /** Whether a candidate waits for votes that are on their way, or on disk first. */
@@ -60,7 +60,13 @@ function isElection(kit: ProtocolKit, cluster: AnyCluster): boolean {
   );
 }
 
-function partsOf(whole: AnyRun, group: number, from: Microseconds, to: Microseconds): Part[] {
+function partsOf(
+  whole: AnyRun,
+  group: number,
+  from: Microseconds,
+  to: Microseconds,
+  routine: readonly MessageSymbol[],
+): Part[] {
   const run = runOfRaftGroup(whole, group);
   const kit = protocolKitOf(run);
   const parts: Part[] = [{ activity: 'quiet', from, to, isWon: false }];
@@ -68,7 +74,7 @@ function partsOf(whole: AnyRun, group: number, from: Microseconds, to: Microseco
   simulateRun(run, to, (transition, cluster) => {
     const { at } = transition;
     const isBusy = cluster.flights.some(
-      ({ packet }) => !isServerToServerPacket(packet) || !ROUTINE.includes(kit.appearanceOf(packet).mark),
+      ({ packet }) => !isServerToServerPacket(packet) || !routine.includes(kit.appearanceOf(packet).mark),
     );
     const activity = isElection(kit, cluster) ? 'election' : isBusy ? 'messages' : 'quiet';
     const last = parts[parts.length - 1];
@@ -89,8 +95,9 @@ export function pacingSegmentsOf(
   group: number,
   from: Microseconds,
   to: Microseconds,
+  isAboutHeartbeats = false,
 ): readonly PacingSegment[] {
-  const parts = partsOf(run, group, from, to).map(({ activity, isWon, ...part }) => {
+  const parts = partsOf(run, group, from, to, isAboutHeartbeats ? [] : ROUTINE).map(({ activity, isWon, ...part }) => {
     const usual = ((part.to - part.from) / MILLISECOND) * REAL_MS_PER_VIRTUAL_MS[activity];
     const least = isWon ? ELECTION_MIN : 0;
     const most = activity === 'quiet' ? MAX_QUIET_MS : activity === 'election' ? ELECTION_MAX : STEP_MAX;

@@ -29,3 +29,8 @@ test('a sentence has four marks, and is otherwise text', () => {
     '<strong>A</strong> <em>b</em> <code>c</code> <a href="https://example.org/" rel="noopener">d</a> &lt;img&gt;',
   );
 });
+
+test('a step in which a leader sends heartbeats is about them', () => {
+  const steps = stepsOf('servers 3\n> One.\nS1 times out\n> Entry 1 is old news.\nS1 sends heartbeats');
+  expect(steps.map(({ about }) => about?.heartbeats)).toEqual([undefined, undefined, true]);
+});

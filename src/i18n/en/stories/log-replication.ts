@@ -1,6 +1,13 @@
 export const chapterCaptions = {
   tryIt: 'Crash two followers and write: it still works. Crash a third, and the client has to wait. Why?',
-  parts: { ask: 'A request', copy: 'Copies', commit: 'Committed', follow: 'Followers learn', round: 'One round trip' },
+  parts: {
+    ask: 'A request',
+    copy: 'Copies',
+    commit: 'Committed',
+    follow: 'Followers learn',
+    round: 'One round trip',
+    order: 'Order matters',
+  },
   cues: {
     quiet: {
       say: '{leader} leads term {leaderTerm}. So far every log holds one empty entry, which opened the term. How does a write get into all {all} logs?',
@@ -39,11 +46,11 @@ export const chapterCaptions = {
       ask: 'Let the audience count the copies aloud. Stop at the one that makes the majority: this is what “committed” means.',
     },
     commit: {
-      say: '{other}’s reply makes it {copies}: a majority! Entry {commit} is committed, and Raft will never lose it. Now {leader} applies it.',
+      say: '{other}’s reply makes it {copies}: a majority! Entry {commit} is committed, and Raft will never lose it. {leader} applies it: it runs the command on its state.',
       tryIt: 'Crash any two servers here, even {leader}. Can the entry still get lost?',
     },
     answer: {
-      say: 'The client hears: done, x is {value}. The followers hold the entry, but don’t know yet that it counts.',
+      say: 'The client hears: done, x is {value}. Every copy is safe now, so it is solid. It is filled only where the server knows that.',
       predict: {
         question: 'How will the followers learn it?',
         options: ['An extra message', 'The next heartbeat'],
@@ -51,7 +58,7 @@ export const chapterCaptions = {
       },
     },
     tell: {
-      say: 'The followers need no extra message. {leader}’s next heartbeats simply say how far it has committed, its commitIndex: up to entry {commit}.',
+      say: 'No extra message is needed. A heartbeat is an AppendEntries without entries, and it carries {leader}’s commitIndex: {commit}.',
       ask: 'Ask: the client has its answer, but what do the followers know? Many think that everybody learns of a commit at once.',
     },
     learn: {
@@ -64,8 +71,21 @@ export const chapterCaptions = {
       say: 'The next write is {command}. By now the client knows who leads, and goes straight to {leader}.',
     },
     round: {
-      say: 'Done in {took}\u00a0ms: one round trip to a majority, no more. You can explain a write now. What if a follower misses one?',
+      say: 'Done in {took}\u00a0ms: one round trip to a majority, no more. The leader does not wait for the slowest.',
       ask: 'Ask: which servers could be ten times slower without anybody noticing? Any two of the followers.',
+    },
+    agree: {
+      say: 'One more heartbeat, and all {all} agree again.',
+    },
+    pulse: {
+      say: 'Between writes the heartbeats go on. Each follower refills its timer and answers, so no election starts.',
+    },
+    count: {
+      say: 'A command can build on earlier ones. The client sends {command}: add one to x. What will x be?',
+      ask: 'Ask what a server would get that ran x++ before x←1. It would get 1, and disagree with the others.',
+    },
+    counted: {
+      say: 'x is {value}, though no entry says so: each server runs the whole log, in order. You can explain a write now. What if a follower misses one?',
     },
   },
 };

@@ -19,32 +19,32 @@ export const chapterCaptions = {
       tryIt: 'Keep writing to this side. How long does its log get, and what is it good for?',
     },
     stands: {
-      say: 'On the other side, {actor} hears nothing from {old}, and its timer runs out. It becomes a candidate in term {actorTerm}.',
+      say: 'On the other side nobody hears from {old}, so the timers run down. {actor}’s is first. It becomes a candidate in term {actorTerm}.',
     },
     two: {
       say: '{leader} wins term {leaderTerm} with {votes} votes, and {old} still leads term {oldTerm}. Two leaders! But only one of them can commit.',
     },
     'asks-too': {
-      say: 'Client {client} asks the new leader, {leader}, to write {command}.',
+      say: '{leader} commits the empty entry that opens its term. Then client {client} asks it to write {command}.',
       ask: 'Ask which client gets an answer, and why it is right to leave the other one waiting.',
     },
     many: {
       say: '{leader} knows of {copies} copies of {command}, a majority of {all}. Committed, and applied.',
     },
     told: {
-      say: 'Client {told} hears: done. Client {waiting} hears nothing. {old} can’t promise anything, so it keeps quiet.',
+      say: 'Client {told} hears: done. Client {waiting} asks again, in vain. {old} can’t promise anything, so it keeps quiet.',
     },
     heal: {
-      say: 'The network is whole again. {old} still thinks that it leads, in term {oldTerm}.',
+      say: 'A little later the network heals. {old} still thinks that it leads, in term {oldTerm}.',
       ask: 'Ask who has to give way, and who decides that. Nobody does: the newer term wins.',
     },
     refuse: {
       say: '{actor} hears from {old} again, but term {oldTerm} is over. It refuses, and its reply names term {actorTerm}.',
     },
     down: {
-      say: '{actor} hears of term {actorTerm}, newer than its own, and steps down. That takes no vote: the newer term is enough.',
+      say: 'The new leader’s entries arrive even before the refusals. {actor} sees the newer term {actorTerm}, and steps down. That takes no vote.',
       predict: {
-        question: 'What becomes of the entry that only the smaller side stored?',
+        question: 'S2 still has x←7, which only the smaller side stored. What becomes of it?',
         options: ['It is deleted', 'The new leader takes it over'],
         right: 0,
       },
@@ -56,8 +56,11 @@ export const chapterCaptions = {
       say: 'Client {client} is still waiting for {command}, and asks {old} again. {old} follows now, and points to {leader}.',
     },
     end: {
-      say: '{command} is committed as entry {index}, and client {client} hears: done. You can explain why Raft has no split brain. But what if a leader dies mid-write?',
+      say: '{command} is committed as entry {index}, and client {client} hears: done.',
       ask: 'Ask whether x←7 was written. At first it was not; in the end it is, after x←9.',
+    },
+    agree: {
+      say: 'All apply {first}, then {command}. One order, one result: x is {value}. You can explain why Raft has no split brain. But what if a leader dies mid-write?',
     },
   },
 };

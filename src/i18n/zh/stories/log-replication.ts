@@ -2,7 +2,7 @@ import type { chapterCaptions as en } from '../../en/stories/log-replication';
 
 export const chapterCaptions: typeof en = {
   tryIt: '让两个跟随者宕机，再写入：照样成功。第三个也宕机，客户端就只能等。为什么？',
-  parts: { ask: '请求', copy: '复制', commit: '提交', follow: '跟随者得知', round: '一次往返' },
+  parts: { ask: '请求', copy: '复制', commit: '提交', follow: '跟随者得知', round: '一次往返', order: '顺序要紧' },
   cues: {
     quiet: {
       say: '{leader} 是任期 {leaderTerm} 的领导者，每份日志里只有一个空条目。客户端的一次写入，怎样到达全部{all}个节点？',
@@ -31,19 +31,30 @@ export const chapterCaptions: typeof en = {
       tryIt: '让任意两个节点宕机，包括 {leader}。这个条目还会丢吗？',
     },
     answer: {
-      say: '客户端收到回复：写入成功，x 是 {value}。跟随者存了条目，却还不知道它已提交。',
+      say: '客户端收到回复：写入成功，x 是 {value}。每份副本都安全了，所以是实线；节点自己知道了，才会填色。',
       predict: { question: '跟随者怎样得知？', options: ['另发一条消息', '随下一轮心跳'], right: 1 },
     },
     tell: {
-      say: '不必另发消息：{leader} 的下一轮心跳带着自己的 commitIndex，也就是 {commit}。',
+      say: '不必另发消息。心跳就是不带条目的 AppendEntries，里面写着 {leader} 的 commitIndex：{commit}。',
       ask: '问听众：客户端已经收到回复，跟随者知道什么？很多人以为大家会同时得知提交。',
     },
-    learn: { say: '{actor} 由此得知条目 {index} 已提交，也应用了它。跟随者会慢一步，但绝不会抢先。' },
+    learn: {
+      say: '{actor} 由此得知条目 {index} 已提交，也应用了它。跟随者会慢一步，但绝不会抢先。',
+    },
     same: { say: '{all}个节点都应用了这个条目，x 都是 {value}。日志相同，顺序相同，状态就相同。' },
     direct: { say: '下一次写入是 {command}。客户端已经知道领导者是谁，直接去找 {leader}。' },
     round: {
-      say: '用时 {took} 毫秒：只等多数派的一次往返，不等最慢的节点。一次写入的全过程你能讲清楚了。要是跟随者漏了条目呢？',
+      say: '用时 {took} 毫秒：只等多数派的一次往返，不等最慢的节点。',
       ask: '问听众：哪些节点慢十倍也没人察觉？任意两个跟随者。',
+    },
+    agree: { say: '再过一轮心跳，{all}个节点又一致了。' },
+    pulse: { say: '没有写入时，心跳也不停。跟随者每收到一次，就重置定时器并回复，所以没有谁会参选。' },
+    count: {
+      say: '命令的结果可以取决于先前的命令。客户端发来 {command}：把 x 加一。x 会是多少？',
+      ask: '问听众：如果某个节点先执行 x++，再执行 x←1 呢？它得到 1，和别人就不一致了。',
+    },
+    counted: {
+      say: 'x 是 {value}，日志里却没有这个值：它是按顺序执行出来的。一次写入的全过程你能讲清楚了。要是跟随者漏了条目呢？',
     },
   },
 };

@@ -23,27 +23,34 @@ export const chapterCaptions: typeof en = {
       say: '{leader} 得到{votes}票，在任期 {leaderTerm} 当选；{old} 仍是任期 {oldTerm} 的领导者。领导者有两个，能提交的只有一个。',
     },
     'asks-too': {
-      say: '客户端 {client} 请新的领导者 {leader} 写 {command}。',
+      say: '{leader} 先提交本任期开头的空条目。随后客户端 {client} 请它写 {command}。',
       ask: '问听众：哪个客户端会收到回复？让另一个一直等，为什么是对的？',
     },
     many: { say: '{leader} 确认 {command} 已有{copies}份，是{all}个节点的多数派：提交，并应用。' },
-    told: { say: '客户端 {told} 收到回复：写入成功。客户端 {waiting} 什么也没收到：{old} 无法保证，就不回复。' },
+    told: { say: '客户端 {told} 收到回复：写入成功。客户端 {waiting} 重发了也没有用：{old} 无法保证，就不回复。' },
     heal: {
-      say: '网络恢复了。{old} 仍以为自己是任期 {oldTerm} 的领导者。',
+      say: '过了一会儿，网络恢复。{old} 仍以为自己是任期 {oldTerm} 的领导者。',
       ask: '问听众：谁该退位，由谁决定？不用谁决定，任期大的说了算。',
     },
     refuse: { say: '{actor} 又收到 {old} 的消息，但任期 {oldTerm} 已经过去。它拒绝，并在回复中写明任期 {actorTerm}。' },
     down: {
-      say: '{actor} 得知有了更高的任期 {actorTerm}，立即退位。这不需要投票：任期更高就够了。',
-      predict: { question: '只有少数一侧存下的那个条目会怎样？', options: ['被删除', '由新的领导者接收'], right: 0 },
+      say: '拒绝还在路上，新领导者的条目先到了。{actor} 看到更高的任期 {actorTerm}，立即退位，不需要投票。',
+      predict: {
+        question: 'S2 还留着只有少数一侧存下的 x←7。它会怎样？',
+        options: ['被删除', '由新的领导者接收'],
+        right: 0,
+      },
     },
     gone: {
       say: '{few} 改以 {leader} 的日志为准，原来的条目 {entry}（{command}）被删除。从没有谁被告知它已成功。',
     },
     retry: { say: '客户端 {client} 一直没等到 {command} 的回复，又去问 {old}。{old} 已是跟随者，让它去找 {leader}。' },
     end: {
-      say: '{command} 作为条目 {index} 提交，客户端 {client} 收到回复。Raft 怎样避免脑裂，你能讲清楚了。要是领导者写到一半就宕机呢？',
+      say: '{command} 作为条目 {index} 提交，客户端 {client} 收到回复。',
       ask: '问听众：x←7 写入了吗？起初没有；最后写入了，排在 x←9 之后。',
+    },
+    agree: {
+      say: '大家都先应用 {first}，再应用 {command}，顺序一样，x 就都是 {value}。Raft 怎样避免脑裂，你能讲清楚了。要是领导者写到一半就宕机呢？',
     },
   },
 };

@@ -1,6 +1,7 @@
 import { MILLISECOND } from '../../../engine/sim';
 import { replicationScenario } from '../../scenarios';
-import { fact, ms, on } from '../../vocabulary';
+import { toRecordedActions } from '../../scenarios/scenario-builders';
+import { act, fact, ms, on } from '../../vocabulary';
 import type { Chapter } from '../chapter-types';
 import type { ClusterAtCue } from '../cluster-at-cue';
 import { defineCue, logCells, serverHighlightTarget } from '../cue-builders';
@@ -9,6 +10,10 @@ import { defineCue, logCells, serverHighlightTarget } from '../cue-builders';
 const known = (at: ClusterAtCue, index: number) => at.ids.filter((id) => at.server(1).matchIndex[id] >= index);
 /** A server's commitIndex. */
 const commit = (at: ClusterAtCue, id: number) => at.server(id).commitIndex;
+
+/** The same run goes on, with a command whose result depends on the state. */
+const { run } = replicationScenario;
+const countingRun = { ...run, actions: [...run.actions, ...toRecordedActions([460, act.increment('x')])] };
 
 export const chapter: Chapter = {
   id: 'log-replication',
@@ -94,19 +99,19 @@ export const chapter: Chapter = {
             other: fact.servers(at.transition.flight?.packet.from ?? 0),
             copies: fact.count(known(at, 2).length),
           }),
-          about: { servers: [4, 1], cells: [logCells([1, 2, 4], 2)] },
+          about: { servers: [4, 1], cells: [logCells([1, 2, 4], 2)], commitIndex: true },
           holds: (at) => known(at, 2).length === at.majority && commit(at, 1) === 2 && at.value(1, 'x') === '1',
           point: serverHighlightTarget(1),
         }),
         defineCue('answer', on.clientResponse(), '§5.3', {
           facts: (at) => ({ value: fact.text(at.value(1, 'x') ?? '') }),
-          about: { cells: [logCells([1, 2, 3, 4, 5], 2)], client: true },
+          about: { cells: [logCells([1, 2, 3, 4, 5], 2)], client: true, commitIndex: true },
           holds: (at) => at.client.pending.length === 0 && [2, 3, 4, 5].every((id) => commit(at, id) === 1),
         }),
         defineCue('tell', on.allOf(on.send('AppendEntries', 1), on.rule('heartbeat')), '§5.3', {
           part: 'follow',
           pause: 'midway',
-          about: { servers: [1], cells: [logCells([1], 2)], heartbeats: true },
+          about: { servers: [1], cells: [logCells([1], 2)], heartbeats: true, commitIndex: true },
           holds: (at) =>
             at
               .flights('AppendEntries', { from: 1 })
@@ -116,7 +121,7 @@ export const chapter: Chapter = {
         }),
         defineCue('learn', on.commit(2), '§5.3', {
           facts: (at) => ({ index: fact.number(commit(at, at.transition.server ?? 0)) }),
-          about: { servers: [3], cells: [logCells([3], 2)] },
+          about: { servers: [3], cells: [logCells([3], 2)], heartbeats: true, commitIndex: true },
           holds: (at) => at.value(at.transition.server ?? 0, 'x') === '1' && at.transition.server !== 1,
           point: (at) => ({ type: 'server', id: at.transition.server ?? 0 }),
         }),
@@ -126,7 +131,7 @@ export const chapter: Chapter = {
           '§5.3',
           {
             facts: (at) => ({ value: fact.text(at.value(2, 'x') ?? '') }),
-            about: { cells: [logCells([1, 2, 3, 4, 5], 2)] },
+            about: { cells: [logCells([1, 2, 3, 4, 5], 2)], heartbeats: true, commitIndex: true },
             holds: (at) => at.ids.every((id) => at.value(id, 'x') === '1' && at.log(id).join() === '1,1'),
           },
         ),
@@ -144,9 +149,56 @@ export const chapter: Chapter = {
               took: fact.number(Math.round(((last?.finishedAt ?? 0) - (last?.invokedAt ?? 0)) / MILLISECOND)),
             };
           },
-          about: { servers: [1], cells: [logCells([1, 2, 3, 4, 5], 3)], client: true },
+          about: {
+            servers: [1],
+            cells: [logCells([1, 2, 3, 4, 5], 3)],
+            client: true,
+            commitIndex: true,
+            heartbeats: true,
+          },
           holds: (at) => at.value(1, 'y') === '4' && commit(at, 1) === 3,
         }),
+        defineCue(
+          'agree',
+          on.condition(({ hosts }) => hosts.every(({ server }) => server.commitIndex >= 3)),
+          '§5.3',
+          {
+            about: { allLogs: true, heartbeats: true, commitIndex: true },
+            holds: (at) => at.ids.every((id) => at.value(id, 'x') === '1' && at.value(id, 'y') === '4'),
+          },
+        ),
+        defineCue(
+          'pulse',
+          on.condition(({ time, flights }) => time > ms(430) && flights.every(({ packet }) => packet.from !== 1)),
+          '§5.2',
+          {
+            pause: ms(2),
+            about: { servers: [1], allLogs: true, heartbeats: true, timers: true },
+            holds: (at) => at.flights('AppendEntriesResponse').length > 0 && at.leaders.join() === '1',
+          },
+        ),
+      ],
+    },
+    {
+      scenario: { id: null, run: countingRun, from: ms(450), until: ms(700) },
+      cues: [
+        defineCue('count', on.action('clientRequest'), '§2', {
+          part: 'order',
+          pause: 'midway',
+          facts: () => ({ command: fact.text('x++') }),
+          about: { servers: [1], allLogs: true, client: true },
+          holds: (at) => at.value(1, 'x') === '1' && at.client.pending[0]?.target === 1,
+        }),
+        defineCue(
+          'counted',
+          on.condition(({ hosts }) => hosts.every(({ server }) => server.commitIndex >= 4)),
+          '§2',
+          {
+            facts: (at) => ({ value: fact.text(at.value(1, 'x') ?? '') }),
+            about: { allLogs: true, commitIndex: true, heartbeats: true },
+            holds: (at) => at.ids.every((id) => at.value(id, 'x') === '2'),
+          },
+        ),
       ],
     },
   ],

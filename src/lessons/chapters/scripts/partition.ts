@@ -29,7 +29,7 @@ export const chapter: Chapter = {
         }),
         defineCue('few', on.append(3, 2), '§5.3', {
           facts: (at) => ({ copies: fact.count(at.holders(3, 1).length) }),
-          about: { servers: [1, 2], client: true, claim: { type: 'copies', server: 1, index: 3 } },
+          about: { servers: [1, 2], client: true, timers: true, claim: { type: 'copies', server: 1, index: 3 } },
           holds: (at) => at.holders(3, 1).join() === '1,2' && at.server(1).commitIndex === 2,
           point: serverHighlightTarget(2),
         }),
@@ -61,7 +61,7 @@ export const chapter: Chapter = {
             command: fact.text('x←9'),
             copies: fact.count(at.ids.filter((id) => at.server(4).matchIndex[id] >= 4).length),
           }),
-          about: { servers: [4] },
+          about: { servers: [4], cells: [logCells([3, 4, 5], 4)] },
           holds: (at) => at.value(4, 'x') === '9' && at.server(4).matchIndex.filter((index) => index >= 4).length === 3,
           point: serverHighlightTarget(4),
         }),
@@ -83,7 +83,7 @@ export const chapter: Chapter = {
           point: (at) => ({ type: 'server', id: at.transition.server ?? 3 }),
         }),
         defineCue('down', on.rule('leaderStepsDown', 1), '§5.1', {
-          about: { servers: [1] },
+          about: { servers: [4, 1] },
           holds: (at) => at.server(1).role === 'follower' && at.leaders.join() === '4',
           point: serverHighlightTarget(1),
         }),
@@ -121,6 +121,20 @@ export const chapter: Chapter = {
           about: { client: true },
           holds: (at) => at.value(4, 'x') === '7' && at.cluster.clients.every((client) => client.pending.length === 0),
         }),
+        defineCue(
+          'agree',
+          on.condition(({ hosts }) => hosts.every(({ server }) => server.commitIndex >= 5)),
+          '§5.3',
+          {
+            facts: (at) => ({
+              first: fact.text('x←9'),
+              command: fact.text('x←7'),
+              value: fact.text(at.value(1, 'x') ?? ''),
+            }),
+            about: { cells: [logCells([1, 2, 3, 4, 5], 4, 5)], heartbeats: true, commitIndex: true },
+            holds: (at) => at.ids.every((id) => at.value(id, 'x') === '7'),
+          },
+        ),
       ],
     },
   ],
