@@ -2,7 +2,7 @@
  * In most frames of a motion, marks only move or fade, and timers run. Setting those attributes costs far less than a
  * render, so React draws only the frames in which a shape changes.
  */
-import { type Ref, type RefObject, useImperativeHandle, useState } from 'react';
+import { type Ref, type RefObject, useImperativeHandle, useReducer, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useBrowserLayoutEffect } from '../../ui/useBrowserLayoutEffect';
 import { timerArcPath } from '../scene/svg-paths';
@@ -34,8 +34,12 @@ export function useStagePicture(
   const { trace, view, move = null, handle } = props;
   const pictureAt = ({ time, ...progress }: StageProgress) =>
     stagePicture({ trace, time, view }, move && { ...move, ...progress }, options);
-  const [advanced, setAdvanced] = useState<{ readonly from: StagePictureProps; readonly picture: StagePicture }>();
-  const picture = advanced?.from === props ? advanced.picture : pictureAt({ time: props.time });
+  // A render for another reason, such as a resize, must not go back to the frame of the props.
+  const advanced = useRef<{ readonly from: StagePictureProps; readonly to: StageProgress }>(null);
+  const [, render] = useReducer((count: number) => count + 1, 0);
+  const picture = pictureAt(
+    advanced.current && isSameFrame(advanced.current.from, props) ? advanced.current.to : { time: props.time },
+  );
   const [moved] = useState(() => new Set<Element>());
 
   // React does not know what has been moved, and skips an attribute that it has set to the same value before.
@@ -49,8 +53,9 @@ export function useStagePicture(
     let shown = picture;
     return {
       advance: (progress) => {
+        advanced.current = { from: props, to: progress };
         const next = pictureAt(progress);
-        if (!differsInPlacesOnly(shown, next)) return flushSync(() => setAdvanced({ from: props, picture: next }));
+        if (!differsInPlacesOnly(shown, next)) return flushSync(render);
         next.marks.forEach((mark, i) => {
           const element = hasSamePlacement(mark, shown.marks[i]) ? undefined : svg.current?.children[i];
           if (element === undefined) return;
@@ -63,6 +68,9 @@ export function useStagePicture(
   });
   return picture;
 }
+
+const isSameFrame = (a: StagePictureProps, b: StagePictureProps): boolean =>
+  a.trace === b.trace && a.time === b.time && a.view === b.view && a.move === b.move;
 
 const differsInPlacesOnly = (a: StagePicture, b: StagePicture): boolean =>
   a.layout === b.layout &&

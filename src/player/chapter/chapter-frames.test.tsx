@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { act, createRef, type ReactNode } from 'react';
+import { act, cloneElement, createRef, type ReactNode } from 'react';
 import { expect, test } from 'vitest';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { StageDrawing } from '../../picture/teaching/TeachingStage';
@@ -61,6 +61,11 @@ test.each([
   const moving = move.departure + 300;
   advanced.render(stageAt(moving, handle));
   advanceTo(moving + 20);
-  advanced.render(stageAt(moving, handle));
+  const again = stageAt(moving, handle);
+  advanced.render(again);
   expectAlike(moving);
+  // A render with the props of before keeps the frame.
+  advanceTo(moving + 40);
+  advanced.render(cloneElement(again));
+  expectAlike(moving + 40);
 });
