@@ -27,7 +27,7 @@ interface Period {
 }
 
 /** When something happens in a run: messages other than heartbeats fly, or an event changes the cluster. */
-function whatHappens(run: AnyRun, until: Microseconds) {
+function whatHappens(run: AnyRun, until: Microseconds, countsHeartbeats = false) {
   const busy: Period[] = [];
   const elections: Period[] = [];
   /** When the first of the candidates that are at it stood. */
@@ -38,6 +38,7 @@ function whatHappens(run: AnyRun, until: Microseconds) {
     const { at } = transition;
     const isBusy = flights.some(
       ({ packet }) =>
+        countsHeartbeats ||
         !isServerToServerPacket(packet) ||
         !['heartbeat', 'success', 'rejected'].includes(kit.appearanceOf(packet).mark),
     );
@@ -132,7 +133,8 @@ describe.each(CHAPTERS)('chapter $id', (entry) => {
       const move = planMove(stepOfCue(chapter, before), stepOfCue(chapter, found.value[i]));
       const clock = (at: Microseconds) => elapsedAt(move, at) - move.departure;
       expect(clock(time), `the way to ${cue.id}`).toBeLessThanOrEqual(STEP_MOST);
-      const { busy, elections } = whatHappens(runOfRaftGroup(run, group), time);
+      const { elections } = whatHappens(runOfRaftGroup(run, group), time);
+      const { busy } = whatHappens(runOfRaftGroup(run, group), time, cue.about?.heartbeats);
       // Where several protocols are shown, another one is busy meanwhile.
       if (chapter.acts[act].sideBySide !== undefined) continue;
       const shown = [...busy.filter(({ to }) => to > before.time), { from: time, to: time }];

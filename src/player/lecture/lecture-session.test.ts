@@ -109,10 +109,12 @@ describe('with the four buttons of a remote', () => {
     const plan = await chapterPlan('log-replication');
     const lecture = begin(plan, '#lecture=log-replication');
     const seen = [lecture.digest()];
+    // To another run it cuts at once.
+    const isPlayed = (n: number) => plan.cues[n].run === plan.cues[n - 1].run;
     for (let n = 1; n < plan.cues.length; n++) {
       lecture.session.controls.next();
-      expect(lecture.session.state().place.goal).toBe(n);
-      lecture.session.controls.next();
+      expect(lecture.session.state().place.goal).toBe(isPlayed(n) ? n : null);
+      if (isPlayed(n)) lecture.session.controls.next();
       seen.push(lecture.digest());
       expect(lecture.store.time()).toBe(plan.cues[n].time);
     }
@@ -120,7 +122,7 @@ describe('with the four buttons of a remote', () => {
     expect(lecture.index()).toBe(plan.cues.length - 1);
     for (let n = plan.cues.length - 2; n >= 0; n--) {
       lecture.session.controls.back();
-      lecture.session.controls.back();
+      if (isPlayed(n + 1)) lecture.session.controls.back();
       expect([lecture.index(), lecture.digest()]).toEqual([n, seen[n]]);
     }
     lecture.session.controls.back();
