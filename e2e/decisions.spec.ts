@@ -285,7 +285,7 @@ test('the drawing worker loads another protocol, and draws it', async ({ page })
 });
 
 for (const [address, verdict, drawn] of [
-  ['#scenario=figure-8&t=395', 'S1 cannot commit entry 2', '>entry 2: 3 of 5, but term'],
+  ['#scenario=figure-8&t=395', 'S1 cannot commit entry 2', '>x←2: 3 of 5, but term'],
   ['#scenario=figure-8-unsafe&t=600', 'Different commands were applied', '>Different commands were applied<'],
 ]) {
   test(`an exported picture says “${verdict}”`, async ({ page }) => {

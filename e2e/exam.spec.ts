@@ -29,12 +29,12 @@ test('the first page goes on, and the core leads to a test and its mistakes', as
   await haveRead(page, 10);
   await page.goto('./#home');
   await page.getByRole('link', { name: 'Go on: 11. Network partitions' }).click();
-  await expect(page.getByText('1 of 14')).toBeVisible();
+  await expect(page.getByText('1 of 15')).toBeVisible();
 
   await page.goto('./#story=partition&cue=down');
   await page.getByRole('button', { name: 'It is deleted' }).click();
   await expect(page.getByText('You were right.')).toBeVisible();
-  await page.goto('./#story=partition&cue=end');
+  await page.goto('./#story=partition&cue=agree');
   await page.getByRole('button', { name: 'Test yourself' }).click();
   await expect(page.locator('.core [data-state=done]')).toHaveCount(11);
   await page.getByRole('link', { name: 'Test yourself: ten questions' }).click();

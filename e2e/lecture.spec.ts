@@ -158,7 +158,7 @@ test('the windows of lecturer and audience follow each other, even while one is 
 
   await page.keyboard.press('PageDown');
   await expect(caption(hall)).toContainText('sends the entry to all');
-  await expect(step(hall)).toHaveText('5 of 16');
+  await expect(step(hall)).toHaveText('5 of 20');
   await expect(others).toHaveAttribute('data-others', 'same');
   expect(timeInAddress(hall)).toBe(timeInAddress(page));
 

@@ -46,7 +46,7 @@ test.beforeAll(() => {
 test.afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 const examples = blocks('js');
-test('the guide has its examples', () => expect(examples).toHaveLength(3));
+test('the guide has its examples', () => expect(examples).toHaveLength(4));
 for (const { title, code } of examples) {
   test(`the example "${title}" works`, () => {
     writeFileSync(join(folder, 'example.js'), code);

@@ -33,6 +33,7 @@ import {
   type ServerMark,
   type TimerMark,
 } from './marks';
+import { termBeside } from './teaching-layout';
 
 interface MarkViewProps {
   readonly mark: Mark;
@@ -221,7 +222,8 @@ const Server = memo(function Server({ mark }: { readonly mark: ServerMark }) {
   const r = tenth(mark.r);
   const look = lookOf(mark);
   const chip = clamp(r * 0.33, 12, 15);
-  const holdsTerm = termText !== '' && r >= 23;
+  const beside = termBeside(r);
+  const holdsTerm = termText !== '' && beside === null;
   const isLong = estimateTextWidth(termText, chip) + chip * 0.6 < r * 1.8;
   const room = r * (holdsTerm ? 1.6 : 1.85);
   const font = clamp(Math.min(r * 0.56, (room * 12) / estimateTextWidth(name, 12)), 12, 22);
@@ -241,8 +243,8 @@ const Server = memo(function Server({ mark }: { readonly mark: ServerMark }) {
         {fitText(name, room + 4, font)}
       </text>
       {holdsTerm && <TermChip term={term} text={isLong ? termText : undefined} y={tenth(r * 0.4)} fontSize={chip} />}
-      {!holdsTerm && termText !== '' && (
-        <TermChip term={term} x={tenth(Math.max(14, r * 0.85))} y={tenth(r * 0.8)} fontSize={12} />
+      {beside !== null && termText !== '' && (
+        <TermChip term={term} x={tenth(beside.x)} y={tenth(beside.y)} fontSize={12} />
       )}
       {hasBadge && <BadgeGraphic {...{ role, status, apart, letter }} {...roleBadgePosition(r, false)} />}
       {mark.waiting > 0 && <QueuedMessagesBadge count={mark.waiting} r={r} />}

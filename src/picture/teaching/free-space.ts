@@ -6,7 +6,7 @@ import { boxAround, boxesApproximatingCircle, LabelPlacer } from '../scene/label
 import type { PartitionWallGeometry } from '../scene/partition-walls';
 import { TIMER_RING_RADIUS_RATIO } from '../scene/svg-paths';
 import { LAYER, type TextMark } from './marks';
-import { CLIENT_RADIUS, LEADING, type TeachingLayout, type TextPlace } from './teaching-layout';
+import { CLIENT_RADIUS, LEADING, type TeachingLayout, type TextPlace, termBeside } from './teaching-layout';
 
 export function boxOfText(place: TextPlace | null): Box[] {
   if (place === null || place.width === 0) return [];
@@ -18,7 +18,9 @@ export function boxOfText(place: TextPlace | null): Box[] {
 function emptyStage(layout: TeachingLayout): LabelPlacer {
   const { seats, clients, r, size, arrangement, columns, pitch } = layout;
   const space = new LabelPlacer(size);
+  const term = termBeside(r);
   for (const seat of seats) {
+    if (term !== null) space.take(boxAround({ x: seat.x + term.x, y: seat.y + term.y }, 12, 10));
     space.take(...boxesApproximatingCircle(seat, r * TIMER_RING_RADIUS_RATIO), ...boxOfText(seat.values));
     if (arrangement === 'rows' && layout.isNarrow) space.avoid(...boxOfText(seat.state));
     else space.take(...boxOfText(seat.state));

@@ -157,7 +157,11 @@ function wayOfSign(scene: StageScene, journey: Journey, start: Point | null, isH
   const { from, to } = journey.flight.packet;
   const link = linkBetween(layout, from, to);
   if (layout.arrangement === 'ring' || journey.origin?.question.type === 'vote') return { ...link, a: start ?? link.a };
-  if (start !== null) return wayBetweenSlots(scene, from, to, start, { x: start.x, y: layout.seats[to - 1].y });
+  if (start !== null) {
+    // It ends beside the entry that it is about, since it may have to wait there.
+    const beside = { x: start.x + layout.cell.width / 2 + 8, y: layout.seats[to - 1].y };
+    return wayBetweenSlots(scene, from, to, start, beside);
+  }
   if (!isHeartbeat) return link;
   const column = Math.max(...[from, to].map((id) => scene.lengthOf(frame.servers[id - 1]))) + 0.5;
   return wayBetweenSlots(scene, from, to, scene.slot(from, column), scene.slot(to, column));

@@ -62,6 +62,9 @@ export interface TeachingLayout extends StageLayout {
 export const LEADING = 17;
 export const CLIENT_RADIUS = 15;
 
+/** Where the term of a small server stands, from its centre; null if it has room inside. */
+export const termBeside = (r: number): Point | null => (r < 23 ? { x: Math.max(14, r * 0.85), y: r * 0.8 } : null);
+
 const NARROW_WIDTH = 530;
 const CLIENT_COLUMN = 86;
 const CLIENT_BAND = 44;

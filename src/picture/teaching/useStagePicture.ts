@@ -80,9 +80,11 @@ const differsInPlacesOnly = (a: StagePicture, b: StagePicture): boolean =>
 
 /** @param before what the element shows, if that is known */
 function place(element: Element, mark: Mark, before?: Mark): void {
-  const { transform = '', opacity = 1 } = placementOf(mark);
-  if (before?.x !== mark.x || before.y !== mark.y) element.setAttribute('transform', transform);
-  if (before?.opacity !== mark.opacity) element.setAttribute('opacity', String(opacity));
+  const { transform, opacity } = placementOf(mark);
+  const set = (name: string, value?: string | number) =>
+    value === undefined ? element.removeAttribute(name) : element.setAttribute(name, String(value));
+  if (before?.x !== mark.x || before.y !== mark.y) set('transform', transform);
+  if (before?.opacity !== mark.opacity) set('opacity', opacity);
   if (mark.type === 'timer' && (before === undefined || timeLeftOf(before) !== mark.fraction))
     element.querySelector('.timer-left')?.setAttribute('d', timerArcPath(mark.r, mark.fraction));
 }

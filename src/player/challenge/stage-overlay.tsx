@@ -82,9 +82,10 @@ export function ChosenServer({ layout, id, label, isTrue = false }: ChosenServer
   if (place === undefined) return null;
   const r = layout.r * CHOICE_RING_RATIO;
   const width = estimateTextWidth(label, 12) + 14;
-  // On the lower left of the ring, which badge, term and tally leave free.
-  const x = Math.max(2, place.x - r * 0.6 - width);
-  const y = Math.min(layout.size.height - 20, place.y + r * 0.55);
+  // On the lower left of the ring, which badge, term and tally leave free. In rows the values stand there, so below it.
+  const [right, top] = 'arrangement' in layout && layout.arrangement === 'rows' ? [6, r - 7] : [-r * 0.6, r * 0.55];
+  const x = Math.max(2, place.x + right - width);
+  const y = Math.min(layout.size.height - 20, place.y + top);
   return (
     <g className={isTrue ? 'pick is-true' : 'pick'}>
       <circle className="pick-ring" cx={place.x} cy={place.y} r={r} strokeDasharray={isTrue ? undefined : '7 5'} />

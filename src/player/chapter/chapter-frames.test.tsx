@@ -17,11 +17,10 @@ const { stage: texts } = loadAllTextsSync('en');
 function mount() {
   const box = document.createElement('div');
   const root = createStrictRoot(box);
-  /** Attributes that are left out mean the same as their defaults. */
   const drawn = () =>
     [...box.querySelectorAll('svg > g')].map(
       (mark) =>
-        `${mark.getAttribute('transform') ?? ''} ${mark.getAttribute('opacity') ?? 1} ${mark.textContent} ${mark.querySelector('path')?.getAttribute('d')}`,
+        `${mark.getAttribute('transform')} ${mark.getAttribute('opacity')} ${mark.textContent} ${mark.querySelector('path')?.getAttribute('d')}`,
     );
   return { drawn, render: (node: ReactNode) => act(() => root.render(node)) };
 }
