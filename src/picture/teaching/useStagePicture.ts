@@ -3,7 +3,6 @@
  * render, so React draws only the frames in which a shape changes.
  */
 import { type Ref, type RefObject, useImperativeHandle, useReducer, useRef, useState } from 'react';
-import { flushSync } from 'react-dom';
 import { useBrowserLayoutEffect } from '../../ui/useBrowserLayoutEffect';
 import { timerArcPath } from '../scene/svg-paths';
 import { hasSamePlacement, hasSameShape, type Mark, placementOf, timeLeftOf } from './marks';
@@ -15,7 +14,7 @@ import type { StageMoment, StageMove } from './stage-view';
 export type StageProgress = Pick<StageMoment, 'time'> & Partial<Pick<StageMove, 'lead' | 'settle'>>;
 
 export interface StageHandle {
-  /** Shows what these props would show, without a render of the parent. */
+  /** Shows what these props would show, without a render of the parent. Call it in `flushSync`, to see that in this frame. */
   advance(progress: StageProgress): void;
 }
 
@@ -55,7 +54,7 @@ export function useStagePicture(
       advance: (progress) => {
         advanced.current = { from: props, to: progress };
         const next = pictureAt(progress);
-        if (!differsInPlacesOnly(shown, next)) return flushSync(render);
+        if (!differsInPlacesOnly(shown, next)) return render();
         next.marks.forEach((mark, i) => {
           const element = hasSamePlacement(mark, shown.marks[i]) ? undefined : svg.current?.children[i];
           if (element === undefined) return;

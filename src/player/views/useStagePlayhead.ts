@@ -1,4 +1,5 @@
 import { type RefObject, useMemo, useSyncExternalStore } from 'react';
+import { flushSync } from 'react-dom';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { StageHandle } from '../../picture/teaching/useStagePicture';
 import type { Step, StepProgress } from '../steps/step';
@@ -43,8 +44,9 @@ export function useStagePlayhead<S extends Step>(
         seen = now;
         if (now === before) return;
         const { time, motion } = now;
+        const progress = motion === null ? { time } : { time, lead: motion.lead, settle: motion.settle };
         if (stage.current === null || !carriesOn(before, now)) render();
-        else stage.current.advance(motion === null ? { time } : { time, lead: motion.lead, settle: motion.settle });
+        else flushSync(() => stage.current?.advance(progress));
       };
       const lookAtRun = () => store.getState().session.trace !== seen.trace && look();
       const stops = [store.subscribe(lookAtRun), store.subscribeTime(look), player?.progress.subscribe(look)];
