@@ -74,7 +74,8 @@ function serverParcel(scene: StageScene, journey: Journey, message: Message, tal
     // Beside a sentence about two servers, what passes between others is pale.
     const opacity = carried.mark.opacity * (isLit || (named.length < 2 && !isFutile) ? 1 : ROUTINE);
     // Only the entries that a sentence is about pass over a verdict.
-    const layer = isLit && carried.mark.entries.length > 0 ? LAYER.entries : LAYER.signals;
+    const lit = carried.mark.entries.length > 0 ? LAYER.entries : LAYER.signals;
+    const layer = isLit ? lit : LAYER.bodies;
     return { ...carried, mark: { ...carried.mark, opacity, layer }, hue, light: Math.min(light, opacity) };
   }
   const tally = isCountedReply(scene, journey) ? talliesOf().get(to) : undefined;
