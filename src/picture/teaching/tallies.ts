@@ -241,7 +241,7 @@ function tallyText(scene: StageScene, { server, question, answer, count }: Tally
   const share = verdicts.reason(count, null);
   if (question.type !== 'commit' || count.rows.length > 1) return share;
   const entry = entryAtIndex(scene.frame.servers[server - 1].log, question.index);
-  const command = entry === null ? '' : scene.labelOf(entry);
+  const command = entry === null || entry.command.type === 'configuration' ? '' : scene.labelOf(entry);
   const isShort = command !== '' && estimateTextWidth(command, 13) <= MAX_COMMAND_WIDTH;
   return verdicts.withReason(
     isShort ? command : verdicts.entries(question.index, question.index),
