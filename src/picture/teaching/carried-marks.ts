@@ -11,7 +11,7 @@ import type { StageScene } from './stage-scene';
 import { asChip, hovering, type Parcel, wasRefused, wayBetweenSlots } from './travel';
 
 type Message = AnyProtocolTypes['message'];
-type Carried = Pick<Parcel, 'way' | 'bounces' | 'startsInSight'> & { readonly mark: EnvelopeMark };
+type Carried = Pick<Parcel, 'way' | 'startsInSight'> & { readonly mark: EnvelopeMark };
 
 const MAX_COLUMNS_FOR_WORDS = 9;
 /** From the end of a log to the centre of an envelope with words: about half of one. */
@@ -144,7 +144,7 @@ function entriesIn(
     entries: inside.map((entry) => ({ ...entry, x: entry.x - middle })),
     opacity: 1 - overtaken(scene, journey, entries.at(-1)),
   };
-  return { way, mark, bounces: true };
+  return { way, mark };
 }
 
 /** How far another message has brought the same entries first, 0 to 1. */

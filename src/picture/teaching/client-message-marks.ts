@@ -47,7 +47,7 @@ function parcelWith(
   const size = { width: columns === 0 ? 0 : cell.width, height: Math.max(cell.height, 26) };
   const plain = { term: 0, termText: '', termNumber: '', filled: 0, emphasis: 0, degrees: 0, opacity: 1 };
   const chip = asChip({ type: 'entry', x: 0, y: 0, ...size, ...plain, ...own, solid: own.look === 'answer' ? 1 : 0 });
-  return { way, mark: { ...chip, layer: own.layer }, hue: 'is-client', light: 1 };
+  return { way, mark: chip, hue: 'is-client', light: 1 };
 }
 
 /** Whether a request was sent again while its leader was still working on it. It then takes no second slot. */

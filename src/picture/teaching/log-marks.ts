@@ -224,7 +224,7 @@ function gridMarks(scene: StageScene): Mark[] {
   const hasWord =
     scene.kit.hasRoles && estimateTextWidth(texts.verdicts.entries(first + columns, first + columns), 13) < pitch - 10;
   // Columns that no log has reached have no number, or what flies or falls there would seem to have it.
-  const longest = Math.max(firstColumn, ...scene.frame.servers.map((server) => scene.lengthOf(server)));
+  const longest = Math.max(firstColumn, scene.longestLog);
   const numbers = Array.from({ length: columns + 1 }, (_, i): Mark => {
     const index = first + i;
     const isNamed = scene.subject.cells?.some(({ from, to }) => from <= index && index <= to);

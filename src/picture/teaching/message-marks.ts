@@ -15,7 +15,7 @@ import { linkBetween } from './network-marks';
 import type { Journey } from './recent-history';
 import { RECEDED, type StageScene } from './stage-scene';
 import { isCountedReply, pipAt, pipsBefore, type Tallies, type Tally } from './tallies';
-import { type Parcel, ROUTINE, STAYS, travel, wasRefused, wayBetweenSlots } from './travel';
+import { carriesEntries, type Parcel, ROUTINE, STAYS, travel, wasRefused, wayBetweenSlots } from './travel';
 
 type Message = AnyProtocolTypes['message'];
 
@@ -74,7 +74,7 @@ function serverParcel(scene: StageScene, journey: Journey, message: Message, tal
     // Beside a sentence about two servers, what passes between others is pale.
     const opacity = carried.mark.opacity * (isLit || (named.length < 2 && !isFutile) ? 1 : ROUTINE);
     // Only the entries that a sentence is about pass over a verdict.
-    const lit = carried.mark.entries.length > 0 ? LAYER.entries : LAYER.signals;
+    const lit = carriesEntries(carried.mark) ? LAYER.entries : LAYER.signals;
     const layer = isLit ? lit : LAYER.bodies;
     return { ...carried, mark: { ...carried.mark, opacity, layer }, hue, light: Math.min(light, opacity) };
   }

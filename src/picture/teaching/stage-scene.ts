@@ -96,12 +96,9 @@ export class StageScene {
       return [clients, teachingLayout(this.needs(clients.length, operations))] as const;
     });
     const { frame, layout } = this;
-    const longest = this.clock.remember('longest', () =>
-      Math.max(...frame.servers.map((server) => this.lengthOf(server))),
-    );
     const willFit = view.words !== undefined || (view.entries ?? Infinity) < frame.firstIndex + layout.columns;
     const spare = layout.arrangement === 'rows' && layout.columns > 3 && !willFit ? 1 : 0;
-    this.clock.setFirstColumn(Math.max(frame.firstIndex, longest + spare + 1 - layout.columns));
+    this.clock.setFirstColumn(Math.max(frame.firstIndex, this.longestLog + spare + 1 - layout.columns));
   }
 
   private needs(clients: number, operations: readonly Operation[]): LayoutNeeds {
@@ -135,6 +132,11 @@ export class StageScene {
       value: hasValues ? widest([...values, 'x = 99'], 15) : 0,
       hasBadges: texts.letters.leader !== '' && view.notes === undefined && !view.isQuestion,
     };
+  }
+
+  /** The columns that the longest log fills; see `lengthOf`. */
+  get longestLog(): number {
+    return this.clock.remember('longest', () => Math.max(...this.frame.servers.map((server) => this.lengthOf(server))));
   }
 
   /** The column at the left edge of the logs. It has a fraction while they slide. */

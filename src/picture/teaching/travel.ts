@@ -42,7 +42,6 @@ export interface Parcel {
   /** The class of its trail, and how loud that is. */
   readonly hue: string;
   readonly light: number;
-  readonly bounces?: boolean;
   /** It need not come out of anything. */
   readonly startsInSight?: boolean;
   /** Drawn in place of a way whose end still glides. */
@@ -56,10 +55,12 @@ export type Traveller = (time: Microseconds) => readonly Mark[];
 export const wasRefused = ({ end }: Journey): boolean =>
   end?.decision?.answer === 'no' && end.decision.question.type === 'append';
 
+export const carriesEntries = (mark: Mark): boolean => mark.type === 'envelope' && mark.entries.length > 0;
+
 export function travel(scene: StageScene, journey: Journey, parcel: Parcel): Traveller {
   const { flight, waits, end } = journey;
   const { sentAt, arrivesAt, due, dropReason, packet } = flight;
-  const { way, mark, bounces } = parcel;
+  const { way, mark } = parcel;
   const share = (time: number) => (arrivesAt > sentAt ? clamp((time - sentAt) / (arrivesAt - sentAt)) : 1);
   // The simulator loses messages at a fixed part of their way, but here they burst at the wall.
   const isCut = dropReason === 'cut' && share(due) > 0 && isServerToServerPacket<AnyProtocolTypes>(packet);
@@ -86,7 +87,7 @@ export function travel(scene: StageScene, journey: Journey, parcel: Parcel): Tra
     };
   }
   const ended = scene.clock.effect(end.at);
-  const isRefused = bounces === true && wasRefused(journey);
+  const isRefused = carriesEntries(mark) && wasRefused(journey);
   const stays = end.isLost || isRefused;
   const left = 1 - scene.clock.effect(end.at + (stays ? STAYS : 0));
   const back = isRefused ? scene.clock.glide(end.at) * Math.min(0.5, BOUNCE / Math.max(1, distance(way.a, way.b))) : 0;
@@ -133,7 +134,7 @@ export function asChip(mark: EntryMark): EntryMark {
   const height = Math.min(mark.height, CHIP.height);
   const text = estimateTextWidth(`${height < 30 ? mark.termNumber : ''} ${label}`, 13);
   const width = Math.max(Math.min(mark.width, CHIP.width), text + 10);
-  return { ...mark, label, width, height, layer: LAYER.entries };
+  return { ...mark, label, width, height };
 }
 
 export const hovering = ({ x, y }: Point): Point => ({ x: x + HOVER.x, y: y + HOVER.y });
