@@ -1,4 +1,4 @@
-/** The article of docs/article.md, and figures in pages that are less kind. */
+/** The article of docs/guides/article.md, and figures in pages that are less kind. */
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { expect, type Locator, type Page, test } from '@playwright/test';

@@ -1,4 +1,4 @@
-/** Packs the npm package, installs it into an empty folder, and does there what docs/package.md says. */
+/** Packs the npm package, installs it into an empty folder, and does there what docs/guides/package.md says. */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -10,7 +10,7 @@ import { expect, test } from '@playwright/test';
 import { build, preview } from 'vite';
 import { EXAMPLE_RECORDING } from '../src/player/views/recording/example-recording.ts';
 
-const GUIDE = readFileSync('docs/package.md', 'utf8');
+const GUIDE = readFileSync('docs/guides/package.md', 'utf8');
 
 /** The code blocks of the guide in a language, with the headings before them. */
 const blocks = (language: string) =>

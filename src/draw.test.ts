@@ -34,7 +34,7 @@ test('colours are attributes, and only a picture that adapts has a style sheet a
   expect(auto).toMatch(/prefers-color-scheme:dark.*\.fill--role-leader-body\{fill:#5f92f4\}.*<\/style><rect/);
 });
 
-test.each(['docs/article.md', 'docs/article.zh.md'])('every step in %s has all its styles', (page) => {
+test.each(['docs/guides/article.md', 'docs/guides/article.zh.md'])('every step in %s has all its styles', (page) => {
   const texts = [...readFileSync(page, 'utf8').matchAll(/```raft\n([^`]*)```/g)].map(([, text]) => text);
   expect(texts).toHaveLength(5);
   for (const text of texts) {

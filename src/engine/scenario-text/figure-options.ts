@@ -1,4 +1,4 @@
-/** The line `figure …`: how a scenario is shown as a figure. See docs/figures.md. */
+/** The line `figure …`: how a scenario is shown as a figure. See docs/guides/figures.md. */
 import { closestSpelling } from '../spelling-suggestions';
 import { excerpt, refuse } from './scenario-errors';
 

@@ -1,4 +1,4 @@
-/** A scenario as text: what the parser reads from it, and what the compiler makes of that. See docs/scenarios.md. */
+/** A scenario as text: what the parser reads from it, and what the compiler makes of that. See docs/guides/scenarios.md. */
 import type { LogIndex, Operation, ServerId, Term } from '../cluster-model';
 import type { RaftOptions } from '../raft';
 import type { Microseconds, Run } from '../sim';

@@ -303,7 +303,7 @@ function refusal(file: string, f: UnreadableFileCause): string {
     case 'quiet':
       return `${name} is about Raft, but no leader and no candidate was recognised in it. Save more lines, from before the trouble on.`;
     case 'ownWords':
-      return `${name} speaks of leaders or elections in words that cannot be read. What can be read: ${READABLE}. A few lines of code make your own program write such recordings: see docs/trace.md.`;
+      return `${name} speaks of leaders or elections in words that cannot be read. What can be read: ${READABLE}. A few lines of code make your own program write such recordings: see docs/guides/trace.md.`;
     case 'noRaft':
       return `No line about Raft was recognised in ${name}. What can be read: ${READABLE}.`;
     case 'packed':

@@ -256,7 +256,7 @@ function refusal(file: string, f: UnreadableFileCause): string {
     case 'quiet':
       return `${name} 与 Raft 有关，但没有识别出领导者或候选人。请多保存一些内容，从出问题之前开始。`;
     case 'ownWords':
-      return `${name} 提到了领导者或选举，但措辞无法识别。${READABLE}。自己的程序只需几行代码就能写出这种记录，见 docs/trace.md。`;
+      return `${name} 提到了领导者或选举，但措辞无法识别。${READABLE}。自己的程序只需几行代码就能写出这种记录，见 docs/guides/trace.md。`;
     case 'noRaft':
       return `${name} 里没有识别出与 Raft 有关的行。${READABLE}。`;
     case 'packed':

@@ -6,7 +6,7 @@ import { decodeRecording, formatRecordingParseError, traceOfRecording } from '..
 import { clusterAt, extendTrace } from '../../../engine/trace/trace-operations';
 import { EXAMPLE_RECORDING, EXAMPLE_TRACE_LINES_BY_KIND } from './example-recording';
 
-const docs = readFileSync('docs/trace.md', 'utf8');
+const docs = readFileSync('docs/guides/trace.md', 'utf8');
 
 function opened(text: string) {
   const decoded = decodeRecording(text);
