@@ -139,7 +139,7 @@ function overlapsIn(page: Page): Promise<string[]> {
 /** @param picture a selector that matches once the step is drawn */
 async function showStep(page: Page, chapter: string, cue: string, step: number, picture: string): Promise<void> {
   await goTo(page, `#story=${chapter}&cue=${cue}`);
-  await expect(page.locator('.controls__step')).toHaveText(new RegExp(`^\\D*${step}\\D`));
+  await expect(page.locator('.step-progress')).toHaveAttribute('aria-valuenow', String(step));
   await expect(page.locator(`main ${picture}`).first()).toBeAttached();
   await waitForPaint(page);
 }

@@ -37,15 +37,15 @@ test('a chapter, a crash, steps and writes are announced in whole sentences', as
   await page.getByRole('link', { name: /The leader crashes/ }).press('Enter');
   await expect(page.getByRole('heading', { level: 1, name: 'The leader crashes' })).toBeFocused();
 
-  const step = page.locator('.controls__step');
-  const count = Number((await step.textContent())?.split(' ').at(-1));
+  const step = page.getByRole('slider');
+  const count = Number(await step.getAttribute('aria-valuemax'));
   expect(count).toBeGreaterThan(4);
   await takeAnnouncements(page);
   const next = page.getByRole('button', { name: 'Next', exact: true });
   await next.focus();
   for (let i = 2; i <= count; i++) {
     await page.keyboard.press('Enter');
-    await expect(step).toHaveText(`${i} of ${count}`);
+    await expect(step).toHaveAttribute('aria-valuenow', String(i));
     const shown = await page.locator('.narration__caption, .narration__section').allInnerTexts();
     const said: string[] = [];
     await expect.poll(async () => said.push(...(await takeAnnouncements(page)))).toBeGreaterThan(0);
@@ -56,7 +56,7 @@ test('a chapter, a crash, steps and writes are announced in whole sentences', as
   await back.focus();
   for (let i = count - 1; i >= 1; i--) {
     await page.keyboard.press('Enter');
-    await expect(step).toHaveText(`${i} of ${count}`);
+    await expect(step).toHaveAttribute('aria-valuenow', String(i));
   }
   await expect(back).toBeFocused();
 
@@ -100,11 +100,19 @@ test('a chapter, a crash, steps and writes are announced in whole sentences', as
 test('while a chapter moves on, each of its sentences is said once', async ({ page }) => {
   await recordAnnouncements(page);
   await goTo(page, '#story=leader-election&cue=requests');
-  await expect(page.locator('.controls__step')).toHaveText(/^3 of/);
+  await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', '3');
   await takeAnnouncements(page);
   await page.keyboard.press('ArrowRight');
   const said = await heardUntil(page, /^S5 still has its vote/);
   expect(new Set(said).size).toBe(said.length);
+});
+
+test('a prediction is announced with its step', async ({ page }) => {
+  await recordAnnouncements(page);
+  await presetSettings(page, { motion: 'reduce' });
+  await goTo(page, '#story=earlier-terms&cue=c');
+  await page.getByRole('button', { name: 'Next', exact: true }).click();
+  await heardUntil(page, /Is entry 2 committed once the leader knows that\?$/);
 });
 
 test('each round of Paxos is announced in the words that one reads', async ({ page }) => {

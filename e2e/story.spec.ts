@@ -125,7 +125,7 @@ test.describe('on a screen of 1280 × 720', () => {
     const place = await next.boundingBox();
     for (const [i, position] of said.entries()) {
       await expectCue(page, position, i);
-      await expect(page.getByText(`${i + 1} of ${said.length}`, { exact: true })).toBeVisible();
+      await expect(page.locator('.step-progress .is-seen')).toHaveCount(i + 1);
       expect(await layoutFaults(page), position.id).toEqual([]);
       if (i + 1 === said.length) break;
       expect(await next.boundingBox()).toEqual(place);
@@ -243,9 +243,9 @@ test.describe('on a screen of 1280 × 720', () => {
     await expectCue(page, said[1], 1);
     const box = await page.getByRole('slider').boundingBox();
     if (box === null) throw new Error('There is no timeline.');
-    await page.mouse.click(box.x + box.width - 20, box.y + box.height / 2);
+    await page.mouse.click(box.x + box.width - 4, box.y + box.height / 2);
     await expectCue(page, said[said.length - 1], said.length - 1);
-    await page.mouse.click(box.x + 20, box.y + box.height / 2);
+    await page.mouse.click(box.x + 4, box.y + box.height / 2);
     await expectCue(page, said[0], 0);
     await page.getByRole('button', { name: /^Chapter \d+\. Split votes/ }).click();
     await page.getByRole('menuitemradio', { name: /Log replication/ }).click();
@@ -269,7 +269,7 @@ test.describe('on a screen of 1280 × 720', () => {
     await page.keyboard.press('End');
     await expect(page.locator('.try__ways a')).toBeVisible();
     const bottom = await page.locator('.try__ways').evaluate((ways) => ways.getBoundingClientRect().bottom);
-    const top = await page.locator('.story-line').evaluate((line) => line.getBoundingClientRect().top);
+    const top = await page.getByRole('slider').evaluate((line) => line.getBoundingClientRect().top);
     expect(top - bottom).toBeGreaterThanOrEqual(4);
   });
 

@@ -28,7 +28,7 @@ export function LanesUpToPlayhead({ names, lanes, axis, children }: PastProps) {
 }
 
 /** Hides what is right of the play head. A window slides, and its content slides back: that needs no repaint. */
-export function UpToPlayhead({ axis, children }: Pick<PastProps, 'axis' | 'children'>) {
+function UpToPlayhead({ axis, children }: Pick<PastProps, 'axis' | 'children'>) {
   const frame = useRef<SVGGElement>(null);
   const content = useRef<SVGGElement>(null);
   usePlayheadPosition(axis, (x) => {
@@ -62,4 +62,24 @@ export function usePlayheadPosition(axis: TimeAxis, move: (x: number) => void): 
     show();
     return store.subscribeTime(show);
   }, [axis, store]);
+}
+
+interface HeadProps {
+  readonly axis: TimeAxis;
+  readonly top: number;
+  readonly y: number;
+  /** The radius of the handle, in pixels. */
+  readonly r: number;
+}
+
+/** The play head: a vertical line with a handle on the bar. */
+export function PlayheadHandle({ axis, top, y, r }: HeadProps) {
+  const head = useRef<SVGGElement>(null);
+  usePlayheadPosition(axis, (x) => head.current?.setAttribute('transform', `translate(${x} 0)`));
+  return (
+    <g ref={head} className="story-line__head">
+      <path d={`M0 ${top}V${y}`} />
+      <circle cy={y} r={r} />
+    </g>
+  );
 }

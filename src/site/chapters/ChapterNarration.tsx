@@ -2,19 +2,22 @@ import { Fragment, type ReactNode, useMemo, useRef } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import { type ChapterListTexts, useTexts } from '../../i18n';
 import type { Chapter } from '../../lessons/chapters';
+import { usePageLayout } from '../../player/layout/layout-hooks';
 import { PageHeading } from '../../player/layout/PageHeading';
 import { type StageSelection, useAppStore, useFrameSelector } from '../../player/store';
 import { splitCaption } from '../../player/texts/caption-mentions';
 import { DisabledRulesNote } from '../../player/views/DisabledRulesNote';
 import { Button, Icon } from '../../ui';
 import { useGlossaryTerms } from '../shell/glossary/GlossaryText';
-import { ChapterHeader } from './ChapterHeader';
+import { ChapterMenu } from './ChapterMenu';
 
 /** The texts for one cue. */
 export interface CueTexts {
   readonly caption: string;
   /** What to try here, or null. */
   readonly tryIt: string | null;
+  /** The question of the step's prediction, or null. */
+  readonly asked: string | null;
   readonly citation: ReactNode;
   /** The address of the question whose page has the details and the sources. */
   readonly details: string | null;
@@ -26,20 +29,18 @@ interface ChapterNarrationProps {
   readonly cueTexts: CueTexts;
   /** The address names an unknown step. */
   readonly lost: boolean;
-  /** Links to the runs of a chapter with several. */
-  readonly runs: ReactNode;
   readonly children: ReactNode;
 }
 
 /** The caption with its reference to the paper, the steps, and a link to the sandbox. */
-export function ChapterNarration({ chapter, contents, cueTexts, lost, runs, children }: ChapterNarrationProps) {
+export function ChapterNarration({ chapter, contents, cueTexts, lost, children }: ChapterNarrationProps) {
   const texts = useTexts().pages.story;
+  // On phones, the title is in the header.
+  const narrow = usePageLayout().form === 'narrow';
   return (
     <section id="narration" className="narration" aria-label={texts.narration} tabIndex={-1}>
       <PageHeading className="unseen">{contents[chapter.id].title}</PageHeading>
-      <ChapterHeader id={chapter.id} contents={contents}>
-        {runs}
-      </ChapterHeader>
+      {narrow ? null : <ChapterMenu id={chapter.id} contents={contents} />}
       <div className="narration__said">
         {/* Atomic: consecutive captions may share words, and only the changed ones would be announced. */}
         <div aria-live="polite" aria-atomic="true">
@@ -50,6 +51,7 @@ export function ChapterNarration({ chapter, contents, cueTexts, lost, runs, chil
             {cueTexts.citation}
             {cueTexts.details === null ? null : <a href={cueTexts.details}>{texts.details}</a>}
           </p>
+          {cueTexts.asked === null ? null : <p className="unseen">{cueTexts.asked}</p>}
         </div>
         <DisabledRulesNote className="narration__modified" />
       </div>

@@ -43,8 +43,8 @@ import { endsCore, nextChapterOf } from '../../player/texts/syllabus';
 import { LiveStage } from '../../player/views/LiveStage';
 import { PageHeader } from '../shell/PageHeader';
 import { PreloadSandboxContext } from '../shell/sandbox-preload';
-import { ChapterControls, ChapterRunLinks } from './ChapterControls';
-import { ChapterMenu } from './ChapterHeader';
+import { ChapterControls } from './ChapterControls';
+import { ChapterMenu } from './ChapterMenu';
 import { ChapterNarration, type CueTexts, TryItSuggestion } from './ChapterNarration';
 import { ChapterPrediction } from './ChapterPrediction';
 import { ChapterShortcuts } from './ChapterShortcuts';
@@ -104,6 +104,8 @@ function PlayedChapter({ className, chapter, captions, contents, positions, want
   usePageTitle(texts.pages.titles.story(title));
   const swipes = useCallback((story: HTMLElement) => listenToSwipes(story, keys), [keys]);
   const narrow = form === 'narrow';
+  // There a question in the footer would cover the servers.
+  const isLandscape = width > height;
   const isTogether = chapter.acts[position.act].sideBySide !== undefined;
   const isTable = position.cue.figure !== undefined && position.cue.figure.type !== 'diagram';
   // On phones, high pictures would push the sentence out of sight.
@@ -117,22 +119,19 @@ function PlayedChapter({ className, chapter, captions, contents, positions, want
   const offer = !knowsRoles ? null : (
     <TryItSuggestion
       tryIt={cueTexts.tryIt}
-      onTakeOver={isTogether || (narrow && challenge === null) ? null : () => keys.takeOver()}
+      onTakeOver={isTogether || narrow ? null : () => keys.takeOver()}
       challenge={challenge}
     />
   );
   const prediction = <ChapterPrediction {...{ chapter, positions, captions, player }} />;
   const wayBack = isLookingUp ? <LazyNextStepLink className="button narration__way-back" /> : null;
   const narration = (
-    <ChapterNarration
-      chapter={chapter}
-      contents={contents}
-      cueTexts={cueTexts}
-      lost={lost}
-      runs={<ChapterRunLinks positions={positions} act={position.act} parts={captions.parts} onGo={player.goTo} />}
-    >
+    <ChapterNarration chapter={chapter} contents={contents} cueTexts={cueTexts} lost={lost}>
       {narrow ? (
-        wayBack
+        <>
+          {isLandscape ? prediction : null}
+          {wayBack}
+        </>
       ) : (
         <>
           <ChapterControls index={saidAt.index} count={positions.length} keys={keys} label={next} />
@@ -150,7 +149,7 @@ function PlayedChapter({ className, chapter, captions, contents, positions, want
   );
   return (
     <div
-      className={`${className} learn--story${isTogether ? ' learn--several' : ''}${knowsRoles ? '' : ' is-beginning'}`}
+      className={`${className} learn--story learn--chapter${isTogether ? ' learn--several' : ''}${knowsRoles ? '' : ' is-beginning'}`}
     >
       <PageHeader page="story" content="narration" title={<ChapterMenu id={chapter.id} contents={contents} />} />
       <main className="story" ref={swipes}>
@@ -170,7 +169,7 @@ function PlayedChapter({ className, chapter, captions, contents, positions, want
         </div>
       </main>
       <footer ref={foot} className="story__foot">
-        {narrow ? prediction : null}
+        {narrow && !isLandscape ? prediction : null}
         <ChapterTimeline
           chapter={chapter}
           positions={positions}
@@ -228,8 +227,10 @@ function useCueTexts(
   return useMemo(() => {
     const tryIt = tryItTextAtCue(captions, position.cue.id, position.index + 1 === positions.length);
     const facts = captionValuesAt(position.cue, clusterAtCue(chapter, position));
+    const { say, predict } = captions.cues[position.cue.id];
     return {
-      caption: fillCaptionPlaceholders(captions.cues[position.cue.id].say, facts, common),
+      caption: fillCaptionPlaceholders(say, facts, common),
+      asked: predict === undefined ? null : fillCaptionPlaceholders(predict.question, facts, common),
       tryIt: tryIt && fillCaptionPlaceholders(tryIt, tryItValuesAt(chapter, positions, position), common),
       citation: (
         <PaperCitation section={position.cue.section}>{common.capital(citation(position.cue.section))}</PaperCitation>

@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { SUMMARY_TEXTS, useTexts } from '../../i18n';
 import { figureTextsIn } from '../../i18n/figure-texts';
@@ -7,6 +7,7 @@ import type { KnownLine, SummarySwitch } from '../../lessons/summary/summary-lin
 import { FigureView, LiveFigure } from '../../player/figure/FigureView';
 import { ShadowHost } from '../../player/figure/ShadowFigure';
 import { scenarioAddress } from '../../player/route';
+import { useSize } from '../../ui';
 import { brokenFigure, counterexampleOf } from './broken-figure';
 
 interface SummaryFigureProps {
@@ -21,8 +22,17 @@ export function SummaryFigure({ line: { id, figure, without }, isStill = false }
   const texts = figureTextsIn(useTexts().language);
   const [isOff, setOff] = useState(false);
   const text = `${summaryFigureText(figure, words.figures[figure])}${isStill ? '\nfigure steps' : ''}`;
+  const box = useRef<HTMLElement>(null);
+  const height = useSize(box)?.height;
+  // On phones it unfolds below its line, and gets its height only once it is drawn. Who has scrolled away is left alone.
+  useEffect(() => {
+    const line = box.current?.closest('li');
+    if (!line || height === undefined) return;
+    const { top } = line.getBoundingClientRect();
+    if (top >= 0 && top < window.innerHeight) box.current?.scrollIntoView({ block: 'nearest' });
+  }, [height]);
   return (
-    <aside className="summary__figure" aria-label={words.figure}>
+    <aside ref={box} className="summary__figure" aria-label={words.figure}>
       <div className="wrap apart">
         <h3>{words.lines[id].name}</h3>
         {without === undefined ? null : (

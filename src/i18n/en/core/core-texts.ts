@@ -92,8 +92,6 @@ export const pageTexts = {
     lecture: 'Present this chapter',
     addToLecture: 'Add to a lecture…',
     chooseChapter: 'Choose a chapter',
-    runs: 'Runs of this chapter',
-    run: (number: number, name: string) => `Run ${number}: ${name}`,
     step: (number: number, count: number) => `${number} of ${count}`,
     back: 'Back',
     next: 'Next',

@@ -16,7 +16,7 @@ export const chapterCaptions = {
     },
     'a-crash': { say: '{dead} crashes. Of the servers still running, only {holder} has the entry.' },
     b: {
-      say: '(b) {leader} wins term {leaderTerm}. {voters} vote for it, because its log is as good as theirs.',
+      say: '(b) {leader} wins term {leaderTerm}. {voters} vote for it, because its log is as good as theirs. As in the paper’s figure, new leaders append no empty entry here.',
     },
     'b-entry': {
       say: '{leader} takes a write, also as entry {entry}. Now entry {entry} is of term {leaderTerm} here, but of term {other} elsewhere.',

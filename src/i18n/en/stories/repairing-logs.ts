@@ -11,7 +11,7 @@ export const chapterCaptions = {
       ask: 'Give the audience a minute with the logs: who lacks entries, who has too many, who has others? Then ask how that can happen.',
     },
     leader: {
-      say: '{leader} wins term {leaderTerm}. It assumes that every log is like its own, and would send everybody entry {next} next.',
+      say: '{leader} wins term {leaderTerm}. As in the paper’s figure, it appends no empty entry. It assumes that all logs are like its own: entry {next} would come next.',
     },
     probe: {
       say: 'Its first heartbeats ask everybody the same question: do you have entry {prev}, of term {prevTerm}?',

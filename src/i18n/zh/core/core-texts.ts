@@ -93,8 +93,6 @@ const pages: typeof enPages = {
     lecture: '用本章讲课',
     addToLecture: '加到课里…',
     chooseChapter: '选择章节',
-    runs: '本章的场景',
-    run: (number, name) => `场景 ${number}：${name}`,
     step: (number, count) => `第 ${number} 步，共 ${count} 步`,
     back: '上一步',
     next: '下一步',

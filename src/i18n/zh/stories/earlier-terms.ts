@@ -16,7 +16,9 @@ export const chapterCaptions: typeof en = {
       ask: '先宣布：你要弄丢一个到了多数派的条目。问谁相信。',
     },
     'a-crash': { say: '{dead} 宕机。还在运行的节点中，只有 {holder} 有这个条目。' },
-    b: { say: '(b) {leader} 在任期 {leaderTerm} 当选。{voters} 投给它，因为它的日志不比它们的旧。' },
+    b: {
+      say: '(b) {leader} 在任期 {leaderTerm} 当选。{voters} 投给它，因为它的日志不比它们的旧。和论文的图一样，这里新领导者不追加空条目。',
+    },
     'b-entry': {
       say: '{leader} 接受一次写入，也放在条目 {entry} 的位置。同一个位置，这里是任期 {leaderTerm}，别处是任期 {other}。',
       ask: '问听众：同一个位置有了不同的条目，Raft 出错了吗？没有，它们都没有提交。',

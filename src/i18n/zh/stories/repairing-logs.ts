@@ -12,7 +12,9 @@ export const chapterCaptions: typeof en = {
       say: '论文图 7 的日志，真是一团乱。与 {first} 相比，{short} 缺条目，{long} 多条目，{other} 的条目有冲突。',
       ask: '给听众一分钟看日志：谁缺条目，谁多条目，谁的有冲突？再问怎么会变成这样。',
     },
-    leader: { say: '{leader} 在任期 {leaderTerm} 当选。它先假定所有日志都与自己一样，nextIndex 一律是 {next}。' },
+    leader: {
+      say: '{leader} 在任期 {leaderTerm} 当选；和论文的图一样，它不追加空条目。它先假定所有日志都与自己一样，nextIndex 一律是 {next}。',
+    },
     probe: { say: '第一轮心跳问所有节点同一个问题：你有任期 {prevTerm} 的条目 {prev} 吗？' },
     refused: {
       say: '{lacking} 没有条目 {prev}；{actor} 有，但属于任期 {own}。它们都拒绝。',

@@ -1,11 +1,12 @@
 import './protocol-comparison.css';
-import { useMemo } from 'react';
+import { useMemo, useRef } from 'react';
 import { protocolIdOf } from '../../../engine/protocols/kit-registry';
 import { createTrace, transitionsBetween } from '../../../engine/trace/trace-operations';
 import { PROTOCOL_TEXTS, useTexts } from '../../../i18n';
 import type { SideBySideRun } from '../../../lessons/chapters';
 import { type TimeAxis, timeToX } from '../../../picture/scene/time/time-axis';
-import { LanesUpToPlayhead } from '../LanesUpToPlayhead';
+import { useSize } from '../../../ui';
+import { LanesUpToPlayhead, PlayheadHandle } from '../LanesUpToPlayhead';
 
 interface WaitsProps {
   readonly runs: readonly SideBySideRun[];
@@ -13,14 +14,35 @@ interface WaitsProps {
   readonly axis: TimeAxis;
 }
 
+interface ClientWaitLanesProps extends Pick<TimeAxis, 'from' | 'to'> {
+  readonly runs: readonly SideBySideRun[];
+}
+
+const NAME_WIDTH = 160;
+const SIDE = 64;
+const LANE = 18;
+
 /** A lane for each protocol, with the time for which its client waited. */
-export function ClientWaitLanes(props: WaitsProps) {
+export function ClientWaitLanes({ runs, from, to }: ClientWaitLanesProps) {
   const { names } = useTexts(PROTOCOL_TEXTS);
-  const own = props.runs.map(({ run }) => names[protocolIdOf(run) as keyof typeof names]);
+  const box = useRef<HTMLDivElement>(null);
+  const width = useSize(box)?.width ?? 0;
+  const axis = useMemo(
+    () => ({ from, to: to + (to - from) * 0.03, left: NAME_WIDTH, right: Math.max(NAME_WIDTH + 1, width - SIDE) }),
+    [from, to, width],
+  );
+  const lanes = runs.map((_, i) => 12 + i * LANE);
+  const height = runs.length * LANE + 6;
+  const own = runs.map(({ run }) => names[protocolIdOf(run) as keyof typeof names]);
   return (
-    <LanesUpToPlayhead names={own} lanes={props.lanes} axis={props.axis}>
-      <Waits {...props} />
-    </LanesUpToPlayhead>
+    <div ref={box}>
+      <svg className="story-line__svg" width={width} height={height} aria-hidden="true">
+        <LanesUpToPlayhead names={own} lanes={lanes} axis={axis}>
+          <Waits {...{ runs, lanes, axis }} />
+        </LanesUpToPlayhead>
+        <PlayheadHandle axis={axis} top={0} y={height} r={0} />
+      </svg>
+    </div>
   );
 }
 

@@ -1,4 +1,4 @@
-import { type ReactNode, useState } from 'react';
+import { useState } from 'react';
 import { type ChapterListTexts, useTexts } from '../../i18n';
 import { usePageLayout } from '../../player/layout/layout-hooks';
 import { LazyAddChapterStepToLecture } from '../../player/lecture/lazy-lecture-components';
@@ -11,22 +11,6 @@ interface ChapterMenuProps {
   /** The chapter's id. */
   readonly id: string;
   readonly contents: ChapterListTexts;
-}
-
-interface ChapterHeadProps extends ChapterMenuProps {
-  /** Links to its runs. */
-  readonly children: ReactNode;
-}
-
-/** The chapter's title with its menu, and its runs. On phones, the title is in the header. */
-export function ChapterHeader({ children, ...chapter }: ChapterHeadProps) {
-  const narrow = usePageLayout().form === 'narrow';
-  return (
-    <div className="narration__head">
-      {narrow ? null : <ChapterMenu {...chapter} />}
-      {children}
-    </div>
-  );
 }
 
 /** The chapter's title, which opens a menu of all chapters. */
