@@ -31,7 +31,13 @@ test('colours are attributes, and only a picture that adapts has a style sheet a
   expect(light).toMatch(/<circle [^>]*fill="#123eb2"/);
   expect(dark).toMatch(/<circle [^>]*fill="#5f92f4"/);
   expect(light + dark).not.toMatch(/<style|class=|<\/desc>\s*<rect/);
-  expect(auto).toMatch(/prefers-color-scheme:dark.*\.fill--role-leader-body\{fill:#5f92f4\}.*<\/style><rect/);
+  expect(auto).toMatch(/prefers-color-scheme:dark.*:is\(\.fill--role-leader-body\)\{fill:#5f92f4\}.*<\/style><rect/);
+});
+
+test('a simple renderer finds no dark rule that it knows, and words keep their width in any font', () => {
+  const svg = draw(TEXT);
+  expect(svg).not.toMatch(/[{}]\.[\w-]+\{/);
+  expect(svg).toMatch(/font-family="Arial,.*<text [^>]*textLength="[\d.]+"[^>]*>term 1</s);
 });
 
 test.each(['docs/guides/article.md', 'docs/guides/article.zh.md'])('every step in %s has all its styles', (page) => {

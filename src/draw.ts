@@ -2,9 +2,8 @@
 import { compileScenario } from './engine/scenario-text';
 import { figureTextsIn } from './i18n/figure-texts';
 import { drawEachStill, drawStills, type Still } from './player/figure/draw-stills';
-import { stepsOfFigure, violationAt } from './player/figure/figure-content';
+import { stepsOfFigure, stillOfFigure } from './player/figure/figure-content';
 import type { TextStep } from './player/steps/scenario-steps';
-import { stillOfStep } from './player/steps/step-stage';
 
 export interface DrawOptions {
   /**
@@ -52,10 +51,7 @@ function prepare(text: string, { theme = 'auto', width, language = 'en' }: DrawO
   if (!compiled.ok) throw new RangeError(texts.errors.error(compiled.error));
   const scenario = compiled.value;
   const steps = stepsOfFigure(scenario);
-  const stillOf = (step: TextStep, sentence = ''): Still => {
-    const { trace, time, view } = stillOfStep(step, steps);
-    return { trace, time, view, sentence, broken: violationAt(trace, time) };
-  };
+  const stillOf = (step: TextStep, sentence = ''): Still => ({ ...stillOfFigure(step, steps), sentence });
   const options = { texts: texts.stage, theme, width, title: scenario.title };
   return { steps, stillOf, options, noStep: (step: string) => texts.noStep(step, scenario.steps.length) };
 }

@@ -16,6 +16,8 @@ const MODULES: Readonly<Record<string, string>> = {
   index: 'src/index.ts',
   react: 'src/embed/react/react.tsx',
   element: 'src/embed/element/npm-element-entry.ts',
+  remark: 'src/markdown/remark.ts',
+  'markdown-it': 'src/markdown/markdown-it.ts',
 };
 
 const COMMON: InlineConfig = {
@@ -56,10 +58,10 @@ async function buildLibrary(entry: Record<string, string>, format: 'es' | 'cjs',
 
 export async function main(): Promise<number> {
   rmSync(FOLDER, { recursive: true, force: true });
-  const { index, element, react } = MODULES;
+  const { element, react, ...forNode } = MODULES;
   await buildLibrary({ react, element }, 'es', REACT);
   await buildLibrary({ react, element }, 'cjs', REACT);
-  await buildLibrary({ index }, 'cjs');
+  await buildLibrary(forNode, 'cjs');
   // One build for the library and the CLI, so that they share the engine's chunks.
   await build({
     ...COMMON,
@@ -71,7 +73,7 @@ export async function main(): Promise<number> {
       target: 'es2022',
       minify: true,
       rolldownOptions: {
-        input: { index, 'cli/raftarium': 'src/cli/bin.ts' },
+        input: { ...forNode, 'cli/raftarium': 'src/cli/bin.ts' },
         // The CLI needs the titles of chapters, but not their scripts.
         external: [/^\.\/scripts\//],
         preserveEntrySignatures: 'strict',
@@ -95,6 +97,7 @@ const BUNDLED = [
   'd3',
   'fflate',
   'framer-motion',
+  'gifenc',
   'minisearch',
   'open',
   'preact',

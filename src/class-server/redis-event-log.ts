@@ -3,8 +3,6 @@
  * its data. An event may therefore be in the stream twice; only its first occurrence counts.
  */
 import { randomUUID } from 'node:crypto';
-import { createRequire } from 'node:module';
-import { delimiter } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClassRoomEvent } from '../player/sync/class-room';
 import {
@@ -15,6 +13,7 @@ import {
   newClassSecrets,
   type StorageTroubleListener,
 } from './event-log';
+import { requireOptional } from './optional-package';
 
 const CLASS_KEY = 'raftarium:class';
 const expiration = { type: 'EX', value: CLASS_IDLE_EXPIRY_SECONDS } as const;
@@ -26,16 +25,8 @@ const RECONNECT_DELAY_MS = 1000;
 /** A process that has not renewed its key for this long is gone, and its phones with it. In seconds. */
 const PRESENCE_SECONDS = 15;
 
-/**
- * Most classes need no Redis, and its client is as large as the rest of the CLI. It may be installed beside Raftarium,
- * in the current folder, or in a folder of npx, which only PATH names.
- */
-function loadRedisClient(): typeof import('@redis/client') {
-  const require = createRequire(import.meta.url);
-  const ofNpx = (process.env.PATH ?? '').split(delimiter).filter((folder) => folder.endsWith('.bin'));
-  const paths = [...(require.resolve.paths('@redis/client') ?? []), process.cwd(), ...ofNpx];
-  return require(require.resolve('@redis/client', { paths }));
-}
+/** Most classes need no Redis, and its client is as large as the rest of the CLI. */
+const loadRedisClient = () => requireOptional<typeof import('@redis/client')>('@redis/client');
 
 async function connect(url: string) {
   const { createClient } = loadRedisClient();

@@ -1,6 +1,7 @@
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createCanvas, loadImage } from '@napi-rs/canvas';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { main } from './raftarium';
 
@@ -27,11 +28,25 @@ test('draw prints a picture, or writes one for each step', async () => {
   expect(readdirSync(folder).sort()).toEqual(['a.raft', 'slide-0.svg', 'slide-1.svg']);
 });
 
+test('a PNG has twice the pixels of the SVG, and its light look', async () => {
+  const [, svg] = await drawWith();
+  await drawWith('--step', 'each', '--out', join(folder, 'slide.png'));
+  await drawWith('--out', join(folder, 'a.png'));
+  expect(readdirSync(folder).sort()).toEqual(['a.png', 'a.raft', 'slide-0.png', 'slide-1.png']);
+  const image = await loadImage(readFileSync(join(folder, 'a.png')));
+  expect(svg).toContain(`width="${image.width / 2}" height="${image.height / 2}"`);
+  const context = createCanvas(image.width, image.height).getContext('2d');
+  context.drawImage(image, 0, 0);
+  const pixels = Buffer.from(context.getImageData(0, 0, image.width, image.height).data.buffer);
+  expect([...context.getImageData(8, 8, 1, 1).data]).toEqual([255, 255, 255, 255]);
+  expect(pixels.includes(Buffer.from('123eb2ff', 'hex'))).toBe(true);
+});
+
 test('draw refuses in one line', async () => {
   for (const flags of [
     ['--step', '2'],
     ['--step', 'each'],
-    ['--out', 'a.png'],
+    ['--out', 'a.jpg'],
     ['--out', join(folder, 'no/a.svg')],
   ])
     expect(await drawWith(...flags)).toEqual([2, expect.stringMatching(/^draw: .*\n$/)]);

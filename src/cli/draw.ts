@@ -1,12 +1,13 @@
-/** `raftarium draw FILE`: writes a scenario as SVG. */
+/** `raftarium draw FILE`: writes a scenario as SVG or PNG. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileErrorMessage } from '../class-server/file-errors';
+import { requireOptional } from '../class-server/optional-package';
 import { type DrawOptions, draw, drawSteps } from '../draw';
 import { okResult } from '../engine/utils';
 import { parseCommandLine, printHelpIfAsked, printUsageError, readIntegerFlag, readTextFile } from './arguments';
 
 const HELP = `
-Draws a scenario as SVG, for a README, a paper or slides.
+Draws a scenario as SVG or PNG, for a README, a paper or slides.
 
   raftarium draw example.raft > example.svg
   raftarium draw example.raft --step each --out slide.svg    writes slide-0.svg, slide-1.svg, …
@@ -14,7 +15,7 @@ Draws a scenario as SVG, for a README, a paper or slides.
   --step N     the step with this number; 0 is the start (default: the last)
   --step all   all steps in one picture, with their sentences
   --step each  a file for each step, all of one size
-  --out FILE   in place of standard output
+  --out FILE   in place of standard output. A .png needs one more package: npm install @napi-rs/canvas
   --theme T    auto (light on paper, dark where the viewer is), or light or dark, without a background
   --width N    the room that it may take, in pixels (default: 680)
   --lang L     en or zh
@@ -35,7 +36,8 @@ export async function main(argv: string[]): Promise<number> {
   if (language !== 'en' && language !== 'zh') return refuse('--lang must be en or zh');
   if (theme !== 'auto' && theme !== 'light' && theme !== 'dark') return refuse('--theme must be auto, light or dark');
   if (step !== undefined && !/^(?:\d{1,4}|all|each)$/.test(step)) return refuse('--step must be a number, all or each');
-  if (out !== undefined && !/\.svg$/i.test(out)) return refuse('--out must name a file that ends in .svg');
+  if (out !== undefined && !/\.(?:svg|png)$/i.test(out))
+    return refuse('--out must name a file that ends in .svg or .png');
   if (step === 'each' && out === undefined) return refuse('--step each needs --out, such as --out slide.svg');
   if (positionals.length !== 1) return refuse('name one scenario file, or - for standard input');
   const [file] = positionals;
@@ -45,21 +47,39 @@ export async function main(argv: string[]): Promise<number> {
   const options: DrawOptions = { theme, language, width: width.value };
   try {
     if (step === 'each') {
-      for (const one of drawSteps(input.value, options)) save(`${out?.slice(0, -4)}-${one.step}.svg`, one.svg);
+      for (const one of drawSteps(input.value, options))
+        await save(`${out?.slice(0, -4)}-${one.step}${out?.slice(-4)}`, one.svg);
       return 0;
     }
     const svg = draw(input.value, { ...options, step: step === undefined || step === 'all' ? step : Number(step) });
     if (out === undefined) process.stdout.write(svg);
-    else save(out, svg);
+    else await save(out, svg);
     return 0;
   } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'MODULE_NOT_FOUND')
+      return refuse('a PNG needs one more package: npm install @napi-rs/canvas');
     if (error instanceof RangeError) return refuse(`${file === '-' ? 'standard input' : file}: ${error.message}`);
     if (error instanceof Error && 'syscall' in error) return refuse(fileErrorMessage(error, out));
     throw error;
   }
 }
 
-function save(path: string, svg: string): void {
-  writeFileSync(path, svg);
+/** Pixels of a PNG for each pixel of the picture, so that it is sharp on slides and phones. */
+const PNG_SCALE = 2;
+
+async function pngOf(svg: string): Promise<Buffer> {
+  const { createCanvas, loadImage } = requireOptional<typeof import('@napi-rs/canvas')>('@napi-rs/canvas');
+  const larger = svg.replace(
+    /width="(\d+)" height="(\d+)"/,
+    (_, width, height) => `width="${width * PNG_SCALE}" height="${height * PNG_SCALE}"`,
+  );
+  const image = await loadImage(Buffer.from(larger));
+  const canvas = createCanvas(image.width, image.height);
+  canvas.getContext('2d').drawImage(image, 0, 0);
+  return canvas.encode('png');
+}
+
+async function save(path: string, svg: string): Promise<void> {
+  writeFileSync(path, /\.png$/i.test(path) ? await pngOf(svg) : svg);
   process.stdout.write(`${path}\n`);
 }

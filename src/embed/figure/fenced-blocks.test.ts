@@ -1,8 +1,22 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
-import { sourceTextOf, wrapFencedBlocks } from './fenced-blocks';
+import { showFencedBlocks, sourceTextOf } from './fenced-blocks';
 
-const TEXT = 'servers 3\n&gt; Go';
+const TEXT = 'servers 3\n\n&gt; Go';
+const BLOCK = `<pre><code class="language-raft">${TEXT}</code></pre>`;
+const eachLine = (wrap: (line: string, number: number) => string, between = '') =>
+  TEXT.split('\n').map(wrap).join(between);
+
+function pageOf(html: string): HTMLElement {
+  const page = document.createElement('main');
+  page.innerHTML = html;
+  showFencedBlocks(page);
+  showFencedBlocks(page);
+  return page;
+}
+
+const textsIn = (page: Element) => [...page.querySelectorAll('raftarium-figure')].map(sourceTextOf);
+const hiddenIn = (page: Element) => [...page.querySelectorAll('[data-raft-source]')].map(({ localName }) => localName);
 
 test.each([
   ['CommonMark', `<pre><code class="language-raft">${TEXT}\n</code></pre>`],
@@ -14,19 +28,73 @@ test.each([
   ],
   [
     'Hugo, numbered',
-    `<div class="highlight"><div class="chroma"><table><tr><td><pre>1\n2</pre></td><td><pre><code class="language-raft">${TEXT}</code></pre></td></tr></table></div></div>`,
+    `<div class="highlight"><div class="chroma"><table><tr><td><pre>1\n2</pre></td><td>${BLOCK}</td></tr></table></div></div>`,
   ],
   [
     'Jekyll',
     `<div class="language-raft highlighter-rouge"><div class="highlight"><pre class="highlight"><code>${TEXT}</code></pre></div></div>`,
   ],
-  ['Jekyll, as a tag', `<figure class="highlight"><pre><code class="language-raft">${TEXT}</code></pre></figure>`],
-  ['Prism', '<pre class="language-raft"><code><span>servers 3<br></span><span>&gt; Go<br></span></code></pre>'],
-])('a block of %s becomes one figure, with all its wrappers', (_, block) => {
-  const page = document.createElement('main');
-  page.innerHTML = `${block}<pre><code class="language-js">1</code></pre>`;
-  wrapFencedBlocks(page);
-  wrapFencedBlocks(page);
-  expect([...page.children].map(({ localName }) => localName)).toEqual(['raftarium-figure', 'pre']);
-  expect([...page.querySelectorAll('raftarium-figure')].map(sourceTextOf)).toEqual(['servers 3\n> Go']);
+  ['Jekyll, as a tag', `<figure class="highlight">${BLOCK}</figure>`],
+  ['Prism', `<pre class="language-raft"><code>${eachLine((line) => `<span>${line}<br></span>`)}</code></pre>`],
+  [
+    'Docusaurus',
+    `<div class="language-raft"><div><pre><code>${eachLine((line) => `<div>${line}<br></div>`)}</code></pre><button>Copy</button></div></div>`,
+  ],
+  [
+    'Starlight',
+    `<div class="expressive-code"><figure><pre data-language="raft"><code>${eachLine((line) => `<div><div>${line || '\n'}</div></div>`)}</code></pre></figure></div>`,
+  ],
+  [
+    'Shiki',
+    `<pre data-language="raft"><code>${eachLine((line) => `<span class="line">${line}</span>`, '\n')}</code></pre>`,
+  ],
+  ['Nuxt', `<pre class="language-raft"><code>${eachLine((line) => `<span class="line">${line}</span>`)}</code></pre>`],
+  ['reveal.js', `<pre><code class="raft hljs language-awk">${TEXT}</code><code class="raft">${TEXT}</code></pre>`],
+  [
+    'rows of a table',
+    `<table data-language="raft">${eachLine((line, i) => `<tr><td>${i + 1}</td><td>${line}</td></tr>`)}</table>`,
+  ],
+])('a block of %s gets one figure, and is hidden with all its wrappers', (_, block) => {
+  const page = pageOf(`${block}<pre><code class="language-js">go()</code></pre>`);
+  expect([...page.children].map((child) => child.hasAttribute('data-raft-source'))).toEqual([true, false, false]);
+  expect(page.children[1].localName).toBe('raftarium-figure');
+  expect(textsIn(page)).toEqual(['servers 3\n\n> Go']);
+});
+
+test('"// raft" marks a block without a language, but only as its first line', () => {
+  const lines = '<span class="line">// raft</span><br><span class="line">servers 3</span><br>';
+  const hexo = `<figure class="highlight"><table><tr><td><pre>1<br>2</pre></td><td><pre>${lines}</pre></td></tr></table></figure>`;
+  const page = pageOf(`${hexo}<pre>// raft.go\npackage raft</pre><pre>go()\n// raft</pre>`);
+  expect([textsIn(page), hiddenIn(page)]).toEqual([['// raft\nservers 3'], ['figure']]);
+});
+
+test('a wrapper with prose or further blocks stays in sight', () => {
+  for (const more of ['<p>Prose</p>', 'Prose', '<img alt="">', BLOCK])
+    expect(hiddenIn(pageOf(`<div class="highlight">${BLOCK}${more}</div>`))).not.toContain('div');
+  expect(textsIn(pageOf(`<div class="highlight">${BLOCK}<p>Prose</p>${BLOCK}</div>`))).toHaveLength(2);
+});
+
+test('the tabs of a code group keep their places', () => {
+  const tab = `<div class="language-raft"><span class="lang">raft</span>${BLOCK}</div>`;
+  const page = pageOf(`<div class="vp-code-group"><div class="blocks">${tab}${tab}</div></div>`);
+  expect(page.querySelectorAll('.blocks > *')).toHaveLength(2);
+  expect(page.querySelectorAll('.blocks > div > raftarium-figure')).toHaveLength(2);
+});
+
+test('a figure follows its block: when the page edits it, moves it, copies it, renames it or removes it', () => {
+  const page = pageOf(`${BLOCK}<p></p>`);
+  const [block, figure] = page.children;
+  const code = block.children[0];
+  const after = (change: () => unknown) => {
+    change();
+    showFencedBlocks(page);
+    return textsIn(page);
+  };
+  expect(after(() => code.replaceChildren('servers 5'))).toEqual(['servers 5']);
+  after(() => page.append(block));
+  expect(page.lastElementChild).toBe(figure);
+  expect(textsIn(pageOf(page.innerHTML))).toEqual(['servers 5']);
+  expect([after(() => code.setAttribute('class', 'language-js')), hiddenIn(page)]).toEqual([[], []]);
+  expect(after(() => code.setAttribute('class', 'raft'))).toEqual(['servers 5']);
+  expect(after(() => page.removeChild(block))).toEqual([]);
 });

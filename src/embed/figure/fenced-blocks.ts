@@ -1,35 +1,131 @@
-/** Fenced blocks of the language `raft`, as Markdown tools write them. */
+/**
+ * Fenced blocks of the language `raft`, as Markdown tools write them. A block belongs to its page, which may change or
+ * remove it at any time. So it stays where it is, hidden, and its figure is added after it.
+ */
 
-/** Most tools name the language on the code, Pandoc on the `pre`, Jekyll's highlighter on a wrapper. */
-const BLOCK = 'pre > code.language-raft, pre > code.lang-raft, pre.raft, pre.language-raft, .language-raft pre';
+/** Tools name the language on the code, on the `pre`, or on a wrapper. */
+const NAMED = '.raft, .language-raft, .lang-raft, [data-language="raft"], [data-lang="raft"]';
+const NAMED_AROUND = '.language-raft, [data-language="raft"], .highlight.raft';
 
-/** What highlighters put around a block. It has a border or background of its own, and goes with the block. */
-const WRAPPER = 'pre, div.highlight, figure.highlight, div.highlighter-rouge, div.sourceCode, div.language-raft';
+/** Marks a block where a tool drops the language. */
+const MARKED = /^\s*\/\/ *raft *(?:\n|$)/;
 
-/** Wraps each block in a `<raftarium-figure>`, which takes its id. */
-export function wrapFencedBlocks(root: ParentNode): void {
-  for (const found of root.querySelectorAll(BLOCK)) {
-    if (found.closest('raftarium-figure')) continue;
-    let block = found;
-    for (let around: Element | null | undefined = found; around; around = around.parentElement?.closest(WRAPPER))
-      block = around;
-    const figure = document.createElement('raftarium-figure');
-    if (block.id !== '') figure.id = block.id;
-    block.removeAttribute('id');
-    block.replaceWith(figure);
-    figure.append(block);
-  }
+/** What highlighters put around a block. It has a border or background of its own, so it is hidden with the block. */
+const WRAPPER =
+  '.highlight, .highlighter-rouge, .sourceCode, .expressive-code, .slidev-code-wrapper, .theme-code-block, div.language-raft';
+
+/** VitePress shows and hides these itself, and finds them by their position. */
+const TAB = '.vp-code-group .blocks > *';
+
+/** Line numbers, buttons and labels that highlighters add. */
+const NOT_SOURCE = '.lineno, .linenos, .ln, .lnt, .line-number, .lang, button, script, style, raftarium-figure';
+
+const LINE = 'div, p, li, tr, .line, .code-line, .token-line, [data-line]';
+
+const isLineNumbers = (node: Node) => /^[\d\s]*$/.test(node.textContent ?? '');
+
+const isElement = (node: Node): node is Element => node.nodeType === Node.ELEMENT_NODE;
+
+/** The text as its author typed it. */
+function textOf(source: Element): string {
+  let text = '';
+  /** An element that is a line has ended. A line break may follow it or not. */
+  let hasEnded = false;
+  const write = (part: string) => {
+    if (part === '') return;
+    text += hasEnded && !part.startsWith('\n') ? `\n${part}` : part;
+    hasEnded = false;
+  };
+  const read = (node: Node) => {
+    if (node.nodeType === Node.TEXT_NODE) return write(node.textContent ?? '');
+    if (!isElement(node) || node.matches(NOT_SOURCE)) return;
+    if (node.localName === 'br') return write('\n');
+    if (node.matches('td:not(:last-child)') && isLineNumbers(node)) return;
+    const isLine = node.matches(LINE);
+    if (isLine && hasEnded) write('\n');
+    const start = text.length;
+    node.childNodes.forEach(read);
+    if (isLine) hasEnded = text.length === start || !text.endsWith('\n');
+  };
+  source.childNodes.forEach(read);
+  return text
+    .replaceAll('\u00a0', ' ')
+    .replace(/^\s*\n/, '')
+    .trimEnd();
 }
 
-/** Line numbers and buttons that highlighters add. */
-const NOT_SOURCE = '.lineno, .ln, .lnt, button';
+/** reveal.js repeats the code for each group of highlighted lines. */
+const codeIn = (block: Element) => [...block.children].find(({ localName }) => localName === 'code') ?? block;
 
-/** The text in a figure. With line numbers in a table, the last `pre` has it. */
-export function sourceTextOf(figure: Element): string {
-  const copy = document.createElement('div');
-  const source = [...figure.querySelectorAll('pre')].at(-1) ?? figure;
-  copy.append(...[...source.childNodes].map((node) => node.cloneNode(true)));
-  for (const added of copy.querySelectorAll(NOT_SOURCE)) added.remove();
-  for (const lineBreak of copy.querySelectorAll('br')) lineBreak.replaceWith('\n');
-  return copy.textContent.replace(/^\s*\n/, '').trimEnd();
+/** The text in a `<raftarium-figure>`. With line numbers in a table, the last `pre` has it. */
+export const sourceTextOf = (figure: Element): string =>
+  figure.getAttribute('text') ?? textOf([...figure.querySelectorAll('pre')].at(-1) ?? figure);
+
+/** Null unless it is a block of ours. */
+function scenarioIn(block: Element): string | null {
+  const code = codeIn(block);
+  const isNamed = block.matches(NAMED) || code.matches(NAMED) || block.closest(NAMED_AROUND) !== null;
+  if (!isNamed && !/\/\/\s*raft/.test(code.textContent)) return null;
+  if (block.parentElement?.closest('pre, raftarium-figure, [contenteditable="true"]')) return null;
+  if (isLineNumbers(code) || block.querySelector('pre') !== null) return null;
+  const text = textOf(code);
+  return isNamed || MARKED.test(text) ? text : null;
+}
+
+/** Whether there is nothing to read or see in a node, apart from the block. */
+function holdsOnly(block: Element, node: Node): boolean {
+  if (node === block || node.nodeType === Node.COMMENT_NODE) return true;
+  if (!isElement(node)) return node.textContent?.trim() === '';
+  if (node.matches('img, svg, video, iframe, canvas, input')) return false;
+  if (node.matches('raftarium-figure:not([data-raft-added])')) return false;
+  if (node.matches(NOT_SOURCE) || (node.matches('td') && isLineNumbers(node))) return true;
+  return [...node.childNodes].every((child) => holdsOnly(block, child));
+}
+
+/** The block with the wrappers that are only its own. */
+function frameOf(block: Element): Element {
+  const wrapper = (inner: Element) => inner.parentElement?.closest(WRAPPER);
+  let frame = block;
+  for (let at = wrapper(block); at && !at.matches(TAB) && holdsOnly(block, at); at = wrapper(at)) frame = at;
+  return frame;
+}
+
+/** A hidden block keeps its place, so that links to its id lead to the figure. */
+export const BLOCK_CSS = `
+  [data-raft-source] {
+    position: absolute !important; visibility: hidden !important; overflow: hidden !important;
+    width: 0 !important; height: 0 !important; min-height: 0 !important; padding: 0 !important; border: 0 !important;
+  }
+  ${TAB} > raftarium-figure { margin: 0; padding: 20px 24px; }`;
+
+const figureOfBlock = new WeakMap<Element, Element>();
+
+function setAttribute(element: Element, name: string, value: string): void {
+  if (element.getAttribute(name) !== value) element.setAttribute(name, value);
+}
+
+/** Gives each block its figure, and takes away those whose block has gone. Calling it again changes nothing. */
+export function showFencedBlocks(root: ParentNode): void {
+  const stale = new Set(root.querySelectorAll('[data-raft-source], [data-raft-added]'));
+  for (const block of root.querySelectorAll(`pre, table:is(${NAMED}), :is(${NAMED_AROUND}, .highlight) table`)) {
+    const text = scenarioIn(block);
+    if (text === null) continue;
+    const frame = frameOf(block);
+    const next = frame.nextElementSibling;
+    // A page that copies a block, as reveal.js does for its PDF, copies the figure, too.
+    const copy = next !== null && stale.has(next) && next.getAttribute('text') === text ? next : null;
+    const known = figureOfBlock.get(block);
+    const figure = known && stale.has(known) ? known : (copy ?? document.createElement('raftarium-figure'));
+    figureOfBlock.set(block, figure);
+    setAttribute(figure, 'text', text);
+    setAttribute(figure, 'data-raft-added', frame.id || block.id);
+    setAttribute(frame, 'data-raft-source', '');
+    if (next !== figure) frame.after(figure);
+    stale.delete(frame);
+    stale.delete(figure);
+  }
+  for (const left of stale) {
+    if (left.hasAttribute('data-raft-added')) left.remove();
+    else left.removeAttribute('data-raft-source');
+  }
 }

@@ -1,7 +1,7 @@
-/** The custom element `<raftarium-figure>`. Its content is a scenario's text, which stays readable without scripts. */
+/** The custom element `<raftarium-figure>`. Its content or its attribute `text` is a scenario's text. */
 import { createRoot, type Root } from 'react-dom/client';
 import { figureTextsIn } from '../../i18n/figure-texts';
-import { FigureView } from '../../player/figure/FigureView';
+import { FigureBoundary, FigureView, type KeptPlayer } from '../../player/figure/FigureView';
 import { figureRootOf } from '../../player/figure/figure-styles';
 import { sourceTextOf } from './fenced-blocks';
 
@@ -10,14 +10,16 @@ export function defineFigureElement(base: string): void {
   customElements.define(
     'raftarium-figure',
     class extends HTMLElement {
-      static observedAttributes = ['lang', 'base'];
+      static observedAttributes = ['lang', 'base', 'text'];
 
       #root: Root | null = null;
+      /** A figure that is moved stays at its step. */
+      readonly #kept: KeptPlayer = {};
       /** The text may still be on its way when the element is made. */
       readonly #changes = new MutationObserver(() => this.#render());
 
       connectedCallback(): void {
-        this.#root = createRoot(figureRootOf(this));
+        this.#root ??= createRoot(figureRootOf(this));
         this.#changes.observe(this, { childList: true, characterData: true, subtree: true });
         this.#render();
       }
@@ -35,7 +37,13 @@ export function defineFigureElement(base: string): void {
       #render(): void {
         const text = sourceTextOf(this);
         const texts = figureTextsIn(this.closest('[lang]')?.getAttribute('lang') ?? 'en');
-        this.#root?.render(text && <FigureView text={text} texts={texts} base={this.getAttribute('base') ?? base} />);
+        this.#root?.render(
+          text && (
+            <FigureBoundary text={text}>
+              <FigureView text={text} texts={texts} base={this.getAttribute('base') ?? base} kept={this.#kept} />
+            </FigureBoundary>
+          ),
+        );
       }
     },
   );

@@ -3,9 +3,9 @@ import { parseScenario } from './parse-scenario';
 
 test('the options of a figure may stand anywhere, and add up', () => {
   expect(
-    parseScenario('figure ring, without timers and terms, loop\nservers 3\nelect S1\nfigure: sandbox'),
+    parseScenario('figure ring, without timers and terms, loop, speed 1.5\nservers 3\nelect S1\nfigure: sandbox'),
   ).toMatchObject({
-    value: { figure: { arrangement: 'ring', play: 'loop', sandbox: true, without: ['timers', 'terms'] } },
+    value: { figure: { arrangement: 'ring', play: 'loop', sandbox: true, speed: 1.5, without: ['timers', 'terms'] } },
   });
 });
 
@@ -13,7 +13,10 @@ test.each([
   ['rign', 'ring'],
   ['without timer', 'without timers'],
   ['timers', 'without timers'],
-  ['constructor', 'rows, ring, steps, loop, still, sandbox, without'],
+  ['constructor', 'rows, ring, steps, loop, still, sandbox, speed, without'],
+  ['speed', 'speed 0.25 … speed 4'],
+  ['speed 0', 'speed 0.25 … speed 4'],
+  ['speed 5, ring', 'speed 0.25 … speed 4'],
 ])('"figure %s" is refused with a hint', (list, hint) => {
   expect(parseScenario(`servers 3\nfigure ${list}`)).toMatchObject({ error: { line: 2, type: 'unknownOption', hint } });
 });

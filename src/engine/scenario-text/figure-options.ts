@@ -24,6 +24,8 @@ export interface FigureOptions {
   readonly play: 'steps' | 'loop' | 'still';
   /** The reader may do anything, and gets a link to the sandbox. */
   readonly sandbox: boolean;
+  /** How many times as fast as usual it moves; 1 if not given. */
+  readonly speed?: number;
   readonly without: readonly (typeof FIGURE_MARKS)[number][];
 }
 
@@ -43,14 +45,17 @@ const WORDS = new Map<string, Partial<FigureOptions>>([
   ['sandbox', { sandbox: true }],
 ]);
 
-/** Adds a list such as `ring, loop, without timers terms`. */
+const SPEEDS = { least: 0.25, most: 4 };
+
+/** Adds a list such as `ring, loop, speed 2, without timers terms`. */
 export function withFigureOptions(before: FigureOptions, list: string): FigureOptions {
   let options = before;
   let leavesOut = false;
-  for (const word of list.toLowerCase().split(/[\s,]+/)) {
+  for (const word of list.toLowerCase().match(/speed\s+[^\s,]+|[^\s,]+/g) ?? []) {
     const mark = FIGURE_MARKS.find((known) => known === word);
-    if (word === '' || word === 'and') continue;
+    if (word === 'and') continue;
     if (word === 'without') leavesOut = true;
+    else if (word.startsWith('speed')) options = { ...options, speed: speedIn(word) };
     else if (WORDS.has(word)) options = { ...options, ...WORDS.get(word) };
     else if (mark !== undefined && leavesOut) options = { ...options, without: [...options.without, mark] };
     else refuse({ type: 'unknownOption', text: excerpt(word), hint: hintFor(excerpt(word), leavesOut) });
@@ -58,9 +63,15 @@ export function withFigureOptions(before: FigureOptions, list: string): FigureOp
   return options;
 }
 
+function speedIn(option: string): number {
+  const speed = Number(/^speed\s+([\d.]+)[x×]?$/.exec(option)?.[1]);
+  if (speed >= SPEEDS.least && speed <= SPEEDS.most) return speed;
+  return refuse({ type: 'unknownOption', text: excerpt(option), hint: `speed ${SPEEDS.least} … speed ${SPEEDS.most}` });
+}
+
 function hintFor(word: string, leavesOut: boolean): string {
   const mark = closestSpelling(word, FIGURE_MARKS);
   if (mark !== null) return `without ${mark}`;
-  const words = [...WORDS.keys(), 'without'];
+  const words = [...WORDS.keys(), 'speed', 'without'];
   return closestSpelling(word, words) ?? (leavesOut ? FIGURE_MARKS : words).join(', ');
 }

@@ -16,13 +16,15 @@ interface FigureButtonsProps {
   /** The address of the sandbox. */
   readonly base: string;
   readonly texts: FigureWords;
+  /** The deck steps it, so it needs no Back and Next. */
+  readonly isOnSlide: boolean;
 }
 
 /** What plays the steps, and what the reader may do. */
 export function FigureButtons(props: FigureButtonsProps) {
-  const { scenario, player, state, texts } = props;
+  const { scenario, player, state, texts, isOnSlide } = props;
   const { buttons, figure } = scenario;
-  const play = player.steps.length > 1 ? figure.play : 'still';
+  const play = player.steps.length === 1 || (isOnSlide && figure.play === 'steps') ? 'still' : figure.play;
   const mayAct = figure.sandbox || buttons.length > 0;
   const hasActed = state.step !== player.steps[state.index];
   const last = player.steps.length - 1;
@@ -37,7 +39,7 @@ export function FigureButtons(props: FigureButtonsProps) {
           <Button isMain={state.index < last} onClick={() => player.next()}>
             {state.index < last ? texts.next : texts.again}
           </Button>
-          <span className="figure__count" aria-hidden="true">
+          <span className="figure__count" dir="ltr" aria-hidden="true">
             {player.steps[state.index].id} / {player.steps[last].id}
           </span>
         </>

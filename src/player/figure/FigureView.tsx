@@ -1,12 +1,21 @@
 /** A scenario's text as a figure: what stands in the shadow root. */
-import { type CSSProperties, type KeyboardEvent, useMemo, useRef, useState, useSyncExternalStore } from 'react';
+import {
+  Component,
+  type CSSProperties,
+  type KeyboardEvent,
+  type ReactNode,
+  useMemo,
+  useRef,
+  useState,
+  useSyncExternalStore,
+} from 'react';
 import type { ServerId } from '../../engine/cluster-model';
 import { type CompiledScenario, compileScenario, type ScenarioError } from '../../engine/scenario-text';
 import { linesOf } from '../../engine/scenario-text/parse-scenario';
+import { clamp } from '../../engine/utils';
 import type { FigureWords } from '../../i18n/figure-texts';
 import { stagePicture } from '../../picture/teaching/stage-picture';
 import { StageDrawing } from '../../picture/teaching/TeachingStage';
-import { useBrowserLayoutEffect } from '../../ui/useBrowserLayoutEffect';
 import { useSize } from '../../ui/useSize';
 import type { TextStep } from '../steps/scenario-steps';
 import { stillOfStep } from '../steps/step-stage';
@@ -15,7 +24,7 @@ import { FigureButtons } from './FigureButtons';
 import { FigureCaption } from './FigureCaption';
 import { stageHeightOf, USUAL_WIDTH, violationAt } from './figure-content';
 import { FigurePlayer } from './figure-player';
-import { letProseDrive } from './prose';
+import { prefersReducedMotion, useHostPage } from './useHostPage';
 import { usePageColours } from './usePageColours';
 
 export interface FigureViewProps {
@@ -25,12 +34,42 @@ export interface FigureViewProps {
   readonly base: string;
 }
 
-const prefersReducedMotion = () => matchMedia('(prefers-reduced-motion: reduce)').matches;
+/** Holds the player of a text beyond the life of its view. */
+export interface KeptPlayer {
+  text?: string;
+  player?: FigurePlayer;
+}
 
-export function FigureView({ text, ...props }: FigureViewProps) {
+const playerOf = (scenario: CompiledScenario) =>
+  new FigurePlayer(scenario, { ...browserAnimationFrames(), prefersReducedMotion });
+
+export function FigureView({ text, kept, ...props }: FigureViewProps & { readonly kept?: KeptPlayer }) {
   const compiled = useMemo(() => compileScenario(text), [text]);
   if (!compiled.ok) return <FaultyFigure text={text} error={compiled.error} {...props} />;
-  return <LiveFigure key={text} scenario={compiled.value} {...props} />;
+  if (kept !== undefined && kept.text !== text) Object.assign(kept, { text, player: playerOf(compiled.value) });
+  return <LiveFigure key={text} scenario={compiled.value} player={kept?.player} {...props} />;
+}
+
+interface BoundaryProps {
+  readonly text: string;
+  readonly children: ReactNode;
+}
+
+/** No fault of a figure may take its page down. Readers then get its text, as they do without scripts. */
+export class FigureBoundary extends Component<BoundaryProps, { readonly text: string; readonly hasFailed: boolean }> {
+  override state = { text: this.props.text, hasFailed: false };
+
+  static getDerivedStateFromProps({ text }: BoundaryProps, state: { readonly text: string }) {
+    return text === state.text ? null : { text, hasFailed: false };
+  }
+
+  static getDerivedStateFromError() {
+    return { hasFailed: true };
+  }
+
+  override render(): ReactNode {
+    return this.state.hasFailed ? <pre>{this.props.text}</pre> : this.props.children;
+  }
 }
 
 function FaultyFigure({ text, error, texts }: FigureViewProps & { readonly error: ScenarioError }) {
@@ -43,44 +82,24 @@ function FaultyFigure({ text, error, texts }: FigureViewProps & { readonly error
   );
 }
 
-export function LiveFigure({
-  scenario,
-  texts,
-  base,
-}: Omit<FigureViewProps, 'text'> & { readonly scenario: CompiledScenario }) {
+interface LiveFigureProps extends Omit<FigureViewProps, 'text'> {
+  readonly scenario: CompiledScenario;
+  readonly player?: FigurePlayer;
+}
+
+export function LiveFigure({ scenario, player: given, texts, base }: LiveFigureProps) {
   const figure = useRef<HTMLElement>(null);
-  const [player] = useState(() => new FigurePlayer(scenario, { ...browserAnimationFrames(), prefersReducedMotion }));
+  const [player] = useState(() => given ?? playerOf(scenario));
+  const isOnSlide = useHostPage(figure, scenario, player, texts);
   const state = useSyncExternalStore(player.subscribe, player.state, player.state);
   const [selected, setSelected] = useState<ServerId>(1);
   const colours = usePageColours(figure);
   const { play, sandbox, arrangement } = scenario.figure;
 
-  useBrowserLayoutEffect(() => {
-    const element = figure.current as HTMLElement;
-    const sight = new IntersectionObserver((entries) => player.setSeen(entries[entries.length - 1].isIntersecting));
-    sight.observe(element);
-    if (play === 'loop' && player.steps.length > 1 && !prefersReducedMotion()) player.setLooping(true);
-    const leaveProse = letProseDrive({
-      host: (element.getRootNode() as ShadowRoot).host,
-      title: scenario.title,
-      play: (id, isPressed) => {
-        if (isPressed) player.setSeen(true);
-        const index = id === '0' ? 0 : player.steps.findIndex((step) => step.id === id);
-        if (index < 0) console.warn(`Raftarium: ${texts.noStep(id, scenario.steps.length)}`);
-        else if (isPressed || player.state().step !== player.steps[index]) player.playStep(index);
-      },
-    });
-    return () => {
-      leaveProse();
-      sight.disconnect();
-      player.setSeen(false);
-    };
-  }, [player, play, scenario, texts]);
-
   const onKeyDown = (event: KeyboardEvent) => {
-    if (play !== 'steps' || event.altKey || event.ctrlKey || event.metaKey || !/^Arrow(Left|Right)$/.test(event.key))
-      return;
-    // Slides turn on the same keys.
+    if (play !== 'steps' || isOnSlide || event.altKey || event.ctrlKey || event.metaKey) return;
+    if (!/^Arrow(Left|Right)$/.test(event.key)) return;
+    // Some pages turn on the same keys.
     event.preventDefault();
     event.stopPropagation();
     if (event.key === 'ArrowLeft') player.back();
@@ -92,17 +111,18 @@ export function LiveFigure({
   return (
     <figure
       ref={figure}
-      className={sandbox ? 'figure is-sandbox' : 'figure'}
+      className={`figure${sandbox ? ' is-sandbox' : ''}${isOnSlide ? ' is-slide' : ''}`}
       style={{ ...colours, '--stage-height': `${height}px` } as CSSProperties}
       aria-label={scenario.title ?? texts.stage.name}
       onKeyDown={onKeyDown}
     >
-      <FigureStage {...{ player, texts, height }} {...(sandbox && { selected, onSelect: setSelected })} />
+      <FigureStage {...{ player, texts, height, isOnSlide }} {...(sandbox && { selected, onSelect: setSelected })} />
       <FigureCaption steps={player.steps} step={step} isLive={!isLooping} texts={texts} />
-      <FigureButtons {...{ scenario, player, state, selected, base, texts }} />
+      <FigureButtons {...{ scenario, player, state, selected, base, texts, isOnSlide }} />
       <p className={refusal === null ? 'figure__unseen' : 'figure__words'} aria-live={isLooping ? 'off' : 'polite'}>
         {refusal === null ? told : texts.errors.problem(refusal)}
       </p>
+      <div className="figure__sheet" />
     </figure>
   );
 }
@@ -121,6 +141,7 @@ interface FigureStageProps {
   readonly texts: FigureWords;
   /** Until it has been measured. */
   readonly height: number;
+  readonly isOnSlide: boolean;
   readonly selected?: ServerId;
   readonly onSelect?: (server: ServerId) => void;
 }
@@ -128,17 +149,23 @@ interface FigureStageProps {
 /** A narrower stage is laid out at this width, and shrunk. */
 const LEAST_WIDTH = 320;
 
-function FigureStage({ player, texts, height, selected, onSelect }: FigureStageProps) {
+/** On a slide the stage is magnified until it has only this much room: a part of its usual height, and its logs' width. */
+const SLIDE_ROOM = { height: 0.85, width: (entries = 0) => clamp(380 + 50 * entries, 480, 860) };
+
+function FigureStage({ player, texts, height, isOnSlide, selected, onSelect }: FigureStageProps) {
   const box = useRef<HTMLDivElement>(null);
   const measured = useSize(box);
   const size = measured?.width && measured.height ? measured : { width: USUAL_WIDTH, height };
   const picture = useSyncExternalStore(player.subscribe, player.picture, player.picture);
+  const scale = isOnSlide
+    ? Math.min(size.height / (height * SLIDE_ROOM.height), size.width / SLIDE_ROOM.width(picture.view.entries))
+    : Math.min(1, size.width / LEAST_WIDTH);
   return (
     <div className="figure__stage" ref={box}>
       <StageDrawing
         {...picture}
         size={size}
-        scale={Math.min(1, size.width / LEAST_WIDTH)}
+        scale={scale}
         texts={texts.stage}
         broken={violationAt(picture.trace, picture.time)}
         selection={selected === undefined ? null : { type: 'server', id: selected }}

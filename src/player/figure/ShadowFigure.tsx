@@ -1,6 +1,6 @@
 import { type ComponentProps, type CSSProperties, useLayoutEffect, useRef, useState } from 'react';
 import type { createPortal } from 'react-dom';
-import { FigureView, type FigureViewProps } from './FigureView';
+import { FigureBoundary, FigureView, type FigureViewProps } from './FigureView';
 import { figureCss, figureRootOf } from './figure-styles';
 
 interface PortalProps {
@@ -23,9 +23,11 @@ export function ShadowFigure({ text, texts, base, portal, ...attributes }: Shado
   const view = <FigureView {...{ text, texts, base }} />;
   if (typeof document !== 'undefined')
     return (
-      <ShadowHost portal={portal} {...attributes}>
-        {view}
-      </ShadowHost>
+      <FigureBoundary text={text}>
+        <ShadowHost portal={portal} {...attributes}>
+          {view}
+        </ShadowHost>
+      </FigureBoundary>
     );
   return (
     <div {...attributes}>

@@ -8,7 +8,7 @@ import { logBoxes } from '../../picture/teaching/free-space';
 import { MarkView } from '../../picture/teaching/MarkView';
 import type { Mark } from '../../picture/teaching/marks';
 import { stagePicture } from '../../picture/teaching/stage-picture';
-import type { StageMoment } from '../../picture/teaching/stage-view';
+import type { StageMoment, StageMove } from '../../picture/teaching/stage-view';
 import { stageHeightOf, USUAL_WIDTH } from './figure-content';
 import { type DrawingTheme, escapeXml, svgMarkup } from './svg-markup';
 
@@ -16,6 +16,8 @@ export interface Still extends StageMoment {
   readonly broken: Violation<string> | null;
   /** Written below it. Without one, nothing recedes: nobody could tell why. */
   readonly sentence?: string;
+  /** In a film: how far it has come from the still before. */
+  readonly move?: StageMove | null;
 }
 
 export interface DrawingOptions {
@@ -35,7 +37,8 @@ export interface Drawing {
   readonly height: number;
 }
 
-const FONTS = "'Source Sans 3', Arial, 'Liberation Sans', Helvetica, 'Noto Sans CJK SC', 'PingFang SC', sans-serif";
+/** LibreOffice and PowerPoint try only the first. Every system has Arial, or a font of its widths in its place. */
+const FONTS = "Arial, 'Liberation Sans', Helvetica, 'Noto Sans CJK SC', 'PingFang SC', sans-serif";
 const MARGIN = 6;
 const SENTENCE = { font: 15, leading: 21, gap: 26 };
 
@@ -80,18 +83,21 @@ function around(boxes: readonly Box[]): Box {
 
 /** Breaks at spaces, and before Chinese characters. */
 function linesOf(sentence: string, width: number): string[] {
-  const lines = [''];
-  for (const word of sentence.split(/(?<= )|(?=\p{sc=Han})/u)) {
-    if (estimateTextWidth((lines.at(-1) + word).trim(), SENTENCE.font) * WIDER > width) lines.push('');
-    lines[lines.length - 1] += word;
+  const lines: string[] = [];
+  for (const paragraph of sentence.match(/.+/g) ?? []) {
+    lines.push('');
+    for (const word of paragraph.split(/(?<= )|(?=\p{sc=Han})/u)) {
+      if (estimateTextWidth((lines.at(-1) + word).trim(), SENTENCE.font) * WIDER > width) lines.push('');
+      lines[lines.length - 1] += word;
+    }
   }
-  return lines;
+  return lines.map((line) => line.trim());
 }
 
 function layOut(still: Still, { texts, width = USUAL_WIDTH }: DrawingOptions) {
   const height = stageHeightOf(still.trace.run.config.servers, still.view.arrangement);
-  const view = still.sentence ? still.view : { ...still.view, subject: undefined };
-  const { marks, layout, walls } = stagePicture({ ...still, view }, null, {
+  const view = still.sentence || still.move !== undefined ? still.view : { ...still.view, subject: undefined };
+  const { marks, layout, walls } = stagePicture({ ...still, view }, still.move ?? null, {
     size: { width, height },
     texts,
     broken: still.broken,
@@ -111,6 +117,17 @@ export const drawStills = (stills: readonly Still[], options: DrawingOptions): D
 export const drawEachStill = (stills: readonly Still[], options: DrawingOptions): Drawing[] =>
   panelsOf(stills, options).map((panel) => drawPanels([panel], options));
 
+/** The frames of a film, all of one size. Each is drawn when it is asked for. */
+export function drawFrames(frames: readonly Still[], options: DrawingOptions) {
+  const panels = panelsOf(frames, options);
+  const { width, height } = panels[0].box;
+  const lines = Math.max(...frames.map(({ sentence }) => linesOf(sentence ?? '', width - 2 * MARGIN).length));
+  const whole = height + heightOfLines(lines);
+  return { width, height: whole, frame: (n: number) => drawPanels([panels[n]], options, whole).svg };
+}
+
+const heightOfLines = (count: number) => count * SENTENCE.leading + (count > 0 ? MARGIN : 0);
+
 function panelsOf(stills: readonly Still[], options: DrawingOptions): Panel[] {
   const panels = stills.map((still) => layOut(still, options));
   const { x, y, width, height } = around(panels.map(({ box }) => box));
@@ -118,13 +135,17 @@ function panelsOf(stills: readonly Still[], options: DrawingOptions): Panel[] {
   return panels.map((panel) => ({ ...panel, box }));
 }
 
-function drawPanels(panels: readonly Panel[], { texts, theme, title, hasBackground }: DrawingOptions): Drawing {
+function drawPanels(
+  panels: readonly Panel[],
+  { texts, theme, title, hasBackground }: DrawingOptions,
+  leastHeight = 0,
+): Drawing {
   const { width } = panels[0].box;
   let height = -SENTENCE.gap;
   const drawn = panels.map(({ still: { sentence }, marks, box }) => {
     const top = height + SENTENCE.gap;
-    const lines = sentence ? linesOf(sentence, width - 2 * MARGIN) : [];
-    height = top + box.height + lines.length * SENTENCE.leading + (lines.length > 0 ? MARGIN : 0);
+    const lines = linesOf(sentence ?? '', width - 2 * MARGIN);
+    height = top + box.height + heightOfLines(lines.length);
     const said = lines.map((text, i): Mark => {
       const place = { x: box.x + MARGIN, y: box.y + box.height + SENTENCE.font + i * SENTENCE.leading };
       const look = { font: SENTENCE.font, anchor: 'start', look: 'plain', layer: 0, opacity: 1 } as const;
@@ -138,6 +159,7 @@ function drawPanels(panels: readonly Panel[], { texts, theme, title, hasBackgrou
       </g>
     );
   });
+  height = Math.max(height, leastHeight);
   const background = <rect {...{ width, height }} rx={theme === 'auto' ? 6 : 0} fill="var(--surface)" />;
   const content = [(hasBackground || theme === 'auto') && background, drawn];
   const described = panels[panels.length - 1].marks.flatMap((mark) => (mark.type === 'server' ? mark.description : []));

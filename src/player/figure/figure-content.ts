@@ -6,6 +6,7 @@ import { attachTraceObserver, extendTrace } from '../../engine/trace/trace-opera
 import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
 import type { Arrangement } from '../../picture/teaching/stage-view';
 import { stepsOfScenario, type TextStep } from '../steps/scenario-steps';
+import { stillOfStep } from '../steps/step-stage';
 import { latestViolationAt } from '../store/safety-status';
 
 /** The width of a figure that cannot be measured: on a server, or in a file. */
@@ -22,6 +23,15 @@ export function stageHeightOf(servers: number, arrangement: Arrangement): number
   if (arrangement === 'rows') return 40 + servers * (servers > 5 ? 56 : 68);
   return servers > 5 ? 480 : servers > 3 ? 400 : 320;
 }
+
+export function stillOfFigure(step: TextStep, steps: readonly TextStep[]) {
+  const still = stillOfStep(step, steps);
+  return { ...still, broken: violationAt(still.trace, still.time) };
+}
+
+/** The sentence of a step, or its question with a line for each answer. */
+export const wordsOf = ({ sentence, options }: TextStep): string =>
+  [sentence.text, ...(options ?? []).map(({ text }) => `○ ${text}`)].join('\n');
 
 /** The safety property that is broken by an instant, or null. */
 export function violationAt(trace: Trace, time: Microseconds) {

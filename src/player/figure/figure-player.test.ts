@@ -109,3 +109,14 @@ test("the reader's action plays on until the cluster rests, and can be undone", 
   player.reset();
   expect([leaders(), player.state().refusal, player.state().step.id]).toEqual([[1], null, '3']);
 });
+
+test('"speed 2" plays a step in half the time', () => {
+  const framesOf = (options: string) => {
+    const { player, run, isIdle } = figureOf(`${options}\n${STEPS}`);
+    player.next();
+    let frames = 0;
+    for (; !isIdle(); frames++) run(0.05);
+    return frames;
+  };
+  expect(framesOf('figure speed 2') / framesOf('')).toBeCloseTo(0.5, 1);
+});

@@ -23,10 +23,12 @@ export type FigurePicture = StageMoment & { readonly move: StageMove | null; rea
 export type FigureEnvironment = Omit<StandaloneEnvironment, 'isHidden' | 'onVisibility'>;
 
 /** How long a loop stays on a step, in real milliseconds: time to read its sentence, and to see the end. */
-const holdOf = ({ sentence }: TextStep, isLast: boolean) => 700 + 40 * sentence.text.length + (isLast ? 1500 : 0);
+export const holdOf = ({ sentence }: TextStep, isLast: boolean) =>
+  700 + 40 * sentence.text.length + (isLast ? 1500 : 0);
 
 export class FigurePlayer {
   readonly steps: readonly TextStep[];
+  private readonly speed: number;
   private readonly listeners = new Set<() => void>();
   private readonly playback;
   private player: StepPlayer<TextStep>;
@@ -39,11 +41,15 @@ export class FigurePlayer {
 
   constructor(scenario: CompiledScenario, environment: FigureEnvironment) {
     this.steps = stepsOfFigure(scenario);
+    const { speed = 1 } = scenario.figure;
+    this.speed = speed;
     const index = scenario.figure.play === 'still' ? this.steps.length - 1 : 0;
     const step = this.steps[index];
     this.currentState = { index, step, isLooping: false, refusal: null };
     this.playback = createStandalonePlayback(step, {
       ...environment,
+      now: () => environment.now() * speed,
+      requestFrame: (draw) => environment.requestFrame((now) => draw(now * speed)),
       isHidden: () => !this.isSeen || this.isFrozen,
       onVisibility: (listener) => {
         this.onVisibility = listener;
@@ -160,7 +166,8 @@ export class FigurePlayer {
 
   /** Counts in frames, so that it waits while the figure is out of sight. */
   private hold(duration: number): void {
-    let left = duration;
+    // The clock runs at the figure's speed, but nobody reads faster.
+    let left = duration * this.speed;
     this.stopHolding = this.playback.animate((elapsed) => {
       left -= elapsed;
       if (left <= 0) this.next();

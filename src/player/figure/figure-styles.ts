@@ -24,15 +24,19 @@ const termColours = (term: string) => `
 
 export const figureCss = (): string => `${STAGE_CSS}${palette()}${figure}`;
 
-let sheet: CSSStyleSheet | undefined;
+/** A sheet works only in the document whose window has made it. */
+const sheets = new WeakMap<Document, CSSStyleSheet>();
 
 /** An empty shadow root with the styles. Strict policies allow a constructed sheet, and no `<style>`. */
 export function figureRootOf(host: HTMLElement): ShadowRoot {
   const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
   if (root.adoptedStyleSheets.length > 0) return root;
+  const page = host.ownerDocument;
+  let sheet = sheets.get(page);
   if (sheet === undefined) {
-    sheet = new CSSStyleSheet();
+    sheet = new (page.defaultView ?? window).CSSStyleSheet();
     sheet.replaceSync(figureCss());
+    sheets.set(page, sheet);
   }
   // A server may have rendered a still into it.
   root.replaceChildren();

@@ -8,15 +8,20 @@ export interface DrivenFigure {
 }
 
 const figures = new Set<DrivenFigure>();
-let stopListening = () => {};
+const listening = new Map<Document, () => void>();
+
+const figuresIn = (page: Document) => [...figures].filter(({ host }) => host.ownerDocument === page);
 
 /** Returns a function that takes the figure out again. */
 export function letProseDrive(figure: DrivenFigure): () => void {
-  if (figures.size === 0) stopListening = listen();
+  const page = figure.host.ownerDocument;
   figures.add(figure);
+  if (!listening.has(page)) listening.set(page, listen(page));
   return () => {
     figures.delete(figure);
-    if (figures.size === 0) stopListening();
+    if (figuresIn(page).length > 0) return;
+    listening.get(page)?.();
+    listening.delete(page);
   };
 }
 
@@ -24,56 +29,62 @@ const precedes = (a: Node, b: Node) => (a.compareDocumentPosition(b) & Node.DOCU
 
 /** The one that `data-raft-figure` names by id or title; else the last one before the text, or the first after it. */
 function figureOf(text: Element): DrivenFigure | undefined {
-  const all = [...figures].sort((a, b) => (precedes(a.host, b.host) ? -1 : 1));
+  const all = figuresIn(text.ownerDocument).sort((a, b) => (precedes(a.host, b.host) ? -1 : 1));
   const name = text.closest('[data-raft-figure]')?.getAttribute('data-raft-figure');
-  if (name) return all.find(({ host, title }) => host.id === name || title === name);
+  // The figure of a fenced block has the id of that block in `data-raft-added`.
+  if (name) return all.find(({ host, title }) => [host.id, host.getAttribute('data-raft-added'), title].includes(name));
   return all.findLast(({ host }) => precedes(host, text)) ?? all[0];
 }
 
 function press(event: MouseEvent | KeyboardEvent): void {
-  const word = event.target instanceof Element ? event.target.closest('[data-raft-step]') : null;
-  if (word === null || ('key' in event && event.key !== 'Enter' && event.key !== ' ')) return;
+  const word = (event.target as Partial<Element>).closest?.('[data-raft-step]');
+  if (!word || ('key' in event && event.key !== 'Enter' && event.key !== ' ')) return;
   const figure = figureOf(word);
   if (figure === undefined) return;
   event.preventDefault();
   figure.play(word.getAttribute('data-raft-step') ?? '', true);
   const { top, bottom, height } = figure.host.getBoundingClientRect();
-  if (top < -height / 3 || bottom > innerHeight + height / 2) figure.host.scrollIntoView({ block: 'nearest' });
+  if (top < -height / 3 || bottom > heightOf(word.ownerDocument) + height / 2)
+    figure.host.scrollIntoView({ block: 'nearest' });
 }
 
-/** A paragraph is reached at this line of the window: low enough to be read under a figure that sticks to the top. */
-const READING_LINE = '-69% 0px -30% 0px';
+const heightOf = (page: Document) => page.defaultView?.innerHeight ?? 0;
 
-/** Above its first paragraph, a figure is at its start. */
-function scroll({ target, isIntersecting, boundingClientRect, rootBounds }: IntersectionObserverEntry): void {
-  const figure = figureOf(target);
-  const isFirst =
-    [...document.querySelectorAll('[data-raft-scroll]')].find((other) => figureOf(other) === figure) === target;
-  if (isIntersecting) figure?.play(target.getAttribute('data-raft-scroll') ?? '', false);
-  else if (isFirst && boundingClientRect.top > (rootBounds?.top ?? 0)) figure?.play('0', false);
+/** A paragraph is reached at this part of the window: low enough to be read under a figure that sticks to the top. */
+const READING_LINE = 0.7;
+
+/** All that is above the line. A paragraph that jumps over a thin line would never touch it. */
+const READ = `1000000px 0px ${Math.round((READING_LINE - 1) * 100)}% 0px`;
+
+/** A figure shows the step of its last paragraph that was reached. Above the first one, it is at its start. */
+function scroll(page: Document, entries: readonly IntersectionObserverEntry[]): void {
+  const reached = [...page.querySelectorAll('[data-raft-scroll]')].filter(
+    (paragraph) => (paragraph.getClientRects()[0]?.top ?? Number.NaN) <= heightOf(page) * READING_LINE + 1,
+  );
+  for (const figure of new Set(entries.map(({ target }) => figureOf(target)))) {
+    const last = reached.findLast((paragraph) => figureOf(paragraph) === figure);
+    figure?.play(last?.getAttribute('data-raft-scroll') ?? '0', false);
+  }
 }
 
-function listen(): () => void {
-  const reached = new IntersectionObserver((entries) => entries.forEach(scroll), {
-    root: document,
-    rootMargin: READING_LINE,
-  });
+function listen(page: Document): () => void {
+  const reached = new IntersectionObserver((entries) => scroll(page, entries), { root: page, rootMargin: READ });
   const prepare = () => {
-    for (const paragraph of document.querySelectorAll('[data-raft-scroll]')) reached.observe(paragraph);
-    for (const word of document.querySelectorAll<HTMLElement>('[data-raft-step]:not(button, [role])')) {
+    for (const paragraph of page.querySelectorAll('[data-raft-scroll]')) reached.observe(paragraph);
+    for (const word of page.querySelectorAll<HTMLElement>('[data-raft-step]:not(button, [role])')) {
       word.setAttribute('role', 'button');
       word.tabIndex = 0;
     }
   };
   const added = new MutationObserver(prepare);
-  added.observe(document, { childList: true, subtree: true });
+  added.observe(page, { childList: true, subtree: true });
   prepare();
-  document.addEventListener('click', press);
-  document.addEventListener('keydown', press);
+  page.addEventListener('click', press);
+  page.addEventListener('keydown', press);
   return () => {
     reached.disconnect();
     added.disconnect();
-    document.removeEventListener('click', press);
-    document.removeEventListener('keydown', press);
+    page.removeEventListener('click', press);
+    page.removeEventListener('keydown', press);
   };
 }

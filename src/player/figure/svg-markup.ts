@@ -3,6 +3,7 @@
  * neither custom properties nor today's selectors.
  */
 import { isValidElement, type ReactNode } from 'react';
+import { estimateTextWidth } from '../../picture/scene/geometry';
 import { coloursOf, declarationsIn, STAGE_CSS, withoutComments } from './stage-styles';
 
 type Style = Readonly<Record<string, string>>;
@@ -73,6 +74,13 @@ const kebab = (props: object): Style =>
     ),
   );
 
+/** Holds words to the width that the layout has reckoned with, in whatever font the viewer has. */
+function lengthOf(words: ReactNode, style: Style): string {
+  const size = Number.parseFloat(style['font-size']);
+  if (typeof words !== 'string' || words.length < 4 || Number.isNaN(size)) return '';
+  return ` textLength="${estimateTextWidth(words, size).toFixed(1)}" lengthAdjust="spacingAndGlyphs"`;
+}
+
 /** `auto` is light, and dark where the viewer asks for that. */
 export type DrawingTheme = 'auto' | 'light' | 'dark';
 
@@ -91,7 +99,8 @@ export function svgMarkup(content: ReactNode, classes: readonly string[], theme:
       const value = resolved(given, variables);
       if (theme === 'auto' && Object.hasOwn(dark, value) && value.startsWith('--')) {
         switches.push(name + value);
-        darkRules.add(`.${name}${value}{${name}:${dark[value]}}`);
+        // LibreOffice applies the rules of any `@media`, but skips a selector that it does not know.
+        darkRules.add(`:is(.${name}${value}){${name}:${dark[value]}}`);
       }
       const plain = value.startsWith('--') ? colours[value] : value;
       return plain === undefined ? '' : ` ${name}="${escapeXml(plain)}"`;
@@ -114,7 +123,8 @@ export function svgMarkup(content: ReactNode, classes: readonly string[], theme:
     if (style.visibility === 'hidden' || place.classes.includes('hit')) return '';
     const only = (names: RegExp) => Object.fromEntries(Object.entries(style).filter(([name]) => names.test(name)));
     const variables = { ...inherited, ...only(/^--/) };
-    const attributes = attributesOf({ ...kebab(props), ...only(PAINTED) }, variables);
+    const painted = { ...kebab(props), ...only(PAINTED) };
+    const attributes = attributesOf(painted, variables) + (type === 'text' ? lengthOf(children, painted) : '');
     const inside = write(children, place, variables);
     return inside === '' ? `<${type}${attributes}/>` : `<${type}${attributes}>${inside}</${type}>`;
   };

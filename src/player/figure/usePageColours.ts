@@ -48,10 +48,10 @@ export function usePageColours(ref: RefObject<Element | null>): CSSProperties | 
     };
     read();
     element.addEventListener('transitionend', read);
-    document.addEventListener('transitionend', afterFade);
+    element.ownerDocument.addEventListener('transitionend', afterFade);
     return () => {
       element.removeEventListener('transitionend', read);
-      document.removeEventListener('transitionend', afterFade);
+      element.ownerDocument.removeEventListener('transitionend', afterFade);
     };
   }, [ref]);
   return colours;

@@ -3,11 +3,12 @@ import { DEFAULT_FIGURE_OPTIONS, FIGURE_LINE, type FigureOptions } from '../../e
 import { normalize } from '../../engine/scenario-text/words';
 
 /** The text with one `figure` line that says these options, below its title; without one for the defaults. */
-export function withFigureLine(text: string, { arrangement, play, sandbox, without }: FigureOptions): string {
+export function withFigureLine(text: string, { arrangement, play, sandbox, speed, without }: FigureOptions): string {
   const words = [
     arrangement !== DEFAULT_FIGURE_OPTIONS.arrangement && arrangement,
     play !== DEFAULT_FIGURE_OPTIONS.play && play,
     sandbox && 'sandbox',
+    speed !== undefined && `speed ${speed}`,
     without.length > 0 && `without ${without.join(' ')}`,
   ].filter(Boolean);
   const lines = text.split('\n').filter((line) => !FIGURE_LINE.test(normalize(line.trim())));

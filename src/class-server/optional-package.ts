@@ -1,0 +1,13 @@
+import { createRequire } from 'node:module';
+import { delimiter } from 'node:path';
+
+/**
+ * Loads an optional peer dependency, or throws `MODULE_NOT_FOUND`. It may be installed beside Raftarium, in the current
+ * folder, or in a folder of npx, which only PATH names.
+ */
+export function requireOptional<Module>(name: string): Module {
+  const require = createRequire(import.meta.url);
+  const ofNpx = (process.env.PATH ?? '').split(delimiter).filter((folder) => folder.endsWith('.bin'));
+  const paths = [...(require.resolve.paths(name) ?? []), process.cwd(), ...ofNpx];
+  return require(require.resolve(name, { paths }));
+}

@@ -1,0 +1,70 @@
+/** What the plugins for Markdown make of a fenced block: a still and the sentences, which `figure.js` brings to life. */
+import { draw } from '../draw';
+import { compileScenario } from '../engine/scenario-text';
+import { figureTextsIn } from '../i18n/figure-texts';
+import { stepsOfFigure, wordsOf } from '../player/figure/figure-content';
+import type { PluginOptions } from './plugin-options';
+
+export const FENCE_LANGUAGE = 'raft';
+
+export interface FencedBlock {
+  readonly text: string;
+  /** The path of its file, if the tool tells it. */
+  readonly file: string | undefined;
+  /** Of its opening fence, from 1, as the tool counts. */
+  readonly line: number;
+}
+
+/** An element, as remark's HTML tree has it. */
+export interface HtmlElement {
+  readonly type: 'element';
+  readonly tagName: string;
+  readonly properties: Readonly<Record<string, string>>;
+  readonly children: readonly (HtmlElement | { readonly type: 'text'; readonly value: string })[];
+}
+
+const element = (tagName: string, properties: HtmlElement['properties'], ...children: HtmlElement['children']) =>
+  ({ type: 'element', tagName, properties, children }) as const;
+
+/** Tools cut off front matter or split a deck before they count lines, so the file itself is asked. */
+function fenceLineOf({ text, file, line }: FencedBlock): number {
+  const fs = globalThis.process?.getBuiltinModule?.('node:fs');
+  if (file === undefined || !fs?.existsSync(file)) return line;
+  const lines = fs.readFileSync(file, 'utf8').split('\n');
+  const own = text.split('\n');
+  const isFence = (fence: string, i: number) =>
+    i >= line - 1 && fence.includes(FENCE_LANGUAGE) && own.every((one, j) => lines[i + 1 + j]?.includes(one.trim()));
+  return lines.findIndex(isFence) + 1 || line;
+}
+
+/** Throws if the text is faulty, with file and line. `clicks`: how often a presenter clicks to reach the last step. */
+export function figureOfBlock(block: FencedBlock, options: PluginOptions = {}) {
+  const text = block.text.trimEnd();
+  const { language = /\p{sc=Han}/u.test(text) ? 'zh' : 'en' } = options;
+  const texts = figureTextsIn(language);
+  const compiled = compileScenario(text);
+  if (!compiled.ok) {
+    const line = fenceLineOf(block) + compiled.error.line;
+    const reason = texts.errors.problem(compiled.error);
+    throw Object.assign(new Error(`${block.file ?? 'Markdown'}:${line}: ${reason}`), { line });
+  }
+  const { figure, title } = compiled.value;
+  const all = stepsOfFigure(compiled.value);
+  const steps = figure.play === 'still' ? all.slice(-1) : all;
+  const svg = draw(text, { step: Number(steps[0].id), language });
+  // Feeds and Vue's templates drop the styles of an inline SVG.
+  const still = element('img', {
+    src: `data:image/svg+xml,${encodeURIComponent(svg)}`,
+    alt: title ?? texts.stage.name,
+  });
+  const sentences = steps.map(wordsOf).filter((words) => words !== '');
+  return {
+    element: element(
+      'raftarium-figure',
+      { text, ...(options.language && { lang: language }) },
+      still,
+      ...sentences.map((value) => element('p', {}, { type: 'text', value })),
+    ) as HtmlElement,
+    clicks: figure.play === 'steps' ? steps.length - 1 : 0,
+  };
+}

@@ -1,0 +1,4 @@
+export interface PluginOptions {
+  /** Of marks, buttons and errors. By default a still follows its text, and a live figure its page. */
+  readonly language?: 'en' | 'zh';
+}

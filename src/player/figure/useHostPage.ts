@@ -1,0 +1,67 @@
+import { type RefObject, useState } from 'react';
+import type { CompiledScenario } from '../../engine/scenario-text';
+import type { FigureWords } from '../../i18n/figure-texts';
+import { useBrowserLayoutEffect } from '../../ui/useBrowserLayoutEffect';
+import type { FigurePlayer } from './figure-player';
+import { drawSheet, whilePrinting } from './print';
+import { letProseDrive } from './prose';
+import { fillSlide, hasPageForEachStep, isExportOfSlidev, letDeckDrive, slideOf } from './slides';
+
+export const prefersReducedMotion = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
+
+/** Lets the page around a figure drive it, size it and print it. Returns whether that page is a slide. */
+export function useHostPage(
+  figure: RefObject<HTMLElement | null>,
+  scenario: CompiledScenario,
+  player: FigurePlayer,
+  texts: FigureWords,
+): boolean {
+  const [isOnSlide, setOnSlide] = useState(false);
+  useBrowserLayoutEffect(() => {
+    const element = figure.current as HTMLElement;
+    const { host } = element.getRootNode() as ShadowRoot;
+    const { play } = scenario.figure;
+    const { steps } = player;
+    const slide = slideOf(host);
+    setOnSlide(slide !== null);
+    host.toggleAttribute('data-raft-slide', slide !== null);
+
+    const sight = new IntersectionObserver((entries) => player.setSeen(entries[entries.length - 1].isIntersecting));
+    sight.observe(element);
+    if (play === 'loop' && steps.length > 1 && !prefersReducedMotion()) player.setLooping(true);
+
+    const sheet = element.querySelector('.figure__sheet') as HTMLElement;
+    const print = () => {
+      const isOne = play === 'still' || hasPageForEachStep(host);
+      drawSheet(sheet, isOne ? [player.state().step] : steps, steps, texts.stage);
+    };
+    if (isExportOfSlidev(host)) {
+      sheet.classList.add('is-shown');
+      print();
+    }
+
+    const ends = [
+      letProseDrive({
+        host,
+        title: scenario.title,
+        play: (id, isPressed) => {
+          if (isPressed) player.setSeen(true);
+          const index = id === '0' ? 0 : steps.findIndex((step) => step.id === id);
+          if (index < 0) console.warn(`Raftarium: ${texts.noStep(id, scenario.steps.length)}`);
+          else if (isPressed || player.state().step !== steps[index]) player.playStep(index);
+        },
+      }),
+      whilePrinting(host.ownerDocument.defaultView ?? window, print, () => {
+        if (!isExportOfSlidev(host)) sheet.replaceChildren();
+      }),
+      slide && fillSlide(slide),
+      slide && play === 'steps' ? letDeckDrive(host, player) : null,
+    ];
+    return () => {
+      for (const end of ends) end?.();
+      sight.disconnect();
+      player.setSeen(false);
+    };
+  }, [player, scenario, texts]);
+  return isOnSlide;
+}
