@@ -2,23 +2,13 @@ import './site/styles';
 import { prefetchAddress } from './site/page-imports';
 
 const root = document.getElementById('root');
-const wantsGallery = import.meta.env.DEV && new URLSearchParams(window.location.search).has('gallery');
-if (root !== null) void (wantsGallery ? mountGallery(root) : mount(root));
+if (root !== null) void mount(root);
 
 /** React is imported dynamically, so that this file is small and all other downloads start together. */
 async function mount(element: HTMLElement): Promise<void> {
   prefetchAddress(window.location.hash);
   const [{ renderApp }] = await Promise.all([import('./site/render-app'), loadBlockedStyles()]);
   await renderApp(element);
-}
-
-/** `?gallery` on the development server shows every state of the marks. */
-async function mountGallery(element: HTMLElement): Promise<void> {
-  const [{ createRoot }, { StageGallery }] = await Promise.all([
-    import('react-dom/client'),
-    import('./testing/gallery'),
-  ]);
-  createRoot(element).render(<StageGallery language="en" size={{ width: 632, height: 545 }} />);
 }
 
 /** A host's Content Security Policy may block the inlined styles. Then the disabled links beside them are enabled. */

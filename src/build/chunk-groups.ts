@@ -163,7 +163,7 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
   // After the first picture. `e2e/weight.spec.ts` fails if one of these takes a module that the first picture needs.
   { name: 'links', test: modules('link-codec', 'saved-branches', 'run-address') },
   { name: 'background', test: modules('invariants/index', 'NewVersionPrompt') },
-  { name: 'dense', test: modules('DenseStage', 'LogPane', 'drawing-worker-connection') },
+  { name: 'log-table', test: modules('LogPane') },
   { name: 'explain', test: modules('ExplanationPane', 'StepAnnouncer') },
   // Pages that need some of the above at once.
   { name: 'run-files', test: modules('parse-run-text', 'load-detected-protocol') },

@@ -1,4 +1,4 @@
-/** Every text of every language at once, for tests, the build and the gallery. The page loads bundles lazily. */
+/** Every text of every language at once, for tests and the build. The page loads bundles lazily. */
 
 import { type Language, languageFolder } from './language';
 import type {

@@ -126,6 +126,6 @@ export function prefetchAddress(hash: string): void {
     loadTexts(language),
     preloadForAddress(hash),
     loadPageContent(route, hash, language),
-    route.page === 'play' && settings.allTools && import('../player/views/DenseStage'),
+    route.page === 'play' && settings.drawers.includes('logs') && import('../player/views/LogPane'),
   ]);
 }

@@ -2,7 +2,7 @@ import { usePresence } from 'framer-motion';
 import { animate } from 'framer-motion/dom/mini';
 import { type RefObject, useEffectEvent, useLayoutEffect } from 'react';
 
-const ENTER = { opacity: [0, 1], transform: ['translateY(4px)', 'none'] };
+const START = { below: 'translateY(4px)', side: 'translateX(32px)' };
 const EXIT = { opacity: 0 };
 const OPTIONS = { duration: 0.2, ease: [0, 0, 0.2, 1] as [number, number, number, number] };
 
@@ -10,7 +10,7 @@ const OPTIONS = { duration: 0.2, ease: [0, 0, 0.2, 1] as [number, number, number
  * Fades a panel in, and inside `AnimatePresence` out again, unless the reader prefers reduced motion. Panels that hold
  * the focus are not inside one: it must return at once.
  */
-export function usePanelMotion(ref: RefObject<HTMLElement | null>): void {
+export function usePanelMotion(ref: RefObject<HTMLElement | null>, from: keyof typeof START = 'below'): void {
   const [isPresent, safeToRemove] = usePresence();
   const onFinished = useEffectEvent(() => {
     if (!isPresent) safeToRemove?.();
@@ -23,8 +23,8 @@ export function usePanelMotion(ref: RefObject<HTMLElement | null>): void {
       const timer = setTimeout(onFinished);
       return () => clearTimeout(timer);
     }
-    const animation = animate(panel, isPresent ? ENTER : EXIT, OPTIONS);
+    const animation = animate(panel, isPresent ? { opacity: [0, 1], transform: [START[from], 'none'] } : EXIT, OPTIONS);
     void animation.then(onFinished);
     return () => animation.cancel();
-  }, [ref, isPresent]);
+  }, [ref, isPresent, from]);
 }

@@ -1,8 +1,7 @@
 /** The worker that draws display lists. Of those that arrive while it is drawing, it keeps only the latest. */
 
 import { type DisplayList, drawDisplayList } from './display-list';
-import type { FontSource } from './drawing-worker-messages';
-import { loadWorkerFonts } from './worker-fonts';
+import { type FontSource, loadWorkerFonts } from './worker-fonts';
 
 export type DisplayListWorkerRequest =
   | { readonly type: 'fonts'; readonly fonts: readonly FontSource[] }

@@ -3,12 +3,9 @@ import type { TimeAxis } from '../scene/time/time-axis';
 import type { TimelineLayout } from '../scene/time/timeline-lanes';
 import type { CanvasPalette } from './palette';
 
-export interface TimelineView extends TimelineDrawOptions {
+/** Which part of a run to show, and how. */
+export interface TimelineView {
   readonly trace: Trace;
-}
-
-/** Which part of a run to show, and how. A new plan means a new picture. */
-export interface TimelineDrawOptions {
   readonly axis: TimeAxis;
   readonly layout: TimelineLayout;
   readonly palette: CanvasPalette;

@@ -5,14 +5,14 @@ import { type TimeAxis, timeToX, xToTime } from '../scene/time/time-axis';
 import { timelineEndTime } from '../scene/time/timeline-lanes';
 import { type AnyCanvas, type Context2D, context2dOf, createOffscreenCanvas, resizeCanvas } from './offscreen-canvas';
 import { termColors } from './palette';
-import type { TimelineDrawOptions, TimelineView } from './timeline-draw-options';
+import type { TimelineView } from './timeline-draw-options';
 
 /** Converts between times and positions on the strip. */
 export class TimelineOverviewScale {
-  private plan: TimelineDrawOptions | null = null;
+  private plan: TimelineView | null = null;
   private axis: TimeAxis | null = null;
 
-  show(plan: TimelineDrawOptions): void {
+  show(plan: TimelineView): void {
     this.plan = plan;
     this.reach(0);
   }

@@ -21,7 +21,7 @@ import {
   type DrawingSurface,
   resizeCanvas,
 } from './offscreen-canvas';
-import type { TimelineDrawOptions, TimelineView } from './timeline-draw-options';
+import type { TimelineView } from './timeline-draw-options';
 import { drawLaneLabel, drawMessageLine, drawPartitionLine, drawTimelineLane } from './timeline-drawing';
 import type { TimelineMessageLines } from './timeline-message-lines';
 
@@ -147,7 +147,7 @@ function drawDensity(pen: Context2D, { trace, axis, layout, palette }: TimelineV
 }
 
 /** Saves the state of the canvas, and clips to the window. */
-function clip(pen: Context2D, { axis, layout, ratio }: TimelineDrawOptions): void {
+function clip(pen: Context2D, { axis, layout, ratio }: TimelineView): void {
   pen.save();
   pen.scale(ratio, ratio);
   pen.beginPath();

@@ -1,4 +1,9 @@
-import type { FontSource } from './drawing-worker-messages';
+/** A font with the address of its file. */
+export interface FontSource {
+  readonly family: string;
+  readonly source: string;
+  readonly weight: string;
+}
 
 /** The page's font files. A worker has to load them itself. */
 export function pageFontSources(page: Document): FontSource[] {

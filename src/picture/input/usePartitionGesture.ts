@@ -2,7 +2,7 @@
 import { type PointerEvent, type RefObject, useState } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
 import { distance, type Point } from '../scene/geometry';
-import { type PartitionWallGeometry, splitServersByLine } from '../scene/partition-walls';
+import { splitServersByLine } from '../scene/partition-walls';
 import type { StageLayout } from '../scene/stage-layout';
 
 interface CutLine {
@@ -13,7 +13,6 @@ interface CutLine {
 interface CuttingOptions {
   svg: RefObject<SVGSVGElement | null>;
   layout: StageLayout;
-  walls: PartitionWallGeometry;
   active: boolean;
   onCut?: (groups: ServerId[][]) => void;
 }
@@ -21,7 +20,7 @@ interface CuttingOptions {
 /** Shorter lines are accidental. */
 const MIN_LENGTH_PX = 24;
 
-export function usePartitionGesture({ svg, layout, walls, active, onCut }: CuttingOptions) {
+export function usePartitionGesture({ svg, layout, active, onCut }: CuttingOptions) {
   const [line, setLine] = useState<CutLine | null>(null);
 
   const pointOf = (event: PointerEvent): Point => {
@@ -33,13 +32,10 @@ export function usePartitionGesture({ svg, layout, walls, active, onCut }: Cutti
   return {
     line,
     onPointerDown: (event: PointerEvent): boolean => {
-      const grip = gripOf(event.target);
-      if (event.button !== 0 || onCut === undefined || (!active && grip === null)) return false;
+      if (event.button !== 0 || !active) return false;
       const point = pointOf(event);
-      const rail = walls.rails[0];
-      const from = grip === null || rail === undefined ? point : grip === 'from' ? rail.to : rail.from;
       svg.current?.setPointerCapture(event.pointerId);
-      setLine({ from, to: point });
+      setLine({ from: point, to: point });
       return true;
     },
     onPointerMove: (event: PointerEvent): boolean => {
@@ -54,10 +50,4 @@ export function usePartitionGesture({ svg, layout, walls, active, onCut }: Cutti
     },
     onPointerCancel: () => setLine(null),
   };
-}
-
-function gripOf(target: EventTarget | null): 'from' | 'to' | null {
-  if (!(target instanceof Element)) return null;
-  const end = target.closest('[data-grip]')?.getAttribute('data-grip');
-  return end === 'from' || end === 'to' ? end : null;
 }

@@ -1,15 +1,6 @@
 /** Pointer, touch and keyboard events on the stage. One set of handlers finds the mark from the event's target. */
-import {
-  type KeyboardEvent,
-  type MouseEvent,
-  type PointerEvent,
-  type RefObject,
-  useCallback,
-  useEffect,
-  useRef,
-} from 'react';
-import type { StagePainter } from '../stage/stage-painter';
-import type { FrameSource, StageSelectionTarget } from '../stage/stage-types';
+import { type KeyboardEvent, type MouseEvent, type PointerEvent, useCallback, useEffect, useRef } from 'react';
+import type { StageSelectionTarget } from '../stage/stage-types';
 
 /** How long a touch must last to open the menu, in milliseconds of real time. */
 const LONG_PRESS_MS = 500;
@@ -18,9 +9,6 @@ interface StageHandlers {
   selection: StageSelectionTarget | null;
   onSelect?: (target: StageSelectionTarget | null) => void;
   onMenu?: (target: StageSelectionTarget, anchor: DOMRect) => void;
-  /** Knows the positions of messages on the canvas. */
-  painter?: RefObject<StagePainter | null>;
-  source?: FrameSource;
 }
 
 interface Hit {
@@ -42,25 +30,13 @@ function hitOf(start: EventTarget | null): Hit | null {
   return { target, anchor: () => (element.querySelector('.hit') ?? element).getBoundingClientRect() };
 }
 
-/** The message on the canvas under the pointer, or null. */
-function movingHit(event: MouseEvent, painter: StagePainter | null, source: FrameSource): Hit | null {
-  const box = event.currentTarget.getBoundingClientRect();
-  // The page may be scaled, as in the projector theme.
-  const scale = box.width / Math.max(1, Number(event.currentTarget.getAttribute('width') ?? box.width));
-  const mark =
-    painter?.messageAt((event.clientX - box.x) / scale, (event.clientY - box.y) / scale, source.current()) ?? null;
-  if (mark === null) return null;
-  const [x, y] = [event.clientX, event.clientY];
-  return { target: { type: 'message', key: mark.key }, anchor: () => new DOMRect(x - 16, y - 16, 32, 32) };
-}
-
 function isSame(a: StageSelectionTarget, b: StageSelectionTarget | null): boolean {
   if (a.type === 'server') return b?.type === 'server' && a.id === b.id;
   return b?.type === 'message' && a.key === b.key;
 }
 
 /** Event handlers for the SVG root. */
-export function useStageEvents({ selection, onSelect, onMenu, painter, source }: StageHandlers) {
+export function useStageEvents({ selection, onSelect, onMenu }: StageHandlers) {
   const press = useRef<ReturnType<typeof setTimeout> | null>(null);
   const wasLong = useRef(false);
   const endPress = useCallback(() => {
@@ -73,8 +49,6 @@ export function useStageEvents({ selection, onSelect, onMenu, painter, source }:
     onSelect?.(target);
     onMenu?.(target, anchor());
   };
-  const pointed = (event: MouseEvent) =>
-    hitOf(event.target) ?? (painter && source ? movingHit(event, painter.current, source) : null);
   const choose = (hit: Hit) => (isSame(hit.target, selection) ? openMenu(hit) : onSelect?.(hit.target));
 
   return {
@@ -83,12 +57,12 @@ export function useStageEvents({ selection, onSelect, onMenu, painter, source }:
         wasLong.current = false;
         return;
       }
-      const hit = pointed(event);
+      const hit = hitOf(event.target);
       if (hit === null) onSelect?.(null);
       else choose(hit);
     },
     onContextMenu: (event: MouseEvent) => {
-      const hit = pointed(event);
+      const hit = hitOf(event.target);
       if (hit === null) return;
       event.preventDefault();
       endPress();
@@ -105,7 +79,7 @@ export function useStageEvents({ selection, onSelect, onMenu, painter, source }:
     onPointerDown: (event: PointerEvent) => {
       wasLong.current = false;
       if (event.pointerType === 'mouse') return;
-      const hit = pointed(event);
+      const hit = hitOf(event.target);
       if (hit === null) return;
       press.current = setTimeout(() => {
         wasLong.current = true;

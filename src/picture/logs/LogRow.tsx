@@ -37,6 +37,8 @@ interface LogRowProps {
   base: number;
   firstVoters: readonly ServerId[];
   commitIndex: number;
+  /** The last index that is committed, which the server may not know yet. */
+  committedUpTo: number;
   /** The last index on disk. */
   durable: number;
   /** The leader's matchIndex for this server; null for the leader itself, or without a leader. */
@@ -85,6 +87,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
             {...{ entry, layout, firstVoters }}
             note={stored?.note ?? ''}
             look={stored?.look ?? 'open'}
+            isCommitted={index <= props.committedUpTo}
             durable={entry === null || index <= durable}
             isDifferent={entry !== null && index >= props.unlikeFrom && index <= props.unlikeTo}
           />
@@ -143,6 +146,8 @@ const ServerButton = memo(function ServerButton({ id, role, status, apart, r, on
 interface LogCellProps extends StoredStateView {
   /** Null: the log has none here. */
   entry: LogEnd | null;
+  /** Whatever its holder knows. */
+  isCommitted: boolean;
   durable: boolean;
   /** It differs from the compared log. */
   isDifferent: boolean;
@@ -155,7 +160,7 @@ export const numericCellNoteOf = ({ note }: Pick<StoredStateView, 'note'>): stri
 
 /** An entry: its term, and its command if there is room; or its empty place. Memoised, because there are many. */
 const LogCell = memo(function LogCell(props: LogCellProps) {
-  const { entry, note, look, durable, isDifferent, layout, firstVoters } = props;
+  const { entry, note, look, isCommitted, durable, isDifferent, layout, firstVoters } = props;
   const texts = useTexts().tables.log;
   if (entry === null) return <td className="log-empty" aria-label={texts.empty} />;
   const { index, term } = entry;
@@ -170,8 +175,9 @@ const LogCell = memo(function LogCell(props: LogCellProps) {
   // Clips only texts that are too long, because browsers keep a clip region for each such cell.
   const isLong = isTooLong(shown);
   const kind = members === null ? '' : members.next === null ? 'is-members' : 'is-members is-joint';
-  const committed = look === 'sure';
-  const state = `${committed ? '' : 'is-open'} ${durable ? '' : 'is-volatile'} ${look === 'void' ? 'is-void' : ''}`;
+  const committed = look === 'sure' || isCommitted;
+  const knowledge = look === 'sure' ? '' : isCommitted ? 'is-unaware' : 'is-open';
+  const state = `${knowledge} ${durable ? '' : 'is-volatile'} ${look === 'void' ? 'is-void' : ''}`;
   const classes = `${termColorClassName(Number.parseInt(note, 10))} ${kind} ${state} ${isDifferent ? 'is-unlike' : ''} ${isLong ? 'is-long' : ''}`;
   const above = layout.style === 'number' ? texts.narrowCell(note, shown) : numericCellNoteOf({ note });
   const label = texts.cell({ index, term, command, note, committed, durable });

@@ -3,6 +3,7 @@ import { type CSSProperties, memo, type ReactNode, useMemo, useRef } from 'react
 import type { ServerId } from '../../engine/cluster-model';
 import type { DecisionView } from '../../engine/trace/decision-evidence';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
+import type { Trace } from '../../engine/trace/trace-types';
 import { useTexts } from '../../i18n';
 import { estimateTextWidth, leaderWhoseIndexesAreShown } from '../scene/geometry';
 import { logCommandLabel, withoutDefaultKey } from '../scene/logs/entry-labels';
@@ -32,6 +33,7 @@ import {
 import { arePartitioned } from '../scene/time/timeline-lanes';
 import { currentLeader, type MembershipStatus, membershipStatusOf } from '../stage/membership-status';
 import { useTextScale } from '../stage/useTextScale';
+import { committedEntries } from './committed-entries';
 import { DecisionEvidenceOverlay } from './DecisionEvidenceOverlay';
 import { LogRow, numericCellNoteOf } from './LogRow';
 import { type LogScrollState, useLogScroll } from './useLogScroll';
@@ -39,6 +41,8 @@ import { type LogScrollState, useLogScroll } from './useLogScroll';
 export interface LogTableProps {
   /** The table renders again for each new frame, so pass one per transition, not one per animation frame. */
   frame: Frame;
+  /** With the frame's trace, dashes mean "not committed". Without it, as in a question, "not known to be committed". */
+  trace?: Trace;
   /** The selected server. If it leads, the triangles show its nextIndex and matchIndex. */
   selected: ServerId | null;
   onSelect?: (id: ServerId) => void;
@@ -65,6 +69,7 @@ const TITLE_HEIGHT_PX = 26;
 /** The servers' logs, one row each. Long logs are shown at their end; keys and dragging scroll. */
 export function LogTable({
   frame,
+  trace,
   selected,
   onSelect,
   differingRanges,
@@ -109,6 +114,7 @@ export function LogTable({
   // Only Raft's leaders have nextIndex and matchIndex.
   const leader = seen?.nextIndex == null ? null : seen;
   const reigning = currentLeader(frame.servers);
+  const committed = trace === undefined ? [] : committedEntries(trace, frame);
   const breaks = frame.servers.map((_, i) => i + 1 < count && arePartitioned(frame.network, i + 1, i + 2));
   const style = `style-${layout.style} ${layout.rowPitch < 40 ? 'is-tight' : ''}`;
   return (
@@ -157,6 +163,7 @@ export function LogTable({
                 base={server.base}
                 firstVoters={frame.firstVoters}
                 commitIndex={server.commitIndex}
+                committedUpTo={Math.max(0, ...committed.map((entry) => lastMatchingIndex(server.log, entry)))}
                 durable={durableIndex(server)}
                 match={leader !== null && leader.id !== server.id ? (leader.matchIndex?.[server.id] ?? null) : null}
                 next={leader !== null && leader.id !== server.id ? (leader.nextIndex?.[server.id] ?? null) : null}

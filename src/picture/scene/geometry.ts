@@ -96,13 +96,6 @@ export function boxesOverlap(one: Box, other: Box, gap = 0): boolean {
   );
 }
 
-/** Whether a box and a disc overlap. */
-export function boxTouchesCircle(box: Box, center: Point, radius: number): boolean {
-  const x = Math.max(box.x, Math.min(center.x, box.x + box.width));
-  const y = Math.max(box.y, Math.min(center.y, box.y + box.height));
-  return distance({ x, y }, center) < radius;
-}
-
 export function isBoxInside(box: Box, { width, height }: Size): boolean {
   return box.x >= 0 && box.y >= 0 && box.x + box.width <= width && box.y + box.height <= height;
 }

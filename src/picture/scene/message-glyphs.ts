@@ -64,21 +64,6 @@ export const MESSAGE_COLOR_BY_SYMBOL = Object.fromEntries([
   ),
 ]) as Readonly<Record<MessageSymbol, MessageHue>>;
 
-const REQUESTS: readonly MessageSymbol[] = [
-  'vote',
-  'append',
-  'heartbeat',
-  'snapshot',
-  'prevote',
-  'handover',
-  'readindex',
-];
-
-/** Responses are drops with a round back, requests are tags with a flat one. */
-export function isResponseMessage(kind: MessageSymbol): boolean {
-  return !REQUESTS.includes(kind);
-}
-
 /** Between smaller servers, messages with readable numbers would cover everything else. */
 export const MIN_SERVER_RADIUS_FOR_MESSAGE_NUMBERS = 22;
 

@@ -2,16 +2,15 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { directedLinkIndex as simLink } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
-import { type Box, distanceToLine, interpolatePoint, sideOfLine } from './geometry';
+import { ringLayout } from '../../testing/ring-layout';
+import { distanceToLine, sideOfLine } from './geometry';
 import {
   linkIndex,
-  type PartitionWallSegment,
   partitionGroups,
   partitionWallsOf,
   pathFractionAtWall,
   splitServersByLine,
 } from './partition-walls';
-import { layoutStage, type StageLayout } from './stage-layout';
 import { TIMER_RING_RADIUS_RATIO } from './svg-paths';
 
 type Network = Frame['network'];
@@ -36,7 +35,7 @@ const contiguous = fc
     const groups = Array.from({ length: servers }, (_, i) =>
       (i - (first % servers) + servers) % servers < inside ? 1 : 0,
     );
-    return { groups, layout: layoutStage(servers, { width, height }) };
+    return { groups, layout: ringLayout(servers, { width, height }) };
   });
 
 describe('walls', () => {
@@ -56,59 +55,8 @@ describe('walls', () => {
     );
   });
 
-  /** The distance from a wall to a box, in pixels. */
-  function nearest({ from, to }: PartitionWallSegment, box: Box): number {
-    const points = Array.from({ length: 400 }, (_, i) => interpolatePoint(from, to, i / 399));
-    return Math.min(
-      ...points.map(({ x, y }) =>
-        Math.hypot(Math.max(box.x - x, 0, x - box.x - box.width), Math.max(box.y - y, 0, y - box.y - box.height)),
-      ),
-    );
-  }
-
-  /** The two handles at its ends, as walls without length. */
-  const gripsOf = ({ from, to }: PartitionWallSegment): PartitionWallSegment[] =>
-    [from, to].map((end) => ({ from: end, to: end }));
-
-  /** The labels covered by the wall between these groups, or by one of its handles. */
-  function coveredLabels(groups: readonly number[], layout: StageLayout): number[] {
-    if (layout.lines === 0) return [];
-    const { rails } = partitionWallsOf(networkOf(groups), layout);
-    return layout.places.flatMap(({ label: { box } }, i) =>
-      rails.some((rail) => nearest(rail, box) < 6 || gripsOf(rail).some((grip) => nearest(grip, box) < 12))
-        ? [i + 1]
-        : [],
-    );
-  }
-
-  /** All ways to split a ring of servers in two. */
-  const cutsOf = (servers: number): number[][] =>
-    Array.from({ length: servers }, (_, first) => first).flatMap((first) =>
-      Array.from({ length: servers - 1 }, (_, less) =>
-        Array.from({ length: servers }, (_, i) => ((i - first + servers) % servers <= less ? 1 : 0)),
-      ),
-    );
-
-  test.each([
-    ['the sandbox at 1280 × 720', 632, 364, {}],
-    ['the sandbox at 1000 × 700', 560, 300, {}],
-    ['the sandbox at 1920 × 1080', 840, 560, {}],
-    ['a phone', 390, 340, {}],
-    ['a phone with longer words', 390, 340, { roles: ['Pre-candidate'] }],
-    ['a chapter on a phone', 390, 328, {}],
-    ['a chapter with its logs on a phone', 390, 304, {}],
-    ['a challenge with its logs on a phone', 390, 257, {}],
-  ])('in %s no wall that cuts the ring in two touches a word', (_, width, height, options) => {
-    for (const servers of [3, 4, 5]) {
-      const layout = layoutStage(servers, { width, height }, options);
-      for (const groups of cutsOf(servers)) {
-        expect(coveredLabels(groups, layout), `${servers} servers, ${groups.join('')}`).toEqual([]);
-      }
-    }
-  });
-
   test('one straight wall separates two of five servers from the others', () => {
-    const layout = layoutStage(5, { width: 632, height: 364 });
+    const layout = ringLayout(5, { width: 632, height: 364 });
     expect(partitionWallsOf(networkOf([1, 1, 0, 0, 0]), layout).form).toBe('line');
     expect(partitionWallsOf(networkOf([0, 0, 0, 0, 0]), layout).form).toBe('none');
   });
@@ -129,7 +77,7 @@ describe('walls', () => {
   });
 
   test('three groups have a spoke at each border, and separated groups have closed walls', () => {
-    const layout = layoutStage(7, { width: 700, height: 500 });
+    const layout = ringLayout(7, { width: 700, height: 500 });
     const spokes = partitionWallsOf(networkOf([0, 0, 1, 1, 2, 2, 2]), layout);
     expect([spokes.form, spokes.rails.length]).toEqual(['spokes', 3]);
     const rings = partitionWallsOf(networkOf([0, 1, 0, 1, 1, 1, 1]), layout);
@@ -137,7 +85,7 @@ describe('walls', () => {
   });
 
   test('a message from or to an isolated server ends at its wall', () => {
-    const layout = layoutStage(5, { width: 632, height: 500 });
+    const layout = ringLayout(5, { width: 632, height: 500 });
     const walls = partitionWallsOf(
       networkOf([0, 0, 0, 0, 0], { isolated: [false, true, false, false, false] }),
       layout,
@@ -149,7 +97,7 @@ describe('walls', () => {
   });
 
   test('one-way cuts and holds are marked only in their direction', () => {
-    const layout = layoutStage(3, { width: 632, height: 364 });
+    const layout = ringLayout(3, { width: 632, height: 364 });
     const cuts: boolean[] = [];
     cuts[simLink(1, 3)] = true;
     const walls = partitionWallsOf(networkOf([0, 0, 0], { cuts }), layout);
@@ -166,7 +114,7 @@ describe('walls', () => {
 
 describe('a line drawn across the stage', () => {
   test('splits the servers into two groups, or keeps all in one', () => {
-    const layout = layoutStage(5, { width: 632, height: 500 });
+    const layout = ringLayout(5, { width: 632, height: 500 });
     const { width, height } = layout.size;
     const across = splitServersByLine(
       layout,

@@ -2,14 +2,10 @@
 import type { Configuration, ServerId } from '../../engine/cluster-model';
 import type { Frame } from '../../engine/trace/frame-types';
 import {
-  type Box,
-  boxesOverlap,
-  boxTouchesCircle,
   distance,
   distanceToLine,
   distanceToSegment,
   interpolatePoint,
-  isBoxInside,
   type Point,
   pointOnCurve,
   type QuadraticCurve,
@@ -53,9 +49,6 @@ export const LINK_CUT_PATH_FRACTION = 0.38;
 
 /** Messages burst this far before the centre line of a wall. */
 const WALL_HALF_WIDTH_PX = 6;
-
-/** Half the thickness of a wall with the space around it. */
-const WALL_CLEARANCE_PX = 7.5;
 
 /** The position of the gate on a held link, near the receiver. */
 export const HELD_LINK_PATH_FRACTION = 0.86;
@@ -122,9 +115,6 @@ function bordersOf({ groups }: Network): number[] {
 /** Where a wall may pass between two neighbours, as fractions of the distance between them, best first. */
 const GAP_POSITIONS = [0.5, 0.44, 0.56, 0.38, 0.62, 0.33, 0.67];
 
-/** Points at which a wall is tested against labels, so dense that no label fits between two. */
-const SAMPLE_POSITIONS = Array.from({ length: 49 }, (_, i) => i / 48);
-
 /** The points between a server and its next neighbour where a wall may pass, best first. */
 function gapsAfter({ places }: StageLayout, index: number): Point[] {
   return GAP_POSITIONS.map((pass) => interpolatePoint(places[index], places[(index + 1) % places.length], pass));
@@ -143,13 +133,7 @@ function straightRail(
     .sort((one, other) => one.far - other.far)
     .filter(({ a, b }) => separatesGroup(layout, a, b, group))
     .map(({ a, b }) => ({ from: extendOutwards(layout, b, a), to: extendOutwards(layout, a, b) }));
-  return (
-    rails.find(({ from, to }) =>
-      SAMPLE_POSITIONS.every((t) => clearOfLabels(layout, interpolatePoint(from, to, t), WALL_CLEARANCE_PX)),
-    ) ??
-    rails[0] ??
-    null
-  );
+  return rails[0] ?? null;
 }
 
 /** Whether a line avoids all servers and separates the group from the others. */
@@ -170,24 +154,9 @@ function extendOutwards(layout: StageLayout, start: Point, end: Point): Point {
   const { width, height } = layout.size;
   const step = (reach: number): Point => interpolatePoint(start, end, (length + reach) / length);
   const fits = (p: Point) => p.x >= room && p.y >= room && p.x <= width - room && p.y <= height - room;
-  const isFree = (reach: number) => fits(step(reach)) && clearOfLabels(layout, step(reach));
-  const most = layout.r * 3.4;
-  const least = -Math.min(1.8 * layout.r, length / 3);
   let reach = 0;
-  // Check the whole way, because a label may be in between.
-  while (reach < most && isFree(reach + 4)) reach += 4;
-  if (reach > 0) return step(reach);
-  // The wall ends before a label between two servers, or between the servers if it cannot.
-  while (reach > least && !isFree(reach)) reach -= 4;
-  return step(reach > least ? reach : 0);
-}
-
-function clearOfLabels(layout: StageLayout, point: Point, gap = 16): boolean {
-  if (layout.lines === 0) return true;
-  return layout.places.every(({ label: { box } }) => {
-    const inX = point.x > box.x - gap && point.x < box.x + box.width + gap;
-    return !(inX && point.y > box.y - gap && point.y < box.y + box.height + gap);
-  });
+  while (reach < layout.r * 3.4 && fits(step(reach + 4))) reach += 4;
+  return step(reach);
 }
 
 function spoke(layout: StageLayout, border: number): PartitionWallSegment {
@@ -268,13 +237,6 @@ export function splitServersByLine(layout: StageLayout, a: Point, b: Point): Ser
 
 // Places for the text that names each side of a straight wall.
 
-interface SidePlace {
-  readonly group: readonly ServerId[];
-  /** The space for two lines of text, aligned to the nearer edge of the stage. */
-  readonly box: Box;
-  readonly anchor: 'start' | 'end';
-}
-
 /** How many servers of a configuration. */
 export interface PartitionVoterCount {
   readonly granted: number;
@@ -295,73 +257,4 @@ export function partitionVoterCountsOf(
 /** Whether a group can elect a leader and commit: it has a majority, or in a joint configuration one of each half. */
 export function holdsMajority(configuration: Configuration, group: readonly ServerId[]): boolean {
   return partitionVoterCountsOf(configuration, group).every(({ granted, all }) => granted * 2 > all);
-}
-
-/** How far from the edge to look for a place, and in what steps. */
-const EDGE_MARGIN_PX = 10;
-const SEARCH_STEP_PX = 8;
-/** The distance from the handles at the ends of the wall. */
-const HANDLE_CLEARANCE_PX = 22;
-
-/**
- * A free place outside of the ring for each group, as near to it as possible. Empty if any group has none, because half
- * of the message would mislead.
- */
-export function partitionLabelPositions(
-  groups: readonly (readonly ServerId[])[],
-  walls: PartitionWallGeometry,
-  layout: StageLayout,
-  width: number,
-  height: number,
-): SidePlace[] {
-  if (walls.form !== 'line' || groups.length !== 2) return [];
-  const places = groups.map((group) => placeBeside(group, walls, layout, width, height));
-  return places.every((place) => place !== null) ? places : [];
-}
-
-function placeBeside(
-  group: readonly ServerId[],
-  walls: PartitionWallGeometry,
-  layout: StageLayout,
-  width: number,
-  height: number,
-): SidePlace | null {
-  const { size } = layout;
-  const { from, to } = walls.rails[0];
-  const side = Math.sign(sideOfLine(from, to, layout.places[group[0] - 1]));
-  const members = group.map((id) => layout.places[id - 1]);
-  const middle = members.reduce((sum, { x, y }) => ({ x: sum.x + x / group.length, y: sum.y + y / group.length }), {
-    x: 0,
-    y: 0,
-  });
-  // Labels stay outside of the ring, where no message passes over them.
-  const inner = Math.min(...layout.places.map((place) => distance(place, layout.center)));
-  let best: { box: Box; away: number } | null = null;
-  for (let y = EDGE_MARGIN_PX; y + height <= size.height - EDGE_MARGIN_PX; y += SEARCH_STEP_PX) {
-    for (let x = EDGE_MARGIN_PX; x + width <= size.width - EDGE_MARGIN_PX; x += SEARCH_STEP_PX) {
-      const box = { x, y, width, height };
-      const away = distance(middle, { x: x + width / 2, y: y + height / 2 });
-      if (best !== null && away >= best.away) continue;
-      const isBeside = cornersOf(box).every(
-        (point) => Math.sign(sideOfLine(from, to, point)) === side && distanceToLine(from, to, point) > SEARCH_STEP_PX,
-      );
-      const isClear =
-        ![from, to].some((grip) => boxTouchesCircle(box, grip, HANDLE_CLEARANCE_PX)) &&
-        !boxTouchesCircle(box, layout.center, inner);
-      if (isBeside && isClear && isFree(box, layout)) best = { box, away };
-    }
-  }
-  return best && { group, box: best.box, anchor: best.box.x > middle.x ? 'start' : 'end' };
-}
-
-function isFree(box: Box, { places, r, size }: StageLayout): boolean {
-  if (!isBoxInside(box, size)) return false;
-  return places.every(
-    (place) =>
-      !boxTouchesCircle(box, place, r * ISOLATION_RING_RADIUS_RATIO + 6) && !boxesOverlap(box, place.label.box, 10),
-  );
-}
-
-function cornersOf({ x, y, width, height }: Box) {
-  return [x, x + width].flatMap((px) => [y, y + height].map((py) => ({ x: px, y: py })));
 }

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { ringLayout } from '../../testing/ring-layout';
 import { distance, pointOnCurve, sideOfLine, subCurve } from './geometry';
 import { linkCurve } from './partition-walls';
-import { layoutStage } from './stage-layout';
 import { messageCurve, TIMER_RING_RADIUS_RATIO, timerArcPath } from './svg-paths';
 
 const link = fc
@@ -14,7 +14,7 @@ const link = fc
     height: fc.integer({ min: 300, max: 900 }),
   })
   .map(({ servers, from, step, width, height }) => {
-    const layout = layoutStage(servers, { width, height });
+    const layout = ringLayout(servers, { width, height });
     const a = from % servers;
     const b = (a + 1 + (step % (servers - 1))) % servers;
     return { layout, from: a + 1, to: b + 1 };

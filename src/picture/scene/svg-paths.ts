@@ -76,19 +76,6 @@ export function curvePath({ a, control, b }: QuadraticCurve): string {
   return `M${formatSvgPoint(a)}Q${formatSvgPoint(control)} ${formatSvgPoint(b)}`;
 }
 
-/** The wake from `tail` to `head` (0 to 1) on the path, growing from nothing to `width` pixels. */
-export function messageTrailPath(curve: QuadraticCurve, tail: number, head: number, width: number): string {
-  const { a, control, b } = subCurve(curve, tail, head);
-  const angle = angleOnCurve(curve, head) + TAU / 4;
-  const aside = (point: Point, share: number) => formatSvgPoint(polarPoint(point, width * share, angle));
-  return `M${formatSvgPoint(a)}Q${aside(control, 0.25)} ${aside(b, 0.5)}L${aside(b, -0.5)}Q${aside(control, -0.25)} ${formatSvgPoint(a)}Z`;
-}
-
-/** The path ahead, from `end` back to `head`. The reverse direction keeps its dots in place while it shrinks. */
-export function remainingRoutePath(curve: QuadraticCurve, head: number, end: number): string {
-  return curvePath(subCurve(curve, end, head));
-}
-
 /** Three decimals: SVG derives an arc's centre from its ends, and coarser rounding would move it by many pixels. */
 const roundToThousandth = (value: number): number => Number(value.toFixed(3));
 

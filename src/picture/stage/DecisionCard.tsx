@@ -1,17 +1,10 @@
-/** The verdict of a decision, and the short notes beside other marks. The ring and the logs draw them alike. */
+/** The verdict of a decision. */
 import './decision.css';
-import { DECISION_ICON_WIDTH_EM, type DecisionCardLayout, type DecisionSummary } from '../scene/decision-card-layout';
+import { DECISION_ICON_WIDTH_EM, type DecisionCardLayout } from '../scene/decision-card-layout';
 import { type Box, distance, interpolatePoint, type Point } from '../scene/geometry';
-import { centerOf, nearestPointInBox } from '../scene/label-placer';
-import type { StageNote } from '../scene/stage-notes';
+import { nearestPointInBox } from '../scene/label-placer';
 import { checkPath, crossPath, formatSvgNumber, formatSvgPoint } from '../scene/svg-paths';
 import { VoteTally } from './VoteTally';
-
-/** The verdict for screen readers. */
-export const decisionCardText = (
-  { title, reason }: DecisionSummary,
-  labelled: (label: string, value: string) => string,
-): string => (reason === '' ? title : labelled(title, reason));
 
 interface VerdictMarkProps {
   readonly card: DecisionCardLayout;
@@ -80,21 +73,4 @@ function Pointer({ box, to, gap }: PointerProps) {
       <circle cx={formatSvgNumber(tip.x)} cy={formatSvgNumber(tip.y)} r={2.6} />
     </g>
   );
-}
-
-export function StageNotes({ notes }: { readonly notes: readonly StageNote[] }) {
-  return notes.map(({ text, look, font, box, pointsAt }) => (
-    <g key={formatSvgPoint(box)} className={`mark-note is-${look}`}>
-      {pointsAt && <Pointer box={box} to={pointsAt} gap={12} />}
-      {look === 'message' && <rect {...box} rx={3} />}
-      <text
-        className="mark-note__text"
-        x={formatSvgNumber(centerOf(box).x)}
-        y={formatSvgNumber(centerOf(box).y + font * 0.35)}
-        fontSize={font}
-      >
-        {text}
-      </text>
-    </g>
-  ));
 }

@@ -1,4 +1,3 @@
-/** A message that stands still, as in legends. */
 import type { MessageSymbol } from '../../engine/cluster-model';
 import { termColorClassName } from '../canvas/canvas-styles';
 import { type MessageGlyphPart, type MessageGlyphShape, messageGlyphShapeOf } from '../scene/message-glyphs';
@@ -16,17 +15,16 @@ interface MessageGlyphProps {
   scale?: number;
   /** Where it points, clockwise from 3 o'clock. */
   degrees?: number;
-  state?: 'flying' | 'doomed' | 'lost';
   /** Without numbers. */
   plain?: boolean;
 }
 
 /** A message centred at (x, y). */
 export function MessageGlyph(props: MessageGlyphProps) {
-  const { kind, terms = [], x = 0, y = 0, scale = 1, degrees = 0, state = 'flying', plain } = props;
+  const { kind, terms = [], x = 0, y = 0, scale = 1, degrees = 0, plain } = props;
   const glyph = messageGlyphShapeOf({ mark: kind, terms, candidate: props.candidate }, scale, false, plain);
   return (
-    <g className={`message hue-${glyph.hue} is-${state}`} transform={`translate(${x} ${y}) rotate(${degrees})`}>
+    <g className={`message hue-${glyph.hue}`} transform={`translate(${x} ${y}) rotate(${degrees})`}>
       <GlyphParts glyph={glyph} degrees={degrees} />
     </g>
   );

@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import { degreesOnCurve, distance, interpolatePoint, type Point, pointOnCurve, subCurve } from '../scene/geometry';
+import { degreesOnCurve, interpolatePoint, type Point, pointOnCurve, subCurve } from '../scene/geometry';
 import {
   type BlockedLinkMark,
   isolationWallRadius,
@@ -100,28 +100,6 @@ export function HeldLinkGate({ mark: { curve, at } }: { mark: BlockedLinkMark })
 
 function acrossAt(curve: BlockedLinkMark['curve'], at: number): string {
   return `translate(${formatSvgPoint(pointOnCurve(curve, at))}) rotate(${degreesOnCurve(curve, at)})`;
-}
-
-/** The handles at the ends of a straight wall. */
-export function PartitionWallHandles({ rail, preview }: { rail: RailShape; preview: boolean }) {
-  if (preview || distance(rail.from, rail.to) < 40) return null;
-  return (
-    <g>
-      <PartitionWallHandle point={rail.from} end="from" />
-      <PartitionWallHandle point={rail.to} end="to" />
-    </g>
-  );
-}
-
-export function PartitionWallHandle({ point, end }: { point: Point; end: 'from' | 'to' }) {
-  const dots = [-3, 3].flatMap((x) => [-3, 3].map((y) => `M${x - 1.3} ${y}a1.3 1.3 0 1 0 2.6 0a1.3 1.3 0 1 0 -2.6 0Z`));
-  return (
-    <g className="grip" data-grip={end} transform={`translate(${formatSvgPoint(point)})`}>
-      <circle className="hit" r={22} />
-      <circle className="grip-disc" r={12} />
-      <path className="grip-dots" d={dots.join('')} />
-    </g>
-  );
 }
 
 /** The line being drawn, dashed because it is provisional. */

@@ -1,8 +1,7 @@
 /** The marks of servers that all protocols share. */
 import { estimateTextWidth, polarPoint } from '../scene/geometry';
 import { roleBadgePath } from '../scene/message-glyphs';
-import { formatSvgPoint, ISOLATION_RING_RADIUS_RATIO } from '../scene/svg-paths';
-import { timerOuterRadius } from '../scene/timer-rings';
+import { formatSvgPoint, ISOLATION_RING_RADIUS_RATIO, TIMER_RING_RADIUS_RATIO } from '../scene/svg-paths';
 
 export function ServerBody({ look, r }: { look: string; r: number }) {
   const whole = 2 * Math.PI * r;
@@ -37,7 +36,7 @@ export function QueuedMessagesBadge({ count, r }: { count: number; r: number }) 
   return (
     <g
       className="inbox"
-      transform={`translate(${formatSvgPoint(polarPoint({ x: 0, y: 0 }, timerOuterRadius(r) + 11, -0.8))})`}
+      transform={`translate(${formatSvgPoint(polarPoint({ x: 0, y: 0 }, r * TIMER_RING_RADIUS_RATIO + 13, -0.8))})`}
     >
       <path className="badge-halo" d={roleBadgePath('circle', width / 2 + 3)} />
       <rect x={-width / 2} y={-9} width={width} height={18} rx={9} />

@@ -1,27 +1,21 @@
 import type { ReactNode } from 'react';
-import type { VoteState } from '../../engine/trace/decision-evidence';
 import type { DialogTexts } from '../../i18n';
 import type { LegendMessageExample } from '../../i18n/protocol-text-params';
 import { termColorClassName } from '../canvas/canvas-styles';
 import { DeletedEntryGhost } from '../logs/DecisionEvidenceOverlay';
 import { placeDecisionCard } from '../scene/decision-card-layout';
-import { pointOnCurve, type QuadraticCurve } from '../scene/geometry';
+import type { QuadraticCurve } from '../scene/geometry';
 import { LabelPlacer } from '../scene/label-placer';
 import { requestGlyphPath } from '../scene/message-glyphs';
-import { stageFontSizes } from '../scene/stage-layout';
-import { crossPath, messageTrailPath, remainingRoutePath } from '../scene/svg-paths';
-import { serverVoteTallyLayout } from '../scene/vote-tally-layout';
+import { crossPath, TIMER_RING_RADIUS_RATIO } from '../scene/svg-paths';
 import { MarkView } from '../teaching/MarkView';
-import type { Mark } from '../teaching/marks';
-import { RoleBadge, serverBadgeStyleOf, TermChip } from './badges';
+import type { Mark, ServerMark } from '../teaching/marks';
+import { RoleBadge, TermChip } from './badges';
 import { DecisionCard } from './DecisionCard';
 import { MessageGlyph } from './MessageGlyph';
-import { HeldLinkGate, OneWayCutMark, PartitionWall, PartitionWallHandle } from './NetworkWalls';
+import { HeldLinkGate, OneWayCutMark, PartitionWall } from './NetworkWalls';
 import { RaftGroupBadge, raftGroupLetter } from './RaftGroupBadges';
-import { SelectionArcs, ServerGraphic } from './ServerNode';
-import { ServerVoteTally } from './ServerVoteTally';
 import type { StageTexts } from './stage-types';
-import type { StageServerState } from './useSlowChangingStageState';
 import { VoteDot } from './VoteTally';
 import './stage.css';
 import '../teaching/teaching.css';
@@ -38,8 +32,6 @@ export function StageLegend({
   examples?: readonly LegendMessageExample[];
 }) {
   const { legend } = texts;
-  // The messages of other protocols carry no terms.
-  const term = examples.length === 0 ? 4 : 0;
   return (
     <div className="legend">
       <Group title={legend.servers}>
@@ -56,9 +48,9 @@ export function StageLegend({
       </Group>
       <Group title={legend.messages}>
         {examples.length === 0 ? <MessageItems texts={texts} /> : examples.map(exampleItem)}
-        <FlightItem text={legend.flying} state="flying" term={term} />
-        <FlightItem text={legend.doomed} state="doomed" term={term} />
-        <FlightItem text={legend.lost} state="lost" term={term} />
+        <Item text={legend.lost} height={24}>
+          <Cross x={0} y={0} thin={false} />
+        </Item>
       </Group>
       <Group title={legend.log}>
         <LogItems texts={texts} />
@@ -115,61 +107,56 @@ function Item({
   );
 }
 
-const SERVER: StageServerState = {
-  id: 2,
-  role: 'follower',
-  status: 'up',
-  term: 3,
-  votedFor: 4,
-  membership: 'voter',
-  half: null,
-  ballots: null,
-  stateLabel: { state: 'follower', numbers: [] },
-  handsOverTo: null,
-  isolated: false,
-  waiting: 0,
-};
-const VOTES: VoteState[] = ['granted', 'granted', 'unknown', 'unknown', 'refused'];
-const JOINT = [
-  { voters: [1, 2, 3], votes: ['granted', 'granted', 'unknown'], majority: 2 },
-  { voters: [1, 4, 5], votes: ['granted', 'unknown', 'unknown'], majority: 2 },
-] as const;
-const RADIUS = 30;
+const PLACE = { key: '', layer: 0, x: 0, y: 0, opacity: 1 };
+const RADIUS = 28;
 
-/** The term of the dotted sample. Protocols without votes use that style for a server that knows no view: term 0. */
-const doubtsTerm = (legend: LegendTexts['legend'], term: number): number => (legend.voteLine === '' ? 0 : term);
+/** The term of the dotted sample. Other protocols, which have no learners, use that style for a server that knows no view: term 0. */
+const doubtsTerm = (legend: LegendTexts['legend'], term: number): number => (legend.learner === '' ? 0 : term);
+
+function Marks({ marks, isSelected = false }: { marks: readonly Mark[]; isSelected?: boolean }) {
+  return (
+    <g className="teaching-stage">
+      {marks.map((mark) => (
+        <MarkView key={mark.type} mark={mark} isSelected={isSelected} reach="none" />
+      ))}
+    </g>
+  );
+}
 
 function ServerItems({ texts }: { texts: LegendTexts }) {
   const { legend } = texts;
-  const ballots = legend.voteLine === '' ? null : ballotOf(VOTES);
-  const items: { text: string; server: Partial<StageServerState>; timer: number; selected?: boolean }[] = [
-    { text: legend.follower, server: {}, timer: 0.7 },
-    { text: legend.timer, server: { id: 5 }, timer: 0.08 },
-    {
-      text: legend.precandidate,
-      server: { id: 3, role: 'precandidate', ballots, term: doubtsTerm(legend, 3) },
-      timer: 0.9,
-    },
-    { text: legend.candidate, server: { id: 3, role: 'candidate', term: 4, ballots }, timer: 0.8 },
-    { text: legend.leader, server: { id: 4, role: 'leader', term: 4 }, timer: 1 },
-    { text: legend.handover, server: { id: 4, role: 'leader', term: 4, handsOverTo: 2 }, timer: 1 },
-    { text: legend.joint, server: { id: 1, role: 'leader', term: 4, ballots: JOINT }, timer: 1 },
-    { text: legend.learner, server: { id: 6, membership: 'learner' }, timer: 0 },
-    { text: legend.spare, server: { id: 7, membership: 'spare', term: 0 }, timer: 0 },
-    { text: legend.crashed, server: { id: 1, status: 'crashed' }, timer: 0 },
-    { text: legend.paused, server: { id: 1, status: 'paused', waiting: 2 }, timer: 0.4 },
-    { text: legend.isolated, server: { id: 5, isolated: true }, timer: 0.55 },
-    { text: legend.selected, server: { id: 4, role: 'leader', term: 4 }, timer: 1, selected: true },
+  const server = ({ role = 'follower', term = 3, ...rest }: Partial<ServerMark>): Mark => ({
+    ...{ ...PLACE, type: 'server', id: 2, r: RADIUS, name: texts.server(2), description: '', status: 'up' },
+    ...{ role, term, letter: texts.letters[role], termText: texts.chip(term), showsRole: true, apart: null },
+    ...{ formerLook: '', former: 0, isolated: false, waiting: 0, ...rest },
+  });
+  const timer = (fraction: number, isFirst = false): Mark => ({
+    ...PLACE,
+    ...{ type: 'timer', r: RADIUS * TIMER_RING_RADIUS_RATIO, fraction, isFirst, isFrozen: false },
+  });
+  const items: readonly (readonly [string, ...Mark[]])[] = [
+    [legend.follower, server({}), timer(0.7)],
+    [legend.timer, server({}), timer(0.08, true)],
+    [legend.precandidate, server({ role: 'precandidate', term: doubtsTerm(legend, 3) }), timer(0.9)],
+    [legend.candidate, server({ role: 'candidate', term: 4 }), timer(0.8)],
+    [legend.leader, server({ role: 'leader', term: 4 })],
+    [legend.learner, server({ apart: 'learner' })],
+    [legend.spare, server({ apart: 'spare', term: 0 })],
+    [legend.crashed, server({ status: 'crashed' })],
+    [legend.paused, server({ status: 'paused', waiting: 2 })],
+    [legend.isolated, server({ isolated: true }), timer(0.55)],
+    [legend.selected, server({}), timer(0.4)],
   ];
   return (
     <>
-      {items.map(({ text, server, timer, selected }, i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: some have no text, and their order never changes.
-        <Item key={i} text={text} height={server.ballots === JOINT ? 164 : server.ballots ? 126 : 100}>
-          <ServerPicture server={{ ...SERVER, ...server }} timer={timer} selected={selected} texts={texts} />
-        </Item>
-      ))}
-      <Item text={legend.groups} height={100}>
+      {items
+        .filter(([text]) => text !== '')
+        .map(([text, ...marks]) => (
+          <Item key={text} text={text} height={92}>
+            <Marks marks={marks} isSelected={text === legend.selected} />
+          </Item>
+        ))}
+      <Item text={legend.groups} height={40}>
         {(['leader', 'follower', 'candidate'] as const).map((role, i) => (
           <RaftGroupBadge
             key={role}
@@ -185,36 +172,9 @@ function ServerItems({ texts }: { texts: LegendTexts }) {
   );
 }
 
-interface ServerPictureProps {
-  server: StageServerState;
-  timer: number;
-  selected?: boolean;
-  texts: LegendTexts;
-}
-
-const ballotOf = (votes: readonly VoteState[]) => [{ voters: [3, 1, 2, 4, 5], votes, majority: 3 }];
-
-function ServerPicture({ server, timer, selected, texts }: ServerPictureProps) {
-  const { membership } = server;
-  const apart = membership === 'learner' || membership === 'spare' ? membership : null;
-  const look = serverBadgeStyleOf(server.role, server.status, apart);
-  return (
-    <g className={`look-${look} server${selected ? ' is-selected' : ''}`}>
-      <ServerGraphic server={server} r={RADIUS} font={stageFontSizes(RADIUS)} texts={texts} timer={timer} />
-      <ServerVoteTally
-        server={server}
-        ballot={server.ballots && serverVoteTallyLayout(server.ballots, { x: 0, y: 0 }, RADIUS)}
-      />
-      <SelectionArcs server={server} r={RADIUS} />
-    </g>
-  );
-}
-
-/** What only the teaching stage draws. */
 function TravelItems({ texts: { legend, verdicts, chip, server } }: { texts: LegendTexts }) {
-  const place = { key: '', layer: 0, x: 0, y: 0, opacity: 1 };
   const cell = {
-    ...place,
+    ...PLACE,
     type: 'entry',
     width: 60,
     height: 38,
@@ -224,24 +184,22 @@ function TravelItems({ texts: { legend, verdicts, chip, server } }: { texts: Leg
     filled: 0,
   } as const;
   const entry = { ...cell, term: 4, termText: chip(4), termNumber: '4', label: 'x←1', look: 'travelling' } as const;
-  const envelope = { ...place, type: 'envelope', width: 60, height: 38, points: 'right', hue: 'hue-append' } as const;
+  const envelope = { ...PLACE, type: 'envelope', width: 60, height: 38, points: 'right', hue: 'hue-append' } as const;
   const items: readonly (readonly [string, Mark])[] = [
-    [legend.client, { ...place, type: 'client', r: 15, isDown: false }],
+    [legend.client, { ...PLACE, type: 'client', r: 15, isDown: false }],
     [legend.request, { ...entry, height: 30, term: 0, termText: '', termNumber: '' }],
     [legend.copy, { ...envelope, entries: [{ ...entry, width: 54, height: 32 }], lines: [] }],
     [legend.unaware, { ...entry, look: 'stored', solid: 1 }],
     [legend.probe, { ...entry, look: 'question', solid: 1, label: verdicts.asksEntry(6) }],
-    [legend.counted, { ...place, type: 'pip', r: 10.5, name: server(3), isYes: true, isCopy: true }],
+    [legend.counted, { ...PLACE, type: 'pip', r: 10.5, name: server(3), isYes: true, isCopy: true }],
     [legend.pushedOut, { ...entry, look: 'deleted', degrees: 9 }],
-    [legend.together, { ...place, type: 'box', width: 90, height: 36, r: 12, look: 'first-group' }],
+    [legend.together, { ...PLACE, type: 'box', width: 90, height: 36, r: 12, look: 'first-group' }],
   ];
   return items
     .filter(([text]) => text !== '')
     .map(([text, mark]) => (
       <Item key={text} text={text} height={50}>
-        <g className="teaching-stage">
-          <MarkView mark={mark} isSelected={false} reach="none" />
-        </g>
+        <Marks marks={[mark]} />
       </Item>
     ));
 }
@@ -254,10 +212,6 @@ function VoteItems({ texts: { legend } }: { texts: LegendTexts }) {
           <VoteDot vote={vote} voter={3} r={10} />
         </Item>
       ))}
-      <Item text={legend.voteLine} height={24}>
-        <path className="vote-line" d="M-52 -4H52" />
-        <path className="vote-line is-provisional" d="M-52 4H52" />
-      </Item>
     </>
   );
 }
@@ -352,26 +306,6 @@ const exampleItem = ({ type, mark, says }: LegendMessageExample) => (
   </Item>
 );
 
-const SAMPLE_CURVE: QuadraticCurve = { a: { x: -58, y: 8 }, control: { x: 0, y: -12 }, b: { x: 58, y: 8 } };
-
-function FlightItem({ text, state, term }: { text: string; term: number; state: 'flying' | 'doomed' | 'lost' }) {
-  const head = state === 'lost' ? 0.6 : 0.5;
-  const { x, y } = pointOnCurve(SAMPLE_CURVE, head);
-  const end = pointOnCurve(SAMPLE_CURVE, state === 'doomed' ? 0.85 : head);
-  return (
-    <Item text={text} height={36}>
-      <g className="hue-append">
-        {state !== 'lost' && (
-          <path className="ahead" d={remainingRoutePath(SAMPLE_CURVE, head, state === 'doomed' ? 0.85 : 1)} />
-        )}
-        <path className={`wake is-${state}`} d={messageTrailPath(SAMPLE_CURVE, 0, head, 2.8)} />
-      </g>
-      <MessageGlyph kind="append" terms={[term]} x={x} y={y} scale={0.86} state={state} />
-      {state !== 'flying' && <Cross x={end.x} y={end.y} thin={state === 'doomed'} />}
-    </Item>
-  );
-}
-
 function Cross({ x, y, thin }: { x: number; y: number; thin: boolean }) {
   return (
     <g className={thin ? 'is-ahead' : ''} transform={`translate(${x} ${y})`}>
@@ -424,14 +358,10 @@ function LogItems({ texts: { legend } }: { texts: LegendTexts }) {
   );
 }
 
-/** Diagonal strokes within a cell of 38 by 26 pixels. */
-const HATCH = 'M-18 -5L-10 -13M-18 5L0 -13M-16 13L10 -13M-6 13L18 -11M4 13L18 -1M14 13L18 9';
-
 function Cell({ text, x, committed }: { text: string; x: number; committed: boolean }) {
   return (
     <g className={`legend-cell ${termColorClassName(4)}${committed ? '' : ' is-open'}`} transform={`translate(${x} 0)`}>
       <rect x={-19} y={-13} width={38} height={26} rx={3} />
-      {!committed && <path className="legend-hatch" d={HATCH} />}
       <text y={4.6} fontSize={13}>
         {text}
       </text>
@@ -500,8 +430,6 @@ function NetworkItems({ texts: { legend } }: { texts: LegendTexts }) {
     <>
       <Item text={legend.wall} height={36}>
         <PartitionWall d="M-44 0H44" />
-        <PartitionWallHandle point={{ x: -44, y: 0 }} end="from" />
-        <PartitionWallHandle point={{ x: 44, y: 0 }} end="to" />
       </Item>
       <Item text={legend.cut} height={36}>
         <OneWayCutMark mark={{ from: 1, to: 2, curve: SHORT, at: 0.6 }} />

@@ -85,11 +85,3 @@ export function voteTallyRowsOf(view: ServerView, { servers, eventHighlights }: 
   }
   return voteTalliesPerVoterSet(configuration, (other) => votes[other - 1] ?? 'unknown');
 }
-
-export function isSameVoteTally(a: readonly VoteTallyRow[] | null, b: readonly VoteTallyRow[] | null): boolean {
-  if (a === null || b === null) return a === b;
-  return (
-    a.length === b.length &&
-    a.every(({ voters, votes }, i) => String(voters) === String(b[i].voters) && String(votes) === String(b[i].votes))
-  );
-}

@@ -67,9 +67,9 @@ export function StageDrawing(props: StageDrawingProps) {
     [width, height, texts, selection, broken, isFast, reducedMotion],
   );
   const svg = useRef<SVGSVGElement>(null);
-  const { marks, layout, walls, firstColumn } = useStagePicture(props, options, svg);
+  const { marks, layout, firstColumn } = useStagePicture(props, options, svg);
   const events = useStageEvents({ selection, onSelect, onMenu });
-  const cutting = usePartitionGesture({ svg, layout, walls, active: onCut !== undefined, onCut });
+  const cutting = usePartitionGesture({ svg, layout, active: onCut !== undefined, onCut });
   const isSelected = (mark: Mark) =>
     selection?.type === 'server'
       ? mark.type === 'server' && mark.id === selection.id

@@ -87,19 +87,11 @@ export function teachingLayout(needs: LayoutNeeds): TeachingLayout {
   return layout;
 }
 
-type Arranged = Omit<TeachingLayout, 'size' | 'places' | 'lines' | 'font' | 'arrangement'>;
+type Arranged = Omit<TeachingLayout, 'size' | 'places' | 'arrangement'>;
 
 /** Adds what walls, gestures and overlays know of any stage. */
 function withPlaces({ width, height, arrangement }: LayoutNeeds, arranged: Arranged): TeachingLayout {
-  const { r, seats, center, columns, pitch, cell } = arranged;
-  const places = seats.map(({ x, y, log, state }) => {
-    const box: Box = { ...log, width: columns * pitch, height: columns === 0 ? 0 : cell.height };
-    const label = { x: (state?.x ?? x) - x, y: (state?.y ?? y) - y, anchor: state?.anchor ?? 'middle', box };
-    return { x, y, angle: Math.atan2(y - center.y, x - center.x), label };
-  });
-  const name = clamp(r * 0.5, 12, 22);
-  const font = { name, chip: clamp(r * 0.33, 12, 15), role: 13, line: 13, leading: LEADING, badge: 12, least: 12 };
-  return { ...arranged, arrangement, size: { width, height }, places, lines: 0, font };
+  return { ...arranged, arrangement, size: { width, height }, places: arranged.seats };
 }
 
 const range = (length: number): number[] => Array.from({ length }, (_, i) => i);

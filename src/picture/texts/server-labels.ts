@@ -2,12 +2,6 @@ import { type RaftGroupRoles, raftGroupLetter } from '../stage/RaftGroupBadges';
 import type { StageTexts } from '../stage/stage-types';
 import type { StageServerState } from '../stage/useSlowChangingStageState';
 
-/** The lines next to a server. `null` stands for commitIndex, which changes too often for React. */
-export function serverLabelLines(server: StageServerState, texts: StageTexts): (string | null)[] {
-  const rest = [secondLine(server, texts), ...(server.status === 'crashed' ? [] : [tally(server, texts)])];
-  return [serverStateText(server, texts), ...rest.filter((line) => line !== '')];
-}
-
 /** Its part in a change of members or of the leader; null if it has none. */
 export function specialStandingText(
   { membership, half, handsOverTo }: StageServerState,
@@ -17,9 +11,6 @@ export function specialStandingText(
   if (half !== null) return texts.half[half];
   return membership === 'leaving' || membership === 'removed' ? texts.standing[membership] : null;
 }
-
-const secondLine = (server: StageServerState, texts: StageTexts): string =>
-  specialStandingText(server, texts) ?? (server.votedFor === null ? texts.noVote : texts.voted(server.votedFor));
 
 /** How many servers of each configuration agree. */
 function tally({ ballots, role, half }: StageServerState, texts: StageTexts): string | null {
@@ -82,28 +73,3 @@ export const EMPTY_SERVER_DETAIL_LABELS = {
   votes: none,
   handsOver: none,
 } satisfies Partial<StageTexts>;
-
-/** The longest texts that labels can have. The layout reserves room for them, so that nothing moves. */
-export function longestServerLabels(texts: StageTexts, servers: number): { roles: string[]; details: string[] } {
-  return {
-    roles: [...texts.states, texts.crashed, texts.paused, texts.standing.learner],
-    details: [
-      texts.voted(servers),
-      texts.handsOver(servers),
-      ...Object.values(texts.half),
-      texts.noVote,
-      texts.commit(999),
-      texts.votes([{ granted: servers, all: servers }]),
-    ],
-  };
-}
-
-/** The longest texts in most runs. Rare longer labels may overlap a little or move inwards. */
-export function typicalLongestServerLabels(texts: StageTexts, servers: number): { roles: string[]; details: string[] } {
-  return {
-    roles: [...texts.usualStates, texts.crashed],
-    details: [texts.voted(servers), texts.noVote, texts.commit(99), texts.votes([{ granted: servers, all: servers }])],
-  };
-}
-
-// The standing of servers and the deciding configurations, read from a frame.

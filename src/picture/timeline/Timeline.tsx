@@ -27,7 +27,6 @@ import {
   windowFollowingPlayhead,
   zoomTimeWindow,
 } from '../scene/time/timeline-lanes';
-import { useDrawingWorkerState } from '../stage/drawing-worker-hooks';
 import { type FrameSource, throttledFrameSourceOf } from '../stage/stage-types';
 import { useTextScale } from '../stage/useTextScale';
 import { sentMessageText } from '../texts/message-text';
@@ -88,10 +87,6 @@ export function Timeline(props: TimelineProps) {
   const tip = markTip ?? lineTip;
   const dragging = useRef(false);
 
-  const host = useRef<HTMLDivElement>(null);
-  const isRemote = useDrawingWorker(driver, source, host, view);
-
-  // biome-ignore lint/correctness/useExhaustiveDependencies: whoever draws now begins with all of the picture.
   useLayoutEffect(() => {
     if (view === null) return;
     const settle = (frame: Frame) => {
@@ -101,7 +96,7 @@ export function Timeline(props: TimelineProps) {
     driver.show(view);
     settle(source.current());
     return throttledFrameSourceOf(source).subscribe(settle);
-  }, [view, source, driver, isRemote]);
+  }, [view, source, driver]);
 
   // A layout effect, so that it resubscribes before the next frame, which would otherwise move the old window.
   useLayoutEffect(() => {
@@ -111,9 +106,9 @@ export function Timeline(props: TimelineProps) {
       const next = dragging.current && inside ? window : windowFollowingPlayhead(window, before, time);
       before = time;
       if (next !== window) setWindow(next);
-      else if (!isRemote) driver.move({ time }, false);
+      else driver.move({ time }, false);
     });
-  }, [source, window, setWindow, driver, isRemote]);
+  }, [source, window, setWindow, driver]);
 
   const zoomBy = (factor: number, about = source.current().time) => {
     const inside = about >= from && about <= to;
@@ -150,13 +145,12 @@ export function Timeline(props: TimelineProps) {
     // biome-ignore lint/a11y/useSemanticElements: a fieldset is for forms.
     <div
       ref={root}
-      className={`timeline ${compact ? 'is-compact' : ''} ${isRemote ? 'is-elsewhere' : ''}`}
+      className={`timeline ${compact ? 'is-compact' : ''}`}
       style={{ height, zoom }}
       role="group"
       aria-label={texts.title}
     >
-      {!isRemote && <canvas ref={refs.picture} className="timeline-canvas" style={{ width, height }} />}
-      <div ref={host} className="timeline-elsewhere" style={{ width, height }} />
+      <canvas ref={refs.picture} className="timeline-canvas" style={{ width, height }} />
       <div className="timeline-plot" style={{ ...plot, height: layout.scrubber + 3 }}>
         <div className="timeline-elapsed" style={{ top: layout.scrubber - 2.5 }} />
         <div ref={refs.seen} className="timeline-seen">
@@ -187,30 +181,7 @@ export function Timeline(props: TimelineProps) {
 
 /** Calls the listener with each new time, without creating frames if the source supports it. */
 function subscribeTime(source: FrameSource, listener: (time: number) => void): () => void {
-  return source.worker?.subscribeTime(listener) ?? source.subscribe(({ time }) => listener(time));
-}
-
-/** Whether the drawing worker's picture is visible: from its first one until it fails. */
-function useDrawingWorker(
-  driver: TimelineController,
-  source: FrameSource,
-  host: RefObject<HTMLElement | null>,
-  view: TimelineView | null,
-): boolean {
-  const [isSeen, setSeen] = useState(false);
-  const isReady = useDrawingWorkerState(source) === 'ready' && view !== null;
-  useEffect(() => {
-    const { current } = host;
-    const picture = isReady && current !== null ? source.worker?.drawing.attach('timeline', current) : null;
-    if (picture == null) return;
-    driver.connect(picture, () => setSeen(true));
-    return () => {
-      driver.connect(null, () => {});
-      picture.end();
-      setSeen(false);
-    };
-  }, [driver, source, host, isReady]);
-  return isSeen;
+  return source.subscribeTime?.(listener) ?? source.subscribe(({ time }) => listener(time));
 }
 
 /** Device pixels per CSS pixel of an element, including the scale of the page. */

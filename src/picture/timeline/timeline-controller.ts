@@ -1,14 +1,10 @@
-/**
- * Updates the timeline without React: moves the play head in each frame and repaints the rest occasionally. Once the
- * drawing worker shows the picture, this only keeps track of what the pointer can hit.
- */
+/** Updates the timeline without React: moves the play head in each frame and repaints the rest occasionally. */
 import type { Frame } from '../../engine/trace/frame-types';
 import { bitmapDrawingSurface, type DrawingSurface } from '../canvas/offscreen-canvas';
-import type { TimelineDrawOptions, TimelineView } from '../canvas/timeline-draw-options';
+import type { TimelineView } from '../canvas/timeline-draw-options';
 import { TimelineMessageLines } from '../canvas/timeline-message-lines';
 import { TimelineOverviewPainter, TimelineOverviewScale } from '../canvas/timeline-overview-painter';
 import { TimelinePainter } from '../canvas/timeline-painter';
-import type { WorkerCanvas } from '../canvas/worker-canvas';
 import { timeToX } from '../scene/time/time-axis';
 import { type PlacedTimelineMarker, placeTimelineMarkers } from '../scene/time/timeline-lanes';
 
@@ -36,10 +32,6 @@ export class TimelineController {
   private readonly painter = new TimelinePainter(this.lines);
   private readonly scale = new TimelineOverviewScale();
   private readonly overview = new TimelineOverviewPainter(this.scale);
-  private remote: WorkerCanvas | null = null;
-  /** The worker's picture is visible. */
-  private isSeen = false;
-  /** The page's own pictures, by canvas. */
   private readonly surfaces = new WeakMap<HTMLCanvasElement, DrawingSurface>();
   private readonly places = new Map<HTMLElement, number>();
   private readonly listeners = new Set<() => void>();
@@ -68,29 +60,8 @@ export class TimelineController {
   /** Changes the view. Call `settle` to paint it. */
   show(view: TimelineView): void {
     this.view = view;
-    this.remote?.timeline(planOf(view));
-    if (this.isSeen) {
-      this.lines.show(view);
-      this.scale.show(view);
-    } else {
-      this.painter.show(view);
-      this.overview.show(view);
-    }
-  }
-
-  /** Sets a canvas that the drawing worker draws on, or null. Calls back when its picture is visible. */
-  connect(remote: WorkerCanvas | null, onSeen: () => void): void {
-    this.remote = remote;
-    this.isSeen = false;
-    if (remote === null) {
-      if (this.view !== null) this.show(this.view);
-      return;
-    }
-    if (this.view !== null) remote.timeline(planOf(this.view));
-    remote.whenPainted(() => {
-      this.isSeen = true;
-      onSeen();
-    });
+    this.painter.show(view);
+    this.overview.show(view);
   }
 
   /**
@@ -109,7 +80,6 @@ export class TimelineController {
     const grain = exact ? 0.25 : PLAYHEAD_STEP_PX;
     this.shift(head, x, grain);
     head?.toggleAttribute('data-away', time < axis.from || time > axis.to);
-    if (this.isSeen) return;
     this.shift(seen, known > time ? x - axis.left : axis.right - axis.left, grain);
     this.shift(blank, bounded(timeToX(axis, known), axis.left, axis.right) - axis.left, grain);
     this.shift(overviewHead, this.scale.xOf(time), grain);
@@ -120,12 +90,7 @@ export class TimelineController {
     if (this.view === null) return;
     const { axis, layout, trace } = this.view;
     const known = Math.max(time, trace.horizon);
-    if (this.isSeen) {
-      this.lines.read(known);
-      this.scale.reach(known);
-    } else {
-      this.paint(known);
-    }
+    this.paint(known);
     this.parts.overview?.parentElement?.toggleAttribute('hidden', this.scale.hidden);
     this.publishMarkers(layout.marks === null ? [] : placeTimelineMarkers(this.lines.marks(known), axis));
   }
@@ -196,8 +161,4 @@ export class TimelineController {
 
 function bounded(value: number, from: number, to: number): number {
   return Math.min(to, Math.max(from, value));
-}
-
-function planOf({ axis, layout, palette, ratio }: TimelineView): TimelineDrawOptions {
-  return { axis, layout, palette, ratio };
 }

@@ -106,7 +106,7 @@ export interface ViewState {
   readonly reading: { readonly name: string | null; readonly share: number } | null;
   /** The open report on log files, or null. */
   readonly report: OpenedLogReport | null;
-  /** The space-time diagram replaces the stage. */
+  /** The space-time diagram is open beside the stage. */
   readonly diagram: boolean;
   /** The current task for the reader, or null. While it is set, playback continues after each action. */
   readonly task: string | null;
@@ -232,9 +232,12 @@ export interface UserSettings {
   readonly sound: boolean;
   /** Scale of text and marks, one of `UI_SCALES`. */
   readonly scale: number;
-  /** The sandbox shows all its tools. */
-  readonly allTools: boolean;
+  /** The tools that are open beside the stage of the sandbox. */
+  readonly drawers: readonly Drawer[];
 }
+
+export const DRAWERS = ['timeline', 'inspector', 'logs', 'clients'] as const;
+export type Drawer = (typeof DRAWERS)[number];
 
 export const UI_SCALES = [0.75, 0.875, 1, 1.25, 1.5, 2, 2.5] as const;
 
@@ -245,7 +248,7 @@ export const DEFAULT_SETTINGS: UserSettings = {
   shortcuts: true,
   sound: false,
   scale: 1,
-  allTools: false,
+  drawers: [],
 };
 
 /** Playback speeds: virtual time per real time, slowest first. */

@@ -1,20 +1,21 @@
 /** Loads and saves the settings in localStorage. Never throws. */
 import { LANGUAGES } from '../../i18n';
-import { DEFAULT_SETTINGS, UI_SCALES, type UserSettings } from './app-state';
+import { DEFAULT_SETTINGS, DRAWERS, UI_SCALES, type UserSettings } from './app-state';
 import type { StoreEnvironment } from './environment-types';
 import { isSavedByNewerVersion } from './storage-version';
 
 const KEY = 'raftarium.settings';
 const VERSION = 1;
 
-const CHOICES: { readonly [Name in keyof UserSettings]: readonly UserSettings[Name][] } = {
+type Choice = Exclude<keyof UserSettings, 'drawers'>;
+
+const CHOICES: { readonly [Name in Choice]: readonly UserSettings[Name][] } = {
   theme: ['auto', 'light', 'dark', 'projector'],
   language: ['auto', ...LANGUAGES],
   motion: ['auto', 'reduce', 'full'],
   shortcuts: [true, false],
   sound: [false, true],
   scale: UI_SCALES,
-  allTools: [false, true],
 };
 
 /** The saved settings; invalid or missing ones get their defaults. */
@@ -40,8 +41,10 @@ function readSettings(saved: unknown): UserSettings {
     return DEFAULT_SETTINGS;
   }
   const fields = saved as Record<string, unknown>;
-  const choose = <Name extends keyof UserSettings>(name: Name): UserSettings[Name] =>
+  const choose = <Name extends Choice>(name: Name): UserSettings[Name] =>
     CHOICES[name].find((choice) => choice === fields[name]) ?? DEFAULT_SETTINGS[name];
+  // Earlier versions had one switch for all drawers.
+  const { drawers, allTools } = fields;
   return {
     theme: choose('theme'),
     language: choose('language'),
@@ -49,6 +52,6 @@ function readSettings(saved: unknown): UserSettings {
     shortcuts: choose('shortcuts'),
     sound: choose('sound'),
     scale: choose('scale'),
-    allTools: choose('allTools'),
+    drawers: DRAWERS.filter((drawer) => (Array.isArray(drawers) ? drawers.includes(drawer) : allTools === true)),
   };
 }

@@ -11,7 +11,7 @@ interface HoverTarget {
   readonly name: string;
 }
 
-/** Explains the hovered mark in the line above the stage, so that it covers nothing. */
+/** Explains the hovered mark at the lower edge of the stage. */
 export function HoverLegend() {
   const { legend } = useTexts(DIALOG_TEXTS);
   const pointed = usePointed();

@@ -1,6 +1,6 @@
 /** The most common commands: four buttons, and a field to write a value. */
 import './quick-actions.css';
-import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
+import { useCallback, useEffect, useMemo, useState } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import { useTexts } from '../../i18n';
 import { serverStateText } from '../../picture/texts/server-labels';
@@ -61,12 +61,12 @@ export function useCrashButton() {
 const downIn = ({ servers }: Frame): string =>
   servers.flatMap(({ id, status }) => (status === 'crashed' ? id : [])).join('');
 
-/** Restarts crashed servers other than the first button's target; shows a fallback if there are none. */
-export function RestartButton({ children = null }: { readonly children?: ReactNode }) {
+/** Restarts crashed servers other than the first button's target. */
+export function RestartButton() {
   const first = useFrameSelector(leaderOrCandidate);
   const offered = useSelectedId('server') || first;
   const ids = [...useFrameSelector(downIn)].map(Number).filter((id) => id !== offered);
-  if (ids.length === 0) return children;
+  if (ids.length === 0) return null;
   return (
     <div className="few__restart">
       {ids.map((id) => (

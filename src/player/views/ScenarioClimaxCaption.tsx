@@ -31,14 +31,6 @@ export function useCurrentClimaxTexts(): MomentWords | null {
   return { sees: shown === 'all' ? words.sees : null, tries: words.tries, isTried: shown === 'tried' };
 }
 
-/** The scenario's suggestion, once there is something else to explain; null if it has none or has its own row. */
-export function useScenarioTryItText(): string | null {
-  const climax = useCurrentClimaxTexts();
-  const isAsked = useSelectedMessage() !== null;
-  const hasTask = useAppState((state) => state.view.task !== null);
-  return climax === null || hasTask || (climax.sees !== null && !isAsked) ? null : climax.tries;
-}
-
 /** Loads the task from the chapter, FAQ or challenge that the run was opened from. */
 function useTask(back: SandboxOrigin | null): void {
   const store = useAppStore();
@@ -76,8 +68,7 @@ export const originHasTask = (back: SandboxOrigin | null): boolean =>
   back !== null && ('chapter' in back || 'question' in back || 'challenge' in back);
 
 /**
- * What to try and what to see at a scenario's moment. It replaces the explanation, so that the stage keeps its size and
- * position. A task from a chapter, FAQ or challenge stays visible, so in wide windows it has its own row.
+ * What to try and what to see at a scenario's moment. A task from a chapter, FAQ or challenge stays visible.
  */
 export function ScenarioClimaxCaption({ back }: MomentCaptionProps) {
   const scenario = useAppState((state) => state.session.scenario);

@@ -1,8 +1,8 @@
-import { useRef } from 'react';
+import { type ReactNode, useRef } from 'react';
 import type { Violation } from '../../engine/invariants/safety-property';
 import { useTexts } from '../../i18n';
 import { Timeline } from '../../picture/timeline/Timeline';
-import { Icon, IconButton, useSize } from '../../ui';
+import { useSize } from '../../ui';
 import { usePageLayout } from '../layout/layout-hooks';
 import { LoadBoundary } from '../loading/LoadBoundary';
 import { lazyComponent } from '../loading/lazy-component';
@@ -17,12 +17,12 @@ import { TimelineLoopRange } from './time/TimelineLoopRange';
 interface TimelinePaneProps {
   /** The scrubber only. */
   readonly low?: boolean;
-  /** The page can show the space-time diagram. */
-  readonly hasDiagram?: boolean;
+  /** At the end of the controls. */
+  readonly children?: ReactNode;
 }
 
 /** Playback controls, timeline and scrubber. */
-export function TimelinePane({ low = false, hasDiagram = true }: TimelinePaneProps) {
+export function TimelinePane({ low = false, children }: TimelinePaneProps) {
   const texts = useTexts().app;
   const { form } = usePageLayout();
   if (form === 'narrow') {
@@ -39,35 +39,16 @@ export function TimelinePane({ low = false, hasDiagram = true }: TimelinePanePro
       <div className="time__bar">
         <PlaybackControls />
         <BreakpointBar />
-        {hasDiagram ? <DiagramButton /> : null}
+        {children}
       </div>
       <Picture compact={low} />
     </section>
   );
 }
 
-/** Toggles between the space-time diagram and the stage. */
-function DiagramButton() {
-  const store = useAppStore();
-  const texts = useTexts();
-  const shown = useAppState((state) => state.view.diagram);
-  return (
-    <IconButton
-      tip="above-end"
-      label={texts.actions.diagram.label}
-      hint={texts.keyName('Shift+d')}
-      aria-pressed={shown}
-      icon={<Icon name="expand" />}
-      onClick={() => store.showDiagram(!shown)}
-    />
-  );
-}
-
-/** One timeline, or two when branches are compared. The diagram has its own time axis. */
+/** One timeline, or two when branches are compared. */
 function Picture({ compact = false }: { readonly compact?: boolean }) {
-  const isDiagram = useAppState((state) => state.view.diagram);
   const isComparing = useAppState(isComparingBranches);
-  if (isDiagram) return null;
   return isComparing ? <CompareTimelines /> : <TimelinePicture compact={compact} />;
 }
 

@@ -48,12 +48,12 @@ export function EditorAndClusterLayout({
       }
       pictures={
         <>
-          <StagePane cutting={cutting} onCutting={setCutting} onMenu={setMenu} hasTools={false} view={{ isQuestion }} />
+          <StagePane cutting={cutting} onCutting={setCutting} onMenu={setMenu} view={{ isQuestion }} />
           {isAsking ? <div className="why" /> : <LazyExplanationPane brief />}
           <MobileToolbar cutting={cutting} onCutting={setCutting} />
         </>
       }
-      line={<TimelinePane low={!narrow} hasDiagram={false} />}
+      line={<TimelinePane low={!narrow} />}
     >
       <PlayerOverlays menu={menu} onMenu={setMenu} onCutting={setCutting} />
     </ActivityLayout>

@@ -1,9 +1,10 @@
+import './sandbox-bar.css';
 import { useCallback, useState } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import { useScenarioName, useTexts } from '../../i18n';
 import { usePageLayout } from '../../player/layout/layout-hooks';
 import { lazyComponent } from '../../player/loading/lazy-component';
-import type { SandboxOrigin } from '../../player/route';
+import { exampleAddress, type SandboxOrigin } from '../../player/route';
 import {
   commandSuitsProtocol,
   SERVER_COUNT_RANGE,
@@ -19,42 +20,49 @@ import { Button, Icon, IconButton, MenuButton, type MenuItem } from '../../ui';
 import { PageHeader } from '../shell/PageHeader';
 import { protocolMenuItems } from './protocol-menu-items';
 import { SandboxBackLink } from './SandboxBackLink';
-import { SandboxModeToggle } from './SandboxModeToggle';
 import { SandboxOverflowMenu } from './SandboxOverflowMenu';
-import { SandboxToolbar } from './SandboxToolbar';
+import { ToolButtons, ToolMenu } from './tools';
 
 /** The header of the sandbox, with a row for what belongs to this run. */
-export function SandboxHeader({ back, hasSimpleMode, isFromChapter }: HeaderProps) {
+export function SandboxHeader({ back, isFromChapter }: HeaderProps) {
   const { form, lecture } = usePageLayout();
+  const { regions } = useTexts().app;
   const title = back === null ? <ProtocolButton /> : <SandboxBackLink back={back} />;
   const menu = (
     <>
       <RulesOff />
+      {form === 'narrow' ? null : <ToolMenu />}
       <SandboxOverflowMenu />
     </>
   );
   if (form === 'narrow') return <PageHeader page="play" content="stage" title={title} menu={menu} />;
   // A cluster taken over from a chapter must keep its position on the page.
-  if (isFromChapter) return <PageHeader page="play" content="stage" tools={<RulesOff />} />;
-  const own = (
-    <>
-      {lecture || back !== null ? title : null}
-      <RulesOff />
-      {lecture && back !== null ? <RunName /> : null}
-      {lecture && back !== null ? null : <ServersButton />}
-      {lecture ? null : <CopyLink />}
-      {hasSimpleMode ? <SandboxModeToggle /> : null}
-      <HelpButton />
-      <SandboxOverflowMenu />
-    </>
-  );
+  if (isFromChapter) return <PageHeader page="play" content="stage" tools={menu} />;
   // On a projector, the pictures need the room.
-  if (lecture) return <PageHeader page="play" content="stage" tools={own} />;
+  if (lecture) {
+    const tools = (
+      <>
+        {title}
+        <ServersButton />
+        {menu}
+      </>
+    );
+    return <PageHeader page="play" content="stage" tools={tools} />;
+  }
   return (
     <div className="page__top">
-      {/* The other row is full. */}
-      <PageHeader page="play" content="stage" tools={<RunName />} />
-      <SandboxToolbar>{own}</SandboxToolbar>
+      <PageHeader page="play" content="stage" />
+      <section className="sandbox-bar" aria-label={regions.run}>
+        {title}
+        <ServersButton />
+        <RulesOff />
+        <RunName />
+        <div className="head__space" />
+        {form === 'wide' ? <ToolButtons /> : <ToolMenu />}
+        <CopyLink />
+        <HelpButton />
+        <SandboxOverflowMenu />
+      </section>
     </div>
   );
 }
@@ -62,8 +70,6 @@ export function SandboxHeader({ back, hasSimpleMode, isFromChapter }: HeaderProp
 interface HeaderProps {
   /** The place to go back to; null if there is none, or if the page has the link. */
   readonly back: SandboxOrigin | null;
-  /** The simple sandbox is available here. */
-  readonly hasSimpleMode: boolean;
   /** The cluster was taken over from a chapter. */
   readonly isFromChapter: boolean;
 }
@@ -106,22 +112,39 @@ function RunName() {
   return name === null ? null : <span className="head__run">{isChanged ? app.header.changed(name) : name}</span>;
 }
 
-/** On phones and projectors, replaces the row of protocols. Recordings and user protocols are not listed. */
+/** The menu of what to play with, and the name of the run. */
 function ProtocolButton() {
-  const { app, common, protocolOverrides } = useTexts();
+  const store = useAppStore();
+  const { app, common, pages, protocolOverrides } = useTexts();
   const { id } = useAppState(({ session }) => session.trace.kit);
   const names: Readonly<Record<string, string | undefined>> = app.header.protocols;
   const recorded = useIsViewingRecording();
   const hasCode = useAppState(({ session }) => session.run.config.code !== undefined);
-  if (recorded || hasCode) return <RunName />;
-  const name = names[id] ?? protocolOverrides?.name ?? '';
+  const isOwn = recorded || hasCode;
+  const { form, lecture } = usePageLayout();
+  const isTight = form === 'narrow' || lecture;
+  if (isOwn && isTight) return <RunName />;
+  const name = isOwn ? app.header.protocol : (names[id] ?? protocolOverrides?.name ?? '');
+  const openExample = () => {
+    const { text } = store.getState().session.run;
+    window.location.hash = text === undefined ? '#example' : exampleAddress(text);
+  };
+  const items = (): MenuItem[] => [
+    ...protocolMenuItems(app.header.protocols, isOwn ? '' : id),
+    { type: 'rule' },
+    { type: 'item', id: 'example', label: pages.example, onSelect: openExample },
+    { type: 'item', id: 'logs', label: app.header.ownLogs, onSelect: () => store.showPanel('open') },
+  ];
+  const label = isOwn ? name : common.labelled(app.header.protocol, name);
+  if (!isTight) {
+    return (
+      <MenuButton label={label} items={items}>
+        {name}
+      </MenuButton>
+    );
+  }
   return (
-    <MenuButton
-      hideArrow
-      className="head__protocol"
-      label={common.labelled(app.header.protocol, name)}
-      items={() => protocolMenuItems(app.header.protocols, id)}
-    >
+    <MenuButton hideArrow className="head__protocol" label={label} items={items}>
       <b>{name}</b>
       <Icon name="chevron" size={12} />
       <RunName />

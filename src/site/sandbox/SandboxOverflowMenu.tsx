@@ -30,6 +30,7 @@ const ENTRIES: readonly (UiCommandId | null)[] = [
   'network',
   'timing',
   'clients',
+  'compose',
   null,
   'ask',
   'safety',
@@ -51,10 +52,6 @@ const GROUPS = {
 } satisfies Record<string, readonly UiCommandId[]>;
 
 const NARROW_END: readonly UiCommandId[] = ['help', 'settings'];
-
-const MEDIUM: readonly (UiCommandId | null)[] = ['inspector'];
-
-const LECTURE: readonly (UiCommandId | null)[] = ['inspector', 'compose'];
 
 /** The menu of everything without a button of its own. */
 export function SandboxOverflowMenu() {
@@ -94,10 +91,8 @@ export function SandboxOverflowMenu() {
         },
       })),
     };
-    if (form === 'wide') return itemsOf(ENTRIES);
     // On a projector, the header needs the room of its links for the name of the run.
-    if (form !== 'narrow')
-      return lecture ? [pages, ...itemsOf([...LECTURE, ...ENTRIES])] : itemsOf([...MEDIUM, ...ENTRIES]);
+    if (form !== 'narrow') return lecture ? [pages, ...itemsOf(['help', ...ENTRIES])] : itemsOf(ENTRIES);
     const other = nextLanguage(texts.language);
     const groups = (Object.keys(GROUPS) as (keyof typeof GROUPS)[]).map((id): MenuItem => {
       return { type: 'group', id, label: texts.app.header.groups[id], items: itemsOf(GROUPS[id]) };

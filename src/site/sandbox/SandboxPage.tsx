@@ -1,10 +1,11 @@
 import '../../player/layout/panes.css';
 import './narrow.css';
-import './projector.css';
+import './sandbox.css';
 import './task-bar.css';
 import '../../player/views/client/operations.css';
-import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
+import { type ReactNode, useCallback, useEffect, useState } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
+import { useTexts } from '../../i18n';
 import type { Arrangement } from '../../picture/teaching/stage-view';
 import { ChapterSandbox } from '../../player/chapter/ChapterSandbox';
 import {
@@ -14,10 +15,11 @@ import {
   useMeasuredPageLayout,
   usePageLayout,
 } from '../../player/layout/layout-hooks';
-import { type LazyPlaceholder, lazyComponent } from '../../player/loading/lazy-component';
+import { lazyComponent } from '../../player/loading/lazy-component';
 import type { ChapterLink, SandboxOrigin } from '../../player/route';
 import { pictureOfRun } from '../../player/steps/step-stage';
 import {
+  type AppState,
   isComparingBranches,
   type OpenedLogReport,
   useAppState,
@@ -25,25 +27,22 @@ import {
   useFrameSelector,
 } from '../../player/store';
 import { useIsViewingRecording } from '../../player/store/commands/command-hooks';
-import { BookmarkCaptionPane } from '../../player/views/bookmarks/BookmarkCaptionPane';
 import type { ChapterSandboxSettings } from '../../player/views/chapter-sandbox-settings';
-import { ClientPane } from '../../player/views/client/ClientPane';
-import { Inspector } from '../../player/views/inspector/Inspector';
-import { LazyLogPane } from '../../player/views/LazyLogPane';
 import { MobileToolbar } from '../../player/views/MobileToolbar';
 import { PlayerOverlays } from '../../player/views/PlayerOverlays';
 import { isModalPanel } from '../../player/views/panels/is-modal-panel';
-import { originHasTask, ScenarioClimaxCaption, useScenarioTryItText } from '../../player/views/ScenarioClimaxCaption';
+import { originHasTask } from '../../player/views/ScenarioClimaxCaption';
 import { SelectionActionBar } from '../../player/views/SelectionActionBar';
 import type { StageContextMenuState } from '../../player/views/StageContextMenu';
-import { StagePane, type StagePaneProps, StageToolbar } from '../../player/views/StagePane';
+import type { StagePaneProps } from '../../player/views/StagePane';
 import { TimelinePane } from '../../player/views/TimelinePane';
 import { hasBreakpointsOrLoop } from '../../player/views/time/BreakpointBar';
-import { LazyExplanationPane } from '../../player/views/why/LazyExplanationPane';
+import { Button } from '../../ui';
+import { Drawers, useSideTools } from './Drawers';
 import { LazySandboxTaskBanner } from './LazySandboxTaskBanner';
 import { SandboxHeader } from './SandboxHeader';
-import { SandboxModeProvider, useSandboxMode } from './SandboxModeToggle';
-import { SimpleSandbox, SimpleTimeBar } from './SimpleSandbox';
+import { PhoneMain, SandboxMain, TimeBar } from './SandboxMain';
+import { ToolsProvider, useTools } from './tools';
 import { useCommandShortcuts } from './useCommandShortcuts';
 
 /** The sandbox. `back`: the cue, challenge or task from which it was opened. */
@@ -57,37 +56,25 @@ export function SandboxPage({ back }: { readonly back: SandboxOrigin | null }) {
     return () => void keeping.then((end) => end?.());
   }, [store]);
   return (
-    <SandboxModeProvider isFromChapter={isOfChapter(back)}>
+    <ToolsProvider startsClosed={isOfChapter(back)}>
       <Workbench back={back} />
-    </SandboxModeProvider>
+    </ToolsProvider>
   );
 }
 
 const isOfChapter = (back: SandboxOrigin | null): back is ChapterLink => back !== null && 'chapter' in back;
 
-/** Stage, logs, client, inspector, explanation and timeline, in the layout that fits the window. */
 function Workbench({ back }: { readonly back: SandboxOrigin | null }) {
-  const { all } = useSandboxMode();
-  const inWindow = useMeasuredPageLayout();
-  // The projector has its own layout, but a cluster taken over from a chapter keeps its position.
-  const staysPut = inWindow.lecture && isOfChapter(back) && !all;
-  const layout = useMemo(() => (staysPut ? { ...inWindow, lecture: false } : inWindow), [inWindow, staysPut]);
-  const isDiagram = useAppState((state) => state.view.diagram);
-  const isComparing = useAppState(isComparingBranches);
-  const recorded = useIsViewingRecording();
-  // A recording has tools of its own, and a comparison needs the whole page.
-  const hasSimpleMode = !layout.lecture && !isDiagram && !isComparing && !recorded;
-  const hasFew = hasSimpleMode && (layout.form === 'narrow' || !all);
+  const layout = useMeasuredPageLayout();
   const store = useAppStore();
-  // With all tools, the run stays paused after an action, so that several can share an instant.
+  // Whoever has opened the timeline steps through time by hand, and may want several actions at one instant.
+  const playsOutcomes = !useTools().open.includes('timeline') || layout.form === 'narrow';
   useEffect(() => {
-    store.showOutcomes(hasFew);
+    store.showOutcomes(playsOutcomes);
     return () => store.showOutcomes(false);
-  }, [store, hasFew]);
+  }, [store, playsOutcomes]);
   useCommandShortcuts();
-  const panes = (taken: ChapterSandboxSettings | null) => (
-    <Panes back={back} hasSimpleMode={hasSimpleMode} chapterSettings={hasFew ? taken : null} />
-  );
+  const panes = (taken: ChapterSandboxSettings | null) => <Panes back={back} taken={taken} />;
   return (
     <PageLayoutProvider value={layout}>
       {isOfChapter(back) ? <ChapterSandbox back={back}>{panes}</ChapterSandbox> : panes(null)}
@@ -95,107 +82,98 @@ function Workbench({ back }: { readonly back: SandboxOrigin | null }) {
   );
 }
 
-interface PanesProps {
-  readonly back: SandboxOrigin | null;
-  /** The simple sandbox is available here. */
-  readonly hasSimpleMode: boolean;
-  readonly chapterSettings: ChapterSandboxSettings | null;
+/** Free play begins with an election, which a ring shows best. A run that is about its logs has them in rows. */
+function usualArrangement({ session: { run, scenario } }: AppState, back: SandboxOrigin | null): Arrangement {
+  const isFreePlay = scenario === null && back === null && !('initial' in run.config && run.config.initial);
+  return isFreePlay ? 'ring' : pictureOfRun(run).arrangement;
 }
 
-function Panes({ back, hasSimpleMode, chapterSettings }: PanesProps) {
-  const layout = usePageLayout();
+interface PanesProps {
+  readonly back: SandboxOrigin | null;
+  /** The view of the chapter that the cluster was taken over from. */
+  readonly taken: ChapterSandboxSettings | null;
+}
+
+/** Narrower windows have no room for text, stage and drawers side by side. */
+const THREE_COLUMNS_PX = 1000;
+
+function Panes({ back, taken }: PanesProps) {
+  const { form, width } = usePageLayout();
   const [menu, setMenu] = useState<StageContextMenuState | null>(null);
   const [cutting, setCutting] = useState(false);
   const kit = useAppState(({ session }) => session.trace.kit);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another protocol begins with its own task, not with a line to draw.
   useEffect(() => setCutting(false), [kit]);
   const recorded = useIsViewingRecording();
-  const isDiagram = useAppState((state) => state.view.diagram);
   const isComparing = useAppState(isComparingBranches);
-  const { all } = useSandboxMode();
+  const { open } = useTools();
+  const hasDrawers = useSideTools().length > 0 && !isComparing;
   const foot = useFooterHeightCssVariable();
-  const { form } = layout;
   const narrow = form === 'narrow';
-  const hasTools = narrow && !isDiagram && !isComparing && !recorded;
+  const hasToolbar = narrow && !isComparing && !recorded;
+  const hasTimeline = !narrow && (isComparing || open.includes('timeline'));
+  const isDiagram = open.includes('diagram');
   const task = back !== null && 'task' in back ? back.task : null;
-  const isSimple = chapterSettings !== null || (hasSimpleMode && !all);
-  const isCalm = isSimple && !narrow;
   const [chosen, setArrangement] = useState<Arrangement | null>(null);
-  const usual = useAppState(({ session }) => pictureOfRun(session.run).arrangement);
-  const arrangement = chosen ?? chapterSettings?.view.arrangement ?? usual;
-  const isAsked = originHasTask(back);
-  // The task is permanent, so it gets its own row.
-  const hasRow = isAsked && !narrow;
+  const usual = useAppState((state) => usualArrangement(state, back));
+  const arrangement = chosen ?? taken?.view.arrangement ?? usual;
   const parts = {
-    'page--simple': isSimple,
-    'page--taken': chapterSettings !== null,
+    'page--taken': taken !== null,
     'page--task': task !== null,
+    'page--drawers': hasDrawers,
+    'page--timeline': hasTimeline,
     'page--diagram': isDiagram,
+    'page--stacked': !narrow && hasDrawers && (isDiagram || width < THREE_COLUMNS_PX),
     'page--beside': isComparing,
-    'page--back': back !== null,
-    'page--strip': hasTools,
-    'page--asked': isAsked,
-    'page--told': isAsked && !isDiagram && !isComparing,
+    'page--strip': hasToolbar,
+    'page--asked': originHasTask(back),
   };
-  const tools = layout.lecture ? null : <StageToolbar cutting={cutting} onCutting={setCutting} />;
   const stage: StagePaneProps = {
     cutting,
     onCutting: setCutting,
     onMenu: setMenu,
-    view: isSimple ? { expectsClient: !chapterSettings, ...chapterSettings?.view, arrangement } : undefined,
+    view: { expectsClient: taken === null && !recorded, ...taken?.view, arrangement },
   };
+  const arrange = <ArrangeButton arrangement={arrangement} onArrange={setArrangement} />;
   return (
     <PageBox parts={parts}>
-      <SandboxHeader
-        back={isCalm ? null : back}
-        hasSimpleMode={hasSimpleMode}
-        isFromChapter={chapterSettings !== null}
-      />
+      <SandboxHeader back={narrow || isComparing ? back : null} isFromChapter={taken !== null} />
       {task === null ? null : <LazySandboxTaskBanner id={task} />}
-      {isDiagram ? (
-        <main className="page__main" id="stage" tabIndex={-1}>
-          <Diagram />
-        </main>
-      ) : isComparing ? (
+      {isComparing ? (
         <main className="page__main">
           <ComparePane />
         </main>
-      ) : isCalm ? (
-        <SimpleSandbox {...stage} back={back} isFromChapter={chapterSettings !== null} />
+      ) : narrow ? (
+        <PhoneMain {...stage} back={back}>
+          {arrange}
+        </PhoneMain>
       ) : (
-        <main className="page__main">
-          {hasRow ? <ScenarioClimaxCaption back={back} /> : null}
-          <StagePane {...stage} />
-          <div className="why-cell">
-            <BookmarkCaptionPane />
-            {hasRow ? null : <ScenarioClimaxCaption back={back} />}
-            {narrow ? <LazyExplanationPane brief linksToSteps /> : <Explanation showsQuestion={!layout.lecture} />}
-            {narrow ? null : form === 'medium' ? (
-              <Selected otherwise={tools}>
-                <SelectionActionBar />
-              </Selected>
-            ) : (
-              tools
-            )}
-          </div>
-          {isSimple ? null : <LazyLogPane />}
-          {layout.lecture ? null : recorded ? <Recording /> : <ClientPane />}
-          {form === 'wide' ? (
-            <Selected>
-              <Inspector />
-            </Selected>
-          ) : null}
-        </main>
+        <SandboxMain {...stage} back={back} />
       )}
+      {narrow || isComparing ? null : <Drawers />}
       <footer ref={foot} className="page__foot">
-        {hasTools ? <Selected otherwise={<MobileToolbar cutting={cutting} onCutting={stage.onCutting} />} /> : null}
-        {narrow && !isDiagram ? <SelectionActionBar /> : null}
-        {isCalm ? <SimpleTimeBar arrangement={arrangement} onArrange={setArrangement} /> : <TimelinePane />}
+        {hasToolbar ? (
+          <UnlessSelected>
+            <MobileToolbar cutting={cutting} onCutting={setCutting} />
+          </UnlessSelected>
+        ) : null}
+        {narrow ? <SelectionActionBar /> : null}
+        {narrow || isComparing ? <TimelinePane /> : <TimeBar hasTimeline={hasTimeline}>{arrange}</TimeBar>}
       </footer>
       <PlayerOverlays menu={menu} onMenu={setMenu} onCutting={setCutting} />
       <LogReport />
     </PageBox>
   );
+}
+
+interface ArrangeButtonProps {
+  readonly arrangement: Arrangement;
+  readonly onArrange: (arrangement: Arrangement) => void;
+}
+
+function ArrangeButton({ arrangement, onArrange }: ArrangeButtonProps) {
+  const other = arrangement === 'ring' ? 'rows' : 'ring';
+  return <Button onClick={() => onArrange(other)}>{useTexts().app.few.arrange[other]}</Button>;
 }
 
 const useIsSelected = () => useAppState((state) => state.view.selection !== null);
@@ -218,32 +196,18 @@ function PageBox({ parts, children }: PageBoxProps) {
     'page--strip': isSelected || parts['page--strip'],
     'page--panel': useAppState((state) => state.view.panel !== null),
     'page--sheet': useAppState(({ view: { panel } }) => panel !== null && !isModalPanel(panel)),
-    'page--summary': useAppState(({ view }) => view.panel === 'summary'),
-    'page--inspected': isSelected,
   }).flatMap(([name, isThere]) => (isThere ? [name] : []));
   return <div className={[layoutClassNames(layout), ...names].join(' ')}>{children}</div>;
 }
 
-/** Renders its children while something is selected. */
-function Selected({ children, otherwise }: { readonly children?: ReactNode; readonly otherwise?: ReactNode }) {
-  return useIsSelected() ? children : otherwise;
-}
-
-/** The explanation of the last event, below the scenario's suggestion. */
-function Explanation({ showsQuestion }: { readonly showsQuestion: boolean }) {
-  return <LazyExplanationPane brief linksToSteps showsQuestion={showsQuestion} task={useScenarioTryItText()} />;
+function UnlessSelected({ children }: { readonly children: ReactNode }) {
+  return useIsSelected() ? null : children;
 }
 
 /** Two branches side by side. */
 const ComparePane = lazyComponent<object>(
   async () => (await import('../../player/views/branches/ComparePane')).ComparePane,
   ({ children }) => <section className="beside-pane">{children}</section>,
-);
-
-/** The client panel; for a recording, its details and the way back. */
-const Recording = lazyComponent<object>(
-  async () => (await import('../../player/views/recording/RecordingPane')).RecordingPane,
-  ({ children }) => <section className="client">{children}</section>,
 );
 
 const Found = lazyComponent<{ readonly opened: OpenedLogReport }>(
@@ -256,11 +220,3 @@ function LogReport() {
   const opened = useAppState((state) => state.view.report);
   return opened?.isOpen ? <Found opened={opened} /> : null;
 }
-
-const DiagramBox: LazyPlaceholder<object> = ({ children }) => <section className="diagram">{children}</section>;
-
-/** The full-size space-time diagram. */
-const Diagram = lazyComponent<object>(
-  async () => (await import('../../player/views/diagram/SpacetimeDiagram')).SpacetimeDiagram,
-  DiagramBox,
-);

@@ -22,10 +22,10 @@ bufferEarlyDrops();
 start().catch(() => undefined);
 
 async function start(): Promise<void> {
-  const { theme, scale, allTools, language: choice } = loadSettings({ storage: browserStorage('localStorage') });
+  const { theme, scale, drawers, language: choice } = loadSettings({ storage: browserStorage('localStorage') });
   const language = negotiateLanguage(choice, preferredLanguages());
   const route = parseRoute(window.location.hash);
-  if (theme === 'projector' || scale !== 1 || (allTools && route?.page === 'play')) return;
+  if (theme === 'projector' || scale !== 1 || (drawers.length > 0 && route?.page === 'play')) return;
   const html = await (route?.page === 'home' && route.run === null ? homeHtml(language) : fetchHtml(language));
   if (html !== undefined) show(html, { language, theme });
 }

@@ -3,13 +3,12 @@ import { type ReactNode, useMemo } from 'react';
 import { protocolIdOf } from '../../engine/protocols/kit-registry';
 import { runOfRaftGroup } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
-import type { Frame } from '../../engine/trace/frame-types';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
 import type { ChallengeInstance } from '../../lessons/challenges';
 import { LogTable } from '../../picture/logs/LogTable';
-import { Stage } from '../../picture/stage/Stage';
-import { staticFrameSource } from '../../picture/stage/stage-types';
+import { RaftGroupBadges } from '../../picture/stage/RaftGroupBadges';
+import { TeachingStage } from '../../picture/teaching/TeachingStage';
 import { ServerNoteList, serverNotesAt, shortServerNotes } from '../../player/challenge/stage-overlay';
 import { ProtocolTextsProvider } from '../../player/texts/ProtocolTextsProvider';
 import { latestOperations } from '../../player/views/client/latest-operations';
@@ -63,21 +62,26 @@ export const WorksheetPictures = (props: PicturesProps) => (
 function SituationPictures({ situation, logs, clients, name, children }: PicturesProps) {
   const { stage } = useTexts();
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
-  const { frame, groups } = useMemo(() => stillOf(situation), [situation]);
+  const { trace, frame, groups } = useMemo(() => stillOf(situation), [situation]);
   if (frame.time === 0) return <div className="exercise__parts">{children}</div>;
   const notes = shortServerNotes(situation) ?? serverNotesAt(situation.notes, frame, contents);
   const operations = clients === null ? [] : latestOperations(frame, OPERATIONS);
   const cluster = (
-    <Stage
-      source={staticFrameSource(frame)}
+    <TeachingStage
+      trace={trace}
+      time={frame.time}
+      view={{ arrangement: 'ring', without: ['logs', 'values', 'client'], notes, isQuestion: true }}
       texts={stage}
       size={STAGE}
-      notes={notes}
-      groups={groups}
-      showSides={false}
-      paused
-      brief
       reducedMotion
+      overlay={(layout) =>
+        groups.states.length > 0 &&
+        layout.seats.map(({ x, y }, i) => (
+          <g key={`${x} ${y}`} transform={`translate(${x} ${y})`}>
+            <RaftGroupBadges id={i + 1} groups={groups} r={layout.r} />
+          </g>
+        ))
+      }
     />
   );
   return (
@@ -106,9 +110,8 @@ function SituationPictures({ situation, logs, clients, name, children }: Picture
 }
 
 function stillOf({ run, instant }: ChallengeInstance) {
-  const frames: readonly Frame[] = Array.from({ length: run.config.groups ?? 1 }, (_, i) =>
-    frameAt(createTrace(runOfRaftGroup(run, i + 1)), instant),
-  );
-  const groups = frames.length === 1 ? null : { shown: 1, states: frames.map(({ servers }) => ({ members: servers })) };
-  return { frame: frames[0], groups };
+  const traces = Array.from({ length: run.config.groups ?? 1 }, (_, i) => createTrace(runOfRaftGroup(run, i + 1)));
+  const frames = traces.map((trace) => frameAt(trace, instant));
+  const states = frames.length === 1 ? [] : frames.map(({ servers }) => ({ members: servers }));
+  return { trace: traces[0], frame: frames[0], groups: { shown: 1, states } };
 }

@@ -11,6 +11,7 @@ export function EmbedLogs() {
   const box = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(box) ?? { width: 0, height: 0 };
   const frame = useSettledFrame();
+  const trace = useAppState(({ session }) => session.trace);
   const selected = useAppState(({ view }) => (view.selection?.type === 'server' ? view.selection.id : null));
   const decision = useDecisionToShow(frame);
   const servers = frame.servers.length;
@@ -23,6 +24,7 @@ export function EmbedLogs() {
       {width === 0 ? null : (
         <LogTable
           frame={frame}
+          trace={trace}
           selected={selected}
           onSelect={(id) => store.select({ type: 'server', id })}
           width={width}

@@ -47,7 +47,6 @@ export const appTexts = {
 
   hints: {
     cut: 'Drag a line across the servers',
-    cutOrKey: 'Drag a line across the servers, or press P to choose the sides',
   },
 
   transport: {
@@ -65,8 +64,6 @@ export const appTexts = {
   },
 
   stage: {
-    cut: 'Cut the network',
-    heal: 'Heal the network',
     write: 'Write',
     acts: 'Actions',
   },
@@ -94,7 +91,13 @@ export const appTexts = {
   /** A chapter that the reader has taken over. */
   taken: {
     wait: 'One moment: first they need a leader.',
-    all: 'All tools',
+  },
+
+  /** What opens beside the stage. */
+  tools: {
+    label: 'Tools',
+    names: { timeline: 'Timeline', inspector: 'Inspector', logs: 'Log table', clients: 'Clients', diagram: 'Diagram' },
+    close: (name: string) => `Close: ${name}`,
   },
 
   groups: {

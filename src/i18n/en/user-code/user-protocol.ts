@@ -43,7 +43,7 @@ export const userProtocolTexts = {
   hunt: 'Find what goes wrong',
   stop: 'Stop',
   play: 'Play it',
-  sandbox: 'All tools',
+  sandbox: 'Open in the sandbox',
   share: 'Copy link',
   shared: 'Link copied',
   save: 'Save as file',

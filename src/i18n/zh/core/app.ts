@@ -42,7 +42,6 @@ export const appTexts: typeof en = {
 
   hints: {
     cut: '在节点之间拖出一条线',
-    cutOrKey: '在节点之间拖出一条线，或按 P 选择两侧',
   },
 
   transport: {
@@ -60,8 +59,6 @@ export const appTexts: typeof en = {
   },
 
   stage: {
-    cut: '切断网络',
-    heal: '恢复',
     write: '写入',
     acts: '操作',
   },
@@ -85,7 +82,13 @@ export const appTexts: typeof en = {
     arrange: { ring: '围成一圈', rows: '排成几行' },
   },
 
-  taken: { wait: '稍等，先让它们选出领导者。', all: '全部工具' },
+  taken: { wait: '稍等，先让它们选出领导者。' },
+
+  tools: {
+    label: '工具',
+    names: { timeline: '时间线', inspector: '节点详情', logs: '日志表', clients: '客户端', diagram: '时空图' },
+    close: (name) => `收起${name}`,
+  },
 
   groups: {
     label: '显示的 Raft 组',

@@ -41,7 +41,7 @@ export const userProtocolTexts: typeof en = {
   hunt: '找出哪里会错',
   stop: '停止',
   play: '运行',
-  sandbox: '全部工具',
+  sandbox: '在沙盒中打开',
   share: '复制链接',
   shared: '已复制链接',
   save: '保存为文件',

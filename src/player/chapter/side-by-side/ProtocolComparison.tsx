@@ -7,12 +7,12 @@ import { createTrace } from '../../../engine/trace/trace-operations';
 import { formatNumber, PROTOCOL_TEXTS, type ProtocolTexts, useTexts } from '../../../i18n';
 import type { SideBySideRun } from '../../../lessons/chapters';
 import { lastClientRequestAt } from '../../../lessons/protocols/chapter-helpers';
-import { Stage } from '../../../picture/stage/Stage';
 import { type FrameSource, staticFrameSource } from '../../../picture/stage/stage-types';
-import { useReducedMotion } from '../../layout/document-hooks';
-import { useAppState, useAppStore } from '../../store';
+import type { StageView } from '../../../picture/teaching/stage-view';
+import { useAppStore } from '../../store';
 import { frameSourceAtPlayhead, useThrottledFrame } from '../../store/playback/synced-frame-source';
 import { ProtocolTextsProvider } from '../../texts/ProtocolTextsProvider';
+import { RunStage } from '../../views/RunStage';
 
 export interface ProtocolComparisonProps {
   readonly runs: readonly SideBySideRun[];
@@ -69,33 +69,23 @@ interface OneProps extends Pick<ProtocolComparisonProps, 'at'> {
   readonly children: ReactNode;
 }
 
+/** Only what all protocols have, so that their clusters look alike. */
+const VIEW: StageView = { arrangement: 'ring', without: ['logs', 'values', 'client', 'tallies', 'verdicts'] };
+
 function ComparedRun({ run: { run, shift }, at, words, name, caption, children }: OneProps) {
   const store = useAppStore();
-  const texts = useTexts();
-  const playing = useAppState((state) => state.playback.playing);
-  const rate = useAppState((state) => state.playback.rate);
-  const reducedMotion = useReducedMotion();
-  const source = useMemo(() => {
-    const trace = createTrace(run);
-    return at === undefined
-      ? frameSourceAtPlayhead(store, trace, shift)
-      : staticFrameSource(frameAt(trace, at + shift));
-  }, [store, run, shift, at]);
+  const trace = useMemo(() => createTrace(run), [run]);
+  const source = useMemo(
+    () =>
+      at === undefined ? frameSourceAtPlayhead(store, trace, shift) : staticFrameSource(frameAt(trace, at + shift)),
+    [store, trace, shift, at],
+  );
   return (
     <section className="together__one" aria-label={name}>
       <h2>{children}</h2>
       <Request source={source} words={words} />
       <div className="together__stage">
-        <Stage
-          source={source}
-          texts={texts.stage}
-          showSides={false}
-          brief
-          hideLabels
-          rate={rate}
-          paused={!playing}
-          reducedMotion={reducedMotion}
-        />
+        <RunStage {...{ trace, at, shift }} view={VIEW} />
       </div>
       <p className="together__verdict">{caption}</p>
     </section>

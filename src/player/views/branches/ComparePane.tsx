@@ -11,14 +11,14 @@ import type { Trace } from '../../../engine/trace/trace-types';
 import { PLAYBACK_TOOL_TEXTS, useTexts } from '../../../i18n';
 import { LogTable } from '../../../picture/logs/LogTable';
 import { longestLogIndex } from '../../../picture/scene/logs/log-table-layout';
-import { Stage } from '../../../picture/stage/Stage';
 import type { FrameSource } from '../../../picture/stage/stage-types';
+import type { StageView } from '../../../picture/teaching/stage-view';
 import { Button, useSize } from '../../../ui';
 import { useNarrator } from '../../explain/load-narrator';
-import { useReducedMotion } from '../../layout/document-hooks';
 import { usePageLayout } from '../../layout/layout-hooks';
 import { latestViolationAt, useAppState, useAppStore } from '../../store';
 import { useThrottledFrame } from '../../store/playback/synced-frame-source';
+import { RunStage } from '../RunStage';
 import { SelectionActionBar } from '../SelectionActionBar';
 import { ViolationBadge } from '../safety/ViolationBadge';
 import { type ComparedBranch, useBranchOrder, useComparedBranch, useDivergence } from './compared-branch';
@@ -36,8 +36,7 @@ function Both({ compared }: { readonly compared: ComparedBranch }) {
   const nameOf = useBranchName();
   const current = useAppState((state) => state.session.current);
   const trace = useAppState((state) => state.session.trace);
-  // Drawn on the main thread, like the branch beside it.
-  const here = useAppStore().frames;
+  const here = store.frames;
   const a = useThrottledFrame(here);
   const b = useThrottledFrame(compared.source);
   const differences = useMemo(() => serverDifferences(a, b), [a, b]);
@@ -89,13 +88,12 @@ interface HalfProps {
   readonly children: ReactNode;
 }
 
+/** The tables show the logs, with their differences. */
+const VIEW: StageView = { arrangement: 'ring', without: ['logs', 'values', 'client'] };
+
 function Half({ trace, source, frame, differences, name, together, children }: HalfProps) {
   const store = useAppStore();
-  const { stage } = useTexts();
   const selection = useAppState((state) => state.view.selection);
-  const playing = useAppState((state) => state.playback.playing);
-  const rate = useAppState((state) => state.playback.rate);
-  const reducedMotion = useReducedMotion();
   const violation = latestViolationAt(trace, frame.time);
   const marks = differences.map(({ server }) => `differs-${server}`).join(' ');
   return (
@@ -106,22 +104,14 @@ function Half({ trace, source, frame, differences, name, together, children }: H
         {children}
       </div>
       <div className="beside-half__stage">
-        <Stage
-          source={source}
-          texts={stage}
-          selection={selection}
-          onSelect={(target) => store.select(target)}
-          rate={rate}
-          paused={!playing}
-          reducedMotion={reducedMotion}
-        />
+        <RunStage trace={trace} view={VIEW} selection={selection} onSelect={store.select} />
       </div>
-      <Logs frame={frame} differences={differences} name={name} together={together} />
+      <Logs trace={trace} frame={frame} differences={differences} name={name} together={together} />
     </section>
   );
 }
 
-function Logs({ frame, differences, name, together }: Omit<HalfProps, 'trace' | 'source' | 'children'>) {
+function Logs({ trace, frame, differences, name, together }: Omit<HalfProps, 'source' | 'children'>) {
   const store = useAppStore();
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
@@ -135,6 +125,7 @@ function Logs({ frame, differences, name, together }: Omit<HalfProps, 'trace' | 
       {size === null || size.width === 0 ? null : (
         <LogTable
           frame={frame}
+          trace={trace}
           selected={selected}
           onSelect={(id) => store.select({ type: 'server', id })}
           width={size.width}

@@ -2,19 +2,18 @@ import { type FormEvent, useCallback, useId, useState } from 'react';
 import type { Frame } from '../../../engine/trace/frame-types';
 import { CLIENT_TEXTS, useTexts } from '../../../i18n';
 import { Button, Icon, IconButton, SelectField } from '../../../ui';
-import { usePageLayout } from '../../layout/layout-hooks';
 import { useAppState, useAppStore, useFrameSelector } from '../../store';
 import { parseOperation } from '../../texts/operation-text';
-import { operationRowsThatFit } from './operation-rows-that-fit';
 import { RecentOperations } from './RecentOperations';
 import { AUTOMATIC_REQUEST_TARGET, requestTargetOf, useRequestTargets } from './request-targets';
 
-/** The latest operations of the clients, and a form for new ones. */
+const ROWS = 4;
+
+/** The latest operations of the clients, and how often they send more. */
 export function ClientPane() {
   const texts = useTexts().app;
   const words = useTexts(CLIENT_TEXTS);
   const store = useAppStore();
-  const { form, height } = usePageLayout();
   const hasClients = useFrameSelector(useCallback((frame: Frame) => frame.clients.length > 0, []));
   return (
     <section className="client" aria-label={texts.regions.client}>
@@ -31,14 +30,7 @@ export function ClientPane() {
           />
         ) : null}
       </div>
-      {hasClients ? (
-        <>
-          <RecentOperations count={operationRowsThatFit(form, height)} />
-          <OperationInput />
-        </>
-      ) : (
-        <p className="quiet">{words.noClients}</p>
-      )}
+      {hasClients ? <RecentOperations count={ROWS} /> : <p className="quiet">{words.noClients}</p>}
     </section>
   );
 }

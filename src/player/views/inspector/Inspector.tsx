@@ -6,18 +6,18 @@ import { MessageInspector } from './MessageInspector';
 import { ServerInspector } from './ServerInspector';
 import './inspector.css';
 
-/** The full state of the selection, or else of the leader or a candidate. */
-export function Inspector() {
+/** The full state of the selection, or else of the leader or a candidate. With `onDetails`, only a server's actions. */
+export function Inspector({ onDetails }: { readonly onDetails?: () => void }) {
   const { inspector } = useTexts().app.regions;
   const words = useTexts(INSPECTOR_TEXTS).app.server;
   const selection = useAppState((state) => state.view.selection);
   const leader = useFrameSelector(useCallback(leaderOf, []));
   return (
-    <section id="inspector" className="inspector" aria-label={inspector} tabIndex={-1}>
+    <section className="inspector" aria-label={inspector}>
       {selection?.type === 'message' ? (
         <MessageInspector id={selection.key} />
       ) : selection !== null || leader !== 0 ? (
-        <ServerInspector id={selection?.id ?? leader} />
+        <ServerInspector id={selection?.id ?? leader} onDetails={onDetails} />
       ) : (
         <div className="inspector__empty">
           <h2>{words.choose}</h2>

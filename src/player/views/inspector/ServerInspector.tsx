@@ -8,7 +8,7 @@ import type { ProtocolKit } from '../../../engine/trace/protocol-kit';
 import { isRecord } from '../../../engine/utils';
 import { INSPECTOR_TEXTS, useTexts } from '../../../i18n';
 import { RoleBadge, TermChip } from '../../../picture/stage/badges';
-import { Button, Icon, IconButton } from '../../../ui';
+import { Button, Icon } from '../../../ui';
 import { RaftServerStateFields } from '../../raft/RaftServerStateFields';
 import { type StageSelection, useAppState, useAppStore, useFrameSelector } from '../../store';
 import { useUiCommand } from '../../store/commands/command-hooks';
@@ -16,18 +16,32 @@ import { InspectorField } from './InspectorField';
 import { type InspectorServerState, inspectorServerStateOf, isSameInspectorServerState } from './server-state';
 import { type ServerActionButton, useServerActionButtons } from './useServerActionButtons';
 
+interface ServerInspectorProps {
+  readonly id: ServerId;
+  /** With it, a button stands in for the server's state. */
+  readonly onDetails?: () => void;
+}
+
 /** A server: what it does, the actions on it, and all its state. */
-export function ServerInspector({ id }: { readonly id: ServerId }) {
-  const kit = useAppState(({ session }) => session.trace.kit);
+export function ServerInspector({ id, onDetails }: ServerInspectorProps) {
   const select = useCallback((frame: Frame) => inspectorServerStateOf(frame, id), [id]);
   const state = useFrameSelector(select, isSameInspectorServerState);
   if (state === null) return null;
   return (
     <>
-      <Head state={state} />
+      <Head state={state} onDetails={onDetails} />
       <Buttons id={id} />
+      {onDetails === undefined ? <State state={state} /> : null}
+    </>
+  );
+}
+
+function State({ state }: { readonly state: InspectorServerState }) {
+  const kit = useAppState(({ session }) => session.trace.kit);
+  return (
+    <>
       {kit.id === DEFAULT_PROTOCOL ? <RaftServerStateFields state={state} /> : null}
-      {kit.stateOf === undefined ? null : <Fields id={id} stateOf={kit.stateOf} />}
+      {kit.stateOf === undefined ? null : <Fields id={state.id} stateOf={kit.stateOf} />}
       <ServerDetails state={state} />
     </>
   );
@@ -71,14 +85,13 @@ function formatField(
   return parts(pairs) || storeEmpty;
 }
 
-function Head({ state }: { readonly state: InspectorServerState }) {
-  const store = useAppStore();
+function Head({
+  state,
+  onDetails,
+}: Pick<ServerInspectorProps, 'onDetails'> & { readonly state: InspectorServerState }) {
   const texts = useTexts();
   const words = useTexts(INSPECTOR_TEXTS).app.server;
   const { id, role, status, term, isolated } = state;
-  // The server may be shown without being selected. Embeds have no such panel.
-  const shown = useMemo(() => ({ type: 'server', id }) as const, [id]);
-  const { enabled: isChanged } = useUiCommand('machine', shown);
   const apart = state.membership === 'voter' || role !== 'follower' ? null : state.membership;
   const does = apart === null ? texts.stage.says(state.stateLabel) : texts.stage.standing[apart];
   const chip = texts.stage.chip(term);
@@ -95,17 +108,11 @@ function Head({ state }: { readonly state: InspectorServerState }) {
           <TermChip term={term} text={chip} x={0} y={0} />
         </svg>
       )}
-      {isChanged ? (
-        <IconButton
-          label={words.change}
-          tip="end"
-          icon={<Icon name="more" />}
-          onClick={() => {
-            store.select({ type: 'server', id });
-            store.showPanel('machine');
-          }}
-        />
-      ) : null}
+      {onDetails === undefined ? null : (
+        <Button className="inspector__more" onClick={onDetails}>
+          {words.buttons.details}
+        </Button>
+      )}
     </div>
   );
 }

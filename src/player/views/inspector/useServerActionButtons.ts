@@ -17,9 +17,13 @@ const BUTTONS: readonly ServerActionButton[] = [
   { id: 'expireTimer', icon: 'timer', word: ['timeout', 'timeout'] },
   { id: 'isolate', icon: 'isolate', word: ['isolate', 'rejoin'] },
   { id: 'refuse', icon: 'hand', word: ['no', 'yes'] },
+  { id: 'transfer', icon: 'hand', word: ['transfer', 'transfer'] },
+  { id: 'membership', icon: 'network', word: ['remove', 'join'] },
+  { id: 'compact', icon: 'save', word: ['compact', 'compact'] },
+  { id: 'machine', icon: 'clock', word: ['machine', 'machine'] },
 ];
 
-/** The most common actions on a server, as far as its protocol knows them. */
+/** All that can be done to a server, as far as its protocol knows them. */
 export function useServerActionButtons(): readonly ServerActionButton[] {
   const kit = useAppState(({ session }) => session.trace.kit);
   return BUTTONS.filter(({ id }) => commandSuitsProtocol(uiCommandById(id), kit));

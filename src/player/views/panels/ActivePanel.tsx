@@ -4,19 +4,11 @@ import { DIALOG_TEXTS, useTexts } from '../../../i18n';
 import { StageLegend } from '../../../picture/stage/StageLegend';
 import { TimelineLegend } from '../../../picture/timeline/TimelineParts';
 import { Dialog, PanelBody, SideSheet } from '../../../ui';
-import { usePageLayout } from '../../layout/layout-hooks';
 import { LazyAddRunToLecture } from '../../lecture/lazy-lecture-components';
 import { lazyComponent } from '../../loading/lazy-component';
 import { MembersPanel } from '../../raft/MembersPanel';
 import { RaftOptionsPanel } from '../../raft/RaftOptionsPanel';
-import {
-  commandSuitsProtocol,
-  isComparingBranches,
-  type PanelId,
-  UI_COMMAND_REGISTRY,
-  useAppState,
-  useAppStore,
-} from '../../store';
+import { commandSuitsProtocol, type PanelId, UI_COMMAND_REGISTRY, useAppState, useAppStore } from '../../store';
 import { useIsViewingRecording } from '../../store/commands/command-hooks';
 import { BookmarksPanel } from '../bookmarks/BookmarksPanel';
 import { BranchesPanel } from '../branches/BranchesPanel';
@@ -54,11 +46,7 @@ export function ActivePanel({ onDrawCut, onClose }: ActivePanelProps) {
   const { panels } = useTexts(DIALOG_TEXTS).app;
   const panel = useAppState((state) => state.view.panel);
   const server = useAppState(({ view }) => (view.selection?.type === 'server' ? view.selection.id : 0));
-  const hasPane = useAppState(
-    (state) => state.view.selection !== null && !state.view.diagram && !isComparingBranches(state),
-  );
   const task = useAppState(({ view }) => view.task);
-  const { form } = usePageLayout();
   const kit = useAppState(({ session }) => session.trace.kit);
   const isRecorded = useIsViewingRecording();
   const cluster = useClusterNumber();
@@ -70,7 +58,6 @@ export function ActivePanel({ onDrawCut, onClose }: ActivePanelProps) {
   }, [isIdle, store]);
   // The page's header has the search field.
   if (panel === null || panel === 'palette' || isIdle) return null;
-  if (form === 'wide' && panel === 'inspector' && hasPane) return <FocusPane id={panel} onShown={onClose} />;
   const title = panel === 'machine' ? panels.machine(server) : panel === 'why' ? app.regions.why : panels[panel];
   const frame = { title, closeLabel: app.close, onClose };
   // What was chosen for one cluster may not be there in the next.
@@ -98,15 +85,6 @@ function useClusterNumber(): number {
   const last = useRef({ config, number: 0 });
   if (last.current.config !== config) last.current = { config, number: last.current.number + 1 };
   return last.current.number;
-}
-
-/** On wide pages with logs the inspector of a selection is already open beside them, so it only takes the focus. */
-function FocusPane({ id, onShown }: { readonly id: string; readonly onShown: () => void }) {
-  useEffect(() => {
-    document.getElementById(id)?.focus();
-    onShown();
-  });
-  return null;
 }
 
 interface ContentProps extends ActivePanelProps {

@@ -15,8 +15,6 @@ export interface ExplanationPaneProps {
   readonly brief?: boolean;
   /** With `brief`: also shows the question, and a link to the steps. */
   readonly showsQuestion?: boolean;
-  /** With `brief`: the reader's task, shown instead of the question. */
-  readonly task?: string | null;
   /** With `brief` and no question: the link to the steps follows the sentence while paused. */
   readonly linksToSteps?: boolean;
 }
@@ -51,12 +49,7 @@ function useMessageTold(): Pick<NarratedEvent, 'question' | 'why'> | null {
 }
 
 /** Explains the latest event in one sentence, with the steps that led to it. */
-export function ExplanationPane({
-  brief = false,
-  showsQuestion = false,
-  task = null,
-  linksToSteps = false,
-}: ExplanationPaneProps) {
+export function ExplanationPane({ brief = false, showsQuestion = false, linksToSteps = false }: ExplanationPaneProps) {
   const store = useAppStore();
   const texts = useTexts();
   const words = useTexts(EXPLANATION_TEXTS).pane;
@@ -68,9 +61,7 @@ export function ExplanationPane({
   const { question, why: sentence } = (brief ? message : null) ??
     explanation ?? { question: words.quietQuestion, why: texts.app.quiet };
   const section = explanation?.section == null ? null : <Citation {...explanation} />;
-  const hasHead = showsQuestion || task !== null;
-  const isAsking = showsQuestion && task === null;
-  const trails = useAppState(({ playback }) => linksToSteps && !isAsking && !playback.playing);
+  const trails = useAppState(({ playback }) => linksToSteps && !showsQuestion && !playback.playing);
   const more =
     explanation === null ? null : (
       <button type="button" className="why__more" aria-haspopup="dialog" onClick={() => store.showPanel('why')}>
@@ -82,16 +73,16 @@ export function ExplanationPane({
   if (brief) {
     return (
       <section className="why why--brief" aria-label={texts.app.regions.why}>
-        {hasHead ? (
+        {showsQuestion ? (
           <div className="why__head">
-            <h2>{task ?? question}</h2>
-            {isAsking ? more : null}
+            <h2>{question}</h2>
+            {more}
           </div>
         ) : null}
         <p ref={markOverflowingTextRef} className="why__sentence">
-          {message === null || isAsking ? null : <b>{words.before(question)}</b>}
+          {message === null || showsQuestion ? null : <b>{words.before(question)}</b>}
           {sentence}
-          {hasHead && section !== null ? (
+          {showsQuestion && section !== null ? (
             <>
               {/* An en space: at the end of a line it takes no room in the next one. */}
               {'\u2002'}
@@ -100,7 +91,7 @@ export function ExplanationPane({
           ) : null}
           {trails && more !== null ? <> {more}</> : null}
         </p>
-        {hasHead || section === null ? null : <p className="why__section">{section}</p>}
+        {showsQuestion || section === null ? null : <p className="why__section">{section}</p>}
       </section>
     );
   }

@@ -1,0 +1,32 @@
+import type { Entry } from '../../engine/cluster-model';
+import { frameAt } from '../../engine/trace/frame-at';
+import type { Frame, ServerView } from '../../engine/trace/frame-types';
+import type { Trace } from '../../engine/trace/trace-types';
+import { entryAtIndex } from '../scene/logs/log-table-layout';
+
+/** Each leader commits all that came before, so only the last few matter. */
+const EARLIER_LEADERS = 6;
+
+const lastCommitted = ({ log, commitIndex, stored }: ServerView): Entry | null =>
+  stored === null ? entryAtIndex(log, commitIndex) : null;
+
+/** By the span of a leadership that has ended. */
+const committedInSpan = new WeakMap<object, Entry | null>();
+
+/**
+ * The last entries of all that is committed, whether or not its holders know. A crash makes a leader forget what it has
+ * committed, but it stays true.
+ */
+export function committedEntries(trace: Trace, { time, servers }: Frame): Entry[] {
+  const earlier = trace.spans
+    .flat()
+    .filter(({ role, status, from, to }) => role === 'leader' && status !== 'crashed' && from < to && to <= time)
+    .sort((a, b) => b.to - a.to)
+    .slice(0, EARLIER_LEADERS)
+    .map((span) => {
+      if (!committedInSpan.has(span))
+        committedInSpan.set(span, lastCommitted(frameAt(trace, span.to - 1).servers[span.server - 1]));
+      return committedInSpan.get(span) ?? null;
+    });
+  return [...earlier, ...servers.map(lastCommitted)].filter((entry) => entry !== null);
+}

@@ -1,0 +1,72 @@
+import { AnimatePresence } from 'framer-motion';
+import { type ReactNode, useEffect, useRef } from 'react';
+import { useTexts } from '../../i18n';
+import { usePageLayout } from '../../player/layout/layout-hooks';
+import { lazyComponent } from '../../player/loading/lazy-component';
+import { ClientPane } from '../../player/views/client/ClientPane';
+import { Inspector } from '../../player/views/inspector/Inspector';
+import { LazyLogPane } from '../../player/views/LazyLogPane';
+import { useFocusableScroll, usePanelMotion } from '../../ui';
+import { type Tool, useTools } from './tools';
+
+const Diagram = lazyComponent<object>(
+  async () => (await import('../../player/views/diagram/SpacetimeDiagram')).SpacetimeDiagram,
+  ({ children }) => <section className="diagram">{children}</section>,
+);
+
+/** From top to bottom. The timeline opens in the footer. */
+const SIDE_TOOLS = { diagram: Diagram, logs: LazyLogPane, inspector: Inspector, clients: ClientPane };
+
+type SideTool = keyof typeof SIDE_TOOLS;
+
+/** The open tools that stand beside the stage; on phones, below it. */
+export function useSideTools(): SideTool[] {
+  const { open } = useTools();
+  const isNarrow = usePageLayout().form === 'narrow';
+  const all = Object.keys(SIDE_TOOLS) as SideTool[];
+  return all.filter((tool) => open.includes(tool) && !(isNarrow && tool === 'inspector'));
+}
+
+export function Drawers() {
+  const tools = useSideTools();
+  const scroll = useFocusableScroll<HTMLDivElement>(useTexts().app.tools.label);
+  const hasMounted = useRef(false);
+  useEffect(() => {
+    hasMounted.current = true;
+  }, []);
+  return (
+    <div className="drawers" {...scroll}>
+      <AnimatePresence>
+        {tools.map((tool) => {
+          const Content = SIDE_TOOLS[tool];
+          return (
+            <Drawer key={tool} tool={tool} isNew={hasMounted.current}>
+              <Content />
+            </Drawer>
+          );
+        })}
+      </AnimatePresence>
+    </div>
+  );
+}
+
+interface DrawerProps {
+  readonly tool: Tool;
+  /** The reader has just opened it, and wants to see it. */
+  readonly isNew: boolean;
+  readonly children: ReactNode;
+}
+
+function Drawer({ tool, isNew, children }: DrawerProps) {
+  const box = useRef<HTMLDivElement>(null);
+  const scrolls = useRef(isNew || tool === 'diagram');
+  usePanelMotion(box, 'side');
+  useEffect(() => {
+    if (scrolls.current) box.current?.scrollIntoView({ block: 'nearest' });
+  }, []);
+  return (
+    <div ref={box} className={`drawer drawer--${tool}`}>
+      {children}
+    </div>
+  );
+}

@@ -1,1 +1,0 @@
-export { STAGE_GALLERY_CASES, StageGallery } from './StageGallery';
