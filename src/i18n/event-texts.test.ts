@@ -292,8 +292,11 @@ group.each(languages)('%s', (language, texts) => {
 
 test('every type of action is in the registry', () => {
   // Actions on another group are recorded as one of these actions inside `inGroup`.
-  // Only who plays a server makes its decisions.
-  const types: Record<Exclude<AnyAction['type'], 'inGroup' | 'decide'>, true> = {
+  // Only who plays a server makes its decisions, and only a scenario's text gives timeouts and retries.
+  const types: Record<
+    Exclude<AnyAction['type'], 'inGroup' | 'decide' | 'setElectionTimeout' | 'retryRequest'>,
+    true
+  > = {
     crash: true,
     restart: true,
     pause: true,

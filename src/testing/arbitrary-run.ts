@@ -190,6 +190,12 @@ function plainByType(servers: number): {
     transfer: fc.record({ type: fc.constant('transfer'), server, to: server }),
     compact: atServer('compact'),
     decide: fc.record({ type: fc.constant('decide'), server, decision: decisionAnswerArbitrary }),
+    setElectionTimeout: fc.record({
+      type: fc.constant('setElectionTimeout'),
+      server,
+      timeout: span.filter(({ min }) => min >= 1000),
+    }),
+    retryRequest: fc.record({ type: fc.constant('retryRequest'), server, client: fc.integer({ min: 1, max: 9 }) }),
     crashClient: fc.record({ type: fc.constant('crashClient'), client: fc.integer({ min: 1, max: 9 }) }),
     restartClient: fc.record({ type: fc.constant('restartClient'), client: fc.integer({ min: 1, max: 9 }) }),
   };

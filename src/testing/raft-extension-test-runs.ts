@@ -66,6 +66,18 @@ const calm: readonly WordRun[] = [
     until: 500,
   },
   {
+    name: 'a given timeout, and a retry',
+    run: testRun({
+      actions: led(
+        [100, { type: 'setElectionTimeout', server: 2, timeout: { min: 200_000, max: 200_000 } }],
+        [110, { type: 'retryRequest', client: 1, server: 1 }],
+        [120, { type: 'clientRequest', client: 1, operation: { type: 'inc', key: 'x' }, to: 1 }],
+        [125, { type: 'retryRequest', client: 1, server: 1 }],
+      ),
+    }),
+    until: 300,
+  },
+  {
     name: 'timers at once, then one by one',
     run: testRun({ actions: led([200, { type: 'alignTimers' }], [300, { type: 'spreadTimers' }]) }),
     until: 500,

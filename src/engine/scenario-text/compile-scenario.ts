@@ -1,12 +1,12 @@
 /** Compiles a scenario's text to a run, and steps at instants of it. */
-import type { RaftOptions } from '../raft';
+import { RUN_LIMITS } from '../share/run-limits';
 import { createRaftRun, defaultRunConfig, MILLISECOND, type Microseconds, type Run } from '../sim';
 import { InstructionRunner } from './carry-out';
-import { parseInstruction } from './parse-instruction';
+import { namesAfter, parseInstruction } from './parse-instruction';
 import { readScenario } from './parse-scenario';
 import { RunRecorder } from './run-recorder';
 import { atLine, attempt, type ScenarioResult, withinLimit } from './scenario-errors';
-import type { CompiledScenario, LogTable, NumberedInstruction } from './scenario-types';
+import type { CompiledScenario, Instruction, NumberedInstruction, ParsedScenario } from './scenario-types';
 import { subjectOf } from './sentences';
 import { initialStatesOf } from './table';
 import { normalize } from './words';
@@ -16,28 +16,44 @@ const LATENCY = { min: 12 * MILLISECOND, max: 18 * MILLISECOND };
 /** Disks take no time, unless the scenario is about them. */
 const SLOW_DISK = 30 * MILLISECOND;
 
+/** The lines that give a time in milliseconds. */
+const EXACT: readonly Instruction['type'][] = ['delay', 'electionTimeout', 'heartbeatInterval', 'waitUntilTime'];
+
 /** The same text always gives the same run. Never throws. */
 export function compileScenario(typed: string): ScenarioResult<CompiledScenario> {
   // A link holds UTF-8, which has no halves of characters.
   const text = typed.replace(/\p{Surrogate}/gu, '\ufffd');
   return attempt(() => {
-    const { title, table, options, setup, steps: parsed, buttons, figure } = readScenario(text);
-    const names = table.rows.map(({ name }) => name);
-    const recorder = new RunRecorder(runOf(table, options), 0);
-    const runner = new InstructionRunner(recorder, names);
+    const scenario = readScenario(text);
+    const { title, table, names, timing, setup, buttons, figure } = scenario;
+    const types = [...timing, ...setup, ...scenario.steps.flatMap((step) => step.instructions)].map(
+      ({ instruction }) => instruction.type,
+    );
+    const isExact = types.some((type) => EXACT.includes(type));
+    const recorder = new RunRecorder(runOf(scenario), 0);
+    const runner = new InstructionRunner(recorder, names, isExact);
     const play = (lines: readonly NumberedInstruction[]) => {
       for (const { line, instruction } of lines) atLine(line, () => runner.carryOut(instruction));
       return recorder.now;
     };
+    play(timing);
+    runner.nominate(table.rows.flatMap(({ candidate, down }, i) => (candidate && !down ? i + 1 : [])));
+    const tableAt = recorder.now;
     const start = play(setup);
-    const steps = parsed.map(({ instructions, ...step }) => {
+    const view = runner.resolve(scenario.view);
+    const steps = scenario.steps.map(({ instructions, ...step }) => {
       const from = recorder.now;
       const heartbeats = instructions.some(({ instruction }) => instruction.type === 'heartbeats');
-      const subject = { ...subjectOf(step.sentence.text, names), ...(heartbeats && { heartbeats }) };
-      return { ...step, from, at: play(instructions), subject };
+      const at = play(instructions);
+      const present = names.slice(0, recorder.cluster.hosts.length);
+      const subject = { ...subjectOf(step.sentence.text, present), ...(heartbeats && { heartbeats }) };
+      const sentSince = at > from ? runner.sentSince : null;
+      return { ...step, from, at, subject, sentSince, view: runner.resolve(step.view) };
     });
     const run = { ...recorder.finish(), text };
-    return { title, table, buttons, figure, run, start, end: recorder.now, steps };
+    const isTimed = isExact || types.includes('waitUntil');
+    const { unaskedLosses, now: end } = recorder;
+    return { title, table, buttons, figure, run, isTimed, unaskedLosses, view, tableAt, start, end, steps };
   });
 }
 
@@ -52,24 +68,39 @@ export function continueRun(run: Run, time: Microseconds, line: string): Scenari
   return attempt(() => {
     withinLimit('characters', line.length);
     const recorder = new RunRecorder(run, Math.floor(time));
-    const names = recorder.cluster.hosts.map(({ id }) => run.config.names?.[id - 1] ?? `S${id}`);
-    new InstructionRunner(recorder, names).carryOut(parseInstruction(normalize(line), names));
-    return { run: recorder.finish(), end: recorder.now };
+    const text = normalize(line);
+    const names = namesAfter(
+      text,
+      recorder.cluster.hosts.map(({ id }) => run.config.names?.[id - 1] ?? `S${id}`),
+    );
+    new InstructionRunner(recorder, names).carryOut(parseInstruction(text, names));
+    const { config, ...rest } = recorder.finish();
+    return { run: { ...rest, config: { ...config, ...ownNames(names) } }, end: recorder.now };
   });
 }
 
-function runOf(table: LogTable, options: RaftOptions): Run {
+const ownNames = (names: readonly string[]) => (names.some((name, i) => name !== `S${i + 1}`) ? { names } : {});
+
+function runOf({ table, names, options, timing }: ParsedScenario): Run {
   const { rows, firstIndex } = table;
-  const usual = defaultRunConfig(rows.length);
-  const names = rows.map(({ name }) => name);
+  // A run has three hosts or more. Beside a single server, the others wait to be added.
+  const servers = Math.max(rows.length, RUN_LIMITS.serversLeast);
+  const states = initialStatesOf(table);
+  const usual = defaultRunConfig(servers);
   const disk = options.off.includes('ackBeforeFsync') ? SLOW_DISK : 0;
+  // The timer of a leader in the table runs from the start.
+  const [heartbeat = usual.timing.heartbeat] = timing
+    .flatMap(({ instruction }) => (instruction.type === 'heartbeatInterval' ? instruction.duration : []))
+    .slice(-1);
   return createRaftRun(1, {
     ...usual,
+    voters: rows.length < servers ? rows.length : 0,
     options,
+    timing: { ...usual.timing, heartbeat },
     network: { ...usual.network, latency: LATENCY },
     disk: { min: disk, max: disk },
-    initial: initialStatesOf(table),
-    ...(names.some((name, i) => name !== `S${i + 1}`) && { names }),
+    initial: Array.from({ length: servers }, (_, i) => states[i] ?? { currentTerm: 0, votedFor: null, log: [] }),
+    ...ownNames(names),
     ...(firstIndex > 1 && { firstIndex }),
   });
 }

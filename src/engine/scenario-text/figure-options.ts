@@ -5,7 +5,7 @@ import { excerpt, refuse } from './scenario-errors';
 /** It may stand anywhere in a text. */
 export const FIGURE_LINE = /^figure[\s:]+(\p{L}{2}.*)$/iu;
 
-/** What `without` leaves out. */
+/** The marks that every picture has. */
 export const FIGURE_MARKS = [
   'timers',
   'terms',
@@ -18,6 +18,10 @@ export const FIGURE_MARKS = [
   'tallies',
   'messages',
 ] as const;
+
+/** What `show`, `hide` and `without` take. */
+export const VIEW_MARKS = [...FIGURE_MARKS, 'indexes', 'keys', 'clock'] as const;
+export type ViewMark = (typeof VIEW_MARKS)[number];
 
 export interface FigureOptions {
   readonly arrangement: 'rows' | 'ring';

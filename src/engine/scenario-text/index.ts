@@ -1,6 +1,6 @@
 export { type ContinuedRun, compileScenario, continueRun } from './compile-scenario';
-export { FIGURE_MARKS, type FigureOptions } from './figure-options';
-export { LINE_EXAMPLES } from './parse-instruction';
+export { FIGURE_MARKS, type FigureOptions, VIEW_MARKS, type ViewMark } from './figure-options';
+export { CLAUSE_EXAMPLES, LINE_EXAMPLES, type LineExample } from './line-examples';
 export { linesOf, parseScenario, SCENARIO_OPTIONS } from './parse-scenario';
 export { beginsAsScenario, isScenarioText, runFromAnyText } from './read-run';
 export {
@@ -12,4 +12,4 @@ export {
   type VoteObstacle,
 } from './scenario-errors';
 export type * from './scenario-types';
-export { highestTermOf, initialStatesOf, printTable, withTable } from './table';
+export { highestTermOf, initialStatesOf, printTable, termsOf, withTable } from './table';

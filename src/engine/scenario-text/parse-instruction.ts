@@ -1,73 +1,112 @@
 /** Reads a line that makes something happen. */
 import type { Operation } from '../cluster-model';
-import { MILLISECOND, SECOND } from '../sim';
-import { closestSpelling } from '../spelling-suggestions';
+import { RUN_LIMITS } from '../share/run-limits';
+import { type DurationRange, MILLISECOND, type Microseconds, SECOND } from '../sim';
+import { inEnglish, LONGEST_INSTRUCTION } from './chinese-lines';
+import { refuseLine } from './line-examples';
 import { excerpt, refuse, withinLimit } from './scenario-errors';
-import type { Instruction, Reach, ServerRef, Until } from './scenario-types';
+import type { Exchange, Instruction, Reach, TimingInstruction, Until } from './scenario-types';
 import {
   commandText,
   findServer,
+  namesIn,
   parseCommand,
-  serverNamed,
+  serverRef,
+  serverRefs,
   splitOutsideQuotes,
   textOperation,
   unquote,
 } from './words';
 
-/** Each kind of line by its verb, with an example that errors and editors offer. */
-export const LINE_EXAMPLES: Readonly<Record<string, string>> = {
-  times: 'S1 times out',
-  sends: 'S1 sends heartbeats',
-  write: 'write x←3 at S1',
-  read: 'read x at S1',
-  elect: 'elect S1 by S2 S3',
-  copy: 'copy S1 to S2 S3',
-  crash: 'crash S1',
-  restart: 'restart S1',
-  pause: 'pause S1',
-  resume: 'resume S1',
-  cut: 'cut S1 | S2 S3',
-  heal: 'heal',
-  wait: 'wait 300 ms',
-  servers: 'servers 5',
-  first: 'first entry 11',
-  with: 'with no-op',
-  without: 'without commitOldTerm',
-  button: 'button "Crash the leader": crash leader',
-  figure: 'figure ring, loop, without timers',
-};
+/** Whether a line in English says how long things take, well-formed or not. */
+export const isTimingLine = (text: string): boolean =>
+  /^(?:delay|timeout|heartbeat) (?!:|times? ?out|sends? )/i.test(text);
 
-/** Whether a normalized line is meant as an instruction, well-formed or not. */
+/** Whether a line in English is meant as an instruction, well-formed or not. */
 export const isInstruction = (text: string): boolean =>
   /^(?:write|read|elect|copy|crash|restart|pause|resume|cut|heal|wait)(?:\s(?!:)|"|$)/i.test(text) ||
-  /^[^:"]+\s(?:times?\s?out|sends?\s)/i.test(text);
+  /^(?:(?:snapshot|add|remove) (?![:\d])|(?:retry|go on)(?:,? (?![:\d])|\.?$))/i.test(text) ||
+  /^[^:"]+\s(?:times?\s?out|sends?\s)/i.test(text) ||
+  isTimingLine(text);
 
-export function refuseLine(text: string): never {
-  const verbs = Object.keys(LINE_EXAMPLES);
-  const words = text.toLowerCase().split(/\s/, 2);
-  const near = words.map((word) => (word.length > 2 && word.length < 20 ? closestSpelling(word, verbs) : null));
-  const verb = near.find((found) => found !== null);
-  return refuse({ type: 'unknownLine', text: excerpt(text), hint: verb ? LINE_EXAMPLES[verb] : null });
-}
+const CLAUSE_START = /(?:, ?| )(?=only to |until |(?:replies|reply|answers?) (?:are |is )?lost)/i;
 
-export function parseInstruction(line: string, names: readonly string[]): Instruction {
-  const text = splitOutsideQuotes(line, /\t+/)
+const plain = (line: string): string =>
+  splitOutsideQuotes(inEnglish(line), /\t+/)
     .join(' ')
     .replace(/[.。]$/, '');
+
+/** The names, and those that a normalized line adds to them. */
+export function namesAfter(line: string, names: readonly string[]): readonly string[] {
+  const list = /^add (.+)$/i.exec(splitOutsideQuotes(plain(line), CLAUSE_START)[0])?.[1];
+  const all = [...names];
+  for (const name of list === undefined ? [] : namesIn(names, list)) {
+    if (findServer(all, name) !== null) continue;
+    if (!/^[\p{L}\p{N}_ -]+$/u.test(name)) refuseLine(line);
+    withinLimit('name', name.length);
+    if (all.push(name) > RUN_LIMITS.serversMost) refuse({ type: 'serverCount', count: all.length });
+  }
+  return all;
+}
+
+/** @param line normalized, in either language */
+export function parseInstruction(line: string, names: readonly string[]): Instruction {
+  const text = plain(line);
+  if (text.length > 2 * LONGEST_INSTRUCTION) refuseLine(line);
+  return (
+    (isTimingLine(text) ? timingOf(text, names) : (commandOf(text, names) ?? exchangeOf(text, names))) ??
+    refuseLine(line)
+  );
+}
+
+const NUMBER = String.raw`\d+(?:\.\d+)?`;
+const UNIT = '(ms|毫秒|s|秒)';
+const DURATION = `(${NUMBER}) ?${UNIT}`;
+
+function durationOf(number: string, unit: string): Microseconds {
+  const duration = Math.round(Number(number) * (unit.length === 1 ? SECOND : MILLISECOND));
+  withinLimit('wait', duration / SECOND);
+  return duration;
+}
+
+const TIMING = new RegExp(`^(\\w+) (?:(.+?) )??(?:(${NUMBER}) ?(?:to|[-–~到至]) ?)?${DURATION}$`, 'i');
+
+function timingOf(text: string, names: readonly string[]): TimingInstruction | null {
+  const found = TIMING.exec(text);
+  if (found === null) return null;
+  const [, verb, who, least, most, unit] = found;
+  const duration: DurationRange = { min: durationOf(least ?? most, unit), max: durationOf(most, unit) };
+  if (duration.min > duration.max) return null;
+  const isDelay = /^d/i.test(verb);
+  if (!isDelay && duration.min < RUN_LIMITS.timerLeast) refuse({ type: 'shortTimer' });
+  if (/^h/i.test(verb)) return who || least ? null : { type: 'heartbeatInterval', duration: duration.min };
+  if (!isDelay) return { type: 'electionTimeout', servers: who ? serverRefs(names, who) : null, duration };
+  if (who === undefined) return { type: 'delay', links: null, duration };
+  const [from, to, more] = who
+    .replace(/^(?:from|between) /i, '')
+    .split(/ to /i)
+    .map((list) => serverRefs(names, list));
+  const links = from.flatMap((a) => (to ?? from).flatMap((b) => (a === b ? [] : [[a, b] as const])));
+  return links.length === 0 || more ? null : { type: 'delay', links, duration };
+}
+
+function commandOf(text: string, names: readonly string[]): Instruction | null {
   const one = (name: string) => serverRef(names, name);
   const many = (list: string) => serverRefs(names, list);
 
-  const status = /^(crash|restart|pause|resume) (.+)$/i.exec(text);
+  const status = /^(crash|restart|pause|resume|snapshot) (.+)$/i.exec(text);
   if (status) return { type: status[1].toLowerCase() as 'crash', servers: many(status[2]) };
   if (/^heal$/i.test(text)) return { type: 'heal' };
+  const oneWay = findServer(names, 'to') ? null : /^cut (?:from )?([^|]+) to ([^|]+)$/i.exec(text);
+  if (oneWay) return { type: 'cutOneWay', from: many(oneWay[1]), to: many(oneWay[2]) };
   const cut = /^cut (?:off )?(.+)$/i.exec(text);
   if (cut) return { type: 'cut', groups: cut[1].split('|').map(many) };
-  const wait = /^wait (\d+(?:\.\d+)?) ?(ms|s)$/i.exec(text);
+  const wait = new RegExp(`^wait (until )?${DURATION}$`, 'i').exec(text);
   if (wait) {
-    const duration = Math.round(Number(wait[1]) * (wait[2].length === 1 ? SECOND : MILLISECOND));
-    withinLimit('wait', duration / SECOND);
-    return { type: 'wait', duration };
+    const duration = durationOf(wait[2], wait[3]);
+    return wait[1] ? { type: 'waitUntilTime', time: duration } : { type: 'wait', duration };
   }
+  if (/^wait until /i.test(text)) return { type: 'waitUntil', until: untilOf(text.slice('wait '.length), names) };
   const elect = /^elect (.+?)(?:,? in term (\d+))?(?:,? by (.+?))?(?:,? in term (\d+))?$/i.exec(text);
   if (elect) {
     const term = elect[2] ?? elect[4];
@@ -75,63 +114,60 @@ export function parseInstruction(line: string, names: readonly string[]): Instru
     return { type: 'elect', server: one(elect[1]), by, term: term ? withinLimit('term', Number(term)) : null };
   }
   const copy = /^copy (.+?) to (.+?)(?:,? up to (?:entry|index) (\d+))?$/i.exec(text);
-  if (copy) return { type: 'copy', server: one(copy[1]), to: many(copy[2]), upTo: copy[3] ? Number(copy[3]) : null };
+  return copy && { type: 'copy', server: one(copy[1]), to: many(copy[2]), upTo: copy[3] ? Number(copy[3]) : null };
+}
 
-  const [head, ...clauses] = splitOutsideQuotes(text, /(?:, ?| )(?=only to |until )/i);
-  const timeout = /^(.+) times? ?out$/i.exec(head);
-  if (timeout) return { type: 'timeout', server: one(timeout[1]), ...reachOf(clauses, names) };
+function exchangeOf(text: string, names: readonly string[]): Exchange | null {
+  const [head, ...clauses] = splitOutsideQuotes(text, CLAUSE_START);
+  const at = (name: string | undefined) => (name === undefined ? 'leader' : serverRef(names, name));
+  const reach = () => reachOf(clauses, names);
+
+  const timeout = /^(.+) times? ?out(?: together| at once)?$/i.exec(head);
+  if (timeout) return { type: 'timeout', servers: serverRefs(names, timeout[1]), ...reach() };
   const heartbeats = /^(.+) sends? (?:a )?heartbeats?$/i.exec(head);
-  if (heartbeats) return { type: 'heartbeats', server: one(heartbeats[1]), ...reachOf(clauses, names) };
-  const request = /^(write|read)\b(.*?)(?: at ([^"]+))?$/i.exec(head) ?? refuseLine(text);
+  if (heartbeats) return { type: 'heartbeats', server: at(heartbeats[1]), ...reach() };
+  if (/^go on$/i.test(head)) return { type: 'goOn', ...reach() };
+  const retry = /^retry(?: at (.+))?$/i.exec(head);
+  if (retry) return { type: 'retry', server: at(retry[1]), ...reach() };
+  const members = /^(add|remove) (.+)$/i.exec(head);
+  if (members) return { type: members[1].toLowerCase() as 'add', servers: serverRefs(names, members[2]), ...reach() };
+  const request = /^(write|read)\b(.*?)(?: at ([^"]+))?$/i.exec(head);
+  if (request === null) return null;
   const what = request[2].trim();
-  const operations = /^w/i.test(request[1]) ? writesOf(what) : [readOf(what) ?? refuseLine(text)];
-  const server = request[3] === undefined ? 'leader' : one(request[3]);
-  return { type: 'request', server, operations, ...reachOf(clauses, names) };
+  const operations = /^w/i.test(request[1]) ? writesOf(what) : readsOf(what);
+  return operations && { type: 'request', server: at(request[3]), operations, ...reach() };
 }
 
 function writesOf(what: string): Operation[] {
-  const count = what === '' ? '1' : /^([1-9]\d*) entr(?:y|ies)$/i.exec(what)?.[1];
+  const count = what === '' ? '1' : /^([1-9]\d*)(?: entry| entries| ?个条目)$/i.exec(what)?.[1];
   if (count === undefined) return [parseCommand(what)];
   return Array.from({ length: withinLimit('entries', Number(count)) }, () => textOperation(''));
 }
 
 /** Reads bypass the log, so that a read changes no table. */
-const readOf = (key: string): Operation | null =>
-  /^(?:[^\s"]+|"[^"]+")$/.test(key) ? { type: 'read', key: commandText(unquote(key)), mode: 'readIndex' } : null;
+const readsOf = (key: string): Operation[] | null =>
+  /^(?:[^\s"]+|"[^"]+")$/.test(key) ? [{ type: 'read', key: commandText(unquote(key)), mode: 'readIndex' }] : null;
 
 function reachOf(clauses: readonly string[], names: readonly string[]): Reach {
   let only: Reach['only'] = null;
   let until: Until | null = null;
+  const lost: Reach['lost'][number][] = [];
   for (const clause of clauses) {
     const list = /^only to (.*)$/i.exec(clause)?.[1];
-    if (list === undefined) until = untilOf(clause, names);
-    else only = /^(?:nobody|no one)$/i.test(list) ? [] : serverRefs(names, list);
+    if (list !== undefined) only = /^(?:nobody|no one)$/i.test(list) ? [] : serverRefs(names, list);
+    else if (/^\w+ (?:are |is )?lost$/i.test(clause)) lost.push(/^r/i.test(clause) ? 'replies' : 'answer');
+    else until = untilOf(clause, names);
   }
-  return { only, until };
+  return { only, until, lost };
 }
 
 function untilOf(clause: string, names: readonly string[]): Until {
   const entry = /^until entry (\d{1,9}) (?:commits|is committed)$/i.exec(clause);
   if (entry) return { type: 'commits', index: Number(entry[1]) };
-  const found = /^until (.+) (answers|leads)$/i.exec(clause) ?? refuse({ type: 'badUntil', text: excerpt(clause) });
-  return { type: found[2].toLowerCase() as 'answers', server: serverRef(names, found[1]) };
-}
-
-function serverRef(names: readonly string[], name: string): ServerRef {
-  const bare = name.replace(/^the /i, '').replace(/^\((.+)\)$/, '$1');
-  return findServer(names, bare) ?? (/^leader$/i.test(bare) ? 'leader' : serverNamed(names, bare));
-}
-
-/** Names may have two words, as "Server 1" has. */
-function serverRefs(names: readonly string[], list: string): ServerRef[] {
-  const words = list
-    .split(/[\s,]+/)
-    .filter((word) => !/^(?:and|the|)$/i.test(word) || findServer(names, word) !== null);
-  const found: ServerRef[] = [];
-  for (let i = 0; i < words.length; i++) {
-    const ofTwo = findServer(names, `${words[i]} ${words[i + 1]}`);
-    found.push(ofTwo ?? serverRef(names, words[i]));
-    if (ofTwo !== null) i++;
-  }
-  return found.length > 0 ? [...new Set(found)] : [serverNamed(names, list.trim())];
+  if (/^until sent$/i.test(clause)) return { type: 'sent' };
+  if (/^until (?:the )?client hears$/i.test(clause) && !findServer(names, 'client')) return { type: 'clientHears' };
+  const [, who, what] =
+    /^until (.+) (answers|hears|leads|times out)$/i.exec(clause) ?? refuse({ type: 'badUntil', text: excerpt(clause) });
+  const type = /^t/i.test(what) ? 'timesOut' : (what.toLowerCase() as 'answers');
+  return { type, server: /^(?:some|any)(?:body|one)$/i.test(who) ? null : serverRef(names, who) };
 }

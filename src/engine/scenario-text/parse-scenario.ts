@@ -2,9 +2,12 @@
 import { defaultRaftOptions, type RaftOptions, RULE_SWITCHES } from '../raft';
 import { RUN_LIMITS } from '../share/run-limits';
 import { closestSpelling } from '../spelling-suggestions';
+import { inEnglish } from './chinese-lines';
 import { DEFAULT_FIGURE_OPTIONS, FIGURE_LINE, withFigureOptions } from './figure-options';
-import { isInstruction, parseInstruction, refuseLine } from './parse-instruction';
+import { refuseLine } from './line-examples';
+import { isInstruction, isTimingLine, namesAfter, parseInstruction } from './parse-instruction';
 import { checkedFirstIndex, isTableLine, parseTable, type SourceLine, withoutCsvMarks } from './parse-table';
+import { PLAIN_VIEW, VIEW_LINE, withViewLine } from './parse-view';
 import { atLine, attempt, excerpt, refuse, SCENARIO_LIMITS, type ScenarioResult, withinLimit } from './scenario-errors';
 import type { ParsedScenario, QuestionOption, Sentence } from './scenario-types';
 import { parseSentence } from './sentences';
@@ -18,7 +21,7 @@ export const SCENARIO_OPTIONS = {
   'conflict-hint': 'conflictHint',
 } as const satisfies Record<string, keyof RaftOptions>;
 
-const BUTTON = new RegExp(`^button ?(${QUOTED}) ?: ?(.+)$`, 'i');
+const BUTTON = new RegExp(`^(?:button|按钮) ?(${QUOTED}) ?: ?(.+)$`, 'i');
 
 /** A spreadsheet leaves nothing but the name of a server whose log is empty. */
 const BARE_NAME = /^\p{L}\d?(?:[\s,]+\(?(?:leader|follower|down|empty|[-–_∅])\)?)*[\s,]*$/iu;
@@ -42,6 +45,7 @@ interface DraftStep {
   readonly sentence: Sentence;
   readonly options: QuestionOption[] | null;
   readonly lines: SourceLine[];
+  readonly views: SourceLine[];
 }
 
 /** Sorts the lines by kind. Instructions are read last, when the servers have names. */
@@ -54,6 +58,8 @@ class Outline {
   private hasBegun = false;
   private readonly rows: SourceLine[] = [];
   private readonly tableLines: number[] = [];
+  private readonly timing: SourceLine[] = [];
+  private readonly views: SourceLine[] = [];
   private readonly setup: SourceLine[] = [];
   private readonly steps: DraftStep[] = [];
   private readonly buttons: (SourceLine & { readonly label: string })[] = [];
@@ -65,7 +71,7 @@ class Outline {
       this.title ??= typed.replace(/^[#＃]+/, '').trim();
     } else if (/^[>＞?？]/.test(typed)) {
       const options = /^[?？]/.test(typed) ? [] : null;
-      this.steps.push({ line, sentence: parseSentence(typed.slice(1)), options, lines: [] });
+      this.steps.push({ line, sentence: parseSentence(typed.slice(1)), options, lines: [], views: [] });
     } else if (option !== null) {
       const options = this.steps.at(-1)?.options ?? refuse({ type: 'strayOption' });
       options.push({ ...parseSentence(option[2]), correct: /x/i.test(option[1]) });
@@ -74,22 +80,36 @@ class Outline {
     }
   }
 
-  private addStatement({ line, text }: SourceLine): void {
-    const button = BUTTON.exec(text);
+  private addStatement({ line, text: typed }: SourceLine): void {
+    const text = this.isRowThatIsDown(typed) ? typed : inEnglish(typed);
+    const button = BUTTON.exec(typed);
     const figure = FIGURE_LINE.exec(text);
-    if (figure !== null) {
-      this.figure = withFigureOptions(this.figure, figure[1]);
-    } else if (button !== null) {
+    if (button !== null) {
       this.buttons.push({ line, label: unquote(button[1]), text: button[2] });
+    } else if (figure !== null) {
+      this.figure = withFigureOptions(this.figure, figure[1]);
+    } else if (isTimingLine(text) && !this.hasBegun && this.steps.length === 0) {
+      this.timing.push({ line, text: typed });
     } else if (isInstruction(text)) {
       this.hasBegun = true;
       // What happens after a question is the next step, even without a sentence.
-      if (this.steps.at(-1)?.options) this.steps.push({ line, sentence: parseSentence(''), options: null, lines: [] });
-      (this.steps.at(-1)?.lines ?? this.setup).push({ line, text });
+      if (this.steps.at(-1)?.options) {
+        this.steps.push({ line, sentence: parseSentence(''), options: null, lines: [], views: [] });
+      }
+      (this.steps.at(-1)?.lines ?? this.setup).push({ line, text: typed });
+    } else if (VIEW_LINE.test(text)) {
+      (this.steps.at(-1)?.views ?? this.views).push({ line, text });
     } else if (text !== '') {
       this.addSetting({ line, text });
       if (this.hasBegun) refuse({ type: 'lateSetup' });
     }
+  }
+
+  /** `丙 1 1 宕机` is a row. `节点 3 宕机` is one unless that server has a row already. */
+  private isRowThatIsDown(text: string): boolean {
+    if (this.hasBegun || !/(?:宕机|崩溃)$/.test(text) || !isTableLine(text)) return false;
+    const name = `${text.slice(0, -2).trim()}:`;
+    return !this.rows.some((row) => row.text.includes(name));
   }
 
   private addSetting({ line, text }: SourceLine): void {
@@ -107,7 +127,8 @@ class Outline {
       this.firstIndex = checkedFirstIndex(Number(first[1]));
     } else if (servers !== null) {
       const count = Number(servers[1] ?? servers[2]);
-      if (count < RUN_LIMITS.serversLeast || count > RUN_LIMITS.serversMost) refuse({ type: 'serverCount', count });
+      if (count !== 1 && (count < RUN_LIMITS.serversLeast || count > RUN_LIMITS.serversMost))
+        refuse({ type: 'serverCount', count });
       this.count = count;
     } else {
       this.rows.push(isTableLine(text) || BARE_NAME.test(text) ? { line, text } : refuseLine(text));
@@ -115,24 +136,34 @@ class Outline {
   }
 
   finish(): ParsedScenario {
-    const { title, options, tableLines } = this;
+    const { title, options, tableLines, figure } = this;
     const table = parseTable(this.rows, this.firstIndex, this.count);
-    const names = table.rows.map(({ name }) => name);
-    const read = ({ line, text }: SourceLine) => ({
-      line,
-      instruction: atLine(line, () => parseInstruction(text, names)),
-    });
+    let names: readonly string[] = table.rows.map(({ name }) => name);
+    const read = ({ line, text }: SourceLine) =>
+      atLine(line, () => {
+        names = namesAfter(text, names);
+        return { line, instruction: parseInstruction(text, names) };
+      });
+    let latest: ParsedScenario['view'] = PLAIN_VIEW;
+    const viewAfter = (lines: readonly SourceLine[]) => {
+      for (const { line, text } of lines) latest = atLine(line, () => withViewLine(latest, text, names));
+      return latest;
+    };
+    const timing = this.timing.map(read);
     const setup = this.setup.map(read);
-    const steps = this.steps.map(({ lines, ...step }) => {
+    const view = viewAfter(this.views);
+    const steps = this.steps.map(({ lines, views, ...step }) => {
       if (step.options !== null && step.options.length < 2) atLine(step.line, () => refuse({ type: 'fewOptions' }));
-      return { ...step, instructions: lines.map(read) };
+      return { ...step, instructions: lines.map(read), view: viewAfter(views) };
     });
+    // A server that only a button adds is no part of the run yet.
+    const ofRun = names;
     const buttons = this.buttons.map((button) => ({
       line: read(button).line,
       label: button.label,
       action: button.text,
     }));
-    return { title, table, tableLines, options, setup, steps, buttons, figure: this.figure };
+    return { title, table, tableLines, names: ofRun, options, timing, view, setup, steps, buttons, figure };
   }
 }
 

@@ -101,11 +101,14 @@ export function parseTable(lines: readonly SourceLine[], firstIndex: number | nu
   const rows = raw.map(({ line, tokens }, i) =>
     atLine(line, () => {
       if (names.indexOf(names[i]) < i) refuse({ type: 'namedTwice', server: names[i] });
-      return checked(rowOf(names, names[i], tokens, inWords));
+      const row = rowOf(names, names[i], tokens, inWords);
+      if (row.candidate && row.votedFor !== undefined && row.votedFor !== i + 1)
+        refuse({ type: 'notCandidate', server: row.name });
+      return checked(row);
     }),
   );
   // Last, so that one log alone is told why it cannot happen.
-  if (raw.length < RUN_LIMITS.serversLeast) refuseCount(raw.at(-1));
+  if (raw.length < RUN_LIMITS.serversLeast && raw.length !== count) refuseCount(raw.at(-1));
   return { firstIndex: firstIndex ?? first ?? 1, rows };
 }
 
@@ -212,6 +215,7 @@ function rowOf(names: readonly string[], name: string, tokens: readonly Token[],
     } else if (type === 'role' || type === 'down' || type === 'vote') {
       isPastLog = log.length > 0;
       if (type === 'down') row.down = true;
+      else if (type === 'role' && /^(?:candidate|候选)/i.test(value)) row.candidate = true;
       else if (type === 'role') row.leader ||= new RegExp(LEADER, 'i').test(value);
       else row.votedFor = /^(?:nobody|none|null|-)$/i.test(value) ? null : serverNamed(names, value);
     } else if (type === 'open' || type === 'close') {
@@ -229,5 +233,6 @@ function checked(row: TableRow): TableRow {
   const fall = log.findIndex((entry, i) => i > 0 && entry.term < log[i - 1].term);
   if (fall > 0) refuse({ type: 'termsFall', server, term: log[fall].term, later: log[fall - 1].term });
   const later = log.at(-1)?.term ?? 0;
+  if (row.candidate && (row.leader || term === later)) refuse({ type: 'notCandidate', server });
   return term !== undefined && term < later ? refuse({ type: 'termBehindLog', server, term, later }) : row;
 }

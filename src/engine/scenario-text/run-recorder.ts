@@ -1,13 +1,12 @@
 /** Writes a run while it simulates it, so that each action can depend on what has happened. Timers stand still. */
-import type { Message } from '../raft';
 import { RUN_LIMITS } from '../share/run-limits';
 import {
   type Action,
   advanceCluster,
-  isServerToServerPacket,
   type Microseconds,
   messageLossTime,
   nextTransitionTime,
+  type Packet,
   type RecordedAction,
   type Run,
   type SimulatedCluster,
@@ -21,10 +20,15 @@ import { refuse, SCENARIO_LIMITS, withinLimit } from './scenario-errors';
 /** The end of the last stop, while it is not known. */
 const OPEN_END = RUN_LIMITS.time;
 
+/** Things that happen at the same time take a microsecond each. Within this span they count as simultaneous. */
+export const TIE = 400;
+
 /** What a line does with the transitions that follow from it. */
 export interface Watch {
   /** Whether a message that is being sent gets lost on its way. */
-  readonly loses?: (message: Message) => boolean;
+  readonly loses?: (packet: Packet) => boolean;
+  /** Whether it gets lost only so that the line can stop where it should. */
+  readonly losesUnasked?: (packet: Packet) => boolean;
   /** Whether the line ends with this transition. */
   readonly ends?: (transition: Transition) => boolean;
 }
@@ -32,6 +36,8 @@ export interface Watch {
 export class RunRecorder {
   cluster: SimulatedCluster;
   now: Microseconds;
+  /** The keys of their flights. */
+  readonly unaskedLosses: number[] = [];
   private run: Run;
   private readonly actions: RecordedAction[];
   private stops: TimerStop[];
@@ -54,6 +60,11 @@ export class RunRecorder {
   /** Whether nothing more will happen by itself. */
   get isQuiet(): boolean {
     return nextTransitionTime(this.cluster, this.run) >= OPEN_END;
+  }
+
+  /** When the next message arrives or is lost. */
+  get nextTime(): Microseconds {
+    return Math.min(nextTransitionTime(this.cluster, this.run), this.drops[0]?.at ?? OPEN_END);
   }
 
   /** Carries out an action at once. Returns whether the line ends with it. */
@@ -88,6 +99,17 @@ export class RunRecorder {
     this.idle(duration);
   }
 
+  /** Lets timers run up to a time, unless the line ends before. Returns whether it did. */
+  runTimers(limit: Microseconds, watch: Watch): boolean {
+    this.stops = timerStopsBefore(this.stops, this.now + 1);
+    this.cluster = this.stopTimers(Math.max(limit, this.now) + 1);
+    const hasEnded = this.settle(watch, limit);
+    if (!hasEnded) this.now = Math.max(this.now, limit - TIE);
+    this.stops = timerStopsBefore(this.stops, this.now + 1);
+    this.cluster = this.stopTimers();
+    return hasEnded;
+  }
+
   /** The run, whose timers go on from now. */
   finish(): Run {
     const actions = this.actions.slice();
@@ -118,13 +140,15 @@ export class RunRecorder {
     return this.advance(recorded.at, watch);
   }
 
-  private advance(time: Microseconds, { loses, ends }: Watch): boolean {
+  private advance(time: Microseconds, { loses, losesUnasked, ends }: Watch): boolean {
     let hasEnded = false;
     advanceCluster(this.cluster, this.run, time, (transition) => {
       for (const event of transition.events) {
         if (event.type !== 'send') continue;
         const { key, packet, sentAt, arrivesAt, dropReason } = event.flight;
-        if (dropReason !== null || !isServerToServerPacket(packet) || !loses?.(packet)) continue;
+        const isAsked = loses?.(packet);
+        if (dropReason !== null || !(isAsked || losesUnasked?.(packet))) continue;
+        if (!isAsked) this.unaskedLosses.push(key);
         this.drops.push({ at: messageLossTime(sentAt, arrivesAt), action: { type: 'drop', message: key } });
         this.drops.sort((a, b) => a.at - b.at);
       }

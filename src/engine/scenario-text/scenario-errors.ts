@@ -40,7 +40,20 @@ export type ScenarioProblem =
     }
   | { readonly type: 'unknownServer'; readonly text: string; readonly names: readonly string[] }
   | { readonly type: 'badCell' | 'badCommand' | 'badUntil'; readonly text: string }
-  | { readonly type: 'lateSetup' | 'strayOption' | 'fewOptions' | 'noLeader' | 'badHeader' | 'firstIndexZero' }
+  | {
+      readonly type:
+        | 'lateSetup'
+        | 'strayOption'
+        | 'fewOptions'
+        | 'noLeader'
+        | 'badHeader'
+        | 'firstIndexZero'
+        | 'shortTimer'
+        | 'nothingToRetry'
+        | 'nothingUnderWay'
+        | 'lastMember'
+        | 'notChanged';
+    }
   | {
       readonly type:
         | 'namedTwice'
@@ -54,8 +67,13 @@ export type ScenarioProblem =
         | 'notPaused'
         | 'notLeader'
         | 'leaderHasNoTimeout'
-        | 'neverAnswers'
-        | 'neverLeads';
+        | 'notCandidate'
+        | 'notAdded'
+        | 'isMember'
+        | 'notMember'
+        | 'changePending'
+        | 'ownTermFirst'
+        | 'nothingApplied';
       readonly server: string;
     }
   | {
@@ -64,6 +82,14 @@ export type ScenarioProblem =
       readonly term: Term;
       readonly later: Term;
     }
+  /** What a line was to end with does not happen; in a wait, not within `seconds`. Null: nobody, or the client. */
+  | {
+      readonly type: 'never';
+      readonly what: 'answers' | 'hears' | 'leads' | 'timesOut' | 'sent' | 'clientHears';
+      readonly server: string | null;
+      readonly seconds: number | null;
+    }
+  | { readonly type: 'timePassed'; readonly ms: number }
   | { readonly type: 'stillLeads'; readonly server: string; readonly term: Term }
   | { readonly type: 'cannotWin'; readonly server: string; readonly obstacles: readonly VoteObstacle[] }
   | { readonly type: 'cutOff' | 'notCopied'; readonly server: string; readonly other: string }

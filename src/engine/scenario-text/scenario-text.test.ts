@@ -8,13 +8,15 @@ import { findViolations } from '../invariants';
 import { entriesBetween, isBlankCommand } from '../raft';
 import { runFromJson, runToJson } from '../share/run-json';
 import { decodeRun, encodeRun } from '../share/run-link';
-import { MILLISECOND, type Run, SECOND, withRecordedAction } from '../sim';
+import { MILLISECOND, type Run, SECOND, simulateRaftRun, withRecordedAction } from '../sim';
 import { frameAt } from '../trace/frame-at';
 import { createTrace, transitionsBetween } from '../trace/trace-operations';
 import {
+  CLAUSE_EXAMPLES,
   compileScenario,
   continueRun,
   isScenarioText,
+  LINE_EXAMPLES,
   parseScenario,
   printTable,
   type ScenarioResult,
@@ -208,6 +210,132 @@ describe('timers', () => {
   });
 });
 
+describe('time', () => {
+  const ms = (text: string) => Math.round(compiled(text).end / MILLISECOND);
+  const roles = (text: string) =>
+    endOf(text)
+      .servers.map(({ role, term }) => role[0] + term)
+      .join(' ');
+  const RACE = 'servers 3\ndelay 10 ms\ntimeout 300 ms\ntimeout S1 150 ms\ntimeout S2 155 ms\n';
+
+  test.each([
+    ['servers 3\nS1, S2 and S3 time out', 'c1 c1 c1'],
+    ['A: 1, candidate\nB: 1\nC: 1', 'c2 f1 f1'],
+    ['with pre-vote\nA: 1, candidate, term 4\nB: 1, term 1\nC: 1, term 1\ngo on', 'l4 f4 f4'],
+    ['A: 1, candidate\nB: 1, candidate\nC: 1\ndelay 10 ms\ndelay A to C 11 ms\ngo on', 'f2 l2 f2'],
+    [`${RACE}wait until 149 ms`, 'f0 f0 f0'],
+    [`${RACE}wait until 150 ms`, 'c1 f0 f0'],
+    [`${RACE}wait 100 ms\ncrash S3\nwait 55 ms`, 'c1 c1 f0'],
+    [`${RACE}wait until S2 times out`, 'c1 c1 f0'],
+    [`${RACE}wait until somebody leads`, 'l1 c1 f1'],
+    [`${RACE}delay S1 S3 90 ms\nwait until somebody leads`, 'c1 l1 f1'],
+    [`${RACE}delay S1 S3 90 ms\ndelay 10 ms\nwait until somebody leads`, 'l1 c1 f1'],
+    [`${LED}timeout S2 100 ms\ncut S1\nwait until somebody leads`, 'l1 l2 f2'],
+    ['servers 1\nelect S1', 'l1 f0 f0'],
+  ])('%j ends in %j', (text, expected) => expect(roles(text)).toBe(expected));
+
+  test('is as the text gives it', () => {
+    expect(ms(`${RACE}wait until S1 leads`)).toBe(170);
+    expect(ms(`${RACE}delay S3 to S1 25 ms\nwait until S1 leads`)).toBe(185);
+    expect(ms(`${RACE}wait until 100 ms\ntimeout S1 20 ms\nwait until somebody times out`)).toBe(120);
+    expect(ms(`${LED}heartbeat 30 ms\ndelay 5 ms\nwait until S2 hears`)).toBe(35);
+    expect([RACE, `${LED}wait 10 ms`].map((text) => compiled(text).isTimed)).toEqual([true, false]);
+  });
+
+  test.each([
+    ['servers 3\ndelay 10 ms\ntimeout 150 ms\nwait until somebody leads', 'not even in 60 seconds'],
+    [`${RACE}wait 50 ms\nwait until 40 ms`, 'Line 7: That time has passed: it is 50 ms already.'],
+    ['servers 3\ndelay 10', 'Such a line reads “delay 10 ms”'],
+    ['servers 3\ntimeout S1 0 ms', '1 ms or more'],
+    ['A: 1 2, candidate, term 2\nB:\nC:', 'A cannot be a candidate'],
+    ['servers 3\ngo on', 'No message is under way'],
+  ])('%j is refused', (text, sentence) => expect(() => compiled(text)).toThrow(sentence));
+});
+
+describe('losses, snapshots and members', () => {
+  const facts = (text: string) => {
+    const { servers, clients } = endOf(text);
+    return `${outcome(text)}, commits ${servers.map(({ commitIndex }) => commitIndex).join('')}, answers ${clients[0].recent.length}`;
+  };
+
+  test.each([
+    [`${LED}cut S2 S3 to S1\nwrite x←1 at S1`, '11*1 / 11 / 11, commits 000, answers 0'],
+    [`${LED}write x←1 at S1, replies lost`, '11*1 / 11 / 11, commits 000, answers 0'],
+    [`${LED}write x←1 at S1, answer lost`, '11*1 / 11 / 11, commits 200, answers 0'],
+    [`${LED}write x←1 at S1, answer lost\ncrash S1\nelect S2\nretry at S2`, '11 / 112*2 / 112, commits 030, answers 1'],
+    [`${LED}crash S1\nwrite x←1 at S1`, '1 / 1 / 1, commits 000, answers 0'],
+    [`${LED}write x←1 at S1, only to S2, until sent\ngo on`, '11*1 / 11 / 1, commits 200, answers 1'],
+    [`${LED}write at S1\nadd D\ncrash S2\nwrite at S1`, '1111*1 / 111 / 1111 / 1111, commits 4033, answers 2'],
+    [`${LED}write at S1\nremove S3\ncrash S2\nwrite at S1`, '1111*1 / 111 / 11, commits 300, answers 1'],
+    ['servers 1\nelect S1\nwrite x←1', '1*1 /  / , commits 100, answers 1'],
+  ])('%j ends in %j', (text, expected) => expect(facts(text)).toBe(expected));
+
+  test('a snapshot reaches a server that is behind', () => {
+    const { run, end } = compiled(`${LED}write x←1 at S1, only to S2\nsnapshot S1\nS1 sends heartbeats`);
+    expect(simulateRaftRun(run, end).hosts.map(({ server }) => server.snapshot?.last.index ?? 0)).toEqual([2, 0, 2]);
+  });
+
+  test.each([
+    [`${LED}retry at S1`, 'nothing to ask again'],
+    [`${LED}snapshot S2`, 'S2 has applied nothing'],
+    [`${LED}add S4`, 'before it has committed an entry of its own term'],
+    [`${LED}write at S1\nadd S2`, 'S2 is a member already'],
+    [`${LED}write at S1\ncrash S2\nremove S3`, 'does not commit'],
+    [`${LED}write at S1\nremove S1\nelect S1`, 'S1 is no member'],
+  ])('%j is refused', (text, sentence) => expect(() => compiled(text)).toThrow(sentence));
+});
+
+test('one exchange can be told in several steps', () => {
+  const lines = ['write x←1 at S1, until sent', 'go on until sent', 'go on until sent', 'go on until the client hears'];
+  const { run, steps } = compiled(LED + lines.map((line) => `>\n${line}\n`).join(''));
+  const underWay = steps.map(({ at }) => simulateRaftRun(run, at).flights.map(({ packet }) => packet.type));
+  expect(underWay.map(String)).toEqual([
+    'ClientRequest',
+    'AppendEntries,AppendEntries',
+    'AppendEntriesResponse,AppendEntriesResponse',
+    '',
+  ]);
+  expect(steps.map(({ sentSince }) => sentSince !== null)).toEqual([true, true, true, false]);
+});
+
+test('view lines hold from their step on', () => {
+  const { view, steps } = compiled(
+    `${LED}hide logs timers\n> a\nfocus leader, S2 and the client\nshow timers\n> b\nas ring\n> c\nfocus all`,
+  );
+  const focus = { servers: [1, 2], client: true };
+  expect([view, ...steps.map((step) => step.view)]).toEqual([
+    { focus: null, hidden: ['logs', 'timers'], shown: [], arrangement: null },
+    { focus, hidden: ['logs'], shown: ['timers'], arrangement: null },
+    { focus, hidden: ['logs'], shown: ['timers'], arrangement: 'ring' },
+    { focus: null, hidden: ['logs'], shown: ['timers'], arrangement: 'ring' },
+  ]);
+});
+
+describe('in Chinese', () => {
+  const meaning = (text: string) => {
+    const { buttons, ...rest } = valueOrThrow(parseScenario(text));
+    return [rest, buttons.map(({ action }) => compiled(LED + action).run.actions)];
+  };
+
+  test.each([
+    ...LINE_EXAMPLES,
+    ...CLAUSE_EXAMPLES.line.map(({ en, zh }) => ({ en: `write at S1, ${en}`, zh: `向 S1 写入，${zh}` })),
+    { en: 'elect S2 in term 3 by S3', zh: 'S2在任期3当选，由S3投票。' },
+    { en: 'copy S1 to S2 up to entry 1', zh: 'S1 复制给 S2，到条目 1 为止' },
+    { en: 'S1 S2 S3 time out', zh: 'S1、S2和S3同时超时' },
+    { en: 'write "直到 甲 宕机" at S1, only to S2', zh: '向S1写入“直到 甲 宕机”，只发给S2' },
+    { en: 'write 2 entries', zh: '写入 2 个条目' },
+    { en: 'timeout S1 150-300 ms', zh: 'S1 的超时时间是 150 到 300 毫秒' },
+    { en: 'go on until S2 hears', zh: '继续，直到 S2 收到' },
+  ])('$zh is $en', ({ en, zh }) => expect(meaning(LED + zh)).toEqual(meaning(LED + en)));
+
+  test('a server that is down is told from one that crashes', () => {
+    const { table, setup } = valueOrThrow(parseScenario('节点 1: 1\n节点 2: 1\n节点 3 1 宕机\n节点 2 宕机'));
+    expect([table.rows.map(({ down }) => down), setup.length]).toEqual([[false, false, true], 1]);
+    expect(outcome('甲：1 1\n乙：1\n丙：1\n甲超时，只发给乙丙')).toBe('11*2 / 11 / 11');
+  });
+});
+
 test('steps follow one another, and know their sentence, subject and question', () => {
   const text = `${LED}write at S1\n? Is *entry 2* safe?\n- [x] Yes\n- [ ] <b>No</b>\ncrash S1\n> **S2 \`wins\`**, [see](https://example.org) [not](javascript:x)\nelect S2`;
   const { start, end, steps } = compiled(text);
@@ -272,7 +400,9 @@ describe('any text gives a run that its link and file keep, or one sentence with
     expect(decodeRun(encodeRun(run))).toEqual({ ok: true, value: run });
     expect(runFromJson(runToJson(run))).toEqual({ ok: true, value: run });
     expect(tableOf(printTable(table))).toEqual(table);
-    expect(frameOf(run, end + SECOND).servers).toHaveLength(table.rows.length);
+    expect(frameOf(run, end + SECOND).servers).toHaveLength(
+      run.config.servers + run.actions.filter(({ action }) => action.type === 'addServer').length,
+    );
   }
 
   test('damaged', () => {
@@ -304,6 +434,14 @@ describe('any text gives a run that its link and file keep, or one sentence with
           `elect ${a} by ${b}`,
           `copy ${a} to ${b} up to entry ${n}`,
           `wait ${n * 100} ms`,
+          `${a} and ${b} time out, until sent`,
+          `write x←${n} at ${a}, replies lost`,
+          `write x←${n} at ${a}, answer lost`,
+          ...['retry at', 'snapshot', 'remove', 'add'].map((verb) => `${verb} ${a}`),
+          `cut ${a} to ${b}`,
+          `delay ${a} to ${b} ${n * 20} ms`,
+          `timeout ${a} ${100 + n} ms`,
+          'go on until sent',
           'heal',
         ),
       );

@@ -1,9 +1,9 @@
 /** A scenario as text: what the parser reads from it, and what the compiler makes of that. See docs/guides/scenarios.md. */
 import type { LogIndex, Operation, ServerId, Term } from '../cluster-model';
 import type { RaftOptions } from '../raft';
-import type { Microseconds, Run } from '../sim';
+import type { DurationRange, Microseconds, Run } from '../sim';
 import type { StepSubject } from '../trace/step-subject';
-import type { FigureOptions } from './figure-options';
+import type { FigureOptions, ViewMark } from './figure-options';
 
 /** The cluster at the start. Plain data. */
 export interface LogTable {
@@ -19,6 +19,8 @@ export interface TableRow {
   /** How many entries are left of the bar. */
   readonly committed: number;
   readonly leader: boolean;
+  /** It has voted for itself, and its requests are on their way. */
+  readonly candidate?: true;
   readonly down: boolean;
   /** Absent unless the text gives it. */
   readonly term?: Term;
@@ -34,22 +36,49 @@ export interface TableEntry {
 /** `leader`: whoever leads when the line's turn comes. */
 export type ServerRef = ServerId | 'leader';
 
-/** What ends a line early. */
+/** What ends a line early, or a wait. A server of null is anybody. */
 export type Until =
-  | { readonly type: 'answers' | 'leads'; readonly server: ServerRef }
-  | { readonly type: 'commits'; readonly index: LogIndex };
+  | { readonly type: 'answers' | 'hears' | 'leads' | 'timesOut'; readonly server: ServerRef | null }
+  | { readonly type: 'commits'; readonly index: LogIndex }
+  /** `sent`: nothing has arrived yet. */
+  | { readonly type: 'sent' | 'clientHears' };
 
 /** How far the consequences of a line go. */
 export interface Reach {
   /** Null: everybody hears of it. */
   readonly only: readonly ServerRef[] | null;
   readonly until: Until | null;
+  /** The replies of servers to each other, and the answer to the client. */
+  readonly lost: readonly ('replies' | 'answer')[];
 }
+
+/** A line that sets messages going. */
+export type Exchange = Reach &
+  (
+    | { readonly type: 'timeout' | 'add' | 'remove'; readonly servers: readonly ServerRef[] }
+    | { readonly type: 'heartbeats' | 'retry'; readonly server: ServerRef }
+    | { readonly type: 'request'; readonly server: ServerRef; readonly operations: readonly Operation[] }
+    | { readonly type: 'goOn' }
+  );
+
+/** A line that says how long things take. Servers of null are all. */
+export type TimingInstruction =
+  | {
+      readonly type: 'delay';
+      readonly links: readonly (readonly [from: ServerRef, to: ServerRef])[] | null;
+      readonly duration: DurationRange;
+    }
+  | {
+      readonly type: 'electionTimeout';
+      readonly servers: readonly ServerRef[] | null;
+      readonly duration: DurationRange;
+    }
+  | { readonly type: 'heartbeatInterval'; readonly duration: Microseconds };
 
 /** A line that makes something happen. */
 export type Instruction =
-  | ({ readonly type: 'timeout' | 'heartbeats'; readonly server: ServerRef } & Reach)
-  | ({ readonly type: 'request'; readonly server: ServerRef; readonly operations: readonly Operation[] } & Reach)
+  | Exchange
+  | TimingInstruction
   | {
       readonly type: 'elect';
       readonly server: ServerRef;
@@ -62,10 +91,23 @@ export type Instruction =
       readonly to: readonly ServerRef[];
       readonly upTo: LogIndex | null;
     }
-  | { readonly type: 'crash' | 'restart' | 'pause' | 'resume'; readonly servers: readonly ServerRef[] }
+  | { readonly type: 'crash' | 'restart' | 'pause' | 'resume' | 'snapshot'; readonly servers: readonly ServerRef[] }
   | { readonly type: 'cut'; readonly groups: readonly (readonly ServerRef[])[] }
+  | { readonly type: 'cutOneWay'; readonly from: readonly ServerRef[]; readonly to: readonly ServerRef[] }
   | { readonly type: 'heal' }
-  | { readonly type: 'wait'; readonly duration: Microseconds };
+  | { readonly type: 'wait'; readonly duration: Microseconds }
+  | { readonly type: 'waitUntilTime'; readonly time: Microseconds }
+  | { readonly type: 'waitUntil'; readonly until: Until };
+
+/** What the view lines have said up to a step. It goes before what the line `figure` or a host says. */
+export interface ScenarioView<Server = ServerId> {
+  /** What the camera frames; null: all. */
+  readonly focus: { readonly servers: readonly Server[]; readonly client: boolean } | null;
+  readonly hidden: readonly ViewMark[];
+  readonly shown: readonly ViewMark[];
+  /** Null until a line says it. */
+  readonly arrangement: FigureOptions['arrangement'] | null;
+}
 
 export interface NumberedInstruction {
   /** From 1. */
@@ -101,6 +143,7 @@ export interface ParsedStep {
   /** Null unless the step asks. Then nothing happens in it. */
   readonly options: readonly QuestionOption[] | null;
   readonly instructions: readonly NumberedInstruction[];
+  readonly view: ScenarioView<ServerRef>;
 }
 
 /** Something that the reader may do. */
@@ -116,7 +159,13 @@ export interface ParsedScenario {
   readonly table: LogTable;
   /** The lines that make the table, from 1. */
   readonly tableLines: readonly number[];
+  /** Of the table's servers, and then of those that lines add. */
+  readonly names: readonly string[];
   readonly options: RaftOptions;
+  /** The delays and timeouts that stand before anything happens. */
+  readonly timing: readonly NumberedInstruction[];
+  /** Of the start. */
+  readonly view: ScenarioView<ServerRef>;
   /** What happens before the picture begins. */
   readonly setup: readonly NumberedInstruction[];
   readonly steps: readonly ParsedStep[];
@@ -124,16 +173,27 @@ export interface ParsedScenario {
   readonly figure: FigureOptions;
 }
 
-export interface ScenarioStep extends Omit<ParsedStep, 'instructions'> {
+export interface ScenarioStep extends Omit<ParsedStep, 'instructions' | 'view'> {
   /** The step plays from `from`, where the one before it stopped, to `at`. They are equal if nothing happens in it. */
   readonly from: Microseconds;
   readonly at: Microseconds;
   /** The servers and entries that its sentence names. */
   readonly subject: StepSubject;
+  readonly view: ScenarioView;
+  /** If it ends with `until sent` or `until S2 answers`: since when those messages are on their way. */
+  readonly sentSince: Microseconds | null;
 }
 
 export interface CompiledScenario extends Pick<ParsedScenario, 'title' | 'table' | 'buttons' | 'figure'> {
   readonly run: Run;
+  /** Whether the text gives times or waits for something. Then the clock and the timers' milliseconds matter. */
+  readonly isTimed: boolean;
+  /** The keys of the flights that `elect` and `copy` lose in order to stop. The text has not asked for that. */
+  readonly unaskedLosses: readonly number[];
+  /** Of the start. */
+  readonly view: ScenarioView;
+  /** When the cluster is as the table says. */
+  readonly tableAt: Microseconds;
   /** Where the picture begins. */
   readonly start: Microseconds;
   /** The end of the last line. Timers run from then on. */

@@ -5,20 +5,31 @@ import { linesOf, parseScenario } from './parse-scenario';
 import type { LogTable, TableRow } from './scenario-types';
 import { printCommand } from './words';
 
-/** The term of every server that is given none. */
+/** The term of every server that is given none, unless it is a leader or a candidate. */
 export const highestTermOf = ({ rows }: LogTable): Term =>
   Math.max(...rows.map(({ term, log, leader }) => term ?? log.at(-1)?.term ?? (leader ? 1 : 0)));
 
-/** The table as a run starts from it. */
-export function initialStatesOf(table: LogTable): InitialServerState[] {
+/** The term of each server: as given, or as assumed. */
+export function termsOf(table: LogTable): Term[] {
   const { rows } = table;
   const highest = highestTermOf(table);
+  const hasLeader = rows.some(
+    ({ leader, log, term = highest }) => (leader && term === highest) || log.at(-1)?.term === highest,
+  );
+  const ofCandidate = highest === 0 || hasLeader ? highest + 1 : highest;
+  return rows.map(({ term, candidate }) => term ?? (candidate ? ofCandidate : highest));
+}
+
+/** The table as a run starts from it. A candidate is about to time out. */
+export function initialStatesOf(table: LogTable): InitialServerState[] {
+  const { rows } = table;
+  const terms = termsOf(table);
   // A command needs to be written only once for all copies of an entry.
   const commandAt = (at: number, term: Term) =>
     rows.find(({ log }) => log[at]?.term === term && log[at].command !== null)?.log[at].command ?? null;
-  return rows.map(({ log, term = highest, votedFor, committed, leader, down }, i) => ({
-    currentTerm: term,
-    votedFor: votedFor !== undefined ? votedFor : leader ? i + 1 : leaderOfTerm(table, term),
+  return rows.map(({ log, votedFor, committed, leader, candidate, down }, i) => ({
+    currentTerm: candidate && !down ? terms[i] - 1 : terms[i],
+    votedFor: votedFor !== undefined ? votedFor : leader || candidate ? i + 1 : leaderOfTerm(table, terms, terms[i]),
     log: log.map((entry) => entry.term),
     commands: log.map((entry, at) => entry.command ?? commandAt(at, entry.term)),
     ...(committed > 0 && { committed }),
@@ -28,10 +39,10 @@ export function initialStatesOf(table: LogTable): InitialServerState[] {
 }
 
 /** Who is said to lead the term, or else has the most of its entries. */
-function leaderOfTerm(table: LogTable, term: Term): ServerId | null {
-  const named = table.rows.findIndex((row) => row.leader && (row.term ?? highestTermOf(table)) === term);
+function leaderOfTerm({ rows }: LogTable, terms: readonly Term[], term: Term): ServerId | null {
+  const named = rows.findIndex((row, i) => row.leader && terms[i] === term);
   if (named >= 0) return named + 1;
-  const counts = table.rows.map(({ log }) => log.filter((entry) => entry.term === term).length);
+  const counts = rows.map(({ log }) => log.filter((entry) => entry.term === term).length);
   const most = Math.max(...counts);
   return most === 0 ? null : counts.indexOf(most) + 1;
 }
@@ -42,15 +53,20 @@ export function printTable({ firstIndex, rows }: LogTable): string {
   const lines = rows.map((row) => printRow(row, names));
   const isEmpty = lines.every((line, i) => line === `S${i + 1}:`);
   const first = firstIndex > 1 ? [`first entry ${firstIndex}`] : [];
-  return [...first, ...(isEmpty ? [`servers ${rows.length}`] : lines)].join('\n');
+  const count = isEmpty || rows.length === 1 ? [`servers ${rows.length}`] : [];
+  return [...first, ...count, ...(isEmpty ? [] : lines)].join('\n');
 }
 
-function printRow({ name, log, committed, leader, term, votedFor, down }: TableRow, names: readonly string[]): string {
+function printRow(
+  { name, log, committed, leader, candidate, term, votedFor, down }: TableRow,
+  names: readonly string[],
+): string {
   const cells = log.map(({ term, command }) => (command === null ? `${term}` : `${term}:${printCommand(command)}`));
   if (committed > 0) cells.splice(committed, 0, '|');
   const parts = [
     cells.join(' '),
     leader && 'leader',
+    candidate && 'candidate',
     term !== undefined && `term ${term}`,
     votedFor !== undefined && `voted for ${votedFor === null ? 'nobody' : names[votedFor - 1]}`,
     down && 'down',

@@ -1,6 +1,7 @@
 /** What tables and instructions share: punctuation, commands and names. */
 import type { Operation, ServerId } from '../cluster-model';
 import { excerpt, refuse, withinLimit } from './scenario-errors';
+import type { ServerRef } from './scenario-types';
 
 /** Text in quotes, in which a backslash keeps the next character. */
 export const QUOTED = String.raw`"(?:[^"\\]|\\.)*"`;
@@ -72,3 +73,30 @@ export function findServer(names: readonly string[], name: string): ServerId | n
 
 export const serverNamed = (names: readonly string[], name: string): ServerId =>
   findServer(names, name) ?? refuse({ type: 'unknownServer', text: excerpt(name), names });
+
+export function serverRef(names: readonly string[], name: string): ServerRef {
+  const bare = name.replace(/^the /i, '').replace(/^\((.+)\)$/, '$1');
+  return findServer(names, bare) ?? (/^(?:leader|领导者|领导人)$/i.test(bare) ? 'leader' : serverNamed(names, bare));
+}
+
+/** The names in a list. They may have two words, as "Server 1" has, and in Chinese no space between them. */
+export function namesIn(names: readonly string[], list: string): string[] {
+  const isKnown = (name: string) => findServer(names, name) !== null;
+  const words = list
+    .split(/[\s,]+/)
+    .flatMap((word) => (isKnown(word) ? word : word.split(/[和与]/)))
+    .flatMap((word) => (!isKnown(word) && /^\p{sc=Han}+$/u.test(word) && [...word].every(isKnown) ? [...word] : word))
+    .filter((word) => !/^(?:and|the|)$/i.test(word) || isKnown(word));
+  const found: string[] = [];
+  for (let i = 0; i < words.length; i++) {
+    const two = `${words[i]} ${words[i + 1]}`;
+    const isOfTwo = isKnown(two) || (!isKnown(words[i]) && /^(?:server|node|节点) \d$/i.test(two));
+    found.push(isOfTwo ? two : words[i]);
+    if (isOfTwo) i++;
+  }
+  return found.length > 0 ? found : [list.trim()];
+}
+
+export const serverRefs = (names: readonly string[], list: string): ServerRef[] => [
+  ...new Set(namesIn(names, list).map((name) => serverRef(names, name))),
+];

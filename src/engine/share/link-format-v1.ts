@@ -304,6 +304,8 @@ export const actionBitCodec = unionCodec<Action>(
     alignTimers: recordCodec({}),
     spreadTimers: recordCodec({}),
     decide: recordCodec({ server, decision }),
+    setElectionTimeout: recordCodec({ server, timeout: span }),
+    retryRequest: recordCodec({ client: offsetCodec(1, smallNumberCodec(2)), server }),
   },
   3,
 );

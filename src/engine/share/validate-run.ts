@@ -81,7 +81,7 @@ function runCheck(servers: number, most: number): Validator {
   return objectValidator({
     version: oneOfValidator([1]),
     seed: integerValidator(0, 0xffffffff),
-    config: objectValidator(configChecks(servers)),
+    config: objectValidator(configChecks(servers, most)),
     actions: refineValidator<RecordedAction[]>(actions, inOrder),
     text: optionalValidator(textValidator(RUN_LIMITS.scenario)),
   } satisfies Checks<Omit<Run, 'bookmarks'>>);
@@ -150,7 +150,7 @@ const timerStops = refineValidator<TimerStop[]>(
     all.every(({ from, to }, i) => from <= to && from >= (all[i - 1]?.to ?? 0)) ? null : 'must be in order of time',
 );
 
-function configChecks(servers: number): Checks<RunConfig> {
+function configChecks(servers: number, most: number): Checks<RunConfig> {
   return {
     servers: integerValidator(RUN_LIMITS.serversLeast, RUN_LIMITS.serversMost),
     voters: integerValidator(0, servers),
@@ -171,7 +171,7 @@ function configChecks(servers: number): Checks<RunConfig> {
         all.length === servers ? null : `must have one item for each of the ${servers} servers`,
       ),
     ),
-    names: optionalValidator(refineValidator<string[]>(listValidator(serverName, servers), unique)),
+    names: optionalValidator(refineValidator<string[]>(listValidator(serverName, most), unique)),
     firstIndex: optionalValidator(integerValidator(1, RUN_LIMITS.index)),
     timerStops: optionalValidator(timerStops),
   };
@@ -242,6 +242,13 @@ function actionFields(servers: number): {
     },
     setClients: { interval },
     setTiming: { timing },
+    setElectionTimeout: {
+      ...one,
+      timeout: refineValidator<DurationRange>(span, ({ min }) =>
+        min >= RUN_LIMITS.timerLeast ? null : `must have a min of ${RUN_LIMITS.timerLeast} or more`,
+      ),
+    },
+    retryRequest: { ...one, client: integerValidator(1, RUN_LIMITS.clients) },
     alignTimers: {},
     spreadTimers: {},
     setOptions: { options },

@@ -56,6 +56,7 @@ import type { Protocol, WorldContext } from './protocol-interface';
 import { createRaftCluster, createRaftHost } from './raft-cluster';
 import type { RaftTypes, ServerSummary } from './raft-types';
 import type { Microseconds, RaftAction, RaftGroupAction, Run } from './run';
+import { retryLatestOperation } from './simulated-clients';
 import { SimulatedWorld, type TransitionObserver } from './simulated-world';
 
 type RaftHost = ServerHost<RaftTypes>;
@@ -214,6 +215,13 @@ class RaftProtocol implements Protocol<RaftTypes>, EffectSink {
       case 'alignTimers':
       case 'spreadTimers':
         rescheduleElectionTimers(cluster, this.world.now, action.type);
+        return;
+      case 'setElectionTimeout':
+        cluster.electionTimeouts = { ...cluster.electionTimeouts, [action.server]: action.timeout };
+        if (host !== null && host.electionAt < NEVER) this.world.setTimer('election');
+        return;
+      case 'retryRequest':
+        retryLatestOperation(this.world, action.client, action.server);
         return;
       case 'addServer':
         addServer(this.world);

@@ -242,6 +242,10 @@ export type RaftAction =
   | { readonly type: 'alignTimers' }
   /** The running election timers expire one after another from now on, far enough apart for a winner. */
   | { readonly type: 'spreadTimers' }
+  /** The server draws its election timeouts from this range, and restarts its timer. */
+  | { readonly type: 'setElectionTimeout'; readonly server: ServerId; readonly timeout: DurationRange }
+  /** The client sends its latest unanswered request to this server, with the same serial (§8). */
+  | { readonly type: 'retryRequest'; readonly client: number; readonly server: ServerId }
   /** Changes the options of all servers, including the broken rules. */
   | { readonly type: 'setOptions'; readonly options: RaftOptions }
   // Members (§6), snapshots (§7) and leadership (D§3.10).

@@ -101,6 +101,15 @@ export function restartClient<P extends ProtocolTypes>(world: WorldContext<P>, c
   setWakeTime(client);
 }
 
+/** Sends the latest pending operation of a client, if there is one, to this server. */
+export function retryLatestOperation<P extends ProtocolTypes>(world: WorldContext<P>, id: number, to: ServerId): void {
+  const client = world.cluster.clients[id - 1];
+  const pending = client?.pending.at(-1);
+  if (pending === undefined || client.crashed) return;
+  resend(world, client, pending, to);
+  setWakeTime(client);
+}
+
 function retry<P extends ProtocolTypes>(
   world: WorldContext<P>,
   client: SimulatedClient<P>,

@@ -372,15 +372,15 @@ export class SimulatedWorld<P extends ProtocolTypes> implements WorldContext<P> 
       host.heartbeatCause = transitions;
       return;
     }
-    const { electionMin, electionMax } = timing;
+    const own = this.cluster.electionTimeouts?.[host.id];
     const wait =
       length ??
       seededRandomBetween(
         this.run.seed,
         electionRandomStream(host.id),
         host.electionDraws++,
-        electionMin,
-        electionMax - 1,
+        own?.min ?? timing.electionMin,
+        own?.max ?? timing.electionMax - 1,
       );
     host.electionAt = timerExpiry(timerStops, this.now, toTrueTime(wait, host));
     host.electionSetAt = this.now;

@@ -21,7 +21,7 @@ export function completionsOf(typed: string, names: readonly string[]): LineComp
 
 /** Each example with each server in the place of S1. */
 function linesWith(names: readonly string[]): readonly string[] {
-  const examples = Object.values(LINE_EXAMPLES).flatMap((line) =>
+  const examples = LINE_EXAMPLES.flatMap(({ en: line }) =>
     names.map((name) => {
       const cast = [name, ...names.filter((other) => other !== name)];
       return line.replace(/\bS(\d)\b/g, (usual, id) => cast[id - 1] ?? usual);

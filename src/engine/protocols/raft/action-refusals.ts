@@ -37,6 +37,10 @@ function refuseServer(
     case 'compact':
       if (status !== 'up') return status;
       return server.lastApplied > snapshotLastIndex(server) ? null : 'nothingToCompact';
+    case 'setElectionTimeout':
+      return null;
+    case 'retryRequest':
+      return cluster.clients[action.client - 1]?.pending.length ? null : 'noChange';
     case 'decide':
       return status === 'crashed' ? 'crashed' : null;
   }

@@ -184,6 +184,8 @@ export const TOPIC_HOLD_DURATIONS: { readonly [T in ExplanationTopic]?: Microsec
   setLink: 100_000,
   setClients: 100_000,
   setTiming: 100_000,
+  setElectionTimeout: 100_000,
+  retryRequest: 100_000,
   alignTimers: 100_000,
   spreadTimers: 100_000,
   setOptions: 150_000,

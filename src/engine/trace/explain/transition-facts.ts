@@ -120,6 +120,7 @@ function actionFacts(
     case 'crashClient':
       return { client: action.client };
     case 'restartClient':
+    case 'retryRequest':
       return { client: action.client, count: events.filter(({ type }) => type === 'send').length };
     case 'partition': {
       const named = action.groups.filter((group) => group.length > 0);
@@ -136,6 +137,8 @@ function actionFacts(
       return { timing: action.timing };
     case 'setDisk':
       return { latency: action.latency };
+    case 'setElectionTimeout':
+      return { latency: action.timeout };
     case 'setClients':
       return { interval: action.interval };
     case 'setClock':

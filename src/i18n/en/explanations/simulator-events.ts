@@ -210,6 +210,19 @@ export const simulatorEventExplanations = {
       `Election timeouts last ${range({ min, max })} now, and leaders send heartbeats every ${formatDuration(heartbeat)}. Timers already running are not affected.`,
     () => 'The timing was changed',
   ),
+  setElectionTimeout: words(
+    (f) => `How long does ${me(f)} wait?`,
+    (f) => `The election timeout of ${me(f)} is ${range(f.latency)} now. Its timer starts anew.`,
+    (f) => `${me(f)} got its own election timeout`,
+  ),
+  retryRequest: words(
+    (f) => `What does client ${f.client} do without an answer?`,
+    (f) =>
+      f.count === 0
+        ? `Client ${f.client} has nothing to ask again.`
+        : `Client ${f.client} asks ${me(f)} again, with the same serial number, so nothing is executed twice.`,
+    (f) => `Client ${f.client} asked again`,
+  ),
   setOptions: words(
     () => 'Which rules hold now?',
     (f) => `${optionChangesSentence(f.changes)} All servers follow this at once.`,

@@ -12,7 +12,7 @@ const LIMITS: Readonly<Record<ScenarioLimit, (most: string) => string>> = {
   firstIndex: (most) => `The first index is at most ${most}.`,
   name: (most) => `A name has at most ${most} characters.`,
   command: (most) => `A key, a value or a command has at most ${most} characters.`,
-  wait: (most) => `One line waits at most ${most} seconds.`,
+  wait: (most) => `A time is at most ${most} seconds.`,
   events: () => 'Too much has happened by this line. Shorten the scenario.',
 };
 
@@ -34,6 +34,17 @@ export function describeObstacle(obstacle: VoteObstacle): string {
     case 'notAsked':
       return `${who} ${are} not asked.`;
   }
+}
+
+function describeNever({ what, server, seconds }: ScenarioProblem & { type: 'never' }): string {
+  const verb = { answers: 'answer', hears: 'hear anything', leads: 'become leader', timesOut: 'time out' };
+  if (what === 'sent') return 'Nothing is sent.';
+  if (what === 'clientHears') return 'The client gets no answer.';
+  if (seconds !== null) return `${server ?? 'A server'} does not ${verb[what]}, not even in ${seconds} seconds.`;
+  if (what === 'timesOut') return 'Timers stand still here. Write “wait until S1 times out”.';
+  if (what === 'leads')
+    return server ? `${server} gets no majority of the votes.` : 'Nobody gets a majority of the votes.';
+  return server ? `${server} never ${what}: no request reaches it.` : 'No request reaches a server.';
 }
 
 function describeProblem(problem: ScenarioProblem): string {
@@ -91,10 +102,34 @@ function describeProblem(problem: ScenarioProblem): string {
       return `${problem.server} does not lead, and only a leader does that. Try “elect ${problem.server}” first.`;
     case 'leaderHasNoTimeout':
       return `${problem.server} leads, and a leader has no election timer.`;
-    case 'neverAnswers':
-      return `${problem.server} never answers: no request reaches it.`;
-    case 'neverLeads':
-      return `${problem.server} gets no majority of the votes.`;
+    case 'never':
+      return describeNever(problem);
+    case 'timePassed':
+      return `That time has passed: it is ${problem.ms} ms already.`;
+    case 'shortTimer':
+      return 'A timer runs for 1 ms or more.';
+    case 'nothingToRetry':
+      return 'The client waits for no answer, so it has nothing to ask again.';
+    case 'nothingUnderWay':
+      return 'No message is under way. To let timers run, write “wait 300 ms”.';
+    case 'notCandidate':
+      return `${problem.server} cannot be a candidate. A candidate does not lead, has voted for itself, and is in a later term than its last entry.`;
+    case 'notAdded':
+      return `${problem.server} has not been added yet.`;
+    case 'isMember':
+      return `${problem.server} is a member already.`;
+    case 'notMember':
+      return `${problem.server} is no member.`;
+    case 'lastMember':
+      return 'One member must stay.';
+    case 'changePending':
+      return `${problem.server} starts no change of members before the last one is committed.`;
+    case 'ownTermFirst':
+      return `${problem.server} changes no members before it has committed an entry of its own term. Write one first, or add “with no-op”.`;
+    case 'notChanged':
+      return 'The change of members does not commit: it reaches no majority, or not the new server.';
+    case 'nothingApplied':
+      return `${problem.server} has applied nothing that a snapshot could replace.`;
     case 'termsFall':
       return `${problem.server} has term ${problem.term} after term ${problem.later}. That cannot happen: terms never go down along a log.`;
     case 'termBehindLog':

@@ -198,6 +198,19 @@ export const simulatorEventExplanations: typeof en = {
       `选举超时现在是 ${range({ min, max })}，领导者每 ${formatChineseDuration(heartbeat)}发送一次心跳。已在运行的定时器不受影响。`,
     () => '时间参数改变',
   ),
+  setElectionTimeout: words(
+    (f) => `${me(f)} 要等多久？`,
+    (f) => `${me(f)} 的选举超时现在是 ${range(f.latency)}，定时器重新开始计时。`,
+    (f) => `${me(f)} 的选举超时改变`,
+  ),
+  retryRequest: words(
+    (f) => `客户端 ${f.client} 等不到回复怎么办？`,
+    (f) =>
+      f.count === 0
+        ? `客户端 ${f.client} 没有可以重试的请求。`
+        : `客户端 ${f.client} 用原来的序列号向 ${me(f)} 重试，所以命令不会执行两次。`,
+    (f) => `客户端 ${f.client} 重试`,
+  ),
   setOptions: words(
     () => '现在哪些规则有效？',
     (f) => `${optionChangesSentence(f.changes)}所有节点立即照此运行。`,

@@ -11,7 +11,7 @@ const LIMITS: Readonly<Record<ScenarioLimit, (most: number) => string>> = {
   firstIndex: (most) => `起始索引最大是 ${most}。`,
   name: (most) => `名字最多 ${most} 个字符。`,
   command: (most) => `键、值和命令各自最多 ${most} 个字符。`,
-  wait: (most) => `一行最多等 ${most} 秒。`,
+  wait: (most) => `时间最长是 ${most} 秒。`,
   events: () => '到这一行为止发生的事太多了，请把场景写短一些。',
 };
 
@@ -35,14 +35,24 @@ export function describeObstacle(obstacle: VoteObstacle): string {
   }
 }
 
+function describeNever({ what, server, seconds }: ScenarioProblem & { type: 'never' }): string {
+  const verb = { answers: '回复', hears: '收到消息', leads: '当选', timesOut: '超时' };
+  if (what === 'sent') return '没有消息发出。';
+  if (what === 'clientHears') return '客户端等不到回复。';
+  if (seconds !== null) return `等了 ${seconds} 秒，${server ? `${server} 还是没有` : '还是没有节点'}${verb[what]}。`;
+  if (what === 'timesOut') return '这里定时器是停着的。请写“等到 S1 超时”。';
+  if (what === 'leads') return server ? `${server} 拿不到多数派的选票。` : '没有节点拿到多数派的选票。';
+  return server ? `请求到不了 ${server}，它不会${verb[what]}。` : '请求到不了任何节点。';
+}
+
 function describeProblem(problem: ScenarioProblem): string {
   switch (problem.type) {
     case 'limit':
       return LIMITS[problem.limit](problem.most);
     case 'serverCount':
       return problem.count === 0
-        ? '请先写出节点，例如“S1: 1 1 2”或“servers 5”。'
-        : `集群要有 3 到 9 个节点，这里是 ${problem.count} 个。${problem.count < 3 ? '写一行“servers 3”可以用空节点补足。' : ''}`;
+        ? '请先写出节点，例如“S1: 1 1 2”或“5 个节点”。'
+        : `集群要有 3 到 9 个节点，这里是 ${problem.count} 个。${problem.count < 3 ? '写一行“3 个节点”可以用空节点补足。' : ''}`;
     case 'unknownLine':
       return `看不懂“${problem.text}”。${problem.hint === null ? '解说的句子要以“>”开头。' : `可以这样写：“${problem.hint}”。`}`;
     case 'unknownRule':
@@ -56,7 +66,7 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'badCommand':
       return `“${problem.text}”不是命令。请写成 x←3，任意文字要加引号。`;
     case 'badUntil':
-      return `看不懂“${problem.text}”。可以写“until S2 answers”或“until entry 3 commits”。`;
+      return `看不懂“${problem.text}”。可以写“直到 S2 回复”或“直到条目 3 提交”。`;
     case 'lateSetup':
       return '节点和选项要写在第一个动作之前。';
     case 'strayOption':
@@ -88,13 +98,37 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'notPaused':
       return `${problem.server} 没有暂停。`;
     case 'notLeader':
-      return `这件事只有领导者能做，而 ${problem.server} 不是。可以先写“elect ${problem.server}”。`;
+      return `这件事只有领导者能做，而 ${problem.server} 不是。可以先写“${problem.server} 当选”。`;
     case 'leaderHasNoTimeout':
       return `${problem.server} 是领导者，领导者没有选举定时器。`;
-    case 'neverAnswers':
-      return `请求到不了 ${problem.server}，它不会回复。`;
-    case 'neverLeads':
-      return `${problem.server} 拿不到多数派的选票。`;
+    case 'never':
+      return describeNever(problem);
+    case 'timePassed':
+      return `这个时刻已经过去，现在是 ${problem.ms} 毫秒。`;
+    case 'shortTimer':
+      return '定时器至少要 1 毫秒。';
+    case 'nothingToRetry':
+      return '客户端没有在等回复，也就没有请求可以重试。';
+    case 'nothingUnderWay':
+      return '路上没有消息了。想让定时器走起来，请写“等待 300 毫秒”。';
+    case 'notCandidate':
+      return `${problem.server} 不可能是候选人：候选人不是领导者，票投给了自己，任期也比自己最后一个条目的大。`;
+    case 'notAdded':
+      return `${problem.server} 还没有加入。`;
+    case 'isMember':
+      return `${problem.server} 已经是成员了。`;
+    case 'notMember':
+      return `${problem.server} 不是成员。`;
+    case 'lastMember':
+      return '至少要留下一个成员。';
+    case 'changePending':
+      return `上一次成员变更提交之前，${problem.server} 不会开始下一次。`;
+    case 'ownTermFirst':
+      return `${problem.server} 要先提交一个本任期的条目，才能变更成员。可以先写入一次，或者加一行“启用 no-op”。`;
+    case 'notChanged':
+      return '成员变更提交不了：它到不了多数派，或者到不了新节点。';
+    case 'nothingApplied':
+      return `${problem.server} 还没有应用新的条目，快照没有东西可以取代。`;
     case 'termsFall':
       return `${problem.server} 的日志里，任期 ${problem.later} 后面跟着任期 ${problem.term}。这不可能：日志中的任期只增不减。`;
     case 'termBehindLog':

@@ -1,0 +1,139 @@
+/** The Chinese spelling of each line. It is rewritten to the English one, so that there is one grammar. */
+import { QUOTED } from './words';
+
+type Rewrite = readonly [pattern: RegExp, english: string];
+
+/** A space in a pattern may be left out. */
+const rewrites = (table: Readonly<Record<string, string>>): readonly Rewrite[] =>
+  Object.entries(table).map(([zh, en]) => [new RegExp(`^${zh.replaceAll(' ', ' ?')}$`), en]);
+
+const WHO = '([^:]+?)';
+const TIME = String.raw`(?<![\w.])(\d[\d.]*(?: [~到至-] \d[\d.]*)? (?:毫秒|秒|ms|s))`;
+
+const CONDITIONS = rewrites({
+  '(?:消息)? 发出': 'sent',
+  '客户端 收到(?:回复)?': 'the client hears',
+  '(?:条目|第) (\\d+) 条? (?:被|已)?提交': 'entry $1 commits',
+  '(?:有人|有节点) (?:当选|成为领导者)': 'somebody leads',
+  '(?:有人|有节点) 超时': 'somebody times out',
+  [`${WHO} (?:当选|成为领导者)`]: '$1 leads',
+  [`${WHO} 超时`]: '$1 times out',
+  [`${WHO} 回复`]: '$1 answers',
+  [`${WHO} 收到`]: '$1 hears',
+});
+
+const CLAUSE_START = /,? ?(?=只发给|谁也收不到|直到|给客户端的回复丢失|(?<!给客户端的)回复丢失)/;
+
+const CLAUSES = rewrites({
+  '只发给 (.+)': 'only to $1',
+  谁也收不到: 'only to nobody',
+  给客户端的回复丢失: 'answer lost',
+  回复丢失: 'replies lost',
+});
+
+const LINES = rewrites({
+  '(\\d+) 个节点': 'servers $1',
+  '起始索引:? (\\d+)': 'first entry $1',
+  '启用 ([^:]+)': 'with $1',
+  '关闭 ([^:]+)': 'without $1',
+  '插图:? (\\D+)': 'figure $1',
+  '(?:网络恢复|恢复网络)': 'heal',
+  继续: 'go on',
+  [`等待? ${TIME}`]: 'wait $1',
+  [`(?:等到|等待) ${WHO}`]: 'wait until $1',
+  [`延迟 ${TIME}`]: 'delay $1',
+  [`延迟 ${WHO} 到 ${WHO} ${TIME}`]: 'delay $1 to $2 $3',
+  [`延迟 ${WHO} ${TIME}`]: 'delay $1 $2',
+  [`(?:选举)?超时(?:时间)? ${TIME}`]: 'timeout $1',
+  [`(?:选举)?超时(?:时间)? ${WHO} ${TIME}`]: 'timeout $1 $2',
+  [`${WHO} 的?(?:选举)?超时(?:时间)?[是为]? ${TIME}`]: 'timeout $1 $2',
+  [`心跳(?:间隔)? ${TIME}`]: 'heartbeat $1',
+  '聚焦 全部': 'focus all',
+  [`聚焦 ${WHO}`]: 'focus $1',
+  [`显示 ${WHO}`]: 'show $1',
+  [`隐藏 ${WHO}`]: 'hide $1',
+  '排成 环形?': 'as ring',
+  '排成 行': 'as rows',
+  [`切断 ${WHO} 到 ${WHO}`]: 'cut $1 to $2',
+  [`(?:(?:网络)?分区|隔离) ${WHO}`]: 'cut $1',
+  [`(?:加入|添加) ${WHO}`]: 'add $1',
+  [`移除 ${WHO}`]: 'remove $1',
+  [`(?:客户端)? [向在] ${WHO} 写入 (.*)`]: 'write $2 at $1',
+  '写入 (?!:)(.*)': 'write $1',
+  [`(?:客户端)? [从在向] ${WHO} 读取 (.+)`]: 'read $2 at $1',
+  '读取 (?!:)(.+)': 'read $1',
+  [`(?:客户端)? [向在] ${WHO} 重试`]: 'retry at $1',
+  '(?:客户端)? 重试': 'retry',
+  [`${WHO} 在任期 (\\d+) 当选,? 由 ${WHO} 投票`]: 'elect $1 in term $2 by $3',
+  [`${WHO} 在任期 (\\d+) 当选`]: 'elect $1 in term $2',
+  [`${WHO} 当选,? 由 ${WHO} 投票`]: 'elect $1 by $2',
+  [`${WHO} 当选`]: 'elect $1',
+  [`${WHO} 复制[给到] ${WHO},? 到条目 (\\d+) (?:为止)?`]: 'copy $1 to $2 up to entry $3',
+  [`${WHO} 复制[给到] ${WHO}`]: 'copy $1 to $2',
+  [`${WHO} (?:同时)?超时`]: '$1 times out',
+  [`${WHO} 发送?心跳`]: '$1 sends heartbeats',
+  [`${WHO} (?:生成)?快照`]: 'snapshot $1',
+  [`${WHO} (?:宕机|崩溃)`]: 'crash $1',
+  [`${WHO} 重启`]: 'restart $1',
+  [`${WHO} 暂停`]: 'pause $1',
+  [`${WHO} 恢复`]: 'resume $1',
+});
+
+/** The words of options, figures and views. */
+const WORDS: Readonly<Record<string, string>> = {
+  空操作: 'no-op',
+  预投票: 'pre-vote',
+  循环: 'loop',
+  环形: 'ring',
+  环: 'ring',
+  行: 'rows',
+  分步: 'steps',
+  静止: 'still',
+  沙盒: 'sandbox',
+  不含: 'without',
+  定时器: 'timers',
+  任期: 'terms',
+  提交: 'commit',
+  客户端: 'client',
+  值: 'values',
+  判定: 'verdicts',
+  日志: 'logs',
+  角色: 'roles',
+  计票: 'tallies',
+  消息: 'messages',
+  索引: 'indexes',
+  键: 'keys',
+  时钟: 'clock',
+  和: 'and',
+};
+
+/** No instruction is longer, and some patterns take cubic time. */
+export const LONGEST_INSTRUCTION = 300;
+
+/** A normalized line in English; as it is, if it is no Chinese line. */
+export function inEnglish(line: string): string {
+  if (line.length > 2 * LONGEST_INSTRUCTION || !/\p{sc=Han}/u.test(line)) return line;
+  const quotes: string[] = [];
+  const masked = line.replace(new RegExp(QUOTED, 'g'), (quoted) => `"${quotes.push(quoted) - 1}"`);
+  if (masked.length > LONGEST_INSTRUCTION) return line;
+  const [head, ...clauses] = masked.replace(/[.。]$/, '').split(CLAUSE_START);
+  const english = [headInEnglish(head), ...clauses.map(clauseInEnglish)].join(', ');
+  if (english.startsWith(head) && !/^(?:write|read|go on|wait|retry) |times? out|sends/i.test(head)) return line;
+  return english.replace(/"(\d+)"/g, (whole, i) => quotes[i] ?? whole);
+}
+
+function rewritten(text: string, table: readonly Rewrite[]): string {
+  const [pattern, english] = table.find(([one]) => one.test(text)) ?? [];
+  return pattern && english ? text.replace(pattern, english).replace(/ +/g, ' ').trim() : text;
+}
+
+function headInEnglish(head: string): string {
+  const line = rewritten(head, LINES);
+  if (line === head) return line;
+  if (line.startsWith('wait until ')) return `wait until ${rewritten(line.slice('wait until '.length), CONDITIONS)}`;
+  if (!/^(?:with|without|figure|show|hide) /.test(line)) return line;
+  return line.replace(new RegExp(Object.keys(WORDS).join('|'), 'g'), (word) => ` ${WORDS[word]} `).trim();
+}
+
+const clauseInEnglish = (clause: string): string =>
+  clause.startsWith('直到') ? `until ${rewritten(clause.slice(2).trim(), CONDITIONS)}` : rewritten(clause, CLAUSES);

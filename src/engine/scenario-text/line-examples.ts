@@ -1,0 +1,90 @@
+/** An example of each kind of line, which errors and editors offer. */
+import { closestSpelling } from '../spelling-suggestions';
+import { excerpt, refuse } from './scenario-errors';
+
+export interface LineExample {
+  readonly en: string;
+  readonly zh: string;
+}
+
+const examples = (pairs: readonly (readonly [string, string])[]): readonly LineExample[] =>
+  pairs.map(([en, zh]) => ({ en, zh }));
+
+export const LINE_EXAMPLES = examples([
+  ['S1 times out', 'S1 超时'],
+  ['S1 and S2 time out', 'S1 和 S2 同时超时'],
+  ['S1 sends heartbeats', 'S1 发送心跳'],
+  ['write x←3 at S1', '向 S1 写入 x←3'],
+  ['read x at S1', '从 S1 读取 x'],
+  ['retry at S1', '向 S1 重试'],
+  ['elect S1 by S2 S3', 'S1 当选，由 S2 S3 投票'],
+  ['copy S1 to S2 S3', 'S1 复制给 S2 S3'],
+  ['crash S1', 'S1 宕机'],
+  ['restart S1', 'S1 重启'],
+  ['pause S1', 'S1 暂停'],
+  ['resume S1', 'S1 恢复'],
+  ['cut S1 | S2 S3', '分区 S1 | S2 S3'],
+  ['cut S1 to S2', '切断 S1 到 S2'],
+  ['heal', '网络恢复'],
+  ['go on', '继续'],
+  ['wait 300 ms', '等待 300 毫秒'],
+  ['wait until 400 ms', '等到 400 毫秒'],
+  ['wait until somebody leads', '等到有人当选'],
+  ['wait until S1 times out', '等到 S1 超时'],
+  ['delay 10 ms', '延迟 10 毫秒'],
+  ['delay S1 to S2 90 ms', '延迟 S1 到 S2 90 毫秒'],
+  ['timeout S1 150 ms', '超时时间 S1 150 毫秒'],
+  ['heartbeat 50 ms', '心跳间隔 50 毫秒'],
+  ['snapshot S1', 'S1 生成快照'],
+  ['add S4', '加入 S4'],
+  ['remove S1', '移除 S1'],
+  ['focus S1 S2 client', '聚焦 S1 S2 客户端'],
+  ['focus all', '聚焦全部'],
+  ['show timers terms', '显示 定时器 任期'],
+  ['hide logs', '隐藏 日志'],
+  ['as ring', '排成环'],
+  ['as rows', '排成行'],
+  ['servers 5', '5 个节点'],
+  ['first entry 11', '起始索引 11'],
+  ['with no-op', '启用 no-op'],
+  ['without commitOldTerm', '关闭 commitOldTerm'],
+  ['button "Crash the leader": crash leader', '按钮 "让领导者宕机"：领导者宕机'],
+  ['figure ring, loop, without timers', '插图 环，循环，不含 定时器'],
+]);
+
+/** What may follow a comma, in a row of the table and in a line. */
+export const CLAUSE_EXAMPLES = {
+  row: examples([
+    ['leader', '领导者'],
+    ['candidate', '候选人'],
+    ['down', '宕机'],
+    ['term ', '任期 '],
+    ['voted for S1', '投给 S1'],
+  ]),
+  line: examples([
+    ['only to S1', '只发给 S1'],
+    ['only to nobody', '谁也收不到'],
+    ['until S1 answers', '直到 S1 回复'],
+    ['until S1 hears', '直到 S1 收到'],
+    ['until S1 leads', '直到 S1 当选'],
+    ['until entry 1 commits', '直到条目 1 提交'],
+    ['until the client hears', '直到客户端收到'],
+    ['until sent', '直到发出'],
+    ['replies lost', '回复丢失'],
+    ['answer lost', '给客户端的回复丢失'],
+  ]),
+};
+
+const verbOf = (line: string) => /\b[a-z]+\b/.exec(line)?.[0] ?? '';
+
+/** With the example that is nearest to it, in the language of the line. */
+export function refuseLine(text: string): never {
+  const verbs = LINE_EXAMPLES.map(({ en }) => verbOf(en));
+  const words = text.toLowerCase().split(/\s/, 2);
+  const near = words.map((word) => (word.length > 2 && word.length < 20 ? closestSpelling(word, verbs) : null));
+  const english = LINE_EXAMPLES[verbs.indexOf(near.find((found) => found !== null) ?? '')]?.en;
+  const pairs = [...text.slice(0, 40).matchAll(/(?=(\p{sc=Han}{2}))/gu)].map(([, pair]) => pair);
+  const shared = ({ zh }: LineExample) => pairs.filter((pair) => zh.includes(pair)).length;
+  const [chinese] = LINE_EXAMPLES.filter(shared).sort((a, b) => shared(b) - shared(a));
+  return refuse({ type: 'unknownLine', text: excerpt(text), hint: chinese?.zh ?? english ?? null });
+}
