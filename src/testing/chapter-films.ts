@@ -2,7 +2,7 @@
 import { type Language, loadTexts } from '../i18n';
 import { loadAllTextsSync } from '../i18n/all-texts-eager';
 import { CHAPTERS, findCuePositions } from '../lessons/chapters';
-import type { Size } from '../picture/scene/geometry';
+import type { Size } from '../picture/shared/geometry';
 import { stagePicture } from '../picture/teaching/stage-picture';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../picture/texts/protocol-text-adapter';
 import { stepOfCue } from '../player/chapter/chapter-steps';

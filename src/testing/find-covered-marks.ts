@@ -1,6 +1,6 @@
 /** Finds what cannot be read in a still of the teaching stage. Messages pass over everything, so they do not count. */
-import { type Box, boxesOverlap, estimateTextWidth, type Size } from '../picture/scene/geometry';
-import { boxAround } from '../picture/scene/label-placer';
+import { type Box, boxesOverlap, estimateTextWidth, type Size } from '../picture/shared/geometry';
+import { boxAround } from '../picture/shared/label-placer';
 import type { Mark } from '../picture/teaching/marks';
 
 /** Without the corners and the leading, which are empty. */

@@ -1,6 +1,6 @@
 /** Plays a move of the teaching stage frame by frame, and finds what a reader could not follow. */
-import { boxesOverlap, distance, estimateTextWidth, type Size } from '../picture/scene/geometry';
-import { boxAround } from '../picture/scene/label-placer';
+import { boxesOverlap, distance, estimateTextWidth, type Size } from '../picture/shared/geometry';
+import { boxAround } from '../picture/shared/label-placer';
 import { cellTexts } from '../picture/teaching/cell-texts';
 import type { EntryMark, EnvelopeMark, Mark } from '../picture/teaching/marks';
 

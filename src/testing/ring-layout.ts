@@ -1,5 +1,5 @@
-import { type Size, TAU } from '../picture/scene/geometry';
-import type { StageLayout } from '../picture/scene/stage-layout';
+import { type Size, TAU } from '../picture/shared/geometry';
+import type { StageLayout } from '../picture/stage/stage-layout';
 
 /** Servers on a ring that fills a box, for the tests of what is drawn between them. */
 export function ringLayout(servers: number, size: Size): StageLayout {

@@ -5,7 +5,7 @@ import { raftGroupClusterAt } from '../../lessons/chapters/locate-cues';
 import { nonRaftScenarioById } from '../../lessons/protocols';
 import { type ScenarioPlan, scenarioFromPlan } from '../../lessons/protocols/scenario-plan';
 import { act, on } from '../../lessons/vocabulary';
-import { columnEntries } from '../../picture/scene/logs/log-table-layout';
+import { columnEntries } from '../../picture/logs/log-table-layout';
 import { findProtocolViolations, transitionsOf } from '../../testing/protocol-run-helpers';
 import { type AnyAction, type AnyRun, type AnyTransition, isServerToServerPacket, MILLISECOND, SECOND } from '../sim';
 import { createTraceFromSource, extendTrace, simulateRun } from '../trace/trace-operations';

@@ -4,15 +4,15 @@ import type { LogIndex, ServerId } from '../../engine/cluster-model';
 import type { DecisionView } from '../../engine/trace/decision-evidence';
 import type { Frame } from '../../engine/trace/frame-types';
 import { useTexts } from '../../i18n';
-import { termColorClassName } from '../canvas/canvas-styles';
-import { decisionEvidenceCells, rejectedAppendCells, type ViolationLocation } from '../scene/decision-to-show';
-import { type Box, estimateTextWidth } from '../scene/geometry';
-import { centerOf } from '../scene/label-placer';
-import { logCommandLabel } from '../scene/logs/entry-labels';
-import { deletedEntryCells, type LogGrid } from '../scene/logs/log-grid';
-import { entryAtIndex, entryStorageStatus } from '../scene/logs/log-table-layout';
-import { crossPath, formatSvgNumber, formatSvgPoint } from '../scene/svg-paths';
-import { TermChip } from '../stage/badges';
+import { TermChip } from '../shared/badges';
+import { termColorClassName } from '../shared/canvas-styles';
+import { decisionEvidenceCells, rejectedAppendCells, type ViolationLocation } from '../shared/decision-to-show';
+import { type Box, estimateTextWidth } from '../shared/geometry';
+import { centerOf } from '../shared/label-placer';
+import { crossPath, formatSvgNumber, formatSvgPoint } from '../shared/svg-paths';
+import { logCommandLabel } from './entry-labels';
+import { deletedEntryCells, type LogGrid } from './log-grid';
+import { entryAtIndex, entryStorageStatus } from './log-table-layout';
 
 interface DecisionEvidenceOverlayProps {
   readonly frame: Frame;

@@ -2,8 +2,9 @@ import { memo } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
 import type { ServerView, StoredStateView } from '../../engine/trace/frame-types';
 import { useTexts } from '../../i18n';
-import { termColorClassName } from '../canvas/canvas-styles';
-import { configurationEntryLabel, logCommandLabel, withoutDefaultKey } from '../scene/logs/entry-labels';
+import { hasRoleBadge, RoleBadge, serverBadgeStyleOf } from '../shared/badges';
+import { termColorClassName } from '../shared/canvas-styles';
+import { configurationEntryLabel, logCommandLabel, withoutDefaultKey } from './entry-labels';
 import {
   collapsedEntriesText,
   columnEntries,
@@ -15,8 +16,7 @@ import {
   logColumnX,
   logRowY,
   votersBeforeEntry,
-} from '../scene/logs/log-table-layout';
-import { hasRoleBadge, RoleBadge, serverBadgeStyleOf } from '../stage/badges';
+} from './log-table-layout';
 
 type LogEnd = ServerView['log'];
 

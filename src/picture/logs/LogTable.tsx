@@ -5,9 +5,15 @@ import type { DecisionView } from '../../engine/trace/decision-evidence';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import type { Trace } from '../../engine/trace/trace-types';
 import { useTexts } from '../../i18n';
-import { estimateTextWidth, leaderWhoseIndexesAreShown } from '../scene/geometry';
-import { logCommandLabel, withoutDefaultKey } from '../scene/logs/entry-labels';
-import { logTableGrid } from '../scene/logs/log-grid';
+import { estimateTextWidth, leaderWhoseIndexesAreShown } from '../shared/geometry';
+import { currentLeader, type MembershipStatus, membershipStatusOf } from '../shared/membership-status';
+import { useTextScale } from '../shared/useTextScale';
+import { arePartitioned } from '../timeline/timeline-lanes';
+import { committedEntries } from './committed-entries';
+import { DecisionEvidenceOverlay } from './DecisionEvidenceOverlay';
+import { logCommandLabel, withoutDefaultKey } from './entry-labels';
+import { LogRow, numericCellNoteOf } from './LogRow';
+import { logTableGrid } from './log-grid';
 import {
   commitIndexLinePath,
   entryStorageStatus,
@@ -29,13 +35,7 @@ import {
   MAX_COLUMNS_FOR_WIDE_CELLS,
   maxLogScrollIndex,
   widenLogTableLayout,
-} from '../scene/logs/log-table-layout';
-import { arePartitioned } from '../scene/time/timeline-lanes';
-import { currentLeader, type MembershipStatus, membershipStatusOf } from '../stage/membership-status';
-import { useTextScale } from '../stage/useTextScale';
-import { committedEntries } from './committed-entries';
-import { DecisionEvidenceOverlay } from './DecisionEvidenceOverlay';
-import { LogRow, numericCellNoteOf } from './LogRow';
+} from './log-table-layout';
 import { type LogScrollState, useLogScroll } from './useLogScroll';
 
 export interface LogTableProps {

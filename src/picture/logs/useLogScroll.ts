@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type RefObject, useEffect, useRef, useState } from 'react';
-import { preventTouchScroll } from '../input/prevent-touch-scroll';
-import { type LogTableLayout, maxLogScrollIndex } from '../scene/logs/log-table-layout';
+import { preventTouchScroll } from '../shared/prevent-touch-scroll';
+import { type LogTableLayout, maxLogScrollIndex } from './log-table-layout';
 
 export interface LogScrollState {
   /** The first visible index; null follows the end. */

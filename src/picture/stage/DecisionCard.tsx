@@ -1,9 +1,9 @@
 /** The verdict of a decision. */
 import './decision.css';
-import { DECISION_ICON_WIDTH_EM, type DecisionCardLayout } from '../scene/decision-card-layout';
-import { type Box, distance, interpolatePoint, type Point } from '../scene/geometry';
-import { nearestPointInBox } from '../scene/label-placer';
-import { checkPath, crossPath, formatSvgNumber, formatSvgPoint } from '../scene/svg-paths';
+import { type Box, distance, interpolatePoint, type Point } from '../shared/geometry';
+import { nearestPointInBox } from '../shared/label-placer';
+import { checkPath, crossPath, formatSvgNumber, formatSvgPoint } from '../shared/svg-paths';
+import { DECISION_ICON_WIDTH_EM, type DecisionCardLayout } from './decision-card-layout';
 import { VoteTally } from './VoteTally';
 
 interface VerdictMarkProps {

@@ -1,6 +1,6 @@
 import type { MessageSymbol } from '../../engine/cluster-model';
-import { termColorClassName } from '../canvas/canvas-styles';
-import { type MessageGlyphPart, type MessageGlyphShape, messageGlyphShapeOf } from '../scene/message-glyphs';
+import { termColorClassName } from '../shared/canvas-styles';
+import { type MessageGlyphPart, type MessageGlyphShape, messageGlyphShapeOf } from '../shared/message-glyphs';
 import './stage.css';
 
 interface MessageGlyphProps {

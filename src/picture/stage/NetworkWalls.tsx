@@ -1,13 +1,13 @@
 import { memo } from 'react';
-import { degreesOnCurve, interpolatePoint, type Point, pointOnCurve, subCurve } from '../scene/geometry';
+import { degreesOnCurve, interpolatePoint, type Point, pointOnCurve, subCurve } from '../shared/geometry';
+import { curvePath, formatSvgPoint } from '../shared/svg-paths';
 import {
   type BlockedLinkMark,
   isolationWallRadius,
   type PartitionWallSegment as RailShape,
   type PartitionWallGeometry as WallsShape,
-} from '../scene/partition-walls';
-import type { StageLayout } from '../scene/stage-layout';
-import { curvePath, formatSvgPoint } from '../scene/svg-paths';
+} from './partition-walls';
+import type { StageLayout } from './stage-layout';
 
 /** The walls of partitions, one-way cuts, and the gates of held links. */
 export const NetworkWalls = memo(function Walls({ walls, layout }: { walls: WallsShape; layout: StageLayout }) {

@@ -1,7 +1,7 @@
 import type { Role, ServerId } from '../../engine/cluster-model';
-import { roleBadgeBox, roleBadgePath } from '../scene/message-glyphs';
-import { TIMER_RING_RADIUS_RATIO } from '../scene/svg-paths';
-import { ROLE_BADGE_SHAPES, serverBadgeStyleOf } from './badges';
+import { ROLE_BADGE_SHAPES, serverBadgeStyleOf } from '../shared/badges';
+import { roleBadgeBox, roleBadgePath } from '../shared/message-glyphs';
+import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
 
 /** The roles of the servers in several Raft groups; index 0 is the first group. */
 export interface RaftGroupRoles {

@@ -1,7 +1,7 @@
 /** The marks of servers that all protocols share. */
-import { estimateTextWidth, polarPoint } from '../scene/geometry';
-import { roleBadgePath } from '../scene/message-glyphs';
-import { formatSvgPoint, ISOLATION_RING_RADIUS_RATIO, TIMER_RING_RADIUS_RATIO } from '../scene/svg-paths';
+import { estimateTextWidth, polarPoint } from '../shared/geometry';
+import { roleBadgePath } from '../shared/message-glyphs';
+import { formatSvgPoint, ISOLATION_RING_RADIUS_RATIO, TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
 
 export function ServerBody({ look, r }: { look: string; r: number }) {
   const whole = 2 * Math.PI * r;

@@ -1,8 +1,8 @@
 import type { ServerId } from '../../engine/cluster-model';
 import type { QuorumCount, VoteState, VoteTallyRow } from '../../engine/trace/decision-evidence';
 import { serverName } from '../../i18n/server-display-names';
-import { crossPath, formatSvgNumber } from '../scene/svg-paths';
-import type { VoteTallyShape } from '../scene/vote-tally-layout';
+import { crossPath, formatSvgNumber } from '../shared/svg-paths';
+import type { VoteTallyShape } from './vote-tally-layout';
 
 interface BallotProps {
   /** A row for each deciding configuration. A joint configuration has two, Cold above Cnew. */

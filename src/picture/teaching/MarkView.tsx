@@ -1,8 +1,9 @@
 /** Each kind of mark as SVG. */
 import { memo } from 'react';
 import { clamp } from '../../engine/utils';
-import { termColorClassName } from '../canvas/canvas-styles';
-import { estimateTextWidth, roundToTenth as tenth } from '../scene/geometry';
+import { BadgeGraphic, serverBadgeStyleOf, TermChip } from '../shared/badges';
+import { termColorClassName } from '../shared/canvas-styles';
+import { estimateTextWidth, roundToTenth as tenth } from '../shared/geometry';
 import {
   crossPath,
   diskFillPath,
@@ -13,8 +14,7 @@ import {
   selectionArcsPath,
   TIMER_RING_RADIUS_RATIO,
   timerArcPath,
-} from '../scene/svg-paths';
-import { BadgeGraphic, serverBadgeStyleOf, TermChip } from '../stage/badges';
+} from '../shared/svg-paths';
 import { DecisionCard } from '../stage/DecisionCard';
 import { MessageGlyph } from '../stage/MessageGlyph';
 import { NetworkWalls } from '../stage/NetworkWalls';

@@ -2,8 +2,8 @@
 import type { Entry, ServerId } from '../../engine/cluster-model';
 import type { AnyProtocolTypes } from '../../engine/sim';
 import type { RequestSummary } from '../../engine/trace/message-appearance';
-import { estimateTextWidth, type Point, type QuadraticCurve, type Size } from '../scene/geometry';
-import { entryAtIndex } from '../scene/logs/log-table-layout';
+import { entryAtIndex } from '../logs/log-table-layout';
+import { estimateTextWidth, type Point, type QuadraticCurve, type Size } from '../shared/geometry';
 import { entryMark, HOVER } from './log-marks';
 import { ENVELOPE_FONT, type EntryMark, type EnvelopeMark, inSteps, LAYER } from './marks';
 import type { Journey } from './recent-history';

@@ -1,5 +1,5 @@
 import { clamp } from '../../engine/utils';
-import { estimateTextWidth } from '../scene/geometry';
+import { estimateTextWidth } from '../shared/geometry';
 import type { EntryMark } from './marks';
 
 interface CellText {

@@ -1,9 +1,9 @@
 /** A client's request on its way into a log, and the answer. */
 import type { Entry, Operation, ServerId } from '../../engine/cluster-model';
 import type { AnyProtocolTypes, ClientRequest, ClientResponse } from '../../engine/sim';
-import { interpolatePoint, type Point, polarPoint, type QuadraticCurve, subCurve } from '../scene/geometry';
-import { entryAtIndex } from '../scene/logs/log-table-layout';
-import { TIMER_RING_RADIUS_RATIO } from '../scene/svg-paths';
+import { entryAtIndex } from '../logs/log-table-layout';
+import { interpolatePoint, type Point, polarPoint, type QuadraticCurve, subCurve } from '../shared/geometry';
+import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
 import { type EntryMark, LAYER, mix } from './marks';
 import type { Journey } from './recent-history';
 import type { StageScene } from './stage-scene';

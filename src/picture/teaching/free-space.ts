@@ -1,10 +1,10 @@
 /**
  * Finds room for verdicts and labels. They avoid only what stands still, so each keeps its place while messages move.
  */
-import { type Box, distance, estimateTextWidth, interpolatePoint, type Point } from '../scene/geometry';
-import { boxAround, boxesApproximatingCircle, LabelPlacer } from '../scene/label-placer';
-import type { PartitionWallGeometry } from '../scene/partition-walls';
-import { TIMER_RING_RADIUS_RATIO } from '../scene/svg-paths';
+import { type Box, distance, estimateTextWidth, interpolatePoint, type Point } from '../shared/geometry';
+import { boxAround, boxesApproximatingCircle, LabelPlacer } from '../shared/label-placer';
+import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
+import type { PartitionWallGeometry } from '../stage/partition-walls';
 import { LAYER, type TextMark } from './marks';
 import { CLIENT_RADIUS, LEADING, type TeachingLayout, type TextPlace, termBeside } from './teaching-layout';
 

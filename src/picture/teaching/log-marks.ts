@@ -2,10 +2,10 @@
 import type { Entry, ServerId } from '../../engine/cluster-model';
 import type { ServerView } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
-import { rejectedAppendCells } from '../scene/decision-to-show';
-import { estimateTextWidth, leaderWhoseIndexesAreShown, type Point } from '../scene/geometry';
-import { entryAtIndex, entryStorageStatus } from '../scene/logs/log-table-layout';
-import { crossPath } from '../scene/svg-paths';
+import { entryAtIndex, entryStorageStatus } from '../logs/log-table-layout';
+import { rejectedAppendCells } from '../shared/decision-to-show';
+import { estimateTextWidth, leaderWhoseIndexesAreShown, type Point } from '../shared/geometry';
+import { crossPath } from '../shared/svg-paths';
 import { type EntryMark, inQuarters, LAYER, type Mark, mix } from './marks';
 import { LINGER, RECEDED, type StageScene } from './stage-scene';
 

@@ -5,11 +5,11 @@
 import type { MessageSymbol, Role, ServerId } from '../../engine/cluster-model';
 import type { HostStatus } from '../../engine/sim';
 import type { QuorumCount, VoteTallyRow } from '../../engine/trace/decision-evidence';
-import type { DecisionCardLayout } from '../scene/decision-card-layout';
-import { type Point, roundToTenth } from '../scene/geometry';
-import type { PartitionWallGeometry } from '../scene/partition-walls';
-import type { StageLayout } from '../scene/stage-layout';
-import type { VoteTallyShape } from '../scene/vote-tally-layout';
+import { type Point, roundToTenth } from '../shared/geometry';
+import type { DecisionCardLayout } from '../stage/decision-card-layout';
+import type { PartitionWallGeometry } from '../stage/partition-walls';
+import type { StageLayout } from '../stage/stage-layout';
+import type { VoteTallyShape } from '../stage/vote-tally-layout';
 
 /** From the back to the front. Only a broken promise covers a command that travels. */
 export const LAYER = {

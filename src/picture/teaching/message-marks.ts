@@ -5,9 +5,9 @@ import {
   type ClientResponse,
   isServerToServerPacket,
 } from '../../engine/sim';
-import { degreesOnCurve, type Point, type QuadraticCurve } from '../scene/geometry';
-import { entryAtIndex } from '../scene/logs/log-table-layout';
-import { MESSAGE_COLOR_BY_SYMBOL, messageGlyphScale } from '../scene/message-glyphs';
+import { entryAtIndex } from '../logs/log-table-layout';
+import { degreesOnCurve, type Point, type QuadraticCurve } from '../shared/geometry';
+import { MESSAGE_COLOR_BY_SYMBOL, messageGlyphScale } from '../shared/message-glyphs';
 import { carriedBy } from './carried-marks';
 import { answerParcel, requestParcel } from './client-message-marks';
 import { LAYER, type Mark, type MessageHandle, mix } from './marks';

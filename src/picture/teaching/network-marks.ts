@@ -1,7 +1,8 @@
 /** The links between servers, and the walls that cut them. */
 import type { ServerId } from '../../engine/cluster-model';
 import type { Frame } from '../../engine/trace/frame-types';
-import { distance, type Point, pointOnCurve, type QuadraticCurve, sideOfLine } from '../scene/geometry';
+import { distance, type Point, pointOnCurve, type QuadraticCurve, sideOfLine } from '../shared/geometry';
+import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
 import {
   HELD_LINK_PATH_FRACTION,
   LINK_CUT_PATH_FRACTION,
@@ -10,8 +11,7 @@ import {
   type PartitionWallGeometry,
   partitionWallsOf,
   pathFractionAtWall,
-} from '../scene/partition-walls';
-import { TIMER_RING_RADIUS_RATIO } from '../scene/svg-paths';
+} from '../stage/partition-walls';
 import { LAYER, type Mark } from './marks';
 import type { Journey } from './recent-history';
 import type { StageScene } from './stage-scene';

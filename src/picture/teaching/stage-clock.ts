@@ -4,7 +4,7 @@
  */
 import { MILLISECOND, type Microseconds } from '../../engine/sim';
 import { clamp } from '../../engine/utils';
-import type { StageSelectionTarget } from '../scene/decision-to-show';
+import type { StageSelectionTarget } from '../shared/decision-to-show';
 import { ease, inSteps } from './marks';
 
 /** How long an effect takes in virtual time: about a quarter of a second at the speed of a chapter. */

@@ -1,8 +1,8 @@
 /** The teaching stage as marks: a pure function of a trace, a time and the progress of a step. */
 import type { Trace } from '../../engine/trace/trace-types';
-import type { Box } from '../scene/geometry';
-import { boxAround } from '../scene/label-placer';
-import type { PartitionWallGeometry } from '../scene/partition-walls';
+import type { Box } from '../shared/geometry';
+import { boxAround } from '../shared/label-placer';
+import type { PartitionWallGeometry } from '../stage/partition-walls';
 import { claimMarks, sideLabels } from './claim-marks';
 import { boxOfText, logBoxes, wallBoxes } from './free-space';
 import { logMarks } from './log-marks';

@@ -11,9 +11,9 @@ import {
 } from '../../engine/trace/decision-evidence';
 import type { ServerView } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
-import { type Box, estimateTextWidth, type Point } from '../scene/geometry';
-import { entryAtIndex } from '../scene/logs/log-table-layout';
-import { type VoteTallyShape, voteTallyShape } from '../scene/vote-tally-layout';
+import { entryAtIndex } from '../logs/log-table-layout';
+import { type Box, estimateTextWidth, type Point } from '../shared/geometry';
+import { type VoteTallyShape, voteTallyShape } from '../stage/vote-tally-layout';
 import { LAYER, type Mark } from './marks';
 import type { Journey } from './recent-history';
 import { LINGER, RECEDED, type StageScene } from './stage-scene';

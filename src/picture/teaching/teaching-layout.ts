@@ -1,9 +1,9 @@
 /** Where servers, logs, tallies and clients stand. It depends on nothing that changes while a run plays. */
 
 import { clamp } from '../../engine/utils';
-import { type Box, type Point, type Size, TAU } from '../scene/geometry';
-import type { StageLayout } from '../scene/stage-layout';
-import { TIMER_RING_RADIUS_RATIO as RIM } from '../scene/svg-paths';
+import { type Box, type Point, type Size, TAU } from '../shared/geometry';
+import { TIMER_RING_RADIUS_RATIO as RIM } from '../shared/svg-paths';
+import type { StageLayout } from '../stage/stage-layout';
 import type { Arrangement } from './stage-view';
 
 /** What needs room. Widths are in pixels, and 0 for what is not shown. */

@@ -10,9 +10,9 @@ import {
   pointOnCurve,
   type QuadraticCurve,
   subCurve,
-} from '../scene/geometry';
-import { HELD_LINK_PATH_FRACTION } from '../scene/partition-walls';
-import { crossPath, curvePath, directionArrowsPath } from '../scene/svg-paths';
+} from '../shared/geometry';
+import { crossPath, curvePath, directionArrowsPath } from '../shared/svg-paths';
+import { HELD_LINK_PATH_FRACTION } from '../stage/partition-walls';
 import { fitText } from './cell-texts';
 import { HOVER } from './log-marks';
 import { type EntryMark, inSteps, LAYER, type Mark, mix } from './marks';

@@ -4,7 +4,7 @@
  */
 import { type Ref, type RefObject, useImperativeHandle, useReducer, useRef, useState } from 'react';
 import { useBrowserLayoutEffect } from '../../ui/useBrowserLayoutEffect';
-import { timerArcPath } from '../scene/svg-paths';
+import { timerArcPath } from '../shared/svg-paths';
 import { hasSamePlacement, hasSameShape, type Mark, placementOf, timeLeftOf } from './marks';
 import { type StagePicture, stagePicture } from './stage-picture';
 import type { StageOptions } from './stage-scene';

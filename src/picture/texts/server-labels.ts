@@ -1,6 +1,6 @@
 import { type RaftGroupRoles, raftGroupLetter } from '../stage/RaftGroupBadges';
+import type { StageServerState } from '../stage/server-state';
 import type { StageTexts } from '../stage/stage-types';
-import type { StageServerState } from '../stage/useSlowChangingStageState';
 
 /** Its part in a change of members or of the leader; null if it has none. */
 export function specialStandingText(

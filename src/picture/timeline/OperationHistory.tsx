@@ -5,8 +5,8 @@ import {
   type ClientOperationInterval,
   clientHistoryLayout,
   OPERATION_ROW_HEIGHT_PX,
-} from '../scene/time/client-history-layout';
-import { type TimeAxis, timeToX } from '../scene/time/time-axis';
+} from './client-history-layout';
+import { type TimeAxis, timeToX } from './time-axis';
 import './History.css';
 
 export interface NamedOperationInterval extends ClientOperationInterval {

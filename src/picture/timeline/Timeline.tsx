@@ -1,5 +1,5 @@
 import { elementScale } from '../../ui/css-zoom-rect-patch';
-import type { Point } from '../scene/geometry';
+import type { Point } from '../shared/geometry';
 import './Timeline.css';
 import {
   type PointerEvent,
@@ -15,20 +15,9 @@ import type { Frame } from '../../engine/trace/frame-types';
 import type { Trace } from '../../engine/trace/trace-types';
 import { useTexts } from '../../i18n';
 import { useSize } from '../../ui/useSize';
-import type { TimelineView } from '../canvas/timeline-draw-options';
-import { listenToPointers, pinchZoomFactor, wheelZoomFactor } from '../input/pointer-gestures';
-import { type TimeAxis, type TimeWindow, xToTime } from '../scene/time/time-axis';
-import type { PlacedTimelineMarker } from '../scene/time/timeline-lanes';
-import {
-  laneCount,
-  panTimeWindow,
-  type TimelineLayout,
-  timelineLayout,
-  windowFollowingPlayhead,
-  zoomTimeWindow,
-} from '../scene/time/timeline-lanes';
+import { listenToPointers, pinchZoomFactor, wheelZoomFactor } from '../shared/pointer-gestures';
+import { useTextScale } from '../shared/useTextScale';
 import { type FrameSource, throttledFrameSourceOf } from '../stage/stage-types';
-import { useTextScale } from '../stage/useTextScale';
 import { sentMessageText } from '../texts/message-text';
 import {
   LaneServerNames,
@@ -39,8 +28,19 @@ import {
   type TimelineTooltipState,
   ZoomButtons,
 } from './TimelineParts';
+import { type TimeAxis, type TimeWindow, xToTime } from './time-axis';
 import { TimelineController } from './timeline-controller';
 import { useCanvasPalette, useTimeWindow } from './timeline-hooks';
+import type { PlacedTimelineMarker } from './timeline-lanes';
+import {
+  laneCount,
+  panTimeWindow,
+  type TimelineLayout,
+  timelineLayout,
+  windowFollowingPlayhead,
+  zoomTimeWindow,
+} from './timeline-lanes';
+import type { TimelineView } from './timeline-view';
 
 interface TimelineProps {
   /** May grow in place. Another object means another run. */

@@ -3,14 +3,14 @@ import { type KeyboardEvent, memo, type RefObject, useEffect, useRef, useState, 
 import type { Frame } from '../../engine/trace/frame-types';
 import type { Trace } from '../../engine/trace/trace-types';
 import { useTexts } from '../../i18n';
-import { leaderWhoseIndexesAreShown } from '../scene/geometry';
-import { checkPath, crossPath } from '../scene/svg-paths';
-import type { TimeAxis } from '../scene/time/time-axis';
-import { timeAxisTicks } from '../scene/time/time-ticks';
-import type { PlacedTimelineMarker, TimelineLayout, TimelineMarker } from '../scene/time/timeline-lanes';
-import { RoleBadge } from '../stage/badges';
+import { RoleBadge } from '../shared/badges';
+import { leaderWhoseIndexesAreShown } from '../shared/geometry';
+import { checkPath, crossPath } from '../shared/svg-paths';
 import { type FrameSource, throttledFrameSourceOf } from '../stage/stage-types';
+import type { TimeAxis } from './time-axis';
+import { timeAxisTicks } from './time-ticks';
 import type { TimelineController } from './timeline-controller';
+import type { PlacedTimelineMarker, TimelineLayout, TimelineMarker } from './timeline-lanes';
 
 export const LaneServerNames = memo(function ServerNames({ layout }: { layout: TimelineLayout }) {
   const { server } = useTexts().common;

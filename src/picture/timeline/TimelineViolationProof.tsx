@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import { NOTICE_TEXTS, useTexts } from '../../i18n';
-import type { TimeAxis } from '../scene/time/time-axis';
-import type { TimelineLayout } from '../scene/time/timeline-lanes';
-import { type ViolationProofEvent, violationProofLayout } from '../scene/time/violation-proof-layout';
+import type { TimeAxis } from './time-axis';
+import type { TimelineLayout } from './timeline-lanes';
+import { type ViolationProofEvent, violationProofLayout } from './violation-proof-layout';
 import './TimelineViolationProof.css';
 
 interface NamedPart extends ViolationProofEvent {

@@ -2,9 +2,9 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { NOTICE_TEXTS, TextsProvider } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
-import { timelineLayout } from '../scene/time/timeline-lanes';
 import { type NamedOperationInterval, OperationHistory } from './OperationHistory';
 import { TimelineViolationProof } from './TimelineViolationProof';
+import { timelineLayout } from './timeline-lanes';
 
 const layout = timelineLayout(1000, 256, 5, false);
 const axis = { from: 0, to: 1000, left: layout.left, right: layout.right };

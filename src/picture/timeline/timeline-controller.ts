@@ -1,12 +1,12 @@
 /** Updates the timeline without React: moves the play head in each frame and repaints the rest occasionally. */
 import type { Frame } from '../../engine/trace/frame-types';
-import { bitmapDrawingSurface, type DrawingSurface } from '../canvas/offscreen-canvas';
-import type { TimelineView } from '../canvas/timeline-draw-options';
-import { TimelineMessageLines } from '../canvas/timeline-message-lines';
-import { TimelineOverviewPainter, TimelineOverviewScale } from '../canvas/timeline-overview-painter';
-import { TimelinePainter } from '../canvas/timeline-painter';
-import { timeToX } from '../scene/time/time-axis';
-import { type PlacedTimelineMarker, placeTimelineMarkers } from '../scene/time/timeline-lanes';
+import { bitmapDrawingSurface, type DrawingSurface } from './offscreen-canvas';
+import { timeToX } from './time-axis';
+import { type PlacedTimelineMarker, placeTimelineMarkers } from './timeline-lanes';
+import { TimelineMessageLines } from './timeline-message-lines';
+import { TimelineOverviewPainter, TimelineOverviewScale } from './timeline-overview-painter';
+import { TimelinePainter } from './timeline-painter';
+import type { TimelineView } from './timeline-view';
 
 /** The elements to update, and the canvases. */
 interface TimelineElements {

@@ -1,14 +1,9 @@
 import { type RefObject, useCallback, useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
 import type { Trace } from '../../engine/trace/trace-types';
-import { type CanvasPalette, readCanvasPalette } from '../canvas/palette';
-import type { TimeWindow } from '../scene/time/time-axis';
-import {
-  initialTimeWindow,
-  timeWindowSpanForRate,
-  timeWindowSpanForRun,
-  withTimeWindowSpan,
-} from '../scene/time/timeline-lanes';
 import { type FrameSource, throttledFrameSourceOf } from '../stage/stage-types';
+import { type CanvasPalette, readCanvasPalette } from './palette';
+import type { TimeWindow } from './time-axis';
+import { initialTimeWindow, timeWindowSpanForRate, timeWindowSpanForRun, withTimeWindowSpan } from './timeline-lanes';
 
 /** The theme's colours at an element, read again when the theme changes. */
 export function useCanvasPalette(element: RefObject<HTMLElement | null>): CanvasPalette | null {

@@ -2,7 +2,7 @@ import { useMemo, useRef, useState } from 'react';
 import { runOfRaftGroup } from '../../engine/sim';
 import { CHALLENGE_LIST_TEXTS, formatInstant, useTexts } from '../../i18n';
 import type { ChallengeInstance } from '../../lessons/challenges';
-import { type TimeAxis, timeToX } from '../../picture/scene/time/time-axis';
+import { type TimeAxis, timeToX } from '../../picture/timeline/time-axis';
 import { useSize } from '../../ui';
 import { LanesUpToPlayhead, PlayheadHandle } from '../chapter/LanesUpToPlayhead';
 import { useAppState } from '../store';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { findChapter, runOfChapterAct } from '../../lessons/chapters';
-import { timeToX } from '../../picture/scene/time/time-axis';
+import { timeToX } from '../../picture/timeline/time-axis';
 import { runLanePaths, traceUntil } from './timeline-paths';
 
 const entry = findChapter('leader-election');

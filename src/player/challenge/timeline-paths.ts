@@ -1,17 +1,17 @@
 /** The timeline of a challenge as SVG paths: lanes, messages and partitions of one run. */
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
-import { roundToTenth } from '../../picture/scene/geometry';
-import { MESSAGE_COLOR_BY_KIND } from '../../picture/scene/message-glyphs';
+import { roundToTenth } from '../../picture/shared/geometry';
+import { MESSAGE_COLOR_BY_KIND } from '../../picture/shared/message-glyphs';
 import {
   createMessageLineTracker,
   type MessageLine,
   messageLineSegment,
   trackMessageLines,
   transitionsForMessageLines,
-} from '../../picture/scene/time/message-lines';
-import { type TimeAxis, timeToX } from '../../picture/scene/time/time-axis';
-import { type LaneRole, lanePartitionLinesOf, laneRoleOf } from '../../picture/scene/time/timeline-lanes';
+} from '../../picture/timeline/message-lines';
+import { type TimeAxis, timeToX } from '../../picture/timeline/time-axis';
+import { type LaneRole, lanePartitionLinesOf, laneRoleOf } from '../../picture/timeline/timeline-lanes';
 
 export interface RunLanePaths {
   readonly lanes: Readonly<Partial<Record<LaneRole, string>>>;

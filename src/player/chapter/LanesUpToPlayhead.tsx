@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useRef } from 'react';
-import { type TimeAxis, timeToX } from '../../picture/scene/time/time-axis';
+import { type TimeAxis, timeToX } from '../../picture/timeline/time-axis';
 import { useAppStore } from '../store';
 
 interface PastProps {

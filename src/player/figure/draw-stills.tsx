@@ -1,8 +1,8 @@
 /** Stills of the teaching stage as a file: cut to what is drawn, without heading or footer. */
 import type { Violation } from '../../engine/invariants/safety-property';
-import { type Box, estimateTextWidth } from '../../picture/scene/geometry';
-import { boxAround } from '../../picture/scene/label-placer';
-import { isolationWallRadius } from '../../picture/scene/partition-walls';
+import { type Box, estimateTextWidth } from '../../picture/shared/geometry';
+import { boxAround } from '../../picture/shared/label-placer';
+import { isolationWallRadius } from '../../picture/stage/partition-walls';
 import type { StageTexts } from '../../picture/stage/stage-types';
 import { logBoxes } from '../../picture/teaching/free-space';
 import { MarkView } from '../../picture/teaching/MarkView';

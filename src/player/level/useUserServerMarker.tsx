@@ -1,6 +1,6 @@
 import { LEVEL_TEXTS, useTexts } from '../../i18n';
 import { USER_PLAYED_SERVER_ID } from '../../lessons/levels/level-types';
-import type { StageLayout } from '../../picture/scene/stage-layout';
+import type { StageLayout } from '../../picture/stage/stage-layout';
 import { ChosenServer } from '../challenge/stage-overlay';
 
 /** An overlay that marks the reader's server on the stage; 0: there is none. */

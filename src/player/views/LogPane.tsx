@@ -2,7 +2,7 @@ import { useCallback, useRef } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
 import type { AnyRun, RunConfig } from '../../engine/sim';
 import { LogTable } from '../../picture/logs/LogTable';
-import { longestLogIndex } from '../../picture/scene/logs/log-table-layout';
+import { longestLogIndex } from '../../picture/logs/log-table-layout';
 import { useSize } from '../../ui';
 import { useDecisionToShow } from '../hooks/useDecisionToShow';
 import { usePageLayout } from '../layout/layout-hooks';

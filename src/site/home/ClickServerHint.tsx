@@ -1,6 +1,6 @@
-import { estimateTextWidth } from '../../picture/scene/geometry';
-import type { StageLayout } from '../../picture/scene/stage-layout';
-import { SELECTION_ARC_RADIUS_RATIO, selectionArcsPath } from '../../picture/scene/svg-paths';
+import { estimateTextWidth } from '../../picture/shared/geometry';
+import { SELECTION_ARC_RADIUS_RATIO, selectionArcsPath } from '../../picture/shared/svg-paths';
+import type { StageLayout } from '../../picture/stage/stage-layout';
 
 interface InvitationProps {
   readonly layout: StageLayout;

@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import { LAB_TEXTS, type LabTexts, useTexts } from '../../i18n';
 import type { Experiment, SeriesResult } from '../../lab';
-import { type CumulativePlotLayout, cumulativePlotLayout } from '../../picture/scene/plots/cumulative-plot';
-import type { PlotBox } from '../../picture/scene/plots/plot-axis';
+import { type CumulativePlotLayout, cumulativePlotLayout } from '../../picture/plots/cumulative-plot';
+import type { PlotBox } from '../../picture/plots/plot-axis';
 import { PlotFrame } from './PlotFrame';
 import { matchesPaperSetup, paperFiguresForSeries } from './paper-comparison';
 import { finishedTrials } from './pick-and-open-trials';

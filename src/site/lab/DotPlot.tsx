@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import { LAB_TEXTS, useTexts } from '../../i18n';
 import type { SeriesResult } from '../../lab';
-import { type DotPlotLayout, dotJitter, dotPlotLayout, sharedValueAxis } from '../../picture/scene/plots/dot-plot';
-import type { PlotBox } from '../../picture/scene/plots/plot-axis';
+import { type DotPlotLayout, dotJitter, dotPlotLayout, sharedValueAxis } from '../../picture/plots/dot-plot';
+import type { PlotBox } from '../../picture/plots/plot-axis';
 import { PlotFrame } from './PlotFrame';
 import { finishedTrials } from './pick-and-open-trials';
 import type { TrialPlotPoint } from './plot-cursor';

@@ -1,9 +1,9 @@
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useId, useRef, useState } from 'react';
 import { LAB_TEXTS, useTexts } from '../../i18n';
 import type { Experiment } from '../../lab';
-import { placePlotTooltip } from '../../picture/scene/plots/curve-labels';
-import type { PlotAxis, PlotBox } from '../../picture/scene/plots/plot-axis';
-import { tickLabelRows } from '../../picture/scene/plots/plot-axis';
+import { placePlotTooltip } from '../../picture/plots/curve-labels';
+import type { PlotAxis, PlotBox } from '../../picture/plots/plot-axis';
+import { tickLabelRows } from '../../picture/plots/plot-axis';
 import { openTrialInSandbox } from './pick-and-open-trials';
 import { movePlotCursor, type PlotCursor, plotCursorAt, type TrialPlotPoint } from './plot-cursor';
 

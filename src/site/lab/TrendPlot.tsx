@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import { LAB_TEXTS, useTexts } from '../../i18n';
 import { experimentMeasureById, experimentParameterOf, type SeriesResult, seriesSummaryValue } from '../../lab';
-import type { PlotBox } from '../../picture/scene/plots/plot-axis';
-import { type TrendPlotLayout, trendPlotLayout } from '../../picture/scene/plots/trend-plot';
+import type { PlotBox } from '../../picture/plots/plot-axis';
+import { type TrendPlotLayout, trendPlotLayout } from '../../picture/plots/trend-plot';
 import { PlotFrame } from './PlotFrame';
 import { medianTrialOutcome } from './pick-and-open-trials';
 import type { TrialPlotPoint } from './plot-cursor';

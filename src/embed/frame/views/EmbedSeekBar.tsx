@@ -1,9 +1,9 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { KeyMoment, Trace } from '../../../engine/trace/trace-types';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
-import { preventTouchScroll } from '../../../picture/input/prevent-touch-scroll';
-import { type TimeAxis, timeToX, xToTime } from '../../../picture/scene/time/time-axis';
-import { RoleBadge } from '../../../picture/stage/badges';
+import { RoleBadge } from '../../../picture/shared/badges';
+import { preventTouchScroll } from '../../../picture/shared/prevent-touch-scroll';
+import { type TimeAxis, timeToX, xToTime } from '../../../picture/timeline/time-axis';
 import { useAppState, useAppStore, useFrameSelector } from '../../../player/store';
 import { useSize } from '../../../ui';
 import type { EmbedContent } from '../embed-content-types';

@@ -1,7 +1,7 @@
 import { type ReactNode, useCallback } from 'react';
 import type { EmbedView } from '../../../engine/share/embed-options';
-import { rateForTimeWindowSpan } from '../../../picture/scene/time/timeline-lanes';
 import { Timeline } from '../../../picture/timeline/Timeline';
+import { rateForTimeWindowSpan } from '../../../picture/timeline/timeline-lanes';
 import { SafetyPane } from '../../../player/lazy-embed-parts';
 import { type UiCommandId, useAppState, useAppStore } from '../../../player/store';
 import { AllowedCommandsProvider } from '../../../player/store/commands/command-hooks';

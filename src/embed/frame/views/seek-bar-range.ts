@@ -2,7 +2,7 @@
 import { type AnyRun, MILLISECOND, type Microseconds, SECOND } from '../../../engine/sim';
 import { extendTrace, forkTrace } from '../../../engine/trace/trace-operations';
 import type { KeyMoment, KeyMomentType, Trace } from '../../../engine/trace/trace-types';
-import { type TimeAxis, timeToX } from '../../../picture/scene/time/time-axis';
+import { type TimeAxis, timeToX } from '../../../picture/timeline/time-axis';
 
 /** How much of an endless run to show after its last action. */
 const AFTER: Microseconds = 600 * MILLISECOND;

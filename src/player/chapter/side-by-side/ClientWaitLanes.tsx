@@ -4,7 +4,7 @@ import { protocolIdOf } from '../../../engine/protocols/kit-registry';
 import { createTrace, transitionsBetween } from '../../../engine/trace/trace-operations';
 import { PROTOCOL_TEXTS, useTexts } from '../../../i18n';
 import type { SideBySideRun } from '../../../lessons/chapters';
-import { type TimeAxis, timeToX } from '../../../picture/scene/time/time-axis';
+import { type TimeAxis, timeToX } from '../../../picture/timeline/time-axis';
 import { useSize } from '../../../ui';
 import { LanesUpToPlayhead, PlayheadHandle } from '../LanesUpToPlayhead';
 

@@ -1,8 +1,8 @@
 import type { Bookmark } from '../../../engine/sim';
 import type { Frame } from '../../../engine/trace/frame-types';
 import { BOOKMARK_TEXTS, useTexts } from '../../../i18n';
-import { type TimeAxis, timeToX } from '../../../picture/scene/time/time-axis';
-import type { TimelineLayout } from '../../../picture/scene/time/timeline-lanes';
+import { type TimeAxis, timeToX } from '../../../picture/timeline/time-axis';
+import type { TimelineLayout } from '../../../picture/timeline/timeline-lanes';
 import { useAppState, useAppStore, useFrameSelector } from '../../store';
 import './bookmarks.css';
 

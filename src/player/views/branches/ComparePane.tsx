@@ -10,7 +10,7 @@ import type { Frame } from '../../../engine/trace/frame-types';
 import type { Trace } from '../../../engine/trace/trace-types';
 import { PLAYBACK_TOOL_TEXTS, useTexts } from '../../../i18n';
 import { LogTable } from '../../../picture/logs/LogTable';
-import { longestLogIndex } from '../../../picture/scene/logs/log-table-layout';
+import { longestLogIndex } from '../../../picture/logs/log-table-layout';
 import type { FrameSource } from '../../../picture/stage/stage-types';
 import type { StageView } from '../../../picture/teaching/stage-view';
 import { Button, useSize } from '../../../ui';

@@ -1,11 +1,11 @@
 import { useRef, useState } from 'react';
 import type { Microseconds } from '../../../engine/sim';
 import type { Trace } from '../../../engine/trace/trace-types';
-import { type TimeAxis, type TimeWindow, timeToX } from '../../../picture/scene/time/time-axis';
-import type { TimelineLayout } from '../../../picture/scene/time/timeline-lanes';
-import { initialTimeWindow, timeWindowSpanForRate } from '../../../picture/scene/time/timeline-lanes';
 import type { FrameSource } from '../../../picture/stage/stage-types';
 import { Timeline } from '../../../picture/timeline/Timeline';
+import { type TimeAxis, type TimeWindow, timeToX } from '../../../picture/timeline/time-axis';
+import type { TimelineLayout } from '../../../picture/timeline/timeline-lanes';
+import { initialTimeWindow, timeWindowSpanForRate } from '../../../picture/timeline/timeline-lanes';
 import { useSize } from '../../../ui';
 import { usePageLayout } from '../../layout/layout-hooks';
 import { useAppState, useAppStore } from '../../store';

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { DIAGRAM_TEXTS, formatInstant, formatNumber, useTexts } from '../../../i18n';
-import type { BlockedLinkPeriod } from '../../../picture/scene/time/blocked-link-markers';
+import type { BlockedLinkPeriod } from '../../../picture/diagram/blocked-link-markers';
 import { useSize } from '../../../ui';
 import { useNarrator } from '../../explain/load-narrator';
 import { useAppState } from '../../store';

@@ -2,10 +2,9 @@ import { elementScale } from '../../../ui/css-zoom-rect-patch';
 import './diagram.css';
 import { type RefObject, useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { DIAGRAM_TEXTS, useTexts } from '../../../i18n';
-import type { SpacetimeDrawOptions } from '../../../picture/canvas/spacetime-drawing';
-import { listenToPointers, pinchZoomFactor, wheelZoomFactor } from '../../../picture/input/pointer-gestures';
-import type { Point } from '../../../picture/scene/geometry';
-import type { PlacedTimelineMarker } from '../../../picture/scene/time/timeline-lanes';
+import type { SpacetimeDrawOptions } from '../../../picture/diagram/spacetime-drawing';
+import type { Point } from '../../../picture/shared/geometry';
+import { listenToPointers, pinchZoomFactor, wheelZoomFactor } from '../../../picture/shared/pointer-gestures';
 import {
   TimelineMarkerButtons,
   TimelineSlider,
@@ -13,6 +12,7 @@ import {
   type TimelineTooltipState,
 } from '../../../picture/timeline/TimelineParts';
 import { useCanvasPalette } from '../../../picture/timeline/timeline-hooks';
+import type { PlacedTimelineMarker } from '../../../picture/timeline/timeline-lanes';
 import { Button, Icon, IconButton, useSize } from '../../../ui';
 import { useAppState, useAppStore } from '../../store';
 import { registerDiagramControl } from '../../store/active-diagram-registry';

@@ -5,10 +5,6 @@
 import type { EventTable } from '../../../engine/trace/event-table';
 import { lowerBound } from '../../../engine/trace/event-table-columns';
 import type { Trace } from '../../../engine/trace/trace-types';
-import { DisplayListRecorder } from '../../../picture/canvas/display-list';
-import { DisplayListCanvas } from '../../../picture/canvas/display-list-canvas';
-import { drawSpacetime } from '../../../picture/canvas/spacetime-drawing';
-import type { Point } from '../../../picture/scene/geometry';
 import {
   axisFoldsAtScale,
   foldedTimeAxis,
@@ -17,12 +13,16 @@ import {
   type TimeViewport,
   viewportOfRange,
   zoomViewport,
-} from '../../../picture/scene/time/collapse-idle-time';
-import { spacetimeLayout } from '../../../picture/scene/time/spacetime-lanes';
-import { type SpacetimeScene, spacetimeScene } from '../../../picture/scene/time/spacetime-scene';
-import { type TimeWindow, timeToX, xToTime } from '../../../picture/scene/time/time-axis';
-import type { PlacedTimelineMarker } from '../../../picture/scene/time/timeline-lanes';
-import { laneCount } from '../../../picture/scene/time/timeline-lanes';
+} from '../../../picture/diagram/collapse-idle-time';
+import { DisplayListRecorder } from '../../../picture/diagram/display-list';
+import { DisplayListCanvas } from '../../../picture/diagram/display-list-canvas';
+import { drawSpacetime } from '../../../picture/diagram/spacetime-drawing';
+import { spacetimeLayout } from '../../../picture/diagram/spacetime-lanes';
+import { type SpacetimeScene, spacetimeScene } from '../../../picture/diagram/spacetime-scene';
+import type { Point } from '../../../picture/shared/geometry';
+import { type TimeWindow, timeToX, xToTime } from '../../../picture/timeline/time-axis';
+import type { PlacedTimelineMarker } from '../../../picture/timeline/timeline-lanes';
+import { laneCount } from '../../../picture/timeline/timeline-lanes';
 import type { AppStore, DiagramKeyboardActions } from '../../store';
 import { type DiagramState, type DiagramViewport, EMPTY_DIAGRAM_STATE, NO_CAUSAL_HIGHLIGHT } from './diagram-state';
 import { EventTableLoader } from './event-table-loader';

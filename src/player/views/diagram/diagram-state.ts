@@ -1,7 +1,8 @@
 /** The state that the diagram's driver exchanges with the components around the canvas. */
-import type { CanvasPalette } from '../../../picture/canvas/palette';
-import type { SpacetimeDrawOptions } from '../../../picture/canvas/spacetime-drawing';
-import type { SpacetimeScene } from '../../../picture/scene/time/spacetime-scene';
+
+import type { SpacetimeDrawOptions } from '../../../picture/diagram/spacetime-drawing';
+import type { SpacetimeScene } from '../../../picture/diagram/spacetime-scene';
+import type { CanvasPalette } from '../../../picture/timeline/palette';
 import type { CausalHighlightMode, DiagramSelection } from './selection';
 
 /** The state shown around the canvas; a new object whenever any of it changes. */

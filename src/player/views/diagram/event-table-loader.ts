@@ -1,8 +1,8 @@
 /** Reads the run into the diagram's event table, in slices that leave time for frames. */
 import { EventTable, MAX_EVENT_ROWS } from '../../../engine/trace/event-table';
 import type { Trace } from '../../../engine/trace/trace-types';
-import { estimateTransitionCount } from '../../../picture/scene/time/message-lines';
-import type { TimeWindow } from '../../../picture/scene/time/time-axis';
+import { estimateTransitionCount } from '../../../picture/timeline/message-lines';
+import type { TimeWindow } from '../../../picture/timeline/time-axis';
 
 /** The longest slice, in real milliseconds. */
 const SLICE = 7;

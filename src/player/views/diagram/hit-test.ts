@@ -1,12 +1,12 @@
 /** Finds the event or message at a point of the diagram. */
 import type { EventTable } from '../../../engine/trace/event-table';
 import { lowerBound } from '../../../engine/trace/event-table-columns';
-import type { Point } from '../../../picture/scene/geometry';
-import { nearestMessageLine } from '../../../picture/scene/time/message-lines';
-import { laneOfServerOrClient } from '../../../picture/scene/time/spacetime-lanes';
-import type { SpacetimeScene } from '../../../picture/scene/time/spacetime-scene';
-import { timeToX, xToTime } from '../../../picture/scene/time/time-axis';
-import { LANE_BADGE_WIDTH_PX } from '../../../picture/scene/time/timeline-lanes';
+import { laneOfServerOrClient } from '../../../picture/diagram/spacetime-lanes';
+import type { SpacetimeScene } from '../../../picture/diagram/spacetime-scene';
+import type { Point } from '../../../picture/shared/geometry';
+import { nearestMessageLine } from '../../../picture/timeline/message-lines';
+import { timeToX, xToTime } from '../../../picture/timeline/time-axis';
+import { LANE_BADGE_WIDTH_PX } from '../../../picture/timeline/timeline-lanes';
 
 /** The index of a message in the event table, or the row of an event; -1 for none. */
 export interface DiagramHit {

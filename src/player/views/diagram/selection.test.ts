@@ -4,10 +4,10 @@ import { happenedBefore } from '../../../engine/trace/causality';
 import { EventTable } from '../../../engine/trace/event-table';
 import { createTrace, extendTrace } from '../../../engine/trace/trace-operations';
 import { chaosRun } from '../../../lab';
-import { viewportOfRange } from '../../../picture/scene/time/collapse-idle-time';
-import { messageLineSegment } from '../../../picture/scene/time/message-lines';
-import { spacetimeLayout } from '../../../picture/scene/time/spacetime-lanes';
-import { spacetimeScene } from '../../../picture/scene/time/spacetime-scene';
+import { viewportOfRange } from '../../../picture/diagram/collapse-idle-time';
+import { spacetimeLayout } from '../../../picture/diagram/spacetime-lanes';
+import { spacetimeScene } from '../../../picture/diagram/spacetime-scene';
+import { messageLineSegment } from '../../../picture/timeline/message-lines';
 import { clientIdsIn, hitTestDiagram } from './hit-test';
 import { causalConeOf, diagramEventPosition, highlightsOfCausalCone, messagesOfEvent } from './selection';
 

@@ -1,12 +1,12 @@
 /** The selected event of the diagram, and the highlighted causes and effects. */
 import { causalFuture, causalPast, type EventIndexSet } from '../../../engine/trace/causality';
 import type { EventTable } from '../../../engine/trace/event-table';
-import type { SpacetimeHighlights } from '../../../picture/canvas/spacetime-drawing';
-import type { Point } from '../../../picture/scene/geometry';
-import { messageLineSegment } from '../../../picture/scene/time/message-lines';
-import { laneOfServerOrClient } from '../../../picture/scene/time/spacetime-lanes';
-import type { SpacetimeScene } from '../../../picture/scene/time/spacetime-scene';
-import { timeToX } from '../../../picture/scene/time/time-axis';
+import type { SpacetimeHighlights } from '../../../picture/diagram/spacetime-drawing';
+import { laneOfServerOrClient } from '../../../picture/diagram/spacetime-lanes';
+import type { SpacetimeScene } from '../../../picture/diagram/spacetime-scene';
+import type { Point } from '../../../picture/shared/geometry';
+import { messageLineSegment } from '../../../picture/timeline/message-lines';
+import { timeToX } from '../../../picture/timeline/time-axis';
 
 /** A transition; if a message was clicked, also its key. */
 export interface DiagramSelection {

@@ -1,6 +1,6 @@
 import { type Ref, useImperativeHandle, useLayoutEffect, useRef, useState } from 'react';
 import { useTexts } from '../../../i18n';
-import { cloneWithInlineStyles } from '../../../picture/stage/inline-styles';
+import { cloneWithInlineStyles } from '../../../picture/shared/inline-styles';
 import { StageDrawing, type TeachingStageProps } from '../../../picture/teaching/TeachingStage';
 import { standaloneSvgText } from './svg-file';
 

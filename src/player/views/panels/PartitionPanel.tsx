@@ -1,7 +1,7 @@
 import { useCallback, useState } from 'react';
 import { type Configuration, isQuorum } from '../../../engine/cluster-model';
 import { DIALOG_TEXTS, useTexts } from '../../../i18n';
-import { type PartitionVoterCount, partitionVoterCountsOf } from '../../../picture/scene/partition-walls';
+import { type PartitionVoterCount, partitionVoterCountsOf } from '../../../picture/stage/partition-walls';
 import { Button, Icon, SegmentedControl } from '../../../ui';
 import { usePageLayout } from '../../layout/layout-hooks';
 import { useAppStore, useFrameSelector } from '../../store';

@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
 import type { Violation } from '../../../engine/invariants/safety-property';
 import { NOTICE_TEXTS, useTexts } from '../../../i18n';
-import type { TimeAxis } from '../../../picture/scene/time/time-axis';
-import type { TimelineLayout } from '../../../picture/scene/time/timeline-lanes';
 import { TimelineViolationProof } from '../../../picture/timeline/TimelineViolationProof';
+import type { TimeAxis } from '../../../picture/timeline/time-axis';
+import type { TimelineLayout } from '../../../picture/timeline/timeline-lanes';
 import { proofStepText } from '../../texts/violation-text';
 
 export interface ProofMarksProps {

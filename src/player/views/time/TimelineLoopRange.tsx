@@ -1,5 +1,5 @@
-import { type TimeAxis, timeToX } from '../../../picture/scene/time/time-axis';
-import type { TimelineLayout } from '../../../picture/scene/time/timeline-lanes';
+import { type TimeAxis, timeToX } from '../../../picture/timeline/time-axis';
+import type { TimelineLayout } from '../../../picture/timeline/timeline-lanes';
 import { useAppState } from '../../store';
 import './time.css';
 

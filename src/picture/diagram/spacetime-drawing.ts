@@ -1,0 +1,483 @@
+/**
+ * Draws the space-time diagram on a canvas. Lengths are CSS pixels. Lines are stroked one by one: one path of a thousand
+ * crossing lines takes 20 to 140 ms, a thousand short strokes 4 to 8.
+ */
+import type { EventSymbol } from '../../engine/trace/event-table-columns';
+import { cachedPath2D } from '../shared/canvas-styles';
+import { estimateTextWidth, type Point } from '../shared/geometry';
+import { MESSAGE_COLOR_BY_KIND, requestGlyphPath, responseGlyphPath } from '../shared/message-glyphs';
+import { checkPath, crossPath } from '../shared/svg-paths';
+import { type LineSegment, messageLineSegment } from '../timeline/message-lines';
+import type { CanvasPalette } from '../timeline/palette';
+import { timeToX } from '../timeline/time-axis';
+import type { TimeTickLayout } from '../timeline/time-ticks';
+import {
+  drawArrowHead,
+  drawCrossMark,
+  drawLaneLabel,
+  drawPartitionLine,
+  drawText,
+  laneStyle,
+} from '../timeline/timeline-drawing';
+import { laneLabelWidth } from '../timeline/timeline-lanes';
+import type { DrawingContext } from './display-list';
+import { DENSITY_BIN_WIDTH_PX, type SpacetimeLine } from './spacetime-lines';
+import type { SpacetimeLane, SpacetimeScene } from './spacetime-scene';
+
+/** The highlighted parts. The rest is dimmed. */
+export interface SpacetimeHighlights {
+  /** Whether a message is highlighted, by its index in the event table. */
+  line(message: number): boolean;
+  /** Whether an event is highlighted, by its row. */
+  dot(row: number): boolean;
+  /** The highlighted parts of a lane, in microseconds. Lanes start at 1. */
+  lane(lane: number): readonly { readonly from: number; readonly to: number }[];
+}
+
+export interface SpacetimeDrawOptions {
+  readonly palette: CanvasPalette;
+  readonly ratio: number;
+  /** The position of the selected event. */
+  readonly chosen: Point | null;
+  /** Emphasised messages: those of the selected event, and the one under the pointer. */
+  readonly strong: ReadonlySet<number>;
+  readonly lit: SpacetimeHighlights | null;
+  /** The duration of a folded part, in words. */
+  readonly foldText: (length: number) => string;
+  /** The label of a tick: digits, with the unit at the first one. */
+  readonly tickText: (text: string, unit: TimeTickLayout['unit'], isFirst: boolean) => string;
+}
+
+/** The opacity of everything that is not highlighted. */
+const DIMMED_OPACITY = 0.16;
+/** Lines of at least this length can show the glyph of their message, unless there are too many. */
+const MIN_LINE_LENGTH_FOR_GLYPH = 58;
+const GLYPHS_MAX = 160;
+
+export function drawSpacetime(pen: DrawingContext, scene: SpacetimeScene, options: SpacetimeDrawOptions): void {
+  const { axis, layout } = scene;
+  pen.save();
+  pen.scale(options.ratio, options.ratio);
+  drawTicks(pen, scene, options);
+  pen.save();
+  pen.beginPath();
+  pen.rect(axis.left, 0, axis.right - axis.left, layout.height);
+  pen.clip();
+  drawGround(pen, scene, options);
+  if (options.lit === null) drawAll(pen, scene, options, null);
+  else {
+    pen.globalAlpha = DIMMED_OPACITY;
+    drawAll(pen, scene, options, false);
+    pen.globalAlpha = 1;
+    drawAll(pen, scene, options, true);
+  }
+  pen.restore();
+  drawGates(pen, scene, options);
+  drawLabels(pen, scene, options);
+  drawFolds(pen, scene, options);
+  drawChosen(pen, scene, options);
+  pen.restore();
+}
+
+/** @param lit true: only the highlighted parts; false: only the rest; null: everything */
+function drawAll(pen: DrawingContext, scene: SpacetimeScene, options: SpacetimeDrawOptions, lit: boolean | null): void {
+  const chosen = (line: SpacetimeLine) => lit === null || options.lit?.line(line.message) === lit;
+  drawLines(pen, scene, options, lit === null ? scene.lines : scene.lines.filter(chosen));
+  scene.lanes.forEach((lane, i) => {
+    // The highlighted part covers the dimmed lane.
+    if (lit !== true) drawLane(pen, scene, options, lane, i);
+    else for (const stretch of options.lit?.lane(i + 1) ?? []) drawLitLane(pen, scene, options, lane, i, stretch);
+  });
+  for (const { row, x, lane, sign } of scene.dots) {
+    if (lit === null || options.lit?.dot(row) === lit)
+      drawDot(pen, options.palette, x, scene.layout.lanes[lane - 1], sign);
+  }
+}
+
+/** A dot for an event: hollow for a timeout, bars for a snapshot, a plus for a membership change. */
+function drawDot(pen: DrawingContext, palette: CanvasPalette, x: number, y: number, sign: EventSymbol): void {
+  pen.fillStyle = palette.ink;
+  if (sign === 'plain' || sign === 'timer') {
+    disc(pen, x, y, sign === 'timer' ? 3.4 : 2.4);
+    if (sign === 'timer') pen.fillStyle = palette.surface;
+    pen.fill();
+    pen.strokeStyle = palette.ink;
+    pen.lineWidth = 1.4;
+    if (sign === 'timer') pen.stroke();
+    return;
+  }
+  pen.fillStyle = palette.surface;
+  pen.fillRect(x - 6.5, y - 6.5, 13, 13);
+  pen.fillStyle = sign === 'snapshot' ? palette.snapshot : palette.ink;
+  if (sign === 'snapshot') for (const dy of [-4.4, -1, 2.4]) pen.fillRect(x - 5, y + dy, 10, 2);
+  else {
+    pen.fillRect(x - 4.5, y - 1, 9, 2);
+    pen.fillRect(x - 1, y - 4.5, 2, 9);
+  }
+}
+
+function drawLitLane(
+  pen: DrawingContext,
+  scene: SpacetimeScene,
+  options: SpacetimeDrawOptions,
+  lane: SpacetimeLane,
+  i: number,
+  { from, to }: { readonly from: number; readonly to: number },
+): void {
+  const { axis, layout } = scene;
+  const [x1, x2] = [
+    Math.max(axis.left, timeToX(axis, from)),
+    Math.min(axis.right, timeToX(axis, Math.min(to, scene.known))),
+  ];
+  if (x2 <= x1) return;
+  pen.save();
+  pen.beginPath();
+  pen.rect(x1, layout.lanes[i] - 12, x2 - x1, 24);
+  pen.clip();
+  drawLane(pen, scene, options, lane, i);
+  pen.restore();
+}
+
+function disc(pen: DrawingContext, x: number, y: number, radius: number): void {
+  pen.beginPath();
+  pen.arc(x, y, radius, 0, 2 * Math.PI);
+}
+
+function drawLane(
+  pen: DrawingContext,
+  scene: SpacetimeScene,
+  { palette }: SpacetimeDrawOptions,
+  lane: SpacetimeLane,
+  i: number,
+): void {
+  const { axis, layout, known } = scene;
+  if (i >= layout.servers) {
+    pen.strokeStyle = palette.soft;
+    pen.lineWidth = 1;
+    stroke(pen, axis.left, lane.y, Math.min(axis.right, timeToX(axis, known)), lane.y);
+    return;
+  }
+  for (const { authority, x1, x2 } of lane.runs) {
+    const [color, width, dash] = laneStyle(palette, authority);
+    pen.strokeStyle = color;
+    pen.lineWidth = width;
+    pen.setLineDash(dash);
+    pen.lineDashOffset = x1 % 64;
+    stroke(pen, x1, lane.y, x2, lane.y);
+  }
+  pen.setLineDash([]);
+}
+
+function stroke(pen: DrawingContext, x1: number, y1: number, x2: number, y2: number): void {
+  pen.beginPath();
+  pen.moveTo(x1, y1);
+  pen.lineTo(x2, y2);
+  pen.stroke();
+}
+
+/** The background: message density where messages are left out, and partitions. */
+function drawGround(pen: DrawingContext, scene: SpacetimeScene, { palette }: SpacetimeDrawOptions): void {
+  const { axis, layout, density, rails } = scene;
+  const [top, bottom] = [layout.lanes[0], layout.lanes[layout.servers - 1]];
+  pen.fillStyle = palette.append;
+  density.forEach((count, column) => {
+    if (count === 0) return;
+    pen.globalAlpha = Math.min(0.26, 0.05 + count / 160);
+    pen.fillRect(axis.left + column * DENSITY_BIN_WIDTH_PX, top, DENSITY_BIN_WIDTH_PX, bottom - top);
+  });
+  for (const rail of rails) {
+    const from = Math.max(axis.left, timeToX(axis, rail.from));
+    const to = Math.min(axis.right, timeToX(axis, Math.min(rail.to, scene.known)));
+    const [above, below] = [layout.lanes[rail.after - 1], layout.lanes[rail.after]];
+    pen.globalAlpha = 0.09;
+    pen.fillStyle = palette.fault;
+    if (to > from) pen.fillRect(from, above, to - from, below - above);
+    pen.globalAlpha = 1;
+    drawPartitionLine(pen, palette, axis, layout, { ...rail, to: Math.min(rail.to, scene.known) });
+  }
+  pen.globalAlpha = 1;
+}
+
+interface Style {
+  readonly color: string;
+  readonly width: number;
+  readonly dash: readonly number[];
+  readonly alpha: number;
+}
+
+/** Draws lines of the same style together, because changing the style is slow. */
+function drawLines(
+  pen: DrawingContext,
+  scene: SpacetimeScene,
+  options: SpacetimeDrawOptions,
+  lines: readonly SpacetimeLine[],
+): void {
+  const { axis, layout } = scene;
+  const bold = layout.pitch < 18 ? 0.75 : 1;
+  const before = pen.globalAlpha;
+  const groups = new Map<string, { style: Style; members: { line: SpacetimeLine; at: LineSegment }[] }>();
+  for (const line of lines) {
+    const isStrong = options.strong.has(line.message);
+    const name = `${line.kind} ${line.response} ${line.positive === false} ${isStrong}`;
+    const at = messageLineSegment(line, axis, layout.lanes);
+    const group = groups.get(name);
+    if (group !== undefined) group.members.push({ line, at });
+    else groups.set(name, { style: styleOf(line, options.palette, bold, isStrong), members: [{ line, at }] });
+  }
+  const hasGlyphs = lines.length <= GLYPHS_MAX;
+  for (const { style, members } of groups.values()) {
+    pen.globalAlpha = before * style.alpha;
+    pen.strokeStyle = style.color;
+    pen.lineWidth = style.width;
+    pen.setLineDash(style.dash as number[]);
+    // One by one: a single path of many crossing lines is far slower.
+    for (const { at } of members) stroke(pen, at.x1, at.y1, at.x2, at.y2);
+    pen.setLineDash([]);
+    pen.globalAlpha = before;
+    for (const { line, at } of members) drawEnd(pen, options.palette, line, at, bold, style.color);
+    if (hasGlyphs) for (const { line, at } of members) glyphOn(pen, options.palette, line, at, style.color);
+  }
+  pen.globalAlpha = before;
+}
+
+function styleOf(
+  { kind, response, positive }: SpacetimeLine,
+  palette: CanvasPalette,
+  bold: number,
+  strong: boolean,
+): Style {
+  const isHeartbeat = kind === 'heartbeat';
+  return {
+    color: kind === 'client' ? palette.soft : palette[MESSAGE_COLOR_BY_KIND[kind]],
+    width: strong ? 3 : (isHeartbeat ? 0.9 : response ? 1.2 : 1.7) * bold,
+    dash: positive === false ? [3, 2.5] : kind === 'prevote' ? [1.5, 3] : [],
+    alpha: isHeartbeat && !strong ? palette.heartbeatAlpha : 1,
+  };
+}
+
+/** Requests end in an arrow, lost messages in a cross, lost heartbeats in a short bar. */
+function drawEnd(
+  pen: DrawingContext,
+  palette: CanvasPalette,
+  line: SpacetimeLine,
+  at: LineSegment,
+  bold: number,
+  color: string,
+): void {
+  const { x1, y1, x2, y2 } = at;
+  if (line.fate === 'arrived' || line.fate === 'waiting') {
+    if (line.kind === 'heartbeat' || line.response) return;
+    pen.strokeStyle = color;
+    drawArrowHead(pen, x2 - x1, y2 - y1, x2, y2, bold);
+  } else if (line.fate !== 'flying' && line.kind !== 'heartbeat') {
+    pen.strokeStyle = palette.fault;
+    pen.lineWidth = 1.5;
+    pen.beginPath();
+    drawCrossMark(pen, x2, y2, 3.6);
+    pen.stroke();
+  }
+}
+
+function glyphOn(
+  pen: DrawingContext,
+  palette: CanvasPalette,
+  line: SpacetimeLine,
+  at: LineSegment,
+  color: string,
+): void {
+  const [dx, dy] = [at.x2 - at.x1, at.y2 - at.y1];
+  if (Math.hypot(dx, dy) < MIN_LINE_LENGTH_FOR_GLYPH || Math.abs(dx) < 14) return;
+  // Not in the middle of the line, where lines of other messages cross.
+  const t = line.fate === 'arrived' || line.fate === 'waiting' ? (line.response ? 0.36 : 0.42) : 0.6;
+  drawGlyph(pen, palette, line, { x: at.x1 + dx * t, y: at.y1 + dy * t, angle: Math.atan2(dy, dx) }, color);
+}
+
+function drawLabels(
+  pen: DrawingContext,
+  { lanes, layout, axis, hasLetters }: SpacetimeScene,
+  { palette, lit }: SpacetimeDrawOptions,
+): void {
+  lanes.forEach(({ labels, y }, i) => {
+    const stretches = lit?.lane(i + 1) ?? null;
+    for (const label of labels) {
+      const x = label.x + laneLabelWidth(label) / 2;
+      const isLit =
+        stretches?.some(({ from, to }) => x >= timeToX(axis, from) - 12 && x <= timeToX(axis, to) + 12) ?? true;
+      pen.globalAlpha = isLit ? 1 : DIMMED_OPACITY;
+      drawLaneLabel(pen, palette, { ...layout, hasLetters }, label, y);
+    }
+  });
+  pen.globalAlpha = 1;
+}
+
+/** The distance from the lane: beyond the badges if possible, and less than half way to the next lane. */
+const GATE_OFFSET_PX = 17;
+
+/**
+ * A stripe beside the lane, on the side of the servers with blocked links: dashed where messages are lost, dotted where
+ * they wait.
+ */
+function drawGates(
+  pen: DrawingContext,
+  { gates, axis, layout, known }: SpacetimeScene,
+  { palette }: SpacetimeDrawOptions,
+): void {
+  const away = Math.min(GATE_OFFSET_PX, layout.pitch * 0.36);
+  for (const { lane, side, from, to, isCut, text } of gates) {
+    const y = layout.lanes[lane - 1] + (side === 'below' ? away : -away);
+    const x1 = Math.max(axis.left, timeToX(axis, from));
+    const x2 = Math.min(axis.right, timeToX(axis, Math.min(to, known)));
+    if (x2 <= x1) continue;
+    const color = isCut ? palette.fault : palette.soft;
+    pen.strokeStyle = color;
+    pen.lineWidth = 3;
+    pen.setLineDash(isCut ? [7, 3] : [2, 4]);
+    stroke(pen, x1, y, x2, y);
+    pen.setLineDash([]);
+    pen.lineWidth = 1.5;
+    if (text === '') continue;
+    if (from > axis.from) stroke(pen, x1, y - 4, x1, y + 4);
+    drawGateText(pen, palette, text, { x: x1 + 5, y }, x2, color);
+  }
+}
+
+/** Names the links, if there is room. */
+function drawGateText(
+  pen: DrawingContext,
+  palette: CanvasPalette,
+  text: string,
+  at: Point,
+  end: number,
+  color: string,
+): void {
+  // Arrows are wider than letters.
+  const width = estimateTextWidth(text, 12) + 14;
+  if (at.x + width > end) return;
+  pen.fillStyle = palette.surface;
+  pen.fillRect(at.x, at.y - 7, width, 14);
+  drawText(pen, palette, text, at.x + width / 2, at.y, color);
+}
+
+/** A gap through all lanes, labelled with the duration that is left out. */
+function drawFolds(
+  pen: DrawingContext,
+  { folds, layout, axis }: SpacetimeScene,
+  { palette, foldText }: SpacetimeDrawOptions,
+): void {
+  const bottom = layout.marks - 14;
+  for (const { x, width, from, to } of folds) {
+    if (x + width > axis.right || x < axis.left) continue;
+    pen.fillStyle = palette.surface;
+    pen.fillRect(x, 0, width, bottom);
+    pen.strokeStyle = palette.rule;
+    pen.lineWidth = 1;
+    stroke(pen, x + 0.5, 0, x + 0.5, bottom);
+    stroke(pen, x + width - 0.5, 0, x + width - 0.5, bottom);
+    pen.strokeStyle = palette.soft;
+    for (const y of layout.lanes) {
+      stroke(pen, x + width / 2 - 5, y + 5, x + width / 2 - 1, y - 5);
+      stroke(pen, x + width / 2 + 1, y + 5, x + width / 2 + 5, y - 5);
+    }
+    drawText(pen, palette, foldText(to - from), x + width / 2, layout.marks, palette.soft);
+  }
+}
+
+function drawTicks(
+  pen: DrawingContext,
+  { ticks, axis, layout, lanes, known }: SpacetimeScene,
+  options: SpacetimeDrawOptions,
+): void {
+  const { palette } = options;
+  pen.strokeStyle = palette.rule;
+  pen.lineWidth = 1;
+  ticks.ticks.forEach(({ x, text }, i) => {
+    stroke(pen, Math.round(x) + 0.5, 6, Math.round(x) + 0.5, layout.scrubber - 8);
+    drawText(pen, palette, options.tickText(text, ticks.unit, i === 0), x, layout.ticks, palette.soft, 400);
+  });
+  // The future is blank.
+  const end = Math.min(axis.right, Math.max(axis.left, timeToX(axis, known)));
+  for (const { y } of lanes) stroke(pen, end, y, axis.right, y);
+}
+
+/** A ring around the selected event. */
+function drawChosen(pen: DrawingContext, { axis }: SpacetimeScene, { palette, chosen }: SpacetimeDrawOptions): void {
+  if (chosen === null) return;
+  const { x, y } = chosen;
+  if (x < axis.left - 1 || x > axis.right + 1) return;
+  pen.strokeStyle = palette.surface;
+  pen.lineWidth = 5;
+  disc(pen, x, y, 13);
+  pen.stroke();
+  pen.strokeStyle = palette.ink;
+  pen.lineWidth = 2.5;
+  disc(pen, x, y, 13);
+  pen.stroke();
+}
+
+// The glyphs of messages, small enough for the space-time diagram.
+
+interface GlyphPosition {
+  readonly x: number;
+  readonly y: number;
+  readonly angle: number;
+}
+
+const TAG = { length: 19, height: 13 };
+const SMALL_TAG = { length: 14, height: 9.5 };
+const LARGE_TAG = { length: 23, height: 15 };
+const DROP = { radius: 6, length: 17 };
+
+/** Tags are requests, drops are responses. Solid means full or yes, hollow means empty or no. */
+function drawGlyph(
+  pen: DrawingContext,
+  palette: CanvasPalette,
+  line: SpacetimeLine,
+  { x, y, angle }: GlyphPosition,
+  color: string,
+): void {
+  const hollow = line.kind === 'heartbeat' || line.positive === false || line.kind === 'prevote';
+  pen.save();
+  pen.translate(x, y);
+  pen.rotate(angle);
+  const body = cachedPath2D(outlineOf(line));
+  pen.fillStyle = hollow ? palette.surface : color;
+  pen.strokeStyle = hollow ? color : palette.surface;
+  pen.lineWidth = 1.4;
+  pen.fill(body);
+  pen.stroke(body);
+  if (line.response) drawAnswer(pen, palette, line, angle, hollow ? color : palette.surface);
+  else if (!hollow) drawContent(pen, palette, line);
+  pen.restore();
+}
+
+function outlineOf({ response, kind }: SpacetimeLine): string {
+  if (response) return responseGlyphPath(DROP.radius, DROP.length);
+  const { length, height } = kind === 'heartbeat' ? SMALL_TAG : kind === 'snapshot' ? LARGE_TAG : TAG;
+  return requestGlyphPath(length, height);
+}
+
+function drawAnswer(
+  pen: DrawingContext,
+  _palette: CanvasPalette,
+  { positive }: SpacetimeLine,
+  angle: number,
+  color: string,
+): void {
+  pen.translate(DROP.radius - DROP.length / 2, 0);
+  pen.rotate(-angle);
+  pen.strokeStyle = color;
+  pen.lineWidth = 1.6;
+  pen.stroke(cachedPath2D(positive === false ? crossPath(2.2) : checkPath(3)));
+}
+
+function drawContent(pen: DrawingContext, palette: CanvasPalette, { kind, entries }: SpacetimeLine): void {
+  pen.strokeStyle = palette.surface;
+  pen.fillStyle = palette.surface;
+  pen.lineWidth = 1.3;
+  pen.beginPath();
+  if (kind === 'vote' || kind === 'handover') pen.arc(-2.5, 0, 2.9, 0, 2 * Math.PI);
+  else if (kind === 'snapshot') for (const dy of [-3.4, 0, 3.4]) pen.rect(-8, dy - 0.7, 10, 1.4);
+  else for (let i = 0; i < Math.min(3, Math.max(1, entries)); i++) pen.rect(-7 + 4.4 * i, -2.6, 3.2, 5.2);
+  if (kind === 'vote') pen.stroke();
+  else pen.fill();
+}

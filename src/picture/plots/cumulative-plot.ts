@@ -1,0 +1,86 @@
+/** Cumulative curves: the share of trials that took at most a given time. */
+import { polylinePath } from '../shared/polyline';
+import { type CurveLabel, type PlotPoint, placeCurveLabels, placePlotTooltip } from './curve-labels';
+import { linearAxis, logarithmicAxis, logarithmicDomain, type PlotAxis, type PlotBox } from './plot-axis';
+
+interface CumulativeLine {
+  readonly id: string;
+  readonly name: string;
+  /** The measured values, ascending. */
+  readonly sorted: readonly number[];
+  /** The number of trials, including those that never ended. */
+  readonly count: number;
+}
+
+/** A published curve to compare with: shares of trials from 0 to 1, and the most that they took. */
+interface ReferenceLine {
+  readonly id: string;
+  readonly curve: readonly (readonly [share: number, value: number])[];
+}
+
+/** A sentence about a trial, which labels leave room for. */
+interface CumulativeNote {
+  readonly value: number;
+  /** From 0 to 1. */
+  readonly share: number;
+  readonly lines: readonly string[];
+}
+
+export interface CumulativePlotLayout {
+  readonly box: PlotBox;
+  readonly x: PlotAxis;
+  /** In percent, from 0 to 100. */
+  readonly y: PlotAxis;
+  readonly lines: readonly { readonly id: string; readonly path: string }[];
+  readonly references: readonly { readonly id: string; readonly path: string; readonly points: readonly PlotPoint[] }[];
+  readonly labels: readonly CurveLabel[];
+  /** Series without a finished trial. They lie on the axis. */
+  readonly flat: readonly string[];
+}
+
+/** @param limit trials were stopped after this time */
+export function cumulativePlotLayout(
+  lines: readonly CumulativeLine[],
+  references: readonly ReferenceLine[],
+  box: PlotBox,
+  limit: number,
+  note: CumulativeNote | null = null,
+): CumulativePlotLayout {
+  const ours = lines.flatMap(({ sorted }) => (sorted.length === 0 ? [] : [sorted[0], sorted[sorted.length - 1]]));
+  const theirs = references.flatMap(({ curve }) => curve.map(([, value]) => Math.min(value, limit)));
+  const [low, high] = logarithmicDomain([...ours, ...theirs]);
+  const x = logarithmicAxis(low, Math.min(high, limit), [box.left, box.right]);
+  const y = linearAxis(0, 100, [box.bottom, box.top], 4);
+  const curves = lines.map(({ id, name, sorted, count }) => ({ id, name, points: stepsOf(sorted, count, x, y) }));
+  const taken =
+    note === null ? [] : [placePlotTooltip({ x: x.of(note.value), y: y.of(note.share * 100) }, note.lines, box).covers];
+  return {
+    box,
+    x,
+    y,
+    lines: curves.map(({ id, points }) => ({ id, path: polylinePath(points) })),
+    references: references.map(({ id, curve }) => {
+      const shown = curve.filter(([, value]) => value <= limit);
+      const points = shown.map(([share, value]): PlotPoint => [x.of(value), y.of(share * 100)]);
+      return { id, path: polylinePath(points), points };
+    }),
+    labels: placeCurveLabels(curves, box, taken),
+    flat: lines.filter(({ sorted, count }) => count > 0 && sorted.length === 0).map(({ id }) => id),
+  };
+}
+
+/** A step to the right and up for each trial. */
+function stepsOf(sorted: readonly number[], count: number, x: PlotAxis, y: PlotAxis): PlotPoint[] {
+  const points: PlotPoint[] = [];
+  let height = y.of(0);
+  let last = Number.NEGATIVE_INFINITY;
+  for (const [i, value] of sorted.entries()) {
+    const place = x.of(value);
+    const next = y.of(((i + 1) * 100) / count);
+    // Skips steps smaller than a pixel.
+    if (place - last < 1 && i < sorted.length - 1 && Math.abs(height - next) < 1) continue;
+    points.push([place, height], [place, next]);
+    [height, last] = [next, place];
+  }
+  return points;
+}

@@ -1,0 +1,122 @@
+/** How a measurement depends on a parameter: a line for each variant, with the spread of its trials. */
+
+import { polylinePath } from '../shared/polyline';
+import { type CurveLabel, type PlotPoint, placeCurveLabels } from './curve-labels';
+import {
+  linearAxis,
+  logarithmicAxis,
+  logarithmicDomain,
+  needsLogarithmicAxis,
+  type PlotAxis,
+  type PlotBox,
+  type PlotTick,
+} from './plot-axis';
+
+interface TrendPoint {
+  readonly x: number;
+  /** NaN if nothing was measured. */
+  readonly y: number;
+  /** The range of most trials, or the confidence interval. */
+  readonly low: number;
+  readonly high: number;
+}
+
+interface TrendLine {
+  readonly id: string;
+  readonly name: string;
+  readonly points: readonly TrendPoint[];
+}
+
+interface TrendMark {
+  readonly x: number;
+  readonly y: number;
+  readonly low: number;
+  readonly high: number;
+  /** The index among the points of the line. */
+  readonly index: number;
+}
+
+export interface TrendPlotLayout {
+  readonly box: PlotBox;
+  readonly x: PlotAxis;
+  readonly y: PlotAxis;
+  readonly lines: readonly { readonly id: string; readonly path: string; readonly marks: readonly TrendMark[] }[];
+  readonly labels: readonly CurveLabel[];
+}
+
+/**
+ * @param xs all values of the parameter
+ * @param places the values are names of places, without distances
+ * @param top the largest possible value; null if there is none
+ */
+export function trendPlotLayout(
+  lines: readonly TrendLine[],
+  xs: readonly number[],
+  box: PlotBox,
+  places: boolean,
+  top: number | null,
+): TrendPlotLayout {
+  const x = xAxis(xs, box, places);
+  const y = yAxis(lines, box, top);
+  // Marks of different lines at the same value are next to each other.
+  const shift = (i: number): number => (lines.length === 1 ? 0 : (i - (lines.length - 1) / 2) * 4);
+  const drawn = lines.map(({ id, name, points }, i) => {
+    const marks = points.flatMap((point, index): TrendMark[] =>
+      Number.isFinite(point.y)
+        ? [{ x: x.of(point.x) + shift(i), y: y.of(point.y), low: y.of(point.low), high: y.of(point.high), index }]
+        : [],
+    );
+    return { id, name, marks };
+  });
+  const curves = drawn.map(({ id, name, marks }) => ({
+    id,
+    name,
+    points: marks.map((mark): PlotPoint => [mark.x, mark.y]),
+  }));
+  return {
+    box,
+    x,
+    y,
+    lines: drawn.map(({ id, marks }, i) => ({ id, marks, path: places ? '' : polylinePath(curves[i].points) })),
+    labels: lines.length > 1 ? placeCurveLabels(curves, box) : [],
+  };
+}
+
+/** Evenly spaced for names and counts, else proportional. */
+function xAxis(xs: readonly number[], box: PlotBox, places: boolean): PlotAxis {
+  const range = [box.left + 34, box.right - 34] as const;
+  if (!places && needsLogarithmicAxis(xs))
+    return onValues(logarithmicAxis(Math.min(...xs), Math.max(...xs), range), xs);
+  if (!places) {
+    const [low, high] = [Math.min(...xs), Math.max(...xs)];
+    const of = (value: number) => range[0] + ((value - low) / (high - low || 1)) * (range[1] - range[0]);
+    return onValues({ log: false, ticks: [], of }, xs);
+  }
+  const step = (range[1] - range[0]) / Math.max(1, xs.length - 1);
+  return onValues({ log: false, ticks: [], of: (value) => range[0] + xs.indexOf(value) * step }, xs);
+}
+
+/** Ticks at the given values, without numbers that would touch. */
+function onValues(axis: PlotAxis, xs: readonly number[]): PlotAxis {
+  let last = Number.NEGATIVE_INFINITY;
+  const ticks = xs.map((value): PlotTick => {
+    const at = axis.of(value);
+    const labelled = at - last > 40;
+    if (labelled) last = at;
+    return { value, at, labelled };
+  });
+  return { ...axis, ticks };
+}
+
+function yAxis(lines: readonly TrendLine[], box: PlotBox, top: number | null): PlotAxis {
+  const values = lines
+    .flatMap(({ points }) => points.flatMap(({ y, low, high }) => [y, low, high]))
+    .filter(Number.isFinite);
+  const range = [box.bottom, box.top] as const;
+  if (values.length > 0 && needsLogarithmicAxis(values)) return logarithmicAxis(...logarithmicDomain(values), range);
+  const high = Math.max(0, ...values);
+  const low = Math.min(high, ...values);
+  // Starting at zero would hide differences near the top.
+  const from = top !== null && low > top * 0.5 ? Math.floor(low / 10) * 10 : 0;
+  return linearAxis(from, top ?? (high > 0 ? high : 1), range, 5);
+}

@@ -1,0 +1,260 @@
+/** The walls of a partitioned network on the stage, and the groups that a drawn line separates. */
+import type { Configuration, ServerId } from '../../engine/cluster-model';
+import type { Frame } from '../../engine/trace/frame-types';
+import {
+  distance,
+  distanceToLine,
+  distanceToSegment,
+  interpolatePoint,
+  type Point,
+  pointOnCurve,
+  type QuadraticCurve,
+  sideOfLine,
+} from '../shared/geometry';
+import { ISOLATION_RING_RADIUS_RATIO, messageCurve, TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
+import type { StageLayout } from './stage-layout';
+
+type Network = Frame['network'];
+
+/** A double line with cross ticks between two points. */
+export interface PartitionWallSegment {
+  readonly from: Point;
+  readonly to: Point;
+}
+
+export interface PartitionWallGeometry {
+  /** `line`: one straight wall with handles. `spokes`: walls from the centre outwards. `rings`: closed walls. */
+  readonly form: 'none' | 'line' | 'spokes' | 'rings';
+  readonly rails: readonly PartitionWallSegment[];
+  /** Servers with a closed wall of their own. */
+  readonly isolated: readonly ServerId[];
+  /** Groups inside a closed wall, each as the path through its servers. */
+  readonly closed: readonly (readonly Point[])[];
+  /** Directed links that are cut individually, with their marks. */
+  readonly cuts: readonly BlockedLinkMark[];
+  /** Directed links that are held, with the gate at their end. */
+  readonly holds: readonly BlockedLinkMark[];
+}
+
+export interface BlockedLinkMark {
+  readonly from: ServerId;
+  readonly to: ServerId;
+  readonly curve: QuadraticCurve;
+  /** The position of the mark on the link, 0 to 1. */
+  readonly at: number;
+}
+
+/** The position of the cut on a one-way link, where the simulator loses its messages. */
+export const LINK_CUT_PATH_FRACTION = 0.38;
+
+/** Messages burst this far before the centre line of a wall. */
+const WALL_HALF_WIDTH_PX = 6;
+
+/** The position of the gate on a held link, near the receiver. */
+export const HELD_LINK_PATH_FRACTION = 0.86;
+
+/** The index of a directed link in the arrays of Network. A test compares it with the simulator's. */
+export function linkIndex(from: ServerId, to: ServerId): number {
+  return from * 10 + to;
+}
+
+/** The groups of a partition in ring order, starting with the group of S1. A single group means no partition. */
+export function partitionGroups(network: Network): ServerId[][] {
+  const groups = new Map<number, ServerId[]>();
+  for (const [i, group] of network.groups.entries()) {
+    const servers = groups.get(group);
+    if (servers === undefined) groups.set(group, [i + 1]);
+    else servers.push(i + 1);
+  }
+  return [...groups.values()];
+}
+
+/** The walls for the current partition. */
+export function partitionWallsOf(network: Network, layout: StageLayout): PartitionWallGeometry {
+  const isolated = layout.places.flatMap((_, i) => (network.isolated[i] ? [i + 1] : []));
+  const cuts = marksOn(network.cuts, layout, LINK_CUT_PATH_FRACTION);
+  const holds = marksOn(network.holds, layout, HELD_LINK_PATH_FRACTION);
+  return { ...partitionWalls(network, layout), isolated, cuts, holds };
+}
+
+function marksOn(flags: readonly boolean[], layout: StageLayout, at: number): BlockedLinkMark[] {
+  const marks: BlockedLinkMark[] = [];
+  for (let from = 1; from <= layout.places.length; from++) {
+    for (let to = 1; to <= layout.places.length; to++) {
+      if (from !== to && flags[linkIndex(from, to)]) marks.push({ from, to, curve: linkCurve(layout, from, to), at });
+    }
+  }
+  return marks;
+}
+
+/** The path of messages on a directed link. */
+export function linkCurve(layout: StageLayout, from: ServerId, to: ServerId): QuadraticCurve {
+  return messageCurve(layout.places[from - 1], layout.places[to - 1], layout.r * TIMER_RING_RADIUS_RATIO);
+}
+
+type PartitionWalls = Pick<PartitionWallGeometry, 'form' | 'rails' | 'closed'>;
+
+function partitionWalls(network: Network, layout: StageLayout): PartitionWalls {
+  const groups = partitionGroups(network);
+  if (groups.length < 2) return { form: 'none', rails: [], closed: [] };
+  const borders = bordersOf(network);
+  if (borders.length > groups.length) return closedWalls(groups, layout);
+  const [first, second] = borders;
+  if (groups.length === 2) {
+    const line = straightRail(layout, first, second, groups[0]);
+    if (line !== null) return { form: 'line', rails: [line], closed: [] };
+  }
+  return { form: 'spokes', rails: borders.map((border) => spoke(layout, border)), closed: [] };
+}
+
+/** Indexes of the servers whose next neighbour is in another group. */
+function bordersOf({ groups }: Network): number[] {
+  return groups.flatMap((group, i) => (group === groups[(i + 1) % groups.length] ? [] : [i]));
+}
+
+/** Where a wall may pass between two neighbours, as fractions of the distance between them, best first. */
+const GAP_POSITIONS = [0.5, 0.44, 0.56, 0.38, 0.62, 0.33, 0.67];
+
+/** The points between a server and its next neighbour where a wall may pass, best first. */
+function gapsAfter({ places }: StageLayout, index: number): Point[] {
+  return GAP_POSITIONS.map((pass) => interpolatePoint(places[index], places[(index + 1) % places.length], pass));
+}
+
+/** A line through both gaps that separates the groups and avoids all servers, and if possible all labels. */
+function straightRail(
+  layout: StageLayout,
+  first: number,
+  second: number,
+  group: readonly ServerId[],
+): PartitionWallSegment | null {
+  const ends = gapsAfter(layout, second);
+  const rails = gapsAfter(layout, first)
+    .flatMap((a, i) => ends.map((b, j) => ({ a, b, far: i + j })))
+    .sort((one, other) => one.far - other.far)
+    .filter(({ a, b }) => separatesGroup(layout, a, b, group))
+    .map(({ a, b }) => ({ from: extendOutwards(layout, b, a), to: extendOutwards(layout, a, b) }));
+  return rails[0] ?? null;
+}
+
+/** Whether a line avoids all servers and separates the group from the others. */
+function separatesGroup(layout: StageLayout, a: Point, b: Point, group: readonly ServerId[]): boolean {
+  const clear = layout.r * TIMER_RING_RADIUS_RATIO + 8;
+  let sides = 0;
+  for (const [i, place] of layout.places.entries()) {
+    if (distanceToLine(a, b, place) < clear) return false;
+    sides += Math.sign(sideOfLine(a, b, place)) === (group.includes(i + 1) ? 1 : -1) ? 1 : 0;
+  }
+  return sides === 0 || sides === layout.places.length;
+}
+
+/** Extends the wall beyond the ring, from `end` away from `start`, within the box. */
+function extendOutwards(layout: StageLayout, start: Point, end: Point): Point {
+  const length = Math.max(1, distance(start, end));
+  const room = 16;
+  const { width, height } = layout.size;
+  const step = (reach: number): Point => interpolatePoint(start, end, (length + reach) / length);
+  const fits = (p: Point) => p.x >= room && p.y >= room && p.x <= width - room && p.y <= height - room;
+  let reach = 0;
+  while (reach < layout.r * 3.4 && fits(step(reach + 4))) reach += 4;
+  return step(reach);
+}
+
+function spoke(layout: StageLayout, border: number): PartitionWallSegment {
+  return { from: layout.center, to: extendOutwards(layout, layout.center, gapsAfter(layout, border)[0]) };
+}
+
+/** For groups that are not neighbours in the ring: all but the largest get a closed wall. */
+function closedWalls(groups: readonly (readonly ServerId[])[], layout: StageLayout): PartitionWalls {
+  const largest = groups.reduce((best, group) => (group.length > best.length ? group : best));
+  const closed = groups.filter((group) => group !== largest).map((group) => group.map((id) => layout.places[id - 1]));
+  return { form: 'rings', rails: [], closed };
+}
+
+/**
+ * How far a message gets before it meets a wall, 0 to 1; null if there is none. The simulator loses messages at a fixed
+ * fraction of their way, but on the stage they burst at the wall.
+ */
+export function pathFractionAtWall(
+  layout: StageLayout,
+  walls: PartitionWallGeometry,
+  from: ServerId,
+  to: ServerId,
+): number | null {
+  const curve = linkCurve(layout, from, to);
+  const steps = 48;
+  const before = (WALL_HALF_WIDTH_PX + layout.r * 0.2) / Math.max(1, distance(curve.a, curve.b));
+  // Starts at the centre of the server, because a wall may pass between its ring and the start of the link.
+  let last: Point = layout.places[from - 1];
+  for (let i = 0; i <= steps + 1; i++) {
+    const point = i > steps ? layout.places[to - 1] : pointOnCurve(curve, i / steps);
+    if (meetsWall(layout, walls, last, point)) return Math.max(0.08, i / steps - before);
+    last = point;
+  }
+  return null;
+}
+
+/** Whether a short step crosses a wall. */
+function meetsWall(layout: StageLayout, walls: PartitionWallGeometry, last: Point, point: Point): boolean {
+  const leaves = (way: readonly Point[], radius: number): boolean =>
+    distanceToWay(way, last) < radius !== distanceToWay(way, point) < radius;
+  if (walls.rails.some((rail) => crosses(...beyond(layout, walls, rail), last, point))) return true;
+  if (walls.isolated.some((id) => leaves([layout.places[id - 1]], layout.r * ISOLATION_RING_RADIUS_RATIO))) return true;
+  return walls.closed.some((way) => leaves(way, isolationWallRadius(layout)));
+}
+
+/** The distance of a closed wall from the servers inside. */
+export function isolationWallRadius(layout: StageLayout): number {
+  return layout.r * 1.37;
+}
+
+/** The wall is drawn up to the labels, but separates everything beyond. */
+function beyond(
+  layout: StageLayout,
+  { form }: PartitionWallGeometry,
+  { from, to }: PartitionWallSegment,
+): [Point, Point] {
+  const { width, height } = layout.size;
+  const stretch = (width + height) / Math.max(1, distance(from, to));
+  return [form === 'line' ? interpolatePoint(to, from, 1 + stretch) : from, interpolatePoint(from, to, 1 + stretch)];
+}
+
+function distanceToWay(way: readonly Point[], point: Point): number {
+  if (way.length === 1) return distance(way[0], point);
+  return Math.min(...way.slice(1).map((b, i) => distanceToSegment(way[i], b, point)));
+}
+
+function crosses(a: Point, b: Point, c: Point, d: Point): boolean {
+  return sideOfLine(a, b, c) * sideOfLine(a, b, d) <= 0 && sideOfLine(c, d, a) * sideOfLine(c, d, b) <= 0;
+}
+
+/** The servers on each side of a line from `a` to `b`; one group if all are on the same side. */
+export function splitServersByLine(layout: StageLayout, a: Point, b: Point): ServerId[][] {
+  const left: ServerId[] = [];
+  const right: ServerId[] = [];
+  for (const [i, place] of layout.places.entries()) (sideOfLine(a, b, place) > 0 ? right : left).push(i + 1);
+  return [left, right].filter((group) => group.length > 0);
+}
+
+// Places for the text that names each side of a straight wall.
+
+/** How many servers of a configuration. */
+export interface PartitionVoterCount {
+  readonly granted: number;
+  readonly all: number;
+}
+
+/** How many of the voters a group has. In a joint configuration, those of each half count by themselves. */
+export function partitionVoterCountsOf(
+  { voters, next }: Configuration,
+  group: readonly ServerId[],
+): readonly PartitionVoterCount[] {
+  return [voters, ...(next === null ? [] : [next])].map((ids) => ({
+    granted: ids.filter((id) => group.includes(id)).length,
+    all: ids.length,
+  }));
+}
+
+/** Whether a group can elect a leader and commit: it has a majority, or in a joint configuration one of each half. */
+export function holdsMajority(configuration: Configuration, group: readonly ServerId[]): boolean {
+  return partitionVoterCountsOf(configuration, group).every(({ granted, all }) => granted * 2 > all);
+}

@@ -1,0 +1,11 @@
+import type { Point, Size } from '../shared/geometry';
+
+/** Where the servers stand, as far as walls, gestures and overlays need to know. */
+export interface StageLayout {
+  readonly size: Size;
+  /** The radius of a server, in pixels. */
+  readonly r: number;
+  readonly center: Point;
+  /** Index 0 is S1. */
+  readonly places: readonly Point[];
+}

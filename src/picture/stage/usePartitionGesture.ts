@@ -1,0 +1,53 @@
+/** Handles drawing a line across the stage, and dragging the ends of an existing wall. */
+import { type PointerEvent, type RefObject, useState } from 'react';
+import type { ServerId } from '../../engine/cluster-model';
+import { distance, type Point } from '../shared/geometry';
+import { splitServersByLine } from './partition-walls';
+import type { StageLayout } from './stage-layout';
+
+interface CutLine {
+  readonly from: Point;
+  readonly to: Point;
+}
+
+interface CuttingOptions {
+  svg: RefObject<SVGSVGElement | null>;
+  layout: StageLayout;
+  active: boolean;
+  onCut?: (groups: ServerId[][]) => void;
+}
+
+/** Shorter lines are accidental. */
+const MIN_LENGTH_PX = 24;
+
+export function usePartitionGesture({ svg, layout, active, onCut }: CuttingOptions) {
+  const [line, setLine] = useState<CutLine | null>(null);
+
+  const pointOf = (event: PointerEvent): Point => {
+    const box = svg.current!.getBoundingClientRect();
+    const scale = layout.size.width / Math.max(1, box.width);
+    return { x: (event.clientX - box.left) * scale, y: (event.clientY - box.top) * scale };
+  };
+
+  return {
+    line,
+    onPointerDown: (event: PointerEvent): boolean => {
+      if (event.button !== 0 || !active) return false;
+      const point = pointOf(event);
+      svg.current?.setPointerCapture(event.pointerId);
+      setLine({ from: point, to: point });
+      return true;
+    },
+    onPointerMove: (event: PointerEvent): boolean => {
+      if (line !== null) setLine({ from: line.from, to: pointOf(event) });
+      return line !== null;
+    },
+    onPointerUp: (): boolean => {
+      if (line === null) return false;
+      setLine(null);
+      if (distance(line.from, line.to) >= MIN_LENGTH_PX) onCut?.(splitServersByLine(layout, line.from, line.to));
+      return true;
+    },
+    onPointerCancel: () => setLine(null),
+  };
+}

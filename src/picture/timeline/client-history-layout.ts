@@ -1,0 +1,140 @@
+/** The operations of clients as bars on the timeline's axis. Times are microseconds, lengths pixels. */
+
+import { estimateTextWidth } from '../shared/geometry';
+import { type TimeAxis, timeToX } from './time-axis';
+
+export interface ClientOperationInterval {
+  /** Unique among all intervals. */
+  readonly key: string;
+  readonly client: number;
+  /** A short form of the operation, such as x←7. */
+  readonly label: string;
+  readonly from: number;
+  /** When the client received the response or gave up; null if pending. */
+  readonly to: number | null;
+  readonly status: 'pending' | 'ok' | 'fail' | 'unknown';
+  /** When it took effect in the order that was found; null if never or unknown. */
+  readonly point: number | null;
+  /** No valid order contains it. */
+  readonly isFault: boolean;
+}
+
+export interface ClientOperationBar<Interval extends ClientOperationInterval> {
+  readonly interval: Interval;
+  readonly look: ClientOperationInterval['status'] | 'fault';
+  readonly x: number;
+  readonly width: number;
+  /** The vertical centre of the bar. */
+  readonly y: number;
+  /** The outcome is unknown, so the bar is open at its right end. */
+  readonly isOpen: boolean;
+  /** It began before the window. */
+  readonly isClipped: boolean;
+  /** The position of the tick; null if it is outside of the window. */
+  readonly tick: number | null;
+  /** The label, if there is room inside or next to the bar. */
+  readonly text: { readonly x: number; readonly label: string } | null;
+}
+
+interface HistoryLane {
+  readonly client: number;
+  /** The vertical centre of the lane's first row. */
+  readonly y: number;
+  readonly top: number;
+  readonly height: number;
+}
+
+interface HistoryScene<Interval extends ClientOperationInterval> {
+  readonly height: number;
+  readonly lanes: readonly HistoryLane[];
+  readonly bars: readonly ClientOperationBar<Interval>[];
+}
+
+/** The height of a row of bars, and the extra height of a lane, in pixels. */
+export const OPERATION_ROW_HEIGHT_PX = 26;
+const LANE_PAD = 6;
+/** The least width of a bar, so that it can be clicked. */
+const MIN_BAR_WIDTH_PX = 10;
+/** The length of the open end of a bar whose outcome is unknown. */
+const OPEN_END_PX = 22;
+/** The gap between two bars in a row. */
+const GAP = 1;
+
+/**
+ * A lane for each client, with enough rows for its simultaneous operations.
+ *
+ * @param now the play head; later events are ignored
+ */
+export function clientHistoryLayout<Interval extends ClientOperationInterval>(
+  intervals: readonly Interval[],
+  clients: readonly number[],
+  axis: TimeAxis,
+  now: number,
+): HistoryScene<Interval> {
+  const lanes: HistoryLane[] = [];
+  const bars: ClientOperationBar<Interval>[] = [];
+  let top = 0;
+  for (const client of clients) {
+    const rows: ClientOperationBar<Interval>[][] = [];
+    const mine = intervals.filter((one) => one.client === client).sort((a, b) => a.from - b.from);
+    for (const interval of mine) {
+      const bar = barOf(interval, axis, now);
+      if (bar === null) continue;
+      const free = rows.findIndex((row) => solidEnd(row[row.length - 1]) + GAP <= bar.x);
+      const row = free < 0 ? rows.push([]) - 1 : free;
+      const before = rows[row].pop();
+      if (before !== undefined) rows[row].push(shortened(before, bar.x - GAP));
+      rows[row].push({ ...bar, y: top + LANE_PAD / 2 + OPERATION_ROW_HEIGHT_PX * (row + 0.5) });
+    }
+    bars.push(...rows.flat());
+    const height = OPERATION_ROW_HEIGHT_PX * Math.max(1, rows.length) + LANE_PAD;
+    lanes.push({ client, top, height, y: top + LANE_PAD / 2 + OPERATION_ROW_HEIGHT_PX / 2 });
+    top += height;
+  }
+  return { height: top, lanes, bars };
+}
+
+function barOf<Interval extends ClientOperationInterval>(
+  interval: Interval,
+  axis: TimeAxis,
+  now: number,
+): Omit<ClientOperationBar<Interval>, 'y'> | null {
+  const { from, to, status, point, isFault, label } = interval;
+  const isOpen = status === 'pending' || status === 'unknown';
+  // A write of unknown outcome lasts until it took effect, if it did.
+  const end = Math.max(to ?? now, point ?? 0);
+  const start = timeToX(axis, Math.max(from, axis.from));
+  const right = Math.min(axis.right, timeToX(axis, end) + (isOpen ? OPEN_END_PX : 0));
+  if (from > Math.min(now, axis.to) || timeToX(axis, end) + (isOpen ? OPEN_END_PX : 0) < axis.left) return null;
+  const width = Math.max(MIN_BAR_WIDTH_PX, right - start);
+  const x = Math.min(start, axis.right - MIN_BAR_WIDTH_PX);
+  const tick = point !== null && point >= axis.from && point <= axis.to ? timeToX(axis, point) : null;
+  const look = isFault ? 'fault' : status;
+  const text = placeLabel(label, x, x + width, tick);
+  return { interval, look, x, width, isOpen, isClipped: from < axis.from, tick, text };
+}
+
+/** The end of a bar without its open end. */
+function solidEnd({ x, width, isOpen }: ClientOperationBar<ClientOperationInterval>): number {
+  return x + Math.max(MIN_BAR_WIDTH_PX, width - (isOpen ? OPEN_END_PX : 0));
+}
+
+/** Shortens the open end to make room for the next bar. */
+function shortened<Interval extends ClientOperationInterval>(
+  bar: ClientOperationBar<Interval>,
+  end: number,
+): ClientOperationBar<Interval> {
+  return bar.x + bar.width <= end ? bar : { ...bar, width: end - bar.x };
+}
+
+/** The position of the label inside the bar, before or after its tick; null if there is no room. */
+function placeLabel(
+  label: string,
+  left: number,
+  right: number,
+  tick: number | null,
+): ClientOperationBar<ClientOperationInterval>['text'] {
+  const room = estimateTextWidth(label, 12) + 8;
+  if (left + room <= (tick ?? right)) return { x: left + 4, label };
+  return tick !== null && tick + room <= right ? { x: tick + 5, label } : null;
+}

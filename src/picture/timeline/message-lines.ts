@@ -1,0 +1,245 @@
+/** Converts transitions to the slanted lines of messages. Times are microseconds of virtual time. */
+
+import type { ServerId } from '../../engine/cluster-model';
+import { flightAppearance, type ServerMessageKind } from '../../engine/trace/message-kinds';
+import { transitionsBetween } from '../../engine/trace/trace-operations';
+import type { KeyMomentType, Trace } from '../../engine/trace/trace-types';
+import { clamp } from '../../engine/utils';
+import { type TimeAxis, type TimeWindow, timeToX } from './time-axis';
+import { laneWherePartitionStopsMessage } from './timeline-lanes';
+
+type Transition = Trace['tail'][number];
+type Flight = NonNullable<Transition['flight']>;
+
+export interface MessageLine {
+  readonly key: number;
+  readonly from: ServerId;
+  readonly to: ServerId;
+  readonly kind: ServerMessageKind;
+  readonly response: boolean;
+  /** Whether a response grants the vote or reports success; null for requests. */
+  readonly positive: boolean | null;
+  /** The number of entries in the message. */
+  readonly entries: number;
+  readonly start: number;
+  /** When it arrives, or would arrive. */
+  readonly end: number;
+  /** How far it got, 0 to 1. Less than 1 only if it was lost on the way. */
+  readonly reach: number;
+  /** The lane above the rail that stopped it; 0 if none did. */
+  readonly rail: number;
+  readonly fate: 'flying' | 'arrived' | 'lost';
+}
+
+/** State kept while reading transitions in order. */
+export interface MessageLineTracker {
+  /** Messages in transit, by flight key. */
+  readonly flying: Map<number, MessageLine>;
+  /** Ids of heartbeats, to recognise their responses. */
+  readonly heartbeats: Set<number>;
+}
+
+export function createMessageLineTracker(): MessageLineTracker {
+  return { flying: new Map(), heartbeats: new Set() };
+}
+
+/** Reads the next transition. Calls `ended` with each message that ends in it. */
+export function trackMessageLines(
+  book: MessageLineTracker,
+  trace: Trace,
+  transition: Transition,
+  ended: (line: MessageLine) => void,
+): void {
+  const { flight, kind, at } = transition;
+  const done = (line: MessageLine) =>
+    ended(
+      line.fate === 'lost'
+        ? { ...line, rail: laneWherePartitionStopsMessage(trace.run, at, line.from, line.to) }
+        : line,
+    );
+  if (flight !== null && (kind === 'deliver' || kind === 'wait')) finish(trace.kit, book, flight, at, 'arrived', done);
+  if (flight !== null && kind === 'lose') finish(trace.kit, book, flight, at, 'lost', done);
+  for (const event of transition.events) {
+    if (event.type === 'send' || event.type === 'duplicate') start(trace.kit, book, event.flight);
+    else if (event.type === 'lose') finish(trace.kit, book, event.flight, at, 'lost', done);
+  }
+}
+
+function start(kit: Trace['kit'], book: MessageLineTracker, flight: Flight): void {
+  const line = lineOf(kit, book, flight);
+  if (line === null) return;
+  if (line.kind === 'heartbeat' && !line.response) book.heartbeats.add(flight.packet.id);
+  book.flying.set(line.key, line);
+}
+
+function finish(
+  kit: Trace['kit'],
+  book: MessageLineTracker,
+  flight: Flight,
+  at: number,
+  fate: 'arrived' | 'lost',
+  done: (line: MessageLine) => void,
+): void {
+  // A message that waited at its destination ended on arrival. One sent before the first transition starts here.
+  const known = book.flying.get(flight.key);
+  if (known === undefined && at > flight.arrivesAt) return;
+  book.flying.delete(flight.key);
+  const line = known ?? lineOf(kit, book, flight);
+  if (line === null) return;
+  const whole = Math.max(1, flight.arrivesAt - flight.sentAt);
+  const reach = Math.min(1, Math.max(0, (at - flight.sentAt) / whole));
+  // A message delivered early by the reader ends now.
+  done(fate === 'arrived' ? { ...line, end: at, reach: 1, fate } : { ...line, reach, fate });
+}
+
+function lineOf(kit: Trace['kit'], book: MessageLineTracker, flight: Flight): MessageLine | null {
+  const { packet } = flight;
+  const { kind, positive, entries } = flightAppearance(kit, packet, book.heartbeats);
+  if (kind === 'client') return null;
+  return {
+    key: flight.key,
+    from: packet.from,
+    to: packet.to,
+    kind,
+    response: positive !== null,
+    positive,
+    entries,
+    start: flight.sentAt,
+    end: flight.arrivesAt,
+    reach: 1,
+    rail: 0,
+    fate: 'flying',
+  };
+}
+
+/** The transitions after `after`, up to and including `upTo`. */
+export function transitionsForMessageLines(trace: Trace, after: number, upTo: number): readonly Transition[] {
+  return transitionsBetween(trace, after, upTo);
+}
+
+/** A line as drawn, from lane to lane. */
+export interface LineSegment {
+  readonly x1: number;
+  readonly y1: number;
+  readonly x2: number;
+  readonly y2: number;
+}
+
+/** The distance between the end of a line and the centre of the lane, so that the lane stays clear. */
+const LANE_CLEARANCE_PX = 4.5;
+
+/** What determines the position of a line. `from` and `to` are lanes, from 1. */
+export type MessageLineEnds = Pick<MessageLine, 'from' | 'to' | 'start' | 'end' | 'reach' | 'rail'>;
+
+/** `lanes`: the vertical centre of each lane in pixels, S1 first. */
+export function messageLineSegment(line: MessageLineEnds, axis: TimeAxis, lanes: readonly number[]): LineSegment {
+  const down = line.to > line.from ? 1 : -1;
+  const y1 = lanes[line.from - 1] + down * LANE_CLEARANCE_PX;
+  const y2 = lanes[line.to - 1] - down * LANE_CLEARANCE_PX;
+  const x1 = timeToX(axis, line.start);
+  const x2 = timeToX(axis, line.end);
+  const end = line.rail === 0 ? y1 + (y2 - y1) * line.reach : (lanes[line.rail - 1] + lanes[line.rail]) / 2;
+  return { x1, y1, x2: x1 + (x2 - x1) * line.reach, y2: end };
+}
+
+/** The line nearest to a point, within `reach` pixels. Other messages take precedence over heartbeats. */
+export function nearestMessageLine<Line extends MessageLineEnds & { readonly kind: string }>(
+  lines: Iterable<Line>,
+  axis: TimeAxis,
+  lanes: readonly number[],
+  point: { readonly x: number; readonly y: number },
+  reach = 7,
+): Line | null {
+  let best: Line | null = null;
+  let least = reach;
+  for (const line of lines) {
+    const away = distanceTo(messageLineSegment(line, axis, lanes), point) + (line.kind === 'heartbeat' ? 1.5 : 0);
+    if (away < least) [best, least] = [line, away];
+  }
+  return best;
+}
+
+function distanceTo({ x1, y1, x2, y2 }: LineSegment, { x, y }: { x: number; y: number }): number {
+  const [dx, dy] = [x2 - x1, y2 - y1];
+  const t = clamp(((x - x1) * dx + (y - y1) * dy) / Math.max(1e-9, dx * dx + dy * dy), 0, 1);
+  return Math.hypot(x - x1 - t * dx, y - y1 - t * dy);
+}
+
+// The overview of the whole run, and its event rate. Times are microseconds of virtual time.
+
+/** A period with a leader, the one of the highest term. Between bands there was none. */
+interface TermBand extends TimeWindow {
+  readonly term: number;
+}
+
+/** Windows with more transitions than this show no single messages. */
+export const MAX_MESSAGE_LINES = 8000;
+
+const FAULTS: ReadonlySet<KeyMomentType> = new Set(['crash', 'cut', 'pause', 'message']);
+
+/** The leaders by term, up to a time. Of two at once, the one with the higher term. */
+export function leaderTermBands(trace: Trace, upTo: number): TermBand[] {
+  const led = trace.spans
+    .flatMap((spans) => spans.filter((span) => span.role === 'leader' && span.status === 'up' && span.from < upTo))
+    .sort((a, b) => a.from - b.from || a.term - b.term);
+  const bands: TermBand[] = [];
+  for (const { from, to, term } of led) {
+    const end = Math.min(to, upTo);
+    const last = bands.at(-1);
+    if (last === undefined || last.to <= from || last.term === term) join(bands, from, end, term);
+    else if (term > last.term) {
+      bands[bands.length - 1] = { ...last, to: from };
+      bands.push({ from, to: end, term });
+      if (last.to > end) bands.push({ ...last, from: end });
+    } else if (end > last.to) bands.push({ from: last.to, to: end, term });
+  }
+  return bands.filter((band) => band.to > band.from);
+}
+
+function join(bands: TermBand[], from: number, to: number, term: number): void {
+  const last = bands.at(-1);
+  if (last !== undefined && last.term === term && last.to >= from) {
+    bands[bands.length - 1] = { ...last, to: Math.max(last.to, to) };
+  } else bands.push({ from, to, term });
+}
+
+/** The times of faults, up to a time. */
+export function faultTimes(trace: Trace, upTo: number): number[] {
+  return trace.marks.filter(({ type, at }) => FAULTS.has(type) && at <= upTo).map(({ at }) => at);
+}
+
+/** Estimates the number of transitions in a window without simulating it. */
+export function estimateTransitionCount(trace: Trace, { from, to }: TimeWindow): number {
+  return transitionsBefore(trace, to) - transitionsBefore(trace, from);
+}
+
+/** Transitions per second of virtual time, for windows that hold too many to draw. */
+export function transitionDensity(trace: Trace, shown: TimeWindow): (TimeWindow & { readonly rate: number })[] {
+  const { keyframes, head } = trace;
+  const points = [...keyframes, head].filter(({ time }, i, all) => i === 0 || time > all[i - 1].time);
+  // The latest period is merged with the one before until it is long enough to measure.
+  const [a, b, c] = points.slice(-3).map(({ time }) => time);
+  if (c - b < (b - a) / 4) points.splice(-2, 1);
+  const stretches: (TimeWindow & { rate: number })[] = [];
+  for (let i = 1; i < points.length; i++) {
+    const [a, b] = [points[i - 1], points[i]];
+    if (b.time <= shown.from || a.time >= shown.to) continue;
+    stretches.push({ from: a.time, to: b.time, rate: ((b.transitions - a.transitions) * 1e6) / (b.time - a.time) });
+  }
+  return stretches;
+}
+
+function transitionsBefore({ keyframes, head }: Trace, time: number): number {
+  if (time >= head.time) return head.transitions;
+  let low = 0;
+  let high = keyframes.length - 1;
+  while (low < high) {
+    const middle = (low + high + 1) >> 1;
+    if (keyframes[middle].time <= time) low = middle;
+    else high = middle - 1;
+  }
+  const a = keyframes[low];
+  const b = keyframes[low + 1] ?? head;
+  if (b.time <= a.time || time <= a.time) return a.transitions;
+  return a.transitions + ((b.transitions - a.transitions) * (time - a.time)) / (b.time - a.time);
+}

@@ -1,0 +1,477 @@
+/** Lanes with their labels, and the rails of partitions between them. Times are microseconds, lengths pixels. */
+
+import type { ServerId } from '../../engine/cluster-model';
+import { commitIndexAdvance } from '../../engine/trace/explain/detect-server-changes';
+import type { KeyMomentType, ServerRolePeriod, Trace } from '../../engine/trace/trace-types';
+import { clamp } from '../../engine/utils';
+import { type TimeAxis, type TimeWindow, timeToX } from './time-axis';
+
+type Action = Trace['run']['actions'][number]['action'];
+
+/** What a server may do, which determines the thickness of its lane. */
+export type LaneRole = 'follower' | 'precandidate' | 'candidate' | 'leader' | 'paused' | 'crashed';
+
+export interface LaneLabel {
+  /** The left edge of the badge, or of the term chip if there is no badge. */
+  readonly x: number;
+  readonly badge: LaneRole | null;
+  readonly term: number | null;
+  /** When the server entered this state. */
+  readonly at: number;
+}
+
+/** A partition between lane `after` (1 is S1) and the next one. */
+export interface LanePartitionLine {
+  readonly after: ServerId;
+  readonly from: number;
+  /** Infinity if it has not ended. */
+  readonly to: number;
+}
+
+export const LANE_BADGE_WIDTH_PX = 20;
+
+export function laneRoleOf({ status, role }: Pick<ServerRolePeriod, 'status' | 'role'>): LaneRole {
+  return status === 'up' ? role : status;
+}
+
+/** The number of lanes: servers at the start and servers added later. */
+export function laneCount({ config, actions }: Trace['run']): number {
+  return Math.min(9, config.servers + actions.filter(({ action }) => action.type === 'addServer').length);
+}
+
+export function termChipWidth(term: number): number {
+  return 9 + 7 * String(term).length;
+}
+
+/** The periods that overlap a window, in order. `spans` are those of one server. */
+export function rolePeriodsWithin(
+  spans: readonly ServerRolePeriod[],
+  { from, to }: TimeWindow,
+): readonly ServerRolePeriod[] {
+  let low = 0;
+  let high = spans.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (spans[middle].to <= from) low = middle + 1;
+    else high = middle;
+  }
+  let end = low;
+  while (end < spans.length && spans[end].from < to) end++;
+  return spans.slice(low, end);
+}
+
+/**
+ * A badge and a term chip at each change, and at the left edge for the state before. Of labels that would overlap, the
+ * most important stays: leaders of a term first, then faults, other leaders, candidates, and terms. A term that lasts is
+ * shown a little later instead, or the lane would go on with an outdated one.
+ *
+ * @param hasTermZero whether servers begin in a term of that number, or have none yet
+ */
+export function laneLabels(spans: readonly ServerRolePeriod[], axis: TimeAxis, hasTermZero = true): LaneLabel[] {
+  const taken = new Uint8Array(Math.ceil(axis.right) + 64);
+  const wanted = spans
+    .map((span, i) => labelOf(span, i === 0 ? null : spans[i - 1], axis, hasTermZero))
+    .map((label, i) => withLatestTerm(label, spans, i, axis));
+  const order = wanted.map((_, i) => i).sort((a, b) => rank(wanted[a]) - rank(wanted[b]) || a - b);
+  const placed: LaneLabel[] = [];
+  for (const i of order) {
+    const label = place(taken, wanted[i]);
+    if (label !== null) placed.push(label);
+  }
+  const changes = wanted.filter(({ term }) => term !== null).filter(({ term }, i, all) => term !== all[i - 1]?.term);
+  const shown = new Set(placed.map(({ term }) => term));
+  for (const [i, label] of changes.entries()) {
+    const end = Math.min(changes[i + 1]?.x ?? axis.right, label.x + MAX_CHIP_SHIFT_PX);
+    const late = shown.has(label.term) ? null : placeLate(taken, { ...label, badge: null }, end);
+    if (late !== null) placed.push(late);
+  }
+  return placed.sort((a, b) => a.x - b.x);
+}
+
+/** How far a term chip may be moved from its instant. */
+const MAX_CHIP_SHIFT_PX = 72;
+
+/** Places a label at the first free place from its own on, if it ends there before `end`. */
+function placeLate(taken: Uint8Array, label: LaneLabel, end: number): LaneLabel | null {
+  const width = laneLabelWidth(label);
+  for (let { x } = label; x + width <= end; x++) if (claim(taken, x, width)) return { ...label, x };
+  return null;
+}
+
+/** The width of badge and chip together. */
+export function laneLabelWidth({ badge, term }: Pick<LaneLabel, 'badge' | 'term'>): number {
+  return (badge === null ? 0 : LANE_BADGE_WIDTH_PX) + (term === null ? 0 : termChipWidth(term));
+}
+
+function labelOf(
+  span: ServerRolePeriod,
+  before: ServerRolePeriod | null,
+  axis: TimeAxis,
+  hasTermZero: boolean,
+): LaneLabel {
+  const authority = laneRoleOf(span);
+  const returns = before !== null && before.status !== 'up' && span.status === 'up';
+  const changed = before === null ? authority !== 'follower' : laneRoleOf(before) !== authority;
+  const badge = returns || (changed && authority !== 'follower') ? authority : null;
+  const news = before === null || before.term !== span.term || authority === 'leader';
+  const term = news && (span.term > 0 || hasTermZero) && (badge !== 'crashed' || before === null) ? span.term : null;
+  const half = badge === null ? (term === null ? 0 : termChipWidth(term) / 2) : LANE_BADGE_WIDTH_PX / 2;
+  return { x: timeToX(axis, Math.max(span.from, axis.from)) - half, badge, term, at: span.from };
+}
+
+/** There is no room for a newer term's chip beside a leader's label, so that label shows the newer term. */
+function withLatestTerm(label: LaneLabel, spans: readonly ServerRolePeriod[], i: number, axis: TimeAxis): LaneLabel {
+  if (label.badge !== 'leader') return label;
+  const end = label.x + laneLabelWidth({ badge: 'leader', term: label.term ?? 0 });
+  let { term } = label;
+  for (let next = i + 1; next < spans.length && timeToX(axis, spans[next].from) <= end; next++) {
+    if (laneRoleOf(spans[next]) === 'leader' && spans[next].term > 0) term = spans[next].term;
+  }
+  return { ...label, term };
+}
+
+function rank({ badge, term }: LaneLabel): number {
+  if (badge === 'leader' && term !== null) return 0;
+  if (badge === 'crashed' || badge === 'paused') return 1;
+  if (badge === 'leader') return 2;
+  if (badge !== null) return 3;
+  return term === null ? 5 : 4;
+}
+
+function place(taken: Uint8Array, label: LaneLabel): LaneLabel | null {
+  const attempts: LaneLabel[] = label.badge === null ? [label] : [label, { ...label, term: null }];
+  for (const one of attempts) {
+    const width = laneLabelWidth(one);
+    if (width > 0 && claim(taken, one.x, width)) return one;
+  }
+  return null;
+}
+
+/** Reserves a range of pixels if all of it is free. It may start up to 32 pixels left of 0. */
+function claim(taken: Uint8Array, x: number, width: number): boolean {
+  const from = Math.max(0, Math.round(x) + 32);
+  const to = Math.min(taken.length, from + Math.ceil(width));
+  for (let i = from; i < to; i++) if (taken[i] === 1) return false;
+  taken.fill(1, from, to);
+  return true;
+}
+
+/** The rails up to a time: between neighbours, while their links are cut. */
+export function lanePartitionLinesOf(run: Trace['run'], upTo: number): LanePartitionLine[] {
+  const rails: LanePartitionLine[] = [];
+  const servers = laneCount(run);
+  const since = new Array<number | null>(servers).fill(null);
+  for (const { at, wall } of wallsOver(run)) {
+    if (at > upTo) break;
+    for (let i = 1; i < servers; i++) {
+      const start = since[i];
+      const cut = arePartitioned(wall, i, i + 1);
+      if (cut && start === null) since[i] = at;
+      if (cut || start === null) continue;
+      rails.push({ after: i, from: start, to: at });
+      since[i] = null;
+    }
+  }
+  since.forEach((from, after) => {
+    if (from !== null) rails.push({ after, from, to: Number.POSITIVE_INFINITY });
+  });
+  return rails;
+}
+
+/** The lane above the first rail that stops a message sent at this time; 0 if none does. */
+export function laneWherePartitionStopsMessage(run: Trace['run'], at: number, from: ServerId, to: ServerId): number {
+  const walls = wallsOver(run);
+  let low = 0;
+  let high = walls.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (walls[middle].at <= at) low = middle + 1;
+    else high = middle;
+  }
+  const wall = walls[low - 1]?.wall;
+  if (wall === undefined || Math.max(from, to) > wall.groups.length || !arePartitioned(wall, from, to)) return 0;
+  const step = to > from ? 1 : -1;
+  for (let lane = from; lane !== to; lane += step) {
+    if (arePartitioned(wall, lane, lane + step)) return Math.min(lane, lane + step);
+  }
+  return 0;
+}
+
+interface PlacedWall {
+  readonly at: number;
+  readonly wall: Wall;
+}
+
+const known = new WeakMap<Trace['run']['actions'], readonly PlacedWall[]>();
+
+/** The groups of servers, from each time on at which they changed. */
+function wallsOver(run: Trace['run']): readonly PlacedWall[] {
+  const found = known.get(run.actions);
+  if (found !== undefined) return found;
+  const servers = laneCount(run);
+  const walls: PlacedWall[] = [];
+  let wall: Wall = { groups: new Array<number>(servers).fill(0), isolated: new Array<boolean>(servers).fill(false) };
+  for (const { at, action } of run.actions) {
+    const next = wallAfter(wall, action);
+    if (next !== wall) walls.push({ at, wall: next });
+    wall = next;
+  }
+  known.set(run.actions, walls);
+  return walls;
+}
+
+/** The groups of a partition, and isolated servers. Index 0 is S1. */
+interface Wall {
+  readonly groups: readonly number[];
+  readonly isolated: readonly boolean[];
+}
+
+/** Whether a partition or an isolation separates two servers. */
+export function arePartitioned({ groups, isolated }: Wall, one: ServerId, other: ServerId): boolean {
+  return groups[one - 1] !== groups[other - 1] || isolated[one - 1] || isolated[other - 1];
+}
+
+function wallAfter(wall: Wall, action: Action): Wall {
+  switch (action.type) {
+    case 'partition':
+      return { ...wall, groups: wall.groups.map((_, i) => action.groups.findIndex((group) => group.includes(i + 1))) };
+    case 'isolate':
+    case 'rejoin':
+      return {
+        ...wall,
+        isolated: wall.isolated.map((was, i) => (i + 1 === action.server ? action.type === 'isolate' : was)),
+      };
+    case 'heal':
+      return { groups: wall.groups.map(() => 0), isolated: wall.isolated.map(() => false) };
+    default:
+      return wall;
+  }
+}
+
+// The layout of the timeline. All lengths are CSS pixels.
+
+export interface TimelineLayout {
+  readonly width: number;
+  readonly height: number;
+  /** The edges of the plot: start and end of the window. */
+  readonly left: number;
+  readonly right: number;
+  /** The vertical centre of each server's lane, S1 first; empty if only the slider is shown. */
+  readonly lanes: readonly number[];
+  /** The distance between two lanes. */
+  readonly pitch: number;
+  /** The heights of badges and chips. */
+  readonly badge: number;
+  readonly chip: number;
+  /** The vertical centre of the row of key moments; null if there is none. */
+  readonly marks: number | null;
+  readonly scrubber: number;
+  /** The vertical centre of the tick labels. */
+  readonly ticks: number;
+  /** The top and the height of the overview strip. */
+  readonly overview: number;
+  readonly overviewHeight: number;
+}
+
+const PITCH_MAX = 44;
+
+/** @param compact for phones: slider, ticks and overview strip without lanes */
+export function timelineLayout(width: number, height: number, servers: number, compact: boolean): TimelineLayout {
+  // If there is little height, all gaps shrink equally. The overview strip keeps its space even when hidden.
+  const ease = clamp((height - 150 - 14 * Math.max(0, servers - 5)) / 106, 0, 1);
+  const between = (small: number, large: number) => Math.round(small + (large - small) * ease);
+  const overviewHeight = between(8, 10);
+  const overview = height - overviewHeight - between(4, 8);
+  const ticks = overview - between(9, 13);
+  const scrubber = ticks - between(16, 21);
+  const marks = scrubber - between(17, 25);
+  const top = between(11, 20);
+  const room = marks - between(16, 26) - top;
+  const pitch = Math.min(PITCH_MAX, room / Math.max(1, servers - 1));
+  const first = top + (room - pitch * (servers - 1)) / 2;
+  return {
+    width,
+    height,
+    left: compact ? 20 : 64,
+    right: Math.max(compact ? 40 : 84, width - (compact ? 20 : 24)),
+    lanes: compact ? [] : Array.from({ length: servers }, (_, i) => Math.round((first + i * pitch) * 2) / 2),
+    pitch,
+    badge: clamp(pitch - 2, 15, 19),
+    chip: clamp(pitch - 3, 14, 17),
+    marks: compact ? null : marks,
+    scrubber,
+    ticks,
+    overview,
+    overviewHeight,
+  };
+}
+
+// The visible part of a run, and how it follows the play head. Times are microseconds.
+
+const SPAN_MIN = 10_000;
+const SPAN_MAX = 7 * 24 * 3600 * 1_000_000;
+/** The visible duration at real-time speed. At 1/20 it is 1300 ms. */
+const SPAN_AT_REAL_TIME = 26_000_000;
+/** When the play head reaches this fraction of the window, the window moves on. */
+const SCROLL_THRESHOLD = 0.85;
+const POSITION_AFTER_SCROLL = 0.3;
+/** Far to the right, because most of the known run is before the play head. */
+const POSITION_AFTER_JUMP = 0.7;
+/** A longer step than this fraction of the window is a jump, not playback. */
+const MAX_PLAYBACK_STEP = 0.1;
+
+/**
+ * The visible duration for a speed, so that the play head moves at a readable pace. `rate` is virtual per real time.
+ */
+export function timeWindowSpanForRate(rate: number): number {
+  return Math.round(clamp(SPAN_AT_REAL_TIME * rate, 260_000, 60_000_000));
+}
+
+/** Enough for a first election, or a few rounds of messages. */
+const INITIAL_SPAN = 450_000;
+
+/** The visible duration for a run of this length. It grows in steps, so that the picture is seldom rescaled. */
+export function timeWindowSpanForRun(horizon: number): number {
+  let span = timeWindowSpanForRate(1 / 20);
+  if (horizon <= INITIAL_SPAN * POSITION_AFTER_JUMP) return INITIAL_SPAN;
+  while (horizon > span * POSITION_AFTER_JUMP) span *= 3;
+  return span;
+}
+
+/** The playback rate at which the window has this duration; the inverse of `timeWindowSpanForRate`. */
+export const rateForTimeWindowSpan = (span: number): number => span / SPAN_AT_REAL_TIME;
+
+export function initialTimeWindow(time: number, span: number): TimeWindow {
+  const from = time <= span * SCROLL_THRESHOLD ? 0 : Math.round(time - span * POSITION_AFTER_JUMP);
+  return { from, to: from + span };
+}
+
+/**
+ * The window after the play head moved from `before` to `time`. It moves in steps, so that the painted picture stays in
+ * place most of the time. Returns the same object if nothing changed. The result contains `time`.
+ */
+export function windowFollowingPlayhead(shown: TimeWindow, before: number, time: number): TimeWindow {
+  const span = shown.to - shown.from;
+  const played = time > before && time - before < span * MAX_PLAYBACK_STEP;
+  const passed = time > shown.from + span * SCROLL_THRESHOLD;
+  if (time >= shown.from && time <= shown.to && !(passed && played)) return shown;
+  const from = Math.max(0, Math.round(time - span * (played ? POSITION_AFTER_SCROLL : POSITION_AFTER_JUMP)));
+  return { from, to: from + span };
+}
+
+/** The window with another duration. It shows the run from its start if it can; else the play head stays in place. */
+export function withTimeWindowSpan(shown: TimeWindow, span: number, time: number): TimeWindow {
+  const isShown = time >= shown.from && time <= shown.to;
+  return time <= span * SCROLL_THRESHOLD || !isShown
+    ? initialTimeWindow(time, span)
+    : zoomTimeWindow(shown, span / (shown.to - shown.from), time);
+}
+
+/** Changes the duration of the window by `factor`. `about` stays in place, unless the start of the run prevents it. */
+export function zoomTimeWindow(shown: TimeWindow, factor: number, about: number): TimeWindow {
+  const span = shown.to - shown.from;
+  const next = Math.round(clamp(span * factor, SPAN_MIN, SPAN_MAX));
+  const from = Math.max(0, Math.round(about - ((about - shown.from) / span) * next));
+  return { from, to: from + next };
+}
+
+/** Moves the window, within the run and a little beyond. */
+export function panTimeWindow(shown: TimeWindow, by: number, horizon: number): TimeWindow {
+  const span = shown.to - shown.from;
+  const from = Math.round(clamp(shown.from + by, 0, Math.max(0, horizon - span * POSITION_AFTER_SCROLL)));
+  return { from, to: from + span };
+}
+
+/** The end of the scale for a growing run. It grows in steps, and the run fills at least two thirds of it. */
+export function timelineEndTime(horizon: number, least: number): number {
+  let end = least;
+  while (end < horizon) end *= 1.4;
+  return Math.round(end);
+}
+
+// The key moments of a run. Times are microseconds, lengths pixels.
+
+type Transition = Trace['tail'][number];
+
+export interface TimelineMarker {
+  readonly kind: KeyMomentType | 'commit';
+  readonly at: number;
+  readonly server: number | null;
+  readonly term: number | null;
+  /** For commits, the first committed entry; otherwise 0. */
+  readonly from: number;
+  readonly to: number;
+}
+
+export interface PlacedTimelineMarker {
+  readonly mark: TimelineMarker;
+  readonly x: number;
+  /** How many hidden moments near it are included. */
+  readonly others: number;
+}
+
+/** The least distance between two markers, in pixels. */
+export const MIN_MARKER_GAP = 24;
+
+const RANKS: Record<TimelineMarker['kind'], number> = {
+  leader: 0,
+  crash: 1,
+  cut: 1,
+  heal: 2,
+  restart: 2,
+  pause: 2,
+  resume: 3,
+  election: 3,
+  message: 4,
+  members: 1,
+  rules: 1,
+  snapshot: 2,
+  request: 5,
+  decision: 2,
+  refusal: 2,
+  commit: 6,
+};
+
+/** The commit of a leader; null for followers, which only learn of it. */
+export function timelineCommitMarker(transition: Transition): TimelineMarker | null {
+  const { after, at, server } = transition;
+  if (after === null || after.role !== 'leader') return null;
+  const change = commitIndexAdvance(transition);
+  if (change === null) return null;
+  return { kind: 'commit', at, server, term: after.currentTerm, from: change.from + 1, to: change.to };
+}
+
+/** The key moments in a window, up to a time. */
+export function timelineMarkersWithin(trace: Trace, { from, to }: TimeWindow): TimelineMarker[] {
+  const { marks } = trace;
+  let low = 0;
+  let high = marks.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (marks[middle].at < from) low = middle + 1;
+    else high = middle;
+  }
+  const found: TimelineMarker[] = [];
+  for (let i = low; i < marks.length && marks[i].at <= to; i++) {
+    const { type: kind, at, server, term } = marks[i];
+    found.push({ kind, at, server, term, from: 0, to: 0 });
+  }
+  return found;
+}
+
+/** Places the markers, most important first. Those without room are counted by their neighbour. */
+export function placeTimelineMarkers(marks: readonly TimelineMarker[], axis: TimeAxis): PlacedTimelineMarker[] {
+  const columns = Math.max(1, Math.ceil((axis.right - axis.left) / MIN_MARKER_GAP) + 1);
+  const taken = new Array<{ mark: TimelineMarker; x: number; others: number } | undefined>(columns);
+  for (const mark of marks.toSorted((a, b) => RANKS[a.kind] - RANKS[b.kind] || a.at - b.at)) {
+    const x = timeToX(axis, mark.at);
+    const column = Math.min(columns - 1, Math.max(0, Math.floor((x - axis.left) / MIN_MARKER_GAP)));
+    const near = [column, column - 1, column + 1].find((c) => {
+      const one = taken[c];
+      return one !== undefined && Math.abs(one.x - x) < MIN_MARKER_GAP;
+    });
+    if (near === undefined) taken[column] = { mark, x, others: 0 };
+    else taken[near]!.others++;
+  }
+  return taken.filter((one) => one !== undefined);
+}

@@ -1,0 +1,62 @@
+/** The positions of a proof's parts on the timeline. Times are microseconds, lengths pixels. */
+
+import type { ServerId } from '../../engine/cluster-model';
+import { polylinePath } from '../shared/polyline';
+import { type TimeAxis, timeToX } from './time-axis';
+import type { TimelineLayout } from './timeline-lanes';
+
+/** A transition that is part of a proof. Without a server it belongs to a client. */
+export interface ViolationProofEvent {
+  readonly at: number;
+  readonly server: ServerId | null;
+}
+
+interface ProofMark<Part extends ViolationProofEvent> {
+  readonly part: Part;
+  /** Its number in the proof, from 1, in order of time. Merged parts list all numbers: "2, 3". */
+  readonly tag: string;
+  readonly x: number;
+  readonly y: number;
+  /** Other parts at about the same position, merged into this one. */
+  readonly others: readonly Part[];
+  /** Whether it is the last part, which breaks the property. */
+  readonly isLast: boolean;
+}
+
+/** Marks connected by a path, to show that they belong together. */
+interface ProofScene<Part extends ViolationProofEvent> {
+  readonly marks: readonly ProofMark<Part>[];
+  readonly radius: number;
+  /** A path through the marks, in order of time. */
+  readonly path: string;
+}
+
+/** Closer marks are merged, because their numbers would overlap. Each further number needs more room. */
+const MERGE_DISTANCE_PX = 18;
+const NUMBER_WIDTH_PX = 14;
+
+/** The marks in the window: on the lanes of servers, or below them for clients. */
+export function violationProofLayout<Part extends ViolationProofEvent>(
+  parts: readonly Part[],
+  axis: TimeAxis,
+  layout: Pick<TimelineLayout, 'lanes' | 'badge' | 'marks'>,
+): ProofScene<Part> {
+  const marks: ProofMark<Part>[] = [];
+  parts.forEach((part, i) => {
+    if (part.at < axis.from || part.at > axis.to) return;
+    const x = timeToX(axis, part.at);
+    const y = (part.server === null ? layout.marks : layout.lanes[part.server - 1]) ?? 0;
+    const isLast = i === parts.length - 1;
+    const near = marks.findIndex(
+      (mark) => mark.y === y && Math.abs(mark.x - x) < MERGE_DISTANCE_PX + NUMBER_WIDTH_PX * mark.others.length,
+    );
+    if (near < 0) {
+      marks.push({ part, tag: String(i + 1), x, y, others: [], isLast });
+      return;
+    }
+    const { tag, others, ...mark } = marks[near];
+    marks[near] = { ...mark, tag: `${tag}, ${i + 1}`, others: [...others, part], isLast: mark.isLast || isLast };
+  });
+  const path = polylinePath(marks.map(({ x, y }) => [x, y]));
+  return { marks, radius: layout.badge / 2 + 2, path: marks.length > 1 ? path : '' };
+}
