@@ -5,7 +5,7 @@ import { type ChapterCueRef, chapterCueRef } from './questions/faq-types';
 export interface CoreTopic {
   readonly id: 'majorities' | 'elections' | 'logs' | 'safety' | 'partitions';
   readonly chapters: readonly string[];
-  /** The challenges that need no more than the core in any variant, each with the step that teaches it. */
+  /** The challenges that need no more than the core in any variant, and no luck, each with the step that teaches it. */
   readonly challenges: Readonly<Record<string, ChapterCueRef>>;
   readonly levels: readonly LevelId[];
   /** How many questions a test has on it. */
@@ -25,7 +25,6 @@ export const CORE_TOPICS: readonly CoreTopic[] = [
     chapters: ['terms-and-roles', 'leader-election', 'split-votes'],
     challenges: {
       'first-candidate': chapterCueRef('leader-election', 'timers'),
-      'near-tie': chapterCueRef('split-votes', 'crossing'),
       'forgotten-vote': chapterCueRef('leader-election', 'disk'),
     },
     levels: ['first-vote', 'second-candidate', 'own-election', 'restart'],

@@ -45,6 +45,8 @@ interface PosedSituation {
   readonly play: RunSegment;
   /** The same situation with one change, to open in the sandbox. */
   readonly change: RunInstant;
+  /** Delays or timeouts that are not yet drawn have a say in the answer. The question admits it. */
+  readonly needsLuck?: boolean;
   /** Shown beside the servers instead of their votes. */
   readonly notes?: ChallengeServerAnnotation;
   /** The selected server, whose view the log table shows. */

@@ -11,6 +11,7 @@ import {
 } from '../../engine/sim';
 import type { ClusterAtCue, CueMatcher } from '../chapters';
 import { raftGroupClusterAt } from '../chapters/locate-cues';
+import { ms } from '../vocabulary';
 import type { RunInstant } from './challenge-builders';
 
 /** The state of a run at a time. */
@@ -75,4 +76,10 @@ export function runningElectionTimers(instant: ClusterAtCue): { readonly id: Ser
     .filter(({ status, electionAt }) => status === 'up' && electionAt < Number.POSITIVE_INFINITY)
     .map(({ id, electionAt }) => ({ id, at: electionAt }))
     .sort((a, b) => a.at - b.at);
+}
+
+/** Whether the timers of those who can win tell who does: the winner's runs out first, as they are shown. */
+export function timersDecide(instant: ClusterAtCue, able: readonly ServerId[], winner: ServerId | null): boolean {
+  const [first, second] = runningElectionTimers(instant).filter(({ id }) => able.includes(id));
+  return first?.id === winner && (second === undefined || second.at - first.at >= ms(1));
 }

@@ -22,10 +22,17 @@ export function selfTest(number: number): readonly WorksheetItem[] {
 export const answerTo = ({ id, variant }: WorksheetItem, answers: SavedAnswers): SavedAnswers[string] | undefined =>
   answers[`${id}.${variant}`];
 
+/** Tests used to have `near-tie` in place of another question. Those that were finished then stay so. */
+function isFinished(number: number, answers: SavedAnswers): boolean {
+  const items = selfTest(number);
+  const former = { id: 'near-tie', variant: items[0].variant };
+  return [...items, former].filter((item) => answerTo(item, answers)).length >= items.length;
+}
+
 /** How many tests are finished, which is the number of the next. */
 export function finishedSelfTests(answers: SavedAnswers): number {
   let count = 0;
-  while (count < SELF_TESTS && selfTest(count).every((item) => answerTo(item, answers))) count++;
+  while (count < SELF_TESTS && isFinished(count, answers)) count++;
   return count;
 }
 

@@ -7,6 +7,7 @@ import {
   type ChallengeQuestionPart,
 } from '../../lessons/challenges';
 import { Button, Icon, SegmentedControl } from '../../ui';
+import { ChallengeDescription } from './ChallengeDescription';
 import type { ChallengePhase } from './challenge-player';
 import type { ChallengeTextFormatter } from './challenge-text-formatter';
 import { type ChallengePrediction, choicesMarkedYes, unansweredQuestionParts } from './prediction';
@@ -36,6 +37,7 @@ export function ChallengeQuestion(props: QuestionProps) {
   };
   return (
     <form className="prediction stack" onSubmit={submit}>
+      <ChallengeDescription situation={situation} />
       {situation.parts.map((part) => (
         <QuestionPartField
           key={part.id}
@@ -63,16 +65,8 @@ function SubmitAnswer({ situation, words, wording, prediction, onChange, vote }:
     ...open.map((part: ChallengeQuestionPart) => wording.fill(words.parts[part.id])),
     ...(isUnsure ? [contents.confidence] : []),
   ];
-  const box = useRef<HTMLDivElement>(null);
-  const isAnswered = open.length === 0;
-  const wasAnswered = useRef(isAnswered);
-  // On a phone, what is left to do is below the screen.
-  useEffect(() => {
-    if (isAnswered && !wasAnswered.current) box.current?.scrollIntoView({ block: 'nearest' });
-    wasAnswered.current = isAnswered;
-  }, [isAnswered]);
   return (
-    <div ref={box} className="commit">
+    <div className="commit">
       {vote !== undefined ? null : (
         <div className="commit__sure">
           <p aria-hidden="true">{contents.confidence}</p>

@@ -17,3 +17,18 @@ test.each([
     beginning,
   );
 });
+
+test.each([
+  ['silent-leader', 1, /no empty entry here\.$/],
+  ['silent-leader', 2, /then one does\.$/],
+  ['everybody-off', 2, /no empty entry here\.$/],
+  ['stale-read', 4, /ignores candidates\.$/],
+  ['near-tie', 1, /Chance has a say/],
+  ['deposed-leader', 1, /2 of the others will have confirmed/],
+])('%s.%i states what the answer depends on', async (id, variant, stated) => {
+  const [entry] = CHALLENGES.filter((one) => one.id === id);
+  const situation = challengeInstanceOf(await entry.load(), variant);
+  const words = (await loadChallengeTexts('en', entry.topic))[id];
+  const contents = await CHALLENGE_LIST_TEXTS.load('en');
+  expect(createChallengeTextFormatter(situation, words, contents, loadAllTextsSync('en')).question).toMatch(stated);
+});

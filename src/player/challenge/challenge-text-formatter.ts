@@ -1,4 +1,5 @@
 /** Describes choices and answers. */
+import type { AnyProtocolOptions } from '../../engine/trace/frame-types';
 import { type ChallengeListTexts, type ChallengeTexts, fillCaptionPlaceholders, type Texts } from '../../i18n';
 import type {
   AnswerChoice,
@@ -9,7 +10,7 @@ import type {
 
 /** The texts needed to describe a situation. */
 export interface ChallengeTextFormatter {
-  /** Begins with the protocol unless that is Raft: the answer depends on it. */
+  /** Begins with the protocol unless that is Raft: the answer depends on it. Ends with what differs from the chapters. */
   readonly question: string;
   /** A text of the challenge with its values filled in. */
   fill(template: string): string;
@@ -48,7 +49,14 @@ export function createChallengeTextFormatter(
         return contents.choices.log(one.terms.map((term) => (term === 0 ? contents.choices.hole : term)).join(' '));
     }
   };
-  const asked = fill(words.ask[puzzle.ask ?? 'ask']);
+  const { noop, stickyLeader }: Partial<AnyProtocolOptions> = puzzle.run.config.options;
+  const { conditions } = contents;
+  const asked = [
+    fill(words.ask[puzzle.ask ?? 'ask']),
+    ...(noop === false ? [conditions.noNoop] : []),
+    ...(stickyLeader ? [conditions.stickyLeader] : []),
+    ...(puzzle.needsLuck ? [conditions.luck] : []),
+  ].reduce((text, sentence) => (/[。？]$/.test(text) ? text + sentence : `${text} ${sentence}`));
   const protocol = puzzle.run.protocol as keyof ChallengeListTexts['topics'] | undefined;
   return {
     question: protocol === undefined ? asked : common.labelled(contents.topics[protocol], asked),

@@ -35,12 +35,17 @@ test('the way leads through the chapters, a test and its mistakes to the other c
   const core = read(CORE_CHAPTERS.length);
   expect(nextStepOf(core, {})).toMatchObject({ type: 'test', answered: 0 });
   expect(nextStepOf(core, answer({}, selfTest(0).slice(0, 4)))).toMatchObject({ type: 'test', answered: 4 });
-  const tested = answer({}, selfTest(0), ['near-tie', 'figure-8']);
+  const tested = answer({}, selfTest(0), ['short-log', 'figure-8']);
   expect(nextStepOf(core, tested)).toMatchObject({ type: 'mistakes', count: 2 });
   expect(currentSelfTest(tested)).toEqual(selfTest(1));
   const once = answer(tested, mistakesToAskAgain(tested), ['figure-8']);
   expect(mistakesToAskAgain(once)).toEqual([{ id: 'figure-8', variant: 2 }]);
   expect(nextStepOf(core, answer(once, mistakesToAskAgain(once))).address).toBe('#story=leader-crashes');
+});
+
+test('a test that was finished with near-tie in it stays finished', () => {
+  const former = selfTest(0).map((item) => (item.id === 'forgotten-vote' ? { ...item, id: 'near-tie' } : item));
+  expect(currentSelfTest(answer({}, former))).toEqual(selfTest(1));
 });
 
 test('each test has ten different questions on all topics, and three tests meet every challenge', () => {
@@ -57,13 +62,14 @@ test('the topics have the core chapters in order', () => {
 });
 
 test.each(CORE_TOPICS.flatMap(({ challenges }) => Object.entries(challenges)))(
-  '%s is taught at a step of the core, and needs no extension of Raft',
+  '%s is taught at a step of the core, and needs neither an extension of Raft nor luck',
   async (id, { chapter, cue }) => {
     const loaded = await findChapter(chapter)?.load();
     expect(loaded?.chapter.acts.flatMap(({ cues }) => cues.map((one) => one.id))).toContain(cue);
     const challenge = await findChallenge(id)?.load();
     for (const variant of [97, 98, 99]) {
       const options = challenge && challengeInstanceOf(challenge, variant).play.run.config.options;
+      expect(challenge && challengeInstanceOf(challenge, variant).needsLuck).toBeFalsy();
       expect(options).toMatchObject({ preVote: false, checkQuorum: false });
     }
   },

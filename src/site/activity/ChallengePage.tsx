@@ -151,6 +151,7 @@ function ChallengeBlock(props: InlineChallengeProps & PlayedChallenge) {
     <div className={`story challenge challenge--${phase} challenges__live${narrow ? ' learn--narrow' : ''}`}>
       {question}
       <div className="story__pictures">{pictures}</div>
+      <ScreenReaderText announces={phase === 'running'} />
     </div>
   );
 }

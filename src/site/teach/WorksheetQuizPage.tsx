@@ -17,7 +17,7 @@ import { parseWorksheet, type WorksheetItem, worksheetQuizAddress } from '../../
 import { loadChallenge } from '../../player/challenge/load-challenge';
 import { useChallengeProgress } from '../../player/challenge/progress-store';
 import { usePageTitle } from '../../player/layout/document-hooks';
-import { PageHeading } from '../../player/layout/PageHeading';
+import { HasNavigatedProvider, PageHeading } from '../../player/layout/PageHeading';
 import { PageLoadingFallback } from '../../player/loading/lazy-component';
 import { NextStepLink } from '../../player/progress/NextStepLink';
 import { MISTAKES_ADDRESS, SELF_TEST_ADDRESS } from '../../player/route';
@@ -106,21 +106,27 @@ function Quiz({ questions }: QuizProps) {
       </main>
     );
   }
-  if (question === undefined) return <QuizResult questions={questions} />;
-  return (
-    <main className="chapters quiz">
-      <PageHeading className="quiz__step">{texts.step(place + 1, count)}</PageHeading>
-      <InlineChallenge
-        key={question.id}
-        {...question}
-        nextSteps={
-          <div className="verdict__buttons wrap">
-            <Button variant="primary" onClick={goOn}>
-              {place + 1 < count ? texts.next : texts.end}
-            </Button>
-          </div>
-        }
-      />
-    </main>
-  );
+  // A new heading takes the focus from the button that is gone.
+  const page =
+    question === undefined ? (
+      <QuizResult questions={questions} />
+    ) : (
+      <main className="chapters quiz">
+        <PageHeading key={place} className="quiz__step">
+          {texts.step(place + 1, count)}
+        </PageHeading>
+        <InlineChallenge
+          key={question.id}
+          {...question}
+          nextSteps={
+            <div className="verdict__buttons wrap">
+              <Button variant="primary" onClick={goOn}>
+                {place + 1 < count ? texts.next : texts.end}
+              </Button>
+            </div>
+          }
+        />
+      </main>
+    );
+  return <HasNavigatedProvider value={true}>{page}</HasNavigatedProvider>;
 }

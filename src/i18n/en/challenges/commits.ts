@@ -29,8 +29,8 @@ export const challengeTexts = {
       overwritten:
         'Entry {entry} of term {old} is on {holders} of {all} servers; {leader} leads term {term}. Now {leader} is cut off and crashes. {last} comes back, and is the first candidate.',
       committed:
-        'Entry {entry} of term {old} is on {holders} of {all} servers; {leader} leads term {term}. It copies an entry of its own to a majority, then crashes. {last} comes back and is the first candidate.',
-      off: 'A rule is off: copies of old entries count. Entry {entry} of term {old} is on {holders} of {all} servers. {leader}, which leads, is cut off and crashes. {last} comes back and is the first candidate.',
+        'Entry {entry} of term {old} is on {holders} of {all} servers; {leader} leads term {term}. Next it copies an entry of its own to a majority, then crashes. {last} comes back and is the first candidate.',
+      off: 'A rule is off, so leaders count copies of old entries, too. Entry {entry} of term {old} is on {holders} of {all} servers. Now the leader {leader} is cut off and crashes. {last} comes back and is the first candidate.',
     },
     parts: { committed: '{leader} takes entry {entry} for committed now', survives: 'It is on a majority in the end' },
     why: {
@@ -62,7 +62,7 @@ export const challengeTexts = {
   },
   'deposed-leader': {
     ask: {
-      ask: '{next} leads term {newTerm}. {leader} still thinks that it leads term {old}, and replies about entry {entry} may be on their way to it.',
+      ask: '{next} leads term {newTerm}. {leader} still thinks that it leads term {old}. Before it hears the news, {replies} of the others will have confirmed entry {entry} to it.',
     },
     parts: { commits: '{leader} commits entry {entry} before it steps down', holds: '{next} has entry {entry}' },
     why: {
@@ -76,7 +76,7 @@ export const challengeTexts = {
   },
   'lost-tail': {
     ask: {
-      off: 'A rule is off: {slow} said yes before entry {entry} was on disk. The entry was committed. Then {leader} crashed, and {two} restarted. Who leads next?',
+      off: 'A rule is off, so {slow} said yes before entry {entry} was on disk. The entry was committed. Then {leader} crashed, and {two} restarted. Who leads next?',
       on: '{two} had entry {entry} on disk before they said yes. The entry was committed. Then {leader} crashed, and {two} restarted. Who leads next?',
     },
     parts: { leader: 'Next leader', survives: 'It has entry {entry}' },

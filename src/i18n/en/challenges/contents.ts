@@ -80,6 +80,15 @@ export const challengeListTexts = {
   look: 'Look back in the run',
   timeLeft: (ms: number) => `${ms} ms left`,
   roundTrip: (ms: number) => `${ms} ms round trip`,
+  /** What a question adds by itself. */
+  conditions: {
+    noNoop: 'New leaders append no empty entry here.',
+    stickyLeader: 'Whoever hears a leader ignores candidates.',
+    luck: 'Chance has a say: pick what is likely.',
+  },
+  /** A server's log for screen readers. */
+  logOf: (server: string, entries: readonly string[]) => `Log of ${server}: ${entries.join('; ') || 'empty'}.`,
+  emptyEntry: 'empty entry',
   yourPick: 'Your pick',
   choices: {
     yes: 'Yes',

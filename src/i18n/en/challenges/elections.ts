@@ -38,7 +38,7 @@ export const challengeTexts = {
   },
   'forgotten-vote': {
     ask: {
-      off: 'A rule is off: votes are not kept on disk. {leader} leads term {term}, and {forget} restarted after voting. Now {second} becomes a candidate in the same term.',
+      off: 'A rule is off, so votes are not kept on disk. {leader} leads term {term}, and {forget} restarted after voting. Now {second} becomes a candidate in the same term.',
       on: 'Votes are on disk, as they should be. {leader} leads term {term}, and {forget} restarted after voting. Now {second} becomes a candidate in the same term.',
     },
     parts: { votes: 'Votes for {second}, its own included', leaders: 'Servers that win term {term}' },

@@ -36,7 +36,7 @@ export const challengeTexts = {
   'repeated-network': {
     ask: {
       on: '{follower} has entries up to {last}. Now an old AppendEntries turns up late, with entries up to {upTo} only. Where does {follower}’s log end after that?',
-      off: 'A rule is off: AppendEntries deletes everything after its own entries. {follower} has entries up to {last}. An old request turns up late, with entries up to {upTo} only.',
+      off: 'A rule is off, so AppendEntries deletes everything after its own entries. {follower} has entries up to {last}. An old request turns up late, with entries up to {upTo} only.',
     },
     parts: { length: 'Last entry of {follower}’s log' },
     why: {

@@ -5,7 +5,7 @@ export const challengeTexts = {
         'The members change from {oldOnes} to all five, by joint consensus. {informed} have the entry so far. Now the network is cut: {sideA} here, {sideB} there.',
       single:
         '{newOnes} is joining {oldOnes}. {informed} have the entry so far. Now the network is cut: {sideA} here, {sideB} there.',
-      jump: 'A rule is off: the members change from {oldOnes} to all five in one step. {informed} have the entry so far. Now the network is cut: {sideA} here, {sideB} there.',
+      jump: 'A rule is off, so the members change from {oldOnes} to all five in one step. {informed} have the entry so far. Now the network is cut: {sideA} here, {sideB} there.',
     },
     parts: { commit: 'Can elect a leader and commit writes' },
     words: { sideA: '{sideA}', sideB: '{sideB}' },
@@ -24,9 +24,9 @@ export const challengeTexts = {
   },
   'leaving-early': {
     ask: {
-      off: 'A rule is off: a leader that removes itself leaves as soon as it has stored that entry. {leader}, one of {all}, does so, and its first messages about it get lost. Who leads {seconds}\u00a0s later?',
+      off: 'A rule is off, so a leader that removes itself leaves as soon as it has stored that entry. {leader}, one of {all}, does so, and its first messages about it get lost. Who leads {seconds}\u00a0s later?',
       offCrashed:
-        'A rule is off: a leader that removes itself leaves once it has stored that entry. {leader}, one of {all}, does so; its first messages get lost, and {down} is down. Who leads {seconds}\u00a0s later?',
+        'A rule is off, so a leader that removes itself leaves once it has stored that entry. {leader}, one of {all}, does so; its first messages get lost, and {down} is down. Who leads {seconds}\u00a0s later?',
       on: '{leader} leads {all} servers, and removes itself. Its first messages about it get lost. Who leads {seconds}\u00a0s later?',
       onCrashed:
         '{leader} leads {all} servers, and removes itself. Its first messages about it get lost, and {down} is down. Who leads {seconds}\u00a0s later?',

@@ -30,7 +30,7 @@ export const challengeTexts = {
   },
   healing: {
     ask: {
-      ask: '{leader}, leader of term {old}, is cut off together with {near}; {next} leads the others in term {term}. Both took writes, and all clients have given up. Now the network heals.',
+      ask: '{leader}, leader of term {old}, is cut off together with {near}; {next} leads the others in term {term}. Both took writes, and {leader}’s client has given up. Now the network heals.',
     },
     parts: { log: '{leader}’s log afterwards', gone: 'Writes that are gone' },
     why: {
@@ -75,7 +75,7 @@ export const challengeTexts = {
   twice: {
     ask: {
       on: 'x is {before}. {leader} committed “add one to x” as entry {entry}, and crashed before the client heard of it. So the client will ask again.',
-      off: 'A rule is off: nobody recognises a repeated request. x is {before}. {leader} committed “add one to x”, and crashed before the client heard of it. So the client will ask again.',
+      off: 'A rule is off, so nobody recognises a repeated request. x is {before}. {leader} committed “add one to x”, and crashed before the client heard of it. So the client will ask again.',
     },
     parts: { value: 'x, once the client has its answer' },
     why: {

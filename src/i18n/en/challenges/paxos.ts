@@ -29,7 +29,7 @@ export const challengeTexts = {
   },
   'close-race': {
     ask: {
-      ask: '{early} has just proposed {one}. {late} wants {other}, and is asking for promises with a higher number, but no longer hears {early}. Which value will be chosen?',
+      ask: '{early} has just proposed {one}. {late} wants {other}, and is asking for promises with a higher number, but no longer hears {early}. All messages are equally fast. Which value will be chosen?',
     },
     parts: { chosen: 'Chosen' },
     why: {

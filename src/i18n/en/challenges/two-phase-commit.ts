@@ -58,7 +58,7 @@ export const challengeTexts = {
   },
   'three-writes': {
     ask: {
-      ask: 'Three clients write at nearly the same time: {one}, {two} and {three}. {first} asks about all three. Which go through?',
+      ask: 'Three clients write in quick succession: {one}, {two} and {three}. {first} asks about all three. Which go through?',
     },
     parts: { through: 'These go through' },
     why: {

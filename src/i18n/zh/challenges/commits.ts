@@ -29,8 +29,8 @@ export const challengeTexts: typeof en = {
       overwritten:
         '任期 {old} 的条目 {entry} 在{all}个节点中的{holders}个上，任期 {term} 的领导者是 {leader}。接着 {leader} 被隔离，随后宕机；{last} 重启，并最先参选。',
       committed:
-        '任期 {old} 的条目 {entry} 在{all}个节点中的{holders}个上。任期 {term} 的领导者 {leader} 把自己的条目复制到多数派，随后宕机；{last} 重启，并最先参选。',
-      off: '有一条规则被关闭：旧任期条目的副本也算数。任期 {old} 的条目 {entry} 在{all}个节点中的{holders}个上。领导者 {leader} 被隔离后宕机；{last} 重启，并最先参选。',
+        '任期 {old} 的条目 {entry} 在{all}个节点中的{holders}个上。任期 {term} 的领导者 {leader} 接着把自己的条目复制到多数派，随后宕机；{last} 重启，并最先参选。',
+      off: '有一条规则被关闭，所以领导者也会数旧条目的副本。任期 {old} 的条目 {entry} 在{all}个节点中的{holders}个上。领导者 {leader} 被隔离后宕机；{last} 重启，并最先参选。',
     },
     parts: { committed: '{leader} 此刻认为条目 {entry} 已提交', survives: '它最终仍在多数派上' },
     why: {
@@ -62,7 +62,7 @@ export const challengeTexts: typeof en = {
   },
   'deposed-leader': {
     ask: {
-      ask: '任期 {newTerm} 的领导者是 {next}。{leader} 还以为自己是任期 {old} 的领导者，关于条目 {entry} 的回复可能正在路上。',
+      ask: '任期 {newTerm} 的领导者是 {next}。{leader} 还以为自己是任期 {old} 的领导者。得知新任期之前，它总共会收到 {replies} 个节点对条目 {entry} 的确认。',
     },
     parts: { commits: '{leader} 退位前提交条目 {entry}', holds: '{next} 有条目 {entry}' },
     why: {
@@ -74,7 +74,7 @@ export const challengeTexts: typeof en = {
   },
   'lost-tail': {
     ask: {
-      off: '有一条规则被关闭：条目 {entry} 还没写入磁盘，{slow} 就回复了成功。条目提交后，{leader} 宕机，{two} 重启。下一任领导者是谁？',
+      off: '有一条规则被关闭，所以条目 {entry} 还没写入磁盘，{slow} 就回复了成功。条目提交后，{leader} 宕机，{two} 重启。下一任领导者是谁？',
       on: '{two} 把条目 {entry} 写入磁盘之后才回复成功。条目提交后，{leader} 宕机，{two} 重启。下一任领导者是谁？',
     },
     parts: { leader: '下一任领导者', survives: '它有条目 {entry}' },

@@ -78,6 +78,13 @@ export const challengeListTexts: typeof en = {
   look: '回看之前',
   timeLeft: (ms) => `剩 ${ms} 毫秒`,
   roundTrip: (ms) => `往返 ${ms} 毫秒`,
+  conditions: {
+    noNoop: '这里新领导者不追加空条目。',
+    stickyLeader: '能收到领导者消息的节点不理会候选人。',
+    luck: '结果有运气成分，选最可能的。',
+  },
+  logOf: (server, entries) => `${server} 的日志：${entries.join('；') || '空'}。`,
+  emptyEntry: '空条目',
   yourPick: '你的选择',
   choices: {
     yes: '是',

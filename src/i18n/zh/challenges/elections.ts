@@ -34,7 +34,7 @@ export const challengeTexts: typeof en = {
   },
   'forgotten-vote': {
     ask: {
-      off: '有一条规则被关闭：投票不写入磁盘。任期 {term} 的领导者是 {leader}，{forget} 投票后重启过。现在 {second} 在同一任期参选。',
+      off: '有一条规则被关闭，所以投票不写入磁盘。任期 {term} 的领导者是 {leader}，{forget} 投票后重启过。现在 {second} 在同一任期参选。',
       on: '投票照规则写入磁盘。任期 {term} 的领导者是 {leader}，{forget} 投票后重启过。现在 {second} 在同一任期参选。',
     },
     parts: { votes: '投给 {second} 的票（含自己）', leaders: '在任期 {term} 当选的节点数' },

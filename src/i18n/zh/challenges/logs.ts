@@ -37,7 +37,7 @@ export const challengeTexts: typeof en = {
   'repeated-network': {
     ask: {
       on: '{follower} 的日志到条目 {last}。这时才收到领导者的一条旧 AppendEntries，里面的条目只到 {upTo}。之后日志到哪里为止？',
-      off: '有一条规则被关闭：AppendEntries 会删除其后的所有条目。{follower} 的日志到条目 {last}；一条旧请求迟到，条目只到 {upTo}。',
+      off: '有一条规则被关闭，所以AppendEntries 会删除其后的所有条目。{follower} 的日志到条目 {last}；一条旧请求迟到，条目只到 {upTo}。',
     },
     parts: { length: '{follower} 日志的最后一个条目' },
     why: {

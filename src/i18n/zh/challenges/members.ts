@@ -6,7 +6,7 @@ export const challengeTexts: typeof en = {
       joint:
         '集群正用联合共识从 {oldOnes} 变更为全部五个节点，目前 {informed} 有这个条目。现在网络分区：{sideA} 一侧，{sideB} 一侧。',
       single: '{newOnes} 正在加入 {oldOnes}，目前 {informed} 有这个条目。现在网络分区：{sideA} 一侧，{sideB} 一侧。',
-      jump: '有一条规则被关闭：集群一步就从 {oldOnes} 变更为全部五个节点，目前 {informed} 有这个条目。现在网络分区：{sideA} 一侧，{sideB} 一侧。',
+      jump: '有一条规则被关闭，所以集群一步从 {oldOnes} 变更为全部五个节点，目前 {informed} 有这个条目。现在网络分区：{sideA} 一侧，{sideB} 一侧。',
     },
     parts: { commit: '能选出领导者并提交写入的一侧' },
     words: { sideA: '{sideA}', sideB: '{sideB}' },
@@ -20,9 +20,9 @@ export const challengeTexts: typeof en = {
   },
   'leaving-early': {
     ask: {
-      off: '有一条规则被关闭：移除自己的领导者，一存下这个条目就离开。{all}个节点中的 {leader} 正是如此，它最初的相关消息都丢了。{seconds} 秒后谁是领导者？',
+      off: '有一条规则被关闭，所以移除自己的领导者，一存下这个条目就离开。{all}个节点中的 {leader} 正是如此，它最初的相关消息都丢了。{seconds} 秒后谁是领导者？',
       offCrashed:
-        '有一条规则被关闭：移除自己的领导者，一存下这个条目就离开。{all}个节点中的 {leader} 正是如此，最初的相关消息丢了，{down} 已宕机。{seconds} 秒后谁是领导者？',
+        '有一条规则被关闭，所以移除自己的领导者，一存下这个条目就离开。{all}个节点中的 {leader} 正是如此，最初的相关消息丢了，{down} 已宕机。{seconds} 秒后谁是领导者？',
       on: '{leader} 领导{all}个节点，现在要移除自己，最初的相关消息都丢了。{seconds} 秒后谁是领导者？',
       onCrashed:
         '{leader} 领导{all}个节点，现在要移除自己，最初的相关消息都丢了，{down} 已宕机。{seconds} 秒后谁是领导者？',

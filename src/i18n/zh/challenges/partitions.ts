@@ -28,7 +28,7 @@ export const challengeTexts: typeof en = {
   },
   healing: {
     ask: {
-      ask: '任期 {old} 的领导者 {leader} 和 {near} 一起被隔在一侧；另一侧由 {next} 领导，任期 {term}。两侧都接受过写入，客户端都已放弃。现在网络恢复。',
+      ask: '任期 {old} 的领导者 {leader} 和 {near} 一起被隔在一侧；另一侧由 {next} 领导，任期 {term}。两侧都接受过写入，{leader} 的客户端已放弃。现在网络恢复。',
     },
     parts: { log: '之后 {leader} 的日志', gone: '丢失的写入' },
     why: {
@@ -67,7 +67,7 @@ export const challengeTexts: typeof en = {
   twice: {
     ask: {
       on: 'x 是 {before}。{leader} 把“x 加一”作为条目 {entry} 提交了，但客户端还没收到回复，它就宕机了。客户端会重试。',
-      off: '有一条规则被关闭：不识别重复的请求。x 是 {before}。{leader} 提交了“x 加一”，但客户端还没收到回复，它就宕机了。客户端会重试。',
+      off: '有一条规则被关闭，所以不识别重复的请求。x 是 {before}。{leader} 提交了“x 加一”，但客户端还没收到回复，它就宕机了。客户端会重试。',
     },
     parts: { value: '客户端收到回复时的 x' },
     why: {

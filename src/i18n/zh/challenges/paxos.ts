@@ -28,7 +28,7 @@ export const challengeTexts: typeof en = {
   },
   'close-race': {
     ask: {
-      ask: '{early} 刚刚提议 {one}。{late} 想要 {other}，正用更大的编号请大家承诺，但已经收不到 {early} 的消息。最后选定哪个值？',
+      ask: '{early} 刚刚提议 {one}。{late} 想要 {other}，正用更大的编号请大家承诺，但已经收不到 {early} 的消息。所有消息一样快。最后选定哪个值？',
     },
     parts: { chosen: '选定的值' },
     why: {

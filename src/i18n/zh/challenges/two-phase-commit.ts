@@ -52,7 +52,7 @@ export const challengeTexts: typeof en = {
     change: { ask: '让 {first} 继续宕机' },
   },
   'three-writes': {
-    ask: { ask: '三个客户端几乎同时写入：{one}、{two} 和 {three}。{first} 就每个写入去问所有节点。哪些能成功？' },
+    ask: { ask: '三个客户端紧接着依次写入：{one}、{two} 和 {three}。{first} 就每个写入去问所有节点。哪些能成功？' },
     parts: { through: '成功的写入' },
     why: {
       locked: '承诺了 {locked}，这个键就一直锁着，直到有了决定。这期间再写同一个键，只会得到反对票。',

@@ -25,6 +25,7 @@ import {
   raftRunForkedWithAction,
   runStateAt,
   serversExcept,
+  timersDecide,
   withExtraAction,
   withRaftOptions,
 } from '../run-queries';
@@ -39,6 +40,8 @@ export const replyBeforePersistChallenge: Challenge = {
     const wanted = random.cycle(['gone', 'kept', 'luck'] as const);
     const isOff = wanted !== 'kept';
     const slow = wanted === 'luck' ? [one_] : [one_, two];
+    // The others' timers have a head start. For a server with the entry to come first, they must begin anew.
+    const late = wanted === 'luck' ? others : [];
     const run = {
       ...createRaftRun(random.runSeed, randomTimeoutConfig(5, { off: isOff ? ['ackBeforeFsync'] : [] })),
       actions: toRecordedActions(
@@ -53,6 +56,7 @@ export const replyBeforePersistChallenge: Challenge = {
         ...slow.map((id) => [288, act.diskLatency(id, 1)] as const),
         [292, act.restart(one_)],
         [293, act.restart(two)],
+        ...late.flatMap((id) => [[289, act.crash(id)] as const, [294, act.restart(id)] as const]),
         [295, act.heal()],
       ),
     };
@@ -63,6 +67,9 @@ export const replyBeforePersistChallenge: Challenge = {
     if (told === null || won === null || won.server === null || start.term !== 1) return null;
     const survives = won.after?.log.index !== undefined && runStateAt(run, won.at - 1).log(won.server)[2] === 1;
     if (isOff && survives !== (wanted === 'luck')) return null;
+    if (survives !== (start.log(won.server)[2] === 1)) return null;
+    // With the rule off, those without the entry are a majority, so anybody can win.
+    if (!timersDecide(start, isOff ? serversExcept(5, leader) : [one_, two], won.server)) return null;
     const parts = questionPartsIfNoneMissing(
       whichServerQuestion('leader', serversExcept(5, leader), won.server),
       yesOrNoQuestion('survives', survives),
@@ -76,7 +83,7 @@ export const replyBeforePersistChallenge: Challenge = {
       ask: isOff ? 'off' : 'on',
       facts: {
         leader: fact.servers(leader),
-        two: fact.servers(...[one_, two].sort((a, b) => a - b)),
+        two: fact.servers(...[one_, two, ...late].sort((a, b) => a - b)),
         slow: fact.servers(...slow.slice().sort((a, b) => a - b)),
         entry: fact.number(3),
         winner: fact.servers(won.server),
@@ -84,6 +91,7 @@ export const replyBeforePersistChallenge: Challenge = {
       outcome: survives ? (isOff ? 'luck' : 'kept') : 'gone',
       rule: 'persistBeforeSend',
       change: { run: withRaftOptions(run, { off: isOff ? [] : ['ackBeforeFsync'] }), time: ms(200) },
+      notes: { type: 'timers' },
     };
   },
 };
@@ -129,6 +137,7 @@ export const deposedLeaderChallenge: Challenge = {
     if (decided === null) return null;
     const isDone = decided.after?.role === 'leader';
     if (isDone !== (wanted === 'late')) return null;
+    const { matchIndex } = runStateAt(run, isDone ? decided.at : decided.at - 1).server(leader);
     const parts = questionPartsIfNoneMissing(
       yesOrNoQuestion('commits', isDone),
       yesOrNoQuestion('holds', start.log(next).length >= 3 && start.log(next)[2] === 1),
@@ -145,6 +154,7 @@ export const deposedLeaderChallenge: Challenge = {
         entry: fact.number(3),
         old: fact.number(1),
         newTerm: fact.number(2),
+        replies: fact.number(serversExcept(5, leader).filter((id) => matchIndex[id] >= 3).length),
         stored: fact.servers(...start.holders(3, 1)),
       },
       outcome: isDone ? 'late' : isAlone ? 'alone' : 'overtaken',

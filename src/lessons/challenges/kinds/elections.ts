@@ -17,6 +17,7 @@ import {
   runStateAt,
   runTransitionsBetween,
   serversExcept,
+  timersDecide,
   withRaftOptions,
 } from '../run-queries';
 
@@ -124,6 +125,7 @@ export const nearlySimultaneousTimeoutsChallenge: Challenge = {
         majority: fact.count(start.majority),
         second: fact.servers(two.id),
       },
+      needsLuck: true,
       outcome: term === 2 ? 'won' : 'split',
       rule: term === 2 ? 'grantVote' : 'electAgain',
       change: raftRunForkedWithAction(run, instant, act.expireTimer(two.id)),
@@ -166,6 +168,9 @@ export const shortLogCandidateChallenge: Challenge = {
     const term = won?.after?.currentTerm ?? 0;
     if (won === null || (won.server === stale && term !== 2)) return null;
     const votes = countVotesFor(stale, 2, runTransitionsBetween(run, instant, won.at + ms(60)));
+    const isDecided =
+      votes >= start.majority ? won.server === stale : timersDecide(start, others.filter(has), won.server);
+    if (votes !== lacking.length || !isDecided) return null;
     const parts = questionPartsIfNoneMissing(
       howManyQuestion('votes', 1, 4, votes),
       whichServerQuestion('leader', serversExcept(5, leader), won.server),

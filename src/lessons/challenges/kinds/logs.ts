@@ -241,6 +241,9 @@ function repairSituation(
     howManyQuestion('refusals', 0, 5, refusals),
     yesOrNoQuestion('deletes', deletes),
   );
+  // A heartbeat that crosses a refusal is refused as well, which nobody can foresee.
+  const common = start.log(follower).filter((term, i) => start.log(leader)[i] === term).length;
+  if (refusals !== Math.max(0, next - 1 - common)) return null;
   const isSmall = outcome === 'small' && next <= own;
   if (parts === null || (outcome === 'small' ? !isSmall : next <= own && outcome === 'large')) return null;
   const hinting: Run = { ...run, config: { ...run.config, options: { ...run.config.options, conflictHint: true } } };

@@ -58,6 +58,7 @@ export const leaderRemovesItselfEarlyChallenge: Challenge = {
         winner: now === null ? fact.servers() : fact.servers(now),
         alive: fact.servers(...rest.slice().sort((a, b) => a - b)),
       },
+      needsLuck: true,
       outcome: !isOff ? 'stays' : now === null ? 'stuck' : 'luck',
       rule: 'leaveCluster',
       change: { run: withRaftOptions(run, { off: isOff ? [] : ['removeSelfEarly'] }), time: instant },

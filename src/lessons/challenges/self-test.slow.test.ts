@@ -1,0 +1,66 @@
+/** A student who knows the chapters, and sees only the frozen picture and the question, answers every test rightly. */
+import { expect, test } from 'vitest';
+import type { Run } from '../../engine/sim';
+import type { ClusterAtCue } from '../chapters';
+import { type AnswerChoice, challengeInstanceOf, findChallenge, MAX_CHALLENGE_VARIANTS } from '.';
+import { runningElectionTimers, runStateAt } from './run-queries';
+import { SELF_TESTS } from './self-test';
+
+type Answers = Readonly<Record<string, number | string>>;
+/** @param told a number or a server that the question names */
+type Student = (seen: ClusterAtCue, told: (name: string) => number, run: Run) => Answers;
+
+const yesOrNo = (is: boolean) => (is ? 'yes' : 'no');
+
+function votesFor(seen: ClusterAtCue, candidate: number): number {
+  const own = seen.server(candidate).log;
+  return runningElectionTimers(seen)
+    .map(({ id }) => seen.server(id).log)
+    .filter(({ term, index }) => own.term > term || (own.term === term && own.index >= index)).length;
+}
+
+const firstWhoCanWin = (seen: ClusterAtCue) =>
+  runningElectionTimers(seen).filter(({ id }) => votesFor(seen, id) >= seen.majority)[0].id;
+
+const STUDENTS: Readonly<Record<string, Student>> = {
+  'four-or-five': (seen, told) => ({ crashes: told('all') - seen.majority }),
+  'first-candidate': (seen) => {
+    const [{ id }] = runningElectionTimers(seen);
+    return { first: id, wins: yesOrNo(votesFor(seen, id) >= seen.majority) };
+  },
+  'short-log': (seen, told) => {
+    const votes = votesFor(seen, told('stale'));
+    return { votes, leader: votes >= seen.majority ? told('stale') : firstWhoCanWin(seen) };
+  },
+  'lost-tail': (seen) => {
+    const leader = firstWhoCanWin(seen);
+    return { leader, survives: yesOrNo(seen.log(leader).length >= 3) };
+  },
+  'forgotten-vote': (seen, told) => {
+    const votes = seen.cluster.hosts.filter(({ server }) => server.votedFor === null).length;
+    return { votes, leaders: votes >= seen.majority ? 2 : told('term') };
+  },
+  'deposed-leader': (seen, told) => ({ commits: yesOrNo(told('replies') + 1 >= seen.majority) }),
+  'silent-leader': (seen, told, { config }) => {
+    const { length } = seen.log(told('next'));
+    return { quiet: config.options.noop ? length : told('own'), after: length + 1 };
+  },
+  'wrong-next-index': (seen, told) => {
+    const [own, theirs] = [seen.log(told('leader')), seen.log(told('follower'))];
+    const common = theirs.filter((term, i) => own[i] === term).length;
+    return { refusals: Math.max(0, told('next') - 1 - common), deletes: yesOrNo(theirs.length > common) };
+  },
+};
+
+const valueOfChoice = (choice: AnswerChoice) => ('id' in choice ? choice.id : 'value' in choice ? choice.value : null);
+
+test.each(Object.entries(STUDENTS))('%s', async (id, student) => {
+  const challenge = await findChallenge(id)?.load();
+  if (challenge === undefined) throw new Error(`There is no challenge ${id}.`);
+  for (let variant = MAX_CHALLENGE_VARIANTS - SELF_TESTS + 1; variant <= MAX_CHALLENGE_VARIANTS; variant++) {
+    const { run, instant, facts, parts } = challengeInstanceOf(challenge, variant);
+    const told = (name: string) => Number(/\d+/.exec(JSON.stringify(facts[name]))?.[0]);
+    const right = Object.fromEntries(parts.map((part) => [part.id, valueOfChoice(part.choices[part.answer[0]])]));
+    expect(right, `variant ${variant}`).toMatchObject(student(runStateAt(run as Run, instant), told, run as Run));
+  }
+});
