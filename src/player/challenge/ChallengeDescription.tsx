@@ -3,7 +3,7 @@ import { entriesBetween } from '../../engine/raft/log';
 import { frameAt } from '../../engine/trace/frame-at';
 import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
 import type { ChallengeInstance } from '../../lessons/challenges';
-import { logCommandLabel } from '../../picture/scene/logs/entry-labels';
+import { logCommandLabel } from '../../picture/logs/entry-labels';
 import { useAppStore } from '../store';
 import { serverNotesAt } from './stage-overlay';
 
