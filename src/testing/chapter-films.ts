@@ -42,7 +42,8 @@ export async function motionFaultsOfChapter(id: string, size: Size, plan: (step:
   });
 }
 
-export async function stillsOfChapter(id: string, language: Language, size = LAPTOP_STAGE) {
+/** @param about changes what each step is about */
+export async function stillsOfChapter(id: string, language: Language, size = LAPTOP_STAGE, about: Step['about'] = {}) {
   const [steps, texts, inProtocol] = await Promise.all([
     stepsOfChapter(id),
     loadTexts(language),
@@ -51,8 +52,9 @@ export async function stillsOfChapter(id: string, language: Language, size = LAP
   return steps
     .filter(({ figure }) => figure === null)
     .map((step) => {
-      const still = stillOfStep(step, steps);
+      const still = stillOfStep({ ...step, about: { ...step.about, ...about } }, steps);
       const options = { size, texts: inProtocol(texts, still.trace.kit.id).stage, selection: step.point?.() };
-      return { id: step.id, marks: stagePicture(still, null, options).marks };
+      const { marks, layout } = stagePicture(still, null, options);
+      return { id: step.id, marks, size: layout.size };
     });
 }

@@ -1,4 +1,30 @@
 import type { LogIndex, ServerId } from '../cluster-model';
+import type { Microseconds } from '../sim';
+
+/** The parts of the picture that can be left out. Without `indexes`, a leader's empty entries are left out, too. */
+export const STAGE_PARTS = [
+  'logs',
+  'terms',
+  'roles',
+  'messages',
+  'tallies',
+  'timers',
+  'commit',
+  'client',
+  'values',
+  'verdicts',
+  'indexes',
+  'keys',
+  'clock',
+] as const;
+
+export type StagePart = (typeof STAGE_PARTS)[number];
+
+/** What the camera frames. */
+export interface StepFocus {
+  readonly servers: readonly ServerId[];
+  readonly client?: boolean;
+}
 
 /** The same indexes in the logs of several servers. */
 export interface LogCellRange {
@@ -21,6 +47,12 @@ export interface StepSubject {
   /** Timers and heartbeats recede unless a step is about them. */
   readonly timers?: boolean;
   readonly heartbeats?: boolean;
+  /**
+   * When the event happened that the step is about. The step then rests with only the messages that left or ended
+   * since; with all of them if `messages` is true, and with none if it is false.
+   */
+  readonly since?: Microseconds;
+  readonly messages?: boolean;
   /** Says which servers do not know yet that their last entry is committed. */
   readonly commitIndex?: boolean;
   /** Drawn in place of the latest verdict. */

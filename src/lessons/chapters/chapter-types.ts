@@ -4,7 +4,7 @@
  */
 import type { ServerId } from '../../engine/cluster-model';
 import type { AnyRun, Microseconds, SimulatedCluster, Transition } from '../../engine/sim';
-import type { StepSubject } from '../../engine/trace/step-subject';
+import type { StagePart, StepFocus, StepSubject } from '../../engine/trace/step-subject';
 import type { ClusterAtCue } from './cluster-at-cue';
 import type { ProtocolDiagram } from './protocol-diagram';
 
@@ -86,6 +86,10 @@ export interface ChapterCue {
   readonly introduces?: readonly TeachablePictureSymbol[];
   /** The arrangement of this step, if it is not the chapter's. */
   readonly stage?: 'logs' | 'ring';
+  /** What the camera frames; by default all. */
+  readonly focus?: StepFocus;
+  /** The marks that this step leaves out. */
+  readonly without?: readonly StagePart[];
   /** Shows the outcome for each protocol at this cue. */
   readonly verdict?: true;
   /** What the caption is about, in any language; the whole cluster if omitted. */

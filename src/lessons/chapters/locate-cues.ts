@@ -28,6 +28,8 @@ export interface CuePosition {
   /** Index of its act. */
   readonly act: number;
   readonly time: Microseconds;
+  /** The instant of the transition it matched. */
+  readonly since: Microseconds;
   /** Number of the transition it matched; 0 for the start. */
   readonly seq: number;
 }
@@ -65,7 +67,7 @@ export function findCuePositions(chapter: Chapter): Result<readonly CuePosition[
 /** A diagram comes this long after the previous cue. */
 const DIAGRAM_DELAY = 5 * MILLISECOND;
 
-type CueMatch = Pick<CuePosition, 'time' | 'seq'>;
+type CueMatch = Pick<CuePosition, 'time' | 'since' | 'seq'>;
 
 function findCue(cue: ChapterCue, until: Microseconds, after: Microseconds, search: Search): CueMatch | null {
   if (cue.figure?.type === 'diagram') return placeAt(Math.max(0, after + DIAGRAM_DELAY), 0);
@@ -116,14 +118,14 @@ function finderIn(act: ChapterAct): (cue: ChapterCue) => CueMatch | null {
   };
 }
 
-const placeAt = (time: Microseconds, seq: number): CueMatch => ({ time, seq });
+const placeAt = (time: Microseconds, seq: number, since = time): CueMatch => ({ time, seq, since });
 
 function cueMatchOf(transition: Transition, { pause = 0 }: ChapterCue): CueMatch {
   const { at, seq, events } = transition;
-  if (pause !== 'midway') return placeAt(at + pause, seq);
+  if (pause !== 'midway') return placeAt(at + pause, seq, at);
   const sent = events.find((event) => event.type === 'send');
   const half = sent === undefined ? 0 : Math.round((sent.flight.arrivesAt - sent.flight.sentAt) / 2);
-  return placeAt(at + half, seq);
+  return placeAt(at + half, seq, at);
 }
 
 /** The group that a cue is about, from 1. */

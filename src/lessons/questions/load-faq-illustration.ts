@@ -21,7 +21,7 @@ export async function loadFaqIllustration(at: FaqIllustration): Promise<LoadedFa
     assert(scenario !== null && found !== null, `the scenario ${at.scenario} has a climax`);
     const cue = { id: at.scenario, when: () => true, section: '', holds: () => true };
     const chapter = { id: at.scenario, logs: true, client: false, acts: [{ scenario, cues: [cue] }] };
-    return { chapter, position: { cue, index: 0, act: 0, time: found.at, seq: found.seq } };
+    return { chapter, position: { cue, index: 0, act: 0, time: found.at, since: found.at, seq: found.seq } };
   }
   const entry = findChapter(at.chapter, at.cue);
   assert(entry !== null, `there is a chapter ${at.chapter}`);

@@ -1,8 +1,8 @@
 /** Handles drawing a line across the stage, and dragging the ends of an existing wall. */
 import { type PointerEvent, type RefObject, useState } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
-import { distance, type Point } from '../shared/geometry';
-import { splitServersByLine } from './partition-walls';
+import { type Box, distance, type Point } from '../shared/geometry';
+import { type PartitionWallGeometry, splitServersByLine } from './partition-walls';
 import type { StageLayout } from './stage-layout';
 
 interface CutLine {
@@ -13,6 +13,9 @@ interface CutLine {
 interface CuttingOptions {
   svg: RefObject<SVGSVGElement | null>;
   layout: StageLayout;
+  /** The part of the layout that the SVG shows; all by default. */
+  camera?: Box;
+  walls: PartitionWallGeometry;
   active: boolean;
   onCut?: (groups: ServerId[][]) => void;
 }
@@ -20,22 +23,32 @@ interface CuttingOptions {
 /** Shorter lines are accidental. */
 const MIN_LENGTH_PX = 24;
 
-export function usePartitionGesture({ svg, layout, active, onCut }: CuttingOptions) {
+export function usePartitionGesture({
+  svg,
+  layout,
+  camera = { x: 0, y: 0, ...layout.size },
+  walls,
+  active,
+  onCut,
+}: CuttingOptions) {
   const [line, setLine] = useState<CutLine | null>(null);
 
   const pointOf = (event: PointerEvent): Point => {
     const box = svg.current!.getBoundingClientRect();
-    const scale = layout.size.width / Math.max(1, box.width);
-    return { x: (event.clientX - box.left) * scale, y: (event.clientY - box.top) * scale };
+    const scale = camera.width / Math.max(1, box.width);
+    return { x: camera.x + (event.clientX - box.left) * scale, y: camera.y + (event.clientY - box.top) * scale };
   };
 
   return {
     line,
     onPointerDown: (event: PointerEvent): boolean => {
-      if (event.button !== 0 || !active) return false;
+      const grip = gripOf(event.target);
+      if (event.button !== 0 || onCut === undefined || (!active && grip === null)) return false;
       const point = pointOf(event);
+      const rail = walls.rails[0];
+      const from = grip === null || rail === undefined ? point : grip === 'from' ? rail.to : rail.from;
       svg.current?.setPointerCapture(event.pointerId);
-      setLine({ from: point, to: point });
+      setLine({ from, to: point });
       return true;
     },
     onPointerMove: (event: PointerEvent): boolean => {
@@ -50,4 +63,10 @@ export function usePartitionGesture({ svg, layout, active, onCut }: CuttingOptio
     },
     onPointerCancel: () => setLine(null),
   };
+}
+
+function gripOf(target: EventTarget | null): 'from' | 'to' | null {
+  if (!(target instanceof Element)) return null;
+  const end = target.closest('[data-grip]')?.getAttribute('data-grip');
+  return end === 'from' || end === 'to' ? end : null;
 }

@@ -1,9 +1,10 @@
 /** Each kind of mark as SVG. */
+import { arc } from 'd3';
 import { memo } from 'react';
 import { clamp } from '../../engine/utils';
 import { BadgeGraphic, serverBadgeStyleOf, TermChip } from '../shared/badges';
 import { termColorClassName } from '../shared/canvas-styles';
-import { estimateTextWidth, roundToTenth as tenth } from '../shared/geometry';
+import { estimateTextWidth, TAU, roundToTenth as tenth } from '../shared/geometry';
 import {
   crossPath,
   diskFillPath,
@@ -13,7 +14,6 @@ import {
   SELECTION_ARC_RADIUS_RATIO,
   selectionArcsPath,
   TIMER_RING_RADIUS_RATIO,
-  timerArcPath,
 } from '../shared/svg-paths';
 import { DecisionCard } from '../stage/DecisionCard';
 import { MessageGlyph } from '../stage/MessageGlyph';
@@ -25,11 +25,8 @@ import {
   ENVELOPE_FONT,
   type EntryMark,
   type EnvelopeMark,
-  hasSamePlacement,
-  hasSameShape,
   type Mark,
   type MessageHandle,
-  placementOf,
   type ServerMark,
   type TimerMark,
 } from './marks';
@@ -44,11 +41,23 @@ interface MarkViewProps {
 
 type OfMark = Pick<MarkViewProps, 'mark'>;
 
-/** A mark that only moves or fades need not be drawn again. */
-const looksAlike = (a: OfMark, b: OfMark): boolean => hasSameShape(a.mark, b.mark);
+const PLACEMENT = ['x', 'y', 'opacity'];
 
-const isSame = (a: MarkViewProps, b: MarkViewProps): boolean =>
-  a.isSelected === b.isSelected && a.reach === b.reach && hasSamePlacement(a.mark, b.mark) && looksAlike(a, b);
+function isEqual(a: unknown, b: unknown, ignored: readonly string[] = []): boolean {
+  if (a === b) return true;
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
+  for (const field in b)
+    if (!ignored.includes(field) && !isEqual(Reflect.get(a, field), Reflect.get(b, field))) return false;
+  return Object.keys(a).length === Object.keys(b).length;
+}
+
+/** A mark that only moves or fades need not be drawn again. */
+const looksAlike = (a: OfMark, b: OfMark): boolean => isEqual(a.mark, b.mark, PLACEMENT);
+
+const placementOf = ({ x, y, opacity }: Mark) => ({
+  transform: x === 0 && y === 0 ? undefined : `translate(${tenth(x)} ${tenth(y)})`,
+  opacity: opacity < 1 ? Math.round(opacity * 100) / 100 : undefined,
+});
 
 /** One `g` element, whatever the mark. */
 export const MarkView = memo(function MarkView({ mark, isSelected, reach }: MarkViewProps) {
@@ -67,16 +76,14 @@ export const MarkView = memo(function MarkView({ mark, isSelected, reach }: Mark
     );
   }
   if (mark.type === 'timer') {
-    const width = tenth(Math.max(2.4, mark.r * 0.06));
+    const width = tenth(Math.max(2.4, mark.r * 0.085));
     return (
       // biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing in it can have the focus.
       <g {...shared} aria-hidden="true">
         <circle className="timer-track" r={tenth(mark.r)} strokeWidth={width} />
         <path
-          className={`timer-left${mark.isFirst ? ' is-first' : ''}`}
-          d={timerArcPath(mark.r, mark.fraction)}
-          strokeWidth={width}
-          strokeDasharray={mark.isFrozen ? '3 2.6' : undefined}
+          className={`timer-arc${mark.isFirst ? ' is-first' : ''}${mark.isFrozen ? ' is-frozen' : ''}`}
+          d={timerArc(mark, width) ?? undefined}
         />
       </g>
     );
@@ -99,7 +106,16 @@ export const MarkView = memo(function MarkView({ mark, isSelected, reach }: Mark
       <Handle r={Math.min(r, 24)} arcs={r + 4} {...{ description, reach, isSelected }} />
     </g>
   );
-}, isSame);
+}, isEqual);
+
+/** The time that is left. It empties clockwise from 12 o'clock. */
+const timerArc = ({ r, fraction }: TimerMark, width: number) =>
+  arc().digits(2)({
+    innerRadius: r - width / 2,
+    outerRadius: r + width / 2,
+    startAngle: (1 - fraction) * TAU,
+    endAngle: TAU,
+  });
 
 type HitAreaProps = Omit<MarkViewProps, 'mark'> & MessageHandle & { readonly r: number };
 
@@ -218,15 +234,19 @@ const lookOf = ({ role, status, apart, showsRole }: ServerMark) =>
   serverBadgeStyleOf(showsRole ? role : 'follower', status, showsRole ? apart : null);
 
 const Server = memo(function Server({ mark }: { readonly mark: ServerMark }) {
-  const { name, term, termText, letter, former, formerLook, role, status, apart } = mark;
+  const { name, value = null, term, termText, letter, former, formerLook, role, status, apart } = mark;
   const r = tenth(mark.r);
   const look = lookOf(mark);
-  const chip = clamp(r * 0.33, 12, 15);
+  const chip = value === null ? clamp(r * 0.33, 12, 15) : 12;
   const beside = termBeside(r);
   const holdsTerm = termText !== '' && beside === null;
   const isLong = estimateTextWidth(termText, chip) + chip * 0.6 < r * 1.8;
   const room = r * (holdsTerm ? 1.6 : 1.85);
-  const font = clamp(Math.min(r * 0.56, (room * 12) / estimateTextWidth(name, 12)), 12, 22);
+  const fontOf = (text: string, most: number, width: number) =>
+    tenth(Math.max(12, Math.min(most, (width * 12) / estimateTextWidth(text, 12))));
+  const font = value === null ? fontOf(name, Math.min(22, r * 0.56), room) : fontOf(name, r * 0.32, r * 1.2);
+  const valueFont = fontOf(value ?? '', r * (holdsTerm ? 0.52 : 0.62), r * 1.7);
+  const nameY = value !== null ? -r * (holdsTerm ? 0.44 : 0.34) : holdsTerm ? -r * 0.12 : font * 0.35;
   const hasBadge = look !== 'follower' && (letter !== '' || look !== role) && (r >= 15 || status !== 'up');
   return (
     // biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing in it can have the focus.
@@ -239,10 +259,22 @@ const Server = memo(function Server({ mark }: { readonly mark: ServerMark }) {
           <ServerBody look={formerLook} r={r} />
         </g>
       )}
-      <text className="server-name" fontSize={tenth(font)} y={tenth(holdsTerm ? -r * 0.12 : font * 0.35)}>
+      <text className="server-name" fontSize={font} y={tenth(nameY)}>
         {fitText(name, room + 4, font)}
       </text>
-      {holdsTerm && <TermChip term={term} text={isLong ? termText : undefined} y={tenth(r * 0.4)} fontSize={chip} />}
+      {value !== null && (
+        <text className="server-name server-value" fontSize={valueFont} y={tenth(r * (holdsTerm ? 0.16 : 0.36))}>
+          {fitText(value, r * 1.85, valueFont)}
+        </text>
+      )}
+      {holdsTerm && (
+        <TermChip
+          term={term}
+          text={isLong ? termText : undefined}
+          y={tenth(r * (value === null ? 0.4 : 0.62))}
+          fontSize={chip}
+        />
+      )}
       {beside !== null && termText !== '' && (
         <TermChip term={term} x={tenth(beside.x)} y={tenth(beside.y)} fontSize={12} />
       )}

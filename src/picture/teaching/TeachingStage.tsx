@@ -1,10 +1,10 @@
 import '../stage/stage.css';
 import './teaching.css';
-import { type PointerEvent, type ReactNode, useEffect, useMemo, useRef } from 'react';
+import { type PointerEvent, type ReactNode, useEffect, useRef } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
 import { useSize } from '../../ui/useSize';
 import type { StageSelectionTarget } from '../shared/decision-to-show';
-import type { Size } from '../shared/geometry';
+import { roundToTenth, type Size } from '../shared/geometry';
 import { preventTouchScroll } from '../shared/prevent-touch-scroll';
 import { useTextScale } from '../shared/useTextScale';
 import { PartitionDragPreview } from '../stage/NetworkWalls';
@@ -12,11 +12,14 @@ import { usePartitionGesture } from '../stage/usePartitionGesture';
 import { useStageEvents } from '../stage/useStageEvents';
 import { MarkView } from './MarkView';
 import type { Mark, MessageHandle } from './marks';
+import { stagePicture } from './stage-picture';
 import type { StageOptions } from './stage-scene';
+import type { StageMoment, StageMove } from './stage-view';
 import type { TeachingLayout } from './teaching-layout';
-import { type StagePictureProps, useStagePicture } from './useStagePicture';
 
-export interface TeachingStageProps extends StagePictureProps, Omit<StageOptions, 'size'> {
+export interface TeachingStageProps extends StageMoment, Omit<StageOptions, 'size'> {
+  /** The step that is being played; null for a still. */
+  readonly move?: StageMove | null;
   /** In pixels. By default the stage fills its parent. */
   readonly size?: Size;
   /** Without it, nothing on the stage can be chosen. */
@@ -60,16 +63,11 @@ interface StageDrawingProps extends TeachingStageProps {
 /** The stage as one SVG element. It measures nothing, so it also renders without a browser. */
 export function StageDrawing(props: StageDrawingProps) {
   const { view, move = null, size, scale = 1, texts, selection = null, onSelect, onMenu, onCut } = props;
-  const { broken, isFast, reducedMotion } = props;
-  const [width, height] = [Math.round(size.width / scale), Math.round(size.height / scale)];
-  const options = useMemo(
-    () => ({ size: { width, height }, texts, selection, broken, isFast, reducedMotion }),
-    [width, height, texts, selection, broken, isFast, reducedMotion],
-  );
+  const room = { width: Math.round(size.width / scale), height: Math.round(size.height / scale) };
+  const { marks, layout, camera, walls, firstColumn } = stagePicture(props, move, { ...props, size: room });
   const svg = useRef<SVGSVGElement>(null);
-  const { marks, layout, firstColumn } = useStagePicture(props, options, svg);
   const events = useStageEvents({ selection, onSelect, onMenu });
-  const cutting = usePartitionGesture({ svg, layout, active: onCut !== undefined, onCut });
+  const cutting = usePartitionGesture({ svg, layout, camera, walls, active: onCut !== undefined, onCut });
   const isSelected = (mark: Mark) =>
     selection?.type === 'server'
       ? mark.type === 'server' && mark.id === selection.id
@@ -82,7 +80,7 @@ export function StageDrawing(props: StageDrawingProps) {
       ref={svg}
       className={`stage-svg teaching-stage is-${view.arrangement}${view.subject ? ' is-telling' : ''}${onCut ? ' is-cutting' : ''}`}
       {...size}
-      viewBox={`0 0 ${width} ${height}`}
+      viewBox={[camera.x, camera.y, camera.width, camera.height].map(roundToTenth).join(' ')}
       role="group"
       aria-label={texts.name}
       {...events}

@@ -4,8 +4,10 @@ import type { AnyProtocolTypes } from '../../engine/sim';
 import type { RequestSummary } from '../../engine/trace/message-appearance';
 import { entryAtIndex } from '../logs/log-table-layout';
 import { estimateTextWidth, type Point, type QuadraticCurve, type Size } from '../shared/geometry';
+import { isRoutine, repeatsEarlier } from './emphasis';
 import { entryMark, HOVER } from './log-marks';
-import { ENVELOPE_FONT, type EntryMark, type EnvelopeMark, inSteps, LAYER } from './marks';
+import { ENVELOPE_FONT, type EntryMark, type EnvelopeMark, LAYER } from './marks';
+import { linkBetween } from './network-marks';
 import type { Journey } from './recent-history';
 import type { StageScene } from './stage-scene';
 import { asChip, hovering, type Parcel, wasRefused, wayBetweenSlots } from './travel';
@@ -19,51 +21,46 @@ const WORDS_MARGIN = 66;
 /** Around the entries in an envelope, and between them. */
 const PADDING = 3;
 
-/**
- * Null if a message has nothing to show but its kind.
- *
- * @param isRepeat another message shows the same, so this one is no more than a heartbeat
- */
-export function carriedBy(
-  scene: StageScene,
-  journey: Journey,
-  message: Message,
-  hue: string,
-  isRepeat: boolean,
-): Carried | null {
-  const { layout, view, texts, subject } = scene;
+/** Null if a message has nothing to show but its kind. */
+export function carriedBy(scene: StageScene, journey: Journey, message: Message, hue: string): Carried | null {
+  const { layout, texts, subject, kit } = scene;
   const { from, to } = message;
-  const request = scene.kit.summarizeRequest?.(message);
-  const entries = request?.type === 'append' && !isRepeat ? entriesIn(scene, journey, message, request, hue) : null;
-  if (entries !== null || view.words !== undefined || !scene.shows('terms')) return entries;
-  const saying = (words: readonly string[], a: Point, b: Point): Carried => {
+  const request = kit.summarizeRequest?.(message);
+  const isRepeat = repeatsEarlier(scene, journey);
+  const hasEntries = request?.type === 'append' && !isRepeat && layout.columns > 0;
+  const entries = hasEntries ? entriesIn(scene, journey, message, request, hue) : null;
+  if (entries !== null) return entries;
+  /** @param start where it leaves a row */
+  const saying = (words: readonly string[], start: Point): Carried => {
     const lines = words.map((line) => scene.withNames(line));
     const width = Math.max(...lines.map((line) => estimateTextWidth(line, ENVELOPE_FONT))) + 14;
     const height = 8 + lines.length * (ENVELOPE_FONT + 2);
-    const way = wayBetweenSlots(scene, from, to, a, b);
-    return { way, mark: { ...envelope(journey, way, hue, { width, height }), lines } };
+    const way =
+      layout.arrangement === 'ring'
+        ? linkBetween(layout, from, to)
+        : wayBetweenSlots(scene, from, to, start, pastEnd(scene, to));
+    return { way, mark: { ...envelope(journey, way, hue, { width, height }), layer: LAYER.signals, lines } };
   };
   if (request?.type === 'append') {
-    if (subject.heartbeats !== true || !scene.kit.hasRoles) return null;
-    const commit = request.commitIndex > 0 ? [texts.commit(request.commitIndex)] : [];
-    return saying([texts.verdicts.isHeartbeat, ...commit], scene.slot(from, request.index + 0.5), pastEnd(scene, to));
+    const isTold = subject.heartbeats === true || (scene.view.subject === undefined && layout.columns === 0);
+    if (!kit.hasRoles || !(isTold || !isRoutine(scene, journey))) return null;
+    const commit = request.commitIndex > 0 && layout.columns > 0 && scene.shows('indexes');
+    const lines = [texts.verdicts.isHeartbeat, ...(commit ? [texts.commit(request.commitIndex)] : [])];
+    return saying(lines, scene.slotOfIndex(from, request.index + 0.5));
   }
   // Among long logs the words would hide the very entries that are compared.
-  if (layout.arrangement === 'ring' || layout.columns > MAX_COLUMNS_FOR_WORDS || isRepeat) return null;
+  if (layout.columns > MAX_COLUMNS_FOR_WORDS || isRepeat) return null;
   if (request?.type === 'vote') {
     const isCompared = subject.cells?.some(({ servers }) => servers.includes(to)) === true;
-    const reason = isCompared || scene.selects(journey.flight.key) ? [texts.verdicts.endsAt(request)] : [];
-    return saying([texts.verdicts.asksVote(from), ...reason], scene.slot(from, request.index), pastEnd(scene, to));
+    const hasReason = (isCompared || scene.selects(journey.flight.key)) && layout.columns > 0 && scene.shows('indexes');
+    const lines = [texts.verdicts.asksVote(from), ...(hasReason ? [texts.verdicts.endsAt(request)] : [])];
+    return saying(lines, scene.slotOfIndex(from, request.index));
   }
   const { origin } = journey;
   const isOutdated = origin?.answer === 'no' && origin.asker === to && origin.evidence?.type === 'numbers';
-  if (!isOutdated || origin.question.type !== 'append' || !('term' in message)) return null;
-  const { way, mark } = saying(
-    [texts.verdicts.newerTerm(Number(message.term))],
-    pastEnd(scene, from),
-    pastEnd(scene, to),
-  );
-  return { way, mark: { ...mark, opacity: scene.clock.effect(journey.flight.sentAt) }, startsInSight: true };
+  if (!isOutdated || origin.question.type !== 'append' || !('term' in message) || !scene.shows('terms')) return null;
+  const { way, mark } = saying([texts.verdicts.newerTerm(Number(message.term))], pastEnd(scene, from));
+  return { way, mark: { ...mark, opacity: scene.effect(journey.flight.sentAt) }, startsInSight: true };
 }
 
 /** Where an envelope stands clear of a server's log. */
@@ -105,7 +102,7 @@ function entriesIn(
   const entries = request.entries.filter((entry) => (scene.columnOf(entry) ?? -1) > scene.firstColumn - 1);
   const { index, term } = request;
   const asked: Entry = { index, term, command: { type: 'noop' }, previous: null, jump: null };
-  const canAsk = view.words === undefined && index > 0 && scene.shows('terms');
+  const canAsk = scene.shows('indexes') && index > 0 && scene.shows('terms');
   const isDoubted = entryAtIndex(receiver.log, index)?.term !== term && index > receiver.base;
   const isWatched = view.showsNext === true && (entries.length > 0 || scene.subject.heartbeats === true);
   const isAsked = canAsk && arrives(scene, journey) && (isDoubted || isWatched);
@@ -128,15 +125,16 @@ function entriesIn(
     return { ...mark, x: right - mark.width / 2 };
   });
   let left = -first.mark.width / 2;
-  const isChecked = scene.namesCell(to, index) && scene.subject.servers?.includes(to) === true && !view.showsNext;
+  const isChecked =
+    scene.emphasis.namesCell(to, index) && scene.subject.servers?.includes(to) === true && !view.showsNext;
   if (canAsk && !isAsked && (isChecked || scene.selects(flight.key))) {
     const { mark } = chipOf(asked, 'question', { label: texts.verdicts.afterEntry(index), solid: 1 });
-    const opened = isChecked ? 1 : inSteps(scene.clock.read('settle'));
+    const opened = isChecked ? 1 : scene.progress.settle;
     inside.unshift({ ...mark, x: left - PADDING - mark.width / 2, opacity: opened * opened });
     left -= (mark.width + PADDING) * opened;
   }
   const middle = (left + right) / 2;
-  const landed = end?.isLost === false && !wasRefused(journey) ? scene.clock.effect(end.at) : 0;
+  const landed = end?.isLost === false && !wasRefused(journey) ? scene.effect(end.at) : 0;
   const mark: EnvelopeMark = {
     ...envelope(journey, way, hue, { width: right - left + 2 * PADDING, height: first.mark.height + 2 * PADDING }),
     x: middle - HOVER.x * landed,
@@ -153,7 +151,5 @@ function overtaken(scene: StageScene, { flight, end }: Journey, last: Entry | un
   const { to } = flight.packet;
   if (entryAtIndex(scene.frame.servers[to - 1].log, last.index)?.term !== last.term) return 0;
   const landing = scene.events('append', to).findLast((event) => event.from <= last.index && last.index <= event.to);
-  return landing === undefined || landing.at === end?.at || landing.at <= flight.sentAt
-    ? 0
-    : scene.clock.effect(landing.at);
+  return landing === undefined || landing.at === end?.at || landing.at <= flight.sentAt ? 0 : scene.effect(landing.at);
 }

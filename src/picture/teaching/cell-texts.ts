@@ -40,8 +40,8 @@ export function cellTexts({ width, height, termText, termNumber, label }: EntryM
 
 /** A text that is too wide ends in an ellipsis. */
 export function fitText(text: string, width: number, font: number): string {
-  const chars = [...text];
   if (estimateTextWidth(text, font) <= width) return text;
+  const chars = [...text];
   while (chars.length > 1 && estimateTextWidth(`${chars.join('')}…`, font) > width) chars.pop();
   return `${chars.join('')}…`;
 }

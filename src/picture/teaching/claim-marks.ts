@@ -21,11 +21,11 @@ interface Group {
 }
 
 function holdersOf(scene: StageScene, { server, index }: { server: ServerId; index: number }): Group {
-  const { frame, texts, view } = scene;
+  const { frame, texts } = scene;
   const { log, configuration } = frame.servers[server - 1];
   const entry = entryAtIndex(log, index);
   const term = entry?.term;
-  const name = entry !== null && view.words !== undefined ? scene.labelOf(entry) : texts.verdicts.entries(index, index);
+  const name = entry !== null && !scene.shows('indexes') ? scene.labelOf(entry) : texts.verdicts.entries(index, index);
   const servers = frame.servers
     .filter((other) => term !== undefined && entryAtIndex(other.log, index)?.term === term)
     .map(({ id }) => id);
@@ -138,7 +138,7 @@ function drawClaim(scene: StageScene, claim: StepClaim): { marks: Mark[]; labels
 
 export function claimMarks(scene: StageScene, taken: readonly Box[]): Mark[] {
   const { claim } = scene.subject;
-  const opacity = scene.clock.read('claimed');
+  const opacity = scene.progress.claimed;
   if (claim === undefined || opacity === 0) return [];
   const { marks, labels } = drawClaim(scene, claim);
   const named = labels.map((label) => ({ ...label, lines: label.lines.map((line) => scene.withNames(line)) }));
@@ -169,7 +169,7 @@ export function sideLabels(scene: StageScene, taken: readonly Box[]): { marks: M
     groups.length < 2 ||
     view.isQuestion ||
     (layout.isNarrow && layout.columns > 0) ||
-    (!scene.shows('verdicts') && view.words === undefined)
+    !(scene.shows('verdicts') || scene.shows('tallies'))
   )
     return { marks: [], boxes: [] };
   // Two groups that overlap are enough to take in.

@@ -47,7 +47,7 @@ function parcelWith(
   const size = { width: columns === 0 ? 0 : cell.width, height: Math.max(cell.height, 26) };
   const plain = { term: 0, termText: '', termNumber: '', filled: 0, emphasis: 0, degrees: 0, opacity: 1 };
   const chip = asChip({ type: 'entry', x: 0, y: 0, ...size, ...plain, ...own, solid: own.look === 'answer' ? 1 : 0 });
-  return { way, mark: chip, hue: 'is-client', light: 1 };
+  return { way, mark: chip, hue: 'is-client' };
 }
 
 /** Whether a request was sent again while its leader was still working on it. It then takes no second slot. */
@@ -89,7 +89,7 @@ export function requestParcel(
   const turned =
     change === undefined || (change.type === 'status' && server.role !== 'leader' && change.to !== 'crashed')
       ? 1
-      : scene.clock.glide(change.at);
+      : scene.effect(change.at);
   const isAgain = scene.kit.hasRoles && isRepeated(scene, journey, request);
   const isStored = scene.layout.columns > 0 && scene.kit.hasRoles && operation.type !== 'read' && !isAgain;
   const landing = end?.isLost === false ? scene.events('append', to).find(({ at }) => at === end.at) : undefined;
@@ -103,10 +103,7 @@ export function requestParcel(
         other.dropReason === null &&
         other.arrivesAt < flight.arrivesAt,
     )
-    .reduce(
-      (sum, other) => sum + scene.clock.glide(other.flight.sentAt) - scene.clock.glide(other.end?.at ?? Infinity),
-      0,
-    );
+    .reduce((sum, other) => sum + scene.effect(other.flight.sentAt) - scene.effect(other.end?.at ?? Infinity), 0);
   const slot = hovering(scene.slot(to, (landed && scene.columnOf(landed)) ?? scene.lengthOf(server) + 1 + ahead));
   const way = wayFromClient(
     scene,

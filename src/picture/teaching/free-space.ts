@@ -6,14 +6,8 @@ import { boxAround, boxesApproximatingCircle, LabelPlacer } from '../shared/labe
 import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
 import type { PartitionWallGeometry } from '../stage/partition-walls';
 import { LAYER, type TextMark } from './marks';
-import { CLIENT_RADIUS, LEADING, type TeachingLayout, type TextPlace, termBeside } from './teaching-layout';
-
-export function boxOfText(place: TextPlace | null): Box[] {
-  if (place === null || place.width === 0) return [];
-  const { x, y, width, lines, anchor, leading = LEADING } = place;
-  const left = x - width * { start: 0, middle: 0.5, end: 1 }[anchor];
-  return [{ x: left, y: y - 11, width, height: Math.min(lines, 3) * leading - 2 }];
-}
+import { remember } from './remember';
+import { boxOfText, CLIENT_RADIUS, type TeachingLayout, termBeside } from './teaching-layout';
 
 function emptyStage(layout: TeachingLayout): LabelPlacer {
   const { seats, clients, r, size, arrangement, columns, pitch } = layout;
@@ -53,8 +47,6 @@ export function wallBoxes({ rails }: PartitionWallGeometry): Box[] {
   });
 }
 
-const cache = new WeakMap<TeachingLayout, Map<string, unknown>>();
-
 /**
  * Places something once, since a search takes longer than a frame.
  *
@@ -67,14 +59,7 @@ export function placeOnce<Placed>(
   taken: readonly Box[],
   place: (space: LabelPlacer) => Placed,
 ): Placed {
-  const known = cache.get(layout) ?? new Map<string, unknown>();
-  cache.set(layout, known);
-  const key = `${id} ${JSON.stringify(taken)}`;
-  if (!known.has(key)) {
-    if (known.size > 200) known.clear();
-    known.set(key, place(emptyStage(layout).without(...taken)));
-  }
-  return known.get(key) as Placed;
+  return remember(layout, `${id} ${JSON.stringify(taken)}`, () => place(emptyStage(layout).without(...taken)));
 }
 
 export interface Label extends Pick<TextMark, 'key' | 'look'> {

@@ -6,14 +6,12 @@ import { entryAtIndex, entryStorageStatus } from '../logs/log-table-layout';
 import { rejectedAppendCells } from '../shared/decision-to-show';
 import { estimateTextWidth, leaderWhoseIndexesAreShown, type Point } from '../shared/geometry';
 import { crossPath } from '../shared/svg-paths';
-import { type EntryMark, inQuarters, LAYER, type Mark, mix } from './marks';
-import { LINGER, RECEDED, type StageScene } from './stage-scene';
+import { LINGER } from './effects';
+import { type EntryMark, LAYER, type Mark, mix } from './marks';
+import type { StageScene } from './stage-scene';
 
 /** An entry arrives this far from its slot, and waits there until the server has taken it. */
 export const HOVER: Point = { x: 7, y: -7 };
-
-/** Paler cells would be taken for those that their server does not know to be committed. */
-const RECEDED_CELL = 0.82;
 
 const has = (log: Entry, { index, term }: Entry): boolean => entryAtIndex(log, index)?.term === term;
 
@@ -24,7 +22,7 @@ function commitmentOf(scene: StageScene, holder: ServerView, entry: Entry): Pick
     if (server.stored !== null) return entryStorageStatus(server, entry).look === 'open' ? 0 : 1;
     if (entry.index > server.commitIndex || !has(server.log, entry)) return 0;
     const event = scene.events('commit', server.id).findLast(({ from, to }) => from < entry.index && entry.index <= to);
-    return event === undefined ? 1 : inQuarters(scene.clock.effect(event.at));
+    return event === undefined ? 1 : scene.effect(event.at);
   };
   const filled = knows(holder);
   if (filled === 1 || holder.stored !== null || scene.view.isQuestion) return { solid: filled, filled };
@@ -57,26 +55,17 @@ export function entryMark(scene: StageScene, holder: ServerView, entry: Entry, k
 
 export function logMarks(scene: StageScene): Mark[] {
   if (scene.layout.columns === 0) return [];
-  const perServer = scene.frame.servers.flatMap((server) =>
-    scene.clock.remember(`log ${server.id}`, () => [
-      ...cellMarks(scene, server),
-      ...deletedMarks(scene, server),
-      ...commitMarks(scene, server),
-      ...unawareMarks(scene, server),
-    ]),
-  );
-  return [
-    ...scene.clock.remember('grid', () => gridMarks(scene)),
-    ...perServer,
-    ...scene.clock.remember('repair', () => repairMarks(scene)),
-  ];
+  const perServer = scene.frame.servers.flatMap((server) => [
+    ...cellMarks(scene, server),
+    ...deletedMarks(scene, server),
+    ...commitMarks(scene, server),
+    ...unawareMarks(scene, server),
+  ]);
+  return [...gridMarks(scene), ...perServer, ...repairMarks(scene)];
 }
 
 function cellMarks(scene: StageScene, server: ServerView): Mark[] {
   const { id, log, base, status } = server;
-  const { cells = [], allLogs = false, claim } = scene.subject;
-  const isWhole =
-    allLogs || claim !== undefined || (scene.isNamed(id) && !cells.some(({ servers }) => servers.includes(id)));
   const landings = scene.events('append', id);
   const marks: Mark[] = [];
   let entry = log;
@@ -86,11 +75,11 @@ function cellMarks(scene: StageScene, server: ServerView): Mark[] {
     if (column === null) continue;
     if (column <= scene.firstColumn - 1) break;
     const landing = landings.findLast(({ from, to }) => from <= index && index <= to);
-    const landed = landing === undefined ? 1 : scene.clock.effect(landing.at);
+    const landed = landing === undefined ? 1 : scene.effect(landing.at);
     const { x, y } = scene.slot(id, column);
     const at = { x: x + HOVER.x * (1 - landed), y: y + HOVER.y * (1 - landed) };
-    const isNamed = scene.namesCell(id, index);
-    const light = (isNamed || isWhole ? 1 : RECEDED_CELL) * (status === 'crashed' && !isNamed ? 0.85 : 1);
+    const isNamed = scene.emphasis.namesCell(id, index);
+    const light = scene.emphasis.cell(id, index) * (status === 'crashed' && !isNamed ? 0.85 : 1);
     marks.push({
       ...entryMark(scene, server, entry, `cell ${id} ${index} ${entry.term}`, at),
       cell: `${id} ${index}`,
@@ -104,7 +93,7 @@ function cellMarks(scene: StageScene, server: ServerView): Mark[] {
 function snapshotMarks(scene: StageScene, server: ServerView): Mark[] {
   const { id, base, log } = server;
   const last = base > 0 ? entryAtIndex(log, base) : null;
-  if (last === null || base < scene.firstColumn || scene.view.words !== undefined) return [];
+  if (last === null || base < scene.firstColumn) return [];
   const [from, to] = [scene.slot(id, scene.firstColumn), scene.slot(id, base)];
   const width = to.x - from.x + scene.layout.cell.width;
   return [
@@ -112,7 +101,7 @@ function snapshotMarks(scene: StageScene, server: ServerView): Mark[] {
       ...entryMark(scene, server, last, `snapshot ${id} ${base}`, { x: (from.x + to.x) / 2, y: to.y }),
       ...{ width, look: 'snapshot', termText: '', termNumber: '', solid: 1 },
       label: scene.texts.verdicts.snapshot(base, width > 130),
-      opacity: scene.isNamed(id) ? 1 : RECEDED,
+      opacity: scene.emphasis.server(id),
     },
   ];
 }
@@ -124,7 +113,7 @@ function earlierMarks(scene: StageScene, server: ServerView): Mark[] {
   const hidden = scene.firstColumn - scene.frame.firstIndex;
   if (hidden <= 0 || length < scene.frame.firstIndex) return [];
   const { log: corner } = scene.layout.seats[id - 1];
-  const isHidden = length < scene.firstColumn - 0.5 && scene.view.words === undefined;
+  const isHidden = length < scene.firstColumn - 0.5;
   return [
     {
       type: 'text',
@@ -146,8 +135,8 @@ function deletedMarks(scene: StageScene, server: ServerView): Mark[] {
   const { id } = server;
   const { cell, pitch, size, arrangement } = scene.layout;
   return scene.events('truncate', id).flatMap(({ entries, at }) => {
-    const pushed = scene.clock.glide(at);
-    const left = 1 - scene.clock.effect(at + 2 * LINGER);
+    const pushed = scene.effect(at);
+    const left = 1 - scene.effect(at + 2 * LINGER);
     const shown = entries.filter((entry) => (scene.columnOf(entry) ?? 0) >= scene.firstColumn);
     const last = size.width - cell.width / 2 - 4;
     const end = scene.slot(id, scene.lengthOf(server) + 1);
@@ -169,18 +158,18 @@ function deletedMarks(scene: StageScene, server: ServerView): Mark[] {
 const commitColumn = (scene: StageScene, { id, commitIndex }: ServerView): number =>
   scene
     .events('commit', id)
-    .reduce((index, { from, to, at }) => index - (to - from) * (1 - scene.clock.glide(at)), commitIndex);
+    .reduce((index, { from, to, at }) => index - (to - from) * (1 - scene.effect(at)), commitIndex);
 
 /** A line under the entries up to commitIndex, and a bar there: the server knows that they are committed. */
 function commitMarks(scene: StageScene, server: ServerView): Mark[] {
   const { id, status, stored } = server;
-  if (!scene.shows('commit') || status === 'crashed' || stored !== null || scene.view.words !== undefined) return [];
+  if (!scene.shows('commit') || status === 'crashed' || stored !== null || !scene.shows('indexes')) return [];
   const { cell, pitch, seats } = scene.layout;
   const column = commitColumn(scene, server);
   const { x, y } = scene.slot(id, column);
   const [reach, left] = [cell.height / 2 + 3, seats[id - 1].log.x];
-  const length = scene.slot(id, inQuarters(column)).x + pitch / 2 - left;
-  const opacity = scene.visibility(Math.min(column, scene.firstColumn)) * (scene.isNamed(id) ? 1 : RECEDED_CELL);
+  const length = x + pitch / 2 - left;
+  const opacity = scene.visibility(Math.min(column, scene.firstColumn)) * scene.emphasis.server(id);
   const shared = { type: 'path', layer: LAYER.signals, look: 'commit', opacity } as const;
   return [
     { ...shared, key: `commit ${id}`, x: x + pitch / 2, y, d: `M0 ${-reach}V${reach}` },
@@ -217,7 +206,7 @@ function gridMarks(scene: StageScene): Mark[] {
     const line = { x: log.x, y: log.y + cell.height, d };
     return [{ type: 'path', key: `slots ${i + 1}`, layer: LAYER.bands, ...line, look: 'slots', opacity: 1 }];
   });
-  if (scene.view.words !== undefined || layout.arrangement === 'ring') return lines;
+  if (!scene.shows('indexes') || layout.arrangement === 'ring') return lines;
   const first = Math.floor(firstColumn);
   const showsAll = scene.view.subject === undefined || scene.view.showsNext === true || scene.view.isQuestion === true;
   // Where there is room they say "entry", so that nobody takes them for terms.
@@ -247,14 +236,14 @@ function gridMarks(scene: StageScene): Mark[] {
 /** The leader's walk back: a cross wherever a follower refused, and where the leader will send next. */
 function repairMarks(scene: StageScene): Mark[] {
   const { history, layout, frame, view } = scene;
-  if (view.words !== undefined) return [];
-  const isTold = !view.isQuestion && scene.shows('verdicts');
+  if (!scene.shows('indexes')) return [];
+  const isTold = !view.isQuestion && scene.shows('verdicts') && scene.detail === 'all';
   const { cell } = layout;
   const crosses = (isTold ? rejectedAppendCells(history) : []).map(({ server, index, at }): Mark => {
     const { x, y } = scene.slot(server, index);
     const isEmpty = frame.servers[server - 1].log.index < index;
     const place = isEmpty ? { x, y } : { x: x + cell.width / 2 - 3, y: y - cell.height / 2 + 3 };
-    const opacity = scene.clock.effect(at) * scene.visibility(index);
+    const opacity = scene.effect(at) * scene.visibility(index);
     const d = crossPath(isEmpty ? Math.min(7, cell.width / 4) : 5);
     return {
       type: 'path',

@@ -2,10 +2,11 @@
  * A picture as a list of marks. A mark keeps its key for as long as it means the same thing, so any two pictures can
  * be blended into each other.
  */
+import { interpolateNumber } from 'd3';
 import type { MessageSymbol, Role, ServerId } from '../../engine/cluster-model';
 import type { HostStatus } from '../../engine/sim';
 import type { QuorumCount, VoteTallyRow } from '../../engine/trace/decision-evidence';
-import { type Point, roundToTenth } from '../shared/geometry';
+import type { Point } from '../shared/geometry';
 import type { DecisionCardLayout } from '../stage/decision-card-layout';
 import type { PartitionWallGeometry } from '../stage/partition-walls';
 import type { StageLayout } from '../stage/stage-layout';
@@ -55,6 +56,8 @@ export interface ServerMark extends MarkBase {
   readonly term: number;
   /** Empty if terms are not shown. */
   readonly termText: string;
+  /** The one value that it remembers; several stand beside it. */
+  readonly value?: string;
   readonly isolated: boolean;
   readonly waiting: number;
 }
@@ -200,85 +203,37 @@ export type Mark =
   | PathMark
   | WallsMark;
 
-export const mix = (from: number, to: number, t: number): number => from + (to - from) * t;
+export const mix = (from: number, to: number, t: number): number => interpolateNumber(from, to)(t);
 
-/** Slow at both ends. */
-export const ease = (t: number): number => t * t * (3 - 2 * t);
+/** The fields that change gradually. All others change half way. */
+const GRADUAL = ['x', 'y', 'r', 'width', 'height', 'font', 'degrees', 'scale', 'opacity', 'solid', 'filled'];
 
-/** A fade is short, and the eye tells no finer steps in it. Each step costs a paint. */
-export const inSteps = (t: number): number => Math.round(t * 6) / 6;
-
-/** For what changes a shape, which costs more than a fade. */
-export const inQuarters = (t: number): number => Math.floor(t * 4) / 4;
-
-/** The fields that change gradually. All others change at once. */
-const GLIDING = ['x', 'y', 'r', 'width', 'height', 'font', 'degrees', 'scale'];
-const FADING = ['opacity', 'solid', 'filled'];
-
-function blendMark(from: Mark, to: Mark): (t: number) => Mark {
-  const differs = (field: string) => field in from && Reflect.get(from, field) !== Reflect.get(to, field);
-  const fields = [...GLIDING, ...FADING].filter(differs);
-  // What stays in its place changes with the first step of the fade, in which new marks are drawn anyway.
-  const turn = GLIDING.some(differs) ? 0.5 : 0.1;
-  return (t) => {
-    const nearer = inSteps(t) < turn ? from : to;
-    if (fields.length === 0) return nearer;
-    const blended = { ...nearer };
-    for (const field of fields)
-      Reflect.set(
-        blended,
-        field,
-        mix(Reflect.get(from, field), Reflect.get(to, field), FADING.includes(field) ? inSteps(t) : t),
-      );
-    return blended;
-  };
+function blendMark(from: Mark, to: Mark, t: number): Mark {
+  const blended = { ...(t < 0.5 ? from : to) };
+  for (const field of GRADUAL)
+    if (field in from) Reflect.set(blended, field, mix(Reflect.get(from, field), Reflect.get(to, field), t));
+  return blended;
 }
 
 /**
- * The pictures between two others, from 0 to 1: common marks glide, the others fade.
+ * A picture between two others, `t` from 0 to 1: common marks glide, the others fade.
  *
  * @param glides false for readers who want no motion: a mark that changes its place fades, too
  */
-export function blendMarks(from: readonly Mark[], to: readonly Mark[], glides = true): (t: number) => Mark[] {
+export function blendMarks(from: readonly Mark[], to: readonly Mark[], t: number, glides = true): Mark[] {
   const leaving = new Map(from.map((mark) => [mark.key, mark]));
   const arriving = to.map((mark) => {
     const before = leaving.get(mark.key);
     if (before === undefined || !(glides || (before.x === mark.x && before.y === mark.y)))
-      return blendMark({ ...mark, opacity: 0 }, mark);
+      return { ...mark, opacity: mark.opacity * t };
     leaving.delete(mark.key);
-    return blendMark(before, mark);
+    return blendMark(before, mark, t);
   });
   const taken = new Set(to.map(({ key }) => key));
-  const fading = [...leaving.values()].map((mark) => {
-    const own = { ...mark, key: taken.has(mark.key) ? `${mark.key} before` : mark.key };
-    return blendMark(own, { ...own, opacity: 0 });
-  });
-  const all = [...arriving, ...fading];
-  return (t) => all.map((markAt) => markAt(t));
-}
-
-/** The attributes that put a mark on the stage. */
-export const placementOf = ({ x, y, opacity }: Mark) => ({
-  transform: x === 0 && y === 0 ? undefined : `translate(${roundToTenth(x)} ${roundToTenth(y)})`,
-  opacity: opacity < 1 ? Math.round(opacity * 100) / 100 : undefined,
-});
-
-/** The fields that are one attribute each, so that they can change without a render. */
-export const hasSamePlacement = (a: Mark, b: Mark): boolean =>
-  a.x === b.x && a.y === b.y && a.opacity === b.opacity && timeLeftOf(a) === timeLeftOf(b);
-
-export const timeLeftOf = (mark: Mark): number | null => (mark.type === 'timer' ? mark.fraction : null);
-
-const isEqual = (a: unknown, b: unknown): boolean =>
-  a === b || (typeof a === 'object' && JSON.stringify(a) === JSON.stringify(b));
-
-/** Whether two marks differ in their placement at most. */
-export function hasSameShape(a: Mark, b: Mark): boolean {
-  if (a === b) return true;
-  for (const field in b) {
-    const isPlacing =
-      field === 'x' || field === 'y' || field === 'opacity' || (field === 'fraction' && b.type === 'timer');
-    if (!isPlacing && !isEqual(Reflect.get(a, field), Reflect.get(b, field))) return false;
-  }
-  return Object.keys(a).length === Object.keys(b).length;
+  const fading = [...leaving.values()].map((mark) => ({
+    ...mark,
+    key: taken.has(mark.key) ? `${mark.key} before` : mark.key,
+    opacity: mark.opacity * (1 - t),
+  }));
+  return [...arriving, ...fading];
 }

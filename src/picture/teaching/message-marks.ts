@@ -4,45 +4,72 @@ import {
   type ClientRequest,
   type ClientResponse,
   isServerToServerPacket,
+  MILLISECOND,
 } from '../../engine/sim';
 import { entryAtIndex } from '../logs/log-table-layout';
 import { degreesOnCurve, type Point, type QuadraticCurve } from '../shared/geometry';
 import { MESSAGE_COLOR_BY_SYMBOL, messageGlyphScale } from '../shared/message-glyphs';
+import { curvePath, directionArrowsPath } from '../shared/svg-paths';
 import { carriedBy } from './carried-marks';
 import { answerParcel, requestParcel } from './client-message-marks';
+import { isRoutine } from './emphasis';
 import { LAYER, type Mark, type MessageHandle, mix } from './marks';
 import { linkBetween } from './network-marks';
 import type { Journey } from './recent-history';
-import { RECEDED, type StageScene } from './stage-scene';
+import type { StageScene } from './stage-scene';
 import { isCountedReply, pipAt, pipsBefore, type Tallies, type Tally } from './tallies';
-import { carriesEntries, type Parcel, ROUTINE, STAYS, travel, wasRefused, wayBetweenSlots } from './travel';
+import { type Parcel, STAYS, travel, wasRefused, wayBetweenSlots } from './travel';
 
 type Message = AnyProtocolTypes['message'];
 
-/** @param talliesOf asked only for messages that are counted, so that the others do not depend on them */
-export function messageMarks(scene: StageScene, talliesOf: () => Tallies): Mark[] {
-  const travellers = scene.clock.remember('travellers', () =>
-    scene.history.journeys.flatMap((journey) => {
-      const { flight, end } = journey;
-      const lingers = end?.isLost || wasRefused(journey);
-      if (end !== undefined && scene.clock.effect(end.at + (lingers ? STAYS : 0)) === 1) return [];
-      return scene.clock.remember(`traveller ${flight.key} ${end?.at}`, () => {
-        const parcel = parcelOf(scene, journey, talliesOf);
-        return parcel === null ? [] : [travel(scene, journey, parcel)];
-      });
-    }),
-  );
-  return travellers.flatMap((marksAt) => marksAt(scene.clock.read('time')));
+/** Heartbeats of this long ago keep the line between two servers in sight. */
+const LINK_STAYS = 160 * MILLISECOND;
+
+export function messageMarks(scene: StageScene, tallies: Tallies): Mark[] {
+  if (scene.detail === 'states') return linkMarks(scene);
+  return scene.history.journeys.flatMap((journey) => {
+    const { end } = journey;
+    if (end !== undefined && scene.effect(end.at + (end.isLost || wasRefused(journey) ? STAYS : 0)) === 1) return [];
+    const rest = scene.emphasis.atRest(journey);
+    const light = rest && scene.emphasis.message(journey);
+    const parcel = light === 0 ? null : parcelOf(scene, journey, tallies, light);
+    const marks = parcel === null ? [] : travel(scene, journey, parcel, light);
+    return rest === 1 ? marks : marks.map((mark) => ({ ...mark, opacity: mark.opacity * rest }));
+  });
 }
 
-function parcelOf(scene: StageScene, journey: Journey, talliesOf: () => Tallies): Parcel | null {
+/** Where messages are too fast to follow, a line stands for those that a leader has lately got through. */
+function linkMarks(scene: StageScene): Mark[] {
+  const { history, frame, layout, time } = scene;
+  const links = new Map<string, Mark>();
+  for (const { flight, end } of scene.shows('messages') ? history.journeys : []) {
+    const { packet } = flight;
+    if (end?.isLost !== false || end.at < time - LINK_STAYS || !isServerToServerPacket<AnyProtocolTypes>(packet))
+      continue;
+    const key = `link ${packet.from} ${packet.to}`;
+    const sender = frame.servers[packet.from - 1];
+    if (links.has(key) || sender?.role !== 'leader' || sender.status !== 'up' || packet.to > frame.servers.length)
+      continue;
+    const way = linkBetween(layout, packet.from, packet.to);
+    const line = { d: curvePath(way), tip: directionArrowsPath(way, [1], 8), look: `way ${hueOf(scene, packet)}` };
+    links.set(key, { type: 'path', key, layer: LAYER.lines, x: 0, y: 0, ...line, opacity: 1 });
+  }
+  return [...links.values()].sort((a, b) => a.key.localeCompare(b.key));
+}
+
+const hueOf = ({ kit }: StageScene, message: Message) =>
+  `hue-${MESSAGE_COLOR_BY_SYMBOL[kit.appearanceOf(message).mark]}`;
+
+function parcelOf(scene: StageScene, journey: Journey, tallies: Tallies, light: number): Parcel | null {
   const { packet } = journey.flight;
   if (packet.type === 'ClientRequest') return requestParcel(scene, journey, packet as ClientRequest<AnyProtocolTypes>);
   if (packet.type === 'ClientResponse') return answerParcel(scene, journey, packet as ClientResponse);
   if (!scene.shows('messages') || Math.max(packet.from, packet.to) > scene.frame.servers.length) return null;
-  const parcel = serverParcel(scene, journey, packet, talliesOf);
-  if (parcel === null || journey.end !== undefined) return parcel;
-  return { ...parcel, mark: { ...parcel.mark, ...handleOf(scene, journey, packet) } };
+  const parcel = serverParcel(scene, journey, packet, tallies);
+  // Only what a sentence is about passes over a verdict.
+  const layer = light === 1 ? parcel.mark.layer : LAYER.lines;
+  const handle = journey.end === undefined ? handleOf(scene, journey, packet) : null;
+  return { ...parcel, mark: { ...parcel.mark, layer, ...handle } };
 }
 
 function handleOf({ kit, texts }: StageScene, { flight }: Journey, message: Message): MessageHandle {
@@ -57,36 +84,18 @@ function handleOf({ kit, texts }: StageScene, { flight }: Journey, message: Mess
   return { message: flight.key, description };
 }
 
-function serverParcel(scene: StageScene, journey: Journey, message: Message, talliesOf: () => Tallies): Parcel | null {
-  const { flight, origin, end } = journey;
-  const { from, to } = message;
-  const { kit, frame, subject, layout } = scene;
-  const hue = `hue-${MESSAGE_COLOR_BY_SYMBOL[kit.appearanceOf(message).mark]}`;
-  const isSelected = scene.selects(flight.key);
-  const named = subject.servers ?? [];
-  const isLit = isSelected || [from, to].filter((id) => named.includes(id)).length >= Math.min(2, named.length);
-  const isFutile = flight.dropReason === 'cut' || end?.isLost === true || frame.servers[to - 1].status === 'crashed';
-  const light = isLit ? 1 : isFutile ? ROUTINE : RECEDED;
-
-  const isRepeat = !isSelected && repeatsEarlier(scene, journey, isFutile);
-  const carried = layout.columns > 0 ? carriedBy(scene, journey, message, hue, isRepeat) : null;
-  if (carried !== null) {
-    // Beside a sentence about two servers, what passes between others is pale.
-    const opacity = carried.mark.opacity * (isLit || (named.length < 2 && !isFutile) ? 1 : ROUTINE);
-    // Only the entries that a sentence is about pass over a verdict.
-    const lit = carriesEntries(carried.mark) ? LAYER.entries : LAYER.signals;
-    const layer = isLit ? lit : LAYER.bodies;
-    return { ...carried, mark: { ...carried.mark, opacity, layer }, hue, light: Math.min(light, opacity) };
-  }
-  const tally = isCountedReply(scene, journey) ? talliesOf().get(to) : undefined;
-  const countsVotes = tally?.question.type === 'win' || (!kit.hasRoles && tally?.count.of === 'votes');
-  if (tally !== undefined && (origin?.question.type === 'vote') === countsVotes)
-    return { ...pipParcel(scene, journey, message, tally), hue, light: light * tally.opacity };
-  const sign = signParcel(scene, journey, message, isRepeat, light);
-  return sign && { ...sign, hue };
+function serverParcel(scene: StageScene, journey: Journey, message: Message, tallies: Tallies): Parcel {
+  const hue = hueOf(scene, message);
+  const carried = carriedBy(scene, journey, message, hue);
+  if (carried !== null) return { ...carried, hue };
+  const tally = isCountedReply(scene, journey) ? tallies.get(message.to) : undefined;
+  const countsVotes = tally?.question.type === 'win' || (!scene.kit.hasRoles && tally?.count.of === 'votes');
+  if (tally !== undefined && (journey.origin?.question.type === 'vote') === countsVotes)
+    return { ...pipParcel(scene, journey, message, tally), hue };
+  return { ...signParcel(scene, journey, message), hue };
 }
 
-function pipParcel(scene: StageScene, journey: Journey, message: Message, tally: Tally): Omit<Parcel, 'hue' | 'light'> {
+function pipParcel(scene: StageScene, journey: Journey, message: Message, tally: Tally): Omit<Parcel, 'hue'> {
   const { from, to } = message;
   const { layout } = scene;
   const isYes = scene.kit.appearanceOf(message).positive === true;
@@ -116,40 +125,23 @@ function pipParcel(scene: StageScene, journey: Journey, message: Message, tally:
   return { way: wayTo(pipAt(tally, place)), trail: wayTo(pipAt(tally, Math.round(place))), mark: pip };
 }
 
-function signParcel(
-  scene: StageScene,
-  journey: Journey,
-  message: Message,
-  isRepeat: boolean,
-  light: number,
-): Omit<Parcel, 'hue'> | null {
-  const { kit, layout, subject, view } = scene;
-  const { flight, origin } = journey;
+function signParcel(scene: StageScene, journey: Journey, message: Message): Omit<Parcel, 'hue'> {
+  const { kit, layout } = scene;
   const { mark, terms, candidate } = kit.appearanceOf(message);
-  const start = replyStart(scene, journey);
-  // Entries that are not drawn are no news: the message is only a sign of life.
-  const symbol = mark === 'append' && kit.hasRoles && (isRepeat || layout.columns > 0) ? 'heartbeat' : mark;
-  const isRoutine =
-    symbol === 'heartbeat' || (symbol === 'success' && (kit.hasRoles ? start === null : origin?.isRoutine !== false));
-  const isQuiet = isRoutine && !scene.selects(flight.key) && subject.heartbeats !== true;
   const isAmongLogs = kit.hasRoles && layout.columns > 0;
-  const isAboutWrite = subject.cells !== undefined || subject.client === true || subject.claim !== undefined;
-  // Beside a sentence, a heartbeat would be taken for a copy of the entry, and its answer for a confirmation.
-  const misleads =
-    symbol === 'success'
-      ? subject.commitIndex === true || (isQuiet && view.subject !== undefined)
-      : isQuiet && isAboutWrite;
-  if (isRoutine && isAmongLogs && misleads) return null;
-  const opacity = isQuiet ? ROUTINE * (scene.shows('logs') ? 1 : 1.5) : light;
-  const way = wayOfSign(scene, journey, start, isRoutine && isAmongLogs);
+  const isQuiet = isRoutine(scene, journey);
+  // Entries that are not drawn are no news: the message is only a sign of life.
+  const symbol = mark === 'append' && kit.hasRoles && (isQuiet || isAmongLogs) ? 'heartbeat' : mark;
+  const isHeartbeat = isAmongLogs && (symbol === 'heartbeat' || symbol === 'success');
+  const way = wayOfSign(scene, journey, replyStart(scene, journey), isHeartbeat);
   const glyph: Mark = {
-    ...{ type: 'glyph', key: `message ${flight.key}`, x: 0, y: 0, symbol, terms, candidate, opacity },
-    layer: isQuiet ? LAYER.lines : LAYER.pips,
-    scale: messageGlyphScale(layout.r) * (isQuiet && !isAmongLogs ? 0.7 : 1),
-    heading: Math.round(degreesOnCurve(way, 0.5)),
+    ...{ type: 'glyph', key: `message ${journey.flight.key}`, x: 0, y: 0, symbol, terms, candidate, opacity: 1 },
+    layer: LAYER.pips,
+    scale: messageGlyphScale(layout.r) * (isQuiet && layout.arrangement === 'ring' ? 0.7 : 1),
+    heading: degreesOnCurve(way, 0.5),
     isPlain: !scene.shows('terms'),
   };
-  return { way, mark: glyph, light: isQuiet ? ROUTINE : light };
+  return { way, mark: glyph };
 }
 
 /** @param isHeartbeat or its answer: an AppendEntries without entries takes the way of those with entries */
@@ -168,27 +160,6 @@ function wayOfSign(scene: StageScene, journey: Journey, start: Point | null, isH
   return wayBetweenSlots(scene, from, to, scene.slot(from, column), scene.slot(to, column));
 }
 
-/** What a request asks for, as a text; null for heartbeats and answers. */
-function contentOf({ kit }: StageScene, { packet }: Journey['flight']): string | null {
-  const request = isServerToServerPacket<AnyProtocolTypes>(packet) ? kit.summarizeRequest?.(packet) : undefined;
-  if (request?.type === 'vote') return `vote ${Reflect.get(packet, 'term')}`;
-  const last = request?.entries.at(-1);
-  return last === undefined ? null : `${request?.index} ${last.index} ${last.term}`;
-}
-
-/** Whether the same request is on its way already, or was sent in vain just as this one. Those would pile up. */
-function repeatsEarlier(scene: StageScene, { flight }: Journey, isFutile: boolean): boolean {
-  const { packet, arrivesAt, dropReason } = flight;
-  const content = contentOf(scene, flight);
-  const isEarlier = ({ flight: other, end }: Journey) =>
-    other.key < flight.key &&
-    other.packet.from === packet.from &&
-    (other.packet.to === packet.to || (dropReason === 'cut' && other.dropReason === 'cut')) &&
-    (isFutile || (other.arrivesAt <= arrivesAt && other.dropReason === null && end?.isLost !== true)) &&
-    contentOf(scene, other) === content;
-  return content !== null && scene.history.journeys.some(isEarlier);
-}
-
 /** The slot at which a follower found no match, if the message says so. */
 const refusedIndex = ({ origin }: Journey): number | null =>
   origin?.answer === 'no' && origin.evidence?.type === 'slot' ? origin.evidence.theirs.index : null;
@@ -199,10 +170,10 @@ function replyStart(scene: StageScene, journey: Journey): Point | null {
   const { layout, frame } = scene;
   if (origin === null || origin.isRoutine || origin.asker !== flight.packet.to || layout.columns === 0) return null;
   const { question, evidence, server } = origin;
-  const isRows = layout.arrangement === 'rows' && scene.view.words === undefined;
-  if (evidence?.type === 'lastEntries' && isRows) return scene.slot(server, evidence.local.index + 1);
+  if (evidence?.type === 'lastEntries' && layout.arrangement === 'rows')
+    return scene.slotOfIndex(server, evidence.local.index + 1);
   const refused = refusedIndex(journey);
-  if (refused !== null) return scene.view.words === undefined ? scene.slot(server, refused) : null;
+  if (refused !== null) return scene.slotOfIndex(server, refused);
   const stored = question.type === 'append' || question.type === 'overwrite';
   const entry =
     stored && origin.answer === 'yes'

@@ -14,6 +14,7 @@ import {
 } from '../stage/partition-walls';
 import { LAYER, type Mark } from './marks';
 import type { Journey } from './recent-history';
+import { remember } from './remember';
 import type { StageScene } from './stage-scene';
 import type { TeachingLayout } from './teaching-layout';
 
@@ -64,18 +65,12 @@ function wallsBetweenRows(network: Frame['network'], layout: TeachingLayout): Pa
   };
 }
 
-const cache = new WeakMap<TeachingLayout, Map<string, PartitionWallGeometry>>();
-
 const idOf = ({ groups, isolated, cuts, holds }: Frame['network']): string =>
   [groups, isolated, cuts, holds].map((list) => list.map(Number).join('')).join(' ');
 
 export function wallsOf({ layout, frame }: StageScene, network = frame.network): PartitionWallGeometry {
-  const known = cache.get(layout) ?? new Map<string, PartitionWallGeometry>();
-  cache.set(layout, known);
-  const id = idOf(network);
-  const walls = known.get(id) ?? (layout.arrangement === 'ring' ? partitionWallsOf : wallsBetweenRows)(network, layout);
-  known.set(id, walls);
-  return walls;
+  const wallsIn = layout.arrangement === 'ring' ? partitionWallsOf : wallsBetweenRows;
+  return remember(layout, `walls ${idOf(network)}`, () => wallsIn(network, layout));
 }
 
 /** How far a message gets on a curve before it meets a wall, 0 to 1; null if there is none. */

@@ -12,6 +12,7 @@ import { decisionIn, frameAt } from '../../engine/trace/frame-at';
 import type { EventHighlight, Frame } from '../../engine/trace/frame-types';
 import { clusterAt, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
+import { remember } from './remember';
 
 /** A message that is on its way, or whose way has just ended. */
 export interface Journey {
@@ -48,19 +49,9 @@ export interface RecentHistory {
 
 const WINDOW: Microseconds = 400 * MILLISECOND;
 
-/** A step blends two pictures, and looks ahead to a third. */
-const KEPT_HISTORIES = 4;
-
-const histories = new WeakMap<Trace, RecentHistory[]>();
-
 export function recentHistory(trace: Trace, time: Microseconds): RecentHistory {
   const { transitions, time: latest } = clusterAt(trace, time);
-  const kept = histories.get(trace) ?? [];
-  const known = kept.find(({ frame }) => frame.transitions === transitions);
-  if (known !== undefined) return known;
-  const history = readHistory(trace, frameAt(trace, latest));
-  histories.set(trace, [history, ...kept].slice(0, KEPT_HISTORIES));
-  return history;
+  return remember(trace, `history ${transitions}`, () => readHistory(trace, frameAt(trace, latest)));
 }
 
 function readHistory(trace: Trace, frame: Frame): RecentHistory {
@@ -119,16 +110,9 @@ function readHistory(trace: Trace, frame: Frame): RecentHistory {
 /** Each leader commits all that came before, so only the last few matter. */
 const EARLIER_LEADERS = 6;
 
-const stills = new WeakMap<Trace, Map<Microseconds, Frame>>();
-
-/** An earlier frame. Kept, because going back means simulating from a keyframe. */
-function stillAt(trace: Trace, time: Microseconds): Frame {
-  const known = stills.get(trace) ?? new Map<Microseconds, Frame>();
-  const frame = known.get(time) ?? frameAt(trace, time);
-  if (known.size > 100) known.clear();
-  stills.set(trace, known.set(time, frame));
-  return frame;
-}
+/** An earlier frame. Going back means simulating from a keyframe. */
+const stillAt = (trace: Trace, time: Microseconds): Frame =>
+  remember(trace, `frame ${time}`, () => frameAt(trace, time));
 
 function committedByEarlierLeaders(trace: Trace, time: Microseconds): Log[] {
   return trace.spans

@@ -1,17 +1,15 @@
-/** The servers with their timers, states and applied values, and the clients. */
+/** The servers with their states and applied values, and the clients. */
 import type { Operation, ServerId } from '../../engine/cluster-model';
-import { MILLISECOND } from '../../engine/sim';
-import type { ServerClocks } from '../../engine/trace/frame-at';
 import type { ServerView } from '../../engine/trace/frame-types';
-import { estimateTextWidth, polarPoint } from '../shared/geometry';
+import { estimateTextWidth } from '../shared/geometry';
 import { currentLeader } from '../shared/membership-status';
-import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
 import { type StageServerState, stageServerStateOf } from '../stage/server-state';
 import { describeServer, serverStateText, specialStandingText } from '../texts/server-labels';
 import { fitText } from './cell-texts';
-import { inQuarters, LAYER, type Mark, type TextMark } from './marks';
-import { LINGER, RECEDED, type StageScene } from './stage-scene';
-import { CLIENT_RADIUS, LEADING, type TeachingLayout, type TextPlace } from './teaching-layout';
+import { LINGER } from './effects';
+import { LAYER, type Mark, type TextMark } from './marks';
+import type { StageScene } from './stage-scene';
+import { CLIENT_RADIUS, LEADING, type TextPlace } from './teaching-layout';
 
 interface Line extends Pick<TextMark, 'key' | 'text' | 'look'> {
   readonly font?: number;
@@ -19,30 +17,17 @@ interface Line extends Pick<TextMark, 'key' | 'text' | 'look'> {
 
 function linesAt(place: TextPlace | null, lines: readonly Line[], opacity: number): TextMark[] {
   if (place === null) return [];
-  return lines
-    .slice(0, place.lines)
-    .map(
-      ({ font = 13, text, ...line }, i): TextMark => ({
-        ...line,
-        type: 'text',
-        layer: LAYER.notes,
-        x: place.x,
-        y: place.y + i * (place.leading ?? LEADING),
-        anchor: place.anchor,
-        text: fitText(text, place.width + 6, font),
-        font,
-        opacity,
-      }),
-    )
-    .filter(({ text }) => text !== '');
+  const { x, y, anchor, width, leading = LEADING } = place;
+  return lines.slice(0, place.lines).flatMap(({ key, text, look, font = 13 }, i): TextMark | [] => {
+    if (text === '') return [];
+    const fitted = fitText(text, width + 6, font);
+    return { type: 'text', key, layer: LAYER.notes, x, y: y + i * leading, anchor, text: fitted, font, look, opacity };
+  });
 }
 
 /** @param counting the servers that show a tally */
 export const serverMarks = (scene: StageScene, counting: readonly ServerId[]): Mark[] =>
-  scene.frame.servers.flatMap((server) => {
-    const isCounting = counting.includes(server.id);
-    return scene.clock.remember(`server ${server.id} ${isCounting}`, () => marksOfServer(scene, server, isCounting));
-  });
+  scene.frame.servers.flatMap((server) => marksOfServer(scene, server, counting.includes(server.id)));
 
 function marksOfServer(scene: StageScene, server: ServerView, isCounting: boolean): Mark[] {
   const { frame, layout, texts } = scene;
@@ -50,7 +35,7 @@ function marksOfServer(scene: StageScene, server: ServerView, isCounting: boolea
   const { id, role, status, term } = server;
   const state = stageServerStateOf(server, leader, frame);
   const { x, y } = layout.seats[id - 1];
-  const opacity = scene.isNamed(id) ? 1 : RECEDED + 0.1;
+  const opacity = scene.emphasis.server(id);
   const [changed] = [...scene.events('role', id), ...scene.events('status', id)].sort((a, b) => b.seq - a.seq);
   const before = changed?.from === 'up' ? role : changed?.from;
   const showsRole = scene.shows('roles');
@@ -58,6 +43,8 @@ function marksOfServer(scene: StageScene, server: ServerView, isCounting: boolea
   // Until readers know roles, a server that is no member is not there.
   if (apart === 'spare' && !showsRole) return [];
   const note = scene.view.notes?.[id - 1] ?? null;
+  const [held] = scene.hasOneValue && status !== 'crashed' ? server.values : [];
+  const value = held && scene.valueLabel(...held);
   const body: Mark = {
     type: 'server',
     key: `server ${id}`,
@@ -67,108 +54,22 @@ function marksOfServer(scene: StageScene, server: ServerView, isCounting: boolea
     description: describeServer(state, texts, null, note ?? logDescription(scene, server)),
     letter: texts.letters[role],
     formerLook: showsRole || before === 'crashed' ? (before ?? '') : 'follower',
-    former: changed === undefined ? 0 : 1 - scene.clock.effect(changed.at),
+    former: changed === undefined ? 0 : 1 - scene.effect(changed.at),
     termText: scene.shows('terms') ? texts.chip(term) : '',
+    value,
     isolated: server.isolated,
     waiting: state.waiting,
   };
   return [body, ...labelMarks(scene, server, state, opacity, isCounting)];
 }
 
-/** Timers and disks, which move between transitions. */
-export function clockMarks(scene: StageScene): Mark[] {
-  const { frame, subject, view } = scene;
-  const isLeaderless = currentLeader(frame.servers) === null;
-  const isLoud = subject.timers === true || !scene.shows('logs') || (isLeaderless && view.subject === undefined);
-  const clocks = scene.timersAt(isLoud || subject.disk === true ? 'time' : 'tick');
-  const isRace =
-    (subject.timers === true ||
-      (view.subject === undefined && isLeaderless && frame.servers.every(({ votes }) => votes === null))) &&
-    !view.isQuestion &&
-    !scene.options.isFast;
-  const running = isRace
-    ? clocks.filter(({ server, timer }) => server.status === 'up' && timer?.kind === 'election')
-    : [];
-  const least = Math.min(...running.map(({ timer }) => timer?.remaining ?? 0));
-  // Among logs the ink would draw the eye from the server that the sentence is about.
-  const isFirst = (clock: ServerClocks) =>
-    running.includes(clock) &&
-    clock.timer?.remaining === least &&
-    (view.arrangement === 'ring' || scene.isNamed(clock.server.id));
-  return clocks.flatMap((clock) => [...timerMarks(scene, clock, isLoud, isFirst(clock)), ...diskMarks(scene, clock)]);
-}
-
 /** The log is drawn without words that a screen reader could read. */
 function logDescription(scene: StageScene, { log, commitIndex }: ServerView): string | null {
-  if (!scene.shows('logs') || log.index === 0 || scene.view.words !== undefined) return null;
+  if (!scene.shows('logs') || log.index === 0) return null;
   const terms: string[] = [];
   for (let entry = log; entry.previous !== null && terms.length < 14; entry = entry.previous)
     terms.unshift([scene.kit.hasRoles ? entry.term : '', scene.labelOf(entry)].join(' ').trim());
   return scene.texts.verdicts.log(terms, commitIndex);
-}
-
-/** About a pixel each. */
-const TIMER_STEPS = 200;
-
-function timerMarks(scene: StageScene, { server, timer }: ServerClocks, isLoud: boolean, isFirst: boolean): Mark[] {
-  const { id, status, role, membership } = server;
-  const waits = role !== 'leader' && (membership === 'voter' || role !== 'follower');
-  if (timer === null || !waits || !scene.shows('timers')) return [];
-  const { layout, subject, texts } = scene;
-  const { x, y } = layout.seats[id - 1];
-  const r = layout.r * TIMER_RING_RADIUS_RATIO;
-  const ring: Mark = {
-    type: 'timer',
-    key: `timer ${id}`,
-    layer: LAYER.lines,
-    x,
-    y,
-    r,
-    isFirst,
-    fraction: Math.round(timer.fraction * TIMER_STEPS) / TIMER_STEPS,
-    isFrozen: status === 'paused',
-    opacity: isLoud ? 1 : 0.45,
-  };
-  if (subject.timers !== true || layout.arrangement === 'rows') return [ring];
-  const countdown: Mark = {
-    type: 'text',
-    key: `countdown ${id}`,
-    layer: LAYER.notes,
-    ...countdownPlace(layout, id),
-    text: texts.verdicts.timeLeft(Math.ceil(timer.remaining / MILLISECOND)),
-    font: 13,
-    look: isFirst ? 'strong' : 'quiet',
-    opacity: 1,
-  };
-  return [ring, countdown];
-}
-
-/** On the side of a server that its tally, its log and its state leave free. */
-export function countdownPlace(layout: TeachingLayout, id: number): Pick<TextPlace, 'x' | 'y' | 'anchor'> {
-  const { x, y, log, tally } = layout.seats[id - 1];
-  const r = layout.r * TIMER_RING_RADIUS_RATIO;
-  if (y - r >= 22 && (tally.y > y || layout.columns === 0 || log.y < y))
-    return { x, y: tally.y > y ? y - r - 7 : y + r + 15, anchor: 'middle' };
-  const isLeft = log.x > x || x > layout.center.x + 1;
-  return { x: x + (isLeft ? -r - 7 : r + 7), y: y + 4, anchor: isLeft ? 'end' : 'start' };
-}
-
-function diskMarks(scene: StageScene, { server: { id }, writing }: ServerClocks): Mark[] {
-  if (scene.subject.disk !== true || scene.subject.servers?.includes(id) === false) return [];
-  const { r, seats } = scene.layout;
-  const at = polarPoint(seats[id - 1], r * TIMER_RING_RADIUS_RATIO, 0.6);
-  const size = Math.max(6, r * 0.26);
-  return [
-    {
-      type: 'disk',
-      key: `disk ${id}`,
-      layer: LAYER.notes,
-      ...at,
-      r: size,
-      fraction: inQuarters(writing ?? 1),
-      opacity: 1,
-    },
-  ];
 }
 
 function labelMarks(
@@ -239,10 +140,11 @@ function plateUnder({ key, x, y, text, font, anchor, look, opacity }: TextMark):
 }
 
 function valueLines(scene: StageScene, { id, values, status, log }: ServerView): Line[] {
-  if (!scene.shows('values') || status === 'crashed' || scene.clients.length + values.size === 0) return [];
+  if (!scene.shows('values') || scene.hasOneValue || status === 'crashed' || scene.clients.length + values.size === 0)
+    return [];
   const applied = scene.events('commit', id).at(-1);
   let changed: string | null = null;
-  if (applied !== undefined && scene.clock.during(applied.at, applied.at + 2 * LINGER) > 0) {
+  if (applied !== undefined && scene.during(applied.at, applied.at + 2 * LINGER) > 0) {
     let entry = log;
     while (entry.previous !== null && entry.index > applied.to) entry = entry.previous;
     changed = entry.command.type === 'client' ? entry.command.operation.key : null;
@@ -256,10 +158,9 @@ function valueLines(scene: StageScene, { id, values, status, log }: ServerView):
 }
 
 export function clientMarks(scene: StageScene): Mark[] {
-  const { frame, layout, texts, subject } = scene;
+  const { frame, layout, texts } = scene;
   const words = texts.verdicts;
-  const isNamed = subject.client === true || subject.claim !== undefined || !subject.servers?.length;
-  const opacity = isNamed ? 1 : RECEDED + 0.1;
+  const opacity = scene.emphasis.client;
   return scene.clients.flatMap((id, i): Mark[] => {
     const { pending, recent, crashed } = frame.clients[id - 1];
     const { x, y, text } = layout.clients[i];

@@ -1,7 +1,8 @@
-/** One instant of a run, as everything that draws marks needs it: the cluster, its layout and the clock of effects. */
-import type { Command, Entry, LogIndex, Operation, ServerId } from '../../engine/cluster-model';
+/** One instant of a run, as everything that draws marks needs it: the cluster, its layout and its effects. */
+import { type ScaleLinear, scaleLinear } from 'd3';
+import type { Entry, LogIndex, Operation, ServerId } from '../../engine/cluster-model';
 import type { Violation } from '../../engine/invariants/safety-property';
-import { MILLISECOND, type Microseconds } from '../../engine/sim';
+import type { Microseconds } from '../../engine/sim';
 import { type ServerClocks, serverClocksAt } from '../../engine/trace/frame-at';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import type { ProtocolKit } from '../../engine/trace/protocol-kit';
@@ -10,143 +11,142 @@ import type { Trace } from '../../engine/trace/trace-types';
 import { clamp } from '../../engine/utils';
 import { configurationEntryLabel, logCommandLabel } from '../logs/entry-labels';
 import { votersBeforeEntry } from '../logs/log-table-layout';
+import type { StageSelectionTarget } from '../shared/decision-to-show';
 import { estimateTextWidth, type Point, type Size } from '../shared/geometry';
 import type { StageTexts } from '../stage/stage-types';
+import { type Detail, effectAt, type SceneProgress } from './effects';
+import { type Emphasis, emphasisOf } from './emphasis';
 import { type RecentHistory, recentHistory, type ServerEvent } from './recent-history';
-import { type ClockOptions, type Memory, type SceneProgress, StageClock } from './stage-clock';
+import { remember } from './remember';
 import type { StageMoment, StagePart, StageView } from './stage-view';
-import { type LayoutNeeds, MAX_COLUMNS, type TeachingLayout, teachingLayout } from './teaching-layout';
+import {
+  type LayoutNeeds,
+  MAX_COLUMNS,
+  MIN_RADIUS_FOR_VALUE,
+  type TeachingLayout,
+  teachingLayout,
+} from './teaching-layout';
 
-export interface StageOptions extends ClockOptions {
+export interface StageOptions {
   readonly size: Size;
   readonly texts: StageTexts;
+  readonly selection?: StageSelectionTarget | null;
+  readonly reducedMotion?: boolean;
   /** The violation that the run has reached by now. */
   readonly broken?: Violation<string> | null;
-  /** The run plays too fast for anybody to read a verdict. */
-  readonly isFast?: boolean;
-}
-
-/** How long a verdict, a refused entry or a lost message stays. */
-export const LINGER: Microseconds = 15 * MILLISECOND;
-/** The opacity of what the sentence is not about. It can still be read. */
-export const RECEDED = 0.66;
-
-type Memories = Map<string, { readonly texts: StageTexts; readonly memory: Memory }>;
-
-const memories = new WeakMap<RecentHistory, Memories>();
-
-/** What has been computed for a view of a history. */
-function memoryOf(history: RecentHistory, view: StageView, options: StageOptions): Memory {
-  const settings: Memories = memories.get(history) ?? new Map();
-  const setting = settingOf(view, options);
-  const known = settings.get(setting);
-  if (known?.texts === options.texts) return known.memory;
-  if (settings.size > 20) settings.clear();
-  const memory: Memory = new Map();
-  memories.set(history, settings.set(setting, { texts: options.texts, memory }));
-  return memory;
-}
-
-const lastSettings = new WeakMap<StageView, { readonly options: StageOptions; readonly setting: string }>();
-
-/** A view and its options as a text. The frames of a step share both objects. */
-function settingOf(view: StageView, options: StageOptions): string {
-  const last = lastSettings.get(view);
-  if (last?.options === options) return last.setting;
-  const { size, isFast, reducedMotion, broken } = options;
-  const setting = JSON.stringify([view, size, isFast, reducedMotion, broken?.at]);
-  lastSettings.set(view, { options, setting });
-  return setting;
+  /** What there is time to see at the speed of playback; all by default. */
+  readonly detail?: Detail;
 }
 
 export class StageScene {
+  readonly time: Microseconds;
+  /** At the last transition. */
   readonly frame: Frame;
   readonly kit: ProtocolKit;
   readonly history: RecentHistory;
   readonly layout: TeachingLayout;
   readonly view: StageView;
   readonly subject: StepSubject;
+  readonly emphasis: Emphasis;
   readonly options: StageOptions;
+  readonly detail: Detail;
   readonly texts: StageTexts;
-  readonly progress: Pick<SceneProgress, 'since' | 'until'>;
+  readonly progress: SceneProgress;
   /** The clients that are drawn. */
   readonly clients: readonly number[];
-  readonly clock: StageClock;
+  /** Whether the run writes a single key, whose value stands inside its server. */
+  readonly hasOneValue: boolean;
+  /** The columns that the longest log fills; see `lengthOf`. */
+  readonly longestLog: number;
+  /** The column at the left edge of the logs. It has a fraction while they slide. */
+  readonly firstColumn: number;
   private readonly trace: Trace;
+  /** From a column to the distance of its centre from the left edge of a log. */
+  private readonly columnScale: ScaleLinear<number, number>;
 
-  constructor(moment: StageMoment, progress: SceneProgress, options: StageOptions) {
-    const { trace, time, view } = moment;
+  constructor({ trace, time, view }: StageMoment, progress: SceneProgress, options: StageOptions) {
     this.trace = trace;
+    this.time = time;
     this.kit = trace.kit;
     this.history = recentHistory(trace, time);
     this.frame = this.history.frame;
     this.view = view;
     this.subject = view.subject ?? {};
     this.options = options;
+    this.detail = options.detail ?? 'all';
     this.texts = options.texts;
     this.progress = progress;
-    const memory = memoryOf(this.history, view, options);
-    this.clock = new StageClock(time, this.frame.time, progress, options, memory);
-    [this.clients, this.layout] = this.clock.remember('layout', () => {
-      const requests = trace.run.actions.flatMap(({ action }) => (action.type === 'clientRequest' ? action : []));
-      const isActive = ({ id, interval, serial }: Frame['clients'][number]) =>
-        interval > 0 || serial > 0 || requests.some(({ client }) => client === id) || (id === 1 && view.expectsClient);
-      const clients = this.shows('client') ? this.frame.clients.filter(isActive).map(({ id }) => id) : [];
-      const operations = requests.map(({ operation }) => operation) as Operation[];
-      return [clients, teachingLayout(this.needs(clients.length, operations))] as const;
-    });
-    const { frame, layout } = this;
-    const willFit = view.words !== undefined || (view.entries ?? Infinity) < frame.firstIndex + layout.columns;
-    const spare = layout.arrangement === 'rows' && layout.columns > 3 && !willFit ? 1 : 0;
-    this.clock.setFirstColumn(Math.max(frame.firstIndex, this.longestLog + spare + 1 - layout.columns));
+    const requests = trace.run.actions.flatMap(({ action }) => (action.type === 'clientRequest' ? action : []));
+    const isActive = ({ id, interval, serial }: Frame['clients'][number]) =>
+      interval > 0 || serial > 0 || requests.some(({ client }) => client === id) || (id === 1 && view.expectsClient);
+    this.clients = this.shows('client') ? this.frame.clients.filter(isActive).map(({ id }) => id) : [];
+    const needs = this.needs(requests.slice(-20).map(({ operation }) => operation) as Operation[]);
+    const layout = teachingLayout(needs);
+    this.layout = layout;
+    this.hasOneValue = needs.hasOneKey && layout.r >= MIN_RADIUS_FOR_VALUE;
+    this.emphasis = emphasisOf(this);
+    const { firstIndex, servers } = this.frame;
+    const { columns, pitch, cell, arrangement } = layout;
+    const willFit = (view.entries ?? Infinity) < firstIndex + columns;
+    const spare = arrangement === 'rows' && columns > 3 && !willFit ? 1 : 0;
+    this.longestLog = Math.max(...servers.map((server) => this.lengthOf(server)));
+    this.firstColumn = Math.max(firstIndex, this.longestLog + spare + 1 - columns);
+    // Columns out of sight are at the edge.
+    const edges = [-0.4, columns - (arrangement === 'ring' ? 1 : 0.6)];
+    this.columnScale = scaleLinear(
+      edges.map((offset) => this.firstColumn + offset),
+      edges.map((offset) => offset * pitch + cell.width / 2),
+    ).clamp(true);
   }
 
-  private needs(clients: number, operations: readonly Operation[]): LayoutNeeds {
+  private needs(operations: readonly Operation[]): LayoutNeeds {
     const { view, texts, frame, trace } = this;
     const widest = (all: readonly string[], font: number) =>
       Math.ceil(Math.max(0, ...all.map((text) => estimateTextWidth(text, font))));
-    const given = trace.keyframes[0].hosts.flatMap((host) => {
-      const commands: string[] = [];
-      let entry: Entry | null = trace.kit.viewOf(host, trace.keyframes[0], 0).log;
-      for (; entry?.previous && commands.length < 20; entry = entry.previous) commands.push(this.labelOf(entry));
-      return commands;
-    });
+    const given = remember(trace, 'given entries', () => givenEntries(trace));
     const hasLoad = frame.clients.some(({ interval }) => interval > 0);
-    const commands = [...given, ...operations.slice(-20).map((one) => this.requestLabel(one)), hasLoad ? 'x←99' : ''];
-    const values = operations.slice(-20).flatMap((one) => ('value' in one ? this.valueLabel(one.key, one.value) : []));
-    const hasValues = this.shows('values') && (operations.length > 0 || hasLoad);
+    const commands = [...given.map((one) => this.labelOf(one)), ...operations.map((one) => this.requestLabel(one))];
+    const all = [
+      ...operations,
+      ...given.flatMap(({ command }) => (command.type === 'client' ? command.operation : [])),
+    ];
+    const values = all.flatMap((one) => ('value' in one ? this.valueLabel(one.key, one.value) : []));
+    const keys = new Set([...all.map(({ key }) => key), ...frame.servers.flatMap(({ values }) => [...values.keys()])]);
+    const hasValues = this.shows('values') && (keys.size > 0 || hasLoad);
     const notes = view.notes?.map((note) => note?.replace(/\d+/g, '000') ?? '') ?? [];
     const follows = this.shows('logs') ? texts.verdicts.follows(9) : '';
     const states = this.shows('roles') ? [...texts.usualStates, texts.voted(9), follows] : [];
-    const wanted = (view.entries ?? Infinity) + 2 - frame.firstIndex;
+    const wanted = (view.entries ?? Infinity) + (view.arrangement === 'rows' ? 2 : 1) - frame.firstIndex;
     return {
       ...this.options.size,
       arrangement: view.arrangement,
       servers: frame.servers.length,
-      clients,
-      columns: this.shows('logs') ? (wanted <= MAX_COLUMNS ? wanted : null) : 0,
-      hasIndexes: view.words === undefined,
+      clients: this.clients.length,
+      columns: this.shows('logs') ? (wanted <= MAX_COLUMNS ? Math.max(1, wanted) : null) : 0,
+      hasIndexes: this.shows('indexes'),
       hasTallies: this.shows('tallies'),
-      command: widest(commands, 14),
+      hasOneKey: hasValues && keys.size === 1 && !hasLoad && widest(values, 12) < 2 * MIN_RADIUS_FOR_VALUE,
+      command: widest([...commands, hasLoad ? 'x←99' : ''], 14),
       state: widest([...states, ...notes], 13),
       value: hasValues ? widest([...values, 'x = 99'], 15) : 0,
       hasBadges: texts.letters.leader !== '' && view.notes === undefined && !view.isQuestion,
     };
   }
 
-  /** The columns that the longest log fills; see `lengthOf`. */
-  get longestLog(): number {
-    return this.clock.remember('longest', () => Math.max(...this.frame.servers.map((server) => this.lengthOf(server))));
+  /** How far the effect of something that happened at an instant has come, 0 to 1. */
+  effect(at: Microseconds): number {
+    const isAtOnce = this.options.reducedMotion || this.detail !== 'all';
+    return isAtOnce ? Number(at <= this.time) : effectAt(at, this.time, this.progress);
   }
 
-  /** The column at the left edge of the logs. It has a fraction while they slide. */
-  get firstColumn(): number {
-    return this.clock.read('firstColumn');
+  /** The opacity of a mark that appears at one instant and goes at another. */
+  during(from: Microseconds, to: Microseconds): number {
+    return Math.max(0, this.effect(from) - this.effect(to));
   }
 
-  /** The timers and disks of the servers, now or at the last tick. */
-  timersAt(instant: 'time' | 'tick'): ServerClocks[] {
-    return serverClocksAt(this.trace, this.frame, this.clock.read(instant));
+  /** The timers and disks of the servers, which move between transitions. */
+  clocks(): ServerClocks[] {
+    return serverClocksAt(this.trace, this.frame, this.time);
   }
 
   shows(part: StagePart): boolean {
@@ -158,20 +158,9 @@ export class StageScene {
     return (this.history.events[id - 1]?.filter((event) => event.type === type) ?? []) as ServerEvent<Type>[];
   }
 
-  isNamed(id: ServerId): boolean {
-    const { servers = [], cells = [], claim } = this.subject;
-    if (claim !== undefined || servers.length + cells.length === 0) return true;
-    return servers.includes(id) || cells.some((range) => range.servers.includes(id));
-  }
-
-  namesCell(id: ServerId, index: LogIndex): boolean {
-    return (
-      this.subject.cells?.some(({ servers, from, to }) => servers.includes(id) && from <= index && index <= to) === true
-    );
-  }
-
   selects(message: number): boolean {
-    return this.clock.read('selectedMessage') === message;
+    const { selection } = this.options;
+    return selection?.type === 'message' && selection.key === message;
   }
 
   nameOf(id: ServerId): string {
@@ -187,28 +176,40 @@ export class StageScene {
 
   /** Its column, from 1; null if it is left out. */
   columnOf(entry: Entry): number | null {
-    if (this.view.words === undefined) return entry.index;
-    return wordOf(entry.command) === null ? null : wordsUpTo(entry);
+    return this.isLeftOut(entry) ? null : this.columnAt(entry, entry.index);
+  }
+
+  private isLeftOut({ command, previous }: Entry): boolean {
+    return command.type === 'noop' && previous !== null && !this.shows('indexes');
+  }
+
+  /** The column of an index, which may lie past the end of the log. */
+  private columnAt(log: Entry, index: LogIndex): number {
+    if (this.shows('indexes')) return index;
+    let column = index;
+    for (let entry: Entry | null = log; entry !== null; entry = entry.previous)
+      if (entry.index <= index && this.isLeftOut(entry)) column--;
+    return column;
   }
 
   /** The number of columns that a log fills. It has a fraction while an entry lands. */
   lengthOf({ id, log }: ServerView): number {
-    if (this.view.words !== undefined) {
-      const landing = this.events('append', id).findLast(({ to }) => to === log.index);
-      return wordsUpTo(log) - (landing && wordOf(log.command) !== null ? 1 - this.clock.glide(landing.at) : 0);
-    }
-    const pending = (count: number, at: Microseconds) => count * (1 - this.clock.glide(at));
-    const gained = this.events('append', id).reduce((sum, { from, to, at }) => sum + pending(to - from + 1, at), 0);
-    const lost = this.events('truncate', id).reduce((sum, { entries, at }) => sum + pending(entries.length, at), 0);
-    return log.index - gained + lost;
+    const pending = (count: number, at: Microseconds) => count * (1 - this.effect(at));
+    let length = this.columnAt(log, log.index);
+    for (const { from, to, at } of this.events('append', id))
+      length -= pending(this.columnAt(log, to) - this.columnAt(log, from - 1), at);
+    for (const { entries, at } of this.events('truncate', id)) length += pending(entries.length, at);
+    return length;
   }
 
-  /** The centre of a column in a server's log. Columns out of sight are at the edge. */
+  /** The centre of a column in a server's log. */
   slot(id: ServerId, column: number): Point {
-    const { seats, pitch, cell, columns } = this.layout;
-    const { log } = seats[id - 1];
-    const offset = clamp(column - this.firstColumn, -0.4, columns - (this.layout.arrangement === 'ring' ? 1 : 0.6));
-    return { x: log.x + offset * pitch + cell.width / 2, y: log.y + cell.height / 2 };
+    const { log } = this.layout.seats[id - 1];
+    return { x: log.x + this.columnScale(column), y: log.y + this.layout.cell.height / 2 };
+  }
+
+  slotOfIndex(id: ServerId, index: LogIndex): Point {
+    return this.slot(id, this.columnAt(this.frame.servers[id - 1].log, index));
   }
 
   /** The opacity of a column: those that slide out of sight fade. */
@@ -227,26 +228,26 @@ export class StageScene {
   }
 
   requestLabel(operation: Operation): string {
-    const { words } = this.view;
-    if (words !== undefined && operation.type === 'put') return wordLabel(words, operation.value);
+    if (!this.shows('keys') && operation.type === 'put') return this.wordOf(operation.value);
     return logCommandLabel({ type: 'client', client: 0, serial: 0, oldest: 0, operation }, '');
   }
 
   valueLabel(key: string, value: string): string {
-    const { words } = this.view;
-    return words === undefined ? `${key} = ${value}` : wordLabel(words, value);
+    return this.shows('keys') ? `${key} = ${value}` : this.wordOf(value);
+  }
+
+  private wordOf(value: string): string {
+    const { words = {} } = this.view;
+    return Object.hasOwn(words, value) ? words[value] : value;
   }
 }
 
-const wordLabel = (words: Readonly<Record<string, string>>, value: string): string =>
-  Object.hasOwn(words, value) ? words[value] : value;
-
-const wordOf = (command: Command): string | null =>
-  command.type === 'client' && command.operation.type === 'put' ? command.operation.value : null;
-
-function wordsUpTo(last: Entry): number {
-  let count = 0;
-  for (let entry: Entry | null = last; entry !== null; entry = entry.previous)
-    if (wordOf(entry.command) !== null) count++;
-  return count;
+/** The last entries of the logs that a run begins with. */
+function givenEntries({ kit, keyframes: [start] }: Trace): Entry[] {
+  return start.hosts.flatMap((host) => {
+    const entries: Entry[] = [];
+    let entry: Entry = kit.viewOf(host, start, 0).log;
+    for (; entry.previous !== null && entries.length < 20; entry = entry.previous) entries.push(entry);
+    return entries;
+  });
 }

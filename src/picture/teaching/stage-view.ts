@@ -1,25 +1,11 @@
 /** What the teaching stage is asked to show. */
 import type { Microseconds } from '../../engine/sim';
-import type { StepSubject } from '../../engine/trace/step-subject';
+import type { StagePart, StepFocus, StepSubject } from '../../engine/trace/step-subject';
 import type { Trace } from '../../engine/trace/trace-types';
 
 export type Arrangement = 'ring' | 'rows';
 
-/** The parts of the picture that can be left out. */
-export const STAGE_PARTS = [
-  'logs',
-  'terms',
-  'roles',
-  'messages',
-  'tallies',
-  'timers',
-  'commit',
-  'client',
-  'values',
-  'verdicts',
-] as const;
-
-export type StagePart = (typeof STAGE_PARTS)[number];
+export type { StagePart };
 
 /** How a step shows its run. Everything glides when it changes. */
 export interface StageView {
@@ -31,7 +17,11 @@ export interface StageView {
   readonly entries?: number;
   /** Shows from where the leader sends entries to each follower. */
   readonly showsNext?: boolean;
-  /** Entries are plain words, with these labels. Other entries are left out, and so are keys and indexes. */
+  /** What the camera frames; by default all. */
+  readonly focus?: StepFocus | null;
+  /** Shows the time, and the milliseconds of each timer. */
+  readonly isTimed?: boolean;
+  /** How to write some values in the reader's language. */
   readonly words?: Readonly<Record<string, string>>;
   /** A line beside each server in place of its state; index 0 is S1. */
   readonly notes?: readonly (string | null)[];

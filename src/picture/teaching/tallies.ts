@@ -14,9 +14,10 @@ import { clamp } from '../../engine/utils';
 import { entryAtIndex } from '../logs/log-table-layout';
 import { type Box, estimateTextWidth, type Point } from '../shared/geometry';
 import { type VoteTallyShape, voteTallyShape } from '../stage/vote-tally-layout';
+import { LINGER } from './effects';
 import { LAYER, type Mark } from './marks';
 import type { Journey } from './recent-history';
-import { LINGER, RECEDED, type StageScene } from './stage-scene';
+import type { StageScene } from './stage-scene';
 
 export interface Tally extends Omit<ProtocolDecision, 'evidence'> {
   readonly server: ServerId;
@@ -52,13 +53,15 @@ export function isCountedReply(scene: StageScene, { flight: { packet }, origin }
 
 type Counted = Pick<Tally, 'opacity'> & { readonly decision: ProtocolDecision };
 
-/** @param opacity a claim takes their place */
-export function talliesOf(scene: StageScene, opacity: number): Tallies {
+export function talliesOf(scene: StageScene): Tallies {
   const tallies = new Map<ServerId, Tally>();
   for (const server of scene.shows('tallies') ? scene.frame.servers : []) {
     const { id } = server;
-    if (server.status === 'crashed') continue;
+    const isElecting = server.votes !== null && server.role !== 'leader';
+    // Only an election is counted slowly enough to be read at any speed.
+    if (server.status === 'crashed' || (scene.detail === 'states' && !isElecting)) continue;
     const counts = scene.history.decisions.filter((one) => one.server === id && one.evidence?.type === 'count');
+    if (server.votes === null && counts.length === 0) continue;
     const replies = scene.history.journeys.filter((one) => one.flight.packet.to === id && isCountedReply(scene, one));
     const counted = server.votes === null ? lastCount(scene, counts) : raftCount(scene, server, counts, replies);
     if (counted !== null && counted.opacity > 0 && counted.decision.evidence?.type === 'count')
@@ -67,7 +70,7 @@ export function talliesOf(scene: StageScene, opacity: number): Tallies {
         placeTally(
           scene,
           id,
-          { ...counted, opacity: counted.opacity * opacity },
+          { ...counted, opacity: counted.opacity * scene.emphasis.counts },
           counted.decision.evidence,
           counts,
           replies,
@@ -82,7 +85,7 @@ function lastCount(scene: StageScene, counts: readonly DecisionView[]): Counted 
   if (decision === undefined) return null;
   return {
     decision,
-    opacity: scene.clock.during(counts[0].at, decision.at + COUNT_STAYS * (decision.answer === 'open' ? 4 : 1)),
+    opacity: scene.during(counts[0].at, decision.at + COUNT_STAYS * (decision.answer === 'open' ? 4 : 1)),
   };
 }
 
@@ -103,7 +106,7 @@ function raftCount(
   const roles = scene.events('role', id);
   if (role !== 'leader') {
     const stood = roles.findLast(({ from }) => from === 'follower');
-    return { decision: election, opacity: stood === undefined ? 1 : scene.clock.effect(stood.at) };
+    return { decision: election, opacity: stood === undefined ? 1 : scene.effect(stood.at) };
   }
   // Two leaders of one term keep showing their votes, which explain the violation.
   if (scene.frame.servers.some((other) => other.id !== id && other.role === role && other.term === term))
@@ -117,8 +120,8 @@ function raftCount(
   const commits = counts.filter(({ question }) => question.type === 'commit');
   if (won !== undefined) {
     const hasAcks = countsCopies && acks.some(({ flight }) => flight.sentAt > won.at);
-    const isOver = countsCopies && index > commitIndex && scene.clock.effect(won.at + 2 * LINGER) > 0;
-    const opacity = 1 - scene.clock.effect(won.at + COUNT_STAYS);
+    const isOver = countsCopies && index > commitIndex && scene.effect(won.at + 2 * LINGER) > 0;
+    const opacity = 1 - scene.effect(won.at + COUNT_STAYS);
     if (!hasAcks && !isOver && opacity > 0) return { decision: election, opacity };
   }
   if (!countsCopies || (scene.view.isQuestion && configuration.next === null)) return null;
@@ -130,11 +133,9 @@ function raftCount(
   if (!hasAsked) return null;
   const opened = scene.events('append', id).findLast(({ from, to }) => from <= commitIndex + 1 && commitIndex < to);
   const opacity = Math.max(
-    index > commitIndex ? (opened === undefined || opened.seq === won?.seq ? 1 : scene.clock.effect(opened.at)) : 0,
-    ...commits.map(
-      ({ at, answer }) => (answer === 'yes' ? 1 : scene.clock.effect(at)) - scene.clock.effect(at + COUNT_STAYS),
-    ),
-    ...acks.map(({ flight, end }) => scene.clock.during(flight.sentAt, (end?.at ?? Infinity) + COUNT_STAYS)),
+    index > commitIndex ? (opened === undefined || opened.seq === won?.seq ? 1 : scene.effect(opened.at)) : 0,
+    ...commits.map(({ at, answer }) => (answer === 'yes' ? 1 : scene.effect(at)) - scene.effect(at + COUNT_STAYS)),
+    ...acks.map(({ flight, end }) => scene.during(flight.sentAt, (end?.at ?? Infinity) + COUNT_STAYS)),
   );
   return { decision: commitDecisionOf(index, server), opacity };
 }
@@ -168,7 +169,7 @@ function placeTally(
   });
   const [{ voters, votes }] = rows;
   const taken = (vote: string) =>
-    voters.reduce((sum, id, i) => sum + (votes[i] === vote ? scene.clock.effect(arrival(id)) : 0), 0);
+    voters.reduce((sum, id, i) => sum + (votes[i] === vote ? scene.effect(arrival(id)) : 0), 0);
   const { seats, pip, arrangement, size } = scene.layout;
   // Between two logs there is room for one row, so those of a joint configuration stand side by side.
   const strips = scene.layout.tallyWords === 'right' ? rows.length : 1;
@@ -224,7 +225,7 @@ export function pipsBefore(scene: StageScene, tally: Tally, { origin, flight }: 
   // The tally may still be counting an earlier entry.
   const index = copiedUpTo(scene, origin, flight.packet.from);
   const holders = voters.filter((id) => id === server || matchIndex[id] >= index);
-  return holders.reduce((sum, id) => sum + scene.clock.effect(confirmedAt(counts, id, index) ?? -1), 0);
+  return holders.reduce((sum, id) => sum + scene.effect(confirmedAt(counts, id, index) ?? -1), 0);
 }
 
 /** The centre of a pip, from 0. */
@@ -271,7 +272,7 @@ export function tallyMarks(scene: StageScene, tallies: Tallies): Mark[] {
     const isRival = (other: Tally) => frame.servers[other.server - 1].term === frame.servers[server - 1].term;
     const doubled =
       count.of === 'votes' ? rivals.filter(isRival).flatMap((other) => grantedVotersIn(other.count.rows[0])) : [];
-    const shared = { layer: LAYER.notes, opacity: tally.opacity * (scene.isNamed(server) ? 1 : RECEDED + 0.1) };
+    const shared = { layer: LAYER.notes, opacity: tally.opacity * scene.emphasis.server(server) };
     const middle = box.y + box.height / 2;
     const parts = box.width > shape.width ? count.rows.map((row) => [row]) : [count.rows];
     const strips = parts.map(
@@ -286,7 +287,7 @@ export function tallyMarks(scene: StageScene, tallies: Tallies): Mark[] {
         ...{ rows, of: count.of, shape, names, doubled },
       }),
     );
-    if (layout.tallyWords === 'none' || scene.view.words !== undefined || !scene.shows('verdicts')) return strips;
+    if (layout.tallyWords === 'none' || !scene.shows('verdicts')) return strips;
     const at =
       layout.tallyWords === 'above' ? { x: box.x + 2, y: box.y - 7 } : { x: box.x + box.width + 7, y: middle + 4.5 };
     const text = tallyText(scene, tally);

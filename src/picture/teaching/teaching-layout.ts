@@ -1,9 +1,12 @@
 /** Where servers, logs, tallies and clients stand. It depends on nothing that changes while a run plays. */
 
+import { range } from 'd3';
 import { clamp } from '../../engine/utils';
-import { type Box, type Point, type Size, TAU } from '../shared/geometry';
+import { type Box, boxesOverlap, distance, type Point, type Size, TAU } from '../shared/geometry';
+import { boxAround } from '../shared/label-placer';
 import { TIMER_RING_RADIUS_RATIO as RIM } from '../shared/svg-paths';
 import type { StageLayout } from '../stage/stage-layout';
+import { remember } from './remember';
 import type { Arrangement } from './stage-view';
 
 /** What needs room. Widths are in pixels, and 0 for what is not shown. */
@@ -15,6 +18,8 @@ export interface LayoutNeeds extends Size {
   readonly columns: number | null;
   readonly hasIndexes: boolean;
   readonly hasTallies: boolean;
+  /** The servers remember one short value. */
+  readonly hasOneKey: boolean;
   /** The widest command, state and applied value; the value in a font of 15 pixels. */
   readonly command: number;
   readonly state: number;
@@ -40,6 +45,10 @@ export interface Seat extends Point {
   readonly values: TextPlace | null;
   /** The middle of its tally's left edge, or its centre in a ring. */
   readonly tally: Point;
+  /** The milliseconds of its timer. */
+  readonly countdown: TextPlace;
+  /** What its words and its tally take. */
+  readonly room: readonly Box[];
 }
 
 export interface TeachingLayout extends StageLayout {
@@ -73,28 +82,50 @@ const TALLY_COLUMN = 186;
 const MIN_PITCH = 25;
 export const MAX_COLUMNS = 14;
 
-const layouts = new Map<string, TeachingLayout>();
+/** A smaller server has no room for a value. */
+export const MIN_RADIUS_FOR_VALUE = 28;
 
-/** Equal needs get the same object, so that what is placed on it can be cached. */
+/** Equal needs get the same object, so that what is placed on it can be remembered. */
 export function teachingLayout(needs: LayoutNeeds): TeachingLayout {
-  const id = JSON.stringify(needs);
-  let layout = layouts.get(id);
-  if (layout === undefined) {
-    if (layouts.size > 60) layouts.clear();
-    layout = withPlaces(needs, needs.arrangement === 'rows' ? rows(needs) : ring(needs));
-    layouts.set(id, layout);
-  }
-  return layout;
+  return remember(teachingLayout, JSON.stringify(needs), () => {
+    if (needs.arrangement === 'rows') return withPlaces(needs, rows(needs));
+    // Few servers need less room, so the camera comes closer.
+    const [width, height] =
+      needs.servers > 5 ? [860, 620] : needs.servers > 3 ? [700, 470] : needs.servers > 1 ? [560, 340] : [330, 200];
+    const zoom = Math.max(1, Math.min(needs.width / width, needs.height / height));
+    const room = { ...needs, width: needs.width / zoom, height: needs.height / zoom };
+    return withPlaces(room, ring(room));
+  });
 }
 
-type Arranged = Omit<TeachingLayout, 'size' | 'places' | 'arrangement'>;
+type Arranged = Omit<TeachingLayout, 'size' | 'places' | 'lines' | 'font' | 'arrangement'>;
 
 /** Adds what walls, gestures and overlays know of any stage. */
 function withPlaces({ width, height, arrangement }: LayoutNeeds, arranged: Arranged): TeachingLayout {
-  return { ...arranged, arrangement, size: { width, height }, places: arranged.seats };
+  const { r, seats, center, columns, pitch, cell } = arranged;
+  const places = seats.map(({ x, y, log, state }) => {
+    const box: Box = { ...log, width: columns * pitch, height: columns === 0 ? 0 : cell.height };
+    const label = { x: (state?.x ?? x) - x, y: (state?.y ?? y) - y, anchor: state?.anchor ?? 'middle', box };
+    return { x, y, angle: Math.atan2(y - center.y, x - center.x), label };
+  });
+  const name = clamp(r * 0.5, 12, 22);
+  const font = { name, chip: clamp(r * 0.33, 12, 15), role: 13, line: 13, leading: LEADING, badge: 12, least: 12 };
+  return {
+    ...arranged,
+    arrangement,
+    size: { width, height },
+    places,
+    lines: arrangement === 'ring' && columns > 0 ? 1 : 0,
+    font,
+  };
 }
 
-const range = (length: number): number[] => Array.from({ length }, (_, i) => i);
+export function boxOfText(place: TextPlace | null): Box[] {
+  if (place === null || place.width === 0) return [];
+  const { x, y, width, lines, anchor, leading = LEADING } = place;
+  const left = x - width * { start: 0, middle: 0.5, end: 1 }[anchor];
+  return [{ x: left, y: y - 11, width, height: Math.min(lines, 3) * leading - 2 }];
+}
 
 const clientAt = (x: number, y: number, lines: number): Arranged['clients'][number] => ({
   x,
@@ -133,7 +164,10 @@ function rows(needs: LayoutNeeds): Arranged {
   const hasValues = !isNarrow || (needs.columns ?? 0) * MIN_PITCH + 120 < width;
   const valueFont = isNarrow ? 13 : rowPitch >= 84 ? 20 : 15;
   const leading = Math.max(LEADING, valueFont + 4);
-  const value = Math.min(needs.value * Math.max(1, valueFont / 15), isNarrow ? 50 : 100);
+  const value =
+    needs.hasOneKey && r >= MIN_RADIUS_FOR_VALUE
+      ? 0
+      : Math.min(needs.value * Math.max(1, valueFont / 15), isNarrow ? 50 : 100);
   const beside = Math.max(state, hasValues ? value : 0);
   const margin =
     (band > 0 || clients === 0 ? 0 : CLIENT_COLUMN - (isNarrow ? 10 : 0)) + Math.max(beside + 8, isNarrow ? 12 : 36);
@@ -173,6 +207,8 @@ function rows(needs: LayoutNeeds): Arranged {
       log: { x: left, y: y - cellHeight / 2 },
       state: isStateBeside ? side : needs.hasBadges ? null : below,
       values: !isStateBeside && hasValues ? side : null,
+      countdown: { x: x - r * RIM - 8, y: y + r * RIM - 2, anchor: 'end', width: 46, lines: 1 },
+      room: boxOfText(side),
       tally: hasAside ? { x: right + 8, y: y + 6 } : { x: left, y: Math.min(gap, height - 10) },
     };
   });
@@ -205,124 +241,95 @@ function pointsInside(directions: readonly Point[], box: Box): { points: Point[]
   const [top, bottom] = [Math.min(...ys), Math.max(...ys)];
   const across = box.width / Math.max(0.01, 2 * Math.max(...xs));
   const down = box.height / Math.max(0.01, bottom - top);
-  const [rx, ry] = [Math.min(across, down * 1.7, 260), Math.min(down, across * 1.35, 220)];
+  const [rx, ry] = [Math.min(across, down * 2.1), Math.min(down, across * 1.35)];
   const center = { x: box.x + box.width / 2, y: box.y + box.height / 2 - (ry * (top + bottom)) / 2 };
   return { center, points: directions.map(({ x, y }) => ({ x: center.x + rx * x, y: center.y + ry * y })) };
 }
 
+/** The ring with the largest servers that keep clear of each other. If there is none, it leaves out their states. */
 function ring(needs: LayoutNeeds): Arranged {
-  const { width, height, servers, clients } = needs;
-  const directions = directionsOf(servers);
-  const tiers = Math.floor(servers / 2) + 1;
-  // Few servers leave a corner free.
-  const isInCorner = clients <= 2 && servers <= 5 && height >= 380;
-  const column = clients === 0 || isInCorner ? 0 : CLIENT_COLUMN;
-  const hasLogs = needs.columns !== 0;
-  const r = clamp(Math.min(height / (tiers * 3.7), width / (hasLogs ? 20 : 15)), 15, 46);
-  const cellHeight = clamp(r * 0.95, 26, 40);
-  const pitch = clamp(needs.command + (needs.hasIndexes && cellHeight < 30 ? 36 : 18), 50, 104);
-  const sideRoom = (width - column - r * (servers > 5 ? 12 : servers > 3 ? 10.5 : 9)) / 2;
-  const columns = Math.min(needs.columns ?? 4, 5, Math.floor(sideRoom / pitch));
-  const least = Math.min(height / tiers > 110 ? 4 : 2, needs.columns ?? 3);
-  if (columns < least || sideRoom < Math.min(90, needs.state)) return ringWithLogsBelow(needs, directions, tiers);
-  const panel = Math.max(columns * pitch, Math.min(sideRoom, Math.max(needs.state, needs.value)));
-  const reach = r * RIM + 10;
-  const below = r * RIM + 18;
-  const box = {
-    x: column + panel + reach,
-    y: r * 1.5,
-    width: width - column - 2 * (panel + reach),
-    height: height - r * 1.5 - below,
-  };
-  const { points, center } = pointsInside(directions, box);
-  const seats = points.map(({ x, y }, i): Seat => {
-    const isRight = directions[i].x > -0.01;
-    const edge = x + (isRight ? reach : -reach);
-    // The server at the top keeps its log above the way to its neighbour.
-    const middle = directions[i].y < -0.99 ? y - r * 0.4 : y;
-    const text = { x: edge, anchor: isRight ? 'start' : 'end', width: panel } as const;
-    return {
-      x,
-      y,
-      log: { x: isRight ? edge : edge - columns * pitch + 4, y: middle - cellHeight + 4 },
-      state: hasLogs
-        ? { ...text, y: middle + 4 + LEADING, lines: r < 30 ? 1 : 2 }
-        : { ...text, y: middle - 1, lines: 2 },
-      values: null,
-      // Towards the middle, from where the answers come.
-      tally: { x, y: y + (directions[i].y > 0.4 ? -1 : 1) * (r * RIM + 17) },
-    };
-  });
-  return {
-    isNarrow: false,
-    r,
-    center,
-    seats,
-    columns,
-    pitch,
-    rowPitch: height / tiers,
-    cell: { width: pitch - 4, height: cellHeight },
-    tallyWords: 'none',
-    valueFont: 15,
-    pip: servers > 7 ? 4.5 : r < 28 ? 7 : r < 40 ? 9.5 : 11,
-    clients: isInCorner
-      ? range(clients).map((i) => clientAt(CLIENT_COLUMN * (i + 0.5), 24, 3))
-      : clientColumn(clients, 0, height),
-  };
+  const tries = [
+    ...range(46, 21, -1).map((r) => ({ r, hasWords: true })),
+    ...range(30, 11, -1).map((r) => ({ r, hasWords: !needs.hasBadges })),
+  ];
+  const fitting = tries.find(({ r, hasWords }) => isClear(ringOf(needs, r, hasWords)));
+  return ringOf(needs, fitting?.r ?? 12, fitting?.hasWords ?? !needs.hasBadges);
 }
 
-/** The clients take the corners, if those are free or there is no other room. */
-function ringWithLogsBelow(needs: LayoutNeeds, directions: readonly Point[], tiers: number): Arranged {
-  const { height, servers, clients } = needs;
-  const isNarrow = needs.width < NARROW_WIDTH;
-  const isInCorners = isNarrow || (clients <= 2 && servers <= 5);
-  const column = isInCorners || clients === 0 ? 0 : CLIENT_COLUMN;
-  const width = needs.width - column;
-  const hasLogs = needs.columns !== 0;
-  const cellHeight = hasLogs ? clamp(height / tiers / 4.6, 24, 38) : 0;
-  const lines = needs.state > 0 && (!hasLogs || !needs.hasBadges || height / tiers > 112) ? 1 : 0;
-  const under = cellHeight + 4 + lines * 18;
-  const r = clamp(Math.min((height / tiers - under - 8) / (2 * RIM), width / (servers > 5 ? 15 : 12.5)), 13, 42);
-  const panel = Math.min(width / (servers > 5 ? 3.6 : servers > 3 ? 2.9 : 2.2), 300);
-  const pitch = clamp(
-    needs.command + (isNarrow ? 10 : 15) + (needs.hasIndexes && cellHeight < 30 ? 24 : 0),
-    isNarrow ? 34 : 52,
-    panel / Math.min(2, needs.columns || 2),
+function isClear({ seats, clients, r, columns, pitch, cell }: Arranged): boolean {
+  const parts = [
+    ...seats.map((seat) => [
+      boxAround(seat, 2.2 * r),
+      ...seat.room,
+      ...(columns === 0 ? [] : [{ ...seat.log, width: columns * pitch, height: cell.height }]),
+    ]),
+    ...clients.map((client) => [boxAround(client, 2 * CLIENT_RADIUS), ...boxOfText(client.text)]),
+  ];
+  // Messages need room between two neighbours.
+  const isRoomy = seats.every((seat, i) => seats.length < 2 || distance(seat, seats.at(i - 1) ?? seat) > 3.7 * r);
+  return (
+    isRoomy &&
+    parts.every((own, i) =>
+      parts.slice(i + 1).every((other) => own.every((a) => other.every((b) => !boxesOverlap(a, b)))),
+    )
   );
-  const columns = Math.min(needs.columns ?? 4, 6, Math.floor(panel / pitch + 0.01));
-  const half = Math.max((columns * pitch) / 2, Math.min(panel, needs.state) / 2, servers * 8.5 + 4, r * 1.5) + 7;
-  const box = { x: column + half, y: r * 1.45, width: width - 2 * half, height: height - r * (1.45 + RIM) - under };
-  const { points, center } = pointsInside(directions, box);
-  const seats = points.map(({ x, y }, i): Seat => {
-    const top = y + r * RIM + 3;
+}
+
+/** Each server has its tally above it, its log below, and its state at the outer side, or on a phone under the log. */
+function ringOf(needs: LayoutNeeds, r: number, hasWords: boolean): Arranged {
+  const { width, height, servers, clients } = needs;
+  const isNarrow = width < NARROW_WIDTH && servers > 1;
+  const rim = r * RIM;
+  const column = clients > 0 && !isNarrow && (clients > 2 || servers > 5) ? CLIENT_COLUMN : 0;
+  const cellHeight = needs.columns === 0 ? 0 : clamp(r * 0.85, 24, 36);
+  const longest = (width - column) / (servers > 5 ? 4.6 : servers > 3 ? (isNarrow ? 3 : 3.8) : 2.3);
+  const term = needs.hasIndexes && cellHeight < 30 ? 20 : 0;
+  const pitch = clamp(needs.command + 16 + term, isNarrow ? 34 : 52, longest / Math.min(2, needs.columns || 2));
+  const columns = Math.min(needs.columns ?? 4, 6, Math.floor(longest / pitch + 0.01));
+  const value = needs.hasOneKey && r >= MIN_RADIUS_FOR_VALUE ? 0 : needs.value;
+  const words = hasWords ? Math.min(Math.max(needs.state, value), width / 5 + (isNarrow ? 40 : 0)) : 0;
+  const pip = servers > 7 ? 4.5 : r < 28 ? 7 : r < 40 ? 9.5 : 11;
+  const tally = { width: servers * (2 * pip + 3) + 4, height: needs.hasTallies ? 2 * pip + 6 : 0 };
+  const half = Math.max((columns * pitch) / 2, tally.width / 2, r * 1.5, isNarrow ? words / 2 : rim + 10 + words) + 4;
+  const above = Math.max(r * 1.45, rim + tally.height + 8);
+  const below = Math.max(r * 1.45, rim + 6 + cellHeight + (isNarrow && words > 0 ? 18 : 0)) + 4;
+  const box = { x: column + half, y: above, width: width - column - 2 * half, height: height - above - below };
+  const { points, center } = pointsInside(directionsOf(servers), box);
+  const seats = points.map(({ x, y }): Seat => {
+    const top = y + rim + 5;
+    const side = x > center.x - 1 ? 1 : -1;
+    const textAt = (sign: number, room: number, lines: number): TextPlace => ({
+      ...{ x: x + sign * (rim + 9), y: y + (lines > 1 ? -3 : 4.5), width: room, lines },
+      anchor: sign > 0 ? 'start' : 'end',
+    });
+    const under = { x, y: top + cellHeight + 14, anchor: 'middle', width: words, lines: 1 } as const;
+    const state = words === 0 ? null : isNarrow ? under : textAt(side, words, value > 0 && r >= 28 ? 3 : 2);
+    const count = { x, y: y - rim - 3 - tally.height / 2 };
     return {
-      x,
-      y,
-      log: { x: x - (columns * pitch - 3) / 2, y: top },
-      state: lines === 0 ? null : { x, y: top + cellHeight + 14, anchor: 'middle', width: 2 * half, lines },
-      values: null,
-      tally: { x, y: directions[i].y < -0.99 ? top + cellHeight + 14 : y - r * RIM - 14 },
+      ...{ x, y, state, values: null, tally: count },
+      log: { x: x - (columns * pitch - 4) / 2, y: top },
+      countdown: textAt(isNarrow && Math.abs(x - center.x) + rim + 56 < width / 2 ? side : -side, 46, 1),
+      room: [...boxOfText(state), ...(needs.hasTallies ? [boxAround(count, tally.width, tally.height)] : [])],
     };
   });
+  const left = Math.min(...seats.map(({ x }) => x)) - (servers > 1 ? r : rim + 80);
   const corners = range(clients).map((i) => {
+    if (!isNarrow) {
+      const y = servers > 3 ? 22 : Math.max(22, seats[0].y - 22);
+      return clientAt(Math.max(CLIENT_COLUMN / 2, left - (servers > 3 ? 60 : 0)) + CLIENT_COLUMN * i, y, 3);
+    }
     const isLeft = i % 2 === 0;
     const [x, y] = [isLeft ? CLIENT_RADIUS + 4 : width - CLIENT_RADIUS - 4, 20 + 38 * Math.floor(i / 2)];
-    const room = width / 2 - r * 1.5 - 40;
     const edge = x + (isLeft ? 1 : -1) * (CLIENT_RADIUS + 4);
+    const room = width / 2 - Math.max(rim, tally.width / 2) - 44;
     return { x, y, text: { x: edge, y: y - 2, anchor: isLeft ? 'start' : 'end', width: room, lines: 2 } as const };
   });
   return {
-    isNarrow,
-    r,
-    center,
-    seats,
-    columns,
-    pitch,
-    rowPitch: height / tiers,
-    cell: { width: pitch - 3, height: cellHeight },
+    ...{ isNarrow, r, center, seats, columns, pitch, pip },
+    rowPitch: height / (Math.floor(servers / 2) + 1),
+    cell: { width: pitch - 4, height: cellHeight },
     tallyWords: 'none',
     valueFont: isNarrow ? 13 : 15,
-    pip: servers > 7 ? 4.5 : r < 30 ? 7 : 10,
-    clients: isInCorners ? corners : clientColumn(clients, 0, height * 0.4),
+    clients: column > 0 ? clientColumn(clients, 0, height) : corners,
   };
 }

@@ -1,11 +1,10 @@
 /** How any message moves along its way: it leaves, arrives, bounces or is lost. */
 import type { ServerId } from '../../engine/cluster-model';
-import { type AnyProtocolTypes, isServerToServerPacket, type Microseconds } from '../../engine/sim';
+import { type AnyProtocolTypes, isServerToServerPacket } from '../../engine/sim';
 import { clamp } from '../../engine/utils';
 import {
   distance,
   estimateTextWidth,
-  interpolatePoint,
   type Point,
   pointOnCurve,
   type QuadraticCurve,
@@ -14,14 +13,14 @@ import {
 import { crossPath, curvePath, directionArrowsPath } from '../shared/svg-paths';
 import { HELD_LINK_PATH_FRACTION } from '../stage/partition-walls';
 import { fitText } from './cell-texts';
+import { LINGER } from './effects';
+import { RECEDED } from './emphasis';
 import { HOVER } from './log-marks';
-import { type EntryMark, inSteps, LAYER, type Mark, mix } from './marks';
+import { type EntryMark, LAYER, type Mark, mix } from './marks';
 import { bowed, fractionAtWall } from './network-marks';
 import type { Journey } from './recent-history';
-import { LINGER, RECEDED, type StageScene } from './stage-scene';
+import type { StageScene } from './stage-scene';
 
-/** The opacity of messages that change nothing. */
-export const ROUTINE = 0.4;
 /** How far a refused entry bounces back, in pixels. */
 const BOUNCE = 46;
 /** The part of its way in which a message fades in. */
@@ -39,17 +38,13 @@ export interface Parcel {
   readonly way: QuadraticCurve;
   /** Its position counts from the point that moves along the way. */
   readonly mark: Mark;
-  /** The class of its trail, and how loud that is. */
+  /** The class of its trail. */
   readonly hue: string;
-  readonly light: number;
   /** It need not come out of anything. */
   readonly startsInSight?: boolean;
   /** Drawn in place of a way whose end still glides. */
   readonly trail?: QuadraticCurve;
 }
-
-/** The marks of a message at a time. It holds until an effect moves on, so most frames cost only this call. */
-export type Traveller = (time: Microseconds) => readonly Mark[];
 
 /** Whether its receiver did not take the entries that it carried. */
 export const wasRefused = ({ end }: Journey): boolean =>
@@ -57,7 +52,8 @@ export const wasRefused = ({ end }: Journey): boolean =>
 
 export const carriesEntries = (mark: Mark): boolean => mark.type === 'envelope' && mark.entries.length > 0;
 
-export function travel(scene: StageScene, journey: Journey, parcel: Parcel): Traveller {
+/** @param light its opacity; a pale one has no trail */
+export function travel(scene: StageScene, journey: Journey, parcel: Parcel, light: number): Mark[] {
   const { flight, waits, end } = journey;
   const { sentAt, arrivesAt, due, dropReason, packet } = flight;
   const { way, mark } = parcel;
@@ -73,31 +69,27 @@ export function travel(scene: StageScene, journey: Journey, parcel: Parcel): Tra
     ...mark,
     x: x + mark.x,
     y: y + mark.y,
-    opacity: mark.opacity * opacity,
+    opacity: mark.opacity * light * opacity,
   });
 
   if (end === undefined) {
     // It comes out of what it leaves, which a still would otherwise hide.
     const isOut = parcel.startsInSight || scene.selects(flight.key) || packet.type === 'ClientRequest';
-    const trail = trailMarks(scene, journey, shown, 1);
-    return (time) => {
-      const head = headAt(time);
-      const out = isOut ? 1 : inSteps(clamp(head / EMERGES));
-      return out === 0 ? [] : [markAt(onStage(pointOnCurve(way, head)), out), ...trail];
-    };
+    const head = headAt(scene.time);
+    const out = isOut ? 1 : clamp(head / EMERGES);
+    return [markAt(onStage(pointOnCurve(way, head)), out), ...trailMarks(scene, journey, shown, light, out)];
   }
-  const ended = scene.clock.effect(end.at);
+  const ended = scene.effect(end.at);
   const isRefused = carriesEntries(mark) && wasRefused(journey);
   const stays = end.isLost || isRefused;
-  const left = 1 - scene.clock.effect(end.at + (stays ? STAYS : 0));
-  const back = isRefused ? scene.clock.glide(end.at) * Math.min(0.5, BOUNCE / Math.max(1, distance(way.a, way.b))) : 0;
+  const left = 1 - scene.effect(end.at + (stays ? STAYS : 0));
+  const back = isRefused ? scene.effect(end.at) * Math.min(0.5, BOUNCE / Math.max(1, distance(way.a, way.b))) : 0;
   const at = onStage(pointOnCurve(way, headAt(end.at) - back));
-  const resting = [
+  return [
     markAt(at, (stays ? mix(1, end.isLost ? 0.45 : 0.6, ended) : 1) * left),
-    ...trailMarks(scene, journey, shown, 1 - ended),
-    ...(end.isLost ? [crossMark(journey, at, parcel.light, ended * left)] : []),
+    ...trailMarks(scene, journey, shown, light, 1 - ended),
+    ...(end.isLost ? [crossMark(journey, at, light, ended * left)] : []),
   ];
-  return () => resting;
 }
 
 /** Moves a point so that its mark is not cut off. */
@@ -111,8 +103,8 @@ function keepOnStage({ layout: { size } }: StageScene, mark: Mark): (point: Poin
 }
 
 /** Dots from where it comes to where it goes. */
-function trailMarks(scene: StageScene, { flight }: Journey, parcel: Parcel, opacity: number): Mark[] {
-  const { hue, light, trail: way = parcel.way } = parcel;
+function trailMarks(scene: StageScene, { flight }: Journey, parcel: Parcel, light: number, opacity: number): Mark[] {
+  const { hue, trail: way = parcel.way } = parcel;
   if (light < RECEDED) return [];
   const tip = directionArrowsPath(way, [1], 8);
   const key = `way ${flight.key} ${scene.layout.arrangement}`;
@@ -142,7 +134,9 @@ export const hovering = ({ x, y }: Point): Point => ({ x: x + HOVER.x, y: y + HO
 /** From one log to another: through the middle of a ring, and in rows on a lane for each distance, right of both. */
 export function wayBetweenSlots(scene: StageScene, from: ServerId, to: ServerId, a: Point, b: Point): QuadraticCurve {
   const { arrangement, center, cell, size, seats } = scene.layout;
-  if (arrangement === 'ring') return { a, control: interpolatePoint(interpolatePoint(a, b), center, 0.35), b };
+  // It meets the lower log from the middle of the ring, not through the server above that log.
+  if (arrangement === 'ring')
+    return { a, control: { x: mix((a.x + b.x) / 2, center.x, 0.75), y: Math.max(a.y, b.y) }, b };
   const first = (cell.width + LANE) * 0.4;
   const further = Math.max(1, from - 2, seats.length - from - 1);
   const lane = clamp((size.width - LANE / 2 - (a.x + b.x) / 2 - first) / further, 8, LANE);

@@ -10,9 +10,10 @@ import {
   placeDecisionCard,
   violationSummaryOf,
 } from '../stage/decision-card-layout';
+import { LINGER } from './effects';
 import { placeOnce } from './free-space';
 import { type BoxMark, LAYER, type Mark } from './marks';
-import { LINGER, type StageScene } from './stage-scene';
+import type { StageScene } from './stage-scene';
 
 /** The sentence of a step that names nobody is about its last event. */
 const LAST_EVENT: Microseconds = MILLISECOND;
@@ -21,18 +22,20 @@ const LAST_EVENT: Microseconds = MILLISECOND;
 function decisionsToTell(scene: StageScene): DecisionView[] {
   const { history, subject, progress, view } = scene;
   const chosen = history.journeys.find(({ flight }) => scene.selects(flight.key));
-  if (chosen !== undefined && progress.until === scene.clock.read('time'))
+  if (chosen !== undefined && progress.until === scene.time)
     return chosen.origin?.asker === chosen.flight.packet.to && chosen.origin.evidence?.type !== 'count'
       ? [chosen.origin]
       : [];
-  const selected = view.subject === undefined ? scene.clock.read('selectedServer') : -1;
-  const named = selected === -1 ? (subject.servers ?? []) : [selected];
+  const { selection } = scene.options;
+  const named = view.subject === undefined && selection?.type === 'server' ? [selection.id] : (subject.servers ?? []);
   const recent = named.length === 0 && view.subject !== undefined ? LAST_EVENT : LINGER;
   return history.decisions.filter(({ server, at, question, answer, evidence, isRoutine }) => {
     if (isRoutine || (named.length > 0 && !named.includes(server))) return false;
     if (evidence?.type === 'committed' && !scene.shows('logs')) return false;
+    // What a server decided before the step's event is told only as the reason for that event.
+    const isReason = named.length > 0 && question.type !== 'stand';
     if (progress.until !== null && progress.until >= at && progress.until - at <= recent)
-      return subject.claim === undefined;
+      return subject.claim === undefined && (isReason || at >= (subject.since ?? at));
     // On the way only news is told: an entry that lands or a vote that flies speaks for itself.
     const isNews = answer === 'no' || question.type === 'overwrite' || question.type === 'stand';
     return (
@@ -51,12 +54,10 @@ interface Obstacles {
   readonly messages: () => readonly Box[];
 }
 
-export function verdictMarks(scene: StageScene, obstacles: Obstacles, opacity: number): Mark[] {
+export function verdictMarks(scene: StageScene, obstacles: Obstacles): Mark[] {
   const { frame, options, view, texts } = scene;
-  if (!scene.shows('verdicts') || view.isQuestion || options.isFast) return [];
-  const violation = options.broken
-    ? violationLocationOf(options.broken, { ...frame, time: scene.clock.read('time') })
-    : null;
+  if (!scene.shows('verdicts') || view.isQuestion || scene.detail !== 'all') return [];
+  const violation = options.broken ? violationLocationOf(options.broken, { ...frame, time: scene.time }) : null;
   if (violation !== null) {
     const { servers, index } = violation;
     const cells = index === 0 ? [] : servers.map((server) => ({ server, index }));
@@ -68,7 +69,7 @@ export function verdictMarks(scene: StageScene, obstacles: Obstacles, opacity: n
   const decisions = decisionsToTell(scene);
   return decisions.flatMap((decision, i) => {
     const { at, server, question } = decision;
-    const shown = opacity * scene.clock.during(at, Math.min(at + LINGER + 1, decisions[i + 1]?.at ?? Infinity));
+    const shown = scene.emphasis.counts * scene.during(at, Math.min(at + LINGER + 1, decisions[i + 1]?.at ?? Infinity));
     if (shown === 0 || decision.evidence?.type === 'count') return [];
     const key = `verdict ${server} ${at}`;
     const summary = decisionSummaryOf(decision, texts.verdicts);
@@ -136,13 +137,13 @@ export function outlineMarks(
   opacity: number,
 ): Mark[] {
   const { cell, columns } = scene.layout;
-  if (columns === 0 || scene.view.words !== undefined) return [];
+  if (columns === 0) return [];
   const size = { width: cell.width + 5, height: cell.height + 5, r: 5 };
   return cells.map(({ server, index }) => ({
     type: 'box',
     key: `${key} outline ${server} ${index}`,
     layer: LAYER.signals,
-    ...scene.slot(server, index),
+    ...scene.slotOfIndex(server, index),
     ...size,
     look,
     opacity: opacity * scene.visibility(index),

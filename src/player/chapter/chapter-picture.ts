@@ -37,13 +37,15 @@ export function pictureOfCue(chapter: Chapter, { cue, act, index }: CuePosition)
   const isRows = stage === undefined ? usual.arrangement === 'rows' : stage !== 'ring';
   return {
     arrangement: isRows ? 'rows' : 'ring',
+    focus: cue.focus,
     showsNext: stage === 'next',
     words: chapter.words ? {} : undefined,
     without: [
       ...unintroducedSymbolsAt(chapter, index).flatMap((symbol) => PARTS_OF_SYMBOL[symbol]),
       ...(hasLogs ? [] : (['logs', 'values'] as const)),
       ...(hasLogs || chapter.client ? [] : (['client'] as const)),
-      ...(chapter.words ? (isRows ? (['verdicts'] as const) : (['verdicts', 'values'] as const)) : []),
+      ...(chapter.words ? (['indexes', 'keys', 'verdicts'] as const) : []),
+      ...(cue.without ?? []),
     ],
   };
 }

@@ -7,7 +7,7 @@ import { pictureOfCue } from './chapter-picture';
 
 /** A cue of a chapter as a step, without its sentence. */
 export function stepOfCue(chapter: Chapter, position: CuePosition) {
-  const { cue, time, act } = position;
+  const { cue, time, since, act } = position;
   const { run, id: scenario } = runOfChapterAct(chapter, act);
   return {
     id: cue.id,
@@ -15,7 +15,7 @@ export function stepOfCue(chapter: Chapter, position: CuePosition) {
     time,
     scenario,
     group: raftGroupOfCue(cue),
-    about: cue.about ?? {},
+    about: { since, ...cue.about },
     picture: pictureOfCue(chapter, position),
     point: () => cue.point?.(clusterAtCue(chapter, position)) ?? null,
     figure: cue.figure ?? null,

@@ -11,7 +11,7 @@ describe.each(CHAPTERS.filter(({ together }) => !together).map(({ id }) => id))(
       stills.filter(({ marks }) => marks.some(({ type }) => type === 'card')).map((still) => still.id);
     const faultsOf = (stills: typeof laptop, size: typeof PHONE_STAGE) =>
       stills.flatMap((still) =>
-        findCoveredMarks(still.marks, size).map((fault) => `${still.id} at ${size.width}: ${fault}`),
+        findCoveredMarks(still.marks, still.size).map((fault) => `${still.id} at ${size.width}: ${fault}`),
       );
     expect([...faultsOf(laptop, LAPTOP_STAGE), ...faultsOf(phone, PHONE_STAGE)]).toEqual([]);
     expect(verdictsOf(phone)).toEqual(verdictsOf(laptop));

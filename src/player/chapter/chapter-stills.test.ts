@@ -54,7 +54,7 @@ test('entries that depose a leader do not bounce off it', async () => {
 });
 
 test('a request that its leader is still working on takes no second slot', async () => {
-  const still = (await stillsOfChapter('partition', 'en')).find(({ id }) => id === 'many');
+  const still = (await stillsOfChapter('partition', 'en', LAPTOP_STAGE, { messages: true })).find(({ id }) => id === 'many');
   const [again, leader] = [/^request on its way/, /^server 1$/].map((key) =>
     still?.marks.find((mark) => key.test(mark.key)),
   );
@@ -68,4 +68,14 @@ test('what a crashed leader had committed stays solid', async () => {
     mark.type === 'entry' && mark.cell?.endsWith(' 2') ? `${mark.cell}: ${mark.solid}` : [],
   );
   expect(solid).toEqual(['1 2: 1', '2 2: 1', '3 2: 1', '5 2: 0']);
+});
+
+test('a step rests without the messages that it is not about', async () => {
+  const travelling = async (chapter: string, cue: string, about = {}) =>
+    (await stillsOfChapter(chapter, 'en', LAPTOP_STAGE, about))
+      .find(({ id }) => id === cue)
+      ?.marks.filter(({ type }) => type === 'pip' || type === 'envelope' || type === 'glyph').length;
+  expect(await travelling('log-replication', 'commit')).toBe(0);
+  expect(await travelling('log-replication', 'commit', { messages: true })).toBe(2);
+  expect(await travelling('earlier-terms', 'd-gone')).toBe(0);
 });

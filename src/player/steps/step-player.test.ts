@@ -47,10 +47,12 @@ describe('next', () => {
     expect(store.getState().playback.playing).toBe(false);
   });
 
-  it('jumps there when pressed again', () => {
+  it('is two steps on when pressed twice', () => {
     player.next();
     player.next();
-    expect([store.time(), player.position()]).toEqual([positions[1].time, { index: 1, goal: null }]);
+    expect([store.time(), player.position()]).toEqual([positions[1].time, { index: 1, goal: 2 }]);
+    pass(6000);
+    expect([store.time(), player.position()]).toEqual([positions[2].time, { index: 2, goal: null }]);
     for (let i = 0; i < 2 * positions.length; i++) player.next();
     expect(player.position().index).toBe(positions.length - 1);
     expect(player.next()).toBe(false);
@@ -88,9 +90,17 @@ describe('back', () => {
     player.back();
     expect([store.time(), player.position().index]).toEqual([positions[2].time, 2]);
     pass(5000);
-    expect(store.time()).toBe(positions[2].time);
+    expect(store.time()).toBe(positions[1].time);
     for (let i = 0; i < 4; i++) player.back();
     expect(player.position().index).toBe(0);
+  });
+
+  it('is not needed to see a step again', () => {
+    player.goTo(3);
+    player.again();
+    expect([store.time(), player.position()]).toEqual([positions[2].time, { index: 2, goal: 3 }]);
+    pass(6000);
+    expect([store.time(), player.position()]).toEqual([positions[3].time, { index: 3, goal: null }]);
   });
 });
 

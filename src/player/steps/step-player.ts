@@ -1,4 +1,4 @@
-/** Goes through steps: plays to the next, rewinds to the previous, and arrives at once when asked again. */
+/** Goes through steps: plays to the next, and rewinds to the previous. */
 import { MILLISECOND } from '../../engine/sim';
 import { clamp } from '../../engine/utils';
 import { elapsedAt, type Move, planCut, planMove, planRewind, sampleMove } from './move';
@@ -14,10 +14,12 @@ export interface StepPlayer<S extends Step = Step> {
     getSnapshot(): StepProgress<S>;
     subscribe(listener: () => void): () => void;
   };
-  /** Plays to the next step. During a move it jumps to the later of its two steps. Returns false at the end. */
+  /** Plays to the next step. A move to a later step is finished first, so two presses are two steps. Returns false at the end. */
   next(): boolean;
-  /** Rewinds to the previous step. During a move it jumps to the earlier of its two steps. Returns false at the start. */
+  /** Rewinds to the previous step. A move to an earlier step is finished first. Returns false at the start. */
   back(): boolean;
+  /** Plays the way to the current step once more. */
+  again(): void;
   /** Cuts to a step. */
   goTo(index: number): void;
   /** Makes the move that another window has made. That window also sends its run and time. */
@@ -166,19 +168,24 @@ export function createStepPlayer<S extends Step>(
     progress: { getSnapshot: () => progress, subscribe: (listener) => add(onProgress, listener) },
     next: () => {
       const { index, goal } = position;
-      const to = side() < 0 ? index : index + 1;
       if (goal !== null) arrive(Math.max(index, goal));
-      else if (to < steps.length) go(to, planMove);
-      else return false;
-      return true;
+      if (goal !== null && goal < index) return true;
+      const to = position.index + (side() < 0 ? 0 : 1);
+      if (to < steps.length) go(to, planMove);
+      return to < steps.length || goal !== null;
     },
     back: () => {
       const { index, goal } = position;
-      const to = side() > 0 ? index : index - 1;
       if (goal !== null) arrive(Math.min(index, goal));
-      else if (to >= 0) go(to, planRewind);
-      else return false;
-      return true;
+      if (goal !== null && goal > index) return true;
+      const to = position.index - (side() > 0 ? 0 : 1);
+      if (to >= 0) go(to, planRewind);
+      return to >= 0 || goal !== null;
+    },
+    again: () => {
+      const index = toldStepIndex(position);
+      arrive(Math.max(0, index - 1));
+      if (index > 0) go(index, planMove);
     },
     goTo: (index) => arrive(index, index === position.index ? null : planCut(steps[position.index], steps[index])),
     follow: (sent) => {

@@ -28,11 +28,12 @@ const groupOf = ({ run, group = 1 }: Step) => runOfRaftGroup(run, group);
 
 const lengths = new WeakMap<Step, number>();
 
-/** Steps of one run have the same columns, so that no entry moves between them. */
+/** In rows, steps of one run have the same columns, so that no entry moves. In a ring, logs grow around their middle. */
 export function viewOfStep(step: Step, steps: readonly Step[]): StageView {
   const { picture = pictureOfRun(step.run), about = {} } = step;
-  if (picture.words !== undefined || picture.without?.includes('logs')) return { ...picture, subject: about };
-  const isAlike = ({ run, group = 1 }: Step) => run === step.run && group === (step.group ?? 1);
+  if (picture.without?.includes('logs')) return { ...picture, subject: about };
+  const isAlike = ({ run, group = 1 }: Step) =>
+    picture.arrangement === 'rows' && run === step.run && group === (step.group ?? 1);
   const last = steps.filter(isAlike).reduce((latest, other) => (other.time > latest.time ? other : latest), step);
   const entries = lengths.get(last) ?? longestLogUntil(groupOf(last), last.time);
   lengths.set(last, entries);

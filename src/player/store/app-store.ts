@@ -44,6 +44,8 @@ const COMMANDS = {
   now: ({ environment }: StoreInternals) => environment.now(),
   /** The exact instant of the play head. */
   time: ({ playhead }: StoreInternals) => playhead.time,
+  /** Virtual time per real time; 0 while paused. */
+  speed: ({ playhead, state }: StoreInternals) => (state.getState().playback.playing ? playhead.speed : 0),
   /** The distant instant that is being simulated, or null once it is reached. */
   goal: ({ playhead }: StoreInternals) => playhead.goal,
   /** The cluster at the play head. Read-only, and valid only until the next call of the store. */

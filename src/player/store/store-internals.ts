@@ -78,7 +78,7 @@ export function createStoreInternals(
   onFrame: (elapsed: number) => void,
 ): StoreInternals {
   const trace = createTrace(run);
-  const playhead: Playhead = { trace, time: 0, carry: 0, goal: null };
+  const playhead: Playhead = { trace, time: 0, carry: 0, speed: 0, goal: null };
   const never = Number.NEGATIVE_INFINITY;
   return {
     environment,

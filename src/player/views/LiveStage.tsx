@@ -1,10 +1,8 @@
-import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
-import { DEFAULT_PLAYBACK_RATE } from '../../engine/trace/frame-types';
+import { useEffect, useState, useSyncExternalStore } from 'react';
 import { useTexts } from '../../i18n';
 import { RaftGroupBadges } from '../../picture/stage/RaftGroupBadges';
 import type { Arrangement, StageMove, StageView } from '../../picture/teaching/stage-view';
 import { TeachingStage, type TeachingStageProps } from '../../picture/teaching/TeachingStage';
-import type { StageHandle } from '../../picture/teaching/useStagePicture';
 import { subscribeToNothing } from '../../ui/useStoreSelector';
 import { useReducedMotion } from '../layout/document-hooks';
 import { useRaftGroups } from '../raft/useRaftGroups';
@@ -15,15 +13,13 @@ import { useAppState, useAppStore, useLatestViolation } from '../store';
 import { useStagePlayhead } from './useStagePlayhead';
 
 export interface LiveStageProps<S extends Step = Step>
-  extends Partial<Pick<TeachingStageProps, 'onSelect' | 'onMenu' | 'onCut' | 'overlay' | 'selection' | 'isFast'>> {
+  extends Partial<Pick<TeachingStageProps, 'onSelect' | 'onMenu' | 'onCut' | 'overlay' | 'selection'>> {
   /** The stage shows its steps, and the moves between them. */
   readonly player?: StepPlayer<S> | null;
   /** What differs from the view of the step, or from the usual view of the run. */
   readonly view?: Partial<StageView> | ((step: S) => Partial<StageView>);
 }
 
-/** Up to this speed there is time to read a verdict. */
-const TEACHING_RATE = 2 * DEFAULT_PLAYBACK_RATE;
 /** How long the stage takes from ring to rows when the reader asks for it, in real milliseconds. */
 const GLIDE_MS = 500;
 
@@ -33,12 +29,10 @@ export function LiveStage<S extends Step>({ player, view: changes, overlay, ...h
   const texts = useTexts().stage;
   const selection = useAppState(({ view }) => view.selection);
   const paused = useAppState(({ playback }) => !playback.playing);
-  const isFast = useAppState(({ playback }) => playback.playing && playback.rate > TEACHING_RATE);
   const reducedMotion = useReducedMotion();
   const broken = useLatestViolation();
   const groups = { states: useRaftGroups(), shown: useAppState(({ session }) => session.group) };
-  const handle = useRef<StageHandle>(null);
-  const { trace, time, motion } = useStagePlayhead(player, handle);
+  const { trace, time, motion, detail } = useStagePlayhead(player);
   const readStep = () => player?.steps[toldStepIndex(player.position())];
   const told = useSyncExternalStore(player?.subscribe ?? subscribeToNothing, readStep, readStep);
   const [restedAt, setRestedAt] = useState(time);
@@ -65,9 +59,8 @@ export function LiveStage<S extends Step>({ player, view: changes, overlay, ...h
   } else if (!paused) move = { from: { trace, time: restedAt, view }, lead: 1, settle: 0 };
   return (
     <TeachingStage
-      isFast={isFast && motion === null}
       onSelect={store.select}
-      {...{ trace, time, view, move, handle, texts, selection, reducedMotion, broken, ...handlers }}
+      {...{ trace, time, view, move, detail, texts, selection, reducedMotion, broken, ...handlers }}
       overlay={(layout, firstColumn) => (
         <>
           {groups.states.length > 0 &&

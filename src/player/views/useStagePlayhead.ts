@@ -1,63 +1,49 @@
-import { type RefObject, useMemo, useSyncExternalStore } from 'react';
-import { flushSync } from 'react-dom';
+import { useMemo, useSyncExternalStore } from 'react';
+import { MILLISECOND } from '../../engine/sim';
 import type { Trace } from '../../engine/trace/trace-types';
-import type { StageHandle } from '../../picture/teaching/useStagePicture';
+import { type Detail, detailAt } from '../../picture/teaching/effects';
 import type { Step, StepProgress } from '../steps/step';
 import type { StepPlayer } from '../steps/step-player';
 import { useAppStore } from '../store';
 
 interface Playhead<S extends Step> extends StepProgress<S> {
   readonly trace: Trace;
-  readonly playing: boolean;
+  readonly detail: Detail;
 }
 
-/**
- * The time of a page's store, and the motion of its player. Frames that only carry on a motion go straight to the stage,
- * and render nothing here.
- */
-export function useStagePlayhead<S extends Step>(
-  player: StepPlayer<S> | null | undefined,
-  stage: RefObject<StageHandle | null>,
-): Playhead<S> {
+/** Where nothing travels, the stage is drawn no more often than anybody can read it. In real milliseconds. */
+const READING_INTERVAL = 180;
+
+/** The time of a page's store, the motion of its player, and how much there is time to see. */
+export function useStagePlayhead<S extends Step>(player: StepPlayer<S> | null | undefined): Playhead<S> {
   const store = useAppStore();
   const { subscribe, read } = useMemo(() => {
-    let last: Playhead<S> | undefined;
+    let shown: Playhead<S> | undefined;
+    let seen = store.time();
+    /** Real milliseconds since `shown`. */
+    let waited = 0;
     const read = (): Playhead<S> => {
-      const { session, playback } = store.getState();
+      const { trace } = store.getState().session;
+      const [time, speed] = [store.time(), store.speed()];
       const motion = player?.progress.getSnapshot().motion ?? null;
-      const now = { trace: session.trace, playing: playback.playing, time: store.time(), motion };
-      const isSame =
-        last !== undefined &&
-        isOneMove(last, now) &&
-        last.time === now.time &&
-        last.motion?.lead === motion?.lead &&
-        last.motion?.settle === motion?.settle;
-      if (last === undefined || !isSame) last = now;
-      return last;
+      // A step chooses its own pace, and hurries only where nothing happens.
+      const detail = motion === null && speed > 0 ? detailAt(trace, speed) : 'all';
+      if (speed > 0) waited += Math.abs(time - seen) / MILLISECOND / speed;
+      seen = time;
+      if (shown?.trace === trace && shown.motion === motion && shown.detail === detail) {
+        if (shown.time === time || (detail === 'states' && waited < READING_INTERVAL)) return shown;
+      }
+      waited = 0;
+      shown = { trace, time, motion, detail };
+      return shown;
     };
-    const carriesOn = (before: Playhead<S>, now: Playhead<S>) =>
-      isOneMove(before, now) && (now.motion !== null || (!player && now.playing && now.time > before.time));
     const subscribe = (render: () => void) => {
-      let seen = read();
-      const look = () => {
-        const [before, now] = [seen, read()];
-        seen = now;
-        if (now === before) return;
-        const { time, motion } = now;
-        const progress = motion === null ? { time } : { time, lead: motion.lead, settle: motion.settle };
-        if (stage.current === null || !carriesOn(before, now)) render();
-        else flushSync(() => stage.current?.advance(progress));
-      };
-      const lookAtRun = () => store.getState().session.trace !== seen.trace && look();
-      const stops = [store.subscribe(lookAtRun), store.subscribeTime(look), player?.progress.subscribe(look)];
+      const stops = [store.subscribe(render), store.subscribeTime(render), player?.progress.subscribe(render)];
       return () => {
         for (const stop of stops) stop?.();
       };
     };
     return { subscribe, read };
-  }, [store, player, stage]);
+  }, [store, player]);
   return useSyncExternalStore(subscribe, read, read);
 }
-
-const isOneMove = (a: Playhead<Step>, b: Playhead<Step>): boolean =>
-  a.trace === b.trace && a.playing === b.playing && a.motion?.from === b.motion?.from && a.motion?.to === b.motion?.to;

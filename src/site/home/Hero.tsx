@@ -21,7 +21,11 @@ import { useHomeNarration } from './useHomeNarration';
 const WORD_MAX = 12;
 
 /** A server is a circle that stores words. */
-const VIEW: StageView = { arrangement: 'ring', words: {}, entries: 3, without: ['terms', 'values', 'verdicts'] };
+const VIEW: StageView = {
+  arrangement: 'ring',
+  entries: 3,
+  without: ['terms', 'values', 'verdicts', 'indexes', 'keys'],
+};
 
 /** The headline and a field for a word, next to a cluster that stores it. */
 export function Hero({ isLost }: { readonly isLost: boolean }) {

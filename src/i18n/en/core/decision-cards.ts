@@ -146,6 +146,7 @@ export const decisionCardTexts = {
   broken: (property: string): string => BROKEN[property] ?? 'A promise is broken here',
   brokenEntry: (ids: readonly number[], index: number): string =>
     `entry ${index}: see ${ids.map(server).join(' and ')}`,
+  clock: (milliseconds: number): string => `at ${milliseconds} ms`,
   timeLeft: (milliseconds: number): string =>
     milliseconds < 2000 ? `${milliseconds} ms` : `${(milliseconds / 1000).toFixed(1)} s`,
   /** Beside a message: what it carries, and after which entry. */

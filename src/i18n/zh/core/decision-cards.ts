@@ -142,6 +142,7 @@ export const decisionCardTexts: DecisionCardTexts = {
   votedForBoth: (ids) => `${ids.map(server).join('、')} 给两边都投了票`,
   broken: (property) => BROKEN[property] ?? '保证在这里被打破',
   brokenEntry: (ids, index) => `条目 ${index}：见 ${ids.map(server).join(' 和 ')}`,
+  clock: (milliseconds) => `第 ${milliseconds} 毫秒`,
   timeLeft: (milliseconds) => (milliseconds < 2000 ? `${milliseconds} ms` : `${(milliseconds / 1000).toFixed(1)} s`),
   carries: (commands, after) =>
     after.index === 0 ? commands : `${commands}，接在任期 ${after.term} 的条目 ${after.index} 后`,

@@ -20,10 +20,14 @@ export const chapter: Chapter = {
       cues: [
         defineCue('one', on.commit(1, 1), '§2', {
           part: 'one',
+          focus: { servers: [1] },
+          without: ['logs'],
           pause: ms(20),
           holds: (at) => at.value(1, 'x') === 'tea' && at.log(2).length === 0,
         }),
         defineCue('lost', on.action('crash', 1), '§2', {
+          focus: { servers: [1] },
+          without: ['logs'],
           holds: (at) => at.crashed.join() === '1' && at.value(2, 'x') === null,
         }),
       ],
@@ -37,11 +41,13 @@ export const chapter: Chapter = {
           '§2',
           {
             part: 'three',
+            without: ['logs', 'client'],
             pause: ms(10),
             holds: (at) => everybody(at, 'tea') && at.crashed.length === 0,
           },
         ),
         defineCue('still', on.action('crash', 3), '§2', {
+          without: ['logs', 'client'],
           facts: () => ({ dead: fact.servers(3), rest: fact.servers(1, 2) }),
           about: { servers: [3, 1, 2] },
           holds: (at) => at.crashed.join() === '3' && [1, 2].every((id) => at.value(id, 'x') === 'tea'),
@@ -50,6 +56,7 @@ export const chapter: Chapter = {
           part: 'leader',
           pause: ms(-30),
           introduces: ['role'],
+          without: ['logs', 'client'],
           facts: () => ({ dead: fact.servers(3) }),
           about: { servers: [3, 1] },
           holds: (at) => at.leaders.join() === '1' && at.crashed.length === 0 && everybody(at, 'tea'),

@@ -19,6 +19,8 @@ export interface Playhead {
   time: Microseconds;
   /** Fractions of a microsecond and, with reduced motion, the time since the last event. */
   carry: number;
+  /** Virtual time per real time in the last frame of playback. */
+  speed: number;
   /** The distant instant that is being simulated over several frames, or null. */
   goal: Microseconds | null;
 }

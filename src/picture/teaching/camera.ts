@@ -1,0 +1,54 @@
+/** The part of the layout that fills the stage, and the way from one part to another. */
+import { extent, interpolateZoom, type ZoomView } from 'd3';
+import type { Box, Size } from '../shared/geometry';
+import { boxAround } from '../shared/label-placer';
+import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
+import { logBoxes } from './free-space';
+import type { StageScene } from './stage-scene';
+import { boxOfText, CLIENT_RADIUS } from './teaching-layout';
+
+const MAX_ZOOM = 2.4;
+const MARGIN = 12;
+
+const boxOf = ([x, y, width]: ZoomView, stage: Size): Box =>
+  boxAround({ x, y }, width, (width * stage.height) / stage.width);
+
+const viewOf = ({ x, y, width, height }: Box): ZoomView => [x + width / 2, y + height / 2, width];
+
+/** It follows from the layout and the view alone, so it stands still while a step plays. */
+export function cameraOf({ layout, view, clients }: StageScene): Box {
+  const { size, seats, r } = layout;
+  const { servers = [], client = false } = view.focus ?? {};
+  const logs = logBoxes(layout);
+  const boxes = [
+    ...seats.flatMap((seat, i) =>
+      servers.includes(i + 1)
+        ? [boxAround(seat, 2 * r * TIMER_RING_RADIUS_RATIO), ...seat.room, ...logs.slice(i, i + 1)]
+        : [],
+    ),
+    ...(client ? layout.clients.slice(0, clients.length) : []).flatMap((one) => [
+      boxAround(one, 2 * CLIENT_RADIUS),
+      ...boxOfText(one.text),
+    ]),
+  ];
+  if (boxes.length === 0) return { x: 0, y: 0, ...size };
+  const [left = 0, right = 0] = extent(boxes.flatMap(({ x, width }) => [x - MARGIN, x + width + MARGIN]));
+  const [top = 0, bottom = 0] = extent(boxes.flatMap(({ y, height }) => [y - MARGIN, y + height + MARGIN]));
+  const width = Math.max(right - left, ((bottom - top) * size.width) / size.height, size.width / MAX_ZOOM);
+  if (width >= size.width) return { x: 0, y: 0, ...size };
+  return boxOf([(left + right) / 2, (top + bottom) / 2, width], size);
+}
+
+/** @param t 0 to 1 */
+export const cameraBetween = (from: Box, to: Box, t: number): Box =>
+  boxOf(interpolateZoom(viewOf(from), viewOf(to))(t), to);
+
+/** What the camera leaves out. Verdicts and labels keep clear of it. */
+export function outOfSight({ x, y, width, height }: Box, size: Size): Box[] {
+  return [
+    { x: 0, y: 0, width: x, height: size.height },
+    { x: x + width, y: 0, width: size.width - x - width, height: size.height },
+    { x: 0, y: 0, width: size.width, height: y },
+    { x: 0, y: y + height, width: size.width, height: size.height - y - height },
+  ].filter((box) => box.width > 0 && box.height > 0);
+}

@@ -1,0 +1,41 @@
+/** How far the effect of an event has come, such as an entry that turns solid; and what there is time to see. */
+import { easeSinInOut } from 'd3';
+import { MILLISECOND, type Microseconds } from '../../engine/sim';
+import type { Trace } from '../../engine/trace/trace-types';
+import { clamp } from '../../engine/utils';
+
+/** How long an effect takes in virtual time: about a quarter of a second at the speed of a chapter. */
+const EFFECT: Microseconds = 5 * MILLISECOND;
+/** How long a verdict, a refused entry or a lost message stays. */
+export const LINGER: Microseconds = 15 * MILLISECOND;
+
+/** Nobody can follow a shorter effect, or a shorter flight. In real milliseconds. */
+const LEAST_EFFECT_MS = 90;
+const LEAST_FLIGHT_MS = 140;
+
+/** `messages`: they travel, but have no effects or verdicts. `states`: only what the servers are and hold. */
+export type Detail = 'all' | 'messages' | 'states';
+
+/** @param speed virtual time per real time */
+export function detailAt({ run }: Trace, speed: number): Detail {
+  const { min, max } = run.config.network.latency;
+  const realMs = (length: Microseconds) => length / MILLISECOND / speed;
+  if (realMs(EFFECT) >= LEAST_EFFECT_MS) return 'all';
+  return realMs((min + max) / 2) >= LEAST_FLIGHT_MS ? 'messages' : 'states';
+}
+
+/** How far the picture is on its way to a still. */
+export interface SceneProgress {
+  /** What happened up to here has had its effect. */
+  readonly since: Microseconds;
+  /** The instant of the still; null if the run plays on. */
+  readonly until: Microseconds | null;
+  /** 0 to 1, after time has stopped. */
+  readonly settle: number;
+  /** How far the claim of the step is drawn, 0 to 1. */
+  readonly claimed: number;
+}
+
+/** Of something that happened at an instant, 0 to 1. */
+export const effectAt = (at: Microseconds, time: Microseconds, { since, settle }: SceneProgress): number =>
+  at > time ? 0 : at <= since ? 1 : easeSinInOut(clamp((time - at) / EFFECT + settle));

@@ -1,0 +1,137 @@
+/** Decides, before anything is drawn, what a sentence is about and what recedes or is left out beside it. */
+import type { LogIndex, ServerId } from '../../engine/cluster-model';
+import { type AnyProtocolTypes, isServerToServerPacket } from '../../engine/sim';
+import type { Frame } from '../../engine/trace/frame-types';
+import type { ProtocolKit } from '../../engine/trace/protocol-kit';
+import type { StepSubject } from '../../engine/trace/step-subject';
+import { entryAtIndex } from '../logs/log-table-layout';
+import type { SceneProgress } from './effects';
+import type { Journey, RecentHistory } from './recent-history';
+import type { StagePart, StageView } from './stage-view';
+
+/** The opacity of what the sentence is not about. It can still be read. */
+export const RECEDED = 0.7;
+/** Of messages that change nothing. */
+export const ROUTINE = 0.4;
+/** Paler cells would be taken for those that their server does not know to be committed. */
+const RECEDED_CELL = 0.82;
+
+/** The cluster and the step, without any layout. */
+interface Situation {
+  readonly kit: ProtocolKit;
+  readonly frame: Frame;
+  readonly history: RecentHistory;
+  readonly view: StageView;
+  readonly subject: StepSubject;
+  readonly progress: SceneProgress;
+  shows(part: StagePart): boolean;
+  selects(message: number): boolean;
+}
+
+/** Each number is an opacity; 0 leaves a mark out. */
+export interface Emphasis {
+  server(id: ServerId): number;
+  cell(id: ServerId, index: LogIndex): number;
+  namesCell(id: ServerId, index: LogIndex): boolean;
+  readonly client: number;
+  readonly timers: number;
+  message(journey: Journey): number;
+  /** What is left of a message when its step comes to rest. */
+  atRest(journey: Journey): number;
+  /** Of tallies and verdicts, whose place a claim takes. */
+  readonly counts: number;
+}
+
+export function emphasisOf(scene: Situation): Emphasis {
+  const { view, subject, frame, progress } = scene;
+  const { servers: named = [], cells = [], claim, since } = subject;
+  const namesAll = claim !== undefined || named.length + cells.length === 0;
+  const hasCells = (id: ServerId) => cells.some(({ servers }) => servers.includes(id));
+  const isNamed = (id: ServerId) => namesAll || named.includes(id) || hasCells(id);
+  const namesCell = (id: ServerId, index: LogIndex) =>
+    cells.some(({ servers, from, to }) => servers.includes(id) && from <= index && index <= to);
+  const isLeaderless = frame.servers.every(({ role, status }) => role !== 'leader' || status === 'crashed');
+  const isAboutWrite = cells.length > 0 || subject.client === true || claim !== undefined;
+
+  const message = (journey: Journey) => {
+    const { flight, end } = journey;
+    const { packet } = flight;
+    if (scene.selects(flight.key) || !isServerToServerPacket<AnyProtocolTypes>(packet)) return 1;
+    if (isRoutine(scene, journey)) {
+      // Beside a sentence, a heartbeat would be taken for a copy of the entry, and its answer for a confirmation.
+      const isAnswer = scene.kit.appearanceOf(packet).positive !== null;
+      const misleads = isAnswer ? view.subject !== undefined : isAboutWrite && !subject.heartbeats;
+      if (misleads && scene.kit.hasRoles && scene.shows('logs')) return 0;
+      if (!subject.heartbeats) return ROUTINE;
+    }
+    const ends = [packet.from, packet.to].filter((id) => named.includes(id)).length;
+    if (ends >= Math.min(2, named.length)) return 1;
+    return named.length < 2 && !isFutile(scene, journey) && end?.isLost !== true ? 1 : ROUTINE;
+  };
+  const isTold = (journey: Journey) => {
+    const { flight, end, waits } = journey;
+    if (since === undefined || view.isQuestion || waits !== undefined || scene.selects(flight.key)) return true;
+    if (subject.messages === false || (isRoutine(scene, journey) && !subject.heartbeats)) return false;
+    if (subject.messages) return true;
+    const { from, to } = flight.packet;
+    if (isServerToServerPacket<AnyProtocolTypes>(flight.packet) && !isNamed(from) && !isNamed(to)) return false;
+    return end === undefined ? flight.sentAt >= since || flight.arrivesAt === since : end.at >= since;
+  };
+  const rest = progress.since === progress.until ? 1 : progress.settle;
+
+  return {
+    server: (id) => (isNamed(id) ? 1 : RECEDED),
+    cell: (id, index) =>
+      namesCell(id, index) || subject.allLogs || claim !== undefined || (isNamed(id) && !hasCells(id))
+        ? 1
+        : RECEDED_CELL,
+    namesCell,
+    client: subject.client || claim !== undefined || named.length === 0 ? 1 : RECEDED,
+    timers: subject.timers || !scene.shows('logs') || (isLeaderless && view.subject === undefined) ? 1 : 0.45,
+    message,
+    atRest: (journey) => (rest === 0 || isTold(journey) ? 1 : 1 - rest),
+    counts: claim === undefined ? 1 : 1 - progress.claimed,
+  };
+}
+
+const isFutile = ({ frame }: Situation, { flight }: Journey): boolean =>
+  flight.dropReason === 'cut' || frame.servers[flight.packet.to - 1]?.status === 'crashed';
+
+/** A heartbeat, a request that is on its way already, or an answer to one of those that says nothing new. */
+export function isRoutine(scene: Situation, journey: Journey): boolean {
+  const { kit, frame } = scene;
+  const { flight, origin } = journey;
+  const { packet } = flight;
+  if (!isServerToServerPacket<AnyProtocolTypes>(packet)) return false;
+  const { mark } = kit.appearanceOf(packet);
+  if (mark === 'success') return origin === null || origin.isRoutine === true || (kit.hasRoles && !scene.shows('logs'));
+  if (mark !== 'heartbeat') return repeatsEarlier(scene, journey);
+  // One that its receiver will refuse begins a repair.
+  const request = kit.summarizeRequest?.(packet);
+  const receiver = frame.servers[packet.to - 1];
+  if (request === undefined || receiver === undefined || isFutile(scene, journey)) return true;
+  return request.index <= receiver.base || entryAtIndex(receiver.log, request.index)?.term === request.term;
+}
+
+/** What a request asks for, as a text; null for heartbeats and answers. */
+function contentOf({ kit }: Situation, { packet }: Journey['flight']): string | null {
+  const request = isServerToServerPacket<AnyProtocolTypes>(packet) ? kit.summarizeRequest?.(packet) : undefined;
+  if (request?.type === 'vote') return `vote ${Reflect.get(packet, 'term')} ${packet.type} ${packet.to}`;
+  const last = request?.entries.at(-1);
+  return last === undefined ? null : `${request?.index} ${last.index} ${last.term}`;
+}
+
+/** Whether the same request is on its way already, or was sent in vain just as this one. Those would pile up. */
+export function repeatsEarlier(scene: Situation, journey: Journey): boolean {
+  const { flight } = journey;
+  const { packet, arrivesAt, dropReason } = flight;
+  const content = contentOf(scene, flight);
+  const isInVain = isFutile(scene, journey) || journey.end?.isLost === true;
+  const isEarlier = ({ flight: other, end }: Journey) =>
+    other.key < flight.key &&
+    other.packet.from === packet.from &&
+    (other.packet.to === packet.to || (dropReason === 'cut' && other.dropReason === 'cut')) &&
+    (isInVain || (other.arrivesAt <= arrivesAt && other.dropReason === null && end?.isLost !== true)) &&
+    contentOf(scene, other) === content;
+  return content !== null && !scene.selects(flight.key) && scene.history.journeys.some(isEarlier);
+}
