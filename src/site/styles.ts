@@ -12,7 +12,7 @@ import '../picture/stage/stage.css';
 import '../picture/stage/decision.css';
 import '../player/views/client/operations.css';
 import '../picture/logs/LogTable.css';
-import '../picture/teaching/teaching.css';
+import '../picture/stage/teaching.css';
 import './home/home.css';
 import '../player/chapter/chapter.css';
 import './chapters/reader.css';

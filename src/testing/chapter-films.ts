@@ -3,7 +3,7 @@ import { type Language, loadTexts } from '../i18n';
 import { loadAllTextsSync } from '../i18n/all-texts-eager';
 import { CHAPTERS, findCuePositions } from '../lessons/chapters';
 import type { Size } from '../picture/shared/geometry';
-import { stagePicture } from '../picture/teaching/stage-picture';
+import { stagePicture } from '../picture/stage/stage-picture';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../picture/texts/protocol-text-adapter';
 import { stepOfCue } from '../player/chapter/chapter-steps';
 import { type Move, sampleMove } from '../player/steps/move';

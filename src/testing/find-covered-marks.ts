@@ -1,7 +1,7 @@
 /** Finds what cannot be read in a still of the teaching stage. Messages pass over everything, so they do not count. */
 import { type Box, boxesOverlap, estimateTextWidth, type Size } from '../picture/shared/geometry';
 import { boxAround } from '../picture/shared/label-placer';
-import type { Mark } from '../picture/teaching/marks';
+import type { Mark } from '../picture/stage/marks';
 
 /** Without the corners and the leading, which are empty. */
 function boxOf(mark: Mark): Box | null {

@@ -1,8 +1,8 @@
 /** Plays a move of the teaching stage frame by frame, and finds what a reader could not follow. */
 import { boxesOverlap, distance, estimateTextWidth, type Size } from '../picture/shared/geometry';
 import { boxAround } from '../picture/shared/label-placer';
-import { cellTexts } from '../picture/teaching/cell-texts';
-import type { EntryMark, EnvelopeMark, Mark } from '../picture/teaching/marks';
+import { cellTexts } from '../picture/stage/cell-texts';
+import type { EntryMark, EnvelopeMark, Mark } from '../picture/stage/marks';
 
 /** The marks at some real milliseconds into a move, from the back to the front. */
 export type Film = (elapsed: number) => readonly Mark[];

@@ -12,4 +12,5 @@ export {
   type VoteObstacle,
 } from './scenario-errors';
 export type * from './scenario-types';
+export { subjectOfStep } from './step-subject';
 export { highestTermOf, initialStatesOf, printTable, termsOf, withTable } from './table';

@@ -53,6 +53,8 @@ export interface StepSubject {
    */
   readonly since?: Microseconds;
   readonly messages?: boolean;
+  /** The keys of flights that are no part of the story. Neither they nor the decisions to send them are drawn. */
+  readonly untold?: readonly number[];
   /** Says which servers do not know yet that their last entry is committed. */
   readonly commitIndex?: boolean;
   /** Drawn in place of the latest verdict. */

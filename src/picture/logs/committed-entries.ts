@@ -17,7 +17,7 @@ const committedInSpan = new WeakMap<object, Entry | null>();
  * The last entries of all that is committed, whether or not its holders know. A crash makes a leader forget what it has
  * committed, but it stays true.
  */
-export function committedEntries(trace: Trace, { time, servers }: Frame): Entry[] {
+export function committedEntries(trace: Trace, { time, servers }: Pick<Frame, 'time' | 'servers'>): Entry[] {
   const earlier = trace.spans
     .flat()
     .filter(({ role, status, from, to }) => role === 'leader' && status !== 'crashed' && from < to && to <= time)

@@ -1,7 +1,9 @@
 /** The walls of a partitioned network on the stage, and the groups that a drawn line separates. */
+import { least, range } from 'd3';
 import type { Configuration, ServerId } from '../../engine/cluster-model';
 import type { Frame } from '../../engine/trace/frame-types';
 import {
+  boxesOverlap,
   distance,
   distanceToLine,
   distanceToSegment,
@@ -11,6 +13,7 @@ import {
   type QuadraticCurve,
   sideOfLine,
 } from '../shared/geometry';
+import { boxAround } from '../shared/label-placer';
 import { ISOLATION_RING_RADIUS_RATIO, messageCurve, TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
 import type { StageLayout } from './stage-layout';
 
@@ -133,7 +136,11 @@ function straightRail(
     .sort((one, other) => one.far - other.far)
     .filter(({ a, b }) => separatesGroup(layout, a, b, group))
     .map(({ a, b }) => ({ from: extendOutwards(layout, b, a), to: extendOutwards(layout, a, b) }));
-  return rails[0] ?? null;
+  const samples = range(0, 1, 0.01);
+  const crossings = ({ from, to }: PartitionWallSegment) =>
+    samples.filter((t) => layout.logs?.some((log) => boxesOverlap(log, boxAround(interpolatePoint(from, to, t), 16))))
+      .length;
+  return least(rails, crossings) ?? null;
 }
 
 /** Whether a line avoids all servers and separates the group from the others. */

@@ -1,4 +1,4 @@
-import type { Point, Size } from '../shared/geometry';
+import type { Box, Point, Size } from '../shared/geometry';
 
 /** Where the servers stand, as far as walls, gestures and overlays need to know. */
 export interface StageLayout {
@@ -8,4 +8,6 @@ export interface StageLayout {
   readonly center: Point;
   /** Index 0 is S1. */
   readonly places: readonly Point[];
+  /** A wall avoids them where it can. */
+  readonly logs?: readonly Box[];
 }

@@ -2,7 +2,7 @@
 import { type PointerEvent, type RefObject, useState } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
 import { type Box, distance, type Point } from '../shared/geometry';
-import { type PartitionWallGeometry, splitServersByLine } from './partition-walls';
+import { splitServersByLine } from './partition-walls';
 import type { StageLayout } from './stage-layout';
 
 interface CutLine {
@@ -13,9 +13,8 @@ interface CutLine {
 interface CuttingOptions {
   svg: RefObject<SVGSVGElement | null>;
   layout: StageLayout;
-  /** The part of the layout that the SVG shows; all by default. */
-  camera?: Box;
-  walls: PartitionWallGeometry;
+  /** The part of the layout that the SVG shows. */
+  camera: Box;
   active: boolean;
   onCut?: (groups: ServerId[][]) => void;
 }
@@ -23,14 +22,7 @@ interface CuttingOptions {
 /** Shorter lines are accidental. */
 const MIN_LENGTH_PX = 24;
 
-export function usePartitionGesture({
-  svg,
-  layout,
-  camera = { x: 0, y: 0, ...layout.size },
-  walls,
-  active,
-  onCut,
-}: CuttingOptions) {
+export function usePartitionGesture({ svg, layout, camera, active, onCut }: CuttingOptions) {
   const [line, setLine] = useState<CutLine | null>(null);
 
   const pointOf = (event: PointerEvent): Point => {
@@ -42,13 +34,10 @@ export function usePartitionGesture({
   return {
     line,
     onPointerDown: (event: PointerEvent): boolean => {
-      const grip = gripOf(event.target);
-      if (event.button !== 0 || onCut === undefined || (!active && grip === null)) return false;
+      if (event.button !== 0 || !active) return false;
       const point = pointOf(event);
-      const rail = walls.rails[0];
-      const from = grip === null || rail === undefined ? point : grip === 'from' ? rail.to : rail.from;
       svg.current?.setPointerCapture(event.pointerId);
-      setLine({ from, to: point });
+      setLine({ from: point, to: point });
       return true;
     },
     onPointerMove: (event: PointerEvent): boolean => {
@@ -63,10 +52,4 @@ export function usePartitionGesture({
     },
     onPointerCancel: () => setLine(null),
   };
-}
-
-function gripOf(target: EventTarget | null): 'from' | 'to' | null {
-  if (!(target instanceof Element)) return null;
-  const end = target.closest('[data-grip]')?.getAttribute('data-grip');
-  return end === 'from' || end === 'to' ? end : null;
 }

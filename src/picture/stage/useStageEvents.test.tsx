@@ -6,7 +6,7 @@ import { createTrace } from '../../engine/trace/trace-operations';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { enableReactAct } from '../../testing/react-act';
 import { createStrictRoot } from '../../testing/strict-root';
-import { TeachingStage, type TeachingStageProps } from '../teaching/TeachingStage';
+import { TeachingStage, type TeachingStageProps } from './TeachingStage';
 
 enableReactAct();
 

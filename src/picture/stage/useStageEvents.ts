@@ -1,6 +1,6 @@
 /** Pointer, touch and keyboard events on the stage. One set of handlers finds the mark from the event's target. */
 import { type KeyboardEvent, type MouseEvent, type PointerEvent, useCallback, useEffect, useRef } from 'react';
-import type { StageSelectionTarget } from '../stage/stage-types';
+import type { StageSelectionTarget } from './stage-types';
 
 /** How long a touch must last to open the menu, in milliseconds of real time. */
 const LONG_PRESS_MS = 500;

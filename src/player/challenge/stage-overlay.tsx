@@ -7,7 +7,7 @@ import type { ChallengeInstance, ChallengeQuestionPart, ChallengeServerAnnotatio
 import { estimateTextWidth } from '../../picture/shared/geometry';
 import type { StageLayout } from '../../picture/stage/stage-layout';
 import type { StageSelectionTarget } from '../../picture/stage/stage-types';
-import type { StageView } from '../../picture/teaching/stage-view';
+import type { StageView } from '../../picture/stage/stage-view';
 import { longestLogUntil, pictureOfRun } from '../steps/step-stage';
 import { useFrameSelector } from '../store';
 import type { ChallengePhase } from './challenge-player';

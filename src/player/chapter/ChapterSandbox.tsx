@@ -10,7 +10,7 @@ import {
   findCuePositions,
   tryItValuesAt,
 } from '../../lessons/chapters';
-import type { StagePart, StageView } from '../../picture/teaching/stage-view';
+import type { StagePart, StageView } from '../../picture/stage/stage-view';
 import type { ChapterLink } from '../route';
 import { viewOfStep } from '../steps/step-stage';
 import { hasRunningLeader, useAppState, useAppStore, useFrameSelector } from '../store';

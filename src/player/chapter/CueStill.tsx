@@ -1,7 +1,7 @@
 import { createLazyCache, useLocalizedResource, useTexts } from '../../i18n';
 import { findChapter, findCuePositions } from '../../lessons/chapters';
 import type { ChapterCueRef } from '../../lessons/questions/faq-types';
-import { TeachingStage } from '../../picture/teaching/TeachingStage';
+import { TeachingStage } from '../../picture/stage/TeachingStage';
 import { stillOfStep } from '../steps/step-stage';
 import { stepOfCue } from './chapter-steps';
 

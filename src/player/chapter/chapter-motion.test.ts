@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Mark } from '../../picture/teaching/marks';
+import type { Mark } from '../../picture/stage/marks';
 import {
   CORE_CHAPTER_IDS,
   filmOf,

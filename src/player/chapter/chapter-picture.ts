@@ -6,7 +6,7 @@ import {
   TEACHABLE_PICTURE_SYMBOLS,
   type TeachablePictureSymbol,
 } from '../../lessons/chapters';
-import type { StagePart } from '../../picture/teaching/stage-view';
+import type { StagePart } from '../../picture/stage/stage-view';
 import type { StepPicture } from '../steps/step';
 import { pictureOfRun } from '../steps/step-stage';
 

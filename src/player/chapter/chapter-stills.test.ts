@@ -54,7 +54,9 @@ test('entries that depose a leader do not bounce off it', async () => {
 });
 
 test('a request that its leader is still working on takes no second slot', async () => {
-  const still = (await stillsOfChapter('partition', 'en', LAPTOP_STAGE, { messages: true })).find(({ id }) => id === 'many');
+  const still = (await stillsOfChapter('partition', 'en', LAPTOP_STAGE, { messages: true })).find(
+    ({ id }) => id === 'many',
+  );
   const [again, leader] = [/^request on its way/, /^server 1$/].map((key) =>
     still?.marks.find((mark) => key.test(mark.key)),
   );

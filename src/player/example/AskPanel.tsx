@@ -5,7 +5,7 @@ import { printTable } from '../../engine/scenario-text';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { StepSubject } from '../../engine/trace/step-subject';
 import { ANSWER_TEXTS, EXAMPLE_TEXTS, useTexts } from '../../i18n';
-import { TeachingStage } from '../../picture/teaching/TeachingStage';
+import { TeachingStage } from '../../picture/stage/TeachingStage';
 import { Button, Icon } from '../../ui';
 import { exampleAddress } from '../route';
 import { useAppState, useAppStore } from '../store';

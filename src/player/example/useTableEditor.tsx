@@ -4,7 +4,7 @@ import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 
 import { highestTermOf, type LogTable, SCENARIO_LIMITS } from '../../engine/scenario-text';
 import { clamp } from '../../engine/utils';
 import { EXAMPLE_TEXTS, type ExampleTexts, useTexts } from '../../i18n';
-import type { TeachingLayout } from '../../picture/teaching/teaching-layout';
+import type { TeachingLayout } from '../../picture/stage/teaching-layout';
 import { Menu, type MenuItem } from '../../ui';
 import { withEntryAdded, withEntryTerm, withLeader, withLogCut, withRow } from './table-edits';
 

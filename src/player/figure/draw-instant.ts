@@ -1,6 +1,6 @@
 /** Any instant of any run, drawn as `raftarium draw` draws a step. */
 import { compileScenario } from '../../engine/scenario-text';
-import type { StageView } from '../../picture/teaching/stage-view';
+import type { StageView } from '../../picture/stage/stage-view';
 import { longestLogUntil, pictureOfRun, viewOfStep } from '../steps/step-stage';
 import { type Drawing, type DrawingOptions, drawStills, type Still } from './draw-stills';
 import { stepsOfFigure } from './figure-content';

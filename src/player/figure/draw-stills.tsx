@@ -2,13 +2,13 @@
 import type { Violation } from '../../engine/invariants/safety-property';
 import { type Box, estimateTextWidth } from '../../picture/shared/geometry';
 import { boxAround } from '../../picture/shared/label-placer';
+import { logBoxes } from '../../picture/stage/free-space';
+import { MarkView } from '../../picture/stage/MarkView';
+import type { Mark } from '../../picture/stage/marks';
 import { isolationWallRadius } from '../../picture/stage/partition-walls';
+import { stagePicture } from '../../picture/stage/stage-picture';
 import type { StageTexts } from '../../picture/stage/stage-types';
-import { logBoxes } from '../../picture/teaching/free-space';
-import { MarkView } from '../../picture/teaching/MarkView';
-import type { Mark } from '../../picture/teaching/marks';
-import { stagePicture } from '../../picture/teaching/stage-picture';
-import type { StageMoment, StageMove } from '../../picture/teaching/stage-view';
+import type { StageMoment, StageMove } from '../../picture/stage/stage-view';
 import { stageHeightOf, USUAL_WIDTH } from './figure-content';
 import { type DrawingTheme, escapeXml, svgMarkup } from './svg-markup';
 

@@ -4,7 +4,7 @@ import type { CompiledScenario } from '../../engine/scenario-text';
 import type { Microseconds } from '../../engine/sim';
 import { attachTraceObserver, extendTrace } from '../../engine/trace/trace-operations';
 import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
-import type { Arrangement } from '../../picture/teaching/stage-view';
+import type { Arrangement } from '../../picture/stage/stage-view';
 import { stepsOfScenario, type TextStep } from '../steps/scenario-steps';
 import { stillOfStep } from '../steps/step-stage';
 import { latestViolationAt } from '../store/safety-status';

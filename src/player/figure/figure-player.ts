@@ -1,6 +1,6 @@
 /** Plays one figure: its author's steps, their loop, and what the reader does. It touches no page until it is seen. */
 import type { CompiledScenario, ScenarioError } from '../../engine/scenario-text';
-import type { StageMoment, StageMove } from '../../picture/teaching/stage-view';
+import type { StageMoment, StageMove } from '../../picture/stage/stage-view';
 import type { TextStep } from '../steps/scenario-steps';
 import { createStandalonePlayback, type StandaloneEnvironment } from '../steps/standalone-playback';
 import { createStepPlayer, type StepPlayer, toldStepIndex } from '../steps/step-player';

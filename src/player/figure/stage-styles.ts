@@ -1,7 +1,7 @@
 /** The style sheets of the teaching stage and the colours of the themes, as text: a figure is outside our page. */
 import decision from '../../picture/stage/decision.css?inline';
 import stage from '../../picture/stage/stage.css?inline';
-import teaching from '../../picture/teaching/teaching.css?inline';
+import teaching from '../../picture/stage/teaching.css?inline';
 import tokens from '../../ui/tokens.css?inline';
 
 export const STAGE_CSS = [stage, decision, teaching].join('\n');

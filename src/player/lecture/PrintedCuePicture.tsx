@@ -2,7 +2,7 @@
 import { lazy } from 'react';
 import { protocolIdOf } from '../../engine/protocols/kit-registry';
 import { useTexts } from '../../i18n';
-import { StageDrawing, type TeachingStageProps } from '../../picture/teaching/TeachingStage';
+import { StageDrawing, type TeachingStageProps } from '../../picture/stage/TeachingStage';
 import { ChapterFigures } from '../chapter/ChapterFigures';
 import type { StepMotion } from '../steps/step';
 import { stageMoveOf, traceOfStep, viewOfStep } from '../steps/step-stage';

@@ -1,5 +1,5 @@
 import type { BeAServerLevel } from '../../lessons/levels/level-types';
-import type { StageView } from '../../picture/teaching/stage-view';
+import type { StageView } from '../../picture/stage/stage-view';
 
 const LOG_DECISIONS: BeAServerLevel['decides'] = ['acceptEntries', 'keepEntries', 'commitEntries'];
 

@@ -1,5 +1,11 @@
 /** The steps of a scenario's text, for the player of steps. */
-import type { CompiledScenario, QuestionOption, Sentence } from '../../engine/scenario-text';
+import {
+  type CompiledScenario,
+  type QuestionOption,
+  type ScenarioView,
+  type Sentence,
+  subjectOfStep,
+} from '../../engine/scenario-text';
 import type { Run } from '../../engine/sim';
 import type { Step, StepPicture } from './step';
 
@@ -18,21 +24,33 @@ const SILENCE: Sentence = { text: '', spans: [] };
 /**
  * The id of a step is its number in the text, from 1. Unless the first one stands still, a silent step `0` opens, so
  * that there is a picture to play from.
+ *
+ * @param usual the picture, as far as the text's own view lines do not change it
  */
 export function stepsOfScenario(
-  { run, start, steps }: CompiledScenario,
-  picture: StepPicture = { arrangement: 'rows' },
+  scenario: CompiledScenario,
+  usual: StepPicture = { arrangement: 'rows' },
 ): readonly TextStep[] {
-  const written = steps.map(
-    ({ at, sentence, options, line, subject }, i): TextStep => ({
+  const { run, start, steps, isTimed } = scenario;
+  const pictureOf = ({ arrangement, focus, hidden, shown }: ScenarioView): StepPicture => ({
+    ...usual,
+    ...(focus && { focus }),
+    ...(isTimed && { isTimed }),
+    arrangement: arrangement ?? usual.arrangement,
+    without: [...(usual.without ?? []).filter((part) => !shown.includes(part)), ...hidden],
+  });
+  const written = steps.map((step, i): TextStep => {
+    const { at, sentence, options, line, view } = step;
+    return {
       ...{ run, sentence, options, line },
       id: String(i + 1),
       time: at,
       caption: sentence.text,
-      about: subject,
-      picture: options === null ? picture : { ...picture, isQuestion: true },
-    }),
-  );
+      about: subjectOfStep(scenario, step),
+      picture: options === null ? pictureOf(view) : { ...pictureOf(view), isQuestion: true },
+    };
+  });
   if (written[0]?.time === start) return written;
+  const picture = pictureOf(scenario.view);
   return [{ id: '0', run, time: start, picture, sentence: SILENCE, options: null, line: null }, ...written];
 }

@@ -3,7 +3,7 @@ import { protocolKitOf } from '../../engine/protocols/kit-registry';
 import { type AnyRun, type Microseconds, runOfRaftGroup } from '../../engine/sim';
 import { createTrace, simulateRun } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
-import type { StageMoment, StageMove, StageView } from '../../picture/teaching/stage-view';
+import type { StageMoment, StageMove, StageView } from '../../picture/stage/stage-view';
 import type { Step, StepMotion, StepPicture } from './step';
 
 /** The length of the longest log up to an instant. */

@@ -1,8 +1,8 @@
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import { useTexts } from '../../i18n';
 import { RaftGroupBadges } from '../../picture/stage/RaftGroupBadges';
-import type { Arrangement, StageMove, StageView } from '../../picture/teaching/stage-view';
-import { TeachingStage, type TeachingStageProps } from '../../picture/teaching/TeachingStage';
+import type { Arrangement, StageMove, StageView } from '../../picture/stage/stage-view';
+import { TeachingStage, type TeachingStageProps } from '../../picture/stage/TeachingStage';
 import { subscribeToNothing } from '../../ui/useStoreSelector';
 import { useReducedMotion } from '../layout/document-hooks';
 import { useRaftGroups } from '../raft/useRaftGroups';

@@ -2,7 +2,7 @@ import { useState, useSyncExternalStore } from 'react';
 import type { Microseconds } from '../../engine/sim';
 import type { Trace } from '../../engine/trace/trace-types';
 import { useTexts } from '../../i18n';
-import { TeachingStage, type TeachingStageProps } from '../../picture/teaching/TeachingStage';
+import { TeachingStage, type TeachingStageProps } from '../../picture/stage/TeachingStage';
 import { useReducedMotion } from '../layout/document-hooks';
 import { useAppState, useAppStore } from '../store';
 

@@ -1,7 +1,7 @@
 import './stage-pane.css';
 import { type RefObject, useEffect, useMemo, useRef } from 'react';
 import { useTexts } from '../../i18n';
-import type { StageView } from '../../picture/teaching/stage-view';
+import type { StageView } from '../../picture/stage/stage-view';
 import { LoadBoundary } from '../loading/LoadBoundary';
 import { RaftGroupChooser } from '../raft/RaftGroupChooser';
 import { useRaftGroups } from '../raft/useRaftGroups';

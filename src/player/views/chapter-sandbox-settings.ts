@@ -1,4 +1,4 @@
-import type { StageView } from '../../picture/teaching/stage-view';
+import type { StageView } from '../../picture/stage/stage-view';
 
 /** What the sandbox keeps of a chapter, so that the cluster looks the same and stays where it was. */
 export interface ChapterSandboxSettings {

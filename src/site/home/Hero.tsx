@@ -3,7 +3,7 @@ import type { Frame } from '../../engine/trace/frame-types';
 import { useTexts } from '../../i18n';
 import { FIRST_CHAPTER_ID } from '../../lessons/lesson-counts';
 import type { StageSelectionTarget } from '../../picture/stage/stage-types';
-import type { StageView } from '../../picture/teaching/stage-view';
+import type { StageView } from '../../picture/stage/stage-view';
 import { useReducedMotion } from '../../player/layout/document-hooks';
 import { PageHeading } from '../../player/layout/PageHeading';
 import { LazyNextStepLink } from '../../player/progress/LazyNextStepLink';

@@ -6,7 +6,7 @@ import '../../player/views/client/operations.css';
 import { type ReactNode, useCallback, useEffect, useState } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import { useTexts } from '../../i18n';
-import type { Arrangement } from '../../picture/teaching/stage-view';
+import type { Arrangement } from '../../picture/stage/stage-view';
 import { ChapterSandbox } from '../../player/chapter/ChapterSandbox';
 import {
   layoutClassNames,

@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { withTable } from '../../engine/scenario-text';
 import { LECTURE_LIMITS } from '../../engine/share/lecture-file';
 import { EXAMPLE_TEXTS, SCENARIO_ERROR_TEXTS, useTexts } from '../../i18n';
-import { TeachingStage } from '../../picture/teaching/TeachingStage';
+import { TeachingStage } from '../../picture/stage/TeachingStage';
 import { LazyScenarioEditor } from '../../player/example/LazyScenarioEditor';
 import { stepIndexOfLine } from '../../player/example/preview';
 import { usePreview } from '../../player/example/usePreview';

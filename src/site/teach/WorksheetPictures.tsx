@@ -8,7 +8,7 @@ import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
 import type { ChallengeInstance } from '../../lessons/challenges';
 import { LogTable } from '../../picture/logs/LogTable';
 import { RaftGroupBadges } from '../../picture/stage/RaftGroupBadges';
-import { TeachingStage } from '../../picture/teaching/TeachingStage';
+import { TeachingStage } from '../../picture/stage/TeachingStage';
 import { ServerNoteList, serverNotesAt, shortServerNotes } from '../../player/challenge/stage-overlay';
 import { ProtocolTextsProvider } from '../../player/texts/ProtocolTextsProvider';
 import { latestOperations } from '../../player/views/client/latest-operations';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
-import type { StageView } from '../../../picture/teaching/stage-view';
+import type { StageView } from '../../../picture/stage/stage-view';
 import { lazyComponent } from '../../../player/loading/lazy-component';
 import type { Step } from '../../../player/steps/step';
 import { pictureOfRun } from '../../../player/steps/step-stage';

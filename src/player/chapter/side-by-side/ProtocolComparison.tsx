@@ -8,7 +8,7 @@ import { formatNumber, PROTOCOL_TEXTS, type ProtocolTexts, useTexts } from '../.
 import type { SideBySideRun } from '../../../lessons/chapters';
 import { lastClientRequestAt } from '../../../lessons/protocols/chapter-helpers';
 import { type FrameSource, staticFrameSource } from '../../../picture/stage/stage-types';
-import type { StageView } from '../../../picture/teaching/stage-view';
+import type { StageView } from '../../../picture/stage/stage-view';
 import { useAppStore } from '../../store';
 import { frameSourceAtPlayhead, useThrottledFrame } from '../../store/playback/synced-frame-source';
 import { ProtocolTextsProvider } from '../../texts/ProtocolTextsProvider';

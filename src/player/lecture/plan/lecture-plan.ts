@@ -4,7 +4,7 @@ import type { Sentence } from '../../../engine/scenario-text';
 import { type AnyRun, type Microseconds, SECOND } from '../../../engine/sim';
 import { type ChapterCaptions, formatInstant } from '../../../i18n';
 import type { CueFigure, SideBySideRun } from '../../../lessons/chapters';
-import type { StageView } from '../../../picture/teaching/stage-view';
+import type { StageView } from '../../../picture/stage/stage-view';
 import type { ProtocolComparisonResultsProps } from '../../chapter/side-by-side/ProtocolComparisonResults';
 import type { Step } from '../../steps/step';
 import { mentionsInCaption } from '../../texts/caption-mentions';

@@ -12,7 +12,7 @@ import { PLAYBACK_TOOL_TEXTS, useTexts } from '../../../i18n';
 import { LogTable } from '../../../picture/logs/LogTable';
 import { longestLogIndex } from '../../../picture/logs/log-table-layout';
 import type { FrameSource } from '../../../picture/stage/stage-types';
-import type { StageView } from '../../../picture/teaching/stage-view';
+import type { StageView } from '../../../picture/stage/stage-view';
 import { Button, useSize } from '../../../ui';
 import { useNarrator } from '../../explain/load-narrator';
 import { usePageLayout } from '../../layout/layout-hooks';

@@ -1,7 +1,7 @@
 import { type Ref, useImperativeHandle, useLayoutEffect, useRef, useState } from 'react';
 import { useTexts } from '../../../i18n';
 import { cloneWithInlineStyles } from '../../../picture/shared/inline-styles';
-import { StageDrawing, type TeachingStageProps } from '../../../picture/teaching/TeachingStage';
+import { StageDrawing, type TeachingStageProps } from '../../../picture/stage/TeachingStage';
 import { standaloneSvgText } from './svg-file';
 
 export const EXPORT_IMAGE_SIZE = { width: 960, height: 540 } as const;

@@ -2,7 +2,6 @@
 import { easeSinInOut } from 'd3';
 import type { Box } from '../shared/geometry';
 import { boxAround } from '../shared/label-placer';
-import type { PartitionWallGeometry } from '../stage/partition-walls';
 import { cameraBetween, cameraOf, outOfSight } from './camera';
 import { claimMarks, sideLabels } from './claim-marks';
 import { logBoxes, wallBoxes } from './free-space';
@@ -10,6 +9,7 @@ import { logMarks } from './log-marks';
 import { blendMarks, LAYER, type Mark } from './marks';
 import { messageMarks } from './message-marks';
 import { wallMarks, wallsOf } from './network-marks';
+import type { PartitionWallGeometry } from './partition-walls';
 import { remember } from './remember';
 import { clientMarks, serverMarks } from './server-marks';
 import { type StageOptions, StageScene } from './stage-scene';

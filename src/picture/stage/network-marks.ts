@@ -3,6 +3,7 @@ import type { ServerId } from '../../engine/cluster-model';
 import type { Frame } from '../../engine/trace/frame-types';
 import { distance, type Point, pointOnCurve, type QuadraticCurve, sideOfLine } from '../shared/geometry';
 import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
+import { LAYER, type Mark } from './marks';
 import {
   HELD_LINK_PATH_FRACTION,
   LINK_CUT_PATH_FRACTION,
@@ -11,8 +12,7 @@ import {
   type PartitionWallGeometry,
   partitionWallsOf,
   pathFractionAtWall,
-} from '../stage/partition-walls';
-import { LAYER, type Mark } from './marks';
+} from './partition-walls';
 import type { Journey } from './recent-history';
 import { remember } from './remember';
 import type { StageScene } from './stage-scene';

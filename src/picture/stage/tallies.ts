@@ -13,11 +13,11 @@ import type { ServerView } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
 import { entryAtIndex } from '../logs/log-table-layout';
 import { type Box, estimateTextWidth, type Point } from '../shared/geometry';
-import { type VoteTallyShape, voteTallyShape } from '../stage/vote-tally-layout';
 import { LINGER } from './effects';
 import { LAYER, type Mark } from './marks';
 import type { Journey } from './recent-history';
 import type { StageScene } from './stage-scene';
+import { type VoteTallyShape, voteTallyShape } from './vote-tally-layout';
 
 export interface Tally extends Omit<ProtocolDecision, 'evidence'> {
   readonly server: ServerId;

@@ -3,11 +3,11 @@ import type { Operation, ServerId } from '../../engine/cluster-model';
 import type { ServerView } from '../../engine/trace/frame-types';
 import { estimateTextWidth } from '../shared/geometry';
 import { currentLeader } from '../shared/membership-status';
-import { type StageServerState, stageServerStateOf } from '../stage/server-state';
 import { describeServer, serverStateText, specialStandingText } from '../texts/server-labels';
 import { fitText } from './cell-texts';
 import { LINGER } from './effects';
 import { LAYER, type Mark, type TextMark } from './marks';
+import { type StageServerState, stageServerStateOf } from './server-state';
 import type { StageScene } from './stage-scene';
 import { CLIENT_RADIUS, LEADING, type TextPlace } from './teaching-layout';
 
@@ -40,8 +40,6 @@ function marksOfServer(scene: StageScene, server: ServerView, isCounting: boolea
   const before = changed?.from === 'up' ? role : changed?.from;
   const showsRole = scene.shows('roles');
   const apart = state.membership === 'learner' || state.membership === 'spare' ? state.membership : null;
-  // Until readers know roles, a server that is no member is not there.
-  if (apart === 'spare' && !showsRole) return [];
   const note = scene.view.notes?.[id - 1] ?? null;
   const [held] = scene.hasOneValue && status !== 'crashed' ? server.values : [];
   const value = held && scene.valueLabel(...held);

@@ -202,7 +202,7 @@ function gridMarks(scene: StageScene): Mark[] {
   const { seats, columns, cell, pitch } = layout;
   const d = `M0 0${`h${cell.width}m${pitch - cell.width} 0`.repeat(columns)}`;
   const lines = seats.flatMap(({ log }, i): Mark[] => {
-    if (!scene.shows('roles') && scene.frame.servers[i].membership === 'spare') return [];
+    if (scene.emphasis.server(i + 1) === 0) return [];
     const line = { x: log.x, y: log.y + cell.height, d };
     return [{ type: 'path', key: `slots ${i + 1}`, layer: LAYER.bands, ...line, look: 'slots', opacity: 1 }];
   });

@@ -15,12 +15,9 @@ import {
   selectionArcsPath,
   TIMER_RING_RADIUS_RATIO,
 } from '../shared/svg-paths';
-import { DecisionCard } from '../stage/DecisionCard';
-import { MessageGlyph } from '../stage/MessageGlyph';
-import { NetworkWalls } from '../stage/NetworkWalls';
-import { IsolationRing, QueuedMessagesBadge, ServerBody } from '../stage/ServerParts';
-import { VoteTally } from '../stage/VoteTally';
 import { cellTexts, fitText } from './cell-texts';
+import { DecisionCard } from './DecisionCard';
+import { MessageGlyph } from './MessageGlyph';
 import {
   ENVELOPE_FONT,
   type EntryMark,
@@ -30,7 +27,10 @@ import {
   type ServerMark,
   type TimerMark,
 } from './marks';
+import { NetworkWalls } from './NetworkWalls';
+import { IsolationRing, QueuedMessagesBadge, ServerBody } from './ServerParts';
 import { termBeside } from './teaching-layout';
+import { VoteTally } from './VoteTally';
 
 interface MarkViewProps {
   readonly mark: Mark;

@@ -4,8 +4,8 @@
 import { type Box, distance, estimateTextWidth, interpolatePoint, type Point } from '../shared/geometry';
 import { boxAround, boxesApproximatingCircle, LabelPlacer } from '../shared/label-placer';
 import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
-import type { PartitionWallGeometry } from '../stage/partition-walls';
 import { LAYER, type TextMark } from './marks';
+import type { PartitionWallGeometry } from './partition-walls';
 import { remember } from './remember';
 import { boxOfText, CLIENT_RADIUS, type TeachingLayout, termBeside } from './teaching-layout';
 

@@ -50,12 +50,16 @@ export function emphasisOf(scene: Situation): Emphasis {
   const isNamed = (id: ServerId) => namesAll || named.includes(id) || hasCells(id);
   const namesCell = (id: ServerId, index: LogIndex) =>
     cells.some(({ servers, from, to }) => servers.includes(id) && from <= index && index <= to);
+  // In a story of one server, and until readers know roles, a server that is no member is not there.
+  const isAlone = view.subject !== undefined && frame.servers[0].configuration.voters.length === 1;
+  const isAbsent = (id: ServerId) => frame.servers[id - 1].membership === 'spare' && (isAlone || !scene.shows('roles'));
   const isLeaderless = frame.servers.every(({ role, status }) => role !== 'leader' || status === 'crashed');
   const isAboutWrite = cells.length > 0 || subject.client === true || claim !== undefined;
 
   const message = (journey: Journey) => {
     const { flight, end } = journey;
     const { packet } = flight;
+    if (subject.untold?.includes(flight.key)) return 0;
     if (scene.selects(flight.key) || !isServerToServerPacket<AnyProtocolTypes>(packet)) return 1;
     if (isRoutine(scene, journey)) {
       // Beside a sentence, a heartbeat would be taken for a copy of the entry, and its answer for a confirmation.
@@ -80,7 +84,7 @@ export function emphasisOf(scene: Situation): Emphasis {
   const rest = progress.since === progress.until ? 1 : progress.settle;
 
   return {
-    server: (id) => (isNamed(id) ? 1 : RECEDED),
+    server: (id) => (isAbsent(id) ? 0 : isNamed(id) && view.focus?.servers.includes(id) !== false ? 1 : RECEDED),
     cell: (id, index) =>
       namesCell(id, index) || subject.allLogs || claim !== undefined || (isNamed(id) && !hasCells(id))
         ? 1

@@ -7,10 +7,10 @@ import type { MessageSymbol, Role, ServerId } from '../../engine/cluster-model';
 import type { HostStatus } from '../../engine/sim';
 import type { QuorumCount, VoteTallyRow } from '../../engine/trace/decision-evidence';
 import type { Point } from '../shared/geometry';
-import type { DecisionCardLayout } from '../stage/decision-card-layout';
-import type { PartitionWallGeometry } from '../stage/partition-walls';
-import type { StageLayout } from '../stage/stage-layout';
-import type { VoteTallyShape } from '../stage/vote-tally-layout';
+import type { DecisionCardLayout } from './decision-card-layout';
+import type { PartitionWallGeometry } from './partition-walls';
+import type { StageLayout } from './stage-layout';
+import type { VoteTallyShape } from './vote-tally-layout';
 
 /** From the back to the front. Only a broken promise covers a command that travels. */
 export const LAYER = {

@@ -13,11 +13,11 @@ import { configurationEntryLabel, logCommandLabel } from '../logs/entry-labels';
 import { votersBeforeEntry } from '../logs/log-table-layout';
 import type { StageSelectionTarget } from '../shared/decision-to-show';
 import { estimateTextWidth, type Point, type Size } from '../shared/geometry';
-import type { StageTexts } from '../stage/stage-types';
 import { type Detail, effectAt, type SceneProgress } from './effects';
 import { type Emphasis, emphasisOf } from './emphasis';
 import { type RecentHistory, recentHistory, type ServerEvent } from './recent-history';
 import { remember } from './remember';
+import type { StageTexts } from './stage-types';
 import type { StageMoment, StagePart, StageView } from './stage-view';
 import {
   type LayoutNeeds,

@@ -4,12 +4,7 @@ import type { DecisionView } from '../../engine/trace/decision-evidence';
 import { decisionEvidenceCells, type LogCellPosition, violationLocationOf } from '../shared/decision-to-show';
 import type { Box } from '../shared/geometry';
 import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
-import {
-  type DecisionSummary,
-  decisionSummaryOf,
-  placeDecisionCard,
-  violationSummaryOf,
-} from '../stage/decision-card-layout';
+import { type DecisionSummary, decisionSummaryOf, placeDecisionCard, violationSummaryOf } from './decision-card-layout';
 import { LINGER } from './effects';
 import { placeOnce } from './free-space';
 import { type BoxMark, LAYER, type Mark } from './marks';
@@ -29,8 +24,12 @@ function decisionsToTell(scene: StageScene): DecisionView[] {
   const { selection } = scene.options;
   const named = view.subject === undefined && selection?.type === 'server' ? [selection.id] : (subject.servers ?? []);
   const recent = named.length === 0 && view.subject !== undefined ? LAST_EVENT : LINGER;
-  return history.decisions.filter(({ server, at, question, answer, evidence, isRoutine }) => {
-    if (isRoutine || (named.length > 0 && !named.includes(server))) return false;
+  const untold = history.journeys
+    .filter(({ flight }) => subject.untold?.includes(flight.key))
+    .map(({ origin }) => origin);
+  return history.decisions.filter((decision) => {
+    const { server, at, question, answer, evidence, isRoutine } = decision;
+    if (isRoutine || untold.includes(decision) || (named.length > 0 && !named.includes(server))) return false;
     if (evidence?.type === 'committed' && !scene.shows('logs')) return false;
     // What a server decided before the step's event is told only as the reason for that event.
     const isReason = named.length > 0 && question.type !== 'stand';

@@ -8,9 +8,9 @@ import type { Box, Point } from '../shared/geometry';
 import { boxAround } from '../shared/label-placer';
 import { configurationsByPartitionSide } from '../shared/membership-status';
 import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
-import { holdsMajority, partitionGroups, partitionVoterCountsOf } from '../stage/partition-walls';
 import { type Label, logBoxes, placeLabels } from './free-space';
 import { LAYER, type Mark } from './marks';
+import { holdsMajority, partitionGroups, partitionVoterCountsOf } from './partition-walls';
 import type { StageScene } from './stage-scene';
 import { outlineMarks } from './verdict-marks';
 

@@ -1,5 +1,5 @@
 /** What has just happened in a run: the decisions, and the fate of each message. It changes only with a transition. */
-import { entryAt, type Log, type ServerId } from '../../engine/cluster-model';
+import type { Log, ServerId } from '../../engine/cluster-model';
 import {
   type AnyProtocolTypes,
   type Flight,
@@ -12,6 +12,7 @@ import { decisionIn, frameAt } from '../../engine/trace/frame-at';
 import type { EventHighlight, Frame } from '../../engine/trace/frame-types';
 import { clusterAt, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
+import { committedEntries } from '../logs/committed-entries';
 import { remember } from './remember';
 
 /** A message that is on its way, or whose way has just ended. */
@@ -56,7 +57,7 @@ export function recentHistory(trace: Trace, time: Microseconds): RecentHistory {
 
 function readHistory(trace: Trace, frame: Frame): RecentHistory {
   const { time, servers, eventHighlights } = frame;
-  const committed = committedByEarlierLeaders(trace, time);
+  const committed = committedEntries(trace, { time, servers: [] });
   const recent = transitionsBetween(trace, time - WINDOW, time);
   const networks = trace.marks
     .filter(({ type, at }) => (type === 'cut' || type === 'heal') && at <= time && at > Math.max(0, time - WINDOW))
@@ -107,21 +108,6 @@ function readHistory(trace: Trace, frame: Frame): RecentHistory {
   };
 }
 
-/** Each leader commits all that came before, so only the last few matter. */
-const EARLIER_LEADERS = 6;
-
 /** An earlier frame. Going back means simulating from a keyframe. */
 const stillAt = (trace: Trace, time: Microseconds): Frame =>
   remember(trace, `frame ${time}`, () => frameAt(trace, time));
-
-function committedByEarlierLeaders(trace: Trace, time: Microseconds): Log[] {
-  return trace.spans
-    .flat()
-    .filter(({ role, status, from, to }) => role === 'leader' && status !== 'crashed' && from < to && to <= time)
-    .sort((a, b) => b.to - a.to)
-    .slice(0, EARLIER_LEADERS)
-    .flatMap(({ server, to }) => {
-      const { log, commitIndex, stored } = stillAt(trace, to - 1).servers[server - 1];
-      return (stored === null ? entryAt(log, commitIndex) : null) ?? [];
-    });
-}

@@ -11,13 +11,13 @@ import {
   subCurve,
 } from '../shared/geometry';
 import { crossPath, curvePath, directionArrowsPath } from '../shared/svg-paths';
-import { HELD_LINK_PATH_FRACTION } from '../stage/partition-walls';
 import { fitText } from './cell-texts';
 import { LINGER } from './effects';
 import { RECEDED } from './emphasis';
 import { HOVER } from './log-marks';
 import { type EntryMark, LAYER, type Mark, mix } from './marks';
 import { bowed, fractionAtWall } from './network-marks';
+import { HELD_LINK_PATH_FRACTION } from './partition-walls';
 import type { Journey } from './recent-history';
 import type { StageScene } from './stage-scene';
 

@@ -1,4 +1,4 @@
-import '../stage/stage.css';
+import './stage.css';
 import './teaching.css';
 import { type PointerEvent, type ReactNode, useEffect, useRef } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
@@ -7,15 +7,15 @@ import type { StageSelectionTarget } from '../shared/decision-to-show';
 import { roundToTenth, type Size } from '../shared/geometry';
 import { preventTouchScroll } from '../shared/prevent-touch-scroll';
 import { useTextScale } from '../shared/useTextScale';
-import { PartitionDragPreview } from '../stage/NetworkWalls';
-import { usePartitionGesture } from '../stage/usePartitionGesture';
-import { useStageEvents } from '../stage/useStageEvents';
 import { MarkView } from './MarkView';
 import type { Mark, MessageHandle } from './marks';
+import { PartitionDragPreview } from './NetworkWalls';
 import { stagePicture } from './stage-picture';
 import type { StageOptions } from './stage-scene';
 import type { StageMoment, StageMove } from './stage-view';
 import type { TeachingLayout } from './teaching-layout';
+import { usePartitionGesture } from './usePartitionGesture';
+import { useStageEvents } from './useStageEvents';
 
 export interface TeachingStageProps extends StageMoment, Omit<StageOptions, 'size'> {
   /** The step that is being played; null for a still. */
@@ -64,10 +64,10 @@ interface StageDrawingProps extends TeachingStageProps {
 export function StageDrawing(props: StageDrawingProps) {
   const { view, move = null, size, scale = 1, texts, selection = null, onSelect, onMenu, onCut } = props;
   const room = { width: Math.round(size.width / scale), height: Math.round(size.height / scale) };
-  const { marks, layout, camera, walls, firstColumn } = stagePicture(props, move, { ...props, size: room });
+  const { marks, layout, camera, firstColumn } = stagePicture(props, move, { ...props, size: room });
   const svg = useRef<SVGSVGElement>(null);
   const events = useStageEvents({ selection, onSelect, onMenu });
-  const cutting = usePartitionGesture({ svg, layout, camera, walls, active: onCut !== undefined, onCut });
+  const cutting = usePartitionGesture({ svg, layout, camera, active: onCut !== undefined, onCut });
   const isSelected = (mark: Mark) =>
     selection?.type === 'server'
       ? mark.type === 'server' && mark.id === selection.id

@@ -5,8 +5,8 @@ import { clamp } from '../../engine/utils';
 import { type Box, boxesOverlap, distance, type Point, type Size, TAU } from '../shared/geometry';
 import { boxAround } from '../shared/label-placer';
 import { TIMER_RING_RADIUS_RATIO as RIM } from '../shared/svg-paths';
-import type { StageLayout } from '../stage/stage-layout';
 import { remember } from './remember';
+import type { StageLayout } from './stage-layout';
 import type { Arrangement } from './stage-view';
 
 /** What needs room. Widths are in pixels, and 0 for what is not shown. */
@@ -90,34 +90,20 @@ export function teachingLayout(needs: LayoutNeeds): TeachingLayout {
   return remember(teachingLayout, JSON.stringify(needs), () => {
     if (needs.arrangement === 'rows') return withPlaces(needs, rows(needs));
     // Few servers need less room, so the camera comes closer.
-    const [width, height] =
-      needs.servers > 5 ? [860, 620] : needs.servers > 3 ? [700, 470] : needs.servers > 1 ? [560, 340] : [330, 200];
+    const [width, height] = needs.servers > 5 ? [860, 620] : needs.servers > 3 ? [700, 470] : [560, 340];
     const zoom = Math.max(1, Math.min(needs.width / width, needs.height / height));
     const room = { ...needs, width: needs.width / zoom, height: needs.height / zoom };
     return withPlaces(room, ring(room));
   });
 }
 
-type Arranged = Omit<TeachingLayout, 'size' | 'places' | 'lines' | 'font' | 'arrangement'>;
+type Arranged = Omit<TeachingLayout, 'size' | 'places' | 'logs' | 'arrangement'>;
 
 /** Adds what walls, gestures and overlays know of any stage. */
 function withPlaces({ width, height, arrangement }: LayoutNeeds, arranged: Arranged): TeachingLayout {
-  const { r, seats, center, columns, pitch, cell } = arranged;
-  const places = seats.map(({ x, y, log, state }) => {
-    const box: Box = { ...log, width: columns * pitch, height: columns === 0 ? 0 : cell.height };
-    const label = { x: (state?.x ?? x) - x, y: (state?.y ?? y) - y, anchor: state?.anchor ?? 'middle', box };
-    return { x, y, angle: Math.atan2(y - center.y, x - center.x), label };
-  });
-  const name = clamp(r * 0.5, 12, 22);
-  const font = { name, chip: clamp(r * 0.33, 12, 15), role: 13, line: 13, leading: LEADING, badge: 12, least: 12 };
-  return {
-    ...arranged,
-    arrangement,
-    size: { width, height },
-    places,
-    lines: arrangement === 'ring' && columns > 0 ? 1 : 0,
-    font,
-  };
+  const { seats, columns, pitch, cell } = arranged;
+  const logs = columns === 0 ? [] : seats.map(({ log }) => ({ ...log, width: columns * pitch, height: cell.height }));
+  return { ...arranged, arrangement, size: { width, height }, places: seats, logs };
 }
 
 export function boxOfText(place: TextPlace | null): Box[] {
@@ -278,7 +264,7 @@ function isClear({ seats, clients, r, columns, pitch, cell }: Arranged): boolean
 /** Each server has its tally above it, its log below, and its state at the outer side, or on a phone under the log. */
 function ringOf(needs: LayoutNeeds, r: number, hasWords: boolean): Arranged {
   const { width, height, servers, clients } = needs;
-  const isNarrow = width < NARROW_WIDTH && servers > 1;
+  const isNarrow = width < NARROW_WIDTH;
   const rim = r * RIM;
   const column = clients > 0 && !isNarrow && (clients > 2 || servers > 5) ? CLIENT_COLUMN : 0;
   const cellHeight = needs.columns === 0 ? 0 : clamp(r * 0.85, 24, 36);
@@ -312,7 +298,7 @@ function ringOf(needs: LayoutNeeds, r: number, hasWords: boolean): Arranged {
       room: [...boxOfText(state), ...(needs.hasTallies ? [boxAround(count, tally.width, tally.height)] : [])],
     };
   });
-  const left = Math.min(...seats.map(({ x }) => x)) - (servers > 1 ? r : rim + 80);
+  const left = Math.min(...seats.map(({ x }) => x)) - r;
   const corners = range(clients).map((i) => {
     if (!isNarrow) {
       const y = servers > 3 ? 22 : Math.max(22, seats[0].y - 22);
