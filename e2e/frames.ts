@@ -42,12 +42,15 @@ async function measureAll(browser: Browser, url: string, only: readonly string[]
     blankPage: () => measure(browser, 'about:blank', { seconds: 5, blank: true }),
     blankPageThrottled: () => measure(browser, 'about:blank', { seconds: 10, blank: true, throttle: 4 }),
     freshPage: () => measure(browser, url, { seconds: 10 }),
-    underClientLoad: () => measure(browser, load, { seconds: 10, play: true }),
-    underClientLoadFast: () => measure(browser, load, { seconds: 10, play: true, faster: 4 }),
-    underClientLoadThrottled: () => measure(browser, load, { seconds: 10, play: true, throttle: 4 }),
-    messages200: () => measure(browser, crowd, { seconds: 10, play: true }),
-    messages200Throttled: () => measure(browser, crowd, { seconds: 10, play: true, throttle: 4 }),
-    withoutThread: () => measure(browser, load, { seconds: 10, play: true, alone: true }),
+    underClientLoad: () => measure(browser, load, { seconds: 10, speed: '1/20' }),
+    underClientLoadFast: () => measure(browser, load, { seconds: 10, speed: '1×' }),
+    underClientLoadThrottled: () => measure(browser, load, { seconds: 10, speed: '1/20', throttle: 4 }),
+    autoSpeedThrottled: () => measure(browser, load, { seconds: 10, speed: 'Auto', throttle: 4 }),
+    nineServersThrottled: () =>
+      measure(browser, linkTo(url, loadRun(9), 400), { seconds: 10, speed: 'Auto', throttle: 4 }),
+    withDrawers: () => measure(browser, load, { seconds: 10, speed: '1/20', hasDrawers: true }),
+    messages200: () => measure(browser, crowd, { seconds: 10, speed: '1/20' }),
+    messages200Throttled: () => measure(browser, crowd, { seconds: 10, speed: '1/20', throttle: 4 }),
     diagram: () => measureDiagram(browser, `${linkTo(url, loadRun(), DIAGRAM_LENGTH)}&view=diagram`),
     embedThrottled: () => measureEmbed(browser, url),
     atRest: () => measure(browser, load, { seconds: 5 }),
@@ -55,6 +58,8 @@ async function measureAll(browser: Browser, url: string, only: readonly string[]
     hour: () => hourOfHistory(browser, (milliseconds) => linkTo(url, loadRun(), milliseconds)),
     blankPageAgain: () => measure(browser, 'about:blank', { seconds: 5, blank: true }),
   };
+  const unknown = only.find((name) => !(name in measures));
+  if (unknown !== undefined) throw new Error(`There is no measure "${unknown}".`);
   const results: Record<string, unknown> = {};
   for (const [name, take] of Object.entries(measures)) {
     if (only.length === 0 || only.includes(name)) results[name] = await take();
@@ -62,9 +67,9 @@ async function measureAll(browser: Browser, url: string, only: readonly string[]
   return results;
 }
 
-/** Five servers and two clients that each write ten times a second. */
-function loadRun(): Run {
-  const base = defaultRunConfig();
+/** Two clients that each write ten times a second. */
+function loadRun(servers = 5): Run {
+  const base = defaultRunConfig(servers);
   return createRaftRun(3, { ...base, clients: { ...base.clients, count: 2, interval: 100 * MILLISECOND } });
 }
 
@@ -86,14 +91,12 @@ const linkTo = (url: string, run: Run, milliseconds: number): string =>
 
 interface Wish {
   readonly seconds: number;
-  readonly play?: boolean;
-  /** How often to press the key for a higher speed. */
-  readonly faster?: number;
+  /** Plays at this speed, as its menu names it. */
+  readonly speed?: string;
   readonly throttle?: number;
   /** An empty page that only requests frames: the minimum cost. */
   readonly blank?: boolean;
-  /** Without the drawing thread. */
-  readonly alone?: boolean;
+  readonly hasDrawers?: boolean;
 }
 
 /** Length of the browser trace in seconds. Recorded last, because it costs time itself. */
@@ -102,20 +105,22 @@ const TRACED = 5;
 async function open(browser: Browser, url: string, wish: Wish): Promise<{ page: Page; session: CDPSession }> {
   const page = await browser.newPage({ viewport: SIZE });
   await page.addInitScript(countWork);
-  if (wish.alone) await page.addInitScript('delete window.Worker');
   await page.goto(url);
   if (wish.blank) await page.evaluate('{ const ask = () => requestAnimationFrame(ask); ask(); }');
   await page.waitForTimeout(1500);
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable');
   if (wish.throttle !== undefined) await session.send('Emulation.setCPUThrottlingRate', { rate: wish.throttle });
-  if (wish.play) {
-    // The automatic speed would play more events where less happens.
-    await page.getByRole('radio', { name: '1/20', exact: true }).click();
-    await page.evaluate('document.activeElement.blur()');
+  if (wish.speed !== undefined) {
+    await page.getByRole('button', { name: /^Speed/ }).click();
+    await page.getByRole('menuitemradio', { name: wish.speed, exact: true }).click();
+    if (wish.hasDrawers) {
+      for (const name of ['Timeline', 'Inspector', 'Log table', 'Clients'])
+        await page.getByRole('button', { name, exact: true }).click();
+    }
+    await page.getByRole('button', { name: 'Play', exact: true }).click();
+    await page.mouse.move(0, 0);
   }
-  for (let i = 0; i < (wish.faster ?? 0); i++) await page.keyboard.press(']');
-  if (wish.play) await page.keyboard.press('Space');
   await page.waitForTimeout(1000);
   return { page, session };
 }
@@ -129,6 +134,7 @@ async function measure(browser: Browser, url: string, wish: Wish) {
   const after = await readMetrics(session);
   const seconds = after.Timestamp - before.Timestamp;
   const perSecond = (name: string) => round(((after[name] - before[name]) * 1000) / seconds);
+  if (wish.speed !== undefined && work.frames === 0) throw new Error(`The page did not play: ${url}`);
   const frames = work.frames < seconds ? null : await traceFrames(session);
   await page.close();
   return {
@@ -256,7 +262,7 @@ function mostCommon(events: readonly TraceEvent[]): { pid: number; tid: number }
 }
 
 async function heapGrowth(browser: Browser, url: string, seconds: number) {
-  const { page, session } = await open(browser, url, { seconds, play: true });
+  const { page, session } = await open(browser, url, { seconds, speed: '1/20' });
   const heap = async (): Promise<number> => {
     for (let i = 0; i < 3; i++) await session.send('HeapProfiler.collectGarbage');
     return (await readMetrics(session)).JSHeapUsedSize / 1e6;
@@ -306,6 +312,7 @@ interface Work {
 /** Runs in the page before anything else: counts requested frames and timers. */
 function countWork(): void {
   let frames = 0;
+  let lastFrame = 0;
   let times: number[] = [];
   let timers = 0;
   let longTasks = 0;
@@ -313,7 +320,9 @@ function countWork(): void {
   const { requestAnimationFrame: request, setTimeout: wait, setInterval: repeat } = window;
   window.requestAnimationFrame = (callback) =>
     request.call(window, (time) => {
-      frames++;
+      // One frame may have several callbacks.
+      if (time !== lastFrame) frames++;
+      lastFrame = time;
       const started = performance.now();
       callback(time);
       times.push(performance.now() - started);

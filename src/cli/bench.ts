@@ -21,6 +21,7 @@ import {
 import { frameAt } from '../engine/trace/frame-at';
 import { clusterHashAt, createTrace, extendTrace } from '../engine/trace/trace-operations';
 import type { Trace } from '../engine/trace/trace-types';
+import { okResult } from '../engine/utils';
 import { chaosRun, faultFreeRun } from '../lab';
 import { parseCliFlags, printHelpIfAsked, printUsageError } from './arguments';
 import { profileCpu } from './cpu-profile';
@@ -61,6 +62,7 @@ export async function main(argv: string[]): Promise<number> {
   const chaos = rate(chaosRun(1, 5, 300 * SECOND), 300);
   const calm = rate(faultFreeRun(1, 5), 600);
   const history = historyCost();
+  const frames = flags.value['no-browser'] ? okResult('not measured') : benchmarkFrameRate();
   const report = {
     node: process.version,
     limits: LIMITS,
@@ -75,10 +77,12 @@ export async function main(argv: string[]): Promise<number> {
     elections,
     history,
     timeGoesTo: isSourceCheckout() ? await whereTimeGoes() : 'not measured: only the sources tell',
-    frames: flags.value['no-browser'] ? 'not measured' : benchmarkFrameRate(),
+    frames: frames.ok ? frames.value : 'not measured',
   };
   process.stdout.write(`${JSON.stringify(report, null, 2)}\n`);
-  return 0;
+  if (frames.ok) return 0;
+  process.stderr.write(`The page could not be measured. \`--no-browser\` measures only the engine.\n${frames.error}\n`);
+  return 1;
 }
 
 /** Five servers, a fast network, and four clients that write again after each answer. */

@@ -96,6 +96,19 @@ describe('automatic speed', () => {
     }
   });
 
+  test.each([1, 2, 3, 4, 5])('leaves two seconds for the journey of a write to S%i, whoever leads', (to) => {
+    const operation = { type: 'put', key: 'x', value: '1' } as const;
+    const asked = 600 * MS;
+    const trace = seen(
+      SECOND,
+      withRecordedAction(createRaftRun(3), asked, { type: 'clientRequest', client: 1, operation, to }),
+    );
+    const journey = transitionsBetween(trace, asked, SECOND);
+    const answer = journey.find(({ events }) => events.some(({ type }) => type === 'return'));
+    expect(watched(trace, asked, answer?.at ?? 0)).toBeGreaterThan(2000);
+    for (let time = asked; time < (answer?.at ?? 0); time += MS) expect(autoSpeedAt(trace, time)).toBeLessThan(1 / 40);
+  });
+
   test('follows the heartbeats of a leader, else the timeouts', () => {
     const timing = { electionMin: 10_000 * MS, electionMax: 20_000 * MS, heartbeat: 75 * MS };
     const patient = withRecordedAction(createRaftRun(3, { ...config, timing }), 20 * MS, {

@@ -33,8 +33,11 @@ const MAX_SPEED = 10;
 /** An election is at least this slow, and takes at least so many real milliseconds, so that one can count the votes. */
 const VOTING = 1 / 75;
 const ELECTION = 3200;
-/** The same for a request that somebody sends, until it is committed. */
+/** The same for a request that somebody sends, until it is answered. */
+const WRITING = 1 / 50;
 const REQUEST = 2000;
+/** The longest time from a request to its commit, also if it is redirected first. */
+const MAX_REQUEST: Microseconds = 110 * MILLISECOND;
 /** The longest time from a candidacy to its majority, or to its last vote. */
 const MAX_ELECTION_ROUND: Microseconds = 50 * MILLISECOND;
 
@@ -116,8 +119,8 @@ function reachOf(trace: Trace): { readonly before: Microseconds; readonly after:
   const grain = grainOf(trace);
   const told = isNarratedInRounds(trace.kit) ? LONG : 0;
   return {
-    before: Math.max(told, Math.ceil((LEFT + MAX_ELECTION_ROUND) * grain)),
-    after: Math.max(told, Math.ceil((APPROACH + MAX_ELECTION_ROUND) * grain)),
+    before: Math.max(told, Math.ceil((LEFT + LATENCY + MAX_REQUEST) * grain)),
+    after: Math.max(told, Math.ceil((APPROACH + MAX_REQUEST) * grain)),
   };
 }
 
@@ -160,10 +163,11 @@ function readingPace(moments: readonly DecisiveMoment[], time: Microseconds, tra
 function watchOf({ at, mark, weight }: DecisiveMoment, moments: readonly DecisiveMoment[], grain: number) {
   if (mark === 'request') {
     const done = moments.find(
-      (other) => other.mark === 'commit' && other.at > at && other.at <= at + MAX_ELECTION_ROUND * grain,
+      (other) => other.mark === 'commit' && other.at > at && other.at <= at + MAX_REQUEST * grain,
     );
-    const slowest = done === undefined ? VOTING * grain : (done.at - at) / MILLISECOND / REQUEST;
-    return { until: done?.at ?? at, slowest: clamp(slowest, leastOf(grain), FAST * grain) };
+    if (done === undefined) return { until: at, slowest: VOTING * grain };
+    const slowest = clamp((done.at - at) / MILLISECOND / REQUEST, leastOf(grain), WRITING * grain);
+    return { until: done.at + LATENCY * grain, slowest };
   }
   if (mark !== 'election') return { until: at, slowest: FAST * (SLOW / FAST) ** weight * grain };
   const later = moments.filter((other) => other.at > at && other.at <= at + MAX_ELECTION_ROUND * grain);

@@ -55,6 +55,33 @@ test('is a table whose cells describe their content', () => {
   expect(rows[1]).toMatch(/^S2, follower, .*match index \d+, next index \d+$/);
 });
 
+test('an entry is dashed only until it is committed, also if its leader crashes before anybody hears of it', () => {
+  const write = { type: 'clientRequest', client: 1, operation: { type: 'put', key: 'x', value: '1' }, to: 1 } as const;
+  const run = testRun({
+    seed: 4,
+    actions: [
+      [1, { type: 'expireTimer', server: 1 }],
+      [200, write],
+    ],
+  });
+  const calm = createTrace(run);
+  let at = 200_000;
+  while (frameAt(calm, at).servers[0].commitIndex < 2) at += 1000;
+  const crashed = createTrace(withRecordedAction(run, at, { type: 'crash', server: 1 }));
+  const looks = (time: number, known?: Trace) => {
+    const cells = show(logTable({ frame: frameAt(crashed, time), trace: known })).querySelectorAll(
+      '[title^="entry 2,"]',
+    );
+    const found = new Set([...cells].map(({ className }) => /is-(open|unaware)/.exec(className)?.[1]));
+    end();
+    return [...found];
+  };
+  expect(looks(at - 2000, crashed)).toEqual(['open']);
+  expect(looks(at + 1000, crashed)).toEqual(['unaware']);
+  // A question shows only what each server knows.
+  expect(looks(at + 1000)).toEqual(['open']);
+});
+
 test('another protocol speaks neither of roles and terms nor of a commit index', () => {
   const { stage, tables } = protocolPageTexts(loadAllTextsSync('en'), nonRaftProtocolTexts, 'paxos');
   expect(tables.log.row(2, 'candidate', 3, 1)).toBe('S2');

@@ -5,7 +5,15 @@ import type { Frame } from '../../engine/trace/frame-types';
 import { useTexts } from '../../i18n';
 import { serverStateText } from '../../picture/texts/server-labels';
 import { Button, Icon, UnstyledButton } from '../../ui';
-import { type StageSelection, useAppState, useAppStore, useFrameSelector } from '../store';
+import {
+  commandSuitsProtocol,
+  type StageSelection,
+  type UiCommandId,
+  uiCommandById,
+  useAppState,
+  useAppStore,
+  useFrameSelector,
+} from '../store';
 import { useUiCommand } from '../store/commands/command-hooks';
 import { OperationInput } from './client/ClientPane';
 import { leaderOrCandidate } from './inspector/default-inspected-server';
@@ -68,7 +76,7 @@ export function RestartButton() {
   const ids = [...useFrameSelector(downIn)].map(Number).filter((id) => id !== offered);
   if (ids.length === 0) return null;
   return (
-    <div className="few__restart">
+    <div className="few__more few__restart">
       {ids.map((id) => (
         <RestartOne key={id} id={id} />
       ))}
@@ -81,6 +89,31 @@ function RestartOne({ id }: { readonly id: number }) {
   return (
     <Button icon={<Icon name="power" />} onClick={useCrashOf(id)}>
       {few.restart(id)}
+    </Button>
+  );
+}
+
+const CLUSTER_COMMANDS = ['alignTimers', 'addServer'] as const;
+
+/** What concerns no single server, as far as the protocol has it. */
+export function ClusterActions() {
+  const kit = useAppState(({ session }) => session.trace.kit);
+  const offered = CLUSTER_COMMANDS.filter((id) => commandSuitsProtocol(uiCommandById(id), kit));
+  if (offered.length === 0) return null;
+  return (
+    <div className="few__more">
+      {offered.map((id) => (
+        <CommandButton key={id} id={id} />
+      ))}
+    </div>
+  );
+}
+
+function CommandButton({ id }: { readonly id: UiCommandId }) {
+  const { label, enabled, run } = useUiCommand(id, null);
+  return (
+    <Button disabled={!enabled} onClick={run}>
+      {label}
     </Button>
   );
 }

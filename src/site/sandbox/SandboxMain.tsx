@@ -11,7 +11,7 @@ import { BookmarkCaptionPane } from '../../player/views/bookmarks/BookmarkCaptio
 import { OperationInput } from '../../player/views/client/ClientPane';
 import { Inspector } from '../../player/views/inspector/Inspector';
 import { BriefPlaybackControls } from '../../player/views/PlaybackControls';
-import { QuickActions, RestartButton } from '../../player/views/QuickActions';
+import { ClusterActions, QuickActions, RestartButton } from '../../player/views/QuickActions';
 import { ScenarioClimaxCaption } from '../../player/views/ScenarioClimaxCaption';
 import { StagePane, type StagePaneProps } from '../../player/views/StagePane';
 import { TimelinePane, TimelinePicture } from '../../player/views/TimelinePane';
@@ -34,7 +34,7 @@ export function SandboxMain({ back, ...stage }: SandboxMainProps) {
       <div ref={markOverflowingTextRef} className="sandbox__caption">
         <BookmarkCaptionPane />
         <ScenarioClimaxCaption back={back} />
-        <LazyExplanationPane brief showsQuestion />
+        <LazyExplanationPane brief showsQuestion namesSituation />
       </div>
       <StagePane {...stage} />
       <div className="sandbox__actions">
@@ -45,7 +45,10 @@ export function SandboxMain({ back, ...stage }: SandboxMainProps) {
           </div>
         )}
         {recorded ? null : <RestartButton />}
-        <SelectionActions>{back === null && !recorded ? <Starts /> : null}</SelectionActions>
+        <SelectionActions>
+          {recorded ? null : <ClusterActions />}
+          {back === null && !recorded ? <Starts /> : null}
+        </SelectionActions>
       </div>
     </main>
   );
@@ -60,10 +63,11 @@ export function PhoneMain({ back, children, ...stage }: SandboxMainProps & { rea
       <div className="why-cell">
         <BookmarkCaptionPane />
         <ScenarioClimaxCaption back={back} />
-        <LazyExplanationPane brief linksToSteps />
+        <LazyExplanationPane brief linksToSteps namesSituation />
       </div>
       <div className="sandbox__more">
         {recorded ? <Recording /> : <OperationInput />}
+        {recorded ? null : <ClusterActions />}
         <div className="sandbox__tools">
           <ToolButtons />
           {children}

@@ -5,6 +5,7 @@ import { overriddenDecisionExplanations } from './overridden-decisions';
 import { recordedEventExplanations } from './recorded-events';
 import { ruleExplanations } from './rules';
 import { simulatorEventExplanations } from './simulator-events';
+import { situationTexts } from './situations';
 
 export const explanationTexts = {
   rules: ruleExplanations,
@@ -12,6 +13,7 @@ export const explanationTexts = {
   overruledByFunction: overriddenDecisionExplanations('Your function'),
   events: { ...simulatorEventExplanations, ...recordedEventExplanations },
   messages: messageTitles,
+  situations: situationTexts,
   pane: {
     quietQuestion: 'What is happening?',
     /** While clients keep asking. */

@@ -4,12 +4,14 @@ import { overriddenDecisionExplanations } from './overridden-decisions';
 import { recordedEventExplanations } from './recorded-events';
 import { ruleExplanations } from './rules';
 import { simulatorEventExplanations } from './simulator-events';
+import { situationTexts } from './situations';
 
 export const explanationTexts: typeof en = {
   rules: ruleExplanations,
   overruledByFunction: overriddenDecisionExplanations('你的函数'),
   events: { ...simulatorEventExplanations, ...recordedEventExplanations },
   messages: messageTitles,
+  situations: situationTexts,
   pane: {
     quietQuestion: '正在发生什么？',
     stream: ({ server, hasDecisions }) =>

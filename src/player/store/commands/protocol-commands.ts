@@ -32,6 +32,13 @@ function changeMembership(context: UiCommandContext): Action | null {
   return { type: 'changeMembers', server: leader.id, voters, joint: false };
 }
 
+/** Starts a server, and has it join. Where no leader can take it now, it stays a spare, and the caption says so. */
+function addMember({ store, ...context }: UiCommandContext): void {
+  if (!store.act({ type: 'addServer' }).ok) return;
+  const join = changeMembership({ ...context, store, target: { type: 'server', id: store.cluster().hosts.length } });
+  if (join !== null && store.refusal(join) === null) store.act(join, true);
+}
+
 function transferLeadership(context: UiCommandContext): Action | null {
   const leader = leaderOf(context);
   const to = commandTargetServer(context);
@@ -69,12 +76,15 @@ export const membershipUiCommands = [
     state: membership,
     action: changeMembership,
   }),
-  defineActionCommand('network', {
-    id: 'addServer',
-    keys: ['a'],
-    acts: ['addServer'],
-    action: () => ({ type: 'addServer' }),
-  }),
+  {
+    ...defineActionCommand('network', {
+      id: 'addServer',
+      keys: ['a'],
+      acts: ['addServer'],
+      action: () => ({ type: 'addServer' }),
+    }),
+    run: addMember,
+  },
   definePanelCommand('network', 'members', 'members', ['changeMembers', 'addServer'], ['Shift+m']),
 ] as const;
 

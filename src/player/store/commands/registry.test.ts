@@ -112,12 +112,12 @@ test('messages can be selected and dropped with the keyboard', () => {
   expect(lastAction(context)).toEqual({ type: 'drop', message: keys[1] });
 });
 
-test('after the crash of its leader, the client asks whoever leads now', () => {
+test('the first write goes to the leader, and after its crash to whoever leads then', () => {
   const { context, store } = contextOf({ time: 1_000_000 });
   const leader = () => store.frame().servers.find(({ role, status }) => role === 'leader' && status === 'up')?.id ?? 0;
   const first = leader();
   uiCommandById('write').run(context);
-  expect(lastAction(context)).toMatchObject({ to: null });
+  expect(lastAction(context)).toMatchObject({ to: first });
   store.seek(2_000_000);
   store.act({ type: 'crash', server: first });
   store.seek(4_000_000);
@@ -126,12 +126,21 @@ test('after the crash of its leader, the client asks whoever leads now', () => {
   expect(leader()).not.toBe(first);
 });
 
+test('an added server joins, and one undo takes it away', () => {
+  const { context, store } = contextOf({ time: 1_000_000 });
+  uiCommandById('addServer').run(context);
+  store.seek(2_000_000);
+  expect(store.frame().servers.map(({ membership }) => membership)).toEqual(Array(6).fill('voter'));
+  store.undo();
+  expect(store.getState().session.run.actions).toEqual([]);
+});
+
 test('the client writes one value after another', () => {
   const { context } = contextOf();
   uiCommandById('write').run(context);
   const first = lastAction(context);
   uiCommandById('write').run(context);
-  expect(first).toMatchObject({ type: 'clientRequest', client: 1, to: null });
+  expect(first).toMatchObject({ type: 'clientRequest', client: 1 });
   expect(lastAction(context)).not.toEqual(first);
 });
 

@@ -21,13 +21,13 @@ function toldAfter(action: Action): string[] {
 
 test('clients know only who answered them, and readers see who leads', () => {
   expect(toldAfter({ type: 'isolate', server: 1 })).toEqual([
-    'To any server',
+    'To S1, who leads',
     'To S1 again',
     'To S1 again',
     'To S1 again',
   ]);
   expect(toldAfter({ type: 'crash', server: 1 })).toEqual([
-    'To any server',
+    'To S1, who leads',
     'To S1 again',
     'To S1, which is down',
     'To S2, who leads',

@@ -9,6 +9,7 @@ import { useSelectedMessage } from '../../hooks/useSelectedMessage';
 import { lazyComponent } from '../../loading/lazy-component';
 import { recordingMistakes, useAppState, useAppStore, useThrottledSnapshot, violationsOf } from '../../store';
 import { PaperCitation } from '../../summary/PaperCitation';
+import { SituationCaption } from './SituationCaption';
 
 export interface ExplanationPaneProps {
   /** Only the sentence and, if there is room, its reference to the paper. */
@@ -17,6 +18,8 @@ export interface ExplanationPaneProps {
   readonly showsQuestion?: boolean;
   /** With `brief` and no question: the link to the steps follows the sentence while paused. */
   readonly linksToSteps?: boolean;
+  /** With `brief`: begins with what the reader has brought about. */
+  readonly namesSituation?: boolean;
 }
 
 /** A recording's finding replaces the explanation at its instant. */
@@ -49,7 +52,12 @@ function useMessageTold(): Pick<NarratedEvent, 'question' | 'why'> | null {
 }
 
 /** Explains the latest event in one sentence, with the steps that led to it. */
-export function ExplanationPane({ brief = false, showsQuestion = false, linksToSteps = false }: ExplanationPaneProps) {
+export function ExplanationPane({
+  brief = false,
+  showsQuestion = false,
+  linksToSteps = false,
+  namesSituation = false,
+}: ExplanationPaneProps) {
   const store = useAppStore();
   const texts = useTexts();
   const words = useTexts(EXPLANATION_TEXTS).pane;
@@ -73,6 +81,7 @@ export function ExplanationPane({ brief = false, showsQuestion = false, linksToS
   if (brief) {
     return (
       <section className="why why--brief" aria-label={texts.app.regions.why}>
+        {namesSituation && message === null ? <SituationCaption /> : null}
         {showsQuestion ? (
           <div className="why__head">
             <h2>{question}</h2>

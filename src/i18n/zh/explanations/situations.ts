@@ -1,0 +1,64 @@
+import type { MessageSymbol } from '../../../engine/cluster-model';
+import type { SituationText, SituationTexts } from '../../situation-text-params';
+import { commonPhrases } from '../core/common-phrases';
+
+const { number, server, servers } = commonPhrases;
+
+const sizeOf = (members: number): string =>
+  members === 1
+    ? '只剩一个成员了。'
+    : `现在有${number(members)}个成员，多数派要${number(Math.floor(members / 2) + 1)}个。`;
+
+const STALLED = '新的写入提交不了，也选不出领导者。';
+
+function lostMessage(symbol: MessageSymbol, from: string, to: string): SituationText {
+  switch (symbol) {
+    case 'heartbeat':
+      return [`${from} 发给 ${to} 的心跳丢了。`, `只要下一个及时赶到，${to} 就不会发起选举。`];
+    case 'append':
+      return [`${from} 发给 ${to} 的条目丢了。`, `领导者会一直重发，直到 ${to} 确认。`];
+    case 'snapshot':
+      return [`${from} 发给 ${to} 的快照丢了。`, `领导者会一直重发，直到 ${to} 确认。`];
+    case 'vote':
+    case 'prevote':
+      return [`${from} 发给 ${to} 的投票请求丢了。`, `${from} 不必拿到每一票，过半就够。`];
+    case 'granted':
+    case 'pregranted':
+      return [`${from} 投给 ${to} 的票丢了。`, `没送到的票，${to} 不能算。`];
+    case 'denied':
+    case 'predenied':
+      return [`${from} 给 ${to} 的拒绝丢了。`, '没有回音，同样不算一票。'];
+    case 'success':
+    case 'rejected':
+    case 'installed':
+      return [`${from} 给 ${to} 的回复丢了。`, '领导者最迟在下一次心跳时再问。'];
+    case 'handover':
+      return [`${from} 发给 ${to} 的 TimeoutNow 丢了。`, `收不到它，${to} 就不会马上发起选举。`];
+    case 'readindex':
+    case 'readable':
+      return [`${from} 发给 ${to} 的读取消息丢了。`, '客户端只好再问一次。'];
+  }
+}
+
+export const situationTexts: SituationTexts = {
+  twoLeaders: ({ leaders, able }) => [
+    `${number(leaders.length)}个领导者：`,
+    `${leaders.map(({ id, term }) => `任期 ${term} 的 ${server(id)}`).join('、')}。${able === null ? '谁都提交不了' : `只有 ${server(able)} 能提交`}。`,
+  ],
+  leaderCutOff: ({ leader }) => [`${server(leader)} 联系不上多数派。`, '它还以为自己是领导者，却提交不了新的写入。'],
+  tooFewUp: ({ down, all }) => [`${number(all)}个节点停了${number(down)}个：`, STALLED],
+  noMajority: () => ['谁都联系不上多数派：', STALLED],
+  splitVote: ({ term, candidates, winner }) => [
+    '选票被瓜分了：',
+    `${servers(candidates)} 都在任期 ${term} 参选，谁也没过半。${winner === null ? '随机的超时会打破僵局。' : `后来 ${server(winner.id)} 赢得了任期 ${winner.term}。`}`,
+  ],
+  lostWrite: ({ write, by, again }, isOwn) =>
+    again === null
+      ? [`${isOwn ? '你写的 ' : ''}${write} 丢了：`, `${server(by)} 覆盖了它。它从来没有提交过。`]
+      : [`${server(by)} 覆盖了${isOwn ? '你写的' : ''} ${write}。`, `客户端重发了一次，它成了条目 ${again}。`],
+  lostMessage: ({ symbol, from, to }) => lostMessage(symbol, server(from), server(to)),
+  spare: ({ server: id }) => [`${server(id)} 还不是成员。`, '只有领导者能接纳它：选中它，再按“加入集群”。'],
+  joining: ({ server: id }) => [`${server(id)} 正在加入。`, '它先追上日志，然后才有投票权。'],
+  joined: ({ server: id, members }) => [`${server(id)} 加入了。`, sizeOf(members)],
+  left: ({ server: id, members }) => [`${server(id)} 退出了。`, sizeOf(members)],
+};

@@ -1,0 +1,97 @@
+import { expect, test } from 'vitest';
+import { type Action, createRaftRun, defaultRunConfig, MILLISECOND, withRecordedAction } from '../../engine/sim';
+import { frameAt } from '../../engine/trace/frame-at';
+import { createTrace } from '../../engine/trace/trace-operations';
+import type { Trace } from '../../engine/trace/trace-types';
+import { situationTexts as en } from '../../i18n/en/explanations/situations';
+import { situationText } from '../../i18n/situation-text-params';
+import { situationTexts as zh } from '../../i18n/zh/explanations/situations';
+import { situationAt } from './situation';
+
+type Step = readonly [milliseconds: number, action: Action];
+
+/** S1 leads five servers from about 50 ms on. */
+function traceOf(...steps: Step[]): Trace {
+  const all: Step[] = [[20, { type: 'expireTimer', server: 1 }], ...steps];
+  const start = createRaftRun(3, defaultRunConfig(5));
+  return createTrace(all.reduce((run, [at, action]) => withRecordedAction(run, at * MILLISECOND, action), start));
+}
+
+function said(trace: Trace, milliseconds: number, texts = en): string | null {
+  const situation = situationAt(trace, frameAt(trace, milliseconds * MILLISECOND));
+  return situation && situationText(texts, situation, true).join(' ');
+}
+
+const crash = (at: number, server: number): Step => [at, { type: 'crash', server }];
+const write = (at: number, to: number | null): Step => [
+  at,
+  { type: 'clientRequest', client: 1, operation: { type: 'put', key: 'x', value: '8' }, to },
+];
+/** S3 wins on the other side. */
+const CUT: Step[] = [
+  [200, { type: 'partition', groups: [[1, 2]] }],
+  [260, { type: 'expireTimer', server: 3 }],
+];
+
+test('a healthy cluster, a write and a new leader need no name', () => {
+  const trace = traceOf(write(200, 1), crash(400, 1), [420, { type: 'expireTimer', server: 2 }]);
+  for (let at = 0; at < 1500; at += 25) expect(said(trace, at)).toBeNull();
+});
+
+test('a leader is cut off, then there are two, for as long as the cut lasts', () => {
+  const trace = traceOf(...CUT, [5000, { type: 'heal' }]);
+  expect(said(trace, 210)).toMatch(/^S1 is cut off from a majority/);
+  for (const at of [350, 4999])
+    expect(said(trace, at)).toBe('Two leaders: S1 of term 1 and S3 of term 2. Only S3 can commit.');
+  expect(said(trace, 350, zh)).toContain('只有 S3 能提交');
+  expect(said(trace, 5300)).toBeNull();
+});
+
+test('too few servers are told from too few links', () => {
+  expect(said(traceOf(crash(200, 1), crash(201, 2)), 210)).toBeNull();
+  expect(said(traceOf(crash(200, 1), crash(201, 2), crash(202, 3)), 900)).toMatch(/^Three of five are down: nothing/);
+  expect(said(traceOf(crash(200, 3), [201, { type: 'partition', groups: [[1, 2]] }]), 900)).toMatch(/^Nobody reaches/);
+});
+
+test('a split vote is named until the next action', () => {
+  const trace = traceOf([200, { type: 'alignTimers' }], write(3000, null));
+  expect(said(trace, 260)).toMatch(/^A split vote: S2, S3, S4 and S5 were candidates in term 2, .* Random timeouts/);
+  expect(said(trace, 2900)).toMatch(/^A split vote: .* S\d won term \d\.$/);
+  expect(said(trace, 3100)).toBeNull();
+});
+
+test('candidates in a minority are no split vote', () => {
+  const trace = traceOf([200, { type: 'partition', groups: [[4, 5]] }]);
+  for (let at = 200; at < 3000; at += 50) expect(said(trace, at)).toBeNull();
+});
+
+test('a write is lost once it is overwritten, and not before', () => {
+  const trace = traceOf(...CUT, write(400, 1), [9000, { type: 'heal' }], crash(12_000, 5));
+  expect(said(trace, 8999)).toMatch(/^Two leaders/);
+  for (const at of [9300, 11_999])
+    expect(said(trace, at)).toBe('Your x←8 is lost: S3 overwrote it. It had never been committed.');
+  expect(said(trace, 12_100)).toBeNull();
+});
+
+test('a write that its client has sent again is not called lost', () => {
+  const trace = traceOf(...CUT, write(400, 1), [500, { type: 'heal' }]);
+  expect(said(trace, 3000)).toBe('S3 overwrote your x←8. The client sent it again, and it became entry 3.');
+});
+
+test('a lost message is named with its sender and its receiver', () => {
+  const { key, to } = frameAt(traceOf(), 25 * MILLISECOND).messages[0];
+  expect(said(traceOf([25, { type: 'drop', message: key }]), 900)).toBe(
+    `S1’s vote request to S${to} was lost. S1 needs a majority, not every vote.`,
+  );
+});
+
+test('a sixth server waits, joins and has joined', () => {
+  const voters = [1, 2, 3, 4, 5, 6];
+  const trace = traceOf(
+    [200, { type: 'addServer' }],
+    [300, { type: 'changeMembers', server: 1, voters, joint: false }],
+  );
+  expect(said(trace, 250)).toMatch(/^S6 is no member yet/);
+  expect(said(trace, 310)).toMatch(/^S6 is joining/);
+  expect(said(trace, 900)).toBe('S6 has joined. There are six members now, and a majority is four.');
+});
