@@ -62,16 +62,18 @@ test('a lecture asks the class, and a phone plays a server of the cluster on the
     await expect(projector.getByText('Can S1 win?').first()).toBeVisible();
     await projector.getByRole('button', { name: 'Ask the class' }).click();
     await expect(phone.getByRole('heading', { name: 'Can S1 win?' })).toBeVisible();
-    await phone.getByRole('button', { name: 'Never' }).click();
+    await expect(phone.locator('.class__stage [data-server]')).toHaveCount(3);
+    await phone.getByRole('button', { name: 'B. Never' }).click();
     await expect(projector.getByText('1 of 1 answered')).toBeVisible();
     await projector.keyboard.press('PageDown');
     await expect(projector.locator('.hall__bars')).toBeVisible();
     await projector.keyboard.press('PageDown');
     await expect(phone.getByText('You were right.')).toBeVisible();
+    await expect(phone.locator('.class__stage').getByText('term 3').first()).toBeVisible();
     await projector.goto(forYou);
     const download = projector.waitForEvent('download');
     await projector.getByRole('button', { name: 'Save all answers as CSV' }).click();
-    expect(readFileSync(await (await download).path(), 'utf8')).toContain('Can S1 win?,1,1,,Never,yes');
+    expect(readFileSync(await (await download).path(), 'utf8')).toContain('Can S1 win?,1,1,,B. Never,yes');
     // Phones follow the lecture, whatever the protocol.
     await projector.goto(new URL('#lecture=paxos&cue=end', forYou).href);
     await expect(phone.getByText('This is the run on the projector.')).toBeVisible();

@@ -79,13 +79,25 @@ export function readClassFile(path: string): Result<ClassFile> {
   const { isNewAddress, ...secrets } = header ? { ...header, isNewAddress: false } : salvageHeader(lines[0].text, path);
   const damage = [
     ...(damaged.length > 0 ? [`${path} is damaged: ${listLines(damaged)} cannot be read.`] : []),
-    ...(damaged.length + lost > 0 ? [`Answers recovered: ${saved}. Answers whose question is lost: ${lost}.`] : []),
+    ...(damaged.length + lost > 0 ? [`Answers recovered: ${saved}. Answers lost: ${countLost(lines, lost)}.`] : []),
     ...(isNewAddress ? [`The header of ${path} is lost, so the class has new addresses.`] : []),
   ];
   return okResult({ ...secrets, path, bytes, events, damage });
 }
 
 const isDamaged = ({ header, event }: Line): boolean => header === null && event === null;
+
+/** The length of a line with an answer, for a file that has none left to measure. */
+const USUAL_VOTE_LENGTH = 160;
+
+/** @param orphans answers that can be read, but whose question cannot. What cannot be read is judged by its length. */
+function countLost(lines: readonly Line[], orphans: number): string {
+  const vote = lines.find(({ event }) => event?.type === 'vote')?.text.length ?? USUAL_VOTE_LENGTH;
+  const unread = lines.filter(isDamaged).map(({ text }) => Math.max(1, Math.round(text.length / (vote + 1))));
+  if (unread.length === 0) return String(orphans);
+  const room = `what stood in the damage, which has room for about ${unread.reduce((sum, count) => sum + count)}`;
+  return orphans === 0 ? room : `${orphans} whose question is gone, and ${room}`;
+}
 
 const MAX_LISTED_LINES = 5;
 

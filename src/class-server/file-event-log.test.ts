@@ -102,7 +102,7 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11])(
     expect(room.answerCount()).toBe(answers);
     expect(damage.slice(0, 2)).toEqual([
       `${path} is damaged: line ${line} cannot be read.`,
-      `Answers recovered: ${answers}. Answers whose question is lost: 0.`,
+      `Answers recovered: ${answers}. Answers lost: what stood in the damage, which has room for about 1.`,
     ]);
   },
 );
@@ -140,7 +140,17 @@ test.each([
   writeFileSync(path, withLine(unnamed, 7, change));
   const { room, damage } = reopen(path);
   expect(room.csv().trim().split('\r\n')).toEqual(csv.split('\r\n').slice(0, 1 + answers));
-  expect(damage[1]).toBe(`Answers recovered: ${answers}. Answers whose question is lost: ${4 - answers}.`);
+  expect(damage[1]).toContain(`Answers recovered: ${answers}. Answers lost: ${answers < 4 ? '2 whose' : 'what stood'}`);
+});
+
+test('a block of zeros over many answers says how many it may have held', async () => {
+  const { path, vote } = await classOfTwoRounds();
+  for (let i = 0; i < 40; i++) await vote('one', i % 3);
+  const lines = readFileSync(path, 'utf8').split('\n');
+  const votes = lines.filter((line) => line.includes('"vote"'));
+  const zeros = '\0'.repeat(votes.slice(0, 32).join('\n').length);
+  writeFileSync(path, [...lines.slice(0, 11), zeros, ...votes.slice(-8)].join('\n'));
+  expect(reopen(path).damage[1]).toMatch(/room for about 32\.$/);
 });
 
 test.each([

@@ -18,6 +18,8 @@ export interface FileLock {
 /** A holder that is suspended does not answer. */
 const ANSWER_TIMEOUT_MS = 2000;
 
+const ABSTRACT_NAME_BYTES = 108;
+
 /** The same for all names of a file, also before it exists. */
 const canonicalPath = (path: string): string =>
   existsSync(path) || dirname(path) === path
@@ -28,7 +30,8 @@ function socketOf(path: string): { readonly name: string; readonly isFile: boole
   const digest = createHash('sha256').update(canonicalPath(resolve(path)));
   const name = `raftarium-${digest.digest('hex').slice(0, 24)}`;
   if (process.platform === 'win32') return { name: `\\\\.\\pipe\\${name}`, isFile: false };
-  if (process.platform === 'linux') return { name: `\0${name}`, isFile: false };
+  // Node 20 pads an abstract name with zeros and Node 22 does not, so only a full one is the same for both.
+  if (process.platform === 'linux') return { name: `\0${name}`.padEnd(ABSTRACT_NAME_BYTES, '\0'), isFile: false };
   return { name: join(tmpdir(), name), isFile: true };
 }
 

@@ -35,7 +35,9 @@ export const ClassPoll = (props: HallProps) => (
 
 function useVotes(poll: ClassPollQuestion) {
   const desk = useLecturerState();
-  return { desk, isReachable: desk?.outage === null, ...classPollStateOf(poll, desk, useLectureState().show.hands) };
+  const { place, show } = useLectureState();
+  const cue = useLectureSession().plan.cues[place.index];
+  return { desk, isReachable: desk?.outage === null, ...classPollStateOf(poll, cue, desk, show.hands) };
 }
 
 function HallContent({ poll, lines, isRevealed }: HallProps) {

@@ -1,14 +1,16 @@
 /** A class poll on a question of a lecture, and how a presenter's remote steps through it. */
 import { useLayoutEffect } from 'react';
-import { type ActivePollQuestion, OWN_POLL_LIMITS, type OwnPollWording } from '../sync/class-messages';
+import { type ActivePollQuestion, LOOK_MAX, OWN_POLL_LIMITS, type OwnPollWording } from '../sync/class-messages';
 import { type LecturerState, sendPhoneDisplayState, useLecturerState } from '../sync/lecturer-client';
 import type { LectureSession } from './lecture-session';
 import type { LectureOverlayState } from './overlay-state';
+import { type ProjectedRunState, writeLook } from './phone-mirroring';
 import type { ClassPollQuestion } from './poll';
 
 /** What the class has been asked, and its votes so far: by phone, or else by hand. */
 export function classPollStateOf(
   poll: ClassPollQuestion,
+  slide: ProjectedRunState,
   desk: LecturerState | null,
   hands: LectureOverlayState['hands'],
 ) {
@@ -20,7 +22,12 @@ export function classPollStateOf(
   const steerTo = (change: Pick<ActivePollQuestion, 'round' | 'isOpen' | 'isShown'>) => {
     const sizes = parts.map(({ choices }) => choices.length);
     const next = { id: question, parts: sizes, ...change, wording: wordingOf(poll, change.isShown) };
-    sendPhoneDisplayState({ question: next, look: null }).catch(() => undefined);
+    const tell = async () => {
+      // Phones draw the run of a challenge by themselves.
+      const look = poll.text === undefined ? null : await writeLook(slide);
+      await sendPhoneDisplayState({ question: next, look: look !== null && look.length <= LOOK_MAX ? look : null });
+    };
+    tell().catch(() => undefined);
   };
   return {
     asked,
@@ -59,9 +66,10 @@ export function usePollRemoteControl(session: LectureSession): void {
         session.controls.qr();
         return true;
       }
-      const { poll, isQuestion } = session.plan.cues[place.index];
+      const cue = session.plan.cues[place.index];
+      const { poll, isQuestion } = cue;
       if (poll === undefined || !isQuestion) return false;
-      const { asked, rounds, ask, close } = classPollStateOf(poll, desk, show.hands);
+      const { asked, rounds, ask, close } = classPollStateOf(poll, cue, desk, show.hands);
       const isAtQuestion = side === 0 && place.goal === null && !improvised;
       if (asked?.isOpen) close(false);
       else if (isAtQuestion && asked === null && rounds.length === 0) ask();

@@ -18,7 +18,7 @@ export interface ProjectedRunState {
 }
 
 /** Without the notes of the lecturer. */
-async function writeLook({ run, time }: ProjectedRunState): Promise<string> {
+export async function writeLook({ run, time }: ProjectedRunState): Promise<string> {
   const { encodeRun } = await importLinkCodec();
   return `#run=${encodeRun(withBookmarks(run, []))}&t=${formatLinkTime(time)}`;
 }

@@ -82,7 +82,7 @@ export const pollRoundKey = (question: ActivePollQuestion | null): string | null
 const PARTS_MOST = 8;
 const CHOICES_MOST = 40;
 const ROUNDS_MOST = 99;
-const LINK_MOST = 20_000;
+export const LOOK_MAX = 20_000;
 export const MAX_CLASS_SERVERS = 9;
 
 const isCount = (value: unknown, most: number): value is number =>
@@ -91,7 +91,7 @@ const isCount = (value: unknown, most: number): value is number =>
 export function parsePhoneDisplayState(value: unknown): PhoneDisplayState | null {
   if (!isRecord(value)) return null;
   const { question, look, groups } = value;
-  const isLook = look === null || (typeof look === 'string' && look.startsWith('#') && look.length <= LINK_MOST);
+  const isLook = look === null || (typeof look === 'string' && look.startsWith('#') && look.length <= LOOK_MAX);
   if (!isLook || !(groups === undefined || isCount(groups, MAX_CLASS_SERVERS))) return null;
   const played = groups === undefined ? {} : { groups };
   if (question === null) return { question, look, ...played };

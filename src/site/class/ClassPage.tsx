@@ -35,7 +35,7 @@ import { PageShell } from '../shell/PageShell';
 import type { ClassRolePlayProjectorProps } from './ClassRolePlayProjector';
 import { OwnQuestion } from './OwnQuestion';
 import { PhoneAsServer } from './PhoneAsServer';
-import { PhoneStage, useProjectedRunState } from './PhoneStage';
+import { PhoneLogs, useProjectedRunState } from './PhoneStage';
 import { usePhoneConnection } from './usePhoneConnection';
 import { useReloadAfterFailedImport } from './useReloadAfterFailedImport';
 
@@ -102,6 +102,7 @@ function Phone({ code }: { readonly code: string }) {
         <PollQuestionForm
           key={question.id}
           question={question}
+          look={steering?.look ?? null}
           words={words}
           undelivered={undelivered}
           given={given}
@@ -118,6 +119,8 @@ function Phone({ code }: { readonly code: string }) {
 
 interface PollQuestionFormProps {
   readonly question: ActivePollQuestion;
+  /** The run that a lecturer's own question is about, as a link. */
+  readonly look: string | null;
   readonly words: ClassPollTexts;
   /** The text shown while the answer is undelivered; null once it has arrived. */
   readonly undelivered: string | null;
@@ -133,11 +136,18 @@ async function loadQuestion(language: Language, id: string): Promise<InlineChall
   return { ...found, variant: Number(variant) };
 }
 
-function PollQuestionForm({ question, words, undelivered, given, onAnswer }: PollQuestionFormProps) {
+function PollQuestionForm({ question, look, words, undelivered, given, onAnswer }: PollQuestionFormProps) {
   const { isOpen, isShown, round, wording } = question;
   const { data: asked, failed } = useLocalizedResource(loadQuestion, question.id);
   const message = undelivered ?? (isOpen ? words.sent : words.closed);
-  if (wording !== undefined) return <OwnQuestion key={round} {...{ wording, isOpen, given, message, onAnswer }} />;
+  const shown = useProjectedRunState(wording === undefined ? null : look);
+  if (wording !== undefined) {
+    return (
+      <OwnQuestion key={round} {...{ wording, isOpen, given, message, onAnswer }}>
+        {shown === null ? null : <PhoneLogs {...shown} />}
+      </OwnQuestion>
+    );
+  }
   if (!asked) return failed ? <LoadErrorFallback onRetry={() => window.location.reload()} /> : null;
   return <InlineChallenge {...asked} nextSteps={null} asked={{ isOpen, isShown, round, message, given, onAnswer }} />;
 }
@@ -158,7 +168,7 @@ function ProjectorMirror({ code, address, words }: LookProps) {
       <p>
         {words.look} <a href={sandboxAddressAtInstant(shown, { room: code }, links)}>{words.own}</a>
       </p>
-      <PhoneStage />
+      <PhoneLogs {...shown} />
     </>
   );
 }

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import { QuestionOptions } from '../../player/steps/StepQuestion';
 import type { OwnPollWording, PollBallot } from '../../player/sync/class-messages';
 
@@ -8,6 +9,8 @@ interface OwnQuestionProps {
   /** What has become of the answer. */
   readonly message: string;
   readonly onAnswer: (ballot: PollBallot) => void;
+  /** The picture. */
+  readonly children: ReactNode;
 }
 
 /** A lecturer's own question on a phone. The answer can be changed while the vote is open. */
@@ -17,6 +20,7 @@ export function OwnQuestion({
   given,
   message,
   onAnswer,
+  children,
 }: OwnQuestionProps) {
   const options = choices.map((choice, i) => ({
     text: choice,
@@ -26,6 +30,7 @@ export function OwnQuestion({
   return (
     <div className="class__own sections">
       <h1>{text}</h1>
+      {children}
       <QuestionOptions
         {...{ options, isMultiple }}
         label={text}

@@ -1,5 +1,5 @@
 /** What the projector shows, on a phone. */
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { MILLISECOND, SECOND } from '../../engine/sim';
 import {
   PHONE_UPDATE_INTERVAL_MS,
@@ -7,6 +7,7 @@ import {
   parseProjectedRunState,
 } from '../../player/lecture/phone-mirroring';
 import { useUserServerMarker } from '../../player/level/useUserServerMarker';
+import { longestLogUntil, pictureOfRun } from '../../player/steps/step-stage';
 import { useAppStore } from '../../player/store';
 import { LiveStage, type LiveStageProps } from '../../player/views/LiveStage';
 
@@ -53,6 +54,16 @@ export function useProjectedRunState(address: string | null): DisplayedRun | nul
 }
 
 const runIn = (address: string): string => address.slice(0, address.lastIndexOf('&t='));
+
+/** The run of a lecture, with its logs. */
+export function PhoneLogs({ run, time }: ProjectedRunState) {
+  const entries = useMemo(() => longestLogUntil(run, time), [run, time]);
+  return (
+    <div className="class__stage">
+      <LiveStage view={{ ...pictureOfRun(run), entries, isQuestion: true }} />
+    </div>
+  );
+}
 
 /** The class may be asked about the stage of a phone, so it gives no verdict away. */
 export function PhoneStage({ overlay }: Pick<LiveStageProps, 'overlay'>) {

@@ -65,7 +65,9 @@ export function createLectureStepLoader(context: PlanContext): StepLoader {
   return async (step, index) => {
     const id = String(index + 1);
     const cues = await cuesOf(step, id);
-    return cues.map((cue, i) => (i === 0 ? withWords(cue, step) : { ...cue, continues: true }));
+    // A scenario has steps of its own, which count.
+    const further = step.type === 'scenario' ? {} : ({ continues: true } as const);
+    return cues.map((cue, i) => (i === 0 ? withWords(cue, step) : { ...cue, ...further }));
   };
 
   async function cuesOf(step: LectureStep, id: string): Promise<readonly LectureCue[]> {

@@ -75,7 +75,7 @@ export function lectureViewOf({
   };
 }
 
-/** How many steps of a lecture the cues are, counted as in its list. */
+/** How many steps of a lecture the cues are. An answer counts with its question. */
 export const countLectureSteps = (cues: readonly LectureCue[]): number =>
   cues.filter(({ continues }) => !continues).length;
 

@@ -7,7 +7,7 @@ import { loadAllTextsSync } from '../../../i18n/all-texts-eager';
 import { revealDeckHtml } from '../slides/reveal-deck';
 import { lectureStepsOfFile, lectureStepsOfLinkOrText } from './create-lecture-steps';
 import { loadCustomLecturePlan } from './custom-lecture-plan';
-import { withoutSolutions } from './lecture-plan';
+import { countLectureSteps, withoutSolutions } from './lecture-plan';
 import { loadLecturePlan } from './load-plan';
 
 const TEXT = `# Mine
@@ -36,9 +36,9 @@ test('a scenario is a lecture, and each question has a cue that answers it', asy
   const { title = '', cues = [] } = (await planOf(run)) ?? {};
   expect(title).toBe('Mine');
   expect(cues.map(({ id, caption, lines, isQuestion }) => [id, caption, lines, isQuestion])).toEqual([
-    ['1', 'Can S1 <b>win</b>?', ['Yes', 'No'], true],
-    ['2', 'Both refuse.', ['Right answer: No'], undefined],
-    ['3', 'Did you like it?', ['Yes', 'No'], true],
+    ['1', 'Can S1 <b>win</b>?', ['A. Yes', 'B. No'], true],
+    ['2', 'Both refuse.', ['Right answer: B. No'], undefined],
+    ['3', 'Did you like it?', ['A. Yes', 'B. No'], true],
     ['3-answer', 'Did you like it?', [], undefined],
   ]);
   expect(cues[1].poll).toEqual(cues[0].poll);
@@ -72,5 +72,6 @@ test('texts and scenarios make a lecture of version 3, which skips a faulty scen
   expect(decodeLecture(encodeLecture(lecture))).toEqual({ ok: true, value: lecture });
   const { cues } = await loadCustomLecturePlan(lecture, { texts, links });
   expect(cues.map(({ id }) => id)).toEqual(['1', '3', '3-2', '3-3', '3-3-answer']);
+  expect(countLectureSteps(cues)).toBe(4);
   expect(cues[0]).toMatchObject({ heading: 'Elections', name: 'Elections', caption: 'Who may lead?' });
 });

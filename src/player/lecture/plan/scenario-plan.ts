@@ -46,8 +46,14 @@ export async function lectureCuesOfScenario(
   });
 }
 
+/** So that a hall can call them out. Options that are letters themselves, such as servers A and B, get no others. */
+const withLetters = (choices: readonly string[]): readonly string[] =>
+  choices.some((choice) => /^[A-Z]$/i.test(choice))
+    ? choices
+    : choices.map((choice, i) => `${String.fromCharCode(65 + i)}. ${choice}`);
+
 function pollOf(text: string, { id, sentence, options }: TextStep): ClassPollQuestion {
-  const choices = (options ?? []).map((option) => option.text);
+  const choices = withLetters((options ?? []).map((option) => option.text));
   // The same words may be asked about another table, so the whole text names the question.
   const hash = [...text].reduce((sum, letter) => Math.imul(sum ^ (letter.codePointAt(0) ?? 0), 0x01000193), 1) >>> 0;
   return {

@@ -46,3 +46,7 @@ test('a question keeps its picture, which has the times that it asks about', () 
   );
   expect(text.match(/class="picture"( data-live)?/g)).toEqual(['class="picture"', 'class="picture" data-live']);
 });
+
+test('no question has a live cluster, which could play the answer', () => {
+  expect(revealDeckHtml({ title: '', cues: [{ ...cue, isQuestion: true }] }, 'en', true)).not.toContain('data-live="');
+});

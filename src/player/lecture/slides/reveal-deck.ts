@@ -37,8 +37,8 @@ function slideOf(cue: LectureCue, place: number, language: Language, isLive: boo
   const { caption, name, lines = [], notes, source, serverNotes } = cue;
   const said = caption || name;
   const isWhole = cueNeedsFullWidth(cue);
-  // Notes beside the servers exist only in the still picture, so such slides get no live embed.
-  const canRun = !isWhole && serverNotes === undefined;
+  // Notes beside the servers exist only in the still picture, and a live cluster would give an answer away.
+  const canRun = !isWhole && serverNotes === undefined && !cue.isQuestion;
   const live = isLive && canRun ? ` data-live="${escapeHtml(liveAddress(cue, language))}"` : '';
   return [
     '        <section>',

@@ -80,7 +80,6 @@ function advance(core: StoreInternals, elapsed: number, usual: number): void {
   const most = isNear && auto ? elapsed * INTO_CLIMAX * MILLISECOND : Number.POSITIVE_INFINITY;
   const left = Math.max(0, (loop?.to ?? Number.POSITIVE_INFINITY) - before - playhead.carry);
   const length = course?.pace?.(elapsed) ?? Math.min(most, left, auto ? lengthAtAutoSpeed(core, elapsed) : usual);
-  playhead.speed = Math.abs(length) / MILLISECOND / elapsed;
   advancePlayhead(playhead, length, length >= 0 && isMotionReduced(core));
   const arrives = course !== null && hasArrived(course, playhead.time);
   if (arrives) movePlayheadTo(playhead, course.until);
@@ -213,7 +212,8 @@ export const isClimaxTaskPending = (
 export function playIntoClimax(core: StoreInternals, at: Microseconds, start?: Microseconds): void {
   pause(core);
   const from = pauseAtScenarioClimax(core, at, start);
-  if (isMotionReduced(core)) {
+  // With nothing before it, playback would never come to the instant at which it is to stop.
+  if (isMotionReduced(core) || from >= at) {
     seek(core, at);
     return;
   }

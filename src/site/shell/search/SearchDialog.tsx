@@ -75,7 +75,8 @@ export function SearchDialog({ page, onClose }: SearchDialogProps) {
     uiCommandById(chosen.id as UiCommandId).run(uiCommandContextOf(store));
   };
   const onKeyDown = (event: KeyboardEvent) => {
-    if (event.nativeEvent.isComposing) return;
+    // Safari ends a composition before the key that confirms it, which then has only this code.
+    if (event.nativeEvent.isComposing || event.keyCode === 229) return;
     if (event.key === 'ArrowDown') setAt(Math.min(found.length - 1, at + 1));
     else if (event.key === 'ArrowUp') setAt(Math.max(0, at - 1));
     else if (event.key === 'Enter') library === undefined ? setEntered(true) : choose(at);
