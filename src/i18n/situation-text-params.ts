@@ -12,8 +12,13 @@ interface SituationFacts {
   leaderCutOff: { readonly leader: ServerId };
   tooFewUp: { readonly down: number; readonly all: number };
   noMajority: unknown;
-  /** `winner`: of a later term. */
-  splitVote: { readonly term: Term; readonly candidates: readonly ServerId[]; readonly winner: Leader | null };
+  /** `isOver`: a later term has begun, and `winner` may have won it. */
+  splitVote: {
+    readonly isOver: boolean;
+    readonly term: Term;
+    readonly candidates: readonly ServerId[];
+    readonly winner: Leader | null;
+  };
   /** `again`: the index that it got when its client sent it again. */
   lostWrite: { readonly write: string; readonly by: ServerId; readonly again: number | null };
   lostMessage: { readonly symbol: MessageSymbol; readonly from: ServerId; readonly to: ServerId };

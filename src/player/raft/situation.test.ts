@@ -55,7 +55,7 @@ test('too few servers are told from too few links', () => {
 
 test('a split vote is named until the next action', () => {
   const trace = traceOf([200, { type: 'alignTimers' }], write(3000, null));
-  expect(said(trace, 260)).toMatch(/^A split vote: S2, S3, S4 and S5 were candidates in term 2, .* Random timeouts/);
+  expect(said(trace, 260)).toMatch(/^A split vote: S2, S3, S4 and S5 are candidates in term 2, and none can/);
   expect(said(trace, 2900)).toMatch(/^A split vote: .* S\d won term \d\.$/);
   expect(said(trace, 3100)).toBeNull();
 });
@@ -73,9 +73,11 @@ test('a write is lost once it is overwritten, and not before', () => {
   expect(said(trace, 12_100)).toBeNull();
 });
 
-test('a write that its client has sent again is not called lost', () => {
+test('a write that its client has sent again names its new entry', () => {
   const trace = traceOf(...CUT, write(400, 1), [500, { type: 'heal' }]);
-  expect(said(trace, 3000)).toBe('S3 overwrote your x←8. The client sent it again, and it became entry 3.');
+  expect(said(trace, 3000)).toBe(
+    'Your x←8 was lost: S3 overwrote it. The client sent it again, and it became entry 3.',
+  );
 });
 
 test('a lost message is named with its sender and its receiver', () => {

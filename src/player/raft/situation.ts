@@ -93,6 +93,7 @@ function splitVote(trace: Trace, frame: Frame, since: Microseconds): Situation |
     if (term === latest && candidates.some((id) => canStillWin(frame, frame.servers[id - 1]))) continue;
     return {
       type: 'splitVote',
+      isOver: term < latest,
       term,
       candidates,
       winner: won === undefined ? null : { id: won.server, term: won.term },

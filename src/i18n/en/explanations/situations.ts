@@ -53,22 +53,18 @@ export const situationTexts: SituationTexts = {
     'nothing new can commit, and nobody can win an election.',
   ],
   noMajority: () => ['Nobody reaches a majority:', 'nothing new can commit, and nobody can win an election.'],
-  splitVote: ({ term, candidates, winner }) => [
+  splitVote: ({ term, candidates, isOver, winner }) => [
     'A split vote:',
-    `${servers(candidates)} were candidates in term ${term}, and none got a majority. ${winner === null ? 'Random timeouts break the tie.' : `${server(winner.id)} won term ${winner.term}.`}`,
+    isOver
+      ? `none of ${servers(candidates)} got a majority in term ${term}. ${winner === null ? 'Random timeouts break the tie.' : `${server(winner.id)} won term ${winner.term}.`}`
+      : `${servers(candidates)} are candidates in term ${term}, and none can get a majority.`,
   ],
-  lostWrite: ({ write, by, again }, isOwn) =>
-    again === null
-      ? [`${isOwn ? 'Your ' : ''}${write} is lost:`, `${server(by)} overwrote it. It had never been committed.`]
-      : [
-          `${server(by)} overwrote ${isOwn ? 'your ' : ''}${write}.`,
-          `The client sent it again, and it became entry ${again}.`,
-        ],
+  lostWrite: ({ write, by, again }, isOwn) => [
+    `${isOwn ? 'Your ' : ''}${write} ${again === null ? 'is' : 'was'} lost:`,
+    `${server(by)} overwrote it. ${again === null ? 'It had never been committed.' : `The client sent it again, and it became entry ${again}.`}`,
+  ],
   lostMessage: ({ symbol, from, to }) => lostMessage(symbol, server(from), server(to)),
-  spare: ({ server: id }) => [
-    `${server(id)} is no member yet.`,
-    'Only a leader can let it in: select it and press Join.',
-  ],
+  spare: ({ server: id }) => [`${server(id)} is no member yet.`, 'Only a leader can let it in.'],
   joining: ({ server: id }) => [`${server(id)} is joining.`, 'It first catches up with the log, and then gets a vote.'],
   joined: ({ server: id, members }) => [`${server(id)} has joined.`, sizeOf(members)],
   left: ({ server: id, members }) => [`${server(id)} has left.`, sizeOf(members)],

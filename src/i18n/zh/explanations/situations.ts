@@ -48,16 +48,18 @@ export const situationTexts: SituationTexts = {
   leaderCutOff: ({ leader }) => [`${server(leader)} 联系不上多数派。`, '它还以为自己是领导者，却提交不了新的写入。'],
   tooFewUp: ({ down, all }) => [`${number(all)}个节点停了${number(down)}个：`, STALLED],
   noMajority: () => ['谁都联系不上多数派：', STALLED],
-  splitVote: ({ term, candidates, winner }) => [
+  splitVote: ({ term, candidates, isOver, winner }) => [
     '选票被瓜分了：',
-    `${servers(candidates)} 都在任期 ${term} 参选，谁也没过半。${winner === null ? '随机的超时会打破僵局。' : `后来 ${server(winner.id)} 赢得了任期 ${winner.term}。`}`,
+    isOver
+      ? `${servers(candidates)} 在任期 ${term} 都没过半。${winner === null ? '随机的超时会打破僵局。' : `后来 ${server(winner.id)} 赢得了任期 ${winner.term}。`}`
+      : `${servers(candidates)} 都是任期 ${term} 的候选人，谁也过不了半数。`,
   ],
-  lostWrite: ({ write, by, again }, isOwn) =>
-    again === null
-      ? [`${isOwn ? '你写的 ' : ''}${write} 丢了：`, `${server(by)} 覆盖了它。它从来没有提交过。`]
-      : [`${server(by)} 覆盖了${isOwn ? '你写的' : ''} ${write}。`, `客户端重发了一次，它成了条目 ${again}。`],
+  lostWrite: ({ write, by, again }, isOwn) => [
+    `${isOwn ? '你写的 ' : ''}${write} 丢了：`,
+    `${server(by)} 覆盖了它。${again === null ? '它从来没有提交过。' : `客户端重发之后，它成了条目 ${again}。`}`,
+  ],
   lostMessage: ({ symbol, from, to }) => lostMessage(symbol, server(from), server(to)),
-  spare: ({ server: id }) => [`${server(id)} 还不是成员。`, '只有领导者能接纳它：选中它，再按“加入集群”。'],
+  spare: ({ server: id }) => [`${server(id)} 还不是成员。`, '只有领导者能接纳它。'],
   joining: ({ server: id }) => [`${server(id)} 正在加入。`, '它先追上日志，然后才有投票权。'],
   joined: ({ server: id, members }) => [`${server(id)} 加入了。`, sizeOf(members)],
   left: ({ server: id, members }) => [`${server(id)} 退出了。`, sizeOf(members)],

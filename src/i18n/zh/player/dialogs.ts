@@ -42,7 +42,7 @@ const legend: typeof en = {
   groups: '多个组：字母是组，形状是在该组的角色',
   learner: '学习者：正在追赶，尚不投票',
   spare: '备用：不在任何配置中，不投票',
-  candidate: '候选者：向其他节点请求投票',
+  candidate: '候选人：向其他节点请求投票',
   leader: '领导者：没有选举定时器',
   crashed: '已宕机：磁盘上保留任期、投票和日志',
   paused: '已暂停：恢复之前不处理任何事情',

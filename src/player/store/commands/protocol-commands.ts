@@ -32,11 +32,27 @@ function changeMembership(context: UiCommandContext): Action | null {
   return { type: 'changeMembers', server: leader.id, voters, joint: false };
 }
 
-/** Starts a server, and has it join. Where no leader can take it now, it stays a spare, and the caption says so. */
-function addMember({ store, ...context }: UiCommandContext): void {
+/** Starts a server, and has it join as soon as a leader can take it. */
+function addMember(context: UiCommandContext): void {
+  const { store } = context;
   if (!store.act({ type: 'addServer' }).ok) return;
-  const join = changeMembership({ ...context, store, target: { type: 'server', id: store.cluster().hosts.length } });
-  if (join !== null && store.refusal(join) === null) store.act(join, true);
+  const actions = () => store.getState().session.run.actions;
+  const added = actions().at(-1);
+  const newcomer: UiCommandContext = { ...context, target: { type: 'server', id: store.cluster().hosts.length } };
+  let isWaiting = true;
+  const tryToJoin = () => {
+    const last = actions().at(-1);
+    // Acting in the past would replace what the reader has done since.
+    if (!isWaiting || (last?.at ?? 0) > store.time()) return;
+    const join = changeMembership(newcomer);
+    const isWanted = actions().some((one) => one === added) && !isIn(leaderOf(context), commandTargetServer(newcomer));
+    if (isWanted && (join === null || store.refusal(join) !== null)) return;
+    isWaiting = false;
+    stop();
+    if (isWanted && join !== null) store.act(join, last === added);
+  };
+  const stop = store.subscribeTransition(() => queueMicrotask(tryToJoin));
+  tryToJoin();
 }
 
 function transferLeadership(context: UiCommandContext): Action | null {

@@ -135,6 +135,16 @@ test('an added server joins, and one undo takes it away', () => {
   expect(store.getState().session.run.actions).toEqual([]);
 });
 
+test('a server that is added before there is a leader joins once there is one', async () => {
+  const { context, store, page } = contextOf({ time: 0 });
+  uiCommandById('addServer').run(context);
+  expect(lastAction(context)).toEqual({ type: 'addServer' });
+  store.seek(1_000_000);
+  page.pass(300);
+  await Promise.resolve();
+  expect(lastAction(context)).toMatchObject({ type: 'changeMembers', voters: [1, 2, 3, 4, 5, 6] });
+});
+
 test('the client writes one value after another', () => {
   const { context } = contextOf();
   uiCommandById('write').run(context);
