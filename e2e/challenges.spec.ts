@@ -80,7 +80,7 @@ test('a challenge by keyboard: predicted, locked, watched, explained, saved, and
   await expect(back).toBeVisible();
   await back.press('Enter');
   await expect(page).toHaveURL(/#challenge=first-candidate&v=2$/);
-  await page.getByRole('link', { name: 'Practise', exact: true }).press('Enter');
+  await page.getByRole('link', { name: /^All challenges/ }).press('Enter');
   await expect(page.getByText('0 of 1 predictions right')).toBeVisible();
   await page.reload();
   await expect(page.getByRole('link', { name: /^The first candidate.*0 of 1 right/ })).toBeVisible();

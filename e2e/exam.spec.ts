@@ -29,18 +29,21 @@ test('the first page goes on, and the core leads to a test and its mistakes', as
   await haveRead(page, 10);
   await page.goto('./#home');
   await page.getByRole('link', { name: 'Go on: 11. Network partitions' }).click();
-  await expect(page.getByText('1 of 15')).toBeVisible();
+  await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', '1');
 
   await page.goto('./#story=partition&cue=down');
   await page.getByRole('button', { name: 'It is deleted' }).click();
   await expect(page.getByText('You were right.')).toBeVisible();
   await page.goto('./#story=partition&cue=agree');
-  await page.getByRole('button', { name: 'Test yourself' }).click();
-  await expect(page.locator('.core [data-state=done]')).toHaveCount(11);
-  await page.getByRole('link', { name: 'Test yourself: ten questions' }).click();
+  await page.getByRole('button', { name: 'Raft on one page' }).click();
+  await expect(page.getByRole('link', { name: 'Test yourself' })).toBeVisible();
+  await page.getByRole('link', { name: 'Learn' }).first().click();
+  await expect(page.getByText('You have read 11 of its 11 chapters.')).toBeVisible();
+  await page.getByRole('link', { name: /Test yourself.*Begin$/ }).click();
   const heading = page.getByRole('heading', { level: 1 });
   for (let question = 1; question <= 10; question++) {
     await expect(heading).toHaveText(`Question ${question} of 10`);
+    await expect(heading).toBeFocused();
     await guess(page);
   }
   await expect(heading).toHaveText(/^\d of 10 right$/);
@@ -52,6 +55,20 @@ test('the first page goes on, and the core leads to a test and its mistakes', as
   await page.getByRole('link', { name: `My mistakes: ${mistakes} to try again` }).click();
   await expect(heading).toHaveText(`Question 1 of ${mistakes}`);
   await expect(page).toHaveURL(/four-or-five\.1,/);
+});
+
+test('on a phone, the button that locks an answer is in sight, and the logs are there in words', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 700 });
+  await page.goto('./#quiz=short-log.99');
+  await expect(page.getByRole('button', { name: 'Lock it in' })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByText(/^Log of S2: .*Entry 3, term 1: y←2\. S2: \d+ ms left$/)).toBeAttached();
+});
+
+test('at 200 % zoom, a prediction leaves the servers in sight', async ({ page }) => {
+  await page.setViewportSize({ width: 640, height: 360 });
+  await page.goto('./#story=earlier-terms&cue=c-copy');
+  await page.getByRole('button', { name: 'Yes' }).click({ trial: true });
+  for (const server of await page.locator('[data-server]').all()) await server.click({ trial: true });
 });
 
 test('on a phone, a question stands above Next, which skips it', async ({ page }) => {

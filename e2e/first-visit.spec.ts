@@ -245,7 +245,7 @@ test('a page that is slow to come says so', async ({ page }) => {
   await page.goto('./');
   await expect(serverLocator(page, 1)).toBeVisible();
   const release = await holdScripts(page);
-  await page.getByRole('link', { name: 'Start at the beginning' }).click();
+  await page.getByRole('link', { name: 'Raft in ten minutes' }).click();
   await expect(page.getByText('Loading…')).toHaveCSS('opacity', '1');
   await expect(page.getByText('Loading…')).toBeInViewport();
   release();
@@ -319,7 +319,7 @@ test('from page to page nothing is lost', async ({ page }) => {
   await expect(serverLocator(page, 2)).toHaveAccessibleName(/crashed/);
   await expect.poll(() => page.url()).toContain('#run=');
   const address = page.url();
-  await page.getByRole('link', { name: 'Learn' }).click();
+  await page.getByRole('link', { name: 'Learn', exact: true }).click();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Raft, one idea at a time');
 
   await page.keyboard.press('Control+k');

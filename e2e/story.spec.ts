@@ -116,9 +116,7 @@ test.describe('on a screen of 1280 × 720', () => {
   }) => {
     const said = await saidIn('leader-election', 'en');
     await page.goto('./');
-    await page.getByRole('link', { name: 'Start at the beginning' }).click();
-    await expectCue(page, (await saidIn(CHAPTERS[0].id, 'en'))[0], 0);
-    await page.getByRole('link', { name: 'Learn' }).click();
+    await page.getByRole('link', { name: 'Learn', exact: true }).click();
     await page.getByRole('link', { name: /Leader election/ }).click();
     const next = page.getByRole('button', { name: 'Next', exact: true });
     await expectCue(page, said[0], 0);

@@ -1,5 +1,6 @@
-/** The core of Raft by topic: what to read, to answer and to play. */
-import type { LevelId } from './levels/level-ids';
+/** The core of Raft by topic: what to read and to answer. */
+import { CHAPTERS } from './chapters/catalogue';
+import { LEVEL_IDS, type LevelId } from './levels/level-ids';
 import { type ChapterCueRef, chapterCueRef } from './questions/faq-types';
 
 export interface CoreTopic {
@@ -7,7 +8,6 @@ export interface CoreTopic {
   readonly chapters: readonly string[];
   /** The challenges that need no more than the core in any variant, and no luck, each with the step that teaches it. */
   readonly challenges: Readonly<Record<string, ChapterCueRef>>;
-  readonly levels: readonly LevelId[];
   /** How many questions a test has on it. */
   readonly questions: number;
 }
@@ -17,7 +17,6 @@ export const CORE_TOPICS: readonly CoreTopic[] = [
     id: 'majorities',
     chapters: ['replicated-state', 'majorities'],
     challenges: { 'four-or-five': chapterCueRef('majorities', 'odds') },
-    levels: [],
     questions: 1,
   },
   {
@@ -27,7 +26,6 @@ export const CORE_TOPICS: readonly CoreTopic[] = [
       'first-candidate': chapterCueRef('leader-election', 'timers'),
       'forgotten-vote': chapterCueRef('leader-election', 'disk'),
     },
-    levels: ['first-vote', 'second-candidate', 'own-election', 'restart'],
     questions: 2,
   },
   {
@@ -40,7 +38,6 @@ export const CORE_TOPICS: readonly CoreTopic[] = [
       'possible-followers': chapterCueRef('consistency-check', 'matching'),
       'repeated-network': chapterCueRef('repairing-logs', 'agreed'),
     },
-    levels: ['missing-entries', 'conflicting-entries', 'commit'],
     questions: 3,
   },
   {
@@ -53,7 +50,6 @@ export const CORE_TOPICS: readonly CoreTopic[] = [
       'safe-to-apply': chapterCueRef('earlier-terms', 'd'),
       'lost-tail': chapterCueRef('log-replication', 'disk'),
     },
-    levels: ['stale-log', 'figure-8'],
     questions: 3,
   },
   {
@@ -63,7 +59,6 @@ export const CORE_TOPICS: readonly CoreTopic[] = [
       healing: chapterCueRef('partition', 'gone'),
       'deposed-leader': chapterCueRef('partition', 'down'),
     },
-    levels: [],
     questions: 1,
   },
 ];
@@ -72,3 +67,30 @@ export const CORE_CHALLENGE_IDS: readonly string[] = CORE_TOPICS.flatMap(({ chal
 
 export const coreTopicOf = (challenge: string): CoreTopic | undefined =>
   CORE_TOPICS.find(({ challenges }) => challenge in challenges);
+
+/** The chapter after which each level of "Be a server" can be played. */
+const LEVEL_CHAPTERS: Readonly<Record<LevelId, string>> = {
+  'first-vote': 'leader-election',
+  'own-election': 'leader-election',
+  restart: 'leader-election',
+  'second-candidate': 'split-votes',
+  commit: 'log-replication',
+  'missing-entries': 'consistency-check',
+  'conflicting-entries': 'repairing-logs',
+  'stale-log': 'election-restriction',
+  'figure-8': 'earlier-terms',
+  members: 'members',
+};
+
+/** The challenge that ends a chapter of the core, the others that it teaches, and its levels. */
+export function exercisesOf(chapter: string): { challenges: readonly string[]; levels: readonly LevelId[] } {
+  const endOf = (id: string) => CHAPTERS.find((entry) => entry.id === id)?.challenge ?? [];
+  const ends = CORE_TOPICS.flatMap(({ chapters }) => chapters).flatMap(endOf);
+  const taught = CORE_TOPICS.flatMap(({ challenges }) => Object.entries(challenges))
+    .filter(([id, step]) => step.chapter === chapter && !ends.includes(id))
+    .map(([id]) => id);
+  return {
+    challenges: [endOf(chapter), taught].flat(),
+    levels: LEVEL_IDS.filter((id) => LEVEL_CHAPTERS[id] === chapter),
+  };
+}

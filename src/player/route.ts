@@ -151,6 +151,7 @@ export function challengeAddress({ challenge, variant }: ChallengeLink): string 
 /** Quizzes whose questions depend on what the reader has answered. */
 export const SELF_TEST_ADDRESS = '#quiz=core';
 export const MISTAKES_ADDRESS = '#quiz=mistakes';
+export const TOUR_ADDRESS = '#story=tour';
 
 export const summaryAddress = (place = ''): string =>
   place === '' ? '#summary' : `#summary=${encodeURIComponent(place)}`;

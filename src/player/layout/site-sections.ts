@@ -2,7 +2,7 @@
 import type { PageId } from '../route';
 
 interface Section {
-  readonly id: 'learn' | 'play' | 'practise' | 'questions' | 'lab' | 'teach';
+  readonly id: 'learn' | 'play' | 'questions' | 'lab' | 'teach';
   /** The header leads to the first. Each is at `#` and its id. */
   readonly pages: readonly NavigationPageId[];
   /** Subpages, for which the header highlights this section too. */
@@ -26,9 +26,12 @@ export type NavigationPageId =
 const canEmbed = () => window.location.protocol !== 'file:';
 
 export const siteSections = (): readonly Section[] => [
-  { id: 'learn', pages: ['learn', 'summary'], below: ['story'] },
+  {
+    id: 'learn',
+    pages: ['learn', 'summary', 'challenges', 'levels', 'write'],
+    below: ['story', 'challenge', 'server', 'quiz'],
+  },
   { id: 'play', pages: ['play', 'example'] },
-  { id: 'practise', pages: ['challenges', 'levels', 'write'], below: ['challenge', 'server', 'quiz'] },
   { id: 'questions', pages: ['questions'] },
   { id: 'lab', pages: ['lab'] },
   { id: 'teach', pages: canEmbed() ? ['teach', 'embed'] : ['teach'] },

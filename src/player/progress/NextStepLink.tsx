@@ -14,12 +14,14 @@ export interface NextStepLinkProps {
 export function NextStepLink({ className }: NextStepLinkProps) {
   const words = useTexts(PROGRESS_TEXTS).next;
   const titles = useTexts(CHAPTER_LIST_TEXTS);
+  const { tour } = useTexts().pages.list;
   const reading = loadReadingProgress();
   const next = nextStepOf(reading, useChallengeProgress().answers);
   const label = () => {
+    if (next.type === 'tour') return tour.title;
     if (next.type === 'test') return next.answered === 0 ? words.test : words.finishTest(next.answered + 1);
     if (next.type === 'mistakes') return words.mistakes(next.count);
-    return reading.last === null ? words.begin : words.chapter(chapterNumberOf(next.id), titles[next.id].title);
+    return words.chapter(chapterNumberOf(next.id), titles[next.id].title);
   };
   return (
     <a className={`${className} next-step`} href={next.address}>

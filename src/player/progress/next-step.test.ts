@@ -9,7 +9,8 @@ import type { SavedAnswers } from '../../lessons/challenges/challenge-progress';
 import { currentSelfTest, mistakesToAskAgain, SELF_TESTS, selfTest } from '../../lessons/challenges/self-test';
 import type { WorksheetItem } from '../../lessons/challenges/worksheet-items';
 import { findChapter } from '../../lessons/chapters/catalogue';
-import { CORE_CHALLENGE_IDS, CORE_TOPICS, coreTopicOf } from '../../lessons/core-topics';
+import { CORE_CHALLENGE_IDS, CORE_TOPICS, coreTopicOf, exercisesOf } from '../../lessons/core-topics';
+import { LEVEL_IDS } from '../../lessons/levels/level-ids';
 import { CORE_CHAPTERS } from '../texts/syllabus';
 import { nextStepOf } from './next-step';
 import type { ReadingProgress } from './reading-progress';
@@ -27,8 +28,10 @@ const answer = (answers: SavedAnswers, items: readonly WorksheetItem[], wrong: r
     { ...EMPTY_CHALLENGE_PROGRESS, answers },
   ).answers;
 
-test('the way leads through the chapters, a test and its mistakes to the other chapters', () => {
-  expect(nextStepOf(read(0), {}).address).toBe('#story=replicated-state');
+test('the way leads through the tour, the chapters, a test and its mistakes to the other chapters', () => {
+  expect(nextStepOf(read(0), {}).address).toBe('#story=tour');
+  const touring = { last: 'tour', places: { tour: { cue: '7', step: 7 } } };
+  expect(nextStepOf(touring, {}).address).toBe('#story=tour&cue=7');
   expect(nextStepOf(read(2), {}).address).toBe('#story=terms-and-roles');
   const begun = { last: 'split-votes', places: { ...read(2).places, 'split-votes': { cue: 'tie', step: 6 } } };
   expect(nextStepOf(begun, {}).address).toBe('#story=split-votes&cue=tie');
@@ -55,6 +58,13 @@ test('each test has ten different questions on all topics, and three tests meet 
     expect(new Set([...ids].map(coreTopicOf))).toEqual(new Set(CORE_TOPICS));
   }
   expect(new Set([0, 1, 2].flatMap(selfTest).map(({ id }) => id))).toEqual(new Set(CORE_CHALLENGE_IDS));
+});
+
+test('each challenge of the test and each level of the core stands at one chapter of the path', () => {
+  const all = CORE_CHAPTERS.map(({ id }) => exercisesOf(id));
+  const challenges = all.flatMap((exercises) => exercises.challenges);
+  expect(challenges.filter((id) => CORE_CHALLENGE_IDS.includes(id)).sort()).toEqual([...CORE_CHALLENGE_IDS].sort());
+  expect(all.flatMap(({ levels }) => levels).sort()).toEqual(LEVEL_IDS.filter((id) => id !== 'members').sort());
 });
 
 test('the topics have the core chapters in order', () => {

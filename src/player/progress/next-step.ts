@@ -1,4 +1,4 @@
-/** The way through the core: its chapters, a test, the mistakes, and then the other chapters. */
+/** The way through the core: the tour, its chapters, a test, the mistakes, and then the other chapters. */
 import type { SavedAnswers } from '../../lessons/challenges/challenge-progress';
 import {
   answerTo,
@@ -7,11 +7,12 @@ import {
   mistakesToAskAgain,
   SELF_TESTS,
 } from '../../lessons/challenges/self-test';
-import { chapterAddress, MISTAKES_ADDRESS, SELF_TEST_ADDRESS } from '../route';
+import { chapterAddress, MISTAKES_ADDRESS, SELF_TEST_ADDRESS, TOUR_ADDRESS } from '../route';
 import { CHAPTER_SYLLABUS, CORE_CHAPTERS, type SyllabusChapter } from '../texts/syllabus';
 import { isLastChapterStep, type ReadingPosition, type ReadingProgress } from './reading-progress';
 
 export type NextStep = { readonly address: string } & (
+  | { readonly type: 'tour' }
   | { readonly type: 'chapter'; readonly id: string }
   | { readonly type: 'test'; readonly answered: number }
   | { readonly type: 'mistakes'; readonly count: number }
@@ -42,6 +43,10 @@ export function nextStepOf(reading: ReadingProgress, answers: SavedAnswers): Nex
   const isTested = finishedSelfTests(answers) > 0;
   if (answered > 0 && finishedSelfTests(answers) < SELF_TESTS) return test;
   if (isTested && count > 0) return { type: 'mistakes', count, address: MISTAKES_ADDRESS };
+  const { tour } = reading.places;
+  if (reading.last === null && !isTested) return { type: 'tour', address: TOUR_ADDRESS };
+  if (reading.last === 'tour' && !isLastChapterStep('tour', tour))
+    return { type: 'tour', address: resumeAddress('tour', tour) };
   const core = chapterToRead(reading, CORE_CHAPTERS);
   // Who has passed over a chapter, and then read the core to its end, is not sent back.
   const end = CORE_CHAPTERS[CORE_CHAPTERS.length - 1].id;

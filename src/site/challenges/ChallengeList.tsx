@@ -17,7 +17,6 @@ import { PageHeading } from '../../player/layout/PageHeading';
 import { challengeAddress, challengeListAddress, withSandboxOrigin } from '../../player/route';
 import { CopyLink } from '../../player/views/CopyLink';
 import { Button, Icon } from '../../ui';
-import { CoreProgress } from './CoreProgress';
 
 export interface ChallengeListProps {
   readonly tasks: readonly SandboxGoalTask[];
@@ -29,7 +28,7 @@ export interface ChallengeListProps {
   readonly first: ReactNode;
 }
 
-/** The core, and then all challenges and tasks. A lecturer's link to a variant leads straight to those. */
+/** All challenges and tasks. */
 export function ChallengeList({ tasks, assignedVariant, fault, first }: ChallengeListProps) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const lost = fault ? (
@@ -39,10 +38,10 @@ export function ChallengeList({ tasks, assignedVariant, fault, first }: Challeng
   ) : null;
   return (
     <main className="chapters challenges">
-      {assignedVariant === null ? <CoreProgress>{lost}</CoreProgress> : null}
       <div className="intro">
-        {assignedVariant === null ? <h2>{contents.title}</h2> : <PageHeading>{contents.title}</PageHeading>}
+        <PageHeading>{contents.title}</PageHeading>
         <p>{contents.about}</p>
+        {lost}
       </div>
       {first}
       {CHALLENGE_TOPICS.map((topic) => (

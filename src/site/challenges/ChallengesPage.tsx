@@ -1,14 +1,5 @@
 import type { ComponentType } from 'react';
-import {
-  CHALLENGE_LIST_TEXTS,
-  CHAPTER_LIST_TEXTS,
-  type ChallengeTexts,
-  type Language,
-  LEVEL_TEXTS,
-  PROGRESS_TEXTS,
-  useLocalizedResource,
-  useTexts,
-} from '../../i18n';
+import { CHALLENGE_LIST_TEXTS, type ChallengeTexts, type Language, useLocalizedResource, useTexts } from '../../i18n';
 import {
   CHALLENGES,
   type Challenge,
@@ -101,7 +92,7 @@ async function loadContent(language: Language, id: string): Promise<ChallengesCo
         loadSandboxTasks(),
         import('../activity/ChallengePage'),
         loadChallenge(open, language),
-        ...[CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, LEVEL_TEXTS, PROGRESS_TEXTS].map((texts) => texts.load(language)),
+        CHALLENGE_LIST_TEXTS.load(language),
       ]);
     const first = { ...found, variant: firstUnansweredVariant(open.id, answers) };
     return { List, tasks, Live, first };

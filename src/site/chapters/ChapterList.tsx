@@ -1,23 +1,39 @@
 import './chapters.css';
-import { useState } from 'react';
-import { type ChapterListTexts, useTexts } from '../../i18n';
+import { type ReactNode, useState } from 'react';
+import { type ChapterListTexts, PROGRESS_TEXTS, useTexts } from '../../i18n';
+import { answerTo, finishedSelfTests, mistakesToAskAgain, selfTest } from '../../lessons/challenges/self-test';
+import { useChallengeProgress } from '../../player/challenge/progress-store';
 import { PageHeading } from '../../player/layout/PageHeading';
-import { chapterToRead, resumeAddress } from '../../player/progress/next-step';
-import { isLastChapterStep, loadReadingProgress, type ReadingPosition } from '../../player/progress/reading-progress';
-import { SELF_TEST_ADDRESS } from '../../player/route';
-import { CHAPTER_SYLLABUS, CORE_CHAPTERS, readingMinutesOf, type SyllabusChapter } from '../../player/texts/syllabus';
+import { nextStepOf, resumeAddress } from '../../player/progress/next-step';
+import {
+  isLastChapterStep,
+  loadReadingProgress,
+  type ReadingPosition,
+  type ReadingProgress,
+} from '../../player/progress/reading-progress';
+import { MISTAKES_ADDRESS, SELF_TEST_ADDRESS } from '../../player/route';
+import {
+  CHAPTER_SYLLABUS,
+  CORE_CHAPTERS,
+  chapterNumberOf,
+  readingMinutesOf,
+  type SyllabusChapter,
+} from '../../player/texts/syllabus';
+import { Icon } from '../../ui';
+import { ChapterExercises } from './ChapterExercises';
 import { ChapterThumbnail } from './ChapterThumbnail';
 import { OperatorFaqLinks } from './OperatorFaqLinks';
 
-/** The parts in order, each with the chapter that begins it. */
+/** The parts after the core, each with the chapter that begins it. */
 const PARTS = [
-  ['idea', 'replicated-state'],
-  ['works', 'leader-election'],
-  ['hard', 'earlier-terms'],
+  ['further', 'leader-crashes'],
   ['practice', 'slow-disks'],
   ['others', 'two-phase-commit'],
 ] as const;
-const STARTS = PARTS.map(([, first]) => CHAPTER_SYLLABUS.findIndex(({ id }) => id === first));
+const STARTS = PARTS.map(([, first]) => chapterNumberOf(first) - 1);
+
+/** The chapter whose picture stands for the tour and the test. */
+const COVER = 'replicated-state';
 
 export interface ChapterListProps {
   readonly contents: ChapterListTexts;
@@ -25,12 +41,10 @@ export interface ChapterListProps {
   readonly fault: boolean;
 }
 
-/** All chapters in their parts, with the one to begin with, or to continue, on top. */
+/** One path: the tour, the core with its exercises, the summary and the test; then further topics. */
 export function ChapterList({ contents, fault }: ChapterListProps) {
-  const { list, story, cards, summary } = useTexts().pages;
+  const { list, story } = useTexts().pages;
   const [reading] = useState(() => loadReadingProgress());
-  const { last, places } = reading;
-  const first = chapterToRead(reading) ?? CHAPTER_SYLLABUS[0];
   return (
     <main className="chapter-list">
       <PageHeading className="unseen">{list.title}</PageHeading>
@@ -39,100 +53,167 @@ export function ChapterList({ contents, fault }: ChapterListProps) {
           {story.noChapter}
         </p>
       ) : null}
-      <FirstChapter chapter={first} contents={contents} place={places[first.id]} isNew={last === null} />
-      <p className="chapter-list__core">
-        {list.coreAbout(
-          CORE_CHAPTERS.length,
-          CORE_CHAPTERS.reduce((sum, chapter) => sum + readingMinutesOf(chapter), 0),
-        )}{' '}
-        <a href="#summary">{summary}</a> · <a href={SELF_TEST_ADDRESS}>{story.test}</a>
-      </p>
+      <NextOnPath reading={reading} contents={contents} />
+      <Core reading={reading} contents={contents} />
       {PARTS.map(([part], i) => (
         <section key={part} className="chapter-list__part sections">
           <h2>{list.parts[part]}</h2>
-          <ol start={STARTS[i] + 1}>
+          <ol className="chapter-list__cards" start={STARTS[i] + 1}>
             {CHAPTER_SYLLABUS.slice(STARTS[i], STARTS[i + 1]).map((chapter) => (
-              <ChapterCard key={chapter.id} chapter={chapter} contents={contents} place={places[chapter.id]} />
+              <li key={chapter.id}>
+                <ChapterCard chapter={chapter} contents={contents} place={reading.places[chapter.id]} />
+              </li>
             ))}
           </ol>
-          {part === 'works' ? <Exercises /> : null}
           {part === 'practice' ? <OperatorFaqLinks /> : null}
         </section>
       ))}
-      <a className="chapter-list__teach" href="#teach">
-        {cards.teach}
-      </a>
     </main>
   );
 }
 
-/** Where readers apply the rules that they know by now. */
-function Exercises() {
-  const { list, cards, levels, write } = useTexts().pages;
+interface PathProps {
+  readonly reading: ReadingProgress;
+  readonly contents: ChapterListTexts;
+}
+
+/** Where to begin, or to go on. */
+function NextOnPath({ reading, contents }: PathProps) {
+  const { list } = useTexts().pages;
+  const words = useTexts(PROGRESS_TEXTS);
+  const next = nextStepOf(reading, useChallengeProgress().answers);
+  const goOn = (id: string) => (id in reading.places ? list.goOn(reading.places[id].step) : list.begin);
+  const describe = () => {
+    const test = { here: words.title, title: words.test, about: words.testAbout };
+    switch (next.type) {
+      case 'tour':
+        return { here: list.start, ...list.tour, button: goOn('tour') };
+      case 'chapter':
+        return { here: list.chapter(chapterNumberOf(next.id)), ...contents[next.id], button: goOn(next.id) };
+      case 'test':
+        return { ...test, button: next.answered === 0 ? list.begin : words.next.finishTest(next.answered + 1) };
+      case 'mistakes':
+        return { ...test, about: words.result.about, button: words.next.mistakes(next.count) };
+    }
+  };
+  const { here, title, about, button } = describe();
   return (
-    <nav className="chapter-list__exercises" aria-label={list.practise}>
-      <h3>{list.practise}</h3>
-      <a href="#server">
-        <strong>{levels}</strong> {cards.levels}
-      </a>
-      <a href="#write">
-        <strong>{write}</strong> {cards.write}
-      </a>
-    </nav>
+    <a className="chapter-list__first" href={next.address}>
+      <div>
+        <p className="chapter-list__here">{here}</p>
+        <p className="chapter-list__title">{title}</p>
+        <p className="chapter-list__about">{about}</p>
+        <span className="button button--primary">{button}</span>
+      </div>
+      <ChapterThumbnail id={next.type === 'chapter' ? next.id : COVER} />
+    </a>
   );
 }
 
-interface ChapterProps {
+function Core({ reading, contents }: PathProps) {
+  const { list, summary, levels, write } = useTexts().pages;
+  const words = useTexts(PROGRESS_TEXTS);
+  const { answers } = useChallengeProgress();
+  const { places } = reading;
+  const read = CORE_CHAPTERS.filter(({ id }) => isLastChapterStep(id, places[id])).length;
+  const minutes = CORE_CHAPTERS.reduce((sum, chapter) => sum + readingMinutesOf(chapter), 0);
+  const tests = finishedSelfTests(answers);
+  const lastTest = tests === 0 ? [] : selfTest(tests - 1);
+  const right = lastTest.filter((item) => answerTo(item, answers)?.right).length;
+  const mistakes = mistakesToAskAgain(answers).length;
+  return (
+    <section className="chapter-list__part sections">
+      <div className="intro">
+        <h2>{words.title}</h2>
+        <p>{read === 0 ? words.about(CORE_CHAPTERS.length, minutes) : words.read(read, CORE_CHAPTERS.length)}</p>
+      </div>
+      <ul className="path ruled">
+        {nextStepOf(reading, answers).type === 'tour' ? null : (
+          <li>
+            <Card href={resumeAddress('tour', places.tour)} picture={<Sign name="play" />} {...list.tour}>
+              {isLastChapterStep('tour', places.tour) ? <p className="chapter__steps is-read">{list.read}</p> : null}
+            </Card>
+          </li>
+        )}
+        {CORE_CHAPTERS.map((chapter) => (
+          <li key={chapter.id}>
+            <ChapterCard chapter={chapter} contents={contents} place={places[chapter.id]} />
+            <ChapterExercises chapter={chapter.id} />
+          </li>
+        ))}
+        <li>
+          <Card href="#summary" picture={<Sign name="menu" />} title={summary} about={words.summaryAbout} />
+        </li>
+        <li>
+          <Card href={SELF_TEST_ADDRESS} picture={<Sign name="check" />} title={words.test} about={words.testAbout}>
+            {tests === 0 ? null : <p className="chapter__steps">{words.tested(right, lastTest.length)}</p>}
+          </Card>
+          {mistakes === 0 ? null : (
+            <a className="button path__mistakes" href={MISTAKES_ADDRESS}>
+              {words.next.mistakes(mistakes)}
+            </a>
+          )}
+        </li>
+      </ul>
+      <p className="path__more wrap">
+        {words.more} <a href="#challenges">{words.allChallenges}</a> <a href="#levels">{levels}</a>{' '}
+        <a href="#write">{write}</a>
+      </p>
+    </section>
+  );
+}
+
+const Sign = ({ name }: { readonly name: 'play' | 'menu' | 'check' }) => (
+  <div className="still still--sign">
+    <Icon name={name} size={32} />
+  </div>
+);
+
+interface CardProps {
+  readonly href: string;
+  readonly picture: ReactNode;
+  readonly title: ReactNode;
+  readonly about: string;
+  readonly children?: ReactNode;
+}
+
+function Card({ href, picture, title, about, children }: CardProps) {
+  return (
+    <a className="chapter" href={href}>
+      {picture}
+      <h3>{title}</h3>
+      <p>{about}</p>
+      {children}
+    </a>
+  );
+}
+
+interface ChapterCardProps {
   readonly chapter: SyllabusChapter;
   readonly contents: ChapterListTexts;
   /** Where the reader stopped, if anywhere. */
   readonly place: ReadingPosition | undefined;
 }
 
-const textsOf = (contents: ChapterListTexts, { id }: SyllabusChapter) => contents[id as keyof ChapterListTexts];
-
-interface FirstChapterProps extends ChapterProps {
-  /** Nothing has been read yet. */
-  readonly isNew: boolean;
-}
-
-function FirstChapter({ chapter, contents, place, isNew }: FirstChapterProps) {
+function ChapterCard({ chapter, contents, place }: ChapterCardProps) {
   const { list } = useTexts().pages;
-  const { title, about } = textsOf(contents, chapter);
-  return (
-    <a className="chapter-list__first" href={resumeAddress(chapter.id, place)}>
-      <div>
-        <p className="chapter-list__here">{isNew ? list.start : list.chapter(CHAPTER_SYLLABUS.indexOf(chapter) + 1)}</p>
-        <p className="chapter-list__title">{title}</p>
-        <p className="chapter-list__about">{about}</p>
-        <span className="button button--primary">{place === undefined ? list.begin : list.goOn(place.step)}</span>
-      </div>
-      <ChapterThumbnail id={chapter.id} />
-    </a>
+  const { id } = chapter;
+  const isRead = isLastChapterStep(id, place);
+  const title = (
+    <>
+      <span className="chapter__number">{chapterNumberOf(id)}</span> {contents[id].title}
+    </>
   );
-}
-
-function ChapterCard({ chapter, contents, place }: ChapterProps) {
-  const { list } = useTexts().pages;
-  const { title, about } = textsOf(contents, chapter);
-  const isRead = isLastChapterStep(chapter.id, place);
   return (
-    <li>
-      <a className="chapter" href={resumeAddress(chapter.id, place)}>
-        <ChapterThumbnail id={chapter.id} />
-        <h3>
-          <span className="chapter__number">{CHAPTER_SYLLABUS.indexOf(chapter) + 1}</span> {title}
-        </h3>
-        <p>{about}</p>
-        <p className={`chapter__steps${isRead ? ' is-read' : ''}`}>
-          {isRead
-            ? list.read
-            : place === undefined
-              ? list.steps(chapter.steps, readingMinutesOf(chapter))
-              : list.goOn(place.step)}
-          {CORE_CHAPTERS.includes(chapter) ? <span className="chapter__core">{list.core}</span> : null}
-        </p>
-      </a>
-    </li>
+    <Card
+      href={resumeAddress(id, place)}
+      picture={<ChapterThumbnail id={id} />}
+      title={title}
+      about={contents[id].about}
+    >
+      <p className={`chapter__steps${isRead ? ' is-read' : ''}`}>
+        {isRead ? list.read : place === undefined ? list.minutes(readingMinutesOf(chapter)) : list.goOn(place.step)}
+      </p>
+    </Card>
   );
 }

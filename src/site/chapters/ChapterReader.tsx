@@ -113,7 +113,7 @@ function PlayedChapter({ className, chapter, captions, contents, positions, want
   const knowsRoles = !unintroducedSymbolsAt(chapter, saidAt.index).includes('role');
   const challenge = state.index + 1 < positions.length ? null : challengeOf(chapter);
   const isCoreRead = endsCore(chapter.id) && saidAt.index + 1 === positions.length;
-  const next = isCoreRead ? texts.pages.story.test : (captions.cues[saidAt.cue.id].next ?? null);
+  const next = isCoreRead ? texts.pages.summary : (captions.cues[saidAt.cue.id].next ?? null);
   const lecture = `#lecture=${chapter.id}&cue=${position.cue.id}`;
   // No suggestion to take over until the chapter has introduced roles.
   const offer = !knowsRoles ? null : (
@@ -255,7 +255,7 @@ function useStoryActions(
     return {
       next: () => {
         if (player.next()) return;
-        if (endsCore(chapter.id)) window.location.hash = '#challenges';
+        if (endsCore(chapter.id)) window.location.hash = '#summary';
         else window.location.hash = following === null ? '#learn' : chapterAddress({ chapter: following, cue: null });
       },
       back: () => player.back(),

@@ -1,6 +1,14 @@
 /** Loads a chapter with its texts and its reader, or the list of all. */
 import type { ComponentType } from 'react';
-import { CHAPTER_LIST_TEXTS, type ChapterListTexts, createLazyCache, STEP_QUESTION_TEXTS } from '../../i18n';
+import {
+  CHALLENGE_LIST_TEXTS,
+  CHAPTER_LIST_TEXTS,
+  type ChapterListTexts,
+  createLazyCache,
+  LEVEL_TEXTS,
+  PROGRESS_TEXTS,
+  STEP_QUESTION_TEXTS,
+} from '../../i18n';
 import { chapterTextsId, findChapter } from '../../lessons/chapters/catalogue';
 import { CHAPTER_CACHE, type LoadedChapter } from '../../player/chapter/chapter-cache';
 import type { ChapterLink } from '../../player/route';
@@ -20,7 +28,9 @@ export const CHAPTERS_PAGE_CACHE = createLazyCache(async (language, id = ''): Pr
     CHAPTER_LIST_TEXTS.load(language),
     CHAPTER_CACHE.load(language, id),
     id === '' ? import('./ChapterList') : import('./ChapterReader'),
-    id === '' ? null : STEP_QUESTION_TEXTS.load(language),
+    ...(id === '' ? [PROGRESS_TEXTS, CHALLENGE_LIST_TEXTS, LEVEL_TEXTS] : [STEP_QUESTION_TEXTS]).map((texts) =>
+      texts.load(language),
+    ),
   ]);
   if (book === null) return { contents, List: (await import('./ChapterList')).ChapterList, current: null };
   const { ChapterReader: Reader, preloadFirstChapterPicture } = await import('./ChapterReader');

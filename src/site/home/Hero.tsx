@@ -1,13 +1,12 @@
 import { type FormEvent, type RefObject, useCallback, useRef, useState } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import { useTexts } from '../../i18n';
-import { FIRST_CHAPTER_ID } from '../../lessons/lesson-counts';
 import type { StageSelectionTarget } from '../../picture/stage/stage-types';
 import type { StageView } from '../../picture/stage/stage-view';
 import { useReducedMotion } from '../../player/layout/document-hooks';
 import { PageHeading } from '../../player/layout/PageHeading';
 import { LazyNextStepLink } from '../../player/progress/LazyNextStepLink';
-import { chapterAddress } from '../../player/route';
+import { TOUR_ADDRESS } from '../../player/route';
 import { type AppStore, useAppState, useAppStore, useFrameSelector } from '../../player/store';
 import { hasReadChapters } from '../../player/store/stored-keys';
 import { LiveStage, type LiveStageProps } from '../../player/views/LiveStage';
@@ -43,7 +42,7 @@ export function Hero({ isLost }: { readonly isLost: boolean }) {
         <PageHeading className="hero__title">{texts.title}</PageHeading>
         <p className="hero__about">{isLost ? texts.noLink : texts.about}</p>
         <WordField onExplain={(word, key) => act(storeWordAction(word, key))} />
-        <SectionButtons />
+        <WaysOn />
       </div>
       <Cluster stays={stays} onAct={act} />
     </section>
@@ -87,17 +86,17 @@ function WordField({ onExplain }: { readonly onExplain: (word: string, key: numb
         onChange={({ target }) => setWord(target.value)}
         onFocus={({ target }) => target.select()}
       />
-      <Button type="submit" variant="primary">
+      <Button type="submit" variant="outline">
         {texts.tell}
       </Button>
     </form>
   );
 }
 
-/** Links to other pages. */
-function SectionButtons() {
+/** The tour, or where the reader left off; and this cluster with all controls. */
+function WaysOn() {
   const store = useAppStore();
-  const { hero: texts, levels, write } = useTexts().pages;
+  const { hero: texts, list } = useTexts().pages;
   const openSandbox = () => {
     // The link opens the cluster as it is now, including what the user did.
     store.link().then(
@@ -112,20 +111,16 @@ function SectionButtons() {
   return (
     <div className="hero__ways">
       {hasReadChapters() ? (
-        <LazyNextStepLink className="button button--outline" />
+        <LazyNextStepLink className="button button--primary" />
       ) : (
-        <a className="button button--outline" href={chapterAddress({ chapter: FIRST_CHAPTER_ID, cue: null })}>
-          {texts.beginning}
+        <a className="button button--primary" href={TOUR_ADDRESS}>
+          {list.tour.title}
           <Icon name="next" />
         </a>
       )}
-      <p className="flow">
-        <a href="#server">{levels}</a>
-        <a href="#write">{write}</a>
-        <button type="button" onClick={openSandbox}>
-          {texts.sandbox}
-        </button>
-      </p>
+      <button type="button" className="hero__sandbox" onClick={openSandbox}>
+        {texts.sandbox}
+      </button>
     </div>
   );
 }

@@ -1,64 +1,22 @@
-import type { MouseEvent, ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { useTexts } from '../../i18n';
 import { LESSON_COUNTS } from '../../lessons/lesson-counts';
-import { useSandboxContext } from '../../player/hooks/useSandboxContext';
 import { Icon } from '../../ui';
 
-/** Featured runs, by scenario. */
-const SCENES = ['two-leaders', 'figure-7', 'figure-8', 'figure-8-unsafe'] as const;
-
+/** The three uses. */
 export function HomeCards() {
-  const texts = useTexts();
-  const { cards, learn, play, lab, challenges, levels, write } = texts.pages;
-  const sandbox = useSandboxContext();
-  const openLogs = (event: MouseEvent) => {
-    event.preventDefault();
-    window.location.hash = '#play';
-    sandbox().showPanel('open');
-  };
+  const { label, learn, play, teach } = useTexts().pages.cards;
   return (
-    <nav className="cards" aria-label={cards.label}>
-      <Card href="#learn" title={learn} about={cards.learn(LESSON_COUNTS.chapters)}>
+    <nav className="cards" aria-label={label}>
+      <Card href="#learn" title={learn.title} about={learn.about(LESSON_COUNTS.chapters, LESSON_COUNTS.challenges)}>
         <LearnFigure />
       </Card>
-      <Card href="#server" title={levels} about={cards.levels}>
-        <ServerFigure />
-      </Card>
-      <Card href="#write" title={write} about={cards.write}>
-        <WriteFigure />
-      </Card>
-      <Card href="#play" title={play} about={cards.play}>
+      <Card href="#play" {...play}>
         <PlayFigure />
       </Card>
-      <Card href="#challenges" title={challenges} about={cards.challenges(LESSON_COUNTS.challenges)}>
-        <ChallengesFigure />
+      <Card href="#teach" {...teach}>
+        <TeachFigure />
       </Card>
-      <Card href="#lab" title={lab} about={cards.lab}>
-        <LabFigure />
-      </Card>
-      <div className="card card--list">
-        <h2>{cards.scenes}</h2>
-        <p>{cards.scenesAbout}</p>
-        <ul>
-          {SCENES.map((id) => (
-            <li key={id}>
-              <a href={`#scenario=${id}`}>{cards.scene[id]}</a>
-            </li>
-          ))}
-        </ul>
-      </div>
-      <div className="card">
-        <a className="cards__door" href="#example">
-          {cards.example}
-        </a>
-        {/* biome-ignore lint/a11y/useValidAnchor: it leads to the sandbox, and opens a panel there. */}
-        <a className="cards__door" href="#play" onClick={openLogs}>
-          {cards.logs}
-        </a>
-        <a className="cards__door" href="#teach">
-          {cards.teach}
-        </a>
-      </div>
     </nav>
   );
 }
@@ -90,7 +48,6 @@ function LearnFigure() {
       <path className="card__line" d="M0 22H176M0 32H112" />
       <path className="card__done" d="M0 50H34M38 50H80M84 50H98" />
       <path className="card__rest" d="M98 50H128M132 50H152M156 50H186M190 50H214M216 50H240" />
-      <circle className="card__knob" cx="98" cy="50" r="7.5" />
     </svg>
   );
 }
@@ -117,58 +74,22 @@ function PlayFigure() {
   );
 }
 
-/** Picture of a challenge: a server with a prediction drawn around it. */
-function ChallengesFigure() {
-  return (
-    <svg className="card__figure" viewBox="0 0 176 78" width="176" height="78" aria-hidden="true">
-      <g className="card__follower">
-        <circle cx="24" cy="39" r="12" />
-        <circle cx="88" cy="39" r="12" />
-        <circle cx="152" cy="39" r="12" />
-      </g>
-      <circle className="card__guess" cx="88" cy="39" r="21" />
-    </svg>
-  );
-}
-
-/** Picture of a level: two candidates ask the reader's server. */
-function ServerFigure() {
-  return (
-    <svg className="card__figure" viewBox="0 0 176 78" width="176" height="78" aria-hidden="true">
-      <g className="card__follower">
-        <circle cx="14" cy="39" r="12" />
-        <circle cx="162" cy="39" r="12" />
-      </g>
-      <path className="card__line" d="M32 39H62M55 33L62 39L55 45M144 39H114M121 33L114 39L121 45" />
-      <circle className="card__knob" cx="88" cy="39" r="18" />
-      <text className="card__code" x="88" y="44" textAnchor="middle">
-        ?
-      </text>
-    </svg>
-  );
-}
-
-/** Picture of an exercise: the start of a function. */
-function WriteFigure() {
+/** Picture of a scenario: lines of text become servers. */
+function TeachFigure() {
   return (
     <svg className="card__figure" viewBox="0 0 240 78" width="240" height="78" aria-hidden="true">
-      {['function grantVote(me) {', '  return …', '}'].map((line, i) => (
-        <text key={line} className="card__code" y={18 + 20 * i}>
+      {['S1: 1 1', 'S2: 1 2', 'S3: 1 2'].map((line, i) => (
+        <text key={line} className="card__code" y={22 + 21 * i}>
           {line}
         </text>
       ))}
-    </svg>
-  );
-}
-
-/** Picture of the lab: cumulative curves, the slow one dashed. */
-function LabFigure() {
-  return (
-    <svg className="card__figure" viewBox="0 0 176 78" width="176" height="78" aria-hidden="true">
-      <path className="card__line" d="M0 74H176" />
-      <path className="card__curve card__curve--1" d="M14 74C34 70 30 8 62 6H176" />
-      <path className="card__curve card__curve--2" d="M26 74C58 68 56 12 96 8H176" />
-      <path className="card__curve card__curve--3" d="M50 74C104 70 96 20 168 12" />
+      <path className="card__line" d="M78 39H112M105 33L112 39L105 45" />
+      <rect className="card__line" x="126" y="2" width="112" height="74" rx="6" />
+      <circle className="card__leader" cx="182" cy="23" r="10" />
+      <g className="card__follower">
+        <circle cx="158" cy="54" r="10" />
+        <circle cx="206" cy="54" r="10" />
+      </g>
     </svg>
   );
 }

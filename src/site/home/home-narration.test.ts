@@ -159,3 +159,16 @@ test('a confirmation that was under way does not hide that too few are left', ()
 test('a crash before the first frame is told', () => {
   expect(sentences(runWith([0, crash(4)]), 1)).toEqual(['S4 is down. The others notice the silence.']);
 });
+
+test('a word that a healthy cluster is told is sent once', () => {
+  const run = createHomePageRun(['tea', 'bread', 'milk']);
+  for (let at = 700_000; at < 1_500_000; at += 20_000) {
+    const told = { ...run, actions: [...run.actions, { at, action: storeWordAction('plums', 4) }] };
+    let requests = 0;
+    simulateRaftRun(told, at + 300_000, ({ at: time, events }) => {
+      if (time >= at)
+        requests += events.filter((e) => e.type === 'send' && e.flight.packet.type === 'ClientRequest').length;
+    });
+    expect(requests).toBe(1);
+  }
+});

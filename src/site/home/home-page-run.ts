@@ -28,8 +28,8 @@ export function wordWrittenByAction(action: AnyAction): string | null {
 
 export function createHomePageRun(words: readonly string[]): Run {
   const config = defaultRunConfig();
-  // Clients retry a word until a leader accepts it.
-  const clients = { ...config.clients, timeout: 60 * MILLISECOND, patience: 600_000 * MILLISECOND };
+  // Clients retry a word until a leader accepts it, but not before an answer can be back: that takes four messages.
+  const clients = { ...config.clients, timeout: 100 * MILLISECOND, patience: 600_000 * MILLISECOND };
   const timing = { ...config.timing, electionMax: 600 * MILLISECOND };
   const run = createRaftRun(SEED, { ...config, clients, timing });
   return {

@@ -50,7 +50,7 @@ export function QuizResult({ questions }: { readonly questions: readonly Workshe
             </a>
           </>
         )}
-        <a className="button next-step" href="#challenges">
+        <a className="button next-step" href="#learn">
           {words.result.progress}
         </a>
       </div>

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { EXPERIMENTS } from '../../lab/experiments/catalogue';
 import { CHALLENGES } from '../../lessons/challenges/catalogue';
-import { FIRST_CHAPTER_ID, LESSON_COUNTS } from '../../lessons/lesson-counts';
+import { LESSON_COUNTS } from '../../lessons/lesson-counts';
 import { FAQ_QUESTIONS } from '../../lessons/questions';
 import { CHAPTER_SYLLABUS } from '../../player/texts/syllabus';
 
@@ -20,5 +20,4 @@ test.each([
 
 test('the first page counts the same', () => {
   expect(LESSON_COUNTS).toEqual({ chapters: CHAPTER_SYLLABUS.length, challenges: CHALLENGES.length });
-  expect(CHAPTER_SYLLABUS[0].id).toBe(FIRST_CHAPTER_ID);
 });

@@ -1,6 +1,5 @@
 import { homePageTexts } from '../site/home';
 import { appTexts } from './app';
-import { homeScenarioNames } from './home-scenario-names';
 import { logAndTimelineTexts } from './log-and-timeline';
 import { startupTexts } from './startup-texts';
 import { formatShortcutKey, uiCommandGroupNames, uiCommandTexts } from './ui-commands';
@@ -16,7 +15,6 @@ export const pageTexts = {
   questions: 'Questions',
   embed: 'Embed',
   challenges: 'Challenges',
-  practise: 'Practise',
   levels: 'Be a server',
   summary: 'Raft on one page',
   example: 'Your own example',
@@ -51,36 +49,35 @@ export const pageTexts = {
 
   cards: {
     label: 'Where to go',
-    learn: (chapters: number) => `${chapters} chapters, one idea at a time.`,
-    play: 'A full cluster. Crash, cut, delay, rewind.',
-    lab: 'Change one setting, and compare a thousand simulated clusters.',
-    challenges: (count: number) => `${count} paused clusters: predict, then watch.`,
-    levels: 'Vote, append and commit yourself, in ten levels.',
-    write: 'Write one function of Raft. A thousand clusters look for your mistake.',
-    example: 'Stuck on an exercise? Type its logs, and see who can win',
-    teach: 'Do you teach? Lectures, handouts and courses to copy',
-    logs: 'Do you run a cluster? Open its logs, and see who led and why it stopped',
-    scenes: 'Scenarios',
-    scenesAbout: 'Runs worth seeing.',
-    scene: homeScenarioNames,
+    learn: {
+      title: 'Learn',
+      about: (chapters: number, challenges: number) =>
+        `After the tour, ${chapters} short chapters and ${challenges} exercises, in one path.`,
+    },
+    play: {
+      title: 'Try it out',
+      about: 'Crash, cut and rewind a cluster. Or open your own logs, and see what happened.',
+    },
+    teach: {
+      title: 'Teach or write',
+      about: 'A few lines of text become a lecture, a handout or a figure in your article.',
+    },
   },
 
   list: {
     title: 'Raft, one idea at a time',
+    tour: {
+      title: 'Raft in ten minutes',
+      about: 'How servers agree on one word, and why no crash can take it from them.',
+    },
     chapter: (number: number) => `Chapter ${number}`,
-    steps: (count: number, minutes: number) => `${count} steps, about ${minutes} min`,
-    core: 'Core',
-    coreAbout: (last: number, minutes: number) =>
-      `Chapters 1 to ${last} are the core of Raft, and take about ${minutes} minutes. Read the others when you need them.`,
-    practise: 'Now do it yourself',
+    minutes: (minutes: number) => `about ${minutes} min`,
     start: 'Start here',
     begin: 'Begin',
     goOn: (step: number) => `Continue at step ${step}`,
     read: 'Finished',
     parts: {
-      idea: 'The idea',
-      works: 'How it works',
-      hard: 'Where it gets hard',
+      further: 'Further topics',
       practice: 'Practice: running etcd, Consul, Kafka or ZooKeeper',
       others: 'Beyond Raft',
     },
@@ -96,7 +93,6 @@ export const pageTexts = {
     back: 'Back',
     next: 'Next',
     nextChapter: 'Next chapter',
-    test: 'Test yourself',
     finish: 'All chapters',
     tryIt: 'Try it yourself',
     challenge: 'Challenge',

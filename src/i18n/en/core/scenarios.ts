@@ -1,10 +1,12 @@
 /** Names of scenarios by their ids. */
 import { counterexampleClimaxTexts, counterexampleTexts } from '../../build-rule-texts';
 import { ruleNames } from '../player/option-names';
-import { homeScenarioNames } from './home-scenario-names';
 
 export const scenarioNames = {
-  ...homeScenarioNames,
+  'two-leaders': 'Two leaders',
+  'figure-7': 'Figure 7',
+  'figure-8': 'Figure 8: can a majority lose an entry?',
+  'figure-8-unsafe': 'Figure 8 without its rule',
   'first-election': 'First election',
   'candidate-yields': 'A candidate yields',
   'split-vote': 'Split vote',

@@ -30,7 +30,6 @@ export const homePageTexts = {
   suggestions: ['plums', 'figs', 'salt', 'rice'],
   word: 'A word',
   tell: 'Tell them',
-  beginning: 'Start at the beginning',
   sandbox: 'Open the sandbox',
   stage: 'A live cluster',
   play: 'Play',

@@ -26,6 +26,11 @@ export const siteSearchTexts = {
   },
   /** Pages without documents of their own, by their addresses. */
   pages: {
+    'story=tour': {
+      title: 'Raft in ten minutes',
+      text: 'The tour: consensus, elections, replication and a partition, one short sentence at a time.',
+      also: 'tour, consensus, tutorial, intro, beginner, basics, getting started, start here, how does raft work',
+    },
     summary: {
       title: 'Raft on one page',
       text: 'State, messages, rules, properties and glossary, to revise from and to print.',
@@ -46,9 +51,9 @@ export const siteSearchTexts = {
       text: 'What you got wrong, asked again with other numbers.',
       also: 'mistakes, wrong answers',
     },
-    challenges: {
+    learn: {
       title: 'My progress',
-      text: 'The core by topic: what is done, what went wrong, what is next.',
+      text: 'The path through Raft: what is done, what went wrong, what is next.',
       also: 'progress, practise, practice, continue, go on',
     },
     teach: {

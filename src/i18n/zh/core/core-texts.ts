@@ -5,7 +5,6 @@ import type {
 } from '../../en/core/core-texts';
 import { homePageTexts } from '../site/home';
 import { appTexts } from './app';
-import { homeScenarioNames } from './home-scenario-names';
 import { logAndTimelineTexts } from './log-and-timeline';
 import { startupTexts } from './startup-texts';
 import { formatShortcutKey, uiCommandGroupNames, uiCommandTexts } from './ui-commands';
@@ -19,7 +18,6 @@ const pages: typeof enPages = {
   lab: '实验室',
   questions: '问题',
   embed: '嵌入',
-  practise: '练习',
   levels: '你来当节点',
   summary: '一页 Raft',
   example: '你自己的例子',
@@ -53,35 +51,25 @@ const pages: typeof enPages = {
 
   cards: {
     label: '去哪里',
-    learn: (chapters) => `共 ${chapters} 章，每章一个概念。`,
-    play: '完整的集群：宕机、隔离、延迟、倒带。',
-    lab: '改一个参数，看它对一千个集群有什么影响。',
-    challenges: (count) => `${count} 个停在关键时刻的集群：先预测，再观察。`,
-    levels: '十关：投票、追加、提交，都由你来定。',
-    write: '写 Raft 的一个函数，让一千个集群来找你的错。',
-    example: '习题做不出？输入题里的日志，看谁能当选',
-    teach: '要讲课吗？这里有演示、讲义和现成的课程',
-    logs: '在运维集群？打开它的日志，看看谁当过领导者、为何中断',
-    scenes: '场景',
-    scenesAbout: '值得一看的情形，可以随意改动。',
-    scene: homeScenarioNames,
+    learn: {
+      title: '学习',
+      about: (chapters, challenges) => `看完导览，再沿一条路线读 ${chapters} 个短章节，做 ${challenges} 道练习。`,
+    },
+    play: { title: '动手试试', about: '让集群宕机、分区，再倒带重来。也可以打开自己的日志，看看发生了什么。' },
+    teach: { title: '讲课与写作', about: '几行文字，就是一堂课、一份讲义，或文章里的一幅动图。' },
   },
 
   list: {
     title: '逐章学 Raft',
+    tour: { title: '十分钟看懂 Raft', about: '几个节点怎样记住同一个词，又为什么宕机也丢不了。' },
     chapter: (number) => `第 ${number} 章`,
-    steps: (count, minutes) => `${count} 步，约 ${minutes} 分钟`,
-    core: '核心',
-    coreAbout: (last, minutes) => `第 1 至 ${last} 章是 Raft 的核心，读完约需 ${minutes} 分钟。其余各章用到时再看。`,
-    practise: '现在自己动手',
+    minutes: (minutes) => `约 ${minutes} 分钟`,
     start: '从这里开始',
     begin: '开始',
     goOn: (step) => `从第 ${step} 步继续`,
     read: '已读完',
     parts: {
-      idea: '基本想法',
-      works: '如何运作',
-      hard: '难点在哪里',
+      further: '进阶主题',
       practice: '实践：运维 etcd、Consul、Kafka、ZooKeeper',
       others: 'Raft 之外',
     },
@@ -97,7 +85,6 @@ const pages: typeof enPages = {
     back: '上一步',
     next: '下一步',
     nextChapter: '下一章',
-    test: '去自测',
     finish: '全部章节',
     tryIt: '自己试试',
     challenge: '挑战',

@@ -5,10 +5,12 @@ import type {
   scenarioDescriptions as enNotes,
 } from '../../en/core/scenarios';
 import { ruleNames } from '../player/option-names';
-import { homeScenarioNames } from './home-scenario-names';
 
 export const scenarioNames: typeof en = {
-  ...homeScenarioNames,
+  'two-leaders': '两个领导者',
+  'figure-7': '论文图 7',
+  'figure-8': '论文图 8：多数派保存的条目会丢失吗？',
+  'figure-8-unsafe': '论文图 8（不安全的规则）',
   'first-election': '第一次选举',
   'candidate-yields': '候选人让位',
   'split-vote': '选票瓜分',

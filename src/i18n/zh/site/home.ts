@@ -25,7 +25,6 @@ export const homePageTexts: typeof en = {
   suggestions: ['李子', '鸡蛋', '盐', '大米'],
   word: '一个词',
   tell: '告诉它们',
-  beginning: '从头学起',
   sandbox: '打开沙盒',
   stage: '实时集群',
   play: '播放',

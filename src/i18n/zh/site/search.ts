@@ -25,6 +25,11 @@ export const siteSearchTexts: typeof en = {
     'on-disk': '持久化状态, 落盘, fsync',
   },
   pages: {
+    'story=tour': {
+      title: '十分钟看懂 Raft',
+      text: '导览：共识、选举、日志复制和网络分区，每步一句话。',
+      also: '导览, 共识, 入门, 教程, 新手, 快速上手, 从头学起, Raft 原理',
+    },
     summary: {
       title: '一页 Raft',
       text: '状态、消息、规则、性质和术语表，可供复习和打印。',
@@ -45,9 +50,9 @@ export const siteSearchTexts: typeof en = {
       text: '答错的题，换一组数字再做一遍。',
       also: '错题, 错题本',
     },
-    challenges: {
+    learn: {
       title: '我的进度',
-      text: '按主题看核心内容：完成了什么，错在哪里，接下来做什么。',
+      text: '学习路线：完成了什么，错在哪里，接下来做什么。',
       also: '进度, 继续学习',
     },
     teach: {

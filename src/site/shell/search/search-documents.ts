@@ -69,6 +69,13 @@ const SHORT_NAMES: Readonly<Record<string, readonly string[]>> = {
     '视图变更',
   ],
   'leader-election': ['election', '选举', '选主'],
+  'election-restriction': [
+    'can a follower with a longer log lose',
+    'longest log wins the election',
+    'up-to-date log',
+    '日志更长的节点会落选吗',
+    '日志最长就能当选吗',
+  ],
   'staying-calm': ['频繁选主'],
   'slow-disks': ['重新选主'],
   'same-trouble': ['ZAB vs Raft', 'Raft vs ZAB', 'ZAB 和 Raft', 'Raft 和 ZAB'],

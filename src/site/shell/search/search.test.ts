@@ -18,6 +18,12 @@ const QUERIES: readonly (readonly [query: string, first: string])[] = [
   ['脑裂', 'question:two-leaders'],
   ['no-op', 'term:no-op'],
   ['etcd slow disk', 'question:etcd-slow-disk'],
+  ['tour', 'page:story=tour'],
+  ['ten minutes', 'page:story=tour'],
+  ['导览', 'page:story=tour'],
+  ['can a follower with a longer log lose', 'chapter:election-restriction'],
+  ['does the longer log always win?', 'chapter:election-restriction'],
+  ['日志更长为什么选不上', 'chapter:election-restriction'],
   ['view change', 'chapter:viewstamped-replication'],
   ['op-number', 'chapter:viewstamped-replication'],
   // Spelled otherwise.
@@ -143,7 +149,7 @@ const QUERIES: readonly (readonly [query: string, first: string])[] = [
   ['cheat sheet', 'page:summary'],
   ['test yourself', 'page:quiz=core'],
   ['错题', 'page:quiz=mistakes'],
-  ['progress', 'page:challenges'],
+  ['progress', 'page:learn'],
   ['handout', 'page:teach'],
   ['write code', 'page:write'],
   ['写代码', 'page:write'],
@@ -190,4 +196,9 @@ describe.each(['en', 'zh-CN'] as const)('on the page in %s', (language) => {
   test('nonsense leads nowhere', () => {
     for (const query of ['', '  ', '?!', 'xqzvkw']) expect(indexes[language].find(query)).toEqual([]);
   });
+});
+
+test.each(['consensus', '共识'])('%s finds the tour and the short answer', (query) => {
+  const ids = indexes.en.find(query).map(({ id }) => id);
+  expect(ids.slice(0, 3)).toEqual(expect.arrayContaining(['story=tour', 'what-is-raft']));
 });

@@ -1,0 +1,59 @@
+import { CHALLENGE_LIST_TEXTS, LEVEL_TEXTS, PROGRESS_TEXTS, useTexts } from '../../i18n';
+import { firstUnansweredVariant, latestAnswerOf } from '../../lessons/challenges/challenge-progress';
+import { exercisesOf } from '../../lessons/core-topics';
+import { passedLevels } from '../../lessons/levels/passed-levels';
+import { useChallengeProgress } from '../../player/challenge/progress-store';
+import { challengeAddress, levelAddress } from '../../player/route';
+import { Icon } from '../../ui';
+
+interface Exercise {
+  readonly title: string;
+  readonly address: string;
+  readonly state: 'done' | 'wrong' | null;
+}
+
+/** The challenges and levels of a chapter, and how each went. */
+export function ChapterExercises({ chapter }: { readonly chapter: string }) {
+  const { kinds } = useTexts(PROGRESS_TEXTS);
+  const challengeTitles: Readonly<Record<string, string>> = useTexts(CHALLENGE_LIST_TEXTS).titles;
+  const levelTitles = useTexts(LEVEL_TEXTS).titles;
+  const progress = useChallengeProgress();
+  const exercises = exercisesOf(chapter);
+  const challenges = exercises.challenges.map((id): Exercise => {
+    const latest = latestAnswerOf(id, progress.answers);
+    return {
+      title: challengeTitles[id],
+      address: challengeAddress({ challenge: id, variant: firstUnansweredVariant(id, progress.answers) }),
+      state: latest === undefined ? null : latest.right ? 'done' : 'wrong',
+    };
+  });
+  const passed = passedLevels(progress);
+  const levels = exercises.levels.map(
+    (id): Exercise => ({ title: levelTitles[id], address: levelAddress(id), state: passed.has(id) ? 'done' : null }),
+  );
+  return (
+    <dl className="path__exercises">
+      <Exercises kind={kinds.challenges} exercises={challenges} />
+      <Exercises kind={kinds.levels} exercises={levels} />
+    </dl>
+  );
+}
+
+function Exercises({ kind, exercises }: { readonly kind: string; readonly exercises: readonly Exercise[] }) {
+  const words = useTexts(PROGRESS_TEXTS);
+  if (exercises.length === 0) return null;
+  return (
+    <>
+      <dt>{kind}</dt>
+      <dd>
+        {exercises.map(({ title, address, state }) => (
+          <a key={address} href={address} data-state={state}>
+            {state === null ? null : <Icon name={state === 'done' ? 'check' : 'close'} size={14} />}
+            {title}
+            {state === null ? null : <span className="unseen"> ({words[state]})</span>}
+          </a>
+        ))}
+      </dd>
+    </>
+  );
+}
