@@ -125,7 +125,7 @@ test('an instant is exported as text, as a standalone picture, and as frames whe
   context,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await page.addInitScript('delete window.MediaRecorder');
+  await page.addInitScript('delete window.VideoEncoder');
   await openAt(page, quietRun(7, 5, 200), 700);
   // One second of the run at full speed.
   await page.keyboard.press(']');

@@ -119,11 +119,19 @@ export const drawEachStill = (stills: readonly Still[], options: DrawingOptions)
 
 /** The frames of a film, all of one size. Each is drawn when it is asked for. */
 export function drawFrames(frames: readonly Still[], options: DrawingOptions) {
-  const panels = panelsOf(frames, options);
-  const { width, height } = panels[0].box;
-  const lines = Math.max(...frames.map(({ sentence }) => linesOf(sentence ?? '', width - 2 * MARGIN).length));
-  const whole = height + heightOfLines(lines);
-  return { width, height: whole, frame: (n: number) => drawPanels([panels[n]], options, whole).svg };
+  // Every few frames are enough to find how far things fly.
+  const [{ box }] = panelsOf([...new Set(frames.filter((_, n) => n % 5 === 0))], options);
+  const sentences = [...new Set(frames.map(({ sentence }) => sentence ?? ''))];
+  const lines = Math.max(...sentences.map((sentence) => linesOf(sentence, box.width - 2 * MARGIN).length));
+  const height = box.height + heightOfLines(lines);
+  let drawn = { still: null as Still | null, svg: '' };
+  const frame = (n: number) => {
+    const still = frames[n];
+    if (still !== drawn.still)
+      drawn = { still, svg: drawPanels([{ ...layOut(still, options), box }], options, height).svg };
+    return drawn.svg;
+  };
+  return { width: box.width, height, frame };
 }
 
 const heightOfLines = (count: number) => count * SENTENCE.leading + (count > 0 ? MARGIN : 0);

@@ -12,6 +12,7 @@ import type { ExampleLink } from '../../player/route';
 import { Icon, IconButton, MenuButton, type MenuItem } from '../../ui';
 import { PageShell } from '../shell/PageShell';
 import { ExampleActions } from './ExampleActions';
+import { ExampleDownloads } from './ExampleDownloads';
 import { ExamplePicture } from './ExamplePicture';
 import { useExampleAddress, useExampleText } from './useExampleText';
 
@@ -63,6 +64,7 @@ export function ExamplePage({ link }: { readonly link: ExampleLink }) {
             {example.isUnreadable ? words.unreadable : error && errors.error(error)}
           </p>
           <ExampleActions text={example.text} whole={whole} />
+          <ExampleDownloads whole={whole} />
           <Grammar />
         </div>
         <ExamplePicture

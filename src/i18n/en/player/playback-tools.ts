@@ -124,9 +124,8 @@ export const playbackToolTexts = {
     picture: 'Picture and video',
     pictureHint: 'This instant with its logs, as one self-contained file for a README, a paper or slides.',
     captioned: 'With title, sentence and link',
-    filmHint: (seconds: number): string =>
-      `A video runs at the current speed, for at most ${seconds} seconds. A short one repeats.`,
-    cannotRecord: 'This browser cannot record WebM (Safari can from 18.4 on), so you get the frames as SVG files.',
+    filmHint: (seconds: number): string => `A video runs at the current speed, for at most ${seconds} seconds.`,
+    cannotRecord: 'This browser cannot encode video here, so you get the frames as SVG files.',
     films: { next: 'Video from here', past: 'Video up to here', loop: 'Video of the loop' },
     filming: 'Making the video',
     keepOpen: 'Keep this panel open. Closing it cancels the video.',

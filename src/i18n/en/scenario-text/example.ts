@@ -26,6 +26,14 @@ export const exampleTexts = {
     embed: 'Embed it',
     notCopied: 'The browser did not let the page copy the link. It is in the address bar.',
   },
+  downloads: {
+    title: 'Download as',
+    png: 'PNG',
+    gif: 'GIF',
+    video: 'Video',
+    cancel: 'Cancel',
+    failed: 'The browser could not make the file.',
+  },
   table: {
     hint: 'Choose a server, an entry or + to change the table.',
     server: (name: string) => `Change ${name}`,

@@ -25,6 +25,14 @@ export const exampleTexts: typeof english = {
     embed: '嵌入网页',
     notCopied: '浏览器不允许复制，请从地址栏复制链接。',
   },
+  downloads: {
+    title: '下载',
+    png: '图片',
+    gif: '动图',
+    video: '视频',
+    cancel: '取消',
+    failed: '浏览器没能生成文件。',
+  },
   table: {
     hint: '点节点、条目或 +，就能改这张表。',
     server: (name) => `修改 ${name}`,
