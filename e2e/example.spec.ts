@@ -212,3 +212,33 @@ test('an embed plays the steps of a scenario, and asks its question', async ({ p
   await expect(embed.getByText('Both refuse.')).toBeVisible();
   await expect(embed.getByText('You were right.')).toBeVisible();
 });
+
+test('an example downloads as PNG, as a GIF that loops, and as a video that can be sought', async ({ page }) => {
+  await openPage(page, exampleAddress('# Crash\nservers 3\n> It crashes.\ncrash S1'));
+  const download = async (name: string) => {
+    const [file] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
+    return { name: file.suggestedFilename(), bytes: readFileSync(await file.path()) };
+  };
+  const [png, gif, video] = [await download('PNG'), await download('GIF'), await download('Video')];
+  expect([png.name, gif.name, video.name]).toEqual(['Crash.png', 'Crash.gif', 'Crash.webm']);
+  expect(png.bytes.toString('latin1', 1, 4)).toBe('PNG');
+  // A page of its own, since the site's policy allows no video.
+  const viewer = await page.context().newPage();
+  const seen = await viewer.evaluate(
+    async ([gifBytes, videoBytes]) => {
+      const [image, film] = [new Image(), document.createElement('video')];
+      image.src = `data:image/gif;base64,${gifBytes}`;
+      await image.decode();
+      film.src = `data:video/webm;base64,${videoBytes}`;
+      await new Promise((done) => film.addEventListener('loadeddata', done));
+      film.currentTime = film.duration - 0.5;
+      await new Promise((done) => film.addEventListener('seeked', done));
+      return { ratio: film.videoWidth / image.width, seconds: film.currentTime };
+    },
+    [gif, video].map(({ bytes }) => bytes.toString('base64')),
+  );
+  await viewer.close();
+  expect(seen.ratio).toBeCloseTo(4 / 3, 1);
+  expect(seen.seconds).toBeGreaterThan(3);
+  expect(gif.bytes.includes('NETSCAPE2.0\x03\x01\x00\x00')).toBe(true);
+});

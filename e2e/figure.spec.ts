@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import type { AxeResults } from 'axe-core';
+import { bundleScript } from '../src/build/bundle-script.ts';
 import { axeSource } from './hosts/serve.ts';
 
 const figureOf = (page: Page, name: string) => page.getByRole('figure', { name });
@@ -175,4 +176,84 @@ test('the Embed page makes an embed without narration, and one of logs alone', a
   await expect(code).toContainText('views=log');
   await expect(embed.locator('.log-row')).toHaveCount(5);
   await expect(embed.locator('.stage-svg')).toHaveCount(0);
+});
+
+test('a React app changes and removes figures, also in a frame, and a broken one leaves it standing', async ({
+  page,
+}) => {
+  const errors: Error[] = [];
+  page.on('pageerror', (error) => errors.push(error));
+  await openHost(page, '<main></main><iframe></iframe>');
+  await page.addScriptTag({ content: await bundleScript('e2e/hosts/react-figures.tsx') });
+  const press = (name: string) => page.getByRole('button', { name }).click();
+  await expect(figureOf(page, 'Block').getByRole('img')).toHaveCount(3);
+  await press('More');
+  await expect(figureOf(page, 'Block').getByRole('img')).toHaveCount(4);
+  const framed = page.frameLocator('iframe').getByRole('figure');
+  await expect(framed).toHaveCSS('display', 'flex');
+  await press('Remove');
+  await expect(page.getByRole('figure')).toHaveCount(0);
+  await page.evaluate(() => Reflect.deleteProperty(window, 'IntersectionObserver'));
+  await press('More');
+  await expect(page.frameLocator('iframe').locator('pre')).toHaveText('servers 5');
+  await expect(page.getByRole('button', { name: 'More' })).toBeVisible();
+  expect(errors).toEqual([]);
+});
+
+test('a figure stays at its step when it is moved, follows a jump of the page, and counts from the left', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const prose = [1, 2].map((step) => `<p data-raft-scroll="${step}" style="margin-block:200vh">${step}</p>`).join('');
+  await openHost(page, `<div dir="rtl">${block(`${ELECTION}\n> It crashes.\ncrash S1`)}</div>${prose}<hr>`);
+  const count = page.locator('.figure__count');
+  await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
+  await expect(count).toHaveText('2 / 2');
+  await page.evaluate(() => scrollTo(0, innerHeight * 3));
+  await expect(count).toHaveText('1 / 2');
+  await page.evaluate(() => scrollTo(0, 0));
+  await expect(count).toHaveText('0 / 2');
+  await expect(count).toHaveCSS('direction', 'ltr');
+  await button(figureOf(page, 'Election'), 'Next').click();
+  await page.locator('[dir=rtl]').evaluate((moved) => document.body.prepend(moved));
+  await expect(leaders(figureOf(page, 'Election'))).toHaveCount(1);
+});
+
+test('print shows all steps with their sentences, dark on light, from a dark page', async ({ page }) => {
+  const dark = '<style>body { background: #000; color: #fff }</style><script src="figure.js"></script>';
+  await openHost(page, block(`${ELECTION}\n> It crashes.\ncrash S1`), dark);
+  await page.emulateMedia({ media: 'print' });
+  const sheet = page.locator('.figure__sheet');
+  await expect(sheet.locator('p')).toHaveText(['', 'S1 wins.', 'It crashes.']);
+  await expect(sheet).toHaveCSS('background-color', 'rgb(255, 255, 255)');
+  await expect(sheet).toHaveCSS('color', 'rgb(0, 0, 0)');
+  expect(await fillOf(sheet.getByText('S2', { exact: true }))).toMatch(/^rgb\(\d\d, \d\d, \d\d\)$/);
+  await expect(page.getByRole('button')).toHaveCount(0);
+  await page.emulateMedia({ media: 'screen' });
+  await expect(sheet.locator('svg')).toHaveCount(0);
+});
+
+test('in reveal.js a figure fills its slide, and the clicker steps it both ways', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  const slides = ['First', block(ELECTION), 'Last'].map((slide) => `<section>${slide}</section>`).join('');
+  await openHost(page, `<div class="reveal"><div class="slides">${slides}</div></div>`);
+  await page.addStyleTag({ path: 'node_modules/reveal.js/dist/reveal.css' });
+  await page.addScriptTag({ path: 'node_modules/reveal.js/dist/reveal.js' });
+  await page.evaluate('Reveal.initialize({ transition: "none" }).then(() => {})');
+  const shown = page.locator('section.present');
+  await page.keyboard.press('PageDown');
+  await expect.poll(() => heightOf(shown.getByText('term 0').first())).toBeGreaterThan(28);
+  expect(await heightOf(shown)).toBeLessThan(1080);
+  await expect(shown.getByRole('button')).toHaveCount(0);
+  await page.keyboard.press('PageDown');
+  await expect(leaders(shown)).toHaveCount(1);
+  await page.keyboard.press('PageDown');
+  await expect(shown).toHaveText('Last');
+  await page.keyboard.press('PageUp');
+  await expect(leaders(shown)).toHaveCount(1);
+  await page.keyboard.press('PageUp');
+  await expect(leaders(shown)).toHaveCount(0);
+  await page.keyboard.press('PageUp');
+  await expect(shown).toHaveText('First');
 });

@@ -49,6 +49,7 @@ test.each([
     `<pre data-language="raft"><code>${eachLine((line) => `<span class="line">${line}</span>`, '\n')}</code></pre>`,
   ],
   ['Nuxt', `<pre class="language-raft"><code>${eachLine((line) => `<span class="line">${line}</span>`)}</code></pre>`],
+  ['Marp', `<marp-pre><code class="language-raft">${TEXT}</code></marp-pre>`],
   ['reveal.js', `<pre><code class="raft hljs language-awk">${TEXT}</code><code class="raft">${TEXT}</code></pre>`],
   [
     'rows of a table',
@@ -74,9 +75,10 @@ test('a wrapper with prose or further blocks stays in sight', () => {
   expect(textsIn(pageOf(`<div class="highlight">${BLOCK}<p>Prose</p>${BLOCK}</div>`))).toHaveLength(2);
 });
 
-test('the tabs of a code group keep their places', () => {
+test('VitePress finds its wrappers in their places, also the tabs of a code group', () => {
   const tab = `<div class="language-raft"><span class="lang">raft</span>${BLOCK}</div>`;
-  const page = pageOf(`<div class="vp-code-group"><div class="blocks">${tab}${tab}</div></div>`);
+  const page = pageOf(`<div class="vp-code-group"><div class="blocks">${tab}${tab}</div></div>${tab}`);
+  expect(page.children).toHaveLength(2);
   expect(page.querySelectorAll('.blocks > *')).toHaveLength(2);
   expect(page.querySelectorAll('.blocks > div > raftarium-figure')).toHaveLength(2);
 });

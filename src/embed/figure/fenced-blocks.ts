@@ -14,8 +14,8 @@ const MARKED = /^\s*\/\/ *raft *(?:\n|$)/;
 const WRAPPER =
   '.highlight, .highlighter-rouge, .sourceCode, .expressive-code, .slidev-code-wrapper, .theme-code-block, div.language-raft';
 
-/** VitePress shows and hides these itself, and finds them by their position. */
-const TAB = '.vp-code-group .blocks > *';
+/** VitePress finds its wrappers by their position, when it hydrates and when it switches tabs. So a figure goes inside. */
+const COUNTED = 'div.language-raft:has(> .lang)';
 
 /** Line numbers, buttons and labels that highlighters add. */
 const NOT_SOURCE = '.lineno, .linenos, .ln, .lnt, .line-number, .lang, button, script, style, raftarium-figure';
@@ -86,7 +86,7 @@ function holdsOnly(block: Element, node: Node): boolean {
 function frameOf(block: Element): Element {
   const wrapper = (inner: Element) => inner.parentElement?.closest(WRAPPER);
   let frame = block;
-  for (let at = wrapper(block); at && !at.matches(TAB) && holdsOnly(block, at); at = wrapper(at)) frame = at;
+  for (let at = wrapper(block); at && !at.matches(COUNTED) && holdsOnly(block, at); at = wrapper(at)) frame = at;
   return frame;
 }
 
@@ -96,7 +96,9 @@ export const BLOCK_CSS = `
     position: absolute !important; visibility: hidden !important; overflow: hidden !important;
     width: 0 !important; height: 0 !important; min-height: 0 !important; padding: 0 !important; border: 0 !important;
   }
-  ${TAB} > raftarium-figure { margin: 0; padding: 20px 24px; }`;
+  ${COUNTED}:not(.blocks > *) { display: contents !important; }
+  ${COUNTED} > :is(.lang, button, .line-numbers-wrapper) { display: none !important; }
+  .blocks > .language-raft > raftarium-figure { margin: 0; padding: 20px 24px; }`;
 
 const figureOfBlock = new WeakMap<Element, Element>();
 
@@ -107,7 +109,9 @@ function setAttribute(element: Element, name: string, value: string): void {
 /** Gives each block its figure, and takes away those whose block has gone. Calling it again changes nothing. */
 export function showFencedBlocks(root: ParentNode): void {
   const stale = new Set(root.querySelectorAll('[data-raft-source], [data-raft-added]'));
-  for (const block of root.querySelectorAll(`pre, table:is(${NAMED}), :is(${NAMED_AROUND}, .highlight) table`)) {
+  for (const block of root.querySelectorAll(
+    `pre, marp-pre, table:is(${NAMED}), :is(${NAMED_AROUND}, .highlight) table`,
+  )) {
     const text = scenarioIn(block);
     if (text === null) continue;
     const frame = frameOf(block);

@@ -150,7 +150,10 @@ interface FigureStageProps {
 const LEAST_WIDTH = 320;
 
 /** On a slide the stage is magnified until it has only this much room: a part of its usual height, and its logs' width. */
-const SLIDE_ROOM = { height: 0.85, width: (entries = 0) => clamp(380 + 50 * entries, 480, 860) };
+const SLIDE_ROOM = {
+  height: (usual: number) => Math.min(usual, Math.max(250, 0.85 * usual)),
+  width: (entries = 0) => clamp(380 + 50 * entries, 480, 860),
+};
 
 function FigureStage({ player, texts, height, isOnSlide, selected, onSelect }: FigureStageProps) {
   const box = useRef<HTMLDivElement>(null);
@@ -158,7 +161,7 @@ function FigureStage({ player, texts, height, isOnSlide, selected, onSelect }: F
   const size = measured?.width && measured.height ? measured : { width: USUAL_WIDTH, height };
   const picture = useSyncExternalStore(player.subscribe, player.picture, player.picture);
   const scale = isOnSlide
-    ? Math.min(size.height / (height * SLIDE_ROOM.height), size.width / SLIDE_ROOM.width(picture.view.entries))
+    ? Math.min(size.height / SLIDE_ROOM.height(height), size.width / SLIDE_ROOM.width(picture.view.entries))
     : Math.min(1, size.width / LEAST_WIDTH);
   return (
     <div className="figure__stage" ref={box}>

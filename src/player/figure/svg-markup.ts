@@ -65,7 +65,8 @@ export const escapeXml = (text: string): string =>
   text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`).replace(/[^\P{Cc}\n\t]|[\ufffe\uffff]/gu, '\ufffd');
 
 const PAINTED = /^(?:fill|stroke|opacity|paint-order|text-anchor|font-(?:size|weight|style))/;
-const PAGE_ONLY = /^(?:aria-|data-|role$|tabIndex$)/;
+/** Preact adds `class` beside `className`. */
+const PAGE_ONLY = /^(?:aria-|data-|role$|tabindex$|class$)/i;
 
 const kebab = (props: object): Style =>
   Object.fromEntries(
