@@ -1,5 +1,4 @@
 /** Renders a GIF that loops. */
-import { applyPalette, GIFEncoder, quantize } from 'gifenc';
 import { drawFrame, eachFrame, type VideoJob } from './render-video';
 
 /** The last index of a palette lets the frame before show through. */
@@ -10,7 +9,8 @@ export async function renderGif(job: Required<VideoJob>): Promise<Blob | null> {
   const [width, height] = [job.width, job.height].map((length) => Math.round(length * job.scale));
   const canvas = Object.assign(document.createElement('canvas'), { width, height });
   const context = canvas.getContext('2d', { willReadFrequently: true }) as CanvasRenderingContext2D;
-  const gif = GIFEncoder();
+  const library = await import('gifenc');
+  const gif = library.GIFEncoder();
   let before = new Uint32Array(width * height);
   /** A frame is written when it is known how long it stays. */
   let write = (_until: number) => {};
@@ -19,7 +19,7 @@ export async function renderGif(job: Required<VideoJob>): Promise<Blob | null> {
     write(n);
     await drawFrame(picture, canvas);
     const pixels = new Uint32Array(context.getImageData(0, 0, width, height).data.buffer);
-    const { indexes, palette } = changesOf(pixels, before);
+    const { indexes, palette } = changesOf(pixels, before, library);
     before = pixels;
     const look = { palette, transparent: n > 0, transparentIndex: UNCHANGED, dispose: 1 };
     write = (until) => gif.writeFrame(indexes, width, height, { ...look, delay: (until - n) * job.frameMs });
@@ -31,7 +31,7 @@ export async function renderGif(job: Required<VideoJob>): Promise<Blob | null> {
 }
 
 /** Only the pixels that have changed, which keeps the file small and the rest from flickering. */
-function changesOf(pixels: Uint32Array, before: Uint32Array) {
+function changesOf(pixels: Uint32Array, before: Uint32Array, { quantize, applyPalette }: typeof import('gifenc')) {
   const changed = new Uint8Array(pixels.filter((pixel, i) => pixel !== before[i]).buffer);
   const colours = changed.length === 0 ? [] : quantize(changed, UNCHANGED);
   const found = applyPalette(changed, colours);
