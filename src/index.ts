@@ -60,10 +60,9 @@ import type { RaftTrace } from './engine/trace/trace-types';
 import type { Result } from './engine/utils';
 import { scenarioErrorTexts } from './i18n/en/scenario-text/scenario-errors';
 
-export { type AskOptions, ask } from './ask';
+export { type AskOptions, type AskReport, ask } from './ask';
 export { type DrawOptions, draw, drawSteps } from './draw';
 export type { ProofStep, PropertyId, Violation } from './engine/invariants';
-export type { AskReport } from './engine/log-questions/report';
 export type {
   Command,
   Entry,

@@ -1,7 +1,7 @@
 /** `raftarium ask FILE`: answers three questions about a table of logs. */
 import { readFileSync } from 'node:fs';
-import { ASK_TEXTS, ask } from '../ask';
-import type { AskReport } from '../engine/log-questions/report';
+import { ASK_TEXTS, type AskReport, ask } from '../ask';
+import { printable } from '../engine/scenario-text';
 import { okResult } from '../engine/utils';
 import { parseCommandLine, printHelpIfAsked, printUsageError } from './arguments';
 import { readLinkOrFile } from './trace';
@@ -13,17 +13,25 @@ Tells of a table of logs whether it can happen, who can win the next election, a
   echo "S1: 3 / S2: 3 3 4 / S3: 3 3 5" | raftarium ask -
   raftarium ask "https://…#run=…&t=1044"    the cluster at that instant
 
+  --step N    the cluster after step N of the text, or after its last line: --step last
   --json      for programs, with links that play each proof
   --lang L    en or zh
 `;
 
 export async function main(argv: string[]): Promise<number> {
   if (printHelpIfAsked(argv, HELP)) return 0;
-  const read = parseCommandLine(argv, { json: { type: 'boolean' }, lang: { type: 'string' } });
+  const read = parseCommandLine(argv, {
+    json: { type: 'boolean' },
+    lang: { type: 'string' },
+    step: { type: 'string' },
+  });
   if (!read.ok) return printUsageError('ask', read.error);
   const { flags, positionals } = read.value;
   const language = String(flags.lang ?? 'en').replace(/-CN$/i, '');
   if (language !== 'en' && language !== 'zh') return printUsageError('ask', '--lang must be en or zh');
+  const step = flags.step === undefined || flags.step === 'last' ? flags.step : Number(flags.step);
+  if (typeof step === 'number' && !Number.isInteger(step))
+    return printUsageError('ask', '--step must be a number or last');
   if (positionals.length !== 1)
     return printUsageError('ask', 'name one scenario file, one link, or - for standard input');
   const [given] = positionals;
@@ -33,21 +41,34 @@ export async function main(argv: string[]): Promise<number> {
       : readLinkOrFile(given, 'the link');
   if (!input.ok) return printUsageError('ask', input.error);
   try {
-    const report = ask(input.value.text, { language });
+    const report = ask(input.value.text, { language, ...(step !== undefined && { step }) });
     const lines = flags.json ? [JSON.stringify(report, null, 2)] : linesOf(report, ASK_TEXTS[language]);
-    process.stdout.write(`${lines.join('\n')}\n`);
+    process.stdout.write(printable(`${lines.join('\n')}\n`));
     return 0;
   } catch (error) {
-    if (error instanceof RangeError) return printUsageError('ask', `${input.value.name}: ${error.message}`);
+    if (error instanceof RangeError) return printUsageError('ask', printable(`${input.value.name}: ${error.message}`));
     throw error;
   }
 }
 
-function linesOf({ possible, servers, entries }: AskReport, texts: typeof ASK_TEXTS.en): string[] {
+/** Chinese characters take two columns of a terminal. */
+const widthOf = (text: string) => text.replace(/\p{sc=Han}/gu, '  ').length;
+
+function aligned(rows: readonly (readonly string[])[]): string[] {
+  const widths = rows[0].map((_, i) => Math.max(...rows.map((row) => widthOf(row[i]))));
+  const gap = (cell: string, i: number) => ' '.repeat(widths[i] - widthOf(cell));
+  return rows.map((row) => row.map((cell, i) => (i === 0 ? gap(cell, i) + cell : cell + gap(cell, i))).join('  '));
+}
+
+function linesOf(report: AskReport, texts: typeof ASK_TEXTS.en): string[] {
+  const { about, table, notes, happened = [], possible, servers, entries } = report;
+  const events = happened.map((one) => [`${one.ms}`, one.server, texts.happened.what(one), `${one.term}`]);
   const section = (question: string, lines: readonly string[]) =>
     lines.length === 0 ? [] : ['', question, ...lines.map((line) => `  ${line}`.trimEnd())];
   const story = possible.story?.trimEnd().split('\n') ?? [];
   return [
+    ...section(about, table === '' ? [] : [...table.split('\n'), ...notes]),
+    ...section(texts.happened.title, events.length === 0 ? [] : aligned([texts.happened.columns, ...events])),
     ...section(texts.questions.possible, [possible.why, ...story.map((line) => `  ${line}`)]),
     ...section(
       texts.questions.candidates,

@@ -1,6 +1,6 @@
 /** The answers to the three questions about a table of logs. Plain data; each language's `answers.ts` has the words. */
 import type { LogIndex, ServerId, Term } from '../cluster-model';
-import type { VoteObstacle } from '../scenario-text';
+import type { VoteObstacle } from '../scenario-text/scenario-errors';
 import type { LogCellRange } from '../trace/step-subject';
 
 export interface LogAnswers {
@@ -15,11 +15,20 @@ export type Possibility =
   | {
       readonly answer: 'yes';
       readonly story: Story;
+      /** The index with which all logs end when the story begins. */
+      readonly after: LogIndex;
       /** The story's last term if that is later than any in the table, and none without such a term exists. */
       readonly laterTerm: Term | null;
     }
   | { readonly answer: 'no'; readonly reason: Impossibility; readonly cells: readonly LogCellRange[] }
   | { readonly answer: 'unknown' };
+
+/** Servers whose term the table does not give. */
+export interface AssumedTerm {
+  readonly servers: readonly string[];
+  readonly role: 'leader' | 'candidate' | 'follower';
+  readonly term: Term;
+}
 
 export interface EntryId {
   readonly index: LogIndex;
@@ -37,7 +46,7 @@ export type Impossibility =
       readonly term: Term;
       readonly indexes: readonly LogIndex[];
     }
-  /** Too many servers were ahead of the log on which the leader of a term built. Null: an empty log. */
+  /** Too many servers were ahead of the log on which the leader of a term built. Null: an empty log; term 0: before the table. */
   | {
       readonly type: 'noMajority';
       readonly term: Term;

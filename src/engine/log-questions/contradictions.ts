@@ -1,6 +1,6 @@
 /** Arguments that rule a table out without a search. */
-import type { ServerId, Term } from '../cluster-model';
-import { highestTermOf, type LogTable } from '../scenario-text';
+import type { ServerId } from '../cluster-model';
+import { type LogTable, termsOf } from '../scenario-text';
 import type { LogCellRange } from '../trace/step-subject';
 import type { EntryId, Impossibility, Possibility } from './answer-types';
 import { beforeTerm, contains, getsVote, type LogNode, type LogTree, majorityOf } from './log-tree';
@@ -67,7 +67,7 @@ export function contradictionInElections(tree: LogTree): No | null {
     const ends = earlier.filter((end) => earlier.every((other) => other === end || !contains(other, end)));
     const ahead = ends.filter((end) => !getsVote(base, end)).sort((a, b) => a.term - b.term);
     if (servers - ahead.length >= majorityOf(servers)) continue;
-    const facts = { term, base: base === tree.root ? null : entryIdOf(base), ahead: ahead.map(entryIdOf), servers };
+    const facts = { term, base: base.index === 0 ? null : entryIdOf(base), ahead: ahead.map(entryIdOf), servers };
     return no({ type: 'noMajority', ...facts }, cellsOf(tree, [start, ...ahead]));
   }
   return null;
@@ -75,7 +75,8 @@ export function contradictionInElections(tree: LogTree): No | null {
 
 export function contradictionInRoles(table: LogTable): No | null {
   const { rows } = table;
-  const termOf = ({ term }: { readonly term?: Term }) => term ?? highestTermOf(table);
+  const terms = termsOf(table);
+  const termOf = (row: (typeof rows)[number]) => terms[rows.indexOf(row)];
   for (const row of rows) {
     const term = termOf(row);
     const leaders = rows.filter((other) => other.leader && termOf(other) === term);

@@ -6,7 +6,7 @@
  * the search tries, breadth first, every way to replace one follower's conflicting entries by one entry of a leader.
  */
 import type { Term } from '../cluster-model';
-import { highestTermOf, type LogTable } from '../scenario-text';
+import { type LogTable, termsOf } from '../scenario-text';
 import { type EntryFate, REPORT_EVERY, SEARCH_EFFORT, type Search } from './answer-types';
 import { entryIdOf, holdersOf } from './contradictions';
 import { contains, getsVote, isElectable, type LogNode, LogTree, majorityOf } from './log-tree';
@@ -55,7 +55,7 @@ function* futureLeaders(table: LogTable, tree: LogTree): Search<{ wins: Win[]; i
   const wins = new Map<LogNode, Win>();
   const states: State[] = [{ logs: tree.logs, term: 0, before: null, move: null }];
   const seen = new Set<string>();
-  const terms = table.rows.map(({ term }) => term ?? highestTermOf(table));
+  const terms = termsOf(table);
   // A leader that could not win again still reaches those who know of no later term.
   const stale = table.rows.flatMap(({ leader, down }, i) =>
     leader && !down && !isElectable(tree.logs[i], tree.logs) ? i : [],

@@ -47,7 +47,7 @@ type Choice = readonly [before: readonly LogNode[], round: Round];
 export class HistorySearch {
   /** Counts over all searches for one table. */
   private states = 0;
-  private readonly tree: LogTree;
+  readonly tree: LogTree;
   private bounds!: HistoryBounds;
   /** The terms that may have had a leader, latest first. */
   private terms: readonly Term[] = [];

@@ -1,6 +1,7 @@
 /** Three questions about a table of logs: can it happen, who can win the next election, and which entries are safe? */
-import type { LogTable } from '../scenario-text';
-import type { LogAnswers, Search } from './answer-types';
+import { type LogTable, termsOf } from '../scenario-text';
+import { groupBy } from '../utils';
+import type { AssumedTerm, LogAnswers, Search } from './answer-types';
 import { candidatesOf } from './candidates';
 import { contradictionInLogs } from './contradictions';
 import { fatesOf } from './fates';
@@ -8,6 +9,7 @@ import { LogTree } from './log-tree';
 import { possibilityOf } from './possibility';
 
 export * from './answer-types';
+export { type Happening, happeningsOf } from './happenings';
 export { storyText } from './stories';
 export { type NotApplicable, tableOfFrame } from './table-of-run';
 export { candidatesOf, fatesOf, possibilityOf };
@@ -18,6 +20,17 @@ export function* answerLogQuestions(table: LogTable): Search<LogAnswers> {
   const possible = yield* possibilityOf(table, tree);
   const entries = contradictionInLogs(table, tree) === null ? yield* fatesOf(table) : [];
   return { possible, candidates: candidatesOf(table), entries };
+}
+
+/** What the answers and the run take for granted. Term 0 goes without saying. */
+export function assumedTermsOf(table: LogTable): AssumedTerm[] {
+  const terms = termsOf(table);
+  const open = table.rows.flatMap(({ name, term, leader, candidate }, i) => {
+    const role = leader ? 'leader' : candidate ? 'candidate' : 'follower';
+    return term === undefined && terms[i] > 0 ? ({ name, role, term: terms[i] } as const) : [];
+  });
+  const groups = groupBy(open, ({ role, term }) => `${role} ${term}`).values();
+  return [...groups].map((all) => ({ servers: all.map(({ name }) => name), role: all[0].role, term: all[0].term }));
 }
 
 /** Runs a search to its end. */

@@ -14,7 +14,7 @@ import {
 } from '../../testing/enumerate-histories';
 import { findViolations } from '../invariants';
 import { entriesBetween, termAt } from '../raft';
-import { compileScenario, type LogTable, parseScenario } from '../scenario-text';
+import { compileScenario, type LogTable, parseScenario, printTable, termsOf } from '../scenario-text';
 import { createRaftRun, defaultRunConfig, type Run, SECOND } from '../sim';
 import { frameAt } from '../trace/frame-at';
 import { createTrace } from '../trace/trace-operations';
@@ -50,7 +50,7 @@ function provenAnswers(table: LogTable) {
       row.log.map((entry) => entry.term),
     );
     expect(term).toBeLessThanOrEqual(row.term ?? term);
-    if (row.leader) expect([role, term]).toEqual(['leader', row.term ?? term]);
+    if (row.leader) expect([role, term]).toEqual(['leader', termsOf(table)[i]]);
   }
   for (const entry of answers.entries) {
     if (entry.fate !== 'open') continue;
@@ -110,18 +110,76 @@ test.each([
     '3, term 3 / 2 / 2 / 2 / 2',
     'No. Not with these terms and votes. The logs alone can happen, by elections up to term 4.',
   ],
-  ['1, leader / 1, leader / 1', 'No. S1 and S2 each lead term 1.'],
+  ['1, leader / 1, leader / 1', 'Yes. From empty logs it takes 2 elections.'],
+  ['2 2 2, leader / 2 3 / 2 3', 'Yes. From empty logs it takes 2 elections.'],
+  ['1, leader, term 1 / 1, leader, term 1 / 1', 'No. S1 and S2 each lead term 1.'],
   ['1, leader, term 1 / 1 1 / 1', 'No. The logs can happen, but not with S1 leading.'],
-  ['1, leader / 1 1 / 1', 'Yes, but only after a later election'],
+  ['1, leader / 1 1 / 1', 'Yes. From empty logs it takes 2 elections.'],
   ['1, leader, term 1 / 1 2, leader / 1 2', 'Yes. From empty logs it takes 2 elections.'],
   ['1, term 1 / 1, term 2, voted for S1 / 1', 'No. S2 has voted for S1 in term 2'],
   ['1 1 | / 1 / 1', 'No. The logs can happen, but not with entry 2 committed.'],
   ['1 2 | 4 / 1 2 / 1 2 / 1 / 1 3', 'No. The logs can happen, but not with entry 2 committed.'],
   ['1 2 | 4 / 1 2 4 / 1 2 4 / 1 / 1 3', 'Yes.'],
-  ['first entry 21\n甲: 3:"a" 500:x←1 / 乙: 3 / 丙: 3 4 4', 'Yes. From empty logs it takes 3 elections.'],
+  [
+    'first entry 21\n甲: 3:"a" 500:x←1 / 乙: 3 / 丙: 3 4 4',
+    'Yes. From logs that end with entry 20 it takes 3 elections.',
+  ],
   ['servers 3', 'Yes. Every cluster begins like this.'],
 ])('%j: %s', (text, sentence) => {
   expect(english.possibility(provenAnswers(tableOf(text)).possible)).toContain(sentence);
+});
+
+describe('assumed terms', () => {
+  const logs = (servers: number) =>
+    [...closure(reachable(Array(servers).fill(''), 1, 3, 2))].map((key) => key.split('/'));
+  const possibleLogs = fc.constantFrom(...logs(3), ...logs(5).filter((_, i) => i % 10 === 0));
+  const isPossible = (table: LogTable) => searchToEnd(possibilityOf(table)).answer === 'yes';
+
+  test.each([
+    ['1 1, leader / 1 1 1 / 1', '2 2 2'],
+    ['2 2 2, leader / 2 3 / 2 3', '2 3 3'],
+    ['1 1, leader / 1 2, leader / 1', '1 2 2'],
+    ['1, leader / 1, term 5 / 1', '5 5 5'],
+    ['1, candidate / 1 / 1', '2 1 1'],
+  ])('%j: %s', (text, terms) => expect(termsOf(tableOf(text)).join(' ')).toBe(terms));
+
+  test('a leader without a term is possible if it is so in any term', () => {
+    const property = fc.property(possibleLogs, fc.nat(), (all, who) => {
+      const { rows } = tableOfDigits(all);
+      const at = who % rows.length;
+      const led = (given: object) => ({ firstIndex: 1, rows: rows.with(at, { ...rows[at], leader: true, ...given }) });
+      const terms = [1, 2, 3, 4, 5].filter((term) => term >= (rows[at].log.at(-1)?.term ?? 1));
+      if (terms.some((term) => isPossible(led({ term })))) expect(isPossible(led({})), printTable(led({}))).toBe(true);
+    });
+    fc.assert(property, { numRuns: 300 });
+  });
+
+  test('from a table that is called possible, no continuation breaks a property', () => {
+    const said = fc.constantFrom('', '', '', ', leader', ', leader', ', candidate', ', term 3', ', leader, term 4');
+    const moves = ['write x←# at S#', 'S# sends heartbeats', 'S# times out', 'write at S#, only to S#', 'go on'];
+    const move = fc.tuple(fc.constantFrom(...moves), fc.nat(), fc.nat());
+    let judged = 0;
+    const rests = fc.array(fc.tuple(said, fc.nat(5)), { minLength: 5, maxLength: 5 });
+    const property = fc.property(possibleLogs, rests, fc.array(move, { minLength: 12 }), (all, rest, lines) => {
+      const row = (log: string, i: number) => [...log].toSpliced(rest[i][1], 0, rest[i][1] <= log.length ? '|' : '');
+      const text = all.map((log, i) => `S${i + 1}: ${row(log, i).join(' ')}${rest[i][0]}`).join('\n');
+      if (!parseScenario(text).ok || !isPossible(tableOf(text))) return;
+      judged++;
+      const whole = lines.reduce((before, [line, ...numbers]) => {
+        const longer = `${before}\n${line.replace(/#/g, () => `${((numbers.pop() ?? 0) % all.length) + 1}`)}`;
+        return compileScenario(longer).ok ? longer : before;
+      }, text);
+      const compiled = compileScenario(whole);
+      expect(compiled.ok && findViolations(compiled.value.run, compiled.value.end + SECOND / 2), whole).toEqual([]);
+    });
+    fc.assert(property, { numRuns: 400 });
+    expect(judged).toBeGreaterThan(20);
+  });
+});
+
+test('a log that ends before the first column is not called empty', () => {
+  const { candidates } = provenAnswers(tableOf('first entry 21\nA: 3\nB: 3\nC:'));
+  expect(english.candidate(candidates[2])).toContain('the candidate’s log ends with entry 20');
 });
 
 const fatesIn = (text: string, fate: string) =>

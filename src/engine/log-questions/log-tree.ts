@@ -1,6 +1,6 @@
 /** The logs of a table as one tree. Log Matching makes an entry stand for the whole log that ends with it. */
 import { isUpToDate } from '../raft';
-import type { LogTable } from '../scenario-text';
+import type { LogTable } from '../scenario-text/scenario-types';
 import type { EntryId } from './answer-types';
 
 /** An entry, or the root: the empty log, with term 0. */

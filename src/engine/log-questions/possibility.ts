@@ -1,5 +1,5 @@
 /** Can this happen? */
-import { highestTermOf, type LogTable } from '../scenario-text';
+import { type LogTable, termsOf } from '../scenario-text';
 import type { LogCellRange } from '../trace/step-subject';
 import type { Possibility, Search } from './answer-types';
 import {
@@ -37,7 +37,12 @@ export function* possibilityOf(table: LogTable, tree = new LogTree(table)): Sear
   }
   const last = lastTermOf(found);
   const story = historyStory(table, tree, found.rounds, found.bounds);
-  return { answer: 'yes', story, laterTerm: last > highestTermOf(table) ? last : null };
+  return {
+    answer: 'yes',
+    story,
+    after: table.firstIndex - 1,
+    laterTerm: last > Math.max(...termsOf(table)) ? last : null,
+  };
 }
 
 const lastTermOf = ({ rounds }: History) => rounds.at(-1)?.term ?? 0;
@@ -107,14 +112,18 @@ function* firstHistory(search: HistorySearch, all: readonly HistoryBounds[]): Se
 /** The ways to read the claims, those with the earliest terms first. */
 function boundsOf(table: LogTable, tree: LogTree, claims: readonly Claim[]): HistoryBounds[] {
   const { rows } = table;
-  const highest = highestTermOf(table);
+  const terms = termsOf(table);
+  const highest = Math.max(...terms);
   const isBound = claims.includes('terms') && rows.some((row) => row.term !== undefined || row.votedFor !== undefined);
   // After the last entry, each election is good for one server's log at least.
   const tops = Array.from({ length: isBound ? 1 : rows.length + 2 }, (_, i) => highest + i);
   return tops.flatMap((top) => {
-    const lastTerms = rows.map(({ term }) => (isBound ? (term ?? top) : top));
-    const votes = rows.map(({ votedFor }) =>
-      isBound && votedFor !== undefined ? votedFor && votedFor - 1 : undefined,
+    // A run starts with the leaders in their terms, so the history must end with them there. A candidate has met no leader in its own.
+    const lastTerms = rows.map(({ leader, candidate }, i) =>
+      isBound || (leader && claims.includes('leaders')) ? terms[i] - (candidate ? 1 : 0) : top,
+    );
+    const votes = rows.map(({ votedFor, candidate }) =>
+      isBound && !candidate && votedFor !== undefined ? votedFor && votedFor - 1 : undefined,
     );
     const named = rows.flatMap(({ leader }, i) => (leader ? [[lastTerms[i], i] as const] : []));
     const leaders = new Map(claims.includes('leaders') ? named : []);

@@ -5,8 +5,8 @@ import { encodeRun } from '../share/run-link';
 import type { Candidate, EntryFate, LogAnswers, Possibility, Story, StoryFact } from './answer-types';
 import { storyText } from './stories';
 
-/** What `raftarium ask --json` prints. A link is missing if its story is beyond the limits of a scenario. */
-export interface AskReport {
+/** A link is missing if its story is beyond the limits of a scenario. */
+export interface AnswerReport {
   readonly possible: {
     readonly answer: 'yes' | 'no' | 'unknown';
     readonly why: string;
@@ -35,7 +35,7 @@ export interface AnswerWords {
   readonly story: (fact: StoryFact) => string;
 }
 
-export function reportOf({ possible, candidates, entries }: LogAnswers, words: AnswerWords): AskReport {
+export function reportOf({ possible, candidates, entries }: LogAnswers, words: AnswerWords): AnswerReport {
   const links = new Map<string, string | undefined>();
   const linkOf = (story: Story) => {
     const text = storyText(story, words.story);

@@ -1,5 +1,5 @@
 /** What a search has found, as the lines of a scenario. */
-import { highestTermOf, type LogTable, printTable } from '../scenario-text';
+import { type LogTable, printTable, termsOf } from '../scenario-text';
 import { printCommand } from '../scenario-text/words';
 import { groupBy } from '../utils';
 import type { Future, Story, StoryFact, StoryStep } from './answer-types';
@@ -77,11 +77,12 @@ export function futureStory(table: LogTable, moves: readonly FutureMove[], winne
   const down = rows.filter((row) => row.down).map(({ name }) => name);
   const steps: StoryStep[] = [];
   if (down.length > 0) steps.push({ fact: { type: 'restart', servers: down }, lines: [`restart ${down.join(' ')}`] });
+  const terms = termsOf(table);
   let elected: number | null = null;
   const elect = (leader: number) => {
     if (leader === elected) return;
-    const { name: server, leader: leads, down, term } = rows[leader];
-    const isInOffice = elected === null && leads && !down && (term ?? highestTermOf(table)) === highestTermOf(table);
+    const { name: server, leader: leads, down } = rows[leader];
+    const isInOffice = elected === null && leads && !down && terms[leader] === Math.max(...terms);
     steps.push({
       fact: { type: 'elect', server, term: null },
       lines: [...(isInOffice ? stepDown(server) : []), `elect ${server}`],

@@ -5,7 +5,7 @@ type Rewrite = readonly [pattern: RegExp, english: string];
 
 /** A space in a pattern may be left out. */
 const rewrites = (table: Readonly<Record<string, string>>): readonly Rewrite[] =>
-  Object.entries(table).map(([zh, en]) => [new RegExp(`^${zh.replaceAll(' ', ' ?')}$`), en]);
+  Object.entries(table).map(([zh, en]) => [new RegExp(`^${zh.replaceAll(' ', ' ?')}$`, 'u'), en]);
 
 const WHO = '([^:]+?)';
 const TIME = String.raw`(?<![\w.])(\d[\d.]*(?: [~到至-] \d[\d.]*)? (?:毫秒|秒|ms|s))`;
@@ -36,7 +36,7 @@ const LINES = rewrites({
   '起始索引:? (\\d+)': 'first entry $1',
   '启用 ([^:]+)': 'with $1',
   '关闭 ([^:]+)': 'without $1',
-  '插图:? (\\D+)': 'figure $1',
+  '插图:? (\\p{L}.*)': 'figure $1',
   '(?:网络恢复|恢复网络)': 'heal',
   继续: 'go on',
   [`等待? ${TIME}`]: 'wait $1',
@@ -80,15 +80,18 @@ const LINES = rewrites({
 });
 
 /** The words of options, figures and views. */
-const WORDS: Readonly<Record<string, string>> = {
+export const CHINESE_WORDS: Readonly<Record<string, string>> = {
   空操作: 'no-op',
   预投票: 'pre-vote',
+  选举限制: 'election-restriction',
+  一致性检查: 'consistency-check',
   循环: 'loop',
   环形: 'ring',
   环: 'ring',
   行: 'rows',
   分步: 'steps',
   静止: 'still',
+  速度: 'speed',
   沙盒: 'sandbox',
   不含: 'without',
   定时器: 'timers',
@@ -132,7 +135,9 @@ function headInEnglish(head: string): string {
   if (line === head) return line;
   if (line.startsWith('wait until ')) return `wait until ${rewritten(line.slice('wait until '.length), CONDITIONS)}`;
   if (!/^(?:with|without|figure|show|hide) /.test(line)) return line;
-  return line.replace(new RegExp(Object.keys(WORDS).join('|'), 'g'), (word) => ` ${WORDS[word]} `).trim();
+  return line
+    .replace(new RegExp(Object.keys(CHINESE_WORDS).join('|'), 'g'), (word) => ` ${CHINESE_WORDS[word]} `)
+    .trim();
 }
 
 const clauseInEnglish = (clause: string): string =>

@@ -1,6 +1,7 @@
 /** Compiles a scenario's text to a run, and steps at instants of it. */
 import { RUN_LIMITS } from '../share/run-limits';
 import { createRaftRun, defaultRunConfig, MILLISECOND, type Microseconds, type Run } from '../sim';
+import { highestTermOf } from './assumed-terms';
 import { InstructionRunner } from './carry-out';
 import { namesAfter, parseInstruction } from './parse-instruction';
 import { readScenario } from './parse-scenario';
@@ -25,7 +26,7 @@ export function compileScenario(typed: string): ScenarioResult<CompiledScenario>
   const text = typed.replace(/\p{Surrogate}/gu, '\ufffd');
   return attempt(() => {
     const scenario = readScenario(text);
-    const { title, table, names, timing, setup, buttons, figure } = scenario;
+    const { title, table, notes, names, timing, setup, buttons, figure } = scenario;
     const types = [...timing, ...setup, ...scenario.steps.flatMap((step) => step.instructions)].map(
       ({ instruction }) => instruction.type,
     );
@@ -53,7 +54,7 @@ export function compileScenario(typed: string): ScenarioResult<CompiledScenario>
     const run = { ...recorder.finish(), text };
     const isTimed = isExact || types.includes('waitUntil');
     const { unaskedLosses, now: end } = recorder;
-    return { title, table, buttons, figure, run, isTimed, unaskedLosses, view, tableAt, start, end, steps };
+    return { title, table, notes, buttons, figure, run, isTimed, unaskedLosses, view, tableAt, start, end, steps };
   });
 }
 
@@ -85,7 +86,10 @@ function runOf({ table, names, options, timing }: ParsedScenario): Run {
   const { rows, firstIndex } = table;
   // A run has three hosts or more. Beside a single server, the others wait to be added.
   const servers = Math.max(rows.length, RUN_LIMITS.serversLeast);
-  const states = initialStatesOf(table);
+  // With a rule off, any server can lead the highest term.
+  const term = highestTermOf(table);
+  const given = options.off.length === 0 ? rows : rows.map((row) => (row.leader ? { term, ...row } : row));
+  const states = initialStatesOf({ firstIndex, rows: given });
   const usual = defaultRunConfig(servers);
   const disk = options.off.includes('ackBeforeFsync') ? SLOW_DISK : 0;
   // The timer of a leader in the table runs from the start.

@@ -30,7 +30,7 @@ export interface FigureOptions {
   readonly sandbox: boolean;
   /** How many times as fast as usual it moves; 1 if not given. */
   readonly speed?: number;
-  readonly without: readonly (typeof FIGURE_MARKS)[number][];
+  readonly without: readonly ViewMark[];
 }
 
 export const DEFAULT_FIGURE_OPTIONS: FigureOptions = {
@@ -56,7 +56,7 @@ export function withFigureOptions(before: FigureOptions, list: string): FigureOp
   let options = before;
   let leavesOut = false;
   for (const word of list.toLowerCase().match(/speed\s+[^\s,]+|[^\s,]+/g) ?? []) {
-    const mark = FIGURE_MARKS.find((known) => known === word);
+    const mark = VIEW_MARKS.find((known) => known === word);
     if (word === 'and') continue;
     if (word === 'without') leavesOut = true;
     else if (word.startsWith('speed')) options = { ...options, speed: speedIn(word) };
@@ -74,7 +74,7 @@ function speedIn(option: string): number {
 }
 
 function hintFor(word: string, leavesOut: boolean): string {
-  const mark = closestSpelling(word, FIGURE_MARKS);
+  const mark = closestSpelling(word, VIEW_MARKS);
   if (mark !== null) return `without ${mark}`;
   const words = [...WORDS.keys(), 'speed', 'without'];
   return closestSpelling(word, words) ?? (leavesOut ? FIGURE_MARKS : words).join(', ');

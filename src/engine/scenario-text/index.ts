@@ -1,9 +1,13 @@
+export { highestTermOf, termsOf } from './assumed-terms';
 export { type ContinuedRun, compileScenario, continueRun } from './compile-scenario';
 export { FIGURE_MARKS, type FigureOptions, VIEW_MARKS, type ViewMark } from './figure-options';
 export { CLAUSE_EXAMPLES, LINE_EXAMPLES, type LineExample } from './line-examples';
 export { linesOf, parseScenario, SCENARIO_OPTIONS } from './parse-scenario';
 export { beginsAsScenario, isScenarioText, runFromAnyText } from './read-run';
+export { RULE_NAMES } from './rule-names';
 export {
+  isImpossibleRow,
+  printable,
   SCENARIO_LIMITS,
   type ScenarioError,
   type ScenarioLimit,
@@ -13,4 +17,4 @@ export {
 } from './scenario-errors';
 export type * from './scenario-types';
 export { subjectOfStep } from './step-subject';
-export { highestTermOf, initialStatesOf, printTable, termsOf, withTable } from './table';
+export { initialStatesOf, printTable, withTable } from './table';

@@ -47,7 +47,7 @@ export const LINE_EXAMPLES = examples([
   ['servers 5', '5 个节点'],
   ['first entry 11', '起始索引 11'],
   ['with no-op', '启用 no-op'],
-  ['without commitOldTerm', '关闭 commitOldTerm'],
+  ['without election-restriction', '关闭 election-restriction'],
   ['button "Crash the leader": crash leader', '按钮 "让领导者宕机"：领导者宕机'],
   ['figure ring, loop, without timers', '插图 环，循环，不含 定时器'],
 ]);

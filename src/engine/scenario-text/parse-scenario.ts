@@ -1,17 +1,19 @@
 /** Reads a scenario's text, line by line. */
-import { defaultRaftOptions, type RaftOptions, RULE_SWITCHES } from '../raft';
+import { defaultRaftOptions, type RaftOptions } from '../raft';
 import { RUN_LIMITS } from '../share/run-limits';
 import { closestSpelling } from '../spelling-suggestions';
 import { inEnglish } from './chinese-lines';
 import { DEFAULT_FIGURE_OPTIONS, FIGURE_LINE, withFigureOptions } from './figure-options';
 import { refuseLine } from './line-examples';
 import { isInstruction, isTimingLine, namesAfter, parseInstruction } from './parse-instruction';
-import { checkedFirstIndex, isTableLine, parseTable, type SourceLine, withoutCsvMarks } from './parse-table';
+import { checkedFirstIndex, isTableLine, parseTable } from './parse-table';
 import { PLAIN_VIEW, VIEW_LINE, withViewLine } from './parse-view';
+import { RULE_NAMES, ruleNamed, squeezed } from './rule-names';
 import { atLine, attempt, excerpt, refuse, SCENARIO_LIMITS, type ScenarioResult, withinLimit } from './scenario-errors';
 import type { ParsedScenario, QuestionOption, Sentence } from './scenario-types';
 import { parseSentence } from './sentences';
-import { normalize, QUOTED, unquote } from './words';
+import { type SourceLine, withoutCsvMarks } from './table-layout';
+import { normalize, QUOTED, splitOutsideQuotes, unquote } from './words';
 
 /** What `with` switches on. */
 export const SCENARIO_OPTIONS = {
@@ -25,6 +27,14 @@ const BUTTON = new RegExp(`^(?:button|按钮) ?(${QUOTED}) ?: ?(.+)$`, 'i');
 
 /** A spreadsheet leaves nothing but the name of a server whose log is empty. */
 const BARE_NAME = /^\p{L}\d?(?:[\s,]+\(?(?:leader|follower|down|empty|[-–_∅])\)?)*[\s,]*$/iu;
+
+/** In front of a name or a word, and so no empty log and no entry. */
+const BULLET = /^(?:[•·◦▪■●○‣▸►➢] ?|(?:[-–—+*]|\d[.)]) (?=[\p{L}(*`])(?!t\d|term))/iu;
+
+const withoutComment = (text: string) => splitOutsideQuotes(text, /\/\/| # /)[0].trim();
+
+const COUNT =
+  /^(?:(?:number of )?(?:servers|nodes|replicas|peers)|cluster (?:size|of)|节点数量?)\s?[:=]?\s?(\d+)$|^n ?= ?(\d+)$|^(?:cluster of )?(\d+) (?:servers|nodes|replicas|peers)$/i;
 
 export const linesOf = (text: string): string[] => text.split(/\r\n|[\n\r\u2028\u2029]/);
 
@@ -67,7 +77,7 @@ class Outline {
   add(line: number, typed: string): void {
     const option = /^[-*] ?\[([ xX]?)\](.*)$/.exec(typed);
     if (typed === '' || /^(?:\/\/|```|~~~)/.test(typed)) return;
-    if (/^[#＃](?!\t)/.test(typed)) {
+    if (/^[#＃](?!\t| 1 2 3[ \d]*$)/.test(typed)) {
       this.title ??= typed.replace(/^[#＃]+/, '').trim();
     } else if (/^[>＞?？]/.test(typed)) {
       const options = /^[?？]/.test(typed) ? [] : null;
@@ -76,7 +86,7 @@ class Outline {
       const options = this.steps.at(-1)?.options ?? refuse({ type: 'strayOption' });
       options.push({ ...parseSentence(option[2]), correct: /x/i.test(option[1]) });
     } else {
-      this.addStatement({ line, text: withoutCsvMarks(normalize(typed)) });
+      this.addStatement({ line, text: withoutCsvMarks(withoutComment(normalize(typed)).replace(BULLET, '')) });
     }
   }
 
@@ -122,11 +132,11 @@ class Outline {
     }
     this.tableLines.push(line);
     const first = /^first (?:entry|index):? (\d+)$/i.exec(text);
-    const servers = /^servers:? (\d+)$|^(\d+) servers$/i.exec(text);
+    const servers = COUNT.exec(text);
     if (first !== null) {
       this.firstIndex = checkedFirstIndex(Number(first[1]));
     } else if (servers !== null) {
-      const count = Number(servers[1] ?? servers[2]);
+      const count = Number(servers[1] ?? servers[2] ?? servers[3]);
       if (count !== 1 && (count < RUN_LIMITS.serversLeast || count > RUN_LIMITS.serversMost))
         refuse({ type: 'serverCount', count });
       this.count = count;
@@ -136,8 +146,10 @@ class Outline {
   }
 
   finish(): ParsedScenario {
-    const { title, options, tableLines, figure } = this;
-    const table = parseTable(this.rows, this.firstIndex, this.count);
+    const { title, options, figure } = this;
+    const { table, notes } = parseTable(this.rows, this.firstIndex, this.count);
+    const headings = notes.filter(({ type }) => type === 'heading').map(({ line }) => line);
+    const tableLines = this.tableLines.filter((line) => !headings.includes(line));
     let names: readonly string[] = table.rows.map(({ name }) => name);
     const read = ({ line, text }: SourceLine) =>
       atLine(line, () => {
@@ -163,11 +175,10 @@ class Outline {
       label: button.label,
       action: button.text,
     }));
-    return { title, table, tableLines, names: ofRun, options, timing, view, setup, steps, buttons, figure };
+    return { title, table, notes, tableLines, names: ofRun, options, timing, view, setup, steps, buttons, figure };
   }
 }
 
-const squeezed = (name: string) => name.toLowerCase().replaceAll('-', '');
 const optionNamed = (name: string) =>
   Object.entries(SCENARIO_OPTIONS).find(([known]) => squeezed(known) === squeezed(name))?.[1];
 
@@ -183,7 +194,7 @@ function withoutRule(options: RaftOptions, name: string): RaftOptions {
   if (option !== undefined) return { ...options, [option]: false };
   const text = excerpt(name);
   const rule =
-    RULE_SWITCHES.find((known) => squeezed(known) === squeezed(name)) ??
-    refuse({ type: 'unknownRule', text, hint: closestSpelling(text, RULE_SWITCHES) });
+    ruleNamed(name) ??
+    refuse({ type: 'unknownRule', text, hint: closestSpelling(text, Object.entries(RULE_NAMES).flat()) });
   return { ...options, off: [...new Set([...options.off, rule])] };
 }

@@ -1,115 +1,242 @@
-/** Reads the table of logs, as typed or as pasted from slides, spreadsheets and Markdown. */
+/**
+ * Reads the table of logs, as typed or as pasted. It is judged as a whole: each line is a row, a header, a rule or a
+ * heading, or else the text is refused. What could also be read otherwise gets a note.
+ */
 import { RUN_LIMITS } from '../share/run-limits';
+import { groupBy } from '../utils';
+import { countOf, NAMELESS, type RawRow, ROLE, rowOf, splitName, tokenize } from './parse-row';
 import { atLine, excerpt, refuse, withinLimit } from './scenario-errors';
-import type { LogTable, TableEntry, TableRow } from './scenario-types';
-import { COMMAND, parseCommand, serverNamed, splitOutsideQuotes } from './words';
-
-/** A normalized line and its number. */
-export interface SourceLine {
-  readonly line: number;
-  readonly text: string;
-}
-
-const LEADER = 'leader|领导者|领导人';
-const ROLE = `${LEADER}|follower|candidate|跟随者|候选人|候选者`;
-const WORD = String.raw`[^\s:,|()[\]"/;]+`;
-/** One word, or two such as "Server 1". "Follower 1 1 2" is one word and a log. */
-const NAME = String.raw`(?:server|node|replica|peer|节点|服务器) [\da-z]\b|follower \d(?= ?[:(\t])|${WORD}`;
-const END = String.raw`(?![^\s,|()[\]:])`;
-const ROW_START = new RegExp(String.raw`^(?:(${ROLE}) (?=[a-z]\d?${END}(?<!t\d)))?(?:\((${NAME})\)|(${NAME}))`, 'i');
-const NAMELESS = /^(?:\[|[-–—_∅](?:\s|$)|\d+(?:$|[\s,|/;]|:\S))/;
-
-const TOKENS = {
-  column: /[\t,]/y,
-  space: /[ [\]]/y,
-  open: /\(/y,
-  close: /\)/y,
-  colon: /:/y,
-  bar: /\|/y,
-  role: new RegExp(`(${ROLE})${END}`, 'iy'),
-  down: new RegExp(`(?:down|crashed|dead|failed|宕机|崩溃)${END}`, 'iy'),
-  vote: new RegExp(`(?:voted ?for|投给) ?[:=]? ?(${NAME})`, 'iy'),
-  currentTerm: /(?:current ?term|(?:for|in|of) term|当前任期) ?[:=]? ?(\d+)/iy,
-  term: new RegExp(String.raw`(?:term|任期) ?[:=]? ?(\d+)(?:: ?(${COMMAND}))?${END}`, 'iy'),
-  cell: new RegExp(String.raw`t?(\d+)(?:: ?(${COMMAND}))?${END}`, 'iy'),
-  blank: new RegExp(`(?:[-–—_∅.]+|empty|空)${END}`, 'iy'),
-  label: /(?:log|日志)(?: ?[:=]|(?= ?\[))/iy,
-};
-
-interface Token {
-  readonly type: keyof typeof TOKENS;
-  readonly value: string;
-  readonly command: string | undefined;
-}
-
-interface RawRow {
-  readonly line: number;
-  readonly name: string | null;
-  readonly tokens: readonly Token[];
-}
+import type { LogTable, ReadingNote } from './scenario-types';
+import { byColumns, countsUp, isRule, numbersIn, type SourceLine, withoutMarkdown, withoutPairs } from './table-layout';
+import { splitOutsideQuotes } from './words';
 
 /** What spreadsheets call the row that they add below a table. */
 const SUM_ROW = /^(?:(?:sub)?totals?|sum|average|合计|总计|小计|总和|汇总|平均值?)$/i;
-const RULE_LINE = /^[|:\s]*--[-|:\s]*$/;
-const INDEX_WORD = /\b(?:index(?:es)?|indices|idx)(?![a-z])|索引|下标/i;
+const INDEX_WORD = /(?:\b|log_?)(?:index(?:es)?|indices|idx)(?![a-z])|索引|下标/i;
 /** Numbers only, perhaps with an arrow that says what they are. */
 const BARE_INDEXES = /^[\d\s,]+(?:(?:<-|←)\D*)?$/;
-const LEADER_OF_TERM = new RegExp(`^(?:${LEADER}) (?:for|in|of) term`, 'i');
 const HEADER_LABEL =
-  /^(?:(?:servers?|nodes?|names?|logs?|entry|entries|roles?|节点|服务器|日志|角色)[\s:,]*)+(?:\t|[\s:,]\d|$)/i;
-
-/** A line of a CSV file with commas and without quotes; empty if all its cells are. Other lines stay as they are. */
-export function withoutCsvMarks(text: string): string {
-  const bare = /^"[^"]*"(?:[,;\t](?:"[^"]*")?)+$/.test(text) ? text.replaceAll('"', '') : text;
-  if (/^[,;\s]*$/.test(bare)) return '';
-  return /^(?:[^\d:;][^:;]*)?(?:; ?\d*)+$/.test(bare)
-    ? bare.replaceAll(';', ',').replace(/^,/, '')
-    : bare.replace(/^,(?= ?\d)/, '');
-}
+  /^(?:(?:servers?|nodes?|names?|log|entry|entrie|role|position|pos|slot|no\.|#|节点|服务器|日志|条目|角色|序号|位置|编号)s?[\s:,/\\]*)+(?:(?<=[\s:,])\d|\t|$)/i;
+/** Figure 2's variables. */
+const VARIABLE =
+  /^(?:(?:commit|next|match|(?:last|prev)[ _]?(?:log)?)[ _]?(?:index|idx|term)|current[ _]?term|voted[ _]?for|last[ _]?applied|leader[ _]?(?:commit|id)|提交索引|当前任期)(?![a-z])/i;
+/** What is said of a cluster. Beside enough servers, it is no name. */
+const OF_CLUSTER = /^(?:terms?|commit(?:s|ted)?|applied|majority|quorum|votes?|任期|已?提交|多数派)$/i;
+const CAPTION =
+  /^(?:exercise|question|problem|case|example|fig(?:ure|\.)?|table|scenario|situation|part|task|step|slide|page|quiz|exam|homework|lab|第|题目?|例题?|图|表|问题|练习|习题|情况|场景) ?(?:\d[\d.]*[a-z]?|(?<= )[a-z]\b)(?! ?:? ?[\d[|-]|\t|,)/i;
 
 /** Whether a line can only be meant as a part of a table. */
-export const isTableLine = (line: string): boolean => beginsTableLine(line.slice(0, 100));
+export const isTableLine = (line: string): boolean =>
+  line.startsWith('|') || beginsTableLine(withoutMarkdown(line.slice(0, 100))) || isRule(line);
 
 const beginsTableLine = (text: string): boolean =>
-  /^\||^\(?[^\s:"]+(?: [^\s:"]+)?(?: ?\([^)]*\))? ?:|^\S+\t/.test(text) ||
-  /^\S+(?: \S+)?(?: \([^)]*\))?[\s,|]+[[(]?(?:t|term ?)?\d/i.test(text) ||
-  NAMELESS.test(text) ||
-  RULE_LINE.test(text) ||
-  INDEX_WORD.test(text);
+  /^\(?[^\s:"]+(?: [^\s:"]+)?(?: ?\([^)]*\))? ?:|^\S+\t/.test(text) ||
+  /^\S+(?: \S+)?(?: \([^)]*\))?[\s,|]+[[(<{]{0,2}(?:t|term ?)?\d/i.test(text) ||
+  /^[^\s,]+(?:, ?[^,]+){2}|^\S+ \| /.test(text) ||
+  [NAMELESS, INDEX_WORD, CAPTION].some((pattern) => pattern.test(text));
+
+export interface ReadTable {
+  readonly table: LogTable;
+  readonly notes: readonly ReadingNote[];
+}
 
 /**
  * @param firstIndex what `first entry` says, or null
  * @param count what `servers` says, or null; servers without a row are empty
  */
-export function parseTable(lines: readonly SourceLine[], firstIndex: number | null, count: number | null): LogTable {
-  const plain = lines.map(({ line, text }) => ({ line, text: withoutMarkdown(text) }));
-  const hasHeader = plain.length > 0 && isHeader(plain[0].text, lines[1]?.text, plain[1]?.text);
-  const first = hasHeader ? atLine(plain[0].line, () => firstIndexOf(plain[0].text)) : null;
-  const typed = plain
-    .filter((_, i) => !RULE_LINE.test(lines[i].text) && !(hasHeader && i === 0))
-    .flatMap(({ line, text }) =>
-      splitOutsideQuotes(text, /[/;]/)
-        .filter((part) => part.trim() !== '')
-        .map((part) => atLine(line, () => readRow(line, part.trim()))),
-    );
-  const raw = count === null ? typed : filledUp(typed, count);
-  const refuseCount = (row?: RawRow) =>
-    atLine(row?.line ?? 1, () => refuse({ type: 'serverCount', count: raw.length }));
-  if (raw.length > RUN_LIMITS.serversMost) refuseCount(raw[RUN_LIMITS.serversMost]);
-  const names = raw.map(({ name }, i) => name ?? `S${i + 1}`);
-  const inWords = areCellsWords(raw);
-  const rows = raw.map(({ line, tokens }, i) =>
+export function parseTable(typed: readonly SourceLine[], firstIndex: number | null, count: number | null): ReadTable {
+  const reader = new TableReader(firstIndex, count);
+  const table = reader.read(typed);
+  return { table, notes: reader.notes.toSorted((a, b) => a.line - b.line) };
+}
+
+export const checkedFirstIndex = (index: number): number =>
+  index === 0 ? refuse({ type: 'firstIndexZero' }) : withinLimit('firstIndex', index);
+
+/** One server's part of a line. */
+interface Part extends SourceLine {
+  readonly name: string | null;
+  readonly rest: string;
+}
+
+class TableReader {
+  readonly notes: ReadingNote[] = [];
+  private firstIndex: number | null;
+  private readonly count: number | null;
+
+  constructor(firstIndex: number | null, count: number | null) {
+    this.firstIndex = firstIndex;
+    this.count = count;
+  }
+
+  read(typed: readonly SourceLine[]): LogTable {
+    const ruled = typed.find((_, i) => isRule(typed[i + 1]?.text ?? '') && !isRule(typed[i].text));
+    // A Markdown table of two columns may have a single bar in each line, which is then no bar of a log.
+    const isMarkdown = typed.some(({ text }) => isRule(text) && /^[^|]+\|[^|]+$/.test(text));
+    const plain = typed
+      .filter(({ text }) => !isRule(text))
+      .map((one) => ({ ...one, text: withoutMarkdown(isMarkdown ? `|${one.text}` : one.text) }));
+    const layout = byColumns(this.withoutCaptions(plain));
+    const lines = this.withoutHeaders(layout.lines, ruled?.line);
+    const pairs = withoutPairs(this.serversAmong(lines.flatMap(partsOf)), this.firstIndex);
+    this.notes.push(...layout.notes, ...pairs.notes);
+    if (pairs.first !== null) this.setFirstIndex(pairs.notes[0].line, [pairs.first]);
+    const rows = pairs.lines.map(({ line, text }) => atLine(line, () => rawRowOf(line, text)));
+    checkColumns(rows);
+    return this.tableOf(rows);
+  }
+
+  private note(type: ReadingNote['type'], { line, text }: SourceLine): void {
+    this.notes.push({ type, line, text: excerpt(text) });
+  }
+
+  /** Whether so many rows make a cluster. */
+  private areEnough(rows: number): boolean {
+    return rows >= (this.count === null ? RUN_LIMITS.serversLeast : 1);
+  }
+
+  /** "Exercise 3" above the table, or "Figure 7" below it. */
+  private withoutCaptions(lines: readonly SourceLine[]): readonly SourceLine[] {
+    const isRow = ({ text }: SourceLine) => !CAPTION.test(text);
+    const rest = lines.slice(lines.findIndex(isRow), lines.findLastIndex(isRow) + 1);
+    if (!this.areEnough(rest.flatMap(({ text }) => splitOutsideQuotes(text, /[/;]/)).length)) return lines;
+    for (const line of lines) if (!rest.includes(line)) this.note('heading', line);
+    return rest;
+  }
+
+  /** A line of indexes may stand anywhere if it says that it is one, and else first or last. */
+  private withoutHeaders(lines: readonly SourceLine[], ruled: number | undefined): readonly SourceLine[] {
+    return lines.filter(({ line, text }, i) => {
+      if (VARIABLE.test(text)) atLine(line, () => refuse({ type: 'notRow', text: excerpt(text) }));
+      const neighbour = (lines[i + 1] ?? lines[i - 1])?.text ?? '';
+      const isEdge = i === 0 || i === lines.length - 1;
+      const numbers = numbersIn(text);
+      const isSaid =
+        INDEX_WORD.test(text.slice(0, 200).split(/[\d"]/)[0]) ||
+        (i === 0 && line === ruled && !/^\S{0,16}[a-z]\d|^\p{L}[\s:,]/iu.test(text) && !/:.*\d/.test(text));
+      const isLabelled =
+        HEADER_LABEL.test(text.slice(0, 60)) &&
+        !/^\S+ \d(?: ?[:(]|[\t,] ?[^\d\s]|$)/.test(text) &&
+        !HEADER_LABEL.test(neighbour.slice(0, 60));
+      // Above S1, S2 and so on, another word in a grid is no server.
+      const isCorner =
+        i === 0 && /^[^\d:]{2,40}?[\t,] ?\d+[\t,]/.test(text) && /^[a-z]\d/i.test(neighbour) && !IS_ROLE.test(text);
+      const isBare = BARE_INDEXES.test(text) && neighbour !== '' && !NAMELESS.test(neighbour);
+      if (!isSaid && !(isEdge && countsUp(numbers) && (isLabelled || isCorner || isBare))) return true;
+      if (!isSaid && !isLabelled) this.note('indexes', { line, text });
+      this.setFirstIndex(line, numbers);
+      return false;
+    });
+  }
+
+  private setFirstIndex(line: number, indexes: readonly number[]): void {
+    if (indexes.length === 0) return;
     atLine(line, () => {
-      if (names.indexOf(names[i]) < i) refuse({ type: 'namedTwice', server: names[i] });
-      const row = rowOf(names, names[i], tokens, inWords);
-      if (row.candidate && row.votedFor !== undefined && row.votedFor !== i + 1)
-        refuse({ type: 'notCandidate', server: row.name });
-      return checked(row);
-    }),
+      if (!countsUp(indexes) || (this.firstIndex ?? indexes[0]) !== indexes[0]) refuse({ type: 'badHeader' });
+      this.firstIndex = checkedFirstIndex(indexes[0]);
+    });
+  }
+
+  /** Judges each part by the others. Any name is a server's, unless it is also written unlike theirs. */
+  private serversAmong(parts: readonly Part[]): readonly Part[] {
+    const [family = []] = [...groupBy(parts, ({ name }) => familyOf(name)).values()].sort(
+      (a, b) => b.length - a.length,
+    );
+    const hasFamily = family.length > 1 && this.areEnough(family.length) && familyOf(family[0].name) !== '';
+    const isOneLine = parts.every(({ line }) => line === parts[0].line);
+    const hasColon = ({ rest }: Part) => rest.replace(/\d:\S/g, '').includes(':');
+    return parts.filter((part, i) => {
+      const { line, text, name, rest } = part;
+      const refuseRow = () => atLine(line, () => refuse({ type: 'notRow', text: excerpt(text) }));
+      if (name === null) return isOneLine || parts.every((other) => other.name === null) || refuseRow();
+      if (SUM_ROW.test(name)) atLine(line, () => refuse({ type: 'sumRow', server: name }));
+      if (OF_CLUSTER.test(name) && this.areEnough(parts.length - 1)) refuseRow();
+      if (!hasFamily || family.includes(part) || IS_ROLE.test(text)) return true;
+      const isUnlike = !hasColon(part) && family.every(hasColon);
+      const isHeading = isUnlike ? /^ ?\d*$/.test(rest) : rest === ':' && name.length > 2;
+      if (i === 0 && isHeading && !isOneLine) {
+        this.note('heading', part);
+        return false;
+      }
+      if (isUnlike) refuseRow();
+      if (name.length > 2) this.note('server', { line, text: name });
+      return true;
+    });
+  }
+
+  private tableOf(typed: readonly RawRow[]): LogTable {
+    const { count } = this;
+    const raw = count === null ? typed : filledUp(typed, count);
+    const refuseCount = (row?: RawRow) =>
+      atLine(row?.line ?? 1, () => refuse({ type: 'serverCount', count: raw.length }));
+    if (raw.length > RUN_LIMITS.serversMost) refuseCount(raw[RUN_LIMITS.serversMost]);
+    if (count !== null && raw.length > count) this.note('moreRows', { line: raw[count].line, text: `${raw.length}` });
+    const names = raw.map(({ name }, i) => name ?? `S${i + 1}`);
+    const context = { names, firstIndex: this.firstIndex ?? 1, inWords: areEntriesWords(raw) };
+    const rows = raw.map(({ line, tokens }, i) =>
+      atLine(line, () => {
+        if (names.indexOf(names[i]) < i) refuse({ type: 'namedTwice', server: names[i] });
+        const row = rowOf(tokens, names[i], context);
+        const [only, more] = tokens.filter(({ type }) => type !== 'colon');
+        if (only?.type === 'term' && !more && !context.inWords) this.note('serverTerm', { line, text: only.value });
+        return row;
+      }),
+    );
+    // Last, so that one log alone is told why it cannot happen.
+    if (raw.length < RUN_LIMITS.serversLeast && raw.length !== count) refuseCount(raw.at(-1));
+    return { firstIndex: context.firstIndex, rows };
+  }
+}
+
+const IS_ROLE = new RegExp(`${ROLE}|master|primary`, 'i');
+
+/** S1 and S2 are of one family, and so are A and B. Empty for a name of its own kind. */
+const familyOf = (name: string | null): string =>
+  name?.length === 1
+    ? 'letter'
+    : (/^(\D+?) ?(?:\d|(?<= )\p{L})$/u.exec(name?.slice(0, 20) ?? '')?.[1].toLowerCase() ?? '');
+
+/** Servers on one line have `/` or `;` between them. Between logs without names, nothing is an empty log. */
+function partsOf({ line, text }: SourceLine): Part[] {
+  const texts = splitOutsideQuotes(text, /[/;]/).map((part) => part.trim());
+  const isNameless = texts.every((part) => part === '' || NAMELESS.test(part));
+  return texts
+    .filter((part, i) => part !== '' || (isNameless && i > 0 && i < texts.length - 1))
+    .map((part) => ({ line, text: part || '-', ...atLine(line, () => splitName(part || '-')) }));
+}
+
+function rawRowOf(line: number, text: string): RawRow {
+  const { name, rest } = splitName(text);
+  withinLimit('name', name?.length ?? 0);
+  const tokens = tokenize(rest);
+  const lists = rest.match(/[([] ?\d+[ ,]+\d[\d ,]*[)\]]/g) ?? [];
+  if (lists.length > 1 && countOf(tokens, 'bar') === 0) refuse({ type: 'badPair', text: excerpt(lists[1]) });
+  return { line, name, tokens };
+}
+
+/** In a grid, a log begins in the column in which the others do. */
+function checkColumns(rows: readonly RawRow[]): void {
+  const starts = rows.map(({ tokens }) => {
+    const at = tokens.findIndex(({ type }) => type === 'cell');
+    const before = tokens.slice(0, Math.max(0, at));
+    const isAfterGap = before.length > 1 && before.slice(-2).every(({ type }) => type === 'column' || type === 'blank');
+    return { column: at < 0 ? Number.POSITIVE_INFINITY : countOf(before, 'column'), isAfterGap };
+  });
+  const least = Math.min(...starts.map(({ column }) => column));
+  const late = starts.findIndex(({ column, isAfterGap }) => isAfterGap && least > 0 && column > least);
+  const isAligned = (row: RawRow) =>
+    row.tokens.some(({ type }) => type === 'blank') || starts.filter(({ column }) => column === least).length > 1;
+  if (late < 0 || !isAligned(rows[late])) return;
+  atLine(rows[late].line, () => refuse({ type: 'hole', server: rows[late].name ?? `S${late + 1}` }));
+}
+
+/** A row says "Term 4" twice, or it fills the cells of a grid that has no other entries. */
+function areEntriesWords(rows: readonly RawRow[]): boolean {
+  const bare = rows.map(({ tokens }) => tokens).filter((tokens) => countOf(tokens, 'cell') === 0);
+  const isInGrid = bare.some((tokens) =>
+    tokens.some(({ type }, i) => type === 'term' && tokens[i - 1]?.value === '\t'),
   );
-  // Last, so that one log alone is told why it cannot happen.
-  if (raw.length < RUN_LIMITS.serversLeast && raw.length !== count) refuseCount(raw.at(-1));
-  return { firstIndex: firstIndex ?? first ?? 1, rows };
+  return bare.some((tokens) => countOf(tokens, 'term') > 1) || (isInGrid && bare.length === rows.length);
 }
 
 /** Adds empty servers. Rows that are called S2 or S5 keep those places. */
@@ -117,122 +244,4 @@ function filledUp(rows: readonly RawRow[], count: number): readonly RawRow[] {
   const usual = Array.from({ length: count }, (_, i): RawRow => ({ line: 1, name: `S${i + 1}`, tokens: [] }));
   const placed = usual.map((empty) => rows.find(({ name }) => name?.toUpperCase() === empty.name) ?? empty);
   return rows.every((row) => placed.includes(row)) ? placed : [...rows, ...usual.slice(rows.length)];
-}
-
-/** Markdown's bars become tabs. A bar of the log is written `\|` there. */
-function withoutMarkdown(text: string): string {
-  const columns = splitOutsideQuotes(text, /(?<!\\)\|/);
-  const isMarkdown = text.startsWith('|') || (columns.length > 2 && splitOutsideQuotes(text, /[/;]/).length === 1);
-  if (!isMarkdown) return text;
-  const cells = columns.map((cell) => cell.trim().replace(/^(\*\*|`)(.*)\1/, '$2'));
-  return cells.join('\t').replaceAll('\\|', '|').trim();
-}
-
-const numbersIn = (text: string): number[] => (text.match(/\d+/g) ?? []).map(Number);
-const countsUp = (numbers: readonly number[]) => numbers.every((number, i) => number === numbers[0] + i);
-
-function isHeader(text: string, typedNext = '', next = ''): boolean {
-  if (RULE_LINE.test(typedNext) && !/^\S*[a-z]\d/i.test(text)) return true;
-  if (INDEX_WORD.test(splitOutsideQuotes(text, /:\S/)[0].replace(/".*/, ''))) return true;
-  const isLabelled =
-    HEADER_LABEL.test(text) && !/^\S+ \d(?: ?[:(]|[\t,] ?[^\d\s])/.test(text) && !HEADER_LABEL.test(next);
-  // Above S1, S2 and so on, another word is no server.
-  const isCorner =
-    /^[^\d:]{2,}?[\t,] ?\d+[\t,]/.test(text) && /^[a-z]\d/i.test(next) && !new RegExp(ROLE, 'i').test(text);
-  return (
-    countsUp(numbersIn(text)) &&
-    (isLabelled || isCorner || (BARE_INDEXES.test(text) && next !== '' && !NAMELESS.test(next)))
-  );
-}
-
-function firstIndexOf(header: string): number | null {
-  const numbers = numbersIn(header);
-  if (!countsUp(numbers)) refuse({ type: 'badHeader' });
-  return numbers.length === 0 ? null : checkedFirstIndex(numbers[0]);
-}
-
-export const checkedFirstIndex = (index: number): number =>
-  index === 0 ? refuse({ type: 'firstIndexZero' }) : withinLimit('firstIndex', index);
-
-function readRow(line: number, text: string): RawRow {
-  if (NAMELESS.test(text)) return { line, name: null, tokens: tokenize(text) };
-  const [head, role, bracketed, bare] = ROW_START.exec(text) ?? refuse({ type: 'badCell', text: excerpt(text) });
-  const name = bracketed ?? bare;
-  withinLimit('name', name.length);
-  if (SUM_ROW.test(name)) refuse({ type: 'sumRow', server: name });
-  const said = LEADER_OF_TERM.test(text) ? name : role;
-  return { line, name, tokens: tokenize(`${said === undefined ? '' : `(${said})`}${text.slice(head.length)}`) };
-}
-
-function tokenize(text: string): Token[] {
-  const tokens: Token[] = [];
-  for (let at = 0; at < text.length; ) {
-    const start = at;
-    for (const [type, pattern] of Object.entries(TOKENS) as [Token['type'], RegExp][]) {
-      pattern.lastIndex = at;
-      const found = pattern.exec(text);
-      if (found === null) continue;
-      at = pattern.lastIndex;
-      if (type !== 'space' && type !== 'label') tokens.push({ type, value: found[1] ?? found[0], command: found[2] });
-      break;
-    }
-    if (at === start) refuse({ type: 'badCell', text: excerpt(text.slice(at).split(/[\s,]/)[0]) });
-  }
-  return tokens;
-}
-
-/** Whether the table writes its cells as "Term 4". Elsewhere those words are a server's term. */
-function areCellsWords(rows: readonly RawRow[]): boolean {
-  if (rows.some(({ tokens }) => tokens.some(({ type }) => type === 'cell'))) return false;
-  return rows.some(
-    ({ tokens }) =>
-      tokens.filter(({ type }) => type === 'term').length > 1 ||
-      tokens.some(({ type }, i) => type === 'term' && tokens[i - 1]?.value === '\t'),
-  );
-}
-
-function rowOf(names: readonly string[], name: string, tokens: readonly Token[], inWords: boolean): TableRow {
-  const log: TableEntry[] = [];
-  const row: { -readonly [K in keyof TableRow]: TableRow[K] } = { name, log, committed: 0, leader: false, down: false };
-  const colon = tokens.findIndex(({ type }) => type === 'colon');
-  let inBrackets = false;
-  let hasBar = false;
-  let hasGap = false;
-  let isPastLog = false;
-  tokens.forEach(({ type, value, command }, i) => {
-    const besideRole = tokens[i - 1]?.type === 'role' && tokens[i + 1]?.type !== 'term';
-    const isOfServer = command === undefined && (!inWords || inBrackets || i < colon || besideRole || isPastLog);
-    if (type === 'currentTerm' || (type === 'term' && isOfServer)) {
-      row.term = withinLimit('term', Number(value));
-    } else if (type === 'cell' || type === 'term') {
-      if (hasGap) refuse({ type: 'hole', server: name });
-      const term = withinLimit('term', Number(value));
-      withinLimit('entries', log.push({ term, command: command === undefined ? null : parseCommand(command) }));
-    } else if (type === 'bar') {
-      if (hasBar) refuse({ type: 'twoBars', server: name });
-      hasBar = true;
-      row.committed = log.length;
-    } else if (type === 'role' || type === 'down' || type === 'vote') {
-      isPastLog = log.length > 0;
-      if (type === 'down') row.down = true;
-      else if (type === 'role' && /^(?:candidate|候选)/i.test(value)) row.candidate = true;
-      else if (type === 'role') row.leader ||= new RegExp(LEADER, 'i').test(value);
-      else row.votedFor = /^(?:nobody|none|null|-)$/i.test(value) ? null : serverNamed(names, value);
-    } else if (type === 'open' || type === 'close') {
-      inBrackets = type === 'open';
-    } else if (type === 'blank' || (type === 'column' && tokens[i - 1]?.type === 'column')) {
-      hasGap ||= log.length > 0;
-    }
-  });
-  return row;
-}
-
-function checked(row: TableRow): TableRow {
-  const { name: server, log, term } = row;
-  if (log.some((entry) => entry.term === 0) || (row.leader && term === 0)) refuse({ type: 'termZero', server });
-  const fall = log.findIndex((entry, i) => i > 0 && entry.term < log[i - 1].term);
-  if (fall > 0) refuse({ type: 'termsFall', server, term: log[fall].term, later: log[fall - 1].term });
-  const later = log.at(-1)?.term ?? 0;
-  if (row.candidate && (row.leader || term === later)) refuse({ type: 'notCandidate', server });
-  return term !== undefined && term < later ? refuse({ type: 'termBehindLog', server, term, later }) : row;
 }

@@ -11,7 +11,7 @@ import { normalize } from './words';
 export function isScenarioText(text: string): boolean {
   const head = text.slice(0, SCENARIO_LIMITS.characters);
   // Slashes part servers, so an address or a path would read as a table.
-  if (/^\s*(?:\w+:\/\/\S*|[\w.]*[a-z][\w.]*(?::\d{4,})?(?:\/[^\s:]*)+)\s*$/i.test(head)) return false;
+  if (/^(?:\w+:\/\/\S*|(?=[\d_.]*[a-z])[\w.]+(?::\d{4,})?\/[^\s:]*)$/i.test(head.trim())) return false;
   if (parseScenario(text).ok) return true;
   if (/^\s*[{[]/.test(head) || /(?:^|[#&])(?:run|scenario|seed)=/.test(linkFragmentOf(text) ?? '')) return false;
   const isTelling = (line: string) =>
@@ -25,7 +25,11 @@ export function beginsAsScenario(text: string): boolean {
     (line) => !/^\s*(?:#|\/\/|$)/.test(line),
   );
   const head = parseScenario(statements.slice(0, 2).join('\n'));
-  const isTable = head.ok || !['unknownLine', 'badCell', 'badHeader', 'limit'].includes(head.error.type);
+  const isTable =
+    head.ok ||
+    !['unknownLine', 'badCell', 'badHeader', 'notRow', 'strayNumber', 'unknownColumn', 'limit'].includes(
+      head.error.type,
+    );
   return (
     isScenarioText(text) && (parseScenario(text).ok || (isTable && !isInstruction(normalize(statements[0] ?? ''))))
   );

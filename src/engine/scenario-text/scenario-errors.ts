@@ -20,10 +20,13 @@ export const SCENARIO_LIMITS = {
 
 export type ScenarioLimit = keyof typeof SCENARIO_LIMITS;
 
-/** Why some servers give a candidate no vote. `theirs` and `own` are last terms, or last indexes of equal terms. */
+/**
+ * Why some servers give a candidate no vote. `theirs` and `own` are last terms, or last indexes: of equal terms, or
+ * (`beyondStart`) where the candidate's log ends before the table's first column.
+ */
 export type VoteObstacle =
   | {
-      readonly type: 'laterTerm' | 'longerLog';
+      readonly type: 'laterTerm' | 'longerLog' | 'beyondStart';
       readonly servers: readonly string[];
       readonly theirs: number;
       readonly own: number;
@@ -39,7 +42,11 @@ export type ScenarioProblem =
       readonly hint: string | null;
     }
   | { readonly type: 'unknownServer'; readonly text: string; readonly names: readonly string[] }
-  | { readonly type: 'badCell' | 'badCommand' | 'badUntil'; readonly text: string }
+  | {
+      readonly type: 'badCell' | 'badCommand' | 'badUntil' | 'badPair' | 'notRow' | 'unknownColumn';
+      readonly text: string;
+    }
+  | { readonly type: 'strayNumber'; readonly server: string; readonly text: string }
   | {
       readonly type:
         | 'lateSetup'
@@ -101,6 +108,10 @@ export type ScenarioProblem =
 /** `line` is from 1. */
 export type ScenarioError = ScenarioProblem & { readonly line: number };
 
+/** Whether the row is well written, and only cannot happen in Raft. That answers "Can this happen?". */
+export const isImpossibleRow = ({ type }: ScenarioProblem): boolean =>
+  ['termsFall', 'hole', 'termBehindLog', 'notCandidate'].includes(type);
+
 export type ScenarioResult<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly error: ScenarioError };
@@ -143,8 +154,12 @@ export function attempt<T>(work: () => T): ScenarioResult<T> {
   }
 }
 
+/** Without the characters that would steer a terminal or turn a line around. */
+export const printable = (text: string): string =>
+  text.replace(/[^\P{Cc}\t\n]|[\u202a-\u202e\u2066-\u2069]/gu, '\ufffd');
+
 /** Somebody's words, short enough for an error. */
 export function excerpt(text: string): string {
-  const letters = [...text.trim()];
+  const letters = [...printable(text.trim().slice(0, 200))];
   return letters.length > 40 ? `${letters.slice(0, 40).join('')}…` : letters.join('');
 }

@@ -33,6 +33,22 @@ export interface TableEntry {
   readonly command: Operation | null;
 }
 
+/** Where the table could also have been read in another way, or a line of it is passed over. */
+export interface ReadingNote {
+  readonly type:
+    | 'heading'
+    | 'indexes'
+    | 'server'
+    | 'serverTerm'
+    | 'indexFirst'
+    | 'termFirst'
+    | 'transposed'
+    | 'moreRows';
+  readonly line: number;
+  /** What is read in that way. */
+  readonly text: string;
+}
+
 /** `leader`: whoever leads when the line's turn comes. */
 export type ServerRef = ServerId | 'leader';
 
@@ -157,6 +173,7 @@ export interface ScenarioButton {
 export interface ParsedScenario {
   readonly title: string | null;
   readonly table: LogTable;
+  readonly notes: readonly ReadingNote[];
   /** The lines that make the table, from 1. */
   readonly tableLines: readonly number[];
   /** Of the table's servers, and then of those that lines add. */
@@ -184,7 +201,7 @@ export interface ScenarioStep extends Omit<ParsedStep, 'instructions' | 'view'> 
   readonly sentSince: Microseconds | null;
 }
 
-export interface CompiledScenario extends Pick<ParsedScenario, 'title' | 'table' | 'buttons' | 'figure'> {
+export interface CompiledScenario extends Pick<ParsedScenario, 'title' | 'table' | 'notes' | 'buttons' | 'figure'> {
   readonly run: Run;
   /** Whether the text gives times or waits for something. Then the clock and the timers' milliseconds matter. */
   readonly isTimed: boolean;

@@ -1,24 +1,10 @@
 /** What a table means where it is silent, and a table as text again. */
 import type { ServerId, Term } from '../cluster-model';
 import type { InitialServerState } from '../sim';
+import { termsOf } from './assumed-terms';
 import { linesOf, parseScenario } from './parse-scenario';
 import type { LogTable, TableRow } from './scenario-types';
-import { printCommand } from './words';
-
-/** The term of every server that is given none, unless it is a leader or a candidate. */
-export const highestTermOf = ({ rows }: LogTable): Term =>
-  Math.max(...rows.map(({ term, log, leader }) => term ?? log.at(-1)?.term ?? (leader ? 1 : 0)));
-
-/** The term of each server: as given, or as assumed. */
-export function termsOf(table: LogTable): Term[] {
-  const { rows } = table;
-  const highest = highestTermOf(table);
-  const hasLeader = rows.some(
-    ({ leader, log, term = highest }) => (leader && term === highest) || log.at(-1)?.term === highest,
-  );
-  const ofCandidate = highest === 0 || hasLeader ? highest + 1 : highest;
-  return rows.map(({ term, candidate }) => term ?? (candidate ? ofCandidate : highest));
-}
+import { printCommand, splitOutsideQuotes } from './words';
 
 /** The table as a run starts from it. A candidate is about to time out. */
 export function initialStatesOf(table: LogTable): InitialServerState[] {
@@ -80,8 +66,11 @@ export function withTable(text: string, table: LogTable): string | null {
   if (!parsed.ok) return null;
   const { tableLines } = parsed.value;
   const replaced = (line: string, i: number) => {
-    if (i + 1 === tableLines[0]) return printTable(table);
-    return tableLines.includes(i + 1) ? [] : line;
+    if (!tableLines.includes(i + 1)) return line;
+    const comments = splitOutsideQuotes(line, /(?=\/\/)/)
+      .slice(1)
+      .join('');
+    return [i + 1 === tableLines[0] ? printTable(table) : '', comments].filter(Boolean);
   };
   return linesOf(text).flatMap(replaced).join('\n');
 }

@@ -17,6 +17,7 @@ export interface NonVoter {
 export function voteObstacles(own: LogEnd, others: readonly NonVoter[]): VoteObstacle[] {
   const reasonOf = ({ cause }: NonVoter) => {
     if (typeof cause === 'string') return { type: cause };
+    if (own.term === 0 && own.index > 0) return { type: 'beyondStart', theirs: 0, own: own.index } as const;
     return cause.term > own.term
       ? ({ type: 'laterTerm', theirs: cause.term, own: own.term } as const)
       : ({ type: 'longerLog', theirs: cause.index, own: own.index } as const);

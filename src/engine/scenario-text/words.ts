@@ -4,8 +4,8 @@ import { excerpt, refuse, withinLimit } from './scenario-errors';
 import type { ServerRef } from './scenario-types';
 
 /** Text in quotes, in which a backslash keeps the next character. */
-export const QUOTED = String.raw`"(?:[^"\\]|\\.)*"`;
-const ANY_QUOTES = /("(?:[^"\\]|\\.)*"|[“＂][^“”＂]*[”＂]|「[^「」]*」)/;
+export const QUOTED = String.raw`(?<!\\)"(?:[^"\\]|\\.)*"`;
+const ANY_QUOTES = /((?<!\\)"(?:[^"\\]|\\.)*"|[“＂][^“”＂]*[”＂]|「[^「」]*」)/;
 
 export const quote = (text: string): string => `"${text.replace(/["\\]/g, '\\$&')}"`;
 export const unquote = (text: string): string =>
@@ -23,6 +23,12 @@ export function normalize(line: string): string {
   });
   return parts.join('').trim();
 }
+
+export const mapOutsideQuotes = (text: string, change: (part: string) => string): string =>
+  text
+    .split(new RegExp(`(${QUOTED})`))
+    .map((part, i) => (i % 2 === 1 ? part : change(part)))
+    .join('');
 
 /** Splits at a separator, except in quotes. */
 export function splitOutsideQuotes(text: string, separator: RegExp): string[] {

@@ -2,6 +2,7 @@
 import { autocompletion, type CompletionContext } from '@codemirror/autocomplete';
 import { StreamLanguage } from '@codemirror/language';
 import { useRef } from 'react';
+import { EXAMPLE_TEXTS, useTexts } from '../../i18n';
 import { TextEditor, type TextEditorProps } from '../code-editor/TextEditor';
 import { completionsOf } from './completions';
 
@@ -21,13 +22,14 @@ const SCENARIO_LANGUAGE = StreamLanguage.define({
 });
 
 export function ScenarioEditor({ names, ...editor }: ScenarioEditorProps) {
-  const current = useRef(names);
-  current.current = names;
+  const { spelling } = useTexts(EXAMPLE_TEXTS).grammar;
+  const current = useRef({ names, spelling });
+  current.current = { names, spelling };
   const complete = ({ state, pos, explicit }: CompletionContext) => {
     const line = state.doc.lineAt(pos);
     const typed = line.text.slice(0, pos - line.from);
-    if (!explicit && (pos < line.to || !/[^\s,]\s?$/.test(typed))) return null;
-    const { from, options } = completionsOf(typed, current.current);
+    if (!explicit && (pos < line.to || !/[^\s,，]\s?$/.test(typed))) return null;
+    const { from, options } = completionsOf(typed, current.current.names, current.current.spelling);
     return { from: line.from + from, options: options.map((label) => ({ label })), filter: false };
   };
   return (

@@ -1,6 +1,11 @@
 /** How a line of a scenario can go on. */
-import { RULE_SWITCHES } from '../../engine/raft';
-import { LINE_EXAMPLES, SCENARIO_OPTIONS } from '../../engine/scenario-text';
+import {
+  CLAUSE_EXAMPLES,
+  LINE_EXAMPLES,
+  type LineExample,
+  RULE_NAMES,
+  SCENARIO_OPTIONS,
+} from '../../engine/scenario-text';
 
 export interface LineCompletions {
   /** The column at which they replace what is typed. */
@@ -8,41 +13,44 @@ export interface LineCompletions {
   readonly options: readonly string[];
 }
 
-/** @param typed the line up to the cursor */
-export function completionsOf(typed: string, names: readonly string[]): LineCompletions {
-  const part = /[^,]*$/.exec(typed)?.[0].trimStart() ?? '';
+type Spelling = keyof LineExample;
+
+/**
+ * Offers the page's language, and the other one once only that fits what is typed.
+ *
+ * @param typed the line up to the cursor
+ */
+export function completionsOf(typed: string, names: readonly string[], spelling: Spelling = 'en'): LineCompletions {
+  const comma = Math.max(typed.lastIndexOf(','), typed.lastIndexOf('，'));
+  const part = typed.slice(comma + 1).trimStart();
   const from = typed.length - part.length;
-  const all = /^\s*[#>?/-]/.test(typed) ? [] : typed.includes(',') ? clausesOf(typed, names) : linesWith(names);
-  const begins = (option: string) => option.toLowerCase().startsWith(part.toLowerCase());
+  if (/^\s*[#>?/＃＞？-]/.test(typed)) return { from, options: [] };
+  const clauses = /^[^"“]*[:：]/.test(typed) ? CLAUSE_EXAMPLES.row : CLAUSE_EXAMPLES.line;
+  // Chinese is typed with or without spaces.
+  const bare = (text: string) => (/\p{sc=Han}/u.test(part) ? text.replaceAll(' ', '') : text).toLowerCase();
+  const fitting = (one: Spelling) =>
+    castWith(comma < 0 ? LINES : clauses, one, names).filter((option) => bare(option).startsWith(bare(part)));
+  const both = [fitting(spelling), fitting(spelling === 'en' ? 'zh' : 'en')];
   // Enter takes a suggestion, so a line that is complete gets none.
-  const isComplete = all.some((option) => begins(option) && option.length === part.length);
-  return { from, options: isComplete ? [] : [...new Set(all.filter(begins))] };
+  const isComplete = both.flat().some((option) => bare(option) === bare(part));
+  return { from, options: isComplete ? [] : (both.find((options) => options.length > 0) ?? []) };
 }
 
-/** Each example with each server in the place of S1. */
-function linesWith(names: readonly string[]): readonly string[] {
-  const examples = LINE_EXAMPLES.flatMap(({ en: line }) =>
+const LINES: readonly LineExample[] = [
+  { en: 'elect S1', zh: 'S1 当选' },
+  { en: 'copy S1 to S2', zh: 'S1 复制给 S2' },
+  ...LINE_EXAMPLES,
+  ...Object.keys(SCENARIO_OPTIONS).map((option) => ({ en: `with ${option}`, zh: `启用 ${option}` })),
+  ...Object.values(RULE_NAMES).map((rule) => ({ en: `without ${rule}`, zh: `关闭 ${rule}` })),
+];
+
+/** Each example with each server in the place of S1. S4 is one that is not there yet. */
+function castWith(examples: readonly LineExample[], spelling: Spelling, names: readonly string[]): string[] {
+  const lines = examples.flatMap((example) =>
     names.map((name) => {
-      const cast = [name, ...names.filter((other) => other !== name)];
-      return line.replace(/\bS(\d)\b/g, (usual, id) => cast[id - 1] ?? usual);
+      const cast = [name, ...names.filter((other) => other !== name)].slice(0, 3);
+      return example[spelling].replace(/\bS(\d)\b/g, (_, id) => cast[id - 1] ?? `S${names.length + 1}`);
     }),
   );
-  return [
-    ...names.flatMap((name) => [
-      `elect ${name}`,
-      ...names.flatMap((to) => (to === name ? [] : `copy ${name} to ${to}`)),
-    ]),
-    ...examples,
-    ...Object.keys(SCENARIO_OPTIONS).map((option) => `with ${option}`),
-    ...RULE_SWITCHES.map((rule) => `without ${rule}`),
-  ];
+  return [...new Set(lines)];
 }
-
-const clausesOf = (typed: string, names: readonly string[]): readonly string[] =>
-  /^[^"]*:/.test(typed)
-    ? ['leader', 'down', 'term ', ...names.map((name) => `voted for ${name}`)]
-    : [
-        ...[...names, 'nobody'].map((name) => `only to ${name}`),
-        ...names.flatMap((name) => [`until ${name} answers`, `until ${name} leads`]),
-        'until entry 1 commits',
-      ];

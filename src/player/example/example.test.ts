@@ -86,6 +86,9 @@ test('completion knows the servers, and leaves finished lines and sentences alon
   expect(completionsOf('B ti', names)).toEqual({ from: 0, options: ['B times out'] });
   expect(completionsOf('A: 1 2, le', names)).toEqual({ from: 8, options: ['leader'] });
   expect(completionsOf('A times out, only to n', names).options).toEqual(['only to nobody']);
+  expect(completionsOf('B超', names, 'zh').options).toEqual(['B 超时']);
+  expect(completionsOf('A 超时，谁', names, 'zh')).toEqual({ from: 5, options: ['谁也收不到'] });
+  expect(completionsOf('B ti', names, 'zh').options).toEqual(['B times out']);
   for (const line of ['heal', 'elect A', '> A', 'A: 1']) expect(completionsOf(line, names).options).toEqual([]);
 });
 

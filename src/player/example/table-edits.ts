@@ -1,18 +1,12 @@
 /** What a click does to a table of logs. Every result can be printed and read again. Rows and columns count from 0. */
-import {
-  highestTermOf,
-  initialStatesOf,
-  type LogTable,
-  type TableEntry,
-  type TableRow,
-} from '../../engine/scenario-text';
+import { initialStatesOf, type LogTable, type TableEntry, type TableRow, termsOf } from '../../engine/scenario-text';
 
 const lastTermOf = (log: readonly TableEntry[]) => log.at(-1)?.term ?? 0;
 
 /** Keeps the bar within the log, and the server's term at or above that of its last entry. */
 export function withRow(table: LogTable, at: number, change: Partial<TableRow>): LogTable {
   const row = { ...table.rows[at], ...change };
-  const least = Math.max(lastTermOf(row.log), row.leader ? 1 : 0);
+  const least = Math.max(lastTermOf(row.log) + (row.candidate ? 1 : 0), row.leader ? 1 : 0);
   const term = row.term === undefined ? {} : { term: Math.max(row.term, least) };
   return {
     ...table,
@@ -22,7 +16,8 @@ export function withRow(table: LogTable, at: number, change: Partial<TableRow>):
 
 /** The server gets the next entry of a log that begins like its own, a leader's if there is one. */
 export function withEntryAdded(table: LogTable, at: number): LogTable {
-  const { log, leader, term = highestTermOf(table) } = table.rows[at];
+  const { log, leader } = table.rows[at];
+  const term = termsOf(table)[at];
   const ahead = table.rows.filter(
     (row) => row.log.length > log.length && log.every((entry, i) => entry.term === row.log[i].term),
   );
@@ -45,7 +40,11 @@ export const withLogCut = (table: LogTable, at: number, length: number): LogTabl
 
 /** Null: nobody leads. Votes that the table gives are dropped, so that they follow the new leader. */
 export function withLeader(table: LogTable, at: number | null): LogTable {
-  const rows = table.rows.map(({ votedFor: _, ...row }) => ({ ...row, leader: false }));
+  const rows = table.rows.map(({ votedFor: _, candidate, ...row }, i) => ({
+    ...row,
+    ...(candidate && i !== at && { candidate }),
+    leader: false,
+  }));
   return at === null ? { ...table, rows } : withRow({ ...table, rows }, at, { leader: true, down: false });
 }
 

@@ -1,7 +1,7 @@
 /** Edits a table of logs in its picture: each server and cell opens a menu, and the slot after a log adds an entry. */
 import './table-editor.css';
 import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react';
-import { highestTermOf, type LogTable, SCENARIO_LIMITS } from '../../engine/scenario-text';
+import { highestTermOf, type LogTable, SCENARIO_LIMITS, termsOf } from '../../engine/scenario-text';
 import { clamp } from '../../engine/utils';
 import { EXAMPLE_TEXTS, type ExampleTexts, useTexts } from '../../i18n';
 import type { TeachingLayout } from '../../picture/stage/teaching-layout';
@@ -177,7 +177,8 @@ const cellItems: Items = (table, { row, column }, words, onChange) => {
 };
 
 const serverItems: Items = (table, { row }, words, onChange) => {
-  const { log, leader, down, term: own = highestTermOf(table) } = table.rows[row];
+  const { log, leader, down } = table.rows[row];
+  const own = termsOf(table)[row];
   return [
     item(leader ? words.follow : words.lead, () => onChange(withLeader(table, leader ? null : row))),
     item(down ? words.up : words.down, () => onChange(withRow(table, row, { down: !down }))),

@@ -1,9 +1,11 @@
 /** The three questions about a table of logs, and their answers. */
 import type {
+  AssumedTerm,
   Candidate,
   EntryFate,
   EntryId,
   Future,
+  Happening,
   Impossibility,
   NotApplicable,
   Possibility,
@@ -11,7 +13,7 @@ import type {
 } from '../../../engine/log-questions';
 import { describeObstacle, listOf } from './scenario-errors';
 
-const entry = ({ index, term }: EntryId) => `entry ${index} of term ${term}`;
+const entry = ({ index, term }: EntryId) => (term === 0 ? `entry ${index}` : `entry ${index} of term ${term}`);
 
 function impossibility(reason: Impossibility): string {
   switch (reason.type) {
@@ -50,8 +52,10 @@ function possibility(found: Possibility): string {
     return `Yes, but only after a later election: the story goes on to term ${found.laterTerm}, which leaves no entry.`;
   }
   const elections = found.story.steps.filter(({ fact }) => fact.type === 'elect').length;
-  if (elections === 0) return 'Yes. Every cluster begins like this.';
-  return `Yes. From empty logs it takes ${elections === 1 ? 'one election' : `${elections} elections`}.`;
+  if (elections === 0)
+    return found.after === 0 ? 'Yes. Every cluster begins like this.' : 'Yes. All logs are the same.';
+  const start = found.after === 0 ? 'empty logs' : `logs that end with entry ${found.after}`;
+  return `Yes. From ${start} it takes ${elections === 1 ? 'one election' : `${elections} elections`}.`;
 }
 
 function candidate({ name, canWin, down, voters, obstacles }: Candidate): string {
@@ -109,7 +113,48 @@ const notApplicable: Readonly<Record<NotApplicable, string>> = {
     'These logs are too long for the questions: they take 100 entries after what all have in common, and terms up to 9,999.',
 };
 
+function assumed(all: readonly AssumedTerm[]): string {
+  const parts = all.map(({ servers, role, term }) => {
+    const verb = { leader: 'leads', candidate: 'stands in', follower: 'is in' }[role];
+    const plural = { leader: 'lead', candidate: 'stand in', follower: 'are in' }[role];
+    return `${listOf(servers)} ${servers.length > 1 ? plural : verb} term ${term}`;
+  });
+  return `Assumed: ${parts.join('; ')}.`;
+}
+
+function happening(event: Happening): string {
+  switch (event.what) {
+    case 'votes':
+      return `votes for ${event.candidate}`;
+    case 'refuses':
+      return `refuses ${event.candidate}`;
+    case 'commits':
+      return `commits entry ${event.index}`;
+    default:
+      return {
+        timesOut: 'times out',
+        leads: 'becomes leader',
+        follows: 'becomes a follower',
+        crashes: 'crashes',
+        restarts: 'restarts',
+      }[event.what];
+  }
+}
+
 export const answerTexts = {
+  /** Which table the answers are about. */
+  about: {
+    table: 'The table, as it was read:',
+    start: 'The table at the start, before anything happens (--step N or --step last asks later):',
+    step: (step: number) => `The cluster after step ${step}:`,
+    end: 'The cluster after the last line:',
+    instant: 'The cluster at this instant:',
+  },
+  noSuchStep: (steps: number) =>
+    steps === 0 ? 'This text has no steps. “last” asks about its end.' : `The steps of this text are 1 to ${steps}.`,
+  impossibleRow: (why: string) => `No. ${why}`,
+  assumed,
+  happened: { title: 'What happened', columns: ['ms', 'who', 'what', 'term'], what: happening },
   questions: {
     possible: 'Can this happen?',
     candidates: 'Who can win the next election?',

@@ -82,6 +82,8 @@ export const exampleTexts = {
   },
   grammar: {
     title: 'What you can write',
+    /** Of the lines that the editor suggests. */
+    spelling: 'en' as 'en' | 'zh',
     lines: [
       ['S1: 1 1 2', 'A server, and the terms of its entries. Three to nine, with any short names'],
       ['S2: 1:x=3 | 2, leader', 'An entry with its command. Left of the bar is committed'],
@@ -97,9 +99,25 @@ export const exampleTexts = {
         'crash S1\nrestart S1\ncut S1 S2 | S3\nheal\nwait 300 ms',
         'Trouble, and its end. Timers run only while you wait',
       ],
-      ['with no-op\nwithout commitOldTerm', 'An option on, a rule off'],
+      ['with no-op\nwithout election-restriction', 'An option on, a rule off'],
       ['> A sentence', 'Begins a step, which shows the lines below it'],
       ['? A question\n- [ ] wrong\n- [x] right', 'A step that asks'],
+    ],
+    moreTitle: 'Time, losses, members, and the view',
+    more: [
+      ['S1 and S2 time out', 'At the same instant'],
+      ['S1: 1 2, candidate', 'Its requests for votes are on their way'],
+      ['delay 10 ms\ndelay S1 to S3 90 ms', 'How long every message takes; in this direction'],
+      ['timeout S1 150 ms\ntimeout 150 to 300 ms\nheartbeat 50 ms', 'Exactly this long, or at random in this range'],
+      ['wait until 400 ms\nwait until somebody leads', 'Timers run until then'],
+      ['…, until sent\ngo on until S2 hears', 'One exchange in several steps'],
+      [
+        'cut S1 to S2\n…, replies lost\n…, answer lost',
+        'One direction is cut; the servers’ replies or the client’s answer get lost',
+      ],
+      ['retry at S2', 'The client asks again'],
+      ['snapshot S1\nadd S4\nremove S3', 'A snapshot; the leader changes the members'],
+      ['focus S1 client\nhide logs\nshow timers\nas ring', 'What the picture shows, from this step on'],
     ],
     note: 'You can also paste a table from slides or a spreadsheet. Ctrl+Space suggests how a line can go on.',
   },

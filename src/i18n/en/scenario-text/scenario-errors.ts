@@ -1,5 +1,11 @@
 /** What is wrong with a scenario's text. */
-import type { ScenarioError, ScenarioLimit, ScenarioProblem, VoteObstacle } from '../../../engine/scenario-text';
+import type {
+  ReadingNote,
+  ScenarioError,
+  ScenarioLimit,
+  ScenarioProblem,
+  VoteObstacle,
+} from '../../../engine/scenario-text';
 
 export const listOf = (items: readonly string[]): string =>
   items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
@@ -24,6 +30,8 @@ export function describeObstacle(obstacle: VoteObstacle): string {
       return obstacle.own === 0
         ? `${who} ${refuse}: ${their} last term is ${obstacle.theirs}, and the candidate’s log is empty.`
         : `${who} ${refuse}: ${their} last term, ${obstacle.theirs}, is later than ${obstacle.own}.`;
+    case 'beyondStart':
+      return `${who} ${refuse}: the candidate’s log ends with entry ${obstacle.own}, and ${obstacle.servers.length > 1 ? 'theirs go' : 'its own goes'} on.`;
     case 'longerLog':
       return `${who} ${refuse}: ${their} last entry, ${obstacle.theirs}, is beyond ${obstacle.own}, in the same term.`;
     case 'down':
@@ -67,6 +75,14 @@ function describeProblem(problem: ScenarioProblem): string {
       return `“${problem.text}” is no entry. An entry is its term, such as 2, or 2:x←3 with a command.`;
     case 'badCommand':
       return `“${problem.text}” is no command. Write x←3, or put free text in quotes.`;
+    case 'badPair':
+      return `In “${problem.text}”, index and term cannot be told apart. Write only the terms, such as 1 1 2.`;
+    case 'notRow':
+      return `“${problem.text}” does not look like a server of this table. A row reads “S1: 1 1 | 2, term 3”; a comment begins with “//”.`;
+    case 'unknownColumn':
+      return `The column “${problem.text}” is not understood. A table has indexes or a log, and may have role, currentTerm, votedFor and commitIndex.`;
+    case 'strayNumber':
+      return `The ${problem.text} of ${problem.server} stands apart from its log. Write the entries together, and then such as “, term 3”.`;
     case 'badUntil':
       return `“${problem.text}” is not understood. Try “until S2 answers” or “until entry 3 commits”.`;
     case 'lateSetup':
@@ -78,7 +94,7 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'noLeader':
       return 'Nobody leads at this point.';
     case 'badHeader':
-      return 'The indexes of a header count up by one.';
+      return 'The indexes of a header count up by one, from the first index.';
     case 'firstIndexZero':
       return 'Indexes begin at 1.';
     case 'namedTwice':
@@ -155,7 +171,20 @@ function describeProblem(problem: ScenarioProblem): string {
   }
 }
 
+const NOTES: Readonly<Record<ReadingNote['type'], (text: string) => string>> = {
+  heading: (text) => `“${text}” is taken for a heading, and passed over.`,
+  indexes: (text) => `“${text}” is read as the indexes, not as a server.`,
+  server: (text) => `“${text}” is read as a server. If it is none, put “//” before it.`,
+  serverTerm: (text) =>
+    `Term ${text} is read as the term of a server with an empty log. For an entry, write only ${text}.`,
+  indexFirst: (text) => `“${text}” is read as index and term.`,
+  termFirst: (text) => `“${text}” is read as term and index.`,
+  transposed: () => 'Each column is read as a server, and each line as an index.',
+  moreRows: (text) => `There are more rows than servers were announced. All ${text} count.`,
+};
+
 export const scenarioErrorTexts = {
+  note: ({ type, line, text }: ReadingNote): string => `Line ${line}: ${NOTES[type](text)}`,
   /** Without the line, for an editor that marks it. */
   problem: describeProblem,
   error: (error: ScenarioError): string => `Line ${error.line}: ${describeProblem(error)}`,

@@ -2,7 +2,7 @@ import type { EntryId, Future, Impossibility } from '../../../engine/log-questio
 import type { answerTexts as english } from '../../en/scenario-text/answers';
 import { describeObstacle, listOf } from './scenario-errors';
 
-const entry = ({ index, term }: EntryId) => `任期 ${term} 的条目 ${index}`;
+const entry = ({ index, term }: EntryId) => (term === 0 ? `条目 ${index}` : `任期 ${term} 的条目 ${index}`);
 
 function impossibility(reason: Impossibility): string {
   switch (reason.type) {
@@ -37,6 +37,33 @@ const wins = ({ leader, isIndirect }: Future) =>
   isIndirect ? `先有别的领导者覆盖一些条目，再由 ${leader} 当选` : ` ${leader} 当选`;
 
 export const answerTexts: typeof english = {
+  about: {
+    table: '读到的表：',
+    start: '开头的表，此时什么都还没发生（用 --step N 或 --step last 问之后的情形）：',
+    step: (step) => `第 ${step} 步之后的集群：`,
+    end: '最后一行之后的集群：',
+    instant: '这一刻的集群：',
+  },
+  noSuchStep: (steps) =>
+    steps === 0 ? '这段文本没有分步。用 last 可以问它结束时的情形。' : `这段文本只有第 1 到 ${steps} 步。`,
+  impossibleRow: (why) => `不可能。${why}`,
+  assumed(all) {
+    const parts = all.map(({ servers, role, term }) =>
+      role === 'follower'
+        ? `${listOf(servers)} 在任期 ${term}`
+        : `${listOf(servers)} 是任期 ${term} 的${role === 'leader' ? '领导者' : '候选人'}`,
+    );
+    return `这里假定：${parts.join('；')}。`;
+  },
+  happened: {
+    title: '发生了什么',
+    columns: ['毫秒', '节点', '事件', '任期'],
+    what(event) {
+      if (event.what === 'commits') return `提交条目 ${event.index}`;
+      if ('candidate' in event) return event.what === 'votes' ? `投给 ${event.candidate}` : `拒绝 ${event.candidate}`;
+      return { timesOut: '超时', leads: '当选', follows: '变回跟随者', crashes: '宕机', restarts: '重启' }[event.what];
+    },
+  },
   questions: { possible: '这种情况可能出现吗？', candidates: '下一次选举谁能当选？', entries: '哪些条目是安全的？' },
   fateNames: { safe: '安全', doomed: '注定丢失', open: '还说不准', unknown: '未能判定' },
   possibility(found) {
@@ -45,7 +72,8 @@ export const answerTexts: typeof english = {
     if (found.laterTerm !== null)
       return `可能，但之后还得有选举：要一直进行到任期 ${found.laterTerm}，而它没有留下条目。`;
     const elections = found.story.steps.filter(({ fact }) => fact.type === 'elect').length;
-    return elections === 0 ? '可能。每个集群一开始都是这样。' : `可能。从空日志开始，经过 ${elections} 次选举就行。`;
+    if (elections === 0) return found.after === 0 ? '可能。每个集群一开始都是这样。' : '可能。所有日志都一样。';
+    return `可能。从${found.after === 0 ? '空日志' : `都到条目 ${found.after} 为止的日志`}开始，经过 ${elections} 次选举就行。`;
   },
   candidate({ name, canWin, down, voters, obstacles }) {
     if (down) return `${name} 已宕机。`;

@@ -1,4 +1,4 @@
-import type { ScenarioLimit, ScenarioProblem, VoteObstacle } from '../../../engine/scenario-text';
+import type { ReadingNote, ScenarioLimit, ScenarioProblem, VoteObstacle } from '../../../engine/scenario-text';
 import type { scenarioErrorTexts as english } from '../../en/scenario-text/scenario-errors';
 
 export const listOf = (items: readonly string[]): string => items.join('、');
@@ -22,6 +22,8 @@ export function describeObstacle(obstacle: VoteObstacle): string {
       return obstacle.own === 0
         ? `${who} 不投票：自己已有任期 ${obstacle.theirs} 的条目，候选人的日志却是空的。`
         : `${who} 不投票：自己最后一个条目的任期是 ${obstacle.theirs}，比 ${obstacle.own} 新。`;
+    case 'beyondStart':
+      return `${who} 不投票：候选人的日志只到条目 ${obstacle.own}，自己的更长。`;
     case 'longerLog':
       return `${who} 不投票：最后的任期相同，而自己的日志到 ${obstacle.theirs}，候选人只到 ${obstacle.own}。`;
     case 'down':
@@ -65,6 +67,14 @@ function describeProblem(problem: ScenarioProblem): string {
       return `“${problem.text}”不是条目。条目写任期就行，如 2；带命令时写成 2:x←3。`;
     case 'badCommand':
       return `“${problem.text}”不是命令。请写成 x←3，任意文字要加引号。`;
+    case 'badPair':
+      return `分不清“${problem.text}”里哪个是索引、哪个是任期。只写任期就行，如 1 1 2。`;
+    case 'notRow':
+      return `“${problem.text}”不像这张表里的节点。节点写成“S1: 1 1 | 2，任期 3”，注释以“//”开头。`;
+    case 'unknownColumn':
+      return `看不懂“${problem.text}”这一列。表里可以有索引或日志，以及角色、当前任期、投给、提交索引。`;
+    case 'strayNumber':
+      return `${problem.server} 的 ${problem.text} 和它的日志不在一起。请把条目连着写，后面再写“，任期 3”之类。`;
     case 'badUntil':
       return `看不懂“${problem.text}”。可以写“直到 S2 回复”或“直到条目 3 提交”。`;
     case 'lateSetup':
@@ -76,7 +86,7 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'noLeader':
       return '此时没有领导者。';
     case 'badHeader':
-      return '表头里的索引要逐个加一。';
+      return '表头里的索引要从起始索引开始，逐个加一。';
     case 'firstIndexZero':
       return '索引从 1 开始。';
     case 'namedTwice':
@@ -154,7 +164,19 @@ function describeProblem(problem: ScenarioProblem): string {
   }
 }
 
+const NOTES: Readonly<Record<ReadingNote['type'], (text: string) => string>> = {
+  heading: (text) => `“${text}”被当作标题，跳过了。`,
+  indexes: (text) => `“${text}”被当作索引，而不是节点。`,
+  server: (text) => `“${text}”被当作节点。如果它不是，请在前面加上“//”。`,
+  serverTerm: (text) => `任期 ${text} 被当作节点的任期，它的日志为空。如果是条目，只写 ${text}。`,
+  indexFirst: (text) => `“${text}”按“索引，任期”来读。`,
+  termFirst: (text) => `“${text}”按“任期，索引”来读。`,
+  transposed: () => '每一列当作一个节点，每一行当作一个索引。',
+  moreRows: (text) => `行数比声明的节点数多，${text} 行都算数。`,
+};
+
 export const scenarioErrorTexts: typeof english = {
+  note: ({ type, line, text }) => `第 ${line} 行：${NOTES[type](text)}`,
   problem: describeProblem,
   error: (error) => `第 ${error.line} 行：${describeProblem(error)}`,
 };
