@@ -31,8 +31,7 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 
 test('a table is typed, clicked and asked about', async ({ page }) => {
   await emulateReducedMotion(page);
-  await openPage(page, '#home');
-  await page.getByRole('link', { name: /^Stuck on an exercise/ }).click();
+  await openPage(page, '#example');
   const editor = editorOf(page);
   await editor.fill('S1: 1 1 3\nS2: 1 2 3\nS3: 1');
   await expect(page.getByText(/^No\. S1 and S2 both have entry 3 of term 3/)).toBeVisible();

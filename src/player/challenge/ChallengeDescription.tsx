@@ -14,8 +14,6 @@ export function ChallengeDescription({ situation }: { readonly situation: Challe
   const { trace } = useAppStore().getState().session;
   const frame = useMemo(() => frameAt(trace, situation.instant), [trace, situation]);
   const notes = serverNotesAt(situation.notes, frame, contents);
-  // A state in a protocol's own words says what is stored.
-  if (frame.servers.some(({ stateLabel }) => stateLabel !== null)) return null;
   return (
     <ul className="unseen">
       {frame.servers.map(({ id, name, log, base }) => {

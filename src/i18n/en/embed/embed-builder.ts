@@ -157,7 +157,7 @@ button "Crash the leader": crash leader`,
   hints: {
     iframe: 'Works wherever HTML does.',
     element: 'Shows a picture first and loads the frame when needed. Methods control it, events report what happens.',
-    react: 'After “npm install raftarium”. For React 18 and 19, also on the server.',
+    react: 'Install the package from its repository first. For React 18 and 19, also on the server.',
     markdown: 'For Markdown that allows HTML; elsewhere the link remains.',
     reveal: 'Plays while its slide is shown. With the script, a presenter remote steps through it.',
     quarto: 'For a deck with format: revealjs.',

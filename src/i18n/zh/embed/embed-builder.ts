@@ -156,7 +156,7 @@ button "让领导者宕机": crash leader`,
   hints: {
     iframe: '能写 HTML 的地方都能用。',
     element: '先显示图片，需要时才加载 iframe；用方法控制它，用事件了解它。',
-    react: '先运行“npm install raftarium”。适用于 React 18 和 19，也支持服务端渲染。',
+    react: '先从代码仓库安装这个包。适用于 React 18 和 19，也支持服务端渲染。',
     markdown: '用于允许 HTML 的 Markdown；其他地方仍有链接。',
     reveal: '翻到这一页时播放，离开时暂停。加上脚本后，翻页笔可以逐步控制它。',
     quarto: 'format: revealjs 幻灯片中的一页。',
