@@ -167,6 +167,18 @@ test('a figure renders on the server and comes alive, with no copied file; and d
   }
 });
 
+test('the plugins for Markdown can be imported and required', () => {
+  const use = `const tree = { children: [{ type: 'code', lang: 'raft', value: 'servers 3' }] };
+    remark()(tree);
+    const md = { renderer: { rules: {} } };
+    markdownIt(md);
+    console.log(tree.children[0].data.hName, md.renderer.rules.fence([{ info: 'raft', content: 'servers 3' }], 0));`;
+  const imported = `import remark from 'raftarium/remark'; import markdownIt from 'raftarium/markdown-it';`;
+  const required = `const remark = require('raftarium/remark'), markdownIt = require('raftarium/markdown-it');`;
+  for (const [type, load] of Object.entries({ module: imported, commonjs: required }))
+    expect(node(`--input-type=${type}`, '-e', load + use)).toMatch(/^raftarium-figure <raftarium-figure .*<img /);
+});
+
 const OPTIONS = {
   target: 'es2022',
   lib: ['es2022', 'dom', 'dom.iterable'],

@@ -157,9 +157,16 @@ function writeTypes(): void {
       } catch (cause) {
         throw new Error(`The types of ${source} are incomplete.\n${complaints}`, { cause });
       }
-      for (const ending of ['.d.ts', '.d.cts']) {
-        writeFileSync(join(FOLDER, name + ending), `export * from './types/${entry}.cjs';\n`);
-      }
+      const types = `'./types/${entry}.cjs'`;
+      // A plugin is the default export for `import`, and the module itself for `require`.
+      const [forImport, forRequire] = entry.startsWith('markdown/')
+        ? [
+            `import plugin from './${name}.cjs';\nexport default plugin;`,
+            `import types = require(${types});\nexport = types.default;`,
+          ]
+        : [`export * from ${types};`, `export * from ${types};`];
+      writeFileSync(join(FOLDER, `${name}.d.ts`), `${forImport}\n`);
+      writeFileSync(join(FOLDER, `${name}.d.cts`), `${forRequire}\n`);
     }
   } finally {
     rmSync(made, { recursive: true });

@@ -61,7 +61,7 @@ export function figureOfBlock(block: FencedBlock, options: PluginOptions = {}) {
   return {
     element: element(
       'raftarium-figure',
-      { text, ...(options.language && { lang: language }) },
+      { text, ...(options.language && { lang: language }), ...(options.base && { base: options.base }) },
       still,
       ...sentences.map((value) => element('p', {}, { type: 'text', value })),
     ) as HtmlElement,

@@ -16,15 +16,15 @@ interface FigureButtonsProps {
   /** The address of the sandbox. */
   readonly base: string;
   readonly texts: FigureWords;
-  /** The deck steps it, so it needs no Back and Next. */
-  readonly isOnSlide: boolean;
+  /** Then it needs no Back and Next. */
+  readonly isSteppedByDeck: boolean;
 }
 
 /** What plays the steps, and what the reader may do. */
 export function FigureButtons(props: FigureButtonsProps) {
-  const { scenario, player, state, texts, isOnSlide } = props;
+  const { scenario, player, state, texts, isSteppedByDeck } = props;
   const { buttons, figure } = scenario;
-  const play = player.steps.length === 1 || (isOnSlide && figure.play === 'steps') ? 'still' : figure.play;
+  const play = player.steps.length === 1 || isSteppedByDeck ? 'still' : figure.play;
   const mayAct = figure.sandbox || buttons.length > 0;
   const hasActed = state.step !== player.steps[state.index];
   const last = player.steps.length - 1;
@@ -38,6 +38,11 @@ export function FigureButtons(props: FigureButtonsProps) {
           </Button>
           <Button isMain={state.index < last} onClick={() => player.next()}>
             {state.index < last ? texts.next : texts.again}
+          </Button>
+          <Button isOff={state.index === 0 && !hasActed} label={texts.replay} onClick={() => player.again()}>
+            <svg className="figure__icon" viewBox="0 0 16 16" aria-hidden="true">
+              <path d="M3 8a5 5 0 1 0 1.6-3.7M4.2 1.4v3.2h3.2" />
+            </svg>
           </Button>
           <span className="figure__count" dir="ltr" aria-hidden="true">
             {player.steps[state.index].id} / {player.steps[last].id}
@@ -101,16 +106,20 @@ interface ButtonProps {
   readonly isMain?: boolean;
   /** It keeps the focus, which a disabled button would lose. */
   readonly isOff?: boolean;
+  /** Names a button that shows only an icon. */
+  readonly label?: string;
   readonly onClick: () => void;
   readonly children: ReactNode;
 }
 
-function Button({ isMain, isOff, onClick, children }: ButtonProps) {
+function Button({ isMain, isOff, label, onClick, children }: ButtonProps) {
   return (
     <button
       type="button"
       part="button"
       className={isMain ? 'is-main' : undefined}
+      aria-label={label}
+      title={label}
       aria-disabled={isOff || undefined}
       onClick={isOff ? undefined : onClick}
     >

@@ -90,14 +90,14 @@ interface LiveFigureProps extends Omit<FigureViewProps, 'text'> {
 export function LiveFigure({ scenario, player: given, texts, base }: LiveFigureProps) {
   const figure = useRef<HTMLElement>(null);
   const [player] = useState(() => given ?? playerOf(scenario));
-  const isOnSlide = useHostPage(figure, scenario, player, texts);
+  const { isOnSlide, isSteppedByDeck } = useHostPage(figure, scenario, player, texts);
   const state = useSyncExternalStore(player.subscribe, player.state, player.state);
   const [selected, setSelected] = useState<ServerId>(1);
   const colours = usePageColours(figure);
   const { play, sandbox, arrangement } = scenario.figure;
 
   const onKeyDown = (event: KeyboardEvent) => {
-    if (play !== 'steps' || isOnSlide || event.altKey || event.ctrlKey || event.metaKey) return;
+    if (play !== 'steps' || isSteppedByDeck || event.altKey || event.ctrlKey || event.metaKey) return;
     if (!/^Arrow(Left|Right)$/.test(event.key)) return;
     // Some pages turn on the same keys.
     event.preventDefault();
@@ -118,7 +118,7 @@ export function LiveFigure({ scenario, player: given, texts, base }: LiveFigureP
     >
       <FigureStage {...{ player, texts, height, isOnSlide }} {...(sandbox && { selected, onSelect: setSelected })} />
       <FigureCaption steps={player.steps} step={step} isLive={!isLooping} texts={texts} />
-      <FigureButtons {...{ scenario, player, state, selected, base, texts, isOnSlide }} />
+      <FigureButtons {...{ scenario, player, state, selected, base, texts, isSteppedByDeck }} />
       <p className={refusal === null ? 'figure__unseen' : 'figure__words'} aria-live={isLooping ? 'off' : 'polite'}>
         {refusal === null ? told : texts.errors.problem(refusal)}
       </p>
@@ -152,7 +152,7 @@ const LEAST_WIDTH = 320;
 /** On a slide the stage is magnified until it has only this much room: a part of its usual height, and its logs' width. */
 const SLIDE_ROOM = {
   height: (usual: number) => Math.min(usual, Math.max(250, 0.85 * usual)),
-  width: (entries = 0) => clamp(380 + 50 * entries, 480, 860),
+  width: (entries = 0) => clamp(380 + 50 * entries, 560, 860),
 };
 
 function FigureStage({ player, texts, height, isOnSlide, selected, onSelect }: FigureStageProps) {

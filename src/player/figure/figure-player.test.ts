@@ -120,3 +120,12 @@ test('"speed 2" plays a step in half the time', () => {
   };
   expect(framesOf('figure speed 2') / framesOf('')).toBeCloseTo(0.5, 1);
 });
+
+test('a step plays again from its beginning', () => {
+  const { player, run, leaders } = figureOf(STEPS);
+  player.next();
+  run();
+  player.again();
+  expect(leaders()).toEqual([]);
+  expect([run(), leaders()]).toEqual([['1'], [1]]);
+});

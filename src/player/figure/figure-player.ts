@@ -94,6 +94,11 @@ export class FigurePlayer {
     if (!this.reset()) this.player.back();
   }
 
+  /** Plays the step on stage once more. */
+  again(): void {
+    this.player.again();
+  }
+
   /** Plays a step from its beginning, or rewinds to it from the one after. Out of sight, it is there at once. */
   playStep(index: number): void {
     this.reset();

@@ -25,10 +25,15 @@ function addFragments(host: Element, count: number): void {
   }
 }
 
-/** Returns a function that ends it. */
-export function letDeckDrive(host: Element, player: FigurePlayer): () => void {
+/** Fragments that a deck knows of. Marp looks for them only once, and a page without its script never does. */
+const KNOWN = '.reveal .fragment, [data-bespoke-marp-fragment], .slidev-vclick-target';
+
+/** Calls `onDriven` once the deck has taken the steps over. Returns a function that ends it. */
+export function letDeckDrive(host: Element, player: FigurePlayer, onDriven: () => void): () => void {
   if (host.closest('.slidev-layout') === null) addFragments(host, player.steps.length - 1);
   const follow = () => {
+    if (host.querySelector(KNOWN) === null) return;
+    onDriven();
     const index = fragmentsIn(host).filter((fragment) => fragment.matches(REVEALED)).length;
     if (index !== player.state().index) player.playStep(Math.min(index, player.steps.length - 1));
   };

@@ -9,14 +9,15 @@ import { fillSlide, hasPageForEachStep, isExportOfSlidev, letDeckDrive, slideOf 
 
 export const prefersReducedMotion = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
 
-/** Lets the page around a figure drive it, size it and print it. Returns whether that page is a slide. */
+/** Lets the page around a figure drive it, size it and print it. */
 export function useHostPage(
   figure: RefObject<HTMLElement | null>,
   scenario: CompiledScenario,
   player: FigurePlayer,
   texts: FigureWords,
-): boolean {
+) {
   const [isOnSlide, setOnSlide] = useState(false);
+  const [isSteppedByDeck, setSteppedByDeck] = useState(false);
   useBrowserLayoutEffect(() => {
     const element = figure.current as HTMLElement;
     const { host } = element.getRootNode() as ShadowRoot;
@@ -55,7 +56,7 @@ export function useHostPage(
         if (!isExportOfSlidev(host)) sheet.replaceChildren();
       }),
       slide && fillSlide(slide),
-      slide && play === 'steps' ? letDeckDrive(host, player) : null,
+      slide && play === 'steps' ? letDeckDrive(host, player, () => setSteppedByDeck(true)) : null,
     ];
     return () => {
       for (const end of ends) end?.();
@@ -63,5 +64,5 @@ export function useHostPage(
       player.setSeen(false);
     };
   }, [player, scenario, texts]);
-  return isOnSlide;
+  return { isOnSlide, isSteppedByDeck };
 }

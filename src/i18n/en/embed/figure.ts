@@ -8,6 +8,7 @@ export const figureTexts = {
   back: 'Back',
   next: 'Next',
   again: 'Start over',
+  replay: 'Play this step again',
   play: 'Play',
   pause: 'Pause',
   reset: 'Reset',
