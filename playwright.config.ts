@@ -20,6 +20,7 @@ const QUICK = [
   'diagram',
   'class',
   'figure',
+  'tour',
   'own-protocol',
 ].map((name) => `${name}.spec.ts`);
 

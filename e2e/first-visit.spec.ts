@@ -249,7 +249,7 @@ test('a page that is slow to come says so', async ({ page }) => {
   await expect(page.getByText('Loading…')).toHaveCSS('opacity', '1');
   await expect(page.getByText('Loading…')).toBeInViewport();
   release();
-  await expect(page.locator('.narration__caption')).toBeVisible();
+  await expect(page.locator('.tour__sentence')).toBeVisible();
 });
 
 test('a search or a panel that is slow to come says so, and keeps the keys', async ({ page }) => {

@@ -25,8 +25,6 @@ test.describe.configure({ mode: 'parallel' });
 interface Said {
   readonly id: string;
   readonly caption: string;
-  /** There is nothing to play before it: it belongs to another run, or to a diagram. */
-  readonly apart: boolean;
 }
 
 /** The texts of a chapter at each stop. */
@@ -38,11 +36,8 @@ async function saidIn(id: string, language: Language): Promise<readonly Said[]> 
   const cues = texts.captionsOf(language, chapterTextsId(chapter));
   const positions = findCuePositions(chapter);
   if (!positions.ok) throw new Error(positions.error);
-  return positions.value.map((position, i) => ({
+  return positions.value.map((position) => ({
     id: position.cue.id,
-    apart: [position, positions.value[Math.max(0, i - 1)]].some(
-      ({ act, cue }) => act !== position.act || cue.figure !== undefined,
-    ),
     caption: texts.fillCaptionText(
       language,
       cues[position.cue.id].say,
@@ -103,18 +98,14 @@ async function expectCue(page: Page, said: Said, index: number): Promise<void> {
 
 const KEYS = ['Space', 'Enter', 'ArrowRight', 'PageDown'];
 
-/** Presses the key twice. The second press comes while the run still plays, and jumps to the next step. */
-async function pressTwo(page: Page, i: number): Promise<void> {
-  await Promise.all([i, i + 1].map((n) => page.keyboard.press(KEYS[n % KEYS.length])));
-}
+const pressNext = (page: Page, i: number) => page.keyboard.press(KEYS[i % KEYS.length]);
 
 test.describe('on a screen of 1280 × 720', () => {
   test.use({ viewport: { width: 1280, height: 720 } });
 
-  test('a whole chapter by keyboard: each key advances, pressing twice skips ahead, and the button never moves', async ({
-    page,
-  }) => {
+  test('a whole chapter by keyboard: each key advances, and the button never moves', async ({ page }) => {
     const said = await saidIn('leader-election', 'en');
+    await emulateReducedMotion(page);
     await page.goto('./');
     await page.getByRole('link', { name: 'Learn', exact: true }).click();
     await page.getByRole('link', { name: /Leader election/ }).click();
@@ -127,7 +118,7 @@ test.describe('on a screen of 1280 × 720', () => {
       expect(await layoutFaults(page), position.id).toEqual([]);
       if (i + 1 === said.length) break;
       expect(await next.boundingBox()).toEqual(place);
-      await pressTwo(page, i);
+      await pressNext(page, i);
     }
     expect(await page.getByRole('button', { name: 'Next chapter' }).boundingBox()).toEqual(place);
     for (const [i, position] of [...said.entries()].reverse().slice(1, 4)) {
@@ -158,19 +149,25 @@ test.describe('on a screen of 1280 × 720', () => {
     await expectCue(page, said[3], 3);
     await waitForPaint(page);
     expect(await words(page)).toBe(before);
+    // Two presses are two steps, and a step can be played again.
+    await Promise.all([pressNext(page, 0), pressNext(page, 2)]);
+    await expectCue(page, said[5], 5);
+    await page.getByRole('button', { name: 'Play this step again' }).click();
+    await expect(page).toHaveURL(new RegExp(`cue=${said[4].id}$`));
+    await expectCue(page, said[5], 5);
   });
 
   for (const id of ['members', 'where-raft-stands']) {
     test(`a whole chapter by keyboard in Chinese: ${id}`, async ({ page }) => {
       const said = await saidIn(id, 'zh-CN');
       await presetSettings(page, { language: 'zh-CN' });
+      await emulateReducedMotion(page);
       await openPage(page, `#story=${id}`);
       for (const [i, position] of said.entries()) {
         await expectCue(page, position, i);
         expect(await layoutFaults(page), position.id).toEqual([]);
         if (i + 1 === said.length) break;
-        if (said[i + 1].apart) await page.keyboard.press('Space');
-        else await pressTwo(page, i);
+        await pressNext(page, i);
       }
     });
   }
@@ -224,7 +221,7 @@ test.describe('on a screen of 1280 × 720', () => {
     await page.reload();
     await expectCue(page, said[2], 2);
     expect(await words(page)).toBe(before);
-    await pressTwo(page, 0);
+    await pressNext(page, 0);
     await expectCue(page, said[3], 3);
     // Another step is another experiment: undoing does not return to the first.
     await page.getByRole('button', { name: 'Take over' }).click();

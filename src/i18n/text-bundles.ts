@@ -30,6 +30,7 @@ import type { linkPreviewTexts } from './en/site/link-previews';
 import type { newVersionTexts } from './en/site/new-version';
 import type { progressTexts } from './en/site/progress';
 import type { summaryTexts } from './en/site/summary';
+import type { tourTexts } from './en/site/tour';
 import type { classPollTexts } from './en/teaching/class-poll';
 import type { lectureTexts } from './en/teaching/lecture';
 import type { lectureEditorTexts } from './en/teaching/lecture-editor';
@@ -218,6 +219,11 @@ export const SCENARIO_EXAMPLES = lazyTextBundle(
 /** The three questions about a table of logs, and their answers. */
 export const ANSWER_TEXTS = lazyTextBundle(
   import.meta.glob<typeof answerTexts>('./*/scenario-text/answers.ts', { import: 'answerTexts' }),
+);
+
+/** The controls of the tour. */
+export const TOUR_TEXTS = lazyTextBundle(
+  import.meta.glob<typeof tourTexts>('./*/site/tour.ts', { import: 'tourTexts' }),
 );
 
 /** A step that asks. */

@@ -16,6 +16,7 @@ import '../picture/stage/teaching.css';
 import './home/home.css';
 import '../player/chapter/chapter.css';
 import './chapters/reader.css';
+import './chapters/tour.css';
 import '../player/views/moment-caption.css';
 import '../player/views/selection-strip.css';
 import '../player/notices/notices.css';

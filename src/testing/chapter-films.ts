@@ -1,7 +1,7 @@
 /** The stills and moves of chapters, as the stage draws them. */
 import { type Language, loadTexts } from '../i18n';
 import { loadAllTextsSync } from '../i18n/all-texts-eager';
-import { CHAPTERS, findCuePositions } from '../lessons/chapters';
+import { CHAPTERS, findCuePositions, TOUR } from '../lessons/chapters';
 import type { Size } from '../picture/shared/geometry';
 import { stagePicture } from '../picture/stage/stage-picture';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../picture/texts/protocol-text-adapter';
@@ -11,14 +11,14 @@ import type { Step } from '../player/steps/step';
 import { stageMoveOf, stillOfStep, traceOfStep, viewOfStep } from '../player/steps/step-stage';
 import { type Film, findMotionFaults } from './find-motion-faults';
 
-export const CORE_CHAPTER_IDS = CHAPTERS.slice(0, 11).map(({ id }) => id);
+export const CORE_CHAPTER_IDS = [TOUR, ...CHAPTERS.slice(0, 11)].map(({ id }) => id);
 export const LAPTOP_STAGE: Size = { width: 780, height: 590 };
 export const PHONE_STAGE: Size = { width: 390, height: 460 };
 
 const { stage: texts } = loadAllTextsSync('en');
 
 export async function stepsOfChapter(id: string): Promise<readonly Step[]> {
-  const { chapter } = await CHAPTERS.filter((entry) => entry.id === id)[0].load();
+  const { chapter } = await [TOUR, ...CHAPTERS].filter((entry) => entry.id === id)[0].load();
   const cues = findCuePositions(chapter);
   if (!cues.ok) throw new Error(cues.error);
   return cues.value.map((cue) => stepOfCue(chapter, cue));

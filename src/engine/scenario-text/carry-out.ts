@@ -183,8 +183,21 @@ export class InstructionRunner {
     if (!this.start(line, senders, watch)) this.refuseUnreached(subject, line.until, null);
     if (line.until?.type === 'answers') this.sentSince = recorder.now;
     if (line.until?.type !== 'sent') return;
-    this.sentSince = Math.min(...recorder.cluster.flights.map(({ sentAt }) => sentAt));
-    recorder.idle(Math.floor((recorder.nextTime - recorder.now) / 2));
+    const sent = this.justSent();
+    this.sentSince = Math.min(recorder.now, ...sent.map(({ sentAt }) => sentAt));
+    // Half way, but before any of them is lost.
+    const stops = sent.map(({ key, sentAt, arrivesAt, due }) =>
+      Math.min(Math.floor((sentAt + arrivesAt) / 2), recorder.lossTimeOf(key) - 1, due - 1),
+    );
+    if (sent.length > 0) recorder.idle(Math.max(0, Math.min(...stops) - recorder.now));
+  }
+
+  /** The messages that have left, but not yet got anywhere. */
+  private justSent(): Flight[] {
+    const { cluster, now } = this.recorder;
+    return cluster.flights.filter(
+      ({ sentAt, arrivesAt }) => now - sentAt <= Math.min(2 * TIE, (arrivesAt - sentAt) / 4),
+    );
   }
 
   private sendersOf(line: Exchange): ServerId[] {
@@ -381,6 +394,7 @@ export class InstructionRunner {
   private holds(until: Until): boolean {
     const { hosts } = this.recorder.cluster;
     if (until.type === 'commits') return hosts.some(({ server }) => server.commitIndex >= until.index);
+    if (until.type === 'sent') return this.justSent().length > 0;
     if (until.type !== 'leads') return false;
     if (until.server !== null) return this.leads(this.id(until.server));
     const id = this.currentLeader();

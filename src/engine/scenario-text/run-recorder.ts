@@ -62,9 +62,9 @@ export class RunRecorder {
     return nextTransitionTime(this.cluster, this.run) >= OPEN_END;
   }
 
-  /** When the next message arrives or is lost. */
-  get nextTime(): Microseconds {
-    return Math.min(nextTransitionTime(this.cluster, this.run), this.drops[0]?.at ?? OPEN_END);
+  /** When a flight will be lost; never, if the text lets it arrive. */
+  lossTimeOf(key: number): Microseconds {
+    return this.drops.find(({ action }) => action.type === 'drop' && action.message === key)?.at ?? OPEN_END;
   }
 
   /** Carries out an action at once. Returns whether the line ends with it. */

@@ -24,6 +24,9 @@ interface ReleasedChapter {
   load(): Promise<{ readonly chapter: Chapter }>;
 }
 
+/** Raft in ten minutes. It is played like a chapter, but stands before them, without a number. */
+export const TOUR: ChapterCatalogueEntry = { id: 'tour', steps: 61, load: () => import('./tour/tour') };
+
 /** All chapters in order. Each one is loaded when it is opened. */
 export const CHAPTERS: readonly ChapterCatalogueEntry[] = [
   {
@@ -111,7 +114,7 @@ export const CHAPTERS: readonly ChapterCatalogueEntry[] = [
 
 /** The chapter with these texts. */
 export function findChapterByTextsId(captions: string): ChapterCatalogueEntry | null {
-  const entry = CHAPTERS.find((chapter) => chapterTextsId(chapter) === captions);
+  const entry = [TOUR, ...CHAPTERS].find((chapter) => chapterTextsId(chapter) === captions);
   if (entry !== undefined) return entry;
   const newer = CHAPTERS.find(({ id, released }) => id === captions && released !== undefined);
   return newer?.released === undefined ? null : { ...newer, load: newer.released.load, captions, released: undefined };
@@ -123,7 +126,7 @@ export const chapterTextsId = ({ id, captions = id }: Pick<ChapterCatalogueEntry
 
 /** The chapter with this id; as it was released, if `cue` is a step that it had then. */
 export function findChapter(id: string, cue: string | null = null): ChapterCatalogueEntry | null {
-  const entry = CHAPTERS.find((chapter) => chapter.id === id) ?? null;
+  const entry = [TOUR, ...CHAPTERS].find((chapter) => chapter.id === id) ?? null;
   const isReleased = cue !== null && entry?.released?.cues.split(' ').includes(cue);
   return isReleased ? findChapterByTextsId(id) : entry;
 }

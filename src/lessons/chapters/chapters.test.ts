@@ -18,6 +18,7 @@ import { findScenario } from '../scenarios';
 import {
   CHAPTERS,
   type Chapter,
+  type ClusterAtCue,
   type CuePosition,
   captionValuesAt,
   chapterTextsId,
@@ -90,7 +91,7 @@ for (const chapter of chapters) {
 
     for (const { position, at } of cues.filter(({ position: { cue } }) => cue.figure?.type !== 'diagram')) {
       test(`${position.cue.id}: its claim is true, but not always`, () => {
-        expect(position.cue.holds(at)).toBe(true);
+        expect(position.cue.holds?.(at)).toBe(true);
         const others = cues.filter((other) => other.position !== position);
         const isTold = others.some((other) => !holdsAt(position, other.at));
         expect(isTold, 'a claim that is always true says nothing').toBe(true);
@@ -252,9 +253,9 @@ for (const chapter of chapters) {
 }
 
 /** A claim that cannot be evaluated at another moment is not true there. */
-function holdsAt({ cue }: CuePosition, at: Parameters<CuePosition['cue']['holds']>[0]): boolean {
+function holdsAt({ cue }: CuePosition, at: ClusterAtCue): boolean {
   try {
-    return cue.holds(at);
+    return cue.holds?.(at) === true;
   } catch {
     return false;
   }
@@ -264,7 +265,7 @@ test('the list of chapters matches the chapters, with a title for each in all la
   expect(newest.map(({ id }) => id)).toEqual(CHAPTERS.map(({ id }) => id));
   expect(newest.map((chapter) => positionsOf(chapter).length)).toEqual(CHAPTERS.map(({ steps }) => steps));
   for (const [language, titles] of contents) {
-    expect(Object.keys(titles), language).toEqual(CHAPTERS.map(({ id }) => id));
+    expect(Object.keys(titles), language).toEqual(['tour', ...CHAPTERS.map(({ id }) => id)]);
   }
 });
 
@@ -284,7 +285,7 @@ test('addresses that name a released step open the chapter as it was released', 
 test('the checks detect a false claim, a placeholder without a fact, and a bare number', () => {
   const [chapter] = chapters;
   const [first, second] = positionsOf(chapter);
-  expect(second.cue.holds(clusterAtCue(chapter, first))).toBe(false);
+  expect(second.cue.holds?.(clusterAtCue(chapter, first))).toBe(false);
   const { common } = loadAllTextsSync('en');
   expect(fillCaptionPlaceholders('{nobody} leads', {}, common)).toMatch(/[{}]/);
   for (const text of ['S3 leads', 'three votes', 'term 4', '{a} 得到三票']) {

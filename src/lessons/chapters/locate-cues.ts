@@ -55,8 +55,9 @@ export function findCuePositions(chapter: Chapter): Result<readonly CuePosition[
         ? (cue: ChapterCue) => findCue(cue, act.scenario.until, after, search)
         : finderIn(act);
     for (const cue of act.cues) {
-      const found = find(cue);
-      if (found === null || found.time <= after) return errorResult(`${chapter.id}/${cue.id}`);
+      const isGiven = typeof cue.when === 'number';
+      const found = isGiven ? placeAt(cue.when, Number.POSITIVE_INFINITY) : find(cue);
+      if (found === null || (found.time <= after && !isGiven)) return errorResult(`${chapter.id}/${cue.id}`);
       positions.push({ cue, index: positions.length, act: index, ...found });
       after = found.time;
     }
@@ -107,7 +108,7 @@ function finderIn(act: ChapterAct): (cue: ChapterCue) => CueMatch | null {
   return (cue) => {
     for (const { run, shift, search } of runs) {
       const protocol = protocolIdOf(run);
-      const when = typeof cue.when === 'function' ? undefined : cue.when[protocol];
+      const when = typeof cue.when === 'object' ? cue.when[protocol] : undefined;
       if (when === undefined) continue;
       const after = (searched.get(protocol) ?? from - 1) + shift;
       const found = search(1, until + shift, after, when);

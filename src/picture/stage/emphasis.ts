@@ -78,7 +78,8 @@ export function emphasisOf(scene: Situation): Emphasis {
     if (subject.messages === false || (isRoutine(scene, journey) && !subject.heartbeats)) return false;
     if (subject.messages) return true;
     const { from, to } = flight.packet;
-    if (isServerToServerPacket<AnyProtocolTypes>(flight.packet) && !isNamed(from) && !isNamed(to)) return false;
+    const isAside = isServerToServerPacket<AnyProtocolTypes>(flight.packet) && !isNamed(from) && !isNamed(to);
+    if (isAside || (named.length > 1 && message(journey) < 1 && isFutile(scene, journey) && !isNamed(to))) return false;
     return end === undefined ? flight.sentAt >= since || flight.arrivesAt === since : end.at >= since;
   };
   const rest = progress.since === progress.until ? 1 : progress.settle;

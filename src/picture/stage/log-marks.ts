@@ -34,14 +34,15 @@ function commitmentOf(scene: StageScene, holder: ServerView, entry: Entry): Pick
 export function entryMark(scene: StageScene, holder: ServerView, entry: Entry, key: string, at: Point): EntryMark {
   const { note, look } = entryStorageStatus(holder, entry);
   const term = Number.parseInt(note, 10) || 0;
-  const number = scene.shows('terms') && /\d/.test(note) ? note : '';
+  const hasTerm = scene.shows('terms') && scene.shows('indexes');
+  const number = hasTerm && /\d/.test(note) ? note : '';
   return {
     type: 'entry',
     key,
     layer: LAYER.bodies,
     ...at,
     ...scene.layout.cell,
-    term: scene.shows('terms') ? term : 1,
+    term: hasTerm ? term : 1,
     termNumber: number,
     termText: number !== '' && holder.stored === null ? scene.texts.chip(term) : number,
     label: scene.labelOf(entry),
@@ -133,19 +134,17 @@ function earlierMarks(scene: StageScene, server: ServerView): Mark[] {
 /** Overwritten entries are pushed past the end of the log, and lie there for a while. */
 function deletedMarks(scene: StageScene, server: ServerView): Mark[] {
   const { id } = server;
-  const { cell, pitch, size, arrangement } = scene.layout;
+  const { cell, pitch, size } = scene.layout;
   return scene.events('truncate', id).flatMap(({ entries, at }) => {
     const pushed = scene.effect(at);
     const left = 1 - scene.effect(at + 2 * LINGER);
     const shown = entries.filter((entry) => (scene.columnOf(entry) ?? 0) >= scene.firstColumn);
     const last = size.width - cell.width / 2 - 4;
-    const end = scene.slot(id, scene.lengthOf(server) + 1);
-    const first = Math.min(last, end.x + 10);
+    const first = Math.min(last, scene.slot(id, scene.lengthOf(server)).x + pitch + 10);
     const step = Math.min(pitch, (last - first) / Math.max(1, shown.length - 1));
-    const drop = arrangement === 'ring' ? cell.height * 0.8 : 4;
     return (left === 0 ? [] : shown).map((entry, i): Mark => {
       const from = scene.slot(id, scene.columnOf(entry) ?? 0);
-      const place = { x: mix(from.x, first + i * step, pushed), y: from.y + drop * pushed };
+      const place = { x: mix(from.x, first + i * step, pushed), y: from.y + 4 * pushed };
       return {
         ...entryMark(scene, server, entry, `cell ${id} ${entry.index} ${entry.term} deleted`, place),
         ...{ layer: LAYER.signals, look: 'deleted', degrees: 9 * pushed, opacity: left },

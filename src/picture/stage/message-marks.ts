@@ -103,7 +103,8 @@ function pipParcel(scene: StageScene, journey: Journey, message: Message, tally:
   const link = linkBetween(layout, from, to);
   const slot = replyStart(scene, journey);
   const wayTo = (b: Point): QuadraticCurve => {
-    if (layout.arrangement === 'ring') return { ...link, a: slot ?? link.a, b };
+    // In a ring it enters the tally from the side, not through the server below it.
+    if (layout.arrangement === 'ring') return { a: link.a, control: { x: mix(b.x, link.a.x, 0.85), y: b.y }, b };
     // It starts beside its entry, which it would hide.
     const a = slot === null ? link.a : { x: slot.x + layout.cell.width / 2 + r, y: slot.y };
     const lane = Math.min(56, (layout.size.width - Math.max(a.x, b.x)) / 3);

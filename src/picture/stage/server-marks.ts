@@ -83,13 +83,16 @@ function labelMarks(
   const seat = layout.seats[id - 1];
   const hasRoles = scene.shows('roles');
   const vote =
-    (scene.shows('logs') && !scene.view.isQuestion) || !scene.shows('terms') || votedFor === null
+    (scene.shows('logs') && !scene.view.isQuestion) ||
+    !scene.shows('terms') ||
+    !scene.shows('tallies') ||
+    votedFor === null
       ? ''
       : texts.voted(votedFor);
   const special = note ?? (hasRoles ? (specialStandingText(state, texts) ?? vote) : '');
   const isUsual = status === 'up' && role === 'follower' && scene.kit.hasRoles;
   // Beside the logs, a follower's role goes without saying, but whom it follows does not.
-  const isPlain = isUsual && state.membership === 'voter' && scene.shows('logs');
+  const isPlain = isUsual && state.membership === 'voter' && scene.shows('logs') && scene.shows('indexes');
   const followed =
     server.leader === null || scene.view.isQuestion || layout.isNarrow
       ? ''

@@ -125,7 +125,11 @@ export class StageScene {
       columns: this.shows('logs') ? (wanted <= MAX_COLUMNS ? Math.max(1, wanted) : null) : 0,
       hasIndexes: this.shows('indexes'),
       hasTallies: this.shows('tallies'),
-      hasOneKey: hasValues && keys.size === 1 && !hasLoad && widest(values, 12) < 2 * MIN_RADIUS_FOR_VALUE,
+      hasOneKey:
+        hasValues &&
+        keys.size === 1 &&
+        !hasLoad &&
+        (!this.shows('keys') || widest(values, 12) < 2 * MIN_RADIUS_FOR_VALUE),
       command: widest([...commands, hasLoad ? 'x←99' : ''], 14),
       state: widest([...states, ...notes], 13),
       value: hasValues ? widest([...values, 'x = 99'], 15) : 0,

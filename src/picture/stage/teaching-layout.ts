@@ -90,7 +90,8 @@ export function teachingLayout(needs: LayoutNeeds): TeachingLayout {
   return remember(teachingLayout, JSON.stringify(needs), () => {
     if (needs.arrangement === 'rows') return withPlaces(needs, rows(needs));
     // Few servers need less room, so the camera comes closer.
-    const [width, height] = needs.servers > 5 ? [860, 620] : needs.servers > 3 ? [700, 470] : [560, 340];
+    const [width, high] = needs.servers > 5 ? [860, 600] : needs.servers > 3 ? [700, 420] : [560, 340];
+    const height = high - (needs.columns === 0 ? 50 : 0);
     const zoom = Math.max(1, Math.min(needs.width / width, needs.height / height));
     const room = { ...needs, width: needs.width / zoom, height: needs.height / zoom };
     return withPlaces(room, ring(room));
@@ -227,7 +228,7 @@ function pointsInside(directions: readonly Point[], box: Box): { points: Point[]
   const [top, bottom] = [Math.min(...ys), Math.max(...ys)];
   const across = box.width / Math.max(0.01, 2 * Math.max(...xs));
   const down = box.height / Math.max(0.01, bottom - top);
-  const [rx, ry] = [Math.min(across, down * 2.1), Math.min(down, across * 1.35)];
+  const [rx, ry] = [Math.min(across, down * 2.5), Math.min(down, across * 1.35)];
   const center = { x: box.x + box.width / 2, y: box.y + box.height / 2 - (ry * (top + bottom)) / 2 };
   return { center, points: directions.map(({ x, y }) => ({ x: center.x + rx * x, y: center.y + ry * y })) };
 }
@@ -277,7 +278,8 @@ function ringOf(needs: LayoutNeeds, r: number, hasWords: boolean): Arranged {
   const pip = servers > 7 ? 4.5 : r < 28 ? 7 : r < 40 ? 9.5 : 11;
   const tally = { width: servers * (2 * pip + 3) + 4, height: needs.hasTallies ? 2 * pip + 6 : 0 };
   const half = Math.max((columns * pitch) / 2, tally.width / 2, r * 1.5, isNarrow ? words / 2 : rim + 10 + words) + 4;
-  const above = Math.max(r * 1.45, rim + tally.height + 8);
+  // The room of a tally is kept while it is hidden, so that no server moves when it appears.
+  const above = Math.max(r * 1.45, rim + 2 * pip + 14);
   const below = Math.max(r * 1.45, rim + 6 + cellHeight + (isNarrow && words > 0 ? 18 : 0)) + 4;
   const box = { x: column + half, y: above, width: width - column - 2 * half, height: height - above - below };
   const { points, center } = pointsInside(directionsOf(servers), box);
@@ -302,7 +304,11 @@ function ringOf(needs: LayoutNeeds, r: number, hasWords: boolean): Arranged {
   const corners = range(clients).map((i) => {
     if (!isNarrow) {
       const y = servers > 3 ? 22 : Math.max(22, seats[0].y - 22);
-      return clientAt(Math.max(CLIENT_COLUMN / 2, left - (servers > 3 ? 60 : 0)) + CLIENT_COLUMN * i, y, 3);
+      return clientAt(
+        Math.max(CLIENT_COLUMN / 2, servers > 3 ? left - 60 : Math.max(left, center.x - 190)) + CLIENT_COLUMN * i,
+        y,
+        3,
+      );
     }
     const isLeft = i % 2 === 0;
     const [x, y] = [isLeft ? CLIENT_RADIUS + 4 : width - CLIENT_RADIUS - 4, 20 + 38 * Math.floor(i / 2)];

@@ -58,7 +58,7 @@ const ALWAYS_DRAWN: readonly StagePart[] = ['messages', 'tallies'];
 function viewToTakeOver(chapter: Chapter, cues: readonly CuePosition[], taken: CuePosition): StageView {
   const steps = cues.map((cue) => stepOfCue(chapter, cue));
   const { without = [], ...view } = viewOfStep(steps[taken.index], steps);
-  return { ...view, subject: undefined, without: without.filter((part) => !ALWAYS_DRAWN.includes(part)) };
+  return { ...view, subject: undefined, focus: null, without: without.filter((part) => !ALWAYS_DRAWN.includes(part)) };
 }
 
 /** Shows the task in the sandbox, once the cluster is in a state that allows it. Returns the chapter's view. */

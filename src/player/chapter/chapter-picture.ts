@@ -38,13 +38,14 @@ export function pictureOfCue(chapter: Chapter, { cue, act, index }: CuePosition)
   return {
     arrangement: isRows ? 'rows' : 'ring',
     focus: cue.focus,
+    expectsClient: cue.invites === 'write',
     showsNext: stage === 'next',
     words: chapter.words ? {} : undefined,
     without: [
       ...unintroducedSymbolsAt(chapter, index).flatMap((symbol) => PARTS_OF_SYMBOL[symbol]),
       ...(hasLogs ? [] : (['logs', 'values'] as const)),
       ...(hasLogs || chapter.client ? [] : (['client'] as const)),
-      ...(chapter.words ? (['indexes', 'keys', 'verdicts'] as const) : []),
+      ...(chapter.words ? (['indexes', 'keys'] as const) : []),
       ...(cue.without ?? []),
     ],
   };

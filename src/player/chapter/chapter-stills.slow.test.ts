@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { LANGUAGES } from '../../i18n';
-import { CHAPTERS } from '../../lessons/chapters';
+import { CHAPTERS, TOUR } from '../../lessons/chapters';
 import { LAPTOP_STAGE, PHONE_STAGE, stillsOfChapter } from '../../testing/chapter-films';
 import { findCoveredMarks } from '../../testing/find-covered-marks';
 
-describe.each(CHAPTERS.filter(({ together }) => !together).map(({ id }) => id))('%s', (id) => {
+describe.each([TOUR, ...CHAPTERS].filter(({ together }) => !together).map(({ id }) => id))('%s', (id) => {
   test.each(LANGUAGES)('in %s, no word is covered, and a phone has room for each verdict', async (language) => {
     const [laptop, phone] = [await stillsOfChapter(id, language), await stillsOfChapter(id, language, PHONE_STAGE)];
     const verdictsOf = (stills: typeof laptop) =>

@@ -109,12 +109,15 @@ describe('with the four buttons of a remote', () => {
     const plan = await chapterPlan('log-replication');
     const lecture = begin(plan, '#lecture=log-replication');
     const seen = [lecture.digest()];
+    const arrive = () => {
+      while (lecture.session.state().place.goal !== null) lecture.page.pass(100);
+    };
     // To another run it cuts at once.
     const isPlayed = (n: number) => plan.cues[n].run === plan.cues[n - 1].run;
     for (let n = 1; n < plan.cues.length; n++) {
       lecture.session.controls.next();
       expect(lecture.session.state().place.goal).toBe(isPlayed(n) ? n : null);
-      if (isPlayed(n)) lecture.session.controls.next();
+      arrive();
       seen.push(lecture.digest());
       expect(lecture.store.time()).toBe(plan.cues[n].time);
     }
@@ -122,7 +125,7 @@ describe('with the four buttons of a remote', () => {
     expect(lecture.index()).toBe(plan.cues.length - 1);
     for (let n = plan.cues.length - 2; n >= 0; n--) {
       lecture.session.controls.back();
-      if (isPlayed(n + 1)) lecture.session.controls.back();
+      arrive();
       expect([lecture.index(), lecture.digest()]).toEqual([n, seen[n]]);
     }
     lecture.session.controls.back();

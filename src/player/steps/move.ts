@@ -51,13 +51,7 @@ const hasFigure = (...steps: Step[]) => steps.some(({ figure }) => figure != nul
  */
 export function planMove<S extends Step>(from: S, to: S, start = startOf(from, to)): Move<S> {
   if (start === null || start >= to.time || hasFigure(from, to)) return planCut(from, to);
-  return moveOf(
-    from,
-    to,
-    start,
-    pacingSegmentsOf(to.run, to.group ?? 1, start, to.time, to.about?.heartbeats),
-    FORWARD,
-  );
+  return moveOf(from, to, start, pacingSegmentsOf(to.run, to.group ?? 1, start, to.time, to.about), FORWARD);
 }
 
 /** Plays backwards to a step, fast, or cuts if nothing lies between. */

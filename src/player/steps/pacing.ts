@@ -14,6 +14,7 @@ import {
 } from '../../engine/sim';
 import { startedElection, wonElection } from '../../engine/trace/explain/detect-server-changes';
 import type { ProtocolKit } from '../../engine/trace/protocol-kit';
+import type { StepSubject } from '../../engine/trace/step-subject';
 import { simulateRun } from '../../engine/trace/trace-operations';
 
 /** The kind of activity in a part of a run, which decides its playback speed. */
@@ -28,6 +29,8 @@ export interface PacingSegment {
 const REAL_MS_PER_VIRTUAL_MS: Readonly<Record<Activity, number>> = { election: 90, messages: 45, quiet: 30 };
 /** The longest playback of a part in which nothing happens, in real milliseconds. */
 const MAX_QUIET_MS = 850;
+/** The same, if the step is about the timers that run meanwhile. */
+const MAX_TIMERS_MS = 2200;
 /** The minimum duration of a step, and the maximum for its parts outside elections. */
 const STEP_MIN = 600;
 const STEP_MAX = 4000;
@@ -95,12 +98,19 @@ export function pacingSegmentsOf(
   group: number,
   from: Microseconds,
   to: Microseconds,
-  isAboutHeartbeats = false,
+  { heartbeats, timers }: StepSubject = {},
 ): readonly PacingSegment[] {
-  const parts = partsOf(run, group, from, to, isAboutHeartbeats ? [] : ROUTINE).map(({ activity, isWon, ...part }) => {
+  const parts = partsOf(run, group, from, to, heartbeats ? [] : ROUTINE).map(({ activity, isWon, ...part }) => {
     const usual = ((part.to - part.from) / MILLISECOND) * REAL_MS_PER_VIRTUAL_MS[activity];
     const least = isWon ? ELECTION_MIN : 0;
-    const most = activity === 'quiet' ? MAX_QUIET_MS : activity === 'election' ? ELECTION_MAX : STEP_MAX;
+    const most =
+      activity === 'quiet'
+        ? timers
+          ? MAX_TIMERS_MS
+          : MAX_QUIET_MS
+        : activity === 'election'
+          ? ELECTION_MAX
+          : STEP_MAX;
     const kind = isWon ? 'won' : activity === 'election' ? 'vain' : 'rest';
     return { kind, to: part.to, lasts: Math.min(most, Math.max(least, usual)) } as const;
   });
@@ -114,4 +124,13 @@ export function pacingSegmentsOf(
   const paced = parts.map(({ kind, to: end, lasts }) => ({ to: end, lasts: lasts * factors[kind] }));
   const longer = Math.max(1, STEP_MIN / Math.max(1, sum(paced)));
   return paced.map(({ to: end, lasts }) => ({ to: end, lasts: lasts * longer }));
+}
+
+/** A base, plus a time for each letter and each CJK character. */
+const READING_MS = { least: 2500, letter: 55, character: 180 } as const;
+
+/** How long a sentence stands when nobody presses Next, in real milliseconds. */
+export function readingTimeOf(text: string): number {
+  const characters = [...text].filter((letter) => letter > '\u2e7f').length;
+  return READING_MS.least + characters * READING_MS.character + (text.length - characters) * READING_MS.letter;
 }

@@ -84,7 +84,7 @@ const COMMANDS = {
   markLoop: (core: StoreInternals, end: 'from' | 'to') => (end === 'from' ? beginLoop(core) : endLoop(core)),
   /** Automatic speed: slow near decisive moments, fast otherwise. Choosing a rate turns it off. */
   setAuto: (core: StoreInternals, auto: boolean) => {
-    // Timeline and stage choose their level of detail by the rate, so automatic speed resets it.
+    // The timeline chooses its level of detail by the rate, so automatic speed resets it.
     patchAppState(core, 'playback', auto ? { auto, rate: DEFAULT_PLAYBACK_RATE } : { auto });
   },
   /** The next slower or faster speed. */

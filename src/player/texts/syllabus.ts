@@ -1,6 +1,6 @@
 /** All chapters in the order in which they are read. */
 import type { ChapterListTexts } from '../../i18n';
-import { CHAPTERS, type ChapterCatalogueEntry } from '../../lessons/chapters/catalogue';
+import { CHAPTERS, type ChapterCatalogueEntry, TOUR } from '../../lessons/chapters/catalogue';
 
 /** Retired chapters, each with its replacement. Their links still work, but they are not listed. */
 const REPLACED: Readonly<Record<string, string>> = { 'where-raft-stands': 'two-phase-commit' };
@@ -8,6 +8,9 @@ const REPLACED: Readonly<Record<string, string>> = { 'where-raft-stands': 'two-p
 export type SyllabusChapter = Pick<ChapterCatalogueEntry, 'id' | 'steps' | 'together'>;
 
 export const CHAPTER_SYLLABUS: readonly SyllabusChapter[] = CHAPTERS.filter(({ id }) => !(id in REPLACED));
+
+/** All that can be presented or embedded. */
+export const TOUR_AND_CHAPTERS: readonly SyllabusChapter[] = [TOUR, ...CHAPTER_SYLLABUS];
 
 /** What everybody needs of Raft: the chapters up to network partitions. */
 export const CORE_CHAPTERS: readonly SyllabusChapter[] = CHAPTER_SYLLABUS.slice(

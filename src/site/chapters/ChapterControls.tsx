@@ -1,5 +1,5 @@
 import { useTexts } from '../../i18n';
-import { Icon, UnstyledButton } from '../../ui';
+import { Icon, IconButton, UnstyledButton } from '../../ui';
 import type { ChapterKeyHandlers } from './chapter-keys-and-swipes';
 
 interface ControlsProps {
@@ -8,12 +8,13 @@ interface ControlsProps {
   readonly keys: ChapterKeyHandlers;
   /** What the next step does; null: nothing in particular. */
   readonly label: string | null;
+  readonly onAgain: () => void;
   /** On phones: in the footer, with the link to the sandbox between the two buttons. */
   readonly narrow?: boolean;
 }
 
 /** Back and Next at fixed positions. */
-export function ChapterControls({ index, count, keys, label, narrow = false }: ControlsProps) {
+export function ChapterControls({ index, count, keys, label, onAgain, narrow = false }: ControlsProps) {
   const texts = useTexts().pages.story;
   const next = label ?? (index + 1 < count ? texts.next : keys.isLast ? texts.finish : texts.nextChapter);
   return (
@@ -32,6 +33,13 @@ export function ChapterControls({ index, count, keys, label, narrow = false }: C
         <span>{next}</span>
         <Icon name="next" />
       </button>
+      <IconButton
+        icon={<Icon name="again" />}
+        tip="above-end"
+        label={texts.again}
+        disabled={index === 0}
+        onClick={onAgain}
+      />
     </fieldset>
   );
 }

@@ -1,85 +1,56 @@
-import { use, useCallback, useEffect, useMemo, useState, useSyncExternalStore } from 'react';
-import {
-  type ChapterCaptions,
-  type ChapterListTexts,
-  fillCaptionPlaceholders,
-  tryItTextAtCue,
-  useTexts,
-} from '../../i18n';
+import { useCallback, useMemo, useState } from 'react';
+import { type ChapterCaptions, fillCaptionPlaceholders, tryItTextAtCue, useTexts } from '../../i18n';
 import {
   CHAPTERS,
   type Chapter,
   type CuePosition,
   captionValuesAt,
   clusterAtCue,
-  cueToOpenInSandbox,
-  findCuePositions,
-  raftGroupOfCue,
-  runOfChapterAct,
   type SideBySideRun,
   sideBySideRunsOfAct,
   tryItValuesAt,
 } from '../../lessons/chapters';
 import { ChapterTimeline } from '../../player/chapter/ChapterTimeline';
 import { unintroducedSymbolsAt } from '../../player/chapter/chapter-picture';
-import { createChapterPlayer } from '../../player/chapter/chapter-steps';
 import { LazyProtocolComparison, LazyProtocolComparisonResults } from '../../player/chapter/lazy-pictures';
-import { usePlayer } from '../../player/hooks/usePlayer';
 import { usePageTitle } from '../../player/layout/document-hooks';
 import { useFooterHeightCssVariable, usePageLayout } from '../../player/layout/layout-hooks';
 import { LoadBoundary } from '../../player/loading/LoadBoundary';
 import { LazyNextStepLink } from '../../player/progress/LazyNextStepLink';
-import { isLastChapterStep, loadReadingProgress, saveReadingStep } from '../../player/progress/reading-progress';
+import { isLastChapterStep, loadReadingProgress } from '../../player/progress/reading-progress';
 import { RaftGroupChooser } from '../../player/raft/RaftGroupChooser';
 import { useRaftGroups } from '../../player/raft/useRaftGroups';
-import { challengeAddress, chapterAddress, replaceAddressUnlessNavigated } from '../../player/route';
+import { challengeAddress } from '../../player/route';
 import { ScreenReaderText } from '../../player/screen-reader/ScreenReaderText';
 import { type StepPlayer, toldStepIndex } from '../../player/steps/step-player';
-import { useAppStore } from '../../player/store';
-import { continueInSandbox } from '../../player/store/address/continue-in-sandbox';
 import { hasLecture } from '../../player/store/stored-keys';
 import { PaperCitation } from '../../player/summary/PaperCitation';
-import { endsCore, nextChapterOf } from '../../player/texts/syllabus';
+import { endsCore } from '../../player/texts/syllabus';
 import { LiveStage } from '../../player/views/LiveStage';
 import { PageHeader } from '../shell/PageHeader';
-import { PreloadSandboxContext } from '../shell/sandbox-preload';
 import { ChapterControls } from './ChapterControls';
 import { ChapterMenu } from './ChapterMenu';
 import { ChapterNarration, type CueTexts, TryItSuggestion } from './ChapterNarration';
 import { ChapterPrediction } from './ChapterPrediction';
 import { ChapterShortcuts } from './ChapterShortcuts';
-import { type ChapterKeyHandlers, listenToSwipes, useChapterKeys } from './chapter-keys-and-swipes';
-import { localizeRunValues } from './localize-run';
+import { listenToSwipes, useChapterKeys } from './chapter-keys-and-swipes';
+import {
+  type ChapterReaderProps,
+  type PlayedChapterProps,
+  usePlayedChapter,
+  usePositionInAddress,
+  useStoryActions,
+} from './chapter-reading';
 import { OpenAsLectureLink } from './OpenAsLectureLink';
 
 export { preloadFirstChapterPicture } from '../../player/chapter/lazy-pictures';
 
 import { ChapterFigures } from '../../player/chapter/ChapterFigures';
 
-export interface ChapterReaderProps {
-  readonly className: string;
-  readonly chapter: Chapter;
-  /** The first cue to show; null: the start. */
-  readonly cue: string | null;
-  readonly captions: ChapterCaptions;
-  readonly contents: ChapterListTexts;
-}
-
 /** A chapter: the run at a cue, its caption, and the navigation. */
 export function ChapterReader(props: ChapterReaderProps) {
-  const store = useAppStore();
-  const { chapter, cue } = props;
-  const positions = useMemo(() => positionsOf(chapter), [chapter]);
-  const wanted = cue === null ? 0 : positions.findIndex((position) => position.cue.id === cue);
-  const player = usePlayer(() => createChapterPlayer(store, chapter, positions, { first: Math.max(0, wanted) }));
-  return player === null ? null : <PlayedChapter {...props} positions={positions} wanted={wanted} player={player} />;
-}
-
-interface PlayedChapterProps extends ChapterReaderProps {
-  readonly positions: readonly CuePosition[];
-  /** The index of the cue in the address; -1 if there is no such cue. */
-  readonly wanted: number;
-  readonly player: StepPlayer;
+  const played = usePlayedChapter(props);
+  return played && <PlayedChapter {...props} {...played} />;
 }
 
 function PlayedChapter({ className, chapter, captions, contents, positions, wanted, player }: PlayedChapterProps) {
@@ -134,7 +105,13 @@ function PlayedChapter({ className, chapter, captions, contents, positions, want
         </>
       ) : (
         <>
-          <ChapterControls index={saidAt.index} count={positions.length} keys={keys} label={next} />
+          <ChapterControls
+            index={saidAt.index}
+            count={positions.length}
+            keys={keys}
+            label={next}
+            onAgain={player.again}
+          />
           {prediction}
           {wayBack}
           {offer}
@@ -179,7 +156,14 @@ function PlayedChapter({ className, chapter, captions, contents, positions, want
           onGo={player.goTo}
         />
         {narrow ? (
-          <ChapterControls index={saidAt.index} count={positions.length} keys={keys} label={next} narrow />
+          <ChapterControls
+            index={saidAt.index}
+            count={positions.length}
+            keys={keys}
+            label={next}
+            onAgain={player.again}
+            narrow
+          />
         ) : null}
       </footer>
       <ScreenReaderText announces={false} />
@@ -192,28 +176,6 @@ function PlayedChapter({ className, chapter, captions, contents, positions, want
 function challengeOf({ id }: Chapter): string | null {
   const challenge = CHAPTERS.find((entry) => entry.id === id)?.challenge;
   return challenge === undefined ? null : challengeAddress({ challenge, variant: 1 });
-}
-
-function positionsOf(chapter: Chapter): readonly CuePosition[] {
-  const positions = findCuePositions(chapter);
-  if (!positions.ok) throw new Error(`The story has no moment for ${positions.error}.`);
-  return positions.value;
-}
-
-function usePositionInAddress(chapter: Chapter, player: StepPlayer, wanted: number) {
-  const state = useSyncExternalStore(player.subscribe, player.position);
-  // The address was edited, or the user went back in the history.
-  useEffect(() => {
-    if (wanted >= 0 && wanted !== player.position().index) player.goTo(wanted);
-  }, [wanted, player]);
-  // Keeps the address at the current cue, and the list of chapters up to date.
-  useEffect(() => {
-    const { id: cue } = player.steps[state.index];
-    const address = chapterAddress({ chapter: chapter.id, cue });
-    saveReadingStep(chapter.id, { cue, step: state.index + 1 });
-    replaceAddressUnlessNavigated(address);
-  }, [chapter, player, state.index]);
-  return state;
 }
 
 /** The texts of a cue, filled in with the state of the cluster. */
@@ -238,47 +200,6 @@ function useCueTexts(
       details: position.cue.question === undefined ? null : `#question=${position.cue.question}`,
     };
   }, [chapter, positions, position, captions, common, citation]);
-}
-
-function useStoryActions(
-  chapter: Chapter,
-  words: ChapterCaptions['words'],
-  player: StepPlayer,
-  position: CuePosition,
-  positions: readonly CuePosition[],
-): ChapterKeyHandlers {
-  const store = useAppStore();
-  const { language } = useTexts();
-  const preloadSandbox = use(PreloadSandboxContext);
-  return useMemo(() => {
-    const following = nextChapterOf(chapter.id);
-    return {
-      next: () => {
-        if (player.next()) return;
-        if (endsCore(chapter.id)) window.location.hash = '#summary';
-        else window.location.hash = following === null ? '#learn' : chapterAddress({ chapter: following, cue: null });
-      },
-      back: () => player.back(),
-      first: () => player.goTo(0),
-      last: () => player.goTo(positions.length - 1),
-      takeOver: (beside) => {
-        store.pause();
-        const at = cueToOpenInSandbox(positions, position);
-        const isHere = at === position;
-        const { group, run } = isHere
-          ? store.getState().session
-          : { group: raftGroupOfCue(at.cue), run: runOfChapterAct(chapter, at.act).run };
-        const time = Math.max(0, (isHere ? store.time() : at.time) + (beside?.shift ?? 0));
-        const taken = beside?.run ?? (words === undefined ? run : localizeRunValues(run, words));
-        const back = { chapter: chapter.id, cue: position.cue.id, ...(group > 1 ? { group } : {}) };
-        preloadSandbox(language)
-          .catch(() => undefined)
-          .then(() => continueInSandbox({ run: taken, time }, back))
-          .catch(() => undefined);
-      },
-      isLast: following === null,
-    };
-  }, [chapter, words, player, position, positions, store, language, preloadSandbox]);
 }
 
 interface PictureProps {

@@ -1,12 +1,19 @@
-import type { AnyRun } from '../../engine/sim';
+import type { Operation } from '../../engine/cluster-model';
+import type { AnyRun, Run } from '../../engine/sim';
 
 /** The run with its stored values translated. Nothing else about it changes. */
 export function localizeRunValues(run: AnyRun, words: Readonly<Record<string, string>>): AnyRun {
+  const local = (operation: Operation): Operation =>
+    operation.type === 'put' ? { ...operation, value: words[operation.value] ?? operation.value } : operation;
   const actions = run.actions.map((recorded): AnyRun['actions'][number] => {
     const { at, action } = recorded;
-    if (action.type !== 'clientRequest' || action.operation.type !== 'put') return recorded;
-    const { value } = action.operation;
-    return { at, action: { ...action, operation: { ...action.operation, value: words[value] ?? value } } };
+    if (action.type !== 'clientRequest') return recorded;
+    return { at, action: { ...action, operation: local(action.operation as Operation) } };
   });
-  return { ...run, actions };
+  const { config } = run as Run;
+  const initial = config.initial?.map((state) =>
+    state.commands === undefined ? state : { ...state, commands: state.commands.map((one) => one && local(one)) },
+  );
+  const localized = initial === undefined ? config : { ...config, initial };
+  return { ...run, actions, config: localized };
 }

@@ -5,7 +5,7 @@ import { CHALLENGES } from '../../lessons/challenges/catalogue';
 import { loadChapterLecturePlan } from '../../player/lecture/plan/chapter-plan';
 import { lectureStepsOfLinkOrText } from '../../player/lecture/plan/create-lecture-steps';
 import type { LectureCue } from '../../player/lecture/plan/lecture-plan';
-import { CHAPTER_SYLLABUS } from '../../player/texts/syllabus';
+import { TOUR_AND_CHAPTERS } from '../../player/texts/syllabus';
 import { Button, SelectField, TextField } from '../../ui';
 import { lectureFileErrorText } from './LectureList';
 
@@ -91,7 +91,7 @@ function FromChapter({ onAdd }: PartProps) {
       <SelectField
         label={texts.chapter}
         value={id}
-        choices={CHAPTER_SYLLABUS.map((entry) => ({ value: entry.id, label: chapters[entry.id].title }))}
+        choices={TOUR_AND_CHAPTERS.map((entry) => ({ value: entry.id, label: chapters[entry.id].title }))}
         onChange={(next) => {
           setId(next);
           setCues([]);

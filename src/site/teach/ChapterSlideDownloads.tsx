@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { CHAPTER_LIST_TEXTS, LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
 import { LazyLectureDownloads } from '../../player/lecture/lazy-lecture-components';
-import { CHAPTER_SYLLABUS } from '../../player/texts/syllabus';
+import { TOUR_AND_CHAPTERS } from '../../player/texts/syllabus';
 import { SelectField } from '../../ui';
 
 /** A chapter as slides. Saved lectures offer theirs in the editor. */
@@ -15,7 +15,7 @@ export function ChapterSlideDownloads() {
       <SelectField
         label={texts.chooseChapter}
         value={id}
-        choices={CHAPTER_SYLLABUS.map((entry) => ({ value: entry.id, label: chapters[entry.id].title }))}
+        choices={TOUR_AND_CHAPTERS.map((entry) => ({ value: entry.id, label: chapters[entry.id].title }))}
         onChange={setId}
       />
       <LazyLectureDownloads key={id} address={`#lecture=${id}`} />

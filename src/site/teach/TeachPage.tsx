@@ -5,7 +5,7 @@ import { COURSES } from '../../lessons/courses';
 import { usePageTitle } from '../../player/layout/document-hooks';
 import { PageHeading } from '../../player/layout/PageHeading';
 import { SiteSectionLinks } from '../../player/layout/SiteSectionLinks';
-import { CHAPTER_SYLLABUS } from '../../player/texts/syllabus';
+import { TOUR_AND_CHAPTERS } from '../../player/texts/syllabus';
 import { OpeningPicture } from '../shell/OpeningPicture';
 import { PageShell } from '../shell/PageShell';
 import { ChapterSlideDownloads } from './ChapterSlideDownloads';
@@ -106,8 +106,8 @@ function Teach() {
       </section>
       <section>
         <h2>{texts.chapters}</h2>
-        <ol className="teach__chapters ruled">
-          {CHAPTER_SYLLABUS.map(({ id }) => (
+        <ol className="teach__chapters ruled" start={0}>
+          {TOUR_AND_CHAPTERS.map(({ id }) => (
             <li key={id}>
               <a href={`#story=${id}`}>{chapters[id].title}</a>
               <span>

@@ -2,6 +2,7 @@ import { homePageTexts } from '../site/home';
 import { appTexts } from './app';
 import { logAndTimelineTexts } from './log-and-timeline';
 import { startupTexts } from './startup-texts';
+import { tourTitle } from './tour-title';
 import { formatShortcutKey, uiCommandGroupNames, uiCommandTexts } from './ui-commands';
 
 // Navigation, the home page, and the controls of chapters.
@@ -66,10 +67,7 @@ export const pageTexts = {
 
   list: {
     title: 'Raft, one idea at a time',
-    tour: {
-      title: 'Raft in ten minutes',
-      about: 'How servers agree on one word, and why no crash can take it from them.',
-    },
+    tour: tourTitle,
     chapter: (number: number) => `Chapter ${number}`,
     minutes: (minutes: number) => `about ${minutes} min`,
     start: 'Start here',
@@ -100,6 +98,7 @@ export const pageTexts = {
     takeOver: 'Take over',
     healFirst: 'Heal the network first.',
     free: 'This cluster is yours now. Crash, cut and write as you like.',
+    again: 'Play this step again',
     takeOverHint: 'The cluster is yours from here; the chapter waits.',
     narration: 'Narration',
     controls: 'Steps',

@@ -1,5 +1,7 @@
+import { tourTitle } from '../core/tour-title';
 /** Titles of the chapters, and what each is about, by their ids. */
 export const chapterTitles = {
+  tour: tourTitle,
   'replicated-state': {
     title: 'Replicated state machines',
     about: 'One server dies, and your data with it. Several servers with the same log don’t lose a word.',

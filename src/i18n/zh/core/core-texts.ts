@@ -7,6 +7,7 @@ import { homePageTexts } from '../site/home';
 import { appTexts } from './app';
 import { logAndTimelineTexts } from './log-and-timeline';
 import { startupTexts } from './startup-texts';
+import { tourTitle } from './tour-title';
 import { formatShortcutKey, uiCommandGroupNames, uiCommandTexts } from './ui-commands';
 
 const pages: typeof enPages = {
@@ -61,7 +62,7 @@ const pages: typeof enPages = {
 
   list: {
     title: '逐章学 Raft',
-    tour: { title: '十分钟看懂 Raft', about: '几个节点怎样记住同一个词，又为什么宕机也丢不了。' },
+    tour: tourTitle,
     chapter: (number) => `第 ${number} 章`,
     minutes: (minutes) => `约 ${minutes} 分钟`,
     start: '从这里开始',
@@ -92,6 +93,7 @@ const pages: typeof enPages = {
     takeOver: '接管集群',
     healFirst: '先恢复网络。',
     free: '集群现在归你了：宕机、断网、写入，随你试。',
+    again: '重播这一步',
     takeOverHint: '从这一刻起由你操作，本章会在这里等你。',
     narration: '讲解',
     controls: '步骤',

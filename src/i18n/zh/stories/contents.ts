@@ -1,6 +1,8 @@
 import type { chapterTitles as en } from '../../en/stories/contents';
+import { tourTitle } from '../core/tour-title';
 
 export const chapterTitles: typeof en = {
+  tour: tourTitle,
   'replicated-state': {
     title: '复制状态机',
     about: '只有一个节点，它一坏，数据就没了。几个节点保存同一份日志，就一个字也不会丢。',

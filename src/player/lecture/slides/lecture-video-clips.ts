@@ -1,6 +1,7 @@
 /** A lecture as video frames: each step is held long enough to read, then the run plays to the next. */
 
 import { planMove, sampleMove } from '../../steps/move';
+import { readingTimeOf } from '../../steps/pacing';
 import type { StepMotion } from '../../steps/step';
 import { VIDEO_FRAME_MS } from '../../views/export/video-frame-times';
 import type { LectureCue } from '../plan/lecture-plan';
@@ -13,14 +14,8 @@ export interface LectureVideoClip {
   readonly motion?: StepMotion<LectureCue> | null;
 }
 
-/** Reading time in real milliseconds: a base, plus a time for each letter and each CJK character. */
-const READING_MS = { least: 2500, letter: 55, character: 180 } as const;
-
-function readingTime({ caption, name, lines = [] }: LectureCue): number {
-  const text = [caption || name, ...lines].join(' ');
-  const characters = [...text].filter((letter) => letter > '\u2e7f').length;
-  return READING_MS.least + characters * READING_MS.character + (text.length - characters) * READING_MS.letter;
-}
+const readingTime = ({ caption, name, lines = [] }: LectureCue): number =>
+  readingTimeOf([caption || name, ...lines].join(' '));
 
 export function lectureVideoClipsOf(cues: readonly LectureCue[]): readonly LectureVideoClip[] {
   return cues.flatMap((cue, i) => {

@@ -80,6 +80,7 @@ function advance(core: StoreInternals, elapsed: number, usual: number): void {
   const most = isNear && auto ? elapsed * INTO_CLIMAX * MILLISECOND : Number.POSITIVE_INFINITY;
   const left = Math.max(0, (loop?.to ?? Number.POSITIVE_INFINITY) - before - playhead.carry);
   const length = course?.pace?.(elapsed) ?? Math.min(most, left, auto ? lengthAtAutoSpeed(core, elapsed) : usual);
+  playhead.speed = Math.abs(length) / MILLISECOND / elapsed;
   advancePlayhead(playhead, length, length >= 0 && isMotionReduced(core));
   const arrives = course !== null && hasArrived(course, playhead.time);
   if (arrives) movePlayheadTo(playhead, course.until);

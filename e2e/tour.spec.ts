@@ -1,0 +1,72 @@
+/** The tour, as a reader with a hand in it, and as one who only watches. */
+import type { Page } from '@playwright/test';
+import { accessibilityViolations } from './axe.ts';
+import { emulateReducedMotion, expect, openPage, serverLocator, test } from './helpers.ts';
+
+const sentence = (page: Page) => page.locator('.tour__sentence');
+
+async function goOnTo(page: Page, cue: string): Promise<void> {
+  while (!page.url().endsWith(`cue=${cue}`)) {
+    const before = page.url();
+    await page.locator('.controls__next').click();
+    await expect(page).not.toHaveURL(before);
+  }
+}
+
+async function centreOf(page: Page, id: number) {
+  const box = await serverLocator(page, id).boundingBox();
+  if (box === null) throw new Error(`S${id} is out of sight`);
+  return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+}
+
+/** Draws a line from between two servers to between two others. */
+async function drawBetween(page: Page, ...pairs: readonly (readonly [number, number])[]): Promise<void> {
+  for (const [i, [one, other]] of pairs.entries()) {
+    const [a, b] = [await centreOf(page, one), await centreOf(page, other)];
+    await page.mouse.move((a.x + b.x) / 2, (a.y + b.y) / 2, { steps: 3 });
+    await (i === 0 ? page.mouse.down() : page.mouse.up());
+  }
+}
+
+test('the reader sends a word, crashes the leader, predicts, draws the cut and takes over', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await page.goto('./');
+  await page.getByRole('link', { name: 'Raft in ten minutes' }).first().click();
+  await expect(page).toHaveURL(/cue=server$/);
+  await goOnTo(page, 'word');
+  expect(await accessibilityViolations(page)).toEqual([]);
+  await page.getByRole('textbox', { name: 'Your word' }).fill('owl');
+  await page.keyboard.press('Enter');
+  await expect(sentence(page)).toHaveText('The server remembers “owl”.');
+  await expect(page.locator('.server-value')).toHaveText(['owl']);
+
+  await goOnTo(page, 'what-if');
+  await serverLocator(page, 1).click();
+  await expect(serverLocator(page, 1)).toHaveAccessibleName(/crashed/);
+  await goOnTo(page, 'lacks');
+  await page.getByRole('button', { name: 'No', exact: true }).click();
+  await expect(sentence(page)).toContainText('S2 refuses');
+  await expect(page.locator('.step-question .is-right')).toContainText('No');
+
+  await goOnTo(page, 'five');
+  await expect(page.locator('[data-server]')).toHaveCount(5);
+  await drawBetween(page, [5, 1], [3, 4]);
+  await expect(page.getByText(/^Once more/)).toBeVisible();
+  await drawBetween(page, [1, 2], [3, 4]);
+  await expect(sentence(page)).toHaveText('No message gets across the cut.');
+
+  await goOnTo(page, 'end');
+  await expect(page.locator('.server-value')).toHaveText(Array(5).fill('owl'));
+  await page.getByRole('button', { name: 'Break it yourself' }).click();
+  await expect(page).toHaveURL(/#run=.*&back=tour\.end$/);
+  await expect(page.locator('.server-value')).toHaveText(Array(5).fill('owl'));
+});
+
+test('it plays by itself, and a scene opens as text', async ({ page }) => {
+  await openPage(page, '#story=tour&cue=followers');
+  await page.getByRole('button', { name: 'Play by itself' }).click();
+  await expect(sentence(page)).toContainText('it becomes a candidate');
+  await page.getByRole('button', { name: 'More' }).click();
+  await page.getByRole('menuitem', { name: 'Edit this scene as text' }).click();
+  await expect(page.locator('.cm-content')).toContainText('Every server starts as a **follower**.');
+});
