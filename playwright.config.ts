@@ -44,16 +44,6 @@ export default defineConfig({
     browserName: 'chromium',
     actionTimeout: 40_000,
     viewport: { width: 1280, height: 800 },
-    // Most journeys need all tools; those that begin like a reader's clear this.
-    storageState: {
-      cookies: [],
-      origins: [
-        {
-          origin: new URL(baseURL).origin,
-          localStorage: [{ name: 'raftarium.settings', value: JSON.stringify({ version: 1, allTools: true }) }],
-        },
-      ],
-    },
     // It would download the whole page for every journey.
     serviceWorkers: 'block',
     // Recording takes a quarter of the time. Enable it with `RAFTARIUM_TRACE=1`.

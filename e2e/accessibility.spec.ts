@@ -16,6 +16,8 @@ import {
 } from './helpers.ts';
 import { describeFocus, smallTouchTargets, unreachableWhenZoomed, walkTabOrder } from './keyboard-access.ts';
 
+test.use({ drawers: ['timeline', 'inspector', 'logs', 'clients'] });
+
 /** The faults in any theme, with the state in which they occur. */
 async function check(page: Page, what: string, scope?: AxeScope): Promise<void> {
   await waitForPaint(page);

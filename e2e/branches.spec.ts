@@ -11,6 +11,8 @@ import {
   waitForPaint,
 } from './helpers.ts';
 
+test.use({ drawers: ['timeline', 'logs'] });
+
 /** Seeks to a time by entering it. */
 async function goTo(page: Page, milliseconds: number): Promise<void> {
   await page.keyboard.press('g');

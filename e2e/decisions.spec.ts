@@ -19,6 +19,8 @@ import {
   waitForPaint,
 } from './helpers.ts';
 
+test.use({ drawers: ['logs'] });
+
 test.describe.configure({ mode: 'parallel' });
 
 /** A row of a ballot strip. */

@@ -15,6 +15,8 @@ import {
   withWrites,
 } from './helpers.ts';
 
+test.use({ drawers: ['timeline', 'inspector', 'logs'] });
+
 test('after a leader crashes, another leads in a higher term; the old one restarts as a follower and keeps its log', async ({
   page,
 }) => {

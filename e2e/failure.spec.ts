@@ -10,6 +10,8 @@ import {
   waitForPaint,
 } from './helpers.ts';
 
+test.use({ drawers: ['timeline', 'logs'] });
+
 /** Makes a method throw while `window.broken` is true, like a bug would. */
 async function breakable(page: Page, path: readonly [type: string, method: string]): Promise<void> {
   await page.addInitScript(([type, method]) => {

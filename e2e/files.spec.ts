@@ -22,6 +22,8 @@ import {
   waitForPaint,
 } from './helpers.ts';
 
+test.use({ drawers: ['timeline', 'logs'] });
+
 /** The file that a click downloads, as text. */
 async function downloaded(page: Page, press: () => Promise<void>): Promise<{ name: string; text: string }> {
   const [download] = await Promise.all([page.waitForEvent('download'), press()]);

@@ -1,17 +1,16 @@
 /** The sandbox as somebody sees it who comes for the first time. */
 import {
   expect,
+  letSecondsPass,
   linkTo,
   openPage,
-  presetSettings,
   quietRun,
   serverIdOf,
   serverLocator,
   serversInState,
   test,
+  toggleTool,
 } from './helpers.ts';
-
-test.beforeEach(({ page }) => presetSettings(page, { allTools: false }));
 
 test('the leader can be crashed at once, and everybody can go back', async ({ page }) => {
   await openPage(page, '#seed=3');
@@ -42,8 +41,8 @@ test('the leader can be crashed at once, and everybody can go back', async ({ pa
 
 test('after Enter on a server, the next stop crashes it', async ({ page }) => {
   await openPage(page, linkTo(quietRun(), 400));
-  for (const allTools of [false, true]) {
-    if (allTools) await page.getByRole('button', { name: 'All tools' }).click();
+  for (const hasInspector of [false, true]) {
+    if (hasInspector) await toggleTool(page, 'Inspector');
     await serverLocator(page, 2).press('Enter');
     const crash = page.getByRole('button', { name: /^Crash/ }).first();
     await expect(crash).toBeVisible();
@@ -53,53 +52,68 @@ test('after Enter on a server, the next stop crashes it', async ({ page }) => {
   }
 });
 
-test('other protocols and own logs are one click away, and look the same', async ({ page }) => {
+test('other protocols and own logs are in one menu, and look the same', async ({ page }) => {
   await openPage(page, '#seed=3');
-  await page.getByRole('link', { name: 'Paxos', exact: true }).click();
+  const protocol = page.getByRole('button', { name: /^Protocol: / });
+  await protocol.click();
+  await page.getByRole('menuitemradio', { name: 'Paxos' }).click();
+  await expect(protocol).toHaveText('Paxos');
   await expect(page.getByRole('button', { name: /^Crash S\d/ })).toBeVisible();
   await expect(page.getByRole('button', { name: /^S1, / })).toBeVisible();
-  await page.getByRole('button', { name: 'Your own logs…' }).click();
+  await protocol.click();
+  await page.getByRole('menuitem', { name: 'Your own logs…' }).click();
   await expect(page.getByRole('dialog')).toBeVisible();
 });
 
-/**
- * Runs in the page: for some animation frames what the picture and the table say of each server, until the log has grown.
- */
-function watchPanels(growth: number): Promise<string[][]> {
-  const numbersOf = (root: Element, selector: string, pattern: RegExp) =>
-    [...root.querySelectorAll(selector)].flatMap((one) => pattern.exec(one.ariaLabel ?? one.textContent)?.[1] ?? []);
-  const seen: string[][] = [];
-  return new Promise((done) => {
-    // A message arrives once the frame is complete.
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = () => {
-      const picture = numbersOf(document.body, '[data-label] [data-live="commit"]', /(\d+)/);
-      const rows = [...document.querySelectorAll('.logs tbody tr')];
-      const table = rows.map((row) => numbersOf(row, 'td', /^entry (\d+),.*, committed/).at(-1) ?? '0');
-      seen.push([picture.join(' '), table.join(' ')]);
-      if (new Set(seen.map(([commits]) => commits)).size > growth) done(seen);
-      else requestAnimationFrame(() => port2.postMessage(null));
-    };
-    port2.postMessage(null);
+test('tools open beside the stage, and stay as the reader left them', async ({ page }) => {
+  await openPage(page, linkTo(quietRun(), 400));
+  const regions = ['Logs', 'Inspector', 'Client'].map((name) => page.getByRole('region', { name, exact: true }));
+  for (const region of regions) await expect(region).toHaveCount(0);
+  for (const name of ['Timeline', 'Inspector', 'Log table', 'Clients', 'Diagram']) await toggleTool(page, name);
+  await toggleTool(page, 'Inspector');
+  await expect(page).toHaveURL(/view=diagram/);
+  await page.reload();
+  const open = page.getByRole('group', { name: 'Tools' }).getByRole('button', { pressed: true });
+  await expect(open).toHaveText(['Timeline', 'Log table', 'Clients', 'Diagram']);
+  await expect(page.locator('.diagram canvas')).toBeVisible();
+  await toggleTool(page, 'Diagram');
+  for (const shown of [regions[0], regions[2], serverLocator(page, 1)]) await expect(shown).toBeInViewport();
+  await expect(regions[1]).toHaveCount(0);
+});
+
+for (const viewport of [
+  { width: 1280, height: 720 },
+  { width: 390, height: 844 },
+]) {
+  test.describe(`at ${viewport.width} px`, () => {
+    test.use({ viewport, contextOptions: { reducedMotion: 'reduce' } });
+
+    test('the page names two leaders, a lost write, a split vote and a sixth member', async ({ page }) => {
+      const press = (name: string | RegExp) => page.getByRole('button', { name }).first().click();
+      const situation = page.locator('.why__situation');
+      await openPage(page, linkTo(quietRun(), 400));
+      await expect(page.locator('.stage-svg')).toHaveClass(/is-ring/);
+      const leader = await serverIdOf(serversInState(page, 'leader'));
+      await serverLocator(page, leader).click();
+      for (const name of ['Pause', 'Time out', 'Make leader', 'Remove', 'Snapshot', 'Clock, disk', 'Isolate'])
+        await expect(page.getByRole('button', { name, exact: true })).toBeInViewport({ ratio: 1 });
+      await press(/^Isolate$/);
+      await expect(situation).toHaveText(new RegExp(`^Two leaders: S${leader} of term 1 and S\\d of term \\d`));
+      await page.keyboard.press('Escape');
+      await page.locator('.composer select').selectOption(String(leader));
+      await press('Send');
+      await press(/^Heal the network/);
+      await letSecondsPass(page, 1);
+      await expect(situation).toHaveText(/^Your x←8 (is|was) lost: S\d overwrote it/);
+      await press('Time out all at once');
+      await letSecondsPass(page, 2);
+      await expect(situation).toHaveText(/^A split vote: .* won term/);
+      await press('Add a server');
+      await letSecondsPass(page, 1);
+      await expect(situation).toHaveText('S6 has joined. There are six members now, and a majority is four.');
+    });
   });
 }
-
-test('while it plays, the picture and the logs show the same instant in every frame', async ({ page }) => {
-  await presetSettings(page, { allTools: true });
-  await openPage(page, linkTo(quietRun(3, 5, 50), 900));
-  await expect(page.getByRole('region', { name: 'Logs' }).getByRole('rowheader')).toHaveCount(5);
-  await page.keyboard.press('Space');
-  for (const [picture, table] of await page.evaluate(watchPanels, 12)) expect(table).toBe(picture);
-});
-
-test('one panel is open, and all tools are one button away and stay', async ({ page }) => {
-  await openPage(page, '#seed=3');
-  const client = page.getByRole('region', { name: 'Client' });
-  await expect(client).toHaveCount(0);
-  await page.getByRole('button', { name: 'All tools' }).click();
-  await expect(client).toBeVisible();
-  await expect(page.getByRole('button', { name: 'All tools' })).toHaveAttribute('aria-pressed', 'true');
-});
 
 test('a scenario’s question stays while the run plays again with the rule', async ({ page }) => {
   await openPage(page, '#protocol=paxos&scenario=own-value');

@@ -15,6 +15,8 @@ import {
 } from './helpers.ts';
 import { recordAnnouncements, takeAnnouncements } from './live-regions.ts';
 
+test.use({ drawers: ['timeline'] });
+
 /** Everything announced until a matching sentence. */
 async function heardUntil(page: Page, last: RegExp): Promise<string[]> {
   const all: string[] = [];

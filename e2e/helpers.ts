@@ -2,13 +2,20 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { encodeRun } from '../src/engine/share/run-link';
 import { createRaftRun, defaultRunConfig, MILLISECOND, type Run } from '../src/engine/sim';
+import type { Drawer } from '../src/player/store/app-state';
 import { test as base } from './shared-tab-fixture.ts';
 
 /**
  * A journey fails if the page logs an error, throws, or contacts another host. Journeys that break the page on purpose
  * clear the list.
  */
-export const test = base.extend<{ faults: string[] }>({
+export const test = base.extend<{ faults: string[]; drawers: readonly Drawer[] }>({
+  // A journey finds the sandbox as a new reader does, unless it asks for drawers with `test.use`.
+  drawers: [[], { option: true }],
+  page: async ({ page, drawers }, use) => {
+    if (drawers.length > 0) await page.addInitScript(rememberDrawers, drawers);
+    await use(page);
+  },
   faults: [
     async ({ page, baseURL }, use) => {
       const faults: string[] = [];
@@ -36,6 +43,17 @@ export const test = base.extend<{ faults: string[] }>({
 });
 
 export { expect };
+
+/** Runs in the page: as if the reader had left these drawers open on an earlier visit. */
+function rememberDrawers(drawers: readonly Drawer[]): void {
+  if (location.protocol !== 'about:' && window === top)
+    localStorage['raftarium.settings'] ??= JSON.stringify({ version: 1, drawers });
+}
+
+/** Opens or closes a tool beside the stage. */
+export async function toggleTool(page: Page, name: string): Promise<void> {
+  await page.getByRole('group', { name: 'Tools' }).getByRole('button', { name, exact: true }).click();
+}
 
 /** A run with this many servers, whose client does nothing by itself or writes about every `interval` milliseconds. */
 export function quietRun(seed = 3, servers = 5, interval = 0): Run {
@@ -83,8 +101,9 @@ export async function openAt(page: Page, run: Run, milliseconds: number): Promis
 /** Saved settings for the page to start with. */
 export async function presetSettings(page: Page, settings: Record<string, unknown>): Promise<void> {
   await page.addInitScript((kept) => {
-    if (location.protocol !== 'about:')
-      localStorage.setItem('raftarium.settings', JSON.stringify({ version: 1, allTools: true, ...kept }));
+    if (location.protocol === 'about:') return;
+    const { drawers } = JSON.parse(localStorage.getItem('raftarium.settings') ?? '{}');
+    localStorage.setItem('raftarium.settings', JSON.stringify({ version: 1, drawers, ...kept }));
   }, settings);
 }
 

@@ -14,6 +14,8 @@ import {
   waitForPaint,
 } from './helpers.ts';
 
+test.use({ drawers: ['timeline', 'inspector', 'logs', 'clients'] });
+
 // The bundler has to load them: it finds the languages that the settings offer.
 const load = <Module>(path: string) => runnerImport<Module>(path, { configFile: false }).then(({ module }) => module);
 

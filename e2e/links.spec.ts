@@ -17,6 +17,8 @@ import {
   waitForPaint,
 } from './helpers.ts';
 
+test.use({ drawers: ['timeline', 'logs'] });
+
 test('the address contains run and instant: a reload resumes exactly, and the copied link opens the same', async ({
   page,
   context,

@@ -12,6 +12,8 @@ import {
   waitForPaint,
 } from './helpers.ts';
 
+test.use({ drawers: ['timeline', 'inspector', 'logs', 'clients'] });
+
 const sheet = (page: Page, name: string) => page.getByRole('dialog', { name });
 
 test('a server is added, catches up without a vote, and votes', async ({ page }) => {

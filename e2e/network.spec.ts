@@ -15,6 +15,8 @@ import {
   waitForPaint,
 } from './helpers.ts';
 
+test.use({ drawers: ['timeline', 'inspector', 'clients'] });
+
 const words = (page: Page): Locator => page.getByRole('region', { name: 'The cluster in words' });
 
 /** The reachable messages in the picture. */

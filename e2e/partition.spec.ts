@@ -14,6 +14,8 @@ import {
   waitForPaint,
 } from './helpers.ts';
 
+test.use({ drawers: ['timeline', 'logs', 'clients'] });
+
 /** Sends a request with the command line below the operations. */
 async function ask(page: Page, id: number, operation: string): Promise<void> {
   const client = page.getByRole('region', { name: 'Client' });

@@ -6,6 +6,8 @@ import { accessibilityViolations } from './axe';
 import { chunkNamed } from './chunks.ts';
 import { emulateReducedMotion, expect, openPage, presetSettings, runPaletteCommand, test } from './helpers';
 
+test.use({ drawers: ['timeline'] });
+
 test('two-phase commit waits for its coordinator, and a link keeps what was done', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await emulateReducedMotion(page);
@@ -150,7 +152,7 @@ test('a protocol speaks in its own words from the first picture on', async ({ pa
     await page.goto(`./${address}`);
     await expect(
       page
-        .locator('#root :is(.stage-words, .teaching-stage)')
+        .locator('#root .teaching-stage')
         .getByText(/^(ready|promised|proposes|asks)/)
         .first(),
     ).toBeVisible();
@@ -178,7 +180,7 @@ test('on a projector, the protocol is chosen in the header', async ({ page }) =>
 test('a changed scenario is not shared under its name, and what is shared says which branch it has', async ({
   page,
 }) => {
-  await presetSettings(page, { theme: 'light', allTools: true });
+  await presetSettings(page, { theme: 'light' });
   await emulateReducedMotion(page);
   await page.goto('./#protocol=two-phase-commit&scenario=coordinator-gone&t=20');
   await expect(page.getByText('The coordinator dies at the worst moment', { exact: true })).toBeVisible();

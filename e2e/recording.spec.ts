@@ -14,6 +14,8 @@ import {
   waitForPaint,
 } from './helpers.ts';
 
+test.use({ drawers: ['timeline', 'logs'] });
+
 /** Three servers; n2 votes for both candidates of term 1. */
 const NODES = ['n1', 'n2', 'n3'];
 const vote = (id: number, from: string, to: string) => [

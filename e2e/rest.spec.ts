@@ -11,6 +11,8 @@ import {
   waitForPaint,
 } from './helpers.ts';
 
+test.use({ drawers: ['timeline', 'inspector', 'logs', 'clients'] });
+
 /** Runs in the page before anything else: counts requested and pending frames and timers. */
 function countWork(): void {
   let asked = 0;

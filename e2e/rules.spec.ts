@@ -16,6 +16,8 @@ import {
   timeInAddress,
 } from './helpers';
 
+test.use({ drawers: ['timeline'] });
+
 const { run, until } = counterexampleScenarioFor('quorumHalf');
 const [broken] = findViolations(run, until);
 

@@ -15,6 +15,8 @@ import {
   timeInAddress,
 } from './helpers';
 
+test.use({ drawers: ['timeline'] });
+
 const run = doubleVoteRun();
 const [broken] = findViolations(run, SECOND);
 

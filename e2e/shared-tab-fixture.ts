@@ -41,7 +41,6 @@ async function cleanUp(context: BrowserContext, page: Page, { scripts, sessions 
   await page.goto('./redirect.js');
   await page.evaluate(() => {
     localStorage.clear();
-    localStorage.setItem('raftarium.settings', JSON.stringify({ version: 1, allTools: true }));
     sessionStorage.clear();
   });
   await page.goto('about:blank');

@@ -13,6 +13,8 @@ import {
   waitForPaint,
 } from './helpers.ts';
 
+test.use({ drawers: ['timeline', 'logs'] });
+
 test('steps, breakpoints and a loop by keyboard', async ({ page }) => {
   await openAt(page, quietRun(7, 5, 200), 600);
   await test.step('along an RPC and back to the same state', async () => {

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { chunkNamed, delayRequests } from './chunks.ts';
-import { expect, presetSettings, test } from './helpers.ts';
+import { expect, test } from './helpers.ts';
 
 const gzipped = (file: string) => gzipSync(readFileSync(`dist/${file}`)).length;
 const kilobytes = (sizes: readonly number[]) => Math.round(sizes.reduce((sum, size) => sum + size, 0) / 1000);
@@ -18,7 +18,6 @@ const LIMITS = {
 
 for (const [address, [limit, maxFiles]] of Object.entries(LIMITS)) {
   test(`${address} weighs at most ${limit} kB in ${maxFiles} files`, async ({ page }) => {
-    await presetSettings(page, { allTools: false });
     const files = new Set<string>();
     page.on('request', (request) => {
       const file = new URL(request.url()).pathname.replace('/raftarium/', '') || 'index.html';
@@ -34,8 +33,7 @@ for (const [address, [limit, maxFiles]] of Object.entries(LIMITS)) {
 
   // If this fails, a late group of `src/build/chunk-groups.ts` has taken a shared module: name it in an earlier one.
   test(`${address} shows its cluster before the late chunks`, async ({ page }) => {
-    await presetSettings(page, { allTools: false });
-    await delayRequests(page, chunkNamed('(links|background|dense|logs|explain|controls|safety)'));
+    await delayRequests(page, chunkNamed('(links|background|log-table|logs|explain|controls|safety)'));
     await page.goto(`./${address}`, { waitUntil: 'commit' });
     await expect(page.locator('[data-server="1"]')).toBeVisible();
   });
