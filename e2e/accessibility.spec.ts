@@ -127,7 +127,7 @@ test('axe finds nothing with every mark on the page, in any menu and in any pane
   await openAt(page, quietRun(3, 5, 100), 1500);
   for (const key of ['1', 'c', '2', 'z', '3', 'i', '5', 't', 'ArrowRight', 'ArrowRight', '.'])
     await page.keyboard.press(key);
-  await expect(page.locator('.message.is-selected')).toBeVisible();
+  await expect(page.locator('[data-message].is-selected')).toBeVisible();
   await check(page, 'crashed, paused, isolated, a message selected');
 
   for (const name of ['Menu', /^Theme/, /servers\. Start/, 'More speeds']) {

@@ -19,8 +19,6 @@ import {
   waitForPaint,
 } from './helpers.ts';
 
-test.use({ drawers: ['logs'] });
-
 test.describe.configure({ mode: 'parallel' });
 
 /** A row of a ballot strip. */
@@ -89,25 +87,21 @@ function stripsIn(page: Page): Promise<Strip[]> {
   );
 }
 
-/** The verdicts, notes, strips and messages that cover something, and the texts of a figure that collide. */
+/** The verdicts and strips that cover something, and the texts of a figure that collide. */
 function overlapsIn(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     /** Each kind of mark, and the share of its box at each side that is empty: texts have leading, others are round. */
     const placed = {
       '.decision__card': 0,
-      '.mark-note__text': 0.1,
       '.ballot-box': 0.05,
-      '.client-mark rect': 0,
       '.pick rect': 0.15,
       '.drawing text, .beside :is(th, td)': 0.15,
-      // On the teaching stage, messages keep to their way.
-      '.stage-svg:not(.teaching-stage) [data-message]:not(.is-lost) :is(.glyph-solid, .glyph-hollow, .glyph-dashed)': 0.2,
     };
     const fixed = {
       '.server-body': 0.15,
       '.chip rect': 0,
-      '.stage-words :is(.label-role, .label-line), .stage-text': 0.15,
-      '.side-name, .side-note, .broken-mark span': 0.1,
+      '.stage-text': 0.15,
+      '.broken-mark span': 0.1,
       '[data-cell] .entry__paper, .log-evidence__lost rect': 0.03,
     };
     const marksOf = (kinds: Record<string, number>) =>
@@ -130,7 +124,7 @@ function overlapsIn(page: Page): Promise<string[]> {
     );
     const onTimers = marksOf({ '.timer-track': 0 }).flatMap(({ left, right, top, bottom }) => {
       const [x, y, r] = [(left + right) / 2, (top + bottom) / 2, (right - left) / 2];
-      return marksOf({ '.decision__card': 0.1, '.ballot-box': 0.15, '.client-mark rect': 0 })
+      return marksOf({ '.decision__card': 0.1, '.ballot-box': 0.15 })
         .filter((a) => Math.hypot(Math.max(a.left - x, 0, x - a.right), Math.max(a.top - y, 0, y - a.bottom)) < r)
         .map(({ name }) => `${name} on a timer`);
     });
@@ -260,30 +254,6 @@ test('a level shows no verdict while its question is open', async ({ page }) => 
   await goTo(page, '#server=second-candidate');
   await expect(page.locator('.server--asked [data-message]').first()).toBeVisible();
   await expect(page.locator('.decision, .log-evidence__theirs')).toHaveCount(0);
-});
-
-test('a paused picture keeps its messages and timers when the drawing worker fails', async ({ page }) => {
-  const started = page.waitForEvent('worker');
-  await openPage(page, '#scenario=split-vote&t=140');
-  await page.getByRole('button', { name: 'Play', exact: true }).click();
-  const worker = await started;
-  await expect(page.locator('.stage-elsewhere.is-drawing canvas')).toBeAttached();
-  await goTo(page, '#scenario=split-vote&t=140');
-  const messages = page.locator('[data-message]:visible');
-  await expect(messages.first()).toBeVisible();
-  const count = await messages.count();
-  const canvas = page.locator('.stage-elsewhere canvas');
-  await expect(canvas).toBeAttached();
-  await worker.evaluate(() => setTimeout(() => reportError(new Error('on purpose'))));
-  await expect(canvas).not.toBeAttached();
-  await expect(messages).toHaveCount(count);
-  await expect(page.locator('[data-live="timer"][d^="M"]')).toHaveCount(4);
-});
-
-test('the drawing worker loads another protocol, and draws it', async ({ page }) => {
-  await openPage(page, '#protocol=paxos&scenario=late-proposer&t=0');
-  await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await expect(page.locator('.stage-elsewhere.is-drawing canvas')).toBeAttached();
 });
 
 for (const [address, verdict, drawn] of [

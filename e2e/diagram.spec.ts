@@ -4,7 +4,7 @@ import { expect, test } from './helpers.ts';
 
 const time = (page: Page) => Number(/&t=([\d.]+)/.exec(page.url())?.[1]);
 /** The option that a screen reader would read. */
-const active = (page: Page) => page.getByRole('option', { selected: true });
+const active = (page: Page) => page.locator('.diagram').getByRole('option', { selected: true });
 
 test('the space-time diagram: a link, causes and effects, the list, a click, and the way back', async ({ page }) => {
   await page.goto('./#scenario=two-leaders&t=1700&view=diagram');

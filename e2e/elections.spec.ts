@@ -42,7 +42,13 @@ test('after a leader crashes, another leads in a higher term; the old one restar
   await waitForPaint(page);
   expect(await entriesOf(page, first)).toEqual(kept);
   // A restarted server knows what is committed only after the new leader tells it.
-  expect((await logOf(page, first)).every((entry) => entry.includes('not committed'))).toBe(true);
+  await expect(page.getByRole('rowheader', { name: new RegExp(`^S${first}, .*commit index 0`) })).toBeVisible();
+  await expect(
+    page
+      .locator('.log-row')
+      .nth(first - 1)
+      .locator('.is-unaware'),
+  ).toHaveCount(3);
 
   await letSecondsPass(page, 1);
   await expect(serverLocator(page, first)).toHaveAccessibleName(/follower/);

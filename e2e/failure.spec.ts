@@ -35,6 +35,8 @@ async function expectRescue(page: Page, state: string, faults: string[]): Promis
   await page.evaluate('window.broken = false');
   await failure.getByRole('button', { name: 'Continue from here' }).click();
   await expect(serverLocator(page, 1)).toBeVisible();
+  // The panel covers the logs.
+  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   await waitForPaint(page);
   expect(await pageState(page)).toBe(state);
 
@@ -68,9 +70,8 @@ test('after an exception in the animation clock, the page explains it, and the r
   page,
   faults,
 }) => {
-  // Without the drawing thread the page draws in the clock's frames.
-  await page.addInitScript('delete window.Worker');
-  await breakable(page, ['CanvasRenderingContext2D', 'clearRect']);
+  // The timeline is painted in the clock's frames.
+  await breakable(page, ['OffscreenCanvas', 'transferToImageBitmap']);
   await openAt(page, quietRun(3, 5, 200), 900);
   await serverLocator(page, 2).click();
   await page.keyboard.press('c');

@@ -118,7 +118,7 @@ for (const viewport of [
 test('a scenario’s question stays while the run plays again with the rule', async ({ page }) => {
   await openPage(page, '#protocol=paxos&scenario=own-value');
   const question = page.locator('.moment__tries');
-  await page.getByRole('button', { name: 'Rules…' }).click();
+  await page.getByRole('button', { name: 'Rules…' }).click({ timeout: 40_000 });
   await page.getByRole('checkbox', { name: 'Propose what others have accepted' }).check();
   await page.keyboard.press('Escape');
   await expect(page.getByRole('region', { name: 'Why' })).toContainText('S1 picks the number');

@@ -7,7 +7,6 @@ import {
   expect,
   linkTo,
   openPage,
-  presetSettings,
   quietRun,
   serverIdOf,
   serverLocator,
@@ -127,7 +126,6 @@ test.describe('on a phone', () => {
   ]) {
     test(`${what} is there before its scripts`, async ({ page }) => {
       if (/^#\w+=/.test(address)) needsDeepLinks();
-      await presetSettings(page, { allTools: false });
       const release = await holdScripts(page);
       await page.goto(`./${address}`, { waitUntil: 'commit' });
       const drawn = page.locator('[data-prerendered]');
@@ -230,7 +228,6 @@ test('what is pressed in the drawing shows it at once, and counts as soon as the
 
 test('a press in the drawing does not pass for a key', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await presetSettings(page, { allTools: false });
   const release = await holdScripts(page);
   await page.goto('./#play', { waitUntil: 'commit' });
   const cut = await page.locator('[data-prerendered] button', { hasText: 'Cut the network' }).boundingBox();

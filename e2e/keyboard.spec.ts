@@ -176,7 +176,7 @@ test('the legend of a mark appears on hover and on focus', async ({ page }) => {
   await openPage(page, '#scenario=split-vote&t=145');
   const sign = page.locator('.sign');
   await serverLocator(page, 2).focus();
-  await expect(sign).toHaveText(/^Candidate: one dot per voter/);
+  await expect(sign).toHaveText(/^Candidate: asks the others/);
   await serverLocator(page, 3).hover();
   await expect(sign).toHaveText(/^Follower: the ring is its election timer/);
   await page.mouse.move(5, 300);
@@ -232,7 +232,7 @@ test('the tab key goes through the whole page in order, always in sight, and is 
   expect(stops.filter(({ seen }) => !seen).map(({ name }) => name)).toEqual([]);
   expect(stops.filter(({ cover }) => cover !== null).map(({ name, cover }) => `${name}: ${cover}`)).toEqual([]);
   const regions = stops.map(({ region }) => region).filter((region, i, all) => region !== all[i - 1]);
-  expect(regions).toEqual(['BANNER', 'This run', 'Cluster', 'Why', '', 'Logs', 'Client', 'Time']);
+  expect(regions).toEqual(['BANNER', 'This run', 'Why', 'Cluster', '', 'Logs', 'Inspector', 'Client', 'Time']);
 
   for (let i = 0; i < 12; i++) await page.keyboard.press('Shift+Tab');
   expect(await focused(page)).not.toBeNull();

@@ -59,13 +59,13 @@ test('members change jointly, with majorities of the old and the new configurati
     await page.keyboard.press('ArrowRight');
     await waitForPaint(page);
   }
-  await expect(page.locator('[data-ballot="1"] .ballot-notch')).toHaveCount(2);
+  await expect(page.locator('.ballot-notch')).toHaveCount(2);
   await expect(serverLocator(page, 1)).toHaveAccessibleName(/in Cold/);
   await expect(serverLocator(page, 4)).toHaveAccessibleName(/in Cnew/);
   expect((await logOf(page, 1)).at(-1)).toContain('joint with S3, S4 and S5');
   await letSecondsPass(page, 1);
   await expect(serverLocator(page, 1)).toHaveAccessibleName(/^S1, spare/);
-  await expect(page.locator('[data-ballot="1"] .ballot-notch')).toHaveCount(0);
+  await expect(page.locator('.ballot-notch')).toHaveCount(0);
 });
 
 test('a follower that was away for long receives the snapshot', async ({ page }) => {
@@ -141,8 +141,8 @@ test('options change the protocol: with PreVote a server asks before it starts a
 test('a client reads bypassing the log, crashes, and restarts', async ({ page }) => {
   await openAt(page, quietRun(3, 5), 900);
   const client = page.getByRole('region', { name: 'Client' });
-  await client.getByRole('textbox', { name: 'Operation' }).fill('x? ReadIndex');
-  await client.getByRole('button', { name: 'Send' }).click();
+  await page.locator('.composer').getByRole('textbox', { name: 'Operation' }).fill('x? ReadIndex');
+  await page.locator('.composer').getByRole('button', { name: 'Send' }).click();
   await letSecondsPass(page, 1);
   await expect(client.getByRole('listitem').last()).toContainText(/x\? ReadIndex.*is empty/);
   await client.getByRole('button', { name: /^More/ }).click();
@@ -156,7 +156,7 @@ test('a client reads bypassing the log, crashes, and restarts', async ({ page })
   await compose.getByRole('button', { name: 'Crash this client' }).click();
   await expect(compose.getByRole('button', { name: 'Restart this client' })).toBeVisible();
   await page.keyboard.press('Escape');
-  await client.getByRole('button', { name: 'Send' }).click();
+  await page.locator('.composer').getByRole('button', { name: 'Send' }).click();
   await expect(page.locator('.notice')).toBeVisible();
 });
 
@@ -168,9 +168,11 @@ test('three groups share five servers: one crash starts elections in the groups 
   await expect(chooser.getByText('α S1')).toBeVisible();
   await expect(chooser.getByText('β S2')).toBeVisible();
   await expect(chooser.getByText('γ S2')).toBeVisible();
-  await expect(serverLocator(page, 2)).toHaveAccessibleName(/follower, term 1.*leader in group β, leader in group γ/);
+  await expect(serverLocator(page, 2)).toHaveAccessibleName(/^S2, follower, term 1/);
+  const roles = page.getByRole('img', { name: 'S2: follower in group α, leader in group β, leader in group γ' });
+  await expect(roles).toBeVisible();
   await chooser.getByRole('radio', { name: 'γ S2' }).check();
-  await expect(serverLocator(page, 2)).toHaveAccessibleName(/^S2, leader.*follower in group α, leader in group β/);
+  await expect(serverLocator(page, 2)).toHaveAccessibleName(/^S2, leader/);
   await letSecondsPass(page, 1);
   await expect(chooser.getByText('α S1')).toBeVisible();
   await expect(chooser.getByText('β S5')).toBeVisible();

@@ -69,7 +69,7 @@ test('timing, clock and disk can be changed', async ({ page }) => {
   const leader = await serverIdOf(serversInState(page, 'leader'));
   await page.keyboard.press(String(leader));
   const inspector = page.getByRole('region', { name: 'Inspector' });
-  await inspector.getByRole('button', { name: 'Change clock or disk' }).click();
+  await inspector.getByRole('button', { name: 'Clock, disk' }).click();
   const machine = page.getByRole('dialog', { name: `Clock and disk of S${leader}` });
   await machine.getByRole('textbox', { name: 'Clock speed' }).fill('0.5');
   await machine.getByRole('group', { name: 'Clock', exact: true }).getByRole('button', { name: 'Apply' }).click();
@@ -119,7 +119,7 @@ test('messages in transit are dropped, duplicated and delivered one by one', asy
   await expect(inspector).toContainText('no longer in flight');
 
   await page.keyboard.press('.');
-  await expect(page.locator('.message.is-selected')).toBeVisible();
+  await expect(page.locator('[data-message].is-selected')).toBeVisible();
   const now = await displayedTime(page);
   await press('Deliver now');
   await page.keyboard.press('ArrowRight');

@@ -49,11 +49,11 @@ test('one file contains the whole page: pictures, story, lab and all languages, 
 
   await page.getByRole('button', { name: 'Open the sandbox' }).click();
   await expect(page).toHaveURL(/#run=/);
-  const allTools = page.getByRole('button', { name: 'All tools' });
-  if ((await allTools.getAttribute('aria-pressed')) !== 'true') await allTools.click();
-  await page.getByRole('button', { name: 'Play', exact: true }).first().click();
-  // The drawing thread starts from within the file.
-  await expect.poll(() => page.evaluate(() => document.querySelector('.stage-elsewhere canvas') !== null)).toBe(true);
+  const worker = page.waitForEvent('worker');
+  await page.getByRole('button', { name: 'Diagram' }).click();
+  // The diagram's worker starts from within the file.
+  expect(await (await worker).evaluate(() => typeof OffscreenCanvas)).toBe('function');
+  await expect(page.locator('.diagram canvas').first()).toBeVisible();
   await page.goto('about:blank');
   await page.goto(`${address}#scenario=two-leaders&t=1400`);
   await expect(page.getByRole('button', { name: /^S\d, leader, / })).toHaveCount(2);

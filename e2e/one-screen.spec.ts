@@ -1,12 +1,12 @@
 import type { Page } from '@playwright/test';
-import { expect, openAt, openPage, presetSettings, quietRun, test, waitForPaint } from './helpers.ts';
+import { expect, openAt, openPage, presetSettings, quietRun, test, toggleTool, waitForPaint } from './helpers.ts';
 
-test.use({ viewport: { width: 1280, height: 720 } });
+test.use({ viewport: { width: 1280, height: 720 }, drawers: ['timeline', 'logs', 'clients'] });
 
 /** Selectors of the parts that must be visible at once without covering each other. */
 const PARTS = ['.head', '.stage-pane', '.log-pane', '.client', '.why', '.transport', '.time__picture'];
 
-/** In the projector theme everything is larger, and the client is in a panel. */
+/** In the projector theme everything is larger, and the drawers below the first may be out of sight. */
 const PARTS_PROJECTED = PARTS.filter((part) => part !== '.client');
 
 /** Smallest text that an audience can read, in pixels of a screen of 1920 × 1080. */
@@ -118,6 +118,9 @@ for (const servers of [3, 9]) {
     await page.keyboard.press('c');
     await expect(page.getByRole('region', { name: 'Inspector' })).toContainText('S2');
     expect(await layoutFaults(page, [...PARTS, '.inspector'])).toEqual([]);
+    // The timeline does not cut the state of a server off.
+    for (const name of ['Log table', 'Inspector']) await toggleTool(page, name);
+    expect(await layoutFaults(page, ['.stage-pane', '.inspector', '.time__picture'])).toEqual([]);
   });
 }
 
@@ -134,46 +137,25 @@ test('for an audience, the logs of nine servers fit on any screen', async ({ pag
   }
 });
 
-test('for an audience, the logs take more than half of the height', async ({ page }) => {
-  await presetSettings(page, { theme: 'projector' });
-  await openPage(page, '#scenario=figure-8');
-  for (const [width, height] of [
-    [1280, 720],
-    [1366, 768],
-    [1920, 1080],
-  ]) {
-    await page.setViewportSize({ width, height });
-    await waitForPaint(page);
-    // The lazy pane may replace its placeholder during a measurement.
-    await expect
-      .poll(async () => (await page.locator('.log-pane__box').boundingBox())?.height ?? 0)
-      .toBeGreaterThan(height / 2);
-  }
-});
-
-test('for an audience, the logs keep their size, however long the sentence below them is', async ({ page }) => {
-  await presetSettings(page, { theme: 'projector' });
+test('for an audience, the stage has most of the height, however long the sentence beside it is', async ({ page }) => {
+  await presetSettings(page, { theme: 'projector', drawers: [] });
   await openPage(page);
   const stage = await page.locator('.stage').boundingBox();
+  expect(stage?.height).toBeGreaterThan(720 * 0.75);
   await openPage(page, '#scenario=figure-8');
-  // What the scenario is about takes no room from the servers.
-  expect(await page.locator('.stage').boundingBox()).toEqual(stage);
-  await expect(page.locator('.log-pane__box')).toContainText('S1');
-  const next = page.getByRole('button', { name: 'Next key moment' });
-  const [heights, lengths] = [new Set<number>(), new Set<number>()];
+  const lengths = new Set<number>();
   for (let i = 0; i < 12; i++) {
-    await next.click();
+    await page.keyboard.press('Shift+ArrowRight');
     await waitForPaint(page);
-    heights.add((await page.locator('.log-pane').boundingBox())?.height ?? 0);
-    lengths.add((await page.locator('.why__sentence').boundingBox())?.height ?? 0);
+    expect(await page.locator('.stage').boundingBox()).toEqual(stage);
+    lengths.add(await page.locator('.why').evaluate(({ clientHeight }) => clientHeight));
   }
   expect(lengths.size).toBeGreaterThan(1);
-  expect(heights.size).toBe(1);
 });
 
-test('what just happened is told to the end, with few tools and with all', async ({ page }) => {
-  for (const allTools of [false, true]) {
-    await presetSettings(page, { allTools });
+test('what just happened is told to the end, with drawers and without', async ({ page }) => {
+  for (const drawers of [[], ['timeline', 'logs']]) {
+    await presetSettings(page, { drawers });
     for (const [address, end] of [
       ['#scenario=check-quorum&t=350.58', 'look for another.'],
       ['#scenario=lease-read&t=218.641', 'without asking.'],
@@ -190,7 +172,7 @@ test('what just happened is told to the end, with few tools and with all', async
         await page.setViewportSize({ width, height });
         await waitForPaint(page);
         const hidden = await sentence.evaluate((element) => {
-          const boxes = [element, element.closest('.calm__said') ?? element];
+          const boxes = [element, element.closest('.sandbox__caption') ?? element];
           return Math.max(...boxes.map((box) => box.scrollHeight - box.clientHeight));
         });
         expect(hidden, `${address} at ${width} × ${height}`).toBeLessThan(5);

@@ -16,9 +16,9 @@ import {
 
 test.use({ drawers: ['timeline', 'logs', 'clients'] });
 
-/** Sends a request with the command line below the operations. */
+/** Sends a request with the field below the actions. */
 async function ask(page: Page, id: number, operation: string): Promise<void> {
-  const client = page.getByRole('region', { name: 'Client' });
+  const client = page.locator('.composer');
   await client.getByRole('combobox', { name: 'Server to ask' }).selectOption(`To S${id}`);
   await client.getByRole('textbox', { name: 'Operation' }).fill(operation);
   await client.getByRole('button', { name: 'Send' }).click();
@@ -77,7 +77,7 @@ test('two sides, two leaders: only the majority answers, and healing overwrites 
 test('a line dragged across the picture cuts the network between the servers on both sides', async ({ page }) => {
   await openAt(page, quietRun(), 400);
   await page.getByRole('button', { name: 'Cut the network' }).click();
-  await expect(page.getByText('Drag a line across the servers')).toBeVisible();
+  await expect(page.getByText('drag across the servers')).toBeVisible();
   const middle = async (id: number) => {
     const box = await serverLocator(page, id).boundingBox();
     if (box === null) throw new Error(`S${id} has no place.`);
@@ -85,9 +85,9 @@ test('a line dragged across the picture cuts the network between the servers on 
   };
   const [top, right, low] = [await middle(1), await middle(2), await middle(3)];
   const x = (top.x + low.x) / 2;
-  // It may start on the text below the picture.
-  const text = await page.locator('.why__head').boundingBox();
-  await page.mouse.move(x, (text?.y ?? 0) + 8);
+  // It may start below the picture.
+  const stage = await page.locator('.stage').boundingBox();
+  await page.mouse.move(x, (stage?.y ?? 0) + (stage?.height ?? 0) + 3);
   await page.mouse.down();
   await page.mouse.move(x, right.y, { steps: 4 });
   await page.mouse.move(x, top.y - 30, { steps: 4 });
@@ -95,10 +95,10 @@ test('a line dragged across the picture cuts the network between the servers on 
   expect(await page.evaluate(() => String(getSelection()))).toBe('');
   const words = page.getByRole('region', { name: 'The cluster in words' });
   await expect(words).toContainText(/The network is partitioned: .*S2 and S3/);
-  await expect(page.getByRole('button', { name: 'Cut the network' })).toHaveAttribute('aria-pressed', 'false');
+  await expect(page.locator('.is-cutting')).toHaveCount(0);
   const heal = page.getByRole('button', { name: 'Heal the network' });
   await heal.click();
   await expect(words).not.toContainText('partitioned');
   await waitForPaint(page);
-  await expect(heal).toBeDisabled();
+  await expect(heal).toHaveCount(0);
 });

@@ -10,6 +10,7 @@ import {
   serversInState,
   test,
   timeInAddress,
+  toggleTool,
   waitForPaint,
   withWrites,
 } from './helpers.ts';
@@ -112,21 +113,20 @@ test('touch is enough to cut and heal the network, write, and crash the leader',
 
   const leader = await serverIdOf(serversInState(page, 'leader'));
   await tools.getByRole('button', { name: 'Write' }).tap();
+  await toggleTool(page, 'Clients');
   await expect(page.getByRole('region', { name: 'Client' }).getByRole('listitem')).toHaveCount(1);
   await tools.getByRole('button', { name: `Crash S${leader}` }).tap();
   await expect(serverLocator(page, leader)).toHaveAccessibleName(/crashed/);
   await expect(tools.getByRole('button', { name: `Crash S${leader}` })).toHaveCount(0);
 });
 
-test('every server is seen on the stage and in the logs, held sideways, too, where a chapter goes on', async ({
-  page,
-}) => {
+test('every server is seen with its log, held sideways, too, where a chapter goes on', async ({ page }) => {
   await page.setViewportSize({ width: 844, height: 390 });
   await openAt(page, quietRun(), 400);
   const foot = page.getByRole('group', { name: 'Playback' });
   for (const id of [1, 2, 3, 4, 5]) await expectAbove(serverLocator(page, id), foot);
   await expect(page.locator('.why')).toBeInViewport();
-  const last = page.getByRole('region', { name: 'Logs' }).getByRole('rowheader').last();
+  const last = page.locator('.stage-svg');
   await expectAbove(last, foot);
   for (const [width, height] of [
     [360, 740],
@@ -134,7 +134,7 @@ test('every server is seen on the stage and in the logs, held sideways, too, whe
   ]) {
     await page.setViewportSize({ width, height });
     await waitForPaint(page);
-    await expectAbove(last, page.getByRole('group', { name: 'Actions' }), `S5 in the logs at ${width}`);
+    await expectAbove(last, page.getByRole('group', { name: 'Actions' }), `the stage at ${width}`);
   }
   // Figure 8 is about its logs, so what to see there does not push them out of sight.
   await openPage(page, '#scenario=figure-8');
@@ -147,7 +147,7 @@ test('every server is seen on the stage and in the logs, held sideways, too, whe
     await page.setViewportSize({ width, height });
     await waitForPaint(page);
     const below = page.getByRole('group', { name: width > height ? 'Playback' : 'Actions' });
-    await expectAbove(last, below, `S5 in Figure 8 at ${width}`);
+    await expectAbove(last, below, `Figure 8 at ${width}`);
   }
   for (const [address, count, beside] of [
     ['./', 5, '.hero__next'],
@@ -259,6 +259,7 @@ test('a finger moves the logs sideways and the page up and down, and a tap right
   context,
 }) => {
   await openAt(page, quietRun(3, 5, 50), 3000);
+  await toggleTool(page, 'Log table');
   const logs = page.getByRole('group', { name: 'Logs', exact: true });
   await logs.scrollIntoViewIfNeeded();
   const touch = await context.newCDPSession(page);

@@ -13,13 +13,13 @@ test('two-phase commit waits for its coordinator, and a link keeps what was done
   await emulateReducedMotion(page);
   await page.goto('./#protocol=two-phase-commit&scenario=coordinator-gone');
   await expect(page.getByText('Now they are stuck')).toBeVisible();
-  await expect(page.getByRole('button', { name: /^S\d, promised, waits$/ })).toHaveCount(4);
+  await expect(page.getByRole('button', { name: /^S\d, promised, waits/ })).toHaveCount(4);
   expect(await accessibilityViolations(page)).toEqual([]);
 
   await page.getByRole('button', { name: 'S1, down' }).click();
   await page.getByRole('button', { name: 'Restart', exact: true }).click();
   await page.getByRole('button', { name: 'Play', exact: true }).first().click();
-  await expect(page.getByRole('button', { name: /^S\d, called off$/ })).toHaveCount(4, { timeout: 20_000 });
+  await expect(page.getByRole('button', { name: /^S\d, called off/ })).toHaveCount(4, { timeout: 20_000 });
   await page.getByRole('button', { name: 'Pause', exact: true }).first().click();
   await expect(page.getByRole('cell', { name: 'x=5, called off' })).toHaveCount(5);
 

@@ -93,7 +93,7 @@ test('a recording opens at its mistake, plays, cannot be changed, and makes way 
   await page.keyboard.press('Escape');
   await expect(serverLocator(page, 2)).toHaveAccessibleName(/^S2, follower/);
   await expect(page.getByRole('button', { name: 'Copy link' })).toBeDisabled();
-  await expect(page.getByRole('button', { name: 'Cut the network' })).toBeDisabled();
+  await expect(page.getByRole('button', { name: 'Cut the network' })).toHaveCount(0);
   await page.keyboard.press('2');
   await page.keyboard.press('c');
   await expect(page.getByText('This is a recording: you can watch it')).toBeVisible();
@@ -145,9 +145,11 @@ test('a long recording shows its progress and can be cancelled, and nothing is l
   await page.getByRole('button', { name: 'Cancel' }).click();
   await expect(progress).toHaveCount(0);
   await throttleCpu(page, 1);
+  await page.keyboard.press('Escape');
   await waitForPaint(page);
   expect(await pageState(page)).toBe(before);
 
+  await page.keyboard.press('Shift+O');
   await chooser.setInputFiles(file);
   await expect(page.getByText('Recording: long.jsonl')).toBeVisible({ timeout: 60_000 });
   await page.keyboard.press('End');

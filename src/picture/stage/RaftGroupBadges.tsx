@@ -1,4 +1,5 @@
 import type { Role, ServerId } from '../../engine/cluster-model';
+import { useTexts } from '../../i18n';
 import { ROLE_BADGE_SHAPES, serverBadgeStyleOf } from '../shared/badges';
 import { roleBadgeBox, roleBadgePath } from '../shared/message-glyphs';
 import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
@@ -25,7 +26,13 @@ const ANGLE_STEP = 0.52;
 /** The roles of one server in all groups: the letter is the group, the shape is the role. */
 export function RaftGroupBadges({ id, groups, r }: { id: ServerId; groups: RaftGroupRoles; r: number }) {
   const size = Math.max(8.6, r * 0.24);
-  return groups.states.map(({ members }, i) => {
+  const { stage: texts, common } = useTexts();
+  const roles = groups.states.flatMap(({ members }, i) =>
+    members[id - 1] === undefined || members[id - 1].status === 'crashed'
+      ? []
+      : texts.inGroup(raftGroupLetter(i + 1), texts.role[members[id - 1].role]),
+  );
+  const badges = groups.states.map(({ members }, i) => {
     const member = members[id - 1];
     if (member === undefined || member.status === 'crashed') return null;
     const angle = FIRST_ANGLE + ANGLE_STEP * i;
@@ -42,6 +49,12 @@ export function RaftGroupBadges({ id, groups, r }: { id: ServerId; groups: RaftG
       />
     );
   });
+  return roles.length === 0 ? null : (
+    // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a group is not interactive.
+    <g role="img" aria-label={common.labelled(common.server(id), common.parts(roles))}>
+      {badges}
+    </g>
+  );
 }
 
 interface RaftGroupBadgeProps {

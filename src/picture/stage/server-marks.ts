@@ -49,7 +49,7 @@ function marksOfServer(scene: StageScene, server: ServerView, isCounting: boolea
     layer: LAYER.bodies,
     ...{ id, x, y, r: layout.r, opacity, role, status, apart, showsRole, term },
     name: scene.nameOf(id),
-    description: describeServer(state, texts, null, note ?? logDescription(scene, server)),
+    description: describeServer(state, texts, note ?? logDescription(scene, server)),
     letter: texts.letters[role],
     formerLook: showsRole || before === 'crashed' ? (before ?? '') : 'follower',
     former: changed === undefined ? 0 : 1 - scene.effect(changed.at),

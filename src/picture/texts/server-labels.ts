@@ -1,4 +1,3 @@
-import { type RaftGroupRoles, raftGroupLetter } from '../stage/RaftGroupBadges';
 import type { StageServerState } from '../stage/server-state';
 import type { StageTexts } from '../stage/stage-types';
 
@@ -34,12 +33,7 @@ export function serverStateText(
 }
 
 /** The description for screen readers. */
-export function describeServer(
-  server: StageServerState,
-  texts: StageTexts,
-  groups: RaftGroupRoles | null = null,
-  note: string | null = null,
-): string {
+export function describeServer(server: StageServerState, texts: StageTexts, note: string | null = null): string {
   const { id, term, isolated, waiting, status, role, membership, half, handsOverTo } = server;
   const state = status === 'paused' ? texts.pausedRole(role) : serverStateText(server, texts);
   const rest: string[] = [];
@@ -52,12 +46,6 @@ export function describeServer(
   if (handsOverTo !== null) rest.push(texts.handsOver(handsOverTo));
   if (isolated) rest.push(texts.isolated);
   if (waiting > 0) rest.push(texts.waiting(waiting));
-  for (const [i, { members }] of (groups?.states ?? []).entries()) {
-    const member = members[id - 1];
-    if (member !== undefined && member.status !== 'crashed' && i + 1 !== groups?.shown) {
-      rest.push(texts.inGroup(raftGroupLetter(i + 1), texts.role[member.role]));
-    }
-  }
   if (note) rest.push(note);
   return texts.describe(id, state, term, rest);
 }

@@ -1,4 +1,3 @@
-import { AnimatePresence } from 'framer-motion';
 import { type ReactNode, useEffect, useRef } from 'react';
 import { useTexts } from '../../i18n';
 import { usePageLayout } from '../../player/layout/layout-hooks';
@@ -29,24 +28,23 @@ export function useSideTools(): SideTool[] {
 
 export function Drawers() {
   const tools = useSideTools();
-  const scroll = useFocusableScroll<HTMLDivElement>(useTexts().app.tools.label);
+  const scroll = useFocusableScroll<HTMLElement>();
+  const { label } = useTexts().app.tools;
   const hasMounted = useRef(false);
   useEffect(() => {
     hasMounted.current = true;
   }, []);
   return (
-    <div className="drawers" {...scroll}>
-      <AnimatePresence>
-        {tools.map((tool) => {
-          const Content = SIDE_TOOLS[tool];
-          return (
-            <Drawer key={tool} tool={tool} isNew={hasMounted.current}>
-              <Content />
-            </Drawer>
-          );
-        })}
-      </AnimatePresence>
-    </div>
+    <section className="drawers" aria-label={tools.length > 0 ? label : undefined} {...scroll}>
+      {tools.map((tool) => {
+        const Content = SIDE_TOOLS[tool];
+        return (
+          <Drawer key={tool} tool={tool} isNew={hasMounted.current}>
+            <Content />
+          </Drawer>
+        );
+      })}
+    </section>
   );
 }
 
