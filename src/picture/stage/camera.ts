@@ -6,6 +6,7 @@ import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
 import { logBoxes } from './free-space';
 import type { StageScene } from './stage-scene';
 import { boxOfText, CLIENT_RADIUS } from './teaching-layout';
+import { countsDown } from './timer-marks';
 
 const MAX_ZOOM = 2.4;
 const MARGIN = 12;
@@ -16,14 +17,20 @@ const boxOf = ([x, y, width]: ZoomView, stage: Size): Box =>
 const viewOf = ({ x, y, width, height }: Box): ZoomView => [x + width / 2, y + height / 2, width];
 
 /** It follows from the layout and the view alone, so it stands still while a step plays. */
-export function cameraOf({ layout, view, clients }: StageScene): Box {
+export function cameraOf(scene: StageScene): Box {
+  const { layout, view, clients } = scene;
   const { size, seats, r } = layout;
   const { servers = [], client = false } = view.focus ?? {};
   const logs = logBoxes(layout);
   const boxes = [
     ...seats.flatMap((seat, i) =>
       servers.includes(i + 1)
-        ? [boxAround(seat, 2 * r * TIMER_RING_RADIUS_RATIO), ...seat.room, ...logs.slice(i, i + 1)]
+        ? [
+            boxAround(seat, 2 * r * TIMER_RING_RADIUS_RATIO),
+            ...seat.room,
+            ...boxOfText(countsDown(scene) ? seat.countdown : null),
+            ...logs.slice(i, i + 1),
+          ]
         : [],
     ),
     ...(client ? layout.clients.slice(0, clients.length) : []).flatMap((one) => [

@@ -32,7 +32,11 @@ export function carriedBy(scene: StageScene, journey: Journey, message: Message,
   if (entries !== null) return entries;
   /** @param start where it leaves a row */
   const saying = (words: readonly string[], start: Point): Carried => {
-    const lines = words.map((line) => scene.withNames(line));
+    // Where no log tells it, a request says its term.
+    const hasTerm = request !== undefined && layout.columns === 0 && scene.shows('terms') && 'term' in message;
+    const lines = [...words, ...(hasTerm ? [texts.chip(Number(message.term))] : [])].map((line) =>
+      scene.withNames(line),
+    );
     const width = Math.max(...lines.map((line) => estimateTextWidth(line, ENVELOPE_FONT))) + 14;
     const height = 8 + lines.length * (ENVELOPE_FONT + 2);
     const way =

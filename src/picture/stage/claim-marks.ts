@@ -165,12 +165,7 @@ export function claimMarks(scene: StageScene, taken: readonly Box[]): Mark[] {
 export function sideLabels(scene: StageScene, taken: readonly Box[]): { marks: Mark[]; boxes: Box[] } {
   const { frame, layout, texts, view } = scene;
   const groups = partitionGroups(frame.network);
-  if (
-    groups.length < 2 ||
-    view.isQuestion ||
-    (layout.isNarrow && layout.columns > 0) ||
-    !(scene.shows('verdicts') || scene.shows('tallies'))
-  )
+  if (groups.length < 2 || view.isQuestion || layout.isNarrow || !(scene.shows('verdicts') || scene.shows('tallies')))
     return { marks: [], boxes: [] };
   // Two groups that overlap are enough to take in.
   if (scene.subject.claim?.type === 'overlap') return { marks: [], boxes: [] };

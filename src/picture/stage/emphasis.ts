@@ -64,7 +64,11 @@ export function emphasisOf(scene: Situation): Emphasis {
     if (isRoutine(scene, journey)) {
       // Beside a sentence, a heartbeat would be taken for a copy of the entry, and its answer for a confirmation.
       const isAnswer = scene.kit.appearanceOf(packet).positive !== null;
-      const misleads = isAnswer ? view.subject !== undefined : isAboutWrite && !subject.heartbeats;
+      const misleads = subject.heartbeats
+        ? isAnswer && subject.commitIndex
+        : isAnswer
+          ? view.subject !== undefined
+          : isAboutWrite;
       if (misleads && scene.kit.hasRoles && scene.shows('logs')) return 0;
       if (!subject.heartbeats) return ROUTINE;
     }

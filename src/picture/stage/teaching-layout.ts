@@ -269,7 +269,7 @@ function ringOf(needs: LayoutNeeds, r: number, hasWords: boolean): Arranged {
   const rim = r * RIM;
   const column = clients > 0 && !isNarrow && (clients > 2 || servers > 5) ? CLIENT_COLUMN : 0;
   const cellHeight = needs.columns === 0 ? 0 : clamp(r * 0.85, 24, 36);
-  const longest = (width - column) / (servers > 5 ? 4.6 : servers > 3 ? (isNarrow ? 3 : 3.8) : 2.3);
+  const longest = (width - column) / (servers > 5 ? 4.6 : servers > 3 ? (isNarrow ? 2.8 : 3.8) : 2.3);
   const term = needs.hasIndexes && cellHeight < 30 ? 20 : 0;
   const pitch = clamp(needs.command + 16 + term, isNarrow ? 34 : 52, longest / Math.min(2, needs.columns || 2));
   const columns = Math.min(needs.columns ?? 4, 6, Math.floor(longest / pitch + 0.01));
@@ -277,7 +277,8 @@ function ringOf(needs: LayoutNeeds, r: number, hasWords: boolean): Arranged {
   const words = hasWords ? Math.min(Math.max(needs.state, value), width / 5 + (isNarrow ? 40 : 0)) : 0;
   const pip = servers > 7 ? 4.5 : r < 28 ? 7 : r < 40 ? 9.5 : 11;
   const tally = { width: servers * (2 * pip + 3) + 4, height: needs.hasTallies ? 2 * pip + 6 : 0 };
-  const half = Math.max((columns * pitch) / 2, tally.width / 2, r * 1.5, isNarrow ? words / 2 : rim + 10 + words) + 4;
+  const half =
+    Math.max((columns * pitch) / 2, tally.width / 2, r * 1.5, isNarrow ? words / 2 : r * 1.52 + 4 + words) + 4;
   // The room of a tally is kept while it is hidden, so that no server moves when it appears.
   const above = Math.max(r * 1.45, rim + 2 * pip + 14);
   const below = Math.max(r * 1.45, rim + 6 + cellHeight + (isNarrow && words > 0 ? 18 : 0)) + 4;
@@ -287,7 +288,7 @@ function ringOf(needs: LayoutNeeds, r: number, hasWords: boolean): Arranged {
     const top = y + rim + 5;
     const side = x > center.x - 1 ? 1 : -1;
     const textAt = (sign: number, room: number, lines: number): TextPlace => ({
-      ...{ x: x + sign * (rim + 9), y: y + (lines > 1 ? -3 : 4.5), width: room, lines },
+      ...{ x: x + sign * (r * 1.52 + 4), y: y + (lines > 1 ? -3 : 4.5), width: room, lines },
       anchor: sign > 0 ? 'start' : 'end',
     });
     const under = { x, y: top + cellHeight + 14, anchor: 'middle', width: words, lines: 1 } as const;

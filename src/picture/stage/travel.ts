@@ -1,4 +1,5 @@
 /** How any message moves along its way: it leaves, arrives, bounces or is lost. */
+import { easeLinear, easeQuadIn } from 'd3';
 import type { ServerId } from '../../engine/cluster-model';
 import { type AnyProtocolTypes, isServerToServerPacket } from '../../engine/sim';
 import { clamp } from '../../engine/utils';
@@ -61,8 +62,10 @@ export function travel(scene: StageScene, journey: Journey, parcel: Parcel, ligh
   // The simulator loses messages at a fixed part of their way, but here they burst at the wall.
   const isCut = dropReason === 'cut' && share(due) > 0 && isServerToServerPacket<AnyProtocolTypes>(packet);
   const reach = isCut ? (fractionAtWall(scene, journey, way) ?? share(due)) / share(due) : 1;
+  // A request starts slowly, so that half way it does not yet lie on its server.
+  const eased = packet.type === 'ClientRequest' ? easeQuadIn : easeLinear;
   const headAt = (time: number) =>
-    reach * (waits === 'link' ? HELD_LINK_PATH_FRACTION : waits === 'server' ? 1 : share(time));
+    reach * (waits === 'link' ? HELD_LINK_PATH_FRACTION : waits === 'server' ? 1 : eased(share(time)));
   const shown = isCut ? { ...parcel, trail: subCurve(way, 0, reach * share(due)) } : parcel;
   const onStage = keepOnStage(scene, mark);
   const markAt = ({ x, y }: Point, opacity: number): Mark => ({

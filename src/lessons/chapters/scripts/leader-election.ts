@@ -37,6 +37,7 @@ export const chapter: Chapter = {
         }),
         defineCue('timeout', on.electionStart(4), '§5.2', {
           about: { servers: [4], timers: true },
+          focus: { servers: [4] },
           holds: (at) => at.server(4).votedFor === 4 && at.server(4).leader === null,
           point: serverHighlightTarget(4),
         }),
@@ -60,6 +61,7 @@ export const chapter: Chapter = {
         defineCue('disk', on.send('RequestVoteResponse'), 'Figure 2, State; §5.2', {
           pause: 'midway',
           about: { servers: [5], disk: true },
+          focus: { servers: [5] },
           holds: (at) => {
             const voter = at.transition.server ?? 0;
             return at.transition.kind === 'diskWrite' && at.host(voter).durable.votedFor === 4;
@@ -71,7 +73,7 @@ export const chapter: Chapter = {
             votes: fact.count(votes(at, 4)),
             flying: fact.count(at.flights('RequestVoteResponse', { to: 4 }).length),
           }),
-          about: { servers: [4] },
+          about: { messages: true, servers: [4] },
           holds: (at) => votes(at, 4) === 2 && at.majority === 3 && at.server(4).role === 'candidate',
           point: serverHighlightTarget(4),
         }),
@@ -126,7 +128,7 @@ export const chapter: Chapter = {
         }),
         defineCue('both', on.electionStart(2), '§5.2', {
           facts: () => ({ first: fact.servers(1) }),
-          about: { servers: [1, 2] },
+          about: { messages: true, servers: [1, 2] },
           holds: (at) =>
             at.candidates.join() === '1,2' &&
             at.server(1).currentTerm === at.server(2).currentTerm &&

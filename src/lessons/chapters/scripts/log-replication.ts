@@ -79,7 +79,7 @@ export const chapter: Chapter = {
           on.condition(({ hosts }) => hosts.every(({ server }) => server.log.index >= 2)),
           '§5.3',
           {
-            about: { servers: [1], cells: [logCells([1, 2, 3, 4, 5], 2)] },
+            about: { messages: true, servers: [1], cells: [logCells([1, 2, 3, 4, 5], 2)] },
             holds: (at) => known(at, 2).join() === '1' && commit(at, 1) === 1,
             point: serverHighlightTarget(1),
           },
@@ -173,7 +173,7 @@ export const chapter: Chapter = {
           '§5.2',
           {
             pause: ms(2),
-            about: { servers: [1], allLogs: true, heartbeats: true, timers: true },
+            about: { messages: true, servers: [1], allLogs: true, heartbeats: true, timers: true },
             holds: (at) => at.flights('AppendEntriesResponse').length > 0 && at.leaders.join() === '1',
           },
         ),

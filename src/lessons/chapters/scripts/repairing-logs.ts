@@ -49,7 +49,7 @@ export const chapter: Chapter = {
             prev: fact.number(probe(at)?.prevLogIndex ?? 0),
             prevTerm: fact.number(probe(at)?.prevLogTerm ?? 0),
           }),
-          about: { cells: [logCells([1], 10)], allLogs: true, heartbeats: true },
+          about: { messages: true, cells: [logCells([1], 10)], allLogs: true, heartbeats: true },
           holds: (at) => at.flights('AppendEntries').length === 6 && probe(at)?.prevLogIndex === 10,
         }),
         defineCue('refused', on.rule('failConsistencyCheck', 7), '§5.3', {

@@ -44,7 +44,7 @@ export const chapter: Chapter = {
             b: fact.servers(5),
             forB: fact.servers(4),
           }),
-          about: { servers: [3, 2, 5, 4] },
+          about: { messages: true, servers: [3, 2, 5, 4] },
           holds: (at) => at.flights('RequestVote').length === 8 && at.voters(2).length + at.voters(4).length === 2,
         }),
         defineCue('given', on.rule('grantVote', 5), '§5.2', {

@@ -52,7 +52,12 @@ export const chapter: Chapter = {
         defineCue('one-vote', on.send('AppendEntries', 3), '§5.2', {
           pause: ms(3),
           facts: (at) => ({ both: fact.servers(...voters(at, 1).filter((id) => voters(at, 3).includes(id))) }),
-          about: { servers: [3], claim: { type: 'overlap', of: [{ candidate: 1 }, { candidate: 3 }] } },
+          about: {
+            messages: false,
+            servers: [3],
+            claim: { type: 'overlap', of: [{ candidate: 1 }, { candidate: 3 }] },
+          },
+          introduces: ['term'],
           holds: (at) => [1, 3].every((id) => voters(at, id).length === at.majority),
         }),
         defineCue('bread', on.append(3, 2), '§5.3', {
