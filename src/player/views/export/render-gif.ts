@@ -3,6 +3,8 @@ import { drawFrame, eachFrame, type VideoJob } from './render-video';
 
 /** The last index of a palette lets the frame before show through. */
 const UNCHANGED = 255;
+/** The colour of the first pixel is kept exactly. Rounded, it would leave a trace of all that has moved. */
+const BACKGROUND = 254;
 
 /** Null if cancelled. */
 export async function renderGif(job: Required<VideoJob>): Promise<Blob | null> {
@@ -33,9 +35,16 @@ export async function renderGif(job: Required<VideoJob>): Promise<Blob | null> {
 /** Only the pixels that have changed, which keeps the file small and the rest from flickering. */
 function changesOf(pixels: Uint32Array, before: Uint32Array, { quantize, applyPalette }: typeof import('gifenc')) {
   const changed = new Uint8Array(pixels.filter((pixel, i) => pixel !== before[i]).buffer);
-  const colours = changed.length === 0 ? [] : quantize(changed, UNCHANGED);
+  const colours = changed.length === 0 ? [] : quantize(changed, BACKGROUND);
   const found = applyPalette(changed, colours);
   const indexes = new Uint8Array(pixels.length);
-  for (let i = 0, next = 0; i < pixels.length; i++) indexes[i] = pixels[i] === before[i] ? UNCHANGED : found[next++];
-  return { indexes, palette: Array.from({ length: UNCHANGED + 1 }, (_, i) => colours[i] ?? [0, 0, 0]) };
+  for (let i = 0, next = 0; i < pixels.length; i++) {
+    if (pixels[i] === before[i]) indexes[i] = UNCHANGED;
+    else {
+      indexes[i] = pixels[i] === pixels[0] ? BACKGROUND : found[next];
+      next++;
+    }
+  }
+  const background = [...new Uint8Array(pixels.buffer, 0, 3)];
+  return { indexes, palette: Array.from({ length: UNCHANGED + 1 }, (_, i) => colours[i] ?? background) };
 }
