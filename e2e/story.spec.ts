@@ -190,7 +190,7 @@ test.describe('on a screen of 1280 × 720', () => {
 
   test('take over, break something, return to the same step, and reload there', async ({ page }) => {
     // The cluster stays where it was, even for those who like to have all tools.
-    await presetSettings(page, { allTools: true });
+    await presetSettings(page, { drawers: ['timeline', 'logs'] });
     const said = await saidIn('leader-election', 'en');
     await openPage(page, '#story=leader-election&cue=requests');
     await expectCue(page, said[2], 2);

@@ -29,14 +29,12 @@ export function carriedBy(scene: StageScene, journey: Journey, message: Message,
   const isRepeat = repeatsEarlier(scene, journey);
   const hasEntries = request?.type === 'append' && !isRepeat && layout.columns > 0;
   const entries = hasEntries ? entriesIn(scene, journey, message, request, hue) : null;
-  if (entries !== null) return entries;
+  if (entries !== null || layout.isSmall || !scene.emphasis.hasWords) return entries;
   /** @param start where it leaves a row */
   const saying = (words: readonly string[], start: Point): Carried => {
     // Where no log tells it, a request says its term.
     const hasTerm = request !== undefined && layout.columns === 0 && scene.shows('terms') && 'term' in message;
-    const lines = [...words, ...(hasTerm ? [texts.chip(Number(message.term))] : [])].map((line) =>
-      scene.withNames(line),
-    );
+    const lines = [...words, ...(hasTerm ? [texts.chip(Number(message.term))] : [])];
     const width = Math.max(...lines.map((line) => estimateTextWidth(line, ENVELOPE_FONT))) + 14;
     const height = 8 + lines.length * (ENVELOPE_FONT + 2);
     const way =

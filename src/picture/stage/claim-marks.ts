@@ -141,7 +141,6 @@ export function claimMarks(scene: StageScene, taken: readonly Box[]): Mark[] {
   const opacity = scene.progress.claimed;
   if (claim === undefined || opacity === 0) return [];
   const { marks, labels } = drawClaim(scene, claim);
-  const named = labels.map((label) => ({ ...label, lines: label.lines.map((line) => scene.withNames(line)) }));
   const { layout, frame, firstColumn } = scene;
   const logs = logBoxes(
     layout,
@@ -153,7 +152,7 @@ export function claimMarks(scene: StageScene, taken: readonly Box[]): Mark[] {
       ? boxAround(mark, mark.width * (mark.r > 12 ? 0.85 : 1), mark.height * 0.85)
       : [],
   );
-  const placed = placeLabels(layout, named, [...taken, ...logs, ...bands], scene.texts.verdicts.withReason);
+  const placed = placeLabels(layout, labels, [...taken, ...logs, ...bands], scene.texts.verdicts.withReason);
   return [...marks, ...placed.marks].map((mark) => ({
     ...mark,
     key: `${mark.key} of ${JSON.stringify(claim)}`,

@@ -16,6 +16,9 @@ export const ROUTINE = 0.4;
 /** Paler cells would be taken for those that their server does not know to be committed. */
 const RECEDED_CELL = 0.82;
 
+/** One server's requests to eight others. */
+const MAX_WORDED = 8;
+
 /** The cluster and the step, without any layout. */
 interface Situation {
   readonly kit: ProtocolKit;
@@ -38,6 +41,8 @@ export interface Emphasis {
   message(journey: Journey): number;
   /** What is left of a message when its step comes to rest. */
   atRest(journey: Journey): number;
+  /** Whether messages say what they are. Where they are many, their words would hide each other. */
+  readonly hasWords: boolean;
   /** Of tallies and verdicts, whose place a claim takes. */
   readonly counts: number;
 }
@@ -86,6 +91,7 @@ export function emphasisOf(scene: Situation): Emphasis {
     if (isAside || (named.length > 1 && message(journey) < 1 && isFutile(scene, journey) && !isNamed(to))) return false;
     return end === undefined ? flight.sentAt >= since || flight.arrivesAt === since : end.at >= since;
   };
+  const requests = frame.messages.filter(({ positive, heartbeat }) => positive === null && !heartbeat);
   const rest = progress.since === progress.until ? 1 : progress.settle;
 
   return {
@@ -99,6 +105,7 @@ export function emphasisOf(scene: Situation): Emphasis {
     timers: subject.timers || !scene.shows('logs') || (isLeaderless && view.subject === undefined) ? 1 : 0.45,
     message,
     atRest: (journey) => (rest === 0 || isTold(journey) ? 1 : 1 - rest),
+    hasWords: view.subject !== undefined || requests.length <= MAX_WORDED,
     counts: claim === undefined ? 1 : 1 - progress.claimed,
   };
 }

@@ -82,21 +82,17 @@ function labelMarks(
   const { texts, layout } = scene;
   const seat = layout.seats[id - 1];
   const hasRoles = scene.shows('roles');
-  const vote =
-    (scene.shows('logs') && !scene.view.isQuestion) ||
-    !scene.shows('terms') ||
-    !scene.shows('tallies') ||
-    votedFor === null
-      ? ''
-      : texts.voted(votedFor);
+  // Beside logs a vote matters only to a question, and only while its term has no leader.
+  const isOpen = !scene.frame.servers.some((other) => other.role === 'leader' && other.term === server.term);
+  const tellsVote =
+    scene.shows('terms') && scene.shows('tallies') && (!scene.shows('logs') || (scene.view.isQuestion && isOpen));
+  const vote = tellsVote && votedFor !== null ? texts.voted(votedFor) : '';
   const special = note ?? (hasRoles ? (specialStandingText(state, texts) ?? vote) : '');
   const isUsual = status === 'up' && role === 'follower' && scene.kit.hasRoles;
   // Beside the logs, a follower's role goes without saying, but whom it follows does not.
   const isPlain = isUsual && state.membership === 'voter' && scene.shows('logs') && scene.shows('indexes');
   const followed =
-    server.leader === null || scene.view.isQuestion || layout.isNarrow
-      ? ''
-      : scene.withNames(texts.verdicts.follows(server.leader));
+    server.leader === null || scene.view.isQuestion || layout.isNarrow ? '' : texts.verdicts.follows(server.leader);
   const words: Line[] = [
     {
       key: `state ${id}`,

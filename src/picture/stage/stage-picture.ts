@@ -82,11 +82,12 @@ function pictureOf(scene: StageScene, goal: StageMoment): StagePicture {
   const barred = [...wallBoxes(walls), ...outOfSight(camera, layout.size)];
   const fixed = [...barred, ...logBoxes(layout)];
   const counts = scene.shows('tallies') ? frame.servers.map(({ id }) => tallyBox(scene, id)) : [];
-  const sides = sideLabels(scene, layout.tallyWords === 'right' ? fixed : [...fixed, ...counts]);
+  const shown = counts.filter((_, i) => frame.servers[i].votes !== null || tallies.has(i + 1));
+  const sides = sideLabels(scene, [...fixed, ...(layout.tallyWords === 'right' ? shown : counts)]);
   const taken = [
     ...fixed,
     ...sides.boxes,
-    ...counts.filter((_, i) => frame.servers[i].votes !== null || tallies.has(i + 1)),
+    ...shown,
     ...(countsDown(scene) ? layout.seats.flatMap(({ countdown }) => boxOfText(countdown)) : []),
   ];
   const marks = stacked([

@@ -172,12 +172,6 @@ export class StageScene {
     return name === `S${id}` ? this.texts.server(id) : name;
   }
 
-  /** Texts call the servers S1, S2, …, unless they know the names of the run already. */
-  withNames(text: string): string {
-    if (this.frame.servers.some(({ id }) => this.texts.server(id) !== `S${id}`)) return text;
-    return text.replace(/\bS([1-9])\b/g, (usual, id) => this.frame.servers[id - 1]?.name ?? usual);
-  }
-
   /** Its column, from 1; null if it is left out. */
   columnOf(entry: Entry): number | null {
     return this.isLeftOut(entry) ? null : this.columnAt(entry, entry.index);

@@ -54,6 +54,8 @@ export interface Seat extends Point {
 export interface TeachingLayout extends StageLayout {
   readonly arrangement: Arrangement;
   readonly isNarrow: boolean;
+  /** A thumbnail, or one of several: it has no room for the words of messages and states. */
+  readonly isSmall: boolean;
   /** Index 0 is S1. */
   readonly seats: readonly Seat[];
   readonly columns: number;
@@ -98,13 +100,22 @@ export function teachingLayout(needs: LayoutNeeds): TeachingLayout {
   });
 }
 
-type Arranged = Omit<TeachingLayout, 'size' | 'places' | 'logs' | 'arrangement'>;
+type Arranged = Omit<TeachingLayout, 'size' | 'places' | 'logs' | 'arrangement' | 'isSmall'>;
+
+const isSmall = ({ width, height }: Size): boolean => width < 420 && height < 260;
 
 /** Adds what walls, gestures and overlays know of any stage. */
 function withPlaces({ width, height, arrangement }: LayoutNeeds, arranged: Arranged): TeachingLayout {
   const { seats, columns, pitch, cell } = arranged;
   const logs = columns === 0 ? [] : seats.map(({ log }) => ({ ...log, width: columns * pitch, height: cell.height }));
-  return { ...arranged, arrangement, size: { width, height }, places: seats, logs };
+  return {
+    ...arranged,
+    arrangement,
+    size: { width, height },
+    places: seats,
+    logs,
+    isSmall: isSmall({ width, height }),
+  };
 }
 
 export function boxOfText(place: TextPlace | null): Box[] {
@@ -236,7 +247,7 @@ function pointsInside(directions: readonly Point[], box: Box): { points: Point[]
 /** The ring with the largest servers that keep clear of each other. If there is none, it leaves out their states. */
 function ring(needs: LayoutNeeds): Arranged {
   const tries = [
-    ...range(46, 21, -1).map((r) => ({ r, hasWords: true })),
+    ...range(46, 21, -1).map((r) => ({ r, hasWords: !(isSmall(needs) && needs.hasBadges) })),
     ...range(30, 11, -1).map((r) => ({ r, hasWords: !needs.hasBadges })),
   ];
   const fitting = tries.find(({ r, hasWords }) => isClear(ringOf(needs, r, hasWords)));
@@ -305,11 +316,8 @@ function ringOf(needs: LayoutNeeds, r: number, hasWords: boolean): Arranged {
   const corners = range(clients).map((i) => {
     if (!isNarrow) {
       const y = servers > 3 ? 22 : Math.max(22, seats[0].y - 22);
-      return clientAt(
-        Math.max(CLIENT_COLUMN / 2, servers > 3 ? left - 60 : Math.max(left, center.x - 190)) + CLIENT_COLUMN * i,
-        y,
-        3,
-      );
+      const x = Math.max(CLIENT_COLUMN / 2, servers > 3 ? left - 60 : Math.max(left, center.x - 190));
+      return clientAt(i === 0 ? x : width - x, y, 3);
     }
     const isLeft = i % 2 === 0;
     const [x, y] = [isLeft ? CLIENT_RADIUS + 4 : width - CLIENT_RADIUS - 4, 20 + 38 * Math.floor(i / 2)];

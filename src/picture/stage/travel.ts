@@ -77,7 +77,9 @@ export function travel(scene: StageScene, journey: Journey, parcel: Parcel, ligh
 
   if (end === undefined) {
     // It comes out of what it leaves, which a still would otherwise hide.
-    const isOut = parcel.startsInSight || scene.selects(flight.key) || packet.type === 'ClientRequest';
+    // Who goes through a run event by event has to see each message that leaves.
+    const isStepping = scene.view.subject === undefined && scene.progress.until === scene.time;
+    const isOut = isStepping || parcel.startsInSight || scene.selects(flight.key) || packet.type === 'ClientRequest';
     const head = headAt(scene.time);
     const out = isOut ? 1 : clamp(head / EMERGES);
     return [markAt(onStage(pointOnCurve(way, head)), out), ...trailMarks(scene, journey, shown, light, out)];

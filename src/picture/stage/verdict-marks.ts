@@ -90,18 +90,17 @@ function cardMarks(
 ): Mark[] {
   const { layout } = scene;
   const seat = layout.seats[server - 1];
-  const named = { ...summary, title: scene.withNames(summary.title), reason: scene.withNames(summary.reason) };
   const isRows = layout.arrangement === 'rows';
   const anchor = isRows ? { x: seat.log.x + 60, y: seat.log.y + layout.cell.height + 10 } : seat;
   const font = layout.isNarrow || layout.rowPitch < 64 ? 12 : 14;
   const avoided = messages();
   const card = placeOnce(
     layout,
-    JSON.stringify([server, named.look, named.title, named.reason, avoided]),
+    JSON.stringify([server, summary.look, summary.title, summary.reason, avoided]),
     taken,
     (space) => {
       const [clear, near] = [space.without(...avoided), space].map((room) =>
-        placeDecisionCard(named, room, anchor, font),
+        placeDecisionCard(summary, room, anchor, font),
       );
       // Not at the price of its reason, or of standing beside another server.
       const isAsGood =

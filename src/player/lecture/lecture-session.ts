@@ -270,6 +270,7 @@ export class LectureSession {
   readonly controls: LectureControls = {
     next: () => this.step(() => this.detour?.() || this.player.next() || this.end(1)),
     back: () => this.step(() => this.player.back() || this.end(-1)),
+    again: () => this.step(() => this.player.again()),
     first: () => this.goTo(0),
     last: () => this.goTo(this.plan.cues.length - 1),
     black: () => this.setShow({ black: !this.current.show.black }),

@@ -35,6 +35,7 @@ export function stepsOfScenario(
   const pictureOf = ({ arrangement, focus, hidden, shown }: ScenarioView): StepPicture => ({
     ...usual,
     ...(focus && { focus }),
+    ...(hidden.length > 0 && { isChosen: true }),
     ...(isTimed && { isTimed }),
     arrangement: arrangement ?? usual.arrangement,
     without: [...(usual.without ?? []).filter((part) => !shown.includes(part)), ...hidden],

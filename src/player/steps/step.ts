@@ -7,7 +7,10 @@ import type { StageView } from '../../picture/stage/stage-view';
 import type { AnimationClock } from '../store/playback/animation-clock';
 import type { Course } from '../store/playback/course';
 
-export type StepPicture = Omit<StageView, 'subject' | 'entries'>;
+export interface StepPicture extends Omit<StageView, 'subject' | 'entries'> {
+  /** The step itself has chosen its marks, so no embed adds logs to them. */
+  readonly isChosen?: boolean;
+}
 
 export interface Step {
   /** Identifies the step in addresses. */

@@ -1,5 +1,6 @@
 /** The reader's own word, in the tour's sentences, pictures and texts. Its runs always write "tea". */
 import { useState } from 'react';
+import { inChinese } from '../../engine/scenario-text/in-chinese';
 import type { ChapterCaptions, Language } from '../../i18n';
 import { sceneText, TOUR_SCENES } from '../../lessons/chapters/tour/scenes';
 import { browserStorage, saveToStorage } from '../../player/store/browser-storage';
@@ -37,7 +38,7 @@ export function withWord(captions: ChapterCaptions, typed: string): ChapterCapti
 }
 
 /** A scene as its reader would have typed it. */
-export function sceneTextIn(_language: Language, act: number, { cues, words = {} }: ChapterCaptions): string {
+export function sceneTextIn(language: Language, act: number, { cues, words = {} }: ChapterCaptions): string {
   const stepLines = (id: string) => {
     const { say, term, predict } = cues[id];
     const sentence = `> ${term === undefined ? say : say.replace(new RegExp(`${term}(?!.*${term})`), `**${term}**`)}`;
@@ -46,5 +47,6 @@ export function sceneTextIn(_language: Language, act: number, { cues, words = {}
   };
   const text = sceneText(TOUR_SCENES[act], stepLines);
   // A value in a text is one word.
-  return text.replace(/(?<=x←)\w+/g, (value) => words[value].replace(/[^\p{L}\p{N}]/gu, '') || value);
+  const worded = text.replace(/(?<=x←)\w+/g, (value) => words[value].replace(/[^\p{L}\p{N}]/gu, '') || value);
+  return language === 'zh-CN' ? inChinese(worded) : worded;
 }

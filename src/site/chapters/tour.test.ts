@@ -66,7 +66,9 @@ describe.each(LANGUAGES)('in %s', async (language) => {
   test('each scene opens as a text with its sentences, and ends in the same state', () => {
     const own = withWord(captions, 'owl');
     for (const [act, { scenario, cues }] of chapter.acts.entries()) {
-      const compiled = compileScenario(sceneTextIn(language, act, own));
+      const text = sceneTextIn(language, act, own);
+      expect(/^(?:hide|show|as|write|go on|wait)\b/m.test(text), text).toBe(language === 'en');
+      const compiled = compileScenario(text);
       if (!compiled.ok) throw new Error(JSON.stringify(compiled.error));
       const { run, end, steps } = compiled.value;
       const said = steps.filter(({ options }) => options === null).map(({ sentence }) => sentence.text);

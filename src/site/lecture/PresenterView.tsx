@@ -133,6 +133,9 @@ function Tools() {
       <Button variant="primary" icon={<Icon name="next" />} onClick={controls.next}>
         {actions.cueNext.label}
       </Button>
+      <Button icon={<Icon name="again" />} onClick={controls.again}>
+        {actions.cueAgain.label}
+      </Button>
       <Button aria-pressed={show.black} onClick={controls.black}>
         {actions.black.label}
       </Button>

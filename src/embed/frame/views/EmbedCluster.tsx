@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { EMBED_TEXTS, useTexts } from '../../../i18n';
+import { EMBED_TEXTS, loadChapterCaptions, useLocalizedResource, useTexts } from '../../../i18n';
 import type { StageView } from '../../../picture/stage/stage-view';
 import { lazyComponent } from '../../../player/loading/lazy-component';
 import type { Step } from '../../../player/steps/step';
@@ -22,10 +22,15 @@ function useEmbedView(): LiveStageProps['view'] {
   const run = useAppState(({ session }) => session.run);
   const isUntouched = useEmbedModel().isUntouched();
   const player = useEmbedState((state) => state.player);
+  const chapter = useEmbedState(({ content }) => content.story?.chapter);
+  const words = useLocalizedResource(chapter?.words ? loadChapterCaptions : null, chapter?.captions ?? chapter?.id).data
+    ?.words;
   const viewAt = ({ picture = pictureOfRun(run) }: Partial<Step>): Partial<StageView> => {
-    const without = (picture.without ?? []).filter((part) => part !== 'logs' && part !== 'values');
+    const without = (picture.without ?? []).filter(
+      (part) => picture.isChosen || (part !== 'logs' && part !== 'values'),
+    );
     const shown = hasLogs ? { without } : { arrangement: 'ring', without: [...without, 'logs', 'values'] };
-    return { ...(shown as Partial<StageView>), ...(!isUntouched && { subject: undefined }) };
+    return { ...(shown as Partial<StageView>), words, ...(!isUntouched && { subject: undefined }) };
   };
   return player === null ? viewAt({}) : viewAt;
 }

@@ -22,6 +22,7 @@ export const lectureTexts = {
   offerOpen: 'Lecture',
   actions: {
     cueNext: { label: 'Next cue', hint: 'Play to the next cue; press again to skip there.' },
+    cueAgain: { label: 'Again', hint: 'Plays the way to this cue once more.' },
     cueBack: { label: 'Previous cue', hint: 'Back to the previous cue, exactly as it was.' },
     cueFirst: { label: 'First cue', hint: 'Go to the first cue.' },
     cueLast: { label: 'Last cue', hint: 'Go to the last cue.' },

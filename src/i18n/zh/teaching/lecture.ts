@@ -21,6 +21,7 @@ export const lectureTexts: typeof en = {
   offerOpen: '讲课',
   actions: {
     cueNext: { label: '下一步', hint: '运行到下一步；再按一次立即到达。' },
+    cueAgain: { label: '重播', hint: '把这一步再放一遍。' },
     cueBack: { label: '上一步', hint: '精确回到上一步。' },
     cueFirst: { label: '第一步', hint: '回到第一步。' },
     cueLast: { label: '最后一步', hint: '跳到最后一步。' },

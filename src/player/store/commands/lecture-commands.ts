@@ -19,6 +19,7 @@ function lecture<Id extends string>(id: Id, keys: readonly string[], what: keyof
 export const LECTURE_COMMANDS = [
   lecture('cueNext', ['PageDown', 'ArrowRight', 'ArrowDown', 'Enter'], 'next'),
   lecture('cueBack', ['PageUp', 'ArrowLeft', 'ArrowUp', 'Backspace'], 'back'),
+  lecture('cueAgain', ['Shift+Enter'], 'again'),
   lecture('cueFirst', ['Home'], 'first'),
   lecture('cueLast', ['End'], 'last'),
   lecture('black', ['b', '.'], 'black'),

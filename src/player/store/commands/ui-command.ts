@@ -26,6 +26,8 @@ export interface UiCommandContext {
 export interface LectureControls {
   next(): void;
   back(): void;
+  /** Plays the way to the current cue once more. */
+  again(): void;
   first(): void;
   last(): void;
   /** Blanks the screen, or shows it again. */
