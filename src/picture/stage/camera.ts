@@ -1,11 +1,12 @@
 /** The part of the layout that fills the stage, and the way from one part to another. */
-import { extent, interpolateZoom, type ZoomView } from 'd3';
-import type { Box, Size } from '../shared/geometry';
+import { extent, interpolateZoom, least, type ZoomView } from 'd3';
+import { type Box, distance, type Point, type Size } from '../shared/geometry';
 import { boxAround } from '../shared/label-placer';
 import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
 import { logBoxes } from './free-space';
+import type { Mark } from './marks';
 import type { StageScene } from './stage-scene';
-import { boxOfText, CLIENT_RADIUS } from './teaching-layout';
+import { boxOfText, CLIENT_RADIUS, type TeachingLayout } from './teaching-layout';
 import { countsDown } from './timer-marks';
 
 const MAX_ZOOM = 2.4;
@@ -58,4 +59,13 @@ export function outOfSight({ x, y, width, height }: Box, size: Size): Box[] {
     { x: 0, y: 0, width: size.width, height: y },
     { x: 0, y: y + height, width: size.width, height: size.height - y - height },
   ].filter((box) => box.width > 0 && box.height > 0);
+}
+
+/** Leaves out the servers that the edge of a close-up would cut, with what stands around them. */
+export function inSight(marks: readonly Mark[], { seats, r, clients }: TeachingLayout, camera: Box): Mark[] {
+  const isWhole = ({ x, y }: Point) =>
+    x - r >= camera.x && x + r <= camera.x + camera.width && y - r >= camera.y && y + r <= camera.y + camera.height;
+  const ownerOf = (mark: Mark) => least([...seats, ...clients], (owner) => distance(owner, mark)) ?? mark;
+  // Ways and walls have no place of their own.
+  return marks.filter((mark) => (mark.x === 0 && mark.y === 0) || !('log' in ownerOf(mark)) || isWhole(ownerOf(mark)));
 }

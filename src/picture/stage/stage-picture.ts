@@ -1,8 +1,8 @@
 /** The stage as marks: a pure function of a trace, a time and the progress of a step. */
 import { easeSinInOut } from 'd3';
-import { type Box, boxesOverlap } from '../shared/geometry';
+import type { Box } from '../shared/geometry';
 import { boxAround } from '../shared/label-placer';
-import { cameraBetween, cameraOf, outOfSight } from './camera';
+import { cameraBetween, cameraOf, inSight, outOfSight } from './camera';
 import { claimMarks, sideLabels } from './claim-marks';
 import { logBoxes, wallBoxes } from './free-space';
 import { logMarks } from './log-marks';
@@ -102,8 +102,5 @@ function pictureOf(scene: StageScene, goal: StageMoment): StagePicture {
     ...timerMarks(scene, camera),
     ...messageMarks(scene, tallies),
   ]);
-  // A sliver of a server at the edge of a close-up would be taken for a fault.
-  const isInSight = (mark: Mark) =>
-    mark.type === 'path' || mark.type === 'walls' || boxesOverlap(camera, boxAround(mark, 1));
-  return { marks: scene.view.focus ? marks.filter(isInSight) : marks, layout, camera, walls, firstColumn };
+  return { marks: scene.view.focus ? inSight(marks, layout, camera) : marks, layout, camera, walls, firstColumn };
 }

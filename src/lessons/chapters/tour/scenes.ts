@@ -48,7 +48,7 @@ export const TOUR_SCENES: readonly TourScene[] = [
   },
   {
     section: '§5.2',
-    start: `servers 3; delay 12 ms; delay S3 to S1 15 ms; heartbeat 110 ms; timeout S1 150 ms; timeout S2 260 ms; timeout S3 210 ms; ${PLAIN}; hide logs values terms roles timers`,
+    start: `servers 3; delay 16 ms; delay S3 to S1 19 ms; heartbeat 110 ms; timeout S1 150 ms; timeout S2 260 ms; timeout S3 210 ms; ${PLAIN}; hide logs values terms roles timers`,
     steps: [
       step('raft', '', {}, { part: 'election' }),
       step('followers', 'show roles'),
@@ -65,7 +65,7 @@ export const TOUR_SCENES: readonly TourScene[] = [
   },
   {
     section: '§5.3',
-    start: `S1: leader, term 1; S2: term 1; S3: term 1; delay 12 ms; ${PLAIN}; hide logs timers terms values`,
+    start: `S1: leader, term 1; S2: term 1; S3: term 1; delay 16 ms; ${PLAIN}; hide logs timers terms values`,
     steps: [
       step('ready', '', {}, { part: 'write', invites: 'write' }),
       step('request', 'write x←tea at S1, only to S2, until sent', { servers: [1], client: true }),
@@ -82,7 +82,7 @@ export const TOUR_SCENES: readonly TourScene[] = [
   },
   {
     section: '§5.2, §5.4.1',
-    start: `S1: 1:x←tea |, leader; S2: 1:x←tea |; S3: term 1; delay 12 ms; heartbeat 110 ms; timeout 200 ms; ${PLAIN}; hide timers client terms`,
+    start: `S1: 1:x←tea |, leader; S2: 1:x←tea |; S3: term 1; delay 16 ms; heartbeat 110 ms; timeout 200 ms; ${PLAIN}; hide timers client terms`,
     steps: [
       step('what-if', '', {}, { part: 'crash', invites: 'crash' }),
       step('silence', 'show timers; crash S1; wait 150 ms', { timers: true }),
@@ -110,7 +110,7 @@ export const TOUR_SCENES: readonly TourScene[] = [
   },
   {
     section: '§5.1, §5.3',
-    start: `servers 5; S2: leader, term 1; delay 12 ms; ${PLAIN}; hide timers client logs`,
+    start: `servers 5; S2: leader, term 1; delay 16 ms; ${PLAIN}; hide timers client logs`,
     steps: [
       step('five', '', {}, { part: 'cut', invites: 'cut' }),
       step('apart', 'cut S1 S4 S5 | S2 S3; S2 sends heartbeats, until S3 hears', { heartbeats: true, messages: true }),
