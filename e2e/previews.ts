@@ -16,7 +16,7 @@ import {
 import { CHAPTER_LIST_TEXTS } from '../src/i18n';
 import { loadAllTextsSync } from '../src/i18n/all-texts-eager';
 import { loadFaqTexts } from '../src/i18n/faq-text-loaders';
-import { CHAPTERS, clusterAtCue, findCuePositions } from '../src/lessons/chapters';
+import { CHAPTERS, clusterAtCue, findCuePositions, TOUR } from '../src/lessons/chapters';
 import { FAQ_QUESTIONS, FAQ_TOPICS } from '../src/lessons/questions';
 import { SCENARIOS } from '../src/lessons/scenarios';
 import { findBrowser, thisMachine } from './find-browser.ts';
@@ -102,7 +102,7 @@ async function chapters(): Promise<Subject[]> {
     titles: [en, zh].map((all) => all[id as keyof typeof en].title),
   });
   return Promise.all(
-    CHAPTERS.map(async ({ id, load }) => {
+    [TOUR, ...CHAPTERS].map(async ({ id, load }) => {
       const { chapter } = await load();
       if (chapter.thumbnailCue !== undefined) return at(id, chapter.thumbnailCue);
       const positions = findCuePositions(chapter);

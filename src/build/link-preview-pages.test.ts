@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { LANGUAGES, languageSuffix } from '../i18n';
-import { CHAPTERS } from '../lessons/chapters';
+import { CHAPTERS, TOUR } from '../lessons/chapters';
 import { FAQ_QUESTIONS } from '../lessons/questions';
 import { SCENARIOS } from '../lessons/scenarios';
 import { linkPreviewPages, localizedHomePages } from './link-preview-pages';
@@ -14,7 +14,7 @@ const found = (path: string, all = linkPreviewPages(site, pictures)) =>
 test('every scenario, chapter and question has a page in every language', () => {
   const paths = linkPreviewPages(null, new Set()).map(({ path }) => path);
   const names = [
-    ...CHAPTERS.map(({ id }) => `c/${id}`),
+    ...[TOUR, ...CHAPTERS].map(({ id }) => `c/${id}`),
     ...SCENARIOS.map(({ id }) => `s/${id}`),
     ...['index', ...FAQ_QUESTIONS.map(({ id }) => id)].map((id) => `q/${id}`),
   ];

@@ -16,7 +16,7 @@ import {
   languageSuffix,
   SCENARIO_TEXTS,
 } from '../i18n';
-import { CHAPTERS } from '../lessons/chapters';
+import { CHAPTERS, TOUR } from '../lessons/chapters';
 import { SCENARIOS } from '../lessons/scenarios';
 import { LINK_PREVIEW_CSP } from './content-security-policy';
 import {
@@ -141,7 +141,7 @@ function subjectsIn(
   scenes: Readonly<Record<string, string>>,
 ): Subject[] {
   return [
-    ...CHAPTERS.map(({ id, together = false }): Subject => {
+    ...[TOUR, ...CHAPTERS].map(({ id, together = false }): Subject => {
       const { title, about } = contents[id as keyof ChapterListTexts];
       return { kind: 'c', id, hash: `#story=${id}`, title, about, isEmbeddable: !together };
     }),

@@ -5,7 +5,7 @@ import { frameAt } from '../engine/trace/frame-at';
 import type { ServerView } from '../engine/trace/frame-types';
 import { createTrace } from '../engine/trace/trace-operations';
 import { LANGUAGES, languageFolder } from '../i18n/language';
-import { CHAPTERS } from '../lessons/chapters/catalogue';
+import { CHAPTERS, TOUR } from '../lessons/chapters/catalogue';
 import { SCENARIO_PLANS } from '../lessons/protocols';
 import { FAQ_QUESTIONS } from '../lessons/questions';
 import { listedScenariosOf } from '../lessons/scenario-registry';
@@ -16,11 +16,12 @@ import { parseRoute } from '../player/route';
 
 const WINDOWS = { narrow: { width: 390, height: 844 }, wide: { width: 1280, height: 800 } };
 
-/** How large the stage is in these windows, by page. */
+/** How large the stage is in these windows, by address or page. */
 const STAGES: Readonly<Record<keyof typeof WINDOWS, Readonly<Record<string, Size>>>> = {
   narrow: {
     home: { width: 390, height: 343 },
     story: { width: 390, height: 460 },
+    '#story=tour': { width: 390, height: 594 },
     questions: { width: 350, height: 360 },
     play: { width: 390, height: 434 },
   },
@@ -29,7 +30,7 @@ const STAGES: Readonly<Record<keyof typeof WINDOWS, Readonly<Record<string, Size
 
 /** Links that people share. Prerendered for phones, where scripts load slowly. */
 const DEEP_LINKS = [
-  ...CHAPTERS.map(({ id }) => `#story=${id}`),
+  ...[TOUR, ...CHAPTERS].map(({ id }) => `#story=${id}`),
   ...FAQ_QUESTIONS.map(({ id }) => `#question=${id}`),
   ...SCENARIOS.map(({ id }) => `#scenario=${id}`),
   ...Object.keys(SCENARIO_PLANS).flatMap((protocol) => [
@@ -89,7 +90,7 @@ export async function main([folder, deepLinks]: readonly string[]): Promise<numb
     globalThis.crypto.getRandomValues = (numbers) => numbers;
     const { prerenderPageHtml } = await import('./prerender-to-html');
     for (const address of addresses[form]) {
-      const stage = STAGES[form][parseRoute(address)?.page ?? 'home'];
+      const stage = STAGES[form][address] ?? STAGES[form][parseRoute(address)?.page ?? 'home'];
       const html = await prerenderPageHtml(address, language, stage);
       pages.push({ address, language, form, html });
     }

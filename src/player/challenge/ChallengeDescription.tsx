@@ -19,7 +19,10 @@ export function ChallengeDescription({ situation }: { readonly situation: Challe
       {frame.servers.map(({ id, name, log, base }) => {
         const note = notes?.[id - 1];
         const entries = entriesBetween(log, base + 1, log.index).map(({ index, term, command }) =>
-          common.labelled(contents.choices.entry(index, term), logCommandLabel(command, contents.emptyEntry)),
+          common.labelled(
+            term === 0 ? String(index) : contents.choices.entry(index, term),
+            logCommandLabel(command, contents.emptyEntry),
+          ),
         );
         return (
           <li key={id}>

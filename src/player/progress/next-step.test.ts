@@ -8,7 +8,7 @@ import {
 import type { SavedAnswers } from '../../lessons/challenges/challenge-progress';
 import { currentSelfTest, mistakesToAskAgain, SELF_TESTS, selfTest } from '../../lessons/challenges/self-test';
 import type { WorksheetItem } from '../../lessons/challenges/worksheet-items';
-import { findChapter } from '../../lessons/chapters/catalogue';
+import { findChapter, TOUR } from '../../lessons/chapters/catalogue';
 import { CORE_CHALLENGE_IDS, CORE_TOPICS, coreTopicOf, exercisesOf } from '../../lessons/core-topics';
 import { LEVEL_IDS } from '../../lessons/levels/level-ids';
 import { CORE_CHAPTERS } from '../texts/syllabus';
@@ -32,6 +32,8 @@ test('the way leads through the tour, the chapters, a test and its mistakes to t
   expect(nextStepOf(read(0), {}).address).toBe('#story=tour');
   const touring = { last: 'tour', places: { tour: { cue: '7', step: 7 } } };
   expect(nextStepOf(touring, {}).address).toBe('#story=tour&cue=7');
+  const toured = { last: 'tour', places: { tour: { cue: 'end', step: TOUR.steps } } };
+  expect(nextStepOf(toured, {}).address).toBe('#story=replicated-state');
   expect(nextStepOf(read(2), {}).address).toBe('#story=terms-and-roles');
   const begun = { last: 'split-votes', places: { ...read(2).places, 'split-votes': { cue: 'tie', step: 6 } } };
   expect(nextStepOf(begun, {}).address).toBe('#story=split-votes&cue=tie');

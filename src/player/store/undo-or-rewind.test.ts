@@ -67,6 +67,12 @@ test('in a scenario one goes back a step, to where the one who knows has told no
   expect(raftGroupClusterAt(runOf(store), 1, 2000 * MS).who('inDoubt')).toEqual([3, 4, 5]);
 });
 
+test('playing into the very start rests there, as the first slide of a deck asks', async () => {
+  const store = await paused(0);
+  store.playIntoClimax(0);
+  expect([store.getState().playback.playing, store.time()]).toEqual([false, 0]);
+});
+
 test('going back takes out the last action that came with a run, not the run', async () => {
   const store = await paused(100 * MS);
   store.act(crash(3));
