@@ -84,7 +84,7 @@ function askScenario(text: string, step: AskOptions['step'], texts: Texts): AskR
     return { about: texts.about.table, table: '', notes: [], possible, electable: [], servers: [], entries: [] };
   }
   if (!parsed.ok) throw new RangeError(texts.error(parsed.error));
-  const { table, options, names } = parsed.value;
+  const { table, options } = parsed.value;
   const notes = parsed.value.notes.map(texts.note);
   const typed = options.off.length > 0 ? 'ruleOff' : table.rows.length === 1 ? 'membersChange' : table;
   const compiled = compileScenario(text);
@@ -94,7 +94,7 @@ function askScenario(text: string, step: AskOptions['step'], texts: Texts): AskR
   const { run, steps, tableAt, end, isTimed } = compiled.value;
   const time = typeof step === 'number' ? steps[step - 1]?.at : end;
   if (time === undefined) throw new RangeError(texts.noSuchStep(steps.length));
-  const happened = isTimed && { happened: happeningsOf(run, time, names) };
+  const happened = isTimed && { happened: happeningsOf(run, time) };
   if (step === undefined) {
     return { ...judge(typed, end > tableAt ? texts.about.start : texts.about.table, notes, texts), ...happened };
   }

@@ -73,3 +73,19 @@ test('what cannot be drawn is refused in a sentence', () => {
   expect(() => draw(TEXT, { step: 3 })).toThrow('There is no step 3. The last one is 2.');
   expect(() => draw(TEXT, { width: Number.NaN })).toThrow(RangeError);
 });
+
+test.each(['en', 'zh'] as const)('no server is called by its number if it has a name: %s', (language) => {
+  const table = 'A: 1 2, leader\nB: 1\nC: 1, voted for A\n? Who?\n- [x] A\n- [ ] B';
+  const lines = [
+    'write x←1 at A, until sent',
+    'go on until sent',
+    'go on',
+    'cut A\nB times out, until C answers',
+    'go on',
+  ];
+  const text = [table, ...lines.map((line) => `> Then.\n${line}`)].join('\n');
+  for (const figure of ['', '\nfigure ring, without logs']) {
+    const words = draw(text + figure, { step: 'all', language }).replace(/<style>.*<\/style>| d="[^"]*"/gs, '');
+    expect(words.match(/.{0,30}\bS\d\b/g)).toBeNull();
+  }
+});

@@ -306,7 +306,9 @@ class Player implements Simulation {
   violations(): readonly Violation[] {
     extendTrace(this.trace, this.time);
     if (this.trace.companion === null) attachTraceObserver(this.trace, createSafetyMonitor);
-    return (traceObserverAt(this.trace, this.time) as SafetyMonitor).violations();
+    const named = (text: string) => text.replace(/\bS(\d)\b/g, (usual, id) => this.run.config.names?.[id - 1] ?? usual);
+    const found = (traceObserverAt(this.trace, this.time) as SafetyMonitor).violations();
+    return found.map((violation) => ({ ...violation, text: named(violation.text) }));
   }
 }
 

@@ -38,3 +38,49 @@ test('the commands that take a run take a scenario', async () => {
 test.each([['ask'], ['show'], ['open'], ['trace', '--run']])('%s names the faulty line', async (...argv) => {
   expect(await runOn(`${TABLE}elect S9`, ...argv)).toEqual([2, expect.stringContaining('Line 4: There is no server')]);
 });
+
+test('ask first prints the table as it read it, with what it passed over and assumed', async () => {
+  const [, said] = await runOn('Exercise 3\nS1: 2 2 2, leader // stale\nS2: 2 3\nS3: 2 3', 'ask');
+  expect(said.split('\n\n')[0].split('\n')).toEqual([
+    'The table, as it was read:',
+    '  S1: 2 2 2, leader',
+    '  S2: 2 3',
+    '  S3: 2 3',
+    '  Line 1: “Exercise 3” is taken for a heading, and passed over.',
+    '  Assumed: S1 leads term 2; S2 and S3 are in term 3.',
+  ]);
+});
+
+test('ask says which step it judges', async () => {
+  const text = `${TABLE}> One\nelect S3\n> Two\nwrite at S3`;
+  const electable = async (step: string) =>
+    JSON.parse((await runOn(text, 'ask', '--json', '--step', step))[1]).electable;
+  expect(await runOn(text, 'ask')).toEqual([0, expect.stringMatching(/^The table at the start/)]);
+  expect([await electable('1'), await electable('last')]).toEqual([
+    ['S2', 'S3'],
+    ['S1', 'S2', 'S3'],
+  ]);
+  expect(await runOn(text, 'ask', '--step', '3')).toEqual([2, expect.stringContaining('are 1 to 2')]);
+});
+
+test('ask tells what happened when', async () => {
+  const [, said] = await runOn('servers 3\ndelay 10 ms\ntimeout 300 ms\ntimeout S2 150 ms\nwait until S2 leads', 'ask');
+  expect(said.split('\n\n')[1].split('\n')).toEqual([
+    'What happened',
+    '   ms  who  what            term',
+    '  150  S2   times out       1',
+    '  160  S1   votes for S2    1',
+    '  160  S3   votes for S2    1',
+    '  170  S2   becomes leader  1',
+  ]);
+});
+
+test.each(['2 1 / 1 / 1', 'A: 1 _ 2\nB: 1\nC: 1'])('%j is answered with no', async (text) => {
+  expect(await runOn(text, 'ask')).toEqual([0, expect.stringMatching(/^Can this happen\?\n {2}No\. /)]);
+});
+
+test.each(['\x1b[2J', 'A\x1bc: 1:"\x9b2J"\nB: 1\nC: 1'])('ask passes no escape to the terminal', async (text) => {
+  const [, said] = await runOn(text, 'ask');
+  expect([...said].filter((letter) => '\x1b\x9b'.includes(letter))).toEqual([]);
+  expect(said).toContain('\ufffd');
+});

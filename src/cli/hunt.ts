@@ -10,6 +10,7 @@ import { findProtocolKit, loadAllProtocols } from '../engine/protocols/kit-regis
 import { BUILT_IN_PROTOCOL_IDS } from '../engine/protocols/protocol-registry';
 import { encodeAnyRun } from '../engine/protocols/run-link';
 import { defaultRaftOptions, type RuleSwitch } from '../engine/raft';
+import { ruleNamed } from '../engine/scenario-text/rule-names';
 import { type AnyRun, MILLISECOND } from '../engine/sim';
 import { errorResult, okResult, type Result } from '../engine/utils';
 import {
@@ -244,7 +245,8 @@ function readHunt(flags: CliFlags): Result<Hunt> {
 
 /** `--off` may be repeated, and may list several rules separated by commas. */
 function readRules(flags: CliFlags, rules: readonly string[]): Result<string[]> {
-  const named = Array.isArray(flags.off) ? flags.off.flatMap((text) => text.split(',')) : [];
+  const given = Array.isArray(flags.off) ? flags.off.flatMap((text) => text.split(',')) : [];
+  const named = given.map((name) => rules.find((rule) => rule === ruleNamed(name)) ?? name);
   const unknown = named.find((rule) => !rules.includes(rule));
   if (unknown !== undefined) {
     const others = rules.length === 0 ? 'this protocol has none to leave out' : didYouMean(unknown, rules);

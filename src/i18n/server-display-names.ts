@@ -6,6 +6,7 @@
 import type { Trace } from '../engine/trace/trace-types';
 
 let own: readonly string[] | null = null;
+let isOfRecording = false;
 const listeners = new Set<() => void>();
 
 /** Whether a recording's names are of the kind S0, S1, …, so that the page uses them. */
@@ -17,9 +18,21 @@ export function setServerNames({ source, run }: Pick<Trace, 'source' | 'run'>): 
   const recorded = source.origin?.nodes ?? [];
   const names = run.config.names ?? (areRecordedNamesUsable(recorded) ? recorded : []);
   const next = names.every((name, i) => name === `S${i + 1}`) ? null : names;
+  isOfRecording = run.config.names === undefined;
   if (next?.join('\n') === own?.join('\n')) return;
   own = next;
   for (const listener of listeners) listener();
+}
+
+/** Makes texts about a run that need not be the one on stage, as a figure or a handout does. */
+export function withServerNames<T>(names: readonly string[] | undefined, makeTexts: () => T): T {
+  const onStage = own;
+  own = names ?? (isOfRecording ? onStage : null);
+  try {
+    return makeTexts();
+  } finally {
+    own = onStage;
+  }
 }
 
 /** The name of a server by its id, from 1. */

@@ -1,5 +1,5 @@
 /** What happened in a run, as the lines of a short table. */
-import type { LogIndex, Term } from '../cluster-model';
+import type { LogIndex, ServerId, Term } from '../cluster-model';
 import { MILLISECOND, type Microseconds, type Run, simulateRaftRun, type Transition } from '../sim';
 
 type Deed =
@@ -10,18 +10,19 @@ type Deed =
 export type Happening = Deed & { readonly ms: number; readonly server: string; readonly term: Term };
 
 /** Elections, crashes and the commits of leaders, up to an instant. */
-export function happeningsOf(run: Run, until: Microseconds, names: readonly string[]): Happening[] {
+export function happeningsOf(run: Run, until: Microseconds): Happening[] {
+  const nameOf = (id: ServerId) => run.config.names?.[id - 1] ?? `S${id}`;
   const all: Happening[] = [];
   simulateRaftRun(run, until, (transition) => {
     const { at, server, after } = transition;
     if (server === null || after === null) return;
-    const facts = { ms: Math.round(at / MILLISECOND), server: names[server - 1], term: after.currentTerm };
-    for (const deed of deedsIn(transition, names)) all.push({ ...facts, ...deed });
+    const facts = { ms: Math.round(at / MILLISECOND), server: nameOf(server), term: after.currentTerm };
+    for (const deed of deedsIn(transition, nameOf)) all.push({ ...facts, ...deed });
   });
   return all;
 }
 
-function* deedsIn({ kind, before, after, events }: Transition, names: readonly string[]): Generator<Deed> {
+function* deedsIn({ kind, before, after, events }: Transition, nameOf: (id: ServerId) => string): Generator<Deed> {
   if (before === null || after === null) return;
   if ((before.status === 'crashed') !== (after.status === 'crashed')) {
     yield { what: after.status === 'crashed' ? 'crashes' : 'restarts' };
@@ -35,6 +36,6 @@ function* deedsIn({ kind, before, after, events }: Transition, names: readonly s
   for (const event of events) {
     const packet = event.type === 'send' ? event.flight.packet : null;
     if (packet?.type !== 'RequestVoteResponse') continue;
-    yield { what: packet.voteGranted ? 'votes' : 'refuses', candidate: names[packet.to - 1] };
+    yield { what: packet.voteGranted ? 'votes' : 'refuses', candidate: nameOf(packet.to) };
   }
 }

@@ -382,6 +382,16 @@ test('the examples are correct Raft, and do the same in both languages', () => {
     expect(findViolations(run, end + SECOND)).toEqual([]);
   }
   expect(Object.values(chineseExamples).map(outcome)).toEqual(Object.values(englishExamples).map(outcome));
+  const crashes = Object.entries(englishExamples).flatMap(([id, text]) => (id.startsWith('crash') ? text : []));
+  expect(crashes.map(outcome)).toEqual([
+    ' / 2*2 / 2',
+    '2 / 2*2 / 2',
+    '1 / 12*2 / 12',
+    '1 / 2 / 2*2 / 2 / 2',
+    '1 / 13*3 / 13',
+    '1 / 12*2 / 12',
+  ]);
+  expect(crashes.map((text) => endOf(text).clients[0].recent.length)).toEqual([1, 1, 1, 1, 1, 1]);
   expect(outcome(englishExamples.figure8)).toBe('12 / 13 / 13 / 13 / 13*5');
   expect(outcome(englishExamples.figure7).replace('*8', '')).toBe(Array(7).fill('11144556668').join(' / '));
 });

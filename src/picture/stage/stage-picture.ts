@@ -1,5 +1,7 @@
 /** The stage as marks: a pure function of a trace, a time and the progress of a step. */
+
 import { easeSinInOut } from 'd3';
+import { withServerNames } from '../../i18n/server-display-names';
 import type { Box } from '../shared/geometry';
 import { boxAround } from '../shared/label-placer';
 import { cameraBetween, cameraOf, inSight, outOfSight } from './camera';
@@ -32,6 +34,10 @@ export interface StagePicture {
 
 /** @param move the step that is being played; null for a still */
 export function stagePicture(moment: StageMoment, move: StageMove | null, options: StageOptions): StagePicture {
+  return withServerNames(moment.trace.run.config.names, () => namedPicture(moment, move, options));
+}
+
+function namedPicture(moment: StageMoment, move: StageMove | null, options: StageOptions): StagePicture {
   const scene = move === null ? still(moment, options) : moving(moment, move, options);
   const picture = pictureOf(scene, { ...moment, time: move?.until ?? move?.from.time ?? moment.time });
   if (move === null || move.lead >= 1) return picture;

@@ -1,7 +1,7 @@
 /** The three questions about a table of logs, with their answers and proofs. */
 import './log-questions.css';
 import { type ReactNode, useState } from 'react';
-import { candidatesOf, type EntryFate, type Story, storyText } from '../../engine/log-questions';
+import { assumedTermsOf, candidatesOf, type EntryFate, type Story, storyText } from '../../engine/log-questions';
 import type { LogTable } from '../../engine/scenario-text';
 import type { StepSubject } from '../../engine/trace/step-subject';
 import { ANSWER_TEXTS, EXAMPLE_TEXTS, useTexts } from '../../i18n';
@@ -24,6 +24,7 @@ export function LogQuestions({ table, search, onPoint, onPlay }: LogQuestionsPro
   const words = useTexts(EXAMPLE_TEXTS).answers;
   const answers = search.phase === 'done' ? search.answers : null;
   const candidates = candidatesOf(table);
+  const assumed = assumedTermsOf(table);
   const proof = (label: string, title: string, story: Story) => (
     <Button icon={<Icon name="play" />} onClick={() => onPlay(`# ${title}\n${storyText(story, texts.story)}`)}>
       {label}
@@ -36,6 +37,7 @@ export function LogQuestions({ table, search, onPoint, onPlay }: LogQuestionsPro
         <p role="status">
           {answers === null ? words[search.phase as 'searching'] : texts.possibility(answers.possible)}
         </p>
+        {assumed.length === 0 ? null : <p className="quiet">{texts.assumed(assumed)}</p>}
         <div className="wrap">
           {search.phase === 'searching' && search.share !== null ? (
             <>

@@ -70,8 +70,8 @@ describe('the preview', () => {
     const { preview } = previewOf(text);
     if (preview === null) throw new Error('no preview');
     const { table } = preview.scenario;
-    expect(tableAtStep(preview.steps[0], table)).toBe(table);
-    expect(tableAtStep(preview.steps[2], table)).toMatchObject({
+    expect(tableAtStep(preview.steps[0], preview.scenario)).toBe(table);
+    expect(tableAtStep(preview.steps[2], preview.scenario)).toMatchObject({
       rows: [{ term: 3 }, { leader: true }, { down: true }],
     });
   });

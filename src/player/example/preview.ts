@@ -43,7 +43,16 @@ function withSteps(scenario: CompiledScenario, text: string): ScenarioPreview {
   const setup = parsed.ok ? parsed.value.setup.at(0) : undefined;
   if (setup === undefined) return { scenario, steps: [first, ...rest] };
   const silent = { sentence: { text: '', spans: [] }, options: null };
-  const table = { ...silent, id: 'table', run: first.run, time: scenario.tableAt, line: null };
+  const table = {
+    ...first,
+    ...silent,
+    about: {},
+    caption: '',
+    id: 'table',
+    run: first.run,
+    time: scenario.tableAt,
+    line: null,
+  };
   return { scenario, steps: [table, { ...first, line: setup.line }, ...rest] };
 }
 
@@ -59,7 +68,7 @@ export const hasCutLink = ({ servers, network }: Frame): boolean =>
   servers.some((from) => servers.some((to) => from !== to && isLinkCut(network, from.id, to.id)));
 
 /** What the questions are about at a step. A typed table leaves terms and votes open; a cluster that has run does not. */
-export function tableAtStep(step: TextStep, typed: LogTable): LogTable | NotApplicable {
+export function tableAtStep(step: TextStep, { table: typed, tableAt }: CompiledScenario): LogTable | NotApplicable {
   const table = tableOfFrame(frameAt(traceOfStep(step), step.time));
-  return typeof table !== 'string' && step.time === 0 ? typed : table;
+  return typeof table !== 'string' && step.time === tableAt ? typed : table;
 }

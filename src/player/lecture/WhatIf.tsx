@@ -31,7 +31,7 @@ export function WhatIfStage(props: LiveStageProps<LectureCue>) {
   const mayChange = useLecturePermissions()('write');
   const show = (next: LogTable) => {
     const compiled = compileScenario(printTable(next));
-    if (compiled.ok) store.openRun(compiled.value.run, 0);
+    if (compiled.ok) store.openRun(compiled.value.run, compiled.value.tableAt);
   };
   // A click on a server selects it, as in every lecture.
   const editor = useTableEditor(mayChange ? table : null, show, { servers: false });

@@ -11,15 +11,15 @@ import { mostNotableTransitionAt } from '../../engine/trace/explain/transition-t
 import { transitionThatSent } from '../../engine/trace/find-transitions';
 import { transitionByNumber } from '../../engine/trace/trace-operations';
 import type { RaftTrace } from '../../engine/trace/trace-types';
-import { type ExplanationTexts, type RaftMessageTextParams, topicTextsOf } from '../../i18n';
+import { type ExplanationTexts, type RaftMessageTextParams, serverName, topicTextsOf } from '../../i18n';
 import type { Narrator } from '../explain/narrator-types';
 
 function factsOfMessage(message: Message): RaftMessageTextParams {
   const { from, to, term } = message;
   const count = message.type === 'AppendEntries' ? message.entries.length : 0;
   return {
-    from: `S${from}`,
-    to: `S${to}`,
+    from: serverName(from),
+    to: serverName(to),
     term,
     yes: responseSuccessOrNull(message) ?? true,
     count,

@@ -63,6 +63,11 @@ export function ExamplePage({ link }: { readonly link: ExampleLink }) {
           <p className="example__error" role="status">
             {example.isUnreadable ? words.unreadable : error && errors.error(error)}
           </p>
+          <ul className="example__notes quiet" aria-live="polite">
+            {(isCurrent ? preview.scenario.notes : []).map(errors.note).map((note) => (
+              <li key={note}>{note}</li>
+            ))}
+          </ul>
           <ExampleActions text={example.text} whole={whole} />
           <ExampleDownloads whole={whole} />
           <Grammar />
@@ -70,6 +75,7 @@ export function ExamplePage({ link }: { readonly link: ExampleLink }) {
         <ExamplePicture
           preview={preview}
           cursor={cursor}
+          fault={error}
           onUndo={undo}
           onTable={!isCurrent ? null : (table: LogTable) => replace(withTable(example.text, table) ?? example.text)}
         />
@@ -81,19 +87,31 @@ export function ExamplePage({ link }: { readonly link: ExampleLink }) {
 function Grammar() {
   const { grammar } = useTexts(EXAMPLE_TEXTS);
   return (
-    <details className="example__grammar" open>
-      <summary>{grammar.title}</summary>
-      <dl>
-        {grammar.lines.map(([line, meaning]) => (
-          <div key={line}>
-            <dt>
-              <code>{line}</code>
-            </dt>
-            <dd>{meaning}</dd>
-          </div>
-        ))}
-      </dl>
-      <p className="quiet">{grammar.note}</p>
-    </details>
+    <>
+      <details className="example__grammar" open>
+        <summary>{grammar.title}</summary>
+        <GrammarLines lines={grammar.lines} />
+        <p className="quiet">{grammar.note}</p>
+      </details>
+      <details className="example__grammar">
+        <summary>{grammar.moreTitle}</summary>
+        <GrammarLines lines={grammar.more} />
+      </details>
+    </>
+  );
+}
+
+function GrammarLines({ lines }: { readonly lines: readonly (readonly string[])[] }) {
+  return (
+    <dl>
+      {lines.map(([line, meaning]) => (
+        <div key={line}>
+          <dt>
+            <code>{line}</code>
+          </dt>
+          <dd>{meaning}</dd>
+        </div>
+      ))}
+    </dl>
   );
 }

@@ -1,6 +1,12 @@
 /** The picture of an example: its steps, the table to click, and the three questions about what is on stage. */
 import { useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
-import { continueRun, type LogTable, type ScenarioButton, type ScenarioError } from '../../engine/scenario-text';
+import {
+  continueRun,
+  isImpossibleRow,
+  type LogTable,
+  type ScenarioButton,
+  type ScenarioError,
+} from '../../engine/scenario-text';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { StepSubject } from '../../engine/trace/step-subject';
 import { ANSWER_TEXTS, EXAMPLE_TEXTS, SCENARIO_ERROR_TEXTS, useTexts } from '../../i18n';
@@ -26,6 +32,7 @@ import { useAppStore } from '../../player/store';
 import { unclaimedShortcutKey } from '../../player/store/commands/shortcuts';
 import { LiveStage } from '../../player/views/LiveStage';
 import { Button, Icon } from '../../ui';
+import { Happenings } from './Happenings';
 
 interface ExamplePictureProps {
   readonly preview: ScenarioPreview;
@@ -34,6 +41,8 @@ interface ExamplePictureProps {
   /** Null while the text cannot be read. */
   readonly onTable: ((table: LogTable) => void) | null;
   readonly onUndo: (() => void) | null;
+  /** Of the text as it is now. */
+  readonly fault: ScenarioError | null;
 }
 
 /** A proof, or what a button of the scenario does. It is played in place of the example, whose text stays. */
@@ -42,7 +51,7 @@ interface Detour extends ScenarioPreview {
   readonly from: ScenarioPreview;
 }
 
-export function ExamplePicture({ preview, cursor, onTable, onUndo }: ExamplePictureProps) {
+export function ExamplePicture({ preview, cursor, onTable, onUndo, fault }: ExamplePictureProps) {
   const store = useAppStore();
   const [taken, setDetour] = useState<Detour | null>(null);
   const detour = taken?.from === preview ? taken : null;
@@ -71,7 +80,7 @@ export function ExamplePicture({ preview, cursor, onTable, onUndo }: ExamplePict
   if (player === null) return <div className="example__picture" />;
   return (
     <Steps
-      {...{ player, preview, detour }}
+      {...{ player, preview, detour, fault }}
       onTable={detour === null ? onTable : null}
       onLeave={detour === null ? onUndo : () => setDetour(null)}
       onDetour={(next) => setDetour({ ...next, from: preview })}
@@ -79,7 +88,7 @@ export function ExamplePicture({ preview, cursor, onTable, onUndo }: ExamplePict
   );
 }
 
-interface StepsProps extends Pick<ExamplePictureProps, 'preview' | 'onTable'> {
+interface StepsProps extends Pick<ExamplePictureProps, 'preview' | 'onTable' | 'fault'> {
   readonly player: StepPlayer<TextStep>;
   readonly detour: Detour | null;
   /** Goes back from the first step. */
@@ -87,7 +96,7 @@ interface StepsProps extends Pick<ExamplePictureProps, 'preview' | 'onTable'> {
   readonly onDetour: (detour: ScenarioPreview) => void;
 }
 
-function Steps({ player, preview, detour, onTable, onLeave, onDetour }: StepsProps) {
+function Steps({ player, preview, detour, fault, onTable, onLeave, onDetour }: StepsProps) {
   const { story } = useTexts().pages;
   const words = useTexts(EXAMPLE_TEXTS);
   const answers = useTexts(ANSWER_TEXTS);
@@ -97,11 +106,11 @@ function Steps({ player, preview, detour, onTable, onLeave, onDetour }: StepsPro
   const { scenario } = detour ?? preview;
   const told = toldStepIndex(position);
   const step = steps[position.index];
-  const isAtTable = step.time === 0 && position.goal === null;
+  const isAtTable = step.time === scenario.tableAt && position.goal === null;
   const isLast = position.index === steps.length - 1 && position.goal === null;
 
-  const typed = useMemo(() => tableAtStep(preview.steps[0], preview.scenario.table), [preview]);
-  const asked = useMemo(() => tableAtStep(step, scenario.table), [step, scenario]);
+  const typed = useMemo(() => tableAtStep(preview.steps[0], preview.scenario), [preview]);
+  const asked = useMemo(() => tableAtStep(step, scenario), [step, scenario]);
   const isCut = useMemo(() => hasCutLink(frameAt(traceOfStep(step), step.time)), [step]);
   const typedSearch = useLogAnswers(typeof typed === 'string' ? null : typed);
   const ownSearch = useLogAnswers(typeof asked === 'string' || asked === typed ? null : asked);
@@ -190,9 +199,17 @@ function Steps({ player, preview, detour, onTable, onLeave, onDetour }: StepsPro
         {error === undefined ? null : <p>{errors.problem(error)}</p>}
         {impossible === null || isAsking || detour !== null ? null : <p>{words.impossible}</p>}
       </div>
+      {scenario.isTimed && !isOutdated ? <Happenings step={step} /> : null}
       <section className="example__answers" aria-label={words.answers.title}>
         {isOutdated ? (
-          <p className="quiet">{words.answers.outdated}</p>
+          <div className="stack">
+            {fault !== null && isImpossibleRow(fault) ? (
+              <p>
+                <b>{answers.questions.possible}</b> {answers.impossibleRow(errors.problem(fault))}
+              </p>
+            ) : null}
+            <p className="quiet">{words.answers.outdated}</p>
+          </div>
         ) : typeof asked === 'string' ? (
           <p className="quiet">{answers.notApplicable[asked]}</p>
         ) : isAsking ? (

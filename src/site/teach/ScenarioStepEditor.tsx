@@ -24,7 +24,7 @@ export function ScenarioStepEditor({ text, onChange }: ScenarioStepEditorProps) 
   const [line, setLine] = useState(0);
   const { steps, scenario } = preview;
   const step = steps[stepIndexOfLine(steps, line)];
-  const table = isCurrent && step.time === 0 ? scenario.table : null;
+  const table = isCurrent && step.time === scenario.tableAt ? scenario.table : null;
   const editor = useTableEditor(table, (next) => onChange(withTable(text, next) ?? text));
   return (
     <div className="editor__words editor__scenario">

@@ -1,5 +1,6 @@
 /** Explanations of why something happened. */
 
+import { serverName } from '../../server-display-names';
 import { messageTitles } from './message-titles';
 import { overriddenDecisionExplanations } from './overridden-decisions';
 import { recordedEventExplanations } from './recorded-events';
@@ -18,7 +19,7 @@ export const explanationTexts = {
     quietQuestion: 'What is happening?',
     /** While clients keep asking. */
     stream: ({ server, hasDecisions }: { readonly server: number; readonly hasDecisions: boolean }) =>
-      `S${server} leads and copies each request to the others.${hasDecisions ? '' : ' Once a request is committed, it cannot get lost.'}`,
+      `${serverName(server)} leads and copies each request to the others.${hasDecisions ? '' : ' Once a request is committed, it cannot get lost.'}`,
     causes: 'How this came about',
     /** A title that a sentence follows in the same line. */
     before: (title: string): string => `${title}${title.endsWith('?') ? '' : '.'} `,

@@ -1,4 +1,5 @@
 import type { explanationTexts as en } from '../../en/explanations/explanations';
+import { serverName } from '../../server-display-names';
 import { messageTitles } from './message-titles';
 import { overriddenDecisionExplanations } from './overridden-decisions';
 import { recordedEventExplanations } from './recorded-events';
@@ -15,7 +16,7 @@ export const explanationTexts: typeof en = {
   pane: {
     quietQuestion: '正在发生什么？',
     stream: ({ server, hasDecisions }) =>
-      `S${server} 是领导者，把每个请求复制给其他节点。${hasDecisions ? '' : '请求一旦提交，就不会丢失。'}`,
+      `${serverName(server)} 是领导者，把每个请求复制给其他节点。${hasDecisions ? '' : '请求一旦提交，就不会丢失。'}`,
     causes: '来龙去脉',
     before: (title) => `${title}${title.endsWith('？') ? '' : '。'}`,
   },
