@@ -216,6 +216,7 @@ test('a figure stays at its step when it is moved, follows a jump of the page, a
   await expect(count).toHaveCSS('direction', 'ltr');
   await button(figureOf(page, 'Election'), 'Next').click();
   await page.locator('[dir=rtl]').evaluate((moved) => document.body.prepend(moved));
+  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
   await expect(leaders(figureOf(page, 'Election'))).toHaveCount(1);
 });
 

@@ -9,6 +9,9 @@ import { fillSlide, hasPageForEachStep, isExportOfSlidev, letDeckDrive, slideOf 
 
 export const prefersReducedMotion = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
 
+/** The step that scrolling last chose. A figure that is moved hears it again, though the reader has not scrolled. */
+const scrolledTo = new WeakMap<FigurePlayer, string>();
+
 /** Lets the page around a figure drive it, size it and print it. */
 export function useHostPage(
   figure: RefObject<HTMLElement | null>,
@@ -47,6 +50,8 @@ export function useHostPage(
         title: scenario.title,
         play: (id, isPressed) => {
           if (isPressed) player.setSeen(true);
+          else if (scrolledTo.get(player) === id) return;
+          else scrolledTo.set(player, id);
           const index = id === '0' ? 0 : steps.findIndex((step) => step.id === id);
           if (index < 0) console.warn(`Raftarium: ${texts.noStep(id, scenario.steps.length)}`);
           else if (isPressed || player.state().step !== steps[index]) player.playStep(index);
