@@ -62,6 +62,13 @@ const placementOf = ({ x, y, opacity }: Mark) => ({
 /** One `g` element, whatever the mark. */
 export const MarkView = memo(function MarkView({ mark, isSelected, reach }: MarkViewProps) {
   const shared = placementOf(mark);
+  if (mark.type === 'server' && mark.isAside) {
+    return (
+      <g {...shared} className={`server look-${lookOf(mark)}`}>
+        <Server mark={mark} />
+      </g>
+    );
+  }
   if (mark.type === 'server') {
     const { id, r, description } = mark;
     return (
@@ -89,9 +96,13 @@ export const MarkView = memo(function MarkView({ mark, isSelected, reach }: Mark
     );
   }
   const { message, description } = mark as MessageHandle;
-  if (message === undefined || reach === 'none') {
+  if (message === undefined || reach === 'none' || mark.isAside) {
     return (
-      <g {...shared} data-cell={mark.type === 'entry' ? mark.cell : undefined} aria-hidden={mark.type !== 'card'}>
+      <g
+        {...shared}
+        data-cell={mark.type === 'entry' && !mark.isAside ? mark.cell : undefined}
+        aria-hidden={mark.type !== 'card'}
+      >
         <Shape mark={mark} />
       </g>
     );

@@ -1,5 +1,6 @@
 import { memo } from 'react';
 import { degreesOnCurve, interpolatePoint, type Point, pointOnCurve, subCurve } from '../shared/geometry';
+import { polylinePath } from '../shared/polyline';
 import { curvePath, formatSvgPoint } from '../shared/svg-paths';
 import {
   type BlockedLinkMark,
@@ -49,11 +50,7 @@ export function PartitionWall({ d }: { d: string }) {
   );
 }
 
-/**
- * Not `polylinePath`, which would add 5 kB of d3 to every first picture. The first segment has no length, so that round
- * line caps show a single point as a dot.
- */
-const wayPath = (way: readonly Point[]): string => `M${[way[0], ...way].map(formatSvgPoint).join('L')}`;
+const wayPath = (way: readonly Point[]): string => polylinePath(way.map(({ x, y }) => [x, y]));
 
 /** A closed wall around servers that are not neighbours: the outline of a thick path through them. */
 function ClosedWall({ way, radius }: { way: readonly Point[]; radius: number }) {

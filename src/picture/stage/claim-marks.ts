@@ -10,6 +10,7 @@ import { configurationsByPartitionSide } from '../shared/membership-status';
 import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
 import { type Label, logBoxes, placeLabels } from './free-space';
 import { LAYER, type Mark } from './marks';
+import { runsOf } from './network-marks';
 import { holdsMajority, partitionGroups, partitionVoterCountsOf } from './partition-walls';
 import type { StageScene } from './stage-scene';
 import { outlineMarks } from './verdict-marks';
@@ -47,13 +48,6 @@ function beside(scene: StageScene, id: ServerId, among: readonly ServerId[] = [i
   if (layout.arrangement === 'ring') return layout.seats[id - 1];
   const { x, y } = scene.slot(id, Math.max(...among.map((other) => frame.servers[other - 1].log.index)));
   return { x: x + layout.cell.width / 2 + 70, y };
-}
-
-/** The runs of neighbours among some servers. */
-function runsOf(servers: readonly ServerId[]): (readonly [first: ServerId, last: ServerId])[] {
-  return servers
-    .filter((id) => !servers.includes(id - 1))
-    .map((first) => [first, servers.find((id) => id >= first && !servers.includes(id + 1)) ?? first]);
 }
 
 /** @param depth 0 for the first group; the second lies around it */

@@ -137,10 +137,12 @@ export function answerParcel(
     answer.type === 'redirect'
       ? verdicts.clientRedirect(answer.leader)
       : verdicts.clientResult(answer.ok ? 'ok' : 'fail', isRead ? (answer.value ?? '∅') : null);
-  return parcelWith(scene, subCurve(way, 1, 0), {
+  const parcel = parcelWith(scene, subCurve(way, 1, 0), {
     key: `answer ${journey.flight.key}`,
     layer: LAYER.pips,
     label,
     look: 'answer',
   });
+  // A step about the client may stop at the very instant at which it is answered.
+  return { ...parcel, startsInSight: scene.subject.client === true };
 }

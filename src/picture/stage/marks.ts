@@ -6,10 +6,11 @@ import { interpolateNumber } from 'd3';
 import type { MessageSymbol, Role, ServerId } from '../../engine/cluster-model';
 import type { HostStatus } from '../../engine/sim';
 import type { QuorumCount, VoteTallyRow } from '../../engine/trace/decision-evidence';
-import type { Point } from '../shared/geometry';
+import type { Box, Point } from '../shared/geometry';
 import type { DecisionCardLayout } from './decision-card-layout';
 import type { PartitionWallGeometry } from './partition-walls';
 import type { StageLayout } from './stage-layout';
+import type { TeachingLayout } from './teaching-layout';
 import type { VoteTallyShape } from './vote-tally-layout';
 
 /** From the back to the front. Only a broken promise covers a command that travels. */
@@ -30,6 +31,8 @@ interface MarkBase extends Point {
   readonly key: string;
   readonly layer: number;
   readonly opacity: number;
+  /** It belongs to another Raft group than the one that the reader acts on. */
+  readonly isAside?: boolean;
 }
 
 /** The key and name of the message that a mark stands for, so that the reader can choose it. */
@@ -169,7 +172,7 @@ export interface BoxMark extends MarkBase {
   readonly width: number;
   readonly height: number;
   readonly r: number;
-  readonly look: 'first-group' | 'second-group' | 'compared' | 'broken' | 'value' | 'new-value';
+  readonly look: 'first-group' | 'second-group' | 'compared' | 'broken' | 'value' | 'new-value' | 'machine';
 }
 
 /** A line or a small sign. `d` is relative to the mark's position. */
@@ -202,6 +205,17 @@ export type Mark =
   | BoxMark
   | PathMark
   | WallsMark;
+
+export interface StagePicture {
+  /** From the back to the front. */
+  readonly marks: readonly Mark[];
+  readonly layout: TeachingLayout;
+  /** The part of the layout that is in sight. */
+  readonly camera: Box;
+  readonly walls: PartitionWallGeometry;
+  /** The index at the left edge of the logs. */
+  readonly firstColumn: number;
+}
 
 export const mix = (from: number, to: number, t: number): number => interpolateNumber(from, to)(t);
 

@@ -1,6 +1,8 @@
 /** The links between servers, and the walls that cut them. */
+import { greatest } from 'd3';
 import type { ServerId } from '../../engine/cluster-model';
 import type { Frame } from '../../engine/trace/frame-types';
+import { clamp } from '../../engine/utils';
 import { distance, type Point, pointOnCurve, type QuadraticCurve, sideOfLine } from '../shared/geometry';
 import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
 import { LAYER, type Mark } from './marks';
@@ -10,13 +12,15 @@ import {
   linkCurve,
   linkIndex,
   type PartitionWallGeometry,
+  type PartitionWallSegment,
+  partitionGroups,
   partitionWallsOf,
   pathFractionAtWall,
 } from './partition-walls';
 import type { Journey } from './recent-history';
 import { remember } from './remember';
 import type { StageScene } from './stage-scene';
-import type { TeachingLayout } from './teaching-layout';
+import { CLIENT_COLUMN, type TeachingLayout } from './teaching-layout';
 
 /** A curve whose middle lies `bow` pixels to the right of the straight way. */
 export const bowed = (a: Point, b: Point, bow: number): QuadraticCurve => ({
@@ -35,20 +39,54 @@ export function linkBetween(layout: TeachingLayout, from: ServerId, to: ServerId
   return bowed(a, b, -Math.min(a.x - 6, 8 + distance(a, b) * (from < to ? 0.1 : 0.06)));
 }
 
+/** The runs of neighbours among some servers. */
+export function runsOf(servers: readonly ServerId[]): (readonly [first: ServerId, last: ServerId])[] {
+  return servers
+    .filter((id) => !servers.includes(id - 1))
+    .map((first) => [first, servers.find((id) => id >= first && !servers.includes(id + 1)) ?? first]);
+}
+
+/** Right of a closed wall, for the messages that pass it. */
+const WAY_AROUND = 40;
+
 /** The height of the wall below a row. */
 function wallBelow({ seats, cell, r, rowPitch }: TeachingLayout, id: ServerId): number {
   const half = Math.max(cell.height / 2, r * TIMER_RING_RADIUS_RATIO);
   return seats[id].y - Math.min(rowPitch / 2, half + 7);
 }
 
+/**
+ * Sides that follow each other have a wall between them. If a side lies between the servers of another, it is walled in
+ * instead, so that no wall parts servers that hear each other. Clients reach everybody, and stand outside of all walls.
+ */
+function railsBetweenRows(network: Frame['network'], layout: TeachingLayout): PartitionWallSegment[] {
+  const { seats, clients, size, r, rowPitch } = layout;
+  const groups = partitionGroups(network);
+  const runs = groups.flatMap((group) => runsOf(group).map((run) => ({ group, run })));
+  const left = clients.length === 0 ? 6 : layout.isNarrow ? seats[0].x - r * 1.7 : CLIENT_COLUMN + 4;
+  const heightOf = (id: ServerId) =>
+    id < 1
+      ? wallBelow(layout, 1) - rowPitch
+      : id < seats.length
+        ? wallBelow(layout, id)
+        : wallBelow(layout, id - 1) + rowPitch;
+  const across = (id: ServerId, right = size.width) => {
+    const y = clamp(heightOf(id), 5, size.height - 5);
+    return { from: { x: left, y }, to: { x: right, y } };
+  };
+  if (runs.length === groups.length)
+    return runs.flatMap(({ run: [, last] }) => (last < seats.length ? across(last) : []));
+  const open = greatest(groups, (group) => runsOf(group).length);
+  return runs.flatMap(({ group, run: [first, last] }) => {
+    if (group === open) return [];
+    const [top, bottom] = [first - 1, last].map((id) => across(id, size.width - WAY_AROUND));
+    return [top, bottom, { from: top.from, to: bottom.from }, { from: top.to, to: bottom.to }];
+  });
+}
+
 function wallsBetweenRows(network: Frame['network'], layout: TeachingLayout): PartitionWallGeometry {
   const ids = layout.seats.map((_, i) => i + 1);
-  const rails = ids
-    .filter((id) => id < ids.length && network.groups[id - 1] !== network.groups[id])
-    .map((id) => ({
-      from: { x: 0, y: wallBelow(layout, id) },
-      to: { x: layout.size.width, y: wallBelow(layout, id) },
-    }));
+  const rails = railsBetweenRows(network, layout);
   const marksOn = (flags: readonly boolean[], at: number) =>
     ids.flatMap((from) =>
       ids.flatMap((to) =>
@@ -79,7 +117,8 @@ export function fractionAtWall(scene: StageScene, { flight, network }: Journey, 
   const walls = wallsOf(scene, network);
   if (scene.layout.arrangement === 'ring' && walls.form !== 'line')
     return pathFractionAtWall(scene.layout, walls, from, to);
-  const side = (point: Point) => walls.rails.filter((rail) => sideOfLine(rail.from, rail.to, point) > 0).length;
+  const rails = walls.rails.filter((rail) => rail.from.x !== rail.to.x || walls.form === 'line');
+  const side = (point: Point) => rails.filter((rail) => sideOfLine(rail.from, rail.to, point) > 0).length;
   for (let t = 0; t <= 1; t += 0.02) if (side(pointOnCurve(way, t)) !== side(way.a)) return Math.max(0.06, t - 0.03);
   return null;
 }

@@ -7,37 +7,30 @@ import { boxAround } from '../shared/label-placer';
 import { cameraBetween, cameraOf, inSight, outOfSight } from './camera';
 import { claimMarks, sideLabels } from './claim-marks';
 import { logBoxes, wallBoxes } from './free-space';
+import { groupColumns, hasGroupColumns } from './group-columns';
 import { logMarks } from './log-marks';
-import { blendMarks, LAYER, type Mark } from './marks';
+import { blendMarks, LAYER, type Mark, type StagePicture } from './marks';
 import { messageMarks } from './message-marks';
 import { wallMarks, wallsOf } from './network-marks';
-import type { PartitionWallGeometry } from './partition-walls';
 import { remember } from './remember';
 import { clientMarks, serverMarks } from './server-marks';
 import { type StageOptions, StageScene } from './stage-scene';
 import type { StageMoment, StageMove } from './stage-view';
 import { talliesOf, tallyBox, tallyMarks } from './tallies';
-import { boxOfText, type TeachingLayout } from './teaching-layout';
+import { boxOfText } from './teaching-layout';
 import { countsDown, timerMarks } from './timer-marks';
 import { verdictMarks } from './verdict-marks';
 
-export interface StagePicture {
-  /** From the back to the front. */
-  readonly marks: readonly Mark[];
-  readonly layout: TeachingLayout;
-  /** The part of the layout that is in sight. */
-  readonly camera: Box;
-  readonly walls: PartitionWallGeometry;
-  /** The index at the left edge of the logs. */
-  readonly firstColumn: number;
-}
-
 /** @param move the step that is being played; null for a still */
 export function stagePicture(moment: StageMoment, move: StageMove | null, options: StageOptions): StagePicture {
-  return withServerNames(moment.trace.run.config.names, () => namedPicture(moment, move, options));
+  return withServerNames(moment.trace.run.config.names, () =>
+    hasGroupColumns(moment, options)
+      ? groupColumns(moment, move, options, groupPicture)
+      : groupPicture(moment, move, options),
+  );
 }
 
-function namedPicture(moment: StageMoment, move: StageMove | null, options: StageOptions): StagePicture {
+function groupPicture(moment: StageMoment, move: StageMove | null, options: StageOptions): StagePicture {
   const scene = move === null ? still(moment, options) : moving(moment, move, options);
   const picture = pictureOf(scene, { ...moment, time: move?.until ?? move?.from.time ?? moment.time });
   if (move === null || move.lead >= 1) return picture;

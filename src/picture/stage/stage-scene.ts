@@ -227,11 +227,13 @@ export class StageScene {
 
   requestLabel(operation: Operation): string {
     if (!this.shows('keys') && operation.type === 'put') return this.wordOf(operation.value);
-    return logCommandLabel({ type: 'client', client: 0, serial: 0, oldest: 0, operation }, '');
+    return (
+      (this.view.keyPrefix ?? '') + logCommandLabel({ type: 'client', client: 0, serial: 0, oldest: 0, operation }, '')
+    );
   }
 
   valueLabel(key: string, value: string): string {
-    return this.shows('keys') ? `${key} = ${value}` : this.wordOf(value);
+    return this.shows('keys') ? `${this.view.keyPrefix ?? ''}${key} = ${value}` : this.wordOf(value);
   }
 
   private wordOf(value: string): string {

@@ -23,6 +23,8 @@ export interface StageView {
   readonly isTimed?: boolean;
   /** How to write some values in the reader's language. */
   readonly words?: Readonly<Record<string, string>>;
+  /** Written before each key. */
+  readonly keyPrefix?: string;
   /** A line beside each server in place of its state; index 0 is S1. */
   readonly notes?: readonly (string | null)[];
   /** The reader has to work out what happens, so the picture shows only what each server knows. */
@@ -36,6 +38,8 @@ export interface StageMoment {
   readonly trace: Trace;
   readonly time: Microseconds;
   readonly view: StageView;
+  /** The traces of all Raft groups, if there are several; `trace` is among them. */
+  readonly groups?: readonly Trace[];
 }
 
 /** The way from one still to the next. */

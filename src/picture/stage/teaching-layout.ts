@@ -77,7 +77,7 @@ export const CLIENT_RADIUS = 15;
 export const termBeside = (r: number): Point | null => (r < 23 ? { x: Math.max(14, r * 0.85), y: r * 0.8 } : null);
 
 const NARROW_WIDTH = 530;
-const CLIENT_COLUMN = 86;
+export const CLIENT_COLUMN = 86;
 const CLIENT_BAND = 44;
 const TALLY_COLUMN = 186;
 /** A cell that holds only the number of its term. */

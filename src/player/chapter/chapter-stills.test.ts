@@ -81,3 +81,26 @@ test('a step rests without the messages that it is not about', async () => {
   expect(await travelling('log-replication', 'commit', { messages: true })).toBe(2);
   expect(await travelling('earlier-terms', 'd-gone')).toBe(0);
 });
+
+test('several groups stand side by side, each with its leader and its own keys', async () => {
+  const still = (await stillsOfChapter('many-groups', 'en')).find(({ id }) => id === 'spread');
+  const leaders = still?.marks.flatMap((mark) => (mark.type === 'server' && mark.role === 'leader' ? mark.name : []));
+  expect(leaders).toEqual(['S1', 'S2', 'S4']);
+  expect(await wordsAt('many-groups', 'spread')).toEqual(expect.arrayContaining(['a/x = 1', 'b/x = 7']));
+});
+
+test('a wall parts neither servers that hear each other, nor a client from a server', async () => {
+  const { marks = [] } = (await stillsOfChapter('cluster-size', 'en')).find(({ id }) => id === 'forgotten') ?? {};
+  const ends = marks.flatMap((mark) =>
+    mark.type === 'walls' ? mark.walls.rails.flatMap(({ from, to }) => [from, to]) : [],
+  );
+  const [[left, right], [top, bottom]] = [ends.map(({ x }) => x), ends.map(({ y }) => y)].map((all) => [
+    Math.min(...all),
+    Math.max(...all),
+  ]);
+  const walledIn = marks.filter(
+    ({ type, x, y }) => /server|client/.test(type) && left < x && x < right && top < y && y < bottom,
+  );
+  expect(walledIn.map(({ key }) => key)).toEqual(['server 2']);
+  expect(right).toBeLessThan(LAPTOP_STAGE.width);
+});

@@ -5,7 +5,7 @@ import { useTexts } from '../../i18n';
 import { StageDrawing, type TeachingStageProps } from '../../picture/stage/TeachingStage';
 import { ChapterFigures } from '../chapter/ChapterFigures';
 import type { StepMotion } from '../steps/step';
-import { stageMoveOf, traceOfStep, viewOfStep } from '../steps/step-stage';
+import { groupTracesOf, stageMoveOf, traceOfStep, viewOfStep } from '../steps/step-stage';
 import { ProtocolTextsProvider } from '../texts/ProtocolTextsProvider';
 import { type LectureCue, lectureViewOf } from './plan/lecture-plan';
 
@@ -18,7 +18,7 @@ const Verdicts = lazy(async () => ({
 }));
 
 /** A still of the stage, or a frame of a film. */
-export type CueStill = Pick<TeachingStageProps, 'trace' | 'time' | 'view' | 'move'>;
+export type CueStill = Pick<TeachingStageProps, 'trace' | 'time' | 'view' | 'move' | 'groups'>;
 
 interface PrintedCuePictureProps {
   readonly cue: LectureCue;
@@ -79,10 +79,12 @@ export function stillOfCue(
 ): CueStill {
   const viewOf = (one: LectureCue) => ({ ...viewOfStep(one, cues), ...lectureViewOf(one) });
   const trace = traceOfStep(motion?.to ?? cue);
-  if (!motion) return { trace, time: cue.time, view: viewOf(cue) };
+  const groups = groupTracesOf(cue);
+  if (!motion) return { trace, groups, time: cue.time, view: viewOf(cue) };
   const move = stageMoveOf(motion, cues, trace);
   return {
     trace,
+    groups,
     time: cue.time,
     view: viewOf(motion.to),
     move: { ...move, from: { ...move.from, view: viewOf(motion.from) } },

@@ -50,10 +50,14 @@ export function traceOfStep(step: Step): Trace {
   return trace;
 }
 
+export const groupTracesOf = (step: Step): readonly Trace[] =>
+  Array.from({ length: step.run.config.groups ?? 1 }, (_, i) => traceOfStep({ ...step, group: i + 1 }));
+
 export const stillOfStep = (step: Step, steps: readonly Step[]): StageMoment => ({
   trace: traceOfStep(step),
   time: step.time,
   view: viewOfStep(step, steps),
+  groups: groupTracesOf(step),
 });
 
 /** @param trace that of the step which is being played to */

@@ -16,7 +16,7 @@ import { createNewClusterRun, SERVER_COUNT_RANGE } from './new-cluster-run';
 import type { FrameListener, FramePublisher } from './playback/frame-publisher';
 import { beginLoop, endLoop, setPlaybackLoop } from './playback/loop';
 import * as playback from './playback/playback';
-import { raftGroupStates, showRaftGroup } from './raft-groups';
+import { raftGroupStates, raftGroupTraces, showRaftGroup } from './raft-groups';
 import { safetyStatusAt, violationToExplainAt } from './safety-status';
 import { restoreBreakpoints, setBreakpoints } from './saved-breakpoints';
 import * as session from './session-actions';
@@ -56,6 +56,7 @@ const COMMANDS = {
   violation: ({ playhead }: StoreInternals, time: Microseconds) => violationToExplainAt(playhead.trace, time),
   /** The state of every group at the play head. Valid only until the next call of the store. */
   groups: raftGroupStates,
+  groupTraces: raftGroupTraces,
   /** Why the action would be refused now, or null. */
   refusal: session.refusalReasonAtPlayhead,
   isMotionReduced: playback.isMotionReduced,

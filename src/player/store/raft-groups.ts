@@ -38,6 +38,12 @@ export function raftGroupStates(core: StoreInternals): readonly RaftGroupState[]
   return Array.from({ length: run.config.groups ?? 1 }, (_, i) => stateOf(core, i + 1));
 }
 
+/** The traces of all groups; none if there is only one. */
+export function raftGroupTraces(core: StoreInternals): readonly Trace[] {
+  const { groups = 1 } = core.state.getState().session.run.config;
+  return groups === 1 ? [] : Array.from({ length: groups }, (_, i) => traceOf(core, i + 1));
+}
+
 function stateOf(core: StoreInternals, group: number): RaftGroupState {
   const members = serverViewsAt(traceOf(core, group), core.playhead.time);
   const leader = members.reduce<(typeof members)[number] | null>(

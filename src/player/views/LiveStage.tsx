@@ -60,10 +60,12 @@ export function LiveStage<S extends Step>({ player, view: changes, overlay, ...h
   return (
     <TeachingStage
       onSelect={store.select}
+      groups={store.groupTraces()}
       {...{ trace, time, view, move, detail, texts, selection, reducedMotion, broken, ...handlers }}
       overlay={(layout, firstColumn) => (
         <>
           {groups.states.length > 0 &&
+            layout.arrangement === 'ring' &&
             layout.seats.map(({ x, y }, i) => (
               <g key={`${x} ${y}`} transform={`translate(${x} ${y})`}>
                 <RaftGroupBadges id={i + 1} groups={groups} r={layout.r} />

@@ -187,7 +187,7 @@ export const decisionCardTexts = {
   clientWaits: 'waits',
   /** @param value what a read returned */
   clientResult: (status: 'ok' | 'fail' | 'unknown', value: string | null): string =>
-    ({ ok: value === null ? '✓ done' : `✓ reads ${value}`, fail: 'failed', unknown: 'no answer' })[status],
+    ({ ok: value === null ? '✓ done' : `reads ${value}`, fail: 'failed', unknown: 'no answer' })[status],
   noop: 'no-op',
   client: 'Client',
   clientDone: 'done',

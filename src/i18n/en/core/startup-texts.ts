@@ -60,6 +60,8 @@ const stage = {
   standing: { voter: 'Voter', learner: 'Learner', spare: 'Spare', leaving: 'leaving', removed: 'removed' },
   /** While two configurations are joint. */
   half: { old: 'in Cold', new: 'in Cnew', both: 'in both' },
+  group: (letter: string): string => `group ${letter}`,
+  groupKeys: (prefix: string): string => `keys ${prefix}…`,
   inGroup: (group: string, role: string): string => `${role.toLowerCase()} in group ${group}`,
   handsOver: (id: number): string => `→ ${server(id)}`,
   waiting: (count: number): string => `${plural(count, 'message')} waiting`,

@@ -12,10 +12,10 @@ export const chapterCaptions = {
       ask: 'Ask what limits a single group. One leader, and one log in one order.',
     },
     alpha: {
-      say: 'In α, {leader} leads and commits a write: x is {value}. β and γ notice nothing: each group has its own log.',
+      say: 'In α, {leader} leads and commits a write: a/x is {value}. β and γ notice nothing: each group has its own log.',
     },
     beta: {
-      say: 'The same servers, seen in β. Here {leader} leads, and x is {value}; in α it is {other}. Each group keeps its own part of the data.',
+      say: 'In β, {leader} leads, and commits b/x = {value}. Each group keeps its own range of keys, so a/x is still {other}.',
     },
     load: {
       say: '{leader} leads β, and γ as well: twice the work. So it hands γ over to {heir}. That is how the load is spread.',

@@ -172,7 +172,7 @@ export const decisionCardTexts: DecisionCardTexts = {
   comparison: (id, unit, relation) => `${server(id)} 止于${unit === 'term' ? '任期' : '条目'} ${relation}`,
   clientWaits: '等待中',
   clientResult: (status, value) =>
-    ({ ok: value === null ? '✓ 完成' : `✓ 读到 ${value}`, fail: '失败', unknown: '没有答复' })[status],
+    ({ ok: value === null ? '✓ 完成' : `读到 ${value}`, fail: '失败', unknown: '没有答复' })[status],
   noop: '空',
   client: '客户端',
   clientDone: '完成',

@@ -36,6 +36,8 @@ const stage: Stage = {
   copies: (shares) => `已存 ${ofEach(shares)}`,
   standing: { voter: '投票成员', learner: '学习者', spare: '备用', leaving: '即将离开', removed: '已被移除' },
   half: { old: '属 Cold', new: '属 Cnew', both: '两者皆属' },
+  group: (letter) => `${letter} 组`,
+  groupKeys: (prefix) => `键 ${prefix}…`,
   inGroup: (group, name) => `在 ${group} 组为${name}`,
   handsOver: (id) => `→ ${server(id)}`,
   waiting: (count) => `${count} 条消息等待处理`,

@@ -13,9 +13,9 @@ export const chapterCaptions: typeof en = {
       say: '所有写入都要经过领导者，一个节点忙不过来怎么办？把数据分给{groups}个组 α、β、γ，都在这{all}个节点上。',
       ask: '问听众：一个组的极限在哪里？只有一个领导者，只有一份按顺序的日志。',
     },
-    alpha: { say: '在 α 组，{leader} 是领导者，提交了一次写入：x 是 {value}。β 和 γ 毫不知情：每个组有自己的日志。' },
+    alpha: { say: '在 α 组，{leader} 是领导者，提交了一次写入：a/x 是 {value}。β 和 γ 毫不知情：每个组有自己的日志。' },
     beta: {
-      say: '还是这些节点，换到 β 组看：领导者是 {leader}，x 是 {value}；在 α 组，x 是 {other}。每个组只管自己那份数据。',
+      say: 'β 组的领导者是 {leader}，它提交了 b/x = {value}。每个组只管自己那一段键，a/x 仍是 {other}。',
     },
     load: {
       say: '{leader} 既领导 β，又领导 γ，要做双份的事。于是它把 γ 移交给 {heir}：负载就这样分散开来。',

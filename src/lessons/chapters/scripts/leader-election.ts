@@ -38,6 +38,7 @@ export const chapter: Chapter = {
         defineCue('timeout', on.electionStart(4), '§5.2', {
           about: { servers: [4], timers: true },
           focus: { servers: [4] },
+          without: ['verdicts'],
           holds: (at) => at.server(4).votedFor === 4 && at.server(4).leader === null,
           point: serverHighlightTarget(4),
         }),

@@ -15,7 +15,6 @@ export const chapter: Chapter = {
   id: 'many-groups',
   logs: true,
   client: false,
-  stage: 'ring',
   acts: [
     {
       scenario: multiRaftScenario,

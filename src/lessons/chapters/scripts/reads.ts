@@ -150,7 +150,7 @@ export const chapter: Chapter = {
         defineCue('old', on.rule('readStale', 1), 'D§6.4', {
           part: 'old',
           facts: (at) => ({ value: x(at, 1), newer: x(at, 3) }),
-          about: { servers: [1, 3] },
+          about: { client: true, servers: [1, 3] },
           holds: (at) => isTwoSided(at) && at.value(3, 'x') === '2' && at.value(1, 'x') === '1',
           point: serverHighlightTarget(1),
         }),
@@ -167,7 +167,7 @@ export const chapter: Chapter = {
         defineCue('leased', on.allOf(on.rule('readByLease', 1), isCut), 'D§6.4.1', {
           part: 'leased',
           facts: (at) => ({ value: x(at, 1) }),
-          about: { servers: [1] },
+          about: { client: true, servers: [1] },
           holds: (at) => isLeased(at, 1) && at.isPartitioned(1, 3) && at.leaders.join() === '1' && at.term === 1,
           point: serverHighlightTarget(1),
         }),

@@ -25,6 +25,7 @@ export const chapter: Chapter = {
           introduces: ['term'],
           about: { servers: [2], timers: true },
           focus: { servers: [2] },
+          without: ['verdicts'],
           holds: (at) => at.candidates.join() === '2' && at.server(2).votedFor === 2 && at.leaders.length === 0,
           point: serverHighlightTarget(2),
         }),

@@ -9,7 +9,7 @@ export const EXPORT_IMAGE_SIZE = { width: 960, height: 540 } as const;
 const STAGE = { width: 920, height: 440 };
 const TOP = 60;
 
-export type ExportPicture = Pick<TeachingStageProps, 'trace' | 'time' | 'view' | 'move' | 'broken'>;
+export type ExportPicture = Pick<TeachingStageProps, 'trace' | 'time' | 'view' | 'move' | 'broken' | 'groups'>;
 
 /** The texts around the picture. */
 export interface ExportCaption {
