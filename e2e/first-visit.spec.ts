@@ -338,8 +338,8 @@ test('from page to page nothing is lost', async ({ page }) => {
   await expect(serverLocator(page, 2)).not.toHaveAccessibleName(/crashed/);
 
   await page.getByRole('link', { name: 'Raftarium' }).click();
-  await page.getByRole('link', { name: 'Figure 7' }).click();
-  await expect(page.getByRole('button', { name: /^S\d, / })).toHaveCount(7);
+  await page.getByRole('link', { name: /^Try it out/ }).click();
+  await expect(page.getByRole('group', { name: 'Playback' })).toBeVisible();
 });
 
 test('with reduced motion the first page’s cluster starts and stops on request', async ({ page }) => {

@@ -1,4 +1,4 @@
-/** What a reader downloads. The limits catch accidents: each is 15 % or more above what docs/contributing/performance.md states. */
+/** What a reader downloads. The limits catch accidents; see docs/contributing/performance.md. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { chunkNamed, delayRequests } from './chunks.ts';
