@@ -70,8 +70,8 @@ test('after an exception in the animation clock, the page explains it, and the r
   page,
   faults,
 }) => {
-  // The timeline is painted in the clock's frames.
-  await breakable(page, ['OffscreenCanvas', 'transferToImageBitmap']);
+  // The timeline's play head moves in the clock's frames.
+  await breakable(page, ['Element', 'toggleAttribute']);
   await openAt(page, quietRun(3, 5, 200), 900);
   await serverLocator(page, 2).click();
   await page.keyboard.press('c');

@@ -62,6 +62,7 @@ test('members change jointly, with majorities of the old and the new configurati
   await expect(page.locator('.ballot-notch')).toHaveCount(2);
   await expect(serverLocator(page, 1)).toHaveAccessibleName(/in Cold/);
   await expect(serverLocator(page, 4)).toHaveAccessibleName(/in Cnew/);
+  await page.keyboard.press('Escape');
   expect((await logOf(page, 1)).at(-1)).toContain('joint with S3, S4 and S5');
   await letSecondsPass(page, 1);
   await expect(serverLocator(page, 1)).toHaveAccessibleName(/^S1, spare/);
@@ -152,10 +153,10 @@ test('a client reads bypassing the log, crashes, and restarts', async ({ page })
   await compose.getByRole('combobox', { name: 'Server to ask' }).selectOption({ label: 'To S5' });
   await compose.getByRole('button', { name: 'Send' }).click();
   await letSecondsPass(page, 1);
-  await expect(client.getByRole('listitem').last()).toContainText(/x\? stale.*S5.*is empty/);
   await compose.getByRole('button', { name: 'Crash this client' }).click();
   await expect(compose.getByRole('button', { name: 'Restart this client' })).toBeVisible();
   await page.keyboard.press('Escape');
+  await expect(client.getByRole('listitem').last()).toContainText(/x\? stale.*S5.*is empty/);
   await page.locator('.composer').getByRole('button', { name: 'Send' }).click();
   await expect(page.locator('.notice')).toBeVisible();
 });

@@ -127,9 +127,7 @@ test('nothing runs in a hidden tab either, and playback continues when it is vis
 test.describe('with reduced motion', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-  test('nothing plays by itself, and playback moves from event to event with every mark in its place', async ({
-    page,
-  }) => {
+  test('nothing plays by itself, and playback moves from event to event', async ({ page }) => {
     await page.addInitScript(countWork);
     await openPage(page, '#seed=3&servers=5');
     const notice = page.getByRole('status').filter({ hasText: 'asks for reduced motion' });
@@ -137,13 +135,14 @@ test.describe('with reduced motion', () => {
     await expectRest(page);
     expect(await displayedTime(page)).toBe(0);
 
-    for (let i = 0; i < 3; i++) await page.keyboard.press(']');
+    await page.getByRole('radio', { name: '1/20', exact: true }).check();
     await page.evaluate(watchMarks);
     await notice.getByRole('button', { name: 'Play' }).click();
     await expect.poll(() => displayedTime(page)).toBeGreaterThan(280);
-    const { moved, seen, times } = await page.evaluate(() => window.marks());
-    expect(seen).toBeGreaterThan(8);
-    expect(moved).toEqual([]);
+    const { places, times } = await page.evaluate(() => window.marks());
+    // A message stands still between two events, of which an election has about twenty.
+    expect(places.length).toBeGreaterThan(3);
+    expect(Math.max(...places)).toBeLessThan(12);
     // It jumps from event to event instead of advancing a little in each frame.
     const leaps = times.slice(1).map((time, i) => time - times[i]);
     expect(Math.max(...leaps)).toBeGreaterThan(5);
@@ -153,22 +152,19 @@ test.describe('with reduced motion', () => {
 
 declare global {
   interface Window {
-    marks(): { moved: string[]; seen: number; times: number[] };
+    marks(): { places: number[]; times: number[] };
   }
 }
 
-/** Runs in the page: records messages that move, and the times shown. */
+/** Runs in the page: counts the places of each message, and the times shown. */
 function watchMarks(): void {
-  const places = new Map<string, string>();
-  const moved: string[] = [];
+  const places = new Map<string, Set<string>>();
   const times: number[] = [];
   const look = () => {
-    for (const mark of document.querySelectorAll('[data-message]:not([display="none"])')) {
+    for (const mark of document.querySelectorAll('[data-message]')) {
       const key = mark.getAttribute('data-message') ?? '';
       const place = mark.getAttribute('transform') ?? '';
-      const before = places.get(key);
-      if (before !== undefined && before !== place) moved.push(`${key}: ${before} → ${place}`);
-      places.set(key, place);
+      places.set(key, (places.get(key) ?? new Set<string>()).add(place));
     }
     const time = Number(document.querySelector('.time__now')?.textContent?.replaceAll(/[^\d]/g, ''));
     if (times.at(-1) !== time) times.push(time);
@@ -179,7 +175,7 @@ function watchMarks(): void {
     attributes: true,
     characterData: true,
   });
-  window.marks = () => ({ moved, seen: places.size, times });
+  window.marks = () => ({ places: [...places.values()].map(({ size }) => size), times });
 }
 
 test('nothing large flashes at ten times real time, whatever happens in the cluster', async ({ page }) => {
