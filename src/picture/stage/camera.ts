@@ -61,11 +61,19 @@ export function outOfSight({ x, y, width, height }: Box, size: Size): Box[] {
   ].filter((box) => box.width > 0 && box.height > 0);
 }
 
-/** Leaves out the servers that the edge of a close-up would cut, with what stands around them. */
+/** Leaves out the servers and clients that the edge of a close-up would cut, with what stands around them. */
 export function inSight(marks: readonly Mark[], { seats, r, clients }: TeachingLayout, camera: Box): Mark[] {
-  const isWhole = ({ x, y }: Point) =>
-    x - r >= camera.x && x + r <= camera.x + camera.width && y - r >= camera.y && y + r <= camera.y + camera.height;
-  const ownerOf = (mark: Mark) => least([...seats, ...clients], (owner) => distance(owner, mark)) ?? mark;
+  const isWhole = ({ x, y }: Point, reach: number) =>
+    x - reach >= camera.x &&
+    x + reach <= camera.x + camera.width &&
+    y - reach >= camera.y &&
+    y + reach <= camera.y + camera.height;
+  const owners = [
+    ...seats.map((at) => ({ at, isShown: isWhole(at, r) })),
+    ...clients.map((at) => ({ at, isShown: isWhole(at, CLIENT_RADIUS + MARGIN / 2) })),
+  ];
   // Ways and walls have no place of their own.
-  return marks.filter((mark) => (mark.x === 0 && mark.y === 0) || !('log' in ownerOf(mark)) || isWhole(ownerOf(mark)));
+  return marks.filter(
+    (mark) => (mark.x === 0 && mark.y === 0) || least(owners, ({ at }) => distance(at, mark))?.isShown,
+  );
 }
