@@ -124,7 +124,7 @@ test.each([
     'first entry 21\n甲: 3:"a" 500:x←1 / 乙: 3 / 丙: 3 4 4',
     'Yes. From logs that end with entry 20 it takes 3 elections.',
   ],
-  ['servers 3', 'Yes. Every cluster begins like this.'],
+  ['servers 3', 'Yes, even before the first leader.'],
 ])('%j: %s', (text, sentence) => {
   expect(english.possibility(provenAnswers(tableOf(text)).possible)).toContain(sentence);
 });

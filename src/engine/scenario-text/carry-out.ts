@@ -189,7 +189,10 @@ export class InstructionRunner {
     const stops = sent.map(({ key, sentAt, arrivesAt, due }) =>
       Math.min(Math.floor((sentAt + arrivesAt) / 2), recorder.lossTimeOf(key) - 1, due - 1),
     );
-    if (sent.length > 0) recorder.idle(Math.max(0, Math.min(...stops) - recorder.now));
+    if (sent.length === 0) return;
+    const rest = Math.max(recorder.now, Math.min(...stops));
+    if (this.isExact) recorder.runTimers(rest, {});
+    else recorder.idle(rest - recorder.now);
   }
 
   /** The messages that have left, but not yet got anywhere. */

@@ -41,7 +41,7 @@ export function compileScenario(typed: string): ScenarioResult<CompiledScenario>
     runner.nominate(table.rows.flatMap(({ candidate, down }, i) => (candidate && !down ? i + 1 : [])));
     const tableAt = recorder.now;
     const start = play(setup);
-    const view = runner.resolve(scenario.view);
+    const opening = { view: runner.resolve(scenario.view), sentSince: runner.sentSince };
     const steps = scenario.steps.map(({ instructions, ...step }) => {
       const from = recorder.now;
       const heartbeats = instructions.some(({ instruction }) => instruction.type === 'heartbeats');
@@ -54,7 +54,21 @@ export function compileScenario(typed: string): ScenarioResult<CompiledScenario>
     const run = { ...recorder.finish(), text };
     const isTimed = isExact || types.includes('waitUntil');
     const { unaskedLosses, now: end } = recorder;
-    return { title, table, notes, buttons, figure, run, isTimed, unaskedLosses, view, tableAt, start, end, steps };
+    return {
+      title,
+      table,
+      notes,
+      buttons,
+      figure,
+      run,
+      isTimed,
+      unaskedLosses,
+      ...opening,
+      tableAt,
+      start,
+      end,
+      steps,
+    };
   });
 }
 

@@ -34,7 +34,7 @@ const BULLET = /^(?:[•·◦▪■●○‣▸►➢] ?|(?:[-–—+*]|\d[.)]) 
 const withoutComment = (text: string) => splitOutsideQuotes(text, /\/\/| # /)[0].trim();
 
 const COUNT =
-  /^(?:(?:number of )?(?:servers|nodes|replicas|peers)|cluster (?:size|of)|节点数量?)\s?[:=]?\s?(\d+)$|^n ?= ?(\d+)$|^(?:cluster of )?(\d+) (?:servers|nodes|replicas|peers)$/i;
+  /^(?:(?:number of )?(?:servers|nodes|replicas|peers)|cluster(?: size| of)?|节点数量?)\s?[:=]?\s?(\d+)$|^n ?= ?(\d+)$|^(?:cluster of )?(\d+) (?:servers|nodes|replicas|peers)$/i;
 
 export const linesOf = (text: string): string[] => text.split(/\r\n|[\n\r\u2028\u2029]/);
 

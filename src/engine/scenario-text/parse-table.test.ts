@@ -45,6 +45,7 @@ test.each([
   [`Case 2:\n${ROWS}`, 'heading 1'],
   [`Before:\n${ROWS}`, 'heading 1'],
   [`Q3\n${ROWS}`, 'heading 1'],
+  [`i: 1 2 3\n${ROWS}`, 'indexes 1'],
   [`Blatt 3\n${ROWS}`, 'heading 1'],
   [`第 3 题\n${ROWS}`, 'heading 1'],
   [`${ROWS}\n1 2 3`, 'indexes 4'],
@@ -56,7 +57,10 @@ test.each([
 ])('%j is read with a note', (text, notes) => expect(reading(text)).toBe(`${READ}; ${notes}`));
 
 test.each([
-  ['Alice: 1\nBob: 1\nCase: 1 2\nstale 1', 'Alice: 1 / Bob: 1 / Case: 1 2 / stale: 1'],
+  ['Alice: 1\nBob: 1\nCase: 1 2\nstale 1', 'Alice: 1 / Bob: 1 / Case: 1 2 / stale: 1; server 4'],
+  ['Week 3\nAlice: 1\nBob: 1\nCarol: 1', 'Alice: 1 / Bob: 1 / Carol: 1; heading 1'],
+  ['index: 1\nlog: 1 2\nC: 1', 'index: 1 / log: 1 2 / C: 1'],
+  ['A: (1,1)\nB: (1,2)\nC:', 'A: 1 1 / B: 1 2 / C:; twoEntries 1'],
   ['term: 1\nshow: 1\ndelay: 2', 'term: 1 / show: 1 / delay: 2'],
   [`${ROWS}\nAlice: 1`, `${READ} / Alice: 1; server 4`],
   ['Machine 1: 1\nMachine 2: 1\nMachine 3: 2', 'Machine 1: 1 / Machine 2: 1 / Machine 3: 2'],
@@ -80,6 +84,7 @@ test.each([
 test.each([
   [`${ROWS}\ncommitIndex: 2`, 'Line 4: “commitIndex: 2” does not look like a server'],
   [`nextIndex 1 2 3\n${ROWS}`, 'Line 1: “nextIndex 1 2 3” does not'],
+  [`${ROWS}\ncommitted index: 2`, 'Line 4: “committed index: 2” does not'],
   [`Term: 3\n${ROWS}`, 'Line 1: “Term: 3” does not'],
   [`${ROWS}\nCase 2\nS4: 1`, 'Line 4: “Case 2” does not'],
   [`${ROWS}\n2 2`, 'Line 4: “2 2” does not'],

@@ -106,8 +106,11 @@ class TableReader {
 
   /** A line of indexes may stand anywhere if it says that it is one, and else first or last. */
   private withoutHeaders(lines: readonly SourceLine[], ruled: number | undefined): readonly SourceLine[] {
+    const rows = lines.flatMap(({ text }) => splitOutsideQuotes(text, /[/;]/)).length;
     return lines.filter(({ line, text }, i) => {
-      if (VARIABLE.test(text)) atLine(line, () => refuse({ type: 'notRow', text: excerpt(text) }));
+      if (VARIABLE.test(text)) refuseRow({ line, text });
+      // Without it there would be too few servers, so it is one.
+      if (/^\S+: /.test(text) && !this.areEnough(rows - 1)) return true;
       const neighbour = (lines[i + 1] ?? lines[i - 1])?.text ?? '';
       const isEdge = i === 0 || i === lines.length - 1;
       const numbers = numbersIn(text);
@@ -121,8 +124,12 @@ class TableReader {
       // Above S1, S2 and so on, another word in a grid is no server.
       const isCorner =
         i === 0 && /^[^\d:]{2,40}?[\t,] ?\d+[\t,]/.test(text) && /^[a-z]\d/i.test(neighbour) && !IS_ROLE.test(text);
+      const isLetterI = /^i:? 1 2/.test(text) && /^[a-z]\d/i.test(neighbour);
       const isBare = BARE_INDEXES.test(text) && neighbour !== '' && !NAMELESS.test(neighbour);
-      if (!isSaid && !(isEdge && countsUp(numbers) && (isLabelled || isCorner || isBare))) return true;
+      if (!isSaid && !(isEdge && countsUp(numbers) && (isLabelled || isCorner || isLetterI || isBare))) return true;
+      // One number is no line of indexes, unless nothing else is said of it.
+      if (numbers.length === 1 && line !== ruled && !/^(?:log ?|日志)?\p{L}+:?\s?\d+$/iu.test(text))
+        refuseRow({ line, text });
       if (!isSaid && !isLabelled) this.note('indexes', { line, text });
       this.setFirstIndex(line, numbers);
       return false;
@@ -147,19 +154,19 @@ class TableReader {
     const hasColon = ({ rest }: Part) => rest.replace(/\d:\S/g, '').includes(':');
     return parts.filter((part, i) => {
       const { line, text, name, rest } = part;
-      const refuseRow = () => atLine(line, () => refuse({ type: 'notRow', text: excerpt(text) }));
-      if (name === null) return isOneLine || parts.every((other) => other.name === null) || refuseRow();
+      if (name === null) return isOneLine || parts.every((other) => other.name === null) || refuseRow(part);
       if (SUM_ROW.test(name)) atLine(line, () => refuse({ type: 'sumRow', server: name }));
-      if (OF_CLUSTER.test(name) && this.areEnough(parts.length - 1)) refuseRow();
-      if (!hasFamily || family.includes(part) || IS_ROLE.test(text)) return true;
-      const isUnlike = !hasColon(part) && family.every(hasColon);
-      const isHeading = isUnlike ? /^ ?\d*$/.test(rest) : rest === ':' && name.length > 2;
+      if (OF_CLUSTER.test(name) && this.areEnough(parts.length - 1)) refuseRow(part);
+      if ((hasFamily && family.includes(part)) || IS_ROLE.test(text)) return true;
+      const others = hasFamily ? family : parts.filter((other) => other !== part);
+      const isUnlike = !hasColon(part) && others.every(hasColon) && this.areEnough(others.length);
+      const isHeading = isUnlike ? /^ ?\d*$/.test(rest) : hasFamily && rest === ':' && name.length > 2;
       if (i === 0 && isHeading && !isOneLine) {
         this.note('heading', part);
         return false;
       }
-      if (isUnlike) refuseRow();
-      if (name.length > 2) this.note('server', { line, text: name });
+      if (isUnlike && hasFamily) refuseRow(part);
+      if (isUnlike || hasFamily) this.note('server', { line, text: name });
       return true;
     });
   }
@@ -187,6 +194,9 @@ class TableReader {
     return { firstIndex: context.firstIndex, rows };
   }
 }
+
+const refuseRow = ({ line, text }: SourceLine): never =>
+  atLine(line, () => refuse({ type: 'notRow', text: excerpt(text) }));
 
 const IS_ROLE = new RegExp(`${ROLE}|master|primary`, 'i');
 

@@ -240,6 +240,7 @@ describe('time', () => {
     expect(ms(`${RACE}delay S3 to S1 25 ms\nwait until S1 leads`)).toBe(185);
     expect(ms(`${RACE}wait until 100 ms\ntimeout S1 20 ms\nwait until somebody times out`)).toBe(120);
     expect(ms(`${LED}heartbeat 30 ms\ndelay 5 ms\nwait until S2 hears`)).toBe(35);
+    expect(ms(`${RACE}S1, S2 and S3 time out, until sent\nwait until S1 times out`)).toBe(150);
     expect([RACE, `${LED}wait 10 ms`].map((text) => compiled(text).isTimed)).toEqual([true, false]);
   });
 

@@ -42,6 +42,7 @@ export interface ReadingNote {
     | 'serverTerm'
     | 'indexFirst'
     | 'termFirst'
+    | 'twoEntries'
     | 'transposed'
     | 'moreRows';
   readonly line: number;
@@ -209,6 +210,8 @@ export interface CompiledScenario extends Pick<ParsedScenario, 'title' | 'table'
   readonly unaskedLosses: readonly number[];
   /** Of the start. */
   readonly view: ScenarioView;
+  /** As in a step, for the lines above the first one. */
+  readonly sentSince: Microseconds | null;
   /** When the cluster is as the table says. */
   readonly tableAt: Microseconds;
   /** Where the picture begins. */

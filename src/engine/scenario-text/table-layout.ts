@@ -155,5 +155,8 @@ export function withoutPairs(
       first: starts[side - 1],
     };
   }
-  return { lines: rows, notes: [], first: null };
+  const withEntries = rows.filter(({ text }) => /[\s([]\d/.test(text));
+  const isInDoubt = withEntries.length > 0 && withEntries.every(({ text }) => /\(\d+, ?\d+\)/.test(text));
+  const notes = isInDoubt ? [{ type: 'twoEntries', line: withEntries[0].line, text: '' } as const] : [];
+  return { lines: rows, notes, first: null };
 }

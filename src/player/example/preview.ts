@@ -43,16 +43,7 @@ function withSteps(scenario: CompiledScenario, text: string): ScenarioPreview {
   const setup = parsed.ok ? parsed.value.setup.at(0) : undefined;
   if (setup === undefined) return { scenario, steps: [first, ...rest] };
   const silent = { sentence: { text: '', spans: [] }, options: null };
-  const table = {
-    ...first,
-    ...silent,
-    about: {},
-    caption: '',
-    id: 'table',
-    run: first.run,
-    time: scenario.tableAt,
-    line: null,
-  };
+  const table = { ...silent, id: 'table', run: first.run, time: scenario.tableAt, picture: first.picture, line: null };
   return { scenario, steps: [table, { ...first, line: setup.line }, ...rest] };
 }
 

@@ -34,3 +34,9 @@ test('a step in which a leader sends heartbeats is about them', () => {
   const steps = stepsOf('servers 3\n> One.\nS1 times out\n> Entry 1 is old news.\nS1 sends heartbeats');
   expect(steps.map(({ about }) => about?.heartbeats)).toEqual([undefined, undefined, true]);
 });
+
+test('a text without steps ends without the losses that nobody asked for', () => {
+  const compiled = compileScenario('servers 3\nelect S1\nwrite x←1 at S1, only to S2\ncrash S1\nelect S2');
+  const [only] = compiled.ok ? stepsOfScenario(compiled.value) : [];
+  expect(only.about).toEqual({ since: only.time + 1, untold: [expect.any(Number)] });
+});

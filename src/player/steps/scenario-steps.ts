@@ -53,5 +53,8 @@ export function stepsOfScenario(
   });
   if (written[0]?.time === start) return written;
   const picture = pictureOf(scenario.view);
-  return [{ id: '0', run, time: start, picture, sentence: SILENCE, options: null, line: null }, ...written];
+  // After lines, the opening rests like a step. Beside a single server, the spare ones stay out of sight.
+  const isTold = start > scenario.tableAt || scenario.table.rows.length === 1;
+  const about = isTold && { about: subjectOfStep(scenario, { subject: {}, sentSince: scenario.sentSince, at: start }) };
+  return [{ id: '0', run, time: start, ...about, picture, sentence: SILENCE, options: null, line: null }, ...written];
 }

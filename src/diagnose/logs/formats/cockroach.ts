@@ -18,7 +18,7 @@ function tagsOf(text: string): readonly [node: string, range: string, replica: s
 
 /** The replicas of a range: r61:/Table/106 [(n1,s1):1, (n2,s2):2, next=4]. */
 function readPlaces(text: string, evidence: LogFactCollector): void {
-  const range = /r(\d+):[^[]*\[(\(n\d+,s\d+\):\d+[^\]]*)\]/.exec(text);
+  const range = /r(\d+):[^[]{0,10000}\[(\(n\d+,s\d+\):\d[^\]]*)\]/.exec(text);
   for (const [, node, replica] of (range?.[2] ?? '').matchAll(/\(n(\d+),s\d+\):(\d+)/g))
     evidence.isNamed(`r${range?.[1]}/${replica}`, `n${node}`);
 }

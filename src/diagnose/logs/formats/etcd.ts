@@ -64,7 +64,7 @@ export const etcdLogFormat: ServerLogFormat = {
     nameSelf(/embed: name = (\S+)|\{Name:([^\s}]+)/.exec(text)?.slice(1).join(''), evidence);
     if (text.includes('starting an etcd server')) nameSelf(parseLogField(text, 'name'), evidence);
     const cluster = /initial cluster = (\S+)/.exec(text)?.[1] ?? parseLogField(text, 'initial-cluster') ?? '';
-    for (const [, name, address] of cluster.matchAll(/([^=,]+)=([^,]+)/g)) evidence.isNamed(address, name);
+    for (const [, name, address] of cluster.matchAll(/(?<![^=,])([^=,]+)=([^,]+)/g)) evidence.isNamed(address, name);
     const added = parseLogField(text, 'added-peer-id') ?? /added member ([0-9a-f]+)/.exec(text)?.[1];
     const address = added && /https?:\/\/[^\s"\]\\,]+/.exec(parseLogField(text, 'added-peer-peer-urls') ?? text)?.[0];
     if (added && address) evidence.isAt(added, address);

@@ -6,7 +6,7 @@ const TO = 'Completed transition to ';
 const REQUEST = 'Vote request …{candidateId|replicaId}=$other';
 const REJECTING = 'Rejecting …request …from {candidate|replica|prospective} {(ReplicaKey(id=|}$other';
 
-const VOTES = /(\d+)=(?:VoterState\(.*?state=)?(GRANTED|REJECTED|UNRECORDED)/g;
+const VOTES = /(?<!\d)(\d+)=(?:VoterState\(.{0,1000}?state=)?(GRANTED|REJECTED|UNRECORDED)/g;
 
 /** The votes that a candidate had when its election ended. */
 function readVotes(state: string, me: string | null, evidence: LogFactCollector): void {

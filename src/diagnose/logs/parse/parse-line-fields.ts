@@ -20,7 +20,7 @@ export function parseLogField(text: string, name: string): string | null {
 export function parseGoDuration(text: string | null): number | null {
   if (text === null) return null;
   let sum: number | null = null;
-  for (const [, count, unit] of text.matchAll(/(\d+(?:\.\d+)?) ?(h|ms|m|s|µs|us|ns)/g))
+  for (const [, count, unit] of text.matchAll(/(?<!\d)(\d+(?:\.\d+)?) ?(h|ms|m|s|µs|us|ns)/g))
     sum = (sum ?? 0) + Number(count) * UNITS[unit];
   return sum;
 }

@@ -52,8 +52,7 @@ function possibility(found: Possibility): string {
     return `Yes, but only after a later election: the story goes on to term ${found.laterTerm}, which leaves no entry.`;
   }
   const elections = found.story.steps.filter(({ fact }) => fact.type === 'elect').length;
-  if (elections === 0)
-    return found.after === 0 ? 'Yes. Every cluster begins like this.' : 'Yes. All logs are the same.';
+  if (elections === 0) return found.after === 0 ? 'Yes, even before the first leader.' : 'Yes. All logs are the same.';
   const start = found.after === 0 ? 'empty logs' : `logs that end with entry ${found.after}`;
   return `Yes. From ${start} it takes ${elections === 1 ? 'one election' : `${elections} elections`}.`;
 }

@@ -179,6 +179,7 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string) => string>> = {
     `Term ${text} is read as the term of a server with an empty log. For an entry, write only ${text}.`,
   indexFirst: (text) => `“${text}” is read as index and term.`,
   termFirst: (text) => `“${text}” is read as term and index.`,
+  twoEntries: () => 'Two numbers in brackets are read as the terms of two entries.',
   transposed: () => 'Each column is read as a server, and each line as an index.',
   moreRows: (text) => `There are more rows than servers were announced. All ${text} count.`,
 };

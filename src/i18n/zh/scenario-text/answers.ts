@@ -72,7 +72,7 @@ export const answerTexts: typeof english = {
     if (found.laterTerm !== null)
       return `可能，但之后还得有选举：要一直进行到任期 ${found.laterTerm}，而它没有留下条目。`;
     const elections = found.story.steps.filter(({ fact }) => fact.type === 'elect').length;
-    if (elections === 0) return found.after === 0 ? '可能。每个集群一开始都是这样。' : '可能。所有日志都一样。';
+    if (elections === 0) return found.after === 0 ? '可能，还没有过领导者时就会这样。' : '可能。所有日志都一样。';
     return `可能。从${found.after === 0 ? '空日志' : `都到条目 ${found.after} 为止的日志`}开始，经过 ${elections} 次选举就行。`;
   },
   candidate({ name, canWin, down, voters, obstacles }) {

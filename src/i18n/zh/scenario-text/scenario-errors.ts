@@ -171,6 +171,7 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string) => string>> = {
   serverTerm: (text) => `任期 ${text} 被当作节点的任期，它的日志为空。如果是条目，只写 ${text}。`,
   indexFirst: (text) => `“${text}”按“索引，任期”来读。`,
   termFirst: (text) => `“${text}”按“任期，索引”来读。`,
+  twoEntries: () => '括号里的两个数被当作两个条目的任期。',
   transposed: () => '每一列当作一个节点，每一行当作一个索引。',
   moreRows: (text) => `行数比声明的节点数多，${text} 行都算数。`,
 };
