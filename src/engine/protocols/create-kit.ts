@@ -104,6 +104,7 @@ export function createProtocolKit<P extends NonRaftTypes>(definition: ProtocolDe
     },
     stateOf: (host) => definition.stateOf(host),
     fieldsOf: definition.fieldsOf,
+    labelOf: definition.labelOf,
     appearanceOf: (message) => {
       const look = marks[message.type];
       const mark = typeof look === 'function' ? look(message) : look;

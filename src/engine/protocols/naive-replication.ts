@@ -5,6 +5,7 @@
  */
 import type { ServerId } from '../cluster-model';
 import { type ClientCommandOf, type HostStatus, hostClockTime, type Protocol, type ServerHost } from '../sim';
+import { messageLabel } from '../trace/message-appearance';
 import { NonRaftProtocolBase } from './client-request-dedup';
 import { createProtocolKit } from './create-kit';
 import { formatWrite, messageFields } from './message-fields';
@@ -131,6 +132,10 @@ export const NAIVE_REPLICATION_DEFINITION: ProtocolDefinition<Copying> = {
       : { look: 'plain', state: 'backup', numbers: [primary] },
   logOf: ({ server }) => logOf(server.last),
   fieldsOf: ({ last }) => messageFields({ last: last?.number ?? 0, write: last ? formatWrite(last.write) : undefined }),
+  labelOf: ({ last }) =>
+    last === null
+      ? messageLabel('heartbeat')
+      : { ...messageLabel('copy'), cells: [{ text: formatWrite(last.write), note: '', look: 'sure' }] },
   marks: { Copy: 'append' },
   stateOf: ({ server: { last, primary } }) => ({ primary: `S${primary}`, last: last?.number ?? 0 }),
 };

@@ -75,6 +75,8 @@ export interface ProtocolDefinition<P extends NonRaftTypes> {
   };
   /** What the inspector shows of a message, by the names of the protocol's paper. */
   readonly fieldsOf: ProtocolKit<P>['fieldsOf'];
+  /** What a message says on its envelope, and what it carries. */
+  readonly labelOf: ProtocolKit<P>['labelOf'];
   /** Whom a vote is for, if not its sender. */
   candidateIn?(message: P['message']): ServerId | undefined;
   /** Whether a message changes little for its receiver, so that others stand out. */

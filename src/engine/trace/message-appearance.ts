@@ -17,3 +17,16 @@ export type RequestSummary = { readonly index: LogIndex; readonly term: Term } &
   | { readonly type: 'vote' }
   | { readonly type: 'append'; readonly entries: readonly Entry[]; readonly commitIndex: LogIndex }
 );
+
+/** What a message says on its envelope, and what it carries in it. */
+export interface MessageLabel {
+  /** Names its words in the texts, which put `numbers` in. */
+  readonly says: string;
+  readonly numbers: readonly (number | string)[];
+  /** As they stand in a log. */
+  readonly cells?: readonly { readonly text: string; readonly note: string; readonly look: 'sure' | 'open' | 'void' }[];
+  /** The values of a snapshot, and its last entry. */
+  readonly snapshot?: { readonly last: Entry; readonly values: ReadonlyMap<string, string> };
+}
+
+export const messageLabel = (says: string, ...numbers: MessageLabel['numbers']): MessageLabel => ({ says, numbers });

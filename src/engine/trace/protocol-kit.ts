@@ -16,7 +16,7 @@ import type {
 import type { ActionRefusalReason } from './action-refusal-reasons';
 import type { ProtocolDecision } from './decision-evidence';
 import type { ProtocolServerView } from './frame-types';
-import type { MessageAppearance, RequestSummary } from './message-appearance';
+import type { MessageAppearance, MessageLabel, RequestSummary } from './message-appearance';
 import type { TraceObserver, TraceObserverFactory } from './trace-observer';
 
 export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
@@ -46,6 +46,10 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   /** The servers that vote at first, in ascending order. */
   firstVoters(run: P['run']): readonly ServerId[];
   appearanceOf(message: P['message']): MessageAppearance;
+  /** Null for a message that the picture tells by `summarizeRequest`, and for its answer. */
+  labelOf(message: P['message']): MessageLabel | null;
+  /** Whether what a leader sends in this transition asks if it still leads, so that it can answer a read. */
+  confirmsRead?(transition: Transition<P>): boolean;
   /** Lets a picture label a request, and show where its entries will land. */
   summarizeRequest?(message: P['message']): RequestSummary | undefined;
   /** The servers that it must hear from before its timeout. Default: the sender of the message that set its timer. */

@@ -114,7 +114,7 @@ export function LogTable({
   // Only Raft's leaders have nextIndex and matchIndex.
   const leader = seen?.nextIndex == null ? null : seen;
   const reigning = currentLeader(frame.servers);
-  const committed = trace === undefined ? [] : committedEntries(trace, frame);
+  const committed = trace === undefined || !trace.kit.hasRoles ? [] : committedEntries(trace, frame);
   const breaks = frame.servers.map((_, i) => i + 1 < count && arePartitioned(frame.network, i + 1, i + 2));
   const style = `style-${layout.style} ${layout.rowPitch < 40 ? 'is-tight' : ''}`;
   return (

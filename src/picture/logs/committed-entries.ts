@@ -7,8 +7,7 @@ import { entryAtIndex } from './log-table-layout';
 /** Each leader commits all that came before, so only the last few matter. */
 const EARLIER_LEADERS = 6;
 
-const lastCommitted = ({ log, commitIndex, stored }: ServerView): Entry | null =>
-  stored === null ? entryAtIndex(log, commitIndex) : null;
+const lastCommitted = ({ log, commitIndex }: ServerView): Entry | null => entryAtIndex(log, commitIndex);
 
 /** By the span of a leadership that has ended. */
 const committedInSpan = new WeakMap<object, Entry | null>();

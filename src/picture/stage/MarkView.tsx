@@ -312,7 +312,7 @@ function Envelope({ mark: { width, height, points, hue, entries, lines } }: { re
         <text
           key={line}
           className={`stage-text is-${i === 0 ? 'strong' : 'plain'}`}
-          y={(i - (lines.length - 1) / 2) * (ENVELOPE_FONT + 2) + 4}
+          y={(i + 0.5) * (ENVELOPE_FONT + 2) + 8 - y}
           fontSize={ENVELOPE_FONT}
           textAnchor="middle"
         >

@@ -1,9 +1,10 @@
 /** A message between logs, drawn as an envelope with what it carries, asks or says. */
 import type { Entry, ServerId } from '../../engine/cluster-model';
 import type { AnyProtocolTypes } from '../../engine/sim';
-import type { RequestSummary } from '../../engine/trace/message-appearance';
+import { type MessageLabel, messageLabel, type RequestSummary } from '../../engine/trace/message-appearance';
 import { entryAtIndex } from '../logs/log-table-layout';
 import { estimateTextWidth, type Point, type QuadraticCurve, type Size } from '../shared/geometry';
+import { fitText } from './cell-texts';
 import { isRoutine, repeatsEarlier } from './emphasis';
 import { entryMark, HOVER } from './log-marks';
 import { ENVELOPE_FONT, type EntryMark, type EnvelopeMark, LAYER } from './marks';
@@ -20,9 +21,22 @@ const MAX_COLUMNS_FOR_WORDS = 9;
 const WORDS_MARGIN = 66;
 /** Around the entries in an envelope, and between them. */
 const PADDING = 3;
+const MAX_LINE_WIDTH = 170;
+/** Of a longer log, an envelope shows the end. */
+const MAX_CELLS = 2;
 
-/** Null if a message has nothing to show but its kind. */
-export function carriedBy(scene: StageScene, journey: Journey, message: Message, hue: string): Carried | null {
+/**
+ * Null if a message has nothing to show but its kind.
+ *
+ * @param isCounted it flies into a tally, unless it carries something
+ */
+export function carriedBy(
+  scene: StageScene,
+  journey: Journey,
+  message: Message,
+  hue: string,
+  isCounted: boolean,
+): Carried | null {
   const { layout, texts, subject, kit } = scene;
   const { from, to } = message;
   const request = kit.summarizeRequest?.(message);
@@ -31,24 +45,39 @@ export function carriedBy(scene: StageScene, journey: Journey, message: Message,
   const entries = hasEntries ? entriesIn(scene, journey, message, request, hue) : null;
   if (entries !== null || layout.isSmall || !scene.emphasis.hasWords) return entries;
   /** @param start where it leaves a row */
-  const saying = (words: readonly string[], start: Point): Carried => {
-    // Where no log tells it, a request says its term.
-    const hasTerm = request !== undefined && layout.columns === 0 && scene.shows('terms') && 'term' in message;
-    const lines = [...words, ...(hasTerm ? [texts.chip(Number(message.term))] : [])];
-    const width = Math.max(...lines.map((line) => estimateTextWidth(line, ENVELOPE_FONT))) + 14;
-    const height = 8 + lines.length * (ENVELOPE_FONT + 2);
+  const saying = (words: readonly string[], start: Point, chips: readonly EntryMark[] = []): Carried => {
+    const lines = words.flatMap((line) => (line === '' ? [] : fitText(line, MAX_LINE_WIDTH, ENVELOPE_FONT)));
     const way =
       layout.arrangement === 'ring'
         ? linkBetween(layout, from, to)
         : wayBetweenSlots(scene, from, to, start, pastEnd(scene, to));
-    return { way, mark: { ...envelope(journey, way, hue, { width, height }), layer: LAYER.signals, lines } };
+    const row = chips.reduce((sum, { width }) => sum + width + PADDING, -PADDING);
+    const width = Math.max(row, ...lines.map((line) => estimateTextWidth(line, ENVELOPE_FONT))) + 14;
+    const height = 8 + lines.length * (ENVELOPE_FONT + 2) + (chips.length > 0 ? chips[0].height + PADDING : 0);
+    let left = -row / 2;
+    const inside = chips.map((chip) => {
+      left += chip.width + PADDING;
+      return { ...chip, x: left - PADDING - chip.width / 2, y: (height - chip.height) / 2 - 5 };
+    });
+    const mark = { ...envelope(journey, way, hue, { width, height }), layer: LAYER.signals, lines, entries: inside };
+    return { way, mark };
   };
+  const label = kit.labelOf(message) ?? readLabel(scene, journey, message);
+  if (label !== null) {
+    const chips = chipsOf(scene, journey, label);
+    const isQuiet = isRepeat || (isRoutine(scene, journey) && subject.heartbeats !== true);
+    if (chips.length === 0 && (isCounted || isQuiet)) return null;
+    return saying(texts.verdicts.envelopes[label.says](label.numbers), pastEnd(scene, from), chips);
+  }
+  // Where no log tells it, a request says its term.
+  const hasTerm = layout.columns === 0 && scene.shows('terms') && 'term' in message;
+  const term = hasTerm ? texts.chip(Number(message.term)) : '';
   if (request?.type === 'append') {
     const isTold = subject.heartbeats === true || (scene.view.subject === undefined && layout.columns === 0);
     if (!kit.hasRoles || !(isTold || !isRoutine(scene, journey))) return null;
     const commit = request.commitIndex > 0 && layout.columns > 0 && scene.shows('indexes');
     const lines = [texts.verdicts.isHeartbeat, ...(commit ? [texts.commit(request.commitIndex)] : [])];
-    return saying(lines, scene.slotOfIndex(from, request.index + 0.5));
+    return saying([...lines, term], scene.slotOfIndex(from, request.index + 0.5));
   }
   // Among long logs the words would hide the very entries that are compared.
   if (layout.columns > MAX_COLUMNS_FOR_WORDS || isRepeat) return null;
@@ -56,13 +85,37 @@ export function carriedBy(scene: StageScene, journey: Journey, message: Message,
     const isCompared = subject.cells?.some(({ servers }) => servers.includes(to)) === true;
     const hasReason = (isCompared || scene.selects(journey.flight.key)) && layout.columns > 0 && scene.shows('indexes');
     const lines = [texts.verdicts.asksVote(from), ...(hasReason ? [texts.verdicts.endsAt(request)] : [])];
-    return saying(lines, scene.slotOfIndex(from, request.index));
+    return saying([...lines, term], scene.slotOfIndex(from, request.index));
   }
   const { origin } = journey;
   const isOutdated = origin?.answer === 'no' && origin.asker === to && origin.evidence?.type === 'numbers';
   if (!isOutdated || origin.question.type !== 'append' || !('term' in message) || !scene.shows('terms')) return null;
   const { way, mark } = saying([texts.verdicts.newerTerm(Number(message.term))], pastEnd(scene, from));
   return { way, mark: { ...mark, opacity: scene.effect(journey.flight.sentAt) }, startsInSight: true };
+}
+
+function readLabel({ kit }: StageScene, { confirmsRead }: Journey, message: Message): MessageLabel | null {
+  const { positive } = kit.appearanceOf(message);
+  return confirmsRead && positive !== false ? messageLabel(positive ? 'confirmed' : 'confirm') : null;
+}
+
+/** What a label carries: the end of a log, or a snapshot as one block. */
+function chipsOf(scene: StageScene, { flight }: Journey, { cells = [], snapshot }: MessageLabel): EntryMark[] {
+  const chip = (i: number, label: string, note: string, solid: number): EntryMark =>
+    asChip({
+      ...{ type: 'entry', key: `carried ${flight.key} ${i}`, layer: LAYER.entries, x: 0, y: 0, width: 0, height: 22 },
+      ...{ term: Number.parseInt(note, 10) || 0, termNumber: /\d/.test(note) ? note : '', termText: '' },
+      ...{ label, solid, filled: solid, emphasis: 0, degrees: 0, look: 'travelling', opacity: 1 },
+    });
+  if (snapshot !== undefined) {
+    const values = [...snapshot.values].slice(0, MAX_CELLS + 1).map(([key, value]) => scene.valueLabel(key, value));
+    const label = [...values, ...(snapshot.values.size > values.length ? ['…'] : [])].join(', ');
+    return label === '' ? [] : [{ ...chip(0, label, '', 1), term: snapshot.last.term, look: 'snapshot' }];
+  }
+  const last = cells
+    .slice(-MAX_CELLS)
+    .map(({ text, note, look }, i) => chip(i, text || scene.texts.verdicts.noop, note, look === 'open' ? 0 : 1));
+  return cells.length > MAX_CELLS ? [{ ...chip(-1, '…', '', 1), look: 'question' }, ...last] : last;
 }
 
 /** Where an envelope stands clear of a server's log. */

@@ -118,7 +118,7 @@ export function isRoutine(scene: Situation, journey: Journey): boolean {
   const { kit, frame } = scene;
   const { flight, origin } = journey;
   const { packet } = flight;
-  if (!isServerToServerPacket<AnyProtocolTypes>(packet)) return false;
+  if (journey.confirmsRead || !isServerToServerPacket<AnyProtocolTypes>(packet)) return false;
   const { mark } = kit.appearanceOf(packet);
   if (mark === 'success') return origin === null || origin.isRoutine === true || (kit.hasRoles && !scene.shows('logs'));
   if (mark !== 'heartbeat') return repeatsEarlier(scene, journey);

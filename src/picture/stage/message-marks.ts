@@ -86,12 +86,12 @@ function handleOf({ kit, texts }: StageScene, { flight }: Journey, message: Mess
 
 function serverParcel(scene: StageScene, journey: Journey, message: Message, tallies: Tallies): Parcel {
   const hue = hueOf(scene, message);
-  const carried = carriedBy(scene, journey, message, hue);
-  if (carried !== null) return { ...carried, hue };
   const tally = isCountedReply(scene, journey) ? tallies.get(message.to) : undefined;
   const countsVotes = tally?.question.type === 'win' || (!scene.kit.hasRoles && tally?.count.of === 'votes');
-  if (tally !== undefined && (journey.origin?.question.type === 'vote') === countsVotes)
-    return { ...pipParcel(scene, journey, message, tally), hue };
+  const isCounted = tally !== undefined && (journey.origin?.question.type === 'vote') === countsVotes;
+  const carried = carriedBy(scene, journey, message, hue, isCounted);
+  if (carried !== null) return { ...carried, hue };
+  if (isCounted) return { ...pipParcel(scene, journey, message, tally), hue };
   return { ...signParcel(scene, journey, message), hue };
 }
 

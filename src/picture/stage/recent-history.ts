@@ -20,6 +20,8 @@ export interface Journey {
   readonly flight: Flight<AnyProtocolTypes>;
   /** What its sender had decided last; a reply carries this decision. */
   readonly origin: DecisionView | null;
+  /** It asks whether its sender still leads, for a read, or it answers that. */
+  readonly confirmsRead: boolean;
   /** The network as it was when it left, if it has changed since. */
   readonly network?: Frame['network'];
   /** It stands at the end of a held link, or at a server that is busy. */
@@ -65,9 +67,11 @@ function readHistory(trace: Trace, frame: Frame): RecentHistory {
   const decisions: DecisionView[] = [];
   const last = new Map<number, DecisionView | null>();
   const origins = new Map<number, DecisionView | null>();
+  const confirming = { servers: new Map<number, boolean>(), flights: new Set<number>() };
   const journeyOf = (flight: Journey['flight']): Journey => ({
     flight,
     origin: origins.get(flight.key) ?? null,
+    confirmsRead: confirming.flights.has(flight.key),
     network: networks.find(({ until }) => flight.sentAt < until)?.network,
   });
   const journeys: Journey[] = [];
@@ -76,12 +80,18 @@ function readHistory(trace: Trace, frame: Frame): RecentHistory {
     const decision = decisionIn(trace.kit, transition, servers);
     if (decision !== null) decisions.push(decision);
     // Messages leave when the disk is done, after the transition that decided.
-    if (server !== null && kind !== 'diskWrite' && kind !== 'wait' && kind !== 'lose') last.set(server, decision);
+    if (server !== null && kind !== 'diskWrite' && kind !== 'wait' && kind !== 'lose') {
+      const answers = flight !== null && confirming.flights.has(flight.key) && transition.after?.role !== 'leader';
+      confirming.servers.set(server, answers || trace.kit.confirmsRead?.(transition) === true);
+      last.set(server, decision);
+    }
     if (kind === 'deliver' && flight !== null)
       journeys.push({ ...journeyOf(flight), end: { at, isLost: false, decision } });
     for (const event of events) {
-      if (event.type === 'send' && isServerToServerPacket<AnyProtocolTypes>(event.flight.packet))
+      if (event.type === 'send' && isServerToServerPacket<AnyProtocolTypes>(event.flight.packet)) {
         origins.set(event.flight.key, last.get(event.flight.packet.from) ?? null);
+        if (confirming.servers.get(event.flight.packet.from)) confirming.flights.add(event.flight.key);
+      }
       if (event.type === 'lose')
         journeys.push({ ...journeyOf(event.flight), end: { at, isLost: true, decision: null } });
     }

@@ -9,6 +9,8 @@ export type { StagePart };
 
 /** How a step shows its run. Everything glides when it changes. */
 export interface StageView {
+  /** Entries that no future can overwrite. They are solid, although no server may know. */
+  readonly safe?: readonly { readonly index: number; readonly term: number }[];
   readonly arrangement: Arrangement;
   readonly without?: readonly StagePart[];
   /** What the sentence beside the picture is about; undefined if there is no sentence. */

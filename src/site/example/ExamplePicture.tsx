@@ -127,6 +127,8 @@ function Steps({ player, preview, detour, fault, onTable, onLeave, onDetour }: S
   const marked =
     isAtTable && asked === typed && !isAsking && impossible !== null ? { cells: impossible.cells } : undefined;
   const subject = pointed ?? marked;
+  const fates = search?.phase === 'done' && !isOutdated && !isAsking ? search.answers.entries : [];
+  const safe = fates.filter(({ fate }) => fate === 'safe');
 
   const editor = useTableEditor(isAtTable && onTable !== null ? scenario.table : null, (table) => onTable?.(table));
   const takeOver = useTakeOver(steps[steps.length - 1]);
@@ -167,7 +169,7 @@ function Steps({ player, preview, detour, fault, onTable, onLeave, onDetour }: S
       <div className="example__stage">
         <LiveStage
           player={player}
-          view={{ ...(subject && { subject }), ...(steps.length === 1 && { without: ['tallies'] }) }}
+          view={{ safe, ...(subject && { subject }), ...(steps.length === 1 && { without: ['tallies'] }) }}
           selection={null}
           onSelect={undefined}
           overlay={editor.overlay}

@@ -1,5 +1,6 @@
 import { EMPTY_LOG, type Entry, type Log, type ServerId } from '../../cluster-model';
 import type { ServerHost, SimulatedCluster } from '../../sim';
+import { type MessageLabel, messageLabel } from '../../trace/message-appearance';
 import { createProtocolKit } from '../create-kit';
 import type { ProtocolDefinition, ServerAppearance } from '../protocol-definition';
 import { createDisplayLogConverter, type DisplayLogCell, withLogCell } from '../state-as-display-log';
@@ -16,6 +17,7 @@ import {
   lastChosenSlot,
   PAXOS_MODES,
   PAXOS_RULE_SWITCHES,
+  type PaxosMessage,
   type PaxosProposal,
   type PaxosServer,
   type PaxosServerSummary,
@@ -52,6 +54,7 @@ export const PAXOS_DEFINITION: ProtocolDefinition<PaxosTypes> = {
   logOf: ({ server }) => logOf(server),
   promisedNumberOf: ({ server }) => server.promised,
   fieldsOf: paxosMessageFields,
+  labelOf,
   marks: {
     Prepare: 'vote',
     Promise: 'granted',
@@ -106,6 +109,29 @@ const acceptedCell = ({ ballot, ...proposal }: AcceptedProposal): DisplayLogCell
   look: 'open',
 });
 const chosenLog = createDisplayLogConverter<ChosenValue>(chosenCell);
+
+function labelOf(message: PaxosMessage): MessageLabel {
+  switch (message.type) {
+    case 'Prepare':
+      return messageLabel('askPromise', message.ballot);
+    case 'Promise': {
+      const cells = [...message.chosen.map(chosenCell), ...message.accepted.map(acceptedCell)];
+      return { ...messageLabel(cells.length > 0 ? 'promiseWith' : 'promise', message.ballot), cells };
+    }
+    case 'Accept':
+      return { ...messageLabel('accept'), cells: [acceptedCell(message)] };
+    case 'Accepted':
+      return messageLabel('accepted', message.ballot);
+    case 'Refuse':
+      return messageLabel('refuse', message.promised);
+    case 'Learn':
+      return { ...messageLabel('chosen'), cells: message.chosen.map(chosenCell) };
+    case 'Heartbeat':
+      return messageLabel('heartbeat');
+    case 'Ask':
+      return messageLabel('askChosen', message.slot);
+  }
+}
 
 /** The slots: chosen as far as the server knows, or accepted. */
 const logOf = ({ chosen, early, accepted }: PaxosServer): Log =>

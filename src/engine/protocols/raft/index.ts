@@ -25,7 +25,7 @@ import type { ProtocolKit } from '../../trace/protocol-kit';
 import { raftActionRefusalReason } from './action-refusals';
 import { raftDecisionOf } from './decision-evidence';
 import { hasCleanFirstElection } from './has-clean-first-election';
-import { raftMessageFields } from './message-fields';
+import { raftMessageFields, raftMessageLabel } from './message-fields';
 import { RULE_SWITCHES_BY_TOPIC } from './rule-topics';
 import { raftServerView } from './server-view';
 
@@ -45,6 +45,8 @@ export const RAFT_KIT: ProtocolKit<RaftTypes> = {
     positive: responseSuccessOrNull(message),
     terms: message.type === 'AppendEntries' ? message.entries.map(({ term }) => term) : NO_TERMS,
   }),
+  labelOf: raftMessageLabel,
+  confirmsRead: ({ rules }) => rules.includes('beginRead') || rules.includes('noteReadIndex'),
   summarizeRequest,
   fieldsOf: raftMessageFields,
   loadMonitor: async () => (await import('../../invariants')).createSafetyMonitor,

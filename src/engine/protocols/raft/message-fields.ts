@@ -1,5 +1,8 @@
 /** The fields of Raft's messages, named as in the paper. */
+
 import { type Message, messageInfoOf } from '../../raft';
+import { type KeyValueStore, keyValueContents } from '../../sim/key-value-store';
+import { type MessageLabel, messageLabel } from '../../trace/message-appearance';
 import type { MessageField } from '../../trace/protocol-kit';
 
 export function raftMessageFields(message: Message): readonly MessageField[] {
@@ -23,4 +26,29 @@ function fieldOf(message: Message, name: string): readonly MessageField[] {
   }
   const value = (message as unknown as Readonly<Record<string, number | boolean>>)[name];
   return [{ name, value: name.endsWith('Term') ? String(value) : value }];
+}
+
+export function raftMessageLabel(message: Message): MessageLabel | null {
+  switch (message.type) {
+    case 'PreVote':
+      return messageLabel('preVote', message.from, message.nextTerm);
+    case 'PreVoteResponse':
+      return messageLabel(message.voteGranted ? 'wouldVote' : 'wouldNotVote');
+    case 'TimeoutNow':
+      return messageLabel('timeoutNow');
+    case 'InstallSnapshot': {
+      const { last, image } = message.snapshot;
+      // A recording does not tell what a snapshot holds.
+      const values = image === null ? new Map() : keyValueContents(image as KeyValueStore);
+      return { ...messageLabel('snapshot', message.lastIncludedIndex), snapshot: { last, values } };
+    }
+    case 'InstallSnapshotResponse':
+      return messageLabel('installed', message.matchIndex);
+    case 'ReadIndex':
+      return messageLabel('askReadIndex');
+    case 'ReadIndexResponse':
+      return messageLabel('readIndex', message.readIndex);
+    default:
+      return null;
+  }
 }

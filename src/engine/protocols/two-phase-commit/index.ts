@@ -1,4 +1,5 @@
 import type { ServerHost } from '../../sim';
+import { type MessageLabel, messageLabel } from '../../trace/message-appearance';
 import { createProtocolKit } from '../create-kit';
 import { formatWrite, messageFields } from '../message-fields';
 import type { ProtocolDefinition, ServerAppearance } from '../protocol-definition';
@@ -14,6 +15,7 @@ import {
   TWO_PHASE_RULE_SWITCHES,
   type TwoPhaseCommitTypes,
   type TwoPhaseLogRecord,
+  type TwoPhaseMessage,
   type TwoPhaseServer,
 } from './server';
 
@@ -63,6 +65,7 @@ export const TWO_PHASE_COMMIT_DEFINITION: ProtocolDefinition<TwoPhaseCommitTypes
       write: message.type === 'Prepare' ? formatWrite(message.write) : undefined,
       vote: message.type === 'Vote' ? message.yes : undefined,
     }),
+  labelOf,
   marks: {
     Prepare: 'vote',
     Vote: ({ yes }) => (yes ? 'granted' : 'denied'),
@@ -84,6 +87,14 @@ export const TWO_PHASE_COMMIT_DEFINITION: ProtocolDefinition<TwoPhaseCommitTypes
       : { inDoubt: promised.map(({ transaction }) => transaction), values }),
   }),
 };
+
+function labelOf(message: TwoPhaseMessage): MessageLabel {
+  if (message.type === 'Vote') return messageLabel(message.yes ? 'yes' : 'no');
+  if (message.type !== 'Prepare') return messageLabel(SAYS[message.type]);
+  return { ...messageLabel('canCommit'), cells: [{ text: formatWrite(message.write), note: '', look: 'open' }] };
+}
+
+const SAYS = { Commit: 'commit', Abort: 'abort', Ack: 'done', Inquiry: 'askOutcome' };
 
 /** The decision does not count yet: a crash now would undo it. */
 const isWritingCommit = ({ id, server: { log }, durable, writeDoneAt }: ServerHost<TwoPhaseCommitTypes>): boolean =>

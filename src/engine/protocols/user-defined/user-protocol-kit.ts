@@ -9,6 +9,7 @@ import {
   type UserProtocolEvent,
   type WorldContext,
 } from '../../sim';
+import { messageLabel } from '../../trace/message-appearance';
 import type { ProtocolKit } from '../../trace/protocol-kit';
 import type { TraceObserver } from '../../trace/trace-observer';
 import { NonRaftProtocolBase } from '../client-request-dedup';
@@ -25,7 +26,7 @@ import type {
   UserProtocolViolation,
   UserServerAppearance,
 } from './behavior-types';
-import { formatChangedFields, formatJsonLikeValue } from './format-values';
+import { formatChangedFields, formatJsonLikeFields, formatJsonLikeValue } from './format-values';
 
 const BLANK: UserServerAppearance = { leads: false, says: '', term: 0, log: [] };
 const EMPTY = { fields: {}, look: BLANK };
@@ -203,6 +204,8 @@ export function createUserProtocolKit(createScript: UserProtocolBehaviorFactory)
     logOf: ({ server }) => logOf(server.look.log),
     fieldsOf: ({ content }) =>
       Object.entries(content).map(([name, value]) => ({ name, value: formatJsonLikeValue(value) })),
+    labelOf: ({ content: { type = '', ...rest } }) =>
+      messageLabel('own', formatJsonLikeValue(type), formatJsonLikeFields(rest)),
     marks: { Own: markOf },
     stateOf: ({ server: { me } }) => me,
   };

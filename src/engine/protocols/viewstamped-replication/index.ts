@@ -1,8 +1,10 @@
 import type { ServerId } from '../../cluster-model';
 import type { ServerHost, SimulatedCluster } from '../../sim';
+import { type MessageLabel, messageLabel } from '../../trace/message-appearance';
 import { createProtocolKit } from '../create-kit';
+import { formatWrite } from '../message-fields';
 import type { ProtocolDefinition, ServerAppearance } from '../protocol-definition';
-import { createDisplayLogConverter, droppedEntries } from '../state-as-display-log';
+import { createDisplayLogConverter, type DisplayLogCell, droppedEntries } from '../state-as-display-log';
 import { viewstampedDecisionOf } from './decision-evidence';
 import { viewstampedMessageFields } from './message-fields';
 import { createViewstampedReplication } from './protocol';
@@ -11,8 +13,10 @@ import {
   createReplica,
   opNumberOf,
   primaryOf,
+  type StartView,
   VIEWSTAMPED_RULE_SWITCHES,
   type ViewstampedEntry,
+  type ViewstampedMessage,
   type ViewstampedTypes,
 } from './server';
 
@@ -45,6 +49,7 @@ export const VIEWSTAMPED_REPLICATION_DEFINITION: ProtocolDefinition<ViewstampedT
   logOf: ({ server: { log, commit } }) => logOf(log, ({ op }) => op > commit),
   deletedIn: (before, after) => droppedEntries(logOf, before.entries, after.entries),
   fieldsOf: viewstampedMessageFields,
+  labelOf,
   marks: {
     Prepare: 'append',
     PrepareOk: 'success',
@@ -91,13 +96,43 @@ function awaitedBy(
   return hosts.map((host) => host.id).filter((other) => !heard.includes(other));
 }
 
-const logOf = createDisplayLogConverter(({ op, view, command: { operation } }: ViewstampedEntry) => ({
+const cellOf = ({ op, view, command }: Omit<ViewstampedEntry, 'previous'>, commit = op): DisplayLogCell => ({
   column: op,
-  text: `${operation.key}=${operation.value}`,
+  text: formatWrite(command.operation),
   // The viewstamp that the protocol is named after.
   note: `${view}.${op}`,
-  look: 'sure',
+  look: op <= commit ? 'sure' : 'open',
   epoch: view,
-}));
+});
+
+const logOf = createDisplayLogConverter<ViewstampedEntry>(cellOf);
+
+const cellsOf = (log: StartView['log'], commit: number, after = 0) =>
+  log.map((entry, i) => cellOf({ ...entry, op: after + i + 1 }, commit));
+
+function labelOf(message: ViewstampedMessage): MessageLabel {
+  switch (message.type) {
+    case 'Prepare':
+      return { ...messageLabel('store'), cells: [cellOf(message, message.commit)] };
+    case 'PrepareOk':
+      return messageLabel('stored', message.op || '');
+    case 'Commit':
+      return message.commit === 0 ? messageLabel('heartbeat') : messageLabel('commitUpTo', message.commit);
+    case 'StartViewChange':
+      return messageLabel('callView', message.view);
+    case 'DoViewChange':
+      return { ...messageLabel('logForView', message.view), cells: cellsOf(message.log, message.commit) };
+    case 'StartView':
+      return { ...messageLabel('viewBegins', message.view), cells: cellsOf(message.log, message.commit) };
+    case 'Recovery':
+      return messageLabel('recover');
+    case 'RecoveryResponse':
+      return { ...messageLabel('inView', message.view), cells: cellsOf(message.log ?? [], message.commit) };
+    case 'GetState':
+      return messageLabel('askAfter', message.after);
+    case 'NewState':
+      return { ...messageLabel('missed'), cells: cellsOf(message.log, message.commit, message.after) };
+  }
+}
 
 export const PROTOCOL_KIT = createProtocolKit(VIEWSTAMPED_REPLICATION_DEFINITION);

@@ -1,6 +1,8 @@
 import type { ServerId } from '../../cluster-model';
 import type { ServerHost, SimulatedCluster } from '../../sim';
+import { type MessageLabel, messageLabel } from '../../trace/message-appearance';
 import { createProtocolKit } from '../create-kit';
+import { formatWrite } from '../message-fields';
 import type { ProtocolDefinition, ServerAppearance } from '../protocol-definition';
 import { createDisplayLogConverter, droppedEntries } from '../state-as-display-log';
 import { zabDecisionOf } from './decision-evidence';
@@ -57,6 +59,7 @@ export const ZAB_DEFINITION: ProtocolDefinition<ZabTypes> = {
   deletedIn: (before, after) => droppedEntries(logOf, before.history, after.history),
   promisedNumberOf: ({ server }) => server.acceptedEpoch,
   fieldsOf: zabMessageFields,
+  labelOf,
   marks: {
     Notification: 'vote',
     FollowerInfo: 'prevote',
@@ -93,13 +96,41 @@ function factsOf({ state, phase, vote, epoch, acceptedEpoch }: ZabServer): Serve
   return { look: 'plain', state: phase === 'broadcast' ? 'follows' : 'joining', numbers: [vote.leader, acceptedEpoch] };
 }
 
-const logOf = createDisplayLogConverter(({ index, zxid, command: { operation } }: ZabTransaction) => ({
-  column: index,
-  text: `${operation.key}=${operation.value}`,
-  note: formatZxid(zxid),
-  look: 'sure',
-  epoch: epochOf(zxid),
-}));
+const cellOf = ({ zxid, command }: Pick<ZabTransaction, 'zxid' | 'command'>) =>
+  ({ text: formatWrite(command.operation), note: formatZxid(zxid), look: 'open', epoch: epochOf(zxid) }) as const;
+
+const logOf = createDisplayLogConverter((one: ZabTransaction) => ({ ...cellOf(one), column: one.index, look: 'sure' }));
+
+function labelOf(message: ZabMessage): MessageLabel {
+  switch (message.type) {
+    case 'Notification':
+      return message.state === 'looking'
+        ? messageLabel('voteFor', message.leader, message.zxid === 0 ? '' : formatZxid(message.zxid))
+        : messageLabel('leaderIs', message.leader);
+    case 'FollowerInfo':
+      return messageLabel('join', message.acceptedEpoch);
+    case 'NewEpoch':
+      return messageLabel('newEpoch', message.epoch);
+    case 'AckEpoch':
+      return messageLabel('ackEpoch', message.epoch);
+    case 'NewLeader':
+      return message.history.length === 0
+        ? messageLabel('historyEnds', message.after === 0 ? '' : formatZxid(message.after))
+        : { ...messageLabel('history'), cells: message.history.map(cellOf) };
+    case 'Proposal':
+      return { ...messageLabel('store'), cells: [cellOf(message)] };
+    case 'Ack':
+      return messageLabel('stored', message.zxid === 0 ? '' : formatZxid(message.zxid));
+    case 'Commit':
+      return message.epoch === undefined
+        ? messageLabel('commitUpTo', formatZxid(message.zxid))
+        : messageLabel('epochBegins', message.epoch);
+    case 'Ping':
+      return messageLabel('heartbeat');
+    case 'Request':
+      return messageLabel('forward', formatWrite(message.command.operation));
+  }
+}
 
 /** Whether a vote is minor for its receiver: it neither changes the receiver's vote nor is for the receiver. */
 function isForOthers(

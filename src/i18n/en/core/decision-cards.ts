@@ -165,6 +165,19 @@ export const decisionCardTexts = {
   asksVote: (id: number): string => `vote for ${server(id)}?`,
   endsAt: ({ index, term }: IndexAndTerm): string =>
     index === 0 ? 'its log is empty' : `last: entry ${index}, term ${term}`,
+  /** The lines on an envelope, by what its protocol says of a message. */
+  envelopes: {
+    preVote: ([id, term]) => [`would you vote for ${server(Number(id))}?`, `pre-vote for term ${term}`],
+    wouldVote: () => ['I would'],
+    wouldNotVote: () => ['I would not'],
+    timeoutNow: () => ['TimeoutNow', 'start an election'],
+    snapshot: ([index]) => [`snapshot up to ${index}`],
+    installed: ([index]) => [`I have all up to ${index}`],
+    askReadIndex: () => ['read index?'],
+    readIndex: ([index]) => [`read index: ${index}`],
+    confirm: () => ['still leader?'],
+    confirmed: () => ['yes, still leader'],
+  } as Readonly<Record<string, (numbers: readonly (number | string)[]) => readonly string[]>>,
   isHeartbeat: 'heartbeat',
   newerTerm: (term: number): string => `no: term ${term}`,
   afterEntry: (index: number): string => `after entry ${index}`,

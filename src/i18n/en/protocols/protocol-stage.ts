@@ -2,6 +2,7 @@
 
 import type { MessageSymbol } from '../../../engine/cluster-model';
 import type { ProtocolId } from '../../../engine/protocols/protocol-definition';
+import type { DecisionCardTexts } from '../core/decision-cards';
 
 export const nonRaftStageTexts = {
   names: {
@@ -39,6 +40,46 @@ export const nonRaftStageTexts = {
     readindex: 'What did I miss?',
     readable: '',
   } as Readonly<Record<MessageSymbol, string>>,
+  /** The lines on an envelope. What it carries stands below them. */
+  envelopes: {
+    heartbeat: () => ['heartbeat'],
+    copy: () => ['copy'],
+    canCommit: () => ['can you commit?'],
+    yes: () => ['yes'],
+    no: () => ['no'],
+    commit: () => ['commit!'],
+    abort: () => ['abort!'],
+    done: () => ['done'],
+    askOutcome: () => ['commit or abort?'],
+    askPromise: ([n]) => [`promise ${n}?`],
+    promise: ([n]) => [`I promise ${n}`, 'accepted nothing'],
+    promiseWith: ([n]) => [`I promise ${n}`, 'but have accepted'],
+    accept: () => ['accept?'],
+    accepted: ([n]) => [`accepted ${n}`],
+    refuse: ([n]) => [`no: promised ${n}`],
+    chosen: () => ['chosen'],
+    askChosen: ([slot]) => [`chosen in slot ${slot}?`],
+    voteFor: ([id, last]) => [`I vote for S${id}`, last ? `its last: ${last}` : ''],
+    leaderIs: ([id]) => [`S${id} leads`],
+    join: ([n]) => ['I follow you', `my epoch: ${n}`],
+    newEpoch: ([n]) => [`epoch ${n}?`],
+    ackEpoch: ([n]) => [`yes to epoch ${n}`],
+    history: () => ['take my history'],
+    historyEnds: ([last]) => ['take my history', last ? `it ends at ${last}` : 'it is empty'],
+    epochBegins: ([n]) => [`epoch ${n} begins`],
+    store: () => ['store'],
+    stored: ([last]) => [last ? `stored up to ${last}` : 'ready'],
+    commitUpTo: ([last]) => [`commit up to ${last}`],
+    forward: ([write]) => [`a client asks ${write}`],
+    callView: ([n]) => [`change to view ${n}?`],
+    logForView: ([n]) => [`my log, for view ${n}`],
+    viewBegins: ([n]) => [`view ${n} begins`],
+    recover: () => ['what did I forget?'],
+    inView: ([n]) => [`we are in view ${n}`],
+    askAfter: ([n]) => [`what follows ${n}?`],
+    missed: () => ['you missed'],
+    own: (parts) => parts.map(String),
+  } as DecisionCardTexts['envelopes'],
   status: { crashed: 'down', paused: 'asleep' },
   /** Under the two sides of a cut. */
   sides: {
