@@ -141,6 +141,7 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'bookmark-edits',
     ),
   },
+  { name: 'motion', test: modules('usePanelMotion') },
   { name: 'rules', test: modules('rule-catalogue') },
   {
     name: 'challenges',

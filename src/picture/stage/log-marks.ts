@@ -120,7 +120,7 @@ function earlierMarks(scene: StageScene, server: ServerView): Mark[] {
       type: 'text',
       key: `earlier ${id} ${isHidden}`,
       layer: LAYER.lines,
-      x: corner.x - (isHidden ? -4 : 1),
+      x: isHidden ? corner.x + 4 : Math.max(corner.x - 1, 13),
       y: corner.y + scene.layout.cell.height / 2 + 4,
       text: isHidden ? `… ${log.index}` : '⋮',
       font: 13,

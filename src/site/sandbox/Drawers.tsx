@@ -1,12 +1,11 @@
-import { type ReactNode, useEffect, useRef } from 'react';
 import { useTexts } from '../../i18n';
 import { usePageLayout } from '../../player/layout/layout-hooks';
 import { lazyComponent } from '../../player/loading/lazy-component';
 import { ClientPane } from '../../player/views/client/ClientPane';
 import { Inspector } from '../../player/views/inspector/Inspector';
 import { LazyLogPane } from '../../player/views/LazyLogPane';
-import { useFocusableScroll, usePanelMotion } from '../../ui';
-import { type Tool, useTools } from './tools';
+import { useFocusableScroll } from '../../ui';
+import { DrawerBox, useTools } from './tools';
 
 const Diagram = lazyComponent<object>(
   async () => (await import('../../player/views/diagram/SpacetimeDiagram')).SpacetimeDiagram,
@@ -30,41 +29,16 @@ export function Drawers() {
   const tools = useSideTools();
   const scroll = useFocusableScroll<HTMLElement>();
   const { label } = useTexts().app.tools;
-  const hasMounted = useRef(false);
-  useEffect(() => {
-    hasMounted.current = true;
-  }, []);
   return (
     <section className="drawers" aria-label={tools.length > 0 ? label : undefined} {...scroll}>
       {tools.map((tool) => {
         const Content = SIDE_TOOLS[tool];
         return (
-          <Drawer key={tool} tool={tool} isNew={hasMounted.current}>
+          <DrawerBox key={tool} tool={tool}>
             <Content />
-          </Drawer>
+          </DrawerBox>
         );
       })}
     </section>
-  );
-}
-
-interface DrawerProps {
-  readonly tool: Tool;
-  /** The reader has just opened it, and wants to see it. */
-  readonly isNew: boolean;
-  readonly children: ReactNode;
-}
-
-function Drawer({ tool, isNew, children }: DrawerProps) {
-  const box = useRef<HTMLDivElement>(null);
-  const scrolls = useRef(isNew || tool === 'diagram');
-  usePanelMotion(box, 'side');
-  useEffect(() => {
-    if (scrolls.current) box.current?.scrollIntoView({ block: 'nearest' });
-  }, []);
-  return (
-    <div ref={box} className={`drawer drawer--${tool}`}>
-      {children}
-    </div>
   );
 }

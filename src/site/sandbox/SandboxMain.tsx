@@ -1,5 +1,5 @@
 /** One sentence, one picture, four actions and a field to write. */
-import { type ReactNode, useRef } from 'react';
+import type { ReactNode } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import { createLazyCache, DIALOG_TEXTS, SCENARIO_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
 import { LoadBoundary } from '../../player/loading/LoadBoundary';
@@ -17,10 +17,10 @@ import { StagePane, type StagePaneProps } from '../../player/views/StagePane';
 import { TimelinePane, TimelinePicture } from '../../player/views/TimelinePane';
 import { BreakpointBar } from '../../player/views/time/BreakpointBar';
 import { LazyExplanationPane } from '../../player/views/why/LazyExplanationPane';
-import { Button, markOverflowingTextRef, usePanelMotion } from '../../ui';
+import { Button, markOverflowingTextRef } from '../../ui';
 import { Drawers } from './Drawers';
 import { SandboxBackLink } from './SandboxBackLink';
-import { ToolButtons, useTools } from './tools';
+import { DrawerBox, ToolButtons, useTools } from './tools';
 
 interface SandboxMainProps extends StagePaneProps {
   /** Where the sandbox was opened from. */
@@ -147,7 +147,12 @@ interface TimeBarProps {
 export function TimeBar({ hasTimeline, children }: TimeBarProps) {
   const store = useAppStore();
   const { app, actions, protocolOverrides } = useTexts();
-  if (hasTimeline) return <TimelineDrawer>{children}</TimelineDrawer>;
+  if (hasTimeline)
+    return (
+      <DrawerBox tool="timeline">
+        <TimelinePane>{children}</TimelinePane>
+      </DrawerBox>
+    );
   return (
     <section className="time sandbox__time" aria-label={app.regions.time}>
       <BreakpointBar />
@@ -160,15 +165,5 @@ export function TimeBar({ hasTimeline, children }: TimeBarProps) {
       ) : null}
       {children}
     </section>
-  );
-}
-
-function TimelineDrawer({ children }: { readonly children: ReactNode }) {
-  const box = useRef<HTMLDivElement>(null);
-  usePanelMotion(box);
-  return (
-    <div ref={box} className="drawer--timeline">
-      <TimelinePane>{children}</TimelinePane>
-    </div>
   );
 }

@@ -1,19 +1,21 @@
 /** Which tools are open beside the stage, and the controls that open them. */
-import { createContext, type ReactNode, useContext, useMemo, useState } from 'react';
+import { createContext, type ReactNode, useContext, useEffect, useMemo, useRef, useState } from 'react';
 import { useTexts } from '../../i18n';
 import { usePageLayout } from '../../player/layout/layout-hooks';
 import { DRAWERS, type Drawer, useAppState, useAppStore } from '../../player/store';
-import { Button, Icon, MenuButton } from '../../ui';
+import { Button, Icon, MenuButton, usePanelMotion } from '../../ui';
 
 /** The settings remember the drawers, and the address the diagram. */
 export type Tool = Drawer | 'diagram';
 
 interface Tools {
   readonly open: readonly Tool[];
+  /** The one that the reader has toggled last. It moves in; those of an earlier visit are simply there. */
+  readonly latest: Tool | null;
   readonly toggle: (tool: Tool) => void;
 }
 
-const ToolsContext = createContext<Tools>({ open: [], toggle: () => undefined });
+const ToolsContext = createContext<Tools>({ open: [], latest: null, toggle: () => undefined });
 
 export const useTools = (): Tools => useContext(ToolsContext);
 
@@ -28,17 +30,37 @@ export function ToolsProvider({ startsClosed, children }: ToolsProviderProps) {
   const stored = useAppState(({ settings }) => settings.drawers);
   const diagram = useAppState(({ view }) => view.diagram);
   const [hasOpened, setOpened] = useState(false);
+  const [latest, setLatest] = useState<Tool | null>(null);
   const value = useMemo((): Tools => {
     const drawers = startsClosed && !hasOpened ? [] : stored;
     const toggle = (tool: Tool) => {
+      setLatest(tool);
       if (tool === 'diagram') return store.showDiagram(!diagram);
       setOpened(true);
       store.setSettings({ drawers: DRAWERS.filter((one) => drawers.includes(one) !== (one === tool)) });
     };
-    return { open: diagram ? [...drawers, 'diagram'] : drawers, toggle };
-  }, [startsClosed, hasOpened, stored, diagram, store]);
+    return { open: diagram ? [...drawers, 'diagram'] : drawers, latest, toggle };
+  }, [startsClosed, hasOpened, latest, stored, diagram, store]);
   return <ToolsContext.Provider value={value}>{children}</ToolsContext.Provider>;
 }
+
+/** The box around an open tool. */
+export function DrawerBox({ tool, children }: { readonly tool: Tool; readonly children: ReactNode }) {
+  const [isNew] = useState(useTools().latest === tool);
+  const box = useRef<HTMLDivElement>(null);
+  usePanelMotion(isNew ? box : NOTHING, tool === 'timeline' ? 'below' : 'side');
+  useEffect(() => {
+    // An address that names the diagram is about it.
+    if (tool === 'diagram' || (isNew && tool !== 'timeline')) box.current?.scrollIntoView({ block: 'nearest' });
+  }, [tool, isNew]);
+  return (
+    <div ref={box} className={`drawer drawer--${tool}`}>
+      {children}
+    </div>
+  );
+}
+
+const NOTHING = { current: null };
 
 const TOOLS: readonly Tool[] = [...DRAWERS, 'diagram'];
 
