@@ -6,7 +6,7 @@ import { accessibilityViolations } from './axe';
 import { chunkNamed } from './chunks.ts';
 import { emulateReducedMotion, expect, openPage, presetSettings, runPaletteCommand, test } from './helpers';
 
-test.use({ drawers: ['timeline'] });
+test.use({ drawers: ['timeline', 'logs'] });
 
 test('two-phase commit waits for its coordinator, and a link keeps what was done', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
@@ -199,7 +199,7 @@ test('a picture says which rule is off, and which promise is broken', async ({ p
   await runPaletteCommand(page, 'Share and save');
   const saved = page.waitForEvent('download');
   await page.getByRole('button', { name: 'SVG', exact: true }).click();
-  const picture = readFileSync(await (await saved).path(), 'utf8').replace(/<[^>]*>/g, '');
+  const picture = readFileSync(await (await saved).path(), 'utf8').replace(/(<[^>]*>|\s)+/g, ' ');
   expect(picture).toContain('Switched off here: “Keep your promise while you wait”');
   expect(picture).toContain('Agreement is broken');
 });
