@@ -12,10 +12,13 @@ import { stageMoveOf, stillOfStep, traceOfStep, viewOfStep } from '../player/ste
 import { type Film, findMotionFaults } from './find-motion-faults';
 
 export const CORE_CHAPTER_IDS = [TOUR, ...CHAPTERS.slice(0, 11)].map(({ id }) => id);
+/** A chapter that shows several protocols at once has no stage of its own. */
+export const STAGED_CHAPTER_IDS = [TOUR, ...CHAPTERS].filter(({ together }) => !together).map(({ id }) => id);
 export const LAPTOP_STAGE: Size = { width: 780, height: 590 };
 export const PHONE_STAGE: Size = { width: 390, height: 460 };
 
-const { stage: texts } = loadAllTextsSync('en');
+const english = loadAllTextsSync('en');
+const inProtocol = await LAZY_PROTOCOL_TEXT_ADAPTER.load('en');
 
 export async function stepsOfChapter(id: string): Promise<readonly Step[]> {
   const { chapter } = await [TOUR, ...CHAPTERS].filter((entry) => entry.id === id)[0].load();
@@ -27,6 +30,7 @@ export async function stepsOfChapter(id: string): Promise<readonly Step[]> {
 export function filmOf(move: Move, steps: readonly Step[], size: Size): Film {
   const trace = traceOfStep(move.to);
   const view = viewOfStep(move.to, steps);
+  const texts = inProtocol(english, trace.kit.id).stage;
   return (elapsed) => {
     const { time, motion } = sampleMove(move, elapsed);
     return stagePicture({ trace, time, view }, motion && stageMoveOf(motion, steps, trace), { size, texts }).marks;
@@ -37,6 +41,7 @@ export function filmOf(move: Move, steps: readonly Step[], size: Size): Film {
 export async function motionFaultsOfChapter(id: string, size: Size, plan: (step: Step, next: Step) => Move) {
   const steps = await stepsOfChapter(id);
   return steps.slice(1).flatMap((step, i) => {
+    if (step.figure || steps[i].figure) return [];
     const move = plan(steps[i], step);
     return findMotionFaults(filmOf(move, steps, size), move.duration, size).map((fault) => `${step.id}: ${fault}`);
   });
@@ -44,7 +49,7 @@ export async function motionFaultsOfChapter(id: string, size: Size, plan: (step:
 
 /** @param about changes what each step is about */
 export async function stillsOfChapter(id: string, language: Language, size = LAPTOP_STAGE, about: Step['about'] = {}) {
-  const [steps, texts, inProtocol] = await Promise.all([
+  const [steps, texts, adapt] = await Promise.all([
     stepsOfChapter(id),
     loadTexts(language),
     LAZY_PROTOCOL_TEXT_ADAPTER.load(language),
@@ -53,7 +58,7 @@ export async function stillsOfChapter(id: string, language: Language, size = LAP
     .filter(({ figure }) => figure === null)
     .map((step) => {
       const still = stillOfStep({ ...step, about: { ...step.about, ...about } }, steps);
-      const options = { size, texts: inProtocol(texts, still.trace.kit.id).stage, selection: step.point?.() };
+      const options = { size, texts: adapt(texts, still.trace.kit.id).stage, selection: step.point?.() };
       const { marks, layout } = stagePicture(still, null, options);
       return { id: step.id, marks, size: layout.size };
     });

@@ -73,7 +73,7 @@ export const CHAPTERS: readonly ChapterCatalogueEntry[] = [
   { id: 'reads', steps: 25, challenge: 'stale-read', load: () => import('./scripts/reads') },
   { id: 'snapshots', steps: 16, challenge: 'snapshot-gap', load: () => import('./scripts/snapshots') },
   { id: 'members', steps: 25, challenge: 'joint-majority', load: () => import('./scripts/members') },
-  { id: 'staying-calm', steps: 21, challenge: 'half-deaf', load: () => import('./scripts/staying-calm') },
+  { id: 'staying-calm', steps: 24, challenge: 'half-deaf', load: () => import('./scripts/staying-calm') },
   { id: 'many-groups', steps: 11, challenge: 'many-groups', load: () => import('./scripts/many-groups') },
   {
     id: 'where-raft-stands',
@@ -94,12 +94,12 @@ export const CHAPTERS: readonly ChapterCatalogueEntry[] = [
   { id: 'what-clients-do', steps: 9, challenge: 'repeated-network', load: () => import('./scripts/what-clients-do') },
   { id: 'cluster-size', steps: 9, challenge: 'forgotten-vote', load: () => import('./scripts/cluster-size') },
   // Other protocols.
-  { id: 'two-phase-commit', steps: 14, challenge: 'who-waits', load: () => import('./scripts/two-phase-commit') },
-  { id: 'paxos', steps: 14, challenge: 'which-value', load: () => import('./scripts/paxos') },
-  { id: 'zab', steps: 13, challenge: 'last-words', load: () => import('./scripts/zab') },
+  { id: 'two-phase-commit', steps: 15, challenge: 'who-waits', load: () => import('./scripts/two-phase-commit') },
+  { id: 'paxos', steps: 15, challenge: 'which-value', load: () => import('./scripts/paxos') },
+  { id: 'zab', steps: 14, challenge: 'last-words', load: () => import('./scripts/zab') },
   {
     id: 'viewstamped-replication',
-    steps: 12,
+    steps: 13,
     challenge: 'next-in-line',
     load: () => import('./scripts/viewstamped-replication'),
   },

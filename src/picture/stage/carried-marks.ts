@@ -3,7 +3,7 @@ import type { Entry, ServerId } from '../../engine/cluster-model';
 import type { AnyProtocolTypes } from '../../engine/sim';
 import { type MessageLabel, messageLabel, type RequestSummary } from '../../engine/trace/message-appearance';
 import { entryAtIndex } from '../logs/log-table-layout';
-import { estimateTextWidth, type Point, type QuadraticCurve, type Size } from '../shared/geometry';
+import { estimateTextWidth, type Point, type QuadraticCurve, type Size, subCurve } from '../shared/geometry';
 import { fitText } from './cell-texts';
 import { isRoutine, repeatsEarlier } from './emphasis';
 import { entryMark, HOVER } from './log-marks';
@@ -65,9 +65,13 @@ export function carriedBy(
   const label = kit.labelOf(message) ?? readLabel(scene, journey, message);
   if (label !== null) {
     const chips = chipsOf(scene, journey, label);
-    const isQuiet = isRepeat || (isRoutine(scene, journey) && subject.heartbeats !== true);
-    if (chips.length === 0 && (isCounted || isQuiet)) return null;
-    return saying(texts.verdicts.envelopes[label.says](label.numbers), pastEnd(scene, from), chips);
+    if (isRepeat || (isCounted && chips.length === 0)) return null;
+    if (scene.emphasis.message(journey) < 1 || isCutWithOthers(scene, journey)) return null;
+    const { way, mark } = saying(texts.verdicts.envelopes[label.says](label.numbers), pastEnd(scene, from), chips);
+    const clear = layout.arrangement === 'ring' && journey.flight.dropReason !== 'cut' ? clearOfEnds(way, mark) : way;
+    // A step about messages may stop at the very instant at which one leaves.
+    if (subject.messages !== true) return { way: clear, mark };
+    return { way: clear, mark: { ...mark, opacity: scene.effect(journey.flight.sentAt) }, startsInSight: true };
   }
   // Where no log tells it, a request says its term.
   const hasTerm = layout.columns === 0 && scene.shows('terms') && 'term' in message;
@@ -92,6 +96,21 @@ export function carriedBy(
   if (!isOutdated || origin.question.type !== 'append' || !('term' in message) || !scene.shows('terms')) return null;
   const { way, mark } = saying([texts.verdicts.newerTerm(Number(message.term))], pastEnd(scene, from));
   return { way, mark: { ...mark, opacity: scene.effect(journey.flight.sentAt) }, startsInSight: true };
+}
+
+/** What a server sends to all bursts at the same wall, where one envelope can speak for the others. */
+const isCutWithOthers = ({ history }: StageScene, { flight }: Journey): boolean =>
+  flight.dropReason === 'cut' &&
+  history.journeys.some(
+    ({ flight: { key, sentAt, dropReason, packet } }) =>
+      key < flight.key && sentAt === flight.sentAt && dropReason === 'cut' && packet.from === flight.packet.from,
+  );
+
+/** The part of a way on which an envelope covers neither server. */
+function clearOfEnds(way: QuadraticCurve, { width, height }: Size): QuadraticCurve {
+  const [dx, dy] = [Math.abs(way.b.x - way.a.x), Math.abs(way.b.y - way.a.y)];
+  const margin = Math.min(0.35, width / 2 / Math.max(1, dx), height / 2 / Math.max(1, dy));
+  return subCurve(way, margin, 1 - margin);
 }
 
 function readLabel({ kit }: StageScene, { confirmsRead }: Journey, message: Message): MessageLabel | null {

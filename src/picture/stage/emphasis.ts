@@ -142,7 +142,7 @@ export function repeatsEarlier(scene: Situation, journey: Journey): boolean {
   const { flight } = journey;
   const { packet, arrivesAt, dropReason } = flight;
   const content = contentOf(scene, flight);
-  const isInVain = isFutile(scene, journey) || journey.end?.isLost === true;
+  const isInVain = isFutile(scene, journey) || dropReason !== null;
   const isEarlier = ({ flight: other, end }: Journey) =>
     other.key < flight.key &&
     other.packet.from === packet.from &&

@@ -25,8 +25,20 @@ function commitmentOf(scene: StageScene, holder: ServerView, entry: Entry): Pick
     return event === undefined ? 1 : scene.effect(event.at);
   };
   const filled = knows(holder);
-  if (filled === 1 || holder.stored !== null || scene.view.isQuestion) return { solid: filled, filled };
-  const wasCommitted = scene.history.committed.some((log) => has(log, entry));
+  if (filled === 1 || scene.view.isQuestion) return { solid: filled, filled };
+  if (holder.stored !== null) {
+    // Without terms, only its text tells an entry from another in its place.
+    const isSure = (log: Entry) => {
+      const other = entryAtIndex(log, entry.index);
+      const isSame = other?.term === entry.term && scene.labelOf(other) === scene.labelOf(entry);
+      return isSame && other.index === entry.index && entryStorageStatus(holder, other).look === 'sure';
+    };
+    const logs = [...scene.history.committed, ...scene.frame.servers.map(({ log }) => log)];
+    return { solid: Number(logs.some(isSure)), filled };
+  }
+  const wasCommitted =
+    scene.history.committed.some((log) => has(log, entry)) ||
+    scene.view.safe?.some(({ index, term }) => index === entry.index && term === entry.term);
   return { solid: wasCommitted ? 1 : Math.max(...scene.frame.servers.map(knows)), filled };
 }
 

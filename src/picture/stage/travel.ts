@@ -1,5 +1,4 @@
 /** How any message moves along its way: it leaves, arrives, bounces or is lost. */
-import { easeLinear, easeQuadIn } from 'd3';
 import type { ServerId } from '../../engine/cluster-model';
 import { type AnyProtocolTypes, isServerToServerPacket } from '../../engine/sim';
 import { clamp } from '../../engine/utils';
@@ -62,8 +61,8 @@ export function travel(scene: StageScene, journey: Journey, parcel: Parcel, ligh
   // The simulator loses messages at a fixed part of their way, but here they burst at the wall.
   const isCut = dropReason === 'cut' && share(due) > 0 && isServerToServerPacket<AnyProtocolTypes>(packet);
   const reach = isCut ? (fractionAtWall(scene, journey, way) ?? share(due)) / share(due) : 1;
-  // A request starts slowly, so that half way it does not yet lie on its server.
-  const eased = packet.type === 'ClientRequest' ? easeQuadIn : easeLinear;
+  // A request lingers once it has left its client, so that at half time it does not yet lie on its server.
+  const eased = (t: number) => (packet.type === 'ClientRequest' ? t - Math.sin(Math.PI * t) ** 2 / 4 : t);
   const headAt = (time: number) =>
     reach * (waits === 'link' ? HELD_LINK_PATH_FRACTION : waits === 'server' ? 1 : eased(share(time)));
   const shown = isCut ? { ...parcel, trail: subCurve(way, 0, reach * share(due)) } : parcel;

@@ -1,8 +1,19 @@
 import { describe, expect, test } from 'vitest';
-import { CORE_CHAPTER_IDS, LAPTOP_STAGE, motionFaultsOfChapter, PHONE_STAGE } from '../../testing/chapter-films';
+import {
+  CORE_CHAPTER_IDS,
+  LAPTOP_STAGE,
+  motionFaultsOfChapter,
+  PHONE_STAGE,
+  STAGED_CHAPTER_IDS,
+} from '../../testing/chapter-films';
 import { planMove, planRewind } from '../steps/move';
 
-describe.each(CORE_CHAPTER_IDS)('every step of %s can be followed', (id) => {
+describe.each(STAGED_CHAPTER_IDS)('every step of %s can be followed', (id) => {
+  // The quick tests play the core chapters on a laptop.
+  test.runIf(!CORE_CHAPTER_IDS.includes(id))('on a laptop', async () => {
+    expect(await motionFaultsOfChapter(id, LAPTOP_STAGE, planMove)).toEqual([]);
+  });
+
   test('on a phone', async () => {
     expect(await motionFaultsOfChapter(id, PHONE_STAGE, planMove)).toEqual([]);
   });

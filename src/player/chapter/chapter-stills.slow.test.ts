@@ -1,10 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { LANGUAGES } from '../../i18n';
-import { CHAPTERS, TOUR } from '../../lessons/chapters';
-import { LAPTOP_STAGE, PHONE_STAGE, stillsOfChapter } from '../../testing/chapter-films';
+import { LAPTOP_STAGE, PHONE_STAGE, STAGED_CHAPTER_IDS, stillsOfChapter } from '../../testing/chapter-films';
 import { findCoveredMarks } from '../../testing/find-covered-marks';
 
-describe.each([TOUR, ...CHAPTERS].filter(({ together }) => !together).map(({ id }) => id))('%s', (id) => {
+describe.each(STAGED_CHAPTER_IDS)('%s', (id) => {
   test.each(LANGUAGES)('in %s, no word is covered, and a phone has room for each verdict', async (language) => {
     const [laptop, phone] = [await stillsOfChapter(id, language), await stillsOfChapter(id, language, PHONE_STAGE)];
     const verdictsOf = (stills: typeof laptop) =>

@@ -41,6 +41,11 @@ const EARLIER_ENDS: Readonly<Record<string, string>> = {
   'log-replication': 'round',
   partition: 'end',
   reads: 'off-consul',
+  'staying-calm': 'never',
+  'two-phase-commit': 'torn',
+  paxos: 'slots',
+  zab: 'like-raft',
+  'viewstamped-replication': 'like-raft',
 };
 
 /** Whether this place is the end of its chapter. */

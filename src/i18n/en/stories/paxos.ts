@@ -30,8 +30,9 @@ export const chapterCaptions = {
       say: '{late} has a client who wants x=7. It picks a higher number, {number}, and asks the others.',
       ask: 'Ask who knows that x=5 is chosen. Nobody alive does. Then ask how S5 is going to find out.',
     },
+    report: { say: 'They promise, and each tells {late} what it has already accepted: x=5.' },
     adopt: {
-      say: 'They promise, and add: we have accepted x=5. So {late} must propose x=5, whatever its client wants.',
+      say: 'So {late} must propose x=5, whatever its client wants.',
     },
     again: {
       say: 'x=5 it is. Whoever comes later will find it too, because any two majorities share a server. That’s the heart of Paxos.',

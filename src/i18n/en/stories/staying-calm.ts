@@ -32,8 +32,9 @@ export const chapterCaptions = {
     ask: {
       say: 'The same cut, with PreVote: before {actor} starts an election, it asks whether it could win. Asking doesn’t raise its term: still {actorTerm}.',
     },
+    would: { say: 'The link is back, and {actor} asks again: would you vote for me?' },
     refuse: {
-      say: '{away} is back and asks. {actor} hears a leader, and has the longer log, so it says no. And it stays in term {actorTerm}.',
+      say: '{actor} hears a leader, and has a longer log than {away}, so it says no. And it stays in term {actorTerm}.',
     },
     calm: {
       say: '{actor} hears {leader} and follows again. No new term, no lost leader: everybody is still in term {actorTerm}.',
@@ -43,13 +44,15 @@ export const chapterCaptions = {
       say: '{gone} has been removed, and nobody tells it: {leader} only talks to members. So it still thinks that it is one.',
       ask: 'Ask why nobody tells the removed server. And even if somebody did, the message could get lost.',
     },
+    stray: { say: '{actor} hears nobody, and asks for votes in term {actorTerm}.' },
     ignore: {
-      say: '{gone} hears nobody and becomes a candidate in term {raised}. {leader} is leading, so it ignores the request, newer term and all.',
+      say: '{leader} is leading, so it ignores {gone}’s request, term {raised} and all.',
     },
     deaf: {
-      say: 'A link can break one way only. {others} hear {leader}, but it can’t hear them. So nobody starts an election, and nothing gets committed.',
+      say: 'A link can break one way only. {others} hear {leader}, but it can’t hear them.',
       ask: 'Ask whether S1 is still a leader. Everybody hears it, and it can do nothing.',
     },
+    unheard: { say: 'Its heartbeats still reach {others}. So nobody starts an election, and nothing gets committed.' },
     lost: {
       say: 'CheckQuorum ends that. For a whole election timeout no majority has replied to {actor}, so it steps down by itself.',
     },

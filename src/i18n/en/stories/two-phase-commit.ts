@@ -20,6 +20,7 @@ export const chapterCaptions = {
     decided: {
       say: 'All {all} have said yes, so S1 writes down: commit. Once that is on disk, it is settled, even if nobody else knows yet.',
     },
+    tell: { say: 'The second phase: S1 tells everybody to commit.' },
     done: { say: 'Everybody has stored x=5 and released the lock. It took two rounds, and they all did the same.' },
     no: {
       say: 'Once more. This time {says} can’t do it. Perhaps its disk is full.',

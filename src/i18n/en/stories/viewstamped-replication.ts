@@ -33,8 +33,9 @@ export const chapterCaptions = {
       say: '{back} is back, and its memory is empty. It may not take part yet: it could break its own promises.',
       ask: 'Ask what could go wrong if S1 took part at once. It may have promised something that it has forgotten.',
     },
+    told: { say: 'The others tell it which view this is. {next}, the primary, adds its log.' },
     recovered: {
-      say: 'A majority has told it which view this is, and {next} has sent the log. {back} is a backup now.',
+      say: 'A majority has answered, {next} among them. {back} has the log again, and is a backup now.',
     },
     'power-cut': {
       say: 'Another cluster, after a power cut. All {count} ask each other what they knew, and nobody knows anything.',

@@ -30,7 +30,8 @@ export const chapterCaptions = {
     epoch: {
       say: 'So {leader} opens epoch {epoch}. Whoever joins it will never again listen to a leader of an older epoch.',
     },
-    history: { say: 'Then they all copy its history. {missed} gets the x=5 that it had missed.' },
+    share: { say: 'Then {leader} sends each follower what it lacks of its history. For {missed}, that is x=5.' },
+    history: { say: '{missed} has got the x=5 that it had missed. Its history is the leader’s now.' },
     alone: {
       say: 'Another cluster: {old} leads, but it’s cut off and hasn’t noticed. It writes x=5 on its own. Will that count?',
       next: 'Let’s see',

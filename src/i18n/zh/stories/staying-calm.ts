@@ -32,8 +32,9 @@ export const chapterCaptions: typeof en = {
     ask: {
       say: '同样被隔离，但启用 PreVote：{actor} 参选之前，先问自己能不能选上。只是问问，任期不变，还是 {actorTerm}。',
     },
+    would: { say: '网络恢复，{actor} 再问一遍：你们会投给我吗？' },
     refuse: {
-      say: '{away} 回来再问。{actor} 收得到领导者的心跳，日志也更长，于是拒绝；自己仍在任期 {actorTerm}。',
+      say: '{actor} 收得到领导者的心跳，日志也比 {away} 的长，于是拒绝；自己仍在任期 {actorTerm}。',
     },
     calm: {
       say: '{actor} 收到 {leader} 的心跳，重新跟随。没有新任期，也没有换领导者：大家都还在任期 {actorTerm}。',
@@ -43,13 +44,15 @@ export const chapterCaptions: typeof en = {
       say: '{gone} 已被移除，却没有谁告诉它：{leader} 只发消息给成员。它还以为自己是成员。',
       ask: '问听众：为什么没有谁告诉被移除的节点？就算告诉了，消息也可能丢失。',
     },
+    stray: { say: '{actor} 收不到心跳，在任期 {actorTerm} 请求投票。' },
     ignore: {
-      say: '{gone} 收不到心跳，在任期 {raised} 参选。{leader} 正在领导，对这个请求不予理会，连更高的任期也不看。',
+      say: '{leader} 正在领导，对 {gone} 的请求不予理会，连更高的任期 {raised} 也不看。',
     },
     deaf: {
-      say: '链路也可能只断一个方向：{others} 收得到 {leader} 的心跳，它却收不到回复。没有谁参选，也没有什么能提交。',
+      say: '链路也可能只断一个方向：{others} 收得到 {leader} 的消息，它却收不到回复。',
       ask: '问听众：S1 还算领导者吗？大家都收得到它的心跳，它却什么也做不成。',
     },
+    unheard: { say: '它的心跳照样到得了 {others}。于是没有谁参选，也没有什么能提交。' },
     lost: { say: 'CheckQuorum 解决了这个问题：{actor} 在整个选举超时内没有收到多数派的回复，主动退位。' },
     heard: { say: '心跳停了，{leader} 于是参选，凭 {other} 的一票在任期 {leaderTerm} 当选。没有 {old} 也行。' },
     begin: {

@@ -16,6 +16,7 @@ export const chapterCaptions: typeof en = {
     ask: { say: '{asks} 是协调者。它先问其他节点：能写吗？' },
     promise: { say: '{first} 能写。它先写好 prepare 日志，锁住 x，再投赞成票。从现在起，它只能等结果。' },
     decided: { say: '{all}票全部赞成，S1 在日志里写下“提交”。一旦落盘，事情就定了，哪怕别人还不知道。' },
+    tell: { say: '第二阶段：S1 通知所有节点提交。' },
     done: { say: '每个节点都写好了 x=5，也放开了锁。一共两轮，结果完全一致。' },
     no: {
       say: '再来一次。这回 {says} 写不了，也许是磁盘满了。',

@@ -22,7 +22,8 @@ export const chapterCaptions: typeof en = {
     better: { say: '{changes} 的编号最大，数据却落后。它改投 {best}：存有 x=5 的节点里，{best} 的编号最大。' },
     elected: { say: '多数节点选了 {leader}。但它还不能接受写入：说不定旧领导者还在别处工作。' },
     epoch: { say: '所以 {leader} 先开启纪元 {epoch}。凡是加入的节点，再也不听以前纪元的领导者。' },
-    history: { say: '然后大家跟它对齐历史。{missed} 补上了漏掉的 x=5。' },
+    share: { say: '然后 {leader} 把各个跟随者缺的那段历史发过去。{missed} 缺的是 x=5。' },
+    history: { say: '{missed} 补上了漏掉的 x=5，历史和领导者的一致了。' },
     alone: {
       say: '再看另一个集群：{old} 是领导者，网络断了，自己却没发现。它独自写下 x=5。这能算数吗？',
       next: '看看结果',

@@ -10,7 +10,7 @@ import {
 import { fact, on } from '../../vocabulary';
 import type { Chapter, ChapterAct } from '../chapter-types';
 import type { ClusterAtCue } from '../cluster-at-cue';
-import { defineCue, serverHighlightTarget } from '../cue-builders';
+import { defineCue, logCells, serverHighlightTarget } from '../cue-builders';
 
 const flying = (at: ClusterAtCue, type: 'ClientRequest' | 'ClientResponse') =>
   allMessagesInFlight(at.cluster).filter(({ packet }) => packet.type === type).length;
@@ -27,13 +27,18 @@ const times = (at: ClusterAtCue, id: number) => {
 };
 const isDoneOnce = (at: ClusterAtCue) => at.client.pending.length === 0 && at.value(2, 'x') === 'a';
 
+const ALL = [1, 2, 3, 4, 5];
+const COPIES = { type: 'copies', server: 2, index: 3 } as const;
+/** The command, and the same again. */
+const TWICE = [logCells([2], 3), logCells([2], 5)];
+
 const before: ChapterAct = {
   scenario: crashBeforeRequestScenario,
   cues: [
     defineCue('before-crash', on.action('crash', 1), '§8', {
       part: 'before',
       facts: () => ({ dead: fact.servers(1), command }),
-      about: { servers: [1] },
+      about: { servers: [1], client: true, messages: true },
       holds: (at) => flying(at, 'ClientRequest') === 1 && at.ids.every((id) => times(at, id) === 0),
       point: serverHighlightTarget(1),
     }),
@@ -50,6 +55,7 @@ const before: ChapterAct = {
     }),
     defineCue('before-done', on.clientResponse(), '§8', {
       facts: (at) => ({ value: x(at) }),
+      about: { cells: [logCells([2], 4)], client: true },
       holds: (at) => isDoneOnce(at) && times(at, 2) === 1,
     }),
   ],
@@ -61,25 +67,25 @@ const alone: ChapterAct = {
     defineCue('alone-append', on.append(3, 1), '§5.3', {
       part: 'alone',
       facts: () => ({ entry: fact.number(3) }),
-      about: { servers: [1] },
+      about: { servers: [1], cells: [logCells([1], 3)] },
       holds: (at) => times(at, 1) === 1 && at.ids.every((id) => id === 1 || at.isPartitioned(1, id)),
       point: serverHighlightTarget(1),
     }),
     defineCue('alone-crash', on.action('crash', 1), '§5.3', {
       facts: () => ({ dead: fact.servers(1) }),
-      about: { servers: [1], disk: true, client: true },
+      about: { servers: [1], cells: [logCells([1], 3)], disk: true, client: true },
       holds: (at) => [2, 3, 4, 5].every((id) => times(at, id) === 0) && times(at, 1) === 1 && isWaiting(at),
       point: serverHighlightTarget(1),
     }),
     defineCue('alone-lead', on.elected(2), '§5.3', {
       facts: () => ({ entry: fact.number(3) }),
-      about: { servers: [2] },
+      about: { servers: [2], cells: [logCells([1, 2], 3)] },
       holds: (at) => at.log(2)[2] === 2 && at.log(1)[2] === 1,
       point: serverHighlightTarget(2),
     }),
     defineCue('alone-done', on.clientResponse(), '§8', {
       facts: (at) => ({ value: x(at), entry: fact.number(at.client.recent.at(-1)?.index ?? 0) }),
-      about: { client: true },
+      about: { cells: [logCells([2], 4)], client: true },
       holds: (at) => isDoneOnce(at) && times(at, 2) === 1,
     }),
     defineCue('alone-gone', on.rule('truncateConflict', 1), '§5.3', {
@@ -97,7 +103,7 @@ const some: ChapterAct = {
     defineCue('some-store', on.append(3, 2), '§5.3', {
       part: 'some',
       facts: () => ({ entry: fact.number(3), holder: fact.servers(2) }),
-      about: { servers: [2] },
+      about: { servers: [1, 2], cells: [logCells([1, 2], 3)], claim: COPIES },
       holds: (at) => at.holders(3, 1).join() === '1,2' && at.isPartitioned(2, 3),
       point: serverHighlightTarget(2),
     }),
@@ -108,31 +114,32 @@ const some: ChapterAct = {
         holder: fact.servers(2),
         others: fact.servers(3, 4, 5),
       }),
-      about: { servers: [1, 2, 3, 4, 5] },
+      about: { servers: ALL, cells: [logCells([1, 2], 3)], claim: COPIES },
       holds: (at) => at.holders(3, 1).join() === '1,2' && [3, 4, 5].every((id) => at.log(id).length === 2),
       point: serverHighlightTarget(1),
     }),
     defineCue('some-lead', on.elected(2), '§5.4.1', {
       tryAt: 'some-crash',
       facts: () => ({ entry: fact.number(3) }),
-      about: { servers: [2] },
+      about: { servers: [2], cells: [logCells([2], 3)] },
       holds: (at) => at.log(2).join() === '1,1,1,2' && at.server(2).commitIndex === 2,
       point: serverHighlightTarget(2),
     }),
     defineCue('some-commit', on.commit(4, 2), '§5.4.2', {
       facts: () => ({ entry: fact.number(3), own: fact.number(4), value: fact.text('a') }),
-      about: { servers: [2], client: true },
+      about: { servers: [2], cells: [logCells([2], 3, 4)], client: true },
       holds: (at) => at.value(2, 'x') === 'a' && isWaiting(at),
       point: serverHighlightTarget(2),
     }),
     defineCue('some-twice', on.append(5, 2), '§8', {
       facts: (at) => ({ times: fact.count(times(at, 2)), command }),
-      about: { servers: [2], client: true },
+      about: { servers: [2], cells: TWICE, client: true },
       holds: (at) => times(at, 2) === 2 && isWaiting(at),
       point: serverHighlightTarget(2),
     }),
     defineCue('some-once', on.clientResponse(), '§8', {
       facts: (at) => ({ value: x(at) }),
+      about: { servers: [2], cells: TWICE, client: true },
       holds: (at) => isDoneOnce(at) && times(at, 2) === 2,
     }),
   ],
@@ -148,24 +155,24 @@ const all: ChapterAct = {
         holders: fact.servers(2, 3, 4, 5),
         dead: fact.servers(1),
       }),
-      about: { servers: [2, 3, 4, 5, 1] },
+      about: { servers: ALL, cells: [logCells(ALL, 3)], claim: COPIES },
       holds: (at) => at.holders(3, 1).length === 5 && at.crashed.join() === '1' && isWaiting(at),
     }),
     defineCue('all-lead', on.elected(2), '§5.4.2', {
       facts: () => ({ entry: fact.number(3), old: fact.number(1) }),
-      about: { servers: [2] },
+      about: { servers: [2], cells: [logCells(ALL, 3)] },
       holds: (at) => at.server(2).commitIndex === 2 && at.holders(3, 1).length === 5,
       point: serverHighlightTarget(2),
     }),
     defineCue('all-commit', on.commit(4, 2), '§5.4.2', {
       facts: () => ({ own: fact.number(4), entry: fact.number(3) }),
-      about: { servers: [2] },
+      about: { servers: [2], cells: [logCells([2], 3, 4)] },
       holds: (at) => at.value(2, 'x') === 'a' && isWaiting(at),
       point: serverHighlightTarget(2),
     }),
     defineCue('all-once', on.clientResponse(), '§8', {
       facts: (at) => ({ value: x(at), times: fact.count(times(at, 2)) }),
-      about: { client: true },
+      about: { servers: [2], cells: TWICE, client: true },
       holds: (at) => isDoneOnce(at) && times(at, 2) === 2,
     }),
   ],
@@ -177,31 +184,31 @@ const committed: ChapterAct = {
     defineCue('committed', on.commit(3, 1), '§5.3', {
       part: 'committed',
       facts: () => ({ entry: fact.number(3) }),
-      about: { servers: [1], client: true },
+      about: { servers: [1], cells: [logCells([1], 3)], client: true, commitIndex: true },
       holds: (at) => at.value(1, 'x') === 'a' && [2, 3, 4, 5].every((id) => at.server(id).commitIndex === 2),
       point: serverHighlightTarget(1),
     }),
     defineCue('committed-crash', on.action('crash', 1), '§5.3', {
       facts: () => ({ dead: fact.servers(1) }),
-      about: { servers: [1], client: true },
+      about: { servers: [1], client: true, messages: true },
       holds: (at) => flying(at, 'ClientResponse') === 1 && [2, 3, 4, 5].every((id) => at.server(id).commitIndex === 2),
       point: serverHighlightTarget(1),
     }),
     defineCue('committed-told', on.clientResponse(), '§5.3', {
       facts: () => ({ holders: fact.servers(2, 3, 4, 5) }),
-      about: { servers: [2, 3, 4, 5], client: true },
+      about: { servers: [2, 3, 4, 5], cells: [logCells([2, 3, 4, 5], 3)], client: true, commitIndex: true },
       holds: (at) =>
         at.client.pending.length === 0 && at.crashed.join() === '1' && at.holders(3, 1).join() === '1,2,3,4,5',
     }),
     defineCue('committed-lead', on.elected(2), '§5.4.3', {
       facts: () => ({ entry: fact.number(3) }),
-      about: { servers: [2] },
+      about: { servers: [2], cells: [logCells(ALL, 3)] },
       holds: (at) => at.log(2)[2] === 1 && at.leaders.join() === '2',
       point: serverHighlightTarget(2),
     }),
     defineCue('committed-kept', on.commit(3, 2), '§5.4.2', {
       facts: (at) => ({ value: x(at) }),
-      about: { servers: [2], client: true },
+      about: { servers: [2], cells: [logCells([2], 3, 4)], client: true },
       holds: (at) => at.value(2, 'x') === 'a' && at.server(2).commitIndex >= 3,
       point: serverHighlightTarget(2),
     }),
@@ -232,12 +239,13 @@ const answer: ChapterAct = {
     }),
     defineCue('answer-retry', on.receive('ClientRequest', 2), '§8', {
       facts: (at) => ({ command, times: fact.count(times(at, 2)) }),
-      about: { servers: [2], client: true },
+      about: { servers: [2], cells: TWICE, client: true },
       holds: (at) => times(at, 2) === 2 && at.client.pending[0].attempts > 1,
       point: serverHighlightTarget(2),
     }),
     defineCue('answer-once', on.clientResponse(), '§8', {
       facts: (at) => ({ value: x(at) }),
+      about: { servers: [2], cells: TWICE, client: true },
       holds: (at) => isDoneOnce(at) && times(at, 2) === 2,
     }),
   ],

@@ -113,6 +113,15 @@ export const chapter: Chapter = {
           holds: (at) => at.who('preparing').join() === '5',
         },
         {
+          id: 'report',
+          when: on.rule('promise', 2),
+          pause: 8000,
+          section: PAPER,
+          facts: () => ({ late: fact.servers(5) }),
+          about: { servers: [2, 3, 4, 5], messages: true },
+          holds: (at) => at.flights('Promise', { to: 5 }).length === 3 && at.who('preparing').join() === '5',
+        },
+        {
           id: 'adopt',
           when: on.rule('adoptValue', 5),
           pause: 6000,
@@ -138,7 +147,7 @@ export const chapter: Chapter = {
           when: on.rule('refuse'),
           pause: 8000,
           section: PAPER,
-          about: { servers: [1, 5] },
+          about: { servers: [1, 5], client: true, messages: false },
           holds: (at) => at.flights('Refuse').length > 0,
         },
         {
@@ -146,6 +155,7 @@ export const chapter: Chapter = {
           when: (({ at, rules }) => at > 700_000 && rules.includes('tryAgain')) satisfies on.TransitionMatcher,
           section: PAPER,
           facts: (at) => ({ number: numberOf(at, 5) }),
+          about: { servers: [1, 5], client: true },
           holds: (at) => at.serversStoring('x=5', 'sure').length + at.serversStoring('x=7', 'sure').length === 0,
         },
       ],

@@ -14,7 +14,7 @@ import { defineCue, serverHighlightTarget } from '../cue-builders';
 export const chapter: Chapter = {
   id: 'staying-calm',
   logs: false,
-  client: false,
+  client: true,
   acts: [
     {
       scenario: noPreVoteScenario,
@@ -26,6 +26,7 @@ export const chapter: Chapter = {
             others: fact.count(at.ids.filter((id) => !at.isPartitioned(1, id)).length),
           }),
           about: { servers: [5, 1] },
+          stage: 'ring',
           holds: (at) => at.isPartitioned(5, 1) && at.leaders.join() === '1' && !at.isPartitioned(1, 4),
           point: serverHighlightTarget(5),
         }),
@@ -38,6 +39,7 @@ export const chapter: Chapter = {
           '§5.2; D§9.6',
           {
             about: { servers: [5, 1] },
+            stage: 'ring',
             holds: (at) =>
               at.server(5).currentTerm === 5 && at.server(1).currentTerm === 1 && at.leaders.join() === '1',
             point: serverHighlightTarget(5),
@@ -56,19 +58,22 @@ export const chapter: Chapter = {
               own: fact.number(at.server(5).log.index),
               theirs: fact.number(at.server(1).log.index),
             }),
-            about: { servers: [5] },
+            stage: 'ring',
+            about: { servers: [5], allLogs: true },
             holds: (at) => at.server(5).log.index === 1 && at.log(1).length === 2 && !at.isPartitioned(5, 1),
             point: serverHighlightTarget(5),
           },
         ),
         defineCue('deposed', on.rule('leaderStepsDown', 1), '§5.1; D§9.6', {
-          about: { servers: [1] },
+          about: { servers: [1, 5] },
+          stage: 'ring',
           holds: (at) => at.leaders.length === 0 && at.server(1).currentTerm === 6 && at.server(1).role === 'follower',
           point: serverHighlightTarget(1),
         }),
         defineCue('again', on.elected(3), '§5.2; D§9.6', {
           tryAt: 'cut',
           about: { servers: [3] },
+          stage: 'ring',
           holds: (at) => at.leaders.join() === '3' && at.server(3).currentTerm === 7,
           point: serverHighlightTarget(3),
         }),
@@ -84,6 +89,19 @@ export const chapter: Chapter = {
             at.server(5).role === 'precandidate' && at.server(5).currentTerm === 1 && at.server(5).options.preVote,
           point: serverHighlightTarget(5),
         }),
+        defineCue(
+          'would',
+          on.allOf(
+            on.send('PreVote', 5),
+            on.condition(({ network }) => !network.isolated[4]),
+          ),
+          'D§9.6',
+          {
+            pause: 'midway',
+            about: { servers: [5] },
+            holds: (at) => at.flights('PreVote').length === 4 && !at.isPartitioned(5, 1) && at.term === 1,
+          },
+        ),
         defineCue('refuse', on.rule('refusePreVote', 3), 'D§9.6', {
           facts: () => ({ away: fact.servers(5) }),
           about: { servers: [5, 3] },
@@ -108,6 +126,11 @@ export const chapter: Chapter = {
             at.server(1).configuration.voters.length === 3 && at.server(4).configuration.voters.length === 4,
           point: serverHighlightTarget(4),
         }),
+        defineCue('stray', on.send('RequestVote', 4), 'D§4.2.3', {
+          pause: 'midway',
+          about: { servers: [4] },
+          holds: (at) => at.flights('RequestVote').length === 3 && at.leaders.join() === '1',
+        }),
         defineCue('ignore', on.rule('ignoreWhileLed', 1), '§6; D§4.2.3', {
           facts: (at) => ({ gone: fact.servers(4), raised: fact.number(at.server(4).currentTerm) }),
           about: { servers: [4, 1] },
@@ -126,6 +149,12 @@ export const chapter: Chapter = {
           about: { servers: [2, 3, 1] },
           holds: (at) => at.cluster.network.cuts.filter((cut) => cut).length === 2 && at.leaders.join() === '1',
           point: serverHighlightTarget(1),
+        }),
+        defineCue('unheard', on.send('AppendEntries', 1), 'D§6.2', {
+          pause: 'midway',
+          facts: () => ({ others: fact.servers(2, 3) }),
+          about: { servers: [1, 2, 3], heartbeats: true },
+          holds: (at) => at.flights('AppendEntries').length === 2 && at.leaders.join() === '1',
         }),
         defineCue('lost', on.rule('quorumLost', 1), 'D§6.2', {
           about: { servers: [1] },
@@ -153,13 +182,13 @@ export const chapter: Chapter = {
         }),
         defineCue('hold', on.rule('holdForTransfer', 1), 'D§3.10', {
           facts: () => ({ heir: fact.servers(3) }),
-          about: { servers: [1, 3], client: true },
+          about: { servers: [1, 3], client: true, messages: true },
           holds: (at) =>
             at.server(1).transfer?.sent === true && at.server(1).log.index === 2 && at.client.pending.length > 0,
           point: serverHighlightTarget(1),
         }),
         defineCue('stand', on.rule('electAtOnce', 3), 'D§3.10', {
-          about: { servers: [3], timers: true },
+          about: { servers: [3] },
           holds: (at) => at.server(3).role === 'candidate' && at.server(1).role === 'leader' && at.term === 2,
           point: serverHighlightTarget(3),
         }),
@@ -178,7 +207,7 @@ export const chapter: Chapter = {
           part: 'fails',
           pause: ms(18),
           facts: () => ({ heir: fact.servers(3) }),
-          about: { servers: [3, 1] },
+          about: { servers: [3, 1], client: true, messages: true },
           holds: (at) =>
             at.server(1).transfer?.to === 3 && at.isPartitioned(1, 3) && at.flights('TimeoutNow').length === 0,
           point: serverHighlightTarget(1),
@@ -196,7 +225,7 @@ export const chapter: Chapter = {
         defineCue('wanted', on.rule('yieldToPriority', 1), 'D§3.10', {
           part: 'wanted',
           facts: () => ({ heir: fact.servers(3) }),
-          about: { servers: [3, 1] },
+          about: { servers: [3, 1], messages: true },
           holds: (at) => {
             const { priorities } = at.server(1).options;
             return priorities[2] > priorities[0] && at.server(1).transfer?.to === 3;
@@ -205,7 +234,7 @@ export const chapter: Chapter = {
         }),
         defineCue('never', on.rule('stayQuiet', 5), 'D§3.10', {
           tryAt: 'again',
-          about: { servers: [5], timers: true },
+          about: { servers: [5] },
           holds: (at) =>
             at.leaders.join() === '3' &&
             at.server(5).options.priorities[4] === 0 &&

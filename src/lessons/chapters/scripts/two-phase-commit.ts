@@ -54,6 +54,14 @@ export const chapter: Chapter = {
           holds: (at) => at.who('inDoubt').length === 4 && at.who('writingCommit').join() === '1',
         },
         {
+          id: 'tell',
+          when: on.send('Commit', 1),
+          pause: 8000,
+          section: GRAY,
+          about: { servers: [1] },
+          holds: (at) => at.flights('Commit').length === 4 && at.who('inDoubt').length === 4,
+        },
+        {
           id: 'done',
           when: on.rule('forget'),
           section: GRAY,
@@ -110,7 +118,7 @@ export const chapter: Chapter = {
           pause: 8000,
           section: TERMINATION,
           facts: () => ({ asks: fact.servers(2) }),
-          about: { servers: [1, 2] },
+          about: { servers: [1, 2, 3, 4, 5] },
           holds: (at) =>
             at.flights('Inquiry').some(({ packet }) => packet.from === 2) && at.who('inDoubt').length === 4,
         },

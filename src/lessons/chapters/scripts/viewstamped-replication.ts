@@ -3,6 +3,7 @@ import { PROTOCOL_KIT as VIEWSTAMPED_REPLICATION } from '../../../engine/protoco
 import { chapterActRunOfPlan } from '../../protocols/chapter-helpers';
 import { act, fact, on } from '../../vocabulary';
 import type { Chapter } from '../chapter-types';
+import { logCells } from '../cue-builders';
 
 registerProtocolKit(VIEWSTAMPED_REPLICATION);
 
@@ -94,7 +95,7 @@ export const chapter: Chapter = {
           when: on.rule('bestLog'),
           section: PAPER,
           facts: (at) => ({ next: fact.servers(...at.who('leadsView')) }),
-          about: { servers: [2] },
+          about: { servers: [2], cells: [logCells([2], 1)] },
           holds: (at) => at.who('leadsView').join() === '2' && at.serversStoring('x=5').includes(2),
         },
         {
@@ -114,6 +115,16 @@ export const chapter: Chapter = {
           facts: (at) => ({ back: fact.servers(...at.who('recovering')) }),
           about: { servers: [1] },
           holds: (at) => at.flights('Recovery').length === 4 && at.kept(1).length === 0,
+        },
+        {
+          id: 'told',
+          when: on.send('RecoveryResponse', 2),
+          pause: 3000,
+          section: PAPER,
+          facts: () => ({ next: fact.servers(2) }),
+          about: { servers: [1, 2, 3, 4, 5], messages: true },
+          holds: (at) =>
+            at.flights('RecoveryResponse', { from: 2 }).length === 1 && at.who('recovering').join() === '1',
         },
         {
           id: 'recovered',
@@ -149,6 +160,7 @@ export const chapter: Chapter = {
           tryAt: 'recovered',
           when: on.rule('repeatRecovery', 5),
           section: 'Ongaro & Ousterhout (2014)',
+          about: { messages: true },
           holds: (at) => at.who('recovering').length === 5,
         },
       ],

@@ -2,7 +2,7 @@ import { leaderLostScenario, leaderPartitionedScenario } from '../../scenarios';
 import { fact, on } from '../../vocabulary';
 import type { Chapter } from '../chapter-types';
 import type { ClusterAtCue } from '../cluster-at-cue';
-import { defineCue, defineDiagramCue, serverHighlightTarget } from '../cue-builders';
+import { defineCue, defineDiagramCue, logCells, serverHighlightTarget } from '../cue-builders';
 import { diagramDecisionTime, diagramLaneStateAt, diagramResponsesTo, type ProtocolDiagram } from '../protocol-diagram';
 import {
   paxosCrashDiagram,
@@ -74,7 +74,11 @@ export const chapter: Chapter = {
             entry: fact.number(2),
             holders: fact.servers(...at.holders(2, 1).filter((id) => id !== 1)),
           }),
-          about: { servers: [1, 2, 3] },
+          about: {
+            servers: [1, 2, 3],
+            cells: [logCells([1, 2, 3], 2)],
+            claim: { type: 'copies', server: 2, index: 2 },
+          },
           holds: (at) =>
             at.crashed.join() === '1' &&
             at.holders(2, 1).join() === '1,2,3' &&
@@ -83,13 +87,13 @@ export const chapter: Chapter = {
         }),
         defineCue('raft-elects', on.elected(2), '§5.2, §5.4.1', {
           facts: (at) => ({ count: fact.count(at.server(2).votesGranted.length), entry: fact.number(2) }),
-          about: { servers: [2] },
+          about: { servers: [2], cells: [logCells([2], 2)] },
           holds: (at) => at.leaders.join() === '2' && at.log(2).join() === '1,1,2' && at.holders(2, 1).length === 3,
           point: serverHighlightTarget(2),
         }),
         defineCue('raft-goes-on', on.commit(3, 2), '§5.4.2', {
           facts: (at) => ({ old: fact.number(2), value: x(at, 2) }),
-          about: { servers: [2] },
+          about: { servers: [2], cells: [logCells([2], 2, 3)] },
           holds: (at) => at.server(2).commitIndex === 3 && at.value(2, 'x') === '1' && at.crashed.join() === '1',
           point: serverHighlightTarget(2),
         }),
@@ -137,7 +141,7 @@ export const chapter: Chapter = {
             oldTerm: fact.number(at.server(1).currentTerm),
             count: fact.count(at.server(2).votesGranted.length),
           }),
-          about: { servers: [2, 1] },
+          about: { servers: [2, 1], cells: [logCells([1], 2)] },
           holds: (at) => at.leaders.join() === '2,1' && at.server(1).commitIndex === 1 && at.log(1).length === 2,
           point: serverHighlightTarget(2),
         }),
@@ -148,7 +152,7 @@ export const chapter: Chapter = {
             value: x(at, 2),
             old: fact.servers(1),
           }),
-          about: { servers: [1], client: true },
+          about: { servers: [1, 2], cells: [logCells([1], 2), logCells([2], 3)], client: true },
           holds: (at) => at.client.pending.length === 1 && at.value(2, 'x') === '2' && at.isPartitioned(1, 2),
           point: serverHighlightTarget(2),
         }),

@@ -4,6 +4,7 @@ import { chapterActRunOfPlan } from '../../protocols/chapter-helpers';
 import { CONSTANT_LATENCY_CONFIG } from '../../protocols/scenario-plan';
 import { act, fact, on } from '../../vocabulary';
 import type { Chapter } from '../chapter-types';
+import { logCells } from '../cue-builders';
 
 registerProtocolKit(ZAB);
 
@@ -107,11 +108,20 @@ export const chapter: Chapter = {
           holds: (at) => at.who('gathering').join() === '3' && at.stateLabel(3).numbers[0] === 2,
         },
         {
+          id: 'share',
+          when: on.send('NewLeader', 3, 4),
+          pause: 'midway',
+          section: PAPER,
+          facts: () => ({ leader: fact.servers(3), missed: fact.servers(4) }),
+          about: { servers: [3, 4] },
+          holds: (at) => at.flights('NewLeader', { to: 4 }).length === 1 && !at.serversStoring('x=5').includes(4),
+        },
+        {
           id: 'history',
           when: on.rule('takeHistory', 4),
           section: PAPER,
           facts: () => ({ missed: fact.servers(4) }),
-          about: { servers: [4] },
+          about: { servers: [4, 3], cells: [logCells([3, 4], 1)] },
           holds: (at) => at.serversStoring('x=5').includes(4),
         },
       ],
@@ -144,7 +154,7 @@ export const chapter: Chapter = {
           when: on.rule('deliver', 3),
           section: PAPER,
           facts: (at) => ({ leader: fact.servers(...at.who('leads')) }),
-          about: { servers: [4] },
+          about: { servers: [4, 5], cells: [logCells([1, 2, 3, 4, 5], 1)] },
           holds: (at) => at.serversStoring('x=7').length >= 3 && at.who('leads').join() === '4',
         },
         {
