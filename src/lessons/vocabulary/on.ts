@@ -1,5 +1,9 @@
 /** The transitions that a lesson waits for. Without a `server`, any server will do. */
+
 import type { LogIndex, ServerId } from '../../engine/cluster-model';
+import type { TwoPhaseMessage } from '../../engine/protocols/two-phase-commit/server';
+import type { ViewstampedMessage } from '../../engine/protocols/viewstamped-replication/server';
+import type { ZabMessage } from '../../engine/protocols/zab/server';
 import type { MessageType } from '../../engine/raft';
 import type { AnyAction, AnyTransition } from '../../engine/sim';
 import type { CueMatcher } from '../chapters/chapter-types';
@@ -55,7 +59,11 @@ export const electionStart =
 export const elected = (server?: ServerId): TransitionMatcher => rule('winElection', server);
 
 export const send =
-  (type: PacketType, from?: number, to?: number): CueMatcher =>
+  (
+    type: PacketType | (TwoPhaseMessage | ViewstampedMessage | ZabMessage)['type'],
+    from?: number,
+    to?: number,
+  ): CueMatcher =>
   ({ events }) =>
     events.some(
       (event) =>

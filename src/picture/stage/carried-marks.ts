@@ -2,7 +2,7 @@
 import type { Entry, ServerId } from '../../engine/cluster-model';
 import type { AnyProtocolTypes } from '../../engine/sim';
 import { type MessageLabel, messageLabel, type RequestSummary } from '../../engine/trace/message-appearance';
-import { entryAtIndex } from '../logs/log-table-layout';
+import { entryAtIndex, entryStorageStatus } from '../logs/log-table-layout';
 import { estimateTextWidth, type Point, type QuadraticCurve, type Size, subCurve } from '../shared/geometry';
 import { fitText } from './cell-texts';
 import { isRoutine, repeatsEarlier } from './emphasis';
@@ -131,10 +131,23 @@ function chipsOf(scene: StageScene, { flight }: Journey, { cells = [], snapshot 
     const label = [...values, ...(snapshot.values.size > values.length ? ['…'] : [])].join(', ');
     return label === '' ? [] : [{ ...chip(0, label, '', 1), term: snapshot.last.term, look: 'snapshot' }];
   }
-  const last = cells
-    .slice(-MAX_CELLS)
-    .map(({ text, note, look }, i) => chip(i, text || scene.texts.verdicts.noop, note, look === 'open' ? 0 : 1));
+  const sender = scene.frame.servers[flight.packet.from - 1];
+  const last = cells.slice(-MAX_CELLS).map(({ text, note, look }, i) => {
+    const mark = chip(i, text || scene.texts.verdicts.noop, note, look === 'open' ? 0 : 1);
+    // Like its copy in the sender's log, it is solid once anybody has committed it.
+    const held =
+      look === 'open'
+        ? findRecent(sender.log, (one) => scene.labelOf(one) === text && entryStorageStatus(sender, one).note === note)
+        : null;
+    return held ? { ...mark, solid: entryMark(scene, sender, held, '', mark).solid } : mark;
+  });
   return cells.length > MAX_CELLS ? [{ ...chip(-1, '…', '', 1), look: 'question' }, ...last] : last;
+}
+
+/** Among the entries that an envelope can show. */
+function findRecent(log: Entry, isWanted: (entry: Entry) => boolean, left = MAX_CELLS): Entry | null {
+  if (left === 0 || log.previous === null) return null;
+  return isWanted(log) ? log : findRecent(log.previous, isWanted, left - 1);
 }
 
 /** Where an envelope stands clear of a server's log. */

@@ -45,7 +45,7 @@ export function pictureOfCue(chapter: Chapter, { cue, act, index }: CuePosition)
     without: [
       ...unintroducedSymbolsAt(chapter, index).flatMap((symbol) => PARTS_OF_SYMBOL[symbol]),
       ...(hasLogs ? [] : (['logs', 'values'] as const)),
-      ...(hasLogs || chapter.client ? [] : (['client'] as const)),
+      ...(hasLogs || chapter.client || cue.about?.client ? [] : (['client'] as const)),
       ...(chapter.words ? (['indexes', 'keys'] as const) : []),
       ...(cue.without ?? []),
     ],

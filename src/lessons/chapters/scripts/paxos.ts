@@ -118,7 +118,7 @@ export const chapter: Chapter = {
           pause: 8000,
           section: PAPER,
           facts: () => ({ late: fact.servers(5) }),
-          about: { servers: [2, 3, 4, 5], messages: true },
+          about: { servers: [5] },
           holds: (at) => at.flights('Promise', { to: 5 }).length === 3 && at.who('preparing').join() === '5',
         },
         {

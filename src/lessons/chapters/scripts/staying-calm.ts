@@ -14,7 +14,7 @@ import { defineCue, serverHighlightTarget } from '../cue-builders';
 export const chapter: Chapter = {
   id: 'staying-calm',
   logs: false,
-  client: true,
+  client: false,
   acts: [
     {
       scenario: noPreVoteScenario,
@@ -26,7 +26,6 @@ export const chapter: Chapter = {
             others: fact.count(at.ids.filter((id) => !at.isPartitioned(1, id)).length),
           }),
           about: { servers: [5, 1] },
-          stage: 'ring',
           holds: (at) => at.isPartitioned(5, 1) && at.leaders.join() === '1' && !at.isPartitioned(1, 4),
           point: serverHighlightTarget(5),
         }),
@@ -39,7 +38,6 @@ export const chapter: Chapter = {
           '§5.2; D§9.6',
           {
             about: { servers: [5, 1] },
-            stage: 'ring',
             holds: (at) =>
               at.server(5).currentTerm === 5 && at.server(1).currentTerm === 1 && at.leaders.join() === '1',
             point: serverHighlightTarget(5),
@@ -58,22 +56,21 @@ export const chapter: Chapter = {
               own: fact.number(at.server(5).log.index),
               theirs: fact.number(at.server(1).log.index),
             }),
-            stage: 'ring',
             about: { servers: [5], allLogs: true },
+            stage: 'ring',
+            without: ['values', 'client'],
             holds: (at) => at.server(5).log.index === 1 && at.log(1).length === 2 && !at.isPartitioned(5, 1),
             point: serverHighlightTarget(5),
           },
         ),
         defineCue('deposed', on.rule('leaderStepsDown', 1), '§5.1; D§9.6', {
           about: { servers: [1, 5] },
-          stage: 'ring',
           holds: (at) => at.leaders.length === 0 && at.server(1).currentTerm === 6 && at.server(1).role === 'follower',
           point: serverHighlightTarget(1),
         }),
         defineCue('again', on.elected(3), '§5.2; D§9.6', {
           tryAt: 'cut',
           about: { servers: [3] },
-          stage: 'ring',
           holds: (at) => at.leaders.join() === '3' && at.server(3).currentTerm === 7,
           point: serverHighlightTarget(3),
         }),
@@ -182,7 +179,7 @@ export const chapter: Chapter = {
         }),
         defineCue('hold', on.rule('holdForTransfer', 1), 'D§3.10', {
           facts: () => ({ heir: fact.servers(3) }),
-          about: { servers: [1, 3], client: true, messages: true },
+          about: { servers: [1, 3], client: true },
           holds: (at) =>
             at.server(1).transfer?.sent === true && at.server(1).log.index === 2 && at.client.pending.length > 0,
           point: serverHighlightTarget(1),

@@ -119,10 +119,10 @@ export const chapter: Chapter = {
         {
           id: 'told',
           when: on.send('RecoveryResponse', 2),
-          pause: 3000,
+          pause: 6000,
           section: PAPER,
           facts: () => ({ next: fact.servers(2) }),
-          about: { servers: [1, 2, 3, 4, 5], messages: true },
+          about: { servers: [1, 2, 3, 4, 5] },
           holds: (at) =>
             at.flights('RecoveryResponse', { from: 2 }).length === 1 && at.who('recovering').join() === '1',
         },
@@ -160,7 +160,6 @@ export const chapter: Chapter = {
           tryAt: 'recovered',
           when: on.rule('repeatRecovery', 5),
           section: 'Ongaro & Ousterhout (2014)',
-          about: { messages: true },
           holds: (at) => at.who('recovering').length === 5,
         },
       ],

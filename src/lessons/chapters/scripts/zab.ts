@@ -146,7 +146,7 @@ export const chapter: Chapter = {
           pause: 4000,
           section: PAPER,
           facts: () => ({ old: fact.servers(5) }),
-          about: { servers: [5] },
+          about: { servers: [5], messages: false },
           holds: (at) => at.serversStoring('x=5').join() === '5' && at.who('leads').join() === '5',
         },
         {
