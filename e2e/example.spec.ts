@@ -29,6 +29,11 @@ S9: 5 12 19 19 19 25 25 27 27`.replaceAll(/ \d+/g, (term) => term.repeat(4));
 const editorOf = (page: Page) => page.getByRole('textbox', { name: 'The text of your example' });
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
+async function openOwnLogs(page: Page): Promise<void> {
+  await page.getByRole('button', { name: /^Protocol: / }).click();
+  await page.getByRole('menuitem', { name: 'Your own logs…' }).click();
+}
+
 test('a table is typed, clicked and asked about', async ({ page }) => {
   await emulateReducedMotion(page);
   await openPage(page, '#example');
@@ -77,7 +82,7 @@ test('a scenario asks, is saved as typed, and is taken over', async ({ page }) =
 
   await button(page, 'Take over').click();
   await expect(page).toHaveURL(/#run=/);
-  await expect(page.getByRole('link', { name: 'Your own example' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Or start from' })).toBeVisible();
   await page.keyboard.press('Shift+Q');
   await expect(page.getByText('B can win, with the votes of A, B and C.')).toBeVisible();
   await button(page, 'Play the story').click();
@@ -94,7 +99,7 @@ test('answers say that they ignore a cut, here and in the sandbox', async ({ pag
   await expect(note).toBeVisible();
   await button(page, 'Take over').click();
   await expect(page).toHaveURL(/#run=/);
-  await expect(page.getByRole('link', { name: 'Your own example' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Or start from' })).toBeVisible();
   await page.keyboard.press('Shift+Q');
   await expect(note).toBeVisible();
 });
@@ -133,7 +138,7 @@ test('a file that is dropped on a page, or on the editor, takes the place of the
 
 test('a pasted table and a file lead to the editor', async ({ page }) => {
   await openPage(page);
-  await button(page, 'Your own logs…').click();
+  await openOwnLogs(page);
   await page.getByLabel(/^Or paste/).fill('index\t1\t2\nX\t1\t1\nY\t1\nZ\t1\t2');
   await button(page, 'Open').click();
   await expect(page.getByText('Z can win, with the votes of X, Y and Z.')).toBeVisible();
@@ -147,7 +152,7 @@ test('a pasted table and a file lead to the editor', async ({ page }) => {
   await expect(page.getByText(/^Raft cannot get to this table/)).toBeVisible();
 
   await openPage(page);
-  await button(page, 'Your own logs…').click();
+  await openOwnLogs(page);
   await page
     .locator('input[type="file"]')
     .setInputFiles({ name: 'a.raft', mimeType: '', buffer: Buffer.from('nonsense') });
@@ -168,7 +173,7 @@ test('on the projector a click answers "what if", and PageUp leads back', async 
   await expect(caption).toContainText('Can A <b>win</b>?');
   await page.keyboard.press('PageDown');
   await expect(caption.locator('strong')).toHaveText('refuse');
-  await expect(caption).toContainText('Right answer: No');
+  await expect(caption).toContainText('Right answer: B. No');
 });
 
 test('a lecture gets a title, a question and a changed cluster', async ({ page }) => {

@@ -195,7 +195,7 @@ function plainByType(servers: number): {
       server,
       timeout: span.filter(({ min }) => min >= 1000),
     }),
-    retryRequest: fc.record({ type: fc.constant('retryRequest'), server, client: fc.integer({ min: 1, max: 9 }) }),
+    retryRequest: fc.record({ type: fc.constant('retryRequest'), to: server, client: fc.integer({ min: 1, max: 9 }) }),
     crashClient: fc.record({ type: fc.constant('crashClient'), client: fc.integer({ min: 1, max: 9 }) }),
     restartClient: fc.record({ type: fc.constant('restartClient'), client: fc.integer({ min: 1, max: 9 }) }),
   };

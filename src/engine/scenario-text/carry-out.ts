@@ -240,7 +240,7 @@ export class InstructionRunner {
         });
       case 'retry':
         if (!recorder.cluster.clients[0]?.pending.length) refuse({ type: 'nothingToRetry' });
-        return this.ask({ type: 'retryRequest', client: 1, server: id }, id, line, watch, true);
+        return this.ask({ type: 'retryRequest', client: 1, to: id }, id, line, watch, true);
       case 'goOn':
         if (line.until !== null && this.ends.holds(line.until)) return true;
         return recorder.isQuiet ? refuse({ type: 'nothingUnderWay' }) : recorder.settle(watch);

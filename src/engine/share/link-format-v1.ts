@@ -305,7 +305,7 @@ export const actionBitCodec = unionCodec<Action>(
     spreadTimers: recordCodec({}),
     decide: recordCodec({ server, decision }),
     setElectionTimeout: recordCodec({ server, timeout: span }),
-    retryRequest: recordCodec({ client: offsetCodec(1, smallNumberCodec(2)), server }),
+    retryRequest: recordCodec({ client: offsetCodec(1, smallNumberCodec(2)), to: server }),
   },
   3,
 );

@@ -248,7 +248,7 @@ function actionFields(servers: number): {
         min >= RUN_LIMITS.timerLeast ? null : `must have a min of ${RUN_LIMITS.timerLeast} or more`,
       ),
     },
-    retryRequest: { ...one, client: integerValidator(1, RUN_LIMITS.clients) },
+    retryRequest: { to: server(servers), client: integerValidator(1, RUN_LIMITS.clients) },
     alignTimers: {},
     spreadTimers: {},
     setOptions: { options },

@@ -221,7 +221,7 @@ class RaftProtocol implements Protocol<RaftTypes>, EffectSink {
         if (host !== null && host.electionAt < NEVER) this.world.setTimer('election');
         return;
       case 'retryRequest':
-        retryLatestOperation(this.world, action.client, action.server);
+        retryLatestOperation(this.world, action.client, action.to);
         return;
       case 'addServer':
         addServer(this.world);

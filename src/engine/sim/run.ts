@@ -245,7 +245,7 @@ export type RaftAction =
   /** The server draws its election timeouts from this range, and restarts its timer. */
   | { readonly type: 'setElectionTimeout'; readonly server: ServerId; readonly timeout: DurationRange }
   /** The client sends its latest unanswered request to this server, with the same serial (§8). */
-  | { readonly type: 'retryRequest'; readonly client: number; readonly server: ServerId }
+  | { readonly type: 'retryRequest'; readonly client: number; readonly to: ServerId }
   /** Changes the options of all servers, including the broken rules. */
   | { readonly type: 'setOptions'; readonly options: RaftOptions }
   // Members (§6), snapshots (§7) and leadership (D§3.10).

@@ -105,7 +105,7 @@ export function restartClient<P extends ProtocolTypes>(world: WorldContext<P>, c
 export function retryLatestOperation<P extends ProtocolTypes>(world: WorldContext<P>, id: number, to: ServerId): void {
   const client = world.cluster.clients[id - 1];
   const pending = client?.pending.at(-1);
-  if (pending === undefined || client.crashed) return;
+  if (pending === undefined || client.crashed || world.cluster.hosts[to - 1] === undefined) return;
   resend(world, client, pending, to);
   setWakeTime(client);
 }

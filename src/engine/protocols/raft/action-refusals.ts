@@ -16,6 +16,8 @@ export function raftActionRefusalReason(
     case 'alignTimers':
     case 'spreadTimers':
       return hostsWithElectionTimer(cluster).length < 2 ? 'fewTimers' : null;
+    case 'retryRequest':
+      return cluster.clients[action.client - 1]?.pending.length ? null : 'noChange';
     case 'inGroup':
       return 'noChange';
     default:
@@ -39,8 +41,6 @@ function refuseServer(
       return server.lastApplied > snapshotLastIndex(server) ? null : 'nothingToCompact';
     case 'setElectionTimeout':
       return null;
-    case 'retryRequest':
-      return cluster.clients[action.client - 1]?.pending.length ? null : 'noChange';
     case 'decide':
       return status === 'crashed' ? 'crashed' : null;
   }

@@ -119,8 +119,9 @@ function actionFacts(
       return { client: action.client, command: describeOperation(action.operation), other: action.to ?? 0 };
     case 'crashClient':
       return { client: action.client };
-    case 'restartClient':
     case 'retryRequest':
+      return { client: action.client, server: action.to, count: events.length };
+    case 'restartClient':
       return { client: action.client, count: events.filter(({ type }) => type === 'send').length };
     case 'partition': {
       const named = action.groups.filter((group) => group.length > 0);
