@@ -48,6 +48,33 @@ test('entries and heartbeats travel in the same envelope', async () => {
   expect(await envelopesAt('log-replication', 'tell')).toEqual(Array(4).fill('heartbeat, commit 2'));
 });
 
+test.each([
+  ['two-phase-commit', 'ask', Array(4).fill('can you commit?, x=5')],
+  ['paxos', 'report', Array(3).fill('I promise 25, but have accepted, x=5')],
+  ['paxos', 'adopt', Array(4).fill('accept?, x=5')],
+  ['zab', 'share', ['take my history, x=5']],
+  ['viewstamped-replication', 'logs', Array(2).fill('my log, for view 1, x=5')],
+  ['staying-calm', 'would', Array(4).fill('would you vote for S5?, pre-vote for term 2')],
+  ['staying-calm', 'begin', ['TimeoutNow, start an election']],
+])('the messages of %s/%s say what they ask or carry', async (chapter, cue, said) => {
+  expect(await envelopesAt(chapter, cue)).toEqual(said);
+});
+
+test.each([
+  ['zab', 'crash', 1],
+  ['zab', 'alone', 0],
+  ['viewstamped-replication', 'in-memory', 0],
+  ['viewstamped-replication', 'crash', 1],
+  ['viewstamped-replication', 'logs', 1],
+  ['two-phase-commit', 'crash', 0],
+])('at %s/%s, every copy of the write has solid %i', async (chapter, cue, solid) => {
+  const { marks = [] } = (await stillsOfChapter(chapter, 'en')).find(({ id }) => id === cue) ?? {};
+  const entries = marks.flatMap((mark) =>
+    mark.type === 'envelope' ? mark.entries : mark.type === 'entry' ? mark : [],
+  );
+  expect(new Set(entries.filter(({ label }) => label === 'x=5').map((entry) => entry.solid))).toEqual(new Set([solid]));
+});
+
 test('entries that depose a leader do not bounce off it', async () => {
   expect(await envelopesAt('partition', 'refuse')).toContain('no: term 2');
   expect(await envelopesAt('partition', 'gone')).not.toContain('no-op, x←9');

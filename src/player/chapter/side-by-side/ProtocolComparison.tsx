@@ -69,12 +69,20 @@ interface OneProps extends Pick<ProtocolComparisonProps, 'at'> {
   readonly children: ReactNode;
 }
 
-/** Only what all protocols have, so that their clusters look alike. */
-const VIEW: StageView = { arrangement: 'ring', without: ['logs', 'values', 'client', 'tallies', 'verdicts'] };
+/** Only what all protocols have, so that their clusters look alike. At rest, messages would hide the small servers. */
+function viewOf({ actions }: SideBySideRun['run']): StageView {
+  const slow = actions.flatMap(({ action }) => (action.type === 'setDisk' ? action.server : []));
+  return {
+    arrangement: 'ring',
+    without: ['logs', 'values', 'client', 'tallies', 'verdicts'],
+    subject: { since: 0, messages: false, ...(slow.length > 0 && { servers: slow, disk: true }) },
+  };
+}
 
 function ComparedRun({ run: { run, shift }, at, words, name, caption, children }: OneProps) {
   const store = useAppStore();
   const trace = useMemo(() => createTrace(run), [run]);
+  const view = useMemo(() => viewOf(run), [run]);
   const source = useMemo(
     () =>
       at === undefined ? frameSourceAtPlayhead(store, trace, shift) : staticFrameSource(frameAt(trace, at + shift)),
@@ -85,7 +93,7 @@ function ComparedRun({ run: { run, shift }, at, words, name, caption, children }
       <h2>{children}</h2>
       <Request source={source} words={words} />
       <div className="together__stage">
-        <RunStage {...{ trace, at, shift }} view={VIEW} />
+        <RunStage {...{ trace, at, shift }} view={view} />
       </div>
       <p className="together__verdict">{caption}</p>
     </section>
