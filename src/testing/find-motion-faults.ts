@@ -22,10 +22,13 @@ export function findMotionFaults(film: Film, duration: number, size: Size): stri
   const last = visibleByKey(film(duration));
   let before = visibleByKey(film(0));
   const lasting = [...before.values()].filter((mark) => saysTheSame(mark, last.get(mark.key)));
+  const atRest = new Set([...before.values(), ...last.values()].map(standingOf));
+  const [missed, changed] = [new Set<string>(), new Set<string>()];
   for (let elapsed = FRAME_MS; elapsed < duration + FRAME_MS; elapsed += FRAME_MS) {
     const marks = film(elapsed);
     const now = visibleByKey(marks);
-    for (const { key } of lasting) if (!now.has(key)) faults.add(`${key} is in both stills, but not between them`);
+    for (const { key } of lasting) if (!now.has(key)) missed.add(key);
+    for (const mark of marks) if (mark.type === 'server' && !atRest.has(standingOf(mark))) changed.add(String(mark.id));
     for (const [key, mark] of now) {
       const earlier = before.get(key);
       if (earlier !== undefined && jumps(film, [elapsed - FRAME_MS, earlier], [elapsed, mark]))
@@ -34,8 +37,15 @@ export function findMotionFaults(film: Film, duration: number, size: Size): stri
     for (const label of unreadableCommands(marks, size)) faults.add(`${label} travels, but cannot be read`);
     before = now;
   }
-  return [...faults];
+  // A server that was down in between, or in another role or term, has rightly been without its timer or its tally.
+  const isOfChanged = (key: string) =>
+    changed.has(/^(?:timer|tally|standing|commit|committed) (\d+)/.exec(key)?.[1] ?? '');
+  const vanished = [...missed].filter((key) => !isOfChanged(key));
+  return [...vanished.map((key) => `${key} is in both stills, but not between them`), ...faults];
 }
+
+const standingOf = (mark: Mark) =>
+  mark.type === 'server' ? `${mark.id} ${mark.status} ${mark.role} ${mark.term}` : '';
 
 const saysTheSame = (one: Mark, other: Mark | undefined): boolean =>
   other !== undefined && (one.type !== 'text' || one.text === Reflect.get(other, 'text'));

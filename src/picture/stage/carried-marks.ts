@@ -25,18 +25,8 @@ const MAX_LINE_WIDTH = 170;
 /** Of a longer log, an envelope shows the end. */
 const MAX_CELLS = 2;
 
-/**
- * Null if a message has nothing to show but its kind.
- *
- * @param isCounted it flies into a tally, unless it carries something
- */
-export function carriedBy(
-  scene: StageScene,
-  journey: Journey,
-  message: Message,
-  hue: string,
-  isCounted: boolean,
-): Carried | null {
+/** Null if a message has nothing to show but its kind. */
+export function carriedBy(scene: StageScene, journey: Journey, message: Message, hue: string): Carried | null {
   const { layout, texts, subject, kit } = scene;
   const { from, to } = message;
   const request = kit.summarizeRequest?.(message);
@@ -64,10 +54,12 @@ export function carriedBy(
   };
   const label = kit.labelOf(message) ?? readLabel(scene, journey, message);
   if (label !== null) {
+    // For one frame after a change of protocol, the texts are still those of the other.
+    const words = texts.verdicts.envelopes[label.says]?.(label.numbers);
+    if (words === undefined || isRepeat || scene.emphasis.message(journey) < 1 || isCutWithOthers(scene, journey))
+      return null;
     const chips = chipsOf(scene, journey, label);
-    if (isRepeat || (isCounted && chips.length === 0)) return null;
-    if (scene.emphasis.message(journey) < 1 || isCutWithOthers(scene, journey)) return null;
-    const { way, mark } = saying(texts.verdicts.envelopes[label.says](label.numbers), pastEnd(scene, from), chips);
+    const { way, mark } = saying(words, pastEnd(scene, from), chips);
     const clear = layout.arrangement === 'ring' && journey.flight.dropReason !== 'cut' ? clearOfEnds(way, mark) : way;
     // A step about messages may stop at the very instant at which one leaves.
     if (subject.messages !== true) return { way: clear, mark };

@@ -86,13 +86,21 @@ function handleOf({ kit, texts }: StageScene, { flight }: Journey, message: Mess
 
 function serverParcel(scene: StageScene, journey: Journey, message: Message, tallies: Tallies): Parcel {
   const hue = hueOf(scene, message);
-  const tally = isCountedReply(scene, journey) ? tallies.get(message.to) : undefined;
-  const countsVotes = tally?.question.type === 'win' || (!scene.kit.hasRoles && tally?.count.of === 'votes');
-  const isCounted = tally !== undefined && (journey.origin?.question.type === 'vote') === countsVotes;
-  const carried = carriedBy(scene, journey, message, hue, isCounted);
-  if (carried !== null) return { ...carried, hue };
-  if (isCounted) return { ...pipParcel(scene, journey, message, tally), hue };
-  return { ...signParcel(scene, journey, message), hue };
+  const tally = tallies.get(message.to);
+  if (tally !== undefined && fliesInto(scene, journey, tally))
+    return { ...pipParcel(scene, journey, message, tally), hue };
+  return { ...(carriedBy(scene, journey, message, hue) ?? signParcel(scene, journey, message)), hue };
+}
+
+/** Raft's answers are a yes or a no. Those of other protocols say more, and keep their envelopes. */
+function fliesInto(scene: StageScene, journey: Journey, { question, server }: Tally): boolean {
+  if (!scene.kit.hasRoles || !isCountedReply(scene, journey)) return false;
+  if (journey.origin?.question.type !== 'vote') return question.type !== 'win';
+  // A vote of an earlier election does not count.
+  return (
+    question.type === 'win' &&
+    scene.history.termAt(server, journey.flight.sentAt) === scene.frame.servers[server - 1].term
+  );
 }
 
 function pipParcel(scene: StageScene, journey: Journey, message: Message, tally: Tally): Omit<Parcel, 'hue'> {
