@@ -51,7 +51,7 @@ export {
   responseSuccessOrNull,
 } from './message';
 export { defaultRaftOptions, isRuleDisabled, type RaftOptions, RULE_SWITCHES, type RuleSwitch } from './options';
-export { changeServerSettings, hasLease } from './reads';
+export { changeServerSettings, hasLease, leaseLeft } from './reads';
 export { RAFT_RULES, RULE_IDS, type RuleId } from './rule-catalogue';
 export { lastQuorumConfirmedStamp } from './send-entries';
 export {

@@ -140,14 +140,17 @@ const withIndex = <Read extends { readonly index: number }>(read: Read, index: n
  *
  * @param clock the server's own clock, in microseconds
  */
-export function hasLease(server: RaftServer, clock = server.clock): boolean {
+export const hasLease = (server: RaftServer, clock = server.clock): boolean => leaseLeft(server, clock) > 0;
+
+/** For how much longer, by the server's own clock; 0 or less if it has no lease. */
+export function leaseLeft(server: RaftServer, clock: number): number {
   const { options, electionMin, transfer, toldToStand } = server;
-  if (!options.stickyLeader || !knowsCommitted(server)) return false;
+  if (!options.stickyLeader || !knowsCommitted(server)) return 0;
   const careless = isRuleDisabled(options, 'leaseDrift');
-  if ((transfer !== null || toldToStand) && !careless) return false;
+  if ((transfer !== null || toldToStand) && !careless) return 0;
   const length = careless ? electionMin : electionMin * (1 - DRIFT);
   const confirmed = lastQuorumConfirmedStamp(server);
-  return confirmed >= server.leaseFrom && clock - confirmed < length;
+  return confirmed >= server.leaseFrom ? length - (clock - confirmed) : 0;
 }
 
 /**

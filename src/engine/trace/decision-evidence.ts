@@ -33,6 +33,10 @@ export type DecisionSubject =
   | { readonly type: 'commit' | 'choose'; readonly index: LogIndex }
   /** Whether to ask for a view, to send its log to that view's primary, to start the view, or to enter it. */
   | { readonly type: 'callView' | 'sendLog' | 'startView' | 'enterView'; readonly view: number }
+  /** Whether to replace these entries by a snapshot of its own, or by the leader's. */
+  | { readonly type: 'compact' | 'install'; readonly from: LogIndex; readonly to: LogIndex }
+  /** Whether to answer a read, and whether to change the members. */
+  | { readonly type: 'read' | 'changeMembers' }
   | { readonly type: 'stepBack'; readonly follower: ServerId }
   | { readonly type: 'redirect'; readonly leader: ServerId | null }
   | { readonly type: 'stepDown' | 'promise' | 'accept' | 'propose' | 'prepare' | 'transaction' | 'lead' | 'recover' };
@@ -64,6 +68,9 @@ export type DecisionEvidence =
   | QuorumCount
   /** What the asker said: it has committed up to an index, or has no match there. */
   | { readonly type: 'committed' | 'mismatch'; readonly index: LogIndex }
+  /** How far it has applied its log, and which entry it keeps after a snapshot. */
+  | { readonly type: 'applied' | 'keeps'; readonly index: LogIndex }
+  | { readonly type: 'unasked' | 'lease' | 'noOwnCommit' | 'changeOpen' | 'tooSlow' | 'notMember' | 'behind' }
   | { readonly type: 'leads'; readonly term: Term }
   | { readonly type: 'timeout' | 'hearsLeader' | 'notLeader' | 'noQuorum' | 'locked' | 'leaderLacks' };
 

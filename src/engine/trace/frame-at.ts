@@ -112,11 +112,16 @@ export function serverClocksAt(trace: Trace, { time: at, servers }: Frame, time:
     server,
     timer: viewTimer(hosts[server.id - 1], server.role === 'leader', time, trace.run.config.timerStops),
     writing: writingOf(hosts[server.id - 1], time),
+    diskTime: hosts[server.id - 1].disk.max,
+    outbox: hosts[server.id - 1].outbox,
   }));
 }
 
 export interface ServerClocks extends Pick<ServerView, 'timer' | 'writing'> {
   readonly server: ServerView;
+  /** How long a write takes at most, and what is sent when this one is done. */
+  readonly diskTime: Microseconds;
+  readonly outbox: Readonly<ServerHost<AnyProtocolTypes>['outbox']>;
 }
 
 const writingOf = ({ writeStartedAt, writeDoneAt }: ServerHost<AnyProtocolTypes>, time: Microseconds): number | null =>

@@ -98,6 +98,8 @@ export interface ProtocolServerView {
   readonly matchIndex: readonly LogIndex[] | null;
   /** The contents of the state machine. */
   readonly values: ReadonlyMap<string, string>;
+  /** Those of its snapshot, if they are known. */
+  readonly snapshotValues?: ReadonlyMap<string, string>;
   /** The label of its state, such as "preparing". */
   readonly stateLabel: ServerStateLabel;
   /** The number that it has promised to respect, 0 before the first; null if its protocol has none. */
@@ -127,6 +129,10 @@ export interface LeaderActivityView {
   readonly readsWaiting: number;
   /** Whether it may answer reads without asking a majority (D§6.4.1). */
   readonly hasLease: boolean;
+  /** When its lease runs out unless it is renewed; 0 if it has none. */
+  readonly leaseEndsAt: Microseconds;
+  /** Who has confirmed it since the oldest waiting read came; if none waits, the last majority that did. */
+  readonly confirmedBy: readonly ServerId[];
 }
 
 export interface TimerView {

@@ -57,6 +57,10 @@ export interface StepSubject {
   readonly untold?: readonly number[];
   /** Says which servers do not know yet that their last entry is committed. */
   readonly commitIndex?: boolean;
+  /** The key whose value stands out, in place of those that have just changed. */
+  readonly key?: string;
+  /** Shows the number that its client gave each command. */
+  readonly serials?: boolean;
   /** Drawn in place of the latest verdict. */
   readonly claim?: StepClaim;
 }
@@ -73,5 +77,7 @@ export type StepClaim =
   | ({ readonly type: 'copies' } & Holders)
   /** Two groups, of holders or of a candidate's voters, and the servers that are in both. */
   | { readonly type: 'overlap'; readonly of: readonly (Holders | { readonly candidate: ServerId })[] }
+  /** The members that each of these servers goes by, and how many of them run, voted for it, or store an entry. */
+  | { readonly type: 'members'; readonly of: readonly ServerId[]; readonly count?: 'running' | 'votes' | LogIndex }
   /** Whether a server's log is more up to date than those of others. */
   | { readonly type: 'lastEntries'; readonly server: ServerId; readonly others: readonly ServerId[] };

@@ -1,17 +1,33 @@
 /** Short labels for log entries. */
 import type { Command, Configuration, ServerId } from '../../engine/cluster-model';
 
-/**
- * The label of a configuration entry: the voters, with the change if there is one (123+4 or 123−4), or both halves of a
- * joint configuration (123/345).
- */
-export function configurationEntryLabel({ voters, next }: Configuration, before: readonly ServerId[] | null): string {
-  if (next !== null) return `${voters.join('')}/${next.join('')}`;
+/** How a change of members is written. */
+export interface ChangeWords {
+  add(ids: readonly ServerId[]): string;
+  remove(ids: readonly ServerId[]): string;
+  members(ids: readonly ServerId[]): string;
+  joint(voters: readonly ServerId[], next: readonly ServerId[]): string;
+}
+
+/** Where words have no room. */
+const SIGNS: ChangeWords = {
+  add: (ids) => `+S${ids.join(',')}`,
+  remove: (ids) => `−S${ids.join(',')}`,
+  members: (ids) => `S${ids.join(',')}`,
+  joint: (voters, next) => `${voters.join('')}/${next.join('')}`,
+};
+
+/** What a configuration entry changes; if it both adds and removes, its voters. */
+export function configurationEntryLabel(
+  { voters, next }: Configuration,
+  before: readonly ServerId[] | null,
+  words = SIGNS,
+): string {
+  if (next !== null) return words.joint(voters, next);
   const come = before === null ? [] : voters.filter((id) => !before.includes(id));
   const gone = before === null ? [] : before.filter((id) => !voters.includes(id));
-  if (come.length + gone.length !== 1) return voters.join('');
-  const stay = voters.filter((id) => !come.includes(id)).join('');
-  return come.length > 0 ? `${stay}+${come[0]}` : `${stay}−${gone[0]}`;
+  if (come.length > 0 === gone.length > 0) return words.members(voters);
+  return come.length > 0 ? words.add(come) : words.remove(gone);
 }
 
 /** A value without a key is written to x. So x may be left out, and no other key. */

@@ -6,7 +6,7 @@ import type { StepClaim } from '../../engine/trace/step-subject';
 import { entryAtIndex } from '../logs/log-table-layout';
 import type { Box, Point } from '../shared/geometry';
 import { boxAround } from '../shared/label-placer';
-import { configurationsByPartitionSide } from '../shared/membership-status';
+import { configurationsByPartitionSide, currentLeader } from '../shared/membership-status';
 import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
 import { type Label, logBoxes, placeLabels } from './free-space';
 import { LAYER, type Mark } from './marks';
@@ -42,6 +42,31 @@ function votersOf({ frame, texts }: StageScene, candidate: ServerId): Group {
   return { servers, lines: [texts.verdicts.votedFor(candidate), count] };
 }
 
+/** Each half of the configuration that a server goes by, or that was in force at the entry which is counted. */
+function membersOf(scene: StageScene, id: ServerId, { count, of }: Extract<StepClaim, { type: 'members' }>): Group[] {
+  const { servers } = scene.frame;
+  const words = scene.texts.verdicts;
+  const { configuration, log, votes, matchIndex } = servers[id - 1];
+  const command = typeof count === 'number' ? entryAtIndex(log, count)?.command : undefined;
+  const { voters, next } = command?.type === 'configuration' ? command.configuration : configuration;
+  const counts = (other: ServerId) =>
+    typeof count === 'number'
+      ? (matchIndex?.[other] ?? 0) >= count
+      : count === 'votes'
+        ? votes?.[other - 1] === 'granted'
+        : servers[other - 1].status !== 'crashed';
+  return (next === null ? [voters] : [voters, next]).map((half, i) => {
+    const title = next !== null ? words.halves[i] : words.membersOf(of.length > 1 ? id : null);
+    const agreed = half.filter(counts);
+    const needed = Math.floor(half.length / 2) + 1;
+    const state =
+      count === undefined
+        ? [words.majorityIs(needed, half.length)]
+        : [words.counted(count, agreed), words.share(agreed.length, half.length, agreed.length >= needed)];
+    return { servers: half, lines: [title, ...state] };
+  });
+}
+
 /** A point just past the longest of some logs, in the row of a server; in a ring, that server. */
 function beside(scene: StageScene, id: ServerId, among: readonly ServerId[] = [id]): Point {
   const { layout, frame } = scene;
@@ -75,15 +100,19 @@ function bandMarks(scene: StageScene, { servers }: Group, depth: number): Mark[]
   });
 }
 
-function groupMarks(scene: StageScene, groups: readonly Group[]): { marks: Mark[]; labels: Label[] } {
+function groupMarks(
+  scene: StageScene,
+  groups: readonly Group[],
+  namesOverlap = true,
+): { marks: Mark[]; labels: Label[] } {
   const all = scene.frame.servers.map(({ id }) => id);
   const both = groups.length < 2 ? [] : groups[0].servers.filter((id) => groups[1].servers.includes(id));
   const labels = groups.flatMap(({ servers, lines }, i): Label[] => {
     const own = servers.find((id) => !both.includes(id)) ?? servers[0];
     const look = i === 0 ? 'first-group' : 'second-group';
-    return own === undefined ? [] : [{ key: 'claim', lines, look, near: beside(scene, own, all) }];
+    return own === undefined ? [] : [{ key: `claim ${i}`, lines, look, near: beside(scene, own, all) }];
   });
-  if (both.length > 0) {
+  if (both.length > 0 && namesOverlap) {
     const lines = [scene.texts.verdicts.inBoth(both)];
     labels.unshift({ key: 'claim', lines, look: 'strong', near: beside(scene, both[0], all) });
   }
@@ -121,6 +150,12 @@ function drawClaim(scene: StageScene, claim: StepClaim): { marks: Mark[]; labels
         scene,
         claim.of.map((side) => ('index' in side ? holdersOf(scene, side) : votersOf(scene, side.candidate))),
       );
+    case 'members':
+      return groupMarks(
+        scene,
+        claim.of.flatMap((id) => membersOf(scene, id, claim)),
+        false,
+      );
     case 'lastEntries':
       return comparisonMarks(
         scene,
@@ -130,10 +165,18 @@ function drawClaim(scene: StageScene, claim: StepClaim): { marks: Mark[]; labels
   }
 }
 
+/** The two bands of a leader's joint configuration. Its tally counts them, and each server says where it belongs. */
+function jointMarks(scene: StageScene): Mark[] {
+  const { voters = [], next = null } = currentLeader(scene.frame.servers)?.configuration ?? {};
+  if (next === null || scene.view.isQuestion) return [];
+  return [next, voters].flatMap((servers, i) => bandMarks(scene, { servers, lines: [] }, 1 - i));
+}
+
 export function claimMarks(scene: StageScene, taken: readonly Box[]): Mark[] {
   const { claim } = scene.subject;
   const opacity = scene.progress.claimed;
-  if (claim === undefined || opacity === 0) return [];
+  if (claim === undefined) return jointMarks(scene);
+  if (opacity === 0) return [];
   const { marks, labels } = drawClaim(scene, claim);
   const { layout, frame, firstColumn } = scene;
   const logs = logBoxes(
@@ -161,7 +204,8 @@ export function sideLabels(scene: StageScene, taken: readonly Box[]): { marks: M
   if (groups.length < 2 || view.isQuestion || layout.isNarrow || !(scene.shows('verdicts') || scene.shows('tallies')))
     return { marks: [], boxes: [] };
   // Two groups that overlap are enough to take in.
-  if (scene.subject.claim?.type === 'overlap') return { marks: [], boxes: [] };
+  if (scene.subject.claim?.type === 'overlap' || scene.subject.claim?.type === 'members')
+    return { marks: [], boxes: [] };
   const configurations = configurationsByPartitionSide(frame);
   const labels = groups.map((group, i): Label => {
     const shares = partitionVoterCountsOf(configurations[i], group);

@@ -112,7 +112,7 @@ export function requestParcel(
     interpolatePoint(rim, slot, isStored ? (leads ? turned : 1 - turned) : 0),
   );
   if (way === null) return null;
-  const asked = scene.requestLabel(operation);
+  const asked = scene.requestLabel(operation, command.serial);
   const label = isAgain ? scene.texts.verdicts.again(asked) : asked;
   return parcelWith(scene, way, {
     key: `request on its way ${flight.key}`,

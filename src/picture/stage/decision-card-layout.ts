@@ -34,7 +34,7 @@ export function decisionSummaryOf(decision: DecisionView, texts: DecisionCardTex
   // In Zab, a vote may be passed on by a third server.
   const other = question.type === 'vote' ? question.candidate : asker;
   // A check or a cross answers a request, and says nothing else.
-  const isAnswer = question.type !== 'overwrite' && question.type !== 'commit' && question.type !== 'stepDown';
+  const isAnswer = !['overwrite', 'commit', 'stepDown', 'read', 'compact'].includes(question.type);
   return {
     look: isAnswer ? answer : 'open',
     title: texts.decided(decision),

@@ -1,5 +1,6 @@
 /** The logs: entries that land, turn solid or are pushed out, and what each server knows to be committed. */
-import type { Entry, ServerId } from '../../engine/cluster-model';
+import { range } from 'd3';
+import { type Entry, entriesBetween, type ServerId } from '../../engine/cluster-model';
 import type { ServerView } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
 import { entryAtIndex, entryStorageStatus } from '../logs/log-table-layout';
@@ -12,6 +13,9 @@ import type { StageScene } from './stage-scene';
 
 /** An entry arrives this far from its slot, and waits there until the server has taken it. */
 export const HOVER: Point = { x: 7, y: -7 };
+
+/** The paper's name, in every language. */
+export const NEXT_INDEX = 'nextIndex';
 
 const has = (log: Entry, { index, term }: Entry): boolean => entryAtIndex(log, index)?.term === term;
 
@@ -73,6 +77,7 @@ export function logMarks(scene: StageScene): Mark[] {
     ...deletedMarks(scene, server),
     ...commitMarks(scene, server),
     ...unawareMarks(scene, server),
+    ...skippedMarks(scene, server),
   ]);
   return [...gridMarks(scene), ...perServer, ...repairMarks(scene)];
 }
@@ -103,20 +108,55 @@ function cellMarks(scene: StageScene, server: ServerView): Mark[] {
   return [...marks.reverse(), ...snapshotMarks(scene, server), ...earlierMarks(scene, server)];
 }
 
+/** One block with the values, at the index of its last entry. The entries that it replaces slide into it. */
 function snapshotMarks(scene: StageScene, server: ServerView): Mark[] {
-  const { id, base, log } = server;
+  const { id, base, log, snapshotValues = [] } = server;
   const last = base > 0 ? entryAtIndex(log, base) : null;
   if (last === null || base < scene.firstColumn) return [];
-  const [from, to] = [scene.slot(id, scene.firstColumn), scene.slot(id, base)];
-  const width = to.x - from.x + scene.layout.cell.width;
-  return [
-    {
-      ...entryMark(scene, server, last, `snapshot ${id} ${base}`, { x: (from.x + to.x) / 2, y: to.y }),
-      ...{ width, look: 'snapshot', termText: '', termNumber: '', solid: 1 },
-      label: scene.texts.verdicts.snapshot(base, width > 130),
-      opacity: scene.emphasis.server(id),
-    },
-  ];
+  const { layout, texts, history, emphasis } = scene;
+  const end = scene.slot(id, base);
+  const room = end.x - scene.slot(id, scene.firstColumn).x + layout.cell.width;
+  const title = texts.verdicts.snapshot(last);
+  const label = [...snapshotValues].map(([key, value]) => scene.valueLabel(key, value)).join(', ');
+  const width = Math.min(room, Math.max(estimateTextWidth(title, 13), estimateTextWidth(label, 15)) + 14);
+  const at = { x: end.x + (layout.cell.width - width) / 2, y: end.y };
+  const made = history.decisions.findLast(
+    ({ server, question, answer }) =>
+      server === id && answer === 'yes' && (question.type === 'compact' || question.type === 'install'),
+  );
+  const done = made === undefined ? 1 : scene.effect(made.at);
+  const block: Mark = {
+    ...entryMark(scene, server, last, `snapshot ${id} ${base}`, at),
+    ...{ width, label, look: 'snapshot', termText: title, termNumber: `≤ ${base}`, solid: 1, filled: 1 },
+    emphasis: Number(emphasis.namesCell(id, base)),
+    opacity: emphasis.server(id) * done,
+  };
+  const first =
+    done < 1 && made?.question.type === 'compact' ? Math.max(made.question.from, scene.firstColumn) : base + 1;
+  const replaced = range(Math.ceil(first), base + 1).flatMap((index): Mark | [] => {
+    const entry = entryAtIndex(log, index);
+    if (entry === null) return [];
+    const place = { x: mix(scene.slot(id, index).x, at.x, done), y: at.y };
+    return { ...entryMark(scene, server, entry, `cell ${id} ${index} ${entry.term}`, place), opacity: 1 - done ** 2 };
+  });
+  return [...replaced, block];
+}
+
+/** Says below an applied entry that it was skipped, because its client had sent that command before. */
+function skippedMarks(scene: StageScene, { id, log, lastApplied }: ServerView): Mark[] {
+  if (!scene.subject.serials || scene.frame.options.off.includes('noDedup')) return [];
+  const seen = new Set<string>();
+  return entriesBetween(log, Math.ceil(scene.firstColumn), lastApplied).flatMap(({ command, index }): Mark | [] => {
+    if (command.type !== 'client') return [];
+    const name = `${command.client} ${command.serial}`;
+    const isRepeat = seen.has(name);
+    seen.add(name);
+    if (!isRepeat) return [];
+    const { x, y } = scene.slot(id, index);
+    const words = { text: scene.texts.verdicts.skipped(command.serial), font: 13, anchor: 'middle' } as const;
+    const place = { x, y: y + scene.layout.cell.height / 2 + 20, opacity: scene.visibility(index) };
+    return { type: 'text', key: `skipped ${id} ${index}`, layer: LAYER.notes, look: 'strong', ...words, ...place };
+  });
 }
 
 /** Says where a log ends if all of it is out of sight, or else that it has more entries. */
@@ -143,10 +183,15 @@ function earlierMarks(scene: StageScene, server: ServerView): Mark[] {
   ];
 }
 
-/** Overwritten entries are pushed past the end of the log, and lie there for a while. */
+/** Overwritten entries stay for a while: in their column where columns have numbers, or else past the end of the log. */
 function deletedMarks(scene: StageScene, server: ServerView): Mark[] {
   const { id } = server;
-  const { cell, pitch, size } = scene.layout;
+  const { cell, pitch, size, arrangement, rowPitch, seats } = scene.layout;
+  const height = Math.min(cell.height, clamp(rowPitch - cell.height - 16, 22, 36));
+  // An entry makes way upwards, since the verdict stands below. The first row has the numbers above it, and the last
+  // of low rows its verdict.
+  const up = id === 1 || (id === seats.length && height < 30) ? -1 : 1;
+  const hasNumbers = arrangement === 'rows' && scene.shows('indexes');
   return scene.events('truncate', id).flatMap(({ entries, at }) => {
     const pushed = scene.effect(at);
     const left = 1 - scene.effect(at + 2 * LINGER);
@@ -156,10 +201,15 @@ function deletedMarks(scene: StageScene, server: ServerView): Mark[] {
     const step = Math.min(pitch, (last - first) / Math.max(1, shown.length - 1));
     return (left === 0 ? [] : shown).map((entry, i): Mark => {
       const from = scene.slot(id, scene.columnOf(entry) ?? 0);
-      const place = { x: mix(from.x, first + i * step, pushed), y: from.y + 4 * pushed };
+      const lifted = pushed * clamp(scene.lengthOf(server) - entry.index + 1);
+      const rise = up * (cell.height / 2 + height / 2 - 3) * lifted;
+      const place = hasNumbers
+        ? { x: from.x, y: from.y - rise }
+        : { x: mix(from.x, first + i * step, pushed), y: from.y + 4 * pushed };
       return {
         ...entryMark(scene, server, entry, `cell ${id} ${entry.index} ${entry.term} deleted`, place),
-        ...{ layer: LAYER.signals, look: 'deleted', degrees: 9 * pushed, opacity: left },
+        ...{ layer: LAYER.signals, look: 'deleted', degrees: (hasNumbers ? -5 : 9) * pushed, opacity: left },
+        height: hasNumbers ? mix(cell.height, height, lifted) : cell.height,
       };
     });
   });
@@ -282,29 +332,20 @@ function repairMarks(scene: StageScene): Mark[] {
       pointer(id, 'next', leader.nextIndex?.[id] ?? 0),
       ...(view.isQuestion ? [pointer(id, 'match', leader.matchIndex?.[id] ?? 0)] : []),
     ]);
-  const labels = (scene.subject.servers ?? []).flatMap((id): Mark[] => {
+  // Its name stands beside the pointer, where no entry does.
+  const labels = (scene.subject.servers ?? []).flatMap((id): Mark | [] => {
     const index = leader.nextIndex?.[id] ?? 0;
-    const isFree =
-      index > frame.servers[id - 1].log.index && !crosses.some(({ key }) => key === `refused ${id} ${index}`);
-    if (id === leader.id || !isFree || cell.width < 36) return [];
     const { x, y } = scene.slot(id, index);
-    const label = {
-      x,
-      y: y + cell.height / 2 - 9,
-      text: scene.texts.verdicts.nextSlot,
-      font: 12,
+    const place = {
+      x: x + Math.max(10, cell.width / 2 + 5),
+      y: y + cell.height / 2 - 3,
       opacity: scene.visibility(index),
     };
-    return [
-      {
-        type: 'text',
-        key: `next ${id} ${index} in ${leader.term} words`,
-        layer: LAYER.lines,
-        anchor: 'middle',
-        look: 'quiet',
-        ...label,
-      },
-    ];
+    const hasRoom =
+      index > frame.servers[id - 1].log.index && place.x + estimateTextWidth(NEXT_INDEX, 12) < layout.size.width;
+    if (id === leader.id || !hasRoom) return [];
+    const words = { text: NEXT_INDEX, font: 12, anchor: 'start', look: 'first-group' } as const;
+    return { type: 'text', key: `next ${id} ${index} in ${leader.term} words`, layer: LAYER.lines, ...words, ...place };
   });
   return [...crosses, ...pointers, ...labels];
 }

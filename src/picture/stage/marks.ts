@@ -157,7 +157,7 @@ export interface TextMark extends MarkBase {
   readonly text: string;
   readonly font: number;
   readonly anchor: 'start' | 'middle' | 'end';
-  readonly look: 'quiet' | 'plain' | 'strong' | 'first-group' | 'second-group';
+  readonly look: 'quiet' | 'plain' | 'strong' | 'fault' | 'first-group' | 'second-group';
 }
 
 export interface CardMark extends MarkBase {
@@ -172,7 +172,7 @@ export interface BoxMark extends MarkBase {
   readonly width: number;
   readonly height: number;
   readonly r: number;
-  readonly look: 'first-group' | 'second-group' | 'compared' | 'broken' | 'value' | 'new-value' | 'machine';
+  readonly look: 'first-group' | 'second-group' | 'compared' | 'broken' | 'value' | 'new-value' | 'gauge' | 'machine';
 }
 
 /** A line or a small sign. `d` is relative to the mark's position. */

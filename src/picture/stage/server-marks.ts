@@ -1,11 +1,12 @@
 /** The servers with their states and applied values, and the clients. */
-import type { Operation, ServerId } from '../../engine/cluster-model';
-import type { ServerView } from '../../engine/trace/frame-types';
+import { entriesBetween, type Operation, type ServerId } from '../../engine/cluster-model';
+import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { estimateTextWidth } from '../shared/geometry';
 import { currentLeader } from '../shared/membership-status';
 import { describeServer, serverStateText, specialStandingText } from '../texts/server-labels';
 import { fitText } from './cell-texts';
 import { LINGER } from './effects';
+import { NEXT_INDEX } from './log-marks';
 import { LAYER, type Mark, type TextMark } from './marks';
 import { type StageServerState, stageServerStateOf } from './server-state';
 import type { StageScene } from './stage-scene';
@@ -87,19 +88,24 @@ function labelMarks(
   const tellsVote =
     scene.shows('terms') && scene.shows('tallies') && (!scene.shows('logs') || (scene.view.isQuestion && isOpen));
   const vote = tellsVote && votedFor !== null ? texts.voted(votedFor) : '';
-  const special = note ?? (hasRoles ? (specialStandingText(state, texts) ?? vote) : '');
+  // The bands of a claim have labels of their own.
+  const standing = scene.subject.claim?.type === 'members' ? { ...state, half: null } : state;
+  const special = note ?? (hasRoles ? (specialStandingText(standing, texts) ?? vote) : '');
   const isUsual = status === 'up' && role === 'follower' && scene.kit.hasRoles;
   // Beside the logs, a follower's role goes without saying, but whom it follows does not.
   const isPlain = isUsual && state.membership === 'voter' && scene.shows('logs') && scene.shows('indexes');
   const followed =
     server.leader === null || scene.view.isQuestion || layout.isNarrow ? '' : texts.verdicts.follows(server.leader);
+  const next = scene.view.showsNext && role !== 'leader' ? currentLeader(scene.frame.servers)?.nextIndex?.[id] : 0;
   const words: Line[] = [
     {
       key: `state ${id}`,
       text: !hasRoles ? '' : isPlain ? followed : serverStateText(state, texts),
       look: isUsual ? 'quiet' : 'plain',
     },
-    { key: `standing ${id}`, text: special, look: note === null ? 'quiet' : 'plain' },
+    next && note === null
+      ? { key: `standing ${id}`, text: `${NEXT_INDEX} ${next}`, look: 'first-group' }
+      : { key: `standing ${id}`, text: special, look: note === null ? 'quiet' : 'plain' },
   ];
   const values = valueLines(scene, server);
   const room = seat.state?.lines ?? 0;
@@ -136,22 +142,48 @@ function plateUnder({ key, x, y, text, font, anchor, look, opacity }: TextMark):
   };
 }
 
-function valueLines(scene: StageScene, { id, values, status, log }: ServerView): Line[] {
+function valueLines(scene: StageScene, { id, values, status, log, base }: ServerView): Line[] {
   if (!scene.shows('values') || scene.hasOneValue || status === 'crashed' || scene.clients.length + values.size === 0)
     return [];
   const applied = scene.events('commit', id).at(-1);
-  let changed: string | null = null;
-  if (applied !== undefined && scene.during(applied.at, applied.at + 2 * LINGER) > 0) {
-    let entry = log;
-    while (entry.previous !== null && entry.index > applied.to) entry = entry.previous;
-    changed = entry.command.type === 'client' ? entry.command.operation.key : null;
-  }
+  const isNew = applied !== undefined && scene.during(applied.at, applied.at + 2 * LINGER) > 0;
+  const entries = isNew ? entriesBetween(log, Math.max(applied.from + 1, applied.to - 8), applied.to) : [];
+  // A snapshot brings all its values.
+  const isRestored = isNew && applied.to === base && applied.to - applied.from > 1;
+  const isStressed = (key: string) =>
+    scene.subject.key !== undefined
+      ? key === scene.subject.key
+      : isRestored || entries.some(({ command }) => command.type === 'client' && command.operation.key === key);
   return [...values].slice(-3).map(([key, value]) => ({
     key: `value ${id} ${key}`,
     text: scene.valueLabel(key, value),
-    look: key === changed ? 'strong' : 'plain',
+    look: isStressed(key) ? 'strong' : 'plain',
     font: scene.layout.valueFont,
   }));
+}
+
+type Finished = Frame['clients'][number]['recent'][number];
+
+const isReading = ({ type }: Operation): boolean => type === 'get' || type === 'read';
+
+/** The value that a read had to return, if it returned another. Null also where the clients' history leaves a doubt. */
+function missedValue({ clients }: Frame, read: Finished): string | null {
+  if (read.status !== 'ok' || clients.some(({ serial, recent, pending }) => serial > recent.length + pending.length))
+    return null;
+  const { key } = read.operation as Operation;
+  const writes = clients
+    .flatMap(({ recent, pending }) => [...recent, ...pending] as Partial<Finished>[])
+    .filter(({ operation, invokedAt = 0 }) => {
+      const one = operation as Operation;
+      return one.key === key && !isReading(one) && invokedAt <= read.finishedAt;
+    })
+    .sort((a, b) => (a.invokedAt ?? 0) - (b.invokedAt ?? 0));
+  const last = writes.at(-1);
+  const isClear = writes.every(
+    (one) => one.status === 'ok' && (one.finishedAt ?? 0) < (one === last ? read.invokedAt : (last?.invokedAt ?? 0)),
+  );
+  const written = last?.operation as Operation | undefined;
+  return isClear && written?.type === 'put' && written.value !== read.value ? written.value : null;
 }
 
 export function clientMarks(scene: StageScene): Mark[] {
@@ -164,19 +196,26 @@ export function clientMarks(scene: StageScene): Mark[] {
     const done = recent.at(-1);
     const isWaiting = (pending.at(-1)?.serial ?? 0) > (done?.serial ?? 0);
     const asked = (isWaiting ? pending.at(-1) : done)?.operation as Operation | undefined;
-    const isRead = asked?.type === 'get' || asked?.type === 'read';
+    const isRead = asked !== undefined && isReading(asked);
     const result = done === undefined ? '' : words.clientResult(done.status, isRead ? (done.value ?? '∅') : null);
     const status = crashed ? texts.crashed : isWaiting ? words.clientWaits : result;
-    const request = asked === undefined ? '' : scene.requestLabel(asked);
+    const request = asked === undefined ? '' : scene.requestLabel(asked, (isWaiting ? pending.at(-1) : done)?.serial);
+    const missed =
+      isRead && !isWaiting && done !== undefined && !scene.view.isQuestion ? missedValue(frame, done) : null;
     const look = !isWaiting && done?.status === 'ok' ? 'strong' : 'quiet';
     const name = scene.clients.length > 1 ? `${words.client} ${id}` : words.client;
     const lines: Line[] =
-      text.lines > 2
+      missed !== null
         ? [
-            { key: `request ${id}`, text: request, look: 'plain' },
-            { key: `result ${id}`, text: status, look },
+            { key: `request ${id}`, text: `✕ ${result}`, look: 'fault' },
+            { key: `result ${id}`, text: words.butIs(scene.valueLabel(asked?.key ?? '', missed)), look: 'fault' },
           ]
-        : [{ key: `result ${id}`, text: request && words.withReason(request, status), look }];
+        : text.lines > 2
+          ? [
+              { key: `request ${id}`, text: request, look: 'plain' },
+              { key: `result ${id}`, text: status, look },
+            ]
+          : [{ key: `result ${id}`, text: request && words.withReason(request, status), look }];
     return [
       { type: 'client', key: `client ${id}`, layer: LAYER.bodies, x, y, r: CLIENT_RADIUS, isDown: crashed, opacity },
       ...linesAt(text, [{ key: `client name ${id}`, text: name, look: 'quiet' }, ...lines], opacity),

@@ -7,6 +7,7 @@ import { boxAround } from '../shared/label-placer';
 import { cameraBetween, cameraOf, inSight, outOfSight } from './camera';
 import { claimMarks, sideLabels } from './claim-marks';
 import { logBoxes, wallBoxes } from './free-space';
+import { gaugeMarks } from './gauge-marks';
 import { groupColumns, hasGroupColumns } from './group-columns';
 import { logMarks } from './log-marks';
 import { blendMarks, LAYER, type Mark, type StagePicture } from './marks';
@@ -83,8 +84,10 @@ function pictureOf(scene: StageScene, goal: StageMoment): StagePicture {
   const counts = scene.shows('tallies') ? frame.servers.map(({ id }) => tallyBox(scene, id)) : [];
   const shown = counts.filter((_, i) => frame.servers[i].votes !== null || tallies.has(i + 1));
   const sides = sideLabels(scene, [...fixed, ...(layout.tallyWords === 'right' ? shown : counts)]);
+  const gauges = gaugeMarks(scene, tallies);
   const taken = [
     ...fixed,
+    ...gauges.boxes,
     ...sides.boxes,
     ...shown,
     ...(countsDown(scene) ? layout.seats.flatMap(({ countdown }) => boxOfText(countdown)) : []),
@@ -96,6 +99,7 @@ function pictureOf(scene: StageScene, goal: StageMoment): StagePicture {
     ...logMarks(scene),
     ...sides.marks,
     ...tallyMarks(scene, tallies),
+    ...gauges.marks,
     ...claimMarks(scene, [...barred, ...sides.boxes]),
     ...verdictMarks(scene, { taken, messages: () => messageBoxesAt(goal, scene.options) }),
     ...timerMarks(scene, camera),

@@ -131,7 +131,7 @@ export class StageScene {
         !hasLoad &&
         (!this.shows('keys') || widest(values, 12) < 2 * MIN_RADIUS_FOR_VALUE),
       command: widest([...commands, hasLoad ? 'x←99' : ''], 14),
-      state: widest([...states, ...notes], 13),
+      state: widest([...states, ...notes, view.showsNext ? 'nextIndex 00' : ''], 13),
       value: hasValues ? widest([...values, 'x = 99'], 15) : 0,
       hasBadges: texts.letters.leader !== '' && view.notes === undefined && !view.isQuestion,
     };
@@ -218,18 +218,20 @@ export class StageScene {
 
   labelOf(entry: Entry): string {
     const { command } = entry;
-    if (command.type === 'configuration')
-      return configurationEntryLabel(command.configuration, votersBeforeEntry(entry, this.frame.firstVoters));
-    return command.type === 'client'
-      ? this.requestLabel(command.operation)
-      : logCommandLabel(command, this.texts.verdicts.noop);
+    if (command.type === 'client') return this.requestLabel(command.operation, command.serial);
+    if (command.type !== 'configuration') return logCommandLabel(command, this.texts.verdicts.noop);
+    const before = votersBeforeEntry(entry, this.frame.firstVoters);
+    const label = configurationEntryLabel(command.configuration, before, this.texts.verdicts.change);
+    // The layout asks before it knows its cells.
+    const fits = estimateTextWidth(label, 12) <= (this.layout?.cell.width ?? Infinity) - 6;
+    return fits ? label : configurationEntryLabel(command.configuration, before);
   }
 
-  requestLabel(operation: Operation): string {
+  /** @param serial the number that its client gave it */
+  requestLabel(operation: Operation, serial?: number): string {
     if (!this.shows('keys') && operation.type === 'put') return this.wordOf(operation.value);
-    return (
-      (this.view.keyPrefix ?? '') + logCommandLabel({ type: 'client', client: 0, serial: 0, oldest: 0, operation }, '')
-    );
+    const label = logCommandLabel({ type: 'client', client: 0, serial: 0, oldest: 0, operation }, '');
+    return `${this.view.keyPrefix ?? ''}${label}${this.subject.serials && serial ? ` #${serial}` : ''}`;
   }
 
   valueLabel(key: string, value: string): string {

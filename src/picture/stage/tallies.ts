@@ -7,6 +7,7 @@ import {
   grantedVotersIn,
   type ProtocolDecision,
   type QuorumCount,
+  quorumCountOf,
   voteTalliesPerVoterSet,
 } from '../../engine/trace/decision-evidence';
 import type { ServerView } from '../../engine/trace/frame-types';
@@ -111,6 +112,8 @@ function raftCount(
   // Two leaders of one term keep showing their votes, which explain the violation.
   if (scene.frame.servers.some((other) => other.id !== id && other.role === role && other.term === term))
     return { decision: election, opacity: 1 };
+  const reading = readCount(scene, server);
+  if (reading !== null) return reading;
   const acks = replies.filter(({ origin }) => origin?.question.type !== 'vote');
   const index = countedIndex(scene, server, acks);
   const entry = entryAtIndex(log, index);
@@ -140,13 +143,31 @@ function raftCount(
   return { decision: commitDecisionOf(index, server), opacity };
 }
 
+/** Who has said that a leader still leads, while a read waits for that and a while after. */
+function readCount(scene: StageScene, { id, leaderActivity, configuration }: ServerView): Counted | null {
+  if (leaderActivity === null || scene.view.isQuestion || scene.subject.cells !== undefined) return null;
+  const reads = scene.history.decisions.filter(({ server, question }) => server === id && question.type === 'read');
+  const last = reads.at(-1);
+  const { readsWaiting, confirmedBy } = leaderActivity;
+  if (readsWaiting === 0 && (last?.evidence?.type !== 'count' || last.answer !== 'yes')) return null;
+  const isAsked = readsWaiting === 1 && last?.answer === 'open';
+  const opacity =
+    readsWaiting > 0 ? (isAsked ? scene.effect(last.at) : 1) : 1 - scene.effect((last?.at ?? 0) + COUNT_STAYS);
+  const evidence = quorumCountOf('answers', configuration, confirmedBy);
+  const answer = readsWaiting > 0 ? 'open' : 'yes';
+  return readsWaiting > 0 || opacity > 0
+    ? { decision: { question: { type: 'read' }, answer, evidence }, opacity }
+    : null;
+}
+
 /** The entry that the sentence is about, or that of the next answer, or else the leader's last. */
 function countedIndex(scene: StageScene, { log, commitIndex }: ServerView, acks: readonly Journey[]): LogIndex {
   const named = Math.max(0, ...(scene.subject.cells ?? []).map(({ to }) => to));
   if (named > 0 && named >= commitIndex) return Math.min(named, log.index);
   const next = acks.find(({ end, flight }) => end === undefined && flight.dropReason === null);
   const answered = next?.origin ? copiedUpTo(scene, next.origin, next.flight.packet.from) : log.index;
-  return Math.max(commitIndex, Math.min(answered, log.index));
+  // A late answer for a committed entry does not take the count from an entry that needs it.
+  return answered > commitIndex ? Math.min(answered, log.index) : log.index;
 }
 
 function placeTally(
@@ -240,10 +261,15 @@ const MAX_COMMAND_WIDTH = 48;
 function tallyText(scene: StageScene, { server, question, answer, count }: Tally): string {
   const { verdicts } = scene.texts;
   const share = verdicts.reason(count, null);
-  if (question.type !== 'commit' || count.rows.length > 1) return share;
-  const entry = entryAtIndex(scene.frame.servers[server - 1].log, question.index);
+  if (question.type === 'read') return verdicts.stillLeader(count.rows, answer === 'yes');
+  if (question.type !== 'commit') return share;
+  const { log } = scene.frame.servers[server - 1];
+  const entry = entryAtIndex(log, question.index);
+  // It stands beside the last entry, so any other is named by its index.
+  const isBeside = question.index === log.index || !scene.shows('indexes');
+  if (count.rows.length > 1 && isBeside) return share;
   const command = entry === null || entry.command.type === 'configuration' ? '' : scene.labelOf(entry);
-  const isShort = command !== '' && estimateTextWidth(command, 13) <= MAX_COMMAND_WIDTH;
+  const isShort = isBeside && command !== '' && estimateTextWidth(command, 13) <= MAX_COMMAND_WIDTH;
   return verdicts.withReason(
     isShort ? command : verdicts.entries(question.index, question.index),
     answer === 'yes' ? verdicts.committed : share,

@@ -137,7 +137,9 @@ export function outlineMarks(
   const { cell, columns } = scene.layout;
   if (columns === 0) return [];
   const size = { width: cell.width + 5, height: cell.height + 5, r: 5 };
-  return cells.map(({ server, index }) => ({
+  // An entry in a snapshot has no cell of its own.
+  const own = cells.filter(({ server, index }) => index === 0 || index > scene.frame.servers[server - 1].base);
+  return own.map(({ server, index }) => ({
     type: 'box',
     key: `${key} outline ${server} ${index}`,
     layer: LAYER.signals,

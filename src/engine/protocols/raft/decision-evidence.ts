@@ -7,6 +7,7 @@ import {
   type DecisionEvidence,
   numberComparisonEvidence,
   type ProtocolDecision,
+  quorumCountOf,
   voteTalliesPerVoterSet,
 } from '../../trace/decision-evidence';
 import { truncatedEntriesOf } from '../../trace/explain/detect-server-changes';
@@ -19,13 +20,18 @@ interface Step {
 }
 
 export function raftDecisionOf(
-  { before, after, rules, flight }: Transition,
+  { before, after, rules, flight, kind }: Transition,
   view: ProtocolServerView,
 ): ProtocolDecision | null {
-  if (before === null || after === null || rules.length === 0) return null;
+  if (before === null || after === null) return null;
   const step: Step = { before, after, fired: (...some) => some.some((rule) => rules.includes(rule)) };
   const { fired } = step;
   const packet = flight?.packet;
+  const isRead = kind === 'deliver' && packet?.type === 'ClientRequest' && packet.command.operation.type === 'read';
+  // Only a leader that skips its check answers a read by no rule.
+  if (rules.length === 0) return isRead && after.role === 'leader' ? answersRead({ type: 'unasked' }) : null;
+  const other = snapshot(step) ?? read(step, view) ?? change(step);
+  if (other !== null) return other;
   if (packet?.type === 'RequestVote' || packet?.type === 'PreVote') return vote(step, packet);
   if (packet?.type === 'AppendEntries') return append(step, packet);
   if (fired('leaderStepsDown') && packet !== undefined && 'term' in packet) {
@@ -56,6 +62,40 @@ const stepDown = (evidence: DecisionEvidence): ProtocolDecision => ({
   answer: 'no',
   evidence,
 });
+
+const answersRead = (evidence: DecisionEvidence, answer: 'yes' | 'open' = 'yes'): ProtocolDecision => ({
+  question: { type: 'read' },
+  answer,
+  evidence,
+});
+
+function read({ after, fired }: Step, { configuration, leaderActivity }: ProtocolServerView): ProtocolDecision | null {
+  if (fired('readStale')) return answersRead({ type: 'unasked' });
+  if (fired('readByLease')) return answersRead({ type: 'lease' });
+  if (fired('followerRead')) return answersRead({ type: 'applied', index: after.lastApplied });
+  if (fired('readAwaitsOwnTerm')) return answersRead({ type: 'noOwnCommit' }, 'open');
+  const isConfirmed = fired('serveRead', 'sendReadIndex');
+  if (leaderActivity === null || !(isConfirmed || fired('beginRead', 'noteReadIndex'))) return null;
+  return answersRead(quorumCountOf('answers', configuration, leaderActivity.confirmedBy), isConfirmed ? 'yes' : 'open');
+}
+
+function snapshot({ before, after, fired }: Step): ProtocolDecision | null {
+  if (!fired('takeSnapshot', 'installSnapshot', 'keepAfterSnapshot', 'ignoreOldSnapshot')) return null;
+  const covered = { from: (before.snapshot?.last.index ?? 0) + 1, to: after.snapshot?.last.index ?? 0 };
+  const applied = { type: 'applied', index: after.lastApplied } as const;
+  if (fired('takeSnapshot')) return { question: { type: 'compact', ...covered }, answer: 'yes', evidence: applied };
+  const question = { type: 'install', ...covered } as const;
+  if (fired('ignoreOldSnapshot')) return { question, answer: 'open', evidence: applied };
+  const keeps = after.log.index > covered.to;
+  return { question, answer: 'yes', evidence: keeps ? { type: 'keeps', index: after.log.index } : { type: 'behind' } };
+}
+
+function change({ fired }: Step): ProtocolDecision | null {
+  if (fired('leaveCluster')) return stepDown({ type: 'notMember' });
+  if (!fired('refuseEarlyChange', 'refuseSecondChange', 'giveUpCatchUp')) return null;
+  const type = fired('giveUpCatchUp') ? 'tooSlow' : fired('refuseEarlyChange') ? 'noOwnCommit' : 'changeOpen';
+  return { question: { type: 'changeMembers' }, answer: 'no', evidence: { type } };
+}
 
 function vote({ before, fired }: Step, request: RequestVote | PreVote): ProtocolDecision {
   const isPreVote = request.type === 'PreVote';

@@ -1,7 +1,8 @@
 /** What a picture shows of a server of Raft. */
 import {
-  hasLease,
   isMember,
+  lastQuorumConfirmedStamp,
+  leaseLeft,
   majoritySize,
   type PreVoteResponse,
   type RequestVoteResponse,
@@ -16,6 +17,7 @@ import {
   type ServerHost,
   type SimulatedCluster,
 } from '../../sim';
+import type { KeyValueStore } from '../../sim/key-value-store';
 import type { VoteState } from '../../trace/decision-evidence';
 import type { LeaderActivityView, MembershipKind, ProtocolServerView } from '../../trace/frame-types';
 
@@ -25,6 +27,7 @@ export function raftServerView(
   time: Microseconds,
 ): ProtocolServerView {
   const { server } = host;
+  const image = server.snapshot?.image as KeyValueStore | null | undefined;
   const leads = server.role === 'leader';
   return {
     role: server.role,
@@ -45,6 +48,7 @@ export function raftServerView(
     nextIndex: leads ? server.nextIndex.slice() : null,
     matchIndex: leads ? server.matchIndex.slice() : null,
     values: keyValueContents(host.store),
+    snapshotValues: image?.values,
     stateLabel: { state: server.role, numbers: [server.currentTerm] },
     promisedNumber: null,
     stored: null,
@@ -52,12 +56,16 @@ export function raftServerView(
 }
 
 function viewDuties(host: ServerHost, time: Microseconds): LeaderActivityView {
-  const { transfer, catchUp, reads } = host.server;
+  const { id, transfer, catchUp, reads, peers, ackedStamp } = host.server;
+  const lease = leaseLeft(host.server, hostClockTime(host, time));
+  const since = reads[0]?.stamp ?? lastQuorumConfirmedStamp(host.server);
   return {
     transferTo: transfer?.to ?? null,
     catchUp,
     readsWaiting: reads.length,
-    hasLease: hasLease(host.server, hostClockTime(host, time)),
+    hasLease: lease > 0,
+    leaseEndsAt: lease > 0 ? Math.round(time + (lease * 1_000_000) / host.clockRate) : 0,
+    confirmedBy: [id, ...peers.filter((peer) => ackedStamp[peer] >= since)],
   };
 }
 

@@ -44,6 +44,14 @@ function decided({ question, answer, asker }: DecisionView): string {
       return 'is elected';
     case 'recover':
       return isYes ? 'has recovered' : 'may not take part yet';
+    case 'compact':
+      return `replaces ${entries(question.from, question.to)} by a snapshot`;
+    case 'install':
+      return `${isYes ? 'installs' : 'does not need'} ${other}’s snapshot`;
+    case 'read':
+      return isYes ? 'answers the read' : 'lets the read wait';
+    case 'changeMembers':
+      return 'refuses to change the members';
     case 'stepBack':
       return `lowers nextIndex of ${server(question.follower)}`;
     case 'redirect':
@@ -113,6 +121,24 @@ function reason(evidence: DecisionEvidence, asker: number | null): string {
       return `${other} has no match at entry ${evidence.index}`;
     case 'leads':
       return `${other} leads term ${evidence.term}`;
+    case 'applied':
+      return `I have applied up to entry ${evidence.index}`;
+    case 'keeps':
+      return `and I keep my log up to entry ${evidence.index}`;
+    case 'behind':
+      return 'it replaces my whole log';
+    case 'unasked':
+      return 'from my own copy, without asking anybody';
+    case 'lease':
+      return 'at once: my lease still holds';
+    case 'noOwnCommit':
+      return 'no entry of my term is committed yet';
+    case 'changeOpen':
+      return 'the last change is not committed yet';
+    case 'tooSlow':
+      return 'the newcomer does not catch up';
+    case 'notMember':
+      return 'I am not among the new members';
     case 'leaderLacks':
       return `not in ${other}’s log`;
     case 'timeout':
@@ -183,10 +209,33 @@ export const decisionCardTexts = {
   afterEntry: (index: number): string => `after entry ${index}`,
   again: (request: string): string => `${request} again`,
   follows: (id: number): string => `follows ${server(id)}`,
-  nextSlot: 'next',
   asksEntry: (index: number): string => `entry ${index}?`,
   committed: 'committed',
-  snapshot: (index: number, isLong: boolean): string => (isLong ? `snapshot up to ${index}` : `≤ ${index}`),
+  snapshot: ({ index, term }: IndexAndTerm): string => `snapshot to ${index}, term ${term}`,
+  skipped: (serial: number): string => `skipped: #${serial} is done`,
+  stillLeader: (rows: readonly VoteTallyRow[], isConfirmed: boolean): string =>
+    `still leader? ${isConfirmed ? 'yes, ' : ''}${rows.map((row) => `${granted(row)} of ${row.voters.length}`).join(', ')}`,
+  lease: (left: string | null): string => (left === null ? 'no lease' : `lease: ${left} left`),
+  loyal: (left: string): string => `won’t vote for ${left}`,
+  slowDisk: (time: string, isWriting: boolean): string =>
+    isWriting ? `disk is writing: ${time}` : `slow disk: ${time}`,
+  stuck: (areHeartbeats: boolean, count: number): string =>
+    `${count} ${areHeartbeats ? 'heartbeat' : 'message'}${count === 1 ? ' waits' : 's wait'}`,
+  /** After a read that missed a write. */
+  butIs: (value: string): string => `but ${value}`,
+  /** On a configuration entry. */
+  change: {
+    add: (ids: readonly number[]): string => `add ${ids.map(server).join(' ')}`,
+    remove: (ids: readonly number[]): string => `remove ${ids.map(server).join(' ')}`,
+    members: (ids: readonly number[]): string => ids.map(server).join(' '),
+    joint: (): string => 'old+new',
+  },
+  halves: ['old members', 'new members'],
+  membersOf: (id: number | null): string => (id === null ? 'members' : `members, says ${server(id)}`),
+  majorityIs: (needed: number, all: number): string => `a majority is ${needed} of ${all}`,
+  /** @param what a number is the index of an entry */
+  counted: (what: 'running' | 'votes' | number, ids: readonly number[]): string =>
+    `${typeof what === 'number' ? `confirmed entry ${what}` : what}: ${ids.map(server).join(' ') || 'none'}`,
   /** For screen readers. */
   log: (entries: readonly string[], commit: number): string => `log: ${entries.join(', ')}; commit ${commit}`,
   hold: (entry: string): string => `copies of ${entry}`,

@@ -59,7 +59,7 @@ const stage = {
   /** The membership of a server. */
   standing: { voter: 'Voter', learner: 'Learner', spare: 'Spare', leaving: 'leaving', removed: 'removed' },
   /** While two configurations are joint. */
-  half: { old: 'in Cold', new: 'in Cnew', both: 'in both' },
+  half: { old: 'old', new: 'new', both: 'old, new' },
   group: (letter: string): string => `group ${letter}`,
   groupKeys: (prefix: string): string => `keys ${prefix}…`,
   inGroup: (group: string, role: string): string => `${role.toLowerCase()} in group ${group}`,

@@ -10,7 +10,8 @@ export const chapterCaptions = {
       say: '{holders} have stored the write, and that is a majority: x is {value}, and the client knows it. {away} was down at the time.',
       ask: 'Ask: what should this one server do? Waiting is right, although it helps nobody.',
     },
-    gone: { say: 'Now {dead} crash, too. Only {back} starts again.' },
+    gone: { say: 'Now {dead} crash, too. No server is running.' },
+    back: { say: 'Only {back} starts again, and it lacks the write.' },
     alone: {
       say: '{actor} asks for votes again and again, and can never win: it needs {majority} votes of {all}. Raft has no way out of this. You have.',
     },
@@ -22,7 +23,7 @@ export const chapterCaptions = {
       say: 'No disk can be saved? Then start a new cluster from what is left. {leader} is its only member, so its own vote is enough.',
     },
     lacks: {
-      say: 'But x is {value}. The newest write is lost, although the client was told “done”: it was on none of the disks that are left.',
+      say: '{leader} takes writes again, but x is {value}. The newest write to x was confirmed, and is lost: this disk never had it.',
       ask: 'Ask what the operators must tell their users now. Some writes that were confirmed are gone.',
     },
     grown: {

@@ -46,7 +46,10 @@ export const chapterCaptions = {
       ask: 'Ask: S1 knows a value of x. Why doesn’t it tell?',
     },
     'cut-waits': {
-      say: '{old} asks whether it still leads. With {reached} that is {few} of {all}, no majority. It can’t be sure, so it doesn’t answer.',
+      say: 'Before it answers, {old} asks the others whether it still leads.',
+    },
+    'cut-few': {
+      say: 'Only {reached} says yes. That is {few} of {all}, no majority. {old} can’t be sure, so it doesn’t answer.',
     },
     'cut-down': {
       say: 'The network is whole again. {actor} hears of term {actorTerm}, steps down and drops the read. Client {client} was told nothing false.',

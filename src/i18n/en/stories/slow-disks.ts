@@ -24,7 +24,7 @@ export const chapterCaptions = {
       say: 'A heartbeat of {old} arrives at last, and {actor} refuses it. etcd has a warning for this: “failed to send out heartbeat on time”.',
     },
     down: {
-      say: '{actor} hears of term {actorTerm} and steps down. But its disk is as slow as before: if it wins again, all this happens again.',
+      say: 'At last {actor} reads the request for its vote in term {actorTerm}, and steps down. Its disk is as slow as before: if it wins again, all this repeats.',
     },
     follower: {
       say: 'The same slow disk, but on the follower {slow}. {known} have stored the write, a majority without it. No client notices.',

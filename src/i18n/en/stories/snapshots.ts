@@ -45,7 +45,7 @@ export const chapterCaptions = {
       say: '{late} is back and needs entry {needed}. But {leader} has thrown it away! So it sends its whole snapshot, up to entry {index}.',
     },
     install: {
-      say: '{actor} makes the snapshot its own: x is {value}. Its short old log is gone; the new one goes on after entry {index}.',
+      say: '{actor} makes the snapshot its own, with all its values. Its short old log is gone; the new one goes on after entry {index}.',
     },
     known: {
       say: '{leader} hears that {late} has everything up to entry {index}. From entry {next} on, it can send entries as usual.',

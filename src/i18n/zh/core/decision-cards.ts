@@ -43,6 +43,14 @@ function decided({ question, answer, asker }: DecisionView): string {
       return '当选';
     case 'recover':
       return isYes ? '已恢复' : '还不能参与';
+    case 'compact':
+      return `用快照取代${entries(question.from, question.to)}`;
+    case 'install':
+      return `${isYes ? '装上' : '用不着'} ${other} 的快照`;
+    case 'read':
+      return isYes ? '答复读请求' : '让读请求先等着';
+    case 'changeMembers':
+      return '拒绝变更成员';
     case 'stepBack':
       return `调低 ${server(question.follower)} 的 nextIndex`;
     case 'redirect':
@@ -112,6 +120,24 @@ function reason(evidence: DecisionEvidence, asker: number | null): string {
       return `${other} 的条目 ${evidence.index} 对不上`;
     case 'leads':
       return `${other} 是任期 ${evidence.term} 的领导者`;
+    case 'applied':
+      return `我已应用到条目 ${evidence.index}`;
+    case 'keeps':
+      return `其后的日志保留到条目 ${evidence.index}`;
+    case 'behind':
+      return '它取代我的整份日志';
+    case 'unasked':
+      return '只看自己的副本，谁也不问';
+    case 'lease':
+      return '租约还有效，立即答复';
+    case 'noOwnCommit':
+      return '本任期还没有条目提交';
+    case 'changeOpen':
+      return '上一次变更还没提交';
+    case 'tooSlow':
+      return '新节点一直追不上';
+    case 'notMember':
+      return '新成员里没有我';
     case 'leaderLacks':
       return `${other} 的日志里没有`;
     case 'timeout':
@@ -172,10 +198,28 @@ export const decisionCardTexts: DecisionCardTexts = {
   afterEntry: (index) => `接条目 ${index}`,
   again: (request) => `重发 ${request}`,
   follows: (id) => `跟随 ${server(id)}`,
-  nextSlot: '下一条',
   asksEntry: (index) => `条目 ${index}？`,
   committed: '已提交',
-  snapshot: (index, isLong) => (isLong ? `快照，到 ${index} 为止` : `≤ ${index}`),
+  snapshot: ({ index, term }) => `快照至 ${index}，任期 ${term}`,
+  skipped: (serial) => `跳过：#${serial} 做过了`,
+  stillLeader: (rows, isConfirmed) =>
+    `仍是领导者？${isConfirmed ? '是，' : ''}${rows.map((row) => `${granted(row)}/${row.voters.length}`).join('、')}`,
+  lease: (left) => (left === null ? '没有租约' : `租约还剩 ${left}`),
+  loyal: (left) => `${left} 内不投票`,
+  slowDisk: (time, isWriting) => (isWriting ? `正在写盘：${time}` : `磁盘很慢：${time}`),
+  stuck: (areHeartbeats, count) => `${count} ${areHeartbeats ? '个心跳' : '条消息'}在排队`,
+  butIs: (value) => `其实 ${value}`,
+  change: {
+    add: (ids) => `加入 ${ids.map(server).join(' ')}`,
+    remove: (ids) => `移除 ${ids.map(server).join(' ')}`,
+    members: (ids) => ids.map(server).join(' '),
+    joint: () => '新旧联合',
+  },
+  halves: ['旧成员', '新成员'],
+  membersOf: (id) => (id === null ? '成员' : `${server(id)} 眼中的成员`),
+  majorityIs: (needed, all) => `${all} 个中要 ${needed} 个才过半`,
+  counted: (what, ids) =>
+    `${typeof what === 'number' ? `确认条目 ${what}` : { running: '在运行', votes: '投了票' }[what]}：${ids.map(server).join(' ') || '无'}`,
   log: (entries, commit) => `日志：${entries.join('、')}；已提交至 ${commit}`,
   hold: (entry) => `存有${/^\w/.test(entry) ? ' ' : ''}${entry}`,
   votedFor: (id) => `投给了 ${server(id)}`,

@@ -35,7 +35,7 @@ const stage: Stage = {
   votes: (shares) => `${ofEach(shares)} 票`,
   copies: (shares) => `已存 ${ofEach(shares)}`,
   standing: { voter: '投票成员', learner: '学习者', spare: '备用', leaving: '即将离开', removed: '已被移除' },
-  half: { old: '属 Cold', new: '属 Cnew', both: '两者皆属' },
+  half: { old: '旧成员', new: '新成员', both: '新旧都有' },
   group: (letter) => `${letter} 组`,
   groupKeys: (prefix) => `键 ${prefix}…`,
   inGroup: (group, name) => `在 ${group} 组为${name}`,

@@ -11,7 +11,8 @@ export const chapterCaptions: typeof en = {
       say: '{holders} 存下了写入，这就是多数派：x 是 {value}，客户端也已得知。当时 {away} 不在。',
       ask: '问听众：剩下的这个节点该怎么办？等待是对的，虽然帮不了谁。',
     },
-    gone: { say: '现在 {dead} 也宕机了。能重新启动的只有 {back}。' },
+    gone: { say: '现在 {dead} 也宕机了，没有一个节点在运行。' },
+    back: { say: '能重新启动的只有 {back}，而它恰好没有那次写入。' },
     alone: {
       say: '{actor} 一再参选，却永远选不上：{all}个节点中要有{majority}票。Raft 自己解决不了，只能由人来恢复。',
     },
@@ -19,7 +20,7 @@ export const chapterCaptions: typeof en = {
     kept: { say: 'x 是 {value}，和客户端当初得知的一样。所以先走这条路，哪怕要花一天。' },
     survivor: { say: '磁盘都救不回来？那就用剩下的数据建一个新集群。{leader} 是唯一的成员，自己一票就能当选。' },
     lacks: {
-      say: '但 x 是 {value}。最新的写入丢了，尽管客户端收到过“成功”：剩下的磁盘上没有它。',
+      say: '{leader} 又能写入了，但 x 是 {value}。对 x 的最后一次写入确认过，却丢了：这块磁盘上从来没有它。',
       ask: '问听众：运维人员该怎样告诉用户？有些确认过的写入已经丢了。',
     },
     grown: { say: '{fresh} 是新机器，加入后又有{count}个成员了。用备份恢复也是这样，只是备份之后的写入都会丢。' },

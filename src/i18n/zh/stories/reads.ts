@@ -44,8 +44,9 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：S1 明明知道 x 的值，为什么不说？',
     },
     'cut-waits': {
-      say: '{old} 要先确认自己仍是领导者。可连同 {reached} 只有{few}个节点，不是多数派。无法确认，就不回复。',
+      say: '答复之前，{old} 先问其他节点：我还是领导者吗？',
     },
+    'cut-few': { say: '只有 {reached} 说是。{all}个节点里才{few}个，不是多数派。{old} 无法确认，就不答复。' },
     'cut-down': {
       say: '网络恢复。{actor} 得知任期 {actorTerm}，退位并放弃这次读。客户端 {client} 从头到尾没有读到错误的值。',
     },

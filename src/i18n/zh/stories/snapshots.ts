@@ -35,7 +35,7 @@ export const chapterCaptions: typeof en = {
     send: {
       say: '{late} 重启，需要条目 {needed}，可 {leader} 已经丢弃了它！只好发送整个快照，直到条目 {index}。',
     },
-    install: { say: '{actor} 用快照作为自己的状态：x 是 {value}。原来的短日志作废，从条目 {index} 之后继续。' },
+    install: { say: '{actor} 把快照连同其中所有的值当作自己的状态。原来的短日志作废，从条目 {index} 之后继续。' },
     known: { say: '{leader} 得知 {late} 已有直到条目 {index} 的全部内容。从条目 {next} 起，照常发条目就行。' },
     usual: { say: '下一次写入照常到达 {actor}。只有靠条目补不上时，才需要发送快照。' },
     tail: {

@@ -25,7 +25,7 @@ export const chapter: Chapter = {
         defineCue('pair', on.action('crash', 1), '§5.2', {
           part: 'few',
           facts: () => ({ dead: fact.servers(1), left: fact.servers(2) }),
-          about: { servers: [1, 2] },
+          about: { servers: [1, 2], claim: { type: 'members', of: [2], count: 'running' } },
           holds: (at) => at.ids.length === 2 && at.crashed.join() === '1',
           point: serverHighlightTarget(2),
         }),
@@ -65,6 +65,8 @@ export const chapter: Chapter = {
             few: fact.count(3),
             some: fact.count(5),
           }),
+
+          about: { claim: { type: 'members', of: [1], count: 'running' } },
           holds: (at) => at.crashed.length === 3 && at.value(1, 'x') === '2',
           point: serverHighlightTarget(1),
         }),

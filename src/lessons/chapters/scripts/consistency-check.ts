@@ -106,7 +106,7 @@ export const chapter: Chapter = {
               count: fact.count(7 - next(at)),
               prev: fact.number(probe(at)?.prevLogIndex ?? 0),
             }),
-            about: { servers: [1], cells: [logCells([1, 5], 1)] },
+            about: { servers: [1, 5], cells: [logCells([1, 5], 1)] },
             holds: (at) => next(at) === 2 && probe(at)?.prevLogIndex === 1,
             point: serverHighlightTarget(1),
           },

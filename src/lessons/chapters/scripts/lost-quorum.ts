@@ -2,7 +2,7 @@ import { quorumRestoredScenario, rebuildFromSurvivorScenario } from '../../scena
 import { fact, on } from '../../vocabulary';
 import type { Chapter } from '../chapter-types';
 import type { ClusterAtCue } from '../cluster-at-cue';
-import { defineCue, serverHighlightTarget } from '../cue-builders';
+import { defineCue, logCells, serverHighlightTarget } from '../cue-builders';
 
 const members = (at: ClusterAtCue, id: number) => at.server(id).configuration.voters;
 
@@ -21,13 +21,18 @@ export const chapter: Chapter = {
             holders: fact.servers(2, 3),
             away: fact.servers(1),
           }),
-          about: { servers: [2, 3, 1], client: true },
+          about: { servers: [2, 3, 1], cells: [logCells([2, 3], 4)], client: true, key: 'x' },
           holds: (at) => at.holders(4, 2).join() === '2,3' && at.crashed.join() === '1',
         }),
         defineCue('gone', on.action('crash', 3), '§5.4', {
-          facts: () => ({ dead: fact.servers(2, 3), back: fact.servers(1) }),
-          about: { servers: [2, 3, 1] },
+          facts: () => ({ dead: fact.servers(2, 3) }),
+          about: { servers: [2, 3, 1], claim: { type: 'members', of: [1], count: 'running' } },
           holds: (at) => at.crashed.join() === '1,2,3',
+        }),
+        defineCue('back', on.action('restart', 1), '§5.4', {
+          facts: () => ({ back: fact.servers(1) }),
+          about: { servers: [1], claim: { type: 'members', of: [1], count: 'running' } },
+          holds: (at) => at.crashed.join() === '2,3' && at.log(1).length === 3,
         }),
         defineCue('alone', on.electionStart(1), '§5.2', {
           question: 'quorum-lost',
@@ -36,13 +41,13 @@ export const chapter: Chapter = {
           point: serverHighlightTarget(1),
         }),
         defineCue('repaired', on.elected(3), '§5.4.1', {
-          about: { servers: [3], disk: true },
+          about: { servers: [3], cells: [logCells([3], 4)] },
           holds: (at) => at.leaders.join() === '3' && at.log(3).join() === '1,1,1,2' && at.crashed.join() === '2',
           point: serverHighlightTarget(3),
         }),
         defineCue('kept', on.clientResponse(), '§5.4', {
           facts: (at) => ({ value: fact.text(at.lastReply()) }),
-          about: { client: true },
+          about: { client: true, key: 'x' },
           holds: (at) => at.client.recent.at(-1)?.value === '2' && at.leaders.join() === '3',
         }),
       ],
@@ -53,13 +58,13 @@ export const chapter: Chapter = {
         defineCue('survivor', on.elected(1), '§5.2', {
           part: 'survivor',
           question: 'quorum-lost',
-          about: { servers: [1], disk: true },
+          about: { servers: [1], claim: { type: 'members', of: [1], count: 'votes' } },
           holds: (at) => members(at, 1).join() === '1' && at.log(1).join() === '1,1,1' && at.leaders.join() === '1',
           point: serverHighlightTarget(1),
         }),
         defineCue('lacks', on.commit(4, 1), '§5.4', {
           facts: (at) => ({ value: fact.text(at.value(1, 'x') ?? '') }),
-          about: { client: true },
+          about: { servers: [1], cells: [logCells([1], 3)], key: 'x', messages: false },
           holds: (at) => at.value(1, 'x') === '1' && members(at, 1).length === 1,
         }),
         defineCue(
@@ -69,7 +74,7 @@ export const chapter: Chapter = {
           {
             question: 'quorum-lost',
             facts: (at) => ({ fresh: fact.servers(2, 3), count: fact.count(members(at, 1).length) }),
-            about: { servers: [2, 3] },
+            about: { servers: [2, 3], cells: [logCells([1], 5, 6)], claim: { type: 'members', of: [1] } },
             holds: (at) => members(at, 1).length === 3 && at.value(2, 'x') === '1',
             point: serverHighlightTarget(1),
           },

@@ -10,7 +10,7 @@ import {
 import { fact, on } from '../../vocabulary';
 import type { Chapter, CueCaptionValues } from '../chapter-types';
 import type { ClusterAtCue } from '../cluster-at-cue';
-import { defineCue, serverHighlightTarget } from '../cue-builders';
+import { defineCue, logCells, serverHighlightTarget } from '../cue-builders';
 
 const voters = (at: ClusterAtCue, id: ServerId) => at.server(id).configuration.voters;
 const next = (at: ClusterAtCue, id: ServerId) => at.server(id).configuration.next ?? [];
@@ -37,26 +37,26 @@ export const chapter: Chapter = {
         defineCue('jump-ask', on.action('changeMembers'), '§6, Figure 10', {
           part: 'jump',
           facts: (at) => ({ old: fact.servers(...voters(at, 3)), fresh: fact.servers(4, 5) }),
-          about: { servers: [1, 2, 3, 4, 5] },
+          about: { servers: [3], claim: { type: 'members', of: [3] } },
           holds: (at) => isOff(at, 'configJump') && voters(at, 3).join() === '1,2,3' && at.leaders.join() === '3',
           point: serverHighlightTarget(3),
         }),
         defineCue('jump-entry', on.rule('changeMember', 3), '§6, Figure 10', {
           facts: () => ({ rest: fact.servers(1, 2) }),
-          about: { servers: [3, 1, 2] },
+          about: { servers: [3, 1, 2], claim: { type: 'members', of: [1, 3] } },
           holds: (at) =>
             voters(at, 3).length === 5 && [1, 2].every((id) => voters(at, id).length === 3 && at.isPartitioned(3, id)),
           point: serverHighlightTarget(3),
         }),
         defineCue('jump-old', on.elected(1), '§6, Figure 10', {
           facts: (at) => election(at, 1),
-          about: { servers: [1, 2] },
+          about: { servers: [1, 2], claim: { type: 'members', of: [1], count: 'votes' } },
           holds: (at) => voters(at, 1).join() === '1,2,3' && votes(at, 1).join() === '1,2',
           point: serverHighlightTarget(1),
         }),
         defineCue('jump-both', on.elected(4), '§6, Figure 10', {
           facts: (at) => election(at, 4),
-          about: { servers: [4, 3, 5] },
+          about: { servers: [4, 3, 5], claim: { type: 'overlap', of: [{ candidate: 1 }, { candidate: 4 }] } },
           holds: (at) =>
             voters(at, 4).length === 5 &&
             votes(at, 4).join() === '3,4,5' &&
@@ -92,12 +92,14 @@ export const chapter: Chapter = {
             fresh: fact.servers(...(at.server(1).catchUp?.newcomers ?? [])),
           }),
           about: { servers: [1, 2, 3, 4, 5] },
+          without: ['values', 'client'],
           holds: (at) => voters(at, 1).join() === '1,2,3' && at.server(1).catchUp?.newcomers.join() === '4,5',
           point: serverHighlightTarget(1),
         }),
         defineCue('joint-begin', on.rule('beginJoint', 1), '§6', {
           facts: (at) => ({ old: fact.servers(...voters(at, 1)), fresh: fact.servers(...next(at, 1)) }),
-          about: { servers: [1, 2, 3, 4, 5] },
+          about: { servers: [1], cells: [logCells([1], 3)], claim: { type: 'members', of: [1] } },
+          without: ['values', 'client'],
           holds: (at) => voters(at, 1).join() === '1,2,3' && next(at, 1).join() === '3,4,5' && at.log(1).length === 3,
           point: serverHighlightTarget(1),
         }),
@@ -112,7 +114,12 @@ export const chapter: Chapter = {
               old: fact.servers(...voters(at, 1)),
               entry: fact.number(3),
             }),
-            about: { servers: [1, 4, 5, 3, 2] },
+            about: {
+              servers: [1, 4, 5],
+              cells: [logCells([1, 4, 5], 3)],
+              claim: { type: 'members', of: [1], count: 3 },
+            },
+            without: ['values', 'client'],
             holds: (at) =>
               known(at, 1, 3).filter((id) => next(at, 1).includes(id)).length >= 2 &&
               known(at, 1, 3).filter((id) => voters(at, 1).includes(id)).length < 2 &&
@@ -126,7 +133,12 @@ export const chapter: Chapter = {
             fresh: fact.servers(...voters(at, 1)),
             entry: fact.number(3),
           }),
-          about: { servers: [1, 2, 4, 5, 3] },
+          about: {
+            servers: [1, 2, 4, 5],
+            cells: [logCells([1, 2, 4, 5], 3)],
+            claim: { type: 'members', of: [1], count: 3 },
+          },
+          without: ['values', 'client'],
           holds: (at) =>
             at.server(1).commitIndex === 3 &&
             known(at, 1, 3).join() === '1,2,4,5' &&
@@ -139,14 +151,16 @@ export const chapter: Chapter = {
             fresh: fact.servers(...voters(at, 1)),
             entry: fact.number(at.server(1).commitIndex),
           }),
-          about: { servers: [3, 4, 5, 1] },
+          about: { servers: [1], cells: [logCells([1, 3, 4, 5], 4)] },
+          without: ['values', 'client'],
           holds: (at) =>
             at.server(1).commitIndex === 4 && at.server(1).role === 'follower' && !voters(at, 1).includes(1),
           point: serverHighlightTarget(1),
         }),
         defineCue('joint-lead', on.elected(3), '§6', {
           facts: (at) => ({ fresh: fact.servers(...voters(at, 3)) }),
-          about: { servers: [3, 4, 5] },
+          about: { servers: [3, 4, 5], claim: { type: 'members', of: [3], count: 'votes' } },
+          without: ['values', 'client'],
           holds: (at) => at.leaders.join() === '3' && voters(at, 3).join() === '3,4,5',
           point: serverHighlightTarget(3),
         }),
@@ -160,6 +174,7 @@ export const chapter: Chapter = {
           pause: 'midway',
           facts: () => ({ fresh: fact.servers(4) }),
           about: { servers: [4] },
+          without: ['values', 'client'],
           holds: (at) => at.server(4).log.index === 0 && voters(at, 1).length === 3 && at.server(1).catchUp !== null,
           point: serverHighlightTarget(4),
         }),
@@ -169,7 +184,8 @@ export const chapter: Chapter = {
             before: fact.count(at.server(1).initial.voters.length),
             after: fact.count(voters(at, 1).length),
           }),
-          about: { servers: [4] },
+          about: { servers: [1, 4], cells: [logCells([1], 4)], claim: { type: 'members', of: [1] } },
+          without: ['values', 'client'],
           holds: (at) => at.server(1).matchIndex[4] === 3 && voters(at, 1).length === 4 && at.log(1).length === 4,
           point: serverHighlightTarget(1),
         }),
@@ -180,6 +196,9 @@ export const chapter: Chapter = {
             less: fact.count(2),
             before: fact.count(3),
           }),
+
+          about: { cells: [logCells([1], 4)], claim: { type: 'members', of: [1], count: 4 } },
+          without: ['values', 'client'],
           holds: (at) => at.server(1).commitIndex === 4 && known(at, 1, 4).length === 3 && at.majority === 3,
           point: serverHighlightTarget(1),
         }),
@@ -201,6 +220,7 @@ export const chapter: Chapter = {
               has: fact.number(at.server(1).matchIndex[4]),
             }),
             about: { servers: [4] },
+            without: ['values', 'client'],
             holds: (at) =>
               at.server(1).matchIndex[4] < (at.server(1).catchUp?.target ?? 0) && !voters(at, 1).includes(4),
             point: serverHighlightTarget(4),
@@ -209,6 +229,7 @@ export const chapter: Chapter = {
         defineCue('slow', on.rule('giveUpCatchUp', 1), 'D§4.2.1', {
           facts: () => ({ slow: fact.servers(4) }),
           about: { servers: [1, 4] },
+          without: ['values', 'client'],
           holds: (at) => at.server(1).catchUp === null && voters(at, 1).join() === '1,2,3' && at.ids.length === 4,
           point: serverHighlightTarget(1),
         }),
@@ -225,7 +246,7 @@ export const chapter: Chapter = {
         }),
         defineCue('wait-second', on.rule('refuseSecondChange', 1), 'D§4.1', {
           facts: () => ({ gone: fact.servers(4), fresh: fact.servers(5) }),
-          about: { servers: [4, 1, 5] },
+          about: { servers: [1], cells: [logCells([1], 2)] },
           holds: (at) => at.server(1).configurationIndex > at.server(1).commitIndex && voters(at, 1).join() === '1,2,3',
           point: serverHighlightTarget(1),
         }),
@@ -237,20 +258,20 @@ export const chapter: Chapter = {
         defineCue('early-add', on.append(2, 5), 'D§4.1', {
           part: 'early',
           facts: (at) => ({ holders: fact.servers(...at.holders(2, 1)), fresh: fact.servers(5) }),
-          about: { servers: [1, 5] },
+          about: { servers: [1, 5], cells: [logCells([1, 5], 2)] },
           holds: (at) =>
             isOff(at, 'configBeforeNoop') && voters(at, 1).length === 5 && at.holders(2, 1).join() === '1,5',
           point: serverHighlightTarget(1),
         }),
         defineCue('early-next', on.elected(2), 'D§4.1', {
           facts: (at) => election(at, 2),
-          about: { servers: [2, 3, 4] },
+          about: { servers: [2, 3, 4], claim: { type: 'members', of: [2], count: 'votes' } },
           holds: (at) => voters(at, 2).length === 4 && votes(at, 2).join() === '2,3,4' && at.log(2).join() === '1,2',
           point: serverHighlightTarget(2),
         }),
         defineCue('early-remove', on.rule('changeMember', 2), 'D§4.1', {
           facts: () => ({ gone: fact.servers(1) }),
-          about: { servers: [2, 1] },
+          about: { servers: [2], cells: [logCells([2], 3)] },
           holds: (at) =>
             at.server(2).commitIndex < 2 && voters(at, 2).join() === '2,3,4' && isOff(at, 'configBeforeNoop'),
           point: serverHighlightTarget(2),
@@ -261,13 +282,13 @@ export const chapter: Chapter = {
             count: fact.count(known(at, 2, 3).length),
             of: fact.count(voters(at, 2).length),
           }),
-          about: { servers: [2, 3] },
+          about: { servers: [2, 3], cells: [logCells([2, 3], 3)], claim: { type: 'members', of: [2], count: 3 } },
           holds: (at) => known(at, 2, 3).join() === '2,3' && at.server(2).commitIndex === 3,
           point: serverHighlightTarget(2),
         }),
         defineCue('early-back', on.elected(1), 'D§4.1', {
           facts: (at) => election(at, 1),
-          about: { servers: [1, 4, 5] },
+          about: { servers: [1, 4, 5], claim: { type: 'members', of: [1], count: 'votes' } },
           holds: (at) => votes(at, 1).join() === '1,4,5' && voters(at, 1).length === 5 && at.log(1).join() === '1,1,3',
           point: serverHighlightTarget(1),
         }),

@@ -13,7 +13,7 @@ import {
 import { fact, on } from '../../vocabulary';
 import type { Chapter, CueMatcher } from '../chapter-types';
 import type { ClusterAtCue } from '../cluster-at-cue';
-import { defineCue, serverHighlightTarget } from '../cue-builders';
+import { defineCue, logCells, serverHighlightTarget } from '../cue-builders';
 
 const x = (at: ClusterAtCue, id: ServerId) => fact.text(at.value(id, 'x') ?? '');
 const waiting = (at: ClusterAtCue, client = 1): Operation | undefined =>
@@ -62,7 +62,7 @@ export const chapter: Chapter = {
           },
         ),
         defineCue('log-append', on.append(3, 1), '§8; D§6.4', {
-          about: { servers: [1] },
+          about: { servers: [1], cells: [logCells([1], 3)] },
           holds: (at) => at.log(1).length === 3 && [2, 3, 4, 5].every((id) => at.log(id).length === 2),
           point: serverHighlightTarget(1),
         }),
@@ -87,7 +87,7 @@ export const chapter: Chapter = {
             count: fact.count(confirmed(at, 1).length),
             value: x(at, 1),
           }),
-          about: { servers: [4, 1] },
+          about: { servers: [4, 1], client: true },
           holds: (at) =>
             confirmed(at, 1).length === at.majority && at.server(1).reads.length === 0 && at.log(1).length === 3,
           point: serverHighlightTarget(1),
@@ -95,7 +95,7 @@ export const chapter: Chapter = {
         defineCue('lease', on.rule('readByLease', 1), 'D§6.4.1', {
           part: 'lease',
           facts: (at) => ({ value: x(at, 1) }),
-          about: { servers: [1] },
+          about: { servers: [1], client: true },
           holds: (at) =>
             isLeased(at, 1) && at.server(2).options.stickyLeader && at.flights('AppendEntries').length === 0,
           point: serverHighlightTarget(1),
@@ -103,7 +103,7 @@ export const chapter: Chapter = {
         defineCue('stale', on.rule('readStale', 4), 'D§6.4', {
           part: 'stale',
           facts: (at) => ({ own: fact.number(at.server(4).lastApplied), value: x(at, 4), newer: x(at, 1) }),
-          about: { servers: [4, 1] },
+          about: { servers: [4, 1], client: true },
           holds: (at) => at.value(4, 'x') === '1' && at.value(1, 'x') === '2' && at.server(1).lastApplied === 4,
           point: serverHighlightTarget(4),
         }),
@@ -125,12 +125,23 @@ export const chapter: Chapter = {
           holds: (at) => isTwoSided(at) && at.value(3, 'x') === '2' && at.value(1, 'x') === '1',
         }),
         defineCue('cut-waits', on.allOf(on.rule('beginRead', 1), isCut), 'D§6.4', {
-          facts: () => ({ old: fact.servers(1), reached: fact.servers(2), few: fact.count(2) }),
-          about: { servers: [1, 2] },
+          facts: () => ({ old: fact.servers(1) }),
+          about: { servers: [1], client: true },
           holds: (at) =>
             isTwoSided(at) && at.server(1).reads.length === 1 && at.isPartitioned(1, 4) && at.isPartitioned(1, 5),
           point: serverHighlightTarget(1),
         }),
+        defineCue(
+          'cut-few',
+          on.condition(({ hosts: [{ server }] }) => server.ackedStamp[2] >= server.reads[0]?.stamp),
+          'D§6.4',
+          {
+            facts: () => ({ old: fact.servers(1), reached: fact.servers(2), few: fact.count(2) }),
+            about: { servers: [1, 2], client: true },
+            holds: (at) => isTwoSided(at) && at.view(1).leaderActivity?.confirmedBy.join() === '1,2',
+            point: serverHighlightTarget(1),
+          },
+        ),
         defineCue('cut-down', on.rule('leaderStepsDown', 1), '§5.1; D§6.4', {
           facts: () => ({ client: fact.number(1) }),
           about: { servers: [1], client: true },
@@ -179,7 +190,7 @@ export const chapter: Chapter = {
         }),
         defineCue('lease-asks', on.rule('beginRead', 1), 'D§6.4.1', {
           facts: () => ({ old: fact.servers(1) }),
-          about: { servers: [1] },
+          about: { servers: [1], client: true },
           holds: (at) => !isLeased(at, 1) && isTwoSided(at) && at.server(1).reads.length === 1,
           point: serverHighlightTarget(1),
         }),
@@ -191,17 +202,18 @@ export const chapter: Chapter = {
         defineCue('new-waits', on.rule('readAwaitsOwnTerm', 2), '§8; D§6.4', {
           part: 'new',
           facts: () => ({ old: fact.servers(1), entry: fact.number(2) }),
-          about: { servers: [2, 1] },
+          about: { servers: [2, 1], cells: [logCells([1, 2], 2)] },
           holds: (at) => at.server(2).commitIndex === 1 && at.server(1).commitIndex === 2 && at.log(2).length === 3,
           point: serverHighlightTarget(2),
         }),
         defineCue('new-own', on.commit(3, 2), '§8; D§6.4', {
+          about: { servers: [2], cells: [logCells([2], 3)] },
           holds: (at) => at.log(2)[2] === 2 && at.server(2).commitIndex === 3 && at.server(2).lastApplied === 3,
           point: serverHighlightTarget(2),
         }),
         defineCue('new-done', on.rule('serveRead', 2), '§8; D§6.4', {
           facts: (at) => ({ other: fact.servers(at.transition.flight?.packet.from ?? 0), value: x(at, 2) }),
-          about: { servers: [1, 2] },
+          about: { servers: [1, 2], client: true },
           holds: (at) => confirmed(at, 2).length >= at.majority && at.value(2, 'x') === '1',
           point: serverHighlightTarget(2),
         }),
@@ -224,14 +236,14 @@ export const chapter: Chapter = {
         }),
         defineCue('follower-index', on.rule('sendReadIndex', 1), 'D§6.4', {
           facts: () => ({ reader: fact.servers(4) }),
-          about: { servers: [1, 4] },
+          about: { servers: [1, 4], messages: true },
           holds: (at) => at.server(1).commitIndex === 3 && confirmed(at, 1).length >= at.majority,
           point: serverHighlightTarget(1),
         }),
         defineCue('follower-answers', on.rule('followerRead', 4), 'D§6.4', {
           question: 'follower-reads',
           facts: (at) => ({ value: x(at, 4), entry: fact.number(at.server(4).lastApplied) }),
-          about: { servers: [4] },
+          about: { servers: [4], client: true },
           holds: (at) => at.value(4, 'x') === '2' && at.server(4).lastApplied === 3 && at.server(4).role === 'follower',
           point: serverHighlightTarget(4),
         }),
@@ -243,7 +255,7 @@ export const chapter: Chapter = {
         defineCue('off', on.allOf(on.receive('ClientRequest', 1), isCut), 'D§6.4', {
           part: 'off',
           facts: (at) => ({ old: fact.servers(1), value: x(at, 1) }),
-          about: { servers: [1, 3] },
+          about: { servers: [1, 3], client: true },
           holds: (at) =>
             isTwoSided(at) && at.server(1).options.off.join() === 'readLocal' && at.server(1).reads.length === 0,
           point: serverHighlightTarget(1),

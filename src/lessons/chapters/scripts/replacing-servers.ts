@@ -2,7 +2,7 @@ import { addBeforeRemoveScenario, allMembersLeaveScenario, removeBeforeAddScenar
 import { fact, on } from '../../vocabulary';
 import type { Chapter, CueCaptionValues } from '../chapter-types';
 import type { ClusterAtCue } from '../cluster-at-cue';
-import { defineCue, serverHighlightTarget } from '../cue-builders';
+import { defineCue, logCells, serverHighlightTarget } from '../cue-builders';
 
 const members = (at: ClusterAtCue, id = 1) => at.server(id).configuration.voters;
 /** How many members the leader counts, and how many it needs. */
@@ -23,13 +23,13 @@ export const chapter: Chapter = {
         defineCue('dead', on.action('crash', 3), 'D§4.1', {
           part: 'add',
           facts: (at) => ({ ...count(at), dead: fact.servers(3) }),
-          about: { servers: [3] },
+          about: { servers: [3], claim: { type: 'members', of: [1], count: 'running' } },
           holds: (at) => members(at).join() === '1,2,3' && running(at) === 2,
           point: serverHighlightTarget(3),
         }),
         defineCue('added', on.commit(3, 1), 'D§4.1', {
           facts: (at) => ({ ...count(at), dead: fact.servers(3), fresh: fact.servers(4) }),
-          about: { servers: [4, 3] },
+          about: { servers: [4, 3], cells: [logCells([1], 3)], claim: { type: 'members', of: [1], count: 'running' } },
           holds: (at) => members(at).join() === '1,2,3,4' && at.crashed.join() === '3',
           point: serverHighlightTarget(4),
         }),
@@ -39,7 +39,7 @@ export const chapter: Chapter = {
             left: fact.count(running(at)),
             count: fact.count(members(at).length),
           }),
-          about: { servers: [4] },
+          about: { servers: [4], claim: { type: 'members', of: [1], count: 'running' } },
           holds: (at) => members(at).join() === '1,2,3,4' && running(at) === 2,
           point: serverHighlightTarget(4),
         }),
@@ -57,21 +57,21 @@ export const chapter: Chapter = {
         defineCue('removed', on.commit(3, 1), 'D§4.1', {
           part: 'remove',
           facts: (at) => ({ ...count(at), dead: fact.servers(3) }),
-          about: { servers: [3] },
+          about: { servers: [3], cells: [logCells([1], 3)], claim: { type: 'members', of: [1], count: 'running' } },
           holds: (at) => members(at).join() === '1,2' && at.crashed.join() === '3',
           point: serverHighlightTarget(1),
         }),
         defineCue('joined', on.commit(4, 1), 'D§4.1', {
           question: 'dead-members',
           facts: (at) => ({ ...count(at), fresh: fact.servers(4) }),
-          about: { servers: [4] },
+          about: { servers: [4], cells: [logCells([1], 4)], claim: { type: 'members', of: [1], count: 'running' } },
           holds: (at) => members(at).join() === '1,2,4' && at.majority === 2,
           point: serverHighlightTarget(4),
         }),
         defineCue('goes-on', on.commit(5, 1), 'D§4.1', {
           question: 'replace-member',
           facts: (at) => ({ fresh: fact.servers(4), value: fact.text(at.value(1, 'x') ?? '') }),
-          about: { servers: [4] },
+          about: { servers: [4], claim: { type: 'members', of: [1], count: 'running' } },
           holds: (at) => at.crashed.join() === '3,4' && at.value(1, 'x') === '2',
           point: serverHighlightTarget(1),
         }),
@@ -84,13 +84,13 @@ export const chapter: Chapter = {
           part: 'leave',
           question: 'leave-or-fail',
           facts: (at) => ({ ...count(at), gone: fact.servers(3) }),
-          about: { servers: [3] },
+          about: { servers: [3], cells: [logCells([1], 3)], claim: { type: 'members', of: [1] } },
           holds: (at) => members(at).join() === '1,2' && at.crashed.length === 0,
           point: serverHighlightTarget(3),
         }),
         defineCue('alone', on.commit(5, 1), 'D§4.1', {
           facts: (at) => ({ gone: fact.servers(2), value: fact.text(at.value(1, 'x') ?? '') }),
-          about: { servers: [2, 1], disk: true },
+          about: { servers: [2, 1], claim: { type: 'members', of: [1] } },
           holds: (at) => members(at).join() === '1' && at.value(1, 'x') === '2' && at.holders(5, 1).join() === '1',
           point: serverHighlightTarget(1),
         }),
@@ -116,7 +116,7 @@ export const chapter: Chapter = {
               other: fact.servers(3),
               others: fact.servers(...members(at, 3)),
             }),
-            about: { servers: [2, 1, 3] },
+            about: { servers: [2, 1, 3], claim: { type: 'members', of: [2, 3], count: 'votes' } },
             holds: (at) =>
               at.candidates.join() === '2,3' && members(at, 2).join() === '1,2' && members(at, 3).join() === '1,2,3',
           },

@@ -52,7 +52,7 @@ export const chapter: Chapter = {
         defineCue('replaced', on.elected(4), '§5.2', {
           question: 'etcd-slow-disk',
           facts: () => ({ old: fact.servers(1) }),
-          about: { servers: [4, 1] },
+          about: { servers: [4, 1], messages: false },
           holds: (at) => at.leaders.join() === '4,1' && at.crashed.length === 0,
           point: serverHighlightTarget(4),
         }),
@@ -64,7 +64,7 @@ export const chapter: Chapter = {
           point: serverHighlightTarget(4),
         }),
         defineCue('down', on.rule('leaderStepsDown', 1), '§5.1', {
-          about: { servers: [1], disk: true },
+          about: { servers: [1], disk: true, messages: false },
           holds: (at) => at.leaders.join() === '4' && isSlow(at, 1),
           point: serverHighlightTarget(1),
         }),
@@ -95,7 +95,7 @@ export const chapter: Chapter = {
         defineCue('patient', on.commit(2, 1), '§5.6', {
           part: 'cure',
           facts: (at) => ({ ms: waited(at) }),
-          about: { servers: [1], disk: true },
+          about: { servers: [1], disk: true, client: true },
           holds: (at) =>
             isSlow(at, 1) && at.leaders.join() === '1' && at.cluster.timing.electionMin > 5 * at.host(1).disk.max,
           point: serverHighlightTarget(1),

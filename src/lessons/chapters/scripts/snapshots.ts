@@ -119,7 +119,7 @@ export const chapter: Chapter = {
           point: (at) => ({ type: 'message', key: snapshotFlight(at).key }),
         }),
         defineCue('install', on.rule('installSnapshot', 3), '§7, Figure 13', {
-          facts: (at) => ({ index: fact.number(base(at, 3)), value: x(at, 3) }),
+          facts: (at) => ({ index: fact.number(base(at, 3)) }),
           about: { servers: [3], cells: [logCells([3], 6)] },
           holds: (at) => base(at, 3) === 6 && held(at, 3) === 0 && at.value(3, 'x') === at.value(1, 'x'),
           point: serverHighlightTarget(3),

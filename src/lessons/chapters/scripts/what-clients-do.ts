@@ -2,7 +2,7 @@ import { conditionalPaymentScenario, duplicatePaymentScenario, exactlyOnceScenar
 import { fact, on } from '../../vocabulary';
 import type { Chapter, CueMatcher } from '../chapter-types';
 import type { ClusterAtCue } from '../cluster-at-cue';
-import { defineCue } from '../cue-builders';
+import { defineCue, logCells } from '../cue-builders';
 
 const x = (at: ClusterAtCue, id = 1) => fact.text(at.value(id, 'x') ?? '');
 const everywhere = (at: ClusterAtCue, value: string) => at.ids.every((id) => at.value(id, 'x') === value);
@@ -28,6 +28,8 @@ export const chapter: Chapter = {
         defineCue('lost', on.action('drop'), '§8', {
           part: 'again',
           facts: (at) => ({ value: x(at) }),
+
+          about: { servers: [1], client: true },
           holds: (at) => at.value(1, 'x') === '1' && at.client.pending.length === 1 && at.value(2, 'x') === null,
         }),
         defineCue(
@@ -47,6 +49,8 @@ export const chapter: Chapter = {
         }),
         defineCue('twice', on.clientResponse(), '§8', {
           facts: (at) => ({ value: x(at) }),
+
+          about: { servers: [1], cells: [logCells([1], 2, 3)], client: true },
           holds: (at) => at.value(1, 'x') === '2' && at.client.recent.length === 2,
         }),
       ],
@@ -57,12 +61,14 @@ export const chapter: Chapter = {
         defineCue('numbered', on.append(3, 1), '§8; D§6.3', {
           part: 'number',
           facts: (at) => ({ client: fact.number(1), times: fact.count(times(at)) }),
-          about: { client: true },
+          about: { cells: [logCells([1], 2, 3)], client: true, serials: true },
           holds: (at) => times(at) === 2 && at.value(1, 'x') === '1' && at.client.serial === 1,
         }),
         defineCue('once', on.clientResponse(), '§8; D§6.3', {
           question: 'charged-once',
           facts: (at) => ({ value: x(at) }),
+
+          about: { cells: [logCells([1], 2, 3)], client: true, serials: true },
           holds: (at) => times(at) === 2 && at.value(1, 'x') === '1' && status(at) === 'ok',
         }),
       ],

@@ -1,7 +1,6 @@
 /** The slowly changing state of a server for the inspector. */
 import { type Entry, entryAt, type ServerId } from '../../../engine/cluster-model';
 import type { Frame, ServerView } from '../../../engine/trace/frame-types';
-import { shallowEqual } from '../../store/shallow-equal';
 
 /** State in memory that is not on disk yet; null when they agree. */
 export interface UnpersistedState {
@@ -52,7 +51,7 @@ export function isSameInspectorServerState(a: InspectorServerState | null, b: In
 function isSameField(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true;
   if (Array.isArray(a) && Array.isArray(b)) return a.length === b.length && a.every((item, i) => item === b[i]);
-  return isPlain(a) && isPlain(b) && shallowEqual(a, b);
+  return isPlain(a) && isPlain(b) && Object.entries(a).every(([key, one]) => isSameField(one, Reflect.get(b, key)));
 }
 
 /** Rebuilt for each frame, so compare its contents. Equal maps, logs and configurations are identical objects. */

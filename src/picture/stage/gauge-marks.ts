@@ -1,0 +1,117 @@
+/** What a server waits for, beside its log: a lease that drains, and a slow disk with the messages behind it. */
+import type { Operation, ServerId } from '../../engine/cluster-model';
+import { type AnyProtocolTypes, isServerToServerPacket, MILLISECOND, type Microseconds } from '../../engine/sim';
+import type { ServerClocks } from '../../engine/trace/frame-at';
+import { clamp } from '../../engine/utils';
+import { type Box, estimateTextWidth, type Point } from '../shared/geometry';
+import { MESSAGE_COLOR_BY_SYMBOL } from '../shared/message-glyphs';
+import { ENVELOPE_FONT, LAYER, type Mark, mix, type TextMark } from './marks';
+import type { StageScene } from './stage-scene';
+import type { Tallies } from './tallies';
+
+interface Gauge {
+  readonly text: string;
+  readonly look: TextMark['look'];
+  /** How full its bar is, 0 to 1. */
+  readonly fraction: number;
+  /** The messages that wait until it is full. */
+  readonly queue?: ServerClocks['outbox'];
+}
+
+const SLOW_DISK: Microseconds = 100 * MILLISECOND;
+const BAR = { width: 130, height: 10 };
+/** What a tally and its words take. */
+const TALLY_WIDTH = 150;
+/** Messages wait here for a server whose disk is busy. */
+const INBOX_WIDTH = 70;
+
+/** Whether the last request of a client was a read by lease. */
+const usesLease = ({ frame }: StageScene): boolean =>
+  frame.options.stickyLeader === true &&
+  frame.clients.some(({ pending, recent }) => {
+    const operation = (pending.at(-1) ?? recent.at(-1))?.operation as Operation | undefined;
+    return operation?.type === 'read' && operation.mode === 'lease';
+  });
+
+function gaugeOf(scene: StageScene, { server, timer, writing, diskTime, outbox }: ServerClocks): Gauge | null {
+  const { verdicts } = scene.texts;
+  const { electionMin } = scene.frame.timing;
+  const inWords = (length: Microseconds) => verdicts.timeLeft(Math.ceil(length / MILLISECOND));
+  if (server.status === 'crashed') return null;
+  // A disk that has promised too early is as telling as a slow one.
+  const isOwing = scene.subject.disk && writing !== null && scene.frame.options.off.includes('ackBeforeFsync');
+  if (diskTime >= SLOW_DISK || isOwing) {
+    const text = verdicts.slowDisk(inWords(diskTime), writing !== null);
+    return { text, look: 'fault', fraction: writing ?? 0, queue: outbox };
+  }
+  if (!usesLease(scene)) return null;
+  if (server.leaderActivity !== null) {
+    const left = server.leaderActivity.leaseEndsAt - scene.time;
+    return { text: verdicts.lease(left > 0 ? inWords(left) : null), look: 'strong', fraction: left / electionMin };
+  }
+  // A follower ignores candidates for the shortest election timeout after it has heard its leader.
+  const left = server.leader === null || timer === null ? 0 : electionMin - timer.age;
+  return left > 0 ? { text: verdicts.loyal(inWords(left)), look: 'quiet', fraction: left / electionMin } : null;
+}
+
+/** The marks, and the room that verdicts and labels leave them. */
+export function gaugeMarks(scene: StageScene, tallies: Tallies): { marks: Mark[]; boxes: Box[] } {
+  const { layout, view } = scene;
+  const [marks, boxes]: [Mark[], Box[]] = [[], []];
+  if (layout.arrangement === 'ring' || layout.isSmall || view.isQuestion || !scene.kit.hasRoles)
+    return { marks, boxes };
+  const isBelow = layout.tallyWords !== 'above';
+  for (const clock of scene.clocks()) {
+    const gauge = gaugeOf(scene, clock);
+    if (gauge === null) continue;
+    const { id } = clock.server;
+    const counted = tallies.get(id)?.opacity ?? 0;
+    const at = placeOf(scene, id, mix(gauge.queue ? INBOX_WIDTH : 0, TALLY_WIDTH, counted));
+    const shown = barMarks(scene, id, gauge, at, isBelow);
+    const opacity = isBelow || at.x + BAR.width > layout.size.width ? 1 - counted : 1;
+    marks.push(...shown.map((mark) => ({ ...mark, opacity })));
+    // The whole of its row, so that nothing else moves when it does.
+    const { x } = layout.seats[id - 1].log;
+    if (isBelow) boxes.push({ x, y: at.y - 6, width: layout.size.width - x, height: 12 });
+  }
+  return { marks, boxes };
+}
+
+/** The left end of a bar: at a distance after the longest log, or below the log where rows are narrow. */
+function placeOf(scene: StageScene, id: ServerId, distance: number): Point {
+  const { seats, tallyWords, cell } = scene.layout;
+  const { log, tally } = seats[id - 1];
+  if (tallyWords !== 'above') return { x: log.x, y: tally.y };
+  const x = Math.min(tally.x, scene.slot(id, scene.longestLog).x + cell.width / 2 + 20);
+  return { x: x + distance, y: tally.y };
+}
+
+function barMarks(scene: StageScene, id: ServerId, gauge: Gauge, { x, y }: Point, isBelow: boolean): Mark[] {
+  const { text, look, fraction, queue = [] } = gauge;
+  const full = isBelow ? BAR.width / 2 : BAR.width;
+  const shared = { layer: LAYER.signals, y, opacity: 1 };
+  const bar = (key: string, width: number, look: 'value' | 'gauge'): Mark => ({
+    ...{ type: 'box', key: `${key} ${id}`, ...shared, x: x + width / 2, width, height: BAR.height, r: 3, look },
+  });
+  const words = isBelow ? { x: x + full + 6, y: y + 4.5 } : { x, y: y - 12 };
+  const marks: Mark[] = [
+    bar('gauge track', full, 'value'),
+    bar('gauge', Math.round(full * clamp(fraction)), 'gauge'),
+    { type: 'text', key: `gauge words ${id}`, ...shared, ...words, text, font: 13, anchor: 'start', look },
+  ];
+  const waiting = queue.filter((packet) => isServerToServerPacket<AnyProtocolTypes>(packet));
+  if (waiting.length === 0) return marks;
+  const symbol = scene.kit.appearanceOf(waiting[0]).mark;
+  const alike = waiting.filter((packet) => scene.kit.appearanceOf(packet).mark === symbol);
+  const line = scene.texts.verdicts.stuck(symbol === 'heartbeat' && alike.length === waiting.length, waiting.length);
+  const width = estimateTextWidth(line, ENVELOPE_FONT) + 16;
+  const place = isBelow ? { x: scene.layout.size.width - width / 2 - 20, y: y - 26 } : { x: x + width / 2, y: y + 22 };
+  const pile = waiting.slice(0, 4).map(
+    (_, i): Mark => ({
+      ...{ type: 'envelope', key: `queued ${id} ${i}`, ...shared, x: place.x + 3 * i, y: place.y + 3 * i },
+      ...{ width, height: 22, points: 'right', hue: `hue-${MESSAGE_COLOR_BY_SYMBOL[symbol]}`, entries: [] },
+      lines: i === 0 ? [line] : [],
+    }),
+  );
+  return [...marks, ...pile.reverse()];
+}
