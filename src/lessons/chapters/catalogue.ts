@@ -70,7 +70,7 @@ export const CHAPTERS: readonly ChapterCatalogueEntry[] = [
   { id: 'earlier-terms', steps: 22, challenge: 'figure-8', load: () => import('./scripts/earlier-terms') },
   { id: 'partition', steps: 15, challenge: 'healing', load: () => import('./scripts/partition') },
   { id: 'leader-crashes', steps: 29, challenge: 'twice', load: () => import('./scripts/leader-crashes') },
-  { id: 'reads', steps: 25, challenge: 'stale-read', load: () => import('./scripts/reads') },
+  { id: 'reads', steps: 26, challenge: 'stale-read', load: () => import('./scripts/reads') },
   { id: 'snapshots', steps: 16, challenge: 'snapshot-gap', load: () => import('./scripts/snapshots') },
   { id: 'members', steps: 25, challenge: 'joint-majority', load: () => import('./scripts/members') },
   { id: 'staying-calm', steps: 24, challenge: 'half-deaf', load: () => import('./scripts/staying-calm') },
@@ -84,7 +84,7 @@ export const CHAPTERS: readonly ChapterCatalogueEntry[] = [
   // Practice.
   { id: 'slow-disks', steps: 11, challenge: 'slow-heartbeats', load: () => import('./scripts/slow-disks') },
   { id: 'election-timeouts', steps: 8, challenge: 'go-worldwide', load: () => import('./scripts/election-timeouts') },
-  { id: 'lost-quorum', steps: 9, challenge: 'everybody-off', load: () => import('./scripts/lost-quorum') },
+  { id: 'lost-quorum', steps: 10, challenge: 'everybody-off', load: () => import('./scripts/lost-quorum') },
   {
     id: 'replacing-servers',
     steps: 11,

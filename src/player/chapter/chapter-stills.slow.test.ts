@@ -2,17 +2,23 @@ import { describe, expect, test } from 'vitest';
 import { LANGUAGES } from '../../i18n';
 import { LAPTOP_STAGE, PHONE_STAGE, STAGED_CHAPTER_IDS, stillsOfChapter } from '../../testing/chapter-films';
 import { findCoveredMarks } from '../../testing/find-covered-marks';
+import { findFalseCounts } from '../../testing/find-false-counts';
 
 describe.each(STAGED_CHAPTER_IDS)('%s', (id) => {
-  test.each(LANGUAGES)('in %s, no word is covered, and a phone has room for each verdict', async (language) => {
-    const [laptop, phone] = [await stillsOfChapter(id, language), await stillsOfChapter(id, language, PHONE_STAGE)];
-    const verdictsOf = (stills: typeof laptop) =>
-      stills.filter(({ marks }) => marks.some(({ type }) => type === 'card')).map((still) => still.id);
-    const faultsOf = (stills: typeof laptop, size: typeof PHONE_STAGE) =>
-      stills.flatMap((still) =>
-        findCoveredMarks(still.marks, still.size).map((fault) => `${still.id} at ${size.width}: ${fault}`),
-      );
-    expect([...faultsOf(laptop, LAPTOP_STAGE), ...faultsOf(phone, PHONE_STAGE)]).toEqual([]);
-    expect(verdictsOf(phone)).toEqual(verdictsOf(laptop));
-  });
+  test.each(LANGUAGES)(
+    'in %s, no word is covered, no count is false, and a phone has room for each verdict',
+    async (language) => {
+      const [laptop, phone] = [await stillsOfChapter(id, language), await stillsOfChapter(id, language, PHONE_STAGE)];
+      const verdictsOf = (stills: typeof laptop) =>
+        stills.filter(({ marks }) => marks.some(({ type }) => type === 'card')).map((still) => still.id);
+      const faultsOf = (stills: typeof laptop, size: typeof PHONE_STAGE) =>
+        stills.flatMap((still) =>
+          [...findCoveredMarks(still.marks, still.size), ...findFalseCounts(still.marks)].map(
+            (fault) => `${still.id} at ${size.width}: ${fault}`,
+          ),
+        );
+      expect([...faultsOf(laptop, LAPTOP_STAGE), ...faultsOf(phone, PHONE_STAGE)]).toEqual([]);
+      expect(verdictsOf(phone)).toEqual(verdictsOf(laptop));
+    },
+  );
 });

@@ -3,9 +3,9 @@ import type { Mark } from '../../picture/stage/marks';
 import { type PHONE_STAGE, stillsOfChapter } from '../../testing/chapter-films';
 import { findFalseCounts } from '../../testing/find-false-counts';
 
-async function marksAt(step: string, size?: typeof PHONE_STAGE, about = {}): Promise<readonly Mark[]> {
+async function marksAt(step: string, about = {}): Promise<readonly Mark[]> {
   const [chapter, cue] = step.split('/');
-  return (await stillsOfChapter(chapter, 'en', size, about)).find(({ id }) => id === cue)?.marks ?? [];
+  return (await stillsOfChapter(chapter, 'en', LAPTOP_STAGE, about)).find(({ id }) => id === cue)?.marks ?? [];
 }
 
 function wordsOf(mark: Mark): readonly string[] {
@@ -61,7 +61,7 @@ test.each(['earlier-terms/d-all', 'repairing-logs/f'])('in %s, deleted entries s
 });
 
 test('the check finds a count that belongs to another entry than the one it stands beside', async () => {
-  const marks = await marksAt('members/joint-begin', undefined, { claim: undefined });
+  const marks = await marksAt('members/joint-begin', { claim: undefined });
   expect(marks.flatMap(wordsOf)).toContain('1 of 3 and 0 of 3, needs 2 and 2');
   expect(findFalseCounts(marks)).toEqual([]);
   const all = (mark: Mark): Mark =>
