@@ -60,8 +60,8 @@ test('members change jointly, with majorities of the old and the new configurati
     await waitForPaint(page);
   }
   await expect(page.locator('.ballot-notch')).toHaveCount(2);
-  await expect(serverLocator(page, 1)).toHaveAccessibleName(/in Cold/);
-  await expect(serverLocator(page, 4)).toHaveAccessibleName(/in Cnew/);
+  await expect(serverLocator(page, 1)).toHaveAccessibleName(/old member/);
+  await expect(serverLocator(page, 4)).toHaveAccessibleName(/new member/);
   await page.keyboard.press('Escape');
   expect((await logOf(page, 1)).at(-1)).toContain('joint with S3, S4 and S5');
   await letSecondsPass(page, 1);

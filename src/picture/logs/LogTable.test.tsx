@@ -187,14 +187,14 @@ test('a snapshot is one block over the entries that it replaced', () => {
   expect(cells[1]).toMatch(/^entry 7, term 1, x←9, /);
 });
 
-test('configuration entries show the voters, and who was added or removed', () => {
+test('configuration entries show who was added or removed', () => {
   const added = cellsOf('add-server', 460, 2);
   expect(added.find((cell) => cell?.includes('members'))).toMatch(
-    /^entry 4, .*members S1, S2, S3 and S4.* \| 1\n123\+4$/,
+    /^entry 4, .*members S1, S2, S3 and S4.* \| 1\n\+S4$/,
   );
   end();
   const removed = cellsOf('remove-leader', 300, 2);
-  expect(removed.find((cell) => cell?.includes('members'))).toContain('1\n234−1');
+  expect(removed.find((cell) => cell?.includes('members'))).toContain('1\n−S1');
   end();
   const joint = cellsOf('joint-consensus', 248, 1);
   expect(joint.find((cell) => cell?.includes('joint'))).toContain('\n123/345');

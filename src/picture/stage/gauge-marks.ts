@@ -19,7 +19,7 @@ interface Gauge {
 }
 
 const SLOW_DISK: Microseconds = 100 * MILLISECOND;
-const BAR = { width: 130, height: 10 };
+const BAR = { width: 104, height: 10 };
 /** What a tally and its words take. */
 const TALLY_WIDTH = 150;
 /** Messages wait here for a server whose disk is busy. */
@@ -60,30 +60,25 @@ export function gaugeMarks(scene: StageScene, tallies: Tallies): { marks: Mark[]
   const [marks, boxes]: [Mark[], Box[]] = [[], []];
   if (layout.arrangement === 'ring' || layout.isSmall || view.isQuestion || !scene.kit.hasRoles)
     return { marks, boxes };
-  const isBelow = layout.tallyWords !== 'above';
   for (const clock of scene.clocks()) {
     const gauge = gaugeOf(scene, clock);
     if (gauge === null) continue;
     const { id } = clock.server;
     const counted = tallies.get(id)?.opacity ?? 0;
-    const at = placeOf(scene, id, mix(gauge.queue ? INBOX_WIDTH : 0, TALLY_WIDTH, counted));
-    const shown = barMarks(scene, id, gauge, at, isBelow);
-    const opacity = isBelow || at.x + BAR.width > layout.size.width ? 1 - counted : 1;
-    marks.push(...shown.map((mark) => ({ ...mark, opacity })));
-    // The whole of its row, so that nothing else moves when it does.
-    const { x } = layout.seats[id - 1].log;
-    if (isBelow) boxes.push({ x, y: at.y - 6, width: layout.size.width - x, height: 12 });
+    const { log, tally, y } = layout.seats[id - 1];
+    const end = scene.slot(id, scene.longestLog).x + layout.cell.width / 2 + 12;
+    const spare = layout.size.width - BAR.width - (gauge.queue ? 24 : 0) - end;
+    // After the longest log, and after a tally there. In narrow rows, where that has no room, below the log.
+    const isBelow = spare < 0;
+    const passed = layout.tallyWords === 'above' && spare >= TALLY_WIDTH ? counted : 0;
+    const distance = mix(clamp(spare, 0, gauge.queue ? INBOX_WIDTH : 8), TALLY_WIDTH, passed);
+    const at = isBelow ? { x: log.x, y: tally.y } : { x: end + distance, y: y + 6 };
+    const isInTheWay = isBelow || (layout.tallyWords === 'above' && spare < TALLY_WIDTH);
+    const opacity = isInTheWay ? 1 - counted : 1;
+    marks.push(...barMarks(scene, id, gauge, at, isBelow).map((mark) => ({ ...mark, opacity })));
+    if (isBelow) boxes.push({ x: log.x, y: at.y - 6, width: layout.size.width - log.x, height: 12 });
   }
   return { marks, boxes };
-}
-
-/** The left end of a bar: at a distance after the longest log, or below the log where rows are narrow. */
-function placeOf(scene: StageScene, id: ServerId, distance: number): Point {
-  const { seats, tallyWords, cell } = scene.layout;
-  const { log, tally } = seats[id - 1];
-  if (tallyWords !== 'above') return { x: log.x, y: tally.y };
-  const x = Math.min(tally.x, scene.slot(id, scene.longestLog).x + cell.width / 2 + 20);
-  return { x: x + distance, y: tally.y };
 }
 
 function barMarks(scene: StageScene, id: ServerId, gauge: Gauge, { x, y }: Point, isBelow: boolean): Mark[] {

@@ -10,6 +10,7 @@ import { crossPath } from '../shared/svg-paths';
 import { LINGER } from './effects';
 import { type EntryMark, LAYER, type Mark, mix } from './marks';
 import type { StageScene } from './stage-scene';
+import { toldDecisions } from './verdict-marks';
 
 /** An entry arrives this far from its slot, and waits there until the server has taken it. */
 export const HOVER: Point = { x: 7, y: -7 };
@@ -153,8 +154,13 @@ function skippedMarks(scene: StageScene, { id, log, lastApplied }: ServerView): 
     seen.add(name);
     if (!isRepeat) return [];
     const { x, y } = scene.slot(id, index);
-    const words = { text: scene.texts.verdicts.skipped(command.serial), font: 13, anchor: 'middle' } as const;
-    const place = { x, y: y + scene.layout.cell.height / 2 + 20, opacity: scene.visibility(index) };
+    const { cell, tallyWords } = scene.layout;
+    // Where a tally stands below the log, the word stands after it.
+    const place =
+      tallyWords === 'right'
+        ? ({ x: scene.slot(id, log.index).x + cell.width / 2 + 8, y: y + 4, anchor: 'start' } as const)
+        : ({ x, y: y + cell.height / 2 + 20, anchor: 'middle' } as const);
+    const words = { text: scene.texts.verdicts.skipped, font: 13, opacity: scene.visibility(index) };
     return { type: 'text', key: `skipped ${id} ${index}`, layer: LAYER.notes, look: 'strong', ...words, ...place };
   });
 }
@@ -296,26 +302,28 @@ function gridMarks(scene: StageScene): Mark[] {
 
 /** The leader's walk back: a cross wherever a follower refused, and where the leader will send next. */
 function repairMarks(scene: StageScene): Mark[] {
-  const { history, layout, frame, view } = scene;
+  const { layout, frame, view } = scene;
   if (!scene.shows('indexes')) return [];
   const isTold = !view.isQuestion && scene.shows('verdicts') && scene.detail === 'all';
   const { cell } = layout;
-  const crosses = (isTold ? rejectedAppendCells(history) : []).map(({ server, index, at }): Mark => {
-    const { x, y } = scene.slot(server, index);
-    const isEmpty = frame.servers[server - 1].log.index < index;
-    const place = isEmpty ? { x, y } : { x: x + cell.width / 2 - 3, y: y - cell.height / 2 + 3 };
-    const opacity = scene.effect(at) * scene.visibility(index);
-    const d = crossPath(isEmpty ? Math.min(7, cell.width / 4) : 5);
-    return {
-      type: 'path',
-      key: `refused ${server} ${index}`,
-      layer: LAYER.notes,
-      ...place,
-      d,
-      look: 'refused',
-      opacity,
-    };
-  });
+  const crosses = (isTold ? rejectedAppendCells({ decisions: toldDecisions(scene) }) : []).map(
+    ({ server, index, at }): Mark => {
+      const { x, y } = scene.slot(server, index);
+      const isEmpty = frame.servers[server - 1].log.index < index;
+      const place = isEmpty ? { x, y } : { x: x + cell.width / 2 - 3, y: y - cell.height / 2 + 3 };
+      const opacity = scene.effect(at) * scene.visibility(index);
+      const d = crossPath(isEmpty ? Math.min(7, cell.width / 4) : 5);
+      return {
+        type: 'path',
+        key: `refused ${server} ${index}`,
+        layer: LAYER.notes,
+        ...place,
+        d,
+        look: 'refused',
+        opacity,
+      };
+    },
+  );
   const leader =
     view.showsNext || (view.isQuestion && layout.arrangement === 'rows')
       ? leaderWhoseIndexesAreShown(frame.servers, null)

@@ -96,7 +96,8 @@ function labelMarks(
   const isPlain = isUsual && state.membership === 'voter' && scene.shows('logs') && scene.shows('indexes');
   const followed =
     server.leader === null || scene.view.isQuestion || layout.isNarrow ? '' : texts.verdicts.follows(server.leader);
-  const next = scene.view.showsNext && role !== 'leader' ? currentLeader(scene.frame.servers)?.nextIndex?.[id] : 0;
+  const leader = scene.view.showsNext && role !== 'leader' ? currentLeader(scene.frame.servers) : null;
+  const next = leader?.nextIndex?.[id];
   const words: Line[] = [
     {
       key: `state ${id}`,
@@ -104,7 +105,7 @@ function labelMarks(
       look: isUsual ? 'quiet' : 'plain',
     },
     next && note === null
-      ? { key: `standing ${id}`, text: `${NEXT_INDEX} ${next}`, look: 'first-group' }
+      ? { key: `nextIndex ${id} in ${leader?.term}`, text: `${NEXT_INDEX} ${next}`, look: 'first-group' }
       : { key: `standing ${id}`, text: special, look: note === null ? 'quiet' : 'plain' },
   ];
   const values = valueLines(scene, server);
@@ -202,20 +203,17 @@ export function clientMarks(scene: StageScene): Mark[] {
     const request = asked === undefined ? '' : scene.requestLabel(asked, (isWaiting ? pending.at(-1) : done)?.serial);
     const missed =
       isRead && !isWaiting && done !== undefined && !scene.view.isQuestion ? missedValue(frame, done) : null;
-    const look = !isWaiting && done?.status === 'ok' ? 'strong' : 'quiet';
+    const look = missed !== null ? 'fault' : !isWaiting && done?.status === 'ok' ? 'strong' : 'quiet';
     const name = scene.clients.length > 1 ? `${words.client} ${id}` : words.client;
+    const [first, second] =
+      missed === null ? [request, status] : [`✕ ${result}`, words.butIs(scene.valueLabel(asked?.key ?? '', missed))];
     const lines: Line[] =
-      missed !== null
+      text.lines > 2
         ? [
-            { key: `request ${id}`, text: `✕ ${result}`, look: 'fault' },
-            { key: `result ${id}`, text: words.butIs(scene.valueLabel(asked?.key ?? '', missed)), look: 'fault' },
+            { key: `request ${id}`, text: first, look: missed === null ? 'plain' : look },
+            { key: `result ${id}`, text: second, look },
           ]
-        : text.lines > 2
-          ? [
-              { key: `request ${id}`, text: request, look: 'plain' },
-              { key: `result ${id}`, text: status, look },
-            ]
-          : [{ key: `result ${id}`, text: request && words.withReason(request, status), look }];
+        : [{ key: `result ${id}`, text: first && words.withReason(first, second), look }];
     return [
       { type: 'client', key: `client ${id}`, layer: LAYER.bodies, x, y, r: CLIENT_RADIUS, isDown: crashed, opacity },
       ...linesAt(text, [{ key: `client name ${id}`, text: name, look: 'quiet' }, ...lines], opacity),

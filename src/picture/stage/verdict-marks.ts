@@ -13,6 +13,13 @@ import type { StageScene } from './stage-scene';
 /** The sentence of a step that names nobody is about its last event. */
 const LAST_EVENT: Microseconds = MILLISECOND;
 
+/** Without those that sent a message which is no part of the story. */
+export function toldDecisions({ history, subject }: StageScene): readonly DecisionView[] {
+  if (subject.untold === undefined) return history.decisions;
+  const untold = history.journeys.filter(({ flight }) => subject.untold?.includes(flight.key));
+  return history.decisions.filter((decision) => !untold.some(({ origin }) => origin === decision));
+}
+
 /** The decisions worth telling, oldest first. Each takes the place of the one before; a count is told by its tally. */
 function decisionsToTell(scene: StageScene): DecisionView[] {
   const { history, subject, progress, view } = scene;
@@ -24,12 +31,9 @@ function decisionsToTell(scene: StageScene): DecisionView[] {
   const { selection } = scene.options;
   const named = view.subject === undefined && selection?.type === 'server' ? [selection.id] : (subject.servers ?? []);
   const recent = named.length === 0 && view.subject !== undefined ? LAST_EVENT : LINGER;
-  const untold = history.journeys
-    .filter(({ flight }) => subject.untold?.includes(flight.key))
-    .map(({ origin }) => origin);
-  return history.decisions.filter((decision) => {
+  return toldDecisions(scene).filter((decision) => {
     const { server, at, question, answer, evidence, isRoutine } = decision;
-    if (isRoutine || untold.includes(decision) || (named.length > 0 && !named.includes(server))) return false;
+    if (isRoutine || (named.length > 0 && !named.includes(server))) return false;
     if (evidence?.type === 'committed' && !scene.shows('logs')) return false;
     // What a server decided before the step's event is told only as the reason for that event.
     const isReason = named.length > 0 && question.type !== 'stand';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Mark } from '../../picture/stage/marks';
-import { type PHONE_STAGE, stillsOfChapter } from '../../testing/chapter-films';
+import { LAPTOP_STAGE, stillsOfChapter } from '../../testing/chapter-films';
 import { findFalseCounts } from '../../testing/find-false-counts';
 
 async function marksAt(step: string, about = {}): Promise<readonly Mark[]> {
@@ -26,11 +26,11 @@ test.each([
   ['members/joint-half', 'old members | confirmed entry 3: S1 | 1 of 3, no majority'],
   ['members/joint-half', 'new members | confirmed entry 3: S4 S5 | 2 of 3, a majority'],
   ['members/one-entry', 'add S4'],
-  ['members/wait-second', 'the last change is not committed yet'],
+  ['members/wait-second', 'the last one is not committed'],
   ['replacing-servers/fails', 'running: S1 S2 | 2 of 4, no majority'],
   ['slow-disks/waits', '4 heartbeats wait'],
   ['what-clients-do/numbered', 'x++ #1 | term 1 | x++ #1'],
-  ['what-clients-do/once', 'skipped: #1 is done'],
+  ['what-clients-do/once', 'skipped'],
   ['consistency-check/step', 'nextIndex 6'],
 ])('%s says "%s"', async (step, words) => {
   expect((await marksAt(step)).flatMap(wordsOf).join(' | ')).toContain(words);

@@ -51,7 +51,7 @@ function decided({ question, answer, asker }: DecisionView): string {
     case 'read':
       return isYes ? 'answers the read' : 'lets the read wait';
     case 'changeMembers':
-      return 'refuses to change the members';
+      return 'refuses the change';
     case 'stepBack':
       return `lowers nextIndex of ${server(question.follower)}`;
     case 'redirect':
@@ -132,9 +132,9 @@ function reason(evidence: DecisionEvidence, asker: number | null): string {
     case 'lease':
       return 'at once: my lease still holds';
     case 'noOwnCommit':
-      return 'no entry of my term is committed yet';
+      return 'nothing of my term is committed';
     case 'changeOpen':
-      return 'the last change is not committed yet';
+      return 'the last one is not committed';
     case 'tooSlow':
       return 'the newcomer does not catch up';
     case 'notMember':
@@ -212,13 +212,13 @@ export const decisionCardTexts = {
   asksEntry: (index: number): string => `entry ${index}?`,
   committed: 'committed',
   snapshot: ({ index, term }: IndexAndTerm): string => `snapshot to ${index}, term ${term}`,
-  skipped: (serial: number): string => `skipped: #${serial} is done`,
+  /** At an entry whose command was applied before. */
+  skipped: 'skipped',
   stillLeader: (rows: readonly VoteTallyRow[], isConfirmed: boolean): string =>
     `still leader? ${isConfirmed ? 'yes, ' : ''}${rows.map((row) => `${granted(row)} of ${row.voters.length}`).join(', ')}`,
-  lease: (left: string | null): string => (left === null ? 'no lease' : `lease: ${left} left`),
-  loyal: (left: string): string => `won’t vote for ${left}`,
-  slowDisk: (time: string, isWriting: boolean): string =>
-    isWriting ? `disk is writing: ${time}` : `slow disk: ${time}`,
+  lease: (left: string | null): string => (left === null ? 'no lease' : `lease: ${left}`),
+  loyal: (left: string): string => `no vote for ${left}`,
+  slowDisk: (time: string, isWriting: boolean): string => (isWriting ? `disk writes: ${time}` : `slow disk: ${time}`),
   stuck: (areHeartbeats: boolean, count: number): string =>
     `${count} ${areHeartbeats ? 'heartbeat' : 'message'}${count === 1 ? ' waits' : 's wait'}`,
   /** After a read that missed a write. */

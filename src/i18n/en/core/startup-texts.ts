@@ -59,7 +59,7 @@ const stage = {
   /** The membership of a server. */
   standing: { voter: 'Voter', learner: 'Learner', spare: 'Spare', leaving: 'leaving', removed: 'removed' },
   /** While two configurations are joint. */
-  half: { old: 'old', new: 'new', both: 'old, new' },
+  half: { old: 'old member', new: 'new member', both: 'in both' },
   group: (letter: string): string => `group ${letter}`,
   groupKeys: (prefix: string): string => `keys ${prefix}…`,
   inGroup: (group: string, role: string): string => `${role.toLowerCase()} in group ${group}`,

@@ -201,10 +201,10 @@ export const decisionCardTexts: DecisionCardTexts = {
   asksEntry: (index) => `条目 ${index}？`,
   committed: '已提交',
   snapshot: ({ index, term }) => `快照至 ${index}，任期 ${term}`,
-  skipped: (serial) => `跳过：#${serial} 做过了`,
+  skipped: '跳过',
   stillLeader: (rows, isConfirmed) =>
     `仍是领导者？${isConfirmed ? '是，' : ''}${rows.map((row) => `${granted(row)}/${row.voters.length}`).join('、')}`,
-  lease: (left) => (left === null ? '没有租约' : `租约还剩 ${left}`),
+  lease: (left) => (left === null ? '没有租约' : `租约剩 ${left}`),
   loyal: (left) => `${left} 内不投票`,
   slowDisk: (time, isWriting) => (isWriting ? `正在写盘：${time}` : `磁盘很慢：${time}`),
   stuck: (areHeartbeats, count) => `${count} ${areHeartbeats ? '个心跳' : '条消息'}在排队`,

@@ -37,7 +37,7 @@ export const chapter: Chapter = {
         defineCue('jump-ask', on.action('changeMembers'), '§6, Figure 10', {
           part: 'jump',
           facts: (at) => ({ old: fact.servers(...voters(at, 3)), fresh: fact.servers(4, 5) }),
-          about: { servers: [3], claim: { type: 'members', of: [3] } },
+          about: { servers: [1, 2, 3, 4, 5], claim: { type: 'members', of: [3] } },
           holds: (at) => isOff(at, 'configJump') && voters(at, 3).join() === '1,2,3' && at.leaders.join() === '3',
           point: serverHighlightTarget(3),
         }),
@@ -98,7 +98,7 @@ export const chapter: Chapter = {
         }),
         defineCue('joint-begin', on.rule('beginJoint', 1), '§6', {
           facts: (at) => ({ old: fact.servers(...voters(at, 1)), fresh: fact.servers(...next(at, 1)) }),
-          about: { servers: [1], cells: [logCells([1], 3)], claim: { type: 'members', of: [1] } },
+          about: { servers: [1, 2, 3, 4, 5], cells: [logCells([1], 3)], claim: { type: 'members', of: [1] } },
           without: ['values', 'client'],
           holds: (at) => voters(at, 1).join() === '1,2,3' && next(at, 1).join() === '3,4,5' && at.log(1).length === 3,
           point: serverHighlightTarget(1),
@@ -115,7 +115,7 @@ export const chapter: Chapter = {
               entry: fact.number(3),
             }),
             about: {
-              servers: [1, 4, 5],
+              servers: [1, 2, 3, 4, 5],
               cells: [logCells([1, 4, 5], 3)],
               claim: { type: 'members', of: [1], count: 3 },
             },
@@ -134,7 +134,7 @@ export const chapter: Chapter = {
             entry: fact.number(3),
           }),
           about: {
-            servers: [1, 2, 4, 5],
+            servers: [1, 2, 3, 4, 5],
             cells: [logCells([1, 2, 4, 5], 3)],
             claim: { type: 'members', of: [1], count: 3 },
           },
@@ -151,7 +151,7 @@ export const chapter: Chapter = {
             fresh: fact.servers(...voters(at, 1)),
             entry: fact.number(at.server(1).commitIndex),
           }),
-          about: { servers: [1], cells: [logCells([1, 3, 4, 5], 4)] },
+          about: { servers: [1, 3, 4, 5], cells: [logCells([1, 3, 4, 5], 4)] },
           without: ['values', 'client'],
           holds: (at) =>
             at.server(1).commitIndex === 4 && at.server(1).role === 'follower' && !voters(at, 1).includes(1),
@@ -246,7 +246,7 @@ export const chapter: Chapter = {
         }),
         defineCue('wait-second', on.rule('refuseSecondChange', 1), 'D§4.1', {
           facts: () => ({ gone: fact.servers(4), fresh: fact.servers(5) }),
-          about: { servers: [1], cells: [logCells([1], 2)] },
+          about: { servers: [1, 4, 5], cells: [logCells([1], 2)] },
           holds: (at) => at.server(1).configurationIndex > at.server(1).commitIndex && voters(at, 1).join() === '1,2,3',
           point: serverHighlightTarget(1),
         }),
@@ -271,7 +271,7 @@ export const chapter: Chapter = {
         }),
         defineCue('early-remove', on.rule('changeMember', 2), 'D§4.1', {
           facts: () => ({ gone: fact.servers(1) }),
-          about: { servers: [2], cells: [logCells([2], 3)] },
+          about: { servers: [2, 1], cells: [logCells([2], 3)] },
           holds: (at) =>
             at.server(2).commitIndex < 2 && voters(at, 2).join() === '2,3,4' && isOff(at, 'configBeforeNoop'),
           point: serverHighlightTarget(2),
