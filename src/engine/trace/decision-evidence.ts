@@ -37,6 +37,11 @@ export type DecisionSubject =
   | { readonly type: 'compact' | 'install'; readonly from: LogIndex; readonly to: LogIndex }
   /** Whether to answer a read, and whether to change the members. */
   | { readonly type: 'read' | 'changeMembers' }
+  /** Whether to pass its lead on, and to give that up. */
+  | { readonly type: 'handOver'; readonly to: ServerId | null }
+  /** Whether to propose a value that others have accepted, in place of its own. */
+  | { readonly type: 'adopt'; readonly value: string; readonly own: string }
+  | { readonly type: 'abstain' }
   | { readonly type: 'stepBack'; readonly follower: ServerId }
   | { readonly type: 'redirect'; readonly leader: ServerId | null }
   | { readonly type: 'stepDown' | 'promise' | 'accept' | 'propose' | 'prepare' | 'transaction' | 'lead' | 'recover' };
@@ -71,6 +76,7 @@ export type DecisionEvidence =
   /** How far it has applied its log, and which entry it keeps after a snapshot. */
   | { readonly type: 'applied' | 'keeps'; readonly index: LogIndex }
   | { readonly type: 'unasked' | 'lease' | 'noOwnCommit' | 'changeOpen' | 'tooSlow' | 'notMember' | 'behind' }
+  | { readonly type: 'handsOver' | 'told' | 'priority' | 'noPriority' | 'noTakeover' | 'noDecision' }
   | { readonly type: 'leads'; readonly term: Term }
   | { readonly type: 'timeout' | 'hearsLeader' | 'notLeader' | 'noQuorum' | 'locked' | 'leaderLacks' };
 

@@ -39,7 +39,7 @@ export function decisionSummaryOf(decision: DecisionView, texts: DecisionCardTex
     look: isAnswer ? answer : 'open',
     title: texts.decided(decision),
     reason: evidence === null ? '' : texts.reason(evidence, other),
-    count: evidence?.type === 'count' ? evidence : null,
+    count: evidence?.type === 'count' && question.type !== 'adopt' ? evidence : null,
   };
 }
 

@@ -91,7 +91,10 @@ export function emphasisOf(scene: Situation): Emphasis {
     if (isAside || (named.length > 1 && message(journey) < 1 && isFutile(scene, journey) && !isNamed(to))) return false;
     return end === undefined ? flight.sentAt >= since || flight.arrivesAt === since : end.at >= since;
   };
-  const requests = frame.messages.filter(({ positive, heartbeat }) => positive === null && !heartbeat);
+  // Raft's answers are pips.
+  const worded = frame.messages.filter(
+    ({ positive, heartbeat }) => !heartbeat && (positive === null || !scene.kit.hasRoles),
+  );
   const rest = progress.since === progress.until ? 1 : progress.settle;
 
   return {
@@ -105,7 +108,7 @@ export function emphasisOf(scene: Situation): Emphasis {
     timers: subject.timers || !scene.shows('logs') || (isLeaderless && view.subject === undefined) ? 1 : 0.45,
     message,
     atRest: (journey) => (rest === 0 || isTold(journey) ? 1 : 1 - rest),
-    hasWords: view.subject !== undefined || requests.length <= MAX_WORDED,
+    hasWords: view.subject !== undefined || worded.length <= MAX_WORDED,
     counts: claim === undefined ? 1 : 1 - progress.claimed,
   };
 }

@@ -2,7 +2,7 @@
 
 import { easeSinInOut } from 'd3';
 import { withServerNames } from '../../i18n/server-display-names';
-import type { Box } from '../shared/geometry';
+import { type Box, boxesOverlap, estimateTextWidth } from '../shared/geometry';
 import { boxAround } from '../shared/label-placer';
 import { cameraBetween, cameraOf, inSight, outOfSight } from './camera';
 import { claimMarks, sideLabels } from './claim-marks';
@@ -72,6 +72,14 @@ function messageBoxesAt(moment: StageMoment, options: StageOptions): readonly Bo
   });
 }
 
+/** A small stage has no other place for a word that a wall would cross. */
+function isCrossed(mark: Mark, walls: readonly Box[]): boolean {
+  if (mark.type !== 'text') return false;
+  const width = estimateTextWidth(mark.text, mark.font);
+  const x = mark.x - width * { start: 0, middle: 0.5, end: 1 }[mark.anchor];
+  return walls.some((wall) => boxesOverlap(wall, { x, y: mark.y - mark.font, width, height: mark.font }));
+}
+
 /** @param goal the still at which the scene will rest */
 function pictureOf(scene: StageScene, goal: StageMoment): StagePicture {
   const { layout, frame, firstColumn } = scene;
@@ -82,7 +90,7 @@ function pictureOf(scene: StageScene, goal: StageMoment): StagePicture {
   const barred = [...wallBoxes(walls), ...outOfSight(camera, layout.size)];
   const fixed = [...barred, ...logBoxes(layout)];
   const counts = scene.shows('tallies') ? frame.servers.map(({ id }) => tallyBox(scene, id)) : [];
-  const shown = counts.filter((_, i) => frame.servers[i].votes !== null || tallies.has(i + 1));
+  const shown = counts.filter((_, i) => frame.servers[i].votes !== null || tallies.has(i + 1) || !scene.kit.hasRoles);
   const sides = sideLabels(scene, [...fixed, ...(layout.tallyWords === 'right' ? shown : counts)]);
   const gauges = gaugeMarks(scene, tallies);
   const taken = [
@@ -95,7 +103,7 @@ function pictureOf(scene: StageScene, goal: StageMoment): StagePicture {
   const marks = stacked([
     ...wallMarks(scene),
     ...clientMarks(scene),
-    ...serverMarks(scene, [...tallies.keys()]),
+    ...serverMarks(scene, [...tallies.keys()]).filter((mark) => !(layout.isSmall && isCrossed(mark, barred))),
     ...logMarks(scene),
     ...sides.marks,
     ...tallyMarks(scene, tallies),

@@ -191,12 +191,17 @@ export class StageScene {
   }
 
   /** The number of columns that a log fills. It has a fraction while an entry lands. */
-  lengthOf({ id, log }: ServerView): number {
+  lengthOf({ id, log, stored }: ServerView): number {
     const pending = (count: number, at: Microseconds) => count * (1 - this.effect(at));
     let length = this.columnAt(log, log.index);
     for (const { from, to, at } of this.events('append', id))
       length -= pending(this.columnAt(log, to) - this.columnAt(log, from - 1), at);
-    for (const { entries, at } of this.events('truncate', id)) length += pending(entries.length, at);
+    // In other protocols the entries that take their place are there at once.
+    for (const { entries, at } of this.events('truncate', id))
+      length += pending(
+        stored === null ? entries.length : Math.max(0, ...entries.map(({ index }) => index - log.index)),
+        at,
+      );
     return length;
   }
 

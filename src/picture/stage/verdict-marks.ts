@@ -73,7 +73,7 @@ export function verdictMarks(scene: StageScene, obstacles: Obstacles): Mark[] {
   return decisions.flatMap((decision, i) => {
     const { at, server, question } = decision;
     const shown = scene.emphasis.counts * scene.during(at, Math.min(at + LINGER + 1, decisions[i + 1]?.at ?? Infinity));
-    if (shown === 0 || decision.evidence?.type === 'count') return [];
+    if (shown === 0 || (decision.evidence?.type === 'count' && question.type !== 'adopt')) return [];
     const key = `verdict ${server} ${at}`;
     const summary = decisionSummaryOf(decision, texts.verdicts);
     const compared = question.type === 'overwrite' || question.type === 'commit' ? [] : decisionEvidenceCells(decision);

@@ -75,6 +75,19 @@ test.each([
   expect(new Set(entries.filter(({ label }) => label === 'x=5').map((entry) => entry.solid))).toEqual(new Set([solid]));
 });
 
+test.each([
+  ['staying-calm', 'deposed', 'S1 steps down'],
+  ['staying-calm', 'hold', 'S1 turns the client away'],
+  ['staying-calm', 'abandon', 'S1 gives up the handover'],
+  ['staying-calm', 'wanted', 'S1 hands over to S3'],
+  ['staying-calm', 'never', 'S5 starts no election'],
+  ['paxos', 'adopt', 'S5 proposes x=5, not its own x=7'],
+  ['two-phase-commit', 'recover', 'S1 calls it off'],
+  ['two-phase-commit', 'torn', 'S4 calls it off'],
+])('the verdict at %s/%s is its subject: %s', async (chapter, cue, verdict) => {
+  expect((await wordsAt(chapter, cue)).join(' ')).toContain(verdict);
+});
+
 test('entries that depose a leader do not bounce off it', async () => {
   expect(await envelopesAt('partition', 'refuse')).toContain('no: term 2');
   expect(await envelopesAt('partition', 'gone')).not.toContain('no-op, x←9');

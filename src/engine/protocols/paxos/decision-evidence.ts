@@ -2,7 +2,7 @@
 import type { Transition } from '../../sim';
 import { numberComparisonEvidence, type ProtocolDecision, quorumCountOf } from '../../trace/decision-evidence';
 import type { ProtocolServerView } from '../../trace/frame-types';
-import type { PaxosTypes } from './server';
+import { formatSlotValue, type PaxosTypes } from './server';
 
 export function paxosDecisionOf(
   { before, after, rules, flight }: Transition<PaxosTypes>,
@@ -24,7 +24,13 @@ export function paxosDecisionOf(
   if (packet.type === 'Promise' && after.counted.promises !== before.counted.promises) {
     const promised = [...before.counted.promises, packet.from];
     const answer = promised.length >= view.majority ? 'yes' : 'open';
-    return { question: { type: 'propose' }, answer, evidence: quorumCountOf('promises', view.configuration, promised) };
+    const evidence = quorumCountOf('promises', view.configuration, promised);
+    if (!rules.includes('adoptValue')) return { question: { type: 'propose' }, answer, evidence };
+    const value = formatSlotValue(after.counted.running.findLast((one) => one.value !== null)?.value ?? null);
+    const own = formatSlotValue(before.counted.waiting.at(0) ?? null);
+    // A leader proposes its own value as well, in the next slot.
+    const isDisplaced = after.isProposing && value !== '' && own !== '' && own !== value;
+    return { question: isDisplaced ? { type: 'adopt', value, own } : { type: 'propose' }, answer, evidence };
   }
   if (packet.type !== 'Accepted' || after.counted.running === before.counted.running) return null;
   const accepted = [

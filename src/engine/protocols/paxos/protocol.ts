@@ -435,8 +435,8 @@ class PaxosProtocol extends NonRaftProtocolBase<PaxosTypes> implements Protocol<
   }
 
   summary({ status, server }: Node): PaxosServerSummary {
-    const { phase, ballot, promised, accepted, chosen, promises, running } = server;
-    const counted = { promises, running };
+    const { phase, ballot, promised, accepted, chosen, promises, running, waiting } = server;
+    const counted = { promises, running, waiting };
     return { status, isProposing: phase === 'proposing', phase, ballot, promised, accepted, chosen, counted };
   }
 

@@ -201,7 +201,7 @@ export interface PaxosServerSummary {
   readonly accepted: readonly AcceptedProposal[];
   readonly chosen: ChosenValue | null;
   /** The replies received so far, for the picture's count. */
-  readonly counted: Pick<PaxosServer, 'promises' | 'running'>;
+  readonly counted: Pick<PaxosServer, 'promises' | 'running' | 'waiting'>;
 }
 
 export const EMPTY_PAXOS_DISK: PaxosDisk = { promised: 0, accepted: [], chosen: null, early: [], values: {}, done: [] };

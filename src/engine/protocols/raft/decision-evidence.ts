@@ -30,7 +30,7 @@ export function raftDecisionOf(
   const isRead = kind === 'deliver' && packet?.type === 'ClientRequest' && packet.command.operation.type === 'read';
   // Only a leader that skips its check answers a read by no rule.
   if (rules.length === 0) return isRead && after.role === 'leader' ? answersRead({ type: 'unasked' }) : null;
-  const other = snapshot(step) ?? read(step, view) ?? change(step);
+  const other = snapshot(step) ?? read(step, view) ?? change(step) ?? transfer(step, view);
   if (other !== null) return other;
   if (packet?.type === 'RequestVote' || packet?.type === 'PreVote') return vote(step, packet);
   if (packet?.type === 'AppendEntries') return append(step, packet);
@@ -97,9 +97,25 @@ function change({ fired }: Step): ProtocolDecision | null {
   return { question: { type: 'changeMembers' }, answer: 'no', evidence: { type } };
 }
 
+function transfer({ fired }: Step, { leaderActivity, membership }: ProtocolServerView): ProtocolDecision | null {
+  if (fired('holdForTransfer'))
+    return { question: { type: 'redirect', leader: null }, answer: 'no', evidence: { type: 'handsOver' } };
+  if (fired('abandonTransfer'))
+    return { question: { type: 'handOver', to: null }, answer: 'open', evidence: { type: 'noTakeover' } };
+  if (fired('stayQuiet') && membership === 'voter')
+    return { question: { type: 'abstain' }, answer: 'open', evidence: { type: 'noPriority' } };
+  const to = leaderActivity?.transferTo ?? null;
+  if (!fired('beginTransfer') || to === null) return null;
+  const evidence = fired('yieldToPriority') ? ({ type: 'priority' } as const) : null;
+  return { question: { type: 'handOver', to }, answer: 'open', evidence };
+}
+
 function vote({ before, fired }: Step, request: RequestVote | PreVote): ProtocolDecision {
   const isPreVote = request.type === 'PreVote';
   const isGranted = fired('grantVote', 'grantVoteAgain', 'grantPreVote', 'resetTimerByVote');
+  // That a leader is deposed matters more than that it denies its vote.
+  if (!isGranted && fired('leaderStepsDown'))
+    return stepDown(numberComparisonEvidence('term', request.term, before.currentTerm));
   return {
     question: { type: 'vote', candidate: request.from, isPreVote },
     answer: isGranted ? 'yes' : 'no',
@@ -154,7 +170,11 @@ function election({ before, after, fired }: Step, { votes, configuration }: Prot
   const term = after.currentTerm + (isPreVote ? 1 : 0);
   if (after.role !== 'leader' && fired('beginElection', 'electAgain', 'askPreVote')) {
     const isTimeout = !fired('electAtOnce') && (isPreVote || before.role !== 'precandidate');
-    const evidence = isTimeout ? ({ type: 'timeout' } as const) : null;
+    const evidence = isTimeout
+      ? ({ type: 'timeout' } as const)
+      : fired('electAtOnce')
+        ? ({ type: 'told' } as const)
+        : null;
     return { question: { type: 'stand', term, isPreVote }, answer: 'open', evidence };
   }
   const rows = voteTalliesPerVoterSet(configuration, (id) => votes?.[id - 1] ?? 'unknown');

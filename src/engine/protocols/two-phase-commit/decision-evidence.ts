@@ -14,6 +14,13 @@ export function twoPhaseDecisionOf(
     const evidence = rules.includes('keyLocked') ? ({ type: 'locked' } as const) : null;
     return { question: { type: 'prepare' }, answer: rules.includes('voteYes') ? 'yes' : 'no', evidence };
   }
+  const isUndecided = rules.includes('recover') && after.asked.some(({ decision }) => decision === 'abort');
+  if (isUndecided || rules.includes('breakPromise'))
+    return {
+      question: { type: 'transaction' },
+      answer: 'no',
+      evidence: { type: isUndecided ? 'noDecision' : 'timeout' },
+    };
   const counted = after.asked.find((asked) =>
     before.asked.some((old) => old.transaction === asked.transaction && old.decision === null && old !== asked),
   );

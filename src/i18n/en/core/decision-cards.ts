@@ -56,6 +56,12 @@ function decided({ question, answer, asker }: DecisionView): string {
       return `lowers nextIndex of ${server(question.follower)}`;
     case 'redirect':
       return question.leader === null ? 'turns the client away' : `sends the client to ${server(question.leader)}`;
+    case 'handOver':
+      return question.to === null ? 'gives up the handover' : `hands over to ${server(question.to)}`;
+    case 'abstain':
+      return 'starts no election';
+    case 'adopt':
+      return `proposes ${question.value}, not its own ${question.own}`;
     case 'stepDown':
       return 'steps down';
     case 'promise':
@@ -149,6 +155,18 @@ function reason(evidence: DecisionEvidence, asker: number | null): string {
       return 'I do not lead';
     case 'noQuorum':
       return 'no majority answers';
+    case 'handsOver':
+      return 'I am handing over';
+    case 'told':
+      return 'the leader told me to';
+    case 'priority':
+      return 'it has the higher priority';
+    case 'noPriority':
+      return 'my priority is 0';
+    case 'noTakeover':
+      return 'nobody took over in time';
+    case 'noDecision':
+      return 'my log has no commit';
     case 'locked':
       return 'the key is locked';
   }

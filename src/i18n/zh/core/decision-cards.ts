@@ -55,6 +55,12 @@ function decided({ question, answer, asker }: DecisionView): string {
       return `调低 ${server(question.follower)} 的 nextIndex`;
     case 'redirect':
       return question.leader === null ? '回绝客户端' : `让客户端去找 ${server(question.leader)}`;
+    case 'handOver':
+      return question.to === null ? '放弃移交' : `把领导权移交给 ${server(question.to)}`;
+    case 'abstain':
+      return '不参选';
+    case 'adopt':
+      return `提议 ${question.value}，不提自己的 ${question.own}`;
     case 'stepDown':
       return '退位';
     case 'promise':
@@ -148,6 +154,18 @@ function reason(evidence: DecisionEvidence, asker: number | null): string {
       return '我不是领导者';
     case 'noQuorum':
       return '收不到多数派的回复';
+    case 'handsOver':
+      return '我正在移交领导权';
+    case 'told':
+      return '领导者让我参选';
+    case 'priority':
+      return '它的优先级更高';
+    case 'noPriority':
+      return '我的优先级是 0';
+    case 'noTakeover':
+      return '到时还没有谁接任';
+    case 'noDecision':
+      return '日志里没有“提交”';
     case 'locked':
       return '这个键已被锁住';
   }

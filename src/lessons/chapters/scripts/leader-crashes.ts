@@ -133,13 +133,13 @@ const some: ChapterAct = {
     }),
     defineCue('some-twice', on.append(5, 2), '§8', {
       facts: (at) => ({ times: fact.count(times(at, 2)), command }),
-      about: { servers: [2], cells: TWICE, client: true },
+      about: { servers: [2], cells: TWICE, serials: true, client: true },
       holds: (at) => times(at, 2) === 2 && isWaiting(at),
       point: serverHighlightTarget(2),
     }),
     defineCue('some-once', on.clientResponse(), '§8', {
       facts: (at) => ({ value: x(at) }),
-      about: { servers: [2], cells: TWICE, client: true },
+      about: { servers: [2], cells: TWICE, serials: true, client: true },
       holds: (at) => isDoneOnce(at) && times(at, 2) === 2,
     }),
   ],
@@ -172,7 +172,7 @@ const all: ChapterAct = {
     }),
     defineCue('all-once', on.clientResponse(), '§8', {
       facts: (at) => ({ value: x(at), times: fact.count(times(at, 2)) }),
-      about: { servers: [2], cells: TWICE, client: true },
+      about: { servers: [2], cells: TWICE, serials: true, client: true },
       holds: (at) => isDoneOnce(at) && times(at, 2) === 2,
     }),
   ],
@@ -239,13 +239,13 @@ const answer: ChapterAct = {
     }),
     defineCue('answer-retry', on.receive('ClientRequest', 2), '§8', {
       facts: (at) => ({ command, times: fact.count(times(at, 2)) }),
-      about: { servers: [2], cells: TWICE, client: true },
+      about: { servers: [2], cells: TWICE, serials: true, client: true },
       holds: (at) => times(at, 2) === 2 && at.client.pending[0].attempts > 1,
       point: serverHighlightTarget(2),
     }),
     defineCue('answer-once', on.clientResponse(), '§8', {
       facts: (at) => ({ value: x(at) }),
-      about: { servers: [2], cells: TWICE, client: true },
+      about: { servers: [2], cells: TWICE, serials: true, client: true },
       holds: (at) => isDoneOnce(at) && times(at, 2) === 2,
     }),
   ],
