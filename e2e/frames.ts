@@ -156,7 +156,7 @@ async function measure(browser: Browser, url: string, wish: Wish) {
 /** The space-time diagram of a long run, moved or zoomed in every frame. */
 async function measureDiagram(browser: Browser, url: string) {
   const { page, session } = await open(browser, url, { seconds: TRACED });
-  const canvas = page.locator('.diagram canvas');
+  const canvas = page.locator('.diagram canvas').first();
   await canvas.waitFor({ timeout: 120_000 });
   await page.waitForFunction(
     (time) => location.hash.includes(`t=${time}&`) && document.querySelector('[data-rows]') !== null,

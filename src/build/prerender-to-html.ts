@@ -125,8 +125,6 @@ const UNUSED_ATTRIBUTES = [
   'aria-valuetext',
   'data-tip',
   'data-cover',
-  'data-label',
-  'data-live',
   'data-server',
   'type',
 ];

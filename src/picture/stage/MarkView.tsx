@@ -70,16 +70,26 @@ export const MarkView = memo(function MarkView({ mark, isSelected, reach }: Mark
     );
   }
   if (mark.type === 'server') {
-    const { id, r, description } = mark;
+    const { id, r, description, hint } = mark;
+    // Scripts read a server's name, term, vote and commitIndex from `data-server`, so its value stands beside that.
     return (
-      <g {...shared} data-server={id} className={`server look-${lookOf(mark)}${isSelected ? ' is-selected' : ''}`}>
-        <Server mark={mark} />
-        <Handle
-          r={Math.max(18, r * TIMER_RING_RADIUS_RATIO)}
-          arcs={r * SELECTION_ARC_RADIUS_RATIO}
-          {...{ description, reach, isSelected }}
-        />
-      </g>
+      <>
+        <g {...shared} data-server={id} className={`server look-${lookOf(mark)}${isSelected ? ' is-selected' : ''}`}>
+          <Server mark={mark} />
+          {hint ? <title>{hint}</title> : null}
+          <Handle
+            r={Math.max(18, r * TIMER_RING_RADIUS_RATIO)}
+            arcs={r * SELECTION_ARC_RADIUS_RATIO}
+            {...{ description, reach, isSelected }}
+          />
+        </g>
+        {mark.value == null ? null : (
+          // biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing in it can have the focus.
+          <g {...shared} className={`held-value look-${lookOf(mark)}`} aria-hidden="true">
+            <ServerValue mark={mark} />
+          </g>
+        )}
+      </>
     );
   }
   if (mark.type === 'timer') {
@@ -244,6 +254,21 @@ const Shape = memo(function Shape({ mark }: { readonly mark: Exclude<Mark, Serve
 const lookOf = ({ role, status, apart, showsRole }: ServerMark) =>
   serverBadgeStyleOf(showsRole ? role : 'follower', status, showsRole ? apart : null);
 
+/** The largest font, up to `most`, in which a text fits a width. */
+const fontOf = (text: string, most: number, width: number): number =>
+  tenth(Math.max(12, Math.min(most, (width * 12) / estimateTextWidth(text, 12))));
+
+/** The one value that a server holds, in its middle. */
+function ServerValue({ mark: { value, r, termText } }: { readonly mark: ServerMark }) {
+  const holdsTerm = termText !== '' && termBeside(r) === null;
+  const font = fontOf(value ?? '', r * (holdsTerm ? 0.52 : 0.62), r * 1.7);
+  return (
+    <text className="server-name server-value" fontSize={font} y={tenth(r * (holdsTerm ? 0.16 : 0.36))}>
+      {fitText(value ?? '', r * 1.85, font)}
+    </text>
+  );
+}
+
 const Server = memo(function Server({ mark }: { readonly mark: ServerMark }) {
   const { name, value = null, term, termText, letter, former, formerLook, role, status, apart } = mark;
   const r = tenth(mark.r);
@@ -253,10 +278,7 @@ const Server = memo(function Server({ mark }: { readonly mark: ServerMark }) {
   const holdsTerm = termText !== '' && beside === null;
   const isLong = estimateTextWidth(termText, chip) + chip * 0.6 < r * 1.8;
   const room = r * (holdsTerm ? 1.6 : 1.85);
-  const fontOf = (text: string, most: number, width: number) =>
-    tenth(Math.max(12, Math.min(most, (width * 12) / estimateTextWidth(text, 12))));
   const font = value === null ? fontOf(name, Math.min(22, r * 0.56), room) : fontOf(name, r * 0.32, r * 1.2);
-  const valueFont = fontOf(value ?? '', r * (holdsTerm ? 0.52 : 0.62), r * 1.7);
   const nameY = value !== null ? -r * (holdsTerm ? 0.44 : 0.34) : holdsTerm ? -r * 0.12 : font * 0.35;
   const hasBadge = look !== 'follower' && (letter !== '' || look !== role) && (r >= 15 || status !== 'up');
   return (
@@ -273,11 +295,6 @@ const Server = memo(function Server({ mark }: { readonly mark: ServerMark }) {
       <text className="server-name" fontSize={font} y={tenth(nameY)}>
         {fitText(name, room + 4, font)}
       </text>
-      {value !== null && (
-        <text className="server-name server-value" fontSize={valueFont} y={tenth(r * (holdsTerm ? 0.16 : 0.36))}>
-          {fitText(value, r * 1.85, valueFont)}
-        </text>
-      )}
       {holdsTerm && (
         <TermChip
           term={term}

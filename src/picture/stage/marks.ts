@@ -47,6 +47,8 @@ export interface ServerMark extends MarkBase {
   readonly r: number;
   readonly name: string;
   readonly description: string;
+  /** What pointing at it tells: its vote and its commitIndex. */
+  readonly hint?: string;
   readonly role: Role;
   readonly status: HostStatus;
   readonly apart: 'learner' | 'spare' | null;

@@ -3,7 +3,7 @@ import { entriesBetween, type Operation, type ServerId } from '../../engine/clus
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { estimateTextWidth } from '../shared/geometry';
 import { currentLeader } from '../shared/membership-status';
-import { describeServer, serverStateText, specialStandingText } from '../texts/server-labels';
+import { describeServer, serverHint, serverStateText, specialStandingText } from '../texts/server-labels';
 import { fitText } from './cell-texts';
 import { LINGER } from './effects';
 import { NEXT_INDEX } from './log-marks';
@@ -51,6 +51,7 @@ function marksOfServer(scene: StageScene, server: ServerView, isCounting: boolea
     ...{ id, x, y, r: layout.r, opacity, role, status, apart, showsRole, term },
     name: scene.nameOf(id),
     description: describeServer(state, texts, note ?? logDescription(scene, server)),
+    hint: scene.view.subject === undefined && scene.shows('terms') ? serverHint(server, texts) : '',
     letter: texts.letters[role],
     formerLook: showsRole || before === 'crashed' ? (before ?? '') : 'follower',
     former: changed === undefined ? 0 : 1 - scene.effect(changed.at),

@@ -1,3 +1,4 @@
+import type { ServerView } from '../../engine/trace/frame-types';
 import type { StageServerState } from '../stage/server-state';
 import type { StageTexts } from '../stage/stage-types';
 
@@ -30,6 +31,12 @@ export function serverStateText(
   if (status === 'crashed') return texts.crashed;
   if (status === 'paused') return texts.paused;
   return membership === 'learner' || membership === 'spare' ? texts.standing[membership] : texts.says(stateLabel);
+}
+
+/** What a server knows and the stage has no room to write. A crash makes it forget its commitIndex. */
+export function serverHint({ votedFor, commitIndex, status }: ServerView, texts: StageTexts): string {
+  const vote = votedFor === null ? texts.noVote : texts.voted(votedFor);
+  return [vote, status === 'crashed' ? '' : texts.commit(commitIndex)].filter(Boolean).join(' · ');
 }
 
 /** The description for screen readers. */
