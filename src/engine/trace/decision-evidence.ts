@@ -37,8 +37,8 @@ export type DecisionSubject =
   | { readonly type: 'compact' | 'install'; readonly from: LogIndex; readonly to: LogIndex }
   /** Whether to answer a read, and whether to change the members. */
   | { readonly type: 'read' | 'changeMembers' }
-  /** Whether to pass its lead on, and to give that up. */
-  | { readonly type: 'handOver'; readonly to: ServerId | null }
+  /** Whether to pass its lead on; without an heir, to give that up. */
+  | { readonly type: 'handOver'; readonly heir: ServerId | null }
   /** Whether to propose a value that others have accepted, in place of its own. */
   | { readonly type: 'adopt'; readonly value: string; readonly own: string }
   | { readonly type: 'abstain' }

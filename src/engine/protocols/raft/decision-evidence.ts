@@ -101,13 +101,13 @@ function transfer({ fired }: Step, { leaderActivity, membership }: ProtocolServe
   if (fired('holdForTransfer'))
     return { question: { type: 'redirect', leader: null }, answer: 'no', evidence: { type: 'handsOver' } };
   if (fired('abandonTransfer'))
-    return { question: { type: 'handOver', to: null }, answer: 'open', evidence: { type: 'noTakeover' } };
+    return { question: { type: 'handOver', heir: null }, answer: 'open', evidence: { type: 'noTakeover' } };
   if (fired('stayQuiet') && membership === 'voter')
     return { question: { type: 'abstain' }, answer: 'open', evidence: { type: 'noPriority' } };
   const to = leaderActivity?.transferTo ?? null;
   if (!fired('beginTransfer') || to === null) return null;
   const evidence = fired('yieldToPriority') ? ({ type: 'priority' } as const) : null;
-  return { question: { type: 'handOver', to }, answer: 'open', evidence };
+  return { question: { type: 'handOver', heir: to }, answer: 'open', evidence };
 }
 
 function vote({ before, fired }: Step, request: RequestVote | PreVote): ProtocolDecision {

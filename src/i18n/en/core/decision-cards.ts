@@ -57,7 +57,7 @@ function decided({ question, answer, asker }: DecisionView): string {
     case 'redirect':
       return question.leader === null ? 'turns the client away' : `sends the client to ${server(question.leader)}`;
     case 'handOver':
-      return question.to === null ? 'gives up the handover' : `hands over to ${server(question.to)}`;
+      return question.heir === null ? 'gives up the handover' : `hands over to ${server(question.heir)}`;
     case 'abstain':
       return 'starts no election';
     case 'adopt':

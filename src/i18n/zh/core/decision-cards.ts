@@ -56,7 +56,7 @@ function decided({ question, answer, asker }: DecisionView): string {
     case 'redirect':
       return question.leader === null ? '回绝客户端' : `让客户端去找 ${server(question.leader)}`;
     case 'handOver':
-      return question.to === null ? '放弃移交' : `把领导权移交给 ${server(question.to)}`;
+      return question.heir === null ? '放弃移交' : `把领导权移交给 ${server(question.heir)}`;
     case 'abstain':
       return '不参选';
     case 'adopt':
