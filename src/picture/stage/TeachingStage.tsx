@@ -4,9 +4,10 @@ import { type PointerEvent, type ReactNode, useEffect, useRef } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
 import { useSize } from '../../ui/useSize';
 import type { StageSelectionTarget } from '../shared/decision-to-show';
-import { roundToTenth, type Size } from '../shared/geometry';
+import type { Size } from '../shared/geometry';
 import { preventTouchScroll } from '../shared/prevent-touch-scroll';
 import { useTextScale } from '../shared/useTextScale';
+import { viewBoxOf } from './camera';
 import { MarkView } from './MarkView';
 import type { Mark, MessageHandle } from './marks';
 import { PartitionDragPreview } from './NetworkWalls';
@@ -80,7 +81,7 @@ export function StageDrawing(props: StageDrawingProps) {
       ref={svg}
       className={`stage-svg teaching-stage is-${view.arrangement}${view.subject ? ' is-telling' : ''}${onCut ? ' is-cutting' : ''}`}
       {...size}
-      viewBox={[camera.x, camera.y, camera.width, camera.height].map(roundToTenth).join(' ')}
+      viewBox={viewBoxOf(camera)}
       role="group"
       aria-label={texts.name}
       {...events}

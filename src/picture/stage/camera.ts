@@ -1,6 +1,6 @@
 /** The part of the layout that fills the stage, and the way from one part to another. */
 import { extent, interpolateZoom, least, type ZoomView } from 'd3';
-import { type Box, distance, type Point, type Size } from '../shared/geometry';
+import { type Box, distance, type Point, roundToTenth, type Size } from '../shared/geometry';
 import { boxAround } from '../shared/label-placer';
 import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
 import { logBoxes } from './free-space';
@@ -46,6 +46,8 @@ export function cameraOf(scene: StageScene): Box {
   if (width >= size.width) return { x: 0, y: 0, ...size };
   return boxOf([(left + right) / 2, (top + bottom) / 2, width], size);
 }
+
+export const viewBoxOf = ({ x, y, width, height }: Box): string => [x, y, width, height].map(roundToTenth).join(' ');
 
 /** @param t 0 to 1 */
 export const cameraBetween = (from: Box, to: Box, t: number): Box =>

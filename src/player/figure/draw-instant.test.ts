@@ -11,3 +11,13 @@ test('the Share panel gives the picture of raftarium draw', () => {
   const options = { texts: figureTextsIn('en').stage, theme: 'auto' } as const;
   expect(drawInstant({ trace: createTrace(run), time, broken: null }, options).svg).toBe(draw(text));
 });
+
+test('a file shows what the camera frames', () => {
+  const widthsOf = (view: string) =>
+    [...draw(`servers 3\nas ring\n> Look.\n${view}`).matchAll(/viewBox="\S+ \S+ (\S+)/g)].map(([, width]) =>
+      Number(width),
+    );
+  const [whole, closeUp] = widthsOf('focus S1');
+  expect(closeUp).toBeLessThan(whole / 2);
+  expect(widthsOf('focus all')).toHaveLength(1);
+});

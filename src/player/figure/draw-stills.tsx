@@ -2,6 +2,7 @@
 import type { Violation } from '../../engine/invariants/safety-property';
 import { type Box, estimateTextWidth } from '../../picture/shared/geometry';
 import { boxAround } from '../../picture/shared/label-placer';
+import { viewBoxOf } from '../../picture/stage/camera';
 import { logBoxes } from '../../picture/stage/free-space';
 import { MarkView } from '../../picture/stage/MarkView';
 import type { Mark } from '../../picture/stage/marks';
@@ -97,14 +98,18 @@ function linesOf(sentence: string, width: number): string[] {
 function layOut(still: Still, { texts, width = USUAL_WIDTH }: DrawingOptions) {
   const height = stageHeightOf(still.trace.run.config.servers, still.view.arrangement);
   const view = still.sentence || still.move !== undefined ? still.view : { ...still.view, subject: undefined };
-  const { marks, layout, walls } = stagePicture({ ...still, view }, still.move ?? null, {
+  const { marks, layout, camera, walls } = stagePicture({ ...still, view }, still.move ?? null, {
     size: { width, height },
     texts,
     broken: still.broken,
   });
   // A straight wall ends with the picture; a closed one goes around servers.
   const enclosed = walls.closed.flat().map((point) => boxAround(point, 2 * isolationWallRadius(layout) + 10));
-  return { still, marks, box: around([...marks.flatMap(boxesOf), ...enclosed, ...logBoxes(layout)]) };
+  const closeUp = camera.width < layout.size.width - 0.5 ? { camera, size: layout.size } : null;
+  const boxes = closeUp
+    ? [{ x: 0, y: 0, ...layout.size }]
+    : [...marks.flatMap(boxesOf), ...enclosed, ...logBoxes(layout)];
+  return { still, marks, closeUp, box: around(boxes) };
 }
 
 type Panel = ReturnType<typeof layOut>;
@@ -143,6 +148,9 @@ function panelsOf(stills: readonly Still[], options: DrawingOptions): Panel[] {
   return panels.map((panel) => ({ ...panel, box }));
 }
 
+const viewsOf = (marks: readonly Mark[]) =>
+  marks.map((mark) => <MarkView key={mark.key} mark={mark} isSelected={false} reach="none" />);
+
 function drawPanels(
   panels: readonly Panel[],
   { texts, theme, title, hasBackground }: DrawingOptions,
@@ -150,7 +158,7 @@ function drawPanels(
 ): Drawing {
   const { width } = panels[0].box;
   let height = -SENTENCE.gap;
-  const drawn = panels.map(({ still: { sentence }, marks, box }) => {
+  const drawn = panels.map(({ still: { sentence }, marks, closeUp, box }) => {
     const top = height + SENTENCE.gap;
     const lines = linesOf(sentence ?? '', width - 2 * MARGIN);
     height = top + box.height + heightOfLines(lines.length);
@@ -161,9 +169,15 @@ function drawPanels(
     });
     return (
       <g key={top} transform={`translate(${-box.x} ${top - box.y})`}>
-        {[...marks, ...said].map((mark) => (
-          <MarkView key={mark.key} mark={mark} isSelected={false} reach="none" />
-        ))}
+        {closeUp === null ? (
+          viewsOf(marks)
+        ) : (
+          // biome-ignore lint/a11y/noSvgWithoutTitle: the picture around it has the title.
+          <svg {...closeUp.size} viewBox={viewBoxOf(closeUp.camera)}>
+            {viewsOf(marks)}
+          </svg>
+        )}
+        {viewsOf(said)}
       </g>
     );
   });

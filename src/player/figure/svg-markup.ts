@@ -68,10 +68,12 @@ const PAINTED = /^(?:fill|stroke|opacity|paint-order|text-anchor|font-(?:size|we
 /** Preact adds `class` beside `className`. */
 const PAGE_ONLY = /^(?:aria-|data-|role$|tabindex$|class$)/i;
 
+const attributeOf = (prop: string) => (prop === 'viewBox' ? prop : prop.replace(/[A-Z]/g, '-$&').toLowerCase());
+
 const kebab = (props: object): Style =>
   Object.fromEntries(
     Object.entries(props).flatMap(([name, value]) =>
-      value == null || PAGE_ONLY.test(name) ? [] : [[name.replace(/[A-Z]/g, '-$&').toLowerCase(), String(value)]],
+      value == null || PAGE_ONLY.test(name) ? [] : [[attributeOf(name), String(value)]],
     ),
   );
 

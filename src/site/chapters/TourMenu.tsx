@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { type ChapterCaptions, TOUR_TEXTS, useTexts } from '../../i18n';
 import { LazyLectureDownloads } from '../../player/lecture/lazy-lecture-components';
 import { exampleAddress, handoutAddress } from '../../player/route';
-import { Dialog, Icon, MenuButton, type MenuItem } from '../../ui';
+import { Dialog, Icon, MenuButton, type MenuItem, PanelBody } from '../../ui';
 import { sceneTextIn } from './tour-word';
 
 interface TourMenuProps {
@@ -50,7 +50,9 @@ export function TourMenu({ cue, act, captions, onTakeOver }: TourMenuProps) {
       </MenuButton>
       {isDownloading && (
         <Dialog title={texts.download} closeLabel={app.close} onClose={() => setDownloading(false)}>
-          <LazyLectureDownloads address={LECTURE} />
+          <PanelBody label={texts.download}>
+            <LazyLectureDownloads address={LECTURE} />
+          </PanelBody>
         </Dialog>
       )}
     </>

@@ -65,7 +65,7 @@ export const TOUR_SCENES: readonly TourScene[] = [
   },
   {
     section: '§5.3',
-    start: `S1: leader, term 1; S2: term 1; S3: term 1; delay 16 ms; ${PLAIN}; hide logs timers terms values`,
+    start: `servers 3; S1: leader, term 1; delay 16 ms; ${PLAIN}; hide logs timers terms values`,
     steps: [
       step('ready', '', {}, { part: 'write', invites: 'write' }),
       step('request', 'write x←tea at S1, only to S2, until sent', { servers: [1], client: true }),
@@ -82,7 +82,7 @@ export const TOUR_SCENES: readonly TourScene[] = [
   },
   {
     section: '§5.2, §5.4.1',
-    start: `S1: 1:x←tea |, leader; S2: 1:x←tea |; S3: term 1; delay 16 ms; heartbeat 110 ms; timeout 200 ms; ${PLAIN}; hide timers client terms`,
+    start: `S1: 1:x←tea |, leader; S2: 1:x←tea |; S3:; delay 16 ms; heartbeat 110 ms; timeout 200 ms; ${PLAIN}; hide timers client terms`,
     steps: [
       step('what-if', '', {}, { part: 'crash', invites: 'crash' }),
       step('silence', 'show timers; crash S1; wait 150 ms', { timers: true }),
