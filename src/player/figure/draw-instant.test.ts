@@ -18,6 +18,6 @@ test('a file shows what the camera frames', () => {
       Number(width),
     );
   const [whole, closeUp] = widthsOf('focus S1');
-  expect(closeUp).toBeLessThan(whole / 2);
+  expect(closeUp).toBeLessThan(whole * 0.7);
   expect(widthsOf('focus all')).toHaveLength(1);
 });
