@@ -105,7 +105,7 @@ test('a lecturer finds lectures, handouts and a course to copy', async ({ page, 
   expect(await accessibilityViolations(page)).toEqual([]);
 
   await page.goto('./#story=paxos');
-  await expect(page.getByText('1 of 14')).toBeVisible();
+  await expect(page.getByText('1 of 15')).toBeVisible();
   // The keys are there a moment after the chapter.
   await expect(async () => {
     await page.keyboard.press('s');
@@ -114,11 +114,11 @@ test('a lecturer finds lectures, handouts and a course to copy', async ({ page, 
   await expect(page.getByRole('link', { name: 'Leave' })).toBeAttached();
   // It plays there by itself; a second press on a busy machine could mean the step after.
   await page.keyboard.press('PageDown');
-  await expect(page.getByText('2 of 14')).toBeVisible();
+  await expect(page.getByText('2 of 15')).toBeVisible();
   expect(await accessibilityViolations(page)).toEqual([]);
   await page.getByRole('link', { name: 'Leave' }).click();
   await expect(page).toHaveURL(/#story=paxos&cue=/);
-  await expect(page.getByText('2 of 14')).toBeVisible();
+  await expect(page.getByText('2 of 15')).toBeVisible();
 
   // From the browser's menu, the whole window is printed, not what fits on a sheet of it.
   await page.emulateMedia({ media: 'print' });

@@ -179,10 +179,15 @@ function placeTally(
   replies: readonly Journey[],
 ): Tally {
   const { question } = decision;
+  // The refusal of a leader that steps down is counted, but does not fly as a pip.
+  const votedAt = (voter: ServerId) => counts.findLast((one) => one.asker === voter && one.question.type === 'win')?.at;
   const arrival = (voter: ServerId) =>
     (question.type === 'commit'
       ? confirmedAt(counts, voter, question.index)
-      : replies.findLast(({ flight, end }) => flight.packet.from === voter && end?.isLost === false)?.end?.at) ?? -1;
+      : Math.max(
+          replies.findLast(({ flight, end }) => flight.packet.from === voter && end?.isLost === false)?.end?.at ?? -1,
+          votedAt(voter) ?? -1,
+        )) ?? -1;
   const rows = count.rows.map(({ voters, votes, majority }) => {
     const order = (i: number) => (voters[i] === server ? -2 : arrival(voters[i])) * (votes[i] === 'refused' ? -1 : 1);
     const sorted = [...voters.keys()].sort((a, b) => order(a) - order(b));
