@@ -53,13 +53,13 @@ test('the reader sends a word, crashes the leader, predicts, draws the cut and t
   await drawBetween(page, [5, 1], [3, 4]);
   await expect(page.getByText(/^Once more/)).toBeVisible();
   await drawBetween(page, [1, 2], [3, 4]);
-  await expect(sentence(page)).toHaveText('No message gets across the cut.');
+  await expect(sentence(page)).toContainText('In this partition');
 
   await goOnTo(page, 'end');
-  await expect(page.locator('.server-value')).toHaveText(Array(5).fill('owl'));
+  await expect(page.locator('[data-cell$=" 1"]')).toHaveText(Array(5).fill('owl'));
   await page.getByRole('button', { name: 'Break it yourself' }).click();
   await expect(page).toHaveURL(/#run=.*&back=tour\.end$/);
-  await expect(page.locator('.server-value')).toHaveText(Array(5).fill('owl'));
+  await expect(page.locator('[data-cell$=" 1"]')).toHaveText(Array(5).fill('owl'));
 });
 
 test('it plays by itself, and a scene opens as text', async ({ page }) => {
@@ -68,5 +68,5 @@ test('it plays by itself, and a scene opens as text', async ({ page }) => {
   await expect(sentence(page)).toContainText('it becomes a candidate');
   await page.getByRole('button', { name: 'More' }).click();
   await page.getByRole('menuitem', { name: 'Edit this scene as text' }).click();
-  await expect(page.locator('.cm-content')).toContainText('Every server starts as a **follower**.');
+  await expect(page.locator('.cm-content')).toContainText('every server is a **follower**.');
 });

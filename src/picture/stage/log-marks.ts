@@ -44,7 +44,9 @@ function commitmentOf(scene: StageScene, holder: ServerView, entry: Entry): Pick
   const wasCommitted =
     scene.history.committed.some((log) => has(log, entry)) ||
     scene.view.safe?.some(({ index, term }) => index === entry.index && term === entry.term);
-  return { solid: wasCommitted ? 1 : Math.max(...scene.frame.servers.map(knows)), filled };
+  const solid = wasCommitted ? 1 : Math.max(...scene.frame.servers.map(knows));
+  // Without indexes there is no commitIndex, and nobody asks who knows.
+  return { solid, filled: scene.shows('indexes') ? filled : solid };
 }
 
 /** An entry as it stands in the log of a server. */

@@ -10,7 +10,7 @@ import { chapter } from '../../lessons/chapters/tour/tour';
 import { logCommandLabel } from '../../picture/logs/entry-labels';
 import { planMove } from '../../player/steps/move';
 import { readingTimeOf } from '../../player/steps/pacing';
-import { stepsOfChapter } from '../../testing/chapter-films';
+import { stepsOfChapter, stillsOfChapter } from '../../testing/chapter-films';
 import { expectGolden } from '../../testing/golden';
 import { findProtocolViolations } from '../../testing/protocol-run-helpers';
 import { localizeRunValues } from './localize-run';
@@ -36,6 +36,12 @@ test('each sentence stands beside the state that it tells of', () => {
     ({ cue, act, time }) => `${english.cues[cue.id].say}\n  ${stateOf(runOfChapterAct(chapter, act).run as Run, time)}`,
   );
   expectGolden('tour', lines.join('\n'));
+});
+
+test('the candidate that refuses its vote says so, and why', async () => {
+  const still = (await stillsOfChapter('tour', 'en')).find(({ id }) => id === 'refused');
+  const cards = still?.marks.flatMap((mark) => (mark.type === 'card' ? `${mark.card.title}: ${mark.card.reason}` : []));
+  expect(cards).toEqual(['S2 denies S3 its vote: S3’s log is empty, mine is not']);
 });
 
 test('no scene breaks a promise', async () => {
@@ -82,7 +88,7 @@ test('the reader’s word takes the place of the tea, and trades places with a w
   expect(withWord(english, ' $& ').cues.remembers.say).toBe('The server remembers “$&”.');
   const { words, cues } = withWord(english, 'milk');
   expect(words).toEqual({ tea: 'milk', milk: 'tea', cake: 'cake' });
-  expect(cues.overwritten.say).toBe('“tea” was never committed, so “milk” replaces it.');
+  expect(cues.overwritten.say).toBe('Nobody was promised that “tea” is safe, so “milk” replaces it.');
 });
 
 test('whoever takes over in the middle of the split vote gets a cluster that elects a leader', () => {

@@ -114,7 +114,7 @@ function vote({ before, fired }: Step, request: RequestVote | PreVote): Protocol
   const isPreVote = request.type === 'PreVote';
   const isGranted = fired('grantVote', 'grantVoteAgain', 'grantPreVote', 'resetTimerByVote');
   // That a leader is deposed matters more than that it denies its vote.
-  if (!isGranted && fired('leaderStepsDown'))
+  if (!isGranted && before.role === 'leader' && fired('leaderStepsDown'))
     return stepDown(numberComparisonEvidence('term', request.term, before.currentTerm));
   return {
     question: { type: 'vote', candidate: request.from, isPreVote },
