@@ -33,7 +33,7 @@ export function carriedBy(scene: StageScene, journey: Journey, message: Message,
   const isRepeat = repeatsEarlier(scene, journey);
   const hasEntries = request?.type === 'append' && !isRepeat && layout.columns > 0;
   const entries = hasEntries ? entriesIn(scene, journey, message, request, hue) : null;
-  if (entries !== null || layout.isSmall || !scene.emphasis.hasWords) return entries;
+  if (entries !== null || layout.isSmall || !scene.emphasis.hasWords(journey)) return entries;
   /** @param start where it leaves a row */
   const saying = (words: readonly string[], start: Point, chips: readonly EntryMark[] = []): Carried => {
     const lines = words.flatMap((line) => (line === '' ? [] : fitText(line, MAX_LINE_WIDTH, ENVELOPE_FONT)));
@@ -59,7 +59,8 @@ export function carriedBy(scene: StageScene, journey: Journey, message: Message,
     if (words === undefined || isRepeat || scene.emphasis.message(journey) < 1 || isCutWithOthers(scene, journey))
       return null;
     const chips = chipsOf(scene, journey, label);
-    const { way, mark } = saying(words, pastEnd(scene, from), chips);
+    const { way, mark: plain } = saying(words, pastEnd(scene, from), chips);
+    const mark = { ...plain, layer: chips.length > 0 ? LAYER.entries : LAYER.pips };
     const clear = layout.arrangement === 'ring' && journey.flight.dropReason !== 'cut' ? clearOfEnds(way, mark) : way;
     // A step about messages may stop at the very instant at which one leaves.
     if (subject.messages !== true) return { way: clear, mark };

@@ -11,12 +11,14 @@ interface CellText {
 }
 
 /** The term above the command; in a low cell before it; and alone where the command has no room. */
-export function cellTexts({ width, height, termText, termNumber, label }: EntryMark): CellText[] {
+export function cellTexts({ width, height, termText, termNumber, label: whole }: EntryMark): CellText[] {
   const room = width - 6;
   const fontFor = (text: string, most: number, space = room) =>
     Math.floor(clamp((space * 12) / Math.max(1, estimateTextWidth(text, 12)), 12, most));
   const centred = (text: string, font: number, isTerm: boolean, x = 0) => ({ text, font, x, y: font * 0.35, isTerm });
   const fits = (text: string, space = room) => estimateTextWidth(text, 12) <= space;
+  // Where a request has its number, that matters more than its command.
+  const label = fits(whole) ? whole : (/ (#\d+)$/.exec(whole)?.[1] ?? whole);
   if (termNumber === '') {
     const font = fontFor(label, clamp(height * 0.5, 12, 18));
     return [centred(fitText(label, room, font), font, false)];

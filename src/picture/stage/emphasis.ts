@@ -41,8 +41,8 @@ export interface Emphasis {
   message(journey: Journey): number;
   /** What is left of a message when its step comes to rest. */
   atRest(journey: Journey): number;
-  /** Whether messages say what they are. Where they are many, their words would hide each other. */
-  readonly hasWords: boolean;
+  /** Whether a message says what it is. Where they are many, only those of a step's own event do. */
+  hasWords(journey: Journey): boolean;
   /** Of tallies and verdicts, whose place a claim takes. */
   readonly counts: number;
 }
@@ -108,7 +108,9 @@ export function emphasisOf(scene: Situation): Emphasis {
     timers: subject.timers || !scene.shows('logs') || (isLeaderless && view.subject === undefined) ? 1 : 0.45,
     message,
     atRest: (journey) => (rest === 0 || isTold(journey) ? 1 : 1 - rest),
-    hasWords: view.subject !== undefined || worded.length <= MAX_WORDED,
+    hasWords: ({ flight }) =>
+      worded.length <= MAX_WORDED ||
+      (view.subject !== undefined && (scene.kit.hasRoles || flight.sentAt >= (since ?? 0))),
     counts: claim === undefined ? 1 : 1 - progress.claimed,
   };
 }

@@ -38,7 +38,7 @@ export function pictureOfCue(chapter: Chapter, { cue, act, index }: CuePosition)
   return {
     arrangement: isRows ? 'rows' : 'ring',
     focus: cue.focus,
-    isChosen: cue.without !== undefined,
+    isChosen: hasLogs && cue.without !== undefined,
     expectsClient: cue.invites === 'write',
     showsNext: stage === 'next',
     words: chapter.words ? {} : undefined,

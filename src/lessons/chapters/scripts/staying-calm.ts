@@ -71,6 +71,7 @@ export const chapter: Chapter = {
         defineCue('again', on.elected(3), '§5.2; D§9.6', {
           tryAt: 'cut',
           about: { servers: [3] },
+          without: ['verdicts'],
           holds: (at) => at.leaders.join() === '3' && at.server(3).currentTerm === 7,
           point: serverHighlightTarget(3),
         }),
@@ -96,6 +97,7 @@ export const chapter: Chapter = {
           {
             pause: 'midway',
             about: { servers: [5] },
+            without: ['verdicts'],
             holds: (at) => at.flights('PreVote').length === 4 && !at.isPartitioned(5, 1) && at.term === 1,
           },
         ),
