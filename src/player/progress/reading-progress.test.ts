@@ -29,7 +29,8 @@ test('a chapter that was read stays read, whichever version of it that was', () 
     'log-replication': { cue: 'round', step: 16 },
     partition: { cue: 'end', step: 14 },
     reads: { cue: 'off-consul', step: 22 },
-    paxos: { cue: 'end', step: 14 },
+    paxos: { cue: 'slots', step: 14 },
+    'election-timeouts': { cue: 'end', step: 8 },
   };
   const storage = storageOf(JSON.stringify({ last: 'paxos', places: ends }));
   saveReadingStep('replicated-state', { cue: 'dead', step: 3 }, storage);
