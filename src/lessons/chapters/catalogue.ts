@@ -25,7 +25,7 @@ interface ReleasedChapter {
 }
 
 /** Raft in ten minutes. It is played like a chapter, but stands before them, without a number. */
-export const TOUR: ChapterCatalogueEntry = { id: 'tour', steps: 62, load: () => import('./tour/tour') };
+export const TOUR: ChapterCatalogueEntry = { id: 'tour', steps: 63, load: () => import('./tour/tour') };
 
 /** All chapters in order. Each one is loaded when it is opened. */
 export const CHAPTERS: readonly ChapterCatalogueEntry[] = [

@@ -88,7 +88,7 @@ test('the reader’s word takes the place of the tea, and trades places with a w
   expect(withWord(english, ' $& ').cues.remembers.say).toBe('The server remembers “$&”.');
   const { words, cues } = withWord(english, 'milk');
   expect(words).toEqual({ tea: 'milk', milk: 'tea', cake: 'cake' });
-  expect(cues.overwritten.say).toBe('Nobody was promised that “tea” is safe, so “milk” replaces it.');
+  expect(cues.overwritten.say).toBe('The new leader’s log wins: “milk” replaces the uncommitted “tea”.');
 });
 
 test('whoever takes over in the middle of the split vote gets a cluster that elects a leader', () => {

@@ -59,6 +59,7 @@ export const TOUR_SCENES: readonly TourScene[] = [
       step('asks', 'focus all; go on until sent'),
       step('votes', 'go on until sent'),
       step('leader', 'go on until S1 leads', { servers: [1] }),
+      step('only-one', '', { servers: [1] }),
       step('heartbeats', 'hide tallies; show timers; go on until sent', { heartbeats: true }),
       step('calm', 'wait 250 ms', { heartbeats: true }),
     ],
