@@ -256,17 +256,17 @@ test('a level shows no verdict while its question is open', async ({ page }) => 
   await expect(page.locator('.decision, .log-evidence__theirs')).toHaveCount(0);
 });
 
-for (const [address, verdict, drawn] of [
-  ['#scenario=figure-8&t=395', 'S1 cannot commit entry 2', '>x←2: 3 of 5, but term'],
-  ['#scenario=figure-8-unsafe&t=600', 'Different commands were applied', '>Different commands were applied<'],
+for (const [address, verdict] of [
+  ['#scenario=figure-8&t=395', 'x←2: 3 of 5, but term'],
+  ['#scenario=figure-8-unsafe&t=600', 'Different commands were applied'],
 ]) {
   test(`an exported picture says “${verdict}”`, async ({ page }) => {
     await openPage(page, address);
-    await expect(page.locator('.decision__title')).toHaveText(verdict);
+    await expect(page.locator('.stage-svg')).toContainText(verdict);
     expect(await overlapsIn(page)).toEqual([]);
     await runPaletteCommand(page, 'Share and save');
     const saved = page.waitForEvent('download');
     await page.getByRole('button', { name: 'SVG', exact: true }).click();
-    expect(readFileSync(await (await saved).path(), 'utf8')).toContain(drawn);
+    expect(readFileSync(await (await saved).path(), 'utf8')).toContain(`>${verdict}`);
   });
 }

@@ -7,6 +7,7 @@ import {
   expect,
   linkTo,
   openPage,
+  presetSettings,
   quietRun,
   serverIdOf,
   serverLocator,
@@ -309,6 +310,8 @@ test('in the sandbox a leader is elected within seconds, with an explanation', a
 });
 
 test('from page to page nothing is lost', async ({ page }) => {
+  // With the timeline open, a paused run stays paused after an action.
+  await presetSettings(page, { drawers: ['timeline'] });
   await page.goto('./#scenario=figure-8&t=440');
   await expect(serverLocator(page, 5)).toHaveAccessibleName(/crashed/);
   await page.keyboard.press('2');
