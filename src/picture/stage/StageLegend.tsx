@@ -315,7 +315,11 @@ function Cross({ x, y, thin }: { x: number; y: number; thin: boolean }) {
   );
 }
 
-function LogItems({ texts: { legend } }: { texts: LegendTexts }) {
+function LogItems({ texts: { legend, verdicts } }: { texts: LegendTexts }) {
+  const entry = {
+    ...{ ...PLACE, type: 'entry', height: 36, term: 4, termText: '', termNumber: '', look: 'stored' },
+    ...{ solid: 1, filled: 1, emphasis: 0, degrees: 0 },
+  } as const;
   return (
     <>
       <Item text={legend.committed} height={36}>
@@ -335,18 +339,23 @@ function LogItems({ texts: { legend } }: { texts: LegendTexts }) {
         <Cell text={legend.cell} x={23} committed={false} />
         <path className="legend-commit" d="M0 -18V18" />
       </Item>
-      <Item text={legend.members} height={36}>
-        <rect className={`legend-members ${termColorClassName(4)}`} x={-24} y={-14} width={48} height={28} rx={3} />
-        <text className="legend-words" y={4.4} fontSize={12}>
-          123+4
-        </text>
+      <Item text={legend.members} height={40}>
+        <Marks marks={[{ ...entry, width: 70, label: verdicts.change.add([4]) }]} />
       </Item>
-      <Item text={legend.snapshot} height={36}>
-        <rect className="legend-snapshot" x={-40} y={-14} width={80} height={28} rx={3} />
-        <path className="legend-bars" d="M-34 -8H-20M-34 0H-20M-34 8H-20" />
-        <text className="legend-words" x={8} y={4.4} fontSize={12}>
-          1 – 6
-        </text>
+      <Item text={legend.joint} height={40}>
+        <g className="teaching-stage">
+          <rect className="stage-box is-first-group" x={-40} y={-18} width={76} height={24} rx={8} />
+          <rect className="stage-box is-second-group" x={-36} y={-6} width={76} height={24} rx={8} />
+        </g>
+      </Item>
+      <Item text={legend.snapshot} height={40}>
+        <Marks
+          marks={[{ ...entry, width: 70, look: 'snapshot', termNumber: '≤ 6', termText: '≤ 6', label: 'x = 5' }]}
+        />
+      </Item>
+      <Item text={legend.gauge} height={24}>
+        <path className="stage-line is-track" d="M-40 0H40" />
+        <path className="stage-line is-gauge" d="M-40 0H10" />
       </Item>
       <Item text={legend.matchIndex} height={36}>
         <path className="legend-match" d="M0 -6L7 6H-7Z" />

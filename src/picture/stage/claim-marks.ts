@@ -2,7 +2,7 @@
 import { isQuorum, type ServerId } from '../../engine/cluster-model';
 import { relationOf } from '../../engine/trace/decision-evidence';
 import type { ServerView } from '../../engine/trace/frame-types';
-import type { StepClaim } from '../../engine/trace/step-subject';
+import type { StepClaim, StepSubject } from '../../engine/trace/step-subject';
 import { entryAtIndex } from '../logs/log-table-layout';
 import type { Box, Point } from '../shared/geometry';
 import { boxAround } from '../shared/label-placer';
@@ -172,6 +172,10 @@ function jointMarks(scene: StageScene): Mark[] {
   return [next, voters].flatMap((servers, i) => bandMarks(scene, { servers, lines: [] }, 1 - i));
 }
 
+/** The same for two steps that claim the same. Members change from step to step, so each counts them anew. */
+export const claimKey = ({ claim, since }: StepSubject = {}): string =>
+  JSON.stringify({ ...claim, since: claim?.type === 'members' ? since : undefined });
+
 export function claimMarks(scene: StageScene, taken: readonly Box[]): Mark[] {
   const { claim } = scene.subject;
   const opacity = scene.progress.claimed;
@@ -192,7 +196,7 @@ export function claimMarks(scene: StageScene, taken: readonly Box[]): Mark[] {
   const placed = placeLabels(layout, labels, [...taken, ...logs, ...bands], scene.texts.verdicts.withReason);
   return [...marks, ...placed.marks].map((mark) => ({
     ...mark,
-    key: `${mark.key} of ${JSON.stringify(claim)}`,
+    key: `${mark.key} of ${claimKey(scene.subject)}`,
     opacity: mark.opacity * opacity,
   }));
 }

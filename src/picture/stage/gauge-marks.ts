@@ -1,5 +1,5 @@
 /** What a server waits for, beside its log: a lease that drains, and a slow disk with the messages behind it. */
-import type { Operation, ServerId } from '../../engine/cluster-model';
+import type { Operation } from '../../engine/cluster-model';
 import { type AnyProtocolTypes, isServerToServerPacket, MILLISECOND, type Microseconds } from '../../engine/sim';
 import type { ServerClocks } from '../../engine/trace/frame-at';
 import { clamp } from '../../engine/utils';
@@ -19,7 +19,7 @@ interface Gauge {
 }
 
 const SLOW_DISK: Microseconds = 100 * MILLISECOND;
-const BAR = { width: 104, height: 10 };
+const BAR_WIDTH = 104;
 /** What a tally and its words take. */
 const TALLY_WIDTH = 150;
 /** Messages wait here for a server whose disk is busy. */
@@ -63,35 +63,35 @@ export function gaugeMarks(scene: StageScene, tallies: Tallies): { marks: Mark[]
   for (const clock of scene.clocks()) {
     const gauge = gaugeOf(scene, clock);
     if (gauge === null) continue;
-    const { id } = clock.server;
+    const { id, term } = clock.server;
     const counted = tallies.get(id)?.opacity ?? 0;
     const { log, tally, y } = layout.seats[id - 1];
-    const end = scene.slot(id, scene.longestLog).x + layout.cell.width / 2 + 12;
-    const spare = layout.size.width - BAR.width - (gauge.queue ? 24 : 0) - end;
-    // After the longest log, and after a tally there. In narrow rows, where that has no room, below the log.
+    const end = scene.slot(id, Math.max(view.entries ?? 0, scene.longestLog)).x + layout.cell.width / 2 + 12;
+    const spare = layout.size.width - BAR_WIDTH - (gauge.queue ? 24 : 0) - end;
+    // After the longest log of the run, and after a tally there. In narrow rows, where that has no room, below the log.
     const isBelow = spare < 0;
     const passed = layout.tallyWords === 'above' && spare >= TALLY_WIDTH ? counted : 0;
     const distance = mix(clamp(spare, 0, gauge.queue ? INBOX_WIDTH : 8), TALLY_WIDTH, passed);
     const at = isBelow ? { x: log.x, y: tally.y } : { x: end + distance, y: y + 6 };
     const isInTheWay = isBelow || (layout.tallyWords === 'above' && spare < TALLY_WIDTH);
     const opacity = isInTheWay ? 1 - counted : 1;
-    marks.push(...barMarks(scene, id, gauge, at, isBelow).map((mark) => ({ ...mark, opacity })));
+    marks.push(...barMarks(scene, `${id} in ${term}`, gauge, at, isBelow).map((mark) => ({ ...mark, opacity })));
     if (isBelow) boxes.push({ x: log.x, y: at.y - 6, width: layout.size.width - log.x, height: 12 });
   }
   return { marks, boxes };
 }
 
-function barMarks(scene: StageScene, id: ServerId, gauge: Gauge, { x, y }: Point, isBelow: boolean): Mark[] {
+function barMarks(scene: StageScene, id: string, gauge: Gauge, { x, y }: Point, isBelow: boolean): Mark[] {
   const { text, look, fraction, queue = [] } = gauge;
-  const full = isBelow ? BAR.width / 2 : BAR.width;
+  const full = isBelow ? BAR_WIDTH / 2 : BAR_WIDTH;
   const shared = { layer: LAYER.signals, y, opacity: 1 };
-  const bar = (key: string, width: number, look: 'value' | 'gauge'): Mark => ({
-    ...{ type: 'box', key: `${key} ${id}`, ...shared, x: x + width / 2, width, height: BAR.height, r: 3, look },
+  const bar = (look: 'track' | 'gauge', width: number): Mark => ({
+    ...{ type: 'path', key: `${look} ${id}`, ...shared, x, d: `M0 0H${Math.round(width)}`, look },
   });
   const words = isBelow ? { x: x + full + 6, y: y + 4.5 } : { x, y: y - 12 };
   const marks: Mark[] = [
-    bar('gauge track', full, 'value'),
-    bar('gauge', Math.round(full * clamp(fraction)), 'gauge'),
+    bar('track', full),
+    bar('gauge', full * clamp(fraction)),
     { type: 'text', key: `gauge words ${id}`, ...shared, ...words, text, font: 13, anchor: 'start', look },
   ];
   const waiting = queue.filter((packet) => isServerToServerPacket<AnyProtocolTypes>(packet));

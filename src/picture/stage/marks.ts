@@ -174,7 +174,7 @@ export interface BoxMark extends MarkBase {
   readonly width: number;
   readonly height: number;
   readonly r: number;
-  readonly look: 'first-group' | 'second-group' | 'compared' | 'broken' | 'value' | 'new-value' | 'gauge' | 'machine';
+  readonly look: 'first-group' | 'second-group' | 'compared' | 'broken' | 'value' | 'new-value' | 'machine';
 }
 
 /** A line or a small sign. `d` is relative to the mark's position. */

@@ -5,7 +5,7 @@ import { withServerNames } from '../../i18n/server-display-names';
 import { type Box, boxesOverlap, estimateTextWidth } from '../shared/geometry';
 import { boxAround } from '../shared/label-placer';
 import { cameraBetween, cameraOf, inSight, outOfSight } from './camera';
-import { claimMarks, sideLabels } from './claim-marks';
+import { claimKey, claimMarks, sideLabels } from './claim-marks';
 import { logBoxes, wallBoxes } from './free-space';
 import { gaugeMarks } from './gauge-marks';
 import { groupColumns, hasGroupColumns } from './group-columns';
@@ -55,7 +55,7 @@ function moving(moment: StageMoment, { from, until, settle }: StageMove, options
   const since = from.trace === moment.trace ? Math.min(from.time, until ?? from.time) : (until ?? from.time);
   // A claim is the consequence of a step, so it comes last; unless the step before has made it already.
   const claim = moment.view.subject?.claim;
-  const isClaimed = claim === undefined || JSON.stringify(claim) === JSON.stringify(from.view.subject?.claim);
+  const isClaimed = claim === undefined || claimKey(moment.view.subject) === claimKey(from.view.subject);
   const claimed = isClaimed ? 1 : easeSinInOut(settle);
   return new StageScene(moment, { since, until: until ?? null, settle, claimed }, options);
 }

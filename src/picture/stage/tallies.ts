@@ -44,6 +44,9 @@ export function isCountedReply(scene: StageScene, { flight: { packet }, origin }
     return false;
   const { positive } = scene.kit.appearanceOf(packet);
   if (origin.question.type === 'vote') return positive !== null;
+  // The tally of a new configuration has no place for an answer about an earlier entry.
+  const { configurationIndex = 0, commitIndex = 0 } = scene.frame.servers[packet.to - 1] ?? {};
+  if (configurationIndex > commitIndex && copiedUpTo(scene, origin, packet.from) < configurationIndex) return false;
   return (
     positive === true &&
     origin.question.type !== 'commit' &&
@@ -115,7 +118,8 @@ function raftCount(
   const reading = readCount(scene, server);
   if (reading !== null) return reading;
   const acks = replies.filter(({ origin }) => origin?.question.type !== 'vote');
-  const index = countedIndex(scene, server, acks);
+  // An entry before the latest configuration was counted among other members.
+  const index = Math.max(countedIndex(scene, server, acks), server.configurationIndex);
   const entry = entryAtIndex(log, index);
   const countsCopies =
     scene.shows('logs') && !scene.view.showsNext && entry !== null && index > 0 && scene.columnOf(entry) !== null;
@@ -127,7 +131,7 @@ function raftCount(
     const opacity = 1 - scene.effect(won.at + COUNT_STAYS);
     if (!hasAcks && !isOver && opacity > 0) return { decision: election, opacity };
   }
-  if (!countsCopies || (scene.view.isQuestion && configuration.next === null)) return null;
+  if (!countsCopies || index <= server.base || (scene.view.isQuestion && configuration.next === null)) return null;
   // A leader that a run begins with has not asked anybody yet.
   const hasAsked =
     won !== undefined ||

@@ -38,7 +38,7 @@ test.each([
 
 test('a lease runs out before any follower would vote', async () => {
   const [lease, ...followers] = (await marksAt('reads/leased')).flatMap((mark) =>
-    mark.type === 'box' && mark.look === 'gauge' ? mark.width : [],
+    mark.type === 'path' && mark.look === 'gauge' ? Number(mark.d.split('H')[1]) : [],
   );
   expect(followers).toHaveLength(4);
   expect(lease).toBeGreaterThan(0);

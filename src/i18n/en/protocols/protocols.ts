@@ -84,6 +84,8 @@ export const nonRaftProtocolTexts = {
     commitLine: '',
     snapshot: '',
     members: '',
+    joint: '',
+    gauge: '',
     matchIndex: '',
     nextIndex: '',
     lanes: 'Timeline: whoever leads is thick',

@@ -63,6 +63,8 @@ export const nonRaftProtocolTexts: typeof english = {
     commitLine: '',
     snapshot: '',
     members: '',
+    joint: '',
+    gauge: '',
     matchIndex: '',
     nextIndex: '',
     lanes: '时间线：领导者的线最粗',

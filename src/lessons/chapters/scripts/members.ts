@@ -51,6 +51,7 @@ export const chapter: Chapter = {
         defineCue('jump-old', on.elected(1), '§6, Figure 10', {
           facts: (at) => election(at, 1),
           about: { servers: [1, 2], claim: { type: 'members', of: [1], count: 'votes' } },
+          without: ['verdicts'],
           holds: (at) => voters(at, 1).join() === '1,2,3' && votes(at, 1).join() === '1,2',
           point: serverHighlightTarget(1),
         }),
@@ -160,7 +161,7 @@ export const chapter: Chapter = {
         defineCue('joint-lead', on.elected(3), '§6', {
           facts: (at) => ({ fresh: fact.servers(...voters(at, 3)) }),
           about: { servers: [3, 4, 5], claim: { type: 'members', of: [3], count: 'votes' } },
-          without: ['values', 'client'],
+          without: ['values', 'client', 'verdicts'],
           holds: (at) => at.leaders.join() === '3' && voters(at, 3).join() === '3,4,5',
           point: serverHighlightTarget(3),
         }),
