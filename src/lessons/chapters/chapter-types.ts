@@ -87,7 +87,7 @@ export interface ChapterCue {
   /** The symbols that it introduces. */
   readonly introduces?: readonly TeachablePictureSymbol[];
   /** The arrangement of this step, if it is not the chapter's. */
-  readonly stage?: 'logs' | 'ring';
+  readonly stage?: 'logs' | 'next' | 'ring';
   /** What the next step begins with, and the reader may do by hand. */
   readonly invites?: 'write' | 'crash' | 'cut';
   /** What the camera frames; by default all. */

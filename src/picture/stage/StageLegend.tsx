@@ -12,7 +12,7 @@ import { DecisionCard } from './DecisionCard';
 import { placeDecisionCard } from './decision-card-layout';
 import { MarkView } from './MarkView';
 import { MessageGlyph } from './MessageGlyph';
-import type { Mark, ServerMark } from './marks';
+import type { EntryMark, Mark, ServerMark } from './marks';
 import { HeldLinkGate, OneWayCutMark, PartitionWall } from './NetworkWalls';
 import { RaftGroupBadge, raftGroupLetter } from './RaftGroupBadges';
 import type { StageTexts } from './stage-types';
@@ -316,10 +316,10 @@ function Cross({ x, y, thin }: { x: number; y: number; thin: boolean }) {
 }
 
 function LogItems({ texts: { legend, verdicts } }: { texts: LegendTexts }) {
-  const entry = {
-    ...{ ...PLACE, type: 'entry', height: 36, term: 4, termText: '', termNumber: '', look: 'stored' },
-    ...{ solid: 1, filled: 1, emphasis: 0, degrees: 0 },
-  } as const;
+  const entry: EntryMark = {
+    ...{ ...PLACE, type: 'entry', width: 70, height: 36, term: 4, termText: '', termNumber: '', label: '' },
+    ...{ look: 'stored', solid: 1, filled: 1, emphasis: 0, degrees: 0 },
+  };
   return (
     <>
       <Item text={legend.committed} height={36}>
@@ -340,7 +340,7 @@ function LogItems({ texts: { legend, verdicts } }: { texts: LegendTexts }) {
         <path className="legend-commit" d="M0 -18V18" />
       </Item>
       <Item text={legend.members} height={40}>
-        <Marks marks={[{ ...entry, width: 70, label: verdicts.change.add([4]) }]} />
+        <Marks marks={[{ ...entry, label: verdicts.change.add([4]) }]} />
       </Item>
       <Item text={legend.joint} height={40}>
         <g className="teaching-stage">
@@ -349,9 +349,7 @@ function LogItems({ texts: { legend, verdicts } }: { texts: LegendTexts }) {
         </g>
       </Item>
       <Item text={legend.snapshot} height={40}>
-        <Marks
-          marks={[{ ...entry, width: 70, look: 'snapshot', termNumber: '≤ 6', termText: '≤ 6', label: 'x = 5' }]}
-        />
+        <Marks marks={[{ ...entry, look: 'snapshot', termNumber: '≤ 6', termText: '≤ 6', label: 'x = 5' }]} />
       </Item>
       <Item text={legend.gauge} height={24}>
         <path className="stage-line is-track" d="M-40 0H40" />

@@ -70,10 +70,11 @@ export function gaugeMarks(scene: StageScene, tallies: Tallies): { marks: Mark[]
     const spare = layout.size.width - BAR_WIDTH - (gauge.queue ? 24 : 0) - end;
     // After the longest log of the run, and after a tally there. In narrow rows, where that has no room, below the log.
     const isBelow = spare < 0;
-    const passed = layout.tallyWords === 'above' && spare >= TALLY_WIDTH ? counted : 0;
-    const distance = mix(clamp(spare, 0, gauge.queue ? INBOX_WIDTH : 8), TALLY_WIDTH, passed);
-    const at = isBelow ? { x: log.x, y: tally.y } : { x: end + distance, y: y + 6 };
-    const isInTheWay = isBelow || (layout.tallyWords === 'above' && spare < TALLY_WIDTH);
+    const free = end + clamp(spare, 0, gauge.queue ? INBOX_WIDTH : 8);
+    const passed = layout.tallyWords === 'above' ? Math.max(free, (tallies.get(id)?.box.x ?? 0) + TALLY_WIDTH) : free;
+    const x = mix(free, Math.min(passed, end + spare), counted);
+    const at = isBelow ? { x: log.x, y: tally.y } : { x, y: y + 6 };
+    const isInTheWay = isBelow || passed > end + spare;
     const opacity = isInTheWay ? 1 - counted : 1;
     marks.push(...barMarks(scene, `${id} in ${term}`, gauge, at, isBelow).map((mark) => ({ ...mark, opacity })));
     if (isBelow) boxes.push({ x: log.x, y: at.y - 6, width: layout.size.width - log.x, height: 12 });

@@ -125,7 +125,8 @@ function raftCount(
     scene.shows('logs') && !scene.view.showsNext && entry !== null && index > 0 && scene.columnOf(entry) !== null;
   const won = roles.findLast(({ to }) => to === 'leader');
   const commits = counts.filter(({ question }) => question.type === 'commit');
-  if (won !== undefined) {
+  // Once it has changed the members, its votes would be counted among the wrong ones.
+  if (won !== undefined && entryAtIndex(log, server.configurationIndex)?.term !== term) {
     const hasAcks = countsCopies && acks.some(({ flight }) => flight.sentAt > won.at);
     const isOver = countsCopies && index > commitIndex && scene.effect(won.at + 2 * LINGER) > 0;
     const opacity = 1 - scene.effect(won.at + COUNT_STAYS);

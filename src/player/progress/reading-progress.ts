@@ -41,6 +41,7 @@ const EARLIER_ENDS: Readonly<Record<string, string>> = {
   'log-replication': 'round',
   partition: 'end',
   reads: 'off-consul',
+  snapshots: 'late',
   'lost-quorum': 'never',
   'staying-calm': 'never',
   'two-phase-commit': 'torn',

@@ -89,8 +89,9 @@ export const chapterCaptions = {
       tryIt: 'Cut off {leader} before it replies. Does {actor} still answer?',
     },
     'follower-index': {
-      say: '{leader} makes sure that it still leads, as for its own reads. Then it tells {reader}: up to entry {commit}.',
+      say: '{leader} first makes sure that it still leads, as for its own reads.',
     },
+    'follower-told': { say: 'Then it tells {reader}: the log is committed up to entry {commit}.' },
     'follower-answers': {
       say: '{actor} has applied entry {entry}, so it may answer: x is {value}. As fresh as from the leader. etcd and TiKV can read like this.',
       ask: 'Ask what the leader is spared here. It still answers a short question, but sends no data.',

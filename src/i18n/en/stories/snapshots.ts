@@ -30,8 +30,9 @@ export const chapterCaptions = {
     on: {
       say: 'The log goes on after the snapshot. {actor} checks entry {entry} against the snapshot’s last one, {index}. It fits.',
     },
+    down: { say: '{dead} crashes, and forgets its values. The snapshot and the entry after it are on its disk.' },
     restart: {
-      say: '{back} crashed and is back. It starts from its snapshot, where x is {value}. Only entry {entry} is left to apply.',
+      say: '{back} is back. It starts from its snapshot, where x is {value}. Only entry {entry} is left to apply.',
       ask: 'Ask what this restart would take without the snapshot: every entry again.',
     },
     applied: {

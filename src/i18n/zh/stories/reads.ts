@@ -81,8 +81,9 @@ export const chapterCaptions: typeof en = {
       tryIt: '在 {leader} 回复之前把它隔离。{actor} 还会回复客户端吗？',
     },
     'follower-index': {
-      say: '{leader} 先确认自己仍是领导者，和处理自己的读请求时一样，再告诉 {reader}：提交到条目 {commit}。',
+      say: '{leader} 先确认自己仍是领导者，和处理自己收到的读请求一样。',
     },
+    'follower-told': { say: '然后它告诉 {reader}：日志已提交到条目 {commit}。' },
     'follower-answers': {
       say: '{actor} 已应用到条目 {entry}，可以回复：x 是 {value}，和从领导者读到的一样新。etcd 和 TiKV 都支持这样读。',
       ask: '问听众：这样替领导者省了什么？它仍要回答一个简短的问题，但不用发送数据。',

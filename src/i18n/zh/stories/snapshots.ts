@@ -23,8 +23,9 @@ export const chapterCaptions: typeof en = {
     last: { say: '快照还记下它取代的最后一个条目：索引 {index}，任期 {of}。检查下一个条目时要用到。' },
     own: { say: '{others} 也各自生成了快照，不用商量：已提交的内容，在每个节点上都一样。' },
     on: { say: '日志接在快照后面继续。{actor} 拿条目 {entry} 与快照的最后条目 {index} 核对：接得上。' },
+    down: { say: '{dead} 宕机，内存里的值都没了。快照和它后面的条目还在磁盘上。' },
     restart: {
-      say: '{back} 宕机后重启，直接从快照恢复：x 是 {value}。只剩条目 {entry} 还要应用。',
+      say: '{back} 重启了。它从快照开始，那里 x 是 {value}；只剩条目 {entry} 要应用。',
       ask: '问听众：没有快照，这次重启要做什么？把所有条目重新应用一遍。',
     },
     applied: { say: '{actor} 得知条目 {commit} 已提交，应用之后就追上了：x 是 {value}。' },

@@ -1,6 +1,6 @@
 import type { Operation, ReadMode, ServerId } from '../../../engine/cluster-model';
 import { hasLease, lastQuorumConfirmedStamp } from '../../../engine/raft';
-import { hostClockTime } from '../../../engine/sim';
+import { hostClockTime, MILLISECOND } from '../../../engine/sim';
 import {
   followerReadScenario,
   leaseReadScenario,
@@ -235,10 +235,15 @@ export const chapter: Chapter = {
           point: serverHighlightTarget(4),
         }),
         defineCue('follower-index', on.rule('sendReadIndex', 1), 'D§6.4', {
-          facts: () => ({ reader: fact.servers(4) }),
-          about: { servers: [1, 4], messages: true },
+          about: { servers: [1, 4], messages: false },
           holds: (at) => at.server(1).commitIndex === 3 && confirmed(at, 1).length >= at.majority,
           point: serverHighlightTarget(1),
+        }),
+        defineCue('follower-told', on.receive('AppendEntriesResponse', 1), 'D§6.4', {
+          pause: 4 * MILLISECOND,
+          facts: () => ({ reader: fact.servers(4) }),
+          about: { servers: [1, 4], messages: true },
+          holds: (at) => at.flights('ReadIndexResponse', { from: 1, to: 4 }).length === 1,
         }),
         defineCue('follower-answers', on.rule('followerRead', 4), 'D§6.4', {
           question: 'follower-reads',

@@ -37,6 +37,7 @@ export const chapter: Chapter = {
         }),
         defineCue('full', on.append(6, 2), '§7', {
           facts: (at) => ({ length: fact.count(held(at, 1)) }),
+          without: ['verdicts'],
           holds: (at) => held(at, 1) === 6 && held(at, 2) === 6 && at.host(1).store.values.size === 1,
         }),
         defineCue('take', on.rule('takeSnapshot', 1), '§7', {
@@ -74,8 +75,14 @@ export const chapter: Chapter = {
           holds: (at) => base(at, 2) === 6 && held(at, 2) === 1,
           point: serverHighlightTarget(2),
         }),
-        defineCue('restart', on.action('restart', 2), '§7', {
+        defineCue('down', on.action('crash', 2), '§7', {
           part: 'restart',
+          facts: () => ({ dead: fact.servers(2) }),
+          about: { servers: [2], cells: [logCells([2], 6, 7)] },
+          holds: (at) =>
+            at.crashed.join() === '2' && at.host(2).durable.snapshot?.last.index === 6 && held(at, 2) === 1,
+        }),
+        defineCue('restart', on.action('restart', 2), '§7', {
           facts: (at) => ({
             back: fact.servers(2),
             value: x(at, 2),
@@ -115,12 +122,14 @@ export const chapter: Chapter = {
             index: fact.number(sent(at)),
           }),
           about: { servers: [3, 1], cells: [logCells([1], 6)] },
+          stage: 'next',
           holds: (at) => at.server(1).nextIndex[3] <= base(at, 1) && sent(at) === 6 && at.crashed.length === 0,
           point: (at) => ({ type: 'message', key: snapshotFlight(at).key }),
         }),
         defineCue('install', on.rule('installSnapshot', 3), '§7, Figure 13', {
           facts: (at) => ({ index: fact.number(base(at, 3)) }),
           about: { servers: [3], cells: [logCells([3], 6)] },
+          stage: 'next',
           holds: (at) => base(at, 3) === 6 && held(at, 3) === 0 && at.value(3, 'x') === at.value(1, 'x'),
           point: serverHighlightTarget(3),
         }),
@@ -131,6 +140,7 @@ export const chapter: Chapter = {
             next: fact.number(at.server(1).nextIndex[3]),
           }),
           about: { servers: [1, 3], cells: [logCells([1, 3], 6)] },
+          stage: 'next',
           holds: (at) => at.server(1).matchIndex[3] === 6 && at.server(1).nextIndex[3] === 7,
           point: serverHighlightTarget(1),
         }),
