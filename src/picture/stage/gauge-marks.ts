@@ -66,9 +66,10 @@ export function gaugeMarks(scene: StageScene, tallies: Tallies): { marks: Mark[]
     const { id, term } = clock.server;
     const counted = tallies.get(id)?.opacity ?? 0;
     const { log, tally, y } = layout.seats[id - 1];
-    const end = scene.slot(id, Math.max(view.entries ?? 0, scene.longestLog)).x + layout.cell.width / 2 + 12;
+    const end =
+      scene.slot(id, Math.max(gauge.queue ? (view.entries ?? 0) : 0, scene.longestLog)).x + layout.cell.width / 2 + 12;
     const spare = layout.size.width - BAR_WIDTH - (gauge.queue ? 24 : 0) - end;
-    // After the longest log of the run, and after a tally there. In narrow rows, where that has no room, below the log.
+    // After the longest log, and after a tally there. In narrow rows, where that has no room, below the log.
     const isBelow = spare < 0;
     const free = end + clamp(spare, 0, gauge.queue ? INBOX_WIDTH : 8);
     const passed = layout.tallyWords === 'above' ? Math.max(free, (tallies.get(id)?.box.x ?? 0) + TALLY_WIDTH) : free;
@@ -76,7 +77,12 @@ export function gaugeMarks(scene: StageScene, tallies: Tallies): { marks: Mark[]
     const at = isBelow ? { x: log.x, y: tally.y } : { x, y: y + 6 };
     const isInTheWay = isBelow || passed > end + spare;
     const opacity = isInTheWay ? 1 - counted : 1;
-    marks.push(...barMarks(scene, `${id} in ${term}`, gauge, at, isBelow).map((mark) => ({ ...mark, opacity })));
+    marks.push(
+      ...barMarks(scene, `${id} in ${term}${isBelow ? ' below' : ''}`, gauge, at, isBelow).map((mark) => ({
+        ...mark,
+        opacity,
+      })),
+    );
     if (isBelow) boxes.push({ x: log.x, y: at.y - 6, width: layout.size.width - log.x, height: 12 });
   }
   return { marks, boxes };
