@@ -8,7 +8,7 @@ import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../picture/texts/protocol-text-adapt
 import { stepOfCue } from '../player/chapter/chapter-steps';
 import { type Move, sampleMove } from '../player/steps/move';
 import type { Step } from '../player/steps/step';
-import { stageMoveOf, stillOfStep, traceOfStep, viewOfStep } from '../player/steps/step-stage';
+import { stageMoveOf, stillOfStep } from '../player/steps/step-stage';
 import { type Film, findMotionFaults } from './find-motion-faults';
 
 export const CORE_CHAPTER_IDS = [TOUR, ...CHAPTERS.slice(0, 11)].map(({ id }) => id);
@@ -28,12 +28,12 @@ export async function stepsOfChapter(id: string): Promise<readonly Step[]> {
 }
 
 export function filmOf(move: Move, steps: readonly Step[], size: Size): Film {
-  const trace = traceOfStep(move.to);
-  const view = viewOfStep(move.to, steps);
+  const { trace, view, groups } = stillOfStep(move.to, steps);
   const texts = inProtocol(english, trace.kit.id).stage;
   return (elapsed) => {
     const { time, motion } = sampleMove(move, elapsed);
-    return stagePicture({ trace, time, view }, motion && stageMoveOf(motion, steps, trace), { size, texts }).marks;
+    return stagePicture({ trace, time, view, groups }, motion && stageMoveOf(motion, steps, trace), { size, texts })
+      .marks;
   };
 }
 
