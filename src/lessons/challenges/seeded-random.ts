@@ -1,4 +1,5 @@
 import { seededRandom, seededRandomBetween } from '../../engine/utils';
+import { MAX_CHALLENGE_VARIANTS, SELF_TESTS } from './variant-numbers';
 
 /** A reproducible sequence of random numbers. */
 export class SeededRandom {
@@ -13,6 +14,11 @@ export class SeededRandom {
   constructor(seed: number, variant = 1) {
     this.seed = seed;
     this.variant = variant;
+  }
+
+  /** Whether a test asks this variant. Then it must not need luck; the others only have to say so. */
+  get isForTest(): boolean {
+    return this.variant > MAX_CHALLENGE_VARIANTS - SELF_TESTS;
   }
 
   /** Cycles through the items from variant to variant, so that a few variants show all of them. */

@@ -4,7 +4,7 @@ import type { Run } from '../../engine/sim';
 import type { ClusterAtCue } from '../chapters';
 import { type AnswerChoice, challengeInstanceOf, findChallenge, MAX_CHALLENGE_VARIANTS } from '.';
 import { runningElectionTimers, runStateAt } from './run-queries';
-import { SELF_TESTS } from './self-test';
+import { SELF_TESTS } from './variant-numbers';
 
 type Answers = Readonly<Record<string, number | string>>;
 /** @param told a number or a server that the question names */

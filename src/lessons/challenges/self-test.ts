@@ -1,11 +1,8 @@
 /** "Test yourself" and "My mistakes". Both follow from the saved answers, so they store nothing of their own. */
 import { CORE_CHALLENGE_IDS, CORE_TOPICS } from '../core-topics';
 import { firstUnansweredVariant, latestAnswerOf, type SavedAnswers } from './challenge-progress';
-import { MAX_CHALLENGE_VARIANTS } from './variant-numbers';
+import { MAX_CHALLENGE_VARIANTS, SELF_TESTS } from './variant-numbers';
 import type { WorksheetItem } from './worksheet-items';
-
-/** Each test has a variant of its own. They count down from the last, far from those that practice uses. */
-export const SELF_TESTS = 50;
 
 /** The questions of a test, from 0. The topics take turns, and successive tests go through each topic's challenges. */
 export function selfTest(number: number): readonly WorksheetItem[] {

@@ -6,7 +6,8 @@ import {
   progressWithAnswer,
 } from '../../lessons/challenges';
 import type { SavedAnswers } from '../../lessons/challenges/challenge-progress';
-import { currentSelfTest, mistakesToAskAgain, SELF_TESTS, selfTest } from '../../lessons/challenges/self-test';
+import { currentSelfTest, mistakesToAskAgain, selfTest } from '../../lessons/challenges/self-test';
+import { SELF_TESTS } from '../../lessons/challenges/variant-numbers';
 import type { WorksheetItem } from '../../lessons/challenges/worksheet-items';
 import { findChapter, TOUR } from '../../lessons/chapters/catalogue';
 import { CORE_CHALLENGE_IDS, CORE_TOPICS, coreTopicOf, exercisesOf } from '../../lessons/core-topics';

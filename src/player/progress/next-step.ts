@@ -1,12 +1,8 @@
 /** The way through the core: the tour, its chapters, a test, the mistakes, and then the other chapters. */
+
 import type { SavedAnswers } from '../../lessons/challenges/challenge-progress';
-import {
-  answerTo,
-  currentSelfTest,
-  finishedSelfTests,
-  mistakesToAskAgain,
-  SELF_TESTS,
-} from '../../lessons/challenges/self-test';
+import { answerTo, currentSelfTest, finishedSelfTests, mistakesToAskAgain } from '../../lessons/challenges/self-test';
+import { SELF_TESTS } from '../../lessons/challenges/variant-numbers';
 import { chapterAddress, MISTAKES_ADDRESS, SELF_TEST_ADDRESS, TOUR_ADDRESS } from '../route';
 import { CHAPTER_SYLLABUS, CORE_CHAPTERS, type SyllabusChapter } from '../texts/syllabus';
 import { isLastChapterStep, type ReadingPosition, type ReadingProgress } from './reading-progress';

@@ -41,7 +41,7 @@ export const replyBeforePersistChallenge: Challenge = {
     const isOff = wanted !== 'kept';
     const slow = wanted === 'luck' ? [one_] : [one_, two];
     // The others' timers have a head start. For a server with the entry to come first, they must begin anew.
-    const late = wanted === 'luck' ? others : [];
+    const late = wanted === 'luck' && random.isForTest ? others : [];
     const run = {
       ...createRaftRun(random.runSeed, randomTimeoutConfig(5, { off: isOff ? ['ackBeforeFsync'] : [] })),
       actions: toRecordedActions(
@@ -67,9 +67,11 @@ export const replyBeforePersistChallenge: Challenge = {
     if (told === null || won === null || won.server === null || start.term !== 1) return null;
     const survives = won.after?.log.index !== undefined && runStateAt(run, won.at - 1).log(won.server)[2] === 1;
     if (isOff && survives !== (wanted === 'luck')) return null;
-    if (survives !== (start.log(won.server)[2] === 1)) return null;
     // With the rule off, those without the entry are a majority, so anybody can win.
-    if (!timersDecide(start, isOff ? serversExcept(5, leader) : [one_, two], won.server)) return null;
+    const needsLuck =
+      survives !== (start.log(won.server)[2] === 1) ||
+      !timersDecide(start, isOff ? serversExcept(5, leader) : [one_, two], won.server);
+    if (needsLuck && random.isForTest) return null;
     const parts = questionPartsIfNoneMissing(
       whichServerQuestion('leader', serversExcept(5, leader), won.server),
       yesOrNoQuestion('survives', survives),
@@ -88,6 +90,7 @@ export const replyBeforePersistChallenge: Challenge = {
         entry: fact.number(3),
         winner: fact.servers(won.server),
       },
+      needsLuck,
       outcome: survives ? (isOff ? 'luck' : 'kept') : 'gone',
       rule: 'persistBeforeSend',
       change: { run: withRaftOptions(run, { off: isOff ? [] : ['ackBeforeFsync'] }), time: ms(200) },

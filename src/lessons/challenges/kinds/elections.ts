@@ -170,7 +170,8 @@ export const shortLogCandidateChallenge: Challenge = {
     const votes = countVotesFor(stale, 2, runTransitionsBetween(run, instant, won.at + ms(60)));
     const isDecided =
       votes >= start.majority ? won.server === stale : timersDecide(start, others.filter(has), won.server);
-    if (votes !== lacking.length || !isDecided) return null;
+    const needsLuck = votes !== lacking.length || !isDecided;
+    if (needsLuck && random.isForTest) return null;
     const parts = questionPartsIfNoneMissing(
       howManyQuestion('votes', 1, 4, votes),
       whichServerQuestion('leader', serversExcept(5, leader), won.server),
@@ -181,6 +182,7 @@ export const shortLogCandidateChallenge: Challenge = {
       instant,
       play: { run, from: instant, until: won.at + ms(won.server === stale ? 25 : 0) },
       parts,
+      needsLuck,
       facts: {
         leader: fact.servers(leader),
         stale: fact.servers(stale),

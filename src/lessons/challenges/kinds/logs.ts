@@ -170,7 +170,7 @@ function tooSmall(random: SeededRandom): ChallengeInstance | null {
       [back, act.repair(follower, leader)],
     ),
   };
-  return repairSituation(run, ms(back) - 1, leader, follower, 'small');
+  return repairSituation(run, ms(back) - 1, leader, follower, 'small', random);
 }
 
 function tooLarge(random: SeededRandom, isDiverged: boolean): ChallengeInstance | null {
@@ -211,7 +211,7 @@ function tooLarge(random: SeededRandom, isDiverged: boolean): ChallengeInstance 
       [506, act.rejoin(late)],
     ),
   };
-  return repairSituation(run, ms(507), leader, late, isDiverged ? 'diverged' : 'large');
+  return repairSituation(run, ms(507), leader, late, isDiverged ? 'diverged' : 'large', random);
 }
 
 /** Asks what happens until the logs agree: how often the follower rejects, and what it deletes. */
@@ -221,6 +221,7 @@ function repairSituation(
   leader: number,
   follower: number,
   outcome: string,
+  { isForTest }: SeededRandom,
 ): ChallengeInstance | null {
   const start = runStateAt(run, instant);
   const last = start.server(leader).log.index;
@@ -243,7 +244,8 @@ function repairSituation(
   );
   // A heartbeat that crosses a refusal is refused as well, which nobody can foresee.
   const common = start.log(follower).filter((term, i) => start.log(leader)[i] === term).length;
-  if (refusals !== Math.max(0, next - 1 - common)) return null;
+  const needsLuck = refusals !== Math.max(0, next - 1 - common);
+  if (needsLuck && isForTest) return null;
   const isSmall = outcome === 'small' && next <= own;
   if (parts === null || (outcome === 'small' ? !isSmall : next <= own && outcome === 'large')) return null;
   const hinting: Run = { ...run, config: { ...run.config, options: { ...run.config.options, conflictHint: true } } };
@@ -259,6 +261,7 @@ function repairSituation(
       last: fact.number(own),
       refusals: fact.number(refusals),
     },
+    needsLuck,
     outcome,
     rule: outcome === 'small' ? 'keepEntries' : 'stepBack',
     change: { run: hinting, time: instant },
