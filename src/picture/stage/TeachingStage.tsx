@@ -73,8 +73,8 @@ export function StageDrawing(props: StageDrawingProps) {
     selection?.type === 'server'
       ? mark.type === 'server' && mark.id === selection.id
       : selection !== null && (mark as MessageHandle).message === selection.key;
-  const reachOf = ({ type }: Mark) =>
-    onSelect === undefined ? 'none' : type === 'server' || move === null ? 'keyboard' : 'pointer';
+  const reachOf = ({ type, opacity }: Mark) =>
+    onSelect === undefined || opacity === 0 ? 'none' : type === 'server' || move === null ? 'keyboard' : 'pointer';
   return (
     // biome-ignore lint/a11y/useSemanticElements: SVG has no element for a group of buttons.
     <svg

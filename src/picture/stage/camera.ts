@@ -74,8 +74,10 @@ export function inSight(marks: readonly Mark[], { seats, r, clients }: TeachingL
     ...seats.map((at) => ({ at, isShown: isWhole(at, r) })),
     ...clients.map((at) => ({ at, isShown: isWhole(at, CLIENT_RADIUS + MARGIN / 2) })),
   ];
-  // Ways and walls have no place of their own.
-  return marks.filter(
-    (mark) => (mark.x === 0 && mark.y === 0) || least(owners, ({ at }) => distance(at, mark))?.isShown,
-  );
+  return marks.flatMap((mark) => {
+    // Ways and walls have no place of their own.
+    if ((mark.x === 0 && mark.y === 0) || least(owners, ({ at }) => distance(at, mark))?.isShown) return mark;
+    // A screen reader still finds every server.
+    return mark.type === 'server' ? { ...mark, opacity: 0 } : [];
+  });
 }

@@ -4,13 +4,13 @@ import { relationOf } from '../../engine/trace/decision-evidence';
 import type { ServerView } from '../../engine/trace/frame-types';
 import type { StepClaim, StepSubject } from '../../engine/trace/step-subject';
 import { entryAtIndex } from '../logs/log-table-layout';
-import type { Box, Point } from '../shared/geometry';
+import { type Box, type Point, sideOfLine } from '../shared/geometry';
 import { boxAround } from '../shared/label-placer';
 import { configurationsByPartitionSide, currentLeader } from '../shared/membership-status';
 import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
 import { type Label, logBoxes, placeLabels } from './free-space';
 import { LAYER, type Mark } from './marks';
-import { runsOf } from './network-marks';
+import { runsOf, wallsOf } from './network-marks';
 import { holdsMajority, partitionGroups, partitionVoterCountsOf } from './partition-walls';
 import type { StageScene } from './stage-scene';
 import { outlineMarks } from './verdict-marks';
@@ -211,6 +211,8 @@ export function sideLabels(scene: StageScene, taken: readonly Box[]): { marks: M
   if (scene.subject.claim?.type === 'overlap' || scene.subject.claim?.type === 'members')
     return { marks: [], boxes: [] };
   const configurations = configurationsByPartitionSide(frame);
+  const { form, rails } = wallsOf(scene);
+  const straight = form === 'line' ? rails : rails.filter(({ from, to }) => from.y === to.y);
   const labels = groups.map((group, i): Label => {
     const shares = partitionVoterCountsOf(configurations[i], group);
     const name = (holdsMajority(configurations[i], group) ? texts.majoritySide : texts.minoritySide)(shares);
@@ -231,6 +233,11 @@ export function sideLabels(scene: StageScene, taken: readonly Box[]): { marks: M
       lines: isApart ? [name, group.map((id) => scene.nameOf(id)).join(' ')] : [name],
       look: 'quiet',
       near,
+      // Across a wall it would name the other side.
+      mayStandAt: (point) =>
+        seats.some((seat) =>
+          straight.every(({ from, to }) => sideOfLine(from, to, point) * sideOfLine(from, to, seat) > 0),
+        ),
     };
   });
   return placeLabels(layout, labels, taken, texts.verdicts.withReason);

@@ -66,6 +66,8 @@ export interface Label extends Pick<TextMark, 'key' | 'look'> {
   /** On one line if that fits better. */
   readonly lines: readonly string[];
   readonly near: Point;
+  /** It is left out rather than put anywhere else. */
+  mayStandAt?(centre: Point): boolean;
 }
 
 /** Places labels one after the other. Those that find no room are left out. */
@@ -78,14 +80,15 @@ export function placeLabels(
   const font = layout.isNarrow ? 13 : 15;
   return placeOnce(layout, JSON.stringify(labels), taken, (space) => {
     const boxes: Box[] = [];
-    const marks = labels.flatMap(({ key, look, lines, near }): TextMark[] => {
+    const marks = labels.flatMap(({ key, look, lines, near, mayStandAt }): TextMark[] => {
       const [best] = [lines, ...(lines.length > 1 ? [[lines.reduce(join)]] : [])]
         .map((texts) => {
           const width = Math.max(...texts.map((text) => estimateTextWidth(text, font))) * 1.03;
           return { texts, ...space.near({ width, height: texts.length * (font + 2) }, near) };
         })
         .sort((a, b) => a.cost - b.cost);
-      if (space.coveredBy(best.box) > 40) return [];
+      const centre = { x: best.box.x + best.box.width / 2, y: best.box.y + best.box.height / 2 };
+      if (space.coveredBy(best.box) > 40 || mayStandAt?.(centre) === false) return [];
       space.take(best.box);
       boxes.push(best.box);
       const { x, y } = best.box;

@@ -115,7 +115,9 @@ export class StageScene {
     const hasValues = this.shows('values') && (keys.size > 0 || hasLoad);
     const notes = view.notes?.map((note) => note?.replace(/\d+/g, '000') ?? '') ?? [];
     const follows = this.shows('logs') ? texts.verdicts.follows(9) : '';
-    const states = this.shows('roles') ? [...texts.usualStates, texts.voted(9), follows] : [];
+    const states = this.shows('roles')
+      ? [...texts.usualStates, texts.voted(9), follows, frame.options.preVote ? texts.role.precandidate : '']
+      : [];
     const wanted = (view.entries ?? Infinity) + (view.arrangement === 'rows' ? 2 : 1) - frame.firstIndex;
     return {
       ...this.options.size,

@@ -289,7 +289,7 @@ function ringOf(needs: LayoutNeeds, r: number, hasWords: boolean): Arranged {
   const pip = servers > 7 ? 4.5 : r < 28 ? 7 : r < 40 ? 9.5 : 11;
   const tally = { width: servers * (2 * pip + 3) + 4, height: needs.hasTallies ? 2 * pip + 6 : 0 };
   const half =
-    Math.max((columns * pitch) / 2, tally.width / 2, r * 1.5, isNarrow ? words / 2 : r * 1.52 + 4 + words) + 4;
+    Math.max((columns * pitch) / 2 + 8, tally.width / 2, r * 1.5, isNarrow ? words / 2 : r * 1.52 + 4 + words) + 4;
   // The room of a tally is kept while it is hidden, so that no server moves when it appears.
   const above = Math.max(r * 1.45, rim + 2 * pip + 14);
   const below = Math.max(r * 1.45, rim + 6 + cellHeight + (isNarrow && words > 0 ? 18 : 0)) + 4;
