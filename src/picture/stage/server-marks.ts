@@ -98,7 +98,8 @@ function labelMarks(
   const followed =
     server.leader === null || scene.view.isQuestion || layout.isNarrow ? '' : texts.verdicts.follows(server.leader);
   const leader = scene.view.showsNext && role !== 'leader' ? currentLeader(scene.frame.servers) : null;
-  const next = leader?.nextIndex?.[id];
+  // Three values leave it no line.
+  const next = server.values.size < 3 ? leader?.nextIndex?.[id] : 0;
   const words: Line[] = [
     {
       key: `state ${id}`,
@@ -118,7 +119,7 @@ function labelMarks(
     rest.length > 0 &&
     (note !== null || isPlain || words[0].text === '' || (scene.kit.hasRoles && rest[0].text !== vote));
   // The state keeps its line even while it is not said, so that no value moves.
-  const lines = dropsRole || (next && isPlain && rest.length >= room) ? rest : [words[0], ...rest];
+  const lines = dropsRole ? rest : [words[0], ...rest];
   const isCovered = isCounting && seat.state?.anchor === 'middle' && seat.tally.y > seat.y;
   const marks = [...(isCovered ? [] : linesAt(seat.state, lines, opacity)), ...linesAt(seat.values, values, opacity)];
   return [...marks.filter((mark) => values.some(({ key }) => key === mark.key)).map(plateUnder), ...marks];
