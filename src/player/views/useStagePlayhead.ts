@@ -12,7 +12,7 @@ interface Playhead<S extends Step> extends StepProgress<S> {
 }
 
 /** Where nothing travels, the stage is drawn no more often than anybody can read it. In real milliseconds. */
-const READING_INTERVAL = 180;
+const READING_INTERVAL = 200;
 
 /** The time of a page's store, the motion of its player, and how much there is time to see. */
 export function useStagePlayhead<S extends Step>(player: StepPlayer<S> | null | undefined): Playhead<S> {
