@@ -244,7 +244,7 @@ describe('steps come from', () => {
     expect(await from(`${page}#server=restart`)).toEqual([
       { type: 'challenge', challenge: 'server-restart', variant: 1 },
     ]);
-    expect(await from(`${page}#story=zab&cue=first`)).toHaveLength(13);
+    expect(await from(`${page}#story=zab&cue=first`)).toHaveLength(14);
     expect(await from(`${page}#challenge=who-leads&v=4`)).toMatchObject([{ challenge: 'who-leads' }]);
     expect(await from(`${page}#scenario=figure-8`)).toMatchObject([{ type: 'run' }]);
     expect(await from(`${page}#protocol=paxos&scenario=duel`)).toMatchObject([{ type: 'run' }]);
