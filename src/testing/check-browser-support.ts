@@ -21,8 +21,14 @@ interface KnownCalls {
   readonly globals: ReadonlyMap<string, Versions>;
 }
 
-/** Libraries feature-detect these before they use them. */
+/** These are feature-detected before they are used. */
 const FEATURE_DETECTED = new Set([
+  // WebCodecs, behind `canEncodeVideo`
+  'VideoEncoder',
+  'VideoFrame',
+  'isConfigSupported',
+  'encodeQueueSize',
+  'copyTo',
   // React
   'Profiler',
   'navigation',
@@ -74,6 +80,8 @@ const FEATURE_DETECTED = new Set([
   'touchstart',
   'phrases',
   'closedBy',
+  // CodeMirror's own annotation, which the data knows as a member of media elements
+  'remote',
 ]);
 
 /** Calls in the scripts that are too new, as `name (file)`. */
