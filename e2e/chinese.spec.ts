@@ -54,6 +54,7 @@ const LATIN = [
   'PageDown',
   'PageUp',
   'Shift',
+  'Enter',
   'Ctrl',
   'Space',
   'Esc',

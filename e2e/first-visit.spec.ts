@@ -211,7 +211,7 @@ test('what is pressed in the drawing shows it at once, and counts as soon as the
   release();
   await expect(page).toHaveURL(/&cue=(?!silence$)/);
   await expect(page.locator('[data-prerendered]')).toHaveCount(0);
-  await expect(page.getByText('2 of ').first()).toBeAttached();
+  await expect(page.locator('.step-progress')).toHaveAttribute('aria-valuenow', '2');
 
   await page.goto('about:blank');
   await page.unrouteAll();

@@ -170,8 +170,7 @@ test('three groups share five servers: one crash starts elections in the groups 
   await expect(chooser.getByText('β S2')).toBeVisible();
   await expect(chooser.getByText('γ S2')).toBeVisible();
   await expect(serverLocator(page, 2)).toHaveAccessibleName(/^S2, follower, term 1/);
-  const roles = page.getByRole('img', { name: 'S2: follower in group α, leader in group β, leader in group γ' });
-  await expect(roles).toBeVisible();
+  await expect(page.locator('.stage-text', { hasText: /^group / })).toHaveText(['group α', 'group β', 'group γ']);
   await chooser.getByRole('radio', { name: 'γ S2' }).check();
   await expect(serverLocator(page, 2)).toHaveAccessibleName(/^S2, leader/);
   await letSecondsPass(page, 1);

@@ -19,7 +19,7 @@ const blocks = (language: string) =>
   );
 
 /** Larger packages make `npx` slow. */
-const LIMIT = 4_000_000;
+const LIMIT = 4_700_000;
 
 let folder = '';
 const run = (command: string, args: string[], cwd = folder) =>

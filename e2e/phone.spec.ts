@@ -138,7 +138,7 @@ test('every server is seen with its log, held sideways, too, where a chapter goe
   }
   // Figure 8 is about its logs, so what to see there does not push them out of sight.
   await openPage(page, '#scenario=figure-8');
-  await expect(page.locator('.moment')).toContainText('why is it not committed?');
+  await expect(page.locator('#root .moment')).toContainText('why is it not committed?');
   for (const [width, height] of [
     [360, 740],
     [390, 844],

@@ -105,7 +105,7 @@ test('a lecturer finds lectures, handouts and a course to copy', async ({ page, 
   expect(await accessibilityViolations(page)).toEqual([]);
 
   await page.goto('./#story=paxos');
-  await expect(page.getByText('1 of 15')).toBeVisible();
+  await expect(page.locator('#root .step-progress')).toHaveAttribute('aria-valuenow', '1');
   // The keys are there a moment after the chapter.
   await expect(async () => {
     await page.keyboard.press('s');
@@ -118,7 +118,7 @@ test('a lecturer finds lectures, handouts and a course to copy', async ({ page, 
   expect(await accessibilityViolations(page)).toEqual([]);
   await page.getByRole('link', { name: 'Leave' }).click();
   await expect(page).toHaveURL(/#story=paxos&cue=/);
-  await expect(page.getByText('2 of 15')).toBeVisible();
+  await expect(page.locator('.step-progress')).toHaveAttribute('aria-valuenow', '2');
 
   // From the browser's menu, the whole window is printed, not what fits on a sheet of it.
   await page.emulateMedia({ media: 'print' });

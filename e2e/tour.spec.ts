@@ -14,7 +14,7 @@ async function goOnTo(page: Page, cue: string): Promise<void> {
 }
 
 async function centreOf(page: Page, id: number) {
-  const box = await serverLocator(page, id).boundingBox();
+  const box = await page.locator(`[data-server="${id}"] .hit`).boundingBox();
   if (box === null) throw new Error(`S${id} is out of sight`);
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
@@ -42,7 +42,7 @@ test('the reader sends a word, crashes the leader, predicts, draws the cut and t
 
   await goOnTo(page, 'what-if');
   await serverLocator(page, 1).click();
-  await expect(serverLocator(page, 1)).toHaveAccessibleName(/crashed/);
+  await expect(page.getByRole('img', { name: /^S1, crashed/ })).toBeVisible();
   await goOnTo(page, 'lacks');
   await page.getByRole('button', { name: 'No', exact: true }).click();
   await expect(sentence(page)).toContainText('S2 refuses');
