@@ -12,7 +12,7 @@ import { stageMoveOf, stillOfStep } from '../player/steps/step-stage';
 import { type Film, findMotionFaults } from './find-motion-faults';
 
 export const CORE_CHAPTER_IDS = [TOUR, ...CHAPTERS.slice(0, 11)].map(({ id }) => id);
-/** A chapter that shows several protocols at once has no stage of its own. */
+/** A chapter that shows several protocols at once has no stage of its own, and a test beside its component. */
 export const STAGED_CHAPTER_IDS = [TOUR, ...CHAPTERS].filter(({ together }) => !together).map(({ id }) => id);
 export const LAPTOP_STAGE: Size = { width: 780, height: 590 };
 export const PHONE_STAGE: Size = { width: 390, height: 460 };

@@ -16,6 +16,8 @@ function boxOf(mark: Mark): Box | null {
     case 'tally':
       return boxAround(mark, mark.shape.width - 4, mark.shape.height - 6);
     case 'entry':
+      // A struck-out entry leans on the one that took its place.
+      if (mark.look === 'deleted') return boxAround(mark, mark.width - 8, 10);
       return mark.look === 'stored' ? boxAround(mark, mark.width - 4, mark.height - 6) : null;
     case 'server':
     case 'client':

@@ -113,6 +113,10 @@ export function createProtocolKit<P extends NonRaftTypes>(definition: ProtocolDe
       return { mark, positive: IS_POSITIVE_REPLY[mark] ?? null, terms: mark === 'append' ? ONE : NONE, candidate };
     },
     deletedIn,
+    appendedIn: ({ before, after }) => {
+      const [had, has] = [before, after].map((state) => (state && definition.lastIndexOf?.(state)) ?? 0);
+      return has > had ? { from: had + 1, to: has } : undefined;
+    },
     decisionOf: (transition, view) => {
       const deleted = deletedIn(transition) ?? [];
       const decision = definition.decisionOf?.(transition, view) ?? null;

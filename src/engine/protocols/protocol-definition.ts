@@ -61,6 +61,8 @@ export interface ProtocolDefinition<P extends NonRaftTypes> {
   readonly decisionOf?: ProtocolKit<P>['decisionOf'];
   /** The entries that a server gave up for those of its leader, between two of its states. */
   deletedIn?(before: P['summary'], after: P['summary']): readonly Entry[];
+  /** Where a server's log ends, so that the picture can let it grow smoothly. */
+  lastIndexOf?(summary: P['summary']): number;
   /** Its number: the latest ballot, view or epoch that it knows. */
   numberOf?(host: ServerHost<P>): number;
   /** What a server has stored. */

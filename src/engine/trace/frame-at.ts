@@ -262,6 +262,8 @@ function addEchoes(
   if (before.log !== after.log) addLogEchoes(echoes, transition, server, age);
   const deleted = kit.deletedIn?.(transition);
   if (deleted?.length) echoes.push({ type: 'truncate', age, seq, server, entries: deleted });
+  const appended = kit.appendedIn?.(transition);
+  if (appended !== undefined) echoes.push({ type: 'append', age, seq, server, ...appended });
   const committed = commitIndexAdvance(transition);
   if (committed !== null) echoes.push({ type: 'commit', age, seq, server, from: committed.from, to: committed.to });
 }

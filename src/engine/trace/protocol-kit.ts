@@ -39,6 +39,8 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   decisionOf?(transition: Transition<P>, view: ProtocolServerView): ProtocolDecision | null;
   /** The entries that a server deleted, for protocols whose transitions carry no `log`. */
   deletedIn?(transition: Transition<P>): readonly Entry[] | undefined;
+  /** The indexes by which a server's log grew, for the same protocols. */
+  appendedIn?(transition: Transition<P>): { readonly from: number; readonly to: number } | undefined;
   /** Whether clients write by themselves in a new cluster. Otherwise it rests until somebody writes. */
   readonly clientsWrite?: boolean;
   /** Whether a new cluster starts in a way that is easy to follow. Default: always. */

@@ -35,6 +35,8 @@ import { VoteTally } from './VoteTally';
 interface MarkViewProps {
   readonly mark: Mark;
   readonly isSelected: boolean;
+  /** A message that lies on a server lets the pointer through. */
+  readonly isOnServer?: boolean;
   /** Whether the reader can choose it, and whether by keyboard, too. */
   readonly reach: 'none' | 'pointer' | 'keyboard';
 }
@@ -60,7 +62,7 @@ const placementOf = ({ x, y, opacity }: Mark) => ({
 });
 
 /** One `g` element, whatever the mark. */
-export const MarkView = memo(function MarkView({ mark, isSelected, reach }: MarkViewProps) {
+export const MarkView = memo(function MarkView({ mark, isSelected, isOnServer, reach }: MarkViewProps) {
   const shared = placementOf(mark);
   if (mark.type === 'server' && mark.isAside) {
     return (
@@ -119,7 +121,11 @@ export const MarkView = memo(function MarkView({ mark, isSelected, reach }: Mark
   }
   const r = mark.type === 'envelope' ? Math.max(mark.width, mark.height) / 2 + 2 : 15;
   return (
-    <g {...shared} data-message={message} className={isSelected ? 'is-selected' : undefined}>
+    <g
+      {...shared}
+      data-message={message}
+      className={isSelected ? 'is-selected' : isOnServer ? 'is-on-server' : undefined}
+    >
       {/* biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing in it can have the focus. */}
       <g aria-hidden="true">
         <Shape mark={mark} />

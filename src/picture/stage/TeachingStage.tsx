@@ -4,7 +4,7 @@ import { type PointerEvent, type ReactNode, useEffect, useRef } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
 import { useSize } from '../../ui/useSize';
 import type { StageSelectionTarget } from '../shared/decision-to-show';
-import type { Size } from '../shared/geometry';
+import { distance, type Size } from '../shared/geometry';
 import { preventTouchScroll } from '../shared/prevent-touch-scroll';
 import { useTextScale } from '../shared/useTextScale';
 import { viewBoxOf } from './camera';
@@ -73,6 +73,8 @@ export function StageDrawing(props: StageDrawingProps) {
     selection?.type === 'server'
       ? mark.type === 'server' && mark.id === selection.id
       : selection !== null && (mark as MessageHandle).message === selection.key;
+  const isOnServer = (mark: Mark) =>
+    'message' in mark && layout.seats.some((seat) => distance(seat, mark) < Math.max(layout.r, 25));
   const reachOf = ({ type, opacity }: Mark) =>
     onSelect === undefined || opacity === 0 ? 'none' : type === 'server' || move === null ? 'keyboard' : 'pointer';
   return (
@@ -94,7 +96,13 @@ export function StageDrawing(props: StageDrawingProps) {
       }}
     >
       {marks.map((mark) => (
-        <MarkView key={mark.key} mark={mark} isSelected={isSelected(mark)} reach={reachOf(mark)} />
+        <MarkView
+          key={mark.key}
+          mark={mark}
+          isSelected={isSelected(mark)}
+          isOnServer={isOnServer(mark)}
+          reach={reachOf(mark)}
+        />
       ))}
       {props.overlay?.(layout, firstColumn)}
       {cutting.line !== null && <PartitionDragPreview from={cutting.line.from} to={cutting.line.to} />}

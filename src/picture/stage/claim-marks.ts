@@ -94,7 +94,9 @@ function bandMarks(scene: StageScene, { servers }: Group, depth: number): Mark[]
   const right = scene.slot(1, longest).x + layout.cell.width / 2 + margin + 2;
   const half = Math.min(layout.rowPitch / 2 - 1, Math.max(rim, layout.cell.height / 2) + margin);
   return runsOf(servers).map(([first, last]) => {
-    const [top, bottom] = [layout.seats[first - 1].y - half, layout.seats[last - 1].y + half];
+    // The numbers of the columns stand right above the first row.
+    const top = layout.seats[first - 1].y - (first === 1 ? Math.min(half, rim + 4 + depth * 2) : half);
+    const bottom = layout.seats[last - 1].y + half;
     const box = { x: (left + right) / 2, y: (top + bottom) / 2, width: right - left, height: bottom - top, r: 12 };
     return { ...shared, key: `band ${look} ${first} ${last}`, ...box };
   });
@@ -176,11 +178,11 @@ function jointMarks(scene: StageScene): Mark[] {
 export const claimKey = ({ claim, since }: StepSubject = {}): string =>
   JSON.stringify({ ...claim, since: claim?.type === 'members' ? since : undefined });
 
-export function claimMarks(scene: StageScene, taken: readonly Box[]): Mark[] {
+export function claimMarks(scene: StageScene, taken: readonly Box[]): { marks: Mark[]; boxes: Box[] } {
   const { claim } = scene.subject;
   const opacity = scene.progress.claimed;
-  if (claim === undefined) return jointMarks(scene);
-  if (opacity === 0) return [];
+  if (claim === undefined) return { marks: jointMarks(scene), boxes: [] };
+  if (opacity === 0) return { marks: [], boxes: [] };
   const { marks, labels } = drawClaim(scene, claim);
   const { layout, frame, firstColumn } = scene;
   const logs = logBoxes(
@@ -188,17 +190,17 @@ export function claimMarks(scene: StageScene, taken: readonly Box[]): Mark[] {
     frame.servers.map((server) => Math.ceil(scene.lengthOf(server) - firstColumn + 1)),
   );
   // Narrow rows have room for labels only on the bands.
-  const bands = marks.flatMap((mark) =>
-    mark.type === 'box' && !layout.isNarrow
-      ? boxAround(mark, mark.width * (mark.r > 12 ? 0.85 : 1), mark.height * 0.85)
-      : [],
-  );
+  const bands = marks.flatMap((mark) => {
+    if (mark.type !== 'box' || layout.isNarrow) return [];
+    return mark.r > 12 ? boxAround(mark, 2 * mark.r) : boxAround(mark, mark.width, mark.height * 0.85);
+  });
   const placed = placeLabels(layout, labels, [...taken, ...logs, ...bands], scene.texts.verdicts.withReason);
-  return [...marks, ...placed.marks].map((mark) => ({
+  const all = [...marks, ...placed.marks].map((mark) => ({
     ...mark,
     key: `${mark.key} of ${claimKey(scene.subject)}`,
     opacity: mark.opacity * opacity,
   }));
+  return { marks: all, boxes: placed.boxes };
 }
 
 /** Says of each side of a partition how many servers it has, and whether they are a majority. */

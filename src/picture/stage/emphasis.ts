@@ -1,6 +1,6 @@
 /** Decides, before anything is drawn, what a sentence is about and what recedes or is left out beside it. */
 import type { LogIndex, ServerId } from '../../engine/cluster-model';
-import { type AnyProtocolTypes, isServerToServerPacket } from '../../engine/sim';
+import { type AnyProtocolTypes, isServerToServerPacket, type Microseconds } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import type { ProtocolKit } from '../../engine/trace/protocol-kit';
 import type { StepSubject } from '../../engine/trace/step-subject';
@@ -83,9 +83,10 @@ export function emphasisOf(scene: Situation): Emphasis {
   };
   const isTold = (journey: Journey) => {
     const { flight, end, waits } = journey;
-    if (since === undefined || view.isQuestion || waits !== undefined || scene.selects(flight.key)) return true;
+    if (since === undefined || view.isQuestion || waits === 'link' || scene.selects(flight.key)) return true;
     if (subject.messages === false || (isRoutine(scene, journey) && !subject.heartbeats)) return false;
     if (subject.messages) return true;
+    if (isOvertaken(scene, journey)) return false;
     const { from, to } = flight.packet;
     const isAside = isServerToServerPacket<AnyProtocolTypes>(flight.packet) && !isNamed(from) && !isNamed(to);
     if (isAside || (named.length > 1 && message(journey) < 1 && isFutile(scene, journey) && !isNamed(to))) return false;
@@ -95,6 +96,11 @@ export function emphasisOf(scene: Situation): Emphasis {
   const worded = frame.messages.filter(
     ({ positive, heartbeat }) => !heartbeat && (positive === null || !scene.kit.hasRoles),
   );
+  // Counted when a message left, so that it keeps its look all the way.
+  const underWayAt = (at: Microseconds) =>
+    scene.history.journeys.filter(
+      (one) => one.flight.sentAt <= at && at < (one.end?.at ?? Infinity) && !isRoutine(scene, one),
+    ).length;
   const rest = progress.since === progress.until ? 1 : progress.settle;
 
   return {
@@ -109,8 +115,9 @@ export function emphasisOf(scene: Situation): Emphasis {
     message,
     atRest: (journey) => (rest === 0 || isTold(journey) ? 1 : 1 - rest),
     hasWords: ({ flight }) =>
-      worded.length <= MAX_WORDED ||
-      (view.subject !== undefined && (scene.kit.hasRoles || flight.sentAt >= (since ?? 0))),
+      view.subject === undefined
+        ? worded.length <= MAX_WORDED
+        : scene.kit.hasRoles || flight.sentAt >= (since ?? 0) || underWayAt(flight.sentAt) <= MAX_WORDED,
     counts: claim === undefined ? 1 : 1 - progress.claimed,
   };
 }
@@ -125,7 +132,10 @@ export function isRoutine(scene: Situation, journey: Journey): boolean {
   const { packet } = flight;
   if (journey.confirmsRead || !isServerToServerPacket<AnyProtocolTypes>(packet)) return false;
   const { mark } = kit.appearanceOf(packet);
-  if (mark === 'success') return origin === null || origin.isRoutine === true || (kit.hasRoles && !scene.shows('logs'));
+  if (mark === 'success') {
+    const confirmsNothing = origin?.question.type === 'commit' || !scene.shows('logs');
+    return origin === null || origin.isRoutine === true || (kit.hasRoles && confirmsNothing);
+  }
   if (mark !== 'heartbeat') return repeatsEarlier(scene, journey);
   // One that its receiver will refuse begins a repair.
   const request = kit.summarizeRequest?.(packet);
@@ -140,6 +150,18 @@ function contentOf({ kit }: Situation, { packet }: Journey['flight']): string | 
   if (request?.type === 'vote') return `vote ${Reflect.get(packet, 'term')} ${packet.type} ${packet.to}`;
   const last = request?.entries.at(-1);
   return last === undefined ? null : `${request?.index} ${last.index} ${last.term}`;
+}
+
+/** Whether the same request was sent again, and will arrive first. */
+function isOvertaken(scene: Situation, { flight }: Journey): boolean {
+  const content = contentOf(scene, flight);
+  const overtakes = ({ flight: other }: Journey) =>
+    other.key > flight.key &&
+    other.arrivesAt < flight.arrivesAt &&
+    other.dropReason === null &&
+    other.packet.to === flight.packet.to &&
+    contentOf(scene, other) === content;
+  return content !== null && scene.history.journeys.some(overtakes);
 }
 
 /** Whether the same request is on its way already, or was sent in vain just as this one. Those would pile up. */

@@ -14,7 +14,7 @@ function emptyStage(layout: TeachingLayout): LabelPlacer {
   const space = new LabelPlacer(size);
   const term = termBeside(r);
   for (const seat of seats) {
-    if (term !== null) space.take(boxAround({ x: seat.x + term.x, y: seat.y + term.y }, 12, 10));
+    if (term !== null) space.take(boxAround({ x: seat.x + term.x, y: seat.y + term.y }, 14, 16));
     space.take(...boxesApproximatingCircle(seat, r * TIMER_RING_RADIUS_RATIO), ...boxOfText(seat.values));
     if (arrangement === 'rows' && layout.isNarrow) space.avoid(...boxOfText(seat.state));
     else space.take(...boxOfText(seat.state));

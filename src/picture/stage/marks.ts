@@ -165,7 +165,7 @@ export interface TextMark extends MarkBase {
 export interface CardMark extends MarkBase {
   readonly type: 'card';
   readonly card: DecisionCardLayout;
-  readonly subject: Point & { readonly r: number };
+  readonly subject?: Point & { readonly r: number };
 }
 
 /** A tinted area behind servers that belong together, or an outline around a cell. */

@@ -25,14 +25,15 @@ type Message = AnyProtocolTypes['message'];
 /** Heartbeats of this long ago keep the line between two servers in sight. */
 const LINK_STAYS = 160 * MILLISECOND;
 
-export function messageMarks(scene: StageScene, tallies: Tallies): Mark[] {
+/** @param wordless the keys of flights that show only the sign of their kind */
+export function messageMarks(scene: StageScene, tallies: Tallies, wordless?: ReadonlySet<number>): Mark[] {
   if (scene.detail === 'states') return linkMarks(scene);
   return scene.history.journeys.flatMap((journey) => {
     const { end } = journey;
     if (end !== undefined && scene.effect(end.at + (end.isLost || wasRefused(journey) ? STAYS : 0)) === 1) return [];
     const rest = scene.emphasis.atRest(journey);
     const light = rest && scene.emphasis.message(journey);
-    const parcel = light === 0 ? null : parcelOf(scene, journey, tallies, light);
+    const parcel = light === 0 ? null : parcelOf(scene, journey, tallies, light, wordless?.has(journey.flight.key));
     const marks = parcel === null ? [] : travel(scene, journey, parcel, light);
     return rest === 1 ? marks : marks.map((mark) => ({ ...mark, opacity: mark.opacity * rest }));
   });
@@ -60,14 +61,22 @@ function linkMarks(scene: StageScene): Mark[] {
 const hueOf = ({ kit }: StageScene, message: Message) =>
   `hue-${MESSAGE_COLOR_BY_SYMBOL[kit.appearanceOf(message).mark]}`;
 
-function parcelOf(scene: StageScene, journey: Journey, tallies: Tallies, light: number): Parcel | null {
+function parcelOf(
+  scene: StageScene,
+  journey: Journey,
+  tallies: Tallies,
+  light: number,
+  isWordless = false,
+): Parcel | null {
   const { packet } = journey.flight;
   if (packet.type === 'ClientRequest') return requestParcel(scene, journey, packet as ClientRequest<AnyProtocolTypes>);
   if (packet.type === 'ClientResponse') return answerParcel(scene, journey, packet as ClientResponse);
   if (!scene.shows('messages') || Math.max(packet.from, packet.to) > scene.frame.servers.length) return null;
-  const parcel = serverParcel(scene, journey, packet, tallies);
-  // Only what a sentence is about passes over a verdict.
-  const layer = light === 1 ? parcel.mark.layer : LAYER.lines;
+  const parcel = isWordless
+    ? { ...signParcel(scene, journey, packet), hue: hueOf(scene, packet) }
+    : serverParcel(scene, journey, packet, tallies);
+  // Only what a sentence is about passes over a verdict or a tally.
+  const layer = light === 1 && !isWordless ? parcel.mark.layer : LAYER.lines;
   const handle = journey.end === undefined ? handleOf(scene, journey, packet) : null;
   return { ...parcel, mark: { ...parcel.mark, layer, ...handle } };
 }

@@ -3,17 +3,17 @@
 import { easeSinInOut } from 'd3';
 import { withServerNames } from '../../i18n/server-display-names';
 import { type Box, boxesOverlap, estimateTextWidth } from '../shared/geometry';
-import { boxAround } from '../shared/label-placer';
 import { cameraBetween, cameraOf, inSight, outOfSight } from './camera';
 import { claimKey, claimMarks, sideLabels } from './claim-marks';
 import { logBoxes, wallBoxes } from './free-space';
 import { gaugeMarks } from './gauge-marks';
 import { groupColumns, hasGroupColumns } from './group-columns';
 import { logMarks } from './log-marks';
-import { blendMarks, LAYER, type Mark, type StagePicture } from './marks';
+import { blendMarks, type Mark, type StagePicture } from './marks';
 import { messageMarks } from './message-marks';
 import { wallMarks, wallsOf } from './network-marks';
 import { remember } from './remember';
+import { boxOfMark, type RestingMessages, restingMessages } from './resting-messages';
 import { clientMarks, serverMarks } from './server-marks';
 import { type StageOptions, StageScene } from './stage-scene';
 import type { StageMoment, StageMove } from './stage-view';
@@ -60,15 +60,14 @@ function moving(moment: StageMoment, { from, until, settle }: StageMove, options
   return new StageScene(moment, { since, until: until ?? null, settle, claimed }, options);
 }
 
-/** Where the messages will stand when a step has arrived. Its verdict keeps clear of them from the start. */
-function messageBoxesAt(moment: StageMoment, options: StageOptions): readonly Box[] {
-  const { trace, time, view } = moment;
-  if (view.subject === undefined) return [];
-  return remember(trace, JSON.stringify([time, view, options.size]), () => {
-    const scene = still(moment, { ...options, selection: null });
-    return messageMarks(scene, talliesOf(scene))
-      .filter(({ layer, opacity, type }) => layer > LAYER.lines && opacity > 0.5 && type !== 'path')
-      .map((mark) => ('width' in mark ? boxAround(mark, mark.width, mark.height) : boxAround(mark, 26)));
+/** What will lie about when a step has arrived. Its verdict keeps clear of that from the start. */
+function restOf(goal: StageMoment, options: StageOptions): RestingMessages & { readonly deleted: readonly Box[] } {
+  const { trace, time, view } = goal;
+  if (view.subject === undefined) return { wordless: new Set(), boxes: [], deleted: [] };
+  return remember(trace, JSON.stringify([time, view, options.size, options.texts.voted(1)]), () => {
+    const scene = still(goal, { ...options, selection: null });
+    const deleted = logMarks(scene).filter((mark) => mark.type === 'entry' && mark.look === 'deleted');
+    return { ...restingMessages(scene), deleted: deleted.map(boxOfMark) };
   });
 }
 
@@ -100,6 +99,8 @@ function pictureOf(scene: StageScene, goal: StageMoment): StagePicture {
     ...shown,
     ...(countsDown(scene) ? layout.seats.flatMap(({ countdown }) => boxOfText(countdown)) : []),
   ];
+  const claim = claimMarks(scene, [...barred, ...sides.boxes]);
+  const rest = restOf(goal, scene.options);
   const marks = stacked([
     ...wallMarks(scene),
     ...clientMarks(scene),
@@ -108,10 +109,10 @@ function pictureOf(scene: StageScene, goal: StageMoment): StagePicture {
     ...sides.marks,
     ...tallyMarks(scene, tallies),
     ...gauges.marks,
-    ...claimMarks(scene, [...barred, ...sides.boxes]),
-    ...verdictMarks(scene, { taken, messages: () => messageBoxesAt(goal, scene.options) }),
+    ...claim.marks,
+    ...verdictMarks(scene, { taken: [...taken, ...claim.boxes], messages: rest.boxes, deleted: rest.deleted }),
     ...timerMarks(scene, camera),
-    ...messageMarks(scene, tallies),
+    ...messageMarks(scene, tallies, rest.wordless),
   ]);
   return { marks: scene.view.focus ? inSight(marks, layout, camera) : marks, layout, camera, walls, firstColumn };
 }

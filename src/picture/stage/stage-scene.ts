@@ -80,7 +80,10 @@ export class StageScene {
     const isActive = ({ id, interval, serial }: Frame['clients'][number]) =>
       interval > 0 || serial > 0 || requests.some(({ client }) => client === id) || (id === 1 && view.expectsClient);
     this.clients = this.shows('client') ? this.frame.clients.filter(isActive).map(({ id }) => id) : [];
-    const needs = this.needs(requests.slice(-20).map(({ operation }) => operation) as Operation[]);
+    const needs = this.needs(
+      requests.slice(-20).map(({ operation }) => operation) as Operation[],
+      this.clientRow(requests),
+    );
     const layout = teachingLayout(needs);
     this.layout = layout;
     this.hasOneValue = needs.hasOneKey && layout.r >= MIN_RADIUS_FOR_VALUE;
@@ -90,7 +93,9 @@ export class StageScene {
     const willFit = (view.entries ?? Infinity) < firstIndex + columns;
     const spare = arrangement === 'rows' && columns > 3 && !willFit ? 1 : 0;
     this.longestLog = Math.max(...servers.map((server) => this.lengthOf(server)));
-    this.firstColumn = Math.max(firstIndex, this.longestLog + spare + 1 - columns);
+    // On the way back to a step, later entries fade at the edge and push none aside.
+    const staysPut = willFit && time > (progress.until ?? time);
+    this.firstColumn = staysPut ? firstIndex : Math.max(firstIndex, this.longestLog + spare + 1 - columns);
     // Columns out of sight are at the edge.
     const edges = [-0.4, columns - (arrangement === 'ring' ? 1 : 0.6)];
     this.columnScale = scaleLinear(
@@ -99,7 +104,15 @@ export class StageScene {
     ).clamp(true);
   }
 
-  private needs(operations: readonly Operation[]): LayoutNeeds {
+  /** In a story with a wall, a client that asks one server stands on its side. */
+  private clientRow(requests: readonly { readonly to: ServerId | null }[]): ServerId | null {
+    const hasWall = this.trace.run.actions.some(({ action }) => action.type === 'partition');
+    if (!hasWall || this.view.subject === undefined || this.clients.length !== 1) return null;
+    const [asked = null, ...others] = new Set(requests.flatMap(({ to }) => to ?? []));
+    return others.length === 0 && asked !== null && asked <= this.frame.servers.length ? asked : null;
+  }
+
+  private needs(operations: readonly Operation[], clientRow: ServerId | null): LayoutNeeds {
     const { view, texts, frame, trace } = this;
     const widest = (all: readonly string[], font: number) =>
       Math.ceil(Math.max(0, ...all.map((text) => estimateTextWidth(text, font))));
@@ -124,6 +137,7 @@ export class StageScene {
       arrangement: view.arrangement,
       servers: frame.servers.length,
       clients: this.clients.length,
+      clientRow,
       columns: this.shows('logs') ? (wanted <= MAX_COLUMNS ? Math.max(1, wanted) : null) : 0,
       hasIndexes: this.shows('indexes'),
       hasTallies: this.shows('tallies'),

@@ -87,9 +87,18 @@ export function talliesOf(scene: StageScene): Tallies {
 function lastCount(scene: StageScene, counts: readonly DecisionView[]): Counted | null {
   const decision = counts.at(-1);
   if (decision === undefined) return null;
+  const { at, server, answer } = decision;
+  // A count that is over would be taken for that of the server's next round, or of its next role.
+  const asksAgain = scene.history.journeys.flatMap(({ flight: { packet, sentAt } }) =>
+    isServerToServerPacket(packet) && packet.from === server && scene.kit.appearanceOf(packet).mark === 'vote'
+      ? sentAt
+      : [],
+  );
+  const follows = scene.events('role', server).flatMap((event) => (event.to === 'follower' ? event.at : []));
+  const later = answer === 'open' ? [] : [...asksAgain, ...follows].filter((instant) => instant > at);
   return {
     decision,
-    opacity: scene.during(counts[0].at, decision.at + COUNT_STAYS * (decision.answer === 'open' ? 4 : 1)),
+    opacity: scene.during(counts[0].at, Math.min(at + COUNT_STAYS * (answer === 'open' ? 4 : 1), ...later)),
   };
 }
 

@@ -14,6 +14,8 @@ export interface LayoutNeeds extends Size {
   readonly arrangement: Arrangement;
   readonly servers: number;
   readonly clients: number;
+  /** The server in whose row a single client stands; null: in the middle. */
+  readonly clientRow: number | null;
   /** The columns of the logs; null: as many as fit. */
   readonly columns: number | null;
   readonly hasIndexes: boolean;
@@ -222,7 +224,12 @@ function rows(needs: LayoutNeeds): Arranged {
     tallyWords: hasAside ? 'above' : 'right',
     valueFont,
     pip: hasAside && servers <= 7 ? 10.5 : rowPitch - cellHeight >= 32 ? 9.5 : 7,
-    clients: band > 0 ? clientBand(clients, needs) : clientColumn(clients, top, rowPitch * servers),
+    clients:
+      band > 0
+        ? clientBand(clients, needs)
+        : needs.clientRow === null
+          ? clientColumn(clients, top, rowPitch * servers)
+          : [clientAt(CLIENT_COLUMN / 2, seats[needs.clientRow - 1].y, 3)],
   };
 }
 
@@ -249,9 +256,10 @@ function ring(needs: LayoutNeeds): Arranged {
   const tries = [
     ...range(46, 21, -1).map((r) => ({ r, hasWords: !(isSmall(needs) && needs.hasBadges) })),
     ...range(30, 11, -1).map((r) => ({ r, hasWords: !needs.hasBadges })),
+    ...(isSmall(needs) ? range(30, 11, -1).map((r) => ({ r, hasWords: false })) : []),
   ];
   const fitting = tries.find(({ r, hasWords }) => isClear(ringOf(needs, r, hasWords)));
-  return ringOf(needs, fitting?.r ?? 12, fitting?.hasWords ?? !needs.hasBadges);
+  return ringOf(needs, fitting?.r ?? 12, fitting?.hasWords ?? !(needs.hasBadges || isSmall(needs)));
 }
 
 function isClear({ seats, clients, r, columns, pitch, cell }: Arranged): boolean {
@@ -286,12 +294,14 @@ function ringOf(needs: LayoutNeeds, r: number, hasWords: boolean): Arranged {
   const columns = Math.min(needs.columns ?? 4, 6, Math.floor(longest / pitch + 0.01));
   const value = needs.hasOneKey && r >= MIN_RADIUS_FOR_VALUE ? 0 : needs.value;
   const words = hasWords ? Math.min(Math.max(needs.state, value), width / 5 + (isNarrow ? 40 : 0)) : 0;
-  const pip = servers > 7 ? 4.5 : r < 28 ? 7 : r < 40 ? 9.5 : 11;
+  const pip = servers > (isNarrow ? 5 : 7) ? 4.5 : r < 28 ? 7 : r < 40 ? 9.5 : 11;
   const tally = { width: servers * (2 * pip + 3) + 4, height: needs.hasTallies ? 2 * pip + 6 : 0 };
-  const half =
-    Math.max((columns * pitch) / 2 + 8, tally.width / 2, r * 1.5, isNarrow ? words / 2 : r * 1.52 + 4 + words) + 4;
   // The room of a tally is kept while it is hidden, so that no server moves when it appears.
-  const above = Math.max(r * 1.45, rim + 2 * pip + 14);
+  const kept =
+    needs.hasTallies || !isSmall(needs) ? { width: tally.width, height: 2 * pip + 14 } : { width: 0, height: 0 };
+  const half =
+    Math.max((columns * pitch) / 2 + 8, kept.width / 2, r * 1.5, isNarrow ? words / 2 : r * 1.52 + 4 + words) + 4;
+  const above = Math.max(r * 1.45, rim + kept.height);
   const below = Math.max(r * 1.45, rim + 6 + cellHeight + (isNarrow && words > 0 ? 18 : 0)) + 4;
   const box = { x: column + half, y: above, width: width - column - 2 * half, height: height - above - below };
   const { points, center } = pointsInside(directionsOf(servers), box);

@@ -78,9 +78,12 @@ export function travel(scene: StageScene, journey: Journey, parcel: Parcel, ligh
     // It comes out of what it leaves, which a still would otherwise hide.
     // Who goes through a run event by event has to see each message that leaves.
     const isStepping = scene.view.subject === undefined && scene.progress.until === scene.time;
-    const isOut = isStepping || parcel.startsInSight || scene.selects(flight.key) || packet.type === 'ClientRequest';
+    // A step may rest where a request leaves.
+    const { since, until } = scene.progress;
+    const isAsked = packet.type === 'ClientRequest' && !(since < sentAt && until !== null && sentAt < until);
+    const isOut = isStepping || parcel.startsInSight || scene.selects(flight.key) || isAsked;
     const head = headAt(scene.time);
-    const out = isOut ? 1 : clamp(head / EMERGES);
+    const out = isOut ? 1 : clamp(head / (packet.type === 'ClientRequest' ? 2 * EMERGES : EMERGES));
     return [markAt(onStage(pointOnCurve(way, head)), out), ...trailMarks(scene, journey, shown, light, out)];
   }
   const ended = scene.effect(end.at);
@@ -90,9 +93,9 @@ export function travel(scene: StageScene, journey: Journey, parcel: Parcel, ligh
   const back = isRefused ? scene.effect(end.at) * Math.min(0.5, BOUNCE / Math.max(1, distance(way.a, way.b))) : 0;
   const at = onStage(pointOnCurve(way, headAt(end.at) - back));
   return [
-    markAt(at, (stays ? mix(1, end.isLost ? 0.45 : 0.6, ended) : 1) * left),
+    markAt(at, (stays ? mix(1, end.isLost ? (mark.type === 'entry' ? 0.85 : 0.45) : 0.6, ended) : 1) * left),
     ...trailMarks(scene, journey, shown, light, 1 - ended),
-    ...(end.isLost ? [crossMark(journey, at, light, ended * left)] : []),
+    ...(end.isLost ? [crossMark(journey, cornerOf(markAt(at, 1)), light, ended * left)] : []),
   ];
 }
 
@@ -118,6 +121,10 @@ function trailMarks(scene: StageScene, { flight }: Journey, parcel: Parcel, ligh
   ];
 }
 
+/** A cross there leaves the words of a request or an answer in sight. */
+const cornerOf = (mark: Mark): Point =>
+  mark.type === 'entry' ? { x: mark.x + mark.width / 2 - 2, y: mark.y - mark.height / 2 + 2 } : mark;
+
 /** Where it was lost. */
 function crossMark({ flight }: Journey, { x, y }: Point, light: number, shown: number): Mark {
   const [d, opacity] = light < RECEDED ? [crossPath(4), shown * 0.4] : [crossPath(7), shown];
@@ -129,7 +136,7 @@ export function asChip(mark: EntryMark): EntryMark {
   const label = fitText(mark.label, MAX_LABEL_WIDTH, 13);
   const height = Math.min(mark.height, CHIP.height);
   const text = estimateTextWidth(`${height < 30 ? mark.termNumber : ''} ${label}`, 13);
-  const width = Math.max(Math.min(mark.width, CHIP.width), text + 10);
+  const width = Math.max(Math.min(mark.width, CHIP.width), text + (mark.look === 'answer' ? 22 : 10));
   return { ...mark, label, width, height };
 }
 

@@ -54,7 +54,9 @@ interface Obstacles {
   /** What else stands on the stage. */
   readonly taken: readonly Box[];
   /** Avoided if there is room. */
-  readonly messages: () => readonly Box[];
+  readonly messages: readonly Box[];
+  /** Struck-out entries. They lie between the rows, where a verdict would stand. */
+  readonly deleted: readonly Box[];
 }
 
 export function verdictMarks(scene: StageScene, obstacles: Obstacles): Mark[] {
@@ -89,7 +91,7 @@ function cardMarks(
   key: string,
   server: number,
   summary: DecisionSummary,
-  { taken, messages }: Obstacles,
+  { taken, messages, deleted }: Obstacles,
   opacity: number,
 ): Mark[] {
   const { layout } = scene;
@@ -97,13 +99,19 @@ function cardMarks(
   const isRows = layout.arrangement === 'rows';
   const anchor = isRows ? { x: seat.log.x + 60, y: seat.log.y + layout.cell.height + 10 } : seat;
   const font = layout.isNarrow || layout.rowPitch < 64 ? 12 : 14;
-  const avoided = messages();
+  // A verdict gives up its reason rather than its row.
+  const otherRows = [seat.y - layout.rowPitch - layout.size.height, seat.y + layout.rowPitch].map((y) => ({
+    ...layout.size,
+    x: 0,
+    y,
+  }));
+  const isInRow = isRows && deleted.length > 0 && summary.look !== 'broken';
   const card = placeOnce(
     layout,
-    JSON.stringify([server, summary.look, summary.title, summary.reason, avoided]),
-    taken,
+    JSON.stringify([server, summary.look, summary.title, summary.reason, messages]),
+    [...taken, ...deleted, ...(isInRow ? otherRows : [])],
     (space) => {
-      const [clear, near] = [space.without(...avoided), space].map((room) =>
+      const [clear, near] = [space.without(...messages), space].map((room) =>
         placeDecisionCard(summary, room, anchor, font),
       );
       // Not at the price of its reason, or of standing beside another server.
@@ -116,7 +124,9 @@ function cardMarks(
     },
   );
   if (card === null) return [];
-  const subject = { x: seat.x, y: seat.y, r: layout.r * TIMER_RING_RADIUS_RATIO };
+  // From afar a line would cross other servers, and the outlined entries say where it broke.
+  const isAfar = isRows && summary.look === 'broken' && Math.abs(card.box.y - seat.y) > layout.rowPitch;
+  const subject = isAfar ? undefined : { x: seat.x, y: seat.y, r: layout.r * TIMER_RING_RADIUS_RATIO };
   return [
     {
       type: 'card',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LAPTOP_STAGE, stillsOfChapter } from '../../testing/chapter-films';
+import { LAPTOP_STAGE, PHONE_STAGE, stillsOfChapter } from '../../testing/chapter-films';
 import { findCoveredMarks } from '../../testing/find-covered-marks';
 
 async function wordsAt(chapter: string, cue: string): Promise<string[]> {
@@ -49,15 +49,37 @@ test('entries and heartbeats travel in the same envelope', async () => {
 });
 
 test.each([
-  ['two-phase-commit', 'ask', Array(4).fill('can you commit?, x=5')],
+  ['two-phase-commit', 'ask', Array(3).fill('can you commit?, x=5')],
   ['paxos', 'report', Array(3).fill('I promise 25, but have accepted, x=5')],
   ['paxos', 'adopt', Array(4).fill('accept?, x=5')],
   ['zab', 'share', ['take my history, x=5']],
   ['viewstamped-replication', 'logs', Array(2).fill('my log, for view 1, x=5')],
-  ['staying-calm', 'would', Array(4).fill('would you vote for S5?, pre-vote for term 2')],
+  ['staying-calm', 'would', Array(2).fill('would you vote for S5?, pre-vote for term 2')],
   ['staying-calm', 'begin', ['TimeoutNow, start an election']],
 ])('the messages of %s/%s say what they ask or carry', async (chapter, cue, said) => {
   expect(await envelopesAt(chapter, cue)).toEqual(said);
+});
+
+test('of messages that say the same, those without room keep only their sign', async () => {
+  const { marks = [] } =
+    (await stillsOfChapter('terms-and-roles', 'en', PHONE_STAGE)).find(({ id }) => id === 'requests') ?? {};
+  const kinds = marks.flatMap((mark) => ('message' in mark ? mark.type : []));
+  expect(kinds).toHaveLength(4);
+  expect(new Set(kinds)).toEqual(new Set(['envelope', 'glyph']));
+});
+
+test('a client stands on the side of the server that it asks', async () => {
+  const { marks = [] } = (await stillsOfChapter('reads', 'en')).find(({ id }) => id === 'leased') ?? {};
+  const [wall] = marks.flatMap((mark) => (mark.type === 'walls' ? mark.walls.rails : []));
+  expect(marks.find(({ type }) => type === 'client')?.y).toBeLessThan(wall.from.y);
+});
+
+test.each([
+  ['paxos', 'rivals', []],
+  ['viewstamped-replication', 'kept', ['tally 2 copies 1']],
+])('at %s/%s, no tally of an earlier round is left', async (chapter, cue, tallies) => {
+  const { marks = [] } = (await stillsOfChapter(chapter, 'en')).find(({ id }) => id === cue) ?? {};
+  expect(marks.flatMap(({ type, key }) => (type === 'tally' ? key : []))).toEqual(tallies);
 });
 
 test.each([

@@ -43,7 +43,7 @@ export function LiveStage<S extends Step>({ player, view: changes, overlay, ...h
   const own: StageView = player && step ? viewOfStep(step, player.steps) : pictureOfRun(trace.run);
   // Once the reader has moved on from a step, its sentence no longer says what to look at.
   const isAway = motion === null && time !== step?.time;
-  const view = { ...own, ...(isAway && { subject: undefined }), ...changesAt(step) };
+  const view = { ...own, ...(isAway && { subject: undefined, focus: null }), ...changesAt(step) };
   const glide = useGlide(view.arrangement, !player && !reducedMotion);
   let move: StageMove | null = null;
   if (player && motion !== null) {

@@ -48,6 +48,7 @@ export const PAXOS_DEFINITION: ProtocolDefinition<PaxosTypes> = {
   createChecks: createPaxosChecks,
   decisionOf: paxosDecisionOf,
   deletedIn: overwrittenValues,
+  lastIndexOf: ({ chosen, accepted }) => Math.max(chosen?.slot ?? 0, ...accepted.map(({ slot }) => slot)),
   looks: ['plain', 'asks', 'leads'],
   factsOf: ({ server }, { hosts }) => factsOf(server, hosts.length),
   numberOf: ({ server }) => Math.max(server.ballot, server.promised),

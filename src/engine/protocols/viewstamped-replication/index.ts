@@ -48,6 +48,7 @@ export const VIEWSTAMPED_REPLICATION_DEFINITION: ProtocolDefinition<ViewstampedT
   numberOf: ({ server }) => server.view,
   logOf: ({ server: { log, commit } }) => logOf(log, ({ op }) => op > commit),
   deletedIn: (before, after) => droppedEntries(logOf, before.entries, after.entries),
+  lastIndexOf: ({ entries }) => entries?.op ?? 0,
   fieldsOf: viewstampedMessageFields,
   labelOf,
   marks: {

@@ -57,6 +57,7 @@ export const ZAB_DEFINITION: ProtocolDefinition<ZabTypes> = {
     state === 'leading' && phase !== 'broadcast' ? 0 : acceptedEpoch,
   logOf: ({ server: { history, delivered } }) => logOf(history, ({ zxid }) => zxid > lastZxidOf(delivered)),
   deletedIn: (before, after) => droppedEntries(logOf, before.history, after.history),
+  lastIndexOf: ({ history }) => history?.index ?? 0,
   promisedNumberOf: ({ server }) => server.acceptedEpoch,
   fieldsOf: zabMessageFields,
   labelOf,

@@ -150,7 +150,7 @@ function reason(evidence: DecisionEvidence, asker: number | null): string {
     case 'timeout':
       return 'my timer ran out';
     case 'hearsLeader':
-      return 'I still hear a leader';
+      return 'a leader is still at work';
     case 'notLeader':
       return 'I do not lead';
     case 'noQuorum':

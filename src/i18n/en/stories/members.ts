@@ -36,7 +36,7 @@ export const chapterCaptions = {
       say: 'As far as {leader} knows, {known} have entry {entry}: a majority of {fresh}, but not of {old}. So it isn’t committed.',
     },
     'joint-commit': {
-      say: 'Now {known} have it, a majority of both: entry {entry} is committed. {leader} appends C_new, entry {last}: from here on, only {fresh} count.',
+      say: '{known} have confirmed entry {entry}, a majority of both: it is committed. So {leader} appends C_new, entry {last}, which names only {fresh}.',
     },
     'joint-leave': {
       say: 'C_new, entry {entry}, is on a majority of {fresh}. {actor} isn’t among them. It led until here without counting itself, and now steps down.',

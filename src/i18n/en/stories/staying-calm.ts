@@ -73,7 +73,7 @@ export const chapterCaptions = {
       ask: 'Ask how to upgrade five servers one by one, with this and without.',
     },
     lose: {
-      say: 'And if {heir} can’t be reached? The message gets lost, and {leader} waits. Until then it takes no commands.',
+      say: 'And if {heir} can’t be reached? {leader} waits for it, and so does the client.',
     },
     abandon: {
       say: 'After an election timeout, {leader} gives up on the handover and takes commands again. It never stopped being the leader.',

@@ -149,7 +149,7 @@ function reason(evidence: DecisionEvidence, asker: number | null): string {
     case 'timeout':
       return '我的定时器到期了';
     case 'hearsLeader':
-      return '我还能听到领导者';
+      return '领导者还在任';
     case 'notLeader':
       return '我不是领导者';
     case 'noQuorum':

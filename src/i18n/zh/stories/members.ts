@@ -38,7 +38,7 @@ export const chapterCaptions: typeof en = {
       say: '据 {leader} 所知，{known} 有条目 {entry}：{fresh} 已过半，{old} 还没有。所以不算提交。',
     },
     'joint-commit': {
-      say: '{known} 都有了，两边都过半：条目 {entry} 已提交。{leader} 追加条目 {last}（C_new）：从此只算 {fresh}。',
+      say: '{known} 都确认了，两边都过半：条目 {entry} 已提交。于是 {leader} 追加条目 {last}（C_new），里面只有 {fresh}。',
     },
     'joint-leave': {
       say: 'C_new（条目 {entry}）到了 {fresh} 的多数派。{actor} 不在新成员中：它领导到现在，计数时不算自己，现在退位。',

@@ -64,7 +64,7 @@ export const chapterCaptions: typeof en = {
       say: '{leader} 在任期 {leaderTerm} 当选，连 {old} 也投了它。不用等到谁发现领导者不见了。',
       ask: '问听众：逐个升级五个节点，用它和不用它各会怎样？',
     },
-    lose: { say: '要是联系不上 {heir} 呢？消息丢了，{leader} 还在等，其间不接受命令。' },
+    lose: { say: '要是联系不上 {heir} 呢？{leader} 只好等着，客户端也跟着等。' },
     abandon: {
       say: '过了一个选举超时，{leader} 放弃移交，重新接受命令。它一直都是领导者。',
       ask: '问听众：S1 为什么可以照常继续？它从没放弃过自己的任期。',

@@ -116,6 +116,7 @@ export const chapter: Chapter = {
           question: 'lying-disk',
           facts: () => ({ other: fact.servers(3) }),
           about: { servers: [2, 3] },
+          without: ['tallies'],
           holds: (at) => at.leaders[0] === 2 && at.log(2).length === 0 && at.server(1).commitIndex === 1,
           point: serverHighlightTarget(2),
         }),

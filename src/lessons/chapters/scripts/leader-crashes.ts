@@ -255,5 +255,9 @@ export const chapter: Chapter = {
   id: 'leader-crashes',
   logs: true,
   client: true,
-  acts: [before, alone, some, all, committed, answer],
+  // The write of y only sets the scene.
+  acts: [before, alone, some, all, committed, answer].map((act) => ({
+    ...act,
+    cues: act.cues.map((cue) => ({ ...cue, about: { key: 'x', ...cue.about } })),
+  })),
 };

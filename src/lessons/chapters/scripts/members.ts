@@ -220,8 +220,8 @@ export const chapter: Chapter = {
               target: fact.number(at.server(1).catchUp?.target ?? 0),
               has: fact.number(at.server(1).matchIndex[4]),
             }),
-            about: { servers: [4] },
-            without: ['values', 'client'],
+            about: { servers: [4], cells: [logCells([1], 19, 20)] },
+            without: ['values', 'client', 'tallies'],
             holds: (at) =>
               at.server(1).matchIndex[4] < (at.server(1).catchUp?.target ?? 0) && !voters(at, 1).includes(4),
             point: serverHighlightTarget(4),

@@ -156,6 +156,7 @@ export const chapter: Chapter = {
           section: PAPER,
           facts: (at) => ({ number: numberOf(at, 5) }),
           about: { servers: [1, 5], client: true },
+          without: ['tallies', 'verdicts'],
           holds: (at) => at.serversStoring('x=5', 'sure').length + at.serversStoring('x=7', 'sure').length === 0,
         },
       ],
@@ -195,6 +196,7 @@ export const chapter: Chapter = {
         },
         {
           id: 'slots',
+          stage: 'logs',
           tryAt: 'propose',
           when: ((step) =>
             step.rules.includes('choose') &&

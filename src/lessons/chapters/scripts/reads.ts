@@ -68,6 +68,7 @@ export const chapter: Chapter = {
         }),
         defineCue('log-done', on.commit(3, 1), '§8; D§6.4', {
           facts: (at) => ({ value: x(at, 1) }),
+          about: { servers: [1], client: true },
           holds: (at) => at.server(1).commitIndex === 3 && at.holders(3, 1).length === 5 && at.leaders.join() === '1',
           point: serverHighlightTarget(1),
         }),

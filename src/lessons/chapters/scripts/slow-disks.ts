@@ -110,6 +110,7 @@ export const chapter: Chapter = {
           tryAt: 'follower',
           question: 'etcd-slow-disk',
           facts: (at) => ({ ms: waited(at) }),
+          about: { servers: [3], client: true },
           holds: (at) => at.leaders.join() === '3' && at.value(3, 'x') === '2',
           point: serverHighlightTarget(3),
         }),

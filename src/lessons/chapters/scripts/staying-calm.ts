@@ -120,7 +120,7 @@ export const chapter: Chapter = {
         defineCue('removed', on.commit(2, 1), 'D§4.2.3', {
           part: 'removed',
           facts: () => ({ gone: fact.servers(4) }),
-          about: { servers: [4, 1] },
+          about: { servers: [4, 1], claim: { type: 'members', of: [1, 4] } },
           holds: (at) =>
             at.server(1).configuration.voters.length === 3 && at.server(4).configuration.voters.length === 4,
           point: serverHighlightTarget(4),
@@ -206,7 +206,7 @@ export const chapter: Chapter = {
           part: 'fails',
           pause: ms(18),
           facts: () => ({ heir: fact.servers(3) }),
-          about: { servers: [3, 1], client: true, messages: true },
+          about: { servers: [3, 1], client: true, messages: false },
           holds: (at) =>
             at.server(1).transfer?.to === 3 && at.isPartitioned(1, 3) && at.flights('TimeoutNow').length === 0,
           point: serverHighlightTarget(1),

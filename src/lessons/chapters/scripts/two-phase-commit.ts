@@ -84,7 +84,7 @@ export const chapter: Chapter = {
           pause: 6000,
           section: GRAY,
           facts: (at) => ({ says: fact.servers(...at.who('refuses')) }),
-          about: { servers: [4], disk: true },
+          about: { servers: [4] },
           holds: (at) => at.who('refuses').join() === '4',
         },
         {

@@ -75,7 +75,7 @@ export const chapter: Chapter = {
           pause: 6000,
           section: PAPER,
           facts: (at) => ({ caller: fact.servers(...at.who('changingView')), next: fact.servers(2) }),
-          about: { servers: [3, 2] },
+          about: { servers: [3, 2, 4, 5] },
           holds: (at) => at.flights('StartViewChange').length > 0 && at.who('changingView').length === 1,
         },
         {

@@ -70,7 +70,7 @@ interface OneProps extends Pick<ProtocolComparisonProps, 'at'> {
 }
 
 /** Only what all protocols have, so that their clusters look alike. At rest, messages would hide the small servers. */
-function viewOf({ actions }: SideBySideRun['run']): StageView {
+export function comparedViewOf({ actions }: SideBySideRun['run']): StageView {
   const slow = actions.flatMap(({ action }) => (action.type === 'setDisk' ? action.server : []));
   return {
     arrangement: 'ring',
@@ -82,7 +82,7 @@ function viewOf({ actions }: SideBySideRun['run']): StageView {
 function ComparedRun({ run: { run, shift }, at, words, name, caption, children }: OneProps) {
   const store = useAppStore();
   const trace = useMemo(() => createTrace(run), [run]);
-  const view = useMemo(() => viewOf(run), [run]);
+  const view = useMemo(() => comparedViewOf(run), [run]);
   const source = useMemo(
     () =>
       at === undefined ? frameSourceAtPlayhead(store, trace, shift) : staticFrameSource(frameAt(trace, at + shift)),
