@@ -16,6 +16,8 @@ import { createTrace, extendTrace, simulateRun } from './trace-operations';
 /** In real milliseconds. */
 const FRAME = 16;
 const SILENCE_MOST = 1500;
+/** Where a step is about timers, that they run down is what happens. */
+const TIMERS_MOST = 2300;
 const ELECTION_LEAST = 3000;
 const SENTENCE_LEAST = 1400;
 /** The longest step of a chapter. */
@@ -138,7 +140,8 @@ describe.each(CHAPTERS)('chapter $id', (entry) => {
       // Where several protocols are shown, another one is busy meanwhile.
       if (chapter.acts[act].sideBySide !== undefined) continue;
       const shown = [...busy.filter(({ to }) => to > before.time), { from: time, to: time }];
-      expect(longestSilence(shown, before.time, clock), `the way to ${cue.id}`).toBeLessThanOrEqual(SILENCE_MOST);
+      const most = cue.about?.timers ? TIMERS_MOST : SILENCE_MOST;
+      expect(longestSilence(shown, before.time, clock), `the way to ${cue.id}`).toBeLessThanOrEqual(most);
       const own = elections.filter(({ from }) => from > before.time);
       // Where one leader follows another, that is the story, and not how each was elected.
       for (const { from, to } of own.length > 1 ? [] : own) {

@@ -16,10 +16,10 @@ import type { KeyMomentType, Trace } from './trace-types';
 /** A moment worth slowing down for. */
 interface DecisiveMoment {
   readonly at: Microseconds;
-  /** How decisive it is, up to 1; 0: only part of an election or a round. */
+  /** How decisive it is, up to 1; 0: only part of an election, a request or a round. */
   readonly weight: number;
   /** Elections last from a candidacy to the new leader, or to the last vote if nobody wins. */
-  readonly mark: KeyMomentType | 'vote' | 'commit' | null;
+  readonly mark: KeyMomentType | 'vote' | 'answer' | 'commitAlone' | null;
   /** The transition, if it begins or ends a round of a protocol that is narrated in rounds. */
   readonly round: AnyTransition | null;
 }
@@ -35,9 +35,9 @@ const VOTING = 1 / 75;
 const ELECTION = 3200;
 /** The same for a request that somebody sends, until it is answered. */
 const WRITING = 1 / 50;
-const REQUEST = 2000;
-/** The longest time from a request to its commit, also if it is redirected first. */
-const MAX_REQUEST: Microseconds = 110 * MILLISECOND;
+const REQUEST = 2400;
+/** The longest time from a request to its answer, also if it is redirected first. */
+const MAX_REQUEST: Microseconds = 125 * MILLISECOND;
 /** The longest time from a candidacy to its majority, or to its last vote. */
 const MAX_ELECTION_ROUND: Microseconds = 50 * MILLISECOND;
 
@@ -119,7 +119,7 @@ function reachOf(trace: Trace): { readonly before: Microseconds; readonly after:
   const grain = grainOf(trace);
   const told = isNarratedInRounds(trace.kit) ? LONG : 0;
   return {
-    before: Math.max(told, Math.ceil((LEFT + LATENCY + MAX_REQUEST) * grain)),
+    before: Math.max(told, Math.ceil((LEFT + MAX_REQUEST) * grain)),
     after: Math.max(told, Math.ceil((APPROACH + MAX_REQUEST) * grain)),
   };
 }
@@ -162,12 +162,13 @@ function readingPace(moments: readonly DecisiveMoment[], time: Microseconds, tra
 /** When the election or request that starts at this moment ends, and the speed until then. */
 function watchOf({ at, mark, weight }: DecisiveMoment, moments: readonly DecisiveMoment[], grain: number) {
   if (mark === 'request') {
-    const done = moments.find(
-      (other) => other.mark === 'commit' && other.at > at && other.at <= at + MAX_REQUEST * grain,
-    );
-    if (done === undefined) return { until: at, slowest: VOTING * grain };
+    // An earlier answer is that of another request.
+    const isOwn = (other: DecisiveMoment) => other.at > at + LATENCY * grain && other.at <= at + MAX_REQUEST * grain;
+    const done = moments.find((other) => (other.mark === 'answer' || other.mark === 'commitAlone') && isOwn(other));
+    // While a leader commits alone, nothing travels.
+    if (done?.mark !== 'answer') return { until: at, slowest: VOTING * grain };
     const slowest = clamp((done.at - at) / MILLISECOND / REQUEST, leastOf(grain), WRITING * grain);
-    return { until: done.at + LATENCY * grain, slowest };
+    return { until: done.at, slowest };
   }
   if (mark !== 'election') return { until: at, slowest: FAST * (SLOW / FAST) ** weight * grain };
   const later = moments.filter((other) => other.at > at && other.at <= at + MAX_ELECTION_ROUND * grain);
@@ -230,12 +231,17 @@ function note(trace: Trace, moments: DecisiveMoment[], transition: AnyTransition
   const { at, flight } = transition;
   const weight = autoSpeedSlowdownWeight(kit, transition);
   const round = isNarratedInRounds(kit) && roundEventIdOf(trace, transition) !== null ? transition : null;
-  const mark = keyMomentOf(kit, transition) ?? (weight === COMMIT ? 'commit' : null);
-  if (weight > 0 || round !== null) moments.push({ at, weight, mark, round });
+  const isAlone = weight === COMMIT && flight === null;
+  const mark = keyMomentOf(kit, transition) ?? (isFinalAnswer(flight) ? 'answer' : isAlone ? 'commitAlone' : null);
+  if (weight > 0 || round !== null || mark === 'answer') moments.push({ at, weight, mark, round });
   else if (flight !== null && isServerToServerPacket(flight.packet) && isVote(kit.appearanceOf(flight.packet).mark)) {
     moments.push({ at, weight, mark: 'vote', round });
   }
 }
+
+/** A redirect is not final. */
+const isFinalAnswer = (flight: AnyTransition['flight']): boolean =>
+  flight?.packet.type === 'ClientResponse' && 'answer' in flight.packet && flight.packet.answer.type !== 'redirect';
 
 const isVote = (mark: MessageSymbol): boolean => mark === 'vote' || mark === 'granted' || mark === 'denied';
 
