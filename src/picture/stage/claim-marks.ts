@@ -19,6 +19,8 @@ import { outlineMarks } from './verdict-marks';
 interface Group {
   readonly servers: readonly ServerId[];
   readonly lines: readonly string[];
+  /** The server that counts them. The words stand beside it. */
+  readonly owner?: ServerId;
 }
 
 function holdersOf(scene: StageScene, { server, index }: { server: ServerId; index: number }): Group {
@@ -63,7 +65,7 @@ function membersOf(scene: StageScene, id: ServerId, { count, of }: Extract<StepC
       count === undefined
         ? [words.majorityIs(needed, half.length)]
         : [words.counted(count, agreed), words.share(agreed.length, half.length, agreed.length >= needed)];
-    return { servers: half, lines: [title, ...state] };
+    return { servers: half, lines: [title, ...state], owner: id };
   });
 }
 
@@ -109,8 +111,9 @@ function groupMarks(
 ): { marks: Mark[]; labels: Label[] } {
   const all = scene.frame.servers.map(({ id }) => id);
   const both = groups.length < 2 ? [] : groups[0].servers.filter((id) => groups[1].servers.includes(id));
-  const labels = groups.flatMap(({ servers, lines }, i): Label[] => {
-    const own = servers.find((id) => !both.includes(id)) ?? servers[0];
+  const labels = groups.flatMap(({ servers, lines, owner }, i): Label[] => {
+    const only = servers.filter((id) => !both.includes(id));
+    const own = only.find((id) => id === owner) ?? only[0] ?? servers[0];
     const look = i === 0 ? 'first-group' : 'second-group';
     return own === undefined ? [] : [{ key: `claim ${i}`, lines, look, near: beside(scene, own, all) }];
   });

@@ -125,7 +125,8 @@ export class StageScene {
     ];
     const values = all.flatMap((one) => ('value' in one ? this.valueLabel(one.key, one.value) : []));
     const keys = new Set([...all.map(({ key }) => key), ...frame.servers.flatMap(({ values }) => [...values.keys()])]);
-    const hasValues = this.shows('values') && (keys.size > 0 || hasLoad);
+    // Groups that stand side by side look alike, whether they are written to or not.
+    const hasValues = this.shows('values') && (keys.size > 0 || hasLoad || view.keyPrefix !== undefined);
     const notes = view.notes?.map((note) => note?.replace(/\d+/g, '000') ?? '') ?? [];
     const follows = this.shows('logs') ? texts.verdicts.follows(9) : '';
     const states = this.shows('roles')
