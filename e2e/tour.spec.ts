@@ -45,7 +45,7 @@ test('the reader sends a word, crashes the leader, predicts, draws the cut and t
   await expect(page.getByRole('img', { name: /^S1, crashed/ })).toBeVisible();
   await goOnTo(page, 'lacks');
   await page.getByRole('button', { name: 'No', exact: true }).click();
-  await expect(sentence(page)).toContainText('S2 refuses');
+  await expect(sentence(page)).toContainText('refuses its vote');
   await expect(page.locator('.step-question .is-right')).toContainText('No');
 
   await goOnTo(page, 'five');

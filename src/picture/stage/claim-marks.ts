@@ -194,8 +194,9 @@ export function claimMarks(scene: StageScene, taken: readonly Box[]): { marks: M
   );
   // Narrow rows have room for labels only on the bands.
   const bands = marks.flatMap((mark) => {
-    if (mark.type !== 'box' || layout.isNarrow) return [];
-    return mark.r > 12 ? boxAround(mark, 2 * mark.r) : boxAround(mark, mark.width, mark.height * 0.85);
+    if (mark.type !== 'box') return [];
+    if (layout.arrangement === 'ring') return boxAround(mark, 2 * mark.r);
+    return layout.isNarrow ? [] : boxAround(mark, mark.width, mark.height * 0.85);
   });
   const placed = placeLabels(layout, labels, [...taken, ...logs, ...bands], scene.texts.verdicts.withReason);
   const all = [...marks, ...placed.marks].map((mark) => ({

@@ -17,8 +17,11 @@ function wayFromClient(scene: StageScene, client: number, serial: number, goal: 
   // Requests take turns on two ways, so that one request can overtake another.
   const aside = ((scene.clients.indexOf(client) + serial + 1) % 2) * 80;
   const lift = arrangement === 'rows' ? Math.min(rowPitch, Math.max(0, goal.x - a.x - 120) * 0.5) : 0;
-  if (isNarrow && (a.x < 30 || a.x > 100))
-    return { a, control: { x: mix(a.x, goal.x, 0.9 - aside / 100), y: mix(a.y, goal.y, 0.1 + aside / 100) }, b: goal };
+  if (isNarrow && (a.x < 30 || a.x > 100)) {
+    // In the corner of a ring it leaves downwards, past the words beside its client.
+    const down = arrangement === 'ring' ? 1 - aside / 400 : 0.1 + aside / 100;
+    return { a, control: { x: mix(a.x, goal.x, 1 - down), y: mix(a.y, goal.y, down) }, b: goal };
+  }
   // It starts beside the client, whose words stand below it.
   const start = { x: a.x + 34, y: a.y - 6 };
   return {

@@ -87,7 +87,7 @@ describe.each(LANGUAGES)('in %s', async (language) => {
 test('the reader’s word takes the place of the tea, and trades places with a word of the story', () => {
   expect(withWord(english, ' $& ').cues.remembers.say).toBe('The server remembers “$&”.');
   const { words, cues } = withWord(english, 'milk');
-  expect(words).toEqual({ tea: 'milk', milk: 'tea', cake: 'cake' });
+  expect(words).toEqual({ tea: 'milk', milk: 'tea', cake: 'cake', jam: 'jam' });
   expect(cues.overwritten.say).toBe('The new leader’s log wins: “milk” replaces the uncommitted “tea”.');
 });
 

@@ -120,6 +120,7 @@ export const chapter: Chapter = {
         defineCue('removed', on.commit(2, 1), 'D§4.2.3', {
           part: 'removed',
           facts: () => ({ gone: fact.servers(4) }),
+          stage: 'logs',
           about: { servers: [4, 1], claim: { type: 'members', of: [1, 4] } },
           holds: (at) =>
             at.server(1).configuration.voters.length === 3 && at.server(4).configuration.voters.length === 4,

@@ -61,7 +61,7 @@ export const TOUR_SCENES: readonly TourScene[] = [
       step('leader', 'go on until S1 leads', { servers: [1] }),
       step('only-one', '', { servers: [1] }),
       step('heartbeats', 'hide tallies; show timers; go on until sent', { heartbeats: true }),
-      step('calm', 'wait 250 ms', { heartbeats: true }),
+      step('calm', 'wait 230 ms', { heartbeats: true }),
     ],
   },
   {
@@ -130,7 +130,7 @@ export const TOUR_SCENES: readonly TourScene[] = [
       step('overwritten', 'S5 sends heartbeats', { servers: [2, 3, 5] }),
       step('kept', 'hide terms; wait 60 ms', { claim: { type: 'copies', server: 5, index: 1 } }, { part: 'promises' }),
       step('same', 'write x←cake at S5; S5 sends heartbeats'),
-      step('available', 'crash S2 S3; write x←milk at S5; S5 sends heartbeats', { servers: [1, 4, 5] }),
+      step('available', 'crash S2 S3; write x←jam at S5; S5 sends heartbeats', { servers: [1, 4, 5] }),
       step('end', 'restart S2 S3; S5 sends heartbeats'),
     ],
   },
