@@ -72,6 +72,13 @@ interface CompiledPattern {
 const escaped = (text: string): string =>
   text.replace(/[.*+?^${}()|[\]\\/]/g, String.raw`\$&`).replace(/=/g, '(?:=|": ?)"?');
 
+/** Skips to where a piece first matches, and never tries a later place: that would take minutes on a long line. */
+const firstMatchOf = (source: string, i: number): string =>
+  String.raw`(?=(?<piece${i}>${i === 0 ? '[^]' : '.'}*?${source}))\k<piece${i}>`;
+
+/** What a server says about Raft is far shorter. The rest of a line is not searched. */
+const MAX_SENTENCE_CHARS = 20_000;
+
 /** @param id how the program writes the id of a server, as a regular expression */
 export function compileLinePatterns(id: string, table: readonly Row[]): CompiledPattern[] {
   const slots: Readonly<Record<string, string>> = {
@@ -96,7 +103,6 @@ export function compileLinePatterns(id: string, table: readonly Row[]): Compiled
     $commit: String.raw`(?<commit>\d+)`,
     $logterm: String.raw`(?<logterm>\d+)`,
     $took: String.raw`(?<took>\d[\d.]* ?[a-zµ]+(?:[\d.]+[a-zµ]+)*)`,
-    '…': '.*?',
   };
   const partOf = (part: string): string =>
     slots[part] ??
@@ -104,13 +110,14 @@ export function compileLinePatterns(id: string, table: readonly Row[]): Compiled
   return table.flatMap(([meaning, ...patterns]) =>
     patterns.map((pattern) => {
       const [says, reason] = typeof meaning === 'string' ? [meaning, null] : meaning;
-      const parts = pattern.split(/(\$\w+|\{[^{}]*\|[^{}]*\}|…)/);
-      const literals = parts.filter((_, i) => i % 2 === 0).flatMap((one) => one.split('='));
+      const pieces = pattern.split('…').map((piece) => piece.split(/(\$\w+|\{[^{}]*\|[^{}]*\})/));
+      const literals = pieces.flatMap((parts) => parts.filter((_, i) => i % 2 === 0)).flatMap((one) => one.split('='));
+      const sources = pieces.map((parts) => parts.map(partOf).join('').replace(/^\\\^/, '^'));
       return {
         says,
         reason,
         sign: literals.reduce((longest, one) => (one.length > longest.length ? one : longest)).replace(/^[\^ ]+/, ''),
-        pattern: new RegExp(parts.map(partOf).join('').replace(/^\\\^/, '^')),
+        pattern: new RegExp(sources.length === 1 ? sources[0] : `^${sources.map(firstMatchOf).join('')}`),
       };
     }),
   );
@@ -122,7 +129,8 @@ export function parseLogLine(
   raw: string,
   evidence: LogFactCollector,
 ): LinePatternMeaning | null {
-  const line = rewrite?.(raw) ?? raw;
+  const start = raw.slice(0, MAX_SENTENCE_CHARS);
+  const line = rewrite?.(start) ?? start;
   let context: Context | null = null;
   for (const sentence of sentences) {
     if (!line.includes(sentence.sign)) continue;
