@@ -87,9 +87,13 @@ function stripsIn(page: Page): Promise<Strip[]> {
   );
 }
 
-/** The verdicts and strips that cover something, and the texts of a figure that collide. */
-function overlapsIn(page: Page): Promise<string[]> {
-  return page.evaluate(() => {
+/**
+ * The verdicts and strips that cover something, and the texts of a figure that collide.
+ *
+ * @param isAtStep at any other instant, an envelope may just be passing them
+ */
+function overlapsIn(page: Page, isAtStep = true): Promise<string[]> {
+  return page.evaluate((countsEnvelopes) => {
     /** Each kind of mark, and the share of its box at each side that is empty: texts have leading, others are round. */
     const placed = {
       '.decision__card': 0,
@@ -100,7 +104,7 @@ function overlapsIn(page: Page): Promise<string[]> {
     const fixed = {
       '.server-body': 0.15,
       '.chip rect': 0,
-      '.stage-text': 0.15,
+      [countsEnvelopes ? '.stage-text' : '.stage-text:not(.glyph-hollow ~ *)']: 0.15,
       '.broken-mark span': 0.1,
       '[data-cell] .entry__paper, .log-evidence__lost rect': 0.03,
     };
@@ -129,7 +133,7 @@ function overlapsIn(page: Page): Promise<string[]> {
         .map(({ name }) => `${name} on a timer`);
     });
     return [...covered, ...onTimers];
-  });
+  }, isAtStep);
 }
 
 /** @param picture a selector that matches once the step is drawn */
@@ -170,7 +174,7 @@ for (const language of Object.keys(LANGUAGES) as Language[]) {
           for (const instant of instants) {
             await openAt(page, run, instant);
             await waitForPaint(page);
-            expect.soft(await overlapsIn(page), linkTo(run, instant)).toEqual([]);
+            expect.soft(await overlapsIn(page, false), linkTo(run, instant)).toEqual([]);
           }
         });
       }
@@ -223,6 +227,8 @@ test('the checks notice a wrong count, a covered mark and a covered timer', asyn
   await page.locator('.decision__card').evaluate((card) => card.setAttribute('y', '-40'));
   expect(await overlapsIn(page)).not.toEqual([]);
 
+  // Both are the sixth step, so the old one must be gone.
+  await page.goto('about:blank');
   await showStep(page, 'leader-election', 'counted', 6, '.ballot');
   await page.locator('.ballot').evaluate((strip) => strip.setAttribute('transform', 'translate(0 25)'));
   expect(await overlapsIn(page)).toContainEqual(expect.stringMatching(/^ballot-box.* on a timer$/));

@@ -22,6 +22,9 @@ function emptyStage(layout: TeachingLayout): LabelPlacer {
   for (const client of clients) space.take(boxAround(client, 2 * CLIENT_RADIUS), ...boxOfText(client.text));
   if (arrangement === 'rows') space.take({ x: seats[0].log.x, y: 0, width: columns * pitch, height: seats[0].log.y });
   else space.avoid(boxAround(layout.center, r * 3));
+  // The sign that a log has earlier entries stands before it.
+  for (const { log } of columns > 0 ? seats : [])
+    space.take(boxAround({ x: Math.max(log.x - 1, 13) - 6, y: log.y + layout.cell.height / 2 }, 14, 16));
   return space;
 }
 

@@ -30,10 +30,12 @@ export function messageMarks(scene: StageScene, tallies: Tallies, wordless?: Rea
   if (scene.detail === 'states') return linkMarks(scene);
   return scene.history.journeys.flatMap((journey) => {
     const { end } = journey;
+    const { key } = journey.flight;
     if (end !== undefined && scene.effect(end.at + (end.isLost || wasRefused(journey) ? STAYS : 0)) === 1) return [];
     const rest = scene.emphasis.atRest(journey);
     const light = rest && scene.emphasis.message(journey);
-    const parcel = light === 0 ? null : parcelOf(scene, journey, tallies, light, wordless?.has(journey.flight.key));
+    const parcel =
+      light === 0 ? null : parcelOf(scene, journey, tallies, light, wordless?.has(key) && !scene.selects(key));
     const marks = parcel === null ? [] : travel(scene, journey, parcel, light);
     return rest === 1 ? marks : marks.map((mark) => ({ ...mark, opacity: mark.opacity * rest }));
   });

@@ -60,10 +60,13 @@ function moving(moment: StageMoment, { from, until, settle }: StageMove, options
   return new StageScene(moment, { since, until: until ?? null, settle, claimed }, options);
 }
 
-/** What will lie about when a step has arrived. Its verdict keeps clear of that from the start. */
-function restOf(goal: StageMoment, options: StageOptions): RestingMessages & { readonly deleted: readonly Box[] } {
+/** What will lie about when a step has arrived, or while a run is paused. A verdict keeps clear of that from the start. */
+function restOf(
+  { options, progress }: StageScene,
+  goal: StageMoment,
+): RestingMessages & { readonly deleted: readonly Box[] } {
   const { trace, time, view } = goal;
-  if (view.subject === undefined) return { wordless: new Set(), boxes: [], deleted: [] };
+  if (view.subject === undefined && progress.until === null) return { wordless: new Set(), boxes: [], deleted: [] };
   return remember(trace, JSON.stringify([time, view, options.size, options.texts.voted(1)]), () => {
     const scene = still(goal, { ...options, selection: null });
     const deleted = logMarks(scene).filter((mark) => mark.type === 'entry' && mark.look === 'deleted');
@@ -100,7 +103,7 @@ function pictureOf(scene: StageScene, goal: StageMoment): StagePicture {
     ...(countsDown(scene) ? layout.seats.flatMap(({ countdown }) => boxOfText(countdown)) : []),
   ];
   const claim = claimMarks(scene, [...barred, ...sides.boxes]);
-  const rest = restOf(goal, scene.options);
+  const rest = restOf(scene, goal);
   const marks = stacked([
     ...wallMarks(scene),
     ...clientMarks(scene),

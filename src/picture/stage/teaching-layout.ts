@@ -294,7 +294,8 @@ function ringOf(needs: LayoutNeeds, r: number, hasWords: boolean): Arranged {
   const columns = Math.min(needs.columns ?? 4, 6, Math.floor(longest / pitch + 0.01));
   const value = needs.hasOneKey && r >= MIN_RADIUS_FOR_VALUE ? 0 : needs.value;
   const words = hasWords ? Math.min(Math.max(needs.state, value), width / 5 + (isNarrow ? 40 : 0)) : 0;
-  const pip = servers > (isNarrow ? 5 : 7) ? 4.5 : r < 28 ? 7 : r < 40 ? 9.5 : 11;
+  const crowd = servers - (isNarrow ? 5 : 7);
+  const pip = crowd > 2 ? 3 : crowd > 0 ? 4.5 : r < 28 ? 7 : r < 40 ? 9.5 : 11;
   const tally = { width: servers * (2 * pip + 3) + 4, height: needs.hasTallies ? 2 * pip + 6 : 0 };
   // The room of a tally is kept while it is hidden, so that no server moves when it appears.
   const kept =
