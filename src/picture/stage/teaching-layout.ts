@@ -315,11 +315,13 @@ function ringOf(needs: LayoutNeeds, r: number, hasWords: boolean): Arranged {
     });
     const under = { x, y: top + cellHeight + 14, anchor: 'middle', width: words, lines: 1 } as const;
     const state = words === 0 ? null : isNarrow ? under : textAt(side, words, value > 0 && r >= 28 ? 3 : 2);
+    const countdown = textAt(isNarrow && Math.abs(x - center.x) + rim + 56 < width / 2 ? side : -side, 46, 1);
     const count = { x, y: y - rim - 3 - tally.height / 2 };
     return {
       ...{ x, y, state, values: null, tally: count },
       log: { x: x - (columns * pitch - 4) / 2, y: top },
-      countdown: textAt(isNarrow && Math.abs(x - center.x) + rim + 56 < width / 2 ? side : -side, 46, 1),
+      // Beside the top server, a phone has the tally of the next.
+      countdown: isNarrow && y === points[0].y && servers > 3 ? { ...countdown, y: y - r * 0.6 } : countdown,
       room: [...boxOfText(state), ...(needs.hasTallies ? [boxAround(count, tally.width, tally.height)] : [])],
     };
   });
