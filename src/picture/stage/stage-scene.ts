@@ -246,7 +246,8 @@ export class StageScene {
     const label = configurationEntryLabel(command.configuration, before, this.texts.verdicts.change);
     // The layout asks before it knows its cells.
     const fits = estimateTextWidth(label, 12) <= (this.layout?.cell.width ?? Infinity) - 6;
-    return fits ? label : configurationEntryLabel(command.configuration, before);
+    // The signs for a joint configuration are no shorter than its words.
+    return fits || command.configuration.next !== null ? label : configurationEntryLabel(command.configuration, before);
   }
 
   /** @param serial the number that its client gave it */

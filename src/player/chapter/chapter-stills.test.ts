@@ -68,6 +68,15 @@ test('of messages that say the same, those without room keep only their sign', a
   expect(new Set(kinds)).toEqual(new Set(['envelope', 'glyph']));
 });
 
+test.each([
+  ['en', 'old+new'],
+  ['zh-CN', '新+旧'],
+] as const)('in %s, a joint entry keeps its words on a phone', async (language, label) => {
+  const stills = await stillsOfChapter('members', language, PHONE_STAGE);
+  const { marks = [] } = stills.find(({ id }) => id === 'joint-half') ?? {};
+  expect(marks.find((mark) => mark.type === 'entry' && mark.cell === '1 3')).toMatchObject({ label });
+});
+
 test('a client stands on the side of the server that it asks', async () => {
   const { marks = [] } = (await stillsOfChapter('reads', 'en')).find(({ id }) => id === 'leased') ?? {};
   const [wall] = marks.flatMap((mark) => (mark.type === 'walls' ? mark.walls.rails : []));

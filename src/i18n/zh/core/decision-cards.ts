@@ -231,7 +231,7 @@ export const decisionCardTexts: DecisionCardTexts = {
     add: (ids) => `加入 ${ids.map(server).join(' ')}`,
     remove: (ids) => `移除 ${ids.map(server).join(' ')}`,
     members: (ids) => ids.map(server).join(' '),
-    joint: () => '新旧联合',
+    joint: () => '新+旧',
   },
   halves: ['旧成员', '新成员'],
   membersOf: (id) => (id === null ? '成员' : `${server(id)} 眼中的成员`),
