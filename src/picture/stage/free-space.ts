@@ -7,7 +7,7 @@ import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
 import { LAYER, type TextMark } from './marks';
 import type { PartitionWallGeometry } from './partition-walls';
 import { remember } from './remember';
-import { boxOfText, CLIENT_RADIUS, type TeachingLayout, termBeside } from './teaching-layout';
+import { boxOfText, CLIENT_RADIUS, earlierSignEnd, type TeachingLayout, termBeside } from './teaching-layout';
 
 function emptyStage(layout: TeachingLayout): LabelPlacer {
   const { seats, clients, r, size, arrangement, columns, pitch } = layout;
@@ -24,7 +24,7 @@ function emptyStage(layout: TeachingLayout): LabelPlacer {
   else space.avoid(boxAround(layout.center, r * 3));
   // The sign that a log has earlier entries stands before it.
   for (const { log } of columns > 0 ? seats : [])
-    space.take(boxAround({ x: Math.max(log.x - 1, 13) - 6, y: log.y + layout.cell.height / 2 }, 14, 16));
+    space.take(boxAround({ x: earlierSignEnd(log) - 6, y: log.y + layout.cell.height / 2 }, 14, 16));
   return space;
 }
 

@@ -10,6 +10,7 @@ import { crossPath } from '../shared/svg-paths';
 import { LINGER } from './effects';
 import { type EntryMark, LAYER, type Mark, mix } from './marks';
 import type { StageScene } from './stage-scene';
+import { earlierSignEnd } from './teaching-layout';
 import { toldDecisions } from './verdict-marks';
 
 /** An entry arrives this far from its slot, and waits there until the server has taken it. */
@@ -180,7 +181,7 @@ function earlierMarks(scene: StageScene, server: ServerView): Mark[] {
       type: 'text',
       key: `earlier ${id} ${isHidden}`,
       layer: LAYER.lines,
-      x: isHidden ? corner.x + 4 : Math.max(corner.x - 1, 13),
+      x: isHidden ? corner.x + 4 : earlierSignEnd(corner),
       y: corner.y + scene.layout.cell.height / 2 + 4,
       text: isHidden ? `… ${log.index}` : '⋮',
       font: 13,

@@ -88,18 +88,19 @@ function lastCount(scene: StageScene, counts: readonly DecisionView[]): Counted 
   const decision = counts.at(-1);
   if (decision === undefined) return null;
   const { at, server, answer } = decision;
-  // A count that is over would be taken for that of the server's next round, or of its next role.
-  const asksAgain = scene.history.journeys.flatMap(({ flight: { packet, sentAt } }) =>
+  const until = answer === 'open' ? at + 4 * COUNT_STAYS : Math.min(at + COUNT_STAYS, movedOnAt(scene, server, at));
+  return { decision, opacity: scene.during(counts[0].at, until) };
+}
+
+/** When a server next asked for votes, or became a follower. A count that is over would be taken for a new one then. */
+function movedOnAt(scene: StageScene, server: ServerId, after: Microseconds): Microseconds {
+  const asks = scene.history.journeys.flatMap(({ flight: { packet, sentAt } }) =>
     isServerToServerPacket(packet) && packet.from === server && scene.kit.appearanceOf(packet).mark === 'vote'
       ? sentAt
       : [],
   );
-  const follows = scene.events('role', server).flatMap((event) => (event.to === 'follower' ? event.at : []));
-  const later = answer === 'open' ? [] : [...asksAgain, ...follows].filter((instant) => instant > at);
-  return {
-    decision,
-    opacity: scene.during(counts[0].at, Math.min(at + COUNT_STAYS * (answer === 'open' ? 4 : 1), ...later)),
-  };
+  const follows = scene.events('role', server).flatMap(({ to, at }) => (to === 'follower' ? at : []));
+  return Math.min(...[...asks, ...follows].filter((at) => at > after));
 }
 
 function raftCount(

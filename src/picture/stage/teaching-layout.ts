@@ -78,6 +78,9 @@ export const CLIENT_RADIUS = 15;
 /** Where the term of a small server stands, from its centre; null if it has room inside. */
 export const termBeside = (r: number): Point | null => (r < 23 ? { x: Math.max(14, r * 0.85), y: r * 0.8 } : null);
 
+/** The right edge of the sign, before a log, that it has earlier entries. */
+export const earlierSignEnd = (log: Point): number => Math.max(log.x - 1, 13);
+
 const NARROW_WIDTH = 530;
 export const CLIENT_COLUMN = 86;
 const CLIENT_BAND = 44;
