@@ -38,7 +38,7 @@ function smallTexts(page: Page): Promise<string[]> {
       .map((element) => {
         // The factor by which the page scales the element.
         const zoom = Number.parseFloat(getComputedStyle(document.querySelector('.slide') as Element).zoom);
-        const stage = element.closest<SVGSVGElement>('.teaching-stage');
+        const stage = element.closest<SVGSVGElement>('.stage-svg');
         const inner = stage === null ? 1 : stage.width.baseVal.value / stage.viewBox.baseVal.width;
         const size = Number.parseFloat(getComputedStyle(element).fontSize);
         return { text: element.textContent ?? '', size: size * zoom * inner };
@@ -311,7 +311,7 @@ test('a handout of long logs is printed at full size', async ({ page }) => {
     { type: 'challenge', challenge: 'first-candidate', variant: 1 } as const,
   ];
   await page.goto(`./#handout=named&steps=${encodeLecture({ name: 'Long', steps })}`);
-  await expect(page.locator('.handout__steps .teaching-stage')).toHaveCount(5);
+  await expect(page.locator('.handout__steps .stage-svg')).toHaveCount(5);
   // Smaller, all five pictures would fit on one sheet.
   expect(await countPages(page, 'A4')).toBe(2);
 });
@@ -332,7 +332,7 @@ test('exercises are printed two on a page, on any paper', async ({ page }) => {
 test('every page of slides as PDF has its logs', async ({ page }) => {
   const step = { type: 'run', run: encodeRun(createRaftRun(7)), at: 3_000_000 } as const;
   await page.goto(`./#handout=named&steps=${encodeLecture({ name: '', steps: [step, step] })}&slides=1`);
-  await expect(page.locator('.handout__slides .teaching-stage')).toHaveCount(2);
+  await expect(page.locator('.handout__slides .stage-svg')).toHaveCount(2);
   const [first, last] = [await page.pdf({ pageRanges: '1' }), await page.pdf({ pageRanges: '2' })];
   // Both show the same, and the logs are a quarter of it.
   expect(first.length / last.length).toBeCloseTo(1);

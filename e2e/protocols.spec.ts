@@ -152,7 +152,7 @@ test('a protocol speaks in its own words from the first picture on', async ({ pa
     await page.goto(`./${address}`);
     await expect(
       page
-        .locator('#root .teaching-stage')
+        .locator('#root .stage-svg')
         .getByText(/^(ready|promised|proposes|asks)/)
         .first(),
     ).toBeVisible();

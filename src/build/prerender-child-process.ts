@@ -10,7 +10,7 @@ import { SCENARIO_PLANS } from '../lessons/protocols';
 import { FAQ_QUESTIONS } from '../lessons/questions';
 import { listedScenariosOf } from '../lessons/scenario-registry';
 import { SCENARIOS } from '../lessons/scenarios';
-import type { Size } from '../picture/shared/geometry';
+import type { Size } from '../picture/primitives/geometry';
 import type { PrerenderedEmbeds } from '../player/loading/prerendered';
 import { parseRoute } from '../player/route';
 

@@ -2,7 +2,7 @@
 import { act, createElement } from 'react';
 import { createRoot } from 'react-dom/client';
 import { startEmbed } from '../embed/frame/start-embed';
-import type { Size } from '../picture/shared/geometry';
+import type { Size } from '../picture/primitives/geometry';
 import { layoutClassNames, pageLayoutFor } from '../player/layout/window-layout';
 import { App, preloadApp } from '../site';
 

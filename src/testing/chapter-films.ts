@@ -2,7 +2,7 @@
 import { type Language, loadTexts } from '../i18n';
 import { loadAllTextsSync } from '../i18n/all-texts-eager';
 import { CHAPTERS, findCuePositions, TOUR } from '../lessons/chapters';
-import type { Size } from '../picture/shared/geometry';
+import type { Size } from '../picture/primitives/geometry';
 import { stagePicture } from '../picture/stage/stage-picture';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../picture/texts/protocol-text-adapter';
 import { stepOfCue } from '../player/chapter/chapter-steps';

@@ -1,6 +1,6 @@
-/** Finds what cannot be read in a still of the teaching stage. Messages pass over everything, so they do not count. */
-import { type Box, boxesOverlap, estimateTextWidth, type Size } from '../picture/shared/geometry';
-import { boxAround } from '../picture/shared/label-placer';
+/** Finds what cannot be read in a still of the stage. Messages pass over everything, so they do not count. */
+import { type Box, boxesOverlap, estimateTextWidth, type Size } from '../picture/primitives/geometry';
+import { boxAround } from '../picture/primitives/label-placer';
 import type { Mark } from '../picture/stage/marks';
 
 /** Without the corners and the leading, which are empty. */

@@ -1,6 +1,6 @@
-/** Plays a move of the teaching stage frame by frame, and finds what a reader could not follow. */
-import { boxesOverlap, distance, estimateTextWidth, type Size } from '../picture/shared/geometry';
-import { boxAround } from '../picture/shared/label-placer';
+/** Plays a move of the stage frame by frame, and finds what a reader could not follow. */
+import { boxesOverlap, distance, estimateTextWidth, type Size } from '../picture/primitives/geometry';
+import { boxAround } from '../picture/primitives/label-placer';
 import { cellTexts } from '../picture/stage/cell-texts';
 import type { EntryMark, EnvelopeMark, Mark } from '../picture/stage/marks';
 

@@ -1,8 +1,8 @@
-import { type Size, TAU } from '../picture/shared/geometry';
-import type { StageLayout } from '../picture/stage/stage-layout';
+import { type Size, TAU } from '../picture/primitives/geometry';
+import type { ServerPlaces } from '../picture/stage/server-places';
 
 /** Servers on a ring that fills a box, for the tests of what is drawn between them. */
-export function ringLayout(servers: number, size: Size): StageLayout {
+export function ringLayout(servers: number, size: Size): ServerPlaces {
   const r = Math.min(size.width, size.height) / 16;
   const center = { x: size.width / 2, y: size.height / 2 };
   const reach = Math.min(center.x, center.y) - 2 * r;

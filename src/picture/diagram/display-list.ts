@@ -2,7 +2,7 @@
  * Records the calls on a canvas as numbers. Sending them to a worker costs next to nothing, and drawing, which is most
  * of the work, happens there.
  */
-import { type CachedPath2D, cachedPath2D } from '../shared/canvas-styles';
+import { type CachedPath2D, cachedPath2D } from '../primitives/canvas-styles';
 import { type AnyCanvas, directDrawingSurface } from '../timeline/offscreen-canvas';
 
 /** The canvas methods that pictures use. */

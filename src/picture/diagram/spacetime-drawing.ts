@@ -3,10 +3,10 @@
  * crossing lines takes 20 to 140 ms, a thousand short strokes 4 to 8.
  */
 import type { EventSymbol } from '../../engine/trace/event-table-columns';
-import { cachedPath2D } from '../shared/canvas-styles';
-import { estimateTextWidth, type Point } from '../shared/geometry';
-import { MESSAGE_COLOR_BY_KIND, requestGlyphPath, responseGlyphPath } from '../shared/message-glyphs';
-import { checkPath, crossPath } from '../shared/svg-paths';
+import { cachedPath2D } from '../primitives/canvas-styles';
+import { estimateTextWidth, type Point } from '../primitives/geometry';
+import { MESSAGE_COLOR_BY_KIND, requestGlyphPath, responseGlyphPath } from '../primitives/message-glyphs';
+import { checkPath, crossPath } from '../primitives/svg-paths';
 import { type LineSegment, messageLineSegment } from '../timeline/message-lines';
 import type { CanvasPalette } from '../timeline/palette';
 import { timeToX } from '../timeline/time-axis';

@@ -2,8 +2,8 @@ import { memo } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
 import type { ServerView, StoredStateView } from '../../engine/trace/frame-types';
 import { useTexts } from '../../i18n';
-import { hasRoleBadge, RoleBadge, serverBadgeStyleOf } from '../shared/badges';
-import { termColorClassName } from '../shared/canvas-styles';
+import { hasRoleBadge, RoleBadge, serverBadgeStyleOf } from '../primitives/badges';
+import { termColorClassName } from '../primitives/canvas-styles';
 import { configurationEntryLabel, logCommandLabel, withoutDefaultKey } from './entry-labels';
 import {
   collapsedEntriesText,

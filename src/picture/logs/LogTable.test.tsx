@@ -14,7 +14,7 @@ import { nonRaftProtocolTexts } from '../../i18n/en/protocols/protocols';
 import { enableReactAct } from '../../testing/react-act';
 import { runOfScenario, testRun } from '../../testing/simulator-test-helpers';
 import { createStrictRoot } from '../../testing/strict-root';
-import { termColorClassName } from '../shared/canvas-styles';
+import { termColorClassName } from '../primitives/canvas-styles';
 import { staticFrameSource } from '../stage/stage-types';
 import { protocolPageTexts } from '../texts/protocol-page-texts';
 import { Timeline } from '../timeline/Timeline';

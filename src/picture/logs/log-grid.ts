@@ -1,7 +1,7 @@
 /** The cells of any picture of the logs, for the marks that are drawn over them. */
 import type { Entry, LogIndex, ServerId } from '../../engine/cluster-model';
 import type { Frame } from '../../engine/trace/frame-types';
-import type { Box } from '../shared/geometry';
+import type { Box } from '../primitives/geometry';
 import { deletedEntryOpacity, type LogColumn, type LogTableLayout, logColumnX, logRowY } from './log-table-layout';
 
 export interface LogGrid {

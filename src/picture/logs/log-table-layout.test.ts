@@ -4,7 +4,7 @@ import { appendToLog, EMPTY_LOG, entryAt, type Log } from '../../engine/cluster-
 import { createRaftRun, defaultRunConfig } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
-import { leaderWhoseIndexesAreShown } from '../shared/geometry';
+import { leaderWhoseIndexesAreShown } from '../primitives/geometry';
 import { logCommandLabel } from './entry-labels';
 import {
   columnEntries,

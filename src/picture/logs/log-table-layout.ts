@@ -8,7 +8,7 @@ import {
   type StoredStateView,
 } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
-import { estimateTextWidth, leaderWhoseIndexesAreShown } from '../shared/geometry';
+import { estimateTextWidth, leaderWhoseIndexesAreShown } from '../primitives/geometry';
 
 /** `gap` stands for the entries from `from` to `to`, which have no columns. */
 export type LogColumn =

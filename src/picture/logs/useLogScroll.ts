@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type RefObject, useEffect, useRef, useState } from 'react';
-import { preventTouchScroll } from '../shared/prevent-touch-scroll';
+import { preventTouchScroll } from '../gestures/prevent-touch-scroll';
 import { type LogTableLayout, maxLogScrollIndex } from './log-table-layout';
 
 export interface LogScrollState {

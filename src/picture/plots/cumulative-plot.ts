@@ -1,5 +1,5 @@
 /** Cumulative curves: the share of trials that took at most a given time. */
-import { polylinePath } from '../shared/polyline';
+import { polylinePath } from '../primitives/polyline';
 import { type CurveLabel, type PlotPoint, placeCurveLabels, placePlotTooltip } from './curve-labels';
 import { linearAxis, logarithmicAxis, logarithmicDomain, type PlotAxis, type PlotBox } from './plot-axis';
 

@@ -1,5 +1,5 @@
 /** Places labels next to curves, without covering other labels or curves. */
-import { type Box, estimateTextWidth } from '../shared/geometry';
+import { type Box, estimateTextWidth } from '../primitives/geometry';
 import type { PlotBox } from './plot-axis';
 
 export type PlotPoint = readonly [x: number, y: number];

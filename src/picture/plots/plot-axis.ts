@@ -1,6 +1,6 @@
 /** Axes of plots, with ticks. */
 import { extent, scaleLinear, scaleLog } from 'd3';
-import { estimateTextWidth } from '../shared/geometry';
+import { estimateTextWidth } from '../primitives/geometry';
 
 export interface PlotBox {
   readonly left: number;

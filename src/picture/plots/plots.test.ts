@@ -1,16 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import {
-  cumulativePlotLayout,
-  dotJitter,
-  dotPlotLayout,
-  linearAxis,
-  logarithmicAxis,
-  nearestPlotPointIndex,
-  sharedValueAxis,
-  tickLabelRows,
-  trendPlotLayout,
-} from '.';
-import { placePlotTooltip } from './curve-labels';
+import { cumulativePlotLayout } from './cumulative-plot';
+import { nearestPlotPointIndex, placePlotTooltip } from './curve-labels';
+import { dotJitter, dotPlotLayout, sharedValueAxis } from './dot-plot';
+import { linearAxis, logarithmicAxis, tickLabelRows } from './plot-axis';
+import { trendPlotLayout } from './trend-plot';
 
 const BOX = { left: 50, right: 650, top: 20, bottom: 420 };
 

@@ -1,6 +1,6 @@
 /** How a measurement depends on a parameter: a line for each variant, with the spread of its trials. */
 
-import { polylinePath } from '../shared/polyline';
+import { polylinePath } from '../primitives/polyline';
 import { type CurveLabel, type PlotPoint, placeCurveLabels } from './curve-labels';
 import {
   linearAxis,

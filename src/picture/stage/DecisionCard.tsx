@@ -1,8 +1,8 @@
 /** The verdict of a decision. */
 import './decision.css';
-import { type Box, distance, interpolatePoint, type Point } from '../shared/geometry';
-import { nearestPointInBox } from '../shared/label-placer';
-import { checkPath, crossPath, formatSvgNumber, formatSvgPoint } from '../shared/svg-paths';
+import { type Box, distance, interpolatePoint, type Point } from '../primitives/geometry';
+import { nearestPointInBox } from '../primitives/label-placer';
+import { checkPath, crossPath, formatSvgNumber, formatSvgPoint } from '../primitives/svg-paths';
 import { DECISION_ICON_WIDTH_EM, type DecisionCardLayout } from './decision-card-layout';
 import { VoteTally } from './VoteTally';
 

@@ -2,9 +2,9 @@
 import { arc } from 'd3';
 import { memo } from 'react';
 import { clamp } from '../../engine/utils';
-import { BadgeGraphic, serverBadgeStyleOf, TermChip } from '../shared/badges';
-import { termColorClassName } from '../shared/canvas-styles';
-import { estimateTextWidth, TAU, roundToTenth as tenth } from '../shared/geometry';
+import { BadgeGraphic, serverBadgeStyleOf, TermChip } from '../primitives/badges';
+import { termColorClassName } from '../primitives/canvas-styles';
+import { estimateTextWidth, TAU, roundToTenth as tenth } from '../primitives/geometry';
 import {
   crossPath,
   diskFillPath,
@@ -14,7 +14,7 @@ import {
   SELECTION_ARC_RADIUS_RATIO,
   selectionArcsPath,
   TIMER_RING_RADIUS_RATIO,
-} from '../shared/svg-paths';
+} from '../primitives/svg-paths';
 import { cellTexts, fitText } from './cell-texts';
 import { DecisionCard } from './DecisionCard';
 import { MessageGlyph } from './MessageGlyph';
@@ -29,7 +29,7 @@ import {
 } from './marks';
 import { NetworkWalls } from './NetworkWalls';
 import { IsolationRing, QueuedMessagesBadge, ServerBody } from './ServerParts';
-import { termBeside } from './teaching-layout';
+import { termBeside } from './stage-layout';
 import { VoteTally } from './VoteTally';
 
 interface MarkViewProps {

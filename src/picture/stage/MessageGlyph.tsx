@@ -1,7 +1,7 @@
 import type { MessageSymbol } from '../../engine/cluster-model';
-import { termColorClassName } from '../shared/canvas-styles';
-import { type MessageGlyphPart, type MessageGlyphShape, messageGlyphShapeOf } from '../shared/message-glyphs';
-import './stage.css';
+import { termColorClassName } from '../primitives/canvas-styles';
+import { type MessageGlyphPart, type MessageGlyphShape, messageGlyphShapeOf } from '../primitives/message-glyphs';
+import '../primitives/symbols.css';
 
 interface MessageGlyphProps {
   kind: MessageSymbol;

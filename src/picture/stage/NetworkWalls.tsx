@@ -1,17 +1,17 @@
 import { memo } from 'react';
-import { degreesOnCurve, interpolatePoint, type Point, pointOnCurve, subCurve } from '../shared/geometry';
-import { polylinePath } from '../shared/polyline';
-import { curvePath, formatSvgPoint } from '../shared/svg-paths';
+import { degreesOnCurve, interpolatePoint, type Point, pointOnCurve, subCurve } from '../primitives/geometry';
+import { polylinePath } from '../primitives/polyline';
+import { curvePath, formatSvgPoint } from '../primitives/svg-paths';
 import {
   type BlockedLinkMark,
   isolationWallRadius,
   type PartitionWallSegment as RailShape,
   type PartitionWallGeometry as WallsShape,
 } from './partition-walls';
-import type { StageLayout } from './stage-layout';
+import type { ServerPlaces } from './server-places';
 
 /** The walls of partitions, one-way cuts, and the gates of held links. */
-export const NetworkWalls = memo(function Walls({ walls, layout }: { walls: WallsShape; layout: StageLayout }) {
+export const NetworkWalls = memo(function Walls({ walls, layout }: { walls: WallsShape; layout: ServerPlaces }) {
   return (
     <g className="walls">
       {walls.closed.map((way) => (

@@ -1,8 +1,8 @@
 import type { Role, ServerId } from '../../engine/cluster-model';
 import { useTexts } from '../../i18n';
-import { ROLE_BADGE_SHAPES, serverBadgeStyleOf } from '../shared/badges';
-import { roleBadgeBox, roleBadgePath } from '../shared/message-glyphs';
-import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
+import { ROLE_BADGE_SHAPES, serverBadgeStyleOf } from '../primitives/badges';
+import { roleBadgeBox, roleBadgePath } from '../primitives/message-glyphs';
+import { TIMER_RING_RADIUS_RATIO } from '../primitives/svg-paths';
 
 /** The roles of the servers in several Raft groups; index 0 is the first group. */
 export interface RaftGroupRoles {

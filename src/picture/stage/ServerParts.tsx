@@ -1,7 +1,7 @@
 /** The marks of servers that all protocols share. */
-import { estimateTextWidth, polarPoint } from '../shared/geometry';
-import { roleBadgePath } from '../shared/message-glyphs';
-import { formatSvgPoint, ISOLATION_RING_RADIUS_RATIO, TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
+import { estimateTextWidth, polarPoint } from '../primitives/geometry';
+import { roleBadgePath } from '../primitives/message-glyphs';
+import { formatSvgPoint, ISOLATION_RING_RADIUS_RATIO, TIMER_RING_RADIUS_RATIO } from '../primitives/svg-paths';
 
 export function ServerBody({ look, r }: { look: string; r: number }) {
   const whole = 2 * Math.PI * r;

@@ -2,12 +2,12 @@ import type { ReactNode } from 'react';
 import type { DialogTexts } from '../../i18n';
 import type { LegendMessageExample } from '../../i18n/protocol-text-params';
 import { DeletedEntryGhost } from '../logs/DecisionEvidenceOverlay';
-import { RoleBadge, TermChip } from '../shared/badges';
-import { termColorClassName } from '../shared/canvas-styles';
-import type { QuadraticCurve } from '../shared/geometry';
-import { LabelPlacer } from '../shared/label-placer';
-import { requestGlyphPath } from '../shared/message-glyphs';
-import { crossPath, TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
+import { RoleBadge, TermChip } from '../primitives/badges';
+import { termColorClassName } from '../primitives/canvas-styles';
+import type { QuadraticCurve } from '../primitives/geometry';
+import { LabelPlacer } from '../primitives/label-placer';
+import { requestGlyphPath } from '../primitives/message-glyphs';
+import { crossPath, TIMER_RING_RADIUS_RATIO } from '../primitives/svg-paths';
 import { DecisionCard } from './DecisionCard';
 import { placeDecisionCard } from './decision-card-layout';
 import { MarkView } from './MarkView';
@@ -17,8 +17,8 @@ import { HeldLinkGate, OneWayCutMark, PartitionWall } from './NetworkWalls';
 import { RaftGroupBadge, raftGroupLetter } from './RaftGroupBadges';
 import type { StageTexts } from './stage-types';
 import { VoteDot } from './VoteTally';
+import '../primitives/symbols.css';
 import './stage.css';
-import './teaching.css';
 import './legend.css';
 
 type LegendTexts = StageTexts & Pick<DialogTexts, 'legend'>;
@@ -115,7 +115,7 @@ const doubtsTerm = (legend: LegendTexts['legend'], term: number): number => (leg
 
 function Marks({ marks, isSelected = false }: { marks: readonly Mark[]; isSelected?: boolean }) {
   return (
-    <g className="teaching-stage">
+    <g className="stage-svg">
       {marks.map((mark) => (
         <MarkView key={mark.type} mark={mark} isSelected={isSelected} reach="none" />
       ))}
@@ -343,7 +343,7 @@ function LogItems({ texts: { legend, verdicts } }: { texts: LegendTexts }) {
         <Marks marks={[{ ...entry, label: verdicts.change.add([4]) }]} />
       </Item>
       <Item text={legend.joint} height={40}>
-        <g className="teaching-stage">
+        <g className="stage-svg">
           <rect className="stage-box is-first-group" x={-40} y={-18} width={76} height={24} rx={8} />
           <rect className="stage-box is-second-group" x={-36} y={-6} width={76} height={24} rx={8} />
         </g>

@@ -1,7 +1,7 @@
 import type { ServerId } from '../../engine/cluster-model';
 import type { QuorumCount, VoteState, VoteTallyRow } from '../../engine/trace/decision-evidence';
 import { serverName } from '../../i18n/server-display-names';
-import { crossPath, formatSvgNumber } from '../shared/svg-paths';
+import { crossPath, formatSvgNumber } from '../primitives/svg-paths';
 import type { VoteTallyShape } from './vote-tally-layout';
 
 interface BallotProps {

@@ -1,12 +1,12 @@
 /** The part of the layout that fills the stage, and the way from one part to another. */
 import { extent, interpolateZoom, least, type ZoomView } from 'd3';
-import { type Box, distance, type Point, roundToTenth, type Size } from '../shared/geometry';
-import { boxAround } from '../shared/label-placer';
-import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
+import { type Box, distance, type Point, roundToTenth, type Size } from '../primitives/geometry';
+import { boxAround } from '../primitives/label-placer';
+import { TIMER_RING_RADIUS_RATIO } from '../primitives/svg-paths';
 import { logBoxes } from './free-space';
 import type { Mark } from './marks';
+import { boxOfText, CLIENT_RADIUS, type StageLayout } from './stage-layout';
 import type { StageScene } from './stage-scene';
-import { boxOfText, CLIENT_RADIUS, type TeachingLayout } from './teaching-layout';
 import { countsDown } from './timer-marks';
 
 const MAX_ZOOM = 2.4;
@@ -64,7 +64,7 @@ export function outOfSight({ x, y, width, height }: Box, size: Size): Box[] {
 }
 
 /** Leaves out the servers and clients that the edge of a close-up would cut, with what stands around them. */
-export function inSight(marks: readonly Mark[], { seats, r, clients }: TeachingLayout, camera: Box): Mark[] {
+export function inSight(marks: readonly Mark[], { seats, r, clients }: StageLayout, camera: Box): Mark[] {
   const isWhole = ({ x, y }: Point, reach: number) =>
     x - reach >= camera.x &&
     x + reach <= camera.x + camera.width &&

@@ -1,5 +1,5 @@
 import { clamp } from '../../engine/utils';
-import { estimateTextWidth } from '../shared/geometry';
+import { estimateTextWidth } from '../primitives/geometry';
 import type { EntryMark } from './marks';
 
 interface CellText {

@@ -2,8 +2,8 @@
 import type { Entry, Operation, ServerId } from '../../engine/cluster-model';
 import type { AnyProtocolTypes, ClientRequest, ClientResponse } from '../../engine/sim';
 import { entryAtIndex } from '../logs/log-table-layout';
-import { interpolatePoint, type Point, polarPoint, type QuadraticCurve, subCurve } from '../shared/geometry';
-import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
+import { interpolatePoint, type Point, polarPoint, type QuadraticCurve, subCurve } from '../primitives/geometry';
+import { TIMER_RING_RADIUS_RATIO } from '../primitives/svg-paths';
 import { type EntryMark, LAYER, mix } from './marks';
 import type { Journey } from './recent-history';
 import type { StageScene } from './stage-scene';

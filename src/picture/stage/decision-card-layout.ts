@@ -1,9 +1,9 @@
 /** The card beside a server that states its decision: the outcome, the reason, and a ballot strip for counts. */
 import type { DecisionView, QuorumCount } from '../../engine/trace/decision-evidence';
 import type { DecisionCardTexts } from '../../i18n/en/core/decision-cards';
-import type { ViolationLocation } from '../shared/decision-to-show';
-import { type Box, estimateTextWidth, type Point, type Size } from '../shared/geometry';
-import type { LabelPlacer } from '../shared/label-placer';
+import { type Box, estimateTextWidth, type Point, type Size } from '../primitives/geometry';
+import type { LabelPlacer } from '../primitives/label-placer';
+import type { ViolationLocation } from './decision-to-show';
 import {
   MIN_VOTE_DOT_RADIUS_FOR_DIGIT,
   MIN_VOTE_DOT_RADIUS_FOR_NAME,

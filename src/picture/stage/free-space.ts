@@ -1,15 +1,15 @@
 /**
  * Finds room for verdicts and labels. They avoid only what stands still, so each keeps its place while messages move.
  */
-import { type Box, distance, estimateTextWidth, interpolatePoint, type Point } from '../shared/geometry';
-import { boxAround, boxesApproximatingCircle, LabelPlacer } from '../shared/label-placer';
-import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
+import { type Box, distance, estimateTextWidth, interpolatePoint, type Point } from '../primitives/geometry';
+import { boxAround, boxesApproximatingCircle, LabelPlacer } from '../primitives/label-placer';
+import { TIMER_RING_RADIUS_RATIO } from '../primitives/svg-paths';
 import { LAYER, type TextMark } from './marks';
 import type { PartitionWallGeometry } from './partition-walls';
 import { remember } from './remember';
-import { boxOfText, CLIENT_RADIUS, earlierSignEnd, type TeachingLayout, termBeside } from './teaching-layout';
+import { boxOfText, CLIENT_RADIUS, earlierSignEnd, type StageLayout, termBeside } from './stage-layout';
 
-function emptyStage(layout: TeachingLayout): LabelPlacer {
+function emptyStage(layout: StageLayout): LabelPlacer {
   const { seats, clients, r, size, arrangement, columns, pitch } = layout;
   const space = new LabelPlacer(size);
   const term = termBeside(r);
@@ -29,7 +29,7 @@ function emptyStage(layout: TeachingLayout): LabelPlacer {
 }
 
 /** The room that the logs take: all their columns, or as many as `lengths` say. */
-export function logBoxes({ seats, columns, pitch, cell }: TeachingLayout, lengths?: readonly number[]): Box[] {
+export function logBoxes({ seats, columns, pitch, cell }: StageLayout, lengths?: readonly number[]): Box[] {
   // Notes keep a margin, for which the gap between two rows has no room.
   return seats
     .map(({ log }, i) => ({
@@ -57,7 +57,7 @@ export function wallBoxes({ rails }: PartitionWallGeometry): Box[] {
  * @param taken what stands on the stage besides servers and clients
  */
 export function placeOnce<Placed>(
-  layout: TeachingLayout,
+  layout: StageLayout,
   id: string,
   taken: readonly Box[],
   place: (space: LabelPlacer) => Placed,
@@ -75,7 +75,7 @@ export interface Label extends Pick<TextMark, 'key' | 'look'> {
 
 /** Places labels one after the other. Those that find no room are left out. */
 export function placeLabels(
-  layout: TeachingLayout,
+  layout: StageLayout,
   labels: readonly Label[],
   taken: readonly Box[],
   join: (a: string, b: string) => string,

@@ -1,6 +1,6 @@
 /** Several Raft groups at once: a column for each group, and in it the same servers in the same rows. */
 import { scaleBand } from 'd3';
-import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
+import { TIMER_RING_RADIUS_RATIO } from '../primitives/svg-paths';
 import { LAYER, type Mark, type StagePicture } from './marks';
 import { raftGroupLetter } from './RaftGroupBadges';
 import type { StageOptions } from './stage-scene';

@@ -4,13 +4,13 @@ import { type Entry, entriesBetween, type ServerId } from '../../engine/cluster-
 import type { ServerView } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
 import { entryAtIndex, entryStorageStatus } from '../logs/log-table-layout';
-import { rejectedAppendCells } from '../shared/decision-to-show';
-import { estimateTextWidth, leaderWhoseIndexesAreShown, type Point } from '../shared/geometry';
-import { crossPath } from '../shared/svg-paths';
+import { estimateTextWidth, leaderWhoseIndexesAreShown, type Point } from '../primitives/geometry';
+import { crossPath } from '../primitives/svg-paths';
+import { rejectedAppendCells } from './decision-to-show';
 import { LINGER } from './effects';
 import { type EntryMark, LAYER, type Mark, mix } from './marks';
+import { earlierSignEnd } from './stage-layout';
 import type { StageScene } from './stage-scene';
-import { earlierSignEnd } from './teaching-layout';
 import { toldDecisions } from './verdict-marks';
 
 /** An entry arrives this far from its slot, and waits there until the server has taken it. */

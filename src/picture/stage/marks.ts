@@ -6,11 +6,11 @@ import { interpolateNumber } from 'd3';
 import type { MessageSymbol, Role, ServerId } from '../../engine/cluster-model';
 import type { HostStatus } from '../../engine/sim';
 import type { QuorumCount, VoteTallyRow } from '../../engine/trace/decision-evidence';
-import type { Box, Point } from '../shared/geometry';
+import type { Box, Point } from '../primitives/geometry';
 import type { DecisionCardLayout } from './decision-card-layout';
 import type { PartitionWallGeometry } from './partition-walls';
+import type { ServerPlaces } from './server-places';
 import type { StageLayout } from './stage-layout';
-import type { TeachingLayout } from './teaching-layout';
 import type { VoteTallyShape } from './vote-tally-layout';
 
 /** From the back to the front. Only a broken promise covers a command that travels. */
@@ -189,7 +189,7 @@ export interface PathMark extends MarkBase {
 export interface WallsMark extends MarkBase {
   readonly type: 'walls';
   readonly walls: PartitionWallGeometry;
-  readonly layout: StageLayout;
+  readonly layout: ServerPlaces;
 }
 
 export type Mark =
@@ -211,7 +211,7 @@ export type Mark =
 export interface StagePicture {
   /** From the back to the front. */
   readonly marks: readonly Mark[];
-  readonly layout: TeachingLayout;
+  readonly layout: StageLayout;
   /** The part of the layout that is in sight. */
   readonly camera: Box;
   readonly walls: PartitionWallGeometry;

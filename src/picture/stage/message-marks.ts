@@ -7,9 +7,9 @@ import {
   MILLISECOND,
 } from '../../engine/sim';
 import { entryAtIndex } from '../logs/log-table-layout';
-import { degreesOnCurve, type Point, type QuadraticCurve } from '../shared/geometry';
-import { MESSAGE_COLOR_BY_SYMBOL, messageGlyphScale } from '../shared/message-glyphs';
-import { curvePath, directionArrowsPath } from '../shared/svg-paths';
+import { degreesOnCurve, type Point, type QuadraticCurve } from '../primitives/geometry';
+import { MESSAGE_COLOR_BY_SYMBOL, messageGlyphScale } from '../primitives/message-glyphs';
+import { curvePath, directionArrowsPath } from '../primitives/svg-paths';
 import { carriedBy } from './carried-marks';
 import { answerParcel, requestParcel } from './client-message-marks';
 import { isRoutine } from './emphasis';

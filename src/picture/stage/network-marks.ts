@@ -3,8 +3,8 @@ import { greatest } from 'd3';
 import type { ServerId } from '../../engine/cluster-model';
 import type { Frame } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
-import { distance, type Point, pointOnCurve, type QuadraticCurve, sideOfLine } from '../shared/geometry';
-import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
+import { distance, type Point, pointOnCurve, type QuadraticCurve, sideOfLine } from '../primitives/geometry';
+import { TIMER_RING_RADIUS_RATIO } from '../primitives/svg-paths';
 import { LAYER, type Mark } from './marks';
 import {
   HELD_LINK_PATH_FRACTION,
@@ -19,8 +19,8 @@ import {
 } from './partition-walls';
 import type { Journey } from './recent-history';
 import { remember } from './remember';
+import { CLIENT_COLUMN, type StageLayout } from './stage-layout';
 import type { StageScene } from './stage-scene';
-import { CLIENT_COLUMN, type TeachingLayout } from './teaching-layout';
 
 /** A curve whose middle lies `bow` pixels to the right of the straight way. */
 export const bowed = (a: Point, b: Point, bow: number): QuadraticCurve => ({
@@ -30,7 +30,7 @@ export const bowed = (a: Point, b: Point, bow: number): QuadraticCurve => ({
 });
 
 /** The way from one server to another. In rows it passes left of them, away from the logs. */
-export function linkBetween(layout: TeachingLayout, from: ServerId, to: ServerId): QuadraticCurve {
+export function linkBetween(layout: StageLayout, from: ServerId, to: ServerId): QuadraticCurve {
   if (layout.arrangement === 'ring') return linkCurve(layout, from, to);
   const [a, b] = [from, to].map((id) => ({
     x: layout.seats[id - 1].x - layout.r * TIMER_RING_RADIUS_RATIO,
@@ -50,7 +50,7 @@ export function runsOf(servers: readonly ServerId[]): (readonly [first: ServerId
 const WAY_AROUND = 40;
 
 /** The height of the wall below a row. */
-function wallBelow({ seats, cell, r, rowPitch }: TeachingLayout, id: ServerId): number {
+function wallBelow({ seats, cell, r, rowPitch }: StageLayout, id: ServerId): number {
   const half = Math.max(cell.height / 2, r * TIMER_RING_RADIUS_RATIO);
   return seats[id].y - Math.min(rowPitch / 2, half + 7);
 }
@@ -59,7 +59,7 @@ function wallBelow({ seats, cell, r, rowPitch }: TeachingLayout, id: ServerId): 
  * Sides that follow each other have a wall between them. If a side lies between the servers of another, it is walled in
  * instead, so that no wall parts servers that hear each other. Clients reach everybody, and stand outside of all walls.
  */
-function railsBetweenRows(network: Frame['network'], layout: TeachingLayout): PartitionWallSegment[] {
+function railsBetweenRows(network: Frame['network'], layout: StageLayout): PartitionWallSegment[] {
   const { seats, clients, size, r, rowPitch } = layout;
   const groups = partitionGroups(network);
   const runs = groups.flatMap((group) => runsOf(group).map((run) => ({ group, run })));
@@ -84,7 +84,7 @@ function railsBetweenRows(network: Frame['network'], layout: TeachingLayout): Pa
   });
 }
 
-function wallsBetweenRows(network: Frame['network'], layout: TeachingLayout): PartitionWallGeometry {
+function wallsBetweenRows(network: Frame['network'], layout: StageLayout): PartitionWallGeometry {
   const ids = layout.seats.map((_, i) => i + 1);
   const rails = railsBetweenRows(network, layout);
   const marksOn = (flags: readonly boolean[], at: number) =>

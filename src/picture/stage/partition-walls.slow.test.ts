@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { directedLinkIndex as simLink } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { ringLayout } from '../../testing/ring-layout';
-import { distanceToLine, sideOfLine } from '../shared/geometry';
-import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
+import { distanceToLine, sideOfLine } from '../primitives/geometry';
+import { TIMER_RING_RADIUS_RATIO } from '../primitives/svg-paths';
 import {
   linkIndex,
   partitionGroups,

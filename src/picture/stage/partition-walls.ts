@@ -12,10 +12,10 @@ import {
   pointOnCurve,
   type QuadraticCurve,
   sideOfLine,
-} from '../shared/geometry';
-import { boxAround } from '../shared/label-placer';
-import { ISOLATION_RING_RADIUS_RATIO, messageCurve, TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
-import type { StageLayout } from './stage-layout';
+} from '../primitives/geometry';
+import { boxAround } from '../primitives/label-placer';
+import { ISOLATION_RING_RADIUS_RATIO, messageCurve, TIMER_RING_RADIUS_RATIO } from '../primitives/svg-paths';
+import type { ServerPlaces } from './server-places';
 
 type Network = Frame['network'];
 
@@ -73,14 +73,14 @@ export function partitionGroups(network: Network): ServerId[][] {
 }
 
 /** The walls for the current partition. */
-export function partitionWallsOf(network: Network, layout: StageLayout): PartitionWallGeometry {
+export function partitionWallsOf(network: Network, layout: ServerPlaces): PartitionWallGeometry {
   const isolated = layout.places.flatMap((_, i) => (network.isolated[i] ? [i + 1] : []));
   const cuts = marksOn(network.cuts, layout, LINK_CUT_PATH_FRACTION);
   const holds = marksOn(network.holds, layout, HELD_LINK_PATH_FRACTION);
   return { ...partitionWalls(network, layout), isolated, cuts, holds };
 }
 
-function marksOn(flags: readonly boolean[], layout: StageLayout, at: number): BlockedLinkMark[] {
+function marksOn(flags: readonly boolean[], layout: ServerPlaces, at: number): BlockedLinkMark[] {
   const marks: BlockedLinkMark[] = [];
   for (let from = 1; from <= layout.places.length; from++) {
     for (let to = 1; to <= layout.places.length; to++) {
@@ -91,13 +91,13 @@ function marksOn(flags: readonly boolean[], layout: StageLayout, at: number): Bl
 }
 
 /** The path of messages on a directed link. */
-export function linkCurve(layout: StageLayout, from: ServerId, to: ServerId): QuadraticCurve {
+export function linkCurve(layout: ServerPlaces, from: ServerId, to: ServerId): QuadraticCurve {
   return messageCurve(layout.places[from - 1], layout.places[to - 1], layout.r * TIMER_RING_RADIUS_RATIO);
 }
 
 type PartitionWalls = Pick<PartitionWallGeometry, 'form' | 'rails' | 'closed'>;
 
-function partitionWalls(network: Network, layout: StageLayout): PartitionWalls {
+function partitionWalls(network: Network, layout: ServerPlaces): PartitionWalls {
   const groups = partitionGroups(network);
   if (groups.length < 2) return { form: 'none', rails: [], closed: [] };
   const borders = bordersOf(network);
@@ -119,13 +119,13 @@ function bordersOf({ groups }: Network): number[] {
 const GAP_POSITIONS = [0.5, 0.44, 0.56, 0.38, 0.62, 0.33, 0.67];
 
 /** The points between a server and its next neighbour where a wall may pass, best first. */
-function gapsAfter({ places }: StageLayout, index: number): Point[] {
+function gapsAfter({ places }: ServerPlaces, index: number): Point[] {
   return GAP_POSITIONS.map((pass) => interpolatePoint(places[index], places[(index + 1) % places.length], pass));
 }
 
 /** A line through both gaps that separates the groups and avoids all servers, and if possible all labels. */
 function straightRail(
-  layout: StageLayout,
+  layout: ServerPlaces,
   first: number,
   second: number,
   group: readonly ServerId[],
@@ -144,7 +144,7 @@ function straightRail(
 }
 
 /** Whether a line avoids all servers and separates the group from the others. */
-function separatesGroup(layout: StageLayout, a: Point, b: Point, group: readonly ServerId[]): boolean {
+function separatesGroup(layout: ServerPlaces, a: Point, b: Point, group: readonly ServerId[]): boolean {
   const clear = layout.r * TIMER_RING_RADIUS_RATIO + 8;
   let sides = 0;
   for (const [i, place] of layout.places.entries()) {
@@ -155,7 +155,7 @@ function separatesGroup(layout: StageLayout, a: Point, b: Point, group: readonly
 }
 
 /** Extends the wall beyond the ring, from `end` away from `start`, within the box. */
-function extendOutwards(layout: StageLayout, start: Point, end: Point): Point {
+function extendOutwards(layout: ServerPlaces, start: Point, end: Point): Point {
   const length = Math.max(1, distance(start, end));
   const room = 16;
   const { width, height } = layout.size;
@@ -166,12 +166,12 @@ function extendOutwards(layout: StageLayout, start: Point, end: Point): Point {
   return step(reach);
 }
 
-function spoke(layout: StageLayout, border: number): PartitionWallSegment {
+function spoke(layout: ServerPlaces, border: number): PartitionWallSegment {
   return { from: layout.center, to: extendOutwards(layout, layout.center, gapsAfter(layout, border)[0]) };
 }
 
 /** For groups that are not neighbours in the ring: all but the largest get a closed wall. */
-function closedWalls(groups: readonly (readonly ServerId[])[], layout: StageLayout): PartitionWalls {
+function closedWalls(groups: readonly (readonly ServerId[])[], layout: ServerPlaces): PartitionWalls {
   const largest = groups.reduce((best, group) => (group.length > best.length ? group : best));
   const closed = groups.filter((group) => group !== largest).map((group) => group.map((id) => layout.places[id - 1]));
   return { form: 'rings', rails: [], closed };
@@ -182,7 +182,7 @@ function closedWalls(groups: readonly (readonly ServerId[])[], layout: StageLayo
  * fraction of their way, but on the stage they burst at the wall.
  */
 export function pathFractionAtWall(
-  layout: StageLayout,
+  layout: ServerPlaces,
   walls: PartitionWallGeometry,
   from: ServerId,
   to: ServerId,
@@ -201,7 +201,7 @@ export function pathFractionAtWall(
 }
 
 /** Whether a short step crosses a wall. */
-function meetsWall(layout: StageLayout, walls: PartitionWallGeometry, last: Point, point: Point): boolean {
+function meetsWall(layout: ServerPlaces, walls: PartitionWallGeometry, last: Point, point: Point): boolean {
   const leaves = (way: readonly Point[], radius: number): boolean =>
     distanceToWay(way, last) < radius !== distanceToWay(way, point) < radius;
   if (walls.rails.some((rail) => crosses(...beyond(layout, walls, rail), last, point))) return true;
@@ -210,13 +210,13 @@ function meetsWall(layout: StageLayout, walls: PartitionWallGeometry, last: Poin
 }
 
 /** The distance of a closed wall from the servers inside. */
-export function isolationWallRadius(layout: StageLayout): number {
+export function isolationWallRadius(layout: ServerPlaces): number {
   return layout.r * 1.37;
 }
 
 /** The wall is drawn up to the labels, but separates everything beyond. */
 function beyond(
-  layout: StageLayout,
+  layout: ServerPlaces,
   { form }: PartitionWallGeometry,
   { from, to }: PartitionWallSegment,
 ): [Point, Point] {
@@ -235,7 +235,7 @@ function crosses(a: Point, b: Point, c: Point, d: Point): boolean {
 }
 
 /** The servers on each side of a line from `a` to `b`; one group if all are on the same side. */
-export function splitServersByLine(layout: StageLayout, a: Point, b: Point): ServerId[][] {
+export function splitServersByLine(layout: ServerPlaces, a: Point, b: Point): ServerId[][] {
   const left: ServerId[] = [];
   const right: ServerId[] = [];
   for (const [i, place] of layout.places.entries()) (sideOfLine(a, b, place) > 0 ? right : left).push(i + 1);

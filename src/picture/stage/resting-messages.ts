@@ -1,7 +1,7 @@
 /** Where the messages of a step come to rest. It is known from the start, so that nothing gives way at the end. */
 import { sum } from 'd3';
-import { type Box, boxesOverlap } from '../shared/geometry';
-import { boxAround } from '../shared/label-placer';
+import { type Box, boxesOverlap } from '../primitives/geometry';
+import { boxAround } from '../primitives/label-placer';
 import { LAYER, type Mark } from './marks';
 import { messageMarks } from './message-marks';
 import type { StageScene } from './stage-scene';

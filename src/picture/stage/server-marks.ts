@@ -1,16 +1,16 @@
 /** The servers with their states and applied values, and the clients. */
 import { entriesBetween, type Operation, type ServerId } from '../../engine/cluster-model';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
-import { estimateTextWidth } from '../shared/geometry';
-import { currentLeader } from '../shared/membership-status';
+import { estimateTextWidth } from '../primitives/geometry';
 import { describeServer, serverHint, serverStateText, specialStandingText } from '../texts/server-labels';
 import { fitText } from './cell-texts';
 import { LINGER } from './effects';
 import { NEXT_INDEX } from './log-marks';
 import { LAYER, type Mark, type TextMark } from './marks';
+import { currentLeader } from './membership-status';
 import { type StageServerState, stageServerStateOf } from './server-state';
+import { CLIENT_RADIUS, LEADING, type TextPlace } from './stage-layout';
 import type { StageScene } from './stage-scene';
-import { CLIENT_RADIUS, LEADING, type TextPlace } from './teaching-layout';
 
 interface Line extends Pick<TextMark, 'key' | 'text' | 'look'> {
   readonly font?: number;

@@ -7,7 +7,7 @@ import {
   type MembershipStatus,
   membershipStatusOf,
   voteTallyRowsOf,
-} from '../shared/membership-status';
+} from './membership-status';
 
 export interface StageServerState {
   readonly id: ServerId;

@@ -2,7 +2,7 @@
 
 import { easeSinInOut } from 'd3';
 import { withServerNames } from '../../i18n/server-display-names';
-import { type Box, boxesOverlap, estimateTextWidth } from '../shared/geometry';
+import { type Box, boxesOverlap, estimateTextWidth } from '../primitives/geometry';
 import { cameraBetween, cameraOf, inSight, outOfSight } from './camera';
 import { claimKey, claimMarks, sideLabels } from './claim-marks';
 import { logBoxes, wallBoxes } from './free-space';
@@ -15,10 +15,10 @@ import { wallMarks, wallsOf } from './network-marks';
 import { remember } from './remember';
 import { boxOfMark, type RestingMessages, restingMessages } from './resting-messages';
 import { clientMarks, serverMarks } from './server-marks';
+import { boxOfText } from './stage-layout';
 import { type StageOptions, StageScene } from './stage-scene';
 import type { StageMoment, StageMove } from './stage-view';
 import { talliesOf, tallyBox, tallyMarks } from './tallies';
-import { boxOfText } from './teaching-layout';
 import { countsDown, timerMarks } from './timer-marks';
 import { verdictMarks } from './verdict-marks';
 

@@ -11,21 +11,15 @@ import type { Trace } from '../../engine/trace/trace-types';
 import { clamp } from '../../engine/utils';
 import { configurationEntryLabel, logCommandLabel } from '../logs/entry-labels';
 import { votersBeforeEntry } from '../logs/log-table-layout';
-import type { StageSelectionTarget } from '../shared/decision-to-show';
-import { estimateTextWidth, type Point, type Size } from '../shared/geometry';
+import { estimateTextWidth, type Point, type Size } from '../primitives/geometry';
+import type { StageSelectionTarget } from './decision-to-show';
 import { type Detail, effectAt, type SceneProgress } from './effects';
 import { type Emphasis, emphasisOf } from './emphasis';
 import { type RecentHistory, recentHistory, type ServerEvent } from './recent-history';
 import { remember } from './remember';
+import { type LayoutNeeds, MAX_COLUMNS, MIN_RADIUS_FOR_VALUE, type StageLayout, stageLayout } from './stage-layout';
 import type { StageTexts } from './stage-types';
 import type { StageMoment, StagePart, StageView } from './stage-view';
-import {
-  type LayoutNeeds,
-  MAX_COLUMNS,
-  MIN_RADIUS_FOR_VALUE,
-  type TeachingLayout,
-  teachingLayout,
-} from './teaching-layout';
 
 export interface StageOptions {
   readonly size: Size;
@@ -44,7 +38,7 @@ export class StageScene {
   readonly frame: Frame;
   readonly kit: ProtocolKit;
   readonly history: RecentHistory;
-  readonly layout: TeachingLayout;
+  readonly layout: StageLayout;
   readonly view: StageView;
   readonly subject: StepSubject;
   readonly emphasis: Emphasis;
@@ -84,7 +78,7 @@ export class StageScene {
       requests.slice(-20).map(({ operation }) => operation) as Operation[],
       this.clientRow(requests),
     );
-    const layout = teachingLayout(needs);
+    const layout = stageLayout(needs);
     this.layout = layout;
     this.hasOneValue = needs.hasOneKey && layout.r >= MIN_RADIUS_FOR_VALUE;
     this.emphasis = emphasisOf(this);

@@ -1,4 +1,4 @@
-/** What the teaching stage is asked to show. */
+/** What the stage is asked to show. */
 import type { Microseconds } from '../../engine/sim';
 import type { StagePart, StepFocus, StepSubject } from '../../engine/trace/step-subject';
 import type { Trace } from '../../engine/trace/trace-types';

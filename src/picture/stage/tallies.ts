@@ -13,7 +13,7 @@ import {
 import type { ServerView } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
 import { entryAtIndex } from '../logs/log-table-layout';
-import { type Box, estimateTextWidth, type Point } from '../shared/geometry';
+import { type Box, estimateTextWidth, type Point } from '../primitives/geometry';
 import { LINGER } from './effects';
 import { LAYER, type Mark } from './marks';
 import type { Journey } from './recent-history';

@@ -1,10 +1,10 @@
 /** What moves between transitions: election timers, disks and the clock. */
 import { MILLISECOND } from '../../engine/sim';
 import type { ServerClocks } from '../../engine/trace/frame-at';
-import { type Box, polarPoint } from '../shared/geometry';
-import { currentLeader } from '../shared/membership-status';
-import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
+import { type Box, polarPoint } from '../primitives/geometry';
+import { TIMER_RING_RADIUS_RATIO } from '../primitives/svg-paths';
 import { LAYER, type Mark, type TextMark } from './marks';
+import { currentLeader } from './membership-status';
 import type { StageScene } from './stage-scene';
 
 /** Each step costs a paint: about a pixel for a timer that matters, and a few for one that recedes. */

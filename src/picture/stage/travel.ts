@@ -9,8 +9,8 @@ import {
   pointOnCurve,
   type QuadraticCurve,
   subCurve,
-} from '../shared/geometry';
-import { crossPath, curvePath, directionArrowsPath } from '../shared/svg-paths';
+} from '../primitives/geometry';
+import { crossPath, curvePath, directionArrowsPath } from '../primitives/svg-paths';
 import { fitText } from './cell-texts';
 import { LINGER } from './effects';
 import { RECEDED } from './emphasis';

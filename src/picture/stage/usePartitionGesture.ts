@@ -1,9 +1,9 @@
 /** Handles drawing a line across the stage, and dragging the ends of an existing wall. */
 import { type PointerEvent, type RefObject, useState } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
-import { type Box, distance, type Point } from '../shared/geometry';
+import { type Box, distance, type Point } from '../primitives/geometry';
 import { splitServersByLine } from './partition-walls';
-import type { StageLayout } from './stage-layout';
+import type { ServerPlaces } from './server-places';
 
 interface CutLine {
   readonly from: Point;
@@ -12,7 +12,7 @@ interface CutLine {
 
 interface CuttingOptions {
   svg: RefObject<SVGSVGElement | null>;
-  layout: StageLayout;
+  layout: ServerPlaces;
   /** The part of the layout that the SVG shows. */
   camera: Box;
   active: boolean;

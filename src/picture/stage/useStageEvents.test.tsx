@@ -6,7 +6,7 @@ import { createTrace } from '../../engine/trace/trace-operations';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { enableReactAct } from '../../testing/react-act';
 import { createStrictRoot } from '../../testing/strict-root';
-import { TeachingStage, type TeachingStageProps } from './TeachingStage';
+import { Stage, type StageProps } from './Stage';
 
 enableReactAct();
 
@@ -18,12 +18,12 @@ const moment = { trace, time: 24_000, view: { arrangement: 'ring' } } as const;
 let unmount = () => {};
 afterEach(() => unmount());
 
-function show(props: Partial<TeachingStageProps>): HTMLElement {
+function show(props: Partial<StageProps>): HTMLElement {
   unmount();
   const page = document.body.appendChild(document.createElement('div'));
   const root = createStrictRoot(page);
   const texts = loadAllTextsSync('en').stage;
-  act(() => root.render(<TeachingStage {...moment} texts={texts} size={{ width: 800, height: 540 }} {...props} />));
+  act(() => root.render(<Stage {...moment} texts={texts} size={{ width: 800, height: 540 }} {...props} />));
   unmount = () => {
     act(() => root.unmount());
     page.remove();

@@ -1,10 +1,10 @@
 /** The verdict of a server beside it, with the cells that it compared; or where a safety property broke. */
 import { MILLISECOND, type Microseconds } from '../../engine/sim';
 import type { DecisionView } from '../../engine/trace/decision-evidence';
-import { decisionEvidenceCells, type LogCellPosition, violationLocationOf } from '../shared/decision-to-show';
-import type { Box } from '../shared/geometry';
-import { TIMER_RING_RADIUS_RATIO } from '../shared/svg-paths';
+import type { Box } from '../primitives/geometry';
+import { TIMER_RING_RADIUS_RATIO } from '../primitives/svg-paths';
 import { type DecisionSummary, decisionSummaryOf, placeDecisionCard, violationSummaryOf } from './decision-card-layout';
+import { decisionEvidenceCells, type LogCellPosition, violationLocationOf } from './decision-to-show';
 import { LINGER } from './effects';
 import { placeOnce } from './free-space';
 import { type BoxMark, LAYER, type Mark } from './marks';

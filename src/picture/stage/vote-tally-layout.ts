@@ -1,6 +1,6 @@
 /** The measures of a ballot strip: a pip for each voter, and a notch at the majority. */
 import type { VoteTallyRow } from '../../engine/trace/decision-evidence';
-import type { Size } from '../shared/geometry';
+import type { Size } from '../primitives/geometry';
 
 export interface VoteTallyShape extends Size {
   /** The radius of a pip, and the distance between two. */

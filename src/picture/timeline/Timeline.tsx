@@ -1,5 +1,5 @@
 import { elementScale } from '../../ui/css-zoom-rect-patch';
-import type { Point } from '../shared/geometry';
+import type { Point } from '../primitives/geometry';
 import './Timeline.css';
 import {
   type PointerEvent,
@@ -15,8 +15,8 @@ import type { Frame } from '../../engine/trace/frame-types';
 import type { Trace } from '../../engine/trace/trace-types';
 import { useTexts } from '../../i18n';
 import { useSize } from '../../ui/useSize';
-import { listenToPointers, pinchZoomFactor, wheelZoomFactor } from '../shared/pointer-gestures';
-import { useTextScale } from '../shared/useTextScale';
+import { listenToPointers, pinchZoomFactor, wheelZoomFactor } from '../gestures/pointer-gestures';
+import { useTextScale } from '../primitives/useTextScale';
 import { type FrameSource, throttledFrameSourceOf } from '../stage/stage-types';
 import { sentMessageText } from '../texts/message-text';
 import {

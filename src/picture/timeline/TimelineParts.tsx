@@ -3,9 +3,9 @@ import { type KeyboardEvent, memo, type RefObject, useEffect, useRef, useState, 
 import type { Frame } from '../../engine/trace/frame-types';
 import type { Trace } from '../../engine/trace/trace-types';
 import { useTexts } from '../../i18n';
-import { RoleBadge } from '../shared/badges';
-import { leaderWhoseIndexesAreShown } from '../shared/geometry';
-import { checkPath, crossPath } from '../shared/svg-paths';
+import { RoleBadge } from '../primitives/badges';
+import { leaderWhoseIndexesAreShown } from '../primitives/geometry';
+import { checkPath, crossPath } from '../primitives/svg-paths';
 import { type FrameSource, throttledFrameSourceOf } from '../stage/stage-types';
 import type { TimeAxis } from './time-axis';
 import { timeAxisTicks } from './time-ticks';

@@ -1,6 +1,6 @@
 /** The operations of clients as bars on the timeline's axis. Times are microseconds, lengths pixels. */
 
-import { estimateTextWidth } from '../shared/geometry';
+import { estimateTextWidth } from '../primitives/geometry';
 import { type TimeAxis, timeToX } from './time-axis';
 
 export interface ClientOperationInterval {

@@ -2,9 +2,9 @@
 
 import type { ServerRolePeriod } from '../../engine/trace/trace-types';
 import type { DrawingContext } from '../diagram/display-list';
-import { cachedPath2D } from '../shared/canvas-styles';
-import type { Point } from '../shared/geometry';
-import { MESSAGE_COLOR_BY_KIND, roleBadgePath } from '../shared/message-glyphs';
+import { cachedPath2D } from '../primitives/canvas-styles';
+import type { Point } from '../primitives/geometry';
+import { MESSAGE_COLOR_BY_KIND, roleBadgePath } from '../primitives/message-glyphs';
 import { type MessageLine, messageLineSegment } from './message-lines';
 import { type CanvasPalette, termColors } from './palette';
 import { type TimeAxis, timeToX } from './time-axis';

@@ -1,7 +1,7 @@
 /** The positions of a proof's parts on the timeline. Times are microseconds, lengths pixels. */
 
 import type { ServerId } from '../../engine/cluster-model';
-import { polylinePath } from '../shared/polyline';
+import { polylinePath } from '../primitives/polyline';
 import { type TimeAxis, timeToX } from './time-axis';
 import type { TimelineLayout } from './timeline-lanes';
 

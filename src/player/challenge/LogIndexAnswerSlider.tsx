@@ -1,6 +1,6 @@
 import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
 import type { ChallengeQuestionPart } from '../../lessons/challenges';
-import { termColorClassName } from '../../picture/shared/canvas-styles';
+import { termColorClassName } from '../../picture/primitives/canvas-styles';
 import type { ChallengeTextFormatter } from './challenge-text-formatter';
 import { type ChallengePrediction, choicesMarkedYes, toggleChoice } from './prediction';
 

@@ -1,7 +1,7 @@
 import { useId } from 'react';
 import { CHALLENGE_LIST_TEXTS, type ChallengeListTexts, useTexts } from '../../i18n';
 import type { AnswerChoice, ChallengeQuestionPart } from '../../lessons/challenges';
-import { termColorClassName } from '../../picture/shared/canvas-styles';
+import { termColorClassName } from '../../picture/primitives/canvas-styles';
 import { Icon } from '../../ui';
 import type { ChallengeTextFormatter } from './challenge-text-formatter';
 import { LogIndexAnswerSlider } from './LogIndexAnswerSlider';

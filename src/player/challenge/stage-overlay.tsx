@@ -4,8 +4,8 @@ import { MILLISECOND } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { CHALLENGE_LIST_TEXTS, type ChallengeListTexts, formatInstant, useTexts } from '../../i18n';
 import type { ChallengeInstance, ChallengeQuestionPart, ChallengeServerAnnotation } from '../../lessons/challenges';
-import { estimateTextWidth } from '../../picture/shared/geometry';
-import type { StageLayout } from '../../picture/stage/stage-layout';
+import { estimateTextWidth } from '../../picture/primitives/geometry';
+import type { ServerPlaces } from '../../picture/stage/server-places';
 import type { StageSelectionTarget } from '../../picture/stage/stage-types';
 import type { StageView } from '../../picture/stage/stage-view';
 import { longestLogUntil, pictureOfRun } from '../steps/step-stage';
@@ -48,7 +48,7 @@ export function useChallengeStageProps(
     const place = part.choices.findIndex((choice) => choice.type === 'server' && choice.id === target.id);
     if (place >= 0) onPick(part, place);
   };
-  const overlay = (layout: StageLayout) => (
+  const overlay = (layout: ServerPlaces) => (
     <>
       {picked === null || picked === right ? null : (
         <ChosenServer layout={layout} id={picked} label={contents.yourPick} />
@@ -67,7 +67,7 @@ export function useChallengeStageProps(
 }
 
 interface ChosenServerProps {
-  readonly layout: StageLayout;
+  readonly layout: ServerPlaces;
   readonly id: number;
   readonly label: string;
   readonly isTrue?: boolean;

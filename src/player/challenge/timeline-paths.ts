@@ -1,8 +1,8 @@
 /** The timeline of a challenge as SVG paths: lanes, messages and partitions of one run. */
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
-import { roundToTenth } from '../../picture/shared/geometry';
-import { MESSAGE_COLOR_BY_KIND } from '../../picture/shared/message-glyphs';
+import { roundToTenth } from '../../picture/primitives/geometry';
+import { MESSAGE_COLOR_BY_KIND } from '../../picture/primitives/message-glyphs';
 import {
   createMessageLineTracker,
   type MessageLine,

@@ -1,7 +1,7 @@
 import { createLazyCache, useLocalizedResource, useTexts } from '../../i18n';
 import { findChapter, findCuePositions } from '../../lessons/chapters';
 import type { ChapterCueRef } from '../../lessons/questions/faq-types';
-import { TeachingStage } from '../../picture/stage/TeachingStage';
+import { Stage } from '../../picture/stage/Stage';
 import { stillOfStep } from '../steps/step-stage';
 import { stepOfCue } from './chapter-steps';
 
@@ -19,5 +19,5 @@ const STILLS = createLazyCache(async (_, key = '') => {
 export function CueStill({ chapter, cue }: ChapterCueRef) {
   const { stage } = useTexts();
   const still = useLocalizedResource(STILLS, `${chapter} ${cue}`).data;
-  return still === undefined ? null : <TeachingStage {...still} texts={stage} />;
+  return still === undefined ? null : <Stage {...still} texts={stage} />;
 }

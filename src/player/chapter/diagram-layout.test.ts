@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { loadChapterCaptions } from '../../i18n';
 import { findChapter, type ProtocolDiagram } from '../../lessons/chapters';
-import { estimateTextWidth } from '../../picture/shared/geometry';
+import { estimateTextWidth } from '../../picture/primitives/geometry';
 import { diagramMessagePath, layoutProtocolDiagram } from './diagram-layout';
 
 const entry = findChapter('where-raft-stands');

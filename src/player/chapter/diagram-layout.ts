@@ -1,6 +1,6 @@
 /** The geometry of a diagram in pixels: lanes, messages, partitions and labels. */
 import type { DiagramMessage, ProtocolDiagram } from '../../lessons/chapters';
-import { estimateTextWidth, roundToTenth } from '../../picture/shared/geometry';
+import { estimateTextWidth, roundToTenth } from '../../picture/primitives/geometry';
 
 export interface ProtocolDiagramLayout {
   readonly width: number;

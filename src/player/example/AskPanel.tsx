@@ -5,7 +5,7 @@ import { printTable } from '../../engine/scenario-text';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { StepSubject } from '../../engine/trace/step-subject';
 import { ANSWER_TEXTS, EXAMPLE_TEXTS, useTexts } from '../../i18n';
-import { TeachingStage } from '../../picture/stage/TeachingStage';
+import { Stage } from '../../picture/stage/Stage';
 import { Button, Icon } from '../../ui';
 import { exampleAddress } from '../route';
 import { useAppState, useAppStore } from '../store';
@@ -44,7 +44,7 @@ function PausedCluster({ time }: { readonly time: number }) {
   return (
     <div className="sections">
       <div style={{ height: ROW_HEIGHT * table.rows.length + 20 }} inert>
-        <TeachingStage {...{ trace, time }} texts={stage} view={{ arrangement: 'rows', subject, entries, without }} />
+        <Stage {...{ trace, time }} texts={stage} view={{ arrangement: 'rows', subject, entries, without }} />
       </div>
       {hasCutLink(frame) ? <p>{words.cutsIgnored}</p> : null}
       {search === null ? null : (

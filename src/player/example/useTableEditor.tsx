@@ -4,7 +4,7 @@ import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 
 import { highestTermOf, type LogTable, SCENARIO_LIMITS, termsOf } from '../../engine/scenario-text';
 import { clamp } from '../../engine/utils';
 import { EXAMPLE_TEXTS, type ExampleTexts, useTexts } from '../../i18n';
-import type { TeachingLayout } from '../../picture/stage/teaching-layout';
+import type { StageLayout } from '../../picture/stage/stage-layout';
 import { Menu, type MenuItem } from '../../ui';
 import { withEntryAdded, withEntryTerm, withLeader, withLogCut, withRow } from './table-edits';
 
@@ -15,8 +15,8 @@ interface Place {
 }
 
 interface TableEditor {
-  /** For a teaching stage in rows. */
-  readonly overlay: (layout: TeachingLayout, firstColumn: number) => ReactNode;
+  /** For a stage in rows. */
+  readonly overlay: (layout: StageLayout, firstColumn: number) => ReactNode;
   /** Stands anywhere outside the stage. */
   readonly menu: ReactNode;
 }
@@ -77,7 +77,7 @@ export function useTableEditor(
     event.preventDefault();
   };
 
-  const overlay = ({ arrangement, seats, r, cell, pitch, columns }: TeachingLayout, firstColumn: number) => {
+  const overlay = ({ arrangement, seats, r, cell, pitch, columns }: StageLayout, firstColumn: number) => {
     if (arrangement !== 'rows' || seats.length !== rows.length) return null;
     // Negative if the table leaves out entries that the picture shows.
     const offset = Math.round(firstColumn) - firstIndex;

@@ -14,8 +14,8 @@ import { type CompiledScenario, compileScenario, type ScenarioError } from '../.
 import { linesOf } from '../../engine/scenario-text/parse-scenario';
 import { clamp } from '../../engine/utils';
 import type { FigureWords } from '../../i18n/figure-texts';
+import { StageDrawing } from '../../picture/stage/Stage';
 import { stagePicture } from '../../picture/stage/stage-picture';
-import { StageDrawing } from '../../picture/stage/TeachingStage';
 import { useSize } from '../../ui/useSize';
 import type { TextStep } from '../steps/scenario-steps';
 import { stillOfStep } from '../steps/step-stage';

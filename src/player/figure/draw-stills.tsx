@@ -1,7 +1,7 @@
-/** Stills of the teaching stage as a file: cut to what is drawn, without heading or footer. */
+/** Stills of the stage as a file: cut to what is drawn, without heading or footer. */
 import type { Violation } from '../../engine/invariants/safety-property';
-import { type Box, estimateTextWidth } from '../../picture/shared/geometry';
-import { boxAround } from '../../picture/shared/label-placer';
+import { type Box, estimateTextWidth } from '../../picture/primitives/geometry';
+import { boxAround } from '../../picture/primitives/label-placer';
 import { viewBoxOf } from '../../picture/stage/camera';
 import { logBoxes } from '../../picture/stage/free-space';
 import { MarkView } from '../../picture/stage/MarkView';
@@ -189,7 +189,7 @@ function drawPanels(
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" font-family="${FONTS}">`,
     `<title>${escapeXml(title ?? texts.name)}</title>`,
     `<desc>${escapeXml(described.join('\n'))}</desc>`,
-    svgMarkup(content, ['stage-svg', 'teaching-stage', `is-${panels[0].still.view.arrangement}`], theme),
+    svgMarkup(content, ['stage-svg', `is-${panels[0].still.view.arrangement}`], theme),
     '</svg>\n',
   ];
   return { svg: svg.join('\n'), width, height };

@@ -3,7 +3,7 @@
  * neither custom properties nor today's selectors.
  */
 import { isValidElement, type ReactNode } from 'react';
-import { estimateTextWidth } from '../../picture/shared/geometry';
+import { estimateTextWidth } from '../../picture/primitives/geometry';
 import { coloursOf, declarationsIn, STAGE_CSS, withoutComments } from './stage-styles';
 
 type Style = Readonly<Record<string, string>>;

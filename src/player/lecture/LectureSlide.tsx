@@ -1,6 +1,6 @@
 import { type PointerEvent, type ReactNode, type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import { LECTURE_TEXTS, useTexts } from '../../i18n';
-import { polylinePath } from '../../picture/shared/polyline';
+import { polylinePath } from '../../picture/primitives/polyline';
 import type { StageView } from '../../picture/stage/stage-view';
 import { Button, Icon, IconButton, useSize } from '../../ui';
 import { ChapterFigures } from '../chapter/ChapterFigures';

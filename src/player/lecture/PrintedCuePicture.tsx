@@ -2,7 +2,7 @@
 import { lazy } from 'react';
 import { protocolIdOf } from '../../engine/protocols/kit-registry';
 import { useTexts } from '../../i18n';
-import { StageDrawing, type TeachingStageProps } from '../../picture/stage/TeachingStage';
+import { StageDrawing, type StageProps } from '../../picture/stage/Stage';
 import { ChapterFigures } from '../chapter/ChapterFigures';
 import type { StepMotion } from '../steps/step';
 import { groupTracesOf, stageMoveOf, traceOfStep, viewOfStep } from '../steps/step-stage';
@@ -18,7 +18,7 @@ const Verdicts = lazy(async () => ({
 }));
 
 /** A still of the stage, or a frame of a film. */
-export type CueStill = Pick<TeachingStageProps, 'trace' | 'time' | 'view' | 'move' | 'groups'>;
+export type CueStill = Pick<StageProps, 'trace' | 'time' | 'view' | 'move' | 'groups'>;
 
 interface PrintedCuePictureProps {
   readonly cue: LectureCue;

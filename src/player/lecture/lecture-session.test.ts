@@ -6,7 +6,7 @@ import { createRaftRun, type Run, SECOND, withBookmarks } from '../../engine/sim
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import { EMBED_TEXTS } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
-import { polylinePath } from '../../picture/shared/polyline';
+import { polylinePath } from '../../picture/primitives/polyline';
 import { stepIndexAt } from '../steps/step';
 import { createFakeEnvironment } from '../store/fake-environment';
 import { hashStoreState } from '../sync';

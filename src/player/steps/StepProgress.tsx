@@ -1,7 +1,7 @@
 import './step-progress.css';
 import type { PointerEvent } from 'react';
 import { useTexts } from '../../i18n';
-import { preventTouchScroll } from '../../picture/shared/prevent-touch-scroll';
+import { preventTouchScroll } from '../../picture/gestures/prevent-touch-scroll';
 
 interface StepProgressProps {
   /** For each step, the title of the part that it begins, if it begins one. */

@@ -1,4 +1,4 @@
-/** What the teaching stage shows of a step, and of the move to it. */
+/** What the stage shows of a step, and of the move to it. */
 import { protocolKitOf } from '../../engine/protocols/kit-registry';
 import { type AnyRun, type Microseconds, runOfRaftGroup } from '../../engine/sim';
 import { createTrace, simulateRun } from '../../engine/trace/trace-operations';

@@ -2,7 +2,7 @@
 import type { QuestionOption } from '../../engine/scenario-text';
 import type { AnyRun, Microseconds } from '../../engine/sim';
 import type { StepSubject } from '../../engine/trace/step-subject';
-import type { StageSelectionTarget } from '../../picture/shared/decision-to-show';
+import type { StageSelectionTarget } from '../../picture/stage/decision-to-show';
 import type { StageView } from '../../picture/stage/stage-view';
 import type { AnimationClock } from '../store/playback/animation-clock';
 import type { Course } from '../store/playback/course';

@@ -1,8 +1,8 @@
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import { useTexts } from '../../i18n';
 import { RaftGroupBadges } from '../../picture/stage/RaftGroupBadges';
+import { Stage, type StageProps } from '../../picture/stage/Stage';
 import type { Arrangement, StageMove, StageView } from '../../picture/stage/stage-view';
-import { TeachingStage, type TeachingStageProps } from '../../picture/stage/TeachingStage';
 import { subscribeToNothing } from '../../ui/useStoreSelector';
 import { useReducedMotion } from '../layout/document-hooks';
 import { useRaftGroups } from '../raft/useRaftGroups';
@@ -13,7 +13,7 @@ import { useAppState, useAppStore, useLatestViolation } from '../store';
 import { useStagePlayhead } from './useStagePlayhead';
 
 export interface LiveStageProps<S extends Step = Step>
-  extends Partial<Pick<TeachingStageProps, 'onSelect' | 'onMenu' | 'onCut' | 'overlay' | 'selection'>> {
+  extends Partial<Pick<StageProps, 'onSelect' | 'onMenu' | 'onCut' | 'overlay' | 'selection'>> {
   /** The stage shows its steps, and the moves between them. */
   readonly player?: StepPlayer<S> | null;
   /** What differs from the view of the step, or from the usual view of the run. */
@@ -23,7 +23,7 @@ export interface LiveStageProps<S extends Step = Step>
 /** How long the stage takes from ring to rows when the reader asks for it, in real milliseconds. */
 const GLIDE_MS = 500;
 
-/** The teaching stage with the run that a page's store plays. */
+/** The stage with the run that a page's store plays. */
 export function LiveStage<S extends Step>({ player, view: changes, overlay, ...handlers }: LiveStageProps<S>) {
   const store = useAppStore();
   const texts = useTexts().stage;
@@ -58,7 +58,7 @@ export function LiveStage<S extends Step>({ player, view: changes, overlay, ...h
     };
   } else if (!paused) move = { from: { trace, time: restedAt, view }, lead: 1, settle: 0 };
   return (
-    <TeachingStage
+    <Stage
       onSelect={store.select}
       groups={store.groupTraces()}
       {...{ trace, time, view, move, detail, texts, selection, reducedMotion, broken, ...handlers }}

@@ -2,11 +2,11 @@ import { useState, useSyncExternalStore } from 'react';
 import type { Microseconds } from '../../engine/sim';
 import type { Trace } from '../../engine/trace/trace-types';
 import { useTexts } from '../../i18n';
-import { TeachingStage, type TeachingStageProps } from '../../picture/stage/TeachingStage';
+import { Stage, type StageProps } from '../../picture/stage/Stage';
 import { useReducedMotion } from '../layout/document-hooks';
 import { useAppState, useAppStore } from '../store';
 
-interface RunStageProps extends Pick<TeachingStageProps, 'view' | 'selection' | 'onSelect'> {
+interface RunStageProps extends Pick<StageProps, 'view' | 'selection' | 'onSelect'> {
   readonly trace: Trace;
   /** The instant to show; by default the play head's. */
   readonly at?: Microseconds;
@@ -24,10 +24,6 @@ export function RunStage({ trace, at, shift = 0, view, ...handlers }: RunStagePr
   if ((!isPlaying || time < restedAt) && time !== restedAt) setRestedAt(time);
   const move = isPlaying ? { from: { trace, time: restedAt, view }, lead: 1, settle: 0 } : null;
   return (
-    <TeachingStage
-      {...{ trace, time, view, move, ...handlers }}
-      texts={useTexts().stage}
-      reducedMotion={useReducedMotion()}
-    />
+    <Stage {...{ trace, time, view, move, ...handlers }} texts={useTexts().stage} reducedMotion={useReducedMotion()} />
   );
 }

@@ -1,7 +1,7 @@
 import { type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
 import { transitionAt } from '../../engine/trace/trace-operations';
 import { CLIENT_TEXTS, SCREEN_READER_TEXTS, useTexts } from '../../i18n';
-import { leaderWhoseIndexesAreShown } from '../../picture/shared/geometry';
+import { leaderWhoseIndexesAreShown } from '../../picture/primitives/geometry';
 import { loadNarrator } from '../explain/load-narrator';
 import { useAppStore } from '../store';
 import { operationRowForDisplay } from './client/latest-operations';

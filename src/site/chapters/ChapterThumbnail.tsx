@@ -5,8 +5,8 @@ import { createTrace } from '../../engine/trace/trace-operations';
 import { useTexts } from '../../i18n';
 import { type Chapter, findCuePositions, sideBySideRunsOfAct } from '../../lessons/chapters';
 import { findChapter } from '../../lessons/chapters/catalogue';
+import { StageDrawing } from '../../picture/stage/Stage';
 import type { StageMoment, StageView } from '../../picture/stage/stage-view';
-import { StageDrawing } from '../../picture/stage/TeachingStage';
 
 type Still = Omit<StageMoment, 'view'>;
 

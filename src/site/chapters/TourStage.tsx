@@ -2,10 +2,10 @@ import type { ServerId } from '../../engine/cluster-model';
 import { frameAt } from '../../engine/trace/frame-at';
 import { useTexts } from '../../i18n';
 import type { CuePosition } from '../../lessons/chapters';
-import { formatSvgPoint } from '../../picture/shared/svg-paths';
+import { formatSvgPoint } from '../../picture/primitives/svg-paths';
 import { partitionGroups, partitionWallsOf } from '../../picture/stage/partition-walls';
+import type { StageLayout } from '../../picture/stage/stage-layout';
 import type { StageView } from '../../picture/stage/stage-view';
-import type { TeachingLayout } from '../../picture/stage/teaching-layout';
 import type { StepPlayer } from '../../player/steps/step-player';
 import { traceOfStep } from '../../player/steps/step-stage';
 import { useAppStore } from '../../player/store';
@@ -27,7 +27,7 @@ export function TourStage({ player, words, invites, onMiscut }: TourStageProps) 
   const { app } = useTexts();
   const next = player.steps[player.position().index + 1];
   const network = invites === 'cut' ? frameAt(traceOfStep(next), next.time).network : null;
-  const guide = (layout: TeachingLayout) =>
+  const guide = (layout: StageLayout) =>
     network &&
     partitionWallsOf(network, layout).rails.map(({ from, to }) => (
       <path key={from.x} className="tour__guide" d={`M${formatSvgPoint(from)}L${formatSvgPoint(to)}`} />

@@ -1,9 +1,9 @@
-import { estimateTextWidth } from '../../picture/shared/geometry';
-import { SELECTION_ARC_RADIUS_RATIO, selectionArcsPath } from '../../picture/shared/svg-paths';
-import type { StageLayout } from '../../picture/stage/stage-layout';
+import { estimateTextWidth } from '../../picture/primitives/geometry';
+import { SELECTION_ARC_RADIUS_RATIO, selectionArcsPath } from '../../picture/primitives/svg-paths';
+import type { ServerPlaces } from '../../picture/stage/server-places';
 
 interface InvitationProps {
-  readonly layout: StageLayout;
+  readonly layout: ServerPlaces;
   readonly server: number;
   readonly label: string;
   readonly isLeader: boolean;

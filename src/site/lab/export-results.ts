@@ -1,7 +1,7 @@
 /** Saves results: as CSV with parameters and seeds, or the plots as SVG or PNG with the same captions. */
 import type { LabTexts } from '../../i18n';
 import { type Experiment, type ExperimentResults, resultsMetadataLines, resultsToCsv } from '../../lab';
-import { cloneWithInlineStyles } from '../../picture/shared/inline-styles';
+import { cloneWithInlineStyles } from '../../picture/primitives/inline-styles';
 import { downloadBlob } from '../../player/files/download';
 import { createSvgElement, standaloneSvgText, svgToPng } from '../../player/views/export/svg-file';
 

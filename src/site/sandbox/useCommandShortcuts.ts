@@ -1,6 +1,6 @@
 import { useLayoutEffect } from 'react';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
-import { leaderWhoseIndexesAreShown } from '../../picture/shared/geometry';
+import { leaderWhoseIndexesAreShown } from '../../picture/primitives/geometry';
 import { type AppStore, type StageSelection, uiCommandForKey, useAppStore } from '../../player/store';
 import { uiCommandContextOf } from '../../player/store/commands/command-hooks';
 

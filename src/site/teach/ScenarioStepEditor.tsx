@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { withTable } from '../../engine/scenario-text';
 import { LECTURE_LIMITS } from '../../engine/share/lecture-file';
 import { EXAMPLE_TEXTS, SCENARIO_ERROR_TEXTS, useTexts } from '../../i18n';
-import { TeachingStage } from '../../picture/stage/TeachingStage';
+import { Stage } from '../../picture/stage/Stage';
 import { LazyScenarioEditor } from '../../player/example/LazyScenarioEditor';
 import { stepIndexOfLine } from '../../player/example/preview';
 import { usePreview } from '../../player/example/usePreview';
@@ -42,7 +42,7 @@ export function ScenarioStepEditor({ text, onChange }: ScenarioStepEditorProps) 
       </div>
       <div>
         <div style={{ height: 54 * scenario.table.rows.length + 70 }}>
-          <TeachingStage {...stillOfStep(step, steps)} texts={stage} overlay={editor.overlay} />
+          <Stage {...stillOfStep(step, steps)} texts={stage} overlay={editor.overlay} />
         </div>
         {editor.menu}
         <small>{table && words.table.hint}</small>

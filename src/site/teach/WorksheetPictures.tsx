@@ -8,7 +8,7 @@ import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
 import type { ChallengeInstance } from '../../lessons/challenges';
 import { LogTable } from '../../picture/logs/LogTable';
 import { RaftGroupBadges } from '../../picture/stage/RaftGroupBadges';
-import { TeachingStage } from '../../picture/stage/TeachingStage';
+import { Stage } from '../../picture/stage/Stage';
 import { ServerNoteList, serverNotesAt, shortServerNotes } from '../../player/challenge/stage-overlay';
 import { ProtocolTextsProvider } from '../../player/texts/ProtocolTextsProvider';
 import { latestOperations } from '../../player/views/client/latest-operations';
@@ -67,7 +67,7 @@ function SituationPictures({ situation, logs, clients, name, children }: Picture
   const notes = shortServerNotes(situation) ?? serverNotesAt(situation.notes, frame, contents);
   const operations = clients === null ? [] : latestOperations(frame, OPERATIONS);
   const cluster = (
-    <TeachingStage
+    <Stage
       trace={trace}
       time={frame.time}
       view={{ arrangement: 'ring', without: ['logs', 'values', 'client'], notes, isQuestion: true }}

@@ -1,8 +1,8 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { KeyMoment, Trace } from '../../../engine/trace/trace-types';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
-import { RoleBadge } from '../../../picture/shared/badges';
-import { preventTouchScroll } from '../../../picture/shared/prevent-touch-scroll';
+import { preventTouchScroll } from '../../../picture/gestures/prevent-touch-scroll';
+import { RoleBadge } from '../../../picture/primitives/badges';
 import { type TimeAxis, timeToX, xToTime } from '../../../picture/timeline/time-axis';
 import { useAppState, useAppStore, useFrameSelector } from '../../../player/store';
 import { useSize } from '../../../ui';

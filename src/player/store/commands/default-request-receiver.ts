@@ -1,6 +1,6 @@
 import type { ServerId } from '../../../engine/cluster-model';
 import type { Frame } from '../../../engine/trace/frame-types';
-import { leaderWhoseIndexesAreShown } from '../../../picture/shared/geometry';
+import { leaderWhoseIndexesAreShown } from '../../../picture/primitives/geometry';
 
 /**
  * Whom a client asks if the reader names nobody. Null: it finds out by itself, and begins with whoever answered last. If

@@ -3,8 +3,8 @@ import './diagram.css';
 import { type RefObject, useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { DIAGRAM_TEXTS, useTexts } from '../../../i18n';
 import type { SpacetimeDrawOptions } from '../../../picture/diagram/spacetime-drawing';
-import type { Point } from '../../../picture/shared/geometry';
-import { listenToPointers, pinchZoomFactor, wheelZoomFactor } from '../../../picture/shared/pointer-gestures';
+import { listenToPointers, pinchZoomFactor, wheelZoomFactor } from '../../../picture/gestures/pointer-gestures';
+import type { Point } from '../../../picture/primitives/geometry';
 import {
   TimelineMarkerButtons,
   TimelineSlider,

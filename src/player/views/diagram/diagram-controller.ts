@@ -19,7 +19,7 @@ import { DisplayListCanvas } from '../../../picture/diagram/display-list-canvas'
 import { drawSpacetime } from '../../../picture/diagram/spacetime-drawing';
 import { spacetimeLayout } from '../../../picture/diagram/spacetime-lanes';
 import { type SpacetimeScene, spacetimeScene } from '../../../picture/diagram/spacetime-scene';
-import type { Point } from '../../../picture/shared/geometry';
+import type { Point } from '../../../picture/primitives/geometry';
 import { type TimeWindow, timeToX, xToTime } from '../../../picture/timeline/time-axis';
 import type { PlacedTimelineMarker } from '../../../picture/timeline/timeline-lanes';
 import { laneCount } from '../../../picture/timeline/timeline-lanes';

@@ -3,7 +3,7 @@ import type { EventTable } from '../../../engine/trace/event-table';
 import { lowerBound } from '../../../engine/trace/event-table-columns';
 import { laneOfServerOrClient } from '../../../picture/diagram/spacetime-lanes';
 import type { SpacetimeScene } from '../../../picture/diagram/spacetime-scene';
-import type { Point } from '../../../picture/shared/geometry';
+import type { Point } from '../../../picture/primitives/geometry';
 import { nearestMessageLine } from '../../../picture/timeline/message-lines';
 import { timeToX, xToTime } from '../../../picture/timeline/time-axis';
 import { LANE_BADGE_WIDTH_PX } from '../../../picture/timeline/timeline-lanes';

@@ -4,7 +4,7 @@ import type { EventTable } from '../../../engine/trace/event-table';
 import type { SpacetimeHighlights } from '../../../picture/diagram/spacetime-drawing';
 import { laneOfServerOrClient } from '../../../picture/diagram/spacetime-lanes';
 import type { SpacetimeScene } from '../../../picture/diagram/spacetime-scene';
-import type { Point } from '../../../picture/shared/geometry';
+import type { Point } from '../../../picture/primitives/geometry';
 import { messageLineSegment } from '../../../picture/timeline/message-lines';
 import { timeToX } from '../../../picture/timeline/time-axis';
 

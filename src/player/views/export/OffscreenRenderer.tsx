@@ -1,7 +1,7 @@
 import { type Ref, useImperativeHandle, useLayoutEffect, useRef, useState } from 'react';
 import { useTexts } from '../../../i18n';
-import { cloneWithInlineStyles } from '../../../picture/shared/inline-styles';
-import { StageDrawing, type TeachingStageProps } from '../../../picture/stage/TeachingStage';
+import { cloneWithInlineStyles } from '../../../picture/primitives/inline-styles';
+import { StageDrawing, type StageProps } from '../../../picture/stage/Stage';
 import { standaloneSvgText } from './svg-file';
 
 export const EXPORT_IMAGE_SIZE = { width: 960, height: 540 } as const;
@@ -9,7 +9,7 @@ export const EXPORT_IMAGE_SIZE = { width: 960, height: 540 } as const;
 const STAGE = { width: 920, height: 440 };
 const TOP = 60;
 
-export type ExportPicture = Pick<TeachingStageProps, 'trace' | 'time' | 'view' | 'move' | 'broken' | 'groups'>;
+export type ExportPicture = Pick<StageProps, 'trace' | 'time' | 'view' | 'move' | 'broken' | 'groups'>;
 
 /** The texts around the picture. */
 export interface ExportCaption {

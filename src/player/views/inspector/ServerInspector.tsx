@@ -7,7 +7,7 @@ import type { Frame } from '../../../engine/trace/frame-types';
 import type { ProtocolKit } from '../../../engine/trace/protocol-kit';
 import { isRecord } from '../../../engine/utils';
 import { INSPECTOR_TEXTS, useTexts } from '../../../i18n';
-import { RoleBadge, TermChip } from '../../../picture/shared/badges';
+import { RoleBadge, TermChip } from '../../../picture/primitives/badges';
 import { Button, Icon } from '../../../ui';
 import { RaftServerStateFields } from '../../raft/RaftServerStateFields';
 import { type StageSelection, useAppState, useAppStore, useFrameSelector } from '../../store';

@@ -1,6 +1,6 @@
 /** Pointer and wheel events on an element, in its own pixels. */
 import { elementScale } from '../../ui/css-zoom-rect-patch';
-import type { Point } from './geometry';
+import type { Point } from '../primitives/geometry';
 import { preventTouchScroll } from './prevent-touch-scroll';
 
 /** Handlers of a picture. Pointers are identified by their ids. */

@@ -4,7 +4,7 @@ import { useTexts } from '../../i18n';
 import { termColorClassName } from './canvas-styles';
 import { estimateTextWidth } from './geometry';
 import { roleBadgeBox, roleBadgePath } from './message-glyphs';
-import '../stage/stage.css';
+import './symbols.css';
 
 type BadgeLook = Role | 'crashed' | 'paused' | 'learner' | 'spare';
 

@@ -2,7 +2,7 @@
 import type { ServerId } from '../../engine/cluster-model';
 import { type VoteTallyRow, voteTalliesPerVoterSet } from '../../engine/trace/decision-evidence';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
-import { partitionGroups } from '../stage/partition-walls';
+import { partitionGroups } from './partition-walls';
 
 export type ShownConfiguration = ServerView['configuration'];
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { ringLayout } from '../../testing/ring-layout';
 import { linkCurve } from '../stage/partition-walls';
 import { distance, pointOnCurve, sideOfLine, subCurve } from './geometry';
-import { messageCurve, TIMER_RING_RADIUS_RATIO, timerArcPath } from './svg-paths';
+import { messageCurve, TIMER_RING_RADIUS_RATIO } from './svg-paths';
 
 const link = fc
   .record({
@@ -61,32 +61,3 @@ describe('the way of a message', () => {
     expect(half.y).toBeCloseTo(whole.y);
   });
 });
-
-describe('a timer', () => {
-  test('empties clockwise from 12 o’clock', () => {
-    expect(timerArcPath(100, 0.5)).toMatch(/^M0\.75 99\.997A100 100 0 1 1 0 -100M/);
-    expect(timerArcPath(100, 0)).toBe('M0 -92.6L0 -107.4');
-  });
-
-  test('stays around its server, however much is left', () => {
-    fc.assert(
-      fc.property(
-        fc.double({ min: 15, max: 110, noNaN: true }),
-        fc.double({ min: 0.01, max: 1, noNaN: true }),
-        (r, left) => {
-          const middle = middleOf(timerArcPath(r, left));
-          expect(distance(middle, { x: 0, y: 0 })).toBeLessThan(0.5);
-        },
-      ),
-    );
-  });
-});
-
-/** The middle of the circle that a path's first arc is on. */
-function middleOf(path: string) {
-  const [x1, y1, r, , , large, , x2, y2] = (path.match(/-?[\d.]+/g) ?? []).map(Number);
-  const [dx, dy] = [x2 - x1, y2 - y1];
-  const half = Math.hypot(dx, dy) / 2;
-  const away = (Math.sqrt(Math.max(0, r * r - half * half)) / (2 * half)) * (large === 1 ? 1 : -1);
-  return { x: (x1 + x2) / 2 + dy * away, y: (y1 + y2) / 2 - dx * away };
-}

@@ -4,8 +4,8 @@ import type { Frame } from '../../engine/trace/frame-types';
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import { faultFreeProtocolRun } from '../../lab/random-protocol-runs';
 import { runOfScenario } from '../../testing/simulator-test-helpers';
-import { holdsMajority, partitionGroups } from '../stage/partition-walls';
 import { configurationsByPartitionSide, currentLeader, membershipStatusOf, voteTallyRowsOf } from './membership-status';
+import { holdsMajority, partitionGroups } from './partition-walls';
 
 /** The frame of a scenario at a time in milliseconds. */
 const scene = (id: string, ms: number): Frame => frameAt(createTrace(runOfScenario(id)), ms * 1000);

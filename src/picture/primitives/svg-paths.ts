@@ -88,22 +88,6 @@ function arcPath(radius: number, from: number, to: number): string {
   return `M${x} ${y}A${r} ${r} 0 ${large} 1 ${roundToThousandth(end.x)} ${roundToThousandth(end.y)}`;
 }
 
-/**
- * The remaining arc of a timer, with a short hand at its moving end. `fraction` 1 is a full ring, 0 only the hand. It
- * empties clockwise from 12 o'clock.
- */
-export function timerArcPath(radius: number, fraction: number): string {
-  const end = (3 * TAU) / 4;
-  // Steps of 1.5 pixels need fewer updates, and smaller ones are invisible.
-  const steps = Math.max(1, Math.round((TAU * radius) / 1.5));
-  const left = Math.round(Math.min(1, Math.max(0, fraction)) * steps) / steps;
-  const edge = end - left * TAU;
-  const inner = polarPoint({ x: 0, y: 0 }, radius * 0.926, edge);
-  const outer = polarPoint({ x: 0, y: 0 }, radius * 1.074, edge);
-  const hand = `M${formatSvgPoint(inner)}L${formatSvgPoint(outer)}`;
-  return left === 0 ? hand : `${arcPath(radius, end - Math.min(0.9985, left) * TAU, end)}${hand}`;
-}
-
 /** Four short arcs on the diagonals, around the selected or focused server. */
 export function selectionArcsPath(radius: number): string {
   return [0.125, 0.375, 0.625, 0.875]

@@ -1,24 +1,24 @@
+import '../primitives/symbols.css';
 import './stage.css';
-import './teaching.css';
 import { type PointerEvent, type ReactNode, useEffect, useRef } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
 import { useSize } from '../../ui/useSize';
-import type { StageSelectionTarget } from '../shared/decision-to-show';
-import { distance, type Size } from '../shared/geometry';
-import { preventTouchScroll } from '../shared/prevent-touch-scroll';
-import { useTextScale } from '../shared/useTextScale';
+import { preventTouchScroll } from '../gestures/prevent-touch-scroll';
+import { distance, type Size } from '../primitives/geometry';
+import { useTextScale } from '../primitives/useTextScale';
 import { viewBoxOf } from './camera';
+import type { StageSelectionTarget } from './decision-to-show';
 import { MarkView } from './MarkView';
 import type { Mark, MessageHandle } from './marks';
 import { PartitionDragPreview } from './NetworkWalls';
+import type { StageLayout } from './stage-layout';
 import { stagePicture } from './stage-picture';
 import type { StageOptions } from './stage-scene';
 import type { StageMoment, StageMove } from './stage-view';
-import type { TeachingLayout } from './teaching-layout';
 import { usePartitionGesture } from './usePartitionGesture';
 import { useStageEvents } from './useStageEvents';
 
-export interface TeachingStageProps extends StageMoment, Omit<StageOptions, 'size'> {
+export interface StageProps extends StageMoment, Omit<StageOptions, 'size'> {
   /** The step that is being played; null for a still. */
   readonly move?: StageMove | null;
   /** In pixels. By default the stage fills its parent. */
@@ -30,7 +30,7 @@ export interface TeachingStageProps extends StageMoment, Omit<StageOptions, 'siz
   /** While it is set, dragging across the stage draws a partition. It gets the servers on each side. */
   readonly onCut?: (groups: ServerId[][]) => void;
   /** Drawn above all marks, in the coordinates of the layout. `firstColumn`: the index at the left edge of the logs. */
-  readonly overlay?: (layout: TeachingLayout, firstColumn: number) => ReactNode;
+  readonly overlay?: (layout: StageLayout, firstColumn: number) => ReactNode;
 }
 
 /** A stage of this size is drawn as it is; a larger one is magnified. */
@@ -39,7 +39,7 @@ const NATURAL_SIZE: Size = { width: 860, height: 540 };
 const LEAST_SIZE: Size = { width: 540, height: 340 };
 
 /** Each server once, with its log and its values; the clients; and all that passes between them. */
-export function TeachingStage(props: TeachingStageProps) {
+export function Stage(props: StageProps) {
   const box = useRef<HTMLDivElement>(null);
   const measured = useSize(box);
   const size = props.size ?? measured;
@@ -55,7 +55,7 @@ export function TeachingStage(props: TeachingStageProps) {
   );
 }
 
-interface StageDrawingProps extends TeachingStageProps {
+interface StageDrawingProps extends StageProps {
   readonly size: Size;
   /** How much it is magnified. */
   readonly scale?: number;
@@ -81,7 +81,7 @@ export function StageDrawing(props: StageDrawingProps) {
     // biome-ignore lint/a11y/useSemanticElements: SVG has no element for a group of buttons.
     <svg
       ref={svg}
-      className={`stage-svg teaching-stage is-${view.arrangement}${view.subject ? ' is-telling' : ''}${onCut ? ' is-cutting' : ''}`}
+      className={`stage-svg is-${view.arrangement}${view.subject ? ' is-telling' : ''}${onCut ? ' is-cutting' : ''}`}
       {...size}
       viewBox={viewBoxOf(camera)}
       role="group"
