@@ -37,10 +37,13 @@ function fenceLineOf({ text, file, line }: FencedBlock): number {
   return lines.findIndex(isFence) + 1 || line;
 }
 
+/** Japanese and Korean have Han characters too, beside their own. */
+const isChinese = (text: string) => /\p{sc=Han}/u.test(text) && !/[\p{sc=Hira}\p{sc=Kana}\p{sc=Hang}]/u.test(text);
+
 /** Throws if the text is faulty, with file and line. `clicks`: how often a presenter clicks to reach the last step. */
 export function figureOfBlock(block: FencedBlock, options: PluginOptions = {}) {
   const text = block.text.trimEnd();
-  const { language = /\p{sc=Han}/u.test(text) ? 'zh' : 'en' } = options;
+  const { language = isChinese(text) ? 'zh' : 'en' } = options;
   const texts = figureTextsIn(language);
   const compiled = compileScenario(text);
   if (!compiled.ok) {

@@ -32,6 +32,13 @@ function htmlOf(node: HtmlElement['children'][number]): string {
   return `<${tagName}${attributesOf(node)}${end}`;
 }
 
+/** The first word, up to a [title], {options} or :a-flag of the tool. `raft.go` and `[raft.go]` name files. */
+const languageOf = (info: string) =>
+  info
+    .trim()
+    .replace(/^\{\s*\.?/, '')
+    .split(/[\s[{}:,=]/)[0];
+
 /** Slidev compiles each slide as a file of its own, with this ending. */
 const SLIDEV_SLIDE = /__slidev_\d+\.md.*$/;
 
@@ -41,7 +48,7 @@ export default function markdownItRaftarium(md: { renderer: { rules: object } },
   const { fence } = rules;
   rules.fence = (tokens, index, settings, env, self) => {
     const { info, content, map } = tokens[index];
-    if (/[\w-]+/.exec(info)?.[0] !== FENCE_LANGUAGE) return fence(tokens, index, settings, env, self);
+    if (languageOf(info) !== FENCE_LANGUAGE) return fence(tokens, index, settings, env, self);
     const path = env?.path ?? env?.id ?? env?.page?.inputPath;
     const block = { text: content, file: path?.replace(SLIDEV_SLIDE, ''), line: (map?.[0] ?? 0) + 1 };
     const { element, clicks } = figureOfBlock(block, options);

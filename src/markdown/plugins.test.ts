@@ -35,12 +35,16 @@ test('markdown-it: the text stays text, also for Vue, and other languages are le
   const html = renderFence('raft', TEXT);
   expect(html).toMatch(/^<raftarium-figure v-pre="" text="# Election&#10;.*<img src="data:image\/svg.*figure>\n$/);
   expect(html).not.toMatch(/\{\{|<b>/);
-  expect([renderFence('js', TEXT), renderFence('raft-log', TEXT)]).toEqual(['as before', 'as before']);
+  for (const info of ['js', 'raft-log', 'raft.go', '[raft.go]', 'go [raft]', 'raft/log.go'])
+    expect(renderFence(info, TEXT), info).toBe('as before');
+  for (const info of [' raft', 'raft{2}', 'raft:line-numbers', '{.raft}'])
+    expect(renderFence(info, TEXT), info).toBe(html);
 });
 
 test('a still figure shows its last step, in the language of its text', () => {
   const text = 'figure still\nservers 3\n> S1 当选。\nS1 times out';
   expect(renderFence('raft', text)).toContain(encodeURIComponent('领导者'));
+  expect(renderFence('raft', text.replace('当选', 'が当選する'))).not.toContain(encodeURIComponent('领导者'));
 });
 
 test('markdown-it: a tab of VitePress gets its wrapper, and a slide of Slidev a click for each step', () => {

@@ -34,6 +34,10 @@ test.each([
     'Jekyll',
     `<div class="language-raft highlighter-rouge"><div class="highlight"><pre class="highlight"><code>${TEXT}</code></pre></div></div>`,
   ],
+  [
+    'Sphinx',
+    `<div class="highlight-raft notranslate"><div class="highlight"><pre><span></span>${TEXT}\n</pre></div></div>`,
+  ],
   ['Jekyll, as a tag', `<figure class="highlight">${BLOCK}</figure>`],
   ['Prism', `<pre class="language-raft"><code>${eachLine((line) => `<span>${line}<br></span>`)}</code></pre>`],
   [

@@ -5,14 +5,14 @@
 
 /** Tools name the language on the code, on the `pre`, or on a wrapper. */
 const NAMED = '.raft, .language-raft, .lang-raft, [data-language="raft"], [data-lang="raft"]';
-const NAMED_AROUND = '.language-raft, [data-language="raft"], .highlight.raft';
+const NAMED_AROUND = '.language-raft, [data-language="raft"], .highlight.raft, .highlight-raft';
 
 /** Marks a block where a tool drops the language. */
 const MARKED = /^\s*\/\/ *raft *(?:\n|$)/;
 
 /** What highlighters put around a block. It has a border or background of its own, so it is hidden with the block. */
 const WRAPPER =
-  '.highlight, .highlighter-rouge, .sourceCode, .expressive-code, .slidev-code-wrapper, .theme-code-block, div.language-raft';
+  '.highlight, .highlight-raft, .highlighter-rouge, .sourceCode, .expressive-code, .slidev-code-wrapper, .theme-code-block, div.language-raft';
 
 /** VitePress finds its wrappers by their position, when it hydrates and when it switches tabs. So a figure goes inside. */
 const COUNTED = 'div.language-raft:has(> .lang)';
