@@ -9,6 +9,7 @@ export const SITE_URL_DEFINE = { 'import.meta.env.RAFTARIUM_SITE': JSON.stringif
 export const BROWSER_TARGETS = Object.entries({
   ...OLDEST_SUPPORTED_BROWSERS,
   edge: OLDEST_SUPPORTED_BROWSERS.chrome,
+  ios: OLDEST_SUPPORTED_BROWSERS.safari,
 }).map(([name, version]) => `${name}${version}`);
 
 /** The folders of languages in `src/i18n`. */

@@ -103,7 +103,7 @@ const SANDBOX: Route = { page: 'play', back: null };
 
 /** Renders the page named by the address with its store. */
 export function App({ stores, texts, isReadable }: AppProps) {
-  const found = useRoute(texts.language, isReadable);
+  const [found, rereadRoute] = useRoute(texts.language, isReadable);
   // Falls back to the first page, whose store does not overwrite the address.
   const route = found ?? HOME;
   const store = useMemo(() => stores.storeOf(route), [stores, route]);
@@ -117,7 +117,7 @@ export function App({ stores, texts, isReadable }: AppProps) {
       <HasNavigatedProvider value={route !== first}>
         <SandboxProvider value={sandbox}>
           <PreloadSandboxContext value={PAGES.play.load}>
-            <Page initial={texts} route={route} isMissing={found === null} />
+            <Page initial={texts} route={route} isMissing={found === null} onResume={rereadRoute} />
           </PreloadSandboxContext>
         </SandboxProvider>
       </HasNavigatedProvider>
@@ -128,8 +128,8 @@ export function App({ stores, texts, isReadable }: AppProps) {
 /** How long the old page stays visible while the next one loads. */
 const OLD_PAGE_STAYS_MS = 250;
 
-/** Null if the address cannot be parsed because a chunk failed to load. */
-function useRoute(language: Language, isReadable: boolean): Route | null {
+/** The route, and how to read it anew. Null if the address cannot be parsed because a chunk failed to load. */
+function useRoute(language: Language, isReadable: boolean): [Route | null, () => void] {
   const [route, setRoute] = useState(() => (isReadable ? (parseRoute(window.location.hash) ?? HOME) : null));
   useEffect(() => {
     let wanted: Route | null = null;
@@ -152,13 +152,16 @@ function useRoute(language: Language, isReadable: boolean): Route | null {
     window.addEventListener('hashchange', onHashChange);
     return () => window.removeEventListener('hashchange', onHashChange);
   }, [language]);
-  return route;
+  // Pages write their step into the address without an event.
+  return [route, () => setRoute(route && (parseRoute(window.location.hash) ?? route))];
 }
 
 interface PageProps {
   readonly initial: Texts;
   readonly route: Route;
   readonly isMissing: boolean;
+  /** After the error page. */
+  readonly onResume: () => void;
 }
 
 /** Browsers cache a failed module import, so only a reload retries it. */
@@ -168,13 +171,13 @@ const reload = () => window.location.reload();
 const isStudentInClass = (route: Route): boolean =>
   route.page === 'class' ? route.desk === null : route.page === 'play' && route.back !== null && 'room' in route.back;
 
-function Page({ initial, route, isMissing }: PageProps) {
+function Page({ initial, route, isMissing, onResume }: PageProps) {
   const texts = usePreferredTexts(initial);
   const [isStudent] = useState(() => isStudentInClass(route));
   return (
     <TextsProvider value={texts}>
       <ThemeOverrideProvider value={themeFor(route)}>
-        <ErrorBoundary>
+        <ErrorBoundary onResume={onResume}>
           <DocumentSettings route={route} />
           {HAS_SERVICE_WORKER && !isStudent ? <NewVersionPrompt /> : null}
           <CurrentProtocolTextsProvider>

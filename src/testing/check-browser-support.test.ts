@@ -8,12 +8,17 @@ const foundIn = (code: string, oldest = {}) =>
   findUnsupportedBrowserApis(new Map([['a.js', code]]), known, { ...OLDEST_SUPPORTED_BROWSERS, ...oldest });
 
 test('finds a call that a supported browser lacks', () => {
-  expect(foundIn('const { size } = list.toSorted(); Response.json(size)')).toEqual([]);
+  expect(foundIn('const { size } = list.toSorted(); Object.hasOwn(size)')).toEqual([]);
   expect(foundIn('list.toSorted()', { safari: 15 })).toEqual(['list.toSorted (a.js)']);
   expect(foundIn('Response.json(1)', { firefox: 114 })).toEqual(['Response.json (a.js)']);
   expect(foundIn('Promise.try(work); new Temporal.Now(); node.moveThis.togglePopover()', { chrome: 100 })).toEqual(
     expect.arrayContaining(['Promise.try (a.js)', 'Temporal (a.js)', 'togglePopover (a.js)']),
   );
+});
+
+test('finds what Safari has on a Mac or an iPad, but not on an iPhone', () => {
+  expect(foundIn('stage.requestPointerLock()')).toEqual(['stage.requestPointerLock (a.js)']);
+  expect(known.members.get('exitFullscreen')?.safari).toBe(Number.POSITIVE_INFINITY);
 });
 
 test('the README lists the supported browsers', () => {

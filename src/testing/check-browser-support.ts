@@ -29,6 +29,11 @@ const FEATURE_DETECTED = new Set([
   'isConfigSupported',
   'encodeQueueSize',
   'copyTo',
+  // `full-screen.ts`
+  'fullscreenEnabled',
+  'fullscreenElement',
+  'requestFullscreen',
+  'exitFullscreen',
   // React
   'Profiler',
   'navigation',
@@ -191,6 +196,7 @@ interface Support {
   readonly prefix?: string;
   readonly alternative_name?: string;
   readonly flags?: unknown;
+  readonly notes?: string | readonly string[];
 }
 
 interface Data {
@@ -238,9 +244,11 @@ function sinceOf({ __compat }: DataEntry): Versions {
   const of = (browser: string) => {
     const all = [__compat?.support[browser] ?? []].flat() as readonly Support[];
     const plain = all.filter((one) => !one.prefix && !one.flags && !one.alternative_name && !one.version_removed);
-    return Math.min(...plain.map(({ version_added: added }) => versionOf(added)));
+    // The data counts what only iPads have for iOS.
+    const onPhones = plain.filter(({ notes }) => !/not on iPhone/.test(String(notes)));
+    return Math.min(...onPhones.map(({ version_added: added }) => versionOf(added)));
   };
-  return { chrome: of('chrome'), firefox: of('firefox'), safari: of('safari') };
+  return { chrome: of('chrome'), firefox: of('firefox'), safari: Math.max(of('safari'), of('safari_ios')) };
 }
 
 function versionOf(added: string | false | null): number {

@@ -2,6 +2,7 @@ import { type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useRef,
 import { elementScale } from './css-zoom-rect-patch';
 import { Icon } from './icons';
 import { maxMenuHeight, positionBesideAnchor, type Rect } from './place-menu';
+import { useClosedFromOutside } from './useClosedFromOutside';
 import { useFocusInside } from './useFocusInside';
 
 export type MenuItem =
@@ -168,26 +169,6 @@ function Item({ item, onClose }: { readonly item: Extract<MenuItem, { type: 'ite
       )}
     </button>
   );
-}
-
-function useClosedFromOutside(ref: { readonly current: HTMLElement | null }, onClose: () => void): void {
-  const close = useRef(onClose);
-  close.current = onClose;
-  useEffect(() => {
-    const onPointer = (event: PointerEvent) => {
-      const target = event.target as Element;
-      // The button of an open menu closes it by itself, with its click.
-      const isButton = target.closest('[aria-haspopup=menu][aria-expanded=true]') !== null;
-      if (!isButton && !ref.current?.contains(target)) close.current();
-    };
-    const onResize = () => close.current();
-    document.addEventListener('pointerdown', onPointer, true);
-    window.addEventListener('resize', onResize);
-    return () => {
-      document.removeEventListener('pointerdown', onPointer, true);
-      window.removeEventListener('resize', onResize);
-    };
-  }, [ref]);
 }
 
 function onMenuKey(event: KeyboardEvent<HTMLElement>, onClose: () => void): void {

@@ -6,3 +6,6 @@ import './blocks.css';
 import './widgets.css';
 import './panels.css';
 import './css-zoom-rect-patch';
+import { tolerateTranslation } from './tolerate-translation';
+
+if (typeof document !== 'undefined') tolerateTranslation(document);

@@ -5,6 +5,7 @@ import { createRoot } from 'react-dom/client';
 import { EMBED_DEFAULTS, type EmbedOptionError, parseEmbedOptions } from '../../engine/share/embed-options';
 import { EMBED_TEXTS, LANGUAGES, negotiateLanguage, STARTUP_TEXTS, type Texts, TextsProvider } from '../../i18n';
 import type { ProtocolTextAdapter } from '../../picture/texts/protocol-text-adapter';
+import { watchOwnErrors } from '../../player/loading/own-errors';
 import { StoreProvider } from '../../player/store';
 import { CurrentProtocolTextsProvider } from '../../player/texts/ProtocolTextsProvider';
 import { usePreferredTexts } from '../../player/texts/usePreferredTexts';
@@ -62,7 +63,7 @@ export async function startEmbed(root: HTMLElement): Promise<void> {
   askDeck(embed, bridge);
   if (content.fault !== null) embed.fail(FAULTS[content.fault]);
   unfetched.forEach(embed.fail);
-  watchFaults(embed);
+  watchOwnErrors((error) => embed.fail(error));
   keepPageScrolling();
   // A host that gives the frame other parameters changes only what follows the `#`, which loads nothing.
   window.addEventListener('hashchange', () => window.location.reload());
@@ -92,15 +93,6 @@ const FAULTS: Readonly<Record<EmbedLoadErrorKind, string>> = {
   challenge: 'There is no such challenge: a fresh cluster is shown.',
   cue: 'There is no such cue: the beginning is shown.',
 };
-
-/** Reports unexpected errors and failed downloads to the host. */
-function watchFaults(embed: EmbedModel): void {
-  // Events without an error are browser notes, such as a late ResizeObserver.
-  window.addEventListener('error', ({ error }) => {
-    if (error instanceof Error) embed.fail(error);
-  });
-  window.addEventListener('unhandledrejection', ({ reason }) => embed.fail(reason));
-}
 
 /** If even the texts cannot be loaded, shows the same still picture as without scripts. */
 function showStill(root: HTMLElement): void {

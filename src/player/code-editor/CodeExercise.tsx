@@ -114,7 +114,7 @@ function ExerciseReference({
         {exercise.given.map((name) => (
           <div key={name}>
             <dt>
-              <code>{name}</code>
+              <code translate="no">{name}</code>
             </dt>
             <dd>{fields[name]}</dd>
           </div>

@@ -4,6 +4,7 @@ import type { CodeEditorProps } from './CodeEditor';
 export function PlainTextEditor({ label, source, onChange }: CodeEditorProps) {
   return (
     <textarea
+      translate="no"
       className="write__editor write__text"
       aria-label={label}
       value={source}

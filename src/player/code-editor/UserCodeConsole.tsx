@@ -32,7 +32,7 @@ export function UserCodeConsole({ label, lines }: ConsoleProps) {
     <section className="write__console" aria-label={label}>
       <h2>{label}</h2>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keys scroll it. */}
-      <pre ref={box} tabIndex={0}>
+      <pre translate="no" ref={box} tabIndex={0}>
         {text}
       </pre>
     </section>

@@ -45,9 +45,9 @@ interface RowProps {
 
 const Row = ({ name, value, isField = false }: RowProps) => (
   <tr>
-    <th scope="row">{isField ? <code>{name}</code> : name}</th>
+    <th scope="row">{isField ? <code translate="no">{name}</code> : name}</th>
     <td>
-      <code>{value}</code>
+      <code translate="no">{value}</code>
     </td>
   </tr>
 );

@@ -3,5 +3,5 @@ import type { ScenarioEditorProps } from './ScenarioEditor';
 
 export const LazyScenarioEditor = lazyComponent<ScenarioEditorProps>(
   async () => (await import('./ScenarioEditor')).ScenarioEditor,
-  ({ source, children }) => <div className="write__editor">{children ?? <pre>{source}</pre>}</div>,
+  ({ source, children }) => <div className="write__editor">{children ?? <pre translate="no">{source}</pre>}</div>,
 );

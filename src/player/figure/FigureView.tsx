@@ -68,7 +68,7 @@ export class FigureBoundary extends Component<BoundaryProps, { readonly text: st
   }
 
   override render(): ReactNode {
-    return this.state.hasFailed ? <pre>{this.props.text}</pre> : this.props.children;
+    return this.state.hasFailed ? <pre translate="no">{this.props.text}</pre> : this.props.children;
   }
 }
 
@@ -77,7 +77,7 @@ function FaultyFigure({ text, error, texts }: FigureViewProps & { readonly error
   return (
     <figure className="figure is-faulty" ref={figure} style={usePageColours(figure)}>
       <p>{texts.errors.error(error)}</p>
-      <code>{linesOf(text)[error.line - 1]?.trim().slice(0, 200)}</code>
+      <code translate="no">{linesOf(text)[error.line - 1]?.trim().slice(0, 200)}</code>
     </figure>
   );
 }

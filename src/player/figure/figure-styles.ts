@@ -1,17 +1,22 @@
 /** The one style sheet of all figures on a page. */
+import { tolerateTranslation } from '../../ui/tolerate-translation';
 import figure from './figure.css?inline';
 import { coloursOf, STAGE_CSS } from './stage-styles';
 
 /** Our colours, each under the name `--usual-…`, for `figure.css` to fall back on. */
 function palette(): string {
-  const dark = coloursOf('dark');
-  const colours = Object.entries(coloursOf('light')).filter(([name]) => name.startsWith('--'));
-  const usual = colours.map(
-    ([name, light]) =>
-      `--usual${name.slice(1)}:light-dark(${light},${dark[name]});${name}:var(--usual${name.slice(1)});`,
-  );
-  const terms = colours.flatMap(([name]) => /^--term-(\d)-line$/.exec(name)?.[1] ?? []).map(termColours);
-  return `.figure{${usual.join('')}${terms.join('')}}`;
+  const [light, dark] = [coloursOf('light'), coloursOf('dark')];
+  const names = Object.keys(light).filter((name) => name.startsWith('--') && name in dark);
+  const usual = (colourOf: (name: string) => string) =>
+    names.map((name) => `--usual${name.slice(1)}:${colourOf(name)};`).join('');
+  const used = names.map((name) => `${name}:var(--usual${name.slice(1)});`);
+  const terms = names.flatMap((name) => /^--term-(\d)-line$/.exec(name)?.[1] ?? []).map(termColours);
+  // `light-dark` is right before any script has run. Without it, the style of `usePageColours` tells.
+  return `.figure{${usual((name) => `light-dark(${light[name]},${dark[name]})`)}${used.join('')}${terms.join('')}}
+  @supports not (color:light-dark(red,red)){
+    .figure{${usual((name) => light[name])}}
+    .figure[style*="color-scheme: dark"]{${usual((name) => dark[name])}}
+  }`;
 }
 
 /** A mix with a property that is not set is invalid, so the usual colour stands in. */
@@ -41,5 +46,6 @@ export function figureRootOf(host: HTMLElement): ShadowRoot {
   // A server may have rendered a still into it.
   root.replaceChildren();
   root.adoptedStyleSheets = [sheet];
+  tolerateTranslation(root);
   return root;
 }

@@ -1,6 +1,7 @@
 import { Component, type ReactNode, Suspense } from 'react';
 import { forgetLoadFailures, isLoadFailure, useTexts } from '../../i18n';
 import { Button } from '../../ui';
+import { retryDownload } from './retry-download';
 
 interface LoadBoundaryProps {
   /** What to show meanwhile. It gets null while loading, and the message with a retry button if that fails. */
@@ -40,7 +41,7 @@ export function LoadErrorFallback({ onRetry }: { readonly onRetry: () => void })
   return (
     <div className="missing flow quiet" role="status">
       <p>{texts.text}</p>
-      <Button onClick={onRetry}>{texts.again}</Button>
+      <Button onClick={() => retryDownload(onRetry)}>{texts.again}</Button>
     </div>
   );
 }

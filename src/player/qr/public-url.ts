@@ -3,10 +3,20 @@ import { browserStorage, saveToStorage } from '../store/browser-storage';
 
 const KEY = 'raftarium.public-page';
 
+/** Safari has `URL.parse` only from version 18. */
+function parseUrl(address: string): URL | null {
+  try {
+    return new URL(address);
+  } catch {
+    return null;
+  }
+}
+
 /** The address without its hash; null if other devices cannot open it. */
 export function toPublicUrl(address: string): string | null {
-  if (!URL.canParse(address)) return null;
-  const { protocol, hostname, origin, pathname } = new URL(address);
+  const url = parseUrl(address);
+  if (url === null) return null;
+  const { protocol, hostname, origin, pathname } = url;
   const isLocal = /^(?:localhost|.*\.localhost|127\.[\d.]+|0\.0\.0\.0|\[::1?\])$/.test(hostname);
   if (!/^https?:$/.test(protocol) || isLocal) return null;
   // An embed is in the same folder as the full page.

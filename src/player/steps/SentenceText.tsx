@@ -8,7 +8,7 @@ export function SentenceText({ sentence, target }: { readonly sentence: Sentence
 }
 
 function marked({ text, bold, italic, code, href }: SentenceSpan, target?: string): ReactNode {
-  let node: ReactNode = code ? <code>{text}</code> : text;
+  let node: ReactNode = code ? <code translate="no">{text}</code> : text;
   if (italic) node = <em>{node}</em>;
   if (bold) node = <strong>{node}</strong>;
   if (href === undefined) return node;

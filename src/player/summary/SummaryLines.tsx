@@ -41,7 +41,15 @@ function LineText({ name, says }: { readonly name: string; readonly says: string
   return (
     <>
       <strong>{name}</strong>{' '}
-      {says.split('`').map((part, i) => (i % 2 === 0 ? part : <code key={part + String(i)}>{part}</code>))}
+      {says.split('`').map((part, i) =>
+        i % 2 === 0 ? (
+          part
+        ) : (
+          <code translate="no" key={part + String(i)}>
+            {part}
+          </code>
+        ),
+      )}
     </>
   );
 }

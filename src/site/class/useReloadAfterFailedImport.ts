@@ -1,5 +1,7 @@
 /** Browsers remember a failed import until the page is reloaded. A phone has stored its answer, so it reloads itself. */
+
 import { useEffect } from 'react';
+import { canReload } from '../../player/loading/retry-download';
 import { browserStorage, saveToStorage } from '../../player/store/browser-storage';
 
 const KEY = 'raftarium.reloaded';
@@ -13,9 +15,7 @@ export function useReloadAfterFailedImport(): void {
     let timer: ReturnType<typeof setInterval> | undefined;
     const reload = async () => {
       if (Date.now() - Number(browserStorage('sessionStorage')?.getItem(KEY)) < MIN_RELOAD_INTERVAL_MS) return;
-      // Without a network, a reload would end on the browser's error page.
-      const page = await fetch(document.baseURI, { method: 'HEAD', cache: 'no-store' }).catch(() => null);
-      if (!page?.ok || timer === undefined) return;
+      if (!(await canReload()) || timer === undefined) return;
       saveToStorage('sessionStorage', KEY, String(Date.now()));
       window.location.reload();
     };

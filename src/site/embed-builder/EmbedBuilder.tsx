@@ -209,7 +209,7 @@ function Code({ draft, options, width, height, preview, shown, onChange }: CodeP
         </Checkbox>
       ) : null}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable content must be reachable by keyboard. */}
-      <pre className="builder__text" tabIndex={0}>
+      <pre translate="no" className="builder__text" tabIndex={0}>
         {code}
       </pre>
     </section>

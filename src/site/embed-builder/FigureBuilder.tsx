@@ -33,6 +33,7 @@ export function FigureBuilder({ given }: { readonly given: string | null }) {
       </div>
       <div className="builder__figure-choices">
         <textarea
+          translate="no"
           className="input builder__source"
           aria-label={texts.text}
           value={text}
@@ -59,7 +60,7 @@ export function FigureBuilder({ given }: { readonly given: string | null }) {
           {kind === 'React' ? texts.reactHint : toPublicUrl(base) === null ? texts.localHint : texts.scriptHint}
         </p>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable content must be reachable by keyboard. */}
-        <pre className="builder__figure-code" tabIndex={0}>
+        <pre translate="no" className="builder__figure-code" tabIndex={0}>
           {code}
         </pre>
       </div>

@@ -107,7 +107,7 @@ function GrammarLines({ lines }: { readonly lines: readonly (readonly string[])[
       {lines.map(([line, meaning]) => (
         <div key={line}>
           <dt>
-            <code>{line}</code>
+            <code translate="no">{line}</code>
           </dt>
           <dd>{meaning}</dd>
         </div>

@@ -22,6 +22,7 @@ import type { LectureCue, LecturePlan } from '../../player/lecture/plan/lecture-
 import { loadLecturePlan } from '../../player/lecture/plan/load-plan';
 import { KeyPressBuffer } from '../../player/loading/KeyPressBuffer';
 import { LoadBoundary } from '../../player/loading/LoadBoundary';
+import { retryDownload } from '../../player/loading/retry-download';
 import { chapterAddress } from '../../player/route';
 import { type AppStore, importLinkCodec, SINGLE_CLUSTER_ONLY_COMMAND_IDS, useAppStore } from '../../player/store';
 import { useLecturerState } from '../../player/sync/lecturer-client';
@@ -96,7 +97,9 @@ export function LecturePage({ address }: { readonly address: string }) {
   return (
     <Blank>
       {words[found.fault]}
-      {found.fault === 'failed' ? <Button onClick={() => setTries(tries + 1)}>{words.again}</Button> : null}
+      {found.fault === 'failed' ? (
+        <Button onClick={() => retryDownload(() => setTries(tries + 1))}>{words.again}</Button>
+      ) : null}
       <a href="#learn">{words.leave}</a>
     </Blank>
   );

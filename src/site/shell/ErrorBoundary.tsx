@@ -1,10 +1,13 @@
 import { Component, type ReactNode } from 'react';
 import { useTexts } from '../../i18n';
+import { watchOwnErrors } from '../../player/loading/own-errors';
+import { parseRoute } from '../../player/route';
 import { type AppStore, useAppStore } from '../../player/store';
 import { Button } from '../../ui';
 
 interface BoundaryProps {
   readonly store: AppStore;
+  readonly onResume: () => void;
   readonly children: ReactNode;
 }
 
@@ -12,9 +15,10 @@ interface BoundaryState {
   readonly error: unknown;
 }
 
-/** Catches unexpected errors, including those in the clock and in promises, and offers to save the run. */
+/** Catches our unexpected errors, including those in the clock and in promises, and offers to save the run. */
 class Boundary extends Component<BoundaryProps, BoundaryState> {
   override state: BoundaryState = { error: null };
+  private stopWatching?: () => void;
 
   static getDerivedStateFromError(error: unknown): BoundaryState {
     return { error: error ?? new Error('unknown') };
@@ -25,52 +29,48 @@ class Boundary extends Component<BoundaryProps, BoundaryState> {
   }
 
   override componentDidMount(): void {
-    window.addEventListener('error', this.onError);
-    window.addEventListener('unhandledrejection', this.onRejection);
+    this.stopWatching = watchOwnErrors((error) => {
+      this.setState({ error });
+      attempt(() => this.props.store.pause());
+    });
   }
 
   override componentWillUnmount(): void {
-    window.removeEventListener('error', this.onError);
-    window.removeEventListener('unhandledrejection', this.onRejection);
+    this.stopWatching?.();
   }
 
-  private readonly onError = (event: ErrorEvent) => {
-    // Without an error object the event is only a notice, such as ResizeObserver's.
-    if (event.error instanceof Error) this.stop(event.error);
+  private readonly resume = () => {
+    this.props.onResume();
+    this.setState({ error: null });
   };
-
-  private readonly onRejection = (event: PromiseRejectionEvent) => this.stop(event.reason);
-
-  private stop(error: unknown): void {
-    this.setState({ error });
-    attempt(() => this.props.store.pause());
-  }
 
   override render(): ReactNode {
     const { error } = this.state;
-    if (error === null) return this.props.children;
-    return <Failure error={error} onResume={() => this.setState({ error: null })} />;
+    return error === null ? this.props.children : <Failure error={error} onResume={this.resume} />;
   }
 }
 
-export function ErrorBoundary({ children }: { readonly children: ReactNode }) {
-  const store = useAppStore();
-  return <Boundary store={store}>{children}</Boundary>;
+export function ErrorBoundary(props: Omit<BoundaryProps, 'store'>) {
+  return <Boundary store={useAppStore()} {...props} />;
 }
 
 /** Whether the browser has the newest features that the page requires. */
-const isPromised = (): boolean => CSS.supports('color', 'light-dark(red, red)') && CSS.supports('zoom', '1');
+const isPromised = (): boolean => CSS.supports('color', 'color-mix(in srgb, red, red)') && CSS.supports('zoom', '1');
 
 function Failure({ error, onResume }: { readonly error: unknown; readonly onResume: () => void }) {
   const store = useAppStore();
   const texts = useTexts().app.error;
-  const address = attempt(() => `${location.href.split('#')[0]}${store.address() ?? location.hash}`) ?? location.href;
+  // A chapter's own address names its step. Elsewhere the run is what a reader would lose.
+  const run = attempt(() => (parseRoute(location.hash)?.page === 'story' ? null : store.address()));
+  const address = `${location.href.split('#')[0]}${run ?? location.hash}`;
   const detail = error instanceof Error ? (error.stack ?? `${error.name}: ${error.message}`) : String(error);
   return (
     <main className="failure" role="alert">
       <h1>{isPromised() ? texts.title : texts.old}</h1>
       <p>{texts.text}</p>
-      <p className="failure__message">{error instanceof Error ? error.message : String(error)}</p>
+      <p className="failure__message" translate="no">
+        {error instanceof Error ? error.message : String(error)}
+      </p>
       <p>
         <a className="failure__address" href={address}>
           {address.length > 160 ? `${address.slice(0, 160)}…` : address}
@@ -93,7 +93,7 @@ function Failure({ error, onResume }: { readonly error: unknown; readonly onResu
       </div>
       <details>
         <summary>{texts.detail}</summary>
-        <pre>{detail}</pre>
+        <pre translate="no">{detail}</pre>
       </details>
     </main>
   );

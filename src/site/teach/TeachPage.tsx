@@ -85,7 +85,9 @@ function Teach() {
           {texts.keyRows.map(([key, what]) => (
             <div key={key}>
               <dt>
-                <kbd className="key">{key}</kbd>
+                <kbd translate="no" className="key">
+                  {key}
+                </kbd>
               </dt>
               <dd>{what}</dd>
             </div>
@@ -93,7 +95,7 @@ function Teach() {
         </dl>
         <h2>{texts.hall}</h2>
         <p>{texts.hallAbout}</p>
-        <pre>npx raftarium class</pre>
+        <pre translate="no">npx raftarium class</pre>
         <h2>{texts.own}</h2>
         <ol className="teach__steps">
           {texts.ownSteps.map((step) => (

@@ -14,6 +14,7 @@ import {
 import { usePageTitle } from '../../player/layout/document-hooks';
 import { PageHeading } from '../../player/layout/PageHeading';
 import { lazyComponent } from '../../player/loading/lazy-component';
+import { retryDownload } from '../../player/loading/retry-download';
 import { PublicUrlPrompt } from '../../player/qr/CurrentStateQrCode';
 import { publicPageUrl } from '../../player/qr/public-url';
 import { Button, Checkbox } from '../../ui';
@@ -100,7 +101,7 @@ function Sheets({ lacks, chosen, shown, onChoose }: SheetsProps) {
           </Suspense>
         ) : null}
         <p role="status">{failed ? texts.failed : isReady ? '' : texts.preparing}</p>
-        {failed ? <Button onClick={retry}>{texts.again}</Button> : null}
+        {failed ? <Button onClick={() => retryDownload(retry)}>{texts.again}</Button> : null}
         {chosen.length === 0 ? <p>{texts.empty}</p> : <a href={worksheetQuizAddress(chosen)}>{texts.online}</a>}
         {isReady && questions.length > 0 ? <LmsQuizDownloads texts={texts} questions={questions} /> : null}
       </div>

@@ -21,7 +21,7 @@ function Names({ title, names }: { readonly title: string; readonly names: Reado
         {Object.entries(names).map(([name, meaning]) => (
           <div key={name}>
             <dt>
-              <code>{name}</code>
+              <code translate="no">{name}</code>
             </dt>
             <dd>{meaning}</dd>
           </div>

@@ -29,6 +29,7 @@ import {
   withSandboxOrigin,
 } from '../../../player/challenge/lazy-embed-exports';
 import type { LevelPlayer } from '../../../player/level/level-player';
+import { retryDownload } from '../../../player/loading/retry-download';
 import { ScreenReaderText } from '../../../player/screen-reader/ScreenReaderText';
 import { Button, Icon } from '../../../ui';
 import type { EmbedChallengeContent, EmbedLevelContent } from '../embed-content-types';
@@ -64,7 +65,7 @@ export function EmbedChallenge(props: EmbedChallengeProps) {
         {fallback}
         <div className="embed__fault" role="alert">
           <p>{texts.missing}</p>
-          <Button onClick={retry}>{texts.retry}</Button>
+          <Button onClick={() => retryDownload(retry)}>{texts.retry}</Button>
         </div>
       </>
     );

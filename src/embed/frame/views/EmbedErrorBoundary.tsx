@@ -1,5 +1,6 @@
 import { Component, type ReactNode } from 'react';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
+import { retryDownload } from '../../../player/loading/retry-download';
 import { Button } from '../../../ui';
 import { useEmbedModel } from '../embed-context';
 import type { EmbedModel } from '../embed-state-types';
@@ -34,7 +35,7 @@ function Failed({ onAgain }: { readonly onAgain: () => void }) {
   return (
     <div className="embed__fault" role="alert">
       <p>{texts.missing}</p>
-      <Button onClick={onAgain}>{texts.retry}</Button>
+      <Button onClick={() => retryDownload(onAgain)}>{texts.retry}</Button>
     </div>
   );
 }

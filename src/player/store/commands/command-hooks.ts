@@ -3,7 +3,7 @@ import { createContext, useCallback, useContext, useMemo } from 'react';
 import { isImportedRecording } from '../../../engine/trace/trace-operations';
 import { useTexts } from '../../../i18n';
 import { openAsLectureOrHandout } from '../../files/open-as-lecture';
-import { toggleFullScreen } from '../../layout/full-screen';
+import { hasFullScreen, toggleFullScreen } from '../../layout/full-screen';
 import {
   type AppStore,
   type StageSelection,
@@ -30,7 +30,7 @@ export function uiCommandContextOf(store: AppStore, target?: StageSelection | nu
     store,
     target,
     diagram: activeDiagramControl(),
-    toggleFullScreen,
+    toggleFullScreen: hasFullScreen() ? toggleFullScreen : undefined,
     save: (what) => save(store, what),
     openLecture: () => openAsLectureOrHandout('lecture', store),
   };

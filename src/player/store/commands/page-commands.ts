@@ -175,7 +175,15 @@ export const viewUiCommands = [
     ({ openLecture }) => openLecture?.(),
     ({ openLecture }) => openLecture !== undefined,
   ),
-  availableInLectures(plain('view', 'fullScreen', ['f'], (context) => context.toggleFullScreen())),
+  availableInLectures(
+    plain(
+      'view',
+      'fullScreen',
+      ['f'],
+      (context) => context.toggleFullScreen?.(),
+      (context) => context.toggleFullScreen !== undefined,
+    ),
+  ),
   definePanelCommand('view', 'settings', 'settings'),
   definePanelCommand('view', 'help', 'help', [], ['?']),
   definePanelCommand('view', 'palette', 'palette', [], ['Ctrl+k']),

@@ -11,7 +11,8 @@ export interface UiCommandContext {
   readonly store: AppStore;
   /** The target of an open menu; without one, the selection is used. */
   readonly target?: StageSelection | null;
-  toggleFullScreen(): void;
+  /** Absent where the browser has none. */
+  toggleFullScreen?(): void;
   /** The space-time diagram, if shown. */
   readonly diagram?: DiagramKeyboardActions | null;
   /** Downloads the run, or the trace simulated so far. */

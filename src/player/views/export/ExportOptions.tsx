@@ -121,6 +121,7 @@ function TextCopies({ address }: ExportOptionsProps) {
         onChange={setKind}
       />
       <textarea
+        translate="no"
         className="input address"
         aria-label={texts.kinds[kind]}
         readOnly

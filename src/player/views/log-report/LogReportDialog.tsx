@@ -154,7 +154,7 @@ function Row({ finding, began, opened, group, words }: RowProps) {
       </div>
       {lines.length === 0 ? null : (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable content must be reachable by keyboard.
-        <pre className="report__lines" tabIndex={0}>
+        <pre translate="no" className="report__lines" tabIndex={0}>
           {lines.map((one) => (
             <span key={`${one.file} ${one.line}`}>
               <b>{words.page.line(opened.report.files[one.file].name, one.line)}</b> {one.text}

@@ -44,7 +44,15 @@ export function HelpPanel() {
               <dl>
                 {entries.map(({ id, keys }) => (
                   <div key={id}>
-                    <dt>{id === 'selectServer' ? <kbd className="key">1 – 9</kbd> : <Keys keys={keys} />}</dt>
+                    <dt>
+                      {id === 'selectServer' ? (
+                        <kbd translate="no" className="key">
+                          1 – 9
+                        </kbd>
+                      ) : (
+                        <Keys keys={keys} />
+                      )}
+                    </dt>
                     <dd title={hints[id]}>{texts.actions[id].label}</dd>
                   </div>
                 ))}
@@ -76,7 +84,9 @@ function Keys({ keys }: { readonly keys: readonly string[] }) {
   return keys.slice(0, 2).map((key, i) => (
     <Fragment key={key}>
       {i === 0 ? null : <span> {or} </span>}
-      <kbd className="key">{keyName(key)}</kbd>
+      <kbd translate="no" className="key">
+        {keyName(key)}
+      </kbd>
     </Fragment>
   ));
 }

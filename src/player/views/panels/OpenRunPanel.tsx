@@ -45,6 +45,7 @@ export function OpenRunPanel({ onClose }: { readonly onClose: () => void }) {
       <label className="field">
         <span className="field__label">{texts.text}</span>
         <textarea
+          translate="no"
           className="input address"
           rows={5}
           spellCheck={false}

@@ -46,6 +46,7 @@ export function SharePanel() {
       {shared.bookmarks?.some(({ notes }) => notes !== '') ? <p>{texts.share.withNotes}</p> : null}
       {oneBranch}
       <textarea
+        translate="no"
         className="input address"
         aria-label={texts.share.address}
         readOnly
@@ -114,6 +115,7 @@ function PreviewLink() {
       <h3>{share.preview}</h3>
       <p>{share.previewIntro}</p>
       <textarea
+        translate="no"
         className="input address"
         aria-label={share.preview}
         readOnly

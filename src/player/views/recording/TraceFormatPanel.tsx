@@ -24,7 +24,7 @@ export function TraceFormatPanel({ onClose }: TraceFormatPanelProps) {
         {(Object.keys(EXAMPLE_TRACE_LINES_BY_KIND) as (keyof typeof EXAMPLE_TRACE_LINES_BY_KIND)[]).map((kind) => (
           <div key={kind}>
             <dt>
-              <code>{EXAMPLE_TRACE_LINES_BY_KIND[kind]}</code>
+              <code translate="no">{EXAMPLE_TRACE_LINES_BY_KIND[kind]}</code>
             </dt>
             <dd>{words.kinds[kind]}</dd>
           </div>
@@ -90,7 +90,9 @@ function Code({ label, text }: { readonly label: string; readonly text: string }
       <Button icon={<Icon name={isCopied ? 'check' : 'copy'} />} onClick={copy}>
         {isCopied ? words.copied : words.copy}
       </Button>
-      <pre {...stop}>{text}</pre>
+      <pre translate="no" {...stop}>
+        {text}
+      </pre>
     </div>
   );
 }

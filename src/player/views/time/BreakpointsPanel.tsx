@@ -58,7 +58,9 @@ function Steppers({ label, back, forward, disabled = false }: StepKind) {
   return (
     <li>
       <span>{label}</span>
-      <kbd className="key">{keyOf(back)}</kbd>
+      <kbd translate="no" className="key">
+        {keyOf(back)}
+      </kbd>
       <IconButton
         variant="outline"
         label={texts.back(label)}
@@ -74,7 +76,9 @@ function Steppers({ label, back, forward, disabled = false }: StepKind) {
         disabled={disabled}
         onClick={run(forward)}
       />
-      <kbd className="key">{keyOf(forward)}</kbd>
+      <kbd translate="no" className="key">
+        {keyOf(forward)}
+      </kbd>
     </li>
   );
 }

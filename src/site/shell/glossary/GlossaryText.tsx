@@ -6,6 +6,7 @@ import { GLOSSARY_TEXTS, type GlossaryTermId } from '../../../i18n/faq-text-load
 import { GLOSSARY_TERMS } from '../../../lessons/questions/glossary';
 import { chapterAddress } from '../../../player/route';
 import { positionBesideAnchor } from '../../../ui/place-menu';
+import { useClosedFromOutside } from '../../../ui/useClosedFromOutside';
 import { type GlossaryMatch, markGlossaryTerms } from './find-terms';
 
 /** A text in which the first occurrence of each glossary term opens its definition. */
@@ -109,26 +110,23 @@ function Card({ id, anchor, isPressed, onStay, onLeave, onClose }: CardProps) {
   const card = useRef<HTMLDivElement>(null);
   const name = useId();
   useLayoutEffect(() => {
-    const element = card.current;
-    if (element === null) return;
-    element.showPopover();
-    positionBesideAnchor(anchor.getBoundingClientRect(), element);
+    if (card.current !== null) positionBesideAnchor(anchor.getBoundingClientRect(), card.current);
   }, [anchor]);
   useEffect(() => {
     if (isPressed) card.current?.querySelector('a')?.focus();
   }, [isPressed]);
-  // The browser closes it with Esc and by a press elsewhere.
+  useClosedFromOutside(card, onClose);
   useEffect(() => {
-    const element = card.current;
-    const onToggle = (event: Event) => {
-      if ((event as ToggleEvent).newState !== 'closed') return;
-      if (element?.contains(document.activeElement)) anchor.focus();
+    const onKey = (event: KeyboardEvent) => {
+      if (event.key !== 'Escape') return;
+      event.stopPropagation();
+      if (card.current?.contains(document.activeElement)) anchor.focus();
       onClose();
     };
-    element?.addEventListener('beforetoggle', onToggle);
+    window.addEventListener('keydown', onKey, true);
     window.addEventListener('hashchange', onClose);
     return () => {
-      element?.removeEventListener('beforetoggle', onToggle);
+      window.removeEventListener('keydown', onKey, true);
       window.removeEventListener('hashchange', onClose);
     };
   }, [anchor, onClose]);
@@ -136,10 +134,12 @@ function Card({ id, anchor, isPressed, onStay, onLeave, onClose }: CardProps) {
   return (
     <div
       ref={card}
-      popover="auto"
       className="term-card"
       role="dialog"
       aria-labelledby={name}
+      onBlur={({ currentTarget, relatedTarget }) => {
+        if (relatedTarget !== null && !currentTarget.contains(relatedTarget)) onClose();
+      }}
       onPointerEnter={onStay}
       onPointerLeave={onLeave}
     >

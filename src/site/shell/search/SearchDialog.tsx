@@ -178,7 +178,11 @@ function Result({ document: { id, kind: type, title, text }, kind, context }: Re
       <span className="search__title">
         {command === null ? title : uiCommandLabel(command, texts.actions, context)}
       </span>
-      {command?.keys[0] === undefined ? null : <kbd className="key">{texts.keyName(command.keys[0])}</kbd>}
+      {command?.keys[0] === undefined ? null : (
+        <kbd translate="no" className="key">
+          {texts.keyName(command.keys[0])}
+        </kbd>
+      )}
       <span className="search__kind">{kind}</span>
       {text === '' || command !== null ? null : <span className={`search__text search__text--${type}`}>{text}</span>}
     </>

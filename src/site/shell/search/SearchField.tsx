@@ -39,7 +39,7 @@ export function SearchField({ page }: { readonly page: PageId }) {
         <Icon name="search" />
         <span className="search-field__name">{texts.pages.search}</span>
         {isShort ? null : (
-          <kbd className="key" aria-hidden>
+          <kbd translate="no" className="key" aria-hidden>
             {texts.keyName('Ctrl+k')}
           </kbd>
         )}

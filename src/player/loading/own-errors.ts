@@ -1,0 +1,28 @@
+/** Extensions and some browsers inject scripts, whose errors reach the window as ours do. */
+
+/** The address of each script in a stack. */
+const scriptsOf = ({ stack = '' }: Error): string[] => stack.match(/\w+:\/\/[^\s?#]*?(?=[?#]|:\d+:\d+)/g) ?? [];
+
+/**
+ * Ours are in this script's folder, or named like it, as `embed-start.js`.
+ * Injected code has no address, an extension's, or the page's.
+ */
+function isOwn(error: Error): boolean {
+  // Embeds are classic scripts, which have no `import.meta.url`.
+  const [here] = scriptsOf(new Error());
+  if (here === undefined) return true;
+  const folder = here.slice(0, here.lastIndexOf(import.meta.env.DEV ? '/src/' : '/'));
+  return scriptsOf(error).some((script) => script === here || (script.startsWith(folder) && /\.[jt]sx?$/.test(script)));
+}
+
+/** Reports each uncaught error and rejection that has passed through our code. Returns how to stop. */
+export function watchOwnErrors(onError: (error: Error) => void): () => void {
+  const watching = new AbortController();
+  const { signal } = watching;
+  const report = (error: unknown) => {
+    if (error instanceof Error && isOwn(error)) onError(error);
+  };
+  window.addEventListener('error', ({ error }) => report(error), { signal });
+  window.addEventListener('unhandledrejection', ({ reason }) => report(reason), { signal });
+  return () => watching.abort();
+}

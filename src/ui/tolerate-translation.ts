@@ -1,0 +1,93 @@
+/**
+ * A browser's translator replaces text nodes with `<font>` elements. React still holds the text nodes, so its updates
+ * would be lost, or throw. Here an element gets its own children back just before they change, and the browser then
+ * translates it again. Only translated nodes are patched, since a figure shares the prototypes with its host page.
+ */
+
+const translated = new WeakSet<Node>();
+
+const isFont = (node: unknown) => (node as Node | null)?.nodeName === 'FONT';
+
+export function tolerateTranslation(root: Node): void {
+  new MutationObserver((records) => {
+    // A translator works in tasks of its own, so either all of these changes are its, or none.
+    if (!records.some((record, i) => addsFont(record) || joinsTexts(record, records[i + 1]))) return;
+    const { children, texts } = stateBefore(records);
+    for (const [parent, own] of children) {
+      if (!translated.has(parent) && !isFont(parent)) restoreOnChange(parent, own, texts);
+    }
+  }).observe(root, { subtree: true, childList: true, characterData: true, characterDataOldValue: true });
+}
+
+const addsFont = ({ target, addedNodes }: MutationRecord) =>
+  [...addedNodes].some(isFont) && !(target as HTMLElement).isContentEditable;
+
+/** What `normalize` does, with which a translator may begin. */
+const joinsTexts = ({ target, oldValue }: MutationRecord, next: MutationRecord | undefined) =>
+  next?.previousSibling === target && target.nodeValue?.startsWith(`${oldValue}${next.removedNodes[0]?.nodeValue}`);
+
+function stateBefore(records: readonly MutationRecord[]) {
+  const children = new Map<Node, Node[]>();
+  const texts = new Map<Node, string | null>();
+  for (const { type, target, oldValue, previousSibling, addedNodes, removedNodes } of records.toReversed()) {
+    if (type === 'characterData') texts.set(target, oldValue);
+    else {
+      const nodes: Node[] = children.get(target) ?? [...target.childNodes];
+      nodes.splice(nodes.indexOf(previousSibling as Node) + 1, addedNodes.length, ...removedNodes);
+      children.set(target, nodes);
+    }
+  }
+  return { children, texts };
+}
+
+function restoreOnChange(parent: Node, own: readonly Node[], texts: ReadonlyMap<Node, string | null>): void {
+  const patched: [Node, string][] = [];
+  const restore = () => {
+    translated.delete(parent);
+    for (const [node, name] of patched) Reflect.deleteProperty(node, name);
+    for (const node of [...parent.childNodes]) if (!own.includes(node)) parent.removeChild(node);
+    for (const [i, node] of own.entries()) {
+      if (texts.has(node)) node.nodeValue = texts.get(node) ?? '';
+      // What is in its place stays there, and keeps the focus.
+      if (parent.childNodes[i] !== node) parent.insertBefore(node, parent.childNodes[i] ?? null);
+    }
+  };
+  const patch = (node: Node, name: string, descriptor: PropertyDescriptor) => {
+    Object.defineProperty(node, name, { ...descriptor, configurable: true });
+    patched.push([node, name]);
+  };
+  const intercept = (node: Node, names: readonly string[]) => {
+    for (const name of names) if (name in node) patch(node, name, precededBy(restore, node, name));
+  };
+  translated.add(parent);
+  intercept(parent, CHANGES_OF_PARENT);
+  for (const [i, node] of own.entries()) {
+    intercept(node, CHANGES_OF_CHILD);
+    // Preact finds its way by these.
+    patch(node, 'parentNode', { value: parent });
+    patch(node, 'nextSibling', { value: own[i + 1] ?? null });
+  }
+}
+
+/** All by which React, Preact and D3 change the children of an element. */
+const CHANGES_OF_PARENT = ['appendChild', 'insertBefore', 'moveBefore', 'removeChild', 'textContent', 'innerHTML'];
+const CHANGES_OF_CHILD = ['remove', 'nodeValue', 'data'];
+
+/** A method or a property of a node, which calls `restore` before it changes anything. */
+function precededBy(restore: () => void, node: Node, name: string): PropertyDescriptor {
+  const prototype = Object.getPrototypeOf(node);
+  return {
+    get() {
+      const value = Reflect.get(prototype, name, node);
+      if (typeof value !== 'function') return value;
+      return (...values: unknown[]) => {
+        if (!values.some(isFont)) restore();
+        return value.apply(node, values);
+      };
+    },
+    set(value) {
+      restore();
+      Reflect.set(prototype, name, value, node);
+    },
+  };
+}
