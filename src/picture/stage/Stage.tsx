@@ -38,6 +38,9 @@ const NATURAL_SIZE: Size = { width: 860, height: 540 };
 /** The projector's large texts are not bought with a stage smaller than this. */
 const LEAST_SIZE: Size = { width: 540, height: 340 };
 
+/** Its words are names, or are fitted to their room. React's types know this attribute only in HTML. */
+const UNTRANSLATED = { translate: 'no' };
+
 /** Each server once, with its log and its values; the clients; and all that passes between them. */
 export function Stage(props: StageProps) {
   const box = useRef<HTMLDivElement>(null);
@@ -49,7 +52,7 @@ export function Stage(props: StageProps) {
   const ratioTo = (other: Size) => (size === null ? 1 : Math.min(size.width / other.width, size.height / other.height));
   const scale = Math.max(1, ratioTo(NATURAL_SIZE), Math.min(textScale, ratioTo(LEAST_SIZE)));
   return (
-    <div className="stage" ref={box} style={props.size}>
+    <div className="stage" translate="no" ref={box} style={props.size}>
       {size !== null && size.width > 0 && size.height > 0 && <StageDrawing {...props} size={size} scale={scale} />}
     </div>
   );
@@ -83,6 +86,7 @@ export function StageDrawing(props: StageDrawingProps) {
       ref={svg}
       className={`stage-svg is-${view.arrangement}${view.subject ? ' is-telling' : ''}${onCut ? ' is-cutting' : ''}`}
       {...size}
+      {...UNTRANSLATED}
       viewBox={viewBoxOf(camera)}
       role="group"
       aria-label={texts.name}

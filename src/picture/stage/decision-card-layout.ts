@@ -163,6 +163,8 @@ function layoutCard({ title, reason, count, look }: DecisionSummary, shape: Card
     for (const part of line) {
       const size = sizeOf(part);
       if (size === null) continue;
+      // A drawn file has the viewer's font, whose bold letters may be a tenth wider.
+      if (x > pad.x && parts.at(-1)?.part === 'title') x *= 1.08;
       parts.push({ ...part, x, y: top + height / 2 });
       x += size.width + pad.x;
     }
