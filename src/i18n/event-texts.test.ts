@@ -294,7 +294,7 @@ test('every type of action is in the registry', () => {
   // Actions on another group are recorded as one of these actions inside `inGroup`.
   // Only who plays a server makes its decisions, and only a scenario's text gives timeouts and retries.
   const types: Record<
-    Exclude<AnyAction['type'], 'inGroup' | 'decide' | 'setElectionTimeout' | 'retryRequest'>,
+    Exclude<AnyAction['type'], 'inGroup' | 'decide' | 'setElectionTimeout' | 'setElectionMin' | 'retryRequest'>,
     true
   > = {
     crash: true,

@@ -110,6 +110,7 @@ const PLAIN: { readonly [Type in UngroupedAction['type']]: fc.Arbitrary<Action> 
     server,
     timeout: fc.integer({ min: ms(100), max: ms(300) }).map((min) => ({ min, max: min })),
   }),
+  setElectionMin: make('setElectionMin', { server, electionMin: fc.integer({ min: ms(100), max: ms(300) }) }),
   retryRequest: make('retryRequest', { to: server, client: fc.integer({ min: 1, max: 3 }) }),
   crashClient: make('crashClient', { client: fc.integer({ min: 1, max: 3 }) }),
   restartClient: make('restartClient', { client: fc.integer({ min: 1, max: 3 }) }),

@@ -195,6 +195,11 @@ function plainByType(servers: number): {
       server,
       timeout: span.filter(({ min }) => min >= 1000),
     }),
+    setElectionMin: fc.record({
+      type: fc.constant('setElectionMin'),
+      server,
+      electionMin: fc.integer({ min: 1000, max: 5_000_000 }),
+    }),
     retryRequest: fc.record({ type: fc.constant('retryRequest'), to: server, client: fc.integer({ min: 1, max: 9 }) }),
     crashClient: fc.record({ type: fc.constant('crashClient'), client: fc.integer({ min: 1, max: 9 }) }),
     restartClient: fc.record({ type: fc.constant('restartClient'), client: fc.integer({ min: 1, max: 9 }) }),

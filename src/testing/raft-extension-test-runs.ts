@@ -70,6 +70,7 @@ const calm: readonly WordRun[] = [
     run: testRun({
       actions: led(
         [100, { type: 'setElectionTimeout', server: 2, timeout: { min: 200_000, max: 200_000 } }],
+        [105, { type: 'setElectionMin', server: 2, electionMin: 200_000 }],
         [110, { type: 'retryRequest', client: 1, to: 1 }],
         [120, { type: 'clientRequest', client: 1, operation: { type: 'inc', key: 'x' }, to: 1 }],
         [125, { type: 'retryRequest', client: 1, to: 1 }],

@@ -14,6 +14,7 @@ const PERMISSION_BY_ACTION: Readonly<Record<Exclude<AnyAction['type'], 'inGroup'
   setClock: 'timer',
   setTiming: 'timer',
   setElectionTimeout: 'timer',
+  setElectionMin: 'timer',
   alignTimers: 'timer',
   spreadTimers: 'timer',
   partition: 'partition',

@@ -1,10 +1,9 @@
 /** Turns an instruction into actions on the real engine, or refuses it with Raft's reason. */
 import { isMember, membersOf, type ServerId, type Term, termAt } from '../cluster-model';
 import { raftActionRefusalReason } from '../protocols/raft/action-refusals';
-import { isCandidateUpToDate, isMembershipChanging } from '../raft';
+import { isCandidateUpToDate, isMembershipChanging, isRuleDisabled } from '../raft';
 import {
   type Action,
-  DIRECTED_LINK_INDEX_STRIDE,
   isServerToServerPacket,
   MILLISECOND,
   type Microseconds,
@@ -12,11 +11,12 @@ import {
   SECOND,
   type Transition,
 } from '../sim';
+import { carryOutTiming } from './carry-out-timing';
 import { isAnswer, LineEnds } from './line-ends';
 import { type RunRecorder, TIE, type Watch } from './run-recorder';
 import { refuse, SCENARIO_LIMITS } from './scenario-errors';
 import { ScenarioServers } from './scenario-servers';
-import type { Exchange, Instruction, Reach, ScenarioView, ServerRef, Until } from './scenario-types';
+import type { Exchange, Instruction, Reach, ReadingNote, ScenarioView, ServerRef, Until } from './scenario-types';
 import { type NonVoter, voteObstacles } from './vote-obstacles';
 
 /** Between two lines, so that each can be seen by itself. */
@@ -27,9 +27,18 @@ const ELECTION_TRIES = 4;
 
 type Of<T extends Instruction['type']> = Instruction & { readonly type: T };
 
+/** Whether the lines after `until sent` count their time from the sending. Other lines find the messages half way. */
+export function startsFromSending(later: readonly Instruction[], isExact: boolean): boolean {
+  const next = later.find((line) => 'lost' in line || /^(?:wait|elect|copy)/.test(line.type));
+  return next !== undefined && (isExact ? !['goOn', 'elect', 'copy'].includes(next.type) : next.type === 'wait');
+}
+
 export class InstructionRunner {
   /** If the latest line has ended on purpose with messages under way: when the first of them left. */
   sentSince: Microseconds | null = null;
+  /** If it has ended with `until sent`: when those messages will be half way. */
+  halfWay: Microseconds | null = null;
+  readonly notes: Omit<ReadingNote, 'line'>[] = [];
   private readonly recorder: RunRecorder;
   private readonly servers: ScenarioServers;
   private readonly ends: LineEnds;
@@ -37,6 +46,8 @@ export class InstructionRunner {
   private readonly isExact: boolean;
   /** What the latest exchange loses. That holds while it goes on. */
   private loses: Watch['loses'];
+  /** The rest of a request that has ended early, for `go on`. Returns whether that ends early, too. */
+  private rest: ((watch: Watch) => boolean) | null = null;
 
   constructor(recorder: RunRecorder, names: readonly string[], isExact = false) {
     this.recorder = recorder;
@@ -49,6 +60,8 @@ export class InstructionRunner {
     const { recorder } = this;
     if (!instruction.type.startsWith('wait') && !this.isExact && recorder.isQuiet) recorder.idle(GAP);
     this.sentSince = null;
+    this.halfWay = null;
+    if (instruction.type !== 'goOn') this.rest = null;
     if (/^(?:wait|elect|copy|heal)/.test(instruction.type)) this.loses = undefined;
     if ('lost' in instruction) {
       this.exchange(instruction);
@@ -65,27 +78,18 @@ export class InstructionRunner {
         this.cut(instruction);
         return;
       case 'cutOneWay':
-        for (const from of this.servers.ids(instruction.from)) {
-          for (const to of this.servers.ids(instruction.to)) {
-            recorder.act(
-              from === to ? refuse({ type: 'namedTwice', server: this.servers.name(to) }) : { type: 'cut', from, to },
-            );
-          }
-        }
+      case 'cutBetween':
+        this.cutLinks(instruction.from, instruction.to);
+        if (instruction.type === 'cutBetween') this.cutLinks(instruction.to, instruction.from);
         return;
       case 'heal':
+        recorder.endLosses();
         recorder.act({ type: 'heal' });
         return;
       case 'delay':
-        this.setDelay(instruction);
-        return;
       case 'electionTimeout':
-        for (const server of this.servers.ids(instruction.servers ?? recorder.cluster.hosts.map(({ id }) => id))) {
-          recorder.act({ type: 'setElectionTimeout', server, timeout: instruction.duration });
-        }
-        return;
       case 'heartbeatInterval':
-        recorder.act({ type: 'setTiming', timing: { ...recorder.cluster.timing, heartbeat: instruction.duration } });
+        carryOutTiming(instruction, recorder, this.servers);
         return;
       case 'wait':
         if (this.isExact) recorder.runTimers(recorder.now + instruction.duration + TIE, {});
@@ -100,6 +104,15 @@ export class InstructionRunner {
       default:
         for (const id of this.servers.ids(instruction.servers)) this.changeStatus(instruction.type, id);
     }
+  }
+
+  /** After `until sent`, lets the messages get half way. */
+  goHalfWay(): void {
+    const { recorder, halfWay } = this;
+    if (halfWay === null) return;
+    if (this.isExact && recorder.isLegacy) recorder.runTimers(halfWay, {});
+    else recorder.idle(halfWay - recorder.now);
+    this.halfWay = null;
   }
 
   /** Makes these servers candidates, whose requests are on their way. */
@@ -117,19 +130,6 @@ export class InstructionRunner {
       focus?.servers.flatMap((ref) => (ref === 'leader' ? (this.servers.currentLeader() ?? []) : ref)) ?? [];
     const isEmpty = focus === null || (servers.length === 0 && !focus.client);
     return { ...view, focus: isEmpty ? null : { servers: [...new Set(servers)], client: focus.client } };
-  }
-
-  private setDelay({ links, duration }: Of<'delay'>): void {
-    const { recorder } = this;
-    const { network } = recorder.cluster;
-    const quality = { ...network.quality, latency: duration };
-    const given = Object.keys(network.links)
-      .map(Number)
-      .map((at) => [Math.floor(at / DIRECTED_LINK_INDEX_STRIDE), at % DIRECTED_LINK_INDEX_STRIDE]);
-    if (links === null) recorder.act({ type: 'setNetwork', quality });
-    for (const [from, to] of links ?? given) {
-      recorder.act({ type: 'setLink', from: this.servers.id(from), to: this.servers.id(to), quality });
-    }
   }
 
   private waitUntilTime(time: Microseconds): void {
@@ -153,9 +153,11 @@ export class InstructionRunner {
     if (!hasHappened) this.ends.refuseUnreached(null, until, Math.max(1, Math.round((recorder.now - now) / SECOND)));
   }
 
-  private changeStatus(type: Of<'crash' | 'restart' | 'pause' | 'resume' | 'snapshot'>['type'], id: ServerId): void {
+  private changeStatus(wanted: Of<'crash' | 'restart' | 'pause' | 'resume' | 'snapshot'>['type'], id: ServerId): void {
     const { status } = this.servers.host(id);
     const server = this.servers.name(id);
+    // Chinese has one word for both.
+    const type = wanted === 'resume' && status === 'crashed' ? 'restart' : wanted;
     if (type === 'crash' && status === 'crashed') refuse({ type: 'down', server });
     if (type === 'restart' && status !== 'crashed') refuse({ type: 'running', server });
     if (type === 'resume' && status !== 'paused') refuse({ type: 'notPaused', server });
@@ -171,7 +173,25 @@ export class InstructionRunner {
     const groups = instruction.groups.map((group) => this.servers.ids(group).sort((a, b) => a - b));
     const twice = groups.flat().find((id, i, all) => all.indexOf(id) < i);
     if (twice !== undefined) refuse({ type: 'namedTwice', server: this.servers.name(twice) });
+    const { network, hosts } = this.recorder.cluster;
+    const before = network.groups;
+    const unnamed = hosts.map(({ id }) => id).filter((id) => !groups.flat().includes(id));
+    if (groups.length > 1 ? unnamed.length > 0 : unnamed.length === 1) {
+      this.notes.push({ type: 'cutsUnnamed', text: unnamed.map(this.servers.name).join(', ') });
+    }
+    if ([...groups, unnamed].some((group) => new Set(group.map((id) => before[id - 1])).size > 1)) {
+      this.notes.push({ type: 'endsCut', text: '' });
+    }
     this.recorder.act({ type: 'partition', groups });
+  }
+
+  private cutLinks(senders: readonly ServerRef[], receivers: readonly ServerRef[]): void {
+    for (const from of this.servers.ids(senders)) {
+      for (const to of this.servers.ids(receivers)) {
+        if (from === to) refuse({ type: 'namedTwice', server: this.servers.name(to) });
+        this.recorder.act({ type: 'cut', from, to });
+      }
+    }
   }
 
   private exchange(line: Exchange): void {
@@ -179,10 +199,11 @@ export class InstructionRunner {
     const senders = this.sendersOf(line);
     const before = line.type === 'goOn' ? this.loses : undefined;
     const own = this.lossesOf(senders, line);
-    this.loses = before ? (packet) => before(packet) || own(packet) : own;
+    this.loses = before && own ? (packet) => before(packet) || own(packet) : (before ?? own);
     const subject = line.type === 'goOn' ? null : senders[0];
+    const last = recorder.isLegacy ? line : this.prepare(line, senders);
     const watch = { loses: this.loses, ...(line.until && { ends: this.ends.endOf(subject, line.until) }) };
-    if (!this.start(line, senders, watch)) this.ends.refuseUnreached(subject, line.until, null);
+    if (!this.start(last, senders, watch)) this.ends.refuseUnreached(subject, line.until, null);
     if (line.until?.type === 'answers') this.sentSince = recorder.now;
     if (line.until?.type !== 'sent') return;
     const sent = this.ends.justSent();
@@ -191,10 +212,20 @@ export class InstructionRunner {
     const stops = sent.map(({ key, sentAt, arrivesAt, due }) =>
       Math.min(Math.floor((sentAt + arrivesAt) / 2), recorder.lossTimeOf(key) - 1, due - 1),
     );
-    if (sent.length === 0) return;
-    const rest = Math.max(recorder.now, Math.min(...stops));
-    if (this.isExact) recorder.runTimers(rest, {});
-    else recorder.idle(rest - recorder.now);
+    if (sent.length > 0) this.halfWay = Math.max(recorder.now, Math.min(...stops));
+  }
+
+  /** Does what comes before the part of a line that its `until` is about, and returns that part. */
+  private prepare(line: Exchange, senders: readonly ServerId[]): Exchange {
+    if (line.type === 'add' || line.type === 'remove') {
+      // `elect` stops before the no-op is copied.
+      const { log, currentTerm, commitIndex, options } = this.servers.host(senders[0]).server;
+      const awaitsNoop = log.command.type === 'noop' && log.term === currentTerm && commitIndex < log.index;
+      if (awaitsNoop && !isRuleDisabled(options, 'configBeforeNoop')) this.fire(senders[0], {});
+    }
+    if (line.type !== 'request' || line.until === null || line.until.type === 'commits') return line;
+    this.start({ ...line, operations: line.operations.slice(0, -1) }, senders, { loses: this.loses });
+    return { ...line, operations: line.operations.slice(-1) };
   }
 
   private sendersOf(line: Exchange): ServerId[] {
@@ -223,49 +254,68 @@ export class InstructionRunner {
   private start(line: Exchange, senders: readonly ServerId[], watch: Watch): boolean {
     const { recorder } = this;
     const [id] = senders;
+    const { client = 1 } = line;
+    if (line.client && !recorder.cluster.clients[client - 1]) refuse({ type: 'limit', limit: 'clients', most: 1 });
     switch (line.type) {
       case 'timeout':
         for (const one of senders)
           if (this.servers.leads(one)) refuse({ type: 'leaderHasNoTimeout', server: this.servers.name(one) });
-        if (this.servers.currentLeader() === null) this.forgetLeader();
+        if (this.isLeaderGone()) this.forgetLeader();
         for (const server of senders.slice(0, -1)) recorder.act({ type: 'expireTimer', server });
         return this.fire(senders[senders.length - 1], watch);
       case 'heartbeats':
         return this.fire(id, watch);
       case 'request':
-        return line.operations.some((operation) => {
+        return line.operations.reduce((hasEnded, operation) => {
+          const action = { type: 'clientRequest', client, operation, to: id } as const;
+          if (hasEnded && !recorder.isLegacy) this.send(action, line, watch);
+          if (hasEnded) return true;
           if (this.servers.host(id).status === 'up') this.servers.leading(id);
-          const action = { type: 'clientRequest', client: 1, operation, to: id } as const;
           return this.ask(action, id, line, watch, operation.type !== 'read');
-        });
+        }, false);
       case 'retry':
-        if (!recorder.cluster.clients[0]?.pending.length) refuse({ type: 'nothingToRetry' });
-        return this.ask({ type: 'retryRequest', client: 1, to: id }, id, line, watch, true);
+        if (!recorder.cluster.clients[client - 1]?.pending.length) refuse({ type: 'nothingToRetry' });
+        return this.ask({ type: 'retryRequest', client, to: id }, id, line, watch, true);
       case 'goOn':
         if (line.until !== null && this.ends.holds(line.until)) return true;
-        return recorder.isQuiet ? refuse({ type: 'nothingUnderWay' }) : recorder.settle(watch);
+        if (recorder.isQuiet && this.rest === null) refuse({ type: 'nothingUnderWay' });
+        return recorder.settle(watch) || (!recorder.isLegacy && (this.rest?.(watch) ?? false));
       default:
         return this.changeMembers(line, id, watch);
     }
   }
 
   /** Carries out a request to the server `id`. Returns whether the line ended early. */
-  private ask(action: Action, id: ServerId, { only }: Reach, watch: Watch, appends: boolean): boolean {
+  private ask(action: Action, id: ServerId, line: Reach, watch: Watch, appends: boolean): boolean {
     const { recorder } = this;
-    const { sentIndex, peers } = this.servers.host(id).server;
-    const hears = this.servers.audienceOf([id], only);
+    const hears = this.servers.audienceOf([id], line.only);
     // Earlier lines may have lost entries on their way. Until its next heartbeat, the leader sends those servers no more.
-    const isStuck = peers.some((to) => sentIndex[to] > 0 && hears(to) && this.servers.silenceOf(id, to) === null);
-    if (recorder.act(action, watch) || recorder.settle(watch)) return true;
-    // A single server commits with its next heartbeat, too.
-    const needsHeartbeat = isStuck || this.servers.host(id).server.peers.length === 0;
-    return (
-      needsHeartbeat &&
-      appends &&
-      this.servers.leads(id) &&
-      this.servers.host(id).status === 'up' &&
-      this.fire(id, watch)
-    );
+    const isStuck = () => {
+      const { sentIndex, peers } = this.servers.host(id).server;
+      return peers.some((to) => sentIndex[to] > 0 && hears(to) && this.servers.silenceOf(id, to) === null);
+    };
+    const wasStuck = isStuck();
+    const mayGetStuck = !recorder.isQuiet && !recorder.isLegacy;
+    const rest = (later: Watch) => {
+      this.rest = null;
+      const { status, server } = this.servers.host(id);
+      // A single server commits with its next heartbeat, too.
+      const needsHeartbeat = wasStuck || (mayGetStuck && isStuck()) || server.peers.length === 0;
+      return needsHeartbeat && appends && this.servers.leads(id) && status === 'up' && this.fire(id, later);
+    };
+    this.rest = rest;
+    return this.send(action, line, watch) || recorder.settle(watch) || rest(watch);
+  }
+
+  /** Returns whether the line ends with the sending. */
+  private send(action: Action, { client = 1, lost }: Reach, watch: Watch): boolean {
+    const { recorder } = this;
+    const hasEnded = recorder.act(action, watch);
+    const serial = recorder.cluster.clients[client - 1]?.pending.at(-1)?.serial;
+    if (serial === undefined || action.type === 'changeMembers' || recorder.isLegacy) return hasEnded;
+    recorder.unanswered = recorder.unanswered.filter((one) => one.client !== client || one.serial !== serial);
+    if (lost.includes('answer')) recorder.unanswered.push({ client, serial });
+    return hasEnded;
   }
 
   private changeMembers(line: Exchange & { servers: readonly ServerRef[] }, id: ServerId, watch: Watch): boolean {
@@ -279,9 +329,13 @@ export class InstructionRunner {
     const voters = isAdding
       ? [...members, ...named].sort((a, b) => a - b)
       : members.filter((one) => !named.includes(one));
-    const action = { type: 'changeMembers', server: id, voters, joint: named.length > 1 } as const;
+    const { log, currentTerm, options } = this.servers.host(id).server;
+    const jumps = isRuleDisabled(options, 'configJump') && !recorder.isLegacy;
+    const action = { type: 'changeMembers', server: id, voters, joint: named.length > 1 && !jumps } as const;
     const reason = raftActionRefusalReason(recorder.cluster, action);
     if (reason === 'lastServer') refuse({ type: 'lastMember' });
+    if (reason === 'ownTermFirst' && (options.noop || log.term === currentTerm))
+      refuse({ type: 'ownTermUncommitted', server: this.servers.name(id) });
     if (reason !== null)
       refuse({ type: reason === 'ownTermFirst' ? reason : 'changePending', server: this.servers.name(id) });
     if (this.ask(action, id, line, watch, true)) return true;
@@ -391,17 +445,36 @@ export class InstructionRunner {
     return this.recorder.act({ type: 'expireTimer', server: id }, watch) || this.recorder.settle(watch);
   }
 
-  /** Servers grant pre-votes only once they have not heard from a leader for a timeout. */
-  private forgetLeader(): void {
-    const { options, timing } = this.recorder.cluster;
-    if (options.preVote || options.stickyLeader) this.recorder.idle(timing.electionMin);
+  /** Whether a majority has no leader to hear from. */
+  private isLeaderGone(): boolean {
+    return this.recorder.isLegacy
+      ? this.servers.currentLeader() === null
+      : !this.ends.holds({ type: 'leads', server: null });
   }
 
-  private lossesOf(senders: readonly ServerId[], { only, lost }: Reach): (packet: Packet) => boolean {
+  /** Servers grant pre-votes only once they have not heard from a leader for a timeout. */
+  private forgetLeader(): void {
+    const { recorder } = this;
+    const { options, timing, hosts } = recorder.cluster;
+    if (!options.preVote && !options.stickyLeader) return;
+    const trusts = hosts
+      .filter(({ status }) => status === 'up')
+      .map(({ server }) =>
+        server.role === 'leader' ? server.electionMin : server.leaderHeardAt + server.electionMin - recorder.now,
+      );
+    if (recorder.isLegacy) recorder.idle(timing.electionMin);
+    // Messages under way are a race that the text has set up.
+    else if (recorder.isQuiet || !this.isExact) recorder.idle(Math.max(0, ...trusts));
+  }
+
+  private lossesOf(senders: readonly ServerId[], { type, only, lost }: Exchange): Watch['loses'] {
+    if (only === null && lost.length === 0) return undefined;
     const hears = this.servers.audienceOf(senders, only);
+    const isAboutAll = type === 'goOn' || this.recorder.isLegacy;
+    const isOwn = ({ from, to }: Packet) => isAboutAll || senders.includes(from) || senders.includes(to);
     return (packet) =>
       isServerToServerPacket(packet)
-        ? !hears(packet.to) || (lost.includes('replies') && isAnswer(packet))
-        : lost.includes('answer') && isAnswer(packet);
+        ? isOwn(packet) && (!hears(packet.to) || (lost.includes('replies') && isAnswer(packet)))
+        : lost.includes('answer') && isAnswer(packet) && (isAboutAll || (type !== 'request' && type !== 'retry'));
   }
 }

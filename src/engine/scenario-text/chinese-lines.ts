@@ -22,10 +22,11 @@ const CONDITIONS = rewrites({
   [`${WHO} 收到`]: '$1 hears',
 });
 
-const CLAUSE_START = /,? ?(?=只发给|谁也收不到|直到|给客户端的回复丢失|(?<!给客户端的)回复丢失)/;
+const CLAUSE_START = /,? ?(?=来自客户端|只发给|谁也收不到|直到|给客户端的回复丢失|(?<!给客户端的)回复丢失)/;
 
 const CLAUSES = rewrites({
   '只发给 (.+)': 'only to $1',
+  '来自客户端 (\\d+)': 'from client $1',
   谁也收不到: 'only to nobody',
   给客户端的回复丢失: 'answer lost',
   回复丢失: 'replies lost',
@@ -55,6 +56,7 @@ const LINES = rewrites({
   '排成 环形?': 'as ring',
   '排成 行': 'as rows',
   [`切断 ${WHO} 到 ${WHO}`]: 'cut $1 to $2',
+  [`切断 ${WHO} [和与] ${WHO} (?:之间)?(?:的(?:链路|连接))?`]: 'cut between $1 and $2',
   [`(?:(?:网络)?分区|隔离) ${WHO}`]: 'cut $1',
   [`(?:加入|添加) ${WHO}`]: 'add $1',
   [`移除 ${WHO}`]: 'remove $1',

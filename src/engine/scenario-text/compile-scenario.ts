@@ -1,13 +1,13 @@
 /** Compiles a scenario's text to a run, and steps at instants of it. */
 import { RUN_LIMITS } from '../share/run-limits';
-import { createRaftRun, defaultRunConfig, MILLISECOND, type Microseconds, type Run } from '../sim';
+import { type AnyRun, createRaftRun, defaultRunConfig, MILLISECOND, type Microseconds, type Run } from '../sim';
 import { highestTermOf } from './assumed-terms';
-import { InstructionRunner } from './carry-out';
+import { InstructionRunner, startsFromSending } from './carry-out';
 import { namesAfter, parseInstruction } from './parse-instruction';
-import { readScenario } from './parse-scenario';
+import { readLesson } from './parse-lesson';
 import { RunRecorder } from './run-recorder';
 import { atLine, attempt, type ScenarioResult, withinLimit } from './scenario-errors';
-import type { CompiledScenario, Instruction, NumberedInstruction, ParsedScenario } from './scenario-types';
+import type { CompiledScenario, Instruction, Lesson, NumberedInstruction, ParsedScenario } from './scenario-types';
 import { subjectOf } from './sentences';
 import { initialStatesOf } from './table';
 import { normalize } from './words';
@@ -20,56 +20,106 @@ const SLOW_DISK = 30 * MILLISECOND;
 /** The lines that give a time in milliseconds. */
 const EXACT: readonly Instruction['type'][] = ['delay', 'electionTimeout', 'heartbeatInterval', 'waitUntilTime'];
 
-/** The same text always gives the same run. Never throws. */
-export function compileScenario(typed: string): ScenarioResult<CompiledScenario> {
+/** The same text always gives the same runs. Each of them holds the whole text. Never throws. */
+export const compileLesson = (text: string): ScenarioResult<Lesson> => attempt(() => lessonOf(text, false));
+
+/** The first scene of a text. Never throws. */
+export const compileScenario = (text: string): ScenarioResult<CompiledScenario> =>
+  attempt(() => lessonOf(text, false).scenes[0]);
+
+/** The lesson of which a run is a scene; null if it has no text, or if somebody has changed it since. */
+export function lessonOfRun(run: AnyRun): Lesson | null {
+  const { text, bookmarks } = run;
+  if (text === undefined || bookmarks !== undefined) return null;
+  const courseOf = ({ actions, config }: AnyRun) =>
+    `${actions.map(({ at, action }) => [at, action.type])} ${config.timerStops?.map(({ from, to }) => [from, to]) ?? ''}`;
+  for (const isLegacy of [false, true]) {
+    const lesson = attempt(() => lessonOf(text, isLegacy));
+    if (lesson.ok && lesson.value.scenes.some((scene) => courseOf(scene.run) === courseOf(run))) return lesson.value;
+  }
+  return null;
+}
+
+function lessonOf(typed: string, isLegacy: boolean): Lesson {
   // A link holds UTF-8, which has no halves of characters.
-  const text = typed.replace(/\p{Surrogate}/gu, '\ufffd');
-  return attempt(() => {
-    const scenario = readScenario(text);
-    const { title, table, notes, names, timing, setup, buttons, figure } = scenario;
-    const types = [...timing, ...setup, ...scenario.steps.flatMap((step) => step.instructions)].map(
-      ({ instruction }) => instruction.type,
-    );
-    const isExact = types.some((type) => EXACT.includes(type));
-    const recorder = new RunRecorder(runOf(scenario), 0);
-    const runner = new InstructionRunner(recorder, names, isExact);
-    const play = (lines: readonly NumberedInstruction[]) => {
-      for (const { line, instruction } of lines) atLine(line, () => runner.carryOut(instruction));
-      return recorder.now;
-    };
-    play(timing);
-    runner.nominate(table.rows.flatMap(({ candidate, down }, i) => (candidate && !down ? i + 1 : [])));
-    const tableAt = recorder.now;
-    const start = play(setup);
-    const opening = { view: runner.resolve(scenario.view), sentSince: runner.sentSince };
-    const steps = scenario.steps.map(({ instructions, ...step }) => {
-      const from = recorder.now;
-      const heartbeats = instructions.some(({ instruction }) => instruction.type === 'heartbeats');
-      const at = play(instructions);
-      const present = names.slice(0, recorder.cluster.hosts.length);
-      const subject = { ...subjectOf(step.sentence.text, present), ...(heartbeats && { heartbeats }) };
-      const sentSince = at > from ? runner.sentSince : null;
-      return { ...step, from, at, subject, sentSince, view: runner.resolve(step.view) };
-    });
-    const run = { ...recorder.finish(), text };
-    const isTimed = isExact || types.includes('waitUntil');
-    const { unaskedLosses, now: end } = recorder;
-    return {
-      title,
-      table,
-      notes,
-      buttons,
-      figure,
-      run,
-      isTimed,
-      unaskedLosses,
-      ...opening,
-      tableAt,
-      start,
-      end,
-      steps,
-    };
+  const lesson = readLesson(typed.replace(/\p{Surrogate}/gu, '\ufffd'));
+  let events = 0;
+  const scenes = lesson.scenes.map((scene) => {
+    const recorder = new RunRecorder({ ...runOf(scene), text: lesson.text }, 0, isLegacy);
+    const compiled = compileScene(scene, recorder);
+    events += recorder.cluster.transitions;
+    atLine(scene.line, () => withinLimit('events', events));
+    return compiled;
   });
+  return { ...lesson, scenes };
+}
+
+const linesOfScene = ({ timing, setup, steps }: ParsedScenario): NumberedInstruction[] => [
+  ...timing,
+  ...setup,
+  ...steps.flatMap((step) => step.instructions),
+];
+
+function compileScene(scene: ParsedScenario, recorder: RunRecorder): CompiledScenario {
+  const { line, title, table, names, timing, setup, buttons, figure } = scene;
+  const later = linesOfScene(scene).map(({ instruction }) => instruction);
+  const isExact = later.some(({ type }) => EXACT.includes(type));
+  const isTimed = isExact || later.some(({ type }) => type === 'waitUntil');
+  const runner = new InstructionRunner(recorder, names, isExact);
+  const notes = [...scene.notes];
+  const play = (lines: readonly NumberedInstruction[]) => {
+    for (const { line, instruction } of lines) {
+      later.shift();
+      atLine(line, () => {
+        runner.carryOut(instruction);
+        if (recorder.isLegacy || !startsFromSending(later, isExact)) runner.goHalfWay();
+      });
+      notes.push(...runner.notes.splice(0).map((note) => ({ ...note, line })));
+    }
+    return { now: recorder.now, halfWay: runner.halfWay };
+  };
+  play(timing);
+  runner.nominate(table.rows.flatMap(({ candidate, down }, i) => (candidate && !down ? i + 1 : [])));
+  const tableAt = recorder.now;
+  const stops = [play(setup)];
+  const opening = { view: runner.resolve(scene.view), sentSince: runner.sentSince };
+  const played = scene.steps.map(({ instructions, about, ...step }) => {
+    const from = recorder.now;
+    const heartbeats = instructions.some(({ instruction }) => instruction.type === 'heartbeats');
+    stops.push(play(instructions));
+    const present = names.slice(0, recorder.cluster.hosts.length);
+    const subject = about ?? { ...subjectOf(step.sentence.text, present), ...(heartbeats && { heartbeats }) };
+    const sentSince =
+      recorder.now > from || (instructions.length > 0 && runner.halfWay !== null) ? runner.sentSince : null;
+    return { ...step, subject, sentSince, view: runner.resolve(step.view) };
+  });
+  const { unaskedLosses, now: end } = recorder;
+  const run = recorder.finish();
+  // Where `until sent` took no time, its picture still rests with the messages on their way, before the next line acts.
+  const instants = stops.map(({ now, halfWay }) => {
+    if (halfWay === null) return now;
+    const next = stops.find((stop) => stop.now > now)?.now ?? end;
+    const action = run.actions.find(({ at }) => at > now)?.at ?? end;
+    return Math.max(now, Math.min(halfWay, next - 1, action - 1));
+  });
+  const steps = played.map((step, i) => ({ ...step, from: instants[i], at: instants[i + 1] }));
+  const [start] = instants;
+  return {
+    line,
+    title,
+    table,
+    notes,
+    buttons,
+    figure,
+    run,
+    isTimed,
+    unaskedLosses,
+    ...opening,
+    tableAt,
+    start,
+    end,
+    steps,
+  };
 }
 
 export interface ContinuedRun {
@@ -88,15 +138,20 @@ export function continueRun(run: Run, time: Microseconds, line: string): Scenari
       text,
       recorder.cluster.hosts.map(({ id }) => run.config.names?.[id - 1] ?? `S${id}`),
     );
-    new InstructionRunner(recorder, names).carryOut(parseInstruction(text, names));
+    const runner = new InstructionRunner(recorder, names);
+    runner.carryOut(parseInstruction(text, names));
+    runner.goHalfWay();
+    const end = recorder.now;
     const { config, ...rest } = recorder.finish();
-    return { run: { ...rest, config: { ...config, ...ownNames(names) } }, end: recorder.now };
+    return { run: { ...rest, config: { ...config, ...ownNames(names) } }, end };
   });
 }
 
 const ownNames = (names: readonly string[]) => (names.some((name, i) => name !== `S${i + 1}`) ? { names } : {});
 
-function runOf({ table, names, options, timing }: ParsedScenario): Run {
+function runOf(scene: ParsedScenario): Run {
+  const { table, names, options, timing } = scene;
+  const clients = linesOfScene(scene).map(({ instruction }) => ('lost' in instruction && instruction.client) || 1);
   const { rows, firstIndex } = table;
   // A run has three hosts or more. Beside a single server, the others wait to be added.
   const servers = Math.max(rows.length, RUN_LIMITS.serversLeast);
@@ -116,6 +171,7 @@ function runOf({ table, names, options, timing }: ParsedScenario): Run {
     options,
     timing: { ...usual.timing, heartbeat },
     network: { ...usual.network, latency: LATENCY },
+    clients: { ...usual.clients, count: Math.max(1, ...clients) },
     disk: { min: disk, max: disk },
     initial: Array.from({ length: servers }, (_, i) => states[i] ?? { currentTerm: 0, votedFor: null, log: [] }),
     ...ownNames(names),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseScenario } from './parse-scenario';
+import { parseScenario } from './parse-lesson';
 
 test('the options of a figure may stand anywhere, and add up', () => {
   expect(

@@ -1,6 +1,6 @@
 /** A scenario's text with its lines in their Chinese spelling. */
 import { CHINESE_WORDS } from './chinese-lines';
-import { linesOf, parseScenario } from './parse-scenario';
+import { linesOf, parseScenario } from './parse-lesson';
 import { mapOutsideQuotes } from './words';
 
 /** In order: each works on what those before it have left. */
@@ -26,6 +26,7 @@ const SPELLINGS: readonly (readonly [RegExp, string])[] = [
   [/^pause (.+)/, '$1 暂停'],
   [/^resume (.+)/, '$1 恢复'],
   [/^snapshot (.+)/, '$1 生成快照'],
+  [/^cut between (.+)/, '切断 $1 之间'],
   [/^cut (.+) to /, '切断 $1 到 '],
   [/^cut (?=.*\|)/, '分区 '],
   [/^(delay .+) to /, '$1 到 '],

@@ -1,8 +1,10 @@
 export { highestTermOf, termsOf } from './assumed-terms';
-export { type ContinuedRun, compileScenario, continueRun } from './compile-scenario';
+export { type ContinuedRun, compileLesson, compileScenario, continueRun, lessonOfRun } from './compile-scenario';
 export { FIGURE_MARKS, type FigureOptions, VIEW_MARKS, type ViewMark } from './figure-options';
-export { CLAUSE_EXAMPLES, LINE_EXAMPLES, type LineExample } from './line-examples';
-export { linesOf, parseScenario, SCENARIO_OPTIONS } from './parse-scenario';
+export { LESSON_LABELS, type LessonLabel, WORD_PLACEHOLDER } from './lesson-words';
+export { CLAUSE_EXAMPLES, LESSON_EXAMPLES, LINE_EXAMPLES, type LineExample } from './line-examples';
+export { linesOf, parseLesson, parseScenario } from './parse-lesson';
+export { SCENARIO_OPTIONS } from './parse-scenario';
 export { beginsAsScenario, isScenarioText, runFromAnyText } from './read-run';
 export { RULE_NAMES } from './rule-names';
 export {

@@ -29,20 +29,36 @@ export const isInstruction = (text: string): boolean =>
   /^[^:"]+\s(?:times?\s?out|sends?\s)/i.test(text) ||
   isTimingLine(text);
 
-const CLAUSE_START = /(?:, ?| )(?=only to |until |(?:replies|reply|answers?) (?:are |is )?lost)/i;
+const CLAUSE_START = /(?:, ?| )(?=only to |until |from client \d|(?:replies|reply|answers?) (?:are |is )?lost)/i;
 
 const plain = (line: string): string =>
   splitOutsideQuotes(inEnglish(line), /\t+/)
     .join(' ')
     .replace(/[.。]$/, '');
 
+/** Such as S4, Node 4 or D. */
+const SHORT_NAME = /^(?:(?:[^\P{L}\p{sc=Han}]+|\p{sc=Han}+)[_ -]?\d+|[^\P{L}\p{Ll}])$/u;
+const KIND_OF_SERVER =
+  /^(?:server|node|member|peer|replica|(?:non-?)?voter|learner|observer|follower|leader)s?$|节点|服务器|成员|者/i;
+
+/** A word is a new server's name only if it stands alone, or is written like the other names. */
+function isStrayWord(word: string, listed: readonly string[], names: readonly string[]): boolean {
+  if (SHORT_NAME.test(word)) return false;
+  const styleOf = (name: string) => [SHORT_NAME, /^\p{Lu}/u, /^.$/u].findIndex((style) => style.test(name));
+  const isAlike = (name: string) => styleOf(name) === styleOf(word);
+  const isName = listed.length === 1 || names.some(isAlike) || (listed.every(isAlike) && styleOf(word) > 0);
+  const isOfFamily = word.length > 2 && names.every((name) => name.startsWith(word.slice(0, -1)));
+  return !isOfFamily && (!isName || KIND_OF_SERVER.test(word) || /\d\p{sc=Han}/u.test(word));
+}
+
 /** The names, and those that a normalized line adds to them. */
 export function namesAfter(line: string, names: readonly string[]): readonly string[] {
   const list = /^add (.+)$/i.exec(splitOutsideQuotes(plain(line), CLAUSE_START)[0])?.[1];
   const all = [...names];
-  for (const name of list === undefined ? [] : namesIn(names, list)) {
+  const listed = list === undefined ? [] : namesIn(names, list);
+  for (const name of listed) {
     if (findServer(all, name) !== null) continue;
-    if (!/^[\p{L}\p{N}_ -]+$/u.test(name)) refuseLine(line);
+    if (!/^[\p{L}\p{N}_ -]+$/u.test(name) || isStrayWord(name, listed, names)) refuseLine(line);
     withinLimit('name', name.length);
     if (all.push(name) > RUN_LIMITS.serversMost) refuse({ type: 'serverCount', count: all.length });
   }
@@ -53,6 +69,8 @@ export function namesAfter(line: string, names: readonly string[]): readonly str
 export function parseInstruction(line: string, names: readonly string[]): Instruction {
   const text = plain(line);
   if (text.length > 2 * LONGEST_INSTRUCTION) refuseLine(line);
+  const time = isTimingLine(text) ? null : new RegExp(` (?:at|after|for|in) (?:t ?= ?)?${DURATION}$`, 'i').exec(text);
+  if (time && !/^wait/i.test(text)) refuse({ type: 'timeInLine', text: excerpt(`${time[1]} ${time[2]}`) });
   return (
     (isTimingLine(text) ? timingOf(text, names) : (commandOf(text, names) ?? exchangeOf(text, names))) ??
     refuseLine(line)
@@ -97,6 +115,9 @@ function commandOf(text: string, names: readonly string[]): Instruction | null {
   const status = /^(crash|restart|pause|resume|snapshot) (.+)$/i.exec(text);
   if (status) return { type: status[1].toLowerCase() as 'crash', servers: many(status[2]) };
   if (/^heal$/i.test(text)) return { type: 'heal' };
+  const between = /^cut (?:the )?(?:link )?between ([^|]+) and ([^|]+)$/i.exec(text);
+  if (between) return { type: 'cutBetween', from: many(between[1]), to: many(between[2]) };
+  if (/^cut between /i.test(text)) refuse({ type: 'unknownLine', text: excerpt(text), hint: 'cut between S1 and S3' });
   const oneWay = findServer(names, 'to') ? null : /^cut (?:from )?([^|]+) to ([^|]+)$/i.exec(text);
   if (oneWay) return { type: 'cutOneWay', from: many(oneWay[1]), to: many(oneWay[2]) };
   const cut = /^cut (?:off )?(.+)$/i.exec(text);
@@ -152,13 +173,16 @@ function reachOf(clauses: readonly string[], names: readonly string[]): Reach {
   let only: Reach['only'] = null;
   let until: Until | null = null;
   const lost: Reach['lost'][number][] = [];
+  let client: number | undefined;
   for (const clause of clauses) {
+    const sender = /^from client ([1-9]\d*)$/i.exec(clause)?.[1];
     const list = /^only to (.*)$/i.exec(clause)?.[1];
     if (list !== undefined) only = /^(?:nobody|no one)$/i.test(list) ? [] : serverRefs(names, list);
     else if (/^\w+ (?:are |is )?lost$/i.test(clause)) lost.push(/^r/i.test(clause) ? 'replies' : 'answer');
+    else if (sender !== undefined) client = withinLimit('clients', Number(sender));
     else until = untilOf(clause, names);
   }
-  return { only, until, lost };
+  return { only, until, lost, ...(client && { client }) };
 }
 
 function untilOf(clause: string, names: readonly string[]): Until {

@@ -1,18 +1,20 @@
-/** Reads a scenario's text, line by line. */
+/** Reads one scene of a text, line by line. */
 import { defaultRaftOptions, type RaftOptions } from '../raft';
 import { RUN_LIMITS } from '../share/run-limits';
 import { closestSpelling } from '../spelling-suggestions';
 import { inEnglish } from './chinese-lines';
 import { DEFAULT_FIGURE_OPTIONS, FIGURE_LINE, withFigureOptions } from './figure-options';
-import { refuseLine } from './line-examples';
+import { WORD_PLACEHOLDER } from './lesson-words';
+import { beginsWithVerb, refuseLine } from './line-examples';
 import { isInstruction, isTimingLine, namesAfter, parseInstruction } from './parse-instruction';
+import { detailsOf, type StepLine, stepLineOf } from './parse-step';
 import { checkedFirstIndex, isTableLine, parseTable } from './parse-table';
 import { PLAIN_VIEW, VIEW_LINE, withViewLine } from './parse-view';
 import { RULE_NAMES, ruleNamed, squeezed } from './rule-names';
-import { atLine, attempt, excerpt, refuse, SCENARIO_LIMITS, type ScenarioResult, withinLimit } from './scenario-errors';
-import type { ParsedScenario, QuestionOption, Sentence } from './scenario-types';
+import { atLine, excerpt, refuse } from './scenario-errors';
+import type { ParsedScenario, QuestionOption, Sentence, StepDetails } from './scenario-types';
 import { parseSentence } from './sentences';
-import { type SourceLine, withoutCsvMarks } from './table-layout';
+import { type SourceLine, withoutCsvMarks, withSemicolonsAsCommas } from './table-layout';
 import { normalize, QUOTED, splitOutsideQuotes, unquote } from './words';
 
 /** What `with` switches on. */
@@ -31,24 +33,10 @@ const BARE_NAME = /^\p{L}\d?(?:[\s,]+\(?(?:leader|follower|down|empty|[-–_∅]
 /** In front of a name or a word, and so no empty log and no entry. */
 const BULLET = /^(?:[•·◦▪■●○‣▸►➢] ?|(?:[-–—+*]|\d[.)]) (?=[\p{L}(*`])(?!t\d|term))/iu;
 
-const withoutComment = (text: string) => splitOutsideQuotes(text, /\/\/| # /)[0].trim();
+export const withoutComment = (text: string) => splitOutsideQuotes(text, /\/\/| # /)[0].trim();
 
 const COUNT =
   /^(?:(?:number of )?(?:servers|nodes|replicas|peers)|cluster(?: size| of)?|节点数量?)\s?[:=]?\s?(\d+)$|^n ?= ?(\d+)$|^(?:cluster of )?(\d+) (?:servers|nodes|replicas|peers)$/i;
-
-export const linesOf = (text: string): string[] => text.split(/\r\n|[\n\r\u2028\u2029]/);
-
-/** Never throws. */
-export const parseScenario = (text: string): ScenarioResult<ParsedScenario> => attempt(() => readScenario(text));
-
-export function readScenario(text: string): ParsedScenario {
-  const lines = linesOf(text.slice(0, SCENARIO_LIMITS.characters + 1).trimEnd());
-  atLine(lines.length, () => withinLimit('characters', text.length));
-  atLine(SCENARIO_LIMITS.lines + 1, () => withinLimit('lines', lines.length));
-  const outline = new Outline();
-  for (const [i, line] of lines.entries()) atLine(i + 1, () => outline.add(i + 1, line.trim()));
-  return outline.finish();
-}
 
 interface DraftStep {
   readonly line: number;
@@ -56,11 +44,15 @@ interface DraftStep {
   readonly options: QuestionOption[] | null;
   readonly lines: SourceLine[];
   readonly views: SourceLine[];
+  readonly details: SourceLine[];
+  note?: string;
+  prediction?: { readonly question: Sentence; readonly options: QuestionOption[] };
 }
 
 /** Sorts the lines by kind. Instructions are read last, when the servers have names. */
-class Outline {
-  private title: string | null = null;
+export class SceneReader {
+  isEmpty = true;
+  private readonly line: number;
   private firstIndex: number | null = null;
   private options: RaftOptions = { ...defaultRaftOptions(), noop: false };
   private count: number | null = null;
@@ -74,20 +66,32 @@ class Outline {
   private readonly steps: DraftStep[] = [];
   private readonly buttons: (SourceLine & { readonly label: string })[] = [];
 
-  add(line: number, typed: string): void {
-    const option = /^[-*] ?\[([ xX]?)\](.*)$/.exec(typed);
+  constructor(line: number) {
+    this.line = line;
+  }
+
+  /** @param word what the placeholder means in rows and instructions */
+  add(line: number, typed: string, word: string | null): void {
     if (typed === '' || /^(?:\/\/|```|~~~)/.test(typed)) return;
-    if (/^[#＃](?!\t| 1 2 3[ \d]*$)/.test(typed)) {
-      this.title ??= typed.replace(/^[#＃]+/, '').trim();
-    } else if (/^[>＞?？]/.test(typed)) {
-      const options = /^[?？]/.test(typed) ? [] : null;
-      this.steps.push({ line, sentence: parseSentence(typed.slice(1)), options, lines: [], views: [] });
+    this.isEmpty = false;
+    const option = /^[-*] ?\[([ xX]?)\](.*)$/.exec(typed);
+    const step = this.steps.at(-1);
+    const detail = stepLineOf(typed);
+    if (/^[>＞?？]/.test(typed)) {
+      this.beginStep(line, typed.slice(1), /^[?？]/.test(typed) ? [] : null);
     } else if (option !== null) {
-      const options = this.steps.at(-1)?.options ?? refuse({ type: 'strayOption' });
+      const options = step?.prediction?.options ?? step?.options ?? refuse({ type: 'strayOption' });
       options.push({ ...parseSentence(option[2]), correct: /x/i.test(option[1]) });
+    } else if (detail !== null && ((step && this.tableLines.length > 0) || !isTableLine(normalize(typed)))) {
+      addDetail(step ?? refuse({ type: 'strayDetail' }), detail, { line, text: withoutComment(normalize(typed)) });
     } else {
-      this.addStatement({ line, text: withoutCsvMarks(withoutComment(normalize(typed)).replace(BULLET, '')) });
+      const text = normalize(word === null ? typed : typed.replaceAll(WORD_PLACEHOLDER, word));
+      this.addStatement({ line, text: withoutCsvMarks(withoutComment(text).replace(BULLET, '')) });
     }
+  }
+
+  private beginStep(line: number, sentence: string, options: DraftStep['options']): void {
+    this.steps.push({ line, sentence: parseSentence(sentence), options, lines: [], views: [], details: [] });
   }
 
   private addStatement({ line, text: typed }: SourceLine): void {
@@ -103,9 +107,7 @@ class Outline {
     } else if (isInstruction(text)) {
       this.hasBegun = true;
       // What happens after a question is the next step, even without a sentence.
-      if (this.steps.at(-1)?.options) {
-        this.steps.push({ line, sentence: parseSentence(''), options: null, lines: [], views: [] });
-      }
+      if (this.steps.at(-1)?.options) this.beginStep(line, '', null);
       (this.steps.at(-1)?.lines ?? this.setup).push({ line, text: typed });
     } else if (VIEW_LINE.test(text)) {
       (this.steps.at(-1)?.views ?? this.views).push({ line, text });
@@ -141,13 +143,16 @@ class Outline {
         refuse({ type: 'serverCount', count });
       this.count = count;
     } else {
-      this.rows.push(isTableLine(text) || BARE_NAME.test(text) ? { line, text } : refuseLine(text));
+      const isAction = !/[:\t]/.test(text) && (this.hasBegun || beginsWithVerb(text));
+      this.rows.push(!isAction && (isTableLine(text) || BARE_NAME.test(text)) ? { line, text } : refuseLine(text));
     }
   }
 
-  finish(): ParsedScenario {
-    const { title, options, figure } = this;
-    const { table, notes } = parseTable(this.rows, this.firstIndex, this.count);
+  finish(): Omit<ParsedScenario, 'title'> {
+    const { line, options, figure } = this;
+    if (this.tableLines.length === 0) atLine(line, () => refuse({ type: 'serverCount', count: 0 }));
+    refuseSingularCount(this.rows);
+    const { table, notes } = parseTable(withSemicolonsAsCommas(this.rows), this.firstIndex, this.count);
     const headings = notes.filter(({ type }) => type === 'heading').map(({ line }) => line);
     const tableLines = this.tableLines.filter((line) => !headings.includes(line));
     let names: readonly string[] = table.rows.map(({ name }) => name);
@@ -164,9 +169,13 @@ class Outline {
     const timing = this.timing.map(read);
     const setup = this.setup.map(read);
     const view = viewAfter(this.views);
-    const steps = this.steps.map(({ lines, views, ...step }) => {
-      if (step.options !== null && step.options.length < 2) atLine(step.line, () => refuse({ type: 'fewOptions' }));
-      return { ...step, instructions: lines.map(read), view: viewAfter(views) };
+    const steps = this.steps.map(({ lines, views, details, ...step }) => {
+      const choices = step.prediction?.options ?? step.options;
+      if (choices !== null && choices.length < 2) atLine(step.line, () => refuse({ type: 'fewOptions' }));
+      const instructions = lines.map(read);
+      const said: StepDetails = {};
+      for (const { line, text } of details) atLine(line, () => Object.assign(said, detailsOf(text, names)));
+      return { ...step, ...said, instructions, view: viewAfter(views) };
     });
     // A server that only a button adds is no part of the run yet.
     const ofRun = names;
@@ -175,8 +184,23 @@ class Outline {
       label: button.label,
       action: button.text,
     }));
-    return { title, table, notes, tableLines, names: ofRun, options, timing, view, setup, steps, buttons, figure };
+    return { line, table, notes, tableLines, names: ofRun, options, timing, view, setup, steps, buttons, figure };
   }
+}
+
+function addDetail(step: DraftStep, { keyword, rest }: StepLine, source: SourceLine): void {
+  if (keyword === 'note') step.note = step.note === undefined ? rest : `${step.note}\n${rest}`;
+  else if (keyword !== 'predict') step.details.push(source);
+  else if (step.options || step.prediction) refuse({ type: 'twoQuestions' });
+  else step.prediction = { question: parseSentence(rest), options: [] };
+}
+
+/** `server 7` is a row only beside others of its kind. */
+function refuseSingularCount(rows: readonly SourceLine[]): void {
+  const [only, more] = rows.filter(({ text }) => /^(?:server|node) /i.test(text));
+  const count = more === undefined ? /^\w+ (\d+)$/.exec(only?.text ?? '')?.[1] : undefined;
+  if (count === undefined) return;
+  atLine(only.line, () => refuse({ type: 'unknownLine', text: excerpt(only.text), hint: `servers ${excerpt(count)}` }));
 }
 
 const optionNamed = (name: string) =>

@@ -16,7 +16,7 @@ const INDEX_WORD = /(?:\b|log_?)(?:index(?:es)?|indices|idx)(?![a-z])|索引|下
 /** Numbers only, perhaps with an arrow that says what they are. */
 const BARE_INDEXES = /^[\d\s,]+(?:(?:<-|←)\D*)?$/;
 const HEADER_LABEL =
-  /^(?:(?:servers?|nodes?|names?|log|entry|entrie|role|position|pos|slot|no\.|#|节点|服务器|日志|条目|角色|序号|位置|编号)s?[\s:,/\\]*)+(?:(?<=[\s:,])\d|\t|$)/i;
+  /^(?:(?:servers?|nodes?|replica|peer|machine|host|member|id|副本|机器|names?|log|entry|entrie|role|position|pos|slot|no\.|#|节点|服务器|日志|条目|角色|序号|位置|编号)s?[\s:,/\\]*)+(?:(?<=[\s:,])\d|\t|$)/i;
 /** Figure 2's variables. */
 const VARIABLE =
   /^(?:(?:commit|next|match|(?:last|prev)[ _]?(?:log)?)[ _]?(?:index|idx|term)|current[ _]?term|voted[ _]?for|last[ _]?applied|leader[ _]?(?:commit|id)|提交索引|当前任期)(?![a-z])/i;

@@ -1,9 +1,10 @@
 /** Reads a run from whatever somebody gives: a link, JSON, or a scenario's text. */
 import { linkFragmentOf, type ParsedRunText, runFromText } from '../share/parse-run-text';
 import { errorResult, okResult, type Result } from '../utils';
-import { compileScenario } from './compile-scenario';
+import { inEnglish } from './chinese-lines';
+import { compileLesson } from './compile-scenario';
 import { isInstruction } from './parse-instruction';
-import { linesOf, parseScenario } from './parse-scenario';
+import { linesOf, parseScenario } from './parse-lesson';
 import { SCENARIO_LIMITS, type ScenarioError } from './scenario-errors';
 import { normalize } from './words';
 
@@ -15,8 +16,10 @@ export function isScenarioText(text: string): boolean {
   if (parseScenario(text).ok) return true;
   if (/^\s*[{[]/.test(head) || /(?:^|[#&])(?:run|scenario|seed)=/.test(linkFragmentOf(text) ?? '')) return false;
   const isTelling = (line: string) =>
-    /^servers \d+$|^\|? ?\S{1,16}(?: ?[:|\t,] ?| )(?:t|term ?)?\d+(?:$|[\s,|]|:\D)/i.test(line) || isInstruction(line);
-  return linesOf(head).some((line) => isTelling(normalize(line)));
+    /^(?:servers \d+|\d+ (?:servers|nodes))$|^\p{L}\d?: ?(?:leader|领导者|$)|^\|? ?\S{1,16}(?: ?[:|\t,] ?| )(?:t|term ?)?\d+(?:$|[\s,|]|:\D)/iu.test(
+      line,
+    ) || isInstruction(line);
+  return linesOf(head).some((line) => isTelling(inEnglish(normalize(line))));
 }
 
 /** Stricter, for where a text may also be a log of some program: its first two statements must be those of a table. */
@@ -36,13 +39,14 @@ export function beginsAsScenario(text: string): boolean {
 }
 
 /**
- * The time of a scenario is the end of its last line. Never throws.
+ * The time of a scenario is the end of its last line, in its last scene. Never throws.
  *
  * @param describe puts a scenario's error into words
  */
 export function runFromAnyText(text: string, describe: (error: ScenarioError) => string): Result<ParsedRunText> {
   if (!isScenarioText(text)) return runFromText(text);
-  const compiled = compileScenario(text);
+  const compiled = compileLesson(text);
   if (!compiled.ok) return errorResult(describe(compiled.error));
-  return okResult({ run: compiled.value.run, time: compiled.value.end });
+  const [{ run, end }] = compiled.value.scenes.slice(-1);
+  return okResult({ run, time: end });
 }

@@ -4,7 +4,9 @@ import { RUN_LIMITS } from '../share/run-limits';
 
 export const SCENARIO_LIMITS = {
   characters: RUN_LIMITS.scenario,
-  lines: 500,
+  lines: 3000,
+  scenes: 100,
+  clients: 2,
   /** In one log of the table, and in one `write`. */
   entries: 100,
   term: 9999,
@@ -14,7 +16,7 @@ export const SCENARIO_LIMITS = {
   command: RUN_LIMITS.text,
   /** Of one `wait`, in seconds. */
   wait: 60,
-  /** Transitions of the whole run. */
+  /** Transitions of all scenes together. */
   events: 50_000,
 } as const;
 
@@ -43,7 +45,15 @@ export type ScenarioProblem =
     }
   | { readonly type: 'unknownServer'; readonly text: string; readonly names: readonly string[] }
   | {
-      readonly type: 'badCell' | 'badCommand' | 'badUntil' | 'badPair' | 'notRow' | 'unknownColumn';
+      readonly type:
+        | 'badCell'
+        | 'badCommand'
+        | 'badUntil'
+        | 'badPair'
+        | 'notRow'
+        | 'unknownColumn'
+        | 'sameStepName'
+        | 'timeInLine';
       readonly text: string;
     }
   | { readonly type: 'strayNumber'; readonly server: string; readonly text: string }
@@ -51,6 +61,10 @@ export type ScenarioProblem =
       readonly type:
         | 'lateSetup'
         | 'strayOption'
+        | 'strayDetail'
+        | 'twoQuestions'
+        | 'unansweredPrediction'
+        | 'emptyInvitation'
         | 'fewOptions'
         | 'noLeader'
         | 'badHeader'
@@ -80,6 +94,7 @@ export type ScenarioProblem =
         | 'notMember'
         | 'changePending'
         | 'ownTermFirst'
+        | 'ownTermUncommitted'
         | 'nothingApplied';
       readonly server: string;
     }

@@ -181,7 +181,7 @@ describe('a line', () => {
     ['S1: 1\nS2: 1', 'Line 2: A cluster has three to nine servers, and this one has 2.'],
     ['servers 3\n? Why\n- [x] So', 'Line 2: A question needs two options'],
     [`S1: ${'1 '.repeat(101)}\nS2:\nS3:`, 'Line 1: A line has at most 100 entries.'],
-    [`servers 3\n> ${'x'.repeat(20_000)}`, 'Line 2: A scenario has at most 20,000 characters.'],
+    [`servers 3\n> ${'x'.repeat(60_000)}`, 'Line 2: A scenario has at most 60,000 characters.'],
     [`servers 9\n${'wait 60 s\n'.repeat(9)}`, 'Too much has happened'],
   ])('is refused with its reason, case %#', (text, sentence) => expect(() => compiled(text)).toThrow(sentence));
 });

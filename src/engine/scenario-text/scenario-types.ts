@@ -4,6 +4,7 @@ import type { RaftOptions } from '../raft';
 import type { DurationRange, Microseconds, Run } from '../sim';
 import type { StepSubject } from '../trace/step-subject';
 import type { FigureOptions, ViewMark } from './figure-options';
+import type { LessonLabel } from './lesson-words';
 
 /** The cluster at the start. Plain data. */
 export interface LogTable {
@@ -33,7 +34,7 @@ export interface TableEntry {
   readonly command: Operation | null;
 }
 
-/** Where the table could also have been read in another way, or a line of it is passed over. */
+/** Where a line could also have been meant in another way, or is passed over. */
 export interface ReadingNote {
   readonly type:
     | 'heading'
@@ -44,7 +45,9 @@ export interface ReadingNote {
     | 'termFirst'
     | 'twoEntries'
     | 'transposed'
-    | 'moreRows';
+    | 'moreRows'
+    | 'cutsUnnamed'
+    | 'endsCut';
   readonly line: number;
   /** What is read in that way. */
   readonly text: string;
@@ -67,6 +70,8 @@ export interface Reach {
   readonly until: Until | null;
   /** The replies of servers to each other, and the answer to the client. */
   readonly lost: readonly ('replies' | 'answer')[];
+  /** Who asks, if it is not the first client. */
+  readonly client?: number;
 }
 
 /** A line that sets messages going. */
@@ -110,7 +115,11 @@ export type Instruction =
     }
   | { readonly type: 'crash' | 'restart' | 'pause' | 'resume' | 'snapshot'; readonly servers: readonly ServerRef[] }
   | { readonly type: 'cut'; readonly groups: readonly (readonly ServerRef[])[] }
-  | { readonly type: 'cutOneWay'; readonly from: readonly ServerRef[]; readonly to: readonly ServerRef[] }
+  | {
+      readonly type: 'cutOneWay' | 'cutBetween';
+      readonly from: readonly ServerRef[];
+      readonly to: readonly ServerRef[];
+    }
   | { readonly type: 'heal' }
   | { readonly type: 'wait'; readonly duration: Microseconds }
   | { readonly type: 'waitUntilTime'; readonly time: Microseconds }
@@ -152,7 +161,27 @@ export interface QuestionOption extends Sentence {
   readonly correct: boolean;
 }
 
-export interface ParsedStep {
+/** What a lesson may say of a step. */
+export interface StepDetails {
+  /** Identifies it in addresses. */
+  readonly name?: string;
+  /** The title of the part that it begins. */
+  readonly part?: string;
+  /** For the lecturer. */
+  readonly note?: string;
+  /** In place of what its sentence names. */
+  readonly about?: StepSubject;
+  /** What the next step begins with, and the reader may do by hand. */
+  readonly invites?: 'write' | 'crash' | 'cut';
+  /** What the button to the next step says. */
+  readonly next?: string;
+  /** The id of the chapter that tells more. */
+  readonly chapter?: string;
+  /** Asked below the sentence. The next step answers. */
+  readonly prediction?: { readonly question: Sentence; readonly options: readonly QuestionOption[] };
+}
+
+export interface ParsedStep extends StepDetails {
   /** Of its `>` or `?`, from 1. */
   readonly line: number;
   /** The sentence or the question; may be empty. */
@@ -172,6 +201,8 @@ export interface ScenarioButton {
 }
 
 export interface ParsedScenario {
+  /** Where the scene begins, from 1. */
+  readonly line: number;
   readonly title: string | null;
   readonly table: LogTable;
   readonly notes: readonly ReadingNote[];
@@ -191,7 +222,7 @@ export interface ParsedScenario {
   readonly figure: FigureOptions;
 }
 
-export interface ScenarioStep extends Omit<ParsedStep, 'instructions' | 'view'> {
+export interface ScenarioStep extends Omit<ParsedStep, 'instructions' | 'view' | 'about'> {
   /** The step plays from `from`, where the one before it stopped, to `at`. They are equal if nothing happens in it. */
   readonly from: Microseconds;
   readonly at: Microseconds;
@@ -202,7 +233,8 @@ export interface ScenarioStep extends Omit<ParsedStep, 'instructions' | 'view'> 
   readonly sentSince: Microseconds | null;
 }
 
-export interface CompiledScenario extends Pick<ParsedScenario, 'title' | 'table' | 'notes' | 'buttons' | 'figure'> {
+export interface CompiledScenario
+  extends Pick<ParsedScenario, 'line' | 'title' | 'table' | 'notes' | 'buttons' | 'figure'> {
   readonly run: Run;
   /** Whether the text gives times or waits for something. Then the clock and the timers' milliseconds matter. */
   readonly isTimed: boolean;
@@ -219,4 +251,16 @@ export interface CompiledScenario extends Pick<ParsedScenario, 'title' | 'table'
   /** The end of the last line. Timers run from then on. */
   readonly end: Microseconds;
   readonly steps: readonly ScenarioStep[];
+}
+
+/** A whole text. Each scene has a cluster of its own; most texts have one. */
+export interface Lesson<Scene = CompiledScenario> {
+  readonly text: string;
+  readonly title: string | null;
+  /** A language tag. */
+  readonly language: string | null;
+  readonly labels: Readonly<Partial<Record<LessonLabel, string>>>;
+  /** What the runs write for the reader's word. Sentences keep the placeholder. */
+  readonly word: string | null;
+  readonly scenes: readonly Scene[];
 }

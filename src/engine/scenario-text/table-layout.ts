@@ -21,6 +21,14 @@ export function withoutCsvMarks(text: string): string {
     : bare.replace(/^,(?= ?\d)/, '');
 }
 
+/** Between servers on one line, a semicolon parts rows. Below a header that has them, it parts cells. */
+export function withSemicolonsAsCommas(lines: readonly SourceLine[]): readonly SourceLine[] {
+  const heads = lines[0]?.text.split(';') ?? [];
+  if (lines.length < 2 || heads.length < 2 || !heads.every(columnOf) || heads.every((head) => /\d/.test(head)))
+    return lines;
+  return lines.map((one) => ({ ...one, text: mapOutsideQuotes(one.text, (part) => part.replaceAll(';', ',')) }));
+}
+
 /** A line that is only drawn, such as `|---|:-:|`. A single dash is an empty log. */
 export const isRule = (text: string): boolean =>
   /^[-|:+=\s\u2500-\u257f]+$/.test(text) && /--|==|[\u2500-\u257f]|\|[\s:]{0,3}-|-[\s:]{0,3}\|/.test(text);
@@ -66,6 +74,7 @@ export function byColumns(lines: readonly SourceLine[]): Layout {
   const separator = header?.text.includes('\t') ? /\t/ : /,/;
   const cellsOf = ({ text }: SourceLine) => splitOutsideQuotes(text, separator).map((cell) => cell.trim());
   const heads = rows.length === 0 ? [] : cellsOf(header);
+  while (heads.at(-1) === '') heads.pop();
   if (heads.length < 2) return { lines, notes: [] };
   const servers = heads.slice(/\d/.test(heads[0]) ? 0 : 1);
   const isTransposed =

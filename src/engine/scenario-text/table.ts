@@ -2,7 +2,7 @@
 import type { ServerId, Term } from '../cluster-model';
 import type { InitialServerState } from '../sim';
 import { termsOf } from './assumed-terms';
-import { linesOf, parseScenario } from './parse-scenario';
+import { linesOf, parseLesson } from './parse-lesson';
 import type { LogTable, TableRow } from './scenario-types';
 import { printCommand, splitOutsideQuotes } from './words';
 
@@ -60,11 +60,11 @@ function printRow(
   return `${name}: ${parts.filter(Boolean).join(', ')}`.trimEnd();
 }
 
-/** The text with this table in place of its own. All other lines stay as typed. Null if the text cannot be read. */
-export function withTable(text: string, table: LogTable): string | null {
-  const parsed = parseScenario(text);
+/** The text with this table in place of a scene's. All other lines stay as typed. Null if the text cannot be read. */
+export function withTable(text: string, table: LogTable, scene = 0): string | null {
+  const parsed = parseLesson(text);
   if (!parsed.ok) return null;
-  const { tableLines } = parsed.value;
+  const { tableLines } = parsed.value.scenes[scene];
   const replaced = (line: string, i: number) => {
     if (!tableLines.includes(i + 1)) return line;
     const comments = splitOutsideQuotes(line, /(?=\/\/)/)

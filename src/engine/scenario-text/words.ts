@@ -97,6 +97,8 @@ export function namesIn(names: readonly string[], list: string): string[] {
   for (let i = 0; i < words.length; i++) {
     const two = `${words[i]} ${words[i + 1]}`;
     const isOfTwo = isKnown(two) || (!isKnown(words[i]) && /^(?:server|node|节点) \d$/i.test(two));
+    // "server S4" is S4.
+    if (!isOfTwo && !isKnown(words[i]) && /^(?:servers?|nodes?|节点|服务器) \p{L}+\d$/iu.test(two)) continue;
     found.push(isOfTwo ? two : words[i]);
     if (isOfTwo) i++;
   }

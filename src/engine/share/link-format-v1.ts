@@ -306,6 +306,7 @@ export const actionBitCodec = unionCodec<Action>(
     decide: recordCodec({ server, decision }),
     setElectionTimeout: recordCodec({ server, timeout: span }),
     retryRequest: recordCodec({ client: offsetCodec(1, smallNumberCodec(2)), to: server }),
+    setElectionMin: recordCodec({ server, electionMin: durationCodec }),
   },
   3,
 );

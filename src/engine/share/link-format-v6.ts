@@ -16,6 +16,6 @@ export function withScenarioText(text: string, run: readonly number[]): number[]
 /** Null if the bytes are damaged. */
 export function splitScenarioText(bytes: readonly number[]): { text: string; run: readonly number[] } | null {
   const end = 3 + bytes[1] * 256 + bytes[2];
-  const text = end < bytes.length ? decompressText(bytes.slice(3, end), 3 * RUN_LIMITS.scenario) : null;
+  const text = end < bytes.length ? decompressText(bytes.slice(3, end), RUN_LIMITS.scenario) : null;
   return text === null ? null : { text, run: bytes.slice(end) };
 }

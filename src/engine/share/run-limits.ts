@@ -9,8 +9,9 @@ export const RUN_LIMITS = {
   code: 40_000,
   /** Characters in a key or value. */
   text: 64,
-  /** Characters in a scenario's text, and in a server's name. */
-  scenario: 20_000,
+  /** Bytes of a scenario's text in UTF-8. A link has two bytes for its packed length. */
+  scenario: 60_000,
+  /** Characters in a server's name. */
   name: 16,
   timerStops: 500,
   serversLeast: 3,
@@ -45,3 +46,8 @@ export const RUN_LIMITS = {
   /** Flight keys. */
   message: 1_000_000_000_000,
 } as const;
+
+export function utf8Length(text: string): number {
+  const bytesOf = (letter: string) => (letter.length > 1 ? 4 : letter < '\x80' ? 1 : letter < '\u0800' ? 2 : 3);
+  return [...text].reduce((sum, letter) => sum + bytesOf(letter), 0);
+}

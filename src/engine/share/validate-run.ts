@@ -15,7 +15,7 @@ import {
   type Timing,
 } from '../sim';
 import { errorResult, okResult, type Result } from '../utils';
-import { RUN_LIMITS } from './run-limits';
+import { RUN_LIMITS, utf8Length } from './run-limits';
 import {
   booleanValidator,
   fieldPath,
@@ -83,7 +83,11 @@ function runCheck(servers: number, most: number): Validator {
     seed: integerValidator(0, 0xffffffff),
     config: objectValidator(configChecks(servers, most)),
     actions: refineValidator<RecordedAction[]>(actions, inOrder),
-    text: optionalValidator(textValidator(RUN_LIMITS.scenario)),
+    text: optionalValidator(
+      refineValidator<string>(textValidator(RUN_LIMITS.scenario), (text) =>
+        utf8Length(text) <= RUN_LIMITS.scenario ? null : `must have at most ${RUN_LIMITS.scenario} bytes`,
+      ),
+    ),
   } satisfies Checks<Omit<Run, 'bookmarks'>>);
 }
 
@@ -242,6 +246,7 @@ function actionFields(servers: number): {
     },
     setClients: { interval },
     setTiming: { timing },
+    setElectionMin: { ...one, electionMin: timer },
     setElectionTimeout: {
       ...one,
       timeout: refineValidator<DurationRange>(span, ({ min }) =>

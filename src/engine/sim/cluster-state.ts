@@ -38,6 +38,7 @@ export interface SimulatedCluster<P extends ProtocolTypes = RaftTypes> {
   decided?: readonly DecidedFor[] | undefined;
   /** Of the servers that do not follow `timing`. Absent if there are none; replaced as a whole. */
   electionTimeouts?: Readonly<Record<ServerId, DurationRange>>;
+  electionMins?: Readonly<Record<ServerId, Microseconds>>;
 }
 
 interface DecidedFor {

@@ -158,7 +158,7 @@ class RaftProtocol implements Protocol<RaftTypes>, EffectSink {
     const { cluster, now } = this.world;
     const { server, durable } = host;
     host.server = restartFromDisk(host.id, durable, server.initial, server.options, hostClockTime(host, now));
-    host.server.electionMin = cluster.timing.electionMin;
+    host.server.electionMin = electionMinOf(cluster, host);
     const { snapshot } = durable;
     host.store = snapshot === null ? createKeyValueStore() : cloneKeyValueStore(snapshot.image as KeyValueStore);
   }
@@ -220,6 +220,10 @@ class RaftProtocol implements Protocol<RaftTypes>, EffectSink {
         cluster.electionTimeouts = { ...cluster.electionTimeouts, [action.server]: action.timeout };
         if (host !== null && host.electionAt < NEVER) this.world.setTimer('election');
         return;
+      case 'setElectionMin':
+        cluster.electionMins = { ...cluster.electionMins, [action.server]: action.electionMin };
+        if (host !== null) this.updateSettings(host);
+        return;
       case 'retryRequest':
         retryLatestOperation(this.world, action.client, action.to);
         return;
@@ -260,7 +264,7 @@ class RaftProtocol implements Protocol<RaftTypes>, EffectSink {
   /** Passes the cluster's current options and timing to the server. */
   private updateSettings(host: RaftHost): void {
     const { cluster, now } = this.world;
-    changeServerSettings(host.server, cluster.options, cluster.timing.electionMin, hostClockTime(host, now));
+    changeServerSettings(host.server, cluster.options, electionMinOf(cluster, host), hostClockTime(host, now));
   }
 
   private startElectionTimer(host: RaftHost): void {
@@ -349,6 +353,9 @@ class RaftProtocol implements Protocol<RaftTypes>, EffectSink {
     return made.decision.answer as DecisionAnswerOf<D>;
   }
 }
+
+const electionMinOf = ({ electionMins, timing }: SimulatedCluster, { id }: RaftHost): Microseconds =>
+  electionMins?.[id] ?? timing.electionMin;
 
 /** The operations that clients choose from. Shared objects, because a long log contains each many times. */
 const KEYS = ['x', 'y', 'z'];

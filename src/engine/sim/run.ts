@@ -244,6 +244,8 @@ export type RaftAction =
   | { readonly type: 'spreadTimers' }
   /** The server draws its election timeouts from this range, and restarts its timer. */
   | { readonly type: 'setElectionTimeout'; readonly server: ServerId; readonly timeout: DurationRange }
+  /** For how long the server trusts a silent leader, or as the leader a silent majority (D§6.2, D§9.6). */
+  | { readonly type: 'setElectionMin'; readonly server: ServerId; readonly electionMin: Microseconds }
   /** The client sends its latest unanswered request to this server, with the same serial (§8). */
   | { readonly type: 'retryRequest'; readonly client: number; readonly to: ServerId }
   /** Changes the options of all servers, including the broken rules. */

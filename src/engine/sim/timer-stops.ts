@@ -1,4 +1,5 @@
 /** While timers stand still, messages travel and clocks go on, but no timer runs down and no client asks again. */
+import type { SimulatedCluster } from './cluster-state';
 import type { Microseconds, TimerStop } from './run';
 
 type Stops = readonly TimerStop[] | undefined;
@@ -20,6 +21,26 @@ export function timerTimeBetween(stops: Stops, start: Microseconds, end: Microse
   if (stops === undefined) return length;
   for (const { from, to } of stops) length -= Math.max(0, Math.min(to, end) - Math.max(from, start));
   return length;
+}
+
+/** Changes the stops after `now`. Every timer keeps the time that it has left. */
+export function moveDeadlines(
+  { hosts, clients }: SimulatedCluster,
+  now: Microseconds,
+  before: Stops,
+  after: Stops,
+): void {
+  const moved = (at: Microseconds) =>
+    at <= now || !Number.isFinite(at) ? at : timerExpiry(after, now, timerTimeBetween(before, now, at));
+  for (const host of hosts) {
+    host.electionAt = moved(host.electionAt);
+    host.heartbeatAt = moved(host.heartbeatAt);
+  }
+  for (const client of clients) {
+    client.pending = client.pending.map((pending) => ({ ...pending, retryAt: moved(pending.retryAt) }));
+    if (Number.isFinite(client.wakeAt))
+      client.wakeAt = Math.min(client.nextAt, ...client.pending.map(({ retryAt }) => retryAt));
+  }
 }
 
 /** The stops as far as they are before an instant. */

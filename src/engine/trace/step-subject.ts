@@ -57,6 +57,8 @@ export interface StepSubject {
   readonly untold?: readonly number[];
   /** Says which servers do not know yet that their last entry is committed. */
   readonly commitIndex?: boolean;
+  /** Shows from where the leader sends entries to each follower. */
+  readonly nextIndex?: boolean;
   /** The key whose value stands out, in place of those that have just changed. */
   readonly key?: string;
   /** Shows the number that its client gave each command. */

@@ -11,7 +11,7 @@ import {
 } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
 import { type CompiledScenario, compileScenario, type ScenarioError } from '../../engine/scenario-text';
-import { linesOf } from '../../engine/scenario-text/parse-scenario';
+import { linesOf } from '../../engine/scenario-text/parse-lesson';
 import { clamp } from '../../engine/utils';
 import type { FigureWords } from '../../i18n/figure-texts';
 import { StageDrawing } from '../../picture/stage/Stage';

@@ -40,6 +40,7 @@ function refuseServer(
       if (status !== 'up') return status;
       return server.lastApplied > snapshotLastIndex(server) ? null : 'nothingToCompact';
     case 'setElectionTimeout':
+    case 'setElectionMin':
       return null;
     case 'decide':
       return status === 'crashed' ? 'crashed' : null;

@@ -62,6 +62,7 @@ export const RAFT_KIT: ProtocolKit<RaftTypes> = {
     'decide',
     'setElectionTimeout',
     'retryRequest',
+    'setElectionMin',
   ],
   refuse: raftActionRefusalReason,
   operations: ['put', 'append', 'inc', 'cas', 'get', 'read'],

@@ -185,6 +185,7 @@ export const TOPIC_HOLD_DURATIONS: { readonly [T in ExplanationTopic]?: Microsec
   setClients: 100_000,
   setTiming: 100_000,
   setElectionTimeout: 100_000,
+  setElectionMin: 100_000,
   retryRequest: 100_000,
   alignTimers: 100_000,
   spreadTimers: 100_000,

@@ -140,6 +140,8 @@ function actionFacts(
       return { latency: action.latency };
     case 'setElectionTimeout':
       return { latency: action.timeout };
+    case 'setElectionMin':
+      return { latency: { min: action.electionMin, max: action.electionMin } };
     case 'setClients':
       return { interval: action.interval };
     case 'setClock':

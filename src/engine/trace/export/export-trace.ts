@@ -358,7 +358,12 @@ function allOptions({ config, actions }: Run): RaftOptions[] {
  * requests. Omitted if timing or clocks change during the run.
  */
 function timeoutOf({ config: { timing }, actions }: Run): JsonFields {
-  if (actions.some(({ action: { type } }) => ['setTiming', 'setClock', 'setElectionTimeout'].includes(type))) return {};
+  if (
+    actions.some(({ action: { type } }) =>
+      ['setTiming', 'setClock', 'setElectionTimeout', 'setElectionMin'].includes(type),
+    )
+  )
+    return {};
   return { electionTimeout: { min: timing.electionMin / 1000, max: timing.electionMax / 1000 } };
 }
 

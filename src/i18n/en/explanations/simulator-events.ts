@@ -215,6 +215,11 @@ export const simulatorEventExplanations = {
     (f) => `The election timeout of ${me(f)} is ${range(f.latency)} now. Its timer starts anew.`,
     (f) => `${me(f)} got its own election timeout`,
   ),
+  setElectionMin: words(
+    (f) => `How long does ${me(f)} trust a silent leader?`,
+    (f) => `After ${range(f.latency)} of silence, ${me(f)} now takes a leader or a majority to be gone.`,
+    (f) => `${me(f)} got its own minimum timeout`,
+  ),
   retryRequest: words(
     (f) => `What does client ${f.client} do without an answer?`,
     (f) =>

@@ -11,8 +11,10 @@ export const listOf = (items: readonly string[]): string =>
   items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
 
 const LIMITS: Readonly<Record<ScenarioLimit, (most: string) => string>> = {
-  characters: (most) => `A scenario has at most ${most} characters.`,
+  characters: (most) => `A scenario has at most ${most} characters. A Chinese one counts as three.`,
   lines: (most) => `A scenario has at most ${most} lines.`,
+  scenes: (most) => `A text has at most ${most} scenes.`,
+  clients: (most) => `Clients are numbered up to ${most} here.`,
   entries: (most) => `A line has at most ${most} entries.`,
   term: (most) => `Terms go up to ${most}.`,
   firstIndex: (most) => `The first index is at most ${most}.`,
@@ -89,6 +91,20 @@ function describeProblem(problem: ScenarioProblem): string {
       return 'Servers and options come before the first thing that happens.';
     case 'strayOption':
       return 'An option belongs below a question, which begins with “?”.';
+    case 'strayDetail':
+      return 'This line describes a step, so it belongs below a sentence, which begins with “>”.';
+    case 'twoQuestions':
+      return 'A step asks one question. Begin another step with “>”.';
+    case 'unansweredPrediction':
+      return 'A prediction needs a step after it, which shows the answer.';
+    case 'emptyInvitation':
+      return 'This step invites the reader to do something that the next step of its scene does not do.';
+    case 'sameStepName':
+      return `Two steps are named “${problem.text}”.`;
+    case 'timeInLine':
+      return `Time has a line of its own: “wait until ${problem.text}”, or “wait ${problem.text}”.`;
+    case 'ownTermUncommitted':
+      return `${problem.server} changes no members before it has committed an entry of its own term. Let a write reach a majority first.`;
     case 'fewOptions':
       return 'A question needs two options or more, each on a line that begins with “- [ ]” or “- [x]”.';
     case 'noLeader':
@@ -181,6 +197,9 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string) => string>> = {
   termFirst: (text) => `“${text}” is read as term and index.`,
   twoEntries: () => 'Two numbers in brackets are read as the terms of two entries.',
   transposed: () => 'Each column is read as a server, and each line as an index.',
+  cutsUnnamed: (text) =>
+    `This also cuts ${text} off from the named servers. One broken link reads “cut between S1 and S3”.`,
+  endsCut: () => 'This ends the earlier cut. To keep both, name all sides: “cut S1 | S2 | S3”.',
   moreRows: (text) => `There are more rows than servers were announced. All ${text} count.`,
 };
 

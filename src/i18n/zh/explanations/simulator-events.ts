@@ -203,6 +203,11 @@ export const simulatorEventExplanations: typeof en = {
     (f) => `${me(f)} 的选举超时现在是 ${range(f.latency)}，定时器重新开始计时。`,
     (f) => `${me(f)} 的选举超时改变`,
   ),
+  setElectionMin: words(
+    (f) => `领导者没有消息，${me(f)} 还信它多久？`,
+    (f) => `从现在起，${range(f.latency)}没有消息，${me(f)} 就认为领导者或多数派已经失联。`,
+    (f) => `${me(f)} 的最短选举超时改变`,
+  ),
   retryRequest: words(
     (f) => `客户端 ${f.client} 等不到回复怎么办？`,
     (f) =>

@@ -4,8 +4,10 @@ import type { scenarioErrorTexts as english } from '../../en/scenario-text/scena
 export const listOf = (items: readonly string[]): string => items.join('、');
 
 const LIMITS: Readonly<Record<ScenarioLimit, (most: number) => string>> = {
-  characters: (most) => `一个场景最多 ${most} 个字符。`,
+  characters: (most) => `一个场景最多 ${most} 个字符，一个汉字算三个。`,
   lines: (most) => `一个场景最多 ${most} 行。`,
+  scenes: (most) => `一份文本最多 ${most} 个场景。`,
+  clients: (most) => `这里的客户端编号最大是 ${most}。`,
   entries: (most) => `一行最多写 ${most} 个条目。`,
   term: (most) => `任期最大是 ${most}。`,
   firstIndex: (most) => `起始索引最大是 ${most}。`,
@@ -81,6 +83,20 @@ function describeProblem(problem: ScenarioProblem): string {
       return '节点和选项要写在第一个动作之前。';
     case 'strayOption':
       return '选项要紧跟在以“?”开头的问题下面。';
+    case 'strayDetail':
+      return '这一行是用来说明某一步的，要写在以“>”开头的句子下面。';
+    case 'twoQuestions':
+      return '一步只能问一个问题。请用“>”另起一步。';
+    case 'unansweredPrediction':
+      return '预测后面还要有一步，用来揭晓答案。';
+    case 'emptyInvitation':
+      return '这一步请读者动手，可同一场景的下一步里并没有这个动作。';
+    case 'sameStepName':
+      return `有两步都叫“${problem.text}”。`;
+    case 'timeInLine':
+      return `时间要单独写一行：“等到 ${problem.text}”或“等待 ${problem.text}”。`;
+    case 'ownTermUncommitted':
+      return `${problem.server} 要先提交一个本任期的条目，才能变更成员。请先让一次写入到达多数派。`;
     case 'fewOptions':
       return '问题至少要有两个选项，每个一行，以“- [ ]”或“- [x]”开头。';
     case 'noLeader':
@@ -173,6 +189,8 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string) => string>> = {
   termFirst: (text) => `“${text}”按“任期，索引”来读。`,
   twoEntries: () => '括号里的两个数被当作两个条目的任期。',
   transposed: () => '每一列当作一个节点，每一行当作一个索引。',
+  cutsUnnamed: (text) => `没点到名的 ${text} 也被隔开了。只断一条链路，请写“切断 S1 和 S3 之间”。`,
+  endsCut: () => '先前的分区到此结束。两个都要保留，就把各方写全：“分区 S1 | S2 | S3”。',
   moreRows: (text) => `行数比声明的节点数多，${text} 行都算数。`,
 };
 
