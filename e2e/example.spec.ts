@@ -224,7 +224,14 @@ test('an example downloads as PNG, as a GIF that loops, and as a video that can 
     return { name: file.suggestedFilename(), bytes: readFileSync(await file.path()) };
   };
   const [png, gif, video] = [await download('PNG'), await download('GIF'), await download('Video')];
-  expect([png.name, gif.name, video.name]).toEqual(['Crash.png', 'Crash.gif', 'Crash.webm']);
+  const h264 = await page.evaluate(() =>
+    VideoEncoder.isConfigSupported({ codec: 'avc1.64001f', width: 1280, height: 720 }),
+  );
+  expect([png.name, gif.name, video.name]).toEqual([
+    'Crash.png',
+    'Crash.gif',
+    h264.supported ? 'Crash.mp4' : 'Crash.webm',
+  ]);
   expect(png.bytes.toString('latin1', 1, 4)).toBe('PNG');
   // A page of its own, since the site's policy allows no video.
   const viewer = await page.context().newPage();

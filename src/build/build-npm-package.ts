@@ -98,6 +98,7 @@ const BUNDLED = [
   'fflate',
   'framer-motion',
   'gifenc',
+  'mediabunny',
   'minisearch',
   'open',
   'preact',

@@ -19,5 +19,7 @@ test('without sentences and steps, a figure has no words and no buttons', () => 
 });
 
 test('a faulty text shows its line and the reason, in the language of the page', () => {
-  expect(withoutStyles(onServer('servers 3\ncrash S7', 'zh-Hans'))).toMatch(/第 2 行.*S7.*<code>crash S7<\/code>/);
+  expect(withoutStyles(onServer('servers 3\ncrash S7', 'zh-Hans'))).toMatch(
+    /第 2 行.*S7.*<code translate="no">crash S7<\/code>/,
+  );
 });

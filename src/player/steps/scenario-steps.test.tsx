@@ -26,7 +26,7 @@ test('a question hides what would answer it', () => {
 test('a sentence has four marks, and is otherwise text', () => {
   const [{ sentence }] = stepsOf('servers 3\n> **A** *b* `c` [d](https://example.org/) <img>');
   expect(renderToStaticMarkup(<SentenceText sentence={sentence} />)).toBe(
-    '<strong>A</strong> <em>b</em> <code>c</code> <a href="https://example.org/" rel="noopener">d</a> &lt;img&gt;',
+    '<strong>A</strong> <em>b</em> <code translate="no">c</code> <a href="https://example.org/" rel="noopener">d</a> &lt;img&gt;',
   );
 });
 

@@ -77,7 +77,7 @@ export function LectureDownloads({ address }: { readonly address: string }) {
       },
     });
     if (made !== null) downloadBlobWithSafeName(made.blob, title, made.ending);
-    say(made === null ? '' : made.ending === 'webm' ? texts.filmMade : texts.framesMade(VIDEO_FRAME_MS));
+    say(made === null ? '' : made.ending.endsWith('zip') ? texts.framesMade(VIDEO_FRAME_MS) : texts.filmMade);
   };
   const make = async (what: 'slides' | 'pictures' | 'film') => {
     const source = parseLectureAddress(address);

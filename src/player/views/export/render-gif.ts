@@ -1,50 +1,93 @@
 /** Renders a GIF that loops. */
 import { drawFrame, eachFrame, type VideoJob } from './render-video';
 
+/** WeChat refuses more. */
+const MAX_FRAMES = 300;
 /** The last index of a palette lets the frame before show through. */
 const UNCHANGED = 255;
-/** The colour of the first pixel is kept exactly. Rounded, it would leave a trace of all that has moved. */
-const BACKGROUND = 254;
+/** The rest of a palette is for edges. */
+const MAX_FILLS = 127;
+/** The part of the progress that goes to finding the frames which differ. */
+const SEARCH = 0.2;
 
 /** Null if cancelled. */
 export async function renderGif(job: Required<VideoJob>): Promise<Blob | null> {
+  const changes: number[] = [];
+  const search = { ...job, progress: (part: number) => job.progress(part * SEARCH) };
+  if (!(await eachFrame(search, (_, isNew, n) => void (isNew && changes.push(n))))) return null;
+  const kept = framesToKeep(changes, job.count);
+
   const [width, height] = [job.width, job.height].map((length) => Math.round(length * job.scale));
   const canvas = Object.assign(document.createElement('canvas'), { width, height });
   const context = canvas.getContext('2d', { willReadFrequently: true }) as CanvasRenderingContext2D;
   const library = await import('gifenc');
   const gif = library.GIFEncoder();
   let before = new Uint32Array(width * height);
-  /** A frame is written when it is known how long it stays. */
-  let write = (_until: number) => {};
-  const isWhole = await eachFrame(job, async (picture, isNew, n) => {
-    if (!isNew) return;
-    write(n);
+  const film = {
+    ...job,
+    count: kept.length,
+    frame: (i: number) => job.frame(kept[i]),
+    progress: (part: number) => job.progress(SEARCH + part * (1 - SEARCH)),
+  };
+  const isWhole = await eachFrame(film, async (picture, _, i) => {
     await drawFrame(picture, canvas);
     const pixels = new Uint32Array(context.getImageData(0, 0, width, height).data.buffer);
-    const { indexes, palette } = changesOf(pixels, before, library);
+    const { indexes, palette } = changesOf(pixels, before, width, library);
     before = pixels;
-    const look = { palette, transparent: n > 0, transparentIndex: UNCHANGED, dispose: 1 };
-    write = (until) => gif.writeFrame(indexes, width, height, { ...look, delay: (until - n) * job.frameMs });
+    const delay = ((kept[i + 1] ?? job.count) - kept[i]) * job.frameMs;
+    gif.writeFrame(indexes, width, height, {
+      palette,
+      delay,
+      transparent: i > 0,
+      transparentIndex: UNCHANGED,
+      dispose: 1,
+    });
   });
   if (!isWhole) return null;
-  write(job.count);
   gif.finish();
   return new Blob([gif.bytes()], { type: 'image/gif' });
 }
 
-/** Only the pixels that have changed, which keeps the file small and the rest from flickering. */
-function changesOf(pixels: Uint32Array, before: Uint32Array, { quantize, applyPalette }: typeof import('gifenc')) {
-  const changed = new Uint8Array(pixels.filter((pixel, i) => pixel !== before[i]).buffer);
-  const colours = changed.length === 0 ? [] : quantize(changed, BACKGROUND);
-  const found = applyPalette(changed, colours);
-  const indexes = new Uint8Array(pixels.length);
-  for (let i = 0, next = 0; i < pixels.length; i++) {
-    if (pixels[i] === before[i]) indexes[i] = UNCHANGED;
-    else {
-      indexes[i] = pixels[i] === pixels[0] ? BACKGROUND : found[next];
-      next++;
-    }
+/** Of the frames at which a film changes: those that rest, and as many of the others as fit. */
+export function framesToKeep(changes: readonly number[], count: number): number[] {
+  const rests = (n: number, i: number) => i === 0 || (changes[i + 1] ?? count) - n > 1;
+  const resting = evenly(changes.filter(rests), MAX_FRAMES);
+  const moving = changes.filter((n, i) => !rests(n, i));
+  return [...resting, ...evenly(moving, MAX_FRAMES - resting.length)].sort((a, b) => a - b);
+}
+
+const evenly = (all: number[], most: number): number[] =>
+  all.length <= most ? all : Array.from({ length: most }, (_, i) => all[Math.floor((i * all.length) / most)]);
+
+/** The colours of plain areas, the most frequent first. */
+function fillsOf(pixels: Uint32Array, width: number): number[] {
+  const counts = new Map<number, number>();
+  for (let i = width + 1; i < pixels.length; i += 3) {
+    const pixel = pixels[i];
+    if (pixel === pixels[i - 1] && pixel === pixels[i - width]) counts.set(pixel, (counts.get(pixel) ?? 0) + 1);
   }
-  const background = [...new Uint8Array(pixels.buffer, 0, 3)];
-  return { indexes, palette: Array.from({ length: UNCHANGED + 1 }, (_, i) => colours[i] ?? background) };
+  return [...counts].sort((a, b) => b[1] - a[1]).map(([pixel]) => pixel);
+}
+
+/**
+ * Only the pixels that have changed, which keeps the file small and the rest from flickering. Fills keep their exact
+ * colour: rounded differently in each frame, they would show the ghost of a digit that is gone.
+ */
+export function changesOf(
+  pixels: Uint32Array,
+  before: Uint32Array,
+  width: number,
+  { quantize, applyPalette }: typeof import('gifenc'),
+) {
+  const fills = fillsOf(pixels, width).slice(0, MAX_FILLS);
+  const indexOfFill = new Map(fills.map((pixel, i) => [pixel, i]));
+  const edges = new Uint8Array(pixels.filter((pixel, i) => pixel !== before[i] && !indexOfFill.has(pixel)).buffer);
+  const rounded = edges.length === 0 ? [] : quantize(edges, UNCHANGED - fills.length);
+  const found = applyPalette(edges, rounded);
+  const indexes = new Uint8Array(pixels.length).fill(UNCHANGED);
+  for (let i = 0, next = 0; i < pixels.length; i++) {
+    if (pixels[i] !== before[i]) indexes[i] = indexOfFill.get(pixels[i]) ?? fills.length + found[next++];
+  }
+  const colours = [...fills.map((pixel) => [...new Uint8Array(Uint32Array.of(pixel).buffer, 0, 3)]), ...rounded];
+  return { indexes, palette: Array.from({ length: UNCHANGED + 1 }, (_, i) => colours[i] ?? [0, 0, 0]) };
 }

@@ -1,12 +1,11 @@
-/** Renders a video as fast as its frames come: WebM with the browser's encoder, or else an archive of the frames. */
+/** Renders a video as fast as its frames come with the browser's encoder, or else an archive of the frames. */
 import { zipFiles } from '../../../engine/share/zip';
 import { drawSvgOnCanvas } from './svg-file';
 import { VIDEO_FRAME_MS } from './video-frame-times';
-import { type EncodedFrame, type VideoTrack, webmOf } from './webm';
 
 export interface RenderedVideo {
   readonly blob: Blob;
-  readonly ending: 'webm' | 'svg.zip' | 'png.zip';
+  readonly ending: 'mp4' | 'webm' | 'svg.zip' | 'png.zip';
 }
 
 /** An SVG file, or a PNG. */
@@ -26,16 +25,6 @@ export interface VideoJob {
   progress(part: number): boolean;
 }
 
-const BITS_A_SECOND = 5_000_000;
-/** Players can seek only to key frames. */
-const FRAMES_BETWEEN_KEYS = 50;
-/** Frames that wait for the encoder take memory. */
-const MOST_WAITING = 4;
-const CODECS = [
-  { name: 'vp09.00.40.08', codec: 'V_VP9' },
-  { name: 'vp8', codec: 'V_VP8' },
-] as const;
-
 /** Whether the browser can encode a video. Otherwise the export is an archive of frames. */
 export const canEncodeVideo = (): boolean => typeof VideoEncoder !== 'undefined';
 
@@ -44,12 +33,21 @@ export async function renderVideo(job: VideoJob): Promise<RenderedVideo | null> 
   const { scale = 4 / 3, frameMs = VIDEO_FRAME_MS } = job;
   // Encoders want even sizes.
   const [width, height] = [job.width, job.height].map((length) => 2 * Math.round((length * scale) / 2));
-  for (const { name, codec } of canEncodeVideo() ? CODECS : []) {
-    const config = { codec: name, width, height, bitrate: BITS_A_SECOND, framerate: 1000 / frameMs };
-    if (!(await VideoEncoder.isConfigSupported(config)).supported) continue;
-    const blob = await encode(job, config, { codec, width, height, frameMs });
-    return blob && { blob, ending: 'webm' };
+  const canvas = Object.assign(document.createElement('canvas'), { width, height });
+  const video = canEncodeVideo() ? await (await import('./video-encoder')).startVideo(canvas, frameMs) : null;
+  if (video === null) return renderArchive(job);
+  try {
+    const isWhole = await eachFrame(job, async (picture, isNew, n) => {
+      if (isNew) await drawFrame(picture, canvas);
+      await video.add(n);
+    });
+    return isWhole ? await video.finish() : null;
+  } finally {
+    await video.close();
   }
+}
+
+async function renderArchive(job: VideoJob): Promise<RenderedVideo | null> {
   const frames: Picture[] = [];
   if (!(await eachFrame(job, (picture) => void frames.push(picture)))) return null;
   return { blob: archive(frames), ending: typeof frames[0] === 'string' ? 'svg.zip' : 'png.zip' };
@@ -70,40 +68,6 @@ export async function eachFrame(
     before = picture;
   }
   return true;
-}
-
-async function encode(job: VideoJob, config: VideoEncoderConfig, track: VideoTrack): Promise<Blob | null> {
-  const canvas = Object.assign(document.createElement('canvas'), { width: track.width, height: track.height });
-  const frames: EncodedFrame[] = [];
-  let goOn = () => {};
-  const encoder = new VideoEncoder({
-    output: (chunk) => {
-      const bytes = new Uint8Array(chunk.byteLength);
-      chunk.copyTo(bytes);
-      frames.push({ bytes, time: Math.round(chunk.timestamp / 1000), isKey: chunk.type === 'key' });
-    },
-    // An error closes the encoder, so its next call throws.
-    error: () => goOn(),
-  });
-  encoder.ondequeue = () => goOn();
-  encoder.configure(config);
-  try {
-    const isWhole = await eachFrame(job, async (picture, isNew, n) => {
-      if (isNew) await drawFrame(picture, canvas);
-      const frame = new VideoFrame(canvas, { timestamp: n * track.frameMs * 1000, duration: track.frameMs * 1000 });
-      encoder.encode(frame, { keyFrame: n % FRAMES_BETWEEN_KEYS === 0 });
-      frame.close();
-      if (encoder.encodeQueueSize > MOST_WAITING)
-        await new Promise<void>((done) => {
-          goOn = done;
-        });
-    });
-    if (!isWhole) return null;
-    await encoder.flush();
-    return webmOf(frames, track);
-  } finally {
-    if (encoder.state !== 'closed') encoder.close();
-  }
 }
 
 export async function drawFrame(picture: Picture, canvas: HTMLCanvasElement): Promise<void> {
