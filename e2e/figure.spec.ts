@@ -258,3 +258,22 @@ test('in reveal.js a figure fills its slide, and the clicker steps it both ways'
   await page.keyboard.press('PageUp');
   await expect(shown).toHaveText('First');
 });
+
+test('a figure takes the whole width of a flex parent', async ({ page }) => {
+  await openHost(page, `<div style="display: flex; width: 736px">${block(ELECTION)}</div>`);
+  await expect(figureOf(page, 'Election')).toHaveCSS('width', '736px');
+});
+
+test('Marp prints a page for each step, and a picture of the slide keeps the answer back', async ({ page }) => {
+  const text = `${ELECTION}\n? Who is next?\n+ S2\n- S3\n> S2 is.\nS2 times out`;
+  const slide = `<foreignObject width="1280" height="720"><section style="height: 720px">${block(text)}</section></foreignObject>`;
+  await openHost(page, `<svg data-marpit-svg viewBox="0 0 1280 720">${slide}</svg>`);
+  const [slides, sentences] = [page.locator('[data-marpit-svg]'), page.locator('.figure__sheet p')];
+  await page.emulateMedia({ media: 'print' });
+  await expect(sentences).toHaveText([/^Who is next/]);
+  await page.evaluate(`dispatchEvent(new Event('beforeprint'))`);
+  await expect(sentences).toHaveText(['', 'S1 wins.', /^Who is next/, 'S2 is.']);
+  await expect(slides).toHaveCount(4);
+  await page.evaluate(`dispatchEvent(new Event('afterprint'))`);
+  await expect(slides).toHaveCount(1);
+});

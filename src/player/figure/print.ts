@@ -1,8 +1,10 @@
 /** On paper a figure is all its steps with their sentences, dark on light. */
+
 import type { StageTexts } from '../../picture/stage/stage-types';
 import type { TextStep } from '../steps/scenario-steps';
 import { drawEachStill } from './draw-stills';
 import { stillOfFigure, wordsOf } from './figure-content';
+import { figureRootOf } from './figure-styles';
 
 /** Width by height of what a slide leaves below its heading. */
 const SLIDE_ASPECT = 2;
@@ -32,14 +34,59 @@ export function drawSheet(box: HTMLElement, shown: readonly TextStep[], all: rea
   );
 }
 
-/** Calls `fill` when a page is about to be printed, and `empty` afterwards. Returns a function that ends it. */
-export function whilePrinting(page: Window, fill: () => void, empty: () => void): () => void {
+/** More steps than these cannot be read on one slide. */
+const MOST_ON_A_SLIDE = 4;
+
+/** The steps for a slide that gets only one page: the last few, and none that answers a question. */
+export function stepsForOnePage(steps: readonly TextStep[]): readonly TextStep[] {
+  const question = steps.find(({ options }) => options?.length);
+  return question === undefined ? steps.slice(-MOST_ON_A_SLIDE) : [question];
+}
+
+/** A copy of a slide as it looks now. Its figures are plain elements, which no script brings to life again. */
+function stillCopyOf(slide: Element): Element {
+  const copy = slide.cloneNode(true) as Element;
+  const copies = copy.querySelectorAll('raftarium-figure');
+  for (const [i, { shadowRoot }] of slide.querySelectorAll('raftarium-figure').entries()) {
+    const still = slide.ownerDocument.createElement('div');
+    still.dataset.raftSlide = '';
+    figureRootOf(still).append(...[...(shadowRoot?.children ?? [])].map((child) => child.cloneNode(true)));
+    copies[i].replaceWith(still);
+  }
+  for (const source of copy.querySelectorAll('[data-raft-source], script')) source.remove();
+  return copy;
+}
+
+/** Marp prints each slide once. So while it prints, a copy of the slide stands before it for each step but the last. */
+export function printPageForEachStep(host: Element, steps: readonly TextStep[], draw: (step: TextStep) => void): void {
+  const slide = host.closest('svg[data-marpit-svg]');
+  if (slide === null) return;
+  for (const step of steps) {
+    draw(step);
+    if (step === steps.at(-1)) return;
+    const copy = stillCopyOf(slide);
+    slide.before(copy);
+    host.ownerDocument.defaultView?.addEventListener('afterprint', () => copy.remove(), { once: true });
+  }
+}
+
+/**
+ * Calls `fill` when a page is about to be printed, and `empty` afterwards. Returns a function that ends it.
+ * `hasPages` is false where a tool only takes pictures of the page in its styles for print.
+ */
+export function whilePrinting(page: Window, fill: (hasPages: boolean) => void, empty: () => void): () => void {
   const paper = page.matchMedia('print');
   const listening = new AbortController();
-  const follow = () => (paper.matches ? fill() : empty());
-  page.addEventListener('beforeprint', fill, listening);
+  let isPrinting = false;
+  const follow = ({ type }: Event) => {
+    if (isPrinting && type !== 'afterprint') return;
+    isPrinting = type === 'beforeprint';
+    if (isPrinting || paper.matches) fill(isPrinting);
+    else empty();
+  };
+  page.addEventListener('beforeprint', follow, listening);
   page.addEventListener('afterprint', follow, listening);
   paper.addEventListener('change', follow, listening);
-  if (paper.matches) fill();
+  if (paper.matches) fill(false);
   return () => listening.abort();
 }

@@ -3,7 +3,7 @@ import type { CompiledScenario } from '../../engine/scenario-text';
 import type { FigureWords } from '../../i18n/figure-texts';
 import { useBrowserLayoutEffect } from '../../ui/useBrowserLayoutEffect';
 import type { FigurePlayer } from './figure-player';
-import { drawSheet, whilePrinting } from './print';
+import { drawSheet, printPageForEachStep, stepsForOnePage, whilePrinting } from './print';
 import { letProseDrive } from './prose';
 import { fillSlide, hasPageForEachStep, isExportOfSlidev, letDeckDrive, slideOf } from './slides';
 
@@ -35,9 +35,11 @@ export function useHostPage(
     if (play === 'loop' && steps.length > 1 && !prefersReducedMotion()) player.setLooping(true);
 
     const sheet = element.querySelector('.figure__sheet') as HTMLElement;
-    const print = () => {
-      const isOne = play === 'still' || hasPageForEachStep(host);
-      drawSheet(sheet, isOne ? [player.state().step] : steps, steps, texts.stage);
+    const draw = (...shown: typeof steps) => drawSheet(sheet, shown, steps, texts.stage);
+    const print = (hasPages = false) => {
+      if (play === 'still' || hasPageForEachStep(host)) return draw(player.state().step);
+      draw(...(slide === null ? steps : stepsForOnePage(steps)));
+      if (hasPages) printPageForEachStep(host, steps, draw);
     };
     if (isExportOfSlidev(host)) {
       sheet.classList.add('is-shown');
