@@ -141,3 +141,14 @@ test('a lab run is announced at its start and end, and keeps the focus', async (
   expect(await heardUntil(page, /^Done/)).toEqual(['Running 400 trials.', 'Done: 400 of 400 trials']);
   await expect(page.getByRole('group', { name: 'Run', exact: true })).toBeFocused();
 });
+
+test('a step is told as it is shown: the words that the servers hold, and nothing of leaders or terms', async ({
+  page,
+}) => {
+  await page.goto('./#story=tour&cue=disagree');
+  const words = page.getByRole('region', { name: 'The cluster in words' });
+  await expect(words).toContainText('holds tea');
+  await expect(words).toContainText('holds milk');
+  await expect(words).not.toContainText(/lead|follow|term/);
+  await expect(page.locator('#root [data-server="1"] .hit')).toHaveAccessibleName(/^S1, holds \w+$/);
+});

@@ -50,7 +50,12 @@ function marksOfServer(scene: StageScene, server: ServerView, isCounting: boolea
     layer: LAYER.bodies,
     ...{ id, x, y, r: layout.r, opacity, role, status, apart, showsRole, term },
     name: scene.nameOf(id),
-    description: describeServer(state, texts, note ?? logDescription(scene, server)),
+    description: describeServer(
+      state,
+      texts,
+      [valueDescription(scene, server), note ?? logDescription(scene, server)],
+      scene.view.without,
+    ),
     hint: scene.view.subject === undefined && scene.shows('terms') ? serverHint(server, texts) : '',
     letter: texts.letters[role],
     formerLook: showsRole || before === 'crashed' ? (before ?? '') : 'follower',
@@ -64,12 +69,18 @@ function marksOfServer(scene: StageScene, server: ServerView, isCounting: boolea
 }
 
 /** The log is drawn without words that a screen reader could read. */
-function logDescription(scene: StageScene, { log, commitIndex }: ServerView): string | null {
-  if (!scene.shows('logs') || log.index === 0) return null;
-  const terms: string[] = [];
-  for (let entry = log; entry.previous !== null && terms.length < 14; entry = entry.previous)
-    terms.unshift([scene.kit.hasRoles ? entry.term : '', scene.labelOf(entry)].join(' ').trim());
-  return scene.texts.verdicts.log(terms, commitIndex);
+function logDescription(scene: StageScene, { log, commitIndex }: ServerView): string {
+  if (!scene.shows('logs') || (log.index === 0 && scene.shows('indexes'))) return '';
+  const hasTerms = scene.kit.hasRoles && scene.shows('terms');
+  const entries: string[] = [];
+  for (let entry = log; entry.previous !== null && entries.length < 14; entry = entry.previous)
+    if (!scene.isLeftOut(entry)) entries.unshift([hasTerms ? entry.term : '', scene.labelOf(entry)].join(' ').trim());
+  return scene.texts.verdicts.log(entries, scene.shows('commit') ? scene.columnAt(log, commitIndex) : null);
+}
+
+function valueDescription(scene: StageScene, { values, status }: ServerView): string {
+  if (!scene.shows('values') || status === 'crashed' || (values.size === 0 && scene.shows('keys'))) return '';
+  return scene.texts.holds([...values].slice(-3).map((held) => scene.valueLabel(...held)));
 }
 
 function labelMarks(

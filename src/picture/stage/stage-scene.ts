@@ -188,12 +188,12 @@ export class StageScene {
     return this.isLeftOut(entry) ? null : this.columnAt(entry, entry.index);
   }
 
-  private isLeftOut({ command, previous }: Entry): boolean {
+  isLeftOut({ command, previous }: Entry): boolean {
     return command.type === 'noop' && previous !== null && !this.shows('indexes');
   }
 
   /** The column of an index, which may lie past the end of the log. */
-  private columnAt(log: Entry, index: LogIndex): number {
+  columnAt(log: Entry, index: LogIndex): number {
     if (this.shows('indexes')) return index;
     let column = index;
     for (let entry: Entry | null = log; entry !== null; entry = entry.previous)

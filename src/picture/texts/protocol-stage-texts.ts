@@ -34,7 +34,7 @@ export function protocolStageTexts(
       states: statesWith(999),
       usualStates: statesWith(99),
       pausedRole: () => words.status.paused,
-      describe: (id: number, state: string, _: number, rest: readonly string[]) =>
+      describe: (id: number, state: string, _: number | null, rest: readonly string[]) =>
         common.parts([common.server(id), state, ...rest]),
       verdicts: { ...stage.verdicts, envelopes: words.envelopes },
       message: words.messageMarks,

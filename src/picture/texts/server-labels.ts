@@ -1,4 +1,5 @@
 import type { ServerView } from '../../engine/trace/frame-types';
+import type { StagePart } from '../../engine/trace/step-subject';
 import type { StageServerState } from '../stage/server-state';
 import type { StageTexts } from '../stage/stage-types';
 
@@ -39,13 +40,20 @@ export function serverHint({ votedFor, commitIndex, status }: ServerView, texts:
   return [vote, status === 'crashed' ? '' : texts.commit(commitIndex)].filter(Boolean).join(' · ');
 }
 
-/** The description for screen readers. */
-export function describeServer(server: StageServerState, texts: StageTexts, note: string | null = null): string {
+/** The description for screen readers. It leaves out what the picture leaves out. */
+export function describeServer(
+  server: StageServerState,
+  texts: StageTexts,
+  notes: readonly string[],
+  without: readonly StagePart[] = [],
+): string {
   const { id, term, isolated, waiting, status, role, membership, half, handsOverTo } = server;
-  const state = status === 'paused' ? texts.pausedRole(role) : serverStateText(server, texts);
+  const hasRoles = !without.includes('roles');
+  const standing = status === 'paused' && hasRoles ? texts.pausedRole(role) : serverStateText(server, texts);
+  const state = hasRoles || status !== 'up' ? standing : '';
   const rest: string[] = [];
   const counted = tally(server, texts);
-  if (counted !== null) rest.push(counted);
+  if (counted !== null && hasRoles) rest.push(counted);
   if (membership !== 'voter' && (status !== 'up' || !state.includes(texts.standing[membership]))) {
     rest.push(texts.standing[membership]);
   }
@@ -53,8 +61,7 @@ export function describeServer(server: StageServerState, texts: StageTexts, note
   if (handsOverTo !== null) rest.push(texts.handsOver(handsOverTo));
   if (isolated) rest.push(texts.isolated);
   if (waiting > 0) rest.push(texts.waiting(waiting));
-  if (note) rest.push(note);
-  return texts.describe(id, state, term, rest);
+  return texts.describe(id, state, without.includes('terms') ? null : term, [...rest, ...notes.filter(Boolean)]);
 }
 
 const none = () => '';

@@ -1,11 +1,15 @@
 import { SECOND } from '../../engine/sim';
-import { describeFrameForScreenReader } from '../../engine/trace/explain/describe-frame';
+import { describeFrameForScreenReader, describeNetwork } from '../../engine/trace/explain/describe-frame';
 import { isNarratedInRounds } from '../../engine/trace/explain/protocol-rounds';
 import { SCREEN_READER_TEXTS, useTexts } from '../../i18n';
+import { stagePicture } from '../../picture/stage/stage-picture';
+import type { StageTexts } from '../../picture/stage/stage-types';
+import type { StageMoment, StagePart } from '../../picture/stage/stage-view';
 import { lazyComponent } from '../loading/lazy-component';
 import { useAnnouncement, useAppState, useAppStore } from '../store';
 import { ProtocolTextsProvider } from '../texts/ProtocolTextsProvider';
 import { EventSounds } from './EventSounds';
+import { useShownView } from './shown-view';
 
 const SpokenRounds = lazyComponent(
   async () => (await import('../explain/ProtocolRoundAnnouncer')).ProtocolRoundAnnouncer,
@@ -31,6 +35,15 @@ export function ScreenReaderText({ announces }: ScreenReaderProps) {
   );
 }
 
+/** The full description speaks of these. A step that does without one is told as the stage draws it. */
+const JARGON: readonly StagePart[] = ['roles', 'terms', 'indexes'];
+
+/** What a server says of itself does not depend on the size. */
+const serversOnStage = (moment: StageMoment, texts: StageTexts): string[] =>
+  stagePicture(moment, null, { texts, size: { width: 800, height: 600 } }).marks.flatMap((mark) =>
+    mark.type === 'server' && moment.view.focus?.servers.includes(mark.id) !== false ? (mark.description ?? []) : [],
+  );
+
 /** The description of the cluster, updated once a second while playing. */
 function Description() {
   const store = useAppStore();
@@ -40,9 +53,18 @@ function Description() {
     playback.playing ? Math.floor(playback.time / (playback.rate * SECOND)) : playback.time,
   );
   useAppState((state) => state.session.revision);
+  const view = useShownView();
+  const moment = {
+    trace: store.getState().session.trace,
+    time: store.time(),
+    view: { ...view, arrangement: 'rows' },
+  } as const;
+  const sentences = view.without?.some((part) => JARGON.includes(part))
+    ? [...serversOnStage(moment, texts.stage), ...describeNetwork(store.frame(), words.describe)]
+    : describeFrameForScreenReader(store.frame(), words.describe);
   return (
     <section className="unseen" aria-label={texts.app.regions.describe}>
-      {describeFrameForScreenReader(store.frame(), words.describe).map((sentence, i) => (
+      {sentences.map((sentence, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: sentences have no other identity.
         <p key={i}>{sentence}</p>
       ))}

@@ -6,6 +6,7 @@ import type { Arrangement, StageMove, StageView } from '../../picture/stage/stag
 import { subscribeToNothing } from '../../ui/useStoreSelector';
 import { useReducedMotion } from '../layout/document-hooks';
 import { useRaftGroups } from '../raft/useRaftGroups';
+import { useShareView } from '../screen-reader/shown-view';
 import type { Step } from '../steps/step';
 import { type StepPlayer, toldStepIndex } from '../steps/step-player';
 import { pictureOfRun, stageMoveOf, viewOfStep } from '../steps/step-stage';
@@ -44,6 +45,7 @@ export function LiveStage<S extends Step>({ player, view: changes, overlay, ...h
   // Once the reader has moved on from a step, its sentence no longer says what to look at.
   const isAway = motion === null && time !== step?.time;
   const view = { ...own, ...(isAway && { subject: undefined, focus: null }), ...changesAt(step) };
+  useShareView(view);
   const glide = useGlide(view.arrangement, !player && !reducedMotion);
   let move: StageMove | null = null;
   if (player && motion !== null) {

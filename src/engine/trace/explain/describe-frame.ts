@@ -155,7 +155,7 @@ function describeMessages(messages: readonly MessageView[], words: FrameDescript
   return [words.messages(counts, messages)].flat();
 }
 
-function describeNetwork({ network, servers }: Frame, words: FrameDescriptionTexts): string[] {
+export function describeNetwork({ network, servers }: Frame, words: FrameDescriptionTexts): string[] {
   const ids = servers.map(({ id }) => id);
   const sentences: string[] = [];
   const groups = groupsOf(network, ids);

@@ -255,7 +255,8 @@ export const decisionCardTexts = {
   counted: (what: 'running' | 'votes' | number, ids: readonly number[]): string =>
     `${typeof what === 'number' ? `confirmed entry ${what}` : what}: ${ids.map(server).join(' ') || 'none'}`,
   /** For screen readers. */
-  log: (entries: readonly string[], commit: number): string => `log: ${entries.join(', ')}; commit ${commit}`,
+  log: (entries: readonly string[], commit: number | null): string =>
+    `log: ${entries.join(', ') || 'empty'}${commit === null ? '' : `; commit ${commit}`}`,
   hold: (entry: string): string => `copies of ${entry}`,
   votedFor: (id: number): string => `voted for ${server(id)}`,
   share: (count: number, all: number, isMajority: boolean): string =>

@@ -67,8 +67,9 @@ const stage = {
   waiting: (count: number): string => `${plural(count, 'message')} waiting`,
   isolated: 'isolated',
   /** The accessible name of a server: "S3, leader, term 4". */
-  describe: (id: number, state: string, term: number, rest: readonly string[]): string =>
-    [server(id), state.toLowerCase(), `term ${term}`, ...rest].join(', '),
+  describe: (id: number, state: string, term: number | null, rest: readonly string[]): string =>
+    [server(id), state.toLowerCase(), term !== null && `term ${term}`, ...rest].filter(Boolean).join(', '),
+  holds: (values: readonly string[]): string => `holds ${values.join(' and ') || 'nothing'}`,
   message: messageSymbolNames,
   verdicts: decisionCardTexts,
   /** The accessible name of a message: "Vote granted from S2 to S3, term 4". */

@@ -238,7 +238,7 @@ export const decisionCardTexts: DecisionCardTexts = {
   majorityIs: (needed, all) => `${all} 个中要 ${needed} 个才过半`,
   counted: (what, ids) =>
     `${typeof what === 'number' ? `确认条目 ${what}` : { running: '在运行', votes: '投了票' }[what]}：${ids.map(server).join(' ') || '无'}`,
-  log: (entries, commit) => `日志：${entries.join('、')}；已提交至 ${commit}`,
+  log: (entries, commit) => `日志：${entries.join('、') || '空'}${commit === null ? '' : `；已提交至 ${commit}`}`,
   hold: (entry) => `存有${/^\w/.test(entry) ? ' ' : ''}${entry}`,
   votedFor: (id) => `投给了 ${server(id)}`,
   share: (count, all, isMajority) => `${count}/${all}，${isMajority ? '已过半' : '不过半'}`,

@@ -42,7 +42,9 @@ const stage: Stage = {
   handsOver: (id) => `→ ${server(id)}`,
   waiting: (count) => `${count} 条消息等待处理`,
   isolated: '已隔离',
-  describe: (id, state, term, rest) => [server(id), state, `任期 ${term}`, ...rest].join('，'),
+  describe: (id, state, term, rest) =>
+    [server(id), state, term !== null && `任期 ${term}`, ...rest].filter(Boolean).join('，'),
+  holds: (values) => (values.length === 0 ? '什么也没存' : `存着 ${values.join('、')}`),
   message: messageSymbolNames,
   verdicts: decisionCardTexts,
   describeMessage: ({ kind, term, entries, isDoomed, message: { from, to } }) =>
