@@ -9,6 +9,7 @@ import { type Browser, expect, firefox, webkit } from '@playwright/test';
 export interface BrowserTab {
   goto(url: string): Promise<unknown>;
   evaluate(expression: string): Promise<unknown>;
+  screenshot(): Promise<Buffer>;
   close(): Promise<void>;
 }
 
@@ -19,7 +20,12 @@ const findOnPath = (...commands: string[]): string | undefined =>
 
 async function tabOf(browser: Browser): Promise<BrowserTab> {
   const page = await browser.newPage({ storageState: undefined });
-  return { goto: (url) => page.goto(url), evaluate: (code) => page.evaluate(code), close: () => browser.close() };
+  return {
+    goto: (url) => page.goto(url),
+    evaluate: (code) => page.evaluate(code),
+    screenshot: () => page.screenshot(),
+    close: () => browser.close(),
+  };
 }
 
 /** Without the options that the configuration has for Chromium. */
@@ -52,7 +58,10 @@ async function freePort(): Promise<number> {
 async function openWebKitGtk(driver: string, xvfb: string): Promise<BrowserTab> {
   const port = await freePort();
   // In a process group of its own, so that the display and the browser end with it.
-  const child = spawn(xvfb, ['--auto-servernum', driver, `--port=${port}`], { detached: true, stdio: 'ignore' });
+  const child = spawn(xvfb, ['--auto-servernum', '--server-args=-screen 0 1280x1024x24', driver, `--port=${port}`], {
+    detached: true,
+    stdio: 'ignore',
+  });
   const stop = () => void process.kill(-(child.pid as number));
   const call = async (method: string, path: string, body?: object) => {
     const response = await fetch(`http://127.0.0.1:${port}${path}`, { method, body: body && JSON.stringify(body) });
@@ -63,9 +72,11 @@ async function openWebKitGtk(driver: string, xvfb: string): Promise<BrowserTab> 
   try {
     await expect(() => call('GET', '/status')).toPass({ timeout: 30_000 });
     const session = `/session/${(await call('POST', '/session', { capabilities: {} })).sessionId}`;
+    await call('POST', `${session}/window/rect`, { width: 1280, height: 840 });
     return {
       goto: (url) => call('POST', `${session}/url`, { url }),
       evaluate: (code) => call('POST', `${session}/execute/sync`, { script: `return ${code}`, args: [] }),
+      screenshot: async () => Buffer.from(await call('GET', `${session}/screenshot`), 'base64'),
       close: () => call('DELETE', session).finally(stop),
     };
   } catch (error) {

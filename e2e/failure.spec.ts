@@ -1,7 +1,9 @@
 import type { Page } from '@playwright/test';
 import {
   expect,
+  goTo,
   openAt,
+  openPage,
   pageState,
   quietRun,
   runPaletteCommand,
@@ -88,5 +90,47 @@ test('after an exception in the animation clock, the page explains it, and the r
   await waitForPaint(page);
   expect(page.url()).toBe(state);
   expect(faults.length).toBeGreaterThan(0);
+  faults.length = 0;
+});
+
+test('the error of an injected script leaves the page alone; after our own, a reader goes on at the same step', async ({
+  page,
+  faults,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openPage(page, '#story=partition');
+  await page.evaluate(`setTimeout(() => wallet.address); void Promise.reject(new Error('no wallet'))`);
+  await page.evaluate(`setTimeout(() => wallet.address)\n//# sourceURL=${page.url().split('#')[0]}`);
+  await expect.poll(() => faults.length).toBe(3);
+  const progress = page.getByRole('slider');
+  for (const step of ['2', '3']) {
+    await page.keyboard.press('ArrowRight');
+    await expect(progress).toHaveAttribute('aria-valuenow', step);
+  }
+  await page.evaluate(`setTimeout(() => ours.fails)\n//# sourceURL=${new URL('assets/ours.js', page.url())}`);
+  await expect(page.getByRole('alert').getByRole('link')).toHaveAttribute('href', /#story=partition&cue=/);
+  await page.getByRole('button', { name: 'Continue from here' }).click();
+  await expect(progress).toHaveAttribute('aria-valuenow', '3');
+  faults.length = 0;
+});
+
+test('“Try again” reloads if a file is gone since a redeployment, but not without a network', async ({
+  page,
+  faults,
+}) => {
+  await openPage(page, '#home');
+  let isOld = true;
+  await page.route(/assets\/LabPage-/, (route) => (isOld ? route.fulfill({ status: 404 }) : route.continue()));
+  await page.route(/\/raftarium\/$/, (route) => {
+    if (route.request().isNavigationRequest()) isOld = false;
+    return route.continue();
+  });
+  await goTo(page, '#lab');
+  const again = page.getByRole('button', { name: 'Try again' });
+  await page.route(/\/raftarium\/$/, (route) => route.abort(), { times: 1 });
+  await Promise.all([page.waitForEvent('requestfailed', (request) => request.method() === 'HEAD'), again.click()]);
+  expect(isOld).toBe(true);
+  await again.click();
+  await expect(page.locator('a[href^="#lab="]').first()).toBeVisible();
   faults.length = 0;
 });

@@ -28,6 +28,18 @@ const serveAxe: Plugin = {
   },
 };
 
+/** `phone.html?ADDRESS` shows a page at the size of an iPhone's, which no window of WebKitGTK can have. */
+const servePhone: Plugin = {
+  name: 'serve-phone',
+  configurePreviewServer: ({ middlewares }) => {
+    middlewares.use(`${BASE}phone.html`, (_, response) => {
+      response.setHeader('Content-Type', 'text/html');
+      response.end(`<!doctype html><body style="margin:0"><iframe width="390" height="664" style="border:0"></iframe>
+        <script>document.querySelector('iframe').src = './' + decodeURIComponent(location.search.slice(1))</script>`);
+    });
+  },
+};
+
 /** Serves the built page for the journeys, under a sub-path and with no policy but its own. */
 export async function serveBuiltSite(): Promise<{ url: string; close: () => Promise<void> }> {
   const server = await preview({
@@ -35,7 +47,7 @@ export async function serveBuiltSite(): Promise<{ url: string; close: () => Prom
     base: BASE,
     logLevel: 'error',
     preview: { host: '127.0.0.1', port: 0 },
-    plugins: [keepAssets, serveAxe],
+    plugins: [keepAssets, serveAxe, servePhone],
   });
   const url = server.resolvedUrls?.local[0];
   if (!url) throw new Error('The preview server has no address.');

@@ -29,13 +29,26 @@ const FEATURE_DETECTED = new Set([
   'isConfigSupported',
   'encodeQueueSize',
   'copyTo',
-  // `full-screen.ts`
+  'EncodedVideoChunk',
+  // Mediabunny, and what only its audio uses
+  'Duration',
+  'transferToFixedLength',
+  'suppressed',
+  'SuppressedError',
+  'Symbol.dispose',
+  'Symbol.asyncDispose',
+  'imageSmoothingQuality',
+  'AudioData',
+  'EncodedAudioChunk',
+  // Full screen, and a lecture's screen that stays on
+  'wakeLock',
   'fullscreenEnabled',
   'fullscreenElement',
   'requestFullscreen',
   'exitFullscreen',
   // React
   'Profiler',
+  'popover',
   'navigation',
   'canIntercept',
   'currentEntry',
@@ -58,6 +71,7 @@ const FEATURE_DETECTED = new Set([
   'Error.captureStackTrace',
   // CodeMirror
   'targetTouches',
+  'contextmenu',
   'EditContext',
   'characterboundsupdate',
   'textformatupdate',

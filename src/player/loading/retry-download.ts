@@ -15,6 +15,7 @@ export function retryDownload(retry: () => void): void {
   const reload = async () => {
     if (await canReload()) window.location.reload();
   };
-  window.addEventListener('vite:preloadError', reload, { once: true, signal: AbortSignal.timeout(RETRY_MS) });
+  window.addEventListener('vite:preloadError', reload, { once: true });
+  setTimeout(() => window.removeEventListener('vite:preloadError', reload), RETRY_MS);
   retry();
 }

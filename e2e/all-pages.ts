@@ -1,0 +1,40 @@
+/** Every kind of page. Of chapters, challenges and questions, a seeded sample. */
+import { CHALLENGES } from '../src/lessons/challenges/catalogue.ts';
+import { CHAPTERS } from '../src/lessons/chapters/catalogue.ts';
+import { FAQ_QUESTIONS } from '../src/lessons/questions/index.ts';
+import type { Route } from '../src/player/route.ts';
+import { randomSample } from '../src/testing/seeded-sample.ts';
+
+const STAGE = '[data-server="1"]';
+
+/** Typed by route, so that a new page has to be listed. Each address comes with something that only that page shows. */
+export const PAGES: Readonly<Record<Route['page'], readonly (readonly [address: string, selector: string])[]>> = {
+  home: [['#home', `.hero ${STAGE}`]],
+  learn: [['#learn', 'a[href^="#story="]']],
+  story: randomSample(CHAPTERS, 3).map(({ id }) => [`#story=${id}`, '.narration__caption']),
+  play: [
+    ['#play', STAGE],
+    ['#protocol=paxos', STAGE],
+  ],
+  challenges: [['#challenges', 'a[href^="#challenge="]']],
+  challenge: randomSample(CHALLENGES, 3).map(({ id }) => [`#challenge=${id}`, 'main form']),
+  summary: [['#summary=commit', '.summary__figure .stage-svg']],
+  levels: [['#levels', `main:has(.opening ${STAGE}) a[href^="#server="]`]],
+  server: [['#server=restart', STAGE]],
+  write: [['#write=commitEntries', '.cm-editor']],
+  example: [['#example', '.log-questions']],
+  questions: [
+    ['#questions', `main:has(.opening ${STAGE}) a[href^="#question="]`],
+    ...randomSample(FAQ_QUESTIONS, 2).map(({ id }) => [`#question=${id}`, '.question__answer'] as const),
+  ],
+  lab: [['#lab', `main:has(.opening ${STAGE}) a[href^="#lab="]`]],
+  embed: [['#embed', 'iframe']],
+  lecture: [['#lecture=leader-election', STAGE]],
+  teach: [['#teach', `main:has(.opening ${STAGE}) a[href^="#handout="]`]],
+  course: [['#course=weeks', 'main h1']],
+  handout: [['#handout=leader-election', '.server-body']],
+  sheet: [['#sheet=near-tie.3,healing.1', 'main h1']],
+  quiz: [['#quiz=near-tie.3,healing.1', 'main h1']],
+  // It needs a server: class.spec.ts starts one.
+  class: [],
+};

@@ -1,0 +1,120 @@
+/** WebKit lays some boxes out differently, but only in a page that loads at a phone's size: resizing hides it. */
+import { writeFileSync } from 'node:fs';
+import { expect, test } from '@playwright/test';
+import { CHAPTERS } from '../src/lessons/chapters/catalogue.ts';
+import { PAGES } from './all-pages.ts';
+import { openWebKit } from './browser-engines.ts';
+
+const SERVER = '.server-body';
+
+const WITH_SERVERS = [
+  '#story=tour',
+  '#story=tour&cue=disagree',
+  ...CHAPTERS.map(({ id }) => `#story=${id}`),
+  '#challenge=near-tie',
+  'embed.html?seed=3',
+  'embed.html?scenario=split-vote&t=368&views=cluster,log,inspector',
+  'embed.html?story=tour',
+  'embed.html?story=partition',
+  'embed.html?challenge=near-tie',
+  'embed.html?challenge=write-grant-vote',
+  'embed.html?lecture=leader-election',
+  'article.html',
+];
+
+/** Runs in the page around the phone. */
+function faultsOnPhone(selector: string): string[] {
+  const page = window.frames[0].document;
+  const roots = [page, ...[...page.querySelectorAll('raftarium-figure')].flatMap(({ shadowRoot }) => shadowRoot ?? [])];
+  const all = (wanted: string) =>
+    roots.flatMap((root) => [...root.querySelectorAll(wanted)]).filter((one) => one.getClientRects().length > 0);
+  const heightOf = (one: Element | null) => one?.getBoundingClientRect().height ?? 0;
+  if (all('[data-prerendered], [aria-busy=true]').length > 0) return ['it is loading'];
+  if (!all(selector).some((one) => heightOf(one) > 10)) return [`it has no ${selector}`];
+  return [
+    ...all('.stage, .figure__stage')
+      .filter((stage) => heightOf(stage) < 60 || heightOf(stage.querySelector('.server-body')) < 5)
+      .map((stage) => `the stage in .${stage.parentElement?.className} shows no servers`),
+    ...all('.term')
+      .filter((term) => getComputedStyle(term).textDecorationLine !== 'underline')
+      .map((term) => `“${term.textContent}” has no underline`),
+    ...(page.documentElement.scrollWidth > 390 ? ['it is too wide'] : []),
+  ];
+}
+
+test('in WebKit at 390 × 664, every kind of page, embed and figure draws its servers', async ({ baseURL }, info) => {
+  test.setTimeout(900_000);
+  const tab = await openWebKit();
+  if (tab === null) return test.skip(true, 'WebKit is not installed.');
+  const pages = new Map([...Object.values(PAGES).flat(), ...WITH_SERVERS.map((address) => [address, SERVER] as const)]);
+  const softly = expect.configure({ soft: true, timeout: 20_000 });
+  try {
+    for (const [address, selector] of pages) {
+      await tab.goto(`${baseURL}phone.html?${encodeURIComponent(address)}`);
+      await softly.poll(() => tab.evaluate(`(${faultsOnPhone})(${JSON.stringify(selector)})`), address).toEqual([]);
+      writeFileSync(info.outputPath(`${address.replace(/\W+/g, '_')}.png`), await tab.screenshot());
+    }
+  } finally {
+    await tab.close();
+  }
+});
+
+test.describe('with a touch screen, and without what iOS 16.4 lacks', () => {
+  test.use({ viewport: { width: 390, height: 664 }, isMobile: true, hasTouch: true });
+  test.beforeEach(({ page }) =>
+    page.addInitScript(`
+      for (const name of ['fullscreenEnabled', 'fullscreenElement', 'exitFullscreen']) delete Document.prototype[name];
+      delete Element.prototype.requestFullscreen;
+      delete HTMLElement.prototype.showPopover;
+      delete URL.canParse;
+      const { replaceSync } = CSSStyleSheet.prototype;
+      CSSStyleSheet.prototype.replaceSync = function (css) { replaceSync.call(this, css.replaceAll('light-dark', 'unknown')) };`),
+  );
+
+  test('no field makes iOS zoom, and every picture can be pinched larger', async ({ page }) => {
+    for (const [address, selector] of [...Object.values(PAGES).flat(), ['#story=tour', SERVER]]) {
+      await page.goto(`./${address}`);
+      await expect(page.locator('#root').locator(selector).first()).toBeAttached();
+      const small = await page
+        .locator('input:not([type=radio], [type=checkbox], [type=range], [type=file]), select, textarea, .cm-content')
+        .evaluateAll((all) =>
+          all.filter((one) => Number.parseFloat(getComputedStyle(one).fontSize) < 16).map((one) => one.className),
+        );
+      const rigid = await page
+        .locator(':has(.server-body)')
+        .evaluateAll((all) =>
+          all
+            .filter((one) => !/auto|manipulation|pinch/.test(getComputedStyle(one).touchAction))
+            .map((one) => one.getAttribute('class')),
+        );
+      expect.soft({ small, rigid }, address).toEqual({ small: [], rigid: [] });
+    }
+  });
+
+  test('a glossary word opens and closes, and the keys for full screen and QR code do no harm', async ({ page }) => {
+    await page.goto('./#story=leader-election');
+    const [term, card] = [page.locator('#root .term').first(), page.locator('.term-card')];
+    await term.tap();
+    await expect(card).toBeInViewport({ ratio: 1 });
+    await page.keyboard.press('Escape');
+    await expect(term).toBeFocused();
+    await term.tap();
+    await page.touchscreen.tap(4, 300);
+    await expect(card).toHaveCount(0);
+    for (const address of ['#play', '#lecture=leader-election']) {
+      await page.goto('about:blank');
+      await page.goto(`./${address}`, { waitUntil: 'networkidle' });
+      await page.keyboard.type('fq', { delay: 500 });
+      expect(await page.pageErrors()).toEqual([]);
+      await expect(page.locator('.failure')).toHaveCount(0);
+    }
+  });
+
+  test('a figure has its colours, light and dark', async ({ page }) => {
+    await page.goto('article.html');
+    const leader = page.getByRole('figure', { name: 'A write' }).locator('.look-leader .server-body').first();
+    await expect(leader).toHaveCSS('fill', 'rgb(18, 62, 178)');
+    await page.emulateMedia({ colorScheme: 'dark' });
+    await expect(leader).toHaveCSS('fill', 'rgb(95, 146, 244)');
+  });
+});
