@@ -38,3 +38,24 @@ test('says why it cannot answer', () => {
   expect(() => ask('A: 1\nB: one')).toThrow(/^Line 2: /);
   expect(() => readRun(`${TABLE}\nelect A`)).toThrow(/^Line 4: A cannot win/);
 });
+
+test('tells what happened where the questions do not apply', () => {
+  const { happened = [], possible } = ask(
+    'without leadership-check\nA: 1:x←1 |, leader\nB: 1\nC: 1\ncut A\nelect B\nwrite x←2 at B\nread x at A, from client 2',
+  );
+  expect(possible).toEqual({ answer: 'unknown', why: 'These questions do not apply while a rule is off.' });
+  expect(happened.slice(-6)).toMatchObject([
+    { server: 'B', what: 'isAskedToWrite', client: 1, command: 'x←2' },
+    { server: 'B', what: 'commits', index: 2 },
+    { server: 'B', what: 'answers', client: 1 },
+    { server: 'A', what: 'isAskedToRead', client: 2, term: 1 },
+    { server: 'A', what: 'answers', value: '1' },
+    { server: 'A', what: 'breaks', property: 'linearizability' },
+  ]);
+});
+
+test('counts steps through all scenes', () => {
+  expect(ask(`servers 3\n> a\nscene\n${TABLE}\n> b`, { step: 2 }).table).toBe(TABLE);
+});
+
+test('a faulty line in Chinese is named', () => expect(() => readRun('3 个节点\nS1 挂掉')).toThrow(/^Line 2: /));

@@ -10,8 +10,9 @@ import {
 } from './engine/log-questions';
 import { type AnswerReport, reportOf } from './engine/log-questions/report';
 import { detectProtocol } from './engine/protocols/detect-protocol';
+import type { RaftOptions } from './engine/raft';
 import {
-  compileScenario,
+  compileLesson,
   isImpossibleRow,
   isScenarioText,
   type LogTable,
@@ -19,7 +20,7 @@ import {
   printTable,
 } from './engine/scenario-text';
 import { linkFragmentOf, runFromText } from './engine/share/parse-run-text';
-import { runOfRaftGroup } from './engine/sim';
+import { type Run, runOfRaftGroup } from './engine/sim';
 import { frameAt } from './engine/trace/frame-at';
 import { createTrace } from './engine/trace/trace-operations';
 import { answerTexts as englishAnswers } from './i18n/en/scenario-text/answers';
@@ -42,7 +43,7 @@ export interface AskReport extends AnswerReport {
   readonly table: string;
   /** What was passed over, read in one of two ways, or assumed. */
   readonly notes: readonly string[];
-  /** Of a scenario that gives times or waits: up to the step, or else to its end. */
+  /** Up to the step or instant, or else to the end. A table alone has none. */
   readonly happened?: readonly Happening[];
 }
 
@@ -55,7 +56,7 @@ type Texts = typeof ASK_TEXTS.en;
 
 /**
  * Can these logs happen, who can win the next election, and which entries are safe? Judges a scenario's text, or the
- * instant of a link. Throws a RangeError if the text is invalid or the questions do not apply.
+ * instant of a link. Throws a RangeError if the text is invalid or there is nothing to tell.
  */
 export function ask(text: string, { language = 'en', step }: AskOptions = {}): AskReport {
   if (!Object.hasOwn(ASK_TEXTS, language)) throw new RangeError('language must be en or zh');
@@ -63,14 +64,23 @@ export function ask(text: string, { language = 'en', step }: AskOptions = {}): A
   const isRun = !isScenarioText(text) && (/^\s*\{/.test(text) || (linkFragmentOf(text) ?? '').includes('='));
   if (!isRun) return askScenario(text, step, texts);
   if (step !== undefined) throw new RangeError('step is for the text of a scenario; a link has its own instant');
-  return judge(tableOfRun(text), texts.about.instant, [], texts);
+  return askRun(text, texts);
 }
 
-function judge(table: LogTable | NotApplicable, about: string, notes: readonly string[], texts: Texts): AskReport {
-  if (typeof table === 'string') throw new RangeError(texts.notApplicable[table]);
+type Told = Pick<AskReport, 'about' | 'notes' | 'happened'>;
+
+const NO_ANSWERS = { table: '', electable: [], servers: [], entries: [] };
+
+function judge(table: LogTable | NotApplicable, told: Told, texts: Texts): AskReport {
+  if (typeof table === 'string') {
+    const why = texts.notApplicable[table];
+    if (!told.happened?.length) throw new RangeError(why);
+    return { ...told, ...NO_ANSWERS, possible: { answer: 'unknown', why } };
+  }
+  const { notes } = told;
   const assumed = assumedTermsOf(table);
   return {
-    about,
+    ...told,
     table: printTable(table),
     notes: assumed.length === 0 ? notes : [...notes, texts.assumed(assumed)],
     ...reportOf(searchToEnd(answerLogQuestions(table)), texts),
@@ -81,30 +91,40 @@ function askScenario(text: string, step: AskOptions['step'], texts: Texts): AskR
   const parsed = parseScenario(text);
   if (!parsed.ok && isImpossibleRow(parsed.error)) {
     const possible = { answer: 'no', why: texts.impossibleRow(texts.problem(parsed.error)) } as const;
-    return { about: texts.about.table, table: '', notes: [], possible, electable: [], servers: [], entries: [] };
+    return { about: texts.about.table, notes: [], ...NO_ANSWERS, possible };
   }
   if (!parsed.ok) throw new RangeError(texts.error(parsed.error));
-  const { table, options } = parsed.value;
-  const notes = parsed.value.notes.map(texts.note);
-  const typed = options.off.length > 0 ? 'ruleOff' : table.rows.length === 1 ? 'membersChange' : table;
-  const compiled = compileScenario(text);
-  if (!compiled.ok && step !== undefined) throw new RangeError(texts.error(compiled.error));
-  if (!compiled.ok) return judge(typed, texts.about.start, [...notes, texts.error(compiled.error)], texts);
-
-  const { run, steps, tableAt, end, isTimed } = compiled.value;
-  const time = typeof step === 'number' ? steps[step - 1]?.at : end;
-  if (time === undefined) throw new RangeError(texts.noSuchStep(steps.length));
-  const happened = isTimed && { happened: happeningsOf(run, time) };
-  if (step === undefined) {
-    return { ...judge(typed, end > tableAt ? texts.about.start : texts.about.table, notes, texts), ...happened };
+  const compiled = compileLesson(text);
+  if (!compiled.ok) {
+    const error = texts.error(compiled.error);
+    const typed = typedTable(parsed.value.table, parsed.value.options);
+    if (step !== undefined || typeof typed === 'string') throw new RangeError(error);
+    return judge(typed, { about: texts.about.start, notes: [...parsed.value.notes.map(texts.note), error] }, texts);
   }
-  const later = time === tableAt ? typed : tableOfFrame(frameAt(createTrace(run), time));
-  return { ...judge(later, step === 'last' ? texts.about.end : texts.about.step(step), notes, texts), ...happened };
+  const { scenes } = compiled.value;
+  const steps = scenes.flatMap((scene) => scene.steps.map(({ at }) => ({ scene, at })));
+  const whole = scenes[step === 'last' ? scenes.length - 1 : 0];
+  const asked = typeof step === 'number' ? steps[step - 1] : { scene: whole, at: whole.end };
+  if (asked === undefined) throw new RangeError(texts.noSuchStep(steps.length));
+  const { scene, at } = asked;
+  const { run, tableAt } = scene;
+  const typed = typedTable(scene.table, run.config.options);
+  const told = { notes: scene.notes.map(texts.note), ...(scene.end > 0 && { happened: happeningsOf(run, at) }) };
+  if (step === undefined)
+    return judge(typed, { about: at > tableAt ? texts.about.start : texts.about.table, ...told }, texts);
+  const later = at === tableAt ? typed : tableOfFrame(frameAt(createTrace(run), at));
+  return judge(later, { about: step === 'last' ? texts.about.end : texts.about.step(step), ...told }, texts);
 }
 
-function tableOfRun(text: string): LogTable | NotApplicable {
-  if (detectProtocol(text) !== null) return 'otherProtocol';
+const typedTable = (table: LogTable, { off }: RaftOptions): LogTable | NotApplicable =>
+  off.length > 0 ? 'ruleOff' : table.rows.length === 1 ? 'membersChange' : table;
+
+function askRun(text: string, texts: Texts): AskReport {
+  if (detectProtocol(text) !== null) throw new RangeError(texts.notApplicable.otherProtocol);
   const read = runFromText(text);
   if (!read.ok) throw new RangeError(read.error);
-  return tableOfFrame(frameAt(createTrace(runOfRaftGroup(read.value.run, 1)), read.value.time ?? 0));
+  const run = runOfRaftGroup(read.value.run, 1) as Run;
+  const time = read.value.time ?? 0;
+  const table = tableOfFrame(frameAt(createTrace(run), time));
+  return judge(table, { about: texts.about.instant, notes: [], happened: happeningsOf(run, time) }, texts);
 }

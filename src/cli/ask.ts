@@ -7,7 +7,7 @@ import { parseCommandLine, printHelpIfAsked, printUsageError } from './arguments
 import { readLinkOrFile } from './trace';
 
 const HELP = `
-Tells of a table of logs whether it can happen, who can win the next election, and which entries are safe.
+Tells what happened in a scenario, and of its logs whether they can happen, who can win the next election, and which entries are safe.
 
   raftarium ask example.raft
   echo "S1: 3 / S2: 3 3 4 / S3: 3 3 5" | raftarium ask -
@@ -51,6 +51,9 @@ export async function main(argv: string[]): Promise<number> {
   }
 }
 
+/** Of a longer table only the end is printed; --json has all. */
+const MOST_EVENTS = 5000;
+
 /** Chinese characters take two columns of a terminal. */
 const widthOf = (text: string) => text.replace(/\p{sc=Han}/gu, '  ').length;
 
@@ -62,13 +65,19 @@ function aligned(rows: readonly (readonly string[])[]): string[] {
 
 function linesOf(report: AskReport, texts: typeof ASK_TEXTS.en): string[] {
   const { about, table, notes, happened = [], possible, servers, entries } = report;
-  const events = happened.map((one) => [`${one.ms}`, one.server, texts.happened.what(one), `${one.term}`]);
+  const events = happened
+    .slice(-MOST_EVENTS)
+    .map((one) => [`${one.ms}`, one.server, texts.happened.what(one), `${one.term}`]);
+  const skipped = happened.length > MOST_EVENTS ? [['…', '', '', '']] : [];
   const section = (question: string, lines: readonly string[]) =>
     lines.length === 0 ? [] : ['', question, ...lines.map((line) => `  ${line}`.trimEnd())];
   const story = possible.story?.trimEnd().split('\n') ?? [];
   return [
-    ...section(about, table === '' ? [] : [...table.split('\n'), ...notes]),
-    ...section(texts.happened.title, events.length === 0 ? [] : aligned([texts.happened.columns, ...events])),
+    ...section(about, table === '' ? notes : [...table.split('\n'), ...notes]),
+    ...section(
+      texts.happened.title,
+      events.length === 0 ? [] : aligned([texts.happened.columns, ...skipped, ...events]),
+    ),
     ...section(texts.questions.possible, [possible.why, ...story.map((line) => `  ${line}`)]),
     ...section(
       texts.questions.candidates,

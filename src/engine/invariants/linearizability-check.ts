@@ -36,15 +36,18 @@ export class LinearizabilityCheck implements SafetyPropertyCheck {
   }
 }
 
-/** The writes in the logs that a run starts with were asked for before it, by clients that got no answer. */
+/** The writes in the logs that a run starts with were asked for before it. Those that are committed were done, in order. */
 export function historyBefore({ hosts }: SimulatedCluster): ClientHistoryChecker {
   const history = createClientHistoryChecker();
-  const entries = new Set(hosts.flatMap(({ server: { log } }) => entriesBetween(log, 1, log.index)));
-  [...entries].forEach(({ command }, i) => {
+  const [{ server: furthest }] = hosts.toSorted((a, b) => b.server.commitIndex - a.server.commitIndex);
+  const done = entriesBetween(furthest.log, 1, furthest.commitIndex);
+  const later = hosts.flatMap(({ server: { log } }) => entriesBetween(log, furthest.commitIndex + 1, log.index));
+  [...done, ...new Set(later)].forEach(({ command }, i) => {
     if (command.type !== 'client' || command.client !== 0) return;
     const asked = { at: 0, seq: 0, client: 0, serial: i + 1 };
     history.note({ ...asked, type: 'invoke', operation: command.operation });
-    history.note({ ...asked, type: 'return', status: 'unknown', value: null });
+    const value = i < done.length && command.operation.type === 'put' ? command.operation.value : null;
+    history.note({ ...asked, type: 'return', status: value === null ? 'unknown' : 'ok', value });
   });
   return history;
 }

@@ -197,6 +197,8 @@ export class InstructionRunner {
   private exchange(line: Exchange): void {
     const { recorder } = this;
     const senders = this.sendersOf(line);
+    const highest = line.type === 'add' ? Math.max(...line.servers.filter((ref) => ref !== 'leader')) : 0;
+    while (recorder.cluster.hosts.length < highest) recorder.act({ type: 'addServer' });
     const before = line.type === 'goOn' ? this.loses : undefined;
     const own = this.lossesOf(senders, line);
     this.loses = before && own ? (packet) => before(packet) || own(packet) : (before ?? own);
@@ -322,7 +324,6 @@ export class InstructionRunner {
     const { recorder } = this;
     const isAdding = line.type === 'add';
     const named = line.servers.map((ref) => (ref === 'leader' ? id : ref));
-    while (isAdding && recorder.cluster.hosts.length < Math.max(...named)) recorder.act({ type: 'addServer' });
     const members = membersOf(this.servers.host(id).server.configuration);
     const wrong = this.servers.ids(named).find((one) => members.includes(one) === isAdding);
     if (wrong !== undefined) refuse({ type: isAdding ? 'isMember' : 'notMember', server: this.servers.name(wrong) });

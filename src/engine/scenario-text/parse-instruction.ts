@@ -25,7 +25,7 @@ export const isTimingLine = (text: string): boolean =>
 /** Whether a line in English is meant as an instruction, well-formed or not. */
 export const isInstruction = (text: string): boolean =>
   /^(?:write|read|elect|copy|crash|restart|pause|resume|cut|heal|wait)(?:\s(?!:)|"|$)/i.test(text) ||
-  /^(?:(?:snapshot|add|remove) (?![:\d])|(?:retry|go on)(?:,? (?![:\d])|\.?$))/i.test(text) ||
+  /^(?:(?:snapshot|add|remove) (?![:\d])|(?:retry|go on|write)(?:,? (?![:\d])|\.?$))/i.test(text) ||
   /^[^:"]+\s(?:times?\s?out|sends?\s)/i.test(text) ||
   isTimingLine(text);
 
@@ -37,7 +37,7 @@ const plain = (line: string): string =>
     .replace(/[.。]$/, '');
 
 /** Such as S4, Node 4 or D. */
-const SHORT_NAME = /^(?:(?:[^\P{L}\p{sc=Han}]+|\p{sc=Han}+)[_ -]?\d+|[^\P{L}\p{Ll}])$/u;
+const SHORT_NAME = /^(?:(?:[^\P{L}\p{sc=Han}]+|\p{sc=Han}+)[_ -]?\d+|\p{Lu}|[甲乙丙丁戊己庚辛壬])$/u;
 const KIND_OF_SERVER =
   /^(?:server|node|member|peer|replica|(?:non-?)?voter|learner|observer|follower|leader)s?$|节点|服务器|成员|者/i;
 
@@ -69,7 +69,7 @@ export function namesAfter(line: string, names: readonly string[]): readonly str
 export function parseInstruction(line: string, names: readonly string[]): Instruction {
   const text = plain(line);
   if (text.length > 2 * LONGEST_INSTRUCTION) refuseLine(line);
-  const time = isTimingLine(text) ? null : new RegExp(` (?:at|after|for|in) (?:t ?= ?)?${DURATION}$`, 'i').exec(text);
+  const time = isTimingLine(text) ? null : TIME_IN_LINE.exec(text);
   if (time && !/^wait/i.test(text)) refuse({ type: 'timeInLine', text: excerpt(`${time[1]} ${time[2]}`) });
   return (
     (isTimingLine(text) ? timingOf(text, names) : (commandOf(text, names) ?? exchangeOf(text, names))) ??
@@ -80,6 +80,8 @@ export function parseInstruction(line: string, names: readonly string[]): Instru
 const NUMBER = String.raw`\d+(?:\.\d+)?`;
 const UNIT = '(ms|毫秒|s|秒)';
 const DURATION = `(${NUMBER}) ?${UNIT}`;
+
+const TIME_IN_LINE = new RegExp(`(?: (?:at|after|for|in) (?:t ?= ?)?|在 ?)${DURATION}(?:$|[时后])(?!.*")`, 'i');
 
 function durationOf(number: string, unit: string): Microseconds {
   const duration = Math.round(Number(number) * (unit.length === 1 ? SECOND : MILLISECOND));

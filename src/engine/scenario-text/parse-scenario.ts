@@ -119,7 +119,7 @@ export class SceneReader {
 
   /** `丙 1 1 宕机` is a row. `节点 3 宕机` is one unless that server has a row already. */
   private isRowThatIsDown(text: string): boolean {
-    if (this.hasBegun || !/(?:宕机|崩溃)$/.test(text) || !isTableLine(text)) return false;
+    if (this.hasBegun || !/(?:宕机|崩溃)$/.test(text) || text.includes('秒') || !isTableLine(text)) return false;
     const name = `${text.slice(0, -2).trim()}:`;
     return !this.rows.some((row) => row.text.includes(name));
   }

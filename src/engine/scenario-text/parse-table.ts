@@ -32,7 +32,7 @@ export const isTableLine = (line: string): boolean =>
 const beginsTableLine = (text: string): boolean =>
   /^\(?[^\s:"]+(?: [^\s:"]+)?(?: ?\([^)]*\))? ?:|^\S+\t/.test(text) ||
   /^\S+(?: \S+)?(?: \([^)]*\))?[\s,|]+[[(<{]{0,2}(?:t|term ?)?\d/i.test(text) ||
-  /^[^\s,]+(?:, ?[^,]+){2}|^\S+ \| /.test(text) ||
+  /^[^\s,]+(?:, ?[^,]+){2}|^[^\s;]+;|^\S+ \| /.test(text) ||
   [NAMELESS, INDEX_WORD, CAPTION].some((pattern) => pattern.test(text));
 
 export interface ReadTable {

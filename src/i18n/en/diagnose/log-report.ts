@@ -2,6 +2,7 @@
  * The report on the logs of a cluster, in sentences. Each must hold although lines are missing, repeated or not
  * understood: it says what is not known, never that something did not happen.
  */
+
 import type {
   BoundedDuration,
   ReportCaveat,
@@ -10,6 +11,7 @@ import type {
   VoteRefusalReason,
 } from '../../../diagnose/logs';
 import { formatMeasuredDuration, formatNumber, ROUNDING_FUNCTION_BY_BOUND_KIND } from '../../format-numbers';
+import { propertyNames } from '../core/property-names';
 import { mistakeSentence } from './mistakes';
 
 type Trouble = Extract<ReportFinding, { type: 'slow' }>['trouble'];
@@ -22,15 +24,6 @@ export type SafetyPropertyName = Extract<ReportFinding, { type: 'broken' }>['pro
 export type UnreadableFileCause =
   | Exclude<UnsupportedFileKind, { type: 'recording' }>
   | { readonly type: 'recording'; readonly text: string };
-
-const PROPERTIES: Readonly<Record<SafetyPropertyName, string>> = {
-  electionSafety: 'Election Safety',
-  leaderAppendOnly: 'Leader Append-Only',
-  logMatching: 'Log Matching',
-  leaderCompleteness: 'Leader Completeness',
-  stateMachineSafety: 'State Machine Safety',
-  linearizability: 'Linearizability',
-};
 
 const list = (names: readonly string[]): string =>
   names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
@@ -214,7 +207,7 @@ function finding(f: ReportFinding): string {
     case 'mistake':
       return `${mistakeSentence(f.mistake)}${handling(f.message)}`;
     case 'broken':
-      return `${PROPERTIES[f.property]} is broken: ${f.text ?? `${list(f.servers)} both led in term ${f.term}`}.${
+      return `${propertyNames[f.property]} is broken: ${f.text ?? `${list(f.servers)} both led in term ${f.term}`}.${
         f.twice.length === 0 ? '' : ` ${list(f.twice)} voted for both.`
       }${handling(f.message)}`;
     case 'unsteady': {
@@ -401,6 +394,6 @@ export const logReportTexts = {
   finding,
   open,
   refusal,
-  property: (name: SafetyPropertyName): string => PROPERTIES[name],
+  property: (name: SafetyPropertyName): string => propertyNames[name],
   page,
 };

@@ -11,6 +11,7 @@ import type {
   Possibility,
   StoryFact,
 } from '../../../engine/log-questions';
+import { propertyNames } from '../core/property-names';
 import { describeObstacle, listOf } from './scenario-errors';
 
 const entry = ({ index, term }: EntryId) => (term === 0 ? `entry ${index}` : `entry ${index} of term ${term}`);
@@ -129,6 +130,18 @@ function happening(event: Happening): string {
       return `refuses ${event.candidate}`;
     case 'commits':
       return `commits entry ${event.index}`;
+    case 'isAskedToWrite':
+      return `is asked by client ${event.client} to write ${event.command || 'an entry'}`;
+    case 'isAskedToRead':
+      return `is asked by client ${event.client} for ${event.command}`;
+    case 'answers':
+      return `has answered client ${event.client}: done, ${event.value === null ? 'no value' : `value ${event.value}`}`;
+    case 'redirects':
+      return `has told client ${event.client} that it does not lead`;
+    case 'losesAnswer':
+      return `answers client ${event.client}, but the answer is lost`;
+    case 'breaks':
+      return `breaks ${propertyNames[event.property]}`;
     default:
       return {
         timesOut: 'times out',

@@ -1,20 +1,12 @@
 import type { BoundedDuration, ReportCaveat, ReportFinding, VoteRefusalReason } from '../../../diagnose/logs';
-import type { logReportTexts as english, SafetyPropertyName, UnreadableFileCause } from '../../en/diagnose/log-report';
+import type { logReportTexts as english, UnreadableFileCause } from '../../en/diagnose/log-report';
 import { formatMeasuredDuration, formatNumber, ROUNDING_FUNCTION_BY_BOUND_KIND } from '../../format-numbers';
+import { propertyNames } from '../core/property-names';
 import { mistakeSentence } from './mistakes';
 
 type Ended = Extract<ReportFinding, { type: 'ended' }>;
 type Program = Extract<UnreadableFileCause, { type: 'program' }>['program'];
 type Trouble = Exclude<Ended['cause'], null>;
-
-const PROPERTIES: Readonly<Record<SafetyPropertyName, string>> = {
-  electionSafety: '选举安全性',
-  leaderAppendOnly: '领导者只追加',
-  logMatching: '日志匹配',
-  leaderCompleteness: '领导者完整性',
-  stateMachineSafety: '状态机安全性',
-  linearizability: '线性一致性',
-};
 
 const list = (names: readonly string[]): string => names.join('、');
 
@@ -167,7 +159,7 @@ function finding(f: ReportFinding): string {
     case 'mistake':
       return `${mistakeSentence(f.mistake)}${handling(f.message)}`;
     case 'broken':
-      return `${PROPERTIES[f.property]}被破坏：${f.text ?? `${list(f.servers)} 都在任期 ${f.term} 当选`}。${
+      return `${propertyNames[f.property]}被破坏：${f.text ?? `${list(f.servers)} 都在任期 ${f.term} 当选`}。${
         f.twice.length === 0 ? '' : `${list(f.twice)} 两边都投了票。`
       }${handling(f.message)}`;
     case 'unsteady': {
@@ -342,4 +334,4 @@ const page: (typeof english)['page'] = {
   more: (rest) => `还有 ${formatNumber(rest)} 条`,
 };
 
-export const logReportTexts: typeof english = { finding, open, refusal, property: (name) => PROPERTIES[name], page };
+export const logReportTexts: typeof english = { finding, open, refusal, property: (name) => propertyNames[name], page };

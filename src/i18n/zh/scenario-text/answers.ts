@@ -1,5 +1,6 @@
 import type { EntryId, Future, Impossibility } from '../../../engine/log-questions';
 import type { answerTexts as english } from '../../en/scenario-text/answers';
+import { propertyNames } from '../core/property-names';
 import { describeObstacle, listOf } from './scenario-errors';
 
 const entry = ({ index, term }: EntryId) => (term === 0 ? `条目 ${index}` : `任期 ${term} 的条目 ${index}`);
@@ -60,6 +61,15 @@ export const answerTexts: typeof english = {
     columns: ['毫秒', '节点', '事件', '任期'],
     what(event) {
       if (event.what === 'commits') return `提交条目 ${event.index}`;
+      if (event.what === 'breaks') return `破坏了${propertyNames[event.property]}`;
+      if ('command' in event)
+        return `客户端 ${event.client} 向它请求${event.what === 'isAskedToRead' ? '读取' : '写入'} ${event.command}`.trim();
+      if ('value' in event)
+        return `客户端 ${event.client} 收到回复：完成，${event.value === null ? '没有值' : `值为 ${event.value}`}`;
+      if ('client' in event)
+        return event.what === 'redirects'
+          ? `告诉客户端 ${event.client} 自己不是领导者`
+          : `给客户端 ${event.client} 的回复丢了`;
       if ('candidate' in event) return event.what === 'votes' ? `投给 ${event.candidate}` : `拒绝 ${event.candidate}`;
       return { timesOut: '超时', leads: '当选', follows: '变回跟随者', crashes: '宕机', restarts: '重启' }[event.what];
     },

@@ -1,0 +1,162 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { clusterFacts, lessonOrThrow } from '../../testing/scenario-helpers';
+import { decodeRun } from '../share/run-link';
+import { MILLISECOND } from '../sim';
+import { compileScenario, lessonOfRun, printTable } from '.';
+
+const compiled = (text: string) => lessonOrThrow(text.replaceAll(' / ', '\n')).scenes[0];
+
+function endOf(text: string, later = 0) {
+  const { run, end } = compiled(text);
+  return clusterFacts(run, end + later);
+}
+
+const LED = 'servers 3 / S1: leader';
+const SLOW = 'servers 3 / heartbeat 600 ms';
+
+test.each([
+  [`${LED} / write, only to S2, until sent / wait 60 ms`, { terms: '1 1 -' }],
+  [`${LED} / write, only to S2, until sent / wait 120 ms`, { terms: '1 1 1' }],
+  [`${LED} / write, only to nobody, answer lost / wait 140 ms`, { commits: '1 0 0', answers: '?' }],
+  [`${LED} / write, only to nobody, until sent / write`, { terms: '11 11 11' }],
+  [`${LED} / write 3 entries, until S2 answers / crash S1`, { roles: 'down f1 f1', answers: 'done done ?' }],
+  [`${LED} / write 3 entries, until entry 1 commits / go on`, { terms: '111 111 111' }],
+  ['servers 3 / delay 10 ms / S1 times out, until sent / S2 times out, only to S3', { roles: 'l1 f1 f1' }],
+  [
+    'servers 3 / delay 60 ms / delay S2 S3 40 ms / S1 times out, until sent / wait 10 ms / S2 times out',
+    { roles: 'f1 l1 f1' },
+  ],
+  [`${SLOW} / with check-quorum / timeout 2 s / elect S1 / wait 3 s`, { roles: 'l1 f1 f1' }],
+  [`${SLOW} / with check-quorum / timeout S1 S2 S3 2 s / elect S1 / wait 3 s`, { roles: 'l1 f1 f1' }],
+  [
+    `${SLOW} / with pre-vote / timeout 2 s / timeout S2 300 ms / elect S1 / wait 3 s / S1 sends heartbeats`,
+    { roles: 'l1 f1 f1' },
+  ],
+  [`${SLOW} / timeout 2 s / elect S1 / write / add S4 / wait 3 s`, { roles: 'l1 f1 f1 f1' }],
+  [`${LED} / with pre-vote / cut S1 / S2 times out`, { roles: 'l1 l2 f2' }],
+  [`${LED} / with pre-vote / cut between S1 and S2 / S2 times out`, { roles: 'l1 p1 f1' }],
+  ['servers 3 / with no-op / elect S1 / add server S4, until S4 hears / go on', { terms: '11 11 11 11' }],
+  [`${LED} / cut between S1 and S3 / write / S3 times out`, { terms: '1 1 -', roles: 'l1 f2 c2' }],
+  ['3 个节点 / S2 宕机 / S2 恢复', { roles: 'f0 f0 f0' }],
+])('%s', (text, facts) => expect(endOf(text)).toMatchObject(facts));
+
+test('a step rests with its messages half way, though the wait after it counts from the sending', () => {
+  const { steps } = compiled(
+    'servers 3 / with pre-vote / delay 40 ms / > a / S1 times out, until sent / > b / wait 30 ms',
+  );
+  expect(steps.map(({ at }) => Math.round(at / MILLISECOND))).toEqual([20, 30]);
+});
+
+test.each([
+  ['cut S1', []],
+  ['cut S1 S3', ['cutsUnnamed']],
+  ['cut S1 | S3', ['cutsUnnamed']],
+  ['cut S1 / cut S2', ['endsCut']],
+  ['cut S1 / cut S1 | S2 | S3', []],
+])('"%s" has the notes %j', (lines, notes) => {
+  expect(compiled(`servers 3 / ${lines}`).notes.map(({ type }) => type)).toEqual(notes);
+});
+
+test.each([
+  ['kill S2', '“crash S2”'],
+  ['isolate S3', '“cut S3”'],
+  ['S2 becomes leader', '“elect S2”'],
+  ['crash S1 at 100 ms', '“wait until 100 ms”'],
+  ['S1 在 100 毫秒时宕机', 'Time has a line of its own'],
+  ['S2 挂掉', '“S2 宕机”'],
+  ['server 7', '“servers 7”'],
+  ['partition 1 | 2 3', '“cut S1 | S2 S3”'],
+  ['write, only to nobody / add S4', 'Let a write reach a majority first'],
+])('"%s" is refused with %s', (line, hint) => expect(() => compiled(`${LED} / ${line}`)).toThrow(hint));
+
+test.each([
+  'Peer,1,2 / A leader,1,2 / B,1, / C,1,2',
+  'Node,1,2, / A leader,1,2, / B,1,, / C,1,2,',
+  'Node;State;1;2 / A;leader;1;2 / B;follower;1; / C;follower;1;2',
+])('the table %s is read', (text) => expect(printTable(compiled(text).table)).toBe('A: 1 2, leader\nB: 1\nC: 1 2'));
+
+test('a released link keeps its run and its steps, though its text now plays otherwise', () => {
+  const run = decodeRun(
+    'BgBYFcu7DYAwDEXR3lO8ASj4VRQswQRBuLAUYsk2RNmeUN97nO1lcyx0TBsyp4uNQm7WJzCPI26nHYmqSTBmcAkT9gFackMoip56tQFPCcnw3vt_Uk0SWH_-AQEAR_4LokZDQEBP5gwD0GAdBgDAAApAJ8McEQD4Z4IgHw1wRAEbCHNS',
+  );
+  if (!run.ok) throw new Error(run.error);
+  const [scene] = lessonOfRun(run.value)?.scenes ?? [];
+  expect([scene.run, scene.steps.map(({ at }) => at)]).toEqual([run.value, [7897, 47897]]);
+  expect(compiled(run.value.text ?? '').run).not.toEqual(run.value);
+});
+
+describe('in random texts', () => {
+  const server = fc.constantFrom('S1', 'S2', 'S3');
+  const works = (text: string) => compileScenario(text.replaceAll(' / ', '\n')).ok;
+  const head = fc.constantFrom(LED, `${LED} / delay 10 ms`, `${LED} / with no-op`, `${LED} / with pre-vote`);
+  const line = server.chain((id) =>
+    fc.constantFrom(
+      `elect ${id}`,
+      `write, only to ${id}`,
+      `crash ${id}`,
+      `restart ${id}`,
+      `cut ${id}`,
+      'heal',
+      'write',
+    ),
+  );
+  const past = fc
+    .tuple(head, fc.array(line, { maxLength: 5 }))
+    .map(([first, lines]) =>
+      lines.reduce<string>((text, one) => (works(`${text} / ${one}`) ? `${text} / ${one}` : text), first),
+    );
+  const until = server.chain((id) => fc.constantFrom('until sent', `until ${id} hears`, `until ${id} answers`));
+
+  test('what is lost stays lost', () => {
+    const loss = fc.constantFrom(
+      ['only to nobody', { terms: '1 - -', answers: '?' }] as const,
+      ['only to S2', { terms: '1 1 -' }] as const,
+      ['replies lost', { commits: '0 0 0' }] as const,
+      ['answer lost', { commits: '1 0 0', answers: '?' }] as const,
+    );
+    const after = fc.array(fc.constantFrom('wait 3 ms', 'wait 20 ms', 'go on', 'go on until sent', '> then'), {
+      maxLength: 3,
+    });
+    const property = fc.property(head, loss, until, after, (first, [lost, facts], end, lines) => {
+      const text = [first, 'heartbeat 1 s / timeout 2 s', `write, ${lost}, ${end}`, ...lines].join(' / ');
+      fc.pre(works(text));
+      expect(endOf(text, 200 * MILLISECOND)).toMatchObject(facts);
+    });
+    fc.assert(property, { numRuns: 100 });
+  });
+
+  test('splitting an exchange changes no end', () => {
+    const exchange = server.chain((id) =>
+      fc.constantFrom(
+        'write',
+        'write 3 entries',
+        'read x',
+        'add S4',
+        `remove ${id}`,
+        `${id} times out`,
+        `${id} sends heartbeats`,
+      ),
+    );
+    const loss = server.chain((id) => fc.constantFrom('', `, only to ${id}`, ', replies lost', ', answer lost'));
+    const property = fc.property(past, exchange, loss, until, (text, one, lost, end) => {
+      const whole = `${text} / ${one}${lost}`;
+      const split = `${whole}, ${end} / go on`;
+      fc.pre(works(whole) && works(split));
+      expect(endOf(split)).toEqual(endOf(whole));
+    });
+    fc.assert(property, { numRuns: 200 });
+  });
+
+  test('no server appears unasked', () => {
+    const words = fc.array(
+      fc.constantFrom(...'a new server node as learner to the cluster now 节点 作为 新 一个'.split(' ')),
+      { maxLength: 2 },
+    );
+    const property = fc.property(fc.constantFrom('add', '添加'), words, words, (verb, before, after) => {
+      const text = `${LED} / write / ${[verb, ...before, 'S4', ...after].join(' ')}`;
+      if (works(text)) expect(endOf(text).roles).toBe('l1 f1 f1 f1');
+    });
+    fc.assert(property, { numRuns: 200 });
+  });
+});
