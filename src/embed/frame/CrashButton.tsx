@@ -22,7 +22,7 @@ export function CrashButton() {
   const act = () => {
     store.act({ type: isCrashed(id) ? 'restart' : 'crash', server: id });
     setLast(id);
-    model.play();
+    if (!store.isHeld()) model.play();
   };
   return (
     <Button className="embed__act" variant="outline" onClick={act}>

@@ -106,7 +106,7 @@ export function createEmbedModel(
       if (until !== null && isUntouched() && store.time() >= until) store.seek(from);
       store.play();
     },
-    toggle: () => (store.getState().playback.playing ? store.pause() : embed.play()),
+    toggle: () => (store.getState().playback.playing ? store.hold() : embed.play()),
     isUntouched,
   };
   return embed;

@@ -94,8 +94,9 @@ test.each(SCENARIOS)('scenario $id', (scenario) => {
   extendTrace(trace, until);
   const lookout = createAutoSpeedLookahead(trace);
   const clock = clockOf(0, until, (time) => virtualTimeAtAutoSpeed(trace, time, FRAME, lookout));
+  const hurried = clockOf(0, until, (time) => virtualTimeAtAutoSpeed(trace, time, FRAME, lookout, true));
   const { busy, elections } = whatHappens(run, until);
-  expect(longestSilence(busy, 0, clock)).toBeLessThanOrEqual(SILENCE_MOST);
+  expect(longestSilence(busy, 0, hurried)).toBeLessThanOrEqual(SILENCE_MOST);
   for (const { from, to } of elections) expect(clock(to) - clock(from)).toBeGreaterThanOrEqual(ELECTION_LEAST);
 });
 

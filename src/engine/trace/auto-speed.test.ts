@@ -57,15 +57,22 @@ describe('automatic speed', () => {
     expect(trace.horizon).toBe(300 * MS);
   });
 
-  test('is slow at decisive moments and fast far from them', () => {
+  test('is slow enough for heartbeats, and slower at decisive moments', () => {
     expect(decisive.length).toBeGreaterThan(5);
     const far = (time: number) => decisive.every(({ at }) => Math.abs(at - time) > 100 * MS);
     const quiet = Array.from({ length: 2900 }, (_, ms) => ms * MS).filter(far);
     expect(quiet.length).toBeGreaterThan(0);
-    for (const time of quiet) expect(autoSpeedAt(whole, time)).toBeCloseTo(3 / 5);
-    for (const one of decisive) expect(autoSpeedAt(whole, one.at)).toBeLessThan(1 / 8);
+    for (const time of quiet) expect(autoSpeedAt(whole, time)).toBeCloseTo(1 / 25);
+    for (const one of decisive) expect(autoSpeedAt(whole, one.at)).toBeLessThan(1 / 40);
     const crash = decisive.find(({ action }) => action?.type === 'crash');
-    expect(autoSpeedAt(whole, crash?.at ?? 0)).toBeLessThan(1 / 30);
+    expect(autoSpeedAt(whole, crash?.at ?? 0)).toBeLessThan(1 / 75);
+  });
+
+  test('is fast only while clients keep writing', () => {
+    const loaded = withRecordedAction(createRaftRun(3), SECOND, { type: 'setClients', interval: 350 * MS });
+    const trace = seen(3 * SECOND, withRecordedAction(loaded, 2 * SECOND, { type: 'setClients', interval: 0 }));
+    expect(watched(trace, SECOND, 2 * SECOND)).toBeLessThan(4000);
+    expect(watched(trace, 2 * SECOND, 3 * SECOND)).toBeGreaterThan(24_000);
   });
 
   test('brakes over several frames', () => {
@@ -78,7 +85,7 @@ describe('automatic speed', () => {
     }
   });
 
-  test('leaves three seconds for an election, and never more than 1.5 without one after a crash', () => {
+  test('leaves three seconds for an election, and some for the race of timers after a crash', () => {
     for (let seed = 1; seed <= 6; seed++) {
       const calm = createTrace(createRaftRun(seed));
       extendTrace(calm, 2 * SECOND);
@@ -91,7 +98,8 @@ describe('automatic speed', () => {
       const marks = trace.marks.filter(({ at, type }) => at > crash && (type === 'election' || type === 'leader'));
       const won = marks.find(({ type }) => type === 'leader');
       const stood = marks.find(({ type, server }) => type === 'election' && server === won?.server);
-      expect(watched(trace, crash, marks[0].at)).toBeLessThan(1500);
+      expect(watched(trace, crash, marks[0].at)).toBeGreaterThan(2000);
+      expect(watched(trace, crash, marks[0].at)).toBeLessThan(7000);
       expect(watched(trace, stood?.at ?? 0, won?.at ?? 0)).toBeGreaterThan(3000);
     }
   });
@@ -116,14 +124,14 @@ describe('automatic speed', () => {
       server: 1,
     });
     const trace = seen(400 * MS, patient);
-    expect(autoSpeedAt(trace, 400 * MS)).toBeCloseTo(3 / 5);
-    expect(autoSpeedAt(seen(10 * MS, createRaftRun(3, { ...config, timing })), 10 * MS)).toBe(10);
+    expect(autoSpeedAt(trace, 400 * MS)).toBeCloseTo(1 / 25);
+    expect(autoSpeedAt(seen(10 * MS, createRaftRun(3, { ...config, timing })), 10 * MS)).toBeCloseTo(10_000 / 150 / 25);
   });
 
   test('scales with the timing of the run', () => {
     const timing = { electionMin: 1500 * MS, electionMax: 3000 * MS, heartbeat: 750 * MS };
     const slow = createTrace(createRaftRun(3, { ...config, timing }));
-    expect(autoSpeedAt(slow, 10 * MS)).toBeCloseTo(6);
+    expect(autoSpeedAt(slow, 10 * MS)).toBeCloseTo(10 / 25);
   });
 
   test('advances a frame by an amount between the speeds at its ends', () => {

@@ -1,16 +1,16 @@
 /**
- * Automatic speed: slow around decisive moments, fast in between. A pure function of (trace, time), so future moments
- * are found by simulating ahead, not by playing.
+ * Automatic speed: slow enough to follow a heartbeat, and slower around decisive moments. A pure function of
+ * (trace, time), so future moments are found by simulating ahead, not by playing.
  */
 
 import type { MessageSymbol } from '../cluster-model';
 import { type AnyCluster, type AnyTransition, isServerToServerPacket, MILLISECOND, type Microseconds } from '../sim';
 import { clamp } from '../utils';
-import { commitIndexAdvance, truncatedEntriesOf } from './explain/detect-server-changes';
+import { commitIndexAdvance, leaderSteppedDown, truncatedEntriesOf } from './explain/detect-server-changes';
 import { isNarratedInRounds, isSameRound, roundEventIdOf } from './explain/protocol-rounds';
 import type { ProtocolKit } from './protocol-kit';
 import { keyMomentOf, rolePeriodAt } from './record-key-moments';
-import { transitionsBetween } from './trace-operations';
+import { isImportedRecording, transitionsBetween } from './trace-operations';
 import type { KeyMomentType, Trace } from './trace-types';
 
 /** A moment worth slowing down for. */
@@ -25,8 +25,13 @@ interface DecisiveMoment {
 }
 
 /** Virtual time per real time, far from all events and at the most decisive moments, with the usual heartbeats. */
-const FAST = 3 / 5;
-const SLOW = 1 / 50;
+interface Gear {
+  readonly calm: number;
+  readonly decisive: number;
+}
+
+const WATCHING: Gear = { calm: 1 / 25, decisive: 1 / 100 };
+const HURRYING: Gear = { calm: 3 / 5, decisive: 1 / 50 };
 const MIN_SPEED = 1 / 200;
 const MAX_SPEED = 10;
 
@@ -53,7 +58,7 @@ const LATENCY: Microseconds = 15 * MILLISECOND;
 /** Minimum display time of a round's caption, in real milliseconds. */
 const SENTENCE = 1500;
 /** Longer rounds last long enough by themselves. */
-const LONG: Microseconds = SENTENCE * FAST * MILLISECOND;
+const LONG: Microseconds = SENTENCE * HURRYING.calm * MILLISECOND;
 
 const WEIGHTS: Record<KeyMomentType, number> = {
   election: 0.8,
@@ -82,7 +87,7 @@ const COMMIT = 0.5;
 export function autoSpeedSlowdownWeight(kit: ProtocolKit, transition: AnyTransition): number {
   const mark = keyMomentOf(kit, transition);
   if (mark !== null) return WEIGHTS[mark];
-  if (truncatedEntriesOf(transition) !== null) return CONFLICT;
+  if (truncatedEntriesOf(transition) !== null || leaderSteppedDown(transition)) return CONFLICT;
   if (transition.after?.role === 'leader' && commitIndexAdvance(transition) !== null) return COMMIT;
   if (transition.rules.includes('holdBackOldTerm')) return HELD_BACK;
   const refuses = transition.events.some(
@@ -93,6 +98,20 @@ export function autoSpeedSlowdownWeight(kit: ProtocolKit, transition: AnyTransit
   );
   return refuses ? REFUSAL : 0;
 }
+
+/** A cluster that begins with clients this slow can be watched write by write. */
+const OCCASIONAL: Microseconds = 300 * MILLISECOND;
+
+function hasSteadyLoad({ run }: Trace, time: Microseconds): boolean {
+  const chosen = run.actions.findLast(({ at, action }) => at <= time && action.type === 'setClients')?.action;
+  if (chosen?.type === 'setClients') return chosen.interval > 0;
+  const { interval } = run.config.clients;
+  return interval > 0 && interval < OCCASIONAL;
+}
+
+/** Recordings last for minutes, and rounds have a pace of their own. */
+const gearAt = (trace: Trace, time: Microseconds): Gear =>
+  hasSteadyLoad(trace, time) || isImportedRecording(trace) || isNarratedInRounds(trace.kit) ? HURRYING : WATCHING;
 
 /** The run's heartbeat interval relative to the default; without a leader, its election timeout if that is longer. */
 function tempoOf({ keyframes: [{ timing }] }: Trace, isLed: boolean): number {
@@ -125,13 +144,19 @@ function reachOf(trace: Trace): { readonly before: Microseconds; readonly after:
 }
 
 /** Virtual time per real time at an instant, at most 10, given the moments around it. */
-function paceOf(moments: readonly DecisiveMoment[], time: Microseconds, trace: Trace, isLed: boolean): number {
+function paceOf(
+  moments: readonly DecisiveMoment[],
+  time: Microseconds,
+  trace: Trace,
+  isLed: boolean,
+  gear: Gear,
+): number {
   const grain = grainOf(trace);
-  const fast = clamp(FAST * tempoOf(trace, isLed), MIN_SPEED, MAX_SPEED);
+  const fast = clamp(gear.calm * tempoOf(trace, isLed), MIN_SPEED, MAX_SPEED);
   let pace = fast;
   for (const moment of moments) {
     if (moment.weight === 0) continue;
-    const { until, slowest } = watchOf(moment, moments, grain);
+    const { until, slowest } = watchOf(moment, moments, grain, gear);
     const ahead = (moment.at - time) / grain;
     const behind = (time - until) / grain;
     const closeness = ahead > 0 ? falloff(ahead, ARRIVED, APPROACH) : falloff(behind, LINGER, LEFT);
@@ -160,7 +185,7 @@ function readingPace(moments: readonly DecisiveMoment[], time: Microseconds, tra
 }
 
 /** When the election or request that starts at this moment ends, and the speed until then. */
-function watchOf({ at, mark, weight }: DecisiveMoment, moments: readonly DecisiveMoment[], grain: number) {
+function watchOf({ at, mark, weight }: DecisiveMoment, moments: readonly DecisiveMoment[], grain: number, gear: Gear) {
   if (mark === 'request') {
     // An earlier answer is that of another request.
     const isOwn = (other: DecisiveMoment) => other.at > at + LATENCY * grain && other.at <= at + MAX_REQUEST * grain;
@@ -170,7 +195,7 @@ function watchOf({ at, mark, weight }: DecisiveMoment, moments: readonly Decisiv
     const slowest = clamp((done.at - at) / MILLISECOND / REQUEST, leastOf(grain), WRITING * grain);
     return { until: done.at, slowest };
   }
-  if (mark !== 'election') return { until: at, slowest: FAST * (SLOW / FAST) ** weight * grain };
+  if (mark !== 'election') return { until: at, slowest: gear.calm * (gear.decisive / gear.calm) ** weight * grain };
   const later = moments.filter((other) => other.at > at && other.at <= at + MAX_ELECTION_ROUND * grain);
   const won = later.find((other) => other.mark === 'leader');
   if (won !== undefined) {
@@ -252,28 +277,40 @@ export function autoSpeedAt(
   lookout: AutoSpeedLookahead = createAutoSpeedLookahead(trace),
 ): number {
   const { before, after } = reachOf(trace);
-  return paceOf(lookout.between(time - before - 1, time + after), time, trace, isLedAt(trace, time));
+  return paceOf(
+    lookout.between(time - before - 1, time + after),
+    time,
+    trace,
+    isLedAt(trace, time),
+    gearAt(trace, time),
+  );
 }
 
 /** How long a part of a frame uses one speed, in real milliseconds; less if that would skip the braking. */
 const STEP = 4;
 const STRIDE: Microseconds = 4 * MILLISECOND;
 
-/** The virtual time that passes during `elapsed` real milliseconds, starting at `time`. */
+/**
+ * The virtual time that passes during `elapsed` real milliseconds, starting at `time`.
+ *
+ * @param hurries from one decisive moment to the next
+ */
 export function virtualTimeAtAutoSpeed(
   trace: Trace,
   time: Microseconds,
   elapsed: number,
   lookout: AutoSpeedLookahead,
+  hurries = false,
 ): number {
+  const gear = hurries ? HURRYING : gearAt(trace, time);
   const { before, after } = reachOf(trace);
   const isLed = isLedAt(trace, time);
-  const most = elapsed * MILLISECOND * FAST * tempoOf(trace, isLed);
+  const most = elapsed * MILLISECOND * gear.calm * tempoOf(trace, isLed);
   const moments = lookout.between(time - before - 1, Math.ceil(time + after + most));
   const stride = STRIDE * grainOf(trace);
   let passed = 0;
   for (let left = elapsed; left > 0; ) {
-    const pace = paceOf(moments, time + passed, trace, isLed);
+    const pace = paceOf(moments, time + passed, trace, isLed, gear);
     const step = Math.min(STEP, left, stride / MILLISECOND / pace);
     passed += step * MILLISECOND * pace;
     left -= step;

@@ -81,7 +81,7 @@ export function createChallengePlayer(store: AppStore, situation: ChallengeInsta
     store.setRate(playbackRateForRange(next.until - next.from));
     if (hold > 0 && next.until - next.from <= MAX_AUTO_SPEED_RANGE) store.setAuto(true);
     set('running');
-    withdraw = store.playTo({ until: next.until, passesViolations: true, endsOnPause: true, onArrive });
+    withdraw = store.playTo({ until: next.until, hurries: true, passesViolations: true, endsOnPause: true, onArrive });
   };
   show(stretch, instant);
   return {

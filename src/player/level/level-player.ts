@@ -72,7 +72,7 @@ export function createLevelPlayer(store: AppStore, level: BeAServerLevel): Level
     const { run, from, until } = next.stretch;
     store.show(run, from);
     set(next);
-    withdraw = store.playTo({ until, passesViolations: true, endsOnPause: true, onArrive });
+    withdraw = store.playTo({ until, hurries: true, passesViolations: true, endsOnPause: true, onArrive });
   };
 
   play(turnOf([], level.from));

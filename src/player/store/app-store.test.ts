@@ -516,6 +516,18 @@ test('with few tools, an action on a paused run plays it up to what follows', as
   const since = store.time();
   for (let i = 0; i < 2000 && store.time() < since + 2000 * MS; i++) page.pass(50);
   expect(store.getState().playback.playing).toBe(true);
+
+  // The reader's own pause holds, also with a task.
+  store.toggle();
+  store.act(write);
+  store.setTask('Restart it');
+  store.act({ type: 'restart', server: follower });
+  expect(store.getState().playback.playing).toBe(false);
+
+  // A step's speed was meant for its own move.
+  store.playTo({ until: store.time() + MS, rate: 1 });
+  store.act(write);
+  expect(store.getState().playback.auto).toBe(true);
 });
 
 test('an invalid link opens a new cluster and reports what is wrong', async () => {

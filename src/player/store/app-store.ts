@@ -1,5 +1,5 @@
 import type { AnyRun, Microseconds } from '../../engine/sim';
-import { DEFAULT_PLAYBACK_RATE, type Frame } from '../../engine/trace/frame-types';
+import type { Frame } from '../../engine/trace/frame-types';
 import { clusterAt, isImportedRecording } from '../../engine/trace/trace-operations';
 import type {
   AppState,
@@ -63,8 +63,10 @@ const COMMANDS = {
 
   play: playback.play,
   pause: playback.pause,
+  hold: playback.hold,
+  isHeld: ({ isHeld }: StoreInternals) => isHeld,
   toggle: (core: StoreInternals) =>
-    core.state.getState().playback.playing ? playback.pause(core) : playback.play(core),
+    core.state.getState().playback.playing ? playback.hold(core) : playback.play(core),
   /** Moves to an instant, and simulates up to it if necessary. */
   seek: playback.seek,
   playTo: playback.playTo,
@@ -83,11 +85,7 @@ const COMMANDS = {
   setLoop: setPlaybackLoop,
   /** Starts or ends the loop at the play head. */
   markLoop: (core: StoreInternals, end: 'from' | 'to') => (end === 'from' ? beginLoop(core) : endLoop(core)),
-  /** Automatic speed: slow near decisive moments, fast otherwise. Choosing a rate turns it off. */
-  setAuto: (core: StoreInternals, auto: boolean) => {
-    // The timeline chooses its level of detail by the rate, so automatic speed resets it.
-    patchAppState(core, 'playback', auto ? { auto, rate: DEFAULT_PLAYBACK_RATE } : { auto });
-  },
+  setAuto: playback.setAutoSpeed,
   /** The next slower or faster speed. */
   changeRate: playback.stepPlaybackRate,
   /** Whether an action on a paused run plays it up to what follows. */

@@ -29,7 +29,7 @@ import { actionRefusalReason, protocolSupportsAction } from './action-refusal';
 import type { BranchName, RunBranch, RunSession, SavedBranches, ScenarioClimaxState } from './app-state';
 import { createNewClusterRun, type NewClusterOptions } from './new-cluster-run';
 import { actionOutcomeDeadline, actionOutcomeTime } from './playback/action-outcome-time';
-import { isClimaxTaskPending, isMotionReduced, pause, play, seek } from './playback/playback';
+import { isClimaxTaskPending, isMotionReduced, pause, play, seek, setAutoSpeed } from './playback/playback';
 import { MAX_PLAYHEAD_TIME, movePlayheadTo } from './playback/playhead';
 import { violationBetween } from './safety-status';
 import {
@@ -88,6 +88,7 @@ export function performAction(core: StoreInternals, action: AnyAction, continued
   extendTrace(trace, time);
   if (!continued) core.past = undoStackWithCurrent(core);
   replaceSession(core, { ...kept, run, trace }, time);
+  if (core.hasRateOfCourse) setAutoSpeed(core, true);
   // The moment ahead belongs to the future that this action replaces.
   if (climax !== null && time < climax.from) patchAppState(core, 'playback', { climax: null });
   const branch = isWorthKeeping ? kept.branches.at(-1) : undefined;
@@ -97,14 +98,14 @@ export function performAction(core: StoreInternals, action: AnyAction, continued
   // The next frame only shows the action: advancing in it too would slow the response by half.
   if (playback.playing && core.publisher.isWatched()) core.startDelayMs ||= 1;
   // Stays paused after an action on a message: the user may want to act on the next one too.
-  const waits = !playback.playing && ['drop', 'deliver', 'duplicate'].includes(action.type);
+  const waits = core.isHeld || (!playback.playing && ['drop', 'deliver', 'duplicate'].includes(action.type));
   const hasTask = core.state.getState().view.task !== null;
   const isShown = core.showsOutcomes && !playback.playing && !waits && (!hasTask || action.type === 'clientRequest');
   // A steady load has no single outcome: pausing would look as if it had stalled.
   const isSteady = action.type === 'setClients' && action.interval > 0;
   const isAnswered = isInvited || isShown;
   if (isAnswered && !isSteady) playToAnswer(core, waits);
-  else if (isAnswered || (!waits && hasTask)) playUnlessStill(core);
+  else if (!waits && (isAnswered || hasTask)) playUnlessStill(core);
   return okResult(undefined);
 }
 
@@ -219,6 +220,7 @@ export function openRun(
   core.past = past;
   core.opened = {};
   core.branches = 0;
+  core.isHeld = false;
   core.course = null;
   core.others.clear();
   pause(core);

@@ -52,6 +52,10 @@ export interface StoreInternals {
   hasJumped: boolean;
   /** Whether an action on a paused run plays it up to what follows. */
   showsOutcomes: boolean;
+  /** The reader has paused, and not the page. */
+  isHeld: boolean;
+  /** A step has chosen the speed for its own move, and not the reader. */
+  hasRateOfCourse: boolean;
   /** How long playback still waits, in real milliseconds, so that the reader can read first. */
   startDelayMs: number;
   /** When the address was last written, in real milliseconds, and its text. */
@@ -132,6 +136,8 @@ export function createStoreInternals(
     branches: 0,
     hasJumped: false,
     showsOutcomes: false,
+    isHeld: false,
+    hasRateOfCourse: false,
     startDelayMs: 0,
     addressedAt: never,
     address: '',

@@ -3,6 +3,8 @@ import { browserStorage } from './browser-storage';
 
 export const READING_KEY = 'raftarium.reading';
 export const LECTURES_KEY = 'raftarium.lectures';
+/** In sessionStorage: the reader's own word, which the first page passes on to the tours. */
+export const TOUR_WORD_KEY = 'raftarium.tour-word';
 
 function hasStored(key: string): boolean {
   try {

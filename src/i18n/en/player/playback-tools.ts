@@ -56,7 +56,7 @@ export const playbackToolTexts = {
   speed: {
     title: 'Speed',
     auto: 'Automatic speed',
-    autoHint: 'Slow where much happens, fast through the rest.',
+    autoHint: 'Slow enough to follow; fast under a steady load.',
   },
 
   loop: {

@@ -55,7 +55,7 @@ export const playbackToolTexts: typeof en = {
   speed: {
     title: '速度',
     auto: '自动调速',
-    autoHint: '有事发生时放慢，其余时间加快。',
+    autoHint: '慢到能看清每条消息；客户端持续写入时加快。',
   },
 
   loop: {

@@ -9,6 +9,8 @@ export interface Course {
   readonly rate?: number;
   /** How far a frame moves, in virtual microseconds, given the real milliseconds since the last one. */
   pace?: (elapsed: number) => number;
+  /** The reader waits for its end, so the automatic speed skips what is calm. */
+  readonly hurries?: boolean;
   /** A violation is told, but does not stop playback. */
   readonly passesViolations?: boolean;
   /** Does not start playback; the course applies whenever somebody does. */

@@ -8,6 +8,7 @@ import {
 } from '../../../engine/trace/auto-speed';
 import { firstBreakpointHit } from '../../../engine/trace/breakpoints';
 import { keyMomentAfter, keyMomentBefore } from '../../../engine/trace/find-transitions';
+import { DEFAULT_PLAYBACK_RATE } from '../../../engine/trace/frame-types';
 import { isImportedRecording, transitionAfter, transitionBefore } from '../../../engine/trace/trace-operations';
 import type { Trace } from '../../../engine/trace/trace-types';
 import { clamp } from '../../../engine/utils';
@@ -62,10 +63,10 @@ export function onAnimationFrame(core: StoreInternals, elapsed: number): void {
 const lookaheads = new WeakMap<Trace, AutoSpeedLookahead>();
 
 /** How far a frame advances at automatic speed, in virtual microseconds. */
-function lengthAtAutoSpeed({ playhead: { trace, time } }: StoreInternals, elapsed: number): number {
+function lengthAtAutoSpeed({ playhead: { trace, time }, course }: StoreInternals, elapsed: number): number {
   const lookahead = lookaheads.get(trace) ?? createAutoSpeedLookahead(trace);
   lookaheads.set(trace, lookahead);
-  return virtualTimeAtAutoSpeed(trace, time, elapsed, lookahead);
+  return virtualTimeAtAutoSpeed(trace, time, elapsed, lookahead, course?.hurries);
 }
 
 /** Advances playback by one frame, and stops early at a breakpoint or at the end of its course. */
@@ -112,7 +113,10 @@ function courseToClimax({ state, playhead, course }: StoreInternals): Course | n
  * next course, and with the next run that is opened. Returns a function that withdraws it.
  */
 export function playTo(core: StoreInternals, course: Course): () => void {
-  if (course.rate !== undefined) setPlaybackRate(core, course.rate);
+  if (course.rate !== undefined) {
+    setPlaybackRate(core, course.rate);
+    core.hasRateOfCourse = true;
+  }
   const own = { ...course };
   core.course = own;
   if (!course.waits) {
@@ -157,6 +161,7 @@ function leaveInstant(core: StoreInternals): void {
 }
 
 export function play(core: StoreInternals): void {
+  core.isHeld = false;
   if (core.state.getState().playback.playing) return;
   patchAppState(core, 'playback', { playing: true });
   leaveInstant(core);
@@ -174,6 +179,12 @@ export function pause(core: StoreInternals): void {
   core.clock.stop();
   patchAppState(core, 'playback', { playing: false });
   syncAfterSeek(core);
+}
+
+/** The reader's own pause, which no action ends. */
+export function hold(core: StoreInternals): void {
+  pause(core);
+  core.isHeld = true;
 }
 
 /** Pauses at the transition and shows a notice that says why. */
@@ -225,7 +236,7 @@ export function playIntoClimax(core: StoreInternals, at: Microseconds, start?: M
 
 /** Moves to the next or previous transition and pauses. */
 export function seekToAdjacentEvent(core: StoreInternals, direction: TimeDirection): void {
-  pause(core);
+  hold(core);
   const { trace, time } = core.playhead;
   if (direction < 0) {
     seek(core, transitionBefore(trace, time)?.at ?? 0);
@@ -242,7 +253,7 @@ export function seekToAdjacentEvent(core: StoreInternals, direction: TimeDirecti
 
 /** Moves to the next or previous key moment and pauses. */
 export function seekToAdjacentKeyMoment(core: StoreInternals, direction: TimeDirection): void {
-  pause(core);
+  hold(core);
   const { trace, time } = core.playhead;
   const mark = direction < 0 ? keyMomentBefore(trace, time) : keyMomentAfter(trace, time);
   if (mark !== null) seek(core, mark.at);
@@ -256,12 +267,19 @@ export function seekToAdjacentKeyMoment(core: StoreInternals, direction: TimeDir
 
 /** @param rate virtual time per real time, limited to the range of `PLAYBACK_RATES` */
 export function setPlaybackRate(core: StoreInternals, rate: number): void {
+  core.hasRateOfCourse = false;
   // A speed that somebody chooses replaces the pace of the course.
   if (core.course !== null && !core.course.backwards) core.course.pace = undefined;
   patchAppState(core, 'playback', {
     rate: clamp(rate, PLAYBACK_RATES[0], PLAYBACK_RATES[PLAYBACK_RATES.length - 1]),
     auto: false,
   });
+}
+
+/** A pace for watching. Choosing a rate turns it off. */
+export function setAutoSpeed(core: StoreInternals, auto: boolean): void {
+  // The timeline chooses its level of detail by the rate, so automatic speed resets it.
+  patchAppState(core, 'playback', auto ? { auto, rate: DEFAULT_PLAYBACK_RATE } : { auto });
 }
 
 export function stepPlaybackRate(core: StoreInternals, direction: TimeDirection): void {
