@@ -12,6 +12,19 @@ interface SituationFacts {
   leaderCutOff: { readonly leader: ServerId };
   tooFewUp: { readonly down: number; readonly all: number };
   noMajority: unknown;
+  /** It starts elections, because no leader has told it. */
+  removed: { readonly server: ServerId };
+  /** `disrupts`: no option keeps its elections from the leader. */
+  deaf: { readonly server: ServerId; readonly disrupts: boolean };
+  /** `unled`: the end that the leader cannot reach. */
+  brokenLink: {
+    readonly from: ServerId;
+    readonly to: ServerId;
+    readonly isOneWay: boolean;
+    readonly unled: ServerId | null;
+  };
+  /** `ahead`: the voters whose logs are more up to date. */
+  staleCandidate: { readonly server: ServerId; readonly term: Term; readonly ahead: readonly ServerId[] };
   /** `isOver`: a later term has begun, and `winner` may have won it. */
   splitVote: {
     readonly isOver: boolean;
@@ -42,3 +55,14 @@ export type SituationTexts = {
 
 export const situationText = (texts: SituationTexts, situation: Situation, isOwn: boolean): SituationText =>
   texts[situation.type](situation as never, isOwn);
+
+/** How far the reader has come with losing a committed word. From `repair` on, a rule is off, and each is the next move. */
+export type Dare =
+  | { readonly type: 'open' }
+  | { readonly type: 'survived'; readonly word: string; readonly crashes: number; readonly cuts: number }
+  | { readonly type: 'repair' }
+  | { readonly type: 'crash' | 'write'; readonly server: ServerId }
+  | { readonly type: 'stand'; readonly server: ServerId; readonly word: string }
+  | { readonly type: 'lost'; readonly word: string; readonly leader: ServerId };
+
+export type DareText = readonly [sentence: string, button?: string];

@@ -21,6 +21,7 @@ export interface ChallengeLink {
 export type SandboxOrigin =
   | ChapterLink
   | ChallengeLink
+  | { readonly home: true }
   | { readonly task: string }
   | { readonly level: string }
   | { readonly question: string }
@@ -162,6 +163,7 @@ export const levelAddress = (level: string): string => `#server=${level}`;
 
 /** The address of the place from which the sandbox was opened. */
 export function sandboxOriginAddress(back: SandboxOrigin): string {
+  if ('home' in back) return '#home';
   if ('chapter' in back) return chapterAddress(back);
   if ('question' in back) return `#question=${back.question}`;
   if ('level' in back) return levelAddress(back.level);
@@ -175,6 +177,7 @@ export function withSandboxOrigin(address: string, back: SandboxOrigin | null): 
 }
 
 function nameOf(back: SandboxOrigin): string {
+  if ('home' in back) return 'home';
   if ('task' in back) return `task:${back.task}`;
   if ('level' in back) return `server:${back.level}`;
   if ('question' in back) return `question:${back.question}`;
@@ -195,6 +198,7 @@ export function withoutSandboxOrigin(hash: string): string {
 const PLACE = /^(task:|server:|challenge:|question:|class:)?([a-z0-9-]+)(?:\.([a-z0-9-]+))?(?:~([2-9]))?$/;
 
 function backOf(text: string | null): SandboxOrigin | null {
+  if (text === 'home') return { home: true };
   const match = PLACE.exec(text ?? '');
   if (match === null) return null;
   const [, kind, id, rest, group] = match;

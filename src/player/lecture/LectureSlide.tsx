@@ -164,7 +164,7 @@ function Caption({ quiet }: { readonly quiet: boolean }) {
       {improvised && isAtTable ? (
         <WhatIfAnswers />
       ) : isWhy ? (
-        <LazyExplanationPane brief />
+        <LazyExplanationPane brief namesSituation />
       ) : (
         <p>{cue?.sentence ? <SentenceText sentence={cue.sentence} target="_blank" /> : caption}</p>
       )}

@@ -1,61 +1,33 @@
 /** What the reader has brought about in a run of Raft. Unlike an event, it lasts: as long as it holds, or until the next action. */
-import { type Entry, isQuorum, membersOf, type ServerId } from '../../engine/cluster-model';
-import { isLinkCut, isServerToServerPacket, type Microseconds } from '../../engine/sim';
+import { type Entry, isQuorum, membersOf } from '../../engine/cluster-model';
+import { isServerToServerPacket, type Microseconds } from '../../engine/sim';
 import { findTransitionAfter } from '../../engine/trace/find-transitions';
-import { frameAt } from '../../engine/trace/frame-at';
-import type { Frame, ServerView } from '../../engine/trace/frame-types';
+import type { Frame } from '../../engine/trace/frame-types';
 import { transitionAt } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { Situation } from '../../i18n/situation-text-params';
 import { committedEntries } from '../../picture/logs/committed-entries';
 import { entryAtIndex } from '../../picture/logs/log-table-layout';
 import { formatOperation } from '../texts/operation-text';
+import { electionTrouble } from './election-trouble';
+import { frameBefore, perAction, type RecordedAction } from './per-action';
+import { isUp, leadersOf, reachesMajority } from './reach';
 
 /** Null if there is nothing to say but the last event. Its sentences hold only with all of Raft's rules. */
 export function situationAt(trace: Trace, frame: Frame): Situation | null {
   if (trace.source.origin !== null || frame.options.off.length > 0) return null;
   const action = trace.run.actions.findLast(({ at }) => at <= frame.time);
   const state = stateOf(frame);
-  if (action === undefined) return state ?? splitVote(trace, frame, 0);
+  if (action === undefined) return state ?? electionTrouble(trace, frame, 0);
   const before = frameBefore(trace, action);
   const hasChanged = state?.type !== stateOf(before)?.type;
   return (
     lostWrite(trace, frame, before) ??
     (hasChanged ? null : lostMessage(trace, action.at)) ??
     state ??
-    splitVote(trace, frame, action.at) ??
+    electionTrouble(trace, frame, action.at) ??
     newMembers(frame, before, action.action)
   );
-}
-
-type RecordedAction = Trace['run']['actions'][number];
-
-/** Computes something about an action once for each trace. */
-function perAction<Result>(compute: (trace: Trace, action: RecordedAction) => Result) {
-  const results = new WeakMap<Trace, Map<RecordedAction, Result>>();
-  return (trace: Trace, action: RecordedAction): Result => {
-    const known = results.get(trace) ?? new Map<RecordedAction, Result>();
-    results.set(trace, known);
-    if (!known.has(action)) known.set(action, compute(trace, action));
-    return known.get(action) as Result;
-  };
-}
-
-const frameBefore = perAction((trace, { at }) => frameAt(trace, Math.max(0, at - 1)));
-
-const isUp = ({ status }: ServerView): boolean => status === 'up';
-
-/** Newest first. */
-const leadersOf = ({ servers }: Frame): ServerView[] =>
-  servers.filter(({ role, status }) => role === 'leader' && status !== 'crashed').sort((a, b) => b.term - a.term);
-
-/** Whether a server can talk with a majority of those that `counts`. */
-function reachesMajority({ servers, network }: Frame, from: ServerView, counts = isUp): boolean {
-  const talksTo = (id: ServerId) =>
-    servers[id - 1] !== undefined &&
-    counts(servers[id - 1]) &&
-    (id === from.id || !(isLinkCut(network, from.id, id) || isLinkCut(network, id, from.id)));
-  return isUp(from) && isQuorum(from.configuration, membersOf(from.configuration).filter(talksTo));
 }
 
 /** Who is able to commit, if that is not simply the leader. */
@@ -77,39 +49,6 @@ function stateOf(frame: Frame): Situation | null {
   const [leader] = leaders;
   return leader && isUp(leader) && !reachesMajority(frame, leader) ? { type: 'leaderCutOff', leader: leader.id } : null;
 }
-
-/** The latest term since an instant in which several servers stood that could have won, and none has. */
-function splitVote(trace: Trace, frame: Frame, since: Microseconds): Situation | null {
-  const spans = trace.spans.flat().filter(({ from, status }) => from <= frame.time && status === 'up');
-  const stood = spans.filter(
-    ({ role, from, server }) =>
-      role === 'candidate' && from >= since && reachesMajority(frame, frame.servers[server - 1]),
-  );
-  const latest = Math.max(...frame.servers.map(({ term }) => term));
-  for (const term of [...new Set(stood.map((span) => span.term))].sort((a, b) => b - a)) {
-    const candidates = [...new Set(stood.filter((span) => span.term === term).map(({ server }) => server))];
-    const won = spans.filter((span) => span.role === 'leader' && span.term >= term).sort((a, b) => a.term - b.term)[0];
-    if (candidates.length < 2 || won?.term === term) continue;
-    if (term === latest && candidates.some((id) => canStillWin(frame, frame.servers[id - 1]))) continue;
-    return {
-      type: 'splitVote',
-      isOver: term < latest,
-      term,
-      candidates,
-      winner: won === undefined ? null : { id: won.server, term: won.term },
-    };
-  }
-  return null;
-}
-
-const canStillWin = (frame: Frame, candidate: ServerView): boolean =>
-  reachesMajority(
-    frame,
-    candidate,
-    ({ status, term, votedFor }) =>
-      (term === candidate.term && votedFor === candidate.id) ||
-      (status === 'up' && (term < candidate.term || votedFor === null)),
-  );
 
 /** The first entry that a leader made of a request by hand, and that leader. */
 const entryOfRequest = perAction((trace, { at }) => {
@@ -177,7 +116,7 @@ function lostMessage(trace: Trace, at: Microseconds): Situation | null {
 /** How far the last action has come, if it adds or removes one server. */
 function newMembers(frame: Frame, before: Frame, action: RecordedAction['action']): Situation | null {
   if (action.type === 'addServer') return { type: 'spare', server: frame.servers.length };
-  if (action.type !== 'changeMembers' || action.joint) return null;
+  if (action.type !== 'changeMembers' || action.joint || action.server > before.servers.length) return null;
   const old = membersOf(before.servers[action.server - 1].configuration);
   const joining = action.voters.find((id) => !old.includes(id));
   const server = joining ?? old.find((id) => !action.voters.includes(id));

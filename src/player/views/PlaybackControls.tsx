@@ -1,6 +1,6 @@
-import { useEffect, useRef } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import { formatInstant, formatPlaybackRate, useTexts } from '../../i18n';
-import { Icon, IconButton, MenuButton, type MenuItem, SegmentedControl } from '../../ui';
+import { Button, Icon, IconButton, MenuButton, type MenuItem, SegmentedControl } from '../../ui';
 import { PLAYBACK_RATES, useAppState, useAppStore } from '../store';
 
 const SPEED_PRESETS: readonly number[] = [1 / 100, 1 / 20, 1 / 5, 1];
@@ -129,24 +129,24 @@ function SpeedMenu({ children }: { readonly children?: string }) {
   );
 }
 
-/** On phones: large buttons, with play as the largest. */
-export function MobilePlaybackControls() {
+/** On phones: one row, with the scrubber as its `children`. */
+export function MobilePlaybackControls({ children }: { readonly children: ReactNode }) {
   const store = useAppStore();
   const texts = useTexts().app.transport;
   const playing = useAppState((state) => state.playback.playing);
   const rate = useAppState((state) => (state.playback.auto ? 0 : state.playback.rate));
   return (
     <fieldset className="transport transport--narrow" aria-label={texts.label}>
-      <button type="button" className="button" aria-label={texts.back} onClick={() => store.stepEvent(-1)}>
+      <Button variant="plain" aria-label={texts.back} onClick={() => store.stepEvent(-1)}>
         <Icon name="back" size={18} />
-      </button>
-      <button type="button" className="button button--primary transport__play" onClick={() => store.toggle()}>
+      </Button>
+      <Button variant="primary" aria-label={playing ? texts.pause : texts.play} onClick={() => store.toggle()}>
         <Icon name={playing ? 'pause' : 'play'} size={18} />
-        {playing ? texts.pause : texts.play}
-      </button>
-      <button type="button" className="button" aria-label={texts.forward} onClick={() => store.stepEvent(1)}>
+      </Button>
+      <Button variant="plain" aria-label={texts.forward} onClick={() => store.stepEvent(1)}>
         <Icon name="forward" size={18} />
-      </button>
+      </Button>
+      {children || <span />}
       <SpeedMenu>{rate === 0 ? texts.auto : formatPlaybackRate(rate)}</SpeedMenu>
     </fieldset>
   );

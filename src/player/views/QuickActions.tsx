@@ -96,15 +96,22 @@ function RestartOne({ id }: { readonly id: number }) {
 const CLUSTER_COMMANDS = ['alignTimers', 'addServer'] as const;
 
 /** What concerns no single server, as far as the protocol has it. */
-export function ClusterActions() {
+export function ClusterActions(mode: PartitionDrawMode) {
+  const { few } = useTexts().app;
+  const { heal, cut } = usePartitionButton(mode);
   const kit = useAppState(({ session }) => session.trace.kit);
   const offered = CLUSTER_COMMANDS.filter((id) => commandSuitsProtocol(uiCommandById(id), kit));
-  if (offered.length === 0) return null;
+  if (offered.length === 0 && !heal.enabled) return null;
   return (
     <div className="few__more">
       {offered.map((id) => (
         <CommandButton key={id} id={id} />
       ))}
+      {heal.enabled && (
+        <Button aria-pressed={mode.cutting} onClick={({ detail }) => cut(detail === 0)}>
+          {few.cutAgain}
+        </Button>
+      )}
     </div>
   );
 }
@@ -181,7 +188,7 @@ function Actions({ cutting, onCutting }: PartitionDrawMode) {
       <Act
         name={heal.enabled ? few.heal : few.cut}
         about={heal.enabled ? few.healAbout : cutting ? few.cutNow : few.cutAbout}
-        pressed={cutting}
+        pressed={cutting && !heal.enabled}
         onClick={heal.enabled ? heal.run : cut}
       />
       <Act name={few.lose} about={lose.about} pressed={lose.isLosing} onClick={lose.run} />

@@ -1,7 +1,9 @@
 import { type ReactNode, useRef } from 'react';
 import type { Violation } from '../../engine/invariants/safety-property';
+import { SECOND } from '../../engine/sim';
 import { useTexts } from '../../i18n';
 import { Timeline } from '../../picture/timeline/Timeline';
+import { rateForTimeWindowSpan } from '../../picture/timeline/timeline-lanes';
 import { useSize } from '../../ui';
 import { usePageLayout } from '../layout/layout-hooks';
 import { LoadBoundary } from '../loading/LoadBoundary';
@@ -25,12 +27,13 @@ interface TimelinePaneProps {
 export function TimelinePane({ low = false, children }: TimelinePaneProps) {
   const texts = useTexts().app;
   const { form } = usePageLayout();
+  const isComparing = useAppState(isComparingBranches);
   if (form === 'narrow') {
     return (
       <section className="time" aria-label={texts.regions.time}>
         <BreakpointBar />
-        <Picture compact />
-        <MobilePlaybackControls />
+        {isComparing && <CompareTimelines />}
+        <MobilePlaybackControls>{!isComparing && <TimelinePicture compact />}</MobilePlaybackControls>
       </section>
     );
   }
@@ -41,18 +44,15 @@ export function TimelinePane({ low = false, children }: TimelinePaneProps) {
         <BreakpointBar />
         {children}
       </div>
-      <Picture compact={low} />
+      {isComparing ? <CompareTimelines /> : <TimelinePicture compact={low} />}
     </section>
   );
 }
 
-/** One timeline, or two when branches are compared. */
-function Picture({ compact = false }: { readonly compact?: boolean }) {
-  const isComparing = useAppState(isComparingBranches);
-  return isComparing ? <CompareTimelines /> : <TimelinePicture compact={compact} />;
-}
-
 const COMPACT = 64;
+
+/** At automatic speed the scrubber grows with the run, and always reaches back a minute of watching. */
+const SCRUBBER_RATE = rateForTimeWindowSpan(10 * SECOND);
 
 /** The timelines of two branches, one above the other. */
 const CompareTimelines = lazyComponent<object>(
@@ -67,7 +67,7 @@ export function TimelinePicture({ compact = false }: { readonly compact?: boolea
   const size = useSize(box);
   const source = useFrameSource();
   const trace = useAppState((state) => state.session.trace);
-  const rate = useAppState((state) => state.playback.rate);
+  const rate = useAppState(({ playback }) => (playback.auto && compact ? SCRUBBER_RATE : playback.rate));
   const violation = useViolationToExplain();
   const isLooped = useAppState((state) => state.playback.loop !== null);
   const height = compact ? COMPACT : (size?.height ?? 0);

@@ -1,4 +1,5 @@
 import { type FormEvent, type RefObject, useCallback, useRef, useState } from 'react';
+import type { Run } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { useTexts } from '../../i18n';
 import type { StageSelectionTarget } from '../../picture/stage/stage-types';
@@ -8,12 +9,14 @@ import { PageHeading } from '../../player/layout/PageHeading';
 import { LazyNextStepLink } from '../../player/progress/LazyNextStepLink';
 import { TOUR_ADDRESS } from '../../player/route';
 import { type AppStore, useAppState, useAppStore, useFrameSelector } from '../../player/store';
-import { hasReadChapters } from '../../player/store/stored-keys';
+import { continueInSandbox } from '../../player/store/address/continue-in-sandbox';
+import { saveToStorage } from '../../player/store/browser-storage';
+import { hasReadChapters, TOUR_WORD_KEY } from '../../player/store/stored-keys';
 import { LiveStage, type LiveStageProps } from '../../player/views/LiveStage';
 import { Button, Icon, IconButton } from '../../ui';
 import { ClickServerHint } from './ClickServerHint';
 import type { HomeNarrationEvent } from './home-narration';
-import { storeWordAction } from './home-page-run';
+import { storeWordAction, withOneKey } from './home-page-run';
 import { useHomeNarration } from './useHomeNarration';
 
 /** The longest word that fits beside a server. */
@@ -67,6 +70,7 @@ function WordField({ onExplain }: { readonly onExplain: (word: string, key: numb
     }
     const keys = store.getState().session.run.actions.filter(({ action }) => action.type === 'clientRequest').length;
     onExplain(said, keys + 1);
+    saveToStorage('sessionStorage', TOUR_WORD_KEY, said);
     setTold(told + 1);
     setWord(null);
     if (!matchMedia('(pointer: coarse)').matches) return;
@@ -83,7 +87,10 @@ function WordField({ onExplain }: { readonly onExplain: (word: string, key: numb
         value={word ?? suggestion}
         maxLength={WORD_MAX}
         autoComplete="off"
-        onChange={({ target }) => setWord(target.value)}
+        onChange={({ target }) => {
+          setWord(target.value);
+          saveToStorage('sessionStorage', TOUR_WORD_KEY, target.value);
+        }}
         onFocus={({ target }) => target.select()}
       />
       <Button type="submit" variant="outline">
@@ -99,14 +106,10 @@ function WaysOn() {
   const { hero: texts, list } = useTexts().pages;
   const openSandbox = () => {
     // The link opens the cluster as it is now, including what the user did.
-    store.link().then(
-      (link) => {
-        window.location.hash = link;
-      },
-      () => {
-        window.location.hash = '#play';
-      },
-    );
+    const taken = { run: withOneKey(store.getState().session.run as Run), time: store.time() };
+    continueInSandbox(taken, { home: true }).catch(() => {
+      window.location.hash = '#play';
+    });
   };
   return (
     <div className="hero__ways">

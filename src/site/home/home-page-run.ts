@@ -17,13 +17,22 @@ const SEED = 146;
 const TOLD_AT = [300, 360, 420];
 
 /** The action that writes a word. Each has its own key, so that none replaces another. */
-export function storeWordAction(word: string, key: number): Action {
+export function storeWordAction(word: string, key: number | string): Action {
   return { type: 'clientRequest', client: 1, operation: { type: 'put', key: String(key), value: word }, to: null };
 }
 
 /** The word that an action writes, or null. */
 export function wordWrittenByAction(action: AnyAction): string | null {
   return action.type === 'clientRequest' && action.operation.type === 'put' ? action.operation.value : null;
+}
+
+/** The same run for the sandbox, where each server shows the latest word. */
+export function withOneKey(run: Run): Run {
+  const actions = run.actions.map(({ at, action }) => {
+    const word = wordWrittenByAction(action);
+    return { at, action: word === null ? action : storeWordAction(word, 'x') };
+  });
+  return { ...run, actions };
 }
 
 export function createHomePageRun(words: readonly string[]): Run {

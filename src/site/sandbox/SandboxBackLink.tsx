@@ -5,7 +5,7 @@ import { Icon } from '../../ui';
 /** The link back to where the reader took over. */
 export function SandboxBackLink({ back }: { readonly back: SandboxOrigin }) {
   const texts = useTexts().pages;
-  const others = 'room' in back ? texts.backToClass : texts.backToChallenges;
+  const others = 'home' in back ? texts.home : 'room' in back ? texts.backToClass : texts.backToChallenges;
   return (
     <a className="button button--primary head__back" href={sandboxOriginAddress(back)}>
       <Icon name="previous" />

@@ -1,7 +1,14 @@
 /** One sentence, one picture, four actions and a field to write. */
 import type { ReactNode } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
-import { createLazyCache, DIALOG_TEXTS, SCENARIO_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
+import {
+  createLazyCache,
+  DIALOG_TEXTS,
+  EXPLANATION_TEXTS,
+  SCENARIO_TEXTS,
+  useLocalizedResource,
+  useTexts,
+} from '../../i18n';
 import { LoadBoundary } from '../../player/loading/LoadBoundary';
 import { lazyComponent } from '../../player/loading/lazy-component';
 import { protocolAddress, type SandboxOrigin, scenarioAddress } from '../../player/route';
@@ -19,6 +26,7 @@ import { BreakpointBar } from '../../player/views/time/BreakpointBar';
 import { LazyExplanationPane } from '../../player/views/why/LazyExplanationPane';
 import { Button, markOverflowingTextRef } from '../../ui';
 import { Drawers } from './Drawers';
+import { isDared } from './dare-origin';
 import { SandboxBackLink } from './SandboxBackLink';
 import { DrawerBox, ToolButtons, useTools } from './tools';
 
@@ -33,7 +41,7 @@ export function SandboxMain({ back, ...stage }: SandboxMainProps) {
     <main className="sandbox">
       <div ref={markOverflowingTextRef} className="sandbox__caption">
         <BookmarkCaptionPane />
-        <ScenarioClimaxCaption back={back} />
+        <Task back={back} />
         <LazyExplanationPane brief showsQuestion namesSituation />
       </div>
       <StagePane {...stage} />
@@ -46,7 +54,7 @@ export function SandboxMain({ back, ...stage }: SandboxMainProps) {
         )}
         {recorded ? null : <RestartButton />}
         <SelectionActions>
-          {recorded ? null : <ClusterActions />}
+          {recorded ? null : <ClusterActions {...stage} />}
           {back === null && !recorded ? <Starts /> : null}
         </SelectionActions>
       </div>
@@ -62,12 +70,12 @@ export function PhoneMain({ back, children, ...stage }: SandboxMainProps & { rea
       <StagePane {...stage} />
       <div className="why-cell">
         <BookmarkCaptionPane />
-        <ScenarioClimaxCaption back={back} />
+        <Task back={back} />
         <LazyExplanationPane brief linksToSteps namesSituation />
       </div>
       <div className="sandbox__more">
         {recorded ? <Recording /> : <OperationInput />}
-        {recorded ? null : <ClusterActions />}
+        {recorded ? null : <ClusterActions {...stage} />}
         <div className="sandbox__tools">
           <ToolButtons />
           {children}
@@ -76,6 +84,15 @@ export function PhoneMain({ back, children, ...stage }: SandboxMainProps & { rea
       </div>
     </main>
   );
+}
+
+const Dare = lazyComponent<object>(
+  async (language) => (await Promise.all([import('./DareCaption'), EXPLANATION_TEXTS.load(language)]))[0].DareCaption,
+  ({ children }) => <div className="moment">{children}</div>,
+);
+
+function Task({ back }: Pick<SandboxMainProps, 'back'>) {
+  return isDared(back) ? <Dare /> : <ScenarioClimaxCaption back={back} />;
 }
 
 /** The details of a recording, and the way back. */

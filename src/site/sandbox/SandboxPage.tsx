@@ -39,6 +39,7 @@ import { TimelinePane } from '../../player/views/TimelinePane';
 import { hasBreakpointsOrLoop } from '../../player/views/time/BreakpointBar';
 import { Button } from '../../ui';
 import { Drawers, useSideTools } from './Drawers';
+import { isDared } from './dare-origin';
 import { LazySandboxTaskBanner } from './LazySandboxTaskBanner';
 import { SandboxHeader } from './SandboxHeader';
 import { PhoneMain, SandboxMain, TimeBar } from './SandboxMain';
@@ -56,13 +57,15 @@ export function SandboxPage({ back }: { readonly back: SandboxOrigin | null }) {
     return () => void keeping.then((end) => end?.());
   }, [store]);
   return (
-    <ToolsProvider startsClosed={isOfChapter(back)}>
+    <ToolsProvider startsClosed={isOfChapter(back) || isDared(back)}>
       <Workbench back={back} />
     </ToolsProvider>
   );
 }
 
 const isOfChapter = (back: SandboxOrigin | null): back is ChapterLink => back !== null && 'chapter' in back;
+
+const IN_WORDS: ChapterSandboxSettings = { view: { arrangement: 'ring', without: ['keys'], expectsClient: true } };
 
 function Workbench({ back }: { readonly back: SandboxOrigin | null }) {
   const layout = useMeasuredPageLayout();
@@ -77,7 +80,13 @@ function Workbench({ back }: { readonly back: SandboxOrigin | null }) {
   const panes = (taken: ChapterSandboxSettings | null) => <Panes back={back} taken={taken} />;
   return (
     <PageLayoutProvider value={layout}>
-      {isOfChapter(back) ? <ChapterSandbox back={back}>{panes}</ChapterSandbox> : panes(null)}
+      {isDared(back) ? (
+        panes(IN_WORDS)
+      ) : isOfChapter(back) ? (
+        <ChapterSandbox back={back}>{panes}</ChapterSandbox>
+      ) : (
+        panes(null)
+      )}
     </PageLayoutProvider>
   );
 }
@@ -126,7 +135,7 @@ function Panes({ back, taken }: PanesProps) {
     'page--stacked': !narrow && hasDrawers && (isDiagram || width < THREE_COLUMNS_PX),
     'page--beside': isComparing,
     'page--strip': hasToolbar,
-    'page--asked': originHasTask(back),
+    'page--asked': originHasTask(back) || isDared(back),
   };
   const stage: StagePaneProps = {
     cutting,

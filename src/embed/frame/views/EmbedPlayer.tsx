@@ -149,7 +149,7 @@ function Caption({ brief, isSilent }: { readonly brief: boolean; readonly isSile
   const story = useStory();
   const broken = useLatestViolation();
   const bookmarks = useEmbedModel().isUntouched() && story === null ? player : null;
-  const explanation = <LazyExplanationPane brief={brief} />;
+  const explanation = <LazyExplanationPane brief={brief} namesSituation />;
   return (
     // Not a live region: during playback it changes all the time. Important events are announced separately.
     <section

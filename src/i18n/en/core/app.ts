@@ -75,6 +75,7 @@ export const appTexts = {
     restart: (id: number) => `Restart ${server(id)}`,
     chosen: 'the one you chose',
     cut: 'Cut the network',
+    cutAgain: 'Cut again',
     cutAbout: 'draw a line',
     cutNow: 'drag across the servers',
     heal: 'Heal the network',

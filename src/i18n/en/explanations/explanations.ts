@@ -1,6 +1,7 @@
 /** Explanations of why something happened. */
 
 import { serverName } from '../../server-display-names';
+import { dareText } from './dare';
 import { messageTitles } from './message-titles';
 import { overriddenDecisionExplanations } from './overridden-decisions';
 import { recordedEventExplanations } from './recorded-events';
@@ -14,6 +15,7 @@ export const explanationTexts = {
   overruledByFunction: overriddenDecisionExplanations('Your function'),
   events: { ...simulatorEventExplanations, ...recordedEventExplanations },
   messages: messageTitles,
+  dare: dareText,
   situations: situationTexts,
   pane: {
     quietQuestion: 'What is happening?',

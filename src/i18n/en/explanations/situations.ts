@@ -2,6 +2,7 @@
 import type { MessageSymbol } from '../../../engine/cluster-model';
 import type { SituationText, SituationTexts } from '../../situation-text-params';
 import { commonPhrases } from '../core/common-phrases';
+import { booleanOptionNames } from '../player/option-names';
 
 const { capital, list, number, server, servers, share } = commonPhrases;
 
@@ -9,6 +10,9 @@ const sizeOf = (members: number): string =>
   members === 1
     ? 'One member is left.'
     : `There are ${number(members)} members now, and a majority is ${number(Math.floor(members / 2) + 1)}.`;
+
+/** Votes and copies that were given before may still make a majority. */
+const STALLED = 'a write sent now cannot commit, and no new election can be won.';
 
 function lostMessage(symbol: MessageSymbol, from: string, to: string): SituationText {
   switch (symbol) {
@@ -42,17 +46,32 @@ function lostMessage(symbol: MessageSymbol, from: string, to: string): Situation
 export const situationTexts: SituationTexts = {
   twoLeaders: ({ leaders, able }) => [
     `${capital(number(leaders.length))} leaders:`,
-    `${list(leaders.map(({ id, term }) => `${server(id)} of term ${term}`))}. ${able === null ? 'None of them can' : `Only ${server(able)} can`} commit.`,
+    `${list(leaders.map(({ id, term }) => `${server(id)} of term ${term}`))}. ${able === null ? 'None of them can' : `Only ${server(able)} can`} commit new writes.`,
   ],
   leaderCutOff: ({ leader }) => [
     `${server(leader)} is cut off from a majority.`,
-    'It still believes that it leads, but can commit nothing new.',
+    'It still believes that it leads, but cannot commit a write sent now.',
   ],
-  tooFewUp: ({ down, all }) => [
-    `${capital(share(down, all))} ${down === 1 ? 'is' : 'are'} down:`,
-    'nothing new can commit, and nobody can win an election.',
+  tooFewUp: ({ down, all }) => [`${capital(share(down, all))} ${down === 1 ? 'is' : 'are'} down:`, STALLED],
+  noMajority: () => ['Nobody reaches a majority:', STALLED],
+  removed: ({ server: id }) => [
+    `${server(id)} was removed, but does not know.`,
+    `Its elections depose leader after leader. The cure is the rule “${booleanOptionNames.stickyLeader}”.`,
   ],
-  noMajority: () => ['Nobody reaches a majority:', 'nothing new can commit, and nobody can win an election.'],
+  deaf: ({ server: id, disrupts }) => [
+    `${server(id)} is heard, but hears nobody.`,
+    disrupts ? 'Its elections depose leader after leader. The cure is PreVote.' : 'It keeps asking for votes, in vain.',
+  ],
+  brokenLink: ({ from, to, isOneWay, unled }) => [
+    `The link ${isOneWay ? `from ${server(from)} to` : `between ${server(from)} and`} ${server(to)} is broken.`,
+    unled === null
+      ? 'A leader needs a majority, not every link.'
+      : `${server(unled)} gets no heartbeats, so it times out.`,
+  ],
+  staleCandidate: ({ server: id, term, ahead }) => [
+    `${server(id)} cannot win term ${term}:`,
+    `its log is behind, so ${servers(ahead)} ${ahead.length === 1 ? 'refuses' : 'refuse'} to vote for it.`,
+  ],
   splitVote: ({ term, candidates, isOver, winner }) => [
     'A split vote:',
     isOver

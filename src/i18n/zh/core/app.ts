@@ -69,6 +69,7 @@ export const appTexts: typeof en = {
     restart: (id) => `重启 ${server(id)}`,
     chosen: '你选中的节点',
     cut: '切断网络',
+    cutAgain: '再切一刀',
     cutAbout: '画一条线',
     cutNow: '在节点之间划过去',
     heal: '恢复网络',

@@ -1,5 +1,6 @@
 import type { explanationTexts as en } from '../../en/explanations/explanations';
 import { serverName } from '../../server-display-names';
+import { dareText } from './dare';
 import { messageTitles } from './message-titles';
 import { overriddenDecisionExplanations } from './overridden-decisions';
 import { recordedEventExplanations } from './recorded-events';
@@ -12,6 +13,7 @@ export const explanationTexts: typeof en = {
   overruledByFunction: overriddenDecisionExplanations('你的函数'),
   events: { ...simulatorEventExplanations, ...recordedEventExplanations },
   messages: messageTitles,
+  dare: dareText,
   situations: situationTexts,
   pane: {
     quietQuestion: '正在发生什么？',

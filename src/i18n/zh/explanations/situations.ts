@@ -1,6 +1,7 @@
 import type { MessageSymbol } from '../../../engine/cluster-model';
 import type { SituationText, SituationTexts } from '../../situation-text-params';
 import { commonPhrases } from '../core/common-phrases';
+import { booleanOptionNames } from '../player/option-names';
 
 const { number, server, servers } = commonPhrases;
 
@@ -9,7 +10,7 @@ const sizeOf = (members: number): string =>
     ? '只剩一个成员了。'
     : `现在有${number(members)}个成员，多数派要${number(Math.floor(members / 2) + 1)}个。`;
 
-const STALLED = '新的写入提交不了，也选不出领导者。';
+const STALLED = '现在发出的写入提交不了，再发起选举也赢不了。';
 
 function lostMessage(symbol: MessageSymbol, from: string, to: string): SituationText {
   switch (symbol) {
@@ -43,11 +44,30 @@ function lostMessage(symbol: MessageSymbol, from: string, to: string): Situation
 export const situationTexts: SituationTexts = {
   twoLeaders: ({ leaders, able }) => [
     `${number(leaders.length)}个领导者：`,
-    `${leaders.map(({ id, term }) => `任期 ${term} 的 ${server(id)}`).join('、')}。${able === null ? '谁都提交不了' : `只有 ${server(able)} 能提交`}。`,
+    `${leaders.map(({ id, term }) => `任期 ${term} 的 ${server(id)}`).join('、')}。${able === null ? '谁都提交不了' : `只有 ${server(able)} 能提交`}新的写入。`,
   ],
-  leaderCutOff: ({ leader }) => [`${server(leader)} 联系不上多数派。`, '它还以为自己是领导者，却提交不了新的写入。'],
+  leaderCutOff: ({ leader }) => [
+    `${server(leader)} 联系不上多数派。`,
+    '它还以为自己是领导者，可现在发给它的写入提交不了。',
+  ],
   tooFewUp: ({ down, all }) => [`${number(all)}个节点停了${number(down)}个：`, STALLED],
   noMajority: () => ['谁都联系不上多数派：', STALLED],
+  removed: ({ server: id }) => [
+    `${server(id)} 已被移除，自己却不知道。`,
+    `它不停发起选举，把领导者一个个拉下台。对策是规则“${booleanOptionNames.stickyLeader}”。`,
+  ],
+  deaf: ({ server: id, disrupts }) => [
+    `${server(id)} 发得出消息，却收不到。`,
+    disrupts ? '它不停发起选举，把领导者一个个拉下台。对策是 PreVote。' : '它一遍遍拉票，都是白费。',
+  ],
+  brokenLink: ({ from, to, isOneWay, unled }) => [
+    `${server(from)} ${isOneWay ? '到' : '和'} ${server(to)} ${isOneWay ? '' : '之间'}的链路断了。`,
+    unled === null ? '领导者联系得上多数派就够了。' : `${server(unled)} 收不到心跳，所以会超时。`,
+  ],
+  staleCandidate: ({ server: id, term, ahead }) => [
+    `${server(id)} 赢不了任期 ${term}：`,
+    `它的日志落后，${servers(ahead)} 不投给它。`,
+  ],
   splitVote: ({ term, candidates, isOver, winner }) => [
     '选票被瓜分了：',
     isOver

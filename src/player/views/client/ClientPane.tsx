@@ -1,4 +1,5 @@
 import { type FormEvent, useCallback, useId, useState } from 'react';
+import type { Run } from '../../../engine/sim';
 import type { Frame } from '../../../engine/trace/frame-types';
 import { CLIENT_TEXTS, useTexts } from '../../../i18n';
 import { Button, Icon, IconButton, SelectField } from '../../../ui';
@@ -62,9 +63,10 @@ const DIGITS = [...'8359271460'];
 function useExample(): string {
   const { suggestions } = useTexts().pages.hero;
   const { placeholder } = useTexts(CLIENT_TEXTS);
-  const { actions } = useAppState(({ session }) => session.run);
-  const said = actions.flatMap(({ action }) =>
-    action.type === 'clientRequest' && action.operation.type === 'put' ? action.operation.value : [],
+  const { actions, config } = useAppState(({ session }) => session.run as Run);
+  const sent = actions.flatMap(({ action }) => (action.type === 'clientRequest' ? action.operation : []));
+  const said = [...(config.initial?.[0].commands ?? []), ...sent].flatMap((one) =>
+    one?.type === 'put' ? one.value : [],
   );
   const isInWords = said.some((value) => /^\p{L}{2,}$/u.test(value));
   const word = isInWords ? suggestions.find((one) => !said.includes(one)) : undefined;

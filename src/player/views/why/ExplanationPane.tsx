@@ -18,7 +18,7 @@ export interface ExplanationPaneProps {
   readonly showsQuestion?: boolean;
   /** With `brief` and no question: the link to the steps follows the sentence while paused. */
   readonly linksToSteps?: boolean;
-  /** With `brief`: begins with what the reader has brought about. */
+  /** Begins with what the reader has brought about. */
   readonly namesSituation?: boolean;
 }
 
@@ -106,6 +106,7 @@ export function ExplanationPane({
   }
   return (
     <section className="why">
+      {namesSituation ? <SituationCaption /> : null}
       <h2>{question}</h2>
       <p className="why__sentence">{sentence}</p>
       {explanation === null ? null : <CauseChain explanation={explanation} />}

@@ -1,0 +1,24 @@
+/** Who leads, and who can talk with whom. */
+import { isQuorum, membersOf, type ServerId } from '../../engine/cluster-model';
+import { isLinkCut } from '../../engine/sim';
+import type { Frame, ServerView } from '../../engine/trace/frame-types';
+
+export const isUp = ({ status }: ServerView): boolean => status === 'up';
+
+/** Newest first. */
+export const leadersOf = ({ servers }: Frame): ServerView[] =>
+  servers.filter(({ role, status }) => role === 'leader' && status !== 'crashed').sort((a, b) => b.term - a.term);
+
+export const talksTo = ({ network }: Frame, one: ServerId, other: ServerId): boolean =>
+  one === other || !(isLinkCut(network, one, other) || isLinkCut(network, other, one));
+
+/** Whether those that `counts` are a majority of the members that a server knows. */
+export const hasMajority = ({ servers }: Frame, { configuration }: ServerView, counts: (one: ServerView) => boolean) =>
+  isQuorum(
+    configuration,
+    membersOf(configuration).filter((id) => id <= servers.length && counts(servers[id - 1])),
+  );
+
+/** Whether a server can talk with a majority of those that `counts`. */
+export const reachesMajority = (frame: Frame, from: ServerView, counts = isUp): boolean =>
+  isUp(from) && hasMajority(frame, from, (other) => counts(other) && talksTo(frame, from.id, other.id));

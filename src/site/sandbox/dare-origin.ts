@@ -1,0 +1,5 @@
+import type { SandboxOrigin } from '../../player/route';
+
+/** The first page and the tours hand over a cluster that stores words, with the dare to lose one. */
+export const isDared = (back: SandboxOrigin | null): boolean =>
+  back !== null && ('home' in back || ('chapter' in back && back.chapter.startsWith('tour')));
