@@ -76,7 +76,10 @@ function proofSteps({ operation: culprit, against }: NonLinearizableHistory): Pr
     value: answer,
   });
   return [
-    ...against.map((one) => createProofStep('answeredBefore', one.returned ?? one.invoked, facts(one))),
+    // The writes that a run starts with have no client and no transition.
+    ...against
+      .filter(({ client }) => client !== 0)
+      .map((one) => createProofStep('answeredBefore', one.returned ?? one.invoked, facts(one))),
     createProofStep('asked', culprit.invoked, facts(culprit)),
     createProofStep('answered', culprit.returned ?? culprit.invoked, facts(culprit)),
   ];
