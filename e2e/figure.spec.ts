@@ -265,7 +265,7 @@ test('a figure takes the whole width of a flex parent', async ({ page }) => {
 });
 
 test('Marp prints a page for each step, and a picture of the slide keeps the answer back', async ({ page }) => {
-  const text = `${ELECTION}\n? Who is next?\n+ S2\n- S3\n> S2 is.\nS2 times out`;
+  const text = `${ELECTION}\n? Who is next?\n- [x] S2\n- [ ] S3\n> S2 is.\nS2 times out`;
   const slide = `<foreignObject width="1280" height="720"><section style="height: 720px">${block(text)}</section></foreignObject>`;
   await openHost(page, `<svg data-marpit-svg viewBox="0 0 1280 720">${slide}</svg>`);
   const [slides, sentences] = [page.locator('[data-marpit-svg]'), page.locator('.figure__sheet p')];

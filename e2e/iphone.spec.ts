@@ -18,7 +18,7 @@ const WITH_SERVERS = [
   'embed.html?story=partition',
   'embed.html?challenge=near-tie',
   'embed.html?challenge=write-grant-vote',
-  'embed.html?lecture=leader-election',
+  'embed.html?challenge=server-first-vote',
   'article.html',
 ];
 
