@@ -57,6 +57,7 @@ export const CHALLENGES: readonly ChallengeCatalogueEntry[] = [
   entry('elections', 1, 'first-candidate'),
   entry('elections', 2, 'near-tie'),
   entry('elections', 3, 'short-log'),
+  entry('elections', 44, 'long-log'),
   entry('elections', 9, 'forgotten-vote', '6a'),
   entry('logs', 4, 'legal-logs', '1'),
   entry('logs', 6, 'possible-followers', '3'),

@@ -21,6 +21,7 @@ export const challengeListTexts = {
     'first-candidate': 'The first candidate',
     'near-tie': 'A near tie',
     'short-log': 'The short log',
+    'long-log': 'Long logs, short logs',
     'forgotten-vote': 'The forgotten vote',
     'legal-logs': 'Which logs are possible?',
     'possible-followers': 'Possible followers',

@@ -36,6 +36,17 @@ export const challengeTexts = {
     },
     change: { ask: 'Let {holder}, which has the entry, time out first' },
   },
+  'long-log': {
+    ask: { ask: '{leader} has crashed, and the logs differ. {candidate} times out first. How many votes does it get?' },
+    parts: { votes: 'Votes for {candidate}, its own included', wins: 'It wins that election' },
+    why: {
+      longer:
+        'Voters compare last terms first. {candidate}’s log is long, but ends in an earlier term than {rival}’s. Length counts only when the last terms are equal.',
+      later:
+        'Voters compare last terms first. {candidate}’s log is shorter than {rival}’s, but ends in a later term, so even {rival} votes for it.',
+    },
+    change: { ask: 'Let {rival} time out first' },
+  },
   'forgotten-vote': {
     ask: {
       off: 'A rule is off, so votes are not kept on disk. {leader} leads term {term}, and {forget} restarted after voting. Now {second} becomes a candidate in the same term.',

@@ -20,6 +20,7 @@ export const challengeListTexts: typeof en = {
     'first-candidate': '谁最先参选？',
     'near-tie': '几乎同时参选',
     'short-log': '较短的日志',
+    'long-log': '日志有长有短',
     'forgotten-vote': '忘了投过票',
     'legal-logs': '哪些日志可能出现？',
     'possible-followers': '跟随者可能有哪些日志？',

@@ -32,6 +32,15 @@ export const challengeTexts: typeof en = {
     },
     change: { ask: '让有这个条目的 {holder} 先参选' },
   },
+  'long-log': {
+    ask: { ask: '{leader} 已宕机，各节点的日志不一样。{candidate} 最先超时，它能得几票？' },
+    parts: { votes: '投给 {candidate} 的票（含自己）', wins: '它赢得这次选举' },
+    why: {
+      longer: '投票先比最后一个条目的任期。{candidate} 的日志虽长，末尾的任期却比 {rival} 的旧。任期相同，才比长短。',
+      later: '投票先比最后一个条目的任期。{candidate} 的日志虽短，末尾的任期却更新，所以连 {rival} 也投给它。',
+    },
+    change: { ask: '让 {rival} 先超时' },
+  },
   'forgotten-vote': {
     ask: {
       off: '有一条规则被关闭，所以投票不写入磁盘。任期 {term} 的领导者是 {leader}，{forget} 投票后重启过。现在 {second} 在同一任期参选。',

@@ -1,6 +1,6 @@
 /** Challenges about elections: candidates, votes and winners (§5.2, §5.4.1). */
 import { createRaftRun } from '../../../engine/sim';
-import { randomTimeoutConfig, toRecordedActions } from '../../scenarios';
+import { paperFigureConfig, randomTimeoutConfig, toRecordedActions } from '../../scenarios';
 import { act, fact, ms, on } from '../../vocabulary';
 import {
   type Challenge,
@@ -200,6 +200,45 @@ export const shortLogCandidateChallenge: Challenge = {
       change: raftRunForkedWithAction(run, instant, act.expireTimer(holder)),
       // If the candidate is refused, the timers decide who leads in the end.
       notes: { type: 'timers' },
+    };
+  },
+};
+
+/** The longer log has the earlier last term. */
+export const longLogChallenge: Challenge = {
+  id: 'long-log',
+  logs: true,
+  client: false,
+  draw: (random) => {
+    const [leader, short, long, other] = random.shuffle(serversExcept(5));
+    const isLong = random.cycle([true, false]);
+    const [candidate, rival] = isLong ? [long, short] : [short, long];
+    const outdated = isLong && random.chance(50) ? [long] : [long, other];
+    const [shared, extra] = [random.int(1, 2), random.int(2, 3)];
+    const ofFirstTerm = (length: number) => Array.from({ length }, () => 1);
+    const initial = serversExcept(5).map((id) => ({
+      currentTerm: 2,
+      votedFor: outdated.includes(id) ? null : leader,
+      log: outdated.includes(id) ? ofFirstTerm(shared + extra) : [...ofFirstTerm(shared), 2],
+    }));
+    const run = {
+      ...createRaftRun(random.runSeed, paperFigureConfig(initial, ms(50))),
+      actions: toRecordedActions([1, act.crash(leader)], [30, act.expireTimer(candidate)]),
+    };
+    const [instant, until] = [ms(29), ms(55)];
+    const votes = countVotesFor(candidate, 3, runTransitionsBetween(run, instant, until));
+    const wins = firstMatchingTransition(run, instant, until, on.elected(candidate)) !== null;
+    const parts = questionPartsIfNoneMissing(howManyQuestion('votes', 1, 4, votes), yesOrNoQuestion('wins', wins));
+    if (parts === null) return null;
+    return {
+      run,
+      instant,
+      play: { run, from: instant, until },
+      parts,
+      facts: { leader: fact.servers(leader), candidate: fact.servers(candidate), rival: fact.servers(rival) },
+      outcome: wins ? 'later' : 'longer',
+      rule: 'refuseStaleLog',
+      change: raftRunForkedWithAction(run, instant, act.expireTimer(rival)),
     };
   },
 };
