@@ -12,6 +12,37 @@ import {
   toggleTool,
 } from './helpers.ts';
 
+test('by default one sees timers, a vote, a term, a heartbeat and an entry; a crash and a cut have their effect', async ({
+  page,
+}) => {
+  const press = (name: string | RegExp) => page.getByRole('button', { name }).first().click();
+  // Looks in every frame: what travels is gone between two of the usual polls.
+  const seen = (selector: string) => page.waitForFunction((one) => document.querySelector(one) !== null, selector);
+  await openPage(page, '#play');
+  await page.waitForFunction(() => {
+    const arcs = [...document.querySelectorAll<SVGPathElement>('.stage-svg .timer-arc')];
+    return new Set(arcs.map((arc) => Math.round(arc.getTotalLength()))).size >= 3;
+  });
+  await seen('.stage-svg .pip-granted');
+  const first = await serverIdOf(serversInState(page, 'leader'));
+  await expect(page.locator(`[data-server="${first}"]`)).toContainText('term 1');
+  await seen('.stage-svg .message.hue-heartbeat');
+  await press('Send');
+  await expect(page.locator('[data-cell]', { hasText: 'x←8' })).toHaveCount(5);
+
+  await press(`Crash S${first}`);
+  await expect(serversInState(page, 'crashed')).toHaveCount(1);
+  const second = await serverIdOf(serversInState(page, 'leader'));
+  expect(second).not.toBe(first);
+  await press(/^Pause/);
+  await serverLocator(page, second).press('Enter');
+  await press(/^Isolate$/);
+  await expect(page.locator('.why__situation')).toContainText(`S${second} is cut off from a majority`);
+  // The reader's pause has held.
+  await press(/^Play/);
+  await expect(serversInState(page, 'leader')).toHaveCount(2);
+});
+
 test('the leader can be crashed at once, and everybody can go back', async ({ page }) => {
   await openPage(page, '#seed=3');
   const leader = await serverIdOf(serversInState(page, 'leader').first());

@@ -1,6 +1,7 @@
 /** The latest notable event and its explanation, updated while it plays. */
 import { useMemo } from 'react';
 import type { AnyTransition, TransitionNumber } from '../../engine/sim';
+import { isNarratedInRounds } from '../../engine/trace/explain/protocol-rounds';
 import type { Trace } from '../../engine/trace/trace-types';
 import { type AppStore, useAppState, useAppStore, useThrottledSnapshot } from '../store';
 import { useNarrator } from './load-narrator';
@@ -8,6 +9,9 @@ import type { NarratedEvent, Narrator } from './narrator-types';
 
 /** Up to this rate, in virtual per real time, each step of a request can be read. */
 const READABLE = 1 / 60;
+
+/** At automatic speed no sentence is replaced sooner, unless the reader acts. In real milliseconds. */
+const LEAST_SHOWN = 1500;
 
 /** The latest notable event of a server, or of all; the same object until there is a newer one. */
 export function useExplanation(server: number | null): NarratedEvent | null {
@@ -29,17 +33,22 @@ function explanationOf(
   let seen: { readonly frame: unknown; readonly explanation: NarratedEvent | null } | null = null;
   let cached: { readonly trace: Trace; readonly seq: TransitionNumber; readonly explanation: NarratedEvent } | null =
     null;
+  let shownAt = 0;
   return () => {
     const frame = store.settledFrame();
     if (seen?.frame === frame) return seen.explanation;
-    const { trace } = store.getState().session;
+    const { session, playback } = store.getState();
+    const { trace } = session;
     // Nothing happens on a server that is down, so its last event is how it went down.
     const isDown = server !== null && frame.servers[server - 1]?.status !== 'up';
     const found = passing
       ? narrator.news(trace, frame.time)
       : eventAt(narrator, trace, frame.time, isDown ? null : server);
+    const isBeingRead =
+      passing && playback.auto && !isNarratedInRounds(trace.kit) && store.now() < shownAt + LEAST_SHOWN;
     if (found === null) cached = null;
-    else if (cached === null || cached.seq !== found.seq || cached.trace !== trace) {
+    else if (cached === null || cached.trace !== trace || (cached.seq !== found.seq && !isBeingRead)) {
+      if (cached?.seq !== found.seq) shownAt = store.now();
       cached = { trace, seq: found.seq, explanation: narrator.explain(trace, found, passing) };
     }
     seen = { frame, explanation: cached?.explanation ?? null };

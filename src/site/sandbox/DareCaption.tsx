@@ -1,3 +1,4 @@
+import './dare.css';
 import { useCallback, useEffect } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
