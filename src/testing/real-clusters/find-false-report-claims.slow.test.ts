@@ -103,3 +103,12 @@ test.each<readonly [string, string, (truth: RealClusterGroundTruth) => Partial<R
   const { truth, logs } = loadScenario(scenario);
   expect(findFalseReportClaims(reportOn(logs), { ...truth, ...change(truth) }).join('\n')).toMatch(fault);
 });
+
+test('a report that calls a server after the only file says that it assumes one writer', () => {
+  const lines = [
+    '2026-12-28T07:49:30.019Z [INFO]  nomad: serf: EventMemberJoin: m1.global 127.0.59.1',
+    '2026-12-28T07:49:31.755Z [WARN]  nomad.raft: no known peers, aborting election',
+    '2026-12-28T07:49:32.066Z [WARN]  nomad.raft: failed to get previous log: previous-index=1 last-index=0 error="log not found"',
+  ];
+  expect(reportOn([{ name: 'all.log', lines }])).toMatchObject({ unnamed: ['all'], assumesOneWriter: true });
+});

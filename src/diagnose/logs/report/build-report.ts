@@ -117,7 +117,8 @@ export function buildLogReport({ evidence, files }: LogFileReader): LogReport {
     assumesOneWriter:
       recognised.size === 1 &&
       evidence.sections.every((section) => section.from === null && !servers.pasted.has(section)) &&
-      (evidence.facts.some(({ server }) => server === null) ||
+      (unnamed.length > 0 ||
+        evidence.facts.some(({ server }) => server === null) ||
         evidence.sections.some((section) => section.names.size + section.totals.size > 0)),
   };
 }
