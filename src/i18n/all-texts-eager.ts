@@ -1,6 +1,7 @@
 /** Every text of every language at once, for tests and the build. The page loads bundles lazily. */
 
-import { type Language, languageFolder } from './language';
+import { type Language, languageFolder, languageInfo } from './language';
+import { overlayTexts } from './overlay-texts';
 import type {
   ClientTexts,
   DialogTexts,
@@ -16,6 +17,7 @@ const FILES = import.meta.glob<Record<string, unknown>>(
   [
     './*/core/scenarios.ts',
     './*/core/core-texts.ts',
+    './*/core/startup-texts.ts',
     './*/explanations/explanations.ts',
     './*/player/bookmarks.ts',
     './*/player/client.ts',
@@ -29,10 +31,12 @@ const FILES = import.meta.glob<Record<string, unknown>>(
   { eager: true },
 );
 
-/** A part in this language, or in English if it is not translated yet. */
-function read<Words>(language: Language, file: string, exportName: string): Words {
-  const found = FILES[`./${languageFolder(language)}/${file}.ts`] ?? FILES[`./en/${file}.ts`];
-  return found[exportName] as Words;
+const own = (language: Language, file: string) => FILES[`./${languageFolder(language)}/${file}.ts`];
+
+/** As `importLanguageFile`. */
+function read<Words>(language: Language, file: string, exportName: string, elsewhere?: unknown): Words {
+  const [english, words] = ['en', language].map((one) => own(one, file)?.[exportName] as Words);
+  return languageInfo(language).isComplete ? words : overlayTexts(english, elsewhere, words);
 }
 
 export const dialogTextsSync = (language: Language) =>
@@ -57,7 +61,12 @@ const textsByLanguage = new Map<Language, AllTexts>();
 export function loadAllTextsSync(language: Language): AllTexts {
   const known = textsByLanguage.get(language);
   if (known !== undefined) return known;
-  const page = read<Omit<Texts, 'language'>>(language, 'core/core-texts', 'coreTexts');
+  const page = read<Omit<Texts, 'language'>>(
+    language,
+    'core/core-texts',
+    'coreTexts',
+    own(language, 'core/startup-texts')?.startupTexts,
+  );
   const inspector = read<InspectorTexts>(language, 'player/inspector', 'inspectorTexts');
   const { app, legend } = dialogTextsSync(language);
   const texts: AllTexts = {

@@ -1,4 +1,5 @@
 /** Every rule, event, rejection and action has texts in all languages, and the texts fit the runs. */
+
 import { expect, describe as group, test } from 'vitest';
 import { SAFETY_PROPERTY_IDS } from '../engine/invariants/property-ids';
 import { RAFT_RULES, RULE_IDS, type RuleId } from '../engine/raft';
@@ -29,9 +30,13 @@ import { expectGolden } from '../testing/golden';
 import { RAFT_EXTENSION_TEST_RUNS } from '../testing/raft-extension-test-runs';
 import { LANGUAGES, topicTextsOf } from '.';
 import { type AllTexts, loadAllTextsSync } from './all-texts-eager';
+import { languageInfo } from './language';
 
 const MS = MILLISECOND;
-const languages = LANGUAGES.map((language) => [language, loadAllTextsSync(language)] as const);
+/** A language gets its golden files when it is complete. */
+const languages = LANGUAGES.filter((language) => languageInfo(language).isComplete).map(
+  (language) => [language, loadAllTextsSync(language)] as const,
+);
 
 /** Ideographs and the punctuation between them. */
 const CHINESE = /[\u3400-\u9fff]/;
@@ -215,7 +220,7 @@ group.each(languages)('%s', (language, texts) => {
     expect(Object.keys(texts.rules).sort()).toEqual([...RULE_IDS].sort());
     for (const id of RULE_IDS) {
       expect(texts.rules[id].neutral).toSatisfy(isInLanguage);
-      expect(texts.citation(RAFT_RULES[id].section)).toSatisfy(language === 'en' ? isInLanguage : isClean);
+      expect(texts.citation(RAFT_RULES[id].section)).toSatisfy(language === 'zh-CN' ? isClean : isInLanguage);
     }
   });
 

@@ -1,11 +1,24 @@
 /** The texts of figures in every language at once: a figure on somebody's page loads nothing. */
+
 import type { figureTexts } from './en/embed/figure';
-import { languageFolder, negotiateLanguage } from './language';
+import { LANGUAGES, languageFolder, negotiateLanguage } from './language';
+import { overlayTexts } from './overlay-texts';
 
 export type FigureWords = typeof figureTexts;
 
 const FILES = import.meta.glob<FigureWords>('./*/embed/figure.ts', { eager: true, import: 'figureTexts' });
+const STARTUP = import.meta.glob<Pick<FigureWords, 'stage'>>('./*/core/startup-texts.ts', {
+  eager: true,
+  import: 'startupTexts',
+});
 
-/** English if there are none for this language tag. */
-export const figureTextsIn = (tag: string): FigureWords =>
-  FILES[`./${languageFolder(negotiateLanguage('auto', [tag]))}/embed/figure.ts`] ?? FILES['./en/embed/figure.ts'];
+const TEXTS = Object.fromEntries(
+  LANGUAGES.map((language) => {
+    const folder = languageFolder(language);
+    const stage = STARTUP[`./${folder}/core/startup-texts.ts`]?.stage;
+    return [language, overlayTexts(FILES['./en/embed/figure.ts'], { stage }, FILES[`./${folder}/embed/figure.ts`])];
+  }),
+);
+
+/** English where there are none for this language tag. */
+export const figureTextsIn = (tag: string): FigureWords => TEXTS[negotiateLanguage('auto', [tag])];

@@ -61,7 +61,9 @@ test('Chinese sentences are Chinese', () => {
   const english = new Map(stringsOf(createTexts('en')));
   for (const [path, text] of stringsOf(createTexts('zh-CN'))) {
     const isSentence = (english.get(path) ?? '').split(' ').length > 3;
-    if (isSentence) expect(LATIN_NAMES.test(text), `${path}: ${text}`).toBe(false);
+    // A contributor without Chinese copies the English. `test:full` reminds us to translate it.
+    const isCopied = text === english.get(path) && import.meta.env.MODE !== 'full';
+    if (isSentence && !isCopied) expect(LATIN_NAMES.test(text), `${path}: ${text}`).toBe(false);
   }
 });
 

@@ -14,6 +14,8 @@ export interface LanguageInfo {
   readonly locale: string;
   /** Questions of at most this many characters are set in larger type. */
   readonly briefQuestion: number;
+  /** It has every text, so its readers download no English. Otherwise English fills each gap. */
+  readonly isComplete?: boolean;
 }
 
 const METADATA_BY_PATH = import.meta.glob<LanguageInfo>('./*/language-metadata.ts', {

@@ -25,7 +25,7 @@ export const STARTUP_TEXTS = createLazyCache(
 );
 
 const TEXTS = createLazyCache(async (language) => {
-  const [first, rest] = await Promise.all([STARTUP_TEXTS.load(language), importLanguageFile(REST, language)]);
+  const [first, rest] = await Promise.all([STARTUP_TEXTS.load(language), importLanguageFile(REST, language, FIRST)]);
   return Object.assign(first, rest);
 });
 

@@ -1,6 +1,8 @@
 /** Texts that are not needed at first, loaded in one language when something shows them. */
-import { type Language, languageFolder } from './language';
+
+import { type Language, languageFolder, languageInfo } from './language';
 import { createLazyCache, type LazyCache } from './lazy-cache';
+import { overlayTexts } from './overlay-texts';
 
 /** A file for each language, as `import.meta.glob` gives them. */
 type Files<Words> = Readonly<Record<string, () => Promise<Words>>>;
@@ -9,10 +11,23 @@ type Files<Words> = Readonly<Record<string, () => Promise<Words>>>;
 export const languageFilesNamed = <Words>(files: Files<Words>, name: string): Files<Words> =>
   Object.fromEntries(Object.entries(files).filter(([path]) => path.endsWith(`/${name}.ts`)));
 
-/** Loads the file of a language, or the English one if it is not translated yet. */
-export function importLanguageFile<Words>(files: Files<Words>, language: Language): Promise<Words> {
-  const pathIn = (folder: string) => Object.keys(files).find((path) => path.startsWith(`./${folder}/`));
-  return files[pathIn(languageFolder(language)) ?? pathIn('en') ?? '']();
+/** Undefined if the language has no such file. */
+const importOwnFile = <Words>(files: Files<Words>, language: Language): Promise<Words> | undefined =>
+  Object.entries(files).find(([path]) => path.startsWith(`./${languageFolder(language)}/`))?.[1]();
+
+/**
+ * Loads the file of a language, with English for each text that it lacks.
+ *
+ * @param elsewhere a file that has some of the same keys
+ */
+export async function importLanguageFile<Words>(
+  files: Files<Words>,
+  language: Language,
+  elsewhere: Files<unknown> = {},
+): Promise<Words> {
+  const own = importOwnFile(files, language);
+  if (own !== undefined && languageInfo(language).isComplete) return own;
+  return overlayTexts(...(await Promise.all([importOwnFile(files, 'en'), importOwnFile(elsewhere, language), own])));
 }
 
 /** Bundles that have been used. They are loaded again when the reader changes the language. */

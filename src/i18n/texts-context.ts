@@ -1,10 +1,12 @@
 /** The texts for React. */
+
 import { createContext, createElement, type ReactNode, use, useContext, useMemo, useSyncExternalStore } from 'react';
 import type { AnyProtocolTypes } from '../engine/sim';
 import type { ProtocolKit } from '../engine/trace/protocol-kit';
 import type { coreTexts as english } from './en/core/core-texts';
 import type { Language } from './language';
 import type { LazyCache } from './lazy-cache';
+import { overlayTexts } from './overlay-texts';
 import type { LegendMessageExample } from './protocol-text-params';
 import { onServerNamesChange, serverNames } from './server-display-names';
 
@@ -39,21 +41,9 @@ const replaced = new WeakMap<object, unknown>();
 export function withProtocolTextOverrides<Words>({ protocolOverrides }: Texts, part: unknown, words: Words): Words {
   const instead = protocolOverrides?.bundles?.get(part);
   if (instead === undefined) return words;
-  const known = replaced.get(instead) ?? replace(words, instead);
+  const known = replaced.get(instead) ?? overlayTexts(words, instead);
   replaced.set(instead, known);
   return known as Words;
-}
-
-const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null;
-
-/** Only records are merged; all else is replaced as a whole. */
-function replace(words: unknown, instead: unknown): unknown {
-  if (!isRecord(words) || !isRecord(instead)) return instead ?? words;
-  return {
-    ...words,
-    ...Object.fromEntries(Object.entries(instead).map(([name, value]) => [name, replace(words[name], value)])),
-  };
 }
 
 // The texts needed at first. The English ones define the type for all languages.

@@ -58,7 +58,7 @@ export function findContradictedClaims(language: Language, text: string, at: Clu
   const sentences = text.match(/[^.!?。！？]+[.!?。！？]*/g) ?? [];
   const claiming = sentences.filter((sentence) => !/[?？]|\bif\b|要是|如果/i.test(sentence));
   return claiming.flatMap((sentence) =>
-    CLAIMS[language].flatMap(({ says, isSeen }) => {
+    (CLAIMS[language] ?? CLAIMS.en).flatMap(({ says, isSeen }) => {
       const [said, word, term] = says.exec(sentence) ?? [];
       return said === undefined || isSeen(at, word, term) ? [] : [said];
     }),

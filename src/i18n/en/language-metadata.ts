@@ -6,4 +6,5 @@ export const languageMetadata: LanguageInfo = {
   switchTo: 'English interface',
   locale: 'en_GB',
   briefQuestion: 125,
+  isComplete: true,
 };

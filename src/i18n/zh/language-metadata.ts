@@ -10,4 +10,5 @@ export const languageMetadata: LanguageInfo = {
   switchTo: '中文界面',
   locale: 'zh_CN',
   briefQuestion: 60,
+  isComplete: true,
 };

@@ -6,7 +6,6 @@ import {
   CHAPTER_LIST_TEXTS,
   fillCaptionPlaceholders,
   LANGUAGES,
-  type Language,
   loadChapterCaptions,
   tryItTextAtCue,
 } from '../../i18n';
@@ -32,9 +31,11 @@ import {
 } from '.';
 
 const CUES_MAX = 30;
-const LENGTH_MAX: Readonly<Record<Language, number>> = { en: 160, 'zh-CN': 72 };
+/** A Han character is twice as wide as a letter. */
+const isWide = (text: string) => /\p{sc=Han}/u.test(text);
+const captionMax = (text: string) => (isWide(text) ? 72 : 160);
 /** The suggestion to try something may be a little longer than a caption. */
-const TRY_MAX: Readonly<Record<Language, number>> = { en: 180, 'zh-CN': 80 };
+const tryMax = (text: string) => (isWide(text) ? 80 : 180);
 
 const newest = await Promise.all(CHAPTERS.map(async (entry) => (await entry.load()).chapter));
 /** Released versions of chapters, which old addresses and embeds open. */
@@ -127,7 +128,7 @@ for (const chapter of chapters) {
         expect(Object.keys(words.each ?? {})).toEqual(verdicts);
         const asked = positions.flatMap(({ cue }) => words.cues[cue.id].ask ?? []);
         expect([0, parts.length]).toContain(asked.length);
-        for (const ask of asked) expect(ask.length, ask).toBeLessThanOrEqual(TRY_MAX[language] ?? 180);
+        for (const ask of asked) expect(ask.length, ask).toBeLessThanOrEqual(tryMax(ask));
       });
 
       test(`${language}: what it says to try can be done where it says so, and not on many steps in a row`, () => {
@@ -205,7 +206,7 @@ for (const chapter of chapters) {
           const facts = captionValuesAt(position.cue, at);
           const said = fillCaptionPlaceholders(say, facts, common);
           expect(said).not.toMatch(/[{}]|[一二三四五六七八九] /);
-          expect(said.length, said).toBeLessThanOrEqual(LENGTH_MAX[language] ?? LENGTH_MAX.en);
+          expect(said.length, said).toBeLessThanOrEqual(captionMax(said));
           // The plan of a run says who does what, so its sentences may say it, too.
           const isPlanned = chapter.acts[position.act].scenario.id === null;
           if (!isPlanned) expect(say.replace(/\{\w+\}/g, '').replace(HARMLESS, '')).not.toMatch(BARE_FACT);
@@ -216,7 +217,7 @@ for (const chapter of chapters) {
             common,
           );
           expect(toTry).not.toMatch(/[{}]/);
-          expect(toTry.length).toBeLessThanOrEqual(TRY_MAX[language] ?? TRY_MAX.en);
+          expect(toTry.length).toBeLessThanOrEqual(tryMax(toTry));
           const own = Object.keys(position.cue.facts?.(at) ?? {});
           const unused = own.filter((name) => !`${say} ${tryIt ?? ''}`.includes(`{${name}}`));
           expect(unused, 'facts that nobody reads').toEqual([]);
