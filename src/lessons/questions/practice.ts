@@ -92,7 +92,7 @@ export const operatorFaq: FaqTopic = {
     {
       id: 'dead-members',
       at: chapterCueRef('replacing-servers', 'fails'),
-      next: ['story=replacing-servers', 'question=leave-or-fail', 'question=majority-of-all'],
+      next: ['question=quorum-lost', 'story=replacing-servers', 'question=leave-or-fail', 'question=majority-of-all'],
       sources: [{ title: 'Consul: force-leave', url: 'https://developer.hashicorp.com/consul/commands/force-leave' }],
     },
     {

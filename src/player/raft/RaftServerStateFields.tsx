@@ -184,7 +184,7 @@ function Progress({ state }: RaftServerStateFieldsProps) {
   );
   return (
     <table className={others.length > 6 ? 'peers peers--many' : 'peers'}>
-      <caption className="unseen">{words.peers}</caption>
+      <caption>{words.peers}</caption>
       <thead>
         <tr>
           <td />

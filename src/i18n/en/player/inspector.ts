@@ -176,8 +176,8 @@ const app = {
       refused: 'no',
     },
     majority: (granted: number, majority: number) => `${granted} of ${majority} needed`,
-    peers: 'What the leader knows about each server',
-    store: 'State machine',
+    peers: 'In memory: what the leader knows of each server',
+    store: 'State machine, in memory',
     storeEmpty: 'empty',
     /** What servers of other protocols remember, by its name in their traces. The title and the table say the rest. */
     fields: {

@@ -148,7 +148,7 @@ export const glossaryTexts = {
   committed: {
     name: 'Committed',
     forms: ['committed'],
-    says: 'Safe for good: a majority has stored the entry, and no later leader can be without it.',
+    says: 'Safe for good: the entry, or a later one, has reached a majority in its own term. Every later leader has it.',
   },
   applied: {
     name: 'Applied',

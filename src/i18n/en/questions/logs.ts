@@ -25,7 +25,7 @@ export const faqTexts = {
   'committed-then-crash': {
     ask: 'The leader commits, answers the client and crashes before it tells anybody. Can the entry be lost?',
     answer:
-      'No. Committed means that a majority has stored the entry. The next leader needs votes from a majority too, and the two majorities share at least one server; that server votes only for a log with the entry. So every new leader has it, and commits it again.',
+      'No. Committed means that the entry, or a later one, has reached a majority in its own term. The next leader needs a vote from that majority, and gets it only with a log that is at least as up to date. Such a log has the entry, and by induction so has that of every later leader.',
     tryIt: 'Crash the new leader as well. Does the third one still have the entry?',
     also: 'leader crashes after commit, committed entry lost, overwritten committed entry, followers do not know commitIndex, leader completeness',
   },
@@ -46,7 +46,7 @@ export const faqTexts = {
   'committed-or-applied': {
     ask: 'What is the difference between committed and applied?',
     answer:
-      'Committed means safe: a majority has stored the entry, and it will never be lost. Applied means done: a server has carried out the command on its own data. Each server applies an entry only after it knows that it is committed, so followers do it a little later than the leader.',
+      'Committed means safe: the entry, or a later one, has reached a majority in its own term, so every later leader has it. Applied means done: a server has carried out the command on its own data. Each server applies an entry only after it knows that it is committed, so followers do it a little later than the leader.',
     tryIt: 'Step on, and watch one follower after the other apply the entry.',
     also: 'commit vs apply, lastApplied, commitIndex, executed, state machine, when do followers apply',
   },

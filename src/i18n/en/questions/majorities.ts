@@ -37,7 +37,7 @@ export const faqTexts = {
   'minority-writes': {
     ask: 'Are writes on the smaller side of a network cut lost?',
     answer:
-      'They were never committed, and no client was told that they were done. When the cut heals, the entries are deleted and replaced by those of the new leader. A client that got no answer asks again, and then its write goes through.',
+      'They were never committed, and no client was told that they were done. If the other side has committed entries of its own, those replace them when the cut heals; otherwise they may yet be committed. A client that got no answer asks again, and then its write goes through.',
     tryIt: 'Play on. The client sends its write again, and this time it is committed.',
     also: 'minority partition requests, lost writes, data loss partition, uncommitted entries discarded, rollback',
   },

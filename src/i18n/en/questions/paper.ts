@@ -23,7 +23,7 @@ export const faqTexts = {
   'leader-completeness': {
     ask: 'What is Leader Completeness?',
     answer:
-      'What has been committed in one term is in the logs of all leaders of later terms. A committed entry is on a majority, and a candidate needs the votes of a majority. Whoever has the entry refuses a candidate whose log is older than its own.',
+      'What has been committed in one term is in the logs of all leaders of later terms. A committed entry, or a later one, has reached a majority in its own term, and a candidate needs the votes of a majority. Whoever has the entry refuses a candidate whose log is older than its own. A log that ends in a later term came from a leader that already had the entry.',
     tryIt: 'Crash S3. Can S5 lead now?',
     also: 'leader completeness, leader completeness property, committed entries survive, figure 3',
   },

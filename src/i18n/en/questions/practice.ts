@@ -30,7 +30,7 @@ export const faqTexts = {
   'slow-apply': {
     ask: 'What does “apply entries took too long” mean?',
     answer:
-      'A majority has agreed on the request, but this etcd server needed more than 100 ms to carry it out. Most often its disk is slow, then the CPU is busy, or a request reads too many keys at once. It is not about the network between the servers.',
+      'This etcd server needed more than 100 ms to carry out a request. Most often its disk is slow, then the CPU is busy, or a request reads too many keys at once. If the line says “read-only range”, check the network too: such a read first waits for the leader to hear from a majority.',
     tryIt: 'Step on, and see which servers carry the entry out, and when.',
     also: 'apply entries took too long, apply request took too long, took too long (100ms) to execute, read-only range request took too long, etcd slow',
   },
@@ -59,7 +59,7 @@ export const faqTexts = {
   'dead-members': {
     ask: 'I replaced dead servers with new ones, and now the cluster is stuck. Why?',
     answer:
-      'The dead ones are still members, and members count for the majority whether they run or not. Each new server makes the majority larger, while the dead ones never answer. Remove them from the list: “etcdctl member remove”, or “consul force-leave”.',
+      'The dead ones are still members, and members count for the majority whether they run or not. Each new server makes the majority larger, while the dead ones never answer. Removing them (“etcdctl member remove”, “consul force-leave”) needs a majority too, so first bring one back. If none comes back, recover as from a lost quorum.',
     tryIt: 'Crash one more server. How many of the four must run?',
     also: 'dead members count, stale peers, consul force-leave, ghost member, failed nodes quorum, replaced machine',
   },
@@ -94,7 +94,7 @@ export const faqTexts = {
   'client-retries': {
     ask: 'My write timed out. Was it done, and may I repeat it?',
     answer:
-      'You cannot know: the request may have been lost, or only the answer. Repeating is safe if the second time changes nothing, such as “set x to 5”, or if the system recognises it by a serial number. For “add 5”, make it conditional: write only if the value is still the one that you read.',
+      'You cannot know: the request may have been lost, or only the answer. Repeating is safe if the system recognises the request by a serial number. Otherwise even “set x to 5” can undo what somebody else has written in between. So make it conditional: write only if the key’s version is still the one that you read.',
     tryIt: 'Press the button again, as the customer would: send “x++”. What is x?',
     also: 'client retry, timeout unknown result, idempotent, session, context deadline exceeded, compare and swap, transaction, retry safe, request timed out',
   },

@@ -7,5 +7,5 @@ export const stepQuestionTexts = {
   /** In a lecture, of a scenario without a title. */
   start: 'The cluster at the start.',
   right: 'You were right.',
-  wrong: 'Not this time.',
+  wrong: 'Your guess was wrong.',
 };

@@ -100,7 +100,7 @@ export const summaryTexts = {
     },
     send: {
       name: 'Copy the log',
-      says: 'It sends each follower the entries from nextIndex on. A yes raises matchIndex and nextIndex. After a refusal it lowers nextIndex, and tries again.',
+      says: 'It sends each follower the entries from nextIndex on. A yes raises matchIndex to the last entry of that request, and nextIndex past it. On a mismatch it lowers nextIndex, and retries.',
     },
     commit: {
       name: 'Commit by counting',

@@ -34,7 +34,7 @@ export const chapterCaptions = {
       say: '{actor} has no entry {prev}, so it refuses. A log must never have a hole.',
     },
     step: {
-      say: 'So {leader} takes a step back. It tries {to} with entry {next} instead of {was}. This guess of the leader is called nextIndex.',
+      say: 'So {leader} steps back: it will send {to} the log from entry {next} on, not from {was}. That starting point is called nextIndex.',
     },
     again: {
       say: '{actor} has no entry {prev} either. Refused again.',
@@ -50,7 +50,7 @@ export const chapterCaptions = {
       ask: 'Ask: why is one matching entry enough to know that all before it match? Each of them was checked in the same way.',
     },
     matching: {
-      say: 'Thanks to this check, logs that agree on one entry agree on all before it. You can explain how gaps get filled. And wrong entries?',
+      say: 'So if two logs have an entry with the same index and term, they agree on all before it. You can explain how gaps get filled. And wrong entries?',
     },
   },
 };

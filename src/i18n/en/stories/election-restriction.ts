@@ -39,8 +39,8 @@ export const chapterCaptions = {
       say: 'Even {actor} votes for {candidate}: its log is at least as up to date as {actor}’s own.',
     },
     wins: {
-      say: 'A majority stores the committed entry {index}, and a majority has to vote. They always share a server, so nobody wins without that entry. {leader} has it.',
-      ask: 'Draw two overlapping circles: those that store the entry, and those that vote. The overlap is the whole proof.',
+      say: 'Entry {index} reached a majority in its own term. Every winner needs a vote from that majority, and gets none without the entry. {leader} has it.',
+      ask: 'Draw two overlapping circles: who stores the entry, and who votes. Induction does the rest: a log that ends in a later term came from a leader that had the entry.',
     },
     filled: {
       say: '{leader} gives {actor} what it missed. Entries only ever travel one way: from the leader to the others.',

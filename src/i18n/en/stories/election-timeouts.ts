@@ -17,7 +17,7 @@ export const chapterCaptions = {
       ask: 'Ask what is broken here. Nothing: the timeouts don’t fit the distance.',
     },
     churn: {
-      say: 'Term {term} after {time} ms, and nothing has been committed. What is normal? No election at all, as long as every server runs.',
+      say: 'After only {time} ms it is term {term}, and nothing is committed. A healthy cluster keeps its leader until something fails.',
     },
     matched: {
       say: 'The same distances, but everybody waits {wait} ms or more. etcd’s advice: at least {trips} round trips. Now writes go through.',

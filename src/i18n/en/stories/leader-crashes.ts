@@ -72,7 +72,7 @@ export const chapterCaptions = {
       ask: 'Ask: the client was told “done”, and the only server that knew is down. Can that go well?',
     },
     'committed-lead': {
-      say: '{leader} is elected. Nobody could have won without the committed entry {entry}: a majority has it, and a majority has to vote.',
+      say: '{leader} is elected. Nobody could have won without the committed entry {entry}: it reached a majority in its own term, and a majority has to vote.',
     },
     'committed-kept': {
       say: '{leader} commits it along with an entry of its own: x is {value}. What the client was told is still true.',

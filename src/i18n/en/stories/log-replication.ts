@@ -43,14 +43,14 @@ export const chapterCaptions = {
     },
     'first-yes': {
       say: '{other}’s reply is in: {leader} knows of {copies} copies. It needs {majority} of {all}.',
-      ask: 'Let the audience count the copies aloud. Stop at the one that makes the majority: this is what “committed” means.',
+      ask: 'Let the audience count the copies aloud. Stop at the one that makes the majority: that commits an entry of the leader’s own term.',
     },
     commit: {
       say: '{other}’s reply makes it {copies}: a majority! Entry {commit} is committed, and Raft will never lose it. {leader} applies it: it runs the command on its state.',
       tryIt: 'Crash any two servers here, even {leader}. Can the entry still get lost?',
     },
     answer: {
-      say: 'The client hears: done, x is {value}. Every copy is safe now, so it is solid. It is filled only where the server knows that.',
+      say: 'The client hears: done, x is {value}. A solid border means that the entry is committed. A filled entry means that this server knows it.',
       predict: {
         question: 'How will the followers learn it?',
         options: ['An extra message', 'The next heartbeat'],
@@ -62,7 +62,7 @@ export const chapterCaptions = {
       ask: 'Ask: the client has its answer, but what do the followers know? Many think that everybody learns of a commit at once.',
     },
     learn: {
-      say: '{actor} reads that, and applies entry {index} too. A follower may be late, but it is never ahead.',
+      say: '{actor} reads that, and applies entry {index} too. A follower applies only what a leader has called committed.',
     },
     same: {
       say: 'All {all} servers have applied the entry: x is {value} everywhere. Same log, same order, same state.',

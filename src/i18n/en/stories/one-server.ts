@@ -8,7 +8,10 @@ export const chapterCaptions = {
       next: 'Crash it',
       ask: 'Ask who keeps something important on a single machine.',
     },
-    lost: { say: 'It is down, and the tea with it. Nobody else knows.', next: 'Give it company' },
+    lost: {
+      say: 'It is down. Until it comes back, if it ever does, nobody can get at the tea.',
+      next: 'Give it company',
+    },
     three: {
       say: 'Now {all} servers remember the tea. Does it matter if one of them crashes?',
       next: 'Crash one',
@@ -20,7 +23,7 @@ export const chapterCaptions = {
       ask: 'Ask why one server should decide. Somebody has to say what comes first.',
     },
     noted: {
-      say: 'Somebody sends “bread”. {leader} writes it down, but promises nothing yet: if it crashed now, the bread would be gone.',
+      say: 'Somebody sends “bread”. {leader} writes it down, but promises nothing yet: if it crashed now, the others would go on without the bread.',
     },
     copies: { say: 'So first {leader} sends the bread to {others}.' },
     promise: {

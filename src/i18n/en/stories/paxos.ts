@@ -32,7 +32,7 @@ export const chapterCaptions = {
     },
     report: { say: 'They promise, and each tells {late} what it has already accepted: x=5.' },
     adopt: {
-      say: 'So {late} must propose x=5, whatever its client wants.',
+      say: 'Of the accepted values that it hears of, {late} must propose the one with the highest number: x=5, whatever its client wants.',
     },
     again: {
       say: 'x=5 it is. Whoever comes later will find it too, because any two majorities share a server. That’s the heart of Paxos.',

@@ -65,8 +65,8 @@ export const chapterCaptions = {
       ask: 'Ask what the client should do with this answer. It asked for it.',
     },
     leased: {
-      say: 'Cut off, {actor} answers from its lease: x is {value}. That is safe: the others elect nobody else until the lease has run out.',
-      ask: 'Ask: why may a leader that is cut off answer alone? Because its lease ends before anybody else can be elected.',
+      say: 'Cut off, {actor} answers from its lease: x is {value}. Nobody else is elected before the lease ends, as long as no clock drifts too far.',
+      ask: 'Ask: why may a leader that is cut off answer alone? Because its lease ends before anybody else can be elected, if the clocks’ drift stays within its bound.',
     },
     'lease-over': {
       say: 'The others have waited long enough: {leader} wins term {leaderTerm}. {old} doesn’t know, but by now its lease has run out.',

@@ -53,7 +53,7 @@ export const chapterCaptions = {
       next: 'Let’s see',
     },
     'not-waiting': {
-      say: 'Paxos, Zab and Raft are done already. They need three of five, so two slow followers never matter.',
+      say: 'Paxos, Zab and Raft are done already. They need three of five, so two slow followers hold nobody up while the others run.',
     },
     last: {
       say: 'Two-phase commit took {slow} ms, Raft {raft}. If everybody has to say yes, the slowest sets the pace.',

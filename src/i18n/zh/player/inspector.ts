@@ -168,8 +168,8 @@ const app: (typeof en)['app'] = {
       refused: '拒绝',
     },
     majority: (granted, majority) => `已得 ${granted} 票，需要 ${majority} 票`,
-    peers: '领导者所知的各节点进度',
-    store: '状态机',
+    peers: '在内存中：领导者所知的各节点进度',
+    store: '状态机（在内存中）',
     storeEmpty: '空',
     fields: {
       open: '未结束事务的编号',

@@ -149,7 +149,7 @@ export const glossaryTexts: typeof en = {
   committed: {
     name: '已提交',
     forms: ['已提交', '提交'],
-    says: '多数派都存有这个条目，以后的领导者也一定有它，不会再丢。',
+    says: '这个条目或其后的条目，在写入的任期内就到了多数派。以后的领导者都有它，不会再丢。',
   },
   applied: {
     name: '已应用',

@@ -32,7 +32,7 @@ export const faqTexts: typeof en = {
   'slow-apply': {
     ask: '“apply entries took too long” 是什么意思？',
     answer:
-      '多数派已经同意了请求，但这个 etcd 节点执行它用了 100 毫秒以上。多半是磁盘慢，其次是 CPU 繁忙，或者一次请求读取的键太多。这与节点之间的网络无关。',
+      '这个 etcd 节点执行一个请求用了 100 毫秒以上。多半是磁盘慢，其次是 CPU 繁忙，或者一次请求读取的键太多。如果日志里写的是 read-only range，还要查网络：这种读取要先等领导者得到多数派的确认。',
     tryIt: '往前走几步，看各个节点分别在什么时候执行这个条目。',
     also: 'apply entries took too long, apply request took too long, took too long to execute, etcd 慢',
   },
@@ -60,7 +60,7 @@ export const faqTexts: typeof en = {
   'dead-members': {
     ask: '宕机的节点都换成了新的，集群为什么反而卡住了？',
     answer:
-      '旧节点仍然是成员，而多数派按全部成员计算，不管它们是否还在运行。每加一个新的，多数派就可能变大，旧的却永远不会回复。请把它们从名单中删除：etcdctl member remove，或 consul force-leave。',
+      '旧节点仍然是成员，而多数派按全部成员计算，不管它们是否还在运行。每加一个新的，多数派就可能变大，旧的却永远不会回复。删除成员（etcdctl member remove、consul force-leave）同样需要多数派，所以先救回一个。都救不回来，就只能按失去多数派来恢复。',
     tryIt: '再让一个宕机。四个中至少要有几个在运行？',
     also: '死节点, 残留成员, force-leave, 失效节点, 宕机节点仍占名额, 集群卡住',
   },
@@ -95,7 +95,7 @@ export const faqTexts: typeof en = {
   'client-retries': {
     ask: '写请求超时了，到底成功没有，能重试吗？',
     answer:
-      '无从得知：丢的可能是请求，也可能只是回复。如果执行两次和一次结果相同，例如“把 x 设为 5”，或者系统能靠序列号认出重复，就可以放心重试。如果是“加 5”，就改成有条件的写入：值还是你读到的那个时才修改。',
+      '无从得知：丢的可能是请求，也可能只是回复。系统能靠序列号认出重复，才可以放心重试。否则连“把 x 设为 5”也可能盖掉别人在这期间的写入。所以要改成有条件的写入：键的版本还是你读到的那个时才修改。',
     tryIt: '像顾客那样再按一次：发送“x++”。x 是多少？',
     also: '客户端重试, 请求超时, 超时重试, 幂等, 会话, 事务, context deadline exceeded',
   },

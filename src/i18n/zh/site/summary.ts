@@ -65,7 +65,7 @@ export const summaryTexts: typeof en = {
     accept: { name: '接收命令', says: '把客户端的命令追加到日志，应用之后才回复。' },
     send: {
       name: '复制日志',
-      says: '从 nextIndex 起发给每个跟随者。成功，就提高 matchIndex 和 nextIndex；被拒绝，就减小 nextIndex 再试。',
+      says: '从 nextIndex 起发给每个跟随者。成功，就把 matchIndex 提到该请求的最后一条，nextIndex 紧随其后；因日志不匹配被拒，就减小 nextIndex 再试。',
     },
     commit: {
       name: '数副本提交',

@@ -16,7 +16,7 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：哪里出了故障？哪里也没有，只是超时和距离不相称。',
     },
     churn: {
-      say: '才过 {time} 毫秒，就到了任期 {term}，什么也没提交成。正常的集群只要没有节点停机，就一次选举也不会有。',
+      say: '才过 {time} 毫秒，就到了任期 {term}，什么也没提交成。健康的集群不出故障，就不会换领导者。',
     },
     matched: { say: '距离不变，但每个节点至少等 {wait} 毫秒。etcd 建议不少于往返时间的 {trips} 倍。现在可以写入了。' },
     calm: {

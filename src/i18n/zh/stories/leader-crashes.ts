@@ -54,7 +54,7 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：客户端收到了“写入成功”，唯一知情的节点却宕机了。这样行吗？',
     },
     'committed-lead': {
-      say: '{leader} 当选。没有条目 {entry} 的节点不可能当选：它已提交，存有它的是多数派，投票的也是多数派。',
+      say: '{leader} 当选。没有条目 {entry} 的节点不可能当选：它在写入的任期内就到了多数派，而投票的也是多数派。',
     },
     'committed-kept': { say: '{leader} 把它随自己的条目一起提交：x 是 {value}。对客户端说过的话依然算数。' },
     'answer-lost': { say: '最后一种：写入已提交，x 是 {value}，但给客户端的回复在途中丢失。' },

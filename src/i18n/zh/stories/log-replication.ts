@@ -24,14 +24,14 @@ export const chapterCaptions: typeof en = {
     },
     'first-yes': {
       say: '{other} 的回复到了，{leader} 知道已有{copies}份。{all}个节点中要有{majority}个才够。',
-      ask: '请听众一起数副本，数到多数派就停下：这就是“已提交”。',
+      ask: '请听众一起数副本，数到多数派就停下：领导者本任期的条目，到这里就提交了。',
     },
     commit: {
       say: '加上 {other} 的回复，已知有{copies}份，达到多数派！条目 {commit} 已提交，不会再丢。{leader} 把它应用到状态机。',
       tryIt: '让任意两个节点宕机，包括 {leader}。这个条目还会丢吗？',
     },
     answer: {
-      say: '客户端收到回复：写入成功，x 是 {value}。每份副本都安全了，所以是实线；节点自己知道了，才会填色。',
+      say: '客户端收到回复：写入成功，x 是 {value}。实线表示条目已提交；填色表示这个节点也知道了。',
       predict: { question: '跟随者怎样得知？', options: ['另发一条消息', '随下一轮心跳'], right: 1 },
     },
     tell: {
@@ -39,7 +39,7 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：客户端已经收到回复，跟随者知道什么？很多人以为大家会同时得知提交。',
     },
     learn: {
-      say: '{actor} 由此得知条目 {index} 已提交，也应用了它。跟随者会慢一步，但绝不会抢先。',
+      say: '{actor} 由此得知条目 {index} 已提交，也应用了它。领导者说了已提交，跟随者才会应用。',
     },
     same: { say: '{all}个节点都应用了这个条目，x 都是 {value}。日志相同，顺序相同，状态就相同。' },
     direct: { say: '下一次写入是 {command}。客户端已经知道领导者是谁，直接去找 {leader}。' },

@@ -6,7 +6,7 @@ export const chapterCaptions: typeof english = {
   parts: { one: '一个节点', three: '三个节点', leader: '谁说了算', list: '同一份日志' },
   cues: {
     one: { say: '一个节点记住了一个词：茶。', next: '让它宕机', ask: '问听众：谁把重要的东西只存在一台机器上？' },
-    lost: { say: '它宕机了，茶也跟着没了：没有别的节点知道。', next: '给它找几个同伴' },
+    lost: { say: '它宕机了。它一天不恢复，就一天没人读得到茶。', next: '给它找几个同伴' },
     three: {
       say: '现在有{all}个节点记着茶。其中一个宕机，要紧吗？',
       next: '让一个宕机',
@@ -17,7 +17,7 @@ export const chapterCaptions: typeof english = {
       say: '{dead} 恢复了。可是，如果大家说的词不一样，听谁的？听 {leader} 的：它是领导者，其他节点是跟随者。',
       ask: '问听众：为什么要由一个节点决定？因为总得有谁说了算，先后才能确定。',
     },
-    noted: { say: '有人让 {leader} 记住“面包”。它先记下来，但还不回复：要是它现在宕机，面包就丢了。' },
+    noted: { say: '有人让 {leader} 记住“面包”。它先记下来，但还不回复：要是它现在宕机，别的节点都不知道有面包。' },
     copies: { say: '{leader} 先把面包发给 {others}。' },
     promise: { say: '有一个节点回复：记下了。现在任何一个节点宕机，面包都不会丢。{leader} 这才回复：好了。' },
     list: {

@@ -37,7 +37,7 @@ export const chapterCaptions: typeof en = {
     nobody: { say: '谁都不能。这是从不出错的代价：没有多数派，宁可让你等，也不骗你。' },
     return: { say: '宕机的节点回来了，磁盘上的数据都在。等着的写入成功了，x=1 也始终没有丢。' },
     slow: { say: '最后一种看起来不要紧：有个节点的磁盘很慢。会有人察觉吗？', next: '看看结果' },
-    'not-waiting': { say: 'Paxos、ZAB 和 Raft 已经写好了。五个里有三个就够，有两个跟随者慢也不要紧。' },
+    'not-waiting': { say: 'Paxos、ZAB 和 Raft 已经写好了。五个里有三个就够，只要其余的正常，有两个跟随者慢也不要紧。' },
     last: {
       say: '两阶段提交用了 {slow} 毫秒，Raft 只用了 {raft} 毫秒。要等所有人，就得看最慢的那个。',
       ask: '问听众：要是慢盘在领导者那里呢？那样另外三个协议也会变慢。',

@@ -15,7 +15,7 @@ export const chapterCaptions: typeof english = {
       say: '网线断了，{many} 收不到 {leader} 的消息。是它宕机了，还是网络分区？它们分不清。',
       ask: '问听众：怎样分辨领导者是宕机了，还是联系不上？分辨不了。',
     },
-    'both-lead': { say: '于是它们选出了 {leader}，而 {old} 好好的，还在另一边当领导者。这就是脑裂，危险吗？' },
+    'both-lead': { say: '于是它们选出了 {leader}，而 {old} 好好的，还在另一边当领导者。两个领导者，危险吗？' },
     'one-vote': {
       say: '每次选举开始一个新任期，每个节点在一个任期里只有一票。多数派必有交集，这里是 {both}：所以一个任期最多一个领导者。',
       predict: { question: '有人把一个词发给旧的领导者。它能保证不丢吗？', options: ['能', '不能'], right: 1 },
