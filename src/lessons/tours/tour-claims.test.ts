@@ -1,0 +1,187 @@
+/** What the sentences of the tours say about the cluster. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { findViolations } from '../../engine/invariants';
+import { type Microseconds, type Run, simulateRaftRun } from '../../engine/sim';
+import { clusterFacts, lessonOrThrow } from '../../testing/scenario-helpers';
+import { CHAPTERS } from '../chapters/catalogue';
+
+function factsAt(run: Run, time: Microseconds) {
+  const { hosts, flights } = simulateRaftRun(run, time);
+  const servers = hosts.map(({ server }) => server);
+  const leader = servers.find(({ role }) => role === 'leader');
+  return {
+    ...clusterFacts(run, time),
+    votes: servers.map(({ votedFor }) => votedFor ?? '-').join(' '),
+    snapshots: servers.map(({ snapshot }) => snapshot?.last.index ?? '-').join(' '),
+    members: servers
+      .map(({ configuration: { voters, next } }) => voters.join('') + (next ? `+${next.join('')}` : '') || '-')
+      .join(' '),
+    nextAndMatchOfS1: `${leader?.nextIndex[1]} ${leader?.matchIndex[1]}`,
+    flying: [
+      ...new Set(
+        flights.map(({ packet }) =>
+          packet.type === 'AppendEntries' ? `after ${packet.prevLogIndex}/${packet.prevLogTerm}` : packet.type,
+        ),
+      ),
+    ]
+      .sort()
+      .join(', '),
+    broken: findViolations(run, time, 6)
+      .map(({ property }) => property)
+      .join(' '),
+  };
+}
+
+const all = (log: string, servers = 3) => Array(servers).fill(log).join(' / ');
+
+const CLAIMS: Record<string, Record<string, Partial<ReturnType<typeof factsAt>>>> = {
+  tour: {
+    remembers: { values: 'tea - -' },
+    survives: { roles: 'down l1 f1', values: 'tea tea tea' },
+    misses: { roles: 'down l1 f1', values: 'tea milk milk' },
+    disagree: { roles: 'f1 l1 f1', values: 'tea milk milk' },
+    consensus: { values: 'milk milk milk' },
+    timer: { roles: 'f0 f0 f0' },
+    'own-vote': { roles: 'c1 f0 f0', votes: '1 - -' },
+    votes: { roles: 'c1 f1 f1', votes: '1 1 1' },
+    leader: { roles: 'l1 f1 f1', flying: 'RequestVoteResponse, after 0/0' },
+    calm: { roles: 'l1 f1 f1' },
+    unsafe: { words: 'tea / - / -' },
+    confirm: { words: all('tea'), commits: '0 0 0' },
+    value: { commits: '1 0 0', values: 'tea - -', answers: '?' },
+    answer: { answers: 'tea' },
+    learns: { values: 'tea tea tea' },
+    enough: { words: 'tea milk / tea milk / tea', commits: '2 1 1' },
+    down: { words: 'tea milk / tea milk / tea', roles: 'down f1 f1' },
+    split: { roles: 'down c2 c2', votes: '1 2 3', flying: '' },
+    refused: { roles: 'down f3 c3', votes: '1 - 3' },
+    wins: { roles: 'down l4 f4' },
+    'catches-up': { words: all('tea milk') },
+    returns: { terms: '11 114 114', commits: '0 3 3' },
+    repaired: { words: all('tea milk cake') },
+    'two-leaders': { roles: 'f2 l1 f1 f2 l2' },
+    stuck: { terms: '- 1 1 - -', commits: '0 0 0 0 0' },
+    commits: { terms: '2 1 1 2 2', answers: 'tea / ?' },
+    'steps-down': { roles: 'f2 f2 f1 f2 l2' },
+    overwritten: { words: all('tea', 5) },
+    available: { roles: 'f2 down down f2 l2', commits: '3 0 0 3 3' },
+    end: { words: all('tea cake jam', 5) },
+  },
+  'tour-2': {
+    index: { words: 'tea / - / -', terms: '1 - -' },
+    'state-machine': { commits: '1 0 0', values: 'tea - -' },
+    'leader-commit': { commits: '1 1 1', values: 'tea tea tea' },
+    successor: { roles: 'down l2 f2', words: 'tea jam / tea / tea' },
+    differ: { terms: '11 12 12', commits: '0 2 1' },
+    appended: { words: 'tea jam milk / tea cake milk / tea cake milk' },
+    'applies-wrong': { values: 'jam cake cake', broken: 'logMatching stateMachineSafety' },
+    'prev-log': { flying: 'after 2/2' },
+    'log-matching': { terms: '11 122 122' },
+    'next-index': { nextAndMatchOfS1: '4 0' },
+    'steps-back': { nextAndMatchOfS1: '2 0', flying: 'after 1/1' },
+    conflict: { words: all('tea cake milk'), nextAndMatchOfS1: '2 0' },
+    'match-index': { nextAndMatchOfS1: '4 3' },
+    overtakes: { terms: '11 11 1', answers: 'tea', flying: 'after 1/1' },
+    'only-conflict': { words: 'milk tea / milk / milk' },
+    shorter: { terms: '111 12 12', answers: 'tea' },
+    'longest-harm': { roles: 'l3 down f3', terms: '111 12 111' },
+    'last-term': { roles: 'c3 down f3', votes: '1 2 -' },
+    restriction: { roles: 'f4 down l4', words: all('milk tea') },
+    rival: { roles: 'down f2 down', terms: '11 1 12' },
+    counted: { roles: 'l3 f3 down', terms: '11 11 12', commits: '2 1 0' },
+    'rival-wins': { roles: 'down f4 l4', broken: 'leaderCompleteness' },
+    'figure-8': { words: 'milk tea / milk jam / milk jam' },
+    'own-term': { terms: '11 11 12', commits: '1 1 0' },
+    'with-it': { terms: '113 113 12', commits: '3 1 0' },
+    'rival-refused': { roles: 'down f4 c4', votes: '1 - 3' },
+    'no-op': { words: 'milk tea noop / milk tea noop / milk jam', commits: '3 1 0' },
+    overlap: { words: 'tea / tea / -', votes: '1 2 2' },
+    'later-terms': { words: 'tea / tea cake / tea cake' },
+    'leader-completeness': { roles: 'f3 down l3', words: all('tea cake') },
+    replaced: { roles: 'l1 l2 f2', commits: '0 0 0' },
+    'late-commit': { roles: 'l1 l2 f2', commits: '1 0 0' },
+    'older-term': { words: 'tea jam / tea / tea' },
+    votes: { roles: 'l1 f1 f0', votes: '1 1 -' },
+    forgets: { votes: '1 - -' },
+    'two-leaders': { roles: 'l1 f1 l1', broken: 'electionSafety' },
+    'voted-for': { roles: 'l1 f1 c1', votes: '1 1 3' },
+    'gives-way': { roles: 'l1 f1 f1' },
+    'early-yes': { commits: '2 1 1' },
+    'log-lost': { roles: 'down l2 f2', words: 'milk tea / milk / milk', broken: 'leaderCompleteness' },
+    volatile: { words: all('milk tea'), commits: '2 0 2', values: 'tea - tea' },
+    end: { values: 'tea tea tea' },
+  },
+  'tour-3': {
+    'answer-lost': { commits: '1 0 0', answers: '? / ', flying: '' },
+    'other-client': { answers: '? / tea milk' },
+    twice: { words: all('tea milk tea'), values: 'tea tea tea' },
+    once: { words: all('tea milk tea'), commits: '3 2 2', values: 'milk milk milk', answers: 'tea / milk' },
+    deposed: { roles: 'l1 l2 f2' },
+    stale: { answers: 'tea / milk milk', broken: 'linearizability' },
+    silent: { answers: 'tea / ?', flying: '' },
+    fresh: { answers: 'tea tea / ?' },
+    quick: { roles: 'down f2 l2' },
+    'no-leader': { roles: 'c3 c3 c4' },
+    longer: { roles: 'f4 f4 l4' },
+    price: { roles: 'f4 f4 down' },
+    outdated: { terms: '111 111 1', values: 'tea tea -' },
+    'needs-log': { values: 'tea - -' },
+    snapshot: { snapshots: '- 3 -' },
+    behind: { snapshots: '3 3 -', terms: '111 111 1' },
+    install: { flying: 'InstallSnapshot, after 3/1' },
+    installed: { snapshots: '3 3 3', values: 'tea tea tea' },
+    'old-list': { members: '12345 123 123 12345 12345', roles: 'l1 l2 f2 f1 f1' },
+    'two-majorities': { values: 'tea jam jam tea tea' },
+    'catch-up': { words: all('tea', 5), members: '123 123 123 - -' },
+    both: { members: '123+12345 123 123 123+12345 123+12345', commits: '1 1 1 1 1', flying: '' },
+    'joint-commits': { commits: '2 1 1 1 1' },
+    'new-list': { members: '12345 12345 12345 12345 12345', commits: '3 2 2 2 2' },
+    'leaves-early': { roles: 'f1 f1 f1', members: '23 123 123' },
+    undone: { members: '123 123 123' },
+    'leads-on': { roles: 'l1 f1 f1', commits: '1 1 1' },
+    'steps-down': { roles: 'f1 f1 f1', commits: '2 1 1', members: '23 23 23' },
+    end: { roles: 'down l2 f2', values: '- tea tea' },
+  },
+};
+
+const CHINESE_WORDS: Readonly<Record<string, string>> = { tea: '茶', milk: '牛奶', cake: '蛋糕', jam: '果酱' };
+
+describe.each(Object.keys(CLAIMS))('%s', (id) => {
+  const [english, chinese] = ['en', 'zh'].map((language) =>
+    lessonOrThrow(readFileSync(new URL(`${id}.${language}.raft`, import.meta.url), 'utf8')),
+  );
+  const steps = english.scenes.flatMap(({ run, steps }) => steps.map((step) => ({ ...step, run })));
+
+  test.each(Object.entries(CLAIMS[id]))('%s', (cue, claim) => {
+    const [{ run, at }] = steps.filter(({ name }) => name === cue);
+    expect(factsAt(run, at)).toMatchObject(claim);
+  });
+
+  test('no scene breaks a promise unless a rule is off', () => {
+    const raft = english.scenes.filter(({ run }) => run.config.options.off.length === 0);
+    expect(raft.flatMap(({ run, end }) => findViolations(run, end))).toEqual([]);
+  });
+
+  test('both languages have the same runs and steps', () => {
+    const runsOf = ({ scenes }: typeof english) => JSON.stringify(scenes.map(({ run }) => [run.config, run.actions]));
+    expect(runsOf(chinese)).toBe(runsOf(english).replace(/(?<="value":")\w+/g, (word) => CHINESE_WORDS[word]));
+    const stepsOf = ({ scenes }: typeof english) =>
+      scenes.flatMap(({ steps }) =>
+        steps.map(({ name, at, view, subject, invites, chapter, part, next, prediction }) => ({
+          ...{ name, at, view, subject, invites, chapter },
+          has: [part, next].map(Boolean),
+          right: prediction?.options.map(({ correct }) => correct),
+        })),
+      );
+    expect(stepsOf(chinese)).toEqual(stepsOf(english));
+  });
+
+  test('each step has a name and a short sentence, and each part its chapter', () => {
+    for (const { name, sentence, part, chapter } of steps) {
+      expect(name).toBeDefined();
+      expect(sentence.text.split(' ').length, sentence.text).toBeLessThanOrEqual(15);
+      if (part !== undefined) expect(CHAPTERS.map((one) => one.id)).toContain(chapter);
+    }
+  });
+});
