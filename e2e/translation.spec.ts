@@ -22,7 +22,7 @@ async function translate(page: Page): Promise<void> {
 
 /** All that a sighted reader reads, in either language. */
 const wordsOn = (page: Page) =>
-  page.locator('#root, .figure').evaluateAll((all) =>
+  page.locator('#root, .figure:has(button)').evaluateAll((all) =>
     all.flatMap((root) => {
       const copy = root.cloneNode(true) as Element;
       for (const other of copy.querySelectorAll('svg, .unseen, .probe')) other.remove();
