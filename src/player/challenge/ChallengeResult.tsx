@@ -36,6 +36,8 @@ export interface ChallengeResultProps {
   readonly onWatch: (stretch: ChallengeInstance['play']) => void;
   /** The links to what comes next; defaults to those of the page. */
   readonly nextSteps?: ReactNode;
+  /** An embed links to the full page, and has a button of its own for another variant. */
+  readonly embedded?: { readonly urlOf: (address: string) => string; readonly another: ReactNode };
 }
 
 /** Compares the prediction with the outcome, and explains it. */
@@ -109,15 +111,20 @@ function headline(prediction: ChallengePrediction, { parts }: ChallengeInstance,
 }
 
 /** Links to the follow-up task, a replay, another variant and the next challenge. */
-function NextSteps({ id, variant, situation, words, wording, onWatch }: ChallengeResultProps) {
+function NextSteps({ id, variant, situation, words, wording, onWatch, embedded }: ChallengeResultProps) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const { change, play } = situation;
   const isSame = useMemo(() => isFollowUpWithoutEffect(situation), [situation]);
   const following = CHALLENGE_IDS[CHALLENGE_IDS.indexOf(id) + 1];
   const other = variant < MAX_CHALLENGE_VARIANTS ? variant + 1 : 1;
+  const task = withSandboxOrigin(runAddress(change), { challenge: id, variant });
   return (
     <div className="verdict__ways stack">
-      <a className="verdict__change" href={withSandboxOrigin(runAddress(change), { challenge: id, variant })}>
+      <a
+        className="verdict__change"
+        href={embedded?.urlOf(task) ?? task}
+        {...(embedded && { target: '_blank', rel: 'noopener' })}
+      >
         <span>
           <strong>{contents.changeOne}</strong> {wording.fill(challengeFollowUpText(words, situation))}
           {isSame ? <span className="verdict__same quiet">{contents.noEffect}</span> : null}
@@ -128,15 +135,19 @@ function NextSteps({ id, variant, situation, words, wording, onWatch }: Challeng
         <Button icon={<Icon name="undo" />} onClick={() => onWatch(play)}>
           {contents.again}
         </Button>
-        <a className="button" href={challengeAddress({ challenge: id, variant: other })}>
-          {contents.another}
-        </a>
-        <a
-          className="button button--primary"
-          href={following === undefined ? '#challenges' : challengeAddress({ challenge: following, variant })}
-        >
-          {following === undefined ? contents.last : contents.next}
-        </a>
+        {embedded?.another ?? (
+          <>
+            <a className="button" href={challengeAddress({ challenge: id, variant: other })}>
+              {contents.another}
+            </a>
+            <a
+              className="button button--primary"
+              href={following === undefined ? '#challenges' : challengeAddress({ challenge: following, variant })}
+            >
+              {following === undefined ? contents.last : contents.next}
+            </a>
+          </>
+        )}
       </div>
     </div>
   );

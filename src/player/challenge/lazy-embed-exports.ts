@@ -7,26 +7,17 @@ import './challenges.css';
 
 export { RaftGroupChooser } from '../raft/RaftGroupChooser';
 export { useRaftGroups } from '../raft/useRaftGroups';
-export { withSandboxOrigin } from '../route';
-export { ChallengeQuestion } from './ChallengeQuestion';
-export { ChallengeResult } from './ChallengeResult';
 export { ChallengeTimeline } from './ChallengeTimeline';
 export type { ChallengePhase } from './challenge-player';
-export {
-  type ChallengeTextFormatter,
-  challengeFollowUpText,
-  createChallengeTextFormatter,
-} from './challenge-text-formatter';
+export type { ChallengeTextFormatter } from './challenge-text-formatter';
 export { PausedAtTimeBadge } from './PausedAtTimeBadge';
 export {
   type ChallengePrediction,
   choicesMarkedYes,
-  EMPTY_PREDICTION,
   isPredictionCorrect,
-  toggleChoice,
 } from './prediction';
-export { runAddress } from './run-address';
 export { type ChallengeStageProps, shortServerNotes, useChallengeStageProps } from './stage-overlay';
+export { useChallengeFrame } from './useChallengeFrame';
 
 /** The texts of one challenge; null for a level of "Be a server", which reads its own. Rejects when loading fails. */
 export async function loadTextsOfChallenge(language: Language, id: string): Promise<ChallengeTexts | null> {

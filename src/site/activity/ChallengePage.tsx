@@ -1,30 +1,21 @@
-import { type ReactNode, useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
-import {
-  CHALLENGE_LIST_TEXTS,
-  type ChallengeTexts,
-  EXPLANATION_TEXTS,
-  type Language,
-  languageInfo,
-  useTexts,
-} from '../../i18n';
+import { type ReactNode, useEffect, useMemo, useRef } from 'react';
+import { CHALLENGE_LIST_TEXTS, type ChallengeTexts, type Language, languageInfo, useTexts } from '../../i18n';
 import {
   type Challenge,
   type ChallengeInstance,
   type ChosenAnswerIndexes,
   challengeInstanceOf,
 } from '../../lessons/challenges';
-import { ChallengeQuestion } from '../../player/challenge/ChallengeQuestion';
-import { ChallengeResult } from '../../player/challenge/ChallengeResult';
 import { ChallengeTimeline } from '../../player/challenge/ChallengeTimeline';
 import {
   type ChallengePhase,
   type ChallengePlayer,
   createChallengePlayer,
 } from '../../player/challenge/challenge-player';
-import { createChallengeTextFormatter } from '../../player/challenge/challenge-text-formatter';
 import { PausedAtTimeBadge } from '../../player/challenge/PausedAtTimeBadge';
-import { choicesMarkedYes, EMPTY_PREDICTION, predictionOf, toggleChoice } from '../../player/challenge/prediction';
+import { choicesMarkedYes, predictionOf } from '../../player/challenge/prediction';
 import { type ChallengeStageProps, useChallengeStageProps } from '../../player/challenge/stage-overlay';
+import { useChallengeFrame } from '../../player/challenge/useChallengeFrame';
 import { usePlayer } from '../../player/hooks/usePlayer';
 import { usePageTitle } from '../../player/layout/document-hooks';
 import { usePageLayout } from '../../player/layout/layout-hooks';
@@ -177,38 +168,27 @@ function useChallenge(
   const texts = useTexts();
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const narrow = usePageLayout().form === 'narrow';
-  const phase = useSyncExternalStore(player.subscribe, player.phase);
-  const isDecided = useSyncExternalStore(player.subscribe, player.isDecided);
+  const { id, logs: hasLogs } = challenge;
+  const { phase, prediction, setPrediction, wording, stage, panel } = useChallengeFrame({
+    ...{ id, variant, situation, words, player, hasLogs, nextSteps },
+    vote: byLecturer,
+    onLock: (made) =>
+      byLecturer === undefined
+        ? player.run()
+        : byLecturer.onAnswer(situation.parts.map((part) => choicesMarkedYes(made, part))),
+  });
   const given = byLecturer?.given ?? null;
-  const [prediction, setPrediction] = useState(() =>
-    given === null ? EMPTY_PREDICTION : predictionOf(situation.parts, given),
-  );
-  // Follows an answer that was given in another tab of the phone.
+  // Follows an answer that was given before a reload, or in another tab of the phone.
   // biome-ignore lint/correctness/useExhaustiveDependencies: only when the answer is another.
   useEffect(() => {
     if (given === null) return;
     setPrediction(predictionOf(situation.parts, given));
     player.lock();
-  }, [JSON.stringify(given)]);
-  const wording = useMemo(
-    () => createChallengeTextFormatter(situation, words, contents, texts),
-    [situation, words, contents, texts],
-  );
-  const { id } = challenge;
+  }, [player, JSON.stringify(given)]);
   useSaveAnswerWhenRevealed(id, variant, phase, situation, prediction);
-  const lock = () => {
-    // Loads the explanations in advance.
-    EXPLANATION_TEXTS.load(texts.language).catch(() => undefined);
-    player.lock();
-    if (byLecturer === undefined) player.run();
-    else byLecturer.onAnswer(situation.parts.map((part) => choicesMarkedYes(prediction, part)));
-  };
   useFollowedLecturer(player, byLecturer);
   const asked = wording.question;
   const brief = isBrief(asked, situation, texts.language) ? ' is-brief' : '';
-  const shared = { situation, words, wording, prediction };
-  const server = situation.parts.find(({ choices, form }) => form === 'one' && choices[0].type === 'server');
-  const truth = isDecided && server !== undefined ? wording.fill(words.parts[server.id]) : null;
   const question = (
     <section
       id="question"
@@ -217,32 +197,13 @@ function useChallenge(
       tabIndex={-1}
     >
       {head(asked, phase)}
-      {phase === 'revealed' ? (
-        <ChallengeResult {...shared} id={id} variant={variant} onWatch={player.watch} nextSteps={nextSteps} />
-      ) : (
-        <ChallengeQuestion
-          {...shared}
-          phase={phase}
-          onChange={setPrediction}
-          onLock={lock}
-          onUnlock={player.unlock}
-          onRun={player.run}
-          vote={byLecturer}
-        />
-      )}
+      {panel}
       {foot?.(phase)}
     </section>
   );
   const pictures = (
     <>
-      <ChallengeStage
-        hasLogs={challenge.logs}
-        situation={situation}
-        phase={phase}
-        prediction={prediction}
-        truth={truth}
-        onPick={(part, place) => setPrediction((before) => toggleChoice(before, part, place))}
-      />
+      <ChallengeStage {...stage} />
       {narrow ? question : null}
       {challenge.client ? <Clients /> : null}
     </>

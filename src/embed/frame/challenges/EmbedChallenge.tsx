@@ -1,37 +1,23 @@
 import './challenge.css';
-import { lazy, type ReactNode, useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
-import {
-  CHALLENGE_LIST_TEXTS,
-  type ChallengeTexts,
-  EMBED_TEXTS,
-  EXPLANATION_TEXTS,
-  useLocalizedResource,
-  useTexts,
-} from '../../../i18n';
+import { lazy, type ReactNode, useEffect, useRef, useState } from 'react';
+import { CHALLENGE_LIST_TEXTS, type ChallengeTexts, EMBED_TEXTS, useLocalizedResource, useTexts } from '../../../i18n';
 import { MAX_CHALLENGE_VARIANTS } from '../../../lessons/challenges';
 import type { ChallengePlayer, ExercisePlayer } from '../../../player/challenge/challenge-player';
 import {
   type ChallengePhase,
   type ChallengePrediction,
-  ChallengeQuestion,
-  ChallengeResult,
   type ChallengeTextFormatter,
   ChallengeTimeline,
-  challengeFollowUpText,
   choicesMarkedYes,
-  createChallengeTextFormatter,
-  EMPTY_PREDICTION,
   isPredictionCorrect,
   loadTextsOfChallenge,
   PausedAtTimeBadge,
-  runAddress,
-  toggleChoice,
-  withSandboxOrigin,
+  useChallengeFrame,
 } from '../../../player/challenge/lazy-embed-exports';
 import type { LevelPlayer } from '../../../player/level/level-player';
 import { retryDownload } from '../../../player/loading/retry-download';
 import { ScreenReaderText } from '../../../player/screen-reader/ScreenReaderText';
-import { Button, Icon } from '../../../ui';
+import { Button } from '../../../ui';
 import type { EmbedChallengeContent, EmbedLevelContent } from '../embed-content-types';
 import type { EmbedModel } from '../embed-state-types';
 import { fullPageUrl } from '../full-page-url';
@@ -94,16 +80,15 @@ interface AskingProps {
 /** The pictures, the question or its result, and the part of the run seen so far. */
 function ChallengeLayout({ embed, challenge, exercisePlayer, words }: AskingProps) {
   const { id, variant, situation } = challenge;
-  const texts = useTexts();
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const { controls } = embed.state().options;
-  const phase = useSyncExternalStore(exercisePlayer.subscribe, exercisePlayer.phase);
-  const [prediction, setPrediction] = usePrediction(exercisePlayer);
-  const wording = useMemo(
-    () => createChallengeTextFormatter(situation, words, contents, texts),
-    [situation, words, contents, texts],
-  );
-  const title = contents.titles[id as keyof typeof contents.titles];
+  const { title, phase, prediction, wording, stage, panel } = useChallengeFrame({
+    ...{ id, variant, situation, words },
+    player: exercisePlayer,
+    hasLogs: challenge.logs,
+    embedded: { urlOf: fullPageUrl, another: <AnotherVariant embed={embed} challenge={challenge} /> },
+    onLock: () => report(),
+  });
   const { question } = wording;
   const report = useReport(embed, fullPageUrl(''), {
     challenge,
@@ -129,61 +114,17 @@ function ChallengeLayout({ embed, challenge, exercisePlayer, words }: AskingProp
     if (phase === 'running') window.scrollTo(0, 0);
     if (verdict) window.scrollBy(0, verdict.getBoundingClientRect().top - 6);
   }, [phase]);
-  const lock = () => {
-    // Preloads the explanation of the rule.
-    EXPLANATION_TEXTS.load(texts.language).catch(() => undefined);
-    exercisePlayer.lock();
-    report();
-  };
-  const shared = { situation, words, wording, prediction };
   return (
     <>
       <div className="embed__top">
-        <ChallengePictures
-          key={`${id}.${variant}`}
-          client={challenge.client}
-          stage={
-            <ChallengeStage
-              hasLogs={challenge.logs}
-              situation={situation}
-              phase={phase}
-              prediction={prediction}
-              onPick={(part, place) => setPrediction(toggleChoice(prediction, part, place))}
-            />
-          }
-        />
+        <ChallengePictures key={`${id}.${variant}`} client={challenge.client} stage={<ChallengeStage {...stage} />} />
         <section ref={column} className="embed__question" aria-label={contents.question} tabIndex={-1}>
           <div className={`challenge challenge--${phase}`}>
             <p className="challenge__number">
               <span>{title}</span> <span>{contents.variant(variant)}</span>
             </p>
             <h1 className="challenge__ask">{question}</h1>
-            {phase === 'revealed' ? (
-              <ChallengeResult
-                {...shared}
-                id={id}
-                variant={variant}
-                onWatch={exercisePlayer.watch}
-                nextSteps={
-                  <NextSteps
-                    embed={embed}
-                    challenge={challenge}
-                    exercisePlayer={exercisePlayer}
-                    words={words}
-                    wording={wording}
-                  />
-                }
-              />
-            ) : (
-              <ChallengeQuestion
-                {...shared}
-                phase={phase}
-                onChange={setPrediction}
-                onLock={lock}
-                onUnlock={exercisePlayer.unlock}
-                onRun={exercisePlayer.run}
-              />
-            )}
+            {panel}
           </div>
         </section>
       </div>
@@ -199,27 +140,9 @@ function ChallengeLayout({ embed, challenge, exercisePlayer, words }: AskingProp
   );
 }
 
-/** The reader's choices in this challenge. Another challenge starts empty. */
-function usePrediction(exercisePlayer: ChallengePlayer) {
-  const [own, setOwn] = useState({ exercisePlayer, prediction: EMPTY_PREDICTION });
-  const set = (prediction: typeof EMPTY_PREDICTION) => setOwn({ exercisePlayer, prediction });
-  return [own.exercisePlayer === exercisePlayer ? own.prediction : EMPTY_PREDICTION, set] as const;
-}
-
-interface NextStepsProps {
-  readonly embed: EmbedModel;
-  readonly challenge: EmbedChallengeContent;
-  readonly exercisePlayer: ChallengePlayer;
-  readonly words: ChallengeTexts;
-  readonly wording: ChallengeTextFormatter;
-}
-
-/** What to do next: change one thing on the full page, try again, or open another variant here. */
-function NextSteps({ embed, challenge, exercisePlayer, words, wording }: NextStepsProps) {
+function AnotherVariant({ embed, challenge: { id, variant } }: Pick<AskingProps, 'embed' | 'challenge'>) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const [isComing, setComing] = useState(false);
-  const { id, variant, situation } = challenge;
-  const { change } = situation;
   const bringAnother = () => {
     setComing(true);
     const seed = variant < MAX_CHALLENGE_VARIANTS ? variant + 1 : 1;
@@ -229,27 +152,9 @@ function NextSteps({ embed, challenge, exercisePlayer, words, wording }: NextSte
       .finally(() => setComing(false));
   };
   return (
-    <div className="verdict__ways stack">
-      <a
-        className="verdict__change"
-        href={fullPageUrl(withSandboxOrigin(runAddress(change), { challenge: id, variant }))}
-        target="_blank"
-        rel="noopener"
-      >
-        <span>
-          <strong>{contents.changeOne}</strong> {wording.fill(challengeFollowUpText(words, situation))}
-        </span>
-        <Icon name="hand" size={18} />
-      </a>
-      <div className="verdict__buttons wrap">
-        <Button icon={<Icon name="undo" />} onClick={() => exercisePlayer.watch()}>
-          {contents.again}
-        </Button>
-        <Button disabled={isComing} onClick={bringAnother}>
-          {contents.another}
-        </Button>
-      </div>
-    </div>
+    <Button disabled={isComing} onClick={bringAnother}>
+      {contents.another}
+    </Button>
   );
 }
 
