@@ -104,6 +104,7 @@ const NARROW = /[\s.,:;'’|!ijlrtfI()[\]]/;
 const WIDE = /[mwMW@%←→]/;
 const IDEOGRAPH = /[\u2e80-\u9fff\uff00-\uffef]/;
 const CAPITAL = /[A-Z]/;
+const ASCII_WIDTHS = Array.from({ length: 128 }, (_, code) => charWidth(String.fromCharCode(code)));
 
 /**
  * Estimates the width of a text in the interface font. Measuring it in the page would cost a layout. The estimate is
@@ -111,7 +112,7 @@ const CAPITAL = /[A-Z]/;
  */
 export function estimateTextWidth(text: string, fontSize: number): number {
   let ems = 0;
-  for (const char of text) ems += charWidth(char);
+  for (const char of text) ems += ASCII_WIDTHS[char.charCodeAt(0)] ?? charWidth(char);
   return ems * fontSize;
 }
 

@@ -119,7 +119,7 @@ export const MarkView = memo(function MarkView({ mark, isSelected, isOnServer, r
       </g>
     );
   }
-  const r = mark.type === 'envelope' ? Math.max(mark.width, mark.height) / 2 + 2 : 15;
+  const r = mark.type === 'envelope' ? Math.max(mark.width, mark.height, 26) / 2 + 2 : 15;
   return (
     <g
       {...shared}
@@ -264,14 +264,24 @@ const lookOf = ({ role, status, apart, showsRole }: ServerMark) =>
 const fontOf = (text: string, most: number, width: number): number =>
   tenth(Math.max(12, Math.min(most, (width * 12) / estimateTextWidth(text, 12))));
 
-/** The one value that a server holds, in its middle. */
+/** Seven Chinese characters, or a dozen letters. */
+const LONG_WORD = 90;
+
+/** The one value that a server holds, in its middle. A long one lies across it on a plate. */
 function ServerValue({ mark: { value, r, termText } }: { readonly mark: ServerMark }) {
   const holdsTerm = termText !== '' && termBeside(r) === null;
   const font = fontOf(value ?? '', r * (holdsTerm ? 0.52 : 0.62), r * 1.7);
+  const text = fitText(value ?? '', Math.max(LONG_WORD, r * 1.85), font);
+  const [y, width] = [tenth(r * (holdsTerm ? 0.16 : 0.36)), tenth(estimateTextWidth(text, font) + 8)];
   return (
-    <text className="server-name server-value" fontSize={font} y={tenth(r * (holdsTerm ? 0.16 : 0.36))}>
-      {fitText(value ?? '', r * 1.85, font)}
-    </text>
+    <>
+      {width > r * 1.85 + 8 && (
+        <rect className="value-plate" x={-width / 2} y={y - 12} width={width} height={16} rx={6} />
+      )}
+      <text className="server-name server-value" fontSize={font} y={y}>
+        {text}
+      </text>
+    </>
   );
 }
 
@@ -321,7 +331,7 @@ const Server = memo(function Server({ mark }: { readonly mark: ServerMark }) {
 /** The outline of a heartbeat, with room inside. */
 function Envelope({ mark: { width, height, points, hue, entries, lines } }: { readonly mark: EnvelopeMark }) {
   const [x, y] = [tenth(width / 2), tenth(height / 2)];
-  const tip = (side: typeof points) => (side === points ? 8 : 0);
+  const tip = (side: typeof points) => (side === points ? Math.min(8, tenth(height / 2.5)) : 0);
   const corners = `${-x},${-y} 0,${-y - tip('up')} ${x},${-y} ${x + tip('right')},0 ${x},${y} 0,${y + tip('down')} ${-x},${y} ${-x - tip('left')},0`;
   return (
     <>

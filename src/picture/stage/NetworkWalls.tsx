@@ -1,7 +1,7 @@
 import { memo } from 'react';
 import { degreesOnCurve, interpolatePoint, type Point, pointOnCurve, subCurve } from '../primitives/geometry';
 import { polylinePath } from '../primitives/polyline';
-import { curvePath, formatSvgPoint } from '../primitives/svg-paths';
+import { crossPath, curvePath, directionArrowsPath, formatSvgPoint } from '../primitives/svg-paths';
 import {
   type BlockedLinkMark,
   isolationWallRadius,
@@ -10,7 +10,7 @@ import {
 } from './partition-walls';
 import type { ServerPlaces } from './server-places';
 
-/** The walls of partitions, one-way cuts, and the gates of held links. */
+/** The walls of partitions, cut links, and the gates of held links. */
 export const NetworkWalls = memo(function Walls({ walls, layout }: { walls: WallsShape; layout: ServerPlaces }) {
   return (
     <g className="walls">
@@ -20,7 +20,7 @@ export const NetworkWalls = memo(function Walls({ walls, layout }: { walls: Wall
       {walls.form === 'spokes' && <Hub rails={walls.rails} />}
       {walls.form === 'line' && walls.rails.map((rail) => <PartitionWall key="line" d={railPath(rail)} />)}
       {walls.cuts.map((cut) => (
-        <OneWayCutMark key={`${cut.from} ${cut.to}`} mark={cut} />
+        <CutLinkMark key={`${cut.from} ${cut.to}`} mark={cut} />
       ))}
       {walls.holds.map((hold) => (
         <HeldLinkGate key={`${hold.from} ${hold.to}`} mark={hold} />
@@ -71,13 +71,16 @@ function ClosedWall({ way, radius }: { way: readonly Point[]; radius: number }) 
   ));
 }
 
-/** A short rail across one direction of a link, with the blocked path. */
-export function OneWayCutMark({ mark: { curve, at } }: { mark: BlockedLinkMark }) {
+/** A cross on the line between two servers. Arrows point the ways that are cut. */
+export function CutLinkMark({ mark: { curve, at, isMutual } }: { mark: BlockedLinkMark }) {
+  const ways = isMutual ? [curve, subCurve(curve, 1, 0)] : [curve];
   return (
-    <g>
-      <path className="cut-way" d={curvePath(subCurve(curve, 0, at - 0.02))} />
-      <g className="short-rail" transform={acrossAt(curve, at)}>
-        <PartitionWall d="M0 -13L0 13" />
+    <g className="cut-link">
+      <path className="cut-way" d={curvePath(curve)} />
+      <path className="cut-tip" d={ways.map((way) => directionArrowsPath(way, [1], 8)).join('')} />
+      <g transform={`translate(${formatSvgPoint(pointOnCurve(curve, at))})`}>
+        <circle className="gate" r={9} />
+        <path className="cut-tip" d={crossPath(3.6)} />
       </g>
     </g>
   );

@@ -8,6 +8,7 @@ import { distance, type Size } from '../primitives/geometry';
 import { useTextScale } from '../primitives/useTextScale';
 import { viewBoxOf } from './camera';
 import type { StageSelectionTarget } from './decision-to-show';
+import type { LogColumns } from './log-columns';
 import { MarkView } from './MarkView';
 import type { Mark, MessageHandle } from './marks';
 import { PartitionDragPreview } from './NetworkWalls';
@@ -29,8 +30,8 @@ export interface StageProps extends StageMoment, Omit<StageOptions, 'size'> {
   readonly onMenu?: (target: StageSelectionTarget, anchor: DOMRect) => void;
   /** While it is set, dragging across the stage draws a partition. It gets the servers on each side. */
   readonly onCut?: (groups: ServerId[][]) => void;
-  /** Drawn above all marks, in the coordinates of the layout. `firstColumn`: the index at the left edge of the logs. */
-  readonly overlay?: (layout: StageLayout, firstColumn: number) => ReactNode;
+  /** Drawn above all marks, in the coordinates of the layout. */
+  readonly overlay?: (layout: StageLayout, columns: LogColumns) => ReactNode;
 }
 
 /** A stage of this size is drawn as it is; a larger one is magnified. */
@@ -68,10 +69,10 @@ interface StageDrawingProps extends StageProps {
 export function StageDrawing(props: StageDrawingProps) {
   const { view, move = null, size, scale = 1, texts, selection = null, onSelect, onMenu, onCut } = props;
   const room = { width: Math.round(size.width / scale), height: Math.round(size.height / scale) };
-  const { marks, layout, camera, firstColumn } = stagePicture(props, move, { ...props, size: room });
+  const { marks, layout, camera, columns, sides } = stagePicture(props, move, { ...props, size: room });
   const svg = useRef<SVGSVGElement>(null);
   const events = useStageEvents({ selection, onSelect, onMenu });
-  const cutting = usePartitionGesture({ svg, layout, camera, active: onCut !== undefined, onCut });
+  const cutting = usePartitionGesture({ svg, layout, sides, camera, active: onCut !== undefined, onCut });
   const isSelected = (mark: Mark) =>
     selection?.type === 'server'
       ? mark.type === 'server' && mark.id === selection.id
@@ -108,7 +109,7 @@ export function StageDrawing(props: StageDrawingProps) {
           reach={reachOf(mark)}
         />
       ))}
-      {props.overlay?.(layout, firstColumn)}
+      {props.overlay?.(layout, columns)}
       {cutting.line !== null && <PartitionDragPreview from={cutting.line.from} to={cutting.line.to} />}
     </svg>
   );

@@ -13,7 +13,7 @@ import { placeDecisionCard } from './decision-card-layout';
 import { MarkView } from './MarkView';
 import { MessageGlyph } from './MessageGlyph';
 import type { EntryMark, Mark, ServerMark } from './marks';
-import { HeldLinkGate, OneWayCutMark, PartitionWall } from './NetworkWalls';
+import { CutLinkMark, HeldLinkGate, PartitionWall } from './NetworkWalls';
 import { RaftGroupBadge, raftGroupLetter } from './RaftGroupBadges';
 import type { StageTexts } from './stage-types';
 import { VoteDot } from './VoteTally';
@@ -439,7 +439,7 @@ function NetworkItems({ texts: { legend } }: { texts: LegendTexts }) {
         <PartitionWall d="M-44 0H44" />
       </Item>
       <Item text={legend.cut} height={36}>
-        <OneWayCutMark mark={{ from: 1, to: 2, curve: SHORT, at: 0.6 }} />
+        <CutLinkMark mark={{ from: 1, to: 2, curve: SHORT, at: 0.6 }} />
       </Item>
       <Item text={legend.hold} height={36}>
         <HeldLinkGate mark={{ from: 1, to: 2, curve: SHORT, at: 0.86 }} />

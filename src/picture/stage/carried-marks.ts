@@ -4,17 +4,16 @@ import type { AnyProtocolTypes } from '../../engine/sim';
 import { type MessageLabel, messageLabel, type RequestSummary } from '../../engine/trace/message-appearance';
 import { entryAtIndex, entryStorageStatus } from '../logs/log-table-layout';
 import { estimateTextWidth, type Point, type QuadraticCurve, type Size, subCurve } from '../primitives/geometry';
-import { fitText } from './cell-texts';
+import { cellWidthFor, fitText } from './cell-texts';
 import { isRoutine, repeatsEarlier } from './emphasis';
-import { entryMark, HOVER } from './log-marks';
+import { entryMark } from './log-marks';
 import { ENVELOPE_FONT, type EntryMark, type EnvelopeMark, LAYER } from './marks';
-import { linkBetween } from './network-marks';
 import type { Journey } from './recent-history';
 import type { StageScene } from './stage-scene';
 import { asChip, hovering, type Parcel, wasRefused, wayBetweenSlots } from './travel';
 
 type Message = AnyProtocolTypes['message'];
-type Carried = Pick<Parcel, 'way' | 'startsInSight'> & { readonly mark: EnvelopeMark };
+type Carried = Pick<Parcel, 'way' | 'startsInSight' | 'lands'> & { readonly mark: EnvelopeMark };
 
 const MAX_COLUMNS_FOR_WORDS = 9;
 /** From the end of a log to the centre of an envelope with words: about half of one. */
@@ -24,6 +23,10 @@ const PADDING = 3;
 const MAX_LINE_WIDTH = 170;
 /** Of a longer log, an envelope shows the end. */
 const MAX_CELLS = 2;
+/** An entry in an envelope that leaves the words to another. */
+const BLANK = { width: 14, height: 11, label: '', termText: '', termNumber: '' };
+/** The part of the stage's width that the entries of an envelope may take. */
+const MAX_SHARE = { ring: 0.3, rows: 0.6 };
 
 /** Null if a message has nothing to show but its kind. */
 export function carriedBy(scene: StageScene, journey: Journey, message: Message, hue: string): Carried | null {
@@ -37,10 +40,9 @@ export function carriedBy(scene: StageScene, journey: Journey, message: Message,
   /** @param start where it leaves a row */
   const saying = (words: readonly string[], start: Point, chips: readonly EntryMark[] = []): Carried => {
     const lines = words.flatMap((line) => (line === '' ? [] : fitText(line, MAX_LINE_WIDTH, ENVELOPE_FONT)));
-    const way =
-      layout.arrangement === 'ring'
-        ? linkBetween(layout, from, to)
-        : wayBetweenSlots(scene, from, to, start, pastEnd(scene, to));
+    const way = wayBetweenSlots(scene, from, to, start, pastEnd(scene, to));
+    if (!scene.emphasis.speaks(journey))
+      return { way, mark: { ...envelope(journey, way, hue, { width: 18, height: 12 }), layer: LAYER.signals } };
     const row = chips.reduce((sum, { width }) => sum + width + PADDING, -PADDING);
     const width = Math.max(row, ...lines.map((line) => estimateTextWidth(line, ENVELOPE_FONT))) + 14;
     const height = 8 + lines.length * (ENVELOPE_FONT + 2) + (chips.length > 0 ? chips[0].height + PADDING : 0);
@@ -49,22 +51,24 @@ export function carriedBy(scene: StageScene, journey: Journey, message: Message,
       left += chip.width + PADDING;
       return { ...chip, x: left - PADDING - chip.width / 2, y: (height - chip.height) / 2 - 5 };
     });
-    const mark = { ...envelope(journey, way, hue, { width, height }), layer: LAYER.signals, lines, entries: inside };
-    return { way, mark };
+    const mark = {
+      ...envelope(journey, way, hue, { width, height }),
+      layer: chips.length > 0 ? LAYER.entries : LAYER.pips,
+      lines,
+      entries: inside,
+    };
+    return { way: clearOfEnds(scene, journey, way, mark), mark };
   };
   const label = kit.labelOf(message) ?? readLabel(scene, journey, message);
   if (label !== null) {
     // For one frame after a change of protocol, the texts are still those of the other.
     const words = texts.verdicts.envelopes[label.says]?.(label.numbers);
-    if (words === undefined || isRepeat || scene.emphasis.message(journey) < 1 || isCutWithOthers(scene, journey))
-      return null;
+    if (words === undefined || isRepeat || scene.emphasis.message(journey) < 1) return null;
     const chips = chipsOf(scene, journey, label);
-    const { way, mark: plain } = saying(words, pastEnd(scene, from), chips);
-    const mark = { ...plain, layer: chips.length > 0 ? LAYER.entries : LAYER.pips };
-    const clear = layout.arrangement === 'ring' && journey.flight.dropReason !== 'cut' ? clearOfEnds(way, mark) : way;
+    const { way, mark } = saying(words, pastEnd(scene, from), chips);
     // A step about messages may stop at the very instant at which one leaves.
-    if (subject.messages !== true) return { way: clear, mark };
-    return { way: clear, mark: { ...mark, opacity: scene.effect(journey.flight.sentAt) }, startsInSight: true };
+    if (subject.messages !== true) return { way, mark };
+    return { way, mark: { ...mark, opacity: scene.effect(journey.flight.sentAt) }, startsInSight: true };
   }
   // Where no log tells it, a request says its term.
   const hasTerm = layout.columns === 0 && scene.shows('terms') && 'term' in message;
@@ -91,16 +95,14 @@ export function carriedBy(scene: StageScene, journey: Journey, message: Message,
   return { way, mark: { ...mark, opacity: scene.effect(journey.flight.sentAt) }, startsInSight: true };
 }
 
-/** What a server sends to all bursts at the same wall, where one envelope can speak for the others. */
-const isCutWithOthers = ({ history }: StageScene, { flight }: Journey): boolean =>
-  flight.dropReason === 'cut' &&
-  history.journeys.some(
-    ({ flight: { key, sentAt, dropReason, packet } }) =>
-      key < flight.key && sentAt === flight.sentAt && dropReason === 'cut' && packet.from === flight.packet.from,
-  );
-
 /** The part of a way on which an envelope covers neither server. */
-function clearOfEnds(way: QuadraticCurve, { width, height }: Size): QuadraticCurve {
+function clearOfEnds(
+  { layout }: StageScene,
+  { flight }: Journey,
+  way: QuadraticCurve,
+  { width, height }: Size,
+): QuadraticCurve {
+  if (layout.arrangement === 'rows' || flight.dropReason === 'cut') return way;
   const [dx, dy] = [Math.abs(way.b.x - way.a.x), Math.abs(way.b.y - way.a.y)];
   const margin = Math.min(0.35, width / 2 / Math.max(1, dx), height / 2 / Math.max(1, dy));
   return subCurve(way, margin, 1 - margin);
@@ -145,8 +147,8 @@ function findRecent(log: Entry, isWanted: (entry: Entry) => boolean, left = MAX_
 
 /** Where an envelope stands clear of a server's log. */
 function pastEnd(scene: StageScene, id: ServerId): Point {
-  const { x, y } = scene.slot(id, scene.lengthOf(scene.frame.servers[id - 1]));
-  return { x: x + scene.layout.cell.width / 2 + WORDS_MARGIN, y };
+  const { x, y } = scene.endOf(id);
+  return { x: x + WORDS_MARGIN, y };
 }
 
 const arrives = ({ frame }: StageScene, { flight }: Journey): boolean =>
@@ -156,7 +158,15 @@ function envelope({ flight }: Journey, { a, b }: QuadraticCurve, hue: string, si
   const [dx, dy] = [b.x - a.x, b.y - a.y];
   const points = Math.abs(dx) > 3 * Math.abs(dy) ? (dx > 0 ? 'right' : 'left') : dy > 0 ? 'down' : 'up';
   const empty = { x: 0, y: 0, entries: [], lines: [], opacity: 1 };
-  return { type: 'envelope', key: `envelope ${flight.key}`, layer: LAYER.entries, ...size, points, hue, ...empty };
+  return {
+    type: 'envelope',
+    key: `envelope ${flight.key}${size.height < 20 ? ' small' : ''}`,
+    layer: LAYER.entries,
+    ...size,
+    points,
+    hue,
+    ...empty,
+  };
 }
 
 /** The entries that a request carries, after the one that it asks about if that is in doubt. */
@@ -171,15 +181,14 @@ function entriesIn(
   const { end, flight } = journey;
   const { from, to } = message;
   const [sender, receiver] = [frame.servers[from - 1], frame.servers[to - 1]];
-  const chipOf = (entry: Entry, look: EntryMark['look'], changes?: Partial<EntryMark>) => ({
-    column: look === 'question' ? entry.index : (scene.columnOf(entry) ?? 0),
-    mark: asChip({
-      ...entryMark(scene, sender, entry, `${look} ${flight.key} ${entry.index}`, { x: 0, y: 0 }),
-      look,
-      ...changes,
-    }),
-  });
-  const entries = request.entries.filter((entry) => (scene.columnOf(entry) ?? -1) > scene.firstColumn - 1);
+  const speaks = scene.emphasis.speaks(journey);
+  const chipOf = (entry: Entry, look: EntryMark['look'], changes?: Partial<EntryMark>) => {
+    const key = `${look} ${flight.key} ${entry.index}`;
+    const mark = asChip({ ...entryMark(scene, sender, entry, key, { x: 0, y: 0 }), look, ...changes });
+    const column = look === 'question' ? entry.index : (scene.columnOf(entry) ?? 0);
+    return { column, mark: speaks ? mark : { ...mark, ...BLANK, filled: 1, solid: 1 } };
+  };
+  const entries = request.entries.filter((entry) => scene.columnOf(entry) !== null);
   const { index, term } = request;
   const asked: Entry = { index, term, command: { type: 'noop' }, previous: null, jump: null };
   const canAsk = scene.shows('indexes') && index > 0 && scene.shows('terms');
@@ -188,7 +197,7 @@ function entriesIn(
   const isAsked = canAsk && arrives(scene, journey) && (isDoubted || isWatched);
   const chips = [
     ...(isAsked ? [chipOf(asked, 'question', { label: texts.verdicts.asksEntry(index), solid: 1 })] : []),
-    ...entries.map((entry) => chipOf(entry, 'travelling')),
+    ...entries.slice(0, MAX_COLUMNS_FOR_WORDS).map((entry) => chipOf(entry, 'travelling')),
   ];
   if (chips.length === 0) return null;
 
@@ -200,29 +209,37 @@ function entriesIn(
     isOutdated && scene.layout.arrangement === 'rows' ? pastEnd(scene, to) : hovering(scene.slot(to, first.column));
   const way = wayBetweenSlots(scene, from, to, scene.slot(from, first.column), goal);
   let right = -first.mark.width / 2 - PADDING;
-  const inside = chips.map(({ mark }) => {
+  const most = scene.layout.size.width * MAX_SHARE[scene.layout.arrangement] - first.mark.width / 2;
+  const inside = chips.map(({ mark: whole }, i) => {
+    const isSpelt = !speaks || i <= Number(isAsked) || right + whole.width <= most;
+    const mark = isSpelt ? whole : { ...whole, label: '', width: cellWidthFor(whole.termNumber, '', 0) + 4 };
     right += PADDING + mark.width;
     return { ...mark, x: right - mark.width / 2 };
   });
   let left = -first.mark.width / 2;
   const isChecked =
     scene.emphasis.namesCell(to, index) && scene.subject.servers?.includes(to) === true && !view.showsNext;
-  if (canAsk && !isAsked && (isChecked || scene.selects(flight.key))) {
+  if (speaks && canAsk && !isAsked && (isChecked || scene.selects(flight.key))) {
     const { mark } = chipOf(asked, 'question', { label: texts.verdicts.afterEntry(index), solid: 1 });
     const opened = isChecked ? 1 : scene.progress.settle;
     inside.unshift({ ...mark, x: left - PADDING - mark.width / 2, opacity: opened * opened });
     left -= (mark.width + PADDING) * opened;
   }
   const middle = (left + right) / 2;
-  const landed = end?.isLost === false && !wasRefused(journey) ? scene.effect(end.at) : 0;
+  const height = Math.max(...inside.map((entry) => entry.height));
   const mark: EnvelopeMark = {
-    ...envelope(journey, way, hue, { width: right - left + 2 * PADDING, height: first.mark.height + 2 * PADDING }),
-    x: middle - HOVER.x * landed,
-    y: -HOVER.y * landed,
+    ...envelope(journey, way, hue, { width: right - left + 2 * PADDING, height: height + 2 * PADDING }),
+    layer: speaks ? LAYER.entries : LAYER.signals,
+    x: scene.layout.arrangement === 'rows' ? middle : 0,
     entries: inside.map((entry) => ({ ...entry, x: entry.x - middle })),
     opacity: 1 - overtaken(scene, journey, entries.at(-1)),
   };
-  return { way, mark };
+  const isTaken = end?.isLost === false && !wasRefused(journey) && !isOutdated;
+  return {
+    way: clearOfEnds(scene, journey, way, first.mark),
+    mark,
+    lands: isTaken ? scene.slot(to, first.column) : undefined,
+  };
 }
 
 /** How far another message has brought the same entries first, 0 to 1. */

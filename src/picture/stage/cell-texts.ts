@@ -1,6 +1,11 @@
 import { clamp } from '../../engine/utils';
-import { estimateTextWidth } from '../primitives/geometry';
-import type { EntryMark } from './marks';
+import { estimateTextWidth, type Size } from '../primitives/geometry';
+
+interface Cell extends Size {
+  readonly termText: string;
+  readonly termNumber: string;
+  readonly label: string;
+}
 
 interface CellText {
   readonly text: string;
@@ -10,8 +15,19 @@ interface CellText {
   readonly isTerm: boolean;
 }
 
+/** A lower cell has its term before its command. */
+export const TWO_LINES = 30;
+/** The beginning of a command is a riddle in a narrower cell. */
+const MIN_WIDTH_FOR_ELLIPSIS = 80;
+
+/** The least width of a cell that shows a term and a command whole. Either may be empty. */
+export function cellWidthFor(term: string, label: string, height: number): number {
+  const lines = height >= TWO_LINES ? [term, label] : [`${term} ${label}`.trim()];
+  return Math.ceil(Math.max(...lines.map((line) => estimateTextWidth(line, 12))) + 6.5);
+}
+
 /** The term above the command; in a low cell before it; and alone where the command has no room. */
-export function cellTexts({ width, height, termText, termNumber, label: whole }: EntryMark): CellText[] {
+export function cellTexts({ width, height, termText, termNumber, label: whole }: Cell): CellText[] {
   const room = width - 6;
   const fontFor = (text: string, most: number, space = room) =>
     Math.floor(clamp((space * 12) / Math.max(1, estimateTextWidth(text, 12)), 12, most));
@@ -23,7 +39,7 @@ export function cellTexts({ width, height, termText, termNumber, label: whole }:
     const font = fontFor(label, clamp(height * 0.5, 12, 18));
     return [centred(fitText(label, room, font), font, false)];
   }
-  if (label !== '' && height >= 30 && (fits(label) || width >= 46)) {
+  if (label !== '' && height >= TWO_LINES && (fits(label) || width >= MIN_WIDTH_FOR_ELLIPSIS)) {
     const font = fontFor(label, clamp(height * 0.36, 12, 18));
     const term = fits(termText) ? termText : termNumber;
     return [
@@ -32,7 +48,8 @@ export function cellTexts({ width, height, termText, termNumber, label: whole }:
     ];
   }
   const before = estimateTextWidth(`${termNumber} `, 12);
-  if (label === '' || !fits(label, room - before)) return [centred(termNumber, clamp(height * 0.45, 13, 20), true)];
+  if (label === '' || !fits(label, room - before))
+    return [centred(termNumber, fontFor(termNumber, clamp(height * 0.45, 13, 20)), true)];
   const font = fontFor(label, 14, room - before);
   return [
     centred(termNumber, 12, true, -estimateTextWidth(label, font) / 2 - 1),

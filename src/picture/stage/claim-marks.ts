@@ -73,8 +73,8 @@ function membersOf(scene: StageScene, id: ServerId, { count, of }: Extract<StepC
 function beside(scene: StageScene, id: ServerId, among: readonly ServerId[] = [id]): Point {
   const { layout, frame } = scene;
   if (layout.arrangement === 'ring') return layout.seats[id - 1];
-  const { x, y } = scene.slot(id, Math.max(...among.map((other) => frame.servers[other - 1].log.index)));
-  return { x: x + layout.cell.width / 2 + 70, y };
+  const { x, y } = scene.endOf(id, Math.max(...among.map((other) => frame.servers[other - 1].log.index)));
+  return { x: x + 70, y };
 }
 
 /** @param depth 0 for the first group; the second lies around it */
@@ -93,7 +93,7 @@ function bandMarks(scene: StageScene, { servers }: Group, depth: number): Mark[]
   const longest = Math.max(...frame.servers.map(({ log }) => log.index));
   const margin = (layout.isNarrow ? 2 : 4) + depth * (layout.isNarrow ? 3 : 6);
   const left = layout.seats[0].x - rim - margin;
-  const right = scene.slot(1, longest).x + layout.cell.width / 2 + margin + 2;
+  const right = scene.endOf(1, longest).x + margin + 2;
   const half = Math.min(layout.rowPitch / 2 - 1, Math.max(rim, layout.cell.height / 2) + margin);
   return runsOf(servers).map(([first, last]) => {
     // The numbers of the columns stand right above the first row.
@@ -187,10 +187,10 @@ export function claimMarks(scene: StageScene, taken: readonly Box[]): { marks: M
   if (claim === undefined) return { marks: jointMarks(scene), boxes: [] };
   if (opacity === 0) return { marks: [], boxes: [] };
   const { marks, labels } = drawClaim(scene, claim);
-  const { layout, frame, firstColumn } = scene;
+  const { layout, frame } = scene;
   const logs = logBoxes(
     layout,
-    frame.servers.map((server) => Math.ceil(scene.lengthOf(server) - firstColumn + 1)),
+    frame.servers.map((server) => scene.columns.left(Math.ceil(scene.lengthOf(server)) + 1)),
   );
   // Narrow rows have room for labels only on the bands.
   const bands = marks.flatMap((mark) => {

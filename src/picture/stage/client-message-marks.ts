@@ -1,56 +1,117 @@
 /** A client's request on its way into a log, and the answer. */
+import { least } from 'd3';
 import type { Entry, Operation, ServerId } from '../../engine/cluster-model';
 import type { AnyProtocolTypes, ClientRequest, ClientResponse } from '../../engine/sim';
+import { clamp } from '../../engine/utils';
 import { entryAtIndex } from '../logs/log-table-layout';
-import { interpolatePoint, type Point, polarPoint, type QuadraticCurve, subCurve } from '../primitives/geometry';
+import {
+  distance,
+  interpolatePoint,
+  type Point,
+  polarPoint,
+  type QuadraticCurve,
+  subCurve,
+} from '../primitives/geometry';
 import { TIMER_RING_RADIUS_RATIO } from '../primitives/svg-paths';
+import { detour } from './detour';
 import { type EntryMark, LAYER, mix } from './marks';
+import { wallsOf } from './network-marks';
+import { crosses, type PartitionWallGeometry } from './partition-walls';
 import type { Journey } from './recent-history';
+import { hasClientBands, type StageLayout } from './stage-layout';
 import type { StageScene } from './stage-scene';
 import { asChip, hovering, type Parcel } from './travel';
 
-/** The way from a client to a point. It arches over what lies between. */
-function wayFromClient(scene: StageScene, client: number, serial: number, goal: Point): QuadraticCurve | null {
-  const a = scene.layout.clients[scene.clients.indexOf(client)];
-  if (a === undefined) return null;
-  const { isNarrow, arrangement, rowPitch } = scene.layout;
+type Route = Pick<Parcel, 'way' | 'onward' | 'lands'>;
+
+const straight = (a: Point, b: Point): QuadraticCurve => ({ a, control: interpolatePoint(a, b), b });
+
+/** The point of a server's rim that faces another; in rows its left, where no server is. */
+function rimTowards({ seats, r, arrangement }: StageLayout, id: ServerId, other: Point): Point {
+  const seat = seats[id - 1];
+  const angle = arrangement === 'rows' ? Math.PI : Math.atan2(other.y - seat.y, other.x - seat.x);
+  return polarPoint(seat, r * TIMER_RING_RADIUS_RATIO + 18, angle);
+}
+
+/** The point past the end of a wall by which a client reaches a server; undefined if no wall is between them. */
+function gateBetween(layout: StageLayout, { rails }: PartitionWallGeometry, a: Point, b: Point): Point | undefined {
+  const gates = rails
+    .filter(({ from, to }) => crosses(from, to, a, b))
+    .flatMap(({ from, to }) => [
+      [from, to],
+      [to, from],
+    ])
+    // No way leads through a corner.
+    .filter(([, end]) => rails.filter(({ from, to }) => distance(from, end) * distance(to, end) === 0).length === 1)
+    .map(([start, end]) => interpolatePoint(start, end, 1 + 24 / distance(start, end)))
+    .filter((gate) => !hasClientBands(layout) || gate.x > b.x);
+  return least(gates, (gate) => distance(a, gate) + distance(gate, b));
+}
+
+/**
+ * The way from a client to a server, between the others and around a wall.
+ *
+ * @param aim in rows, turns the usual goal into a slot of the log
+ */
+function routeOf(
+  scene: StageScene,
+  { network }: Journey,
+  client: number,
+  serial: number,
+  id: ServerId,
+  aim = (goal: Point) => goal,
+): Route | null {
+  const { layout } = scene;
+  const place = scene.clients.indexOf(client);
+  const [at, seat] = [layout.clients[place], layout.seats[id - 1]];
+  if (at === undefined || seat === undefined) return null;
+  // It starts where the client's words are not.
+  const inwards = (axis: 'x' | 'y') => Math.sign(layout.center[axis] - at[axis]);
+  const a =
+    at.text.anchor === 'middle'
+      ? { x: at.x + 34 * inwards('x'), y: at.y - 6 }
+      : { x: at.x, y: at.y + 30 * inwards('y') };
   // Requests take turns on two ways, so that one request can overtake another.
-  const aside = ((scene.clients.indexOf(client) + serial + 1) % 2) * 80;
-  const lift = arrangement === 'rows' ? Math.min(rowPitch, Math.max(0, goal.x - a.x - 120) * 0.5) : 0;
-  if (isNarrow && (a.x < 30 || a.x > 100)) {
-    // In the corner of a ring it leaves downwards, past the words beside its client.
-    const down = arrangement === 'ring' ? 1 - aside / 400 : 0.1 + aside / 100;
-    return { a, control: { x: mix(a.x, goal.x, 1 - down), y: mix(a.y, goal.y, down) }, b: goal };
+  const turn = (place + serial + 1) % 2;
+  const walls = wallsOf(scene, network);
+  if (hasClientBands(layout)) {
+    // It passes right of the logs.
+    const start = { x: Math.min(layout.size.width - 30, at.x + 150), y: at.y };
+    const gate = gateBetween(layout, walls, start, seat);
+    const b = aim({ x: scene.endOf(id).x + 36, y: seat.y });
+    if (gate === undefined)
+      return { way: { a: start, control: { x: b.x + 40 + 90 * turn, y: mix(at.y, b.y, 0.3) }, b } };
+    const turnAt = ({ y }: Point) => ({ x: gate.x, y });
+    return { way: { a: start, control: turnAt(start), b: gate }, onward: { a: gate, control: turnAt(b), b } };
   }
-  // It starts beside the client, whose words stand below it.
-  const start = { x: a.x + 34, y: a.y - 6 };
+  const gate = gateBetween(layout, walls, a, seat);
+  const rim = rimTowards(layout, id, gate ?? a);
+  if (gate !== undefined)
+    return {
+      way: detour(layout, straight(a, gate), walls.rails),
+      onward: detour(layout, straight(gate, rim), walls.rails),
+    };
+  const b = layout.arrangement === 'rows' ? aim(rim) : rim;
+  const aside = turn * Math.min(112, Math.abs(b.x - a.x) * 0.4);
+  if (layout.arrangement === 'ring')
+    return {
+      way: detour(layout, { a, control: { x: mix(a.x, b.x, 0.6), y: a.y + aside * inwards('y') }, b }, walls.rails),
+    };
+  // Into a log it goes through the gap beside its server.
+  const gap = { x: seat.x, y: seat.y + (layout.rowPitch / 2) * (id === 1 || a.y > seat.y ? 1 : -1) };
+  const via = interpolatePoint(interpolatePoint(a, rim), gap, clamp((b.x - rim.x) / (seat.log.x - rim.x)));
   return {
-    a: start,
-    control: {
-      x: mix(start.x, goal.x, goal.y < a.y ? 0.2 : 0.6),
-      y: Math.min(a.y, goal.y) - lift + aside * Math.min(1.4, Math.abs(goal.x - start.x) / 200),
-    },
-    b: goal,
+    way: { a, control: { x: mix(a.x, via.x, 0.2 + 0.4 * turn), y: via.y }, b: via },
+    onward: { a: via, control: { x: mix(via.x, b.x, 0.8), y: via.y }, b },
   };
 }
 
-/** The point of a server's rim that faces a client. */
-function rimTowards(scene: StageScene, id: ServerId, client: number): Point {
-  const { seats, clients, r } = scene.layout;
-  const [seat, other] = [seats[id - 1], clients[scene.clients.indexOf(client)] ?? { x: 0, y: 0 }];
-  return polarPoint(seat, r * TIMER_RING_RADIUS_RATIO + 18, Math.atan2(other.y - seat.y, other.x - seat.x));
-}
-
-function parcelWith(
-  scene: StageScene,
-  way: QuadraticCurve,
-  own: Pick<EntryMark, 'key' | 'layer' | 'label' | 'look'>,
-): Parcel {
+function parcelWith(scene: StageScene, route: Route, own: Pick<EntryMark, 'key' | 'layer' | 'label' | 'look'>): Parcel {
   const { cell, columns } = scene.layout;
   const size = { width: columns === 0 ? 0 : cell.width, height: Math.max(cell.height, 26) };
   const plain = { term: 0, termText: '', termNumber: '', filled: 0, emphasis: 0, degrees: 0, opacity: 1 };
   const chip = asChip({ type: 'entry', x: 0, y: 0, ...size, ...plain, ...own, solid: own.look === 'answer' ? 1 : 0 });
-  return { way, mark: chip, hue: 'is-client' };
+  return { ...route, mark: chip, hue: 'is-client' };
 }
 
 /** Whether a request was sent again while its leader was still working on it. It then takes no second slot. */
@@ -82,7 +143,6 @@ export function requestParcel(
   if (server === undefined) return null;
   const { end, flight } = journey;
   const operation = command.operation as Operation;
-  const rim = rimTowards(scene, to, from);
   // A server that wins or loses its lead turns the request on its way.
   const changes = [...scene.events('role', to), ...scene.events('status', to)].filter(({ at }) => at > flight.sentAt);
   const leads = server.role === 'leader' && server.status !== 'crashed';
@@ -107,22 +167,23 @@ export function requestParcel(
         other.arrivesAt < flight.arrivesAt,
     )
     .reduce((sum, other) => sum + scene.effect(other.flight.sentAt) - scene.effect(other.end?.at ?? Infinity), 0);
-  const slot = hovering(scene.slot(to, (landed && scene.columnOf(landed)) ?? scene.lengthOf(server) + 1 + ahead));
-  const way = wayFromClient(
-    scene,
-    from,
-    command.serial,
-    interpolatePoint(rim, slot, isStored ? (leads ? turned : 1 - turned) : 0),
+  const slot = scene.slot(to, (landed && scene.columnOf(landed)) ?? scene.lengthOf(server) + 1 + ahead);
+  const route = routeOf(scene, journey, from, command.serial, to, (goal) =>
+    interpolatePoint(goal, hovering(slot), isStored ? (leads ? turned : 1 - turned) : 0),
   );
-  if (way === null) return null;
+  if (route === null) return null;
   const asked = scene.requestLabel(operation, command.serial);
   const label = isAgain ? scene.texts.verdicts.again(asked) : asked;
-  return parcelWith(scene, way, {
-    key: `request on its way ${flight.key}`,
-    layer: LAYER.requests,
-    label,
-    look: 'travelling',
-  });
+  return parcelWith(
+    scene,
+    { ...route, lands: landed && isStored ? slot : undefined },
+    {
+      key: `request on its way ${flight.key}`,
+      layer: LAYER.requests,
+      label,
+      look: 'travelling',
+    },
+  );
 }
 
 export function answerParcel(
@@ -130,8 +191,9 @@ export function answerParcel(
   journey: Journey,
   { from, to, answer, serial }: ClientResponse,
 ): Parcel | null {
-  const way = from > scene.frame.servers.length ? null : wayFromClient(scene, to, serial, rimTowards(scene, from, to));
-  if (way === null) return null;
+  const there = routeOf(scene, journey, to, serial, from);
+  if (there === null) return null;
+  const [way, onward] = [there.onward ?? [], there.way].flat().map((leg) => subCurve(leg, 1, 0));
   const { verdicts } = scene.texts;
   const { pending, recent } = scene.frame.clients[to - 1];
   const asked = [...pending, ...recent].find((one) => one.serial === serial)?.operation as Operation | undefined;
@@ -139,13 +201,17 @@ export function answerParcel(
   const label =
     answer.type === 'redirect'
       ? verdicts.clientRedirect(answer.leader)
-      : verdicts.clientResult(answer.ok ? 'ok' : 'fail', isRead ? (answer.value ?? '∅') : null);
-  const parcel = parcelWith(scene, subCurve(way, 1, 0), {
-    key: `answer ${journey.flight.key}`,
-    layer: LAYER.pips,
-    label,
-    look: 'answer',
-  });
+      : verdicts.clientResult(answer.ok ? 'ok' : 'fail', isRead ? scene.wordOf(answer.value ?? '∅') : null);
+  const parcel = parcelWith(
+    scene,
+    { way, onward },
+    {
+      key: `answer ${journey.flight.key}`,
+      layer: LAYER.pips,
+      label,
+      look: 'answer',
+    },
+  );
   // A step about the client may stop at the very instant at which it is answered.
   return { ...parcel, startsInSight: scene.subject.client === true };
 }

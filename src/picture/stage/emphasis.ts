@@ -1,4 +1,5 @@
 /** Decides, before anything is drawn, what a sentence is about and what recedes or is left out beside it. */
+import { greatest } from 'd3';
 import type { LogIndex, ServerId } from '../../engine/cluster-model';
 import { type AnyProtocolTypes, isServerToServerPacket, type Microseconds } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
@@ -43,6 +44,8 @@ export interface Emphasis {
   atRest(journey: Journey): number;
   /** Whether a message says what it is. Where they are many, only those of a step's own event do. */
   hasWords(journey: Journey): boolean;
+  /** Of the messages that a server sends to several at once, one speaks, and the others are small. */
+  speaks(journey: Journey): boolean;
   /** Of tallies and verdicts, whose place a claim takes. */
   readonly counts: number;
 }
@@ -101,6 +104,33 @@ export function emphasisOf(scene: Situation): Emphasis {
     scene.history.journeys.filter(
       (one) => one.flight.sentAt <= at && at < (one.end?.at ?? Infinity) && !isRoutine(scene, one),
     ).length;
+  // Who speaks: what the step is about, will rest in sight, gets through, has room in a ring, and travels longest.
+  const rankOf = (journey: Journey) => {
+    const { key, packet, due, dropReason } = journey.flight;
+    const apart = Math.abs(packet.from - packet.to);
+    return [
+      scene.selects(key),
+      message(journey),
+      view.subject !== undefined && due > (progress.until ?? 0),
+      named.includes(packet.to),
+      dropReason === null && !isFutile(scene, journey),
+      view.arrangement === 'ring' && Math.min(apart, frame.servers.length - apart),
+      due,
+      -key,
+    ].map(Number);
+  };
+  const speaks = (journey: Journey) => {
+    const { sentAt, packet } = journey.flight;
+    const alike = scene.history.journeys.filter(
+      ({ flight }) =>
+        flight.sentAt === sentAt &&
+        flight.packet.from === packet.from &&
+        flight.packet.type === packet.type &&
+        entriesOf(scene, flight) === entriesOf(scene, journey.flight),
+    );
+    const ranked = alike.map((one) => ({ one, rank: rankOf(one) }));
+    return greatest(ranked, (a, b) => a.rank.map((value, i) => value - b.rank[i]).find(Boolean) ?? 0)?.one === journey;
+  };
   const rest = progress.since === progress.until ? 1 : progress.settle;
 
   return {
@@ -113,6 +143,7 @@ export function emphasisOf(scene: Situation): Emphasis {
     client: subject.client || claim !== undefined || named.length === 0 ? 1 : RECEDED,
     timers: subject.timers || !scene.shows('logs') || (isLeaderless && view.subject === undefined) ? 1 : 0.45,
     message,
+    speaks,
     atRest: (journey) => (rest === 0 || isTold(journey) ? 1 : 1 - rest),
     hasWords: ({ flight }) =>
       view.subject === undefined
@@ -144,12 +175,21 @@ export function isRoutine(scene: Situation, journey: Journey): boolean {
   return request.index <= receiver.base || entryAtIndex(receiver.log, request.index)?.term === request.term;
 }
 
-/** What a request asks for, as a text; null for heartbeats and answers. */
-function contentOf({ kit }: Situation, { packet }: Journey['flight']): string | null {
-  const request = isServerToServerPacket<AnyProtocolTypes>(packet) ? kit.summarizeRequest?.(packet) : undefined;
-  if (request?.type === 'vote') return `vote ${Reflect.get(packet, 'term')} ${packet.type} ${packet.to}`;
-  const last = request?.entries.at(-1);
+const requestOf = ({ kit }: Situation, { packet }: Journey['flight']) =>
+  isServerToServerPacket<AnyProtocolTypes>(packet) ? kit.summarizeRequest?.(packet) : undefined;
+
+/** Which entries a message carries, as a text; null for none. */
+function entriesOf(scene: Situation, flight: Journey['flight']): string | null {
+  const request = requestOf(scene, flight);
+  const last = request?.type === 'append' ? request.entries.at(-1) : undefined;
   return last === undefined ? null : `${request?.index} ${last.index} ${last.term}`;
+}
+
+/** What a request asks for, as a text; null for heartbeats and answers. */
+function contentOf(scene: Situation, flight: Journey['flight']): string | null {
+  const { packet } = flight;
+  if (requestOf(scene, flight)?.type !== 'vote') return entriesOf(scene, flight);
+  return `vote ${Reflect.get(packet, 'term')} ${packet.type} ${packet.to}`;
 }
 
 /** Whether the same request was sent again, and will arrive first. */

@@ -7,7 +7,7 @@ import { TIMER_RING_RADIUS_RATIO } from '../primitives/svg-paths';
 import { LAYER, type TextMark } from './marks';
 import type { PartitionWallGeometry } from './partition-walls';
 import { remember } from './remember';
-import { boxOfText, CLIENT_RADIUS, earlierSignEnd, type StageLayout, termBeside } from './stage-layout';
+import { boxOfText, CLIENT_RADIUS, type StageLayout, termBeside } from './stage-layout';
 
 function emptyStage(layout: StageLayout): LabelPlacer {
   const { seats, clients, r, size, arrangement, columns, pitch } = layout;
@@ -22,21 +22,18 @@ function emptyStage(layout: StageLayout): LabelPlacer {
   for (const client of clients) space.take(boxAround(client, 2 * CLIENT_RADIUS), ...boxOfText(client.text));
   if (arrangement === 'rows') space.take({ x: seats[0].log.x, y: 0, width: columns * pitch, height: seats[0].log.y });
   else space.avoid(boxAround(layout.center, r * 3));
-  // The sign that a log has earlier entries stands before it.
-  for (const { log } of columns > 0 ? seats : [])
-    space.take(boxAround({ x: earlierSignEnd(log) - 6, y: log.y + layout.cell.height / 2 }, 14, 16));
   return space;
 }
 
-/** The room that the logs take: all their columns, or as many as `lengths` say. */
-export function logBoxes({ seats, columns, pitch, cell }: StageLayout, lengths?: readonly number[]): Box[] {
+/** The room that the logs take: all their columns, or the widths in `lengths`. */
+export function logBoxes({ seats, columns, pitch, cell, numbers }: StageLayout, lengths?: readonly number[]): Box[] {
   // Notes keep a margin, for which the gap between two rows has no room.
   return seats
     .map(({ log }, i) => ({
       x: log.x,
       y: log.y + 2,
-      width: Math.min(columns, lengths?.[i] ?? columns) * pitch,
-      height: cell.height - 4,
+      width: lengths?.[i] ?? columns * pitch,
+      height: cell.height - 4 + numbers,
     }))
     .filter(({ width }) => width > 0);
 }

@@ -66,8 +66,7 @@ export function gaugeMarks(scene: StageScene, tallies: Tallies): { marks: Mark[]
     const { id, term } = clock.server;
     const counted = tallies.get(id)?.opacity ?? 0;
     const { log, tally, y } = layout.seats[id - 1];
-    const end =
-      scene.slot(id, Math.max(gauge.queue ? (view.entries ?? 0) : 0, scene.longestLog)).x + layout.cell.width / 2 + 12;
+    const end = scene.endOf(id, Math.max(gauge.queue ? (view.entries ?? 0) : 0, scene.longestLog)).x + 12;
     const spare = layout.size.width - BAR_WIDTH - (gauge.queue ? 24 : 0) - end;
     // After the longest log, and after a tally there. In narrow rows, where that has no room, below the log.
     const isBelow = spare < 0;

@@ -10,7 +10,7 @@ type Draw = (moment: StageMoment, move: StageMove | null, options: StageOptions)
 
 const HEAD = 42;
 const MIN_WIDTH = 110;
-const MIN_WIDTH_FOR_LOGS = 200;
+const MIN_WIDTH_FOR_VALUES = 200;
 
 /** Each group has keys of its own, as if they began with its letter. */
 export const keyPrefixOf = (group: number): string => `${'abcdefghi'.charAt(group - 1)}/`;
@@ -41,7 +41,7 @@ export function groupColumns(
         'client',
         'verdicts',
         ...(isOwn ? [] : (['tallies'] as const)),
-        ...(room.width < MIN_WIDTH_FOR_LOGS ? (['logs'] as const) : []),
+        ...(room.width < MIN_WIDTH_FOR_VALUES ? (['values'] as const) : []),
       ],
     });
     const from = move && { ...move, from: { trace, time: move.from.time, view: viewOf(move.from.view) } };

@@ -1,15 +1,23 @@
 /** The logs: entries that land, turn solid or are pushed out, and what each server knows to be committed. */
-import { range } from 'd3';
 import { type Entry, entriesBetween, type ServerId } from '../../engine/cluster-model';
 import type { ServerView } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
 import { entryAtIndex, entryStorageStatus } from '../logs/log-table-layout';
-import { estimateTextWidth, leaderWhoseIndexesAreShown, type Point } from '../primitives/geometry';
+import {
+  boxesOverlap,
+  estimateTextWidth,
+  interpolatePoint,
+  isBoxInside,
+  leaderWhoseIndexesAreShown,
+  type Point,
+  roundToTenth,
+} from '../primitives/geometry';
 import { crossPath } from '../primitives/svg-paths';
+import { cellWidthFor } from './cell-texts';
 import { rejectedAppendCells } from './decision-to-show';
 import { LINGER } from './effects';
+import { FOLD_WIDTH } from './fold-columns';
 import { type EntryMark, LAYER, type Mark, mix } from './marks';
-import { earlierSignEnd } from './stage-layout';
 import type { StageScene } from './stage-scene';
 import { toldDecisions } from './verdict-marks';
 
@@ -90,12 +98,10 @@ function cellMarks(scene: StageScene, server: ServerView): Mark[] {
   const { id, log, base, status } = server;
   const landings = scene.events('append', id);
   const marks: Mark[] = [];
-  let entry = log;
-  for (; entry.previous !== null && entry.index > base; entry = entry.previous) {
+  for (const column of scene.columns.shown) {
+    const entry = scene.entryIn(log, column);
+    if (entry === null || entry.previous === null || entry.index <= base) continue;
     const { index } = entry;
-    const column = scene.columnOf(entry);
-    if (column === null) continue;
-    if (column <= scene.firstColumn - 1) break;
     const landing = landings.findLast(({ from, to }) => from <= index && index <= to);
     const landed = landing === undefined ? 1 : scene.effect(landing.at);
     const { x, y } = scene.slot(id, column);
@@ -104,26 +110,27 @@ function cellMarks(scene: StageScene, server: ServerView): Mark[] {
     const light = scene.emphasis.cell(id, index) * (status === 'crashed' && !isNamed ? 0.85 : 1);
     marks.push({
       ...entryMark(scene, server, entry, `cell ${id} ${index} ${entry.term}`, at),
+      width: scene.columns.width(column),
       cell: `${id} ${index}`,
       emphasis: isNamed ? 1 : 0,
-      opacity: light * scene.visibility(column) * Math.min(1, landed * 3),
+      opacity: light * scene.columns.opacity(column) * Math.min(1, landed * 3),
     });
   }
-  return [...marks.reverse(), ...snapshotMarks(scene, server), ...earlierMarks(scene, server)];
+  return [...marks, ...snapshotMarks(scene, server), ...foldMarks(scene, server)];
 }
 
 /** One block with the values, at the index of its last entry. The entries that it replaces slide into it. */
 function snapshotMarks(scene: StageScene, server: ServerView): Mark[] {
   const { id, base, log, snapshotValues = [] } = server;
   const last = base > 0 ? entryAtIndex(log, base) : null;
-  if (last === null || base < scene.firstColumn) return [];
+  if (last === null || scene.columns.opacity(base) === 0) return [];
   const { layout, texts, history, emphasis } = scene;
-  const end = scene.slot(id, base);
-  const room = end.x - scene.slot(id, scene.firstColumn).x + layout.cell.width;
+  const end = scene.endOf(id, base);
+  const room = end.x - layout.seats[id - 1].log.x;
   const title = texts.verdicts.snapshot(last);
   const label = [...snapshotValues].map(([key, value]) => scene.valueLabel(key, value)).join(', ');
   const width = Math.min(room, Math.max(estimateTextWidth(title, 13), estimateTextWidth(label, 15)) + 14);
-  const at = { x: end.x + (layout.cell.width - width) / 2, y: end.y };
+  const at = { x: end.x - width / 2, y: end.y };
   const made = history.decisions.findLast(
     ({ server, question, answer }) =>
       server === id && answer === 'yes' && (question.type === 'compact' || question.type === 'install'),
@@ -135,13 +142,16 @@ function snapshotMarks(scene: StageScene, server: ServerView): Mark[] {
     emphasis: Number(emphasis.namesCell(id, base)),
     opacity: emphasis.server(id) * done,
   };
-  const first =
-    done < 1 && made?.question.type === 'compact' ? Math.max(made.question.from, scene.firstColumn) : base + 1;
-  const replaced = range(Math.ceil(first), base + 1).flatMap((index): Mark | [] => {
-    const entry = entryAtIndex(log, index);
+  const first = done < 1 && made?.question.type === 'compact' ? made.question.from : base + 1;
+  const replaced = scene.columns.shown.flatMap((index): Mark | [] => {
+    const entry = first <= index && index <= base ? entryAtIndex(log, index) : null;
     if (entry === null) return [];
     const place = { x: mix(scene.slot(id, index).x, at.x, done), y: at.y };
-    return { ...entryMark(scene, server, entry, `cell ${id} ${index} ${entry.term}`, place), opacity: 1 - done ** 2 };
+    return {
+      ...entryMark(scene, server, entry, `cell ${id} ${index} ${entry.term}`, place),
+      width: scene.columns.width(index),
+      opacity: 1 - done ** 2,
+    };
   });
   return [...replaced, block];
 }
@@ -150,7 +160,7 @@ function snapshotMarks(scene: StageScene, server: ServerView): Mark[] {
 function skippedMarks(scene: StageScene, { id, log, lastApplied }: ServerView): Mark[] {
   if (!scene.subject.serials || scene.frame.options.off.includes('noDedup')) return [];
   const seen = new Set<string>();
-  return entriesBetween(log, Math.ceil(scene.firstColumn), lastApplied).flatMap(({ command, index }): Mark | [] => {
+  return entriesBetween(log, scene.columns.shown[0], lastApplied).flatMap(({ command, index }): Mark | [] => {
     if (command.type !== 'client') return [];
     const name = `${command.client} ${command.serial}`;
     const isRepeat = seen.has(name);
@@ -161,67 +171,64 @@ function skippedMarks(scene: StageScene, { id, log, lastApplied }: ServerView): 
     // Where a tally stands below the log, the word stands after it.
     const place =
       tallyWords === 'right'
-        ? ({ x: scene.slot(id, log.index).x + cell.width / 2 + 8, y: y + 4, anchor: 'start' } as const)
+        ? ({ x: scene.endOf(id).x + 8, y: y + 4, anchor: 'start' } as const)
         : ({ x, y: y + cell.height / 2 + 20, anchor: 'middle' } as const);
-    const words = { text: scene.texts.verdicts.skipped, font: 13, opacity: scene.visibility(index) };
+    const words = { text: scene.texts.verdicts.skipped, font: 13, opacity: scene.columns.opacity(index) };
     return { type: 'text', key: `skipped ${id} ${index}`, layer: LAYER.notes, look: 'strong', ...words, ...place };
   });
 }
 
-/** Says where a log ends if all of it is out of sight, or else that it has more entries. */
-function earlierMarks(scene: StageScene, server: ServerView): Mark[] {
-  const { id, log } = server;
-  const length = scene.lengthOf(server);
-  const hidden = scene.firstColumn - scene.frame.firstIndex;
-  if (hidden <= 0 || length < scene.frame.firstIndex) return [];
-  const { log: corner } = scene.layout.seats[id - 1];
-  const isHidden = length < scene.firstColumn - 0.5;
-  return [
-    {
-      type: 'text',
-      key: `earlier ${id} ${isHidden}`,
-      layer: LAYER.lines,
-      x: isHidden ? corner.x + 4 : earlierSignEnd(corner),
-      y: corner.y + scene.layout.cell.height / 2 + 4,
-      text: isHidden ? `… ${log.index}` : '⋮',
-      font: 13,
-      anchor: isHidden ? 'start' : 'end',
-      look: 'quiet',
-      opacity: Math.min(1, hidden),
-    },
-  ];
+/** Dots stand for the entries that a log has in a fold. */
+function foldMarks(scene: StageScene, server: ServerView): Mark[] {
+  const { columns, layout } = scene;
+  const { log } = layout.seats[server.id - 1];
+  return columns.folds.map((from) => ({
+    ...{ type: 'path', key: `fold ${server.id} ${from}`, layer: LAYER.lines, d: 'M0 -6v12.5', look: 'fold' },
+    x: log.x + columns.left(from) + (FOLD_WIDTH - layout.pitch + layout.cell.width) / 2,
+    y: log.y + layout.cell.height / 2,
+    opacity: from > server.base ? columns.opacity(from, true) * clamp(scene.lengthOf(server) + 1 - from) : 0,
+  }));
 }
 
-/** Overwritten entries stay for a while: in their column where columns have numbers, or else past the end of the log. */
+/** Overwritten entries stay for a while. They slide out from behind their successors, down their columns. */
 function deletedMarks(scene: StageScene, server: ServerView): Mark[] {
   const { id } = server;
-  const { cell, pitch, size, arrangement, rowPitch, seats } = scene.layout;
-  const height = Math.min(cell.height, clamp(rowPitch - cell.height - 16, 22, 36));
-  // An entry makes way upwards, since the verdict stands below. The first row has the numbers above it, and the last
-  // of low rows its verdict.
-  const up = id === 1 || (id === seats.length && height < 30) ? -1 : 1;
-  const hasNumbers = arrangement === 'rows' && scene.shows('indexes');
+  const { cell, arrangement, rowPitch, size } = scene.layout;
+  const height = arrangement === 'ring' ? 17 : clamp(rowPitch - cell.height - 8, 15, Math.min(34, cell.height));
   return scene.events('truncate', id).flatMap(({ entries, at }) => {
     const pushed = scene.effect(at);
     const left = 1 - scene.effect(at + 2 * LINGER);
-    const shown = entries.filter((entry) => (scene.columnOf(entry) ?? 0) >= scene.firstColumn);
-    const last = size.width - cell.width / 2 - 4;
-    const first = Math.min(last, scene.slot(id, scene.lengthOf(server)).x + pitch + 10);
-    const step = Math.min(pitch, (last - first) / Math.max(1, shown.length - 1));
-    return (left === 0 ? [] : shown).map((entry, i): Mark => {
-      const from = scene.slot(id, scene.columnOf(entry) ?? 0);
-      const lifted = pushed * clamp(scene.lengthOf(server) - entry.index + 1);
-      const rise = up * (cell.height / 2 + height / 2 - 3) * lifted;
-      const place = hasNumbers
-        ? { x: from.x, y: from.y - rise }
-        : { x: mix(from.x, first + i * step, pushed), y: from.y + 4 * pushed };
+    const beside = entries.length === 1 && !scene.shows('indexes') ? roomBesideLog(scene, id) : null;
+    return (left === 0 ? [] : entries).flatMap((entry): Mark | [] => {
+      const column = scene.columnOf(entry);
+      if (column === null) return [];
+      const from = scene.slot(id, column);
+      const lifted = pushed * clamp(scene.lengthOf(server) - column + 1);
+      const y = Math.min(size.height - height / 2, from.y + (cell.height + height) / 2);
+      const to = beside ?? { x: from.x, y };
+      const key = `cell ${id} ${entry.index} ${entry.term} deleted`;
+      const mark = entryMark(scene, server, entry, key, interpolatePoint(from, to, lifted));
       return {
-        ...entryMark(scene, server, entry, `cell ${id} ${entry.index} ${entry.term} deleted`, place),
-        ...{ layer: LAYER.signals, look: 'deleted', degrees: (hasNumbers ? -5 : 9) * pushed, opacity: left },
-        height: hasNumbers ? mix(cell.height, height, lifted) : cell.height,
+        ...{ ...mark, layer: LAYER.lines, look: 'deleted', degrees: (beside ? 9 : -3) * pushed },
+        width: Math.max(scene.columns.width(column), mark.termNumber === '' ? cellWidthFor('', mark.label, 0) : 16),
+        height: beside ? cell.height : mix(cell.height, height, lifted),
+        opacity: left * scene.columns.opacity(column),
       };
     });
   });
+}
+
+/** The opacity of a server's overwritten entries. */
+export const struckOut = (scene: StageScene, id: ServerId): number =>
+  Math.max(0, ...scene.events('truncate', id).map(({ at }) => scene.during(at, at + 2 * LINGER)));
+
+/** Where a whole cell can lie after a log of a ring; null if nowhere. */
+function roomBesideLog({ layout }: StageScene, id: ServerId): Point | null {
+  const { logs = [], cell, size, arrangement } = layout;
+  const { x, y, width } = logs[id - 1];
+  const box = { x: x + width + 8, y: y + 4, ...cell };
+  const isFree = arrangement === 'ring' && isBoxInside(box, size) && !logs.some((log) => boxesOverlap(log, box));
+  return isFree ? { x: box.x + cell.width / 2, y: box.y + cell.height / 2 } : null;
 }
 
 /** A server's commitIndex, with a fraction while it advances. */
@@ -236,15 +243,11 @@ function commitMarks(scene: StageScene, server: ServerView): Mark[] {
   if (!scene.shows('commit') || status === 'crashed' || stored !== null || !scene.shows('indexes')) return [];
   const { cell, pitch, seats } = scene.layout;
   const column = commitColumn(scene, server);
-  const { x, y } = scene.slot(id, column);
-  const [reach, left] = [cell.height / 2 + 3, seats[id - 1].log.x];
-  const length = x + pitch / 2 - left;
-  const opacity = scene.visibility(Math.min(column, scene.firstColumn)) * scene.emphasis.server(id);
-  const shared = { type: 'path', layer: LAYER.signals, look: 'commit', opacity } as const;
-  return [
-    { ...shared, key: `commit ${id}`, x: x + pitch / 2, y, d: `M0 ${-reach}V${reach}` },
-    { ...shared, key: `committed ${id}`, x: left, y: y + reach, d: `M0 0H${Math.max(0, Math.round(length))}` },
-  ];
+  const { x, y } = seats[id - 1].log;
+  const length = Math.max(0, Math.round(scene.columns.left(column + 1) - (pitch - cell.width) / 2));
+  const opacity = clamp(1 + (column - scene.frame.firstIndex) * 2.5) * scene.emphasis.server(id);
+  const d = `M0 ${roundToTenth(cell.height + 3)}H${length}V-3`;
+  return [{ type: 'path', key: `commit ${id}`, layer: LAYER.signals, look: 'commit', x, y, d, opacity }];
 }
 
 /** Says that a server's last entry is committed, and that it has not heard so: below the log, or after it in low rows. */
@@ -253,8 +256,8 @@ function unawareMarks(scene: StageScene, server: ServerView): Mark[] {
   if (subject.commitIndex !== true || layout.arrangement === 'ring' || server.status === 'crashed') return [];
   const { cell, rowPitch, seats, size } = layout;
   const { solid, filled } = commitmentOf(scene, server, server.log);
-  const last = scene.slot(server.id, scene.lengthOf(server));
-  const end = last.x + cell.width / 2;
+  const last = scene.endOf(server.id);
+  const end = last.x;
   const [place, room] =
     rowPitch - cell.height >= 36
       ? [{ x: end, y: last.y + cell.height / 2 + 18, anchor: 'end' } as const, end - seats[server.id - 1].log.x]
@@ -268,24 +271,26 @@ function unawareMarks(scene: StageScene, server: ServerView): Mark[] {
 
 /** The numbers of the columns, and a hairline under each slot. */
 function gridMarks(scene: StageScene): Mark[] {
-  const { layout, firstColumn, texts } = scene;
-  const { seats, columns, cell, pitch } = layout;
-  const d = `M0 0${`h${cell.width}m${pitch - cell.width} 0`.repeat(columns)}`;
+  const { layout, columns, texts } = scene;
+  const { seats, cell } = layout;
+  const d = columns.shown
+    .map((one) => `M${roundToTenth(columns.left(one))} 0h${roundToTenth(columns.width(one))}`)
+    .join('');
   const lines = seats.flatMap(({ log }, i): Mark[] => {
     if (scene.emphasis.server(i + 1) === 0) return [];
     const line = { x: log.x, y: log.y + cell.height, d };
     return [{ type: 'path', key: `slots ${i + 1}`, layer: LAYER.bands, ...line, look: 'slots', opacity: 1 }];
   });
-  if (!scene.shows('indexes') || layout.arrangement === 'ring') return lines;
-  const first = Math.floor(firstColumn);
+  if (!scene.shows('indexes')) return lines;
+  if (layout.arrangement === 'ring') return [...lines, ...scene.frame.servers.flatMap((one) => indexMarks(scene, one))];
   const showsAll = scene.view.subject === undefined || scene.view.showsNext === true || scene.view.isQuestion === true;
   // Where there is room they say "entry", so that nobody takes them for terms.
   const hasWord =
-    scene.kit.hasRoles && estimateTextWidth(texts.verdicts.entries(first + columns, first + columns), 13) < pitch - 10;
+    scene.kit.hasRoles &&
+    columns.shown.every((one) => estimateTextWidth(texts.verdicts.entries(one, one), 13) < columns.width(one) - 4);
   // Columns that no log has reached have no number, or what flies or falls there would seem to have it.
-  const longest = Math.max(firstColumn, scene.longestLog);
-  const numbers = Array.from({ length: columns + 1 }, (_, i): Mark => {
-    const index = first + i;
+  const longest = Math.max(scene.frame.firstIndex, scene.longestLog);
+  const numbers = columns.shown.map((index): Mark => {
     const isNamed = scene.subject.cells?.some(({ from, to }) => from <= index && index <= to);
     return {
       type: 'text',
@@ -297,10 +302,33 @@ function gridMarks(scene: StageScene): Mark[] {
       font: 13,
       anchor: 'middle',
       look: isNamed ? 'strong' : 'quiet',
-      opacity: scene.visibility(index) * (isNamed || showsAll ? 1 : clamp(longest + 1 - index)),
+      opacity: scene.columns.opacity(index) * (isNamed || showsAll ? 1 : clamp(longest + 1 - index)),
     };
   });
   return [...lines, ...numbers];
+}
+
+/** In a ring, each log has its indexes below it, unless struck-out entries lie there. */
+function indexMarks(scene: StageScene, server: ServerView): Mark[] {
+  const { id, base } = server;
+  const { layout, columns, emphasis } = scene;
+  if (layout.numbers === 0) return [];
+  const covered = struckOut(scene, id);
+  const length = scene.lengthOf(server);
+  return columns.shown.map((index) => ({
+    ...{
+      type: 'text',
+      key: `index ${id} ${index}`,
+      layer: LAYER.lines,
+      text: String(index),
+      font: 12,
+      anchor: 'middle',
+    },
+    x: scene.slot(id, index).x,
+    y: layout.seats[id - 1].log.y + layout.cell.height + layout.numbers,
+    look: emphasis.namesCell(id, index) ? 'strong' : 'quiet',
+    opacity: index < base ? 0 : columns.opacity(index) * clamp(length + 1 - index) * (1 - covered),
+  }));
 }
 
 /** The leader's walk back: a cross wherever a follower refused, and where the leader will send next. */
@@ -313,8 +341,8 @@ function repairMarks(scene: StageScene): Mark[] {
     ({ server, index, at }): Mark => {
       const { x, y } = scene.slot(server, index);
       const isEmpty = frame.servers[server - 1].log.index < index;
-      const place = isEmpty ? { x, y } : { x: x + cell.width / 2 - 3, y: y - cell.height / 2 + 3 };
-      const opacity = scene.effect(at) * scene.visibility(index);
+      const place = isEmpty ? { x, y } : { x: scene.endOf(server, index).x - 3, y: y - cell.height / 2 + 3 };
+      const opacity = scene.effect(at) * scene.columns.opacity(index);
       const d = crossPath(isEmpty ? Math.min(7, cell.width / 4) : 5);
       return {
         type: 'path',
@@ -334,7 +362,7 @@ function repairMarks(scene: StageScene): Mark[] {
   if (leader?.nextIndex == null) return crosses;
   const pointer = (id: ServerId, look: 'next' | 'match', index: number): Mark => {
     const { x, y } = scene.slot(id, index);
-    const sign = { x, y: y + cell.height / 2 - 5, d: 'M0 0l6 9h-12z', opacity: scene.visibility(index) };
+    const sign = { x, y: y + cell.height / 2 - 5, d: 'M0 0l6 9h-12z', opacity: scene.columns.opacity(index) };
     return { type: 'path', key: `${look} ${id} ${index} in ${leader.term}`, layer: LAYER.signals, look, ...sign };
   };
   const pointers = frame.servers
@@ -348,9 +376,9 @@ function repairMarks(scene: StageScene): Mark[] {
     const index = leader.nextIndex?.[id] ?? 0;
     const { x, y } = scene.slot(id, index);
     const place = {
-      x: x + Math.max(10, cell.width / 2 + 5),
+      x: x + Math.max(10, scene.columns.width(index) / 2 + 5),
       y: y + cell.height / 2 - 3,
-      opacity: scene.visibility(index),
+      opacity: scene.columns.opacity(index),
     };
     const hasRoom =
       index > frame.servers[id - 1].log.index && place.x + estimateTextWidth(NEXT_INDEX, 12) < layout.size.width;

@@ -8,6 +8,7 @@ import type { HostStatus } from '../../engine/sim';
 import type { QuorumCount, VoteTallyRow } from '../../engine/trace/decision-evidence';
 import type { Box, Point } from '../primitives/geometry';
 import type { DecisionCardLayout } from './decision-card-layout';
+import type { LogColumns } from './log-columns';
 import type { PartitionWallGeometry } from './partition-walls';
 import type { ServerPlaces } from './server-places';
 import type { StageLayout } from './stage-layout';
@@ -215,8 +216,9 @@ export interface StagePicture {
   /** The part of the layout that is in sight. */
   readonly camera: Box;
   readonly walls: PartitionWallGeometry;
-  /** The index at the left edge of the logs. */
-  readonly firstColumn: number;
+  readonly columns: LogColumns;
+  /** The servers that hear each other. */
+  readonly sides: readonly (readonly ServerId[])[];
 }
 
 export const mix = (from: number, to: number, t: number): number => interpolateNumber(from, to)(t);

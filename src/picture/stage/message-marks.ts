@@ -12,32 +12,38 @@ import { MESSAGE_COLOR_BY_SYMBOL, messageGlyphScale } from '../primitives/messag
 import { curvePath, directionArrowsPath } from '../primitives/svg-paths';
 import { carriedBy } from './carried-marks';
 import { answerParcel, requestParcel } from './client-message-marks';
+import { detour } from './detour';
 import { isRoutine } from './emphasis';
 import { LAYER, type Mark, type MessageHandle, mix } from './marks';
 import { linkBetween } from './network-marks';
 import type { Journey } from './recent-history';
 import type { StageScene } from './stage-scene';
 import { isCountedReply, pipAt, pipsBefore, type Tallies, type Tally } from './tallies';
-import { type Parcel, STAYS, travel, wasRefused, wayBetweenSlots } from './travel';
+import { type Parcel, type Rest, STAYS, travel, wasRefused, wayBetweenSlots } from './travel';
 
 type Message = AnyProtocolTypes['message'];
 
 /** Heartbeats of this long ago keep the line between two servers in sight. */
 const LINK_STAYS = 160 * MILLISECOND;
 
-/** @param wordless the keys of flights that show only the sign of their kind */
-export function messageMarks(scene: StageScene, tallies: Tallies, wordless?: ReadonlySet<number>): Mark[] {
-  if (scene.detail === 'states') return linkMarks(scene);
+/** The messages that are drawn. `light` is the opacity of each, and `left` what its step leaves of that. */
+export function parcelsOf(scene: StageScene, tallies: Tallies) {
   return scene.history.journeys.flatMap((journey) => {
     const { end } = journey;
-    const { key } = journey.flight;
     if (end !== undefined && scene.effect(end.at + (end.isLost || wasRefused(journey) ? STAYS : 0)) === 1) return [];
-    const rest = scene.emphasis.atRest(journey);
-    const light = rest && scene.emphasis.message(journey);
-    const parcel =
-      light === 0 ? null : parcelOf(scene, journey, tallies, light, wordless?.has(key) && !scene.selects(key));
-    const marks = parcel === null ? [] : travel(scene, journey, parcel, light);
-    return rest === 1 ? marks : marks.map((mark) => ({ ...mark, opacity: mark.opacity * rest }));
+    const left = scene.emphasis.atRest(journey);
+    const light = left && scene.emphasis.message(journey);
+    const parcel = light === 0 ? null : parcelOf(scene, journey, tallies, light);
+    return parcel === null ? [] : { journey, parcel, light, left };
+  });
+}
+
+/** @param rests of the stills between which the scene moves */
+export function messageMarks(scene: StageScene, tallies: Tallies, rests: readonly Rest[]): Mark[] {
+  if (scene.detail === 'states') return linkMarks(scene);
+  return parcelsOf(scene, tallies).flatMap(({ journey, parcel, light, left }) => {
+    const marks = travel(scene, journey, parcel, light, rests);
+    return left === 1 ? marks : marks.map((mark) => ({ ...mark, opacity: mark.opacity * left }));
   });
 }
 
@@ -63,22 +69,14 @@ function linkMarks(scene: StageScene): Mark[] {
 const hueOf = ({ kit }: StageScene, message: Message) =>
   `hue-${MESSAGE_COLOR_BY_SYMBOL[kit.appearanceOf(message).mark]}`;
 
-function parcelOf(
-  scene: StageScene,
-  journey: Journey,
-  tallies: Tallies,
-  light: number,
-  isWordless = false,
-): Parcel | null {
+function parcelOf(scene: StageScene, journey: Journey, tallies: Tallies, light: number): Parcel | null {
   const { packet } = journey.flight;
   if (packet.type === 'ClientRequest') return requestParcel(scene, journey, packet as ClientRequest<AnyProtocolTypes>);
   if (packet.type === 'ClientResponse') return answerParcel(scene, journey, packet as ClientResponse);
   if (!scene.shows('messages') || Math.max(packet.from, packet.to) > scene.frame.servers.length) return null;
-  const parcel = isWordless
-    ? { ...signParcel(scene, journey, packet), hue: hueOf(scene, packet) }
-    : serverParcel(scene, journey, packet, tallies);
+  const parcel = serverParcel(scene, journey, packet, tallies);
   // Only what a sentence is about passes over a verdict or a tally.
-  const layer = light === 1 && !isWordless ? parcel.mark.layer : LAYER.lines;
+  const layer = light === 1 ? parcel.mark.layer : LAYER.lines;
   const handle = journey.end === undefined ? handleOf(scene, journey, packet) : null;
   return { ...parcel, mark: { ...parcel.mark, layer, ...handle } };
 }
@@ -123,7 +121,13 @@ function pipParcel(scene: StageScene, journey: Journey, message: Message, tally:
   const slot = replyStart(scene, journey);
   const wayTo = (b: Point): QuadraticCurve => {
     // In a ring it enters the tally from the side, not through the server below it.
-    if (layout.arrangement === 'ring') return { a: link.a, control: { x: mix(b.x, link.a.x, 0.85), y: b.y }, b };
+    if (layout.arrangement === 'ring') {
+      const middle = layout.seats[to - 1].tally;
+      return {
+        ...detour(layout, { a: link.a, control: { x: mix(middle.x, link.a.x, 0.85), y: middle.y }, b: middle }),
+        b,
+      };
+    }
     // It starts beside its entry, which it would hide.
     const a = slot === null ? link.a : { x: slot.x + layout.cell.width / 2 + r, y: slot.y };
     const lane = Math.min(56, (layout.size.width - Math.max(a.x, b.x)) / 3);
@@ -156,7 +160,7 @@ function signParcel(scene: StageScene, journey: Journey, message: Message): Omit
   const way = wayOfSign(scene, journey, replyStart(scene, journey), isHeartbeat);
   const glyph: Mark = {
     ...{ type: 'glyph', key: `message ${journey.flight.key}`, x: 0, y: 0, symbol, terms, candidate, opacity: 1 },
-    layer: LAYER.pips,
+    layer: LAYER.signals,
     scale: messageGlyphScale(layout.r) * (isQuiet && layout.arrangement === 'ring' ? 0.7 : 1),
     heading: degreesOnCurve(way, 0.5),
     isPlain: !scene.shows('terms'),
@@ -169,7 +173,8 @@ function wayOfSign(scene: StageScene, journey: Journey, start: Point | null, isH
   const { layout, frame } = scene;
   const { from, to } = journey.flight.packet;
   const link = linkBetween(layout, from, to);
-  if (layout.arrangement === 'ring' || journey.origin?.question.type === 'vote') return { ...link, a: start ?? link.a };
+  if (layout.arrangement === 'ring') return link;
+  if (journey.origin?.question.type === 'vote') return { ...link, a: start ?? link.a };
   if (start !== null) {
     // It ends beside the entry that it is about, since it may have to wait there.
     const beside = { x: start.x + layout.cell.width / 2 + 8, y: layout.seats[to - 1].y };

@@ -5,12 +5,11 @@ import type { Frame } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
 import { distance, type Point, pointOnCurve, type QuadraticCurve, sideOfLine } from '../primitives/geometry';
 import { TIMER_RING_RADIUS_RATIO } from '../primitives/svg-paths';
+import { detour } from './detour';
 import { LAYER, type Mark } from './marks';
 import {
-  HELD_LINK_PATH_FRACTION,
-  LINK_CUT_PATH_FRACTION,
+  blockedLinks,
   linkCurve,
-  linkIndex,
   type PartitionWallGeometry,
   type PartitionWallSegment,
   partitionGroups,
@@ -19,7 +18,7 @@ import {
 } from './partition-walls';
 import type { Journey } from './recent-history';
 import { remember } from './remember';
-import { CLIENT_COLUMN, type StageLayout } from './stage-layout';
+import { CLIENT_COLUMN, hasClientBands, type StageLayout } from './stage-layout';
 import type { StageScene } from './stage-scene';
 
 /** A curve whose middle lies `bow` pixels to the right of the straight way. */
@@ -31,7 +30,7 @@ export const bowed = (a: Point, b: Point, bow: number): QuadraticCurve => ({
 
 /** The way from one server to another. In rows it passes left of them, away from the logs. */
 export function linkBetween(layout: StageLayout, from: ServerId, to: ServerId): QuadraticCurve {
-  if (layout.arrangement === 'ring') return linkCurve(layout, from, to);
+  if (layout.arrangement === 'ring') return detour(layout, linkCurve(layout, from, to));
   const [a, b] = [from, to].map((id) => ({
     x: layout.seats[id - 1].x - layout.r * TIMER_RING_RADIUS_RATIO,
     y: layout.seats[id - 1].y,
@@ -46,7 +45,7 @@ export function runsOf(servers: readonly ServerId[]): (readonly [first: ServerId
     .map((first) => [first, servers.find((id) => id >= first && !servers.includes(id + 1)) ?? first]);
 }
 
-/** Right of a closed wall, for the messages that pass it. */
+/** Right of a wall, for the messages that pass it. */
 const WAY_AROUND = 40;
 
 /** The height of the wall below a row. */
@@ -70,7 +69,7 @@ function railsBetweenRows(network: Frame['network'], layout: StageLayout): Parti
       : id < seats.length
         ? wallBelow(layout, id)
         : wallBelow(layout, id - 1) + rowPitch;
-  const across = (id: ServerId, right = size.width) => {
+  const across = (id: ServerId, right = size.width - (hasClientBands(layout) ? WAY_AROUND : 0)) => {
     const y = clamp(heightOf(id), 5, size.height - 5);
     return { from: { x: left, y }, to: { x: right, y } };
   };
@@ -85,21 +84,13 @@ function railsBetweenRows(network: Frame['network'], layout: StageLayout): Parti
 }
 
 function wallsBetweenRows(network: Frame['network'], layout: StageLayout): PartitionWallGeometry {
-  const ids = layout.seats.map((_, i) => i + 1);
   const rails = railsBetweenRows(network, layout);
-  const marksOn = (flags: readonly boolean[], at: number) =>
-    ids.flatMap((from) =>
-      ids.flatMap((to) =>
-        from !== to && flags[linkIndex(from, to)] ? { from, to, at, curve: linkBetween(layout, from, to) } : [],
-      ),
-    );
   return {
     form: rails.length === 0 ? 'none' : 'spokes',
     rails,
     isolated: [],
     closed: [],
-    cuts: marksOn(network.cuts, LINK_CUT_PATH_FRACTION),
-    holds: marksOn(network.holds, HELD_LINK_PATH_FRACTION),
+    ...blockedLinks(network, (from, to) => linkBetween(layout, from, to)),
   };
 }
 

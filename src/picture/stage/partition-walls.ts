@@ -1,5 +1,5 @@
 /** The walls of a partitioned network on the stage, and the groups that a drawn line separates. */
-import { least, range } from 'd3';
+import { cross, least, range } from 'd3';
 import type { Configuration, ServerId } from '../../engine/cluster-model';
 import type { Frame } from '../../engine/trace/frame-types';
 import {
@@ -33,7 +33,7 @@ export interface PartitionWallGeometry {
   readonly isolated: readonly ServerId[];
   /** Groups inside a closed wall, each as the path through its servers. */
   readonly closed: readonly (readonly Point[])[];
-  /** Directed links that are cut individually, with their marks. */
+  /** Links that are cut individually, with their marks. */
   readonly cuts: readonly BlockedLinkMark[];
   /** Directed links that are held, with the gate at their end. */
   readonly holds: readonly BlockedLinkMark[];
@@ -45,10 +45,12 @@ export interface BlockedLinkMark {
   readonly curve: QuadraticCurve;
   /** The position of the mark on the link, 0 to 1. */
   readonly at: number;
+  /** The way back is blocked, too. */
+  readonly isMutual?: boolean;
 }
 
-/** The position of the cut on a one-way link, where the simulator loses its messages. */
-export const LINK_CUT_PATH_FRACTION = 0.38;
+/** The position of the cut on a link. The simulator loses its messages just before. */
+const LINK_CUT_PATH_FRACTION = 0.5;
 
 /** Messages burst this far before the centre line of a wall. */
 const WALL_HALF_WIDTH_PX = 6;
@@ -75,19 +77,24 @@ export function partitionGroups(network: Network): ServerId[][] {
 /** The walls for the current partition. */
 export function partitionWallsOf(network: Network, layout: ServerPlaces): PartitionWallGeometry {
   const isolated = layout.places.flatMap((_, i) => (network.isolated[i] ? [i + 1] : []));
-  const cuts = marksOn(network.cuts, layout, LINK_CUT_PATH_FRACTION);
-  const holds = marksOn(network.holds, layout, HELD_LINK_PATH_FRACTION);
-  return { ...partitionWalls(network, layout), isolated, cuts, holds };
+  const links = blockedLinks(network, (from, to) => linkCurve(layout, from, to));
+  return { ...partitionWalls(network, layout), isolated, ...links };
 }
 
-function marksOn(flags: readonly boolean[], layout: ServerPlaces, at: number): BlockedLinkMark[] {
-  const marks: BlockedLinkMark[] = [];
-  for (let from = 1; from <= layout.places.length; from++) {
-    for (let to = 1; to <= layout.places.length; to++) {
-      if (from !== to && flags[linkIndex(from, to)]) marks.push({ from, to, curve: linkCurve(layout, from, to), at });
-    }
-  }
-  return marks;
+/** A link that is cut both ways has one mark. */
+export function blockedLinks(
+  { groups, cuts, holds }: Network,
+  curveOf: (from: ServerId, to: ServerId) => QuadraticCurve,
+) {
+  const ids = range(1, groups.length + 1);
+  const marksOn = (flags: readonly boolean[], at: number): BlockedLinkMark[] =>
+    cross(ids, ids)
+      .filter(([from, to]) => from !== to && flags[linkIndex(from, to)])
+      .map(([from, to]) => ({ from, to, at, curve: curveOf(from, to), isMutual: flags[linkIndex(to, from)] }));
+  return {
+    cuts: marksOn(cuts, LINK_CUT_PATH_FRACTION).filter(({ from, to, isMutual }) => from < to || !isMutual),
+    holds: marksOn(holds, HELD_LINK_PATH_FRACTION),
+  };
 }
 
 /** The path of messages on a directed link. */
@@ -157,12 +164,13 @@ function separatesGroup(layout: ServerPlaces, a: Point, b: Point, group: readonl
 /** Extends the wall beyond the ring, from `end` away from `start`, within the box. */
 function extendOutwards(layout: ServerPlaces, start: Point, end: Point): Point {
   const length = Math.max(1, distance(start, end));
-  const room = 16;
+  // Clients' messages pass around its end.
+  const room = 34;
   const { width, height } = layout.size;
   const step = (reach: number): Point => interpolatePoint(start, end, (length + reach) / length);
   const fits = (p: Point) => p.x >= room && p.y >= room && p.x <= width - room && p.y <= height - room;
   let reach = 0;
-  while (reach < layout.r * 3.4 && fits(step(reach + 4))) reach += 4;
+  while (reach < layout.r * 2.4 && fits(step(reach + 4))) reach += 4;
   return step(reach);
 }
 
@@ -230,7 +238,7 @@ function distanceToWay(way: readonly Point[], point: Point): number {
   return Math.min(...way.slice(1).map((b, i) => distanceToSegment(way[i], b, point)));
 }
 
-function crosses(a: Point, b: Point, c: Point, d: Point): boolean {
+export function crosses(a: Point, b: Point, c: Point, d: Point): boolean {
   return sideOfLine(a, b, c) * sideOfLine(a, b, d) <= 0 && sideOfLine(c, d, a) * sideOfLine(c, d, b) <= 0;
 }
 

@@ -1,46 +1,87 @@
-/** Where the messages of a step come to rest. It is known from the start, so that nothing gives way at the end. */
-import { sum } from 'd3';
-import { type Box, boxesOverlap } from '../primitives/geometry';
+/** Where the messages of a step come to rest: near their true places, and clear of all words. */
+import { cross, least, range, sum } from 'd3';
+import { type Box, distance, estimateTextWidth, isBoxInside, type Point } from '../primitives/geometry';
 import { boxAround } from '../primitives/label-placer';
-import { LAYER, type Mark } from './marks';
-import { messageMarks } from './message-marks';
+import { roleBadgePosition } from '../primitives/svg-paths';
+import type { Mark } from './marks';
+import { parcelsOf } from './message-marks';
+import { termBeside } from './stage-layout';
 import type { StageScene } from './stage-scene';
 import { talliesOf } from './tallies';
+import { placeOf, pointOfParcel, type Rest } from './travel';
 
-export interface RestingMessages {
-  /** The keys of flights that have no room for their words, and leave them to a message that says the same. */
-  readonly wordless: ReadonlySet<number>;
-  readonly boxes: readonly Box[];
+/** How far a message may rest from its true place: along its way, as a part of that, and aside, in its own size. */
+const ALONG = range(-0.36, 0.37, 0.06);
+const ASIDE = cross([0, -0.3, 0.3, -0.6, 0.6], [0, -0.4, 0.4, -0.8, 0.8, -1.2, 1.2]);
+/** What a pixel of each costs, in square pixels that are covered. */
+const COST = { along: 0.6, aside: 2 };
+
+/** The room of what can be read in a mark. */
+export function boxesOfMark(mark: Mark): Box[] {
+  const at = ({ x, y }: Point) => ({ x: mark.x + x, y: mark.y + y });
+  switch (mark.type) {
+    case 'text': {
+      const width = estimateTextWidth(mark.text, mark.font);
+      const x = mark.x - width * { start: 0, middle: 0.5, end: 1 }[mark.anchor];
+      return [{ x, y: mark.y - mark.font * 0.85, width, height: mark.font }];
+    }
+    case 'server': {
+      const chips = [termBeside(mark.r) ?? [], mark.role === 'follower' ? [] : roleBadgePosition(mark.r, false)].flat();
+      return [boxAround(mark, mark.r * 1.8), ...chips.map((chip) => boxAround(at(chip), 18))];
+    }
+    case 'card':
+      return [mark.card.box];
+    case 'tally':
+      return [boxAround(mark, mark.shape.width, mark.shape.height)];
+    case 'entry':
+    case 'envelope':
+      return [boxAround(mark, mark.width, mark.height)];
+    case 'glyph':
+      return [boxAround(mark, 30 * mark.scale)];
+    case 'client':
+    case 'pip':
+      return [boxAround(mark, 2 * mark.r + 4)];
+    default:
+      return [];
+  }
 }
 
-/** The edge of an envelope, which may be covered. */
-const MARGIN = 4;
+const overlap = (a: Box, b: Box): number =>
+  Math.max(0, Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)) *
+  Math.max(0, Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y));
 
-export const boxOfMark = (mark: Mark): Box =>
-  'width' in mark ? boxAround(mark, mark.width, mark.height) : boxAround(mark, 26);
-
-export function restingMessages(scene: StageScene): RestingMessages {
-  const tallies = talliesOf(scene);
-  const { seats, r } = scene.layout;
-  const taken = [...[...tallies.values()].map(({ box }) => box), ...seats.map((seat) => boxAround(seat, r * 1.4))];
-  const covered = (box: Box) => sum(taken, (other) => Number(boxesOverlap(box, other)));
-  const envelopes = messageMarks(scene, tallies)
-    .flatMap((mark) => {
-      if (mark.type !== 'envelope' || mark.lines.length === 0 || mark.message === undefined) return [];
-      const box = boxAround(mark, mark.width - 2 * MARGIN, mark.height - 2 * MARGIN);
-      return { key: mark.message, says: [...mark.lines, ...mark.entries.map(({ label }) => label)].join(), box, mark };
-    })
-    .sort((a, b) => b.mark.opacity - a.mark.opacity || covered(a.box) - covered(b.box));
-  const [said, wordless] = [new Set<string>(), new Set<number>()];
-  for (const { key, says, box, mark } of envelopes) {
-    if (said.has(says) && covered(box) > 0) wordless.add(key);
-    else {
-      said.add(says);
-      taken.push(boxOfMark(mark));
-    }
+/**
+ * The largest messages choose first.
+ *
+ * @param standing all other marks of the still
+ * @param barred walls, and what the camera leaves out
+ */
+export function restOfMessages(scene: StageScene, standing: readonly Mark[], barred: readonly Box[]): Rest {
+  const taken = [...barred, ...standing.filter(({ opacity }) => opacity > 0.2).flatMap(boxesOfMark)];
+  const shifts = new Map<number, Point>();
+  const messages = parcelsOf(scene, talliesOf(scene))
+    .map(({ journey, parcel }) => ({
+      journey,
+      parcel,
+      ...placeOf(scene, journey, parcel),
+      box: boxesOfMark(parcel.mark)[0],
+    }))
+    .filter(({ opacity, parcel }) => opacity * parcel.mark.opacity > 0.2)
+    .sort((a, b) => b.box.width - a.box.width);
+  for (const { journey, parcel, head, reach, box } of messages) {
+    const own = pointOfParcel(scene, parcel, head);
+    const boxAt = ({ x, y }: Point) => ({ ...box, x: box.x + x, y: box.y + y });
+    const covered = (there: Box) => sum(taken, (other) => overlap(there, other));
+    // One that was lost stays where that happened.
+    const heads = journey.end?.isLost ? [] : ALONG.map((by) => head + by).filter((t) => t > 0 && t < reach);
+    const onWay = covered(boxAt(own)) === 0 ? [] : [own, ...heads.map((t) => pointOfParcel(scene, parcel, t))];
+    const places = cross(onWay, ASIDE, (point, [across, down]) => {
+      const place = { x: point.x + across * Math.max(box.width, 40), y: point.y + down * Math.min(box.height, 32) };
+      return { ...place, cost: distance(own, point) * COST.along + distance(point, place) * COST.aside };
+    }).filter((place) => isBoxInside(boxAt(place), scene.layout.size));
+    const best = least(places, (place) => place.cost + covered(boxAt(place))) ?? own;
+    taken.push(boxAt(best));
+    shifts.set(journey.flight.key, { x: best.x - own.x, y: best.y - own.y });
   }
-  const boxes = messageMarks(scene, tallies, wordless)
-    .filter(({ layer, opacity, type }) => layer > LAYER.lines && opacity > 0.5 && type !== 'path')
-    .map(boxOfMark);
-  return { wordless, boxes };
+  return { time: scene.time, shifts };
 }

@@ -1,11 +1,11 @@
 /** The servers with their states and applied values, and the clients. */
-import { entriesBetween, type Operation, type ServerId } from '../../engine/cluster-model';
+import { entriesBetween, type Operation } from '../../engine/cluster-model';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { estimateTextWidth } from '../primitives/geometry';
 import { describeServer, serverHint, serverStateText, specialStandingText } from '../texts/server-labels';
 import { fitText } from './cell-texts';
 import { LINGER } from './effects';
-import { NEXT_INDEX } from './log-marks';
+import { NEXT_INDEX, struckOut } from './log-marks';
 import { LAYER, type Mark, type TextMark } from './marks';
 import { currentLeader } from './membership-status';
 import { type StageServerState, stageServerStateOf } from './server-state';
@@ -19,18 +19,18 @@ interface Line extends Pick<TextMark, 'key' | 'text' | 'look'> {
 function linesAt(place: TextPlace | null, lines: readonly Line[], opacity: number): TextMark[] {
   if (place === null) return [];
   const { x, y, anchor, width, leading = LEADING } = place;
-  return lines.slice(0, place.lines).flatMap(({ key, text, look, font = 13 }, i): TextMark | [] => {
+  return lines.slice(0, place.lines).flatMap(({ key, text, look, font: usual = 13 }, i): TextMark | [] => {
     if (text === '') return [];
+    const font = estimateTextWidth(text, usual) > width + 6 ? 12 : usual;
     const fitted = fitText(text, width + 6, font);
     return { type: 'text', key, layer: LAYER.notes, x, y: y + i * leading, anchor, text: fitted, font, look, opacity };
   });
 }
 
-/** @param counting the servers that show a tally */
-export const serverMarks = (scene: StageScene, counting: readonly ServerId[]): Mark[] =>
-  scene.frame.servers.flatMap((server) => marksOfServer(scene, server, counting.includes(server.id)));
+export const serverMarks = (scene: StageScene): Mark[] =>
+  scene.frame.servers.flatMap((server) => marksOfServer(scene, server));
 
-function marksOfServer(scene: StageScene, server: ServerView, isCounting: boolean): Mark[] {
+function marksOfServer(scene: StageScene, server: ServerView): Mark[] {
   const { frame, layout, texts } = scene;
   const leader = currentLeader(frame.servers);
   const { id, role, status, term } = server;
@@ -65,7 +65,7 @@ function marksOfServer(scene: StageScene, server: ServerView, isCounting: boolea
     isolated: server.isolated,
     waiting: state.waiting,
   };
-  return [body, ...labelMarks(scene, server, state, opacity, isCounting)];
+  return [body, ...labelMarks(scene, server, state, opacity)];
 }
 
 /** The log is drawn without words that a screen reader could read. */
@@ -83,13 +83,7 @@ function valueDescription(scene: StageScene, { values, status }: ServerView): st
   return scene.texts.holds([...values].slice(-3).map((held) => scene.valueLabel(...held)));
 }
 
-function labelMarks(
-  scene: StageScene,
-  server: ServerView,
-  state: StageServerState,
-  opacity: number,
-  isCounting: boolean,
-): Mark[] {
+function labelMarks(scene: StageScene, server: ServerView, state: StageServerState, opacity: number): Mark[] {
   const { id, votedFor, status, role } = server;
   const note = scene.view.notes?.[id - 1] ?? null;
   const { texts, layout } = scene;
@@ -121,17 +115,18 @@ function labelMarks(
       ? { key: `nextIndex ${id} in ${leader?.term}`, text: `${NEXT_INDEX} ${next}`, look: 'first-group' }
       : { key: `standing ${id}`, text: special, look: note === null ? 'quiet' : 'plain' },
   ];
-  const values = valueLines(scene, server);
   const room = seat.state?.lines ?? 0;
+  const said = Number(words[1].text !== '') + Number(!scene.kit.hasRoles && room > 1);
+  const values = valueLines(scene, server, seat.values?.lines ?? room - said);
   // Where lines are few, the badge tells the role.
   const rest = [words[1], ...(seat.values === null ? values : [])].filter(({ text }) => text !== '');
   const dropsRole =
-    room === 1 &&
-    rest.length > 0 &&
+    rest.length >= Math.max(1, room) &&
     (note !== null || isPlain || words[0].text === '' || (scene.kit.hasRoles && rest[0].text !== vote));
   // The state keeps its line even while it is not said, so that no value moves.
   const lines = dropsRole ? rest : [words[0], ...rest];
-  const isCovered = isCounting && seat.state?.anchor === 'middle' && seat.tally.y > seat.y;
+  // Below a log, it makes way for what is struck out.
+  const isCovered = seat.state?.anchor === 'middle' && layout.numbers === 0 && struckOut(scene, id) > 0;
   const marks = [...(isCovered ? [] : linesAt(seat.state, lines, opacity)), ...linesAt(seat.values, values, opacity)];
   return [...marks.filter((mark) => values.some(({ key }) => key === mark.key)).map(plateUnder), ...marks];
 }
@@ -156,7 +151,9 @@ function plateUnder({ key, x, y, text, font, anchor, look, opacity }: TextMark):
   };
 }
 
-function valueLines(scene: StageScene, { id, values, status, log, base }: ServerView): Line[] {
+/** Of more values than there are lines, those that were written last. */
+function valueLines(scene: StageScene, server: ServerView, lines: number): Line[] {
+  const { id, values, status, log, base, lastApplied } = server;
   if (!scene.shows('values') || scene.hasOneValue || status === 'crashed' || scene.clients.length + values.size === 0)
     return [];
   const applied = scene.events('commit', id).at(-1);
@@ -168,12 +165,25 @@ function valueLines(scene: StageScene, { id, values, status, log, base }: Server
     scene.subject.key !== undefined
       ? key === scene.subject.key
       : isRestored || entries.some(({ command }) => command.type === 'client' && command.operation.key === key);
-  return [...values].slice(-3).map(([key, value]) => ({
-    key: `value ${id} ${key}`,
-    text: scene.valueLabel(key, value),
-    look: isStressed(key) ? 'strong' : 'plain',
-    font: scene.layout.valueFont,
-  }));
+  const written =
+    values.size > lines
+      ? entriesBetween(log, Math.max(base + 1, lastApplied - 8), Math.min(lastApplied, log.index))
+      : [];
+  const recent = written.map(({ command }) => command.type === 'client' && command.operation.key);
+  const recency = (key: string) => [...recent, scene.subject.key].lastIndexOf(key);
+  const kept = [...values.keys()]
+    .sort((a, b) => recency(a) - recency(b))
+    .reverse()
+    .slice(0, Math.max(0, lines));
+  return [...values]
+    .filter(([key]) => kept.includes(key))
+    .map(([key, value], i) => ({
+      // It moves to another line when the lines run out.
+      key: `value ${id} ${key}${values.size < lines ? '' : ` in ${i}`}`,
+      text: scene.valueLabel(key, value),
+      look: isStressed(key) ? 'strong' : 'plain',
+      font: scene.layout.valueFont,
+    }));
 }
 
 type Finished = Frame['clients'][number]['recent'][number];
@@ -211,7 +221,8 @@ export function clientMarks(scene: StageScene): Mark[] {
     const isWaiting = (pending.at(-1)?.serial ?? 0) > (done?.serial ?? 0);
     const asked = (isWaiting ? pending.at(-1) : done)?.operation as Operation | undefined;
     const isRead = asked !== undefined && isReading(asked);
-    const result = done === undefined ? '' : words.clientResult(done.status, isRead ? (done.value ?? '∅') : null);
+    const result =
+      done === undefined ? '' : words.clientResult(done.status, isRead ? scene.wordOf(done.value ?? '∅') : null);
     const status = crashed ? texts.crashed : isWaiting ? words.clientWaits : result;
     const request = asked === undefined ? '' : scene.requestLabel(asked, (isWaiting ? pending.at(-1) : done)?.serial);
     const missed =
@@ -220,8 +231,10 @@ export function clientMarks(scene: StageScene): Mark[] {
     const name = scene.clients.length > 1 ? `${words.client} ${id}` : words.client;
     const [first, second] =
       missed === null ? [request, status] : [`✕ ${result}`, words.butIs(scene.valueLabel(asked?.key ?? '', missed))];
+    // Two lines go to a long word rather than to the client's name.
+    const isLong = text.lines === 2 && estimateTextWidth(words.withReason(first, second), 12) > text.width + 6;
     const lines: Line[] =
-      text.lines > 2
+      text.lines > 2 || isLong
         ? [
             { key: `request ${id}`, text: first, look: missed === null ? 'plain' : look },
             { key: `result ${id}`, text: second, look },
@@ -229,7 +242,7 @@ export function clientMarks(scene: StageScene): Mark[] {
         : [{ key: `result ${id}`, text: first && words.withReason(first, second), look }];
     return [
       { type: 'client', key: `client ${id}`, layer: LAYER.bodies, x, y, r: CLIENT_RADIUS, isDown: crashed, opacity },
-      ...linesAt(text, [{ key: `client name ${id}`, text: name, look: 'quiet' }, ...lines], opacity),
+      ...linesAt(text, isLong ? lines : [{ key: `client name ${id}`, text: name, look: 'quiet' }, ...lines], opacity),
     ];
   });
 }

@@ -5,6 +5,8 @@ import { clamp } from '../../engine/utils';
 import { type Box, boxesOverlap, distance, type Point, type Size, TAU } from '../primitives/geometry';
 import { boxAround } from '../primitives/label-placer';
 import { TIMER_RING_RADIUS_RATIO as RIM } from '../primitives/svg-paths';
+import { TWO_LINES } from './cell-texts';
+import { type ClientSide, cornersOf } from './client-places';
 import { remember } from './remember';
 import type { ServerPlaces } from './server-places';
 import type { Arrangement } from './stage-view';
@@ -14,8 +16,8 @@ export interface LayoutNeeds extends Size {
   readonly arrangement: Arrangement;
   readonly servers: number;
   readonly clients: number;
-  /** The server in whose row a single client stands; null: in the middle. */
-  readonly clientRow: number | null;
+  /** Of each client; null if it does not matter where they stand. */
+  readonly sides: readonly ClientSide[] | null;
   /** The columns of the logs; null: as many as fit. */
   readonly columns: number | null;
   readonly hasIndexes: boolean;
@@ -49,7 +51,7 @@ export interface Seat extends Point {
   readonly tally: Point;
   /** The milliseconds of its timer. */
   readonly countdown: TextPlace;
-  /** What its words and its tally take. */
+  /** What its words, its indexes and its tally take. */
   readonly room: readonly Box[];
 }
 
@@ -65,6 +67,8 @@ export interface StageLayout extends ServerPlaces {
   /** The distance between two columns, and between two rows. */
   readonly pitch: number;
   readonly rowPitch: number;
+  /** The height of the indexes below each log; 0 if none stand there. */
+  readonly numbers: number;
   /** Where the words of a tally stand, and the radius of its pips. */
   readonly tallyWords: 'above' | 'right' | 'none';
   readonly pip: number;
@@ -78,8 +82,8 @@ export const CLIENT_RADIUS = 15;
 /** Where the term of a small server stands, from its centre; null if it has room inside. */
 export const termBeside = (r: number): Point | null => (r < 23 ? { x: Math.max(14, r * 0.85), y: r * 0.8 } : null);
 
-/** The right edge of the sign, before a log, that it has earlier entries. */
-export const earlierSignEnd = (log: Point): number => Math.max(log.x - 1, 13);
+/** Below the logs of a ring, for their indexes and for what is struck out. */
+const LOG_FOOT = 15;
 
 const NARROW_WIDTH = 530;
 export const CLIENT_COLUMN = 86;
@@ -111,8 +115,9 @@ const isSmall = ({ width, height }: Size): boolean => width < 420 && height < 26
 
 /** Adds what walls, gestures and overlays know of any stage. */
 function withPlaces({ width, height, arrangement }: LayoutNeeds, arranged: Arranged): StageLayout {
-  const { seats, columns, pitch, cell } = arranged;
-  const logs = columns === 0 ? [] : seats.map(({ log }) => ({ ...log, width: columns * pitch, height: cell.height }));
+  const { seats, columns, pitch, cell, numbers } = arranged;
+  const logs =
+    columns === 0 ? [] : seats.map(({ log }) => ({ ...log, width: columns * pitch, height: cell.height + numbers }));
   return {
     ...arranged,
     arrangement,
@@ -122,6 +127,10 @@ function withPlaces({ width, height, arrangement }: LayoutNeeds, arranged: Arran
     isSmall: isSmall({ width, height }),
   };
 }
+
+/** Above or below the rows, and not left of them. */
+export const hasClientBands = ({ arrangement, clients }: StageLayout): boolean =>
+  arrangement === 'rows' && clients[0]?.text.anchor === 'start';
 
 export function boxOfText(place: TextPlace | null): Box[] {
   if (place === null || place.width === 0) return [];
@@ -142,20 +151,42 @@ function clientColumn(count: number, top: number, height: number): Arranged['cli
   return range(count).map((i) => clientAt(CLIENT_COLUMN / 2, top + room * (i + 0.5) - 22, lines));
 }
 
-function clientBand(count: number, { width, height }: Size): Arranged['clients'] {
-  const room = width / count;
-  return range(count).map((i) => {
-    const [x, y] = [room * i + CLIENT_RADIUS + 6, height - CLIENT_BAND / 2 + 2];
-    return { x, y, text: { x: x + CLIENT_RADIUS + 4, y: y - 2, anchor: 'start', width: room - 42, lines: 2 } };
+/** @param tops for each client, whether it stands above the rows or below them */
+function clientBands(tops: readonly boolean[], { width, height }: Size): Arranged['clients'] {
+  return tops.map((isTop, i) => {
+    const alike = range(tops.length).filter((other) => tops[other] === isTop);
+    const room = width / alike.length;
+    const [x, y] = [room * alike.indexOf(i) + CLIENT_RADIUS + 6, isTop ? 20 : height - 20];
+    return {
+      x,
+      y,
+      text: { x: x + CLIENT_RADIUS + 4, y: y - 2, anchor: 'start', width: Math.min(190, room - 42), lines: 2 },
+    };
   });
+}
+
+/** A client with three lines of words. */
+const CLIENT_HEIGHT = 84;
+
+/** Each in the row of its server, as far as they keep clear of each other. */
+function clientsInRows(rows: readonly number[], height: number): Arranged['clients'] {
+  const upper = rows.indexOf(Math.min(...rows));
+  const lowest = height - CLIENT_HEIGHT + CLIENT_RADIUS;
+  const lower = Math.min(lowest, Math.max(...rows, rows[upper] + CLIENT_HEIGHT));
+  const first = Math.min(rows[upper], rows.length > 1 ? lower - CLIENT_HEIGHT : lowest);
+  return rows.map((_, i) => clientAt(CLIENT_COLUMN / 2, Math.max(CLIENT_RADIUS, i === upper ? first : lower), 3));
 }
 
 function rows(needs: LayoutNeeds): Arranged {
   const { width, height, servers, clients } = needs;
   const isNarrow = width < NARROW_WIDTH;
-  const head = needs.hasIndexes && needs.columns !== 0 ? 20 : 4;
+  const tops = range(clients).map((i) => needs.sides?.[i].servers.includes(1) === true);
   // A low stage has no height to give away.
-  const band = isNarrow && clients > 0 && height > width * 0.7 ? CLIENT_BAND : 0;
+  const bands = new Set(tops).size;
+  const hasBands = isNarrow && (bands > 1 ? height - 2 * CLIENT_BAND > servers * 56 : height > width * 0.7);
+  const bandOf = (isTop: boolean) => (hasBands && tops.includes(isTop) ? CLIENT_BAND : 0);
+  const head = bandOf(true) + (needs.hasIndexes && needs.columns !== 0 ? 20 : 4);
+  const band = bandOf(false);
   const rowPitch = Math.min(104, (height - head - band) / servers);
   const top = head + (height - head - band - rowPitch * servers) / 2;
   const r = clamp(rowPitch * 0.34, 9, isNarrow ? 19 : 32);
@@ -170,10 +201,10 @@ function rows(needs: LayoutNeeds): Arranged {
   const value =
     needs.hasOneKey && r >= MIN_RADIUS_FOR_VALUE
       ? 0
-      : Math.min(needs.value * Math.max(1, valueFont / 15), isNarrow ? 50 : 100);
+      : Math.min((needs.value * valueFont) / 15 + (isNarrow ? 4 : 0), isNarrow ? 74 : 120);
   const beside = Math.max(state, hasValues ? value : 0);
   const margin =
-    (band > 0 || clients === 0 ? 0 : CLIENT_COLUMN - (isNarrow ? 10 : 0)) + Math.max(beside + 8, isNarrow ? 12 : 36);
+    (hasBands || clients === 0 ? 0 : CLIENT_COLUMN - (isNarrow ? 10 : 0)) + Math.max(beside + 8, isNarrow ? 12 : 36);
   const x = margin + r * RIM + 2;
   const left = x + r * RIM + (isNarrow ? 8 : 14);
   const wanted = Math.min(MAX_COLUMNS, needs.columns ?? MAX_COLUMNS);
@@ -223,16 +254,19 @@ function rows(needs: LayoutNeeds): Arranged {
     columns,
     pitch,
     rowPitch,
-    cell: { width: pitch - (pitch < 40 ? 3 : 6), height: cellHeight },
+    numbers: 0,
+    cell: { width: pitch - (pitch < 40 || isNarrow ? 3 : 6), height: cellHeight },
     tallyWords: hasAside ? 'above' : 'right',
     valueFont,
     pip: hasAside && servers <= 7 ? 10.5 : rowPitch - cellHeight >= 32 ? 9.5 : 7,
-    clients:
-      band > 0
-        ? clientBand(clients, needs)
-        : needs.clientRow === null
-          ? clientColumn(clients, top, rowPitch * servers)
-          : [clientAt(CLIENT_COLUMN / 2, seats[needs.clientRow - 1].y, 3)],
+    clients: hasBands
+      ? clientBands(tops, needs)
+      : needs.sides === null
+        ? clientColumn(clients, top, rowPitch * servers)
+        : clientsInRows(
+            needs.sides.map(({ asked }) => seats[asked - 1].y),
+            height,
+          ),
   };
 }
 
@@ -290,11 +324,18 @@ function ringOf(needs: LayoutNeeds, r: number, hasWords: boolean): Arranged {
   const isNarrow = width < NARROW_WIDTH;
   const rim = r * RIM;
   const column = clients > 0 && !isNarrow && (clients > 2 || servers > 5) ? CLIENT_COLUMN : 0;
-  const cellHeight = needs.columns === 0 ? 0 : clamp(r * 0.85, 24, 36);
+  const cellHeight =
+    needs.columns === 0 ? 0 : clamp(r * 0.85, needs.hasIndexes && r > 17 && !isSmall(needs) ? TWO_LINES : 24, 36);
   const longest = (width - column) / (servers > 5 ? 4.6 : servers > 3 ? (isNarrow ? 2.8 : 3.8) : 2.3);
-  const term = needs.hasIndexes && cellHeight < 30 ? 20 : 0;
-  const pitch = clamp(needs.command + 16 + term, isNarrow ? 34 : 52, longest / Math.min(2, needs.columns || 2));
-  const columns = Math.min(needs.columns ?? 4, 6, Math.floor(longest / pitch + 0.01));
+  const term = needs.hasIndexes && cellHeight < TWO_LINES ? 20 : 0;
+  // A word without its term cannot become narrow, so logs of words reach towards the middle of a phone.
+  const reach = isNarrow && !needs.hasIndexes && servers <= 5 ? width / 2.25 : longest;
+  const usual = clamp(needs.command + 16 + term, isNarrow ? 34 : 52, reach / Math.min(2, needs.columns || 2));
+  const length = Math.min((needs.columns ?? 4) * usual, reach);
+  const columns = Math.floor(length / usual + 0.01);
+  const pitch = columns === 0 ? usual : length / columns;
+  const foot = columns === 0 || isSmall(needs) ? 0 : LOG_FOOT;
+  const numbers = needs.hasIndexes ? foot : 0;
   const value = needs.hasOneKey && r >= MIN_RADIUS_FOR_VALUE ? 0 : needs.value;
   const words = hasWords ? Math.min(Math.max(needs.state, value), width / 5 + (isNarrow ? 40 : 0)) : 0;
   const crowd = servers - (isNarrow ? 5 : 7);
@@ -304,49 +345,63 @@ function ringOf(needs: LayoutNeeds, r: number, hasWords: boolean): Arranged {
   const kept =
     needs.hasTallies || !isSmall(needs) ? { width: tally.width, height: 2 * pip + 14 } : { width: 0, height: 0 };
   const half =
-    Math.max((columns * pitch) / 2 + 8, kept.width / 2, r * 1.5, isNarrow ? words / 2 : r * 1.52 + 4 + words) + 4;
+    Math.max(Math.min(length, longest) / 2 + 2, kept.width / 2, r * 1.5, isNarrow ? words / 2 : r * 1.52 + 4 + words) +
+    4;
   const above = Math.max(r * 1.45, rim + kept.height);
-  const below = Math.max(r * 1.45, rim + 6 + cellHeight + (isNarrow && words > 0 ? 18 : 0)) + 4;
+  const corners =
+    needs.sides === null || column > 0
+      ? range(clients).map((i) => ({ isLeft: i % 2 === 0, isTop: true }))
+      : cornersOf(needs.sides, directionsOf(servers));
+  const band = corners.every(({ isTop }) => isTop) ? 0 : 2 * CLIENT_RADIUS + 6;
+  const below = Math.max(r * 1.45, rim + 6 + cellHeight + (isNarrow && words > 0 ? numbers + 18 : foot)) + 2 + band;
   const box = { x: column + half, y: above, width: width - column - 2 * half, height: height - above - below };
   const { points, center } = pointsInside(directionsOf(servers), box);
   const seats = points.map(({ x, y }): Seat => {
     const top = y + rim + 5;
     const side = x > center.x - 1 ? 1 : -1;
     const textAt = (sign: number, room: number, lines: number): TextPlace => ({
-      ...{ x: x + sign * (r * 1.52 + 4), y: y + (lines > 1 ? -3 : 4.5), width: room, lines },
+      ...{ x: x + sign * (r * 1.52 + 4), y: y + 4.5 - (lines - 1) * 7.5, width: room, lines },
       anchor: sign > 0 ? 'start' : 'end',
     });
-    const under = { x, y: top + cellHeight + 14, anchor: 'middle', width: words, lines: 1 } as const;
-    const state = words === 0 ? null : isNarrow ? under : textAt(side, words, value > 0 && r >= 28 ? 3 : 2);
+    const under = { x, y: top + cellHeight + numbers + 14, anchor: 'middle', width: words, lines: 1 } as const;
+    const state = words === 0 ? null : isNarrow ? under : textAt(side, words, value > 0 && r >= 22 ? 3 : 2);
     const countdown = textAt(isNarrow && Math.abs(x - center.x) + rim + 56 < width / 2 ? side : -side, 46, 1);
     const count = { x, y: y - rim - 3 - tally.height / 2 };
+    // A log keeps to its half of the stage.
+    const off =
+      Math.abs(x - center.x) < 1 ? 0 : clamp(Math.abs(x - center.x), length / 2 + 6, width - center.x - length / 2 - 2);
+    const log = { x: center.x + side * off - length / 2 + 2, y: top };
+    const indexes = numbers > 0 ? [{ x: log.x, y: top + cellHeight, width: length, height: numbers }] : [];
     return {
-      ...{ x, y, state, values: null, tally: count },
-      log: { x: x - (columns * pitch - 4) / 2, y: top },
+      ...{ x, y, log, state, values: null, tally: count },
       // Beside the top server, a phone has the tally of the next.
       countdown: isNarrow && y === points[0].y && servers > 3 ? { ...countdown, y: y - r * 0.6 } : countdown,
-      room: [...boxOfText(state), ...(needs.hasTallies ? [boxAround(count, tally.width, tally.height)] : [])],
+      room: [
+        ...indexes,
+        ...boxOfText(state),
+        ...(needs.hasTallies ? [boxAround(count, tally.width, tally.height)] : []),
+      ],
     };
   });
   const left = Math.min(...seats.map(({ x }) => x)) - r;
-  const corners = range(clients).map((i) => {
-    if (!isNarrow) {
+  const inCorners = corners.map(({ isLeft, isTop }, i) => {
+    if (!isNarrow && isTop) {
       const y = servers > 3 ? 22 : Math.max(22, seats[0].y - 22);
       const x = Math.max(CLIENT_COLUMN / 2, servers > 3 ? left - 60 : Math.max(left, center.x - 190));
-      return clientAt(i === 0 ? x : width - x, y, 3);
+      return clientAt(isLeft ? x : width - x, y, 3);
     }
-    const isLeft = i % 2 === 0;
-    const [x, y] = [isLeft ? CLIENT_RADIUS + 4 : width - CLIENT_RADIUS - 4, 20 + 38 * Math.floor(i / 2)];
+    const inset = Math.max(CLIENT_RADIUS + 4, isNarrow ? 0 : left - 90);
+    const [x, y] = [isLeft ? inset : width - inset, isTop ? 20 + 38 * Math.floor(i / 2) : height - 20];
     const edge = x + (isLeft ? 1 : -1) * (CLIENT_RADIUS + 4);
-    const room = width / 2 - Math.max(rim, tally.width / 2) - 44;
+    const room = Math.min(150, width / 2 - (isTop ? Math.max(rim, tally.width / 2) : 0) - 44);
     return { x, y, text: { x: edge, y: y - 2, anchor: isLeft ? 'start' : 'end', width: room, lines: 2 } as const };
   });
   return {
-    ...{ isNarrow, r, center, seats, columns, pitch, pip },
+    ...{ isNarrow, r, center, seats, columns, pitch, pip, numbers },
     rowPitch: height / (Math.floor(servers / 2) + 1),
     cell: { width: pitch - 4, height: cellHeight },
     tallyWords: 'none',
     valueFont: isNarrow ? 13 : 15,
-    clients: column > 0 ? clientColumn(clients, 0, height) : corners,
+    clients: column > 0 ? clientColumn(clients, 0, height) : inCorners,
   };
 }

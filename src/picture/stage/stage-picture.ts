@@ -2,7 +2,7 @@
 
 import { easeSinInOut } from 'd3';
 import { withServerNames } from '../../i18n/server-display-names';
-import { type Box, boxesOverlap, estimateTextWidth } from '../primitives/geometry';
+import { type Box, boxesOverlap } from '../primitives/geometry';
 import { cameraBetween, cameraOf, inSight, outOfSight } from './camera';
 import { claimKey, claimMarks, sideLabels } from './claim-marks';
 import { logBoxes, wallBoxes } from './free-space';
@@ -12,14 +12,16 @@ import { logMarks } from './log-marks';
 import { blendMarks, type Mark, type StagePicture } from './marks';
 import { messageMarks } from './message-marks';
 import { wallMarks, wallsOf } from './network-marks';
+import { partitionGroups } from './partition-walls';
 import { remember } from './remember';
-import { boxOfMark, type RestingMessages, restingMessages } from './resting-messages';
+import { boxesOfMark, restOfMessages } from './resting-messages';
 import { clientMarks, serverMarks } from './server-marks';
 import { boxOfText } from './stage-layout';
-import { type StageOptions, StageScene } from './stage-scene';
+import { type StageOptions, StageScene, sceneId } from './stage-scene';
 import type { StageMoment, StageMove } from './stage-view';
 import { talliesOf, tallyBox, tallyMarks } from './tallies';
 import { countsDown, timerMarks } from './timer-marks';
+import type { Rest } from './travel';
 import { verdictMarks } from './verdict-marks';
 
 /** @param move the step that is being played; null for a still */
@@ -32,10 +34,25 @@ export function stagePicture(moment: StageMoment, move: StageMove | null, option
 }
 
 function groupPicture(moment: StageMoment, move: StageMove | null, options: StageOptions): StagePicture {
-  const scene = move === null ? still(moment, options) : moving(moment, move, options);
-  const picture = pictureOf(scene, { ...moment, time: move?.until ?? move?.from.time ?? moment.time });
-  if (move === null || move.lead >= 1) return picture;
-  const before = pictureOf(still(move.from, options), move.from);
+  if (move === null) return pictureOf(still(moment, options), [moment]);
+  const goal = { ...moment, time: move.until ?? move.from.time };
+  const draw = () =>
+    pictureOf(moving(moment, move, options), move.from.trace === moment.trace ? [move.from, goal] : [goal]);
+  if (move.lead >= 1) return draw();
+  // Time stands still during a lead, so its two pictures do.
+  const { selection, broken, detail, reducedMotion } = options;
+  const id = JSON.stringify([
+    idOf(moment, options),
+    idOf(move.from, options),
+    move.until,
+    move.settle,
+    selection,
+    broken?.property,
+    detail,
+    reducedMotion,
+  ]);
+  const picture = remember(moment.trace, `lead to ${move.from.trace === moment.trace} ${id}`, draw);
+  const before = remember(move.from.trace, `lead from ${id}`, () => pictureOf(still(move.from, options), [move.from]));
   const t = easeSinInOut(move.lead);
   if (options.reducedMotion && JSON.stringify(before.camera) !== JSON.stringify(picture.camera)) return picture;
   return {
@@ -44,6 +61,8 @@ function groupPicture(moment: StageMoment, move: StageMove | null, options: Stag
     camera: cameraBetween(before.camera, picture.camera, t),
   };
 }
+
+const idOf = ({ time, view }: StageMoment, options: StageOptions): string => `${time} ${sceneId(view, options)}`;
 
 const stacked = (marks: readonly Mark[]): Mark[] =>
   marks.filter(({ opacity }) => opacity > 0.004).sort((a, b) => a.layer - b.layer);
@@ -60,31 +79,42 @@ function moving(moment: StageMoment, { from, until, settle }: StageMove, options
   return new StageScene(moment, { since, until: until ?? null, settle, claimed }, options);
 }
 
-/** What will lie about when a step has arrived, or while a run is paused. A verdict keeps clear of that from the start. */
-function restOf(
-  { options, progress }: StageScene,
-  goal: StageMoment,
-): RestingMessages & { readonly deleted: readonly Box[] } {
-  const { trace, time, view } = goal;
-  if (view.subject === undefined && progress.until === null) return { wordless: new Set(), boxes: [], deleted: [] };
-  return remember(trace, JSON.stringify([time, view, options.size, options.texts.voted(1)]), () => {
-    const scene = still(goal, { ...options, selection: null });
-    const deleted = logMarks(scene).filter((mark) => mark.type === 'entry' && mark.look === 'deleted');
-    return { ...restingMessages(scene), deleted: deleted.map(boxOfMark) };
-  });
+/** What lies about in a still. Verdicts and messages keep clear of that from the start. */
+function restAt(moment: StageMoment, options: StageOptions): Rest & { readonly deleted: readonly Box[] } {
+  const { selection, broken } = options;
+  return remember(
+    moment.trace,
+    `rest ${idOf(moment, options)} ${JSON.stringify([selection, broken?.property])}`,
+    () => {
+      const scene = still(moment, { ...options, detail: 'all' });
+      const deleted = logMarks(scene).flatMap((mark) =>
+        mark.type === 'entry' && mark.look === 'deleted' ? boxesOfMark(mark) : [],
+      );
+      // Without a sentence the reader moves the time, and messages stay true to it.
+      if (moment.view.subject === undefined) return { time: moment.time, shifts: new Map(), deleted };
+      const { marks, barred } = standingMarks(scene, deleted);
+      return { ...restOfMessages(scene, marks, barred), deleted };
+    },
+  );
 }
 
 /** A small stage has no other place for a word that a wall would cross. */
-function isCrossed(mark: Mark, walls: readonly Box[]): boolean {
-  if (mark.type !== 'text') return false;
-  const width = estimateTextWidth(mark.text, mark.font);
-  const x = mark.x - width * { start: 0, middle: 0.5, end: 1 }[mark.anchor];
-  return walls.some((wall) => boxesOverlap(wall, { x, y: mark.y - mark.font, width, height: mark.font }));
+const isCrossed = (mark: Mark, walls: readonly Box[]): boolean =>
+  mark.type === 'text' && walls.some((wall) => boxesOverlap(wall, boxesOfMark(mark)[0]));
+
+/** @param stills those between which the scene moves; it will rest at the last */
+function pictureOf(scene: StageScene, stills: readonly StageMoment[]): StagePicture {
+  const { layout, frame, columns, view, progress, options } = scene;
+  const rests = view.subject === undefined && progress.until === null ? [] : stills.map((one) => restAt(one, options));
+  const { marks: standing, camera, walls, tallies } = standingMarks(scene, rests.at(-1)?.deleted ?? []);
+  const all = stacked([...standing, ...messageMarks(scene, tallies, rests)]);
+  const marks = view.focus ? inSight(all, layout, camera) : all;
+  return { marks, layout, camera, walls, columns, sides: partitionGroups(frame.network) };
 }
 
-/** @param goal the still at which the scene will rest */
-function pictureOf(scene: StageScene, goal: StageMoment): StagePicture {
-  const { layout, frame, firstColumn } = scene;
+/** All but the messages. */
+function standingMarks(scene: StageScene, deleted: readonly Box[]) {
+  const { layout, frame } = scene;
   const camera = cameraOf(scene);
   const walls = wallsOf(scene);
   const tallies = talliesOf(scene);
@@ -103,19 +133,17 @@ function pictureOf(scene: StageScene, goal: StageMoment): StagePicture {
     ...(countsDown(scene) ? layout.seats.flatMap(({ countdown }) => boxOfText(countdown)) : []),
   ];
   const claim = claimMarks(scene, [...barred, ...sides.boxes]);
-  const rest = restOf(scene, goal);
-  const marks = stacked([
+  const marks = [
     ...wallMarks(scene),
     ...clientMarks(scene),
-    ...serverMarks(scene, [...tallies.keys()]).filter((mark) => !(layout.isSmall && isCrossed(mark, barred))),
+    ...serverMarks(scene).filter((mark) => !(layout.isSmall && isCrossed(mark, barred))),
     ...logMarks(scene),
     ...sides.marks,
     ...tallyMarks(scene, tallies),
     ...gauges.marks,
     ...claim.marks,
-    ...verdictMarks(scene, { taken: [...taken, ...claim.boxes], messages: rest.boxes, deleted: rest.deleted }),
+    ...verdictMarks(scene, { taken: [...taken, ...claim.boxes], deleted }),
     ...timerMarks(scene, camera),
-    ...messageMarks(scene, tallies, rest.wordless),
-  ]);
-  return { marks: scene.view.focus ? inSight(marks, layout, camera) : marks, layout, camera, walls, firstColumn };
+  ];
+  return { marks, camera, walls, tallies, barred };
 }

@@ -1,5 +1,5 @@
 /** One instant of a run, as everything that draws marks needs it: the cluster, its layout and its effects. */
-import { type ScaleLinear, scaleLinear } from 'd3';
+
 import type { Entry, LogIndex, Operation, ServerId } from '../../engine/cluster-model';
 import type { Violation } from '../../engine/invariants/safety-property';
 import type { Microseconds } from '../../engine/sim';
@@ -8,13 +8,14 @@ import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import type { ProtocolKit } from '../../engine/trace/protocol-kit';
 import type { StepSubject } from '../../engine/trace/step-subject';
 import type { Trace } from '../../engine/trace/trace-types';
-import { clamp } from '../../engine/utils';
 import { configurationEntryLabel, logCommandLabel } from '../logs/entry-labels';
-import { votersBeforeEntry } from '../logs/log-table-layout';
+import { entryAtIndex, votersBeforeEntry } from '../logs/log-table-layout';
 import { estimateTextWidth, type Point, type Size } from '../primitives/geometry';
+import { sidesOfClients } from './client-places';
 import type { StageSelectionTarget } from './decision-to-show';
 import { type Detail, effectAt, type SceneProgress } from './effects';
 import { type Emphasis, emphasisOf } from './emphasis';
+import { LogColumns } from './log-columns';
 import { type RecentHistory, recentHistory, type ServerEvent } from './recent-history';
 import { remember } from './remember';
 import { type LayoutNeeds, MAX_COLUMNS, MIN_RADIUS_FOR_VALUE, type StageLayout, stageLayout } from './stage-layout';
@@ -32,7 +33,12 @@ export interface StageOptions {
   readonly detail?: Detail;
 }
 
+/** Names a view in its size and language, for what is remembered. */
+export const sceneId = (view: StageView, { size, texts }: StageOptions): string =>
+  JSON.stringify([view, size, texts.voted(1), texts.usualStates]);
+
 export class StageScene {
+  readonly id: string;
   readonly time: Microseconds;
   /** At the last transition. */
   readonly frame: Frame;
@@ -52,11 +58,8 @@ export class StageScene {
   readonly hasOneValue: boolean;
   /** The columns that the longest log fills; see `lengthOf`. */
   readonly longestLog: number;
-  /** The column at the left edge of the logs. It has a fraction while they slide. */
-  readonly firstColumn: number;
+  readonly columns: LogColumns;
   private readonly trace: Trace;
-  /** From a column to the distance of its centre from the left edge of a log. */
-  private readonly columnScale: ScaleLinear<number, number>;
 
   constructor({ trace, time, view }: StageMoment, progress: SceneProgress, options: StageOptions) {
     this.trace = trace;
@@ -70,43 +73,27 @@ export class StageScene {
     this.detail = options.detail ?? 'all';
     this.texts = options.texts;
     this.progress = progress;
-    const requests = trace.run.actions.flatMap(({ action }) => (action.type === 'clientRequest' ? action : []));
-    const isActive = ({ id, interval, serial }: Frame['clients'][number]) =>
-      interval > 0 || serial > 0 || requests.some(({ client }) => client === id) || (id === 1 && view.expectsClient);
-    this.clients = this.shows('client') ? this.frame.clients.filter(isActive).map(({ id }) => id) : [];
-    const needs = this.needs(
-      requests.slice(-20).map(({ operation }) => operation) as Operation[],
-      this.clientRow(requests),
-    );
-    const layout = stageLayout(needs);
+    this.id = sceneId(view, options);
+    const { clients, needs, layout } = remember(this.frame, `layout ${this.id}`, () => this.arrange());
+    this.clients = clients;
     this.layout = layout;
     this.hasOneValue = needs.hasOneKey && layout.r >= MIN_RADIUS_FOR_VALUE;
     this.emphasis = emphasisOf(this);
-    const { firstIndex, servers } = this.frame;
-    const { columns, pitch, cell, arrangement } = layout;
-    const willFit = (view.entries ?? Infinity) < firstIndex + columns;
-    const spare = arrangement === 'rows' && columns > 3 && !willFit ? 1 : 0;
-    this.longestLog = Math.max(...servers.map((server) => this.lengthOf(server)));
-    // On the way back to a step, later entries fade at the edge and push none aside.
-    const staysPut = willFit && time > (progress.until ?? time);
-    this.firstColumn = staysPut ? firstIndex : Math.max(firstIndex, this.longestLog + spare + 1 - columns);
-    // Columns out of sight are at the edge.
-    const edges = [-0.4, columns - (arrangement === 'ring' ? 1 : 0.6)];
-    this.columnScale = scaleLinear(
-      edges.map((offset) => this.firstColumn + offset),
-      edges.map((offset) => offset * pitch + cell.width / 2),
-    ).clamp(true);
+    this.longestLog = Math.max(...this.frame.servers.map((server) => this.lengthOf(server)));
+    this.columns = new LogColumns(this);
   }
 
-  /** In a story with a wall, a client that asks one server stands on its side. */
-  private clientRow(requests: readonly { readonly to: ServerId | null }[]): ServerId | null {
-    const hasWall = this.trace.run.actions.some(({ action }) => action.type === 'partition');
-    if (!hasWall || this.view.subject === undefined || this.clients.length !== 1) return null;
-    const [asked = null, ...others] = new Set(requests.flatMap(({ to }) => to ?? []));
-    return others.length === 0 && asked !== null && asked <= this.frame.servers.length ? asked : null;
+  private arrange() {
+    const { trace, view, frame } = this;
+    const requests = trace.run.actions.flatMap(({ action }) => (action.type === 'clientRequest' ? action : []));
+    const isActive = ({ id, interval, serial }: Frame['clients'][number]) =>
+      interval > 0 || serial > 0 || requests.some(({ client }) => client === id) || (id === 1 && view.expectsClient);
+    const clients = this.shows('client') ? frame.clients.filter(isActive).map(({ id }) => id) : [];
+    const needs = this.needs(requests.slice(-20).map(({ operation }) => operation) as Operation[], clients);
+    return { clients, needs, layout: stageLayout(needs) };
   }
 
-  private needs(operations: readonly Operation[], clientRow: ServerId | null): LayoutNeeds {
+  private needs(operations: readonly Operation[], clients: readonly number[]): LayoutNeeds {
     const { view, texts, frame, trace } = this;
     const widest = (all: readonly string[], font: number) =>
       Math.ceil(Math.max(0, ...all.map((text) => estimateTextWidth(text, font))));
@@ -131,8 +118,8 @@ export class StageScene {
       ...this.options.size,
       arrangement: view.arrangement,
       servers: frame.servers.length,
-      clients: this.clients.length,
-      clientRow,
+      clients: clients.length,
+      sides: view.subject === undefined ? null : sidesOfClients(trace.run, clients, frame.servers.length),
       columns: this.shows('logs') ? (wanted <= MAX_COLUMNS ? Math.max(1, wanted) : null) : 0,
       hasIndexes: this.shows('indexes'),
       hasTallies: this.shows('tallies'),
@@ -201,6 +188,14 @@ export class StageScene {
     return column;
   }
 
+  entryIn(log: Entry, column: number): Entry | null {
+    if (this.shows('indexes')) return entryAtIndex(log, column);
+    let at = this.columnAt(log, log.index);
+    for (let entry = log; entry.previous !== null && at >= column; entry = entry.previous)
+      if (!this.isLeftOut(entry) && at-- === column) return entry;
+    return null;
+  }
+
   /** The number of columns that a log fills. It has a fraction while an entry lands. */
   lengthOf({ id, log, stored }: ServerView): number {
     const pending = (count: number, at: Microseconds) => count * (1 - this.effect(at));
@@ -219,17 +214,18 @@ export class StageScene {
   /** The centre of a column in a server's log. */
   slot(id: ServerId, column: number): Point {
     const { log } = this.layout.seats[id - 1];
-    return { x: log.x + this.columnScale(column), y: log.y + this.layout.cell.height / 2 };
+    const x = log.x + this.columns.left(column) + this.columns.width(column) / 2;
+    return { x, y: log.y + this.layout.cell.height / 2 };
+  }
+
+  /** The middle of a column's right edge; by default, the end of the server's log. */
+  endOf(id: ServerId, column = this.lengthOf(this.frame.servers[id - 1])): Point {
+    const { x, y } = this.slot(id, column);
+    return { x: x + this.columns.width(column) / 2, y };
   }
 
   slotOfIndex(id: ServerId, index: LogIndex): Point {
     return this.slot(id, this.columnAt(this.frame.servers[id - 1].log, index));
-  }
-
-  /** The opacity of a column: those that slide out of sight fade. */
-  visibility(column: number): number {
-    const offset = column - this.firstColumn;
-    return clamp(1 + offset * 2.5) * clamp(this.layout.columns - offset);
   }
 
   labelOf(entry: Entry): string {
@@ -247,15 +243,16 @@ export class StageScene {
   /** @param serial the number that its client gave it */
   requestLabel(operation: Operation, serial?: number): string {
     if (!this.shows('keys') && operation.type === 'put') return this.wordOf(operation.value);
-    const label = logCommandLabel({ type: 'client', client: 0, serial: 0, oldest: 0, operation }, '');
+    const worded = 'value' in operation ? { ...operation, value: this.wordOf(operation.value) } : operation;
+    const label = logCommandLabel({ type: 'client', client: 0, serial: 0, oldest: 0, operation: worded }, '');
     return `${this.view.keyPrefix ?? ''}${label}${this.subject.serials && serial ? ` #${serial}` : ''}`;
   }
 
   valueLabel(key: string, value: string): string {
-    return this.shows('keys') ? `${this.view.keyPrefix ?? ''}${key} = ${value}` : this.wordOf(value);
+    return this.shows('keys') ? `${this.view.keyPrefix ?? ''}${key} = ${this.wordOf(value)}` : this.wordOf(value);
   }
 
-  private wordOf(value: string): string {
+  wordOf(value: string): string {
     const { words = {} } = this.view;
     return Object.hasOwn(words, value) ? words[value] : value;
   }

@@ -243,11 +243,10 @@ const confirmedAt = (counts: readonly DecisionView[], follower: ServerId, index:
 
 /** In wide rows a tally stands right after its server's last entry, which is mostly the one that it counts. */
 function besideLog(scene: StageScene, id: ServerId): number {
-  const { seats, tallyWords, pitch, cell } = scene.layout;
-  const { log, tally } = seats[id - 1];
+  const { seats, tallyWords, cell } = scene.layout;
+  const { tally } = seats[id - 1];
   if (tallyWords !== 'above') return tally.x;
-  const columns = Math.max(0, scene.lengthOf(scene.frame.servers[id - 1]) + 1 - scene.firstColumn);
-  return Math.min(tally.x, log.x + columns * pitch + cell.height / 3);
+  return Math.min(tally.x, scene.endOf(id).x + 6 + cell.height / 3);
 }
 
 /** Up to where a follower's log equalled the leader's after it took entries. */

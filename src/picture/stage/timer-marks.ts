@@ -56,7 +56,7 @@ function ringMarks(scene: StageScene, { server, timer }: ServerClocks, isFirst: 
   const left: Mark = {
     ...{ type: 'text', key: `countdown ${id}`, layer: LAYER.notes, x: countdown.x, y: countdown.y },
     anchor: countdown.anchor,
-    text: texts.verdicts.timeLeft(Math.ceil(timer.remaining / MILLISECOND)),
+    text: texts.verdicts.timeLeft(Math.round(timer.remaining / MILLISECOND)),
     font: 13,
     look: isFirst ? 'strong' : 'quiet',
     opacity: 1,

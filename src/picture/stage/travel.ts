@@ -1,22 +1,24 @@
 /** How any message moves along its way: it leaves, arrives, bounces or is lost. */
+import { scaleLinear } from 'd3';
 import type { ServerId } from '../../engine/cluster-model';
-import { type AnyProtocolTypes, isServerToServerPacket } from '../../engine/sim';
+import { type AnyProtocolTypes, isServerToServerPacket, type Microseconds } from '../../engine/sim';
 import { clamp } from '../../engine/utils';
 import {
   distance,
   estimateTextWidth,
+  interpolatePoint,
   type Point,
   pointOnCurve,
   type QuadraticCurve,
   subCurve,
 } from '../primitives/geometry';
 import { crossPath, curvePath, directionArrowsPath } from '../primitives/svg-paths';
-import { fitText } from './cell-texts';
+import { fitText, TWO_LINES } from './cell-texts';
 import { LINGER } from './effects';
 import { RECEDED } from './emphasis';
 import { HOVER } from './log-marks';
 import { type EntryMark, LAYER, type Mark, mix } from './marks';
-import { bowed, fractionAtWall } from './network-marks';
+import { bowed, fractionAtWall, linkBetween } from './network-marks';
 import { HELD_LINK_PATH_FRACTION } from './partition-walls';
 import type { Journey } from './recent-history';
 import type { StageScene } from './stage-scene';
@@ -36,6 +38,10 @@ const LANE = 70;
 /** A message as it looks for now. */
 export interface Parcel {
   readonly way: QuadraticCurve;
+  /** The second part of a way that leads around something. */
+  readonly onward?: QuadraticCurve;
+  /** The slot into which it drops when it has arrived. */
+  readonly lands?: Point;
   /** Its position counts from the point that moves along the way. */
   readonly mark: Mark;
   /** The class of its trail. */
@@ -52,73 +58,107 @@ export const wasRefused = ({ end }: Journey): boolean =>
 
 export const carriesEntries = (mark: Mark): boolean => mark.type === 'envelope' && mark.entries.length > 0;
 
-/** @param light its opacity; a pale one has no trail */
-export function travel(scene: StageScene, journey: Journey, parcel: Parcel, light: number): Mark[] {
+/** How far each message of a still stands from its true place, by the key of its flight. */
+export interface Rest {
+  readonly time: Microseconds;
+  readonly shifts: ReadonlyMap<number, Point>;
+}
+
+/** `head` is how far it has come and `reach` how far it will, each 0 to 1. */
+export function placeOf(scene: StageScene, journey: Journey, { way, mark, startsInSight }: Parcel) {
   const { flight, waits, end } = journey;
   const { sentAt, arrivesAt, due, dropReason, packet } = flight;
-  const { way, mark } = parcel;
+  const isRequest = packet.type === 'ClientRequest';
   const share = (time: number) => (arrivesAt > sentAt ? clamp((time - sentAt) / (arrivesAt - sentAt)) : 1);
   // The simulator loses messages at a fixed part of their way, but here they burst at the wall.
   const isCut = dropReason === 'cut' && share(due) > 0 && isServerToServerPacket<AnyProtocolTypes>(packet);
-  const reach = isCut ? (fractionAtWall(scene, journey, way) ?? share(due)) / share(due) : 1;
-  // A request lingers once it has left its client, so that at half time it does not yet lie on its server.
-  const eased = (t: number) => (packet.type === 'ClientRequest' ? t - Math.sin(Math.PI * t) ** 2 / 4 : t);
-  const headAt = (time: number) =>
-    reach * (waits === 'link' ? HELD_LINK_PATH_FRACTION : waits === 'server' ? 1 : eased(share(time)));
-  const shown = isCut ? { ...parcel, trail: subCurve(way, 0, reach * share(due)) } : parcel;
-  const onStage = keepOnStage(scene, mark);
-  const markAt = ({ x, y }: Point, opacity: number): Mark => ({
-    ...mark,
-    x: x + mark.x,
-    y: y + mark.y,
-    opacity: mark.opacity * light * opacity,
-  });
-
+  const reach = isCut ? (fractionAtWall(scene, journey, way) ?? share(due)) : 1;
+  const passed = waits === 'link' ? HELD_LINK_PATH_FRACTION : waits === 'server' ? 1 : share(end?.at ?? scene.time);
+  const head = isCut ? (passed * reach) / share(due) : passed;
   if (end === undefined) {
-    // It comes out of what it leaves, which a still would otherwise hide.
-    // Who goes through a run event by event has to see each message that leaves.
-    const isStepping = scene.view.subject === undefined && scene.progress.until === scene.time;
-    // A step may rest where a request leaves.
     const { since, until } = scene.progress;
-    const isAsked = packet.type === 'ClientRequest' && !(since < sentAt && until !== null && sentAt < until);
-    const isOut = isStepping || parcel.startsInSight || scene.selects(flight.key) || isAsked;
-    const head = headAt(scene.time);
-    const out = isOut ? 1 : clamp(head / (packet.type === 'ClientRequest' ? 2 * EMERGES : EMERGES));
-    return [markAt(onStage(pointOnCurve(way, head)), out), ...trailMarks(scene, journey, shown, light, out)];
+    // Who goes through a run event by event has to see each message that leaves.
+    const isStepping = scene.view.subject === undefined && until === scene.time;
+    // A step may rest where a request leaves.
+    const isAsked = isRequest && !(since < sentAt && until !== null && sentAt < until);
+    const isOut = isStepping || startsInSight || scene.selects(flight.key) || isAsked;
+    return { head, reach, opacity: isOut ? 1 : clamp(head / (isRequest ? 2 * EMERGES : EMERGES)) };
   }
   const ended = scene.effect(end.at);
   const isRefused = carriesEntries(mark) && wasRefused(journey);
-  const stays = end.isLost || isRefused;
-  const left = 1 - scene.effect(end.at + (stays ? STAYS : 0));
-  const back = isRefused ? scene.effect(end.at) * Math.min(0.5, BOUNCE / Math.max(1, distance(way.a, way.b))) : 0;
-  const at = onStage(pointOnCurve(way, headAt(end.at) - back));
+  if (!end.isLost && !isRefused) return { head, reach, opacity: 1 - ended };
+  const back = isRefused ? ended * Math.min(0.5, BOUNCE / Math.max(1, distance(way.a, way.b))) : 0;
+  const pale = end.isLost ? (mark.type === 'entry' ? 0.85 : 0.45) : 0.6;
+  return { head: head - back, reach, opacity: mix(1, pale, ended) * (1 - scene.effect(end.at + STAYS)) };
+}
+
+/** A point of its way, 0 to 1. */
+export function pointOfParcel(scene: StageScene, { way, onward, mark }: Parcel, head: number): Point {
+  if (onward === undefined) return keepOnStage(scene, mark, pointOnCurve(way, head));
+  const turn = distance(way.a, way.b) / (distance(way.a, way.b) + distance(onward.a, onward.b));
+  const point = head < turn ? pointOnCurve(way, head / turn) : pointOnCurve(onward, (head - turn) / (1 - turn));
+  return keepOnStage(scene, mark, point);
+}
+
+/** A message makes for its place of rest from the start, so that nothing gives way at the end. */
+function shiftOf({ time }: StageScene, { flight }: Journey, rests: readonly Rest[]): Point {
+  const none = { x: 0, y: 0 };
+  const stops = rests.flatMap((rest) => {
+    const shift = rest.shifts.get(flight.key);
+    return shift === undefined ? [] : [[rest.time, shift] as const];
+  });
+  if (stops.length === 0) return none;
+  const arrives = stops.every(([at]) => at < flight.arrivesAt);
+  const ends = [flight.sentAt - 1, ...(arrives ? [flight.arrivesAt] : [])].map((at) => [at, none] as const);
+  const all = [...new Map([...ends, ...stops])].sort(([a], [b]) => a - b);
+  return scaleLinear(
+    all.map(([at]) => at),
+    all.map(([, shift]) => shift),
+  ).clamp(true)(time);
+}
+
+/** @param light its opacity; a pale one has no trail */
+export function travel(
+  scene: StageScene,
+  journey: Journey,
+  parcel: Parcel,
+  light: number,
+  rests: readonly Rest[],
+): Mark[] {
+  const { end } = journey;
+  const { way, mark, lands } = parcel;
+  const { head, reach, opacity } = placeOf(scene, journey, parcel);
+  const [point, shift] = [pointOfParcel(scene, parcel, head), shiftOf(scene, journey, rests)];
+  const shifted = { x: point.x + shift.x, y: point.y + shift.y };
+  const ended = end === undefined ? 0 : scene.effect(end.at);
+  const { x, y } = keepOnStage(scene, mark, interpolatePoint(shifted, lands ?? shifted, ended));
+  const placed = { ...mark, x: x + mark.x, y: y + mark.y, opacity: mark.opacity * light * opacity };
+  const shown = reach < 1 ? { ...parcel, trail: subCurve(way, 0, reach) } : parcel;
   return [
-    markAt(at, (stays ? mix(1, end.isLost ? (mark.type === 'entry' ? 0.85 : 0.45) : 0.6, ended) : 1) * left),
-    ...trailMarks(scene, journey, shown, light, 1 - ended),
-    ...(end.isLost ? [crossMark(journey, cornerOf(markAt(at, 1)), light, ended * left)] : []),
+    placed,
+    ...trailMarks(scene, journey, shown, light, end === undefined ? opacity : 1 - ended),
+    ...(end?.isLost ? [crossMark(journey, cornerOf(placed), light, scene.during(end.at, end.at + STAYS))] : []),
   ];
 }
 
 /** Moves a point so that its mark is not cut off. */
-function keepOnStage({ layout: { size } }: StageScene, mark: Mark): (point: Point) => Point {
-  if (!('width' in mark)) return (point) => point;
-  const [across, down] = [mark.width / 2 + 1, mark.height / 2 + 1];
-  return ({ x, y }) => ({
+function keepOnStage({ layout: { size } }: StageScene, mark: Mark, { x, y }: Point): Point {
+  const [across, down] = 'width' in mark ? [mark.width / 2 + 1, mark.height / 2 + 1] : [10, 10];
+  return {
     x: Math.min(size.width - across, Math.max(across, x + mark.x)) - mark.x,
     y: clamp(y, down, size.height - down),
-  });
+  };
 }
 
 /** Dots from where it comes to where it goes. */
 function trailMarks(scene: StageScene, { flight }: Journey, parcel: Parcel, light: number, opacity: number): Mark[] {
-  const { hue, trail: way = parcel.way } = parcel;
+  const { hue, onward, trail: way = parcel.way } = parcel;
   if (light < RECEDED) return [];
-  const tip = directionArrowsPath(way, [1], 8);
+  const tip = directionArrowsPath(onward ?? way, [1], 8);
+  const d = curvePath(way) + (onward ? curvePath(onward) : '');
   const key = `way ${flight.key} ${scene.layout.arrangement}`;
   const look = `way ${hue}`;
-  return [
-    { type: 'path', key, layer: LAYER.lines, x: 0, y: 0, d: curvePath(way), tip, look, opacity: light * opacity },
-  ];
+  return [{ type: 'path', key, layer: LAYER.lines, x: 0, y: 0, d, tip, look, opacity: light * opacity }];
 }
 
 /** A cross there leaves the words of a request or an answer in sight. */
@@ -134,20 +174,19 @@ function crossMark({ flight }: Journey, { x, y }: Point, light: number, shown: n
 /** An entry on its way is small, but wide enough for its command. */
 export function asChip(mark: EntryMark): EntryMark {
   const label = fitText(mark.label, MAX_LABEL_WIDTH, 13);
-  const height = Math.min(mark.height, CHIP.height);
-  const text = estimateTextWidth(`${height < 30 ? mark.termNumber : ''} ${label}`, 13);
+  // A bare number before a question would be a riddle.
+  const height = mark.look === 'question' && mark.termText !== '' ? CHIP.height : Math.min(mark.height, CHIP.height);
+  const text = estimateTextWidth(`${height < TWO_LINES ? mark.termNumber : ''} ${label}`, 13);
   const width = Math.max(Math.min(mark.width, CHIP.width), text + (mark.look === 'answer' ? 22 : 10));
   return { ...mark, label, width, height };
 }
 
 export const hovering = ({ x, y }: Point): Point => ({ x: x + HOVER.x, y: y + HOVER.y });
 
-/** From one log to another: through the middle of a ring, and in rows on a lane for each distance, right of both. */
+/** From one log to another: in a ring by way of their servers, and in rows on a lane for each distance, right of both. */
 export function wayBetweenSlots(scene: StageScene, from: ServerId, to: ServerId, a: Point, b: Point): QuadraticCurve {
-  const { arrangement, center, cell, size, seats } = scene.layout;
-  // It meets the lower log from the middle of the ring, not through the server above that log.
-  if (arrangement === 'ring')
-    return { a, control: { x: mix((a.x + b.x) / 2, center.x, 0.75), y: Math.max(a.y, b.y) }, b };
+  const { arrangement, cell, size, seats } = scene.layout;
+  if (arrangement === 'ring') return linkBetween(scene.layout, from, to);
   const first = (cell.width + LANE) * 0.4;
   const further = Math.max(1, from - 2, seats.length - from - 1);
   const lane = clamp((size.width - LANE / 2 - (a.x + b.x) / 2 - first) / further, 8, LANE);

@@ -1,4 +1,4 @@
-/** Handles drawing a line across the stage, and dragging the ends of an existing wall. */
+/** Handles drawing a line across the stage. */
 import { type PointerEvent, type RefObject, useState } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
 import { type Box, distance, type Point } from '../primitives/geometry';
@@ -13,6 +13,8 @@ interface CutLine {
 interface CuttingOptions {
   svg: RefObject<SVGSVGElement | null>;
   layout: ServerPlaces;
+  /** Those of the walls that stand. A line cuts them further. */
+  sides: readonly (readonly ServerId[])[];
   /** The part of the layout that the SVG shows. */
   camera: Box;
   active: boolean;
@@ -22,7 +24,7 @@ interface CuttingOptions {
 /** Shorter lines are accidental. */
 const MIN_LENGTH_PX = 24;
 
-export function usePartitionGesture({ svg, layout, camera, active, onCut }: CuttingOptions) {
+export function usePartitionGesture({ svg, layout, sides, camera, active, onCut }: CuttingOptions) {
   const [line, setLine] = useState<CutLine | null>(null);
 
   const pointOf = (event: PointerEvent): Point => {
@@ -47,7 +49,9 @@ export function usePartitionGesture({ svg, layout, camera, active, onCut }: Cutt
     onPointerUp: (): boolean => {
       if (line === null) return false;
       setLine(null);
-      if (distance(line.from, line.to) >= MIN_LENGTH_PX) onCut?.(splitServersByLine(layout, line.from, line.to));
+      const halves = splitServersByLine(layout, line.from, line.to);
+      const parts = sides.flatMap((side) => halves.map((half) => half.filter((id) => side.includes(id))));
+      if (distance(line.from, line.to) >= MIN_LENGTH_PX) onCut?.(parts.filter(({ length }) => length > 0));
       return true;
     },
     onPointerCancel: () => setLine(null),

@@ -53,8 +53,6 @@ function decisionsToTell(scene: StageScene): DecisionView[] {
 interface Obstacles {
   /** What else stands on the stage. */
   readonly taken: readonly Box[];
-  /** Avoided if there is room. */
-  readonly messages: readonly Box[];
   /** Struck-out entries. They lie between the rows, where a verdict would stand. */
   readonly deleted: readonly Box[];
 }
@@ -91,7 +89,7 @@ function cardMarks(
   key: string,
   server: number,
   summary: DecisionSummary,
-  { taken, messages, deleted }: Obstacles,
+  { taken, deleted }: Obstacles,
   opacity: number,
 ): Mark[] {
   const { layout } = scene;
@@ -108,20 +106,9 @@ function cardMarks(
   const isInRow = isRows && deleted.length > 0 && summary.look !== 'broken';
   const card = placeOnce(
     layout,
-    JSON.stringify([server, summary.look, summary.title, summary.reason, messages]),
+    JSON.stringify([server, summary.look, summary.title, summary.reason]),
     [...taken, ...deleted, ...(isInRow ? otherRows : [])],
-    (space) => {
-      const [clear, near] = [space.without(...messages), space].map((room) =>
-        placeDecisionCard(summary, room, anchor, font),
-      );
-      // Not at the price of its reason, or of standing beside another server.
-      const isAsGood =
-        clear !== null &&
-        near !== null &&
-        clear.parts.length >= near.parts.length &&
-        Math.abs(clear.box.y - near.box.y) < 40;
-      return isAsGood ? clear : near;
-    },
+    (space) => placeDecisionCard(summary, space, anchor, font),
   );
   if (card === null) return [];
   // From afar a line would cross other servers, and the outlined entries say where it broke.
@@ -150,7 +137,7 @@ export function outlineMarks(
 ): Mark[] {
   const { cell, columns } = scene.layout;
   if (columns === 0) return [];
-  const size = { width: cell.width + 5, height: cell.height + 5, r: 5 };
+  const size = { height: cell.height + 5, r: 5 };
   // An entry in a snapshot has no cell of its own.
   const own = cells.filter(({ server, index }) => index === 0 || index > scene.frame.servers[server - 1].base);
   return own.map(({ server, index }) => ({
@@ -159,7 +146,8 @@ export function outlineMarks(
     layer: LAYER.signals,
     ...scene.slotOfIndex(server, index),
     ...size,
+    width: scene.columns.width(index) + 5,
     look,
-    opacity: opacity * scene.visibility(index),
+    opacity: opacity * scene.columns.opacity(index),
   }));
 }

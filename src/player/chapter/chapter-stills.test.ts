@@ -43,29 +43,24 @@ async function envelopesAt(chapter: string, cue: string): Promise<string[]> {
   );
 }
 
+/** Of a broadcast, one envelope has words, and lies on top. */
+const toFour = (words: string) => ['', '', '', words];
+
 test('entries and heartbeats travel in the same envelope', async () => {
-  expect(await envelopesAt('log-replication', 'send')).toEqual(['after entry 1, x←1', 'x←1', 'x←1', 'x←1']);
-  expect(await envelopesAt('log-replication', 'tell')).toEqual(Array(4).fill('heartbeat, commit 2'));
+  expect(await envelopesAt('log-replication', 'send')).toEqual(toFour('after entry 1, x←1'));
+  expect(await envelopesAt('log-replication', 'tell')).toEqual(toFour('heartbeat, commit 2'));
 });
 
 test.each([
-  ['two-phase-commit', 'ask', Array(3).fill('can you commit?, x=5')],
+  ['two-phase-commit', 'ask', toFour('can you commit?, x=5')],
   ['paxos', 'report', Array(3).fill('I promise 25, but have accepted, x=5')],
-  ['paxos', 'adopt', Array(4).fill('accept?, x=5')],
+  ['paxos', 'adopt', toFour('accept?, x=5')],
   ['zab', 'share', ['take my history, x=5']],
   ['viewstamped-replication', 'logs', Array(2).fill('my log, for view 1, x=5')],
-  ['staying-calm', 'would', Array(2).fill('would you vote for S5?, pre-vote for term 2')],
+  ['staying-calm', 'would', toFour('would you vote for S5?, pre-vote for term 2')],
   ['staying-calm', 'begin', ['TimeoutNow, start an election']],
 ])('the messages of %s/%s say what they ask or carry', async (chapter, cue, said) => {
   expect(await envelopesAt(chapter, cue)).toEqual(said);
-});
-
-test('of messages that say the same, those without room keep only their sign', async () => {
-  const { marks = [] } =
-    (await stillsOfChapter('terms-and-roles', 'en', PHONE_STAGE)).find(({ id }) => id === 'requests') ?? {};
-  const kinds = marks.flatMap((mark) => ('message' in mark ? mark.type : []));
-  expect(kinds).toHaveLength(4);
-  expect(new Set(kinds)).toEqual(new Set(['envelope', 'glyph']));
 });
 
 test.each([

@@ -4,6 +4,7 @@ import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 
 import { highestTermOf, type LogTable, SCENARIO_LIMITS, termsOf } from '../../engine/scenario-text';
 import { clamp } from '../../engine/utils';
 import { EXAMPLE_TEXTS, type ExampleTexts, useTexts } from '../../i18n';
+import type { LogColumns } from '../../picture/stage/log-columns';
 import type { StageLayout } from '../../picture/stage/stage-layout';
 import { Menu, type MenuItem } from '../../ui';
 import { withEntryAdded, withEntryTerm, withLeader, withLogCut, withRow } from './table-edits';
@@ -16,7 +17,7 @@ interface Place {
 
 interface TableEditor {
   /** For a stage in rows. */
-  readonly overlay: (layout: StageLayout, firstColumn: number) => ReactNode;
+  readonly overlay: (layout: StageLayout, columns: LogColumns) => ReactNode;
   /** Stands anywhere outside the stage. */
   readonly menu: ReactNode;
 }
@@ -61,12 +62,11 @@ export function useTableEditor(
     if (place.column === rows[place.row].log.length) onChange(withEntryAdded(table, place.row));
     else setOpen({ ...place, anchor: target.getBoundingClientRect() });
   };
-  const onKey = (event: KeyboardEvent, { row, column }: Place, hidden: number) => {
+  const onKey = (event: KeyboardEvent, { row, column }: Place, shown: readonly number[]) => {
     const { key, ctrlKey, metaKey, altKey } = event;
     if (ctrlKey || metaKey || altKey) return;
     if (key in ARROWS) {
-      const next = column + ARROWS[key][1];
-      setWanted({ row: row + ARROWS[key][0], column: column < 0 && next === 0 ? hidden : next });
+      setWanted({ row: row + ARROWS[key][0], column: shown[shown.indexOf(column) + ARROWS[key][1]] ?? column });
     } else if (key === 'Enter' || key === ' ') press({ row, column }, event.currentTarget);
     else if (column >= 0 && (key === 'Delete' || key === 'Backspace')) onChange(withLogCut(table, row, column));
     else if (column >= 0 && /^[1-9]$/.test(key)) {
@@ -77,21 +77,28 @@ export function useTableEditor(
     event.preventDefault();
   };
 
-  const overlay = ({ arrangement, seats, r, cell, pitch, columns }: StageLayout, firstColumn: number) => {
+  const overlay = ({ arrangement, seats, r, cell }: StageLayout, columns: LogColumns) => {
     if (arrangement !== 'rows' || seats.length !== rows.length) return null;
-    // Negative if the table leaves out entries that the picture shows.
-    const offset = Math.round(firstColumn) - firstIndex;
-    const hidden = Math.max(0, offset);
-    const lastOf = (row: number) => Math.min(rows[row].log.length, offset + columns - 1, SCENARIO_LIMITS.entries - 1);
+    const shownIn = (row: number) => [
+      ...(servers ? [-1] : []),
+      ...columns.shown
+        .map((index) => index - firstIndex)
+        .filter((column) => column >= 0 && column <= Math.min(rows[row].log.length, SCENARIO_LIMITS.entries - 1)),
+    ];
     const activeRow = clamp(wanted.row, 0, rows.length - 1);
-    const within = Math.min(wanted.column, lastOf(activeRow));
-    const activeColumn = within >= hidden ? within : servers ? -1 : hidden;
+    const activeColumn = shownIn(activeRow).findLast((column) => column <= wanted.column) ?? shownIn(activeRow)[0];
     const target = (row: number, column: number) => {
       const { x, y, log } = seats[row];
       const box =
         column < 0
           ? { x: x - r, y: y - r, width: 2 * r, height: 2 * r, rx: r }
-          : { x: log.x + (column - offset) * pitch + (pitch - cell.width) / 2, y: log.y, ...cell, rx: 5 };
+          : {
+              x: log.x + columns.left(firstIndex + column),
+              y: log.y,
+              ...cell,
+              width: columns.width(firstIndex + column),
+              rx: 5,
+            };
       const isSlot = column === rows[row].log.length;
       return (
         // biome-ignore lint/a11y/useSemanticElements: SVG has no button.
@@ -109,7 +116,7 @@ export function useTableEditor(
             hasKeys.current = false;
             press({ row, column }, event.currentTarget);
           }}
-          onKeyDown={(event) => onKey(event, { row, column }, hidden)}
+          onKeyDown={(event) => onKey(event, { row, column }, shownIn(row))}
         >
           <rect {...box} />
           {isSlot ? <path d={`M${box.x + box.width / 2 - 6} ${y}h12m-6 -6v12`} /> : null}
@@ -118,10 +125,7 @@ export function useTableEditor(
     };
     return (
       <g ref={group} className="table-editor">
-        {rows.flatMap((_, row) => [
-          servers ? target(row, -1) : null,
-          ...Array.from({ length: lastOf(row) - hidden + 1 }, (_, i) => target(row, hidden + i)),
-        ])}
+        {rows.flatMap((_, row) => shownIn(row).map((column) => target(row, column)))}
       </g>
     );
   };

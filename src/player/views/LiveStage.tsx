@@ -64,7 +64,7 @@ export function LiveStage<S extends Step>({ player, view: changes, overlay, ...h
       onSelect={store.select}
       groups={store.groupTraces()}
       {...{ trace, time, view, move, detail, texts, selection, reducedMotion, broken, ...handlers }}
-      overlay={(layout, firstColumn) => (
+      overlay={(layout, columns) => (
         <>
           {groups.states.length > 0 &&
             layout.arrangement === 'ring' &&
@@ -73,7 +73,7 @@ export function LiveStage<S extends Step>({ player, view: changes, overlay, ...h
                 <RaftGroupBadges id={i + 1} groups={groups} r={layout.r} />
               </g>
             ))}
-          {overlay?.(layout, firstColumn)}
+          {overlay?.(layout, columns)}
         </>
       )}
     />
