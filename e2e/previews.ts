@@ -16,9 +16,10 @@ import {
 import { CHAPTER_LIST_TEXTS } from '../src/i18n';
 import { loadAllTextsSync } from '../src/i18n/all-texts-eager';
 import { loadFaqTexts } from '../src/i18n/faq-text-loaders';
-import { CHAPTERS, clusterAtCue, findCuePositions, TOUR } from '../src/lessons/chapters';
+import { CHAPTERS, clusterAtCue, findCuePositions } from '../src/lessons/chapters';
 import { FAQ_QUESTIONS, FAQ_TOPICS } from '../src/lessons/questions';
 import { SCENARIOS } from '../src/lessons/scenarios';
+import { TOURS } from '../src/lessons/tours/catalogue';
 import { findBrowser, thisMachine } from './find-browser.ts';
 import { serveBuiltSite } from './server.ts';
 
@@ -101,8 +102,9 @@ async function chapters(): Promise<Subject[]> {
     hash: `#story=${id}&cue=${cue}`,
     titles: [en, zh].map((all) => all[id as keyof typeof en].title),
   });
-  return Promise.all(
-    [TOUR, ...CHAPTERS].map(async ({ id, load }) => {
+  return Promise.all([
+    ...TOURS.map(({ id, thumbnailCue }) => at(id, thumbnailCue)),
+    ...CHAPTERS.map(async ({ id, load }) => {
       const { chapter } = await load();
       if (chapter.thumbnailCue !== undefined) return at(id, chapter.thumbnailCue);
       const positions = findCuePositions(chapter);
@@ -110,7 +112,7 @@ async function chapters(): Promise<Subject[]> {
       const worths = positions.value.map((position) => worthOf(clusterAtCue(chapter, position).cluster));
       return at(id, positions.value[worths.indexOf(Math.max(...worths))].cue.id);
     }),
-  );
+  ]);
 }
 
 async function questions(): Promise<Subject[]> {

@@ -1,8 +1,8 @@
 /** A scenario's text as SVG, for the package and `raftarium draw`. */
-import { compileScenario } from './engine/scenario-text';
+import { compileLesson } from './engine/scenario-text';
 import { figureTextsIn } from './i18n/figure-texts';
 import { drawEachStill, drawStills, type Still } from './player/figure/draw-stills';
-import { stepsOfFigure, stillOfFigure } from './player/figure/figure-content';
+import { figureWordsFor, indexOfStep, stepsOfFigure, stillOfFigure, wordsOf } from './player/figure/figure-content';
 import type { TextStep } from './player/steps/scenario-steps';
 
 export interface DrawOptions {
@@ -23,10 +23,10 @@ export interface DrawOptions {
 export function draw(text: string, { step, ...given }: DrawOptions = {}): string {
   const { steps, stillOf, options, noStep } = prepare(text, given);
   if (step === 'all') {
-    const stills = steps.map((one) => stillOf(one, one.sentence.text));
+    const stills = steps.map((one) => stillOf(one, one.question?.sentence ? wordsOf(one) : one.sentence.text));
     return drawStills(stills, options).svg;
   }
-  const chosen = step === undefined ? steps.at(-1) : step === 0 ? steps[0] : steps.find(({ id }) => id === `${step}`);
+  const chosen = step === undefined ? steps.at(-1) : steps[indexOfStep(steps, `${step}`)];
   if (chosen === undefined) throw new RangeError(noStep(`${step}`));
   return drawStills([stillOf(chosen)], options).svg;
 }
@@ -36,22 +36,24 @@ export function drawSteps(
   text: string,
   given: Omit<DrawOptions, 'step'> = {},
 ): readonly { readonly step: number; readonly svg: string }[] {
-  const { steps, stillOf, options } = prepare(text, given);
+  const { steps: all, stillOf, options } = prepare(text, given);
+  // The opening of a later scene has no number.
+  const steps = all.filter(({ line }, i) => i === 0 || line !== null);
   return drawEachStill(
     steps.map((one) => stillOf(one)),
     options,
-  ).map(({ svg }, i) => ({ step: Number(steps[i].id), svg }));
+  ).map(({ svg }, i) => ({ step: steps[i].number, svg }));
 }
 
 function prepare(text: string, { theme = 'auto', width, language = 'en' }: DrawOptions) {
   if (!['auto', 'light', 'dark'].includes(theme)) throw new RangeError('theme must be auto, light or dark');
   if (width !== undefined && !(width >= 320 && width <= 2000)) throw new RangeError('width must be from 320 to 2000');
   const texts = figureTextsIn(language);
-  const compiled = compileScenario(text);
+  const compiled = compileLesson(text);
   if (!compiled.ok) throw new RangeError(texts.errors.error(compiled.error));
-  const scenario = compiled.value;
-  const steps = stepsOfFigure(scenario);
+  const lesson = compiled.value;
+  const steps = stepsOfFigure(lesson);
   const stillOf = (step: TextStep, sentence = ''): Still => ({ ...stillOfFigure(step, steps), sentence });
-  const options = { texts: texts.stage, theme, width, title: scenario.title };
-  return { steps, stillOf, options, noStep: (step: string) => texts.noStep(step, scenario.steps.length) };
+  const options = { texts: figureWordsFor(lesson, texts).stage, theme, width, title: lesson.title };
+  return { steps, stillOf, options, noStep: (step: string) => texts.noStep(step, steps[steps.length - 1].number) };
 }

@@ -12,7 +12,7 @@ const modules = (...paths: string[]) =>
 const CORE_TEXTS: Rolldown.CodeSplittingGroup = {
   debugName: 'language',
   name: (id) =>
-    /src.i18n.(\w+).(core.core-texts|player.(bookmarks|client|playback-tools)|screen-reader.screen-reader|scenario-text.step-question)\.ts/.exec(
+    /src.i18n.(\w+).(core.core-texts|player.(bookmarks|client|playback-tools)|screen-reader.screen-reader|scenario-text.step-question|site.tour)\.ts/.exec(
       id,
     )?.[1] ?? null,
 };
@@ -95,7 +95,6 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
   {
     name: 'reading',
     test: modules(
-      'chapter-steps',
       'hide-unintroduced-symbols',
       'lazy-pictures',
       'GlossaryText',
@@ -108,7 +107,7 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'ChaptersPage',
     ),
   },
-  { name: 'chapter', test: modules('ChapterTimeline', 'ChapterFigures') },
+  { name: 'chapter', test: modules('ChapterFigures') },
   { name: 'plots', test: modules('polyline', 'time-ticks') },
   { name: 'timeline', test: modules('timeline-lanes', 'message-lines') },
   {

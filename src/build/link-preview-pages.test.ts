@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { LANGUAGES, languageSuffix } from '../i18n';
-import { CHAPTERS, TOUR } from '../lessons/chapters';
+import { CHAPTERS } from '../lessons/chapters';
 import { FAQ_QUESTIONS } from '../lessons/questions';
 import { SCENARIOS } from '../lessons/scenarios';
+import { TOURS } from '../lessons/tours/catalogue';
 import { linkPreviewPages, localizedHomePages } from './link-preview-pages';
 
 const site = 'https://example.org/raft';
@@ -14,7 +15,7 @@ const found = (path: string, all = linkPreviewPages(site, pictures)) =>
 test('every scenario, chapter and question has a page in every language', () => {
   const paths = linkPreviewPages(null, new Set()).map(({ path }) => path);
   const names = [
-    ...[TOUR, ...CHAPTERS].map(({ id }) => `c/${id}`),
+    ...[...TOURS, ...CHAPTERS].map(({ id }) => `c/${id}`),
     ...SCENARIOS.map(({ id }) => `s/${id}`),
     ...['index', ...FAQ_QUESTIONS.map(({ id }) => id)].map((id) => `q/${id}`),
   ];

@@ -16,8 +16,9 @@ import {
   languageSuffix,
   SCENARIO_TEXTS,
 } from '../i18n';
-import { CHAPTERS, TOUR } from '../lessons/chapters';
+import { CHAPTERS } from '../lessons/chapters';
 import { SCENARIOS } from '../lessons/scenarios';
+import { TOURS } from '../lessons/tours/catalogue';
 import { LINK_PREVIEW_CSP } from './content-security-policy';
 import {
   type BuildOutputFile,
@@ -141,7 +142,7 @@ function subjectsIn(
   scenes: Readonly<Record<string, string>>,
 ): Subject[] {
   return [
-    ...[TOUR, ...CHAPTERS].map(({ id, together = false }): Subject => {
+    ...[...TOURS, ...CHAPTERS].map(({ id, together = false }: { id: string; together?: boolean }): Subject => {
       const { title, about } = contents[id as keyof ChapterListTexts];
       return { kind: 'c', id, hash: `#story=${id}`, title, about, isEmbeddable: !together };
     }),

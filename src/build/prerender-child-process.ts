@@ -5,11 +5,12 @@ import { frameAt } from '../engine/trace/frame-at';
 import type { ServerView } from '../engine/trace/frame-types';
 import { createTrace } from '../engine/trace/trace-operations';
 import { LANGUAGES, languageFolder } from '../i18n/language';
-import { CHAPTERS, TOUR } from '../lessons/chapters/catalogue';
+import { CHAPTERS } from '../lessons/chapters/catalogue';
 import { SCENARIO_PLANS } from '../lessons/protocols';
 import { FAQ_QUESTIONS } from '../lessons/questions';
 import { listedScenariosOf } from '../lessons/scenario-registry';
 import { SCENARIOS } from '../lessons/scenarios';
+import { TOURS } from '../lessons/tours/catalogue';
 import type { Size } from '../picture/primitives/geometry';
 import type { PrerenderedEmbeds } from '../player/loading/prerendered';
 import { parseRoute } from '../player/route';
@@ -30,7 +31,7 @@ const STAGES: Readonly<Record<keyof typeof WINDOWS, Readonly<Record<string, Size
 
 /** Links that people share. Prerendered for phones, where scripts load slowly. */
 const DEEP_LINKS = [
-  ...[TOUR, ...CHAPTERS].map(({ id }) => `#story=${id}`),
+  ...[...TOURS, ...CHAPTERS].map(({ id }) => `#story=${id}`),
   ...FAQ_QUESTIONS.map(({ id }) => `#question=${id}`),
   ...SCENARIOS.map(({ id }) => `#scenario=${id}`),
   ...Object.keys(SCENARIO_PLANS).flatMap((protocol) => [

@@ -3,7 +3,7 @@ import { renderUnicodeCompact } from 'uqr';
 import { isPrivateAddress, lanAddresses, watchLanAddresses } from '../class-server/network-addresses';
 import { createClassRequestHandler, NEW_NAMES } from '../class-server/request-handler';
 import { simulatePhones } from '../class-server/simulated-phones';
-import { beginsAsScenario, compileScenario } from '../engine/scenario-text';
+import { beginsAsScenario, compileLesson } from '../engine/scenario-text';
 import { LECTURE_LIMITS, lectureFromJson, lectureToJson } from '../engine/share/lecture-file';
 import { errorResult, okResult, type Result } from '../engine/utils';
 import { scenarioErrorTexts } from '../i18n/en/scenario-text/scenario-errors';
@@ -110,7 +110,7 @@ function readLecture([path, ...others]: readonly string[]): Result<string | unde
   const text = readTextFile(path);
   if (!text.ok) return text;
   if (beginsAsScenario(text.value)) {
-    const scenario = compileScenario(text.value);
+    const scenario = compileLesson(text.value);
     if (!scenario.ok) return errorResult(`${path}: ${scenarioErrorTexts.error(scenario.error)}`);
     const name = (scenario.value.title ?? '').slice(0, LECTURE_LIMITS.name);
     return okResult(lectureToJson({ name, steps: [{ type: 'scenario', text: text.value }] }));

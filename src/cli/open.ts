@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { accessSync, constants, createReadStream, readFileSync } from 'node:fs';
 import { fileErrorMessage } from '../class-server/file-errors';
 import type { HttpRequestHandler } from '../class-server/request-handler';
-import { compileScenario } from '../engine/scenario-text';
+import { compileLesson } from '../engine/scenario-text';
 import { formatLinkTime } from '../engine/share/link-time-format';
 import { linkFragmentOf } from '../engine/share/parse-run-text';
 import { encodeRun } from '../engine/share/run-link';
@@ -50,10 +50,12 @@ export async function main(argv: string[]): Promise<number> {
   if (positionals.length === 1 && /\.raft$/i.test(first)) {
     const file = readTextFile(first);
     if (!file.ok) return printUsageError('open', file.error);
-    const scenario = compileScenario(file.value);
+    const scenario = compileLesson(file.value);
     if (!scenario.ok) return printUsageError('open', `${first}: ${scenarioErrorTexts.error(scenario.error)}`);
-    const { run, start } = scenario.value;
-    return serveSite(options, () => ({ hash: `#run=${encodeRun(run)}&t=${formatLinkTime(start)}` }));
+    const [{ run, start }, second] = scenario.value.scenes;
+    // The sandbox holds one cluster.
+    const hash = second ? `#example&run=${encodeRun(run)}` : `#run=${encodeRun(run)}&t=${formatLinkTime(start)}`;
+    return serveSite(options, () => ({ hash }));
   }
   const files: OfferedFile[] = [];
   try {

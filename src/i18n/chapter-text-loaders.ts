@@ -13,8 +13,6 @@ export type ChapterListTexts = Readonly<Record<string, ChapterTitle>>;
 /** A caption, and a suggestion of what to try. Both may contain placeholders. */
 interface CueText {
   readonly say: string;
-  /** The words of `say` that the tour introduces or stresses here. */
-  readonly term?: string;
   readonly tryIt?: string;
   /** What the button to the next step says; "Next" by default. */
   readonly next?: string;

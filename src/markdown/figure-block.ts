@@ -1,6 +1,6 @@
 /** What the plugins for Markdown make of a fenced block: a still and the sentences, which `figure.js` brings to life. */
 import { draw } from '../draw';
-import { compileScenario } from '../engine/scenario-text';
+import { compileLesson } from '../engine/scenario-text';
 import { figureTextsIn } from '../i18n/figure-texts';
 import { stepsOfFigure, wordsOf } from '../player/figure/figure-content';
 import type { PluginOptions } from './plugin-options';
@@ -45,16 +45,16 @@ export function figureOfBlock(block: FencedBlock, options: PluginOptions = {}) {
   const text = block.text.trimEnd();
   const { language = isChinese(text) ? 'zh' : 'en' } = options;
   const texts = figureTextsIn(language);
-  const compiled = compileScenario(text);
+  const compiled = compileLesson(text);
   if (!compiled.ok) {
     const line = fenceLineOf(block) + compiled.error.line;
     const reason = texts.errors.problem(compiled.error);
     throw Object.assign(new Error(`${block.file ?? 'Markdown'}:${line}: ${reason}`), { line });
   }
-  const { figure, title } = compiled.value;
+  const [{ figure, title }] = compiled.value.scenes;
   const all = stepsOfFigure(compiled.value);
   const steps = figure.play === 'still' ? all.slice(-1) : all;
-  const svg = draw(text, { step: Number(steps[0].id), language });
+  const svg = draw(text, { step: steps[0].number, language });
   // Feeds and Vue's templates drop the styles of an inline SVG.
   const still = element('img', {
     src: `data:image/svg+xml,${encodeURIComponent(svg)}`,

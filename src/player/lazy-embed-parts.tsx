@@ -6,11 +6,6 @@ export const SafetyPane = lazyComponent<object>(
   ({ children }) => children,
 );
 
-export type ChapterPlayerFactory = Awaited<ReturnType<typeof loadChapterPlayer>>;
-
-/** Steps through the cues of a chapter. */
-export const loadChapterPlayer = async () => (await import('./chapter/chapter-steps')).createChapterPlayer;
-
 export type ChallengePlayerFactory = Awaited<ReturnType<typeof loadChallengePlayer>>;
 
 export type LevelPlayerFactory = Awaited<ReturnType<typeof loadLevelPlayer>>;

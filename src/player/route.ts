@@ -6,6 +6,8 @@ export interface ChapterLink {
   readonly chapter: string;
   /** Null: the start of the chapter. */
   readonly cue: string | null;
+  /** A run that holds a typed lesson, as in links. The chapter is then `own`. */
+  readonly run?: string;
   /** The Raft group that is shown, if not the first. */
   readonly group?: number;
 }
@@ -116,6 +118,7 @@ export function parseRoute(hash: string): Route | null {
   const chapter = fields.get('story');
   if (fields.has('lab')) return { page: 'lab', address: `#${text}` };
   if (fields.has('lecture')) return { page: 'lecture', address: `#${text}` };
+  if (chapter === 'own') return { page: 'story', chapter, cue: fields.get('cue'), run: fields.get('run') ?? '' };
   if (chapter !== null) return { page: 'story', chapter, cue: fields.get('cue') };
   return SANDBOX_PARAMETERS.some((name) => fields.has(name))
     ? { page: 'play', back: backOf(fields.get('back')) }
@@ -123,9 +126,12 @@ export function parseRoute(hash: string): Route | null {
 }
 
 /** The address of a cue, from `#` on. */
-export function chapterAddress({ chapter, cue }: ChapterLink): string {
-  return cue === null ? `#story=${chapter}` : `#story=${chapter}&cue=${cue}`;
+export function chapterAddress({ chapter, run, cue }: ChapterLink): string {
+  return `#story=${chapter}${run === undefined ? '' : `&run=${run}`}${cue === null ? '' : `&cue=${cue}`}`;
 }
+
+/** The same step in a lecture. */
+export const chapterLectureAddress = (link: ChapterLink): string => chapterAddress(link).replace('story=', 'lecture=');
 
 /** The handout of what this address presents. */
 export const handoutAddress = (lecture: string): string => lecture.replace('lecture=', 'handout=');
@@ -136,7 +142,7 @@ export const slidesAddress = (lecture: string): string => `${handoutAddress(lect
 /** What this address means on paper: the handout of a chapter or lecture, or null for the page itself. */
 export function printVersionAddress(hash: string): string | null {
   const route = parseRoute(hash);
-  if (route?.page === 'story') return handoutAddress(`#lecture=${route.chapter}`);
+  if (route?.page === 'story') return handoutAddress(chapterLectureAddress({ ...route, cue: null }));
   return route?.page === 'lecture' ? handoutAddress(hash) : null;
 }
 

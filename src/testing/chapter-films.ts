@@ -1,30 +1,30 @@
 /** The stills and moves of chapters, as the stage draws them. */
 import { type Language, loadTexts } from '../i18n';
 import { loadAllTextsSync } from '../i18n/all-texts-eager';
-import { CHAPTERS, findCuePositions, TOUR } from '../lessons/chapters';
+import { CHAPTERS } from '../lessons/chapters';
+import { TOURS } from '../lessons/tours/catalogue';
 import type { Size } from '../picture/primitives/geometry';
 import { stagePicture } from '../picture/stage/stage-picture';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../picture/texts/protocol-text-adapter';
-import { stepOfCue } from '../player/chapter/chapter-steps';
+import { loadStory } from '../player/chapter/load-story';
 import { type Move, sampleMove } from '../player/steps/move';
 import type { Step } from '../player/steps/step';
 import { stageMoveOf, stillOfStep } from '../player/steps/step-stage';
 import { type Film, findMotionFaults } from './find-motion-faults';
 
-export const CORE_CHAPTER_IDS = [TOUR, ...CHAPTERS.slice(0, 11)].map(({ id }) => id);
+export const CORE_CHAPTER_IDS = [...TOURS, ...CHAPTERS.slice(0, 11)].map(({ id }) => id);
 /** A chapter that shows several protocols at once has no stage of its own, and a test beside its component. */
-export const STAGED_CHAPTER_IDS = [TOUR, ...CHAPTERS].filter(({ together }) => !together).map(({ id }) => id);
+export const STAGED_CHAPTER_IDS = [...TOURS, ...CHAPTERS.filter(({ together }) => !together)].map(({ id }) => id);
 export const LAPTOP_STAGE: Size = { width: 780, height: 590 };
 export const PHONE_STAGE: Size = { width: 390, height: 460 };
 
 const english = loadAllTextsSync('en');
 const inProtocol = await LAZY_PROTOCOL_TEXT_ADAPTER.load('en');
 
-export async function stepsOfChapter(id: string): Promise<readonly Step[]> {
-  const { chapter } = await [TOUR, ...CHAPTERS].filter((entry) => entry.id === id)[0].load();
-  const cues = findCuePositions(chapter);
-  if (!cues.ok) throw new Error(cues.error);
-  return cues.value.map((cue) => stepOfCue(chapter, cue));
+export async function stepsOfChapter(id: string, language: Language = 'en'): Promise<readonly Step[]> {
+  const story = await loadStory(language, id);
+  if (story === null) throw new Error(`There is no story ${id}.`);
+  return story.steps;
 }
 
 export function filmOf(move: Move, steps: readonly Step[], size: Size): Film {
@@ -50,12 +50,12 @@ export async function motionFaultsOfChapter(id: string, size: Size, plan: (step:
 /** @param about changes what each step is about */
 export async function stillsOfChapter(id: string, language: Language, size = LAPTOP_STAGE, about: Step['about'] = {}) {
   const [steps, texts, adapt] = await Promise.all([
-    stepsOfChapter(id),
+    stepsOfChapter(id, language),
     loadTexts(language),
     LAZY_PROTOCOL_TEXT_ADAPTER.load(language),
   ]);
   return steps
-    .filter(({ figure }) => figure === null)
+    .filter(({ figure }) => figure === undefined)
     .map((step) => {
       const still = stillOfStep({ ...step, about: { ...step.about, ...about } }, steps);
       const options = { size, texts: adapt(texts, still.trace.kit.id).stage, selection: step.point?.() };

@@ -7,7 +7,6 @@ import type { EmbedOptions } from '../../engine/share/embed-options';
 import { embedSnippet } from '../../engine/share/embed-snippet';
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import { clusterHashAt, extendTrace } from '../../engine/trace/trace-operations';
-import { negotiateLanguage } from '../../i18n';
 import { describeClusterForScreenReader } from '../../player/screen-reader/describe-cluster';
 import type { AppStore } from '../../player/store';
 import { emitClusterEvents } from '../protocol/cluster-events';
@@ -21,7 +20,7 @@ import type { HostPageConnection } from '../protocol/host-message-queue';
 import type { EmbedContent } from './embed-content-types';
 import type { EmbedModel } from './embed-state-types';
 import { fullPageUrl, fullPageUrlForEmbed } from './full-page-url';
-import { fetchEmbedContent } from './load-content';
+import { fetchEmbedContent, shownLanguage } from './load-content';
 
 /** Carries out the command in a message, if there is one and its sender may give it, and replies. */
 export function handleHostMessage(
@@ -121,10 +120,8 @@ async function carryOut(embed: EmbedModel, command: EmbedCommand, host: HostPage
       return store.setSettings({ language: command.lang });
     case 'setViews':
       return embed.set({ options: { ...embed.state().options, views: command.views } });
-    case 'describe': {
-      const language = negotiateLanguage('auto', [document.documentElement.lang]);
-      return describeClusterForScreenReader(store, language);
-    }
+    case 'describe':
+      return describeClusterForScreenReader(store, shownLanguage());
     case 'screenshot': {
       const { takeStageScreenshot } = await import('./screenshot');
       return takeStageScreenshot(command.as);
@@ -173,7 +170,7 @@ async function embedCode(embed: EmbedModel): Promise<string> {
   return iframeCode({ ...own, ...(run === null ? named : { run }), t, from, to }, fullPageUrl(hash));
 }
 
-function seek(embed: EmbedModel, { to, play }: Extract<EmbedCommand, { type: 'seek' }>): void {
+async function seek(embed: EmbedModel, { to, play }: Extract<EmbedCommand, { type: 'seek' }>): Promise<void> {
   const { exercisePlayer } = embed.state();
   if (exercisePlayer !== null && to.type === 'time') {
     if (to.at > exercisePlayer.stretch().until)
@@ -181,8 +178,15 @@ function seek(embed: EmbedModel, { to, play }: Extract<EmbedCommand, { type: 'se
     exercisePlayer.look(to.at);
     return;
   }
-  if (to.type === 'time') embed.store[play ? 'playIntoClimax' : 'seek'](to.at);
-  else if (!embed.goToCue(to.id)) throw new Error('There is no such cue.');
+  if (to.type === 'time') return void embed.store[play ? 'playIntoClimax' : 'seek'](to.at);
+  if (!embed.goToCue(to.id)) {
+    // The cue may be one of the chapter's other version.
+    const { what, story } = embed.state().content;
+    const other = story && (await fetchEmbedContent({ ...what, t: to }));
+    if (other?.fault !== null) throw new Error('There is no such cue.');
+    embed.show(other);
+  }
+  if (play) embed.state().player?.again();
 }
 
 /** Returns the number of steps made. */
@@ -241,7 +245,7 @@ function stateOf(embed: EmbedModel): unknown {
     playing: playback.playing,
     speed: playback.auto ? 'auto' : playback.rate,
     scenario: session.scenario,
-    story: content.story?.chapter.id ?? null,
+    story: content.story?.id ?? null,
     challenge: content.challenge?.id ?? null,
     variant: content.challenge?.variant ?? null,
     phase: exercisePlayer?.phase() ?? null,

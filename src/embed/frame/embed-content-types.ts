@@ -3,24 +3,21 @@ import type { ProtocolId } from '../../engine/protocols/protocol-registry';
 import type { EmbedOptions } from '../../engine/share/embed-options';
 import type { AnyRun, Microseconds } from '../../engine/sim';
 import type { ChallengeCatalogueEntry, ChallengeInstance } from '../../lessons/challenges';
-import type { Chapter, CueCaptionValues, CuePosition } from '../../lessons/chapters';
 import type { BeAServerLevel } from '../../lessons/levels/level-types';
-import type { ChallengePlayerFactory, ChapterPlayerFactory, LevelPlayerFactory } from '../../player/lazy-embed-parts';
+import type { ChallengePlayerFactory, LevelPlayerFactory } from '../../player/lazy-embed-parts';
 import type { createBookmarkPlayer } from '../../player/steps/bookmark-player';
-import type { Step } from '../../player/steps/step';
+import type { Step, Story } from '../../player/steps/step';
+import type { StepPlayer } from '../../player/steps/step-player';
+import type { AppStore } from '../../player/store';
 import type { UserFunctionExercise } from '../../user-code/rules/exercises';
 
 /** What could not be opened. The reader gets a message and a new cluster. */
 export type EmbedLoadErrorKind = 'run' | 'code' | 'scenario' | 'story' | 'cue' | 'challenge';
 
-export interface EmbedChapterContent {
-  readonly chapter: Chapter;
-  readonly positions: readonly CuePosition[];
-  /** The index of the first cue to show. */
-  readonly cueIndex: number;
-  readonly createPlayer: ChapterPlayerFactory;
-  /** Values for the placeholders of a cue's caption. */
-  factsAt(position: CuePosition): CueCaptionValues;
+export interface EmbedStoryContent extends Story {
+  /** Loads it in another language; see `STORY_CACHE`. Empty for a typed lesson. */
+  readonly key: string;
+  createPlayer(store: AppStore, drivesPlayback: () => boolean): StepPlayer;
 }
 
 /** The bookmarks in the shown part of a run, which are its cues. */
@@ -71,7 +68,7 @@ export interface EmbedContent {
   readonly from: Microseconds;
   /** The end of the demonstration; null if the run goes on. */
   readonly until: Microseconds | null;
-  readonly story: EmbedChapterContent | null;
+  readonly story: EmbedStoryContent | null;
   readonly bookmarks: EmbedBookmarks | null;
   readonly challenge: EmbedChallengeContent | EmbedLevelContent | EmbedCodeExerciseContent | null;
   readonly fault: EmbedLoadErrorKind | null;
@@ -79,5 +76,5 @@ export interface EmbedContent {
 
 export type EmbedContentOptions = Pick<
   EmbedOptions,
-  'protocol' | 'servers' | 'scenario' | 'story' | 'challenge' | 'run' | 'seed' | 't' | 'from' | 'to' | 'code'
+  'protocol' | 'servers' | 'scenario' | 'story' | 'word' | 'challenge' | 'run' | 'seed' | 't' | 'from' | 'to' | 'code'
 >;

@@ -36,8 +36,7 @@ export function createEmbedModel(
   /** A chapter switches runs by itself, which does not count as a change. */
   const isUntouched = () => {
     const { run } = store.getState().session;
-    const acts = state().content.story?.chapter.acts ?? [];
-    return run === shown || acts.some(({ scenario }) => scenario.run === run);
+    return run === shown || (state().player?.steps.some((step) => step.run === run) ?? false);
   };
   const embed: EmbedModel = {
     store,
@@ -119,7 +118,7 @@ function startStepPlayer(
   drivesPlayback: () => boolean,
 ): StepPlayer | null {
   if (story === null) return bookmarks?.createPlayer(store, bookmarks.steps, drivesPlayback) ?? null;
-  const player = story.createPlayer(store, story.chapter, story.positions, { first: story.cueIndex, drivesPlayback });
+  const player = story.createPlayer(store, drivesPlayback);
   if (store.time() !== time) store.seek(time);
   return player;
 }

@@ -133,9 +133,13 @@ function show(embed: EmbedModel, session: LectureSession, within: (view: React.R
 const REMOTE: readonly string[] = ['cueNext', 'cueBack', 'black', 'close'];
 
 /** Whether the cues of the lecture are those of the embed's chapter. */
-function tellsStory(embed: EmbedModel, { source }: LectureSession): boolean {
+function tellsStory(embed: EmbedModel, { plan: { cues } }: LectureSession): boolean {
   const { player, content } = embed.state();
-  return player !== null && source.type === 'chapter' && source.id === content.story?.chapter.id;
+  return (
+    content.story !== null &&
+    player?.steps.length === cues.length &&
+    player.steps.every(({ id }, i) => id === cues[i].id)
+  );
 }
 
 /** Keeps the embed's chapter and the lecture at the same cue. */
@@ -184,8 +188,8 @@ async function requestOf(
   const isStory = story !== null && player !== null && embed.isUntouched();
   const end = seekBarEndTime(run, embed.isUntouched() ? content.until : null, trace.horizon);
   return {
-    chapter: isStory ? story.chapter.id : null,
-    cue: story !== null && player !== null ? story.positions[player.position().index].cue.id : null,
+    story: isStory ? { ...story, steps: player.steps } : null,
+    cue: story !== null && player !== null ? player.steps[player.position().index].id : null,
     title: document.title,
     moments: await loadKeyMomentCues(run, keyMomentsUntil(trace, end), [content.time, end], language),
     source,

@@ -4,9 +4,9 @@ import { DEFAULT_PROTOCOL } from '../../engine/protocols/default-protocol';
 import { loadProtocol, protocolIdOf } from '../../engine/protocols/kit-registry';
 import { qualifiedScenarioName } from '../../engine/protocols/scenario-name';
 import type { EmbedOptions } from '../../engine/share/embed-options';
-import type { AnyRun } from '../../engine/sim';
+import { type Language, negotiateLanguage } from '../../i18n';
 import { loadScenario } from '../../lessons/load-scenario';
-import type { Step } from '../../player/steps/step';
+import type { Story } from '../../player/steps/step';
 import {
   type AppStore,
   browserEnvironment,
@@ -18,9 +18,12 @@ import {
 import type { EmbedContent, EmbedContentOptions } from './embed-content-types';
 import type { EmbedVisibility } from './visibility';
 
+export const shownLanguage = (): Language =>
+  negotiateLanguage('auto', [globalThis.document?.documentElement.lang ?? 'en']);
+
 /** Loads what the options name. Rejects only if the server cannot be reached, never because of the options. */
-export async function fetchEmbedContent(what: EmbedContentOptions): Promise<EmbedContent> {
-  const content = await withBookmarkSteps(trimmed(await find(what)));
+export async function fetchEmbedContent(what: EmbedContentOptions, language = shownLanguage()): Promise<EmbedContent> {
+  const content = await withBookmarkSteps(trimmed(await find(what, language)));
   await loadProtocol(protocolIdOf(content.run ?? content));
   return content;
 }
@@ -33,7 +36,15 @@ async function withBookmarkSteps(content: EmbedContent): Promise<EmbedContent> {
     import('../../player/steps/bookmark-player'),
     import('./views/EmbedBookmarkCaption'),
   ]);
-  const all = run.bookmarks === undefined ? await stepsOfText(run) : stepsOfBookmarks(run);
+  const story = run.bookmarks ? null : (await import('../../player/chapter/load-lesson')).storyOfRun(run);
+  if (story !== null && needsReader(story)) {
+    const [{ withStory }, { encodeRun }] = await Promise.all([import('./load-story'), importLinkCodec()]);
+    const scene = [...new Set(story.steps.map((step) => step.run))].find((one) => encodeRun(one) === what.run);
+    const first = story.steps.findIndex((step) => step.run === scene && step.time >= content.time);
+    return withStory(first < 0 ? { ...content, time: 0 } : content, story, '', Math.max(0, first));
+  }
+  const told = story?.steps.some(({ id }) => id !== '0') ? story.steps : [];
+  const all = [...stepsOfBookmarks(run), ...told.map((step) => ({ ...step, run }))];
   const steps = all.filter(({ time }) => time >= from && time <= (until ?? time));
   if (steps.length === 0) return content;
   const named = steps.find(({ id }) => what.t.type === 'cue' && id === what.t.id);
@@ -41,20 +52,11 @@ async function withBookmarkSteps(content: EmbedContent): Promise<EmbedContent> {
   return named === undefined ? { ...content, bookmarks } : { ...content, bookmarks, time: named.time, fault: null };
 }
 
-async function stepsOfText(run: AnyRun): Promise<readonly Step[]> {
-  const [{ scenarioOfRun }, { stepsOfScenario }] = await Promise.all([
-    import('../../player/steps/scenario-of-run'),
-    import('../../player/steps/scenario-steps'),
-  ]);
-  const scenario = scenarioOfRun(run);
-  if (scenario === null || scenario.steps.length === 0) return [];
-  // The silent opening shows the title.
-  return stepsOfScenario(scenario).map((step) => ({
-    ...step,
-    run,
-    caption: step.line === null ? (scenario.title ?? '') : step.caption,
-  }));
-}
+/** One timeline cannot show several scenes, the reader's word, or what the reader does. */
+const needsReader = ({ steps }: Story): boolean =>
+  steps.some(
+    ({ run, picture, invites, voice }) => run !== steps[0].run || picture?.words || invites || voice?.isForeign,
+  );
 
 /** Applies `from` and `to`. Chapters and challenges ignore them. */
 function trimmed(content: EmbedContent): EmbedContent {
@@ -68,7 +70,7 @@ function trimmed(content: EmbedContent): EmbedContent {
   return { ...content, from, until, time: first >= from && first <= (until ?? first) ? first : from };
 }
 
-async function find(what: EmbedContentOptions): Promise<EmbedContent> {
+async function find(what: EmbedContentOptions, language: Language): Promise<EmbedContent> {
   const time = what.t.type === 'time' ? what.t.at : 0;
   const cue = what.t.type === 'cue' ? what.t.id : null;
   // Content that cannot be opened falls back to a new cluster.
@@ -95,9 +97,8 @@ async function find(what: EmbedContentOptions): Promise<EmbedContent> {
     return { ...plain, run: run.value, fault: cue === null ? null : 'cue' };
   }
   if (what.challenge !== null)
-    return (await import('./load-chapter-or-challenge')).fetchEmbedChallenge(plain, what.challenge, what);
-  if (what.story !== null)
-    return (await import('./load-chapter-or-challenge')).fetchEmbedChapter(plain, what.story, cue);
+    return (await import('./load-challenge')).fetchEmbedChallenge(plain, what.challenge, what);
+  if (what.story !== null) return (await import('./load-story')).fetchEmbedStory(plain, what.story, language);
   const fault = cue === null ? null : 'cue';
   const name = qualifiedScenarioName(what.protocol, what.scenario);
   // A protocol alone begins with its first scenario.

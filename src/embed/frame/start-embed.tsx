@@ -32,7 +32,7 @@ export async function startEmbed(root: HTMLElement): Promise<void> {
   warn(faults);
   const language = negotiateLanguage(options.lang, navigator.languages);
   const unfetched: unknown[] = [];
-  const fetched = fetchEmbedContent(options).catch((error) => {
+  const fetched = fetchEmbedContent(options, language).catch((error) => {
     unfetched.push(error);
     return fetchEmbedContent(EMBED_DEFAULTS);
   });

@@ -51,6 +51,7 @@ export interface RaftariumParameters {
   readonly speed?: EmbedOptions['speed'];
   readonly controls?: EmbedOptions['controls'];
   readonly views?: EmbedOptions['views'];
+  readonly word?: string;
   readonly narration?: EmbedOptions['narration'];
   readonly theme?: EmbedOptions['theme'];
   readonly scale?: number;

@@ -31,7 +31,7 @@ export function listenToSlideVisibility(inbox: HostMessageQueue): (embed: EmbedM
   return ({ visibility, state }, { post }) => {
     isOver = () => {
       const { player, content } = state();
-      return player !== null && player.position().index + 1 === content.story?.positions.length;
+      return player !== null && player.position().index + 1 === content.story?.steps.length;
     };
     const ask = () => {
       if (isHeard || !visibility.isMostlyVisible()) return;

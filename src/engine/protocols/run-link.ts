@@ -3,6 +3,7 @@
  * without what is usual, and the checksum that ends all versions. Version 5 has bookmarks, version 4 has none.
  */
 
+import { withoutNoteLines } from '../scenario-text/lesson-words';
 import { runLinkErrorMessage } from '../share/link-errors';
 import { RUN_LIMITS } from '../share/run-limits';
 import { decodeRun as decodeRaftRun, encodeRun as encodeRaftRun } from '../share/run-link';
@@ -80,7 +81,10 @@ export const checkRunLink = (text: string): Result<Pick<RunFields, 'bookmarks'>>
 /** A link as it may be published: its bookmarks keep their names and captions. The same text if it has no notes. */
 export function linkWithoutSpeakerNotes(text: string): string {
   const read = checkRunLink(text);
-  const marks: unknown = read.ok ? read.value.bookmarks : undefined;
-  if (!read.ok || !Array.isArray(marks) || !marks.some((mark) => mark?.notes)) return text;
-  return encodeAnyRun({ ...(read.value as AnyRun), bookmarks: marks.map((mark) => ({ ...mark, notes: '' })) });
+  if (!read.ok) return text;
+  const run = read.value as AnyRun;
+  const told = typeof run.text === 'string' ? withoutNoteLines(run.text) : run.text;
+  const marks = Array.isArray(run.bookmarks) ? run.bookmarks : undefined;
+  if (told === run.text && !marks?.some((mark) => mark?.notes)) return text;
+  return encodeAnyRun({ ...run, text: told, bookmarks: marks?.map((mark) => ({ ...mark, notes: '' })) });
 }

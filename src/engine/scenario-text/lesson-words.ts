@@ -3,6 +3,44 @@
 /** Stands for the reader's word, in a text that has the line `word`. */
 export const WORD_PLACEHOLDER = '{word}';
 
-/** What the line `label` can replace. */
-export const LESSON_LABELS = ['leader', 'follower', 'candidate', 'term', 'entry', 'client', 'next', 'back'] as const;
+/** What the line `label` can replace in the picture. */
+export const STAGE_LABELS = [
+  'leader',
+  'follower',
+  'candidate',
+  'crashed',
+  'client',
+  'term',
+  'entry',
+  'log',
+  'vote',
+  'majority',
+  'committed',
+  'heartbeat',
+  'snapshot',
+  'members',
+] as const;
+
+/** With those on buttons and phones. */
+export const LESSON_LABELS = [
+  ...STAGE_LABELS,
+  'next',
+  'back',
+  'take-over',
+  'ask',
+  'hands',
+  'results',
+  'right',
+  'wrong',
+  'rule-off',
+] as const;
 export type LessonLabel = (typeof LESSON_LABELS)[number];
+
+/** A text for the audience: without the lecturer's notes. Above the first step, such a line is a row of the table. */
+export function withoutNoteLines(text: string): string {
+  let isInStep = false;
+  return text.replace(/^.*$/gm, (line) => {
+    isInStep = /^\s*[>?＞？]/.test(line) || (isInStep && !/^\s*(?:scene|场景)/i.test(line));
+    return isInStep && /^\s*(?:note[\s:]|备注)/i.test(line) ? '' : line;
+  });
+}

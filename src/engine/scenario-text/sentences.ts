@@ -10,6 +10,16 @@ export function parseSentence(source: string): Sentence {
   return { text: spans.map(({ text }) => text).join(''), spans };
 }
 
+/** What `parseSentence` reads as this sentence. */
+export const markdownOf = ({ spans }: Sentence): string =>
+  spans
+    .map(({ text, bold, italic, code, href }) => {
+      const stars = `${bold ? '**' : ''}${italic ? '*' : ''}`;
+      const marked = `${stars}${code ? `\`${text}\`` : text.replace(/[*_`[\\]/g, '\\$&')}${stars}`;
+      return href === undefined ? marked : `[${marked}](${href})`;
+    })
+    .join('');
+
 function spansOf(source: string, style: Omit<SentenceSpan, 'text'>): SentenceSpan[] {
   const spans: SentenceSpan[] = [];
   let at = 0;

@@ -23,6 +23,8 @@ export interface EmbedOptions {
   readonly protocol: ProtocolId | null;
   readonly scenario: string | null;
   readonly story: string | null;
+  /** The reader's word in a tour or lesson, until they type their own. */
+  readonly word: string | null;
   readonly challenge: string | null;
   /** What an exercise begins with, as in links. */
   readonly code: string | null;
@@ -68,6 +70,7 @@ export const EMBED_DEFAULTS: EmbedOptions = {
   protocol: null,
   scenario: null,
   story: null,
+  word: null,
   challenge: null,
   code: null,
   run: null,
@@ -155,6 +158,7 @@ export const EMBED_PARAMETER_CODECS: { readonly [Name in EmbedOptionName]: Embed
   protocol: choice(...BUILT_IN_PROTOCOL_IDS),
   scenario: matching(ID),
   story: matching(ID),
+  word: matching(/^[^\p{C}]{1,16}$/u),
   challenge: matching(ID),
   code: packed(RUN_LIMITS.code),
   run: packed(RUN_LIMITS.link),

@@ -4,6 +4,7 @@
  * format `raftarium-lecture`; a link holds the same JSON, packed. Both are read strictly.
  */
 import { checkRunLink } from '../protocols/run-link';
+import { withoutNoteLines } from '../scenario-text/lesson-words';
 import type { Microseconds } from '../sim';
 import { compressText, decompressText } from './compress-text';
 import { parseRunLinkError } from './link-errors';
@@ -163,7 +164,12 @@ export function decodeLecture(link: string): LectureReading {
 
 /** The lecture as it may be given away. */
 export function withoutSpeakerNotes({ name, steps }: Lecture): Lecture {
-  return { name, steps: steps.map(({ notes: _, ...step }) => step) };
+  return {
+    name,
+    steps: steps.map(({ notes: _, ...step }) =>
+      step.type === 'scenario' ? { ...step, text: withoutNoteLines(step.text) } : step,
+    ),
+  };
 }
 
 // What a step may hold.

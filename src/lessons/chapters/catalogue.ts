@@ -14,7 +14,7 @@ export interface ChapterCatalogueEntry {
   readonly captions?: string;
   /** It shows several clusters at once, which embeds cannot. */
   readonly together?: true;
-  /** The chapter as it was released, for embeds, and for addresses that name one of its steps. */
+  /** The chapter as it was released, for addresses that name one of its steps. */
   readonly released?: ReleasedChapter;
 }
 
@@ -23,9 +23,6 @@ interface ReleasedChapter {
   readonly cues: string;
   load(): Promise<{ readonly chapter: Chapter }>;
 }
-
-/** Raft in ten minutes. It is played like a chapter, but stands before them, without a number. */
-export const TOUR: ChapterCatalogueEntry = { id: 'tour', steps: 63, load: () => import('./tour/tour') };
 
 /** All chapters in order. Each one is loaded when it is opened. */
 export const CHAPTERS: readonly ChapterCatalogueEntry[] = [
@@ -114,7 +111,7 @@ export const CHAPTERS: readonly ChapterCatalogueEntry[] = [
 
 /** The chapter with these texts. */
 export function findChapterByTextsId(captions: string): ChapterCatalogueEntry | null {
-  const entry = [TOUR, ...CHAPTERS].find((chapter) => chapterTextsId(chapter) === captions);
+  const entry = CHAPTERS.find((chapter) => chapterTextsId(chapter) === captions);
   if (entry !== undefined) return entry;
   const newer = CHAPTERS.find(({ id, released }) => id === captions && released !== undefined);
   return newer?.released === undefined ? null : { ...newer, load: newer.released.load, captions, released: undefined };
@@ -126,13 +123,7 @@ export const chapterTextsId = ({ id, captions = id }: Pick<ChapterCatalogueEntry
 
 /** The chapter with this id; as it was released, if `cue` is a step that it had then. */
 export function findChapter(id: string, cue: string | null = null): ChapterCatalogueEntry | null {
-  const entry = [TOUR, ...CHAPTERS].find((chapter) => chapter.id === id) ?? null;
+  const entry = CHAPTERS.find((chapter) => chapter.id === id) ?? null;
   const isReleased = cue !== null && entry?.released?.cues.split(' ').includes(cue);
   return isReleased ? findChapterByTextsId(id) : entry;
-}
-
-/** The chapter that an embed plays: the one that was released, unless it names a newer step. */
-export function findEmbeddedChapter(id: string, cue: string | null): ChapterCatalogueEntry | null {
-  const entry = findChapter(id, cue);
-  return cue === null && entry?.released !== undefined ? findChapterByTextsId(id) : entry;
 }

@@ -28,8 +28,6 @@ export interface Chapter {
   readonly knows?: readonly TeachablePictureSymbol[];
   /** The id of the cue used as the chapter's thumbnail; by default a busy moment is chosen. */
   readonly thumbnailCue?: string;
-  /** Frees a run of what only its story needs, for a reader who takes it over at an instant. */
-  release?(run: AnyRun, time: Microseconds): AnyRun;
   /** The runs of the chapter in order; most chapters have one. */
   readonly acts: readonly ChapterAct[];
 }
@@ -64,9 +62,9 @@ export interface ChapterCue {
   readonly part?: string;
   /**
    * Matches the first suitable transition after the previous cue. If several protocols are shown, give a matcher for
-   * each relevant one by its id; the cue stops at the latest match. A number is the instant itself.
+   * each relevant one by its id; the cue stops at the latest match.
    */
-  readonly when: CueMatcher | Readonly<Record<string, CueMatcher>> | Microseconds;
+  readonly when: CueMatcher | Readonly<Record<string, CueMatcher>>;
   /** The Raft group to show and to search, from 1; the first one if omitted. */
   readonly group?: number;
   /** How long after that transition to stop; immediately if omitted. */
@@ -77,7 +75,7 @@ export interface ChapterCue {
   readonly question?: string;
   /** Values for the caption's own placeholders. */
   readonly facts?: (at: ClusterAtCue) => CueCaptionValues;
-  /** Checks everything the caption claims, besides its placeholders. The tour's states are in a golden file. */
+  /** Checks everything the caption claims, besides its placeholders. */
   readonly holds?: (at: ClusterAtCue) => boolean;
   /**
    * The id of the cue whose state the sandbox opens with for this cue's task; this cue if omitted. On the last cue it
@@ -88,8 +86,6 @@ export interface ChapterCue {
   readonly introduces?: readonly TeachablePictureSymbol[];
   /** The arrangement of this step, if it is not the chapter's. */
   readonly stage?: 'logs' | 'next' | 'ring';
-  /** What the next step begins with, and the reader may do by hand. */
-  readonly invites?: 'write' | 'crash' | 'cut';
   /** What the camera frames; by default all. */
   readonly focus?: StepFocus;
   /** The marks that this step leaves out. */

@@ -1,4 +1,4 @@
-export { CHAPTERS, chapterTextsId, findChapter, findEmbeddedChapter, TOUR } from './catalogue';
+export { CHAPTERS, chapterTextsId, findChapter } from './catalogue';
 export {
   type Chapter,
   type CueCaptionValues,

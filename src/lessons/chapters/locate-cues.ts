@@ -55,9 +55,8 @@ export function findCuePositions(chapter: Chapter): Result<readonly CuePosition[
         ? (cue: ChapterCue) => findCue(cue, act.scenario.until, after, search)
         : finderIn(act);
     for (const cue of act.cues) {
-      const isGiven = typeof cue.when === 'number';
-      const found = isGiven ? placeAt(cue.when, Number.POSITIVE_INFINITY) : find(cue);
-      if (found === null || (found.time <= after && !isGiven)) return errorResult(`${chapter.id}/${cue.id}`);
+      const found = find(cue);
+      if (found === null || found.time <= after) return errorResult(`${chapter.id}/${cue.id}`);
       positions.push({ cue, index: positions.length, act: index, ...found });
       after = found.time;
     }

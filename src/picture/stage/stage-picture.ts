@@ -25,7 +25,8 @@ import type { Rest } from './travel';
 import { verdictMarks } from './verdict-marks';
 
 /** @param move the step that is being played; null for a still */
-export function stagePicture(moment: StageMoment, move: StageMove | null, options: StageOptions): StagePicture {
+export function stagePicture(moment: StageMoment, move: StageMove | null, usual: StageOptions): StagePicture {
+  const options = { ...usual, texts: moment.view.wording?.(usual.texts) ?? usual.texts };
   return withServerNames(moment.trace.run.config.names, () =>
     hasGroupColumns(moment, options)
       ? groupColumns(moment, move, options, groupPicture)

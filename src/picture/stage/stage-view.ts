@@ -2,6 +2,7 @@
 import type { Microseconds } from '../../engine/sim';
 import type { StagePart, StepFocus, StepSubject } from '../../engine/trace/step-subject';
 import type { Trace } from '../../engine/trace/trace-types';
+import type { StageTexts } from './stage-types';
 
 export type Arrangement = 'ring' | 'rows';
 
@@ -25,6 +26,8 @@ export interface StageView {
   readonly isTimed?: boolean;
   /** How to write some values in the reader's language. */
   readonly words?: Readonly<Record<string, string>>;
+  /** A lesson's own words in place of ours. */
+  readonly wording?: (texts: StageTexts) => StageTexts;
   /** Written before each key. */
   readonly keyPrefix?: string;
   /** A line beside each server in place of its state; index 0 is S1. */

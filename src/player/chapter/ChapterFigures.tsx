@@ -1,21 +1,26 @@
 import './protocol-diagram.css';
+import type { ComponentType } from 'react';
 import type { FigureTexts } from '../../i18n';
-import type { CueFigure } from '../../lessons/chapters';
+import type { Step } from '../steps/step';
+import { LAZY_COMPARISONS } from './lazy-pictures';
 import { ProtocolDiagramFigure } from './ProtocolDiagramFigure';
+import type { ProtocolComparisonProps } from './side-by-side/ProtocolComparison';
+import type { ProtocolComparisonResultsProps } from './side-by-side/ProtocolComparisonResults';
 
-/** Figures shown instead of the stage; loaded with the first chapter that has one. */
-export function ChapterFigures({
-  figure,
-  words,
-}: {
-  readonly figure: Exclude<CueFigure, { type: 'verdicts' }>;
-  readonly words: FigureTexts;
-}) {
-  return figure.type === 'table' ? (
-    <ComparisonTable words={words} />
-  ) : (
-    <ProtocolDiagramFigure diagram={figure.diagram} words={words} />
-  );
+interface ChapterFiguresProps extends Omit<ProtocolComparisonProps, 'runs' | 'each'> {
+  readonly step: Step;
+  readonly comparisons?: {
+    readonly Runs: ComponentType<ProtocolComparisonProps>;
+    readonly Results: ComponentType<ProtocolComparisonResultsProps>;
+  };
+}
+
+/** What a step shows in place of the stage. */
+export function ChapterFigures({ step, comparisons = LAZY_COMPARISONS, ...layout }: ChapterFiguresProps) {
+  const { figure, together } = step;
+  if (figure === undefined) return together && <comparisons.Runs {...together} {...layout} />;
+  if (figure.type === 'verdicts') return <comparisons.Results {...figure} onOpen={layout.onOpen} />;
+  return figure.type === 'table' ? <ComparisonTable {...figure} /> : <ProtocolDiagramFigure {...figure} />;
 }
 
 /** A table that compares protocols. */

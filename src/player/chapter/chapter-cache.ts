@@ -1,6 +1,5 @@
 /** A chapter with its texts. Cached, so that nothing flickers when readers take over and come back. */
 import { type ChapterCaptions, createLazyCache, type Language, loadChapterCaptions } from '../../i18n';
-import { GLOSSARY_TEXTS } from '../../i18n/faq-text-loaders';
 import type { Chapter } from '../../lessons/chapters';
 import { chapterTextsId, findChapterByTextsId } from '../../lessons/chapters/catalogue';
 import { preloadProtocolPageTexts } from '../../picture/texts/protocol-text-adapter';
@@ -16,8 +15,6 @@ async function loadBook(language: Language, id: string): Promise<LoadedChapter |
   const [{ chapter }, captions] = await Promise.all([
     entry.load(),
     loadChapterCaptions(language, chapterTextsId(entry)),
-    // Before the first caption, which would be read aloud again if its words were marked later.
-    GLOSSARY_TEXTS.load(language).catch(() => undefined),
     preloadProtocolPageTexts(language, entry.id),
   ]);
   return { chapter, captions };

@@ -11,7 +11,7 @@ import type { StepPicture } from '../steps/step';
 import { pictureOfRun } from '../steps/step-stage';
 
 /** The symbols that no caption has introduced up to a cue. */
-export function unintroducedSymbolsAt(
+function unintroducedSymbolsAt(
   { knows = TEACHABLE_PICTURE_SYMBOLS, acts }: Chapter,
   index: number,
 ): readonly TeachablePictureSymbol[] {
@@ -39,7 +39,6 @@ export function pictureOfCue(chapter: Chapter, { cue, act, index }: CuePosition)
     arrangement: isRows ? 'rows' : 'ring',
     focus: cue.focus,
     isChosen: hasLogs && cue.without !== undefined,
-    expectsClient: cue.invites === 'write',
     showsNext: stage === 'next',
     words: chapter.words ? {} : undefined,
     without: [

@@ -15,7 +15,7 @@ export interface ScenarioEditorProps extends TextEditorProps {
 const SCENARIO_LANGUAGE = StreamLanguage.define({
   token(stream) {
     const type = stream.match(/^\s*#/) ? 'keyword' : stream.match(/^\s*\/\//) ? 'comment' : null;
-    const isSaid = type === null && stream.match(/^\s*(?:[>?＞？]|[-*] ?\[)/);
+    const isSaid = type === null && stream.match(/^\s*(?:[>?＞？]|(?:predict|next|label) |预测|下一步|标签|[-*] ?\[)/);
     stream.skipToEnd();
     return isSaid ? 'quote' : type;
   },

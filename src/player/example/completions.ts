@@ -1,6 +1,7 @@
 /** How a line of a scenario can go on. */
 import {
   CLAUSE_EXAMPLES,
+  LESSON_EXAMPLES,
   LINE_EXAMPLES,
   type LineExample,
   RULE_NAMES,
@@ -40,6 +41,7 @@ const LINES: readonly LineExample[] = [
   { en: 'elect S1', zh: 'S1 当选' },
   { en: 'copy S1 to S2', zh: 'S1 复制给 S2' },
   ...LINE_EXAMPLES,
+  ...LESSON_EXAMPLES,
   ...Object.keys(SCENARIO_OPTIONS).map((option) => ({ en: `with ${option}`, zh: `启用 ${option}` })),
   ...Object.values(RULE_NAMES).map((rule) => ({ en: `without ${rule}`, zh: `关闭 ${rule}` })),
 ];

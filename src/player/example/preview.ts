@@ -1,22 +1,23 @@
 /** What an editor shows of a text while it is being typed. */
 import { type NotApplicable, tableOfFrame } from '../../engine/log-questions';
 import {
-  type CompiledScenario,
-  compileScenario,
+  compileLesson,
+  type Lesson,
   type LogTable,
   linesOf,
-  parseScenario,
+  parseLesson,
   type ScenarioError,
 } from '../../engine/scenario-text';
 import { isLinkCut } from '../../engine/sim/cluster-state';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { Frame } from '../../engine/trace/frame-types';
-import { stepsOfScenario, type TextStep } from '../steps/scenario-steps';
+import { stepsOfLesson, type TextStep } from '../steps/scenario-steps';
+import { plainSentence } from '../steps/step';
 import { traceOfStep } from '../steps/step-stage';
 
 export interface ScenarioPreview {
-  readonly scenario: CompiledScenario;
-  /** The first one shows the table as it is typed. */
+  readonly lesson: Lesson;
+  /** The first of each scene shows its table as it is typed. */
   readonly steps: readonly TextStep[];
 }
 
@@ -27,24 +28,30 @@ export interface ReadText {
 }
 
 export function previewOf(text: string): ReadText {
-  const whole = compileScenario(text);
-  if (whole.ok) return { preview: withSteps(whole.value, text), error: null };
+  const whole = compileLesson(text);
+  if (whole.ok) return { preview: withSteps(whole.value), error: null };
   const { error } = whole;
   const beginning = linesOf(text)
     .slice(0, error.line - 1)
     .join('\n');
-  const before = parseScenario(text).ok ? compileScenario(beginning) : null;
-  return { preview: before?.ok ? withSteps(before.value, beginning) : null, error };
+  const before = parseLesson(text).ok ? compileLesson(beginning) : null;
+  return { preview: before?.ok ? withSteps(before.value) : null, error };
 }
 
-function withSteps(scenario: CompiledScenario, text: string): ScenarioPreview {
-  const [first, ...rest] = stepsOfScenario(scenario);
-  const parsed = parseScenario(text);
-  const setup = parsed.ok ? parsed.value.setup.at(0) : undefined;
-  if (setup === undefined) return { scenario, steps: [first, ...rest] };
-  const silent = { sentence: { text: '', spans: [] }, options: null };
-  const table = { ...silent, id: 'table', run: first.run, time: scenario.tableAt, picture: first.picture, line: null };
-  return { scenario, steps: [table, { ...first, line: setup.line }, ...rest] };
+function withSteps(lesson: Lesson): ScenarioPreview {
+  const parsed = parseLesson(lesson.text);
+  const all = stepsOfLesson(lesson);
+  const steps = lesson.scenes.flatMap((scene, i): TextStep[] => {
+    const [first, ...rest] = all.filter((step) => step.scene === scene);
+    const setup = parsed.ok ? parsed.value.scenes[i].setup.at(0) : undefined;
+    const line = i === 0 ? null : scene.line;
+    if (setup === undefined) return [{ ...first, line }, ...rest];
+    const { run, picture, number } = first;
+    const sentence = plainSentence(lesson.title ?? '');
+    const table = { id: 'table', run, scene, number, picture, line, sentence, time: scene.tableAt };
+    return [table, { ...first, line: setup.line }, ...rest];
+  });
+  return { lesson, steps };
 }
 
 /** The step that a line belongs to. */
@@ -59,7 +66,8 @@ export const hasCutLink = ({ servers, network }: Frame): boolean =>
   servers.some((from) => servers.some((to) => from !== to && isLinkCut(network, from.id, to.id)));
 
 /** What the questions are about at a step. A typed table leaves terms and votes open; a cluster that has run does not. */
-export function tableAtStep(step: TextStep, { table: typed, tableAt }: CompiledScenario): LogTable | NotApplicable {
+export function tableAtStep(step: TextStep): LogTable | NotApplicable {
+  const { table: typed, tableAt } = step.scene;
   const table = tableOfFrame(frameAt(traceOfStep(step), step.time));
   return typeof table !== 'string' && step.time === tableAt ? typed : table;
 }

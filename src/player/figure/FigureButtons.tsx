@@ -1,6 +1,5 @@
 import { type ReactNode, useSyncExternalStore } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
-import type { CompiledScenario } from '../../engine/scenario-text';
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import { encodeRun } from '../../engine/share/run-link';
 import { frameAt } from '../../engine/trace/frame-at';
@@ -8,7 +7,6 @@ import type { FigureWords } from '../../i18n/figure-texts';
 import type { FigurePlayer, FigureState } from './figure-player';
 
 interface FigureButtonsProps {
-  readonly scenario: CompiledScenario;
   readonly player: FigurePlayer;
   readonly state: FigureState;
   /** The server that the buttons of a sandbox act on. */
@@ -22,9 +20,9 @@ interface FigureButtonsProps {
 
 /** What plays the steps, and what the reader may do. */
 export function FigureButtons(props: FigureButtonsProps) {
-  const { scenario, player, state, texts, isSteppedByDeck } = props;
-  const { buttons, figure } = scenario;
-  const play = player.steps.length === 1 || isSteppedByDeck ? 'still' : figure.play;
+  const { player, state, texts, isSteppedByDeck } = props;
+  const { buttons, figure } = state.step.scene;
+  const play = player.steps.length === 1 || isSteppedByDeck ? 'still' : player.steps[0].scene.figure.play;
   const mayAct = figure.sandbox || buttons.length > 0;
   const hasActed = state.step !== player.steps[state.index];
   const last = player.steps.length - 1;
@@ -37,7 +35,7 @@ export function FigureButtons(props: FigureButtonsProps) {
             {texts.back}
           </Button>
           <Button isMain={state.index < last} onClick={() => player.next()}>
-            {state.index < last ? texts.next : texts.again}
+            {state.index < last ? (state.step.next ?? texts.next) : texts.again}
           </Button>
           <Button isOff={state.index === 0 && !hasActed} label={texts.replay} onClick={() => player.again()}>
             <svg className="figure__icon" viewBox="0 0 16 16" aria-hidden="true">
@@ -45,7 +43,7 @@ export function FigureButtons(props: FigureButtonsProps) {
             </svg>
           </Button>
           <span className="figure__count" dir="ltr" aria-hidden="true">
-            {player.steps[state.index].id} / {player.steps[last].id}
+            {player.steps[state.index].number} / {player.steps[last].number}
           </span>
         </>
       )}
@@ -72,11 +70,11 @@ export function FigureButtons(props: FigureButtonsProps) {
   );
 }
 
-function SandboxButtons({ scenario, player, selected, texts }: FigureButtonsProps) {
+function SandboxButtons({ state, player, selected, texts }: FigureButtonsProps) {
   const { trace, time } = useSyncExternalStore(player.subscribe, player.picture, player.picture);
   const { servers, network } = frameAt(trace, time);
   const { status, role } = servers[selected - 1];
-  const names = scenario.table.rows.map(({ name }) => name);
+  const names = state.step.scene.table.rows.map(({ name }) => name);
   const name = names[selected - 1];
   const verb = ({ up: 'crash', crashed: 'restart', paused: 'resume' } as const)[status];
   const isCut = new Set(network.groups).size > 1;

@@ -14,7 +14,7 @@ interface FigureCaptionProps {
 
 /** The sentence or question of a step; nothing if the author wrote none. */
 export function FigureCaption({ steps, step, isLive, texts }: FigureCaptionProps) {
-  if (steps.every(({ sentence, options }) => sentence.text === '' && options === null)) return null;
+  if (steps.every(({ sentence, question }) => sentence.text === '' && !question)) return null;
   return (
     <figcaption className="figure__words" part="caption">
       {steps.map((other) => (
@@ -29,7 +29,8 @@ export function FigureCaption({ steps, step, isLive, texts }: FigureCaptionProps
   );
 }
 
-function StepWords({ step: { sentence, options }, texts }: Pick<FigureCaptionProps, 'step' | 'texts'>) {
+function StepWords({ step: { sentence, question }, texts }: Pick<FigureCaptionProps, 'step' | 'texts'>) {
+  const options = question?.options;
   const [chosen, setChosen] = useState<number | null>(null);
   // A question may leave its answer to the next step.
   const isJudged = chosen !== null && options?.some(({ correct }) => correct);
@@ -37,8 +38,14 @@ function StepWords({ step: { sentence, options }, texts }: Pick<FigureCaptionPro
     <>
       <p>
         <SentenceText sentence={sentence} />
+        {question?.sentence && (
+          <b>
+            {' '}
+            <SentenceText sentence={question.sentence} />
+          </b>
+        )}
       </p>
-      {options !== null && (
+      {options && (
         <div className="figure__buttons">
           {options.map((option, i) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: the options of a question never change.

@@ -10,7 +10,7 @@ import {
   useSyncExternalStore,
 } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
-import { type CompiledScenario, compileScenario, type ScenarioError } from '../../engine/scenario-text';
+import { compileLesson, type Lesson, type ScenarioError } from '../../engine/scenario-text';
 import { linesOf } from '../../engine/scenario-text/parse-lesson';
 import { clamp } from '../../engine/utils';
 import type { FigureWords } from '../../i18n/figure-texts';
@@ -19,10 +19,11 @@ import { stagePicture } from '../../picture/stage/stage-picture';
 import { useSize } from '../../ui/useSize';
 import type { TextStep } from '../steps/scenario-steps';
 import { stillOfStep } from '../steps/step-stage';
+import { violationAt } from '../steps/violation-at';
 import { browserAnimationFrames } from '../store/playback/animation-clock';
 import { FigureButtons } from './FigureButtons';
 import { FigureCaption } from './FigureCaption';
-import { stageHeightOf, USUAL_WIDTH, violationAt } from './figure-content';
+import { figureWordsFor, stageHeightOf, USUAL_WIDTH } from './figure-content';
 import { FigurePlayer } from './figure-player';
 import { prefersReducedMotion, useHostPage } from './useHostPage';
 import { usePageColours } from './usePageColours';
@@ -40,14 +41,13 @@ export interface KeptPlayer {
   player?: FigurePlayer;
 }
 
-const playerOf = (scenario: CompiledScenario) =>
-  new FigurePlayer(scenario, { ...browserAnimationFrames(), prefersReducedMotion });
+const playerOf = (lesson: Lesson) => new FigurePlayer(lesson, { ...browserAnimationFrames(), prefersReducedMotion });
 
 export function FigureView({ text, kept, ...props }: FigureViewProps & { readonly kept?: KeptPlayer }) {
-  const compiled = useMemo(() => compileScenario(text), [text]);
+  const compiled = useMemo(() => compileLesson(text), [text]);
   if (!compiled.ok) return <FaultyFigure text={text} error={compiled.error} {...props} />;
   if (kept !== undefined && kept.text !== text) Object.assign(kept, { text, player: playerOf(compiled.value) });
-  return <LiveFigure key={text} scenario={compiled.value} player={kept?.player} {...props} />;
+  return <LiveFigure key={text} lesson={compiled.value} player={kept?.player} {...props} />;
 }
 
 interface BoundaryProps {
@@ -83,18 +83,21 @@ function FaultyFigure({ text, error, texts }: FigureViewProps & { readonly error
 }
 
 interface LiveFigureProps extends Omit<FigureViewProps, 'text'> {
-  readonly scenario: CompiledScenario;
+  readonly lesson: Lesson;
   readonly player?: FigurePlayer;
 }
 
-export function LiveFigure({ scenario, player: given, texts, base }: LiveFigureProps) {
+export function LiveFigure({ lesson, player: given, texts: usual, base }: LiveFigureProps) {
+  const texts = useMemo(() => figureWordsFor(lesson, usual), [lesson, usual]);
   const figure = useRef<HTMLElement>(null);
-  const [player] = useState(() => given ?? playerOf(scenario));
-  const { isOnSlide, isSteppedByDeck } = useHostPage(figure, scenario, player, texts);
+  const [player] = useState(() => given ?? playerOf(lesson));
+  const { isOnSlide, isSteppedByDeck } = useHostPage(figure, lesson, player, texts);
   const state = useSyncExternalStore(player.subscribe, player.state, player.state);
-  const [selected, setSelected] = useState<ServerId>(1);
+  const [clicked, setSelected] = useState<ServerId>(1);
+  const selected = clicked <= state.step.scene.table.rows.length ? clicked : 1;
   const colours = usePageColours(figure);
-  const { play, sandbox, arrangement } = scenario.figure;
+  const { play } = lesson.scenes[0].figure;
+  const { sandbox } = state.step.scene.figure;
 
   const onKeyDown = (event: KeyboardEvent) => {
     if (play !== 'steps' || isSteppedByDeck || event.altKey || event.ctrlKey || event.metaKey) return;
@@ -105,7 +108,9 @@ export function LiveFigure({ scenario, player: given, texts, base }: LiveFigureP
     if (event.key === 'ArrowLeft') player.back();
     else if (state.index < player.steps.length - 1) player.next();
   };
-  const height = stageHeightOf(scenario.table.rows.length, arrangement);
+  const height = Math.max(
+    ...lesson.scenes.map((scene) => stageHeightOf(scene.table.rows.length, scene.figure.arrangement)),
+  );
   const { step, isLooping, refusal } = state;
   const told = useMemo(() => describe(step, player.steps, texts), [step, player, texts]);
   return (
@@ -113,12 +118,13 @@ export function LiveFigure({ scenario, player: given, texts, base }: LiveFigureP
       ref={figure}
       className={`figure${sandbox ? ' is-sandbox' : ''}${isOnSlide ? ' is-slide' : ''}`}
       style={{ ...colours, '--stage-height': `${height}px` } as CSSProperties}
-      aria-label={scenario.title ?? texts.stage.name}
+      lang={lesson.language ?? undefined}
+      aria-label={lesson.title ?? texts.stage.name}
       onKeyDown={onKeyDown}
     >
       <FigureStage {...{ player, texts, height, isOnSlide }} {...(sandbox && { selected, onSelect: setSelected })} />
       <FigureCaption steps={player.steps} step={step} isLive={!isLooping} texts={texts} />
-      <FigureButtons {...{ scenario, player, state, selected, base, texts, isSteppedByDeck }} />
+      <FigureButtons {...{ player, state, selected, base, texts, isSteppedByDeck }} />
       <p className={refusal === null ? 'figure__unseen' : 'figure__words'} aria-live={isLooping ? 'off' : 'polite'}>
         {refusal === null ? told : texts.errors.problem(refusal)}
       </p>
@@ -129,7 +135,7 @@ export function LiveFigure({ scenario, player: given, texts, base }: LiveFigureP
 
 /** For screen readers: the number of a step, and where a silent one leaves the servers. */
 function describe(step: TextStep, steps: readonly TextStep[], texts: FigureWords): string {
-  const place = step.line === null ? [] : [texts.step(Number(step.id), Number(steps[steps.length - 1].id))];
+  const place = step.line === null ? [] : [texts.step(step.number, steps[steps.length - 1].number)];
   if (step.sentence.text !== '' || step.id === '0') return place.join();
   const size = { width: USUAL_WIDTH, height: USUAL_WIDTH };
   const { marks } = stagePicture(stillOfStep(step, steps), null, { size, texts: texts.stage });

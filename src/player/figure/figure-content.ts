@@ -1,22 +1,29 @@
-/** What a figure shows of a scenario, whether it plays in a page or is drawn to a file. */
-import { createSafetyMonitor } from '../../engine/invariants/safety-monitor';
-import type { CompiledScenario } from '../../engine/scenario-text';
-import type { Microseconds } from '../../engine/sim';
-import { attachTraceObserver, extendTrace } from '../../engine/trace/trace-operations';
-import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
+import type { CompiledScenario, Lesson } from '../../engine/scenario-text';
+import { type FigureWords, figureTextsIn } from '../../i18n/figure-texts';
 import type { Arrangement } from '../../picture/stage/stage-view';
-import { stepsOfScenario, type TextStep } from '../steps/scenario-steps';
+import { voiceOf } from '../steps/lesson-voice';
+import { stepsOfLesson, type TextStep } from '../steps/scenario-steps';
+import { SILENCE, type StepPicture } from '../steps/step';
 import { stillOfStep } from '../steps/step-stage';
-import { latestViolationAt } from '../store/safety-status';
+import { violationAt } from '../steps/violation-at';
 
 /** The width of a figure that cannot be measured: on a server, or in a file. */
 export const USUAL_WIDTH = 680;
 
-export function stepsOfFigure(scenario: CompiledScenario): readonly TextStep[] {
-  const { arrangement, without, sandbox } = scenario.figure;
-  const expectsClient = sandbox || scenario.buttons.some(({ action }) => /^(?:write|read)\b/i.test(action));
-  return stepsOfScenario(scenario, { arrangement, without, expectsClient });
+function usualPictureOf({ figure: { arrangement, without, sandbox }, buttons }: CompiledScenario): StepPicture {
+  const expectsClient = sandbox || buttons.some(({ action }) => /^(?:write|read)\b/i.test(action));
+  return { arrangement, without, expectsClient };
 }
+
+/** The page around a figure has its title. */
+export const stepsOfFigure = (lesson: Lesson): readonly TextStep[] =>
+  stepsOfLesson(lesson, { usual: usualPictureOf }).map((step) =>
+    step.id === '0' ? { ...step, sentence: SILENCE } : step,
+  );
+
+/** The index of the step with this name or number; 0 is the start. */
+export const indexOfStep = (steps: readonly TextStep[], name: string): number =>
+  name === '0' ? 0 : steps.findIndex(({ id, number }) => id === name || `${number}` === name);
 
 /** In pixels. It depends on neither the width nor the step, so the page around a figure stays put. */
 export function stageHeightOf(servers: number, arrangement: Arrangement): number {
@@ -30,12 +37,15 @@ export function stillOfFigure(step: TextStep, steps: readonly TextStep[]) {
 }
 
 /** The sentence of a step, or its question with a line for each answer. */
-export const wordsOf = ({ sentence, options }: TextStep): string =>
-  [sentence.text, ...(options ?? []).map(({ text }) => `○ ${text}`)].join('\n');
+export const wordsOf = ({ sentence, question }: TextStep): string =>
+  [sentence.text, question?.sentence?.text ?? [], (question?.options ?? []).map(({ text }) => `○ ${text}`)]
+    .flat()
+    .join('\n');
 
-/** The safety property that is broken by an instant, or null. */
-export function violationAt(trace: Trace, time: Microseconds) {
-  if (trace.companion === null) attachTraceObserver(trace as RaftTrace, createSafetyMonitor);
-  extendTrace(trace, time);
-  return latestViolationAt(trace, time);
+/** A text that names its language goes before the page around it. */
+export function figureWordsFor(lesson: Lesson, usual: FigureWords): FigureWords {
+  const { language, labels, isForeign } = voiceOf(lesson);
+  const texts = language === undefined || isForeign ? usual : figureTextsIn(language);
+  const { next, back, right, wrong } = { ...texts, ...labels };
+  return { ...texts, next, back, right, wrong, ...(isForeign && { again: '⇤', play: '▶', pause: '❚❚' }) };
 }

@@ -1,15 +1,16 @@
 /** One round of `figure loop`, as the frames of a film. */
-import type { CompiledScenario } from '../../engine/scenario-text';
+import type { Lesson } from '../../engine/scenario-text';
 import { planMove, sampleMove } from '../steps/move';
 import { stageMoveOf } from '../steps/step-stage';
+import { violationAt } from '../steps/violation-at';
 import type { Still } from './draw-stills';
-import { stepsOfFigure, stillOfFigure, violationAt, wordsOf } from './figure-content';
+import { stepsOfFigure, stillOfFigure, wordsOf } from './figure-content';
 import { holdOf } from './figure-player';
 
 /** While a step holds, its frames are the same object. */
-export function framesOfFigure(scenario: CompiledScenario, frameMs: number): Still[] {
-  const steps = stepsOfFigure(scenario);
-  const played = frameMs * (scenario.figure.speed ?? 1);
+export function framesOfFigure(lesson: Lesson, frameMs: number): Still[] {
+  const steps = stepsOfFigure(lesson);
+  const played = frameMs * (lesson.scenes[0].figure.speed ?? 1);
   return steps.flatMap((step, i) => {
     const still = { ...stillOfFigure(step, steps), sentence: wordsOf(step), move: null };
     const held = Array<Still>(Math.ceil(holdOf(step, i === steps.length - 1) / frameMs)).fill(still);

@@ -1,5 +1,5 @@
 /** Plays one figure: its author's steps, their loop, and what the reader does. It touches no page until it is seen. */
-import type { CompiledScenario, ScenarioError } from '../../engine/scenario-text';
+import type { Lesson, ScenarioError } from '../../engine/scenario-text';
 import type { StageMoment, StageMove } from '../../picture/stage/stage-view';
 import type { TextStep } from '../steps/scenario-steps';
 import { createStandalonePlayback, type StandaloneEnvironment } from '../steps/standalone-playback';
@@ -39,11 +39,11 @@ export class FigurePlayer {
   private onVisibility = () => {};
   private stopHolding = () => {};
 
-  constructor(scenario: CompiledScenario, environment: FigureEnvironment) {
-    this.steps = stepsOfFigure(scenario);
-    const { speed = 1 } = scenario.figure;
+  constructor(lesson: Lesson, environment: FigureEnvironment) {
+    this.steps = stepsOfFigure(lesson);
+    const { speed = 1, play } = lesson.scenes[0].figure;
     this.speed = speed;
-    const index = scenario.figure.play === 'still' ? this.steps.length - 1 : 0;
+    const index = play === 'still' ? this.steps.length - 1 : 0;
     const step = this.steps[index];
     this.currentState = { index, step, isLooping: false, refusal: null };
     this.playback = createStandalonePlayback(step, {

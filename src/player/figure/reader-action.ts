@@ -2,6 +2,7 @@
 import { continueRun, type ScenarioResult } from '../../engine/scenario-text';
 import { MILLISECOND, type Microseconds, type Run, type ServerSummary, simulateRaftRun } from '../../engine/sim';
 import type { TextStep } from '../steps/scenario-steps';
+import { SILENCE } from '../steps/step';
 
 /** Long enough for an election and what follows it, even after a split vote. */
 const HORIZON: Microseconds = 1000 * MILLISECOND;
@@ -19,14 +20,13 @@ function restOf(run: Run, from: Microseconds): Microseconds {
 
 /** The silent step that carries out a line at an instant of another step's run, and ends when the cluster rests. */
 export function stepAfterAction(
-  { run: before, picture }: TextStep,
+  { run: before, picture, scene, voice, number }: TextStep,
   time: Microseconds,
   line: string,
 ): ScenarioResult<TextStep> {
   const continued = continueRun(before, time, line);
   if (!continued.ok) return continued;
   const { run, end } = continued.value;
-  const shown = picture && { ...picture, isQuestion: false };
-  const silent = { sentence: { text: '', spans: [] }, options: null, line: null };
-  return { ok: true, value: { ...silent, id: 'reader', run, time: restOf(run, end), picture: shown } };
+  const silent = { sentence: SILENCE, line: null, scene, voice, number };
+  return { ok: true, value: { ...silent, id: 'reader', run, time: restOf(run, end), picture } };
 }

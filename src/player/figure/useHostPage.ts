@@ -1,7 +1,8 @@
 import { type RefObject, useState } from 'react';
-import type { CompiledScenario } from '../../engine/scenario-text';
+import type { Lesson } from '../../engine/scenario-text';
 import type { FigureWords } from '../../i18n/figure-texts';
 import { useBrowserLayoutEffect } from '../../ui/useBrowserLayoutEffect';
+import { indexOfStep } from './figure-content';
 import type { FigurePlayer } from './figure-player';
 import { drawSheet, printPageForEachStep, stepsForOnePage, whilePrinting } from './print';
 import { letProseDrive } from './prose';
@@ -15,7 +16,7 @@ const scrolledTo = new WeakMap<FigurePlayer, string>();
 /** Lets the page around a figure drive it, size it and print it. */
 export function useHostPage(
   figure: RefObject<HTMLElement | null>,
-  scenario: CompiledScenario,
+  lesson: Lesson,
   player: FigurePlayer,
   texts: FigureWords,
 ) {
@@ -24,7 +25,7 @@ export function useHostPage(
   useBrowserLayoutEffect(() => {
     const element = figure.current as HTMLElement;
     const { host } = element.getRootNode() as ShadowRoot;
-    const { play } = scenario.figure;
+    const { play } = lesson.scenes[0].figure;
     const { steps } = player;
     const slide = slideOf(host);
     setOnSlide(slide !== null);
@@ -49,13 +50,13 @@ export function useHostPage(
     const ends = [
       letProseDrive({
         host,
-        title: scenario.title,
+        title: lesson.title,
         play: (id, isPressed) => {
           if (isPressed) player.setSeen(true);
           else if (scrolledTo.get(player) === id) return;
           else scrolledTo.set(player, id);
-          const index = id === '0' ? 0 : steps.findIndex((step) => step.id === id);
-          if (index < 0) console.warn(`Raftarium: ${texts.noStep(id, scenario.steps.length)}`);
+          const index = indexOfStep(steps, id);
+          if (index < 0) console.warn(`Raftarium: ${texts.noStep(id, steps[steps.length - 1].number)}`);
           else if (isPressed || player.state().step !== steps[index]) player.playStep(index);
         },
       }),
@@ -70,6 +71,6 @@ export function useHostPage(
       sight.disconnect();
       player.setSeen(false);
     };
-  }, [player, scenario, texts]);
+  }, [player, lesson, texts]);
   return { isOnSlide, isSteppedByDeck };
 }

@@ -6,8 +6,10 @@ import { Button } from '../../ui';
 import { LoadBoundary } from '../loading/LoadBoundary';
 import type { PollTally } from '../sync/class-messages';
 import { displayUrl, useLecturerState } from '../sync/lecturer-client';
+import { CueLines } from './CueWords';
 import { classPollStateOf } from './class-poll-state';
-import { useLectureSession, useLectureState } from './lecture-hooks';
+import { useLectureSession, useLectureState, useToldCue } from './lecture-hooks';
+import { projectionOf } from './phone-mirroring';
 import { type ClassPollQuestion, pollBarLengths } from './poll';
 
 interface HallProps {
@@ -18,17 +20,22 @@ interface HallProps {
   readonly isRevealed: boolean;
 }
 
-const Lines = ({ lines }: Pick<HallProps, 'lines'>) => (
-  <ul className="slide__lines">
-    {lines.map((line) => (
-      <li key={line}>{line}</li>
-    ))}
-  </ul>
-);
+/** The hall sees these, so they follow the labels of a lesson. */
+function usePollWords(): ClassPollTexts {
+  const words = useTexts(CLASS_POLL_TEXTS);
+  const { labels = {}, isForeign = false } = useToldCue().voice ?? {};
+  const { ask = words.ask, hands = words.hands, results: show = words.show } = labels;
+  const signs = {
+    again: `↻ ${ask}`,
+    vote: (round: number) => `${round}.`,
+    answered: (count: number, all: number) => `${count} / ${all}`,
+  };
+  return { ...words, ask, hands, show, ...(isForeign && signs) };
+}
 
 /** What there is to choose from, or who chose what. */
 export const ClassPoll = (props: HallProps) => (
-  <LoadBoundary fallback={() => <Lines lines={props.lines} />}>
+  <LoadBoundary fallback={() => <CueLines lines={props.lines} />}>
     <HallContent {...props} />
   </LoadBoundary>
 );
@@ -36,19 +43,23 @@ export const ClassPoll = (props: HallProps) => (
 function useVotes(poll: ClassPollQuestion) {
   const desk = useLecturerState();
   const { place, show } = useLectureState();
-  const cue = useLectureSession().plan.cues[place.index];
-  return { desk, isReachable: desk?.outage === null, ...classPollStateOf(poll, cue, desk, show.hands) };
+  const { cues } = useLectureSession().plan;
+  return {
+    desk,
+    isReachable: desk?.outage === null,
+    ...classPollStateOf(poll, projectionOf(cues[place.index], cues), desk, show.hands),
+  };
 }
 
 function HallContent({ poll, lines, isRevealed }: HallProps) {
-  const words = useTexts(CLASS_POLL_TEXTS);
+  const words = usePollWords();
   const { isReachable, asked, close, rounds } = useVotes(poll);
   const mustShow = isReachable && isRevealed && asked !== null && !asked.isShown;
   // biome-ignore lint/correctness/useExhaustiveDependencies: once, when the answer is told.
   useEffect(() => {
     if (mustShow) close(true);
   }, [mustShow]);
-  if (rounds.length === 0 || (asked?.isOpen && !isRevealed)) return <Lines lines={lines} />;
+  if (rounds.length === 0 || (asked?.isOpen && !isRevealed)) return <CueLines lines={lines} />;
   return <Bars poll={poll} rounds={rounds} isRevealed={isRevealed} words={words} />;
 }
 
@@ -60,7 +71,7 @@ export const AskClassButtons = ({ poll }: { readonly poll: ClassPollQuestion }) 
 );
 
 function AskContent({ poll }: { readonly poll: ClassPollQuestion }) {
-  const words = useTexts(CLASS_POLL_TEXTS);
+  const words = usePollWords();
   const session = useLectureSession();
   const { desk, isReachable, asked, answered, isByPhone, rounds, ask, close } = useVotes(poll);
   const [isCounting, setCounting] = useState(false);

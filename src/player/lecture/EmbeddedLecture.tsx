@@ -14,13 +14,14 @@ import './lecture.css';
 export { LECTURE_SYNC_PARSERS } from './overlay-state';
 export { loadKeyMomentCues } from './plan/auto-captions';
 
-import { loadChapterLecturePlan } from './plan/chapter-plan';
+import type { Story } from '../steps/step';
+import { loadStoryPlan, planOfStory } from './plan/story-plan';
 
 export type { LectureEnvironment, LectureSession };
 
-/** The lecture to open: a chapter, else the run on stage with these moments as cues if it has no bookmarks. */
+/** The lecture to open: a story, else the run on stage with these moments as cues if it has no bookmarks. */
 export interface EmbeddedLectureRequest {
-  readonly chapter: string | null;
+  readonly story: Story | null;
   readonly cue: string | null;
   readonly title: string;
   readonly moments: readonly NamedInstant[];
@@ -44,17 +45,24 @@ export async function prepareEmbeddedLecture(
   ]);
   const saved = request.address === null ? null : parseLectureAddress(request.address);
   const source = request.source === null ? null : (parseLectureAddress(request.source)?.source ?? null);
-  const chapter = source === null ? request.chapter : source.type === 'chapter' ? source.id : null;
-  if (chapter !== null) {
-    const plan = await loadChapterLecturePlan(chapter, texts, saved?.cue ?? request.cue);
-    if (plan !== null) return begin(plan, { type: 'chapter', id: chapter });
+  const { story } = request;
+  const own = story && sourceOf(story);
+  if (story && own && JSON.stringify(source ?? own) === JSON.stringify(own))
+    return begin(await planOfStory(story, texts.language, ''), own);
+  if (source?.type === 'chapter') {
+    const plan = await loadStoryPlan(source.id, texts.language, saved?.cue ?? request.cue);
+    if (plan !== null) return begin(plan, source);
   }
   const given = source?.type === 'own' ? links.decodeRun(source.run) : null;
   const marked = given?.ok ? given.value : markedRun();
   const isSilent = (marked.bookmarks ?? []).every(({ caption, notes }) => caption === '' && notes === '');
   const plan = lecturePlanOfBookmarks(marked, request.title, marks.name);
-  const cues = plan.cues.map((cue) => ({ ...cue, content: { ...cue.content, why: isSilent || cue.content.why } }));
+  const cues = plan.cues.map((cue) => ({ ...cue, explains: isSilent || cue.explains }));
   return begin({ ...plan, cues }, { type: 'own', run: links.encodeRun(marked) });
+
+  function sourceOf({ id, steps }: Story): LectureAddress['source'] {
+    return id === null ? { type: 'own', run: links.encodeRun(steps[0].run) } : { type: 'chapter', id };
+  }
 
   function markedRun(): AnyRun {
     const { run } = store.getState().session;

@@ -2,11 +2,13 @@ import { LECTURE_TEXTS, useTexts } from '../../i18n';
 import { CurrentStateQrCode } from '../qr/CurrentStateQrCode';
 import { QrCode } from '../qr/QrCode';
 import { displayUrl, useLecturerState } from '../sync/lecturer-client';
+import { useToldCue } from './lecture-hooks';
 
 /** A QR code with which the audience can open this instant. In a class they join it, which shows the same. */
 export function LectureQrOverlay() {
   const words = useTexts(LECTURE_TEXTS);
   const room = useLecturerState()?.address;
+  const isForeign = useToldCue().voice?.isForeign;
   const title = room === undefined ? words.qrTitle : words.qrRoom;
   return (
     <div className="slide__qr" role="status" aria-label={title}>
@@ -18,7 +20,7 @@ export function LectureQrOverlay() {
           <p className="slide__room">{displayUrl(room)}</p>
         </div>
       )}
-      <p>{title}</p>
+      {isForeign ? null : <p>{title}</p>}
     </div>
   );
 }

@@ -4,9 +4,8 @@ import { polylinePath } from '../../picture/primitives/polyline';
 import type { StageView } from '../../picture/stage/stage-view';
 import { Button, Icon, IconButton, useSize } from '../../ui';
 import { ChapterFigures } from '../chapter/ChapterFigures';
-import { LazyProtocolComparison, LazyProtocolComparisonResults } from '../chapter/lazy-pictures';
 import { lazyComponent } from '../loading/lazy-component';
-import { SentenceText } from '../steps/SentenceText';
+import { showsStage } from '../steps/step';
 import { pictureOfRun } from '../steps/step-stage';
 import { useAppState } from '../store';
 import { DisabledRulesNote } from '../views/DisabledRulesNote';
@@ -14,16 +13,16 @@ import { LiveStage, type LiveStageProps } from '../views/LiveStage';
 import { CurrentViolationBadge } from '../views/safety/CurrentViolationBadge';
 import { LazyExplanationPane } from '../views/why/LazyExplanationPane';
 import { AskClassButtons, ClassPoll } from './ClassPoll';
+import { CueLines, CueWords } from './CueWords';
 import {
   useCueOfShownCaption,
-  useCurrentCue,
   useIsQuestionOpenOnSlide,
   useLectureSession,
   useLectureState,
-  useSlideContent,
+  useToldCue,
 } from './lecture-hooks';
 import { type PenStroke, type SlidePoint, slidePointUnderPointer } from './overlay-state';
-import { type LectureCue, lectureViewOf } from './plan/lecture-plan';
+import type { LectureCue } from './plan/lecture-plan';
 import { SlideFooter } from './SlideFooter';
 import { TextSlide } from './TextSlide';
 
@@ -71,13 +70,14 @@ export function LectureSlide({ quiet = false }: { readonly quiet?: boolean }) {
 function StepButtons() {
   const { controls } = useLectureSession();
   const { actions } = useTexts(LECTURE_TEXTS);
+  const labels = useToldCue().voice?.labels;
   return (
     <div className="slide__steps">
       <Button icon={<Icon name="previous" />} onClick={controls.back}>
-        {actions.cueBack.label}
+        {labels?.back ?? actions.cueBack.label}
       </Button>
       <Button variant="primary" icon={<Icon name="next" />} onClick={controls.next}>
-        {actions.cueNext.label}
+        {labels?.next ?? actions.cueNext.label}
       </Button>
     </div>
   );
@@ -101,22 +101,17 @@ function EdgeStepButtons() {
 }
 
 function Contents({ quiet }: { readonly quiet: boolean }) {
-  const content = useSlideContent();
   const { plan } = useLectureSession();
-  const { place } = useLectureState();
-  const { cue } = useCurrentCue();
-  const { together } = plan.cues[place.index];
-  const figure = cue?.figure ?? null;
-  const hasFigure = figure !== null && content.captions?.figures !== undefined;
-  const { picture = pictureOfRun(plan.cues[place.index].run), lines } = plan.cues[place.index];
+  const cue = plan.cues[useLectureState().place.index];
+  const { picture = pictureOfRun(cue.run), lines } = cue;
   // Rows need the width, unless there are options to choose from.
   const isWide = picture.arrangement === 'rows' && picture.words === undefined && lines === undefined;
-  const isWhole = hasFigure || isWide || together !== undefined;
-  if (plan.cues[place.index].heading !== undefined) {
+  const isWhole = isWide || !showsStage(cue);
+  if (cue.heading !== undefined) {
     return (
       <Overlays quiet={quiet}>
         <div className="slide__body" aria-live={quiet ? undefined : 'polite'}>
-          <TextSlide cue={plan.cues[place.index]} />
+          <TextSlide cue={cue} />
         </div>
         <SlideFooter quiet={quiet} />
       </Overlays>
@@ -124,21 +119,13 @@ function Contents({ quiet }: { readonly quiet: boolean }) {
   }
   return (
     <Overlays quiet={quiet}>
-      <div className={`slide__body${isWhole ? ' has-figure' : ''}`}>
-        {together !== undefined ? (
-          <div className="slide__figure">
-            {together.verdicts === null ? (
-              <LazyProtocolComparison {...together} singleRow />
-            ) : (
-              <LazyProtocolComparisonResults {...together.verdicts} />
-            )}
-          </div>
-        ) : figure !== null && figure.type !== 'verdicts' && content.captions?.figures !== undefined ? (
-          <div className="slide__figure">
-            <ChapterFigures figure={figure} words={content.captions.figures} />
-          </div>
-        ) : (
+      <div className={`slide__body${isWhole ? ' has-figure' : ''}`} lang={cue.voice?.language}>
+        {showsStage(cue) ? (
           <SlideStage />
+        ) : (
+          <div className="slide__figure">
+            <ChapterFigures step={cue} singleRow />
+          </div>
         )}
         <Caption quiet={quiet} />
       </div>
@@ -149,16 +136,24 @@ function Contents({ quiet }: { readonly quiet: boolean }) {
 
 /** The caption of the current cue, dimmed once the run has moved on. Improvised runs get an automatic explanation. */
 function Caption({ quiet }: { readonly quiet: boolean }) {
-  const content = useSlideContent();
+  const { explains } = useToldCue();
   const { improvised } = useLectureState();
   const { cue, isPast } = useCueOfShownCaption();
-  const caption = cue?.caption ?? '';
-  const isWhy = content.why || improvised;
+  const isWhy = explains || improvised;
   const isAtTable = useAppState(({ session, playback }) => session.run.text !== undefined && playback.time === 0);
+  const choices =
+    cue?.poll === undefined ? (
+      <CueLines lines={cue?.lines} />
+    ) : (
+      <>
+        <ClassPoll poll={cue.poll} lines={cue.lines ?? []} isRevealed={cue.isQuestion !== true} />
+        {quiet || !cue.isQuestion ? null : <AskClassButtons key={cue.id} poll={cue.poll} />}
+      </>
+    );
   return (
     <div
       className={`slide__caption${isPast && !isWhy ? ' is-past' : ''}`}
-      data-length={isWhy ? 'long' : lengthOf([caption, ...(cue?.lines ?? [])].join(' '))}
+      data-length={isWhy ? 'long' : lengthOf([cue?.sentence.text, cue?.asks?.text, ...(cue?.lines ?? [])].join(' '))}
       aria-live={quiet ? undefined : 'polite'}
     >
       {improvised && isAtTable ? (
@@ -166,20 +161,9 @@ function Caption({ quiet }: { readonly quiet: boolean }) {
       ) : isWhy ? (
         <LazyExplanationPane brief namesSituation />
       ) : (
-        <p>{cue?.sentence ? <SentenceText sentence={cue.sentence} target="_blank" /> : caption}</p>
+        cue && <CueWords cue={cue}>{choices}</CueWords>
       )}
-      {cue?.lines === undefined || improvised ? null : cue.poll !== undefined ? (
-        <>
-          <ClassPoll poll={cue.poll} lines={cue.lines} isRevealed={cue.isQuestion !== true} />
-          {quiet || !cue.isQuestion ? null : <AskClassButtons key={cue.id} poll={cue.poll} />}
-        </>
-      ) : (
-        <ul className="slide__lines">
-          {cue.lines.map((line) => (
-            <li key={line}>{line}</li>
-          ))}
-        </ul>
-      )}
+      {explains && !improvised ? choices : null}
     </div>
   );
 }
@@ -196,24 +180,23 @@ function SlideStage() {
   const box = useRef<HTMLDivElement>(null);
   const { show, side, improvised } = useLectureState();
   const { player } = useLectureSession();
-  const content = useSlideContent();
+  const { showsFaults, voice } = useToldCue();
   const { isPast } = useCueOfShownCaption();
   const isAsking = useIsQuestionOpenOnSlide();
   const transform = useFocusTransform(box, show.focus);
   const Stage = useAppState(({ session }) => session.run.text !== undefined) ? WhatIfStage : LiveStage<LectureCue>;
   const viewAt = (cue: LectureCue): Partial<StageView> => ({
-    ...lectureViewOf(cue),
-    isQuestion: isAsking,
+    ...(!isAsking && { isQuestion: false }),
     ...((improvised || side !== 0) && { notes: undefined }),
     ...((improvised || isPast) && { subject: undefined }),
     ...(improvised && { without: cue.picture?.without?.filter((part) => part === 'logs' || part === 'values') }),
   });
   return (
     <section className="slide__stage" aria-label={texts.app.regions.stage}>
-      {content.faults ? (
+      {showsFaults ? (
         <div className="slide__faults">
-          <DisabledRulesNote className="slide__off" />
-          <CurrentViolationBadge brief />
+          <DisabledRulesNote className="slide__off" voice={voice} />
+          {voice?.isForeign ? null : <CurrentViolationBadge brief />}
         </div>
       ) : null}
       <div ref={box} className="slide__zoom" style={{ transform }}>

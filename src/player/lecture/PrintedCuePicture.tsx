@@ -4,16 +4,17 @@ import { protocolIdOf } from '../../engine/protocols/kit-registry';
 import { useTexts } from '../../i18n';
 import { StageDrawing, type StageProps } from '../../picture/stage/Stage';
 import { ChapterFigures } from '../chapter/ChapterFigures';
-import type { StepMotion } from '../steps/step';
-import { groupTracesOf, stageMoveOf, traceOfStep, viewOfStep } from '../steps/step-stage';
+import { type StepMotion, showsStage } from '../steps/step';
+import { stageMoveOf, stillOfStep } from '../steps/step-stage';
+import { violationAt } from '../steps/violation-at';
 import { ProtocolTextsProvider } from '../texts/ProtocolTextsProvider';
-import { type LectureCue, lectureViewOf } from './plan/lecture-plan';
+import type { LectureCue } from './plan/lecture-plan';
 
 // These suspend the whole picture, unlike those of a chapter: a slide is photographed when nothing is pending.
-const Comparison = lazy(async () => ({
+const Runs = lazy(async () => ({
   default: (await import('../chapter/side-by-side/ProtocolComparison')).ProtocolComparison,
 }));
-const Verdicts = lazy(async () => ({
+const Results = lazy(async () => ({
   default: (await import('../chapter/side-by-side/ProtocolComparisonResults')).ProtocolComparisonResults,
 }));
 
@@ -39,31 +40,28 @@ export const PrintedCuePicture = (props: PrintedCuePictureProps) => (
 
 function Picture({ cue, still, width = WIDTH }: PrintedCuePictureProps) {
   const { stage } = useTexts();
-  const { content, figure, together } = cue;
-  const { captions } = content;
-  if (cue.heading !== undefined) return cue.heading && cue.caption ? <h2>{cue.heading}</h2> : null;
-  if (together !== undefined) {
+  if (cue.heading !== undefined) return cue.heading && cue.sentence.text ? <h2>{cue.heading}</h2> : null;
+  if (!showsStage(cue)) {
     return (
-      <div className="handout__figure" inert>
-        {together.verdicts === null ? (
-          <Comparison {...together} singleRow at={cue.time} />
-        ) : (
-          <Verdicts {...together.verdicts} />
-        )}
+      <div className="handout__figure" inert={cue.together !== undefined}>
+        <ChapterFigures step={cue} comparisons={{ Runs, Results }} singleRow at={cue.time} />
       </div>
     );
   }
-  if (figure !== null && figure.type !== 'verdicts' && captions?.figures !== undefined) {
-    return (
-      <div className="handout__figure">
-        <ChapterFigures figure={figure} words={captions.figures} />
-      </div>
-    );
-  }
+  const broken = cue.showsFaults && cue.voice ? violationAt(still.trace, still.time) : null;
   const scale = width / STAGE.width;
   return (
     <div className="handout__picture" aria-hidden="true" inert>
-      <StageDrawing {...still} texts={stage} size={{ width, height: Math.round(STAGE.height * scale) }} scale={scale} />
+      <StageDrawing
+        {...still}
+        broken={broken}
+        texts={stage}
+        size={{ width, height: Math.round(STAGE.height * scale) }}
+        scale={scale}
+      />
+      {cue.showsFaults && cue.run.config.options.off.length > 0 && (
+        <span className="handout__off">{cue.voice?.labels['rule-off'] ?? stage.labels['rule-off']}</span>
+      )}
     </div>
   );
 }
@@ -77,16 +75,6 @@ export function stillOfCue(
   cues: readonly LectureCue[],
   motion?: StepMotion<LectureCue> | null,
 ): CueStill {
-  const viewOf = (one: LectureCue) => ({ ...viewOfStep(one, cues), ...lectureViewOf(one) });
-  const trace = traceOfStep(motion?.to ?? cue);
-  const groups = groupTracesOf(cue);
-  if (!motion) return { trace, groups, time: cue.time, view: viewOf(cue) };
-  const move = stageMoveOf(motion, cues, trace);
-  return {
-    trace,
-    groups,
-    time: cue.time,
-    view: viewOf(motion.to),
-    move: { ...move, from: { ...move.from, view: viewOf(motion.from) } },
-  };
+  const still = { ...stillOfStep(motion?.to ?? cue, cues), time: cue.time };
+  return { ...still, move: motion && stageMoveOf(motion, cues, still.trace) };
 }

@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef } from 'react';
 import { DEFAULT_PROTOCOL } from '../../engine/protocols/default-protocol';
 import { LECTURE_TEXTS, useTexts } from '../../i18n';
 import { useAppState, useAppStore } from '../store';
-import { useCurrentCue, useLecturePermissions, useLectureSession, useLectureState } from './lecture-hooks';
+import { useCurrentCue, useLecturePermissions, useLectureSession, useLectureState, useToldCue } from './lecture-hooks';
 import { countLectureSteps } from './plan/lecture-plan';
 
 /** The footer of a slide: the cues on a timeline, the controls, and the progress of the lecture. */
@@ -15,16 +15,18 @@ export function SlideFooter({ quiet }: { readonly quiet: boolean }) {
   const names: Readonly<Record<string, string>> = useTexts().app.header.protocols;
   const name = names[protocol];
   const isNamed = protocol === DEFAULT_PROTOCOL || name === undefined || plan.title.includes(name);
+  const isForeign = useToldCue().voice?.isForeign;
+  const [number, count] = [plan.cues.slice(0, reached), plan.cues].map(countLectureSteps);
   return (
     <footer className="slide__foot">
       <Line />
       <div className="slide__row">
-        {quiet ? null : <Keys />}
+        {quiet || isForeign ? null : <Keys />}
         <p className="slide__step">
           {improvised ? <em>{words.improvised}</em> : null}
           {isNamed ? null : <span>{name}</span>}
           <span>{plan.title}</span>
-          <strong>{words.step(countLectureSteps(plan.cues.slice(0, reached)), countLectureSteps(plan.cues))}</strong>
+          <strong>{isForeign ? `${number} / ${count}` : words.step(number, count)}</strong>
         </p>
       </div>
     </footer>

@@ -1,12 +1,17 @@
 import './text-slide.css';
+import { SentenceText } from '../steps/SentenceText';
 import type { LectureCue } from './plan/lecture-plan';
 
 /** A slide without a cluster. It takes the size of its letters from its place. */
-export function TextSlide({ cue: { heading, caption } }: { readonly cue: LectureCue }) {
+export function TextSlide({ cue: { heading, sentence } }: { readonly cue: LectureCue }) {
   return (
     <div className="text-slide">
       {heading ? <h2>{heading}</h2> : null}
-      {caption ? <p>{caption}</p> : null}
+      {sentence.text ? (
+        <p>
+          <SentenceText sentence={sentence} target="_blank" />
+        </p>
+      ) : null}
     </div>
   );
 }

@@ -1,7 +1,7 @@
 /** "What if S2 had one more entry?": in a scenario's lecture, a click on a log changes it, and the slide answers. */
 import { useMemo } from 'react';
 import { candidatesOf, tableOfFrame } from '../../engine/log-questions';
-import { compileScenario, type LogTable, parseScenario, printTable } from '../../engine/scenario-text';
+import { compileScenario, type LogTable, parseLesson, printTable } from '../../engine/scenario-text';
 import { frameAt } from '../../engine/trace/frame-at';
 import { ANSWER_TEXTS, EXAMPLE_TEXTS, useTexts } from '../../i18n';
 import { withoutUsualTerms } from '../example/table-edits';
@@ -19,8 +19,8 @@ function usePausedTable(): LogTable | null {
   return useMemo(() => {
     const table = time === null ? '' : tableOfFrame(frameAt(trace, time));
     if (typeof table === 'string') return null;
-    const typed = time === 0 ? parseScenario(run.text ?? '') : null;
-    return typed?.ok ? typed.value.table : withoutUsualTerms(table);
+    const typed = time === 0 ? parseLesson(run.text ?? '') : null;
+    return typed?.ok && typed.value.scenes.length === 1 ? typed.value.scenes[0].table : withoutUsualTerms(table);
   }, [run, trace, time]);
 }
 

@@ -4,7 +4,7 @@ import { type ActivePollQuestion, LOOK_MAX, OWN_POLL_LIMITS, type OwnPollWording
 import { type LecturerState, sendPhoneDisplayState, useLecturerState } from '../sync/lecturer-client';
 import type { LectureSession } from './lecture-session';
 import type { LectureOverlayState } from './overlay-state';
-import { type ProjectedRunState, writeLook } from './phone-mirroring';
+import { type ProjectedRunState, projectionOf, writeLook } from './phone-mirroring';
 import type { ClassPollQuestion } from './poll';
 
 /** What the class has been asked, and its votes so far: by phone, or else by hand. */
@@ -69,7 +69,12 @@ export function usePollRemoteControl(session: LectureSession): void {
       const cue = session.plan.cues[place.index];
       const { poll, isQuestion } = cue;
       if (poll === undefined || !isQuestion) return false;
-      const { asked, rounds, ask, close } = classPollStateOf(poll, cue, desk, show.hands);
+      const { asked, rounds, ask, close } = classPollStateOf(
+        poll,
+        projectionOf(cue, session.plan.cues),
+        desk,
+        show.hands,
+      );
       const isAtQuestion = side === 0 && place.goal === null && !improvised;
       if (asked?.isOpen) close(false);
       else if (isAtQuestion && asked === null && rounds.length === 0) ask();

@@ -4,7 +4,7 @@ import { toggleFullScreen } from '../layout/full-screen';
 import { lectureCommandForKey, useAppStore } from '../store';
 import { uiCommandContextOf } from '../store/commands/command-hooks';
 import type { LectureSession, LectureState } from './lecture-session';
-import type { LectureCue, SlideContent } from './plan/lecture-plan';
+import type { LectureCue } from './plan/lecture-plan';
 
 const SessionContext = createContext<LectureSession | null>(null);
 
@@ -55,11 +55,11 @@ export function useCueOfShownCaption(): Pick<CurrentCue, 'cue' | 'isPast'> {
   return announced === null ? current : { cue: announced, isPast: false };
 }
 
-/** What the slide shows beside the caption. */
-export function useSlideContent(): SlideContent {
+/** The cue that the slide is about, even before its instant. */
+export function useToldCue(): LectureCue {
   const { plan } = useLectureSession();
   const { place } = useLectureState();
-  return (useAnnouncedCue() ?? plan.cues[place.index]).content;
+  return useAnnouncedCue() ?? plan.cues[place.index];
 }
 
 const always = () => true;

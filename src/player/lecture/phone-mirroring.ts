@@ -2,25 +2,50 @@
 import { useEffect } from 'react';
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import { type AnyRun, type Microseconds, withBookmarks } from '../../engine/sim';
+import type { StageView } from '../../picture/stage/stage-view';
 import { loadedLinkCodec, preloadForAddress } from '../loading/preload-for-address';
+import { stageWordingOf } from '../steps/lesson-voice';
+import type { Step } from '../steps/step';
+import { viewOfStep } from '../steps/step-stage';
 import { type AppStore, importLinkCodec, useAppStore } from '../store';
-import type { PhoneDisplayState } from '../sync/class-messages';
+import { LOOK_MAX, type PhoneDisplayState } from '../sync/class-messages';
 import { sendPhoneDisplayState, useLecturerState } from '../sync/lecturer-client';
-import type { LectureCue } from './plan/lecture-plan';
+import { useLectureSession, useLectureState, useToldCue } from './lecture-hooks';
 
 /** How often phones are updated while the projector plays, in milliseconds. */
 export const PHONE_UPDATE_INTERVAL_MS = 1000;
 
-/** The run and instant on the projector. */
+/** What a phone shows of a step. It gets neither notes nor answers. */
+export interface ProjectedStep extends Pick<Step, 'sentence' | 'voice'> {
+  readonly view: StageView;
+}
+
+/** What is on the projector. */
 export interface ProjectedRunState {
   readonly run: AnyRun;
   readonly time: Microseconds;
+  /** Absent while the lecturer improvises. */
+  readonly step?: ProjectedStep;
 }
 
-/** Without the notes of the lecturer. */
-export async function writeLook({ run, time }: ProjectedRunState): Promise<string> {
+export const projectionOf = (step: Step, steps: readonly Step[]): ProjectedRunState => ({
+  run: step.run,
+  time: step.time,
+  step: { sentence: step.sentence, voice: step.voice, view: viewOfStep(step, steps) },
+});
+
+export async function writeLook({ run, time, step }: ProjectedRunState): Promise<string> {
   const { encodeRun } = await importLinkCodec();
-  return `#run=${encodeRun(withBookmarks(run, []))}&t=${formatLinkTime(time)}`;
+  const look = `#run=${encodeRun({ ...withBookmarks(run, []), text: undefined })}&t=${formatLinkTime(time)}`;
+  const whole = step === undefined ? look : `${look}&${new URLSearchParams({ step: JSON.stringify(step) })}`;
+  return whole.length <= LOOK_MAX ? whole : look;
+}
+
+/** Only the lecturer's key can send a step. The words of the picture are a function, which JSON has dropped. */
+function parseStep(json: string | null): ProjectedStep | undefined {
+  if (json === null) return undefined;
+  const step: ProjectedStep = JSON.parse(json);
+  return { ...step, view: { ...step.view, wording: step.voice && stageWordingOf(step.voice) } };
 }
 
 /** Null if it cannot be read. */
@@ -28,17 +53,22 @@ export async function parseProjectedRunState(address: string): Promise<Projected
   if (!(await preloadForAddress(address))) return null;
   const fields = new URLSearchParams(address.slice(1));
   const run = loadedLinkCodec()?.decodeRun(fields.get('run') ?? '');
-  return run?.ok ? { run: run.value, time: Math.round(Number(fields.get('t')) * 1000) } : null;
+  const time = Math.round(Number(fields.get('t')) * 1000);
+  return run?.ok ? { run: run.value, time, step: parseStep(fields.get('step')) } : null;
 }
 
 /** Shows the stage on all phones, now and whenever it changes. Returns how to end that. */
-export function mirrorToPhones(store: AppStore, steering: Omit<PhoneDisplayState, 'look'>): () => void {
+export function mirrorToPhones(
+  store: AppStore,
+  steering: Omit<PhoneDisplayState, 'look'>,
+  step?: ProjectedStep,
+): () => void {
   let later: ReturnType<typeof setTimeout> | null = null;
   let isOver = false;
   let told = '';
   const tell = async () => {
     later = null;
-    const look = await writeLook({ run: store.getState().session.run, time: store.time() });
+    const look = await writeLook({ run: store.getState().session.run, time: store.time(), step });
     if (isOver || look === told) return;
     await sendPhoneDisplayState({ ...steering, look });
     told = look;
@@ -60,17 +90,22 @@ export function mirrorToPhones(store: AppStore, steering: Omit<PhoneDisplayState
  *
  * @param leads whether they follow this window; the presenter's shows the same
  */
-export function usePhoneMirroring({ poll, isQuestion, heading }: LectureCue, leads: boolean): void {
+export function usePhoneMirroring(leads: boolean): void {
+  const { cues } = useLectureSession().plan;
+  const { improvised } = useLectureState();
+  const cue = useToldCue();
+  const { poll, picture, heading } = cue;
   const store = useAppStore();
   const desk = useLecturerState();
   const hasClass = leads && desk?.outage === null;
   const isAsked = poll !== undefined && desk?.steering.question?.id === poll.question;
-  const showsRun = !isQuestion && heading === undefined;
+  const showsRun = !picture?.isQuestion && heading === undefined;
   useEffect(() => {
     if (!hasClass || isAsked) return undefined;
-    if (showsRun) return mirrorToPhones(store, { question: null });
+    const step = improvised ? undefined : projectionOf(cue, cues).step;
+    if (showsRun) return mirrorToPhones(store, { question: null }, step);
     // The run would give the answer away, or is not on the projector.
     sendPhoneDisplayState({ question: null, look: null }).catch(() => undefined);
     return undefined;
-  }, [store, hasClass, isAsked, showsRun]);
+  }, [store, hasClass, isAsked, showsRun, improvised, cue, cues]);
 }

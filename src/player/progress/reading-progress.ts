@@ -1,5 +1,6 @@
 /** Where the reader stopped in each chapter, kept in localStorage if available. Never throws. */
 import { findChapter } from '../../lessons/chapters/catalogue';
+import { TOURS } from '../../lessons/tours/catalogue';
 import { browserStorage } from '../store/browser-storage';
 import { READING_KEY as KEY } from '../store/stored-keys';
 
@@ -36,6 +37,7 @@ function isPlace(place: unknown): place is ReadingPosition {
 
 /** The former last steps of chapters that have grown since, so that they still count as read. */
 const EARLIER_ENDS: Readonly<Record<string, string>> = {
+  tour: 'end',
   'replicated-state': 'answer',
   majorities: 'odd',
   'log-replication': 'round',
@@ -53,7 +55,7 @@ const EARLIER_ENDS: Readonly<Record<string, string>> = {
 /** Whether this place is the end of its chapter. */
 export function isLastChapterStep(chapter: string, place: ReadingPosition | undefined): boolean {
   if (place === undefined) return false;
-  const steps = findChapter(chapter)?.steps ?? Number.POSITIVE_INFINITY;
+  const steps = (findChapter(chapter) ?? TOURS.find(({ id }) => id === chapter))?.steps ?? Number.POSITIVE_INFINITY;
   return place.step >= steps || place.cue === EARLIER_ENDS[chapter];
 }
 

@@ -48,7 +48,10 @@ export function StepProgress({ titles, index, onGo }: StepProgressProps) {
               <i key={step} className={step <= index ? 'is-seen' : undefined} />
             ))}
           </div>
-          <p>{titles[first]}</p>
+          <p>
+            {titles[first]}
+            {first === current && <span dir="ltr">{`${index + 1} / ${titles.length}`}</span>}
+          </p>
         </div>
       ))}
     </div>

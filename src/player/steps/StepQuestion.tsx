@@ -1,16 +1,17 @@
 /** The question of a step: the reader chooses, and then the run decides. */
 import './step-question.css';
 import { useState, useSyncExternalStore } from 'react';
-import type { QuestionOption } from '../../engine/scenario-text';
+import type { QuestionOption, Sentence } from '../../engine/scenario-text';
 import { STEP_QUESTION_TEXTS, useTexts } from '../../i18n';
 import { Button, Icon, UnstyledButton } from '../../ui';
 import { SentenceText } from './SentenceText';
-import { rightChoicesOf, type Step } from './step';
+import { rightChoicesOf, type Step, type Voice } from './step';
 import type { StepPlayer } from './step-player';
 
 interface QuestionOptionsProps {
   /** The question, for screen readers. */
-  readonly label: string;
+  readonly label: Sentence;
+  readonly voice?: Voice;
   /** The question is no longer the sentence above, so it is shown. */
   readonly repeatsLabel?: boolean;
   readonly options: readonly QuestionOption[];
@@ -24,9 +25,11 @@ interface QuestionOptionsProps {
   readonly onChoose: ((chosen: readonly number[]) => void) | null;
 }
 
+const SIGNS = { right: '✓', wrong: '✕', confirm: '✓', several: '☑ ☑', rightOption: '✓' };
+
 export function QuestionOptions(props: QuestionOptionsProps) {
-  const { label, repeatsLabel = false, options, chosen, isMultiple, isRevealed, onChoose } = props;
-  const words = useTexts(STEP_QUESTION_TEXTS);
+  const { label, voice, repeatsLabel = false, options, chosen, isMultiple, isRevealed, onChoose } = props;
+  const words = { ...useTexts(STEP_QUESTION_TEXTS), ...(voice?.isForeign && SIGNS), ...voice?.labels };
   const [draft, setDraft] = useState<readonly number[] | null>(null);
   const marked = (onChoose && draft) ?? chosen;
   const right = isRevealed ? rightChoicesOf(options) : [];
@@ -40,8 +43,12 @@ export function QuestionOptions(props: QuestionOptionsProps) {
   };
   const isJudged = right.length > 0 && chosen.length > 0;
   return (
-    <fieldset className="step-question wrap" aria-label={label}>
-      {repeatsLabel ? <p>{label}</p> : null}
+    <fieldset className="step-question wrap" aria-label={label.text} lang={voice?.language}>
+      {repeatsLabel ? (
+        <p>
+          <SentenceText sentence={label} target="_blank" />
+        </p>
+      ) : null}
       {options.map((option, i) => {
         const isWrong = right.length > 0 && !option.correct && chosen.includes(i);
         return (
@@ -74,42 +81,42 @@ export function QuestionOptions(props: QuestionOptionsProps) {
   );
 }
 
-/** It asks nothing without options. */
-export type Question = Pick<Step, 'caption' | 'options'>;
-
 interface StepQuestionProps {
   readonly player: StepPlayer;
-  /** One for each step, where the question is not the step's sentence. */
-  readonly questions?: readonly Question[];
+  /** The options are about to be disabled, and lose the focus. */
+  readonly onAnswered?: () => void;
 }
 
 /**
  * Stands below the sentence of any player. At a step that asks, it offers the options, and a choice plays on; at the step
  * after it, it marks the answer. Next skips the question.
  */
-export function StepQuestion({ player, questions = player.steps }: StepQuestionProps) {
+export function StepQuestion({ player, onAnswered }: StepQuestionProps) {
   const { index, goal } = useSyncExternalStore(player.subscribe, player.position, player.position);
   const [choices, setChoices] = useState<ReadonlyMap<Step, readonly number[]>>(new Map());
-  const asked = questions[index].options ? index : index - 1;
-  const { caption = '', options } = questions[asked] ?? {};
-  if (!options || (goal !== null && goal > asked + 1)) return null;
-  const step = player.steps[asked];
+  const { steps } = player;
+  const asked = steps[index].question ? index : index - 1;
+  const step = steps[asked];
+  if (!step?.question || (goal !== null && goal > asked + 1)) return null;
+  const { sentence = step.sentence, options } = step.question;
   const chosen = choices.get(step) ?? [];
   const isLeft = (goal ?? index) !== asked;
-  const isAside = questions !== player.steps;
+  const isAside = sentence !== step.sentence;
   if (isAside && isLeft && (chosen.length === 0 || (goal ?? index) < asked)) return null;
-  const following = questions[asked + 1];
-  const runDecides = following !== undefined && !following.options;
+  const following = steps[asked + 1];
+  const runDecides = following !== undefined && !following.question;
   const isRevealed = runDecides ? index > asked : chosen.length > 0;
   const choose = (choice: readonly number[]) => {
     setChoices(new Map(choices).set(step, choice));
     if (runDecides) player.next();
+    onAnswered?.();
   };
   return (
     <QuestionOptions
       key={step.id}
       {...{ options, chosen, isRevealed }}
-      label={caption}
+      label={sentence}
+      voice={step.voice}
       repeatsLabel={isAside || isLeft}
       isMultiple={rightChoicesOf(options).length > 1}
       onChoose={isRevealed || goal !== null ? null : choose}

@@ -1,6 +1,6 @@
 import type { AnyRun } from '../../engine/sim';
 import type { AppStore } from '../store';
-import type { Step } from './step';
+import { plainSentence, type Step } from './step';
 import { createStepPlayer, type StepPlayer } from './step-player';
 import { storePlayback } from './store-playback';
 
@@ -10,7 +10,7 @@ export const stepsOfBookmarks = (run: AnyRun): readonly Step[] =>
     id: String(i + 1),
     run,
     time: at,
-    caption,
+    sentence: plainSentence(caption),
   }));
 
 /** Goes through bookmarks of the run on stage, from wherever the play head is. */

@@ -26,6 +26,8 @@ export interface StepPlayer<S extends Step = Step> {
   follow(position: StepPosition): void;
   /** Takes the position of another player on the same playback, which does the moving. */
   mirror(position: StepPosition): void;
+  /** Puts the same steps in other words, and stays where it is. */
+  retell(steps: readonly S[]): void;
   /** Reads the play head. Each frame does that by itself. */
   look(): void;
   dispose(): void;
@@ -45,9 +47,10 @@ export const toldStepIndex = ({ index, goal }: StepPosition): number => goal ?? 
 
 export function createStepPlayer<S extends Step>(
   playback: StepPlayback,
-  steps: readonly S[],
+  firstTold: readonly S[],
   { first = 0, tracksPlayhead = false, drivesPlayback = () => true }: StepPlayerOptions = {},
 ): StepPlayer<S> {
+  let steps = firstTold;
   const onPosition = new Set<(isOwn: boolean) => void>();
   const onProgress = new Set<() => void>();
   if (first !== null) playback.show(steps[first]);
@@ -162,7 +165,18 @@ export function createStepPlayer<S extends Step>(
   });
 
   return {
-    steps,
+    get steps() {
+      return steps;
+    },
+    retell: (next) => {
+      if (next === steps) return;
+      const told = toldStepIndex(position);
+      // A lesson in another language writes other words.
+      const changesRun = playback.isOnStage(steps[told].run) && next[told]?.run !== steps[told].run;
+      steps = next;
+      if (changesRun || move !== null) arrive(within(told));
+      else set(limited(position), false);
+    },
     position: () => position,
     subscribe: (listener) => add(onPosition, listener),
     progress: { getSnapshot: () => progress, subscribe: (listener) => add(onProgress, listener) },

@@ -1,7 +1,9 @@
-/** What chapters, lectures and bookmarks have in common, and what it takes to play them. */
-import type { QuestionOption } from '../../engine/scenario-text';
+/** The value that every outlet receives: page, embed, lecture, phones, slides, handout, film and figure. */
+import type { Lesson, QuestionOption, Sentence, StepDetails } from '../../engine/scenario-text';
 import type { AnyRun, Microseconds } from '../../engine/sim';
 import type { StepSubject } from '../../engine/trace/step-subject';
+import type { ChapterCaptions, FigureTexts } from '../../i18n';
+import type { Chapter, CueFigure, CuePosition, SideBySideRun } from '../../lessons/chapters';
 import type { StageSelectionTarget } from '../../picture/stage/decision-to-show';
 import type { StageView } from '../../picture/stage/stage-view';
 import type { AnimationClock } from '../store/playback/animation-clock';
@@ -12,15 +14,48 @@ export interface StepPicture extends Omit<StageView, 'subject' | 'entries'> {
   readonly isChosen?: boolean;
 }
 
-export interface Step {
+export interface StepQuestion {
+  /** Asked below the step's sentence. Without it, that sentence is the question. */
+  readonly sentence?: Sentence;
+  readonly options: readonly QuestionOption[];
+}
+
+/** The language of a lesson, and its author's words for ours. */
+export interface Voice {
+  readonly language?: string;
+  readonly labels: Lesson['labels'];
+  /** We have no texts in that language, so the audience sees only labels and signs. */
+  readonly isForeign: boolean;
+}
+
+export type StepFigure =
+  | (Exclude<CueFigure, { type: 'verdicts' }> & { readonly words: FigureTexts })
+  | {
+      readonly type: 'verdicts';
+      readonly chapter: Chapter;
+      readonly positions: readonly CuePosition[];
+      readonly captions: ChapterCaptions;
+    };
+
+export interface Step extends Pick<StepDetails, 'part' | 'invites' | 'next' | 'chapter'> {
   /** Identifies the step in addresses. */
   readonly id: string;
   readonly run: AnyRun;
   readonly time: Microseconds;
-  /** The sentence. A chapter has its sentences in each language, under `id`. */
-  readonly caption?: string;
-  /** The step asks, and these are the answers to choose from; see `StepQuestion`. */
-  readonly options?: readonly QuestionOption[] | null;
+  /** Empty if the step says nothing. */
+  readonly sentence: Sentence;
+  /** The next step answers it. */
+  readonly question?: StepQuestion;
+  /** For the lecturer. */
+  readonly notes?: string;
+  readonly voice?: Voice;
+  /** The reader may type a word in place of this one. */
+  readonly usualWord?: string;
+  /** Where the paper says it, and the id of the answer that has the details. */
+  readonly source?: { readonly section: string; readonly text: string; readonly details?: string };
+  /** What to try after taking over, and the id of the step that is taken over for it, if it is another. */
+  readonly tryIt?: string;
+  readonly tryAt?: string;
   /** What the sentence is about. */
   readonly about?: StepSubject;
   /** How the stage shows it; by default in rows, with everything. */
@@ -32,8 +67,38 @@ export interface Step {
   /** What to select at this step. */
   readonly point?: () => StageSelectionTarget | null;
   /** Shown in place of the cluster. Nothing is played to or from it. */
-  readonly figure?: object | null;
+  readonly figure?: StepFigure;
+  /** Runs of several protocols, side by side in place of `run`, with a caption for each protocol. */
+  readonly together?: {
+    readonly runs: readonly SideBySideRun[];
+    readonly each: Readonly<Record<string, string>>;
+    /** Clients may be waiting before the first step. */
+    readonly from?: Microseconds;
+  };
 }
+
+/** A tour, a chapter or a typed lesson, in one language. */
+export interface Story {
+  /** Null for a typed lesson. */
+  readonly id: string | null;
+  readonly title: string;
+  readonly steps: readonly Step[];
+  /** Absent for a chapter, which is code. */
+  readonly lesson?: {
+    readonly text: string;
+    stepsWith(word: string): readonly Step[];
+    /** Frees a run of what only its story needs, for a reader who takes it over. */
+    release(run: AnyRun, time: Microseconds): AnyRun;
+  };
+}
+
+export const plainSentence = (text: string): Sentence => ({ text, spans: text === '' ? [] : [{ text }] });
+
+export const SILENCE = plainSentence('');
+
+/** The steps with the reader's word. Empty: the usual one. */
+export const stepsWithWord = ({ steps, lesson }: Story, word: string): readonly Step[] =>
+  lesson === undefined || word.trim() === '' ? steps : lesson.stepsWith(word.trim());
 
 export interface StepPosition {
   /** The step that was reached last. */
@@ -94,3 +159,5 @@ export function stepIndexAt(steps: readonly Step[], index: number, time: Microse
 
 export const rightChoicesOf = (options: readonly QuestionOption[]): readonly number[] =>
   options.flatMap(({ correct }, i) => (correct ? i : []));
+
+export const showsStage = ({ figure, together }: Step): boolean => figure === undefined && together === undefined;

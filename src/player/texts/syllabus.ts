@@ -1,6 +1,7 @@
 /** All chapters in the order in which they are read. */
 import type { ChapterListTexts } from '../../i18n';
-import { CHAPTERS, type ChapterCatalogueEntry, TOUR } from '../../lessons/chapters/catalogue';
+import { CHAPTERS, type ChapterCatalogueEntry } from '../../lessons/chapters/catalogue';
+import { isTour, TOURS } from '../../lessons/tours/catalogue';
 
 /** Retired chapters, each with its replacement. Their links still work, but they are not listed. */
 const REPLACED: Readonly<Record<string, string>> = { 'where-raft-stands': 'two-phase-commit' };
@@ -10,7 +11,7 @@ export type SyllabusChapter = Pick<ChapterCatalogueEntry, 'id' | 'steps' | 'toge
 export const CHAPTER_SYLLABUS: readonly SyllabusChapter[] = CHAPTERS.filter(({ id }) => !(id in REPLACED));
 
 /** All that can be presented or embedded. */
-export const TOUR_AND_CHAPTERS: readonly SyllabusChapter[] = [TOUR, ...CHAPTER_SYLLABUS];
+export const TOUR_AND_CHAPTERS: readonly SyllabusChapter[] = [...TOURS, ...CHAPTER_SYLLABUS];
 
 /** What everybody needs of Raft: the chapters up to network partitions. */
 export const CORE_CHAPTERS: readonly SyllabusChapter[] = CHAPTER_SYLLABUS.slice(
@@ -25,17 +26,22 @@ const SECONDS_A_STEP = 25;
 
 export const readingMinutesOf = ({ steps }: SyllabusChapter): number => Math.ceil((steps * SECONDS_A_STEP) / 60);
 
-/** The chapter after this one, or null. */
+function neighbourOf(id: string, by: -1 | 1): string | undefined {
+  const all = isTour(id) ? TOURS : CHAPTER_SYLLABUS;
+  return all[all.findIndex((one) => one.id === id) + by]?.id;
+}
+
+/** The chapter after a chapter, or the tour after a tour, or null. */
 export function nextChapterOf(id: string): string | null {
   if (id in REPLACED) return REPLACED[id];
-  return CHAPTER_SYLLABUS[CHAPTER_SYLLABUS.findIndex((chapter) => chapter.id === id) + 1]?.id ?? null;
+  return neighbourOf(id, 1) ?? null;
 }
 
 /** What comes before and after this chapter in a lecture. */
 export function adjacentChapters(id: string, contents: ChapterListTexts) {
   const next = nextChapterOf(id);
   return {
-    before: CHAPTER_SYLLABUS[CHAPTER_SYLLABUS.findIndex((chapter) => chapter.id === id) - 1]?.id,
+    before: neighbourOf(id, -1),
     next: next === null ? undefined : { id: next, title: contents[next].title },
   };
 }

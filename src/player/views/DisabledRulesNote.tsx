@@ -1,4 +1,5 @@
 import { DIALOG_TEXTS, useLocalizedResource } from '../../i18n';
+import type { Voice } from '../steps/step';
 import { useAppState } from '../store';
 
 /** The names of rules, such as the disabled ones; null while they load. */
@@ -8,11 +9,13 @@ export function useRuleNames(rules: readonly string[]): readonly string[] | null
 }
 
 /** Says which rules are disabled in a run; null if none. */
-export function DisabledRulesNote({ className }: { readonly className: string }) {
+export function DisabledRulesNote({ className, voice }: { readonly className: string; readonly voice?: Voice }) {
   const off = useAppState(({ session }) => session.run.config.options.off);
   const names = useRuleNames(off);
   const words = useLocalizedResource(off.length === 0 ? null : DIALOG_TEXTS).data;
   if (off.length === 0) return null;
   // Reserves its line while the texts load.
-  return <p className={className}>{names === null ? '\u00a0' : words?.rulesOff(names)}</p>;
+  return (
+    <p className={className}>{voice?.labels['rule-off'] ?? (names === null ? '\u00a0' : words?.rulesOff(names))}</p>
+  );
 }

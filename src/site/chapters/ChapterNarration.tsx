@@ -1,102 +1,34 @@
-import { Fragment, type ReactNode, useMemo, useRef } from 'react';
+import { Fragment, useMemo, useRef } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
-import { type ChapterListTexts, useTexts } from '../../i18n';
-import type { Chapter } from '../../lessons/chapters';
-import { usePageLayout } from '../../player/layout/layout-hooks';
-import { PageHeading } from '../../player/layout/PageHeading';
+import { useTexts } from '../../i18n';
+import type { Step } from '../../player/steps/step';
 import { type StageSelection, useAppStore, useFrameSelector } from '../../player/store';
+import { PaperCitation } from '../../player/summary/PaperCitation';
 import { splitCaption } from '../../player/texts/caption-mentions';
 import { DisabledRulesNote } from '../../player/views/DisabledRulesNote';
-import { Button, Icon } from '../../ui';
 import { useGlossaryTerms } from '../shell/glossary/GlossaryText';
-import { ChapterMenu } from './ChapterMenu';
 
-/** The texts for one cue. */
-export interface CueTexts {
-  readonly caption: string;
-  /** What to try here, or null. */
-  readonly tryIt: string | null;
-  /** The question of the step's prediction, or null. */
-  readonly asked: string | null;
-  readonly citation: ReactNode;
-  /** The address of the question whose page has the details and the sources. */
-  readonly details: string | null;
-}
-
-interface ChapterNarrationProps {
-  readonly chapter: Chapter;
-  readonly contents: ChapterListTexts;
-  readonly cueTexts: CueTexts;
-  /** The address names an unknown step. */
-  readonly lost: boolean;
-  readonly children: ReactNode;
-}
-
-/** The caption with its reference to the paper, the steps, and a link to the sandbox. */
-export function ChapterNarration({ chapter, contents, cueTexts, lost, children }: ChapterNarrationProps) {
+/** The sentence of a step, with its place in the paper. */
+export function ChapterNarration({ step: { id, sentence, source, question } }: { readonly step: Step }) {
   const texts = useTexts().pages.story;
-  // On phones, the title is in the header.
-  const narrow = usePageLayout().form === 'narrow';
   return (
-    <section id="narration" className="narration" aria-label={texts.narration} tabIndex={-1}>
-      <PageHeading className="unseen">{contents[chapter.id].title}</PageHeading>
-      {narrow ? null : <ChapterMenu id={chapter.id} contents={contents} />}
-      <div className="narration__said">
-        {/* Atomic: consecutive captions may share words, and only the changed ones would be announced. */}
-        <div aria-live="polite" aria-atomic="true">
-          <p className="narration__caption">
-            <Caption text={cueTexts.caption} />
-          </p>
-          <p className="narration__section">
-            {cueTexts.citation}
-            {cueTexts.details === null ? null : <a href={cueTexts.details}>{texts.details}</a>}
-          </p>
-          {cueTexts.asked === null ? null : <p className="unseen">{cueTexts.asked}</p>}
-        </div>
-        <DisabledRulesNote className="narration__modified" />
-      </div>
-      {lost ? (
-        <p className="narration__lost" role="status">
-          {texts.noCue}
+    <div className="narration__said">
+      {/* Atomic: consecutive captions may share words, and only the changed ones would be announced. */}
+      <div aria-live="polite" aria-atomic="true">
+        <p className="narration__caption">
+          <span key={id}>
+            <Caption text={sentence.text} />
+          </span>
         </p>
-      ) : null}
-      {children}
-    </section>
-  );
-}
-
-interface OfferProps {
-  readonly tryIt: string | null;
-  /** Null on phones, where this button is next to the steps. */
-  readonly onTakeOver: (() => void) | null;
-  /** The address of the chapter's challenge, shown at its end, or null. */
-  readonly challenge: string | null;
-}
-
-/** A suggestion to try, with a link to the sandbox. */
-export function TryItSuggestion({ tryIt, onTakeOver, challenge }: OfferProps) {
-  const texts = useTexts().pages.story;
-  if (tryIt === null && onTakeOver === null && challenge === null) return null;
-  return (
-    <div className="try">
-      {tryIt === null ? null : (
-        <div>
-          <h2>{texts.tryIt}</h2>
-          <p>{tryIt}</p>
-        </div>
-      )}
-      <div className="try__ways">
-        {onTakeOver === null ? null : (
-          <Button icon={<Icon name="hand" size={18} />} title={texts.takeOverHint} onClick={onTakeOver}>
-            {texts.takeOver}
-          </Button>
+        {source && (
+          <p className="narration__section">
+            <PaperCitation section={source.section}>{source.text}</PaperCitation>
+            {source.details && <a href={`#question=${source.details}`}>{texts.details}</a>}
+          </p>
         )}
-        {challenge === null ? null : (
-          <a className="button" href={challenge} title={texts.challengeHint}>
-            {texts.challenge}
-          </a>
-        )}
+        {question && <p className="unseen">{question.sentence?.text}</p>}
       </div>
+      <DisabledRulesNote className="narration__modified" />
     </div>
   );
 }

@@ -1,9 +1,8 @@
 import '../../player/chapter/chapter.css';
-import './reader.css';
+import './chapter-reader.css';
 import { useLocalizedResource, useTexts } from '../../i18n';
-import { chapterTextsId } from '../../lessons/chapters/catalogue';
 import { usePageTitle } from '../../player/layout/document-hooks';
-import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../../player/layout/layout-hooks';
+import { PageLayoutProvider, useMeasuredPageLayout } from '../../player/layout/layout-hooks';
 import { PageLoadingFallback } from '../../player/loading/lazy-component';
 import type { ChapterLink } from '../../player/route';
 import { PageShell } from '../shell/PageShell';
@@ -19,15 +18,13 @@ export function ChaptersPage({ place }: LearnPageProps) {
   const { data: book, failed, retry } = useLocalizedResource(CHAPTERS_PAGE_CACHE, chaptersPageKey(place));
   const { learn } = useTexts().pages.titles;
   usePageTitle(book !== undefined && book.current === null ? learn : null);
-  if (book !== undefined && book.current !== null) {
+  if (book?.current && place !== null) {
     return (
       <PageLayoutProvider value={layout}>
         <book.current.Reader
-          key={chapterTextsId(book.current.chapter)}
-          className={layoutClassNames(layout, 'learn')}
-          chapter={book.current.chapter}
-          captions={book.current.captions}
-          cue={place?.cue ?? null}
+          key={chaptersPageKey(place)}
+          story={book.current.story}
+          link={place}
           contents={book.contents}
         />
       </PageLayoutProvider>

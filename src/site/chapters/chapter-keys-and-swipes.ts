@@ -1,6 +1,5 @@
 /** Keyboard shortcuts and swipes of a chapter. */
 import { useLayoutEffect } from 'react';
-import type { SideBySideRun } from '../../lessons/chapters';
 
 interface StoryKeys {
   next(): void;
@@ -17,14 +16,6 @@ const HANDLES_ACTIVATION_KEYS =
   'a[href], button, summary, input, select, textarea, [role="menuitem"], [role="menuitemradio"]';
 /** Elements that handle the arrow keys themselves. */
 const HANDLES_ARROW_KEYS = 'input, select, textarea, [role="menu"], [role="group"][tabindex="0"]';
-
-/** The actions of a chapter. */
-export interface ChapterKeyHandlers extends StoryKeys {
-  /** @param beside the run of another protocol, where several are shown */
-  takeOver(beside?: SideBySideRun): void;
-  /** This is the last chapter. */
-  readonly isLast: boolean;
-}
 
 export function useChapterKeys(keys: StoryKeys): void {
   useLayoutEffect(() => {
@@ -61,7 +52,7 @@ export function chapterActionForKey(press: Press): keyof StoryKeys | null {
 const SWIPE = 56;
 const SIDEWAYS = 1.6;
 /** Elements that use horizontal swipes themselves. */
-const HANDLES_SWIPES = '.is-scrollable, [role="slider"]';
+const HANDLES_SWIPES = '.is-scrollable, .is-cutting, [role="slider"]';
 
 /**
  * Goes forward on a swipe to the left, and back on one to the right.
@@ -78,7 +69,9 @@ export function listenToSwipes(element: HTMLElement, { next, back }: Pick<StoryK
   };
   const onStart = ({ touches, target }: TouchEvent) => {
     const isTaken = target instanceof Element && target.closest(HANDLES_SWIPES) !== null;
-    start = touches.length === 1 && !isTaken ? touches[0] : null;
+    // A page that is pinched larger is panned.
+    const isZoomed = (window.visualViewport?.scale ?? 1) > 1.05;
+    start = touches.length === 1 && !isTaken && !isZoomed ? touches[0] : null;
   };
   const onMove = (event: TouchEvent) => {
     // Like `preventTouchScroll`, except where an inner element scrolls sideways.

@@ -1,49 +1,62 @@
-/** Loads a chapter with its texts and its reader, or the list of all. */
-import type { ComponentType } from 'react';
+/** Loads a story with its reader, or the list of all. */
 import {
   CHALLENGE_LIST_TEXTS,
   CHAPTER_LIST_TEXTS,
-  type ChapterListTexts,
   createLazyCache,
+  type Language,
   LEVEL_TEXTS,
   PROGRESS_TEXTS,
   STEP_QUESTION_TEXTS,
   TOUR_TEXTS,
 } from '../../i18n';
-import { chapterTextsId, findChapter, TOUR } from '../../lessons/chapters/catalogue';
-import { CHAPTER_CACHE, type LoadedChapter } from '../../player/chapter/chapter-cache';
+import { GLOSSARY_TEXTS } from '../../i18n/faq-text-loaders';
+import { isTour } from '../../lessons/tours/catalogue';
+import { STORY_CACHE, storyKeyOf } from '../../player/chapter/load-story';
 import type { ChapterLink } from '../../player/route';
-import type { ChapterListProps } from './ChapterList';
-import type { ChapterReaderProps } from './chapter-reading';
 
-interface PageContent {
-  readonly contents: ChapterListTexts;
-  /** Null if a chapter is open. */
-  readonly List: ComponentType<ChapterListProps> | null;
-  /** The open chapter; null on the list of chapters. */
-  readonly current: (LoadedChapter & { readonly Reader: ComponentType<ChapterReaderProps> }) | null;
+const OWN = 'run=';
+
+/** The key of a link in `CHAPTERS_PAGE_CACHE`; empty for the list, and for a story that does not exist. */
+export function chaptersPageKey(link: ChapterLink | null): string {
+  if (link === null) return '';
+  return link.run === undefined ? storyKeyOf(link.chapter, link.cue) : OWN + link.run;
 }
 
-export const CHAPTERS_PAGE_CACHE = createLazyCache(async (language, id = ''): Promise<PageContent> => {
-  const isTour = id === TOUR.id;
-  const [contents, book] = await Promise.all([
+export const CHAPTERS_PAGE_CACHE = createLazyCache(async (language, key = '') => {
+  const [contents, current, List] = await Promise.all([
     CHAPTER_LIST_TEXTS.load(language),
-    CHAPTER_CACHE.load(language, id),
-    id === '' ? import('./ChapterList') : isTour ? import('./TourReader') : import('./ChapterReader'),
-    isTour ? TOUR_TEXTS.load(language) : null,
-    ...(id === '' ? [PROGRESS_TEXTS, CHALLENGE_LIST_TEXTS, LEVEL_TEXTS] : [STEP_QUESTION_TEXTS]).map((texts) =>
-      texts.load(language),
-    ),
+    key === '' ? null : loadReader(language, key),
+    key === '' ? loadList(language) : null,
   ]);
-  if (book === null) return { contents, List: (await import('./ChapterList')).ChapterList, current: null };
-  if (isTour) return { contents, List: null, current: { ...book, Reader: (await import('./TourReader')).TourReader } };
-  const { ChapterReader: Reader, preloadFirstChapterPicture } = await import('./ChapterReader');
-  await preloadFirstChapterPicture(book.chapter, language);
-  return { contents, List: null, current: { ...book, Reader } };
+  return { contents, current, List: current === null ? (List ?? (await loadList(language))) : null };
 });
 
-/** The key of a link in `CHAPTERS_PAGE_CACHE`; empty for the list, and for a chapter that does not exist. */
-export function chaptersPageKey(link: ChapterLink | null): string {
-  const entry = link === null ? null : findChapter(link.chapter, link.cue);
-  return entry === null ? '' : chapterTextsId(entry);
+async function loadList(language: Language) {
+  const bundles = [PROGRESS_TEXTS, CHALLENGE_LIST_TEXTS, LEVEL_TEXTS].map((texts) => texts.load(language));
+  const [{ ChapterList }] = await Promise.all([import('./ChapterList'), ...bundles]);
+  return ChapterList;
+}
+
+async function loadReader(language: Language, key: string) {
+  const isOwn = key.startsWith(OWN);
+  const [story, { StoryReader, preloadFirstPicture }] = await Promise.all([
+    isOwn ? loadOwnStory(key.slice(OWN.length)) : STORY_CACHE.load(language, key),
+    import('./StoryReader'),
+    TOUR_TEXTS.load(language),
+    STEP_QUESTION_TEXTS.load(language),
+    // Before the first caption, which would be read aloud again if its words were marked later.
+    isOwn || isTour(key) ? null : GLOSSARY_TEXTS.load(language).catch(() => undefined),
+  ]);
+  if (story === null) return null;
+  await preloadFirstPicture(story, language);
+  return { story, Reader: StoryReader };
+}
+
+async function loadOwnStory(link: string) {
+  const [{ decodeRun }, { storyOfRun }] = await Promise.all([
+    import('../../engine/share/run-link'),
+    import('../../player/chapter/load-lesson'),
+  ]);
+  const run = decodeRun(link);
+  return run.ok ? storyOfRun(run.value) : null;
 }

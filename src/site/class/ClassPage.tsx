@@ -35,7 +35,7 @@ import { PageShell } from '../shell/PageShell';
 import type { ClassRolePlayProjectorProps } from './ClassRolePlayProjector';
 import { OwnQuestion } from './OwnQuestion';
 import { PhoneAsServer } from './PhoneAsServer';
-import { PhoneLogs, useProjectedRunState } from './PhoneStage';
+import { PhoneStep, useProjectedRunState } from './PhoneStage';
 import { usePhoneConnection } from './usePhoneConnection';
 import { useReloadAfterFailedImport } from './useReloadAfterFailedImport';
 
@@ -142,9 +142,12 @@ function PollQuestionForm({ question, look, words, undelivered, given, onAnswer 
   const message = undelivered ?? (isOpen ? words.sent : words.closed);
   const shown = useProjectedRunState(wording === undefined ? null : look);
   if (wording !== undefined) {
+    const voice = shown?.step?.voice;
+    // Trouble is told in the phone's own language.
+    const status = voice?.isForeign ? (undelivered ?? '') : message;
     return (
-      <OwnQuestion key={round} {...{ wording, isOpen, given, message, onAnswer }}>
-        {shown === null ? null : <PhoneLogs {...shown} />}
+      <OwnQuestion key={round} {...{ wording, isOpen, given, voice, onAnswer }} message={status}>
+        {shown === null ? null : <PhoneStep {...shown} asked={wording.text} />}
       </OwnQuestion>
     );
   }
@@ -165,10 +168,12 @@ function ProjectorMirror({ code, address, words }: LookProps) {
   if (shown === null || links === null) return null;
   return (
     <>
-      <p>
-        {words.look} <a href={sandboxAddressAtInstant(shown, { room: code }, links)}>{words.own}</a>
+      <PhoneStep {...shown} />
+      <p className="class__take">
+        <a href={sandboxAddressAtInstant(shown, { room: code }, links)}>
+          {shown.step?.voice?.labels['take-over'] ?? words.own}
+        </a>
       </p>
-      <PhoneLogs {...shown} />
     </>
   );
 }

@@ -1,9 +1,11 @@
 import type { ReactNode } from 'react';
 import { QuestionOptions } from '../../player/steps/StepQuestion';
+import { plainSentence, type Voice } from '../../player/steps/step';
 import type { OwnPollWording, PollBallot } from '../../player/sync/class-messages';
 
 interface OwnQuestionProps {
   readonly wording: OwnPollWording;
+  readonly voice?: Voice;
   readonly isOpen: boolean;
   readonly given: PollBallot | null;
   /** What has become of the answer. */
@@ -16,6 +18,7 @@ interface OwnQuestionProps {
 /** A lecturer's own question on a phone. The answer can be changed while the vote is open. */
 export function OwnQuestion({
   wording: { text, choices, isMultiple, answer },
+  voice,
   isOpen,
   given,
   message,
@@ -23,17 +26,16 @@ export function OwnQuestion({
   children,
 }: OwnQuestionProps) {
   const options = choices.map((choice, i) => ({
-    text: choice,
-    spans: [{ text: choice }],
+    ...plainSentence(choice),
     correct: answer?.includes(i) === true,
   }));
   return (
-    <div className="class__own sections">
-      <h1>{text}</h1>
+    <div className="class__own sections" lang={voice?.language}>
       {children}
+      <h1>{text}</h1>
       <QuestionOptions
-        {...{ options, isMultiple }}
-        label={text}
+        {...{ options, isMultiple, voice }}
+        label={plainSentence(text)}
         chosen={given?.[0] ?? []}
         isRevealed={answer !== undefined}
         onChoose={isOpen ? (chosen) => onAnswer([chosen]) : null}

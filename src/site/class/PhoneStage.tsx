@@ -7,8 +7,10 @@ import {
   parseProjectedRunState,
 } from '../../player/lecture/phone-mirroring';
 import { useUserServerMarker } from '../../player/level/useUserServerMarker';
-import { longestLogUntil, pictureOfRun } from '../../player/steps/step-stage';
+import { SentenceText } from '../../player/steps/SentenceText';
+import { longestLogUntil } from '../../player/steps/step-stage';
 import { useAppStore } from '../../player/store';
+import { DisabledRulesNote } from '../../player/views/DisabledRulesNote';
 import { LiveStage, type LiveStageProps } from '../../player/views/LiveStage';
 
 interface DisplayedRun extends ProjectedRunState {
@@ -42,7 +44,7 @@ export function useProjectedRunState(address: string | null): DisplayedRun | nul
           endsOnPause: true,
         });
       } else store.show(run, time);
-      latest.current = { address, run, time };
+      latest.current = { ...found, address, run };
       setShown(latest.current);
     };
     show().catch(() => undefined);
@@ -55,12 +57,20 @@ export function useProjectedRunState(address: string | null): DisplayedRun | nul
 
 const runIn = (address: string): string => address.slice(0, address.lastIndexOf('&t='));
 
-/** The run of a lecture, with its logs. */
-export function PhoneLogs({ run, time }: ProjectedRunState) {
-  const entries = useMemo(() => longestLogUntil(run, time), [run, time]);
+/** The projector's picture, with its sentence unless that is the question above. */
+export function PhoneStep({ run, time, step, asked }: ProjectedRunState & { readonly asked?: string }) {
+  const view = useMemo(() => step?.view ?? { entries: longestLogUntil(run, time) }, [run, time, step]);
   return (
-    <div className="class__stage">
-      <LiveStage view={{ ...pictureOfRun(run), entries, isQuestion: true }} />
+    <div className="class__step" lang={step?.voice?.language}>
+      <DisabledRulesNote className="narration__modified" voice={step?.voice} />
+      <div className="class__stage">
+        <LiveStage view={view} />
+      </div>
+      {step !== undefined && step.sentence.text !== asked && (
+        <p className="class__sentence" aria-live="polite">
+          <SentenceText sentence={step.sentence} target="_blank" />
+        </p>
+      )}
     </div>
   );
 }

@@ -12,9 +12,10 @@ import { EMBED_SNIPPET_KINDS, type EmbedSnippetKind } from '../../engine/share/e
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import { linkFragmentOf } from '../../engine/share/parse-run-text';
 import { challengeVariantOfSeed } from '../../lessons/challenges/variant-numbers';
-import { findEmbeddedChapter } from '../../lessons/chapters/catalogue';
+import { findChapter } from '../../lessons/chapters/catalogue';
 import { levelChallengeId, levelIdOfChallenge } from '../../lessons/levels/catalogue';
 import { LEVEL_IDS } from '../../lessons/levels/level-ids';
+import { isTour } from '../../lessons/tours/catalogue';
 import { loadedScenario } from '../../player/loading/preload-for-address';
 import { challengeAddress, chapterAddress, levelAddress, scenarioAddress } from '../../player/route';
 import { createNewClusterRun, DEFAULT_CLIENT_INTERVAL, SERVER_COUNT_RANGE } from '../../player/store';
@@ -158,8 +159,8 @@ const CLUSTER: EmbedOptions['views'] = ['cluster'];
 /** The views that a chapter needs, with the logs if it mentions them. `id` is the chapter, optionally with a step. */
 export async function embedViewsForChapter(_language: string, id: string): Promise<EmbedOptions['views']> {
   const [story, cue = null] = id.split(' cue:');
-  const found = await findEmbeddedChapter(story, cue)?.load();
-  return found?.chapter.logs ? EMBED_DEFAULTS.views : CLUSTER;
+  const found = await findChapter(story, cue)?.load();
+  return isTour(story) || found?.chapter.logs || found?.chapter.words ? EMBED_DEFAULTS.views : CLUSTER;
 }
 
 /**

@@ -1,9 +1,11 @@
 /** Takes an example elsewhere: to the projector, into a link, a file, a lecture, an embed or a handout. */
 import { useState } from 'react';
-import type { CompiledScenario } from '../../engine/scenario-text';
+import type { Lesson } from '../../engine/scenario-text';
 import { EXAMPLE_TEXTS, useTexts } from '../../i18n';
+import { withLabelLines } from '../../player/example/insert-labels';
 import { downloadBlobWithSafeName } from '../../player/files/download';
 import { availablePages } from '../../player/layout/site-sections';
+import { DownloadsDialog } from '../../player/lecture/DownloadsDialog';
 import { LazyAddScenarioToLecture } from '../../player/lecture/lazy-lecture-components';
 import { handoutAddress, slidesAddress } from '../../player/route';
 import { hasLecture } from '../../player/store/stored-keys';
@@ -15,11 +17,14 @@ import { addressOfExample, runFieldOf } from './useExampleText';
 interface ExampleActionsProps {
   readonly text: string;
   /** Null while the text has an error. */
-  readonly whole: CompiledScenario | null;
+  readonly whole: Lesson | null;
+  readonly onText: (text: string) => void;
 }
 
-export function ExampleActions({ text, whole }: ExampleActionsProps) {
-  const { header } = useTexts().app;
+export function ExampleActions({ text, whole, onText }: ExampleActionsProps) {
+  const { app, stage, language } = useTexts();
+  const { header } = app;
+  const [isDownloading, setDownloading] = useState(false);
   const words = useTexts(EXAMPLE_TEXTS).actions;
   const [isRefused, setRefused] = useState(false);
   const [isAdding, setAdding] = useState(false);
@@ -34,6 +39,7 @@ export function ExampleActions({ text, whole }: ExampleActionsProps) {
     disabled: whole === null,
   });
   const others = () => [
+    item('translate', () => whole && onText(withLabelLines(whole, stage.labels, language))),
     ...(hasLecture() ? [item('lecture', () => setAdding(true))] : []),
     item(
       'handout',
@@ -43,6 +49,7 @@ export function ExampleActions({ text, whole }: ExampleActionsProps) {
       'slides',
       go((run) => slidesAddress(lectureOf(run))),
     ),
+    item('download', () => setDownloading(true)),
     ...(availablePages().some(({ id }) => id === 'embed')
       ? [
           item(
@@ -59,6 +66,9 @@ export function ExampleActions({ text, whole }: ExampleActionsProps) {
       <Button icon={<Icon name="expand" />} disabled={whole === null} onClick={go(lectureOf)}>
         {words.present}
       </Button>
+      <Button disabled={whole === null} onClick={go((run) => `#story=own&${run}`)}>
+        {words.read}
+      </Button>
       <CopyLink
         text={header.copy}
         copied={header.copied}
@@ -71,6 +81,13 @@ export function ExampleActions({ text, whole }: ExampleActionsProps) {
       <MenuButton label={words.more} items={others}>
         {words.more}
       </MenuButton>
+      {isDownloading && whole ? (
+        <DownloadsDialog
+          title={words.download}
+          address={lectureOf(runFieldOf(whole))}
+          onClose={() => setDownloading(false)}
+        />
+      ) : null}
       {isAdding ? <LazyAddScenarioToLecture text={text} onClose={() => setAdding(false)} /> : null}
       {isRefused ? <p role="alert">{words.notCopied}</p> : null}
     </div>

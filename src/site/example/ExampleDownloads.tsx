@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import type { CompiledScenario } from '../../engine/scenario-text';
+import type { Lesson } from '../../engine/scenario-text';
 import { EXAMPLE_TEXTS, useTexts } from '../../i18n';
 import { downloadBlobWithSafeName } from '../../player/files/download';
 import { useAppStore } from '../../player/store';
@@ -7,7 +7,7 @@ import { Button } from '../../ui';
 import type { ExampleFormat } from './example-files';
 
 /** The example as a picture or a film, for places without scripts. `whole` is null while its text has an error. */
-export function ExampleDownloads({ whole }: { readonly whole: CompiledScenario | null }) {
+export function ExampleDownloads({ whole }: { readonly whole: Lesson | null }) {
   const store = useAppStore();
   const { stage } = useTexts();
   const words = useTexts(EXAMPLE_TEXTS).downloads;
@@ -29,7 +29,8 @@ export function ExampleDownloads({ whole }: { readonly whole: CompiledScenario |
     progress(0);
     try {
       const { exampleFile } = await import('./example-files');
-      const file = await exampleFile(whole, format, { texts: stage, time: store.time(), progress });
+      const { run } = store.getState().session;
+      const file = await exampleFile(whole, format, { texts: stage, run, time: store.time(), progress });
       if (file !== null && !signal.aborted) downloadBlobWithSafeName(file.blob, whole.title || 'example', file.ending);
     } catch {
       setFailed(true);

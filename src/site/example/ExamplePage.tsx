@@ -2,9 +2,10 @@
 import '../../player/code-editor/code-editor.css';
 import './example.css';
 import { useDeferredValue, useState } from 'react';
-import { type LogTable, withTable } from '../../engine/scenario-text';
+import { withTable } from '../../engine/scenario-text';
 import { EXAMPLE_TEXTS, SCENARIO_ERROR_TEXTS, SCENARIO_EXAMPLES, useTexts } from '../../i18n';
 import { LazyScenarioEditor } from '../../player/example/LazyScenarioEditor';
+import { stepIndexOfLine } from '../../player/example/preview';
 import { usePreview } from '../../player/example/usePreview';
 import { usePageTitle } from '../../player/layout/document-hooks';
 import { PageHeading } from '../../player/layout/PageHeading';
@@ -25,9 +26,9 @@ export function ExamplePage({ link }: { readonly link: ExampleLink }) {
   const { preview, isCurrent, error, fault } = usePreview(text);
   const [cursor, setCursor] = useState({ link, line: 0 });
   if (cursor.link !== link) setCursor({ link, line: 0 });
-  const whole = error === null ? preview.scenario : null;
+  const whole = error === null ? preview.lesson : null;
   useExampleAddress(example.isUnreadable ? null : text, whole);
-  usePageTitle(`${preview.scenario.title || words.title} · Raftarium`);
+  usePageTitle(`${preview.lesson.title || words.title} · Raftarium`);
   const replace = (next: string) => {
     example.replace(next);
     setCursor({ link, line: 0 });
@@ -55,7 +56,7 @@ export function ExamplePage({ link }: { readonly link: ExampleLink }) {
             label={words.editor}
             hint={words.leave}
             source={example.text}
-            names={preview.scenario.table.rows.map(({ name }) => name)}
+            names={preview.steps[stepIndexOfLine(preview.steps, cursor.line)].scene.table.rows.map(({ name }) => name)}
             fault={fault}
             onChange={example.type}
             onCursor={(line) => setCursor({ link, line })}
@@ -64,11 +65,11 @@ export function ExamplePage({ link }: { readonly link: ExampleLink }) {
             {example.isUnreadable ? words.unreadable : error && errors.error(error)}
           </p>
           <ul className="example__notes quiet" aria-live="polite">
-            {(isCurrent ? preview.scenario.notes : []).map(errors.note).map((note) => (
+            {(isCurrent ? preview.lesson.scenes.flatMap(({ notes }) => notes) : []).map(errors.note).map((note) => (
               <li key={note}>{note}</li>
             ))}
           </ul>
-          <ExampleActions text={example.text} whole={whole} />
+          <ExampleActions text={example.text} whole={whole} onText={replace} />
           <ExampleDownloads whole={whole} />
           <Grammar />
         </div>
@@ -77,7 +78,7 @@ export function ExamplePage({ link }: { readonly link: ExampleLink }) {
           cursor={cursor}
           fault={error}
           onUndo={undo}
-          onTable={!isCurrent ? null : (table: LogTable) => replace(withTable(example.text, table) ?? example.text)}
+          onTable={!isCurrent ? null : (table, scene) => replace(withTable(example.text, table, scene) ?? example.text)}
         />
       </main>
     </PageShell>

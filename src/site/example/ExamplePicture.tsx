@@ -25,12 +25,14 @@ import { preloadForAddress } from '../../player/loading/preload-for-address';
 import { SentenceText } from '../../player/steps/SentenceText';
 import { StepQuestion } from '../../player/steps/StepQuestion';
 import type { TextStep } from '../../player/steps/scenario-steps';
+import { plainSentence } from '../../player/steps/step';
 import { createStepPlayer, type StepPlayer, toldStepIndex } from '../../player/steps/step-player';
 import { traceOfStep } from '../../player/steps/step-stage';
 import { storePlayback } from '../../player/steps/store-playback';
 import { useAppStore } from '../../player/store';
 import { unclaimedShortcutKey } from '../../player/store/commands/shortcuts';
 import { LiveStage } from '../../player/views/LiveStage';
+import { CurrentViolationBadge } from '../../player/views/safety/CurrentViolationBadge';
 import { Button, Icon } from '../../ui';
 import { Happenings } from './Happenings';
 
@@ -39,7 +41,7 @@ interface ExamplePictureProps {
   /** The picture goes to the step of this line whenever it is a new object. */
   readonly cursor: { readonly line: number };
   /** Null while the text cannot be read. */
-  readonly onTable: ((table: LogTable) => void) | null;
+  readonly onTable: ((table: LogTable, scene: number) => void) | null;
   readonly onUndo: (() => void) | null;
   /** Of the text as it is now. */
   readonly fault: ScenarioError | null;
@@ -103,14 +105,16 @@ function Steps({ player, preview, detour, fault, onTable, onLeave, onDetour }: S
   const errors = useTexts(SCENARIO_ERROR_TEXTS);
   const position = useSyncExternalStore(player.subscribe, player.position);
   const { steps } = player;
-  const { scenario } = detour ?? preview;
+  const { lesson } = detour ?? preview;
   const told = toldStepIndex(position);
   const step = steps[position.index];
+  const scenario = step.scene;
   const isAtTable = step.time === scenario.tableAt && position.goal === null;
   const isLast = position.index === steps.length - 1 && position.goal === null;
 
-  const typed = useMemo(() => tableAtStep(preview.steps[0], preview.scenario), [preview]);
-  const asked = useMemo(() => tableAtStep(step, scenario), [step, scenario]);
+  const opening = preview.steps.find(({ scene }) => scene === scenario) ?? preview.steps[0];
+  const typed = useMemo(() => tableAtStep(opening), [opening]);
+  const asked = useMemo(() => tableAtStep(step), [step]);
   const isCut = useMemo(() => hasCutLink(frameAt(traceOfStep(step), step.time)), [step]);
   const typedSearch = useLogAnswers(typeof typed === 'string' ? null : typed);
   const ownSearch = useLogAnswers(typeof asked === 'string' || asked === typed ? null : asked);
@@ -123,14 +127,16 @@ function Steps({ player, preview, detour, fault, onTable, onLeave, onDetour }: S
   const { subject: pointed, error } =
     note?.step === step && position.goal === null ? note : { subject: undefined, error: undefined };
   const [revealed, setRevealed] = useState<TextStep | null>(null);
-  const isAsking = step.options !== null && revealed !== step;
+  const isAsking = step.question !== undefined && revealed !== step;
   const marked =
     isAtTable && asked === typed && !isAsking && impossible !== null ? { cells: impossible.cells } : undefined;
   const subject = pointed ?? marked;
   const fates = search?.phase === 'done' && !isOutdated && !isAsking ? search.answers.entries : [];
   const safe = fates.filter(({ fate }) => fate === 'safe');
 
-  const editor = useTableEditor(isAtTable && onTable !== null ? scenario.table : null, (table) => onTable?.(table));
+  const editor = useTableEditor(isAtTable && onTable !== null ? scenario.table : null, (table) =>
+    onTable?.(table, lesson.scenes.indexOf(scenario)),
+  );
   const takeOver = useTakeOver(steps[steps.length - 1]);
   const back = () => player.back() || onLeave?.();
   useStepKeys(player.next, back);
@@ -145,9 +151,16 @@ function Steps({ player, preview, detour, fault, onTable, onLeave, onDetour }: S
     const found = continueRun(step.run, step.time, action);
     if (!found.ok) return setNote({ step, error: found.error });
     const { run, end } = found.value;
-    const sentence = { text: label, spans: [{ text: label }] };
-    const after = { id: 'button', run, time: end, sentence, options: null, line: null };
-    onDetour({ scenario, steps: [{ ...step, run }, after] });
+    const after = {
+      id: 'button',
+      run,
+      time: end,
+      sentence: plainSentence(label),
+      scene: scenario,
+      number: 0,
+      line: null,
+    };
+    onDetour({ lesson, steps: [{ ...step, run }, after] });
   };
   const { sentence } = steps[told];
   return (
@@ -161,8 +174,8 @@ function Steps({ player, preview, detour, fault, onTable, onLeave, onDetour }: S
             <b>{scenario.title}</b>
           </div>
         )}
-        <p className="example__sentence" aria-live="polite">
-          {sentence.text === '' ? told === 0 && scenario.title : <SentenceText sentence={sentence} target="_blank" />}
+        <p className="example__sentence" aria-live="polite" lang={lesson.language ?? undefined}>
+          <SentenceText sentence={sentence} target="_blank" />
         </p>
         <StepQuestion player={player} />
       </div>
@@ -198,10 +211,11 @@ function Steps({ player, preview, detour, fault, onTable, onLeave, onDetour }: S
         {isAtTable && onTable !== null ? <span className="example__hint quiet">{words.table.hint}</span> : null}
       </div>
       <div className="example__notices" role="status">
+        {isAsking ? null : <CurrentViolationBadge brief />}
         {error === undefined ? null : <p>{errors.problem(error)}</p>}
         {impossible === null || isAsking || detour !== null ? null : <p>{words.impossible}</p>}
       </div>
-      {scenario.isTimed && !isOutdated ? <Happenings step={step} /> : null}
+      {isOutdated || isAsking ? null : <Happenings step={step} />}
       <section className="example__answers" aria-label={words.answers.title}>
         {isOutdated ? (
           <div className="stack">

@@ -1,6 +1,6 @@
 /** An example as a file for places without scripts. It is dark on light, as most of them are. */
-import type { CompiledScenario } from '../../engine/scenario-text';
-import type { Microseconds } from '../../engine/sim';
+import type { Lesson } from '../../engine/scenario-text';
+import type { AnyRun, Microseconds } from '../../engine/sim';
 import type { StageTexts } from '../../picture/stage/stage-types';
 import { drawFrames, drawStills } from '../../player/figure/draw-stills';
 import { stepsOfFigure, stillOfFigure } from '../../player/figure/figure-content';
@@ -15,6 +15,7 @@ interface ExampleFileOptions {
   readonly texts: StageTexts;
   /** A PNG shows the step that stands at this instant. */
   readonly time: Microseconds;
+  readonly run: AnyRun;
   /** Returns false to cancel. */
   progress(part: number): boolean;
 }
@@ -24,20 +25,20 @@ const FILMS = { gif: { frameMs: 80, scale: 1.5 }, video: { frameMs: 40, scale: 2
 
 /** Null if cancelled. */
 export async function exampleFile(
-  scenario: CompiledScenario,
+  lesson: Lesson,
   format: ExampleFormat,
-  { texts, time, progress }: ExampleFileOptions,
+  { texts, run, time, progress }: ExampleFileOptions,
 ): Promise<{ readonly blob: Blob; readonly ending: string } | null> {
   const look = { texts, theme: 'light', hasBackground: true } as const;
   if (format === 'png') {
-    const steps = stepsOfFigure(scenario);
-    const shown = steps.findLast((step) => step.time <= time) ?? steps[0];
+    const steps = stepsOfFigure(lesson);
+    const shown = steps.findLast((step) => step.run === run && step.time <= time) ?? steps[0];
     const { svg, width, height } = drawStills([stillOfFigure(shown, steps)], look);
     const blob = await svgToPng(svg, width, height, 2);
     if (blob === null) throw new Error('The browser has drawn nothing.');
     return { blob, ending: 'png' };
   }
-  const frames = framesOfFigure(scenario, FILMS[format].frameMs);
+  const frames = framesOfFigure(lesson, FILMS[format].frameMs);
   const { frame, ...size } = drawFrames(frames, look);
   const job = { ...size, ...FILMS[format], count: frames.length, frame: async (n: number) => frame(n), progress };
   if (format === 'video') return renderVideo(job);

@@ -1,7 +1,7 @@
 /** The text of the example: it comes from the address or from the last visit, and both follow it. */
 import { useEffect, useState } from 'react';
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
-import type { CompiledScenario } from '../../engine/scenario-text';
+import type { Lesson } from '../../engine/scenario-text';
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import { exampleDraft, saveExampleDraft } from '../../player/example/example-draft';
 import { type ExampleLink, exampleAddress, replaceAddressUnlessNavigated } from '../../player/route';
@@ -49,15 +49,15 @@ export function useExampleText(link: ExampleLink, first: string): ExampleText {
   };
 }
 
-/** The run with its text, as the fields of an address. */
-export const runFieldOf = ({ run }: CompiledScenario): string => `run=${encodeAnyRun(run)}`;
+/** The first run with the whole text, as the fields of an address. */
+export const runFieldOf = ({ scenes: [{ run }] }: Lesson): string => `run=${encodeAnyRun(run)}`;
 
 /** A text without an error has the link of its run, which every command takes. */
-export const addressOfExample = (text: string, whole: CompiledScenario | null): string =>
-  whole === null ? exampleAddress(text) : `#example&${runFieldOf(whole)}&t=${formatLinkTime(whole.end)}`;
+export const addressOfExample = (text: string, whole: Lesson | null): string =>
+  whole === null ? exampleAddress(text) : `#example&${runFieldOf(whole)}&t=${formatLinkTime(whole.scenes[0].end)}`;
 
 /** @param text null leaves the address alone */
-export function useExampleAddress(text: string | null, whole: CompiledScenario | null): void {
+export function useExampleAddress(text: string | null, whole: Lesson | null): void {
   useEffect(() => {
     if (text === null) return;
     const timer = setTimeout(() => replaceAddressUnlessNavigated(addressOfExample(text, whole)), ADDRESS_DELAY_MS);

@@ -2,6 +2,7 @@ import '../../player/lecture/lecture.css';
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import { LECTURE_TEXTS, type Texts, useTexts } from '../../i18n';
+import { findChapter } from '../../lessons/chapters/catalogue';
 import { ClassConnectionWarning } from '../../player/lecture/ClassConnectionWarning';
 import { usePollRemoteControl } from '../../player/lecture/class-poll-state';
 import { useIdlePointer, useWakeLock } from '../../player/lecture/idle-hooks';
@@ -17,7 +18,6 @@ import {
 } from '../../player/lecture/lecture-hooks';
 import { type LectureEnvironment, LectureSession } from '../../player/lecture/lecture-session';
 import { usePhoneMirroring } from '../../player/lecture/phone-mirroring';
-import { preloadChapter } from '../../player/lecture/plan/chapter-plan';
 import type { LectureCue, LecturePlan } from '../../player/lecture/plan/lecture-plan';
 import { loadLecturePlan } from '../../player/lecture/plan/load-plan';
 import { KeyPressBuffer } from '../../player/loading/KeyPressBuffer';
@@ -32,7 +32,10 @@ import { PresenterView } from './PresenterView';
 
 // Starts to load the chapter right away if the page was reloaded during a lecture.
 const { source } = parseLectureAddress(window.location.hash) ?? { source: null };
-if (source?.type === 'chapter') preloadChapter(source.id).catch(() => undefined);
+if (source?.type === 'chapter')
+  findChapter(source.id)
+    ?.load()
+    .catch(() => undefined);
 
 interface LoadError {
   readonly type: 'fault';
@@ -179,7 +182,7 @@ function Lecture({ address }: { readonly address: LectureAddress }) {
   const isPresenter = address.role === 'presenter';
   const allows = useCallback((id: string) => isPossible(id, session), [session]);
   useLectureKeys(session, allows);
-  usePhoneMirroring(session.plan.cues[useLectureState().place.index], !isPresenter);
+  usePhoneMirroring(!isPresenter);
   usePollRemoteControl(session);
   // Its texts load as soon as there is a class: during an outage they could not be fetched.
   const outage =
@@ -239,8 +242,8 @@ function LeaveLink({ address }: { readonly address: LectureAddress }) {
   );
 }
 
-function wayBack(source: LectureAddress['source'], { home = '#teach' }: LecturePlan, { id, time }: LectureCue): string {
-  if (source.type === 'named') return home;
+function wayBack(source: LectureAddress['source'], { home }: LecturePlan, { id, time }: LectureCue): string {
+  if (source.type === 'named' || home !== undefined) return home ?? '#teach';
   if (source.type === 'own') return `#run=${source.run}&t=${formatLinkTime(time)}`;
   return chapterAddress({ chapter: source.id, cue: id });
 }

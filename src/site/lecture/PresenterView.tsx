@@ -96,7 +96,7 @@ function Next() {
   return (
     <section className="presenter__next" aria-label={words.next}>
       <h2>{words.next}</h2>
-      <p>{next === undefined ? end : next.caption === '' ? next.name : next.caption}</p>
+      <p>{next === undefined ? end : next.sentence.text || next.name}</p>
     </section>
   );
 }

@@ -1,12 +1,14 @@
 import type { FaqListTexts } from '../../i18n/faq-text-loaders';
 import type { LoadedFaqIllustration } from '../../lessons/questions/load-faq-illustration';
-import { createChapterPlayer } from '../../player/chapter/chapter-steps';
+import { stepOfCue } from '../../player/chapter/chapter-steps';
 import { openAsLectureOrHandout } from '../../player/files/open-as-lecture';
 import { usePlayer } from '../../player/hooks/usePlayer';
 import { RaftGroupChooser } from '../../player/raft/RaftGroupChooser';
 import { useRaftGroups } from '../../player/raft/useRaftGroups';
 import { ScreenReaderText } from '../../player/screen-reader/ScreenReaderText';
 import type { Step } from '../../player/steps/step';
+import { createStepPlayer } from '../../player/steps/step-player';
+import { storePlayback } from '../../player/steps/store-playback';
 import { useAppState, useAppStore } from '../../player/store';
 import { continueInSandbox } from '../../player/store/address/continue-in-sandbox';
 import { LiveStage } from '../../player/views/LiveStage';
@@ -22,7 +24,7 @@ interface FaqAnswerPageProps extends LoadedFaqAnswer {
 /** A question that a run of Raft answers. It can be played from there. */
 export function FaqAnswerPage({ found: { chapter, position }, ...answered }: FaqAnswerPageProps) {
   const store = useAppStore();
-  const player = usePlayer(() => createChapterPlayer(store, chapter, [position]));
+  const player = usePlayer(() => createStepPlayer(storePlayback(store), [stepOfCue(chapter, position)]));
   const isPlaying = useAppState((state) => state.playback.playing);
   const states = useRaftGroups();
   usePageShortcuts({ lecture: () => openAsLectureOrHandout('lecture', store) });

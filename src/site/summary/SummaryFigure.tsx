@@ -55,11 +55,11 @@ export function SummaryFigure({ line: { id, figure, without }, isStill = false }
 function BrokenFigure({ rule }: { readonly rule: SummarySwitch }) {
   const words = useTexts(SUMMARY_TEXTS);
   const { language } = useTexts();
-  const scenario = useMemo(() => brokenFigure(rule, words.without[rule]), [rule, words]);
+  const lesson = useMemo(() => brokenFigure(rule, words.without[rule]), [rule, words]);
   return (
     <>
       <ShadowHost portal={createPortal}>
-        <LiveFigure key={language} scenario={scenario} texts={figureTextsIn(language)} base="" />
+        <LiveFigure key={language} lesson={lesson} texts={figureTextsIn(language)} base="" />
       </ShadowHost>
       <a href={scenarioAddress(counterexampleOf(rule).id)}>{words.inSandbox}</a>
     </>

@@ -1,11 +1,11 @@
 /** The shortest run that breaks without a rule, as a figure. */
-import { type CompiledScenario, compileScenario } from '../../engine/scenario-text';
+import { compileLesson, type Lesson } from '../../engine/scenario-text';
 import { type Action, MILLISECOND } from '../../engine/sim';
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import { assert } from '../../engine/utils';
 import { RULE_COUNTEREXAMPLES } from '../../lessons/scenarios/shortest';
 import type { SummarySwitch } from '../../lessons/summary/summary-lines';
-import { violationAt } from '../../player/figure/figure-content';
+import { violationAt } from '../../player/steps/violation-at';
 
 export function counterexampleOf(rule: SummarySwitch) {
   const found = RULE_COUNTEREXAMPLES.find(({ breaking }) => breaking?.rule === rule);
@@ -14,7 +14,7 @@ export function counterexampleOf(rule: SummarySwitch) {
 }
 
 /** It stops before each thing that somebody does, and ends where the property breaks. The last step tells `story`. */
-export function brokenFigure(rule: SummarySwitch, story: string): CompiledScenario {
+export function brokenFigure(rule: SummarySwitch, story: string): Lesson {
   const { run, until, breaking } = counterexampleOf(rule);
   const trace = createTrace(run);
   extendTrace(trace, until);
@@ -22,9 +22,10 @@ export function brokenFigure(rule: SummarySwitch, story: string): CompiledScenar
   const causes = run.actions.filter(({ at, action }) => at < end && CAUSES.includes(action.type));
   const [start, ...times] = [...new Set(causes.map(({ at }) => at - MILLISECOND)), end];
   const look = breaking?.property === 'electionSafety' ? 'ring, without logs values' : 'without';
-  const blank = compileScenario(`servers ${run.config.servers}\nfigure loop, ${look} timers\n> ${story}`);
+  const blank = compileLesson(`servers ${run.config.servers}\nfigure loop, ${look} timers\n> ${story}`);
   assert(blank.ok, 'a text without actions compiles');
-  const [told] = blank.value.steps;
+  const [scene] = blank.value.scenes;
+  const [told] = scene.steps;
   const steps = times.map((at, i) => ({
     ...told,
     ...(at < end && { sentence: { text: '', spans: [] } }),
@@ -32,7 +33,7 @@ export function brokenFigure(rule: SummarySwitch, story: string): CompiledScenar
     from: times[i - 1] ?? start,
     at,
   }));
-  return { ...blank.value, run, start, end, steps };
+  return { ...blank.value, scenes: [{ ...scene, run, start, end, steps }] };
 }
 
 /** The other actions only decide which messages arrive. */

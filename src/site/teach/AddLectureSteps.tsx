@@ -2,9 +2,9 @@ import { useEffect, useState } from 'react';
 import { LECTURE_LIMITS, type LectureStep } from '../../engine/share/lecture-file';
 import { CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
 import { CHALLENGES } from '../../lessons/challenges/catalogue';
-import { loadChapterLecturePlan } from '../../player/lecture/plan/chapter-plan';
 import { lectureStepsOfLinkOrText } from '../../player/lecture/plan/create-lecture-steps';
 import type { LectureCue } from '../../player/lecture/plan/lecture-plan';
+import { loadStoryPlan } from '../../player/lecture/plan/story-plan';
 import { TOUR_AND_CHAPTERS } from '../../player/texts/syllabus';
 import { Button, SelectField, TextField } from '../../ui';
 import { lectureFileErrorText } from './LectureList';
@@ -73,7 +73,7 @@ function FromChapter({ onAdd }: PartProps) {
   const [chosen, setChosen] = useState<readonly string[]>([]);
   useEffect(() => {
     let wanted = true;
-    loadChapterLecturePlan(id, all).then(
+    loadStoryPlan(id, all.language).then(
       (plan) => {
         if (wanted) setCues(plan?.cues ?? []);
       },
@@ -107,7 +107,7 @@ function FromChapter({ onAdd }: PartProps) {
           <li key={cue.id}>
             <label className="editor__cue">
               <input type="checkbox" checked={chosen.includes(cue.id)} onChange={() => toggle(cue.id)} />
-              <span>{cue.caption}</span>
+              <span>{cue.sentence.text}</span>
             </label>
           </li>
         ))}

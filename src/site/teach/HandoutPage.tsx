@@ -12,11 +12,13 @@ import {
   useLocalizedResource,
 } from '../../i18n';
 import { PageHeading } from '../../player/layout/PageHeading';
+import { CueWords } from '../../player/lecture/CueWords';
 import { type LectureAddress, parseLectureAddress } from '../../player/lecture/lecture-address';
 import { PrintedCuePicture, stillOfCue } from '../../player/lecture/PrintedCuePicture';
 import {
   countLectureSteps,
   cueNeedsFullWidth,
+  type LectureCue,
   type LecturePlan,
   withoutRepeatedNotes,
   withoutSolutions,
@@ -58,16 +60,19 @@ interface HandoutPageProps {
 /** A chapter or a lecture on paper: every step with its picture and its caption. */
 export function HandoutPage({ lecture, notes, slides }: HandoutPageProps) {
   const { data: book, failed, retry } = useLocalizedResource(loadBook, lecture);
-  const solutions = new URLSearchParams(lecture).get('solutions') !== '0';
-  if (book !== undefined) return <Handout {...book} notes={notes} slides={slides} solutions={solutions} />;
+  const fields = new URLSearchParams(lecture);
+  const options = { notes, slides, solutions: fields.get('solutions') !== '0', isSmall: fields.get('small') === '1' };
+  if (book !== undefined) return <Handout {...book} {...options} />;
   return <PageLoadingFallback {...{ failed, retry }} />;
 }
 
 interface HandoutProps extends HandoutContent, Omit<HandoutPageProps, 'lecture'> {
   readonly solutions: boolean;
+  /** Twelve steps a page in place of six. */
+  readonly isSmall: boolean;
 }
 
-function Handout({ texts, lecture, source, plan, notes, slides, solutions }: HandoutProps) {
+function Handout({ texts, lecture, source, plan, notes, slides, solutions, isSmall }: HandoutProps) {
   const title = plan?.title ?? lecture.notFound;
   useEffect(() => {
     document.title = `${title} · Raftarium`;
@@ -79,18 +84,37 @@ function Handout({ texts, lecture, source, plan, notes, slides, solutions }: Han
     if (!isKnown && source?.type === 'own') window.location.replace(`#run=${source.run}`);
   }, [isKnown, source]);
   const stills = useMemo(() => cues.map((cue) => stillOfCue(cue, cues)), [cues]);
+  const voice = cues[0]?.voice;
+  // An answer begins a new page.
+  const firsts = cues.flatMap((cue, i) =>
+    i === 0 || (solutions && cues[i - 1].isQuestion && !cue.isQuestion) ? i : [],
+  );
   const page = `${window.location.origin}${window.location.pathname}`;
+  const stepOf = (cue: LectureCue, i: number) => (
+    <li key={cue.id} className={cueNeedsFullWidth(cue) ? 'is-wide' : undefined} lang={cue.voice?.language}>
+      <PrintedCuePicture cue={cue} still={stills[i]} width={isSmall ? 216 : 290} />
+      <CueWords cue={cue} number={!cue.continues && <b>{countLectureSteps(cues.slice(0, i + 1))} </b>} />
+      <small>{notes ? withoutRepeatedNotes(cue, cues[i - 1]) : cue.source?.text}</small>
+    </li>
+  );
   return (
     <main className="handout">
       <div className="handout__tools">
-        <a className="button" href={source?.type === 'own' ? `#run=${source.run}` : (plan?.home ?? '#teach')}>
+        <a className="button" href={plan?.home ?? (source?.type === 'own' ? `#run=${source.run}` : '#teach')}>
           {texts.back}
         </a>
         {plan === null ? null : (
           <>
             <Checkbox label={texts.asSlides} checked={slides} onChange={(shown) => setField('slides=1', shown)} />
             {slides ? null : (
-              <Checkbox label={texts.withNotes} checked={notes} onChange={(shown) => setField('notes=1', shown)} />
+              <>
+                <Checkbox label={texts.withNotes} checked={notes} onChange={(shown) => setField('notes=1', shown)} />
+                <Checkbox
+                  label={texts.twelveSteps}
+                  checked={isSmall}
+                  onChange={(small) => setField('small=1', small)}
+                />
+              </>
             )}
             {plan.cues.some(({ isQuestion }) => isQuestion) ? (
               <Checkbox
@@ -108,7 +132,8 @@ function Handout({ texts, lecture, source, plan, notes, slides, solutions }: Han
       <PageHeading>{title}</PageHeading>
       {plan === null ? null : (
         <small>
-          {texts.source} · {source?.type === 'chapter' ? `${page}#story=${source.id}` : page}
+          {voice?.isForeign ? 'Raftarium' : texts.source} ·{' '}
+          {source?.type === 'chapter' ? `${page}#story=${source.id}` : page}
         </small>
       )}
       <Suspense fallback={null}>
@@ -121,24 +146,11 @@ function Handout({ texts, lecture, source, plan, notes, slides, solutions }: Han
             ))}
           </div>
         ) : (
-          <ol className="handout__steps">
-            {cues.map((cue, i) => (
-              <li key={cue.id} className={cueNeedsFullWidth(cue) ? 'is-wide' : undefined}>
-                <PrintedCuePicture cue={cue} still={stills[i]} />
-                <p>
-                  {cue.continues ? null : <b>{countLectureSteps(cues.slice(0, i + 1))}</b>} {cue.caption || cue.name}
-                </p>
-                {cue.lines === undefined ? null : (
-                  <ul>
-                    {cue.lines.map((line) => (
-                      <li key={line}>{line}</li>
-                    ))}
-                  </ul>
-                )}
-                <small>{notes ? withoutRepeatedNotes(cue, cues[i - 1]) : cue.source}</small>
-              </li>
-            ))}
-          </ol>
+          firsts.map((first, part) => (
+            <ol key={first} className={`handout__steps${isSmall ? ' is-small' : ''}`}>
+              {cues.slice(first, firsts[part + 1]).map((cue, i) => stepOf(cue, first + i))}
+            </ol>
+          ))
         )}
       </Suspense>
     </main>

@@ -27,6 +27,11 @@ import type { ScenarioStepEditorProps } from './ScenarioStepEditor';
 import { StepThumbnail } from './StepThumbnail';
 import { type LectureFileActions, lectureAddress, useLectureFileActions } from './useLectureFileActions';
 import './lectures.css';
+import { markdownOf } from '../../engine/scenario-text/sentences';
+import { TOUR_TEXTS, useLocalizedResource } from '../../i18n';
+import { isTour } from '../../lessons/tours/catalogue';
+import { STORY_CACHE } from '../../player/chapter/load-story';
+import { exampleAddress } from '../../player/route';
 
 /** Edits a saved lecture: its steps in order, with times, captions and notes. */
 export function LectureEditor({ id }: { readonly id: string }) {
@@ -155,13 +160,19 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
             {i === open ? (
               <>
                 <MoveTo place={i} count={lecture.steps.length} onMove={(to) => moveTo(i, to)}>
-                  {step.type === 'chapter' || step.type === 'run' ? (
+                  {step.type === 'chapter' && isTour(step.chapter) ? (
+                    <MakeItYours tour={step.chapter} />
+                  ) : step.type === 'chapter' || step.type === 'run' ? (
                     <Button onClick={() => changeCluster(i).catch(() => tools.say(app.missing.text))}>
                       {texts.changeCluster}
                     </Button>
                   ) : null}
                 </MoveTo>
-                <Words step={step} onChange={(words) => change((one) => withEditedLectureStep(one, i, words))} />
+                <Words
+                  step={step}
+                  cue={cues?.get(keyOf(step))}
+                  onChange={(words) => change((one) => withEditedLectureStep(one, i, words))}
+                />
               </>
             ) : null}
           </li>
@@ -183,6 +194,19 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
         }}
       />
     </>
+  );
+}
+
+/** A tour is changed as a whole, in its text. */
+function MakeItYours({ tour }: { readonly tour: string }) {
+  const text = useLocalizedResource(STORY_CACHE, tour).data?.lesson?.text;
+  const label = useLocalizedResource(TOUR_TEXTS).data?.makeItYours;
+  return (
+    text && (
+      <a className="button" href={exampleAddress(text)}>
+        {label}
+      </a>
+    )
   );
 }
 
@@ -393,7 +417,7 @@ function StepRow({
       <button type="button" className="editor__what" aria-expanded={isOpen} onClick={onOpen}>
         <small>{where}</small>
         <StepThumbnail cue={cue} />
-        <span>{cue === null ? missing : cue?.heading || step.caption || cue?.caption || cue?.name}</span>
+        <span>{cue === null ? missing : cue?.heading || cue?.sentence.text || step.caption || cue?.name}</span>
         {step.notes === undefined ? null : <em>{step.notes}</em>}
       </button>
       <label className="editor__minutes row quiet">
@@ -446,13 +470,16 @@ const LazyScenarioStepEditor = lazyComponent<ScenarioStepEditorProps>(
 );
 
 interface WordsProps {
+  readonly cue: LectureCue | null | undefined;
   readonly step: LectureStep;
   readonly onChange: (words: StepWords) => void;
 }
 
-function Words({ step, onChange }: WordsProps) {
+function Words({ step, cue, onChange }: WordsProps) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const isText = step.type === 'text';
+  // The field starts with the step's sentence, but may be emptied for a new one.
+  const [isEmptied, setEmptied] = useState(false);
   return (
     <>
       {step.type === 'scenario' ? (
@@ -482,8 +509,11 @@ function Words({ step, onChange }: WordsProps) {
             hint={isText ? undefined : texts.captionHint}
             rows={3}
             maxLength={LECTURE_LIMITS.caption}
-            value={step.caption ?? ''}
-            onChange={(text) => onChange({ caption: text })}
+            value={step.caption ?? (cue && !isEmptied ? markdownOf(cue.sentence) : '')}
+            onChange={(text) => {
+              setEmptied(text === '');
+              onChange({ caption: text });
+            }}
           />
         )}
       </div>

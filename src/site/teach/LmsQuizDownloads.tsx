@@ -37,10 +37,10 @@ export function LmsQuizDownloads({ texts, questions }: LmsQuizDownloadsProps) {
     const { question: asked, answer, parts } = challengeCueTexts(posed.a.situation, words, contents, all);
     return {
       title: contents.titles[challenge.id as keyof typeof contents.titles],
-      question: asked.caption,
+      question: asked.sentence.text,
       picture,
       parts: parts.map((part, i) => ({ ...part, isOne: posed.a.situation.parts[i].form === 'one' })),
-      why: answer.caption,
+      why: answer.sentence.text,
     };
   };
   const make = async (platform: 'moodle' | 'canvas') => {

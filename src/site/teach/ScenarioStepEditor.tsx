@@ -22,10 +22,13 @@ export function ScenarioStepEditor({ text, onChange }: ScenarioStepEditorProps) 
   const errors = useTexts(SCENARIO_ERROR_TEXTS);
   const { preview, isCurrent, error, fault } = usePreview(text);
   const [line, setLine] = useState(0);
-  const { steps, scenario } = preview;
+  const { steps, lesson } = preview;
   const step = steps[stepIndexOfLine(steps, line)];
+  const scenario = step.scene;
   const table = isCurrent && step.time === scenario.tableAt ? scenario.table : null;
-  const editor = useTableEditor(table, (next) => onChange(withTable(text, next) ?? text));
+  const editor = useTableEditor(table, (next) =>
+    onChange(withTable(text, next, lesson.scenes.indexOf(scenario)) ?? text),
+  );
   return (
     <div className="editor__words editor__scenario">
       <div>

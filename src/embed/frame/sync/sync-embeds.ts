@@ -150,7 +150,10 @@ const createCopies = (
 /** The runs of the chapter, or the run that the embed was opened with. */
 function runsOf(embed: EmbedModel) {
   const { story, run, scenario } = embed.state().content;
-  const acts = story?.chapter.acts.map((act) => ({ run: act.scenario.run, scenario: act.scenario.id })) ?? [];
+  const steps = (story && embed.state().player?.steps) ?? [];
+  const acts = steps.flatMap((step, i) =>
+    step.run === steps[i - 1]?.run ? [] : { run: step.run, scenario: step.scenario ?? null },
+  );
   return run === null ? acts : [...acts, { run, scenario }];
 }
 
@@ -206,7 +209,7 @@ function watchPlace(embed: EmbedModel, sync: WindowSync) {
   let stop = () => {};
   const shown = (): { readonly place?: SyncedPosition } => {
     const { player, content } = embed.state();
-    return player === null ? {} : { place: { story: content.story?.chapter.id ?? '', ...player.position() } };
+    return player === null ? {} : { place: { story: content.story?.id ?? '', ...player.position() } };
   };
   const tell = () => {
     if (!isFollowing) sync.set(shown());
@@ -232,7 +235,7 @@ function watchPlace(embed: EmbedModel, sync: WindowSync) {
     follow: ({ story, index, goal }: SyncedPosition) => {
       const { player, content } = embed.state();
       const last = (player?.steps.length ?? 0) - 1;
-      if (player === null || (content.story?.chapter.id ?? '') !== story || index > last || (goal ?? 0) > last) return;
+      if (player === null || (content.story?.id ?? '') !== story || index > last || (goal ?? 0) > last) return;
       quietly(() => player.follow({ index, goal }));
     },
     end: () => {

@@ -1,6 +1,7 @@
 import { type ReactNode, useSyncExternalStore } from 'react';
 import { SECOND } from '../../../engine/sim';
 import { lazyComponent } from '../../../player/loading/lazy-component';
+import { SentenceText } from '../../../player/steps/SentenceText';
 import type { StepPlayer } from '../../../player/steps/step-player';
 import { useAppState } from '../../../player/store';
 
@@ -23,8 +24,14 @@ export function EmbedBookmarkCaption({ player, otherwise }: EmbedBookmarkCaption
   });
   return (
     <>
-      {step?.caption ? <p className="why__sentence">{step.caption}</p> : otherwise}
-      {step !== undefined && steps.some(({ options }) => options) ? <Question player={player} /> : null}
+      {step?.sentence.text ? (
+        <p className="why__sentence" lang={step.voice?.language}>
+          <SentenceText sentence={step.sentence} target="_blank" />
+        </p>
+      ) : (
+        otherwise
+      )}
+      {step !== undefined && steps.some(({ question }) => question) ? <Question player={player} /> : null}
     </>
   );
 }

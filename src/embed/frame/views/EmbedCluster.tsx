@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { EMBED_TEXTS, loadChapterCaptions, useLocalizedResource, useTexts } from '../../../i18n';
+import { EMBED_TEXTS, useTexts } from '../../../i18n';
 import type { StageView } from '../../../picture/stage/stage-view';
 import { lazyComponent } from '../../../player/loading/lazy-component';
 import type { Step } from '../../../player/steps/step';
@@ -17,20 +17,24 @@ const EmbedContextMenu = lazyComponent<EmbedContextMenuProps>(
 );
 
 /** The view of a step, or of the run, with or without the logs as the embed's options say. */
-function useEmbedView(): LiveStageProps['view'] {
+export function useEmbedView(): LiveStageProps['view'] {
   const hasLogs = useEmbedState(({ options, content }) => options.views.includes('log') || content.challenge !== null);
   const run = useAppState(({ session }) => session.run);
   const isUntouched = useEmbedModel().isUntouched();
   const player = useEmbedState((state) => state.player);
-  const chapter = useEmbedState(({ content }) => content.story?.chapter);
-  const words = useLocalizedResource(chapter?.words ? loadChapterCaptions : null, chapter?.captions ?? chapter?.id).data
-    ?.words;
   const viewAt = ({ picture = pictureOfRun(run) }: Partial<Step>): Partial<StageView> => {
     const without = (picture.without ?? []).filter(
-      (part) => picture.isChosen || (part !== 'logs' && part !== 'values'),
+      // Who takes over a story of words has to see all that happens to them.
+      (part) =>
+        picture.words && !isUntouched
+          ? part === 'indexes' || part === 'keys'
+          : picture.isChosen || (part !== 'logs' && part !== 'values'),
     );
     const shown = hasLogs ? { without } : { arrangement: 'ring', without: [...without, 'logs', 'values'] };
-    return { ...(shown as Partial<StageView>), words, ...(!isUntouched && { subject: undefined }) };
+    return {
+      ...(shown as Partial<StageView>),
+      ...(!isUntouched && { subject: undefined, focus: null, words: undefined }),
+    };
   };
   return player === null ? viewAt({}) : viewAt;
 }

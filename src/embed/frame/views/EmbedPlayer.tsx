@@ -1,5 +1,5 @@
 import { type CSSProperties, type ReactNode, Suspense } from 'react';
-import { EMBED_TEXTS, useTexts } from '../../../i18n';
+import { EMBED_TEXTS, STEP_QUESTION_TEXTS, TOUR_TEXTS, useTexts } from '../../../i18n';
 import { useDocumentSettings } from '../../../player/layout/document-hooks';
 import { lazyComponent } from '../../../player/loading/lazy-component';
 import { useAppState, useLatestViolation } from '../../../player/store';
@@ -8,14 +8,13 @@ import { LiveStage } from '../../../player/views/LiveStage';
 import { LazyExplanationPane } from '../../../player/views/why/LazyExplanationPane';
 import type { EmbedChallengeProps } from '../challenges/EmbedChallenge';
 import type { EmbedCodeExerciseProps } from '../challenges/EmbedCodeExercise';
-import type { EmbedChapterContent } from '../embed-content-types';
 import { useEmbedModel, useEmbedState } from '../embed-context';
 import { suggestParameterName } from '../misspelt-parameters';
 import type { EmbedBookmarkCaptionProps } from './EmbedBookmarkCaption';
-import type { EmbedChapterCaptionProps } from './EmbedChapterCaption';
 import { InteractiveEmbedCluster } from './EmbedCluster';
 import { EmbedControlBar } from './EmbedControlBar';
 import { EmbedErrorBoundary } from './EmbedErrorBoundary';
+import type { EmbedStoryProps, StoryParts } from './EmbedStory';
 import { EmbedViews } from './EmbedViews';
 import type { EmbedViolationBannerProps } from './EmbedViolationBanner';
 import { logsOnStageHeight, separateViews, useViewArrangement } from './view-layout';
@@ -24,8 +23,10 @@ const ScreenReaderText = lazyComponent(
   async () => (await import('../../../player/screen-reader/ScreenReaderText')).ScreenReaderText,
 );
 const LectureButton = lazyComponent(async () => (await import('./LectureButton')).LectureButton);
-const StoryCaption = lazyComponent<EmbedChapterCaptionProps>(
-  async () => (await import('./EmbedChapterCaption')).EmbedChapterCaption,
+const Story = lazyComponent<EmbedStoryProps>(
+  async (language) =>
+    (await Promise.all([import('./EmbedStory'), TOUR_TEXTS.load(language), STEP_QUESTION_TEXTS.load(language)]))[0]
+      .EmbedStory,
 );
 const BookmarkCaption = lazyComponent<EmbedBookmarkCaptionProps>(
   async () => (await import('./EmbedBookmarkCaption')).EmbedBookmarkCaption,
@@ -52,6 +53,9 @@ export function EmbedPlayer() {
   const challenge = useEmbedState((state) => state.content.challenge);
   const exercisePlayer = useEmbedState((state) => state.exercisePlayer);
   const { controls } = useEmbedState((state) => state.options);
+  const story = useEmbedState((state) => state.content.story);
+  const player = useEmbedState((state) => state.player);
+  if (story && player) return <Story {...{ story, player }} layOut={(parts) => <RunView scale={scale} {...parts} />} />;
   if (challenge === null) return <RunView scale={scale} />;
   return (
     <ChallengeView controls={controls}>
@@ -68,8 +72,11 @@ export function EmbedPlayer() {
   );
 }
 
+/** What a lesson asks of its host, in pixels. */
+const LESSON_HEIGHT = 580;
+
 /** The cluster with its caption, the other views, and the controls. */
-function RunView({ scale }: { readonly scale: number }) {
+function RunView({ scale, className = '', ...story }: StoryParts & { readonly scale: number }) {
   const { views: chosen, controls, narration } = useEmbedState((state) => state.options);
   const views = separateViews(chosen);
   const servers = useAppState((state) => state.session.run.config.servers);
@@ -80,6 +87,7 @@ function RunView({ scale }: { readonly scale: number }) {
   const turned = folded && fold.turned;
   const hasStage = views.includes('cluster') && !turned;
   const others = views.filter((view) => (view !== 'cluster' || turned) && (view !== 'why' || folded));
+  const scene = views.join() === 'cluster' && !isSilent ? story.scene : undefined;
   const form = folded
     ? ` embed--folded${fold.narrow ? ' embed--narrow' : ''}${turned ? ' embed--turned' : ''}`
     : hasWhy
@@ -87,21 +95,27 @@ function RunView({ scale }: { readonly scale: number }) {
       : '';
   return (
     <main
-      className={`embed embed--${controls}${form}${isSilent ? ' embed--silent' : ''}`}
-      data-wanted={fold?.wanted}
+      className={`embed embed--${controls}${form}${isSilent ? ' embed--silent' : ''} ${className}`}
+      data-wanted={scene ? LESSON_HEIGHT : fold?.wanted}
       data-logs={logsOnStageHeight(chosen, servers)}
       style={folded ? ({ '--below': `${fold.below}px` } as CSSProperties) : undefined}
     >
-      {hasStage || hasWhy || turned ? (
+      {scene ? (
+        <>
+          <Faults />
+          {scene}
+        </>
+      ) : hasStage || hasWhy || turned ? (
         <div className="embed__top">
           {hasStage ? <InteractiveEmbedCluster /> : null}
-          <Caption brief={!hasWhy} isSilent={isSilent} />
+          <Caption brief={!hasWhy} isSilent={isSilent} words={story.words} />
         </div>
       ) : null}
       {others.length === 0 ? null : <EmbedViews views={others} folded={folded} />}
-      <EmbedControlBar />
+      {story.controls || <EmbedControlBar />}
+      {story.wayBack}
       <LectureButton />
-      <ScreenReaderText announces={useStory() === null || isSilent} />
+      <ScreenReaderText announces={!story.words || isSilent} />
     </main>
   );
 }
@@ -133,41 +147,43 @@ function ChallengeView({ controls, children }: ChallengeViewProps) {
   );
 }
 
-/** The chapter being played. Null if there is none or the reader has changed the run. */
-function useStory(): EmbedChapterContent | null {
-  const model = useEmbedModel();
-  const story = useEmbedState(({ content }) => content.story);
-  useAppState(({ session }) => session.run);
-  return model.isUntouched() ? story : null;
+/** What is wrong with the embed's address, or could not be loaded. */
+function Faults() {
+  const texts = useTexts(EMBED_TEXTS);
+  const { content, missing, misspelt } = useEmbedState((state) => state);
+  const faults = [
+    content.fault && texts.faults[content.fault],
+    ...misspelt.map((name) => texts.misspelt(name, suggestParameterName(name) ?? '')),
+    missing && texts.missing,
+  ];
+  return faults.map(
+    (fault) =>
+      fault && (
+        <p key={fault} className="embed__fault">
+          {fault}
+        </p>
+      ),
+  );
 }
 
 /** The caption at this instant: the chapter's, or what just happened and why. A silent one only warns. */
-function Caption({ brief, isSilent }: { readonly brief: boolean; readonly isSilent: boolean }) {
+function Caption({ brief, isSilent, words }: StoryParts & { readonly brief: boolean; readonly isSilent: boolean }) {
   const texts = useTexts(EMBED_TEXTS);
-  const { content, player, missing, misspelt } = useEmbedState((state) => state);
+  const { content, player } = useEmbedState((state) => state);
   const playing = useAppState(({ playback }) => playback.playing);
-  const story = useStory();
+  useAppState(({ session }) => session.run);
   const broken = useLatestViolation();
-  const bookmarks = useEmbedModel().isUntouched() && story === null ? player : null;
+  const bookmarks = useEmbedModel().isUntouched() && content.story === null ? player : null;
+  const voice = player?.steps[0].voice;
   const explanation = <LazyExplanationPane brief={brief} namesSituation />;
   return (
     // Not a live region: during playback it changes all the time. Important events are announced separately.
-    <section
-      className="embed__text"
-      aria-label={texts.narration}
-      aria-live={playing && story === null ? 'off' : 'polite'}
-    >
-      {content.fault === null ? null : <p className="embed__fault">{texts.faults[content.fault]}</p>}
-      {misspelt.map((name) => (
-        <p key={name} className="embed__fault">
-          {texts.misspelt(name, suggestParameterName(name) ?? '')}
-        </p>
-      ))}
-      {missing ? <p className="embed__fault">{texts.missing}</p> : null}
-      <DisabledRulesNote className="embed__fault" />
-      {(story === null || isSilent) && broken !== null ? <Broken violation={broken} /> : null}
-      {isSilent ? null : story !== null ? (
-        <StoryCaption story={story} />
+    <section className="embed__text" aria-label={texts.narration} aria-live={playing && !words ? 'off' : 'polite'}>
+      <Faults />
+      <DisabledRulesNote className="embed__fault" voice={voice} />
+      {(!words || isSilent) && !voice?.isForeign && broken !== null ? <Broken violation={broken} /> : null}
+      {isSilent ? null : words ? (
+        words
       ) : bookmarks !== null ? (
         <BookmarkCaption player={bookmarks} otherwise={explanation} />
       ) : (

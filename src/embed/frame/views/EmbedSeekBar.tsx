@@ -91,9 +91,7 @@ function useAxis(width: number) {
 
 /** Where the shown part of the run ends. A chapter plays several runs in turn. */
 function untilOf({ story, until }: EmbedContent, index: number): number | null {
-  return story === null
-    ? until
-    : (story.positions.findLast((position) => position.act === story.positions[index]?.act)?.time ?? null);
+  return story === null ? until : (story.steps.findLast(({ run }) => run === story.steps[index]?.run)?.time ?? null);
 }
 
 function grown(horizon: number): number {

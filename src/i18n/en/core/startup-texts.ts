@@ -5,6 +5,7 @@ import type { ServerStateLabel } from '../../../engine/trace/frame-types';
 import { serverName } from '../../server-display-names';
 import { commonPhrases } from './common-phrases';
 import { decisionCardTexts } from './decision-cards';
+import { lessonLabels } from './lesson-labels';
 import { messageSymbolNames } from './message-names';
 
 type Role = 'follower' | 'precandidate' | 'candidate' | 'leader';
@@ -72,6 +73,7 @@ const stage = {
   holds: (values: readonly string[]): string => `holds ${values.join(' and ') || 'nothing'}`,
   message: messageSymbolNames,
   verdicts: decisionCardTexts,
+  labels: lessonLabels,
   /** The accessible name of a message: "Vote granted from S2 to S3, term 4". */
   describeMessage: ({ kind, term, entries, isDoomed, message: { from, to } }: MarkedMessage): string =>
     `${messageSymbolNames[kind]} from ${server(from)} to ${server(to)}, term ${term}` +

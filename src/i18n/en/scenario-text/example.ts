@@ -17,6 +17,9 @@ export const exampleTexts = {
   impossible: 'Raft cannot get to this table. It runs all the same, and may break what Raft promises.',
   backToExample: 'Back to your example',
   actions: {
+    read: 'Read',
+    translate: 'Insert the labels to translate',
+    download: 'Video and slides',
     present: 'Present',
     save: 'Save',
     more: 'More',

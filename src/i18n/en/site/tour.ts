@@ -1,14 +1,17 @@
-/** Around the tour's sentences, which are in `stories/tour.ts`. */
+/** Around the sentences of a tour, a chapter or a lesson. */
 export const tourTexts = {
   word: 'Your word',
-  clickLeader: 'Click S1 to crash it.',
+  clickToCrash: (server: string) => `Click ${server} to crash it.`,
   drawCut: 'Draw the cut along the dots.',
-  cutAgain: 'Once more: S2 and S3 on one side, the other three on the other.',
+  cutAgain: (sides: readonly string[]) => `Once more: cut ${sides.join(' from ')}.`,
   breakIt: 'Break it yourself',
   play: 'Play by itself',
   pause: 'Pause',
   more: 'More',
-  editScene: 'Edit this scene as text',
+  makeItYours: 'Make it yours',
+  chapter: (title: string) => `More on this: ${title}`,
+  startAgain: 'Start again',
+  backToStory: 'Back to the story',
   present: 'Present',
   handout: 'Handout',
   embed: 'Embed',

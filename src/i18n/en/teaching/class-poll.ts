@@ -7,7 +7,6 @@ const { server } = commonPhrases;
 export const classPollTexts = {
   title: 'In class',
   waiting: 'You are in the room. Questions appear here.',
-  look: 'This is the run on the projector.',
   own: 'Try it yourself',
   lost: 'The class’s server is away. This page keeps trying.',
   gone: 'This room has closed. Ask for the new address.',

@@ -57,6 +57,7 @@ export const teachPageTexts = {
     'Yes. Texts, pictures and code are under the MIT licence: copy them, change them, print them, sell them. Keep the notice “Copyright 2026 The Raftarium authors”.',
   withNotes: 'With notes',
   withSolutions: 'With solutions',
+  twelveSteps: 'Twelve steps a page, not six',
   asSlides: 'Slides, one a page',
   print: 'Print or save as PDF',
   back: 'Back',

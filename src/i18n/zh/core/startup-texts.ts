@@ -2,6 +2,7 @@ import type { startupTexts as en, VoterCounts } from '../../en/core/startup-text
 import { serverName } from '../../server-display-names';
 import { commonPhrases } from './common-phrases';
 import { decisionCardTexts } from './decision-cards';
+import { lessonLabels } from './lesson-labels';
 import { messageSymbolNames } from './message-names';
 
 type Stage = (typeof en)['stage'];
@@ -47,6 +48,7 @@ const stage: Stage = {
   holds: (values) => (values.length === 0 ? '什么也没存' : `存着 ${values.join('、')}`),
   message: messageSymbolNames,
   verdicts: decisionCardTexts,
+  labels: lessonLabels,
   describeMessage: ({ kind, term, entries, isDoomed, message: { from, to } }) =>
     `${messageSymbolNames[kind]}，从 ${server(from)} 到 ${server(to)}，任期 ${term}` +
     `${entries > 0 ? `，${entries} 个条目` : ''}${isDoomed ? '，将会丢失' : ''}`,

@@ -16,6 +16,9 @@ export const exampleTexts: typeof english = {
   impossible: 'Raft 走不到这张表。它照样能运行，但 Raft 的保证可能不再成立。',
   backToExample: '回到你的例子',
   actions: {
+    read: '阅读',
+    translate: '插入待翻译的标签',
+    download: '视频和幻灯片',
     present: '演示',
     save: '保存',
     more: '更多',

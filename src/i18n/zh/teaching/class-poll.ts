@@ -7,7 +7,6 @@ const { server } = commonPhrases;
 export const classPollTexts: typeof en = {
   title: '课堂',
   waiting: '你已经进入课堂，问题会显示在这里。',
-  look: '这是投影上的运行。',
   own: '自己试试',
   lost: '连不上课堂服务器，正在重试。',
   gone: '这个课堂已经关闭，请向老师要新的地址。',

@@ -57,6 +57,7 @@ export const teachPageTexts: typeof english = {
     '可以。文字、图片和代码都采用 MIT 许可证：可以复制、修改、打印，也可以用来赚钱，只要保留“Copyright 2026 The Raftarium authors”这行声明。',
   withNotes: '附上备注',
   withSolutions: '附答案',
+  twelveSteps: '每页十二步（默认六步）',
   asSlides: '幻灯片，每页一张',
   print: '打印或存为 PDF',
   back: '返回',

@@ -2,10 +2,11 @@
 import type { ChallengeListTexts, ChallengeTexts, Texts } from '../../../i18n';
 import type { ChallengeInstance, ChallengeQuestionPart } from '../../../lessons/challenges';
 import { createChallengeTextFormatter } from '../../challenge/challenge-text-formatter';
+import { plainSentence } from '../../steps/step';
 import type { ClassPollQuestion } from '../poll';
 import type { LectureCue } from './lecture-plan';
 
-type CueWords = Pick<LectureCue, 'caption' | 'lines' | 'notes' | 'name'>;
+type CueWords = Pick<LectureCue, 'sentence' | 'lines' | 'notes' | 'name'>;
 
 export function challengeCueTexts(
   situation: ChallengeInstance,
@@ -22,12 +23,12 @@ export function challengeCueTexts(
   const { question } = wording;
   return {
     question: {
-      caption: question,
+      sentence: plainSentence(question),
       lines: parts.map((part) => asked(labelOf(part), part.choices.map(wording.choice))),
       notes: [...answers, why].join('\n'),
       name: question,
     },
-    answer: { caption: why, lines: answers, notes: '', name: why },
+    answer: { sentence: plainSentence(why), lines: answers, notes: '', name: why },
     parts: parts.map((part) => ({
       label: labelOf(part),
       choices: part.choices.map(wording.choice),

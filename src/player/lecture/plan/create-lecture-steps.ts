@@ -17,10 +17,10 @@ import { parseLinkTime } from '../../../engine/share/link-time-format';
 import { isOverlongLink, linkFragmentOf } from '../../../engine/share/parse-run-text';
 import { type AnyRun, type Microseconds, withBookmarks } from '../../../engine/sim';
 import { findChallenge } from '../../../lessons/challenges/catalogue';
-import { findChapter, findCuePositions } from '../../../lessons/chapters';
 import { levelChallengeId } from '../../../lessons/levels/catalogue';
 import { LEVEL_IDS } from '../../../lessons/levels/level-ids';
 import { exerciseChallengeId, USER_FUNCTION_EXERCISES } from '../../../user-code/rules/exercises';
+import { loadStory } from '../../chapter/load-story';
 
 interface StepsFault {
   readonly code: LectureFileError['code'] | 'nothing' | 'unknown';
@@ -54,9 +54,7 @@ export const lectureStepsOfBookmarks = (run: AnyRun): readonly LectureStep[] =>
 /** All steps of a chapter. Rejects if it cannot be loaded. */
 export async function lectureStepsOfChapter(id: string): Promise<readonly LectureChapterStep[]> {
   const stepOf = ({ id: cue }: { readonly id: string }): LectureChapterStep => ({ type: 'chapter', chapter: id, cue });
-  const entry = findChapter(id);
-  const positions = entry === null ? null : findCuePositions((await entry.load()).chapter);
-  return positions?.ok ? positions.value.map(({ cue }) => stepOf(cue)) : [];
+  return (await loadStory('en', id))?.steps.map(stepOf) ?? [];
 }
 
 /** The step of a scenario, faulty or not; null for any other text. */
@@ -132,8 +130,8 @@ async function stepsOfRunLink(fields: URLSearchParams): Promise<StepsFound> {
   const run = decodeAnyRun(fields.get('run') ?? '');
   if (!run.ok) return fault('damaged');
   const { text } = run.value;
-  const isWhole = text !== undefined && (fields.has('example') || fields.has('lecture'));
-  if (isWhole && (await import('../../steps/scenario-of-run')).scenarioOfRun(run.value))
+  const isWhole = text !== undefined && ['example', 'lecture', 'story'].some((page) => fields.has(page));
+  if (isWhole && (await import('../../../engine/scenario-text')).lessonOfRun(run.value))
     return found([{ type: 'scenario', text }]);
   const marked = fields.get('lecture') === 'own' ? lectureStepsOfBookmarks(run.value) : [];
   const group = Number(fields.get('g') ?? 1);

@@ -2,6 +2,7 @@
 
 import { protocolInLink } from '../../../engine/protocols/detect-protocol';
 import { loadProtocol } from '../../../engine/protocols/kit-registry';
+import { parseSentence } from '../../../engine/scenario-text/sentences';
 import {
   decodeLecture,
   encodeLecture,
@@ -21,13 +22,16 @@ import { loadLevel } from '../../../lessons/levels/catalogue';
 import { exerciseOfChallengeId } from '../../../user-code/rules/exercises';
 import { loadChallenge } from '../../challenge/load-challenge';
 import { serverNoteValues } from '../../challenge/stage-overlay';
+import { storyKeyOf } from '../../chapter/load-story';
+import type { StepPicture } from '../../steps/step';
 import { pictureOfRun } from '../../steps/step-stage';
 import type { LinkCodec } from '../../store';
+import { mentionsInCaption } from '../../texts/caption-mentions';
 import { getSavedLectureStore } from '../saved-lectures';
 import { loadAutoCaptioner } from './auto-captions';
 import { challengeCueTexts } from './challenge-cue-texts';
-import { loadChapterLecturePlan } from './chapter-plan';
 import { createLectureCue, type LectureCue, type LecturePlan } from './lecture-plan';
+import { loadStoryPlan, planOfStory } from './story-plan';
 
 interface PlanContext {
   readonly texts: Texts;
@@ -52,14 +56,21 @@ export async function loadLinkedLecturePlan(link: string, context: PlanContext):
 export async function loadCustomLecturePlan({ name, steps }: Lecture, context: PlanContext): Promise<LecturePlan> {
   const load = createLectureStepLoader(context);
   const all = await Promise.all(steps.map(load));
-  return { title: name, cues: all.flat() };
+  return { title: name, cues: all.flat().map(withoutLonePrediction) };
+}
+
+/** A lecturer may have picked a step that predicts without the one that answers, or the other way round. */
+function withoutLonePrediction(cue: LectureCue, i: number, cues: readonly LectureCue[]): LectureCue {
+  const { asks, poll, lines: _, isQuestion, question: __, ...plain } = cue;
+  const isPaired = cues[isQuestion ? i + 1 : i - 1]?.poll?.question === poll?.question;
+  return asks === undefined || cue.origin?.story === null || isPaired ? cue : plain;
 }
 
 /** The cues of a step: one, two for each question, those of a scenario, none if it is not known here. */
 type StepLoader = (step: LectureStep, index: number) => Promise<readonly LectureCue[]>;
 
 export function createLectureStepLoader(context: PlanContext): StepLoader {
-  const chapters = new Map<string, ReturnType<typeof loadChapterLecturePlan>>();
+  const chapters = new Map<string, ReturnType<typeof loadStoryPlan>>();
   const runs = new Map<string, ReturnType<typeof loadRun>>();
   const scenarios = new Map<string, ReturnType<typeof loadScenario>>();
   return async (step, index) => {
@@ -86,12 +97,12 @@ export function createLectureStepLoader(context: PlanContext): StepLoader {
   }
 
   async function loadScenario(text: string): Promise<readonly LectureCue[]> {
-    const [{ compileScenario }, { lectureCuesOfScenario }] = await Promise.all([
+    const [{ compileLesson }, { storyOfLesson }] = await Promise.all([
       import('../../../engine/scenario-text'),
-      import('./scenario-plan'),
+      import('../../steps/lesson-story'),
     ]);
-    const compiled = compileScenario(text);
-    return compiled.ok ? lectureCuesOfScenario(compiled.value, context.texts.language) : [];
+    const compiled = compileLesson(text);
+    return compiled.ok ? (await planOfStory(storyOfLesson(compiled.value), context.texts.language)).cues : [];
   }
 
   async function cuesOfScenario({ text }: LectureScenarioStep, id: string): Promise<readonly LectureCue[]> {
@@ -102,15 +113,10 @@ export function createLectureStepLoader(context: PlanContext): StepLoader {
 
   async function cuesOfChapter({ chapter, cue }: LectureChapterStep, id: string): Promise<readonly LectureCue[]> {
     // Cues of one run share it, so that the cluster plays from one to the next.
-    const key = `${chapter} ${cue}`;
-    const known = chapters.get(chapter) ?? loadChapterLecturePlan(chapter, context.texts);
-    chapters.set(chapter, known);
-    const found = (await known)?.cues.find((one) => one.id === cue);
-    if (found !== undefined) return [{ ...found, id }];
-    // A cue that only an older version of the chapter has.
-    const older = chapters.get(key) ?? loadChapterLecturePlan(chapter, context.texts, cue);
-    chapters.set(key, older);
-    return ((await older)?.cues ?? []).filter((one) => one.id === cue).map((one) => ({ ...one, id }));
+    const key = storyKeyOf(chapter, cue);
+    const known = chapters.get(key) ?? loadStoryPlan(chapter, context.texts.language, cue);
+    chapters.set(key, known);
+    return ((await known)?.cues ?? []).filter((one) => one.id === cue).map((one) => ({ ...one, id }));
   }
 
   async function loadRun(link: string): Promise<ReturnType<LinkCodec['decodeRun']>> {
@@ -133,15 +139,16 @@ export function createLectureStepLoader(context: PlanContext): StepLoader {
 /** The lecturer's own words replace the caption and come before the other notes. */
 function withWords(cue: LectureCue, step: LectureStep): LectureCue {
   const { caption = '', notes = '', minutes } = step;
-  const name = (step.type === 'run' && step.name) || cue.heading || caption || cue.name;
+  const sentence = parseSentence(caption);
+  // A question is about all servers, whichever it names.
+  const named = cue.isQuestion ? {} : { servers: undefined, cells: undefined, ...mentionsInCaption(sentence.text) };
+  const name = (step.type === 'run' && step.name) || cue.heading || sentence.text || cue.name;
   return {
     ...cue,
     name,
     minutes,
     notes: [notes, cue.notes].filter((text) => text !== '').join('\n\n'),
-    ...(caption === ''
-      ? {}
-      : { caption, sentence: undefined, about: undefined, content: { ...cue.content, why: false } }),
+    ...(caption !== '' && { sentence, about: { ...cue.about, ...named }, explains: false }),
   };
 }
 
@@ -164,12 +171,12 @@ async function cuesOfChallenge(
   const situation = challengeInstanceOf(challenge, variant);
   const { question, answer, parts } = challengeCueTexts(situation, words, contents, texts);
   const { run, instant, play, notes } = situation;
-  const content = { captions: null };
   const poll = { question: `${entry.id}.${variant}`, parts };
-  const base = { scenario: null, group: 1, figure: null, content, poll, picture: pictureOfRun(run, challenge.logs) };
+  const base = { poll, picture: pictureOfRun(run, challenge.logs) };
   const serverNotes = besideServers(situation, notes?.type === 'timers' ? contents.timeLeft : contents.roundTrip);
+  const asked = { ...base.picture, notes: serverNotes, isQuestion: true };
   return [
-    { ...base, ...question, id, run, time: instant, serverNotes, isQuestion: true },
+    { ...base, ...question, id, run, time: instant, picture: asked, isQuestion: true },
     { ...base, ...answer, id: `${id}-answer`, run: play.run, time: play.until },
   ];
 }
@@ -177,7 +184,7 @@ async function cuesOfChallenge(
 function besideServers(
   { run, instant, notes }: ChallengeInstance,
   word: (value: number) => string,
-): LectureCue['serverNotes'] {
+): StepPicture['notes'] {
   if (notes === undefined) return undefined;
   const values = serverNoteValues(notes, frameAt(createTrace(run), instant));
   return values.map((value) => (value === null ? null : word(value)));

@@ -5,6 +5,8 @@ import { decodeRun } from '../../../engine/share/run-link';
 import { SECOND } from '../../../engine/sim';
 import { NOTICE_TEXTS, type Texts, USER_FUNCTION_TEXTS } from '../../../i18n';
 import type { UserFunctionExercise } from '../../../user-code/rules/exercises';
+import { plainSentence } from '../../steps/step';
+import { pictureOfRun } from '../../steps/step-stage';
 import { violationSentence } from '../../texts/violation-text';
 import type { LectureCue } from './lecture-plan';
 
@@ -27,20 +29,28 @@ export async function lectureCuesOfExercise(
   if (!found.ok || violation === undefined) return [];
   const mistake = found.value.actions.find(({ action }) => action.type === 'decide')?.at ?? violation.at;
   const { ask, answer, paper, title } = written.exercises[exercise.id];
-  const content = { captions: null };
-  const base = { run: found.value, scenario: null, group: 1, figure: null, content };
+  const base = { run: found.value };
   const what = violationSentence(violation, notes);
   return [
     {
       ...base,
       id,
       time: Math.max(0, Math.min(mistake, violation.at - BEFORE)),
-      caption: ask,
+      sentence: plainSentence(ask),
+      picture: { ...pictureOfRun(found.value), isQuestion: true },
       lines: exercise.start.trim().split('\n'),
       notes: `${answer} ${paper} ${exercise.section}`,
       name: title,
       isQuestion: true,
     },
-    { ...base, id: `${id}-answer`, time: violation.at, caption: what, lines: [paper], notes: '', name: what },
+    {
+      ...base,
+      id: `${id}-answer`,
+      time: violation.at,
+      sentence: plainSentence(what),
+      lines: [paper],
+      notes: '',
+      name: what,
+    },
   ];
 }

@@ -2,39 +2,30 @@
 
 import type { Sentence } from '../../../engine/scenario-text';
 import { type AnyRun, type Microseconds, SECOND } from '../../../engine/sim';
-import { type ChapterCaptions, formatInstant } from '../../../i18n';
-import type { CueFigure, SideBySideRun } from '../../../lessons/chapters';
-import type { StageView } from '../../../picture/stage/stage-view';
-import type { ProtocolComparisonResultsProps } from '../../chapter/side-by-side/ProtocolComparisonResults';
-import type { Step } from '../../steps/step';
+import { formatInstant } from '../../../i18n';
+import { plainSentence, type Step, showsStage } from '../../steps/step';
 import { mentionsInCaption } from '../../texts/caption-mentions';
 import type { LectureAddress } from '../lecture-address';
 import type { ClassPollQuestion } from '../poll';
 
 export interface LectureCue extends Step {
-  readonly scenario: string | null;
-  readonly group: number;
-  /** The text for the audience; may be empty. Without `about`, the servers that it names are highlighted. */
-  readonly caption: string;
-  /** The caption with its bold, italics, code and links. */
-  readonly sentence?: Sentence;
   /** The slide has only words: this title, which may be empty, and the caption. */
   readonly heading?: string;
-  /** Where the paper says it; the notes begin with it. */
-  readonly source?: string;
   /** The presenter's notes; may be empty. */
   readonly notes: string;
   /** The title in lists. */
   readonly name: string;
-  readonly figure: CueFigure | null;
-  readonly content: SlideContent;
+  /** Shows disabled rules and violations. Chapters and challenges choose when to reveal them. */
+  readonly showsFaults?: boolean;
+  /** An explanation of what has just happened replaces the sentence. */
+  readonly explains?: boolean;
+  /** The question that `lines` belong to, if it is not the sentence. */
+  readonly asks?: Sentence;
   /** Below the caption: what there is to choose from, or the answer. */
   readonly lines?: readonly string[];
   /** What the class can vote on. */
   readonly poll?: ClassPollQuestion;
-  /** A note for each server, shown while paused at this cue. */
-  readonly serverNotes?: readonly (string | null)[];
-  /** The cue asks what will happen, so the picture must not give it away. */
+  /** The cue asks what will happen, and the next one answers. */
   readonly isQuestion?: true;
   /** The cue shares a lecture step with the previous one, as an answer does with its question. */
   readonly continues?: true;
@@ -42,38 +33,15 @@ export interface LectureCue extends Step {
   readonly replaces?: readonly CueAddress[];
   /** The planned time. */
   readonly minutes?: number;
-  /** Runs of several protocols, shown side by side instead of `run`. */
-  readonly together?: SideBySideCue;
+  /** The step of a story that an embed can show in its place. Without `story`, its run holds the text. */
+  readonly origin?: { readonly story: string | null; readonly cue: string; readonly word: string };
 }
 
 type CueAddress = Pick<LectureAddress, 'cue' | 'time'>;
 
-interface SideBySideCue {
-  readonly runs: readonly SideBySideRun[];
-  /** A caption for each protocol, by its id. */
-  readonly each: Readonly<Record<string, string>>;
-  /** If set, a table of the requests' outcomes replaces the runs. */
-  readonly verdicts: ProtocolComparisonResultsProps | null;
-}
-
-/** What a lecture adds to the view of a step. */
-export function lectureViewOf({
-  about,
-  caption,
-  lines,
-  content,
-  picture,
-  serverNotes,
-  isQuestion,
-}: LectureCue): Partial<StageView> {
-  return {
-    // A question is about all servers, whichever it names, and so is its answer.
-    subject: lines === undefined ? (about ?? mentionsInCaption(caption)) : {},
-    words: picture?.words && (content.captions?.words ?? {}),
-    notes: serverNotes,
-    isQuestion,
-  };
-}
+/** On paper, a cue without a sentence has its name. */
+export const printedSentenceOf = ({ sentence, name }: LectureCue): Sentence =>
+  sentence.text === '' ? plainSentence(name) : sentence;
 
 /** How many steps of a lecture the cues are. An answer counts with its question. */
 export const countLectureSteps = (cues: readonly LectureCue[]): number =>
@@ -81,26 +49,18 @@ export const countLectureSteps = (cues: readonly LectureCue[]): number =>
 
 /** Leaves out the cue that answers each question, and the question's notes, which may tell the answer, too. */
 export const withoutSolutions = (cues: readonly LectureCue[]): readonly LectureCue[] =>
-  cues.filter((_, i) => !cues[i - 1]?.isQuestion).map((cue) => (cue.isQuestion ? { ...cue, notes: '' } : cue));
+  cues
+    .filter((cue, i) => cue.isQuestion || !cues[i - 1]?.isQuestion)
+    .map((cue) => (cue.isQuestion ? { ...cue, notes: '' } : cue));
 
 /** Whether its picture is too wide to have words beside it. */
-export const cueNeedsFullWidth = ({ figure, together, heading }: LectureCue): boolean =>
-  figure !== null || together !== undefined || heading !== undefined;
+export const cueNeedsFullWidth = (cue: LectureCue): boolean => !showsStage(cue) || cue.heading !== undefined;
 
 /** A cue's notes without the lines of the previous cue, so that a handout prints them once. */
 export function withoutRepeatedNotes({ notes, source }: LectureCue, before: LectureCue | undefined): string {
   const known = before?.notes.split('\n') ?? [];
-  const lines = notes.split('\n').filter((line) => line === source || !known.includes(line));
+  const lines = notes.split('\n').filter((line) => line === source?.text || !known.includes(line));
   return lines.join('\n');
-}
-
-/** What is on a slide beside the caption. */
-export interface SlideContent {
-  readonly captions: ChapterCaptions | null;
-  /** Shows disabled rules and violations. Chapters and challenges choose when to reveal them. */
-  readonly faults?: boolean;
-  /** There is no caption; an automatic explanation replaces it. */
-  readonly why?: boolean;
 }
 
 export interface LecturePlan {
@@ -127,9 +87,6 @@ export interface NamedInstant {
   readonly caption?: string;
 }
 
-const PLAIN: SlideContent = { captions: null, faults: true };
-const EXPLAINED: SlideContent = { ...PLAIN, why: true };
-
 /** An instant of a run. Without a caption, the slide explains what has just happened. */
 export function createLectureCue(
   run: AnyRun,
@@ -141,14 +98,13 @@ export function createLectureCue(
   return {
     id: String(i + 1),
     run,
-    scenario: null,
     time: at,
-    group: 1,
-    caption,
+    sentence: plainSentence(caption),
+    about: mentionsInCaption(caption),
     notes,
     name,
-    figure: null,
-    content: caption === '' ? EXPLAINED : PLAIN,
+    showsFaults: true,
+    explains: caption === '',
   };
 }
 

@@ -3,6 +3,8 @@ import { EXPLANATION_TEXTS, LEVEL_TEXTS, type Texts } from '../../../i18n';
 import { allLevelDecisions, ruleBehindDecision } from '../../../lessons/levels/judge-decisions';
 import { type BeAServerLevel, USER_PLAYED_SERVER_ID } from '../../../lessons/levels/level-types';
 import { decisionAnswerText, decisionPromptContent, decisionPromptLines } from '../../level/decision-texts';
+import { plainSentence } from '../../steps/step';
+import { pictureOfRun } from '../../steps/step-stage';
 import type { LectureCue } from './lecture-plan';
 
 export async function lectureCuesOfLevel(
@@ -12,8 +14,7 @@ export async function lectureCuesOfLevel(
 ): Promise<readonly LectureCue[]> {
   const [words, why] = await Promise.all([LEVEL_TEXTS.load(texts.language), EXPLANATION_TEXTS.load(texts.language)]);
   const { run, until } = level;
-  const content = { captions: null };
-  const base = { run, scenario: null, group: 1, figure: null, content, notes: '' };
+  const base = { run, notes: '' };
   const serverNotes = Array.from({ length: run.config.servers }, (_, i) =>
     i + 1 === USER_PLAYED_SERVER_ID ? words.you : null,
   );
@@ -30,11 +31,11 @@ export async function lectureCuesOfLevel(
         ...base,
         id: name,
         time: due.at - 1,
-        caption: i === 0 ? `${words.goals[level.id]} ${question}` : question,
+        sentence: plainSentence(i === 0 ? `${words.goals[level.id]} ${question}` : question),
         lines: [...decisionPromptLines(asked, texts), choices.join(' · ')],
         notes: `${answer}. ${rule}`,
         name: question,
-        serverNotes,
+        picture: { ...pictureOfRun(run), notes: serverNotes, isQuestion: true },
         isQuestion: true,
       },
       {
@@ -43,13 +44,13 @@ export async function lectureCuesOfLevel(
         time: (all[i + 1]?.at ?? until + 1) - 1,
         // Shows only the reader's server's decision: another's could give the next answer away.
         point: () => ({ type: 'server', id: USER_PLAYED_SERVER_ID }),
-        caption: rule,
+        sentence: plainSentence(rule),
         lines: [answer],
         name: answer,
       },
     ];
   });
-  const told = [...cues.slice(0, -1), { ...cues[cues.length - 1], caption: words.learnt[level.id] }];
+  const told = [...cues.slice(0, -1), { ...cues[cues.length - 1], sentence: plainSentence(words.learnt[level.id]) }];
   return level.formerQuestionAt === undefined ? told : replacingTwoQuestions(told, level.formerQuestionAt);
 }
 

@@ -4,16 +4,17 @@ import type { Microseconds } from '../../../engine/sim';
 import { createTrace, extendTrace } from '../../../engine/trace/trace-operations';
 import { BOOKMARK_TEXTS, LECTURE_TEXTS, type Texts } from '../../../i18n';
 import { preloadProtocolPageTexts } from '../../../picture/texts/protocol-text-adapter';
+import { plainSentence } from '../../steps/step';
 import type { LinkCodec } from '../../store';
 import type { LectureAddress } from '../lecture-address';
 import { loadAutoCaptioner, loadKeyMomentCues } from './auto-captions';
-import { loadChapterLecturePlan } from './chapter-plan';
 import {
   automaticCuesEndTime,
   type LecturePlan,
   lecturePlanOfBookmarks,
   lecturePlanOfKeyMoments,
 } from './lecture-plan';
+import { loadStoryPlan, planOfStory } from './story-plan';
 
 interface LoadedPlan {
   readonly plan: LecturePlan;
@@ -41,7 +42,7 @@ async function findPlan(
   links: Pick<LinkCodec, 'decodeRun'>,
 ): Promise<LoadedPlan | null> {
   if (source.type === 'chapter') {
-    const plan = await loadChapterLecturePlan(source.id, texts, cue);
+    const plan = await loadStoryPlan(source.id, texts.language, cue);
     return plan === null ? null : { plan, until: null };
   }
   const words = await LECTURE_TEXTS.load(texts.language);
@@ -53,13 +54,9 @@ async function findPlan(
   const run = links.decodeRun(source.run);
   if (!run.ok) return null;
   if (run.value.text !== undefined) {
-    const [{ scenarioOfRun }, { lectureCuesOfScenario }] = await Promise.all([
-      import('../../steps/scenario-of-run'),
-      import('./scenario-plan'),
-    ]);
-    const typed = scenarioOfRun(run.value);
+    const typed = (await import('../../chapter/load-lesson')).storyOfRun(run.value);
     if (typed !== null) {
-      const cues = await lectureCuesOfScenario(typed, texts.language);
+      const { cues } = await planOfStory(typed, texts.language);
       return { plan: { title: typed.title || words.own, cues, home: `#example&run=${source.run}` }, until: null };
     }
   }
@@ -68,7 +65,7 @@ async function findPlan(
     const plan = lecturePlanOfBookmarks(run.value, words.own, name);
     const happened = await loadAutoCaptioner(run.value, texts.language);
     // Slides generate missing captions live; a handout needs them in advance.
-    const cues = plan.cues.map((cue) => (cue.caption === '' ? { ...cue, caption: happened(cue.time) } : cue));
+    const cues = plan.cues.map((cue) => (cue.explains ? { ...cue, sentence: plainSentence(happened(cue.time)) } : cue));
     return { plan: { ...plan, cues }, until: null };
   }
   const end = until ?? automaticCuesEndTime(run.value, time);

@@ -2,6 +2,7 @@ import '../../chapter/chapter.css';
 import '../handout.css';
 import './slides.css';
 import { type ReactNode, type Ref, Suspense, useLayoutEffect, useRef } from 'react';
+import { CueWords } from '../CueWords';
 import { type CueStill, PrintedCuePicture } from '../PrintedCuePicture';
 import { cueNeedsFullWidth, type LectureCue } from '../plan/lecture-plan';
 import { TextSlide } from '../TextSlide';
@@ -23,8 +24,6 @@ interface SlidePictureProps {
 
 /** A step as it stands on a slide: the cluster beside what there is to say. */
 export function SlidePicture({ ref, cue, still, onDrawn }: SlidePictureProps) {
-  const { caption, name, lines = [], source } = cue;
-  const said = caption || name;
   if (cue.heading !== undefined) {
     return (
       <div ref={ref} className="slide-picture">
@@ -39,16 +38,9 @@ export function SlidePicture({ ref, cue, still, onDrawn }: SlidePictureProps) {
         <ScaledToFit>
           <PrintedCuePicture cue={cue} still={still} width={WIDTH} />
         </ScaledToFit>
-        <div className="slide-picture__words">
-          <p className={isLongCaption(said) ? 'is-long' : undefined}>{said}</p>
-          {lines.length === 0 ? null : (
-            <ul>
-              {lines.map((line) => (
-                <li key={line}>{line}</li>
-              ))}
-            </ul>
-          )}
-          <small>{source}</small>
+        <div className={`slide-picture__words${isLongCaption(cue) ? ' is-long' : ''}`} lang={cue.voice?.language}>
+          <CueWords cue={cue} />
+          <small>{cue.source?.text}</small>
         </div>
         {onDrawn === undefined ? null : <OnRendered onDrawn={onDrawn} />}
       </Suspense>

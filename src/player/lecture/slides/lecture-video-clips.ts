@@ -14,8 +14,8 @@ export interface LectureVideoClip {
   readonly motion?: StepMotion<LectureCue> | null;
 }
 
-const readingTime = ({ caption, name, lines = [] }: LectureCue): number =>
-  readingTimeOf([caption || name, ...lines].join(' '));
+const readingTime = ({ sentence, name, asks, lines = [] }: LectureCue): number =>
+  readingTimeOf([sentence.text || name, asks?.text ?? [], lines].flat().join(' '));
 
 export function lectureVideoClipsOf(cues: readonly LectureCue[]): readonly LectureVideoClip[] {
   return cues.flatMap((cue, i) => {
@@ -32,7 +32,6 @@ function wayTo(next: LectureCue, cue: LectureCue): readonly LectureVideoClip[] {
   const said = cue.isQuestion && move.segments.length > 0 ? cue : next;
   return Array.from({ length: Math.ceil(move.duration / VIDEO_FRAME_MS) }, (_, frame) => {
     const { time, motion } = sampleMove(move, frame * VIDEO_FRAME_MS);
-    // The notes beside the servers apply only at the cue, not on the way to it.
-    return { cue: time === next.time ? next : { ...said, time, serverNotes: undefined }, frames: 1, motion };
+    return { cue: time === next.time ? next : { ...said, time }, frames: 1, motion };
   });
 }

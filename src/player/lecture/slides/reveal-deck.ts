@@ -1,24 +1,30 @@
 /** A lecture as slides for reveal.js: a page that opens from its folder, without a server. */
 
 import { encodeAnyRun } from '../../../engine/protocols/run-link';
+import type { Sentence } from '../../../engine/scenario-text';
+import { withoutNoteLines } from '../../../engine/scenario-text/lesson-words';
 import { embedRelativeUrl } from '../../../engine/share/serialize-embed-options';
 import { escapeHtml } from '../../../engine/share/text-encoding';
 import { runOfRaftGroup, withBookmarks } from '../../../engine/sim';
 import type { Language } from '../../../i18n';
-import { cueNeedsFullWidth, type LectureCue, type LecturePlan } from '../plan/lecture-plan';
+import { cueNeedsFullWidth, type LectureCue, type LecturePlan, printedSentenceOf } from '../plan/lecture-plan';
 import template from './deck.html?raw';
 
 /** The picture of a slide, in the folder of the deck. */
 export const slideImageName = (place: number): string => `pictures/${String(place + 1).padStart(2, '0')}.png`;
 
 /** Longer captions get smaller letters. A CJK character counts as two. */
-export const isLongCaption = (caption: string): boolean =>
-  [...caption].reduce((sum, character) => sum + (character > '\u2e7f' ? 2 : 1), 0) > 130;
+export const isLongCaption = ({ sentence, asks }: LectureCue): boolean =>
+  [...sentence.text, ...(asks?.text ?? '')].reduce((sum, character) => sum + (character > '\u2e7f' ? 2 : 1), 0) > 130;
 
-/** Also without the notes in bookmarks, which live clusters would carry in their addresses. */
+/** Also without the notes in bookmarks and texts, which live clusters would carry in their addresses. */
 export const withoutAnyNotes = (plan: LecturePlan): LecturePlan => ({
   ...plan,
-  cues: plan.cues.map((cue) => ({ ...cue, notes: '', run: withBookmarks(cue.run, []) })),
+  cues: plan.cues.map((cue) => ({
+    ...cue,
+    notes: '',
+    run: { ...withBookmarks(cue.run, []), text: cue.run.text && withoutNoteLines(cue.run.text) },
+  })),
 });
 
 /** @param isLive whether the folder has what live clusters need */
@@ -29,24 +35,25 @@ export function revealDeckHtml(
 ): string {
   const slides = cues.map((cue, i) => slideOf(cue, i, language, isLive)).join('\n');
   const parts: Readonly<Record<string, string>> = { title: escapeHtml(title), slides };
-  const page = template.replace('lang="en"', `lang="${language}"`);
+  const page = template.replace('lang="en"', `lang="${cues[0]?.voice?.language ?? language}"`);
   return page.replaceAll(/\{\{(\w+)\}\}/g, (_, name: string) => parts[name]);
 }
 
 function slideOf(cue: LectureCue, place: number, language: Language, isLive: boolean): string {
-  const { caption, name, lines = [], notes, source, serverNotes } = cue;
-  const said = caption || name;
+  const { asks, lines = [], notes, source } = cue;
+  const said = printedSentenceOf(cue);
   const isWhole = cueNeedsFullWidth(cue);
-  // Notes beside the servers exist only in the still picture, and a live cluster would give an answer away.
-  const canRun = !isWhole && serverNotes === undefined && !cue.isQuestion;
+  // A live cluster would give an answer away.
+  const canRun = !isWhole && !cue.isQuestion;
   const live = isLive && canRun ? ` data-live="${escapeHtml(liveAddress(cue, language))}"` : '';
   return [
     '        <section>',
-    `          <div class="picture${isWhole ? ' is-whole' : ''}"${live}><img src="${slideImageName(place)}" alt="${escapeHtml(said)}" /></div>`,
+    `          <div class="picture${isWhole ? ' is-whole' : ''}"${live}><img src="${slideImageName(place)}" alt="${escapeHtml(said.text)}" /></div>`,
     `          <div class="${isWhole ? 'unseen' : 'words'}">`,
-    `            <h2${isLongCaption(said) ? ' class="is-long"' : ''}>${escapeHtml(said)}</h2>`,
+    `            <h2${isLongCaption(cue) ? ' class="is-long"' : ''}>${htmlOf(said)}</h2>`,
+    asks === undefined ? '' : `            <h3>${htmlOf(asks)}</h3>`,
     lines.length === 0 ? '' : `            <ul>${lines.map((line) => `<li>${escapeHtml(line)}</li>`).join('')}</ul>`,
-    source === undefined ? '' : `            <small>${escapeHtml(source)}</small>`,
+    source === undefined ? '' : `            <small>${escapeHtml(source.text)}</small>`,
     '          </div>',
     notes === '' ? '' : `          <aside class="notes">${escapeHtml(notes).replaceAll('\n', '<br />')}</aside>`,
     '        </section>',
@@ -55,13 +62,24 @@ function slideOf(cue: LectureCue, place: number, language: Language, isLive: boo
     .join('\n');
 }
 
+const htmlOf = ({ spans }: Sentence): string =>
+  spans
+    .map(({ text, bold, italic, code, href }) => {
+      const tags = [code && 'code', italic && 'em', bold && 'strong'].filter((tag) => tag !== undefined);
+      const marked = tags.reduce((inner, tag) => `<${tag}>${inner}</${tag}>`, escapeHtml(text));
+      return href === undefined ? marked : `<a href="${escapeHtml(href)}">${marked}</a>`;
+    })
+    .join('');
+
 /** The embed address for a slide. It is scaled by two, so that no text is below 24 pixels. */
-function liveAddress({ run, group, time, picture }: LectureCue, language: Language): string {
+function liveAddress({ run, group = 1, time, picture, origin }: LectureCue, language: Language): string {
   const address = embedRelativeUrl({
-    run: encodeAnyRun(runOfRaftGroup(run, group)),
-    t: { type: 'time', at: time },
-    views: picture?.without?.includes('logs') ? ['cluster'] : ['cluster', 'log'],
-    controls: 'min',
+    ...(origin?.story ? { story: origin.story } : { run: encodeAnyRun(runOfRaftGroup(run, group)) }),
+    t: origin ? { type: 'cue', id: origin.cue } : { type: 'time', at: time },
+    word: origin?.word || null,
+    views: picture?.without?.includes('logs') && !picture.isChosen ? ['cluster'] : ['cluster', 'log'],
+    narration: 'off',
+    controls: origin ? 'none' : 'min',
     theme: 'light',
     scale: 2,
     lang: language,

@@ -6,7 +6,7 @@ import { serializeAddress } from './serialize-address';
 /** The run as it is at its instant. From there on only the reader acts, so what its script does later is left out. */
 export function sandboxAddressAtInstant(
   { run, time }: RunInstant,
-  back: SandboxOrigin,
+  back: SandboxOrigin | null,
   links: Pick<LinkCodec, 'encodeRun'>,
 ): string {
   const actions = run.actions.filter(({ at }) => at <= time);
@@ -14,6 +14,6 @@ export function sandboxAddressAtInstant(
 }
 
 /** Opens the sandbox with a run that the reader takes over. */
-export async function continueInSandbox(taken: RunInstant, back: SandboxOrigin): Promise<void> {
+export async function continueInSandbox(taken: RunInstant, back: SandboxOrigin | null): Promise<void> {
   window.location.hash = sandboxAddressAtInstant(taken, back, await importLinkCodec());
 }

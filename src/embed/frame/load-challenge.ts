@@ -1,40 +1,7 @@
-/** Loads chapters and challenges. */
+/** Loads challenges. */
 import { challengeVariantOfSeed } from '../../lessons/challenges/variant-numbers';
-import { loadChallengePlayer, loadChapterPlayer, loadLevelPlayer } from '../../player/lazy-embed-parts';
+import { loadChallengePlayer, loadLevelPlayer } from '../../player/lazy-embed-parts';
 import type { EmbedContent, EmbedContentOptions } from './embed-content-types';
-
-export async function fetchEmbedChapter(plain: EmbedContent, id: string, cue: string | null): Promise<EmbedContent> {
-  const { captionValuesAt, findEmbeddedChapter, findCuePositions, clusterAtCue, runOfChapterAct } = await import(
-    '../../lessons/chapters'
-  );
-  const entry = findEmbeddedChapter(id, cue);
-  if (entry === null || entry.together) return { ...plain, fault: 'story' };
-  const [{ chapter }, createPlayer] = await Promise.all([
-    entry.load(),
-    loadChapterPlayer(),
-    import('./views/EmbedChapterCaption'),
-  ]);
-  const positions = findCuePositions(chapter);
-  if (!positions.ok) return { ...plain, fault: 'story' };
-  const at = cue === null ? 0 : positions.value.findIndex((position) => position.cue.id === cue);
-  const position = positions.value[Math.max(0, at)];
-  return {
-    ...plain,
-    run: runOfChapterAct(chapter, position.act).run,
-    time: plain.time > 0 ? plain.time : position.time,
-    scenario: chapter.acts[position.act].scenario.id,
-    until: positions.value.findLast((other) => other.act === position.act)?.time ?? null,
-    story: {
-      chapter,
-      positions: positions.value,
-      cueIndex: position.index,
-      createPlayer,
-      factsAt: (one) => captionValuesAt(one.cue, clusterAtCue(chapter, one)),
-    },
-    challenge: null,
-    fault: at < 0 ? 'cue' : null,
-  };
-}
 
 /** The first picture is the paused run. The question and its texts are loaded after it. */
 export async function fetchEmbedChallenge(

@@ -4,7 +4,9 @@ import type { AnyRun, Run } from '../../engine/sim';
 /** The run with its stored values translated. Nothing else about it changes. */
 export function localizeRunValues(run: AnyRun, words: Readonly<Record<string, string>>): AnyRun {
   const local = (operation: Operation): Operation =>
-    operation.type === 'put' ? { ...operation, value: words[operation.value] ?? operation.value } : operation;
+    operation.type === 'put' && Object.hasOwn(words, operation.value)
+      ? { ...operation, value: words[operation.value] }
+      : operation;
   const actions = run.actions.map((recorded): AnyRun['actions'][number] => {
     const { at, action } = recorded;
     if (action.type !== 'clientRequest') return recorded;

@@ -1,0 +1,91 @@
+/** A story in an embed, with the reader of its page. */
+import './embed-story.css';
+import { type ReactNode, useLayoutEffect, useMemo } from 'react';
+import { TOUR_TEXTS, useLocalizedResource, useTexts } from '../../../i18n';
+import { STORY_CACHE } from '../../../player/chapter/load-story';
+import { layoutClassNames, useMeasuredPageLayout } from '../../../player/layout/layout-hooks';
+import { LessonScene } from '../../../player/reader/LessonScene';
+import { focusNext, ReaderControls } from '../../../player/reader/ReaderControls';
+import { runToTakeOver } from '../../../player/reader/take-over';
+import { SentenceText } from '../../../player/steps/SentenceText';
+import { StepQuestion } from '../../../player/steps/StepQuestion';
+import { stepsWithWord } from '../../../player/steps/step';
+import { type StepPlayer, toldStepIndex } from '../../../player/steps/step-player';
+import { useAppState } from '../../../player/store';
+import { Button } from '../../../ui';
+import type { EmbedStoryContent } from '../embed-content-types';
+import { useChapterPosition, useEmbedModel, useEmbedState } from '../embed-context';
+import { useEmbedView } from './EmbedCluster';
+import { FullPageLink } from './EmbedControlBar';
+
+/** What a story puts into the embed's layout in place of the usual. */
+export interface StoryParts {
+  readonly className?: string;
+  readonly words?: ReactNode;
+  /** Replaces stage and words. */
+  readonly scene?: ReactNode;
+  readonly controls?: ReactNode;
+  readonly wayBack?: ReactNode;
+}
+
+export interface EmbedStoryProps {
+  readonly story: EmbedStoryContent;
+  readonly player: StepPlayer;
+  readonly layOut: (parts: StoryParts) => ReactNode;
+}
+
+export function EmbedStory({ story, player, layOut }: EmbedStoryProps) {
+  const model = useEmbedModel();
+  const texts = useTexts(TOUR_TEXTS);
+  const options = useEmbedState((state) => state.options);
+  const word = options.word ?? '';
+  const told = useLocalizedResource(story.key === '' ? null : STORY_CACHE, story.key).data ?? story;
+  const steps = useMemo(() => stepsWithWord(told, word), [told, word]);
+  useLayoutEffect(() => player.retell(steps), [player, steps]);
+  const position = useChapterPosition();
+  const step = player.steps[toldStepIndex(position)];
+  const { sentence, source, voice } = step;
+  const className = layoutClassNames(useMeasuredPageLayout(), 'reader');
+  const view = useEmbedView();
+  useAppState(({ session }) => session.run);
+  if (!model.isUntouched()) {
+    const label = voice?.labels.back ?? texts.backToStory;
+    const wayBack = (
+      <Button className="embed__way-back" onClick={() => player.goTo(position.index)}>
+        {label}
+      </Button>
+    );
+    return layOut({ wayBack: options.controls !== 'none' && wayBack });
+  }
+  const takeOver = () => {
+    const { store } = model;
+    store.openRun(runToTakeOver(story, step, store.time()), store.time());
+    model.setSpeed(options.speed);
+    if (!store.isMotionReduced()) store.play();
+  };
+  const onWord = (typed: string) => model.set({ options: { ...options, word: typed || null } });
+  return layOut({
+    className,
+    scene: story.lesson && <LessonScene {...{ player, view, word, onWord }} />,
+    words: (
+      <>
+        <p className="why__sentence" lang={voice?.language}>
+          <SentenceText sentence={sentence} target="_blank" />
+        </p>
+        {source && <p className="why__section">{source.text}</p>}
+        <StepQuestion player={player} onAnswered={focusNext} />
+      </>
+    ),
+    controls: options.controls === 'full' && (
+      <div className="embed__controls">
+        <ReaderControls
+          player={player}
+          end={{ label: voice?.isForeign ? '↺' : texts.startAgain, go: () => player.goTo(0) }}
+          onTakeOver={options.allow.length === 0 ? null : takeOver}
+        >
+          <FullPageLink />
+        </ReaderControls>
+      </div>
+    ),
+  });
+}

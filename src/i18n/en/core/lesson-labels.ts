@@ -1,0 +1,28 @@
+import type { LessonLabel } from '../../../engine/scenario-text/lesson-words';
+
+/** What a lesson's line `label` replaces. */
+export const lessonLabels: Readonly<Record<LessonLabel, string>> = {
+  leader: 'Leader',
+  follower: 'Follower',
+  candidate: 'Candidate',
+  crashed: 'Crashed',
+  client: 'Client',
+  term: 'term',
+  entry: 'entry',
+  log: 'log',
+  vote: 'vote',
+  majority: 'majority',
+  committed: 'committed',
+  heartbeat: 'heartbeat',
+  snapshot: 'snapshot',
+  members: 'members',
+  next: 'Next',
+  back: 'Back',
+  'take-over': 'Take over',
+  ask: 'Ask the class',
+  hands: 'Count hands',
+  results: 'Show results',
+  right: 'Right',
+  wrong: 'Wrong',
+  'rule-off': 'A rule is off',
+};

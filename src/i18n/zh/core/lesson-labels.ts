@@ -1,0 +1,27 @@
+import type { LessonLabel } from '../../../engine/scenario-text/lesson-words';
+
+export const lessonLabels: Readonly<Record<LessonLabel, string>> = {
+  leader: '领导者',
+  follower: '跟随者',
+  candidate: '候选人',
+  crashed: '宕机',
+  client: '客户端',
+  term: '任期',
+  entry: '条目',
+  log: '日志',
+  vote: '选票',
+  majority: '多数派',
+  committed: '已提交',
+  heartbeat: '心跳',
+  snapshot: '快照',
+  members: '成员',
+  next: '下一步',
+  back: '上一步',
+  'take-over': '接手',
+  ask: '向全班提问',
+  hands: '数举手',
+  results: '显示结果',
+  right: '答对了',
+  wrong: '答错了',
+  'rule-off': '有规则已关闭',
+};

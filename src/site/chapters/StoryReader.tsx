@@ -1,0 +1,210 @@
+/** The page of a tour, a chapter or a typed lesson. They differ only in how a step is laid out. */
+import { use, useCallback, useEffect, useLayoutEffect, useMemo, useState, useSyncExternalStore } from 'react';
+import { type ChapterListTexts, type Language, TOUR_TEXTS, useTexts } from '../../i18n';
+import type { SideBySideRun } from '../../lessons/chapters';
+import { isTour, TOURS } from '../../lessons/tours/catalogue';
+import { LAZY_COMPARISONS } from '../../player/chapter/lazy-pictures';
+import { usePlayer } from '../../player/hooks/usePlayer';
+import { usePageTitle } from '../../player/layout/document-hooks';
+import { layoutClassNames, useFooterHeightCssVariable, usePageLayout } from '../../player/layout/layout-hooks';
+import { PageHeading } from '../../player/layout/PageHeading';
+import { saveReadingStep } from '../../player/progress/reading-progress';
+import { LessonScene } from '../../player/reader/LessonScene';
+import { ReaderControls } from '../../player/reader/ReaderControls';
+import { storedWord, storeWord } from '../../player/reader/stored-word';
+import { runToTakeOver } from '../../player/reader/take-over';
+import {
+  type ChapterLink,
+  chapterAddress,
+  chapterLectureAddress,
+  replaceAddressUnlessNavigated,
+  summaryAddress,
+} from '../../player/route';
+import { ScreenReaderText } from '../../player/screen-reader/ScreenReaderText';
+import { type Step, type Story, stepsWithWord } from '../../player/steps/step';
+import { createStepPlayer, type StepPlayer, toldStepIndex } from '../../player/steps/step-player';
+import { storePlayback } from '../../player/steps/store-playback';
+import { useAppStore } from '../../player/store';
+import { continueInSandbox } from '../../player/store/address/continue-in-sandbox';
+import { endsCore, nextChapterOf } from '../../player/texts/syllabus';
+import { Button, Icon } from '../../ui';
+import { PageHeader } from '../shell/PageHeader';
+import { PreloadSandboxContext } from '../shell/sandbox-preload';
+import { ChapterMenu } from './ChapterMenu';
+import { ChapterFoot, ChapterScene, knowsRoles } from './ChapterScene';
+import { ChapterShortcuts } from './ChapterShortcuts';
+import { listenToSwipes, useChapterKeys } from './chapter-keys-and-swipes';
+import { StoryMenu } from './StoryMenu';
+
+interface StoryReaderProps {
+  readonly story: Story;
+  readonly link: ChapterLink;
+  readonly contents: ChapterListTexts;
+}
+
+/** Loads what a story begins with, if that is not the stage. If that fails, its place shows the error. */
+export const preloadFirstPicture = ({ steps }: Story, language: Language) =>
+  steps[0].together && LAZY_COMPARISONS.Runs.load(language).catch(() => undefined);
+
+export function StoryReader(props: StoryReaderProps) {
+  const { story, link } = props;
+  const store = useAppStore();
+  const [word, setWord] = useState(storedWord);
+  const steps = useMemo(() => stepsWithWord(story, word), [story, word]);
+  const wanted = link.cue === null ? 0 : steps.findIndex(({ id }) => id === link.cue);
+  const player = usePlayer(() => createStepPlayer(storePlayback(store), steps, { first: Math.max(0, wanted) }));
+  useLayoutEffect(() => player?.retell(steps), [player, steps]);
+  const onWord = (typed: string) => {
+    setWord(typed);
+    storeWord(typed);
+  };
+  return player && <PlayedStory {...props} {...{ player, wanted, word, onWord }} />;
+}
+
+interface PlayedStoryProps extends StoryReaderProps {
+  readonly player: StepPlayer;
+  /** The index of the step in the address; -1 if there is no such step. */
+  readonly wanted: number;
+  readonly word: string;
+  readonly onWord: (word: string) => void;
+}
+
+function PlayedStory({ story, link, contents, player, wanted, word, onWord }: PlayedStoryProps) {
+  const { pages } = useTexts();
+  const texts = useTexts(TOUR_TEXTS);
+  const layout = usePageLayout();
+  const foot = useFooterHeightCssVariable();
+  const index = toldStepIndex(usePositionInAddress(link, player, wanted));
+  const step = player.steps[index];
+  const here = { ...link, cue: step.id };
+  const end = useEnd(story, player, contents);
+  const takeOver = useTakeOver(story, player);
+  const keys = useMemo(
+    () => ({
+      next: () => player.next() || end.go(),
+      back: player.back,
+      first: () => player.goTo(0),
+      last: () => player.goTo(player.steps.length - 1),
+    }),
+    [player, end],
+  );
+  const swipes = useCallback((element: HTMLElement) => listenToSwipes(element, keys), [keys]);
+  useChapterKeys(keys);
+  usePageTitle(pages.titles.story(story.title));
+  const isChapter = story.lesson === undefined;
+  const tour = TOURS.find(({ id }) => id === story.id);
+  const chapter = chapterOfPart(player.steps, index);
+  const more =
+    chapter !== undefined && Object.hasOwn(contents, chapter) && !step.voice?.isForeign
+      ? { label: texts.chapter(contents[chapter].title), address: chapterAddress({ chapter, cue: null }) }
+      : undefined;
+  const kind = isChapter ? `learn--story learn--chapter${step.together ? ' learn--several' : ''}` : 'tour';
+  const mayTakeOver = !isChapter || (knowsRoles(step) && step.together === undefined);
+  return (
+    <div className={`${layoutClassNames(layout, 'learn')} ${layoutClassNames(layout, 'reader')} ${kind}`}>
+      <PageHeader
+        page="story"
+        content="narration"
+        title={isChapter ? <ChapterMenu id={link.chapter} contents={contents} /> : <span>{story.title}</span>}
+      />
+      <main className={isChapter ? 'story' : undefined} ref={swipes}>
+        <PageHeading className="unseen">{story.title}</PageHeading>
+        {isChapter ? (
+          <ChapterScene id={link.chapter} {...{ contents, player, wanted }} onOpen={takeOver} />
+        ) : (
+          <LessonScene {...{ player, word, onWord }}>
+            {tour !== undefined && index + 1 === player.steps.length && (
+              <>
+                <Button icon={<Icon name="hand" size={18} />} onClick={() => takeOver()}>
+                  {texts.breakIt}
+                </Button>
+                {tour.offersSummary && (
+                  <a className="button" href={summaryAddress()}>
+                    {pages.summary}
+                  </a>
+                )}
+              </>
+            )}
+          </LessonScene>
+        )}
+      </main>
+      <footer ref={foot} className={isChapter ? 'story__foot' : 'tour__foot'}>
+        {isChapter && <ChapterFoot player={player} step={step} />}
+        <ReaderControls
+          {...{ player, end }}
+          onTakeOver={mayTakeOver ? () => takeOver() : null}
+          aside={
+            more && (
+              <a className="controls__aside" href={more.address}>
+                {more.label}
+              </a>
+            )
+          }
+        >
+          <StoryMenu story={story} link={here} more={more} />
+        </ReaderControls>
+      </footer>
+      <ScreenReaderText announces={false} />
+      <ChapterShortcuts lecture={chapterLectureAddress(here)} />
+    </div>
+  );
+}
+
+/** The chapter that was named last in the part of a step. */
+const chapterOfPart = (steps: readonly Step[], index: number): string | undefined =>
+  steps.slice(0, index + 1).findLast(({ chapter, part }) => chapter ?? part)?.chapter;
+
+function usePositionInAddress({ chapter, run }: ChapterLink, player: StepPlayer, wanted: number) {
+  const position = useSyncExternalStore(player.subscribe, player.position);
+  // The address was edited, or the user went back in the history.
+  useEffect(() => {
+    if (wanted >= 0 && wanted !== player.position().index) player.goTo(wanted);
+  }, [wanted, player]);
+  useEffect(() => {
+    const { id: cue } = player.steps[position.index];
+    if (run === undefined) saveReadingStep(chapter, { cue, step: position.index + 1 });
+    replaceAddressUnlessNavigated(chapterAddress({ chapter, run, cue }));
+  }, [chapter, run, player, position.index]);
+  return position;
+}
+
+/** Where the last step leads. */
+function useEnd({ id, steps }: Story, player: StepPlayer, contents: ChapterListTexts) {
+  const { pages } = useTexts();
+  const { startAgain } = useTexts(TOUR_TEXTS);
+  return useMemo(() => {
+    const { next, voice } = steps[steps.length - 1];
+    const to = (label: string, address: string) => ({ label, go: () => window.location.assign(address) });
+    if (id === null) return { label: voice?.isForeign ? '↺' : startAgain, go: () => player.goTo(0) };
+    const chapter = endsCore(id) ? null : nextChapterOf(id);
+    if (chapter === null)
+      return isTour(id) || endsCore(id) ? to(pages.summary, summaryAddress()) : to(pages.story.finish, '#learn');
+    const usual = isTour(id) ? contents[chapter].title : pages.story.nextChapter;
+    return to(next ?? usual, chapterAddress({ chapter, cue: null }));
+  }, [id, steps, player, contents, pages, startAgain]);
+}
+
+/** Opens the sandbox with the cluster on stage, with that of the step's task, or with one of several side by side. */
+function useTakeOver(story: Story, player: StepPlayer): (beside?: SideBySideRun) => void {
+  const store = useAppStore();
+  const { language } = useTexts();
+  const preloadSandbox = use(PreloadSandboxContext);
+  return (beside) => {
+    store.pause();
+    const here = player.steps[player.position().index];
+    const step = player.steps.find(({ id }) => id === here.tryAt) ?? here;
+    const { group = 1 } = step === here ? store.getState().session : step;
+    const time = Math.max(0, (step === here ? store.time() : step.time) + (beside?.shift ?? 0));
+    const back = story.id === null ? null : { chapter: story.id, cue: here.id, ...(group > 1 && { group }) };
+    const open = async () => {
+      if (back === null || !isTour(story.id) || step !== player.steps.at(-1))
+        return continueInSandbox({ run: beside?.run ?? runToTakeOver(story, step, time), time }, back);
+      const { handOver } = await import('../../player/raft/hand-over');
+      return handOver({ run: step.run, time, words: step.picture?.words }, back);
+    };
+    preloadSandbox(language)
+      .catch(() => undefined)
+      .then(open)
+      .catch(() => undefined);
+  };
+}
