@@ -13,7 +13,7 @@ export async function fetchEmbedStory(plain: EmbedContent, id: string, language:
   // An instant of a rewritten chapter was chosen in its retired version, whose key is the id.
   const key = entry?.released && plain.time > 0 ? id : storyKeyOf(id, t.type === 'cue' ? t.id : null);
   if (key === '' || entry?.together) return { ...plain, fault: 'story' };
-  const [story] = await Promise.all([STORY_CACHE.load(language, key), import('./views/EmbedStory')]);
+  const story = await STORY_CACHE.load(language, key);
   return story === null ? { ...plain, fault: 'story' } : withStory(plain, story, key);
 }
 

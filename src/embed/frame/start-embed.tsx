@@ -22,7 +22,7 @@ import { openLecture } from './open-lecture';
 import { pauseAtEnd } from './pause-at-end';
 import { preloadProtocolTexts } from './preload-protocol-texts';
 import { EmbedErrorBoundary } from './views/EmbedErrorBoundary';
-import { EmbedPlayer } from './views/EmbedPlayer';
+import { EmbedPlayer, LazyEmbedStory } from './views/EmbedPlayer';
 import { watchVisibility } from './visibility';
 
 export async function startEmbed(root: HTMLElement): Promise<void> {
@@ -31,6 +31,8 @@ export async function startEmbed(root: HTMLElement): Promise<void> {
   const { options, faults } = parseEmbedOptions(fieldsOf(window.location), LANGUAGES);
   warn(faults);
   const language = negotiateLanguage(options.lang, navigator.languages);
+  // Its place shows the error if this fails.
+  if (options.story !== null) LazyEmbedStory.load(language).catch(() => undefined);
   const unfetched: unknown[] = [];
   const fetched = fetchEmbedContent(options, language).catch((error) => {
     unfetched.push(error);

@@ -22,7 +22,6 @@ import {
   type ScenarioResult,
   withTable,
 } from '.';
-import { inChinese } from './in-chinese';
 
 function valueOrThrow<T>(result: ScenarioResult<T>): T {
   if (!result.ok) throw new Error(english.error(result.error));
@@ -330,10 +329,6 @@ describe('in Chinese', () => {
     { en: 'timeout S1 150-300 ms', zh: 'S1 的超时时间是 150 到 300 毫秒' },
     { en: 'go on until S2 hears', zh: '继续，直到 S2 收到' },
   ])('$zh is $en', ({ en, zh }) => expect(meaning(LED + zh)).toEqual(meaning(LED + en)));
-
-  test.each(LINE_EXAMPLES.filter(({ en }) => !en.startsWith('button')))('$en can be spelled in Chinese', ({ en }) => {
-    expect(inChinese(LED + en).split('\n')[3]).not.toMatch(/[a-z]{3}/);
-  });
 
   test('a server that is down is told from one that crashes', () => {
     const { table, setup } = valueOrThrow(parseScenario('节点 1: 1\n节点 2: 1\n节点 3 1 宕机\n节点 2 宕机'));

@@ -125,6 +125,7 @@ const optionsArbitrary: fc.Arbitrary<EmbedOptions> = fc.record({
   motion: fc.constantFrom('auto', 'reduce', 'full'),
   lang: fc.constantFrom('auto', 'en', 'zh-CN'),
   allow: fc.subarray([...EMBED_PERMISSIONS]),
+  word: fc.constantFrom(null, 'owl', '茶 & <b>'),
   narration: fc.constantFrom('on', 'off'),
   hotkeys: fc.constantFrom('focus', 'off'),
   load: fc.constantFrom('visible', 'click', 'eager'),

@@ -14,6 +14,7 @@ import { findContradictedClaims } from '../../testing/find-false-caption-claims'
 import { findProtocolViolations } from '../../testing/protocol-run-helpers';
 import { CORE_TOPICS } from '../core-topics';
 import { findScenario } from '../scenarios';
+import { TOURS } from '../tours/catalogue';
 import {
   CHAPTERS,
   type Chapter,
@@ -266,7 +267,7 @@ test('the list of chapters matches the chapters, with a title for each in all la
   expect(newest.map(({ id }) => id)).toEqual(CHAPTERS.map(({ id }) => id));
   expect(newest.map((chapter) => positionsOf(chapter).length)).toEqual(CHAPTERS.map(({ steps }) => steps));
   for (const [language, titles] of contents) {
-    expect(Object.keys(titles), language).toEqual(['tour', ...CHAPTERS.map(({ id }) => id)]);
+    expect(Object.keys(titles), language).toEqual([...TOURS, ...CHAPTERS].map(({ id }) => id));
   }
 });
 

@@ -69,9 +69,9 @@ describe('the preview', () => {
   test('asks about the typed table at the start, and about the cluster later', () => {
     const { preview } = previewOf(text);
     if (preview === null) throw new Error('no preview');
-    const { table } = preview.scenario;
-    expect(tableAtStep(preview.steps[0], preview.scenario)).toBe(table);
-    expect(tableAtStep(preview.steps[2], preview.scenario)).toMatchObject({
+    const { table } = preview.lesson.scenes[0];
+    expect(tableAtStep(preview.steps[0])).toBe(table);
+    expect(tableAtStep(preview.steps[2])).toMatchObject({
       rows: [{ term: 3 }, { leader: true }, { down: true }],
     });
   });

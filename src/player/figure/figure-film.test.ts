@@ -1,13 +1,11 @@
 import { expect, test } from 'vitest';
-import { compileScenario } from '../../engine/scenario-text';
+import { compileLesson } from '../../engine/scenario-text';
 import { figureTextsIn } from '../../i18n/figure-texts';
 import { drawFrames } from './draw-stills';
 import { framesOfFigure } from './figure-film';
 
 function framesOf(options: string) {
-  const compiled = compileScenario(
-    `${options}\nservers 3\n> S1 wins.\nS1 times out\n> ${'Long. '.repeat(30)}\ncrash S1`,
-  );
+  const compiled = compileLesson(`${options}\nservers 3\n> S1 wins.\nS1 times out\n> ${'Long. '.repeat(30)}\ncrash S1`);
   if (!compiled.ok) throw new Error(compiled.error.type);
   return framesOfFigure(compiled.value, 80);
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { compileScenario } from '../../engine/scenario-text';
+import { compileLesson } from '../../engine/scenario-text';
 import { frameAt } from '../../engine/trace/frame-at';
 import { FigurePlayer } from './figure-player';
 
@@ -7,7 +7,7 @@ const STEPS = 'servers 5\n>\nS1 times out\n>\nwrite x←1\n>\nS1 sends heartbeat
 
 /** A figure in sight, with frames that the test grants. */
 function figureOf(text: string, isMotionReduced = false) {
-  const compiled = compileScenario(text);
+  const compiled = compileLesson(text);
   if (!compiled.ok) throw new Error(JSON.stringify(compiled.error));
   let now = 0;
   let pending: ((now: number) => void) | null = null;

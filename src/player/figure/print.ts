@@ -39,7 +39,7 @@ const MOST_ON_A_SLIDE = 4;
 
 /** The steps for a slide that gets only one page: the last few, and none that answers a question. */
 export function stepsForOnePage(steps: readonly TextStep[]): readonly TextStep[] {
-  const question = steps.find(({ options }) => options?.length);
+  const question = steps.find((step) => step.question?.options.length);
   return question === undefined ? steps.slice(-MOST_ON_A_SLIDE) : [question];
 }
 

@@ -5,7 +5,6 @@ import { validateAction } from '../../engine/share/validate-run';
 import { createRaftRun, type Run, SECOND, withBookmarks } from '../../engine/sim';
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import { EMBED_TEXTS } from '../../i18n';
-import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { polylinePath } from '../../picture/primitives/polyline';
 import { stepIndexAt } from '../steps/step';
 import { createFakeEnvironment } from '../store/fake-environment';
@@ -20,7 +19,6 @@ import {
   slidePointUnderPointer,
 } from './overlay-state';
 import { loadKeyMomentCues } from './plan/auto-captions';
-import { loadChapterLecturePlan } from './plan/chapter-plan';
 import {
   automaticCuesEndTime,
   cueIndexAt,
@@ -29,6 +27,7 @@ import {
   lecturePlanOfKeyMoments,
   withoutRepeatedNotes,
 } from './plan/lecture-plan';
+import { loadStoryPlan } from './plan/story-plan';
 
 const open: LectureSession[] = [];
 
@@ -68,7 +67,7 @@ function begin(plan: LecturePlan, address: string, { kept = null as unknown, red
 }
 
 async function chapterPlan(id: string): Promise<LecturePlan> {
-  const plan = await loadChapterLecturePlan(id, loadAllTextsSync('en'));
+  const plan = await loadStoryPlan(id, 'en');
   if (plan === null) throw new Error('no chapter');
   return plan;
 }
@@ -173,7 +172,7 @@ describe('bookmarks', () => {
     expect(end).toBeGreaterThan(2 * SECOND);
     expect(times).toEqual([0, ...new Set(trace.marks.map(({ at }) => at))]);
     expect(plan.cues.map(({ name }) => name)).toContain((await EMBED_TEXTS.load('en')).marks.leader);
-    expect(plan.cues.every(({ content }) => content.why)).toBe(true);
+    expect(plan.cues.every(({ explains }) => explains)).toBe(true);
   });
 });
 

@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest';
-import { compileScenario } from '../../engine/scenario-text';
+import { compileLesson } from '../../engine/scenario-text';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { scenarioExamples } from '../../i18n/en/scenario-text/examples';
 import { stagePicture } from '../../picture/stage/stage-picture';
 import { LAPTOP_STAGE, PHONE_STAGE } from '../../testing/chapter-films';
 import { findCoveredMarks } from '../../testing/find-covered-marks';
-import { stepsOfScenario } from './scenario-steps';
+import { stepsOfLesson } from './scenario-steps';
 import { stillOfStep } from './step-stage';
 
 const texts = loadAllTextsSync('en').stage;
 
 test.each(Object.entries(scenarioExamples))('in the example %s, no word is covered', (_, text) => {
-  const compiled = compileScenario(text);
+  const compiled = compileLesson(text);
   if (!compiled.ok) throw new Error(JSON.stringify(compiled.error));
-  const steps = stepsOfScenario(compiled.value);
+  const steps = stepsOfLesson(compiled.value);
   // The editor leaves a ring little height on a phone.
   const low = steps[0].picture?.arrangement === 'ring' ? [{ width: 358, height: 280 }] : [];
   const faults = [LAPTOP_STAGE, PHONE_STAGE, ...low].flatMap((size) =>

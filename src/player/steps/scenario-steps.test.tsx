@@ -1,13 +1,16 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import { compileScenario } from '../../engine/scenario-text';
+import { compileLesson } from '../../engine/scenario-text';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { stagePicture } from '../../picture/stage/stage-picture';
 import { SentenceText } from './SentenceText';
-import { stepsOfScenario } from './scenario-steps';
+import { stepsOfLesson } from './scenario-steps';
+import { stillOfStep } from './step-stage';
 
 function stepsOf(text: string) {
-  const compiled = compileScenario(text);
+  const compiled = compileLesson(text);
   if (!compiled.ok) throw new Error(JSON.stringify(compiled.error));
-  return stepsOfScenario(compiled.value);
+  return stepsOfLesson(compiled.value);
 }
 
 test.each([
@@ -18,9 +21,26 @@ test.each([
   expect(stepsOf(text).map(({ id }) => id)).toEqual(ids);
 });
 
-test('a question hides what would answer it', () => {
-  const [question, answer] = stepsOf('servers 3\n? Who wins?\n- [x] S1\n- [ ] S2\nS1 times out');
-  expect([question.picture?.isQuestion, answer.picture?.isQuestion]).toEqual([true, undefined]);
+test('a question keeps the entries and servers of the step before it, but no verdict', () => {
+  const steps = stepsOf(
+    'servers 3\nelect S1\nwrite x←1 at S1, only to S2\ncrash S1\n> It asks.\nS3 times out, until S2 hears\n? Who wins?\n- [x] S2\n- [ ] S3',
+  );
+  const options = { size: { width: 800, height: 400 }, texts: loadAllTextsSync('en').stage };
+  const [told, asking] = steps.slice(-2).map((step) => stagePicture(stillOfStep(step, steps), null, options).marks);
+  const fates = (marks: typeof told) =>
+    marks.flatMap((mark) => (mark.type === 'entry' ? [[mark.key, mark.solid]] : []));
+  expect(fates(asking)).toEqual(fates(told));
+  expect(told.map(({ key }) => key)).toEqual(expect.arrayContaining(asking.map(({ key }) => key)));
+  expect([told, asking].map((marks) => marks.some(({ type }) => type === 'card'))).toEqual([true, false]);
+});
+
+test('a later scene that begins with a move opens with the title of its part', () => {
+  const steps = stepsOf('# A\nservers 3\n> One.\nscene\n## B\nservers 5\n> Two.\nname two\ncrash S1');
+  expect(steps.map(({ id, number, part, sentence }) => [id, number, part, sentence.text])).toEqual([
+    ['1', 1, undefined, 'One.'],
+    ['2-scene', 1, 'B', 'B'],
+    ['two', 2, undefined, 'Two.'],
+  ]);
 });
 
 test('a sentence has four marks, and is otherwise text', () => {
@@ -36,7 +56,7 @@ test('a step in which a leader sends heartbeats is about them', () => {
 });
 
 test('a text without steps ends without the losses that nobody asked for', () => {
-  const compiled = compileScenario('servers 3\nelect S1\nwrite x←1 at S1, only to S2\ncrash S1\nelect S2');
-  const [only] = compiled.ok ? stepsOfScenario(compiled.value) : [];
+  const compiled = compileLesson('servers 3\nelect S1\nwrite x←1 at S1, only to S2\ncrash S1\nelect S2');
+  const [only] = compiled.ok ? stepsOfLesson(compiled.value) : [];
   expect(only.about).toEqual({ since: only.time + 1, untold: [expect.any(Number)] });
 });

@@ -1,12 +1,12 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { AnyRun } from '../../engine/sim';
-import { CHAPTERS, type CuePosition, findChapter, findCuePositions } from '../../lessons/chapters';
-import { createChapterPlayer } from '../chapter/chapter-steps';
+import { CHAPTERS, type Chapter, type CuePosition, findChapter, findCuePositions } from '../../lessons/chapters';
+import { stepOfCue } from '../chapter/chapter-steps';
 import type { AppStore } from '../store';
 import { createFakeEnvironment } from '../store/fake-environment';
 import { planMove, sampleMove } from './move';
 import { createStandalonePlayback } from './standalone-playback';
-import { createStepPlayer, type StepPlayer, toldStepIndex } from './step-player';
+import { createStepPlayer, type StepPlayer, type StepPlayerOptions, toldStepIndex } from './step-player';
 import { storePlayback } from './store-playback';
 
 let page: ReturnType<typeof createFakeEnvironment>['page'];
@@ -15,6 +15,18 @@ let page: ReturnType<typeof createFakeEnvironment>['page'];
 function pass(milliseconds: number): void {
   for (const end = page.now + milliseconds; page.now < end; ) page.pass(1000 / 60);
 }
+
+const createChapterPlayer = (
+  store: AppStore,
+  told: Chapter,
+  cues: readonly CuePosition[],
+  options?: StepPlayerOptions,
+) =>
+  createStepPlayer(
+    storePlayback(store),
+    cues.map((cue) => stepOfCue(told, cue)),
+    options,
+  );
 
 const entry = findChapter('leader-election');
 if (entry === null) throw new Error('the chapter has gone');

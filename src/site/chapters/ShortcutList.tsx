@@ -29,7 +29,9 @@ export function ShortcutList({ onClose }: ShortcutListProps) {
               <dt>
                 {KEYS[id].map((key) => (
                   <Fragment key={key}>
-                    <kbd translate="no" className="key">{keyName(key)}</kbd>{' '}
+                    <kbd translate="no" className="key">
+                      {keyName(key)}
+                    </kbd>{' '}
                   </Fragment>
                 ))}
               </dt>

@@ -56,7 +56,7 @@ export async function readableAnswersCsv(csv: string, all: AnswerWords, links: L
     names.map(async (name) => {
       if (Object.hasOwn(wordings, name)) {
         const { text, choices, answer = [] } = wordings[name];
-        return { caption: text, poll: { parts: [{ label: '', choices, answer }] } };
+        return { sentence: { text: text }, poll: { parts: [{ label: '', choices, answer }] } };
       }
       const [challenge, variant] = name.split('.');
       return (await load({ type: 'challenge', challenge, variant: Number(variant) }, 0)).at(0);
@@ -74,7 +74,7 @@ export async function readableAnswersCsv(csv: string, all: AnswerWords, links: L
       const said = places.map((place) => part.choices[place]).join(' · ');
       // An own question may have no right answer, or one that was never told.
       const isOpen = Object.hasOwn(wordings, name) && part.answer.length === 0;
-      return [cue.caption, round, phone, part.label, said, isOpen ? '' : isRight ? columns.yes : columns.no];
+      return [cue.sentence.text, round, phone, part.label, said, isOpen ? '' : isRight ? columns.yes : columns.no];
     });
   });
   const head = [columns.question, columns.vote, columns.phone, columns.part, columns.answer, columns.isRight];

@@ -6,7 +6,7 @@ import { createTrace, extendTrace, simulateRun } from '../../engine/trace/trace-
 import { LANGUAGES, SUMMARY_TEXTS } from '../../i18n';
 import { SUMMARY_FIGURES, type SummaryFigureId, summaryFigureText } from '../../lessons/summary/summary-figures';
 import { findSummaryLine, SUMMARY_LINES } from '../../lessons/summary/summary-lines';
-import { violationAt } from '../../player/figure/figure-content';
+import { violationAt } from '../../player/steps/violation-at';
 import { brokenFigure, counterexampleOf } from './broken-figure';
 
 const { figures } = await SUMMARY_TEXTS.load('en');
@@ -53,7 +53,7 @@ describe.each(SUMMARY_LINES)('$id', ({ figure, rules, without }) => {
 
   if (without === undefined) return;
   test('without it, the last step breaks a property', () => {
-    const { run, steps } = brokenFigure(without, 'It breaks.');
+    const { run, steps } = brokenFigure(without, 'It breaks.').scenes[0];
     const broken = steps.map(({ at }) => brokenAt(run, at));
     expect(steps.length).toBeGreaterThan(0);
     expect(broken).toEqual([...steps.slice(1).map(() => undefined), counterexampleOf(without).breaking?.property]);

@@ -23,7 +23,7 @@ const ScreenReaderText = lazyComponent(
   async () => (await import('../../../player/screen-reader/ScreenReaderText')).ScreenReaderText,
 );
 const LectureButton = lazyComponent(async () => (await import('./LectureButton')).LectureButton);
-const Story = lazyComponent<EmbedStoryProps>(
+export const LazyEmbedStory = lazyComponent<EmbedStoryProps>(
   async (language) =>
     (await Promise.all([import('./EmbedStory'), TOUR_TEXTS.load(language), STEP_QUESTION_TEXTS.load(language)]))[0]
       .EmbedStory,
@@ -55,7 +55,8 @@ export function EmbedPlayer() {
   const { controls } = useEmbedState((state) => state.options);
   const story = useEmbedState((state) => state.content.story);
   const player = useEmbedState((state) => state.player);
-  if (story && player) return <Story {...{ story, player }} layOut={(parts) => <RunView scale={scale} {...parts} />} />;
+  if (story && player)
+    return <LazyEmbedStory {...{ story, player }} layOut={(parts) => <RunView scale={scale} {...parts} />} />;
   if (challenge === null) return <RunView scale={scale} />;
   return (
     <ChallengeView controls={controls}>

@@ -60,7 +60,7 @@ describe('a lecture with a name', () => {
       expect(cues.length).toBe(EXAMPLE_LECTURE.length + challenges);
       // The slides count as the editor does.
       expect(countLectureSteps(cues)).toBe(EXAMPLE_LECTURE.length);
-      expect(cues.every(({ caption }) => caption !== '')).toBe(true);
+      expect(cues.every(({ sentence }) => sentence.text !== '')).toBe(true);
       expect(plannedMinutesUntil(cues, cues.length)).toBe(45);
     }
   });
@@ -82,10 +82,10 @@ describe('a lecture with a name', () => {
       steps: [{ type: 'challenge', challenge: 'first-candidate', variant: 1, minutes: 3 }],
     });
     const [question, answer] = cues;
-    expect(question.caption).toMatch(/\?$/);
+    expect(question.sentence.text).toMatch(/\?$/);
     expect(question.lines?.join()).toContain('Yes · No');
-    expect(question.serverNotes?.join()).toMatch(/ms left/);
-    expect(question.notes).toContain(answer.caption);
+    expect(question.picture?.notes?.join()).toMatch(/ms left/);
+    expect(question.notes).toContain(answer.sentence.text);
     expect(answer.time).toBeGreaterThan(question.time);
     expect([question.minutes, answer.minutes]).toEqual([3, undefined]);
     const steps = [{ type: 'challenge', challenge: 'first-candidate', variant: 1 }] as const;
@@ -100,18 +100,18 @@ describe('a lecture with a name', () => {
     const commit = transitionsBetween(trace, 0, 3_000_000).find(({ rules }) => rules.includes('commitByCounting'));
     const at = commit?.at ?? 0;
     const { cues } = await planIn('en', { name: '', steps: [{ type: 'run', run: encodeAnyRun(run), at }] });
-    expect(cues[0].caption).toMatch(/^Why .* entry 1.*\? .* a majority/);
+    expect(cues[0].sentence.text).toMatch(/^Why .* entry 1.*\? .* a majority/);
     // The bookmark of a run says it, too.
     const plain = { ...run, bookmarks: [{ at, name: '', caption: '', notes: '' }] };
     const own = { source: { type: 'own', run: encodeAnyRun(plain) }, cue: null, time: null, until: null } as const;
     const { plan } = (await loadLecturePlan(own, loadAllTextsSync('en'), { decodeRun: decodeAnyRun })) ?? {};
-    expect(plan?.cues[0]).toMatchObject({ caption: cues[0].caption, content: { why: true } });
+    expect(plan?.cues[0]).toMatchObject({ caption: cues[0].sentence.text, content: { why: true } });
     expect(cues[0].time).toBe(at);
   });
 
   test('lists bookmarks by their names, as the lecture of their run does', async () => {
     const { cues } = await planIn('en', { name: '', steps: lectureStepsOfBookmarks(marked) });
-    expect(cues.map(({ name, caption }) => [name, caption])).toEqual([
+    expect(cues.map(({ name, sentence }) => [name, sentence.text])).toEqual([
       ['Start', 'Start'],
       ['Quiet', 'Nobody leads.'],
     ]);
@@ -221,7 +221,7 @@ test('a function to write shows its start to the class, then what goes wrong', a
     expect(cues.map(({ isQuestion = false }) => isQuestion)).toEqual([true, false]);
     expect(cues[0].lines?.join('\n')).toBe(start.trim());
     expect(cues[0].time).toBeLessThan(cues[1].time);
-    expect(cues[1].caption).toMatch(/ is broken: S\d/);
+    expect(cues[1].sentence.text).toMatch(/ is broken: S\d/);
   }
 });
 

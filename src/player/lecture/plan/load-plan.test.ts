@@ -15,7 +15,7 @@ test.each([
     decodeRun: decodeAnyRun,
   });
   const cues = found?.plan.cues ?? [];
-  expect(cues.map(({ caption }) => caption)).toContainEqual(expect.stringContaining(says));
+  expect(cues.map(({ sentence }) => sentence.text)).toContainEqual(expect.stringContaining(says));
   expect(cues.map(({ time }) => time)).toEqual(cues.map(({ time }) => time).sort((a, b) => a - b));
 });
 
@@ -25,7 +25,7 @@ async function captionsOf(id: string, of: string) {
   const found = await loadLecturePlan({ source, cue: null, time: null, until: null }, loadAllTextsSync('en'), {
     decodeRun: decodeAnyRun,
   });
-  return found?.plan.cues.map(({ caption }) => caption).filter((caption) => caption !== '');
+  return found?.plan.cues.map(({ sentence }) => sentence.text).filter((caption) => sentence.text !== '');
 }
 
 test('the lecture of a scenario stops at what it is about, and at what comes of that', async () => {

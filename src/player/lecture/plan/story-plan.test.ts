@@ -35,7 +35,7 @@ async function planOf(presented: Run) {
 test('a scenario is a lecture, and each question has a cue that answers it', async () => {
   const { title = '', cues = [] } = (await planOf(run)) ?? {};
   expect(title).toBe('Mine');
-  expect(cues.map(({ id, caption, lines, isQuestion }) => [id, caption, lines, isQuestion])).toEqual([
+  expect(cues.map(({ id, sentence, lines, isQuestion }) => [id, sentence.text, lines, isQuestion])).toEqual([
     ['1', 'Can S1 <b>win</b>?', ['A. Yes', 'B. No'], true],
     ['2', 'Both refuse.', ['Right answer: B. No'], undefined],
     ['3', 'Did you like it?', ['A. Yes', 'B. No'], true],
@@ -73,5 +73,5 @@ test('texts and scenarios make a lecture of version 3, which skips a faulty scen
   const { cues } = await loadCustomLecturePlan(lecture, { texts, links });
   expect(cues.map(({ id }) => id)).toEqual(['1', '3', '3-2', '3-3', '3-3-answer']);
   expect(countLectureSteps(cues)).toBe(4);
-  expect(cues[0]).toMatchObject({ heading: 'Elections', name: 'Elections', caption: 'Who may lead?' });
+  expect(cues[0]).toMatchObject({ heading: 'Elections', name: 'Elections', sentence: { text: 'Who may lead?' } });
 });

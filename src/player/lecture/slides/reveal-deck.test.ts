@@ -39,11 +39,7 @@ test('without the program of the clusters, slides keep their pictures', () => {
 });
 
 test('a question keeps its picture, which has the times that it asks about', () => {
-  const text = revealDeckHtml(
-    { title: '', cues: [{ ...cue, serverNotes: ['88 ms round trip', null] }, cue] },
-    'en',
-    true,
-  );
+  const text = revealDeckHtml({ title: '', cues: [{ ...cue, isQuestion: true }, cue] }, 'en', true);
   expect(text.match(/class="picture"( data-live)?/g)).toEqual(['class="picture"', 'class="picture" data-live']);
 });
 
