@@ -141,7 +141,10 @@ describe('a lecture with a name', () => {
     expect([lecture.steps.length, others]).toEqual([2, []]);
     const { cues } = await planIn('en', lecture);
     expect(cues).toHaveLength(2);
-    for (const { caption } of cues) expect(caption).not.toContain(nonRaftProtocolTexts.why);
+    for (const {
+      sentence: { text: caption },
+    } of cues)
+      expect(caption).not.toContain(nonRaftProtocolTexts.why);
   });
 
   test('asks about other protocols, too, and plays to the answer', async () => {
@@ -174,7 +177,11 @@ test('a level asks the class for each decision, and says what Raft does', async 
       expect(cues.length).toBeGreaterThanOrEqual(2);
       expect(cues.filter(({ isQuestion }) => isQuestion)).toHaveLength(cues.length / 2);
       expect(cues.map(({ time }) => time)).toEqual(cues.map(({ time }) => time).toSorted((a, b) => a - b));
-      for (const { caption, lines = [] } of cues) expect(`${caption}${lines.join()}`).not.toMatch(/undefined|null/);
+      for (const {
+        sentence: { text: caption },
+        lines = [],
+      } of cues)
+        expect(`${caption}${lines.join()}`).not.toMatch(/undefined|null/);
     }
   }
 });

@@ -25,7 +25,7 @@ async function captionsOf(id: string, of: string) {
   const found = await loadLecturePlan({ source, cue: null, time: null, until: null }, loadAllTextsSync('en'), {
     decodeRun: decodeAnyRun,
   });
-  return found?.plan.cues.map(({ sentence }) => sentence.text).filter((caption) => sentence.text !== '');
+  return found?.plan.cues.map(({ sentence }) => sentence.text).filter((caption) => caption !== '');
 }
 
 test('the lecture of a scenario stops at what it is about, and at what comes of that', async () => {
