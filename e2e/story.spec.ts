@@ -262,8 +262,8 @@ test.describe('on a screen of 1280 × 720', () => {
     await page.setViewportSize({ width: 1280, height: 720 });
     await openPage(page, '#story=consistency-check');
     await page.keyboard.press('End');
-    await expect(page.locator('.try__ways a')).toBeVisible();
-    const bottom = await page.locator('.try__ways').evaluate((ways) => ways.getBoundingClientRect().bottom);
+    await expect(page.locator('.try a')).toBeVisible();
+    const bottom = await page.locator('.try').evaluate((ways) => ways.getBoundingClientRect().bottom);
     const top = await page.getByRole('slider').evaluate((line) => line.getBoundingClientRect().top);
     expect(top - bottom).toBeGreaterThanOrEqual(4);
   });

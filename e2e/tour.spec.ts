@@ -1,4 +1,5 @@
 /** The tour, as a reader with a hand in it, and as one who only watches. */
+import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { accessibilityViolations } from './axe.ts';
 import { emulateReducedMotion, expect, openPage, serverLocator, test } from './helpers.ts';
@@ -6,10 +7,12 @@ import { emulateReducedMotion, expect, openPage, serverLocator, test } from './h
 const sentence = (page: Page) => page.locator('.tour__sentence');
 
 async function goOnTo(page: Page, cue: string): Promise<void> {
-  while (!page.url().endsWith(`cue=${cue}`)) {
-    const before = page.url();
+  const progress = page.getByRole('slider', { name: 'Step' });
+  const names = [...readFileSync('src/lessons/tours/tour.en.raft', 'utf8').matchAll(/^name (.+)/gm)];
+  const goal = names.findIndex(([, name]) => name === cue) + 1;
+  for (let step = Number(await progress.getAttribute('aria-valuenow')); step < goal; step++) {
     await page.locator('.controls__next').click();
-    await expect(page).not.toHaveURL(before);
+    await expect(progress).toHaveAttribute('aria-valuenow', String(step + 1));
   }
 }
 
@@ -28,21 +31,20 @@ async function drawBetween(page: Page, ...pairs: readonly (readonly [number, num
   }
 }
 
-test('the reader sends a word, crashes the leader, predicts, draws the cut and takes over', async ({ page }) => {
-  await emulateReducedMotion(page);
-  await page.goto('./');
-  await page.getByRole('link', { name: 'Raft in ten minutes' }).first().click();
-  await expect(page).toHaveURL(/cue=server$/);
+/** Sends a word, crashes the leader, predicts and draws the cut. */
+async function doTheTour(page: Page): Promise<void> {
   await goOnTo(page, 'word');
   expect(await accessibilityViolations(page)).toEqual([]);
   await page.getByRole('textbox', { name: 'Your word' }).fill('owl');
   await page.keyboard.press('Enter');
   await expect(sentence(page)).toHaveText('The server remembers “owl”.');
   await expect(page.locator('.server-value')).toHaveText(['owl']);
+  await expect(page.locator('.controls__next')).toBeFocused();
 
   await goOnTo(page, 'what-if');
   await serverLocator(page, 1).click();
   await expect(page.getByRole('img', { name: /^S1, crashed/ })).toBeVisible();
+  await expect(page.locator('.controls__next')).toBeFocused();
   await goOnTo(page, 'lacks');
   await page.getByRole('button', { name: 'No', exact: true }).click();
   await expect(sentence(page)).toContainText('refuses its vote');
@@ -57,16 +59,41 @@ test('the reader sends a word, crashes the leader, predicts, draws the cut and t
 
   await goOnTo(page, 'end');
   await expect(page.locator('[data-cell$=" 1"]')).toHaveText(Array(5).fill('owl'));
+}
+
+for (const width of [680, 358]) {
+  test(`an embed of ${width} px is the whole tour, and can be taken over`, async ({ page }) => {
+    await emulateReducedMotion(page);
+    await page.setViewportSize({ width, height: 580 });
+    await page.goto('./embed.html#story=tour');
+    await doTheTour(page);
+    await page.getByRole('button', { name: 'Take over' }).click();
+    await expect(page.getByRole('button', { name: /^Crash S/ })).toBeVisible();
+    await page.getByRole('button', { name: 'Back to the story' }).click();
+    await expect(sentence(page)).toContainText('That is Raft.');
+  });
+}
+
+test('the reader does the tour, and takes over', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await page.goto('./');
+  await page.getByRole('link', { name: 'Raft in ten minutes' }).first().click();
+  await expect(page).toHaveURL(/cue=server$/);
+  await doTheTour(page);
   await page.getByRole('button', { name: 'Break it yourself' }).click();
   await expect(page).toHaveURL(/#run=.*&back=tour\.end$/);
   await expect(page.locator('[data-cell$=" 1"]')).toHaveText(Array(5).fill('owl'));
 });
 
-test('it plays by itself, and a scene opens as text', async ({ page }) => {
+test('it plays by itself, and opens as a text, which can be read', async ({ page }) => {
   await openPage(page, '#story=tour&cue=followers');
   await page.getByRole('button', { name: 'Play by itself' }).click();
   await expect(sentence(page)).toContainText('it becomes a candidate');
   await page.getByRole('button', { name: 'More' }).click();
-  await page.getByRole('menuitem', { name: 'Edit this scene as text' }).click();
-  await expect(page.locator('.cm-content')).toContainText('every server is a **follower**.');
+  await page.getByRole('menuitem', { name: 'Make it yours' }).click();
+  await expect(page.locator('.cm-content')).toContainText('> This is a server.');
+  await page.getByRole('button', { name: 'Read', exact: true }).click();
+  await expect(sentence(page)).toContainText('This is a server.');
+  await page.keyboard.press('End');
+  await expect(page).toHaveURL(/#story=own&run=.*&cue=end$/);
 });

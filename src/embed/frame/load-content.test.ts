@@ -97,8 +97,8 @@ test('the bookmarks in the shown part of a run are its cues', async () => {
   const content = await fetchEmbedContent({ ...EMBED_DEFAULTS, run, from: 150 * MS, t: { type: 'cue', id: '3' } });
   expect(content).toMatchObject({ fault: null, time: 300 * MS, from: 150 * MS });
   expect(content.bookmarks?.steps).toMatchObject([
-    { id: '2', caption: 'At 200.' },
-    { id: '3', caption: 'At 300.' },
+    { id: '2', sentence: { text: 'At 200.' } },
+    { id: '3', sentence: { text: 'At 300.' } },
   ]);
 });
 

@@ -14,7 +14,7 @@ export interface LogAnswers {
 export type Possibility =
   | {
       readonly answer: 'yes';
-      readonly story: Story;
+      readonly story: ProofStory;
       /** The index with which all logs end when the story begins. */
       readonly after: LogIndex;
       /** The story's last term if that is later than any in the table, and none without such a term exists. */
@@ -81,14 +81,14 @@ export type EntryFate = EntryId & { readonly servers: readonly ServerId[] } & (
   );
 
 /** A story that goes on from the table, and ends when `leader` has committed its log. */
-export interface Future extends Story {
+export interface Future extends ProofStory {
   readonly leader: string;
   /** Whether other leaders come first. */
   readonly isIndirect: boolean;
 }
 
 /** A scenario whose sentences are still facts; see `storyText`. */
-export interface Story {
+export interface ProofStory {
   /** The lines of its table. */
   readonly table: string;
   readonly steps: readonly StoryStep[];

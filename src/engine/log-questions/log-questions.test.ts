@@ -18,7 +18,7 @@ import { compileScenario, type LogTable, parseScenario, printTable, termsOf } fr
 import { createRaftRun, defaultRunConfig, type Run, SECOND } from '../sim';
 import { frameAt } from '../trace/frame-at';
 import { createTrace } from '../trace/trace-operations';
-import { answerLogQuestions, possibilityOf, type Story, searchToEnd, storyText, tableOfFrame, tableOfLogs } from '.';
+import { answerLogQuestions, possibilityOf, type ProofStory, searchToEnd, storyText, tableOfFrame, tableOfLogs } from '.';
 
 const tableOfDigits = (logs: Logs) => tableOfLogs(logs.map((log) => [...log].map(Number)));
 
@@ -29,7 +29,7 @@ function tableOf(text: string): LogTable {
 }
 
 /** The servers at the end of a story in the real engine. */
-function replay(story: Story) {
+function replay(story: ProofStory) {
   const text = storyText(story, english.story);
   const compiled = compileScenario(text);
   if (!compiled.ok) throw new Error(`${JSON.stringify(compiled.error)}\n${text}`);
@@ -54,7 +54,7 @@ function provenAnswers(table: LogTable) {
   }
   for (const entry of answers.entries) {
     if (entry.fate !== 'open') continue;
-    const has = (story: Story) => replay(story).map(({ log }) => termAt(log, entry.index) === entry.term);
+    const has = (story: ProofStory) => replay(story).map(({ log }) => termAt(log, entry.index) === entry.term);
     expect([has(entry.kept), has(entry.lost)]).toEqual([true, false].map((all) => servers.map(() => all)));
   }
   return answers;

@@ -2,7 +2,7 @@
 import { compileScenario } from '../scenario-text';
 import { formatLinkTime } from '../share/link-time-format';
 import { encodeRun } from '../share/run-link';
-import type { Candidate, EntryFate, LogAnswers, Possibility, Story, StoryFact } from './answer-types';
+import type { Candidate, EntryFate, LogAnswers, Possibility, ProofStory, StoryFact } from './answer-types';
 import { storyText } from './stories';
 
 /** A link is missing if its story is beyond the limits of a scenario. */
@@ -37,7 +37,7 @@ export interface AnswerWords {
 
 export function reportOf({ possible, candidates, entries }: LogAnswers, words: AnswerWords): AnswerReport {
   const links = new Map<string, string | undefined>();
-  const linkOf = (story: Story) => {
+  const linkOf = (story: ProofStory) => {
     const text = storyText(story, words.story);
     if (!links.has(text)) links.set(text, linkToEnd(text));
     return links.get(text);

@@ -2,12 +2,12 @@
 import { type LogTable, printTable, termsOf } from '../scenario-text';
 import { printCommand } from '../scenario-text/words';
 import { groupBy } from '../utils';
-import type { Future, Story, StoryFact, StoryStep } from './answer-types';
+import type { Future, ProofStory, StoryFact, StoryStep } from './answer-types';
 import { type HistoryBounds, mayVote, type Round } from './history-search';
 import { beforeTerm, type LogNode, type LogTree } from './log-tree';
 
 /** A scenario's text. */
-export const storyText = ({ table, steps }: Story, sentenceOf: (fact: StoryFact) => string): string =>
+export const storyText = ({ table, steps }: ProofStory, sentenceOf: (fact: StoryFact) => string): string =>
   [table, '', ...steps.flatMap(({ fact, lines }) => [`> ${sentenceOf(fact)}`, ...lines]), ''].join('\n');
 
 /** A leader starts no election. */
@@ -16,7 +16,12 @@ const stepDown = (name: string) => [`crash ${name}`, `restart ${name}`];
 const onlyTo = (names: readonly string[]) => `only to ${names.join(' ') || 'nobody'}`;
 
 /** From empty logs to the table. */
-export function historyStory(table: LogTable, tree: LogTree, rounds: readonly Round[], bounds: HistoryBounds): Story {
+export function historyStory(
+  table: LogTable,
+  tree: LogTree,
+  rounds: readonly Round[],
+  bounds: HistoryBounds,
+): ProofStory {
   const { rows } = table;
   const all = rows.map((_, i) => i);
   const namesOf = (servers: readonly number[]) => servers.map((i) => rows[i].name);

@@ -33,7 +33,7 @@ test.each(['en', 'zh-CN'])('in %s the first tour plays by itself in less than te
 test('the candidate that refuses its vote says so, and why', async () => {
   const still = (await stillsOfChapter('tour', 'en')).find(({ id }) => id === 'refused');
   const cards = still?.marks.flatMap((mark) => (mark.type === 'card' ? `${mark.card.title}: ${mark.card.reason}` : []));
-  expect(cards).toEqual(['S2 denies S3 its vote: S3’s log is empty, mine is not']);
+  expect(cards).toEqual(['S2 denies S3 its vote: S3’s log ends at entry 1, mine at 2']);
 });
 
 test('the reader’s word takes the place of the tea, and trades places with a word of the story', () => {
@@ -45,6 +45,6 @@ test('the reader’s word takes the place of the tea, and trades places with a w
 
 test('whoever takes over in the middle of the split vote gets a cluster that elects a leader', () => {
   const tie = stepWith('', 'tie');
-  const { servers } = frameAt(createTrace(runToTakeOver(tour, tie, tie.time)), tie.time + 3 * SECOND);
+  const { servers } = frameAt(createTrace(runToTakeOver(tour, tie, tie.time).run), tie.time + 3 * SECOND);
   expect(servers.slice(1).map(({ role }) => role)).toEqual(['leader', 'follower']);
 });

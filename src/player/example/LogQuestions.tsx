@@ -1,7 +1,7 @@
 /** The three questions about a table of logs, with their answers and proofs. */
 import './log-questions.css';
 import { type ReactNode, useState } from 'react';
-import { assumedTermsOf, candidatesOf, type EntryFate, type Story, storyText } from '../../engine/log-questions';
+import { assumedTermsOf, candidatesOf, type EntryFate, type ProofStory, storyText } from '../../engine/log-questions';
 import type { LogTable } from '../../engine/scenario-text';
 import type { StepSubject } from '../../engine/trace/step-subject';
 import { ANSWER_TEXTS, EXAMPLE_TEXTS, useTexts } from '../../i18n';
@@ -25,7 +25,7 @@ export function LogQuestions({ table, search, onPoint, onPlay }: LogQuestionsPro
   const answers = search.phase === 'done' ? search.answers : null;
   const candidates = candidatesOf(table);
   const assumed = assumedTermsOf(table);
-  const proof = (label: string, title: string, story: Story) => (
+  const proof = (label: string, title: string, story: ProofStory) => (
     <Button icon={<Icon name="play" />} onClick={() => onPlay(`# ${title}\n${storyText(story, texts.story)}`)}>
       {label}
     </Button>
@@ -79,7 +79,7 @@ export function LogQuestions({ table, search, onPoint, onPlay }: LogQuestionsPro
 
 interface FatesProps extends Pick<LogQuestionsProps, 'onPoint'> {
   readonly entries: readonly EntryFate[];
-  readonly proof: (label: string, title: string, story: Story) => ReactNode;
+  readonly proof: (label: string, title: string, story: ProofStory) => ReactNode;
 }
 
 /** All entries by their fate, and the reason for one of them. */

@@ -14,7 +14,8 @@ export const storyOfLesson = (lesson: Lesson, id: string | null = null): Story =
     // A story's timers stand still, and are not random.
     release: (run, time) => {
       const freed = continueRun(run as Run, time, 'timeout 150-300 ms');
-      return { ...(freed.ok ? freed.value.run : run), text: undefined };
+      const { run: free, end } = freed.ok ? freed.value : { run, end: time };
+      return { run: { ...free, text: undefined }, time: end };
     },
   },
 });

@@ -91,6 +91,8 @@ function labelledVerdicts(usual: StageTexts['verdicts'], labels: Labels): StageT
     next: (id) => `nextIndex ${server(id)}`,
     unaware: [`${committed}?`],
     onDisk: '💾',
+    writing: '💾 …',
+    slowDisk: (time) => `💾 ${time}`,
     asksVote: (id) => `${vote}: ${server(id)}?`,
     endsAt: (last) => (last.index === 0 ? `${log}: ∅` : `${entry} ${last.index}, ${term} ${last.term}`),
     envelopes: {

@@ -23,7 +23,7 @@ test.each([
 
 test('a question keeps the entries and servers of the step before it, but no verdict', () => {
   const steps = stepsOf(
-    'servers 3\nelect S1\nwrite x←1 at S1, only to S2\ncrash S1\n> It asks.\nS3 times out, until S2 hears\n? Who wins?\n- [x] S2\n- [ ] S3',
+    'servers 3\nelect S1\nwrite x←1 at S1, only to S2\ncrash S1\n> S2 refuses.\nS3 times out, until S2 hears\n? Who wins?\n- [x] S2\n- [ ] S3',
   );
   const options = { size: { width: 800, height: 400 }, texts: loadAllTextsSync('en').stage };
   const [told, asking] = steps.slice(-2).map((step) => stagePicture(stillOfStep(step, steps), null, options).marks);

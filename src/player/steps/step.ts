@@ -88,7 +88,7 @@ export interface Story {
     readonly text: string;
     stepsWith(word: string): readonly Step[];
     /** Frees a run of what only its story needs, for a reader who takes it over. */
-    release(run: AnyRun, time: Microseconds): AnyRun;
+    release(run: AnyRun, time: Microseconds): Pick<Step, 'run' | 'time'>;
   };
 }
 

@@ -198,7 +198,7 @@ function useTakeOver(story: Story, player: StepPlayer): (beside?: SideBySideRun)
     const back = story.id === null ? null : { chapter: story.id, cue: here.id, ...(group > 1 && { group }) };
     const open = async () => {
       if (back === null || !isTour(story.id) || step !== player.steps.at(-1))
-        return continueInSandbox({ run: beside?.run ?? runToTakeOver(story, step, time), time }, back);
+        return continueInSandbox(beside ? { run: beside.run, time } : runToTakeOver(story, step, time), back);
       const { handOver } = await import('../../player/raft/hand-over');
       return handOver({ run: step.run, time, words: step.picture?.words }, back);
     };

@@ -56,9 +56,9 @@ test('a chapter about logs is shown with them, unless its author chooses', async
   expect(await viewsOf('#story=repairing-logs')).toEqual(['cluster', 'log']);
   expect(await viewsOf('#story=repairing-logs', ['cluster'])).toEqual(['cluster']);
   expect(await viewsOf('#story=leader-election')).toEqual(['cluster']);
-  // An embed plays this chapter as it was released, with logs, or a newer step without.
+  // Its words stand in logs.
   expect(await viewsOf('#story=majorities')).toEqual(['cluster', 'log']);
-  expect(await viewsOf('#story=majorities&cue=plums')).toEqual(['cluster']);
+  expect(await viewsOf('#story=majorities&cue=plums')).toEqual(['cluster', 'log']);
 });
 
 test('whoever embeds a new cluster of any protocol need not ask it for anything', async () => {

@@ -86,8 +86,8 @@ function Handout({ texts, lecture, source, plan, notes, slides, solutions, isSma
   const stills = useMemo(() => cues.map((cue) => stillOfCue(cue, cues)), [cues]);
   const voice = cues[0]?.voice;
   // An answer begins a new page.
-  const firsts = cues.flatMap((cue, i) =>
-    i === 0 || (solutions && cues[i - 1].isQuestion && !cue.isQuestion) ? i : [],
+  const firsts = cues.flatMap((_, i) =>
+    i === 0 || (cues[i - 1].isQuestion && (solutions || cues[i - 1].asks)) ? i : [],
   );
   const page = `${window.location.origin}${window.location.pathname}`;
   const stepOf = (cue: LectureCue, i: number) => (

@@ -59,7 +59,8 @@ export function EmbedStory({ story, player, layOut }: EmbedStoryProps) {
   }
   const takeOver = () => {
     const { store } = model;
-    store.openRun(runToTakeOver(story, step, store.time()), store.time());
+    const { run, time } = runToTakeOver(story, step, store.time());
+    store.openRun(run, time);
     model.setSpeed(options.speed);
     if (!store.isMotionReduced()) store.play();
   };

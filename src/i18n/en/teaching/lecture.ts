@@ -17,9 +17,6 @@ export const lectureTexts = {
   },
   keyHelp: 'In a lecture',
   /** Shown below a chapter on large screens. */
-  offer: 'Giving a lecture?',
-  offerAbout: 'This chapter in large type on black, cue by cue with a remote.',
-  offerOpen: 'Lecture',
   actions: {
     cueNext: { label: 'Next cue', hint: 'Play to the next cue; press again to skip there.' },
     cueAgain: { label: 'Again', hint: 'Plays the way to this cue once more.' },

@@ -16,9 +16,6 @@ export const lectureTexts: typeof en = {
     crash: '宕机',
   },
   keyHelp: '讲课时',
-  offer: '要讲课？',
-  offerAbout: '黑底大字显示本章，用翻页笔一步步讲。',
-  offerOpen: '讲课',
   actions: {
     cueNext: { label: '下一步', hint: '运行到下一步；再按一次立即到达。' },
     cueAgain: { label: '重播', hint: '把这一步再放一遍。' },

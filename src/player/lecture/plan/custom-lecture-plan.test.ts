@@ -105,7 +105,7 @@ describe('a lecture with a name', () => {
     const plain = { ...run, bookmarks: [{ at, name: '', caption: '', notes: '' }] };
     const own = { source: { type: 'own', run: encodeAnyRun(plain) }, cue: null, time: null, until: null } as const;
     const { plan } = (await loadLecturePlan(own, loadAllTextsSync('en'), { decodeRun: decodeAnyRun })) ?? {};
-    expect(plan?.cues[0]).toMatchObject({ caption: cues[0].sentence.text, content: { why: true } });
+    expect(plan?.cues[0]).toMatchObject({ sentence: cues[0].sentence, explains: true });
     expect(cues[0].time).toBe(at);
   });
 

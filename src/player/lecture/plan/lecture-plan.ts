@@ -47,11 +47,13 @@ export const printedSentenceOf = ({ sentence, name }: LectureCue): Sentence =>
 export const countLectureSteps = (cues: readonly LectureCue[]): number =>
   cues.filter(({ continues }) => !continues).length;
 
-/** Leaves out the cue that answers each question, and the question's notes, which may tell the answer, too. */
+/** Leaves out each question's answer, and its notes, which may tell it, too. After a prediction the story goes on. */
 export const withoutSolutions = (cues: readonly LectureCue[]): readonly LectureCue[] =>
-  cues
-    .filter((cue, i) => cue.isQuestion || !cues[i - 1]?.isQuestion)
-    .map((cue) => (cue.isQuestion ? { ...cue, notes: '' } : cue));
+  cues.flatMap((cue, i) => {
+    if (cue.isQuestion) return { ...cue, notes: '' };
+    if (!cues[i - 1]?.isQuestion) return cue;
+    return cue.asks === undefined ? [] : { ...cue, asks: undefined, lines: undefined };
+  });
 
 /** Whether its picture is too wide to have words beside it. */
 export const cueNeedsFullWidth = (cue: LectureCue): boolean => !showsStage(cue) || cue.heading !== undefined;

@@ -1,0 +1,149 @@
+/** Every outlet shows what the page shows: the same marks, sentence and question. */
+import { renderToStaticMarkup } from 'react-dom/server';
+import { describe, expect, test, vi } from 'vitest';
+import { fetchEmbedContent } from '../embed/frame/load-content';
+import { decodeAnyRun, encodeAnyRun } from '../engine/protocols/run-link';
+import { compileLesson, LESSON_LABELS } from '../engine/scenario-text';
+import { parseEmbedOptions } from '../engine/share/embed-options';
+import { createTrace } from '../engine/trace/trace-operations';
+import { assert } from '../engine/utils';
+import { loadAllTextsSync } from '../i18n/all-texts-eager';
+import { TOURS } from '../lessons/tours/catalogue';
+import { stagePicture } from '../picture/stage/stage-picture';
+import type { StageMoment } from '../picture/stage/stage-view';
+import { loadTour } from '../player/chapter/load-lesson';
+import { loadStory } from '../player/chapter/load-story';
+import { drawEachStill } from '../player/figure/draw-stills';
+import { stepsOfFigure, stillOfFigure } from '../player/figure/figure-content';
+import { CueWords } from '../player/lecture/CueWords';
+import { parseLectureAddress } from '../player/lecture/lecture-address';
+import { stillOfCue } from '../player/lecture/PrintedCuePicture';
+import { parseProjectedRunState, projectionOf, writeLook } from '../player/lecture/phone-mirroring';
+import { loadLecturePlan } from '../player/lecture/plan/load-plan';
+import { lectureVideoClipsOf } from '../player/lecture/slides/lecture-video-clips';
+import { revealDeckHtml, withoutAnyNotes } from '../player/lecture/slides/reveal-deck';
+import { storyOfLesson } from '../player/steps/lesson-story';
+import { SentenceText } from '../player/steps/SentenceText';
+import { type Step, stepsWithWord } from '../player/steps/step';
+import { stillOfStep } from '../player/steps/step-stage';
+import { createFakeEnvironment } from '../player/store/fake-environment';
+
+vi.mock('../player/reader/stored-word', () => ({ storedWord: () => 'owl' }));
+
+const texts = loadAllTextsSync('en');
+
+function lessonOf(text: string) {
+  const compiled = compileLesson(text);
+  assert(compiled.ok, JSON.stringify(compiled.ok || compiled.error));
+  return compiled.value;
+}
+
+const GERMAN = lessonOf(`# Zwei Szenen
+language de
+label leader "Anführer"
+servers 3
+as ring
+> Niemand **führt**.
+note Geheim
+predict Wer gewinnt?
+- [x] S1
+- [ ] S2
+> S1 gewinnt.
+S1 times out
+scene
+## Der Schnitt
+servers 5
+elect S2
+> Das Netz zerfällt.
+cut S1 S2 | S3 S4 S5
+? Geht es weiter?
+- [ ] Ja
+- [x] Nein
+> Zwei sind zu wenig.
+write x←1 at S2`);
+
+const marksOf = (still: StageMoment) =>
+  stagePicture(still, null, { size: { width: 700, height: 480 }, texts: texts.stage }).marks;
+
+const sightOf = (step: Step, still: StageMoment) => ({
+  marks: marksOf(still),
+  sentence: step.sentence,
+  question: step.question,
+});
+const sightsOf = (steps: readonly Step[]) => steps.map((step) => sightOf(step, stillOfStep(step, steps)));
+
+async function embedded(parameters: string) {
+  const { story } = await fetchEmbedContent(parseEmbedOptions(new URLSearchParams(parameters)).options);
+  assert(story !== null, 'it is a story');
+  return story.createPlayer(createFakeEnvironment().store, () => true);
+}
+
+describe.each(['tour', 'majorities', 'partition', 'own'])('%s', async (id) => {
+  const run = id === 'own' ? `&run=${encodeAnyRun(GERMAN.scenes[0].run)}` : '';
+  const story = (await loadStory('en', id)) ?? storyOfLesson(GERMAN);
+  const page = sightsOf(stepsWithWord(story, 'owl'));
+  const address = parseLectureAddress(`#lecture=${id}${run}`);
+  const loaded = address && (await loadLecturePlan(address, texts, { decodeRun: decodeAnyRun }));
+  assert(loaded !== null, 'it is a lecture');
+  const { cues } = loaded.plan;
+
+  test('in an embed', async () => {
+    expect(sightsOf((await embedded(`${run || `story=${id}`}&word=owl`)).steps)).toEqual(page);
+  });
+
+  test('on the projector, on paper and in a film', () => {
+    const held = lectureVideoClipsOf(cues).filter(({ motion }) => motion === undefined);
+    expect(held.map(({ cue }) => sightOf(cue, stillOfCue(cue, cues)))).toEqual(page);
+    for (const [i, { sentence, question }] of page.entries()) {
+      const words = renderToStaticMarkup(<CueWords cue={cues[i]} />);
+      for (const said of [sentence, question?.sentence ?? sentence, ...(question?.options ?? [])])
+        expect(words).toContain(renderToStaticMarkup(<SentenceText sentence={said} />));
+      expect(cues[i].isQuestion && cues[i].poll?.text).toBe(question && (question.sentence ?? sentence).text);
+    }
+  });
+
+  test('on a phone, which gets no notes', async () => {
+    for (const [i, cue] of cues.entries()) {
+      const shown = await parseProjectedRunState(await writeLook(projectionOf(cue, cues)));
+      assert(shown?.step !== undefined, 'the phone gets a step');
+      expect(shown.step.sentence).toEqual(page[i].sentence);
+      expect(marksOf({ trace: createTrace(shown.run), time: shown.time, view: shown.step.view })).toEqual(
+        page[i].marks,
+      );
+      expect(JSON.stringify(shown)).not.toContain('Geheim');
+    }
+  });
+
+  test('on live slides, which have no notes', async () => {
+    const [, ...slides] = revealDeckHtml(withoutAnyNotes(loaded.plan), 'en', true).split('<section>');
+    expect(slides).toHaveLength(page.length);
+    for (const [i, slide] of slides.entries()) {
+      expect(slide).toContain(renderToStaticMarkup(<SentenceText sentence={page[i].sentence} />));
+      expect(slide).toContain(page[i].question?.sentence?.text ?? '');
+      if (page[i].question) continue;
+      const { steps, position } = await embedded(slide.split(/embed\.html.|"><img/)[1].replaceAll('&amp;', '&'));
+      const step = steps[position().index];
+      expect(sightOf(step, stillOfStep(step, steps))).toEqual(page[i]);
+      expect(step.run.text ?? '').not.toContain('Geheim');
+    }
+  });
+
+  test.runIf(story.lesson)('in a figure', () => {
+    expect(sightsOf(stepsOfFigure(lessonOf(story.lesson?.text ?? '')))).toEqual(sightsOf(story.steps));
+  });
+});
+
+test.each(TOURS)('with labels, no word of ours is left in the pictures of $id', async ({ id }) => {
+  const labels = LESSON_LABELS.map((label) => `label ${label} "λέξη"`).join('\n');
+  const steps = stepsOfFigure(lessonOf(`${(await loadTour('zh-CN', id)).lesson?.text}\nlanguage el\n${labels}`));
+  const drawings = drawEachStill(
+    steps.map((step) => ({ ...stillOfFigure(step, steps), move: null })),
+    { texts: texts.stage, theme: 'light', width: 1000 },
+  );
+  const written = drawings.flatMap(({ svg }) =>
+    svg.replace(/<(title|desc|style)>.*?<\/\1>|&\w+;/gs, '').split(/<[^>]*>/),
+  );
+  expect(written.join()).toContain('λέξη');
+  // The paper's names stay.
+  expect(new Set(written.filter((text) => /[a-z]{3}/.test(text.replace(/\w+Index/g, ''))))).toEqual(new Set());
+});
