@@ -191,7 +191,10 @@ test('the host is told about unreadable input, failed requests and exceptions', 
   await expect(embed.getByRole('button', { name: /^S1, / })).toBeVisible();
   await embed.locator('body').evaluate(() => {
     setTimeout(() => {
-      throw new Error('out of nowhere');
+      throw new Error('of an injected script');
+    });
+    setTimeout(() => {
+      throw Object.assign(new Error('out of nowhere'), { stack: `at ${new URL('embed/ours.js', location.href)}:1:1` });
     });
   });
   await expect.poll(errors).toEqual(['out of nowhere']);

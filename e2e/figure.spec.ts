@@ -259,6 +259,14 @@ test('in reveal.js a figure fills its slide, and the clicker steps it both ways'
   await expect(shown).toHaveText('First');
 });
 
+test('a translator does not rewrite the text of a figure', async ({ page }) => {
+  await openHost(page, `${block('servers 1')}<raftarium-figure id="own">${ELECTION}</raftarium-figure>`);
+  await expect(page.locator('pre')).toHaveAttribute('translate', 'no');
+  await page.evaluate(`own.innerHTML = '<font>drei Server</font>'`);
+  await button(figureOf(page, 'Election'), 'Next').click();
+  await expect(sentence(figureOf(page, 'Election'))).toHaveText('S1 wins.');
+});
+
 test('a figure takes the whole width of a flex parent', async ({ page }) => {
   await openHost(page, `<div style="display: flex; width: 736px">${block(ELECTION)}</div>`);
   await expect(figureOf(page, 'Election')).toHaveCSS('width', '736px');

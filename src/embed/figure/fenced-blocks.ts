@@ -124,6 +124,7 @@ export function showFencedBlocks(root: ParentNode): void {
     setAttribute(figure, 'text', text);
     setAttribute(figure, 'data-raft-added', frame.id || block.id);
     setAttribute(frame, 'data-raft-source', '');
+    setAttribute(frame, 'translate', 'no');
     if (next !== figure) frame.after(figure);
     stale.delete(frame);
     stale.delete(figure);

@@ -15,8 +15,8 @@ export function defineFigureElement(base: string): void {
       #root: Root | null = null;
       /** A figure that is moved stays at its step. */
       readonly #kept: KeptPlayer = {};
-      /** The text may still be on its way when the element is made. */
-      readonly #changes = new MutationObserver(() => this.#render());
+      /** The text may still be on its way when the element is made. What a translator makes of it is no scenario. */
+      readonly #changes = new MutationObserver(() => this.querySelector('font') ?? this.#render());
 
       connectedCallback(): void {
         this.#root ??= createRoot(figureRootOf(this));

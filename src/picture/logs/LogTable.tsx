@@ -147,7 +147,7 @@ export function LogTable({
           }
         >
           <ColumnNumbers layout={layout} columns={columns} promiseHeading={promiseHeading} />
-          <tbody>
+          <tbody translate="no">
             {frame.servers.map((server) => (
               <LogRow
                 key={server.id}

@@ -32,7 +32,7 @@ function StateMachine({ state }: RaftServerStateFieldsProps) {
       {values.length === 0 ? (
         <p>{words.storeEmpty}</p>
       ) : (
-        <ul>
+        <ul translate="no">
           {values.map(([key, value]) => (
             <li key={key}>
               {key} = <strong>{value}</strong>
@@ -176,7 +176,9 @@ function Progress({ state }: RaftServerStateFieldsProps) {
     .filter((other) => other !== id && (isMember(configuration, other) || newcomers.includes(other)));
   const row = (name: string, values: readonly number[] | null) => (
     <tr>
-      <th scope="row">{name}</th>
+      <th scope="row" translate="no">
+        {name}
+      </th>
       {others.map((other) => (
         <td key={other}>{formatNumber(values?.[other] ?? 0)}</td>
       ))}

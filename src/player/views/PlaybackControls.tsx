@@ -192,7 +192,7 @@ function TimeReadout() {
     };
   }, [store]);
   return (
-    <div className="time__now">
+    <div className="time__now" translate="no">
       <span className="unseen">{texts.now}: </span>
       <span ref={ref} className="time__digits" />
     </div>

@@ -76,7 +76,7 @@ function Name({ page }: { readonly page: PageId }) {
   const { app, pages } = useTexts();
   const link = (
     <a className="head__name" href="#home">
-      {app.name}
+      <span translate="no">{app.name}</span>
     </a>
   );
   if (page !== 'play') return link;

@@ -42,7 +42,9 @@ function Operation({ row }: { readonly row: OperationRow }) {
   const words = texts.outcome(operationRowForDisplay(row, kit));
   return (
     <li className={isDone ? 'operation operation--done' : 'operation'}>
-      <strong title={texts.written(row.command)}>{texts.written(row.command)}</strong>
+      <strong translate="no" title={texts.written(row.command)}>
+        {texts.written(row.command)}
+      </strong>
       <span className="operation__target">{texts.to(row.target)}</span>
       <span className="operation__outcome" title={words}>
         {isDone ? <Icon name="check" size={13} /> : null}

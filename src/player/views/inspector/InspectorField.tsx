@@ -11,7 +11,8 @@ interface InspectorFieldProps {
 export function InspectorField({ name, isWide, children }: InspectorFieldProps) {
   return (
     <div className={isWide ? 'fact fact--wide' : 'fact'}>
-      <dt>{name}</dt>
+      {/* The paper's names, such as votedFor, are code. */}
+      <dt translate={/[a-z][A-Z]/.test(name) ? 'no' : undefined}>{name}</dt>
       <dd>{children}</dd>
     </div>
   );
