@@ -392,7 +392,7 @@ function Entry({ mark }: { readonly mark: EntryMark }) {
         </text>
       ))}
       {look === 'deleted' && (
-        <path className="entry__strike" d={`M${box.x - 3} ${-box.y - 4}L${3 - box.x} ${box.y + 4}`} />
+        <path className="entry__strike" d={`M${box.x - 3} ${-box.y - 1}L${3 - box.x} ${box.y + 1}`} />
       )}
     </g>
   );

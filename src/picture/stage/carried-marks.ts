@@ -41,7 +41,8 @@ export function carriedBy(scene: StageScene, journey: Journey, message: Message,
   const saying = (words: readonly string[], start: Point, chips: readonly EntryMark[] = []): Carried => {
     const lines = words.flatMap((line) => (line === '' ? [] : fitText(line, MAX_LINE_WIDTH, ENVELOPE_FONT)));
     const way = wayBetweenSlots(scene, from, to, start, pastEnd(scene, to));
-    if (!scene.emphasis.speaks(journey))
+    const voices = scene.emphasis.speaksFor(journey);
+    if (voices === 0)
       return { way, mark: { ...envelope(journey, way, hue, { width: 18, height: 12 }), layer: LAYER.signals } };
     const row = chips.reduce((sum, { width }) => sum + width + PADDING, -PADDING);
     const width = Math.max(row, ...lines.map((line) => estimateTextWidth(line, ENVELOPE_FONT))) + 14;
@@ -53,7 +54,7 @@ export function carriedBy(scene: StageScene, journey: Journey, message: Message,
     });
     const mark = {
       ...envelope(journey, way, hue, { width, height }),
-      layer: chips.length > 0 ? LAYER.entries : LAYER.pips,
+      layer: chips.length === 0 ? LAYER.pips : voices > 1 ? LAYER.broadcasts : LAYER.entries,
       lines,
       entries: inside,
     };
@@ -181,7 +182,7 @@ function entriesIn(
   const { end, flight } = journey;
   const { from, to } = message;
   const [sender, receiver] = [frame.servers[from - 1], frame.servers[to - 1]];
-  const speaks = scene.emphasis.speaks(journey);
+  const speaks = scene.emphasis.speaksFor(journey) > 0;
   const chipOf = (entry: Entry, look: EntryMark['look'], changes?: Partial<EntryMark>) => {
     const key = `${look} ${flight.key} ${entry.index}`;
     const mark = asChip({ ...entryMark(scene, sender, entry, key, { x: 0, y: 0 }), look, ...changes });

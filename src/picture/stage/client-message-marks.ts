@@ -55,15 +55,13 @@ function gateBetween(layout: StageLayout, { rails }: PartitionWallGeometry, a: P
  */
 function routeOf(
   scene: StageScene,
-  { network }: Journey,
+  { network, flight }: Journey,
   client: number,
-  serial: number,
   id: ServerId,
   aim = (goal: Point) => goal,
 ): Route | null {
   const { layout } = scene;
-  const place = scene.clients.indexOf(client);
-  const [at, seat] = [layout.clients[place], layout.seats[id - 1]];
+  const [at, seat] = [layout.clients[scene.clients.indexOf(client)], layout.seats[id - 1]];
   if (at === undefined || seat === undefined) return null;
   // It starts where the client's words are not.
   const inwards = (axis: 'x' | 'y') => Math.sign(layout.center[axis] - at[axis]);
@@ -71,16 +69,18 @@ function routeOf(
     at.text.anchor === 'middle'
       ? { x: at.x + 34 * inwards('x'), y: at.y - 6 }
       : { x: at.x, y: at.y + 30 * inwards('y') };
-  // Requests take turns on two ways, so that one request can overtake another.
-  const turn = (place + serial + 1) % 2;
+  // Those that travel together take turns on two ways, so that one can overtake another.
+  const isAhead = ({ flight: { key, packet, due } }: Journey) =>
+    key < flight.key && packet.type === flight.packet.type && due > flight.sentAt;
+  const turn = scene.history.journeys.filter(isAhead).length % 2;
   const walls = wallsOf(scene, network);
   if (hasClientBands(layout)) {
     // It passes right of the logs.
-    const start = { x: Math.min(layout.size.width - 30, at.x + 150), y: at.y };
+    const start = { x: Math.min(layout.size.width - 30, at.x + 130 - 70 * turn), y: at.y };
     const gate = gateBetween(layout, walls, start, seat);
     const b = aim({ x: scene.endOf(id).x + 36, y: seat.y });
     if (gate === undefined)
-      return { way: { a: start, control: { x: b.x + 40 + 90 * turn, y: mix(at.y, b.y, 0.3) }, b } };
+      return { way: { a: start, control: { x: b.x + 60 - 170 * turn, y: mix(at.y, b.y, 0.3) }, b } };
     const turnAt = ({ y }: Point) => ({ x: gate.x, y });
     return { way: { a: start, control: turnAt(start), b: gate }, onward: { a: gate, control: turnAt(b), b } };
   }
@@ -98,10 +98,10 @@ function routeOf(
       way: detour(layout, { a, control: { x: mix(a.x, b.x, 0.6), y: a.y + aside * inwards('y') }, b }, walls.rails),
     };
   // Into a log it goes through the gap beside its server.
-  const gap = { x: seat.x, y: seat.y + (layout.rowPitch / 2) * (id === 1 || a.y > seat.y ? 1 : -1) };
+  const gap = { x: seat.x, y: seat.y + (layout.rowPitch / 2) * (id === 1 || a.y > seat.y ? 1 : -1) * (1 - 2 * turn) };
   const via = interpolatePoint(interpolatePoint(a, rim), gap, clamp((b.x - rim.x) / (seat.log.x - rim.x)));
   return {
-    way: { a, control: { x: mix(a.x, via.x, 0.2 + 0.4 * turn), y: via.y }, b: via },
+    way: { a, control: { x: mix(a.x, via.x, 0.2), y: via.y }, b: via },
     onward: { a: via, control: { x: mix(via.x, b.x, 0.8), y: via.y }, b },
   };
 }
@@ -168,7 +168,7 @@ export function requestParcel(
     )
     .reduce((sum, other) => sum + scene.effect(other.flight.sentAt) - scene.effect(other.end?.at ?? Infinity), 0);
   const slot = scene.slot(to, (landed && scene.columnOf(landed)) ?? scene.lengthOf(server) + 1 + ahead);
-  const route = routeOf(scene, journey, from, command.serial, to, (goal) =>
+  const route = routeOf(scene, journey, from, to, (goal) =>
     interpolatePoint(goal, hovering(slot), isStored ? (leads ? turned : 1 - turned) : 0),
   );
   if (route === null) return null;
@@ -191,7 +191,7 @@ export function answerParcel(
   journey: Journey,
   { from, to, answer, serial }: ClientResponse,
 ): Parcel | null {
-  const there = routeOf(scene, journey, to, serial, from);
+  const there = routeOf(scene, journey, to, from);
   if (there === null) return null;
   const [way, onward] = [there.onward ?? [], there.way].flat().map((leg) => subCurve(leg, 1, 0));
   const { verdicts } = scene.texts;

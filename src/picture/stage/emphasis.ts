@@ -44,8 +44,8 @@ export interface Emphasis {
   atRest(journey: Journey): number;
   /** Whether a message says what it is. Where they are many, only those of a step's own event do. */
   hasWords(journey: Journey): boolean;
-  /** Of the messages that a server sends to several at once, one speaks, and the others are small. */
-  speaks(journey: Journey): boolean;
+  /** For how many messages it speaks. Of those that say the same, one speaks, and the others are small. */
+  speaksFor(journey: Journey): number;
   /** Of tallies and verdicts, whose place a claim takes. */
   readonly counts: number;
 }
@@ -119,7 +119,9 @@ export function emphasisOf(scene: Situation): Emphasis {
       -key,
     ].map(Number);
   };
-  const speaks = (journey: Journey) => {
+  const speaksFor = (journey: Journey) => {
+    // In a story of three, each has a side of the ring to itself.
+    if (view.arrangement === 'ring' && frame.servers.length <= 3 && view.subject !== undefined) return 1;
     const { sentAt, packet } = journey.flight;
     const alike = scene.history.journeys.filter(
       ({ flight }) =>
@@ -128,8 +130,10 @@ export function emphasisOf(scene: Situation): Emphasis {
         flight.packet.type === packet.type &&
         entriesOf(scene, flight) === entriesOf(scene, journey.flight),
     );
+    if (alike.length === 1) return Number(!echoes(scene, journey, isTold));
     const ranked = alike.map((one) => ({ one, rank: rankOf(one) }));
-    return greatest(ranked, (a, b) => a.rank.map((value, i) => value - b.rank[i]).find(Boolean) ?? 0)?.one === journey;
+    const best = greatest(ranked, (a, b) => a.rank.map((value, i) => value - b.rank[i]).find(Boolean) ?? 0);
+    return best?.one === journey ? alike.length : 0;
   };
   const rest = progress.since === progress.until ? 1 : progress.settle;
 
@@ -143,7 +147,7 @@ export function emphasisOf(scene: Situation): Emphasis {
     client: subject.client || claim !== undefined || named.length === 0 ? 1 : RECEDED,
     timers: subject.timers || !scene.shows('logs') || (isLeaderless && view.subject === undefined) ? 1 : 0.45,
     message,
-    speaks,
+    speaksFor,
     atRest: (journey) => (rest === 0 || isTold(journey) ? 1 : 1 - rest),
     hasWords: ({ flight }) =>
       view.subject === undefined
@@ -151,6 +155,19 @@ export function emphasisOf(scene: Situation): Emphasis {
         : scene.kit.hasRoles || flight.sentAt >= (since ?? 0) || underWayAt(flight.sentAt) <= MAX_WORDED,
     counts: claim === undefined ? 1 : 1 - progress.claimed,
   };
+}
+
+/** Whether the same words were on their way to its receiver when it left, and are in sight if it comes to rest. */
+function echoes(scene: Situation, { flight }: Journey, isTold: (journey: Journey) => boolean): boolean {
+  const wordsOf = ({ packet }: Journey['flight']) =>
+    JSON.stringify(isServerToServerPacket<AnyProtocolTypes>(packet) ? scene.kit.labelOf(packet) : null);
+  if (scene.kit.hasRoles || scene.selects(flight.key)) return false;
+  const until = scene.progress.until ?? Infinity;
+  return scene.history.journeys.some((one) => {
+    const { key, packet, due } = one.flight;
+    const isInSight = flight.due > until ? due > until && isTold(one) : due > flight.sentAt;
+    return key < flight.key && packet.to === flight.packet.to && isInSight && wordsOf(one.flight) === wordsOf(flight);
+  });
 }
 
 const isFutile = ({ frame }: Situation, { flight }: Journey): boolean =>

@@ -83,6 +83,7 @@ export function gaugeMarks(scene: StageScene, tallies: Tallies): { marks: Mark[]
       })),
     );
     if (isBelow) boxes.push({ x: log.x, y: at.y - 6, width: layout.size.width - log.x, height: 12 });
+    else boxes.push({ x: free, y: y - 14, width: BAR_WIDTH, height: 24 });
   }
   return { marks, boxes };
 }

@@ -10,6 +10,7 @@ type Draw = (moment: StageMoment, move: StageMove | null, options: StageOptions)
 
 const HEAD = 42;
 const MIN_WIDTH = 110;
+/** A narrower column has room only for the commands. */
 const MIN_WIDTH_FOR_VALUES = 200;
 
 /** Each group has keys of its own, as if they began with its letter. */
@@ -41,7 +42,7 @@ export function groupColumns(
         'client',
         'verdicts',
         ...(isOwn ? [] : (['tallies'] as const)),
-        ...(room.width < MIN_WIDTH_FOR_VALUES ? (['values'] as const) : []),
+        ...(room.width < MIN_WIDTH_FOR_VALUES ? (['values', 'indexes'] as const) : []),
       ],
     });
     const from = move && { ...move, from: { trace, time: move.from.time, view: viewOf(move.from.view) } };

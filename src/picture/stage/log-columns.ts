@@ -97,7 +97,7 @@ function spansBefore(scene: Logs, instant: Microseconds): readonly Span[] {
     );
     const last = Math.min(limit, Math.max(first - 1, ...logs.map((log) => scene.columnAt(log, log.index))));
     const isFull = willFit && last === first + slots - 1;
-    const spare = arrangement === 'rows' && slots > 3 && !isFull ? (willFit ? Math.min(SPARE, pitch) : pitch) : 0;
+    const spare = arrangement === 'rows' && slots > 3 && !isFull ? Math.min(SPARE, pitch) : 0;
     return foldColumns(columnNeeds(scene, logs, last), { first, last, slots, spare, width: slots * pitch });
   });
 }

@@ -208,9 +208,12 @@ function deletedMarks(scene: StageScene, server: ServerView): Mark[] {
       const to = beside ?? { x: from.x, y };
       const key = `cell ${id} ${entry.index} ${entry.term} deleted`;
       const mark = entryMark(scene, server, entry, key, interpolatePoint(from, to, lifted));
+      // Where only one of them fits, its colour tells the term.
+      const fits = (term: string) => cellWidthFor(term, mark.label, height) <= scene.columns.width(column);
       return {
         ...{ ...mark, layer: LAYER.lines, look: 'deleted', degrees: (beside ? 9 : -3) * pushed },
         width: Math.max(scene.columns.width(column), mark.termNumber === '' ? cellWidthFor('', mark.label, 0) : 16),
+        termNumber: lifted > 0 && fits('') && !fits(mark.termNumber) ? '' : mark.termNumber,
         height: beside ? cell.height : mix(cell.height, height, lifted),
         opacity: left * scene.columns.opacity(column),
       };

@@ -23,8 +23,9 @@ export const LAYER = {
   notes: 4,
   pips: 5,
   entries: 6,
-  requests: 7,
-  alarms: 8,
+  broadcasts: 7,
+  requests: 8,
+  alarms: 9,
 } as const;
 
 /** `x` and `y` are its centre, or the start of a text. */

@@ -168,7 +168,12 @@ function extendOutwards(layout: ServerPlaces, start: Point, end: Point): Point {
   const room = 34;
   const { width, height } = layout.size;
   const step = (reach: number): Point => interpolatePoint(start, end, (length + reach) / length);
-  const fits = (p: Point) => p.x >= room && p.y >= room && p.x <= width - room && p.y <= height - room;
+  const fits = (p: Point) =>
+    p.x >= room &&
+    p.y >= room &&
+    p.x <= width - room &&
+    p.y <= height - room &&
+    !layout.words?.some((box) => boxesOverlap(box, boxAround(p, 16)));
   let reach = 0;
   while (reach < layout.r * 2.4 && fits(step(reach + 4))) reach += 4;
   return step(reach);

@@ -10,4 +10,6 @@ export interface ServerPlaces {
   readonly places: readonly Point[];
   /** A wall avoids them where it can. */
   readonly logs?: readonly Box[];
+  /** A wall ends before them. */
+  readonly words?: readonly Box[];
 }

@@ -124,6 +124,7 @@ function withPlaces({ width, height, arrangement }: LayoutNeeds, arranged: Arran
     size: { width, height },
     places: seats,
     logs,
+    words: arranged.clients.flatMap((client) => [boxAround(client, 2 * CLIENT_RADIUS), ...boxOfText(client.text)]),
     isSmall: isSmall({ width, height }),
   };
 }
@@ -186,7 +187,8 @@ function rows(needs: LayoutNeeds): Arranged {
   const hasBands = isNarrow && (bands > 1 ? height - 2 * CLIENT_BAND > servers * 56 : height > width * 0.7);
   const bandOf = (isTop: boolean) => (hasBands && tops.includes(isTop) ? CLIENT_BAND : 0);
   const head = bandOf(true) + (needs.hasIndexes && needs.columns !== 0 ? 20 : 4);
-  const band = bandOf(false);
+  // What stands between two rows also stands below the last.
+  const band = bandOf(false) || (height < servers * 56 && !isSmall(needs) ? 7 : 0);
   const rowPitch = Math.min(104, (height - head - band) / servers);
   const top = head + (height - head - band - rowPitch * servers) / 2;
   const r = clamp(rowPitch * 0.34, 9, isNarrow ? 19 : 32);
@@ -335,7 +337,7 @@ function ringOf(needs: LayoutNeeds, r: number, hasWords: boolean): Arranged {
   const columns = Math.floor(length / usual + 0.01);
   const pitch = columns === 0 ? usual : length / columns;
   const foot = columns === 0 || isSmall(needs) ? 0 : LOG_FOOT;
-  const numbers = needs.hasIndexes ? foot : 0;
+  const numbers = needs.hasIndexes && needs.columns !== 1 ? foot : 0;
   const value = needs.hasOneKey && r >= MIN_RADIUS_FOR_VALUE ? 0 : needs.value;
   const words = hasWords ? Math.min(Math.max(needs.state, value), width / 5 + (isNarrow ? 40 : 0)) : 0;
   const crowd = servers - (isNarrow ? 5 : 7);

@@ -5,6 +5,7 @@ import { type Box, polarPoint } from '../primitives/geometry';
 import { TIMER_RING_RADIUS_RATIO } from '../primitives/svg-paths';
 import { LAYER, type Mark, type TextMark } from './marks';
 import { currentLeader } from './membership-status';
+import { termBeside } from './stage-layout';
 import type { StageScene } from './stage-scene';
 
 /** Each step costs a paint: about a pixel for a timer that matters, and a few for one that recedes. */
@@ -66,7 +67,8 @@ function ringMarks(scene: StageScene, { server, timer }: ServerClocks, isFirst: 
 
 function diskMarks({ subject, layout }: StageScene, { server: { id }, writing }: ServerClocks): Mark[] {
   if (subject.disk !== true || subject.servers?.includes(id) === false) return [];
-  const at = polarPoint(layout.seats[id - 1], layout.r * TIMER_RING_RADIUS_RATIO, 0.6);
+  const angle = termBeside(layout.r) === null ? 0.6 : Math.PI - 0.8;
+  const at = polarPoint(layout.seats[id - 1], layout.r * TIMER_RING_RADIUS_RATIO, angle);
   const r = Math.max(6, layout.r * 0.26);
   return [{ type: 'disk', key: `disk ${id}`, layer: LAYER.notes, ...at, r, fraction: writing ?? 1, opacity: 1 }];
 }

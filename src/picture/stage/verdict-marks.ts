@@ -2,12 +2,14 @@
 import { MILLISECOND, type Microseconds } from '../../engine/sim';
 import type { DecisionView } from '../../engine/trace/decision-evidence';
 import type { Box } from '../primitives/geometry';
+import { nearestPointInBox } from '../primitives/label-placer';
 import { TIMER_RING_RADIUS_RATIO } from '../primitives/svg-paths';
 import { type DecisionSummary, decisionSummaryOf, placeDecisionCard, violationSummaryOf } from './decision-card-layout';
 import { decisionEvidenceCells, type LogCellPosition, violationLocationOf } from './decision-to-show';
 import { LINGER } from './effects';
 import { placeOnce } from './free-space';
 import { type BoxMark, LAYER, type Mark } from './marks';
+import { termBeside } from './stage-layout';
 import type { StageScene } from './stage-scene';
 
 /** The sentence of a step that names nobody is about its last event. */
@@ -113,7 +115,7 @@ function cardMarks(
   if (card === null) return [];
   // From afar a line would cross other servers, and the outlined entries say where it broke.
   const isAfar = isRows && summary.look === 'broken' && Math.abs(card.box.y - seat.y) > layout.rowPitch;
-  const subject = isAfar ? undefined : { x: seat.x, y: seat.y, r: layout.r * TIMER_RING_RADIUS_RATIO };
+  const subject = isAfar ? undefined : subjectOf(scene, server, card.box);
   return [
     {
       type: 'card',
@@ -126,6 +128,19 @@ function cardMarks(
       opacity,
     },
   ];
+}
+
+/** What a verdict points at: its server, or in rows the edge of its log, so that the line crosses no word. */
+function subjectOf(scene: StageScene, server: number, card: Box) {
+  const { seats, r, cell, arrangement } = scene.layout;
+  const { x, y, log } = seats[server - 1];
+  const width = scene.endOf(server).x - log.x;
+  if (arrangement === 'rows' && width > cell.width / 2)
+    return {
+      ...nearestPointInBox({ ...log, width, height: cell.height }, { x: card.x + 10, y: card.y + card.height / 2 }),
+      r: 0,
+    };
+  return { x, y, r: r * TIMER_RING_RADIUS_RATIO + (termBeside(r) === null ? 0 : 10) };
 }
 
 export function outlineMarks(
