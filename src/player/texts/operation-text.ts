@@ -94,6 +94,9 @@ export function formatOperation(operation: Operation): string {
   }
 }
 
+/** A sentence with its writes as they were typed: a word alone is written to x. */
+export const withoutWordKey = (sentence: string): string => sentence.replace(/\bx←/g, '');
+
 function withinLimits(operation: Operation): Operation | null {
   const value = 'value' in operation ? operation.value : '';
   const expected = 'expected' in operation ? (operation.expected ?? '') : '';

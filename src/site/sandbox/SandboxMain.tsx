@@ -42,7 +42,7 @@ export function SandboxMain({ back, ...stage }: SandboxMainProps) {
       <div ref={markOverflowingTextRef} className="sandbox__caption">
         <BookmarkCaptionPane />
         <Task back={back} />
-        <LazyExplanationPane brief showsQuestion namesSituation />
+        <LazyExplanationPane brief showsQuestion namesSituation inWords={isDared(back)} />
       </div>
       <StagePane {...stage} />
       <div className="sandbox__actions">
@@ -71,7 +71,7 @@ export function PhoneMain({ back, children, ...stage }: SandboxMainProps & { rea
       <div className="why-cell">
         <BookmarkCaptionPane />
         <Task back={back} />
-        <LazyExplanationPane brief linksToSteps namesSituation />
+        <LazyExplanationPane brief linksToSteps namesSituation inWords={isDared(back)} />
       </div>
       <div className="sandbox__more">
         {recorded ? <Recording /> : <OperationInput />}

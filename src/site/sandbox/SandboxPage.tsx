@@ -57,7 +57,7 @@ export function SandboxPage({ back }: { readonly back: SandboxOrigin | null }) {
     return () => void keeping.then((end) => end?.());
   }, [store]);
   return (
-    <ToolsProvider startsClosed={isOfChapter(back) || isDared(back)}>
+    <ToolsProvider startsClosed={isOfChapter(back)}>
       <Workbench back={back} />
     </ToolsProvider>
   );
@@ -126,8 +126,9 @@ function Panes({ back, taken }: PanesProps) {
   const [chosen, setArrangement] = useState<Arrangement | null>(null);
   const usual = useAppState((state) => usualArrangement(state, back));
   const arrangement = chosen ?? taken?.view.arrangement ?? usual;
+  const isFromChapter = taken !== null && isOfChapter(back);
   const parts = {
-    'page--taken': taken !== null,
+    'page--taken': isFromChapter,
     'page--task': task !== null,
     'page--drawers': hasDrawers,
     'page--timeline': hasTimeline,
@@ -146,7 +147,7 @@ function Panes({ back, taken }: PanesProps) {
   const arrange = <ArrangeButton arrangement={arrangement} onArrange={setArrangement} />;
   return (
     <PageBox parts={parts}>
-      <SandboxHeader back={narrow || isComparing ? back : null} isFromChapter={taken !== null} />
+      <SandboxHeader back={narrow || isComparing ? back : null} isFromChapter={isFromChapter} />
       {task === null ? null : <LazySandboxTaskBanner id={task} />}
       {isComparing ? (
         <main className="page__main">

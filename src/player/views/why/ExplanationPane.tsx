@@ -9,6 +9,7 @@ import { useSelectedMessage } from '../../hooks/useSelectedMessage';
 import { lazyComponent } from '../../loading/lazy-component';
 import { recordingMistakes, useAppState, useAppStore, useThrottledSnapshot, violationsOf } from '../../store';
 import { PaperCitation } from '../../summary/PaperCitation';
+import { withoutWordKey } from '../../texts/operation-text';
 import { SituationCaption } from './SituationCaption';
 
 export interface ExplanationPaneProps {
@@ -20,6 +21,8 @@ export interface ExplanationPaneProps {
   readonly linksToSteps?: boolean;
   /** Begins with what the reader has brought about. */
   readonly namesSituation?: boolean;
+  /** With `brief`: the stage shows words without their key, and so do the sentences. */
+  readonly inWords?: boolean;
 }
 
 /** A recording's finding replaces the explanation at its instant. */
@@ -57,6 +60,7 @@ export function ExplanationPane({
   showsQuestion = false,
   linksToSteps = false,
   namesSituation = false,
+  inWords = false,
 }: ExplanationPaneProps) {
   const store = useAppStore();
   const texts = useTexts();
@@ -81,7 +85,7 @@ export function ExplanationPane({
   if (brief) {
     return (
       <section className="why why--brief" aria-label={texts.app.regions.why}>
-        {namesSituation && message === null ? <SituationCaption /> : null}
+        {namesSituation && message === null ? <SituationCaption inWords={inWords} /> : null}
         {showsQuestion ? (
           <div className="why__head">
             <h2>{question}</h2>
@@ -90,7 +94,7 @@ export function ExplanationPane({
         ) : null}
         <p ref={markOverflowingTextRef} className="why__sentence">
           {message === null || showsQuestion ? null : <b>{words.before(question)}</b>}
-          {sentence}
+          {inWords ? withoutWordKey(sentence) : sentence}
           {showsQuestion && section !== null ? (
             <>
               {/* An en space: at the end of a line it takes no room in the next one. */}

@@ -6,9 +6,10 @@ import { type SituationText, situationText } from '../../../i18n/situation-text-
 import { usePanelMotion } from '../../../ui';
 import { situationAt } from '../../raft/situation';
 import { useAppState, useFrameSelector } from '../../store';
+import { withoutWordKey } from '../../texts/operation-text';
 
 /** Names what the reader has brought about, above the sentence about the last event. */
-export function SituationCaption() {
+export function SituationCaption({ inWords = false }: { readonly inWords?: boolean }) {
   const { situations } = useTexts(EXPLANATION_TEXTS);
   const trace = useAppState(({ session }) => session.trace);
   const isOwn = useAppState(({ session }) => session.scenario === null || session.undoable);
@@ -20,7 +21,7 @@ export function SituationCaption() {
     [trace, situations, isOwn],
   );
   const text = useFrameSelector(select, isSameText);
-  return text === null ? null : <Sentence key={text[0]} text={text} />;
+  return text === null ? null : <Sentence key={text[0]} text={inWords ? [withoutWordKey(text[0]), text[1]] : text} />;
 }
 
 const isSameText = (a: SituationText | null, b: SituationText | null): boolean => String(a) === String(b);
