@@ -1,11 +1,11 @@
-/** From the first page through the core to a test and its mistakes; Raft on one page. */
+/** From the first page through the tours to a test and its mistakes; Raft on one page. */
 import type { Page } from '@playwright/test';
-import { CORE_CHAPTERS } from '../src/player/texts/syllabus.ts';
+import { TOURS } from '../src/lessons/tours/catalogue.ts';
 import { emulateReducedMotion, expect, linkTo, quietRun, test } from './helpers.ts';
 
-/** As if the reader had finished this many chapters. */
+/** As if the reader had finished this many tours. */
 async function haveRead(page: Page, count: number): Promise<void> {
-  const read = CORE_CHAPTERS.slice(0, count);
+  const read = TOURS.slice(0, count);
   const places = Object.fromEntries(read.map(({ id, steps }) => [id, { cue: 'end', step: steps }]));
   await page.goto('./#learn');
   await page.evaluate(
@@ -24,21 +24,21 @@ async function guess(page: Page): Promise<void> {
   await page.getByRole('button', { name: /Next question|See the result/ }).click();
 }
 
-test('the first page goes on, and the core leads to a test and its mistakes', async ({ page }) => {
+test('the first page goes on, and the tours lead to a test and its mistakes', async ({ page }) => {
   await emulateReducedMotion(page);
-  await haveRead(page, 10);
+  await haveRead(page, 2);
   await page.goto('./#home');
-  await page.getByRole('link', { name: 'Go on: 11. Network partitions' }).click();
+  await page.getByRole('link', { name: 'Raft at work' }).click();
   await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', '1');
 
   await page.goto('./#story=partition&cue=down');
   await page.getByRole('button', { name: 'It is deleted' }).click();
   await expect(page.getByText('You were right.')).toBeVisible();
-  await page.goto('./#story=partition&cue=agree');
+  await page.goto('./#story=tour-3&cue=end');
   await page.getByRole('button', { name: 'Raft on one page' }).click();
   await expect(page.getByRole('link', { name: 'Test yourself' })).toBeVisible();
   await page.getByRole('link', { name: 'Learn' }).first().click();
-  await expect(page.getByText('You have read 11 of its 11 chapters.')).toBeVisible();
+  await expect(page.getByText('You have finished 3 of the 3 tours.')).toBeVisible();
   await page.getByRole('link', { name: /Test yourself.*Begin$/ }).click();
   const heading = page.getByRole('heading', { level: 1 });
   for (let question = 1; question <= 10; question++) {
@@ -50,8 +50,8 @@ test('the first page goes on, and the core leads to a test and its mistakes', as
   await expect(page.getByRole('heading', { level: 2 })).toHaveCount(5);
   const mistakes = await page.locator('.quiz__lesson').count();
 
-  await page.getByRole('link', { name: 'See why: Majorities' }).click();
-  await expect(page.locator('.narration__caption')).toContainText('odd numbers');
+  await page.getByRole('link', { name: 'See why: Raft in ten minutes' }).first().click();
+  await expect(page.locator('#narration')).toContainText('a majority is enough');
   await page.getByRole('link', { name: `My mistakes: ${mistakes} to try again` }).click();
   await expect(heading).toHaveText(`Question 1 of ${mistakes}`);
   await expect(page).toHaveURL(/four-or-five\.1,/);

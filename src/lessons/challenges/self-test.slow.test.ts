@@ -1,9 +1,10 @@
-/** A student who knows the chapters, and sees only the frozen picture and the question, answers every test rightly. */
+/** A student who knows the tours, and sees only the frozen picture and the question, answers every test rightly. */
 import { expect, test } from 'vitest';
 import type { Run } from '../../engine/sim';
 import type { ClusterAtCue } from '../chapters';
 import { type AnswerChoice, challengeInstanceOf, findChallenge, MAX_CHALLENGE_VARIANTS } from '.';
 import { runningElectionTimers, runStateAt } from './run-queries';
+import { selfTest } from './self-test';
 import { SELF_TESTS } from './variant-numbers';
 
 type Answers = Readonly<Record<string, number | string>>;
@@ -32,6 +33,10 @@ const STUDENTS: Readonly<Record<string, Student>> = {
     const votes = votesFor(seen, told('stale'));
     return { votes, leader: votes >= seen.majority ? told('stale') : firstWhoCanWin(seen) };
   },
+  'long-log': (seen, told) => {
+    const votes = votesFor(seen, told('candidate'));
+    return { votes, wins: yesOrNo(votes >= seen.majority) };
+  },
   'lost-tail': (seen) => {
     const leader = firstWhoCanWin(seen);
     return { leader, survives: yesOrNo(seen.log(leader).length >= 3) };
@@ -52,15 +57,57 @@ const STUDENTS: Readonly<Record<string, Student>> = {
   },
 };
 
-const valueOfChoice = (choice: AnswerChoice) => ('id' in choice ? choice.id : 'value' in choice ? choice.value : null);
+const valueOfChoice = (choice: AnswerChoice) =>
+  'id' in choice ? choice.id : 'value' in choice ? choice.value : 'text' in choice ? choice.text : null;
 
-test.each(Object.entries(STUDENTS))('%s', async (id, student) => {
+async function ask(student: Student, id: string, variant: number) {
   const challenge = await findChallenge(id)?.load();
   if (challenge === undefined) throw new Error(`There is no challenge ${id}.`);
+  const { run, instant, facts, parts } = challengeInstanceOf(challenge, variant);
+  const told = (name: string) => Number(/\d+/.exec(JSON.stringify(facts[name]))?.[0]);
+  const right = Object.fromEntries(parts.map((part) => [part.id, valueOfChoice(part.choices[part.answer[0]])]));
+  return { right, given: student(runStateAt(run as Run, instant), told, run as Run) };
+}
+
+test.each(Object.entries(STUDENTS))('%s', async (id, student) => {
   for (let variant = MAX_CHALLENGE_VARIANTS - SELF_TESTS + 1; variant <= MAX_CHALLENGE_VARIANTS; variant++) {
-    const { run, instant, facts, parts } = challengeInstanceOf(challenge, variant);
-    const told = (name: string) => Number(/\d+/.exec(JSON.stringify(facts[name]))?.[0]);
-    const right = Object.fromEntries(parts.map((part) => [part.id, valueOfChoice(part.choices[part.answer[0]])]));
-    expect(right, `variant ${variant}`).toMatchObject(student(runStateAt(run as Run, instant), told, run as Run));
+    const { right, given } = await ask(student, id, variant);
+    expect(right, `variant ${variant}`).toMatchObject(given);
+  }
+});
+
+const BELIEVERS: readonly (readonly [belief: string, challenge: string, Student])[] = [
+  [
+    'the longer log wins',
+    'long-log',
+    (seen, told) => {
+      const voters = runningElectionTimers(seen).filter(
+        ({ id }) => seen.log(id).length <= seen.log(told('candidate')).length,
+      );
+      return { wins: yesOrNo(voters.length >= seen.majority) };
+    },
+  ],
+  [
+    'on a majority means committed',
+    'figure-8',
+    (seen, told) => ({ committed: yesOrNo(told('holders') >= seen.majority) }),
+  ],
+  ['no answer means lost', 'twice', (_, told) => ({ value: told('before') + 1 })],
+  ['an old leader says nothing', 'stale-read', () => ({ answer: 'none' })],
+  [
+    'an old leader says what is true',
+    'stale-read',
+    (seen, told) => ({ answer: String(seen.value(told('next'), 'x')) }),
+  ],
+];
+
+test.each(BELIEVERS)('twenty tests in a row catch the belief that %s', async (_, id, believer) => {
+  for (let number = 0; number < 20; number++) {
+    const [{ variant }] = selfTest(number, {}).filter((item) => item.id === id);
+    const { right, given } = await ask(believer, id, variant);
+    for (const [part, answer] of Object.entries(given)) {
+      expect(typeof right[part]).toBe(typeof answer);
+      expect(String(right[part]), `variant ${variant}`).not.toContain(String(answer));
+    }
   }
 });

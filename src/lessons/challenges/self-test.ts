@@ -1,30 +1,61 @@
 /** "Test yourself" and "My mistakes". Both follow from the saved answers, so they store nothing of their own. */
-import { CORE_CHALLENGE_IDS, CORE_TOPICS } from '../core-topics';
-import { firstUnansweredVariant, latestAnswerOf, type SavedAnswers } from './challenge-progress';
+import { CORE_CHALLENGE_IDS } from '../core-topics';
+import { latestAnswerOf, type SavedAnswers } from './challenge-progress';
+import { formerSelfTest } from './former-self-test';
 import { MAX_CHALLENGE_VARIANTS, SELF_TESTS } from './variant-numbers';
 import type { WorksheetItem } from './worksheet-items';
 
-/** The questions of a test, from 0. The topics take turns, and successive tests go through each topic's challenges. */
-export function selfTest(number: number): readonly WorksheetItem[] {
-  const byTopic = CORE_TOPICS.map(({ challenges, questions }) => {
-    const ids = Object.keys(challenges);
-    return Array.from({ length: questions }, (_, i) => ids[(number * questions + i) % ids.length]);
-  });
-  const rounds = Math.max(...byTopic.map(({ length }) => length));
-  return Array.from({ length: rounds }, (_, round) => byTopic.flatMap((ids) => ids[round] ?? []))
-    .flat()
-    .map((id) => ({ id, variant: MAX_CHALLENGE_VARIANTS - number }));
+/**
+ * The questions of a test; successive tests go through each row. Four are always asked, for the beliefs that the first
+ * tour may leave: the longer log wins, on a majority means committed, no answer means lost, an old leader is harmless.
+ */
+const QUESTIONS: readonly (readonly string[])[] = [
+  ['four-or-five', 'first-candidate', 'short-log'],
+  ['long-log'],
+  ['healing', 'whose-answer', 'legal-logs'],
+  ['twice'],
+  ['wrong-next-index', 'possible-followers', 'repeated-network'],
+  ['figure-8'],
+  ['forgotten-vote', 'lost-tail'],
+  ['stale-read'],
+  ['silent-leader', 'safe-to-apply', 'deposed-leader'],
+  ['snapshot-gap', 'joint-majority'],
+];
+
+/** The variants in which such a belief gives the wrong answer, and which need no more than the tours. */
+const TELLING: Readonly<Record<string, (variant: number) => boolean>> = {
+  'figure-8': (variant) => variant % 3 !== 0,
+  twice: (variant) => variant % 2 === 0,
+  'stale-read': (variant) => variant % 5 === 1,
+};
+
+const ASCENDING = Array.from({ length: MAX_CHALLENGE_VARIANTS }, (_, i) => i + 1);
+const DESCENDING = [...ASCENDING].reverse();
+
+function tellingFirst(id: string, variants: readonly number[]): readonly number[] {
+  const tells = TELLING[id] ?? (() => true);
+  return [...variants.filter(tells), ...variants.filter((variant) => !tells(variant))];
 }
 
 export const answerTo = ({ id, variant }: WorksheetItem, answers: SavedAnswers): SavedAnswers[string] | undefined =>
   answers[`${id}.${variant}`];
 
-/** Tests used to have `near-tie` in place of another question. Those that were finished then stay so. */
-function isFinished(number: number, answers: SavedAnswers): boolean {
-  const items = selfTest(number);
-  const former = { id: 'near-tie', variant: items[0].variant };
-  return [...items, former].filter((item) => answerTo(item, answers)).length >= items.length;
+/** The variant in which a reader of the tours practises a challenge next. */
+export const variantToPractise = (id: string, answers: SavedAnswers): number =>
+  tellingFirst(id, ASCENDING).find((variant) => !answerTo({ id, variant }, answers)) ?? MAX_CHALLENGE_VARIANTS;
+
+/** The questions of a reader's test, from 0. */
+export function selfTest(number: number, answers: SavedAnswers): readonly WorksheetItem[] {
+  const ids = QUESTIONS.map((row) => row[number % row.length]);
+  const items = ids.map((id) => ({ id, variant: tellingFirst(id, DESCENDING)[number] }));
+  const former = formerSelfTest(number, answers);
+  const ownAnswers = (one: readonly WorksheetItem[], other: readonly WorksheetItem[]) =>
+    one.filter((item) => answerTo(item, answers) && !other.some(({ id }) => id === item.id)).length;
+  return ownAnswers(former, items) > ownAnswers(items, former) ? former : items;
 }
+
+const isFinished = (number: number, answers: SavedAnswers): boolean =>
+  selfTest(number, answers).every((item) => answerTo(item, answers));
 
 /** How many tests are finished, which is the number of the next. */
 export function finishedSelfTests(answers: SavedAnswers): number {
@@ -35,10 +66,10 @@ export function finishedSelfTests(answers: SavedAnswers): number {
 
 /** The test that is begun, or else a new one. */
 export const currentSelfTest = (answers: SavedAnswers): readonly WorksheetItem[] =>
-  selfTest(Math.min(finishedSelfTests(answers), SELF_TESTS - 1));
+  selfTest(Math.min(finishedSelfTests(answers), SELF_TESTS - 1), answers);
 
 /** The challenges whose latest answer was wrong, each in a new variant. */
 export const mistakesToAskAgain = (answers: SavedAnswers, among = CORE_CHALLENGE_IDS): readonly WorksheetItem[] =>
   among
     .filter((id) => latestAnswerOf(id, answers)?.right === false)
-    .map((id) => ({ id, variant: firstUnansweredVariant(id, answers) }));
+    .map((id) => ({ id, variant: variantToPractise(id, answers) }));

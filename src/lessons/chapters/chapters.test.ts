@@ -10,9 +10,9 @@ import {
   tryItTextAtCue,
 } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { CORE_CHAPTERS } from '../../player/texts/syllabus';
 import { findContradictedClaims } from '../../testing/find-false-caption-claims';
 import { findProtocolViolations } from '../../testing/protocol-run-helpers';
-import { CORE_TOPICS } from '../core-topics';
 import { findScenario } from '../scenarios';
 import { TOURS } from '../tours/catalogue';
 import {
@@ -189,7 +189,7 @@ for (const chapter of chapters) {
           ({ position }) =>
             (words.cues[position.cue.id].predict ?? english.cues[position.cue.id].predict) !== undefined,
         );
-        const isCore = newest.includes(chapter) && CORE_TOPICS.some(({ chapters }) => chapters.includes(chapter.id));
+        const isCore = newest.includes(chapter) && CORE_CHAPTERS.some(({ id }) => id === chapter.id);
         expect(isCore ? [1, 2] : [0]).toContain(asking.length);
         for (const { position, at } of asking) {
           const { question = '', options = [], right = -1 } = words.cues[position.cue.id].predict ?? {};

@@ -10,15 +10,14 @@ export interface NextStepLinkProps {
   readonly className: string;
 }
 
-/** Leads on from where the reader is in the core. */
+/** Leads on from where the reader is on the path. */
 export function NextStepLink({ className }: NextStepLinkProps) {
   const words = useTexts(PROGRESS_TEXTS).next;
   const titles = useTexts(CHAPTER_LIST_TEXTS);
-  const { tour } = useTexts().pages.list;
   const reading = loadReadingProgress();
   const next = nextStepOf(reading, useChallengeProgress().answers);
   const label = () => {
-    if (next.type === 'tour') return tour.title;
+    if (next.type === 'tour') return titles[next.id].title;
     if (next.type === 'test') return next.answered === 0 ? words.test : words.finishTest(next.answered + 1);
     if (next.type === 'mistakes') return words.mistakes(next.count);
     return words.chapter(chapterNumberOf(next.id), titles[next.id].title);

@@ -6,22 +6,18 @@ import {
   progressWithAnswer,
 } from '../../lessons/challenges';
 import type { SavedAnswers } from '../../lessons/challenges/challenge-progress';
-import { currentSelfTest, mistakesToAskAgain, selfTest } from '../../lessons/challenges/self-test';
+import { currentSelfTest, finishedSelfTests, mistakesToAskAgain, selfTest } from '../../lessons/challenges/self-test';
 import { SELF_TESTS } from '../../lessons/challenges/variant-numbers';
-import type { WorksheetItem } from '../../lessons/challenges/worksheet-items';
-import { findChapter } from '../../lessons/chapters/catalogue';
-import { CORE_CHALLENGE_IDS, CORE_TOPICS, coreTopicOf, exercisesOf } from '../../lessons/core-topics';
-import { LEVEL_IDS } from '../../lessons/levels/level-ids';
+import { parseWorksheet, type WorksheetItem } from '../../lessons/challenges/worksheet-items';
+import { CORE_CHALLENGE_IDS, CORE_TOPICS, coreTopicOf, TOUR_EXERCISES } from '../../lessons/core-topics';
 import { TOURS } from '../../lessons/tours/catalogue';
-import { CORE_CHAPTERS } from '../texts/syllabus';
+import { loadStory } from '../chapter/load-story';
 import { nextStepOf } from './next-step';
 import type { ReadingProgress } from './reading-progress';
 
-const read = (chapters: number): ReadingProgress => ({
-  last: CORE_CHAPTERS[chapters - 1]?.id ?? null,
-  places: Object.fromEntries(
-    CORE_CHAPTERS.slice(0, chapters).map(({ id, steps }) => [id, { cue: 'end', step: steps }]),
-  ),
+const read = (tours: number): ReadingProgress => ({
+  last: TOURS[tours - 1]?.id ?? null,
+  places: Object.fromEntries(TOURS.slice(0, tours).map(({ id, steps }) => [id, { cue: 'end', step: steps }])),
 });
 
 const answer = (answers: SavedAnswers, items: readonly WorksheetItem[], wrong: readonly string[] = []) =>
@@ -30,61 +26,74 @@ const answer = (answers: SavedAnswers, items: readonly WorksheetItem[], wrong: r
     { ...EMPTY_CHALLENGE_PROGRESS, answers },
   ).answers;
 
-test('the way leads through the tour, the chapters, a test and its mistakes to the other chapters', () => {
-  expect(nextStepOf(read(0), {}).address).toBe('#story=tour');
-  const touring = { last: 'tour', places: { tour: { cue: '7', step: 7 } } };
-  expect(nextStepOf(touring, {}).address).toBe('#story=tour&cue=7');
-  const toured = { last: 'tour', places: { tour: { cue: 'end', step: TOURS[0].steps } } };
-  expect(nextStepOf(toured, {}).address).toBe('#story=replicated-state');
-  expect(nextStepOf(read(2), {}).address).toBe('#story=terms-and-roles');
-  const begun = { last: 'split-votes', places: { ...read(2).places, 'split-votes': { cue: 'tie', step: 6 } } };
-  expect(nextStepOf(begun, {}).address).toBe('#story=split-votes&cue=tie');
-  const core = read(CORE_CHAPTERS.length);
-  expect(nextStepOf(core, {})).toMatchObject({ type: 'test', answered: 0 });
-  expect(nextStepOf(core, answer({}, selfTest(0).slice(0, 4)))).toMatchObject({ type: 'test', answered: 4 });
-  const tested = answer({}, selfTest(0), ['short-log', 'figure-8']);
-  expect(nextStepOf(core, tested)).toMatchObject({ type: 'mistakes', count: 2 });
-  expect(currentSelfTest(tested)).toEqual(selfTest(1));
-  const once = answer(tested, mistakesToAskAgain(tested), ['figure-8']);
-  expect(mistakesToAskAgain(once)).toEqual([{ id: 'figure-8', variant: 2 }]);
-  expect(nextStepOf(core, answer(once, mistakesToAskAgain(once))).address).toBe('#story=leader-crashes');
+const readUpTo = ({ places }: ReadingProgress, id: string, cue: string): ReadingProgress => ({
+  last: id,
+  places: { ...places, [id]: { cue, step: 6 } },
 });
 
-test('a test that was finished with near-tie in it stays finished', () => {
-  const former = selfTest(0).map((item) => (item.id === 'forgotten-vote' ? { ...item, id: 'near-tie' } : item));
-  expect(currentSelfTest(answer({}, former))).toEqual(selfTest(1));
+test('the way leads through the tours, a test and its mistakes to further chapters', () => {
+  expect([0, 1, 2].map((tours) => nextStepOf(read(tours), {}).address)).toEqual([
+    '#story=tour',
+    '#story=tour-2',
+    '#story=tour-3',
+  ]);
+  const all = read(3);
+  expect(nextStepOf(all, {})).toMatchObject({ type: 'test', answered: 0 });
+  expect(nextStepOf(all, answer({}, selfTest(0, {}).slice(0, 4)))).toMatchObject({ type: 'test', answered: 4 });
+  const tested = answer({}, selfTest(0, {}), ['long-log', 'stale-read']);
+  expect(nextStepOf(all, tested)).toMatchObject({ type: 'mistakes', count: 2 });
+  expect(currentSelfTest(tested)).toEqual(selfTest(1, {}));
+  const once = answer(tested, mistakesToAskAgain(tested), ['stale-read']);
+  expect(mistakesToAskAgain(once)).toEqual([{ id: 'stale-read', variant: 6 }]);
+  expect(nextStepOf(all, answer(once, mistakesToAskAgain(once))).address).toBe('#story=leader-crashes');
 });
 
-test('each test has ten different questions on all topics, and three tests meet every challenge', () => {
-  for (let number = 0; number < SELF_TESTS; number++) {
-    const ids = new Set(selfTest(number).map(({ id }) => id));
-    expect(ids.size).toBe(10);
-    expect(new Set([...ids].map(coreTopicOf))).toEqual(new Set(CORE_TOPICS));
+test('a chapter goes on where it was left, unless it was looked up from a tour', () => {
+  expect(nextStepOf(readUpTo(read(1), 'split-votes', 'tie'), {}).address).toBe('#story=split-votes&cue=tie');
+  const touring = readUpTo(read(1), 'tour-2', 'alone');
+  expect(nextStepOf(readUpTo(touring, 'split-votes', 'tie'), {}).address).toBe('#story=tour-2&cue=alone');
+});
+
+test('a test of an earlier version goes on if it was begun, and stays finished', () => {
+  const ids =
+    'four-or-five,first-candidate,whose-answer,short-log,healing,forgotten-vote,legal-logs,figure-8,wrong-next-index,silent-leader';
+  const former = (text: string) => parseWorksheet(text).map(({ id }) => ({ id, variant: 99 }));
+  expect(currentSelfTest(answer({}, former(ids).slice(0, 2)))).toEqual(former(ids));
+  for (const text of [ids, ids.replace('forgotten-vote', 'near-tie')]) {
+    const answers = answer({}, former(text));
+    expect(selfTest(0, answers)).toEqual(former(text));
+    expect(currentSelfTest(answers)).toEqual(selfTest(1, {}));
   }
-  expect(new Set([0, 1, 2].flatMap(selfTest).map(({ id }) => id))).toEqual(new Set(CORE_CHALLENGE_IDS));
 });
 
-test('each challenge of the test and each level of the core stands at one chapter of the path', () => {
-  const all = CORE_CHAPTERS.map(({ id }) => exercisesOf(id));
-  const challenges = all.flatMap((exercises) => exercises.challenges);
-  expect(challenges.filter((id) => CORE_CHALLENGE_IDS.includes(id)).sort()).toEqual([...CORE_CHALLENGE_IDS].sort());
-  expect(all.flatMap(({ levels }) => levels).sort()).toEqual(LEVEL_IDS.filter((id) => id !== 'members').sort());
+test('each test has ten new questions on all topics, and three tests meet every challenge', () => {
+  let answers: SavedAnswers = {};
+  for (let number = 0; number < SELF_TESTS; number++) {
+    const items = currentSelfTest(answers);
+    answers = answer(answers, items);
+    expect(Object.keys(answers)).toHaveLength(10 * finishedSelfTests(answers));
+    expect(new Set(items.map(({ id }) => coreTopicOf(id)))).toEqual(new Set(CORE_TOPICS));
+  }
+  expect(finishedSelfTests(answers)).toBe(SELF_TESTS);
+  const met = [0, 1, 2].flatMap((number) => selfTest(number, {})).map(({ id }) => id);
+  expect(new Set(met)).toEqual(new Set(CORE_CHALLENGE_IDS));
 });
 
-test('the topics have the core chapters in order', () => {
-  expect(CORE_TOPICS.flatMap(({ chapters }) => chapters)).toEqual(CORE_CHAPTERS.map(({ id }) => id));
+test.each(TOURS)('$id teaches its exercises', ({ id }) => {
+  const teachers = TOUR_EXERCISES[id].challenges.map((one) => coreTopicOf(one)?.challenges[one].chapter);
+  expect(new Set(teachers)).toEqual(new Set([id]));
 });
 
 test.each(CORE_TOPICS.flatMap(({ challenges }) => Object.entries(challenges)))(
-  '%s is taught at a step of the core, and needs neither an extension of Raft nor luck',
+  '%s is taught at a step of a tour, and needs neither an extension of Raft nor luck',
   async (id, { chapter, cue }) => {
-    const loaded = await findChapter(chapter)?.load();
-    expect(loaded?.chapter.acts.flatMap(({ cues }) => cues.map((one) => one.id))).toContain(cue);
+    expect((await loadStory('en', chapter))?.steps.map((step) => step.id)).toContain(cue);
     const challenge = await findChallenge(id)?.load();
-    for (const variant of [97, 98, 99]) {
-      const options = challenge && challengeInstanceOf(challenge, variant).play.run.config.options;
-      expect(challenge && challengeInstanceOf(challenge, variant).needsLuck).toBeFalsy();
-      expect(options).toMatchObject({ preVote: false, checkQuorum: false });
+    const asked = [0, 1, 2, 3, 4, 5].flatMap((number) => selfTest(number, {})).filter((item) => item.id === id);
+    for (const { variant } of asked) {
+      const instance = challenge && challengeInstanceOf(challenge, variant);
+      expect(instance?.needsLuck).toBeFalsy();
+      expect(instance?.play.run.config.options).toMatchObject({ preVote: false, checkQuorum: false });
     }
   },
 );

@@ -1,15 +1,15 @@
-/** The way through the core: the tour, its chapters, a test, the mistakes, and then the other chapters. */
+/** The path: the tours, a test, its mistakes, and then the chapters that go further. */
 
 import type { SavedAnswers } from '../../lessons/challenges/challenge-progress';
 import { answerTo, currentSelfTest, finishedSelfTests, mistakesToAskAgain } from '../../lessons/challenges/self-test';
 import { SELF_TESTS } from '../../lessons/challenges/variant-numbers';
-import { chapterAddress, MISTAKES_ADDRESS, SELF_TEST_ADDRESS, TOUR_ADDRESS } from '../route';
+import { isTour, TOURS } from '../../lessons/tours/catalogue';
+import { chapterAddress, MISTAKES_ADDRESS, SELF_TEST_ADDRESS } from '../route';
 import { CHAPTER_SYLLABUS, CORE_CHAPTERS, type SyllabusChapter } from '../texts/syllabus';
 import { isLastChapterStep, type ReadingPosition, type ReadingProgress } from './reading-progress';
 
 export type NextStep = { readonly address: string } & (
-  | { readonly type: 'tour' }
-  | { readonly type: 'chapter'; readonly id: string }
+  | { readonly type: 'tour' | 'chapter'; readonly id: string }
   | { readonly type: 'test'; readonly answered: number }
   | { readonly type: 'mistakes'; readonly count: number }
 );
@@ -19,9 +19,9 @@ export const resumeAddress = (id: string, place: ReadingPosition | undefined): s
   chapterAddress({ chapter: id, cue: isLastChapterStep(id, place) ? null : (place?.cue ?? null) });
 
 /** The chapter that was read last or, if that is finished, the next one that is not. */
-export function chapterToRead(
+function chapterToRead(
   { last, places }: ReadingProgress,
-  among = CHAPTER_SYLLABUS,
+  among: readonly SyllabusChapter[],
 ): SyllabusChapter | undefined {
   const begun = among.findIndex(({ id }) => id === last);
   return [...among.slice(Math.max(0, begun)), ...among].find(({ id }) => !isLastChapterStep(id, places[id]));
@@ -29,7 +29,7 @@ export function chapterToRead(
 
 export function nextStepOf(reading: ReadingProgress, answers: SavedAnswers): NextStep {
   const read = ({ id }: SyllabusChapter): NextStep => ({
-    type: 'chapter',
+    type: isTour(id) ? 'tour' : 'chapter',
     id,
     address: resumeAddress(id, reading.places[id]),
   });
@@ -39,14 +39,17 @@ export function nextStepOf(reading: ReadingProgress, answers: SavedAnswers): Nex
   const isTested = finishedSelfTests(answers) > 0;
   if (answered > 0 && finishedSelfTests(answers) < SELF_TESTS) return test;
   if (isTested && count > 0) return { type: 'mistakes', count, address: MISTAKES_ADDRESS };
-  const { tour } = reading.places;
-  if (reading.last === null && !isTested) return { type: 'tour', address: TOUR_ADDRESS };
-  if (reading.last === 'tour' && !isLastChapterStep('tour', tour))
-    return { type: 'tour', address: resumeAddress('tour', tour) };
+  const isBegun = ({ id }: SyllabusChapter) => id in reading.places && !isLastChapterStep(id, reading.places[id]);
+  const chapter = CHAPTER_SYLLABUS.find(({ id }) => id === reading.last);
+  // A reader of the tours has only looked something up in a chapter.
+  if (chapter !== undefined && isBegun(chapter) && !TOURS.some(isBegun)) return read(chapter);
   const core = chapterToRead(reading, CORE_CHAPTERS);
-  // Who has passed over a chapter, and then read the core to its end, is not sent back.
-  const end = CORE_CHAPTERS[CORE_CHAPTERS.length - 1].id;
-  if (core !== undefined && !isLastChapterStep(end, reading.places[end])) return read(core);
+  const readsOnlyChapters = chapter !== undefined && TOURS.every(({ id }) => !(id in reading.places));
+  if (readsOnlyChapters && core !== undefined) return read(core);
+  // Who has passed over a tour, and finished a later one, is not sent back.
+  const done = TOURS.findLastIndex(({ id }) => isLastChapterStep(id, reading.places[id]));
+  const tour = chapterToRead(reading, TOURS.slice(done + 1));
+  if (tour !== undefined) return read(tour);
   const further = chapterToRead(reading, CHAPTER_SYLLABUS.slice(CORE_CHAPTERS.length));
-  return further !== undefined && (isTested || further.id === reading.last) ? read(further) : test;
+  return further !== undefined && isTested ? read(further) : test;
 }

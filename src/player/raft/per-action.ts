@@ -1,13 +1,13 @@
 import { frameAt } from '../../engine/trace/frame-at';
 import type { Trace } from '../../engine/trace/trace-types';
 
-export type RecordedAction = Trace['run']['actions'][number];
+export type ActionOfRun = Trace['run']['actions'][number];
 
 /** Computes something about an action once for each trace. */
-export function perAction<Result>(compute: (trace: Trace, action: RecordedAction) => Result) {
-  const results = new WeakMap<Trace, Map<RecordedAction, Result>>();
-  return (trace: Trace, action: RecordedAction): Result => {
-    const known = results.get(trace) ?? new Map<RecordedAction, Result>();
+export function perAction<Result>(compute: (trace: Trace, action: ActionOfRun) => Result) {
+  const results = new WeakMap<Trace, Map<ActionOfRun, Result>>();
+  return (trace: Trace, action: ActionOfRun): Result => {
+    const known = results.get(trace) ?? new Map<ActionOfRun, Result>();
     results.set(trace, known);
     if (!known.has(action)) known.set(action, compute(trace, action));
     return known.get(action) as Result;

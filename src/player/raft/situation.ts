@@ -10,7 +10,7 @@ import { committedEntries } from '../../picture/logs/committed-entries';
 import { entryAtIndex } from '../../picture/logs/log-table-layout';
 import { formatOperation } from '../texts/operation-text';
 import { electionTrouble } from './election-trouble';
-import { frameBefore, perAction, type RecordedAction } from './per-action';
+import { type ActionOfRun, frameBefore, perAction } from './per-action';
 import { isUp, leadersOf, reachesMajority } from './reach';
 
 /** Null if there is nothing to say but the last event. Its sentences hold only with all of Raft's rules. */
@@ -114,7 +114,7 @@ function lostMessage(trace: Trace, at: Microseconds): Situation | null {
 }
 
 /** How far the last action has come, if it adds or removes one server. */
-function newMembers(frame: Frame, before: Frame, action: RecordedAction['action']): Situation | null {
+function newMembers(frame: Frame, before: Frame, action: ActionOfRun['action']): Situation | null {
   if (action.type === 'addServer') return { type: 'spare', server: frame.servers.length };
   if (action.type !== 'changeMembers' || action.joint || action.server > before.servers.length) return null;
   const old = membersOf(before.servers[action.server - 1].configuration);

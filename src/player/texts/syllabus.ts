@@ -23,8 +23,11 @@ export const endsCore = (id: string): boolean => id === CORE_CHAPTERS[CORE_CHAPT
 
 /** An estimate: to watch a step, read its caption, and think about it. */
 const SECONDS_A_STEP = 25;
+/** A tour's steps have one clause. The first tour needs little thought. */
+const secondsAStepOf = (id: string): number => (id === TOURS[0].id ? 9 : isTour(id) ? 14 : SECONDS_A_STEP);
 
-export const readingMinutesOf = ({ steps }: SyllabusChapter): number => Math.ceil((steps * SECONDS_A_STEP) / 60);
+export const readingMinutesOf = ({ id, steps }: SyllabusChapter): number =>
+  Math.ceil((steps * secondsAStepOf(id)) / 60);
 
 function neighbourOf(id: string, by: -1 | 1): string | undefined {
   const all = isTour(id) ? TOURS : CHAPTER_SYLLABUS;

@@ -2,6 +2,7 @@ import './chapters.css';
 import { type ReactNode, useState } from 'react';
 import { type ChapterListTexts, PROGRESS_TEXTS, useTexts } from '../../i18n';
 import { answerTo, finishedSelfTests, mistakesToAskAgain, selfTest } from '../../lessons/challenges/self-test';
+import { isTour, TOURS } from '../../lessons/tours/catalogue';
 import { useChallengeProgress } from '../../player/challenge/progress-store';
 import { PageHeading } from '../../player/layout/PageHeading';
 import { nextStepOf, resumeAddress } from '../../player/progress/next-step';
@@ -12,28 +13,28 @@ import {
   type ReadingProgress,
 } from '../../player/progress/reading-progress';
 import { MISTAKES_ADDRESS, SELF_TEST_ADDRESS } from '../../player/route';
-import {
-  CHAPTER_SYLLABUS,
-  CORE_CHAPTERS,
-  chapterNumberOf,
-  readingMinutesOf,
-  type SyllabusChapter,
-} from '../../player/texts/syllabus';
+import { CHAPTER_SYLLABUS, chapterNumberOf, readingMinutesOf, type SyllabusChapter } from '../../player/texts/syllabus';
 import { Icon } from '../../ui';
-import { ChapterExercises } from './ChapterExercises';
 import { ChapterThumbnail } from './ChapterThumbnail';
 import { OperatorFaqLinks } from './OperatorFaqLinks';
+import { TourExercises } from './TourExercises';
 
-/** The parts after the core, each with the chapter that begins it. */
+/** The topics, each with the chapter that begins it. */
 const PARTS = [
+  ['elections', 'replicated-state'],
+  ['logs', 'log-replication'],
   ['further', 'leader-crashes'],
   ['practice', 'slow-disks'],
   ['others', 'two-phase-commit'],
 ] as const;
 const STARTS = PARTS.map(([, first]) => chapterNumberOf(first) - 1);
 
-/** The chapter whose picture stands for the tour and the test. */
-const COVER = 'replicated-state';
+/** The chapters whose pictures stand for the tours and the test. */
+const COVERS: Readonly<Record<string, string>> = {
+  tour: 'replicated-state',
+  'tour-2': 'earlier-terms',
+  'tour-3': 'members',
+};
 
 export interface ChapterListProps {
   readonly contents: ChapterListTexts;
@@ -41,9 +42,10 @@ export interface ChapterListProps {
   readonly fault: boolean;
 }
 
-/** One path: the tour, the core with its exercises, the summary and the test; then further topics. */
+/** One path: the tours with their exercises, the summary and the test; then the chapters by topic. */
 export function ChapterList({ contents, fault }: ChapterListProps) {
   const { list, story } = useTexts().pages;
+  const words = useTexts(PROGRESS_TEXTS);
   const [reading] = useState(() => loadReadingProgress());
   return (
     <main className="chapter-list">
@@ -54,10 +56,11 @@ export function ChapterList({ contents, fault }: ChapterListProps) {
         </p>
       ) : null}
       <NextOnPath reading={reading} contents={contents} />
-      <Core reading={reading} contents={contents} />
+      <Path reading={reading} contents={contents} />
+      <p className="chapter-list__about">{words.lookUp(CHAPTER_SYLLABUS.length)}</p>
       {PARTS.map(([part], i) => (
         <section key={part} className="chapter-list__part sections">
-          <h2>{list.parts[part]}</h2>
+          <h2>{words.parts[part]}</h2>
           <ol className="chapter-list__cards" start={STARTS[i] + 1}>
             {CHAPTER_SYLLABUS.slice(STARTS[i], STARTS[i + 1]).map((chapter) => (
               <li key={chapter.id}>
@@ -87,7 +90,11 @@ function NextOnPath({ reading, contents }: PathProps) {
     const test = { here: words.title, title: words.test, about: words.testAbout };
     switch (next.type) {
       case 'tour':
-        return { here: list.start, ...list.tour, button: goOn('tour') };
+        return {
+          here: next.id === TOURS[0].id ? list.start : words.title,
+          ...contents[next.id],
+          button: goOn(next.id),
+        };
       case 'chapter':
         return { here: list.chapter(chapterNumberOf(next.id)), ...contents[next.id], button: goOn(next.id) };
       case 'test':
@@ -105,40 +112,33 @@ function NextOnPath({ reading, contents }: PathProps) {
         <p className="chapter-list__about">{about}</p>
         <span className="button button--primary">{button}</span>
       </div>
-      <ChapterThumbnail id={next.type === 'chapter' ? next.id : COVER} />
+      <ChapterThumbnail id={'id' in next ? (COVERS[next.id] ?? next.id) : COVERS.tour} />
     </a>
   );
 }
 
-function Core({ reading, contents }: PathProps) {
-  const { list, summary, levels, write } = useTexts().pages;
+function Path({ reading, contents }: PathProps) {
+  const { summary, levels, write } = useTexts().pages;
   const words = useTexts(PROGRESS_TEXTS);
   const { answers } = useChallengeProgress();
   const { places } = reading;
-  const read = CORE_CHAPTERS.filter(({ id }) => isLastChapterStep(id, places[id])).length;
-  const minutes = CORE_CHAPTERS.reduce((sum, chapter) => sum + readingMinutesOf(chapter), 0);
+  const read = TOURS.filter(({ id }) => isLastChapterStep(id, places[id])).length;
+  const minutes = TOURS.reduce((sum, chapter) => sum + readingMinutesOf(chapter), 0);
   const tests = finishedSelfTests(answers);
-  const lastTest = tests === 0 ? [] : selfTest(tests - 1);
+  const lastTest = tests === 0 ? [] : selfTest(tests - 1, answers);
   const right = lastTest.filter((item) => answerTo(item, answers)?.right).length;
   const mistakes = mistakesToAskAgain(answers).length;
   return (
     <section className="chapter-list__part sections">
       <div className="intro">
         <h2>{words.title}</h2>
-        <p>{read === 0 ? words.about(CORE_CHAPTERS.length, minutes) : words.read(read, CORE_CHAPTERS.length)}</p>
+        <p>{read === 0 ? words.about(minutes) : words.read(read, TOURS.length)}</p>
       </div>
       <ul className="path ruled">
-        {nextStepOf(reading, answers).type === 'tour' ? null : (
-          <li>
-            <Card href={resumeAddress('tour', places.tour)} picture={<Sign name="play" />} {...list.tour}>
-              {isLastChapterStep('tour', places.tour) ? <p className="chapter__steps is-read">{list.read}</p> : null}
-            </Card>
-          </li>
-        )}
-        {CORE_CHAPTERS.map((chapter) => (
+        {TOURS.map((chapter) => (
           <li key={chapter.id}>
             <ChapterCard chapter={chapter} contents={contents} place={places[chapter.id]} />
-            <ChapterExercises chapter={chapter.id} />
+            <TourExercises tour={chapter.id} />
           </li>
         ))}
         <li>
@@ -163,7 +163,7 @@ function Core({ reading, contents }: PathProps) {
   );
 }
 
-const Sign = ({ name }: { readonly name: 'play' | 'menu' | 'check' }) => (
+const Sign = ({ name }: { readonly name: 'menu' | 'check' }) => (
   <div className="still still--sign">
     <Icon name={name} size={32} />
   </div>
@@ -201,13 +201,14 @@ function ChapterCard({ chapter, contents, place }: ChapterCardProps) {
   const isRead = isLastChapterStep(id, place);
   const title = (
     <>
-      <span className="chapter__number">{chapterNumberOf(id)}</span> {contents[id].title}
+      {isTour(id) ? null : <span className="chapter__number">{chapterNumberOf(id)} </span>}
+      {contents[id].title}
     </>
   );
   return (
     <Card
       href={resumeAddress(id, place)}
-      picture={<ChapterThumbnail id={id} />}
+      picture={<ChapterThumbnail id={COVERS[id] ?? id} />}
       title={title}
       about={contents[id].about}
     >

@@ -8,7 +8,8 @@ import { usePlayer } from '../../player/hooks/usePlayer';
 import { usePageTitle } from '../../player/layout/document-hooks';
 import { layoutClassNames, useFooterHeightCssVariable, usePageLayout } from '../../player/layout/layout-hooks';
 import { PageHeading } from '../../player/layout/PageHeading';
-import { saveReadingStep } from '../../player/progress/reading-progress';
+import { LazyNextStepLink } from '../../player/progress/LazyNextStepLink';
+import { isLastChapterStep, loadReadingProgress, saveReadingStep } from '../../player/progress/reading-progress';
 import { LessonScene } from '../../player/reader/LessonScene';
 import { ReaderControls } from '../../player/reader/ReaderControls';
 import { storedWord, storeWord } from '../../player/reader/stored-word';
@@ -93,6 +94,9 @@ function PlayedStory({ story, link, contents, player, wanted, word, onWord }: Pl
   usePageTitle(pages.titles.story(story.title));
   const isChapter = story.lesson === undefined;
   const tour = TOURS.find(({ id }) => id === story.id);
+  // A wrong answer leads to a step of a finished tour, and that leads back.
+  const [wasFinished] = useState(() => isLastChapterStep(link.chapter, loadReadingProgress().places[link.chapter]));
+  const isLookedUp = wasFinished && index === wanted && index > 0 && index + 1 < player.steps.length;
   const chapter = chapterOfPart(player.steps, index);
   const more =
     chapter !== undefined && Object.hasOwn(contents, chapter) && !step.voice?.isForeign
@@ -113,6 +117,7 @@ function PlayedStory({ story, link, contents, player, wanted, word, onWord }: Pl
           <ChapterScene id={link.chapter} {...{ contents, player, wanted }} onOpen={takeOver} />
         ) : (
           <LessonScene {...{ player, word, onWord }}>
+            {isLookedUp && <LazyNextStepLink className="button" />}
             {tour !== undefined && index + 1 === player.steps.length && (
               <>
                 <Button icon={<Icon name="hand" size={18} />} onClick={() => takeOver()}>

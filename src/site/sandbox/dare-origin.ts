@@ -1,5 +1,6 @@
+import { isTour } from '../../lessons/tours/catalogue';
 import type { SandboxOrigin } from '../../player/route';
 
 /** The first page and the tours hand over a cluster that stores words, with the dare to lose one. */
 export const isDared = (back: SandboxOrigin | null): boolean =>
-  back !== null && ('home' in back || ('chapter' in back && back.chapter.startsWith('tour')));
+  back !== null && ('home' in back || ('chapter' in back && isTour(back.chapter)));

@@ -1,29 +1,21 @@
-/** A lecture to copy: an election, a write, and why nothing that was promised is lost, in 45 minutes. */
+/** A lecture to copy, from the first two tours: an election, a write, and why nothing committed is lost, in 45 minutes. */
 import type { LectureStep } from '../../engine/share/lecture-file';
 
-const CHAPTERS: Readonly<Record<string, Readonly<Record<string, number>>>> = {
-  'leader-election': {
-    timers: 2,
-    timeout: 1,
-    requests: 1,
-    vote: 1,
-    wins: 2,
-    heartbeat: 1,
-    crash: 2,
-    silence: 1,
-  },
-  'log-replication': { quiet: 1, asks: 1, append: 2, send: 1, disk: 1, commit: 2, answer: 1, learn: 1, same: 1 },
-  'election-restriction': { away: 1, commit: 1, crash: 1, stands: 2, refuse: 2, other: 1, wins: 2 },
-  partition: { cut: 2, two: 2, many: 1, down: 1, gone: 2 },
-};
-
-const stepsOf = (chapter: string): readonly LectureStep[] =>
-  Object.entries(CHAPTERS[chapter]).map(([cue, minutes]) => ({ type: 'chapter', chapter, cue, minutes }));
+/** Steps that follow each other in a tour. The first has the minutes of all. */
+const scene = (chapter: string, minutes: number, cues: string): readonly LectureStep[] =>
+  cues.split(' ').map((cue, i) => ({ type: 'chapter', chapter, cue, ...(i === 0 && { minutes }) }));
 
 export const EXAMPLE_LECTURE: readonly LectureStep[] = [
-  ...stepsOf('leader-election'),
+  ...scene('tour', 2, 'copies survives misses disagree consensus'),
+  ...scene('tour', 6, 'raft followers timer candidate term own-vote asks votes leader only-one heartbeats calm'),
+  ...scene('tour', 6, 'ready request log unsafe replicate confirm committed value answer learns lost enough'),
+  ...scene('tour', 7, 'what-if down silence tie both-ask split random first lacks refused majority never wins'),
   { type: 'challenge', challenge: 'first-candidate', variant: 1, minutes: 5 },
-  ...stepsOf('log-replication'),
-  ...stepsOf('election-restriction'),
-  ...stepsOf('partition'),
+  ...scene('tour', 6, 'five apart elect two-leaders milk stuck other-side commits heals steps-down overwritten'),
+  ...scene('tour-2', 5, 'longest shorter longest-rule longest-harm request-vote last-term length restriction'),
+  ...scene(
+    'tour-2',
+    8,
+    'on-majority uncopied rival returns counted rival-wins figure-8 own-term with-it rival-refused',
+  ),
 ];

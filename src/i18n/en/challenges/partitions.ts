@@ -42,7 +42,7 @@ export const challengeTexts = {
   'stale-read': {
     ask: {
       stale:
-        '{leader} and {near} are cut off. On the other side, {next} leads and has committed {fresh}. A client sends {leader} a stale read of x.',
+        '{leader} and {near} are cut off. On the other side, {next} leads and has committed {fresh}. A client reads x from {leader}, which asks nobody.',
       staleEarly:
         '{leader} and {near} have only just been cut off, and nobody else leads yet. A client sends {leader} a stale read of x.',
       readIndex:
@@ -75,7 +75,7 @@ export const challengeTexts = {
   twice: {
     ask: {
       on: 'x is {before}. {leader} committed “add one to x” as entry {entry}, and crashed before the client heard of it. So the client will ask again.',
-      off: 'A rule is off, so nobody recognises a repeated request. x is {before}. {leader} committed “add one to x”, and crashed before the client heard of it. So the client will ask again.',
+      off: 'A rule is off, so nobody recognises a repeated request. x was {before}. A client sent “add one to x” and got no answer: {leader} has crashed. So the client will ask again.',
     },
     parts: { value: 'x, once the client has its answer' },
     why: {

@@ -53,7 +53,7 @@ export const pageTexts = {
     learn: {
       title: 'Learn',
       about: (chapters: number, challenges: number) =>
-        `After the tour, ${chapters} short chapters and ${challenges} exercises, in one path.`,
+        `The whole paper in three tours; then ${chapters} chapters and ${challenges} exercises.`,
     },
     play: {
       title: 'Try it out',
@@ -74,11 +74,6 @@ export const pageTexts = {
     begin: 'Begin',
     goOn: (step: number) => `Continue at step ${step}`,
     read: 'Finished',
-    parts: {
-      further: 'Further topics',
-      practice: 'Practice: running etcd, Consul, Kafka or ZooKeeper',
-      others: 'Beyond Raft',
-    },
   },
 
   story: {

@@ -1,9 +1,16 @@
-/** The way through the core: the path, the test and its result. */
+/** The path, the test and its result. */
 export const progressTexts = {
-  title: 'The core of Raft',
-  about: (chapters: number, minutes: number) =>
-    `${chapters} chapters, about ${minutes} minutes in all. The exercises are there if you want them.`,
-  read: (count: number, all: number) => `You have read ${count} of its ${all} chapters.`,
+  title: 'The whole paper in three tours',
+  about: (minutes: number) => `About ${minutes} minutes in all. The exercises are there if you want them.`,
+  read: (count: number, all: number) => `You have finished ${count} of the ${all} tours.`,
+  lookUp: (chapters: number) => `To look things up: ${chapters} chapters, by topic.`,
+  parts: {
+    elections: 'Majorities and elections',
+    logs: 'The log, and why it is safe',
+    further: 'Clients, snapshots and members',
+    practice: 'Practice: running etcd, Consul, Kafka or ZooKeeper',
+    others: 'Beyond Raft',
+  },
   summaryAbout: 'Every rule in a line, to play or to print.',
   test: 'Test yourself',
   testAbout: 'Ten questions show what has stuck.',
@@ -17,11 +24,11 @@ export const progressTexts = {
     mistakes: (count: number) => `My mistakes: ${count} to try again`,
   },
   topics: {
-    majorities: 'Majorities',
-    elections: 'Terms and elections',
+    elections: 'Majorities and elections',
     logs: 'Replicating the log',
     safety: 'What is safe?',
-    partitions: 'Partitions',
+    clients: 'What clients see',
+    growth: 'Snapshots and members',
   },
   kinds: { challenges: 'Predict', levels: 'Be a server' },
   done: 'done',

@@ -31,6 +31,16 @@ export const siteSearchTexts = {
       text: 'The tour: consensus, elections, replication and a partition, one short sentence at a time.',
       also: 'tour, consensus, tutorial, intro, beginner, basics, getting started, start here, how does raft work',
     },
+    'story=tour-2': {
+      title: 'Why nothing is lost',
+      text: 'The second tour: Log Matching, repair, the election restriction, Figure 8, Leader Completeness, the disk.',
+      also: 'second tour, tour 2, safety, why is raft safe, why is raft correct, go deeper',
+    },
+    'story=tour-3': {
+      title: 'Raft at work',
+      text: 'The third tour: retries, reads, election timeouts, snapshots and joint consensus.',
+      also: 'third tour, tour 3, raft in practice, rest of the paper',
+    },
     summary: {
       title: 'Raft on one page',
       text: 'State, messages, rules, properties and glossary, to revise from and to print.',

@@ -40,7 +40,7 @@ export const challengeTexts: typeof en = {
   'stale-read': {
     ask: {
       stale:
-        '{leader} 和 {near} 一起与其他节点断开。另一侧由 {next} 领导，已提交 {fresh}。客户端向 {leader} 发出 x 的陈旧读。',
+        '{leader} 和 {near} 一起与其他节点断开。另一侧由 {next} 领导，已提交 {fresh}。客户端向 {leader} 读 x，它不向别的节点确认。',
       staleEarly: '{leader} 和 {near} 刚刚一起与其他节点断开，还没有别的领导者。客户端向 {leader} 发出 x 的陈旧读。',
       readIndex:
         '{leader} 和 {near} 一起与其他节点断开。另一侧由 {next} 领导，已提交 {fresh}。客户端用 ReadIndex 向 {leader} 读 x。',
@@ -67,7 +67,7 @@ export const challengeTexts: typeof en = {
   twice: {
     ask: {
       on: 'x 是 {before}。{leader} 把“x 加一”作为条目 {entry} 提交了，但客户端还没收到回复，它就宕机了。客户端会重试。',
-      off: '有一条规则被关闭，所以不识别重复的请求。x 是 {before}。{leader} 提交了“x 加一”，但客户端还没收到回复，它就宕机了。客户端会重试。',
+      off: '有一条规则被关闭，所以不识别重复的请求。x 原来是 {before}。客户端发出“x 加一”，没等到回复，{leader} 就宕机了。客户端会重试。',
     },
     parts: { value: '客户端收到回复时的 x' },
     why: {

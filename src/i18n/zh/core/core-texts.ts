@@ -54,7 +54,7 @@ const pages: typeof enPages = {
     label: '去哪里',
     learn: {
       title: '学习',
-      about: (chapters, challenges) => `看完导览，再沿一条路线读 ${chapters} 个短章节，做 ${challenges} 道练习。`,
+      about: (chapters, challenges) => `三段导览讲完整篇论文，另有 ${chapters} 个章节、${challenges} 道练习。`,
     },
     play: { title: '动手试试', about: '让集群宕机、分区，再倒带重来。也可以打开自己的日志，看看发生了什么。' },
     teach: { title: '讲课与写作', about: '几行文字，就是一堂课、一份讲义，或文章里的一幅动图。' },
@@ -69,11 +69,6 @@ const pages: typeof enPages = {
     begin: '开始',
     goOn: (step) => `从第 ${step} 步继续`,
     read: '已读完',
-    parts: {
-      further: '进阶主题',
-      practice: '实践：运维 etcd、Consul、Kafka、ZooKeeper',
-      others: 'Raft 之外',
-    },
   },
 
   story: {

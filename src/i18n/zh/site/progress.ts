@@ -1,9 +1,17 @@
 import type { progressTexts as en } from '../../en/site/progress';
 
 export const progressTexts: typeof en = {
-  title: 'Raft 核心',
-  about: (chapters, minutes) => `共 ${chapters} 章，约 ${minutes} 分钟。所附练习可做可不做。`,
-  read: (count, all) => `共 ${all} 章，你已读完 ${count} 章。`,
+  title: '三段导览，讲完整篇论文',
+  about: (minutes) => `一共约 ${minutes} 分钟。所附练习可做可不做。`,
+  read: (count, all) => `共 ${all} 段导览，你已看完 ${count} 段。`,
+  lookUp: (chapters) => `下面的 ${chapters} 章按主题排列，供你查阅。`,
+  parts: {
+    elections: '多数派与选举',
+    logs: '日志及其安全性',
+    further: '客户端、快照与成员',
+    practice: '实践：运维 etcd、Consul、Kafka、ZooKeeper',
+    others: 'Raft 之外',
+  },
   summaryAbout: '每条规则一句话，可以播放，也可以打印。',
   test: '自测',
   testAbout: '做十道题，看看掌握了多少。',
@@ -17,11 +25,11 @@ export const progressTexts: typeof en = {
     mistakes: (count) => `我的错题：重做 ${count} 题`,
   },
   topics: {
-    majorities: '多数派',
-    elections: '任期与选举',
+    elections: '多数派与选举',
     logs: '日志复制',
     safety: '什么才安全？',
-    partitions: '网络分区',
+    clients: '客户端看到什么',
+    growth: '快照与成员',
   },
   kinds: { challenges: '预测', levels: '你来当节点' },
   done: '已完成',

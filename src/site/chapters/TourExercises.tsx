@@ -1,6 +1,7 @@
 import { CHALLENGE_LIST_TEXTS, LEVEL_TEXTS, PROGRESS_TEXTS, useTexts } from '../../i18n';
-import { firstUnansweredVariant, latestAnswerOf } from '../../lessons/challenges/challenge-progress';
-import { exercisesOf } from '../../lessons/core-topics';
+import { latestAnswerOf } from '../../lessons/challenges/challenge-progress';
+import { variantToPractise } from '../../lessons/challenges/self-test';
+import { TOUR_EXERCISES } from '../../lessons/core-topics';
 import { passedLevels } from '../../lessons/levels/passed-levels';
 import { useChallengeProgress } from '../../player/challenge/progress-store';
 import { challengeAddress, levelAddress } from '../../player/route';
@@ -12,18 +13,18 @@ interface Exercise {
   readonly state: 'done' | 'wrong' | null;
 }
 
-/** The challenges and levels of a chapter, and how each went. */
-export function ChapterExercises({ chapter }: { readonly chapter: string }) {
+/** The challenges and levels of a tour, and how each went. */
+export function TourExercises({ tour }: { readonly tour: string }) {
   const { kinds } = useTexts(PROGRESS_TEXTS);
   const challengeTitles: Readonly<Record<string, string>> = useTexts(CHALLENGE_LIST_TEXTS).titles;
   const levelTitles = useTexts(LEVEL_TEXTS).titles;
   const progress = useChallengeProgress();
-  const exercises = exercisesOf(chapter);
+  const exercises = TOUR_EXERCISES[tour];
   const challenges = exercises.challenges.map((id): Exercise => {
     const latest = latestAnswerOf(id, progress.answers);
     return {
       title: challengeTitles[id],
-      address: challengeAddress({ challenge: id, variant: firstUnansweredVariant(id, progress.answers) }),
+      address: challengeAddress({ challenge: id, variant: variantToPractise(id, progress.answers) }),
       state: latest === undefined ? null : latest.right ? 'done' : 'wrong',
     };
   });

@@ -1,0 +1,23 @@
+/** The tests as they were before they followed the tours. Whoever has begun or finished one keeps it. */
+import type { SavedAnswers } from './challenge-progress';
+import { MAX_CHALLENGE_VARIANTS } from './variant-numbers';
+import type { WorksheetItem } from './worksheet-items';
+
+/** How many questions each topic had, and from which challenges. */
+const TOPICS: readonly (readonly [number, readonly string[]])[] = [
+  [1, ['four-or-five']],
+  [2, ['first-candidate', 'forgotten-vote']],
+  [3, ['whose-answer', 'legal-logs', 'wrong-next-index', 'possible-followers', 'repeated-network']],
+  [3, ['short-log', 'figure-8', 'silent-leader', 'safe-to-apply', 'lost-tail']],
+  [1, ['healing', 'deposed-leader']],
+];
+
+export function formerSelfTest(number: number, answers: SavedAnswers): readonly WorksheetItem[] {
+  const variant = MAX_CHALLENGE_VARIANTS - number;
+  const ids = [0, 1, 2].flatMap((round) =>
+    TOPICS.flatMap(([count, all]) => (round < count ? all[(number * count + round) % all.length] : [])),
+  );
+  // Still earlier, `near-tie` stood in place of another question.
+  const replaced = answers[`near-tie.${variant}`] && ids.find((id) => !answers[`${id}.${variant}`]);
+  return ids.map((id) => ({ id: id === replaced ? 'near-tie' : id, variant }));
+}
