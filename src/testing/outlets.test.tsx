@@ -49,6 +49,7 @@ predict Wer gewinnt?
 - [x] S1
 - [ ] S2
 > S1 gewinnt.
+name Gewählt
 S1 times out
 scene
 ## Der Schnitt

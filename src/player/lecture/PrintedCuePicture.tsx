@@ -29,8 +29,9 @@ interface PrintedCuePictureProps {
 }
 
 const WIDTH = 330;
-/** The stage is laid out at this size, and then reduced. */
-const STAGE = { width: 500, height: 400 };
+/** A smaller picture is laid out at this width, and then reduced. */
+const LEAST_WIDTH = 500;
+const HEIGHT_BY_WIDTH = 0.82;
 
 export const PrintedCuePicture = (props: PrintedCuePictureProps) => (
   <ProtocolTextsProvider protocol={protocolIdOf(props.cue.run)}>
@@ -49,14 +50,14 @@ function Picture({ cue, still, width = WIDTH }: PrintedCuePictureProps) {
     );
   }
   const broken = cue.showsFaults && cue.voice ? violationAt(still.trace, still.time) : null;
-  const scale = width / STAGE.width;
+  const scale = Math.min(1, width / LEAST_WIDTH);
   return (
     <div className="handout__picture" aria-hidden="true" inert>
       <StageDrawing
         {...still}
         broken={broken}
         texts={stage}
-        size={{ width, height: Math.round(STAGE.height * scale) }}
+        size={{ width, height: Math.round(width * HEIGHT_BY_WIDTH) }}
         scale={scale}
       />
       {cue.showsFaults && cue.run.config.options.off.length > 0 && (

@@ -28,6 +28,7 @@ export interface LectureAddress {
 }
 
 const NAME = /^[a-z0-9-]{1,60}$/;
+const CUE = /^[\p{L}\d-]{1,60}$/u;
 const SCENARIO = /^[a-z0-9/-]{1,120}$/;
 const RUN = /^[\w-]+$/;
 
@@ -44,7 +45,7 @@ export function parseLectureAddress(hash: string): LectureAddress | null {
   if (source === null) return null;
   return {
     source,
-    cue: of('cue', NAME),
+    cue: of('cue', CUE),
     time: fields.has('t') ? parseLinkTime(fields.get('t')) : null,
     now: of('now', RUN),
     until: fields.has('until') ? parseLinkTime(fields.get('until')) : null,

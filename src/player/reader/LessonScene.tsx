@@ -24,6 +24,7 @@ export function LessonScene({ player, view, word, onWord, children }: LessonScen
   const texts = useTexts(TOUR_TEXTS);
   const position = useSyncExternalStore(player.subscribe, player.position);
   const { id, sentence, question, usualWord, voice } = player.steps[toldStepIndex(position)];
+  const longest = player.steps.map((step) => step.sentence.text).reduce((a, b) => (b.length > a.length ? b : a));
   const goOn = () => {
     player.next();
     focusNext();
@@ -34,9 +35,13 @@ export function LessonScene({ player, view, word, onWord, children }: LessonScen
       <section className={`tour__stage${handlers.onCut ? ' is-cutting' : ''}`} aria-label={app.regions.stage}>
         <LiveStage {...{ player, view }} selection={null} onSelect={undefined} {...handlers} />
       </section>
-      <DisabledRulesNote className="tour__off" voice={voice} />
+      {player.steps.some(({ run }) => run.config.options.off.length > 0) && (
+        <div className="tour__rules">
+          <DisabledRulesNote className="tour__off" voice={voice} />
+        </div>
+      )}
       <section id="narration" className="tour__words" aria-label={pages.story.narration} tabIndex={-1}>
-        <p className="tour__sentence" aria-live="polite" aria-atomic="true">
+        <p className="tour__sentence" data-longest={longest} aria-live="polite" aria-atomic="true">
           <span key={id}>
             <SentenceText sentence={sentence} target="_blank" />
             {question?.sentence && <span className="unseen"> {question.sentence.text}</span>}

@@ -33,7 +33,8 @@ export function useInvitation({ steps, position }: StepPlayer, onDone: () => voi
       onSelect: (target) => target?.type === 'server' && victims.includes(target.id) && onDone(),
     };
   }
-  if (step.invites !== 'cut') return {};
+  // Rows have no gap to draw through: there the button cuts.
+  if (step.invites !== 'cut' || step.picture?.arrangement !== 'ring') return {};
   const { network } = frameOf(next);
   const sides = partitionGroups(network);
   return {

@@ -18,10 +18,11 @@ type Labels = Readonly<Record<LessonLabel, string>>;
 
 const baseOf = (tag: string) => tag.toLowerCase().split('-')[0];
 
-export const voiceOf = ({ language, labels }: Lesson): Voice => ({
+export const voiceOf = ({ language, labels, scenes }: Lesson): Voice => ({
   language: language ?? undefined,
   labels,
   isForeign: language !== null && !LANGUAGES.map(baseOf).includes(baseOf(language)),
+  hidesRules: scenes.some(({ steps }) => steps.some(({ prediction }) => prediction)),
 });
 
 /** Undefined if the picture keeps our words. */

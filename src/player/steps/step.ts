@@ -26,6 +26,8 @@ export interface Voice {
   readonly labels: Lesson['labels'];
   /** We have no texts in that language, so the audience sees only labels and signs. */
   readonly isForeign: boolean;
+  /** The name of a rule that is off would give a prediction away. */
+  readonly hidesRules: boolean;
 }
 
 export type StepFigure =

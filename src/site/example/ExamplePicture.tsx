@@ -164,7 +164,7 @@ function Steps({ player, preview, detour, fault, onTable, onLeave, onDetour }: S
   };
   const { sentence } = steps[told];
   return (
-    <div className="example__picture" style={{ ['--servers' as string]: scenario.table.rows.length }}>
+    <div className="example__picture" style={{ ['--servers' as string]: Math.max(...lesson.scenes.map(({ table }) => table.rows.length)) }}>
       <div ref={box} className="example__said stack" tabIndex={-1}>
         {detour === null ? null : (
           <div className="wrap">

@@ -92,7 +92,7 @@ function Handout({ texts, lecture, source, plan, notes, slides, solutions, isSma
   const page = `${window.location.origin}${window.location.pathname}`;
   const stepOf = (cue: LectureCue, i: number) => (
     <li key={cue.id} className={cueNeedsFullWidth(cue) ? 'is-wide' : undefined} lang={cue.voice?.language}>
-      <PrintedCuePicture cue={cue} still={stills[i]} width={isSmall ? 216 : 290} />
+      <PrintedCuePicture cue={cue} still={stills[i]} width={isSmall ? 216 : 284} />
       <CueWords cue={cue} number={!cue.continues && <b>{countLectureSteps(cues.slice(0, i + 1))} </b>} />
       <small>{notes ? withoutRepeatedNotes(cue, cues[i - 1]) : cue.source?.text}</small>
     </li>

@@ -24,5 +24,5 @@ export const lessonLabels: Readonly<Record<LessonLabel, string>> = {
   results: 'Show results',
   right: 'Right',
   wrong: 'Wrong',
-  'rule-off': 'A rule is off',
+  'rule-off': 'Not Raft: a rule is off here',
 };

@@ -23,5 +23,5 @@ export const lessonLabels: Readonly<Record<LessonLabel, string>> = {
   results: '显示结果',
   right: '答对了',
   wrong: '答错了',
-  'rule-off': '有规则已关闭',
+  'rule-off': '这不是 Raft：有一条规则关掉了',
 };

@@ -65,9 +65,11 @@ const withLetters = (choices: readonly string[]): readonly string[] =>
 /** The same words may be asked about another table, so the whole story names the question. */
 function pollOf(story: string, { id, sentence, question }: Step): ClassPollQuestion {
   const options = question?.options ?? [];
-  const hash = [...story].reduce((sum, letter) => Math.imul(sum ^ (letter.codePointAt(0) ?? 0), 0x01000193), 1) >>> 0;
+  // A step's name may have letters that the name of a question may not.
+  const isNumbered = /^\d+$/.test(id);
+  const hash = [...(isNumbered ? story : story + id)].reduce((sum, letter) => Math.imul(sum ^ (letter.codePointAt(0) ?? 0), 0x01000193), 1) >>> 0;
   return {
-    question: `own-${hash.toString(36)}-${id.slice(-48)}.1`,
+    question: `own-${hash.toString(36)}-${isNumbered ? id : 'named'}.1`,
     text: (question?.sentence ?? sentence).text,
     parts: [{ label: '', choices: withLetters(options.map(({ text }) => text)), answer: rightChoicesOf(options) }],
   };

@@ -11,8 +11,8 @@ import { isLongCaption } from './reveal-deck';
 /** Pixels of a picture for each pixel of the layout, which is 640 × 360. */
 export const SLIDE_PIXEL_RATIO = 3;
 
-/** The width at which a picture is drawn before scaling, so that no text on a slide is below 24 pixels. */
-const WIDTH = 500;
+/** The width at which a picture is drawn before it is doubled, like the live cluster that covers it. */
+const WIDTH = 588;
 
 interface SlidePictureProps {
   readonly ref?: Ref<HTMLDivElement>;
