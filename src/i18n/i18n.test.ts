@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { IS_FULL_TEST } from '../testing/seeded-sample';
 import {
   bookmarkTextsSync,
   loadAllTextsSync as createPageTexts,
@@ -62,7 +63,7 @@ test('Chinese sentences are Chinese', () => {
   for (const [path, text] of stringsOf(createTexts('zh-CN'))) {
     const isSentence = (english.get(path) ?? '').split(' ').length > 3;
     // A contributor without Chinese copies the English. `test:full` reminds us to translate it.
-    const isCopied = text === english.get(path) && import.meta.env.MODE !== 'full';
+    const isCopied = text === english.get(path) && !IS_FULL_TEST;
     if (isSentence && !isCopied) expect(LATIN_NAMES.test(text), `${path}: ${text}`).toBe(false);
   }
 });

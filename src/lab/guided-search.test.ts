@@ -3,6 +3,7 @@ import { loadAllProtocols } from '../engine/protocols/kit-registry';
 import type { NonRaftProtocolId } from '../engine/protocols/protocol-definition';
 import { COUNTEREXAMPLE_PLANS } from '../lessons/protocols';
 import { scenarioFromPlan } from '../lessons/protocols/scenario-plan';
+import { IS_FULL_TEST, sampleUnlessFull } from '../testing/seeded-sample';
 import { createMainThreadWorkerPort, createWorkerPool } from '../workers';
 import { searchMovesPerRound } from './guided-search';
 import { ROUNDS_BEFORE_CORNER_CASE_SEARCH } from './raft/raft-only-searches';
@@ -18,7 +19,7 @@ async function hunt(protocol: string, off: readonly string[], rounds: number, mo
   return shortest?.best ?? null;
 }
 
-test.each([
+const RULES = [
   ['two-phase-commit', 'waitInDoubt'],
   ['two-phase-commit', 'needAllVotes'],
   ['paxos', 'persistFirst'],
@@ -27,7 +28,9 @@ test.each([
   ['zab', 'needMajority'],
   ['viewstamped-replication', 'needMajority'],
   ['viewstamped-replication', 'recoverFirst'],
-] as const)(
+] as const;
+
+test.each(sampleUnlessFull(RULES, 2))(
   'a run in which %s breaks a promise without %s is as short as the one we know',
   async (protocol: NonRaftProtocolId, rule) => {
     // About one seed in four finds Zab's fault within seconds.
@@ -46,7 +49,7 @@ test('the rounds that all protocols share find a fault of Raft, too', async () =
 });
 
 test('with all its rules a protocol keeps its promises', async () => {
-  expect(await hunt('two-phase-commit', [], 2, 2000)).toBeNull();
+  expect(await hunt('two-phase-commit', [], 2, IS_FULL_TEST ? 2000 : 400)).toBeNull();
 });
 
 test('a round that finds nothing makes as many moves as it announces', async () => {

@@ -64,6 +64,7 @@ for (const chapter of chapters) {
   describe(chapterTextsId(chapter), async () => {
     const positions = positionsOf(chapter);
     const cues = positions.map((position) => ({ position, at: clusterAtCue(chapter, position) }));
+    const toTryValues = positions.map((position) => tryItValuesAt(chapter, positions, position));
 
     test('all cues are found in order, and there are not too many', () => {
       expect(positions.map(({ cue }) => cue.id)).toEqual(chapter.acts.flatMap((act) => act.cues.map(({ id }) => id)));
@@ -139,8 +140,8 @@ for (const chapter of chapters) {
         expect(tasks.filter((task, i) => task !== null && task === tasks[i - 1])).toEqual([]);
         for (const [i, { position }] of cues.entries()) {
           const taken = cueToOpenInSandbox(positions, position);
-          const at = clusterAtCue(chapter, taken);
-          const text = fillCaptionPlaceholders(tasks[i] ?? '', tryItValuesAt(chapter, positions, position), common);
+          const { at } = cues[taken.index];
+          const text = fillCaptionPlaceholders(tasks[i] ?? '', toTryValues[i], common);
           const { off } = runOfChapterAct(chapter, taken.act).run.config.options;
           if (text !== '' && off.length > 0)
             expect(text, `${position.cue.id}: without ${off}`).toMatch(/\brules?\b|规则/i);
@@ -212,11 +213,7 @@ for (const chapter of chapters) {
           const isPlanned = chapter.acts[position.act].scenario.id === null;
           if (!isPlanned) expect(say.replace(/\{\w+\}/g, '').replace(HARMLESS, '')).not.toMatch(BARE_FACT);
           expect(citation(position.cue.section)).toMatch(/§|Figure|图|\(\d{4}\)/);
-          const toTry = fillCaptionPlaceholders(
-            tryIt ?? words.tryIt,
-            tryItValuesAt(chapter, positions, position),
-            common,
-          );
+          const toTry = fillCaptionPlaceholders(tryIt ?? words.tryIt, toTryValues[position.index], common);
           expect(toTry).not.toMatch(/[{}]/);
           expect(toTry.length).toBeLessThanOrEqual(tryMax(toTry));
           const own = Object.keys(position.cue.facts?.(at) ?? {});

@@ -8,29 +8,33 @@ import {
   stepsOfChapter,
 } from '../../testing/chapter-films';
 import { type Film, findMotionFaults } from '../../testing/find-motion-faults';
+import { sampleUnlessFull } from '../../testing/seeded-sample';
 import { planMove } from '../steps/move';
 import type { Step } from '../steps/step';
 
-test.each(CORE_CHAPTER_IDS)('every step of %s can be followed frame by frame', async (id) => {
+test.each(sampleUnlessFull(CORE_CHAPTER_IDS, 1))('every step of %s can be followed frame by frame', async (id) => {
   expect(await motionFaultsOfChapter(id, LAPTOP_STAGE, planMove)).toEqual([]);
 });
 
-test.each(['log-replication', 'partition'])('a frame of %s does not depend on the frames before it', async (id) => {
-  const steps = await stepsOfChapter(id);
-  for (const [i, step] of steps.slice(1).entries()) {
-    const move = planMove(steps[i], step);
-    const played = filmOf(move, steps, LAPTOP_STAGE);
-    for (let frame = 0; frame * 20 < move.duration; frame++) {
-      const marks = played(frame * 20);
-      if (frame % 17 !== 16) continue;
-      // A copy of the run has a trace of its own, of which nothing is remembered.
-      const run = { ...step.run };
-      const copies = steps.map((other) => (other.run === step.run ? { ...other, run } : other));
-      const alone = filmOf({ ...move, from: copies[i], to: copies[i + 1] }, copies, LAPTOP_STAGE);
-      expect(marks, `${step.id} at ${frame * 20} ms`).toEqual(alone(frame * 20));
+test.each(sampleUnlessFull(['log-replication', 'partition'], 1))(
+  'a frame of %s does not depend on the frames before it',
+  async (id) => {
+    const steps = await stepsOfChapter(id);
+    for (const [i, step] of steps.slice(1).entries()) {
+      const move = planMove(steps[i], step);
+      const played = filmOf(move, steps, LAPTOP_STAGE);
+      for (let frame = 0; frame * 20 < move.duration; frame++) {
+        const marks = played(frame * 20);
+        if (frame % 17 !== 16) continue;
+        // A copy of the run has a trace of its own, of which nothing is remembered.
+        const run = { ...step.run };
+        const copies = steps.map((other) => (other.run === step.run ? { ...other, run } : other));
+        const alone = filmOf({ ...move, from: copies[i], to: copies[i + 1] }, copies, LAPTOP_STAGE);
+        expect(marks, `${step.id} at ${frame * 20} ms`).toEqual(alone(frame * 20));
+      }
     }
-  }
-});
+  },
+);
 
 test('heartbeats are slow enough to be followed where a step is about them', async () => {
   const steps = await stepsOfChapter('log-replication');

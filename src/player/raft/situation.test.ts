@@ -19,6 +19,7 @@ import { situationTexts as en } from '../../i18n/en/explanations/situations';
 import { type Situation, situationText } from '../../i18n/situation-text-params';
 import { situationTexts as zh } from '../../i18n/zh/explanations/situations';
 import { runArbitrary } from '../../testing/arbitrary-actions';
+import { IS_FULL_TEST } from '../../testing/seeded-sample';
 import { situationAt } from './situation';
 
 type Step = readonly [milliseconds: number, action: Action];
@@ -206,6 +207,6 @@ test('what a sentence says cannot happen does not', () => {
       before = now;
     }
   });
-  fc.assert(holds, { numRuns: 60 });
+  fc.assert(holds, { numRuns: IS_FULL_TEST ? 60 : 12 });
   expect([...seen]).toEqual(expect.arrayContaining(['tooFewUp']));
 });

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { sampleUnlessFull } from '../../../testing/seeded-sample';
 import { loadSearchDocuments } from './search-documents';
 import { createSearchIndex } from './search-index';
 
@@ -163,7 +164,7 @@ describe.each(['en', 'zh-CN'] as const)('on the page in %s', (language) => {
   });
 
   test('every title leads to its own place', () => {
-    const documents = language === 'en' ? en : zh;
+    const documents = sampleUnlessFull(language === 'en' ? en : zh, 40);
     const lost = documents.filter((document) => !indexes[language].find(document.title).slice(0, 4).includes(document));
     expect(lost.map(({ kind, id, title }) => `${kind}:${id} “${title}”`)).toEqual([]);
   });
