@@ -1,5 +1,3 @@
-/** How any message moves along its way: it leaves, arrives, bounces or is lost. */
-import { scaleLinear } from 'd3';
 import type { ServerId } from '../../engine/cluster-model';
 import { type AnyProtocolTypes, isServerToServerPacket, type Microseconds } from '../../engine/sim';
 import { clamp } from '../../engine/utils';
@@ -111,10 +109,11 @@ function shiftOf({ time }: StageScene, { flight }: Journey, rests: readonly Rest
   const arrives = stops.every(([at]) => at < flight.arrivesAt);
   const ends = [flight.sentAt - 1, ...(arrives ? [flight.arrivesAt] : [])].map((at) => [at, none] as const);
   const all = [...new Map([...ends, ...stops])].sort(([a], [b]) => a - b);
-  return scaleLinear(
-    all.map(([at]) => at),
-    all.map(([, shift]) => shift),
-  ).clamp(true)(time);
+  // By hand: a scale would bring D3's colours and number formats into every embed.
+  const [start, from] = all.findLast(([at]) => at <= time) ?? all[0];
+  const [end, to] = all.find(([at]) => at > time) ?? all[all.length - 1];
+  const t = end === start ? 0 : (time - start) / (end - start);
+  return { x: from.x + (to.x - from.x) * t, y: from.y + (to.y - from.y) * t };
 }
 
 /** @param light its opacity; a pale one has no trail */

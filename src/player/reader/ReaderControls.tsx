@@ -5,7 +5,8 @@ import { TOUR_TEXTS, useTexts } from '../../i18n';
 import { Button, Icon, IconButton } from '../../ui';
 import { readingTimeOf } from '../steps/pacing';
 import { StepProgress } from '../steps/StepProgress';
-import { type StepPlayer, toldStepIndex } from '../steps/step-player';
+import { toldStepIndex } from '../steps/step';
+import type { StepPlayer } from '../steps/step-player';
 
 interface ReaderControlsProps {
   readonly player: StepPlayer;

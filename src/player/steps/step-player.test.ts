@@ -6,7 +6,8 @@ import type { AppStore } from '../store';
 import { createFakeEnvironment } from '../store/fake-environment';
 import { planMove, sampleMove } from './move';
 import { createStandalonePlayback } from './standalone-playback';
-import { createStepPlayer, type StepPlayer, type StepPlayerOptions, toldStepIndex } from './step-player';
+import { toldStepIndex } from './step';
+import { createStepPlayer, type StepPlayer, type StepPlayerOptions } from './step-player';
 import { storePlayback } from './store-playback';
 
 let page: ReturnType<typeof createFakeEnvironment>['page'];

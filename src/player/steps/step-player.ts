@@ -2,7 +2,7 @@
 import { MILLISECOND } from '../../engine/sim';
 import { clamp } from '../../engine/utils';
 import { elapsedAt, type Move, planCut, planMove, planRewind, sampleMove } from './move';
-import { type Step, type StepPlayback, type StepPosition, type StepProgress, stepIndexAt } from './step';
+import { type Step, type StepPlayback, type StepPosition, type StepProgress, stepIndexAt, toldStepIndex } from './step';
 
 export interface StepPlayer<S extends Step = Step> {
   readonly steps: readonly S[];
@@ -41,9 +41,6 @@ export interface StepPlayerOptions {
   /** Whether this window decides when a step is reached; otherwise it waits for another one. */
   readonly drivesPlayback?: () => boolean;
 }
-
-/** The step whose sentence stands: that of a move comes first. */
-export const toldStepIndex = ({ index, goal }: StepPosition): number => goal ?? index;
 
 export function createStepPlayer<S extends Step>(
   playback: StepPlayback,

@@ -109,6 +109,9 @@ export interface StepPosition {
   readonly goal: number | null;
 }
 
+/** The step whose sentence stands: that of a move comes first. */
+export const toldStepIndex = ({ index, goal }: StepPosition): number => goal ?? index;
+
 /** How far a move between two steps has come, besides its time. */
 export interface StepMotion<S extends Step = Step> {
   readonly from: S;

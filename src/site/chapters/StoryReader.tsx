@@ -22,8 +22,8 @@ import {
   summaryAddress,
 } from '../../player/route';
 import { ScreenReaderText } from '../../player/screen-reader/ScreenReaderText';
-import { type Step, type Story, stepsWithWord } from '../../player/steps/step';
-import { createStepPlayer, type StepPlayer, toldStepIndex } from '../../player/steps/step-player';
+import { type Step, type Story, stepsWithWord, toldStepIndex } from '../../player/steps/step';
+import { createStepPlayer, type StepPlayer } from '../../player/steps/step-player';
 import { storePlayback } from '../../player/steps/store-playback';
 import { useAppStore } from '../../player/store';
 import { continueInSandbox } from '../../player/store/address/continue-in-sandbox';

@@ -25,8 +25,8 @@ import { preloadForAddress } from '../../player/loading/preload-for-address';
 import { SentenceText } from '../../player/steps/SentenceText';
 import { StepQuestion } from '../../player/steps/StepQuestion';
 import type { TextStep } from '../../player/steps/scenario-steps';
-import { plainSentence } from '../../player/steps/step';
-import { createStepPlayer, type StepPlayer, toldStepIndex } from '../../player/steps/step-player';
+import { plainSentence, toldStepIndex } from '../../player/steps/step';
+import { createStepPlayer, type StepPlayer } from '../../player/steps/step-player';
 import { traceOfStep } from '../../player/steps/step-stage';
 import { storePlayback } from '../../player/steps/store-playback';
 import { useAppStore } from '../../player/store';
@@ -164,7 +164,10 @@ function Steps({ player, preview, detour, fault, onTable, onLeave, onDetour }: S
   };
   const { sentence } = steps[told];
   return (
-    <div className="example__picture" style={{ ['--servers' as string]: Math.max(...lesson.scenes.map(({ table }) => table.rows.length)) }}>
+    <div
+      className="example__picture"
+      style={{ ['--servers' as string]: Math.max(...lesson.scenes.map(({ table }) => table.rows.length)) }}
+    >
       <div ref={box} className="example__said stack" tabIndex={-1}>
         {detour === null ? null : (
           <div className="wrap">

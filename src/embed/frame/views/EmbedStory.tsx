@@ -9,8 +9,8 @@ import { focusNext, ReaderControls } from '../../../player/reader/ReaderControls
 import { runToTakeOver } from '../../../player/reader/take-over';
 import { SentenceText } from '../../../player/steps/SentenceText';
 import { StepQuestion } from '../../../player/steps/StepQuestion';
-import { stepsWithWord } from '../../../player/steps/step';
-import { type StepPlayer, toldStepIndex } from '../../../player/steps/step-player';
+import { stepsWithWord, toldStepIndex } from '../../../player/steps/step';
+import type { StepPlayer } from '../../../player/steps/step-player';
 import { useAppState } from '../../../player/store';
 import { Button } from '../../../ui';
 import type { EmbedStoryContent } from '../embed-content-types';
