@@ -17,8 +17,8 @@ export function RaftServerStateFields({ state }: RaftServerStateFieldsProps) {
     <>
       <ServerMemory state={state} />
       <Peers state={state} />
-      <Membership state={state} />
       <StateMachine state={state} />
+      <Membership state={state} />
     </>
   );
 }
