@@ -1,16 +1,17 @@
 /** WebKit lays some boxes out differently, but only in a page that loads at a phone's size: resizing hides it. */
+
 import { writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { CHAPTERS } from '../src/lessons/chapters/catalogue.ts';
+import { TOURS } from '../src/lessons/tours/catalogue.ts';
 import { PAGES } from './all-pages.ts';
 import { openWebKit } from './browser-engines.ts';
 
 const SERVER = '.server-body';
 
 const WITH_SERVERS = [
-  '#story=tour',
   '#story=tour&cue=disagree',
-  ...CHAPTERS.map(({ id }) => `#story=${id}`),
+  ...[...TOURS, ...CHAPTERS].map(({ id }) => `#story=${id}`),
   '#challenge=near-tie',
   'embed.html?seed=3',
   'embed.html?scenario=split-vote&t=368&views=cluster,log,inspector',
