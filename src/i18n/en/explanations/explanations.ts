@@ -22,6 +22,7 @@ export const explanationTexts = {
     /** While clients keep asking. */
     stream: ({ server, hasDecisions }: { readonly server: number; readonly hasDecisions: boolean }) =>
       `${serverName(server)} leads and copies each request to the others.${hasDecisions ? '' : ' Once a request is committed, it cannot get lost.'}`,
+    led: (server: number) => `${serverName(server)} leads. Its heartbeats refill the others’ timers.`,
     causes: 'How this came about',
     /** A title that a sentence follows in the same line. */
     before: (title: string): string => `${title}${title.endsWith('?') ? '' : '.'} `,

@@ -222,7 +222,7 @@ export const longLogChallenge: Challenge = {
       log: outdated.includes(id) ? ofFirstTerm(shared + extra) : [...ofFirstTerm(shared), 2],
     }));
     const run = {
-      ...createRaftRun(random.runSeed, paperFigureConfig(initial, ms(50))),
+      ...createRaftRun(random.runSeed, paperFigureConfig(initial, ms(50), { noop: true })),
       actions: toRecordedActions([1, act.crash(leader)], [30, act.expireTimer(candidate)]),
     };
     const [instant, until] = [ms(29), ms(55)];

@@ -10,6 +10,7 @@ import { lazyComponent } from '../../loading/lazy-component';
 import { recordingMistakes, useAppState, useAppStore, useThrottledSnapshot, violationsOf } from '../../store';
 import { PaperCitation } from '../../summary/PaperCitation';
 import { withoutWordKey } from '../../texts/operation-text';
+import { leaderAtStart } from './leader-at-start';
 import { SituationCaption } from './SituationCaption';
 
 export interface ExplanationPaneProps {
@@ -66,12 +67,13 @@ export function ExplanationPane({
   const texts = useTexts();
   const words = useTexts(EXPLANATION_TEXTS).pane;
   const server = useAppState(({ view }) => (view.selection?.type === 'server' ? view.selection.id : null));
+  const leader = useAppState(({ session }) => leaderAtStart(session.trace));
   const latest = useExplanation(server);
   const message = useMessageTold();
   // A selected message is explained instead of the latest event.
   const explanation = brief && message !== null ? null : latest;
   const { question, why: sentence } = (brief ? message : null) ??
-    explanation ?? { question: words.quietQuestion, why: texts.app.quiet };
+    explanation ?? { question: words.quietQuestion, why: leader === 0 ? texts.app.quiet : words.led(leader) };
   const section = explanation?.section == null ? null : <Citation {...explanation} />;
   const trails = useAppState(({ playback }) => linksToSteps && !showsQuestion && !playback.playing);
   const more =

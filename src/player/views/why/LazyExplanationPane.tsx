@@ -5,13 +5,17 @@ import { EXPLANATION_TEXTS, useTexts } from '../../../i18n';
 import { type LazyPlaceholder, lazyComponent } from '../../loading/lazy-component';
 import { useAppState, useFrameSelector } from '../../store';
 import type { ExplanationPaneProps } from './ExplanationPane';
+import { leaderAtStart } from './leader-at-start';
 
 const Box: LazyPlaceholder<ExplanationPaneProps> = ({ brief = false, showsQuestion = false, children }) => {
   const texts = useTexts();
   const trace = useAppState(({ session }) => session.trace);
   // Before the first event, the text is fixed and the explanations need not be loaded.
   const isQuiet = useFrameSelector(
-    useCallback(({ time }: Frame) => !showsQuestion && transitionAt(trace, time) === null, [showsQuestion, trace]),
+    useCallback(
+      ({ time }: Frame) => !showsQuestion && leaderAtStart(trace) === 0 && transitionAt(trace, time) === null,
+      [showsQuestion, trace],
+    ),
   );
   return (
     <section className={brief ? 'why why--brief' : 'why'} aria-label={brief ? texts.app.regions.why : undefined}>
