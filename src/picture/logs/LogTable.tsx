@@ -1,9 +1,11 @@
 import './LogTable.css';
+import { range } from 'd3';
 import { type CSSProperties, memo, type ReactNode, useMemo, useRef } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
 import type { DecisionView } from '../../engine/trace/decision-evidence';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import type { Trace } from '../../engine/trace/trace-types';
+import { clamp } from '../../engine/utils';
 import { useTexts } from '../../i18n';
 import { estimateTextWidth, leaderWhoseIndexesAreShown } from '../primitives/geometry';
 import { useTextScale } from '../primitives/useTextScale';
@@ -60,6 +62,8 @@ export interface LogTableProps {
   compact?: boolean;
   /** Shows only terms, if that is needed for this many columns. */
   minColumns?: number;
+  /** Long logs wrap into so many tables below each other. `height` is that of the first. */
+  lines?: number;
   /** The decision whose evidence is marked; null if there is none. Undefined while it plays. */
   decision?: DecisionView | null;
 }
@@ -77,6 +81,7 @@ export function LogTable({
   together,
   compact = false,
   minColumns = 0,
+  lines = 1,
   decision,
   ...size
 }: LogTableProps) {
@@ -108,8 +113,13 @@ export function LogTable({
     () => (squeezed > 0 ? fitLogTableLayout(base, squeezed, widest) : base),
     [base, squeezed, widest],
   );
-  const scroll = useLogScroll(table, layout, last, floor);
-  const columns = useColumns(frame, layout, last, floor, scroll.start ?? together?.from ?? null);
+  const wrapped = { ...layout, room: layout.room * clamp(Math.ceil(used / layout.room), 1, lines) };
+  const scroll = useLogScroll(table, wrapped, last, floor);
+  const all = useColumns(frame, wrapped, last, floor, scroll.start ?? together?.from ?? null);
+  const parts = useMemo(
+    () => range(0, all.length, layout.room).map((at) => ({ at, columns: all.slice(at, at + layout.room) })),
+    [all, layout.room],
+  );
   const seen = leaderWhoseIndexesAreShown(frame.servers, selected);
   // Only Raft's leaders have nextIndex and matchIndex.
   const leader = seen?.nextIndex == null ? null : seen;
@@ -120,7 +130,7 @@ export function LogTable({
   return (
     <section
       className={`logs ${style}`}
-      style={{ width, height, zoom }}
+      style={{ width, height: height + room * (parts.length - 1), zoom }}
       aria-label={of === undefined ? texts.title : common.parts([texts.title, of])}
     >
       {!compact && <LogHead leader={leader?.id ?? null} scroll={scroll} />}
@@ -131,58 +141,61 @@ export function LogTable({
         role="group"
         aria-label={texts.title}
         tabIndex={scroll.scrollable ? 0 : -1}
-        style={{ height: room }}
         onKeyDown={scroll.onKeyDown}
       >
-        <table
-          aria-label={texts.title}
-          style={
-            {
-              '--cell': `${layout.cellWidth}px`,
-              '--gap': `${layout.pitch - layout.cellWidth}px`,
-              '--row': `${layout.rowPitch}px`,
-              '--name': `${layout.left - layout.aside}px`,
-              '--aside': `${layout.aside}px`,
-            } as CSSProperties
-          }
-        >
-          <ColumnNumbers layout={layout} columns={columns} promiseHeading={promiseHeading} />
-          <tbody translate="no">
-            {frame.servers.map((server) => (
-              <LogRow
-                key={server.id}
-                layout={layout}
-                columns={columns}
-                id={server.id}
-                role={server.role}
-                status={server.status}
-                apart={apartOf(membershipStatusOf(server, reigning))}
-                log={server.log}
-                stored={server.stored}
-                promisedNumber={server.promisedNumber}
-                base={server.base}
-                firstVoters={frame.firstVoters}
-                commitIndex={server.commitIndex}
-                committedUpTo={Math.max(0, ...committed.map((entry) => lastMatchingIndex(server.log, entry)))}
-                durable={durableIndex(server)}
-                match={leader !== null && leader.id !== server.id ? (leader.matchIndex?.[server.id] ?? null) : null}
-                next={leader !== null && leader.id !== server.id ? (leader.nextIndex?.[server.id] ?? null) : null}
-                unlikeFrom={differingRanges?.[server.id - 1]?.[0] ?? 0}
-                unlikeTo={differingRanges?.[server.id - 1]?.[1] ?? -1}
-                selected={server.id === selected}
-                onSelect={onSelect}
+        {parts.map(({ at, columns }) => (
+          <div key={at} className="logs-line" style={{ height: room }}>
+            <table
+              aria-label={texts.title}
+              style={
+                {
+                  '--cell': `${layout.cellWidth}px`,
+                  '--gap': `${layout.pitch - layout.cellWidth}px`,
+                  '--row': `${layout.rowPitch}px`,
+                  '--name': `${layout.left - layout.aside}px`,
+                  '--aside': `${layout.aside}px`,
+                } as CSSProperties
+              }
+            >
+              <ColumnNumbers layout={layout} columns={columns} promiseHeading={promiseHeading} />
+              <tbody translate="no">
+                {frame.servers.map((server) => (
+                  <LogRow
+                    key={server.id}
+                    layout={layout}
+                    columns={columns}
+                    id={server.id}
+                    role={server.role}
+                    status={server.status}
+                    apart={apartOf(membershipStatusOf(server, reigning))}
+                    log={server.log}
+                    stored={server.stored}
+                    promisedNumber={server.promisedNumber}
+                    base={server.base}
+                    firstVoters={frame.firstVoters}
+                    commitIndex={server.commitIndex}
+                    committedUpTo={Math.max(0, ...committed.map((entry) => lastMatchingIndex(server.log, entry)))}
+                    durable={durableIndex(server)}
+                    match={leader !== null && leader.id !== server.id ? (leader.matchIndex?.[server.id] ?? null) : null}
+                    next={leader !== null && leader.id !== server.id ? (leader.nextIndex?.[server.id] ?? null) : null}
+                    unlikeFrom={differingRanges?.[server.id - 1]?.[0] ?? 0}
+                    unlikeTo={differingRanges?.[server.id - 1]?.[1] ?? -1}
+                    selected={server.id === selected}
+                    onSelect={onSelect}
+                  />
+                ))}
+              </tbody>
+            </table>
+            <LogOverlay layout={layout} columns={columns} servers={frame.servers} breaks={breaks} leader={leader}>
+              <DecisionEvidenceOverlay
+                frame={frame}
+                grid={logTableGrid(layout, columns)}
+                decision={decision ?? null}
+                isPaused={decision !== undefined}
               />
-            ))}
-          </tbody>
-        </table>
-        <LogOverlay layout={layout} columns={columns} servers={frame.servers} breaks={breaks} leader={leader}>
-          <DecisionEvidenceOverlay
-            frame={frame}
-            grid={logTableGrid(layout, columns)}
-            decision={decision ?? null}
-            isPaused={decision !== undefined}
-          />
-        </LogOverlay>
+            </LogOverlay>
+          </div>
+        ))}
       </div>
     </section>
   );

@@ -23,8 +23,14 @@ export function committedEntries(trace: Trace, { time, servers }: Pick<Frame, 't
     .sort((a, b) => b.to - a.to)
     .slice(0, EARLIER_LEADERS)
     .map((span) => {
-      if (!committedInSpan.has(span))
-        committedInSpan.set(span, lastCommitted(frameAt(trace, span.to - 1).servers[span.server - 1]));
+      if (!committedInSpan.has(span)) {
+        // A leader that removes itself commits in the very instant in which it steps down.
+        const [before, after] = [span.to - 1, span.to].map((at) => frameAt(trace, at).servers[span.server - 1]);
+        committedInSpan.set(
+          span,
+          lastCommitted(after.commitIndex > before.commitIndex && after.term === before.term ? after : before),
+        );
+      }
       return committedInSpan.get(span) ?? null;
     });
   return [...earlier, ...servers.map(lastCommitted)].filter((entry) => entry !== null);

@@ -13,7 +13,7 @@ import type { StageScene } from './stage-scene';
 import { asChip, hovering, type Parcel, wasRefused, wayBetweenSlots } from './travel';
 
 type Message = AnyProtocolTypes['message'];
-type Carried = Pick<Parcel, 'way' | 'startsInSight' | 'lands'> & { readonly mark: EnvelopeMark };
+type Carried = Pick<Parcel, 'way' | 'startsInSight' | 'lands' | 'trail'> & { readonly mark: EnvelopeMark };
 
 const MAX_COLUMNS_FOR_WORDS = 9;
 /** From the end of a log to the centre of an envelope with words: about half of one. */
@@ -58,7 +58,7 @@ export function carriedBy(scene: StageScene, journey: Journey, message: Message,
       lines,
       entries: inside,
     };
-    return { way: clearOfEnds(scene, journey, way, mark), mark };
+    return { way: clearOfEnds(scene, journey, way, mark), trail: way, mark };
   };
   const label = kit.labelOf(message) ?? readLabel(scene, journey, message);
   if (label !== null) {
@@ -66,10 +66,10 @@ export function carriedBy(scene: StageScene, journey: Journey, message: Message,
     const words = texts.verdicts.envelopes[label.says]?.(label.numbers);
     if (words === undefined || isRepeat || scene.emphasis.message(journey) < 1) return null;
     const chips = chipsOf(scene, journey, label);
-    const { way, mark } = saying(words, pastEnd(scene, from), chips);
+    const said = saying(words, pastEnd(scene, from), chips);
     // A step about messages may stop at the very instant at which one leaves.
-    if (subject.messages !== true) return { way, mark };
-    return { way, mark: { ...mark, opacity: scene.effect(journey.flight.sentAt) }, startsInSight: true };
+    if (subject.messages !== true) return said;
+    return { ...said, mark: { ...said.mark, opacity: scene.effect(journey.flight.sentAt) }, startsInSight: true };
   }
   // Where no log tells it, a request says its term.
   const hasTerm = layout.columns === 0 && scene.shows('terms') && 'term' in message;
@@ -84,7 +84,7 @@ export function carriedBy(scene: StageScene, journey: Journey, message: Message,
   // Among long logs the words would hide the very entries that are compared.
   if (layout.columns > MAX_COLUMNS_FOR_WORDS || isRepeat) return null;
   if (request?.type === 'vote') {
-    const isCompared = subject.cells?.some(({ servers }) => servers.includes(to)) === true;
+    const isCompared = [subject, ...(subject.cells ?? [])].some(({ servers }) => servers?.includes(to));
     const hasReason = (isCompared || scene.selects(journey.flight.key)) && layout.columns > 0 && scene.shows('indexes');
     const lines = [texts.verdicts.asksVote(from), ...(hasReason ? [texts.verdicts.endsAt(request)] : [])];
     return saying([...lines, term], scene.slotOfIndex(from, request.index));
@@ -157,7 +157,7 @@ const arrives = ({ frame }: StageScene, { flight }: Journey): boolean =>
 
 function envelope({ flight }: Journey, { a, b }: QuadraticCurve, hue: string, size: Size): EnvelopeMark {
   const [dx, dy] = [b.x - a.x, b.y - a.y];
-  const points = Math.abs(dx) > 3 * Math.abs(dy) ? (dx > 0 ? 'right' : 'left') : dy > 0 ? 'down' : 'up';
+  const points = Math.abs(dx) > 1.2 * Math.abs(dy) ? (dx > 0 ? 'right' : 'left') : dy > 0 ? 'down' : 'up';
   const empty = { x: 0, y: 0, entries: [], lines: [], opacity: 1 };
   return {
     type: 'envelope',
@@ -194,8 +194,9 @@ function entriesIn(
   const asked: Entry = { index, term, command: { type: 'noop' }, previous: null, jump: null };
   const canAsk = scene.shows('indexes') && index > 0 && scene.shows('terms');
   const isDoubted = entryAtIndex(receiver.log, index)?.term !== term && index > receiver.base;
-  const isWatched = view.showsNext === true && (entries.length > 0 || scene.subject.heartbeats === true);
-  const isAsked = canAsk && arrives(scene, journey) && (isDoubted || isWatched);
+  const { heartbeats, messages, commitIndex } = scene.subject;
+  const isWatched = entries.length > 0 ? view.showsNext : heartbeats && (view.showsNext || (messages && !commitIndex));
+  const isAsked = canAsk && arrives(scene, journey) && (isDoubted || isWatched === true);
   const chips = [
     ...(isAsked ? [chipOf(asked, 'question', { label: texts.verdicts.asksEntry(index), solid: 1 })] : []),
     ...entries.slice(0, MAX_COLUMNS_FOR_WORDS).map((entry) => chipOf(entry, 'travelling')),
@@ -239,6 +240,7 @@ function entriesIn(
   return {
     way: clearOfEnds(scene, journey, way, first.mark),
     mark,
+    trail: way,
     lands: isTaken ? scene.slot(to, first.column) : undefined,
   };
 }

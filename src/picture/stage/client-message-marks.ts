@@ -19,7 +19,7 @@ import { wallsOf } from './network-marks';
 import { crosses, type PartitionWallGeometry } from './partition-walls';
 import type { Journey } from './recent-history';
 import { hasClientBands, type StageLayout } from './stage-layout';
-import type { StageScene } from './stage-scene';
+import { isReading, type StageScene } from './stage-scene';
 import { asChip, hovering, type Parcel } from './travel';
 
 type Route = Pick<Parcel, 'way' | 'onward' | 'lands'>;
@@ -197,7 +197,7 @@ export function answerParcel(
   const { verdicts } = scene.texts;
   const { pending, recent } = scene.frame.clients[to - 1];
   const asked = [...pending, ...recent].find((one) => one.serial === serial)?.operation as Operation | undefined;
-  const isRead = asked?.type === 'get' || asked?.type === 'read';
+  const isRead = asked !== undefined && isReading(asked);
   const label =
     answer.type === 'redirect'
       ? verdicts.clientRedirect(answer.leader)

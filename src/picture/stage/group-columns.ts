@@ -42,7 +42,7 @@ export function groupColumns(
         'client',
         'verdicts',
         ...(isOwn ? [] : (['tallies'] as const)),
-        ...(room.width < MIN_WIDTH_FOR_VALUES ? (['values', 'indexes'] as const) : []),
+        ...(room.width < MIN_WIDTH_FOR_VALUES ? (['values', 'indexes', 'tallies'] as const) : []),
       ],
     });
     const from = move && { ...move, from: { trace, time: move.from.time, view: viewOf(move.from.view) } };

@@ -2,8 +2,8 @@
 import { max, range, sum } from 'd3';
 import type { Entry, Log } from '../../engine/cluster-model';
 import type { Microseconds } from '../../engine/sim';
-import type { Frame } from '../../engine/trace/frame-types';
-import { entryAtIndex, entryStorageStatus, lastMatchingIndex } from '../logs/log-table-layout';
+import type { Frame, ServerView } from '../../engine/trace/frame-types';
+import { entryAtIndex, lastMatchingIndex } from '../logs/log-table-layout';
 import { estimateTextWidth } from '../primitives/geometry';
 import { cellWidthFor } from './cell-texts';
 import type { SceneProgress } from './effects';
@@ -11,7 +11,7 @@ import { type ColumnNeeds, FOLD_WIDTH, foldColumns, type Span } from './fold-col
 import type { RecentHistory } from './recent-history';
 import { remember } from './remember';
 import type { StageLayout } from './stage-layout';
-import type { StagePart, StageView } from './stage-view';
+import type { StageView } from './stage-view';
 
 /** The scene, as far as it is known before its columns. */
 interface Logs {
@@ -22,7 +22,7 @@ interface Logs {
   readonly layout: StageLayout;
   readonly view: StageView;
   readonly progress: SceneProgress;
-  shows(part: StagePart): boolean;
+  headOf(holder: ServerView, entry: Entry): { readonly termNumber: string };
   effect(at: Microseconds): number;
   labelOf(entry: Entry): string;
   columnAt(log: Log, index: number): number;
@@ -60,9 +60,8 @@ function columnNeeds(scene: Logs, logs: readonly Log[], last: number): ColumnNee
         if (column === server.base) return { term: `≤ ${column}`, label: '' };
         const entry = column > server.base ? scene.entryIn(logs[i], column) : null;
         if (entry === null) return [];
-        const { note } = entryStorageStatus(server, entry);
-        const hasTerm = scene.shows('terms') && scene.shows('indexes') && /\d/.test(note);
-        return { term: hasTerm ? note : '', label: hasTerm && isTable ? '' : scene.labelOf(entry) };
+        const term = scene.headOf(server, entry).termNumber;
+        return { term, label: term !== '' && isTable ? '' : scene.labelOf(entry) };
       });
       const widthOf = (widest = 0) =>
         Math.min(

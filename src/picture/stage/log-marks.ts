@@ -63,7 +63,6 @@ export function entryMark(scene: StageScene, holder: ServerView, entry: Entry, k
   const { note, look } = entryStorageStatus(holder, entry);
   const term = Number.parseInt(note, 10) || 0;
   const hasTerm = scene.shows('terms') && scene.shows('indexes');
-  const number = hasTerm && /\d/.test(note) ? note : '';
   return {
     type: 'entry',
     key,
@@ -71,8 +70,7 @@ export function entryMark(scene: StageScene, holder: ServerView, entry: Entry, k
     ...at,
     ...scene.layout.cell,
     term: hasTerm ? term : 1,
-    termNumber: number,
-    termText: number !== '' && holder.stored === null ? scene.texts.chip(term) : number,
+    ...scene.headOf(holder, entry),
     label: scene.labelOf(entry),
     ...commitmentOf(scene, holder, entry),
     emphasis: 0,
@@ -194,7 +192,7 @@ function foldMarks(scene: StageScene, server: ServerView): Mark[] {
 function deletedMarks(scene: StageScene, server: ServerView): Mark[] {
   const { id } = server;
   const { cell, arrangement, rowPitch, size } = scene.layout;
-  const height = arrangement === 'ring' ? 17 : clamp(rowPitch - cell.height - 8, 15, Math.min(34, cell.height));
+  const height = arrangement === 'ring' ? 17 : clamp(rowPitch - cell.height - 8, 15, Math.min(22, cell.height));
   return scene.events('truncate', id).flatMap(({ entries, at }) => {
     const pushed = scene.effect(at);
     const left = 1 - scene.effect(at + 2 * LINGER);
@@ -204,7 +202,7 @@ function deletedMarks(scene: StageScene, server: ServerView): Mark[] {
       if (column === null) return [];
       const from = scene.slot(id, column);
       const lifted = pushed * clamp(scene.lengthOf(server) - column + 1);
-      const y = Math.min(size.height - height / 2, from.y + (cell.height + height) / 2);
+      const y = Math.min(size.height - height / 2, from.y + (cell.height + height) / 2 + (height > 18 ? 4 : 0));
       const to = beside ?? { x: from.x, y };
       const key = `cell ${id} ${entry.index} ${entry.term} deleted`;
       const mark = entryMark(scene, server, entry, key, interpolatePoint(from, to, lifted));
@@ -213,7 +211,7 @@ function deletedMarks(scene: StageScene, server: ServerView): Mark[] {
       return {
         ...{ ...mark, layer: LAYER.lines, look: 'deleted', degrees: (beside ? 9 : -3) * pushed },
         width: Math.max(scene.columns.width(column), mark.termNumber === '' ? cellWidthFor('', mark.label, 0) : 16),
-        termNumber: lifted > 0 && fits('') && !fits(mark.termNumber) ? '' : mark.termNumber,
+        termNumber: lifted > 0 && fits('') && !(fits(mark.termNumber) && scene.shows('keys')) ? '' : mark.termNumber,
         height: beside ? cell.height : mix(cell.height, height, lifted),
         opacity: left * scene.columns.opacity(column),
       };
@@ -374,7 +372,7 @@ function repairMarks(scene: StageScene): Mark[] {
       pointer(id, 'next', leader.nextIndex?.[id] ?? 0),
       ...(view.isQuestion ? [pointer(id, 'match', leader.matchIndex?.[id] ?? 0)] : []),
     ]);
-  // Its name stands beside the pointer, where no entry does.
+  // Where the servers have no words, its name stands beside the pointer.
   const labels = (scene.subject.servers ?? []).flatMap((id): Mark | [] => {
     const index = leader.nextIndex?.[id] ?? 0;
     const { x, y } = scene.slot(id, index);
@@ -385,7 +383,7 @@ function repairMarks(scene: StageScene): Mark[] {
     };
     const hasRoom =
       index > frame.servers[id - 1].log.index && place.x + estimateTextWidth(NEXT_INDEX, 12) < layout.size.width;
-    if (id === leader.id || !hasRoom) return [];
+    if (id === leader.id || !hasRoom || layout.seats[id - 1].state !== null) return [];
     const words = { text: NEXT_INDEX, font: 12, anchor: 'start', look: 'first-group' } as const;
     return { type: 'text', key: `next ${id} ${index} in ${leader.term} words`, layer: LAYER.lines, ...words, ...place };
   });

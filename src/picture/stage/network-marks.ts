@@ -59,17 +59,21 @@ function wallBelow({ seats, cell, r, rowPitch }: StageLayout, id: ServerId): num
  * instead, so that no wall parts servers that hear each other. Clients reach everybody, and stand outside of all walls.
  */
 function railsBetweenRows(network: Frame['network'], layout: StageLayout): PartitionWallSegment[] {
-  const { seats, clients, size, r, rowPitch } = layout;
+  const { seats, clients, size, r, rowPitch, inset } = layout;
   const groups = partitionGroups(network);
   const runs = groups.flatMap((group) => runsOf(group).map((run) => ({ group, run })));
-  const left = clients.length === 0 ? 6 : layout.isNarrow ? seats[0].x - r * 1.7 : CLIENT_COLUMN + 4;
+  const left =
+    clients.length > 0 && layout.isNarrow
+      ? seats[0].x - r * 1.7
+      : Math.max(0, inset - 24) + (clients.length > 0 ? CLIENT_COLUMN + 4 : 6);
+  const end = size.width - (layout.isNarrow ? 0 : inset / 2);
   const heightOf = (id: ServerId) =>
     id < 1
       ? wallBelow(layout, 1) - rowPitch
       : id < seats.length
         ? wallBelow(layout, id)
         : wallBelow(layout, id - 1) + rowPitch;
-  const across = (id: ServerId, right = size.width - (hasClientBands(layout) ? WAY_AROUND : 0)) => {
+  const across = (id: ServerId, right = end - (hasClientBands(layout) ? WAY_AROUND : 0)) => {
     const y = clamp(heightOf(id), 5, size.height - 5);
     return { from: { x: left, y }, to: { x: right, y } };
   };
@@ -78,19 +82,25 @@ function railsBetweenRows(network: Frame['network'], layout: StageLayout): Parti
   const open = greatest(groups, (group) => runsOf(group).length);
   return runs.flatMap(({ group, run: [first, last] }) => {
     if (group === open) return [];
-    const [top, bottom] = [first - 1, last].map((id) => across(id, size.width - WAY_AROUND));
+    const [top, bottom] = [first - 1, last].map((id) => across(id, end - WAY_AROUND));
     return [top, bottom, { from: top.from, to: bottom.from }, { from: top.to, to: bottom.to }];
   });
 }
 
 function wallsBetweenRows(network: Frame['network'], layout: StageLayout): PartitionWallGeometry {
   const rails = railsBetweenRows(network, layout);
+  const { cuts, holds } = blockedLinks(network, (from, to) => linkBetween(layout, from, to));
   return {
     form: rails.length === 0 ? 'none' : 'spokes',
     rails,
     isolated: [],
     closed: [],
-    ...blockedLinks(network, (from, to) => linkBetween(layout, from, to)),
+    holds,
+    // Beside a third server, the mark would seem to be about that one.
+    cuts: cuts.map((cut) => ({
+      ...cut,
+      at: (cut.from - cut.to) % 2 === 0 ? 0.5 - 0.5 / Math.abs(cut.from - cut.to) : cut.at,
+    })),
   };
 }
 

@@ -1,8 +1,9 @@
 /** The walls of a partitioned network on the stage, and the groups that a drawn line separates. */
-import { cross, least, range } from 'd3';
+import { cross, least, range, sum } from 'd3';
 import type { Configuration, ServerId } from '../../engine/cluster-model';
 import type { Frame } from '../../engine/trace/frame-types';
 import {
+  type Box,
   boxesOverlap,
   distance,
   distanceToLine,
@@ -123,7 +124,7 @@ function bordersOf({ groups }: Network): number[] {
 }
 
 /** Where a wall may pass between two neighbours, as fractions of the distance between them, best first. */
-const GAP_POSITIONS = [0.5, 0.44, 0.56, 0.38, 0.62, 0.33, 0.67];
+const GAP_POSITIONS = [0.5, 0.44, 0.56, 0.38, 0.62, 0.33, 0.67, 0.28, 0.72];
 
 /** The points between a server and its next neighbour where a wall may pass, best first. */
 function gapsAfter({ places }: ServerPlaces, index: number): Point[] {
@@ -144,9 +145,11 @@ function straightRail(
     .filter(({ a, b }) => separatesGroup(layout, a, b, group))
     .map(({ a, b }) => ({ from: extendOutwards(layout, b, a), to: extendOutwards(layout, a, b) }));
   const samples = range(0, 1, 0.01);
+  // To graze a log matters much less than to cut through it.
+  const depth = ({ x, y }: Point, log: Box) =>
+    Math.max(0, 8 + Math.min(x - log.x, y - log.y, log.x + log.width - x, log.y + log.height - y)) ** 2;
   const crossings = ({ from, to }: PartitionWallSegment) =>
-    samples.filter((t) => layout.logs?.some((log) => boxesOverlap(log, boxAround(interpolatePoint(from, to, t), 16))))
-      .length;
+    sum(samples, (t) => sum(layout.logs ?? [], (log) => depth(interpolatePoint(from, to, t), log)));
   return least(rails, crossings) ?? null;
 }
 

@@ -10,7 +10,7 @@ import { LAYER, type Mark, type TextMark } from './marks';
 import { currentLeader } from './membership-status';
 import { type StageServerState, stageServerStateOf } from './server-state';
 import { CLIENT_RADIUS, LEADING, type TextPlace } from './stage-layout';
-import type { StageScene } from './stage-scene';
+import { isReading, type StageScene } from './stage-scene';
 
 interface Line extends Pick<TextMark, 'key' | 'text' | 'look'> {
   readonly font?: number;
@@ -105,14 +105,23 @@ function labelMarks(scene: StageScene, server: ServerView, state: StageServerSta
   const leader = scene.view.showsNext && role !== 'leader' ? currentLeader(scene.frame.servers) : null;
   // Three values leave it no line.
   const next = server.values.size < 3 ? leader?.nextIndex?.[id] : 0;
+  const matched = leader?.matchIndex?.[id];
+  const match = next && matched ? `matchIndex ${matched}` : '';
+  const isBelowRow = scene.view.showsNext && layout.arrangement === 'rows' && layout.isNarrow;
+  const pointers = `${match && isBelowRow ? `${match}, ` : ''}${NEXT_INDEX} ${next}`;
   const words: Line[] = [
     {
       key: `state ${id}`,
-      text: !hasRoles ? '' : isPlain ? followed : serverStateText(state, texts),
-      look: isUsual ? 'quiet' : 'plain',
+      text:
+        !hasRoles || (isBelowRow && !scene.view.isQuestion)
+          ? ''
+          : isPlain
+            ? match || followed
+            : serverStateText(state, texts),
+      look: isPlain && match ? 'strong' : isUsual ? 'quiet' : 'plain',
     },
     next && note === null
-      ? { key: `nextIndex ${id} in ${leader?.term}`, text: `${NEXT_INDEX} ${next}`, look: 'first-group' }
+      ? { key: `nextIndex ${id} in ${leader?.term}`, text: pointers, look: 'first-group' }
       : { key: `standing ${id}`, text: special, look: note === null ? 'quiet' : 'plain' },
   ];
   const room = seat.state?.lines ?? 0;
@@ -188,8 +197,6 @@ function valueLines(scene: StageScene, server: ServerView, lines: number): Line[
 
 type Finished = Frame['clients'][number]['recent'][number];
 
-const isReading = ({ type }: Operation): boolean => type === 'get' || type === 'read';
-
 /** The value that a read had to return, if it returned another. Null also where the clients' history leaves a doubt. */
 function missedValue({ clients }: Frame, read: Finished): string | null {
   if (read.status !== 'ok' || clients.some(({ serial, recent, pending }) => serial > recent.length + pending.length))
@@ -229,8 +236,11 @@ export function clientMarks(scene: StageScene): Mark[] {
       isRead && !isWaiting && done !== undefined && !scene.view.isQuestion ? missedValue(frame, done) : null;
     const look = missed !== null ? 'fault' : !isWaiting && done?.status === 'ok' ? 'strong' : 'quiet';
     const name = scene.clients.length > 1 ? `${words.client} ${id}` : words.client;
-    const [first, second] =
-      missed === null ? [request, status] : [`✕ ${result}`, words.butIs(scene.valueLabel(asked?.key ?? '', missed))];
+    // "reads milk" says all where there are no keys.
+    const isTold = isRead && !isWaiting && done?.status === 'ok' && !scene.shows('keys');
+    const right =
+      missed && (scene.shows('keys') ? words.butIs : words.insteadOf)(scene.valueLabel(asked?.key ?? '', missed));
+    const [first, second] = right ? [`✕ ${result}`, right] : isTold ? [status, ''] : [request, status];
     // Two lines go to a long word rather than to the client's name.
     const isLong = text.lines === 2 && estimateTextWidth(words.withReason(first, second), 12) > text.width + 6;
     const lines: Line[] =
@@ -239,7 +249,7 @@ export function clientMarks(scene: StageScene): Mark[] {
             { key: `request ${id}`, text: first, look: missed === null ? 'plain' : look },
             { key: `result ${id}`, text: second, look },
           ]
-        : [{ key: `result ${id}`, text: first && words.withReason(first, second), look }];
+        : [{ key: `result ${id}`, text: first && second ? words.withReason(first, second) : first, look }];
     return [
       { type: 'client', key: `client ${id}`, layer: LAYER.bodies, x, y, r: CLIENT_RADIUS, isDown: crashed, opacity },
       ...linesAt(text, isLong ? lines : [{ key: `client name ${id}`, text: name, look: 'quiet' }, ...lines], opacity),

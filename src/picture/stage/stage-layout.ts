@@ -22,6 +22,8 @@ export interface LayoutNeeds extends Size {
   readonly columns: number | null;
   readonly hasIndexes: boolean;
   readonly hasTallies: boolean;
+  /** Each follower tells its nextIndex. */
+  readonly hasNext: boolean;
   /** The servers remember one short value. */
   readonly hasOneKey: boolean;
   /** The widest command, state and applied value; the value in a font of 15 pixels. */
@@ -69,6 +71,8 @@ export interface StageLayout extends ServerPlaces {
   readonly rowPitch: number;
   /** The height of the indexes below each log; 0 if none stand there. */
   readonly numbers: number;
+  /** The free room left of rows. */
+  readonly inset: number;
   /** Where the words of a tally stand, and the radius of its pips. */
   readonly tallyWords: 'above' | 'right' | 'none';
   readonly pip: number;
@@ -91,6 +95,7 @@ const CLIENT_BAND = 44;
 const TALLY_COLUMN = 186;
 /** A cell that holds only the number of its term. */
 const MIN_PITCH = 25;
+const MAX_PITCH = 104;
 export const MAX_COLUMNS = 14;
 
 /** A smaller server has no room for a value. */
@@ -99,14 +104,23 @@ export const MIN_RADIUS_FOR_VALUE = 28;
 /** Equal needs get the same object, so that what is placed on it can be remembered. */
 export function stageLayout(needs: LayoutNeeds): StageLayout {
   return remember(stageLayout, JSON.stringify(needs), () => {
-    if (needs.arrangement === 'rows') return withPlaces(needs, rows(needs));
-    // Few servers need less room, so the camera comes closer.
-    const [width, high] = needs.servers > 5 ? [860, 600] : needs.servers > 3 ? [700, 420] : [560, 340];
-    const height = high - (needs.columns === 0 ? 50 : 0);
+    // Few servers and short logs need less room, so the camera comes closer.
+    const { width, height } = roomFor(needs);
     const zoom = Math.max(1, Math.min(needs.width / width, needs.height / height));
     const room = { ...needs, width: needs.width / zoom, height: needs.height / zoom };
-    return withPlaces(room, ring(room));
+    return withPlaces(room, needs.arrangement === 'ring' ? ring(room) : rows(room, isCentred(needs)));
   });
+}
+
+/** Rows whose length is known stand in the middle of a wide stage. */
+const isCentred = ({ columns, width }: LayoutNeeds): boolean => columns !== null && width > 860;
+
+function roomFor(needs: LayoutNeeds): Size {
+  const { arrangement, servers, columns } = needs;
+  if (arrangement === 'rows')
+    return isCentred(needs) ? { width: 400 + Math.max(3, columns ?? 0) * MAX_PITCH, height: 20 + servers * 96 } : needs;
+  const [width, height] = servers > 5 ? [860, 600] : servers > 3 ? [700, 420] : [560, 340];
+  return { width, height: height - (columns === 0 ? 50 : 0) };
 }
 
 type Arranged = Omit<StageLayout, 'size' | 'places' | 'logs' | 'arrangement' | 'isSmall'>;
@@ -146,10 +160,13 @@ const clientAt = (x: number, y: number, lines: number): Arranged['clients'][numb
   text: { x, y: y + CLIENT_RADIUS + 16, anchor: 'middle', width: CLIENT_COLUMN - 2, lines },
 });
 
-function clientColumn(count: number, top: number, height: number): Arranged['clients'] {
+/** Where rows leave room at their left, the clients keep some distance. */
+const columnAt = (inset: number) => CLIENT_COLUMN / 2 + Math.max(0, inset - 60);
+
+function clientColumn(count: number, top: number, height: number, inset = 0): Arranged['clients'] {
   const room = height / count;
   const lines = clamp(Math.floor((room - 38) / LEADING), 1, 3);
-  return range(count).map((i) => clientAt(CLIENT_COLUMN / 2, top + room * (i + 0.5) - 22, lines));
+  return range(count).map((i) => clientAt(columnAt(inset), top + room * (i + 0.5) - 22, lines));
 }
 
 /** @param tops for each client, whether it stands above the rows or below them */
@@ -170,15 +187,15 @@ function clientBands(tops: readonly boolean[], { width, height }: Size): Arrange
 const CLIENT_HEIGHT = 84;
 
 /** Each in the row of its server, as far as they keep clear of each other. */
-function clientsInRows(rows: readonly number[], height: number): Arranged['clients'] {
+function clientsInRows(rows: readonly number[], height: number, inset: number): Arranged['clients'] {
   const upper = rows.indexOf(Math.min(...rows));
   const lowest = height - CLIENT_HEIGHT + CLIENT_RADIUS;
   const lower = Math.min(lowest, Math.max(...rows, rows[upper] + CLIENT_HEIGHT));
   const first = Math.min(rows[upper], rows.length > 1 ? lower - CLIENT_HEIGHT : lowest);
-  return rows.map((_, i) => clientAt(CLIENT_COLUMN / 2, Math.max(CLIENT_RADIUS, i === upper ? first : lower), 3));
+  return rows.map((_, i) => clientAt(columnAt(inset), Math.max(CLIENT_RADIUS, i === upper ? first : lower), 3));
 }
 
-function rows(needs: LayoutNeeds): Arranged {
+function rows(needs: LayoutNeeds, isInMiddle: boolean): Arranged {
   const { width, height, servers, clients } = needs;
   const isNarrow = width < NARROW_WIDTH;
   const tops = range(clients).map((i) => needs.sides?.[i].servers.includes(1) === true);
@@ -203,11 +220,13 @@ function rows(needs: LayoutNeeds): Arranged {
   const value =
     needs.hasOneKey && r >= MIN_RADIUS_FOR_VALUE
       ? 0
-      : Math.min((needs.value * valueFont) / 15 + (isNarrow ? 4 : 0), isNarrow ? 74 : 120);
+      : Math.min((needs.value * valueFont) / 15 + (isNarrow ? 4 : 0), isNarrow ? 80 : 120);
   const beside = Math.max(state, hasValues ? value : 0);
   const margin =
     (hasBands || clients === 0 ? 0 : CLIENT_COLUMN - (isNarrow ? 10 : 0)) + Math.max(beside + 8, isNarrow ? 12 : 36);
-  const x = margin + r * RIM + 2;
+  const middle = (width - (needs.columns ?? 0) * MAX_PITCH) / 2 - (isNarrow ? 80 : 30);
+  const inset = isInMiddle || needs.columns === 0 ? Math.max(0, middle - margin) : 0;
+  const x = inset + margin + r * RIM + 2;
   const left = x + r * RIM + (isNarrow ? 8 : 14);
   const wanted = Math.min(MAX_COLUMNS, needs.columns ?? MAX_COLUMNS);
   const readable = clamp(needs.command + 14, 40, 132);
@@ -222,8 +241,9 @@ function rows(needs: LayoutNeeds): Arranged {
   const hasAside = needs.hasTallies && !isNarrow && width - left - comfortable >= TALLY_COLUMN;
   const room = width - left - (hasAside ? TALLY_COLUMN : 2);
   const columns = clamp(Math.floor(room / least), 0, wanted);
-  const pitch = Math.min(Math.max(104, readable), room / Math.max(1, columns));
+  const pitch = Math.min(Math.max(MAX_PITCH, readable), room / Math.max(1, columns));
   const right = left + columns * pitch;
+  const tellsNext = needs.hasNext && rowPitch - cellHeight >= 46;
   const seats = range(servers).map((i): Seat => {
     const y = top + rowPitch * i + Math.max(r * RIM, cellHeight / 2);
     const gap = y + cellHeight / 2 + Math.min(14, (rowPitch - cellHeight) / 2);
@@ -236,12 +256,18 @@ function rows(needs: LayoutNeeds): Arranged {
       lines,
       leading,
     } as const;
-    const below = { x: right - 4, y: gap + 3, anchor: 'end', width: right - left, lines: 1 } as const;
+    const below = {
+      x: right - 4,
+      y: gap + (tellsNext ? 25 : 3),
+      anchor: 'end',
+      width: right - left,
+      lines: 1,
+    } as const;
     return {
       x,
       y,
       log: { x: left, y: y - cellHeight / 2 },
-      state: isStateBeside ? side : needs.hasBadges ? null : below,
+      state: isStateBeside ? side : needs.hasBadges && !tellsNext ? null : below,
       values: !isStateBeside && hasValues ? side : null,
       countdown: { x: x - r * RIM - 8, y: y + r * RIM - 2, anchor: 'end', width: 46, lines: 1 },
       room: boxOfText(side),
@@ -257,6 +283,7 @@ function rows(needs: LayoutNeeds): Arranged {
     pitch,
     rowPitch,
     numbers: 0,
+    inset,
     cell: { width: pitch - (pitch < 40 || isNarrow ? 3 : 6), height: cellHeight },
     tallyWords: hasAside ? 'above' : 'right',
     valueFont,
@@ -264,10 +291,11 @@ function rows(needs: LayoutNeeds): Arranged {
     clients: hasBands
       ? clientBands(tops, needs)
       : needs.sides === null
-        ? clientColumn(clients, top, rowPitch * servers)
+        ? clientColumn(clients, top, rowPitch * servers, inset)
         : clientsInRows(
             needs.sides.map(({ asked }) => seats[asked - 1].y),
             height,
+            inset,
           ),
   };
 }
@@ -350,11 +378,12 @@ function ringOf(needs: LayoutNeeds, r: number, hasWords: boolean): Arranged {
     Math.max(Math.min(length, longest) / 2 + 2, kept.width / 2, r * 1.5, isNarrow ? words / 2 : r * 1.52 + 4 + words) +
     4;
   const above = Math.max(r * 1.45, rim + kept.height);
+  const hasSides = width > (servers > 4 ? 690 : 800);
   const corners =
     needs.sides === null || column > 0
       ? range(clients).map((i) => ({ isLeft: i % 2 === 0, isTop: true }))
       : cornersOf(needs.sides, directionsOf(servers));
-  const band = corners.every(({ isTop }) => isTop) ? 0 : 2 * CLIENT_RADIUS + 6;
+  const band = hasSides || corners.every(({ isTop }) => isTop) ? 0 : 2 * CLIENT_RADIUS + 6;
   const below = Math.max(r * 1.45, rim + 6 + cellHeight + (isNarrow && words > 0 ? numbers + 18 : foot)) + 2 + band;
   const box = { x: column + half, y: above, width: width - column - 2 * half, height: height - above - below };
   const { points, center } = pointsInside(directionsOf(servers), box);
@@ -368,6 +397,8 @@ function ringOf(needs: LayoutNeeds, r: number, hasWords: boolean): Arranged {
     const under = { x, y: top + cellHeight + numbers + 14, anchor: 'middle', width: words, lines: 1 } as const;
     const state = words === 0 ? null : isNarrow ? under : textAt(side, words, value > 0 && r >= 22 ? 3 : 2);
     const countdown = textAt(isNarrow && Math.abs(x - center.x) + rim + 56 < width / 2 ? side : -side, 46, 1);
+    // Two that face each other stand at different heights.
+    const isTight = Math.abs(countdown.x - center.x) < 46 && Math.abs(x - center.x) > 1;
     const count = { x, y: y - rim - 3 - tally.height / 2 };
     // A log keeps to its half of the stage.
     const off =
@@ -377,7 +408,10 @@ function ringOf(needs: LayoutNeeds, r: number, hasWords: boolean): Arranged {
     return {
       ...{ x, y, log, state, values: null, tally: count },
       // Beside the top server, a phone has the tally of the next.
-      countdown: isNarrow && y === points[0].y && servers > 3 ? { ...countdown, y: y - r * 0.6 } : countdown,
+      countdown:
+        isNarrow && y === points[0].y && servers > 3
+          ? { ...countdown, y: y - r * 0.6 }
+          : { ...countdown, y: countdown.y + (isTight ? side * 9 : 0) },
       room: [
         ...indexes,
         ...boxOfText(state),
@@ -392,6 +426,10 @@ function ringOf(needs: LayoutNeeds, r: number, hasWords: boolean): Arranged {
       const x = Math.max(CLIENT_COLUMN / 2, servers > 3 ? left - 60 : Math.max(left, center.x - 190));
       return clientAt(isLeft ? x : width - x, y, 3);
     }
+    if (hasSides) {
+      const x = Math.max(CLIENT_COLUMN / 2, left - (servers > 4 ? 60 : 150));
+      return clientAt(isLeft ? x : width - x, height - CLIENT_HEIGHT + CLIENT_RADIUS, 3);
+    }
     const inset = Math.max(CLIENT_RADIUS + 4, isNarrow ? 0 : left - 90);
     const [x, y] = [isLeft ? inset : width - inset, isTop ? 20 + 38 * Math.floor(i / 2) : height - 20];
     const edge = x + (isLeft ? 1 : -1) * (CLIENT_RADIUS + 4);
@@ -399,7 +437,7 @@ function ringOf(needs: LayoutNeeds, r: number, hasWords: boolean): Arranged {
     return { x, y, text: { x: edge, y: y - 2, anchor: isLeft ? 'start' : 'end', width: room, lines: 2 } as const };
   });
   return {
-    ...{ isNarrow, r, center, seats, columns, pitch, pip, numbers },
+    ...{ isNarrow, r, center, seats, columns, pitch, pip, numbers, inset: 0 },
     rowPitch: height / (Math.floor(servers / 2) + 1),
     cell: { width: pitch - 4, height: cellHeight },
     tallyWords: 'none',

@@ -9,7 +9,7 @@ import type { ProtocolKit } from '../../engine/trace/protocol-kit';
 import type { StepSubject } from '../../engine/trace/step-subject';
 import type { Trace } from '../../engine/trace/trace-types';
 import { configurationEntryLabel, logCommandLabel } from '../logs/entry-labels';
-import { entryAtIndex, votersBeforeEntry } from '../logs/log-table-layout';
+import { entryAtIndex, entryStorageStatus, votersBeforeEntry } from '../logs/log-table-layout';
 import { estimateTextWidth, type Point, type Size } from '../primitives/geometry';
 import { sidesOfClients } from './client-places';
 import type { StageSelectionTarget } from './decision-to-show';
@@ -36,6 +36,8 @@ export interface StageOptions {
 /** Names a view in its size and language, for what is remembered. */
 export const sceneId = (view: StageView, { size, texts }: StageOptions): string =>
   JSON.stringify([view, size, texts.voted(1), texts.usualStates]);
+
+export const isReading = ({ type }: Operation): boolean => type === 'get' || type === 'read';
 
 export class StageScene {
   readonly id: string;
@@ -113,6 +115,8 @@ export class StageScene {
     const states = this.shows('roles')
       ? [...texts.usualStates, texts.voted(9), follows, frame.options.preVote ? texts.role.precandidate : '']
       : [];
+    const changesMembers =
+      this.shows('roles') && trace.run.actions.some(({ action }) => action.type === 'changeMembers');
     const wanted = (view.entries ?? Infinity) + (view.arrangement === 'rows' ? 2 : 1) - frame.firstIndex;
     return {
       ...this.options.size,
@@ -123,13 +127,22 @@ export class StageScene {
       columns: this.shows('logs') ? (wanted <= MAX_COLUMNS ? Math.max(1, wanted) : null) : 0,
       hasIndexes: this.shows('indexes'),
       hasTallies: this.shows('tallies'),
+      hasNext: view.showsNext === true,
       hasOneKey:
         hasValues &&
         keys.size === 1 &&
         !hasLoad &&
         (!this.shows('keys') || widest(values, 12) < 2 * MIN_RADIUS_FOR_VALUE),
       command: widest([...commands, hasLoad ? 'x←99' : ''], 14),
-      state: widest([...states, ...notes, view.showsNext ? 'nextIndex 00' : ''], 13),
+      state: widest(
+        [
+          ...states,
+          ...notes,
+          view.showsNext ? 'matchIndex 00' : '',
+          ...(changesMembers ? Object.values(texts.half) : []),
+        ],
+        13,
+      ),
       value: hasValues ? widest([...values, 'x = 99'], 15) : 0,
       hasBadges: texts.letters.leader !== '' && view.notes === undefined && !view.isQuestion,
     };
@@ -228,9 +241,22 @@ export class StageScene {
     return this.slot(id, this.columnAt(this.frame.servers[id - 1].log, index));
   }
 
+  /** What a cell says above its command, in full and as short as possible: its term, or who numbered a word. */
+  headOf(holder: ServerView, entry: Entry): { readonly termText: string; readonly termNumber: string } {
+    const { command } = entry;
+    if (this.subject.serials && !this.shows('keys') && command.type === 'client') {
+      const text = `${this.clients.length > 1 ? `${this.texts.verdicts.client} ${command.client} ` : ''}#${command.serial}`;
+      return { termText: text, termNumber: text };
+    }
+    const { note } = entryStorageStatus(holder, entry);
+    if (!this.shows('terms') || !this.shows('indexes') || !/\d/.test(note)) return { termText: '', termNumber: '' };
+    return { termText: holder.stored === null ? this.texts.chip(entry.term) : note, termNumber: note };
+  }
+
   labelOf(entry: Entry): string {
     const { command } = entry;
-    if (command.type === 'client') return this.requestLabel(command.operation, command.serial);
+    if (command.type === 'client')
+      return this.requestLabel(command.operation, this.shows('keys') ? command.serial : undefined);
     if (command.type !== 'configuration') return logCommandLabel(command, this.texts.verdicts.noop);
     const before = votersBeforeEntry(entry, this.frame.firstVoters);
     const label = configurationEntryLabel(command.configuration, before, this.texts.verdicts.change);
@@ -242,10 +268,12 @@ export class StageScene {
 
   /** @param serial the number that its client gave it */
   requestLabel(operation: Operation, serial?: number): string {
-    if (!this.shows('keys') && operation.type === 'put') return this.wordOf(operation.value);
+    const number = this.subject.serials && serial ? ` #${serial}` : '';
+    if (!this.shows('keys') && operation.type === 'put') return this.wordOf(operation.value) + number;
+    if (!this.shows('keys') && isReading(operation)) return this.texts.verdicts.clientReads;
     const worded = 'value' in operation ? { ...operation, value: this.wordOf(operation.value) } : operation;
     const label = logCommandLabel({ type: 'client', client: 0, serial: 0, oldest: 0, operation: worded }, '');
-    return `${this.view.keyPrefix ?? ''}${label}${this.subject.serials && serial ? ` #${serial}` : ''}`;
+    return `${this.view.keyPrefix ?? ''}${label}${number}`;
   }
 
   valueLabel(key: string, value: string): string {

@@ -86,7 +86,7 @@ export function placeOf(scene: StageScene, journey: Journey, { way, mark, starts
   const isRefused = carriesEntries(mark) && wasRefused(journey);
   if (!end.isLost && !isRefused) return { head, reach, opacity: 1 - ended };
   const back = isRefused ? ended * Math.min(0.5, BOUNCE / Math.max(1, distance(way.a, way.b))) : 0;
-  const pale = end.isLost ? (mark.type === 'entry' ? 0.85 : 0.45) : 0.6;
+  const pale = end.isLost ? ('width' in mark ? 0.8 : 0.45) : 0.6;
   return { head: head - back, reach, opacity: mix(1, pale, ended) * (1 - scene.effect(end.at + STAYS)) };
 }
 
@@ -160,14 +160,23 @@ function trailMarks(scene: StageScene, { flight }: Journey, parcel: Parcel, ligh
   return [{ type: 'path', key, layer: LAYER.lines, x: 0, y: 0, d, tip, look, opacity: light * opacity }];
 }
 
-/** A cross there leaves the words of a request or an answer in sight. */
+/** A cross there leaves its words in sight. */
 const cornerOf = (mark: Mark): Point =>
-  mark.type === 'entry' ? { x: mark.x + mark.width / 2 - 2, y: mark.y - mark.height / 2 + 2 } : mark;
+  'width' in mark && mark.height > 20 ? { x: mark.x + mark.width / 2 - 2, y: mark.y - mark.height / 2 + 2 } : mark;
 
 /** Where it was lost. */
 function crossMark({ flight }: Journey, { x, y }: Point, light: number, shown: number): Mark {
   const [d, opacity] = light < RECEDED ? [crossPath(4), shown * 0.4] : [crossPath(7), shown];
-  return { type: 'path', key: `lost ${flight.key}`, layer: LAYER.entries, look: 'lost', x, y, d, opacity };
+  return {
+    type: 'path',
+    key: `lost ${flight.key}`,
+    layer: light < RECEDED ? LAYER.lines : LAYER.requests,
+    look: 'lost',
+    x,
+    y,
+    d,
+    opacity,
+  };
 }
 
 /** An entry on its way is small, but wide enough for its command. */

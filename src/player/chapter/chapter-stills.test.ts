@@ -170,3 +170,8 @@ test('a wall parts neither servers that hear each other, nor a client from a ser
   expect(walledIn.map(({ key }) => key)).toEqual(['server 2']);
   expect(right).toBeLessThan(LAPTOP_STAGE.width);
 });
+
+test('what a leader committed as it removed itself stays solid', async () => {
+  const { marks = [] } = (await stillsOfChapter('tour-3', 'en')).find(({ id }) => id === 'end') ?? {};
+  expect(marks.find((mark) => mark.type === 'entry' && mark.cell === '3 2')).toMatchObject({ solid: 1 });
+});

@@ -15,8 +15,8 @@ function columnsOfGivenLogs(run: AnyRun): number {
   return Math.max(0, ...given.map(({ log }) => log.length + 1));
 }
 
-/** The stage shows the last commands. Here a long log shows so many entries, if need be only their terms. */
-const LONG_LOG_COLUMNS = 10;
+/** The stage shows the last commands. Here a long log shows so many entries a line, if need be only their terms. */
+const LONG_LOG_COLUMNS = 13;
 
 /** The logs of all servers; redrawn on events. */
 export function LogPane() {
@@ -28,15 +28,17 @@ export function LogPane() {
   const trace = useAppState(({ session }) => session.trace);
   const selected = useAppState(({ view }) => (view.selection?.type === 'server' ? view.selection.id : null));
   const given = useAppState(({ session }) => columnsOfGivenLogs(session.run));
-  const minColumns = Math.max(given, Math.min(longestLogIndex(frame) + 1, LONG_LOG_COLUMNS));
   const decision = useDecisionToShow(frame);
   const select = useCallback((id: ServerId) => store.select({ type: 'server', id }), [store]);
   const compact = form === 'narrow';
-  const height = size?.height ?? 0;
+  const height = logPaneHeight(frame.servers.length, compact);
+  // Further lines have no title.
+  const lines = 1 + Math.max(0, Math.floor(((size?.height ?? 0) - height) / logPaneHeight(frame.servers.length, true)));
+  const minColumns = Math.max(given, Math.min(Math.ceil((longestLogIndex(frame) + 1) / lines), LONG_LOG_COLUMNS));
   return (
     <div className="log-pane">
-      <div ref={box} className="log-pane__box" style={{ height: logPaneHeight(frame.servers.length, compact) }}>
-        {size === null || size.width === 0 || height === 0 ? null : (
+      <div ref={box} className="log-pane__box" style={{ height }}>
+        {size === null || size.width === 0 || size.height === 0 ? null : (
           <LogTable
             frame={frame}
             trace={trace}
@@ -45,6 +47,7 @@ export function LogPane() {
             width={size.width}
             height={height}
             compact={compact}
+            lines={lines}
             minColumns={minColumns}
             decision={decision}
           />

@@ -241,6 +241,7 @@ export const decisionCardTexts = {
     `${count} ${areHeartbeats ? 'heartbeat' : 'message'}${count === 1 ? ' waits' : 's wait'}`,
   /** After a read that missed a write. */
   butIs: (value: string): string => `but ${value}`,
+  insteadOf: (word: string): string => `not ${word}`,
   /** On a configuration entry. */
   change: {
     add: (ids: readonly number[]): string => `add ${ids.map(server).join(' ')}`,
@@ -265,6 +266,7 @@ export const decisionCardTexts = {
   /** The end of a server's log against that of another: "S5 ends in term 3 > 2". */
   comparison: (id: number, unit: 'term' | 'entry', relation: string): string =>
     `${server(id)} ends ${unit === 'term' ? 'in' : 'at'} ${unit} ${relation}`,
+  clientReads: 'read',
   clientWaits: 'waits',
   /** @param value what a read returned */
   clientResult: (status: 'ok' | 'fail' | 'unknown', value: string | null): string =>

@@ -226,6 +226,7 @@ export const decisionCardTexts: DecisionCardTexts = {
   loyal: (left) => `${left} 内不投票`,
   slowDisk: (time, isWriting) => (isWriting ? `正在写盘：${time}` : `磁盘很慢：${time}`),
   stuck: (areHeartbeats, count) => `${count} ${areHeartbeats ? '个心跳' : '条消息'}在排队`,
+  insteadOf: (word) => `应是${word}`,
   butIs: (value) => `其实 ${value}`,
   change: {
     add: (ids) => `加入 ${ids.map(server).join(' ')}`,
@@ -244,6 +245,7 @@ export const decisionCardTexts: DecisionCardTexts = {
   share: (count, all, isMajority) => `${count}/${all}，${isMajority ? '已过半' : '不过半'}`,
   inBoth: (ids) => `${ids.map(server).join('、')}：两边都有`,
   comparison: (id, unit, relation) => `${server(id)} 止于${unit === 'term' ? '任期' : '条目'} ${relation}`,
+  clientReads: '读取',
   clientWaits: '等待中',
   clientResult: (status, value) =>
     ({ ok: value === null ? '✓ 完成' : `读到 ${value}`, fail: '失败', unknown: '没有答复' })[status],
