@@ -36,8 +36,8 @@ export const challengeTexts: typeof en = {
     ask: { ask: '{leader} 已宕机，各节点的日志不一样。{candidate} 最先超时，它能得几票？' },
     parts: { votes: '投给 {candidate} 的票（含自己）', wins: '它赢得这次选举' },
     why: {
-      longer: '投票先比最后一个条目的任期。{candidate} 的日志虽长，末尾的任期却比 {rival} 的旧。任期相同，才比长短。',
-      later: '投票先比最后一个条目的任期。{candidate} 的日志虽短，末尾的任期却更新，所以连 {rival} 也投给它。',
+      longer: '投票先比最后一个条目的任期。{candidate} 的日志虽长，末尾的任期却比 {rival} 的小。任期相同，才比长短。',
+      later: '投票先比最后一个条目的任期。{candidate} 的日志虽短，末尾的任期却更大，所以连 {rival} 也投给它。',
     },
     change: { ask: '让 {rival} 先超时' },
   },
