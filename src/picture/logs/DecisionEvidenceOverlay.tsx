@@ -12,7 +12,7 @@ import { crossPath, formatSvgNumber, formatSvgPoint } from '../primitives/svg-pa
 import { decisionEvidenceCells, rejectedAppendCells, type ViolationLocation } from '../stage/decision-to-show';
 import { logCommandLabel } from './entry-labels';
 import { deletedEntryCells, type LogGrid } from './log-grid';
-import { entryAtIndex, entryStorageStatus } from './log-table-layout';
+import { entryAtIndex, entryStorageStatus } from './log-lookup';
 
 interface DecisionEvidenceOverlayProps {
   readonly frame: Frame;

@@ -5,17 +5,15 @@ import { useTexts } from '../../i18n';
 import { hasRoleBadge, RoleBadge, serverBadgeStyleOf } from '../primitives/badges';
 import { termColorClassName } from '../primitives/canvas-styles';
 import { configurationEntryLabel, logCommandLabel, withoutDefaultKey } from './entry-labels';
+import { entryAtIndex, entryStorageStatus, votersBeforeEntry } from './log-lookup';
 import {
   collapsedEntriesText,
   columnEntries,
-  entryAtIndex,
-  entryStorageStatus,
   type LogColumn,
   type LogTableLayout,
   logCellWidthFor,
   logColumnX,
   logRowY,
-  votersBeforeEntry,
 } from './log-table-layout';
 
 type LogEnd = ServerView['log'];

@@ -16,15 +16,14 @@ import { DecisionEvidenceOverlay } from './DecisionEvidenceOverlay';
 import { logCommandLabel, withoutDefaultKey } from './entry-labels';
 import { LogRow, numericCellNoteOf } from './LogRow';
 import { logTableGrid } from './log-grid';
+import { entryStorageStatus, lastMatchingIndex } from './log-lookup';
 import {
   commitIndexLinePath,
-  entryStorageStatus,
   firstDivergingIndex,
   firstShownIndex,
   fitLogTableLayout,
   type LogColumn,
   type LogTableLayout,
-  lastMatchingIndex,
   logCellWidthFor,
   logColumns,
   logColumnX,

@@ -2,7 +2,7 @@ import type { Entry } from '../../engine/cluster-model';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import type { Trace } from '../../engine/trace/trace-types';
-import { entryAtIndex } from './log-table-layout';
+import { entryAtIndex } from './log-lookup';
 
 /** Each leader commits all that came before, so only the last few matter. */
 const EARLIER_LEADERS = 6;

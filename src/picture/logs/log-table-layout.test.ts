@@ -6,13 +6,13 @@ import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { leaderWhoseIndexesAreShown } from '../primitives/geometry';
 import { logCommandLabel } from './entry-labels';
+import { lastMatchingIndex } from './log-lookup';
 import {
   columnEntries,
   commitIndexLinePath,
   deletedEntryOpacity,
   firstDivergingIndex,
   type LogColumn,
-  lastMatchingIndex,
   logColumns,
   logColumnX,
   logIndexCenterX,

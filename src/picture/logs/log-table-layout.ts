@@ -1,14 +1,10 @@
 /** The layout of the log table, and the choice of columns for long logs. Lengths are CSS pixels. */
 
-import type { Entry, Log, LogIndex, ServerId } from '../../engine/cluster-model';
-import {
-  EVENT_HIGHLIGHT_DURATION,
-  type Frame,
-  type ServerView,
-  type StoredStateView,
-} from '../../engine/trace/frame-types';
+import type { Entry, Log, LogIndex } from '../../engine/cluster-model';
+import { EVENT_HIGHLIGHT_DURATION, type Frame, type ServerView } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
 import { estimateTextWidth, leaderWhoseIndexesAreShown } from '../primitives/geometry';
+import { lastMatchingIndex, lastUpTo } from './log-lookup';
 
 /** `gap` stands for the entries from `from` to `to`, which have no columns. */
 export type LogColumn =
@@ -220,69 +216,10 @@ export function columnEntries(log: Log, columns: readonly LogColumn[]): (Entry |
 export const collapsedEntriesText = (from: LogIndex, to: LogIndex, { index }: Log): string =>
   index < from ? '' : index < to ? `…${index}` : '⋯';
 
-/** The entry at an index; null if the log does not have it. */
-export function entryAtIndex(log: Log, index: LogIndex): Entry | null {
-  return index > log.index ? null : descend(log, index);
-}
-
-/** The status of an entry on a server: from `stored` if the protocol sets it, else from term and commitIndex. */
-export function entryStorageStatus(
-  { stored, commitIndex }: Pick<ServerView, 'stored' | 'commitIndex'>,
-  entry: Entry,
-): StoredStateView {
-  return stored?.get(entry) ?? { note: String(entry.term), look: entry.index <= commitIndex ? 'sure' : 'open' };
-}
-
 /** The first index to show: after the shortest snapshot, or the first of the run. */
 export function firstShownIndex({ servers, firstIndex }: Pick<Frame, 'servers' | 'firstIndex'>): LogIndex {
   const bases = servers.filter(({ log }) => log.index > 0).map(({ base }) => base);
   return bases.length === 0 ? firstIndex : Math.max(firstIndex, Math.min(...bases));
-}
-
-/** How many entries back to look for the previous configuration. */
-const MAX_LOOKBACK_ENTRIES = 4000;
-
-/**
- * The voters before a configuration entry: from the previous one, or the initial voters. Null if it is too far back.
- */
-export function votersBeforeEntry(entry: Entry, firstVoters: readonly ServerId[]): readonly ServerId[] | null {
-  let one = entry.previous;
-  for (let i = 0; i < MAX_LOOKBACK_ENTRIES; i++) {
-    if (one === null || one.index === 0) return firstVoters;
-    if (one.command.type === 'configuration') return one.command.configuration.voters;
-    one = one.previous;
-  }
-  return null;
-}
-
-/**
- * The last index up to which two logs are equal. By the Log Matching property, equal terms at an index mean equal logs
- * up to it.
- */
-export function lastMatchingIndex(one: Log, other: Log): LogIndex {
-  let low = 0;
-  let high = Math.min(one.index, other.index);
-  while (low < high) {
-    const middle = (low + high + 1) >> 1;
-    if (descend(one, middle)?.term === descend(other, middle)?.term) low = middle;
-    else high = middle - 1;
-  }
-  return low;
-}
-
-/** The entry at an index; null if the log does not have it. */
-function descend(log: Entry | null, index: LogIndex): Entry | null {
-  const entry = lastUpTo(log, index);
-  return entry?.index === index ? entry : null;
-}
-
-/** Follows the log's skip links. Servers of some protocols store only part of what was written. */
-function lastUpTo(log: Entry | null, index: LogIndex): Entry | null {
-  let entry = log;
-  while (entry !== null && entry.index > index) {
-    entry = entry.jump !== null && entry.jump.index >= index ? entry.jump : entry.previous;
-  }
-  return entry;
 }
 
 /** The first difference between a log and the leader's, or the longest log if there is no leader. */

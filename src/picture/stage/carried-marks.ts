@@ -2,7 +2,7 @@
 import type { Entry, ServerId } from '../../engine/cluster-model';
 import type { AnyProtocolTypes } from '../../engine/sim';
 import { type MessageLabel, messageLabel, type RequestSummary } from '../../engine/trace/message-appearance';
-import { entryAtIndex, entryStorageStatus } from '../logs/log-table-layout';
+import { entryAtIndex, entryStorageStatus } from '../logs/log-lookup';
 import { estimateTextWidth, type Point, type QuadraticCurve, type Size, subCurve } from '../primitives/geometry';
 import { cellWidthFor, fitText } from './cell-texts';
 import { isRoutine, repeatsEarlier } from './emphasis';

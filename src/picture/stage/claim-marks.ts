@@ -3,7 +3,7 @@ import { isQuorum, type ServerId } from '../../engine/cluster-model';
 import { relationOf } from '../../engine/trace/decision-evidence';
 import type { ServerView } from '../../engine/trace/frame-types';
 import type { StepClaim, StepSubject } from '../../engine/trace/step-subject';
-import { entryAtIndex } from '../logs/log-table-layout';
+import { entryAtIndex } from '../logs/log-lookup';
 import { type Box, type Point, sideOfLine } from '../primitives/geometry';
 import { boxAround } from '../primitives/label-placer';
 import { TIMER_RING_RADIUS_RATIO } from '../primitives/svg-paths';

@@ -3,7 +3,7 @@ import { least } from 'd3';
 import type { Entry, Operation, ServerId } from '../../engine/cluster-model';
 import type { AnyProtocolTypes, ClientRequest, ClientResponse } from '../../engine/sim';
 import { clamp } from '../../engine/utils';
-import { entryAtIndex } from '../logs/log-table-layout';
+import { entryAtIndex } from '../logs/log-lookup';
 import {
   distance,
   interpolatePoint,

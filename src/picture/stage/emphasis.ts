@@ -5,7 +5,7 @@ import { type AnyProtocolTypes, isServerToServerPacket, type Microseconds } from
 import type { Frame } from '../../engine/trace/frame-types';
 import type { ProtocolKit } from '../../engine/trace/protocol-kit';
 import type { StepSubject } from '../../engine/trace/step-subject';
-import { entryAtIndex } from '../logs/log-table-layout';
+import { entryAtIndex } from '../logs/log-lookup';
 import type { SceneProgress } from './effects';
 import type { Journey, RecentHistory } from './recent-history';
 import type { StagePart, StageView } from './stage-view';

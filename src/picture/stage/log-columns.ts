@@ -3,7 +3,7 @@ import { max, range, sum } from 'd3';
 import type { Entry, Log } from '../../engine/cluster-model';
 import type { Microseconds } from '../../engine/sim';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
-import { entryAtIndex, lastMatchingIndex } from '../logs/log-table-layout';
+import { entryAtIndex, lastMatchingIndex } from '../logs/log-lookup';
 import { estimateTextWidth } from '../primitives/geometry';
 import { cellWidthFor } from './cell-texts';
 import type { SceneProgress } from './effects';

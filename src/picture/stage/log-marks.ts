@@ -2,7 +2,7 @@
 import { type Entry, entriesBetween, type ServerId } from '../../engine/cluster-model';
 import type { ServerView } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
-import { entryAtIndex, entryStorageStatus } from '../logs/log-table-layout';
+import { entryAtIndex, entryStorageStatus } from '../logs/log-lookup';
 import {
   boxesOverlap,
   estimateTextWidth,
@@ -225,7 +225,7 @@ export const struckOut = (scene: StageScene, id: ServerId): number =>
 
 /** Where a whole cell can lie after a log of a ring; null if nowhere. */
 function roomBesideLog({ layout }: StageScene, id: ServerId): Point | null {
-  const { logs = [], cell, size, arrangement } = layout;
+  const { logs, cell, size, arrangement } = layout;
   const { x, y, width } = logs[id - 1];
   const box = { x: x + width + 8, y: y + 4, ...cell };
   const isFree = arrangement === 'ring' && isBoxInside(box, size) && !logs.some((log) => boxesOverlap(log, box));

@@ -6,7 +6,7 @@ import {
   isServerToServerPacket,
   MILLISECOND,
 } from '../../engine/sim';
-import { entryAtIndex } from '../logs/log-table-layout';
+import { entryAtIndex } from '../logs/log-lookup';
 import { degreesOnCurve, type Point, type QuadraticCurve } from '../primitives/geometry';
 import { MESSAGE_COLOR_BY_SYMBOL, messageGlyphScale } from '../primitives/message-glyphs';
 import { curvePath, directionArrowsPath } from '../primitives/svg-paths';

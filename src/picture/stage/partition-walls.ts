@@ -3,7 +3,6 @@ import { cross, least, range, sum } from 'd3';
 import type { Configuration, ServerId } from '../../engine/cluster-model';
 import type { Frame } from '../../engine/trace/frame-types';
 import {
-  type Box,
   boxesOverlap,
   distance,
   distanceToLine,
@@ -79,7 +78,11 @@ export function partitionGroups(network: Network): ServerId[][] {
 export function partitionWallsOf(network: Network, layout: ServerPlaces): PartitionWallGeometry {
   const isolated = layout.places.flatMap((_, i) => (network.isolated[i] ? [i + 1] : []));
   const links = blockedLinks(network, (from, to) => linkCurve(layout, from, to));
-  return { ...partitionWalls(network, layout), isolated, ...links };
+  const cuts = links.cuts.map((cut) => ({
+    ...cut,
+    at: least(GAP_POSITIONS, (t) => intrusion(layout, pointOnCurve(cut.curve, t))) ?? cut.at,
+  }));
+  return { ...partitionWalls(network, layout), isolated, ...links, cuts };
 }
 
 /** A link that is cut both ways has one mark. */
@@ -115,7 +118,7 @@ function partitionWalls(network: Network, layout: ServerPlaces): PartitionWalls 
     const line = straightRail(layout, first, second, groups[0]);
     if (line !== null) return { form: 'line', rails: [line], closed: [] };
   }
-  return { form: 'spokes', rails: borders.map((border) => spoke(layout, border)), closed: [] };
+  return { form: 'spokes', rails: spokes(layout, borders), closed: [] };
 }
 
 /** Indexes of the servers whose next neighbour is in another group. */
@@ -144,14 +147,18 @@ function straightRail(
     .sort((one, other) => one.far - other.far)
     .filter(({ a, b }) => separatesGroup(layout, a, b, group))
     .map(({ a, b }) => ({ from: extendOutwards(layout, b, a), to: extendOutwards(layout, a, b) }));
-  const samples = range(0, 1, 0.01);
-  // To graze a log matters much less than to cut through it.
-  const depth = ({ x, y }: Point, log: Box) =>
-    Math.max(0, 8 + Math.min(x - log.x, y - log.y, log.x + log.width - x, log.y + log.height - y)) ** 2;
-  const crossings = ({ from, to }: PartitionWallSegment) =>
-    sum(samples, (t) => sum(layout.logs ?? [], (log) => depth(interpolatePoint(from, to, t), log)));
-  return least(rails, crossings) ?? null;
+  return least(rails, (rail) => crossings(layout, rail)) ?? null;
 }
+
+/** How much a mark at a point is in the way. To graze a log matters much less than to cut through it. */
+const intrusion = ({ obstacles = [] }: ServerPlaces, { x, y }: Point): number =>
+  sum(
+    obstacles,
+    (box) => Math.max(0, 8 + Math.min(x - box.x, y - box.y, box.x + box.width - x, box.y + box.height - y)) ** 2,
+  );
+
+const crossings = (layout: ServerPlaces, { from, to }: PartitionWallSegment): number =>
+  sum(range(0, 1, 0.02), (t) => intrusion(layout, interpolatePoint(from, to, t)));
 
 /** Whether a line avoids all servers and separates the group from the others. */
 function separatesGroup(layout: ServerPlaces, a: Point, b: Point, group: readonly ServerId[]): boolean {
@@ -176,14 +183,29 @@ function extendOutwards(layout: ServerPlaces, start: Point, end: Point): Point {
     p.y >= room &&
     p.x <= width - room &&
     p.y <= height - room &&
-    !layout.words?.some((box) => boxesOverlap(box, boxAround(p, 16)));
+    !layout.clientBoxes?.some((box) => boxesOverlap(box, boxAround(p, 16)));
   let reach = 0;
   while (reach < layout.r * 2.4 && fits(step(reach + 4))) reach += 4;
   return step(reach);
 }
 
-function spoke(layout: ServerPlaces, border: number): PartitionWallSegment {
-  return { from: layout.center, to: extendOutwards(layout, layout.center, gapsAfter(layout, border)[0]) };
+/** They meet in the centre, or below it, where they pass more easily under the logs. */
+function spokes(layout: ServerPlaces, borders: readonly number[]): PartitionWallSegment[] {
+  const { center, places, r } = layout;
+  const cost = (rail: PartitionWallSegment) =>
+    places.some((place) => distanceToSegment(rail.from, rail.to, place) < r * TIMER_RING_RADIUS_RATIO + 6)
+      ? Infinity
+      : crossings(layout, rail);
+  const stars = [center, { x: center.x, y: center.y + r }].map((from) =>
+    borders.flatMap(
+      (border) =>
+        least(
+          gapsAfter(layout, border).map((gap) => ({ from, to: extendOutwards(layout, from, gap) })),
+          cost,
+        ) ?? [],
+    ),
+  );
+  return least(stars, (rails) => sum(rails, cost)) ?? [];
 }
 
 /** For groups that are not neighbours in the ring: all but the largest get a closed wall. */

@@ -64,6 +64,7 @@ export interface StageLayout extends ServerPlaces {
   readonly isSmall: boolean;
   /** Index 0 is S1. */
   readonly seats: readonly Seat[];
+  readonly logs: readonly Box[];
   readonly columns: number;
   readonly cell: Size;
   /** The distance between two columns, and between two rows. */
@@ -138,7 +139,11 @@ function withPlaces({ width, height, arrangement }: LayoutNeeds, arranged: Arran
     size: { width, height },
     places: seats,
     logs,
-    words: arranged.clients.flatMap((client) => [boxAround(client, 2 * CLIENT_RADIUS), ...boxOfText(client.text)]),
+    obstacles: [...logs, ...seats.flatMap(({ state }) => boxOfText(state))],
+    clientBoxes: arranged.clients.flatMap((client) => [
+      boxAround(client, 2 * CLIENT_RADIUS),
+      ...boxOfText(client.text),
+    ]),
     isSmall: isSmall({ width, height }),
   };
 }
@@ -360,7 +365,7 @@ function ringOf(needs: LayoutNeeds, r: number, hasWords: boolean): Arranged {
   const term = needs.hasIndexes && cellHeight < TWO_LINES ? 20 : 0;
   // A word without its term cannot become narrow, so logs of words reach towards the middle of a phone.
   const reach = isNarrow && !needs.hasIndexes && servers <= 5 ? width / 2.25 : longest;
-  const usual = clamp(needs.command + 16 + term, isNarrow ? 34 : 52, reach / Math.min(2, needs.columns || 2));
+  const usual = clamp(needs.command + 16 + term, isNarrow ? 46 : 52, reach / Math.min(2, needs.columns || 2));
   const length = Math.min((needs.columns ?? 4) * usual, reach);
   const columns = Math.floor(length / usual + 0.01);
   const pitch = columns === 0 ? usual : length / columns;

@@ -9,7 +9,7 @@ import type { ProtocolKit } from '../../engine/trace/protocol-kit';
 import type { StepSubject } from '../../engine/trace/step-subject';
 import type { Trace } from '../../engine/trace/trace-types';
 import { configurationEntryLabel, logCommandLabel } from '../logs/entry-labels';
-import { entryAtIndex, entryStorageStatus, votersBeforeEntry } from '../logs/log-table-layout';
+import { entryAtIndex, entryStorageStatus, votersBeforeEntry } from '../logs/log-lookup';
 import { estimateTextWidth, type Point, type Size } from '../primitives/geometry';
 import { sidesOfClients } from './client-places';
 import type { StageSelectionTarget } from './decision-to-show';

@@ -12,7 +12,7 @@ import {
 } from '../../engine/trace/decision-evidence';
 import type { ServerView } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
-import { entryAtIndex } from '../logs/log-table-layout';
+import { entryAtIndex } from '../logs/log-lookup';
 import { type Box, estimateTextWidth, type Point } from '../primitives/geometry';
 import { LINGER } from './effects';
 import { LAYER, type Mark } from './marks';

@@ -140,7 +140,7 @@ function subjectOf(scene: StageScene, server: number, card: Box) {
       ...nearestPointInBox({ ...log, width, height: cell.height }, { x: card.x + 10, y: card.y + card.height / 2 }),
       r: 0,
     };
-  return { x, y, r: r * TIMER_RING_RADIUS_RATIO + (termBeside(r) === null ? 0 : 10) };
+  return { x, y, r: r * TIMER_RING_RADIUS_RATIO + (termBeside(r) === null || card.y < y ? 0 : 10) };
 }
 
 export function outlineMarks(

@@ -7,7 +7,7 @@ import { transitionAt } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { Situation } from '../../i18n/situation-text-params';
 import { committedEntries } from '../../picture/logs/committed-entries';
-import { entryAtIndex } from '../../picture/logs/log-table-layout';
+import { entryAtIndex } from '../../picture/logs/log-lookup';
 import { formatOperation } from '../texts/operation-text';
 import { electionTrouble } from './election-trouble';
 import { type ActionOfRun, frameBefore, perAction } from './per-action';

@@ -1,0 +1,57 @@
+/** What pictures look up in a log. */
+import type { Entry, Log, LogIndex, ServerId } from '../../engine/cluster-model';
+import type { ServerView, StoredStateView } from '../../engine/trace/frame-types';
+
+/** The entry at an index; null if the log does not have it. */
+export function entryAtIndex(log: Log, index: LogIndex): Entry | null {
+  const entry = lastUpTo(log, index);
+  return entry?.index === index ? entry : null;
+}
+
+/** The status of an entry on a server: from `stored` if the protocol sets it, else from term and commitIndex. */
+export function entryStorageStatus(
+  { stored, commitIndex }: Pick<ServerView, 'stored' | 'commitIndex'>,
+  entry: Entry,
+): StoredStateView {
+  return stored?.get(entry) ?? { note: String(entry.term), look: entry.index <= commitIndex ? 'sure' : 'open' };
+}
+
+/** How many entries back to look for the previous configuration. */
+const MAX_LOOKBACK_ENTRIES = 4000;
+
+/**
+ * The voters before a configuration entry: from the previous one, or the initial voters. Null if it is too far back.
+ */
+export function votersBeforeEntry(entry: Entry, firstVoters: readonly ServerId[]): readonly ServerId[] | null {
+  let one = entry.previous;
+  for (let i = 0; i < MAX_LOOKBACK_ENTRIES; i++) {
+    if (one === null || one.index === 0) return firstVoters;
+    if (one.command.type === 'configuration') return one.command.configuration.voters;
+    one = one.previous;
+  }
+  return null;
+}
+
+/**
+ * The last index up to which two logs are equal. By the Log Matching property, equal terms at an index mean equal logs
+ * up to it.
+ */
+export function lastMatchingIndex(one: Log, other: Log): LogIndex {
+  let low = 0;
+  let high = Math.min(one.index, other.index);
+  while (low < high) {
+    const middle = (low + high + 1) >> 1;
+    if (entryAtIndex(one, middle)?.term === entryAtIndex(other, middle)?.term) low = middle;
+    else high = middle - 1;
+  }
+  return low;
+}
+
+/** Follows the log's skip links. Servers of some protocols store only part of what was written. */
+export function lastUpTo(log: Entry | null, index: LogIndex): Entry | null {
+  let entry = log;
+  while (entry !== null && entry.index > index) {
+    entry = entry.jump !== null && entry.jump.index >= index ? entry.jump : entry.previous;
+  }
+  return entry;
+}
