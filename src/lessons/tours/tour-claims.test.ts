@@ -106,7 +106,7 @@ const CLAIMS: Record<string, Record<string, Partial<ReturnType<typeof factsAt>>>
     votes: { roles: 'l1 f1 f0', votes: '1 1 -' },
     forgets: { votes: '1 - -' },
     'two-leaders': { roles: 'l1 f1 l1', broken: 'electionSafety' },
-    'voted-for': { roles: 'l1 f1 c1', votes: '1 1 3' },
+    remembers: { roles: 'l1 f1 c1', votes: '1 1 3' },
     'gives-way': { roles: 'l1 f1 f1' },
     'early-yes': { commits: '2 1 1' },
     'log-lost': { roles: 'down l2 f2', words: 'milk tea / milk / milk', broken: 'leaderCompleteness' },
