@@ -206,7 +206,7 @@ test('in lecture view it is large and dark, reacts to a remote, advances the dec
   page.on('pageerror', (error) => thrown.push(error.message));
   const options = { story: 'partition', views: ['cluster'], allow: ['timer'] } as const;
   const embed = await openDeck(page, options);
-  await embed.locator('.embed__track').focus();
+  await embed.getByRole('slider').focus();
   const slide = embed.getByRole('region', { name: 'What the audience sees' });
   // Loaded on demand.
   const lectureFiles = () =>

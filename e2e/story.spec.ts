@@ -57,11 +57,11 @@ function layoutFaults(page: Page): Promise<string[]> {
       '.head',
       '.narration__said',
       '.controls',
+      '.step-progress',
       '.try',
       '.story__stage',
       '.drawing',
       '.beside',
-      '.story__foot',
     ];
     const boxes = parts.flatMap((part) => {
       const box = document.querySelector(part)?.getBoundingClientRect();

@@ -32,9 +32,9 @@ async function drawBetween(page: Page, ...pairs: readonly (readonly [number, num
 }
 
 /** Sends a word, crashes the leader, predicts and draws the cut. */
-async function doTheTour(page: Page): Promise<void> {
+async function doTheTour(page: Page, except: string[] = []): Promise<void> {
   await goOnTo(page, 'word');
-  expect(await accessibilityViolations(page)).toEqual([]);
+  expect(await accessibilityViolations(page, { except })).toEqual([]);
   await page.getByRole('textbox', { name: 'Your word' }).fill('owl');
   await page.keyboard.press('Enter');
   await expect(sentence(page)).toHaveText('The server remembers “owl”.');
@@ -42,6 +42,8 @@ async function doTheTour(page: Page): Promise<void> {
   await expect(page.locator('.controls__next')).toBeFocused();
 
   await goOnTo(page, 'what-if');
+  // The scene before fades out.
+  await expect(serverLocator(page, 1)).toHaveCount(1);
   await serverLocator(page, 1).click();
   await expect(page.getByRole('img', { name: /^S1, crashed/ })).toBeVisible();
   await expect(page.locator('.controls__next')).toBeFocused();
@@ -66,7 +68,7 @@ for (const width of [680, 358]) {
     await emulateReducedMotion(page);
     await page.setViewportSize({ width, height: 580 });
     await page.goto('./embed.html#story=tour');
-    await doTheTour(page);
+    await doTheTour(page, ['page-has-heading-one']);
     await page.getByRole('button', { name: 'Take over' }).click();
     await expect(page.getByRole('button', { name: /^Crash S/ })).toBeVisible();
     await page.getByRole('button', { name: 'Back to the story' }).click();

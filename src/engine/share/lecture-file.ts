@@ -96,7 +96,7 @@ export const LECTURE_LIMITS = {
   variants: 99,
   title: 120,
   /** Characters. More than a scenario may have, so that its own error can say so. */
-  scenario: 25_000,
+  scenario: RUN_LIMITS.scenario + 5000,
 } as const;
 
 /** What is wrong with a file or link. `detail` is for `invalid` and names the field. */

@@ -1,5 +1,5 @@
 /** Stories that are texts. They need the compiler, which chapters do without. */
-import { compileLesson, lessonOfRun } from '../../engine/scenario-text';
+import { compileLesson, lessonOfRun } from '../../engine/scenario-text/compile-scenario';
 import type { AnyRun } from '../../engine/sim';
 import { type Language, languageFolder } from '../../i18n/language';
 import { storyOfLesson } from '../steps/lesson-story';

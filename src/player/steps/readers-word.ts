@@ -1,7 +1,8 @@
 /** The reader's own word in a lesson. Runs always write the usual one; only what is shown changes. */
 import type { Operation } from '../../engine/cluster-model';
-import { type Lesson, type ScenarioStep, type Sentence, WORD_PLACEHOLDER } from '../../engine/scenario-text';
+import { type Lesson, type ScenarioStep, type Sentence } from '../../engine/scenario-text';
 import type { Run } from '../../engine/sim';
+import { WORD_PLACEHOLDER } from '../../engine/scenario-text/lesson-words';
 
 const requestsIn = (actions: Run['actions']) =>
   actions.flatMap(({ action }) => (action.type === 'clientRequest' ? [action.operation] : []));

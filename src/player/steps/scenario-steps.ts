@@ -4,12 +4,12 @@ import {
   type Lesson,
   type ScenarioStep,
   type ScenarioView,
-  subjectOfStep,
 } from '../../engine/scenario-text';
 import type { Run } from '../../engine/sim';
 import { stageWordingOf, voiceOf } from './lesson-voice';
 import { wordingWith, writesWord } from './readers-word';
 import { plainSentence, type Step, type StepPicture } from './step';
+import { subjectOfStep } from '../../engine/scenario-text/step-subject';
 
 export interface TextStep extends Step {
   readonly run: Run;

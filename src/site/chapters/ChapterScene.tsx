@@ -3,7 +3,6 @@ import { useState, useSyncExternalStore } from 'react';
 import { type ChapterListTexts, useTexts } from '../../i18n';
 import { findChapter, type SideBySideRun } from '../../lessons/chapters';
 import { ChapterFigures } from '../../player/chapter/ChapterFigures';
-import { ClientWaitLanes } from '../../player/chapter/side-by-side/ClientWaitLanes';
 import { usePageLayout } from '../../player/layout/layout-hooks';
 import { LoadBoundary } from '../../player/loading/LoadBoundary';
 import { LazyNextStepLink } from '../../player/progress/LazyNextStepLink';
@@ -18,6 +17,11 @@ import type { StepPlayer } from '../../player/steps/step-player';
 import { LiveStage } from '../../player/views/LiveStage';
 import { ChapterMenu } from './ChapterMenu';
 import { ChapterNarration } from './ChapterNarration';
+import { lazyComponent } from '../../player/loading/lazy-component';
+
+const ClientWaitLanes = lazyComponent(
+ async () => (await import('../../player/chapter/side-by-side/ClientWaitLanes')).ClientWaitLanes,
+ ({ children }) => <div style={{ height: 78 }}>{children}</div>);
 
 interface ChapterSceneProps {
   readonly id: string;
@@ -112,12 +116,12 @@ export function ChapterFoot({ player, step }: { readonly player: StepPlayer; rea
   const [{ together, time }] = steps;
   if (together === undefined || narrow) return null;
   return (
-    <LoadBoundary>
+    
       <ClientWaitLanes
         runs={together.runs}
         from={Math.min(together.from ?? time, time)}
         to={steps[steps.length - 1].time}
       />
-    </LoadBoundary>
+    
   );
 }

@@ -25,7 +25,7 @@ import { levelChallengeId } from '../../lessons/levels/catalogue';
 import { LEVEL_IDS } from '../../lessons/levels/level-ids';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../picture/texts/protocol-text-adapter';
 import { SERVER_COUNT_RANGE } from '../../player/store';
-import { TOUR_AND_CHAPTERS } from '../../player/texts/syllabus';
+import { chapterNumberOf, TOUR_AND_CHAPTERS } from '../../player/texts/syllabus';
 import { Button, Checkbox, FieldGroup, NumberField, SelectField, TextField } from '../../ui';
 import { exerciseChallengeId, USER_FUNCTION_EXERCISES } from '../../user-code/rules/exercises';
 import {
@@ -200,8 +200,8 @@ function Story({ draft, onChange }: Pick<ChoicesProps, 'draft' | 'onChange'>) {
   const texts = useTexts(EMBED_BUILDER_TEXTS);
   const contents = useTexts(CHAPTER_LIST_TEXTS);
   const { story } = draft;
-  const choices = TOUR_AND_CHAPTERS.flatMap(({ id, together }, i) =>
-    together ? [] : { value: id, label: `${i === 0 ? '' : `${i}. `}${contents[id].title}` },
+  const choices = TOUR_AND_CHAPTERS.flatMap(({ id, together }) =>
+    together ? [] : { value: id, label: `${chapterNumberOf(id) === 0 ? '' : `${chapterNumberOf(id)}. `}${contents[id].title}` },
   );
   // A link may name one that is no longer listed.
   const isListed = choices.some(({ value }) => value === story) || contents[story] === undefined;
