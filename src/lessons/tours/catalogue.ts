@@ -12,7 +12,7 @@ export interface Tour {
 export const TOURS: readonly Tour[] = [
   { id: 'tour', steps: 66, thumbnailCue: 'committed' },
   { id: 'tour-2', steps: 78, thumbnailCue: 'repair', offersSummary: true },
-  { id: 'tour-3', steps: 58, thumbnailCue: 'read' },
+  { id: 'tour-3', steps: 59, thumbnailCue: 'read' },
 ];
 
 export const isTour = (id: string | null): boolean => TOURS.some((tour) => tour.id === id);
