@@ -218,7 +218,7 @@ export const longLogChallenge: Challenge = {
     const ofFirstTerm = (length: number) => Array.from({ length }, () => 1);
     const initial = serversExcept(5).map((id) => ({
       currentTerm: 2,
-      votedFor: outdated.includes(id) ? null : leader,
+      votedFor: null,
       log: outdated.includes(id) ? ofFirstTerm(shared + extra) : [...ofFirstTerm(shared), 2],
     }));
     const run = {
