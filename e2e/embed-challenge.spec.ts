@@ -179,7 +179,8 @@ test('the host is told about unreadable input, failed requests and exceptions', 
   await page.route(chunkNamed('split-votes'), (route) => route.abort());
   await open(page, { story: 'split-votes', views: ['cluster'] });
   await expect(embed.getByText('Something could not be loaded.')).toBeVisible();
-  await expect.poll(async () => (await errors()).length).toBe(1);
+  // Its script and its sentences, each once.
+  await expect.poll(errors).toEqual(Array(2).fill(expect.stringContaining('/split-votes-')));
   // Not even the first texts load: the figure for readers without scripts remains.
   await page.route(chunkNamed('en-startup-texts'), (route) => route.abort());
   await open(page, {});

@@ -56,7 +56,9 @@ test('in WebKit at 390 × 664, every kind of page, embed and figure draws its se
     for (const [address, selector] of pages) {
       await tab.goto(`${baseURL}phone.html?${encodeURIComponent(address)}`);
       // Embeds draw a bare cluster until their controls have loaded.
-      const sign = address.startsWith('embed') ? `button ${selector}` : selector;
+      const sign = address.startsWith('embed')
+        ? `${address.includes('write-') ? 'textarea' : 'button'} ${selector}`
+        : selector;
       await softly.poll(() => tab.evaluate(`(${faultsOnPhone})(${JSON.stringify(sign)})`), address).toEqual([]);
       writeFileSync(info.outputPath(`${address.replace(/\W+/g, '_')}.png`), await tab.screenshot());
     }
@@ -79,6 +81,7 @@ test.describe('with a touch screen, and without what iOS 16.4 lacks', () => {
 
   test('no field makes iOS zoom, and every picture can be pinched larger', async ({ page }) => {
     for (const [address, selector] of [...Object.values(PAGES).flat(), ['#story=tour', SERVER]]) {
+      await page.goto('about:blank');
       await page.goto(`./${address}`);
       await expect(page.locator('#root').locator(selector).first()).toBeAttached();
       const small = await page
