@@ -32,7 +32,8 @@ export async function startEmbed(root: HTMLElement): Promise<void> {
   warn(faults);
   const language = negotiateLanguage(options.lang, navigator.languages);
   // Its place shows the error if this fails.
-  if (options.story !== null) LazyEmbedStory.load(language).catch(() => undefined);
+  const loadReader = () => LazyEmbedStory.load(language).catch(() => undefined);
+  if (options.story !== null) loadReader();
   const unfetched: unknown[] = [];
   const fetched = fetchEmbedContent(options, language).catch((error) => {
     unfetched.push(error);
@@ -46,6 +47,7 @@ export async function startEmbed(root: HTMLElement): Promise<void> {
     window.parent.postMessage({ raftarium: 1, type: 'error', error: embedErrorMessage(error) }, options.origin ?? '*');
     throw error;
   });
+  if (content.story !== null) await loadReader();
   const embed = createEmbedModel(watchVisibility(root), options, content);
   if (unfetched.length > 0) embed.set({ missing: true });
   embed.set({

@@ -49,25 +49,27 @@ export function QuestionOptions(props: QuestionOptionsProps) {
           <SentenceText sentence={label} target="_blank" />
         </p>
       ) : null}
-      {options.map((option, i) => {
-        const isWrong = right.length > 0 && !option.correct && chosen.includes(i);
-        return (
-          <UnstyledButton
-            // biome-ignore lint/suspicious/noArrayIndexKey: two options may have the same words.
-            key={i}
-            className={`button${right.includes(i) ? ' is-right' : isWrong ? ' is-wrong' : ''}`}
-            aria-pressed={marked.includes(i)}
-            disabled={onChoose === null}
-            onClick={() => press(i)}
-          >
-            {right.includes(i) || isWrong ? <Icon name={isWrong ? 'close' : 'check'} /> : null}
-            <span>
-              <SentenceText sentence={option} />
-            </span>
-            {right.includes(i) ? <span className="unseen"> ({words.rightOption})</span> : null}
-          </UnstyledButton>
-        );
-      })}
+      <div className="step-question__options">
+        {options.map((option, i) => {
+          const isWrong = right.length > 0 && !option.correct && chosen.includes(i);
+          return (
+            <UnstyledButton
+              // biome-ignore lint/suspicious/noArrayIndexKey: two options may have the same words.
+              key={i}
+              className={`button${right.includes(i) ? ' is-right' : isWrong ? ' is-wrong' : ''}`}
+              aria-pressed={marked.includes(i)}
+              disabled={onChoose === null}
+              onClick={() => press(i)}
+            >
+              {right.includes(i) || isWrong ? <Icon name={isWrong ? 'close' : 'check'} /> : null}
+              <span>
+                <SentenceText sentence={option} />
+              </span>
+              {right.includes(i) ? <span className="unseen"> ({words.rightOption})</span> : null}
+            </UnstyledButton>
+          );
+        })}
+      </div>
       {isMultiple && onChoose !== null ? (
         <Button variant="plain" disabled={draft === null || draft.length === 0} onClick={() => confirm(marked)}>
           {words.confirm}
