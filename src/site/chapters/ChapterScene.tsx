@@ -4,7 +4,6 @@ import { type ChapterListTexts, useTexts } from '../../i18n';
 import { findChapter, type SideBySideRun } from '../../lessons/chapters';
 import { ChapterFigures } from '../../player/chapter/ChapterFigures';
 import { usePageLayout } from '../../player/layout/layout-hooks';
-import { LoadBoundary } from '../../player/loading/LoadBoundary';
 import { LazyNextStepLink } from '../../player/progress/LazyNextStepLink';
 import { isLastChapterStep, loadReadingProgress } from '../../player/progress/reading-progress';
 import { RaftGroupChooser } from '../../player/raft/RaftGroupChooser';
