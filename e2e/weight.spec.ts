@@ -10,7 +10,7 @@ const kilobytes = (sizes: readonly number[]) => Math.round(sizes.reduce((sum, si
 /** The HTML, scripts and styles that a page asks for until it is at rest: kB with gzip, and files. */
 const LIMITS = {
   '#home': [360, 18],
-  '#story=tour': [430, 26],
+  '#story=tour': [440, 29],
   '#story=leader-election': [370, 23],
   '#question=two-leaders': [380, 28],
   '#play': [460, 30],

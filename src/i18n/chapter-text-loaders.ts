@@ -97,11 +97,11 @@ export function fillCaptionPlaceholders(
     const text = wordsOfFact(fact, words);
     return 'count' in fact && SENTENCE_BOUNDARY.test(template.slice(0, place)) ? words.capital(text) : text;
   });
-  return filled.replace(/ (?=\d)|(?<=\d) (?=ms|毫秒)/g, NO_BREAK);
+  return withUnbrokenNumbers(filled);
 }
 
 /** Keeps a number on the same line as its unit or noun. */
-const NO_BREAK = '\u00a0';
+export const withUnbrokenNumbers = (text: string): string => text.replace(/ (?=\d)|(?<=\d) (?=ms|毫秒)/g, '\u00a0');
 
 /** The end of a sentence, or the start of the text. */
 const SENTENCE_BOUNDARY = /(^|[.!?] )$/;

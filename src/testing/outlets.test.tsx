@@ -28,7 +28,10 @@ import { type Step, stepsWithWord } from '../player/steps/step';
 import { stillOfStep } from '../player/steps/step-stage';
 import { createFakeEnvironment } from '../player/store/fake-environment';
 
-vi.mock('../player/reader/stored-word', () => ({ storedWord: () => 'owl' }));
+vi.mock('../player/store/stored-keys', async (original) => ({
+  ...(await original<object>()),
+  storedWord: () => 'owl',
+}));
 
 const texts = loadAllTextsSync('en');
 

@@ -3,8 +3,8 @@
  * without what is usual, and the checksum that ends all versions. Version 5 has bookmarks, version 4 has none.
  */
 
-import { withoutNoteLines } from '../scenario-text/lesson-words';
 import { runLinkErrorMessage } from '../share/link-errors';
+import { withoutNoteLines } from '../share/note-lines';
 import { RUN_LIMITS } from '../share/run-limits';
 import { decodeRun as decodeRaftRun, encodeRun as encodeRaftRun } from '../share/run-link';
 import { crc16, fromBase64Url, fromUtf8, toBase64Url, toUtf8 } from '../share/text-encoding';

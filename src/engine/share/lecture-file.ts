@@ -4,10 +4,10 @@
  * format `raftarium-lecture`; a link holds the same JSON, packed. Both are read strictly.
  */
 import { checkRunLink } from '../protocols/run-link';
-import { withoutNoteLines } from '../scenario-text/lesson-words';
 import type { Microseconds } from '../sim';
 import { compressText, decompressText } from './compress-text';
 import { parseRunLinkError } from './link-errors';
+import { withoutNoteLines } from './note-lines';
 import { RUN_LIMITS } from './run-limits';
 import { crc16, fromBase64Url, toBase64Url } from './text-encoding';
 import {

@@ -4,7 +4,6 @@ import { formatLinkTime } from '../../engine/share/link-time-format';
 import { type AnyRun, type Microseconds, withBookmarks } from '../../engine/sim';
 import type { StageView } from '../../picture/stage/stage-view';
 import { loadedLinkCodec, preloadForAddress } from '../loading/preload-for-address';
-import { stageWordingOf } from '../steps/lesson-voice';
 import type { Step } from '../steps/step';
 import { viewOfStep } from '../steps/step-stage';
 import { type AppStore, importLinkCodec, useAppStore } from '../store';
@@ -42,10 +41,11 @@ export async function writeLook({ run, time, step }: ProjectedRunState): Promise
 }
 
 /** Only the lecturer's key can send a step. The words of the picture are a function, which JSON has dropped. */
-function parseStep(json: string | null): ProjectedStep | undefined {
+async function parseStep(json: string | null): Promise<ProjectedStep | undefined> {
   if (json === null) return undefined;
   const step: ProjectedStep = JSON.parse(json);
-  return { ...step, view: { ...step.view, wording: step.voice && stageWordingOf(step.voice) } };
+  const wording = step.voice && (await import('../steps/lesson-voice')).stageWordingOf(step.voice);
+  return { ...step, view: { ...step.view, wording } };
 }
 
 /** Null if it cannot be read. */
@@ -54,7 +54,7 @@ export async function parseProjectedRunState(address: string): Promise<Projected
   const fields = new URLSearchParams(address.slice(1));
   const run = loadedLinkCodec()?.decodeRun(fields.get('run') ?? '');
   const time = Math.round(Number(fields.get('t')) * 1000);
-  return run?.ok ? { run: run.value, time, step: parseStep(fields.get('step')) } : null;
+  return run?.ok ? { run: run.value, time, step: await parseStep(fields.get('step')) } : null;
 }
 
 /** Shows the stage on all phones, now and whenever it changes. Returns how to end that. */

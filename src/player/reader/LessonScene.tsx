@@ -2,14 +2,15 @@
 import './reader.css';
 import { type ReactNode, useSyncExternalStore } from 'react';
 import { TOUR_TEXTS, useTexts } from '../../i18n';
+import { withUnbrokenNumbers } from '../../i18n/chapter-text-loaders';
 import { SentenceText } from '../steps/SentenceText';
 import { StepQuestion } from '../steps/StepQuestion';
 import { toldStepIndex } from '../steps/step';
 import type { StepPlayer } from '../steps/step-player';
+import { MAX_WORD_LENGTH } from '../store/stored-keys';
 import { DisabledRulesNote } from '../views/DisabledRulesNote';
 import { LiveStage, type LiveStageProps } from '../views/LiveStage';
 import { focusNext } from './ReaderControls';
-import { MAX_WORD_LENGTH } from './stored-word';
 import { useInvitation } from './useInvitation';
 
 interface LessonSceneProps extends Pick<LiveStageProps, 'view'> {
@@ -26,6 +27,7 @@ export function LessonScene({ player, view, word, onWord, children }: LessonScen
   const position = useSyncExternalStore(player.subscribe, player.position);
   const { id, sentence, question, usualWord, voice } = player.steps[toldStepIndex(position)];
   const longest = player.steps.map((step) => step.sentence.text).reduce((a, b) => (b.length > a.length ? b : a));
+  const spans = sentence.spans.map((span) => ({ ...span, text: withUnbrokenNumbers(span.text) }));
   const goOn = () => {
     player.next();
     focusNext();
@@ -44,7 +46,7 @@ export function LessonScene({ player, view, word, onWord, children }: LessonScen
       <section id="narration" className="tour__words" aria-label={pages.story.narration} tabIndex={-1}>
         <p className="tour__sentence" data-longest={longest} aria-live="polite" aria-atomic="true">
           <span key={id}>
-            <SentenceText sentence={sentence} target="_blank" />
+            <SentenceText sentence={{ ...sentence, spans }} target="_blank" />
             {question?.sentence && <span className="unseen"> {question.sentence.text}</span>}
           </span>
         </p>

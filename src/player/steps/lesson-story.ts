@@ -1,8 +1,8 @@
 import type { Lesson } from '../../engine/scenario-text';
+import { continueRun } from '../../engine/scenario-text/compile-scenario';
 import type { Run } from '../../engine/sim';
 import { stepsOfLesson } from './scenario-steps';
 import type { Story } from './step';
-import { continueRun } from '../../engine/scenario-text/compile-scenario';
 
 /** @param id of a tour */
 export const storyOfLesson = (lesson: Lesson, id: string | null = null): Story => ({

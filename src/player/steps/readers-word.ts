@@ -1,8 +1,8 @@
 /** The reader's own word in a lesson. Runs always write the usual one; only what is shown changes. */
 import type { Operation } from '../../engine/cluster-model';
-import { type Lesson, type ScenarioStep, type Sentence } from '../../engine/scenario-text';
-import type { Run } from '../../engine/sim';
+import type { Lesson, ScenarioStep, Sentence } from '../../engine/scenario-text';
 import { WORD_PLACEHOLDER } from '../../engine/scenario-text/lesson-words';
+import type { Run } from '../../engine/sim';
 
 const requestsIn = (actions: Run['actions']) =>
   actions.flatMap(({ action }) => (action.type === 'clientRequest' ? [action.operation] : []));

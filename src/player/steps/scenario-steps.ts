@@ -1,15 +1,10 @@
 /** The steps of a lesson's text. */
-import {
-  type CompiledScenario,
-  type Lesson,
-  type ScenarioStep,
-  type ScenarioView,
-} from '../../engine/scenario-text';
+import type { CompiledScenario, Lesson, ScenarioStep, ScenarioView } from '../../engine/scenario-text';
+import { subjectOfStep } from '../../engine/scenario-text/step-subject';
 import type { Run } from '../../engine/sim';
 import { stageWordingOf, voiceOf } from './lesson-voice';
 import { wordingWith, writesWord } from './readers-word';
 import { plainSentence, type Step, type StepPicture } from './step';
-import { subjectOfStep } from '../../engine/scenario-text/step-subject';
 
 export interface TextStep extends Step {
   readonly run: Run;

@@ -1,5 +1,5 @@
 /** What a reader keeps in localStorage. A page can ask whether there is any, without the code that reads it. */
-import { browserStorage } from './browser-storage';
+import { browserStorage, saveToStorage } from './browser-storage';
 
 export const READING_KEY = 'raftarium.reading';
 export const LECTURES_KEY = 'raftarium.lectures';
@@ -18,3 +18,12 @@ export const hasReadChapters = (): boolean => hasStored(READING_KEY);
 
 /** Buttons for lecturers show only then. */
 export const hasLecture = (): boolean => hasStored(LECTURES_KEY);
+
+/** The reader's word has to fit into a server. */
+export const MAX_WORD_LENGTH = 16;
+
+/** Empty: the usual one. */
+export const storedWord = (): string =>
+  (browserStorage('sessionStorage')?.getItem(TOUR_WORD_KEY) ?? '').slice(0, MAX_WORD_LENGTH);
+
+export const storeWord = (word: string): void => void saveToStorage('sessionStorage', TOUR_WORD_KEY, word);

@@ -4,6 +4,7 @@ import { type ChapterListTexts, useTexts } from '../../i18n';
 import { findChapter, type SideBySideRun } from '../../lessons/chapters';
 import { ChapterFigures } from '../../player/chapter/ChapterFigures';
 import { usePageLayout } from '../../player/layout/layout-hooks';
+import { lazyComponent } from '../../player/loading/lazy-component';
 import { LazyNextStepLink } from '../../player/progress/LazyNextStepLink';
 import { isLastChapterStep, loadReadingProgress } from '../../player/progress/reading-progress';
 import { RaftGroupChooser } from '../../player/raft/RaftGroupChooser';
@@ -16,11 +17,11 @@ import type { StepPlayer } from '../../player/steps/step-player';
 import { LiveStage } from '../../player/views/LiveStage';
 import { ChapterMenu } from './ChapterMenu';
 import { ChapterNarration } from './ChapterNarration';
-import { lazyComponent } from '../../player/loading/lazy-component';
 
 const ClientWaitLanes = lazyComponent(
- async () => (await import('../../player/chapter/side-by-side/ClientWaitLanes')).ClientWaitLanes,
- ({ children }) => <div style={{ height: 78 }}>{children}</div>);
+  async () => (await import('../../player/chapter/side-by-side/ClientWaitLanes')).ClientWaitLanes,
+  ({ children }) => <div style={{ height: 78 }}>{children}</div>,
+);
 
 interface ChapterSceneProps {
   readonly id: string;
@@ -115,12 +116,10 @@ export function ChapterFoot({ player, step }: { readonly player: StepPlayer; rea
   const [{ together, time }] = steps;
   if (together === undefined || narrow) return null;
   return (
-    
-      <ClientWaitLanes
-        runs={together.runs}
-        from={Math.min(together.from ?? time, time)}
-        to={steps[steps.length - 1].time}
-      />
-    
+    <ClientWaitLanes
+      runs={together.runs}
+      from={Math.min(together.from ?? time, time)}
+      to={steps[steps.length - 1].time}
+    />
   );
 }

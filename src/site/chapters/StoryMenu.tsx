@@ -1,9 +1,13 @@
 import { useState } from 'react';
 import { TOUR_TEXTS, useTexts } from '../../i18n';
-import { DownloadsDialog } from '../../player/lecture/DownloadsDialog';
+import { lazyComponent } from '../../player/loading/lazy-component';
 import { type ChapterLink, chapterLectureAddress, exampleAddress, handoutAddress } from '../../player/route';
 import type { Story } from '../../player/steps/step';
 import { Icon, MenuButton, type MenuItem } from '../../ui';
+
+const DownloadsDialog = lazyComponent(
+  async () => (await import('../../player/lecture/DownloadsDialog')).DownloadsDialog,
+);
 
 interface StoryMenuProps {
   readonly story: Story;

@@ -12,7 +12,6 @@ import { LazyNextStepLink } from '../../player/progress/LazyNextStepLink';
 import { isLastChapterStep, loadReadingProgress, saveReadingStep } from '../../player/progress/reading-progress';
 import { LessonScene } from '../../player/reader/LessonScene';
 import { ReaderControls } from '../../player/reader/ReaderControls';
-import { storedWord, storeWord } from '../../player/reader/stored-word';
 import { runToTakeOver } from '../../player/reader/take-over';
 import {
   type ChapterLink,
@@ -27,6 +26,7 @@ import { createStepPlayer, type StepPlayer } from '../../player/steps/step-playe
 import { storePlayback } from '../../player/steps/store-playback';
 import { useAppStore } from '../../player/store';
 import { continueInSandbox } from '../../player/store/address/continue-in-sandbox';
+import { storedWord, storeWord } from '../../player/store/stored-keys';
 import { endsCore, nextChapterOf } from '../../player/texts/syllabus';
 import { Button, Icon } from '../../ui';
 import { PageHeader } from '../shell/PageHeader';

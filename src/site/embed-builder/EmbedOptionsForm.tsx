@@ -201,7 +201,9 @@ function Story({ draft, onChange }: Pick<ChoicesProps, 'draft' | 'onChange'>) {
   const contents = useTexts(CHAPTER_LIST_TEXTS);
   const { story } = draft;
   const choices = TOUR_AND_CHAPTERS.flatMap(({ id, together }) =>
-    together ? [] : { value: id, label: `${chapterNumberOf(id) === 0 ? '' : `${chapterNumberOf(id)}. `}${contents[id].title}` },
+    together
+      ? []
+      : { value: id, label: `${chapterNumberOf(id) === 0 ? '' : `${chapterNumberOf(id)}. `}${contents[id].title}` },
   );
   // A link may name one that is no longer listed.
   const isListed = choices.some(({ value }) => value === story) || contents[story] === undefined;

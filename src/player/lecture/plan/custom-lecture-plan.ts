@@ -2,7 +2,7 @@
 
 import { protocolInLink } from '../../../engine/protocols/detect-protocol';
 import { loadProtocol } from '../../../engine/protocols/kit-registry';
-import { parseSentence } from '../../../engine/scenario-text/sentences';
+import type { Sentence } from '../../../engine/scenario-text';
 import {
   decodeLecture,
   encodeLecture,
@@ -76,9 +76,10 @@ export function createLectureStepLoader(context: PlanContext): StepLoader {
   return async (step, index) => {
     const id = String(index + 1);
     const cues = await cuesOf(step, id);
+    const sentence = (await import('../../../engine/scenario-text/sentences')).parseSentence(step.caption ?? '');
     // A scenario has steps of its own, which count.
     const further = step.type === 'scenario' ? {} : ({ continues: true } as const);
-    return cues.map((cue, i) => (i === 0 ? withWords(cue, step) : { ...cue, ...further }));
+    return cues.map((cue, i) => (i === 0 ? withWords(cue, step, sentence) : { ...cue, ...further }));
   };
 
   async function cuesOf(step: LectureStep, id: string): Promise<readonly LectureCue[]> {
@@ -137,9 +138,8 @@ export function createLectureStepLoader(context: PlanContext): StepLoader {
 }
 
 /** The lecturer's own words replace the caption and come before the other notes. */
-function withWords(cue: LectureCue, step: LectureStep): LectureCue {
+function withWords(cue: LectureCue, step: LectureStep, sentence: Sentence): LectureCue {
   const { caption = '', notes = '', minutes } = step;
-  const sentence = parseSentence(caption);
   // A question is about all servers, whichever it names.
   const named = cue.isQuestion ? {} : { servers: undefined, cells: undefined, ...mentionsInCaption(sentence.text) };
   const name = (step.type === 'run' && step.name) || cue.heading || sentence.text || cue.name;

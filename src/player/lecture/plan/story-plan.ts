@@ -1,8 +1,8 @@
 /** A story as a lecture: its steps are the cues, and each question is a poll. */
 import { CHAPTER_LIST_TEXTS, formatInstant, type Language, STEP_QUESTION_TEXTS } from '../../../i18n';
 import { loadStory } from '../../chapter/load-story';
-import { storedWord } from '../../reader/stored-word';
 import { plainSentence, rightChoicesOf, type Step, type Story, stepsWithWord } from '../../steps/step';
+import { storedWord } from '../../store/stored-keys';
 import { adjacentChapters } from '../../texts/syllabus';
 import type { ClassPollQuestion } from '../poll';
 import type { LectureCue, LecturePlan } from './lecture-plan';
@@ -67,7 +67,11 @@ function pollOf(story: string, { id, sentence, question }: Step): ClassPollQuest
   const options = question?.options ?? [];
   // A step's name may have letters that the name of a question may not.
   const isNumbered = /^\d+$/.test(id);
-  const hash = [...(isNumbered ? story : story + id)].reduce((sum, letter) => Math.imul(sum ^ (letter.codePointAt(0) ?? 0), 0x01000193), 1) >>> 0;
+  const hash =
+    [...(isNumbered ? story : story + id)].reduce(
+      (sum, letter) => Math.imul(sum ^ (letter.codePointAt(0) ?? 0), 0x01000193),
+      1,
+    ) >>> 0;
   return {
     question: `own-${hash.toString(36)}-${isNumbered ? id : 'named'}.1`,
     text: (question?.sentence ?? sentence).text,

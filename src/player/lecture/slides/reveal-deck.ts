@@ -2,7 +2,7 @@
 
 import { encodeAnyRun } from '../../../engine/protocols/run-link';
 import type { Sentence } from '../../../engine/scenario-text';
-import { withoutNoteLines } from '../../../engine/scenario-text/lesson-words';
+import { withoutNoteLines } from '../../../engine/share/note-lines';
 import { embedRelativeUrl } from '../../../engine/share/serialize-embed-options';
 import { escapeHtml } from '../../../engine/share/text-encoding';
 import { runOfRaftGroup, withBookmarks } from '../../../engine/sim';
