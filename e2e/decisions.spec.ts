@@ -106,7 +106,7 @@ function overlapsIn(page: Page, isAtStep = true): Promise<string[]> {
       '.chip rect': 0,
       [countsEnvelopes ? '.stage-text' : '.stage-text:not(.glyph-hollow ~ *)']: 0.15,
       '.broken-mark span': 0.1,
-      '[data-cell] .entry__paper, .log-evidence__lost rect': 0.03,
+      '[data-cell] .entry__body, .log-evidence__lost rect': 0.03,
     };
     const marksOf = (kinds: Record<string, number>) =>
       Object.entries(kinds).flatMap(([kind, empty]) =>

@@ -86,7 +86,7 @@ export const SITE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
       'ScreenReaderText',
       'RaftGroupChooser',
       'DisabledRulesNote',
-      'log-table-layout',
+      'log-lookup',
       'time-axis',
       'caption-mentions',
     ),

@@ -369,7 +369,7 @@ function Entry({ mark }: { readonly mark: EntryMark }) {
       {mark.term === 0 && (look === 'travelling' || look === 'answer') && (
         <rect className="entry__shadow" {...box} x={box.x + 2} y={box.y + 3} />
       )}
-      <rect className="entry__paper" {...box} />
+      {(look !== 'stored' || mark.filled < 1) && <rect className="entry__paper" {...box} />}
       <rect
         className="entry__body"
         {...box}

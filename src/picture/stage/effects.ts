@@ -8,6 +8,8 @@ import { clamp } from '../../engine/utils';
 const EFFECT: Microseconds = 5 * MILLISECOND;
 /** How long a verdict, a refused entry or a lost message stays. */
 export const LINGER: Microseconds = 15 * MILLISECOND;
+/** How long a new value is marked, and an overwritten entry stays. */
+export const CHANGE_STAYS: Microseconds = 2 * LINGER;
 
 /** Nobody can follow a shorter effect, or a shorter flight. In real milliseconds. */
 const LEAST_EFFECT_MS = 90;

@@ -15,7 +15,7 @@ import {
 import { crossPath } from '../primitives/svg-paths';
 import { cellWidthFor } from './cell-texts';
 import { rejectedAppendCells } from './decision-to-show';
-import { LINGER } from './effects';
+import { CHANGE_STAYS } from './effects';
 import { FOLD_WIDTH } from './fold-columns';
 import { type EntryMark, LAYER, type Mark, mix } from './marks';
 import type { StageScene } from './stage-scene';
@@ -195,7 +195,7 @@ function deletedMarks(scene: StageScene, server: ServerView): Mark[] {
   const height = arrangement === 'ring' ? 17 : clamp(rowPitch - cell.height - 8, 15, Math.min(22, cell.height));
   return scene.events('truncate', id).flatMap(({ entries, at }) => {
     const pushed = scene.effect(at);
-    const left = 1 - scene.effect(at + 2 * LINGER);
+    const left = 1 - scene.effect(at + CHANGE_STAYS);
     const beside = entries.length === 1 && !scene.shows('indexes') ? roomBesideLog(scene, id) : null;
     return (left === 0 ? [] : entries).flatMap((entry): Mark | [] => {
       const column = scene.columnOf(entry);
@@ -221,7 +221,7 @@ function deletedMarks(scene: StageScene, server: ServerView): Mark[] {
 
 /** The opacity of a server's overwritten entries. */
 export const struckOut = (scene: StageScene, id: ServerId): number =>
-  Math.max(0, ...scene.events('truncate', id).map(({ at }) => scene.during(at, at + 2 * LINGER)));
+  Math.max(0, ...scene.events('truncate', id).map(({ at }) => scene.during(at, at + CHANGE_STAYS)));
 
 /** Where a whole cell can lie after a log of a ring; null if nowhere. */
 function roomBesideLog({ layout }: StageScene, id: ServerId): Point | null {

@@ -4,7 +4,7 @@ import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { estimateTextWidth } from '../primitives/geometry';
 import { describeServer, serverHint, serverStateText, specialStandingText } from '../texts/server-labels';
 import { fitText } from './cell-texts';
-import { LINGER } from './effects';
+import { CHANGE_STAYS } from './effects';
 import { NEXT_INDEX, struckOut } from './log-marks';
 import { LAYER, type Mark, type TextMark } from './marks';
 import { currentLeader } from './membership-status';
@@ -166,7 +166,7 @@ function valueLines(scene: StageScene, server: ServerView, lines: number): Line[
   if (!scene.shows('values') || scene.hasOneValue || status === 'crashed' || scene.clients.length + values.size === 0)
     return [];
   const applied = scene.events('commit', id).at(-1);
-  const isNew = applied !== undefined && scene.during(applied.at, applied.at + 2 * LINGER) > 0;
+  const isNew = applied !== undefined && scene.during(applied.at, applied.at + CHANGE_STAYS) > 0;
   const entries = isNew ? entriesBetween(log, Math.max(applied.from + 1, applied.to - 8), applied.to) : [];
   // A snapshot brings all its values.
   const isRestored = isNew && applied.to === base && applied.to - applied.from > 1;

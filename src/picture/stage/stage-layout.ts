@@ -263,7 +263,7 @@ function rows(needs: LayoutNeeds, isInMiddle: boolean): Arranged {
     } as const;
     const below = {
       x: right - 4,
-      y: gap + (tellsNext ? 25 : 3),
+      y: Math.min(height - 4, gap + (tellsNext ? 25 : 3)),
       anchor: 'end',
       width: right - left,
       lines: 1,

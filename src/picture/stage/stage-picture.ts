@@ -5,6 +5,7 @@ import { withServerNames } from '../../i18n/server-display-names';
 import { type Box, boxesOverlap } from '../primitives/geometry';
 import { cameraBetween, cameraOf, inSight, outOfSight } from './camera';
 import { claimKey, claimMarks, sideLabels } from './claim-marks';
+import { CHANGE_STAYS } from './effects';
 import { logBoxes, wallBoxes } from './free-space';
 import { gaugeMarks } from './gauge-marks';
 import { groupColumns, hasGroupColumns } from './group-columns';
@@ -113,6 +114,22 @@ function pictureOf(scene: StageScene, stills: readonly StageMoment[]): StagePict
   return { marks, layout, camera, walls, columns, sides: partitionGroups(frame.network) };
 }
 
+/** Clients, servers and logs. Between transitions, they change only while an effect is under way. */
+function bodyMarks(scene: StageScene, barred: readonly Box[]): readonly Mark[] {
+  const { frame, history, layout, time, progress, detail, id } = scene;
+  const draw = () => [
+    ...clientMarks(scene),
+    ...serverMarks(scene).filter((mark) => !(layout.isSmall && isCrossed(mark, barred))),
+    ...logMarks(scene),
+  ];
+  const effects = [
+    ...history.events.flat().flatMap(({ at }) => [at, at + CHANGE_STAYS]),
+    ...history.decisions.flatMap(({ at, isRoutine }) => (isRoutine ? [] : at)),
+  ].map((at) => scene.effect(at));
+  if (!effects.every(Number.isInteger)) return draw();
+  return remember(frame, `bodies ${effects.join('')} ${time > (progress.until ?? time)} ${detail} ${id}`, draw);
+}
+
 /** All but the messages. */
 function standingMarks(scene: StageScene, deleted: readonly Box[]) {
   const { layout, frame } = scene;
@@ -136,9 +153,7 @@ function standingMarks(scene: StageScene, deleted: readonly Box[]) {
   const claim = claimMarks(scene, [...barred, ...sides.boxes]);
   const marks = [
     ...wallMarks(scene),
-    ...clientMarks(scene),
-    ...serverMarks(scene).filter((mark) => !(layout.isSmall && isCrossed(mark, barred))),
-    ...logMarks(scene),
+    ...bodyMarks(scene, barred),
     ...sides.marks,
     ...tallyMarks(scene, tallies),
     ...gauges.marks,

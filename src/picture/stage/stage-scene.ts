@@ -33,9 +33,11 @@ export interface StageOptions {
   readonly detail?: Detail;
 }
 
-/** Names a view in its size and language, for what is remembered. */
+let wordings = 0;
+
+/** Names a view in its size and wording, for what is remembered. */
 export const sceneId = (view: StageView, { size, texts }: StageOptions): string =>
-  JSON.stringify([view, size, texts.voted(1), texts.usualStates]);
+  JSON.stringify([view, size, remember(texts, 'number', () => wordings++)]);
 
 export const isReading = ({ type }: Operation): boolean => type === 'get' || type === 'read';
 
