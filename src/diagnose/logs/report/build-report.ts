@@ -80,7 +80,15 @@ export function buildLogReport({ evidence, files }: LogFileReader): LogReport {
     ...evidence.sections.flatMap((section) => [...section.writers.values()].flatMap((ids) => [...ids])),
   ];
   const written = new Set(writers.map((server) => servers.name(server)));
-  const unnamed = [...new Set(writers.filter(isUnknownWriterId).map((server) => servers.name(server)))];
+  const noticers = [...evidence.notices.values()]
+    .flatMap(
+      ({ section, program, lines: [line], lastLine }) =>
+        servers.writer(section, program, null, { line, lastLine }) ?? [],
+    )
+    .filter((writer) => notices.some(({ server }) => server === servers.name(writer)));
+  const unnamed = [
+    ...new Set([...writers, ...noticers].filter(isUnknownWriterId).map((server) => servers.name(server))),
+  ];
   const zones = new Set(evidence.sections.filter(({ first }) => first !== null).map(({ zone }) => zone));
   const isMixed = evidence.facts.some(
     (fact) => (fact.server ?? servers.writer(fact.section, fact.program, fact.group, fact)) === null,
@@ -115,9 +123,9 @@ export function buildLogReport({ evidence, files }: LogFileReader): LogReport {
     ledAlone: order.ledAlone.map((server) => servers.name(server)),
     isMixed,
     assumesOneWriter:
-      recognised.size === 1 &&
+      (recognised.size === 1 || (files.length === 1 && noticers.length > 0)) &&
       evidence.sections.every((section) => section.from === null && !servers.pasted.has(section)) &&
-      (unnamed.length > 0 ||
+      (noticers.length > 0 ||
         evidence.facts.some(({ server }) => server === null) ||
         evidence.sections.some((section) => section.names.size + section.totals.size > 0)),
   };
