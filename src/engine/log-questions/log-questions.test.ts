@@ -18,7 +18,15 @@ import { compileScenario, type LogTable, parseScenario, printTable, termsOf } fr
 import { createRaftRun, defaultRunConfig, type Run, SECOND } from '../sim';
 import { frameAt } from '../trace/frame-at';
 import { createTrace } from '../trace/trace-operations';
-import { answerLogQuestions, possibilityOf, type ProofStory, searchToEnd, storyText, tableOfFrame, tableOfLogs } from '.';
+import {
+  answerLogQuestions,
+  type ProofStory,
+  possibilityOf,
+  searchToEnd,
+  storyText,
+  tableOfFrame,
+  tableOfLogs,
+} from '.';
 
 const tableOfDigits = (logs: Logs) => tableOfLogs(logs.map((log) => [...log].map(Number)));
 
