@@ -11,8 +11,8 @@ export interface Tour {
 /** In the order in which they are read. */
 export const TOURS: readonly Tour[] = [
   { id: 'tour', steps: 66, thumbnailCue: 'committed' },
-  { id: 'tour-2', steps: 78, thumbnailCue: 'repair', offersSummary: true },
-  { id: 'tour-3', steps: 59, thumbnailCue: 'read' },
+  { id: 'tour-2', steps: 81, thumbnailCue: 'repair', offersSummary: true },
+  { id: 'tour-3', steps: 61, thumbnailCue: 'read' },
 ];
 
 export const isTour = (id: string | null): boolean => TOURS.some((tour) => tour.id === id);
