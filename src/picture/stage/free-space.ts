@@ -33,7 +33,7 @@ export function logBoxes({ seats, columns, pitch, cell, numbers }: StageLayout, 
       x: log.x,
       y: log.y + 2,
       width: lengths?.[i] ?? columns * pitch,
-      height: cell.height - 4 + numbers,
+      height: cell.height + (numbers || -4),
     }))
     .filter(({ width }) => width > 0);
 }

@@ -217,6 +217,12 @@ function missedValue({ clients }: Frame, read: Finished): string | null {
   return isClear && written?.type === 'put' && written.value !== read.value ? written.value : null;
 }
 
+/** Breaks after its first word, if it is too wide. */
+function inLines(text: string, width: number): [string, string] {
+  const [first, ...rest] = text.split(' ');
+  return estimateTextWidth(text, 12) > width + 6 ? [first, rest.join(' ')] : [text, ''];
+}
+
 export function clientMarks(scene: StageScene): Mark[] {
   const { frame, layout, texts } = scene;
   const words = texts.verdicts;
@@ -240,7 +246,7 @@ export function clientMarks(scene: StageScene): Mark[] {
     const isTold = isRead && !isWaiting && done?.status === 'ok' && !scene.shows('keys');
     const right =
       missed && (scene.shows('keys') ? words.butIs : words.insteadOf)(scene.valueLabel(asked?.key ?? '', missed));
-    const [first, second] = right ? [`✕ ${result}`, right] : isTold ? [status, ''] : [request, status];
+    const [first, second] = right ? [`✕ ${result}`, right] : isTold ? inLines(status, text.width) : [request, status];
     // Two lines go to a long word rather than to the client's name.
     const isLong = text.lines === 2 && estimateTextWidth(words.withReason(first, second), 12) > text.width + 6;
     const lines: Line[] =

@@ -15,6 +15,8 @@ import type { Arrangement } from './stage-view';
 export interface LayoutNeeds extends Size {
   readonly arrangement: Arrangement;
   readonly servers: number;
+  /** With those that a story will add, whose rows are kept free. */
+  readonly rows: number;
   readonly clients: number;
   /** Of each client; null if it does not matter where they stand. */
   readonly sides: readonly ClientSide[] | null;
@@ -119,7 +121,9 @@ const isCentred = ({ columns, width }: LayoutNeeds): boolean => columns !== null
 function roomFor(needs: LayoutNeeds): Size {
   const { arrangement, servers, columns } = needs;
   if (arrangement === 'rows')
-    return isCentred(needs) ? { width: 400 + Math.max(3, columns ?? 0) * MAX_PITCH, height: 20 + servers * 96 } : needs;
+    return isCentred(needs)
+      ? { width: 400 + Math.max(3, columns ?? 0) * MAX_PITCH, height: 20 + needs.rows * 96 }
+      : needs;
   const [width, height] = servers > 5 ? [860, 600] : servers > 3 ? [700, 420] : [560, 340];
   return { width, height: height - (columns === 0 ? 50 : 0) };
 }
@@ -201,7 +205,7 @@ function clientsInRows(rows: readonly number[], height: number, inset: number): 
 }
 
 function rows(needs: LayoutNeeds, isInMiddle: boolean): Arranged {
-  const { width, height, servers, clients } = needs;
+  const { width, height, rows: servers, clients } = needs;
   const isNarrow = width < NARROW_WIDTH;
   const tops = range(clients).map((i) => needs.sides?.[i].servers.includes(1) === true);
   // A low stage has no height to give away.
@@ -249,7 +253,7 @@ function rows(needs: LayoutNeeds, isInMiddle: boolean): Arranged {
   const pitch = Math.min(Math.max(MAX_PITCH, readable), room / Math.max(1, columns));
   const right = left + columns * pitch;
   const tellsNext = needs.hasNext && rowPitch - cellHeight >= 46;
-  const seats = range(servers).map((i): Seat => {
+  const seats = range(needs.servers).map((i): Seat => {
     const y = top + rowPitch * i + Math.max(r * RIM, cellHeight / 2);
     const gap = y + cellHeight / 2 + Math.min(14, (rowPitch - cellHeight) / 2);
     const lines = clamp(Math.floor(rowPitch / (leading + 1)), 1, 4);
@@ -409,7 +413,7 @@ function ringOf(needs: LayoutNeeds, r: number, hasWords: boolean): Arranged {
     const off =
       Math.abs(x - center.x) < 1 ? 0 : clamp(Math.abs(x - center.x), length / 2 + 6, width - center.x - length / 2 - 2);
     const log = { x: center.x + side * off - length / 2 + 2, y: top };
-    const indexes = numbers > 0 ? [{ x: log.x, y: top + cellHeight, width: length, height: numbers }] : [];
+    const indexes = numbers > 0 ? [{ x: log.x, y: top + cellHeight, width: length, height: numbers + 2 }] : [];
     return {
       ...{ x, y, log, state, values: null, tally: count },
       // Beside the top server, a phone has the tally of the next.

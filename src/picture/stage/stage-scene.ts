@@ -119,11 +119,13 @@ export class StageScene {
       : [];
     const changesMembers =
       this.shows('roles') && trace.run.actions.some(({ action }) => action.type === 'changeMembers');
+    const added = trace.run.actions.filter(({ action }) => action.type === 'addServer');
     const wanted = (view.entries ?? Infinity) + (view.arrangement === 'rows' ? 2 : 1) - frame.firstIndex;
     return {
       ...this.options.size,
       arrangement: view.arrangement,
       servers: frame.servers.length,
+      rows: Math.max(frame.servers.length, view.entries === undefined ? 0 : trace.run.config.servers + added.length),
       clients: clients.length,
       sides: view.subject === undefined ? null : sidesOfClients(trace.run, clients, frame.servers.length),
       columns: this.shows('logs') ? (wanted <= MAX_COLUMNS ? Math.max(1, wanted) : null) : 0,
