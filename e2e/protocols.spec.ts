@@ -73,8 +73,8 @@ test('a lecturer finds lectures, handouts and a course to copy', async ({ page, 
   await expect(page.getByRole('button', { name: 'Copied' })).toBeVisible();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('#story=leader-election)');
   await page.getByRole('link', { name: 'Handout for “Figure 8' }).click();
-  await expect(page.getByRole('listitem')).toHaveCount(22);
-  await expect(page.getByRole('listitem').first()).toContainText('reach a majority');
+  await expect(page.locator('.handout__steps > li')).toHaveCount(22);
+  await expect(page.locator('.handout__steps > li').first()).toContainText('reach a majority');
 
   await page.goto('./#teach');
   await page.getByRole('link', { name: 'Make a sheet' }).click();
