@@ -37,7 +37,7 @@ test('an outdated browser gets an explanation in its language', async ({ page, b
   });
   await partly.goto('./');
   await expect(partly.getByRole('heading', { level: 1 })).toHaveText('Watch five servers agree.');
-  await partly.evaluate(() => window.dispatchEvent(new ErrorEvent('error', { error: new Error('no such call') })));
+  await partly.evaluate(`setTimeout(() => noSuchCall())\n//# sourceURL=${new URL('assets/ours.js', partly.url())}`);
   await expect(partly.getByRole('heading', { level: 1 })).toHaveText(/too old for Raftarium.*Firefox 126/);
   await partly.close();
   const chinese = await browser.newPage({ baseURL, locale: 'zh-CN' });
