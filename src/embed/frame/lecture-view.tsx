@@ -17,7 +17,7 @@ import {
 import type { StepPosition } from '../../player/steps/step';
 import { StoreProvider, UI_COMMAND_REGISTRY } from '../../player/store';
 import { createWindowSync, openWindowChannel, randomWindowId, type SyncValueParser } from '../../player/sync';
-import { CurrentProtocolTextsProvider } from '../../player/texts/ProtocolTextsProvider';
+import { CurrentProtocolTextsProvider } from '../../player/user-protocol/CurrentProtocolTextsProvider';
 import type { EmbedModel } from './embed-state-types';
 import { clearStoredLecture, embedLectureEnvironment, readStoredLecture } from './lecture-environment';
 import { isCommandPermitted } from './permissions';

@@ -7,8 +7,8 @@ import { EMBED_TEXTS, LANGUAGES, negotiateLanguage, STARTUP_TEXTS, type Texts, T
 import type { ProtocolTextAdapter } from '../../picture/texts/protocol-text-adapter';
 import { watchOwnErrors } from '../../player/loading/own-errors';
 import { StoreProvider } from '../../player/store';
-import { CurrentProtocolTextsProvider } from '../../player/texts/ProtocolTextsProvider';
 import { usePreferredTexts } from '../../player/texts/usePreferredTexts';
+import { CurrentProtocolTextsProvider } from '../../player/user-protocol/CurrentProtocolTextsProvider';
 import { openHostMessageQueue } from '../protocol/host-message-queue';
 import { listenToSlideVisibility } from '../slides/slide-visibility';
 import type { EmbedLoadErrorKind } from './embed-content-types';

@@ -4,6 +4,7 @@ import type { AnyRun, Microseconds } from '../../engine/sim';
 import type { ProtocolKit } from '../../engine/trace/protocol-kit';
 import type { TraceObserverFactory } from '../../engine/trace/trace-observer';
 import type { LinkCodec } from './link-codec-type';
+import type { ClockEnvironment } from './playback/animation-clock';
 
 /** A prepared run. */
 export interface ResolvedScenario {
@@ -16,22 +17,15 @@ export interface ResolvedScenario {
   readonly start?: Microseconds;
 }
 
-export interface StoreEnvironment {
-  /** Requests one animation frame. The callback receives real time in milliseconds, on the scale of `now`. */
-  requestFrame(callback: (now: number) => void): number;
-  cancelFrame(id: number): void;
+export interface StoreEnvironment extends ClockEnvironment {
   /** Runs something in a task of its own, once the frame is painted. */
   afterFrame(callback: () => void): void;
-  /** Real time in milliseconds. */
-  now(): number;
   /** Null where storage is blocked. Methods may throw. */
   readonly storage: Pick<Storage, 'getItem' | 'setItem'> | null;
   readonly location: { readonly hash: string };
   /** `replaceState` may throw: browsers limit its rate, and sandboxes forbid it. */
   readonly history: { replaceState(data: unknown, unused: string, url: string): void };
-  isHidden(): boolean;
   /** Each of these adds a listener and returns a function that removes it. */
-  onVisibility(listener: () => void): () => void;
   onHashChange(listener: () => void): () => void;
   onMotionPreference(listener: () => void): () => void;
   prefersReducedMotion(): boolean;

@@ -3,33 +3,10 @@ import { useScenarioClimaxTexts, useTexts } from '../../i18n';
 import { markOverflowingTextRef } from '../../ui';
 import { useSelectedMessage } from '../hooks/useSelectedMessage';
 import type { SandboxOrigin } from '../route';
-import { isClimaxTaskPending, useAppState, useAppStore } from '../store';
+import { useAppState, useAppStore } from '../store';
 import { MentionedPanelButtons } from './MentionedPanelButtons';
+import { useCurrentClimaxTexts } from './useCurrentClimaxTexts';
 import './moment-caption.css';
-
-interface MomentWords {
-  /** What the picture shows; null once playback has moved on. */
-  readonly sees: string | null;
-  /** What to do, until that has been answered. */
-  readonly tries: string;
-  /** The reader has begun to do it. */
-  readonly isTried: boolean;
-}
-
-/** The texts about a scenario's moment, while they still apply. */
-export function useCurrentClimaxTexts(): MomentWords | null {
-  const words = useScenarioClimaxTexts(useAppState((state) => state.session.scenario));
-  const shown = useAppState(({ playback: { climax, time }, session: { run } }) => {
-    // The caption shows only at the moment itself, until the task is done.
-    if (climax === null || !isClimaxTaskPending(climax, time)) return 'nothing';
-    // A bookmark has its own caption.
-    if (run.bookmarks?.some(({ at, caption }) => caption !== '' && (at === climax.at || at === time))) return 'nothing';
-    if (climax.hasTriedSuggestion) return 'tried';
-    return time > climax.at ? 'question' : 'all';
-  });
-  if (words === null || shown === 'nothing') return null;
-  return { sees: shown === 'all' ? words.sees : null, tries: words.tries, isTried: shown === 'tried' };
-}
 
 /** Loads the task from the chapter, FAQ or challenge that the run was opened from. */
 function useTask(back: SandboxOrigin | null): void {

@@ -10,9 +10,9 @@ import { mentionsInCaption } from '../texts/caption-mentions';
 import { HoverLegend } from './HoverLegend';
 import { LiveStage, type LiveStageProps } from './LiveStage';
 import type { PartitionDrawMode } from './QuickActions';
-import { useCurrentClimaxTexts } from './ScenarioClimaxCaption';
 import type { StageContextMenuState } from './StageContextMenu';
 import { CurrentViolationBadge } from './safety/CurrentViolationBadge';
+import { useCurrentClimaxTexts } from './useCurrentClimaxTexts';
 
 export interface StagePaneProps extends PartitionDrawMode {
   readonly onMenu: (menu: StageContextMenuState) => void;

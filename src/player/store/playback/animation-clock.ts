@@ -2,7 +2,6 @@
  * The one animation clock. It requests frames only when needed and never while the page is hidden: at rest no frame or
  * timer is pending.
  */
-import type { StoreEnvironment } from '../environment-types';
 
 /** Longer gaps between frames count as this many milliseconds, so that a stalled page does not jump ahead. */
 const ELAPSED_MAX = 100;
@@ -25,10 +24,16 @@ export interface AnimationClock {
   dispose(): void;
 }
 
-export type ClockEnvironment = Pick<
-  StoreEnvironment,
-  'requestFrame' | 'cancelFrame' | 'now' | 'isHidden' | 'onVisibility'
->;
+export interface ClockEnvironment {
+  /** Requests one animation frame. The callback receives real time in milliseconds, on the scale of `now`. */
+  requestFrame(callback: (now: number) => void): number;
+  cancelFrame(id: number): void;
+  /** Real time in milliseconds. */
+  now(): number;
+  isHidden(): boolean;
+  /** Returns a function that removes the listener. */
+  onVisibility(listener: () => void): () => void;
+}
 
 /**
  * @param onFrame receives the real milliseconds since the last frame, from 0 to 100; 0 while the clock is stopped

@@ -9,7 +9,7 @@ import { RuleCost } from '../../raft/RuleCost';
 import { scenarioAddress } from '../../route';
 import { useAppState, useAppStore, useFrameSelector } from '../../store';
 import { panelsMentionedIn } from '../panels-mentioned-in-text';
-import { useCurrentClimaxTexts } from '../ScenarioClimaxCaption';
+import { useCurrentClimaxTexts } from '../useCurrentClimaxTexts';
 import type { ViolationSearchProps } from '../violation-search/ViolationSearch';
 
 /** Simulates many clusters, on workers. */
